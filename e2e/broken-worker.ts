@@ -61,7 +61,7 @@ export const plantViolation = (page: Page, from = 200): Promise<void> => append(
 export const plantMalformed = (page: Page, from: number, spoil: string): Promise<void> =>
   append(page, malformed(from, spoil))
 export const plantPainterFault = (page: Page): Promise<void> =>
-  append(page, NO_PAINTER, '**/assets/painter-worker-*.js')
+  append(page, NO_PAINTER, '**/assets/render-worker-*.js')
 export const mendWorker = (page: Page): Promise<void> => page.unroute(WORKER)
 export async function loseWorker(page: Page): Promise<void> {
   await page.route(WORKER, (route) => route.fulfill({ status: 404 }))

@@ -6,7 +6,7 @@ import { type FrameSourcePort, startSimulationWorker } from '../engine/client/wo
 import { installGlobalErrorHandlers } from '../services/ui-state/faults.ts'
 import { notifyChunkLoadError } from '../services/ui-state/page.ts'
 import { enableWorkerRendering } from '../ui/canvas/painter.ts'
-import { startRenderWorker } from '../ui/cluster/painter/start-painter.ts'
+import { startRenderWorker } from '../ui/cluster/render-worker/start-render-worker.ts'
 import { registerFeatures } from '../ui/extensions/registry.ts'
 import { startSession } from './begin.ts'
 import { enableOfflineSupport } from './offline.ts'

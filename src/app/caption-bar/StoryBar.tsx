@@ -1,7 +1,7 @@
 import { CornerUpLeft, Pencil, X } from 'lucide-react'
 import { useEffect, useRef } from 'react'
 import { getCurrentTourPart, leaveTour } from '../../services/tour/tour.ts'
-import { EventCaption } from '../../ui/cluster/caption/Now.tsx'
+import { EventCaption } from '../../ui/cluster/caption/EventCaption.tsx'
 import { timelineCamera } from '../../ui/cluster/timeline/camera.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { smoothScrollIntoView } from '../../ui/components/bring.ts'

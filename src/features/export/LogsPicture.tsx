@@ -4,7 +4,7 @@ import { formatEntryPayload } from '../../core/raft/format-command.ts'
 import type { LogEntry } from '../../core/raft/log.ts'
 import type { Frame, PeerFrame, ServerFrame } from '../../engine/protocol/protocol.ts'
 import { formatCompactConfiguration } from '../../ui/cluster/selectors/members.ts'
-import { CROWN_SVG_PATH } from '../../ui/cluster/stage/ServerGlyph.tsx'
+import { CROWN_SVG_PATH } from '../../ui/cluster/stage/diagram/ServerGlyph.tsx'
 import { formatServerName, termColor } from '../../ui/components/format.ts'
 
 const NAME_WIDTH_PX = 58

@@ -1,11 +1,10 @@
 import { findConfigurationSource } from '../../analysis/queries/cluster.ts'
 import type { Frame } from '../../engine/protocol/protocol.ts'
-import { ClientGlyphs } from '../../ui/cluster/stage/Clients.tsx'
-import { ClusterDiagram } from '../../ui/cluster/stage/Cluster.tsx'
-import { RoleLabelOverlay } from '../../ui/cluster/stage/FlightLayer.tsx'
-import type { StageLayout } from '../../ui/cluster/stage/geometry.ts'
-import { MIN_FONT_SIZE_PX } from '../../ui/cluster/stage/glyph-size.ts'
-import { LeadershipTransferArrow } from '../../ui/cluster/stage/Transfer.tsx'
+import { ClientGlyphs } from '../../ui/cluster/stage/diagram/ClientGlyphs.tsx'
+import { ClusterDiagram, LeadershipTransferArrow } from '../../ui/cluster/stage/diagram/ClusterDiagram.tsx'
+import { MIN_FONT_SIZE_PX } from '../../ui/cluster/stage/layout/glyph-metrics.ts'
+import type { StageLayout } from '../../ui/cluster/stage/layout/stage-layout.ts'
+import { RoleLabelOverlay } from '../../ui/cluster/stage/StageAnimationLayer.tsx'
 
 interface StageImageProps {
   readonly frame: Frame

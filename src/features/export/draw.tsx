@@ -2,12 +2,16 @@ import { flushSync } from 'react-dom'
 import { createRoot, type Root } from 'react-dom/client'
 import type { Run } from '../../engine/client/run/run.ts'
 import type { Frame } from '../../engine/protocol/protocol.ts'
-import { serializeClientStatuses } from '../../ui/cluster/stage/Clients.tsx'
-import { packStageScene } from '../../ui/cluster/stage/flight-canvas.ts'
-import { computeStageLayout } from '../../ui/cluster/stage/geometry.ts'
-import { drawInFlightMessages, drawMessageLosses, drawServerTimers } from '../../ui/cluster/stage/paint.ts'
-import { readStagePalette } from '../../ui/cluster/stage/palette.ts'
-import type { TimelineViewport } from '../../ui/cluster/timeline/view.ts'
+import { readStagePalette } from '../../ui/cluster/stage/canvas/palette.ts'
+import {
+  drawInFlightMessages,
+  drawMessageLosses,
+  drawServerTimers,
+} from '../../ui/cluster/stage/canvas/stage-renderer.ts'
+import { serializeClientStatuses } from '../../ui/cluster/stage/diagram/ClientGlyphs.tsx'
+import { computeStageLayout } from '../../ui/cluster/stage/layout/stage-layout.ts'
+import { packStageScene } from '../../ui/cluster/stage/StageAnimationLayer.tsx'
+import type { TimelineViewport } from '../../ui/cluster/timeline/model/layout.ts'
 import { serializeSvgElement } from './as-seen.ts'
 import { svgPaintAttributes } from './ink.ts'
 import { LogsImage, type LogsImageLayout, layOutLogsImage } from './LogsPicture.tsx'

@@ -1,5 +1,5 @@
 import { seekToEvent } from '../../services/actions/navigate.ts'
-import { EventCaption } from '../../ui/cluster/caption/Now.tsx'
+import { EventCaption } from '../../ui/cluster/caption/EventCaption.tsx'
 import { showPanel } from '../../ui/cluster/panels/show-panel.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { smoothScrollIntoView } from '../../ui/components/bring.ts'

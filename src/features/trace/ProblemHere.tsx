@@ -1,5 +1,5 @@
 import { seekToEvent } from '../../services/actions/navigate.ts'
-import { CausalChainList } from '../../ui/cluster/safety/Causes.tsx'
+import { CausalChainList } from '../../ui/cluster/safety/CausalChainList.tsx'
 import { formatInteger } from '../../ui/components/format.ts'
 import { useRun } from '../../ui/hooks/run-context.ts'
 import { formatLineNumbers } from './report/lines.ts'

@@ -1,10 +1,10 @@
 import { useRef } from 'react'
 import { seekToEvent } from '../../services/actions/navigate.ts'
-import { computeTimelineLayout, serverLaneY } from '../../ui/cluster/timeline/layout.ts'
-import { useTimelineMarkerPositions } from '../../ui/cluster/timeline/use-marks.ts'
+import { computeTimelineLayout, serverLaneY } from '../../ui/cluster/timeline/model/layout.ts'
+import { useTimelineMarkerPositions } from '../../ui/cluster/timeline/use-marker-positions.ts'
 import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
 import { useElementSize } from '../../ui/hooks/use-element-size.ts'
-import '../../ui/cluster/timeline/broken-marks.css'
+import '../../ui/cluster/timeline/violation-markers.css'
 import { useTraceProblems } from './trace-context.ts'
 
 /** Marks each problem on the timeline with a vertical line and a ring on the offending server's lane. */

@@ -1,10 +1,14 @@
 import type { ClusterStateDiff, ServerDiffField } from '../../analysis/compare/state-diff.ts'
 import { describeServerDifferences } from '../../content/narration/what-if.ts'
-import { isSameMessageId } from '../../ui/cluster/selectors/is-selected.ts'
-import { messageProgressAt } from '../../ui/cluster/stage/flights.ts'
-import { formatSvgTransform, pointOnMessagePath, type StageLayout } from '../../ui/cluster/stage/geometry.ts'
-import { SERVER_DISC_RADIUS } from '../../ui/cluster/stage/glyph-size.ts'
-import { getCutMarkPosition } from '../../ui/cluster/stage/walls.ts'
+import { isSameMessageId } from '../../ui/cluster/selectors/messages.ts'
+import { messageProgressAt } from '../../ui/cluster/stage/canvas/message-glyphs.ts'
+import { getCutMarkPosition } from '../../ui/cluster/stage/layout/cut-marks.ts'
+import { SERVER_DISC_RADIUS } from '../../ui/cluster/stage/layout/glyph-metrics.ts'
+import {
+  formatSvgTransform,
+  pointOnMessagePath,
+  type StageLayout,
+} from '../../ui/cluster/stage/layout/stage-layout.ts'
 import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
 import { useRunDifferences } from './use-pair.ts'
 

@@ -8,7 +8,7 @@ import { formatMillis } from '../../ui/components/format.ts'
 import { useRunState } from '../../ui/hooks/run-context.ts'
 import { seekToDifference } from './state/differences.ts'
 import { hasRunEnded } from './state/pair.ts'
-import '../../ui/cluster/playback/Transport.css'
+import '../../ui/cluster/playback/playback-bar.css'
 import { useRunComparison, useRunDifferences } from './use-pair.ts'
 
 /** The playback controls shared by both runs. */

@@ -1,4 +1,4 @@
-import { CROWN_SVG_PATH } from '../cluster/stage/ServerGlyph.tsx'
+import { CROWN_SVG_PATH } from '../cluster/stage/diagram/ServerGlyph.tsx'
 import { termColor } from '../components/format.ts'
 import './vignette.css'
 

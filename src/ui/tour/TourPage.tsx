@@ -13,8 +13,8 @@ import {
   type TourPartWithScenes,
 } from '../../services/tour/tour.ts'
 import { endComparison } from '../../services/ui-state/page.ts'
-import { LogMatrix } from '../cluster/logs/Logs.tsx'
-import { ClusterStage } from '../cluster/stage/Stage.tsx'
+import { LogMatrix } from '../cluster/logs/LogMatrix.tsx'
+import { ClusterStage } from '../cluster/stage/ClusterStage.tsx'
 import { Timeline } from '../cluster/timeline/Timeline.tsx'
 import { Button } from '../components/Button.tsx'
 import { CommandButton } from '../components/CommandButton.tsx'

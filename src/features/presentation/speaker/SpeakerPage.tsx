@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react'
 import { Run } from '../../../engine/client/run/run.ts'
 import { pausePlayback } from '../../../services/actions/navigate.ts'
-import { ClusterStage } from '../../../ui/cluster/stage/Stage.tsx'
+import { ClusterStage } from '../../../ui/cluster/stage/ClusterStage.tsx'
 import { ToastRegion } from '../../../ui/components/Notice.tsx'
 import { RunContext } from '../../../ui/hooks/run-context.ts'
 import { WorkspaceOverlays } from '../../../ui/workspace/Dialogs.tsx'

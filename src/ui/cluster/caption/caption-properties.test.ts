@@ -20,8 +20,7 @@ import type { World } from '../../../core/simulation/world.ts'
 import type { RecordDelta } from '../../../engine/protocol/protocol.ts'
 import { buildFrame } from '../../../engine/worker/frame.ts'
 import type { CheckedHistory } from '../../../engine/worker/safety-frame.ts'
-import { findCaptionFact } from './caption-at.ts'
-import { describeCaption } from './describe-caption.ts'
+import { describeCaption, findCaptionFact } from './describe-caption.ts'
 
 const LONG = process.env['WHITEWATER_LONG'] === '1'
 const SAMPLE_COUNT = LONG ? 100_000 : 5_000

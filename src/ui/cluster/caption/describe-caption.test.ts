@@ -15,8 +15,7 @@ import {
 import type { RecordDelta } from '../../../engine/protocol/protocol.ts'
 import { buildFrame } from '../../../engine/worker/frame.ts'
 import type { CheckedHistory } from '../../../engine/worker/safety-frame.ts'
-import { findCaptionFact } from './caption-at.ts'
-import { describeCaption } from './describe-caption.ts'
+import { describeCaption, findCaptionFact } from './describe-caption.ts'
 
 /** Every message takes 10 ms. S1 leads from 21 ms, appends a command at 110 ms, and commits it at 130 ms. */
 function play(untilMs: number, servers: number, ...faults: ScriptItem[]) {

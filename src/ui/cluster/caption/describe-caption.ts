@@ -5,6 +5,7 @@ import {
   getCommitKnowledge,
   runningLeaders,
 } from '../../../analysis/queries/cluster.ts'
+import { findMostImportantFact } from '../../../content/narration/fact-highlights.ts'
 import { describeFact } from '../../../content/narration/facts/describe-fact.ts'
 import { describeDuration } from '../../../content/narration/sentence.ts'
 import { formatNodeName, type LogIndex, type ServerId, type Term } from '../../../core/base/ids.ts'
@@ -12,6 +13,8 @@ import { hasQuorum, isSameConfiguration, isVoter } from '../../../core/raft/conf
 import type { VoteRefusal } from '../../../core/raft/election-facts.ts'
 import type { FactRecord } from '../../../core/simulation/columns.ts'
 import type { Fact } from '../../../core/simulation/facts.ts'
+import { factImportance } from '../../../core/simulation/notable.ts'
+import type { RecordCache } from '../../../engine/client/run/records.ts'
 import type { Frame, ServerFrame } from '../../../engine/protocol/protocol.ts'
 
 /** The text of the caption below the stage. */
@@ -256,3 +259,27 @@ function describeReplication(entry: { server: ServerId; index: LogIndex; term: T
   )
   return canBeLost ? 'It can still be lost.' : 'It is not committed yet.'
 }
+
+/**
+ * Picks the fact to caption once `events` events have run: the most important fact of the latest notable
+ * event. Earlier events, from number `since` on, are also considered. Returns `null` if nothing notable has
+ * happened.
+ */
+export function findCaptionFact(
+  records: Pick<RecordCache, 'facts' | 'factsUpTo'>,
+  events: number,
+  since: number = events,
+): FactRecord | null {
+  const { facts } = records
+  let last = records.factsUpTo(events) - 1
+  while (last >= 0 && !isNotable(facts[last])) last--
+  let first = last
+  const from = Math.min(since, facts[last]?.event ?? since)
+  while (first > 0 && (facts[first - 1]?.event ?? -1) >= from) first--
+  const candidates = facts.slice(first, last + 1)
+  const fact = findMostImportantFact(candidates.map((record) => record.fact))
+  return candidates.find((record) => record.fact === fact) ?? null
+}
+
+const isNotable = (record: FactRecord | undefined): boolean =>
+  record !== undefined && factImportance(record.fact) === 'beat'

@@ -6,8 +6,7 @@ import { createSafeStore } from '../../../engine/client/run/create-state.ts'
 import { getThrottledRunStores } from '../../../engine/client/run/paced.ts'
 import { memoizePerRun } from '../../../engine/client/run/run.ts'
 import { useRun } from '../../hooks/run-context.ts'
-import { findCaptionFact } from './caption-at.ts'
-import { type CaptionText, describeCaption } from './describe-caption.ts'
+import { type CaptionText, describeCaption, findCaptionFact } from './describe-caption.ts'
 
 /**
  * Minimum wall-clock time that a caption stays up during playback. Elections and rule breaches replace it

@@ -1,6 +1,9 @@
-import { memo, useEffect, useRef, useState } from 'react'
+import { memo, useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { formatMessageTitle, summarizeMessage } from '../../../content/narration/messages.ts'
 import { formatNodeName, type NodeId } from '../../../core/base/ids.ts'
+import { formatEntryPayload } from '../../../core/raft/format-command.ts'
+import type { LogEntry } from '../../../core/raft/log.ts'
+import type { Message } from '../../../core/raft/messages.ts'
 import type { MessageRecord } from '../../../core/simulation/columns.ts'
 import type { InFlightMessage } from '../../../core/simulation/flight.ts'
 import type { MessageId } from '../../../core/simulation/script.ts'
@@ -8,17 +11,19 @@ import type { Frame, UpcomingEvent } from '../../../engine/protocol/protocol.ts'
 import { pausePlayback, seekToEvent, seekToTime } from '../../../services/actions/navigate.ts'
 import { setSelection } from '../../../services/selection/selection.ts'
 import { Button } from '../../components/Button.tsx'
-import { formatMillis } from '../../components/format.ts'
+import { formatMillis, termColor } from '../../components/format.ts'
 import { FeatureSlot } from '../../extensions/registry.ts'
 import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
-import { MessageActions } from '../actions/FlightActions.tsx'
-import { isSameMessageId } from '../selectors/is-selected.ts'
+import { MessageActions } from '../actions/MessageActions.tsx'
+import { Countdown } from '../panels/Countdown.tsx'
+import { formatCompactConfiguration } from '../selectors/members.ts'
+import { isSameMessageId } from '../selectors/messages.ts'
+import { messageProgressAt } from '../stage/canvas/message-glyphs.ts'
 import { MessageIcon } from '../upcoming/MessageIcon.tsx'
-import { UpcomingEventRow } from '../upcoming/NextRow.tsx'
-import '../upcoming/next.css'
+import { UpcomingEventRow } from '../upcoming/UpcomingEventsPanel.tsx'
+import { listMessageFields } from './message-fields.ts'
+import '../upcoming/upcoming.css'
 import './inspector.css'
-import { MessageContents } from './MessageContents.tsx'
-import { MessageProgress } from './MessageProgress.tsx'
 
 /**
  * Side panel with the selected message's progress, fields and actions. Without a selection, it lists the
@@ -180,6 +185,97 @@ function MessagePicker({ frame }: { frame: Frame }) {
           <UpcomingEventRow key={next.flight.serial} next={next} script={script} selected={false} />
         ))}
       </ol>
+    </div>
+  )
+}
+
+/** A progress bar from sender to receiver, updated outside React on every animation frame. */
+export function MessageProgress({ flight }: { flight: InFlightMessage }) {
+  const run = useRun()
+  const bar = useRef<HTMLDivElement>(null)
+  useLayoutEffect(
+    () =>
+      run.player.onTick((now) => {
+        bar.current?.style.setProperty('scale', `${messageProgressAt(flight, now).toFixed(4)} 1`)
+      }),
+    [flight, run.player.onTick],
+  )
+  const { message, sentAt, at, lost } = flight
+  return (
+    <div className="message-progress">
+      <span className="mono">{formatNodeName(message.from)}</span>
+      <div className="message-track" data-lost={lost === null ? undefined : ''}>
+        <div ref={bar} className="message-bar" />
+        {lost !== null && (
+          <span
+            className="message-loss"
+            style={{ left: `${messageProgressAt(flight, at) * 100}%` }}
+            aria-hidden="true"
+          >
+            ×
+          </span>
+        )}
+      </div>
+      <span className="mono">{formatNodeName(message.to)}</span>
+      <p>
+        Sent at <span className="mono">{formatMillis(sentAt)} ms</span>,{' '}
+        {lost === null ? 'arrives' : lost === 'Cut' ? 'is dropped at the cut link' : 'is lost on the way'} at{' '}
+        <span className="mono">{formatMillis(at)} ms</span>, in{' '}
+        <span className="mono">
+          <Countdown at={at} />
+        </span>
+      </p>
+    </div>
+  )
+}
+
+export const MessageContents = memo(function MessageContents({ message }: { message: Message }) {
+  return (
+    <section>
+      <h3>Contents</h3>
+      <dl className="inspector-fields">
+        {listMessageFields(message).map(({ name, value, note }) => (
+          <div key={name}>
+            <dt>{name}</dt>
+            <dd>
+              {value}
+              {note !== undefined && <small>{note}</small>}
+            </dd>
+          </div>
+        ))}
+        {message.kind === 'AppendEntries' && <Entries entries={message.entries} />}
+      </dl>
+    </section>
+  )
+})
+
+function Entries({ entries }: { entries: readonly LogEntry[] }) {
+  return (
+    <div>
+      <dt>entries[]</dt>
+      <dd>
+        {entries.length === 0 ? (
+          <>
+            none<small>a heartbeat</small>
+          </>
+        ) : (
+          <ol className="message-entries">
+            {entries.map(({ index, term, command }) => (
+              <li
+                key={index}
+                style={{ borderColor: termColor(term) }}
+                title={`Entry ${index} of term ${term}`}
+              >
+                <small>{index}</small>
+                <b style={{ color: termColor(term) }}>{term}</b>
+                {command.kind === 'Configuration'
+                  ? formatCompactConfiguration(command.configuration)
+                  : formatEntryPayload(command)}
+              </li>
+            ))}
+          </ol>
+        )}
+      </dd>
     </div>
   )
 }

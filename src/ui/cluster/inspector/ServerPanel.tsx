@@ -1,3 +1,4 @@
+import { useId } from 'react'
 import { SAFETY_PROPERTY_TEXT } from '../../../content/narration/safety/safety.ts'
 import { formatNodeName } from '../../../core/base/ids.ts'
 import type { Frame, ServerFrame } from '../../../engine/protocol/protocol.ts'
@@ -5,22 +6,25 @@ import { selectServer } from '../../../services/selection/selection.ts'
 import { openPanel } from '../../../services/ui-state/page.ts'
 import { Button } from '../../components/Button.tsx'
 import { termColor } from '../../components/format.ts'
+import type { ServerAction } from '../../extensions/registry.ts'
 import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
+import { listServerActions, STORAGE_LOSS_ACTION_KINDS } from '../actions/server-actions.ts'
 import { CommandBox } from '../clients/CommandBox.tsx'
-import { logIndexesInViolation, serversInViolation } from '../safety/blame.ts'
 import { getMembershipStatus, type MembershipStatus } from '../selectors/members.ts'
-import './inspector.css'
+import { logIndexesInViolation, serversInViolation } from '../selectors/violations.ts'
+import { PeersTable } from './PeersTable.tsx'
+import { ServerLinksSection } from './ServerLinksSection.tsx'
 import {
+  KeyValueStoreSection,
   LeaderStateSection,
   MembershipSection,
   PendingWriteSection,
+  PersistentStateSection,
   SessionsSection,
   SnapshotSection,
-} from './LaterState.tsx'
-import { ServerLinksSection } from './Links.tsx'
-import { PeersTable } from './PeersTable.tsx'
-import { ActionButtons } from './ServerActions.tsx'
-import { KeyValueStoreSection, PersistentStateSection, VolatileStateSection } from './ServerState.tsx'
+  VolatileStateSection,
+} from './ServerStateSections.tsx'
+import './inspector.css'
 
 /**
  * Side panel with the selected server's full state and actions. Without a selection, it offers a server
@@ -135,5 +139,91 @@ function ServerPicker({ frame }: { frame: Frame }) {
         </span>
       </div>
     </div>
+  )
+}
+
+/** These actions have their own sections in the panel. */
+const OMITTED_ACTIONS: readonly ServerAction['kind'][] = ['command', 'links']
+
+export function ActionButtons({ frame, server }: { frame: Frame; server: ServerFrame }) {
+  const actions = listServerActions(useRun(), frame, server).filter(
+    ({ kind }) => !OMITTED_ACTIONS.includes(kind),
+  )
+  const losesStorage = ({ kind }: ServerAction) => STORAGE_LOSS_ACTION_KINDS.includes(kind)
+  return (
+    <>
+      <fieldset className="panel-actions">
+        <legend className="visually-hidden">Actions</legend>
+        {actions
+          .filter((action) => !losesStorage(action))
+          .map((action) => (
+            <ActionControl key={action.kind} action={action} />
+          ))}
+      </fieldset>
+      <fieldset className="panel-actions">
+        <legend className="inspector-outside">Outside Raft’s assumptions</legend>
+        {actions.filter(losesStorage).map((action) => (
+          <ActionControl key={action.kind} action={action} />
+        ))}
+      </fieldset>
+    </>
+  )
+}
+
+function ActionControl({ action }: { action: ServerAction }) {
+  const { kind, label, icon: Icon, disabledReason, onSelect } = action
+  if (typeof onSelect !== 'function' && disabledReason === null)
+    return <Choices label={label} choices={onSelect} />
+  return (
+    <Button
+      small
+      variant={kind === 'crash' && label === 'Crash' ? 'danger' : 'plain'}
+      disabledReason={disabledReason}
+      onClick={typeof onSelect === 'function' ? onSelect : undefined}
+    >
+      <Icon aria-hidden="true" />
+      {label}
+    </Button>
+  )
+}
+
+/** Renders a dropdown if one choice is currently selected, otherwise a button per choice. */
+function Choices({
+  label,
+  choices,
+}: {
+  label: string
+  choices: Exclude<ServerAction['onSelect'], () => void>
+}) {
+  const id = useId()
+  const selectedIndex = choices.findIndex(({ checked }) => checked)
+  if (selectedIndex === -1)
+    return (
+      <fieldset className="inspector-choices">
+        <legend className="visually-hidden">{label}</legend>
+        <span aria-hidden="true">{label}</span>
+        {choices.map((choice) => (
+          <Button key={choice.label} small onClick={choice.onSelect}>
+            {choice.label}
+          </Button>
+        ))}
+      </fieldset>
+    )
+  return (
+    <span className="inspector-choices">
+      <label htmlFor={id}>{label}</label>
+      <select
+        id={id}
+        className="panel-select small"
+        value={selectedIndex}
+        onChange={({ target }) => choices[Number(target.value)]?.onSelect()}
+      >
+        {choices.map((choice, i) => (
+          <option key={choice.label} value={i}>
+            {choice.label}
+          </option>
+        ))}
+      </select>
+    </span>
   )
 }

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { logIndex, serverId } from '../../../core/base/ids.ts'
 import type { ServerFrame } from '../../../engine/protocol/protocol.ts'
-import { findLogCellAfterKey } from './places.ts'
+import { findLogCellAfterKey } from './cell-navigation.ts'
 import { computeFittedLogSizes, computeLogSizes, countLogColumns, countVisibleLogColumns } from './sizes.ts'
 
 describe('a compacted log (§7)', () => {

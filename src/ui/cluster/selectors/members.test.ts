@@ -3,7 +3,7 @@ import { findConfigurationSource } from '../../../analysis/queries/cluster.ts'
 import { logIndex, type Micros, serverId, term } from '../../../core/base/ids.ts'
 import type { Role } from '../../../core/raft/server.ts'
 import type { ServerFrame } from '../../../engine/protocol/protocol.ts'
-import { IDLE_LEADER_STATE } from '../testing/test-kit.ts'
+import { IDLE_LEADER_STATE } from '../testing/fixtures.ts'
 import {
   describeRequiredMajority,
   formatCompactConfiguration,

@@ -5,18 +5,27 @@ import type { InstallSnapshot, Message } from '../../../core/raft/messages.ts'
 import type { InFlightMessage } from '../../../core/simulation/flight.ts'
 import { BASIC_CLUSTER_SETTINGS } from '../../../core/simulation/settings.ts'
 import type { LeaderStateFrame, ServerFrame } from '../../../engine/protocol/protocol.ts'
-import { findVoteInOpenElection } from './Cluster.tsx'
-import { candidateOfVoteMessage, encodeGlyphData, GLYPH_DATA_RADIX } from './cells.ts'
-import { getMessageGlyphKind } from './flights.ts'
+import {
+  candidateOfVoteMessage,
+  encodeGlyphData,
+  GLYPH_DATA_RADIX,
+  getMessageGlyphKind,
+} from './canvas/message-glyphs.ts'
+import { PACKED_TIMER_STRIDE, packServerTimers, STAGE_TIMER_KINDS } from './canvas/packed-scene.ts'
+import { messageGlyphColor, type StagePalette } from './canvas/palette.ts'
+import { findVoteInOpenElection } from './diagram/ClusterDiagram.tsx'
+import {
+  MIN_FONT_SIZE_PX,
+  roleLabelBaseline,
+  roleLabelFontSize,
+  SERVER_DISC_RADIUS,
+} from './layout/glyph-metrics.ts'
 import {
   computeStageLayout,
   defaultStageInsets,
   interpolateStageLayout,
   presentationStageInsets,
-} from './geometry.ts'
-import { MIN_FONT_SIZE_PX, roleLabelBaseline, roleLabelFontSize, SERVER_DISC_RADIUS } from './glyph-size.ts'
-import { PACKED_TIMER_STRIDE, packServerTimers, STAGE_TIMER_KINDS } from './moment.ts'
-import { messageGlyphColor, type StagePalette } from './palette.ts'
+} from './layout/stage-layout.ts'
 
 const insets = { top: 50, bottom: 78 }
 /** Minimum gap between a label and another server's disc, in pixels. */

@@ -26,7 +26,7 @@ import type { Intervention, ScriptItem, SimulationConfig } from '../../../core/s
 import { DEFAULT_SETTINGS } from '../../../core/simulation/settings.ts'
 import { World } from '../../../core/simulation/world.ts'
 import { buildServerFrame } from '../../../engine/worker/server-frame.ts'
-import { getStatusChipValues } from './Vitals.tsx'
+import { getStatusChipValues } from './ClusterStatusChips.tsx'
 
 const RUNS = process.env['WHITEWATER_LONG'] === '1' ? 5000 : 60
 const SAMPLES_PER_RUN = 20

@@ -1,7 +1,10 @@
 import { type KeyboardEvent, type ReactNode, useEffect, useRef, useState, useSyncExternalStore } from 'react'
+import { SAFETY_PROPERTY_TEXT } from '../../../content/narration/safety/safety.ts'
+import type { CheckerNote } from '../../../core/check/properties.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
 import {
   seekToEnd,
+  seekToEvent,
   seekToLandmark,
   seekToStart,
   stepByEvent,
@@ -12,13 +15,16 @@ import { useCanvasGeneration } from '../../canvas/painter.ts'
 import { Button } from '../../components/Button.tsx'
 import { formatServerName } from '../../components/format.ts'
 import { ToastErrorBoundary } from '../../errors/Part.tsx'
-import { useRun, useRunState } from '../../hooks/run-context.ts'
+import { useRun, useRunState, useThrottledRunState } from '../../hooks/run-context.ts'
 import { useElementSize } from '../../hooks/use-element-size.ts'
-import { ViolationMarkers } from './BrokenMarks.tsx'
+import { showPanel } from '../panels/show-panel.ts'
+import { serversInViolation } from '../selectors/violations.ts'
 import { timelineCamera } from './camera.ts'
-import { computeTimelineLayout, serverLaneY } from './layout.ts'
-import { TimelineController } from './scene.ts'
+import { computeTimelineLayout, serverLaneY } from './model/layout.ts'
+import { TimelineController } from './timeline-controller.ts'
+import { useTimelineMarkerPositions } from './use-marker-positions.ts'
 import './Timeline.css'
+import './violation-markers.css'
 
 const PAGE_STEP_MICROS = 100_000
 
@@ -197,4 +203,52 @@ function actionForKey(run: Run, key: string, notableOnly: boolean): (() => void)
 function requireElement<T>(element: T | null): T {
   if (element === null) throw new Error('an element of the timeline is not there')
   return element
+}
+
+interface ViolationMarkersProps {
+  readonly height: number
+  /** Lane count, including servers that join later; `null` until known. */
+  readonly lanes: number | null
+  readonly presenting: boolean
+}
+
+const NO_NOTES: readonly CheckerNote[] = []
+
+/** Marks each violation with a vertical line, and with a ring on the lane of each server involved. */
+export function ViolationMarkers({ height, lanes, presenting }: ViolationMarkersProps) {
+  const run = useRun()
+  const servers = useThrottledRunState((state) => lanes ?? state.frame?.servers.length ?? 0)
+  const notes = useThrottledRunState((state) => state.frame?.safety.notes ?? NO_NOTES)
+  const box = useRef<HTMLDivElement>(null)
+  const layout = computeTimelineLayout(height, servers, presenting)
+  useTimelineMarkerPositions(box)
+  return (
+    <div className="violation-marks" ref={box}>
+      {notes.map((note) => {
+        if (note.kind === 'Untold') return null
+        const { name } = SAFETY_PROPERTY_TEXT[note.kind]
+        return (
+          <button
+            key={`${note.kind} ${note.event}`}
+            type="button"
+            data-at={note.at}
+            data-guaranteed={note.kind !== 'ExactlyOnce' || note.promised}
+            hidden
+            style={{ height: layout.bandTop }}
+            aria-label={`${name} violated: go there`}
+            title={`${name} is violated here`}
+            onPointerDown={(event) => event.stopPropagation()}
+            onClick={() => {
+              showPanel('safety')
+              seekToEvent(run, note.event + 1)
+            }}
+          >
+            {serversInViolation(note).map((id) => (
+              <i key={id} style={{ top: serverLaneY(layout, id) }} />
+            ))}
+          </button>
+        )
+      })}
+    </div>
+  )
 }

@@ -2,17 +2,19 @@ import { describe, expect, test } from 'vitest'
 import { clientId, logIndex, micros, type ServerId, serverId, term } from '../../../core/base/ids.ts'
 import type { FactRecord, MessageRecord, ServerStatusChange } from '../../../core/simulation/columns.ts'
 import { TimelineCamera } from './camera.ts'
-import { findIndexAtTime, ServerStatusIndex } from './condition-index.ts'
-import { computeAxisTicks } from './draw-axis.ts'
-import { assignLabelRows } from './labels.ts'
-import { computeTimelineLayout, serverLaneY } from './layout.ts'
-import { MessageIntervalIndex } from './message-index.ts'
-import { computeMessageLine, distanceToMessageLine } from './message-line.ts'
-import { candidateOfVoteRecord, getMessageLineStyle } from './message-lines.ts'
-import { findMessageLineAt } from './pick.ts'
-import { LaneIconIndex } from './signs.ts'
-import { TILE_WIDTH_PX, tileOverlapsInterval, visibleTileRange } from './tiles.ts'
-import { findLaneIconAt, formatTimelineTooltip } from './tip.ts'
+import { computeAxisTicks } from './canvas/draw-annotations.ts'
+import { findLaneIconAt, findMessageLineAt, formatTimelineTooltip } from './hover.ts'
+import { assignLabelRows } from './intervention-marks.ts'
+import { findIndexAtTime, LaneIconIndex, ServerStatusIndex } from './model/lane-indexes.ts'
+import { computeTimelineLayout, serverLaneY } from './model/layout.ts'
+import { MessageIntervalIndex } from './model/message-index.ts'
+import {
+  candidateOfVoteRecord,
+  computeMessageLine,
+  distanceToMessageLine,
+  getMessageLineStyle,
+} from './model/message-lines.ts'
+import { TILE_WIDTH_PX, tileOverlapsInterval, visibleTileRange } from './model/tiles.ts'
 
 const message = (sentAt: number, endsAt: number, more: Partial<MessageRecord> = {}): MessageRecord => ({
   serial: sentAt,

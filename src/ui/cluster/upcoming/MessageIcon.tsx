@@ -1,7 +1,10 @@
 import type { InFlightMessage } from '../../../core/simulation/flight.ts'
 import { candidateColor } from '../../components/format.ts'
-import { candidateOfVoteMessage } from '../stage/cells.ts'
-import { getMessageGlyphKind, type MessageGlyphKind } from '../stage/flights.ts'
+import {
+  candidateOfVoteMessage,
+  getMessageGlyphKind,
+  type MessageGlyphKind,
+} from '../stage/canvas/message-glyphs.ts'
 
 /** A small SVG version of a message's glyph on the stage. */
 export function MessageIcon({ flight }: { flight: InFlightMessage }) {

@@ -1,0 +1,61 @@
+import { describeQuorumLoss } from '../../../content/narration/quorum.ts'
+import { seekToEvent } from '../../../services/actions/navigate.ts'
+import { isPresenting, useUiState } from '../../../services/ui-state/page.ts'
+import { Button } from '../../components/Button.tsx'
+import { PaperSectionLink } from '../../components/Section.tsx'
+import { useRun, useRunState } from '../../hooks/run-context.ts'
+import { useCaption } from './use-caption.ts'
+import './caption.css'
+
+/**
+ * The caption below the stage. Describes the latest notable event and offers a button that seeks to its
+ * cause.
+ */
+export function EventCaption() {
+  const run = useRun()
+  const { record, text } = useCaption()
+  const presenting = useUiState(isPresenting)
+  const playing = useRunState((state) => state.playing)
+  const halted = useRunState(({ frame }) => (frame === null ? null : describeQuorumLoss(frame)))
+  const servers = useRunState(({ scenario }) => scenario.servers)
+  if (record === null || text === null) {
+    return (
+      <div className="live-caption-text">
+        <p>
+          <b>{servers === 5 ? 'Five' : 'The'} servers keep the same list, even when some crash.</b>
+        </p>
+        <p className="live-caption-technical">
+          They wait for a leader. The first whose time runs out asks for votes.
+        </p>
+      </div>
+    )
+  }
+  const { headline, detail, event, rule } = text
+  return (
+    <>
+      <div className="live-caption-text">
+        <p>
+          <b>{headline}</b> <span>{halted ?? detail}</span>
+        </p>
+        <p className="live-caption-technical">
+          <span>{event}</span>
+          {rule !== null && (
+            <span>
+              {' · '}
+              <PaperSectionLink rule={rule} />
+            </span>
+          )}
+        </p>
+      </div>
+      {/* Hidden while a presentation plays, where a flickering button would distract. */}
+      {record.cause >= 0 && !(presenting && playing) && (
+        <Button
+          title="Go to the event that led to this one"
+          onClick={() => seekToEvent(run, record.cause + 1)}
+        >
+          Why?
+        </Button>
+      )}
+    </>
+  )
+}

@@ -1,0 +1,45 @@
+import { useMemo } from 'react'
+import { findHighlightTargets } from '../../../content/narration/fact-highlights.ts'
+import type { HighlightTarget } from '../../../core/scenario/tour-step.ts'
+import { useRun, useRunState } from '../../hooks/run-context.ts'
+import { useIsAtTourStep, useTour } from '../../hooks/use-tour.ts'
+import { findCaptionFact } from './describe-caption.ts'
+
+const NO_TARGETS: readonly HighlightTarget[] = []
+
+/**
+ * Returns the servers, links, messages and entries to highlight: the targets of the current tour step, or
+ * else those involved in the event at which playback is paused. Empty during playback.
+ */
+export function useHighlightTargets(): readonly HighlightTarget[] {
+  const run = useRun()
+  const targets = useTour(({ index, entries }) => entries[index]?.step.targets ?? NO_TARGETS)
+  const stepTargets = useIsAtTourStep() ? targets : null
+  const record = useRunState(({ frame, playing }) => {
+    if (playing || frame === null || stepTargets !== null) return null
+    const found = findCaptionFact(run.records, frame.events)
+    return found?.event === frame.events - 1 ? found : null
+  })
+  const eventTargets = useMemo(
+    () => (record === null ? NO_TARGETS : findHighlightTargets(record.fact)),
+    [record],
+  )
+  return stepTargets ?? eventTargets
+}
+
+/**
+ * Returns the server IDs among `targets` as a space-separated string, which memoized components compare by
+ * value.
+ */
+export const serializeHighlightedServers = (targets: readonly HighlightTarget[]): string =>
+  targets.map((target) => (target.kind === 'server' ? target.server : '')).join(' ')
+
+/**
+ * Returns the log indexes that `targets` highlights on `server`, as a space-separated string for use as a
+ * memoized prop.
+ */
+export const serializeHighlightedEntries = (targets: readonly HighlightTarget[], server: number): string =>
+  targets
+    .map((target) => (target.kind === 'entry' && (target.server ?? server) === server ? target.index : ''))
+    .join(' ')
+    .trim()

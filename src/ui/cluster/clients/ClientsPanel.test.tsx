@@ -1,0 +1,40 @@
+import { renderToStaticMarkup } from 'react-dom/server'
+import { expect, test } from 'vitest'
+import { clientId, logIndex, micros, serverId } from '../../../core/base/ids.ts'
+import type { ClientOperation } from '../../../core/simulation/clients.ts'
+import { Run } from '../../../engine/client/run/run.ts'
+import { RunContext } from '../../hooks/run-context.ts'
+import { OperationRow } from './ClientsPanel.tsx'
+
+const operation: ClientOperation = {
+  serial: 1,
+  command: { kind: 'Put', key: 'x', value: '3' },
+  session: null,
+  floor: logIndex(0),
+  issuedAt: micros(1000),
+  tried: [],
+  attempt: 1,
+  sentAt: micros(1000),
+  server: serverId(3),
+  state: 'waiting',
+  dueAt: micros(81_000),
+  result: null,
+  cause: 4,
+}
+
+/** The row as text, without what its buttons say. */
+function textOf(changes: Partial<ClientOperation>): string {
+  const row = <OperationRow client={clientId(11)} operation={{ ...operation, ...changes }} />
+  const markup = renderToStaticMarkup(<RunContext value={new Run()}>{row}</RunContext>)
+  return markup.replace(/<button.*?<\/button>/g, '').replace(/<[^>]*>/g, '')
+}
+
+// How long it has waited is written between the words by the clock.
+test.for<[string, Partial<ClientOperation>]>([
+  ['waiting  for S3', {}],
+  ['waiting  for S3, attempt 2', { attempt: 2 }],
+  ['done, from S3 after 80 ms', { state: 'answered' }],
+  ['gave up after 80 ms; the command may still take effect', { state: 'given up' }],
+])('a command is %s', ([text, changes]) => {
+  expect(textOf(changes)).toContain(`put x 3${text}`)
+})

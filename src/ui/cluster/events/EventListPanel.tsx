@@ -1,0 +1,328 @@
+import {
+  type Dispatch,
+  type KeyboardEvent,
+  memo,
+  type SetStateAction,
+  useLayoutEffect,
+  useRef,
+  useState,
+} from 'react'
+import type { EventSentence } from '../../../content/narration/sentence.ts'
+import { describeUpcomingEvent } from '../../../content/narration/upcoming.ts'
+import { getThrottledRunStores } from '../../../engine/client/run/paced.ts'
+import type { Run } from '../../../engine/client/run/run.ts'
+import type { Frame } from '../../../engine/protocol/protocol.ts'
+import { seekToEvent } from '../../../services/actions/navigate.ts'
+import { Button } from '../../components/Button.tsx'
+import { formatMillis, termColor } from '../../components/format.ts'
+import { PaperSectionLink } from '../../components/Section.tsx'
+import { SentenceText } from '../../components/Telling.tsx'
+import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
+import { Countdown } from '../panels/Countdown.tsx'
+import { resolveUpcomingEvent } from '../upcoming/upcoming-events.ts'
+import {
+  buildEventListWindow,
+  type EventListFilter,
+  type EventListRow,
+  findLeaderTermAt,
+  PAST_ROWS_UNDER_LOAD,
+  type EventListWindow as StoryLines,
+} from './rows.ts'
+import { useAutoScroll } from './use-auto-scroll.ts'
+import './event-list.css'
+
+/** Number of scheduled events shown after the last recorded one. */
+const PREVIEW_ROW_COUNT = 3
+/** Number of facts that "Show earlier" adds. */
+const PAGE_SIZE = 40
+/** At this slowdown or more, playback also shows routine facts and scheduled events. */
+const READABLE_SLOWDOWN = 50
+
+/** Side panel that lists past events as sentences, marks the current one, and previews those that follow. */
+export function EventListPanel() {
+  const frame = useThrottledRunState((state) => state.frame)
+  const [filter, setFilter] = useState<EventListFilter>('all')
+  if (frame === null) return <p className="panel events-loading">The cluster is being started…</p>
+  return (
+    <div className="events">
+      <EventList frame={frame} filter={filter} />
+      <fieldset className="events-filter">
+        <legend className="visually-hidden">What is listed</legend>
+        <FilterButton
+          filter="main"
+          label="Main"
+          title="Only what a lecture stops at"
+          current={filter}
+          onSelect={setFilter}
+        />
+        <FilterButton
+          filter="all"
+          label="All"
+          title="The smaller steps too"
+          current={filter}
+          onSelect={setFilter}
+        />
+      </fieldset>
+    </div>
+  )
+}
+
+interface FilterButtonProps {
+  readonly filter: EventListFilter
+  readonly label: string
+  readonly title: string
+  readonly current: EventListFilter
+  readonly onSelect: (filter: EventListFilter) => void
+}
+
+function FilterButton({ filter, label, title, current, onSelect }: FilterButtonProps) {
+  return (
+    <Button
+      small
+      variant="quiet"
+      title={title}
+      aria-pressed={filter === current}
+      onClick={() => onSelect(filter)}
+    >
+      {label}
+    </Button>
+  )
+}
+
+function EventList({ frame, filter }: { frame: Frame; filter: EventListFilter }) {
+  const run = useRun()
+  const playing = useThrottledRunState((state) => state.playing)
+  const slow = useThrottledRunState((state) => state.slowdown >= READABLE_SLOWDOWN)
+  const expandCurrent = !playing || (filter === 'all' && slow)
+  /** Absolute index of the first fact shown while the user has scrolled away; `null` while auto-scrolling. */
+  const [pinnedAt, setPinnedAt] = useState<number | null>(null)
+  const upTo = run.records.factsUpTo(frame.events)
+  const isLoading = run.records.lacksFactsUpTo(frame.events)
+  const from = pinnedAt === null ? null : Math.max(0, pinnedAt - run.records.forgotten.facts)
+  const pastRows = getThrottledRunStores(run).isCrowded() ? PAST_ROWS_UNDER_LOAD : undefined
+  const list = buildEventListWindow(
+    run.records.facts,
+    upTo,
+    frame,
+    filter,
+    expandCurrent,
+    from,
+    isLoading,
+    pastRows,
+  )
+  const atFrontier = upTo === run.records.facts.length && frame.end === null && !list.cut
+  if (list.rows.length === 0 && !isLoading) return <EmptyState frame={frame} />
+  return (
+    <ScrollingRows
+      list={list}
+      frame={frame}
+      playing={playing}
+      atFrontier={atFrontier}
+      setPinnedAt={setPinnedAt}
+    />
+  )
+}
+
+interface ScrollingRowsProps {
+  readonly list: StoryLines
+  readonly frame: Frame
+  readonly playing: boolean
+  readonly atFrontier: boolean
+  readonly setPinnedAt: Dispatch<SetStateAction<number | null>>
+}
+
+/** The past and future rows, as two lists in one scroll container. */
+function ScrollingRows({ list, frame, playing, atFrontier, setPinnedAt }: ScrollingRowsProps) {
+  const run = useRun()
+  const { forgotten } = run.records
+  const { rows, first, more, gap, cut } = list
+  const scroller = useRef<HTMLDivElement>(null)
+  const { away, setAway, onScroll, inView } = useAutoScroll(scroller, frame.events, playing, cut)
+  useLayoutEffect(
+    () => setPinnedAt((old) => (away ? (old ?? forgotten.facts + first) : null)),
+    [away, first, forgotten, setPinnedAt],
+  )
+  const pastEnd = rows.findLastIndex(({ tense }) => tense !== 'ahead') + 1
+  const last = cut ? undefined : rows[pastEnd - 1]
+  // Under load every row changes on each update, so render only the visible ones and reuse their elements.
+  const recyclesRows = getThrottledRunStores(run).isCrowded() && !away
+  const pastStart = recyclesRows ? Math.max(0, pastEnd - inView.past) : 0
+  const renderRow = (row: EventListRow, i: number, lines: readonly EventListRow[]) => (
+    <EventRow
+      key={recyclesRows ? `place ${i}` : row.key}
+      event={row.event}
+      at={row.at}
+      cause={row.cause}
+      sentence={row.sentence}
+      color={leaderColor(run, row)}
+      tense={row.tense}
+      latest={row === last}
+      showCauseLink={row.event === last?.event && lines[i - 1]?.event !== row.event}
+    />
+  )
+  const showEarlier = () => {
+    setAway(true)
+    setPinnedAt(forgotten.facts + Math.max(0, first - PAGE_SIZE))
+  }
+  return (
+    <>
+      <div className="events-container">
+        <div
+          ref={scroller}
+          className="events-lists"
+          data-scrolled-away={away ? '' : undefined}
+          onScroll={onScroll}
+        >
+          <ol className="events-list" aria-label="What happened">
+            {more && (
+              <li className="events-more">
+                {gap ? (
+                  'Loading what came before…'
+                ) : (
+                  <button type="button" className="panel-link" onClick={showEarlier}>
+                    Show earlier
+                  </button>
+                )}
+              </li>
+            )}
+            {rows.slice(pastStart, pastEnd).map(renderRow)}
+          </ol>
+          <ol
+            className="events-list"
+            aria-label="What follows"
+            hidden={pastEnd === rows.length && !atFrontier}
+          >
+            {rows.slice(pastEnd, playing && !away ? pastEnd + inView.ahead : undefined).map(renderRow)}
+            {atFrontier && <UpcomingPreview frame={frame} />}
+          </ol>
+        </div>
+      </div>
+      {away && (
+        <Button small className="events-back" onClick={() => setAway(false)}>
+          Back to now
+        </Button>
+      )}
+    </>
+  )
+}
+
+function UpcomingPreview({ frame }: { frame: Frame }) {
+  const script = useThrottledRunState((state) => state.scenario.script)
+  const isTooFast = useThrottledRunState(({ playing, slowdown }) => playing && slowdown < READABLE_SLOWDOWN)
+  if (isTooFast)
+    return <li className="events-more events-hint">Pause or slow down to see what comes next.</li>
+  // Keyed by position, because updating text is cheaper than remounting rows ten times a second.
+  return frame.upcoming.slice(0, PREVIEW_ROW_COUNT).map((next, i) => {
+    const ahead = resolveUpcomingEvent(next, script)
+    return ahead && <PreviewRow key={i} at={next.at} sentence={describeUpcomingEvent(ahead)} />
+  })
+}
+
+function EmptyState({ frame }: { frame: Frame }) {
+  const run = useRun()
+  return (
+    <div className="panel">
+      <div className="panel-empty">
+        <p>
+          <b>Nothing yet.</b>
+          Each server waits for a random time. The first one to time out starts an election.
+        </p>
+        <Button small onClick={() => seekToEvent(run, frame.events + 1)}>
+          Go to the first event
+        </Button>
+      </div>
+    </div>
+  )
+}
+
+function leaderColor(run: Run, { server, event }: EventListRow): string | null {
+  if (server === null) return null
+  const term = findLeaderTermAt(run.records.conditions, server, event)
+  return term === null ? null : termColor(term)
+}
+
+export interface EventRowProps {
+  readonly event: number
+  readonly at: number
+  readonly cause: number
+  readonly sentence: EventSentence
+  /** The term color if the row's server was a leader at the time, otherwise `null`. */
+  readonly color: string | null
+  readonly tense: EventListRow['tense']
+  /** Whether this is the last row at or before the playhead. */
+  readonly latest: boolean
+  /** Shows the "why?" button, which seeks to the event's cause. */
+  readonly showCauseLink: boolean
+}
+
+/** A recorded fact with its time, subject and paper reference. Clicking it seeks to the event. */
+export const EventRow = memo(function StoryRow(props: EventRowProps) {
+  const run = useRun()
+  const { event, at, cause, sentence, color, tense, latest, showCauseLink } = props
+  return (
+    <li
+      className="events-row"
+      data-tense={tense}
+      data-importance={sentence.weight}
+      data-latest={latest ? '' : undefined}
+      aria-current={tense === 'now' ? 'step' : undefined}
+    >
+      <time>
+        {formatMillis(at)}
+        <span className="visually-hidden"> ms</span>
+      </time>
+      <span className="events-actor" style={color === null ? undefined : { color }}>
+        {sentence.subject}
+      </span>
+      <button
+        type="button"
+        className="events-seek"
+        tabIndex={latest ? 0 : -1}
+        onClick={() => seekToEvent(run, event + 1)}
+        onKeyDown={moveRowFocus}
+      >
+        <SentenceText sentence={sentence} />
+      </button>
+      {showCauseLink && cause >= 0 && (
+        <button
+          type="button"
+          className="events-why"
+          title="Go to the event that led to this one"
+          onClick={() => seekToEvent(run, cause + 1)}
+        >
+          why?
+        </button>
+      )}
+      {sentence.rule !== null && (
+        <PaperSectionLink className="events-section" rule={sentence.rule} tabIndex={latest ? 0 : -1} />
+      )}
+    </li>
+  )
+})
+
+/** A scheduled event with a countdown. */
+export const PreviewRow = memo(function ComingRow({ at, sentence }: { at: number; sentence: EventSentence }) {
+  return (
+    <li className="events-row" data-tense="ahead">
+      <time>
+        <span className="events-delay">in </span>
+        <Countdown at={at} />
+      </time>
+      <span className="events-actor">{sentence.subject}</span>
+      <span className="events-text">
+        <SentenceText sentence={sentence} />
+      </span>
+    </li>
+  )
+})
+
+/** Moves focus between rows with the arrow keys, so that Tab can skip the list. */
+function moveRowFocus(event: KeyboardEvent<HTMLElement>): void {
+  if (event.key !== 'ArrowDown' && event.key !== 'ArrowUp') return
+  const lists = event.currentTarget.closest('.events-lists')
+  const buttons = [...(lists?.querySelectorAll<HTMLElement>('.events-seek') ?? [])]
+  const next = buttons[buttons.indexOf(event.currentTarget) + (event.key === 'ArrowDown' ? 1 : -1)]
+  if (next === undefined) return
+  event.preventDefault()
+  next.focus()
+}

@@ -1,0 +1,180 @@
+import { ChevronRight, SlidersHorizontal } from 'lucide-react'
+import { type FormEvent, useId, useState } from 'react'
+import { describeLinkSettings } from '../../../content/narration/settings.ts'
+import { formatNodeName, micros, type ServerId } from '../../../core/base/ids.ts'
+import type { LinkSettings } from '../../../core/simulation/settings.ts'
+import type { Frame } from '../../../engine/protocol/protocol.ts'
+import { addIntervention } from '../../../services/actions/edit.ts'
+import { Button } from '../../components/Button.tsx'
+import { useRun } from '../../hooks/run-context.ts'
+import { listServerLinks } from '../actions/server-actions.ts'
+
+interface Props {
+  readonly frame: Frame
+  readonly server: ServerId
+}
+
+/** Lists a server's links in both directions, with controls to cut, restore or configure each. */
+export function ServerLinksSection({ frame, server }: Props) {
+  const [open, setOpen] = useState<string | null>(null)
+  const links = listServerLinks(frame, server)
+  const cuts = links.filter(({ isCut }) => isCut).length
+  return (
+    <details className="inspector-links">
+      <summary>
+        <ChevronRight aria-hidden="true" /> Links{' '}
+        <small>{cuts === 0 ? 'none cut' : `${cuts} of ${links.length} cut`}</small>
+      </summary>
+      <ul>
+        {links.map(({ from, to, isCut }) => {
+          const key = `${formatNodeName(from)} → ${formatNodeName(to)}`
+          const own = frame.links.find((link) => link.from === from && link.to === to)?.settings ?? null
+          return (
+            <LinkRow
+              key={key}
+              name={key}
+              from={from}
+              to={to}
+              cut={isCut}
+              own={own}
+              cluster={frame.settings}
+              open={open === key}
+              onOpen={() => setOpen(open === key ? null : key)}
+            />
+          )
+        })}
+      </ul>
+    </details>
+  )
+}
+
+interface LinkRowProps {
+  readonly name: string
+  readonly from: ServerId
+  readonly to: ServerId
+  readonly cut: boolean
+  /** This link's overrides, or `null` if it uses the cluster's settings. */
+  readonly own: LinkSettings | null
+  readonly cluster: LinkSettings
+  readonly open: boolean
+  readonly onOpen: () => void
+}
+
+function LinkRow({ name, from, to, cut, own, cluster, open, onOpen }: LinkRowProps) {
+  const run = useRun()
+  return (
+    <li>
+      <span className="mono inspector-link-name">{name}</span>
+      <span className="inspector-link-state" data-cut={cut ? '' : undefined}>
+        {cut ? 'cut' : own === null ? 'works' : describeLinkSettings(own)}
+      </span>
+      <Button
+        small
+        onClick={() => addIntervention(run, { kind: cut ? 'Mend' : 'Cut', from, to })}
+        aria-label={`${cut ? 'Repair' : 'Cut'} ${name}`}
+      >
+        {cut ? 'Repair' : 'Cut'}
+      </Button>
+      <Button small variant="quiet" label={`Settings of ${name}`} aria-expanded={open} onClick={onOpen}>
+        <SlidersHorizontal />
+      </Button>
+      {open && <LinkForm from={from} to={to} own={own} cluster={cluster} onDone={onOpen} />}
+    </li>
+  )
+}
+
+interface LinkFormProps {
+  readonly from: ServerId
+  readonly to: ServerId
+  readonly own: LinkSettings | null
+  readonly cluster: LinkSettings
+  readonly onDone: () => void
+}
+
+type Key = keyof LinkSettings
+
+/** `scale` converts display units (ms, percent) to stored units (µs, parts per million). */
+const FIELDS: readonly { key: Key; label: string; unit: string; scale: number; min: number; max: number }[] =
+  [
+    { key: 'latencyMin', label: 'Shortest latency', unit: 'ms', scale: 1000, min: 0.1, max: 60_000 },
+    { key: 'latencyMax', label: 'Longest latency', unit: 'ms', scale: 1000, min: 0.1, max: 60_000 },
+    { key: 'loss', label: 'Dropped', unit: '%', scale: 10_000, min: 0, max: 100 },
+    { key: 'duplicate', label: 'Duplicated', unit: '%', scale: 10_000, min: 0, max: 100 },
+    {
+      key: 'reorder',
+      label: 'Delayed past later messages',
+      unit: '%',
+      scale: 10_000,
+      min: 0,
+      max: 100,
+    },
+  ]
+
+/** Edits the settings for one direction of a link and applies them as one intervention. */
+export function LinkForm({ from, to, own, cluster, onDone }: LinkFormProps) {
+  const run = useRun()
+  const id = useId()
+  const settings = own ?? cluster
+  const onSubmit = (event: FormEvent<HTMLFormElement>) => {
+    event.preventDefault()
+    addIntervention(run, {
+      kind: 'SetLink',
+      from,
+      to,
+      settings: parseLinkSettings(new FormData(event.currentTarget), settings),
+    })
+    onDone()
+  }
+  const reset = () => {
+    addIntervention(run, { kind: 'SetLink', from, to, settings: null })
+    onDone()
+  }
+  return (
+    <form className="inspector-link-form" onSubmit={onSubmit}>
+      {FIELDS.map(({ key, label, unit, scale, min, max }) => (
+        <label key={key} htmlFor={`${id}${key}`}>
+          <span>{label}</span>
+          <input
+            id={`${id}${key}`}
+            className="panel-input small"
+            name={key}
+            type="number"
+            inputMode="decimal"
+            min={min}
+            max={max}
+            step="any"
+            required
+            defaultValue={settings[key] / scale}
+          />
+          <span>{unit}</span>
+        </label>
+      ))}
+      <span className="panel-actions">
+        <button type="submit" className="button primary small">
+          Apply
+        </button>
+        {own !== null && (
+          <Button small onClick={reset}>
+            Use the cluster’s settings
+          </Button>
+        )}
+      </span>
+    </form>
+  )
+}
+
+function parseLinkSettings(data: FormData, old: LinkSettings): LinkSettings {
+  const value = (key: Key): number => {
+    const field = FIELDS.find((candidate) => candidate.key === key)
+    const number = Number(data.get(key))
+    return field === undefined || Number.isNaN(number) ? old[key] : Math.round(number * field.scale)
+  }
+  const [min, max] = [value('latencyMin'), value('latencyMax')]
+  return {
+    latencyMin: micros(Math.min(min, max)),
+    latencyMax: micros(Math.max(min, max)),
+    loss: value('loss'),
+    duplicate: value('duplicate'),
+    reorder: value('reorder'),
+  }
+}

@@ -1,0 +1,18 @@
+import { expect, test } from 'vitest'
+import { logIndex, serverId, term } from '../../../core/base/ids.ts'
+import type { ServerFrame } from '../../../engine/protocol/protocol.ts'
+import { findCatchUpLeader } from './ServerStateSections.tsx'
+
+const leader = (id: number, in_: number, learner: number, state: ServerFrame['state'] = 'up') =>
+  ({
+    id: serverId(id),
+    state,
+    currentTerm: term(in_),
+    office: { change: { learners: [serverId(learner)], round: in_, upTo: logIndex(7) } },
+  }) as unknown as ServerFrame
+
+test('finds the live leader with the highest term that is catching up a learner (Thesis §4.2.1)', () => {
+  const servers = [leader(1, 1, 4), leader(2, 3, 4), leader(3, 4, 4, 'down')]
+  expect(findCatchUpLeader({ servers }, serverId(4))).toEqual({ id: 2, round: 3, upTo: 7 })
+  expect(findCatchUpLeader({ servers }, serverId(5))).toBe(null)
+})

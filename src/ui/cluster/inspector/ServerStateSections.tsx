@@ -1,0 +1,388 @@
+import { HardDrive, MemoryStick } from 'lucide-react'
+import type { ReactNode } from 'react'
+import { formatNodeName, type LogIndex, type Micros, type ServerId } from '../../../core/base/ids.ts'
+import { isVoter, majoritySize } from '../../../core/raft/configuration.ts'
+import type { Frame, LeaderStateFrame, ServerFrame } from '../../../engine/protocol/protocol.ts'
+import { formatDurationMs, termColor } from '../../components/format.ts'
+import { Countdown, ElapsedTime } from '../panels/Countdown.tsx'
+import { formatServerRanges } from '../selectors/members.ts'
+
+/** Shows the "Persistent state on all servers" from Figure 2 of the Raft paper. */
+export function PersistentStateSection({ frame, server }: { frame: Frame; server: ServerFrame }) {
+  const { currentTerm, votedFor, lastIndex, lastTerm, diskLatency, writing } = server
+  const latency = diskLatency ?? frame.settings.diskLatency
+  return (
+    <section>
+      <h3>
+        <HardDrive aria-hidden="true" /> {writing === null ? 'On disk' : 'On disk, or being written'}{' '}
+        <small>
+          {writing === null
+            ? 'currentTerm, votedFor and log[] survive a crash'
+            : 'what is written survives a crash'}
+        </small>
+      </h3>
+      <dl className="inspector-fields">
+        <Field name="currentTerm">
+          <TermValue term={currentTerm} />
+        </Field>
+        <Field name="votedFor">{nameOrNone(votedFor)}</Field>
+        <Field name="lastLogIndex">{lastIndex}</Field>
+        <Field name="lastLogTerm">
+          <TermValue term={lastTerm} />
+        </Field>
+        {latency > 0 && (
+          <Field name="disk latency">
+            {formatDurationMs(latency)}
+            {diskLatency !== null && <small>this disk only</small>}
+          </Field>
+        )}
+      </dl>
+    </section>
+  )
+}
+
+/**
+ * Shows the "Volatile state on all servers" from Figure 2 of the Raft paper, plus the role, timer and clock
+ * rate.
+ */
+export function VolatileStateSection({ frame, server }: { frame: Frame; server: ServerFrame }) {
+  const { role, leaderId, commitIndex, lastApplied, clockRate, state } = server
+  const lost = state === 'down' ? 'lost in the crash; this is what it restarts with' : 'lost in a crash'
+  return (
+    <section>
+      <h3>
+        <MemoryStick aria-hidden="true" /> In memory <small>{lost}</small>
+      </h3>
+      <dl className="inspector-fields">
+        <Field name="role">{role}</Field>
+        <Field name="leaderId">{nameOrNone(leaderId)}</Field>
+        <Field name="commitIndex">{commitIndex}</Field>
+        <Field name="lastApplied">{lastApplied}</Field>
+        <Field name="election timer">
+          <ElectionTimer server={server} />
+        </Field>
+        <Field name="clock">{clockRate / 10} %</Field>
+        <LeaderHeardField frame={frame} server={server} />
+      </dl>
+    </section>
+  )
+}
+
+function ElectionTimer({ server: { state, role, electionDue } }: { server: ServerFrame }) {
+  if (state === 'down') return 'off'
+  if (state === 'paused') return 'stopped'
+  if (role === 'leader' || electionDue === Infinity) return 'none'
+  return (
+    <>
+      <Countdown at={electionDue} />
+      <small>left</small>
+    </>
+  )
+}
+
+/** Shows the contents of the server's state machine. */
+export function KeyValueStoreSection({ server: { store, lastApplied } }: { server: ServerFrame }) {
+  return (
+    <section>
+      <h3>
+        Key-value store <small>the result of entries 1 to lastApplied</small>
+      </h3>
+      {store.length === 0 ? (
+        <p className="inspector-empty">{lastApplied === 0 ? 'Empty: no entry is applied yet.' : 'Empty.'}</p>
+      ) : (
+        <ul className="inspector-store">
+          {store.map(([key, value]) => (
+            <li key={key}>
+              <b>{key}</b> = {value}
+            </li>
+          ))}
+        </ul>
+      )}
+    </section>
+  )
+}
+
+function TermValue({ term }: { term: number }) {
+  return term === 0 ? '0' : <b style={{ color: termColor(term) }}>{term}</b>
+}
+
+const nameOrNone = (id: ServerId | null): string => (id === null ? 'none' : formatNodeName(id))
+
+/** Shows the server's snapshot and any snapshot that it is receiving (Raft §7). */
+export function SnapshotSection({ server: { snapshot, incoming } }: { server: ServerFrame }) {
+  if (snapshot === null && incoming === null) return null
+  return (
+    <section>
+      <h3>
+        Snapshot{' '}
+        <small>
+          {snapshot === null
+            ? 'incomplete, so still in memory'
+            : 'on disk, replaces the entries up to its last one'}
+        </small>
+      </h3>
+      <dl className="inspector-fields">
+        {snapshot !== null && (
+          <>
+            <Field name="lastIncludedIndex">{snapshot.lastIncludedIndex}</Field>
+            <Field name="lastIncludedTerm">
+              <b style={{ color: termColor(snapshot.lastIncludedTerm) }}>{snapshot.lastIncludedTerm}</b>
+            </Field>
+            <Field name="size">{snapshot.bytes} B</Field>
+            <Field name="store">
+              {snapshot.store.length === 0
+                ? 'empty'
+                : snapshot.store.map(([key, value]) => `${key} = ${value}`).join(', ')}
+            </Field>
+            <Field name="sessions">{snapshot.sessions}</Field>
+            <Field name="voters">{formatServerRanges(snapshot.voters)}</Field>
+          </>
+        )}
+        {incoming !== null && (
+          <Field name="received">
+            {incoming.received} of {incoming.bytes} B
+            <small>of the leader’s snapshot, up to entry {incoming.lastIncludedIndex}</small>
+          </Field>
+        )}
+      </dl>
+    </section>
+  )
+}
+
+/** Shows the disk write in progress, if any (Thesis §10.2.1). */
+export function PendingWriteSection({ server }: { server: ServerFrame }) {
+  const { writing, state, lastIndex } = server
+  if (writing === null) return null
+  const { until, durableIndex, durableTerm, held } = writing
+  return (
+    <section>
+      <h3>
+        Being written to disk <small>a crash now loses it</small>
+      </h3>
+      <dl className="inspector-fields">
+        <Field name="done in">{state === 'up' ? <Countdown at={until} /> : 'stopped'}</Field>
+        <Field name="log on disk">
+          up to {durableIndex}
+          <small>of {lastIndex}</small>
+        </Field>
+        <Field name="term on disk">{durableTerm}</Field>
+        <Field name="held">
+          {held}
+          <small>{held === 1 ? 'message waits' : 'messages wait'} for this write</small>
+        </Field>
+      </dl>
+    </section>
+  )
+}
+
+/** Shows the server's cluster configuration (Raft §6). Hidden until membership changes. */
+export function MembershipSection({ frame, server }: { frame: Frame; server: ServerFrame }) {
+  const { members, leaderState, id } = server
+  const { index, voters, next, committed } = members
+  const catchUpLeader = findCatchUpLeader(frame, id)
+  const isInitial = index === 0 && voters.length === frame.servers.length
+  if (isInitial && leaderState?.change == null) return null
+  const source = voters.length === 0 ? 'not known yet' : 'as the cluster started'
+  const change = leaderState?.change ?? null
+  return (
+    <section>
+      <h3>
+        Members{' '}
+        <small>
+          {index === 0 ? source : `set by entry ${index}, ${committed ? 'committed' : 'not committed here'}`}
+          {next !== null && '; decisions need majorities of both C-old and C-new'}
+        </small>
+      </h3>
+      <dl className="inspector-fields">
+        {voters.length === 0 ? (
+          <Field name="voters">none known</Field>
+        ) : (
+          <VoterSetField name={next === null ? 'voters' : 'C-old'} set={voters} />
+        )}
+        {next !== null && <VoterSetField name="C-new" set={next} />}
+        <Field name="its own vote">{describeOwnVote(isVoter(members, id), catchUpLeader !== null)}</Field>
+        {catchUpLeader !== null && (
+          <Field name="learns from">
+            {formatNodeName(catchUpLeader.id)}
+            <small>
+              round {catchUpLeader.round}, up to entry {catchUpLeader.upTo}
+            </small>
+          </Field>
+        )}
+        {change !== null && (
+          <>
+            <Field name="learners">
+              {formatServerRanges(change.learners)}
+              <small>round {change.round}</small>
+            </Field>
+            <Field name="round ends at">entry {change.upTo}</Field>
+            <Field name="target">{formatServerRanges(change.target)}</Field>
+            <Field name="abandoned in">
+              <Deadline at={change.due} server={server} />
+            </Field>
+          </>
+        )}
+      </dl>
+    </section>
+  )
+}
+
+function describeOwnVote(counts: boolean, learns: boolean): string {
+  if (counts) return 'counts'
+  return learns ? 'none yet' : 'none: not a member'
+}
+
+const VoterSetField = ({ name, set }: { name: string; set: readonly ServerId[] }) => (
+  <Field name={name}>
+    {formatServerRanges(set)}
+    <small>
+      majority {majoritySize(set)} of {set.length}
+    </small>
+  </Field>
+)
+
+/** Shows a leader's lease, CheckQuorum timer, batch, leadership transfer and pending reads, if any. */
+export function LeaderStateSection({ server }: { server: ServerFrame }) {
+  const { leaderState } = server
+  if (leaderState === null || server.state === 'down') return null
+  const fields = leaderFields(leaderState, server)
+  if (fields.length === 0 && leaderState.reads.length === 0) return null
+  return (
+    <section>
+      <h3>
+        In office <small>in memory, leaders only</small>
+      </h3>
+      <dl className="inspector-fields">
+        {fields.map(([name, value]) => (
+          <Field key={name} name={name}>
+            {value}
+          </Field>
+        ))}
+        {leaderState.reads.map(({ client, serial, key, index }) => (
+          <Field key={`${client} ${serial}`} name={`get ${key}`}>
+            {index === null ? 'held' : `readIndex ${index}`}
+            <small>
+              {index === null
+                ? 'until an entry of its own term is committed'
+                : `for ${formatNodeName(client)}, until ${describeQuorum(server)} answers`}
+            </small>
+          </Field>
+        ))}
+      </dl>
+    </section>
+  )
+}
+
+/** Joint consensus requires a majority of both sets (Raft §6). */
+const describeQuorum = ({ members }: ServerFrame): string =>
+  members.next === null ? 'a majority' : 'a majority of C-old and one of C-new'
+
+function leaderFields(office: LeaderStateFrame, server: ServerFrame): [string, ReactNode][] {
+  const { transfer, leaseUntil, quorumDue, batchDue, batchFrom } = office
+  const fields: [string, ReactNode][] = []
+  const until = (at: Micros) => <Deadline at={at} server={server} />
+  if (leaseUntil !== null) fields.push(['lease left', until(leaseUntil)])
+  if (quorumDue !== Infinity) fields.push(['CheckQuorum in', until(quorumDue)])
+  if (batchDue !== Infinity) {
+    const collected = server.lastIndex - batchFrom + 1
+    fields.push([
+      'batch',
+      <>
+        {collected}
+        <small>
+          {collected === 1 ? 'entry' : 'entries'}, sent in {until(batchDue)}
+        </small>
+      </>,
+    ])
+  }
+  if (transfer !== null) {
+    const what = transfer.told ? 'TimeoutNow was sent' : 'its log catches up first'
+    fields.push([
+      'hands over to',
+      <>
+        {formatNodeName(transfer.to)}
+        <small>{what}; new commands wait</small>
+      </>,
+    ])
+    fields.push(['abandoned in', until(transfer.due)])
+  }
+  return fields
+}
+
+const Deadline = ({ at, server: { state } }: { at: Micros; server: ServerFrame }) =>
+  state === 'up' ? <Countdown at={at} /> : 'stopped'
+
+/**
+ * Time since the server heard from a leader. It rejects candidates for one election timeout afterward (Thesis
+ * §4.2.3, §9.6).
+ */
+export function LeaderHeardField({ frame, server }: { frame: Frame; server: ServerFrame }) {
+  const { preVote, checkQuorum, reads } = frame.settings
+  const { heardAt, role, state } = server
+  const matters = preVote || checkQuorum || reads === 'lease'
+  if (!matters || role === 'leader' || state === 'down' || heardAt < 0) return null
+  return (
+    <Field name="leader heard">
+      <ElapsedTime at={heardAt} />
+      <small>
+        ago; for {formatDurationMs(frame.settings.electionTimeoutMin)} it refuses other candidates
+      </small>
+    </Field>
+  )
+}
+
+/** Shows the client sessions in the server's state machine (Thesis §6.3). */
+export function SessionsSection({ server: { sessions } }: { server: ServerFrame }) {
+  if (sessions.length === 0) return null
+  return (
+    <section>
+      <h3>
+        Sessions <small>the same on all servers that applied the same entries</small>
+      </h3>
+      <dl className="inspector-fields">
+        {sessions.map(({ session, client, usedAt, answers }) => (
+          <Field key={session} name={`session ${session}`}>
+            {formatNodeName(client)}
+            <small>
+              last used by entry {usedAt}; answers kept:{' '}
+              {answers.length === 0 ? 'none' : answers.map((serial) => `#${serial}`).join(' ')}
+            </small>
+          </Field>
+        ))}
+      </dl>
+    </section>
+  )
+}
+
+interface CatchUpLeader {
+  readonly id: ServerId
+  readonly round: number
+  readonly upTo: LogIndex
+}
+
+/**
+ * Returns the highest-term leader that is catching up `learner` (Thesis §4.2.1), or `null` if there is none.
+ */
+export function findCatchUpLeader(
+  { servers }: Pick<Frame, 'servers'>,
+  learner: ServerId,
+): CatchUpLeader | null {
+  const leaders = servers
+    .filter(
+      ({ state, leaderState }) =>
+        state !== 'down' && leaderState?.change?.learners.includes(learner) === true,
+    )
+    .sort((a, b) => b.currentTerm - a.currentTerm)
+  const [first] = leaders
+  const change = first?.leaderState?.change
+  return first === undefined || change == null
+    ? null
+    : { id: first.id, round: change.round, upTo: change.upTo }
+}
+
+export const Field = ({ name, children }: { name: string; children: ReactNode }) => (
+  <div>
+    <dt>{name}</dt>
+    <dd>{children}</dd>
+  </div>
+)

@@ -1,0 +1,373 @@
+import { Crown } from 'lucide-react'
+import { type CSSProperties, memo, type PointerEvent, type ReactNode, useEffect, useRef } from 'react'
+import { listLeaders } from '../../../analysis/queries/cluster.ts'
+import { logIndex } from '../../../core/base/ids.ts'
+import type { Frame, PeerFrame, ServerFrame } from '../../../engine/protocol/protocol.ts'
+import { selectAndInspect } from '../../../services/selection/selection.ts'
+import { Button } from '../../components/Button.tsx'
+import { formatServerName, termColor } from '../../components/format.ts'
+import { useMediaQuery } from '../../hooks/media-query.ts'
+import { useRun, useRunState, useThrottledRunState } from '../../hooks/run-context.ts'
+import { useElementSize } from '../../hooks/use-element-size.ts'
+import { serializeHighlightedEntries, useHighlightTargets } from '../caption/highlights.ts'
+import { getMembershipStatus, type MembershipStatus } from '../selectors/members.ts'
+import { useStableServersSelector } from '../selectors/stable-servers.ts'
+import {
+  activateLogCell,
+  findClickedLogCell,
+  type LogCellPosition,
+  logCellElementId,
+  logOffsetStyle,
+  useLogKeyboardNavigation,
+} from './cell-navigation.ts'
+import { LogRow } from './LogRow.tsx'
+import {
+  computeFittedLogSizes,
+  computeLogSizes,
+  countLogColumns,
+  countVisibleLogColumns,
+  hasSingleLineCells,
+  logSizesToCssVariables,
+  OVERSCAN_COLUMNS,
+  PRESENTATION_LOG_COLUMNS,
+} from './sizes.ts'
+import { type LogScrollState, useLogScroll } from './use-log-scroll.ts'
+import './log-matrix.css'
+import './large.css'
+import './single-line.css'
+
+interface Props {
+  /** Scales the matrix up for presentation mode. */
+  readonly large?: boolean
+  /** Simplified for lessons: fits the whole log and hides the commitIndex, nextIndex and matchIndex markers. */
+  readonly plain?: boolean
+}
+
+/** Shows all logs with a row per server and a column per index, as in Figure 7 of the Raft paper. */
+export function LogMatrix({ large = false, plain = false }: Props) {
+  const isWaiting = useRunState(({ frame }) => frame === null)
+  return (
+    <section className={large ? 'logs large' : 'logs'} aria-labelledby="logs-title">
+      {isWaiting ? <Waiting /> : <Matrix large={large} plain={plain} />}
+    </section>
+  )
+}
+
+function Waiting() {
+  return (
+    <>
+      <Heading />
+      <p className="logs-empty">Waiting for the first moment of the simulation.</p>
+    </>
+  )
+}
+
+const NOTE = 'colour is the term; filled is committed'
+
+function Heading({ children }: { children?: ReactNode }) {
+  return (
+    <div className="logs-header">
+      <h2 id="logs-title">Logs</h2>
+      <span className="logs-note" title={NOTE}>
+        {NOTE}
+      </span>
+      {children}
+    </div>
+  )
+}
+
+/** Explains the nextIndex and matchIndex markers. */
+function MarkerLegend({ isPipelined }: { isPipelined: boolean }) {
+  return (
+    <span className="logs-legend" title="What the leader keeps of each follower: nextIndex and matchIndex">
+      <i className="next" /> next
+      {isPipelined && (
+        <>
+          <i className="next probe" /> probing
+        </>
+      )}
+      <i className="match" /> match
+    </span>
+  )
+}
+
+/** Makes the table a focusable ARIA grid. */
+const gridAttributes = (active: string | undefined) =>
+  ({ role: 'grid', tabIndex: 0, 'aria-activedescendant': active }) as const
+
+function Matrix({ large, plain }: Required<Props>) {
+  const run = useRun()
+  const servers = useRunState(useStableServersSelector())
+  const isPipelined = useRunState(({ frame }) => frame !== null && frame.settings.pipeline > 0)
+  const hasEnded = useRunState(({ frame }) => frame?.end != null)
+  const view = useRef<HTMLDivElement>(null)
+  const track = useRef<HTMLTableElement>(null)
+  const { width } = useElementSize(view, { width: 560 }, 'parent')
+  const selected = useRunState(({ selection }) => (selection?.kind === 'server' ? selection.server : 0))
+  const isLow = useMediaQuery('(max-height: 760px) and (min-width: 901px)')
+  const hasInitialLogs = useRunState(({ scenario }) => scenario.initial !== null)
+  const longest = Math.max(...servers.map((server) => server.lastIndex))
+  // When presenting a scenario that starts with long logs, show only the terms.
+  const termsOnly = large && hasInitialLogs && longest >= PRESENTATION_LOG_COLUMNS
+  const sizes =
+    plain && !large
+      ? computeFittedLogSizes(width, servers.length, longest, isLow)
+      : { ...computeLogSizes(width, servers.length, { large, terms: termsOnly, low: isLow }), termsOnly }
+  const visible = countVisibleLogColumns(width, sizes)
+  const columns = countLogColumns(longest, width, sizes)
+  const total = sizes.names + columns * sizes.column
+  const scroll = useLogScroll(view, track, sizes.column, Math.max(0, total - width))
+  const { isAtHead } = scroll
+  const firstShown = Math.floor(scroll.left / sizes.column) + 1
+  const leader = latestLeader(servers)
+  const markerSource = plain ? null : leader
+  const compacted = Math.max(...servers.map(({ snapshot }) => snapshot?.lastIncludedIndex ?? 0))
+
+  useEffect(() => {
+    const first = isAtHead ? 'head' : logIndex(Math.max(1, firstShown - OVERSCAN_COLUMNS))
+    run.player.setLogWindow({ first, columns: visible + OVERSCAN_COLUMNS * (isAtHead ? 1 : 2) })
+  }, [isAtHead, firstShown, visible, run.player.setLogWindow])
+
+  const reveal = ({ index }: LogCellPosition) => {
+    const start = (index - 1) * sizes.column
+    const end = start + sizes.column - (width - sizes.names)
+    const at = scroll.left
+    if (start < at || end > at) scroll.scrollTo(start < at ? start : end)
+  }
+  const highlights = useHighlightTargets()
+  const { active, isActiveHere, onKey } = useLogKeyboardNavigation(servers, firstShown, reveal)
+  return (
+    <>
+      <Heading>
+        {isAtHead && markerSource !== null && markerSource.peers.length > 0 && (
+          <MarkerLegend isPipelined={isPipelined} />
+        )}
+        {!isAtHead && (
+          <Button small className="logs-follow" onClick={() => scroll.scrollTo(columns * sizes.column)}>
+            Follow the head
+          </Button>
+        )}
+      </Heading>
+      <div
+        className={`logs-frame${plain ? ' plain' : ''}${sizes.termsOnly ? ' terms-only' : hasSingleLineCells(sizes) ? ' compact' : ''}`}
+        style={logSizesToCssVariables(sizes) as CSSProperties}
+      >
+        <div className="logs-names">
+          {servers.map((server) => (
+            <RowHeader
+              key={server.id}
+              id={server.id}
+              state={server.state}
+              term={server === leader ? server.currentTerm : 0}
+              standing={getMembershipStatus(servers, server).standing}
+              isSelected={server.id === selected}
+              plain={plain}
+            />
+          ))}
+        </div>
+        <div className="logs-view" ref={view}>
+          <table
+            className={longest === 0 ? 'logs-grid empty' : 'logs-grid'}
+            ref={track}
+            {...gridAttributes(
+              active !== null && isActiveHere ? logCellElementId(active.server, active.index) : undefined,
+            )}
+            aria-labelledby="logs-title"
+            aria-rowcount={servers.length + 1}
+            aria-colcount={columns}
+            style={{
+              width:
+                (visible >= columns
+                  ? columns
+                  : Math.ceil(columns / COLUMN_GROWTH_STEP) * COLUMN_GROWTH_STEP) * sizes.column,
+            }}
+            onKeyDown={onKey}
+            onClick={(event) => {
+              const cell = findClickedLogCell(event)
+              if (cell !== null) activateLogCell(run, servers, cell)
+            }}
+          >
+            <thead>
+              <IndexHeader first={firstShown} columns={visible} column={sizes.column} last={columns} />
+            </thead>
+            <tbody>
+              {servers.map((server) => (
+                <LogRow
+                  key={server.id}
+                  server={server}
+                  peer={findPeer(markerSource, server.id)}
+                  isPipelined={isPipelined}
+                  column={sizes.column}
+                  pitch={sizes.pitch}
+                  isLow={hasSingleLineCells(sizes)}
+                  left={(firstShown - 1) * sizes.column}
+                  visible={visible}
+                  active={active?.server === server.id ? active.index : null}
+                  highlighted={serializeHighlightedEntries(highlights, server.id)}
+                />
+              ))}
+            </tbody>
+          </table>
+        </div>
+        {longest === 0 && (
+          <p className="logs-empty">
+            {hasEnded
+              ? 'No entries were made.'
+              : run.isRecorded
+                ? 'No entries yet.'
+                : 'No entries yet: send a command.'}
+          </p>
+        )}
+      </div>
+      {visible >= columns ? (
+        SCROLLBAR_PLACEHOLDER
+      ) : (
+        <Scrollbar
+          scroll={scroll}
+          visibleFraction={visible / columns}
+          width={width}
+          compacted={compacted / columns}
+        />
+      )}
+    </>
+  )
+}
+
+/** A scrollable table grows by this many columns at a time, because each resize triggers layout. */
+const COLUMN_GROWTH_STEP = 64
+
+/** Reserves the scrollbar's space while the whole log fits. */
+const SCROLLBAR_PLACEHOLDER = <div className="logs-overview" data-idle="true" />
+
+interface IndexHeaderProps {
+  readonly first: number
+  readonly columns: number
+  readonly column: number
+  readonly last: number
+}
+
+/** The header row of log indexes. */
+export const IndexHeader = memo(function Indexes({ first, columns, column, last }: IndexHeaderProps) {
+  const from = Math.max(1, first - OVERSCAN_COLUMNS)
+  const to = Math.min(last, first + columns + OVERSCAN_COLUMNS)
+  return (
+    <tr className="logs-indexes" aria-rowindex={1}>
+      {Array.from({ length: Math.max(0, to - from + 1) }, (_, i) => from + i).map((index) => (
+        <th
+          key={index}
+          className="logs-index"
+          scope="col"
+          aria-colindex={index}
+          style={logOffsetStyle((index - 1) * column)}
+        >
+          {index}
+        </th>
+      ))}
+    </tr>
+  )
+})
+
+interface RowHeaderProps {
+  readonly id: ServerFrame['id']
+  readonly state: ServerFrame['state']
+  /** The server's term if it is the latest leader, otherwise 0. */
+  readonly term: number
+  readonly standing: MembershipStatus
+  readonly isSelected: boolean
+  /** Omits nextIndex and matchIndex from the label. */
+  readonly plain: boolean
+}
+
+/** The server name at the start of a row. Clicking it selects the server. */
+export const RowHeader = memo(function RowName({
+  id,
+  state,
+  term,
+  standing,
+  isSelected,
+  plain,
+}: RowHeaderProps) {
+  const run = useRun()
+  const label = useThrottledRunState(({ frame }) => describeLog(frame, id, plain))
+  const tag = standing === 'learner' || standing === 'outside' ? standing : null
+  return (
+    <button
+      type="button"
+      className={tag === null ? `logs-name ${state}` : `logs-name ${state} tagged`}
+      aria-label={label}
+      aria-pressed={isSelected}
+      title={label}
+      style={term > 0 ? { color: termColor(term) } : undefined}
+      onClick={() => selectAndInspect(run, { kind: 'server', server: id })}
+    >
+      {formatServerName(id)}
+      {term > 0 && <Crown fill="currentColor" />}
+      {state === 'paused' && <span className="logs-paused" />}
+      {tag !== null && <small>{tag}</small>}
+    </button>
+  )
+})
+
+/** Summarizes a server's log for the tooltip and for screen readers. */
+function describeLog(frame: Frame | null, id: ServerFrame['id'], plain: boolean): string {
+  const server = frame?.servers.find((one) => one.id === id)
+  if (frame === null || server === undefined) return formatServerName(id)
+  const { state, lastIndex, commitIndex, snapshot } = server
+  const leader = latestLeader(frame.servers)
+  const peer = plain ? null : findPeer(leader, id)
+  const role =
+    state === 'down'
+      ? ', crashed'
+      : `${state === 'paused' ? ', paused' : ''}${server === leader ? ', leader' : ''}`
+  const base = snapshot === null ? '' : `snapshot up to ${snapshot.lastIncludedIndex}, `
+  const entries = `entries ${(snapshot?.lastIncludedIndex ?? 0) + 1} to ${lastIndex}`
+  const length =
+    lastIndex === 0
+      ? 'no entries'
+      : `${base}${lastIndex === snapshot?.lastIncludedIndex ? '' : `${entries}, `}committed up to ${commitIndex}`
+  const known = peer === null ? '' : `, nextIndex ${peer.nextIndex}, matchIndex ${peer.matchIndex}`
+  return `${formatServerName(id)}${role}: ${length}${known}`
+}
+
+/** Returns the leader with the highest term, or `null` if there is none. */
+export const latestLeader = (servers: readonly ServerFrame[]): ServerFrame | null =>
+  listLeaders(servers)[0] ?? null
+
+export const findPeer = (leader: ServerFrame | null, id: ServerFrame['id']): PeerFrame | null =>
+  leader?.peers.find((peer) => peer.id === id) ?? null
+
+interface ScrollbarProps {
+  readonly scroll: LogScrollState
+  readonly visibleFraction: number
+  /** Track width in CSS pixels. */
+  readonly width: number
+  /** Fraction of the log that the latest snapshot covers. */
+  readonly compacted: number
+}
+
+const MIN_THUMB_PX = 28
+
+/**
+ * A pointer-only scrollbar that also shows the compacted range. Keyboard users scroll through the grid
+ * itself.
+ */
+export function Scrollbar({ scroll, visibleFraction, width, compacted }: ScrollbarProps) {
+  const length = Math.max(MIN_THUMB_PX, Math.round(visibleFraction * width))
+  const offset = scroll.maxLeft <= 0 ? 0 : (scroll.left / scroll.maxLeft) * (width - length)
+  const onDrag = (event: PointerEvent<HTMLDivElement>) => {
+    if (event.buttons !== 1) return
+    event.currentTarget.setPointerCapture(event.pointerId)
+    const { left, width } = event.currentTarget.getBoundingClientRect()
+    const at = ((event.clientX - left) / width - visibleFraction / 2) / Math.max(1e-9, 1 - visibleFraction)
+    scroll.scrollTo(Math.max(0, Math.min(1, at)) * scroll.maxLeft)
+  }
+
+  return (
+    <div className="logs-overview" aria-hidden="true" onPointerDown={onDrag} onPointerMove={onDrag}>
+      <span>
+        {compacted > 0 && <i style={{ width: `${(100 * compacted).toFixed(2)}%` }} />}
+        <b style={{ width: length, marginLeft: offset }} />
+      </span>
+    </div>
+  )
+}

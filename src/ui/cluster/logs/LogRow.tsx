@@ -1,0 +1,296 @@
+import { type CSSProperties, memo } from 'react'
+import type { EntryPayload } from '../../../core/raft/commands.ts'
+import { formatEntryPayload } from '../../../core/raft/format-command.ts'
+import type { LogEntry } from '../../../core/raft/log.ts'
+import type { PeerFrame, ServerFrame } from '../../../engine/protocol/protocol.ts'
+import { formatServerName, termColor } from '../../components/format.ts'
+import { formatCompactConfiguration } from '../selectors/members.ts'
+import { logCellElementId, logOffsetStyle } from './cell-navigation.ts'
+import './cells.css'
+import './cell-variants.css'
+
+export interface LogRowProps {
+  readonly server: ServerFrame
+  /** The leader's replication state for this server; `null` hides the nextIndex and matchIndex markers. */
+  readonly peer: PeerFrame | null
+  /** Whether pipelining is on, so that probing differs from replicating (Thesis §10.2.2). */
+  readonly isPipelined: boolean
+  /** Column width in CSS pixels. `pitch` is the row height. */
+  readonly column: number
+  readonly pitch: number
+  /** Puts the command beside the term, for cells too short for two lines. */
+  readonly isLow: boolean
+  /** Scroll offset in CSS pixels, rounded down to a whole column. */
+  readonly left: number
+  /** Number of visible columns. */
+  readonly visible: number
+  /** The log index that has keyboard focus. */
+  readonly active: number | null
+  /** Space-separated log indexes to highlight. */
+  readonly highlighted: string
+}
+
+/** One server's row in the log matrix. */
+export const LogRow = memo(function Row(props: LogRowProps) {
+  const { server, peer, isPipelined, column, pitch, isLow, left, active, highlighted } = props
+  const highlightedIndexes = highlighted.split(' ').map(Number)
+  const { id, state, commitIndex, pendingTruncationIndex, entries, lastIndex, snapshot, incoming, writing } =
+    server
+  const durable = writing?.durableIndex ?? lastIndex
+  return (
+    <tr
+      className={`logs-row ${state}`}
+      aria-rowindex={id + 1}
+      aria-label={formatServerName(id)}
+      style={{ height: pitch }}
+    >
+      {isScrolledPast(props) && (
+        <td
+          className="logs-behind"
+          style={{ left: left + column + 4 }}
+        >{`← ends with entry ${lastIndex}`}</td>
+      )}
+      {(snapshot !== null || incoming !== null) && <SnapshotCells {...props} />}
+      {entries.map((entry) => (
+        <Cell
+          key={entry.index}
+          server={id}
+          index={entry.index}
+          term={entry.term}
+          text={payloadText(entry.command)}
+          kind={entry.command.kind}
+          isWritten={entry.index <= durable}
+          status={
+            entry.index <= commitIndex
+              ? 'committed'
+              : isDoomed(entry, pendingTruncationIndex)
+                ? 'doomed'
+                : 'open'
+          }
+          column={column}
+          isLow={isLow}
+          isActive={active === entry.index}
+          isHighlighted={highlightedIndexes.includes(entry.index)}
+        />
+      ))}
+      {commitIndex > 0 && <IndexMarker kind="commit" x={commitIndex * column} />}
+      {peer !== null && (
+        <IndexMarker
+          kind={isPipelined && peer.mode === 'probe' ? 'next probe' : 'next'}
+          x={(peer.nextIndex - 0.5) * column}
+        />
+      )}
+      {peer !== null && peer.matchIndex > 0 && (
+        <IndexMarker kind="match" x={(peer.matchIndex - 0.5) * column} />
+      )}
+    </tr>
+  )
+}, arePropsEqual)
+
+/** Compares only the state that the row displays. */
+function arePropsEqual(a: LogRowProps, b: LogRowProps): boolean {
+  return (
+    a.column === b.column &&
+    a.pitch === b.pitch &&
+    a.isLow === b.isLow &&
+    a.active === b.active &&
+    a.highlighted === b.highlighted &&
+    ((a.left === b.left && a.visible === b.visible) || (!dependsOnScroll(a) && !dependsOnScroll(b))) &&
+    a.server.snapshot?.lastIncludedIndex === b.server.snapshot?.lastIncludedIndex &&
+    a.server.incoming?.received === b.server.incoming?.received &&
+    a.server.incoming?.lastIncludedIndex === b.server.incoming?.lastIncludedIndex &&
+    a.server.writing?.durableIndex === b.server.writing?.durableIndex &&
+    a.server.state === b.server.state &&
+    a.server.commitIndex === b.server.commitIndex &&
+    a.server.pendingTruncationIndex === b.server.pendingTruncationIndex &&
+    a.server.lastIndex === b.server.lastIndex &&
+    a.peer?.nextIndex === b.peer?.nextIndex &&
+    a.peer?.mode === b.peer?.mode &&
+    a.isPipelined === b.isPipelined &&
+    a.peer?.matchIndex === b.peer?.matchIndex &&
+    a.server.entries === b.server.entries
+  )
+}
+
+/** Whether the log ends to the left of the viewport. */
+const isScrolledPast = ({
+  server: { lastIndex },
+  column,
+  left,
+}: Pick<LogRowProps, 'server' | 'column' | 'left'>): boolean => lastIndex > 0 && lastIndex * column <= left
+
+/** Whether the row has content that sticks to the viewport's left edge. */
+const dependsOnScroll = (props: LogRowProps): boolean =>
+  isScrolledPast(props) || props.server.snapshot !== null || props.server.incoming !== null
+
+const isDoomed = ({ index }: LogEntry, doomedFrom: number | null): boolean =>
+  doomedFrom !== null && index >= doomedFrom
+
+type CellStatus = 'committed' | 'open' | 'doomed'
+
+const STATUS_LABELS: Readonly<Record<CellStatus, string>> = {
+  committed: 'committed',
+  open: 'not committed here',
+  doomed: 'about to be erased',
+}
+
+const payloadText = (payload: EntryPayload): string =>
+  payload.kind === 'Configuration'
+    ? formatCompactConfiguration(payload.configuration)
+    : formatEntryPayload(payload)
+
+/** Label prefixes for entries that are not client commands. */
+const PAYLOAD_PREFIXES: Partial<Readonly<Record<EntryPayload['kind'], string>>> = {
+  NoOp: '',
+  OpenSession: 'opens a ',
+  Configuration: 'members ',
+}
+
+/** Commands up to this length always fit in a cell. */
+const MAX_UNCLIPPED_CHARS = 3
+/** Characters that fit when a configuration is shown below or beside the term. */
+const MAX_CONFIGURATION_CHARS = { below: 7, beside: 6 } as const
+
+/** Shortens a configuration that does not fit. The cell's tooltip has the full text. */
+function abbreviateConfiguration(text: string, isLow: boolean): string {
+  if (text.length <= MAX_CONFIGURATION_CHARS[isLow ? 'beside' : 'below']) return text
+  if (text.includes('+')) return 'joint'
+  return isLow ? text : 'members'
+}
+
+interface CellProps {
+  readonly server: number
+  readonly index: number
+  readonly term: number
+  readonly text: string
+  readonly kind: EntryPayload['kind']
+  readonly status: CellStatus
+  /** Whether the entry is on this server's disk. */
+  readonly isWritten: boolean
+  readonly column: number
+  readonly isLow: boolean
+  readonly isActive: boolean
+  readonly isHighlighted: boolean
+}
+
+const Cell = memo(function Cell(props: CellProps) {
+  const { server, index, term, text, kind, status, isWritten, column, isLow, isActive, isHighlighted } = props
+  const shown = kind === 'Configuration' ? abbreviateConfiguration(text, isLow) : text
+  const label = `${formatServerName(server)}, entry ${index}: ${PAYLOAD_PREFIXES[kind] ?? ''}${text}, term ${term}, ${STATUS_LABELS[status]}${isWritten ? '' : ', not on its disk yet'}`
+  return (
+    <td
+      className={`logs-cell ${status}${text.length > MAX_UNCLIPPED_CHARS ? ' long' : ''}${isWritten ? '' : ' unwritten'}${kind in PAYLOAD_PREFIXES ? ' internal' : ''}${isActive ? ' active' : ''}${isHighlighted ? ' highlighted' : ''}`}
+      id={logCellElementId(server, index)}
+      aria-colindex={index}
+      aria-label={label}
+      title={label}
+      data-server={server}
+      data-index={index}
+      style={
+        {
+          ...logOffsetStyle((index - 1) * column),
+          '--logs-term': termColor(term),
+          '--logs-digits': `${term}`.length,
+          '--logs-letters': shown.length,
+        } as CSSProperties
+      }
+    >
+      <i>{term}</i>
+      <b>{shown}</b>
+    </td>
+  )
+})
+
+const IndexMarker = memo(function Mark({
+  kind,
+  x,
+}: {
+  kind: 'commit' | 'next' | 'next probe' | 'match'
+  x: number
+}) {
+  return <td className={`logs-mark ${kind}`} style={logOffsetStyle(x)} aria-hidden="true" />
+})
+
+interface SnapshotCellsProps {
+  readonly server: ServerFrame
+  /** The column width and the scroll offset, in CSS pixels. */
+  readonly column: number
+  readonly left: number
+  /** Number of visible columns. */
+  readonly visible: number
+  /** The log index that has the keyboard focus. */
+  readonly active: number | null
+}
+
+/** The server's snapshot and the progress of any incoming snapshot (Raft §7). */
+export function SnapshotCells(props: SnapshotCellsProps) {
+  const { server, column, left } = props
+  const { snapshot, incoming, lastIndex } = server
+  return (
+    <>
+      {snapshot !== null && snapshot.lastIncludedIndex * column > left && (
+        <SnapshotCell {...props} snapshot={snapshot} />
+      )}
+      {incoming !== null && (
+        <td
+          className="logs-incoming"
+          style={{ left: Math.max(left + column, lastIndex * column) + 3, width: 4 * column - 6 }}
+          title={`Receives a snapshot up to entry ${incoming.lastIncludedIndex}`}
+        >
+          <s style={{ width: `${(100 * incoming.received) / Math.max(1, incoming.bytes)}%` }} />
+          {`snapshot to ${incoming.lastIncludedIndex}: ${incoming.received}/${incoming.bytes} B`}
+        </td>
+      )}
+    </>
+  )
+}
+
+/** A snapshot can span very many columns, so only this many are drawn left of the viewport. */
+const SNAPSHOT_OVERSCAN_COLUMNS = 6
+
+/** A block that spans the compacted entries. Its last column looks like the last included entry. */
+function SnapshotCell({
+  server,
+  snapshot,
+  column,
+  left,
+  visible,
+  active,
+}: SnapshotCellsProps & { snapshot: NonNullable<ServerFrame['snapshot']> }) {
+  const { lastIncludedIndex: last, lastIncludedTerm: term, bytes } = snapshot
+  const from = Math.max(0, left - SNAPSHOT_OVERSCAN_COLUMNS * column)
+  // If the block's end is scrolled out of view, its label sticks to the left edge.
+  const isCut = last * column > left + visible * column
+  const label = `${formatServerName(server.id)}: snapshot of entries 1 to ${last}, the last of term ${term}, ${bytes} bytes`
+  return (
+    <td
+      className={active === last ? 'logs-snapshot active' : 'logs-snapshot'}
+      id={logCellElementId(server.id, last)}
+      aria-colindex={last}
+      aria-label={label}
+      title={label}
+      data-server={server.id}
+      data-index={last}
+      style={
+        {
+          left: from,
+          width: last * column - from - 3,
+          '--logs-term': termColor(term),
+          '--logs-digits': `${term}`.length,
+          '--logs-letters': `…${last}`.length,
+          '--logs-inset': isCut ? `${left - from + 8}px` : undefined,
+        } as CSSProperties
+      }
+    >
+      <span className={isCut ? 'cut' : undefined}>
+        {isCut ? `snapshot to ${last}, term ${term}` : last > 2 && 'snapshot'}
+      </span>
+      {!isCut && (
+        <div>
+          <i>{term}</i>
+          <b>…{last}</b>
+        </div>
+      )}
+    </td>
+  )
+}

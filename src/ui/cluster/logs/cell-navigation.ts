@@ -1,0 +1,110 @@
+import { type CSSProperties, type KeyboardEvent, type MouseEvent, useState } from 'react'
+import { logIndex, serverId } from '../../../core/base/ids.ts'
+import type { Run } from '../../../engine/client/run/run.ts'
+import type { ServerFrame } from '../../../engine/protocol/protocol.ts'
+import { seekToEntryOrigin } from '../../../services/actions/navigate.ts'
+import { toggleStepHighlight } from '../../../services/tour/stops.ts'
+import { registeredFeatures } from '../../extensions/registry.ts'
+import { useRun } from '../../hooks/run-context.ts'
+
+/**
+ * Tracks the focused log cell and returns the grid's key handler. Focus starts at index `firstShown`;
+ * `reveal` must scroll a cell into view.
+ */
+export function useLogKeyboardNavigation(
+  servers: readonly ServerFrame[],
+  firstShown: number,
+  reveal: (cell: LogCellPosition) => void,
+) {
+  const run = useRun()
+  const [active, setActive] = useState<LogCellPosition | null>(null)
+  const onKey = (event: KeyboardEvent) => {
+    if (event.target !== event.currentTarget || event.altKey || event.ctrlKey || event.metaKey) return
+    if (event.key === 'Enter' && active !== null) activateLogCell(run, servers, active)
+    else {
+      const from = active ?? { server: 1, index: firstShown }
+      const cell = findLogCellAfterKey(event.key, from, active === null, servers)
+      if (cell === null) return
+      setActive(cell)
+      reveal(cell)
+    }
+    event.preventDefault()
+    event.stopPropagation()
+  }
+  const entries = active === null ? [] : (servers[active.server - 1]?.entries ?? [])
+  return { active, isActiveHere: entries.some(({ index }) => index === active?.index), onKey }
+}
+
+/** Identifies a cell of the log matrix by server ID and log index. */
+export interface LogCellPosition {
+  readonly server: number
+  readonly index: number
+}
+
+/** Returns the DOM ID of the log matrix cell for a server and log index. */
+export const logCellElementId = (server: number, index: number): string => `log-${server}-${index}`
+
+/** Returns the style that offsets an element `x` CSS pixels from the start of its log row. */
+export const logOffsetStyle = (x: number) => ({ '--logs-x': `${x}px` }) as CSSProperties
+
+/** Returns the log cell under a click, or `null` if the click missed all cells. */
+export function findClickedLogCell(event: MouseEvent): LogCellPosition | null {
+  const cell = event.target instanceof Element ? event.target.closest<HTMLElement>('[data-index]') : null
+  if (cell === null) return null
+  return { server: Number(cell.dataset['server']), index: Number(cell.dataset['index']) }
+}
+
+/**
+ * Handles a click or Enter on a log cell by seeking to when the server got the entry. The pointing tool and
+ * features' click handlers take precedence.
+ */
+export function activateLogCell(
+  run: Run,
+  servers: readonly ServerFrame[],
+  { server, index }: LogCellPosition,
+): void {
+  if (run.state.getState().tool === 'point')
+    return toggleStepHighlight(run, { kind: 'entry', server: serverId(server), index: logIndex(index) })
+  const entry = servers[server - 1]?.entries.find((one) => one.index === index)
+  if (entry !== undefined && registeredFeatures().some((feature) => feature.onLogEntryClick?.(run, entry)))
+    return
+  const isSnapshot = index === servers[server - 1]?.snapshot?.lastIncludedIndex
+  const what = isSnapshot ? 'its snapshot' : `entry ${index}`
+  void seekToEntryOrigin(run, serverId(server), logIndex(index), what)
+}
+
+/**
+ * Returns the cell to focus after a navigation key, or `null` for any other key. With `isFirstKey`, arrow
+ * keys focus the given cell instead of moving.
+ */
+export function findLogCellAfterKey(
+  key: string,
+  { server, index }: LogCellPosition,
+  isFirstKey: boolean,
+  servers: readonly ServerFrame[],
+): LogCellPosition | null {
+  const by = isFirstKey ? 0 : 1
+  const clampToLog = (row: number, at: number): LogCellPosition | null => {
+    const target = servers[Math.max(1, Math.min(servers.length, row)) - 1]
+    if (target === undefined) return null
+    // A snapshot is a single cell at its last included index.
+    const first = target.snapshot?.lastIncludedIndex ?? 1
+    return { server: target.id, index: Math.max(first, Math.min(target.lastIndex, at)) }
+  }
+  switch (key) {
+    case 'ArrowLeft':
+      return clampToLog(server, index - by)
+    case 'ArrowRight':
+      return clampToLog(server, index + by)
+    case 'ArrowUp':
+      return clampToLog(server - by, index)
+    case 'ArrowDown':
+      return clampToLog(server + by, index)
+    case 'Home':
+      return clampToLog(server, 1)
+    case 'End':
+      return clampToLog(server, Infinity)
+    default:
+      return null
+  }
+}

@@ -1,0 +1,142 @@
+import { useLayoutEffect } from 'react'
+import { describeFact } from '../../../content/narration/facts/describe-fact.ts'
+import { describeViolation } from '../../../content/narration/safety/safety.ts'
+import { toPlainText } from '../../../content/narration/sentence.ts'
+import type { SafetyViolation } from '../../../core/check/properties.ts'
+import type { Run } from '../../../engine/client/run/run.ts'
+import type { Frame } from '../../../engine/protocol/protocol.ts'
+import { undoEdit } from '../../../services/actions/edit.ts'
+import { seekToEvent, startPlayback } from '../../../services/actions/navigate.ts'
+import { setReplayMismatchWarning } from '../../../services/sharing/strayed.ts'
+import {
+  findLastBrokenRuleFact,
+  isGuaranteeViolatedAt,
+  shouldShowViolation,
+} from '../../../services/tour/broken.ts'
+import { isPresenting, useUiState } from '../../../services/ui-state/page.ts'
+import { Button } from '../../components/Button.tsx'
+import { formatMillis, formatServerName } from '../../components/format.ts'
+import { useRun, useRunState } from '../../hooks/run-context.ts'
+import { useTour } from '../../hooks/use-tour.ts'
+import { logCellElementId } from '../logs/cell-navigation.ts'
+import { showPanel } from '../panels/show-panel.ts'
+import { logIndexesInViolation, serversInViolation } from '../selectors/violations.ts'
+import '../../errors/failure.css'
+
+/**
+ * Banner that explains a violation or halt at the current event and offers to go back or continue. Otherwise
+ * it shows the replay mismatch warning, if any.
+ */
+export function ViolationBanner() {
+  const run = useRun()
+  const frame = useRunState((state) => state.frame)
+  const tour = useTour((now) => now)
+  const canUndo = useRunState((state) => state.undoable.length > 0)
+  const replayMismatch = useRunState((state) => state.strayed)
+  const presenting = useUiState(isPresenting)
+  const playing = useRunState((state) => state.playing)
+  if (frame === null || (frame.end === null && frame.violation === null)) {
+    if (replayMismatch === null) return null
+    return (
+      <div className="run-end replay-mismatch" role="status">
+        <p>{replayMismatch}</p>
+        <Button small onClick={() => setReplayMismatchWarning(run, null)}>
+          Understood
+        </Button>
+      </div>
+    )
+  }
+  if (!shouldShowViolation(frame, tour)) return null
+  const stopsPlayback = isGuaranteeViolatedAt(frame)
+  // Playback can pass a violation: the settings may allow it, the user may have continued, or a worse one may
+  // follow.
+  if (frame.end === null && playing) return null
+  return (
+    <div
+      className={stopsPlayback ? 'run-end' : 'run-end replay-mismatch'}
+      role={stopsPlayback ? 'alert' : 'status'}
+    >
+      <ViolationOutlines violation={frame.violation} servers={frame.servers} />
+      <p>
+        {stopsPlayback && <b>{frame.end === null ? 'Play stops here.' : 'The run stops here.'}</b>}{' '}
+        {bannerSentences(run, frame).join(' ')}
+      </p>
+      <div className="failure-actions">
+        <Button small onClick={() => seekToEvent(run, frame.events - 1)}>
+          Previous event
+        </Button>
+        {canUndo && (
+          <Button small onClick={() => undoEdit(run)}>
+            Undo the last intervention
+          </Button>
+        )}
+        {frame.end === null && (
+          <Button small onClick={() => startPlayback(run)}>
+            Go on
+          </Button>
+        )}
+        {!presenting && (
+          <Button small onClick={() => showPanel('safety')}>
+            Details
+          </Button>
+        )}
+      </div>
+    </div>
+  )
+}
+
+/** Describes the violation, followed by the rule breach that led to it or else by why it matters. */
+function bannerSentences(run: Run, frame: Frame): readonly string[] {
+  const { violation, end } = frame
+  if (violation !== null) {
+    const [what, why] = describeViolation(violation)
+    const breach = findLastBrokenRuleFact(run, frame)
+    return [
+      what,
+      breach === null ? why : `At ${formatMillis(breach.at)} ms, ${toPlainText(describeFact(breach.fact))}`,
+    ]
+  }
+  return end === null || end.fact === null ? [] : [toPlainText(describeFact(end.fact))]
+}
+
+/**
+ * Outlines the servers and log cells involved in a violation. It injects a stylesheet, so the stage and log
+ * components need not know about violations. A compacted entry maps to its snapshot's cell.
+ */
+export function ViolationOutlines({ violation, servers }: Pick<Frame, 'violation' | 'servers'>) {
+  const rules = violation === null ? '' : outlineRules(violation, servers)
+  // The Content Security Policy blocks <style> elements.
+  useLayoutEffect(() => {
+    const sheet = new CSSStyleSheet()
+    sheet.replaceSync(rules)
+    document.adoptedStyleSheets.push(sheet)
+    return () => {
+      document.adoptedStyleSheets = document.adoptedStyleSheets.filter((one) => one !== sheet)
+    }
+  }, [rules])
+  return null
+}
+
+function outlineRules(violation: SafetyViolation, servers: Frame['servers']): string {
+  const rules = serversInViolation(violation).flatMap((id) => {
+    const glyph = `.server[aria-label^="${formatServerName(id)},"]`
+    return [
+      `${glyph} .server-halo{stroke:var(--bad);stroke-width:4;stroke-dasharray:12 5;opacity:1 !important}`,
+      `.logs-names > :nth-child(${id}){color:var(--bad) !important;text-decoration:underline;text-decoration-thickness:2px}`,
+      ...logIndexesInViolation(violation).flatMap((index) => cellRules(servers[id - 1], index, glyph)),
+    ]
+  })
+  return rules.join('')
+}
+
+function cellRules(server: Frame['servers'][number] | undefined, index: number, glyph: string): string[] {
+  if (server === undefined) return []
+  const { id, lastIndex, snapshot } = server
+  const cell = logCellElementId(id, Math.max(index, snapshot?.lastIncludedIndex ?? 0))
+  const fromEnd = lastIndex - index + 1
+  const inTail = `${glyph} .server-tail > rect:nth-last-of-type(${fromEnd}){stroke:var(--bad) !important;stroke-width:3.4}`
+  return [
+    `#${cell}{outline:3px solid var(--bad);outline-offset:1px;z-index:2}`,
+    ...(fromEnd > 0 ? [inTail] : []),
+  ]
+}

@@ -1,0 +1,25 @@
+import type { ClientId } from '../../../core/base/ids.ts'
+import type { ScenarioSelection } from '../../../core/scenario/scenario.ts'
+import type { ClientOperation } from '../../../core/simulation/clients.ts'
+import type { FactRecord } from '../../../core/simulation/columns.ts'
+import type { MessageId } from '../../../core/simulation/script.ts'
+import type { Run } from '../../../engine/client/run/run.ts'
+
+/** Whether `selection` refers to the given message. */
+export function isMessageSelected(selection: ScenarioSelection | null, name: MessageId): boolean {
+  return selection?.kind === 'message' && isSameMessageId(selection.message, name)
+}
+
+/** Compares two message IDs by value. A duplicate has a different ID from its original. */
+export const isSameMessageId = (a: MessageId, b: MessageId): boolean =>
+  a.from === b.from && a.to === b.to && a.n === b.n && a.copy === b.copy
+
+/** Whether an operation is a read that missed a write acknowledged before the read was sent. */
+export function isStaleRead(run: Run, client: ClientId, { cause, command }: ClientOperation): boolean {
+  if (command.kind !== 'Get') return false
+  for (let i = run.records.factsUpTo(cause); run.records.facts[i]?.event === cause; i++) {
+    const { fact } = run.records.facts[i] as FactRecord
+    if (fact.kind === 'ClientAnswered' && fact.client === client) return fact.stale
+  }
+  return false
+}

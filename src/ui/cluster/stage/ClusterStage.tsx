@@ -1,0 +1,306 @@
+import {
+  type CSSProperties,
+  type PointerEvent,
+  useEffect,
+  useLayoutEffect,
+  useMemo,
+  useRef,
+  useState,
+} from 'react'
+import { formatMessageTitle } from '../../../content/narration/messages.ts'
+import { requestRedraw } from '../../../engine/client/run/frame-loop.ts'
+import type { Run } from '../../../engine/client/run/run.ts'
+import type { Frame, Position } from '../../../engine/protocol/protocol.ts'
+import { canEditRun } from '../../../services/actions/edit.ts'
+import { pauseUntilNextEdit } from '../../../services/actions/hold.ts'
+import { cancelSeekAndPause } from '../../../services/actions/navigate.ts'
+import { countUnsafeSettings } from '../../../services/actions/unsafe.ts'
+import { selectAndInspect, setSelection } from '../../../services/selection/selection.ts'
+import { toggleStepHighlight } from '../../../services/tour/stops.ts'
+import { getErrorMessage } from '../../../services/ui-state/faults.ts'
+import { isPresenting, useUiState } from '../../../services/ui-state/page.ts'
+import { Button } from '../../components/Button.tsx'
+import { formatInteger } from '../../components/format.ts'
+import { FatalErrorScreen } from '../../errors/Failure.tsx'
+import { RunErrorBoundary } from '../../errors/Guard.tsx'
+import { ToastErrorBoundary } from '../../errors/Part.tsx'
+import { reducedMotionQuery } from '../../hooks/media-query.ts'
+import { useRun, useRunState } from '../../hooks/run-context.ts'
+import { useElementSize } from '../../hooks/use-element-size.ts'
+import { describeRequiredMajority } from '../selectors/members.ts'
+import { ClusterStatusChips } from './ClusterStatusChips.tsx'
+import { findMessageAtPoint } from './canvas/message-glyphs.ts'
+import {
+  findLinkAtPoint,
+  LiveClusterDiagram,
+  type SideBySideStageOptions,
+} from './diagram/LiveClusterDiagram.tsx'
+import { MIN_FONT_SIZE_PX } from './layout/glyph-metrics.ts'
+import {
+  computeStageLayout,
+  defaultStageInsets,
+  interpolateStageLayout,
+  NARROW_STAGE_WIDTH_PX,
+  presentationMinFontSize,
+  presentationStageInsets,
+  type StageLayout,
+} from './layout/stage-layout.ts'
+import { StageAnimationLayer } from './StageAnimationLayer.tsx'
+import { StageLegend } from './StageLegend.tsx'
+import { ServerToolbar } from './toolbars/ServerToolbar.tsx'
+import { StageToolbar } from './toolbars/StageToolbar.tsx'
+import './stage.css'
+import './seek-progress.css'
+
+interface Props {
+  /** Lesson mode: hides the tools, and clicking a server answers a question. */
+  readonly isLesson?: boolean
+  /** Set if this is one of two stages shown side by side. */
+  readonly beside?: SideBySideStageOptions | null
+}
+
+/**
+ * The main view of the current run: servers, animated messages, status chips and tools. Shows an error with
+ * recovery options if rendering or simulation fails.
+ */
+export function ClusterStage({ isLesson = false, beside = null }: Props) {
+  const failure = useRunState(({ status }) => (status.kind === 'failed' ? status.message : null))
+  return (
+    <>
+      <RunErrorBoundary fallback={(error) => <FatalErrorScreen message={getErrorMessage(error)} />}>
+        <StageContent isLesson={isLesson} beside={beside} />
+      </RunErrorBoundary>
+      {failure !== null && <FatalErrorScreen message={failure} />}
+    </>
+  )
+}
+
+function StageContent({ isLesson, beside }: Required<Props>) {
+  const run = useRun()
+  const box = useRef<HTMLDivElement>(null)
+  const size = useElementSize(box, {})
+  const servers = useRunState(({ frame, scenario }) => frame?.servers.length ?? scenario.servers)
+  const presenting = useUiState(isPresenting)
+  const hasSelected = useRunState(({ selection }) => selection?.kind === 'server')
+  const hasEnded = useRunState(({ frame, strayed }) => (frame?.end ?? strayed) !== null)
+  const narrow = size.width < NARROW_STAGE_WIDTH_PX
+  const [chipsHeight, setChipsHeight] = useState(0)
+  const rows = useRunState((state) => {
+    const { frame } = state
+    if (frame === null) return 0
+    const isDisputed = describeRequiredMajority(frame.servers) !== ''
+    const isBroken = frame.end !== null || frame.safety.broken.length > 0
+    const hasChips = isDisputed || isBroken || frame.cuts.length > 0 || countUnsafeSettings(state) > 0
+    // A row of chips is 2.5 em high, including the gap.
+    if (presenting)
+      return hasChips ? Math.max(1, Math.ceil(chipsHeight / (2.5 * presentationMinFontSize()))) : 0
+    return Number((narrow ? frame.cuts.length > 0 : servers > 7) && isDisputed)
+  })
+  const [toolbarHeight, setToolbarHeight] = useState(0)
+  const isBeside = beside !== null
+  const isEditable = beside?.isOpen !== false && canEditRun(run)
+  const hidesToolbar = hasEnded || isLesson || isBeside || !canEditRun(run)
+  // Side by side, a phone has no room for chips, and a presentation needs both rings to be the same size.
+  const showsChips = !(isLesson && narrow) && !(isBeside && (narrow || presenting))
+  const target = useMemo(() => {
+    if (presenting)
+      return computeStageLayout(servers, size.width, size.height, {
+        ...presentationStageInsets(servers, showsChips ? rows : 0, presentationMinFontSize()),
+        toolbarHeight: isBeside ? Math.max(MIN_INSET_PX, toolbarHeight) : toolbarHeight,
+      })
+    const insets = defaultStageInsets(size.width, rows)
+    // Without a toolbar, the ring can extend almost to the bottom.
+    const bare = { bottom: MIN_INSET_PX, help: 0 }
+    // Side by side, only the active tool's controls need space.
+    const below = isBeside ? { ...bare, foot: toolbarHeight } : hidesToolbar ? bare : { foot: toolbarHeight }
+    // Lessons show at most the majority chip, which fits beside S1.
+    const above = isLesson || !showsChips ? { top: MIN_INSET_PX, spare: 0 } : {}
+    return computeStageLayout(servers, size.width, size.height, { ...insets, ...above, ...below })
+  }, [servers, size, presenting, rows, hidesToolbar, isBeside, isLesson, showsChips, toolbarHeight])
+  const layout = useAnimatedLayout(target, useInitialServerCount())
+  return (
+    <section
+      className={servers > 5 ? 'stage full' : 'stage'}
+      ref={box}
+      style={{ '--chip-rows': rows } as CSSProperties}
+      aria-label={beside?.label ?? 'Cluster'}
+      // Receives focus when the focused element is removed.
+      tabIndex={-1}
+      onPointerDown={(event) => handlePointerDown(run, event, layout)}
+      onPointerMove={(event) => handlePointerMove(run, event, layout)}
+    >
+      {size.width > 0 && (
+        <>
+          <LiveClusterDiagram
+            layout={layout}
+            minFontSize={presenting ? presentationMinFontSize() : MIN_FONT_SIZE_PX}
+            isLesson={isLesson}
+            beside={beside}
+          />
+          <StageAnimationLayer layout={layout} stageId={beside?.name} />
+          {hasSelected && !isLesson && isEditable && (
+            <ToastErrorBoundary>
+              <ServerToolbar layout={layout} isBeside={isBeside} />
+            </ToastErrorBoundary>
+          )}
+        </>
+      )}
+      {showsChips && <ClusterStatusChips isEditable={isEditable} onHeight={setChipsHeight} />}
+      {!isLesson && !isBeside && <StageLegend />}
+      {!isLesson && isEditable && <StageToolbar onHeight={setToolbarHeight} hideButtons={isBeside} />}
+      <SeekProgressOverlay />
+    </section>
+  )
+}
+
+/** Margin above or below the servers when there are no chips or tools. */
+const MIN_INSET_PX = 22
+
+const LAYOUT_TRANSITION_MS = 320
+
+/**
+ * Returns the displayed scenario's initial server count. After a scenario change, it updates with the first
+ * new frame.
+ */
+function useInitialServerCount(): number {
+  const run = useRun()
+  const epoch = useRunState(({ frame }) => frame?.epoch)
+  const now = () => ({ epoch, initial: run.state.getState().scenario.servers })
+  const [known, setKnown] = useState(now)
+  if (known.epoch === epoch) return known.initial
+  const next = now()
+  setKnown(next)
+  return next.initial
+}
+
+/**
+ * Animates toward the `target` layout. Jumps instead if the stage was resized or the initial server count
+ * changed.
+ */
+function useAnimatedLayout(target: StageLayout, initial: number): StageLayout {
+  const run = useRun()
+  const [shown, setShown] = useState(target)
+  const last = useRef(target)
+  const lastInitial = useRef(initial)
+  useLayoutEffect(() => {
+    const from = last.current
+    const put = (layout: StageLayout) => {
+      last.current = layout
+      setShown(layout)
+    }
+    const reducedMotion = reducedMotionQuery().matches
+    const isSame =
+      from.width === target.width && from.height === target.height && lastInitial.current === initial
+    lastInitial.current = initial
+    if (areLayoutsEqual(from, target)) return
+    if (reducedMotion || !isSame) return put(target)
+    const startedAt = performance.now()
+    return run.player.onTick(() => {
+      const fraction = Math.min(1, (performance.now() - startedAt) / LAYOUT_TRANSITION_MS)
+      put(
+        fraction === 1
+          ? target
+          : interpolateStageLayout(from, target, fraction * fraction * (3 - 2 * fraction)),
+      )
+      return fraction === 1 ? 'done' : requestRedraw()
+    })
+  }, [target, initial, run.player.onTick])
+  return shown.width === target.width && shown.height === target.height ? shown : target
+}
+
+const areLayoutsEqual = (a: StageLayout, b: StageLayout): boolean => JSON.stringify(a) === JSON.stringify(b)
+
+/** Whether the pointer is over the stage background or the diagram, rather than over a control. */
+const isOnDiagram = ({ target, currentTarget }: PointerEvent) =>
+  target === currentTarget || (target instanceof Element && target.closest('.stage-svg') !== null)
+
+function messageUnderPointer(run: Run, event: PointerEvent, layout: StageLayout) {
+  const { frame } = run.state.getState()
+  if (frame === null || !isOnDiagram(event)) return null
+  const area = event.currentTarget.getBoundingClientRect()
+  const hitRadius = event.pointerType === 'mouse' ? 16 : 26
+  const [x, y] = [event.clientX - area.left, event.clientY - area.top]
+  const reducedMotion = reducedMotionQuery().matches
+  return findMessageAtPoint(
+    frame.flights,
+    layout,
+    run.player.now,
+    x,
+    y,
+    hitRadius * Math.max(0.8, layout.scale),
+    reducedMotion,
+  )
+}
+
+function linkUnderPointer(event: PointerEvent, layout: StageLayout) {
+  const area = event.currentTarget.getBoundingClientRect()
+  return findLinkAtPoint(layout, event.clientX - area.left, event.clientY - area.top)
+}
+
+function handlePointerDown(run: Run, event: PointerEvent, layout: StageLayout): void {
+  const flight = messageUnderPointer(run, event, layout)
+  const onServer = event.target instanceof Element && event.target.closest('[role=button]') !== null
+  if (flight !== null && !onServer) {
+    // Pause, because presentation mode has no panel that would show the message after delivery.
+    if (isPresenting()) pauseUntilNextEdit(run)
+    selectAndInspect(run, { kind: 'message', message: flight.name })
+  } else if (isOnDiagram(event) && !onServer) {
+    const link = run.state.getState().tool === 'point' ? linkUnderPointer(event, layout) : null
+    if (link === null) setSelection(run, null)
+    else toggleStepHighlight(run, link)
+  }
+}
+
+function handlePointerMove(run: Run, event: PointerEvent<HTMLElement>, layout: StageLayout): void {
+  const flight = messageUnderPointer(run, event, layout)
+  event.currentTarget.style.cursor = flight === null ? '' : 'pointer'
+  const { from, to, kind } = flight?.message ?? {}
+  const name = (id = 0) => (id <= 9 ? `S${id}` : `C${id - 10}`)
+  event.currentTarget.title =
+    kind === undefined ? '' : `${formatMessageTitle(kind)}, ${name(from)} to ${name(to)}`
+}
+
+/** Seeks that finish sooner show no progress overlay. */
+const PROGRESS_DELAY_MS = 300
+
+/** Shows the progress of a long seek, with a button to stop it. */
+export function SeekProgressOverlay() {
+  const run = useRun()
+  const isSeeking = useRunState(
+    ({ status, frame }) =>
+      status.kind === 'ready' && frame?.reached === false && run.player.seekTarget !== null,
+  )
+  const [isLong, setLong] = useState(false)
+  useEffect(() => {
+    if (!isSeeking) return
+    const timer = setTimeout(() => setLong(true), PROGRESS_DELAY_MS)
+    return () => {
+      clearTimeout(timer)
+      setLong(false)
+    }
+  }, [isSeeking])
+  return isSeeking && isLong ? <Progress /> : null
+}
+
+function Progress() {
+  const run = useRun()
+  const text = useRunState(({ frame }) => progressText(run.player.seekTarget, frame))
+  return (
+    <div className="simulating">
+      <p>
+        <b role="status">Simulating …</b> <span className="tabular">{text}</span>
+      </p>
+      <Button small variant="primary" onClick={() => cancelSeekAndPause(run)}>
+        Stop
+      </Button>
+    </div>
+  )
+}
+
+function progressText(goal: Position | null, frame: Frame | null): string {
+  if (goal === null || frame === null) return ''
+  if (goal.kind === 'events') return `${formatInteger(frame.events)} of ${formatInteger(goal.events)} events`
+  return `${formatSeconds(frame.time)} of ${formatSeconds(goal.at)} s`
+}
+
+const formatSeconds = (micros: number): string => formatInteger(Math.round(micros / 100_000) / 10)

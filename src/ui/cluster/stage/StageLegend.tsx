@@ -1,0 +1,311 @@
+import { ChevronDown } from 'lucide-react'
+import { memo, type ReactNode, useSyncExternalStore } from 'react'
+import { useStore } from 'zustand'
+import { unreachable } from '../../../core/base/assert.ts'
+import type { Message } from '../../../core/raft/messages.ts'
+import { createSafeStore } from '../../../engine/client/run/create-state.ts'
+import { getThrottledRunStores } from '../../../engine/client/run/paced.ts'
+import { memoizePerRun } from '../../../engine/client/run/run.ts'
+import type { Frame } from '../../../engine/protocol/protocol.ts'
+import { isPresenting, useUiState } from '../../../services/ui-state/page.ts'
+import { candidateColor } from '../../components/format.ts'
+import { useRun, useRunState } from '../../hooks/run-context.ts'
+import './legend.css'
+
+function activeExtensions({ settings, servers, upcoming }: Frame): Extension[] {
+  const { preVote, snapshotAt, reads, checkQuorum, diskLatency } = settings
+  const isTransferring =
+    servers.some(({ leaderState }) => leaderState?.transfer != null) ||
+    upcoming.some((next) => 'flight' in next && next.flight.message.kind === 'TimeoutNow')
+  const shown: Readonly<Record<Extension, boolean>> = {
+    preVote,
+    snapshot: snapshotAt > 0 || servers.some(({ snapshot }) => snapshot !== null),
+    transfer: isTransferring,
+    lease: reads === 'lease',
+    checkQuorum: checkQuorum || reads === 'lease',
+    disk: diskLatency > 0 || servers.some((server) => (server.diskLatency ?? 0) > 0),
+  }
+  return (Object.keys(shown) as Extension[]).filter((mark) => shown[mark])
+}
+
+/** Explains the symbols on the stage. In presentation mode, it lists only those currently in use. */
+export const StageLegend = memo(function Legend() {
+  return useUiState(isPresenting) ? <PresentationLegend /> : <FullLegend />
+})
+
+function PresentationLegend() {
+  const names = useStore(getVisibleItemsStore(useRun()), (state) => state.names).split(',')
+  const extensions = useRunState(({ frame }) => (frame === null ? '' : activeExtensions(frame).join())).split(
+    ',',
+  )
+  const marks = Object.entries(EXTENSION_ITEMS).flatMap(([kind, all]) =>
+    all.filter(
+      ({ name }) =>
+        names.includes(name) || (SERVER_STATE_EXTENSIONS.includes(kind) && extensions.includes(kind)),
+    ),
+  )
+  return (
+    <div className="legend">
+      <ul>{[...BASIC_ITEMS.filter(({ name }) => names.includes(name)), ...marks].map(renderItem)}</ul>
+    </div>
+  )
+}
+
+/** Extensions whose symbols appear on servers rather than on messages. */
+const SERVER_STATE_EXTENSIONS: readonly string[] = ['lease', 'checkQuorum', 'disk']
+
+/** Starts collapsed in narrow windows. */
+function FullLegend() {
+  const extensions = useRunState(({ frame }) => (frame === null ? '' : activeExtensions(frame).join()))
+  const isOpen = useSyncExternalStore(onResize, isWideWindow, isWideWindow)
+  return (
+    <details className="legend" open={isOpen}>
+      <summary>
+        Legend <ChevronDown size={13} aria-hidden="true" />
+      </summary>
+      <ul>{BASIC_ITEMS.map(renderItem)}</ul>
+      {extensions !== '' && (
+        <ul className="legend-extensions">
+          {extensions.split(',').flatMap((kind) => EXTENSION_ITEMS[kind as Extension].map(renderItem))}
+        </ul>
+      )}
+    </details>
+  )
+}
+
+function onResize(listener: () => void): () => void {
+  addEventListener('resize', listener)
+  return () => removeEventListener('resize', listener)
+}
+
+const renderItem = ({ name, icon }: LegendItem) => (
+  <li key={name}>
+    {name}
+    <svg width="20" height="16" viewBox="-10 -8 20 16" aria-hidden="true">
+      {icon}
+    </svg>
+  </li>
+)
+
+export const isWideWindow = (): boolean => (globalThis.innerWidth ?? Infinity) >= 1280
+
+/** How long an item stays in the legend after its last message is gone, to prevent flicker. */
+const LINGER_MS = 2500
+
+/** Tracks the comma-separated legend names of the messages that are, or recently were, on the stage. */
+export const getVisibleItemsStore = memoizePerRun((run) => {
+  const { throttled } = getThrottledRunStores(run)
+  const store = createSafeStore({ names: '' })
+  const seen = new Map<string, number>()
+  const update = (): void => {
+    const { frame, playing } = throttled.getState()
+    const now = performance.now()
+    if (!playing) seen.clear()
+    for (const { message } of frame?.flights ?? []) seen.set(legendNameOf(message), now)
+    for (const [name, at] of seen) if (now - at > LINGER_MS) seen.delete(name)
+    const names = [...seen.keys()].sort().join()
+    if (names !== store.getState().names) store.setState({ names })
+  }
+  update()
+  throttled.subscribe(update)
+  return store
+})
+
+function legendNameOf(message: Message): string {
+  switch (message.kind) {
+    case 'RequestVote':
+    case 'PreVote':
+    case 'InstallSnapshot':
+    case 'TimeoutNow':
+      return message.kind
+    case 'RequestVoteReply':
+      return message.voteGranted ? 'Votes' : 'Refused'
+    case 'PreVoteReply':
+      return message.voteGranted ? 'Would grant' : 'Refused'
+    case 'AppendEntries':
+      return message.entries.length === 0 ? 'Heartbeat' : 'AppendEntries'
+    case 'AppendEntriesReply':
+      return message.success ? 'Accepted' : 'Refused'
+    case 'InstallSnapshotReply':
+      return 'Accepted'
+    case 'ClientRequest':
+      return 'Client'
+    case 'ClientReply':
+      return message.result === null ? 'Refused' : 'Accepted'
+    default:
+      return unreachable(message)
+  }
+}
+
+export interface LegendItem {
+  readonly name: string
+  readonly icon: ReactNode
+}
+
+export const BASIC_ITEMS: readonly LegendItem[] = [
+  {
+    name: 'AppendEntries',
+    icon: (
+      <>
+        <rect x="-8" y="-6" width="16" height="12" rx="3.5" className="legend-append" />
+        <rect x="-3" y="-3" width="6" height="6" rx="1.5" style={{ fill: 'var(--term-4)' }} />
+      </>
+    ),
+  },
+  { name: 'Heartbeat', icon: <circle r="3.8" className="legend-heartbeat" /> },
+  {
+    name: 'RequestVote',
+    icon: <Diamond />,
+  },
+  {
+    name: 'Accepted',
+    icon: (
+      <>
+        <circle r="6" style={{ fill: 'var(--msg-accept)' }} />
+        <path d="M-2.5.2l1.7 1.8L2.7-2" className="legend-sign" />
+      </>
+    ),
+  },
+  {
+    name: 'Refused',
+    icon: (
+      <>
+        <circle r="6" style={{ fill: 'var(--msg-refuse)' }} />
+        <path d="M-2-2l4 4M2-2l-4 4" className="legend-sign" />
+      </>
+    ),
+  },
+  { name: 'Client', icon: <path d="M-5-5l11 5-11 5z" className="legend-client" /> },
+  {
+    name: 'Lost',
+    icon: (
+      <path d="M0-3v-4M0 3v4M-3 0h-4M3 0h4M2-2l3-3M-2-2l-3-3M2 2l3 3M-2 2l-3 3" className="legend-lost" />
+    ),
+  },
+  {
+    name: 'Votes',
+    icon: (
+      <>
+        <circle cx="4.5" r="5" style={{ fill: candidateColor(2) }} />
+        <path d="M2.4.2l1.4 1.4L6.7-1.6" className="legend-sign" />
+        <circle cx="-4.5" r="5" style={{ fill: candidateColor(1) }} />
+        <path d="M-6.6.2l1.4 1.4L-2.3-1.6" className="legend-sign" />
+      </>
+    ),
+  },
+]
+
+/** A feature beyond Raft §5 that adds symbols to the stage. */
+export type Extension = 'preVote' | 'snapshot' | 'transfer' | 'lease' | 'checkQuorum' | 'disk'
+
+export const EXTENSION_ITEMS: Readonly<Record<Extension, readonly LegendItem[]>> = {
+  preVote: [
+    {
+      name: 'PreVote',
+      icon: <Diamond dashes="2 2" />,
+    },
+    {
+      name: 'Would grant',
+      icon: (
+        <g fill="none" stroke="var(--msg-accept)" strokeWidth="1.5">
+          <circle r="6" strokeDasharray="2 2" />
+          <path d="M-2.5.2l1.7 1.8L2.7-2" />
+        </g>
+      ),
+    },
+  ],
+  snapshot: [
+    {
+      name: 'InstallSnapshot',
+      icon: (
+        <>
+          <rect x="-6" y="-7" width="12" height="14" rx="2.5" className="legend-append" />
+          <path d="M-3-3h6M-3 0h6M-3 3h6" stroke="var(--term-4)" strokeWidth="1.6" />
+        </>
+      ),
+    },
+  ],
+  transfer: [
+    {
+      name: 'TimeoutNow',
+      icon: (
+        <path
+          d="M-6.5 5.5-7.5-4.5-3-.5 0-6.5 3-.5 7.5-4.5 6.5 5.5z"
+          className="legend-vote"
+          strokeLinejoin="round"
+        />
+      ),
+    },
+  ],
+  lease: [
+    {
+      name: 'Lease',
+      icon: <TimerIcon disc={3.6} arc={6.2} color="var(--msg-accept)" width={2} />,
+    },
+  ],
+  checkQuorum: [
+    {
+      name: 'CheckQuorum',
+      icon: <TimerIcon disc={7} arc={4.5} color="var(--surface)" width={1.6} />,
+    },
+  ],
+  disk: [
+    {
+      name: 'Disk writes',
+      icon: (
+        <g stroke="var(--ink-2)" strokeWidth="2.4" strokeLinecap="round">
+          <path d="M-8 0H8" opacity=".25" />
+          <path d="M-8 0H2" />
+        </g>
+      ),
+    },
+    {
+      name: 'Not on disk',
+      icon: (
+        <rect
+          x="-5.5"
+          y="-5.5"
+          width="11"
+          height="11"
+          rx="2"
+          fill="var(--surface)"
+          stroke="var(--term-4)"
+          strokeWidth="1.5"
+          strokeDasharray="1.6 1.8"
+        />
+      ),
+    },
+  ],
+}
+
+/** The vote request symbol, dashed for a pre-vote. */
+function Diamond({ dashes }: { dashes?: string }) {
+  return (
+    <rect
+      x="-4.5"
+      y="-4.5"
+      width="9"
+      height="9"
+      transform="rotate(45)"
+      className="legend-vote"
+      strokeDasharray={dashes}
+    />
+  )
+}
+
+interface TimerIconProps {
+  /** The radius of the leader's disc. `arc` is the radius of the timer arc. */
+  readonly disc: number
+  readonly arc: number
+  readonly color: string
+  readonly width: number
+}
+
+function TimerIcon({ disc, arc, color, width }: TimerIconProps) {
+  return (
+    <>
+      <circle r={disc} fill="var(--term-4)" />
+      <path d={`M0-${arc}A${arc} ${arc} 0 1 1-${arc} 0`} fill="none" stroke={color} strokeWidth={width} />
+    </>
+  )
+}

@@ -1,0 +1,22 @@
+import { expect, test } from 'vitest'
+import { createTestConfig, ELECT_S1_SCRIPT } from '../../../../core/simulation/testing/test-kit.ts'
+import { World } from '../../../../core/simulation/world.ts'
+import { computeStageLayout, defaultStageInsets, pointOnMessagePath } from '../layout/stage-layout.ts'
+import { findMessageAtPoint, messageProgressAt, quantizeProgress } from './message-glyphs.ts'
+
+test('with reduced motion, a message is picked where it is drawn', () => {
+  const world = new World(createTestConfig({ script: ELECT_S1_SCRIPT }))
+  while ([...world.network.flights.all()].length === 0) world.advance()
+  const flights = [...world.network.flights.all()]
+  const layout = computeStageLayout(5, 900, 600, defaultStageInsets(900, 0))
+  const now = world.now + 7000
+  for (const flight of flights) {
+    const { x, y } = pointOnMessagePath(
+      layout,
+      flight.message.from,
+      flight.message.to,
+      quantizeProgress(messageProgressAt(flight, now)),
+    )
+    expect(findMessageAtPoint(flights, layout, now, x, y, 1, true)).toBe(flight)
+  }
+})

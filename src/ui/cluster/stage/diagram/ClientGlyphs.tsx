@@ -1,0 +1,70 @@
+import { memo } from 'react'
+import type { Run } from '../../../../engine/client/run/run.ts'
+import type { ClientFrame } from '../../../../engine/protocol/protocol.ts'
+import { useRun, useRunState } from '../../../hooks/run-context.ts'
+import { showPanel } from '../../panels/show-panel.ts'
+import { isStaleRead } from '../../selectors/messages.ts'
+import type { StageLayout } from '../layout/stage-layout.ts'
+
+/** Renders the client glyphs for the current run. */
+export const LiveClientGlyphs = memo(function Clients({ layout }: { layout: StageLayout }) {
+  const run = useRun()
+  const clients = useRunState(({ frame }) => serializeClientStatuses(run, frame?.clients ?? []))
+  return <ClientGlyphs layout={layout} clients={clients} />
+})
+
+/** Draws an SVG box for each client that has sent a command. `clients` comes from `serializeClientStatuses`. */
+export function ClientGlyphs({ layout, clients }: { layout: StageLayout; clients: string }) {
+  return clients.split(',').map((status, i) => {
+    const waiting = Number.parseInt(status, 10)
+    const stale = status.endsWith('stale')
+    const position = layout.clients[i]
+    if (position === undefined || status === '') return null
+    const name = `C${i + 1}`
+    return (
+      <g
+        key={name}
+        className={stale ? 'client stale' : 'client'}
+        transform={`translate(${position.x} ${position.y}) scale(${layout.clientScale})`}
+        role="button"
+        tabIndex={0}
+        aria-label={`Client ${name}, ${waiting} ${waiting === 1 ? 'command' : 'commands'} open${stale ? ', its last answer was stale' : ''}`}
+        onClick={() => showPanel('clients')}
+        onKeyDown={(event) => {
+          if (event.key === 'Enter' || event.key === ' ') showPanel('clients')
+        }}
+      >
+        <rect x={-18} y={-14} width={36} height={28} rx={6} />
+        <text y={4.5}>{name}</text>
+        {waiting > 0 && (
+          <g className="client-pending" transform="translate(17 -13)">
+            <circle r={8} />
+            <text y={3.5}>{waiting}</text>
+          </g>
+        )}
+        {stale && (
+          <g className="client-stale" transform="translate(25 3)">
+            <path d="M7-7 14 6H0zM7-2.5v4M7 3.4v.6" />
+            <text x={18} y={4.5}>
+              stale
+            </text>
+          </g>
+        )}
+      </g>
+    )
+  })
+}
+
+/**
+ * Encodes each client's pending command count and stale-read flag as a string that compares by value, such as
+ * `0 stale,2`.
+ */
+export const serializeClientStatuses = (run: Run, clients: readonly ClientFrame[]): string =>
+  clients.map((client) => serializeStatus(run, client)).join()
+
+/** Empty until the client has sent a command. */
+function serializeStatus(run: Run, { id, open, done }: ClientFrame): string {
+  const last = done.at(-1)
+  if (last === undefined) return open.length > 0 ? `${open.length}` : ''
+  return `${open.length}${isStaleRead(run, id, last) ? ' stale' : ''}`
+}

@@ -1,0 +1,166 @@
+import type { ReactNode } from 'react'
+import { findConfigurationSource } from '../../../../analysis/queries/cluster.ts'
+import { serverId } from '../../../../core/base/ids.ts'
+import type { HighlightTarget } from '../../../../core/scenario/tour-step.ts'
+import type { Run } from '../../../../engine/client/run/run.ts'
+import { applyToolToServer } from '../../../../services/selection/tools.ts'
+import {
+  chooseTourAnswer,
+  isServerQuestion,
+  isTourAwaitingServerClick,
+} from '../../../../services/tour/questions.ts'
+import { getTourStore, isAtTourStep } from '../../../../services/tour/tour.ts'
+import { reducedMotionQuery } from '../../../hooks/media-query.ts'
+import { useRun, useRunState } from '../../../hooks/run-context.ts'
+import { useTour } from '../../../hooks/use-tour.ts'
+import { serializeHighlightedServers, useHighlightTargets } from '../../caption/highlights.ts'
+import { isSameMessageId } from '../../selectors/messages.ts'
+import { useStableServersSelector } from '../../selectors/stable-servers.ts'
+import { messageProgressAt, quantizeProgress } from '../canvas/message-glyphs.ts'
+import { pointOnMessagePath, type StageLayout } from '../layout/stage-layout.ts'
+import { LiveClientGlyphs } from './ClientGlyphs.tsx'
+import { ClusterDiagram, LeadershipTransferArrow } from './ClusterDiagram.tsx'
+
+/** Configures a stage that is shown next to another for comparison. */
+export interface SideBySideStageOptions {
+  /** A unique prefix for element IDs. `label` is the accessible name. */
+  readonly name: string
+  readonly label: string
+  /** Whether the user can intervene in this run. */
+  readonly isOpen: boolean
+  /** Renders SVG content over the servers. */
+  readonly marks: (layout: StageLayout) => ReactNode
+}
+
+interface Props {
+  readonly layout: StageLayout
+  /** In CSS pixels. */
+  readonly minFontSize: number
+  readonly isLesson: boolean
+  readonly beside: SideBySideStageOptions | null
+}
+
+/** Connects the cluster diagram to the current run, adding clients, highlights and click handling. */
+export function LiveClusterDiagram({ layout, minFontSize, isLesson, beside }: Props) {
+  const run = useRun()
+  const servers = useRunState(useStableServersSelector())
+  const cuts = useRunState(({ frame }) => frame?.cuts)
+  const selection = useRunState((state) => state.selection)
+  const groups = useRunState((state) => state.groups)
+  const chosen = useTour((tour) => (isServerQuestion(tour) ? tour.chosen : NO_SERVERS))
+  const targets = useHighlightTargets()
+  // Side-by-side stages have no caption, so nothing is highlighted.
+  const highlights = beside === null ? targets : NO_TARGETS
+  const source = findConfigurationSource(servers)
+  return (
+    <ClusterDiagram
+      layout={layout}
+      minFontSize={minFontSize}
+      servers={servers}
+      cuts={cuts ?? []}
+      selection={selection}
+      groups={groups}
+      chosen={chosen}
+      highlighted={serializeHighlightedServers(highlights)}
+      stageId={beside?.name}
+      onPick={(id) =>
+        isLesson || isAwaitingServerAnswer(run) ? chooseTourAnswer(run, id) : applyToolToServer(run, id)
+      }
+    >
+      <HighlightedLinks layout={layout} targets={highlights} />
+      <HighlightedMessages layout={layout} targets={highlights} />
+      {beside?.marks(layout)}
+      {source?.leaderState?.transfer != null && (
+        <LeadershipTransferArrow leader={source} transfer={source.leaderState.transfer} layout={layout} />
+      )}
+      <LiveClientGlyphs layout={layout} />
+    </ClusterDiagram>
+  )
+}
+
+/**
+ * Whether clicking a server answers a quiz question. Evaluated on click, because memoized glyphs keep old
+ * handlers.
+ */
+function isAwaitingServerAnswer(run: Run): boolean {
+  const tour = getTourStore(run).getState()
+  return isTourAwaitingServerClick(tour) && isAtTourStep(run, tour) && run.state.getState().tool === 'select'
+}
+
+const NO_SERVERS: readonly number[] = []
+const NO_TARGETS: ReturnType<typeof useHighlightTargets> = []
+
+export function HighlightedLinks({
+  layout,
+  targets,
+}: {
+  layout: StageLayout
+  targets: readonly HighlightTarget[]
+}) {
+  return targets.map((target) => {
+    if (target.kind !== 'link') return null
+    const [a, b] = [layout.servers[target.from - 1], layout.servers[target.to - 1]]
+    if (a === undefined || b === undefined) return null
+    const trim = (layout.radius + 4) / (Math.hypot(b.x - a.x, b.y - a.y) || 1)
+    const [x, y] = [(b.x - a.x) * trim, (b.y - a.y) * trim]
+    const key = `${target.from}-${target.to}`
+    return <line key={key} className="link-highlight" x1={a.x + x} y1={a.y + y} x2={b.x - x} y2={b.y - y} />
+  })
+}
+
+const LINK_HIT_RADIUS_PX = 10
+
+/**
+ * Returns the link nearest to a point on the stage (CSS pixels), or `null` if none is within the hit radius.
+ */
+export function findLinkAtPoint(
+  { servers }: StageLayout,
+  x: number,
+  y: number,
+): (HighlightTarget & { kind: 'link' }) | null {
+  let minDistance = LINK_HIT_RADIUS_PX
+  let found: (HighlightTarget & { kind: 'link' }) | null = null
+  for (const [i, a] of servers.entries()) {
+    for (const [j, b] of servers.entries()) {
+      if (j <= i) continue
+      const length = Math.hypot(b.x - a.x, b.y - a.y)
+      const along = ((x - a.x) * (b.x - a.x) + (y - a.y) * (b.y - a.y)) / (length * length)
+      const distance = Math.abs((x - a.x) * (b.y - a.y) - (y - a.y) * (b.x - a.x)) / length
+      if (along < 0 || along > 1 || distance >= minDistance) continue
+      minDistance = distance
+      found = { kind: 'link', from: serverId(i + 1), to: serverId(j + 1) }
+    }
+  }
+  return found
+}
+
+/** Circles the highlighted messages. Highlights appear only while paused, so the circles need no animation. */
+export function HighlightedMessages({
+  layout,
+  targets,
+}: {
+  layout: StageLayout
+  targets: readonly HighlightTarget[]
+}) {
+  const run = useRun()
+  const names = targets.flatMap((target) => (target.kind === 'message' ? [target.message] : []))
+  const frame = useRunState((state) => (names.length === 0 ? null : state.frame))
+  if (frame === null) return null
+  const reducedMotion = reducedMotionQuery().matches
+  return frame.flights
+    .filter((flight) => names.some((name) => isSameMessageId(name, flight.name)))
+    .map((flight) => {
+      const { from, to } = flight.message
+      const along = messageProgressAt(flight, run.player.now)
+      const { x, y } = pointOnMessagePath(layout, from, to, reducedMotion ? quantizeProgress(along) : along)
+      return (
+        <circle
+          key={Object.values(flight.name).join()}
+          className="message-highlight"
+          cx={x}
+          cy={y}
+          r={16 * Math.max(0.8, layout.scale)}
+        />
+      )
+    })
+}

@@ -1,0 +1,31 @@
+import { expect, test } from 'vitest'
+import { clientId, logIndex, micros, serverId, term } from '../../../../core/base/ids.ts'
+import type { LeaderStateFrame } from '../../../../engine/protocol/protocol.ts'
+import { IDLE_LEADER_STATE } from '../../testing/fixtures.ts'
+import { describePendingWork } from './ServerGlyph.tsx'
+
+const read = { client: clientId(11), serial: 1, key: 'x', index: null }
+const transfer = { to: serverId(2), due: micros(90), told: false }
+const writing = { until: micros(5), durableIndex: logIndex(3), durableTerm: term(1), held: 2 }
+
+test.for<[string, Partial<LeaderStateFrame>, typeof writing | null, string[]]>([
+  ['nothing waits', {}, null, []],
+  ['a pending batch', { batchDue: micros(9), batchFrom: logIndex(4) }, null, ['batch of 2']],
+  ['one read', { reads: [read] }, null, ['1 read waits']],
+  ['several reads', { reads: [read, { ...read, serial: 2, index: logIndex(5) }] }, null, ['2 reads wait']],
+  ['messages waiting for a disk write', {}, writing, ['2 held']],
+  [
+    'several kinds, leadership transfer first',
+    { transfer, reads: [read] },
+    writing,
+    ['commands held', '1 read waits', '2 held'],
+  ],
+])('%s', ([, more, its, texts]) => {
+  expect(
+    describePendingWork({
+      lastIndex: logIndex(5),
+      leaderState: { ...IDLE_LEADER_STATE, ...more },
+      writing: its,
+    }),
+  ).toEqual(texts)
+})

@@ -1,1 +1,0 @@
-export const isWideWindow = (): boolean => (globalThis.innerWidth ?? Infinity) >= 1280

@@ -1,0 +1,111 @@
+// A cut mark is the bar drawn across a link that has been cut.
+
+import { roleLabelBaseline, roleLabelFontSize, SERVER_DISC_RADIUS, type StagePoint } from './glyph-metrics.ts'
+
+/** Returns the scale for cut marks, which shrink less than servers on a small stage. */
+export const cutMarkScale = (scale: number): number => Math.max(0.7, scale)
+
+/**
+ * Returns half the unscaled length of the bar across a cut link. It is shorter on short links, where messages
+ * curve less.
+ */
+export const cutMarkHalfLength = (a: StagePoint, b: StagePoint): number =>
+  15 * Math.max(0.6, Math.min(1, Math.hypot(b.x - a.x, b.y - a.y) / 160))
+
+/**
+ * Half the widths of “Off, disk kept”, “Candidate” and “Follower”. Placement tries to clear the widest first.
+ */
+const LABEL_HALF_WIDTHS_EM = [4, 2.8, 2.15] as const
+
+/**
+ * Chooses a position (0 to 1) for each link's cut mark that avoids the server labels, in the order of
+ * `StageLayout.cutMarks`.
+ */
+export function placeCutMarks(servers: readonly StagePoint[], scale: number, minFontSize: number): number[] {
+  const size = roleLabelFontSize(scale, minFontSize)
+  const boxes = LABEL_HALF_WIDTHS_EM.map((half) => servers.map((place) => labelBox(place, half, size, scale)))
+  const placeMark = (a: StagePoint, b: StagePoint) => {
+    for (const labels of boxes) {
+      const fraction = findClearPosition(a, b, scale, labels)
+      if (fraction !== null) return fraction
+    }
+    return MIDDLE
+  }
+  return servers.flatMap((a, i) => servers.slice(i + 1).map((b) => placeMark(a, b)))
+}
+
+interface CutMarkLayout {
+  readonly servers: readonly StagePoint[]
+  readonly cutMarks: readonly number[]
+}
+
+/** Returns the position of a link's cut mark, from 0 at server `from` to 1 at server `to`. */
+export function getCutMarkPosition({ cutMarks, servers }: CutMarkLayout, from: number, to: number): number {
+  const [low, high] = from < to ? [from, to] : [to, from]
+  const before = ((low - 1) * (2 * servers.length - low)) / 2
+  const fraction = cutMarks[before + high - low - 1] ?? MIDDLE
+  return from < to ? fraction : 1 - fraction
+}
+
+/** Returns the fraction of a link that is hidden by a disc of `radius` at one end, capped at 0.4. */
+export const coveredLinkFraction = (radius: number, length: number): number => Math.min(0.4, radius / length)
+
+interface Box {
+  readonly left: number
+  readonly right: number
+  readonly top: number
+  readonly bottom: number
+}
+
+/** Returns the bounding box of the log and label below a server. */
+const labelBox = ({ x, y }: StagePoint, half: number, size: number, scale: number): Box => ({
+  left: x - half * size * scale,
+  right: x + half * size * scale,
+  top: y + SERVER_DISC_RADIUS * scale,
+  bottom: y + (roleLabelBaseline(size) + 5) * scale,
+})
+
+const MIDDLE = 0.5
+/**
+ * As a fraction of the visible link. Farther from the middle, messages would move much faster on one side of
+ * the mark.
+ */
+const MAX_OFFSET = 0.22
+const SEARCH_STEP = 0.01
+
+/** Returns the position closest to the link's middle that overlaps no label, or `null` if there is none. */
+function findClearPosition(
+  a: StagePoint,
+  b: StagePoint,
+  scale: number,
+  labels: readonly Box[],
+): number | null {
+  const free = 1 - 2 * coveredLinkFraction(SERVER_DISC_RADIUS * scale + 6, Math.hypot(b.x - a.x, b.y - a.y))
+  for (let off = 0; off <= MAX_OFFSET * free; off += SEARCH_STEP)
+    for (const fraction of [MIDDLE + off, MIDDLE - off])
+      if (
+        sampleCutMarkPoints(a, b, fraction, scale).every(
+          (point) => !labels.some((box) => isInside(point, box)),
+        )
+      )
+        return fraction
+  return null
+}
+
+/** Returns five points along a cut mark, for overlap tests. */
+export function sampleCutMarkPoints(
+  a: StagePoint,
+  b: StagePoint,
+  fraction: number,
+  scale: number,
+): StagePoint[] {
+  const [dx, dy] = [b.x - a.x, b.y - a.y]
+  const reach = (cutMarkHalfLength(a, b) * cutMarkScale(scale)) / (Math.hypot(dx, dy) || 1)
+  return [-1, -0.5, 0, 0.5, 1].map((part) => ({
+    x: a.x + dx * fraction - dy * reach * part,
+    y: a.y + dy * fraction + dx * reach * part,
+  }))
+}
+
+const isInside = ({ x, y }: StagePoint, { left, right, top, bottom }: Box): boolean =>
+  x >= left && x <= right && y >= top && y <= bottom

@@ -1,0 +1,279 @@
+import { coveredLinkFraction, getCutMarkPosition, placeCutMarks } from './cut-marks.ts'
+import {
+  MIN_FONT_SIZE_PX,
+  roleLabelBaseline,
+  roleLabelFontSize,
+  SERVER_DISC_RADIUS,
+  type StagePoint,
+} from './glyph-metrics.ts'
+
+/** The positions and sizes of the servers, clients and cut marks on the stage, in CSS pixels. */
+export interface StageLayout {
+  readonly width: number
+  readonly height: number
+  /** Server centers, indexed by ID − 1. */
+  readonly servers: readonly StagePoint[]
+  /** The centers of clients C1 and C2. */
+  readonly clients: readonly StagePoint[]
+  /** The scale for clients, which shrink less than servers. */
+  readonly clientScale: number
+  /** CSS pixels per glyph unit. Servers and messages are designed in glyph units. */
+  readonly scale: number
+  /** The radius of a server's disc. */
+  readonly radius: number
+  /** Number of log entries that fit below each server. */
+  readonly tail: number
+  /** The position (0 to 1) of each link's cut mark, in the order S1–S2, S1–S3, …, S2–S3, … */
+  readonly cutMarks: readonly number[]
+}
+
+/** Offset of a message path's Bézier control point from the straight link, in glyph units. */
+const PATH_CURVATURE = 26
+
+/** The height that a round ring needs: `full` for more than five servers, otherwise `small`. */
+const MIN_ROUND_RING_HEIGHT_PX = { full: 290, small: 210 } as const
+
+/** Stages narrower than this use the phone layout, because a second row of status chips would overlap S1. */
+export const NARROW_STAGE_WIDTH_PX = 560
+/** Below this width, the toolbar has larger buttons for touch. */
+const TOUCH_WIDTH_PX = 640
+
+/** Font size of client names in presentation mode, in glyph units. Must match the stylesheet. */
+const CLIENT_FONT_SIZE = 19.5
+
+const MIN_SCALE = 0.54
+
+/** Below this height, no space is reserved for hints that are not currently shown. */
+const SHORT_STAGE_HEIGHT_PX = 400
+/** Below this height, clients in the bottom corners would cover server labels. */
+const VERY_SHORT_STAGE_HEIGHT_PX = 260
+/** From this width up, the status chips fit in one row, or in two rows beside S1. */
+const CHIP_ROW_WIDTH_PX = 440
+
+/** The space to keep clear above and below the ring of servers, in CSS pixels. */
+export interface StageInsets {
+  readonly top: number
+  /** The part of `top` that a small ring can reclaim when the status chips fit beside S1. */
+  readonly spare?: number
+  readonly bottom: number
+  /** Extra space at the bottom for the active tool's hint. */
+  readonly help?: number
+  /** The measured height of the toolbar, which overrides a smaller bottom inset. */
+  readonly toolbarHeight?: number
+  readonly minFontSize?: number
+}
+
+/**
+ * Returns insets that leave room for the status chips and the toolbar on a stage `width` CSS pixels wide.
+ * @param rows Number of additional rows of chips.
+ */
+export function defaultStageInsets(width: number, rows = 0): StageInsets {
+  const below = { bottom: width < TOUCH_WIDTH_PX ? 73 : 65, help: 39 }
+  if (width < CHIP_ROW_WIDTH_PX) return { top: 78 + 30 * rows, ...below }
+  if (width < NARROW_STAGE_WIDTH_PX) return { top: 50 + 30 * rows, spare: 20, ...below }
+  // The chips are left of S1, so extra rows push the ring down only slightly.
+  return { top: 50 + 18 * rows, spare: 20, ...below }
+}
+
+/**
+ * Returns minimal insets for presentation mode with `rows` rows of status chips. More than seven servers get
+ * extra space to clear the controls in the corners.
+ */
+export function presentationStageInsets(servers: number, rows: number, minFontSize: number): StageInsets {
+  const row = 2.4 * minFontSize
+  return {
+    top: 0.4 * minFontSize + row * (rows + Number(servers > 7)),
+    bottom: 0.5 * minFontSize,
+    minFontSize,
+  }
+}
+
+/**
+ * Returns the minimum font size for presentation mode in this window, in CSS pixels. Must match the
+ * presentation stylesheet.
+ */
+export const presentationMinFontSize = (): number =>
+  Math.max(14, 0.015625 * Math.min(window.innerWidth, (16 / 9) * window.innerHeight))
+
+/** Lays out `count` servers, the clients and the cut marks on a stage of the given size in CSS pixels. */
+export function computeStageLayout(
+  count: number,
+  width: number,
+  height: number,
+  insets: StageInsets,
+): StageLayout {
+  const places = placeServers(count, width, height, insets)
+  return {
+    ...places,
+    cutMarks: placeCutMarks(places.servers, places.scale, insets.minFontSize ?? MIN_FONT_SIZE_PX),
+  }
+}
+
+/** Places the servers on an ellipse, shrinking them until they no longer overlap. */
+export function placeServers(
+  count: number,
+  width: number,
+  height: number,
+  insets: StageInsets,
+): Omit<StageLayout, 'walls'> {
+  const isShallow = height < SHORT_STAGE_HEIGHT_PX
+  const spare = isShallow && count <= 5 ? (insets.spare ?? 0) : 0
+  const top = insets.top - spare
+  const bottom = Math.max(insets.bottom + (isShallow ? 0 : (insets.help ?? 0)), insets.toolbarHeight ?? 0)
+  const free = Math.max(120, height - top - bottom)
+  const minFontSize = insets.minFontSize ?? MIN_FONT_SIZE_PX
+  // Enlarged text needs larger servers and a wider ring.
+  const [larger, wider] = minFontSize > MIN_FONT_SIZE_PX ? [1.35, 3] : [1, 1.6]
+  const wanted = larger * (spare > 0 ? 1.1 : count <= 5 ? 1 : count <= 7 ? 0.88 : 0.76)
+  const ring = unitRing(count, free)
+  const highest = Math.min(...ring.map(({ y }) => y))
+  // An odd-sized ring has no server at the very bottom, so it can use a larger radius.
+  const span = count === 1 ? 2 : Math.max(...ring.map(({ y }) => y)) - highest
+  const place = (scale: number): StagePoint[] => {
+    const above = (SERVER_DISC_RADIUS + 28) * scale
+    const below =
+      Math.max(SERVER_DISC_RADIUS + 46, roleLabelBaseline(roleLabelFontSize(scale, minFontSize)) + 6) * scale
+    const ry = Math.max(40, (free - above - below) / span)
+    const rx = Math.min(
+      Math.max(60, width / 2 - 84 * scale),
+      Math.max(ry * wider, minRadiusX(ring, ry, scale)),
+    )
+    const cy = top + above + (count === 1 ? (free - above - below) / 2 : -highest * ry)
+    return ring.map(({ x, y }) => ({ x: width / 2 + rx * x, y: cy + ry * y }))
+  }
+  const tail = width < NARROW_STAGE_WIDTH_PX || minFontSize > MIN_FONT_SIZE_PX ? 7 : count > 7 ? 9 : 12
+  const guess = Math.max(60, Math.min(free / span / 0.96 - 40, (width / 2 - 78) / 1.12, 640))
+  let scale = Math.max(MIN_SCALE, Math.min(2.4, wanted * (0.35 + guess / 320)))
+  while (scale > MIN_SCALE && isCrowded(place(scale), scale, minFontSize, tail))
+    scale = Math.max(MIN_SCALE, scale * 0.96)
+  const clientScale = Math.max(minFontSize > MIN_FONT_SIZE_PX ? minFontSize / CLIENT_FONT_SIZE : 0.8, scale)
+  // If three servers occupy the bottom corners, move the clients up.
+  const isTaken = count === 3 && (minFontSize > MIN_FONT_SIZE_PX || height < VERY_SHORT_STAGE_HEIGHT_PX)
+  const dock = { x: 34 * clientScale, y: isTaken ? 0.4 * height : height - bottom - 10 * scale }
+  // Stack the clients, or put them on opposite sides if a server would be in the way.
+  const clients = [
+    dock,
+    isShallow || minFontSize > MIN_FONT_SIZE_PX
+      ? { x: width - 58 * clientScale, y: dock.y }
+      : { x: dock.x, y: dock.y - 46 * clientScale },
+  ]
+  return {
+    width,
+    height,
+    servers: place(scale),
+    clients,
+    clientScale,
+    scale,
+    radius: SERVER_DISC_RADIUS * scale,
+    tail,
+  }
+}
+
+/** Whether any server overlaps the log or label of a server above it. */
+function isCrowded(
+  servers: readonly StagePoint[],
+  scale: number,
+  minFontSize: number,
+  tail: number,
+): boolean {
+  const size = roleLabelFontSize(scale, minFontSize)
+  const apart = (SERVER_DISC_RADIUS + Math.max(2.7 * size, 6.5 * tail)) * scale
+  return servers.some((one) =>
+    servers.some(({ x, y }) => {
+      const below = y - one.y
+      return (
+        below > 11 * scale &&
+        below < (SERVER_DISC_RADIUS + roleLabelBaseline(size) + 8) * scale &&
+        Math.abs(x - one.x) < apart
+      )
+    }),
+  )
+}
+
+/** Returns positions on the unit circle, clockwise from S1 at the top. A single server is centered. */
+function unitRing(count: number, free: number): StagePoint[] {
+  if (count === 1) return [{ x: 0, y: 0 }]
+  // On a short stage, flatten a large ring into two rows and rotate a small one, so that no server is
+  // directly below another.
+  const isFlat = count > 5 && free < MIN_ROUND_RING_HEIGHT_PX.full
+  const turn = free < MIN_ROUND_RING_HEIGHT_PX.small && (count === 2 || count === 4) ? Math.PI / 2 / count : 0
+  // Spread the servers at the sides of a large ring to make room for their labels.
+  const sideways = count > 6 ? 0.12 : 0
+  return Array.from({ length: count }, (_, i) => {
+    const even = turn - Math.PI / 2 + (i * 2 * Math.PI) / count
+    const angle = even + sideways * Math.sin(2 * even)
+    const y = Math.sin(angle)
+    return { x: Math.cos(angle), y: isFlat ? Math.sign(y) * Math.sqrt(Math.abs(y)) : y }
+  })
+}
+
+/** Returns the horizontal radius at which no server overlaps its neighbor's label or log. */
+function minRadiusX(ring: readonly StagePoint[], ry: number, scale: number): number {
+  const gaps = ring.slice(1).map(({ x, y }, i) => {
+    const before = ring[i] ?? { x: 0, y: 0 }
+    const isClear = Math.abs(y - before.y) * ry > 2 * (SERVER_DISC_RADIUS + 27) * scale
+    return isClear ? 0 : ((SERVER_DISC_RADIUS + 82) * scale) / Math.abs(x - before.x)
+  })
+  return Math.max(0, ...gaps)
+}
+
+/**
+ * Interpolates from layout `a` (`fraction` 0) to `b` (1). Servers that exist only in `b` start at their final
+ * position.
+ */
+export function interpolateStageLayout(a: StageLayout, b: StageLayout, fraction: number): StageLayout {
+  const mix = (from: number, to: number) => from + (to - from) * fraction
+  const move = (from: StagePoint | undefined, to: StagePoint) =>
+    from === undefined ? to : { x: mix(from.x, to.x), y: mix(from.y, to.y) }
+  return {
+    ...b,
+    servers: b.servers.map((place, i) => move(a.servers[i], place)),
+    clients: b.clients.map((place, i) => move(a.clients[i], place)),
+    scale: mix(a.scale, b.scale),
+    radius: mix(a.radius, b.radius),
+  }
+}
+
+/** Returns an SVG `transform` value that translates to a point and then scales. */
+export const formatSvgTransform = ({ x, y }: StagePoint, scale: number): string =>
+  `translate(${x} ${y}) scale(${scale})`
+
+/**
+ * Returns the center of a server (address 1–9) or client (11 and up), or the stage's center for an unknown
+ * address.
+ */
+export function getNodePosition(layout: StageLayout, address: number): StagePoint {
+  const found = address <= 9 ? layout.servers[address - 1] : layout.clients[address - 11]
+  return found ?? { x: layout.width / 2, y: layout.height / 2 }
+}
+
+/**
+ * Returns a message's position for a `progress` from 0 (the sender's edge) to 1 (the receiver's edge). Paths
+ * curve to the right, so the two directions of a link do not overlap.
+ */
+export function pointOnMessagePath(
+  layout: StageLayout,
+  from: number,
+  to: number,
+  progress: number,
+): StagePoint {
+  const a = getNodePosition(layout, from)
+  const b = getNodePosition(layout, to)
+  const dx = b.x - a.x
+  const dy = b.y - a.y
+  const length = Math.hypot(dx, dy) || 1
+  const bow = PATH_CURVATURE * layout.scale * Math.min(1, length / 160)
+  const cx = (a.x + b.x) / 2 - (dy / length) * bow
+  const cy = (a.y + b.y) / 2 + (dx / length) * bow
+  const start = fractionUnderNode(layout, from, length)
+  const visible = 1 - start - fractionUnderNode(layout, to, length)
+  // Vary the speed so that progress 0.5 lands on the link's cut mark, which may be off center.
+  const off = Math.max(from, to) > 9 ? 0 : (getCutMarkPosition(layout, from, to) - start) / visible - 0.5
+  const t = start + visible * (progress + 4 * off * progress * (1 - progress))
+  const s = 1 - t
+  return { x: s * s * a.x + 2 * s * t * cx + t * t * b.x, y: s * s * a.y + 2 * s * t * cy + t * t * b.y }
+}
+
+/** Returns the fraction of a link that the server or client at one end covers. */
+const fractionUnderNode = (layout: StageLayout, address: number, length: number): number =>
+  coveredLinkFraction(address <= 9 ? layout.radius + 6 : 18 * layout.scale, length)

@@ -1,0 +1,281 @@
+import { MousePointer2, Network, Plus, Power, Scissors, Terminal, TimerOff, Users, X } from 'lucide-react'
+import { type ReactNode, type RefObject, useEffect, useLayoutEffect, useRef, useState } from 'react'
+import { formatMessageTitle } from '../../../../content/narration/messages.ts'
+import { formatNodeName, type ServerId } from '../../../../core/base/ids.ts'
+import { requestRedraw } from '../../../../engine/client/run/frame-loop.ts'
+import type { StageTool } from '../../../../engine/client/run/state.ts'
+import type { Frame } from '../../../../engine/protocol/protocol.ts'
+import {
+  addServerToCluster,
+  getNextServerId,
+  requestMembershipChange,
+  whyCannotChangeMembers,
+} from '../../../../services/actions/members.ts'
+import {
+  applyDraftPartition,
+  resetStageTool,
+  toPartitionGroups,
+} from '../../../../services/selection/tools.ts'
+import { isPresenting, openDialog, useUiState } from '../../../../services/ui-state/page.ts'
+import { Button } from '../../../components/Button.tsx'
+import { CommandButton } from '../../../components/CommandButton.tsx'
+import { ToastErrorBoundary } from '../../../errors/Part.tsx'
+import { FeatureSlot } from '../../../extensions/registry.ts'
+import { useRun, useRunState, useThrottledRunState } from '../../../hooks/run-context.ts'
+import { MessageActions } from '../../actions/MessageActions.tsx'
+import { CommandBox } from '../../clients/CommandBox.tsx'
+import { getLatestMembers } from '../../selectors/members.ts'
+import { isMessageSelected } from '../../selectors/messages.ts'
+import './stage-toolbar.css'
+import './membership-controls.css'
+
+const TOOLS: readonly { tool: Exclude<StageTool, 'point'>; name: string; icon: typeof Power }[] = [
+  { tool: 'select', name: 'Select', icon: MousePointer2 },
+  { tool: 'crash', name: 'Crash', icon: Power },
+  { tool: 'timeout', name: 'Time out', icon: TimerOff },
+  { tool: 'partition', name: 'Partition', icon: Scissors },
+  { tool: 'command', name: 'Client command', icon: Terminal },
+  { tool: 'members', name: 'Members', icon: Users },
+]
+
+interface Props {
+  readonly onHeight: (height: number) => void
+  /** Shows only the active tool's controls, for views that select tools elsewhere. */
+  readonly hideButtons?: boolean
+}
+
+/**
+ * The tool buttons and the active tool's controls. Reports the height that they occupy, in CSS pixels,
+ * through `onHeight`.
+ */
+export function StageToolbar({ onHeight, hideButtons = false }: Props) {
+  const tool = useRunState((state) => state.tool)
+  const presenting = useUiState(isPresenting)
+  const container = useRef<HTMLDivElement>(null)
+  useReportHeight(container, onHeight)
+  const bar = (
+    <div className="tools" role="toolbar" aria-label="Tools">
+      {TOOLS.map(({ tool: each, name, icon: Icon }) => (
+        <CommandButton
+          command={`tool.${each}`}
+          key={each}
+          variant="quiet"
+          title={name}
+          aria-pressed={tool === each}
+        >
+          <Icon aria-hidden="true" className="tools-icon" />
+          <span className="tools-name">{name}</span>
+        </CommandButton>
+      ))}
+      <CommandButton command="dialog.settings" variant="quiet" title="Network">
+        <Network aria-hidden="true" className="tools-icon" />
+        <span className="tools-name">Network</span>
+      </CommandButton>
+    </div>
+  )
+  return (
+    <>
+      <div className="tools-container" ref={container}>
+        <ActiveToolControls tool={tool} hasPanel={!presenting && !hideButtons} />
+        {!presenting && !hideButtons && bar}
+      </div>
+      {/* In presentation mode the buttons sit in a corner and do not count toward the height. */}
+      {presenting && !hideButtons && bar}
+    </>
+  )
+}
+
+/** The active tool's hint or controls, with a button to dismiss it. */
+function ActiveToolControls({ tool, hasPanel }: { tool: StageTool; hasPanel: boolean }) {
+  const run = useRun()
+  const hasMessage = useRunState(({ selection }) => selection?.kind === 'message')
+  if (tool === 'select') {
+    // If there is a side panel, it shows the message actions instead.
+    return !hasPanel && hasMessage ? (
+      <ToastErrorBoundary>
+        <SelectedMessage />
+      </ToastErrorBoundary>
+    ) : null
+  }
+  return (
+    <div className="tools-help">
+      <ToastErrorBoundary onError={() => resetStageTool(run)}>{TOOL_CONTENT[tool]}</ToastErrorBoundary>
+      <Button
+        small
+        variant="quiet"
+        label="Put the tool away"
+        hotkey="Esc"
+        onClick={() => resetStageTool(run)}
+      >
+        <X aria-hidden="true" />
+      </Button>
+    </div>
+  )
+}
+
+const TOOL_CONTENT: Readonly<Record<Exclude<StageTool, 'select'>, ReactNode>> = {
+  crash: <p>Click a server to crash or restart it.</p>,
+  timeout: <p>Click a server to make it start an election now.</p>,
+  point: <p>Click what the stop speaks of: servers, links, messages or log entries. Again lets go.</p>,
+  partition: <PartitionControls />,
+  command: <ClientCommand />,
+  members: <MembershipControls />,
+}
+
+/** Sends a command to the selected server, or else to the one that the client believes is the leader. */
+function ClientCommand() {
+  const run = useRun()
+  const server = useRunState(({ selection }) => (selection?.kind === 'server' ? selection.server : null))
+  const to = server === null ? 'the leader' : formatNodeName(server)
+  return (
+    <CommandBox
+      server={server}
+      name="Command"
+      submitLabel={`Send to ${to}`}
+      onEscape={() => resetStageTool(run)}
+    />
+  )
+}
+
+/** Gap between the toolbar and the server labels. */
+const GAP_PX = 7
+
+function useReportHeight(container: RefObject<HTMLElement | null>, onHeight: (height: number) => void): void {
+  useLayoutEffect(() => {
+    const element = container.current
+    const stage = element?.parentElement
+    if (element === null || stage == null) return
+    const observer = new ResizeObserver(() => {
+      // A hidden element cannot be measured.
+      if (element.offsetParent === null) return
+      const height = stage.clientHeight - element.offsetTop + GAP_PX
+      onHeight(height)
+      stage.style.setProperty('--stage-footer', `${height}px`)
+    })
+    observer.observe(element)
+    return () => observer.disconnect()
+  }, [container, onHeight])
+}
+
+/** Shows the actions for the selected message while it is in flight. */
+export function SelectedMessage() {
+  const flight = useThrottledRunState(({ frame, selection }) =>
+    frame?.flights.find(({ name }) => isMessageSelected(selection, name)),
+  )
+  if (flight === undefined) return null
+  const { from, to, kind } = flight.message
+  return (
+    <div className="tools-help">
+      <span>
+        {formatMessageTitle(kind)}, {formatNodeName(from)} → {formatNodeName(to)}
+      </span>
+      <MessageActions message={flight.name} />
+      <FeatureSlot name="messageActions" message={flight.name} compact />
+    </div>
+  )
+}
+
+/** Shows the groups chosen so far, and a button that applies the partition. */
+export function PartitionControls() {
+  const run = useRun()
+  const groups = useRunState((state) => state.groups)
+  const chosen = toPartitionGroups(groups)
+  const text =
+    chosen === null
+      ? 'Click the servers on one side.'
+      : chosen.map((side) => side.map(formatNodeName).join(' ')).join(' | ')
+  return (
+    <>
+      <span>{text}</span>
+      <Button variant="primary" small disabled={chosen === null} onClick={() => applyDraftPartition(run)}>
+        Partition
+      </Button>
+    </>
+  )
+}
+
+/** Controls for adding a server or choosing a new set of members. */
+export function MembershipControls() {
+  const frame = useThrottledRunState((state) => state.frame)
+  return frame === null ? null : <MembershipForm frame={frame} members={getLatestMembers(frame)} />
+}
+
+function MembershipForm({ frame, members }: { frame: Frame; members: readonly ServerId[] }) {
+  const run = useRun()
+  const add = useAddServer(frame.servers.length)
+  const [wanted, setWanted] = useState(members)
+  const [seen, setSeen] = useState(members)
+  if (seen.join() !== members.join()) {
+    // Reset the checkboxes when the membership changes.
+    setSeen(members)
+    setWanted(members)
+  }
+  const next = getNextServerId(frame)
+  const why = whyCannotChangeMembers(wanted, members, frame)
+  const changed = wanted.join() !== members.join()
+  const toggle = (id: ServerId) =>
+    setWanted(
+      wanted.includes(id) ? wanted.filter((one) => one !== id) : [...wanted, id].sort((a, b) => a - b),
+    )
+  return (
+    <fieldset className="members-box">
+      <legend className="visually-hidden">Members of the cluster</legend>
+      <Button
+        small
+        variant={changed ? 'plain' : 'primary'}
+        disabledReason={next === null ? 'A cluster has at most nine servers.' : null}
+        title="It starts with an empty log and joins the cluster"
+        onClick={add}
+      >
+        <Plus aria-hidden="true" />
+        Add {next === null ? 'a server' : formatNodeName(next)}
+      </Button>
+      <span className="members-list">
+        {frame.servers.map(({ id }) => (
+          <label key={id}>
+            <input type="checkbox" checked={wanted.includes(id)} onChange={() => toggle(id)} />
+            {formatNodeName(id)}
+          </label>
+        ))}
+      </span>
+      <Button
+        small
+        variant={changed && why === null ? 'primary' : 'plain'}
+        disabledReason={why}
+        onClick={() => requestMembershipChange(run, wanted, members)}
+      >
+        Change
+      </Button>
+      {changed && why !== null && (
+        <span className="members-why" role="status">
+          {why}{' '}
+          {frame.settings.membership === 'single' && wanted.length > 0 && (
+            <button type="button" className="panel-link" onClick={() => openDialog('rules')}>
+              Rules
+            </button>
+          )}
+        </span>
+      )}
+    </fieldset>
+  )
+}
+
+/** Returns a callback that adds a server and focuses it, so that the next key press does not add another. */
+function useAddServer(servers: number): () => void {
+  const run = useRun()
+  const before = useRef(Infinity)
+  useEffect(() => {
+    if (servers <= before.current) return
+    before.current = Infinity
+    // The new glyph appears only once the layout transition starts.
+    return run.player.onTick(() => {
+      const glyph = document.querySelector<SVGElement>(`.stage-svg [aria-label^="S${servers},"]`)
+      glyph?.focus()
+      return glyph === null ? requestRedraw() : 'done'
+    })
+  }, [servers, run.player.onTick])
+  return () => {
+    before.current = servers
+    addServerToCluster(run)
+  }
+}

@@ -1,0 +1,213 @@
+import type { ServerStatusChange } from '../../../../core/simulation/columns.ts'
+import { type Context2D, createExportablePath } from '../../../canvas/painting.ts'
+import {
+  findIndexAtTime,
+  type LaneIcon,
+  type LaneIconKind,
+  type TimelineLaneSlice,
+} from '../model/lane-indexes.ts'
+import { serverLaneY, type TimelineLayout, type TimelineViewport, timeToViewportX } from '../model/layout.ts'
+import { type TimelinePalette, timelineTermColor } from './palette.ts'
+import { fitTermLabel, TERM_LABEL_INSET_PX, termLabelFont } from './term-label.ts'
+
+/**
+ * Draws each server's role, term and state over time. The last status extends to the right edge, so the
+ * caller must clip it.
+ */
+export function drawServerLanes(
+  context: Context2D,
+  { lanes }: TimelineLaneSlice,
+  layout: TimelineLayout,
+  palette: TimelinePalette,
+  view: TimelineViewport,
+): void {
+  for (let server = 1; server <= layout.servers; server++) {
+    const y = serverLaneY(layout, server)
+    const list = lanes[server - 1] ?? []
+    for (let i = findIndexAtTime(list, view.start); i < list.length; i++) {
+      const status = list[i] as ServerStatusChange
+      const x1 = Math.max(timeToViewportX(view, status.at), -10)
+      if (x1 > view.width) break
+      const x2 = Math.min(timeToViewportX(view, list[i + 1]?.at ?? Infinity), view.width + 10)
+      // Keeps the dash pattern continuous across tiles.
+      context.lineDashOffset = x1 - timeToViewportX(view, status.at)
+      if (x2 > x1) drawStatusSegment(context, status, x1, x2, y, palette)
+    }
+  }
+  context.globalAlpha = 1
+  context.setLineDash([])
+}
+
+/** Draws a thin, full-width guide line for each server's lane. */
+export function drawLaneGuides(
+  context: Context2D,
+  layout: TimelineLayout,
+  palette: TimelinePalette,
+  { width }: TimelineViewport,
+): void {
+  for (let server = 1; server <= layout.servers; server++) {
+    drawHorizontalLine(context, 0, width, serverLaneY(layout, server), palette.line, 1)
+  }
+}
+
+function drawStatusSegment(
+  context: Context2D,
+  { role, term, state }: ServerStatusChange,
+  x1: number,
+  x2: number,
+  y: number,
+  palette: TimelinePalette,
+): void {
+  context.lineCap = 'butt'
+  context.globalAlpha = 1
+  context.setLineDash([])
+  if (state === 'down') {
+    drawHorizontalLine(context, x1, x2, y, palette.surface, 3)
+    context.setLineDash([2, 5])
+    drawHorizontalLine(context, x1, x2, y, palette.edge, 2)
+    return
+  }
+  if (role === 'leader') drawLeader(context, x1, x2, y, timelineTermColor(palette, term), state === 'paused')
+  else if (role !== 'follower') {
+    // Pre-candidates get finer dashes than candidates.
+    const [dash, width] = role === 'candidate' ? ([[5, 3], 4] as const) : ([[1.5, 3.5], 3] as const)
+    context.setLineDash([...dash])
+    drawHorizontalLine(context, x1, x2, y, timelineTermColor(palette, term), width)
+    context.setLineDash([])
+  } else if (state === 'up') drawHorizontalLine(context, x1, x2, y, palette.edge, 1.6)
+  if (state === 'paused') drawPaused(context, x1, x2, y, palette)
+}
+
+/** Draws a rounded bar, which shrinks to a dot for a brief leadership. */
+function drawLeader(
+  context: Context2D,
+  x1: number,
+  x2: number,
+  y: number,
+  color: string,
+  faint: boolean,
+): void {
+  context.globalAlpha = faint ? 0.35 : 1
+  context.fillStyle = color
+  context.beginPath()
+  context.roundRect(x1, y - 3.5, Math.max(x2 - x1, 2), 7, 3.5)
+  context.fill()
+  context.globalAlpha = 1
+}
+
+/** Draws a double line that starts with a pause symbol. */
+function drawPaused(context: Context2D, x1: number, x2: number, y: number, palette: TimelinePalette): void {
+  drawHorizontalLine(context, x1, x2, y - 2, palette.warn, 1)
+  drawHorizontalLine(context, x1, x2, y + 2, palette.warn, 1)
+  if (x2 - x1 < 12) return
+  context.fillStyle = palette.surface
+  context.fillRect(x1, y - 5.5, 10, 11)
+  context.fillStyle = palette.warn
+  context.fillRect(x1 + 2, y - 4.5, 2, 9)
+  context.fillRect(x1 + 6, y - 4.5, 2, 9)
+}
+
+function drawHorizontalLine(
+  context: Context2D,
+  x1: number,
+  x2: number,
+  y: number,
+  color: string,
+  width: number,
+): void {
+  context.strokeStyle = color
+  context.lineWidth = width
+  context.beginPath()
+  context.moveTo(x1, y)
+  context.lineTo(x2, y)
+  context.stroke()
+}
+
+/** Draws the colored band below the lanes that shows the cluster's highest term over time. */
+export function drawTermBand(
+  context: Context2D,
+  { termStarts }: TimelineLaneSlice,
+  { bandTop, bandHeight }: TimelineLayout,
+  palette: TimelinePalette,
+  view: TimelineViewport,
+): void {
+  context.font = termLabelFont(bandHeight, palette)
+  context.textAlign = 'left'
+  context.textBaseline = 'middle'
+  for (let i = findIndexAtTime(termStarts, view.start); i < termStarts.length; i++) {
+    const { at, term } = termStarts[i] as { at: number; term: number }
+    const from = timeToViewportX(view, at)
+    const x1 = Math.max(from, -8)
+    if (x1 > view.width) return
+    const to = timeToViewportX(view, termStarts[i + 1]?.at ?? Infinity) - 1.5
+    const x2 = Math.min(to, view.width + 8)
+    if (x2 <= x1) continue
+    context.fillStyle = term === 0 ? palette.line : timelineTermColor(palette, term)
+    context.beginPath()
+    context.roundRect(x1, bandTop, x2 - x1, bandHeight, Math.min(4, (x2 - x1) / 2))
+    context.fill()
+    context.fillStyle = term === 0 ? palette['ink-2'] : palette.surface
+    const text = fitTermLabel(context, term, to - from - TERM_LABEL_INSET_PX - 5)
+    if (text !== '') context.fillText(text, from + TERM_LABEL_INSET_PX, bandTop + bandHeight / 2 + 0.5)
+  }
+}
+
+type ShapedIconKind = Exclude<LaneIconKind, 'written'>
+
+const RING = 'M4.2 0A4.2 4.2 0 1 1 4.2-.01z'
+const CROWN = 'M-5 4-6-4-2.5-.5 0-5.5 2.5-.5 6-4 5 4z'
+const CROSS = 'M-2-2 2 2M2-2-2 2'
+
+/** SVG path data for each icon. */
+const SHAPES: Readonly<Record<ShapedIconKind, readonly [outline: string, inside: string]>> = {
+  snapshot: ['M-4.2-4.2h8.4v8.4h-8.4z', 'M-2-1.2h4M-2 1.6h4'],
+  configuration: [RING, 'M1 0A1 1 0 1 1 1-.01z'],
+  rolledBack: [RING, CROSS],
+  caughtUp: [RING, 'M0 2.4V-2M-2 .2 0-2 2 .2'],
+  transfer: [CROWN, ''],
+  transferAbandoned: [CROWN, 'M-2.2-.4 2.2 3.2M2.2-.4-2.2 3.2'],
+  steppedDown: [CROWN, 'M-6.5 5.5 6.5-5.5'],
+  storageLost: ['M-4.8-4.8h9.6v9.6h-9.6z', CROSS],
+  stale: ['M0-6 6 4.6H-6z', 'M0-2.4V.9M0 2.1v1'],
+}
+
+const [ICON_RADIUS_PX, MIN_TICK_GAP_PX] = [8, 3]
+
+/** Draws event icons on the server lanes. Disk writes are frequent, so they get small ticks instead. */
+export function drawLaneIcons(
+  context: Context2D,
+  icons: readonly LaneIcon[],
+  layout: TimelineLayout,
+  palette: TimelinePalette,
+  view: TimelineViewport,
+): void {
+  context.lineJoin = 'round'
+  const lastTick: number[] = []
+  for (const isTick of [true, false]) {
+    for (const { at, server, kind } of icons) {
+      const x = timeToViewportX(view, at)
+      const shows = server <= layout.servers && x >= -ICON_RADIUS_PX && x <= view.width + ICON_RADIUS_PX
+      if (!shows || (kind === 'written') !== isTick) continue
+      context.save()
+      context.translate(x, serverLaneY(layout, server))
+      if (kind !== 'written') drawIcon(context, kind, palette)
+      else if (x - (lastTick[server] ?? -Infinity) >= MIN_TICK_GAP_PX) {
+        lastTick[server] = x
+        context.fillStyle = palette['ink-2']
+        context.fillRect(-0.8, 4.5, 1.6, 4)
+      }
+      context.restore()
+    }
+  }
+}
+
+function drawIcon(context: Context2D, kind: ShapedIconKind, palette: TimelinePalette): void {
+  const [outline, inside] = SHAPES[kind]
+  const edge = createExportablePath(outline)
+  context.lineWidth = 1.3
+  context.fillStyle = palette.surface
+  context.strokeStyle = kind === 'stale' || kind === 'storageLost' ? palette.bad : palette['ink-2']
+  context.fill(edge)
+  context.stroke(edge)
+  context.stroke(createExportablePath(inside))
+}

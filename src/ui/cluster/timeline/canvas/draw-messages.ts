@@ -1,0 +1,118 @@
+import { group, range } from 'd3'
+import type { Context2D } from '../../../canvas/painting.ts'
+import type { TimelineLayout } from '../model/layout.ts'
+import {
+  MESSAGE_LINE_STYLES,
+  type MessageLineStyle,
+  PACKED_LINE_STRIDE,
+  type PackedMessageLines,
+} from '../model/message-lines.ts'
+import { type TimelinePalette, timelineTermColor } from './palette.ts'
+
+interface Stroke {
+  readonly color: keyof TimelinePalette
+  readonly width: number
+  readonly alpha: number
+  /** Distinguishes refusals, votes and pre-votes without relying on color. */
+  readonly dash: readonly number[]
+}
+
+const STROKES: Readonly<Record<MessageLineStyle, Stroke>> = {
+  heartbeat: { color: 'msg-heartbeat', width: 0.9, alpha: 0.38, dash: [] },
+  heartbeatReply: { color: 'msg-accept', width: 0.8, alpha: 0.28, dash: [] },
+  client: { color: 'msg-client', width: 1.4, alpha: 0.9, dash: [] },
+  append: { color: 'msg-append', width: 1.4, alpha: 0.85, dash: [] },
+  snapshot: { color: 'msg-append', width: 3.4, alpha: 0.85, dash: [] },
+  preVote: { color: 'msg-vote', width: 1.4, alpha: 0.95, dash: [1.5, 3] },
+  preAccept: { color: 'msg-accept', width: 1.4, alpha: 0.95, dash: [1.5, 3] },
+  timeoutNow: { color: 'msg-vote', width: 3, alpha: 0.95, dash: [] },
+  accept: { color: 'msg-accept', width: 1.3, alpha: 0.85, dash: [] },
+  vote: { color: 'msg-vote', width: 1.7, alpha: 0.95, dash: [7, 2] },
+  refuse: { color: 'msg-refuse', width: 1.7, alpha: 0.95, dash: [3, 2.5] },
+}
+
+/** Field offsets within a packed line. */
+const [STYLE, X1, Y1, X2, Y2, LOST, CANDIDATE] = [0, 1, 2, 3, 4, 5, 6]
+
+const CROSS_RADIUS_PX = 3
+/** Lines are thinner when lanes are closer than this. */
+const TIGHT_LANE_GAP_PX = 15
+
+/** Draws messages as lines between the timeline's lanes. A lost message ends in a cross. */
+export function drawMessageLines(
+  context: Context2D,
+  lines: PackedMessageLines,
+  layout: TimelineLayout,
+  palette: TimelinePalette,
+): void {
+  const widthFactor = layout.gap < TIGHT_LANE_GAP_PX && layout.servers > 1 ? 0.75 : 1
+  const byStyle = group(
+    range(0, lines.length, PACKED_LINE_STRIDE),
+    (i) => lines[i + STYLE],
+    (i) => lines[i + CANDIDATE] ?? 0,
+  )
+  for (const [i, style] of MESSAGE_LINE_STYLES.entries()) {
+    const { color, width, alpha, dash } = STROKES[style]
+    for (const [candidate, own] of byStyle.get(i) ?? []) {
+      // Votes use their candidate's color, which makes split votes visible.
+      context.strokeStyle = candidate === 0 ? palette[color] : timelineTermColor(palette, candidate)
+      context.lineWidth = width * widthFactor
+      context.globalAlpha = alpha
+      context.setLineDash([...dash])
+      strokeLines(context, lines, own)
+      context.setLineDash([])
+      context.globalAlpha = Math.max(alpha, 0.7)
+      context.lineWidth = 1.3
+      strokeCrosses(context, lines, own)
+    }
+  }
+  context.globalAlpha = 1
+}
+
+interface Segment {
+  readonly x1: number
+  readonly y1: number
+  readonly x2: number
+  readonly y2: number
+}
+
+/** `starts` holds offsets into `lines`, which avoids allocating an object per line. */
+function strokeLines(context: Context2D, lines: PackedMessageLines, starts: readonly number[]): void {
+  context.beginPath()
+  for (const i of starts) {
+    context.moveTo(lines[i + X1] ?? 0, lines[i + Y1] ?? 0)
+    context.lineTo(lines[i + X2] ?? 0, lines[i + Y2] ?? 0)
+  }
+  context.stroke()
+}
+
+function strokeCrosses(context: Context2D, lines: PackedMessageLines, starts: readonly number[]): void {
+  const lost = starts.filter((i) => lines[i + LOST] === 1)
+  if (lost.length === 0) return
+  context.beginPath()
+  for (const i of lost) {
+    const [x = 0, y = 0] = [lines[i + X2], lines[i + Y2]]
+    context.moveTo(x - CROSS_RADIUS_PX, y - CROSS_RADIUS_PX)
+    context.lineTo(x + CROSS_RADIUS_PX, y + CROSS_RADIUS_PX)
+    context.moveTo(x + CROSS_RADIUS_PX, y - CROSS_RADIUS_PX)
+    context.lineTo(x - CROSS_RADIUS_PX, y + CROSS_RADIUS_PX)
+  }
+  context.stroke()
+}
+
+/** Draws over a hovered or selected message's line in the accent color. */
+export function drawHighlightedLine(
+  context: Context2D,
+  line: Segment,
+  palette: TimelinePalette,
+  width: number,
+): void {
+  context.strokeStyle = palette.accent
+  context.lineWidth = width
+  context.lineCap = 'round'
+  context.beginPath()
+  context.moveTo(line.x1, line.y1)
+  context.lineTo(line.x2, line.y2)
+  context.stroke()
+  context.lineCap = 'butt'
+}

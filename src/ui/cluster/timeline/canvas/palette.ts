@@ -1,0 +1,43 @@
+import { TERM_COLOR_TOKENS, termColorToken } from '../../../components/term-colors.ts'
+
+const CSS_VARIABLES = [
+  'surface',
+  'line',
+  'line-strong',
+  'edge',
+  'ink',
+  'ink-2',
+  'ink-3',
+  'accent',
+  'bad',
+  'warn',
+  ...TERM_COLOR_TOKENS,
+  'msg-vote',
+  'msg-append',
+  'msg-accept',
+  'msg-refuse',
+  'msg-heartbeat',
+  'msg-client',
+  'font-ui',
+] as const
+
+/** The theme's colors and font, resolved from CSS custom properties for use on the timeline canvas. */
+export type TimelinePalette = Readonly<Record<(typeof CSS_VARIABLES)[number], string>>
+
+/** Reads the timeline's colors and font from the computed style of `element`. */
+export function readTimelinePalette(element: Element = document.documentElement): TimelinePalette {
+  const style = getComputedStyle(element)
+  const entries = CSS_VARIABLES.map((name) => [name, style.getPropertyValue(`--${name}`).trim()] as const)
+  return Object.fromEntries(entries) as TimelinePalette
+}
+
+/** Calls `listener` whenever the theme changes. Returns a function that unsubscribes. */
+export function onThemeChange(listener: () => void): () => void {
+  const observer = new MutationObserver(listener)
+  observer.observe(document.documentElement, { attributes: true, attributeFilter: ['data-theme'] })
+  return () => observer.disconnect()
+}
+
+/** Returns the canvas color for a term. Term 0 is neutral. */
+export const timelineTermColor = (palette: TimelinePalette, term: number): string =>
+  term === 0 ? palette.edge : palette[termColorToken(term)]

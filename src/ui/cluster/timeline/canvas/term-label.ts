@@ -1,0 +1,90 @@
+import type { Context2D } from '../../../canvas/painting.ts'
+import { findIndexAtTime, type TermStart } from '../model/lane-indexes.ts'
+import type { TimelineLayout } from '../model/layout.ts'
+import { type TimelineViewport, timeToViewportX } from '../model/layout.ts'
+import { FUTURE_OVERLAY_OPACITY } from './draw-annotations.ts'
+import { type TimelinePalette, timelineTermColor } from './palette.ts'
+
+/** The gap between the start of a term's segment on the timeline and its label. */
+export const TERM_LABEL_INSET_PX = 7
+
+/** Returns the canvas font for labels in a term band that is `bandHeight` CSS pixels high. */
+export const termLabelFont = (bandHeight: number, palette: TimelinePalette): string =>
+  `650 ${bandHeight - 3.5}px ${palette['font-ui']}`
+
+/** No label is wider than this multiple of the band's height. */
+const MAX_LABEL_ASPECT_RATIO = 16
+
+const fullLabel = (term: number): string => (term === 0 ? 'no term yet' : `term ${term}`)
+
+/**
+ * Returns the longest label that fits in `maxWidth` pixels in the current font: `term 3`, `3` or an empty
+ * string.
+ */
+export function fitTermLabel(context: Context2D, term: number, maxWidth: number): string {
+  const name = fullLabel(term)
+  if (context.measureText(name).width <= maxWidth) return name
+  return term > 0 && context.measureText(`${term}`).width <= maxWidth ? `${term}` : ''
+}
+
+interface Times {
+  readonly now: number
+  readonly known: number
+}
+
+/** Keeps a term's label at the timeline's left edge after the start of that term has scrolled out of view. */
+export class StickyTermLabel {
+  private readonly element: HTMLElement
+  private readonly measureContext: Context2D
+  /** Used to skip redundant DOM updates. */
+  private lastInputs: readonly unknown[] = []
+
+  constructor(element: HTMLElement, measureContext: Context2D) {
+    this.element = element
+    this.measureContext = measureContext
+  }
+
+  update(
+    termStarts: readonly TermStart[],
+    layout: TimelineLayout,
+    palette: TimelinePalette,
+    view: TimelineViewport,
+    { now, known }: Times,
+  ): void {
+    const { element } = this
+    const { bandTop, bandHeight } = layout
+    const name = this.labelFor(termStarts, layout, palette, view, known)
+    const dimming = now < view.start ? FUTURE_OVERLAY_OPACITY : 0
+    const inputs = [name?.text, name?.term, dimming, palette, bandTop, bandHeight]
+    if (inputs.every((value, i) => value === this.lastInputs[i])) return
+    this.lastInputs = inputs
+    element.hidden = name === null
+    if (name === null) return
+    element.textContent = name.text
+    element.style.top = `${bandTop}px`
+    element.style.font = `650 ${bandHeight - 3.5}px/${bandHeight + 1}px ${palette['font-ui']}`
+    element.style.height = `${bandHeight}px`
+    element.style.color = name.term === 0 ? palette['ink-2'] : palette.surface
+    const background = name.term === 0 ? palette.line : timelineTermColor(palette, name.term)
+    element.style.background = `color-mix(in srgb, ${background}, ${palette.surface} ${100 * dimming}%)`
+  }
+
+  private labelFor(
+    termStarts: readonly TermStart[],
+    { bandHeight }: TimelineLayout,
+    palette: TimelinePalette,
+    view: TimelineViewport,
+    known: number,
+  ): { readonly text: string; readonly term: number } | null {
+    const i = findIndexAtTime(termStarts, view.start)
+    const termStart = termStarts[i]
+    if (termStart === undefined || termStart.at >= view.start) return null
+    const end = timeToViewportX(view, Math.min(termStarts[i + 1]?.at ?? Infinity, known)) - 1.5
+    // Avoids measuring text in most frames.
+    if (end > MAX_LABEL_ASPECT_RATIO * bandHeight)
+      return { text: fullLabel(termStart.term), term: termStart.term }
+    this.measureContext.font = termLabelFont(bandHeight, palette)
+    const text = fitTermLabel(this.measureContext, termStart.term, end - TERM_LABEL_INSET_PX - 5)
+    return text === '' ? null : { text, term: termStart.term }
+  }
+}

@@ -1,0 +1,207 @@
+import { unreachable } from '../../../../core/base/assert.ts'
+import {
+  type AnyCanvas,
+  type CanvasRenderer,
+  type Context2D,
+  createBufferCanvas,
+  getContext2D,
+} from '../../../canvas/painting.ts'
+import type { TimelineLaneSlice } from '../model/lane-indexes.ts'
+import type { TimelineLayout, TimelineViewport } from '../model/layout.ts'
+import type { PackedMessageLines, TimelineMessageLine } from '../model/message-lines.ts'
+import { shouldRetainTile, TILE_WIDTH_PX, visibleTileRange } from '../model/tiles.ts'
+import type { InterventionMark } from './draw-annotations.ts'
+import { drawInterventionMarks, drawPlayhead, drawTimeAxis } from './draw-annotations.ts'
+import { drawLaneGuides, drawLaneIcons, drawServerLanes, drawTermBand } from './draw-lanes.ts'
+import { drawHighlightedLine, drawMessageLines } from './draw-messages.ts'
+import type { TimelinePalette } from './palette.ts'
+
+/** The timeline's size, zoom and appearance. Changing any of it invalidates all tiles. */
+export interface TimelineRenderConfig {
+  readonly width: number
+  readonly height: number
+  /** Device pixels per CSS pixel. */
+  readonly ratio: number
+  readonly perPixel: number
+  readonly layout: TimelineLayout
+  readonly palette: TimelinePalette
+  readonly marks: readonly InterventionMark[]
+}
+
+/** The line of a hovered or selected message, with its stroke width in CSS pixels. */
+export type HighlightedMessageLine = TimelineMessageLine & { readonly width: number }
+
+/** An update that the main thread sends to `TimelineRenderer`. */
+export type TimelineRenderCommand =
+  /** Replaces the configuration and discards all tiles. */
+  | { readonly kind: 'configure'; readonly config: TimelineRenderConfig }
+  /** Redraws one layer of a tile. */
+  | { readonly kind: 'messages'; readonly index: number; readonly lines: PackedMessageLines }
+  | { readonly kind: 'lanes'; readonly index: number; readonly part: TimelineLaneSlice }
+  /** Shows the viewport that begins at `start`, with lanes clipped at `known` (both in µs). */
+  | {
+      readonly kind: 'show'
+      readonly start: number
+      readonly known: number
+      /** In CSS pixels from the left edge. */
+      readonly playhead: number
+      readonly highlights: readonly HighlightedMessageLine[]
+    }
+
+interface Tile {
+  readonly messages: AnyCanvas
+  /** The static layer: lane guides, intervention marks and the axis. */
+  readonly annotations: AnyCanvas
+  readonly lanes: AnyCanvas
+}
+
+/**
+ * Draws the timeline into cached tiles and composites the visible ones. Runs in the render worker or on the
+ * main thread.
+ */
+export class TimelineRenderer implements CanvasRenderer<TimelineRenderCommand> {
+  static readonly kind = 'timeline'
+  private readonly surface: AnyCanvas
+  private readonly context: Context2D | null
+  private readonly tiles = new Map<number, Tile>()
+  /** Tiles available for reuse. Browsers take seconds to free a discarded canvas. */
+  private pool: Tile[] = []
+  private config: TimelineRenderConfig | null = null
+  private shown: TimelineRenderCommand & { kind: 'show' } = {
+    kind: 'show',
+    start: 0,
+    known: 0,
+    playhead: 0,
+    highlights: [],
+  }
+
+  constructor(surface: AnyCanvas) {
+    this.surface = surface
+    this.context = getContext2D(surface)
+  }
+
+  receive(command: TimelineRenderCommand): void {
+    switch (command.kind) {
+      case 'configure':
+        this.configure(command.config)
+        return
+      case 'messages':
+        this.draw(command.index, 'messages', (context, { layout, palette }) =>
+          drawMessageLines(context, command.lines, layout, palette),
+        )
+        return
+      case 'lanes':
+        this.draw(command.index, 'lanes', (context, { layout, palette }, view) => {
+          drawServerLanes(context, command.part, layout, palette, view)
+          drawTermBand(context, command.part, layout, palette, view)
+          drawLaneIcons(context, command.part.signs, layout, palette, view)
+        })
+        return
+      case 'show':
+        this.shown = command
+        this.recycleTiles()
+        return
+      default:
+        unreachable(command)
+    }
+  }
+
+  private configure(config: TimelineRenderConfig): void {
+    const { surface } = this
+    const isSameSize = this.config?.height === config.height && this.config.ratio === config.ratio
+    this.pool = isSameSize ? [...this.pool, ...this.tiles.values()] : []
+    this.tiles.clear()
+    this.config = config
+    surface.width = Math.round(config.width * config.ratio)
+    surface.height = Math.round(config.height * config.ratio)
+  }
+
+  /** Clears and redraws one layer of a tile, in CSS pixels. */
+  private draw(
+    index: number,
+    layer: keyof Tile,
+    drawing: (context: Context2D, config: TimelineRenderConfig, view: TimelineViewport) => void,
+  ): void {
+    const { config } = this
+    if (config === null) return
+    const context = getContext2D(this.tile(index, config)[layer])
+    if (context === null) return
+    context.clearRect(0, 0, TILE_WIDTH_PX, config.height)
+    drawing(context, config, {
+      start: index * TILE_WIDTH_PX * config.perPixel,
+      perPixel: config.perPixel,
+      width: TILE_WIDTH_PX,
+    })
+  }
+
+  private tile(index: number, config: TimelineRenderConfig): Tile {
+    const found = this.tiles.get(index)
+    if (found !== undefined) return found
+    const tile = this.pool.pop() ?? blankTile(config)
+    for (const surface of Object.values(tile))
+      getContext2D(surface)?.clearRect(0, 0, TILE_WIDTH_PX, config.height)
+    this.tiles.set(index, tile)
+    this.draw(index, 'annotations', (context, { layout, palette, marks }, view) => {
+      drawLaneGuides(context, layout, palette, view)
+      drawInterventionMarks(context, marks, layout, palette, view)
+      drawTimeAxis(context, layout, palette, view)
+    })
+    return tile
+  }
+
+  private recycleTiles(): void {
+    const { config, shown } = this
+    if (config === null) return
+    const [first, last] = visibleTileRange(shown.start, config.width, config.perPixel)
+    for (const [index, tile] of this.tiles) {
+      if (shouldRetainTile(index, first, last)) continue
+      this.tiles.delete(index)
+      this.pool.push(tile)
+    }
+  }
+
+  paint(): void {
+    const { context, config, shown } = this
+    if (context === null || config === null) return
+    const { width, height, ratio, perPixel, palette } = config
+    context.setTransform(1, 0, 0, 1, 0, 0)
+    context.clearRect(0, 0, this.surface.width, this.surface.height)
+    this.copyLayer(context, 'messages', config)
+    context.setTransform(ratio, 0, 0, ratio, 0, 0)
+    for (const { t1, y1, t2, y2, width: stroke } of shown.highlights) {
+      const [x1, x2] = [(t1 - shown.start) / perPixel, (t2 - shown.start) / perPixel]
+      drawHighlightedLine(context, { x1, y1, x2, y2 }, palette, stroke)
+    }
+    context.setTransform(1, 0, 0, 1, 0, 0)
+    this.copyLayer(context, 'annotations', config)
+    const known = Math.max(0, Math.min(width, (shown.known - shown.start) / perPixel))
+    context.save()
+    context.beginPath()
+    context.rect(0, 0, Math.round(known * ratio), Math.round(height * ratio))
+    context.clip()
+    this.copyLayer(context, 'lanes', config)
+    context.restore()
+    context.setTransform(ratio, 0, 0, ratio, 0, 0)
+    drawPlayhead(context, shown.playhead, width, config.layout, palette)
+  }
+
+  /** Copies one layer of all visible tiles, snapped to device pixels to keep lines sharp. */
+  private copyLayer(context: Context2D, layer: keyof Tile, { perPixel, ratio }: TimelineRenderConfig): void {
+    for (const [index, tile] of this.tiles) {
+      const x = Math.round((index * TILE_WIDTH_PX - this.shown.start / perPixel) * ratio)
+      if (x < this.surface.width && x + TILE_WIDTH_PX * ratio > 0) context.drawImage(tile[layer], x, 0)
+    }
+  }
+}
+
+function blankTile({ height, ratio }: TimelineRenderConfig): Tile {
+  const blank = () => {
+    const surface = createBufferCanvas(
+      Math.ceil(TILE_WIDTH_PX * ratio),
+      Math.max(1, Math.round(height * ratio)),
+    )
+    getContext2D(surface)?.setTransform(ratio, 0, 0, ratio, 0, 0)
+    return surface
+  }
+  return { messages: blank(), annotations: blank(), lanes: blank() }
+}

@@ -1,0 +1,114 @@
+import { formatMessageTitle } from '../../../content/narration/messages.ts'
+import { formatNodeName } from '../../../core/base/ids.ts'
+import type { MessageRecord } from '../../../core/simulation/columns.ts'
+import { formatMillis, formatServerName } from '../../components/format.ts'
+import type { InterventionMark } from './canvas/draw-annotations.ts'
+import type { LaneIcon, LaneIconIndex, LaneIconKind } from './model/lane-indexes.ts'
+import { serverLaneY, type TimelineLayout, type TimelineViewport } from './model/layout.ts'
+import type { MessageIntervalIndex } from './model/message-index.ts'
+import { computeMessageLine, distanceToMessageLine } from './model/message-lines.ts'
+
+const ICON_DESCRIPTIONS: Readonly<Record<LaneIconKind, string>> = {
+  snapshot: 'has a new snapshot',
+  configuration: 'counts other members',
+  rolledBack: 'counts the former members again',
+  transfer: 'hands leadership over',
+  transferAbandoned: 'keeps leadership after all',
+  steppedDown: 'stepped down by itself',
+  caughtUp: 'was brought up to date',
+  written: 'wrote to its disk',
+  storageLost: 'lost what its disk had',
+  stale: 'gave a stale answer',
+}
+
+/** An imported trace may record only the send or only the arrival of a message. */
+const UNSEEN_SUFFIXES = {
+  sending: ', no line shows that it was sent',
+  arrival: ', no line shows that it arrived',
+}
+
+/**
+ * Returns the tooltip text for the hovered mark, icon or message, in that order of priority, or else just
+ * `time` (µs).
+ */
+export function formatTimelineTooltip(
+  time: number,
+  mark: InterventionMark | null,
+  icon: LaneIcon | null,
+  record: MessageRecord | undefined,
+): string {
+  const text = `${formatMillis(Math.max(0, mark?.at ?? icon?.at ?? time))} ms`
+  if (mark !== null) return `${text}  ${mark.text}`
+  if (icon !== null) return `${text}  ${formatServerName(icon.server)} ${ICON_DESCRIPTIONS[icon.kind]}`
+  if (record === undefined) return text
+  const kind = record.tone === 'heartbeat' ? 'Heartbeat' : formatMessageTitle(record.kind)
+  const tone = record.tone === 'accepted' || record.tone === 'refused' ? ` (${record.tone})` : ''
+  const end = record.lost ? ', lost' : record.unseen === undefined ? '' : UNSEEN_SUFFIXES[record.unseen]
+  return `${text}  ${kind}${tone} ${formatNodeName(record.from)} → ${formatNodeName(record.to)}${end}`
+}
+
+const ICON_HIT_RADIUS_PX = 6
+
+/** Returns the lane icon nearest to (x, y) in CSS pixels, or `null` if none is close. */
+export function findLaneIconAt(
+  icons: LaneIconIndex,
+  layout: TimelineLayout,
+  { start, perPixel }: Pick<TimelineViewport, 'start' | 'perPixel'>,
+  x: number,
+  y: number,
+): LaneIcon | null {
+  const time = start + x * perPixel
+  let minDistance = ICON_HIT_RADIUS_PX * perPixel
+  let best: LaneIcon | null = null
+  for (const icon of icons.within(time - minDistance, time + minDistance)) {
+    const distance = Math.abs(icon.at - time)
+    if (distance > minDistance || Math.abs(y - serverLaneY(layout, icon.server)) > ICON_HIT_RADIUS_PX)
+      continue
+    minDistance = distance
+    best = icon
+  }
+  return best
+}
+
+/**
+ * Sets the tooltip's text and positions it next to the pointer, within a plot of the given size in CSS
+ * pixels.
+ */
+export function showTimelineTooltip(
+  tip: HTMLElement,
+  { x, y }: { readonly x: number; readonly y: number },
+  text: string,
+  width: number,
+  height: number,
+): void {
+  if (tip.textContent !== text) tip.textContent = text
+  const left = x + 14 + tip.offsetWidth > width ? x - tip.offsetWidth - 10 : x + 14
+  const top = Math.max(2, Math.min(y - 26, height - 26))
+  tip.style.transform = `translate3d(${left}px, ${top}px, 0)`
+}
+
+const LINE_HIT_RADIUS_PX = 5
+
+/**
+ * Returns the serial number of the message whose line is nearest to (`time`, `y`), or −1 if none is close.
+ * Heartbeat traffic loses ties.
+ */
+export function findMessageLineAt(
+  messages: MessageIntervalIndex,
+  layout: TimelineLayout,
+  time: number,
+  y: number,
+  perPixel: number,
+): number {
+  let best = -1
+  let minDistance = LINE_HIT_RADIUS_PX
+  const reach = LINE_HIT_RADIUS_PX * perPixel
+  messages.forEachBetween(time - reach, time + reach, (record) => {
+    const distance =
+      distanceToMessageLine(computeMessageLine(record, layout), time, y, perPixel) + (record.routine ? 1 : 0)
+    if (distance > minDistance) return
+    minDistance = distance
+    best = record.serial
+  })
+  return best
+}

@@ -1,0 +1,99 @@
+import { formatInterventionLabel } from '../../../content/narration/interventions.ts'
+import type { Intervention, ScriptItem } from '../../../core/simulation/script.ts'
+import type { Context2D } from '../../canvas/painting.ts'
+import {
+  INTERVENTION_LABEL_INSET_PX,
+  type InterventionMark,
+  interventionLabelFont,
+} from './canvas/draw-annotations.ts'
+import type { TimelinePalette } from './canvas/palette.ts'
+import type { TimelineLayout, TimelineViewport } from './model/layout.ts'
+
+/**
+ * Builds the timeline marks for a script at a zoom of `perPixel` µs per pixel. Simultaneous interventions
+ * share one mark.
+ */
+export function layOutInterventionMarks(
+  context: Context2D,
+  script: readonly ScriptItem[],
+  perPixel: number,
+  layout: TimelineLayout,
+  palette: TimelinePalette,
+): InterventionMark[] {
+  context.font = interventionLabelFont(layout, palette)
+  const byTime = new Map<number, Intervention[]>()
+  for (const { at, act } of script) byTime.set(at, [...(byTime.get(at) ?? []), act])
+  const marks = [...byTime].map(([at, interventions]) => {
+    const rank = Math.min(...interventions.map(rankOf))
+    const main = interventions.find((act) => rankOf(act) === rank) as Intervention
+    const text =
+      formatInterventionLabel(main) + (interventions.length > 1 ? ` +${interventions.length - 1}` : '')
+    return { at, text, width: context.measureText(text).width, rank, isCommand: rank === COMMAND_RANK }
+  })
+  const found = assignLabelRows(
+    marks.map(({ at, width, rank }) => ({
+      x: at / perPixel,
+      width: width + INTERVENTION_LABEL_INSET_PX,
+      rank,
+    })),
+    layout.labelRows.length,
+  )
+  return marks.map(({ rank, ...mark }, i) => ({ ...mark, row: found[i] ?? -1 }))
+}
+
+const COMMAND_RANK = 2
+
+/** Label priority: storage loss first, client commands last. */
+const rankOf = ({ kind }: Intervention): number =>
+  kind === 'RestartWithout' ? 0 : kind === 'Command' ? COMMAND_RANK : 1
+
+/** Returns the mark whose label is at (x, y) in CSS pixels, or `null`. */
+export function findInterventionMarkAt(
+  marks: readonly InterventionMark[],
+  layout: TimelineLayout,
+  { start, perPixel }: Pick<TimelineViewport, 'start' | 'perPixel'>,
+  x: number,
+  y: number,
+): InterventionMark | null {
+  for (const mark of marks) {
+    const baseline = layout.labelRows[mark.row]
+    const from = x - (mark.at - start) / perPixel
+    if (baseline === undefined || y > baseline + 3 || y < baseline - layout.fontSize) continue
+    if (from >= -3 && from <= mark.width + INTERVENTION_LABEL_INSET_PX + 3) return mark
+  }
+  return null
+}
+
+/** The horizontal extent of a label, in pixels. */
+export interface LabelExtent {
+  readonly x: number
+  readonly width: number
+  /** Lower ranks are placed first. */
+  readonly rank: number
+}
+
+const LABEL_GAP_PX = 6
+
+/**
+ * Returns for each label the bottommost row in which it overlaps no other, or −1 if it fits in none. `labels`
+ * must be sorted by `x`. The result does not depend on the scroll position.
+ */
+export function assignLabelRows(labels: readonly LabelExtent[], rows: number): number[] {
+  const taken: LabelExtent[][] = Array.from({ length: rows }, () => [])
+  const found = labels.map(() => -1)
+  for (const turn of [...new Set(labels.map(({ rank }) => rank))].sort()) {
+    labels.forEach((label, i) => {
+      if (label.rank === turn) found[i] = claimRow(label, taken)
+    })
+  }
+  return found
+}
+
+function claimRow(label: LabelExtent, taken: readonly LabelExtent[][]): number {
+  const row = taken.findLastIndex((others) => !others.some((other) => overlap(label, other)))
+  taken[row]?.push(label)
+  return row
+}
+
+const overlap = (a: LabelExtent, b: LabelExtent): boolean =>
+  a.x < b.x + b.width + LABEL_GAP_PX && b.x < a.x + a.width + LABEL_GAP_PX

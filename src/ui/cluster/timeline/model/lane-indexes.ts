@@ -1,0 +1,168 @@
+import { countWhile } from '../../../../core/base/count-while.ts'
+import type { FactRecord, ServerStatusChange } from '../../../../core/simulation/columns.ts'
+
+export type LaneIconKind =
+  | 'snapshot'
+  | 'configuration'
+  | 'rolledBack'
+  | 'transfer'
+  | 'transferAbandoned'
+  | 'steppedDown'
+  | 'caughtUp'
+  | 'written'
+  | 'storageLost'
+  | 'stale'
+
+/**
+ * An icon on a server's timeline lane, for an event such as a snapshot or a configuration change. `at` is in
+ * µs.
+ */
+export interface LaneIcon {
+  readonly at: number
+  readonly server: number
+  readonly kind: LaneIconKind
+}
+
+/** The time (µs) at which `term` became the highest term in the cluster. */
+export interface TermStart {
+  readonly at: number
+  readonly term: number
+}
+
+/** The data needed to draw the server lanes and the term band for a time range. */
+export interface TimelineLaneSlice {
+  /** Each server's status changes in chronological order, indexed by ID − 1. */
+  readonly lanes: readonly (readonly ServerStatusChange[])[]
+  readonly termStarts: readonly TermStart[]
+  readonly signs: readonly LaneIcon[]
+}
+
+/** Incrementally indexes a run's status changes by server, and tracks when each term started. */
+export class ServerStatusIndex {
+  readonly termStarts: TermStart[] = []
+  private readonly lanes: ServerStatusChange[][] = []
+  private count = 0
+  private last: ServerStatusChange | undefined
+
+  /** The highest server ID recorded, including servers that join after the playhead. */
+  get servers(): number {
+    return Math.max(0, this.lanes.length - 1)
+  }
+
+  /** Returns one server's status changes in chronological order. */
+  forServer(server: number): readonly ServerStatusChange[] {
+    return this.lanes[server] ?? NO_CHANGES
+  }
+
+  /**
+   * Returns the changes between two times (µs), plus the one in effect at `from` and the first one after
+   * `to`.
+   */
+  within(from: number, to: number, servers: number): Omit<TimelineLaneSlice, 'signs'> {
+    const cut = <T extends { readonly at: number }>(list: readonly T[]) =>
+      list.slice(findIndexAtTime(list, from), findIndexAtTime(list, to) + 2)
+    const lanes = Array.from({ length: servers }, (_, i) => cut(this.forServer(i + 1)))
+    return { lanes, termStarts: cut(this.termStarts) }
+  }
+
+  /** Indexes new records. Returns the earliest time (µs) affected, or Infinity if nothing changed. */
+  update(changes: readonly ServerStatusChange[]): number {
+    // Records are only truncated at the end, so if the last one seen is unchanged, all earlier ones are too.
+    const wasTruncated = changes[this.count - 1] !== this.last
+    if (wasTruncated) this.clear()
+    const changedFrom = wasTruncated ? 0 : (changes[this.count]?.at ?? Infinity)
+    for (; this.count < changes.length; this.count++) this.add(changes[this.count] as ServerStatusChange)
+    this.last = changes[this.count - 1]
+    return changedFrom
+  }
+
+  private add(change: ServerStatusChange): void {
+    const { server, at, term } = change
+    const lane = this.lanes[server]
+    if (lane === undefined) this.lanes[server] = [change]
+    else lane.push(change)
+    const latest = this.termStarts.at(-1)
+    if (latest !== undefined && latest.term >= term) return
+    if (latest?.at === at) this.termStarts.pop()
+    this.termStarts.push({ at, term })
+  }
+
+  private clear(): void {
+    this.lanes.length = 0
+    this.termStarts.length = 0
+    this.count = 0
+  }
+}
+
+const NO_CHANGES: readonly ServerStatusChange[] = []
+
+/** Returns the index of the last item at or before `time` in a list sorted by `at`, or 0 if there is none. */
+export function findIndexAtTime(list: readonly { readonly at: number }[], time: number): number {
+  return Math.max(0, countWhile(list, ({ at }) => at <= time) - 1)
+}
+
+function iconKindOf({ fact }: FactRecord): LaneIconKind | null {
+  switch (fact.kind) {
+    case 'SnapshotTaken':
+    case 'SnapshotInstalled':
+      return 'snapshot'
+    case 'ConfigurationAppended':
+    case 'ConfigurationAdopted':
+      return 'configuration'
+    case 'ConfigurationRolledBack':
+      return 'rolledBack'
+    case 'TransferStarted':
+      return 'transfer'
+    case 'TransferAbandoned':
+      return 'transferAbandoned'
+    case 'SteppedDown':
+      return 'steppedDown'
+    case 'CatchUpRoundDone':
+      return 'caughtUp'
+    case 'WriteDone':
+      return 'written'
+    case 'StorageLost':
+      return 'storageLost'
+    case 'ClientAnswered':
+      return fact.stale ? 'stale' : null
+    default:
+      return null
+  }
+}
+
+/**
+ * Returns the servers whose lanes get the icon. For catch-up, these are the learners rather than the leader.
+ */
+function lanesOf({ fact }: FactRecord): readonly number[] {
+  if ('learners' in fact) return fact.learners
+  return 'server' in fact ? [fact.server] : []
+}
+
+/** Incrementally derives the timeline's lane icons from a run's facts. */
+export class LaneIconIndex {
+  private readonly icons: LaneIcon[] = []
+  private count = 0
+  private last: FactRecord | undefined
+
+  /** Returns the icons between two times (µs), possibly with one just outside that range. */
+  within(from: number, to: number): readonly LaneIcon[] {
+    return this.icons.slice(findIndexAtTime(this.icons, from), findIndexAtTime(this.icons, to) + 1)
+  }
+
+  /** Indexes new facts. Returns the earliest time (µs) affected, or Infinity if nothing changed. */
+  update(facts: readonly FactRecord[]): number {
+    // Records are only truncated at the end, so if the last one seen is unchanged, all earlier ones are too.
+    const wasTruncated = this.count > 0 && facts[this.count - 1] !== this.last
+    let changedFrom = wasTruncated && this.icons.length > 0 ? 0 : Infinity
+    if (wasTruncated) this.icons.length = this.count = 0
+    for (; this.count < facts.length; this.count++) {
+      const record = facts[this.count] as FactRecord
+      const kind = iconKindOf(record)
+      if (kind === null) continue
+      for (const server of lanesOf(record)) this.icons.push({ at: record.at, server, kind })
+      changedFrom = Math.min(changedFrom, record.at)
+    }
+    this.last = facts[this.count - 1]
+    return changedFrom
+  }
+}

@@ -1,0 +1,89 @@
+import { countWhile } from '../../../../core/base/count-while.ts'
+import type { MessageRecord } from '../../../../core/simulation/columns.ts'
+
+const BLOCK_SIZE = 64
+
+/** Message records in send order, with counters that reveal rewrites and the eviction of old records. */
+export interface MessageRecordSource {
+  readonly messages: readonly MessageRecord[]
+  readonly rewrites: number
+  readonly forgotten: { readonly messages: number }
+}
+
+/**
+ * Indexes messages by the interval in which they are in flight, for fast time range queries and change
+ * detection.
+ */
+export class MessageIntervalIndex {
+  /** The records as of the last update. Changes are detected by object identity. */
+  private readonly seen: MessageRecord[] = []
+  /** The latest end time in each block of messages. */
+  private readonly ends: number[] = []
+  private rewrites = 0
+  private forgotten = 0
+
+  /** Syncs with the records, and calls `invalidate` with each time range (µs) that needs redrawing. */
+  update(
+    { messages, rewrites, forgotten }: MessageRecordSource,
+    invalidate: (from: number, to: number) => void,
+  ): void {
+    const { seen } = this
+    if (forgotten.messages > this.forgotten) this.evict(forgotten.messages - this.forgotten)
+    this.forgotten = forgotten.messages
+    let i = rewrites === this.rewrites ? seen.length : 0
+    this.rewrites = rewrites
+    for (; i < messages.length; i++) {
+      const record = messages[i] as MessageRecord
+      const old = seen[i]
+      if (old === record) continue
+      if (old !== undefined) invalidate(old.sentAt, old.endsAt)
+      invalidate(record.sentAt, record.endsAt)
+      this.put(i, record)
+    }
+    for (let gone = messages.length; gone < seen.length; gone++) {
+      const old = seen[gone] as MessageRecord
+      invalidate(old.sentAt, old.endsAt)
+    }
+    seen.length = messages.length
+    this.ends.length = Math.ceil(messages.length / BLOCK_SIZE)
+    if (messages.length > 0) this.updateBlockEnd(this.ends.length - 1)
+  }
+
+  /** Calls `visit` for every message that is in flight at some time between `from` and `to` (µs). */
+  forEachBetween(from: number, to: number, visit: (record: MessageRecord) => void): void {
+    const last = this.countSentBy(to)
+    for (let block = 0; block * BLOCK_SIZE < last; block++) {
+      if ((this.ends[block] ?? 0) < from) continue
+      const end = Math.min(last, (block + 1) * BLOCK_SIZE)
+      for (let i = block * BLOCK_SIZE; i < end; i++) {
+        const record = this.seen[i] as MessageRecord
+        if (record.endsAt >= from) visit(record)
+      }
+    }
+  }
+
+  countSentBy(time: number): number {
+    return countWhile(this.seen, ({ sentAt }) => sentAt <= time)
+  }
+
+  private evict(count: number): void {
+    this.seen.splice(0, count)
+    for (let block = 0; block * BLOCK_SIZE < this.seen.length; block++) this.updateBlockEnd(block)
+  }
+
+  private put(i: number, record: MessageRecord): void {
+    const isAtEnd = i >= this.seen.length
+    this.seen[i] = record
+    const block = Math.floor(i / BLOCK_SIZE)
+    if (isAtEnd)
+      this.ends[block] = Math.max(i % BLOCK_SIZE === 0 ? 0 : (this.ends[block] ?? 0), record.endsAt)
+    else this.updateBlockEnd(block)
+  }
+
+  private updateBlockEnd(block: number): void {
+    let end = 0
+    const to = Math.min(this.seen.length, (block + 1) * BLOCK_SIZE)
+    for (let i = block * BLOCK_SIZE; i < to; i++) end = Math.max(end, (this.seen[i] as MessageRecord).endsAt)
+    this.ends[block] = end
+  }
+}

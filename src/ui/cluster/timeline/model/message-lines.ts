@@ -1,0 +1,144 @@
+import { isServer } from '../../../../core/base/ids.ts'
+import type { MessageKind } from '../../../../core/raft/messages.ts'
+import type { MessageRecord } from '../../../../core/simulation/columns.ts'
+import { serverLaneY, type TimelineLayout, type TimelineViewport } from './layout.ts'
+import type { MessageIntervalIndex } from './message-index.ts'
+
+/** The styles of message lines in drawing order, so that the most important end up on top. */
+export const MESSAGE_LINE_STYLES = [
+  'heartbeat',
+  'heartbeatReply',
+  'client',
+  'append',
+  'snapshot',
+  'accept',
+  'preVote',
+  'preAccept',
+  'vote',
+  'timeoutNow',
+  'refuse',
+] as const
+export type MessageLineStyle = (typeof MESSAGE_LINE_STYLES)[number]
+
+/** Message lines as a flat array of: style index, x1, y1, x2, y2, lost (0 or 1), candidate ID (or 0). */
+export type PackedMessageLines = Float32Array<ArrayBuffer>
+/** Numbers per line in `PackedMessageLines`. */
+export const PACKED_LINE_STRIDE = 7
+
+/** Zoomed out further than this, heartbeats would merge into a solid block and are omitted. */
+const MAX_HEARTBEAT_MICROS_PER_PIXEL = 7000
+/** How far a line's stroke or cross can extend beyond its time range. */
+const MARGIN_PX = 5
+
+const REQUEST_STYLES: Partial<Readonly<Record<MessageKind, MessageLineStyle>>> = {
+  RequestVote: 'vote',
+  PreVote: 'preVote',
+  InstallSnapshot: 'snapshot',
+  TimeoutNow: 'timeoutNow',
+}
+
+export function getMessageLineStyle({ kind, tone, routine }: MessageRecord): MessageLineStyle {
+  if (tone === 'heartbeat') return 'heartbeat'
+  if (tone === 'refused') return 'refuse'
+  if (kind === 'ClientRequest' || kind === 'ClientReply') return 'client'
+  if (kind === 'PreVoteReply') return 'preAccept'
+  if (tone === 'accepted') return routine ? 'heartbeatReply' : 'accept'
+  return REQUEST_STYLES[kind] ?? 'append'
+}
+
+/**
+ * Returns the candidate's ID for a vote or pre-vote that is requested or granted, and 0 for any other
+ * message.
+ */
+export function candidateOfVoteRecord({ kind, tone, from, to }: MessageRecord): number {
+  if (kind === 'RequestVote' || kind === 'PreVote') return from
+  return (kind === 'RequestVoteReply' || kind === 'PreVoteReply') && tone === 'accepted' ? to : 0
+}
+
+/** Packs the message lines visible in a viewport into a new array, in CSS pixels relative to that viewport. */
+export function packMessageLines(
+  messages: MessageIntervalIndex,
+  layout: TimelineLayout,
+  { start, perPixel, width }: TimelineViewport,
+): PackedMessageLines {
+  let end = 0
+  const x = (time: number) => (time - start) / perPixel
+  messages.forEachBetween(start - MARGIN_PX * perPixel, start + (width + MARGIN_PX) * perPixel, (record) => {
+    if (record.routine && perPixel > MAX_HEARTBEAT_MICROS_PER_PIXEL) return
+    const { t1, y1, t2, y2 } = computeMessageLine(record, layout)
+    if (end === scratch.length) scratch = doubled(scratch)
+    scratch[end++] = MESSAGE_LINE_STYLES.indexOf(getMessageLineStyle(record))
+    scratch[end++] = x(t1)
+    scratch[end++] = y1
+    scratch[end++] = x(t2)
+    scratch[end++] = y2
+    scratch[end++] = record.lost ? 1 : 0
+    scratch[end++] = candidateOfVoteRecord(record)
+  })
+  return scratch.slice(0, end)
+}
+
+/** Reused between calls to reduce garbage collection. */
+let scratch: PackedMessageLines = new Float32Array(64 * PACKED_LINE_STRIDE)
+
+function doubled(lines: PackedMessageLines): PackedMessageLines {
+  const larger = new Float32Array(2 * lines.length)
+  larger.set(lines)
+  return larger
+}
+
+/**
+ * A message's line on the timeline, from (t1, y1) to (t2, y2). Times are in µs, y coordinates in CSS pixels.
+ */
+export interface TimelineMessageLine {
+  readonly t1: number
+  readonly y1: number
+  readonly t2: number
+  readonly y2: number
+}
+
+const PARTS_PER_MILLION = 1_000_000
+/** Clients have no lane, so their messages are drawn as stubs of this height above the server's lane. */
+const CLIENT_STUB_PX = 10
+
+/** Returns a message's line from the sender's lane to the receiver's, or to the point where it was lost. */
+export function computeMessageLine(record: MessageRecord, layout: TimelineLayout): TimelineMessageLine {
+  const { from, to, sentAt, endsAt, place, unseen } = record
+  // A message without an end time is drawn at its send time.
+  const t2 = Number.isFinite(endsAt) ? endsAt : sentAt
+  if (!isServer(from)) {
+    const y = serverLaneY(layout, to)
+    const fraction = stubFraction(layout)
+    return { t1: t2 - (t2 - sentAt) * fraction, y1: y - CLIENT_STUB_PX, t2, y2: y }
+  }
+  const y1 = serverLaneY(layout, from)
+  if (!isServer(to))
+    return { t1: sentAt, y1, t2: sentAt + (t2 - sentAt) * stubFraction(layout), y2: y1 - CLIENT_STUB_PX }
+  const dy = serverLaneY(layout, to) - y1
+  // If an imported trace records only the arrival, draw only the second half.
+  const begin = unseen === 'sending' ? dy / 2 : 0
+  return { t1: sentAt, y1: y1 + begin, t2, y2: y1 + (dy * place) / PARTS_PER_MILLION }
+}
+
+/** The fraction of a client message's duration that its stub covers, so that its slope matches other lines. */
+const stubFraction = ({ gap }: TimelineLayout): number =>
+  Math.min(1, CLIENT_STUB_PX / Math.max(gap, CLIENT_STUB_PX))
+
+/**
+ * Returns the distance in pixels from the point (`time`, `y`) to a message's line, at `perPixel` µs per
+ * pixel.
+ */
+export function distanceToMessageLine(
+  line: TimelineMessageLine,
+  time: number,
+  y: number,
+  perPixel: number,
+): number {
+  const dx = (line.t2 - line.t1) / perPixel
+  const dy = line.y2 - line.y1
+  const px = (time - line.t1) / perPixel
+  const py = y - line.y1
+  const length = dx * dx + dy * dy
+  const along = length === 0 ? 0 : Math.max(0, Math.min(1, (px * dx + py * dy) / length))
+  return Math.hypot(px - along * dx, py - along * dy)
+}

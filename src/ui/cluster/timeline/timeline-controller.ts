@@ -1,0 +1,301 @@
+import { requestRedraw } from '../../../engine/client/run/frame-loop.ts'
+import type { Run } from '../../../engine/client/run/run.ts'
+import type { Frame } from '../../../engine/protocol/protocol.ts'
+import { pausePlayback, seekToEvent, seekToTime, startPlayback } from '../../../services/actions/navigate.ts'
+import { selectAndInspect } from '../../../services/selection/selection.ts'
+import { isPresenting } from '../../../services/ui-state/page.ts'
+import { reducedMotionQuery } from '../../hooks/media-query.ts'
+import { isMessageSelected } from '../selectors/messages.ts'
+import { timelineCamera } from './camera.ts'
+import type { InterventionMark } from './canvas/draw-annotations.ts'
+import { onThemeChange, readTimelinePalette, type TimelinePalette } from './canvas/palette.ts'
+import { StickyTermLabel } from './canvas/term-label.ts'
+import { attachTimelineGestures } from './gestures.ts'
+import { findLaneIconAt, findMessageLineAt, formatTimelineTooltip, showTimelineTooltip } from './hover.ts'
+import { findInterventionMarkAt, layOutInterventionMarks } from './intervention-marks.ts'
+import type { LaneIcon } from './model/lane-indexes.ts'
+import { computeTimelineLayout, type TimelineLayout } from './model/layout.ts'
+import { getPlayheadX, PlayheadSlider } from './playhead.ts'
+import { TimelineCanvas } from './timeline-canvas.ts'
+
+/** The DOM elements that `TimelineController` manages. */
+export interface TimelineElements {
+  readonly plot: HTMLElement
+  /** The container for the canvas. */
+  readonly canvas: HTMLElement
+  /** The sticky term label at the left edge. */
+  readonly term: HTMLElement
+  readonly playhead: HTMLElement
+  /** The hover tooltip. */
+  readonly tip: HTMLElement
+  /** Called when the number of lanes changes. */
+  onServers(servers: number): void
+}
+
+/** Dragging the playhead this close to an edge pans the view. */
+const AUTO_PAN_MARGIN_PX = 28
+
+/**
+ * Drives the timeline outside React: handles gestures, and updates the camera, canvas and tooltip on each
+ * animation frame.
+ */
+export class TimelineController {
+  private readonly run: Run
+  private readonly elements: TimelineElements
+  private readonly canvas: TimelineCanvas
+  private readonly playhead: PlayheadSlider
+  private readonly term: StickyTermLabel
+  private readonly throttle = new AdaptiveFrameThrottle()
+  private readonly measureContext = requireContext(document.createElement('canvas').getContext('2d'))
+  private readonly reducedMotion = reducedMotionQuery()
+  private readonly disposers: (() => void)[]
+  private palette: TimelinePalette = readTimelinePalette()
+  private layout: TimelineLayout = computeTimelineLayout(190, 0)
+  private height = 0
+  private marks: readonly InterventionMark[] = []
+  private pointer: { readonly x: number; readonly y: number } | null = null
+  private hovered = -1
+  private selected = -1
+  private dragX: number | null = null
+  private wasPlaying = false
+  /** The inputs from which `marks` was computed. */
+  private markInputs: readonly unknown[] = []
+
+  constructor(run: Run, elements: TimelineElements) {
+    this.elements = elements
+    this.run = run
+    this.canvas = new TimelineCanvas(run, elements.canvas)
+    this.playhead = new PlayheadSlider(run, elements.playhead)
+    this.term = new StickyTermLabel(elements.term, this.measureContext)
+    const observer = new ResizeObserver(() => this.measure())
+    observer.observe(elements.plot)
+    this.measure()
+    const repaint = () => {
+      this.palette = readTimelinePalette()
+      requestRedraw()
+    }
+    void document.fonts.ready.then(repaint)
+    // Moving the window to another screen can change the pixel ratio without a resize.
+    const resolution = matchMedia(`(resolution: ${devicePixelRatio}dppx)`)
+    resolution.addEventListener('change', repaint)
+    this.disposers = [
+      () => resolution.removeEventListener('change', repaint),
+      () => observer.disconnect(),
+      onThemeChange(repaint),
+      attachTimelineGestures(elements.plot, this.gestureHandlers()),
+      this.run.player.onTick((now, frame, elapsedMs) => this.tick(now, frame, elapsedMs)),
+      () => this.canvas.dispose(),
+    ]
+  }
+
+  dispose(): void {
+    for (const stop of this.disposers) stop()
+    timelineCamera.isScrubbing = false
+  }
+
+  private measure(): void {
+    const { clientWidth, clientHeight } = this.elements.plot
+    this.height = clientHeight
+    timelineCamera.resize(clientWidth)
+  }
+
+  private gestureHandlers() {
+    return {
+      hover: (x: number, y: number) => {
+        this.pointer = { x, y }
+        requestRedraw()
+      },
+      leave: () => {
+        this.pointer = null
+        requestRedraw()
+      },
+      click: (x: number, y: number) => this.click(x, y),
+      dragStart: () => this.startScrubbing(),
+      drag: (x: number) => {
+        this.dragX = x
+        this.pointer = null
+        requestRedraw()
+        seekToTime(this.run, timelineCamera.timeAt(x))
+      },
+      dragEnd: () => {
+        this.dragX = null
+        timelineCamera.isScrubbing = false
+        timelineCamera.follow(true)
+        if (this.wasPlaying) startPlayback(this.run)
+      },
+      pan: (pixels: number) => timelineCamera.pan(pixels, this.run.records.knownTo),
+      zoom: (factor: number, x: number) => timelineCamera.zoom(factor, x),
+    }
+  }
+
+  private startScrubbing(): void {
+    this.wasPlaying = this.run.state.getState().playing
+    timelineCamera.isScrubbing = true
+    pausePlayback(this.run)
+    this.elements.playhead.focus({ preventScroll: true })
+  }
+
+  private click(x: number, y: number): void {
+    const marker = this.markAt(x, y) ?? this.iconAt(x, y)
+    const message = marker === null ? this.messageNear(x, y) : -1
+    if (message >= 0) return this.activateMessage(message)
+    timelineCamera.follow(true)
+    seekToTime(this.run, marker?.at ?? timelineCamera.timeAt(x))
+  }
+
+  /** Selects the message if it is in flight, and otherwise seeks to when it was sent. */
+  private activateMessage(message: number): void {
+    const { frame } = this.run.state.getState()
+    const waiting = frame?.servers.flatMap((server) => server.waiting) ?? []
+    const flight = [...(frame?.flights ?? []), ...waiting].find(({ serial }) => serial === message)
+    if (flight === undefined)
+      return seekToEvent(this.run, (this.run.records.message(message)?.event ?? 0) + 1)
+    this.selected = message
+    selectAndInspect(this.run, { kind: 'message', message: flight.name })
+  }
+
+  private messageNear(x: number, y: number): number {
+    if (y > this.layout.bandTop) return -1
+    return findMessageLineAt(
+      this.canvas.messages,
+      this.layout,
+      timelineCamera.timeAt(x),
+      y,
+      timelineCamera.perPixel,
+    )
+  }
+
+  private tick(now: number, frame: Frame, elapsed: number): void {
+    const time = performance.now()
+    this.moveCamera(now, elapsed)
+    const mayThrottle = this.run.state.getState().playing && this.pointer === null
+    if (mayThrottle && this.throttle.shouldSkip(Number(document.timeline.currentTime))) return
+    this.canvas.update()
+    const servers = Math.max(frame.servers.length, this.canvas.statuses.servers)
+    if (servers !== this.layout.servers) this.elements.onServers(servers)
+    this.layout = computeTimelineLayout(this.height, servers, isPresenting())
+    this.updateMarks()
+    this.updateHighlights(frame)
+    this.show(now, time)
+    this.playhead.update(now, time, this.pointer !== null)
+    this.updateTooltip()
+  }
+
+  private moveCamera(now: number, elapsed: number): void {
+    const x = this.dragX
+    if (x !== null && (x < AUTO_PAN_MARGIN_PX || x > timelineCamera.width - AUTO_PAN_MARGIN_PX)) {
+      const beyond =
+        x < AUTO_PAN_MARGIN_PX ? x - AUTO_PAN_MARGIN_PX : x - timelineCamera.width + AUTO_PAN_MARGIN_PX
+      timelineCamera.pan(
+        Math.max(-AUTO_PAN_MARGIN_PX, Math.min(AUTO_PAN_MARGIN_PX, beyond)) * (elapsed / 40),
+        this.run.records.knownTo + timelineCamera.span,
+      )
+      seekToTime(this.run, timelineCamera.timeAt(Math.max(0, Math.min(timelineCamera.width, x))))
+    }
+    const { start } = timelineCamera
+    timelineCamera.advance(now, elapsed, this.run.state.getState().playing, this.reducedMotion.matches)
+    // Overlays drawn earlier in this frame used the previous position.
+    if (timelineCamera.start !== start) requestRedraw()
+  }
+
+  /** Determines the hovered and the selected message. */
+  private updateHighlights({ flights }: Frame): void {
+    const { selection } = this.run.state.getState()
+    const { pointer } = this
+    const isFree = pointer !== null && this.iconAt(pointer.x, pointer.y) === null
+    this.hovered = isFree ? this.messageNear(pointer.x, pointer.y) : -1
+    // Only in-flight messages can be looked up, so keep the previous serial number after delivery.
+    if (selection?.kind !== 'message') this.selected = -1
+    else
+      this.selected = flights.find(({ name }) => isMessageSelected(selection, name))?.serial ?? this.selected
+  }
+
+  private updateMarks(): void {
+    const { layout, palette, measureContext } = this
+    const { script } = this.run.state.getState().scenario
+    const inputs = [script, timelineCamera.perPixel, layout.labelRows.length, layout.fontSize, palette]
+    if (inputs.every((value, i) => value === this.markInputs[i])) return
+    this.marks = layOutInterventionMarks(measureContext, script, timelineCamera.perPixel, layout, palette)
+    this.markInputs = inputs
+  }
+
+  private show(now: number, time: number): void {
+    const known = Math.max(this.run.records.knownTo, now)
+    const { canvas, palette, layout, height, marks, hovered, selected } = this
+    const { start, perPixel, width } = timelineCamera
+    canvas.show(
+      { layout, palette, marks, height, known, playhead: getPlayheadX(now), hovered, selected },
+      time,
+    )
+    this.term.update(canvas.statuses.termStarts, layout, palette, { start, perPixel, width }, { now, known })
+  }
+
+  private updateTooltip(): void {
+    const { pointer, height } = this
+    const { tip, plot } = this.elements
+    // Even a redundant assignment would trigger a style recalculation.
+    const hidden = pointer === null
+    if (tip.hidden !== hidden) tip.hidden = hidden
+    if (pointer === null) return
+    const mark = this.markAt(pointer.x, pointer.y)
+    const icon = this.iconAt(pointer.x, pointer.y)
+    const text = formatTimelineTooltip(
+      timelineCamera.timeAt(pointer.x),
+      mark,
+      icon,
+      this.run.records.message(this.hovered),
+    )
+    plot.style.cursor = this.hovered >= 0 || mark !== null || icon !== null ? 'pointer' : 'default'
+    showTimelineTooltip(tip, pointer, text, timelineCamera.width, height)
+  }
+
+  private markAt(x: number, y: number): InterventionMark | null {
+    return findInterventionMarkAt(this.marks, this.layout, timelineCamera, x, y)
+  }
+
+  private iconAt(x: number, y: number): LaneIcon | null {
+    return findLaneIconAt(this.canvas.icons, this.layout, timelineCamera, x, y)
+  }
+}
+
+function requireContext<T>(context: T | null): T {
+  if (context === null) throw new Error('there is nothing to draw with')
+  return context
+}
+
+/** A longer frame counts as late, unless the display's refresh interval is that long. */
+const LATE_FRAME_MS = 25
+/** Three late frames within this time start the throttling. */
+const DETECTION_WINDOW_MS = 2000
+const THROTTLE_DURATION_MS = 10_000
+const THROTTLED_INTERVAL_MS = 50
+
+/**
+ * Limits the timeline to 20 fps when frames are late, so that the stage stays smooth. Without a GPU, a
+ * scrolling timeline doubles the cost of a frame.
+ */
+export class AdaptiveFrameThrottle {
+  private last = -Infinity
+  private shortest = Infinity
+  /** Timestamps of the last two late frames. */
+  private lateAt: readonly [number, number] = [-Infinity, -Infinity]
+  private until = -Infinity
+
+  /** Whether to skip the frame with timestamp `time` (ms). Must be called on every frame during playback. */
+  shouldSkip(time: number): boolean {
+    const before = this.last
+    const gap = time - before
+    if (gap === 0) return false
+    this.last = time
+    this.shortest = Math.min(this.shortest, gap)
+    if (gap > Math.max(LATE_FRAME_MS, 1.5 * this.shortest)) {
+      if (time - this.lateAt[0] < DETECTION_WINDOW_MS) this.until = time + THROTTLE_DURATION_MS
+      this.lateAt = [this.lateAt[1], time]
+    }
+    // Aligned to the clock, so that side-by-side timelines skip the same frames.
+    return (
+      time < this.until &&
+      Math.floor(time / THROTTLED_INTERVAL_MS) === Math.floor(before / THROTTLED_INTERVAL_MS)
+    )
+  }
+}

@@ -1,0 +1,211 @@
+import {
+  HardDrive,
+  HeartPulse,
+  Hourglass,
+  Layers,
+  RotateCw,
+  ScrollText,
+  Send,
+  Timer,
+  Users,
+} from 'lucide-react'
+import { memo, type ReactNode } from 'react'
+import { describeHaltReason } from '../../../content/narration/safety/status.ts'
+import { formatUpcomingEventLine } from '../../../content/narration/upcoming.ts'
+import { unreachable } from '../../../core/base/assert.ts'
+import type { Intervention, ScriptItem } from '../../../core/simulation/script.ts'
+import type { UpcomingEvent } from '../../../engine/protocol/protocol.ts'
+import { addIntervention } from '../../../services/actions/edit.ts'
+import { seekToEvent } from '../../../services/actions/navigate.ts'
+import { selectAndInspect } from '../../../services/selection/selection.ts'
+import { Button } from '../../components/Button.tsx'
+import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
+import { MessageActions } from '../actions/MessageActions.tsx'
+import { Countdown } from '../panels/Countdown.tsx'
+import { isMessageSelected } from '../selectors/messages.ts'
+import { MessageIcon } from './MessageIcon.tsx'
+import { isSameUpcomingEvent, resolveUpcomingEvent, upcomingEventKey } from './upcoming-events.ts'
+import './upcoming.css'
+
+/** Side panel that lists the scheduled deliveries, timers and interventions, with actions to change them. */
+export function UpcomingEventsPanel() {
+  const upcoming = useThrottledRunState((state) => state.frame?.upcoming ?? NO_EVENTS)
+  const script = useThrottledRunState((state) => state.scenario.script)
+  const selection = useThrottledRunState((state) => state.selection)
+  if (upcoming.length === 0) return <EmptyState />
+  return (
+    <>
+      <ol className="upcoming-list" aria-label="What comes next">
+        {upcoming.map((next) => {
+          const selected = 'flight' in next && isMessageSelected(selection, next.flight.name)
+          return (
+            <UpcomingEventRow key={upcomingEventKey(next)} next={next} script={script} selected={selected} />
+          )
+        })}
+      </ol>
+      <OverflowNote />
+    </>
+  )
+}
+
+/** Shows the total number of in-flight messages if there are too many to draw. */
+function OverflowNote() {
+  const all = useThrottledRunState((state) => state.frame?.flightCount ?? 0)
+  const drawn = useThrottledRunState((state) => state.frame?.flights.length ?? 0)
+  if (all === drawn) return null
+  return (
+    <p className="upcoming-overflow">
+      {all.toLocaleString('en')} messages are on their way; the {drawn} that arrive first are drawn.
+    </p>
+  )
+}
+
+const NO_EVENTS: readonly UpcomingEvent[] = []
+
+function EmptyState() {
+  const run = useRun()
+  const end = useThrottledRunState((state) => state.frame?.end ?? null)
+  return (
+    <div className="panel">
+      {end === null ? (
+        <div className="panel-empty">
+          <p>
+            <b>Nothing is due.</b>
+            No message is on its way, and no timer runs. Restart or resume a server, or send a command.
+          </p>
+        </div>
+      ) : (
+        <div className="panel-empty">
+          <p>
+            <b>The run ends here.</b>
+            {describeHaltReason(end.fact)}
+          </p>
+          <Button small onClick={() => seekToEvent(run, end.event)}>
+            Go back before it
+          </Button>
+        </div>
+      )}
+    </div>
+  )
+}
+
+interface Props {
+  readonly next: UpcomingEvent
+  readonly script: readonly ScriptItem[]
+  readonly selected: boolean
+}
+
+/** A list row for a scheduled event, with a countdown, a description and actions. */
+export const UpcomingEventRow = memo(function NextRow({ next, script, selected }: Props) {
+  const run = useRun()
+  const ahead = resolveUpcomingEvent(next, script)
+  if (ahead === null) return null
+  const description = formatUpcomingEventLine(ahead).map((part, i) =>
+    part.strong === true ? <b key={i}>{part.text}</b> : part.text,
+  )
+  const flight = 'flight' in next ? next.flight : null
+  return (
+    <li className="upcoming-row" data-kind={next.kind} aria-current={selected ? 'true' : undefined}>
+      <span className="upcoming-time">
+        <span className="upcoming-delay">in </span>
+        <Countdown at={next.at} />
+      </span>
+      <span className="upcoming-icon">{iconOf(next)}</span>
+      {flight === null ? (
+        <span className="upcoming-text">{description}</span>
+      ) : (
+        <button
+          type="button"
+          className="upcoming-text"
+          title="Select this message"
+          onClick={() => selectAndInspect(run, { kind: 'message', message: flight.name })}
+        >
+          {description}
+        </button>
+      )}
+      {flight === null ? <NowButton next={next} /> : <MessageActions message={flight.name} />}
+    </li>
+  )
+}, arePropsEqual)
+
+/** Compares by value, because every frame carries new event objects. */
+function arePropsEqual(a: Props, b: Props): boolean {
+  return a.selected === b.selected && a.script === b.script && isSameUpcomingEvent(a.next, b.next)
+}
+
+function NowButton({ next }: { next: UpcomingEvent }) {
+  const run = useRun()
+  const intervention = triggerIntervention(next)
+  if (intervention === null) return null
+  return (
+    <span className="upcoming-actions">
+      <Button
+        small
+        variant="quiet"
+        title="Let it happen now"
+        onClick={() => addIntervention(run, intervention)}
+      >
+        Now
+      </Button>
+    </span>
+  )
+}
+
+/** Returns the intervention that fires a timer immediately, or `null` if there is none. */
+function triggerIntervention(next: UpcomingEvent): Intervention | null {
+  switch (next.kind) {
+    case 'Election':
+      return { kind: 'TimeOut', server: next.server }
+    case 'Heartbeat':
+      return { kind: 'Heartbeat', server: next.server }
+    case 'Retry':
+      return { kind: 'Retry', server: next.server, peer: next.peer }
+    case 'ClientWait':
+      return { kind: 'ClientTimeOut', client: next.client, serial: next.operation.serial }
+    case 'Arrival':
+    case 'Loss':
+    case 'Written':
+    case 'Snapshot':
+    case 'QuorumCheck':
+    case 'Batch':
+    case 'TransferEnd':
+    case 'CatchUpEnd':
+    case 'ClientCommand':
+    case 'Act':
+      return null
+    default:
+      return unreachable(next)
+  }
+}
+
+function iconOf(next: UpcomingEvent): ReactNode {
+  switch (next.kind) {
+    case 'Arrival':
+    case 'Loss':
+      return <MessageIcon flight={next.flight} />
+    case 'Election':
+      return <Timer aria-hidden="true" />
+    case 'Heartbeat':
+      return <HeartPulse aria-hidden="true" />
+    case 'Retry':
+      return <RotateCw aria-hidden="true" />
+    case 'Written':
+      return <HardDrive aria-hidden="true" />
+    case 'Snapshot':
+      return <Layers aria-hidden="true" />
+    case 'QuorumCheck':
+      return <Users aria-hidden="true" />
+    case 'Batch':
+      return <Send aria-hidden="true" />
+    case 'TransferEnd':
+    case 'CatchUpEnd':
+    case 'ClientWait':
+      return <Hourglass aria-hidden="true" />
+    case 'ClientCommand':
+      return <Send aria-hidden="true" />
+    case 'Act':
+      return <ScrollText aria-hidden="true" />
+    default:
+      return unreachable(next)
+  }
+}
