@@ -15,7 +15,7 @@ const JoinPage = lazy(() =>
   import('../features/join/JoinPage.tsx').then((module) => ({ default: module.JoinPage })),
 )
 const LogBoard = lazy(() =>
-  import('../features/log-board/LogBoard.tsx').then((module) => ({ default: module.LogBoardPage })),
+  import('../features/log-board/LogBoardPage.tsx').then((module) => ({ default: module.LogBoardPage })),
 )
 const TracePage = lazy(() =>
   import('../features/trace/TracePage.tsx').then((module) => ({ default: module.TracePage })),

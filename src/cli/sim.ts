@@ -2,7 +2,7 @@
 
 import { existsSync, readFileSync } from 'node:fs'
 import { parseArgs } from 'node:util'
-import { TraceWriter } from '../analysis/trace/writing/run-writer.ts'
+import { TraceWriter } from '../analysis/trace/writing/trace-writer.ts'
 import { SCENARIO_LIBRARY } from '../content/library/library.ts'
 import { describeFact } from '../content/narration/facts/describe-fact.ts'
 import { toPlainText } from '../content/narration/sentence.ts'

@@ -2,7 +2,7 @@
 
 import { createReadStream, existsSync } from 'node:fs'
 import { parseArgs } from 'node:util'
-import { type ParsedTrace, TraceParser } from '../analysis/trace/reading/reading.ts'
+import { type ParsedTrace, TraceParser } from '../analysis/trace/parsing/parser.ts'
 import { pluralForm } from '../content/narration/sentence.ts'
 import {
   buildTraceReport,

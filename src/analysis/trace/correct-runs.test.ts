@@ -2,15 +2,15 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { crashFuzzPlans, safeFuzzPlans } from '../../core/check/testing/fuzz-plans.ts'
 import { type FuzzPlan, runFuzzPlan } from '../../core/check/testing/fuzz-run.ts'
+import { checkTraceLines, InMemoryTraceWriter } from './testing/helpers.ts'
 import {
   dropRandomLines,
   dropRestartLines,
   groupLinesByServer,
   sortBySkewedClocks,
   toCourseLabFormat,
-} from './testing/rewrite-kit.ts'
-import { checkTraceLines, InMemoryTraceWriter } from './testing/test-kit.ts'
-import type { TraceOutputLine } from './writing/run-writer.ts'
+} from './testing/transforms.ts'
+import type { TraceOutputLine } from './writing/trace-writer.ts'
 
 const LONG = process.env['WHITEWATER_LONG'] === '1'
 const RUNS = LONG ? 5_000 : 20

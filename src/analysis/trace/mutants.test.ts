@@ -9,9 +9,9 @@ import { safeFuzzPlans } from '../../core/check/testing/fuzz-plans.ts'
 import { type FuzzPlan, runFuzzPlan } from '../../core/check/testing/fuzz-run.ts'
 import { BREAKABLE_RULES } from '../../core/raft/settings.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
+import { checkTraceLines } from './testing/helpers.ts'
 import { RAFT_MUTANTS, type RaftMutant } from './testing/mutants.ts'
 import { MutationTestOracle } from './testing/oracle.ts'
-import { checkTraceLines } from './testing/test-kit.ts'
 
 const SRC = fileURLToPath(new URL('../..', import.meta.url))
 const CACHE = join(SRC, '../node_modules/.cache/whitewater/mutants')

@@ -1,6 +1,6 @@
 import type { Feature } from '../../ui/extensions/registry.ts'
-import { LikelihoodPanel } from './HowLikely.tsx'
-import { LikelihoodCurve } from './LikelyCurve.tsx'
+import { LikelihoodCurve } from './LikelihoodCurve.tsx'
+import { LikelihoodPanel } from './LikelihoodPanel.tsx'
 
 /** Estimates the probability of an outcome over many random futures. */
 export const likelihoodFeature: Feature = {

@@ -3,10 +3,9 @@ import { analyzeLogBoard } from '../../analysis/log-board/analyze.ts'
 import { findEntryLossPlan } from '../../analysis/log-board/entry-loss.ts'
 import { decodeBoardFromUrl } from '../../content/log-board/board-text.ts'
 import { serverId } from '../../core/base/ids.ts'
-import { LOG_PUZZLES } from './puzzles.ts'
-import { findMostInstructiveEntry } from './question.ts'
-import { generateLogPuzzles, ratePuzzleDifficulty } from './testing/puzzle-kit.ts'
-import { EMPTY_PUZZLE_GUESS, explainPuzzleMistakes, isPuzzleGuessComplete } from './verdict.ts'
+import { findMostInstructiveEntry } from './analysis.ts'
+import { EMPTY_PUZZLE_GUESS, explainPuzzleMistakes, isPuzzleGuessComplete, LOG_PUZZLES } from './puzzles.ts'
+import { generateLogPuzzles, ratePuzzleDifficulty } from './testing/puzzle-generator.ts'
 
 function answersTo(logs: string) {
   const read = decodeBoardFromUrl(logs)

@@ -1,3 +1,16 @@
+import type { CommitStatus } from '../../analysis/log-board/analyze.ts'
+import type { LogBoardCell } from '../../analysis/log-board/board.ts'
+import type { EntryLossPlan } from '../../analysis/log-board/entry-loss.ts'
+import {
+  describeBoardCandidate,
+  describeEntrySafety,
+  describeLeaderHistory,
+  explainUnreachableLogs,
+} from '../../content/narration/log-board.ts'
+import { formatNodeName, type ServerId } from '../../core/base/ids.ts'
+import { findServersWithEntry } from './analysis.ts'
+import type { AnalyzedBoard } from './worker/protocol.ts'
+
 /** The puzzles' logs in their URL encoding, easiest first. A test checks them against `generateLogPuzzles`. */
 export const LOG_PUZZLES: readonly string[] = [
   '112.111.1',
@@ -27,3 +40,58 @@ export const PUZZLE_ROUTE_PREFIX = 'ask/'
 
 /** Returns the ID under which a solved puzzle is saved in the user's progress. */
 export const puzzleProgressId = (logs: string): string => `board/${logs}`
+
+/** The user's answers to a log puzzle. `null` marks an unanswered question. */
+export interface PuzzleGuess {
+  readonly can: boolean | null
+  readonly winners: readonly ServerId[]
+  readonly fate: CommitStatus | null
+}
+
+export const EMPTY_PUZZLE_GUESS: PuzzleGuess = { can: null, winners: [], fate: null }
+
+/** Whether all required questions are answered. Declaring the logs unreachable needs no further answers. */
+export const isPuzzleGuessComplete = ({ can, fate }: PuzzleGuess, cell: LogBoardCell | null): boolean =>
+  can === false || (can === true && (fate !== null || cell === null))
+
+/** Returns an explanation for each wrong answer in a guess, or an empty array if all are correct. */
+export function explainPuzzleMistakes(
+  { can, winners, fate }: PuzzleGuess,
+  analysis: AnalyzedBoard,
+  cell: LogBoardCell | null,
+): string[] {
+  const { answer, board, losses } = analysis
+  if (answer.kind === 'impossible')
+    return can ? [`These logs cannot occur. ${explainUnreachableLogs(answer.why).text}`] : []
+  if (answer.kind === 'undecided') return []
+  if (can === false) return [`These logs can occur. ${describeLeaderHistory(answer.history)}`]
+  const aboutWinners = answer.candidates
+    .filter(({ server, wins }) => wins !== winners.includes(server))
+    .map((one) => `${formatNodeName(one.server)} ${describeBoardCandidate(one, board.length)}.`)
+  const real = cell === null ? null : (answer.fates[cell.server - 1]?.[cell.index - 1] ?? null)
+  if (cell === null || real === null || real === fate) return aboutWinners
+  const loss = losses[cell.server - 1]?.[cell.index - 1] ?? null
+  const holders = findServersWithEntry(board, cell).length
+  return [
+    ...aboutWinners,
+    `Entry ${cell.index} ${COMMIT_STATUS_PHRASES[real]}. ${explainCommitStatus(real, holders, analysis, loss)}`,
+  ]
+}
+
+function explainCommitStatus(
+  fate: CommitStatus,
+  holders: number,
+  { board }: AnalyzedBoard,
+  loss: EntryLossPlan | null,
+): string {
+  if (fate === 'yes') return 'Every run that ends in these logs commits it.'
+  if (fate === 'maybe') return 'A majority has it, but the logs do not tell when it got there.'
+  if (loss === null) return 'No run that ends in these logs commits it.'
+  return describeEntrySafety(fate, holders, board.length, loss).replace(/^No\. /, '')
+}
+
+export const COMMIT_STATUS_PHRASES = {
+  yes: 'is certainly committed',
+  maybe: 'may be committed',
+  no: 'is not committed',
+} as const

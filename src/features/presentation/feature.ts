@@ -1,7 +1,7 @@
 import type { Feature } from '../../ui/extensions/registry.ts'
 import { PRESENTATION_COMMANDS } from './commands.ts'
-import { PresentationView } from './Hall.tsx'
-import { SpeakerWindowConnection } from './speaker/use-host.ts'
+import { PresentationView } from './PresentationView.tsx'
+import { SpeakerWindowConnection } from './speaker/connection.ts'
 
 /** Presentation mode and its connection to the speaker window. */
 export const presentationFeature: Feature = {

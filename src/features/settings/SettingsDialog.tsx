@@ -1,5 +1,23 @@
-import { ENVIRONMENT_SETTING_SECTIONS } from '../../services/actions/settings.ts'
-import { SettingsSheet } from './SettingsSheet.tsx'
+import { RotateCcw, TriangleAlert } from 'lucide-react'
+import { type ReactNode, useCallback, useEffect, useMemo, useState } from 'react'
+import type { SettingsWarning } from '../../core/scenario/settings/warnings.ts'
+import type { Settings } from '../../core/simulation/settings.ts'
+import {
+  changeRunSettings,
+  DEFAULT_SCENARIO_SETTINGS,
+  ENVIRONMENT_SETTING_SECTIONS,
+  RAFT_RULE_SECTIONS,
+  type SettingsSection,
+  warningsAbout,
+} from '../../services/actions/settings.ts'
+import { unsafeIn } from '../../services/actions/unsafe-ways.ts'
+import { openDialog } from '../../services/ui-state/page.ts'
+import { Button } from '../../ui/components/Button.tsx'
+import { DialogFrame } from '../../ui/components/DialogFrame.tsx'
+import { FeatureSlot } from '../../ui/extensions/registry.ts'
+import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
+import { SettingField, UnsafeOptionFields } from './SettingField.tsx'
+import './settings-dialog.css'
 
 /** Edits the timing and fault rates of the servers, the network and the clients. */
 export function SettingsDialog() {
@@ -9,5 +27,210 @@ export function SettingsDialog() {
       groups={ENVIRONMENT_SETTING_SECTIONS}
       noWarningsText="With these settings, a leader can keep its role."
     />
+  )
+}
+
+/** Edits the protocol rules: extensions beyond Raft §5, and safety rules that can be broken on purpose. */
+export function RulesDialog() {
+  return (
+    <SettingsSheet
+      which="rules"
+      groups={RAFT_RULE_SECTIONS}
+      noWarningsText="No setting here breaks Raft’s promises."
+    />
+  )
+}
+
+interface Props {
+  readonly which: Sheet
+  readonly groups: readonly SettingsSection[]
+  readonly noWarningsText: string
+}
+
+type Sheet = 'settings' | 'rules'
+
+const BREAKABLE_GROUP = 'Rules you can break'
+const BREAKABLE_GROUP_HELP =
+  'Unsafe: each switch breaks one rule, to show why Raft needs it. “On” means broken.'
+
+const SHEETS: readonly { readonly which: Sheet; readonly title: string }[] = [
+  { which: 'rules', title: 'Rules' },
+  { which: 'settings', title: 'Network and timing' },
+]
+
+/** Shows the cluster settings at the playhead. A change is recorded as an intervention at that time. */
+export function SettingsSheet({ which, groups, noWarningsText }: Props) {
+  const { wanted, draft, commit, fixed } = useDraftSettings()
+  const clocks = useRunState(({ frame }) => frame?.servers.map(({ clockRate }) => clockRate).join() ?? '')
+  const keys = useMemo(() => groups.flatMap(({ rows }) => rows.map(({ key }) => key)), [groups])
+  const rates = useMemo(() => (clocks === '' ? [] : clocks.split(',').map(Number)), [clocks])
+  const warnings = useMemo(
+    () => warningsAbout(wanted, rates).filter((warning) => keys.includes(anchorSettingOf(warning))),
+    [wanted, rates, keys],
+  )
+  const unsafe = unsafeIn(wanted, rates)
+  const reset = () => commit(Object.fromEntries(keys.map((key) => [key, DEFAULT_SCENARIO_SETTINGS[key]])))
+  const differing = keys.filter((key) => wanted[key] !== DEFAULT_SCENARIO_SETTINGS[key]).length
+  return (
+    <DialogFrame
+      title={SHEETS.find((sheet) => sheet.which === which)?.title ?? ''}
+      description="A change takes effect at the moment on the screen, and can be undone."
+      shape="side"
+      footer={
+        <SheetFooter
+          warnings={warnings}
+          noWarningsText={noWarningsText}
+          canReset={!fixed && differing > 0}
+          onReset={reset}
+        >
+          {which === 'rules' && unsafe.length > 0 && <FeatureSlot name="safetyActions" />}
+        </SheetFooter>
+      }
+    >
+      <SheetTabs which={which} />
+      {fixed && (
+        <p className="settings-fixed">The run has ended. Go back to an earlier moment to change settings.</p>
+      )}
+      <ScrollToFirstUnsafe />
+      {groups.map(({ name, rows }) => (
+        <section key={name} className={classOf(name)} aria-label={name}>
+          <h3>{name}</h3>
+          {name === BREAKABLE_GROUP && <p className="settings-unsafe">{BREAKABLE_GROUP_HELP}</p>}
+          {name === BREAKABLE_GROUP && unsafe.length === 0 && <FeatureSlot name="safetyActions" />}
+          {rows.map((row) => (
+            <SettingField
+              key={row.key}
+              row={row}
+              value={wanted[row.key]}
+              defaultValue={DEFAULT_SCENARIO_SETTINGS[row.key]}
+              disabled={fixed}
+              unsafe={unsafe.includes(row.key)}
+              warned={warnings.some((warning) => warning.keys.includes(row.key))}
+              warning={warningTextFor(row.key, warnings)}
+              onDraft={draft}
+              onCommit={commit}
+            />
+          ))}
+          {name === BREAKABLE_GROUP && (
+            <UnsafeOptionFields
+              settings={wanted}
+              clocks={rates}
+              unsafe={unsafe}
+              disabled={fixed}
+              onCommit={commit}
+            />
+          )}
+        </section>
+      ))}
+    </DialogFrame>
+  )
+}
+
+const classOf = (name: string) => (name === BREAKABLE_GROUP ? 'settings-group breakable' : 'settings-group')
+
+/** Scrolls to the first broken rule once the sheet has been laid out. */
+function ScrollToFirstUnsafe() {
+  useEffect(() => {
+    const frameId = requestAnimationFrame(() =>
+      document.querySelector('.breakable .setting.unsafe')?.scrollIntoView({ block: 'center' }),
+    )
+    return () => cancelAnimationFrame(frameId)
+  }, [])
+  return null
+}
+
+/** Switches between the rules dialog and the settings dialog. */
+function SheetTabs({ which }: { which: Sheet }) {
+  return (
+    <nav className="segments settings-tabs" aria-label="Settings">
+      {SHEETS.map(({ which: each, title }) => (
+        <button
+          key={each}
+          type="button"
+          aria-current={each === which ? 'page' : undefined}
+          onClick={() => openDialog(each)}
+        >
+          {title}
+        </button>
+      ))}
+    </nav>
+  )
+}
+
+/**
+ * Returns the settings at the playhead overlaid with uncommitted input, and functions to draft and commit
+ * changes.
+ */
+function useDraftSettings() {
+  const run = useRun()
+  const text = useRunState(({ frame, scenario }) => JSON.stringify(frame?.settings ?? scenario.settings))
+  const fixed = useRunState(({ frame }) => frame !== null && frame.end !== null)
+  const [drafted, setDrafted] = useState<Partial<Settings>>({})
+  const [seen, setSeen] = useState(text)
+  if (seen !== text) {
+    // Either the change was applied or the playhead moved, so the draft is obsolete.
+    setSeen(text)
+    setDrafted({})
+  }
+  const wanted = useMemo(() => ({ ...(JSON.parse(text) as Settings), ...drafted }), [text, drafted])
+  const draft = useCallback(
+    (changes: Partial<Settings>) => setDrafted((before) => ({ ...before, ...changes })),
+    [],
+  )
+  const commit = useCallback(
+    (changes: Partial<Settings>) => {
+      draft(changes)
+      changeRunSettings(run, changes)
+    },
+    [draft, run],
+  )
+  return { wanted, draft, commit, fixed }
+}
+
+const SETTING_ORDER = [...ENVIRONMENT_SETTING_SECTIONS, ...RAFT_RULE_SECTIONS].flatMap(({ rows }) =>
+  rows.map(({ key }) => key),
+)
+
+/**
+ * Returns the setting below which a warning appears. It is the last one involved, so that the warning never
+ * shifts a slider during a drag.
+ */
+const anchorSettingOf = ({ keys }: SettingsWarning): keyof Settings =>
+  SETTING_ORDER.findLast((one) => keys.includes(one)) ?? 'electionTimeoutMin'
+
+function warningTextFor(key: keyof Settings, warnings: readonly SettingsWarning[]): string {
+  return warnings
+    .filter((warning) => anchorSettingOf(warning) === key)
+    .map(({ sentence }) => sentence)
+    .join('\n')
+}
+
+interface SheetFooterProps {
+  readonly warnings: readonly SettingsWarning[]
+  readonly noWarningsText: string
+  readonly canReset: boolean
+  readonly onReset: () => void
+  readonly children: ReactNode
+}
+
+function SheetFooter({ warnings, noWarningsText, canReset, onReset, children }: SheetFooterProps) {
+  const toFirst = () => document.querySelector('.setting-warning')?.scrollIntoView({ block: 'center' })
+  return (
+    <div className="settings-footer">
+      <div aria-live="polite">
+        {warnings.length === 0 ? (
+          <span className="settings-no-warnings">{noWarningsText}</span>
+        ) : (
+          <Button small variant="quiet" className="settings-warnings" onClick={toFirst}>
+            <TriangleAlert aria-hidden="true" />
+            {warnings.length === 1 ? 'One warning' : `${warnings.length} warnings`}
+          </Button>
+        )}
+      </div>
+      {children}
+      <Button small disabled={!canReset} onClick={onReset}>
+        <RotateCcw aria-hidden="true" /> Reset all
+      </Button>
+    </div>
   )
 }

@@ -1,7 +1,6 @@
 import { createDialogCommand } from '../../services/commands/command.ts'
 import type { Feature } from '../../ui/extensions/registry.ts'
-import { RulesDialog } from './RulesDialog.tsx'
-import { SettingsDialog } from './SettingsDialog.tsx'
+import { RulesDialog, SettingsDialog } from './SettingsDialog.tsx'
 
 /** Edits the simulation settings and the Raft rules. */
 export const settingsFeature: Feature = {

@@ -1,7 +1,6 @@
 import { createDialogCommand } from '../../services/commands/command.ts'
 import type { Feature } from '../../ui/extensions/registry.ts'
-import { AddTourStepButton } from './AddStop.tsx'
-import { TourEditorDialog } from './StopsDialog.tsx'
+import { AddTourStepButton, TourEditorDialog } from './TourEditorDialog.tsx'
 
 /** Edits the steps and questions of a guided tour. */
 export const tourEditorFeature: Feature = {

@@ -5,12 +5,12 @@ import { CommandButton } from '../../ui/components/CommandButton.tsx'
 import { formatCount } from '../../ui/components/format.ts'
 import { ToastRegion } from '../../ui/components/Notice.tsx'
 import { useRun } from '../../ui/hooks/run-context.ts'
-import { startReferenceRun } from './state/correct-raft.ts'
+import { startReferenceRun } from './state/reference-run.ts'
 import { closeTrace } from './state/trace-check.ts'
-import type { LocatedTraceProblem } from './worker/trace-messages.ts'
+import type { LocatedTraceProblem } from './worker/protocol.ts'
 import '../../ui/workspace/header.css'
+import { useTraceFilePicker } from './TracePicker.tsx'
 import { useCurrentTraceProblem, useTrace, useTraceProblems } from './trace-context.ts'
-import { useTraceFilePicker } from './use-trace-file.tsx'
 
 /** Shows the trace's name and size, with actions to open, compare, present, close and save a report. */
 export function TraceHeader() {
@@ -20,7 +20,7 @@ export function TraceHeader() {
   const here = useCurrentTraceProblem()
   const [first] = useTraceProblems()
   const save = async (problem: LocatedTraceProblem) => {
-    const { downloadTraceReport } = await import('./report/save-report.tsx')
+    const { downloadTraceReport } = await import('./report/html-report.tsx')
     await downloadTraceReport(run, trace, problem)
   }
   const { input, choose } = useTraceFilePicker()

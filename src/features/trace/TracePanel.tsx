@@ -1,12 +1,15 @@
+import { CircleCheck } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import type { TraceSourceLine } from '../../engine/protocol/protocol.ts'
 import { seekToEvent } from '../../services/actions/navigate.ts'
+import { CausalChainList } from '../../ui/cluster/safety/CausalChainList.tsx'
 import { formatInteger, formatServerName } from '../../ui/components/format.ts'
 import { useRun, useThrottledRunState } from '../../ui/hooks/run-context.ts'
-import { ProblemDetails } from './ProblemHere.tsx'
-import { splitAroundJsonField } from './report/lines.ts'
-import { useCurrentTraceProblem } from './trace-context.ts'
-import { CheckSummary } from './Verdict.tsx'
+import { formatLineNumbers, splitAroundJsonField } from './report/TraceExcerpt.tsx'
+import { UnreadableLineList } from './TraceCheckResults.tsx'
+import { useCurrentTraceProblem, useTrace } from './trace-context.ts'
+import type { LocatedTraceLine, LocatedTraceProblem } from './worker/protocol.ts'
+import '../../ui/cluster/safety/safety.css'
 
 const CONTEXT_LINES = 3
 
@@ -81,3 +84,91 @@ function useLines(events: number): readonly TraceSourceLine[] {
   }, [run, events])
   return lines
 }
+
+const MAX_CONSEQUENCES = 5
+
+interface ProblemDetailsProps {
+  readonly problem: LocatedTraceProblem
+  /** The number of events up to the playhead. */
+  readonly events: number
+}
+
+/** Shows a problem's debugging hint, consequences and causes. */
+export function ProblemDetails({ problem, events }: ProblemDetailsProps) {
+  const { hint, again, consequences } = problem
+  return (
+    <>
+      <p className="trace-hint">{hint}</p>
+      {again.length > 0 && (
+        <p>
+          The same mistake shows again in {again.length === 1 ? 'line' : 'lines'} {formatLineNumbers(again)}.
+        </p>
+      )}
+      {consequences.length > 0 && (
+        <section aria-label="What it led to">
+          <h3>What it led to</h3>
+          <LineList lines={consequences.slice(0, MAX_CONSEQUENCES)} />
+          {consequences.length > MAX_CONSEQUENCES && (
+            <p>… and {formatInteger(consequences.length - MAX_CONSEQUENCES)} more</p>
+          )}
+        </section>
+      )}
+      <div className="safety-violation">
+        <CausalChainList event={problem.events - 1} events={events} />
+      </div>
+    </>
+  )
+}
+
+/** Lists findings by line number. Clicking one seeks to its event. */
+export function LineList({ lines }: { lines: readonly LocatedTraceLine[] }) {
+  const run = useRun()
+  return (
+    <ol className="trace-findings">
+      {lines.map(({ line, sentence, events }) => (
+        <li key={`${line} ${sentence}`}>
+          <button type="button" onClick={() => seekToEvent(run, events)}>
+            <b>Line {formatInteger(line)}:</b> {sentence}
+          </button>
+        </li>
+      ))}
+    </ol>
+  )
+}
+
+/** Summarizes the whole check: problems other than `here`, inconclusive findings and unreadable lines. */
+export function CheckSummary({ here }: { here: LocatedTraceProblem | null }) {
+  const { result } = useTrace()
+  if (result === null) return null
+  const others = result.problems.filter((problem) => problem !== here)
+  return (
+    <section className="trace-verdict" aria-label="The whole trace">
+      {result.problems.length === 0 && result.undecided === undefined && <NoProblems />}
+      {others.length > 0 && (
+        <>
+          <h3>{here === null ? 'What is wrong in this trace' : 'Other problems'}</h3>
+          <LineList lines={others} />
+        </>
+      )}
+      {result.undecided !== undefined && (
+        <>
+          <h3>Undecided</h3>
+          <p>{result.undecided}</p>
+        </>
+      )}
+      <UnreadableLineList result={result} />
+    </section>
+  )
+}
+
+const NoProblems = () => (
+  <>
+    <h3 className="trace-allowed">
+      <CircleCheck aria-hidden="true" /> Raft allows everything in this trace
+    </h3>
+    <p>
+      Every vote, answer and commit was compared with the rules of Raft. A mistake can still hide in what did
+      not happen here. Try a run with crashes and lost messages too.
+    </p>
+  </>
+)

@@ -1,7 +1,7 @@
 import { createContext, useContext } from 'react'
 import { useThrottledRunState } from '../../ui/hooks/run-context.ts'
 import type { LoadedTrace } from './state/trace-check.ts'
-import type { LocatedTraceProblem } from './worker/trace-messages.ts'
+import type { LocatedTraceProblem } from './worker/protocol.ts'
 
 /** A loaded trace that has a run for playback. */
 export type PlayableTrace = LoadedTrace & { readonly shown: NonNullable<LoadedTrace['playback']> }

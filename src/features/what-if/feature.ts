@@ -5,8 +5,8 @@ import {
   WhatIfPlaybackButton,
   whatIfServerActions,
 } from './controls.tsx'
-import { restoreComparison } from './state/remember.ts'
-import { WhatIfView } from './WhatIf.tsx'
+import { restoreComparison } from './state/persistence.ts'
+import { WhatIfView } from './WhatIfView.tsx'
 
 /** Runs a variation of the scenario beside the original, on the same clock. */
 export const whatIfFeature: Feature = {

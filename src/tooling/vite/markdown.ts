@@ -1,6 +1,6 @@
 import { Marked, type Tokens } from 'marked'
 import type { Plugin } from 'vite'
-import type { MarkdownBlock, MarkdownSection } from '../../features/trace/Guide.tsx'
+import type { MarkdownBlock, MarkdownSection } from '../../features/trace/DocSectionBody.tsx'
 
 /** Lets the page show files of `docs`: `import { sections } from '…/docs/trace.md'`. */
 export const markdown = (): Plugin => ({

@@ -1,6 +1,6 @@
 import { logIndex, type ServerId, type Term, term } from '../../../core/base/ids.ts'
 import type { TraceEvent, TraceServerState } from '../event.ts'
-import type { TraceMessage } from '../recorded.ts'
+import type { TraceMessage } from '../parsed-line.ts'
 import type { TraceRuleViolation } from './problem.ts'
 import { logMatchesAt, nodeIndexToServerId } from './recorded-cluster.ts'
 

@@ -1,12 +1,12 @@
 import { logIndex, term } from '../../../core/base/ids.ts'
 import type { Log, LogEntry } from '../../../core/raft/log.ts'
 import type { TraceServerState } from '../event.ts'
-import type { TraceMessage } from '../recorded.ts'
+import type { TraceMessage } from '../parsed-line.ts'
 import type { AcknowledgedEntryTracker } from './acknowledged.ts'
-import { findReferenceFact, type ReferenceStepResult, stepReferenceRaft } from './as-the-core.ts'
-import { createMessageEnvelope, createServerFromTraceState, type TraceCheckContext } from './moment.ts'
+import { createMessageEnvelope, createServerFromTraceState, type TraceCheckContext } from './context.ts'
 import type { TraceRuleViolation } from './problem.ts'
 import { logMatchesAt, nodeIndexToServerId } from './recorded-cluster.ts'
+import { findReferenceFact, type ReferenceStepResult, stepReferenceRaft } from './reference-raft.ts'
 
 type Append = TraceMessage & { kind: 'AppendEntries' }
 

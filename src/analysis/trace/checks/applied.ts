@@ -1,7 +1,7 @@
 import { logIndex } from '../../../core/base/ids.ts'
 import type { TraceEvent } from '../event.ts'
-import type { ParsedTrace } from '../reading/reading.ts'
-import type { SendReceivePairing } from './pairs.ts'
+import type { ParsedTrace } from '../parsing/parser.ts'
+import type { SendReceivePairing } from './message-pairing.ts'
 import type { TraceProblem, TraceRuleViolation } from './problem.ts'
 import { nodeIndexToServerId } from './recorded-cluster.ts'
 

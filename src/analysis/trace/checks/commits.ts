@@ -1,9 +1,9 @@
 import { type LogIndex, logIndex } from '../../../core/base/ids.ts'
-import type { TraceMessage } from '../recorded.ts'
-import { findReferenceFact, stepReferenceRaft } from './as-the-core.ts'
-import { createServerFromTraceState, type TraceCheckContext } from './moment.ts'
+import type { TraceMessage } from '../parsed-line.ts'
+import { createServerFromTraceState, type TraceCheckContext } from './context.ts'
 import type { TraceRuleViolation } from './problem.ts'
 import { nodeIndexToServerId } from './recorded-cluster.ts'
+import { findReferenceFact, stepReferenceRaft } from './reference-raft.ts'
 
 /**
  * Reports a leader that commits an entry of an earlier term by counting replicas (Raft §5.4.2), or returns

@@ -3,7 +3,7 @@ import type { CheckableWorld } from '../../../core/check/safety-checker.ts'
 import { emptyPersistentState, initialConfiguration } from '../../../core/raft/server.ts'
 import { createHost, type Host, idleDiskWriteState } from '../../../core/simulation/host.ts'
 import type { TraceEvent, TraceServerState } from '../event.ts'
-import type { ParsedTrace } from '../reading/reading.ts'
+import type { ParsedTrace } from '../parsing/parser.ts'
 
 /**
  * Reconstructs the cluster state from trace events, in the shape that the simulator's safety checker expects.

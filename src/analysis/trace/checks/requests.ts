@@ -1,7 +1,7 @@
 import { type LogIndex, logIndex } from '../../../core/base/ids.ts'
 import type { TraceEvent, TraceServerState } from '../event.ts'
-import type { TraceMessage } from '../recorded.ts'
-import type { TraceCheckContext } from './moment.ts'
+import type { TraceMessage } from '../parsed-line.ts'
+import type { TraceCheckContext } from './context.ts'
 import type { TraceRuleViolation } from './problem.ts'
 import { logMatchesAt } from './recorded-cluster.ts'
 

@@ -3,12 +3,12 @@ import { createConfiguration } from '../../../core/raft/configuration.ts'
 import { termAt } from '../../../core/raft/log.ts'
 import type { Snapshot } from '../../../core/raft/snapshot.ts'
 import type { TraceEvent } from '../event.ts'
-import type { RecordedEntryId, TraceMessage } from '../recorded.ts'
+import type { RecordedEntryId, TraceMessage } from '../parsed-line.ts'
 import type { AcknowledgedEntryTracker } from './acknowledged.ts'
-import { findReferenceFact, stepReferenceRaft } from './as-the-core.ts'
-import { createMessageEnvelope, createServerFromTraceState, type TraceCheckContext } from './moment.ts'
+import { createMessageEnvelope, createServerFromTraceState, type TraceCheckContext } from './context.ts'
 import type { TraceRuleViolation } from './problem.ts'
 import { nodeIndexToServerId } from './recorded-cluster.ts'
+import { findReferenceFact, stepReferenceRaft } from './reference-raft.ts'
 
 /**
  * Checks a server's handling of InstallSnapshot (Raft §7, Figure 13): it must reject stale terms, keep

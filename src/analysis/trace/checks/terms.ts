@@ -1,10 +1,10 @@
 import { logIndex, term } from '../../../core/base/ids.ts'
 import type { TraceEvent } from '../event.ts'
-import { isReplyMessage, type TraceMessage } from '../recorded.ts'
-import { findReferenceFact, stepReferenceRaft } from './as-the-core.ts'
-import { createMessageEnvelope, createServerFromTraceState, type TraceCheckContext } from './moment.ts'
+import { isReplyMessage, type TraceMessage } from '../parsed-line.ts'
+import { createMessageEnvelope, createServerFromTraceState, type TraceCheckContext } from './context.ts'
 import type { TraceProblem } from './problem.ts'
 import { nodeIndexToServerId } from './recorded-cluster.ts'
+import { findReferenceFact, stepReferenceRaft } from './reference-raft.ts'
 
 /** Messages whose higher term every server must adopt. A RequestVote may be disregarded (Thesis §4.2.3). */
 const BINDING: ReadonlySet<TraceMessage['kind']> = new Set([

@@ -1,10 +1,10 @@
 import { logIndex, term } from '../../../core/base/ids.ts'
 import type { TraceServerState } from '../event.ts'
-import type { TraceMessage } from '../recorded.ts'
-import { findReferenceFact, stepReferenceRaft } from './as-the-core.ts'
-import { createMessageEnvelope, createServerFromTraceState, type TraceCheckContext } from './moment.ts'
+import type { TraceMessage } from '../parsed-line.ts'
+import { createMessageEnvelope, createServerFromTraceState, type TraceCheckContext } from './context.ts'
 import type { TraceRuleViolation } from './problem.ts'
 import { nodeIndexToServerId } from './recorded-cluster.ts'
+import { findReferenceFact, stepReferenceRaft } from './reference-raft.ts'
 
 /** Reports a server that grants a vote without storing it in votedFor (Raft §5.2), or returns `null`. */
 export function checkVoteRecorded(

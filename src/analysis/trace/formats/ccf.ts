@@ -1,8 +1,8 @@
-import type { LineParseResult, RecordedEntryId, RecordedServerState, TraceMessage } from '../recorded.ts'
+import type { LineParseResult, RecordedEntryId, RecordedServerState, TraceMessage } from '../parsed-line.ts'
 import { JsonFieldReader } from './fields.ts'
-import { LogReconstructor } from './followed-logs.ts'
 import type { TraceFormat, TraceLineReader } from './format.ts'
-import { parseRaftRole } from './own.ts'
+import { LogReconstructor } from './log-reconstructor.ts'
+import { parseRaftRole } from './native.ts'
 
 /**
  * Parses the `raft_trace` lines of CCF, the Confidential Consortium Framework, in which a term is called a

@@ -4,11 +4,11 @@ import type {
   RecordedServerState,
   TraceEventKind,
   TraceMessage,
-} from '../recorded.ts'
+} from '../parsed-line.ts'
 import { convertEtcdMessage, type EtcdMessage } from './etcd-messages.ts'
 import { coerceToNumber, coerceToString } from './fields.ts'
 import type { TraceFormat, TraceLineReader } from './format.ts'
-import { parseRaftRole } from './own.ts'
+import { parseRaftRole } from './native.ts'
 
 /**
  * Parses etcd/raft's plain-text log, such as `1->2 MsgApp Term:1 Log:1/3` or `INFO 1 became leader at term

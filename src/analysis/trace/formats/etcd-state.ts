@@ -1,9 +1,9 @@
-import type { LineParseResult, RecordedServerState, TraceEventKind } from '../recorded.ts'
+import type { LineParseResult, RecordedServerState, TraceEventKind } from '../parsed-line.ts'
 import { convertEtcdMessage, type EtcdMessage } from './etcd-messages.ts'
 import { JsonFieldReader } from './fields.ts'
-import { LogReconstructor } from './followed-logs.ts'
 import type { TraceFormat, TraceLineReader } from './format.ts'
-import { parseRaftRole } from './own.ts'
+import { LogReconstructor } from './log-reconstructor.ts'
+import { parseRaftRole } from './native.ts'
 
 /** Parses the state trace that etcd/raft writes when built with the `with_tla` tag. */
 export const ETCD_STATE_TRACE_FORMAT: TraceFormat = {

@@ -1,4 +1,4 @@
-import type { LineParseResult } from '../recorded.ts'
+import type { LineParseResult } from '../parsed-line.ts'
 
 /** A supported trace file format. To add one, implement this interface and list it in `TRACE_FORMATS`. */
 export interface TraceFormat {

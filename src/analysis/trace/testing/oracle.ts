@@ -7,7 +7,7 @@ import { type ServerInput, stepServer } from '../../../core/raft/step.ts'
 import { toLocalTime } from '../../../core/simulation/clock.ts'
 import type { Host } from '../../../core/simulation/host.ts'
 import type { World } from '../../../core/simulation/world.ts'
-import { InMemoryTraceWriter } from './test-kit.ts'
+import { InMemoryTraceWriter } from './helpers.ts'
 
 /** The range of trace lines (1-based, inclusive) of the first event in which a server violated a Raft rule. */
 export interface FirstRuleViolation {

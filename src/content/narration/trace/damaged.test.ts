@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { toCourseLabFormat } from '../../../analysis/trace/testing/rewrite-kit.ts'
-import { InMemoryTraceWriter } from '../../../analysis/trace/testing/test-kit.ts'
-import type { TraceOutputLine } from '../../../analysis/trace/writing/run-writer.ts'
+import { InMemoryTraceWriter } from '../../../analysis/trace/testing/helpers.ts'
+import { toCourseLabFormat } from '../../../analysis/trace/testing/transforms.ts'
+import type { TraceOutputLine } from '../../../analysis/trace/writing/trace-writer.ts'
 import {
   atMillis,
   createTestConfig,

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { countMissingTraceLines } from '../../../analysis/trace/checks/lost-lines.ts'
-import { TraceParser } from '../../../analysis/trace/reading/reading.ts'
+import { countMissingTraceLines } from '../../../analysis/trace/checks/missing-lines.ts'
+import { TraceParser } from '../../../analysis/trace/parsing/parser.ts'
 import {
   appendEntriesArgs,
   clusterStartLines,

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { findTraceProblems } from '../../../analysis/trace/checks/judge.ts'
-import { computeCausalOrder } from '../../../analysis/trace/checks/order.ts'
-import { pairSendsWithReceives } from '../../../analysis/trace/checks/pairs.ts'
-import { type ParsedTrace, TraceParser } from '../../../analysis/trace/reading/reading.ts'
+import { computeCausalOrder } from '../../../analysis/trace/checks/causal-order.ts'
+import { findTraceProblems } from '../../../analysis/trace/checks/checker.ts'
+import { pairSendsWithReceives } from '../../../analysis/trace/checks/message-pairing.ts'
+import { type ParsedTrace, TraceParser } from '../../../analysis/trace/parsing/parser.ts'
 import { checkAndDescribeTrace } from './testing/trace-builders.ts'
 
 function read(text: string, size = text.length): ParsedTrace {

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { TraceParser } from '../../../analysis/trace/reading/reading.ts'
+import { TraceParser } from '../../../analysis/trace/parsing/parser.ts'
 import { checkAndDescribeTrace } from './testing/trace-builders.ts'
 
 const found = (lines: readonly string[]) =>

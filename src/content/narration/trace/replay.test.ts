@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { deriveReplayFacts } from '../../../analysis/trace/playing/facts.ts'
-import { TraceReplay } from '../../../analysis/trace/playing/replay.ts'
-import { TraceParser } from '../../../analysis/trace/reading/reading.ts'
-import { TraceWriter } from '../../../analysis/trace/writing/run-writer.ts'
+import { TraceParser } from '../../../analysis/trace/parsing/parser.ts'
+import { deriveReplayFacts } from '../../../analysis/trace/replay/facts.ts'
+import { TraceReplay } from '../../../analysis/trace/replay/replay.ts'
+import { TraceWriter } from '../../../analysis/trace/writing/trace-writer.ts'
 import { millis } from '../../../core/base/ids.ts'
 import { advanceWorldTo } from '../../../core/simulation/position.ts'
 import {

@@ -1,7 +1,7 @@
+import { findTraceProblems } from '../../../analysis/trace/checks/checker.ts'
 import { groupTraceProblems } from '../../../analysis/trace/checks/groups.ts'
-import { findTraceProblems } from '../../../analysis/trace/checks/judge.ts'
 import type { TraceProblem } from '../../../analysis/trace/checks/problem.ts'
-import type { ParsedTrace, UnreadableLine } from '../../../analysis/trace/reading/reading.ts'
+import type { ParsedTrace, UnreadableLine } from '../../../analysis/trace/parsing/parser.ts'
 import {
   describeInconclusiveProblem,
   describeTraceProblem,

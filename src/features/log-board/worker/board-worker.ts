@@ -4,7 +4,7 @@ import { findEntryLossPlan } from '../../../analysis/log-board/entry-loss.ts'
 import { buildEntryLossScenario } from '../../../content/log-board/scenarios.ts'
 import { unreachable } from '../../../core/base/assert.ts'
 import { serverId } from '../../../core/base/ids.ts'
-import type { BoardWorkerRequest, BoardWorkerResponse } from './board-messages.ts'
+import type { BoardWorkerRequest, BoardWorkerResponse } from './protocol.ts'
 
 self.onmessage = ({ data }: MessageEvent<BoardWorkerRequest>) => self.postMessage(handleRequest(data))
 

@@ -1,15 +1,22 @@
+import { ChevronLeft, ChevronRight, MonitorOff } from 'lucide-react'
 import { useEffect, useState } from 'react'
+import type { Scenario } from '../../../core/scenario/scenario.ts'
 import { Run } from '../../../engine/client/run/run.ts'
 import { pausePlayback } from '../../../services/actions/navigate.ts'
+import type { CommandId } from '../../../services/commands/command.ts'
 import { ClusterStage } from '../../../ui/cluster/stage/ClusterStage.tsx'
+import { CommandButton } from '../../../ui/components/CommandButton.tsx'
 import { ToastRegion } from '../../../ui/components/Notice.tsx'
 import { RunContext } from '../../../ui/hooks/run-context.ts'
+import { useKeyboardCommands } from '../../../ui/keyboard/use-commands.ts'
+import { TourMarkupText } from '../../../ui/tour/Marked.tsx'
 import { WorkspaceOverlays } from '../../../ui/workspace/Dialogs.tsx'
-import { SpeakerClock } from './Clock.tsx'
-import type { PresentationStatus, PresenterCommand, SpeakerChannel } from './channel.ts'
-import { mirrorPresentation } from './follow.ts'
-import { SpeakerNotes } from './Prompter.tsx'
-import { SpeakerControls } from './SpeakerWays.tsx'
+import {
+  openSpeakerChannel,
+  type PresentationStatus,
+  type PresenterCommand,
+  type SpeakerChannel,
+} from './channel.ts'
 import './speaker.css'
 
 /** The audience window counts as closed after this long without a status message. */
@@ -68,3 +75,143 @@ const Disconnected = () => (
     <p>This window shows notes and the next stop while the lecture runs in another window of this browser.</p>
   </main>
 )
+
+/** Shows the private notes, the current step's text and a preview of the next step. */
+export const SpeakerNotes = ({
+  status: { title, notes, words, question, next, isAway },
+}: {
+  status: PresentationStatus
+}) => (
+  <div className="prompter">
+    <h1>{title}</h1>
+    {notes !== '' && <p className="prompter-notes">{notes}</p>}
+    <section aria-label="Now">
+      <h2>Now</h2>
+      {isAway ? (
+        <p>You are trying something. “Back” returns to the lecture.</p>
+      ) : (
+        <p>
+          <TourMarkupText text={words} />
+        </p>
+      )}
+      {!isAway && question !== '' && <p className="prompter-question">{question}</p>}
+    </section>
+    <section aria-label="Next">
+      <h2>Next</h2>
+      <p>{next === '' ? 'This is the last stop.' : <TourMarkupText text={next} />}</p>
+    </section>
+  </div>
+)
+
+const SECOND_MS = 1000
+
+/** Shows the elapsed lecture time, which a click resets, and the time of day. */
+export function SpeakerClock() {
+  const [startedAt, setStartedAt] = useState(() => Date.now())
+  const [now, setNow] = useState(() => Date.now())
+  useEffect(() => {
+    const timer = setInterval(() => setNow(Date.now()), SECOND_MS)
+    return () => clearInterval(timer)
+  }, [])
+  const seconds = Math.max(0, Math.floor((now - startedAt) / SECOND_MS))
+  const elapsed = `${Math.floor(seconds / 60)}:${`${seconds % 60}`.padStart(2, '0')}`
+  const time = new Date(now).toLocaleTimeString('en', {
+    hour: '2-digit',
+    minute: '2-digit',
+    hourCycle: 'h23',
+  })
+  return (
+    <div className="speaker-clock">
+      <button type="button" title="Start again from 0:00" onClick={() => setStartedAt(Date.now())}>
+        {elapsed}
+      </button>
+      <span>{time}</span>
+    </div>
+  )
+}
+
+/** Remote controls for the audience window. */
+export function SpeakerControls({
+  status,
+  send,
+}: {
+  status: PresentationStatus
+  send: (command: PresenterCommand) => void
+}) {
+  // These run in the audience's window. All other commands act on the cluster in this one.
+  const remote = (id: CommandId) => ({ id, run: () => send({ kind: 'command', id }) })
+  useKeyboardCommands({
+    bindings: [
+      { ...remote('presentation.next'), keys: ['PageDown', 'ArrowRight', 'Shift+ArrowRight', 'Space'] },
+      { ...remote('presentation.back'), keys: ['PageUp', 'ArrowLeft', 'Shift+ArrowLeft'] },
+      remote('presentation.blank'),
+    ],
+  })
+  const { stop, stops, isBlank, isAway, isAnswered, question } = status
+  return (
+    <footer className="speaker-controls">
+      <CommandButton command="presentation.back">
+        <ChevronLeft aria-hidden="true" /> {isAway ? 'Back to the lecture' : 'Back'}
+      </CommandButton>
+      <CommandButton command="presentation.next" variant="primary">
+        {question !== '' && !isAnswered && !isAway ? 'Answer' : 'Next'} <ChevronRight aria-hidden="true" />
+      </CommandButton>
+      <CommandButton command="presentation.blank" aria-pressed={isBlank}>
+        <MonitorOff aria-hidden="true" /> Blank the screen
+      </CommandButton>
+      <label>
+        Stop{' '}
+        <select
+          value={stop}
+          onChange={({ currentTarget }) => send({ kind: 'stop', stop: Number(currentTarget.value) })}
+        >
+          {Array.from({ length: stops }, (_, i) => (
+            <option key={i} value={i + 1}>
+              {i + 1}
+            </option>
+          ))}
+        </select>{' '}
+        of {stops}
+      </label>
+    </footer>
+  )
+}
+
+/**
+ * Keeps `run` in sync with the audience window of presentation `id`, and forwards local edits to that window.
+ * Returns the channel; closing it stops the mirroring.
+ */
+export function mirrorPresentation(
+  run: Run,
+  id: string,
+  onStatus: (status: PresentationStatus) => void,
+): SpeakerChannel<PresenterCommand> {
+  const channel = openSpeakerChannel('hall', id, (status) => {
+    if (status === 'who is there?') return channel.send({ kind: 'hello' })
+    applyStatus(run, status)
+    onStatus(status)
+  })
+  const stop = run.state.subscribe(({ steps }, before) => {
+    const step = steps.at(-1)
+    if (step !== undefined && steps.length > before.steps.length) channel.send({ kind: 'edit', step })
+  })
+  channel.send({ kind: 'hello' })
+  return {
+    send: channel.send,
+    close() {
+      stop()
+      channel.close()
+    },
+  }
+}
+
+function applyStatus(run: Run, { scenario, position }: PresentationStatus): void {
+  const isSame = scenario === null || historyKey(scenario) === historyKey(run.state.getState().scenario)
+  if (isSame) return void run.player.seek(position)
+  const { at, skip } = position
+  void run.open({ ...scenario, view: { ...scenario.view, at, skip, selection: null } })
+}
+
+/** Serializes the fields that determine a run's history, which excludes the tour and the view. */
+const historyKey = ({ seed, servers, settings, initial, script }: Scenario): string =>
+  JSON.stringify([seed, servers, settings, initial, script])

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { type FakeWorker, stubWorkers } from '../../../engine/client/workers/testing/fake-worker.ts'
-import type { TraceCheckResult, TraceWorkerResponse } from '../worker/trace-messages.ts'
+import type { TraceCheckResult, TraceWorkerResponse } from '../worker/protocol.ts'
 import { closeTrace, startTraceCheck, traceCheckStore } from './trace-check.ts'
 
 vi.stubGlobal('cancelAnimationFrame', () => undefined)

@@ -1,7 +1,7 @@
 import type { TraceEvent } from '../../../analysis/trace/event.ts'
-import { deriveReplayFacts } from '../../../analysis/trace/playing/facts.ts'
-import type { TraceReplay } from '../../../analysis/trace/playing/replay.ts'
-import { isReplyMessage } from '../../../analysis/trace/recorded.ts'
+import { isReplyMessage } from '../../../analysis/trace/parsed-line.ts'
+import { deriveReplayFacts } from '../../../analysis/trace/replay/facts.ts'
+import type { TraceReplay } from '../../../analysis/trace/replay/replay.ts'
 import { captionEvent, type NarratedEvent } from '../../../content/counterexample/captions.ts'
 
 const MAX_CRASHES = 6

@@ -1,4 +1,4 @@
-import { TraceWriter } from '../../../analysis/trace/writing/run-writer.ts'
+import { TraceWriter } from '../../../analysis/trace/writing/trace-writer.ts'
 import { millis } from '../../../core/base/ids.ts'
 import {
   atMillis,

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
-import { findTraceProblems } from '../../../analysis/trace/checks/judge.ts'
-import { TraceReplay } from '../../../analysis/trace/playing/replay.ts'
-import { TraceParser } from '../../../analysis/trace/reading/reading.ts'
+import { findTraceProblems } from '../../../analysis/trace/checks/checker.ts'
+import { TraceParser } from '../../../analysis/trace/parsing/parser.ts'
+import { TraceReplay } from '../../../analysis/trace/replay/replay.ts'
 import { toPlainText } from '../../../content/narration/sentence.ts'
 import { logIndex, NEVER, serverId } from '../../../core/base/ids.ts'
 import { generateExampleTrace } from './example-trace.ts'
-import { LineIndexedFile } from './file-lines.ts'
 import { TraceReplaySession } from './replay-session.ts'
+import { LineIndexedFile } from './trace-file.ts'
 
 const parser = new TraceParser()
 parser.write(generateExampleTrace())

@@ -1,32 +1,42 @@
 import type { TraceProblem } from '../../../analysis/trace/checks/problem.ts'
 import { nodeIndexToServerId } from '../../../analysis/trace/checks/recorded-cluster.ts'
 import type { TraceServerState } from '../../../analysis/trace/event.ts'
-import { deriveReplayFacts } from '../../../analysis/trace/playing/facts.ts'
-import type { TraceReplay } from '../../../analysis/trace/playing/replay.ts'
-import { shortenServerNames } from '../../../analysis/trace/playing/shown-names.ts'
-import type { Micros } from '../../../core/base/ids.ts'
+import { deriveReplayFacts } from '../../../analysis/trace/replay/facts.ts'
+import type { TraceReplay } from '../../../analysis/trace/replay/replay.ts'
+import { shortenServerNames } from '../../../analysis/trace/replay/server-names.ts'
+import {
+  type LogIndex,
+  logIndex,
+  type Micros,
+  NEVER,
+  type ServerId,
+  type Term,
+  term,
+} from '../../../core/base/ids.ts'
 import { FIGURE_3_PROPERTIES, type SafetyViolation } from '../../../core/check/properties.ts'
+import { emptyLog, entriesBetween, lastIndex, lastTerm } from '../../../core/raft/log.ts'
 import { factImportance } from '../../../core/simulation/notable.ts'
 import type { RunPosition } from '../../../core/simulation/position.ts'
 import { BASIC_CLUSTER_SETTINGS } from '../../../core/simulation/settings.ts'
-import type {
-  Frame,
-  Landmark,
-  RecordedSource,
-  SafetyFrame,
-  TraceSourceLine,
-  WorkerRequestParams,
-  WorkerResponseMap,
+import {
+  type Frame,
+  type Landmark,
+  type LogWindow,
+  RECORDED_EPOCH,
+  type RecordedSource,
+  type SafetyFrame,
+  type ServerFrame,
+  type TraceSourceLine,
+  type WorkerRequestParams,
+  type WorkerResponseMap,
 } from '../../../engine/protocol/protocol.ts'
-import { RECORDED_EPOCH } from '../../../engine/protocol/protocol.ts'
+import { getLogTailTerms } from '../../../engine/worker/server-frame.ts'
 import { RecordSync } from '../../../engine/worker/telling.ts'
-import { convertTraceToScenario } from './as-scenario.ts'
 import { describeTraceEventCauses } from './causes.ts'
-import type { LineIndexedFile } from './file-lines.ts'
-import { InFlightMessageIndex } from './flights.ts'
-import { buildServerFrame, firstVisibleIndex } from './frame.ts'
-import type { TraceMetadata } from './trace-messages.ts'
-import { ReplayRecordWindow } from './written.ts'
+import type { TraceMetadata } from './protocol.ts'
+import { InFlightMessageIndex, ReplayRecordWindow } from './replay-records.ts'
+import type { LineIndexedFile } from './trace-file.ts'
+import { convertTraceToScenario } from './trace-to-scenario.ts'
 
 /** The wall-clock time that one frame request may spend on building records. */
 const TIME_BUDGET_MS = 15
@@ -199,3 +209,74 @@ export class TraceReplaySession implements RecordedSource {
     return { event: -1 }
   }
 }
+
+const NONE: readonly never[] = []
+const ZERO = 0 as Micros
+
+/** Returns the log index of the leftmost visible column. */
+export function firstVisibleIndex(
+  replay: TraceReplay,
+  eventCount: number,
+  { first, columns }: LogWindow,
+): LogIndex {
+  if (first !== 'head') return first
+  const lengths = replay.ids.map((_, node) => replay.serverAt(node, eventCount)?.state.log.length ?? 0)
+  return logIndex(Math.max(1, ...lengths.map((length) => length + 2 - columns)))
+}
+
+/**
+ * Builds a server's frame from the trace. Unrecorded state, such as timers and disks, gets neutral defaults.
+ */
+export function buildServerFrame(
+  replay: TraceReplay,
+  node: number,
+  eventCount: number,
+  first: LogIndex,
+  columns: number,
+): ServerFrame {
+  const { state, isUp } = replay.serverAt(node, eventCount) ?? { state: null, isUp: true }
+  const log = state?.log ?? emptyLog()
+  const currentTerm = state?.term ?? term(0)
+  const role = state?.role ?? 'follower'
+  const commitIndex = state?.commit ?? logIndex(0)
+  const id = nodeIndexToServerId(node)
+  return {
+    id,
+    state: isUp ? 'up' : 'down',
+    role,
+    currentTerm,
+    votedFor: state === null ? null : replay.votedFor(state),
+    leaderId: role === 'leader' ? id : null,
+    commitIndex,
+    lastApplied: commitIndex,
+    lastIndex: lastIndex(log),
+    lastTerm: lastTerm(log),
+    electionDue: NEVER,
+    electionSetAt: ZERO,
+    clockRate: 1000,
+    peers: NONE,
+    store: NONE,
+    entries: entriesBetween(log, first, logIndex(first + columns - 1)),
+    tail: getLogTailTerms(log),
+    pendingTruncationIndex: null,
+    waiting: NONE,
+    waitingCount: 0,
+    snapshot: log.base === 0 ? null : snapshotUpTo(log.base, log.baseTerm, replay.ids),
+    incoming: null,
+    members: { index: logIndex(0), voters: replay.ids, next: null, committed: true },
+    sessions: NONE,
+    heardAt: ZERO,
+    diskLatency: null,
+    writing: null,
+    leaderState: null,
+  }
+}
+
+const snapshotUpTo = (lastIncludedIndex: LogIndex, lastIncludedTerm: Term, voters: readonly ServerId[]) => ({
+  lastIncludedIndex,
+  lastIncludedTerm,
+  bytes: 0,
+  store: NONE,
+  sessions: 0,
+  voters,
+})

@@ -1,11 +1,10 @@
-import { TraceReplay } from '../../../analysis/trace/playing/replay.ts'
+import { TraceReplay } from '../../../analysis/trace/replay/replay.ts'
 import { MAX_SERVERS, type Micros } from '../../../core/base/ids.ts'
 import { createRequestDispatcher } from '../../../engine/worker/dispatcher.ts'
 import { generateExampleTrace } from './example-trace.ts'
-import { LineIndexedFile } from './file-lines.ts'
-import { buildTraceCheckResult, checkTraceAsync, parseTraceFile } from './judge-file.ts'
+import type { TraceWorkerRequest, TraceWorkerResponse } from './protocol.ts'
 import { TraceReplaySession } from './replay-session.ts'
-import type { TraceWorkerRequest, TraceWorkerResponse } from './trace-messages.ts'
+import { buildTraceCheckResult, checkTraceAsync, LineIndexedFile, parseTraceFile } from './trace-file.ts'
 
 const START_POSITION = { events: 0, at: 0 as Micros }
 

@@ -1,4 +1,4 @@
-import { checkTraceLines } from '../../../../analysis/trace/testing/test-kit.ts'
+import { checkTraceLines } from '../../../../analysis/trace/testing/helpers.ts'
 import { describeTraceProblem, type TraceProblemDescription } from '../problems.ts'
 
 /** Checks a trace and describes each problem, with its line number. */

@@ -1,0 +1,99 @@
+import { logIndex, type Term, term } from '../../../core/base/ids.ts'
+import type { EntryPayload } from '../../../core/raft/commands.ts'
+import {
+  appendToLog,
+  compactLogTo,
+  copyLog,
+  emptyLogAfterSnapshot,
+  type Log,
+  type LogEntry,
+  termAt,
+  truncateLogFrom,
+} from '../../../core/raft/log.ts'
+import type { RecordedLogEntry, RecordedServerState } from '../parsed-line.ts'
+
+/**
+ * Builds simulator logs from trace lines. Entries are interned, so traces that repeat whole logs use little
+ * memory.
+ */
+export class TraceLogBuilder {
+  /** All entries seen, by index; few indexes have entries of more than one term. */
+  private readonly byIndex: LogEntry[][] = []
+
+  /** The log after a line; the same object if the line does not change it. */
+  after(was: Log, { log: told, snapshot }: RecordedServerState): Log {
+    if (told === undefined && snapshot === undefined) return was
+    const base = snapshot?.index ?? was.base
+    const baseTerm = snapshot?.term ?? was.baseTerm
+    const from = told?.from ?? base + 1
+    const entries = told?.entries ?? []
+    const log = this.startOf(was, base, baseTerm, told === undefined ? was.length : from - 1)
+    return this.extend(was, log, from, entries)
+  }
+
+  /**
+   * The entries of `was` up to `last`, after a snapshot that ends at `base`. If some are not known, as after a lost line,
+   * all up to there are taken for a snapshot of unknown term.
+   */
+  private startOf(was: Log, base: number, baseTerm: number, last: number): Log {
+    const isSameBase = base === was.base && baseTerm === was.baseTerm
+    if (isSameBase) return last <= was.length ? was : emptyLogAfterSnapshot(logIndex(last), term(0))
+    const at = logIndex(base)
+    if (base > was.base && base <= was.length && termAt(was, at) === baseTerm) {
+      const log = copyLog(was)
+      compactLogTo(log, at)
+      return log
+    }
+    return emptyLogAfterSnapshot(at, term(baseTerm))
+  }
+
+  private extend(was: Log, start: Log, from: number, entries: readonly RecordedLogEntry[]): Log {
+    const last = from - 1 + entries.length
+    let same = from
+    while (same <= last && same <= start.length && this.isAt(start, same, entries[same - from])) same++
+    if (same > last && last === start.length) return start
+    const log = start === was ? copyLog(start) : start
+    const first = Math.max(same, log.base + 1)
+    if (first <= log.length) truncateLogFrom(log, logIndex(first))
+    for (let index = same; index <= last; index++) {
+      if (index !== log.length + 1) continue // it is in the snapshot
+      appendToLog(log, this.entry(index, entries[index - from] as RecordedLogEntry))
+    }
+    return log
+  }
+
+  private isAt(log: Log, index: number, entry: RecordedLogEntry | undefined): boolean {
+    if (index <= log.base) return true
+    const own = log.buffer[index - 1 - log.base] as LogEntry
+    if (own.term !== entry?.term) return false
+    return entry.command === null || own === this.entry(index, entry)
+  }
+
+  /** Whether some server had these commands from an index on. */
+  knows(from: number, entries: readonly RecordedLogEntry[]): boolean {
+    return entries.every(({ term, command }, i) =>
+      this.byIndex[from + i]?.some(
+        (entry) => entry.term === term && entry.command.kind === 'Recorded' && entry.command.text === command,
+      ),
+    )
+  }
+
+  /** The one object for this entry. If a line has only its term, it is the entry that others have in that place. */
+  entry(index: number, { term: of, command }: RecordedLogEntry): LogEntry {
+    let known = this.byIndex[index]
+    if (known === undefined) {
+      known = []
+      this.byIndex[index] = known
+    }
+    for (const entry of known) if (entry.term === of && mayBe(entry, command)) return entry
+    const entry = { index: logIndex(index), term: of as Term, command: payloadOf(command), request: null }
+    known.push(entry)
+    return entry
+  }
+}
+
+/** The trace's commands mean nothing here, but whether two are the same does. */
+const payloadOf = (command: string | null): EntryPayload => ({ kind: 'Recorded', text: command ?? '' })
+
+const mayBe = ({ command: own }: LogEntry, command: string | null): boolean =>
+  command === null || own.kind !== 'Recorded' || own.text === '' || own.text === command

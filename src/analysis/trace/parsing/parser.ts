@@ -1,0 +1,242 @@
+import type { TraceEvent } from '../event.ts'
+import { isNonArrayObject } from '../formats/fields.ts'
+import type { TraceLineReader } from '../formats/format.ts'
+import { TRACE_FORMATS } from '../formats/formats.ts'
+import type { LineParseResult, ParsedTraceLine } from '../parsed-line.ts'
+import { TraceLogBuilder } from './log-builder.ts'
+import { ServerStateTracker, type TraceLoggingConventions } from './server-states.ts'
+
+/** The events of a trace file, with its server names, parse errors and completeness flags. */
+export interface ParsedTrace {
+  /** The server names used in the trace, sorted numerically where possible and otherwise alphabetically. */
+  readonly names: readonly string[]
+  /** In file order. */
+  readonly events: readonly TraceEvent[]
+  readonly unreadable: readonly UnreadableLine[]
+  readonly logs: TraceLogBuilder
+  /** Whether the trace has commit indexes. */
+  readonly knowsCommit: boolean
+  /** Whether unexplained state changes show that lines are missing. */
+  readonly hasGaps: boolean
+  /** Whether lines contain only the fields that changed. */
+  readonly tellsChanges: boolean
+  /** The number of the first line with malformed JSON or too many servers, or Infinity. */
+  readonly firstDamaged: number
+}
+
+/** A trace line that could not be parsed: its 1-based number and a user-facing reason. */
+export interface UnreadableLine {
+  readonly line: number
+  readonly why: string
+}
+
+const NOT_JSON: LineParseResult = { why: 'It is neither a JSON object nor a known log line.' }
+
+/** Checking takes more than quadratic time in the number of servers. Real clusters are far smaller. */
+const MAX_TRACE_SERVERS = 100
+
+/** A streaming trace parser that detects the format. Call `write` with each chunk of text, then `end`. */
+export class TraceParser {
+  private readonly names = new Names()
+  private readonly logs = new TraceLogBuilder()
+  private readonly habits: TraceLoggingConventions = { tellsVotes: false, repeatsSnapshots: false }
+  private readonly servers: ServerStateTracker[] = []
+  /** The servers that have crashed and not started yet. */
+  private readonly down = new Set<number>()
+  /** What each server's last line says. */
+  private readonly last: ParsedTraceLine[] = []
+  private readonly events: TraceEvent[] = []
+  private readonly unreadable: UnreadableLine[] = []
+  /** One for each format, until a line shows which one the file has. */
+  private readers: readonly TraceLineReader[] = TRACE_FORMATS.map((format) => format.create())
+  private line = 0
+  private knowsCommit = false
+  private hasGaps = false
+  private tellsChanges = false
+  private firstDamaged = Infinity
+  /** The time of the line before, for lines without one. */
+  private at = 0
+  /** The start of a line that is not complete yet. */
+  private rest = ''
+
+  /** Parses the next chunk, which may end in the middle of a line. */
+  write(piece: string): void {
+    let start = 0
+    let end = piece.indexOf('\n')
+    while (end >= 0) {
+      this.take(this.rest + piece.slice(start, end))
+      this.rest = ''
+      start = end + 1
+      end = piece.indexOf('\n', start)
+    }
+    this.rest += piece.slice(start)
+  }
+
+  /** Finishes parsing and returns the trace. A truncated last line is ignored. */
+  end(): ParsedTrace {
+    const known = this.unreadable.length
+    this.take(this.rest)
+    this.rest = ''
+    const { unreadable, logs, knowsCommit, hasGaps, tellsChanges, firstDamaged } = this
+    if (this.events.length > 0) unreadable.length = known
+    const names = inOrder(this.names.all, this.events)
+    return { names, events: this.events, unreadable, logs, knowsCommit, hasGaps, tellsChanges, firstDamaged }
+  }
+
+  /** Parses one line, given as text or as a parsed JSON object. */
+  take(line: string | object): void {
+    this.line++
+    const content = typeof line === 'string' ? (parse(line.trim()) ?? line.trim()) : line
+    if (content === '') return
+    if (typeof content === 'string' && content.startsWith('{"'))
+      this.firstDamaged = Math.min(this.firstDamaged, this.line)
+    const read = this.readLine(content)
+    if (read === null) return
+    if ('why' in read) this.unreadable.push({ line: this.line, why: read.why })
+    else if (this.names.hasRoomFor(read)) this.events.push(this.eventOf(read))
+    else {
+      this.firstDamaged = Math.min(this.firstDamaged, this.line)
+      this.unreadable.push({ line: this.line, why: `A trace can name at most ${MAX_TRACE_SERVERS} servers.` })
+    }
+  }
+
+  private readLine(content: string | object): LineParseResult {
+    let best: LineParseResult = NOT_JSON
+    for (const reader of this.readers) {
+      const read = readWith(reader, content)
+      if (read === undefined) continue
+      if (read !== null && 'node' in read) {
+        this.choose(reader)
+        return hasSaneNumbers(read)
+          ? read
+          : { why: 'A term or an index in it is no whole number, or too large.' }
+      }
+      if (best === NOT_JSON && (read !== null || this.readers.length === 1)) best = read
+    }
+    return best
+  }
+
+  /** From now on the file has the format of this reader. Log files have other lines, too. */
+  private choose(reader: TraceLineReader): void {
+    if (this.readers.length > 1 && reader.text !== undefined) this.unreadable.length = 0
+    this.readers = [reader]
+  }
+
+  private eventOf(read: ParsedTraceLine): TraceEvent {
+    const node = this.names.placeOf(read.node)
+    const isFirst = this.servers[node] === undefined
+    const server = this.servers[node] ?? new ServerStateTracker(read.node, this.logs, this.habits)
+    this.servers[node] = server
+    const { state } = server
+    if (read.at !== null) this.at = read.at
+    if (read.state.commit !== undefined) this.knowsCommit = true
+    const isHandled = (read.event === 'recv' || read.event === 'propose') && !read.early
+    if (isHandled && read.state.term === undefined) this.tellsChanges = true
+    const after = server.after(read)
+    const wasDown = this.down.delete(node)
+    if (read.event === 'crash') this.down.add(node)
+    const isOdd = wasDown
+      ? read.event !== 'start'
+      : !isFirst && after !== state && changesNothing(read, this.last[node])
+    if (isOdd) this.hasGaps = true
+    this.last[node] = read
+    return {
+      line: this.line,
+      node,
+      kind: read.event,
+      starts: read.event === 'start' || wasDown,
+      at: this.at,
+      // Nobody knows what came before a server's first line, or what it still knew after a crash.
+      before: isFirst || wasDown ? after : state,
+      after,
+      early: read.early === true,
+      peer: read.peer === null ? -1 : this.names.placeOf(read.peer),
+      message: read.message,
+      reply: read.reply,
+      id: read.id,
+      index: read.index,
+      command: read.command,
+    }
+  }
+}
+
+function readWith(reader: TraceLineReader, content: string | object): LineParseResult | undefined {
+  try {
+    return typeof content === 'string' ? reader.text?.(content) : reader.json?.(content)
+  } catch (error) {
+    // `JSON.parse` accepts nesting that overflows the stack in `JSON.stringify`. Firefox calls that an InternalError.
+    if (error instanceof Error && ['RangeError', 'InternalError'].includes(error.name))
+      return { why: 'A value in it is too large or too deeply nested.' }
+    throw error
+  }
+}
+
+/** Until now the servers had their places by when they were named first. */
+function inOrder(named: readonly string[], events: readonly Mutable<TraceEvent>[]): string[] {
+  const names = [...named].sort((a, b) => Number(a) - Number(b) || (a < b ? -1 : 1))
+  const places = named.map((name) => names.indexOf(name))
+  if (places.every((place, i) => place === i)) return names
+  for (const event of events) {
+    event.node = places[event.node] as number
+    if (event.peer >= 0) event.peer = places[event.peer] as number
+  }
+  return names
+}
+
+type Mutable<T> = { -readonly [K in keyof T]: T[K] }
+
+/**
+ * Neither sending nor applying changes what a line shows. Some formats show a state only then, though, and a program that
+ * writes a request down before it handles it shows in the answer what became of it.
+ */
+const changesNothing = (read: ParsedTraceLine, last: ParsedTraceLine | undefined): boolean =>
+  (read.event === 'send' || read.event === 'apply') && !read.early && !answers(read, last)
+
+const answers = ({ peer, message }: ParsedTraceLine, last: ParsedTraceLine | undefined): boolean =>
+  last?.event === 'recv' && last.peer === peer && message?.kind === `${last.message?.kind}Reply`
+
+/** No log is longer. A damaged line must not make the judges count to the end of one. */
+const HIGHEST = 100_000_000
+
+function hasSaneNumbers({ state, message }: ParsedTraceLine): boolean {
+  const { term = 0, commit = 0, log, snapshot } = state
+  const numbers = [
+    term,
+    commit,
+    log?.from ?? 1,
+    snapshot?.index ?? 0,
+    snapshot?.term ?? 0,
+    message?.term ?? 0,
+  ]
+  if (message?.kind === 'AppendEntries') numbers.push(message.prev?.index ?? 0, message.leaderCommit)
+  return numbers.every((number) => Number.isInteger(number) && number >= 0 && number <= HIGHEST)
+}
+
+function parse(text: string): object | null {
+  if (!text.startsWith('{')) return null
+  try {
+    const value: unknown = JSON.parse(text)
+    return isNonArrayObject(value) ? value : null
+  } catch {
+    return null
+  }
+}
+
+/** Numbers the servers in the order in which the trace names them. */
+class Names {
+  readonly all: string[] = []
+  private readonly places = new Map<string, number>()
+
+  hasRoomFor({ node, peer }: ParsedTraceLine): boolean {
+    const isPeerNew = peer !== null && peer !== node && !this.places.has(peer)
+    return this.all.length + Number(!this.places.has(node)) + Number(isPeerNew) <= MAX_TRACE_SERVERS
+  }
+
+  placeOf(name: string): number {
+    const known = this.places.get(name)
+    if (known !== undefined) return known
+    this.places.set(name, this.all.length)
+    this.all.push(name)
+    return this.all.length - 1
+  }
+}

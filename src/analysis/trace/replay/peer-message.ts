@@ -1,0 +1,89 @@
+import { logIndex, type ServerId, type Term, term } from '../../../core/base/ids.ts'
+import { NO_CONFIGURATION } from '../../../core/raft/configuration.ts'
+import type { PeerMessage } from '../../../core/raft/messages.ts'
+import type { TraceMessage } from '../parsed-line.ts'
+import type { TraceLogBuilder } from '../parsing/log-builder.ts'
+
+/** What a trace does not tell of any message. */
+const UNKNOWN = { leader: null, rpcId: 0 } as const
+const NOWHERE = { index: 0, term: 0 } as const
+const EMPTY = {
+  store: new Map<string, string>(),
+  sessions: new Map(),
+  configuration: { index: logIndex(0), configuration: NO_CONFIGURATION },
+} as const
+
+/**
+ * Converts a trace message to the simulator's type, with defaults for missing fields. Returns `null` for
+ * `Other`.
+ */
+export function toPeerMessage(
+  said: TraceMessage,
+  /** The request that the message replies to, if known. */
+  request: TraceMessage | null,
+  from: ServerId,
+  to: ServerId,
+  logs: TraceLogBuilder,
+): PeerMessage | null {
+  const envelope = { ...UNKNOWN, from, to, term: (said.term ?? 0) as Term }
+  const requestTerm = envelope.term
+  switch (said.kind) {
+    case 'RequestVote':
+    case 'PreVote': {
+      const last = said.last ?? NOWHERE
+      const asked = { candidateId: from, lastLogIndex: logIndex(last.index), lastLogTerm: term(last.term) }
+      return said.kind === 'PreVote'
+        ? { ...envelope, ...asked, kind: said.kind }
+        : { ...envelope, ...asked, kind: said.kind, transfer: false }
+    }
+    case 'RequestVoteReply':
+    case 'PreVoteReply':
+      return { ...envelope, kind: said.kind, voteGranted: said.granted, requestTerm }
+    case 'AppendEntries': {
+      const prev = said.prev ?? NOWHERE
+      return {
+        ...envelope,
+        kind: said.kind,
+        leaderId: from,
+        prevLogIndex: logIndex(prev.index),
+        prevLogTerm: term(prev.term),
+        entries: said.entries.map((entry, i) => logs.entry(prev.index + 1 + i, entry)),
+        leaderCommit: logIndex(said.leaderCommit),
+      }
+    }
+    case 'AppendEntriesReply': {
+      const { prev, entries } = request?.kind === 'AppendEntries' ? request : { prev: null, entries: [] }
+      const { index } = prev ?? NOWHERE
+      return {
+        ...envelope,
+        kind: said.kind,
+        success: said.success,
+        requestTerm,
+        prevLogIndex: logIndex(index),
+        lastVouchedIndex: logIndex(index + entries.length),
+        conflict: null,
+      }
+    }
+    case 'InstallSnapshot': {
+      const last = said.last ?? NOWHERE
+      const included = { lastIncludedIndex: logIndex(last.index), lastIncludedTerm: term(last.term) }
+      const snapshot = { ...included, ...EMPTY, bytes: 1 }
+      return {
+        ...envelope,
+        ...included,
+        kind: said.kind,
+        leaderId: from,
+        offset: 0,
+        bytes: 1,
+        done: true,
+        snapshot,
+      }
+    }
+    case 'InstallSnapshotReply': {
+      const lastIncludedIndex = logIndex((request?.kind === 'InstallSnapshot' ? request.last?.index : 0) ?? 0)
+      return { ...envelope, kind: said.kind, lastIncludedIndex, received: 1, done: true, requestTerm }
+    }
+    case 'Other':
+      return null
+  }
+}

@@ -1,0 +1,98 @@
+import { countWhile } from '../../../core/base/count-while.ts'
+import type { TraceEvent } from '../event.ts'
+import type { TraceMessage } from '../parsed-line.ts'
+import type { TraceTimeline } from './timeline.ts'
+
+/** A message in a replayed trace, with the steps and times (µs) at which it was sent and received. */
+export interface ReplayMessage {
+  /** `from` and `to` are indexes into `ParsedTrace.names`. */
+  readonly from: number
+  readonly to: number
+  readonly said: TraceMessage
+  /** The request that this message replies to, if both were logged on one line. */
+  readonly request: TraceMessage | null
+  /** The steps that sent and received the message, or -1 if not logged. */
+  readonly sent: number
+  readonly arrived: number
+  readonly sentAt: number
+  readonly endsAt: number
+  /** The step after which the message is in flight, or -1 if it precedes the first step. */
+  readonly after: number
+}
+
+/** Of messages that nobody is seen to send or to receive, only half of the way is shown. It takes so long if no other does. */
+const SHORT = 2000
+
+/** Returns the trace's Raft messages in send order. A missing send or receive time is estimated. */
+export function collectReplayMessages(course: TraceTimeline): ReplayMessage[] {
+  const { events, times, senders } = course
+  const whole: ReplayMessage[] = []
+  const isReceived = new Uint8Array(events.length)
+  const unsent: number[] = []
+  events.forEach((event, step) => {
+    const { kind, node, peer, message } = event
+    if (kind !== 'recv' || message === null || peer < 0 || !isShown(message)) return
+    const sent = senders[step] as number
+    if (sent < 0) unsent.push(step)
+    else {
+      isReceived[sent] = 1
+      const sentAt = times[sent] as number
+      const endsAt = times[step] as number
+      const request = requestOf(events[sent])
+      const ends = { sent, arrived: step, sentAt, endsAt, after: sent }
+      whole.push({ from: peer, to: node, said: message, request, ...ends })
+    }
+  })
+  const half = halfOf(whole)
+  for (const step of unsent) whole.push(unsentBy(course, step, half))
+  events.forEach((event, step) => {
+    const said = saidBy(event)
+    if (said === null || isReceived[step] === 1 || !isShown(said)) return
+    const sentAt = times[step] as number
+    const { node: from, peer: to } = event
+    const ends = { sent: step, arrived: -1, sentAt, endsAt: sentAt + half, after: step }
+    whole.push({ from, to, said, request: requestOf(event), ...ends })
+  })
+  return whole.sort((a, b) => a.after - b.after || a.sentAt - b.sentAt)
+}
+
+function unsentBy({ events, times }: TraceTimeline, step: number, half: number): ReplayMessage {
+  const { peer: from, node: to, message } = events[step] as TraceEvent
+  const endsAt = times[step] as number
+  const sentAt = Math.max(0, endsAt - half)
+  const after =
+    Math.min(
+      step,
+      countWhile(times, (time) => time <= sentAt),
+    ) - 1
+  return {
+    from,
+    to,
+    said: message as TraceMessage,
+    request: null,
+    sent: -1,
+    arrived: step,
+    sentAt,
+    endsAt,
+    after,
+  }
+}
+
+/** What an event sends: an answer has no line of its own if it stands beside its request. */
+function saidBy({ kind, peer, message, reply }: TraceEvent): TraceMessage | null {
+  if (peer < 0) return null
+  return kind === 'send' ? message : reply
+}
+
+const requestOf = (event: TraceEvent | undefined): TraceMessage | null =>
+  event?.kind === 'recv' ? event.message : null
+
+/** Others are in the lines, but not in the language of the page. */
+const isShown = ({ kind }: TraceMessage): boolean => kind !== 'Other'
+
+/** Half of what most messages take. */
+function halfOf(messages: readonly ReplayMessage[]): number {
+  const some = messages.filter((_, i) => i % Math.ceil(messages.length / 1000) === 0)
+  const times = some.map(({ sentAt, endsAt }) => endsAt - sentAt).sort((a, b) => a - b)
+  return Math.max(1, Math.round((times[times.length >> 1] ?? SHORT) / 2))
+}

@@ -1,0 +1,96 @@
+import { computeCausalOrder } from '../checks/causal-order.ts'
+import { pairSendsWithReceives, type SendReceivePairing } from '../checks/message-pairing.ts'
+import { splitTraceIntoRuns } from '../checks/runs.ts'
+import type { TraceEvent } from '../event.ts'
+
+/** A trace's events in chronological order on one clock. An index into `events` is called a step. */
+export interface TraceTimeline {
+  readonly events: readonly TraceEvent[]
+  /** Each step's time in microseconds from the start, nondecreasing. */
+  readonly times: readonly number[]
+  /** For each step, the step that sent its message, or -1 if there is none. */
+  readonly senders: Int32Array
+  /** The first step of each run in the file. */
+  readonly starts: readonly number[]
+  /** Whether the trace has timestamps. Without them, steps are spaced 1 ms apart. */
+  readonly hasClock: boolean
+}
+
+/** Between two runs of the same file. */
+const PAUSE = 200_000
+/** So much time for each event is the least that a clock shows: below it, the numbers only count something. */
+const LEAST_PER_EVENT = 10
+const STEP = 1000
+
+/** Sorts trace events chronologically, corrects clock skew, and places consecutive runs on one time axis. */
+export function buildTraceTimeline(recorded: readonly TraceEvent[]): TraceTimeline {
+  const events: TraceEvent[] = []
+  const times: number[] = []
+  const senders = new Int32Array(recorded.length)
+  const starts: number[] = []
+  let end = 0
+  for (const run of splitTraceIntoRuns(recorded)) {
+    const first = events.length
+    starts.push(first)
+    const pairs = pairSendsWithReceives(run)
+    const order = computeCausalOrder(run, pairs)
+    const steps = new Int32Array(run.length)
+    order.forEach((place, i) => {
+      steps[place] = first + i
+      events.push(run[place] as TraceEvent)
+    })
+    const nearest = nearestSenders(pairs)
+    order.forEach((place, i) => {
+      const sender = nearest[place] as number
+      senders[first + i] = sender < 0 ? -1 : (steps[sender] as number)
+    })
+    end = putTimes(events, senders, times, first, first === 0 ? 0 : end + PAUSE)
+  }
+  const hasClock = end >= LEAST_PER_EVENT * events.length
+  return { events, times: hasClock ? times : times.map((_, step) => step * STEP), senders, starts, hasClock }
+}
+
+/**
+ * Equal messages, such as heartbeats, are paired from the last one on: if the network has lost the first ones, the others still
+ * take no longer than usual.
+ */
+function nearestSenders({ senders, equals, isInOrder }: SendReceivePairing): Int32Array {
+  if (!isInOrder) return senders
+  const nearest = senders.slice()
+  for (const { sent, received } of equals) {
+    let next = sent.length - 1
+    for (let i = received.length - 1; i >= 0; i--) {
+      const place = received[i] as number
+      while (next >= 0 && (sent[next] as number) >= place) next--
+      if (next >= 0) nearest[place] = sent[next--] as number
+    }
+  }
+  return nearest
+}
+
+/**
+ * Sets the times of a run that begins at `begin`, and returns its end. No message arrives before it was sent, so a clock
+ * that says otherwise is behind.
+ */
+function putTimes(
+  events: readonly TraceEvent[],
+  senders: Int32Array,
+  times: number[],
+  first: number,
+  begin: number,
+): number {
+  const behind: number[] = []
+  let origin = Number.POSITIVE_INFINITY
+  let last = begin
+  for (let step = first; step < events.length; step++) {
+    const { node, at } = events[step] as TraceEvent
+    if (step === first) origin = at
+    const sender = senders[step] as number
+    const own = at - origin + begin + (behind[node] ?? 0)
+    const sentAt = sender < 0 || sender >= step ? own : (times[sender] as number)
+    if (sentAt > own) behind[node] = (behind[node] ?? 0) + sentAt - own
+    last = Math.max(last, own, sentAt)
+    times[step] = last
+  }
+  return last
+}

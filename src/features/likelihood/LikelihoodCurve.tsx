@@ -1,0 +1,226 @@
+import { area, line } from 'd3'
+import { type KeyboardEvent, useEffect, useRef, useState } from 'react'
+import type { LikelihoodPoint } from '../../analysis/likelihood/curve.ts'
+import type { SampledOutcome } from '../../analysis/likelihood/outcome.ts'
+import { formatProbability, SAMPLED_OUTCOME_TEXT } from '../../content/narration/futures/probability.ts'
+import { requestRedraw } from '../../engine/client/run/frame-loop.ts'
+import type { Run } from '../../engine/client/run/run.ts'
+import { seekToEvent } from '../../services/actions/navigate.ts'
+import { timelineCamera } from '../../ui/cluster/timeline/camera.ts'
+import { formatMillis } from '../../ui/components/format.ts'
+import { useRun } from '../../ui/hooks/run-context.ts'
+import { useLikelihoodState, wilsonInterval } from './estimation.ts'
+import './likelihood-curve.css'
+
+const AXIS_TICKS = [1, 0.5, 0]
+
+/** Plots the estimated probability of the selected outcome above the timeline, on the same time axis. */
+export function LikelihoodCurve({ presenting }: { presenting: boolean }) {
+  const outcome = useLikelihoodState((state) => state.outcome)
+  return (
+    <section
+      className={presenting ? 'likelihood-curve compact' : 'likelihood-curve'}
+      aria-label="How likely, over time"
+    >
+      <p className="likelihood-legend">
+        Futures that {SAMPLED_OUTCOME_TEXT[outcome].predicate}
+        <span>, from each moment; shaded: 95 % confidence</span>
+      </p>
+      <ol className="likelihood-scale" aria-hidden="true">
+        {AXIS_TICKS.map((share) => (
+          <li key={share} style={{ top: `${100 * (1 - share)}%` }}>
+            {100 * share} %
+          </li>
+        ))}
+      </ol>
+      <Plot />
+    </section>
+  )
+}
+
+function Plot() {
+  const run = useRun()
+  const points = useLikelihoodState((state) => state.points)
+  const turn = useLikelihoodState((state) => state.turn)
+  const outcome = useLikelihoodState((state) => state.outcome)
+  const [focused, setFocused] = useState(0)
+  const plot = useRef<HTMLDivElement>(null)
+  const renderer = useRef<CurveRenderer | null>(null)
+
+  useEffect(() => {
+    if (plot.current === null) return
+    renderer.current = new CurveRenderer(run, plot.current)
+    const stop = run.player.onTick((now) => renderer.current?.tick(now))
+    return () => {
+      stop()
+      renderer.current?.stop()
+    }
+  }, [run])
+  // Runs after every render, because any render may create markers that need positioning.
+  useEffect(() => renderer.current?.setPoints(points))
+
+  const tabStop = Math.min(focused, points.length - 1)
+  const move = (event: KeyboardEvent) => {
+    const to = indexAfterKey(event.key, tabStop, points.length)
+    if (to === null) return
+    event.preventDefault()
+    event.stopPropagation()
+    timelineCamera.follow(false)
+    setFocused(to)
+    renderer.current?.focus(to)
+  }
+  return (
+    <div className="likelihood-plot" ref={plot}>
+      <svg aria-hidden="true">
+        <path className="likelihood-band" />
+        <path className="likelihood-line" />
+      </svg>
+      <i className="likelihood-now" />
+      <fieldset className="likelihood-points" aria-label="Moments that were tried">
+        {points.map((point, i) => (
+          <button
+            key={point.events}
+            type="button"
+            className="likelihood-point"
+            data-at={point.at}
+            data-share={point.share}
+            data-turning-point={point.events === turn?.after.events ? '' : undefined}
+            tabIndex={i === tabStop ? 0 : -1}
+            aria-label={`${formatMillis(point.at)} ms: ${describePoint(point, outcome)}. Go there`}
+            title={`${formatMillis(point.at)} ms: ${describePoint(point, outcome)}`}
+            onKeyDown={move}
+            onFocus={() => setFocused(i)}
+            onClick={() => seekToEvent(run, point.events)}
+          />
+        ))}
+      </fieldset>
+      {turn !== null && (
+        <b className="likelihood-turning-point-mark" data-at={turn.after.at} aria-hidden="true">
+          {formatProbability(turn.before.share)} → {formatProbability(turn.after.share)}
+        </b>
+      )}
+    </div>
+  )
+}
+
+const describePoint = ({ share, tried, certain }: LikelihoodPoint, outcome: SampledOutcome): string =>
+  certain
+    ? 'it has come about'
+    : `${formatProbability(share)} of ${tried} futures ${SAMPLED_OUTCOME_TEXT[outcome].predicate}`
+
+function indexAfterKey(key: string, at: number, count: number): number | null {
+  switch (key) {
+    case 'ArrowLeft':
+      return Math.max(0, at - 1)
+    case 'ArrowRight':
+      return Math.min(count - 1, at + 1)
+    case 'Home':
+      return 0
+    case 'End':
+      return count - 1
+    default:
+      return null
+  }
+}
+
+/** Space to the left of a point that is scrolled into view, as a fraction of the plot's width. */
+const SCROLL_MARGIN_RATIO = 0.3
+/** A marker closer than this to the right edge has its label on the left. */
+const LABEL_WIDTH_PX = 110
+
+interface Sample {
+  readonly at: number
+  readonly share: number
+  readonly low: number
+  readonly high: number
+}
+
+/** Positions the curve and its markers directly in the DOM, so that they follow the timeline's pan and zoom. */
+export class CurveRenderer {
+  private readonly run: Run
+  private readonly plot: HTMLElement
+  private readonly observer: ResizeObserver
+  private samples: readonly Sample[] = []
+  private height = 0
+  /** The inputs of the last layout, used to skip redundant redraws. */
+  private lastInputs: readonly unknown[] = []
+
+  constructor(run: Run, plot: HTMLElement) {
+    this.run = run
+    this.plot = plot
+    this.observer = new ResizeObserver(() => {
+      this.height = plot.clientHeight
+      requestRedraw()
+    })
+    this.observer.observe(plot)
+    this.height = plot.clientHeight
+  }
+
+  stop(): void {
+    this.observer.disconnect()
+  }
+
+  setPoints(points: readonly LikelihoodPoint[]): void {
+    this.samples = points.map(({ at, share, hits, tried, certain }) => {
+      return { at, share, ...(certain ? { low: 1, high: 1 } : wilsonInterval(hits, tried)) }
+    })
+    this.lastInputs = []
+    requestRedraw()
+  }
+
+  /** Scrolls point `i` into view and focuses it. */
+  focus(i: number): void {
+    const x = timelineCamera.xOf(this.samples[i]?.at ?? 0)
+    if (x < 0 || x > timelineCamera.width)
+      timelineCamera.pan(
+        x - SCROLL_MARGIN_RATIO * timelineCamera.width,
+        this.run.records.knownTo + timelineCamera.span,
+      )
+    this.plot.querySelectorAll<HTMLElement>('.likelihood-point')[i]?.focus({ preventScroll: true })
+  }
+
+  tick(now: number): void {
+    const head = this.plot.querySelector<HTMLElement>('.likelihood-now')
+    if (head !== null) head.style.transform = `translateX(${timelineCamera.xOf(now)}px)`
+    const inputs = [
+      timelineCamera.start,
+      timelineCamera.perPixel,
+      timelineCamera.width,
+      this.height,
+      this.samples,
+      this.run.records.knownTo,
+    ]
+    if (inputs.every((value, i) => value === this.lastInputs[i])) return
+    this.lastInputs = inputs
+    this.draw()
+    for (const mark of this.plot.querySelectorAll<HTMLElement>('[data-at]')) {
+      const x = timelineCamera.xOf(Number(mark.dataset['at']))
+      const y = this.yOf(Number(mark.dataset['share'] ?? 0.5))
+      mark.style.transform = `translate(${x}px, ${y}px)`
+      mark.toggleAttribute('data-left', x > timelineCamera.width - LABEL_WIDTH_PX)
+      // Use opacity so that off-screen points remain focusable.
+      mark.style.opacity = x < -8 || x > timelineCamera.width + 8 ? '0' : ''
+    }
+  }
+
+  private draw(): void {
+    const samples = this.extendedSamples()
+    const x = ({ at }: Sample) => timelineCamera.xOf(at)
+    const y = (part: 'share' | 'low' | 'high') => (sample: Sample) => this.yOf(sample[part])
+    this.setPath('.likelihood-line', line(x, y('share'))(samples))
+    this.setPath('.likelihood-band', area(x, y('low'), y('high'))(samples))
+  }
+
+  private setPath(selector: string, path: string | null): void {
+    this.plot.querySelector(selector)?.setAttribute('d', path ?? '')
+  }
+
+  /** Once the outcome has occurred, extends the curve at 100% to the end of the simulated history. */
+  private extendedSamples(): readonly Sample[] {
+    const last = this.samples.at(-1)
+    if (last === undefined || last.low < 1 || this.run.records.knownTo <= last.at) return this.samples
+    return [...this.samples, { ...last, at: this.run.records.knownTo }]
+  }
+
+  private readonly yOf = (share: number): number => (1 - share) * this.height
+}

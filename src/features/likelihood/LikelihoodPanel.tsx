@@ -1,0 +1,255 @@
+import { useEffect } from 'react'
+import type { SampledOutcome } from '../../analysis/likelihood/outcome.ts'
+import { describeFact } from '../../content/narration/facts/describe-fact.ts'
+import {
+  describeOutcomeProbability,
+  formatConfidenceInterval,
+  formatProbability,
+  SAMPLED_OUTCOME_TEXT,
+} from '../../content/narration/futures/probability.ts'
+import type { EventSentence } from '../../content/narration/sentence.ts'
+import type { Fact } from '../../core/simulation/facts.ts'
+import { seekToEvent } from '../../services/actions/navigate.ts'
+import { Button } from '../../ui/components/Button.tsx'
+import { formatInteger, formatMillis } from '../../ui/components/format.ts'
+import { SentenceText } from '../../ui/components/Telling.tsx'
+import { useRun, useThrottledRunState } from '../../ui/hooks/run-context.ts'
+import {
+  clearLikelihoodEstimate,
+  estimateLikelihoodAt,
+  type LikelihoodState,
+  setLikelihoodOutcome,
+  startLikelihoodEstimate,
+  stopLikelihoodEstimate,
+  useLikelihoodState,
+  wilsonInterval,
+} from './estimation.ts'
+import './likelihood-panel.css'
+
+const OUTCOMES = Object.keys(SAMPLED_OUTCOME_TEXT) as SampledOutcome[]
+/** How long the playhead must stay in place before its position is sampled. */
+const SAMPLE_DEBOUNCE_MS = 250
+
+/**
+ * The "How likely?" panel, which estimates an outcome's probability by rerunning the scenario with other
+ * seeds.
+ */
+export function LikelihoodPanel() {
+  const run = useRun()
+  const outcome = useLikelihoodState((state) => state.outcome)
+  const phase = useLikelihoodState((state) => state.phase)
+  const failure = useLikelihoodState((state) => state.failure)
+  const hasPoints = useLikelihoodState(({ points }) => points.length > 0)
+  useSampleAtPlayhead()
+  return (
+    <section className="likelihood" aria-label="How likely?">
+      <h3>
+        How likely? <small>other futures of this scenario</small>
+      </h3>
+      <p className="likelihood-query">
+        <label htmlFor="likely-outcome">How many of the futures come to</label>{' '}
+        <select
+          id="likely-outcome"
+          className="panel-select small"
+          value={outcome}
+          onChange={({ target }) => setLikelihoodOutcome(run, target.value as SampledOutcome)}
+        >
+          {OUTCOMES.map((one) => (
+            <option key={one} value={one}>
+              {SAMPLED_OUTCOME_TEXT[one].label}
+            </option>
+          ))}
+        </select>
+      </p>
+      <p className="safety-explanation">{SAMPLED_OUTCOME_TEXT[outcome].description}</p>
+      <span className="panel-actions">
+        {phase === 'running' ? (
+          <Button small onClick={() => stopLikelihoodEstimate(run)}>
+            Stop
+          </Button>
+        ) : (
+          <Button small variant="primary" onClick={() => startLikelihoodEstimate(run)}>
+            {hasPoints ? 'Try anew' : 'Start'}
+          </Button>
+        )}
+        {(hasPoints || phase === 'failed') && (
+          <Button small onClick={() => clearLikelihoodEstimate(run)}>
+            Take the curve away
+          </Button>
+        )}
+        <EstimationProgress />
+      </span>
+      <p className="visually-hidden" role="status">
+        {PHASE_ANNOUNCEMENTS[phase]}
+      </p>
+      {phase === 'outdated' && <p>The scenario has changed, so what was found before no longer holds.</p>}
+      {phase === 'failed' && <p className="panel-error">Nobody is left to try futures. {failure}</p>}
+      {hasPoints && (
+        <>
+          <CurrentEstimate />
+          <TurningPointSummary />
+          <EstimateTable />
+          <p className="safety-explanation">
+            The curve above the timeline shows the share of the futures from each moment, and round it,
+            shaded, where it can be with 95 % confidence. A click on a point goes to its moment.
+          </p>
+        </>
+      )}
+      <p className="safety-explanation">
+        From moments along its history the scenario goes on a few hundred times, each time with other luck:
+        what has been drawn by then stays, such as timers that run and messages on their way; all later chance
+        is drawn anew. The scenario’s own interventions stay.
+      </p>
+    </section>
+  )
+}
+
+const PHASE_ANNOUNCEMENTS: Readonly<Record<LikelihoodState['phase'], string>> = {
+  none: '',
+  running: 'Futures are being tried.',
+  stopped: 'Stopped.',
+  done: 'All futures have been tried.',
+  failed: 'No futures can be tried.',
+  outdated: 'The scenario has changed.',
+}
+
+function EstimationProgress() {
+  const tried = useLikelihoodState((state) => state.tried)
+  const seconds = useLikelihoodState((state) => state.seconds)
+  const phase = useLikelihoodState((state) => state.phase)
+  const horizon = useLikelihoodState((state) => state.horizon)
+  if (phase === 'running' && tried === 0) return <span className="likelihood-stats">Getting ready…</span>
+  if (tried === 0) return null
+  return (
+    <span className="likelihood-stats">
+      {formatInteger(tried)} futures in {seconds.toFixed(1)} s, each followed to {formatMillis(horizon)} ms
+    </span>
+  )
+}
+
+/** Adds a sample point wherever the user pauses. */
+function useSampleAtPlayhead(): void {
+  const run = useRun()
+  const events = useThrottledRunState(({ frame, playing }) =>
+    playing || frame === null ? null : frame.events,
+  )
+  const at = useThrottledRunState(({ frame }) => frame?.at ?? null)
+  const phase = useLikelihoodState((state) => state.phase)
+  const isWithin = useLikelihoodState(({ points }) => at !== null && at <= (points.at(-1)?.at ?? -1))
+  useEffect(() => {
+    if (events === null || at === null || !isWithin || (phase !== 'running' && phase !== 'done')) return
+    const timer = setTimeout(() => estimateLikelihoodAt(run, { events, at }), SAMPLE_DEBOUNCE_MS)
+    return () => clearTimeout(timer)
+  }, [events, at, isWithin, phase, run])
+}
+
+/** Describes the estimate at the playhead, or at the last sampled point before it. */
+export function CurrentEstimate() {
+  const events = useThrottledRunState(({ frame }) => frame?.events ?? 0)
+  const time = useThrottledRunState(({ frame }) => frame?.time ?? 0)
+  const points = useLikelihoodState((state) => state.points)
+  const outcome = useLikelihoodState((state) => state.outcome)
+  const point = points.findLast((one) => one.events <= events)
+  const last = points.at(-1)
+  if (point === undefined) return null
+  if (point.certain)
+    return (
+      <p className="likelihood-here">
+        <b>It has come about</b> in this very history, at {formatMillis(point.at)} ms.
+      </p>
+    )
+  const { low, high } = wilsonInterval(point.hits, point.tried)
+  const [subject, predicate] = describeOutcomeProbability({ ...point, low, high }, outcome)
+  const isHere = point.events === events
+  const isBeyond = point === last && !isHere && time > point.at
+  return (
+    <p className="likelihood-here">
+      <b>{subject}</b> from {isHere ? 'here' : `${formatMillis(point.at)} ms`} {predicate}.
+      {isBeyond && ' That is as far as the history was known: try anew to have it up to here.'}
+    </p>
+  )
+}
+
+/**
+ * Reports where the outcome became unavoidable, or where its probability rose most, and what happened there.
+ */
+export function TurningPointSummary() {
+  const run = useRun()
+  const turn = useLikelihoodState((state) => state.turn)
+  const isDone = useLikelihoodState(({ phase }) => phase === 'done')
+  const isCertain = useLikelihoodState(({ points }) => points.every(({ share }) => share === 1))
+  if (turn === null)
+    return isDone ? (
+      <p>
+        {isCertain ? 'It was bound to come from the start.' : 'At no moment does the share rise by much.'}
+      </p>
+    ) : null
+  const { before, after, unavoidable } = turn
+  const isExact = after.events === before.events + 1
+  return (
+    <div className="likelihood-turning-point">
+      <p>
+        {unavoidable ? 'It became unavoidable' : 'It became likelier by most'}{' '}
+        {isExact ? '' : `between ${formatMillis(before.at)} ms and `}
+        <button type="button" className="panel-link" onClick={() => seekToEvent(run, after.events)}>
+          {isExact ? 'at ' : ''}
+          {formatMillis(after.at)} ms
+        </button>
+        : <b>{formatProbability(before.share)}</b> of the futures before,{' '}
+        <b>{formatProbability(after.share)}</b> after.
+      </p>
+      {isExact &&
+        describeNotableFacts(after.facts).map((sentence, i) => (
+          <p key={i} className="safety-explanation">
+            {sentence.subject} <SentenceText sentence={sentence} />
+          </p>
+        ))}
+    </div>
+  )
+}
+
+/** Describes the notable facts, or the first fact if all are routine. */
+function describeNotableFacts(facts: readonly Fact[]): readonly EventSentence[] {
+  const sentences = facts.map(describeFact)
+  const notable = sentences.filter(({ weight }) => weight !== 'quiet')
+  return notable.length > 0 ? notable : sentences.slice(0, 1)
+}
+
+/** Lists the points of the curve as an accessible table. */
+export function EstimateTable() {
+  const run = useRun()
+  const points = useLikelihoodState((state) => state.points)
+  return (
+    <details className="likelihood-table">
+      <summary>{points.length} moments as a table</summary>
+      <table>
+        <thead>
+          <tr>
+            <th scope="col">From</th>
+            <th scope="col">Share</th>
+            <th scope="col">95 % confidence</th>
+            <th scope="col">Futures</th>
+          </tr>
+        </thead>
+        <tbody>
+          {points.map((point) => (
+            <tr key={point.events}>
+              <th scope="row">
+                <button type="button" className="panel-link" onClick={() => seekToEvent(run, point.events)}>
+                  {formatMillis(point.at)} ms
+                </button>
+              </th>
+              <td>{formatProbability(point.share)}</td>
+              <td>
+                {point.certain
+                  ? 'came about'
+                  : formatConfidenceInterval({ ...point, ...wilsonInterval(point.hits, point.tried) })}
+              </td>
+              <td>{point.certain ? '–' : point.tried}</td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </details>
+  )
+}

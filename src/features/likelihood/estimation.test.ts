@@ -1,0 +1,179 @@
+import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { SCENARIO_LIBRARY } from '../../content/library/library.ts'
+import type { Micros } from '../../core/base/ids.ts'
+import type { Scenario } from '../../core/scenario/scenario.ts'
+import { Run } from '../../engine/client/run/run.ts'
+import { type FakeWorker, stubWorkers } from '../../engine/client/workers/testing/fake-worker.ts'
+import {
+  clearLikelihoodEstimate,
+  estimateLikelihoodAt,
+  getLikelihoodStore,
+  setLikelihoodOutcome,
+  startLikelihoodEstimate,
+  stopLikelihoodEstimate,
+  wilsonInterval,
+} from './estimation.ts'
+import {
+  type LikelihoodWorkerRequest,
+  type LikelihoodWorkerResponse,
+  LikelihoodWorkerSession,
+} from './worker/session.ts'
+
+const run = new Run()
+
+const scenario = SCENARIO_LIBRARY.find(({ id }) => id === 'minority-leader')?.scenario as Scenario
+
+/** Reports a probability of 25% before event 23, and 100% from then on. */
+const stubSession = {
+  do(job: LikelihoodWorkerRequest): LikelihoodWorkerResponse {
+    const at = (events: number) => (events * 10_000) as Micros
+    const happened = { events: 50, at: at(50), facts: [] }
+    const positions = [0, 10, 20, 30, 40].map((events) => ({ events, at: at(events) }))
+    if (job.kind === 'begin') return { kind: 'course', course: { positions, happened, horizon: at(150) } }
+    const { events, count } = job.batch
+    return {
+      kind: 'tally',
+      tally: { batch: job.batch, at: at(events), facts: [], hits: events < 23 ? count / 4 : count },
+    }
+  },
+}
+
+let session: { do(job: LikelihoodWorkerRequest): LikelihoodWorkerResponse } | undefined
+type FuturesPort = FakeWorker<LikelihoodWorkerRequest, LikelihoodWorkerResponse>
+let ports: FuturesPort[]
+beforeEach(() => {
+  session = stubSession
+  vi.useFakeTimers()
+  vi.stubGlobal('navigator', { hardwareConcurrency: 3 })
+  ports = stubWorkers()
+  run.state.setState({ scenario })
+  getLikelihoodStore(run).setState({ outcome: 'two leaders' })
+})
+afterEach(() => {
+  clearLikelihoodEstimate(run)
+  vi.useRealTimers()
+  vi.unstubAllGlobals()
+})
+
+const sessions = new WeakMap<FuturesPort, Pick<LikelihoodWorkerSession, 'do'>>()
+
+/** Answers a worker's oldest job. Returns false if it has none. */
+function answerNextJob(port: FuturesPort): boolean {
+  const job = port.requests.shift()
+  if (job === undefined) return false
+  const own = sessions.get(port) ?? session ?? new LikelihoodWorkerSession()
+  sessions.set(port, own)
+  port.respond(own.do(job))
+  return true
+}
+
+/** Has every live worker answer one job. Returns false if none had a job. */
+const round = () => ports.filter(({ isTerminated }) => !isTerminated).filter(answerNextJob).length > 0
+const runToCompletion = () => {
+  while (round());
+  vi.runAllTimers()
+}
+const state = () => getLikelihoodStore(run).getState()
+
+test('the worker pool runs trials until every point has enough', () => {
+  session = undefined
+  startLikelihoodEstimate(run)
+  expect(ports).toHaveLength(2)
+  expect(run.state.getState().showsProbabilityCurve).toBe(true)
+  expect(state().phase).toBe('running')
+  runToCompletion()
+  const { phase, points, tried, turn, horizon } = state()
+  expect(phase).toBe('done')
+  expect(horizon).toBe(2_000_000)
+  for (const point of points) expect(point.tried).toBe(point.certain ? 0 : 300)
+  expect(tried).toBe(300 * points.filter(({ certain }) => !certain).length)
+  expect(turn).toMatchObject({ unavoidable: true, after: { events: 42 } })
+  expect(turn?.after.facts).not.toEqual([])
+})
+
+test('the results do not depend on worker speed', () => {
+  startLikelihoodEstimate(run)
+  runToCompletion()
+  const { points, turn } = state()
+  expect(turn).toMatchObject({ before: { events: 22, share: 0.25 }, after: { events: 23, share: 1 } })
+  startLikelihoodEstimate(run)
+  const [quick, slow] = ports.slice(2) as [FuturesPort, FuturesPort]
+  for (let i = 0; answerNextJob(quick) || answerNextJob(slow); i++) if (i % 7 === 0) answerNextJob(slow)
+  vi.runAllTimers()
+  expect(state().phase).toBe('done')
+  expect(state().points).toEqual(points)
+})
+
+test('stopping keeps the partial results', () => {
+  startLikelihoodEstimate(run)
+  for (let i = 0; i < 10; i++) round()
+  stopLikelihoodEstimate(run)
+  expect(ports.map(({ isTerminated }) => isTerminated)).toEqual([true, true])
+  expect(state().phase).toBe('stopped')
+  expect(state().points.length).toBeGreaterThan(2)
+  expect(state().tried).toBeGreaterThan(100)
+  startLikelihoodEstimate(run)
+  stopLikelihoodEstimate(run)
+  expect(state().phase).toBe('none')
+  expect(run.state.getState().showsProbabilityCurve).toBe(false)
+})
+
+test('editing the script discards the results, but renaming the scenario does not', () => {
+  startLikelihoodEstimate(run)
+  runToCompletion()
+  run.state.setState({ scenario: { ...scenario, name: 'Another name' } })
+  expect(state().phase).toBe('done')
+  run.state.setState({ scenario: { ...scenario, script: scenario.script.slice(1) } })
+  expect(state()).toMatchObject({ phase: 'outdated', points: [], tried: 0 })
+  expect(run.state.getState().showsProbabilityCurve).toBe(false)
+  expect(ports.every(({ isTerminated }) => isTerminated)).toBe(true)
+})
+
+test('a requested position is sampled unless the outcome has already occurred', () => {
+  startLikelihoodEstimate(run)
+  runToCompletion()
+  const { points } = state()
+  expect(points.some(({ events }) => events === 33)).toBe(false)
+  estimateLikelihoodAt(run, { events: 33, at: scenario.view.at })
+  runToCompletion()
+  expect(state().points.find(({ events }) => events === 33)?.tried).toBe(300)
+  expect(points.at(-1)).toMatchObject({ events: 50, certain: true })
+  estimateLikelihoodAt(run, { events: 51, at: scenario.view.at })
+  expect(round()).toBe(false)
+})
+
+test("a crashed worker's batch is reassigned, and the estimate fails when no worker is left", () => {
+  startLikelihoodEstimate(run)
+  for (let i = 0; i < 5; i++) round()
+  ports[0]?.crash('planted')
+  runToCompletion()
+  expect(state().phase).toBe('done')
+  for (const point of state().points) expect(point.tried).toBe(point.certain ? 0 : 300)
+  startLikelihoodEstimate(run)
+  for (const port of ports.slice(2)) port.crash('planted')
+  expect(state().phase).toBe('failed')
+  expect(state().failure).toContain('planted')
+})
+
+test('changing the outcome restarts the estimate', () => {
+  startLikelihoodEstimate(run)
+  runToCompletion()
+  setLikelihoodOutcome(run, 'violation')
+  expect(state()).toMatchObject({ outcome: 'violation', phase: 'running', points: [] })
+  expect(ports[2]?.requests[0]).toMatchObject({ kind: 'begin', outcome: 'violation' })
+  clearLikelihoodEstimate(run)
+  setLikelihoodOutcome(run, 'no leader')
+  expect(state().phase).toBe('none')
+})
+
+test.for([
+  [0, 300, 0, 0.0127],
+  [300, 300, 0.9873, 1],
+  [261, 300, 0.8271, 0.9034],
+  [1, 2, 0.0945, 0.9055],
+  [0, 0, 0, 1],
+] as const)('the Wilson interval for %i of %i is %f to %f', ([hits, tried, low, high]) => {
+  const interval = wilsonInterval(hits, tried)
+  expect(interval.low).toBeCloseTo(low, 3)
+  expect(interval.high).toBeCloseTo(high, 3)
+})

@@ -1,0 +1,242 @@
+import { useStore } from 'zustand'
+import { createStore } from 'zustand/vanilla'
+import {
+  findTurningPoint,
+  LikelihoodCurve,
+  type LikelihoodPoint,
+  type LikelihoodTurningPoint,
+} from '../../analysis/likelihood/curve.ts'
+import type { SampledOutcome } from '../../analysis/likelihood/outcome.ts'
+import type { SampleBatch, SamplePosition } from '../../analysis/likelihood/sampling.ts'
+import { unreachable } from '../../core/base/assert.ts'
+import type { Micros } from '../../core/base/ids.ts'
+import type { Scenario } from '../../core/scenario/scenario.ts'
+import { memoizePerRun, type Run } from '../../engine/client/run/run.ts'
+import { startWorkerPool, type WorkerPool, workerPoolSize } from '../../engine/client/workers/worker-pool.ts'
+import { openWorkerPort } from '../../engine/client/workers/worker-port.ts'
+import { notifyChunkLoadError } from '../../services/ui-state/page.ts'
+import { useRun } from '../../ui/hooks/run-context.ts'
+import type { LikelihoodWorkerRequest, LikelihoodWorkerResponse } from './worker/session.ts'
+
+/** Progress and results of a Monte Carlo estimate of an outcome's probability at several points of a run. */
+export interface LikelihoodState {
+  readonly outcome: SampledOutcome
+  /** `outdated` means that the results were discarded because the scenario was edited. */
+  readonly phase: 'none' | 'running' | 'stopped' | 'done' | 'failed' | 'outdated'
+  readonly points: readonly LikelihoodPoint[]
+  readonly turn: LikelihoodTurningPoint | null
+  /** The number of trials so far. `seconds` is the wall-clock time they took. */
+  readonly tried: number
+  readonly seconds: number
+  /** The simulated time at which each trial ends. */
+  readonly horizon: Micros
+  /** The most recent worker error, if any. */
+  readonly failure: string | null
+}
+
+const NO_RESULTS = {
+  points: [],
+  turn: null,
+  tried: 0,
+  seconds: 0,
+  horizon: 0 as Micros,
+  failure: null,
+} as const
+
+/** Holds a run's store and current estimation, and discards the results when the scenario changes. */
+class LikelihoodController {
+  readonly state = createStore<LikelihoodState>()(() => ({
+    outcome: 'violation',
+    phase: 'none',
+    ...NO_RESULTS,
+  }))
+  estimation: Estimation | null = null
+
+  constructor(run: Run) {
+    run.state.subscribe(({ scenario }) => {
+      if (this.estimation !== null && !this.estimation.matches(scenario))
+        clearLikelihoodEstimate(run, 'outdated')
+    })
+  }
+}
+
+const controllerOf = memoizePerRun((run) => new LikelihoodController(run))
+
+/** Returns the store that holds the likelihood estimate for `run`, creating it on first use. */
+export const getLikelihoodStore = (run: Run) => controllerOf(run).state
+
+/** At least this much of the run is sampled, even if playback has not reached it yet. */
+const MIN_HISTORY_MICROS = 1_000_000
+const PUBLISH_INTERVAL_MS = 100
+
+/** One estimation: distributes batches of trials over a worker pool and publishes the results to the store. */
+class Estimation {
+  private readonly setup: Scenario
+  private readonly store: ReturnType<typeof getLikelihoodStore>
+  private readonly startedAt = performance.now()
+  private readonly idle = new Set<number>()
+  private readonly assigned = new Map<number, SampleBatch>()
+  private readonly pool: WorkerPool<LikelihoodWorkerRequest>
+  private curve: LikelihoodCurve | null = null
+  private publishTimer: ReturnType<typeof setTimeout> | null = null
+  private isOver = false
+
+  constructor(run: Run, setup: Scenario, outcome: SampledOutcome) {
+    this.setup = setup
+    this.store = getLikelihoodStore(run)
+    const until = Math.max(MIN_HISTORY_MICROS, run.records.knownTo, Math.floor(run.player.now)) as Micros
+    const { seed, servers, settings, initial, script } = setup
+    const bare = { seed, servers, settings, initial, script }
+    this.pool = startWorkerPool<LikelihoodWorkerRequest, LikelihoodWorkerResponse>({
+      startWorker: () =>
+        openWorkerPort(
+          () => new Worker(new URL('./worker/likelihood-worker.ts', import.meta.url), { type: 'module' }),
+          notifyChunkLoadError,
+        ),
+      size: workerPoolSize(),
+      job: () => ({ kind: 'begin', setup: bare, outcome, until }),
+      onReport: (report, worker) => this.handleResponse(report, worker),
+      onFail: (message, worker, left) => this.handleFailure(message, worker, left),
+    })
+  }
+
+  matches({ seed, servers, settings, initial, script }: Scenario): boolean {
+    const { setup } = this
+    return (
+      seed === setup.seed &&
+      servers === setup.servers &&
+      settings === setup.settings &&
+      initial === setup.initial &&
+      script === setup.script
+    )
+  }
+
+  sampleAt(forkPoint: SamplePosition): void {
+    this.curve?.sampleAt(forkPoint)
+    this.assignBatches()
+  }
+
+  stop(): void {
+    this.isOver = true
+    if (this.publishTimer !== null) clearTimeout(this.publishTimer)
+    this.pool.stop()
+  }
+
+  private handleResponse(report: LikelihoodWorkerResponse, worker: number): void {
+    switch (report.kind) {
+      case 'course':
+        if (this.curve === null) this.store.setState({ horizon: report.course.horizon })
+        this.curve ??= new LikelihoodCurve(report.course)
+        break
+      case 'tally':
+        this.assigned.delete(worker)
+        this.curve?.addResult(report.tally)
+        break
+      default:
+        return unreachable(report)
+    }
+    this.idle.add(worker)
+    this.assignBatches()
+    this.publishTimer ??= setTimeout(() => this.publish(), PUBLISH_INTERVAL_MS)
+  }
+
+  private handleFailure(message: string, worker: number, left: number): void {
+    const batch = this.assigned.get(worker)
+    this.assigned.delete(worker)
+    this.idle.delete(worker)
+    if (batch !== undefined) this.curve?.requeue(batch)
+    this.store.setState({ failure: message })
+    if (left === 0) this.isOver = true
+    if (left === 0) this.store.setState({ phase: 'failed' })
+    else this.assignBatches()
+  }
+
+  private assignBatches(): void {
+    for (const worker of this.idle) {
+      const batch = this.curve?.next() ?? null
+      if (batch === null) return
+      this.idle.delete(worker)
+      this.assigned.set(worker, batch)
+      this.pool.post(worker, { kind: 'try', batch })
+    }
+  }
+
+  publish(): void {
+    this.publishTimer = null
+    const { curve } = this
+    if (curve === null || this.isOver) return
+    const isDone = curve.isDone && this.assigned.size === 0
+    const points = curve.points()
+    const seconds = (performance.now() - this.startedAt) / 1000
+    this.store.setState(({ phase, seconds: before }) => ({
+      points,
+      turn: curve.isFirstPassDone ? findTurningPoint(points) : null,
+      tried: curve.tried,
+      seconds: phase === 'running' ? seconds : before,
+      phase: isDone ? 'done' : phase,
+    }))
+  }
+}
+
+/** Starts estimating the selected outcome's probability for the run's scenario, discarding earlier results. */
+export function startLikelihoodEstimate(run: Run): void {
+  const { scenario } = run.state.getState()
+  const controller = controllerOf(run)
+  controller.estimation?.stop()
+  controller.estimation = null
+  getLikelihoodStore(run).setState({ ...NO_RESULTS, phase: 'running' })
+  run.state.setState({ showsProbabilityCurve: true })
+  controller.estimation = new Estimation(run, scenario, getLikelihoodStore(run).getState().outcome)
+}
+
+/** Stops the workers and keeps the partial results. */
+export function stopLikelihoodEstimate(run: Run): void {
+  const { estimation } = controllerOf(run)
+  estimation?.publish()
+  estimation?.stop()
+  const { phase, points } = getLikelihoodStore(run).getState()
+  if (phase !== 'running') return
+  if (points.length === 0) clearLikelihoodEstimate(run)
+  else getLikelihoodStore(run).setState({ phase: 'stopped' })
+}
+
+/** Stops the workers, discards the results and hides the curve. */
+export function clearLikelihoodEstimate(run: Run, phase: 'none' | 'outdated' = 'none'): void {
+  const controller = controllerOf(run)
+  controller.estimation?.stop()
+  controller.estimation = null
+  getLikelihoodStore(run).setState({ ...NO_RESULTS, phase })
+  run.state.setState({ showsProbabilityCurve: false })
+}
+
+/** Selects the outcome to estimate. A running or finished estimate restarts; any other is discarded. */
+export function setLikelihoodOutcome(run: Run, outcome: SampledOutcome): void {
+  const { phase } = getLikelihoodStore(run).getState()
+  getLikelihoodStore(run).setState({ outcome })
+  if (phase === 'running' || phase === 'done') startLikelihoodEstimate(run)
+  else if (phase !== 'none') clearLikelihoodEstimate(run)
+}
+
+/** Adds a sample point to a running or finished estimate. Does nothing in other phases. */
+export function estimateLikelihoodAt(run: Run, forkPoint: SamplePosition): void {
+  const { phase } = getLikelihoodStore(run).getState()
+  if (phase === 'running' || phase === 'done') controllerOf(run).estimation?.sampleAt(forkPoint)
+}
+
+/** Subscribes to a slice of the current run's likelihood estimate. */
+export function useLikelihoodState<T>(selector: (state: LikelihoodState) => T): T {
+  return useStore(getLikelihoodStore(useRun()), selector)
+}
+
+/** The z-score of a two-sided 95% confidence interval. */
+const Z_95 = 1.96
+
+/** Returns the 95% Wilson score interval for `hits` successes in `tried` trials. Both bounds are in [0, 1]. */
+export function wilsonInterval(hits: number, tried: number): { readonly low: number; readonly high: number } {
+  if (tried === 0) return { low: 0, high: 1 }
+  const share = hits / tried
+  const z = (Z_95 * Z_95) / tried
+  const middle = (share + z / 2) / (1 + z)
+  const halfWidth = (Z_95 * Math.sqrt((share * (1 - share)) / tried + z / (4 * tried))) / (1 + z)
+  return { low: hits === 0 ? 0 : middle - halfWidth, high: hits === tried ? 1 : middle + halfWidth }
+}

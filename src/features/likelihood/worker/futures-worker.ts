@@ -1,5 +1,0 @@
-import { type LikelihoodWorkerRequest, LikelihoodWorkerSession } from './futures-session.ts'
-
-const session = new LikelihoodWorkerSession()
-
-self.onmessage = ({ data }: MessageEvent<LikelihoodWorkerRequest>) => self.postMessage(session.do(data))

@@ -1,0 +1,5 @@
+import { type LikelihoodWorkerRequest, LikelihoodWorkerSession } from './session.ts'
+
+const session = new LikelihoodWorkerSession()
+
+self.onmessage = ({ data }: MessageEvent<LikelihoodWorkerRequest>) => self.postMessage(session.do(data))

@@ -1,0 +1,178 @@
+import { Check, CircleHelp, Play, X } from 'lucide-react'
+import type { LogBoardAnalysis } from '../../analysis/log-board/analyze.ts'
+import type { BoardElectionResult, LogBoardCell, LogBoardState } from '../../analysis/log-board/board.ts'
+import type { EntryLossPlan } from '../../analysis/log-board/entry-loss.ts'
+import { buildBoardHistoryScenario, buildBoardStartScenario } from '../../content/log-board/scenarios.ts'
+import {
+  describeBoardCandidate,
+  describeEntrySafety,
+  describeRunToLogs,
+  explainUnreachableLogs,
+} from '../../content/narration/log-board.ts'
+import { formatNodeName } from '../../core/base/ids.ts'
+import type { Scenario } from '../../core/scenario/scenario.ts'
+import { Button } from '../../ui/components/Button.tsx'
+import { PaperSectionLink } from '../../ui/components/Section.tsx'
+import { GlossaryText } from '../../ui/components/Words.tsx'
+import { findMostInstructiveEntry, findServersWithEntry, withBoardHistoryTour } from './analysis.ts'
+import type { AnalyzedBoard } from './worker/protocol.ts'
+
+interface Props {
+  /** `null` until the worker first responds. */
+  readonly analysis: AnalyzedBoard | null
+  /** Whether the analysis predates the latest edit. */
+  readonly isStale: boolean
+  /** The entry whose safety is explained. */
+  readonly cell: LogBoardCell | null
+  readonly onOpen: (run: Scenario) => void
+  readonly onLose: (start: Scenario, loss: EntryLossPlan, cell: LogBoardCell) => void
+}
+
+/** Shows whether the logs are reachable, who can win an election, and whether the selected entry is safe. */
+export function BoardAnalysisPanel({ analysis, isStale, cell, onOpen, onLose }: Props) {
+  if (analysis === null) return <p className="board-loading">Looking at the logs…</p>
+  const { board, answer, losses } = analysis
+  // A newly added entry is not in the analysis yet.
+  const isThere = cell !== null && board[cell.server - 1]?.log[cell.index - 1] !== undefined
+  const asked = isThere ? cell : findMostInstructiveEntry(analysis)
+  return (
+    <div className="board-results" data-stale={isStale || undefined} aria-busy={isStale}>
+      <ReachabilitySection board={board} answer={answer} onOpen={onOpen} />
+      {answer.kind !== 'impossible' && (
+        <>
+          <Candidates candidates={answer.candidates} />
+          {asked !== null && (
+            <EntrySafety
+              board={board}
+              cell={asked}
+              answer={answer}
+              loss={losses[asked.server - 1]?.[asked.index - 1] ?? null}
+              onLose={onLose}
+            />
+          )}
+        </>
+      )}
+    </div>
+  )
+}
+
+function ReachabilitySection({
+  board,
+  answer,
+  onOpen,
+}: {
+  board: LogBoardState
+  answer: LogBoardAnalysis
+  onOpen: Props['onOpen']
+}) {
+  return (
+    <section>
+      <div aria-live="polite">
+        <Verdict answer={answer} />
+      </div>
+      {answer.kind === 'possible' && (
+        <div className="board-actions">
+          <Button onClick={() => onOpen(withBoardHistoryTour(buildBoardHistoryScenario(answer.replay)))}>
+            <Play aria-hidden="true" /> Watch how
+          </Button>
+          <Button variant="quiet" onClick={() => onOpen(buildBoardStartScenario(board, answer.replay))}>
+            Play on from here
+          </Button>
+        </div>
+      )}
+    </section>
+  )
+}
+
+function Verdict({ answer }: { answer: LogBoardAnalysis }) {
+  if (answer.kind === 'possible')
+    return (
+      <>
+        <h2>
+          <Check className="good" aria-hidden="true" /> A correct cluster can get here
+        </h2>
+        <p>{describeRunToLogs(answer)}</p>
+      </>
+    )
+  if (answer.kind === 'undecided')
+    return (
+      <>
+        <h2>
+          <CircleHelp aria-hidden="true" /> Not decided
+        </h2>
+        <p>No run that leads here was found, but there may be one.</p>
+      </>
+    )
+  const { text, name, rule } = explainUnreachableLogs(answer.why)
+  return (
+    <>
+      <h2>
+        <X className="bad" aria-hidden="true" /> A correct cluster cannot get here
+      </h2>
+      <p>{text}</p>
+      <p className="board-rule">
+        {name !== null && <>{name} · </>}
+        <PaperSectionLink rule={rule} />
+      </p>
+    </>
+  )
+}
+
+function Candidates({ candidates }: { candidates: readonly BoardElectionResult[] }) {
+  return (
+    <section>
+      <h2>
+        Who can win an election now? <PaperSectionLink rule="§5.4.1" />
+      </h2>
+      <ul className="board-candidates">
+        {candidates.map((one) => (
+          <li key={one.server} data-down={one.up ? undefined : ''}>
+            {one.wins ? (
+              <Check className="good" aria-hidden="true" />
+            ) : (
+              <X className={one.up ? 'bad' : ''} aria-hidden="true" />
+            )}
+            <b>{formatNodeName(one.server)}</b> <span>{describeBoardCandidate(one, candidates.length)}</span>
+          </li>
+        ))}
+      </ul>
+    </section>
+  )
+}
+
+interface EntrySafetyProps {
+  readonly board: LogBoardState
+  readonly cell: LogBoardCell
+  readonly answer: Exclude<LogBoardAnalysis, { kind: 'impossible' }>
+  readonly loss: EntryLossPlan | null
+  readonly onLose: Props['onLose']
+}
+
+function EntrySafety({ board, cell, answer, loss, onLose }: EntrySafetyProps) {
+  const { server, index } = cell
+  const status = answer.fates[server - 1]?.[index - 1] ?? null
+  const description = describeEntrySafety(
+    status,
+    findServersWithEntry(board, cell).length,
+    board.length,
+    loss,
+  )
+  const [, verdict, rest = description] = /^(Yes\.|No\.) (.*)$/.exec(description) ?? []
+  return (
+    <section>
+      <h2>
+        Is entry {index} of term {board[server - 1]?.log[index - 1]} safe?
+      </h2>
+      <p>
+        {verdict !== undefined && <b>{verdict}</b>} <GlossaryText text={rest} />
+      </p>
+      {loss !== null && answer.kind === 'possible' && (
+        <div className="board-actions">
+          <Button onClick={() => onLose(buildBoardStartScenario(board, answer.replay), loss, cell)}>
+            <Play aria-hidden="true" /> Watch it get lost
+          </Button>
+        </div>
+      )}
+    </section>
+  )
+}

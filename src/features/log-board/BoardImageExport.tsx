@@ -1,0 +1,67 @@
+import { useEffect, useState } from 'react'
+import { downloadFile } from '../../services/persistence/files.ts'
+import { notifyChunkLoadError, showToast } from '../../services/ui-state/page.ts'
+import { Button } from '../../ui/components/Button.tsx'
+import FONT from '../../ui/fonts/inter.woff2?url'
+import { type BoardImage, renderBoardImage } from './board-image.ts'
+import type { AnalyzedBoard } from './worker/protocol.ts'
+
+/** Previews the logs as an image, with or without the answers, and downloads it as SVG or PNG. */
+export function BoardImageExport({ analysis }: { analysis: AnalyzedBoard | null }) {
+  const [font, setFont] = useState<string | null>(null)
+  const [colored, setColored] = useState(true)
+  const [solved, setSolved] = useState(false)
+  useEffect(() => {
+    loadFontAsBase64().then(setFont, notifyChunkLoadError)
+  }, [])
+  const image =
+    font === null || analysis === null
+      ? null
+      : renderBoardImage(analysis.board, { colored, solution: solved ? analysis.answer : null, font })
+  const save = async (saveAs: typeof saveAsPng) => {
+    if (image === null) return
+    await saveAs(image).catch(() => showToast('The picture could not be made. Try SVG instead.', 'bad'))
+  }
+  return (
+    <section className="board-sheet" aria-label="Picture for a sheet">
+      {image !== null && (
+        <img className="board-image" src={svgDataUrl(image.svg)} alt="The logs as they will be saved" />
+      )}
+      <label className="board-choice">
+        <input type="checkbox" checked={solved} onChange={() => setSolved(!solved)} /> With the answers
+      </label>
+      <label className="board-choice">
+        <input type="checkbox" checked={!colored} onChange={() => setColored(!colored)} /> Black on white
+      </label>
+      <span className="board-actions">
+        <Button onClick={() => image && saveAsSvg(image)}>Save as SVG</Button>
+        <Button onClick={() => void save(saveAsPng)}>Save as PNG</Button>
+      </span>
+    </section>
+  )
+}
+
+export async function loadFontAsBase64(): Promise<string> {
+  const bytes = new Uint8Array(await (await fetch(FONT)).arrayBuffer())
+  return btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''))
+}
+
+export const saveAsSvg = ({ svg }: BoardImage): void => downloadFile('logs.svg', svg, 'image/svg+xml')
+
+/** Gives enough resolution for printing. */
+const PNG_SCALE = 3
+
+export async function saveAsPng({ svg, width, height }: BoardImage): Promise<void> {
+  const image = new Image()
+  image.src = svgDataUrl(svg)
+  await image.decode()
+  const canvas = document.createElement('canvas')
+  canvas.width = width * PNG_SCALE
+  canvas.height = height * PNG_SCALE
+  canvas.getContext('2d')?.drawImage(image, 0, 0, canvas.width, canvas.height)
+  const blob = await new Promise<Blob | null>((resolve) => canvas.toBlob(resolve, 'image/png'))
+  if (blob === null) throw new Error('the browser made no picture')
+  downloadFile('logs.png', blob, 'image/png')
+}
+
+export const svgDataUrl = (svg: string): string => `data:image/svg+xml,${encodeURIComponent(svg)}`

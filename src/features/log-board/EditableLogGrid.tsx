@@ -1,0 +1,169 @@
+import { type CSSProperties, type KeyboardEvent, useEffect, useRef } from 'react'
+import type { LogBoardCell, LogBoardServer, LogBoardState } from '../../analysis/log-board/board.ts'
+import { formatNodeName, type ServerId, serverId } from '../../core/base/ids.ts'
+import { termColor } from '../../ui/components/format.ts'
+import { applyLogGridKey, defaultNewEntryTerm, withEntryTerm, withServerUp } from './edits.ts'
+import type { BoardChangeHandler } from './hooks.ts'
+import type { AnalyzedBoard } from './worker/protocol.ts'
+
+interface Props {
+  readonly board: LogBoardState
+  readonly analysis: AnalyzedBoard | null
+  readonly selected: LogBoardCell | null
+  readonly onSelect: (cell: LogBoardCell) => void
+  readonly onChange: BoardChangeHandler
+}
+
+const COMMIT_STATUS_LABELS = {
+  yes: 'certainly committed',
+  maybe: 'may be committed',
+  no: 'not committed',
+} as const
+
+/** An editable table with a row per server and a cell per log entry. Each row ends with a cell that appends. */
+export function EditableLogGrid({ board, analysis, selected, onSelect, onChange }: Props) {
+  const grid = useRef<HTMLTableElement>(null)
+  const columns = Math.max(0, ...board.map(({ log }) => log.length)) + 1
+  const impossible = analysis?.board === board && analysis.answer.kind === 'impossible'
+  useEffect(() => {
+    // If the focus is in the grid, it follows the selection.
+    if (selected === null || !document.activeElement?.matches('[data-cell]')) return
+    grid.current?.querySelector<HTMLElement>(`[data-cell="${cellId(selected)}"]`)?.focus()
+  }, [selected])
+  const onKeyDown = (event: KeyboardEvent) => {
+    const cell = cellAt(event.target)
+    if (cell === null || event.altKey || event.ctrlKey || event.metaKey) return
+    const next = applyLogGridKey(event.key, board, cell)
+    if (next === null) return
+    event.preventDefault()
+    if (next.board === board) onSelect(next.cell)
+    else onChange(next.board, next.cell)
+  }
+  return (
+    <div className="board-scroll" style={{ '--columns': Math.max(columns, 5) } as CSSProperties}>
+      <table className="board-grid" aria-label="Logs" ref={grid}>
+        <thead>
+          <tr>
+            <th scope="col" className="board-name">
+              <span className="visually-hidden">Server</span>
+            </th>
+            <th scope="col">
+              <span className="visually-hidden">Up or down</span>
+            </th>
+            {Array.from({ length: columns }, (_, i) => (
+              <th scope="col" key={i}>
+                {i + 1}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {board.map((one, s) => (
+            <Row
+              key={s}
+              {...{ board, analysis, selected, onSelect, onChange, onKeyDown }}
+              server={serverId(s + 1)}
+              state={one}
+            />
+          ))}
+        </tbody>
+      </table>
+      <p className="board-legend" data-off={impossible || undefined}>
+        {Object.entries(COMMIT_STATUS_LABELS).map(([status, name]) => (
+          <span key={status}>
+            <i data-commit-status={status} /> {name}
+          </span>
+        ))}
+      </p>
+    </div>
+  )
+}
+
+interface RowProps extends Props {
+  readonly server: ServerId
+  readonly state: LogBoardServer
+  readonly onKeyDown: (event: KeyboardEvent) => void
+}
+
+function Row({ board, analysis, selected, onSelect, onChange, onKeyDown, server, state }: RowProps) {
+  const { log, up } = state
+  const name = formatNodeName(server)
+  const conflicts = conflictingCells(board, analysis)
+  const isConflicting = (index: number) =>
+    conflicts.some((cell) => cell.server === server && cell.index === index)
+  const isSelected = (index: number) => selected?.server === server && selected.index === index
+  const first = selected ?? { server: 1, index: 1 }
+  return (
+    <tr data-down={up ? undefined : ''}>
+      <th scope="row" className="board-name" data-invalid={isConflicting(0) || undefined}>
+        {name}
+      </th>
+      <td>
+        <button
+          type="button"
+          className="board-up"
+          aria-label={`${name} is ${up ? 'up' : 'down'}`}
+          title={up ? `Take ${name} down` : `Bring ${name} back`}
+          onClick={() => onChange(withServerUp(board, server, !up))}
+        >
+          {up ? 'up' : 'down'}
+        </button>
+      </td>
+      {[...log, null].map((term, i) => {
+        const cell = { server, index: i + 1 }
+        const status = commitStatusOf(analysis, cell, term)
+        const about = status === null ? '' : `, ${COMMIT_STATUS_LABELS[status]}`
+        return (
+          <td key={i}>
+            <button
+              type="button"
+              className="board-cell"
+              aria-pressed={isSelected(i + 1)}
+              onKeyDown={onKeyDown}
+              data-cell={cellId(cell)}
+              data-commit-status={term === null ? 'new' : (status ?? undefined)}
+              data-invalid={isConflicting(i + 1) || undefined}
+              style={term === null ? undefined : ({ '--term': termColor(term) } as CSSProperties)}
+              tabIndex={first.server === server && first.index === i + 1 ? 0 : -1}
+              aria-label={
+                term === null ? `Add an entry to ${name}` : `${name}, entry ${i + 1}: term ${term}${about}`
+              }
+              onClick={() =>
+                term === null
+                  ? onChange(withEntryTerm(board, cell, defaultNewEntryTerm(board, server)), cell)
+                  : onSelect(cell)
+              }
+            >
+              {term ?? '+'}
+            </button>
+          </td>
+        )
+      })}
+    </tr>
+  )
+}
+
+const cellId = ({ server, index }: LogBoardCell): string => `${server}/${index}`
+
+function cellAt(target: EventTarget): LogBoardCell | null {
+  const id = target instanceof HTMLElement ? target.dataset['cell'] : undefined
+  const [server, index] = id?.split('/').map(Number) ?? []
+  return server === undefined || index === undefined ? null : { server: serverId(server), index }
+}
+
+/** Returns the cells that prove the logs unreachable. Index 0 stands for the server itself. */
+function conflictingCells(board: LogBoardState, analysis: AnalyzedBoard | null): readonly LogBoardCell[] {
+  if (analysis?.board !== board || analysis.answer.kind !== 'impossible') return []
+  return analysis.answer.why.cells
+}
+
+/** Returns an entry's commit status. A stale analysis is still used if the entry's term has not changed. */
+function commitStatusOf(
+  analysis: AnalyzedBoard | null,
+  { server, index }: LogBoardCell,
+  term: number | null,
+) {
+  if (analysis === null || analysis.answer.kind === 'impossible') return null
+  if (analysis.board[server - 1]?.log[index - 1] !== term) return null
+  return analysis.answer.fates[server - 1]?.[index - 1] ?? null
+}

@@ -1,0 +1,213 @@
+import { Check } from 'lucide-react'
+import { useState } from 'react'
+import type { CommitStatus } from '../../analysis/log-board/analyze.ts'
+import type { LogBoardCell, LogBoardState } from '../../analysis/log-board/board.ts'
+import { decodeBoardFromUrl } from '../../content/log-board/board-text.ts'
+import { formatNodeName, type ServerId, serverId } from '../../core/base/ids.ts'
+import { markCourseItemDone } from '../../services/persistence/progress.ts'
+import { BOARD_URL_FRAGMENT } from '../../services/routing/routes.ts'
+import { showToast } from '../../services/ui-state/page.ts'
+import { Button } from '../../ui/components/Button.tsx'
+import { useFocusRecovery } from '../../ui/components/focus.ts'
+import { usePageTitle } from '../../ui/components/use-title.ts'
+import { CourseLayout } from '../../ui/course/CourseFrame.tsx'
+import { findMostInstructiveEntry } from './analysis.ts'
+import { BoardAnalysisPanel } from './BoardAnalysisPanel.tsx'
+import { EditableLogGrid } from './EditableLogGrid.tsx'
+import { useBoardAnalysis, useOpenInWorkspace } from './hooks.ts'
+import {
+  COMMIT_STATUS_PHRASES,
+  EMPTY_PUZZLE_GUESS,
+  explainPuzzleMistakes,
+  isPuzzleGuessComplete,
+  LOG_PUZZLES,
+  PUZZLE_ROUTE_PREFIX,
+  type PuzzleGuess,
+  puzzleProgressId,
+} from './puzzles.ts'
+import type { AnalyzedBoard } from './worker/protocol.ts'
+
+/** A quiz about `logs`, given in their URL encoding. The analysis stays hidden until the user has answered. */
+export function LogPuzzlePage({ logs }: { logs: string }) {
+  const number = LOG_PUZZLES.indexOf(logs) + 1
+  const title = number === 0 ? 'A puzzle' : `Puzzle ${number} of ${LOG_PUZZLES.length}`
+  const read = decodeBoardFromUrl(logs)
+  useFocusRecovery()
+  usePageTitle(title)
+  return (
+    <CourseLayout activeTab="Log board" title={title}>
+      {read.ok ? <Questions logs={logs} board={read.board} number={number} /> : <p>{read.sentence}</p>}
+      <p className="board-hint">
+        <a href={BOARD_URL_FRAGMENT}>All puzzles and examples</a>
+      </p>
+    </CourseLayout>
+  )
+}
+
+function Questions({ logs, board: first, number }: { logs: string; board: LogBoardState; number: number }) {
+  const [board] = useState(first)
+  const open = useOpenInWorkspace()
+  const { answered, lose } = useBoardAnalysis(board, open)
+  const [guess, setGuess] = useState(EMPTY_PUZZLE_GUESS)
+  const [reasons, setReasons] = useState<readonly string[] | null>(null)
+  const [asked, setAsked] = useState<LogBoardCell | null>(null)
+  const cell = asked ?? (answered === null ? null : questionCell(answered))
+  const check = () => {
+    if (answered === null) return
+    const found = explainPuzzleMistakes(guess, answered, cell)
+    setReasons(found)
+    if (found.length === 0) markCourseItemDone(puzzleProgressId(logs))
+  }
+  const next = LOG_PUZZLES[number]
+  const refuse = () =>
+    showToast('The logs of a puzzle stay as they are. Open them on the board to change them.')
+  return (
+    <div className="board" data-puzzle={reasons === null ? 'open' : 'answered'}>
+      <section className="board-logs" aria-label="Logs">
+        <EditableLogGrid
+          board={board}
+          analysis={reasons === null ? null : answered}
+          selected={cell}
+          onSelect={reasons === null ? () => undefined : setAsked}
+          onChange={refuse}
+        />
+      </section>
+      <aside className="board-answers" aria-label="Your answers">
+        {reasons === null ? (
+          <>
+            <GuessForm board={board} cell={cell} guess={guess} onChange={setGuess} />
+            <div className="board-actions">
+              <Button
+                variant="primary"
+                onClick={check}
+                disabledReason={
+                  answered === null
+                    ? 'The logs are still being looked at.'
+                    : isPuzzleGuessComplete(guess, cell)
+                      ? null
+                      : 'Answer each question first.'
+                }
+              >
+                Compare with the logs
+              </Button>
+            </div>
+          </>
+        ) : (
+          <section aria-live="polite">
+            <h2 tabIndex={-1} ref={focusOn}>
+              {reasons.length === 0 ? 'Your answers hold' : 'Look at this again'}
+            </h2>
+            {reasons.length === 0 && (
+              <p>
+                <Check className="good" aria-hidden="true" /> The logs agree with all of them.
+              </p>
+            )}
+            <ul className="board-reasons" aria-label="Reasons">
+              {reasons.map((reason) => (
+                <li key={reason}>{reason}</li>
+              ))}
+            </ul>
+            <div className="board-actions">
+              {reasons.length > 0 && <Button onClick={() => setReasons(null)}>Change my answers</Button>}
+              {number > 0 && next !== undefined && (
+                <a className="button" href={`${BOARD_URL_FRAGMENT}/${PUZZLE_ROUTE_PREFIX}${next}`}>
+                  Next puzzle
+                </a>
+              )}
+              <a className="button quiet" href={`${BOARD_URL_FRAGMENT}/${logs}`}>
+                Open on the board
+              </a>
+            </div>
+          </section>
+        )}
+        {reasons !== null && (
+          <BoardAnalysisPanel analysis={answered} isStale={false} cell={cell} onOpen={open} onLose={lose} />
+        )}
+      </aside>
+    </div>
+  )
+}
+
+/** Moves the focus to the result: the clicked button is gone, and on a phone the result may be off screen. */
+const focusOn = (heading: HTMLElement | null) => heading?.focus()
+
+/**
+ * Picks the entry to ask about. Unreachable logs get one too, so that the form does not give away the answer.
+ */
+function questionCell(analysis: AnalyzedBoard): LogBoardCell | null {
+  const found = analysis.answer.kind === 'impossible' ? null : findMostInstructiveEntry(analysis)
+  return (
+    found ??
+    (analysis.board[0]?.log.length ? { server: serverId(1), index: analysis.board[0].log.length } : null)
+  )
+}
+
+interface GuessFormProps {
+  readonly board: LogBoardState
+  readonly cell: LogBoardCell | null
+  readonly guess: PuzzleGuess
+  readonly onChange: (guess: PuzzleGuess) => void
+}
+
+function GuessForm({ board, cell, guess, onChange }: GuessFormProps) {
+  const { can, winners, fate } = guess
+  const toggle = (id: ServerId) =>
+    onChange({
+      ...guess,
+      winners: winners.includes(id) ? winners.filter((one) => one !== id) : [...winners, id],
+    })
+  return (
+    <>
+      <Choice title="Can a correct cluster get here?">
+        {([true, false] as const).map((yes) => (
+          <ToggleButton key={`${yes}`} isOn={can === yes} onClick={() => onChange({ ...guess, can: yes })}>
+            {yes ? 'It can' : 'It cannot'}
+          </ToggleButton>
+        ))}
+      </Choice>
+      {can !== false && (
+        <>
+          <Choice title="Who can win an election now?">
+            {board.map((_, s) => (
+              <ToggleButton
+                key={s}
+                isOn={winners.includes(serverId(s + 1))}
+                onClick={() => toggle(serverId(s + 1))}
+              >
+                {formatNodeName(serverId(s + 1))}
+              </ToggleButton>
+            ))}
+          </Choice>
+          {cell !== null && (
+            <Choice title={`Entry ${cell.index} of ${formatNodeName(cell.server)} …`}>
+              {(Object.keys(COMMIT_STATUS_PHRASES) as CommitStatus[]).map((one) => (
+                <ToggleButton key={one} isOn={fate === one} onClick={() => onChange({ ...guess, fate: one })}>
+                  {COMMIT_STATUS_PHRASES[one]}
+                </ToggleButton>
+              ))}
+            </Choice>
+          )}
+        </>
+      )}
+    </>
+  )
+}
+
+const Choice = ({ title, children }: { title: string; children: React.ReactNode }) => (
+  <section>
+    <h2>{title}</h2>
+    {/* biome-ignore lint/a11y/useSemanticElements: a fieldset is for forms. */}
+    <div className="board-actions" role="group" aria-label={title}>
+      {children}
+    </div>
+  </section>
+)
+
+const ToggleButton = ({
+  isOn,
+  ...rest
+}: {
+  isOn: boolean
+  onClick: () => void
+  children: React.ReactNode
+}) => <Button aria-pressed={isOn} className="board-pick" {...rest} />

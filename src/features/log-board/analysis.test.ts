@@ -1,0 +1,57 @@
+import { expect, test } from 'vitest'
+import { analyzeLogBoard } from '../../analysis/log-board/analyze.ts'
+import { findEntryLossPlan } from '../../analysis/log-board/entry-loss.ts'
+import { decodeBoardFromUrl } from '../../content/log-board/board-text.ts'
+import { buildBoardHistoryScenario } from '../../content/log-board/scenarios.ts'
+import { serverId } from '../../core/base/ids.ts'
+import { validateScenario } from '../../core/scenario/validate.ts'
+import { findMostInstructiveEntry, findServersWithEntry, withBoardHistoryTour } from './analysis.ts'
+import { LOG_BOARD_EXAMPLES } from './examples.ts'
+
+function answersFor(address: string) {
+  const read = decodeBoardFromUrl(address)
+  if (!read.ok) throw new Error(read.sentence)
+  const { board } = read
+  const losses = board.map(({ log }, s) =>
+    log.map((_, i) => findEntryLossPlan(board, { server: serverId(s + 1), index: i + 1 })),
+  )
+  return { board, answer: analyzeLogBoard(board), losses }
+}
+
+test.for([
+  ['1124.112.112.11.113d', { server: 1, index: 3 }, 'on a majority, and yet it can be lost'],
+  ['112.112.112.11.1', { server: 1, index: 3 }, 'the last one that a majority has'],
+  ['1.2.3', null, 'no entry is on a majority'],
+  ['0.0.0', null, 'there is no entry'],
+] as const)('the most instructive entry of %s is %o: %s', ([address, cell]) => {
+  expect(findMostInstructiveEntry(answersFor(address))).toEqual(cell)
+})
+
+test('a server holds an entry only if all preceding entries match', () => {
+  expect(findServersWithEntry(answersFor('12.12.22').board, { server: serverId(1), index: 2 })).toEqual([
+    1, 2,
+  ])
+})
+
+test.for(LOG_BOARD_EXAMPLES)(
+  '$name is either unreachable or has a tour that ends at its logs',
+  ({ name, logs }) => {
+    const { answer } = answersFor(logs)
+    expect(answer.kind).toBe(name === 'Impossible logs' ? 'impossible' : 'possible')
+    if (answer.kind !== 'possible') return
+    const story = withBoardHistoryTour(buildBoardHistoryScenario(answer.replay))
+    expect(validateScenario(story)).toEqual({ ok: true, scenario: story })
+    expect(story.view.at).toBe(0)
+    expect(story.stops.at(-1)?.text).toContain('These are your logs')
+    expect(story.stops.at(-1)?.at).toBe(buildBoardHistoryScenario(answer.replay).view.at)
+    const times = story.stops.map(({ at }) => at)
+    expect(times).toEqual([...new Set(times)].sort((a, b) => a - b))
+  },
+)
+
+test('empty logs give a tour with one step', () => {
+  const { answer } = answersFor('0.0.0')
+  expect(
+    answer.kind === 'possible' && withBoardHistoryTour(buildBoardHistoryScenario(answer.replay)).stops,
+  ).toHaveLength(1)
+})

@@ -1,0 +1,55 @@
+import type { LogBoardCell, LogBoardState } from '../../analysis/log-board/board.ts'
+import { type Micros, type ServerId, serverId } from '../../core/base/ids.ts'
+import type { Scenario } from '../../core/scenario/scenario.ts'
+import type { TourStep } from '../../core/scenario/tour-step.ts'
+import type { AnalyzedBoard } from './worker/protocol.ts'
+
+/** Returns the servers whose logs contain the given entry and all entries before it. */
+export function findServersWithEntry(
+  board: LogBoardState,
+  { server, index }: LogBoardCell,
+): readonly ServerId[] {
+  const log = board[server - 1]?.log.slice(0, index) ?? []
+  return board.flatMap((other, s) => (log.every((term, i) => other.log[i] === term) ? [serverId(s + 1)] : []))
+}
+
+/**
+ * Returns the last entry that is stored on a majority and can still be lost (Raft Figure 8). Falls back to
+ * the last entry on a majority, or `null` if there is none.
+ */
+export function findMostInstructiveEntry({ board, losses }: AnalyzedBoard): LogBoardCell | null {
+  const cells = board.flatMap(({ log }, s) =>
+    log.map((_, i) => ({ server: serverId(s + 1), index: i + 1 }) satisfies LogBoardCell),
+  )
+  const common = cells
+    .filter((cell) => findServersWithEntry(board, cell).length * 2 > board.length)
+    .sort((a, b) => b.index - a.index)
+  const isLost = ({ server, index }: LogBoardCell) => (losses[server - 1]?.[index - 1] ?? null) !== null
+  return common.find(isLost) ?? common[0] ?? null
+}
+
+const START = { at: 0 as Micros, skip: 0 }
+const STEP_DEFAULTS = { targets: [], shows: ['logs'], question: null, notes: '' } as const
+
+/** Rewinds a scenario that produces the board's logs, and adds tour steps at its start and at those logs. */
+export function withBoardHistoryTour(run: Scenario): Scenario {
+  const first: TourStep = {
+    ...START,
+    ...STEP_DEFAULTS,
+    text: 'Every cluster starts with empty logs. **Watch how this one gets to yours.**',
+  }
+  const last: TourStep = {
+    at: run.view.at,
+    skip: run.view.skip,
+    ...STEP_DEFAULTS,
+    text: '**These are your logs.**',
+  }
+  // If a step already exists at the final time, append the closing text to it.
+  const leaderSteps = run.stops.map((stop) =>
+    stop.at === last.at ? { ...stop, text: `${stop.text} ${last.text}` } : stop,
+  )
+  const hasFinalStep = run.stops.at(-1)?.at === last.at
+  const stops =
+    last.at === 0 ? [{ ...first, text: last.text }] : [first, ...leaderSteps, ...(hasFinalStep ? [] : [last])]
+  return { ...run, stops, view: { ...run.view, ...START } }
+}

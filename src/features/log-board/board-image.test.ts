@@ -1,0 +1,38 @@
+import { readFileSync } from 'node:fs'
+import { expect, test } from 'vitest'
+import { analyzeLogBoard } from '../../analysis/log-board/analyze.ts'
+import { decodeBoardFromUrl } from '../../content/log-board/board-text.ts'
+import { LIGHT_THEME_TERM_COLORS, renderBoardImage } from './board-image.ts'
+
+const font = 'AAAA'
+
+function figure8() {
+  const read = decodeBoardFromUrl('124.12.12.1.13d')
+  if (!read.ok) throw new Error(read.sentence)
+  return { board: read.board, solution: analyzeLogBoard(read.board) }
+}
+
+test("the image uses the light theme's term colors", () => {
+  const css = readFileSync('src/app/tokens.css', 'utf8')
+  const light = LIGHT_THEME_TERM_COLORS.map((_, i) => new RegExp(`--term-${i + 1}: (#\\w+)`).exec(css)?.[1])
+  expect(LIGHT_THEME_TERM_COLORS).toEqual(light)
+})
+
+test('an image without the solution reveals no answers', () => {
+  const { svg } = renderBoardImage(figure8().board, { colored: true, solution: null, font })
+  expect(
+    svg
+      .match(/<text[^>]*>[^<]*/g)
+      ?.map((text) => text.replace(/.*>/, ''))
+      .join(' '),
+  ).toBe('1 2 3 S1 1 2 4 S2 1 2 S3 1 2 S4 1 S5 down 1 3')
+  expect(svg).not.toContain('stroke-dasharray')
+})
+
+test('a monochrome image with the solution shows who can win', () => {
+  const { board, solution } = figure8()
+  const { svg } = renderBoardImage(board, { colored: false, solution, font })
+  expect(svg).toContain('wins with S2, S3 and S4')
+  expect(svg).toContain('not committed')
+  expect(LIGHT_THEME_TERM_COLORS.filter((ink) => svg.includes(ink))).toEqual([])
+})

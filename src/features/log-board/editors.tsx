@@ -1,0 +1,181 @@
+import { Trash2 } from 'lucide-react'
+import { type CSSProperties, useId, useState } from 'react'
+import type { LogBoardCell, LogBoardServer, LogBoardState } from '../../analysis/log-board/board.ts'
+import { formatBoard, MAX_BOARD_TERM, parseBoard } from '../../content/log-board/board-text.ts'
+import { formatNodeName, serverId, type Term, term } from '../../core/base/ids.ts'
+import { Button } from '../../ui/components/Button.tsx'
+import { termColor } from '../../ui/components/format.ts'
+import { withCurrentTerm, withEntryTerm, withoutLogEntry, withVotedFor } from './edits.ts'
+import type { BoardChangeHandler } from './hooks.ts'
+
+interface Props {
+  readonly board: LogBoardState
+  readonly cell: LogBoardCell | null
+  readonly onChange: BoardChangeHandler
+}
+
+const MAX_TERM_CHOICES = 7
+const MIN_TERM_CHOICES = 5
+
+/** Buttons that change the selected entry's term or remove the entry. */
+export function LogEntryToolbar({ board, cell, onChange }: Props) {
+  if (cell === null) return <p className="board-bar">Select a cell to change it.</p>
+  const term = board[cell.server - 1]?.log[cell.index - 1]
+  return (
+    // biome-ignore lint/a11y/useSemanticElements: a fieldset is for forms.
+    <div
+      className="board-bar"
+      role="group"
+      aria-label={`Entry ${cell.index} of ${formatNodeName(cell.server)}`}
+    >
+      <span>
+        {formatNodeName(cell.server)}, entry {cell.index}: term
+      </span>
+      <span className="board-terms">
+        {termChoices(board, term ?? 1).map((choice) => (
+          <button
+            key={choice}
+            type="button"
+            style={{ '--term': termColor(choice) } as CSSProperties}
+            aria-label={`Term ${choice}`}
+            aria-pressed={choice === term}
+            onClick={() => onChange(withEntryTerm(board, cell, choice), cell)}
+          >
+            {choice}
+          </button>
+        ))}
+        <Button
+          variant="quiet"
+          singleClick
+          label="Remove this entry"
+          disabled={term === undefined}
+          onClick={() =>
+            onChange(withoutLogEntry(board, cell), { ...cell, index: Math.max(1, cell.index - 1) })
+          }
+        >
+          <Trash2 aria-hidden="true" />
+        </Button>
+      </span>
+    </div>
+  )
+}
+
+/**
+ * Returns the terms to offer: 1 to the highest term plus one, or a window around `term` if there are too
+ * many.
+ */
+function termChoices(board: LogBoardState, term: number): readonly number[] {
+  const latest = Math.min(
+    MAX_BOARD_TERM,
+    Math.max(MIN_TERM_CHOICES - 1, ...board.flatMap(({ log }) => log)) + 1,
+  )
+  const count = Math.min(latest, MAX_TERM_CHOICES)
+  const last = Math.min(latest, Math.max(count, term + Math.floor(count / 2)))
+  return Array.from({ length: count }, (_, i) => last - count + 1 + i)
+}
+
+interface TextDraft {
+  readonly text: string
+  /** The draft is stale once the current board is no longer this one. */
+  readonly board: LogBoardState
+  readonly problem: string | null
+}
+
+/** Edits the logs as text, one line per server, and shows parse errors. */
+export function BoardTextEditor({ board, onChange }: { board: LogBoardState; onChange: BoardChangeHandler }) {
+  const id = useId()
+  const [draft, setDraft] = useState<TextDraft | null>(null)
+  const currentDraft = draft?.board === board ? draft : null
+  const type = (text: string) => {
+    const parsed = parseBoard(text)
+    if (!parsed.ok) return setDraft({ text, board, problem: parsed.sentence })
+    setDraft({ text, board: parsed.board, problem: null })
+    onChange(parsed.board, null)
+  }
+  return (
+    <div className="board-text">
+      <h2>
+        <label htmlFor={id}>As text</label>
+      </h2>
+      <textarea
+        id={id}
+        className="field mono"
+        rows={Math.max(5, board.length)}
+        spellCheck={false}
+        autoCapitalize="off"
+        autoComplete="off"
+        value={currentDraft?.text ?? formatBoard(board)}
+        aria-invalid={(currentDraft?.problem ?? null) !== null}
+        aria-describedby={`${id}-problem`}
+        onChange={({ currentTarget }) => type(currentTarget.value)}
+      />
+      <p id={`${id}-problem`} className="board-error" aria-live="polite">
+        {currentDraft?.problem}
+      </p>
+    </div>
+  )
+}
+
+/** Edits each server's currentTerm and votedFor. Both may be left unspecified. */
+export function TermAndVoteEditor({
+  board,
+  onChange,
+}: {
+  board: LogBoardState
+  onChange: BoardChangeHandler
+}) {
+  const latest = Math.max(0, ...board.flatMap(({ log, currentTerm }) => [...log, currentTerm ?? 0]))
+  const terms = Array.from({ length: Math.min(99, latest + 3) }, (_, i) => term(i + 1))
+  // Only the initial state: afterward the user controls the disclosure.
+  const [isOpen] = useState(() => board.some(({ currentTerm }) => currentTerm !== null))
+  return (
+    <details className="board-votes" open={isOpen}>
+      <summary>Current terms and votes</summary>
+      <p>Leave them open if your question does not say.</p>
+      {board.map(({ currentTerm, votedFor }, s) => {
+        const server = serverId(s + 1)
+        const name = formatNodeName(server)
+        return (
+          <div key={s}>
+            <b>{name}</b>
+            <select
+              className="field"
+              aria-label={`Current term of ${name}`}
+              value={currentTerm ?? ''}
+              onChange={({ currentTarget: { value } }) =>
+                onChange(withCurrentTerm(board, server, value === '' ? null : (Number(value) as Term)))
+              }
+            >
+              <option value="">any term</option>
+              {terms.map((one) => (
+                <option key={one} value={one}>
+                  term {one}
+                </option>
+              ))}
+            </select>
+            <select
+              className="field"
+              aria-label={`Vote of ${name} in that term`}
+              disabled={currentTerm === null}
+              value={votedFor ?? ''}
+              onChange={({ currentTarget: { value } }) =>
+                onChange(withVotedFor(board, server, parseVote(value)))
+              }
+            >
+              <option value="">any vote</option>
+              <option value="nobody">no vote</option>
+              {board.map((_, other) => (
+                <option key={other} value={other + 1}>
+                  voted for {formatNodeName(serverId(other + 1))}
+                </option>
+              ))}
+            </select>
+          </div>
+        )
+      })}
+    </details>
+  )
+}
+
+const parseVote = (value: string): LogBoardServer['votedFor'] =>
+  value === '' ? null : value === 'nobody' ? value : serverId(Number(value))

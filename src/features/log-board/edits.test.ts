@@ -1,0 +1,81 @@
+import { expect, test } from 'vitest'
+import type { LogBoardState } from '../../analysis/log-board/board.ts'
+import { decodeBoardFromUrl, encodeBoardForUrl } from '../../content/log-board/board-text.ts'
+import { serverId, term } from '../../core/base/ids.ts'
+import {
+  applyLogGridKey,
+  withCurrentTerm,
+  withEntryTerm,
+  withoutLogEntry,
+  withServerCount,
+  withVotedFor,
+} from './edits.ts'
+
+function boardAt(address: string): LogBoardState {
+  const read = decodeBoardFromUrl(address)
+  if (!read.ok) throw new Error(read.sentence)
+  return read.board
+}
+
+const at = (server: number, index: number) => ({ server: serverId(server), index })
+const S2 = serverId(2)
+
+test.for([
+  ['an entry gets another term', (board: LogBoardState) => withEntryTerm(board, at(2, 1), 3), '112.31.0'],
+  [
+    'the cell after the last one begins an entry',
+    (board: LogBoardState) => withEntryTerm(board, at(2, 3), 3),
+    '112.113.0',
+  ],
+  ['no entry has a gap before it', (board: LogBoardState) => withEntryTerm(board, at(2, 4), 3), '112.11.0'],
+  ['no term is below 1', (board: LogBoardState) => withEntryTerm(board, at(2, 1), 0), '112.11.0'],
+  [
+    'the entries after a removed one move up',
+    (board: LogBoardState) => withoutLogEntry(board, at(1, 1)),
+    '12.11.0',
+  ],
+  [
+    'the cell after the last one stands for the last',
+    (board: LogBoardState) => withoutLogEntry(board, at(2, 3)),
+    '112.1.0',
+  ],
+  [
+    'nothing is taken from an empty log',
+    (board: LogBoardState) => withoutLogEntry(board, at(3, 1)),
+    '112.11.0',
+  ],
+  ['new servers have empty logs', (board: LogBoardState) => withServerCount(board, 5), '112.11.0.0.0'],
+] as const)('%s', ([, change, address]) => {
+  expect(encodeBoardForUrl(change(boardAt('112.11.0')))).toBe(address)
+})
+
+test('a vote is cleared when its term or its candidate is removed', () => {
+  const voted = withVotedFor(
+    withCurrentTerm(boardAt('1.1.1'), serverId(1), term(4)),
+    serverId(1),
+    serverId(3),
+  )
+  expect(encodeBoardForUrl(voted)).toBe('1t4v3.1.1')
+  expect(encodeBoardForUrl(withServerCount(voted, 2))).toBe('1t4.1')
+  expect(encodeBoardForUrl(withCurrentTerm(voted, serverId(1), null))).toBe('1.1.1')
+})
+
+test('entries can be typed in sequence and deleted', () => {
+  let now = { board: boardAt('0.0.0'), cell: at(2, 1) }
+  const press = (keys: string[]) => {
+    for (const key of keys) now = applyLogGridKey(key, now.board, now.cell) ?? now
+  }
+  press(['1', '1', '2', 'x', '3'])
+  expect([encodeBoardForUrl(now.board), now.cell]).toEqual(['0.1123.0', at(2, 5)])
+  press(['Backspace', 'Home', '+'])
+  expect([encodeBoardForUrl(now.board), now.cell]).toEqual(['0.212.0', at(2, 1)])
+})
+
+test.for([
+  ['ArrowUp', at(1, 2)],
+  ['ArrowDown', at(3, 1)],
+  ['ArrowLeft', at(2, 1)],
+  ['End', at(2, 3)],
+] as const)('%s moves the selection within the logs', ([key, cell]) => {
+  expect(applyLogGridKey(key, boardAt('112.11.0'), { server: S2, index: 2 })?.cell).toEqual(cell)
+})

@@ -1,0 +1,130 @@
+import type { LogBoardCell, LogBoardServer, LogBoardState } from '../../analysis/log-board/board.ts'
+import { MAX_BOARD_LOG_ENTRIES, MAX_BOARD_TERM } from '../../content/log-board/board-text.ts'
+import { type ServerId, serverId, type Term, term } from '../../core/base/ids.ts'
+
+// Immutable edits of a log board, and their keyboard bindings.
+
+const EMPTY_SERVER: LogBoardServer = { log: [], currentTerm: null, votedFor: null, up: true }
+
+const withServer = (
+  board: LogBoardState,
+  server: ServerId,
+  change: (one: LogBoardServer) => LogBoardServer,
+): LogBoardState => board.map((one, s) => (s === server - 1 ? change(one) : one))
+
+/**
+ * Sets an entry's term, or appends an entry if the cell follows the log's end. Returns `board` if out of
+ * range.
+ */
+export function withEntryTerm(
+  board: LogBoardState,
+  { server, index }: LogBoardCell,
+  wanted: number,
+): LogBoardState {
+  const length = board[server - 1]?.log.length ?? 0
+  if (wanted < 1 || wanted > MAX_BOARD_TERM || index > Math.min(length + 1, MAX_BOARD_LOG_ENTRIES))
+    return board
+  return withServer(board, server, (one) => {
+    const log = [...one.log]
+    log[index - 1] = term(wanted)
+    return { ...one, log }
+  })
+}
+
+/** Removes a log entry. A cell beyond the end of the log removes the last entry. */
+export const withoutLogEntry = (board: LogBoardState, { server, index }: LogBoardCell): LogBoardState =>
+  withServer(board, server, (one) => ({
+    ...one,
+    log: one.log.toSpliced(Math.min(index, one.log.length) - 1, one.log.length === 0 ? 0 : 1),
+  }))
+
+/** Returns the term of the server's last entry, or 1 if its log is empty. */
+export const defaultNewEntryTerm = (board: LogBoardState, server: ServerId): Term =>
+  board[server - 1]?.log.at(-1) ?? term(1)
+
+export const withServerUp = (board: LogBoardState, server: ServerId, up: boolean): LogBoardState =>
+  withServer(board, server, (one) => ({ ...one, up }))
+
+/** Sets a server's currentTerm. A term of `null` (unspecified) or 0 also clears its vote. */
+export const withCurrentTerm = (
+  board: LogBoardState,
+  server: ServerId,
+  currentTerm: Term | null,
+): LogBoardState =>
+  withServer(board, server, (one) => ({
+    ...one,
+    currentTerm,
+    votedFor: currentTerm === null || currentTerm === 0 ? null : one.votedFor,
+  }))
+
+export const withVotedFor = (
+  board: LogBoardState,
+  server: ServerId,
+  votedFor: LogBoardServer['votedFor'],
+): LogBoardState => withServer(board, server, (one) => ({ ...one, votedFor }))
+
+/** Resizes the cluster. New servers have empty logs, and votes for removed servers become unspecified. */
+export function withServerCount(board: LogBoardState, servers: number): LogBoardState {
+  const kept = board.slice(0, servers).map((one) => {
+    const isGone = typeof one.votedFor === 'number' && one.votedFor > servers
+    return isGone ? { ...one, votedFor: null } : one
+  })
+  return [...kept, ...Array.from({ length: servers - kept.length }, () => EMPTY_SERVER)]
+}
+
+/**
+ * Returns the board and the selected cell after `key` is pressed on `cell`, or `null` if the key is unbound.
+ */
+export function applyLogGridKey(
+  key: string,
+  board: LogBoardState,
+  cell: LogBoardCell,
+): { board: LogBoardState; cell: LogBoardCell } | null {
+  const { server, index } = cell
+  const log = board[server - 1]?.log ?? []
+  const term = log[index - 1]
+  if (/^[1-9]$/.test(key)) {
+    const next = withEntryTerm(board, cell, Number(key))
+    // Advance after appending, so that a whole log can be typed digit by digit.
+    return { board: next, cell: term === undefined && next !== board ? { server, index: index + 1 } : cell }
+  }
+  if (key === '+' || key === '-')
+    return term === undefined
+      ? null
+      : { board: withEntryTerm(board, cell, term + (key === '+' ? 1 : -1)), cell }
+  if (key === 'Backspace' || key === 'Delete') {
+    const isBack = key === 'Backspace' && index > 1
+    return { board: withoutLogEntry(board, cell), cell: isBack ? { server, index: index - 1 } : cell }
+  }
+  const moved = cellAfterKey(key, board, cell)
+  return moved === null ? null : { board, cell: moved }
+}
+
+function cellAfterKey(
+  key: string,
+  board: LogBoardState,
+  { server, index }: LogBoardCell,
+): LogBoardCell | null {
+  // The "append" cell after the last entry is selectable too.
+  const clampedCell = (row: number, column: number): LogBoardCell | null => {
+    const log = board[row - 1]?.log
+    if (log === undefined) return null
+    return { server: serverId(row), index: Math.max(1, Math.min(column, log.length + 1)) }
+  }
+  switch (key) {
+    case 'ArrowLeft':
+      return clampedCell(server, index - 1)
+    case 'ArrowRight':
+      return clampedCell(server, index + 1)
+    case 'ArrowUp':
+      return clampedCell(server - 1, index)
+    case 'ArrowDown':
+      return clampedCell(server + 1, index)
+    case 'Home':
+      return clampedCell(server, 1)
+    case 'End':
+      return clampedCell(server, Infinity)
+    default:
+      return null
+  }
+}

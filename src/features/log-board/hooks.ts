@@ -1,0 +1,117 @@
+import { useEffect, useRef, useState } from 'react'
+import type { LogBoardCell, LogBoardState } from '../../analysis/log-board/board.ts'
+import type { EntryLossPlan } from '../../analysis/log-board/entry-loss.ts'
+import { decodeBoardFromUrl, encodeBoardForUrl, parseBoard } from '../../content/log-board/board-text.ts'
+import type { Scenario } from '../../core/scenario/scenario.ts'
+import { setPlaying } from '../../services/actions/navigate.ts'
+import { replaceFragment } from '../../services/routing/navigation.ts'
+import { BOARD_URL_FRAGMENT, type Route, type RouteOf } from '../../services/routing/routes.ts'
+import { notifyChunkLoadError, showToast } from '../../services/ui-state/page.ts'
+import { useRun } from '../../ui/hooks/run-context.ts'
+import { useOpenInSimulator } from '../../ui/tour/use-explore.ts'
+import { DEFAULT_BOARD_LOGS } from './examples.ts'
+import type { AnalyzedBoard } from './worker/protocol.ts'
+import { BoardWorkerClient } from './worker-client.ts'
+
+/**
+ * Analyzes `board` in a worker. Returns the latest `analysis`, which is `null` at first and lags briefly
+ * behind edits, and `requestLoss`, which builds a scenario in which an entry is lost and passes it to
+ * `onLost`.
+ */
+export function useBoardAnalysis(board: LogBoardState, onLost: (run: Scenario) => void) {
+  const [answered, setAnalysis] = useState<AnalyzedBoard | null>(null)
+  const client = useRef<BoardWorkerClient | null>(null)
+  const onLostRef = useRef(onLost)
+  onLostRef.current = onLost
+  useEffect(() => {
+    const opened = new BoardWorkerClient({
+      onReport: (report, { board }) =>
+        report.kind === 'lost' ? onLostRef.current(report.run) : setAnalysis({ ...report, board }),
+      onFail: notifyChunkLoadError,
+    })
+    client.current = opened
+    return () => opened.close()
+  }, [])
+  useEffect(() => client.current?.request({ kind: 'answer', board }), [board])
+  const lose = (start: Scenario, loss: EntryLossPlan, cell: LogBoardCell) =>
+    client.current?.request({ kind: 'lose', board, start, loss, cell })
+  return { answered, lose }
+}
+
+/**
+ * Returns a function that opens a scenario in the workspace: paused if it has a tour, and playing otherwise.
+ */
+export function useOpenInWorkspace(): (scenario: Scenario) => void {
+  const run = useRun()
+  const explore = useOpenInSimulator()
+  return (scenario) => {
+    explore(scenario)
+    setPlaying(run, scenario.stops.length === 0)
+  }
+}
+
+interface State {
+  readonly route: Route
+  readonly board: LogBoardState
+  readonly selected: LogBoardCell | null
+  /** Earlier boards, most recent last. */
+  readonly undoStack: readonly LogBoardState[]
+}
+
+/** Receives an edited board and the cell to select. Omit `selected` to keep the selection. */
+export type BoardChangeHandler = (board: LogBoardState, selected?: LogBoardCell | null) => void
+
+/** Holds the edited board, its selection and its undo stack, and mirrors the board in the URL fragment. */
+export function useBoardEditor(route: RouteOf<'board'>) {
+  const [state, setState] = useState<State>(() => initialState(route))
+  if (state.route !== route) setState(initialState(route))
+  const problem = findParseError(route.logs)
+  useEffect(() => {
+    if (problem !== null) showToast(problem, 'bad')
+  }, [problem])
+  const { board, selected, undoStack } = state
+  const show = (next: Partial<State> & { readonly board: LogBoardState }) => {
+    replaceFragment(`${BOARD_URL_FRAGMENT}/${encodeBoardForUrl(next.board)}`)
+    setState((last) => ({ ...last, ...next }))
+  }
+  const change: BoardChangeHandler = (next, cell = selected) => {
+    const isSame = next === board
+    show({ board: next, selected: cell, undoStack: isSame ? undoStack : [...undoStack, board] })
+  }
+  const last = undoStack.at(-1)
+  return {
+    board,
+    selected,
+    change,
+    select: (cell: LogBoardCell | null) => setState((one) => ({ ...one, selected: cell })),
+    undo:
+      last === undefined
+        ? null
+        : () => show({ board: last, selected: null, undoStack: undoStack.slice(0, -1) }),
+  }
+}
+
+function initialState(route: RouteOf<'board'>): State {
+  const read = decodeBoardFromUrl(route.logs ?? DEFAULT_BOARD_LOGS)
+  const first = read.ok ? read : decodeBoardFromUrl(DEFAULT_BOARD_LOGS)
+  return { route, board: first.ok ? first.board : [], selected: null, undoStack: [] }
+}
+
+function findParseError(logs: string | null): string | null {
+  const read = logs === null ? null : decodeBoardFromUrl(logs)
+  return read === null || read.ok ? null : read.sentence
+}
+
+/** Replaces the board with logs that are pasted anywhere outside a text field. */
+export function usePasteLogs(change: BoardChangeHandler): void {
+  useEffect(() => {
+    const onPaste = (event: ClipboardEvent) => {
+      if (event.target instanceof Element && event.target.matches('input, textarea')) return
+      const parsed = parseBoard(event.clipboardData?.getData('text') ?? '')
+      if (parsed.ok) change(parsed.board, null)
+      else showToast(parsed.sentence, 'bad')
+    }
+    addEventListener('paste', onPaste)
+    return () => removeEventListener('paste', onPaste)
+  }, [change])
+}

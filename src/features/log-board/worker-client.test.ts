@@ -1,0 +1,44 @@
+import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import type { LogBoardState } from '../../analysis/log-board/board.ts'
+import { stubWorkers } from '../../engine/client/workers/testing/fake-worker.ts'
+import { BoardWorkerClient } from './worker-client.ts'
+
+const boardOf = (entries: number): LogBoardState => [
+  { log: Array(entries).fill(1), currentTerm: null, votedFor: null, up: true },
+]
+const jobOf = (entries: number) => ({ kind: 'answer', board: boardOf(entries) }) as const
+
+beforeEach(() => void vi.useFakeTimers())
+afterEach(() => void vi.useRealTimers())
+
+function createClient() {
+  const workers = stubWorkers()
+  const reported: unknown[] = []
+  const desk = new BoardWorkerClient({ onReport: (_, job) => reported.push(job), onFail: () => undefined })
+  return { desk, workers, reported }
+}
+
+test('only the latest request is queued while the worker is busy', () => {
+  const { desk, workers, reported } = createClient()
+  for (const entries of [1, 2, 3]) desk.request(jobOf(entries))
+  expect(workers[0]?.requests).toEqual([jobOf(1)])
+  workers[0]?.respond({ kind: 'answer' })
+  workers[0]?.respond({ kind: 'answer' })
+  expect(reported).toEqual([jobOf(1), jobOf(3)])
+  vi.advanceTimersByTime(10_000)
+  expect(workers).toHaveLength(1)
+})
+
+test('a slow request is abandoned only when a newer one arrives', () => {
+  const { desk, workers, reported } = createClient()
+  desk.request(jobOf(1))
+  vi.advanceTimersByTime(10_000)
+  expect(workers).toHaveLength(1)
+  desk.request(jobOf(2))
+  vi.advanceTimersByTime(1)
+  expect(workers.map(({ isTerminated }) => isTerminated)).toEqual([true, false])
+  workers[0]?.respond({ kind: 'answer' })
+  expect(reported).toEqual([])
+  workers[1]?.respond({ kind: 'answer' })
+  expect(reported).toEqual([jobOf(2)])
+})

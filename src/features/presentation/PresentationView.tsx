@@ -1,0 +1,229 @@
+import { NotebookText } from 'lucide-react'
+import { type ReactNode, useRef } from 'react'
+import { formatScenarioTitle } from '../../services/persistence/names.ts'
+import { revealAnswerOrAdvanceTour } from '../../services/tour/questions.ts'
+import {
+  getCurrentTourPart,
+  getTitleIfPartStarts,
+  returnToTourStep,
+  type Tour,
+} from '../../services/tour/tour.ts'
+import { isScreenBlank, showToast, useUiState } from '../../services/ui-state/page.ts'
+import { EventCaption } from '../../ui/cluster/caption/EventCaption.tsx'
+import { LogMatrix } from '../../ui/cluster/logs/LogMatrix.tsx'
+import { ViolationBanner } from '../../ui/cluster/safety/ViolationBanner.tsx'
+import { ClusterStage } from '../../ui/cluster/stage/ClusterStage.tsx'
+import { Timeline } from '../../ui/cluster/timeline/Timeline.tsx'
+import { Button } from '../../ui/components/Button.tsx'
+import { ToastRegion } from '../../ui/components/Notice.tsx'
+import { PanelErrorBoundary } from '../../ui/errors/Area.tsx'
+import { ToastErrorBoundary } from '../../ui/errors/Part.tsx'
+import { FeatureSlot } from '../../ui/extensions/registry.ts'
+import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
+import { useIsAtTourStep, useIsTourSuspended, useTour, useTourStepIndex } from '../../ui/hooks/use-tour.ts'
+import { BlankScreen } from '../../ui/presentation/Blank.tsx'
+import { PresentationControls } from '../../ui/presentation/HallWays.tsx'
+import { TermSeekBar } from '../../ui/presentation/TermStrip.tsx'
+import { useShrinkTextToFit } from '../../ui/presentation/use-fit.ts'
+import { useIsPointerIdle } from '../../ui/presentation/use-is-idle.ts'
+import { TourStepContent } from '../../ui/tour/StopWords.tsx'
+import { type TourEndAction, useNextButtonLabel } from '../../ui/tour/Ways.tsx'
+import { WorkspaceOverlays } from '../../ui/workspace/Dialogs.tsx'
+import { usePresentationCommands } from './commands.ts'
+import { openSpeakerWindow, useSpeakerConnection } from './speaker/connection.ts'
+import '../../ui/presentation/hall.css'
+import '../../ui/presentation/hall-stage.css'
+import '../../ui/presentation/hall-dialogs.css'
+import '../../ui/presentation/hall-words.css'
+
+/**
+ * Presentation mode: the cluster, its logs and a caption, sized for a projector. `onward` is offered after
+ * the tour.
+ */
+export function PresentationView({ endAction }: { endAction: TourEndAction | null }) {
+  const typed = usePresentationCommands(endAction)
+  const hasSpeaker = useSpeakerConnection()
+  const isIdle = useIsPointerIdle()
+  const isBlank = useUiState(isScreenBlank)
+  const curve = useRunState((state) => state.showsProbabilityCurve)
+  const shows = useTour(visiblePanels)
+  // Show the logs during a detour from the tour, since the presenter may send a client command.
+  const isAway = useIsTourSuspended()
+  const hasTimeline = curve || shows.includes('timeline')
+  return (
+    <div
+      className="presentation"
+      data-idle={isIdle || hasSpeaker}
+      data-logs={shows === '' || shows.includes('logs') || isAway}
+      data-time={hasTimeline}
+    >
+      <main className="presentation-main">
+        <div className="presentation-stage">
+          <ClusterStage />
+        </div>
+        <aside className="presentation-logs" aria-label="Logs">
+          <PanelErrorBoundary name="The log view">
+            <LogMatrix large plain={shows !== ''} />
+          </PanelErrorBoundary>
+        </aside>
+        {hasTimeline && (
+          <div className="presentation-time">
+            {curve && (
+              <ToastErrorBoundary>
+                <FeatureSlot name="aboveTimeline" presenting />
+              </ToastErrorBoundary>
+            )}
+            <PanelErrorBoundary name="The timeline">
+              <Timeline />
+            </PanelErrorBoundary>
+          </div>
+        )}
+      </main>
+      <PresentationCaption endAction={endAction} />
+      <PresentationFooter typedStep={typed} />
+      <ToastRegion />
+      <WorkspaceOverlays />
+      {isBlank && <BlankScreen />}
+    </div>
+  )
+}
+
+/**
+ * Returns the panels that the current step shows, separated by spaces, or 'nothing'. Returns '' if the tour
+ * does not specify panels, in which case the logs are shown. Lessons, recognized by their unnamed scenes,
+ * always specify them.
+ */
+function visiblePanels({ entries, scenes, index }: Tour): string {
+  const here = entries[index]
+  const isLesson = here !== undefined && scenes[here.scene]?.name === ''
+  const isSpecified =
+    isLesson || entries.some(({ part, step }) => part === here?.part && step.shows.length > 0)
+  return isSpecified ? here?.step.shows.join(' ') || 'nothing' : ''
+}
+
+/** Shows the current step's text and question in large type or, between steps, the latest event. */
+export function PresentationCaption({ endAction }: { endAction: TourEndAction | null }) {
+  const hasEnded = useRunState(({ frame, strayed }) => (frame?.end ?? frame?.violation ?? strayed) !== null)
+  const hasSteps = useTour(({ entries }) => entries.length > 0)
+  const isAtStop = useIsAtTourStep()
+  const isAway = useIsTourSuspended()
+  const isOver = useTour((tour) => tour.isOver)
+  const box = useRef<HTMLDivElement>(null)
+  useShrinkTextToFit(box)
+  return (
+    <section className="presentation-caption" aria-label={hasSteps ? 'Story' : 'What happened'}>
+      {/* Between steps, captions change too fast for a screen reader. */}
+      <div
+        className="presentation-caption-content"
+        ref={box}
+        aria-live={isAtStop || !hasSteps ? 'polite' : 'off'}
+      >
+        {isAway ? (
+          <DetourCaption />
+        ) : isOver && isAtStop ? (
+          <EndCaption endAction={endAction} />
+        ) : isAtStop ? (
+          <StepCaption />
+        ) : (
+          <EventCaption />
+        )}
+      </div>
+      {hasEnded && !isAtStop && (
+        <ToastErrorBoundary>
+          <ViolationBanner />
+        </ToastErrorBoundary>
+      )}
+    </section>
+  )
+}
+
+function StepCaption() {
+  const run = useRun()
+  const title = useTour(getTitleIfPartStarts)
+  const question = useTour(({ entries, index }) => entries[index]?.step.question ?? null)
+  const isAnswered = useTour((tour) => tour.isAnswered)
+  return (
+    <>
+      {title !== '' && question === null && <h2>{title}</h2>}
+      <TourStepContent />
+      {question?.kind === 'do' && (
+        <CaptionButton onClick={() => revealAnswerOrAdvanceTour(run)}>{question.button}</CaptionButton>
+      )}
+      {question?.kind === 'what if' && !isAnswered && (
+        <CaptionButton onClick={() => revealAnswerOrAdvanceTour(run)}>Try it</CaptionButton>
+      )}
+    </>
+  )
+}
+
+/** Shown while the presenter has left the tour to experiment. */
+function DetourCaption() {
+  const run = useRun()
+  return (
+    <>
+      <p className="presentation-exploring">You are trying something</p>
+      <EventCaption />
+      <CaptionButton onClick={() => void returnToTourStep(run)}>Back to the story</CaptionButton>
+    </>
+  )
+}
+
+function EndCaption({ endAction }: { endAction: TourEndAction | null }) {
+  return (
+    <>
+      <h2>The end</h2>
+      {endAction !== null && <CaptionButton onClick={endAction.go}>{endAction.label}</CaptionButton>}
+    </>
+  )
+}
+
+const CaptionButton = ({ onClick, children }: { onClick: () => void; children: ReactNode }) => (
+  <div className="question-options">
+    <button type="button" className="question-option" onClick={onClick}>
+      {children}
+    </button>
+  </div>
+)
+
+interface FooterProps {
+  /** The digits typed so far for "go to step". */
+  readonly typedStep: string
+}
+
+/** Shows the term strip, the presenter's controls and the position in the lecture. */
+export function PresentationFooter({ typedStep }: FooterProps) {
+  const name = useRunState(({ scenario }) => scenario.name)
+  const title = useTour((tour) => getCurrentTourPart(tour).title) || formatScenarioTitle(name)
+  const count = useTour((tour) => tour.entries.length)
+  const stepIndex = useTourStepIndex()
+  const wayOn = useNextButtonLabel()
+  return (
+    <footer className="presentation-footer">
+      <TermSeekBar />
+      <PresentationControls nextLabel={wayOn}>
+        <FeatureSlot name="tourToolbar" />
+        <Button variant="quiet" label="Open the speaker’s window" onClick={openNotes}>
+          <NotebookText aria-hidden="true" />
+        </Button>
+      </PresentationControls>
+      <h1 className="presentation-position">
+        {title}
+        {count > 0 && (
+          <span>
+            {stepIndex + 1} / {count}
+          </span>
+        )}
+      </h1>
+      {typedStep !== '' && (
+        <p className="presentation-typed" role="status">
+          Go to stop <b>{typedStep}</b> <kbd>Enter</kbd>
+        </p>
+      )}
+    </footer>
+  )
+}
+
+function openNotes(): void {
+  if (!openSpeakerWindow())
+    showToast('The browser did not open the window. Allow pop-up windows for this page.', 'bad')
+}

@@ -1,0 +1,111 @@
+import { useEffect, useState } from 'react'
+import type { Run } from '../../../engine/client/run/run.ts'
+import { replayEditOperation } from '../../../services/actions/edit.ts'
+import { createRandomId } from '../../../services/persistence/chance.ts'
+import { speakerUrlFragment } from '../../../services/routing/routes.ts'
+import { createSafeStorage } from '../../../services/storage/safe-storage.ts'
+import {
+  getCurrentTourPart,
+  getTourStore,
+  isTourSuspended,
+  jumpToTourStep,
+} from '../../../services/tour/tour.ts'
+import { activeComparison, isScreenBlank } from '../../../services/ui-state/page.ts'
+import { executeCommand } from '../../../ui/extensions/command-table.ts'
+import { useRun } from '../../../ui/hooks/run-context.ts'
+import { openSpeakerChannel, type PresentationStatus } from './channel.ts'
+
+/** Lets the speaker window control the current run. Returns whether one has connected. */
+export function useSpeakerConnection(): boolean {
+  const run = useRun()
+  const [hasSpeaker, setHasSpeaker] = useState(false)
+  useEffect(() => connectSpeakerWindow(run, () => setHasSpeaker(true)), [run])
+  return hasSpeaker
+}
+
+/** Connects another feature's view to the speaker window while it is mounted. */
+export function SpeakerWindowConnection(): null {
+  useSpeakerConnection()
+  return null
+}
+
+/** Session storage keeps the presentation ID across reloads, so that the speaker window can reconnect. */
+const tab = createSafeStorage(() => sessionStorage)
+const PRESENTATION_ID_KEY = 'whitewater.hall'
+
+function getPresentationId(): string {
+  const id = tab.get(PRESENTATION_ID_KEY) ?? createRandomId()
+  tab.set(PRESENTATION_ID_KEY, id)
+  return id
+}
+
+/** Opens the speaker window as a pop-up. Returns false if the browser blocks it. */
+export const openSpeakerWindow = (): boolean =>
+  window.open(
+    speakerUrlFragment(getPresentationId()),
+    'whitewater-speaker',
+    'popup,width=1180,height=760',
+  ) !== null
+
+/** The status is sent when a poll finds it changed, and at least once per heartbeat interval. */
+const POLL_INTERVAL_MS = 100
+const HEARTBEAT_INTERVAL_MS = 1000
+
+/** Publishes the run's status to the speaker window and executes its commands. Returns a cleanup function. */
+export function connectSpeakerWindow(run: Run, onConnect: () => void): () => void {
+  let isConnected = false
+  let lastSent: { key: string; at: number; scenario: PresentationStatus['scenario'] } = {
+    key: '',
+    at: 0,
+    scenario: null,
+  }
+  const publish = () => {
+    const { frame, scenario } = run.state.getState()
+    if (!isConnected || frame === null) return
+    const status = getStatus(run, run.player.currentPosition(frame))
+    const key = JSON.stringify(status)
+    const now = performance.now()
+    if (key === lastSent.key && scenario === lastSent.scenario && now - lastSent.at < HEARTBEAT_INTERVAL_MS)
+      return
+    channel.send({ ...status, scenario: scenario === lastSent.scenario ? null : scenario })
+    lastSent = { key, at: now, scenario }
+  }
+  const channel = openSpeakerChannel('speaker', getPresentationId(), (command) => {
+    isConnected = true
+    if (command.kind === 'hello') {
+      lastSent = { key: '', at: 0, scenario: null }
+      onConnect()
+    } else if (command.kind === 'command') executeCommand(run, command.id)
+    else if (command.kind === 'stop') void jumpToTourStep(run, command.stop - 1)
+    else replayEditOperation(run, command.step)
+    publish()
+  })
+  // Reconnect to a speaker window that was opened before this page reloaded.
+  channel.send('who is there?')
+  const timer = setInterval(publish, POLL_INTERVAL_MS)
+  return () => {
+    clearInterval(timer)
+    channel.close()
+  }
+}
+
+function getStatus(run: Run, position: PresentationStatus['position']): Omit<PresentationStatus, 'scenario'> {
+  const tour = getTourStore(run).getState()
+  const { entries, index, isAnswered } = tour
+  const { text = '', question = null, notes = '' } = entries[index]?.step ?? {}
+  const act = getCurrentTourPart(tour)
+  const next = entries[index + 1]
+  return {
+    position,
+    title: act.title,
+    stop: index + 1,
+    stops: entries.length,
+    words: text,
+    question: question === null || question.kind === 'do' ? '' : question.text,
+    isAnswered,
+    notes: [act.notes, notes].filter(Boolean).join('\n\n'),
+    next: next === undefined ? '' : next.part === act ? next.step.text : `**${next.part.title}**`,
+    isAway: isTourSuspended(run, tour) || activeComparison() !== null,
+    isBlank: isScreenBlank(),
+  }
+}

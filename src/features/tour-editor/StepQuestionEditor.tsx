@@ -1,0 +1,300 @@
+import { Check, Plus, X } from 'lucide-react'
+import { currentLeader } from '../../analysis/queries/cluster.ts'
+import { describeIntervention } from '../../content/narration/interventions.ts'
+import { formatMessageTitle } from '../../content/narration/messages.ts'
+import { formatNodeName, type Micros, millis, serverId } from '../../core/base/ids.ts'
+import {
+  MAX_QUESTION_OPTIONS,
+  MAX_STEP_TEXT_LENGTH,
+  type TourQuestion,
+  type TourStep,
+} from '../../core/scenario/tour-step.ts'
+import type { Intervention } from '../../core/simulation/script.ts'
+import type { Run } from '../../engine/client/run/run.ts'
+import type { Frame } from '../../engine/protocol/protocol.ts'
+import { TOUR_QUESTION_TEMPLATES, updateTourStep } from '../../services/tour/stops.ts'
+import { listPossibleServerInterventions } from '../../ui/cluster/actions/server-actions.ts'
+import { Button } from '../../ui/components/Button.tsx'
+import { formatDurationMs, formatServerName } from '../../ui/components/format.ts'
+import { isSlotFilled } from '../../ui/extensions/registry.ts'
+import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
+import { AutosaveTextField } from './AutosaveTextField.tsx'
+
+type Kind = keyof typeof TOUR_QUESTION_TEMPLATES
+
+const KINDS: readonly { readonly kind: Kind; readonly name: string }[] = [
+  { kind: 'choice', name: 'Choose an answer' },
+  { kind: 'servers', name: 'Choose servers' },
+  { kind: 'winners', name: 'Who can win an election now?' },
+  { kind: 'number', name: 'Say a number' },
+]
+
+/** Not in `KINDS`, because its default question depends on the current cluster state. */
+const WHAT_IF = 'what if'
+
+type QuestionChangeHandler = (question: TourQuestion, coalesce?: boolean) => void
+
+/** Edits the optional question that a tour step asks the audience. */
+export function StepQuestionEditor({ index, step: { at, question } }: { index: number; step: TourStep }) {
+  const run = useRun()
+  const change: QuestionChangeHandler = (question, coalesce) =>
+    updateTourStep(run, index, { question }, coalesce)
+  return (
+    <fieldset className="step-question">
+      <legend>A question</legend>
+      <select
+        className="field"
+        aria-label="Kind of question"
+        value={question?.kind ?? ''}
+        onChange={({ currentTarget: { value } }) => {
+          const kind = KINDS.find((one) => one.kind === value)?.kind
+          const first = kind === undefined ? null : TOUR_QUESTION_TEMPLATES[kind]
+          updateTourStep(run, index, { question: value === WHAT_IF ? defaultWhatIfQuestion(run, at) : first })
+        }}
+      >
+        <option value="">No question</option>
+        {KINDS.map(({ kind, name }) => (
+          <option key={kind} value={kind}>
+            {name}
+          </option>
+        ))}
+        {isSlotFilled('comparisonView') && <option value={WHAT_IF}>What if …?</option>}
+        {question?.kind === 'do' && <option value="do">Something to do</option>}
+      </select>
+      {question !== null && (
+        <AutosaveTextField
+          label="The question"
+          value={question.text}
+          maxLength={MAX_STEP_TEXT_LENGTH}
+          onSave={(text, coalesce) => change({ ...question, text }, coalesce)}
+        />
+      )}
+      {question?.kind === 'choice' && <ChoiceOptions question={question} change={change} />}
+      {question?.kind === 'servers' && <CorrectServers question={question} change={change} />}
+      {question?.kind === 'number' && (
+        <AutosaveTextField
+          label="The right number"
+          value={String(question.right)}
+          maxLength={9}
+          onSave={(text, coalesce) =>
+            change({ ...question, right: Number(text.replace(/\D/g, '')) }, coalesce)
+          }
+        />
+      )}
+      {question?.kind === 'what if' && <WhatIfFields at={at} question={question} change={change} />}
+      {question?.kind === 'winners' && (
+        <p>The cluster answers: each server tries to become leader, in its own copy of this moment.</p>
+      )}
+      {question !== null && 'reply' in question && (
+        <AutosaveTextField
+          label="What you say after the answer"
+          value={question.reply}
+          maxLength={MAX_STEP_TEXT_LENGTH}
+          rows={2}
+          onSave={(reply, coalesce) => change({ ...question, reply }, coalesce)}
+        />
+      )}
+    </fieldset>
+  )
+}
+
+function ChoiceOptions({
+  question,
+  change,
+}: {
+  question: TourQuestion & { kind: 'choice' }
+  change: QuestionChangeHandler
+}) {
+  const { options, right } = question
+  const put = (i: number, to: Partial<(typeof options)[number]>, coalesce: boolean) =>
+    change({ ...question, options: options.map((one, k) => (k === i ? { ...one, ...to } : one)) }, coalesce)
+  const remove = (i: number) => {
+    const moved = right === null || right === i ? null : right > i ? right - 1 : right
+    change({ ...question, options: options.filter((_, k) => k !== i), right: moved })
+  }
+  return (
+    <>
+      <ol className="step-options">
+        {options.map(({ text, reply }, i) => (
+          <li key={i}>
+            <AutosaveTextField
+              label={`Answer ${i + 1}`}
+              value={text}
+              maxLength={MAX_STEP_TEXT_LENGTH}
+              onSave={(to, coalesce) => put(i, { text: to }, coalesce)}
+            />
+            <Button
+              aria-pressed={right === i}
+              onClick={() => change({ ...question, right: right === i ? null : i })}
+            >
+              <Check aria-hidden="true" /> Right
+            </Button>
+            <Button variant="quiet" singleClick label={`Remove answer ${i + 1}`} onClick={() => remove(i)}>
+              <X aria-hidden="true" />
+            </Button>
+            <AutosaveTextField
+              label={`What you say to answer ${i + 1}`}
+              value={reply}
+              maxLength={MAX_STEP_TEXT_LENGTH}
+              onSave={(to, coalesce) => put(i, { reply: to }, coalesce)}
+            />
+          </li>
+        ))}
+      </ol>
+      <Button
+        variant="quiet"
+        disabledReason={
+          options.length === MAX_QUESTION_OPTIONS
+            ? `A question has at most ${MAX_QUESTION_OPTIONS} answers.`
+            : null
+        }
+        onClick={() => change({ ...question, options: [...options, { text: '', reply: '' }] })}
+      >
+        <Plus aria-hidden="true" /> Another answer
+      </Button>
+    </>
+  )
+}
+
+function CorrectServers({
+  question,
+  change,
+}: {
+  question: TourQuestion & { kind: 'servers' }
+  change: QuestionChangeHandler
+}) {
+  const servers = useRunState(({ frame }) => frame?.servers.length ?? 0)
+  const { right } = question
+  const toggle = (id: number) => {
+    const left = right.filter((one) => one !== id)
+    const added = [...right, serverId(id)].sort((a, b) => a - b)
+    change({ ...question, right: left.length < right.length ? left : added })
+  }
+  return (
+    <fieldset className="step-servers">
+      <legend>Which are right?</legend>
+      {Array.from({ length: servers }, (_, i) => i + 1).map((id) => (
+        <Button key={id} aria-pressed={right.some((one) => one === id)} onClick={() => toggle(id)}>
+          {formatServerName(id)}
+        </Button>
+      ))}
+    </fieldset>
+  )
+}
+
+type WhatIfStepQuestion = Extract<TourQuestion, { kind: 'what if' }>
+
+const COMPARISON_DURATIONS = [50, 100, 200, 500, 1000, 2000, 5000].map(millis)
+
+interface WhatIfFieldsProps {
+  /** The simulated time of the tour step. */
+  readonly at: Micros
+  readonly question: WhatIfStepQuestion
+  readonly change: (question: TourQuestion) => void
+}
+
+/** Edits a what-if question: the intervention in the second run, and how long the comparison plays. */
+export function WhatIfFields({ at, question, change }: WhatIfFieldsProps) {
+  const { act, until } = question
+  const groupsJson = useRunState(({ frame }) =>
+    frame === null ? '' : JSON.stringify(listInterventions(frame)),
+  )
+  const groups: readonly InterventionGroup[] = groupsJson === '' ? [] : JSON.parse(groupsJson)
+  const selected = JSON.stringify(act)
+  const isListed = groups.some(({ options }) => options.some(([, one]) => JSON.stringify(one) === selected))
+  const put = (next: Intervention) =>
+    // Regenerate the question text only if the author has not edited it.
+    change({
+      ...question,
+      act: next,
+      text: question.text === defaultQuestionText(act) ? defaultQuestionText(next) : question.text,
+    })
+  const duration = (until - at) as Micros
+  return (
+    <>
+      <div className="step-field">
+        <label htmlFor="what-if-act">What happens in the second cluster</label>
+        <select
+          id="what-if-act"
+          className="field"
+          value={selected}
+          onChange={({ currentTarget: { value } }) => put(JSON.parse(value))}
+        >
+          {!isListed && <option value={selected}>{describeIntervention(act)}</option>}
+          {groups.map(({ name, options }) => (
+            <optgroup key={name} label={name}>
+              {options.map(([label, one]) => (
+                <option key={JSON.stringify(one)} value={JSON.stringify(one)}>
+                  {label}
+                </option>
+              ))}
+            </optgroup>
+          ))}
+        </select>
+      </div>
+      <div className="step-field">
+        <label htmlFor="what-if-time">For how long both clusters are shown</label>
+        <select
+          id="what-if-time"
+          className="field"
+          value={duration}
+          onChange={({ currentTarget: { value } }) =>
+            change({ ...question, until: (at + Number(value)) as Micros })
+          }
+        >
+          {[...new Set([...COMPARISON_DURATIONS, duration])]
+            .sort((a, b) => a - b)
+            .map((time) => (
+              <option key={time} value={time}>
+                {formatDurationMs(time)}
+              </option>
+            ))}
+        </select>
+      </div>
+    </>
+  )
+}
+
+/**
+ * Returns "What if the leader crashes?", using the first server if there is no leader, or `null` without
+ * servers.
+ */
+export function defaultWhatIfQuestion(run: Run, at: Micros): WhatIfStepQuestion | null {
+  const servers = run.state.getState().frame?.servers ?? []
+  const server = currentLeader(servers) ?? servers[0]
+  if (server === undefined) return null
+  const act: Intervention = { kind: 'Crash', server: server.id }
+  return {
+    kind: 'what if',
+    text: defaultQuestionText(act),
+    act,
+    until: (at + millis(500)) as Micros,
+    reply: '',
+  }
+}
+
+const defaultQuestionText = (act: Intervention): string => `What if ${describeIntervention(act)}?`
+
+interface InterventionGroup {
+  readonly name: string
+  readonly options: readonly (readonly [string, Intervention])[]
+}
+
+/** Lists the interventions available in a frame, grouped for a select menu. */
+function listInterventions({ servers, flights, cuts }: Frame): readonly InterventionGroup[] {
+  const messages = flights.map(
+    ({ name, message: { kind, from, to } }): InterventionGroup['options'][number] => [
+      `${formatMessageTitle(kind)} ${formatNodeName(from)} → ${formatNodeName(to)} is lost`,
+      { kind: 'Drop', message: name },
+    ],
+  )
+  const heal: InterventionGroup = { name: 'Network', options: [['the network heals', { kind: 'Heal' }]] }
+  return [
+    ...servers.map((server) => ({
+      name: formatNodeName(server.id),
+      options: listPossibleServerInterventions(server),
+    })),
+    ...(messages.length === 0 ? [] : [{ name: 'Messages', options: messages }]),
+    ...(cuts.length === 0 ? [] : [heal]),
+  ]
+}

@@ -1,0 +1,85 @@
+import { MessageSquarePlus } from 'lucide-react'
+import { findHighlightTargets } from '../../content/narration/fact-highlights.ts'
+import type { Run } from '../../engine/client/run/run.ts'
+import { addTourStep, type TourStepDraft } from '../../services/tour/stops.ts'
+import { previewTourStep } from '../../services/tour/tour.ts'
+import { openDialog } from '../../services/ui-state/page.ts'
+import { getCaptionStore } from '../../ui/cluster/caption/use-caption.ts'
+import { Button } from '../../ui/components/Button.tsx'
+import { DialogFrame } from '../../ui/components/DialogFrame.tsx'
+import { formatMillis } from '../../ui/components/format.ts'
+import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
+import { useTour } from '../../ui/hooks/use-tour.ts'
+import { formatTourStepLabel, requestStepEditorFocus, TourStepEditor } from './TourStepEditor.tsx'
+import './tour-editor.css'
+
+/** Lists the steps of the scenario's tour, with the current step expanded for editing. */
+export function TourEditorDialog() {
+  const run = useRun()
+  const steps = useRunState(({ scenario }) => scenario.stops)
+  const index = useTour((tour) => tour.index)
+  const shown = useTour((tour) => tour.entries[tour.index]?.step)
+  const isPointing = useRunState(({ tool }) => tool === 'point')
+  const open = shown !== undefined && steps[index] === shown ? index : -1
+  // Hide while the user picks targets, because the dialog would cover the stage and the logs.
+  if (isPointing) return null
+  return (
+    <DialogFrame title="Your story" shape="side" initialFocus={focusedElementInList}>
+      {steps.length === 0 && (
+        <p className="step-list-empty">
+          There are no stops yet. Go to a moment that matters, and add one there.
+        </p>
+      )}
+      <ol className="step-list">
+        {steps.map((step, i) => (
+          <li key={i} data-open={i === open ? '' : undefined}>
+            <button
+              type="button"
+              className="step-list-row"
+              aria-expanded={i === open}
+              onClick={() => previewTourStep(run, i)}
+            >
+              <b>{i + 1}</b>
+              <span>{formatTourStepLabel(step)}</span>
+              <small>{formatMillis(step.at)} ms</small>
+            </button>
+            {i === open && <TourStepEditor index={i} step={step} count={steps.length} />}
+          </li>
+        ))}
+      </ol>
+    </DialogFrame>
+  )
+}
+
+/** Lets the dialog preserve the focus that `applyPendingFocus` has already set. */
+const focusedElementInList = (): HTMLElement | null => {
+  const focused = document.activeElement
+  return focused instanceof HTMLElement && focused.closest('.step-list') !== null ? focused : null
+}
+
+/** Adds a tour step at the playhead and opens it in the editor. */
+export function AddTourStepButton() {
+  const run = useRun()
+  const add = () => {
+    addTourStep(run, initialStepContent(run))
+    requestStepEditorFocus('write')
+    openDialog('stops')
+  }
+  return (
+    <Button
+      variant="quiet"
+      className="add-step"
+      title="Rest at this moment, with words of your own. So a scenario becomes a talk."
+      onClick={add}
+    >
+      <MessageSquarePlus aria-hidden="true" /> <span>Add a stop here</span>
+    </Button>
+  )
+}
+
+/** Prefills a new step's text and targets from the current caption. */
+export function initialStepContent(run: Run): TourStepDraft {
+  const { record, text } = getCaptionStore(run).getState()
+  if (record === null || text === null) return { text: '', targets: [] }
+  return { text: `${text.headline} ${text.detail}`.trim(), targets: findHighlightTargets(record.fact) }
+}

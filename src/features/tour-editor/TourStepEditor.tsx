@@ -1,0 +1,234 @@
+import { ArrowDown, ArrowUp, MousePointerClick, Trash2, X } from 'lucide-react'
+import { useEffect } from 'react'
+import { serverId } from '../../core/base/ids.ts'
+import {
+  type HighlightTarget,
+  MAX_STEP_NOTES_LENGTH,
+  MAX_STEP_TEXT_LENGTH,
+  type TourPanelId,
+  type TourStep,
+} from '../../core/scenario/tour-step.ts'
+import { toggleStageTool } from '../../services/selection/tools.ts'
+import {
+  deleteTourStep,
+  moveTourStepToPlayhead,
+  reorderTourStep,
+  toggleStepHighlight,
+  updateTourStep,
+} from '../../services/tour/stops.ts'
+import { Button } from '../../ui/components/Button.tsx'
+import { smoothScrollIntoView } from '../../ui/components/bring.ts'
+import { formatServerName } from '../../ui/components/format.ts'
+import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
+import { useIsAtTourStep } from '../../ui/hooks/use-tour.ts'
+import { AutosaveTextField } from './AutosaveTextField.tsx'
+import { StepQuestionEditor } from './StepQuestionEditor.tsx'
+
+interface Props {
+  readonly index: number
+  readonly step: TourStep
+  /** The number of steps in the tour. */
+  readonly count: number
+}
+
+/** The form for one tour step: its text, highlighted targets, question, speaker notes, panels and position. */
+export function TourStepEditor({ index, step, count }: Props) {
+  const run = useRun()
+  const write = (field: 'text' | 'notes') => (text: string, coalesce: boolean) =>
+    updateTourStep(run, index, { [field]: text }, coalesce)
+  useEffect(applyPendingFocus)
+  return (
+    <div className="step-editor">
+      <AutosaveTextField
+        label="What the audience reads"
+        value={step.text}
+        maxLength={MAX_STEP_TEXT_LENGTH}
+        rows={3}
+        help="Words between ** and ** are bold."
+        onSave={write('text')}
+      />
+      <StepTargetsField step={step} />
+      <StepQuestionEditor index={index} step={step} />
+      <AutosaveTextField
+        label="Notes for you"
+        value={step.notes}
+        maxLength={MAX_STEP_NOTES_LENGTH}
+        rows={2}
+        help="Only the speaker sees them. A link does not have them; a file does."
+        onSave={write('notes')}
+      />
+      <VisiblePanelsField index={index} shows={step.shows} />
+      <StepActions index={index} count={count} />
+    </div>
+  )
+}
+
+const OPTIONAL_PANELS: readonly { readonly what: TourPanelId; readonly name: string }[] = [
+  { what: 'logs', name: 'Logs' },
+  { what: 'timeline', name: 'Timeline' },
+]
+
+/** Selects the panels that the step shows in presentation mode. */
+function VisiblePanelsField({ index, shows }: { index: number; shows: TourStep['shows'] }) {
+  const run = useRun()
+  return (
+    <fieldset className="step-inline-fields">
+      <legend>On the big screen, also show</legend>
+      {OPTIONAL_PANELS.map(({ what, name }) => (
+        <label key={what}>
+          <input
+            type="checkbox"
+            checked={shows.includes(what)}
+            onChange={({ currentTarget: { checked } }) =>
+              updateTourStep(run, index, {
+                shows: checked ? [...shows, what] : shows.filter((one) => one !== what),
+              })
+            }
+          />
+          {name}
+        </label>
+      ))}
+    </fieldset>
+  )
+}
+
+/** Buttons that reorder the step, move it to the playhead or delete it. */
+function StepActions({ index, count }: { index: number; count: number }) {
+  const run = useRun()
+  const isAtStop = useIsAtTourStep()
+  return (
+    <div className="step-position">
+      <Button
+        label="Tell it earlier"
+        disabledReason={index === 0 ? 'It is the first stop already.' : null}
+        onClick={() => reorderTourStep(run, index, -1)}
+      >
+        <ArrowUp aria-hidden="true" />
+      </Button>
+      <Button
+        label="Tell it later"
+        disabledReason={index === count - 1 ? 'It is the last stop already.' : null}
+        onClick={() => reorderTourStep(run, index, 1)}
+      >
+        <ArrowDown aria-hidden="true" />
+      </Button>
+      <Button
+        disabledReason={isAtStop ? 'It is at this moment already. Go to another one first.' : null}
+        onClick={() => moveTourStepToPlayhead(run, index)}
+      >
+        Move it to this moment
+      </Button>
+      <Button singleClick label="Delete the stop" onClick={() => deleteTourStep(run, index)}>
+        <Trash2 aria-hidden="true" />
+      </Button>
+    </div>
+  )
+}
+
+/** Edits what a step highlights. Targets are clicked on the stage or in the logs, or chosen from a list. */
+export function StepTargetsField({ step }: { step: TourStep }) {
+  const run = useRun()
+  const servers = useRunState(({ frame }) => frame?.servers.length ?? 0)
+  const others = listServerAndLinkTargets(servers).filter(
+    (one) => !targetNames(step).includes(formatTarget(one)),
+  )
+  const click = () => {
+    requestStepEditorFocus('point')
+    toggleStageTool(run, 'point')
+    smoothScrollIntoView(document.querySelector('.stage'), 'nearest')
+  }
+  return (
+    <fieldset className="step-highlights">
+      <legend>What it points at</legend>
+      {step.targets.map((target) => (
+        <span key={JSON.stringify(target)} className="chip">
+          {formatTarget(target)}
+          <Button
+            variant="quiet"
+            small
+            singleClick
+            label={`Let go of ${formatTarget(target)}`}
+            onClick={() => toggleStepHighlight(run, target)}
+          >
+            <X aria-hidden="true" />
+          </Button>
+        </span>
+      ))}
+      <div>
+        <Button onClick={click}>
+          <MousePointerClick aria-hidden="true" /> Click in the picture
+        </Button>
+        <select
+          className="field"
+          aria-label="Point at a server or a link"
+          value=""
+          onChange={({ currentTarget }) => {
+            const target = others[Number(currentTarget.value)]
+            if (target !== undefined) toggleStepHighlight(run, target)
+          }}
+        >
+          <option value="">or choose …</option>
+          {others.map((target, i) => (
+            <option key={formatTarget(target)} value={i}>
+              {formatTarget(target)}
+            </option>
+          ))}
+        </select>
+      </div>
+    </fieldset>
+  )
+}
+
+const targetNames = ({ targets }: TourStep): readonly string[] => targets.map(formatTarget)
+
+function listServerAndLinkTargets(servers: number): readonly HighlightTarget[] {
+  const ids = Array.from({ length: servers }, (_, i) => serverId(i + 1))
+  return [
+    ...ids.map((server): HighlightTarget => ({ kind: 'server', server })),
+    ...ids.flatMap((from) =>
+      ids.filter((to) => to > from).map((to): HighlightTarget => ({ kind: 'link', from, to })),
+    ),
+  ]
+}
+
+/** Returns the first line of a step's text, or of its question if it has no text. */
+export function formatTourStepLabel({ text, question }: TourStep): string {
+  const words = text.replaceAll('**', '').trim() || question?.text || 'No words yet'
+  return words.split('\n', 1)[0] ?? words
+}
+
+export function formatTarget(target: HighlightTarget): string {
+  switch (target.kind) {
+    case 'server':
+      return formatServerName(target.server)
+    case 'entry':
+      return target.server === null
+        ? `Entry ${target.index}`
+        : `Entry ${target.index} of ${formatServerName(target.server)}`
+    case 'link':
+      return `Link ${formatServerName(target.from)}–${formatServerName(target.to)}`
+    case 'message':
+      return `Message from ${endpointName(target.message.from)} to ${endpointName(target.message.to)}`
+  }
+}
+
+const endpointName = (id: number): string => (id <= 9 ? formatServerName(id) : `C${id - 10}`)
+
+let pendingFocus: 'write' | 'point' | null = null
+
+/** Makes the step editor's next render focus its text field ('write') or its target button ('point'). */
+export function requestStepEditorFocus(next: 'write' | 'point'): void {
+  pendingFocus = next
+}
+
+/** Applies the requested focus. The text is also selected, so that typing replaces it. */
+export function applyPendingFocus(): void {
+  if (pendingFocus === null) return
+  const text = document.querySelector<HTMLTextAreaElement>('.step-editor textarea')
+  const button = document.querySelector<HTMLElement>('.step-highlights div .button')
+  const found = pendingFocus === 'write' ? text : button
+  if (found === null) return
+  found.focus()
+  if (pendingFocus === 'write') text?.select()
+  pendingFocus = null
+}

@@ -1,0 +1,87 @@
+import { ClipboardPaste, FolderOpen } from 'lucide-react'
+import { type ReactNode, useEffect, useRef } from 'react'
+import { showToast } from '../../services/ui-state/page.ts'
+import { Button } from '../../ui/components/Button.tsx'
+import { startTraceCheck } from './state/trace-check.ts'
+
+const EXAMPLE_TRACE_NAME = 'Example'
+
+/** Buttons that open a trace from a file, the clipboard or the built-in example. */
+export function TracePicker({ isFirst }: { isFirst: boolean }) {
+  const { input, choose } = useTraceFilePicker()
+  return (
+    <section className="trace-open" data-first={isFirst || undefined} aria-label="Open a trace">
+      {isFirst && (
+        <p>
+          <b>Drop a trace of your Raft here.</b> You will read which rule it breaks first, and in which line.
+        </p>
+      )}
+      <div className="trace-actions">
+        {input}
+        <Button variant={isFirst ? 'primary' : 'plain'} onClick={choose}>
+          <FolderOpen aria-hidden="true" /> {isFirst ? 'Open a trace' : 'Open another trace'}
+        </Button>
+        <Button onClick={() => void checkClipboard()}>
+          <ClipboardPaste aria-hidden="true" /> Paste
+        </Button>
+        {isFirst && (
+          <Button onClick={() => startTraceCheck(EXAMPLE_TRACE_NAME, { kind: 'example' })}>
+            Try an example
+          </Button>
+        )}
+      </div>
+      <p className="trace-private">Your trace stays in this browser. Nothing is uploaded.</p>
+    </section>
+  )
+}
+
+/**
+ * Returns a hidden file `input`, which the caller must render, and `choose`, which prompts for a trace to
+ * check.
+ */
+export function useTraceFilePicker(): { readonly input: ReactNode; readonly choose: () => void } {
+  const ref = useRef<HTMLInputElement>(null)
+  const input = (
+    <input
+      ref={ref}
+      type="file"
+      hidden
+      aria-label="Trace"
+      onChange={({ currentTarget }) => {
+        const file = currentTarget.files?.[0]
+        if (file !== undefined) startTraceCheck(file.name, { kind: 'file', file })
+        // Reset so that choosing the same file again fires another change event.
+        currentTarget.value = ''
+      }}
+    />
+  )
+  return { input, choose: () => ref.current?.click() }
+}
+
+const PASTED_TRACE_NAME = 'Pasted trace'
+
+function checkText(text: string): void {
+  if (text.trim() === '') showToast('There is no text to paste. Copy the lines of a trace first.')
+  else startTraceCheck(PASTED_TRACE_NAME, { kind: 'file', file: new Blob([text]) })
+}
+
+/** Checks the clipboard's text as a trace, or shows a toast if the browser denies access. */
+export async function checkClipboard(): Promise<void> {
+  const text = await navigator.clipboard?.readText?.().catch(() => null)
+  if (text === undefined || text === null)
+    showToast('The browser does not allow this button to paste. Press Ctrl+V.')
+  else checkText(text)
+}
+
+/** Checks text or a file that is pasted anywhere on the page. */
+export function usePasteTrace(): void {
+  useEffect(() => {
+    const onPaste = ({ clipboardData }: ClipboardEvent) => {
+      const file = clipboardData?.files[0]
+      if (file !== undefined) startTraceCheck(file.name, { kind: 'file', file })
+      else checkText(clipboardData?.getData('text') ?? '')
+    }
+    addEventListener('paste', onPaste)
+    return () => removeEventListener('paste', onPaste)
+  }, [])
+}

@@ -1,0 +1,70 @@
+import { useRef } from 'react'
+import { seekToLandmark } from '../../services/actions/navigate.ts'
+import { createPresenterBindings } from '../../services/commands/command.ts'
+import { isScreenBlank, useUiState } from '../../services/ui-state/page.ts'
+import { EventCaption } from '../../ui/cluster/caption/EventCaption.tsx'
+import { LogMatrix } from '../../ui/cluster/logs/LogMatrix.tsx'
+import { ClusterStage } from '../../ui/cluster/stage/ClusterStage.tsx'
+import { formatInteger } from '../../ui/components/format.ts'
+import { ToastRegion } from '../../ui/components/Notice.tsx'
+import { PanelErrorBoundary } from '../../ui/errors/Area.tsx'
+import { useRun } from '../../ui/hooks/run-context.ts'
+import { useKeyboardCommands } from '../../ui/keyboard/use-commands.ts'
+import { BlankScreen } from '../../ui/presentation/Blank.tsx'
+import { PresentationControls } from '../../ui/presentation/HallWays.tsx'
+import { TermSeekBar } from '../../ui/presentation/TermStrip.tsx'
+import { useShrinkTextToFit } from '../../ui/presentation/use-fit.ts'
+import { useIsPointerIdle } from '../../ui/presentation/use-is-idle.ts'
+import { TraceProblemCaption } from './problem-indicators.tsx'
+import { useCurrentTraceProblem, useTrace, useTraceProblems } from './trace-context.ts'
+import '../../ui/presentation/hall.css'
+import '../../ui/presentation/hall-stage.css'
+import '../../ui/presentation/hall-words.css'
+
+/** Presentation mode for a trace. Next and Back step through its notable events and problems. */
+export function TracePresentationView() {
+  const run = useRun()
+  const { name } = useTrace()
+  const stops = useTraceProblems().map(({ events }) => events)
+  const problem = useCurrentTraceProblem()
+  const isBlank = useUiState(isScreenBlank)
+  const isIdle = useIsPointerIdle()
+  const box = useRef<HTMLDivElement>(null)
+  useShrinkTextToFit(box)
+  const go = (direction: 1 | -1) => void seekToLandmark(run, 'beat', direction, stops)
+  useKeyboardCommands({
+    bindings: createPresenterBindings(
+      () => go(1),
+      () => go(-1),
+    ),
+  })
+  return (
+    <div className="presentation" data-idle={isIdle} data-logs data-violation={problem !== null || undefined}>
+      <main className="presentation-main">
+        <div className="presentation-stage">
+          <ClusterStage />
+        </div>
+        <aside className="presentation-logs" aria-label="Logs">
+          <PanelErrorBoundary name="The log view">
+            <LogMatrix large />
+          </PanelErrorBoundary>
+        </aside>
+      </main>
+      <section className="presentation-caption" aria-label="What happened">
+        <div className="presentation-caption-content" ref={box} aria-live="polite">
+          {problem === null ? <EventCaption /> : <TraceProblemCaption problem={problem} />}
+        </div>
+      </section>
+      <footer className="presentation-footer">
+        <TermSeekBar />
+        <PresentationControls />
+        <h1 className="presentation-position">
+          {name}
+          {problem !== null && <span>line {formatInteger(problem.line)}</span>}
+        </h1>
+      </footer>
+      <ToastRegion />
+      {isBlank && <BlankScreen />}
+    </div>
+  )
+}

@@ -1,0 +1,201 @@
+import { X } from 'lucide-react'
+import { useEffect } from 'react'
+import { useStore } from 'zustand'
+import { formatNodeName, setServerNames } from '../../core/base/ids.ts'
+import type { Run } from '../../engine/client/run/run.ts'
+import { openScenario } from '../../services/persistence/current.ts'
+import { navigate } from '../../services/routing/navigation.ts'
+import { selectServer } from '../../services/selection/selection.ts'
+import { isPresenting, stopPresenting, useUiState } from '../../services/ui-state/page.ts'
+import { PlaybackBar } from '../../ui/cluster/playback/PlaybackBar.tsx'
+import { ClusterStage } from '../../ui/cluster/stage/ClusterStage.tsx'
+import { timelineCamera } from '../../ui/cluster/timeline/camera.ts'
+import { Timeline } from '../../ui/cluster/timeline/Timeline.tsx'
+import { Button } from '../../ui/components/Button.tsx'
+import { PanelErrorBoundary } from '../../ui/errors/Area.tsx'
+import { ToastErrorBoundary } from '../../ui/errors/Part.tsx'
+import { RunContext, useRun, useThrottledRunState } from '../../ui/hooks/run-context.ts'
+import { useKeyboardCommands } from '../../ui/keyboard/use-commands.ts'
+import { EVENTS_PANEL, SAFETY_PANEL, SidePanel, type SidePanelTabs } from '../../ui/workspace/Aside.tsx'
+import { TraceProblemBar, TraceProblemMarkers } from './problem-indicators.tsx'
+import { referenceRunStore, stopReferenceRun } from './state/reference-run.ts'
+import { TraceHeader } from './TraceHeader.tsx'
+import { TracePanel } from './TracePanel.tsx'
+import { TracePresentationView } from './TracePresentationView.tsx'
+import { type PlayableTrace, TraceContext, useTrace } from './trace-context.ts'
+import './trace-workspace.css'
+
+const PANELS: SidePanelTabs = [
+  { id: 'trace', label: 'Your trace', short: 'Trace', Body: TracePanel },
+  EVENTS_PANEL,
+  { id: 'server', label: 'Server', Body: ServerTable },
+  SAFETY_PANEL,
+]
+
+/** Plays back a trace with the regular stage and timeline, next to the trace's source lines. */
+export function TraceWorkspace({ trace }: { trace: PlayableTrace }) {
+  const own = useRun()
+  const { run, read } = trace.playback
+  // Set during render, so that the children use the trace's server names from their first render.
+  setServerNames(read.names)
+  useEffect(() => {
+    setServerNames(read.names)
+    return () => setServerNames([])
+  }, [read])
+  useEffect(() => {
+    run.player.start()
+    return () => run.player.stop()
+  }, [run])
+  useZoomToLatency(read.latencyMicros)
+  return (
+    <RunContext value={run}>
+      <TraceContext value={trace}>
+        <ActiveView own={own} />
+      </TraceContext>
+    </RunContext>
+  )
+}
+
+/** Switches between the workspace and presentation mode. */
+function ActiveView({ own }: { own: Run }) {
+  const presenting = useUiState(isPresenting)
+  if (!presenting) return <WorkspaceLayout own={own} />
+  return (
+    <ToastErrorBoundary onError={stopPresenting}>
+      <TracePresentationView />
+    </ToastErrorBoundary>
+  )
+}
+
+function WorkspaceLayout({ own }: { own: Run }) {
+  const correct = useStore(referenceRunStore, ({ run }) => run)
+  const isChecking = useTrace().result === null
+  useKeyboardCommands()
+  return (
+    <div className="app trace-workspace" data-checking={isChecking || undefined}>
+      <TraceHeader />
+      <main className="app-main">
+        <div className="app-stage">
+          {correct === null ? <ClusterStage /> : <ReferenceComparison correct={correct} own={own} />}
+        </div>
+        <SidePanel panels={PANELS} />
+      </main>
+      <PanelErrorBoundary name="The caption">
+        <TraceProblemBar />
+      </PanelErrorBoundary>
+      <footer className="app-time">
+        <PanelErrorBoundary name="The playback bar">
+          <PlaybackBar />
+        </PanelErrorBoundary>
+        <PanelErrorBoundary name="The timeline">
+          <Timeline>
+            <TraceProblemMarkers />
+          </Timeline>
+        </PanelErrorBoundary>
+      </footer>
+    </div>
+  )
+}
+
+/** The width of a typical message on the timeline. */
+const MESSAGE_WIDTH_PX = 12
+
+/** Zooms the timeline so that a typical message is `MESSAGE_WIDTH_PX` wide. Restores the zoom on unmount. */
+function useZoomToLatency(latencyMicros: number): void {
+  useEffect(() => {
+    const { perPixel, start } = timelineCamera
+    if (latencyMicros > 0) timelineCamera.zoom((perPixel * MESSAGE_WIDTH_PX) / latencyMicros, 0)
+    return () => {
+      timelineCamera.zoom(timelineCamera.perPixel / perPixel, 0)
+      timelineCamera.start = start
+    }
+  }, [latencyMicros])
+}
+
+const TRACE_STAGE = { name: 'own', label: 'Cluster, your Raft', isOpen: false, marks: () => null }
+const REFERENCE_STAGE = { name: 'other', label: 'Cluster, a correct Raft', isOpen: false, marks: () => null }
+
+/**
+ * Shows the trace next to the built-in Raft under the same faults and commands. `own` is the main workspace's
+ * run.
+ */
+export function ReferenceComparison({ correct, own }: { correct: Run; own: Run }) {
+  useEffect(() => {
+    correct.player.start()
+    return () => correct.player.stop()
+  }, [correct])
+  const open = () => {
+    const { scenario, frame } = correct.state.getState()
+    const view =
+      frame === null ? scenario.view : { ...scenario.view, at: correct.player.currentPosition(frame).at }
+    stopReferenceRun()
+    void openScenario(own, { ...scenario, view })
+    navigate('#/')
+  }
+  return (
+    <div className="trace-side-by-side">
+      <section aria-label="Your Raft">
+        <header>
+          <h2>Your Raft</h2>
+        </header>
+        <ClusterStage beside={TRACE_STAGE} />
+      </section>
+      <section aria-label="A correct Raft">
+        <header>
+          <h2>A correct Raft</h2>
+          <span>same faults and commands</span>
+          <Button small onClick={open}>
+            Open alone
+          </Button>
+          <Button small variant="quiet" label="Close the correct Raft" onClick={stopReferenceRun}>
+            <X aria-hidden="true" />
+          </Button>
+        </header>
+        <RunContext value={correct}>
+          <ClusterStage beside={REFERENCE_STAGE} />
+        </RunContext>
+      </section>
+    </div>
+  )
+}
+
+/** Tabulates the servers' recorded state. Traces contain no timers, disk state or replication progress. */
+export function ServerTable() {
+  const run = useRun()
+  const servers = useThrottledRunState(({ frame }) => frame?.servers ?? [])
+  const selected = useThrottledRunState(({ selection }) =>
+    selection?.kind === 'server' ? selection.server : null,
+  )
+  return (
+    <div className="panel">
+      <table className="trace-servers">
+        <thead>
+          <tr>
+            <th>Server</th>
+            <th>Role</th>
+            <th>currentTerm</th>
+            <th>votedFor</th>
+            <th>commitIndex</th>
+            <th>Last entry</th>
+          </tr>
+        </thead>
+        <tbody>
+          {servers.map(({ id, state, role, currentTerm, votedFor, commitIndex, lastIndex, lastTerm }) => (
+            <tr key={id} data-selected={id === selected || undefined}>
+              <th scope="row">
+                <button type="button" onClick={() => selectServer(run, id)}>
+                  {formatNodeName(id)}
+                </button>
+              </th>
+              <td>{state === 'down' ? 'crashed' : role}</td>
+              <td>{currentTerm}</td>
+              <td>{votedFor === null ? '–' : formatNodeName(votedFor)}</td>
+              <td>{commitIndex}</td>
+              <td>{lastIndex === 0 ? '–' : `${lastIndex}, term ${lastTerm}`}</td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  )
+}

@@ -1,0 +1,99 @@
+import { useRef } from 'react'
+import { seekToEvent } from '../../services/actions/navigate.ts'
+import { EventCaption } from '../../ui/cluster/caption/EventCaption.tsx'
+import { showPanel } from '../../ui/cluster/panels/show-panel.ts'
+import { computeTimelineLayout, serverLaneY } from '../../ui/cluster/timeline/model/layout.ts'
+import { useTimelineMarkerPositions } from '../../ui/cluster/timeline/use-marker-positions.ts'
+import { Button } from '../../ui/components/Button.tsx'
+import { smoothScrollIntoView } from '../../ui/components/bring.ts'
+import { formatMillis } from '../../ui/components/format.ts'
+import { PaperSectionLink } from '../../ui/components/Section.tsx'
+import { useRun, useRunState, useThrottledRunState } from '../../ui/hooks/run-context.ts'
+import { useElementSize } from '../../ui/hooks/use-element-size.ts'
+import { useCurrentTraceProblem, useTrace, useTraceProblems } from './trace-context.ts'
+import type { LocatedTraceProblem } from './worker/protocol.ts'
+import '../../ui/cluster/timeline/violation-markers.css'
+
+/** Describes the current event or rule violation, with a button that seeks to the next problem. */
+export function TraceProblemBar() {
+  const run = useRun()
+  const { result } = useTrace()
+  const problem = useCurrentTraceProblem()
+  const problems = useTraceProblems()
+  const events = useThrottledRunState(({ frame }) => frame?.events ?? 0)
+  const next = problems.find((one) => one.events > events) ?? problems.find((one) => one !== problem)
+  return (
+    <section className="live-caption" aria-label="Now" data-violation={problem !== null || undefined}>
+      {problem === null ? <EventCaption /> : <TraceProblemCaption problem={problem} />}
+      {problem !== null && (
+        <Button onClick={() => showInPanel('.safety-violation')}>How it came about</Button>
+      )}
+      {result === null ? (
+        <p className="trace-checking" role="status">
+          Comparing with the rules of Raft …
+        </p>
+      ) : problems.length === 0 ? (
+        <Button onClick={() => showInPanel('.trace-verdict')}>
+          {result.undecided === undefined ? 'No problem found' : 'Undecided: lines are missing'}
+        </Button>
+      ) : next === undefined ? null : (
+        <Button onClick={() => seekToEvent(run, next.events)}>
+          {problem === null && problems.length === 1 ? 'To the problem' : 'Next problem'}
+        </Button>
+      )}
+    </section>
+  )
+}
+
+function showInPanel(selector: string): void {
+  showPanel('trace')
+  // Wait a frame, since the trace panel may not be mounted yet.
+  requestAnimationFrame(() =>
+    smoothScrollIntoView(document.querySelector(`.trace-panel ${selector}`), 'nearest'),
+  )
+}
+
+/** States which Raft rule the current event violates, with the values that prove it. */
+export function TraceProblemCaption({ problem }: { problem: LocatedTraceProblem }) {
+  const at = useThrottledRunState(({ frame }) => frame?.at ?? 0)
+  const { sentence, section, detail } = problem
+  return (
+    <div className="live-caption-text">
+      <p>
+        <b>Your Raft breaks a rule.</b> At {formatMillis(at)} ms {sentence}{' '}
+        <PaperSectionLink rule={section} />
+      </p>
+      <p className="live-caption-technical">{detail}</p>
+    </div>
+  )
+}
+
+/** Marks each problem on the timeline with a vertical line and a ring on the offending server's lane. */
+export function TraceProblemMarkers() {
+  const run = useRun()
+  const problems = useTraceProblems()
+  const servers = useRunState(({ scenario }) => scenario.servers)
+  const box = useRef<HTMLDivElement>(null)
+  const { height } = useElementSize(box, { height: 190 })
+  useTimelineMarkerPositions(box)
+  const layout = computeTimelineLayout(height, servers, false)
+  return (
+    <div className="violation-marks" ref={box}>
+      {problems.map(({ line, sentence, at, server, events }) => (
+        <button
+          key={`${line} ${sentence}`}
+          type="button"
+          data-at={at}
+          hidden
+          style={{ height: layout.bandTop }}
+          aria-label={`Problem in line ${line}: go there`}
+          title={sentence}
+          onPointerDown={(event) => event.stopPropagation()}
+          onClick={() => seekToEvent(run, events)}
+        >
+          <i style={{ top: serverLaneY(layout, server) }} />
+        </button>
+      ))}
+    </div>
+  )
+}

@@ -1,0 +1,28 @@
+import { expect, test } from 'vitest'
+import { formatLineNumbers, getContextLines, splitAroundJsonField } from './TraceExcerpt.tsx'
+
+test('context includes only nearby lines', () => {
+  const texts = new Map([1, 2, 3, 4, 7, 8, 9].map((line) => [line, `text ${line}`]))
+  expect(getContextLines(1, texts).map(({ line }) => line)).toEqual([1, 2, 3])
+  expect(getContextLines(9, texts)).toEqual([7, 8, 9].map((line) => ({ line, text: `text ${line}` })))
+})
+
+test.for([
+  [[1204], '1,204'],
+  [[58, 59], '58 and 59'],
+  [[1, 2, 3, 4, 5, 6, 7, 8], '1, 2, 3, 4, 5, 6, 7 and 8'],
+  [Array.from({ length: 2000 }, (_, i) => i + 1), '1, 2, 3, 4, 5, 6, 7, 8 and 1,992 more'],
+] as const)('%j is formatted as %s', ([lines, text]) => expect(formatLineNumbers(lines)).toBe(text))
+
+test.for([
+  ['{"reply":{"VoteGranted":true},"vote":3}', 'VoteGranted', '"VoteGranted":true'],
+  ['{"reply":{"vote_granted": true}}', 'VoteGranted', '"vote_granted": true'],
+  ['{"msg":{"LeaderCommit":1},"commit":2,"role":"leader"}', 'commit', '"commit":2'],
+  ['{"commit":2,"role":"leader"}', 'role', '"role":"leader"'],
+  ['1->2 MsgVoteResp', 'VoteGranted', ''],
+  ['{"log":[1]}', null, ''],
+] as const)('in %s, field %s matches %j', ([text, field, marked]) => {
+  const parts = splitAroundJsonField(text, field)
+  expect(parts[1]).toBe(marked)
+  expect(parts.join('')).toBe(text)
+})

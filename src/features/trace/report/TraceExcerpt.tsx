@@ -1,0 +1,68 @@
+import { formatInteger } from '../../../ui/components/format.ts'
+
+interface Props {
+  readonly line: number
+  readonly texts: ReadonlyMap<number, string>
+  /** The JSON field to highlight in the line. */
+  readonly field?: string | null
+}
+
+/** Shows a trace line with up to two lines of context on each side. */
+export function TraceExcerpt({ line, texts, field = null }: Props) {
+  return (
+    <ol className="trace-excerpt" aria-label="Lines of the trace">
+      {getContextLines(line, texts).map((one) => {
+        const [before, marked, after] = splitAroundJsonField(one.text, one.line === line ? field : null)
+        return (
+          <li key={one.line} aria-current={one.line === line || undefined}>
+            <span className="trace-number">{formatInteger(one.line)}</span>
+            <code>
+              {before}
+              {marked !== '' && <mark>{marked}</mark>}
+              {after}
+            </code>
+          </li>
+        )
+      })}
+    </ol>
+  )
+}
+
+export interface NumberedLine {
+  readonly line: number
+  readonly text: string
+}
+
+/** Returns `line` and the two lines on each side of it, skipping any that are not in `texts`. */
+export function getContextLines(line: number, texts: ReadonlyMap<number, string>): NumberedLine[] {
+  const near = [-2, -1, 0, 1, 2].map((by) => line + by)
+  return near.flatMap((one) => {
+    const text = texts.get(one)
+    return text === undefined ? [] : [{ line: one, text }]
+  })
+}
+
+/**
+ * Splits `text` into `[before, match, after]` around `"field": value`. Returns `[text, '', '']` if it is
+ * absent.
+ */
+export function splitAroundJsonField(text: string, field: string | null): readonly [string, string, string] {
+  if (field === null) return [text, '', '']
+  // Match `VoteGranted`, `voteGranted` and `vote_granted` alike.
+  const name = field.replace(/(?<=[a-z])(?=[A-Z])/g, '_?')
+  const found = new RegExp(`"${name}"\\s*:\\s*("[^"]*"|[^\\s,}\\]]+)`, 'i').exec(text)
+  if (found === null) return [text, '', '']
+  const end = found.index + found[0].length
+  return [text.slice(0, found.index), found[0], text.slice(end)]
+}
+
+/** One bug can recur on thousands of lines. */
+const MAX_LISTED_LINES = 8
+
+/** Formats line numbers as "58, 59 and 61". Long lists are truncated with "and N more". */
+export function formatLineNumbers(lines: readonly number[]): string {
+  const shown = lines.slice(0, MAX_LISTED_LINES).map(formatInteger)
+  const more = lines.length - shown.length
+  const last = more > 0 ? `${formatInteger(more)} more` : shown.pop()
+  return shown.length === 0 ? `${last}` : `${shown.join(', ')} and ${last}`
+}

@@ -1,0 +1,245 @@
+import { flushSync } from 'react-dom'
+import { createRoot } from 'react-dom/client'
+import { formatMessageTitle } from '../../../content/narration/messages.ts'
+import { type EventSentence, toPlainText } from '../../../content/narration/sentence.ts'
+import type { Micros } from '../../../core/base/ids.ts'
+import { formatEntryPayload } from '../../../core/raft/format-command.ts'
+import type { MessageRecord } from '../../../core/simulation/columns.ts'
+import { fetchCausalChain } from '../../../engine/client/run/causes.ts'
+import type { Run } from '../../../engine/client/run/run.ts'
+import type { ServerFrame, TraceSourceLine } from '../../../engine/protocol/protocol.ts'
+import { pausePlayback } from '../../../services/actions/navigate.ts'
+import { downloadFile } from '../../../services/persistence/files.ts'
+import { showToast } from '../../../services/ui-state/page.ts'
+import { formatCount, formatInteger, formatMillis, formatServerName } from '../../../ui/components/format.ts'
+import type { LoadedTrace } from '../state/trace-check.ts'
+import type { LocatedTraceProblem, TraceCheckResult } from '../worker/protocol.ts'
+import style from './report.css?inline'
+import { TraceExcerpt } from './TraceExcerpt.tsx'
+
+/** Downloads a self-contained HTML report about `problem`, without scripts. Shows a toast if that fails. */
+export async function downloadTraceReport(
+  run: Run,
+  trace: LoadedTrace,
+  problem: LocatedTraceProblem,
+): Promise<void> {
+  const data = await collectReportData(run, trace, problem)
+  if (data === null)
+    return showToast('The report could not be written. Go to the problem and try again.', 'bad')
+  const name = `${trace.name.replace(/\.\w+$/, '').replace(/[^\p{L}\p{N}]+/gu, '-') || 'trace'}-report.html`
+  downloadFile(name, renderReportHtml(data), 'text/html')
+  showToast(`Saved as ${name}`)
+}
+
+/** Seeks to the problem first, because message records are loaded only around the playhead. */
+async function collectReportData(
+  run: Run,
+  { name, result }: LoadedTrace,
+  problem: LocatedTraceProblem,
+): Promise<ReportData | null> {
+  const { events } = problem
+  pausePlayback(run)
+  await run.player.seek({ kind: 'events', events })
+  const links = await fetchCausalChain(run, events - 1)
+  const { frame } = run.state.getState()
+  if (links === null || result === null || frame?.events !== events) return null
+  const steps = await Promise.all(
+    links.map(async ({ event, at, sentences }): Promise<ReportStep> => {
+      const response = await run.request({ kind: 'lines', events: event + 1, around: 0 })
+      return { event, at, sentences, line: response?.lines[0] ?? null }
+    }),
+  )
+  return { name, result, problem, steps, servers: frame.servers, messages: run.records.messages }
+}
+
+/** Renders through React, which escapes the untrusted text from the trace. */
+function renderReportHtml(data: ReportData): string {
+  const box = document.createElement('div')
+  const root = createRoot(box)
+  flushSync(() => root.render(<Report data={data} />))
+  const page = [
+    '<!doctype html><html lang="en"><head><meta charset="utf-8">',
+    `<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">`,
+    '<meta name="viewport" content="width=device-width"><title>A rule that this Raft breaks</title>',
+    `<style>${style}</style></head><body>${box.innerHTML}</body></html>`,
+  ]
+  root.unmount()
+  return page.join('\n')
+}
+
+/** Explains one problem to a reader who has neither the trace nor Whitewater. */
+export function Report({ data }: { data: ReportData }) {
+  const { name, result, problem, steps, servers } = data
+  const { line, sentence, detail, hint, section, field, consequences } = problem
+  return (
+    <main>
+      <p className="about">
+        <b>{name}</b> · {formatCount(result.servers, 'server')} · {formatCount(result.events, 'event')}
+      </p>
+      <h1>
+        Line {formatInteger(line)}: {sentence} <small>Raft {section}</small>
+      </h1>
+      <p>{detail}</p>
+      <TraceExcerpt line={line} texts={result.texts} field={field} />
+      <p>
+        <b>{hint}</b>
+      </p>
+
+      <h2>How it came about</h2>
+      <SequenceDiagram data={data} />
+      <ol className="steps">
+        {steps.map(({ event, at, sentences, line }) => (
+          <li key={event}>
+            {formatMillis(at)} ms: {sentences.map(toPlainText).join(' ')}
+            {line !== null && (
+              <code>
+                {formatInteger(line.line)}: {line.text}
+              </code>
+            )}
+          </li>
+        ))}
+      </ol>
+
+      <h2>The servers right after it</h2>
+      <table>
+        <thead>
+          <tr>
+            {['Server', 'Role', 'Term', 'Vote', 'Committed', 'Log: term and command'].map((title) => (
+              <th key={title}>{title}</th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {servers.map((server) => (
+            <ServerRow key={server.id} server={server} />
+          ))}
+        </tbody>
+      </table>
+
+      {consequences.length > 0 && (
+        <>
+          <h2>What it led to</h2>
+          <ul>
+            {consequences.slice(0, 10).map((other) => (
+              <li key={`${other.line} ${other.sentence}`}>
+                Line {formatInteger(other.line)}: {other.sentence} {other.section}
+              </li>
+            ))}
+          </ul>
+        </>
+      )}
+      <footer>Written by Whitewater. Open the trace there to step through the run.</footer>
+    </main>
+  )
+}
+
+function ServerRow({ server }: { server: ServerFrame }) {
+  const { id, state, role, currentTerm, votedFor, commitIndex, entries } = server
+  return (
+    <tr>
+      <th>{formatServerName(id)}</th>
+      <td>{state === 'down' ? 'crashed' : role}</td>
+      <td>{currentTerm}</td>
+      <td>{votedFor === null ? '–' : formatServerName(votedFor)}</td>
+      <td>{commitIndex}</td>
+      <td>
+        {entries.map((entry, i) => (
+          <span key={i} className="entry">
+            <b>{entry.term}</b> {formatEntryPayload(entry.command)}
+          </span>
+        ))}
+      </td>
+    </tr>
+  )
+}
+
+export interface ReportData {
+  readonly name: string
+  readonly result: TraceCheckResult
+  readonly problem: LocatedTraceProblem
+  /** The events that led to the problem, oldest first. */
+  readonly steps: readonly ReportStep[]
+  /** The servers' state immediately after the problem. */
+  readonly servers: readonly ServerFrame[]
+  readonly messages: readonly MessageRecord[]
+}
+
+export interface ReportStep {
+  readonly event: number
+  readonly at: Micros
+  readonly sentences: readonly EventSentence[]
+  readonly line: TraceSourceLine | null
+}
+
+const DIAGRAM_WIDTH_PX = 900
+const LABEL_WIDTH_PX = 60
+const LANE_HEIGHT_PX = 64
+const MARGIN_PX = 30
+/** Above this many messages, heartbeats are omitted and only the latest messages are drawn. */
+const MAX_ARROWS = 40
+
+/** Draws the steps and messages on one lane per server, with time running from left to right. */
+export function SequenceDiagram({ data: { steps, servers, messages, problem } }: { data: ReportData }) {
+  const from = steps[0]?.at ?? problem.at
+  const to = Math.max(problem.at, from + 1)
+  const margin = (to - from) / 20
+  const xOf = (time: number) =>
+    LABEL_WIDTH_PX + ((time - from + margin) / (to - from + 2 * margin)) * (DIAGRAM_WIDTH_PX - LABEL_WIDTH_PX)
+  const yOf = (server: number) => MARGIN_PX + LANE_HEIGHT_PX * (server - 1)
+  const between = messages.filter(({ sentAt, endsAt }) => sentAt >= from && endsAt <= to)
+  const shown =
+    between.length > MAX_ARROWS ? between.filter(({ routine }) => !routine).slice(-MAX_ARROWS) : between
+  const height = yOf(servers.length) + MARGIN_PX
+  return (
+    <svg
+      viewBox={`0 0 ${DIAGRAM_WIDTH_PX} ${height}`}
+      role="img"
+      aria-label="The steps below, on a line for each server"
+    >
+      {servers.map(({ id }) => (
+        <g key={id}>
+          <text x={0} y={yOf(id) + 5}>
+            {formatServerName(id)}
+          </text>
+          <line className="lane" x1={LABEL_WIDTH_PX} x2={DIAGRAM_WIDTH_PX} y1={yOf(id)} y2={yOf(id)} />
+        </g>
+      ))}
+      {shown.map((message) => (
+        <Arrow key={message.serial} message={message} xOf={xOf} yOf={yOf} />
+      ))}
+      {steps.map(({ event, at, line }, i) =>
+        line?.server == null ? null : (
+          <g key={event} className={event === problem.events - 1 ? 'wrong' : 'step'}>
+            <circle cx={xOf(at)} cy={yOf(line.server)} r={11} />
+            <text x={xOf(at)} y={yOf(line.server) + 5}>
+              {i + 1}
+            </text>
+          </g>
+        ),
+      )}
+    </svg>
+  )
+}
+
+interface ArrowProps {
+  readonly message: MessageRecord
+  readonly xOf: (time: number) => number
+  readonly yOf: (server: number) => number
+}
+
+/** Draws a message, or only its known half if the trace lacks its send or receive line. */
+function Arrow({ message, xOf, yOf }: ArrowProps) {
+  const { from, to, sentAt, endsAt, kind, unseen } = message
+  const half = (yOf(from) + yOf(to)) / 2
+  return (
+    <line
+      className={unseen === undefined ? 'message' : 'message unobserved'}
+      x1={xOf(sentAt)}
+      y1={unseen === 'sending' ? half : yOf(from)}
+      x2={xOf(endsAt)}
+      y2={unseen === 'arrival' ? half : yOf(to)}
+    >
+      <title>{formatMessageTitle(kind)}</title>
+    </line>
+  )
+}

@@ -1,0 +1,169 @@
+import { nodeIndexToServerId } from '../../../analysis/trace/checks/recorded-cluster.ts'
+import { deriveReplayFacts } from '../../../analysis/trace/replay/facts.ts'
+import { toPeerMessage } from '../../../analysis/trace/replay/peer-message.ts'
+import type { TraceReplay } from '../../../analysis/trace/replay/replay.ts'
+import type { ReplayMessage } from '../../../analysis/trace/replay/replay-messages.ts'
+import { countWhile } from '../../../core/base/count-while.ts'
+import type { Micros } from '../../../core/base/ids.ts'
+import { type FactRecord, type MessageRecord, toMessageRecord } from '../../../core/simulation/columns.ts'
+import { ARRIVAL_PROGRESS, type InFlightMessage } from '../../../core/simulation/flight.ts'
+import { factImportance } from '../../../core/simulation/notable.ts'
+import { MIN_RETAINED_RECORDS, RunRecords } from '../../../core/simulation/records.ts'
+import type { RecordSource } from '../../../engine/worker/telling.ts'
+
+/** How far the window extends before the requested position. */
+const EVENTS_BEFORE = 3000
+/** Any more, and the records at the position itself could be evicted. */
+const EVENTS_AFTER = MIN_RETAINED_RECORDS / 2
+
+/** The fact and message records of a replayed trace, built incrementally for a window around the playhead. */
+export class ReplayRecordWindow extends RunRecords implements RecordSource {
+  readonly changed = new Set<number>()
+  end: number
+  private readonly replay: TraceReplay
+  /** The serial number of the next message to record. */
+  private next: number
+
+  constructor(replay: TraceReplay, position: number) {
+    super()
+    this.replay = replay
+    this.complete = this.end = Math.max(0, position - EVENTS_BEFORE)
+    this.conditions.push(...replay.conditions)
+    this.next = countWhile(replay.messages, ({ after }) => after < this.end)
+    // Include earlier messages that are still in flight at the start of the window.
+    for (let i = Math.max(0, this.next - EVENTS_BEFORE); i < this.next; i++)
+      if ((replay.messages[i]?.arrived ?? 0) >= this.end) this.writeMessage(i)
+  }
+
+  /** Whether this window covers `position` (an event count) or can be extended to cover it. */
+  isNear(position: number): boolean {
+    return (
+      position <= this.end + EVENTS_AFTER &&
+      (this.complete === 0 || position >= this.complete + EVENTS_BEFORE / 10)
+    )
+  }
+
+  /** Extends the window past `position`. Returns false if the deadline passed first. */
+  fillAround(position: number, isPastDeadline: () => boolean): boolean {
+    const { replay } = this
+    const goal = Math.min(replay.length, position + EVENTS_AFTER / 2)
+    if (this.end >= goal) return true
+    const upTo = Math.min(replay.length, position + EVENTS_AFTER)
+    while (this.end < upTo) {
+      if (this.end % 50 === 0 && isPastDeadline()) return false
+      this.writeStep(this.end)
+      this.end++
+    }
+    this.evictOldest()
+    return true
+  }
+
+  private writeStep(step: number): void {
+    for (const fact of deriveReplayFacts(this.replay, step))
+      if (factImportance(fact) !== 'quiet') this.facts.push(toFactRecord(this.replay, step, fact))
+    while ((this.replay.messages[this.next]?.after ?? Infinity) <= step) this.writeMessage(this.next++)
+  }
+
+  private writeMessage(serial: number): void {
+    const record = replayMessageRecord(this.replay, serial)
+    if (record !== null) this.messages.push(record)
+  }
+}
+
+/** The record's cause is the event that sent the received message, or -1. */
+export const toFactRecord = (replay: TraceReplay, event: number, fact: FactRecord['fact']): FactRecord => ({
+  event,
+  at: replay.timeOf(event),
+  cause: replay.timeline.senders[event] ?? -1,
+  fact,
+})
+
+const BLOCK_SIZE = 64
+
+/** Looks up which messages of a replayed trace are in flight at a given position. */
+export class InFlightMessageIndex {
+  private readonly replay: TraceReplay
+  /** The latest end time in each block of messages, used to skip whole blocks. */
+  private readonly ends: number[] = []
+  /** The previous lookup's messages by serial number, reused to keep object identity stable. */
+  private cache = new Map<number, InFlightMessage>()
+
+  constructor(replay: TraceReplay) {
+    this.replay = replay
+    replay.messages.forEach(({ endsAt }, i) => {
+      const block = Math.floor(i / BLOCK_SIZE)
+      this.ends[block] = Math.max(this.ends[block] ?? 0, endsAt)
+    })
+  }
+
+  /**
+   * Returns the messages in flight after `eventCount` events at `time` (µs), sorted by end time. `until` is
+   * when that set next changes without an event.
+   */
+  at(
+    eventCount: number,
+    time: number,
+  ): { readonly flights: readonly InFlightMessage[]; readonly until: number } {
+    const { messages } = this.replay
+    const sent = countWhile(messages, ({ after }) => after < eventCount)
+    const known = new Map<number, InFlightMessage>()
+    let until = Number.POSITIVE_INFINITY
+    for (let block = 0; block * BLOCK_SIZE < sent; block++) {
+      if ((this.ends[block] ?? 0) < time) continue
+      for (let i = block * BLOCK_SIZE; i < Math.min(sent, (block + 1) * BLOCK_SIZE); i++) {
+        const message = messages[i] as ReplayMessage
+        if (message.arrived < 0 ? message.endsAt <= time : message.arrived < eventCount) continue
+        const changesAt =
+          message.sentAt > time ? message.sentAt : message.arrived < 0 ? message.endsAt : Infinity
+        until = Math.min(until, changesAt)
+        if (message.sentAt > time) continue
+        const flight = this.cache.get(i) ?? toInFlightMessage(this.replay, i)
+        if (flight !== null) known.set(i, flight)
+      }
+    }
+    this.cache = known
+    return { flights: [...known.values()].sort((a, b) => a.at - b.at), until }
+  }
+}
+
+/** Returns `null` for message types that the simulator does not support. */
+export function toInFlightMessage(replay: TraceReplay, serial: number): InFlightMessage | null {
+  const { from, to, said, request, sent, arrived, sentAt, endsAt, after } = replay.messages[
+    serial
+  ] as ReplayMessage
+  const message = toPeerMessage(
+    said,
+    request,
+    nodeIndexToServerId(from),
+    nodeIndexToServerId(to),
+    replay.recording.logs,
+  )
+  if (message === null) return null
+  const isUnsent = sent < 0
+  const isLost = arrived < 0
+  return {
+    at: Math.round(endsAt) as Micros,
+    name: { from: message.from, to: message.to, n: serial + 1, copy: 0 },
+    message,
+    sentAt: Math.round(sentAt) as Micros,
+    cause: after,
+    serial,
+    seq: serial,
+    copies: 0,
+    legAt: Math.round(sentAt) as Micros,
+    legFrom: isUnsent ? ARRIVAL_PROGRESS / 2 : 0,
+    arrivesAt: Math.round(isLost ? 2 * endsAt - sentAt : endsAt) as Micros,
+    lossPlace: 0,
+    lost: isLost ? 'Loss' : null,
+  }
+}
+
+/** Returns the timeline record of message number `serial`, or `null` if its type is unsupported. */
+export function replayMessageRecord(replay: TraceReplay, serial: number): MessageRecord | null {
+  const flight = toInFlightMessage(replay, serial)
+  if (flight === null) return null
+  const { sent, arrived } = replay.messages[serial] as ReplayMessage
+  const record = toMessageRecord(flight)
+  if (arrived < 0) return { ...record, lost: false, unseen: 'arrival' }
+  return sent < 0 ? { ...record, unseen: 'sending' } : record
+}

@@ -1,0 +1,72 @@
+import { expect, test } from 'vitest'
+import { TraceParser } from '../../../analysis/trace/parsing/parser.ts'
+import { TraceReplay } from '../../../analysis/trace/replay/replay.ts'
+import { InMemoryTraceWriter } from '../../../analysis/trace/testing/helpers.ts'
+import { millis, serverId } from '../../../core/base/ids.ts'
+import { validateScenario } from '../../../core/scenario/validate.ts'
+import { advanceWorldTo } from '../../../core/simulation/position.ts'
+import type { SimulationConfig } from '../../../core/simulation/script.ts'
+import {
+  atMillis,
+  createTestConfig,
+  ELECT_S1_SCRIPT,
+  putIntervention,
+} from '../../../core/simulation/testing/test-kit.ts'
+import { World } from '../../../core/simulation/world.ts'
+import { convertTraceToScenario } from './trace-to-scenario.ts'
+
+const original = createTestConfig({
+  servers: 3,
+  script: [
+    ...ELECT_S1_SCRIPT,
+    atMillis(100, putIntervention('1')),
+    atMillis(150, { kind: 'Isolate', server: 3 }),
+    atMillis(160, putIntervention('2')),
+    atMillis(300, { kind: 'Heal' }),
+    atMillis(400, { kind: 'Crash', server: 2 }),
+    atMillis(450, { kind: 'Restart', server: 2 }),
+  ],
+})
+
+function replayOf(setup: SimulationConfig): TraceReplay {
+  const world = new World(setup)
+  const writer = new InMemoryTraceWriter(world)
+  world.observer = writer
+  advanceWorldTo(world, millis(600), null)
+  writer.end()
+  const reading = new TraceParser()
+  for (const line of writer.lines) reading.take(line)
+  return new TraceReplay(reading.end())
+}
+
+test('infers the snapshot threshold', () => {
+  const { settings, script } = original
+  const compacting = createTestConfig({ settings: { ...settings, snapshotAt: 2 }, script })
+  expect(convertTraceToScenario(replayOf(compacting)).scenario.settings.snapshotAt).toBe(2)
+  expect(convertTraceToScenario(replayOf(original)).scenario.settings.snapshotAt).toBe(0)
+})
+
+test('detects membership changes', () => {
+  const change = { kind: 'ChangeMembers', add: [serverId(4)], remove: [] } as const
+  const script = [...ELECT_S1_SCRIPT, atMillis(100, change)]
+  expect(convertTraceToScenario(replayOf(createTestConfig({ script }))).changesMembers).toBe(true)
+})
+
+test('simulating the converted scenario reproduces the logs', () => {
+  const { scenario, isWhole, changesMembers } = convertTraceToScenario(replayOf(original))
+  expect({ isWhole, changesMembers }).toEqual({ isWhole: true, changesMembers: false })
+  expect(validateScenario(scenario)).toMatchObject({ ok: true })
+  const kinds = scenario.script.map(({ act }) => act.kind)
+  expect(kinds.filter((kind) => kind !== 'Cut' && kind !== 'Mend')).toEqual([
+    'TimeOut',
+    'Command',
+    'Command',
+    'Crash',
+    'Restart',
+  ])
+  const again = new World(scenario)
+  advanceWorldTo(again, millis(600), null)
+  const logs = again.hosts.map(({ server }) => server.log.buffer.map(({ command }) => command))
+  expect(logs[0]).toMatchObject([{ kind: 'NoOp' }, { kind: 'Put', value: '1' }, { kind: 'Put', value: '2' }])
+  expect(logs).toEqual([logs[0], logs[0], logs[0]])
+})

@@ -1,0 +1,134 @@
+import { Network, Scale, Scissors, Terminal, Undo2, Users } from 'lucide-react'
+import { useCallback, useMemo } from 'react'
+import { getCurrentScenario } from '../../engine/client/run/current-view.ts'
+import { ClusterStage } from '../../ui/cluster/stage/ClusterStage.tsx'
+import type { StageLayout } from '../../ui/cluster/stage/layout/stage-layout.ts'
+import { Timeline } from '../../ui/cluster/timeline/Timeline.tsx'
+import { Button } from '../../ui/components/Button.tsx'
+import { CommandButton } from '../../ui/components/CommandButton.tsx'
+import { PanelErrorBoundary } from '../../ui/errors/Area.tsx'
+import type { FeatureSlotProps } from '../../ui/extensions/registry.ts'
+import { useMediaQuery } from '../../ui/hooks/media-query.ts'
+import { useRunState } from '../../ui/hooks/run-context.ts'
+import { useOutcomeDescription, useRunComparison, useScenarioDiff } from './hooks.ts'
+import { StageDifferenceMarkers } from './StageDifferenceMarkers.tsx'
+import { keepOriginalScenario, keepWhatIfScenario } from './state/actions.ts'
+import { InterventionDragHandles, TimelineDifferenceMarkers } from './timeline-overlays.tsx'
+
+/**
+ * Shows the stage, timeline and outcome of one compared run. Side 0 is the original, and side 1 the variant.
+ */
+export function ComparisonPane({
+  side,
+  onExplore,
+}: { side: 0 | 1 } & Pick<FeatureSlotProps['comparisonView'], 'onExplore'>) {
+  const pair = useRunComparison()
+  const isOther = side === 1
+  const name = isOther ? 'What if' : 'As it is'
+  const { text, originalText } = useScenarioDiff()
+  // The breakpoint at which what-if.css stacks the two runs.
+  const isNarrow = useMediaQuery('(max-width: 640px), (max-width: 900px) and (orientation: portrait)')
+  const marks = useCallback(
+    (layout: StageLayout) => <StageDifferenceMarkers layout={layout} side={side} />,
+    [side],
+  )
+  const beside = useMemo(
+    () => ({
+      name: isOther ? 'other' : 'own',
+      label: `Cluster, ${name.toLowerCase()}`,
+      isOpen: isOther,
+      marks,
+    }),
+    [isOther, marks, name],
+  )
+  return (
+    <section className="what-if-side" aria-label={name}>
+      <header className="what-if-header">
+        <h2>{name}</h2>
+        <span className="what-if-change">{isOther ? text : originalText}</span>
+        {isOther && <InterventionToolbar />}
+        {onExplore === null ? (
+          <Button
+            small
+            className="what-if-keep"
+            aria-label={`Keep “${name}”`}
+            onClick={() => (isOther ? keepWhatIfScenario(pair) : keepOriginalScenario())}
+          >
+            Keep this
+          </Button>
+        ) : (
+          isOther && (
+            <Button
+              small
+              className="what-if-keep"
+              onClick={() => onExplore(getCurrentScenario(pair.variant))}
+            >
+              Try it yourself
+            </Button>
+          )
+        )}
+      </header>
+      <div className="what-if-stage">
+        <ClusterStage beside={beside} />
+      </div>
+      {/* Narrow screens show only the variant's timeline, which has the drag handles. */}
+      {(isOther || !isNarrow) && (
+        <div className="what-if-time">
+          <PanelErrorBoundary name="The timeline">
+            <Timeline label={`Timeline, ${name.toLowerCase()}`}>
+              <TimelineDifferenceMarkers />
+              {isOther && <InterventionDragHandles />}
+            </Timeline>
+          </PanelErrorBoundary>
+        </div>
+      )}
+      <OutcomeCaption side={side} />
+    </section>
+  )
+}
+
+/** The caption for each side until the user makes a change. */
+const PLACEHOLDERS = [
+  ['This side stays as it is.', ''],
+  ['Try something here.', 'Click a server, a message, or a tool above.'],
+] as const
+
+function OutcomeCaption({ side }: { side: 0 | 1 }) {
+  const outcome = useOutcomeDescription(side)
+  const { text } = useScenarioDiff()
+  const [first, rest] = text === '' ? PLACEHOLDERS[side] : outcome
+  return (
+    <p className="what-if-caption">
+      <b>{first}</b> {rest}
+    </p>
+  )
+}
+
+/** Buttons for undo and for cluster-wide interventions in the variant run. */
+export function InterventionToolbar() {
+  const canUndo = useRunState(({ undoable }) => undoable.length > 0)
+  return (
+    <span className="what-if-tools" role="toolbar" aria-label="Try">
+      {canUndo && (
+        <CommandButton command="page.undo" small variant="quiet" iconOnly>
+          <Undo2 aria-hidden="true" />
+        </CommandButton>
+      )}
+      <CommandButton command="tool.partition" small variant="quiet" label="Partition">
+        <Scissors aria-hidden="true" />
+      </CommandButton>
+      <CommandButton command="tool.command" small variant="quiet" label="Client command">
+        <Terminal aria-hidden="true" />
+      </CommandButton>
+      <CommandButton command="tool.members" small variant="quiet" label="Members">
+        <Users aria-hidden="true" />
+      </CommandButton>
+      <CommandButton command="dialog.settings" small variant="quiet" label="Network">
+        <Network aria-hidden="true" />
+      </CommandButton>
+      <CommandButton command="dialog.rules" small variant="quiet" label="Rules">
+        <Scale aria-hidden="true" />
+      </CommandButton>
+    </span>
+  )
+}

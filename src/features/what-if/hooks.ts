@@ -1,0 +1,126 @@
+import { createContext, useContext, useEffect, useMemo, useState } from 'react'
+import { useStore } from 'zustand'
+import { subtractScript } from '../../analysis/compare/script-diff.ts'
+import {
+  describeMinorDifference,
+  describeOriginalSettings,
+  describeWhatIfChanges,
+  formatWhatIfQuestion,
+} from '../../content/narration/what-if.ts'
+import type { Scenario } from '../../core/scenario/scenario.ts'
+import { diffSettings } from '../../core/scenario/settings/definition.ts'
+import type { ScriptItem } from '../../core/simulation/script.ts'
+import type { Settings } from '../../core/simulation/settings.ts'
+import { getThrottledRunStores } from '../../engine/client/run/paced.ts'
+import { startSimulationWorker } from '../../engine/client/workers/simulation-worker.ts'
+import type { ComparisonOptions } from '../../services/ui-state/page.ts'
+import { useRun } from '../../ui/hooks/run-context.ts'
+import { type DifferenceState, type RunComparison, startRunComparison } from './state/comparison.ts'
+import { describeComparisonOutcomes } from './state/outcome.ts'
+import { autosaveComparison } from './state/persistence.ts'
+
+export const RunComparisonContext = createContext<RunComparison | null>(null)
+
+/**
+ * Returns the active comparison.
+ * @throws Error outside a `RunComparisonContext` provider.
+ */
+export function useRunComparison(): RunComparison {
+  const pair = useContext(RunComparisonContext)
+  if (pair === null) throw new Error('nothing is compared here')
+  return pair
+}
+
+/** Subscribes to a slice of the differences between the two compared runs. */
+export function useRunDifferences<T>(selector: (compared: DifferenceState) => T): T {
+  return useStore(useRunComparison().compared, selector)
+}
+
+/** Returns the result of `selector`, reevaluated at a throttled rate whenever either run changes. */
+export function useBothRunsSelector(selector: () => string): string {
+  const { original, variant } = useRunComparison()
+  useStore(getThrottledRunStores(original).throttled, selector)
+  return useStore(getThrottledRunStores(variant).throttled, selector)
+}
+
+/** Runs a comparison for as long as the component is mounted. Returns `null` until it has started. */
+export function useStartRunComparison(whatIf: ComparisonOptions): RunComparison | null {
+  const own = useRun()
+  const [pair, setPair] = useState<RunComparison | null>(null)
+  useEffect(() => {
+    const started = startRunComparison(own, whatIf, startSimulationWorker)
+    const stop = autosaveComparison(started, whatIf)
+    setPair(started)
+    return () => {
+      setPair(null)
+      stop()
+      started.close()
+    }
+  }, [own, whatIf])
+  return pair
+}
+
+/** Returns `[headline, detail]` for the outcome of one run up to the playhead. */
+export function useOutcomeDescription(side: 0 | 1): readonly [string, string] {
+  const { original, variant } = useRunComparison()
+  const lags = useRunDifferences((compared) => compared.lags)
+  const divergedAt = useRunDifferences(({ times }) => times[0])
+  const details = useRunDifferences(({ now }) => describeMinorDifference(now))
+  const text = useBothRunsSelector(() => {
+    const both = describeComparisonOutcomes(original, variant, divergedAt, lags)
+    const [first, rest] = both[side]
+    const isAlike =
+      divergedAt !== undefined && divergedAt <= original.player.now && both[0].join() === both[1].join()
+    return [first, isAlike && rest === '' ? details : rest].join('|')
+  })
+  const [first = '', rest = ''] = text.split('|')
+  return [first, rest]
+}
+
+interface DiffDescription {
+  /** For example, "What if S1 crashes?" */
+  readonly question: string
+  /** For example, "S1 crashes at 300.0 ms". Empty if nothing has changed. */
+  readonly text: string
+  /** The original values of the changed settings, such as "PreVote off". */
+  readonly originalText: string
+  /** The script items that only the variant has. */
+  readonly interventions: readonly ScriptItem[]
+}
+
+/** Describes how the variant scenario differs from the original. */
+export function useScenarioDiff(): DiffDescription {
+  const { original, variant } = useRunComparison()
+  const here = useStore(original.state, ({ scenario }) => scenario)
+  const there = useStore(variant.state, ({ scenario }) => scenario)
+  return useMemo(() => {
+    const change = diffScenarios(here, there)
+    return {
+      question: formatWhatIfQuestion(change),
+      text: describeWhatIfChanges(change),
+      were: describeOriginalSettings(change.were),
+      acts: change.added,
+    }
+  }, [here, there])
+}
+
+/**
+ * How a variant scenario differs from the original. `added` and `left` are the added and removed script
+ * items.
+ */
+export interface ScenarioDiff {
+  readonly added: readonly ScriptItem[]
+  readonly left: readonly ScriptItem[]
+  /** The variant's values for the initial settings that differ. */
+  readonly settings: Partial<Settings>
+  /** The original's values for the same settings. */
+  readonly were: Partial<Settings>
+}
+
+/** Returns the script items and initial settings in which two scenarios differ. */
+export const diffScenarios = (own: Scenario, other: Scenario): ScenarioDiff => ({
+  added: subtractScript(other, own),
+  left: subtractScript(own, other),
+  settings: diffSettings(own.settings, other.settings),
+  were: diffSettings(other.settings, own.settings),
+})

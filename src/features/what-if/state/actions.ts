@@ -1,0 +1,74 @@
+import type { Draft } from 'immer'
+import { rescheduleScriptItem, subtractScript } from '../../../analysis/compare/script-diff.ts'
+import type { Micros } from '../../../core/base/ids.ts'
+import type { Scenario } from '../../../core/scenario/scenario.ts'
+import type { ScriptItem } from '../../../core/simulation/script.ts'
+import { type Run, toSeekPosition } from '../../../engine/client/run/run.ts'
+import { editScenario, undoEdit } from '../../../services/actions/edit.ts'
+import { pausePlayback, seekToTime, stepByEvent } from '../../../services/actions/navigate.ts'
+import { setSelection } from '../../../services/selection/selection.ts'
+import { endComparison, showToast } from '../../../services/ui-state/page.ts'
+import type { RunComparison } from './comparison.ts'
+
+/** Ends the comparison and restores the position and selection from when it started. */
+export function cancelComparison({ original, begun }: RunComparison): void {
+  pausePlayback(original)
+  setSelection(original, begun.selection)
+  endComparison()
+  void original.player.seek(toSeekPosition(begun))
+}
+
+/** Ends the comparison, keeping the original scenario and the current position. */
+export const keepOriginalScenario = (): void => endComparison()
+
+/** Ends the comparison and replaces the original scenario with the variant, as one undoable edit. */
+export function keepWhatIfScenario({ original, variant }: RunComparison): void {
+  const { frame } = original.state.getState()
+  const { frame: there, scenario } = variant.state.getState()
+  if (frame === null || there === null) return
+  const { name, seed, servers, settings, initial, script } = scenario
+  const divergesAt = subtractScript(scenario, original.state.getState().scenario)[0]?.at ?? 0
+  editScenario(
+    original,
+    original.player.currentPosition(frame),
+    variant.player.currentPosition(there),
+    (draft: Draft<Scenario>) => {
+      Object.assign(draft, { name, seed, servers, settings, initial, script })
+      // Tour steps after the divergence describe a history that no longer happens.
+      draft.stops = draft.stops.filter(({ at }) => at < divergesAt)
+    },
+  )
+  endComparison()
+  showToast('“What if” is your scenario now.', 'plain', { label: 'Undo', run: () => undoEdit(original) })
+}
+
+/** Pauses and seeks to the next (1) or previous (-1) event in either run. */
+export function stepBothRuns({ original, variant }: RunComparison, by: 1 | -1): void {
+  const [here, there] = [original.state.getState().frame, variant.state.getState().frame]
+  if (here === null || there === null) return
+  pausePlayback(original)
+  if (by === 1) return there.until < here.until ? seekToTime(original, there.until) : stepByEvent(original, 1)
+  return there.at > here.at ? seekToTime(original, there.at - 1) : stepByEvent(original, -1)
+}
+
+/** Pauses both runs and seeks to the simulated time `at` (µs). */
+export function seekToDifference({ original }: RunComparison, at: number): void {
+  pausePlayback(original)
+  seekToTime(original, at)
+}
+
+/** Moves a script item to time `at`. With `coalesce`, the move joins the previous undo step. */
+export function rescheduleIntervention(run: Run, item: ScriptItem, at: Micros, coalesce: boolean): void {
+  const { scenario, frame } = run.state.getState()
+  if (frame === null || at === item.at || !scenario.script.includes(item)) return
+  const here = run.player.currentPosition(frame)
+  const script = rescheduleScriptItem(scenario.script, item, at)
+  editScenario(
+    run,
+    here,
+    here,
+    (draft) => void Object.assign(draft, { script }),
+    { ...here, skip: null },
+    coalesce,
+  )
+}

@@ -1,0 +1,240 @@
+import { afterEach, expect, test } from 'vitest'
+import { compareRunsUntil } from '../../../analysis/compare/run-diff.ts'
+import { SCENARIO_LIBRARY } from '../../../content/library/library.ts'
+import { millis, serverId } from '../../../core/base/ids.ts'
+import { listVoters } from '../../../core/raft/configuration.ts'
+import { entriesBetween, firstIndex, lastIndex } from '../../../core/raft/log.ts'
+import { currentConfiguration } from '../../../core/raft/server.ts'
+import type { Scenario } from '../../../core/scenario/scenario.ts'
+import { DEFAULT_SCENARIO } from '../../../core/scenario/scenario.ts'
+import type { ScriptItem } from '../../../core/simulation/script.ts'
+import { atMillis, ELECT_S1_SCRIPT } from '../../../core/simulation/testing/test-kit.ts'
+import { World } from '../../../core/simulation/world.ts'
+import { Run } from '../../../engine/client/run/run.ts'
+import type { RunState } from '../../../engine/client/run/state.ts'
+import { ManualWorkerPort } from '../../../engine/worker/testing/test-port.ts'
+import { undoEdit } from '../../../services/actions/edit.ts'
+import { seekToTime, togglePlayback } from '../../../services/actions/navigate.ts'
+import { activeComparison, endComparison } from '../../../services/ui-state/page.ts'
+import { keepWhatIfScenario } from './actions.ts'
+import { hasRunEnded, type RunComparison, startRunComparison } from './comparison.ts'
+import { describeComparisonOutcomes } from './outcome.ts'
+
+const AT = millis(150)
+const ticks = new Map<number, (time: number) => void>()
+let [clock, frames] = [0, 0]
+globalThis.requestAnimationFrame = (tick) => {
+  ticks.set(++frames, tick)
+  return frames
+}
+globalThis.cancelAnimationFrame = (id) => void ticks.delete(id)
+
+const ports: ManualWorkerPort[] = []
+const port = () => {
+  const made = new ManualWorkerPort()
+  ports.push(made)
+  return made
+}
+
+/** Runs animation frames and answers worker requests until the runs are idle. */
+async function settle(): Promise<void> {
+  for (let i = 0; i < 6; i++) {
+    clock += 16
+    const now = [...ticks.values()]
+    ticks.clear()
+    for (const tick of now) tick(clock)
+    for (const one of ports) await one.respondToAll()
+  }
+}
+
+async function runOf(scenario: Scenario): Promise<Run> {
+  const run = new Run({ ...scenario, view: { ...scenario.view, at: AT, skip: null } })
+  run.state.setState({ playing: false })
+  run.player.start()
+  run.start(port)
+  await settle()
+  return run
+}
+
+async function hashOf(run: Run, ms: number): Promise<unknown> {
+  let hash: unknown = 'later'
+  while (hash === 'later') {
+    const asked = run.request({ kind: 'hash', position: { kind: 'time', at: millis(ms), skip: null } })
+    for (const one of ports) await one.respondToAll()
+    hash = (await asked)?.hash
+  }
+  return hash
+}
+
+let open: RunComparison | null = null
+afterEach(() => {
+  open?.close()
+  open?.original.close()
+  open = null
+  ports.length = 0
+  ticks.clear()
+  endComparison()
+})
+
+async function pairOf(scenario: Scenario): Promise<RunComparison> {
+  const own = await runOf(scenario)
+  open = startRunComparison(own, { act: { kind: 'Isolate', server: serverId(1) } }, port)
+  await settle()
+  return open
+}
+
+// Twenty scenarios, from all chapters.
+const placeOf = (i: number) => Math.floor((i * 20) / SCENARIO_LIBRARY.length)
+const SCENARIOS = SCENARIO_LIBRARY.filter((_, i) => placeOf(i) !== placeOf(i - 1))
+
+test.for(SCENARIOS.map(({ id, scenario }) => [id, scenario] as const))(
+  'a comparison does not affect the original run of %s',
+  async ([, scenario]) => {
+    const alone = await runOf(scenario)
+    const hashes = [await hashOf(alone, 700), await hashOf(alone, 1000)]
+    alone.close()
+    const { original, variant } = await pairOf(scenario)
+    expect(original.state.getState().scenario.script).toEqual(scenario.script)
+    expect(variant.state.getState().scenario.script).toHaveLength(scenario.script.length + 1)
+    seekToTime(original, millis(1000))
+    await settle()
+    expect(variant.player.now).toBe(original.player.now)
+    expect([await hashOf(original, 700), await hashOf(original, 1000)]).toEqual(hashes)
+  },
+)
+
+/** Serializes the Figure 2 state and the network at `ms`, so that equal state gives equal strings. */
+function statesAt({ scenario }: RunState, ms: number) {
+  const world = new World(scenario)
+  while (world.nextAt() <= millis(ms) && world.advance());
+  const { hosts, network } = world
+  const servers = hosts.map(({ server, up, paused }) => {
+    const { role, currentTerm, votedFor, commitIndex, lastApplied, electionDue, snapshot } = server
+    // A follower's leftover leader state is irrelevant.
+    const peers = role === 'follower' ? [] : server.peers
+    const known = peers.map(({ id, nextIndex, matchIndex, vote }) => [id, nextIndex, matchIndex, vote])
+    const state = [role, currentTerm, votedFor, commitIndex, lastApplied, up && electionDue, known]
+    const members = listVoters(currentConfiguration(server))
+    return JSON.stringify([up, paused, state, members, snapshot?.lastIncludedIndex])
+  })
+  const logs = hosts.map(({ server: { log } }) =>
+    entriesBetween(log, firstIndex(log), lastIndex(log)).map(({ term, command }) =>
+      JSON.stringify([term, command]),
+    ),
+  )
+  const flights = network.flights.all().map(({ name, message, sentAt, at }) => ({
+    name,
+    text: JSON.stringify([{ ...message, rpcId: 0 }, sentAt, at]),
+  }))
+  const cuts = world.ids().flatMap((a) =>
+    world
+      .ids()
+      .filter((b) => network.isCut(a, b))
+      .map((b) => `${a}>${b}`),
+  )
+  return { servers, logs, flights, cuts }
+}
+
+test.for(SCENARIOS.map(({ id, scenario }) => [id, scenario] as const))(
+  'the differences marked in %s are exactly the differences in state',
+  async ([, scenario]) => {
+    const { original, variant, compared } = await pairOf(scenario)
+    for (const ms of [150, 170, 400, 1000]) {
+      seekToTime(original, millis(ms))
+      await settle()
+      // The UI ends a run at a safety violation, whereas a bare World continues.
+      if (hasRunEnded(original) || hasRunEnded(variant)) continue
+      const [a, b] = [statesAt(original.state.getState(), ms), statesAt(variant.state.getState(), ms)]
+      const { servers, entries, messages, links } = compared.getState().now
+      const ids = (a.servers.length > b.servers.length ? a : b).servers.map((_, i) => i + 1)
+      expect(servers.map(({ server }) => server)).toEqual(
+        ids.filter((id) => a.servers[id - 1] !== b.servers[id - 1]),
+      )
+      const firstShown = Math.max(
+        ...[original, variant].map(({ state }) => state.getState().frame?.firstLogIndex ?? 1),
+      )
+      expect(entries.map(({ server, index }) => `${server}/${index}`)).toEqual(
+        ids.flatMap((id) => {
+          const [here = [], there = []] = [a.logs[id - 1], b.logs[id - 1]]
+          const longer = here.length > there.length ? here : there
+          return longer.flatMap((_, i) =>
+            i + 1 >= firstShown && here[i] !== there[i] ? [`${id}/${i + 1}`] : [],
+          )
+        }),
+      )
+      const alone = (these: typeof a, others: typeof b) =>
+        these.flights
+          .filter(({ text }) => !others.flights.some((one) => one.text === text))
+          .map(({ name }) => JSON.stringify(name))
+          .sort()
+      const marked = messages.map((names) => names.map((name) => JSON.stringify(name)).sort())
+      expect(marked).toEqual([alone(a, b), alone(b, a)])
+      const cutApart = [...a.cuts, ...b.cuts].filter((cut) => a.cuts.includes(cut) !== b.cuts.includes(cut))
+      const sorted = cutApart.map((cut) => cut.split('>').sort().join())
+      expect(links.map(String).sort()).toEqual([...new Set(sorted)].sort())
+    }
+  },
+)
+
+test('when one run ends, the clock keeps running for the other', async () => {
+  const ends = SCENARIO_LIBRARY.find(({ id }) => id === 'lost-vote')?.scenario as Scenario
+  const goesOn = SCENARIO_LIBRARY.find(({ id }) => id === 'kept-vote')?.scenario as Scenario
+  const own = await runOf(ends)
+  open = startRunComparison(own, { scenario: goesOn }, port)
+  await settle()
+  seekToTime(own, millis(400))
+  await settle()
+  expect(own.state.getState().frame?.end?.at).toBeLessThan(millis(300))
+  expect([own.player.now, open.variant.player.now]).toEqual([millis(400), millis(400)])
+  togglePlayback(own)
+  await settle()
+  await settle()
+  expect(own.state.getState().playing).toBe(true)
+  expect(own.player.now).toBeGreaterThan(millis(400))
+  expect(open.variant.player.now).toBe(own.player.now)
+})
+
+test('keeping the variant is a single undoable edit', async () => {
+  const { scenario } = SCENARIO_LIBRARY.find(({ id }) => id === 'first-election') ?? { scenario: null }
+  const pair = await pairOf(scenario as Scenario)
+  const { original, variant } = pair
+  const before = original.state.getState().scenario
+  keepWhatIfScenario(pair)
+  await settle()
+  expect(original.state.getState().scenario.script).toEqual(variant.state.getState().scenario.script)
+  expect(activeComparison()).toBeNull()
+  undoEdit(original)
+  expect(original.state.getState().scenario).toEqual(before)
+})
+
+/** Every pair of outcomes shown during the first election, with and without `changes`. */
+async function outcomesWith(seed: number, ...changes: ScriptItem[]): Promise<string[]> {
+  const original = { ...DEFAULT_SCENARIO, seed, script: ELECT_S1_SCRIPT }
+  const changed = { ...original, script: [...ELECT_S1_SCRIPT, ...changes] }
+  const { times, lags } = compareRunsUntil(original, changed, millis(500))
+  const [own, other] = [await runOf(original), await runOf(changed)]
+  const shown = new Set<string>()
+  for (let ms = 3; ms < 120; ms++) {
+    for (const run of [own, other]) seekToTime(run, millis(ms))
+    await settle()
+    shown.add(describeComparisonOutcomes(own, other, times[0], lags).flat().join(' '))
+  }
+  own.close()
+  other.close()
+  return [...shown]
+}
+
+test.each([1, 2])('one lost vote request changes only the timing (seed %i)', async (seed) => {
+  const shown: string[] = []
+  for (const to of [2, 3, 4, 5])
+    shown.push(
+      ...(await outcomesWith(seed, atMillis(2, { kind: 'Drop', message: { from: 1, to, n: 1, copy: 0 } }))),
+    )
+  expect(shown).toContainEqual(expect.stringMatching(/same, ([\d.]+ ms) earlier.* same, \1 later/))
+  expect(shown.filter((text) => /entr(y|ies)|is (still )?in term/.test(text))).toEqual([])
+})
+
+test('a commit that one run never reaches is a different outcome', async () => {
+  const shown = await outcomesWith(DEFAULT_SCENARIO.seed, atMillis(42, { kind: 'Isolate', server: 1 }))
+  expect(shown.at(-1)).toMatch(/One entry is committed.*No entries are committed/)
+})

@@ -1,0 +1,226 @@
+import { createStore, type StoreApi } from 'zustand/vanilla'
+import type { RunDifferences } from '../../../analysis/compare/run-diff.ts'
+import { type ClusterStateDiff, diffClusterStates } from '../../../analysis/compare/state-diff.ts'
+import type { Micros } from '../../../core/base/ids.ts'
+import type { ScenarioViewState } from '../../../core/scenario/scenario.ts'
+import { getViewStateToSave } from '../../../engine/client/run/current-view.ts'
+import type { ExternalClock } from '../../../engine/client/run/player.ts'
+import { Run, toSeekPosition } from '../../../engine/client/run/run.ts'
+import type { RunState } from '../../../engine/client/run/state.ts'
+import type { FrameSourcePort } from '../../../engine/client/workers/simulation-worker.ts'
+import type { Frame } from '../../../engine/protocol/protocol.ts'
+import { addIntervention } from '../../../services/actions/edit.ts'
+import { pausePlayback, setPlaying } from '../../../services/actions/navigate.ts'
+import { serializeScenarioCompact } from '../../../services/persistence/shelf.ts'
+import { setSelection } from '../../../services/selection/selection.ts'
+import { type ComparisonOptions, endComparison } from '../../../services/ui-state/page.ts'
+
+/** Two runs on a shared clock: the user's original, and a variant with the what-if changes. */
+export interface RunComparison {
+  readonly original: Run
+  readonly variant: Run
+  readonly compared: StoreApi<DifferenceState>
+  /** The position and selection when the comparison started. */
+  readonly begun: ScenarioViewState
+  /** The variant's scenario before any edits, serialized on one line. */
+  readonly opened: string
+  close(): void
+}
+
+/**
+ * Starts a variant run that follows the clock of `original`, and applies the what-if change. The caller must
+ * close it.
+ */
+export function startRunComparison(
+  original: Run,
+  whatIf: ComparisonOptions,
+  makePort: () => FrameSourcePort,
+): RunComparison {
+  const view = getViewStateToSave(original)
+  // The panes are small, so a selection's popover would cover other servers.
+  setSelection(original, null)
+  const { scenario, frame, playing, slowdown } = original.state.getState()
+  const first = { ...(whatIf.scenario ?? scenario), stops: [], view }
+  const variant = new Run(first)
+  const { opened, edits, begun } = whatIf.before ?? {
+    opened: serializeScenarioCompact(first),
+    edits: null,
+    begun: view,
+  }
+  if (edits !== null) void variant.open(edits.scenario, edits)
+  variant.keepsLaterInterventions = true
+  // Show the original's frame until the variant's worker responds.
+  const isSeen = frame !== null && edits === null && original.isCurrentFrame(frame)
+  variant.state.setState({ playing, slowdown, ...(isSeen && { frame: { ...frame, epoch: 0 } }) })
+  variant.player.follow(sharedClock(original, variant))
+  if (whatIf.act !== undefined) addIntervention(variant, whatIf.act)
+  variant.player.start()
+  variant.start(makePort)
+  const { compared, stop } = trackRunDifferences(original, variant)
+  const cleanups = [
+    stop,
+    original.player.playUntilEndOf(variant.player),
+    syncState(original, variant),
+    syncState(variant, original),
+    pauseOnViolation(original, variant),
+    endOnEdit(original),
+  ]
+  // After a reload, a lesson opens at its step, so seek to the saved position.
+  if (edits !== null && edits.scenario.view.at !== view.at)
+    void original.player.seek(toSeekPosition(edits.scenario.view))
+  if (whatIf.plays === true) setPlaying(original, true)
+  if (whatIf.until !== undefined)
+    void original.player.playTo(positionAt(whatIf.until), playbackDurationMs(whatIf.until - view.at))
+  return {
+    original,
+    variant,
+    compared,
+    begun,
+    opened,
+    close() {
+      for (const stop of cleanups) stop()
+      variant.close()
+    },
+  }
+}
+
+/** Whether the run's current frame is the end of its simulation. */
+export const hasRunEnded = ({ state }: Run): boolean => (state.getState().frame?.end ?? null) !== null
+
+const positionAt = (at: Micros) => ({ kind: 'time', at, skip: null }) as const
+
+/** Returns a wall-clock duration for playing `micros` of simulated time, slow enough to follow each message. */
+const playbackDurationMs = (micros: number): number => Math.max(3000, Math.min(15_000, micros / 20))
+
+function sharedClock(original: Run, variant: Run): ExternalClock {
+  return {
+    getTime() {
+      const { now } = original.player
+      const { frame, positionAfterEdit } = original.state.getState()
+      // The frame is stale while another scenario is loading.
+      if (frame === null || !original.isCurrentFrame(frame))
+        return { now: positionAfterEdit.at, skip: positionAfterEdit.skip }
+      const { at, skip } = original.player.currentPosition(frame)
+      // Each extra intervention at this exact time adds one event to the variant.
+      return {
+        now,
+        skip:
+          skip === null
+            ? null
+            : skip + Math.max(0, countInterventionsAt(variant, at) - countInterventionsAt(original, at)),
+      }
+    },
+    seek: (position) =>
+      original.player.seek(
+        position.kind === 'time'
+          ? position
+          : { kind: 'time', at: timeOf(variant, position.events), skip: null },
+      ),
+  }
+}
+
+const countInterventionsAt = ({ state }: Run, at: number): number =>
+  state.getState().scenario.script.filter((item) => item.at === at).length
+
+/** Returns the time of the last recorded message or fact among the first `events` events. */
+function timeOf({ records }: Run, events: number) {
+  const message = records.messages.findLast(({ event }) => event < events)
+  const fact = records.facts.findLast(({ event }) => event < events)
+  const isLater = (message?.event ?? -1) > (fact?.event ?? -1)
+  return (isLater ? message?.sentAt : fact?.at) ?? (0 as never)
+}
+
+const SHARED_KEYS = ['playing', 'slowdown', 'selection'] as const satisfies readonly (keyof RunState)[]
+
+/**
+ * Copies changes of playback state and selection from one run to the other. Returns an unsubscribe function.
+ */
+function syncState(from: Run, to: Run): () => void {
+  return from.state.subscribe((state, before) => {
+    const there = to.state.getState()
+    const changed = SHARED_KEYS.filter((key) => state[key] !== before[key] && state[key] !== there[key])
+    if (changed.length > 0) to.state.setState(Object.fromEntries(changed.map((key) => [key, state[key]])))
+  })
+}
+
+/** Pauses the shared clock when the variant violates a safety property. */
+const pauseOnViolation = (original: Run, variant: Run): (() => void) =>
+  variant.state.subscribe(({ frame, playing }, before) => {
+    const stops = before.frame?.safety.stops.length ?? 0
+    if (playing && frame !== null && frame.epoch === before.frame?.epoch && frame.safety.stops.length > stops)
+      pausePlayback(original)
+  })
+
+/** Ends the comparison when the original scenario is edited or replaced. */
+const endOnEdit = (original: Run): (() => void) =>
+  original.state.subscribe(({ steps }, before) => {
+    if (steps !== before.steps) endComparison()
+  })
+
+/** The differences found so far between two runs. */
+export interface DifferenceState extends RunDifferences {
+  /** The differences at the playhead. */
+  readonly now: ClusterStateDiff
+  /** The simulated time (µs) up to which the runs have been compared, or -1 before the first search. */
+  readonly until: number
+}
+
+const NO_DIFFERENCE: ClusterStateDiff = { servers: [], entries: [], messages: [[], []], links: [] }
+
+/** How far beyond the playhead to search for differences. */
+const LOOKAHEAD_MICROS = 2_000_000
+/** Limits how often the search reruns, for example while an intervention is dragged. */
+const SEARCH_INTERVAL_MS = 150
+
+/** Continuously compares two runs. Returns a store with the results, and a function that stops comparing. */
+export function trackRunDifferences(
+  own: Run,
+  other: Run,
+): { compared: StoreApi<DifferenceState>; stop: () => void } {
+  const compared = createStore<DifferenceState>()(() => ({
+    now: NO_DIFFERENCE,
+    times: [],
+    lags: [],
+    until: -1,
+  }))
+  let shown: readonly [Frame, Frame] | null = null
+  let key = ''
+  const compareFrames = () => {
+    const [a, b] = [own.state.getState().frame, other.state.getState().frame]
+    if (a === null || b === null || (a === shown?.[0] && b === shown[1])) return
+    // The two runs' frames arrive independently, so wait until both are at the playhead.
+    if (!isAtPlayhead(own, a) || !isAtPlayhead(other, b)) return
+    shown = [a, b]
+    const now = diffClusterStates(a, b)
+    const next = JSON.stringify(now)
+    if (next !== key) compared.setState({ now })
+    key = next
+  }
+  let searched: unknown
+  let isSearching = false
+  const search = async () => {
+    const { scenario } = other.state.getState()
+    const { until } = compared.getState()
+    if (isSearching || (scenario === searched && own.player.now + LOOKAHEAD_MICROS / 2 < until)) return
+    isSearching = true
+    searched = scenario
+    const upTo = Math.floor(own.player.now + LOOKAHEAD_MICROS) as Micros
+    const { seed, servers, settings, initial, script } = own.state.getState().scenario
+    const from = { seed, servers, settings, initial, script }
+    const found = await other.request({ kind: 'differences', from, until: upTo })
+    isSearching = false
+    if (found !== null) compared.setState({ ...found, until: upTo })
+  }
+  const unsubscribe = other.player.onTick(compareFrames)
+  const timer = setInterval(() => void search(), SEARCH_INTERVAL_MS)
+  return {
+    compared,
+    stop() {
+      unsubscribe()
+      clearInterval(timer)
+    },
+  }
+}
+
+const isAtPlayhead = (run: Run, { at, until }: Frame): boolean =>
+  run.player.seekTarget === null && at <= run.player.now && (run.player.now < until || run.player.now === at)

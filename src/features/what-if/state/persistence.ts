@@ -1,0 +1,120 @@
+import { encodeScenarioLink, fitsShareUrlLimit } from '../../../core/scenario/link.ts'
+import type { ScenarioViewState } from '../../../core/scenario/scenario.ts'
+import { getCurrentScenario, getViewStateToSave } from '../../../engine/client/run/current-view.ts'
+import { pausePlayback } from '../../../services/actions/navigate.ts'
+import { parseEditJournal } from '../../../services/persistence/journal.ts'
+import { serializeEditJournal } from '../../../services/persistence/shelf.ts'
+import {
+  COMPARISON_STORAGE_KEY,
+  currentPageFragment,
+  safeSessionStorage,
+} from '../../../services/persistence/tab.ts'
+import {
+  currentFragment,
+  getHistoryEntryScenarioId,
+  replaceFragment,
+  toAbsoluteUrl,
+} from '../../../services/routing/navigation.ts'
+import { COMPARISON_SEPARATOR } from '../../../services/routing/routes.ts'
+import { copyTextToClipboard, createShareLink } from '../../../services/sharing/share.ts'
+import {
+  type ComparisonOptions,
+  showToast,
+  startComparison,
+  uiStore,
+} from '../../../services/ui-state/page.ts'
+import type { RunComparison } from './comparison.ts'
+
+interface SavedComparison {
+  readonly place: string
+  readonly journal: string
+  readonly view: ScenarioViewState
+  readonly begun: ScenarioViewState
+  readonly title?: string | undefined
+}
+
+/** Identifies the open scenario and route. A lesson's route includes its step. */
+const currentLocationKey = (): string => `${getHistoryEntryScenarioId()} ${currentPageFragment()}`
+
+/**
+ * Saves the comparison and its undo history in session storage, to survive a reload. Returns a cleanup
+ * function.
+ */
+export function autosaveComparison(
+  { variant, opened, begun }: RunComparison,
+  { title }: ComparisonOptions,
+): () => void {
+  const save = () => {
+    const journal = serializeEditJournal(opened, variant.state.getState().steps)
+    const now: SavedComparison = {
+      place: currentLocationKey(),
+      journal,
+      view: getViewStateToSave(variant),
+      begun,
+      title,
+    }
+    safeSessionStorage.set(COMPARISON_STORAGE_KEY, JSON.stringify(now))
+  }
+  save()
+  const cleanups = [
+    variant.state.subscribe(({ steps }, before) => {
+      if (steps !== before.steps) save()
+    }),
+    uiStore.subscribe(({ mode }) => {
+      if (mode.comparison === null) clearSavedComparison()
+    }),
+  ]
+  addEventListener('pagehide', save)
+  return () => {
+    for (const stop of cleanups) stop()
+    removeEventListener('pagehide', save)
+  }
+}
+
+/** Removes the comparison from session storage and from the URL. */
+function clearSavedComparison(): void {
+  safeSessionStorage.remove(COMPARISON_STORAGE_KEY)
+  const [own = '', other] = currentFragment().split(COMPARISON_SEPARATOR)
+  if (other !== undefined) replaceFragment(own)
+}
+
+/** Reopens the comparison that was saved for this scenario and route. Returns false if there is none. */
+export function restoreComparison(): boolean {
+  const saved = readSavedComparison()
+  if (saved === null) return false
+  const { place, journal, view, begun, title } = saved
+  const read = parseEditJournal(journal, view)
+  if (place !== currentLocationKey() || !read.ok) return false
+  const [opened = ''] = journal.split('\n', 1)
+  startComparison({ ...(title !== undefined && { title }), before: { opened, edits: read.edits, begun } })
+  return true
+}
+
+function readSavedComparison(): SavedComparison | null {
+  try {
+    const found = JSON.parse(safeSessionStorage.get(COMPARISON_STORAGE_KEY) ?? 'null')
+    return typeof found?.journal === 'string' && Number.isFinite(found.begun?.at) ? found : null
+  } catch {
+    return null
+  }
+}
+
+/** Copies a link that opens both runs at the playhead. If copying fails, puts the link in the address bar. */
+export async function copyComparisonLink(pair: RunComparison): Promise<void> {
+  const address = createComparisonLink(pair)
+  if (await copyTextToClipboard(address)) return showToast('Link to both copied')
+  replaceFragment(new URL(await address).hash)
+  showToast('This browser does not let the page copy. The link stands in the address bar.', 'bad')
+}
+
+async function createComparisonLink({ original, variant }: RunComparison): Promise<string> {
+  pausePlayback(original)
+  const { url } = await createShareLink(original)
+  const { view, ...scenario } = getCurrentScenario(variant)
+  const link = await encodeScenarioLink({ ...scenario, view: { ...view, selection: null } }, null)
+  const both = url + COMPARISON_SEPARATOR + link.slice(1)
+  if (fitsShareUrlLimit(both)) return both
+  // Too long: drop the tour, whose text can be larger than the script.
+  const bare = await encodeScenarioLink({ ...getCurrentScenario(original), stops: [] }, null)
+  return toAbsoluteUrl(bare) + COMPARISON_SEPARATOR + link.slice(1)
+}
