@@ -1,3 +1,5 @@
+// The requests that the main thread sends to a simulation or trace worker, and the frames that it gets back.
+
 import type { ClusterAnswer, ClusterQuestion } from '../../analysis/ask/ask.ts'
 import type { ElectionForecast } from '../../analysis/ask/elections.ts'
 import type { RunDifferences } from '../../analysis/compare/run-diff.ts'
@@ -24,7 +26,7 @@ export type { LandmarkKind as Landmark, RunPosition as Position }
  * `event` is a zero-based index; `events` is the number of events that have been processed.
  */
 export interface FrameSource {
-  /** The state at a position. `have` is the `News.number` that the page received last. */
+  /** The state at a position. `have` is the last `RecordDelta.number` that the caller received. */
   frame(request: { position: RunPosition; window: LogWindow; have: number }): Frame
   /** The position just after the next or previous landmark; `null` if there is none up to `searchedTo`. */
   find(request: { what: LandmarkKind; from: number; direction: 1 | -1 }): {
@@ -64,18 +66,21 @@ export const RECORDED_EPOCH = 0
 
 type Methods = SimulationSource & RecordedSource
 
-/** The parameters of each kind of request. */
+/** Maps each kind of worker request to its parameters. */
 export type WorkerRequestParams = { [Kind in keyof Methods]: Parameters<Methods[Kind]>[0] }
 
-/** A request: the name of a method of the source, and its parameters. */
+/** A request to a simulation or trace worker: the method name as `kind`, plus that method's parameters. */
 export type WorkerRequest = {
   [Kind in keyof Methods]: { readonly kind: Kind } & WorkerRequestParams[Kind]
 }[keyof Methods]
 
-/** The result of each kind of request. */
+/** Maps each kind of worker request to its result. */
 export type WorkerResponseMap = { [Kind in keyof Methods]: Awaited<ReturnType<Methods[Kind]>> }
 
-/** A line of a trace, and who wrote it. `events` events are over behind it. Both are `null` if it says nothing about a server. */
+/**
+ * A line of a trace file, with the server that logged it and the event count after it. Both are `null` if the
+ * line is not about a server.
+ */
 export interface TraceSourceLine {
   readonly line: number
   readonly text: string
@@ -83,10 +88,12 @@ export interface TraceSourceLine {
   readonly events: number | null
 }
 
+/** A worker request with the id that its response will carry. */
 export interface RequestEnvelope {
   readonly id: number
   readonly question: WorkerRequest
 }
+/** The worker's result or error for the request with the same `id`. */
 export type ResponseEnvelope =
   | {
       readonly id: number
@@ -95,38 +102,41 @@ export type ResponseEnvelope =
     }
   /** The request is for the other kind of source. The worker remains usable. */
   | { readonly id: number; readonly kind: 'unsupported' }
-  /** The worker met a fault of its own: what it says is for the person, and for a report. */
+  /** The worker threw an exception. `message` is shown to the user. */
   | { readonly id: number; readonly kind: 'failure'; readonly message: string }
 
-/** Which part of the logs is wanted: `columns` entries from `first` on, or up to the end of the longest. */
+/**
+ * The range of log entries to include in a frame: `columns` entries starting at `first`. `'head'` follows the
+ * end of the longest log.
+ */
 export interface LogWindow {
   readonly first: LogIndex | 'head'
   readonly columns: number
 }
 
-/** Everything that is drawn of one moment. */
+/** Everything the UI needs to draw the cluster at one position in a run. */
 export interface Frame {
   readonly epoch: number
-  /** How many events are over. */
+  /** The number of events processed. */
   readonly events: number
-  /** The time asked for, or as far as one answer goes. */
+  /** The requested time, or the time simulated so far if `reached` is false. */
   readonly time: Micros
-  /** Whether this is the moment asked for, or the end of the run. If not, ask again: each answer comes nearer. */
+  /** Whether this is the requested position or the end of the run. If false, repeat the request to continue. */
   readonly reached: boolean
   /** Nothing changes before this time; Infinity if nothing ever does. */
   readonly until: Micros
-  /** How many events at exactly the last event's time are over. */
+  /** The number of events processed at exactly `at`. */
   readonly eventsNow: number
-  /** The highest index that any server ever took for committed. */
+  /** The highest commitIndex that any server has had. */
   readonly committed: LogIndex
   /** The time of the last event. */
   readonly at: Micros
-  /** How many lines of the script are over. */
+  /** The number of script items applied. */
   readonly scriptDone: number
   readonly servers: readonly ServerFrame[]
-  /** The messages whose ways end first, in that order: a crowd is not told whole. */
+  /** In-flight messages, ordered by time of arrival or loss. Truncated if there are very many. */
   readonly flights: readonly InFlightMessage[]
-  /** How many messages are on their way altogether. */
+  /** The total number of in-flight messages. */
   readonly flightCount: number
   /** Directed links that are cut. */
   readonly cuts: readonly (readonly [ServerId, ServerId])[]
@@ -137,28 +147,29 @@ export interface Frame {
   /** The last event. A recording does not say `what` triggered it. */
   readonly happened: (Omit<ExecutedEvent, 'what'> & Partial<ExecutedEvent>) | null
   readonly upcoming: readonly UpcomingEvent[]
-  /** Set if the run ends here for good. */
+  /** Set if the run cannot continue past this frame. */
   readonly end: EndFrame | null
-  /** The promise that was first broken in the last event; `null` if none was. */
+  /** The violation first detected in the last event, if any. */
   readonly violation: SafetyViolation | null
   readonly safety: SafetyFrame
   readonly recordDelta: RecordDelta
 }
 
-/** What there is to say of all promises up to a moment. */
+/** The results of the safety checks up to a frame. */
 export interface SafetyFrame {
   /** How many of Figure 3's properties hold. */
   readonly held: number
-  /** What was broken or became impossible to tell, in the order of events. */
+  /** Violations and inconclusive checks, in event order. */
   readonly notes: readonly CheckerNote[]
-  /** Of what was broken, what was promised. */
+  /** The violated properties, counting only those that the configuration guarantees. */
   readonly broken: readonly SafetyPropertyId[]
-  /** The events in which that was: behind each of them play stops. */
+  /** The event index of each violation in `broken`. Playback pauses after each. */
   readonly stops: readonly number[]
-  /** The servers whose disks have failed them. */
+  /** Servers that have lost persistent state. */
   readonly faulty: readonly ServerId[]
 }
 
+/** When and why a run ended. */
 export interface EndFrame {
   readonly event: number
   readonly at: Micros
@@ -166,13 +177,16 @@ export interface EndFrame {
   readonly violation: SafetyViolation | null
 }
 
+/** The network settings of a directed link that overrides the cluster's. */
 export interface LinkFrame {
   readonly from: ServerId
   readonly to: ServerId
   readonly settings: LinkSettings
 }
 
-/** One server as it is seen from outside; times are true times. */
+/**
+ * The state of one server in a frame. All times are in global simulation time, not on the server's own clock.
+ */
 export interface ServerFrame {
   readonly id: ServerId
   readonly state: 'up' | 'down' | 'paused'
@@ -184,43 +198,47 @@ export interface ServerFrame {
   readonly lastApplied: LogIndex
   readonly lastIndex: LogIndex
   readonly lastTerm: Term
-  /** Infinity where no election timer runs. */
+  /** Infinity if the election timer is not running. */
   readonly electionDue: Micros
   readonly electionSetAt: Micros
   readonly clockRate: number
   readonly peers: readonly PeerFrame[]
   readonly store: readonly (readonly [string, string])[]
-  /** The entries inside the wanted window. */
+  /** The entries in the requested `LogWindow`. */
   readonly entries: readonly LogEntry[]
-  /** The terms of the last entries, for the small log on the stage; the first of them has this index. */
+  /** The terms of the last few entries, for the miniature log on the stage. */
   readonly tail: readonly Term[]
-  /** The first entry that an AppendEntries on its way is going to erase; `null` if none is. */
+  /** The first entry that an in-flight AppendEntries will delete, if any. */
   readonly pendingTruncationIndex: LogIndex | null
-  /** The first of the messages that wait for it to resume, and how many wait altogether. */
+  /** Messages queued while the server is paused. May be truncated; `waitingCount` is the total. */
   readonly waiting: readonly InFlightMessage[]
   readonly waitingCount: number
-  /** What its log stands on (§7). */
+  /** The snapshot that replaces the start of the log (§7). */
   readonly snapshot: SnapshotFrame | null
-  /** A snapshot that is being received: so many of its bytes are there. */
+  /** The progress of a snapshot being received, in bytes. */
   readonly incoming: {
     readonly lastIncludedIndex: LogIndex
     readonly received: number
     readonly bytes: number
   } | null
-  /** The members as it knows them: what counts for it now (§6). */
+  /** The latest configuration in this server's log (§6). */
   readonly members: MembershipFrame
-  /** Client sessions (D 6.3), in the order of opening. */
+  /** Client sessions, oldest first (Thesis §6.3). */
   readonly sessions: readonly SessionFrame[]
-  /** When it last heard from a leader; it refuses to help to depose one for an election timeout (D 4.2.3, 9.6). */
+  /**
+   * When it last heard from a leader. It may refuse votes for an election timeout after that (Thesis §4.2.3,
+   * §9.6).
+   */
   readonly heardAt: Micros
-  /** Its disk's own latency; `null` for the cluster's. */
+  /** Overrides the cluster's disk latency unless `null`. */
   readonly diskLatency: Micros | null
-  /** What it has in memory and not on its disk; `null` if everything is there (D 10.2.1). */
+  /** The disk write in progress; `null` if all state is durable (Thesis §10.2.1). */
   readonly writing: DiskWriteFrame | null
-  /** Only of a leader. */
+  /** `null` unless the server is a leader. */
   readonly leaderState: LeaderStateFrame | null
 }
 
+/** A server's log compaction snapshot, summarized for display (§7). */
 export interface SnapshotFrame {
   readonly lastIncludedIndex: LogIndex
   readonly lastIncludedTerm: Term
@@ -230,38 +248,45 @@ export interface SnapshotFrame {
   readonly voters: readonly ServerId[]
 }
 
-/** A configuration (§6): in joint mode `next` has the new voters, and decisions need a majority of both sets. */
+/**
+ * A cluster configuration (§6). During joint consensus, `next` holds the new voters and decisions need a
+ * majority of both sets.
+ */
 export interface MembershipFrame {
-  /** The entry that it came with; 0 for what the cluster was set up as. */
+  /** The index of the configuration entry; 0 for the initial configuration. */
   readonly index: LogIndex
   readonly voters: readonly ServerId[]
   readonly next: readonly ServerId[] | null
   readonly committed: boolean
 }
 
+/** A client session in a server's state machine, used to detect duplicate commands (Thesis §6.3). */
 export interface SessionFrame {
   readonly session: LogIndex
   readonly client: ClientId
   readonly usedAt: LogIndex
-  /** The serial numbers of the commands whose answers it keeps. */
+  /** The serial numbers of the commands whose responses are cached. */
   readonly answers: readonly number[]
 }
 
+/** A server's disk write in progress, and the state that is already durable. */
 export interface DiskWriteFrame {
-  /** When the write under way is done; Infinity on a server that is down or paused. */
+  /** When the write completes; Infinity if the server is down or paused. */
   readonly until: Micros
-  /** Entries up to here are on the disk. */
+  /** The last log index on disk. */
   readonly durableIndex: LogIndex
   readonly durableTerm: Term
-  /** Messages that wait for it. */
+  /** The number of outgoing messages waiting for the write. */
   readonly held: number
 }
 
-/** What a leader does beside replication. */
+/**
+ * A leader's state apart from replication: leadership transfer, membership change, pending reads and timers.
+ */
 export interface LeaderStateFrame {
-  /** The handing over of its office (D 3.10). `told`: TimeoutNow is out. */
+  /** The leadership transfer in progress (Thesis §3.10). `told` is true once TimeoutNow has been sent. */
   readonly transfer: { readonly to: ServerId; readonly due: Micros; readonly told: boolean } | null
-  /** New members that are being brought up to date (D 4.2.1). */
+  /** The membership change whose new servers are catching up (Thesis §4.2.1). */
   readonly change: {
     readonly target: readonly ServerId[]
     readonly learners: readonly ServerId[]
@@ -269,23 +294,27 @@ export interface LeaderStateFrame {
     readonly upTo: LogIndex
     readonly due: Micros
   } | null
-  /** Gets that wait: `index` is the readIndex, `null` until an entry of its own term is committed (D 6.4). */
+  /**
+   * Pending reads. `index` is the readIndex, or `null` until an entry of the current term commits (Thesis
+   * §6.4).
+   */
   readonly reads: readonly {
     readonly client: ClientId
     readonly serial: number
     readonly key: string
     readonly index: LogIndex | null
   }[]
-  /** Until when it may answer gets by its lease (D 6.4.1), by true time; `null` where reads go another way. */
+  /** When the read lease expires (Thesis §6.4.1); `null` unless lease reads are enabled. */
   readonly leaseUntil: Micros | null
-  /** When it next looks whether it hears a majority (D 6.2); Infinity without CheckQuorum. */
+  /** When the next quorum check is due (Thesis §6.2); Infinity without CheckQuorum. */
   readonly quorumDue: Micros
-  /** When it sends the commands that it has collected (D 10.2.2); Infinity if it has none. */
+  /** When the pending batch is sent (Thesis §10.2.2); Infinity if there is none. */
   readonly batchDue: Micros
-  /** The first of them. */
+  /** The first log index of the pending batch. */
   readonly batchFrom: LogIndex
 }
 
+/** What a candidate or leader tracks about another server: its vote, replication progress and timers. */
 export interface PeerFrame {
   readonly id: ServerId
   readonly nextIndex: LogIndex
@@ -293,16 +322,20 @@ export interface PeerFrame {
   readonly vote: 'awaited' | 'granted' | 'refused'
   readonly heartbeatDue: Micros
   readonly retryDue: Micros
-  /** Leaders: what it sends to it (D 10.2.2, §7). */
+  /** The leader's replication mode for this peer (Thesis §10.2.2; Raft §7). */
   readonly mode: 'probe' | 'replicate' | 'snapshot'
-  /** AppendEntries with entries on their way to it, where they are told apart. */
+  /** The number of pipelined AppendEntries that are unacknowledged. */
   readonly inFlight: number
   /** When the leader last heard from it in this term; −1 if never. */
   readonly heardAt: Micros
-  /** The snapshot that is on its way to it. */
+  /** The progress of the snapshot being sent to this peer. */
   readonly sending: { readonly offset: number; readonly bytes: number } | null
 }
 
+/**
+ * A client in a frame: the server it believes is leader, its pending and completed operations, and when it
+ * sends its next command.
+ */
 export interface ClientFrame {
   readonly id: ClientId
   readonly leader: ServerId | null
@@ -311,7 +344,7 @@ export interface ClientFrame {
   readonly nextAt: Micros
 }
 
-/** What comes next, in order; what can be made to happen now names how. */
+/** A scheduled simulation event. `cause` is the index of the event that scheduled it, or −1. */
 export type UpcomingEvent = {
   readonly at: Micros
   readonly cause: number
@@ -323,15 +356,15 @@ export type UpcomingEvent = {
   | { readonly kind: 'Election'; readonly server: ServerId }
   | { readonly kind: 'Heartbeat'; readonly server: ServerId; readonly to: readonly ServerId[] }
   | { readonly kind: 'Retry'; readonly server: ServerId; readonly peer: ServerId }
-  /** A write that is under way will be on its disk. */
+  /** A disk write completes. */
   | { readonly kind: 'Written'; readonly server: ServerId }
-  /** It takes a snapshot of a log that has grown long (§7). */
+  /** The server compacts its log (§7). */
   | { readonly kind: 'Snapshot'; readonly server: ServerId }
-  /** A leader looks whether it still hears a majority (D 6.2). */
+  /** The leader checks that it can still reach a majority (Thesis §6.2). */
   | { readonly kind: 'QuorumCheck'; readonly server: ServerId }
-  /** A leader sends out the commands that it has collected (D 10.2.2). */
+  /** The leader sends its pending batch (Thesis §10.2.2). */
   | { readonly kind: 'Batch'; readonly server: ServerId }
-  /** A leader gives up handing its office over (D 3.10), or bringing newcomers up to date (D 4.2.1). */
+  /** A leadership transfer (Thesis §3.10) or the catch-up of new servers (Thesis §4.2.1) times out. */
   | { readonly kind: 'TransferEnd'; readonly server: ServerId; readonly to: ServerId }
   | { readonly kind: 'CatchUpEnd'; readonly server: ServerId; readonly learners: readonly ServerId[] }
   | { readonly kind: 'ClientWait'; readonly client: ClientId; readonly operation: ClientOperation }
@@ -340,22 +373,22 @@ export type UpcomingEvent = {
 )
 
 /**
- * What is on record and the page does not have yet. The record of a long run is that of its latest part, or of what is
- * around an earlier moment that was asked for.
+ * An incremental update from the worker to the main thread's `RecordCache`, sent with each frame. For a long
+ * run, the worker retains only the latest records or those around the requested position.
  */
 export interface RecordDelta {
-  /** Tell it with the next question: the news go on from there. */
+  /** The sequence number. Pass it as `have` in the next frame request. */
   readonly number: number
-  /** What the page has of this event and of later ones is void. */
+  /** Cached records from this event onward must be discarded. */
   readonly from: number
-  /** With this the page has everything up to this event, which is the first that it lacks. */
+  /** After this delta, the cache is complete up to this event (exclusive). */
   readonly upTo: number
   readonly messages: readonly MessageRecord[]
-  /** Messages that the page knows already, and that end otherwise than was thought. */
+  /** Previously sent messages whose outcome has changed. */
   readonly changed: readonly MessageRecord[]
   readonly conditions: readonly ServerStatusChange[]
   readonly facts: readonly FactRecord[]
-  /** Up to where the history is known. */
+  /** How far the run has been simulated. */
   readonly knownTo: Micros
   /** There is more to fetch. */
   readonly unfinished: boolean

@@ -1,13 +1,13 @@
-/** A number that is sent in place of an object, such as a log entry. The object must never change. */
+/** An id sent in place of an immutable object, such as a log entry. */
 export type InternedId<T> = number & { readonly standsFor: T }
 
-/** What the page gets with a frame, and what it may forget. */
+/** The objects that the decoder must add to its intern table for a frame, and the ids that it can drop. */
 export interface InternTableUpdate {
   readonly added: readonly (readonly [number, object])[]
   readonly dropped: readonly number[]
 }
 
-/** The worker's end: an object is sent once for as long as each frame names it. */
+/** Assigns ids to objects, so that each is sent only once as long as consecutive frames refer to it. */
 export class ObjectInterner {
   private readonly interned = new Map<object, { readonly ticket: number; isNamed: boolean }>()
   private added: [number, object][] = []
@@ -25,7 +25,7 @@ export class ObjectInterner {
     return ticket as InternedId<T>
   }
 
-  /** Ends a frame. */
+  /** Ends a frame: returns the new objects, and evicts those that the frame did not use. */
   flush(): InternTableUpdate {
     const { added } = this
     const dropped: number[] = []
@@ -41,7 +41,7 @@ export class ObjectInterner {
   }
 }
 
-/** The page's end. */
+/** Resolves the ids assigned by `ObjectInterner`. */
 export class InternTable {
   private readonly objects = new Map<number, object>()
 

@@ -10,7 +10,7 @@ import type {
 } from './protocol.ts'
 import { type InternedId, InternTable, type InternTableUpdate, ObjectInterner } from './sent-once.ts'
 
-/** With tickets in place of some of its parts, or of the items in them. */
+/** `T` with the fields `Keys`, or their array items, replaced by interned ids. */
 type WithInternedIds<T, Keys> = {
   readonly [Key in keyof T]: Key extends Keys ? InternedIdsFor<T[Key]> : T[Key]
 }
@@ -20,7 +20,7 @@ type InternedIdsFor<Part> = Part extends readonly (infer Item)[]
 
 type EncodedServer = Partial<WithInternedIds<ServerFrame, 'entries' | 'waiting'>>
 type EncodedUpcomingEvent = WithInternedIds<UpcomingEvent, 'flight' | 'operation'>
-/** The parts of a frame that most events leave as they are. */
+/** The fields of a frame that rarely change. */
 interface StableFields extends Pick<Frame, 'settings' | 'cuts' | 'links'> {
   readonly clients: readonly WithInternedIds<ClientFrame, 'open' | 'done'>[]
 }
@@ -33,7 +33,7 @@ type EncodedFrame = Omit<WithInternedIds<Frame, 'flights'>, 'servers' | 'upcomin
 
 type EncodedResult = Exclude<WorkerResponseMap[keyof WorkerResponseMap], Frame> | EncodedFrame
 
-/** A reply as it crosses from the worker to the page. */
+/** A worker response as sent through `postMessage`, with frames delta-encoded. */
 export type EncodedResponse =
   | Exclude<ResponseEnvelope, { kind: 'answer' }>
   | { readonly id: number; readonly kind: 'answer'; readonly answer: EncodedResult }
@@ -43,8 +43,9 @@ export const isFrame = (answer: WorkerResponseMap[keyof WorkerResponseMap]): ans
 const isEncodedFrame = (answer: EncodedResult): answer is EncodedFrame => 'flights' in answer
 
 /**
- * The worker's end. It sends only what the page does not have: each message, entry and command once, and of servers what
- * has changed. The page has less to read then, and what has not changed stays the same object there.
+ * Delta-encodes frames in the worker. Each message, log entry and command is sent once, and server fields
+ * only when they change. This cuts cloning costs and preserves the identity of unchanged objects on the main
+ * thread.
  */
 export class ResponseEncoder {
   private readonly interner = new ObjectInterner()
@@ -80,7 +81,10 @@ export class ResponseEncoder {
   }
 }
 
-/** What differs from `known`, which is brought up to date. It keeps copies: the simulation changes its own in place. */
+/**
+ * Returns the fields that differ from `known`, and updates `known` with copies, since the simulation mutates
+ * the originals.
+ */
 function diffAndUpdate<T extends object>(now: T, known: Partial<T>): Partial<T> {
   const changes: Partial<T> = {}
   for (const key in now) {
@@ -93,7 +97,7 @@ function diffAndUpdate<T extends object>(now: T, known: Partial<T>): Partial<T> 
   return changes
 }
 
-/** The page's end. */
+/** Rebuilds full frames from the output of `ResponseEncoder`. It must see every response, in order. */
 export class ResponseDecoder {
   private readonly internTable = new InternTable()
   private last: Frame | null = null

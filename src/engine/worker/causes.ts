@@ -3,7 +3,10 @@ import { captionsToTourSteps } from '../../content/counterexample/counterexample
 import type { WorkerResponseMap } from '../protocol/protocol.ts'
 import { type CheckedHistory, findViolationAtEvent } from './safety-frame.ts'
 
-/** How what was broken in an event came about, as a chain and as stops; nothing if nothing was. */
+/**
+ * Returns the causal chain of the violation at `event`, as captions and as tour steps. Both are empty if
+ * there is no violation.
+ */
 export function findViolationCauses(history: CheckedHistory, event: number): WorkerResponseMap['causes'] {
   const links = buildCausalChain(history, event)
   return { links, stops: captionsToTourSteps(links) }

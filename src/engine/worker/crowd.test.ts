@@ -9,7 +9,7 @@ import { RecordCache } from '../client/run/records.ts'
 import type { Frame } from '../protocol/protocol.ts'
 import { SimulationSession } from './session.ts'
 
-/** Nine servers that stand for election every millisecond, with messages that take up to a minute. */
+/** Nine servers that start an election every millisecond, with message latencies of up to a minute. */
 const storm: Scenario = {
   ...DEFAULT_SCENARIO,
   servers: 9,
@@ -24,7 +24,7 @@ const storm: Scenario = {
 }
 const FAR = { kind: 'time', at: millis(60_000), skip: null } as const
 
-/** A worker whose time is up at every look at the clock, so that each answer is as short as can be. */
+/** Creates a session whose time slice expires at every clock read, so each request does minimal work. */
 function createTimeStarvedSession(scenario: Scenario) {
   let now = 0
   const session = new SimulationSession(() => {
@@ -42,12 +42,12 @@ function createTimeStarvedSession(scenario: Scenario) {
   return { mirror, session, frame }
 }
 
-test('a crowd is not told whole, but counted', () => {
+test('a frame truncates the in-flight messages but counts them all', () => {
   const { frame } = createTimeStarvedSession(storm)
   const all = new World(storm)
   for (let answers = 1; ; answers++) {
     const { flights, flightCount, events, end } = frame()
-    // To sort them all takes long.
+    // Sorting is slow, so check only some frames.
     if (end === null && answers % 16 !== 1) continue
     while (all.events < events) all.advance()
     const sorted = [...all.network.flights.all()].sort((a, b) => a.at - b.at || a.seq - b.seq)
@@ -60,7 +60,7 @@ test('a crowd is not told whole, but counted', () => {
   }
 })
 
-test('records, and what changes of them, come in parts', () => {
+test('new and changed records arrive in bounded batches', () => {
   const at = millis(100)
   const script = [{ at, skip: 0, act: { kind: 'Partition', groups: [[1, 2, 3, 4]] } }]
   const { frame, mirror } = createTimeStarvedSession({ ...storm, script } as unknown as Scenario)
@@ -76,7 +76,7 @@ test('records, and what changes of them, come in parts', () => {
   expect(stopped.length).toBeGreaterThan(2000)
 })
 
-test('a hash is worked out over as many answers as it takes, whatever is asked meanwhile', () => {
+test('hashing resumes across requests, even with frame requests in between', () => {
   const { session, frame } = createTimeStarvedSession(storm)
   const world = new World(storm)
   while (world.advance());

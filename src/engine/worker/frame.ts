@@ -6,10 +6,9 @@ import { buildSafetyFrame, type CheckedHistory, findViolationAtEvent } from './s
 import { buildServerFrame } from './server-frame.ts'
 import { listUpcomingEvents } from './upcoming.ts'
 
-/** How many messages on their way are told one by one. */
 const MAX_MESSAGES_PER_FRAME = 600
 
-/** Everything that is drawn of the moment at which the history's cursor stands. */
+/** Builds the frame for the history's current position. */
 export function buildFrame(
   history: CheckedHistory,
   epoch: number,
@@ -54,7 +53,7 @@ export function buildFrame(
 function firstVisibleIndex({ first, columns }: LogWindow, world: World): LogIndex {
   if (first !== 'head') return first
   const longest = Math.max(...world.hosts.map((host) => host.server.log.length))
-  // One free column at the end, for nextIndex to stand in.
+  // Leave one empty column for the nextIndex marker.
   return logIndex(Math.max(1, longest + 2 - columns))
 }
 

@@ -14,7 +14,7 @@ const script: readonly ScriptItem[] = [
 const settings = { ...DEFAULT_SCENARIO.settings, clientRate: 20, loss: 20_000 }
 const EVENTS = 9000
 
-/** Nearly all facts of this history are forgotten. */
+/** The small budget evicts almost all records. */
 const historyOf = (snapshotAt: number) => {
   const setup = { ...DEFAULT_SCENARIO, script, settings: { ...settings, snapshotAt } }
   const history = new SimulationHistory(setup, (world) => new RunChecker(world), {
@@ -25,7 +25,7 @@ const historyOf = (snapshotAt: number) => {
   return history
 }
 
-describe('the event in which a server got', () => {
+describe('findEntryOriginEvent', () => {
   const history = historyOf(0)
   const log = (server: ServerId) => history.world.hostOf(server)?.server.log
 
@@ -35,7 +35,7 @@ describe('the event in which a server got', () => {
     [2, 5],
     [2, 100],
     [3, 300],
-  ])('S%i’s entry %i is the first behind which it has it', (id, at) => {
+  ])('finds the event in which S%i appended entry %i', (id, at) => {
     const [server, index] = [serverId(id), logIndex(at)]
     const event = findEntryOriginEvent(history, EVENTS, server, index)
     expect(event).toBeGreaterThan(0)
@@ -45,7 +45,7 @@ describe('the event in which a server got', () => {
     expect(log(server)?.length).toBeGreaterThanOrEqual(index)
   })
 
-  test('a snapshot is that in which it took it, or was given it', () => {
+  test('finds the event in which a snapshot was taken or installed', () => {
     const compacting = historyOf(40)
     const snapshot = () => compacting.world.hostOf(S2)?.server.snapshot?.lastIncludedIndex
     const index = snapshot()
@@ -57,7 +57,7 @@ describe('the event in which a server got', () => {
     expect(snapshot()).toBe(index)
   })
 
-  test('what was on its disk at the start is none', () => {
+  test('returns -1 for an entry of the initial log', () => {
     const log = [{ term: DEFAULT_SCENARIO.seed as never, command: { kind: 'Get', key: 'x' } as const }]
     const disk = { currentTerm: DEFAULT_SCENARIO.seed as never, votedFor: null, log }
     const setup = { ...DEFAULT_SCENARIO, servers: 1, initial: [disk] }

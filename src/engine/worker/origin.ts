@@ -3,8 +3,8 @@ import { type Log, termAt } from '../../core/raft/log.ts'
 import type { CheckedHistory } from './safety-frame.ts'
 
 /**
- * The event in which a server got the entry that it has at an index behind `events` events, or the snapshot that ends
- * there; −1 if its disk had it at the start.
+ * Returns the index of the event that gave `server` the log entry (or the snapshot ending) at `index`, as of
+ * `events` events. Returns −1 if it was there from the start or does not exist. Moves the history's cursor.
  */
 export function findEntryOriginEvent(
   history: CheckedHistory,
@@ -21,6 +21,6 @@ export function findEntryOriginEvent(
   return history.since(events, (hosts) => hasEntry(hosts[server - 1]?.server.log, index, term))
 }
 
-/** What a snapshot stands for it has, too. */
+/** Compacted entries count as present. */
 const hasEntry = (log: Log | undefined, index: LogIndex, term: Term): boolean =>
   log !== undefined && index <= log.length && (index < log.base || termAt(log, index) === term)

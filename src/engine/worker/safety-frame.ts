@@ -7,10 +7,10 @@ import {
 import type { SimulationHistory } from '../../core/simulation/history.ts'
 import type { SafetyFrame } from '../protocol/protocol.ts'
 
-/** A history that is judged as it is made. */
+/** A simulation history whose events are checked for safety violations as they are computed. */
 export type CheckedHistory = SimulationHistory<SafetyViolation, CheckerNote>
 
-/** What was broken up to the moment at which the cursor stands. */
+/** Summarizes the safety checks up to the history's current position. */
 export function buildSafetyFrame({ notes, end, world }: CheckedHistory): SafetyFrame {
   const past = notes.filter(({ event }) => event < world.events)
   const last = end !== null && end.event < world.events ? end.verdict : null
@@ -25,7 +25,7 @@ export function buildSafetyFrame({ notes, end, world }: CheckedHistory): SafetyF
   return { held, notes: all, broken, stops, faulty }
 }
 
-/** What an event broke, the gravest first. */
+/** Returns the most serious violation detected at event index `event`, or `null` if there is none. */
 export function findViolationAtEvent({ notes, end }: CheckedHistory, event: number): SafetyViolation | null {
   if (end !== null && end.event === event && end.verdict !== null) return end.verdict
   const here = notes.flatMap((note) => (note.event === event && note.kind !== 'Untold' ? [note] : []))

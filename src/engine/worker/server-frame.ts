@@ -20,15 +20,14 @@ import type {
   SnapshotFrame,
 } from '../protocol/protocol.ts'
 
-/** How many entries the small log under a server shows. */
+/** The number of entries in the miniature log under each server. */
 const LOG_TAIL_LENGTH = 12
 
-/** How many of the messages that wait at a server are told one by one. */
 const MAX_INBOX_MESSAGES = 60
 
 const NONE: readonly never[] = []
 
-/** One server, with the entries of its log from `first` on. */
+/** Builds the display state of one server, including `columns` log entries starting at `first`. */
 export function buildServerFrame(
   host: Host,
   { settings, now }: World,
@@ -139,7 +138,7 @@ function changeFrame({ target, learners, round, upTo, due }: PendingMembershipCh
   return { target, learners, round, upTo, due: toGlobalTime(clock, due) }
 }
 
-/** The terms of the last entries. */
+/** Returns the terms of the last few entries of `log`, oldest first, for the miniature log on the stage. */
 export function getLogTailTerms(log: Log): Term[] {
   const tail: Term[] = []
   for (let i = Math.max(log.base, log.length - LOG_TAIL_LENGTH) + 1; i <= log.length; i++)
@@ -147,7 +146,10 @@ export function getLogTailTerms(log: Log): Term[] {
   return tail
 }
 
-/** §5.3: where an AppendEntries that is on its way, and not out of date, conflicts with this log. */
+/**
+ * Returns the first index at which an acceptable in-flight AppendEntries conflicts with the server's log
+ * (§5.3).
+ */
 function findPendingTruncation(server: Server, flights: readonly InFlightMessage[]): LogIndex | null {
   const { log } = server
   for (const { message, lost } of flights) {

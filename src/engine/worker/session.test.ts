@@ -20,13 +20,13 @@ import { pickRandomIntervention, SeededTestRandom } from './testing/test-kit.ts'
 
 const STEPS = 12
 
-/** One edit of the script, with the moments before and after it. */
+/** The scenario and position before and after an edit. */
 interface Edit {
   readonly before: readonly [Scenario, Position]
   readonly after: readonly [Scenario, Position]
 }
 
-/** The page in small: it shows moments, mirrors the records, edits the script and takes edits back. */
+/** A minimal UI that seeks, caches records, edits the script and undoes edits. */
 class FakeUi {
   readonly session: SimulationSession
   readonly mirror = new RecordCache()
@@ -37,7 +37,7 @@ class FakeUi {
   private readonly past: Edit[] = []
   private future: Edit[] = []
 
-  /** With a budget, only what is around the present is sure to be on record. */
+  /** With a memory budget, only records near the current position are guaranteed to be retained. */
   constructor(scenario: Scenario, budget?: HistoryBudget) {
     this.session = new SimulationSession(undefined, budget)
     this.isWhole = budget === undefined
@@ -46,7 +46,7 @@ class FakeUi {
     this.frame = this.show({ kind: 'time', at: millis(0), skip: null })
   }
 
-  /** Asks for a moment as often as it takes. */
+  /** Repeats the frame request until it is complete. */
   show(position: Position): Frame {
     for (;;) {
       const frame = this.pull(position)
@@ -55,7 +55,7 @@ class FakeUi {
     }
   }
 
-  /** Asks for a moment that is no longer wanted when the answer comes: only the records are taken. */
+  /** Requests a frame and applies only its records, as for a superseded seek. */
   pull(position: Position): Frame {
     const have = this.mirror.lastDeltaNumber()
     const frame = structuredClone(
@@ -65,7 +65,6 @@ class FakeUi {
     return frame
   }
 
-  /** Asks for a hash as often as it takes. */
   hash(position: Position): number {
     for (;;) {
       const { hash } = this.session.hash({ position })
@@ -78,7 +77,7 @@ class FakeUi {
     this.session.load({ scenario, epoch: ++this.epoch })
   }
 
-  /** The moment on the screen. */
+  /** The displayed position. */
   here(): Position & { kind: 'time' } {
     const { time, at: last, eventsNow } = this.frame
     return { kind: 'time', at: time, skip: last === time ? eventsNow : 0 }
@@ -117,7 +116,7 @@ class FakeUi {
     this.show(edit.after[1])
   }
 
-  /** The page shows and mirrors the same as a new simulation of the present scenario from its start. */
+  /** Asserts that the frame and the records match a simulation from scratch. */
   check(): void {
     const { frame, mirror, scenario } = this
     const known: SimulationHistory<SafetyViolation> | null = this.session['history']
@@ -145,7 +144,7 @@ class FakeUi {
     if (frame.end === null) this.checkPosition()
   }
 
-  /** A scenario that is opened at the moment on the screen opens at it. */
+  /** Asserts that the displayed time and offset identify the displayed event. */
   private checkPosition(): void {
     const { time, at: last, eventsNow, events } = this.frame
     const world = new World(this.scenario)
@@ -160,7 +159,7 @@ function firstDifference(mine: readonly unknown[], reference: readonly unknown[]
   return null
 }
 
-/** Does anything that the page allows, at random, and checks everything after each step. */
+/** Performs random user actions, checking consistency after each. */
 function runRandomActions(seed: number, budget?: HistoryBudget): void {
   const random = new SeededTestRandom(seed)
   const chance = () => random.below(2) * 50_000
@@ -183,12 +182,12 @@ const randomPosition = (page: FakeUi, random: SeededTestRandom): Position => {
 }
 
 const act = (page: FakeUi, random: SeededTestRandom): void => {
-  // Where the run has ended there is nothing to do but look.
+  // A run that has ended accepts no interventions.
   if (page.frame.end !== null) page.show(page.here())
   else page.act(pickRandomIntervention(random, page.frame))
 }
 
-/** The likely things more than once. */
+/** Repeated entries are picked more often. */
 const EDITS: readonly ((page: FakeUi, random: SeededTestRandom) => void)[] = [
   act,
   act,
@@ -208,12 +207,12 @@ const ACTIONS: readonly ((page: FakeUi, random: SeededTestRandom) => void)[] = [
     const direction = random.pick([1, -1] as const)
     const what = direction === 1 ? 'beat' : random.pick(['beat', 'election', 'commit', 'act'] as const)
     const { events } = page.session.find({ what, from: page.frame.events, direction })
-    // What was found may be looked at, or else the next deed comes first; the records are brought up to date.
+    // Sometimes ignore the result. Either branch syncs the records.
     if (events !== null && random.below(2) === 0) page.show({ kind: 'events', events })
     else page.show(page.here())
   },
   (page, random) => {
-    // An edit while somebody has looked ahead: the history is known further than the page has been told.
+    // Edit while the worker has simulated further than the UI has seen.
     page.hash(randomPosition(page, random))
     if (random.below(2) === 0) page.pull(randomPosition(page, random))
     random.pick(EDITS)(page, random)
@@ -222,19 +221,19 @@ const ACTIONS: readonly ((page: FakeUi, random: SeededTestRandom) => void)[] = [
   ...EDITS,
 ]
 
-describe('whatever is looked at and edited in whatever order, the page has what a straight run tells', () => {
+describe('random seeks and edits match a simulation from scratch', () => {
   test.each(Array.from({ length: 60 }, (_, i) => i + 1))('seed %i', (seed) => runRandomActions(seed))
-  // As if each of these histories were a very long one.
-  test.each([61, 62, 63, 64, 65, 66, 67, 68])('seed %i, with a small memory', (seed) =>
+  // A small budget forces the evictions of a long run.
+  test.each([61, 62, 63, 64, 65, 66, 67, 68])('seed %i, with a small memory budget', (seed) =>
     runRandomActions(seed, { keyframes: 100_000, records: 200 }),
   )
 })
 
-describe('what such walks have found', () => {
+describe('regressions found by random testing', () => {
   const S2 = serverId(2)
   const steady = { ...DEFAULT_SCENARIO, settings: { ...BASIC_CLUSTER_SETTINGS, clientRate: 20 } }
 
-  /** A page at a moment when a message that would arrive is on its way to S2. */
+  /** Seeks to a time at which a deliverable message to S2 is in flight. */
   function withMessageToS2(): { page: FakeUi; message: InFlightMessage } {
     const page = new FakeUi(steady)
     for (let ms = 1000; ms < 1100; ms++) {
@@ -245,7 +244,7 @@ describe('what such walks have found', () => {
     throw new Error('nobody writes to S2')
   }
 
-  test('an edit forgets no change of a record that the page has not been told of', () => {
+  test('an edit preserves record changes that have not been sent yet', () => {
     const { page, message } = withMessageToS2()
     page.act({ kind: 'Crash', server: S2 })
     expect(page.mirror.messages[message.serial]?.lost).toBe(false)
@@ -255,7 +254,7 @@ describe('what such walks have found', () => {
     page.check()
   })
 
-  test('a message hurried to a paused server has the same record after an edit', () => {
+  test('a message delivered early to a paused server keeps its record after an edit', () => {
     const { page, message } = withMessageToS2()
     page.act({ kind: 'Pause', server: S2 })
     const { time } = page.frame
@@ -267,9 +266,9 @@ describe('what such walks have found', () => {
   })
 })
 
-test('on a long way the page is told less often, but soon for the first time', () => {
+test('a long seek responds quickly at first, then uses longer time slices', () => {
   let now = 0
-  // Each look at the clock takes a millisecond.
+  // Each clock read advances time by 1 ms.
   const session = new SimulationSession(() => now++)
   session.load({ scenario: DEFAULT_SCENARIO, epoch: 1 })
   const far = { kind: 'time', at: millis(1e9), skip: null } as const

@@ -13,28 +13,31 @@ import { findEntryOriginEvent } from './origin.ts'
 import type { CheckedHistory } from './safety-frame.ts'
 import { RecordSync } from './telling.ts'
 
-/** How long an answer is worked on, in real milliseconds, so that each comes soon: what an event costs varies. */
+/** The real time spent on a request before a partial result is returned. */
 const TIME_SLICE_MS = 15
-/** The same on a long way, where the viewer waits for its end: each answer has the page drawn anew. */
+/** Longer during a long seek, because every response causes a render. */
 const SEEK_TIME_SLICE_MS = 60
-/** Two moments less than so many events apart are taken for one place. */
+/** Consecutive frames closer than this count as playback rather than a jump. */
 const MAX_NEARBY_EVENTS = 100
-/** How long the next landmark is searched for. */
+/** The time limit for finding the next landmark. */
 const SEARCH_TIME_SLICE_MS = 50
 
-/** What the worker knows: one scenario's history, and what the page has been told of it. */
+/**
+ * Handles the simulation worker's requests. It owns the history of the loaded scenario, and time-slices long
+ * computations to stay responsive.
+ */
 export class SimulationSession implements SimulationSource {
   private scenario: Scenario | null = null
   private history: CheckedHistory | null = null
   private epoch = 0
   private readonly recordSync = new RecordSync()
-  /** Whether the last frame was on the way to a moment that is not reached yet. */
+  /** Whether the last frame fell short of the requested position. */
   private isSeeking = false
-  /** Where the last frame was. */
+  /** The event count of the last frame. */
   private lastEvents = 0
-  /** Hashes that are being worked out, by the moment. */
+  /** Hash computations in progress, keyed by position. */
   private readonly hashes = new Map<string, Generator<void, number>>()
-  /** Real time in milliseconds: it decides how much is told in one answer, never what. */
+  /** Real time in ms. It affects how much work a request does, never the results. */
   private readonly clock: () => number
   private readonly budget: HistoryBudget | undefined
 
@@ -67,7 +70,7 @@ export class SimulationSession implements SimulationSource {
     const reached = history.goTo(position, isLate)
     const events = history.world.events
     this.isSeeking = !reached
-    // Each moment is shown at once. What is around it is simulated once the viewer stays there, or plays on.
+    // Answer a jump immediately. Rebuild the surrounding records only if the user stays nearby.
     const isNearby = Math.abs(events - this.lastEvents) < MAX_NEARBY_EVENTS
     const isRecorded = !reached || history.hasOnRecord(events) || (isNearby && history.record(events, isLate))
     this.lastEvents = events
@@ -80,7 +83,7 @@ export class SimulationSession implements SimulationSource {
     return buildFrame(history, this.epoch, time, reached, window, more)
   }
 
-  /** Tells when so much time is over. */
+  /** Returns a function that reports whether the given time has elapsed. */
   private timer(milliseconds: number): () => boolean {
     const deadline = this.clock() + milliseconds
     return () => this.clock() >= deadline
@@ -149,7 +152,7 @@ export class SimulationSession implements SimulationSource {
   }
 }
 
-/** Whether two scenarios differ in their scripts alone, so that what they have in common need not be simulated anew. */
+/** Whether two scenarios have the same initial state, so that their common history can be reused. */
 function hasSameStart(a: Scenario, b: Scenario): boolean {
   const start = ({ seed, servers, settings, initial }: Scenario) =>
     JSON.stringify([seed, servers, settings, initial])

@@ -4,7 +4,7 @@ import { RecordCache } from '../client/run/records.ts'
 import type { Frame } from '../protocol/protocol.ts'
 import { SimulationSession } from './session.ts'
 
-/** A page in front of a history that is long for its budget. */
+/** Sets up a run that exceeds its record budget. */
 function longRun() {
   const session = new SimulationSession(() => 0, { keyframes: 400_000, records: 300 })
   const records = new RecordCache()
@@ -26,7 +26,7 @@ function longRun() {
   return { records, show }
 }
 
-test('a leap is answered with the moment alone; what is around it follows for whoever stays', () => {
+test('a jump returns the frame first, and the surrounding records on the next request', () => {
   const { show } = longRun()
   const leap = show(1000)
   expect([leap.events, leap.reached, leap.recordDelta.unfinished]).toEqual([1000, true, true])
@@ -36,7 +36,7 @@ test('a leap is answered with the moment alone; what is around it follows for wh
   expect(facts.filter(({ event }) => Math.abs(event - 1000) < 10).length).toBeGreaterThan(0)
 })
 
-test('a page that has missed an answer is told everything anew', () => {
+test('resends all records after a missed response', () => {
   const { records, show } = longRun()
   const { facts } = records
   const before = facts.slice(-100)

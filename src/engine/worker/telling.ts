@@ -3,7 +3,7 @@ import type { MessageRecord } from '../../core/simulation/columns.ts'
 import type { RunRecords } from '../../core/simulation/records.ts'
 import type { RecordDelta } from '../protocol/protocol.ts'
 
-/** About so many records are told at a time: more would hold the page up. */
+/** A soft limit that keeps each response from blocking the main thread. */
 const RECORDS_PER_BATCH = 2000
 
 type RecordBatch = Pick<
@@ -11,24 +11,24 @@ type RecordBatch = Pick<
   'number' | 'from' | 'upTo' | 'messages' | 'changed' | 'facts' | 'conditions'
 >
 
-/** What is written down of a run, simulated or recorded. */
+/** The messages, facts and server status changes of a simulation or trace, as `RecordSync` reads them. */
 export interface RecordSource
   extends Pick<RunRecords, 'messages' | 'facts' | 'conditions' | 'complete' | 'message'> {
-  /** All events before this one are written down. */
+  /** The first event that has not been recorded. */
   readonly end: number
-  /** Messages that end otherwise than was told. */
+  /** The serial numbers of messages whose outcome changed after they were recorded. */
   readonly changed: Set<number>
 }
 
-/** Tells the page what is on record, a part at a time, and remembers how much of it the page has. */
+/** Splits the worker's records into batches for the main thread, and tracks which it has already received. */
 export class RecordSync {
-  /** Of the part that was told last. */
+  /** The sequence number of the last batch. */
   private number = 0
-  /** The page has been told of all events before this one. */
+  /** The first event whose records have not been sent. */
   private upTo = 0
   private recording: RecordSource | null = null
 
-  /** What the page is to be told next, if the last part that it has taken is number `taken`. */
+  /** Returns the next batch. Starts over unless `acknowledged` is the number of the previous one. */
   next(recording: RecordSource, acknowledged: number): RecordBatch {
     const { messages, facts, conditions, complete, end } = recording
     const isContinuation =
@@ -44,7 +44,7 @@ export class RecordSync {
     this.number++
     this.upTo = upTo
     this.recording = recording
-    // All of them are as they are now.
+    // A full resend already includes the changes.
     if (!isContinuation) recording.changed.clear()
     return {
       number: this.number,
@@ -57,7 +57,7 @@ export class RecordSync {
     }
   }
 
-  /** What was told of this event and of later ones is no longer so. */
+  /** Marks the records from `event` onward to be sent again. */
   invalidateFrom(event: number): void {
     this.upTo = Math.min(this.upTo, event)
   }
@@ -81,7 +81,10 @@ interface EventRecord {
 const countTo = (list: readonly EventRecord[], event: number): number =>
   countWhile(list, (record) => record.event < event)
 
-/** Up to which event the next part of a list goes: `least` or further, since an event is told whole. */
+/**
+ * Returns the event at which the next batch ends (exclusive). It is at least `minEnd`, since events are never
+ * split.
+ */
 function findBatchEnd(list: readonly EventRecord[], from: number, minEnd: number): number {
   const after = list[countTo(list, from) + RECORDS_PER_BATCH]
   return after === undefined ? Infinity : Math.max(minEnd, after.event)

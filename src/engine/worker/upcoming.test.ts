@@ -6,7 +6,7 @@ import { World } from '../../core/simulation/world.ts'
 import type { UpcomingEvent } from '../protocol/protocol.ts'
 import { listUpcomingEvents } from './upcoming.ts'
 
-/** S1 leads; it and S2 are paused with messages under way, and both resume long after their timers ran out. */
+/** Pauses the leader S1 and S2 with messages in flight, and resumes both long after their timers expired. */
 function resumed(): World {
   const script = [
     ...ELECT_S1_SCRIPT,
@@ -25,11 +25,11 @@ function upcoming(world: World): UpcomingEvent[] {
   return listUpcomingEvents(world, flights)
 }
 
-/** Which server, for an event of one. */
+/** Returns the server that handles an event, if any. */
 const whose = (next: UpcomingEvent | undefined): number | null =>
   next === undefined ? null : 'server' in next ? next.server : 'flight' in next ? next.flight.name.to : null
 
-/** Executes one event, and tells which it was. */
+/** Executes one event and returns its trigger. */
 function execute(world: World): EventTrigger {
   let happened: EventTrigger | null = null
   const ignore = () => undefined
@@ -42,7 +42,7 @@ function execute(world: World): EventTrigger {
   return happened
 }
 
-test('after a server has resumed, what comes next is not in the past', () => {
+test('no upcoming event is in the past after a server resumes', () => {
   const world = resumed()
   expect(world.now).toBe(millis(400))
   const next = upcoming(world)
@@ -51,14 +51,14 @@ test('after a server has resumed, what comes next is not in the past', () => {
   expect(due.map(({ kind }) => kind)).toEqual(expect.arrayContaining(['Arrival', 'Election', 'Heartbeat']))
 })
 
-test('what waited for it comes before its timers', () => {
+test('queued messages come before expired timers', () => {
   const kinds = upcoming(resumed()).map(({ kind }) => kind)
   const timers = kinds.flatMap((kind, i) => (kind === 'Arrival' ? [] : [i]))
   expect(kinds[0]).toBe('Arrival')
   expect(kinds.lastIndexOf('Arrival', Math.min(...timers))).toBe(Math.min(...timers) - 1)
 })
 
-test('the first of what comes next is what happens next', () => {
+test('the first upcoming event is the next one executed', () => {
   const world = resumed()
   for (let i = 0; i < 40; i++) {
     const [first] = upcoming(world)
@@ -69,7 +69,7 @@ test('the first of what comes next is what happens next', () => {
   }
 })
 
-test('so it is with every feature on', () => {
+test('predicts the next event with all extensions enabled', () => {
   const settings = {
     ...{ noOp: true, preVote: true, checkQuorum: true, sessions: true, snapshotAt: 4, batchDelay: 15_000 },
     ...{ pipeline: 2, diskLatency: 7_000, clientRate: 40 },

@@ -6,10 +6,12 @@ import type { Host } from '../../core/simulation/host.ts'
 import type { World } from '../../core/simulation/world.ts'
 import type { UpcomingEvent } from '../protocol/protocol.ts'
 
-/** How many of the pending events are told. */
 const MAX_UPCOMING_EVENTS = 24
 
-/** What happens next without an intervention, in order: timers, messages, clients, and the rest of the script. */
+/**
+ * Lists the next scheduled events in time order: message arrivals, timers, client actions and the next script
+ * item. `flights` must be sorted by time.
+ */
 export function listUpcomingEvents(world: World, flights: readonly InFlightMessage[]): UpcomingEvent[] {
   const pending: UpcomingEvent[] = []
   for (const flight of flights.slice(0, MAX_UPCOMING_EVENTS)) {
@@ -49,7 +51,7 @@ function mayWaitForDisk(timer: UpcomingEvent, { server, writing }: Host, { setti
 
 function serverTimers(host: Host, now: Micros): UpcomingEvent[] {
   const { server, clock } = host
-  // What ran out while the server was paused is due at once.
+  // Timers that expired during a pause are due immediately.
   const dueAt = (local: Micros) => Math.max(now, toGlobalTime(clock, local)) as Micros
   const timers = [...diskTimers(host), ...snapshotTimers(server, dueAt)]
   if (server.electionDue < NEVER) {
@@ -83,7 +85,7 @@ function snapshotTimers({ id: server, compactDue }: Server, dueAt: DueAt): Upcom
   return compactDue < NEVER ? [{ kind: 'Snapshot', at: dueAt(compactDue), cause: -1, server }] : []
 }
 
-/** A leader's other deadlines, in the order in which it looks at them. */
+/** Returns the leader-only timers, in the order in which the leader checks them. */
 function leaderTimers(
   { id: server, quorumDue, batchDue, transfer, change }: Server,
   dueAt: DueAt,

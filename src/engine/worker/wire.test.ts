@@ -8,7 +8,7 @@ import { ResponseDecoder, ResponseEncoder } from '../protocol/wire.ts'
 import { SimulationSession } from './session.ts'
 import { cloneAndFreezeInterned } from './testing/test-port.ts'
 
-describe('frames that cross to the page', () => {
+describe('encoded frames', () => {
   const session = new SimulationSession()
   beforeEach(() => void session.load({ scenario: DEFAULT_SCENARIO, epoch: 1 }))
   const frameAt = (ms: number): ResponseEnvelope => {
@@ -21,7 +21,7 @@ describe('frames that cross to the page', () => {
     return answer.reached ? { id: ms, kind: 'answer', answer } : frameAt(ms)
   }
 
-  test('arrive as they were, forwards and backwards', () => {
+  test('round-trip when seeking forward and backward', () => {
     const encoder = new ResponseEncoder()
     const decoder = new ResponseDecoder()
     let flights = 0
@@ -33,7 +33,7 @@ describe('frames that cross to the page', () => {
     expect(flights).toBeGreaterThan(8)
   })
 
-  test('carry each message, entry and command once, and the page keeps only what is still shown', () => {
+  test('carry each message, entry and command once, and evict unused ones', () => {
     const settings = { ...DEFAULT_SCENARIO.settings, clientRate: 200 }
     session.load({ scenario: { ...DEFAULT_SCENARIO, settings }, epoch: 2 })
     const [encoder, decoder] = [new ResponseEncoder(), new ResponseDecoder()]
@@ -54,7 +54,7 @@ describe('frames that cross to the page', () => {
     expect(crossed(3000).shown.size).toBe(kept)
   })
 
-  test('keep what has not changed as the same object', () => {
+  test('preserve the identity of unchanged objects', () => {
     const [encoder, decoder] = [new ResponseEncoder(), new ResponseDecoder()]
     const [before, after] = [1000, 2000].map(
       (ms) =>
@@ -66,7 +66,7 @@ describe('frames that cross to the page', () => {
     expect(after?.settings).toBe(before?.settings)
   })
 
-  test('arrive as they were while clients act, servers pause, and the cluster is replaced by another', () => {
+  test('round-trip with clients, paused servers and changing cluster sizes', () => {
     const [encoder, decoder] = [new ResponseEncoder(), new ResponseDecoder()]
     const settings = {
       ...DEFAULT_SCENARIO.settings,
@@ -95,7 +95,7 @@ describe('frames that cross to the page', () => {
     }
   })
 
-  test('other replies cross untouched', () => {
+  test('do not affect other responses', () => {
     const reply: ResponseEnvelope = { id: 1, kind: 'answer', answer: { epoch: 3 } }
     expect(new ResponseDecoder().decode(new ResponseEncoder().encode(reply))).toEqual(reply)
     const failure: ResponseEnvelope = { id: 2, kind: 'failure', message: 'no' }

@@ -9,7 +9,6 @@ import { seekToTime } from './navigate.ts'
 
 const selection = { kind: 'server', server: serverId(3) } as const
 
-/** Only what a view is made from. */
 const state = (frame: Pick<Frame, 'at' | 'eventsNow'> | null) => ({
   frame: frame as Frame | null,
   scenario: DEFAULT_SCENARIO,
@@ -18,7 +17,7 @@ const state = (frame: Pick<Frame, 'at' | 'eventsNow'> | null) => ({
 })
 const frame = (at: number, eventsNow: number) => ({ at, eventsNow }) as Pick<Frame, 'at' | 'eventsNow'>
 
-test('between two events a moment is its time', () => {
+test('a position between events has no event offset', () => {
   expect(getViewStateAt(1500.7, state(frame(1200, 2)))).toEqual({
     at: 1500,
     skip: null,
@@ -27,7 +26,7 @@ test('between two events a moment is its time', () => {
   })
 })
 
-test('at an event’s very time a moment is also how many events of that time are over', () => {
+test('a position at the time of an event includes the event offset', () => {
   expect(getViewStateAt(1200.3, state(frame(1200, 2)))).toEqual({
     at: 1200,
     skip: 2,
@@ -36,11 +35,11 @@ test('at an event’s very time a moment is also how many events of that time ar
   })
 })
 
-test('before anything is shown it is where the scenario opens', () => {
+test('uses the opening position before the first frame', () => {
   expect(getViewStateAt(0, state(null))).toEqual({ ...DEFAULT_SCENARIO.view, selection, slowdown: 50 })
 })
 
-test('a selected server that nothing adds any more is not kept', () => {
+test('drops the selection of a server that no longer exists', () => {
   const six = { kind: 'server', server: serverId(6) } as const
   const at = { ...state(frame(1200, 2)), selection: six }
   expect(getViewStateAt(1200, at).selection).toBeNull()
@@ -49,7 +48,7 @@ test('a selected server that nothing adds any more is not kept', () => {
   expect(getViewStateAt(1200, { ...at, scenario }).selection).toEqual(six)
 })
 
-test('a scenario left while it is being opened opens at its moment again; a moment never reached is not kept', async () => {
+test('saves the opening position while loading, but never an unreached seek target', async () => {
   vi.stubGlobal('requestAnimationFrame', () => 0)
   const view = { ...DEFAULT_SCENARIO.view, at: millis(60_000) }
   const [run, port] = [new Run({ ...DEFAULT_SCENARIO, view }), new ManualWorkerPort()]

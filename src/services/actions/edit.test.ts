@@ -17,7 +17,7 @@ let run: Run
 let port: ManualWorkerPort
 stubAnimationFrames()
 
-/** Lets the page play until it asks for a frame. */
+/** Plays until a frame is requested. */
 function playUntilAsked(): void {
   startPlayback(run)
   for (let i = 0; port.requests.length === 0 && i < 1000; i++) runAnimationFrames()
@@ -49,10 +49,10 @@ const frame = (): Frame => {
   if (frame === null) throw new Error('nothing is shown')
   return frame
 }
-/** What is seen of a moment. */
+/** The displayed state, without fields that depend on earlier requests. */
 const shown = () => ({ ...frame(), epoch: null, more: null, now: run.player.now })
 
-/** The page shows the same as a new simulation of the present scenario up to this moment. */
+/** Asserts that the cached records match a simulation from scratch. */
 function expectTrueRecords(): void {
   const history = new SimulationHistory(run.state.getState().scenario, (world) => new SafetyChecker(world))
   while (history.world.nextAt() <= run.records.knownTo && history.end === null)
@@ -75,14 +75,14 @@ beforeEach(async () => {
   await port.respondToAll()
 })
 
-describe('an edit while a frame is on its way', () => {
-  test('undo ends at the moment of what it undid', async () => {
+describe('editing with a frame request in flight', () => {
+  test('undo seeks to the position of the undone edit', async () => {
     await show(1000)
     await perform(crash(3))
     await show(5000)
     playUntilAsked()
     undoEdit(run)
-    // One question at a time: the moment to go back to waits for the answer to the first.
+    // The seek waits for the frame request that is already in flight.
     expect(port.requests.map(({ question }) => question.kind)).toEqual(['frame', 'load'])
     await port.respond()
     runAnimationFrames(8)
@@ -93,7 +93,7 @@ describe('an edit while a frame is on its way', () => {
     expectTrueRecords()
   })
 
-  test('another scenario opens at its own moment', async () => {
+  test('another scenario opens at its own position', async () => {
     await show(9000)
     playUntilAsked()
     void run.open(other)
@@ -106,7 +106,7 @@ describe('an edit while a frame is on its way', () => {
     expectTrueRecords()
   })
 
-  test('what the frame tells of old messages is kept', async () => {
+  test('message updates in the outdated frame are kept', async () => {
     await show(1000)
     await perform(crash(2))
     const isDoomed = () => frame().flights.some(({ name, lost }) => name.to === 2 && lost === null)
@@ -118,7 +118,7 @@ describe('an edit while a frame is on its way', () => {
     expectTrueRecords()
   })
 
-  test('playing goes on from there', async () => {
+  test('playback continues from the edit', async () => {
     await show(1000)
     await perform(crash(3))
     await show(2000)
@@ -136,8 +136,8 @@ describe('an edit while a frame is on its way', () => {
   })
 })
 
-describe('acts asked for faster than they are shown', () => {
-  test('each is made, in order, at the one moment', async () => {
+describe('interventions made faster than frames arrive', () => {
+  test('are applied in order at the same time', async () => {
     await show(1000)
     for (const server of [1, 2, 3]) addIntervention(run, crash(server))
     await port.respondToAll()
@@ -151,7 +151,7 @@ describe('acts asked for faster than they are shown', () => {
     }
   })
 
-  test('a new name between them is kept', async () => {
+  test('keep a rename made between them', async () => {
     await show(1000)
     addIntervention(run, crash(1))
     renameScenario(run, 'Mine')
@@ -160,7 +160,7 @@ describe('acts asked for faster than they are shown', () => {
     expect(run.state.getState().scenario).toMatchObject({ name: 'Mine', script: [{ skip: 0 }, { skip: 1 }] })
   })
 
-  test('a new name right after an act belongs to the moment behind it', async () => {
+  test('place a following rename after the intervention', async () => {
     seekToEvent(run, 10)
     await port.respondToAll()
     addIntervention(run, crash(1))
@@ -176,7 +176,7 @@ describe('acts asked for faster than they are shown', () => {
     })
   })
 
-  test('one still waiting when another scenario is opened is dropped', async () => {
+  test('are dropped if another scenario is opened first', async () => {
     await show(1000)
     addIntervention(run, crash(1))
     addIntervention(run, crash(2))
@@ -195,7 +195,7 @@ describe('acts asked for faster than they are shown', () => {
 })
 
 describe('undo and redo', () => {
-  /** Four acts, some with events between them at their moment, and what was seen before and after each. */
+  /** Adds four interventions, and returns the displayed state before and after each. */
   async function fourActs() {
     const before: object[] = []
     const after: object[] = []
@@ -213,7 +213,7 @@ describe('undo and redo', () => {
     return { before, after }
   }
 
-  test('all the way back and forth show the same frames', async () => {
+  test('reproduce every frame in both directions', async () => {
     const { before, after } = await fourActs()
     const { scenario } = run.state.getState()
     for (let round = 0; round < 2; round++) {
@@ -234,7 +234,7 @@ describe('undo and redo', () => {
     expectTrueRecords()
   })
 
-  test('all at once, with nothing answered in between, end at the same frames', async () => {
+  test('reach the same frames without waiting for responses', async () => {
     const { before, after } = await fourActs()
     for (const _ of before) undoEdit(run)
     await port.respondToAll()
@@ -245,11 +245,11 @@ describe('undo and redo', () => {
     expectTrueRecords()
   })
 
-  test('at once make the worker tell again only what they changed', async () => {
+  test('resend only the affected records', async () => {
     await show(9000)
     for (const server of [1, 2, 3]) await perform(crash(server))
     const had = run.records.messages.length
-    // The first asks for a frame at once; those after it wait for its answer.
+    // Only the first undo requests a frame immediately.
     for (let i = 0; i < 3; i++) undoEdit(run)
     const resent: number[] = []
     while (port.requests.length > 0) {
@@ -258,13 +258,13 @@ describe('undo and redo', () => {
       if (recordDelta !== undefined) resent.push(recordDelta.messages.length)
     }
     expect(resent.length).toBeGreaterThan(0)
-    // Those behind the last keyframe before the edit: without them all, it would be thousands.
+    // Only messages since the last keyframe before the edit, rather than thousands.
     expect(Math.max(...resent)).toBeLessThan(400)
     expect(had).toBeGreaterThan(1000)
     expectTrueRecords()
   })
 
-  test('an act in the past replaces what came after it, and undo brings that back', async () => {
+  test('an intervention in the past replaces later ones, and undo restores them', async () => {
     await fourActs()
     const old = script()
     await show(800)

@@ -17,8 +17,9 @@ import { isPresenting, showToast } from '../ui-state/page.ts'
 export const canEditRun = (run: Run): boolean => !run.isRecorded
 
 /**
- * Makes an intervention at the moment on the screen. What the script held from there on is replaced; undo brings it
- * back.
+ * Inserts an intervention at the displayed position, as an undoable edit. Discards later tour steps and,
+ * unless `run.keepsLaterInterventions` is set, later interventions. Does nothing if the run is read-only or
+ * has ended.
  */
 export function addIntervention(run: Run, intervention: Intervention): void {
   const { frame, scenario } = run.state.getState()
@@ -44,18 +45,21 @@ export function addIntervention(run: Run, intervention: Intervention): void {
   })
   if (run.keepsLaterInterventions) return
   const replaced = scenario.script.length - frame.scriptDone
-  // Before an audience it is only tried, and the way back is always in view.
+  // A presenter's edit is temporary, and the tour already offers a way back.
   if (scenario.stops.length > 0 && isPresenting()) return
   if (replaced > 0) notifyReplaced(run, replaced)
   else if (run.state.getState().scenario.stops.length < scenario.stops.length)
     showUndoToast(run, 'Your change ended the story here.')
 }
 
-/** Later lines of a script, behind one more event at a time. */
+/** Makes room for one inserted event at `time`. */
 const shiftByOneEvent = (items: readonly ScriptItem[], time: Micros): readonly ScriptItem[] =>
   items.map((item) => (item.at === time ? { ...item, skip: item.skip + 1 } : item))
 
-/** Later stops tell what would have happened without the intervention; one at this very moment still shows it before that. */
+/**
+ * Drops the steps after an intervention, which no longer apply. A step at the same position is pinned to just
+ * before it.
+ */
 function truncateTourSteps(
   stops: readonly TourStep[],
   { at, skip }: { at: Micros; skip: number },
@@ -73,7 +77,7 @@ function notifyReplaced(run: Run, count: number): void {
 const showUndoToast = (run: Run, text: string): void =>
   showToast(text, 'plain', { label: 'Undo', run: () => undoEdit(run) })
 
-/** Renames the scenario; part of the document, and so of undo. */
+/** Renames the run's scenario, as an undoable edit. */
 export function renameScenario(run: Run, name: string): void {
   const { frame, scenario } = run.state.getState()
   if (frame === null || name === scenario.name) return
@@ -82,11 +86,11 @@ export function renameScenario(run: Run, name: string): void {
   const recipe = (draft: Draft<Scenario>) => {
     draft.name = name
   }
-  // If the viewer is on the way to another moment, the page still goes there.
+  // Let a pending seek continue.
   editScenario(run, here, here, recipe, run.player.seekTarget ?? here)
 }
 
-/** Brings back a scenario from before changes were undone and others made. Undo returns to the present one. */
+/** Restores a scenario version from `listAbandonedVersions`, as an undoable edit. */
 export function restoreAbandonedVersion(run: Run, version: UndoEntry): void {
   const { frame } = run.state.getState()
   if (frame === null) return
@@ -98,7 +102,11 @@ export function restoreAbandonedVersion(run: Run, version: UndoEntry): void {
   })
 }
 
-/** Changes the scenario. The screen then shows `goal`, or else the moment `after`. */
+/**
+ * Applies an Immer `recipe` to the run's scenario as an undoable edit, then seeks to `seekTarget` (by default
+ * `after`). Undo returns to `before`, and redo to `after`. With `joins`, it shares the previous edit's undo
+ * entry.
+ */
 export function editScenario(
   run: Run,
   before: TimePosition,
@@ -114,10 +122,12 @@ export function editScenario(
 
 const toTimePosition = ({ at, skip }: TimePosition): TimePosition => ({ at, skip })
 
+/** Undoes the last scenario edit, if any, and seeks to where it was made. */
 export const undoEdit = (run: Run): void => commitOperation(run, 'undo')
+/** Redoes the last undone scenario edit, if any, and seeks to just after it. */
 export const redoEdit = (run: Run): void => commitOperation(run, 'redo')
 
-/** Takes a step that was taken elsewhere, in a run of the same scenario. */
+/** Applies a change, undo or redo that was made in another run of the same scenario. */
 export const replayEditOperation = (run: Run, step: EditOperation): void => commitOperation(run, step)
 
 function commitOperation(run: Run, step: EditOperation, seekTarget?: Position): void {
@@ -125,7 +135,7 @@ function commitOperation(run: Run, step: EditOperation, seekTarget?: Position): 
   const edits = run.state.getState()
   const next = applyEditOperation(edits, step)
   if (next === edits) return
-  // The run goes on first. So listeners to the change know that the screen does not show it yet.
+  // Load first, so that subscribers can tell that the displayed frame is outdated.
   void run.load(next.scenario, seekTarget ?? { kind: 'time', ...next.positionAfterEdit })
   run.state.setState({ ...next, edited: true, strayed: null })
 }

@@ -1,8 +1,8 @@
 import { memoizePerRun, type Run } from '../../engine/client/run/run.ts'
 
 /**
- * Holds the clock while somebody decides what to do about a message, which would be gone otherwise. As soon as something is
- * done, it goes on.
+ * Pauses playback and resumes it after the next edit, giving the user time to act on an in-flight message.
+ * Does nothing if already paused.
  */
 export function pauseUntilNextEdit(run: Run): void {
   if (!run.state.getState().playing) return

@@ -14,7 +14,7 @@ function frameOf(servers: number, membership: Settings['membership'] = 'single')
   return { ...frame, settings: { ...frame.settings, membership } }
 }
 
-/** S1, leading or not. */
+/** Returns S1 as leader, with optional overrides. */
 function first(changed: Partial<ServerFrame> = {}): ServerFrame {
   const [server] = frameOf(3).servers
   if (server === undefined) throw new Error('there is no S1')
@@ -23,8 +23,8 @@ function first(changed: Partial<ServerFrame> = {}): ServerFrame {
   return { ...server, role: 'leader', leaderState, ...changed }
 }
 
-describe('the next server', () => {
-  it('has the next number, up to nine', () => {
+describe('getNextServerId', () => {
+  it('returns the next id, up to nine', () => {
     expect([getNextServerId(frameOf(5)), getNextServerId(frameOf(8)), getNextServerId(frameOf(9))]).toEqual([
       6,
       9,
@@ -33,8 +33,8 @@ describe('the next server', () => {
   })
 })
 
-describe('a change of members', () => {
-  it('is who comes and who goes', () => {
+describe('a membership change', () => {
+  it('lists the servers to add and remove', () => {
     expect(diffMembership(ids(1, 3, 4), ids(1, 2, 3))).toEqual({ add: [4], remove: [2] })
   })
 
@@ -52,7 +52,7 @@ describe('a change of members', () => {
     else expect(said).toMatch(why)
   })
 
-  it('is under way already while the newcomers catch up, or as long as a client asks for it', () => {
+  it('is refused if the servers are already being added', () => {
     const frame = frameOf(5)
     const change = { target: ids(1, 2, 3, 4), learners: ids(4), round: 1, upTo: 0, due: 0 }
     const { leaderState } = first()
@@ -69,13 +69,13 @@ describe('a change of members', () => {
 })
 
 describe('leadership', () => {
-  it('goes to anyone else with a vote', () => {
+  it('can be transferred to any other voter', () => {
     const members = { index: 0 as never, voters: ids(1, 2), next: ids(2, 4), committed: false }
     expect(listTransferTargets(first())).toEqual([2, 3])
     expect(listTransferTargets(first({ members }))).toEqual([2, 4])
   })
 
-  it('can be handed over by a leader that runs, once at a time', () => {
+  it('can be transferred only by a running leader with no transfer in progress', () => {
     const transfer = { to: serverId(2), due: 0 as never, told: false }
     const { leaderState } = first()
     expect(whyCannotTransferLeadership(first())).toBeNull()

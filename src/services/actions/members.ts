@@ -4,11 +4,11 @@ import type { Frame } from '../../engine/protocol/protocol.ts'
 import { showToast } from '../ui-state/page.ts'
 import { addIntervention } from './edit.ts'
 
-/** The server to add next, which does not exist yet; `null` if the cluster is full. */
+/** Returns the id that a newly added server would get, or `null` if the cluster is at its maximum size. */
 export const getNextServerId = ({ servers }: Frame): ServerId | null =>
   servers.length < MAX_SERVERS ? serverId(servers.length + 1) : null
 
-/** Which servers to add and which to remove, so that the members become those wanted. */
+/** Returns the servers to add and remove to turn `members` into `wanted`. */
 export function diffMembership(
   wanted: readonly ServerId[],
   members: readonly ServerId[],
@@ -19,7 +19,7 @@ export function diffMembership(
   }
 }
 
-/** Servers that clients ask to add, or that are catching up. */
+/** Servers that are catching up, or named in a pending request to add them. */
 const listJoiningServers = ({ servers, clients }: Frame): readonly ServerId[] => [
   ...servers.flatMap(({ leaderState }) => leaderState?.change?.learners ?? []),
   ...clients.flatMap(({ open }) =>
@@ -27,7 +27,10 @@ const listJoiningServers = ({ servers, clients }: Frame): readonly ServerId[] =>
   ),
 ]
 
-/** Why the members cannot become those wanted; `null` if they can, or if the cluster may say no itself. */
+/**
+ * Returns a message explaining why a change from `members` to `wanted` cannot be requested, or `null` if it
+ * can. The leader may still reject it.
+ */
 export function whyCannotChangeMembers(
   wanted: readonly ServerId[],
   members: readonly ServerId[],
@@ -46,6 +49,7 @@ export function whyCannotChangeMembers(
   return null
 }
 
+/** Adds an intervention that asks the leader to change the membership from `members` to `wanted`. */
 export function requestMembershipChange(
   run: Run,
   wanted: readonly ServerId[],
@@ -54,7 +58,7 @@ export function requestMembershipChange(
   addIntervention(run, { kind: 'ChangeMembers', ...diffMembership(wanted, members) })
 }
 
-/** Starts another server, empty, and asks the leader to make it a member. */
+/** Starts an empty server, asks the leader to add it, and selects it. Shows a toast if the cluster is full. */
 export function addServerToCluster(run: Run): void {
   const { frame } = run.state.getState()
   const id = frame === null ? null : getNextServerId(frame)

@@ -5,30 +5,34 @@ import type { Landmark } from '../../engine/protocol/protocol.ts'
 import { showToast } from '../ui-state/page.ts'
 import { cancelQueuedSteps, enqueueStep } from './steps.ts'
 
+/** Starts playback, unless the run has ended or has no frame yet. */
 export function startPlayback(run: Run): void {
   if (run.state.getState().frame?.end === null || run.player.canPlayPastEnd())
     run.state.setState({ playing: true })
 }
 
+/** Pauses playback at the displayed time. */
 export function pausePlayback(run: Run): void {
   run.state.setState({ playing: false })
 }
 
-/** Unlike `play`, this ignores the current frame, so it also works while a scenario is loading. */
+/** Starts or pauses playback. Unlike `startPlayback`, it also works while a scenario is loading. */
 export function setPlaying(run: Run, playing: boolean): void {
   run.state.setState({ playing })
 }
 
+/** Pauses a playing run, or starts a paused one. */
 export function togglePlayback(run: Run): void {
   if (run.state.getState().playing) pausePlayback(run)
   else startPlayback(run)
 }
 
+/** Sets the playback speed to 1/`slowdown` of real time. */
 export function setSlowdown(run: Run, slowdown: number): void {
   run.state.setState({ slowdown })
 }
 
-/** One step slower (+1) or faster (−1). */
+/** Switches to the next slower (+1) or faster (−1) playback speed, if there is one. */
 export function stepPlaybackSpeed(run: Run, by: 1 | -1): void {
   const { slowdown } = run.state.getState()
   const at = PLAYBACK_SLOWDOWNS.findIndex((step) => step >= slowdown)
@@ -36,13 +40,13 @@ export function stepPlaybackSpeed(run: Run, by: 1 | -1): void {
   if (next !== undefined) setSlowdown(run, next)
 }
 
-/** Gives up the way to a far moment, and rests where the simulation has come to. */
+/** Cancels a long seek, and pauses at the time simulated so far. */
 export function cancelSeekAndPause(run: Run): void {
   run.player.cancelSeek()
   pausePlayback(run)
 }
 
-/** Shows the state at a time, in µs. */
+/** Seeks to the simulated time `at` (µs) without pausing. */
 export function seekToTime(run: Run, at: number): void {
   cancelQueuedSteps(run)
   showTime(run, at)
@@ -51,14 +55,14 @@ export function seekToTime(run: Run, at: number): void {
 const showTime = (run: Run, at: number): void =>
   void run.player.seek({ kind: 'time', at: Math.max(0, Math.floor(at)) as Micros, skip: null })
 
-/** Shows the state behind so many events. */
+/** Pauses and seeks to the state after the first `events` events. */
 export function seekToEvent(run: Run, events: number): void {
   cancelQueuedSteps(run)
   pausePlayback(run)
   void run.player.seek({ kind: 'events', events: Math.max(0, events) })
 }
 
-/** One event on or back. */
+/** Pauses and moves one event forward (1) or backward (−1). */
 export function stepByEvent(run: Run, by: 1 | -1): void {
   pausePlayback(run)
   void enqueueStep(
@@ -67,7 +71,7 @@ export function stepByEvent(run: Run, by: 1 | -1): void {
   )
 }
 
-/** So many µs on, or back where negative. */
+/** Moves the playback position by `by` µs, backward if negative. */
 export function stepByTime(run: Run, by: number): void {
   void enqueueStep(run, async (_, isCancelled) => {
     await run.player.settled()
@@ -82,7 +86,10 @@ const LANDMARK_NAMES: Readonly<Record<Landmark, string>> = {
   act: 'intervention',
 }
 
-/** To the next or previous election, commit, intervention, or event worth a stop; or to one of `others`, if it is nearer. */
+/**
+ * Pauses and seeks to the next (1) or previous (−1) election, commit, intervention or notable event. `others`
+ * lists additional event counts to stop at. Shows a toast if there is nothing to seek to.
+ */
 export function seekToLandmark(
   run: Run,
   what: Landmark,
@@ -103,7 +110,10 @@ export function seekToLandmark(
   })
 }
 
-/** To the moment at which a server got what it now has at an index of its log. */
+/**
+ * Pauses and seeks to the event that gave `server` its log entry at `index`. `what` names the entry in the
+ * toast shown if it was there from the start.
+ */
 export function seekToEntryOrigin(run: Run, server: ServerId, index: LogIndex, what: string): Promise<void> {
   pausePlayback(run)
   return enqueueStep(run, async (events, isCancelled) => {
@@ -114,11 +124,12 @@ export function seekToEntryOrigin(run: Run, server: ServerId, index: LogIndex, w
   })
 }
 
+/** Pauses and seeks to the state before the first event. */
 export function seekToStart(run: Run): void {
   seekToEvent(run, 0)
 }
 
-/** As far as the history is known. */
+/** Pauses and seeks to `knownTo`, the latest time simulated so far (µs). */
 export function seekToEnd(run: Run, knownTo: number): void {
   pausePlayback(run)
   seekToTime(run, knownTo)

@@ -33,32 +33,31 @@ const frame = (): Frame => {
   return frame
 }
 
-/** Lets what waits for nothing but its turn go on. */
 const flushTasks = () => new Promise((resolve) => setTimeout(resolve, 0))
 
-/** Answers all, and all that is asked because of it. */
+/** Runs queued steps, then responds until no request is left. */
 async function respondToAll(): Promise<void> {
   await flushTasks()
   await port.respondToAll()
 }
 
-/** Lets the page play until it asks for a frame. */
+/** Plays until a frame is requested. */
 function playUntilAsked(): void {
   startPlayback(run)
   for (let i = 0; port.requests.length === 0 && i < 1000; i++) runAnimationFrames()
   expect(port.requests.map(({ question }) => question.kind)).toEqual(['frame'])
 }
 
-/** Two minutes in, with a client: more than one answer can simulate, and more records than one can hold. */
+/** Opens two minutes in, so both the seek and the records take several responses. */
 const far: Scenario = {
   ...DEFAULT_SCENARIO,
   settings: { ...DEFAULT_SCENARIO.settings, clientRate: 20 },
   view: { ...DEFAULT_SCENARIO.view, at: millis(120_000) },
 }
 
-/** A leader that is cut off answers a get from its own store, after another has taken over. */
+/** An isolated leader serves a stale read after a new leader is elected. */
 const stale = fromLibrary('stale-read', 600)
-/** An answer is lost, so that the command is sent again, at 500 ms, and applied again. */
+/** A response is lost, so the command is retried at 500 ms and applied twice. */
 const twice = fromLibrary('lost-reply', 500)
 
 function fromLibrary(name: string, ms: number): Scenario {
@@ -80,7 +79,7 @@ beforeEach(async () => {
   await respondToAll()
 })
 
-test('a pause stays at what is on the screen, though play has asked for more', async () => {
+test('pausing stays at the displayed frame, even with the next one requested', async () => {
   seekToTime(run, millis(300))
   await respondToAll()
   playUntilAsked()
@@ -95,8 +94,8 @@ test('a pause stays at what is on the screen, though play has asked for more', a
   expect(frame().events).toBe(events + 1)
 })
 
-describe('a moment to share', () => {
-  test('is the one on the screen, even if a frame was on its way when it was asked for', async () => {
+describe('the shared position', () => {
+  test('is the displayed one, even with a playback request in flight', async () => {
     seekToTime(run, millis(300))
     await respondToAll()
     playUntilAsked()
@@ -110,28 +109,28 @@ describe('a moment to share', () => {
     expect(view.at).toBe(Math.floor(run.player.now))
   })
 
-  test('is the one that the viewer has just gone to', async () => {
+  test('is the target of a pending seek', async () => {
     seekToTime(run, millis(300))
     const shared = getScenarioAfterSeek(run)
     await respondToAll()
     expect((await shared).view.at).toBe(300_000)
   })
 
-  test('is known without waiting where nothing is on its way, and where nothing will ever come', async () => {
+  test('resolves immediately if the worker is idle or has failed', async () => {
     expect((await getScenarioAfterSeek(run)).view.at).toBe(0)
     seekToTime(run, millis(300))
     port.onerror?.({ message: 'a planted fault' })
     expect((await getScenarioAfterSeek(run)).view.at).toBe(300_000)
   })
 
-  test('of a scenario that is still being opened is where it opens', () => {
+  test('is the opening position while a scenario loads', () => {
     void run.open(far)
     expect(getCurrentScenario(run)).toEqual({ ...far, view: { ...far.view, skip: null, slowdown: 10 } })
   })
 })
 
-describe('a far moment', () => {
-  test('is left at once for what the viewer wants instead', async () => {
+describe('a long seek', () => {
+  test('is superseded by a new seek', async () => {
     const shown = run.open(far)
     await port.respond()
     await port.respond()
@@ -157,7 +156,7 @@ describe('a far moment', () => {
     expect([run.player.now, frame().events]).toEqual(shown)
   })
 
-  test('that is given up leaves a moment like any other, with what led to it', async () => {
+  test('that is cancelled leaves a complete frame with its records', async () => {
     void run.open(far)
     await port.respond()
     await port.respond()
@@ -168,7 +167,7 @@ describe('a far moment', () => {
     expect(run.records.lacksFactsUpTo(frame().events)).toBe(false)
   })
 
-  test('is reached although the logs get another size meanwhile, and the scenario another name', async () => {
+  test('completes despite a log window change and a rename', async () => {
     void run.open(far)
     await port.respond()
     await port.respond()
@@ -181,7 +180,7 @@ describe('a far moment', () => {
     expect(run.player.now).toBe(120_000_000)
   })
 
-  test('can be played on from at once, while the records still come', async () => {
+  test('allows playback while records are still arriving', async () => {
     void run.open(far)
     while (run.player.seekTarget !== null) await port.respond()
     expect(frame().recordDelta.unfinished).toBe(true)
@@ -199,7 +198,7 @@ describe('a far moment', () => {
     expect(run.records.facts.at(-1)?.at).toBeGreaterThan(119_000_000)
   })
 
-  test('stays where it is while the logs get another size', async () => {
+  test('keeps its target when the log window changes', async () => {
     seekToTime(run, 1234)
     run.player.setLogWindow({ first: 'head', columns: 23 })
     await respondToAll()
@@ -211,8 +210,8 @@ describe('a far moment', () => {
   })
 })
 
-describe('steps faster than frames', () => {
-  test('are counted from where the last one leads', async () => {
+describe('steps made faster than frames arrive', () => {
+  test('start from the target of the previous step', async () => {
     seekToEvent(run, 40)
     await respondToAll()
     seekToStart(run)
@@ -224,7 +223,7 @@ describe('steps faster than frames', () => {
     expect(frame().events).toBe(1)
   })
 
-  test('to the start and on to the next event worth a stop', async () => {
+  test('accumulate when moving between notable events', async () => {
     seekToStart(run)
     void seekToLandmark(run, 'beat', 1)
     await respondToAll()
@@ -246,7 +245,7 @@ describe('steps faster than frames', () => {
     expect(frame().events).toBe(first)
   })
 
-  test('from a time are counted from there', async () => {
+  test('start from the target of a pending seek', async () => {
     seekToTime(run, millis(300))
     await respondToAll()
     const { events } = frame()
@@ -262,7 +261,7 @@ describe('steps faster than frames', () => {
     expect(run.player.now).toBe(550_000)
   })
 
-  test('are void once the viewer goes elsewhere', async () => {
+  test('are cancelled by a seek', async () => {
     seekToEvent(run, 40)
     await respondToAll()
     void seekToLandmark(run, 'election', -1)
@@ -277,7 +276,7 @@ describe('steps faster than frames', () => {
     expect(run.player.now).toBe(run.records.knownTo)
   })
 
-  test('while time runs begin where it stops', async () => {
+  test('start from the paused position during playback', async () => {
     seekToTime(run, millis(300))
     await respondToAll()
     playUntilAsked()
@@ -289,7 +288,7 @@ describe('steps faster than frames', () => {
     expect(frame().events).toBe(events + 1)
   })
 
-  test('go on after the worker failed in the middle of one', async () => {
+  test('still work after a worker failure', async () => {
     void seekToLandmark(run, 'beat', 1)
     await flushTasks()
     port.onerror?.({ message: 'a planted fault' })
@@ -301,7 +300,7 @@ describe('steps faster than frames', () => {
   })
 })
 
-describe('a promise that is broken while the page plays', () => {
+describe('a violation during playback', () => {
   const playOn = async (maxFrames: number) => {
     for (let i = 0; i < maxFrames && run.state.getState().playing; i++) {
       runAnimationFrames()
@@ -309,7 +308,7 @@ describe('a promise that is broken while the page plays', () => {
     }
   }
 
-  test('stops play at that event also if a slow worker comes no further in one answer', async () => {
+  test('pauses at its event, even if a slow worker returns partial frames', async () => {
     void run.open(stale)
     await respondToAll()
     port.clockStepMs = 20
@@ -320,7 +319,7 @@ describe('a promise that is broken while the page plays', () => {
     expect([run.player.now, run.player.seekTarget]).toEqual([violation?.at, null])
   })
 
-  test('stops play at that event, and play can go on from there', async () => {
+  test('pauses at its event, and playback can resume', async () => {
     void run.open(stale)
     await respondToAll()
     startPlayback(run)
@@ -342,7 +341,7 @@ describe('a promise that is broken while the page plays', () => {
     expect(frame().safety.broken).toEqual([])
   })
 
-  test('which it is not without sessions, where a command is applied twice', async () => {
+  test('does not pause if the property is not guaranteed, as for duplicates without sessions', async () => {
     void run.open(twice)
     await respondToAll()
     startPlayback(run)

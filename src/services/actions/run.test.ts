@@ -12,7 +12,7 @@ vi.mock(import('../../engine/client/run/report.ts'), () => ({ reportErrorOnce: v
 let ticks: ((time: number) => void)[] = []
 vi.stubGlobal('requestAnimationFrame', (tick: (time: number) => void) => ticks.push(tick))
 
-/** What the browser does before it paints. */
+/** Runs the pending animation frame callbacks. */
 function paint(time: number): void {
   const due = ticks
   ticks = []
@@ -29,7 +29,7 @@ async function started(): Promise<{ run: Run; port: ManualWorkerPort }> {
   return { run, port }
 }
 
-test('two runs stand side by side: what is done to one leaves the other as it is', async () => {
+test('two runs are independent', async () => {
   const [one, other] = [await started(), await started()]
   seekToTime(one.run, millis(250))
   await one.port.respondToAll()
@@ -42,7 +42,7 @@ test('two runs stand side by side: what is done to one leaves the other as it is
   expect(other.run.records.facts).toEqual([])
 })
 
-test('a drawer that throws ends neither the loop nor the others, and is told of', async () => {
+test('a throwing tick listener is reported, and stops neither the loop nor other listeners', async () => {
   const { run } = await started()
   const drawn: number[] = []
   run.state.setState({ playing: true })
@@ -55,7 +55,7 @@ test('a drawer that throws ends neither the loop nor the others, and is told of'
   expect(reportErrorOnce).toHaveBeenCalledTimes(4)
 })
 
-test('a drawer that is done in its very first turn is not called again', async () => {
+test('a tick listener can unsubscribe in its first call', async () => {
   const { run } = await started()
   let turns = 0
   run.player.onTick(() => {
@@ -66,7 +66,7 @@ test('a drawer that is done in its very first turn is not called again', async (
   expect(turns).toBe(1)
 })
 
-test('a moment that makes no sense is told as a failure, and the run starts again where it was', async () => {
+test('a malformed frame fails the run, and a restart restores the position', async () => {
   const { run, port } = await started()
   seekToTime(run, millis(250))
   await port.respondToAll()

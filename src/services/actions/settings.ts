@@ -7,6 +7,7 @@ import type { Settings } from '../../core/simulation/settings.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import { addIntervention } from './edit.ts'
 
+/** A titled group of settings in a settings dialog. */
 export interface SettingsSection {
   readonly name: SettingGroup
   readonly rows: readonly SettingDefinition[]
@@ -15,10 +16,10 @@ export interface SettingsSection {
 const buildSections = (...names: readonly SettingGroup[]): readonly SettingsSection[] =>
   names.map((name) => ({ name, rows: SETTING_DEFINITIONS.filter(({ group }) => group === name) }))
 
-/** Where and how fast the cluster runs. */
+/** The timing, network and client sections of the settings dialog. */
 export const ENVIRONMENT_SETTING_SECTIONS = buildSections('Timing', 'Network', 'Clients')
 
-/** Which of Raft's rules hold, by chapter. */
+/** The sections of the rules dialog, which configure the Raft protocol and its extensions. */
 export const RAFT_RULE_SECTIONS = buildSections(
   'Elections',
   'Log compaction',
@@ -30,19 +31,21 @@ export const RAFT_RULE_SECTIONS = buildSections(
   'Rules you can break',
 )
 
-/** What is usual. */
+/** The settings of a new scenario. */
 export const DEFAULT_SCENARIO_SETTINGS: Settings = DEFAULT_SCENARIO.settings
 
 export const warningsAbout = (settings: Settings, clocks: readonly number[]): readonly SettingsWarning[] =>
   findSettingsWarnings(settings, clocks)
 
-/** The settings in which `wanted` differs from `present`. */
 export function pickChangedSettings(current: Settings, wanted: Partial<Settings>): Partial<Settings> {
   const keys = (Object.keys(wanted) as SettingKey[]).filter((key) => wanted[key] !== current[key])
   return Object.fromEntries(keys.map((key) => [key, wanted[key]]))
 }
 
-/** Changes settings from the moment on the screen on: an intervention like any other. */
+/**
+ * Adds an intervention that changes settings from the displayed position onward. Does nothing if no value
+ * differs.
+ */
 export function changeRunSettings(run: Run, wanted: Partial<Settings>): void {
   const { frame } = run.state.getState()
   if (frame === null) return

@@ -1,19 +1,18 @@
 import { memoizePerRun, type Run } from '../../engine/client/run/run.ts'
 
-/** Tells a step that it came too late: the viewer has gone elsewhere since. */
+/** Whether a seek or an edit has superseded a queued step. */
 type IsCancelled = () => boolean
 
-/** The steps of a run that wait for their turn, and how often the viewer went elsewhere. */
+/** The tail of a run's queue of relative steps, and a count of absolute seeks. */
 const getStepQueue = memoizePerRun(() => ({ last: Promise.resolve(), leaps: 0 }))
 
-/** The viewer goes to some moment, wherever they are: steps that still wait for their turn are void. */
 export function cancelQueuedSteps(run: Run): void {
   getStepQueue(run).leaps++
 }
 
 /**
- * Makes a step from where the viewer has asked to be, which need not be on the screen yet: each waits for those before
- * it. `step` is given how many events are over there.
+ * Queues a relative move, so that rapid key presses add up even before their frames arrive. `step` receives
+ * the event count at the target of the previous move.
  */
 export function enqueueStep(
   run: Run,

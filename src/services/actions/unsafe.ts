@@ -4,14 +4,14 @@ import {
 } from '../../core/scenario/settings/unsafe-variants.ts'
 import type { RunState } from '../../engine/client/run/state.ts'
 
-/** How many settings, at the moment on the screen, break what Raft promises. */
+/** Counts the settings that void Raft's safety guarantees at the displayed position. */
 export const countUnsafeSettings = ({ frame, scenario }: RunState): number =>
   findUnsafeSettingKeys(
     frame?.settings ?? scenario.settings,
     frame?.servers.map(({ clockRate }) => clockRate),
   ).length
 
-/** What the broken rules at the moment on the screen are called, a line each. */
+/** Returns the labels of the unsafe Raft variants enabled at the displayed position, one per line. */
 export const describeActiveUnsafeVariants = ({ frame, scenario }: RunState): string =>
   listActiveUnsafeVariants(
     frame?.settings ?? scenario.settings,

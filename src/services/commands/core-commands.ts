@@ -137,7 +137,7 @@ export const CORE_COMMANDS: readonly UiCommand[] = [
   { id: 'tour.goToStop', label: 'Go to a stop', keys: [...'123456789'] },
 ]
 
-/** Moves to the next (1) or previous (−1) tour stop or, if there is none, main event. */
+/** Moves to the next (1) or previous (−1) tour step or, if there is none, notable event. */
 export function stepMainEvent(run: Run, direction: 1 | -1): void {
   const moved = direction === 1 ? revealAnswerOrAdvanceTour(run) : stepTour(run, -1)
   if (!moved) void seekToLandmark(run, 'beat', direction)

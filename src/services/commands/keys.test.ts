@@ -17,7 +17,7 @@ test.for([
   expect(shortcutFromKeyEvent({ ...none, ...event })).toBe(shortcut)
 })
 
-test('a key is written as it is on the keyboard', () => {
+test('formats shortcuts with key cap labels', () => {
   expect(getKeyCapLabels('Shift+ArrowRight', false)).toEqual(['Shift', '→'])
   expect(getKeyCapLabels('Control+z', false)).toEqual(['Ctrl', 'Z'])
   expect(getKeyCapLabels('Control+z', true)).toEqual(['⌘', 'Z'])
@@ -25,7 +25,7 @@ test('a key is written as it is on the keyboard', () => {
   expect(formatShortcut('Control+Shift+z')).toBe('Ctrl+Shift+Z')
 })
 
-test('letters, digits and symbols alone can be switched off (WCAG 2.1.4)', () => {
+test('only unmodified letters, digits and symbols are single-key shortcuts (WCAG 2.1.4)', () => {
   expect(['x', 'X', '3', '?', '['].every(isSingleKeyShortcut)).toBe(true)
   expect(['Space', 'Enter', 'ArrowLeft', 'Escape', 'Control+z'].filter(isSingleKeyShortcut)).toEqual([])
 })

@@ -2,7 +2,10 @@ import type { Lecture } from '../../core/scenario/lecture.ts'
 import { decodeLectureLink } from '../../core/scenario/lecture.ts'
 import { lectureStore, loadSavedLectures } from './lectures.ts'
 
-/** A lecture by its id in this browser, or by what a link holds of it; or a sentence about why there is none. */
+/**
+ * Loads a lecture by its saved id or from its link encoding. Resolves to an error message for the user if
+ * that fails.
+ */
 export async function findLecture(idOrEncoded: string): Promise<Lecture | string> {
   if (/^l\d/.test(idOrEncoded) && idOrEncoded.includes('.')) {
     const read = await decodeLectureLink(idOrEncoded)

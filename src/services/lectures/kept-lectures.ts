@@ -6,7 +6,7 @@ import { type LecturePatch, parseLecturePatches } from './history.ts'
 /** For each page load that edited a lecture, a number that grows with each of its edits. */
 type VersionVector = Readonly<Record<string, number>>
 
-/** A lecture that somebody made in this browser. */
+/** A lecture saved in this browser, with its version and undo history. */
 export interface SavedLecture {
   readonly id: string
   /** When it was last changed, in ms since 1970. */

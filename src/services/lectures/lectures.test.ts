@@ -25,7 +25,7 @@ const idsIn = (id: string) =>
     ?.lecture.parts.map((one) => (one.kind === 'own' ? 'own' : one.id))
     .join()
 const undo = () => uiStore.getState().toast?.action?.run()
-/** As after a reload: only what the browser keeps is known. */
+/** Simulates a page reload by discarding the in-memory state. */
 async function reload(): Promise<void> {
   await loadSavedLectures()
   expect(lectureRepository.hasUnsaved).toBe(false)
@@ -40,7 +40,7 @@ beforeEach(async () => {
   lectureStore.setState({ all: [] })
 })
 
-test('every change outlives a reload', async () => {
+test('every change survives a reload', async () => {
   const id = addLecture(lecture)
   updateLecture(id, { name: 'Week 6' })
   moveLecturePart(id, 2, -1)
@@ -54,7 +54,7 @@ test('every change outlives a reload', async () => {
   })
 })
 
-test('what is taken out or deleted can be put back', async () => {
+test('removed parts and deleted lectures can be restored', async () => {
   const id = addLecture(lecture)
   updateLecturePart(id, 1, null)
   expect(idsIn(id)).toBe('a,c')
@@ -68,7 +68,7 @@ test('what is taken out or deleted can be put back', async () => {
   expect(idsIn(id)).toBe('a,b,c')
 })
 
-test('a lecture takes no more parts than can be read again', async () => {
+test('refuses parts beyond the maximum', async () => {
   const id = addLecture({ ...lecture, parts: [] })
   for (let i = 0; i <= MAX_LECTURE_PARTS; i++) addLecturePart(id, part(`p${i}`))
   expect(uiStore.getState().toast?.text).toBe('A lecture has at most 40 parts.')
@@ -76,7 +76,7 @@ test('a lecture takes no more parts than can be read again', async () => {
   expect(findSaved(id)?.lecture.parts).toHaveLength(MAX_LECTURE_PARTS)
 })
 
-test('the first part does not move up, nor the last one down', () => {
+test('parts cannot move past either end', () => {
   const id = addLecture(lecture)
   moveLecturePart(id, 0, -1)
   moveLecturePart(id, 2, 1)
@@ -154,7 +154,7 @@ test('every kind of change can be undone and redone across reloads', async () =>
   }
 })
 
-test('putting a part back cannot make the lecture too long to be read', async () => {
+test('restoring a part cannot exceed the maximum', async () => {
   const id = addLecture({ ...lecture, parts: Array(MAX_LECTURE_PARTS).fill(part('a')) })
   updateLecturePart(id, 0, null)
   addLecturePart(id, part('b'))

@@ -25,7 +25,7 @@ import {
 import { downloadLecture } from './save-lecture.ts'
 
 interface LecturesState {
-  /** The lectures made in this browser; `null` until they are read. */
+  /** The saved lectures; `null` until loaded. */
   readonly all: readonly SavedLecture[] | null
   /** Deleted since the page was loaded. Each can be restored. */
   readonly deleted: readonly SavedLecture[]
@@ -34,6 +34,7 @@ interface LecturesState {
   readonly isPartial: boolean
 }
 
+/** The in-memory list of the lectures saved in this browser. `loadSavedLectures` fills it. */
 export const lectureStore = createSafeStore<LecturesState>({
   all: null,
   deleted: [],
@@ -51,7 +52,10 @@ const writerId = createRandomId()
 const unconfirmed = new Map<string, string>()
 let lastEdit: { readonly result: SavedLecture; readonly field: string | null } | null = null
 
-/** Reads the lectures again, since another tab may have changed them. Does not wait for storage that hangs. */
+/**
+ * Refreshes `lectureStore` from storage. If storage hangs, resolves with a partial list and completes it
+ * later.
+ */
 export async function loadSavedLectures(): Promise<void> {
   mergeStored(await lectureRepository.all(mergeStored))
 }
@@ -88,7 +92,7 @@ function mergeStored({ records, unreadable, isPartial }: RepositoryContents<Lect
   })
 }
 
-/** Keeps a lecture from now on, and tells its id. */
+/** Saves a new lecture and returns its id. */
 export function addLecture(lecture: Lecture): string {
   return saveVersion({ id: createRandomId(), savedAt: 0, lecture, version: {}, undo: [], redo: [] }).id
 }
@@ -109,7 +113,7 @@ export function updateLecture(id: string, change: Partial<Lecture>, field: strin
   lastEdit = { result: saveVersion({ ...entry, lecture, undo, redo: [] }), field }
 }
 
-/** Undoes or redoes one change, if there is one. The history is saved with the lecture. */
+/** Undoes or redoes one change to a lecture, if there is one. The undo history is saved with the lecture. */
 export function undoOrRedoLecture(id: string, direction: 'undo' | 'redo'): void {
   const entry = lectureById(id)
   const patch = entry?.[direction].at(-1)
@@ -127,10 +131,10 @@ export function undoOrRedoLecture(id: string, direction: 'undo' | 'redo'): void 
   })
 }
 
-/** In characters: what may still be written into a lecture that has all its parts. */
+/** Characters of the file size limit reserved for notes that are added later. */
 const RESERVED_TEXT_LENGTH = 2 * MAX_LECTURE_PARTS * MAX_LECTURE_NOTES_LENGTH
 
-/** Changes one part; `null` takes it out, which can be undone. */
+/** Replaces the lecture part at `index`, or removes it if `part` is `null`. Undoable. */
 export function updateLecturePart(id: string, index: number, part: LecturePart | null): void {
   const parts = partsOf(id)
   const previous = parts[index]
@@ -141,7 +145,10 @@ export function updateLecturePart(id: string, index: number, part: LecturePart |
   showToast('Taken out of the lecture.', 'plain', { label: 'Put it back', run: putBack })
 }
 
-/** Refuses what would make the lecture too large to be read again. */
+/**
+ * Inserts a part into a lecture, by default at the end. Shows an error toast instead if the lecture would
+ * exceed its size limits.
+ */
 export function addLecturePart(id: string, part: LecturePart, index = partsOf(id).length): void {
   const parts = partsOf(id).toSpliced(index, 0, part)
   if (parts.length > MAX_LECTURE_PARTS) showToast(`A lecture has at most ${MAX_LECTURE_PARTS} parts.`, 'bad')
@@ -153,7 +160,7 @@ export function addLecturePart(id: string, part: LecturePart, index = partsOf(id
   else updateLecture(id, { parts })
 }
 
-/** Moves a part one place up or down. */
+/** Moves the lecture part at `index` up (−1) or down (1). Does nothing at either end. */
 export function moveLecturePart(id: string, index: number, by: 1 | -1): void {
   const parts = partsOf(id)
   const [moved] = parts.slice(index, index + 1)
@@ -183,6 +190,7 @@ export async function restoreLecture(entry: SavedLecture): Promise<void> {
   await loadSavedLectures()
 }
 
+/** Returns a lecture's name, or a placeholder if it is empty. */
 export const lectureTitle = ({ name }: Lecture): string => (name === '' ? 'Unnamed lecture' : name)
 
 const lectureById = (id: string) => lectureStore.getState().all?.find((entry) => entry.id === id)

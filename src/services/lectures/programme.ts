@@ -6,17 +6,20 @@ import { formatScenarioTitle } from '../persistence/names.ts'
 import { lessonUrlFragment, scenarioUrlFragment } from '../routing/routes.ts'
 import type { TourPartWithScenes } from '../tour/tour.ts'
 
-/** One part of a lecture as it is told. */
+/** A lecture part with its scenarios looked up, ready to be played in a tour. */
 export interface ResolvedLecturePart extends TourPartWithScenes {
-  /** About how long it takes, questions included. */
+  /** The estimated duration, including questions. */
   readonly minutes: number
 }
 
-/** An audience asks, and is asked: it takes longer than somebody alone with the page. */
+/** A lesson takes longer with an audience than in self-study. */
 const PRESENTATION_TIME_FACTOR = 1.5
 const MINUTES_PER_STEP = 0.8
 
-/** `null` for a part that this version of the program does not have. */
+/**
+ * Looks up the scenarios of a lecture part and estimates its duration. Returns `null` for an unknown lesson
+ * or library id.
+ */
 export function resolveLecturePart(part: LecturePart): ResolvedLecturePart | null {
   const { notes } = part
   if (part.kind === 'lesson') {
@@ -46,14 +49,15 @@ export function lessonToTourPart(lesson: Lesson): TourPartWithScenes {
 export const findLesson = (id: string): Lesson | undefined =>
   COURSE_LESSONS.find((lesson) => lesson.id === id)
 
-/** All that there is to tell. */
+/** Returns the playable parts of a lecture, skipping those with an unknown lesson or library id. */
 export const resolveLectureParts = ({ parts }: Lecture): readonly ResolvedLecturePart[] =>
   parts.map(resolveLecturePart).filter((part) => part !== null)
 
+/** Counts the steps in all scenarios of a tour part. */
 export const countTourSteps = ({ scenes }: Pick<ResolvedLecturePart, 'scenes'>): number =>
   scenes.reduce((sum, { stops }) => sum + stops.length, 0)
 
-/** `6 parts, 34 stops, about 40 minutes` */
+/** Summarizes a lecture's length, as in "6 parts, 34 stops, about 40 minutes". */
 export function describeLectureSize(lecture: Lecture): string {
   const resolved = resolveLectureParts(lecture)
   const sum = (of: (part: ResolvedLecturePart) => number) =>

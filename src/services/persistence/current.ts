@@ -26,10 +26,10 @@ import {
   type TabScenario,
 } from './tab.ts'
 
-/** What a run's scenario is kept as. */
+/** Autosave bookkeeping for a run's open scenario. */
 interface SaveState {
   id: string
-  /** What it is kept as once another tab has changed it too. */
+  /** The id to save under if another tab has made conflicting edits. */
   conflictCopyId: string
   link: string | null
   /** The scenario before any edit: the first line of its journal. */
@@ -50,12 +50,16 @@ const getSaveState = memoizePerRun(
   }),
 )
 
+/** Returns the id that identifies the run's scenario in storage and in the browser history. */
 export const getOpenScenarioId = (run: Run): string => getSaveState(run).id
 
-/** The scenario that the page opens with. */
+/** Saves the current scenario and replaces it with the default cluster. */
 export const openDefaultScenario = (run: Run): Promise<void> => openScenario(run, DEFAULT_SCENARIO)
 
-/** Opens another scenario. What the viewer has changed in the present one stays under Scenarios. */
+/**
+ * Saves the current scenario, then opens `scenario` in a new browser history entry. `link` is the URL
+ * fragment it came from, if any. Resolves when it is displayed.
+ */
 export function openScenario(run: Run, scenario: Scenario, link: string | null = null): Promise<void> {
   return replaceScenario(run, scenario, null, {
     id: createRandomId(),
@@ -77,7 +81,10 @@ function replaceScenario(
   return run.open(scenario, edits)
 }
 
-/** Opens what was kept, as it was left. False if it cannot be read; then it stays where it is. */
+/**
+ * Reopens a saved scenario with its position and undo history. Returns false and shows a toast if it cannot
+ * be parsed.
+ */
 export function openSavedScenario(run: Run, saved: SavedScenario | TabScenario): boolean {
   const read = parseEditJournal(saved.journal, saved.view)
   if (!read.ok) {
@@ -92,7 +99,10 @@ export function openSavedScenario(run: Run, saved: SavedScenario | TabScenario):
   return true
 }
 
-/** Keeps what is open: an unchanged scenario as long as the tab is there, the viewer's own work for good. */
+/**
+ * Saves the run's scenario to sessionStorage and, if it was edited, to permanent storage. Pass `left` when
+ * switching to another scenario, so that the next visit does not resume this one.
+ */
 export function saveOpenScenario(run: Run, left = false): void {
   const saveState = getSaveState(run)
   const { scenario, steps, edited, playing, strayed } = run.state.getState()
@@ -162,17 +172,18 @@ export async function listOtherSavedScenarios(
   return withoutOpen(await scenarioRepository.all((all) => onLate?.(withoutOpen(all))))
 }
 
+/** Loads and opens a saved scenario. Resolves to false if it is missing or unreadable. */
 export async function openSavedScenarioById(run: Run, id: string): Promise<boolean> {
   const record = await scenarioRepository.find(id)
   return record !== null && openSavedScenario(run, record)
 }
 
-/** Deletes saved work. Resolves to false, after a warning, if storage rejects the deletion. */
+/** Deletes a saved scenario. Resolves to false, after a warning, if storage rejects the deletion. */
 export function deleteSavedScenario(id: string): Promise<boolean> {
   removeTabScenario(id)
   return warnIfDeletionFails(scenarioRepository.remove(id))
 }
 
-/** Undoes `forgetWork`. */
+/** Undoes `deleteSavedScenario`. Works until the page is closed. */
 export const restoreDeletedScenario = ({ id }: SavedScenario): void =>
   void watchSave(id, scenarioRepository.restore(id))

@@ -1,6 +1,7 @@
 import { type IDBPDatabase, type IDBPObjectStore, openDB } from 'idb'
 
 const STORE = 'works'
+/** The name of the IndexedDB index that orders records by save time. */
 export const SAVED_AT_INDEX = 'savedAt'
 
 type Mode = 'readonly' | 'readwrite'

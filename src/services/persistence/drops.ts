@@ -1,4 +1,7 @@
-/** Opens files that are dropped onto the page; `hover` is told whether one is above it. Returns how to end that. */
+/**
+ * Calls `onDrop` with the first file dropped on the window, and `onHover` as a dragged file enters or leaves
+ * it. Returns a function that removes the listeners.
+ */
 export function listenForFileDrops(
   onDrop: (file: File) => void,
   onHover: (above: boolean) => void,
@@ -10,7 +13,7 @@ export function listenForFileDrops(
     onHover(true)
   }
   const leave = (event: DragEvent) => {
-    // Nothing related: the pointer has left the window, not just one element for another.
+    // A null `relatedTarget` means that the pointer left the window, not just an element.
     if (event.relatedTarget === null) onHover(false)
   }
   const drop = (event: DragEvent) => {

@@ -7,27 +7,29 @@ import { toScenarioFileName } from './names.ts'
 import type { UnreadableRecord } from './repository.ts'
 import { serializeScenarioCompact } from './shelf.ts'
 
-/** Saves at once, without waiting for anything: the page may have failed. */
+/** Downloads the run's scenario without waiting for the worker, so that it also works after a crash. */
 export function downloadRecoveryFile(run: Run): void {
   const scenario = getCurrentScenario(run)
   downloadFile(toScenarioFileName(scenario.name), serializeScenarioCompact(scenario))
 }
 
-/** Saves what is on the screen as a file. */
+/** Downloads the run's scenario, set to open at the displayed position, once any pending seek has finished. */
 export async function downloadCurrentScenario(run: Run): Promise<void> {
   downloadScenario(await getScenarioAfterSeek(run))
 }
 
+/** Downloads a scenario as a `.whitewater.json` file and confirms with a toast. */
 export function downloadScenario(scenario: Scenario): void {
   const name = toScenarioFileName(scenario.name)
   downloadFile(name, serializeScenario(scenario))
   showToast(`Saved as ${name}`)
 }
 
-/** Saves what the page keeps and cannot read, just as it is. */
+/** Downloads stored records that failed validation as raw JSON, for manual recovery. */
 export const downloadUnreadableRecords = (entries: readonly UnreadableRecord[]): void =>
   downloadFile('unreadable-works.json', JSON.stringify(entries, null, 2))
 
+/** Makes the browser download `content` as a file with the given name and MIME type. */
 export function downloadFile(name: string, content: BlobPart, type = 'application/json'): void {
   const url = URL.createObjectURL(new Blob([content], { type }))
   const anchor = document.createElement('a')

@@ -14,7 +14,7 @@ import { serializeEditJournal, serializeScenarioCompact } from './shelf.ts'
 
 const at = (ms: number) => ({ at: millis(ms), skip: 0 })
 
-/** An intervention behind the first `done` ones; whatever came after these is replaced. */
+/** Builds a change that adds a crash after the first `done` script items and removes the rest. */
 function crash(server: number, ms: number, done: number, length = done): ScenarioChange {
   const item = { ...at(ms), act: { kind: 'Crash', server: serverId(server) } }
   const cut = Array.from({ length: Math.max(0, length - done - 1) }, (_, i) => ({
@@ -43,7 +43,7 @@ const STEPS: readonly EditOperation[] = [
   crash(5, 400, 2),
 ]
 
-test('a journal that is read leads where its steps have led, with all that can be undone and redone', () => {
+test('a journal round-trips with its undo and redo stacks', () => {
   for (let length = 0; length <= STEPS.length; length++) {
     const edits = played(STEPS.slice(0, length))
     const read = parseEditJournal(serializeEditJournal(opened, edits.steps), DEFAULT_SCENARIO.view)
@@ -51,19 +51,19 @@ test('a journal that is read leads where its steps have led, with all that can b
   }
 })
 
-test('what an edit in the past cut off is back with one undo', () => {
+test('one undo restores the interventions that an edit in the past removed', () => {
   const cutOff = played(STEPS.slice(0, 4))
   expect(cutOff.scenario.script).toHaveLength(1)
   expect(applyEditOperation(cutOff, 'undo').scenario).toEqual(played(STEPS.slice(0, 3)).scenario)
 })
 
-test('it opens where the viewer was', () => {
+test('restores the saved view', () => {
   const view = { ...DEFAULT_SCENARIO.view, at: millis(123), slowdown: 50 }
   const read = parseEditJournal(serializeEditJournal(opened, STEPS), view)
   expect(read.ok && read.edits.scenario.view).toEqual(view)
 })
 
-test('a journal from before stops had notes is still read', () => {
+test('parses a journal from before tour steps had notes', () => {
   const stop = { at: 0, skip: null, text: 'S1 leads.', targets: [], shows: [], question: null }
   const patches = [{ op: 'replace' as const, path: ['stops'], value: [stop] }]
   const read = parseEditJournal(
@@ -73,13 +73,13 @@ test('a journal from before stops had notes is still read', () => {
   expect(read.ok && read.edits.scenario.stops).toEqual([{ ...stop, notes: '' }])
 })
 
-test('a step costs a line: what two scenarios have in common is written once', () => {
+test('a journal grows linearly with the number of edits', () => {
   const many = Array.from({ length: 500 }, (_, i) => crash(1 + (i % 5), i, i))
   const text = serializeEditJournal(opened, many)
   expect(text.length).toBeLessThan(opened.length + 500 * 200)
 })
 
-describe('nothing unsound is read:', () => {
+describe('rejects an invalid journal:', () => {
   const evil = (change: object): ScenarioChange => ({ ...crash(1, 100, 0), ...change })
   const put = (path: (string | number)[], value: unknown): ScenarioChange =>
     evil({ patches: [{ op: 'replace', path, value }] })

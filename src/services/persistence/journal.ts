@@ -10,13 +10,13 @@ import {
   type TimePosition,
 } from '../../engine/client/run/edits.ts'
 
-/** A journal that was read, or what is wrong with it, in a sentence for the person whose it is. */
+/** The restored edit history, or an error message for the user. */
 export type JournalParseResult =
   { readonly ok: true; readonly edits: EditHistory } | { readonly ok: false; readonly sentence: string }
 
 /**
- * Takes the steps of a journal once more; the scenario then opens where `view` says. Nothing in it reaches the simulator
- * unchecked, undone scenarios included.
+ * Rebuilds a scenario and its undo history from the output of `serializeEditJournal`, set to open at `view`.
+ * Every version is validated, including undone ones.
  */
 export function parseEditJournal(text: string, view: ScenarioViewState): JournalParseResult {
   const [file = '', ...lines] = text.split('\n')
@@ -49,7 +49,7 @@ function withDefaultNotes(edits: EditHistory): EditHistory {
   return stops === scenario.stops ? edits : { ...edits, scenario: { ...scenario, stops } }
 }
 
-/** A scenario that the next one only adds interventions to is sound if that is: most need no look of their own. */
+/** Skips a version that the next one only appends to, since validating the longer script covers it. */
 function findFirstInvalid(
   scenarios: readonly Scenario[],
 ): Extract<ScenarioValidationResult, { ok: false }> | null {

@@ -9,7 +9,7 @@ test('every built-in scenario is in one group', () => {
   for (const { entries } of LIBRARY_GROUPS) expect(entries.length).toBeGreaterThan(0)
 })
 
-test.for([1, 2, 3, 4, 5, 6, 7, 8, 9])('a new cluster of %d can be shared', (servers) => {
+test.for([1, 2, 3, 4, 5, 6, 7, 8, 9])('a blank scenario with %d servers is valid', (servers) => {
   const scenario = createBlankScenario(servers, 0xffff_ffff)
   expect(validateScenario(scenario)).toEqual({ ok: true, scenario })
 })
@@ -23,6 +23,6 @@ test.for([
   ['1.5', null],
   ['0x10', null],
   ['', null],
-] as const)('a seed typed as %j is %s', ([text, seed]) => {
+] as const)('parses the seed %j as %s', ([text, seed]) => {
   expect(parseSeedInput(text)).toBe(seed)
 })

@@ -8,22 +8,26 @@ interface LibraryGroup {
   readonly entries: readonly LibraryEntry[]
 }
 
-/** The built-in scenarios, by what they are about. */
+/** The built-in scenarios, grouped by chapter. */
 export const LIBRARY_GROUPS: readonly LibraryGroup[] = LIBRARY_CHAPTERS.map((name) => ({
   name,
   entries: SCENARIO_LIBRARY.filter(({ chapter }) => chapter === name),
 }))
 
+/** Returns the built-in scenario with this id, if there is one. */
 export const findLibraryEntry = (id: string): LibraryEntry | undefined =>
   SCENARIO_LIBRARY.find((entry) => entry.id === id)
 
-/** The scenario that comes after one in the library; `null` after the last, and after any that is not from there. */
+/**
+ * Returns the library entry after the scenario called `name`, or `null` if that is the last one or not in the
+ * library.
+ */
 export function findNextLibraryEntry(name: string): LibraryEntry | null {
   const index = SCENARIO_LIBRARY.findIndex(({ scenario }) => scenario.name === name)
   return index === -1 ? null : (SCENARIO_LIBRARY[index + 1] ?? null)
 }
 
-/** A cluster with the usual settings and nothing in its script. */
+/** Creates a scenario with the given cluster size and seed, default settings and no interventions. */
 export function createBlankScenario(servers: number, seed: number): Scenario {
   return {
     ...DEFAULT_SCENARIO,
@@ -33,7 +37,7 @@ export function createBlankScenario(servers: number, seed: number): Scenario {
   }
 }
 
-/** The seed that the viewer typed; `null` if it is not one. */
+/** Parses user input as a decimal seed from 0 to 2³² − 1. Returns `null` if it is invalid. */
 export function parseSeedInput(text: string): number | null {
   const trimmed = text.trim()
   return /^\d+$/.test(trimmed) && Number(trimmed) <= 0xffff_ffff ? Number(trimmed) : null

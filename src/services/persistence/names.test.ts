@@ -4,7 +4,7 @@ import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
 import { validateScenario } from '../../core/scenario/validate.ts'
 import { formatScenarioTitle, sanitizeNameInput, toScenarioFileName } from './names.ts'
 
-test('whatever is typed becomes a name that links and files hold', () => {
+test('any input is sanitized to a valid name', () => {
   const anything = fc.string({ unit: 'binary', maxLength: 200 })
   const odd = fc.constantFrom('\u202e', '\u2028', '\n', '\0', '\ud83d', '👩‍👩‍👧', ' ')
   fc.assert(
@@ -15,12 +15,12 @@ test('whatever is typed becomes a name that links and files hold', () => {
   )
 })
 
-test('a name that is fine stays as it is', () => {
+test('a valid name is unchanged', () => {
   expect(sanitizeNameInput('Log repair: “S5” – naïve 👩‍👩‍👧')).toBe('Log repair: “S5” – naïve 👩‍👩‍👧')
 })
 
 test.for(['\u200b', '\u3164\u2800', '\u200d\ufe0f', '\u202e'])(
-  '%j shows nothing, so it is no name',
+  'invisible input %j becomes an empty name',
   (text) => {
     expect(sanitizeNameInput(text)).toBe('')
   },
@@ -36,6 +36,6 @@ test.for([
   expect(toScenarioFileName(name)).toBe(file)
 })
 
-test('without a name it is called something', () => {
+test('an empty name gets a placeholder title', () => {
   expect([formatScenarioTitle(''), formatScenarioTitle('Mine')]).toEqual(['Unnamed', 'Mine'])
 })

@@ -1,14 +1,17 @@
 import { revealInvisibleChars, sanitizeName } from '../../core/base/visible.ts'
 import { MAX_SCENARIO_NAME_LENGTH } from '../../core/scenario/scenario.ts'
 
-/** What a scenario without a name is called. */
+/** Returns a scenario's name for display, or "Unnamed" if it is empty. */
 export const formatScenarioTitle = (name: string): string => (name === '' ? 'Unnamed' : name)
 
-/** What the viewer typed, as a name that links and files can hold. */
+/** Truncates and cleans user input so that it is a valid scenario name. */
 export const sanitizeNameInput = (text: string): string =>
   sanitizeName(text.slice(0, MAX_SCENARIO_NAME_LENGTH))
 
-/** What the viewer typed or pasted, as a text of several lines that links and files can hold. */
+/**
+ * Truncates user input to `maxLength` and strips the characters that links and files do not allow, keeping
+ * line breaks.
+ */
 export const sanitizeMultilineInput = (text: string, maxLength: number): string =>
   text
     .slice(0, maxLength)
@@ -17,7 +20,7 @@ export const sanitizeMultilineInput = (text: string, maxLength: number): string 
     .map((line) => revealInvisibleChars(line).replaceAll('\ufffd', ''))
     .join('\n')
 
-/** `Log repair, part 2` as `log-repair-part-2.whitewater.json`. */
+/** Converts a name to a file name: `Log repair, part 2` becomes `log-repair-part-2.whitewater.json`. */
 export function toScenarioFileName(name: string): string {
   const words = name.toLowerCase().match(/[\p{L}\p{N}\p{M}]+/gu) ?? ['scenario']
   return `${words.join('-')}.whitewater.json`

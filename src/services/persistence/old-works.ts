@@ -6,7 +6,10 @@ import { isSavedScenario, type ScenarioRepository } from './shelf.ts'
 
 const LEGACY_LIST_KEY = 'whitewater.shelf'
 
-/** Takes over what was kept in localStorage before there were journals. It goes from there once the shelf has it. */
+/**
+ * Moves scenarios that earlier versions saved in localStorage into the repository. An old key is removed only
+ * after all its entries are stored.
+ */
 export async function migrateLegacyScenarios(
   store: SafeStorage,
   repository: ScenarioRepository,
@@ -40,7 +43,7 @@ function parseEntries(text: string): readonly unknown[] {
   }
 }
 
-/** An old work held a file: that is a journal without a step. */
+/** A legacy entry holds a scenario file, which is also a valid journal with no edits. */
 function convertLegacyEntry(entry: unknown, left: boolean): unknown {
   const { file, ...rest } = (entry ?? {}) as Record<string, unknown>
   try {

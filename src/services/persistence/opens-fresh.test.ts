@@ -26,12 +26,15 @@ test.for([
   ['', null, LEGACY_IN_PROGRESS_STORAGE_KEY, false, 'work that was kept before there were journals'],
   ['', { whitewater: 'a' }, '', false, 'a reload'],
   ['', { other: 'a' }, '', true, 'the state of another program'],
-] as const)('%s: %s: %s: opens fresh: %s: %s', ([hash, historyState, storedKey, fresh]) => {
-  stubBrowser(hash, historyState, (key) => (key === storedKey ? '{}' : null))
-  expect(shouldOpenDefaultScenario()).toBe(fresh)
-})
+] as const)(
+  'fragment %s, history state %s, stored key %s: opens the default scenario: %s (%s)',
+  ([hash, historyState, storedKey, fresh]) => {
+    stubBrowser(hash, historyState, (key) => (key === storedKey ? '{}' : null))
+    expect(shouldOpenDefaultScenario()).toBe(fresh)
+  },
+)
 
-test('a browser that lets nothing be kept opens links all the same', () => {
+test('links still open when storage is blocked', () => {
   const forbidden = () => {
     throw new Error('forbidden')
   }

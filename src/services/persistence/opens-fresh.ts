@@ -1,11 +1,14 @@
 import { currentRoute, getHistoryEntryScenarioId } from '../routing/navigation.ts'
 
-/** Says that work is in progress, and where the viewer was in it. */
+/** The localStorage key for the id and view of the scenario to resume on the next visit. */
 export const IN_PROGRESS_STORAGE_KEY = 'whitewater.open'
-/** Where the work in progress was kept before there were journals. */
+/** The localStorage key under which earlier versions saved the open scenario. */
 export const LEGACY_IN_PROGRESS_STORAGE_KEY = 'whitewater.current'
 
-/** Whether the page opens with a fresh cluster: nothing was open here, the address names nothing else, and nothing was left. */
+/**
+ * Whether the app should start with the default scenario: the URL names no other page or scenario, and there
+ * is nothing to resume.
+ */
 export function shouldOpenDefaultScenario(): boolean {
   const route = currentRoute()
   if (getHistoryEntryScenarioId() !== null || route.kind !== 'cluster' || route.link !== null) return false
@@ -14,7 +17,7 @@ export function shouldOpenDefaultScenario(): boolean {
       (key) => localStorage.getItem(key) === null,
     )
   } catch {
-    // The browser lets nothing be kept.
+    // Storage is blocked.
     return true
   }
 }

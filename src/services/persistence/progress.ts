@@ -1,17 +1,17 @@
 import { createStore } from 'zustand/vanilla'
 import { safeLocalStorage } from '../storage/safe-storage.ts'
 
-/** What this browser remembers of the course. */
+/** The user's progress through the course, as saved in localStorage. */
 export interface CourseProgress {
-  /** The lessons and challenges that were taken to their end. */
+  /** The ids of completed lessons, challenges and puzzles. */
   readonly done: readonly string[]
-  /** The offer of a first lesson was taken or dismissed. */
+  /** Whether the welcome prompt was accepted or dismissed. */
   readonly isWelcomed: boolean
 }
 
 const KEY = 'whitewater.course'
 
-/** `hasUnsaved` is set when storage rejected a completed lesson, challenge or puzzle. */
+/** The user's course progress. `hasUnsaved` is set if storage rejected the latest completion. */
 export const courseProgressStore = createStore<CourseProgress & { readonly hasUnsaved: boolean }>()(() => ({
   ...loadProgress(),
   hasUnsaved: false,
@@ -30,7 +30,10 @@ function loadProgress(): CourseProgress {
   }
 }
 
-/** Merges in what other tabs have saved. Progress only grows, so the union of both is always right. */
+/**
+ * Merges in the course progress that other tabs have saved. Progress only grows, so the union is always
+ * correct.
+ */
 export function syncCourseProgress(): void {
   const stored = loadProgress()
   const { done, isWelcomed } = courseProgressStore.getState()
@@ -46,9 +49,11 @@ function saveProgress(change: Partial<CourseProgress>): boolean {
   return safeLocalStorage.set(KEY, JSON.stringify({ done, isWelcomed }))
 }
 
+/** Records a lesson, challenge or puzzle as completed, and saves the progress. */
 export function markCourseItemDone(id: string): void {
   const { done } = courseProgressStore.getState()
   if (!done.includes(id)) courseProgressStore.setState({ hasUnsaved: !saveProgress({ done: [...done, id] }) })
 }
 
+/** Permanently hides the prompt that offers the first lesson. */
 export const dismissWelcome = (): void => void saveProgress({ isWelcomed: true })

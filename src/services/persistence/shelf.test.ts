@@ -31,32 +31,32 @@ const createRecord = (id: string, journal = 'a'): SavedScenario => ({
 const save = (one: SavedScenario) => repository.save(one, `${one.id}, other`)
 const names = async () => (await repository.all()).records.map(({ id, journal }) => `${id}: ${journal}`)
 
-/** Puts something there that another program has written. */
+/** Writes directly to the database, bypassing the repository. */
 const write = (entry: object) =>
   new IndexedDbStore('whitewater').transact('readwrite', (store) => store.put(entry))
 
-test('all works are kept, however many, and the latest is first', async () => {
+test('lists all saved scenarios, newest first', async () => {
   for (let i = 1; i <= 200; i++) await save(createRecord(`${i}`))
   const { records } = await new ScenarioRepository().all()
   expect(records.map(({ id }) => Number(id))).toEqual(Array.from({ length: 200 }, (_, i) => 200 - i))
 })
 
-describe('a work that two tabs have open', () => {
-  test('is replaced by the one that goes on', async () => {
+describe('a scenario open in two tabs', () => {
+  test('is replaced by a version that extends it', async () => {
     await save(createRecord('a', 'open\ncrash'))
     expect(await save(createRecord('a', 'open\ncrash\nheal'))).toEqual({ id: 'a', problem: null })
     expect(await names()).toEqual(['a: open\ncrash\nheal'])
   })
 
-  test('stays as it is where only the other tab has gone on', async () => {
+  test('is not overwritten by an outdated version', async () => {
     await save(createRecord('a', 'open\ncrash\nheal'))
     expect(await save(createRecord('a', 'open\ncrash'))).toEqual({ id: 'a', problem: null })
     expect(await names()).toEqual(['a: open\ncrash\nheal'])
   })
 
-  test('is two works once both have changed it, and no more than two', async () => {
+  test('gets exactly one copy after conflicting edits', async () => {
     await save(createRecord('a', 'open\ncrash'))
-    // The second is on its way before the first has an answer.
+    // The second save starts before the first completes.
     const both = [save(createRecord('a', 'open\nheal')), save(createRecord('a', 'open\nheal\nundo'))]
     const saved = { id: 'a, other', problem: null }
     expect(await Promise.all(both)).toEqual([saved, saved])
@@ -65,25 +65,25 @@ describe('a work that two tabs have open', () => {
 })
 
 describe('the next visit', () => {
-  test('begins with the work that was saved last', async () => {
+  test('resumes the most recently saved scenario', async () => {
     expect(await repository.inProgress()).toBeNull()
     await save(createRecord('a'))
     await save(createRecord('b'))
     expect((await repository.inProgress())?.id).toBe('b')
   })
 
-  test('begins with none if that was left', async () => {
+  test('resumes nothing if the user switched away from it', async () => {
     await save(createRecord('a'))
     await save({ ...createRecord('b'), left: true })
     expect(await repository.inProgress()).toBeNull()
   })
 })
 
-describe('what the browser does not take', () => {
+describe('a rejected save', () => {
   test.for([
     ['full', 'QuotaExceededError'],
     ['forbidden', 'SecurityError'],
-  ] as const)('is told as %s, and stays here until the page is closed', async ([problem, name]) => {
+  ] as const)('is reported as %s and kept in memory', async ([problem, name]) => {
     const forbidden = new ScenarioRepository()
     vi.spyOn(factory, 'open').mockImplementation(() => {
       throw new DOMException('no', name)
@@ -95,7 +95,7 @@ describe('what the browser does not take', () => {
     expect(forbidden.hasUnsaved).toBe(false)
   })
 
-  test('leaves what it had taken before as it was', async () => {
+  test('leaves the stored version intact', async () => {
     await save(createRecord('a', 'open'))
     const unclonable = {
       ...createRecord('a', 'open\ncrash'),
@@ -108,7 +108,7 @@ describe('what the browser does not take', () => {
   })
 })
 
-test('a database that the browser closes is opened again', async () => {
+test('reopens a database that the browser closed', async () => {
   await save(createRecord('a'))
   const deleted = factory.deleteDatabase('whitewater')
   await new Promise((resolve) => {
@@ -118,7 +118,7 @@ test('a database that the browser closes is opened again', async () => {
   expect(await names()).toEqual(['b: a'])
 })
 
-describe('what cannot be read', () => {
+describe('an unreadable record', () => {
   test.for([
     ['nothing but an id', {}],
     ['a time that no date has', { savedAt: 1e300 }],
@@ -128,7 +128,7 @@ describe('what cannot be read', () => {
     ['a name of 100 kB', { name: 'x'.repeat(100_000) }],
     ['a number for a link', { link: 7 }],
     ['a journal that is no text', { journal: { whitewater: 1 } }],
-  ] as const)('is told apart, and nobody touches it: %s', async ([what, change]) => {
+  ] as const)('is listed separately and never overwritten: %s', async ([what, change]) => {
     const bad = what === 'nothing but an id' ? { id: 'bad' } : { ...createRecord('bad'), ...change }
     await save(createRecord('good'))
     await write(bad)
@@ -139,7 +139,7 @@ describe('what cannot be read', () => {
   })
 })
 
-test('a journal without a step is a file like any other', () => {
+test('a journal without edits is a valid scenario file', () => {
   expect(parseScenarioFile(serializeScenarioCompact(DEFAULT_SCENARIO))).toEqual({
     ok: true,
     scenario: DEFAULT_SCENARIO,

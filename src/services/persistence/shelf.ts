@@ -7,43 +7,43 @@ import {
 import type { EditOperation } from '../../engine/client/run/edits.ts'
 import { DocumentRepository } from './repository.ts'
 
-/** A scenario that was changed here, as the browser keeps it. */
+/** An edited scenario as stored in the browser: its edit journal, plus a summary for listing it. */
 export interface SavedScenario {
   readonly id: string
   readonly name: string
   readonly servers: number
-  /** How many interventions there are. */
+  /** The number of interventions. */
   readonly acts: number
   /** When it was last saved, in ms since 1970. */
   readonly savedAt: number
-  /** The link that it came from. */
+  /** The URL fragment it was opened from, if any. */
   readonly link: string | null
-  /** It was left for another scenario, so the next visit does not begin with it. */
+  /** The user switched to another scenario, so the next visit does not resume this one. */
   readonly left: boolean
-  /** Where the viewer was. */
+  /** The position, selection and speed to restore. */
   readonly view: ScenarioViewState
-  /** See `journalOf`. */
+  /** See `serializeEditJournal`. */
   readonly journal: string
 }
 
 /**
- * A scenario as it was opened, and each step since: one line each. A journal only grows, so where two differ in more than
- * their length, each has steps that the other lacks.
+ * Serializes an edit history as JSON lines: the original scenario (`opened`), then one line per operation.
+ * Journals are append-only, so two of them conflict unless one is a prefix of the other.
  */
 export const serializeEditJournal = (opened: string, steps: readonly EditOperation[]): string =>
   [opened, ...steps.map((step) => JSON.stringify(step))].join('\n')
 
-/** A scenario's file in one line. */
+/** Serializes a scenario in the file format, on a single line. */
 export const serializeScenarioCompact = (scenario: Scenario): string =>
   JSON.stringify({ whitewater: 1, ...scenario })
 
-/** The scenarios saved in this browser. */
+/** Stores edited scenarios in IndexedDB, comparing their journals to detect conflicts between tabs. */
 export class ScenarioRepository extends DocumentRepository<SavedScenario> {
   constructor() {
     super('whitewater', { isValid: isSavedScenario, supersedes })
   }
 
-  /** The work that was saved last, unless it was left. */
+  /** Returns the most recently saved scenario, or `null` if there is none or the user switched away from it. */
   async inProgress(): Promise<SavedScenario | null> {
     const saved = await this.latest()
     return saved?.left === false ? saved : null
@@ -53,6 +53,7 @@ export class ScenarioRepository extends DocumentRepository<SavedScenario> {
 const supersedes = (saved: SavedScenario, other: SavedScenario): boolean =>
   saved.journal === other.journal ? saved.savedAt >= other.savedAt : saved.journal.startsWith(other.journal)
 
+/** Whether `stored` is a saved scenario that has all the edits of `saved`, and more. */
 export const isOutdatedSave = (saved: SavedScenario, stored: unknown): boolean =>
   isSavedScenario(stored) &&
   stored.journal.length > saved.journal.length &&
@@ -60,6 +61,7 @@ export const isOutdatedSave = (saved: SavedScenario, stored: unknown): boolean =
 
 const MAX_DATE_MS = 8.64e15
 
+/** Checks the shape of a stored scenario record, without parsing its journal. */
 export function isSavedScenario(value: unknown): value is SavedScenario {
   if (typeof value !== 'object' || value === null) return false
   const { id, name, servers, acts, savedAt, link, left, view, journal } = value as Record<string, unknown>
@@ -78,5 +80,5 @@ export function isSavedScenario(value: unknown): value is SavedScenario {
 const isIntegerInRange = (min: number, max: number, value: unknown): boolean =>
   typeof value === 'number' && Number.isInteger(value) && value >= min && value <= max
 
-/** This browser's. */
+/** The scenarios saved in this browser. */
 export const scenarioRepository = new ScenarioRepository()

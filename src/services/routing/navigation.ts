@@ -69,7 +69,10 @@ export function navigate(fragment: string, { replace = false } = {}): void {
   else location.hash = fragment
 }
 
-/** Updates the URL to match what is already shown, such as a lesson's stop. This is not a navigation. */
+/**
+ * Updates the URL to match what is already shown, such as a lesson step, without notifying navigation
+ * listeners.
+ */
 export function replaceFragment(fragment: string): void {
   if (currentFragment() !== fragment) history.replaceState(history.state, '', fragment)
   lastFragment = currentFragment()

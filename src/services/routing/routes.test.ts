@@ -38,6 +38,6 @@ test.for([
   '#w1.aB-_9',
   '#w0.x',
   '#/talk/w1.x/3',
-])('an invitation leads to %s', (to) => {
+])('a join link leads to %s', (to) => {
   expect(parseRoute(joinUrlFragment(to))).toEqual({ kind: 'join', to })
 })

@@ -5,13 +5,13 @@ export type ScenarioSource =
 
 /** A URL fragment that names a scenario, and optionally a second one to compare it with. */
 export interface ScenarioLink {
-  /** The whole fragment. Saved work records it as its origin. */
+  /** The whole fragment. A saved scenario records it as its origin. */
   readonly fragment: string
   readonly source: ScenarioSource
   readonly comparison: ScenarioSource | null
 }
 
-/** A parsed URL fragment. Every `stop` counts from 1. */
+/** A parsed URL fragment. `stop` is the number of a tour step, starting at 1. */
 export type Route =
   /** The simulator. Without a link it shows the user's current scenario. */
   | { readonly kind: 'cluster'; readonly link: ScenarioLink | null }
@@ -19,7 +19,7 @@ export type Route =
   | { readonly kind: 'lesson'; readonly id: string; readonly stop: number }
   /** The editor of a saved lecture, or the list of lectures if `id` is null. */
   | { readonly kind: 'lectures'; readonly id: string | null }
-  /** A lecture being given. `of` is the id of a saved lecture or the output of `encodeLecture`. */
+  /** A lecture being presented. `of` is the id of a saved lecture or the output of `encodeLectureLink`. */
   | { readonly kind: 'talk'; readonly of: string; readonly stop: number }
   | { readonly kind: 'speaker'; readonly presentationId: string }
   /** The log board with encoded logs, or with the default example if `logs` is null. */
@@ -100,30 +100,33 @@ const withStepNumber = (fragment: string, stop: number): string =>
 const nestedFragment = (path = ''): string => (/^w\d/.test(path) ? `#${path}` : `#/${path}`)
 const nestedPath = (fragment: string): string => fragment.replace(/^#\/?/, '')
 
-/** The fragment of the list of lessons. */
+/** The URL fragment of the list of lessons. */
 export const COURSE_URL_FRAGMENT = '#/learn'
-/** The fragment of the list of lectures. */
+/** The URL fragment of the list of lectures. */
 export const LECTURES_URL_FRAGMENT = '#/lectures'
-/** The fragment of the log board. */
+/** The URL fragment of the log board. */
 export const BOARD_URL_FRAGMENT = '#/board'
-/** The fragment of the trace checker. */
+/** The URL fragment of the trace checker. */
 export const TRACE_URL_FRAGMENT = '#/trace'
 
-/** Returns the fragment of a library scenario. `stop` counts from 1. */
+/** Returns the URL fragment of a library scenario at a tour step (1-based). */
 export const scenarioUrlFragment = (id: string, stop = 1): string => withStepNumber(LIBRARY_PREFIX + id, stop)
 
-/** Returns the fragment of a lesson. `stop` counts from 1. */
+/** Returns the URL fragment of a lesson at a step (1-based). */
 export const lessonUrlFragment = (id: string, stop = 1): string =>
   withStepNumber(`${COURSE_URL_FRAGMENT}/${id}`, stop)
 
-/** Returns the fragment of a saved lecture's editor. */
+/** Returns the URL fragment of a saved lecture's editor. */
 export const lectureEditorUrlFragment = (id: string): string => `${LECTURES_URL_FRAGMENT}/${id}`
 
-/** Returns the fragment that plays a saved or encoded lecture. `stop` counts from 1 across all its parts. */
+/**
+ * Returns the URL fragment that plays a saved or encoded lecture from a step (1-based, counted across all
+ * parts).
+ */
 export const lecturePlaybackUrlFragment = (of: string, stop = 1): string =>
   withStepNumber(`#/talk/${of}`, stop)
 
-/** Returns the fragment of a presentation's speaker window. */
+/** Returns the URL fragment of a presentation's speaker window. */
 export const speakerUrlFragment = (presentationId: string): string => `#/speaker/${presentationId}`
 
 /** Returns the QR landing page for a fragment: `#/learn/two-leaders/3` → `#/join/learn/two-leaders/3`. */

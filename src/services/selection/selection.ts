@@ -4,6 +4,7 @@ import type { Run } from '../../engine/client/run/run.ts'
 import { toggleStepHighlight } from '../tour/stops.ts'
 import { openPanel } from '../ui-state/page.ts'
 
+/** Returns the id of the selected server, or `null` if no server is selected. */
 export function getSelectedServerId(run: Run): ServerId | null {
   const { selection } = run.state.getState()
   return selection?.kind === 'server' ? selection.server : null
@@ -14,11 +15,15 @@ export function setSelection(run: Run, selection: ScenarioSelection | null): voi
   run.state.setState({ selection })
 }
 
+/** Selects a server without opening its panel; `null` clears the selection. */
 export function selectServer(run: Run, id: number | null): void {
   run.state.setState({ selection: id === null ? null : { kind: 'server', server: serverId(id) } })
 }
 
-/** Selects a server or a message, and opens its panel; or has the open stop point at it. */
+/**
+ * Selects a server or message and opens its panel. With the `point` tool, toggles its highlight in the
+ * current tour step instead.
+ */
 export function selectAndInspect(run: Run, selection: ScenarioSelection): void {
   if (run.state.getState().tool === 'point') return toggleStepHighlight(run, selection)
   run.state.setState({ selection })

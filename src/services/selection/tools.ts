@@ -7,7 +7,10 @@ import { crashOrRestartServer, forceElectionTimeout } from '../actions/servers.t
 import { openPanel, showToast, uiStore } from '../ui-state/page.ts'
 import { getSelectedServerId, selectAndInspect, selectServer } from './selection.ts'
 
-/** Takes up a tool, or puts it away if it is in hand. Crash and time out act at once if a server is selected. */
+/**
+ * Activates a tool, or deactivates it if it is already active. If a server is selected, `crash` and `timeout`
+ * apply to it immediately instead.
+ */
 export function toggleStageTool(run: Run, tool: StageTool): void {
   const { frame, tool: current } = run.state.getState()
   const selected = getSelectedServerId(run)
@@ -18,16 +21,17 @@ export function toggleStageTool(run: Run, tool: StageTool): void {
   run.state.setState({ tool, groups })
 }
 
-/** Shows the input for a client command. Unlike `takeTool`, a second call leaves it open. */
+/** Shows the input for a client command. Unlike `toggleStageTool`, a second call leaves it open. */
 export function openCommandBox(run: Run): void {
   run.state.setState({ tool: 'command' })
 }
 
+/** Returns to the select tool and discards any draft partition. */
 export function resetStageTool(run: Run): void {
   run.state.setState({ tool: 'select', groups: [] })
 }
 
-/** A click on a server, with whatever tool is in hand. */
+/** Handles a click on server `id` according to the active tool. */
 export function applyToolToServer(run: Run, id: number): void {
   const { tool, selection, groups } = run.state.getState()
   switch (tool) {
@@ -55,19 +59,23 @@ export function applyToolToServer(run: Run, id: number): void {
   }
 }
 
-/** Puts a server into the next group. Servers that have been added since are in the first. */
+/** Moves a server to the next of three partition groups. Newly added servers start in the first. */
 function cycleGroup(groups: readonly number[], id: number, servers: number): number[] {
   const all = Array.from({ length: servers }, (_, i) => groups[i] ?? 0)
   return all.map((group, i) => (i === id - 1 ? (group + 1) % 3 : group))
 }
 
-/** The partition that the chosen groups make; `null` while all are in one. */
+/**
+ * Converts a group number per server (indexed by id − 1) to lists of server ids. Returns `null` if all are in
+ * one group.
+ */
 export function toPartitionGroups(groups: readonly number[]): readonly (readonly ServerId[])[] | null {
   const sides = [0, 1, 2].map((n) => groups.flatMap((group, i) => (group === n ? [serverId(i + 1)] : [])))
   const filled = sides.filter((side) => side.length > 0)
   return filled.length > 1 ? filled : null
 }
 
+/** Partitions the network as drafted with the partition tool, or shows a hint if there is only one group. */
 export function applyDraftPartition(run: Run): void {
   const groups = toPartitionGroups(run.state.getState().groups)
   if (groups === null) return showToast('First click the servers on one side.')

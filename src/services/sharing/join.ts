@@ -8,15 +8,18 @@ import { joinUrlFragment, lecturePlaybackUrlFragment } from '../routing/routes.t
 import { getTourStore } from '../tour/tour.ts'
 import { findLibraryUrlFragment, findOriginalLibraryUrlFragment } from './library-address.ts'
 
-/** Where a whole room can join. */
+/** The destination of the QR code that an audience scans to follow along. */
 export interface JoinTarget {
-  /** The address's fragment: of the lesson's stop, of the library's scenario, or of all that the scenario holds. */
+  /** The URL fragment of a lesson step, a library scenario or an encoded scenario. */
   readonly to: string
-  /** The short one of the scenario that this one began as; `null` if there is none, or `to` is short itself. */
+  /**
+   * The fragment of the library scenario that this one was derived from; `null` if there is none or `to` is
+   * already short.
+   */
   readonly original: string | null
 }
 
-/** Where one is, in as few characters as can be: each more makes the squares of a QR code smaller. */
+/** Returns the QR code destination for the current page. Prefers short fragments, which are easier to scan. */
 export async function getJoinTargetForRoute(run: Run): Promise<JoinTarget> {
   const route = currentRoute()
   if (route.kind === 'talk')
@@ -25,7 +28,10 @@ export async function getJoinTargetForRoute(run: Run): Promise<JoinTarget> {
   return getJoinTargetForRun(run)
 }
 
-/** Where others can see the viewer's own cluster. */
+/**
+ * Returns the QR code destination for a run: its library fragment if it is unmodified, or else the encoded
+ * scenario.
+ */
 export async function getJoinTargetForRun(run: Run): Promise<JoinTarget> {
   const scenario = await getScenarioAfterSeek(run)
   const short = await findLibraryUrlFragment(scenario)
@@ -33,10 +39,13 @@ export async function getJoinTargetForRun(run: Run): Promise<JoinTarget> {
   return { to: await encodeScenarioLink(scenario, null), original: findOriginalLibraryUrlFragment(scenario) }
 }
 
-/** In characters: with more, those in the last rows could not scan it. */
+/** A longer fragment makes the QR code too dense to scan from the back of a room. */
 const MAX_LECTURE_FRAGMENT_LENGTH = 400
 
-/** The same stop of the whole lecture; or of its present part alone, where the lecture is too long for a code. */
+/**
+ * Links to the current step of the lecture, or of just the current part if the lecture is too long for a QR
+ * code.
+ */
 async function lectureStepFragment(run: Run, of: string, stop: number): Promise<string> {
   const lecture = await findLecture(of)
   const whole =
@@ -53,5 +62,5 @@ async function lectureStepFragment(run: Run, of: string, stop: number): Promise<
   return `${part.fragment}/${index - entries.findIndex((one) => one.part === part) + 1}`
 }
 
-/** The whole address that a code holds. */
+/** Returns the absolute URL to put in a QR code: a landing page that leads to the fragment `to`. */
 export const buildJoinUrl = (to: string): string => toAbsoluteUrl(joinUrlFragment(to))

@@ -21,7 +21,7 @@ const scenarioAt = async (fragment: string): Promise<Scenario> => {
 
 const entriesWithTours = SCENARIO_LIBRARY.filter(({ scenario }) => scenario.stops.length > 0)
 
-test('each stop of the library has a short address that leads to it, and back', async () => {
+test('every library tour step round-trips through its fragment', async () => {
   expect(entriesWithTours.length).toBeGreaterThan(30)
   for (const { id, scenario } of entriesWithTours) {
     for (const [i, { at, skip }] of scenario.stops.entries()) {
@@ -37,19 +37,19 @@ const crash =
   entriesWithTours.find(({ id }) => id === 'leader-crash')?.scenario ?? SCENARIO_LIBRARY[0]?.scenario
 if (crash === undefined) throw new Error('the library is empty')
 
-test('between two stops, the address is that of the one before', async () => {
+test('a position between steps links to the earlier step', async () => {
   const at = millis(430)
   expect(await findLibraryUrlFragment({ ...crash, view: { ...crash.view, at } })).toBe(
     '#/scenario/leader-crash/3',
   )
 })
 
-test('what was kept and read again is still the library’s', async () => {
+test('recognizes a library scenario after saving and parsing it', async () => {
   const read = parseScenarioFile(serializeScenario(crash))
   expect(read.ok && (await findLibraryUrlFragment(read.scenario))).toBe('#/scenario/leader-crash')
 })
 
-test('a changed scenario has no short address, but its original has', async () => {
+test('a modified scenario has no library fragment, but its original does', async () => {
   const changed = { ...crash, seed: crash.seed + 1 }
   expect(await findLibraryUrlFragment(changed)).toBeNull()
   expect(findOriginalLibraryUrlFragment(changed)).toBe('#/scenario/leader-crash')
@@ -66,17 +66,17 @@ test.for([
 })
 
 test.for(['#/scenario/', '#/scenario/no-such-one/2', '#/scenario/leader-crash/3/4', '#/scenario/%20'])(
-  '%s: a sentence',
+  '%s gives an error message',
   async (fragment) => {
     const read = await loadFragment(fragment)
     expect(read.ok || read.sentence).toMatch(/no scenario at this address/)
   },
 )
 
-test('a link is read as ever', async () => {
+test('loads an encoded link', async () => {
   expect((await scenarioAt(await encodeScenarioLink(crash, null))).name).toBe(crash.name)
 })
 
-test('an oversized address is rejected without backtracking', async () => {
+test('an oversized fragment is rejected without backtracking', async () => {
   expect((await loadFragment(scenarioUrlFragment(`${'-'.repeat(1_000_000)}!x`))).ok).toBe(false)
 })

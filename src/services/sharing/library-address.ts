@@ -21,8 +21,8 @@ function openingAtStep(scenario: Scenario, stop: number): Scenario {
 }
 
 /**
- * The short address of a scenario of the library: at the stop that its present moment comes after. `null` if it was
- * changed, has no stops, or was never there.
+ * Returns the short `#/scenario/…` fragment of a library scenario, at the last tour step reached. Resolves to
+ * `null` if the scenario was modified, has no tour or is not in the library.
  */
 export async function findLibraryUrlFragment(scenario: Scenario): Promise<string | null> {
   const { name, stops, view } = scenario
@@ -40,7 +40,10 @@ export async function findLibraryUrlFragment(scenario: Scenario): Promise<string
   )
 }
 
-/** The short address of the scenario that a changed one began as, going by its name; `null` if it is not known. */
+/**
+ * Returns the URL fragment of the library scenario with the same name as this possibly modified one, or
+ * `null` if there is none.
+ */
 export function findOriginalLibraryUrlFragment({ name }: Scenario): string | null {
   const found = SCENARIO_LIBRARY.find((entry) => entry.scenario.name === name)
   return found === undefined ? null : scenarioUrlFragment(found.id)

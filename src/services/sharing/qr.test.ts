@@ -2,7 +2,7 @@ import jsQR from 'jsqr'
 import { expect, test } from 'vitest'
 import { createQrCode, isScannableWhenProjected, type QrCode } from './qr.ts'
 
-/** The path, drawn with 3 pixels for each small square: what a camera sees. */
+/** Renders the path to RGBA pixels, three per module. */
 function rasterize({ path, width }: QrCode): Uint8ClampedArray {
   const size = width * 3
   const pixels = new Uint8ClampedArray(size * size * 4).fill(255)
@@ -15,13 +15,13 @@ function rasterize({ path, width }: QrCode): Uint8ClampedArray {
 
 const read = (code: QrCode) => jsQR(rasterize(code), code.width * 3, code.width * 3)?.data
 
-test.for([40, 100, 644, 1500])('a text of %i characters is read again', (length) => {
+test.for([40, 100, 644, 1500])('%i characters round-trip through a QR scanner', (length) => {
   const text = 'https://example.org/#/join/learn/two-leaders/3'.padEnd(length, '-a').slice(0, length)
   const code = createQrCode(text)
   expect(code !== null && read(code)).toBe(text)
 })
 
-test('a hall reads 644 characters, and no code holds 3000', () => {
+test('up to 644 characters can be projected, and up to 2953 encoded', () => {
   const isReadable = (length: number) => {
     const code = createQrCode('a'.repeat(length))
     return code === null ? null : isScannableWhenProjected(code)
@@ -29,6 +29,6 @@ test('a hall reads 644 characters, and no code holds 3000', () => {
   expect([100, 644, 645, 2953, 2954].map(isReadable)).toEqual([true, true, false, false, null])
 })
 
-test('the address of a lesson makes a coarse code', () => {
+test('a lesson URL gives a small code', () => {
   expect(createQrCode('https://example.org/whitewater/#/join/learn/is-a-majority-enough/5')?.width).toBe(41)
 })

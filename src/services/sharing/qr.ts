@@ -1,24 +1,28 @@
 import { encode } from 'uqr'
 
-/** A QR code as one path of an SVG picture, in which each of its small squares is 1 wide. */
+/** A QR code as SVG path data, in which each module (square) is one unit wide. */
 export interface QrCode {
   readonly path: string
-  /** How many small squares wide it is, with the white margin that cameras need. */
+  /** The width in modules, including the quiet zone. */
   readonly width: number
 }
 
 const MARGIN = 4
-/** In characters: the standard has no larger code. */
+/** The capacity of the largest QR code. */
 const MAX_TEXT_LENGTH = 2953
 /**
- * From the last row, eight times as far away as the screen is high, a phone's camera gives the code about 300 pixels if it
- * is zoomed in twice. It needs three for each small square: 644 characters.
+ * From eight screen heights away, a phone camera at 2× zoom sees the code at about 300 pixels, and needs
+ * three per module. This width holds 644 characters.
  */
 const MAX_PROJECTED_WIDTH = 85 + 2 * MARGIN
 
+/** Whether a projected QR code is coarse enough to scan from the back of a lecture room. */
 export const isScannableWhenProjected = ({ width }: QrCode): boolean => width <= MAX_PROJECTED_WIDTH
 
-/** The code with the largest squares for a text, and the best repair that costs no larger code. `null` if it is too long. */
+/**
+ * Encodes `text` in the smallest possible QR code, with the best error correction for that size. Returns
+ * `null` if it is too long.
+ */
 export function createQrCode(text: string): QrCode | null {
   if (text.length > MAX_TEXT_LENGTH) return null
   const { data, size } = encode(text, { ecc: 'L', boostEcc: true, border: MARGIN })
@@ -28,7 +32,7 @@ export function createQrCode(text: string): QrCode | null {
   return { path: rows.flat().join(''), width: size }
 }
 
-/** Where a row is dark, and for how long: neighbours in one piece show no seam. */
+/** Merges adjacent dark modules, so that they render without seams. */
 function findDarkRuns(row: readonly boolean[]): [start: number, length: number][] {
   const found: [number, number][] = []
   row.forEach((isDark, x) => {

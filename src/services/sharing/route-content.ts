@@ -13,12 +13,12 @@ import type { TourPartWithScenes } from '../tour/tour.ts'
 import { loadLinkedScenario } from './library-address.ts'
 
 interface TourContent {
-  /** The parts that have at least one stop. */
+  /** The parts that have at least one step. */
   readonly parts: readonly TourPartWithScenes[]
-  /** The stop that the route names, counted from 1. It may exceed `stopCount`. */
+  /** The 1-based step that the route names. It may exceed `stepCount`. */
   readonly stop: number
   readonly stepCount: number
-  /** The fragment of the first stop. */
+  /** The URL fragment of the first step. */
   readonly start: string
 }
 

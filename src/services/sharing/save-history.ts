@@ -10,7 +10,10 @@ import { showToast } from '../ui-state/page.ts'
 
 const HISTORY_EXTENSIONS = { text: '.txt', json: '.history.json', mermaid: '.mmd' } as const
 
-/** Saves what has happened up to the moment on the screen. Of a very long run the earliest part is no longer known. */
+/**
+ * Downloads the run's events up to the displayed position as text, JSON or a Mermaid diagram. The start of a
+ * very long run may be missing.
+ */
 export function downloadRunHistory(run: Run, format: keyof typeof HISTORY_EXTENSIONS): void {
   const { frame, scenario } = run.state.getState()
   const events = frame?.events ?? 0

@@ -19,7 +19,7 @@ vi.stubGlobal('requestAnimationFrame', () => undefined)
 
 const flushTasks = () => new Promise((resolve) => setTimeout(resolve, 0))
 
-/** Answers all that is asked until something has come about. */
+/** Responds to worker requests until `done` settles. */
 async function respondUntil<T>(done: Promise<T>): Promise<T> {
   let isDone = false
   void done.finally(() => {
@@ -48,7 +48,7 @@ beforeEach(async () => {
   await port.respondToAll()
 })
 
-test('a link is made to what is on the screen once the last wish is there, and opens there', async () => {
+test('a link waits for the pending seek and opens at its target', async () => {
   seekToTime(run, millis(300))
   const link = await respondUntil(createShareLink(run))
   const decoded = await decodeScenarioLink(link?.url.replace(/^.*#/, '#') ?? '')
@@ -61,7 +61,7 @@ test('a link is made to what is on the screen once the last wish is there, and o
   expect(run.state.getState().strayed).toBeNull()
 })
 
-test('a far link whose history differs says so when it is there', async () => {
+test('warns of a replay mismatch once the linked position is reached', async () => {
   await openScenarioLink(run, parseScenarioLink(await encodeScenarioLink(far, 12345)))
   await port.respondToAll()
   await vi.waitFor(async () => {
@@ -71,7 +71,7 @@ test('a far link whose history differs says so when it is there', async () => {
   expect(run.player.now).toBe(120_000_000)
 })
 
-test('whoever leaves a far link before it is there stays where they went, and hears nothing of it', async () => {
+test('seeking away from a loading link cancels its seek and its replay check', async () => {
   await openScenarioLink(run, parseScenarioLink(await encodeScenarioLink(far, 12345)))
   for (let i = 0; i < 3; i++) await port.respond()
   expect(run.state.getState().frame?.time).toBeLessThan(120_000_000)

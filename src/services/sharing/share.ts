@@ -11,14 +11,18 @@ import { reloadPage } from '../ui-state/reload.ts'
 import { loadLinkedScenario } from './library-address.ts'
 import { describeReplayMismatch, setReplayMismatchWarning } from './strayed.ts'
 
+/** A shareable URL that encodes a scenario, and whether it is within the recommended length. */
 export interface ShareLink {
   readonly url: string
-  /** Short enough to be sent around. */
+  /** Whether `url` has at most `maxLength` characters. */
   readonly fits: boolean
   readonly maxLength: number
 }
 
-/** A link to what is on the screen: the scenario, the moment, what is selected, and the speed. */
+/**
+ * Creates a link to the run's scenario, position, selection and speed. It includes a state hash to verify the
+ * replay.
+ */
 export async function createShareLink(run: Run): Promise<ShareLink> {
   const scenario = await getScenarioAfterSeek(run)
   const stateHash = await fetchStateHash(run, scenario)
@@ -26,7 +30,7 @@ export async function createShareLink(run: Run): Promise<ShareLink> {
   return { url, fits: fitsShareUrlLimit(url), maxLength: MAX_SHARE_URL_LENGTH }
 }
 
-/** The state hash at the moment that a scenario opens at; `null` if the worker cannot tell. */
+/** Returns the state hash at the scenario's opening position, or `null` if the worker is unavailable. */
 async function fetchStateHash(run: Run, scenario: Scenario): Promise<number | null> {
   if (run.state.getState().status.kind !== 'ready') return null
   const question = { kind: 'hash', position: toSeekPosition(scenario.view) } as const
@@ -36,7 +40,10 @@ async function fetchStateHash(run: Run, scenario: Scenario): Promise<number | nu
   }
 }
 
-/** Copies, and says so or how else; true if it went well. */
+/**
+ * Copies a URL and confirms with a toast. If the browser refuses, opens the share dialog for manual copying
+ * and resolves to false.
+ */
 export async function copyLinkToClipboard(url: Promise<string>): Promise<boolean> {
   const copied = await copyTextToClipboard(url)
   if (copied) {
@@ -48,9 +55,13 @@ export async function copyLinkToClipboard(url: Promise<string>): Promise<boolean
   return copied
 }
 
+/**
+ * Copies text to the clipboard and resolves to whether that worked. Call it synchronously from a user
+ * gesture.
+ */
 export async function copyTextToClipboard(text: Promise<string>): Promise<boolean> {
   try {
-    // Safari lets a page copy only straight from the click, so it is given the promise.
+    // Safari requires the write to start during the click, so pass it the promise.
     const blob = text.then((it) => new Blob([it], { type: 'text/plain' }))
     await navigator.clipboard.write([new ClipboardItem({ 'text/plain': blob })])
     return true
@@ -59,12 +70,12 @@ export async function copyTextToClipboard(text: Promise<string>): Promise<boolea
   }
 }
 
-/** For pages that are not served securely, and browsers that ask. */
+/** A fallback for insecure origins and denied clipboard permissions. */
 function copyBySelection(text: string): boolean {
   const field = document.createElement('textarea')
   field.value = text
   field.className = 'visually-hidden'
-  // Inside an open dialog, since that keeps the focus to itself.
+  // An open dialog traps focus, so the field must be inside it.
   const container = document.querySelector('[role="dialog"]') ?? document.body
   const focused = document.activeElement
   container.append(field)
@@ -88,7 +99,7 @@ export async function openScenarioLink(run: Run, link: ScenarioLink, signal?: Ab
     return false
   }
   const { scenario, stateHash } = decoded
-  // Whoever sent it means this moment, and a story begins at rest.
+  // Stay at the shared position or tour step.
   if (scenario.view.at > 0 || scenario.stops.length > 0) pausePlayback(run)
   const shown = openScenario(run, scenario, link.fragment)
   void shown.then(() => checkReplay(run, scenario, stateHash))
@@ -106,10 +117,10 @@ export async function openLinkedComparison(link: ScenarioLink | null, signal: Ab
   else showToast(`Only one of two scenarios could be opened. ${decoded.sentence}`, 'bad')
 }
 
-/** Says so if the history is not the one that the link was made from. */
+/** Shows a warning if the replayed state does not match the hash in the link. */
 async function checkReplay(run: Run, scenario: Scenario, stateHash: number | null): Promise<void> {
   const { frame, scenario: present } = run.state.getState()
-  // If the viewer has opened something else, this no longer matters: no notice, and no work for the worker.
+  // Skip the check if the user has moved on.
   if (present !== scenario || frame === null || (frame.end === null && frame.time < scenario.view.at)) return
   const hash = stateHash === null ? null : await fetchStateHash(run, scenario)
   const warning = describeReplayMismatch(scenario, stateHash, hash)

@@ -6,17 +6,17 @@ import { describeReplayMismatch } from './strayed.ts'
 const scenario = { ...DEFAULT_SCENARIO, view: { ...DEFAULT_SCENARIO.view, at: millis(1842.6) } }
 const older = { ...scenario, engine: ENGINE_VERSION - 1 }
 
-test('the same history is nothing to speak of, whichever engine', () => {
+test('matching hashes give no warning, whatever the engine version', () => {
   expect([describeReplayMismatch(scenario, 7, 7), describeReplayMismatch(older, 7, 7)]).toEqual([null, null])
 })
 
-test('another history is told with its time', () => {
+test('a mismatch is reported with its time', () => {
   expect(describeReplayMismatch(scenario, 7, 8)).toBe(
     'This scenario replays differently here: by 1842.6 ms its history is not the one the link was made from.',
   )
 })
 
-test('an older engine is told as the reason', () => {
+test('an older engine is named as the cause', () => {
   expect(describeReplayMismatch(older, 7, 8)).toMatch(
     /by 1842\.6 ms .*, since the link was made with an older engine/,
   )

@@ -2,8 +2,8 @@ import { ENGINE_VERSION, type Scenario } from '../../core/scenario/scenario.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 
 /**
- * What to tell somebody whose link was made from another history than this engine gives, which shows in the state
- * hashes at the moment it names; `null` if all is well. A hash that is not known is `null`.
+ * Returns a warning if a link's state hash differs from the locally replayed one, or `null` if they match. If
+ * either hash is unknown (`null`), warns only if the engine versions differ.
  */
 export function describeReplayMismatch(
   { engine, view }: Scenario,

@@ -1,15 +1,15 @@
-/** What the page remembers between visits. */
+/** A string key-value store over Web Storage whose methods never throw. */
 export interface SafeStorage {
   get(key: string): string | null
-  /** False if it will be forgotten when the page is closed. */
+  /** Returns false if the value could only be kept in memory. */
   set(key: string, value: string): boolean
   remove(key: string): void
   keys(): string[]
 }
 
 /**
- * A store over the browser's. Where that is full or forbidden, what is written stays readable until the page is closed:
- * nobody loses work to a private window.
+ * Wraps localStorage or sessionStorage. If it is full or blocked, written values stay readable in memory
+ * until the page is closed.
  */
 export function createSafeStorage(
   storage: () => Pick<Storage, 'getItem' | 'setItem' | 'removeItem'>,
@@ -34,7 +34,7 @@ export function createSafeStorage(
   }
 }
 
-/** Even naming `localStorage` throws where it is forbidden. */
+/** Merely accessing `localStorage` throws if it is blocked. */
 function attempt<T>(use: () => T, otherwise: T): T {
   try {
     return use()
@@ -43,5 +43,5 @@ function attempt<T>(use: () => T, otherwise: T): T {
   }
 }
 
-/** The page's own. */
+/** A localStorage wrapper that never throws, and falls back to memory if storage is blocked or full. */
 export const safeLocalStorage = createSafeStorage(() => localStorage)

@@ -9,7 +9,7 @@ import { listViolationFrames, shouldShowViolation } from './broken.ts'
 
 const run = new Run()
 
-/** Puts a moment on the screen, and tells of which moments it says what was broken. */
+/** Displays a frame, and returns the event counts of the violations shown for it. */
 function broken(events: number, what: 'nothing' | 'end', playing = false, epoch = 1): number[] {
   const end = what === 'end' ? ({ violation: null } as Frame['end']) : null
   const frame: Frame = { ...buildInitialFrame(DEFAULT_SCENARIO), epoch, events, end }
@@ -17,7 +17,7 @@ function broken(events: number, what: 'nothing' | 'end', playing = false, epoch 
   return listViolationFrames(run, frame).map((one) => one.events)
 }
 
-test('what was broken is kept in mind while somebody looks how it came about, until time runs again', () => {
+test('a violation stays visible while rewinding, until playback resumes', () => {
   expect(broken(5, 'nothing')).toEqual([])
   expect(broken(9, 'end')).toEqual([9])
   expect(broken(4, 'nothing')).toEqual([9])
@@ -29,12 +29,12 @@ test('what was broken is kept in mind while somebody looks how it came about, un
   expect(broken(7, 'nothing')).toEqual([])
 })
 
-test('an edit makes another history', () => {
+test('an edit clears the remembered violation', () => {
   expect(broken(9, 'end', false, 2)).toEqual([9])
   expect(broken(4, 'nothing', false, 3)).toEqual([])
 })
 
-test('what nobody has promised stays back on the way to something else', () => {
+test('a violation of an unguaranteed property is hidden until the last tour step', () => {
   const violation = { kind: 'ExactlyOnce', promised: false } as Frame['violation']
   const frame: Frame = { ...buildInitialFrame(DEFAULT_SCENARIO), time: millis(6), events: 7, violation }
   const tourTo = (ms: number) => ({

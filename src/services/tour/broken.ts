@@ -4,30 +4,33 @@ import type { RunState } from '../../engine/client/run/state.ts'
 import type { Frame } from '../../engine/protocol/protocol.ts'
 import { getTourStore, type Tour } from './tour.ts'
 
-/** Whether Raft, as it is set up, promises what is broken at a moment. */
+/** Whether the frame's last event ended the run or violated a property that the current settings guarantee. */
 export const isGuaranteeViolatedAt = ({ end, safety, events }: Frame): boolean =>
   end !== null || safety.stops.includes(events - 1)
 
 /**
- * Whether something is broken at a moment that is to be told of. What nobody has promised would only get in the way of a
- * tour to something else.
+ * Whether `frame` has a violation or run end to show. Violations of properties that are not guaranteed are
+ * hidden before a tour's last step, where they would distract.
  */
 export function shouldShowViolation(frame: Frame, { entries }: Pick<Tour, 'legs'>): boolean {
   if (frame.violation === null && frame.end === null) return false
   return isGuaranteeViolatedAt(frame) || frame.time >= (entries.at(-1)?.step.at ?? 0)
 }
 
-/** How it came about where rules are broken on purpose: when one was last, before a moment; `null` if none was. */
+/**
+ * Returns the latest `RuleBroken` fact before a frame, which records an unsafe setting taking effect, or
+ * `null` if there is none.
+ */
 export const findLastBrokenRuleFact = (run: Run, { events }: Frame): FactRecord | null =>
   run.records.facts.findLast(({ event, fact }) => event < events && fact.kind === 'RuleBroken') ?? null
 
-/** Of the moments that were on the screen, the last at which a promise was broken or the run ended. */
+/** Tracks the last displayed frame that had a violation or ended the run. */
 const getLastViolation = memoizePerRun((run) => {
   const last: { frame: Frame | null } = { frame: null }
   const update = ({ frame, playing }: RunState) => {
     if (frame === null) return
     const isBehind = isBefore(frame, last.frame)
-    // Who plays again wants to see it come.
+    // Clear it on replay, so that the user can watch it happen again.
     if (isBehind && playing) last.frame = null
     else if (!isBehind && shouldShowViolation(frame, getTourStore(run).getState())) last.frame = frame
   }
@@ -40,8 +43,8 @@ const isBefore = (frame: Frame, last: Frame | null): last is Frame =>
   last !== null && last.epoch === frame.epoch && frame.events < last.events
 
 /**
- * The moments to be told of as broken: that on the screen, and the one that the viewer has gone back from to see how it
- * came about.
+ * Returns the frames whose violations should be shown: `frame` itself if it has one, and a later one that the
+ * user has rewound from.
  */
 export function listViolationFrames(run: Run, frame: Frame): readonly Frame[] {
   const { frame: last } = getLastViolation(run)

@@ -3,7 +3,10 @@ import type { Run } from '../../engine/client/run/run.ts'
 import { startComparison } from '../ui-state/page.ts'
 import { getTourStepPosition, getTourStore, isAtOrSeekingTourStep, stepTour, type Tour } from './tour.ts'
 
-/** Chooses a server, an option or a number; a server that is chosen already is let go. */
+/**
+ * Records a server id, option index or number as the user's answer to the current tour question. Toggles it
+ * if the question allows several answers.
+ */
 export function chooseTourAnswer(run: Run, choice: number): void {
   const tour = getTourStore(run)
   const { chosen, isAnswered, entries, index, isAnimating } = tour.getState()
@@ -17,7 +20,10 @@ export function chooseTourAnswer(run: Run, choice: number): void {
   else tour.setState({ chosen: [...chosen, choice].sort((a, b) => a - b) })
 }
 
-/** Shows the answer: where the cluster gives it, each server starts an election in a future of its own, or two runs part. */
+/**
+ * Reveals the answer. A `winners` question simulates the elections first, and a `what if` question starts a
+ * comparison.
+ */
 export async function revealAnswer(run: Run): Promise<void> {
   const tour = getTourStore(run)
   const { entries, index } = tour.getState()
@@ -32,7 +38,10 @@ export async function revealAnswer(run: Run): Promise<void> {
     tour.setState({ isAnswered: true, candidacies: found?.candidacies ?? [] })
 }
 
-/** What the one large button does: the answer first, then the next stop. False if there is none. */
+/**
+ * Handles a tour's Next button: reveals the answer to an open question, or else moves to the next step.
+ * Returns false if there is neither.
+ */
 export function revealAnswerOrAdvanceTour(run: Run): boolean {
   const tour = getTourStore(run).getState()
   const question = tour.entries[tour.index]?.step.question ?? null
@@ -43,20 +52,23 @@ export function revealAnswerOrAdvanceTour(run: Run): boolean {
   return true
 }
 
-/** Whether servers are to be chosen at this stop, which can be done on the stage. */
+/** Whether the current tour step has a question that is answered by choosing servers. */
 export function isServerQuestion({ entries, index }: Tour): boolean {
   const kind = entries[index]?.step.question?.kind
   return kind === 'servers' || kind === 'winners'
 }
 
-/** Whether a click on a server is an answer now, or does what is to be done. */
+/** Whether clicking a server would answer the current tour question or perform its task. */
 export function isTourAwaitingServerClick(tour: Tour): boolean {
   const question = tour.entries[tour.index]?.step.question
   if (question?.kind === 'do') return question.server !== null
   return isServerQuestion(tour) && !tour.isAnswered
 }
 
-/** The servers that are right, where servers are asked for; `null` before that is known. */
+/**
+ * Returns the servers that correctly answer the current tour question, or `null` if it is not about servers
+ * or the answer is not known yet.
+ */
 export function getCorrectAnswerServers({ entries, index, candidacies }: Tour): readonly ServerId[] | null {
   const question = entries[index]?.step.question
   if (question?.kind === 'servers') return question.right

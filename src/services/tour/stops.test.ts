@@ -50,7 +50,7 @@ beforeEach(async () => {
   await port.respondToAll()
 })
 
-test('stops are told in the order of their moments, however they were added', async () => {
+test('new steps are inserted in time order', async () => {
   await addAt(300, 'last')
   await addAt(100, 'first')
   await addAt(200, 'between')
@@ -64,7 +64,7 @@ test('stops are told in the order of their moments, however they were added', as
   expect(validateScenario(run.state.getState().scenario)).toMatchObject({ ok: true })
 })
 
-test('typing is one step, and undo leads to the stop', async () => {
+test('typing is one undo entry, and undo returns to the step', async () => {
   await addAt(100, 'S')
   await addAt(200, 'later')
   previewTourStep(run, 0)
@@ -78,7 +78,7 @@ test('typing is one step, and undo leads to the stop', async () => {
   expect(texts()).toEqual(['S1 leads.', 'later'])
 })
 
-test('a journal holds what was typed, as one step', async () => {
+test('typing is still one undo entry after the journal is restored', async () => {
   await addAt(100, '')
   updateTourStep(run, 0, { notes: 'Ask' })
   updateTourStep(run, 0, { notes: 'Ask them.' }, true)
@@ -92,13 +92,13 @@ test('a journal holds what was typed, as one step', async () => {
   expect(read.edits.undoable).toHaveLength(undoable.length)
 })
 
-test('nothing is a step that changes nothing', async () => {
+test('a no-op change adds no undo entry', async () => {
   await addAt(100, 'same')
   updateTourStep(run, 0, { text: 'same' })
   expect(steps()).toBe(1)
 })
 
-test('a stop is told earlier, moved to another moment, and deleted', async () => {
+test('a step can be reordered, moved in time and deleted', async () => {
   await addAt(100, 'a')
   await addAt(200, 'b')
   reorderTourStep(run, 1, -1)
@@ -120,7 +120,7 @@ test('a stop is told earlier, moved to another moment, and deleted', async () =>
   expect(texts()).toEqual(['a', 'b'])
 })
 
-test('a stop points at what was clicked, and lets go of what is clicked again', async () => {
+test('clicking a target toggles its highlight', async () => {
   await addAt(100, '')
   const message = { from: 1, to: 2, n: 1, copy: 0 }
   const targets: readonly HighlightTarget[] = [
@@ -134,7 +134,7 @@ test('a stop points at what was clicked, and lets go of what is clicked again', 
   expect(stops()[0]?.targets).toEqual(targets.slice(0, 2))
 })
 
-test('what is done to the cluster keeps the stops before it, and ends the later ones', async () => {
+test('an intervention keeps earlier steps and removes later ones', async () => {
   await addAt(100, 'before')
   await addAt(200, 'here')
   await addAt(300, 'after')
@@ -144,7 +144,7 @@ test('what is done to the cluster keeps the stops before it, and ends the later 
   await port.respondToAll()
   expect(texts()).toEqual(['before', 'here'])
   expect(uiStore.getState().toast?.text).toBe('Your change ended the story here.')
-  // The stop shows the server still up.
+  // The step is positioned before the crash.
   expect(isAtTourStep(run, getTourStore(run).getState())).toBe(false)
   stepTour(run, -1)
   await port.respondToAll()
@@ -153,7 +153,7 @@ test('what is done to the cluster keeps the stops before it, and ends the later 
   expect(texts()).toEqual(['before', 'here', 'after'])
 })
 
-test('a story that was closed is told again from the stop that is opened', async () => {
+test('previewing a step reopens a closed tour', async () => {
   await addAt(100, 'a')
   await addAt(200, 'b')
   leaveTour(run)
@@ -163,7 +163,7 @@ test('a story that was closed is told again from the stop that is opened', async
   expect([getEditableStepIndex(run), run.player.now]).toEqual([0, millis(100)])
 })
 
-test('a story has a hundred stops at most, and says so', async () => {
+test('refuses more than 100 steps, with a toast', async () => {
   await addAt(100, '')
   const [stop] = stops()
   if (stop === undefined) throw new Error('there is no stop')
@@ -175,7 +175,7 @@ test('a story has a hundred stops at most, and says so', async () => {
   expect(uiStore.getState().toast?.text).toBe('A story has at most 100 stops. Delete one first.')
 })
 
-test('each question is sound as it begins', async () => {
+test('every question template is valid', async () => {
   await addAt(100, '')
   for (const question of Object.values(TOUR_QUESTION_TEMPLATES)) {
     updateTourStep(run, 0, { question })

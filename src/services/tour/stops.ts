@@ -13,10 +13,13 @@ import { pausePlayback } from '../actions/navigate.ts'
 import { showToast } from '../ui-state/page.ts'
 import { getTourStore, previewTourStep } from './tour.ts'
 
-/** What a new stop begins with. */
+/** The initial text and highlights of a new tour step. */
 export type TourStepDraft = Pick<TourStep, 'text' | 'targets'>
 
-/** Adds a stop at the moment on the screen, behind those that are told before it. */
+/**
+ * Adds a tour step at the displayed position, in time order, and previews it. Shows a toast instead if the
+ * tour is full.
+ */
 export function addTourStep(run: Run, content: TourStepDraft = { text: '', targets: [] }): void {
   const { frame, scenario } = run.state.getState()
   if (frame === null) return
@@ -31,12 +34,15 @@ export function addTourStep(run: Run, content: TourStepDraft = { text: '', targe
   previewTourStep(run, index)
 }
 
-/** Changes what a stop says or shows. `goesOn`: it is typed still, so that one undo takes back all of it. */
+/**
+ * Updates fields of the tour step at `index`. Pass `mergeUndo` while the user is typing, to extend the
+ * previous undo entry.
+ */
 export function updateTourStep(run: Run, index: number, to: Partial<TourStep>, mergeUndo = false): void {
   const step = run.state.getState().scenario.stops[index]
   if (step === undefined || JSON.stringify({ ...step, ...to }) === JSON.stringify(step)) return
   const recipe = ({ stops }: { stops: Draft<TourStep>[] }) => void Object.assign(stops[index] ?? {}, to)
-  // If the viewer has gone elsewhere in the meantime, the page stays there.
+  // Keep the current position, even if the user has left the step.
   editScenario(
     run,
     step,
@@ -47,7 +53,7 @@ export function updateTourStep(run: Run, index: number, to: Partial<TourStep>, m
   )
 }
 
-/** Moves a stop to the moment on the screen. */
+/** Moves the tour step at `index` to the displayed position. */
 export function moveTourStepToPlayhead(run: Run, index: number): void {
   const { frame, scenario } = run.state.getState()
   const step = scenario.stops[index]
@@ -55,7 +61,7 @@ export function moveTourStepToPlayhead(run: Run, index: number): void {
   if (!run.isCurrentFrame(frame)) return run.afterLastEdit(() => moveTourStepToPlayhead(run, index))
   const position = currentPosition(run)
   const { question } = step
-  // What is tried there is shown for as long as before.
+  // Preserve the duration of a what-if comparison.
   const moved =
     question?.kind === 'what if'
       ? { ...position, question: { ...question, until: question.until + position.at - step.at } }
@@ -64,7 +70,7 @@ export function moveTourStepToPlayhead(run: Run, index: number): void {
   previewTourStep(run, index)
 }
 
-/** Tells a stop earlier or later than its neighbour. Both keep their moments. */
+/** Swaps the tour step at `index` with the previous (−1) or next (1) one. Both keep their simulated times. */
 export function reorderTourStep(run: Run, index: number, by: 1 | -1): void {
   const { stops } = run.state.getState().scenario
   const step = stops[index]
@@ -76,13 +82,14 @@ export function reorderTourStep(run: Run, index: number, by: 1 | -1): void {
   previewTourStep(run, index + by)
 }
 
+/** Removes the tour step at `index`, as an undoable edit. */
 export function deleteTourStep(run: Run, index: number): void {
   const step = run.state.getState().scenario.stops[index]
   if (step === undefined) return
   editScenario(run, step, step, ({ stops }) => void stops.splice(index, 1))
 }
 
-/** Has the open stop point at something, or lets it go if it did already. */
+/** Adds `target` to the highlights of the tour step being edited, or removes it if it is already there. */
 export function toggleStepHighlight(run: Run, target: HighlightTarget): void {
   const index = getEditableStepIndex(run)
   const targets = run.state.getState().scenario.stops[index]?.targets
@@ -93,14 +100,17 @@ export function toggleStepHighlight(run: Run, target: HighlightTarget): void {
   updateTourStep(run, index, { targets: left.length < targets.length ? left : [...targets, target] })
 }
 
-/** The stop of the viewer's own story that was shown last; −1 if another story is told, or none. */
+/**
+ * Returns the index of the current tour step in the open scenario, or −1 if the scenario's own tour is not
+ * active.
+ */
 export function getEditableStepIndex(run: Run): number {
   const { entries, index } = getTourStore(run).getState()
   const { stops } = run.state.getState().scenario
   return entries[index] !== undefined && entries[index].step === stops[index] ? index : -1
 }
 
-/** How each kind of question begins; its author changes the words. */
+/** The placeholder content for each kind of question that an author can add to a tour step. */
 export const TOUR_QUESTION_TEMPLATES: Readonly<
   Record<Exclude<TourQuestion['kind'], 'do' | 'what if'>, TourQuestion>
 > = {
@@ -118,7 +128,9 @@ export const TOUR_QUESTION_TEMPLATES: Readonly<
   number: { kind: 'number', text: 'How many are there?', right: 0, reply: '' },
 }
 
-/** It stays the same moment when something else is done there later. */
+/**
+ * Uses an explicit `skip`, so that the position stays put if an intervention is later added at the same time.
+ */
 function currentPosition({ player, state }: Run): { readonly at: Micros; readonly skip: number } {
   const { frame } = state.getState()
   const at = Math.floor(player.now) as Micros

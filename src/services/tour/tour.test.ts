@@ -46,7 +46,7 @@ const story: Scenario = {
 let run: Run
 let port: ManualWorkerPort
 
-/** Lets the page and its worker do all that is due. */
+/** Runs animation frames and worker responses until any transition has finished. */
 async function settle(): Promise<void> {
   for (let i = 0; i < 400; i++) {
     runAnimationFrames()
@@ -75,14 +75,14 @@ beforeEach(async () => {
   await settle()
 })
 
-describe('a scenario with stops', () => {
-  test('begins at its first one, at rest, with its name', () => {
+describe('the tour of a scenario', () => {
+  test('starts paused at the first step, titled with the scenario name', () => {
     expect(getTourStore(run).getState()).toMatchObject({ index: 0, isTravelling: false })
     expect(getCurrentTourPart(getTourStore(run).getState()).title).toBe('A story')
     expect(tourPosition()).toEqual({ index: 0, isAtStop: true, now: 100 })
   })
 
-  test('plays the way to the next, and rests there', async () => {
+  test('plays to the next step and pauses', async () => {
     expect(revealAnswerOrAdvanceTour(run)).toBe(true)
     expect(run.state.getState().playing).toBe(true)
     expect(tourPosition()).toMatchObject({ index: 1, isAtStop: false })
@@ -91,7 +91,7 @@ describe('a scenario with stops', () => {
     expect(tourPosition()).toEqual({ index: 1, isAtStop: true, now: 160 })
   })
 
-  test('is awaited until its moment is on the screen, so that its words come with its picture', async () => {
+  test('is seeking until the frame of the step is displayed', async () => {
     const isAwaited = () => getTourStore(run).getState().isSeeking
     void jumpToTourStep(run, 2)
     expect([isAwaited(), tourPosition().now]).toEqual([true, 100])
@@ -105,7 +105,7 @@ describe('a scenario with stops', () => {
     expect([isAwaited(), tourPosition().now]).toEqual([false, 160])
   })
 
-  test('goes on from the stop that was asked for, though it is not on the screen yet', async () => {
+  test('advances from a step that is still loading', async () => {
     void jumpToTourStep(run, 1)
     expect(tourPosition()).toMatchObject({ index: 1, isAtStop: false })
     revealAnswerOrAdvanceTour(run)
@@ -113,7 +113,7 @@ describe('a scenario with stops', () => {
     expect(tourPosition()).toEqual({ index: 2, isAtStop: true, now: 400 })
   })
 
-  test('is gone on with from wherever the viewer is', async () => {
+  test('continues from the current playback position', async () => {
     void run.player.seek({ kind: 'time', at: millis(300), skip: null })
     await settle()
     expect(tourPosition()).toEqual({ index: 1, isAtStop: false, now: 300 })
@@ -128,19 +128,19 @@ describe('a scenario with stops', () => {
     expect(tourPosition()).toEqual({ index: 0, isAtStop: true, now: 100 })
   })
 
-  test('leads nowhere after its last one', async () => {
+  test('does not advance past the last step', async () => {
     await Promise.all([jumpToTourStep(run, 2), settle()])
     expect(tourPosition()).toMatchObject({ index: 2, isAtStop: true })
     expect(revealAnswerOrAdvanceTour(run)).toBe(false)
   })
 
-  test('that is opened at a later moment has come to the stop before', async () => {
+  test('starts at the preceding step when opened between steps', async () => {
     void run.open({ ...story, view: { ...story.view, at: millis(170) } })
     await settle()
     expect(tourPosition()).toEqual({ index: 1, isAtStop: false, now: 170 })
   })
 
-  test('keeps its story under another name, up to where it is edited, and has all of it back with undo', async () => {
+  test('survives a rename, is truncated by an intervention, and is restored by undo', async () => {
     renameScenario(run, 'Mine')
     await settle()
     expect(getTourStore(run).getState().index).toBe(0)
@@ -170,7 +170,7 @@ describe('a scenario with stops', () => {
   })
 })
 
-describe('what a lecturer tries before an audience', () => {
+describe('an intervention in present mode', () => {
   const crash = { kind: 'Crash', server: serverId(1) } as const
   const isTrying = () => isTourSuspended(run, getTourStore(run).getState())
   const isDown = () => run.state.getState().frame?.servers[0]?.state === 'down'
@@ -182,7 +182,7 @@ describe('what a lecturer tries before an audience', () => {
   })
   afterEach(() => stopPresenting())
 
-  test('plays on, so that all can see what it leads to, while the story waits', async () => {
+  test('suspends the tour and starts playback', async () => {
     addIntervention(run, crash)
     await settle()
     expect(run.state.getState().playing).toBe(true)
@@ -197,7 +197,7 @@ describe('what a lecturer tries before an audience', () => {
     expect(uiStore.getState().toast).toBeNull()
   })
 
-  test('is gone on with by main events, and left with one key, however much it was', async () => {
+  test('makes Next step through notable events, and Back revert all edits', async () => {
     addIntervention(run, crash)
     await settle()
     const leader = run.state.getState().frame?.servers.find(({ role }) => role === 'leader')
@@ -215,7 +215,7 @@ describe('what a lecturer tries before an audience', () => {
     expect([isTrying(), isDown()]).toEqual([false, false])
   })
 
-  test('changes nothing of an answer that was given, and can be done again', async () => {
+  test('preserves the given answer, and can be redone', async () => {
     getTourStore(run).setState({ isAnswered: true, chosen: [2] })
     addIntervention(run, crash)
     await settle()
@@ -226,7 +226,7 @@ describe('what a lecturer tries before an audience', () => {
     expect([isTrying(), isDown()]).toEqual([true, true])
   })
 
-  test('on the way to a stop leads back to the one before: nobody has seen the rest of the way', async () => {
+  test('during a transition returns to the previous step', async () => {
     stepTour(run, 1)
     for (let i = 0; i < 4; i++) runAnimationFrames()
     addIntervention(run, crash)
@@ -236,7 +236,7 @@ describe('what a lecturer tries before an audience', () => {
     expect(tourPosition()).toEqual({ index: 1, isAtStop: true, now: 160 })
   })
 
-  test('gives way to any stop that is asked for', async () => {
+  test('is reverted by jumping to a step', async () => {
     addIntervention(run, crash)
     await settle()
     await Promise.all([jumpToTourStep(run, 2), settle()])
@@ -244,7 +244,7 @@ describe('what a lecturer tries before an audience', () => {
     expect(isDown()).toBe(false)
   })
 
-  test('in a later scene leads back into that scene', async () => {
+  test('in a later scene returns to that scene', async () => {
     const other = { ...story, script: [{ at: millis(300), skip: 0, act: crash }], stops: [stepAt(500)] }
     void startTour(run, [{ title: 'Both', notes: '', fragment: null, scenes: [story, other] }], 3)
     await settle()
@@ -258,7 +258,7 @@ describe('what a lecturer tries before an audience', () => {
     expect(isDown()).toBe(true)
   })
 
-  test('is no longer only tried once another scenario is opened', async () => {
+  test('no longer suspends the tour once another scenario is opened', async () => {
     addIntervention(run, crash)
     await settle()
     void run.open(DEFAULT_SCENARIO)
@@ -267,7 +267,7 @@ describe('what a lecturer tries before an audience', () => {
   })
 })
 
-test('several scenes are one tour: the next goes on from where it is still the same', async () => {
+test('a tour moves forward and backward across scenes', async () => {
   const crash = { at: millis(300), skip: 0, act: { kind: 'Crash', server: serverId(1) } } as const
   const other = { ...story, script: [crash], stops: [stepAt(500)] }
   void startTour(run, [{ title: 'Both', notes: '', fragment: null, scenes: [story, other] }], 2)
@@ -282,7 +282,7 @@ test('several scenes are one tour: the next goes on from where it is still the s
   expect(run.state.getState().frame?.servers[0]?.state).toBe('up')
 })
 
-test('how a broken promise came about is a tour through the same run', async () => {
+test('a violation tour steps through the causes in the same run', async () => {
   const found = SCENARIO_LIBRARY.find(({ id }) => id === 'lost-vote')?.scenario ?? DEFAULT_SCENARIO
   void run.open({ ...found, stops: [], view: { ...found.view, at: millis(300) } })
   await settle()

@@ -9,40 +9,40 @@ import type { Position } from '../../engine/protocol/protocol.ts'
 import { pausePlayback, seekToLandmark, setPlaying } from '../actions/navigate.ts'
 import { isPresenterExperiment, revertToScenario } from './trying.ts'
 
-/** A way through the stops of one scenario or of several, one after the other. */
+/** The state of a guided tour through the steps of one or more scenarios (its scenes). */
 export interface Tour {
   readonly scenes: readonly Scenario[]
   readonly entries: readonly TourEntry[]
-  /** The scene that was opened last, as the run holds it: with any other scenario, another tour begins, or none. */
+  /** The loaded scene. `scenario` is compared by identity with the run's to detect edits. */
   readonly opened: { readonly scene: number; readonly scenario: Scenario } | null
-  /** The stop that the viewer was at last, or is on the way to; −1 while there is no tour. */
+  /** The index of the current or approaching entry; −1 if no tour is active. */
   readonly index: number
   readonly isAnimating: boolean
-  /** The viewer has gone straight to the stop, and its moment is not on the screen yet. */
+  /** The tour has jumped to a step whose frame is not displayed yet. */
   readonly isSeeking: boolean
-  /** The servers, the option or the number chosen at this stop. */
+  /** The user's answer at this step: server ids, an option index or a number. */
   readonly chosen: readonly number[]
   /** The answer has been shown. */
   readonly isAnswered: boolean
-  /** What became of each server's election, where the cluster answers; `null` before it has. */
+  /** The simulated election results for a `winners` question; `null` until revealed. */
   readonly candidacies: readonly ElectionForecast[] | null
-  /** The viewer wanted to go on after the last stop. */
+  /** The user has advanced past the last step. */
   readonly isOver: boolean
 }
 
-/** One stop, and the scenario and the part of the story that it belongs to. */
+/** A step, with the scene index and the tour part that it belongs to. */
 export interface TourEntry {
   readonly scene: number
   readonly part: TourPart
   readonly step: TourStep
 }
 
-/** What is told in one go: a lesson, or a scenario's own story. */
+/** A titled section of a tour: one lesson, or the steps of one scenario. */
 export interface TourPart {
   readonly title: string
-  /** For the speaker alone. */
+  /** Speaker notes. */
   readonly notes: string
-  /** Where it can be had alone, from its first stop: `/3` behind it leads to the third. `null` if only here. */
+  /** The URL fragment that opens this part alone, or `null` if it has none. Append `/3` for its third step. */
   readonly fragment: string | null
 }
 
@@ -64,20 +64,20 @@ const NO_TOUR: Tour = {
 }
 
 /**
- * A scenario that is opened brings its stops with it; an edit that takes them away ends the tour. Before an audience the
- * tour waits instead, and the cluster plays on, so that everybody sees what comes of it.
+ * Returns the tour store of a run. Opening a scenario starts its tour, and an edit that removes all steps
+ * ends it. In present mode, an edit suspends the tour and starts playback instead.
  */
 export const getTourStore = memoizePerRun((run) => {
   const tour = createStore<Tour>()(() => createScenarioTour(run.state.getState().scenario))
   run.state.subscribe((state, before) => {
     const { scenario, steps, positionAfterEdit } = state
-    // Each opening and each edit has steps of its own.
+    // The list of edit operations is replaced whenever a scenario is opened or edited.
     if (steps === before.steps) return
     const { entries, opened, index, isAnimating } = tour.getState()
     const isOfTour = scenario !== before.scenario && scenario === opened?.scenario
     if (isOfTour) return
     if (opened !== null && isPresenterExperiment(state, before)) {
-      // Nobody has seen the rest of the way to the next stop yet.
+      // The audience has not seen the next step yet, so fall back to the previous one.
       if (isAnimating)
         tour.setState({ index: Math.max(0, index - 1), isAnimating: false, ...INITIAL_STEP_STATE })
       return setPlaying(run, true)
@@ -85,7 +85,7 @@ export const getTourStore = memoizePerRun((run) => {
     const { stops } = before.scenario
     if (steps.length === 0 || scenario.stops.length === 0) tour.setState(createScenarioTour(scenario), true)
     else if (scenario.stops !== stops) {
-      // Another story than the scenario's own ends, and one that was closed stays so.
+      // Only the scenario's own tour follows the edit. Any other ends, and a closed one stays closed.
       const isOwn = entries[0]?.step === stops[0]
       tour.setState(isOwn ? createScenarioTour(scenario, index, positionAfterEdit) : NO_TOUR, true)
     } else if (entries.length > 0) {
@@ -98,7 +98,10 @@ export const getTourStore = memoizePerRun((run) => {
 
 const singleScene = (scenario: Scenario) => ({ scenes: [scenario], opened: { scene: 0, scenario } })
 
-/** The stops of a scenario, from a moment on: of several there, the one at `place`. */
+/**
+ * Creates a scenario's own tour, at the step for `position`. If several match, prefers the first from
+ * `minIndex` on.
+ */
 function createScenarioTour(scenario: Scenario, minIndex = 0, position: TimePosition = scenario.view): Tour {
   const { name, stops } = scenario
   if (stops.length === 0) return NO_TOUR
@@ -112,13 +115,15 @@ function createScenarioTour(scenario: Scenario, minIndex = 0, position: TimePosi
   return { ...NO_TOUR, ...singleScene(scenario), entries, index }
 }
 
-/** The way to a stop takes as long as it can be followed: this many real milliseconds for each simulated one … */
+/** Real milliseconds per simulated millisecond while playing to the next step. */
 const TRANSITION_SLOWDOWN = 14
-/** … within these limits, so that a short way can be seen, and a long one does not bore. */
 const MIN_TRANSITION_MS = 900
 const MAX_TRANSITION_MS = 4000
 
-/** Begins a tour through several acts, of one or more scenarios each, at one of its stops. */
+/**
+ * Starts a tour through the given parts at step `index` (0-based across all parts, clamped). Resolves when
+ * that step is displayed.
+ */
 export function startTour(run: Run, acts: readonly TourPartWithScenes[], index = 0): Promise<void> {
   const parts = acts.flatMap((act) => act.scenes.map((scenario) => ({ act, scenario })))
   const scenes = parts.map((part) => part.scenario)
@@ -132,7 +137,10 @@ export function startTour(run: Run, acts: readonly TourPartWithScenes[], index =
   return jumpToTourStep(run, Math.max(0, Math.min(index, entries.length - 1)))
 }
 
-/** Begins a tour through how what was broken in an event came about. False if it cannot be told. */
+/**
+ * Starts a tour through the causes of the violation at event index `event`. Resolves to false if they are
+ * unknown or the scenario changed meanwhile.
+ */
 export async function startViolationTour(run: Run, event: number): Promise<boolean> {
   const { scenario } = run.state.getState()
   const stops = (await run.request({ kind: 'causes', event }))?.stops ?? []
@@ -143,19 +151,23 @@ export async function startViolationTour(run: Run, event: number): Promise<boole
   return true
 }
 
-/** Shows a stop of the viewer’s own scenario as its audience will see it. */
+/** Starts the open scenario's own tour at step `index`, so that its author sees it as the audience will. */
 export function previewTourStep(run: Run, index: number): void {
   getTourStore(run).setState(createScenarioTour(run.state.getState().scenario), true)
   void jumpToTourStep(run, index)
 }
 
+/** Closes the tour, keeping the scenario and the playback position. */
 export const leaveTour = (run: Run): void => getTourStore(run).setState(NO_TOUR, true)
 
-/** Whether the viewer has changed the cluster to try something: the tour waits at its stop. */
+/** Whether the tour is on hold because the presenter has edited its scenario to try something out. */
 export const isTourSuspended = ({ state }: Run, { opened }: Tour): boolean =>
   opened !== null && state.getState().scenario !== opened.scenario
 
-/** Back to the very stop, as it was left, with no tool in hand. */
+/**
+ * Seeks back to the current tour step, undoing the presenter's edits and resetting the tool. The step's
+ * answer is kept.
+ */
 export function returnToTourStep(run: Run): Promise<void> {
   run.state.setState({ tool: 'select' })
   const { entries, index } = getTourStore(run).getState()
@@ -163,7 +175,7 @@ export function returnToTourStep(run: Run): Promise<void> {
   return entry === undefined ? Promise.resolve() : showStep(run, entry)
 }
 
-/** Whether the viewer rests at the stop that the tour has come to, rather than somewhere else in the run. */
+/** Whether playback is paused exactly at the current tour step. */
 export function isAtTourStep(run: Run, tour: Tour): boolean {
   const { state, player } = run
   const { entries, index, isAnimating } = tour
@@ -172,12 +184,12 @@ export function isAtTourStep(run: Run, tour: Tour): boolean {
   if (isTourSuspended(run, tour)) return false
   if (frame === null || playing || isAnimating || stop === undefined) return false
   const { at, skip } = stop
-  // Where a run ends, no later stop is reached.
+  // A step past the end of the run counts as reached at the end.
   if (frame.end !== null && at > frame.end.at) return true
   return player.now === at && (skip === null || (frame.at === at ? frame.eventsNow : 0) === skip)
 }
 
-/** Whether the viewer is at the tour's stop, or will be as soon as it can be shown. */
+/** Whether playback is paused at the current tour step, or seeking to it. */
 export function isAtOrSeekingTourStep(run: Run, tour: Tour): boolean {
   const { seekTarget } = run.player
   const stop = tour.entries[tour.index]?.step
@@ -185,7 +197,10 @@ export function isAtOrSeekingTourStep(run: Run, tour: Tour): boolean {
   return isComing || isAtTourStep(run, tour)
 }
 
-/** The stop that the tour has come to: its own, or the last one before the moment that the viewer has gone to. */
+/**
+ * Returns the index of the current tour step. If the user has moved elsewhere in the run, it is the last step
+ * before the displayed time, or −1 if there is none.
+ */
 export function getCurrentTourIndex(run: Run, tour: Tour): number {
   const { entries, index, isAnimating } = tour
   return isAnimating || isTourSuspended(run, tour) || isAtOrSeekingTourStep(run, tour)
@@ -196,27 +211,27 @@ export function getCurrentTourIndex(run: Run, tour: Tour): number {
 const lastPassedIndex = (legs: readonly TourEntry[], scene: number, now: number): number =>
   legs.findLastIndex((entry) => entry.scene < scene || (entry.scene === scene && entry.step.at <= now))
 
-/** To the next stop, playing the way there; or back to the one before. False if there is none. */
+/** Plays to the next tour step (1) or jumps to the previous one (−1). Returns false if there is none. */
 export function stepTour(run: Run, by: 1 | -1): boolean {
   const tour = getTourStore(run).getState()
-  // What is tried goes on in its own way, and back leads to the stop.
+  // While suspended, Next goes to the next notable event and Back resumes the tour.
   if (isTourSuspended(run, tour)) {
     void (by === 1 ? seekToLandmark(run, 'beat', 1) : returnToTourStep(run))
     return true
   }
-  // Pressed on the way, the button leads there at once.
+  // Pressing Next during a transition skips to its end.
   const skipsAnimation = tour.isAnimating && by === 1
   const isElsewhere = !tour.isAnimating && !isAtOrSeekingTourStep(run, tour)
   const current = getCurrentTourIndex(run, tour)
   const next = skipsAnimation || ((isElsewhere || tour.isOver) && by === -1) ? current : current + by
   if (tour.entries[next] === undefined) return false
-  // Nothing leads from one act to another.
+  // Parts are unrelated, so there is no transition between them.
   const isNewPart = tour.entries[next]?.part !== tour.entries[current]?.part
   void (by === 1 && !skipsAnimation && !isNewPart ? animateToStep(run, next) : jumpToTourStep(run, next))
   return true
 }
 
-/** Shows a stop at once. */
+/** Seeks to tour step `index` without animation and resets its question. Resolves when it is displayed. */
 export async function jumpToTourStep(run: Run, index: number): Promise<void> {
   const tour = getTourStore(run)
   const { entries } = tour.getState()
@@ -255,7 +270,6 @@ async function animateToStep(run: Run, index: number): Promise<void> {
 const isStillAt = (tour: Tour, legs: Tour['entries'], index: number): boolean =>
   tour.entries === legs && tour.index === index
 
-/** Whether the run holds the scenario that a leg belongs to. */
 function isSceneOpen(run: Run, { scene }: TourEntry): boolean {
   const { opened } = getTourStore(run).getState()
   return opened?.scene === scene && opened.scenario === run.state.getState().scenario
@@ -270,7 +284,7 @@ function openScene(run: Run, { scene }: TourEntry, position: Pick<TourStep, 'at'
   return run.open(scenario)
 }
 
-/** Goes on with another scene from where it is still the same as this one. */
+/** Opens another scene at the current time, or just before the two histories diverge if that is earlier. */
 function transitionToScene(run: Run, entry: TourEntry): Promise<void> {
   const { scenario } = run.state.getState()
   const next = getTourStore(run).getState().scenes[entry.scene] ?? scenario
@@ -278,7 +292,9 @@ function transitionToScene(run: Run, entry: TourEntry): Promise<void> {
   return openScene(run, entry, { at, skip: null })
 }
 
-/** Up to when two scenarios have the same history: until their scripts differ, or not at all. */
+/**
+ * Returns the last time (µs) at which two scenarios have the same history; 0 if their initial states differ.
+ */
 function lastCommonTime(a: Scenario, b: Scenario): number {
   const start = ({ seed, servers, settings, initial }: Scenario) =>
     JSON.stringify([seed, servers, settings, initial])
@@ -292,18 +308,19 @@ const transitionDurationMs = (micros: number): number =>
   Math.max(MIN_TRANSITION_MS, Math.min(MAX_TRANSITION_MS, (micros / 1000) * TRANSITION_SLOWDOWN))
 
 const toTimePosition = ({ at, skip }: TourStep) => ({ at, skip })
+/** Returns the playback position that a tour step shows. */
 export const getTourStepPosition = ({ at, skip }: TourStep): Position & { kind: 'time' } => ({
   kind: 'time',
   at,
   skip,
 })
 
-/** The act that a tour has come to. */
+/** Returns the tour part that contains the current step, or an empty part if no tour is active. */
 export const getCurrentTourPart = ({ entries, index }: Tour): TourPart => entries[index]?.part ?? EMPTY_PART
 
-/** What begins at this stop; '' at all others. */
+/** Returns the title of the current tour part at its first step, and an empty string at all other steps. */
 export const getTitleIfPartStarts = ({ entries, index }: Tour): string =>
   entries[index - 1]?.part === entries[index]?.part ? '' : (entries[index]?.part.title ?? '')
 
-/** The viewer wants to go on after the last stop. */
+/** Marks the tour as completed, when the user advances past its last step. */
 export const finishTour = (run: Run): void => getTourStore(run).setState({ isOver: true })

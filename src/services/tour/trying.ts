@@ -5,17 +5,17 @@ import { redoEdit, undoEdit } from '../actions/edit.ts'
 import { isPresenting } from '../ui-state/page.ts'
 
 /**
- * What a lecturer does to the cluster before an audience is only tried: the tour waits, everybody sees what comes of it,
- * and one key leads back.
+ * Whether a state change is an edit in present mode. Such edits suspend the tour, and are undone when it
+ * resumes.
  */
 export const isPresenterExperiment = (state: RunState, before: RunState): boolean =>
   isPresenting() && isEdit(state, before)
 
-/** Whether a scenario was edited, rather than another one opened. */
+/** Distinguishes editing a scenario from opening another one. */
 const isEdit = ({ undoable, redoable }: RunState, before: RunState): boolean =>
   [undoable, redoable].some((edits) => edits.at(-1)?.scenario === before.scenario)
 
-/** Takes back all that was done to a scenario since it was this one. It can be redone. */
+/** Undoes or redoes edits until the run holds `scenario`. Does nothing if it is not in the edit history. */
 export function revertToScenario(run: Run, scenario: Scenario): void {
   const isIn = (edits: readonly { readonly scenario: Scenario }[]) =>
     edits.some((edit) => edit.scenario === scenario)

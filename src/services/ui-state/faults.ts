@@ -1,6 +1,7 @@
 import type { Run } from '../../engine/client/run/run.ts'
 import { notifyChunkLoadError, showToast } from './page.ts'
 
+/** Returns the message of an `Error`, or any other thrown value as a string. */
 export const getErrorMessage = (error: unknown): string =>
   error instanceof Error ? error.message : String(error)
 
@@ -10,7 +11,9 @@ export const isChunkLoadError = (error: unknown): boolean =>
     String(error),
   )
 
-/** The page itself is at fault: what the viewer sees may have stopped, though the rest goes on. */
+/**
+ * Shows an error toast that offers to restart the run, or to reload the page if a code chunk failed to load.
+ */
 export function notifyUnexpectedError(run: Run, error: unknown): void {
   if (isChunkLoadError(error)) return notifyChunkLoadError()
   const restart = () => run.restart()
@@ -20,16 +23,13 @@ export function notifyUnexpectedError(run: Run, error: unknown): void {
   })
 }
 
-/**
- * Tells the viewer of what threw where nobody else hears of it: in the hand of a click, a timer or a promise. A click
- * that does nothing would be a riddle.
- */
+/** Shows a toast for uncaught exceptions and unhandled rejections, which React error boundaries do not see. */
 export function installGlobalErrorHandlers(run: Run): void {
   addEventListener('error', ({ error }) => notifyIfOwnError(run, error))
   addEventListener('unhandledrejection', ({ reason }) => notifyIfOwnError(run, reason))
 }
 
-/** Browsers have complaints of their own, and so do extensions: only what comes from this program is told. */
+/** Ignores errors from the browser and its extensions. */
 function notifyIfOwnError(run: Run, error: unknown): void {
   const baseUrl = new URL('.', document.baseURI).href
   if (error instanceof Error && error.stack?.includes(baseUrl)) notifyUnexpectedError(run, error)

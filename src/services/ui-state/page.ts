@@ -6,14 +6,16 @@ import { createSafeStore } from '../../engine/client/run/create-state.ts'
 import type { EditHistory } from '../../engine/client/run/edits.ts'
 import { reloadPage } from './reload.ts'
 
-/** A sentence shown for a while, with at most one thing to do about it. */
+/** A temporary notification with an optional action button. */
 export interface ToastMessage {
   readonly text: string
   readonly tone: 'plain' | 'bad'
   readonly action: { readonly label: string; readonly run: () => void } | null
 }
 
+/** Identifies a tab of the side panel. */
 export type SidePanelId = 'trace' | 'happened' | 'next' | 'ask' | 'server' | 'message' | 'clients' | 'safety'
+/** Identifies a dialog; `null` means that none is open. */
 export type DialogId =
   'ask' | 'scenarios' | 'settings' | 'rules' | 'share' | 'picture' | 'join' | 'keys' | 'find' | 'stops' | null
 
@@ -61,16 +63,22 @@ const store = createSafeStore<UiState>({
   toast: null,
 })
 
-/** The UI state, read-only. Only the actions in this module change it. */
+/**
+ * The global UI state: display mode, side panel, dialog and toast. Only the actions in this module can change
+ * it.
+ */
 export const uiStore: Omit<typeof store, 'setState'> = store
 
-/** Also true while the screen is blank. Call it directly, or pass it to `usePage`. */
+/** Whether present mode is on, even with a blank screen. Call it directly, or pass it to `useUiState`. */
 export const isPresenting = ({ mode } = uiStore.getState()): boolean => mode.display !== 'normal'
 
-/** Whether the presenter has turned the screen black. Call it directly, or pass it to `usePage`. */
+/** Whether the presenter has turned the screen black. Call it directly, or pass it to `useUiState`. */
 export const isScreenBlank = ({ mode } = uiStore.getState()): boolean => mode.display === 'blank'
 
-/** Returns null while a single run is shown. Call it directly, or pass it to `usePage`. */
+/**
+ * Returns the options of the side-by-side comparison, or `null` if a single run is shown. Call it directly,
+ * or pass it to `useUiState`.
+ */
 export const activeComparison = ({ mode } = uiStore.getState()): ComparisonOptions | null => mode.comparison
 
 /** All other dialogs would replace, share or edit the main scenario, which a comparison holds fixed. */
@@ -102,7 +110,7 @@ export function toggleBlankScreen(): void {
 /** Shows a second run, and closes any dialog that a comparison does not allow. */
 export const startComparison = (comparison: ComparisonOptions): void => changeMode({ comparison })
 
-/** Returns to a single run. */
+/** Closes the side-by-side comparison and returns to a single run. */
 export const endComparison = (): void => changeMode({ comparison: null })
 
 /** Replaces the open dialog. If the mode does not allow the new one, a toast explains why. */
@@ -120,10 +128,12 @@ export const openPanel = (panel: SidePanelId): void => store.setState({ panel })
 /** Replaces the toast; null dismisses it. */
 export const setToast = (toast: ToastMessage | null): void => store.setState({ toast })
 
+/** Subscribes a component to a slice of the global UI state. */
 export function useUiState<T>(selector: (state: UiState) => T): T {
   return useStore(uiStore, selector)
 }
 
+/** Shows a toast, replacing the current one. Use the tone `bad` for errors; `action` adds a button. */
 export function showToast(
   text: string,
   tone: ToastMessage['tone'] = 'plain',
@@ -132,7 +142,10 @@ export function showToast(
   setToast({ text, tone, action })
 }
 
-/** A part of the page that is loaded only when wanted did not come: a bad network, or a new version in its place. */
+/**
+ * Shows a toast with a Reload button after lazily loaded code failed to download, as when offline or after a
+ * new deployment.
+ */
 export function notifyChunkLoadError(): void {
   showToast('A part of this page could not be loaded. Check the connection, then reload the page.', 'bad', {
     label: 'Reload',

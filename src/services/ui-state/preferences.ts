@@ -5,15 +5,16 @@ type Theme = 'system' | 'light' | 'dark'
 
 interface Preferences {
   readonly theme: Theme
-  /** What the theme comes to just now. */
+  /** Whether the effective theme is dark. */
   readonly dark: boolean
-  /** Whether a letter, digit or symbol alone does something (WCAG 2.1.4). */
+  /** Whether single-character shortcuts are enabled (WCAG 2.1.4). */
   readonly singleKeys: boolean
 }
 
 const THEME_KEY = 'whitewater.theme'
 const SINGLE_KEYS_KEY = 'whitewater.single-keys'
 
+/** The user's theme and keyboard preferences. Holds defaults until `initPreferences` runs. */
 export const preferencesStore = createStore<Preferences>()(() => ({
   theme: 'system',
   dark: false,
@@ -23,16 +24,19 @@ export const preferencesStore = createStore<Preferences>()(() => ({
 const systemIsDark = () => matchMedia('(prefers-color-scheme: dark)')
 const hasContrastTheme = () => matchMedia('(forced-colors: active)')
 
-/** Gives the page a theme, by default the one that was chosen before. Returns whether it is dark. */
+/** Applies a theme to the document, by default the saved one. Returns whether the result is dark. */
 export function applyTheme(theme = loadPreferences().theme): boolean {
-  // A contrast theme brings its own ground, which only the system knows.
+  // In forced-colors mode, the system decides the background.
   const followsSystem = theme === 'system' || hasContrastTheme().matches
   const dark = followsSystem ? systemIsDark().matches : theme === 'dark'
   document.documentElement.dataset['theme'] = dark ? 'dark' : 'light'
   return dark
 }
 
-/** Takes up what was chosen before, and follows the system where nothing was. Called once. */
+/**
+ * Loads the saved preferences, and keeps them in sync with the system theme and other tabs. Call it once at
+ * startup.
+ */
 export function initPreferences(): void {
   const update = () => {
     const dark = applyTheme(preferencesStore.getState().theme)
@@ -40,7 +44,6 @@ export function initPreferences(): void {
   }
   for (const query of [systemIsDark(), hasContrastTheme()]) query.addEventListener('change', update)
   preferencesStore.subscribe(update)
-  // Another tab may choose, too.
   addEventListener('storage', ({ key }) => {
     if (key === THEME_KEY || key === SINGLE_KEYS_KEY || key === null)
       preferencesStore.setState(loadPreferences())
@@ -62,13 +65,16 @@ function setTheme(theme: Theme): void {
   preferencesStore.setState({ theme })
 }
 
-/** To the other theme; to follow the system again where that is the system's. */
+/**
+ * Switches between light and dark. If the result matches the system theme, the app follows the system again.
+ */
 export function toggleTheme(): void {
   const wanted = preferencesStore.getState().dark ? 'light' : 'dark'
   const systemTheme = systemIsDark().matches ? 'dark' : 'light'
   setTheme(wanted === systemTheme ? 'system' : wanted)
 }
 
+/** Enables or disables single-character shortcuts (WCAG 2.1.4), and saves the choice. */
 export function setSingleKeyShortcuts(singleKeys: boolean): void {
   if (singleKeys) safeLocalStorage.remove(SINGLE_KEYS_KEY)
   else safeLocalStorage.set(SINGLE_KEYS_KEY, 'off')

@@ -1,9 +1,12 @@
 import type { WorkerResponseMap } from '../../protocol/protocol.ts'
 import type { Run } from './run.ts'
 
+/** The captioned events that led to a safety violation, oldest first. */
 export type CausalChain = WorkerResponseMap['causes']['links']
 
-/** How what was broken in an event came about; `null` if the worker cannot tell. */
+/**
+ * Asks the worker what led to the violation at event index `event`. Resolves to `null` if the request fails.
+ */
 export async function fetchCausalChain(run: Run, event: number): Promise<CausalChain | null> {
   const answer = await run.request({ kind: 'causes', event }).catch(() => null)
   return answer?.links ?? null

@@ -4,7 +4,7 @@ import { reportErrorOnce } from './report.ts'
 
 vi.mock(import('./report.ts'), () => ({ reportErrorOnce: vi.fn() }))
 
-test('a listener that throws stops neither the others nor the change', () => {
+test('a throwing listener blocks neither other listeners nor the update', () => {
   const state = createSafeStore({ count: 0 })
   const seen: number[] = []
   const fault = new Error('a planted fault')

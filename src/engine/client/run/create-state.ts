@@ -1,7 +1,10 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import { reportErrorOnce } from './report.ts'
 
-/** A store in which a listener that throws stops neither the other listeners nor the code that made the change. */
+/**
+ * Creates a zustand store that isolates its listeners: an exception in one is reported, but affects neither
+ * the other listeners nor the caller of `setState`.
+ */
 export function createSafeStore<T>(initial: T): StoreApi<T> {
   const store = createStore<T>()(() => initial)
   return {

@@ -10,8 +10,8 @@ import type { Run } from './run.ts'
 import type { RunState } from './state.ts'
 
 /**
- * The scenario as it is now: it opens at the moment on the screen, or at the one that is to be there next, and its
- * history is that of this engine.
+ * Returns the run's scenario for export: stamped with the current engine version, and set to open at the
+ * displayed time (or at the target of a pending seek).
  */
 export function getCurrentScenario(run: Run): Scenario {
   const state = run.state.getState()
@@ -20,16 +20,16 @@ export function getCurrentScenario(run: Run): Scenario {
   return { ...state.scenario, engine: ENGINE_VERSION, view: { ...getViewStateAt(now, state), ...next } }
 }
 
-/** The same, once the moment that was asked for last is on the screen. */
+/** Waits for any pending seek to finish, then returns the run's scenario, set to open at the displayed time. */
 export async function getScenarioAfterSeek(run: Run): Promise<Scenario> {
   await run.player.settled()
   return getCurrentScenario(run)
 }
 
 /**
- * Where the viewer is, to be kept: never a moment that was asked for and not reached, which may be too far for any visit.
- * Behind an edit that is not on the screen yet, it is the moment that the edit leads to; in a scenario that is still being
- * opened, the one it opens at.
+ * Returns the position, selection and speed to autosave. The target of an unfinished seek is never saved,
+ * since it may be too far away to ever load. While an edit or a scenario is still loading, its initial
+ * position is used.
  */
 export function getViewStateToSave(run: Run): ScenarioViewState {
   const state = run.state.getState()
@@ -43,14 +43,17 @@ export function getViewStateToSave(run: Run): ScenarioViewState {
   })
 }
 
-/** Whether an unchanged scenario is on its way to its opening moment. Then the link that opened it is still right. */
+/** Whether an unedited scenario is still seeking to its initial position. */
 function isOpening({ state, player: { seekTarget } }: Run): boolean {
   const { edited, scenario } = state.getState()
   const { at, skip } = scenario.view
   return !edited && seekTarget?.kind === 'time' && seekTarget.at === at && seekTarget.skip === skip
 }
 
-/** What the viewer looks at when the clock says `now` µs. */
+/**
+ * Returns the position, selection and speed at playback time `now` (µs). Before the first frame, uses the
+ * scenario's initial position.
+ */
 export function getViewStateAt(
   now: number,
   { frame, scenario, selection, slowdown }: Pick<RunState, 'frame' | 'scenario' | 'selection' | 'slowdown'>,
@@ -61,7 +64,7 @@ export function getViewStateAt(
   return { at, skip: frame.at === at ? frame.eventsNow : null, ...view }
 }
 
-/** After undo, a server can be selected still that nothing adds any more: that is not kept. */
+/** Clears a selection that refers to a server whose addition was undone. */
 function dropStaleSelection(
   selection: ScenarioSelection | null,
   scenario: Scenario,

@@ -3,39 +3,47 @@ import type { Scenario, ScenarioViewState } from '../../../core/scenario/scenari
 
 enablePatches()
 
-/** A time, and how many of the events at exactly that time are over. */
+/**
+ * A point in a run: the time `at` in µs, and `skip`, the number of events processed at exactly that time
+ * (`null` for all).
+ */
 export type TimePosition = Pick<ScenarioViewState, 'at' | 'skip'>
 
-/** What the viewer did to a scenario. All steps since it was opened, one after the other, are its journal. */
+/** A change to a scenario, an undo or a redo. The sequence of operations since it was opened is its journal. */
 export type EditOperation = ScenarioChange | 'undo' | 'redo'
 
+/** One undoable change to a scenario, as Immer patches. */
 export interface ScenarioChange {
   readonly patches: readonly Patch[]
-  /** The moments to show without and with the change. */
+  /** The positions to show after undoing and after applying the change. */
   readonly before: TimePosition
   readonly after: TimePosition
-  /** It goes on with the change before it, as typing does: one undo takes back both. */
+  /** Merges this change with the previous one into a single undo entry, as while typing. */
   readonly joins?: true
 }
 
-/** A change that can be undone or redone: the scenario on its other side, and the moments on both. */
+/**
+ * An entry of the undo or redo stack: the scenario to restore, and the playback positions before and after
+ * the change.
+ */
 export interface UndoEntry extends Pick<ScenarioChange, 'before' | 'after'> {
   readonly scenario: Scenario
 }
 
-/** A scenario and what was done to it since it was opened. */
+/** A scenario with its undo and redo stacks and every edit operation since it was opened. */
 export interface EditHistory {
   readonly scenario: Scenario
   readonly steps: readonly EditOperation[]
-  /** The moment that the last step leads to; before any, the one that the scenario opens at. */
+  /** The position to show after the latest operation; initially the scenario's opening position. */
   readonly positionAfterEdit: TimePosition
-  /** The latest is last. */
+  /** The undo stack, most recent last. */
   readonly undoable: readonly UndoEntry[]
   readonly redoable: readonly UndoEntry[]
-  /** The scenario from before changes were undone and another one was made: redo no longer leads there. */
+  /** Versions that redo can no longer reach, because a new change followed an undo. */
   readonly abandoned: readonly UndoEntry[]
 }
 
+/** Returns an empty edit history for a newly opened scenario. */
 export const createEditHistory = (scenario: Scenario): EditHistory => ({
   scenario,
   steps: [],
@@ -45,7 +53,10 @@ export const createEditHistory = (scenario: Scenario): EditHistory => ({
   abandoned: [],
 })
 
-/** Takes a step. The same steps lead to the same place, so a journal is all that has to be kept. */
+/**
+ * Returns the edit history after a change, undo or redo, or `edits` itself if there is nothing to undo or
+ * redo. Deterministic, so replaying a journal rebuilds the whole history.
+ */
 export function applyEditOperation(edits: EditHistory, step: EditOperation): EditHistory {
   const { scenario, undoable, redoable, abandoned } = edits
   const steps = [...edits.steps, step]
@@ -90,7 +101,10 @@ export function applyEditOperation(edits: EditHistory, step: EditOperation): Edi
   }
 }
 
-/** The latest first, without those that the present scenario holds, or another. */
+/**
+ * Lists the scenario versions that were lost by editing after an undo, newest first. Omits duplicates and
+ * versions whose script is a prefix of the current one.
+ */
 export function listAbandonedVersions({
   scenario,
   abandoned,

@@ -27,13 +27,13 @@ beforeEach(() => {
 })
 
 const sendRequest = () => engine.request({ kind: 'find', what: 'beat', from: 0, direction: 1 })
-/** As the animation frames of a page that is looked at. */
+/** Advances the watchdog in steps of one animation frame. */
 const wait = (seconds: number) => {
   for (let i = 0; i < seconds * 60; i++) engine.advanceWatchdog(1000 / 60)
 }
 const FAILED = 'no answer for 10 seconds'
 
-test('a worker that owes an answer for ten seconds is taken for dead, which is told once', () => {
+test('reports a timeout once after ten seconds without a response', () => {
   void sendRequest()
   wait(9.9)
   expect(failures).toEqual([])
@@ -43,7 +43,7 @@ test('a worker that owes an answer for ten seconds is taken for dead, which is t
   expect(failures).toEqual([FAILED])
 })
 
-test('one that owes nothing may be silent for ever', async () => {
+test('an idle worker never times out', async () => {
   const first = sendRequest()
   port.respond(1)
   await first
@@ -53,7 +53,7 @@ test('one that owes nothing may be silent for ever', async () => {
   expect(failures).toEqual([])
 })
 
-test('one that answers now and then works, however much it is asked', () => {
+test('each response resets the timeout', () => {
   for (let i = 0; i < 10; i++) void sendRequest()
   for (let id = 1; id <= 10; id++) {
     wait(9)
@@ -62,7 +62,7 @@ test('one that answers now and then works, however much it is asked', () => {
   expect(failures).toEqual([])
 })
 
-test('one that was only slow goes on with its answer', async () => {
+test('a late response clears the failure', async () => {
   const answer = sendRequest()
   wait(11)
   port.respond(1)
@@ -70,7 +70,7 @@ test('one that was only slow goes on with its answer', async () => {
   expect(await answer).toEqual({ epoch: 1 })
 })
 
-test('after a failure nothing is waited for any more, and nothing more is told', async () => {
+test('a failure rejects pending and later requests, and is reported once', async () => {
   const open = sendRequest()
   port.onerror?.({ message: 'a planted fault' })
   await expect(open).rejects.toThrow('a planted fault')
@@ -81,7 +81,7 @@ test('after a failure nothing is waited for any more, and nothing more is told',
   expect(port.requests).toHaveLength(1)
 })
 
-test('whoever waits for a worker that is stopped hears of it, but nobody is told of a failure', async () => {
+test('stopping rejects pending requests without reporting a failure', async () => {
   const open = sendRequest()
   engine.stop()
   await expect(open).rejects.toThrow('stopped')

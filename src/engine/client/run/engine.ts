@@ -3,21 +3,26 @@ import type { FrameSourcePort } from '../workers/simulation-worker.ts'
 
 type PendingRequest = { resolve: (answer: never) => void; reject: (error: Error) => void }
 
-/** A worker that owes an answer for so long while the viewer looks on is taken for dead. */
+/** Only time during which the page is visible counts. */
 const RESPONSE_TIMEOUT_MS = 10_000
 
-/** Asks the worker and waits for the answers. Questions are answered in the order in which they were put. */
+/**
+ * A promise-based request/response client for the simulation worker, with a watchdog that detects a hung
+ * worker.
+ */
 export class SimulationClient {
   private readonly port: FrameSourcePort
   private readonly onFailure: (message: string | null) => void
   private readonly pending = new Map<number, PendingRequest>()
   private lastId = 0
-  /** Why nothing more is to be expected of this worker; `null` while it works. */
+  /** Why the worker is permanently unusable; `null` while it is healthy. */
   private failure: string | null = null
-  /** For how long it has owed an answer, in ms of time that the viewer has seen. */
+  /** How long the worker has been silent with a request pending. */
   private silentMs = 0
 
-  /** `onFailure` is told why the worker failed, and `null` if it was only slow and goes on after all. */
+  /**
+   * `onFailure` receives the reason for a failure, or `null` when a worker that timed out responds after all.
+   */
   constructor(port: FrameSourcePort, onFailure: (message: string | null) => void) {
     this.port = port
     this.onFailure = onFailure
@@ -44,7 +49,7 @@ export class SimulationClient {
     })
   }
 
-  /** Told how time goes by, a little at a time. Every answer takes the worker far less than it is given. */
+  /** Adds `ms` to the watchdog timer, and reports a failure when it reaches the timeout. */
   advanceWatchdog(ms: number): void {
     if (this.pending.size === 0) this.silentMs = 0
     if (this.pending.size === 0 || this.failure !== null) return
@@ -59,7 +64,7 @@ export class SimulationClient {
     this.silentMs = 0
   }
 
-  /** Nothing more is expected of this worker: all that wait for it are told, and the viewer. */
+  /** Marks the worker as permanently failed, rejects pending requests and calls `onFailure`. */
   fail(message: string): void {
     if (this.failure !== null) return
     this.failure = message

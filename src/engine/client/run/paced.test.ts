@@ -21,7 +21,7 @@ afterAll(() => {
 const frameOf = (events: number) => ({ events }) as Frame
 const shown = () => getThrottledRunStores(run).throttled.getState().frame?.events
 
-test('of many frames only ten a second are followed, and the last of all', () => {
+test('passes on about ten frames a second, including the last', () => {
   let changes = 0
   const stop = getThrottledRunStores(run).throttled.subscribe(() => changes++)
   for (let i = 1; i <= 60; i++) {
@@ -35,7 +35,7 @@ test('of many frames only ten a second are followed, and the last of all', () =>
   expect(shown()).toBe(60)
 })
 
-test('when more happens than anybody reads, frames come less often, but the clock does not run away', () => {
+test('slows to two updates a second when facts come too fast to read', () => {
   const times: number[] = []
   const stop = getThrottledRunStores(run).throttled.subscribe(() => times.push(performance.now()))
   for (let i = 1; i <= 180; i++) {
@@ -54,24 +54,27 @@ test.each([
   { flightCount: 100, playing: true, least: 60, most: 60 },
   { flightCount: 200, playing: false, least: 60, most: 60 },
   { flightCount: 200, playing: true, least: 7, most: 12 },
-])('of 60 frames with $flightCount messages, playing: $playing, servers follow $most at most', (it) => {
-  const { flightCount, playing, least, most } = it
-  const { live } = getThrottledRunStores(run)
-  run.state.setState({ playing })
-  let changes = 0
-  const stop = live.subscribe(() => changes++)
-  for (let i = 1; i <= 60; i++) {
-    run.state.setState({ frame: { ...frameOf(i), flightCount } })
-    vi.advanceTimersByTime(1000 / 60)
-  }
-  stop()
-  expect(changes).toBeGreaterThanOrEqual(least)
-  expect(changes).toBeLessThanOrEqual(most)
-  run.state.setState({ playing: false })
-  expect(live.getState().frame?.events).toBe(60)
-})
+])(
+  'the live store passes on at most $most of 60 frames with $flightCount messages (playing: $playing)',
+  (it) => {
+    const { flightCount, playing, least, most } = it
+    const { live } = getThrottledRunStores(run)
+    run.state.setState({ playing })
+    let changes = 0
+    const stop = live.subscribe(() => changes++)
+    for (let i = 1; i <= 60; i++) {
+      run.state.setState({ frame: { ...frameOf(i), flightCount } })
+      vi.advanceTimersByTime(1000 / 60)
+    }
+    stop()
+    expect(changes).toBeGreaterThanOrEqual(least)
+    expect(changes).toBeLessThanOrEqual(most)
+    run.state.setState({ playing: false })
+    expect(live.getState().frame?.events).toBe(60)
+  },
+)
 
-test('no part waits long for its turn, however many runs are shown', () => {
+test('lag stays bounded with several runs', () => {
   const runs = Array.from({ length: 4 }, () => new Run())
   let lag = 0
   for (let i = 1; i <= 120; i++) {
@@ -84,7 +87,7 @@ test('no part waits long for its turn, however many runs are shown', () => {
   expect(lag).toBeLessThanOrEqual(11)
 })
 
-test('on the way to a far moment few frames are followed, and its end at once', () => {
+test('a long seek passes on few frames, and its final frame immediately', () => {
   const { live, throttled } = getThrottledRunStores(run)
   run.state.setState({ playing: false })
   let changes = 0
@@ -100,12 +103,12 @@ test('on the way to a far moment few frames are followed, and its end at once', 
   expect([live, throttled].map((store) => store.getState().frame?.events)).toEqual([301, 301])
 })
 
-test('a single step is followed at once', () => {
+test('a single step is not delayed', () => {
   run.state.setState({ frame: frameOf(7) })
   expect(shown()).toBe(7)
 })
 
-test('what the viewer does is followed at once, in the middle of a stream of frames', () => {
+test('user actions bypass the throttle', () => {
   run.state.setState({ frame: frameOf(1) })
   run.state.setState({ frame: frameOf(2) })
   expect(shown()).toBe(1)
@@ -113,7 +116,7 @@ test('what the viewer does is followed at once, in the middle of a stream of fra
   expect([getThrottledRunStores(run).throttled.getState().tool, shown()]).toEqual(['crash', 2])
 })
 
-test('a turn that fails is not the last', () => {
+test('keeps updating after an exception', () => {
   run.state.setState({ frame: frameOf(1) })
   run.state.setState({ frame: frameOf(2) })
   vi.spyOn(run.records, 'factsUpTo').mockImplementationOnce(() => {

@@ -11,7 +11,10 @@ const MAX_READABLE_FACTS_PER_SECOND = 8
 const MAX_LIVE_FACTS_PER_SECOND = 120
 const MAX_LIVE_MESSAGES = 100
 
-/** A run's state at the two rates at which React renders it. Canvases draw every frame regardless. */
+/**
+ * Returns two rate-limited copies of a run's store for React to render from: `live` for graphics and
+ * `throttled` for text.
+ */
 export const getThrottledRunStores = memoizePerRun(({ state, records }) => {
   let factCount = 0
   let factsPerSecond = 0

@@ -13,43 +13,44 @@ import type { RunState } from './state.ts'
  */
 export type TickListener = (now: number, frame: Frame, elapsedMs: number) => unknown
 
-/** On the way to a moment, at so many µs a real millisecond. */
+/** Playback toward a fixed position. `speed` is in simulated µs per real millisecond. */
 interface AnimatedSeek {
   readonly position: Position & { readonly kind: 'time' }
   readonly speed: number
   readonly resolve: () => void
 }
 
-/** Another run's clock, where two are shown side by side: it decides which moment is on the screen. */
+/** A clock that drives a `Player` from outside, to keep two side-by-side runs in sync. */
 export interface ExternalClock {
   getTime(): { readonly now: number; readonly skip: number | null }
-  /** The viewer wants to see another moment. */
+  /** Handles a seek that was requested on the driven player. */
   seek(position: Position): Promise<void>
 }
 
 const WATCHDOG_INTERVAL_MS = 500
 
 /**
- * Turns real time into simulated time, and pulls frames from the worker: at most one question is open, and of several
- * wishes only the last counts. All that moves in a run is drawn from the one loop here.
+ * The playback clock of a run. It converts real time to simulated time, fetches frames from the worker and
+ * drives the run's animations. At most one frame request is in flight, and a newer seek replaces an older
+ * one.
  */
 export class Player {
-  /** The time on display, in µs; between two events it moves on by itself. */
+  /** The displayed time in µs. It advances continuously between events. */
   now = 0
-  /** The moment that was asked for last; `null` once it is on the screen. */
+  /** The most recently requested position; `null` once it is displayed. */
   seekTarget: Position | null = null
   private externalClock: ExternalClock | null = null
   private companion: Player | null = null
-  /** What the guide has had it ask for last. */
+  /** Identifies the last position requested for the external clock, to avoid repeating the request. */
   private lastSyncKey = ''
   private readonly state: StoreApi<RunState>
   private readonly records: RecordCache
   private client: SimulationClient | null = null
   private epoch = 0
   private busy = false
-  /** The present moment has to be asked for again: with other logs in view, or for the records still missing. */
+  /** The current frame must be fetched again, because the log window changed or records are missing. */
   private stale = false
-  /** The moment that was asked for last because play goes on. */
+  /** The last position requested by playback, as opposed to a seek. */
   private playbackTarget: Position | null = null
   private animatedSeek: AnimatedSeek | null = null
   private window: LogWindow = { first: 'head', columns: 10 }
@@ -68,9 +69,9 @@ export class Player {
     })
   }
 
-  /** Connects a worker that has been given a scenario of this epoch. */
+  /** Attaches a worker client. Only frames of `epoch` are displayed from now on. */
   connect(engine: SimulationClient, epoch: number): void {
-    // A question that is still open in the same worker gets its answer; one put to another never does.
+    // A request to a replaced worker will never complete.
     if (engine !== this.client) this.busy = false
     this.client = engine
     this.epoch = epoch
@@ -95,7 +96,10 @@ export class Player {
     this.endAnimatedSeek()
   }
 
-  /** Registers a drawer; returns how to take it off again. It is called at once if there is something to draw. */
+  /**
+   * Calls `listener` on every animation frame, and immediately if a frame is available. Returns a function
+   * that unsubscribes.
+   */
   onTick(listener: TickListener): () => void {
     this.listeners.add(listener)
     const { frame } = this.state.getState()
@@ -104,7 +108,7 @@ export class Player {
     return () => this.listeners.delete(listener)
   }
 
-  /** What one drawer does wrong is no other's concern. */
+  /** Isolates listeners from each other's exceptions. */
   private draw(listener: TickListener, frame: Frame, elapsedMs: number): void {
     try {
       if (listener(this.now, frame, elapsedMs) === 'done') this.listeners.delete(listener)
@@ -113,7 +117,7 @@ export class Player {
     }
   }
 
-  /** Hands this player's clock to `guide`, which from now on sets the time and receives all seeks. */
+  /** Lets an external clock set this player's time and handle all its seeks. */
   follow(guide: ExternalClock): void {
     this.externalClock = guide
     this.now = guide.getTime().now
@@ -132,21 +136,21 @@ export class Player {
     return this.companion !== null && this.companion.state.getState().frame?.end == null
   }
 
-  /** Shows another moment. Resolves when it, or a later wish, is on the screen. */
+  /** Seeks to `position`. Resolves when it, or the target of a later seek, is displayed. */
   seek(position: Position): Promise<void> {
     this.endAnimatedSeek()
     return this.externalClock?.seek(position) ?? this.requestPosition(position)
   }
 
-  /** Shows the first moment of what has just been loaded. */
+  /** Seeks to the initial position of a newly loaded scenario, bypassing any external clock. */
   seekAfterLoad(position: Position): Promise<void> {
     this.endAnimatedSeek()
     return this.requestPosition(position)
   }
 
   /**
-   * Plays up to a later moment in about so many real milliseconds, and rests there. Resolves when it does, or when the
-   * viewer goes elsewhere.
+   * Plays forward to `position` in about `ms` real milliseconds, then pauses. Resolves on arrival, or when
+   * another seek interrupts it.
    */
   playTo(position: Position & { kind: 'time' }, ms: number): Promise<void> {
     const speed = (position.at - this.now) / ms
@@ -176,12 +180,12 @@ export class Player {
     this.endAnimatedSeek()
     this.seekTarget = null
     this.notifySettled()
-    // It was only on the way to another moment, and has no records around it yet.
+    // An intermediate frame of a seek comes without the surrounding records.
     this.stale = true
     this.pump()
   }
 
-  /** Whoever pauses means what is on the screen, not what play has asked for since. */
+  /** Pausing stays at the displayed time, even if playback has already requested the next frame. */
   private cancelPlaybackRequest(): void {
     if (this.seekTarget === this.playbackTarget) {
       this.seekTarget = null
@@ -189,13 +193,13 @@ export class Player {
     }
   }
 
-  /** Resolves when the moment that was asked for last is on the screen, or never will be since the worker failed. */
+  /** Resolves when no seek is pending, or the worker has failed. */
   settled(): Promise<void> {
     if (this.seekTarget === null || this.state.getState().status.kind === 'failed') return Promise.resolve()
     return new Promise((resolve) => this.settleCallbacks.push(resolve))
   }
 
-  /** The part of the logs that the page has room for. */
+  /** Sets the range of log entries that frames include. */
   setLogWindow(window: LogWindow): void {
     if (window.first === this.window.first && window.columns === this.window.columns) return
     this.window = window
@@ -203,7 +207,7 @@ export class Player {
     this.pump()
   }
 
-  /** The present moment as a position. */
+  /** Returns the displayed position, given the displayed frame. */
   currentPosition(frame: Frame): Extract<Position, { kind: 'time' }> {
     const at = Math.floor(this.now) as Micros
     return { kind: 'time', at, skip: frame.at === at ? frame.eventsNow : null }
@@ -272,7 +276,7 @@ export class Player {
       if (this.client !== client) return
       if (!(answer.time >= 0)) throw new Error('it has no time')
       this.busy = false
-      // Records are told once, so they are taken even where the moment is no longer wanted.
+      // Records are sent only once, so apply them even if the frame is obsolete.
       this.records.applyDelta(answer.recordDelta)
       requestRedraw()
       if (answer.epoch === this.epoch && !this.isCancelled) this.applyFrame(answer, seekTarget)
@@ -280,27 +284,27 @@ export class Player {
       this.pump()
     }
     const onFailure = () => {
-      // The run tells the viewer about the failed worker.
+      // `Run` reports the failure to the user.
       if (this.client === client) this.notifySettled()
     }
     client
       .request({ kind: 'frame', position, window, have: this.records.lastDeltaNumber() })
       .then(onResponse, onFailure)
       .catch((error) => {
-        // A moment that makes no sense: the next would hardly be better, and none would be asked for.
+        // A malformed frame would silently stall playback, so treat it as a worker failure.
         client.fail(`a moment cannot be shown (${error})`)
         this.notifySettled()
       })
   }
 
-  /** Takes what was asked for: the moment `wish`, or the present one once more. */
+  /** Displays a received frame. `requested` is `null` for a refresh of the current position. */
   private applyFrame(frame: Frame, requested: Position | null): void {
     // After a cancelled seek, the worker may need several replies to return to the displayed time.
     if (requested === null && !frame.reached) {
       this.stale = true
       return
     }
-    // The way to where the guide is already is not worth a look.
+    // Skip intermediate frames while catching up with the external clock.
     if (this.externalClock !== null && !frame.reached) return
     if (requested !== null && requested === this.playbackTarget && requested !== this.seekTarget) return
     const stop =
@@ -315,24 +319,27 @@ export class Player {
         return
       }
     }
-    // Time may have gone on since the present was asked for, though not past its next event.
+    // A refresh must not reset the clock, which may have advanced since the request.
     if (requested !== null) this.now = stop === null ? this.timeAt(frame, requested) : frame.at
     this.state.setState({ frame, status: { kind: 'ready' } })
-    // A far moment takes more than one answer, and so do many records: what is there is shown meanwhile.
+    // Long seeks and large record sets take several responses. Partial results are shown meanwhile.
     if (requested === this.seekTarget && (frame.reached || stop !== null)) this.seekTarget = null
     if (frame.recordDelta.unfinished) this.stale = true
   }
 
-  /** When a run has ended, the moment on the screen is that of its end, unless the clock goes on. */
+  /** Clamps the time to the end of the run, unless playback may continue past it. */
   private timeAt({ time, end }: Frame, requested: Position): number {
     return end !== null && requested.kind === 'time' && this.canPlayPastEnd()
       ? Math.max(time, requested.at)
       : time
   }
 
-  /** Behind which event play has to stop, since a promise is first broken there. */
+  /**
+   * Returns the event count just after the first violation between the displayed frame and this one, or
+   * `null`.
+   */
   private findViolationStop({ events, safety }: Frame): number | null {
-    // Where a trip leads is decided already.
+    // An animated seek does not stop for violations.
     if (this.animatedSeek !== null) return null
     const from = this.state.getState().frame?.events ?? events
     const first = safety.stops.find((event) => event >= from && event < events)

@@ -3,19 +3,19 @@ import { RunRecords } from '../../../core/simulation/records.ts'
 import type { RecordDelta } from '../../protocol/protocol.ts'
 
 /**
- * The page's mirror of what the worker has on record. It is changed in place, sixty times a second: whoever draws from it
- * looks at `version`.
+ * The main thread's copy of the messages, facts and server status changes that the worker has recorded. It is
+ * mutated in place, so check `version` to detect changes.
  */
 export class RecordCache extends RunRecords {
-  /** Up to where the history is known, in µs. */
+  /** How far the run has been simulated, in µs. */
   knownTo = 0
-  /** Rises with every change. */
+  /** Incremented on every update. */
   version = 0
-  /** Rises when something that was known before is no longer so, or is another: nothing drawn of it may be kept. */
+  /** Incremented when existing records are changed or removed, which invalidates anything cached from them. */
   rewrites = 0
-  /** The number of the news that were taken last. */
+  /** The sequence number of the last delta applied. */
   private number = 0
-  /** The first event of which something may be missing here. */
+  /** The first event whose records may be missing. */
   private upTo = 0
 
   lastDeltaNumber(): number {
@@ -40,12 +40,12 @@ export class RecordCache extends RunRecords {
     this.version++
   }
 
-  /** Whether facts that were told by the time `events` events are over may be missing here. */
+  /** Whether facts from the first `events` events have yet to arrive. */
   lacksFactsUpTo(events: number): boolean {
     return this.upTo < events
   }
 
-  /** How many facts are told by the time `events` events are over. */
+  /** Counts the cached facts from the first `events` events. */
   factsUpTo(events: number): number {
     return countWhile(this.facts, (fact) => fact.event < events)
   }

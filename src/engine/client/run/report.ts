@@ -1,7 +1,9 @@
-/** What was reported already: a fault that comes back with every frame is told once. */
 const reported = new Set<string>()
 
-/** Lets others go on although something threw, and still has the fault seen: as an uncaught error. */
+/**
+ * Rethrows `error` asynchronously, so that global error handlers see it and the caller can continue. Repeats
+ * with the same stack trace are ignored.
+ */
 export function reportErrorOnce(error: unknown): void {
   const what = error instanceof Error ? (error.stack ?? error.message) : String(error)
   if (reported.has(what)) return

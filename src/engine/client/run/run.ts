@@ -12,23 +12,25 @@ import { RecordCache } from './records.ts'
 import { createInitialRunState, type RunState } from './state.ts'
 
 /**
- * One scenario as it is simulated, played and changed. The page holds one and hands it to its views; others stand beside
- * it without knowing of it.
+ * An open scenario with its simulation worker, playback clock and edit history. Views subscribe to `state`.
+ * Several independent runs can exist at once.
  */
 export class Run {
   readonly state: StoreApi<RunState>
-  /** The page's copy of what the worker has recorded. */
   readonly records = new RecordCache()
   readonly player: Player
-  /** What the script holds later stays when something is done: so that two runs differ in one thing alone. */
+  /**
+   * If set, a new intervention keeps the later ones, so that two compared runs differ only in that
+   * intervention.
+   */
   keepsLaterInterventions = false
-  /** It was written down by another program, so nothing can be done to it. */
+  /** Whether this is a read-only trace recorded by another program. */
   readonly isRecorded: boolean
   private client: SimulationClient | null = null
   private makePort: (() => FrameSourcePort) | null = null
-  /** Which loaded scenario frames belong to: each edit begins another. */
+  /** Incremented on every load or edit, to recognize outdated frames. */
   private epoch = 0
-  /** Rises when another scenario is opened, so that what waits for its turn in the one before is dropped. */
+  /** Incremented when a scenario is opened, to cancel deferred edits to the previous one. */
   private openCount = 0
 
   constructor(scenario: Scenario = DEFAULT_SCENARIO, isRecorded = false) {
@@ -37,7 +39,7 @@ export class Run {
     this.player = new Player(this.state, this.records)
   }
 
-  /** Starts the simulation. `makePort` makes a worker; it is called again if one has failed. */
+  /** Starts the simulation. `makePort` creates the worker, and is called again on `restart`. */
   start(makePort = startSimulationWorker): void {
     this.makePort = makePort
     const { scenario } = this.state.getState()
@@ -45,15 +47,15 @@ export class Run {
     this.load(scenario, toSeekPosition(scenario.view))
   }
 
-  /** After a failure: a new worker and new views, the same scenario, the same moment. */
+  /** Recovers from a failure with a new worker and remounted views, at the same scenario and position. */
   restart(): void {
     const { frame, scenario, restarts } = this.state.getState()
-    // What is on the screen may still be of the scenario before.
+    // The displayed frame may predate the last edit.
     const isPresent = frame !== null && this.isCurrentFrame(frame)
     const position = isPresent
       ? this.player.currentPosition(frame)
       : (this.player.seekTarget ?? toSeekPosition(scenario.view))
-    // Only the work stays. Anything else may be what the page could not bear.
+    // Keep only the scenario and its edits: any other state may have caused the failure.
     this.state.setState({
       ...INITIAL_TOOL_STATE,
       status: { kind: 'starting' },
@@ -68,8 +70,8 @@ export class Run {
   }
 
   /**
-   * Opens a scenario in place of the present one, at the moment it names. `edits` are what was done to it before, where
-   * somebody goes on with it. Resolves when that moment is on the screen.
+   * Replaces the scenario. Pass `edits` to resume a saved edit history. Resolves when the scenario's initial
+   * position is displayed.
    */
   open(scenario: Scenario, edits: EditHistory | null = null): Promise<void> {
     this.openCount++
@@ -85,7 +87,7 @@ export class Run {
     return this.load(scenario, toSeekPosition(scenario.view))
   }
 
-  /** Has the worker go on with a scenario, and shows a moment of it. */
+  /** Sends `scenario` to the worker and seeks to `position`, without touching the edit history. */
   load(scenario: Scenario, position: Position): Promise<void> {
     const { client } = this
     if (client !== null && this.isRecorded) {
@@ -94,18 +96,21 @@ export class Run {
     } else if (client !== null) {
       this.epoch++
       this.player.connect(client, this.epoch)
-      // If the worker has failed, it has been said.
+      // Failures are reported through `status`.
       client.request({ kind: 'load', scenario, epoch: this.epoch }).catch(() => undefined)
     }
     return this.player.seekAfterLoad(position)
   }
 
-  /** Whether a frame is of the present scenario, and not of the one before the last edit. */
+  /** Whether `frame` reflects the latest edit. */
   isCurrentFrame(frame: Frame): boolean {
     return frame.epoch === this.epoch
   }
 
-  /** Does something once the last edit is on the screen; not at all if another scenario is opened first. */
+  /**
+   * Defers `callback` until a frame reflects the latest edit. It is dropped if another scenario is opened
+   * first.
+   */
   afterLastEdit(callback: () => void): void {
     const { openCount } = this
     const stop = this.state.subscribe(({ frame }) => {
@@ -117,14 +122,17 @@ export class Run {
     })
   }
 
-  /** Asks the worker; `null` if it cannot answer. */
+  /** Sends a request to the worker. Resolves to `null` if it fails or is unsupported. */
   async request<Kind extends WorkerRequest['kind']>(
     question: WorkerRequest & { kind: Kind },
   ): Promise<WorkerResponseMap[Kind] | null> {
     return (await this.client?.request<Kind>(question).catch(() => null)) ?? null
   }
 
-  /** A moment with all that is on record of it, which is not shown; `null` if it cannot be told. */
+  /**
+   * Fetches the frame and records at `position` without displaying them. Resolves to `null` on failure or
+   * after a concurrent edit.
+   */
   async frameAt(position: Position, window: LogWindow): Promise<Frame | null> {
     for (;;) {
       const frame = await this.request({
@@ -139,7 +147,7 @@ export class Run {
     }
   }
 
-  /** Nothing more comes of it: its worker ends, and so does all motion. */
+  /** Terminates the worker and stops playback for good. */
   close(): void {
     this.client?.stop()
     this.makePort = null
@@ -158,9 +166,13 @@ export class Run {
 
 const INITIAL_TOOL_STATE = { tool: 'select', groups: [], strayed: null } as const
 
+/** Converts a scenario's saved view to a position that the player can seek to. */
 export const toSeekPosition = ({ at, skip }: ScenarioViewState): Position => ({ kind: 'time', at, skip })
 
-/** Something that belongs to a run and is made when it is first wanted. */
+/**
+ * Returns a getter that calls `make` once per run, on first use, and caches the result for the run's
+ * lifetime.
+ */
 export function memoizePerRun<T>(make: (run: Run) => T): (run: Run) => T {
   const cache = new WeakMap<Run, { readonly it: T }>()
   return (run) => {

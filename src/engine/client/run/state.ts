@@ -2,34 +2,41 @@ import type { Scenario, ScenarioSelection } from '../../../core/scenario/scenari
 import type { Frame } from '../../protocol/protocol.ts'
 import { createEditHistory, type EditHistory } from './edits.ts'
 
-/** What a run is doing about its engine. */
+/** The health of a run's worker. */
 export type RunStatus =
   | { readonly kind: 'starting' }
   | { readonly kind: 'ready' }
-  /** The simulation itself failed: nothing of the scenario is lost. */
+  /** The scenario is intact, and `Run.restart` can recover. */
   | { readonly kind: 'failed'; readonly message: string }
 
-/** What a click on a server does; `command` and `members` have a box of their own open. With `point` it is for a stop. */
+/**
+ * The active tool, which decides what clicking a server does. `command` and `members` open an input box;
+ * `point` picks highlights for a tour step.
+ */
 export type StageTool = 'select' | 'crash' | 'timeout' | 'partition' | 'command' | 'members' | 'point'
 
+/**
+ * The observable state of a `Run`: its scenario and edit history, the displayed frame, playback and
+ * selection.
+ */
 export interface RunState extends EditHistory {
   readonly status: RunStatus
-  /** How often it was started again after a failure: views are made anew then. */
+  /** The number of restarts after a failure. Views remount when it changes. */
   readonly restarts: number
-  /** The scenario was changed here since it was opened. */
+  /** Whether the scenario was edited since it was opened. */
   readonly edited: boolean
-  /** The moment on the screen; `null` until the first answer of the worker. */
+  /** The displayed frame; `null` until the worker's first response. */
   readonly frame: Frame | null
   readonly playing: boolean
   /** Simulated time runs at 1/slowdown of real time. */
   readonly slowdown: number
   readonly selection: ScenarioSelection | null
   readonly tool: StageTool
-  /** While a partition is drawn: the group of each server, by id − 1. */
+  /** The draft of the partition tool: each server's group, indexed by id − 1. */
   readonly groups: readonly number[]
-  /** A link that was opened here gave another history than where it was made. */
+  /** The warning shown when a link replays differently than it did for its author. */
   readonly strayed: string | null
-  /** A curve of how likely something is stands over the timeline. */
+  /** Whether the probability curve is shown above the timeline. */
   readonly showsProbabilityCurve: boolean
 }
 

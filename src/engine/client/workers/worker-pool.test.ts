@@ -24,14 +24,14 @@ const start = (size: number): WorkerPool<Job> =>
   })
 const worker = (index: number) => workers[index] as FakeWorker<Job, string>
 
-test('each worker gets its share, and is heard by its number', () => {
+test('sends each worker its job and tags reports with its index', () => {
   start(3)
   expect(workers.map(({ requests }) => requests)).toEqual([0, 1, 2].map((first) => [{ first, stride: 3 }]))
   worker(2).onmessage?.({ data: 'hello' })
   expect(reports).toEqual(['2 hello'])
 })
 
-test('one of them is told more', () => {
+test('posts a job to a single worker', () => {
   start(2).post(1, { first: 9, stride: 9 })
   expect(worker(0).requests).toHaveLength(1)
   expect(worker(1).requests).toEqual([
@@ -40,7 +40,7 @@ test('one of them is told more', () => {
   ])
 })
 
-test('one that dies is told of in a sentence, once, and the others go on', () => {
+test('reports a crash once and keeps the other workers running', () => {
   const pool = start(2)
   worker(0).onmessage?.({ data: 'at work' })
   worker(0).crash('a planted fault')
@@ -53,7 +53,7 @@ test('one that dies is told of in a sentence, once, and the others go on', () =>
   expect(reports).toEqual(['0 at work', '1 still here'])
 })
 
-test('one whose file does not come says nothing but that it failed', () => {
+test('reports a script that fails to load', () => {
   start(1)
   worker(0).onerror?.({})
   expect(failed).toEqual([
@@ -61,7 +61,7 @@ test('one whose file does not come says nothing but that it failed', () => {
   ])
 })
 
-test('where none may be made at all, that is told too', () => {
+test('reports workers that the browser refuses to start', () => {
   stubWorkers(new Error('workers are switched off here'))
   start(2)
   expect(failed).toEqual([
@@ -70,7 +70,7 @@ test('where none may be made at all, that is told too', () => {
   ])
 })
 
-test('stopping ends them at once, and nothing that was on its way is heard', () => {
+test('stop terminates all workers and ignores queued messages', () => {
   const pool = start(2)
   pool.stop()
   expect(workers.every(({ isTerminated }) => isTerminated)).toBe(true)
@@ -86,6 +86,6 @@ test.for([
   [4, 3],
   [64, 8],
   [Number.NaN, 1],
-])('of %i cores, %i work', ([cores, size]) => {
+])('%i cores give a pool of %i', ([cores, size]) => {
   expect(workerPoolSize(cores)).toBe(size)
 })

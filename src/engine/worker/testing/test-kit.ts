@@ -4,7 +4,7 @@ import type { Intervention } from '../../../core/simulation/script.ts'
 import { ALL_INTERVENTION_KINDS, buildIntervention } from '../../../core/simulation/testing/test-kit.ts'
 import type { Frame } from '../../protocol/protocol.ts'
 
-/** The draws of one random run, in their order. */
+/** A deterministic random number generator for randomized tests. */
 export class SeededTestRandom {
   private readonly seed: number
   private n = 0
@@ -24,13 +24,13 @@ export class SeededTestRandom {
 
 const slow = { latencyMin: 1 as Micros, latencyMax: 3000 as Micros, loss: 0 }
 
-/** Some intervention that the page offers at a moment. */
+/** Returns a random intervention that the UI could offer at `frame`. */
 export function pickRandomIntervention(random: SeededTestRandom, frame: Frame): Intervention {
   const kind = random.pick(ALL_INTERVENTION_KINDS)
   const { flights, clients } = frame
   const servers = serversFor(kind, random, frame)
   const members = [[], servers.slice(0, 1)]
-  // Much can go wrong with messages to servers that are paused or down.
+  // Prefer messages to paused or crashed servers, which have more edge cases.
   const away = flights.filter(({ name: { to } }) =>
     frame.servers.some(({ id, state }) => id === to && state !== 'up'),
   )
@@ -55,7 +55,7 @@ export function pickRandomIntervention(random: SeededTestRandom, frame: Frame): 
   return act ?? { kind: 'Heal' }
 }
 
-/** All servers, in turn from one that the intervention makes sense for. */
+/** Returns all server ids, rotated to start with one that the intervention applies to. */
 function serversFor(kind: Intervention['kind'], random: SeededTestRandom, { servers }: Frame): ServerId[] {
   const wanted = kind === 'Restart' ? 'down' : kind === 'Resume' ? 'paused' : null
   const fit = servers.filter(({ state }) => state === wanted)

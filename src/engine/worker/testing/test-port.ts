@@ -15,14 +15,16 @@ export function cloneAndFreezeInterned(reply: EncodedResponse): EncodedResponse 
   return copy
 }
 
-/** A worker that answers when it is told to: what is asked waits in line, as it would behind a long answer. */
+/**
+ * An in-process simulation worker for tests. Requests queue up until the test calls `respond` or
+ * `respondToAll`.
+ */
 export class ManualWorkerPort {
   onmessage: ((event: { data: ResponseEnvelope }) => void) | null = null
   onerror: ((event: { message: string }) => void) | null = null
   readonly requests: RequestEnvelope[] = []
-  /** What was answered last. */
   lastResponse: unknown = null
-  /** How long each look at its clock takes, in ms: so an answer goes equally far on every machine. */
+  /** How far each read advances the fake clock, which makes time slicing deterministic. */
   clockStepMs = 0.05
   private time = 0
   private readonly session = new SimulationSession(() => {
@@ -41,7 +43,7 @@ export class ManualWorkerPort {
     this.requests.length = 0
   }
 
-  /** Answers the first in line, and lets the page take it in. */
+  /** Responds to the oldest request, and waits for the client to process the response. */
   async respond(): Promise<void> {
     void this.dispatch({ data: this.requests.shift() as RequestEnvelope })
     const reply = this.decoder.decode(cloneAndFreezeInterned(this.replies.shift() as EncodedResponse))
@@ -51,7 +53,7 @@ export class ManualWorkerPort {
     await new Promise((resolve) => setTimeout(resolve, 0))
   }
 
-  /** Answers all, and what is asked because of it. */
+  /** Responds until the queue is empty, including follow-up requests. */
   async respondToAll(): Promise<void> {
     while (this.requests.length > 0) await this.respond()
   }

@@ -1,7 +1,7 @@
 let nextTick: (time: number) => void = () => undefined
 let clock = 0
 
-/** From here on, the browser's pictures come when the test says so. */
+/** Stubs `requestAnimationFrame`, so that callbacks run only in `runAnimationFrames`. */
 export function stubAnimationFrames(): void {
   globalThis.requestAnimationFrame = (tick) => {
     nextTick = tick
@@ -9,7 +9,7 @@ export function stubAnimationFrames(): void {
   }
 }
 
-/** Lets the browser draw so many pictures, 16 ms apart. */
+/** Runs `times` stubbed animation frames, 16 ms apart. */
 export function runAnimationFrames(times = 1): void {
   for (let i = 0; i < times; i++) {
     clock += 16
