@@ -1,4 +1,4 @@
-/** Something was taken for granted that is not so. */
+/** Signals a programming error. `assumed` describes the condition that should have held. */
 export class AssertionFailedError extends Error {
   readonly assumed: string
 
@@ -8,12 +8,15 @@ export class AssertionFailedError extends Error {
   }
 }
 
-/** Stops the program where the programmer was wrong. Never for input that a person can cause. */
+/**
+ * Checks an internal invariant, described by `assumed`. Do not use it to validate user input.
+ * @throws AssertionFailedError if `condition` is false.
+ */
 export function assert(condition: boolean, assumed: string): asserts condition {
   if (!condition) throw new AssertionFailedError(assumed)
 }
 
-/** Ends every `switch` over a discriminated union: a new kind that is not handled does not compile. */
+/** Exhaustiveness check for the `default` branch of a `switch`: an unhandled case fails to compile. */
 export function unreachable(value: never): never {
   throw new Error(`Unreachable: ${JSON.stringify(value)}`)
 }

@@ -1,4 +1,7 @@
-/** Of a list whose first items fulfil a condition and whose others do not: how many do. In logarithmic time. */
+/**
+ * Counts the leading items that satisfy `predicate`, using binary search. All matching items must come before
+ * all other items.
+ */
 export function countWhile<T>(list: readonly T[], predicate: (item: T) => boolean): number {
   let low = 0
   let high = list.length

@@ -1,8 +1,8 @@
-/** A running 32-bit hash over whole numbers and strings (FNV-1a over 32-bit words, finished by a mix). */
+/** Computes an incremental, non-cryptographic 32-bit hash (word-wise FNV-1a with extra bit mixing). */
 export class Hasher {
   private h = 0x811c9dc5
 
-  /** Takes any whole number up to 2⁵³; `null` and `Infinity` count as values of their own. */
+  /** Adds an integer of up to 53 bits. `null` and `Infinity` are hashed as distinct values. */
   number(value: number | null): this {
     if (value === null) return this.word(0x6e756c6c)
     if (value === Infinity) return this.word(0x696e66)
@@ -20,7 +20,7 @@ export class Hasher {
     return this.word(value ? 1 : 2)
   }
 
-  /** The hash so far, 0 to 2³² − 1. */
+  /** Returns the hash of everything added so far, as an unsigned 32-bit integer. */
   value(): number {
     let h = this.h
     h ^= h >>> 16

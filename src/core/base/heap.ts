@@ -1,10 +1,10 @@
-/** Something that happens at a time; `seq` settles ties, so the order is total. */
+/** An item scheduled for time `at`. The sequence number `seq` breaks ties, so the order is deterministic. */
 export interface TimedItem {
   readonly at: number
   readonly seq: number
 }
 
-/** A binary heap, earliest first. Plain arrays only, so a copy is one `slice`. */
+/** A binary min-heap ordered by `at`, then by `seq`. */
 export class MinHeap<T extends TimedItem> {
   private items: T[]
 
@@ -43,19 +43,19 @@ export class MinHeap<T extends TimedItem> {
     return top
   }
 
-  /** The `count` earliest, in order. */
+  /** Returns the `count` earliest items in order, without removing them. */
   first(count: number): T[] {
     if (count >= this.items.length) return this.items.slice().sort((a, b) => (isEarlier(a, b) ? -1 : 1))
     const rest = this.copy()
     return Array.from({ length: count }, () => rest.pop() as T)
   }
 
-  /** All items, in no order. */
+  /** Returns all items in unspecified order. */
   all(): readonly T[] {
     return this.items
   }
 
-  /** Replaces every item for which `change` gives another, and drops those for which it gives `null`. */
+  /** Maps every item through `change` and restores the heap order. Items mapped to `null` are removed. */
   rewrite(change: (item: T) => T | null): void {
     const kept: T[] = []
     for (const item of this.items) {
@@ -70,7 +70,7 @@ export class MinHeap<T extends TimedItem> {
     return new MinHeap(this.items.slice())
   }
 
-  /** Puts `item` at the root and lets it sink to its place. */
+  /** Replaces the root with `item` and restores the heap order. */
   private siftDown(item: T): void {
     const items = this.items
     const size = items.length

@@ -4,53 +4,58 @@
 declare const brand: unique symbol
 type Branded<Name extends string> = number & { readonly [brand]: Name }
 
-/** A Raft term (§5.1): 0 before the first election, then rising. */
+/** A Raft term (§5.1). It is 0 before the first election and only increases. */
 export type Term = Branded<'Term'>
-/** A place in a log (§5.3): the first entry has index 1; 0 means "before the first". */
+/** A 1-based position in a Raft log (§5.3). 0 means "before the first entry". */
 export type LogIndex = Branded<'LogIndex'>
-/** A server: 1 for S1 … 9 for S9. */
+/** Identifies a server: 1 for S1, up to 9 for S9. */
 export type ServerId = Branded<'ServerId'>
-/** A client: 11 for C1, 12 for C2: clients and servers share one space of addresses. */
+/** Identifies a client: 11 for C1, 12 for C2. Client IDs never overlap with server IDs. */
 export type ClientId = Branded<'ClientId'>
-/** A server or a client: both send and receive messages. */
+/** Identifies the sender or recipient of a message, which is either a server or a client. */
 export type NodeId = ServerId | ClientId
-/** Simulated time or a length of it, in whole microseconds. */
+/** A simulated timestamp or duration, in integer microseconds. */
 export type Micros = Branded<'Micros'>
 
+/** Casts a number to `Term` without validation. */
 export const term = (n: number): Term => n as Term
+/** Casts a number to `LogIndex` without validation. */
 export const logIndex = (n: number): LogIndex => n as LogIndex
+/** Casts a number to `ServerId` without validation. */
 export const serverId = (n: number): ServerId => n as ServerId
+/** Casts a number to `ClientId` without validation. */
 export const clientId = (n: number): ClientId => n as ClientId
+/** Casts a number of microseconds to `Micros` without rounding. */
 export const micros = (n: number): Micros => n as Micros
-/** Milliseconds as microseconds, rounded to whole ones. */
+/** Converts milliseconds to microseconds, rounded to the nearest integer. */
 export const millis = (n: number): Micros => Math.round(n * 1000) as Micros
 
-/** The largest cluster; clients' addresses begin above it. */
+/** Maximum cluster size. Client IDs start above this value. */
 export const MAX_SERVERS = 9
 const FIRST_CLIENT_ID = 11
-/** The most copies a message can have beside itself. */
+/** Maximum number of duplicates of one message, not counting the original. */
 export const MAX_MESSAGE_COPIES = 31
 
+/** Whether the ID belongs to a server rather than a client. */
 export const isServer = (address: NodeId): address is ServerId => address <= MAX_SERVERS
 
 /**
- * Where servers have names of their own: those of another program, while its run is looked at. All sentences, labels and
- * drawings ask `nameOf`, in some 300 places. Only one such run is on the page at a time, so none of them has to be handed
- * the names.
+ * Server names from an imported trace. This is module state because `formatNodeName` has hundreds of callers
+ * and only one trace is displayed at a time.
  */
 let customServerNames: readonly string[] = []
 
-/** From now on the first server has the first of these names, and so on. Those without one are `S1`, `S2` … again. */
+/** Globally overrides the servers' display names, in ID order. Pass `[]` to restore `S1`, `S2` and so on. */
 export function setServerNames(names: readonly string[]): void {
   customServerNames = names
 }
 
-/** `S3` or `C1`. */
+/** Returns a node's display name: `S3`, `C1`, or a custom name set by `setServerNames`. */
 export function formatNodeName(address: NodeId): string {
   return isServer(address)
     ? (customServerNames[address - 1] ?? `S${address}`)
     : `C${address - FIRST_CLIENT_ID + 1}`
 }
 
-/** A time that never comes. */
+/** The deadline of a timer that is not running: later than every real timestamp. */
 export const NEVER = Infinity as Micros

@@ -1,9 +1,9 @@
 /**
- * Keyed random numbers: a draw is a pure function of (seed, purpose, who, n), never the next number of one
- * stream. So a change to a scenario alters only the draws it really concerns.
+ * Stateless random numbers. Each value is a pure function of (seed, purpose, stream, n) rather than the next
+ * output of a shared generator, so editing a scenario does not shift unrelated random values.
  */
 
-/** What a draw is for. The numbers are part of the link format: they must never change. */
+/** Separates the random sequences by use. Shared URLs depend on these numbers, so they must never change. */
 export const RandomPurpose = {
   ElectionTimeout: 1,
   Latency: 2,
@@ -16,14 +16,17 @@ export const RandomPurpose = {
   ClientCommand: 9,
   ClientChoice: 10,
   ClientLatency: 11,
-  /** Not for a history, but for what the search tries. */
+  /** Choices made by the counterexample search, outside the simulation itself. */
   Search: 13,
-  /** The seed of each of the futures that a history could have had. */
+  /** Seeds for alternative continuations of a run. */
   Future: 14,
 } as const
 export type RandomPurpose = (typeof RandomPurpose)[keyof typeof RandomPurpose]
 
-/** A whole number from 0 to 2³² − 1. `who` and `n` are whole numbers below 2³². */
+/**
+ * Returns the `n`th pseudorandom unsigned 32-bit integer of a sequence. `stream` selects the sequence, for
+ * example by server ID or link index. Both must be integers below 2³².
+ */
 export function randomUint32(seed: number, purpose: RandomPurpose, stream: number, n: number): number {
   let h = seed | 0
   h = scramble(h ^ Math.imul(purpose, 0x9e3779b1))
@@ -32,7 +35,10 @@ export function randomUint32(seed: number, purpose: RandomPurpose, stream: numbe
   return h >>> 0
 }
 
-/** A whole number from `low` to `high`, both included. The result is exact, so every engine agrees. */
+/**
+ * Returns a pseudorandom integer from `low` to `high` inclusive, keyed like `randomUint32`. The result is the
+ * same in every JavaScript engine.
+ */
 export function randomIntBetween(
   seed: number,
   purpose: RandomPurpose,
@@ -43,11 +49,11 @@ export function randomIntBetween(
 ): number {
   const drawn = randomUint32(seed, purpose, stream, n)
   const count = high - low + 1
-  // The same as `drawn % count`, which is slow for numbers of 32 bits.
+  // Equivalent to `drawn % count`, which is slow for unsigned 32-bit values.
   return low + (drawn - Math.floor(drawn / count) * count)
 }
 
-/** True `parts` times in a million. */
+/** Returns true with a probability of `partsPerMillion` / 1,000,000, keyed like `randomUint32`. */
 export function randomChance(
   seed: number,
   purpose: RandomPurpose,
@@ -58,7 +64,7 @@ export function randomChance(
   return partsPerMillion > 0 && randomUint32(seed, purpose, stream, n) % 1_000_000 < partsPerMillion
 }
 
-/** A bijection on 32-bit numbers in which every bit of the input reaches every bit of the output. */
+/** A bijective 32-bit mixer in which every input bit affects every output bit. */
 function scramble(value: number): number {
   let h = value
   h ^= h >>> 16

@@ -1,16 +1,19 @@
-/** Control characters, halves of characters, line ends, and marks that turn the direction of the text around them. */
+/** Control characters, lone surrogates, line separators and bidirectional controls. */
 const CONTROLS = /[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\p{Bidi_Control}]/gu
 /**
- * `DI` are the characters that take up no room. After one that does, they may be a part of it, as in 👩‍🚀, ❤️ or Persian;
- * nothing in ASCII has such parts.
+ * `CONTROLS` plus invisible characters. Default-ignorable code points (`DI`) are allowed after a non-ASCII
+ * character, because emoji sequences and Persian text need them.
  */
 const INVISIBLE = /[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\p{Bidi_Control}\u2800]|(?<!\P{ASCII})\p{DI}/gu
 const BLANK = /^[\s\p{DI}\u2800]*$/u
 
-/** The text with a � for each character that shows nothing or turns the text around it; the same text if it has none. */
+/** Replaces invisible, control and bidirectional characters with U+FFFD so that they cannot disguise text. */
 export const revealInvisibleChars = (text: string): string => text.replace(INVISIBLE, '\ufffd')
 
-/** A name without control characters and needless space; '' if nothing of it would show. */
+/**
+ * Turns control characters into spaces, collapses whitespace and trims. Returns '' if nothing visible
+ * remains.
+ */
 export function sanitizeName(text: string): string {
   const name = text.replace(CONTROLS, ' ').replace(/\s+/g, ' ').trim()
   return BLANK.test(name) ? '' : name

@@ -11,7 +11,8 @@ import type { Server } from './server.ts'
 import { acknowledgeLeader } from './terms.ts'
 
 /**
- * §5.3; Figure 2, "AppendEntries RPC: Receiver implementation", in its order. A higher term has been adopted already.
+ * Handles an AppendEntries request, following the steps of Figure 2, "Receiver implementation" (§5.3). The
+ * caller must have adopted a higher term first.
  */
 export function onAppendEntries(server: Server, request: AppendEntries, context: RaftContext): void {
   if (request.term < server.currentTerm) {
@@ -32,8 +33,8 @@ export function onAppendEntries(server: Server, request: AppendEntries, context:
 }
 
 /**
- * Figure 2, AppendEntries 2: the consistency check (§5.3). `null` if this log has the entry before the new ones.
- * Entries in a snapshot are committed, so every leader has the same ones (§7).
+ * The consistency check (§5.3; Figure 2, AppendEntries step 2). Returns `null` if the log contains the entry
+ * that precedes the new ones. Entries in a snapshot are committed, so they always match (§7).
  */
 function findInconsistency(
   server: Server,
@@ -95,7 +96,7 @@ function storeEntries(server: Server, request: AppendEntries, vouched: LogIndex,
       adoptConfiguration(server, index, command.configuration, context)
 }
 
-/** How many of the entries the log has already, those in its snapshot included (§7). */
+/** Counts the request's leading entries that are already in the log or its snapshot (§7). */
 function countKnownEntries({ log }: Server, { entries }: AppendEntries): number {
   let known = 0
   for (const { index, term } of entries) {
@@ -105,7 +106,10 @@ function countKnownEntries({ log }: Server, { entries }: AppendEntries): number 
   return known
 }
 
-/** With `truncateAlways`, against §5.3: erases what follows a request that agrees. Returns whether it did. */
+/**
+ * Implements the `truncateAlways` bug: erases the entries after a matching request. Returns whether any were
+ * erased.
+ */
 function eraseRest(server: Server, request: AppendEntries, vouched: LogIndex, context: RaftContext): boolean {
   const last = Math.max(vouched, server.log.base)
   if (last === server.log.length || !breaksRule(server, 'truncateAlways', context)) return false
@@ -114,7 +118,10 @@ function eraseRest(server: Server, request: AppendEntries, vouched: LogIndex, co
   return true
 }
 
-/** Erases a conflicting entry and all that follow it. Leaders and committed entries never lose any (Figure 3). */
+/**
+ * Erases the conflicting entry at `index` and all entries after it (§5.3).
+ * @throws InvariantViolationError if the server is a leader or the entry is committed (Figure 3).
+ */
 export function eraseConflictingEntries(
   server: Server,
   request: AppendEntries,

@@ -7,17 +7,20 @@ import type { PreVote, RequestVote } from './messages.ts'
 import type { Server } from './server.ts'
 import type { BreakableRule } from './settings.ts'
 
-/** How a server answers a candidate. */
+/** A server's decision on a RequestVote or PreVote request. */
 export interface VoteDecision {
-  /** Why it refuses; `null` if it votes for the candidate. */
+  /** The reason for refusing, or `null` if the vote is granted. */
   readonly why: VoteRefusal | null
-  /** The rules that the vote breaks. */
+  /** The Raft rules that were broken by granting the vote. */
   readonly broke: readonly BreakableRule[]
 }
 
 export const refuseVote = (why: VoteRefusal): VoteDecision => ({ why, broke: [] })
 
-/** §5.2, §5.4.1: decides on a vote. `votedFor` is another candidate that already has this term's vote. */
+/**
+ * Decides whether to grant a vote (§5.2, §5.4.1). `votedFor` is the other candidate that already has this
+ * server's vote in the request's term, or `null` if there is none.
+ */
 export function decideVote(
   server: Server,
   request: RequestVote | PreVote,
@@ -50,6 +53,6 @@ function compareLogs(
   return refuseVote({ kind: 'LogBehind', mine, theirs })
 }
 
-/** For the fact of a vote: the rules it broke, if any. */
+/** Returns the optional `broke` field to spread into a vote fact, or `{}` if no rule was broken. */
 export const brokenRulesField = ({ broke }: VoteDecision): { readonly broke?: readonly BreakableRule[] } =>
   broke.length === 0 ? {} : { broke }

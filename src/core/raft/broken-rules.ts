@@ -3,7 +3,7 @@ import type { PaperSection } from './facts.ts'
 import type { Server } from './server.ts'
 import type { BreakableRule } from './settings.ts'
 
-/** The section that states each rule. */
+/** Maps each breakable rule to the section of the Raft paper or thesis that states it. */
 export const SECTION_BY_BREAKABLE_RULE: Readonly<Record<BreakableRule, PaperSection>> = {
   voteWithoutComparing: '§5.4.1',
   voteTwice: '§5.2',
@@ -21,13 +21,17 @@ export const SECTION_BY_BREAKABLE_RULE: Readonly<Record<BreakableRule, PaperSect
   ignoreTermsInReplies: '§5.1',
 }
 
-/** Whether this server breaks a rule, which is then reported. Call it last, when the rule makes a difference. */
+/**
+ * Returns whether the settings break the given rule, and emits a RuleBroken fact if so. Because of that side
+ * effect, call it last in a condition, once the rule is known to affect the outcome.
+ */
 export function breaksRule(server: Server, broken: BreakableRule, context: RaftContext): boolean {
   if (!context.settings[broken]) return false
   reportBrokenRule(server, broken, context)
   return true
 }
 
+/** Emits a RuleBroken fact that cites the section stating the rule. */
 export function reportBrokenRule(server: Server, broken: BreakableRule, { out }: RaftContext): void {
   out.fact({ kind: 'RuleBroken', server: server.id, rule: SECTION_BY_BREAKABLE_RULE[broken], broken })
 }

@@ -20,7 +20,7 @@ import {
 /** D 4.2.1: after this many slow rounds, the leader abandons the change. */
 const MAX_CATCH_UP_ROUNDS = 10
 
-/** §6, D 4.1: a client asks the leader to change the members. */
+/** Handles a client's request to add or remove servers (§6, D 4.1). The server must be the leader. */
 export function onMembershipChangeRequest(
   server: Server,
   request: ClientRequest,
@@ -49,7 +49,7 @@ export function onMembershipChangeRequest(
   } else changeTo(server, { request: requestId, target, way: context.settings.membership }, context)
 }
 
-/** Why the change has to wait. The client asks again. */
+/** Returns why the client has to retry the change later, or `null` if it can start now. */
 function reasonToHold(server: Server, { settings }: RaftContext): 'AnotherChange' | 'NoOwnEntry' | null {
   const latest = server.configurations[server.configurations.length - 1]
   const open = server.change !== null || (latest !== undefined && latest.index > server.commitIndex)
@@ -57,7 +57,7 @@ function reasonToHold(server: Server, { settings }: RaftContext): 'AnotherChange
   return settings.changeAfterOwnEntry && !hasCommittedInCurrentTerm(server) ? 'NoOwnEntry' : null
 }
 
-/** Why the change can never be made. */
+/** Returns why the change is invalid, or `null` if it is valid. */
 function reasonToRefuse(
   target: readonly ServerId[],
   differences: number,
@@ -113,7 +113,8 @@ function changeTo(
 }
 
 /**
- * §6, D 4.2.1: takes the next step of a change as soon as the one before is done. Returns whether it added an entry.
+ * Advances a membership change whose current phase has finished (§6, D 4.2.1). Returns whether a log entry
+ * was appended.
  */
 export function continueMembershipChange(server: Server, context: RaftContext): boolean {
   const { length } = server.log
@@ -123,7 +124,8 @@ export function continueMembershipChange(server: Server, context: RaftContext): 
 }
 
 /**
- * D 4.2.1: a round ends when the learners have all that the log had when it began. After a fast round they can vote.
+ * A catch-up round ends when the learners have every entry that existed at its start. They become voters
+ * after a round that is shorter than the minimum election timeout (D 4.2.1).
  */
 function continueCatchUp(server: Server, context: RaftContext): void {
   const { change } = server
@@ -152,7 +154,7 @@ function isCaughtUp(server: Server, id: ServerId, upTo: number): boolean {
   return peer !== undefined && peer.ackedRpc > 0 && peer.matchIndex >= upTo
 }
 
-/** D 4.2.1: the new servers are too slow, or do not answer. */
+/** Aborts the pending change and notifies the client when the new servers fail to catch up (D 4.2.1). */
 export function abandonMembershipChange(server: Server, context: RaftContext): void {
   const { change } = server
   if (change === null) return

@@ -7,7 +7,7 @@ import { currentConfiguration, findPeer, type Peer, type Server } from './server
 import type { RaftSettings } from './settings.ts'
 import { becomeFollower } from './terms.ts'
 
-/** D 6.2: sets when a leader next checks whether a majority still answers. */
+/** Schedules the leader's next quorum check, if CheckQuorum or lease reads are enabled (D 6.2). */
 export function setQuorumTimer(server: Server, context: RaftContext): void {
   const { settings, now } = context
   if (isLeaderStickinessEnabled(settings)) server.quorumDue = (now + settings.electionTimeoutMin) as Micros
@@ -27,7 +27,7 @@ export function checkQuorum(server: Server, context: RaftContext): void {
     setQuorumTimer(server, context)
     return
   }
-  // A new peer counts as heard when it joins, before it has answered anything.
+  // `heardAt` is initialized when a peer joins, so leave out peers that have never replied.
   const answered = heard.filter((one) => (findPeer(server, one)?.ackedRpc ?? 0) > 0)
   becomeFollower(server, context)
   server.leaderId = null
@@ -36,17 +36,17 @@ export function checkQuorum(server: Server, context: RaftContext): void {
 }
 
 /**
- * D 4.2.3, 6.2, 9.6: whether it has heard from a leader within the shortest election timeout, so that no election is
- * needed. A leader hears itself.
+ * Whether the server is the leader or has heard from one within the minimum election timeout (D 4.2.3, D
+ * 9.6).
  */
 export function hasRecentLeaderContact(server: Server, { now, settings }: RaftContext): boolean {
   return server.role === 'leader' || now - server.heardAt < settings.electionTimeoutMin
 }
 
 /**
- * D 4.2.3: a server that hears a leader refuses the request and ignores its higher term, so a removed server cannot
- * depose the leader. It ignores a request of its own term, too: its answer to a heartbeat of the term before may have
- * extended a lease (D 6.4.1). In a transfer, the leader itself asked for the election.
+ * Whether to refuse a RequestVote without adopting its term, because a leader is still active. This stops
+ * removed servers from deposing the leader (D 4.2.3). It also covers requests in the current term, since the
+ * previous term's leader may still hold a lease (D 6.4.1). Leadership transfers are exempt.
  */
 export function shouldDisregardVoteRequest(
   server: Server,
@@ -58,16 +58,16 @@ export function shouldDisregardVoteRequest(
 }
 
 /**
- * D 6.4.1: a server that answers a heartbeat extends the leader's lease, and must not vote until that ends, not even
- * for itself. Its election timer runs out later than that, so only a manual timeout can come too early.
+ * Whether the server may have extended a leader's lease and so must not vote yet, even for itself (D 6.4.1).
+ * The election timer outlasts the lease, so this matters only for a timeout forced by the user.
  */
 export const isBoundByLease = (server: Server, context: RaftContext): boolean =>
   context.settings.reads === 'lease' && hasRecentLeaderContact(server, context)
 
 /**
- * Whether servers that hear a leader refuse votes (D 4.2.3). CheckQuorum needs this (D 6.2), and so does a lease (D
- * 6.4.1). A protected leader must step down by itself when it loses its majority, so a lease also turns CheckQuorum
- * on.
+ * Whether servers in contact with a leader refuse votes (D 4.2.3), as both CheckQuorum and lease reads
+ * require. Such a leader must step down on its own when it loses its majority, so lease reads imply
+ * CheckQuorum.
  */
 export const isLeaderStickinessEnabled = ({ checkQuorum, reads }: RaftSettings): boolean =>
   checkQuorum || reads === 'lease'

@@ -2,6 +2,7 @@ import type { ClientId, LogIndex, Micros, ServerId, Term } from '../base/ids.ts'
 import type { ClientCommand, CommandResult } from './commands.ts'
 import type { NonstandardQuorum } from './replication-facts.ts'
 
+/** Facts that a server reports while handling client commands and sessions (§8, D 6.3). */
 export type ClientFact =
   | {
       readonly kind: 'CommandAppended'
@@ -43,14 +44,14 @@ export type ClientFact =
   | { readonly kind: 'SessionOpened'; readonly client: ClientId; readonly session: LogIndex }
   | { readonly kind: 'SessionEnded'; readonly client: ClientId; readonly session: LogIndex }
 
-/** D 6.4. The answer includes all entries up to `index`. */
+/** Facts about reads that bypass the log (D 6.4). A read reflects all entries up to `index`. */
 export type ReadFact =
   | {
       readonly kind: 'ReadStarted'
       readonly client: ClientId
       readonly key: string
       readonly index: LogIndex
-      /** The servers that have to confirm the leader. */
+      /** The quorum that must confirm leadership. Absent for a simple majority. */
       readonly askedOf?: NonstandardQuorum
     }
   | { readonly kind: 'ReadHeld'; readonly client: ClientId; readonly key: string; readonly term: Term }
@@ -61,7 +62,7 @@ export type ReadFact =
       readonly key: string
       readonly value: string | null
       readonly index: LogIndex
-      readonly way: /** `unchecked`: answers of a later term counted, too, against §5.1. */
+      readonly way: /** `unchecked` is set if replies from a later term could count as confirmations, in violation of §5.1. */
         | { readonly kind: 'readIndex'; readonly heard: readonly ServerId[]; readonly unchecked?: true }
         | { readonly kind: 'lease'; readonly left: Micros }
         | { readonly kind: 'local' }

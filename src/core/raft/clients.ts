@@ -10,7 +10,8 @@ import { rejectClientRequest } from './reject.ts'
 import { queueSend, type Server } from './server.ts'
 
 /**
- * §5.3, §8; Figure 2, "If command received from client: append entry to local log". Other servers name the leader.
+ * Handles a client request (§5.3, §8; Figure 2, "If command received from client: append entry to local
+ * log"). A server that is not the leader redirects the client.
  */
 export function onClientRequest(server: Server, request: ClientRequest, context: RaftContext): void {
   const { command } = request
@@ -66,6 +67,7 @@ function startBatch(server: Server, { now, settings, out }: RaftContext): void {
   out.fact({ kind: 'BatchStarted', server: server.id, rule: 'D 10.2.2', due: server.batchDue })
 }
 
+/** Closes the leader's current batch of commands and queues it for all followers (D 10.2.2). */
 export function sendBatch(server: Server, { out }: RaftContext): void {
   server.batchDue = NEVER
   const { id, log, batchFrom: first } = server

@@ -2,7 +2,7 @@ import { unreachable } from '../base/assert.ts'
 import type { ClientId, LogIndex, ServerId } from '../base/ids.ts'
 import { type Configuration, isSameConfiguration } from './configuration.ts'
 
-/** What clients ask of the replicated key-value store (§8). A key or value is a short string. */
+/** An operation on the replicated key-value store. Keys and values are short strings. */
 export type KeyValueCommand =
   | { readonly kind: 'Put'; readonly key: string; readonly value: string }
   | { readonly kind: 'Get'; readonly key: string }
@@ -21,33 +21,33 @@ export interface ChangeMembersCommand {
   readonly remove: readonly ServerId[]
 }
 
-/** Everything a client can ask of a leader. */
+/** Any command that a client can send to the leader. */
 export type ClientCommand = KeyValueCommand | ChangeMembersCommand | { readonly kind: 'OpenSession' }
 
-/** Names a client's request, whichever retry brought it. */
+/** Identifies a client request across retries. */
 export interface RequestId {
   readonly client: ClientId
-  /** Counts the client's requests. */
+  /** The client's sequence number for this request, starting at 1. */
   readonly serial: number
-  /** The session it belongs to, by the index of the entry that opened it (D 6.3); `null` outside sessions. */
+  /** The session ID, which is the index of the entry that opened the session (D 6.3), or `null` without one. */
   readonly session: LogIndex | null
-  /** The client's first unanswered request: answers to earlier ones can be forgotten (D 6.3). */
+  /** The client's lowest unanswered serial number. Cached results below it can be discarded (D 6.3). */
   readonly firstOpen: number
 }
 
-/** Everything a log entry can carry. */
+/** The content of a log entry: a key-value command or one of Raft's internal entries. */
 export type EntryPayload =
   | KeyValueCommand
-  /** A leader's first entry, which tells it what is committed (§8). */
+  /** A new leader's first entry. Committing it also commits all earlier entries (§8). */
   | { readonly kind: 'NoOp' }
   /** Opens a client's session. If there are more than `most`, the least recently used one ends (D 6.3). */
   | { readonly kind: 'OpenSession'; readonly most: number }
   /** The cluster's configuration from this entry on (§6). */
   | { readonly kind: 'Configuration'; readonly configuration: Configuration }
-  /** What the trace of another program says of an entry; empty if it gives only terms. */
+  /** An entry from an imported trace. `text` is empty if the trace records only terms. */
   | { readonly kind: 'Recorded'; readonly text: string }
 
-/** The state machine's answer. `value` is `null` if the key does not exist. */
+/** The result that is returned to the client. `value` is `null` if the key does not exist. */
 export type CommandResult =
   | { readonly kind: 'Done' }
   | { readonly kind: 'Found'; readonly value: string | null }
@@ -55,15 +55,16 @@ export type CommandResult =
   | { readonly kind: 'SessionOpened'; readonly session: LogIndex }
   /** The session is unknown, so an earlier attempt may have taken effect or not (D 6.3). */
   | { readonly kind: 'SessionExpired' }
-  /** The membership change was refused. */
   | { readonly kind: 'ChangeRefused'; readonly why: 'NotOneAtATime' | 'NobodyLeft' | 'NotCaughtUp' }
 
+/** Whether the payload is a Put, Get, Delete or CompareAndSet. */
 export const isKeyValueCommand = (payload: EntryPayload | ClientCommand): payload is KeyValueCommand =>
   payload.kind === 'Put' ||
   payload.kind === 'Get' ||
   payload.kind === 'Delete' ||
   payload.kind === 'CompareAndSet'
 
+/** Compares two log entry payloads by value. */
 export function isSamePayload(a: EntryPayload, b: EntryPayload): boolean {
   switch (a.kind) {
     case 'Put':

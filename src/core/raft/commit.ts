@@ -54,7 +54,7 @@ const highestOnMajority = (server: Server, shortfall: number): LogIndex =>
     highestQuorumValue(currentConfiguration(server), (voter) => lastStoredOn(server, voter), shortfall),
   )
 
-/** The leader knows it of a follower from its replies. Of its own log, it counts only what is on its disk. */
+/** Returns a follower's matchIndex or, for the leader itself, the last index that has reached its disk. */
 const lastStoredOn = (leader: Server, voter: ServerId): number =>
   voter === leader.id ? leader.durableIndex : (findPeer(leader, voter)?.matchIndex ?? 0)
 
@@ -97,6 +97,10 @@ export function learnCommitIndex(
   context.out.fact({ kind: 'CommitLearned', server: id, rule: '§5.3', first, last, leader: request.leaderId })
 }
 
+/**
+ * Sets commitIndex and discards a partially received snapshot that is now obsolete.
+ * @throws InvariantViolationError if commitIndex would decrease.
+ */
 export function setCommitIndex(server: Server, to: LogIndex): void {
   const from = server.commitIndex
   if (to < from) throw new InvariantViolationError(server, { kind: 'CommitMovesBack', from, to })
@@ -123,17 +127,17 @@ export function applyCommitted(server: Server, context: RaftContext): void {
   scheduleCompactionIfNeeded(server, context)
 }
 
-/**
- * An entry that is not committed may still be replaced, so it is not applied yet, unless `applyUncommitted` breaks
- * this.
- */
+/** Returns commitIndex, or the last log index if the `applyUncommitted` bug is enabled. */
 function lastToApply(server: Server, context: RaftContext): LogIndex {
   const { log, lastApplied, commitIndex } = server
   const isMore = log.length > lastApplied && log.length > commitIndex
   return isMore && breaksRule(server, 'applyUncommitted', context) ? lastIndex(log) : commitIndex
 }
 
-/** Reports what was unusual. Every server applies the same entries, so only the leader does. */
+/**
+ * Emits facts about sessions and skipped commands. They are the same on all servers, so only the leader
+ * reports them.
+ */
 function reportOutcome(
   server: Server,
   { index, request, command }: LogEntry,
@@ -150,7 +154,10 @@ function reportOutcome(
     out.fact({ kind: 'SessionOpened', server: id, rule: 'D 6.3', client, session: index })
 }
 
-/** The leader that appended an entry answers for it. A membership change ends with its last configuration. */
+/**
+ * Replies to the client if this leader appended the entry. A joint consensus change is answered only at
+ * C-new.
+ */
 function answerClient(
   server: Server,
   { command, index, term, request }: LogEntry,

@@ -8,7 +8,7 @@ import type { Server } from './server.ts'
 import type { ClientSession } from './sessions.ts'
 import type { Snapshot } from './snapshot.ts'
 
-/** §7: each server takes its own snapshots, once its log has `snapshotAt` applied entries. */
+/** Schedules an immediate snapshot once the log holds at least `snapshotAt` applied entries (§7). */
 export function scheduleCompactionIfNeeded(
   server: Server,
   { settings: { snapshotAt }, now }: RaftContext,
@@ -16,6 +16,7 @@ export function scheduleCompactionIfNeeded(
   if (snapshotAt > 0 && server.lastApplied - server.log.base >= snapshotAt) server.compactDue = now
 }
 
+/** Replaces the applied log entries with a snapshot and persists it (§7). Does nothing if there are none. */
 export function compactLog(server: Server, context: RaftContext): void {
   server.compactDue = NEVER
   const { log, lastApplied } = server
@@ -23,7 +24,7 @@ export function compactLog(server: Server, context: RaftContext): void {
   const first = firstIndex(log)
   server.snapshot = createSnapshot(server)
   compactLogTo(log, lastApplied)
-  // Configurations before the snapshot's are committed, so none of them can be rolled back to.
+  // The snapshot's configuration is committed, so a rollback never needs an older one.
   const { configuration: latest } = server.snapshot
   server.configurations = [latest, ...server.configurations.filter(({ index }) => index > latest.index)]
   context.out.persist(server)
@@ -51,7 +52,7 @@ function configurationUpTo(server: Server, index: LogIndex): IndexedConfiguratio
   return found
 }
 
-/** Depends on the contents alone: texts as they are, numbers as 8 bytes, plus a header. */
+/** The simulated size: a header, one byte per character, and 8 bytes per number. */
 function snapshotBytes(store: KeyValueStore, sessions: ReadonlyMap<LogIndex, ClientSession>): number {
   let bytes = 32
   for (const [key, value] of store) bytes += 2 + key.length + value.length

@@ -1,14 +1,16 @@
 import type { LogIndex, ServerId } from '../base/ids.ts'
 
-/** The servers with a vote (§6). In joint consensus, `next` must agree too, by its own majority. Never changed. */
+/**
+ * An immutable set of voting servers (§6). Joint consensus needs separate majorities of `voters` and `next`.
+ */
 export interface Configuration {
-  /** In the order of their ids; empty if the server does not know the members yet. */
+  /** Sorted by ID. Empty if the server does not know the cluster's members yet. */
   readonly voters: readonly ServerId[]
-  /** C-new during joint consensus; else `null`. */
+  /** The new voters (C-new) during joint consensus, otherwise `null`. */
   readonly next: readonly ServerId[] | null
 }
 
-/** A configuration, and the index of its log entry; 0 for the cluster's first one. */
+/** A configuration with the index of its log entry. The index is 0 for the cluster's initial configuration. */
 export interface IndexedConfiguration {
   readonly index: LogIndex
   readonly configuration: Configuration
@@ -17,12 +19,15 @@ export interface IndexedConfiguration {
 /** The configuration of a new server, which does not know the members yet. */
 export const NO_CONFIGURATION: Configuration = { voters: [], next: null }
 
+/** Creates a non-joint configuration. `voters` must be sorted by ID. */
 export const createConfiguration = (voters: readonly ServerId[]): Configuration => ({ voters, next: null })
 
+/** Compares two configurations by value, including both sets of a joint configuration. */
 export const isSameConfiguration = (a: Configuration, b: Configuration): boolean =>
   isSameServerSet(a.voters, b.voters) &&
   (a.next === null || b.next === null ? a.next === b.next : isSameServerSet(a.next, b.next))
 
+/** Whether two sorted lists contain the same server IDs. */
 export const isSameServerSet = (a: readonly ServerId[], b: readonly ServerId[]): boolean =>
   a.length === b.length && a.every((id, i) => id === b[i])
 
@@ -30,20 +35,23 @@ export const isSameServerSet = (a: readonly ServerId[], b: readonly ServerId[]):
 export const isVoter = ({ voters, next }: Configuration, id: ServerId): boolean =>
   voters.includes(id) || next?.includes(id) === true
 
-/** All servers with a vote, by id. */
+/** Returns all voters sorted by ID, including both sets of a joint configuration. */
 export function listVoters({ voters, next }: Configuration): readonly ServerId[] {
   if (next === null) return voters
   return [...new Set([...voters, ...next])].sort((a, b) => a - b)
 }
 
-/** The size of a majority. */
+/** Returns the smallest number of servers that form a majority of `set`. */
 export const majoritySize = (set: readonly ServerId[]): number => Math.floor(set.length / 2) + 1
 
-/** How many servers of a set must agree: a majority, or `short` fewer, but at least one. */
+/** Returns how many servers of `set` must agree: a majority minus `shortfall`, but at least one. */
 export const quorumSize = (set: readonly ServerId[], shortfall: number): number =>
   Math.max(1, majoritySize(set) - shortfall)
 
-/** §6: whether a majority agrees; in joint consensus, a majority of each set, not of all servers together. */
+/**
+ * Whether `agrees` holds for a majority of the voters or, in joint consensus, for a majority of each set
+ * (§6). `shortfall` lowers each threshold to simulate the `countMinority` bug.
+ */
 export function hasQuorum(
   { voters, next }: Configuration,
   agrees: (id: ServerId) => boolean,
@@ -62,7 +70,10 @@ function hasMajority(
   return count >= quorumSize(set, shortfall)
 }
 
-/** The highest value that a majority has reached; in joint consensus, a majority of each set. */
+/**
+ * Returns the highest value, such as a matchIndex, that a quorum has reached, or 0 if there are no voters.
+ * `reached` gives each server's value. Quorums are counted as in `hasQuorum`.
+ */
 export function highestQuorumValue(
   { voters, next }: Configuration,
   reached: (id: ServerId) => number,

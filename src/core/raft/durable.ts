@@ -3,14 +3,20 @@ import type { RaftContext } from './effects.ts'
 import { countOwnVote } from './election.ts'
 import type { Server } from './server.ts'
 
-/** What a finished write has put on disk: the term with its vote, and the log as it was at `logVersion`. */
+/**
+ * Describes a finished disk write: the persisted term and vote, and the log through `upTo` as of
+ * `logVersion`.
+ */
 export interface CompletedWrite {
   readonly term: Term
   readonly upTo: LogIndex
   readonly logVersion: number
 }
 
-/** D 10.2.1: a candidate's vote and a leader's entries count for the server itself once they are on its disk. */
+/**
+ * Records a finished disk write. A server counts its own vote and entries only once they are durable (D
+ * 10.2.1).
+ */
 export function onWriteDone(
   server: Server,
   { term, upTo, logVersion }: CompletedWrite,
@@ -20,7 +26,7 @@ export function onWriteDone(
     server.durableTerm = term
     countOwnVote(server, context)
   }
-  // Entries that were erased since then may have been on disk.
+  // If the log was truncated after the write began, the written entries may no longer be the current ones.
   if (logVersion !== server.logVersion || upTo <= server.durableIndex) return
   server.durableIndex = logIndex(upTo)
   context.out.fact({ kind: 'WriteDone', server: server.id, rule: 'D 10.2.1', upTo })

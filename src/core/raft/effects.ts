@@ -4,7 +4,7 @@ import type { Message } from './messages.ts'
 import type { Server } from './server.ts'
 import type { RaftSettings } from './settings.ts'
 
-/** How a server acts on the world around it. The core does no I/O of its own. */
+/** The side effects that a server can request. The Raft core performs no I/O itself. */
 export interface RaftEffects {
   /** Hands a message to the network, which may lose, delay, duplicate or reorder it. */
   send(message: Message): void
@@ -13,17 +13,20 @@ export interface RaftEffects {
   fact(fact: RaftFact): void
 }
 
-/** Everything else that a transition may depend on, besides the server and its input. */
+/** The environment of one server transition: clock, settings, randomness and side effects. */
 export interface RaftContext {
-  /** The server's own clock. */
+  /** The current time on the server's local clock. */
   now: Micros
   readonly settings: RaftSettings
   readonly out: RaftEffects
-  /** A random election timeout within the limits of the settings. */
+  /** Draws a random election timeout from the configured range. */
   electionTimeout(): Micros
 }
 
-/** Thrown when a server would have to do something that Raft rules out. The simulation stops there. */
+/**
+ * Thrown when a server reaches a state that correct Raft rules out. The simulator catches it and halts the
+ * run.
+ */
 export class InvariantViolationError extends Error {
   readonly server: Server
   readonly what: InvariantViolation

@@ -9,9 +9,10 @@ export interface EntryId {
   readonly term: Term
 }
 
-/** For how long; `null` in the trace of another program, which does not say. */
+/** Time since the election timer was reset. `null` in imported traces, which do not record it. */
 type Waited = Micros | null
 
+/** Facts that a server reports about elections and term changes (§5.1, §5.2). */
 export type ElectionFact =
   | {
       readonly kind: 'BecameCandidate'
@@ -63,19 +64,22 @@ export type ElectionFact =
   | { readonly kind: 'YieldedToLeader'; readonly leader: ServerId; readonly term: Term }
 
 /**
- * `Forced`: the user made it time out. `PreVotes`: a majority would vote for it (D 9.6). `FewPreVotes`: fewer, with
- * `countMinority`. `Transfer`: its leader told it to (D 3.10).
+ * Why a server became a candidate, other than by a normal timeout (`TimedOut`):
+ * - `Forced`: the user fired its election timer.
+ * - `PreVotes`: it won a pre-vote (D 9.6).
+ * - `FewPreVotes`: it won a pre-vote only because of the `countMinority` bug.
+ * - `Transfer`: the leader sent TimeoutNow (D 3.10).
  */
 export type CandidacyReason = 'TimedOut' | 'Forced' | 'PreVotes' | 'FewPreVotes' | 'Transfer'
 
-/** The votes so far and the votes needed; in joint consensus, also those of C-new (§6). */
+/** A candidate's votes received and needed. `joint` is the count for C-new during joint consensus (§6). */
 export interface VoteTally {
   readonly votes: number
   readonly needed: number
   readonly joint: { readonly votes: number; readonly needed: number } | null
 }
 
-/** D 9.6. `term` is the term of the election that would follow. */
+/** Facts about the PreVote phase (D 9.6). `term` is the term that the election would have. */
 export type PreVoteFact =
   | {
       readonly kind: 'PreVoteStarted'
@@ -100,7 +104,7 @@ export type PreVoteFact =
   | ({ readonly kind: 'PreVoteCounted'; readonly voter: ServerId; readonly term: Term } & VoteTally)
   | { readonly kind: 'PreVoteDenied'; readonly voter: ServerId; readonly term: Term }
 
-/** Why a leader steps down by itself, and why a server starts no election. */
+/** Facts reporting that a leader stepped down on its own, or that a server may not start an election. */
 export type EligibilityFact =
   | {
       readonly kind: 'SteppedDown'
@@ -111,6 +115,7 @@ export type EligibilityFact =
     }
   | { readonly kind: 'NotStanding'; readonly why: 'NoConfiguration' | 'NotAMember' | 'Lends' }
 
+/** Why a server refused a vote or pre-vote. `mine` is the voter's value and `theirs` the candidate's. */
 export type VoteRefusal =
   /** It heard from a leader recently (D 4.2.3, D 9.6); `leader` is `null` if it no longer knows which. */
   | { readonly kind: 'HearsLeader'; readonly leader: ServerId | null }

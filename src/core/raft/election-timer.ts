@@ -4,7 +4,9 @@ import type { RaftContext } from './effects.ts'
 import type { EligibilityFact } from './election-facts.ts'
 import { isVotingMember, type Server } from './server.ts'
 
-/** §5.2: restarts the timer, with a random timeout so that votes seldom split. */
+/**
+ * Restarts the election timer with a random timeout (§5.2), or stops it for a leader or an ineligible server.
+ */
 export function setElectionTimer(server: Server, context: RaftContext): void {
   server.electionSetAt = context.now
   const waits = server.role !== 'leader' && findIneligibilityReason(server) === null
@@ -12,8 +14,8 @@ export function setElectionTimer(server: Server, context: RaftContext): void {
 }
 
 /**
- * Why a server must not start an election; `null` if it may. One that its latest configuration leaves out may still
- * do so until that configuration is committed: the cluster may need it to lead until then (D 4.2.2).
+ * Returns why the server must not start an election, or `null` if it may. A removed server stays eligible
+ * until its removal is committed, because the cluster may need it to lead until then (D 4.2.2).
  */
 export function findIneligibilityReason(
   server: Server,

@@ -14,7 +14,10 @@ import { allowedQuorumShortfall, isQuorumReached } from './quorum.ts'
 import { currentConfiguration, findPeer, NO_VOTES, type Peer, resetPeers, type Server } from './server.ts'
 import { nextTerm } from './terms.ts'
 
-/** §5.2; Figure 2, "Candidates: On conversion to candidate, start election". */
+/**
+ * Makes the server a candidate: increments its term, votes for itself and requests votes from all peers
+ * (§5.2; Figure 2, "On conversion to candidate, start election").
+ */
 export function startElection(server: Server, context: RaftContext, why: CandidacyReason): void {
   const again = server.role === 'candidate'
   const old = previousElectionVotes(server)
@@ -41,14 +44,17 @@ function startCount(server: Server, old: readonly ServerId[], context: RaftConte
   for (const peer of server.peers) if (old.includes(peer.id)) peer.vote = 'granted'
 }
 
-/** The votes of its last election, if the next one follows directly or after a pre-vote. */
+/**
+ * Returns the peers that voted for this server in the election that just timed out, for the `keepOldVotes`
+ * bug.
+ */
 export function previousElectionVotes({ role, peers, oldVotes: kept }: Server): readonly ServerId[] {
   if (role === 'pre-candidate') return kept
   if (role !== 'candidate') return NO_VOTES
   return peers.filter(({ vote }) => vote === 'granted').map(({ id }) => id)
 }
 
-/** Also repeats an unanswered request (§5.1). */
+/** Sends or resends a RequestVote to one peer and starts its retry timer (§5.1). */
 export function sendRequestVote(server: Server, peer: Peer, context: RaftContext): void {
   assert(server.role === 'candidate', 'only a candidate asks for votes')
   peer.retryDue = (context.now + context.settings.rpcTimeout) as Micros
@@ -65,7 +71,10 @@ export function sendRequestVote(server: Server, peer: Peer, context: RaftContext
   })
 }
 
-/** §5.2, §5.4.1; Figure 2, "RequestVote RPC". A higher term has been adopted already, or is disregarded. */
+/**
+ * Grants or refuses a vote and replies (§5.2, §5.4.1; Figure 2, "RequestVote RPC"). The caller must have
+ * adopted a higher term first, unless `shouldDisregardVoteRequest` applies.
+ */
 export function onRequestVote(server: Server, request: RequestVote, context: RaftContext): void {
   const { out } = context
   const { candidateId: candidate, term } = request
@@ -91,13 +100,13 @@ export function onRequestVote(server: Server, request: RequestVote, context: Raf
 }
 
 /**
- * Figure 2, "Followers": granting a vote restarts the timer. Repeating the answer does not: a candidate that cannot
- * hear its votes keeps asking, and would stop every voter from starting an election.
+ * Granting a vote resets the election timer (Figure 2, "Followers"). Repeating the reply must not: a
+ * candidate that receives no replies keeps retrying, which would stop its voters from ever timing out.
  */
 function grantVote(server: Server, candidate: ServerId, context: RaftContext): void {
   server.votedFor = candidate
   context.out.persist(server)
-  // It waits for that candidate now, and gives up its own pre-vote.
+  // Voting for another candidate cancels this server's own pre-vote.
   if (server.role === 'pre-candidate') server.role = 'follower'
   setElectionTimer(server, context)
 }
@@ -117,7 +126,7 @@ function ruleOf(why: VoteRefusal): '§5.1' | '§5.2' | '§5.4.1' | 'D 4.2.3' {
   return why.kind === 'StaleTerm' ? '§5.1' : '§5.2'
 }
 
-/** §5.2: each voter counts once, and only in the election it voted in. */
+/** Counts a vote and becomes leader on a majority (§5.2). Duplicate and stale replies are ignored. */
 export function onRequestVoteReply(server: Server, reply: RequestVoteReply, context: RaftContext): void {
   const { out } = context
   const { id, currentTerm: term } = server
@@ -168,7 +177,7 @@ export function tallyVotes(server: Server, { settings }: RaftContext): VoteTally
   return { votes: count(voters), needed: needed(voters), joint }
 }
 
-/** Figure 2 wants a vote on disk before it is given. That includes a candidate's own. */
+/** Counts a candidate's vote for itself once it has been persisted (Figure 2). This may win the election. */
 export function countOwnVote(server: Server, context: RaftContext): void {
   const { id, role, currentTerm: term, durableTerm } = server
   if (role !== 'candidate' || durableTerm !== term) return

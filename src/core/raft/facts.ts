@@ -6,7 +6,7 @@ import type { CommitFact, PerformanceFact, ReplicationFact } from './replication
 import type { BreakableRule } from './settings.ts'
 import type { SnapshotFact } from './snapshot-facts.ts'
 
-/** § is a section of the paper, D one of the dissertation. */
+/** A citation: `§` and `Fig.` refer to the Raft paper, and `D` to a section of Ongaro's thesis. */
 export type PaperSection =
   | '§5.1'
   | '§5.2'
@@ -32,8 +32,8 @@ export type PaperSection =
   | 'Fig. 3'
 
 /**
- * What a server did and why. Every decision of the protocol reports one or more facts, and every caption is made of
- * them.
+ * A structured record of one decision by a server, with the section that justifies it. Captions and the event
+ * log are generated from these facts.
  */
 export type RaftFact = { readonly server: ServerId; readonly rule: PaperSection } & (
   | ElectionFact
@@ -51,12 +51,16 @@ export type RaftFact = { readonly server: ServerId; readonly rule: PaperSection 
   | InvariantViolationFact
 )
 
-/** A broken rule made a difference. The facts after this one say which. */
+/**
+ * Reports that a deliberately broken rule changed the server's behavior. The following facts describe the
+ * effect.
+ */
 export type RuleBrokenFact = { readonly kind: 'RuleBroken'; readonly broken: BreakableRule }
 
-/** Raft rules this state out. The run stops at the event that caused it. */
+/** Reports a state that correct Raft rules out. The run halts at the event that caused it. */
 export type InvariantViolationFact = { readonly kind: 'Impossible'; readonly what: InvariantViolation }
 
+/** A violation of Raft's invariants (Figure 3) that a single server can detect locally. */
 export type InvariantViolation =
   | { readonly kind: 'TwoLeaders'; readonly term: Term; readonly other: ServerId }
   | { readonly kind: 'LeaderOverwrites'; readonly term: Term; readonly index: LogIndex }
@@ -73,5 +77,5 @@ export type InvariantViolation =
       readonly commitIndex: LogIndex
       readonly leader: ServerId
     }
-  /** With broken rules, an assumption of the code turned out wrong. */
+  /** An internal assertion failed in a run with deliberately broken rules. */
   | { readonly kind: 'Contradiction'; readonly assumed: string }

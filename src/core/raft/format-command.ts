@@ -3,7 +3,7 @@ import { formatNodeName } from '../base/ids.ts'
 import type { ClientCommand, CommandResult, EntryPayload } from './commands.ts'
 import type { Configuration } from './configuration.ts'
 
-/** What an entry carries, as a log cell shows it: `x←3`, `x?`, `x✕`, `x:3→5`, `no-op`. */
+/** Formats an entry's payload compactly for a log cell: `x←3`, `x?`, `x✕`, `x:3→5`, `no-op`. */
 export function formatEntryPayload(payload: EntryPayload): string {
   switch (payload.kind) {
     case 'Put':
@@ -27,11 +27,11 @@ export function formatEntryPayload(payload: EntryPayload): string {
   }
 }
 
-/** `123`, or `123+1234` while both decide. */
+/** Formats voters as `123`, or as `123+1234` during joint consensus. */
 const formatVoterIds = ({ voters, next }: Configuration): string =>
   next === null ? voters.join('') : `${voters.join('')}+${next.join('')}`
 
-/** A request as people type it, and as sentences name it: `put x 3`. */
+/** Formats a command the way a user types it, such as `put x 3`. */
 export function formatClientCommand(command: ClientCommand): string {
   switch (command.kind) {
     case 'Put':
@@ -56,7 +56,7 @@ export function formatClientCommand(command: ClientCommand): string {
   }
 }
 
-/** The answer to a request: `done`, `x is 3`, `there is no x`. */
+/** Formats a command's result as a lowercase phrase: `done`, `x is 3`, `there is no x`. */
 export function formatCommandResult(command: ClientCommand, result: CommandResult): string {
   const key = 'key' in command ? command.key : ''
   switch (result.kind) {
@@ -79,6 +79,7 @@ export function formatCommandResult(command: ClientCommand, result: CommandResul
 
 type MembershipRefusalReason = (CommandResult & { kind: 'ChangeRefused' })['why']
 
+/** Returns a lowercase clause that explains why a membership change was refused. */
 export function describeMembershipRefusal(why: MembershipRefusalReason): string {
   switch (why) {
     case 'NotOneAtATime':

@@ -15,7 +15,8 @@ import { acknowledgeLeader } from './terms.ts'
 type SnapshotSendReason = (SnapshotFact & { kind: 'SnapshotSent' })['why']
 
 /**
- * §7; Figure 13, from the sender's side: a follower that lacks entries the leader has compacted gets its snapshot.
+ * Sends the next snapshot chunk to a follower that needs compacted entries, starting the transfer if
+ * necessary (§7; Figure 13).
  */
 export function sendSnapshot(
   server: Server,
@@ -60,7 +61,10 @@ export function sendSnapshot(
   })
 }
 
-/** Figure 13, from the receiver's side, in the figure's order. A higher term has been adopted already. */
+/**
+ * Handles a snapshot chunk, following the steps of Figure 13. The caller must have adopted a higher term
+ * first.
+ */
 export function onInstallSnapshot(server: Server, request: InstallSnapshot, context: RaftContext): void {
   const { out } = context
   const { leaderId: leader, lastIncludedIndex, offset, bytes, snapshot } = request
@@ -71,7 +75,7 @@ export function onInstallSnapshot(server: Server, request: InstallSnapshot, cont
     return reply(server, request, 0, false, context)
   }
   acknowledgeLeader(server, request, context)
-  // This server has already committed everything in it: a late snapshot must not take it back.
+  // Everything in the snapshot is already committed here. Installing it would roll the server back.
   if (lastIncludedIndex <= commitIndex && !breaksRule(server, 'acceptStaleSnapshot', context)) {
     out.fact({ kind: 'SnapshotIgnored', server: id, rule: '§7', leader, lastIncludedIndex, commitIndex })
     return reply(server, request, snapshot.bytes, true, context)
@@ -101,7 +105,10 @@ export function onInstallSnapshot(server: Server, request: InstallSnapshot, cont
   reply(server, request, has, true, context)
 }
 
-/** How much of this snapshot has arrived. Another leader starts from the first byte (Figure 13, 2). */
+/**
+ * Returns how many bytes of this snapshot have arrived. A different leader starts again at 0 (Figure 13, step
+ * 2).
+ */
 function bytesReceived({ incoming }: Server, request: InstallSnapshot): number {
   if (incoming === null || incoming.leader !== request.leaderId) return 0
   const { snapshot, received } = incoming
@@ -124,7 +131,8 @@ function hasLastIncluded(
 }
 
 /**
- * Figure 13, 5 to 8: if the log has the snapshot's last entry, it keeps those that follow. Otherwise it loses all.
+ * Figure 13, steps 5 to 8: keeps the entries after the snapshot if the log matches it, and otherwise discards
+ * the log.
  */
 function install(
   server: Server,
@@ -174,7 +182,10 @@ function reply(
   out.send({ kind, from, to, leader, term, lastIncludedIndex, received, done, rpcId, requestTerm })
 }
 
-/** §7: an answered chunk is followed by the next one, and the last chunk by entries. */
+/**
+ * Handles the reply to a snapshot chunk: sends the next chunk, or resumes log replication after the last one
+ * (§7).
+ */
 export function onInstallSnapshotReply(
   server: Server,
   answer: InstallSnapshotReply,
@@ -183,7 +194,7 @@ export function onInstallSnapshotReply(
   const { id } = server
   const { from: follower, lastIncludedIndex, rpcId, requestTerm, term, done, received } = answer
   const peer = findPeer(server, follower)
-  // With `ignoreTermsInReplies`, a reply of a later term still counts as an answer, but for nothing else.
+  // With `ignoreTermsInReplies`, a reply from a later term counts as contact, but its content is ignored.
   const isCurrent = server.role === 'leader' && requestTerm === server.currentTerm && term >= requestTerm
   if (isCurrent && peer !== undefined) recordRpcReply(peer, rpcId, context)
   const sending = isCurrent && term === requestTerm ? (peer?.sending ?? null) : null

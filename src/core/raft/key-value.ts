@@ -1,10 +1,10 @@
 import { unreachable } from '../base/assert.ts'
 import type { CommandResult, KeyValueCommand } from './commands.ts'
 
-/** Every server's state machine (§2): the same commands in the same order give the same contents. */
+/** The contents of the replicated key-value store that serves as Raft's state machine (§2). */
 export type KeyValueStore = Map<string, string>
 
-/** Applies one committed command and returns its answer, which depends on nothing else. */
+/** Applies a command to `store` in place and returns its result. It is deterministic. */
 export function applyCommand(store: KeyValueStore, command: KeyValueCommand): CommandResult {
   switch (command.kind) {
     case 'Put':

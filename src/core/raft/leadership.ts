@@ -7,7 +7,10 @@ import type { RaftContext } from './effects.ts'
 import { appendToLog, type LogEntry, lastIndex } from './log.ts'
 import { currentConfiguration, isVotingMember, queueSend, resetPeers, type Server } from './server.ts'
 
-/** §5.2; Figure 2, "Volatile state on leaders", and "Leaders: Upon election: send initial … heartbeat". */
+/**
+ * Makes a candidate the leader, resets its per-follower state and queues the initial heartbeats (§5.2; Figure
+ * 2, "Leaders: Upon election").
+ */
 export function becomeLeader(server: Server, context: RaftContext): void {
   assert(server.role === 'candidate', 'only a candidate becomes leader')
   const voters: ServerId[] = isVotingMember(server) ? [server.id] : []
@@ -34,7 +37,10 @@ function appendNoOp(server: Server, context: RaftContext): void {
   context.out.fact({ kind: 'NoOpAppended', server: server.id, rule: '§8', index, term })
 }
 
-/** §5.3: a leader adds an entry of its own term to its log. The caller has it sent to the followers. */
+/**
+ * Appends an entry in the leader's current term, persists it and returns it (§5.3). The caller queues
+ * replication.
+ */
 export function appendOwnEntry(
   server: Server,
   command: EntryPayload,

@@ -2,24 +2,24 @@ import { AssertionFailedError, assert } from '../base/assert.ts'
 import { type LogIndex, logIndex, type Term, term } from '../base/ids.ts'
 import { type EntryPayload, isSamePayload, type RequestId } from './commands.ts'
 
-/** One entry of a log (§5.3). Never changed once made, so servers, messages and keyframes share it. */
+/** An immutable log entry (§5.3), shared between servers, messages and keyframes. */
 export interface LogEntry {
   readonly index: LogIndex
   /** The term in which a leader received it. */
   readonly term: Term
   readonly command: EntryPayload
-  /** The client request that brought it; `null` if there was none. */
+  /** The client request that created the entry, or `null` if there was none. */
   readonly request: RequestId | null
 }
 
 /**
- * A log, as a slice of an array that the server, its disk and the keyframes share. Appending extends the array if the
- * slice reaches its end. Erasing only shortens the slice, and appending after that copies first. So the entries of
- * the others never change. If a snapshot replaces the first `base` entries (§7), `buffer[0]` is entry `base + 1`.
+ * A Raft log, stored as a copy-on-write view of an array that the server, its disk and the keyframes share.
+ * Truncating only shortens the view, and appending a different entry afterward copies the array. `buffer[0]`
+ * is entry `base + 1`, the first one after the snapshot (§7).
  */
 export interface Log {
   buffer: LogEntry[]
-  /** The index of the last entry, counted from the first one, compacted or not. */
+  /** The index of the last entry, which equals the number of entries including compacted ones. */
   length: number
   /** The snapshot's lastIncludedIndex; 0 without a snapshot. */
   base: LogIndex
@@ -27,36 +27,49 @@ export interface Log {
   baseTerm: Term
 }
 
+/** Creates a log with no entries and no snapshot. */
 export const emptyLog = (): Log => ({ buffer: [], length: 0, base: logIndex(0), baseTerm: term(0) })
 
-/** An independent log with the same entries. It shares the array, so a long log costs no more than a short one. */
+/** Returns an independent copy of the log in constant time. The entry array is shared copy-on-write. */
 export const copyLog = ({ buffer, length, base, baseTerm }: Log): Log => ({ buffer, length, base, baseTerm })
 
+/** Returns the index of the last log entry, even if it is compacted, or 0 for an empty log. */
 export const lastIndex = (log: Log): LogIndex => logIndex(log.length)
 
 /** The term of the last entry; 0 for an empty log. */
 export const lastTerm = (log: Log): Term => termAt(log, lastIndex(log))
 
-/** The index of the first entry that no snapshot replaces. */
+/** Returns the index of the first entry after the snapshot, or 1 without a snapshot. */
 export const firstIndex = (log: Log): LogIndex => logIndex(log.base + 1)
 
-/** The term of the entry at `index`, which may be the last one in the snapshot (§7); 0 for index 0. */
+/**
+ * Returns the term of the entry at `index`, which may be the snapshot's last entry (§7). Index 0 has term 0.
+ * @throws AssertionFailedError if `index` is before `log.base` or past the end.
+ */
 export function termAt(log: Log, index: LogIndex): Term {
   return index === log.base ? log.baseTerm : entryAt(log, index).term
 }
 
+/**
+ * Returns the log entry at the 1-based `index`.
+ * @throws AssertionFailedError if the entry is compacted or does not exist.
+ */
 export function entryAt(log: Log, index: LogIndex): LogEntry {
   if (index > log.base && index <= log.length) return log.buffer[index - 1 - log.base] as LogEntry
   throw new AssertionFailedError(`the log has an entry ${index}`)
 }
 
-/** The entries `from` to `to`, both included, as far as the log has them. */
+/** Returns the entries with indexes `from` through `to` inclusive, omitting compacted and missing ones. */
 export function entriesBetween(log: Log, from: LogIndex, to: LogIndex): readonly LogEntry[] {
   const first = Math.max(from - 1 - log.base, 0)
   return from > to ? NO_ENTRIES : log.buffer.slice(first, Math.max(0, Math.min(to, log.length) - log.base))
 }
 const NO_ENTRIES: readonly LogEntry[] = []
 
+/**
+ * Appends an entry without affecting copies of the log.
+ * @throws AssertionFailedError if `entry.index` is not the next index.
+ */
 export function appendToLog(log: Log, entry: LogEntry): void {
   assert(entry.index === log.length + 1, 'entries are appended in order')
   const at = log.length - log.base
@@ -71,7 +84,7 @@ export function appendToLog(log: Log, entry: LogEntry): void {
   log.length++
 }
 
-/** Replayed histories append equal entries, which can share one object. */
+/** Replaying a run appends equal entries again. Detecting that avoids copying the shared array. */
 function isSameEntry(a: LogEntry, b: LogEntry): boolean {
   if (a === b) return true
   if (a.term !== b.term || !isSameRequest(a.request, b.request)) return false
@@ -99,7 +112,7 @@ export function compactLogTo(log: Log, index: LogIndex): void {
   log.base = index
 }
 
-/** An empty log after a snapshot (§7). */
+/** Creates a log with no entries that continues from a snapshot's last index and term (§7). */
 export const emptyLogAfterSnapshot = (base: LogIndex, baseTerm: Term): Log => ({
   buffer: [],
   length: base,
@@ -107,7 +120,7 @@ export const emptyLogAfterSnapshot = (base: LogIndex, baseTerm: Term): Log => ({
   baseTerm,
 })
 
-/** The first of the consecutive entries that have the same term as the entry at `index`. */
+/** Returns the index of the first uncompacted entry with the same term as the entry at `index`. */
 export function firstIndexOfTerm(log: Log, index: LogIndex): LogIndex {
   const wanted = termAt(log, index)
   let first: number = index
@@ -115,7 +128,7 @@ export function firstIndexOfTerm(log: Log, index: LogIndex): LogIndex {
   return logIndex(first)
 }
 
-/** The last entry of a term at or before `from`; `null` if there is none. Terms never fall along a log. */
+/** Returns the index of the last entry of term `wanted` at or before `from`, or `null` if there is none. */
 export function lastIndexOfTerm(log: Log, wanted: Term, from: LogIndex): LogIndex | null {
   for (let i: number = Math.min(from, log.length); i >= Math.max(1, log.base); i--) {
     const found = termAt(log, logIndex(i))

@@ -1,7 +1,7 @@
 import type { LogIndex, Micros, ServerId } from '../base/ids.ts'
 import type { Configuration } from './configuration.ts'
 
-/** §6, D ch. 4. */
+/** Facts about configuration changes and new servers catching up (§6, Thesis chapter 4). */
 export type MembershipFact =
   | {
       readonly kind: 'ConfigurationAppended'
@@ -37,7 +37,7 @@ export type MembershipFact =
     }
   | { readonly kind: 'CatchUpGivenUp'; readonly learners: readonly ServerId[]; readonly rounds: number }
 
-/** D 3.10. */
+/** Facts about leadership transfer (D 3.10). */
 export type TransferFact =
   | { readonly kind: 'TransferStarted'; readonly to: ServerId; readonly behind: boolean }
   | {

@@ -7,7 +7,7 @@ import { appendOwnEntry } from './leadership.ts'
 import { currentConfiguration, queueSend, type Server, syncPeersWithConfiguration } from './server.ts'
 import { becomeFollower } from './terms.ts'
 
-/** §6: a leader uses a configuration as soon as it is in its log, even to commit that entry. */
+/** Appends a configuration entry on the leader. It takes effect immediately, before it is committed (§6). */
 export function appendConfiguration(
   server: Server,
   members: Configuration,
@@ -27,7 +27,7 @@ export function appendConfiguration(
   queueSend(server.peers, 'NewCommand')
 }
 
-/** §6: so does a follower. */
+/** Switches a follower to the configuration that it has just stored at `index`, committed or not (§6). */
 export function adoptConfiguration(
   server: Server,
   index: LogIndex,
@@ -51,7 +51,7 @@ function activateConfiguration(
   syncPeersWithConfiguration(server, now, logIndex(index - 1))
 }
 
-/** §6: when the entries from `from` on are erased, the configuration before them applies again. */
+/** Restores the previous configuration after the log was truncated at index `from` (§6). */
 export function rollBackConfigurations(server: Server, from: LogIndex, context: RaftContext): void {
   const latest = server.configurations[server.configurations.length - 1]
   if (latest === undefined || latest.index < from) return
@@ -85,7 +85,7 @@ export function finishConfigurationChange(server: Server, context: RaftContext):
   }
 }
 
-/** The client request that brought an entry, if the log still has it. */
+/** Returns the client request that created an entry, or `null` if there was none or the entry is compacted. */
 function requestOf({ log }: Server, index: LogIndex): RequestId | null {
   return index > log.base ? (log.buffer[index - 1 - log.base]?.request ?? null) : null
 }

@@ -3,7 +3,7 @@ import type { ClientCommand, CommandResult } from './commands.ts'
 import type { LogEntry } from './log.ts'
 import type { Snapshot } from './snapshot.ts'
 
-/** What every message carries. */
+/** Fields common to all messages. */
 interface Envelope {
   readonly from: NodeId
   readonly to: NodeId
@@ -11,23 +11,26 @@ interface Envelope {
   readonly leader: ServerId | null
 }
 
-/** What every message between servers carries (Figure 2). */
+/** Fields common to all messages between servers (Figure 2). */
 interface PeerEnvelope extends Envelope {
   readonly from: ServerId
   readonly to: ServerId
   readonly term: Term
 }
 
-/** Figure 2, "RequestVote RPC". */
+/** A candidate's request for a vote (Figure 2, "RequestVote RPC"). */
 export interface RequestVote extends PeerEnvelope {
   readonly kind: 'RequestVote'
   readonly candidateId: ServerId
   readonly lastLogIndex: LogIndex
   readonly lastLogTerm: Term
-  /** The leader itself asked for this election, so voters need not protect it (D 4.2.3). */
+  /**
+   * Set during a leadership transfer, so that servers vote even though they have an active leader (D 4.2.3).
+   */
   readonly transfer: boolean
 }
 
+/** The response to RequestVote. `term` is the voter's current term. */
 export interface RequestVoteReply extends PeerEnvelope {
   readonly kind: 'RequestVoteReply'
   readonly voteGranted: boolean
@@ -43,13 +46,16 @@ export interface PreVote extends PeerEnvelope {
   readonly lastLogTerm: Term
 }
 
+/** The response to PreVote. `term` is the voter's current term, and `requestTerm` the proposed one. */
 export interface PreVoteReply extends PeerEnvelope {
   readonly kind: 'PreVoteReply'
   readonly voteGranted: boolean
   readonly requestTerm: Term
 }
 
-/** Figure 2, "AppendEntries RPC". Without entries it is a heartbeat. */
+/**
+ * A leader's request to replicate log entries, or a heartbeat if it has none (Figure 2, "AppendEntries RPC").
+ */
 export interface AppendEntries extends PeerEnvelope {
   readonly kind: 'AppendEntries'
   readonly leaderId: ServerId
@@ -61,6 +67,9 @@ export interface AppendEntries extends PeerEnvelope {
   readonly rpcId: number
 }
 
+/**
+ * The response to AppendEntries. It echoes parts of the request so that the leader can detect stale replies.
+ */
 export interface AppendEntriesReply extends PeerEnvelope {
   readonly kind: 'AppendEntriesReply'
   readonly success: boolean
@@ -75,7 +84,10 @@ export interface AppendEntriesReply extends PeerEnvelope {
   readonly conflict: LogConflictHint | null
 }
 
-/** §5.3, last paragraphs: lets the leader skip a whole term at a time. */
+/**
+ * Tells the leader where a consistency check failed, so that it can back up a whole term at a time (end of
+ * §5.3).
+ */
 export interface LogConflictHint {
   /** The term of the conflicting entry; `null` if the log is too short to have one. */
   readonly conflictTerm: Term | null
@@ -83,7 +95,7 @@ export interface LogConflictHint {
   readonly conflictIndex: LogIndex
 }
 
-/** Figure 13, "InstallSnapshot RPC". */
+/** One chunk of a leader's snapshot, sent to a lagging follower (Figure 13, "InstallSnapshot RPC"). */
 export interface InstallSnapshot extends PeerEnvelope {
   readonly kind: 'InstallSnapshot'
   readonly leaderId: ServerId
@@ -91,20 +103,21 @@ export interface InstallSnapshot extends PeerEnvelope {
   readonly lastIncludedTerm: Term
   /** Where this chunk starts in the snapshot, in bytes. */
   readonly offset: number
-  /** The size of this chunk. */
+  /** The size of this chunk in bytes. */
   readonly bytes: number
   readonly done: boolean
-  /** In place of the bytes. The receiver uses it only once it has all chunks. */
+  /** Stands in for the chunk's data. The receiver uses it only after all chunks have arrived. */
   readonly snapshot: Snapshot
   readonly rpcId: number
 }
 
+/** The response to InstallSnapshot, which reports the progress of the transfer. */
 export interface InstallSnapshotReply extends PeerEnvelope {
   readonly kind: 'InstallSnapshotReply'
   readonly lastIncludedIndex: LogIndex
-  /** How many bytes of the snapshot the server has, counted from the first. */
+  /** The number of contiguous bytes received from the start of the snapshot. */
   readonly received: number
-  /** It has the whole snapshot, or has committed everything in it. */
+  /** Whether the follower has the whole snapshot or has already committed everything in it. */
   readonly done: boolean
   readonly rpcId: number
   readonly requestTerm: Term
@@ -126,17 +139,21 @@ export interface ClientRequest extends Envelope {
   readonly command: ClientCommand
 }
 
-/** The answer: a result, or the leader that the client should ask. */
+/**
+ * A server's response to a client. If `result` is `null`, the client should retry, with `leader` if that is
+ * set.
+ */
 export interface ClientReply extends Envelope {
   readonly kind: 'ClientReply'
   readonly from: ServerId
   readonly to: ClientId
   readonly serial: number
   readonly result: CommandResult | null
-  /** The result includes all entries up to here; 0 without a result. */
+  /** The last log index reflected in the result, or 0 if there is no result. */
   readonly upTo: LogIndex
 }
 
+/** Any message between two servers. */
 export type PeerMessage =
   | RequestVote
   | RequestVoteReply
@@ -147,7 +164,9 @@ export type PeerMessage =
   | InstallSnapshot
   | InstallSnapshotReply
   | TimeoutNow
-/** Everything a server can receive. */
+/** Any message that a server can receive. */
 export type ServerMessage = PeerMessage | ClientRequest
+/** Any message on the simulated network, including client requests and replies. */
 export type Message = ServerMessage | ClientReply
+/** The name of a message type, such as `'AppendEntries'`. */
 export type MessageKind = Message['kind']

@@ -10,7 +10,7 @@ import { NO_IN_FLIGHT_RPCS, type Peer, type Server } from './server.ts'
  * answers.
  */
 
-/** The most unanswered messages to remember of a follower. */
+/** Maximum number of unanswered RPCs tracked per follower. */
 const MAX_TRACKED_RPCS = 64
 
 type ModeChangeReason = (PerformanceFact & { kind: 'ModeChanged' })['why']
@@ -23,7 +23,10 @@ export function hasPipelineCapacity(peer: Peer, { settings: { pipeline } }: Raft
   return withEntries < (peer.mode === 'replicate' ? pipeline : 1)
 }
 
-/** Notes a message to a follower, if pipelining or leases need it. */
+/**
+ * Adds the latest RPC to `peer.inFlight` if pipelining or leases need it. `last` is its last entry's index,
+ * or 0.
+ */
 export function trackSentRpc(
   server: Server,
   peer: Peer,
@@ -35,18 +38,21 @@ export function trackSentRpc(
   peer.inFlight = [...peer.inFlight.slice(1 - MAX_TRACKED_RPCS), sent]
 }
 
-/** Any answer to an RPC of this term shows that the follower still accepted this leader. */
+/**
+ * Records a follower's reply in the current term. Even a refusal confirms leadership for reads and
+ * CheckQuorum.
+ */
 export function recordRpcReply(peer: Peer, rpcId: number, { now }: RaftContext): void {
   peer.heardAt = now
   if (rpcId <= peer.ackedRpc) return
   peer.ackedRpc = rpcId
   for (const sent of peer.inFlight) if (sent.rpcId === rpcId) peer.ackedSentAt = sent.sentAt
-  // Older heartbeats need no answer any longer. Entries do, until they are known to match.
+  // Stop tracking older heartbeats. RPCs with entries stay until those entries are known to match.
   if (peer.inFlight.length > 0)
     peer.inFlight = peer.inFlight.filter((sent) => sent.last > 0 || sent.rpcId > rpcId)
 }
 
-/** The logs are known to agree up to `vouched`, so messages with those entries need no answer. */
+/** Releases the in-flight RPCs acknowledged through index `vouched`, and ends probing once the logs match. */
 export function advancePipeline(server: Server, peer: Peer, vouched: LogIndex, context: RaftContext): void {
   const waiting = peer.inFlight.length
   if (waiting > 0) peer.inFlight = peer.inFlight.filter(({ last }) => last === 0 || last > vouched)
@@ -59,11 +65,11 @@ export function advancePipeline(server: Server, peer: Peer, vouched: LogIndex, c
   if (peer.mode === 'probe' && isMatchKnown) changeMode(server, peer, 'replicate', 'Matched', context)
 }
 
-/** Whether the leader still waits for answers about entries after `vouched`, or about a snapshot. */
+/** Whether a snapshot or any entry after index `vouched` is still in flight to this follower. */
 export const hasUnacknowledgedData = ({ mode, inFlight }: Peer, vouched: LogIndex): boolean =>
   mode === 'snapshot' || inFlight.some(({ last }) => last > vouched)
 
-/** The entries sent ahead may be lost or refused, so the leader starts again after the last match. */
+/** Returns to probing from the last known match, because pipelined entries may have been lost or refused. */
 export function resetPipeline(server: Server, peer: Peer, why: ModeChangeReason, context: RaftContext): void {
   if (peer.mode === 'replicate') {
     peer.nextIndex = logIndex(peer.matchIndex + 1)
@@ -72,7 +78,7 @@ export function resetPipeline(server: Server, peer: Peer, why: ModeChangeReason,
   clearInFlightRpcs(peer)
 }
 
-/** Pipelining was turned off. */
+/** Returns a follower to probe mode after pipelining has been disabled. */
 export function stopPipelining(server: Server, peer: Peer, context: RaftContext): void {
   if (peer.mode === 'replicate') resetPipeline(server, peer, 'TurnedOff', context)
 }

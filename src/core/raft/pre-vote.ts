@@ -28,7 +28,7 @@ export function startPreVote(server: Server, context: RaftContext, forced: boole
   startElectionOnMajority(server, context)
 }
 
-/** Also repeats an unanswered question. */
+/** Sends or resends a PreVote to one peer and starts its retry timer. */
 export function sendPreVote(server: Server, peer: Peer, context: RaftContext): void {
   assert(server.role === 'pre-candidate', 'only a pre-candidate asks')
   peer.retryDue = (context.now + context.settings.rpcTimeout) as Micros
@@ -44,7 +44,9 @@ export function sendPreVote(server: Server, peer: Peer, context: RaftContext): v
   })
 }
 
-/** D 9.6: the answer promises nothing, so this server's term, vote and timer stay as they are. */
+/**
+ * Replies to a PreVote. The reply is not binding, so the term, vote and election timer are unchanged (D 9.6).
+ */
 export function onPreVote(server: Server, request: PreVote, context: RaftContext): void {
   const { candidateId: candidate, term } = request
   const ballot = decidePreVote(server, request, context)

@@ -5,7 +5,10 @@ import type { RaftContext } from './effects.ts'
 import { currentConfiguration, type Server } from './server.ts'
 import type { RaftSettings } from './settings.ts'
 
-/** §5.2: whether enough voters agree for this server to act: a majority, unless `countMinority` breaks that rule. */
+/**
+ * Whether `agrees` holds for a quorum of the server's current configuration (§5.2). The `countMinority` bug
+ * accepts one server fewer and emits a RuleBroken fact.
+ */
 export function isQuorumReached(
   server: Server,
   agrees: (id: ServerId) => boolean,
@@ -16,5 +19,8 @@ export function isQuorumReached(
   return hasQuorum(members, agrees, 1) && breaksRule(server, 'countMinority', context)
 }
 
-/** How many servers fewer than a majority are enough: none, unless the rule is broken. */
+/**
+ * Returns how many servers a quorum may fall short of a majority: 1 with the `countMinority` bug, otherwise
+ * 0.
+ */
 export const allowedQuorumShortfall = ({ countMinority }: RaftSettings): number => (countMinority ? 1 : 0)

@@ -10,7 +10,10 @@ import type { NonstandardQuorum } from './replication-facts.ts'
 import { currentConfiguration, findPeer, type PendingRead, queueSend, type Server } from './server.ts'
 import type { RaftSettings } from './settings.ts'
 
-/** §8, D 6.4: a get that does not go through the log. */
+/**
+ * Handles a Get on the leader without a log entry, using ReadIndex, a lease or an unsafe local read (§8, D
+ * 6.4).
+ */
 export function onReadRequest(
   server: Server,
   { from: client, serial }: ClientRequest,
@@ -49,7 +52,7 @@ function startRead(server: Server, read: PendingRead, { out, settings }: RaftCon
   return { ...read, index, after }
 }
 
-/** Which servers have to confirm the leader, if it is not a majority of one set. */
+/** Returns the `askedOf` field of a ReadStarted fact, or `{}` for a simple majority. */
 function askedOf(server: Server, { countMinority }: RaftSettings): { readonly askedOf?: NonstandardQuorum } {
   const { voters, next } = currentConfiguration(server)
   if (countMinority && voters.length > 1) return { askedOf: 'Minority' }
@@ -57,8 +60,8 @@ function askedOf(server: Server, { countMinority }: RaftSettings): { readonly as
 }
 
 /**
- * D 6.4. Step 1: held reads start once the leader has committed an entry of its own term. Steps 4 and 5: it answers a
- * read once a majority has confirmed, after the read came, that this server still leads.
+ * Starts held reads once the leader has committed an entry in its term, and answers each read for which a
+ * majority has since confirmed its leadership (D 6.4, steps 1, 4 and 5).
  */
 export function answerPendingReads(server: Server, context: RaftContext): void {
   if (server.reads.length === 0) return
@@ -91,9 +94,8 @@ function answerRead(
 }
 
 /**
- * D 6.4.1: for how long no other server can become leader; 0 if the lease has ended. A lease starts when the leader
- * sends heartbeats that a majority then answers. It lasts for the shortest election timeout: those followers grant no
- * vote before.
+ * Returns the remaining lease time, or 0 if it has expired (D 6.4.1). A lease starts when the leader sends
+ * heartbeats that a majority acknowledges, and lasts for the minimum election timeout.
  */
 const leaseLeft = (server: Server, { now, settings }: RaftContext): Micros =>
   Math.max(0, leaseExpiryTime(server, settings, now) - now) as Micros
@@ -102,7 +104,10 @@ const leaseLeft = (server: Server, { now, settings }: RaftContext): Micros =>
 const hasMajorityLease = (server: Server, { now, settings }: RaftContext): boolean =>
   leaseExpiryTime(server, { ...settings, countMinority: false }, now) > now
 
-/** When the lease ends unless more answers come, by the server's own clock; at most `now` if it has ended. */
+/**
+ * Returns when the leader's read lease expires on its local clock, or a time up to `now` if it has none (D
+ * 6.4.1).
+ */
 export function leaseExpiryTime(server: Server, settings: RaftSettings, now: Micros): Micros {
   if (server.leaseOver) return now
   const { id } = server
@@ -111,7 +116,9 @@ export function leaseExpiryTime(server: Server, settings: RaftSettings, now: Mic
   return since > 0 ? ((since + settings.electionTimeoutMin) as Micros) : now
 }
 
-/** D 6.4.1: earlier answers promised no lease, or a shorter one. Only answers to new RPCs extend it. */
+/**
+ * Discards the read lease after a settings change. Only replies to new RPCs can establish another (D 6.4.1).
+ */
 export function invalidateLease(server: Server, { now }: RaftContext): void {
   if (server.role !== 'leader') server.heardAt = now
   for (const peer of server.peers) {

@@ -2,7 +2,7 @@ import { type ClientId, logIndex } from '../base/ids.ts'
 import type { RaftContext } from './effects.ts'
 import { type Server, syncPeersWithConfiguration } from './server.ts'
 
-/** §8: an answer without a result. The client asks again, and starts with `leader` if there is one. */
+/** Sends a reply without a result, which tells the client to retry, with `leader` if it is known (§8). */
 export function rejectClientRequest(
   { id }: Server,
   { client: to, serial }: { readonly client: ClientId; readonly serial: number },
@@ -12,7 +12,7 @@ export function rejectClientRequest(
   out.send({ kind: 'ClientReply', from: id, to, leader, serial, result: null, upTo: logIndex(0) })
 }
 
-/** A deposed leader cannot finish these requests: the clients ask another server. */
+/** Rejects the pending reads and membership change of a deposed leader, so that the clients retry elsewhere. */
 export function rejectPendingRequests(server: Server, context: RaftContext): void {
   const { id, reads, change } = server
   if (reads.length > 0) {

@@ -1,5 +1,6 @@
 import type { LogIndex, Micros, ServerId, Term } from '../base/ids.ts'
 
+/** Facts that leaders and followers report about heartbeats and log replication (§5.3). */
 export type ReplicationFact =
   | {
       readonly kind: 'HeartbeatsSent'
@@ -14,7 +15,7 @@ export type ReplicationFact =
       readonly why: 'NewCommand' | 'StillBehind' | 'AfterRefusal' | 'Unanswered' | 'AfterSnapshot'
     }
   | { readonly kind: 'NoOpAppended'; readonly index: LogIndex; readonly term: Term }
-  /** Seen in the trace of another program, which does not say for which client. `text` may be empty, too. */
+  /** An entry appended in an imported trace, where the client is unknown. `text` may be empty. */
   | { readonly kind: 'EntryAdded'; readonly index: LogIndex; readonly term: Term; readonly text: string }
   | { readonly kind: 'AppendRefused'; readonly leader: ServerId; readonly why: AppendRefusal }
   | { readonly kind: 'HeartbeatAccepted'; readonly leader: ServerId; readonly upTo: LogIndex }
@@ -69,7 +70,7 @@ export type ReplicationFact =
         | 'SnapshotUnderWay'
     }
 
-/** D 10.2. */
+/** Facts about batching, pipelining and parallel disk writes (D 10.2). */
 export type PerformanceFact =
   /** The leader collects commands, to send them together (D 10.2.2). */
   | { readonly kind: 'BatchStarted'; readonly due: Micros }
@@ -82,17 +83,22 @@ export type PerformanceFact =
       readonly mode: 'probe' | 'replicate'
       readonly why: 'Matched' | 'Refused' | 'Unanswered' | 'TurnedOff'
     }
-  /** The entries up to here are on the leader's own disk, so its own copies count now. */
+  /** The entries through `upTo` have reached the server's disk, so its own copies now count toward a commit. */
   | { readonly kind: 'WriteDone'; readonly upTo: LogIndex }
 
+/** Why a server refused an AppendEntries request. `mine` is its own value and `theirs` the leader's. */
 export type AppendRefusal =
   | { readonly kind: 'StaleTerm'; readonly mine: Term; readonly theirs: Term }
   | { readonly kind: 'LogTooShort'; readonly prevLogIndex: LogIndex; readonly lastLogIndex: LogIndex }
   | { readonly kind: 'TermDiffers'; readonly index: LogIndex; readonly mine: Term; readonly theirs: Term }
 
-/** If not one majority decides: two, in joint consensus (§6), or fewer servers, with `countMinority`. */
+/**
+ * A quorum other than a simple majority: both majorities of joint consensus (§6), or a minority under
+ * `countMinority`.
+ */
 export type NonstandardQuorum = 'Majorities' | 'Minority'
 
+/** Facts about committing and applying entries (§5.3, §5.4.2). `first` and `last` are inclusive. */
 export type CommitFact =
   | {
       readonly kind: 'Committed'

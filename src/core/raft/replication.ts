@@ -15,11 +15,14 @@ import { findPeer, type Peer, type Server } from './server.ts'
 
 type IgnoreReason = (ReplicationFact & { kind: 'AppendReplyIgnored' })['why']
 
-/** §5.3; Figure 2, "Leaders": what a leader does when a follower answers. A higher term has been adopted already. */
+/**
+ * Updates a follower's nextIndex and matchIndex from its reply (§5.3; Figure 2, "Leaders"). The caller must
+ * have adopted a higher term first.
+ */
 export function onAppendEntriesReply(server: Server, reply: AppendEntriesReply, context: RaftContext): void {
   const peer = findPeer(server, reply.from)
   const { currentTerm, role } = server
-  // With `ignoreTermsInReplies`, a reply of a later term still counts as an answer, but for nothing else.
+  // With `ignoreTermsInReplies`, a reply from a later term counts as contact, but its content is ignored.
   const isCurrent = role === 'leader' && reply.requestTerm === currentTerm && reply.term >= currentTerm
   if (isCurrent && peer !== undefined) recordRpcReply(peer, reply.rpcId, context)
   const ignored = reasonToIgnore(server, reply, peer)
@@ -29,7 +32,7 @@ export function onAppendEntriesReply(server: Server, reply: AppendEntriesReply, 
   context.out.fact({ kind: 'AppendReplyIgnored', server: server.id, rule: '§5.3', follower, success, why })
 }
 
-/** A late, duplicate or overtaken reply must change nothing: its request is out of date. */
+/** Returns why a delayed, duplicate or reordered reply must be ignored, or `null` if it is still relevant. */
 function reasonToIgnore(
   server: Server,
   reply: AppendEntriesReply,
@@ -60,8 +63,8 @@ function stopWaiting(peer: Peer): void {
 }
 
 /**
- * Figure 2, "If successful: update nextIndex and matchIndex for follower". matchIndex is the last entry that the
- * request named, never the end of the follower's log, and never falls.
+ * Figure 2, "If successful: update nextIndex and matchIndex for follower". matchIndex comes from the request,
+ * not from the length of the follower's log, and never decreases.
  */
 function onSuccess(server: Server, peer: Peer, vouched: LogIndex, context: RaftContext): void {
   const { id: follower, matchIndex: from } = peer
@@ -81,13 +84,13 @@ function onSuccess(server: Server, peer: Peer, vouched: LogIndex, context: RaftC
     const why = 'NothingNew'
     context.out.fact({ kind: 'AppendReplyIgnored', server: id, rule: '§5.3', follower, success: true, why })
   }
-  // An earlier request may have named all that a later one carried. Then the later one needs no answer.
+  // Once the whole log is acknowledged, any outstanding retry no longer needs a reply.
   if (peer.matchIndex >= log.length) stopWaiting(peer)
   else if ((peer.unanswered === 0 || peer.mode === 'replicate') && !awaitsBatch(server, peer))
     peer.sendReason = 'StillBehind'
 }
 
-/** More of a follower's log is known to match the leader's. */
+/** Raises a follower's matchIndex to `to` and keeps nextIndex ahead of it. */
 export function advanceMatchIndex(peer: Peer, to: LogIndex): void {
   peer.matchIndex = to
   peer.nextIndex = logIndex(Math.max(peer.nextIndex, to + 1))
@@ -95,14 +98,14 @@ export function advanceMatchIndex(peer: Peer, to: LogIndex): void {
   if (peer.sending !== null && peer.sending.snapshot.lastIncludedIndex <= to) endSnapshotTransfer(peer)
 }
 
-/** The follower needs no snapshot any longer: the leader sends entries again. */
+/** Switches a follower from receiving a snapshot back to receiving log entries. */
 export function endSnapshotTransfer(peer: Peer): void {
   peer.mode = 'probe'
   peer.sending = null
   stopWaiting(peer)
 }
 
-/** D 10.2.2: the leader is still collecting everything that this follower lacks. */
+/** Whether all entries that the follower lacks belong to the batch that is still open (D 10.2.2). */
 const awaitsBatch = ({ batchDue, batchFrom, transfer }: Server, { nextIndex }: Peer): boolean =>
   batchDue !== NEVER && nextIndex >= batchFrom && transfer === null
 
@@ -142,7 +145,8 @@ function backUp(
     case 'term': {
       if (conflictTerm === null) return { to: conflictIndex, why: 'LogEnds' }
       const own = lastIndexOfTerm(server.log, conflictTerm, logIndex(nextIndex - 2))
-      // In the logs that a scenario starts with, a term may begin at two places. Then `own` can be too far back.
+      // In a scenario's hand-written initial logs, a term may start at different indexes, so `own` can be too
+      // low.
       if (own !== null && own >= conflictIndex) return { to: logIndex(own + 1), why: 'ToOwnTerm' }
       return { to: conflictIndex, why: 'PastTerm' }
     }

@@ -6,8 +6,8 @@ import { hasPipelineCapacity, trackSentRpc } from './pipeline.ts'
 import type { Peer, SendReason, Server } from './server.ts'
 
 /**
- * §5.2, §5.3; Figure 2, "Leaders": heartbeats, and "If last log index ≥ nextIndex for a follower: send AppendEntries
- * RPC with log entries starting at nextIndex". Handlers only note the reason, so each message carries the newest
+ * Sends the heartbeats and entries queued during this step (§5.2, §5.3; Figure 2, "If last log index ≥
+ * nextIndex for a follower: send AppendEntries"). Sending last ensures that every message carries the latest
  * commitIndex.
  */
 export function sendToFollowers(server: Server, context: RaftContext): void {
@@ -37,7 +37,7 @@ function sendHeartbeats(server: Server, to: readonly Peer[], context: RaftContex
   context.out.fact({ kind: 'HeartbeatsSent', server: server.id, rule: '§5.2', to: ids, behind })
 }
 
-/** §7: the leader has the follower's next entry only as part of a snapshot, which it has not begun to send. */
+/** Whether the follower's next entry has been compacted and no snapshot transfer has started yet (§7). */
 const isTooFarBehind = ({ log }: Server, { mode, nextIndex }: Peer): boolean =>
   mode !== 'snapshot' && nextIndex <= log.base
 
@@ -84,7 +84,7 @@ function sendAppendEntries(server: Server, peer: Peer, context: RaftContext): Lo
   return last
 }
 
-/** For a follower that can take no entries now. It names an entry that is known to match. */
+/** Sends an empty heartbeat to a follower whose pipeline is full or that is receiving a snapshot. */
 function sendBareHeartbeat(server: Server, peer: Peer, context: RaftContext): void {
   transmit(server, peer, logIndex(Math.max(peer.matchIndex, server.log.base)), [], context)
 }

@@ -23,10 +23,16 @@ import type { ClientSessions } from './sessions.ts'
 import type { RaftSettings } from './settings.ts'
 import { listStoredConfigurations, type Snapshot } from './snapshot.ts'
 
-/** `pre-candidate`: it asks whether it could win an election before it raises its term (D 9.6). */
+/**
+ * A server's Raft role (§5.1). A `pre-candidate` is running a PreVote round and has not raised its term yet
+ * (D 9.6).
+ */
 export type Role = 'follower' | 'pre-candidate' | 'candidate' | 'leader'
 
-/** Figure 2, "Persistent state on all servers", and the snapshot that replaces the start of the log (§7). */
+/**
+ * The state that survives a crash: Figure 2's "Persistent state on all servers", plus the latest snapshot
+ * (§7).
+ */
 export interface PersistentState {
   currentTerm: Term
   votedFor: ServerId | null
@@ -34,7 +40,7 @@ export interface PersistentState {
   snapshot: Snapshot | null
 }
 
-/** One server, with the state of Figure 2. Plain data. Times are by its own clock. */
+/** The complete state of one Raft server (Figure 2), as plain data. All times refer to its local clock. */
 export interface Server extends PersistentState {
   readonly id: ServerId
   role: Role
@@ -44,50 +50,50 @@ export interface Server extends PersistentState {
   lastApplied: LogIndex
   store: KeyValueStore
   sessions: ClientSessions
-  /** All configurations it knows. The last one applies, committed or not (§6). Replaced, never changed. */
+  /** Known configurations, oldest first. The last one is in effect, committed or not (§6). */
   configurations: readonly IndexedConfiguration[]
-  /** The other members, and the learners, in the order of their ids. */
+  /** The other voters and any learners, sorted by ID. */
   peers: Peer[]
 
-  /** When its election timer runs out; NEVER for a leader. */
+  /** When the election timer fires. `NEVER` for a leader. */
   electionDue: Micros
   /** When the election timer was last set. */
   electionSetAt: Micros
-  /** When it last heard from leaderId. */
+  /** When the server last heard from a leader. */
   heardAt: Micros
-  /** It started this election because the leader told it to (D 3.10). */
+  /** Whether the current election was triggered by a leadership transfer (D 3.10). */
   byTransfer: boolean
-  /** With `keepOldVotes`, against §5.2: the votes of its last election. Replaced, never changed. */
+  /** Votes from the previous election, carried through a pre-vote by the `keepOldVotes` bug. */
   oldVotes: readonly ServerId[]
 
-  /** Its disk has the log up to here. A leader counts its own copy only that far (D 10.2.1). */
+  /** The last log index on disk. A leader counts its own copy only up to this index (D 10.2.1). */
   durableIndex: LogIndex
-  /** Its disk has this term and the vote in it. A candidate counts its own vote only then. */
+  /** The latest term on disk. A candidate counts its own vote only once this equals currentTerm. */
   durableTerm: Term
-  /** Rises when entries are erased: a write from before then says nothing about the new entries. */
+  /** Incremented on each log truncation, to detect disk writes that started before it. */
   logVersion: number
-  /** When it takes a snapshot because its log has grown long (§7). */
+  /** When to take the next snapshot (§7), or `NEVER`. */
   compactDue: Micros
-  /** The part of a leader's snapshot that has arrived. */
+  /** The snapshot being received from the leader, and the number of bytes received so far. */
   incoming: { readonly leader: ServerId; readonly snapshot: Snapshot; readonly received: number } | null
 
   // Leaders only.
-  /** The rpcId of the last RPC it sent in this term. */
+  /** The ID of the last RPC sent in this term. */
   lastRpcId: number
   /** The last entry that a majority stores but this leader must not commit by counting (§5.4.2). */
   heldBack: LogIndex
-  /** When it next checks whether a majority still answers (D 6.2). */
+  /** When the leader next checks that a majority is still responding (D 6.2). */
   quorumDue: Micros
-  /** A TimeoutNow may be in flight, so the lease protects nothing (D 6.4.1). */
+  /** Disables the read lease for the rest of the term, because a TimeoutNow may be in flight (D 6.4.1). */
   leaseOver: boolean
-  /** When it sends the commands it has collected, and the first of them. */
+  /** When the open batch of commands is sent, or `NEVER`. `batchFrom` is the index of its first entry. */
   batchDue: Micros
   batchFrom: LogIndex
-  /** It is handing over its leadership (D 3.10). */
+  /** The leadership transfer in progress (D 3.10). `told` is set once TimeoutNow has been sent. */
   transfer: { readonly to: ServerId; readonly due: Micros; readonly told: boolean } | null
-  /** It is bringing new members up to date (D 4.2.1). */
+  /** The membership change that is waiting for new servers to catch up (D 4.2.1). */
   change: PendingMembershipChange | null
-  /** Reads without an answer, oldest first (D 6.4). Replaced, never changed. */
+  /** Unanswered reads, oldest first (D 6.4). */
   reads: readonly PendingRead[]
 }
 
@@ -98,40 +104,44 @@ export interface Peer {
   nextIndex: LogIndex
   /** Highest entry known to be replicated on it (leaders). */
   matchIndex: LogIndex
-  /** Its answer in this election (candidates). */
+  /** The peer's response in the current election (candidates). */
   vote: 'awaited' | 'granted' | 'refused'
-  /** Why the leader sends it a message at the end of this step; `null` between steps. */
+  /** Why a message to this peer is queued for the end of the current step. `null` between steps. */
   sendReason: SendReason | null
   /** The rpcId of the newest unanswered AppendEntries with entries; 0 if there is none. */
   unanswered: number
-  /** When the leader sends it a heartbeat. */
+  /** When the next heartbeat to this peer is due. */
   heartbeatDue: Micros
   /** When to repeat the unanswered RPC. */
   retryDue: Micros
-  /** Whether the leader looks for where the logs agree, knows it, or has to send a snapshot (D 10.2.2, §7). */
+  /**
+   * `probe` searches for the last matching entry, `replicate` pipelines entries, and `snapshot` sends a
+   * snapshot.
+   */
   mode: 'probe' | 'replicate' | 'snapshot'
-  /** Unanswered AppendEntries, oldest first, if the settings need them. Replaced, never changed. */
+  /** Unanswered RPCs, oldest first. Tracked only for pipelining and lease reads. */
   inFlight: readonly InFlightRpc[]
   /** When the leader last heard from it in this term. */
   heardAt: Micros
-  /** The newest RPC of this term that it has answered, and when that was sent. */
+  /** The highest RPC ID that the peer has answered in this term. `ackedSentAt` is when that RPC was sent. */
   ackedRpc: number
   ackedSentAt: Micros
   /** The snapshot that the leader is sending it, and how many bytes of it have arrived. */
   sending: { readonly snapshot: Snapshot; readonly offset: number } | null
 }
 
+/** Why a leader has queued an AppendEntries for a follower. */
 export type SendReason = 'Heartbeat' | (ReplicationFact & { kind: 'EntriesSent' })['why']
 
 /** An AppendEntries that a follower has not answered. */
 export interface InFlightRpc {
   readonly rpcId: number
   readonly sentAt: Micros
-  /** The last entry it carries; 0 for a heartbeat. */
+  /** The index of the last entry in the request, or 0 for a heartbeat. */
   readonly last: LogIndex
 }
 
-/** New members receive the log as learners before they get a vote (D 4.2.1). Replaced each round, never changed. */
+/** A membership change whose new servers are still catching up as non-voting learners (D 4.2.1). */
 export interface PendingMembershipChange {
   readonly request: RequestId
   readonly way: RaftSettings['membership']
@@ -146,18 +156,18 @@ export interface PendingMembershipChange {
   readonly due: Micros
 }
 
-/** A get that needs no log entry (D 6.4). Never changed. */
+/** A Get that bypasses the log and is waiting for the leader to confirm its leadership (D 6.4). */
 export interface PendingRead {
   readonly client: ClientId
   readonly serial: number
   readonly key: string
   /** readIndex; `null` until the leader has committed an entry of its own term. */
   readonly index: LogIndex | null
-  /** Only answers to later RPCs confirm the leader. */
+  /** Only replies to RPCs with a higher ID than this confirm leadership for the read. */
   readonly after: number
 }
 
-/** A server with an empty disk. */
+/** Creates the persistent state of a new server: term 0, no vote and an empty log. */
 export const emptyPersistentState = (): PersistentState => ({
   currentTerm: term(0),
   votedFor: null,
@@ -165,13 +175,16 @@ export const emptyPersistentState = (): PersistentState => ({
   snapshot: null,
 })
 
-/** The configuration of a new cluster. */
+/** Creates the configuration that a new cluster starts with, at log index 0. */
 export const initialConfiguration = (voters: readonly ServerId[]): IndexedConfiguration => ({
   index: logIndex(0),
   configuration: createConfiguration(voters),
 })
 
-/** §5.1: a server starts, or restarts, as a follower that knows only what is on its disk. */
+/**
+ * Creates a follower from the state on `disk`, as on startup or after a crash (§5.1). `first` is the
+ * configuration to use if the disk has none. Timers start with the `Started` or `Restarted` input.
+ */
 export function startServer(id: ServerId, first: IndexedConfiguration, disk: PersistentState): Server {
   const { currentTerm, votedFor, snapshot } = disk
   const log = copyLog(disk.log)
@@ -216,9 +229,10 @@ export function startServer(id: ServerId, first: IndexedConfiguration, disk: Per
 
 const LONG_AGO = -1e12 as Micros
 const NO_READS: readonly PendingRead[] = []
+/** The shared empty value of `Server.oldVotes`. */
 export const NO_VOTES: readonly ServerId[] = []
 
-/** Replaces the state machine's contents by a snapshot's. */
+/** Restores the state machine from a snapshot and sets commitIndex and lastApplied to its last index. */
 export function loadSnapshot(server: Server, snapshot: Snapshot): void {
   server.store = new Map(snapshot.store)
   server.sessions = new Map(snapshot.sessions)
@@ -226,20 +240,21 @@ export function loadSnapshot(server: Server, snapshot: Snapshot): void {
   server.commitIndex = snapshot.lastIncludedIndex
 }
 
+/** Returns the server's state for another voter or learner, or `undefined` if `id` is not one of its peers. */
 export function findPeer(server: Server, id: ServerId): Peer | undefined {
   for (const peer of server.peers) if (peer.id === id) return peer
   return undefined
 }
 
-/** §6: a server uses the latest configuration in its log, committed or not. */
+/** Returns the configuration in effect on a server: the latest in its log, committed or not (§6). */
 export function currentConfiguration(server: Server): Configuration {
   return (server.configurations[server.configurations.length - 1] as IndexedConfiguration).configuration
 }
 
-/** Whether this server has a vote. */
+/** Whether the server is a voter in its own current configuration. */
 export const isVotingMember = (server: Server): boolean => isVoter(currentConfiguration(server), server.id)
 
-/** Forgets everything about the other servers, for a new election or a new leader. */
+/** Reinitializes all per-peer state, as required when starting an election or becoming leader. */
 export function resetPeers(server: Server): void {
   const last = lastIndex(server.log)
   server.peers = []
@@ -248,8 +263,8 @@ export function resetPeers(server: Server): void {
 }
 
 /**
- * After a change of members or learners: keeps what is known about the peers that stay. New ones first get the entry
- * after `last`, and count as heard `now`.
+ * Updates `server.peers` after the voters or learners have changed, preserving the state of remaining peers.
+ * New peers start with nextIndex = `last` + 1 and heardAt = `now`.
  */
 export function syncPeersWithConfiguration(server: Server, now: Micros, last = lastIndex(server.log)): void {
   const ids = new Set([...listVoters(currentConfiguration(server)), ...(server.change?.learners ?? [])])
@@ -277,14 +292,15 @@ function newPeer(id: ServerId, last: LogIndex, heardAt: Micros): Peer {
   }
 }
 
+/** The shared empty value of `Peer.inFlight`. */
 export const NO_IN_FLIGHT_RPCS: readonly InFlightRpc[] = []
 
-/** Has the leader send these peers a message at the end of this step. */
+/** Queues an AppendEntries for each peer, to be sent at the end of the current step. */
 export function queueSend(peers: readonly Peer[], reason: SendReason): void {
   for (const peer of peers) peer.sendReason = reason
 }
 
-/** When the server next has to act by itself. */
+/** Returns the server's earliest timer deadline on its local clock, or `NEVER` if no timer is running. */
 export function nextServerDeadline(server: Server): Micros {
   let due = server.electionDue < server.compactDue ? server.electionDue : server.compactDue
   if (server.role === 'follower') return due
@@ -300,7 +316,7 @@ export function nextServerDeadline(server: Server): Micros {
   return due
 }
 
-/** A deep copy, except for what never changes: entries, snapshots, configurations, stored strings. */
+/** Returns an independent copy of a server. Immutable data such as entries and snapshots is shared. */
 export function copyServer(server: Server): Server {
   return {
     ...server,

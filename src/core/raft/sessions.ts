@@ -4,18 +4,18 @@ import { type CommandResult, isKeyValueCommand } from './commands.ts'
 import { applyCommand, type KeyValueStore } from './key-value.ts'
 import type { LogEntry } from './log.ts'
 
-/** A client's session (D 6.3), part of the replicated state. Replaced, never changed. */
+/** The replicated record that lets servers detect a client's duplicate requests (D 6.3). Immutable. */
 export interface ClientSession {
   readonly client: ClientId
-  /** The last entry that used it. */
+  /** The index of the last entry that used this session. */
   readonly usedAt: LogIndex
-  /** The client has the answers to all earlier requests, so none of them is applied again. */
+  /** The client's lowest unanswered serial number. Requests below it are never applied again. */
   readonly firstOpen: number
-  /** The answers that the client may still ask for, by serial number. */
+  /** Cached results for requests that the client may still retry, by serial number. */
   readonly answers: ReadonlyMap<number, CommandResult>
 }
 
-/** By the index of the entry that opened the session, oldest first. */
+/** Open client sessions, keyed by the index of the entry that opened each one. */
 export type ClientSessions = Map<LogIndex, ClientSession>
 
 /** The replicated state: servers that have applied the same entries have the same state. */
@@ -29,9 +29,9 @@ export interface EndedSession {
   readonly client: ClientId
 }
 
-/** What happened when an entry was applied. */
+/** The result and side effects of applying one log entry to the state machine. */
 export interface ApplyOutcome {
-  /** The answer; `null` if no client waits for one. */
+  /** The result for the client, or `null` if no reply is needed. */
   readonly result: CommandResult | null
   /** Why the command changed nothing: it was applied before, or its session has ended. */
   readonly skipped: 'Repeated' | 'SessionExpired' | null
@@ -39,7 +39,10 @@ export interface ApplyOutcome {
   readonly ended: readonly EndedSession[]
 }
 
-/** Applies one committed entry. The outcome depends only on state and entry, so it is the same on all servers. */
+/**
+ * Applies a committed entry to `state` in place, skipping requests that their session has already seen (D
+ * 6.3).
+ */
 export function applyEntry(state: StateMachine, entry: LogEntry): ApplyOutcome {
   const { command, request } = entry
   if (command.kind === 'OpenSession') return openSession(state, entry, command.most)

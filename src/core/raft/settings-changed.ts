@@ -5,7 +5,10 @@ import { invalidateLease } from './reads.ts'
 import type { Server } from './server.ts'
 import type { RaftSettings } from './settings.ts'
 
-/** The settings have changed: promises made under the old ones do not count under the new ones. */
+/**
+ * Adjusts the lease, the open batch and the pipelines after a settings change. `was` holds the previous
+ * settings.
+ */
 export function onSettingsChanged(server: Server, was: RaftSettings, context: RaftContext): void {
   const { reads, electionTimeoutMin, pipeline, batchDelay } = context.settings
   if (reads === 'lease' && (was.reads !== reads || was.electionTimeoutMin !== electionTimeoutMin))

@@ -2,8 +2,8 @@ import type { Micros } from '../base/ids.ts'
 import { micros, millis } from '../base/ids.ts'
 
 /**
- * Rules that can be broken, to see why the paper has them. `false` keeps the rule. To find a rule in the code, search
- * for its name.
+ * Flags that inject bugs, to show why Raft needs each rule. `true` breaks the rule. Search for a flag's name
+ * to find where it applies.
  */
 export interface BreakableRules {
   /** Servers vote without comparing logs (against §5.4.1). */
@@ -39,8 +39,10 @@ export interface BreakableRules {
    */
   readonly ignoreTermsInReplies: boolean
 }
+/** The name of a setting that deliberately breaks one of Raft's rules. */
 export type BreakableRule = keyof BreakableRules
 
+/** Correct Raft: every bug injection flag is off. */
 export const NO_BROKEN_RULES: BreakableRules = {
   voteWithoutComparing: false,
   voteTwice: false,
@@ -57,18 +59,19 @@ export const NO_BROKEN_RULES: BreakableRules = {
   keepOldVotes: false,
   ignoreTermsInReplies: false,
 }
+/** The names of all settings that deliberately break one of Raft's rules. */
 export const BREAKABLE_RULES = Object.keys(NO_BROKEN_RULES) as readonly BreakableRule[]
 
-/** Adjustable protocol settings. Times are by the server's own clock. */
+/** Adjustable protocol settings. Durations are measured on each server's local clock. */
 export interface RaftSettings extends BreakableRules {
   /** Each time the election timer is set, it gets a random timeout from this range (§5.2). */
   readonly electionTimeoutMin: Micros
   readonly electionTimeoutMax: Micros
-  /** The longest time in which a leader sends a follower nothing (§5.2). */
+  /** How long a leader may send nothing to a follower before a heartbeat is due (§5.2). */
   readonly heartbeatInterval: Micros
   /** An RPC without an answer is repeated after this time (§5.1). */
   readonly rpcTimeout: Micros
-  /** The most entries in one AppendEntries. */
+  /** Maximum number of entries per AppendEntries. */
   readonly maxEntries: number
   /** How far nextIndex moves back after a refusal (§5.3): by a whole term, or by one entry. */
   readonly backUp: 'term' | 'one'
@@ -80,7 +83,7 @@ export interface RaftSettings extends BreakableRules {
   readonly checkQuorum: boolean
   /** A server takes a snapshot when its log has this many applied entries (§7); 0 for never. */
   readonly snapshotAt: number
-  /** The most bytes in one InstallSnapshot (§7); 0 for the whole snapshot. */
+  /** Maximum number of bytes per InstallSnapshot (§7). 0 sends the whole snapshot at once. */
   readonly snapshotChunk: number
   /** How members change: one server at a time (D 4.1), by joint consensus (§6), or all at once, which is unsafe. */
   readonly membership: 'single' | 'joint' | 'jump'
@@ -90,21 +93,22 @@ export interface RaftSettings extends BreakableRules {
   readonly catchUp: boolean
   /** Clients open sessions, so that a retried command is applied once (§8, D 6.3). */
   readonly sessions: boolean
-  /** The most open sessions. To open one more, the least recently used one ends (D 6.3). */
+  /** Maximum number of open sessions. Opening another evicts the least recently used one (D 6.3). */
   readonly mostSessions: number
   /**
-   * How a leader answers a get: through the log, by ReadIndex, by lease (D 6.4), or without asking, which is unsafe.
+   * How a leader serves a Get: through the log, by ReadIndex or lease (D 6.4), or from local state, which is
+   * unsafe.
    */
   readonly reads: 'log' | 'readIndex' | 'lease' | 'local'
   /** How long a leader collects commands to send them together (D 10.2.2); 0 sends each at once. */
   readonly batchDelay: Micros
-  /** The most AppendEntries with entries in flight to one follower (D 10.2.2); 0 turns pipelining off. */
+  /** Maximum number of non-empty AppendEntries in flight per follower (D 10.2.2). 0 disables pipelining. */
   readonly pipeline: number
   /** A leader sends entries while it is still writing them to its own disk (D 10.2.1). */
   readonly parallelWrite: boolean
 }
 
-/** §5 alone: everything beyond it is off. */
+/** Protocol settings for basic Raft as described in §5, with all extensions off. */
 export const BASIC_RAFT_SETTINGS: RaftSettings = {
   electionTimeoutMin: millis(150),
   electionTimeoutMax: millis(300),

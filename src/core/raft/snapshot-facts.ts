@@ -1,6 +1,6 @@
 import type { LogIndex, ServerId, Term } from '../base/ids.ts'
 
-/** §7. Sizes and offsets are in bytes. */
+/** Facts about taking, sending and installing snapshots (§7). Sizes and offsets are in bytes. */
 export type SnapshotFact =
   | {
       readonly kind: 'SnapshotTaken'
@@ -42,7 +42,10 @@ export type SnapshotFact =
       readonly leader: ServerId
       readonly lastIncludedIndex: LogIndex
       readonly lastIncludedTerm: Term
-      /** How many entries of the log it kept, and how many it lost. */
+      /**
+       * The number of log entries retained after the snapshot. `dropped` counts those discarded with a
+       * mismatched log.
+       */
       readonly kept: number
       readonly dropped: number
     }

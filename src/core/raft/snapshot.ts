@@ -3,7 +3,7 @@ import type { IndexedConfiguration } from './configuration.ts'
 import { entriesBetween, firstIndex, type Log, lastIndex } from './log.ts'
 import type { ClientSession } from './sessions.ts'
 
-/** §7: the state after the first entries of a log, kept in place of those entries. Never changed. */
+/** An immutable copy of the state machine that replaces the log entries through `lastIncludedIndex` (§7). */
 export interface Snapshot {
   readonly lastIncludedIndex: LogIndex
   readonly lastIncludedTerm: Term
@@ -11,11 +11,14 @@ export interface Snapshot {
   readonly sessions: ReadonlyMap<LogIndex, ClientSession>
   /** The latest configuration among the entries it replaces. */
   readonly configuration: IndexedConfiguration
-  /** Its size. */
+  /** The simulated size in bytes. */
   readonly bytes: number
 }
 
-/** All configurations on a server's disk, oldest first: the snapshot's, then those in the log. */
+/**
+ * Returns the snapshot's configuration (or `first` without a snapshot), followed by those in the log, oldest
+ * first.
+ */
 export function listStoredConfigurations(
   first: IndexedConfiguration,
   { snapshot, log }: { readonly snapshot: Snapshot | null; readonly log: Log },

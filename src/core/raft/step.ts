@@ -27,33 +27,39 @@ import {
   startLeadershipTransfer,
 } from './transfer.ts'
 
-/** Everything that can happen to a running server. */
+/** An input to `stepServer`: a message, a timer, a finished disk write or a user action. */
 export type ServerInput =
-  /** It has started for the first time. */
+  /** The server starts for the first time. */
   | { readonly kind: 'Started' }
-  /** It has restarted, with what is on its disk. */
+  /** The server restarts from its persistent state. */
   | { readonly kind: 'Restarted' }
   | { readonly kind: 'Message'; readonly message: ServerMessage }
-  /** Its clock has reached one or more of its deadlines. */
+  /** At least one of the server's timers is due. */
   | { readonly kind: 'Tick' }
-  /** Its disk has finished a write. */
+  /** A disk write has finished. */
   | ({ readonly kind: 'Written' } & CompletedWrite)
   /** The user fires a timer early. */
   | { readonly kind: 'ElectionTimeout' }
   | { readonly kind: 'Heartbeat' }
   | { readonly kind: 'Retry'; readonly peer: ServerId }
-  /** The user wants another server to lead (D 3.10). */
+  /** The user requests a leadership transfer (D 3.10). */
   | { readonly kind: 'Transfer'; readonly to: ServerId }
   /** The settings in the context have changed. */
   | { readonly kind: 'SettingsChanged'; readonly was: RaftSettings }
 
-/** One transition of one server: changes `server`, and reports to `context.out` what it sends, stores and did. */
+/**
+ * Runs one Raft transition. Mutates `server` and emits messages, disk writes and facts through `context.out`.
+ * @throws InvariantViolationError if the server detects a state that correct Raft rules out.
+ */
 export function stepServer(server: Server, input: ServerInput, context: RaftContext): void {
   handle(server, input, context)
   settle(server, context)
 }
 
-/** Figure 2, "Rules for Servers": what a server does as soon as it can, whichever input made it possible. */
+/**
+ * Applies the rules of Figure 2 that depend on state rather than on a specific input: commit, apply, reply
+ * and send.
+ */
 function settle(server: Server, context: RaftContext): void {
   do {
     if (server.role === 'leader') advanceCommitIndex(server, context)
@@ -152,7 +158,7 @@ function onTick(server: Server, context: RaftContext): void {
   if (server.role === 'leader') onLeaderTick(server, context)
   if (server.role === 'follower') return
   for (const peer of server.peers) {
-    if (peer.sendReason !== null) continue // it gets a batch now
+    if (peer.sendReason !== null) continue // a batch is already queued
     if (peer.heartbeatDue <= now) peer.sendReason = 'Heartbeat'
     else if (peer.retryDue <= now) retry(server, peer, context)
   }
@@ -173,7 +179,7 @@ function onElectionTimeout(server: Server, context: RaftContext, forced: boolean
   else startElection(server, context, forced ? 'Forced' : 'TimedOut')
 }
 
-/** The leader may step down at the first of these. */
+/** Fires the leader-only timers. The quorum check comes first because it may make the leader step down. */
 function onLeaderTick(server: Server, context: RaftContext): void {
   const { now } = context
   if (server.quorumDue <= now) checkQuorum(server, context)

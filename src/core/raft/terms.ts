@@ -33,7 +33,10 @@ export function adoptHigherTerm(server: Server, message: PeerMessage, context: R
 
 const isReply = (message: PeerMessage): boolean => 'requestTerm' in message
 
-/** Only a leader, which has no election timer, gets a new one: a higher term alone is no reason to wait longer. */
+/**
+ * Makes the server a follower and clears any leader state. Only a former leader gets a new election timer,
+ * since a higher term alone must not postpone an election.
+ */
 export function becomeFollower(server: Server, context: RaftContext): void {
   const wasLeader = server.role === 'leader'
   server.role = 'follower'
@@ -46,7 +49,11 @@ export function becomeFollower(server: Server, context: RaftContext): void {
   setElectionTimer(server, context)
 }
 
-/** §5.2: a request of the current term comes from its leader, so it restarts the timer even if it is refused. */
+/**
+ * Accepts the sender of a current-term request as leader and resets the election timer, even if the request
+ * is then refused (§5.2).
+ * @throws InvariantViolationError if this server leads the same term.
+ */
 export function acknowledgeLeader(
   server: Server,
   request: AppendEntries | InstallSnapshot,
@@ -66,7 +73,7 @@ export function acknowledgeLeader(
   setElectionTimer(server, context)
 }
 
-/** Figure 2, "Persistent state on all servers": a restarted server still has its term and its vote. */
+/** Applies the `forgetTerm` and `forgetVote` bugs on restart. A correct server keeps both values (Figure 2). */
 export function restoreTermAndVote(server: Server, context: RaftContext): void {
   if (server.currentTerm > 0 && breaksRule(server, 'forgetTerm', context)) {
     server.currentTerm = term(0)

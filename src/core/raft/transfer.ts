@@ -7,7 +7,10 @@ import type { TransferFact } from './membership-facts.ts'
 import type { TimeoutNow } from './messages.ts'
 import { currentConfiguration, findPeer, type Server } from './server.ts'
 
-/** D 3.10: a leader is asked to hand over to another server. Until that is done, it takes no new commands. */
+/**
+ * Starts transferring leadership to server `to`, or emits a TransferRefused fact (D 3.10). The leader rejects
+ * new commands during the transfer.
+ */
 export function startLeadershipTransfer(server: Server, to: ServerId, context: RaftContext): void {
   const { now, settings, out } = context
   const { id } = server
@@ -35,7 +38,7 @@ function reasonToRefuse(
   return server.transfer === null ? null : 'UnderWay'
 }
 
-/** D 3.10: once the target has the whole log, it is told to start an election, and will win it. */
+/** Sends TimeoutNow as soon as the transfer's target has the leader's whole log (D 3.10). */
 export function continueLeadershipTransfer(server: Server, { out }: RaftContext): void {
   const { transfer, id, currentTerm: term, log } = server
   if (transfer === null || transfer.told) return
@@ -47,7 +50,7 @@ export function continueLeadershipTransfer(server: Server, { out }: RaftContext)
   out.send({ kind: 'TimeoutNow', from: id, to, leader: id, term })
 }
 
-/** D 3.10: after an election timeout, the leader takes commands again. */
+/** Cancels a transfer that has timed out, so that the leader accepts commands again (D 3.10). */
 export function abandonLeadershipTransfer(server: Server, { out }: RaftContext): void {
   const { transfer, id } = server
   if (transfer === null) return
@@ -55,10 +58,7 @@ export function abandonLeadershipTransfer(server: Server, { out }: RaftContext):
   out.fact({ kind: 'TransferAbandoned', server: id, rule: 'D 3.10', to: transfer.to })
 }
 
-/**
- * D 3.10: the target acts as if its election timer had run out. It needs no pre-vote: its leader knows that it can
- * win.
- */
+/** Starts an election immediately at the leader's request, skipping PreVote (D 3.10). */
 export function onTimeoutNow(server: Server, message: TimeoutNow, context: RaftContext): void {
   const { from: leader } = message
   const why = reasonToIgnore(server, message)

@@ -21,7 +21,7 @@ export function annotateFact(fact: RaftFact, world: EventContext): Fact {
 
 const NOBODY: readonly ServerId[] = []
 
-/** The recipients of those messages of a fact that `holdForDisk` keeps back. */
+/** Returns the recipients of the fact's messages that `holdUntilPersisted` is holding back. */
 function heldRecipients(
   fact: RaftFact,
   { writing, server }: Host,

@@ -19,26 +19,30 @@ import type { ClientReply, ClientRequest } from '../raft/messages.ts'
 import type { ClientSideFact } from './facts.ts'
 import type { Settings } from './settings.ts'
 
-/** C1 sends the commands of the script; C2 sends a steady stream. */
+/** Client C1, which sends the commands from the user or the scenario's script. */
 export const MANUAL_CLIENT_ID = clientId(11)
+/** Client C2, which sends random commands at the rate set by `clientRate`. */
 export const WORKLOAD_CLIENT_ID = clientId(12)
 
-/** The steady client pauses while this many of its commands are open. */
+/** The workload client pauses while this many of its commands are unanswered. */
 const MAX_OPEN_OPERATIONS = 10
-/** How many finished commands each client remembers for the page. */
+/** Number of finished operations that each client retains for display. */
 const MAX_FINISHED_OPERATIONS = 12
 /** Attempts at one server before all others are tried. The second allows for a lost message. */
 const MAX_ATTEMPTS_PER_ROUND = 2
 /** For this many client timeouts, "try again later" from a leader does not count as a failed attempt. */
 const BUSY_LEADER_GRACE_TIMEOUTS = 4
 
-/** One command of one client, from its first attempt to its answer. Replaced, never changed. */
+/** The state of one client command, from its first attempt to its result. Immutable. */
 export interface ClientOperation {
   readonly serial: number
   readonly command: ClientCommand
-  /** The session it belongs to since its first attempt (D 6.3); `null` without sessions. */
+  /** The session used since the first attempt (D 6.3), or `null` if there is none. */
   readonly session: LogIndex | null
-  /** For a get: the last write of its key that any client had been told of when the get was first sent. */
+  /**
+   * For a Get, the index of the key's last acknowledged write when the Get was issued. Used to detect stale
+   * reads.
+   */
   readonly floor: LogIndex
   readonly issuedAt: Micros
   readonly attempt: number
@@ -47,16 +51,17 @@ export interface ClientOperation {
   /** The target of each attempt in the current round; see `nextServer`. */
   readonly tried: readonly ServerId[]
   /**
-   * `waiting` for an answer until `dueAt`; `backing off` until then, as no leader was known; or held back until the
-   * client has a session (D 6.3).
+   * `waiting` and `backing off` lead to a retry at `dueAt`. `no session` waits for a session to open (D 6.3).
+   * The other states are final.
    */
   readonly state: 'waiting' | 'backing off' | 'no session' | 'answered' | 'given up'
   readonly dueAt: Micros
   readonly result: CommandResult | null
-  /** The event that led to the present state. */
+  /** The index of the event that caused the current state. */
   readonly cause: number
 }
 
+/** The state of a simulated client, which finds the leader and retries its commands (§8). */
 export interface Client {
   readonly id: ClientId
   /** The server that it believes to be the leader. */
@@ -67,24 +72,24 @@ export interface Client {
   open: ClientOperation[]
   /** The most recent finished operations, oldest first. */
   done: ClientOperation[]
-  /** When it sends its next steady command; NEVER if it sends none. */
+  /** When the next workload command is due, or `NEVER`. */
   nextAt: Micros
   ticks: number
 }
 
-/** What a client can see and do. */
+/** The environment of a simulated client: clock, settings, network and fact reporting. */
 export interface ClientContext {
   readonly now: Micros
   readonly event: number
   readonly seed: number
-  /** How many servers it can try. */
+  /** The number of servers. Their IDs start at 1. */
   readonly servers: number
   readonly settings: Settings
   send(request: ClientRequest): void
   fact(fact: ClientSideFact): void
-  /** Records that a client was told of an entry that wrote a key. */
+  /** Records that the write to `key` at log index `index` was acknowledged to a client. */
   acknowledge(key: string, index: LogIndex): void
-  /** The latest such entry; 0 if there is none. */
+  /** Returns the log index of the last acknowledged write to `key`, or 0 if there is none. */
   acknowledged(key: string): LogIndex
 }
 
@@ -96,14 +101,14 @@ export function copyClient(client: Client): Client {
   return { ...client, open: client.open.slice(), done: client.done.slice() }
 }
 
-/** When the client next acts on its own. */
+/** Returns when the client's next retry or workload command is due, or `NEVER`. */
 export function nextClientDeadline(client: Client): Micros {
   let due = client.nextAt
   for (const operation of client.open) if (operation.dueAt < due) due = operation.dueAt
   return due
 }
 
-/** Starts, stops or reschedules the steady stream after its rate has changed. */
+/** Starts, stops or reschedules the automatic workload after `clientRate` has changed. */
 export function rescheduleWorkload(client: Client, context: ClientContext): void {
   const gap = commandInterval(context)
   client.nextAt = gap === NEVER ? NEVER : (Math.min(client.nextAt, context.now + gap) as Micros)
@@ -112,7 +117,10 @@ export function rescheduleWorkload(client: Client, context: ClientContext): void
 const commandInterval = ({ settings }: ClientContext): Micros =>
   settings.clientRate > 0 ? (Math.max(1, Math.floor(1_000_000 / settings.clientRate)) as Micros) : NEVER
 
-/** Sends a new request: to the given server, else to the leader it knows, else to a random server. */
+/**
+ * Sends a new command to server `to` or, if that is `null`, to the presumed leader or a random server. Opens
+ * a session first if one is needed.
+ */
 export function issueClientCommand(
   client: Client,
   command: ClientCommand,
@@ -189,7 +197,7 @@ function transmit(client: Client, old: ClientOperation, server: ServerId, contex
   const session = isFirst ? client.session : old.session
   const tried = [...old.tried, server]
   const isRoundComplete = tried.length >= context.servers && new Set(tried).size >= context.servers
-  // Written out: as a copy of `old` with changes, it was the slowest line of the simulation.
+  // The fields are listed explicitly because spreading `old` was the simulation's top hot spot.
   replace(client, old, {
     serial,
     command,
@@ -217,7 +225,7 @@ function transmit(client: Client, old: ClientOperation, server: ServerId, contex
   })
 }
 
-/** The reply is an answer, names another leader, or says that none is known (§8). */
+/** Handles a server's reply: completes the operation, follows a redirect or backs off (§8). */
 export function onClientReply(client: Client, reply: ClientReply, context: ClientContext): void {
   const { from: server, leader, result } = reply
   const operation = client.open.find((open) => open.serial === reply.serial)
@@ -288,7 +296,7 @@ function followRedirect(
   transmit(client, operation, next, context)
 }
 
-/** The server knows no leader, or is the leader and cannot take the command now. */
+/** Schedules a retry when the server knows no leader, or is the leader but cannot accept the command yet. */
 function backOff(
   client: Client,
   operation: ClientOperation,
@@ -306,7 +314,7 @@ function backOff(
   context.fact({ kind, client: client.id, command: operation.command, server })
 }
 
-/** Does everything that is due now: retries, and the next steady command. */
+/** Runs the client's due retries and issues the next workload command if it is due. */
 export function onClientTick(client: Client, context: ClientContext): void {
   for (const operation of client.open.slice()) {
     if (operation.dueAt <= context.now) retryOrGiveUp(client, operation, context)
@@ -318,7 +326,7 @@ export function onClientTick(client: Client, context: ClientContext): void {
     issueClientCommand(client, randomWorkloadCommand(client, context), null, context)
 }
 
-/** §8: without an answer the server may be down, cut off or slow, so the client tries another. */
+/** Retries an operation, usually with another server (§8), or abandons it once `clientPatience` has elapsed. */
 export function retryOrGiveUp(client: Client, operation: ClientOperation, context: ClientContext): void {
   const { now, settings } = context
   const { command, server } = operation
@@ -330,7 +338,7 @@ export function retryOrGiveUp(client: Client, operation: ClientOperation, contex
     return
   }
   if (operation.state === 'no session' && needsSession(command, settings)) {
-    // The client's patience has been changed since.
+    // `clientPatience` may have changed since the deadline was set.
     const dueAt = (operation.issuedAt + settings.clientPatience) as Micros
     replace(client, operation, { ...operation, dueAt })
     return
@@ -351,7 +359,7 @@ export function retryOrGiveUp(client: Client, operation: ClientOperation, contex
   })
 }
 
-/** Mostly puts, some gets, of three keys. */
+/** Returns a Put (80%) or a Get (20%) for one of three keys. */
 function randomWorkloadCommand(client: Client, { seed }: ClientContext): KeyValueCommand {
   const chance = randomUint32(seed, RandomPurpose.ClientCommand, client.id, client.ticks)
   const key = 'xyz'[chance % 3] as string

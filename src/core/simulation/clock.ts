@@ -1,7 +1,9 @@
 import type { Micros } from '../base/ids.ts'
 import { NEVER } from '../base/ids.ts'
 
-/** A server's own clock: it read `local` when the true time was `global`, and has run at `rate`/1000 since. */
+/**
+ * A server's local clock. It read `local` at simulation time `global` and has run at `rate`/1000 speed since.
+ */
 export interface HostClock {
   readonly local: Micros
   readonly global: Micros
@@ -10,20 +12,20 @@ export interface HostClock {
 
 export const ACCURATE_CLOCK: HostClock = { local: 0 as Micros, global: 0 as Micros, rate: 1000 }
 
-/** What the clock reads at a true time. */
+/** Converts a simulation time to the reading of a server's local clock. */
 export function toLocalTime(clock: HostClock, now: Micros): Micros {
   if (clock.rate === 1000) return (clock.local + now - clock.global) as Micros
   return (clock.local + Math.floor(((now - clock.global) * clock.rate) / 1000)) as Micros
 }
 
-/** The first true time at which the clock reads `local` or more. */
+/** Returns the earliest simulation time at which the clock reads at least `local`. `NEVER` maps to `NEVER`. */
 export function toGlobalTime(clock: HostClock, local: Micros): Micros {
   if (local === NEVER) return NEVER
   if (clock.rate === 1000) return (clock.global + local - clock.local) as Micros
   return (clock.global + Math.ceil(((local - clock.local) * 1000) / clock.rate)) as Micros
 }
 
-/** The same clock at another rate from now on: what it reads does not jump. */
+/** Returns a clock that continues from its reading at `now` at a new rate (1000 is normal speed). */
 export function withClockRate(clock: HostClock, now: Micros, rate: number): HostClock {
   return { local: toLocalTime(clock, now), global: now, rate }
 }

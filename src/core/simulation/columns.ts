@@ -4,37 +4,40 @@ import type { Role } from '../raft/server.ts'
 import type { Fact } from './facts.ts'
 import { ARRIVAL_PROGRESS, type InFlightMessage, messageProgressAt } from './flight.ts'
 
-/** One message on the timeline. */
+/** A compact summary of one message, used to draw the timeline. */
 export interface MessageRecord extends MessageOutcome {
-  /** Counts all messages of a run, in the order of sending. */
+  /** The message's sequence number within the run, in sending order. */
   readonly serial: number
   readonly from: NodeId
   readonly to: NodeId
-  /** Which message of its link it is, and which copy of that. */
+  /** The message's sequence number on its link. With `copy`, it forms a `MessageId`. */
   readonly n: number
   readonly copy: number
   readonly kind: MessageKind
-  /** An AppendEntries without entries is a heartbeat; a reply may refuse. */
+  /** The display category of the message. */
   readonly tone: 'plain' | 'heartbeat' | 'accepted' | 'refused'
-  /** A heartbeat, or the acceptance of one. */
+  /** Whether this is a heartbeat or a successful reply to one. */
   readonly routine: boolean
   readonly sentAt: Micros
-  /** The event in which it was sent. */
+  /** The index of the event that sent the message. */
   readonly event: number
-  /** In the trace of another program: which end of its way no line shows. It is drawn only to or from half way. */
+  /** For imported traces, the end of the transmission that was not logged. Only the other half is drawn. */
   readonly unseen?: 'sending' | 'arrival'
 }
 
-/** How a message ends, as far as known: all that can change of its record. */
+/**
+ * When and where a message arrives or is lost. An intervention can change this while the message is in
+ * flight.
+ */
 export interface MessageOutcome {
-  /** When it arrives or is lost. */
+  /** When the message arrives or is lost. */
   readonly endsAt: Micros
   readonly lost: boolean
-  /** Where it ends, as a share of the whole way in millionths. */
+  /** How far the message travels, from 0 (sender) to `ARRIVAL_PROGRESS` (recipient). */
   readonly place: number
 }
 
-/** From this event on, a server is in this condition. */
+/** Records a server's new role, term and process state, which apply from `event` until its next change. */
 export interface ServerStatusChange {
   readonly event: number
   readonly at: Micros
@@ -44,7 +47,7 @@ export interface ServerStatusChange {
   readonly state: 'up' | 'down' | 'paused'
 }
 
-/** A fact with its place in the history. */
+/** A fact with the index and time of its event. `cause` is the index of the event that led to it, or -1. */
 export interface FactRecord {
   readonly event: number
   readonly at: Micros
@@ -52,7 +55,7 @@ export interface FactRecord {
   readonly fact: Fact
 }
 
-/** The record of a flight as it stands. */
+/** Summarizes an in-flight message for the timeline, with its currently scheduled outcome. */
 export function toMessageRecord(flight: InFlightMessage): MessageRecord {
   const { message, name, serial, sentAt, cause: event } = flight
   const { from, to, kind } = message
@@ -62,7 +65,7 @@ export function toMessageRecord(flight: InFlightMessage): MessageRecord {
   return { serial, from, to, n, copy, kind, tone, routine, sentAt, event, ...plannedMessageOutcome(flight) }
 }
 
-/** Where a flight ends without an intervention. */
+/** Returns the outcome that an in-flight message will have unless an intervention changes it. */
 export const plannedMessageOutcome = (flight: InFlightMessage): MessageOutcome =>
   messageOutcome(flight, flight.at, flight.lost !== null)
 

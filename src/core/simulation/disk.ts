@@ -6,7 +6,10 @@ import type { PersistentState, Server } from '../raft/server.ts'
 import type { Host } from './host.ts'
 import type { Settings } from './settings.ts'
 
-/** Saves a server's persistent state. Once written, it survives a crash; a disk without latency writes at once. */
+/**
+ * Starts or queues a write of the server's persistent state. An idle disk with zero latency writes
+ * synchronously.
+ */
 export function persistServerState(
   host: Host,
   server: Server,
@@ -33,7 +36,7 @@ function beginWrite({ writing }: Host, server: Server, latency: number, now: Mic
   writing.cause = cause
 }
 
-/** The persistent state of a server (Figure 2), written into `reuse` if there is one. */
+/** Copies a server's persistent state (Figure 2), overwriting `reuse` if given to avoid an allocation. */
 function copyPersistentState(
   { currentTerm, votedFor, log, snapshot }: Server,
   reuse: PersistentState | null,
@@ -49,7 +52,10 @@ function copyPersistentState(
   return reuse
 }
 
-/** Ends a write, and begins the next if there is more. Returns the messages that may leave now, and what was written. */
+/**
+ * Completes the current disk write and starts the next if one is queued. Returns the messages that can now be
+ * sent, and what was written (`null` if the disk was idle).
+ */
 export function finishDiskWrite(
   host: Host,
   settings: Settings,
@@ -71,16 +77,19 @@ export function finishDiskWrite(
   return { released, written: { term: disk.currentTerm, upTo, logVersion } }
 }
 
-/** Holds a message back if it must wait for the disk, and says whether it did. */
+/** Queues a message if it must wait for a pending disk write. Returns whether it was queued. */
 export function holdUntilPersisted({ writing, server }: Host, message: Message, settings: Settings): boolean {
   if (writing.content === null || !requiresPersistence(message)) return false
-  // D 10.2.1: a leader's entries promise nothing about its own disk.
+  // D 10.2.1: a leader may replicate entries before they reach its own disk.
   if (settings.parallelWrite && server.role === 'leader' && message.kind === 'AppendEntries') return false
   writing.held = [...writing.held, { message, needs: writing.asked }]
   return true
 }
 
-/** Whether the sender must still know after a crash what it says here (Figure 2: "before responding to RPCs"). */
+/**
+ * Whether the sender's state must be on disk before it sends this message (Figure 2: "before responding to
+ * RPCs").
+ */
 function requiresPersistence(message: Message): boolean {
   switch (message.kind) {
     case 'RequestVote':

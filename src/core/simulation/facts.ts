@@ -4,9 +4,12 @@ import type { RaftFact } from '../raft/facts.ts'
 import type { MessageKind } from '../raft/messages.ts'
 import type { LinkSettings, Settings } from './settings.ts'
 
-/** What happened to servers, messages and clients from outside the protocol. */
+/** Facts reported by the simulator rather than by a Raft server: faults, network events and client activity. */
 export type WorldFact =
-  /** `unwritten` entries were in memory only; `null` in a trace, which does not tell what is on a disk. */
+  /**
+   * `unwritten` counts the entries lost from memory. It is `null` in imported traces, which do not record
+   * disks.
+   */
   | {
       readonly kind: 'ServerCrashed'
       readonly server: ServerId
@@ -29,20 +32,20 @@ export type WorldFact =
   | SettingsFact
   | MessageFact
   | ClientSideFact
-  /** An intervention that found nothing to act on, as can be after an earlier one was changed. */
+  /** An intervention had no effect, for example because an earlier part of the script was edited. */
   | { readonly kind: 'NothingToDo'; readonly why: NoEffectReason }
-  /** The run stops: more than `most` messages are on their way. */
+  /** The run halted because more than `most` messages were in flight. */
   | { readonly kind: 'TooManyMessages'; readonly most: number }
-  /** The run stops: it has come to so many of something. */
+  /** The run halted because the counter named by `what` reached its limit, `most`. */
   | {
       readonly kind: 'TooLong'
       readonly what: 'events' | 'entries' | 'commands' | 'terms'
       readonly most: number
     }
 
-/** What was changed about the whole cluster, or about what one server has and is. */
+/** Facts about changes to the environment: settings, links, clocks, disks and added servers. */
 export type SettingsFact =
-  /** Outside Raft's assumptions: its disk kept not what was written to it. */
+  /** The server lost persisted state, which Raft assumes never happens. */
   | { readonly kind: 'StorageLost'; readonly server: ServerId; readonly what: 'vote' | 'disk' }
   /** A new server starts, empty and outside the configuration. */
   | { readonly kind: 'ServerAdded'; readonly server: ServerId }
@@ -56,6 +59,7 @@ export type SettingsFact =
       readonly settings: LinkSettings | null
     }
 
+/** Why an intervention had no effect, such as crashing a server that is already down. */
 export type NoEffectReason =
   | { readonly kind: 'ServerDown'; readonly server: ServerId }
   | { readonly kind: 'ServerUp'; readonly server: ServerId }
@@ -68,8 +72,10 @@ export type NoEffectReason =
   | { readonly kind: 'NoSuchCommand'; readonly client: ClientId }
   | { readonly kind: 'EnoughCopies'; readonly from: NodeId; readonly to: NodeId; readonly most: number }
 
+/** Why a message was not delivered. `Loss` is random loss, and `Dropped` is an intervention. */
 export type MessageLossReason = 'Loss' | 'Cut' | 'ServerDown' | 'Dropped' | 'ServerCrashed'
 
+/** Facts about a message being lost, held, delayed, duplicated or delivered early. */
 export type MessageFact = {
   readonly from: NodeId
   readonly to: NodeId
@@ -82,6 +88,7 @@ export type MessageFact = {
   | { readonly kind: 'MessageHurried' }
 )
 
+/** Facts that a simulated client reports about its requests, retries and results. */
 export type ClientSideFact =
   | (ClientCommandFact & { readonly client: ClientId; readonly command: ClientCommand })
   | {
@@ -102,11 +109,11 @@ type ClientCommandFact =
       readonly next: ServerId
     }
   | { readonly kind: 'ClientToldNoLeader'; readonly server: ServerId }
-  /** It is the leader, but cannot take the request now (D 3.10, D 4.1). */
+  /** The server is the leader but cannot accept the request yet (D 3.10, D 4.1). */
   | { readonly kind: 'ClientToldToWait'; readonly server: ServerId }
-  /** It has no session yet, and asks for one first (D 6.3). */
+  /** The client must open a session before it sends the command (D 6.3). */
   | { readonly kind: 'ClientNeedsSession' }
-  /** The session is over: whether the command took effect cannot be told (D 6.3). */
+  /** The session has expired, so it is unknown whether the command took effect (D 6.3). */
   | { readonly kind: 'ClientLostSession'; readonly server: ServerId }
   | { readonly kind: 'ClientTimedOut'; readonly server: ServerId; readonly waited: Micros }
   | { readonly kind: 'ClientGaveUp'; readonly waited: Micros }
@@ -115,7 +122,7 @@ type ClientCommandFact =
       readonly server: ServerId
       readonly result: CommandResult
       readonly took: Micros
-      /** A read that misses a write which had been answered before it was sent. */
+      /** Whether a read missed a write that had been acknowledged before the read was sent. */
       readonly stale: boolean
     }
 
@@ -133,6 +140,7 @@ export interface FactAnnotations {
   readonly mayHaveVoted?: true
 }
 
-/** Everything that can be told of a run. */
+/** A structured record of something that happened in a run, reported by a Raft server or by the simulator. */
 export type Fact = (RaftFact & FactAnnotations) | WorldFact
+/** The name of a fact type, such as `'BecameLeader'`. */
 export type FactKind = Fact['kind']

@@ -3,37 +3,37 @@ import type { Micros } from '../base/ids.ts'
 import type { Message } from '../raft/messages.ts'
 import type { MessageId } from './script.ts'
 
-/** The whole way from sender to receiver, in the units that places on the way are told in. */
+/** The progress of a message that has reached its recipient. Progress is measured in millionths of the link. */
 export const ARRIVAL_PROGRESS = 1_000_000
-/** Where a partition's wall stands on every link. */
+/** The progress at which a cut link drops messages: halfway between sender and recipient. */
 export const PARTITION_PROGRESS = ARRIVAL_PROGRESS / 2
 
 /**
- * A message on its way. Never changed: an intervention replaces it. It moves evenly from place `legFrom` at `legAt`
- * to the whole way at `arrivesAt`; a message that is delayed starts a new leg where it is.
+ * An immutable message in transit. Its progress grows linearly from `legFrom` at time `legAt` to
+ * `ARRIVAL_PROGRESS` at `arrivesAt`. Delaying it restarts this interpolation from its current progress.
  */
 export interface InFlightMessage extends TimedItem {
-  /** When its next event is: it arrives, or it is lost on the way. */
+  /** When the message arrives or is lost. */
   readonly at: Micros
   readonly name: MessageId
   readonly message: Message
   readonly sentAt: Micros
-  /** The event in which it was sent. */
+  /** The index of the event that sent the message. */
   readonly cause: number
-  /** Counts all messages of a run, in the order of sending. */
+  /** The message's sequence number within the run, in sending order. */
   readonly serial: number
-  /** How many copies of it have been made, by chance or by hand: the number of the latest. */
+  /** The number of duplicates made so far, by the network or by interventions. */
   readonly copies: number
   readonly legAt: Micros
   readonly legFrom: number
   readonly arrivesAt: Micros
-  /** The place where chance loses it; 0 if it does not. */
+  /** The progress at which random loss drops the message, or 0 if it does not. */
   readonly lossPlace: number
-  /** Why `at` is a loss; `null` if it is the arrival. */
+  /** Why the message is lost at time `at`, or `null` if it arrives. */
   readonly lost: 'Loss' | 'Cut' | null
 }
 
-/** When a flight reaches a place on its way that it has not passed. */
+/** Returns when a message reaches the given progress, which it must not have passed yet. */
 export function timeAtMessageProgress(flight: InFlightMessage, progress: number): Micros {
   const { legAt, legFrom, arrivesAt } = flight
   if (progress >= ARRIVAL_PROGRESS) return arrivesAt
@@ -41,14 +41,17 @@ export function timeAtMessageProgress(flight: InFlightMessage, progress: number)
   return (legAt + share) as Micros
 }
 
-/** How far a flight has come at a time between its leg's start and its arrival. */
+/** Returns how far a message has traveled at time `now`, from 0 (sender) to `ARRIVAL_PROGRESS` (recipient). */
 export function messageProgressAt(flight: InFlightMessage, now: Micros): number {
   const { legAt, legFrom, arrivesAt } = flight
   if (now >= arrivesAt) return ARRIVAL_PROGRESS
   return legFrom + Math.floor(((ARRIVAL_PROGRESS - legFrom) * (now - legAt)) / (arrivesAt - legAt))
 }
 
-/** The flight with its next event settled, given whether its link is cut now: the wall stops what has not passed it. */
+/**
+ * Returns the message with `at` and `lost` set to its next event. A cut link drops only messages that are not
+ * yet halfway.
+ */
 export function scheduleArrivalOrLoss(flight: InFlightMessage, cut: boolean, now: Micros): InFlightMessage {
   const cutAt =
     cut && messageProgressAt(flight, now) < PARTITION_PROGRESS
@@ -60,12 +63,14 @@ export function scheduleArrivalOrLoss(flight: InFlightMessage, cut: boolean, now
   return withNextEvent(flight, flight.arrivesAt, null)
 }
 
-/** Most walls concern few messages: the others stay the objects they are. */
+/** Reuses the object if nothing changed, so that keyframes can keep sharing it. */
 function withNextEvent(flight: InFlightMessage, at: Micros, lost: InFlightMessage['lost']): InFlightMessage {
   return flight.at === at && flight.lost === lost ? flight : { ...flight, at, lost }
 }
 
-/** The flight, which knows how many copies there are if `copy` is one of its message. */
+/**
+ * Returns `flight` with the duplicate count of `copy` if both are the same message, and otherwise unchanged.
+ */
 export function withUpdatedCopyCount(flight: InFlightMessage, copy: InFlightMessage): InFlightMessage {
   const { from, to, n } = copy.name
   const isSame = flight.name.from === from && flight.name.to === to && flight.name.n === n

@@ -18,35 +18,41 @@ import type { ScriptItem, SimulationConfig } from './script.ts'
 import type { EventTrigger, SimulationObserver } from './trace.ts'
 import { World } from './world.ts'
 
-/** How much of a history is kept. */
+/** Memory limits for a `SimulationHistory`. */
 export interface HistoryBudget {
-  /** The bytes of all keyframes, roughly. */
+  /** Approximate total size of the keyframes, in bytes. */
   readonly keyframes: number
-  /** How many messages and how many facts are on record at least, as long as there are so many. */
+  /** Minimum number of message records, and of fact records, to retain. */
   readonly records: number
 }
 
-/** What comes more than this before a position, in µs, is out of sight there. */
+/** A seek that jumps further ahead than this does not record the events that it passes. */
 const MAX_RECORDED_SEEK_MICROS = 60_000_000
 const never = () => false
 
-/** Something to be said of an event. */
+/** The base type of non-fatal findings that a checker attaches to an event. */
 export interface EventNote {
   readonly event: number
 }
 
-/** Somebody who looks at the world after every new event and may find fault with it. */
+/**
+ * Checks the world after each newly simulated event. A non-null verdict from `after` ends the run. `mark` and
+ * `backTo` save and restore the checker's state when the script is edited.
+ */
 export interface HistoryChecker<Verdict, Note extends EventNote = EventNote> {
-  /** What was wrong before anything happened. */
+  /** A violation in the initial state, or `null` if there is none. */
   readonly atStart: Verdict | null
-  /** What else is to be said of the last event, which ends nothing. */
+  /** Non-fatal findings about the last checked event. */
   readonly noted?: readonly Note[]
   after(world: World): Verdict | null
   mark(): unknown
   backTo(mark: unknown, world: World): void
 }
 
-/** Where the history ends for good: the run met the impossible, or the judge found fault with it. */
+/**
+ * The final event of a run: the simulation halted (`fact`), the checker found a violation (`verdict`), or
+ * both.
+ */
 export interface HistoryEnd<Verdict> {
   readonly event: number
   readonly at: Micros
@@ -55,19 +61,19 @@ export interface HistoryEnd<Verdict> {
 }
 
 /**
- * One scenario's history: how far it has been simulated, and a cursor that can stand behind any event of it. What is kept
- * has bounds, however long it is: keyframes from which the rest is executed again, and what happened around one place.
+ * A seekable simulation of one scenario. To bound memory, it stores keyframes and replays from the nearest
+ * one, and keeps detailed records only for a window of events.
  */
 export class SimulationHistory<Verdict, Note extends EventNote = EventNote> implements SimulationObserver {
-  /** The cursor. */
+  /** The world at the cursor, which is the current seek position. */
   world: World
-  /** How many events are known, and when the last of them was. */
+  /** The number of events simulated so far. `knownTo` is the time of the last one. */
   count = 0
   knownTo: Micros
   end: HistoryEnd<Verdict> | null = null
-  /** What the judge noted, in the order of events. */
+  /** The checker's non-fatal findings, in event order. */
   notes: readonly Note[] = []
-  /** Which event each line of the script was. */
+  /** The event index of each executed script item. */
   readonly acts: number[] = []
   recording: RunRecorder
   private past = copyLatestEvents(INITIAL_LATEST_EVENTS)
@@ -76,7 +82,7 @@ export class SimulationHistory<Verdict, Note extends EventNote = EventNote> impl
   private readonly checker: HistoryChecker<Verdict, Note>
   private facts: Fact[] = []
   private isRecording = true
-  /** The cursor has a long way to go: what it passes is not put on record. */
+  /** Suppresses recording during a long seek. */
   private isFastForwarding = false
 
   constructor(
@@ -96,19 +102,19 @@ export class SimulationHistory<Verdict, Note extends EventNote = EventNote> impl
     this.keyframes.add(this.keyframe(true))
   }
 
-  /** The event that the cursor stands behind. */
+  /** The last event before the cursor, or `null` at the start of the run. */
   get happened(): ExecutedEvent | null {
     return this.past.happened
   }
 
-  /** When the event after the cursor is; Infinity if there is none. */
+  /** Returns the time of the next event after the cursor, or Infinity if there is none. */
   until(): Micros {
     return this.isOver() ? (Infinity as Micros) : this.world.nextAt()
   }
 
   /**
-   * Brings the cursor to a position, simulating what is not known yet. True once it is there, or where the run ends;
-   * false if it was late before: then it has come nearer.
+   * Moves the cursor to a position, simulating new events as needed. Returns true on reaching it or the end
+   * of the run. Returns false if `shouldYield` interrupted the seek; call again to continue.
    */
   goTo(position: RunPosition, shouldYield = never): boolean {
     const keyframe = this.keyframes.lastUpTo(position)
@@ -118,21 +124,24 @@ export class SimulationHistory<Verdict, Note extends EventNote = EventNote> impl
     return this.run(() => hasReachedPosition(this.world, position), shouldYield)
   }
 
-  /** Puts the cursor behind so many events. Returns where it then stands. */
+  /** Moves the cursor to just after the first `events` events. Returns the event count actually reached. */
   seek(events: number): number {
     this.goTo({ kind: 'events', events })
     return this.world.events
   }
 
-  /** The last landmark before the event that `events` events end with; −1 if there is none. */
+  /** Returns the index of the last landmark among the first `events - 1` events, or -1. Moves the cursor. */
   lastBefore(what: LandmarkKind, events: number): number {
     this.seek(Math.max(0, events - 1))
     return this.past.last[what]
   }
 
-  /** The first landmark after `events` events; −1 if there is none until it is late, or until the run ends. */
+  /**
+   * Returns the index of the first landmark after `events` events, or -1 if the run ends or `shouldYield`
+   * interrupts first. Moves the cursor.
+   */
   next(what: LandmarkKind, events: number, shouldYield: () => boolean): number {
-    // Up to there, nothing of the kind is known.
+    // Skip to the last keyframe that precedes any such landmark.
     const { state } = this.keyframes.lastMade(({ past }) => past.last[what] < events)
     this.seek(Math.max(events, state.events))
     this.run(() => this.past.last[what] >= events, shouldYield)
@@ -140,7 +149,10 @@ export class SimulationHistory<Verdict, Note extends EventNote = EventNote> impl
     return found < events ? -1 : found
   }
 
-  /** The event since which something is so that holds behind `events` events; −1 if it was so from the start. */
+  /**
+   * Given that `predicate` holds after `events` events, returns the index of the event that made it true, or
+   * -1 if it held from the start. Moves the cursor.
+   */
   since(events: number, predicate: (hosts: readonly Host[]) => boolean): number {
     const before = this.keyframes.last(({ state }) => state.events <= events && !predicate(state.hosts))
     if (before === null) return -1
@@ -149,12 +161,15 @@ export class SimulationHistory<Verdict, Note extends EventNote = EventNote> impl
     return this.world.event
   }
 
-  /** Whether what is around a place is on record. */
+  /** Whether the recording covers the window around the given event count. */
   hasOnRecord(eventCount: number): boolean {
     return this.isNearRecord(eventCount) && this.isOnRecord(eventCount, this.budget.records / 10)
   }
 
-  /** Puts on record what is around a place. False if it was late before that was done. It leaves the cursor anywhere. */
+  /**
+   * Records the window around the given event count. Returns false if `shouldYield` interrupted it. Moves the
+   * cursor.
+   */
   record(eventCount: number, shouldYield = never): boolean {
     if (this.hasOnRecord(eventCount)) return true
     if (this.world.events === eventCount) this.keyframes.bookmark('shown', this.keyframe(false))
@@ -172,11 +187,14 @@ export class SimulationHistory<Verdict, Note extends EventNote = EventNote> impl
     }
     this.seek(this.recording.end)
     this.isFastForwarding = false
-    // It goes on further than it must, so that the next moments need nothing.
+    // Record further ahead than required, so that playback does not need more right away.
     return this.run(() => this.isOnRecord(eventCount, records / 5), shouldYield)
   }
 
-  /** Goes on with another script: what both scripts have in common stays; the rest is to be simulated anew. */
+  /**
+   * Switches to an edited script. History up to the last unaffected keyframe is kept, and the rest is
+   * discarded.
+   */
   rebase(setup: SimulationConfig): void {
     const keyframe = this.lastCommonKeyframe(setup.script)
     const { state, checker } = keyframe
@@ -195,7 +213,7 @@ export class SimulationHistory<Verdict, Note extends EventNote = EventNote> impl
     else this.startRecording()
   }
 
-  // ── Trace: what the world tells while it runs ──
+  // SimulationObserver callbacks
 
   event(event: number, at: Micros, cause: number, what: EventTrigger): void {
     this.facts = []
@@ -230,13 +248,13 @@ export class SimulationHistory<Verdict, Note extends EventNote = EventNote> impl
     if (this.isRecording) this.recording.redirected(this.world)
   }
 
-  /** Executes events until something is so, or the run ends. False if it was late before. */
+  /** Executes events until `isDone` holds or the run ends. Returns false if `shouldYield` interrupted it. */
   private run(isDone: () => boolean, shouldYield: () => boolean): boolean {
     while (!isDone() && this.advance()) if (shouldYield()) return isDone()
     return true
   }
 
-  /** Whether a position is so far ahead that nobody will see there, or read, what comes on the way. */
+  /** Whether a position is so far ahead that the events in between are not worth recording. */
   private isFar(position: RunPosition): boolean {
     const { now, events } = this.world
     return position.kind === 'time'
@@ -244,7 +262,7 @@ export class SimulationHistory<Verdict, Note extends EventNote = EventNote> impl
       : position.events - events > this.budget.records
   }
 
-  /** Whether the record need only go on to have what is around a place. */
+  /** Whether extending the current recording is enough to cover the given event count. */
   private isNearRecord(eventCount: number): boolean {
     const { records } = this.budget
     const { complete, end } = this.recording
@@ -299,7 +317,7 @@ export class SimulationHistory<Verdict, Note extends EventNote = EventNote> impl
     this.past = copyLatestEvents(past)
   }
 
-  /** From where the cursor is. What was told last is told again, however long ago it was. */
+  /** Starts a new recording at the cursor, seeded with the facts of the last notable event. */
   private startRecording(): void {
     const { notable } = this.past
     this.recording = new RunRecorder(
@@ -309,7 +327,7 @@ export class SimulationHistory<Verdict, Note extends EventNote = EventNote> impl
     )
   }
 
-  /** The last keyframe before anything differs from a history with another script. */
+  /** Returns the last keyframe that is unaffected by switching to `script`. */
   private lastCommonKeyframe(script: readonly ScriptItem[]): Keyframe {
     const old = this.world.setup.script
     let same = 0

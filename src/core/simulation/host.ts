@@ -14,20 +14,23 @@ import { ACCURATE_CLOCK, type HostClock, toGlobalTime, toLocalTime } from './clo
 import type { InFlightMessage } from './flight.ts'
 import type { InitialServerState } from './script.ts'
 
-/** A disk at work: one write at a time. What is saved during a write goes into the next one. */
+/**
+ * The state of a simulated disk. It performs one write at a time and coalesces later requests into the next
+ * write.
+ */
 export interface DiskWriteState {
-  /** What the disk holds once the write is done, with the version of the log in it; `null` when idle. */
+  /** The state being written and its log version, or `null` when the disk is idle. */
   content: { readonly disk: PersistentState; readonly logVersion: number } | null
   /** When the write is done; NEVER when idle. */
   doneAt: Micros
-  /** How many times the server has saved its state, and which of these the present write includes. */
+  /** The number of write requests so far. The current write includes the first `covers` of them. */
   asked: number
   covers: number
-  /** Messages that wait until what they promise is on disk. Replaced, never changed. */
+  /** Outgoing messages, each waiting for write request number `needs` to complete. */
   held: readonly { readonly message: Message; readonly needs: number }[]
-  /** This disk's own latency; `null` for the cluster's. */
+  /** Overrides the cluster's `diskLatency` setting, unless `null`. */
   latency: Micros | null
-  /** The event that began the write. */
+  /** The index of the event that started the write. */
   cause: number
 }
 
@@ -41,33 +44,36 @@ export const idleDiskWriteState = (latency: Micros | null = null): DiskWriteStat
   cause: -1,
 })
 
-/** The machine that a server runs on: its process, its disk, its clock. */
+/** The simulated machine that a server runs on, with its process state, disk and clock. */
 export interface Host {
   readonly id: ServerId
   /** The running process; while it is down, the state it will start with. */
   server: Server
-  /** The configuration in the server's own settings file: the cluster as it was set up. */
+  /** The bootstrap configuration, used until the log or a snapshot contains one. */
   readonly first: IndexedConfiguration
   disk: PersistentState
-  /** What the disk is writing. */
   writing: DiskWriteState
-  /** How many times it has lost state that Raft needs it to keep. */
+  /** The number of times that this host has lost persisted state. */
   losses: number
   up: boolean
-  /** A frozen process: its timers stand still, and messages wait for it. */
+  /** Whether the process is frozen. Its timers do not fire, and incoming messages queue in `inbox`. */
   paused: boolean
   /** Messages that arrived while it was paused, in order. */
   inbox: InFlightMessage[]
   clock: HostClock
-  /** How many election timeouts it has drawn, before crashes too. */
+  /** The number of random election timeouts drawn so far, across restarts. */
   timeouts: number
-  /** The true time of the server's next deadline; NEVER while it is down or paused. */
+  /** The simulation time of the next timer or disk completion. `NEVER` while the server is down or paused. */
   wakeAt: Micros
-  /** The event that set the election timer; and by server id, the event that last sent to that server. */
+  /**
+   * The index of the event that set the election timer. `sendCauses` has the last sending event per recipient
+   * ID.
+   */
   electionCause: number
   sendCauses: number[]
 }
 
+/** Creates a running host whose disk holds `initial`, or is empty if that is `null`. */
 export function createHost(
   id: ServerId,
   first: IndexedConfiguration,
@@ -100,7 +106,7 @@ function diskOf(initial: InitialServerState): PersistentState {
   return { currentTerm: initial.currentTerm, votedFor: initial.votedFor, log, snapshot: null }
 }
 
-/** Updates when the server next acts on its own. */
+/** Recomputes `host.wakeAt` from the server's timers and the pending disk write. */
 export function updateWakeTime(host: Host, now: Micros): void {
   if (!host.up || host.paused) host.wakeAt = NEVER
   else {
@@ -109,7 +115,7 @@ export function updateWakeTime(host: Host, now: Micros): void {
   }
 }
 
-/** The event that set the timer that has just run out. */
+/** Returns the index of the event that set the timer that is firing now, or -1 if it is unknown. */
 export function findTimerCause(host: Host, now: Micros): number {
   const { server, clock } = host
   const local = toLocalTime(clock, now)
@@ -118,7 +124,7 @@ export function findTimerCause(host: Host, now: Micros): number {
   return due === undefined ? -1 : (host.sendCauses[due.id] ?? -1)
 }
 
-/** §5.1: everything that is not on disk is lost. The server will start with the rest. */
+/** Stops the server and discards everything that has not reached its disk (§5.1). */
 export function crashHost(host: Host): void {
   host.up = false
   host.paused = false
@@ -127,7 +133,7 @@ export function crashHost(host: Host): void {
   host.server = startServer(host.id, host.first, host.disk)
 }
 
-/** A faulty disk loses state while the server is down. */
+/** Simulates a storage fault on a crashed host by erasing its vote or its whole disk. */
 export function loseStorage(host: Host, loses: 'vote' | 'disk'): void {
   host.losses++
   if (loses === 'disk') host.disk = emptyPersistentState()

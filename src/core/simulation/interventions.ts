@@ -16,7 +16,7 @@ import { crashHost, type Host, loseStorage, updateWakeTime } from './host.ts'
 import type { Intervention, MessageId } from './script.ts'
 import type { Settings } from './settings.ts'
 
-/** Carries out an intervention. If there is nothing to act on, a fact says so. */
+/** Applies an intervention to the world. If it cannot have any effect, emits a NothingToDo fact instead. */
 export function executeIntervention(world: EventContext, intervention: Intervention): void {
   switch (intervention.kind) {
     case 'Crash':
@@ -88,7 +88,7 @@ export function executeIntervention(world: EventContext, intervention: Intervent
   }
 }
 
-/** Running servers learn of the change at once, paused ones too. */
+/** Updates the settings and notifies every server that is up, including paused ones. */
 function changeSettings(world: EventContext, settings: Partial<Settings>): void {
   const was = world.settings
   world.settings = { ...was, ...settings }
@@ -142,7 +142,7 @@ function executeOnServer(world: EventContext, host: Host, intervention: ServerIn
   }
 }
 
-/** Why the intervention has nothing to act on; `null` if it has something. */
+/** Returns why the intervention cannot apply to the host, or `null` if it can. */
 function findNoEffectReason(intervention: ServerIntervention, host: Host): NoEffectReason | null {
   const { id: server, up, paused } = host
   if (
@@ -169,7 +169,7 @@ function findNoEffectReason(intervention: ServerIntervention, host: Host): NoEff
   return null
 }
 
-/** Outside Raft's assumptions (§5.1: persistent state is on stable storage): the server starts without some of it. */
+/** Restarts a server after erasing some persistent state, which breaks Raft's assumption of stable storage. */
 function restartWithout(world: EventContext, host: Host, loses: 'vote' | 'disk'): void {
   const { id: server } = host
   if (host.up) crashServer(world, host, true)
@@ -243,7 +243,7 @@ function executeOnLinks(world: EventContext, intervention: LinkIntervention): vo
   }
 }
 
-/** The group that names a server; −1 for the servers in no group, which form one more. */
+/** Returns the index of the server's group. Unlisted servers get -1 and so form one additional group. */
 const groupOf = (groups: readonly (readonly ServerId[])[], server: NodeId): number =>
   groups.findIndex((group) => isServer(server) && group.includes(server))
 
@@ -283,7 +283,7 @@ function deliverNow(world: EventContext, flight: InFlightMessage): void {
   world.network.remove(flight)
   world.fact({ kind: 'MessageHurried', from, to, message })
   world.arrive({ ...flight, at: world.now, arrivesAt: world.now, lossPlace: 0, lost: null })
-  // At a paused server it waits from now on.
+  // If the recipient is paused, the message is now in its inbox and its record needs the new arrival time.
   world.observer?.redirected()
 }
 

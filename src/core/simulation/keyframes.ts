@@ -5,32 +5,41 @@ import { isPastPosition, type RunPosition } from './position.ts'
 import type { World } from './world.ts'
 import type { WorldState } from './world-state.ts'
 
-/** Keyframes stand at least this many events apart … */
 const MIN_EVENTS_BETWEEN_KEYFRAMES = 256
-/** … or one event to so many messages on their way, since each keyframe holds a copy of where they all are. */
+/**
+ * Each keyframe copies the list of in-flight messages, so keyframes are spaced further apart when there are
+ * many.
+ */
 const MAX_COPIED_MESSAGES_PER_EVENT = 16
-/** How many bytes those may hold that the first simulation made; those made where somebody went back to, a third. */
+/**
+ * Approximate memory limit for keyframes from the first simulation pass. Those from replays get another
+ * third.
+ */
 export const KEYFRAME_BUDGET_BYTES = 5_000_000
 
-/** A moment to go back to. */
+/** A saved simulation state from which the run can be replayed. */
 export interface Keyframe {
   readonly state: WorldState
   readonly past: LatestEvents
-  /** What the judge knew; `null` if it has seen later events already. */
+  /** The checker's saved state, or `null` if the keyframe was created during a replay. */
   readonly checker: { readonly mark: unknown } | null
 }
 
-/** While a record is made, the cursor goes to and fro: between the moment that is shown, and how far the work has come. */
+/**
+ * Names the two keyframes that are pinned while recording in slices: the displayed position and the
+ * recorder's.
+ */
 export type KeyframeBookmark = 'shown' | 'work'
 
 interface SizedKeyframe extends Keyframe {
-  /** Roughly what it holds that those before it do not. */
+  /** Estimated memory that is not shared with earlier keyframes. */
   readonly bytes: number
 }
 
 /**
- * A history's keyframes. Those that its first simulation made stand evenly: the longer it is, the further apart. Where
- * somebody goes back to, others are made that stand close, so that the next step is short; the latest of them are kept.
+ * Stores keyframes within a memory budget. Those from the first pass (`made`) are evenly spaced and thinned
+ * as the run grows. Those from replays (`remade`) are dense, to make stepping back fast, and are evicted
+ * oldest first.
  */
 export class KeyframeStore {
   private made: SizedKeyframe[] = []
@@ -38,7 +47,7 @@ export class KeyframeStore {
   private readonly bookmarks = new Map<KeyframeBookmark, Keyframe>()
   private madeBytes = 0
   private remadeBytes = 0
-  /** How many events are over at the one that was made or gone back to last. */
+  /** The event count of the most recently added or restored keyframe. */
   private latest = 0
   private readonly maxBytes: number
 
@@ -46,7 +55,7 @@ export class KeyframeStore {
     this.maxBytes = maxBytes
   }
 
-  /** Whether the world has come far enough from the last one. */
+  /** Whether enough events have passed to add another keyframe. `isNew` is false during a replay. */
   isDue(world: World, isNew: boolean): boolean {
     const since = world.events - this.latest
     if (since < MIN_EVENTS_BETWEEN_KEYFRAMES || since * MAX_COPIED_MESSAGES_PER_EVENT < world.messages())
@@ -69,12 +78,12 @@ export class KeyframeStore {
     }
   }
 
-  /** It stays until the next of its name. Otherwise the way to one could push out the other, again and again. */
+  /** Pins a keyframe under `name`, so that alternating between two positions cannot evict either one. */
   bookmark(name: KeyframeBookmark, keyframe: Keyframe): void {
     this.bookmarks.set(name, keyframe)
   }
 
-  /** The last one that is not beyond a position. */
+  /** Returns the latest keyframe at or before a position. */
   lastUpTo(position: RunPosition): Keyframe {
     const isUpTo = ({ state }: Keyframe) => !isPastPosition(state, position)
     let last = this.lastMade(isUpTo)
@@ -85,12 +94,15 @@ export class KeyframeStore {
     return last
   }
 
-  /** The last that the first simulation made, of those from the start on for which something holds. */
+  /**
+   * Binary-searches for the last first-pass keyframe that satisfies `predicate`. Falls back to the initial
+   * keyframe.
+   */
   lastMade(predicate: (keyframe: Keyframe) => boolean): Keyframe {
     return this.made[Math.max(1, countWhile(this.made, predicate)) - 1] as Keyframe
   }
 
-  /** The last of these for which something holds, whatever holds for those before it. */
+  /** Scans for the last first-pass keyframe that satisfies `predicate`, which need not be monotonic. */
   last(predicate: (keyframe: Keyframe) => boolean): Keyframe | null {
     return this.made.findLast(predicate) ?? null
   }
@@ -102,7 +114,7 @@ export class KeyframeStore {
     this.bookmarks.clear()
   }
 
-  /** Takes out about every second one, so that the others stand evenly. The first stays. */
+  /** Removes about half of the first-pass keyframes, keeping the initial one and an even spacing. */
   private thin(): void {
     const apart = (2 * this.latest) / this.made.length
     let last = -Infinity
@@ -122,7 +134,7 @@ export class KeyframeStore {
 const totalBytes = (keyframes: readonly SizedKeyframe[]): number =>
   keyframes.reduce((all, { bytes }) => all + bytes, 0)
 
-/** Messages that were in flight at the keyframe before, as logs that are not compacted, are shared with it. */
+/** Estimates a keyframe's size. Uncompacted logs and messages sent before event `before` count as shared. */
 function estimateBytes({ hosts, network, acked }: WorldState, before: number): number {
   const isNew = ({ cause }: InFlightMessage) => cause >= before
   const flights = [...network.flights.all(), ...hosts.flatMap(({ inbox }) => inbox)]

@@ -1,17 +1,20 @@
 import type { Fact } from './facts.ts'
 import type { WorldState } from './world-state.ts'
 
-/** What a run leaves behind that has to be remembered as long as it goes on, and how many events it takes. */
+/** Upper bounds that halt a run before it uses too much time or memory. */
 export interface RunLimits {
   readonly events: number
-  /** Entries that leaders have appended. */
+  /** Maximum number of entries appended by leaders. */
   readonly entries: number
-  /** What clients have asked for. */
+  /** Maximum number of commands issued by clients. */
   readonly commands: number
   readonly terms: number
 }
 
-/** A run stops here. An idle cluster comes to the latest moment that a scenario can name, which takes 180 million events. */
+/**
+ * The default limits let an idle cluster reach the maximum scenario time, which takes about 180 million
+ * events.
+ */
 export const DEFAULT_RUN_LIMITS: RunLimits = {
   events: 250_000_000,
   entries: 300_000,
@@ -19,7 +22,9 @@ export const DEFAULT_RUN_LIMITS: RunLimits = {
   terms: 300_000,
 }
 
-/** In what a run has become longer than `most`; `null` if in nothing. */
+/**
+ * Returns a TooLong fact for the first limit that the run has reached, or `null` if it is within all of them.
+ */
 export function findExceededRunLimit(
   { events, entries, terms, clients }: Pick<WorldState, 'events' | 'entries' | 'terms' | 'clients'>,
   limits: RunLimits,

@@ -14,7 +14,7 @@ import {
 import type { MessageId } from './script.ts'
 import type { LinkSettings } from './settings.ts'
 
-/** Addresses go from 1 to 16, so each directed link is a place in a square of this side. */
+/** Node IDs range from 1 to 16, so per-link state fits in a square matrix of this size. */
 const LINK_MATRIX_SIZE = 17
 const linkIndex = (from: number, to: number): number => from * LINK_MATRIX_SIZE + to
 
@@ -26,7 +26,10 @@ export interface SendResult {
   readonly duplicate: InFlightMessage | null
 }
 
-/** All directed links, and the messages in flight on them. */
+/**
+ * The simulated network. It holds the in-flight messages and applies latency, loss, duplication and cuts per
+ * link.
+ */
 export class Network {
   /** Messages in flight, the earliest event first. */
   readonly flights: MinHeap<InFlightMessage>
@@ -36,12 +39,12 @@ export class Network {
   /** When the last message of each link arrives; the next must not overtake it. */
   private readonly lastArrival: Float64Array
   private readonly cuts: Uint8Array
-  /** Settings of single links; `null` for the cluster's. Replaced, never changed. */
+  /** Per-link settings, or `null` where the cluster's apply. Shared between copies, so never mutated. */
   private linkOverrides: readonly (LinkSettings | null)[]
   private seq = 0
   private serial = 0
 
-  /** An idle network, or a copy of another. */
+  /** Creates an empty network, or a copy of `from`. */
   constructor(seed: number, from: Network | null = null) {
     const links = LINK_MATRIX_SIZE * LINK_MATRIX_SIZE
     this.seed = seed
@@ -58,12 +61,12 @@ export class Network {
     return new Network(this.seed, this)
   }
 
-  /** Messages sent from now on have other random draws. */
+  /** Changes the random seed for messages sent from now on. */
   reseed(seed: number): void {
     this.seed = seed
   }
 
-  /** Hashes all that can decide what happens to messages, except the messages in flight. */
+  /** Adds the link state to `hash`. In-flight messages are hashed separately. */
   hashInto(hash: Hasher): void {
     hash.number(this.seq).number(this.serial)
     for (let link = 0; link < this.sent.length; link++) {
@@ -78,7 +81,7 @@ export class Network {
     }
   }
 
-  /** Sends a message. Latency, loss and duplication are drawn by its link and number. */
+  /** Sends a message. Its random latency, loss and duplication are keyed by its link and sequence number. */
   send(message: Message, base: LinkSettings, now: Micros, cause: number): SendResult {
     const { from, to } = message
     const link = linkIndex(from, to)
@@ -97,7 +100,7 @@ export class Network {
     return { flight, duplicate: this.launch({ from, to, n, copy: 1 }, copies, message, now, cause, again, 0) }
   }
 
-  /** Delivers a message now that waited at a paused server. */
+  /** Schedules immediate delivery of a message that was queued at a paused server. */
   redeliver(flight: InFlightMessage, now: Micros): void {
     this.flights.push({ ...flight, at: now, seq: this.seq++, arrivesAt: now, lost: null })
   }
@@ -131,12 +134,11 @@ export class Network {
     return this.flights.all().find((flight) => hasMessageId(flight, name))
   }
 
-  /** Removes a message in flight. */
   remove(flight: InFlightMessage): void {
     this.flights.rewrite((other) => (other === flight ? null : other))
   }
 
-  /** Lets a message arrive later: it continues from where it is, more slowly. */
+  /** Postpones a message's arrival. It continues from its current progress at a lower speed. */
   delay(flight: InFlightMessage, by: Micros, now: Micros): void {
     const legFrom = Math.min(messageProgressAt(flight, now), ARRIVAL_PROGRESS - 1)
     const arrivesAt = (flight.arrivesAt + by) as Micros
@@ -144,7 +146,7 @@ export class Network {
     this.replace(flight, scheduleArrivalOrLoss(later, this.isCut(flight.name.from, flight.name.to), now))
   }
 
-  /** Adds a copy of a message in flight, which starts where the message is. */
+  /** Adds and returns a duplicate of an in-flight message, starting at the original's current progress. */
   duplicate(flight: InFlightMessage, base: LinkSettings, now: Micros, cause: number): InFlightMessage {
     const { from, to, n } = flight.name
     const copy = flight.copies + 1

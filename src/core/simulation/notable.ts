@@ -1,12 +1,12 @@
 import type { Fact } from './facts.ts'
 
 /**
- * How much a fact weighs in the telling: a `beat` is something to stop at, `minor` belongs in the list of what
- * happened, and `quiet` is the routine that would drown the rest.
+ * How prominently a fact is shown. `beat` marks a notable event where stepping stops, `minor` appears only in
+ * the event log, and `quiet` is routine traffic that is not recorded.
  */
 export type FactImportance = 'beat' | 'minor' | 'quiet'
 
-/** Those that weigh the same whatever they say; all others are beats, or are decided one by one. */
+/** Fact kinds that are always minor, regardless of their fields. */
 const MINOR: ReadonlySet<Fact['kind']> = new Set<Fact['kind']>([
   'VoteCounted',
   'OwnVoteWritten',
@@ -58,6 +58,7 @@ const QUIET: ReadonlySet<Fact['kind']> = new Set<Fact['kind']>([
   'MessageHeld',
 ])
 
+/** Classifies a fact as notable (`beat`), `minor` or routine (`quiet`). */
 export function factImportance(fact: Fact): FactImportance {
   if (MINOR.has(fact.kind)) return 'minor'
   if (QUIET.has(fact.kind)) return 'quiet'

@@ -4,10 +4,16 @@ import type { Fact } from './facts.ts'
 import { factImportance } from './notable.ts'
 import type { EventTrigger } from './trace.ts'
 
-/** What one can jump to: an event worth a stop, or of one of these kinds. */
+/**
+ * A kind of event that playback can jump to: any notable event (`beat`), an election win, a commit or an
+ * intervention.
+ */
 export type LandmarkKind = 'beat' | 'election' | 'commit' | 'act'
 
-/** An event, told whole. */
+/**
+ * One simulation event, with its index, time, trigger and facts. `cause` is the index of the event that led
+ * to it, or -1.
+ */
 export interface ExecutedEvent {
   readonly event: number
   readonly at: Micros
@@ -16,13 +22,13 @@ export interface ExecutedEvent {
   readonly facts: readonly Fact[]
 }
 
-/** What is remembered at a moment of all that came before it. */
+/** The most recent events as of some position in a run. Each keyframe stores a copy. */
 export interface LatestEvents {
   /** The last event; `null` at the start. */
   happened: ExecutedEvent | null
-  /** The last event worth a stop. */
+  /** The last notable event, or `null` if there has been none. */
   notable: ExecutedEvent | null
-  /** The last event of each kind; −1 where there was none. */
+  /** The index of the last event of each kind, or -1 if there has been none. */
   readonly last: Record<LandmarkKind, number>
 }
 
@@ -34,7 +40,7 @@ export const INITIAL_LATEST_EVENTS: LatestEvents = {
 
 export const copyLatestEvents = (past: LatestEvents): LatestEvents => ({ ...past, last: { ...past.last } })
 
-/** What an event told beyond routine, as it is put on record. */
+/** Converts an event's facts to records, leaving out routine (`quiet`) ones. */
 export function toFactRecords({ event, at, cause, facts }: ExecutedEvent): FactRecord[] {
   return facts.flatMap((fact) => (factImportance(fact) === 'quiet' ? [] : [{ event, at, cause, fact }]))
 }

@@ -2,12 +2,15 @@ import type { Micros } from '../base/ids.ts'
 import type { World } from './world.ts'
 import type { WorldState } from './world-state.ts'
 
-/** A moment: behind so many events, or at a time with all its events over, or with just the first `skip` of them. */
+/**
+ * A position in a run, given as an event count or a time. For a time, `skip` is how many of the events at
+ * exactly that time have executed; `null` means all of them.
+ */
 export type RunPosition =
   | { readonly kind: 'events'; readonly events: number }
   | { readonly kind: 'time'; readonly at: Micros; readonly skip: number | null }
 
-/** Whether a run has gone further than to a position. */
+/** Whether the world has already executed an event that comes after `position`. */
 export function isPastPosition(
   { now, events, eventsNow }: Pick<WorldState, 'now' | 'events' | 'eventsNow'>,
   position: RunPosition,
@@ -17,7 +20,7 @@ export function isPastPosition(
   return now > at || (now === at && skip !== null && eventsNow > skip)
 }
 
-/** Whether a run that is not beyond a position has nothing more to do before it. */
+/** Whether the world has executed every event before `position`. */
 export function hasReachedPosition(world: World, position: RunPosition): boolean {
   if (position.kind === 'events') return world.events >= position.events
   const next = world.nextAt()
@@ -26,7 +29,7 @@ export function hasReachedPosition(world: World, position: RunPosition): boolean
   return skip !== null && (world.now === at ? world.eventsNow : 0) >= skip
 }
 
-/** Executes everything up to a position that a scenario's view can name. */
+/** Runs the world until time `at`, including the first `skip` events at that time (all of them if `null`). */
 export function advanceWorldTo(world: World, at: Micros, skip: number | null): void {
   while (!hasReachedPosition(world, { kind: 'time', at, skip }) && world.advance());
 }

@@ -10,16 +10,20 @@ import type { InFlightMessage } from './flight.ts'
 import { RunRecords } from './records.ts'
 import type { World } from './world.ts'
 
-/** Writes down what happens in a run, event by event, from a moment on. */
+/** Records the messages, facts and server status changes of a running simulation. */
 export class RunRecorder extends RunRecords {
-  /** The event that comes next: all before it are recorded. */
+  /** The index of the next event to record. */
   end: number
-  /** The latest condition of each server, by id. */
+  /** The latest status of each server, indexed by ID. */
   private latest: (ServerStatusChange | undefined)[] = []
-  /** Messages whose ends are no longer as they were recorded: the code that reports them empties this list. */
+  /**
+   * Serial numbers of messages whose outcome changed after they were recorded. The consumer clears this set.
+   */
   readonly changed = new Set<number>()
 
-  /** Begins where the world is. What was told before is said again. */
+  /**
+   * Starts recording at the world's current event. `initialFacts` carries over facts from before that event.
+   */
   constructor(world: World, initialFacts: readonly FactRecord[], minRetained: number) {
     super(minRetained)
     this.complete = world.events
@@ -37,19 +41,19 @@ export class RunRecorder extends RunRecords {
     this.change(flight, messageOutcome(flight, now, how === 'lost'))
   }
 
-  /** What is on its way may end elsewhere than was thought. */
+  /** Refreshes the outcomes of all undelivered messages after an intervention. */
   redirected(world: World): void {
     for (const flight of listUndeliveredMessages(world)) this.change(flight, plannedMessageOutcome(flight))
   }
 
-  /** An event is over. */
+  /** Finishes recording the current event. */
   after(world: World): void {
     this.recordStatusChanges(world)
     this.end = world.events
     this.evictOldest()
   }
 
-  /** Goes on from an earlier moment, at which the world is. */
+  /** Discards the records after the world's current event, once the world has been rewound. */
   backTo(world: World): void {
     this.end = world.events
     this.truncateFrom(this.end)
@@ -66,7 +70,6 @@ export class RunRecorder extends RunRecords {
     this.changed.add(serial)
   }
 
-  /** Looks at every server, to see what has changed. */
   private recordStatusChanges({ hosts, now: at, event }: World): void {
     for (const host of hosts) {
       const state = host.up ? (host.paused ? 'paused' : 'up') : 'down'
@@ -80,7 +83,7 @@ export class RunRecorder extends RunRecords {
   }
 }
 
-/** Everything on its way in the order of sending, and what waits at paused servers. */
+/** Returns the messages that are in flight or queued at paused servers, in sending order. */
 function listUndeliveredMessages({ network, hosts }: World): InFlightMessage[] {
   const flights = [...network.flights.all(), ...hosts.flatMap(({ inbox }) => inbox)]
   return flights.sort((a, b) => a.serial - b.serial)

@@ -2,20 +2,23 @@ import { countWhile } from '../base/count-while.ts'
 import type { ServerId } from '../base/ids.ts'
 import type { FactRecord, MessageRecord, ServerStatusChange } from './columns.ts'
 
-/** So many of the latest messages and facts are kept at least, and at most twice as many. */
+/**
+ * The number of message records, and of fact records, kept after eviction. Each list may grow to twice this
+ * size.
+ */
 export const MIN_RETAINED_RECORDS = 20_000
-/** Of the changes of servers' conditions, which are few, one to so many messages. */
+/** Status changes are rare, so their retention limit is lower by this factor. */
 const MESSAGES_PER_STATUS_CHANGE = 8
 
-/** What is on record of a run, in the order of events. Of a long run it is the latest part. */
+/** A sliding window of a run's messages, facts and server status changes, each in event order. */
 export class RunRecords {
   readonly messages: MessageRecord[] = []
   readonly facts: FactRecord[] = []
-  /** Each change of a server's condition, and at first how all of them were. */
+  /** The initial status of every server, followed by each change. */
   readonly conditions: ServerStatusChange[] = []
-  /** From this event on, everything is here. */
+  /** The index of the first event from which no record is missing. */
   complete = 0
-  /** How many messages and facts were here once and have been forgotten. */
+  /** The number of records that have been evicted. */
   readonly forgotten = { messages: 0, facts: 0 }
   private readonly minRetained: number
 
@@ -23,7 +26,7 @@ export class RunRecords {
     this.minRetained = minRetained
   }
 
-  /** With much more, the oldest of it will be forgotten. */
+  /** Whether the records are close to the size that triggers eviction. */
   get isFull(): boolean {
     return Math.max(this.messages.length, this.facts.length) >= 1.8 * this.minRetained
   }
@@ -32,10 +35,10 @@ export class RunRecords {
     return this.messages[this.indexOfMessage(serial)]
   }
 
-  /** Where a message's record is; −1 if it is not here. */
+  /** Returns the index of a message in `messages`, or -1 if it is not there. */
   protected indexOfMessage(serial: number): number {
     const { messages } = this
-    // Mostly there are no gaps between the serials.
+    // Fast path: serial numbers are usually consecutive.
     const last = messages.length - 1
     const index = last - ((messages[last]?.serial ?? 0) - serial)
     if (messages[index]?.serial === serial) return index
@@ -43,26 +46,26 @@ export class RunRecords {
     return messages[found]?.serial === serial ? found : -1
   }
 
-  /** Takes away what was recorded of an event and of later ones. */
+  /** Removes the records of `event` and all later events. */
   protected truncateFrom(event: number): void {
     const isLeft = (record: { readonly event: number }) => record.event < event
     for (const list of [this.messages, this.facts, this.conditions])
       list.length = countWhile<{ readonly event: number }>(list, isLeft)
   }
 
-  /** Forgets the oldest where there is too much. */
+  /** Trims each list that has outgrown its limit. */
   protected evictOldest(): void {
     const { forgotten, minRetained } = this
     forgotten.messages += this.evictFrom(this.messages, minRetained).length
     forgotten.facts += this.evictFrom(this.facts, minRetained).length
-    // What held for a server when others were forgotten is kept, however old it is.
+    // Keep each server's last evicted status, since it still applies at the start of the window.
     const holding = new Map<ServerId, ServerStatusChange>()
     for (const condition of this.evictFrom(this.conditions, minRetained / MESSAGES_PER_STATUS_CHANGE))
       holding.set(condition.server, condition)
     if (holding.size > 0) this.conditions.unshift(...[...holding.values()].sort((a, b) => a.event - b.event))
   }
 
-  /** Takes the oldest off a list that has grown to twice of what is to be kept. */
+  /** Trims a list to `minRetained` items once it reaches twice that size. Returns the removed items. */
   private evictFrom<T extends { readonly event: number }>(list: T[], minRetained: number): readonly T[] {
     if (list.length < 2 * minRetained) return NONE
     const first = list.splice(0, list.length - minRetained)

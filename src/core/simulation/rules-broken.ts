@@ -3,8 +3,8 @@ import type { SimulationConfig } from './script.ts'
 import type { Settings } from './settings.ts'
 
 /**
- * Whether anything of a run so far was outside of what Raft relies on, so that what every rule takes for granted may not
- * be so. Reads do not count: whatever a server answers, it changes nothing.
+ * Whether the run has so far used a broken rule, an unsafe membership setting or a storage fault, so that
+ * Raft's invariants may not hold. Unsafe local reads do not count, because they change no state.
  */
 export function hasBrokenRaftAssumptions({
   setup,
@@ -27,5 +27,5 @@ export function hasBrokenRaftAssumptions({
 const hasUnsafeSetting = (settings: Settings): boolean =>
   BREAKABLE_RULES.some((rule) => settings[rule]) ||
   settings.membership === 'jump' ||
-  // Joint consensus needs no such care: no server wins without a majority of the old members.
+  // Joint consensus is safe without this rule, because every election needs a majority of the old members.
   (settings.membership === 'single' && !settings.changeAfterOwnEntry)

@@ -8,7 +8,7 @@ import type { EventContext } from './event-context.ts'
 import type { Host } from './host.ts'
 import type { Settings } from './settings.ts'
 
-/** The world as the server that runs just now may see it: by its own clock. One object serves them all. */
+/** Connects the Raft core to the simulated network, disk and clock. One instance is reused for all servers. */
 export class ServerContext implements RaftContext {
   now = 0 as Micros
   settings: Settings

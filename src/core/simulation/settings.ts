@@ -1,36 +1,42 @@
 import { type Micros, micros, millis } from '../base/ids.ts'
 import { BASIC_RAFT_SETTINGS, BREAKABLE_RULES, type RaftSettings } from '../raft/settings.ts'
 
-/** How one direction of one link treats messages. Chances are in parts per million. */
+/** Network behavior for one direction of a link. Probabilities are in parts per million. */
 export interface LinkSettings {
   readonly latencyMin: Micros
   readonly latencyMax: Micros
   readonly loss: number
   readonly duplicate: number
-  /** The chance that a message is held up so that later ones overtake it. At 0 messages keep their order; a doubled one's copy takes its own time. */
+  /**
+   * The probability that a message is delayed so that later ones overtake it. At 0, only duplicates arrive
+   * out of order.
+   */
   readonly reorder: number
 }
 
 export interface ClientSettings {
-  /** Commands per second of the steady client; 0 stops it. */
+  /** Commands per second sent by the workload client. 0 disables it. */
   readonly clientRate: number
   /** How long a client waits for an answer before it tries another server. */
   readonly clientTimeout: Micros
-  /** How long it waits after "no leader known". */
+  /** How long a client waits before retrying when no leader is known or the leader is busy. */
   readonly clientBackoff: Micros
-  /** After this long without an answer it gives a command up. */
+  /** How long a client keeps retrying a command before giving up. */
   readonly clientPatience: Micros
 }
 
 export interface DiskSettings {
-  /** How long a write takes until a crash cannot undo it; 0 for no time. A single server's disk can differ. */
+  /** How long a disk write takes to become durable. 0 is instantaneous. `SetDisk` overrides it per server. */
   readonly diskLatency: Micros
 }
 
-/** Everything adjustable about a cluster, in one flat record; any of it can change while the cluster runs. */
+/** All protocol, network, client and disk settings of a cluster. Any of them can change during a run. */
 export interface Settings extends RaftSettings, LinkSettings, ClientSettings, DiskSettings {}
 
-/** §5 alone. What a link or a file leaves out always means this. */
+/**
+ * Settings for basic Raft (§5) on a reliable network. Shared URLs and files omit values equal to these, so
+ * they must never change.
+ */
 export const BASIC_CLUSTER_SETTINGS: Settings = {
   ...BASIC_RAFT_SETTINGS,
   latencyMin: millis(10),
@@ -45,10 +51,13 @@ export const BASIC_CLUSTER_SETTINGS: Settings = {
   diskLatency: micros(0),
 }
 
-/** What a new cluster begins with: a leader's own entry (§8). Sessions would put another before a first command. */
+/** The settings of a new cluster: basic Raft plus the leader's no-op entry (§8). */
 export const DEFAULT_SETTINGS: Settings = { ...BASIC_CLUSTER_SETTINGS, noOp: true }
 
-/** The settings beyond §5, and its rules that can be broken. */
+/**
+ * Settings that go beyond basic Raft (§5), including the bug flags. They affect the state hash only when
+ * changed.
+ */
 export const EXTENSION_SETTING_KEYS: readonly (keyof Settings)[] = [
   'noOp',
   'preVote',

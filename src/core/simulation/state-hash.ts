@@ -6,10 +6,10 @@ import type { Host } from './host.ts'
 import { BASIC_CLUSTER_SETTINGS, EXTENSION_SETTING_KEYS } from './settings.ts'
 import type { WorldState } from './world-state.ts'
 
-/** How many log entries or messages are hashed in one step. */
+/** Number of log entries or messages hashed between two yields. */
 const ITEMS_PER_YIELD = 500
 
-/** A 32-bit hash of everything that can influence what comes next: equal histories have equal hashes. */
+/** Returns a 32-bit hash of the simulation state, used to verify that a replay matches the original run. */
 export function hashWorldState(world: WorldState): number {
   const steps = hashWorldStateIncrementally(world)
   for (;;) {
@@ -18,7 +18,10 @@ export function hashWorldState(world: WorldState): number {
   }
 }
 
-/** The same in small steps, for those who have other things to see to meanwhile. What is hashed must not change. */
+/**
+ * A generator version of `hashWorldState` that yields periodically. The state must not change until it
+ * returns.
+ */
 export function* hashWorldStateIncrementally(world: WorldState): Generator<void, number> {
   const hash = new Hasher()
     .number(world.now)
@@ -48,7 +51,9 @@ function* hashHost(hash: Hasher, host: Host): Generator<void> {
   yield* hashFlights(hash, host.inbox)
 }
 
-/** What only features beyond §5 use, where they are in use: links from before them have hashes without it. */
+/**
+ * Hashes the state of extensions beyond §5 only when it is in use, so that hashes in older URLs remain valid.
+ */
 function hashExtensionState(hash: Hasher, { server, writing, disk }: Host): void {
   const { snapshot, sessions, transfer, change, reads, incoming, durableIndex, log, compactDue } = server
   const { configurations, currentTerm, durableTerm, quorumDue, batchDue, byTransfer, leaseOver, oldVotes } =
@@ -86,7 +91,7 @@ function* hashLog(hash: Hasher, log: Log): Generator<void> {
 }
 
 function* hashFlights(hash: Hasher, flights: readonly InFlightMessage[]): Generator<void> {
-  // How many copies there were decides the name of the next one alone, and links have hashes without it.
+  // `copies` affects only the ID of the next duplicate, and hashes in existing URLs do not include it.
   for (const [i, { copies, ...flight }] of flights.entries()) {
     hashValue(hash, flight)
     if (i % ITEMS_PER_YIELD === 0) yield
@@ -100,7 +105,7 @@ function hashClient(hash: Hasher, client: Client): void {
   for (const operation of client.done) hashValue(hash, operation)
 }
 
-/** Plain data of any shape: objects field by field in the order of their names. */
+/** Hashes plain data recursively. Object keys are hashed too, so renaming a field changes the hash. */
 function hashValue(hash: Hasher, value: unknown): void {
   if (value === null || value === undefined) hash.number(null)
   else if (typeof value === 'number') hash.number(value)
@@ -119,7 +124,7 @@ function hashValue(hash: Hasher, value: unknown): void {
   }
 }
 
-/** Fields that follow from the rest of a history, and came to be after links had hashes without them. */
+/** Fields that follow from the rest of the run. They are excluded so that hashes in older URLs remain valid. */
 const DERIVED_FIELDS = new Set([
   'heardAt',
   'sendReason',
@@ -130,7 +135,7 @@ const DERIVED_FIELDS = new Set([
   'floor',
   'tried',
 ])
-/** Fields and settings that came later, with the value that they have where they are not in use. */
+/** Fields that are excluded while they have these default values, so that hashes in older URLs remain valid. */
 const UNHASHED_DEFAULTS: ReadonlyMap<string, unknown> = new Map<string, unknown>([
   ['mode', 'probe'],
   ['sending', null],

@@ -3,32 +3,32 @@ import type { Fact } from './facts.ts'
 import type { InFlightMessage } from './flight.ts'
 import type { ScriptItem } from './script.ts'
 
-/** What kind of thing an event is. */
+/** What triggered a simulation event: a message, a timer, a disk, a client or an intervention (`Act`). */
 export type EventTrigger =
   | { readonly kind: 'Arrival'; readonly flight: InFlightMessage }
   | { readonly kind: 'Loss'; readonly flight: InFlightMessage }
   | { readonly kind: 'Timer'; readonly server: ServerId }
-  /** A write is done. */
+  /** A disk write has finished. */
   | { readonly kind: 'Disk'; readonly server: ServerId }
   | { readonly kind: 'Client'; readonly client: ClientId }
   | { readonly kind: 'Act'; readonly item: ScriptItem }
 
-/** Watches a run. Without a trace, nothing of the run is recorded. */
+/** Receives the events, facts and messages of a running `World`, which keeps no record of them itself. */
 export interface SimulationObserver {
-  /** An event begins. `cause` is the event that led to it; −1 for the start of the run. */
+  /** Called when an event begins. `cause` is the index of the event that led to it, or -1 if there is none. */
   event(index: number, at: Micros, cause: number, what: EventTrigger): void
   fact(fact: Fact): void
   sent(flight: InFlightMessage): void
-  /** A message is no longer in flight. */
+  /** Called when a message is delivered or lost. */
   ended(flight: InFlightMessage, how: 'arrived' | 'lost'): void
-  /** What is on its way was changed by hand: places and times may differ. */
+  /** Called when an intervention may have changed the arrival time or outcome of in-flight messages. */
   redirected(): void
 }
 
-/** Why a run stopped for good. */
+/** Records when and why a run stopped permanently. */
 export interface RunHalt {
   readonly at: Micros
-  /** The event in which it happened. */
+  /** The index of the run's last event. */
   readonly event: number
   readonly fact: Fact
 }

@@ -5,7 +5,7 @@ import type { Network } from './network.ts'
 import type { Settings } from './settings.ts'
 import type { RunHalt } from './trace.ts'
 
-/** What a keyframe keeps: enough to go on from there in the same way. */
+/** A snapshot of a `World` from which the run can resume deterministically. `World` documents the fields. */
 export interface WorldState {
   readonly now: Micros
   readonly events: number

@@ -42,42 +42,40 @@ import type { RunHalt, SimulationObserver } from './trace.ts'
 import type { WorldState } from './world-state.ts'
 
 /**
- * With more messages than this in flight, the run stops. Under settings that send faster than messages arrive, there
- * would soon be millions.
+ * The run halts above this limit, since settings that send faster than messages arrive would exhaust memory.
  */
 const MAX_IN_FLIGHT_MESSAGES = 20_000
 
 /**
- * A whole cluster with a virtual clock. `advance` executes the next event. Of those that share a microsecond,
- * interventions come first, then messages, timers and clients.
+ * A deterministic discrete-event simulation of a cluster. `advance` executes the next event. Within one
+ * microsecond, interventions run first, then messages, server timers and clients.
  */
 export class World {
   readonly setup: SimulationConfig
   observer: SimulationObserver | null = null
   now = 0 as Micros
-  /** How many events have begun. The first has number 0. */
+  /** The number of events started so far. Event indexes start at 0. */
   events = 0
-  /** How many of them were at exactly `now`. */
+  /** The number of events started at exactly the time `now`. */
   eventsNow = 0
   settings: Settings
   hosts: Host[]
   clients: Client[]
   network: Network
   halted: RunHalt | null = null
-  /** For each key, the last write that a client was told of. */
+  /** For each key, the log index of the last write acknowledged to a client. */
   acked = new Map<string, LogIndex>()
   /** The highest commitIndex that any server has had. A crash resets the server's own, but entries stay committed. */
   committed = logIndex(0)
-  /** Replaced, never changed, because keyframes share it. */
+  /** The first committed entry of each term. Shared with keyframes, so never mutated. */
   committedTerms: WorldState['committedTerms'] = []
-  /** How many lines of the script have been executed. */
+  /** The number of script items executed so far. */
   scriptDone = 0
   /** How many entries leaders have appended, and how many terms have begun. */
   entries = 0
   terms = 0
-  /** The seed of all random draws: the setup's, until `reseed`. */
+  /** The random seed. It comes from `setup` until `reseed` is called. */
   seed: number
-  /** Where the run stops. */
   private readonly limits: RunLimits
   private readonly firstTerm: number
   private readonly serverContext: ServerContext
@@ -116,7 +114,7 @@ export class World {
     rescheduleWorkload(this.client(WORKLOAD_CLIENT_ID), this.forClient())
   }
 
-  /** When the next event is; NEVER if there is none. */
+  /** Returns the time of the next event, or `NEVER` if there is none. */
   nextAt(): Micros {
     if (this.halted !== null) return NEVER
     const item = this.setup.script[this.scriptDone]
@@ -139,14 +137,14 @@ export class World {
     return true
   }
 
-  /** How many messages are in flight, with those that wait at paused servers, or for a disk. */
+  /** Counts undelivered messages: those in flight, queued at paused servers or waiting for a disk write. */
   messages(): number {
     let count = this.network.flights.size
     for (const { inbox, writing } of this.hosts) count += inbox.length + writing.held.length
     return count
   }
 
-  /** The number of the present event; −1 while the cluster is set up. */
+  /** The index of the current event, or -1 before the first one. */
   get event(): number {
     return this.events - 1
   }
@@ -201,7 +199,7 @@ export class World {
     this.observer.fact({ kind: 'MessageDuplicated', from, to, message: message.kind, byHand: false })
   }
 
-  /** One transition of one server. */
+  /** Feeds one input to a host's server and updates the run's counters and the host's wake time. */
   run(host: Host, input: ServerInput): void {
     const { server } = host
     const { electionDue, log } = server
@@ -226,7 +224,7 @@ export class World {
     this.committed = commitIndex
   }
 
-  /** Delivers a message. */
+  /** Delivers a message. It is lost if the recipient is down, and queued if the recipient is paused. */
   arrive(flight: InFlightMessage): void {
     const { message } = flight
     if (message.kind === 'ClientReply') {
@@ -252,7 +250,7 @@ export class World {
     this.fact({ kind: 'MessageLost', from, to, message: kind, why })
   }
 
-  /** Stops the run at this event. The first reason counts. */
+  /** Stops the run at the current event. Does nothing if it has already halted. */
   halt(fact: Fact): void {
     if (this.halted !== null) return
     this.fact(fact)
@@ -288,7 +286,7 @@ export class World {
     }
   }
 
-  /** Moves to another moment of this world's own history. */
+  /** Restores a snapshot taken from this run. */
   restore(from: WorldState): void {
     this.now = from.now
     this.events = from.events
@@ -307,12 +305,12 @@ export class World {
     this.acked = new Map(from.acked)
   }
 
-  /** The servers' ids, S1 first. */
+  /** Returns the IDs of all servers in ascending order. */
   ids(): readonly ServerId[] {
     return this.hosts.map((host) => host.id)
   }
 
-  /** When the next event is due that is no intervention. */
+  /** Returns the time of the next event that is not an intervention. */
   private dueWithoutScript(): Micros {
     let due = this.network.flights.peek()?.at ?? NEVER
     for (const host of this.hosts) if (host.wakeAt < due) due = host.wakeAt
@@ -395,7 +393,7 @@ export class World {
     }
   }
 
-  /** Runs a part of an event. Stops the run if a server meets a state that Raft rules out. */
+  /** Runs `act` and halts the run if it throws an `InvariantViolationError`. */
   private haltOnViolation(act: () => void): void {
     try {
       act()

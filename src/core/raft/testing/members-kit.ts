@@ -13,10 +13,11 @@ import {
   type TestServerOptions,
 } from './test-kit.ts'
 
-/** An administrator asks for other members. */
+/** Builds a client request that adds and removes the given servers. */
 export const changeMembersRequest = (add: readonly number[], remove: readonly number[] = [], serial = 9) =>
   clientRequest(serial, { kind: 'ChangeMembers', add: add.map(serverId), remove: remove.map(serverId) })
 
+/** Builds a configuration from plain server numbers. Pass `next` for joint consensus. */
 export const testConfiguration = (
   voters: readonly number[],
   next: readonly number[] | null = null,
@@ -25,7 +26,7 @@ export const testConfiguration = (
   next: next?.map(serverId) ?? null,
 })
 
-/** A configuration as an entry. */
+/** Builds a configuration entry at `index` in term `of`. */
 export const configurationEntry = (index: number, of: number, configured: Configuration): LogEntry => ({
   index: logIndex(index),
   term: term(of),
@@ -35,7 +36,7 @@ export const configurationEntry = (index: number, of: number, configured: Config
 
 type Append = Parameters<typeof appendEntries>[0]
 
-/** An AppendEntries with ordinary entries after `prev` of that log, and then a configuration. */
+/** Builds an AppendEntries with the entries of `log` after `prev`, followed by a configuration entry. */
 export function appendEntriesWithConfiguration(
   configured: Configuration,
   given: Append & { log: string },
@@ -46,7 +47,9 @@ export function appendEntriesWithConfiguration(
   return { ...request, entries: [...before, configurationEntry(log.length + 1, of, configured)] }
 }
 
-/** `from` acknowledges everything up to `index`, by default all that the leader has. */
+/**
+ * Delivers a successful reply from server `from` for all entries through `index` (by default, the whole log).
+ */
 export function acknowledgeEntries(
   bench: ServerTestBench,
   from: number,
@@ -57,10 +60,10 @@ export function acknowledgeEntries(
   return bench.receive(appendReply({ ...request, prevLogIndex: logIndex(index) }))
 }
 
-/** The members as a server knows them: old ones, and new ones in joint consensus. */
+/** Returns the current configuration of the server under test. */
 export const membersOf = ({ server }: ServerTestBench): Configuration => currentConfiguration(server)
 
-/** The leader of term 4, with an entry of its own that is committed, so that it may change the members. */
+/** Creates a leader of term 4 whose no-op is committed, so that it accepts membership changes. */
 export function establishedLeader(start: TestServerOptions = {}): ServerTestBench {
   const bench = leader({ term: 4, ...start, settings: { noOp: true, catchUp: false, ...start.settings } })
   for (const { id } of bench.server.peers) acknowledgeEntries(bench, id)

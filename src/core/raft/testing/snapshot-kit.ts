@@ -20,7 +20,7 @@ interface InstallSnapshotOptions {
   readonly rpcId?: number
 }
 
-/** A leader sends its snapshot, of 100 bytes, which replaces that log; by default all of it at once. */
+/** Builds an InstallSnapshot for a 100-byte snapshot of `log`, by default in a single chunk. */
 export function installSnapshot(given: InstallSnapshotOptions): InstallSnapshot {
   const { from = 2, to = 1, term: of = 7, log, offset = 0, bytes = 100 - offset, rpcId = 1 } = given
   const snapshot = snapshotFromTerms(log, given.configuration)
@@ -42,7 +42,7 @@ export function installSnapshot(given: InstallSnapshotOptions): InstallSnapshot 
   }
 }
 
-/** The answer of a server that has so many bytes now; by default all that were sent so far. */
+/** Builds a reply that confirms `received` bytes, by default through the end of the request's chunk. */
 export function installSnapshotReply(
   request: InstallSnapshot,
   received = request.offset + request.bytes,
@@ -53,7 +53,7 @@ export function installSnapshotReply(
   return { kind, from, to, leader, term: of, lastIncludedIndex, received, done, rpcId, requestTerm: of }
 }
 
-/** The newest message of a kind that was sent to S2. */
+/** Returns the last message of the given kind sent to S2. Throws if there is none. */
 export function lastSentToS2<Kind extends Message['kind']>(
   bench: ServerTestBench,
   kind: Kind,
@@ -63,7 +63,10 @@ export function lastSentToS2<Kind extends Message['kind']>(
   return found
 }
 
-/** S2 says that its log ends so early that only a snapshot helps. */
+/**
+ * Delivers a refusal from S2 that reports an empty log, so that a leader with a compacted log sends its
+ * snapshot.
+ */
 export function rejectWithEmptyLog(
   bench: ServerTestBench,
   request: AppendEntries = lastSentToS2(bench, 'AppendEntries'),
@@ -71,7 +74,7 @@ export function rejectWithEmptyLog(
   return bench.receive(appendReply(request, { conflict: { conflictTerm: null, conflictIndex: 1 } }))
 }
 
-/** A leader of term 7 that has just sent S2 its snapshot, or the first part of it. */
+/** Creates a leader of term 7 that has just sent its first snapshot chunk to S2. */
 export function leaderSendingSnapshot(start: TestServerOptions = {}): ServerTestBench {
   const bench = leader({ term: 7, log: '11223', base: 3, ...start }).step({ kind: 'Heartbeat' })
   return rejectWithEmptyLog(bench)

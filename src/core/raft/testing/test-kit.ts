@@ -29,43 +29,45 @@ import { BASIC_RAFT_SETTINGS, type RaftSettings } from '../settings.ts'
 import type { Snapshot } from '../snapshot.ts'
 import { type ServerInput, stepServer } from '../step.ts'
 
-/** The same shape with plain numbers for the branded ones: tables of examples read better so. */
+/** Recursively replaces branded numbers in `T` with `number`, so that tests can use plain literals. */
 export type Unbranded<T> = T extends number
   ? number
   : T extends string | boolean | null | undefined
     ? T
     : { readonly [K in keyof T]: Unbranded<T[K]> }
 
-/** What a server did, in order. */
+/** A side effect of the server under test: a sent message, an emitted fact or a disk write. */
 export type RecordedEffect =
   | { readonly kind: 'sent'; readonly message: Message }
   | { readonly kind: 'told'; readonly fact: RaftFact }
   | { readonly kind: 'stored'; readonly term: number; readonly votedFor: number | null; readonly log: string }
 
-/** A server's state when a test begins. A log is written as the terms of its entries. */
+/**
+ * The initial state of a server under test. `log` has one digit per entry, giving its term, such as `'1123'`.
+ */
 export interface TestServerOptions {
   readonly id?: number
   readonly servers?: number
   readonly term?: number
   readonly votedFor?: number | null
   readonly log?: string
-  /** How many of its entries are in a snapshot. */
+  /** The number of leading log entries that are compacted into a snapshot. */
   readonly base?: number
-  /** The members, where they are not S1 to the last of `servers`; none for a server that was told nothing yet. */
+  /** The initial voters. Defaults to all servers; pass `[]` for a new server without a configuration. */
   readonly voters?: readonly number[]
-  /** Settings that differ from §5 alone. */
+  /** Overrides for `BASIC_RAFT_SETTINGS`. */
   readonly settings?: Partial<Unbranded<RaftSettings>>
 }
 
-/** One server on a bench: everything around it is played by the test, and everything it does is written down. */
+/** Runs a single server in isolation. The test supplies its inputs, and the bench records its side effects. */
 export class ServerTestBench {
   readonly server: Server
   readonly settings: RaftSettings
   effects: RecordedEffect[] = []
   now: Micros = micros(1_000_000)
-  /** The length of every election timeout. */
+  /** The fixed election timeout, in microseconds. */
   timeout = 200_000
-  /** Whether writes to the disk take until the test says that they are done. */
+  /** If set, a disk write completes only when the test sends a `Written` input. */
   slowDisk = false
   readonly context: RaftContext
 
@@ -98,7 +100,7 @@ export class ServerTestBench {
     return this
   }
 
-  /** Lets time pass, and then the clock tick. */
+  /** Advances the clock by `time` microseconds and sends one `Tick`. */
   wait(time: number): this {
     this.now = micros(this.now + time)
     return this.step({ kind: 'Tick' })
@@ -109,33 +111,32 @@ export class ServerTestBench {
     return this
   }
 
-  /** Settings are changed while the server runs. */
+  /** Changes settings without sending a `SettingsChanged` input. */
   change(settings: Partial<Unbranded<RaftSettings>>): this {
     Object.assign(this.settings, settings)
     return this
   }
 
-  /** Forgets what happened so far. */
   clearEffects(): this {
     this.effects = []
     return this
   }
 
-  /** Everything sent, of one kind. */
+  /** Returns the messages of the given kind sent since the last `clearEffects`. */
   sent<Kind extends Message['kind']>(kind: Kind): (Message & { kind: Kind })[] {
     return this.effects.flatMap((effect) =>
       effect.kind === 'sent' && isOf(effect.message, kind) ? [effect.message] : [],
     )
   }
 
-  /** The facts of one kind. */
+  /** Returns the facts of the given kind emitted since the last `clearEffects`. */
   factsOfKind<Kind extends RaftFact['kind']>(kind: Kind): (RaftFact & { kind: Kind })[] {
     return this.effects.flatMap((effect) =>
       effect.kind === 'told' && isOf(effect.fact, kind) ? [effect.fact] : [],
     )
   }
 
-  /** The log as the terms of its entries, without those in a snapshot. */
+  /** The terms of the uncompacted log entries, such as `'1123'`. */
   get log(): string {
     return formatLogTerms(this.server.log)
   }
@@ -174,9 +175,10 @@ function isOf<T extends { kind: string }, Kind extends T['kind']>(
   return item.kind === kind
 }
 
+/** Creates a test bench whose server is a follower, by default S1 of three in term 1. */
 export const follower = (start: TestServerOptions = {}): ServerTestBench => new ServerTestBench(start)
 
-/** A candidate of `start.term`, which must be 1 or more. */
+/** Creates a test bench whose server is a candidate in `start.term`, which must be at least 1. */
 export function candidate(start: TestServerOptions = {}): ServerTestBench {
   const bench = new ServerTestBench({ ...start, term: (start.term ?? 1) - 1 })
   const { preVote, reads } = bench.settings
@@ -184,13 +186,13 @@ export function candidate(start: TestServerOptions = {}): ServerTestBench {
   return bench.change({ preVote, reads }).clearEffects()
 }
 
-/** A server of `start.term` that asks whether it could win the next. */
+/** Creates a test bench whose server is in `start.term` and has just started a pre-vote. */
 export function preCandidate(start: TestServerOptions = {}): ServerTestBench {
   const bench = new ServerTestBench({ ...start, settings: { preVote: true, ...start.settings } })
   return bench.step({ kind: 'ElectionTimeout' }).clearEffects()
 }
 
-/** The leader of `start.term`, with the votes of the first servers that make a majority. */
+/** Creates a test bench whose server has just won the election of `start.term` with a minimal majority. */
 export function leader(start: TestServerOptions = {}): ServerTestBench {
   const bench = candidate(start)
   const { server } = bench
@@ -200,13 +202,17 @@ export function leader(start: TestServerOptions = {}): ServerTestBench {
   return bench.clearEffects()
 }
 
+/** Builds a log with one entry per digit of `terms`, such as `'1123'`. */
 export function logFromTerms(terms: string): Log {
   const log = emptyLog()
   for (const entry of entriesFromTerms(terms)) appendToLog(log, entry)
   return log
 }
 
-/** Entries with these terms, the first at index `from`. An index and a term decide a command, as in any real run. */
+/**
+ * Builds one entry per digit of `terms`, starting at index `from`. Equal index and term give an equal
+ * command.
+ */
 export function entriesFromTerms(terms: string, from = 1): LogEntry[] {
   return [...terms].map((digit, i) => {
     const command: KeyValueCommand = { kind: 'Put', key: 'x', value: `${digit}.${from + i}` }
@@ -214,7 +220,7 @@ export function entriesFromTerms(terms: string, from = 1): LogEntry[] {
   })
 }
 
-/** What a log with these terms comes to: a snapshot of 100 bytes. */
+/** Builds a 100-byte snapshot of the log that `logFromTerms(terms)` would create. */
 export function snapshotFromTerms(
   terms: string,
   configuration: IndexedConfiguration = initialConfiguration([1, 2, 3].map(serverId)),
@@ -226,6 +232,7 @@ export function snapshotFromTerms(
   return { lastIncludedIndex, lastIncludedTerm, store, sessions: new Map(), configuration, bytes: 100 }
 }
 
+/** Concatenates the terms of a log's uncompacted entries, such as `'1123'`. */
 export const formatLogTerms = (log: Log): string =>
   entriesBetween(log, logIndex(1), logIndex(log.length))
     .map((entry) => entry.term)
@@ -240,7 +247,7 @@ interface EnvelopeOptions {
   readonly term?: number
 }
 
-/** A vote request of a candidate with that log. */
+/** Builds a RequestVote from a candidate with the given log, by default from S2 to S1. */
 export function requestVote({
   from = 2,
   to = 1,
@@ -262,6 +269,7 @@ export function requestVote({
 
 type Vote = EnvelopeOptions & { voteGranted?: boolean; requestTerm?: number }
 
+/** Builds a RequestVoteReply, by default a granted vote from S2 to S1. */
 export function voteReply({ from = 2, to = 1, term: of = 2, voteGranted = true, requestTerm = of }: Vote) {
   const reply: RequestVoteReply = {
     kind: 'RequestVoteReply',
@@ -275,18 +283,18 @@ export function voteReply({ from = 2, to = 1, term: of = 2, voteGranted = true, 
   return reply
 }
 
-/** A question of a server with that log; `term` is the one that its election would have. */
+/** Builds a PreVote from a server with the given log. `term` is the proposed election term. */
 export function preVote(given: EnvelopeOptions & { log?: string }): PreVote {
   const { transfer: _, ...request } = requestVote(given)
   return { ...request, kind: 'PreVote' }
 }
 
-/** The answer to it; `term` is the answering server's own. */
+/** Builds a PreVoteReply. `term` is the voter's current term. */
 export function preVoteReply({ term: of = 1, requestTerm = of + 1, ...rest }: Vote): PreVoteReply {
   return { ...voteReply({ ...rest, term: of, requestTerm }), kind: 'PreVoteReply' }
 }
 
-/** A leader tells a server to start an election at once. */
+/** Builds a TimeoutNow, by default from S2 to S1. */
 export function timeoutNow({ from = 2, to = 1, term: of = 1 }: EnvelopeOptions): TimeoutNow {
   const leader = serverId(from)
   return { kind: 'TimeoutNow', from: leader, to: serverId(to), leader, term: term(of) }
@@ -300,7 +308,10 @@ type Append = EnvelopeOptions & {
   rpcId?: number
 }
 
-/** What a leader with that log sends: `count` entries after `prev`, by default all of them. */
+/**
+ * Builds an AppendEntries with `count` entries of the leader's `log` after index `prev` (by default, all of
+ * them).
+ */
 export function appendEntries(given: Append): AppendEntries {
   const { from = 2, to = 1, term: of = 2, log = '', prev = 0, leaderCommit = 0, rpcId = 1 } = given
   const { count = log.length - prev } = given
@@ -319,7 +330,7 @@ export function appendEntries(given: Append): AppendEntries {
   }
 }
 
-/** The answer to a request: by default that it was accepted. */
+/** Builds the reply to an AppendEntries. It reports success unless `conflict` is given. */
 export function appendReply(
   request: AppendEntries,
   { term: of = request.term, conflict = null }: Partial<Unbranded<AppendEntriesReply>> = {},
@@ -339,7 +350,7 @@ export function appendReply(
   }
 }
 
-/** C1 asks for `put x …`. */
+/** Builds a request from C1 to S1, by default `put x 1`. */
 export function clientRequest(
   serial = 1,
   command: ClientCommand = { kind: 'Put', key: 'x', value: '1' },

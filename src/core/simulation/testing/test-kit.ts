@@ -23,6 +23,7 @@ interface TestRunOptions {
   readonly script?: readonly ScriptItem[]
 }
 
+/** Builds a simulation config, by default for three servers running basic Raft with seed 1. */
 export function createTestConfig({
   seed = 1,
   servers = 3,
@@ -48,31 +49,32 @@ function diskOf(terms: string): InitialServerState {
   return { currentTerm: Number(terms.at(-1) ?? 0) as Term, votedFor: null, log }
 }
 
-/** One line of a script: at so many milliseconds. */
+/** Builds a script item that runs an intervention at `time` milliseconds. */
 export const atMillis = (time: number, act: Unbranded<Intervention>, skip = 0): ScriptItem => ({
   at: millis(time),
   skip,
   act: act as Intervention,
 })
 
-/** S1 becomes leader of term 1 soon after the start, whatever the seed. */
+/** A script that makes S1 the leader of term 1 right after the start, regardless of the seed. */
 export const ELECT_S1_SCRIPT: readonly ScriptItem[] = [atMillis(1, { kind: 'TimeOut', server: 1 })]
 
-/** C1 sends `put x …` */
+/** Builds an intervention in which C1 sends `put x <value>` to `server`. */
 export const putIntervention = (value: string, server: number | null = 1): Unbranded<Intervention> => ({
   kind: 'Command',
   server,
   command: { kind: 'Put', key: 'x', value },
 })
 
+/** Every kind of intervention, in the order of `INTERVENTION_SCHEMAS`. */
 export const ALL_INTERVENTION_KINDS = Object.keys(INTERVENTION_SCHEMAS) as Intervention['kind'][]
 
-/** Gives a value for each type of field; `undefined` where there is nothing to name. */
+/** One value factory per intervention field type. A factory returns `undefined` if no valid value exists. */
 export type InterventionFieldFactories = {
   readonly [Type in keyof InterventionFieldTypes]: () => InterventionFieldTypes[Type] | undefined
 }
 
-/** An intervention whose fields are made one after the other; `undefined` if one of them cannot be. */
+/** Builds an intervention by calling the factory for each field. Returns `undefined` if any factory does. */
 export function buildIntervention(
   kind: Intervention['kind'],
   make: InterventionFieldFactories,
@@ -82,7 +84,7 @@ export function buildIntervention(
   return { kind, ...Object.fromEntries(fields) }
 }
 
-/** A run with everything written down. */
+/** A simulation for tests that collects every event, fact and message. */
 export class ObservedRun implements SimulationObserver {
   readonly world: World
   readonly facts: { readonly at: Micros; readonly fact: Fact }[] = []
@@ -105,7 +107,6 @@ export class ObservedRun implements SimulationObserver {
     return this
   }
 
-  /** The facts of one kind. */
   factsOfKind<Kind extends Fact['kind']>(kind: Kind): (Fact & { kind: Kind })[] {
     return this.facts.flatMap(({ fact }) => (isOf(fact, kind) ? [fact] : []))
   }
