@@ -15,7 +15,7 @@ const testOptions = (folders: string, mode: string) =>
     : { include: [`src/${folders}/**/*.test.{ts,tsx}`], testTimeout: 60_000 }
 
 export default defineConfig(({ mode }) => ({
-  base: './', // relative addresses, so the built page works from any folder
+  base: './', // Relative URLs let the build work from any directory.
   plugins: [
     react(),
     markdown(),
@@ -31,7 +31,7 @@ export default defineConfig(({ mode }) => ({
   build: {
     outDir: 'dist',
     sourcemap: false,
-    assetsInlineLimit: 0, // the page's policy allows no fonts as text
+    assetsInlineLimit: 0, // The Content Security Policy forbids data-URL fonts.
     minify: 'oxc',
     chunkSizeWarningLimit: 1200, // kB; the main chunk holds the whole sandbox
     modulePreload: { polyfill: false },
@@ -41,10 +41,10 @@ export default defineConfig(({ mode }) => ({
     environment: 'node',
     // By default one processor is left idle.
     maxWorkers: '100%',
-    // Simulations leave much garbage that is young: with more room it is collected less often.
+    // Simulations allocate many short-lived objects, so a larger young generation reduces GC time.
     execArgv: ['--min-semi-space-size=64', '--max-semi-space-size=64'],
     projects: [
-      // What the page is made of has state of its own, and some tests put other modules in place of its parts.
+      // These layers have module-level state and use module mocks, so their test files need isolation.
       { extends: true, test: { name: 'page', ...testOptions(PAGE, mode) } },
       {
         extends: true,

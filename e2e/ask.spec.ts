@@ -2,7 +2,7 @@ import { isClean } from './is-clean.ts'
 import { dialog, isPaused, libraryScenario, linkTo, logs, open } from './screen.ts'
 import { expect, test } from './visit.ts'
 
-// Questions about a moment, answered by trying its futures.
+// The Ask panel, which answers questions about the current state by simulating possible futures.
 
 test('an entry on a majority can still be lost, and the page shows how', async ({ page }) => {
   await open(page, await linkTo(libraryScenario('figure-8'), 350))
@@ -26,14 +26,14 @@ test('an entry on a majority can still be lost, and the page shows how', async (
 
   await page.keyboard.press('Escape')
   await expect(panel).toContainText('Yes. S5 does not store it and could become leader if conditions change.')
-  // A click on another entry asks about that one.
+  // Clicking another entry makes it the subject of the question.
   await logs(page)
     .getByRole('gridcell', { name: /^S1, entry 1:/ })
     .click()
   await expect(panel).toContainText('No. All five servers store it')
 })
 
-test('before an audience the questions open over the stage', async ({ page }) => {
+test('in presentation mode, the questions open in a dialog', async ({ page }) => {
   await open(page, await linkTo(libraryScenario('minority-leader'), 300))
   await isPaused(page)
   await page.keyboard.press('p')

@@ -18,8 +18,8 @@ import { expect, test } from './visit.ts'
 
 const PANELS = ['What happened', 'What comes next', /^Server/, 'Message', 'Clients', 'Safety'] as const
 
-test.describe('axe finds nothing wrong, in light and dark,', () => {
-  test('on the main screen and in present mode', async ({ page }) => {
+test.describe('no axe violations in either theme', () => {
+  test('on the main screen and in presentation mode', async ({ page }) => {
     test.setTimeout(90_000)
     await open(page)
     await page.keyboard.press('Space')
@@ -39,7 +39,7 @@ test.describe('axe finds nothing wrong, in light and dark,', () => {
     await isClean(page, 'present mode')
   })
 
-  test('with the further controls of a server and of the members open', async ({ page }) => {
+  test('with the server menu and the membership editor open', async ({ page }) => {
     await open(page, await linkTo(libraryScenario('leader-crash'), 700))
     await isPaused(page)
     await page.keyboard.press('m')
@@ -53,13 +53,13 @@ test.describe('axe finds nothing wrong, in light and dark,', () => {
     await isClean(page, 'the menu', '[data-base-ui-portal]')
   })
 
-  test('in its dialogs', async ({ page }) => {
+  test('in dialogs', async ({ page }) => {
     test.slow()
     await open(page, await linkTo(libraryScenario('figure-7'), 100))
     for (const [button, title] of DIALOGS) {
       await page.getByRole('button', { name: button, exact: true }).click()
       await expect(dialog(page, title)).toBeVisible()
-      // Colours are measured when it has faded in.
+      // Wait for the fade-in before measuring contrast.
       await dialog(page, title).evaluate((element) =>
         Promise.all(element.getAnimations().map(({ finished }) => finished)),
       )
@@ -69,7 +69,7 @@ test.describe('axe finds nothing wrong, in light and dark,', () => {
     }
   })
 
-  test('in a search, and in the steps to what it finds', async ({ page }) => {
+  test('in a search and in the counterexample’s tour', async ({ page }) => {
     test.setTimeout(90_000)
     await open(page, await linkTo(clusterOf(3, { countMinority: true }), 0))
     await page.keyboard.press('f')
@@ -92,7 +92,7 @@ test.describe('axe finds nothing wrong, in light and dark,', () => {
     await isClean(page, 'the steps in present mode')
   })
 
-  test('where a promise is broken', async ({ page }) => {
+  test('at a safety violation', async ({ page }) => {
     await plantViolation(page)
     await open(page, await linkTo(libraryScenario('minority-leader'), 900))
     await expect(page.getByText('The run stops here.')).toBeVisible()
@@ -100,8 +100,8 @@ test.describe('axe finds nothing wrong, in light and dark,', () => {
     await isClean(page, 'the end of a run')
   })
 
-  test.describe('with a worker that fails', () => {
-    test.use({ expected: /a planted fault/ })
+  test.describe('with a failing worker', () => {
+    test.use({ expected: /injected fault/ })
     test('on the failure panel', async ({ page }) => {
       await plantFault(page)
       await open(page)
@@ -112,7 +112,7 @@ test.describe('axe finds nothing wrong, in light and dark,', () => {
 
   test.describe('on a phone', () => {
     test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
-    test('with a bad link and a selected server', async ({ page }) => {
+    test('with an invalid link and a selected server', async ({ page }) => {
       await open(page, await linkTo(libraryScenario('minority-leader'), 900))
       await server(page, 1).tap()
       await page.evaluate(() => {

@@ -1,23 +1,22 @@
+// Injects faults by appending code to a worker's script. Call these functions before loading the page.
+
 import type { Page } from '@playwright/test'
 
 const WORKER = '**/assets/worker-*.js'
 
-/** Runs in the worker, behind its own code: what the page asks after that many questions meets a fault. */
 const FAULT = `
 const answer = self.onmessage
 let asked = 0
 self.onmessage = (event) => {
-  if (++asked > 12) throw new Error('a planted fault')
+  if (++asked > 12) throw new Error('injected fault')
   return answer(event)
 }`
 
-/** Runs in the worker, behind its own code: what the page asks after that many questions is never answered. */
 const SILENCE = `
 const answer = self.onmessage
 let asked = 0
 self.onmessage = (event) => ++asked > 12 ? undefined : answer(event)`
 
-/** Runs in the worker, behind its own code: every moment from then on is told to break Election Safety. */
 const violation = (from: number) => `
 const post = self.postMessage.bind(self)
 self.postMessage = (reply) => {
@@ -33,7 +32,6 @@ self.postMessage = (reply) => {
   post(reply)
 }`
 
-/** Runs in the worker, behind its own code: moments from a time on, in ms, are told with a part of them spoilt. */
 const malformed = (from: number, spoil: string) => `
 const tell = self.postMessage.bind(self)
 self.postMessage = (reply) => {
@@ -42,9 +40,8 @@ self.postMessage = (reply) => {
   tell(reply)
 }`
 
-/** Runs in the painter's worker, behind its own code: from then on it paints nothing. */
 const NO_PAINTER = `
-addEventListener('message', () => { throw new Error('a planted fault') })`
+addEventListener('message', () => { throw new Error('injected fault') })`
 
 async function append(page: Page, code: string, file = WORKER): Promise<void> {
   await page.route(file, async (route) => {
@@ -53,16 +50,27 @@ async function append(page: Page, code: string, file = WORKER): Promise<void> {
   })
 }
 
+/** Makes the simulation worker throw "injected fault" on every request after the 12th. */
 export const plantFault = (page: Page): Promise<void> => append(page, FAULT)
+/** Makes the simulation worker ignore every request after the 12th. */
 export const plantSilence = (page: Page): Promise<void> => append(page, SILENCE)
-/** `from` in milliseconds; a moment further on is reached in steps, and would end at the first of them. */
+/**
+ * Makes every frame from simulated time `fromMs` on report an Election Safety violation. Long seeks advance
+ * in chunks and stop at the first such frame.
+ */
 export const plantViolation = (page: Page, from = 200): Promise<void> => append(page, violation(from * 1000))
-/** `spoil` is code that changes `answer`. */
+/**
+ * Corrupts every frame from simulated time `fromMs` on. `mutation` is JavaScript source that modifies the
+ * variable `frame`.
+ */
 export const plantMalformed = (page: Page, from: number, spoil: string): Promise<void> =>
   append(page, malformed(from, spoil))
+/** Makes the canvas rendering worker throw "injected fault" on every message. */
 export const plantPainterFault = (page: Page): Promise<void> =>
   append(page, NO_PAINTER, '**/assets/render-worker-*.js')
+/** Removes the injected faults from simulation workers that start after this call. */
 export const mendWorker = (page: Page): Promise<void> => page.unroute(WORKER)
+/** Makes requests for the simulation worker's script fail with a 404. */
 export async function loseWorker(page: Page): Promise<void> {
   await page.route(WORKER, (route) => route.fulfill({ status: 404 }))
 }

@@ -1,7 +1,7 @@
 import { server } from './screen.ts'
 import { expect, test } from './visit.ts'
 
-test('a caption describes the moment on screen, not the moment of its event', async ({ page }) => {
+test('a caption describes the displayed state, not the state at the time of its event', async ({ page }) => {
   await page.goto('/#/learn/when-is-a-command-safe/4')
   await expect(server(page, 1, 'leader')).toBeVisible()
   await page.getByRole('button', { name: 'Try it yourself' }).click()

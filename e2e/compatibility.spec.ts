@@ -53,7 +53,7 @@ for (const how of TRANSLATORS)
     }
   })
 
-test('when the browser takes Escape to leave full screen, only the topmost thing closes', async ({
+test('when the browser consumes Escape to exit full screen, only the topmost layer closes', async ({
   page,
 }) => {
   const leaveFullScreen = async () => {

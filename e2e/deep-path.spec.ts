@@ -18,7 +18,7 @@ import { DIST, expect, test } from './visit.ts'
 
 const PATH = 'some/deep/path/'
 
-test('the built page works from any folder, and asks for nothing outside it', async ({ page }) => {
+test('the build works from a subdirectory and requests nothing outside it', async ({ page }) => {
   const folder = await mkdtemp(join(tmpdir(), 'whitewater-'))
   await cp(DIST, join(folder, PATH), { recursive: true })
   const site = await serve(folder)
@@ -36,8 +36,8 @@ test('the built page works from any folder, and asks for nothing outside it', as
     await setSpeed(page, 9)
     await page.keyboard.press('Space')
     await expect(leader(page)).toHaveCount(1)
-    expect(site.asked.length).toBeGreaterThan(8)
-    expect(site.asked.filter(({ file }) => !file.startsWith(PATH))).toEqual([])
+    expect(site.requests.length).toBeGreaterThan(8)
+    expect(site.requests.filter(({ file }) => !file.startsWith(PATH))).toEqual([])
   } finally {
     site.close()
     await rm(folder, { recursive: true })

@@ -4,7 +4,7 @@ import { EXPECTED_HASHES } from '../src/core/check/testing/expected-hashes.ts'
 import { asScript } from '../src/tooling/vite/as-script.ts'
 import { expect, test } from './visit.ts'
 
-test('a browser worker gives the same histories as Node, and as ever', async ({ page }) => {
+test('history hashes from a browser worker match Node and the recorded values', async ({ page }) => {
   // Compiled for the same browsers, and with the same minifier, as the application.
   const script = await asScript(fileURLToPath(new URL('./fixtures/corpus-worker.ts', import.meta.url)))
   const hashes = await page.evaluate(

@@ -7,7 +7,7 @@ import { dialog, expectStable, open, pause } from './screen.ts'
 import { serve } from './serve.mjs'
 import { test as base, expect } from './visit.ts'
 
-/** `visitHost` opens a page of another site, and has it remember what its clusters tell. Resolves with its address. */
+/** `visitHost` opens `html` on another origin, records the events of its embeds, and resolves with its URL. */
 const test = base.extend<{ visitHost: (html: string) => Promise<string> }>({
   visitHost: async ({ page }, use) => {
     const { resolve } = createRequire(import.meta.url)
@@ -26,30 +26,26 @@ const test = base.extend<{ visitHost: (html: string) => Promise<string> }>({
   },
 })
 
-/** Runs in the page. */
+/** Runs in the page: collects embed events in `window.embedEvents`. */
 function rememberTold(): void {
-  const told: string[] = []
+  const embedEvents: string[] = []
   for (const kind of ['ready', 'playing', 'paused', 'stop', 'event', 'violation', 'ended', 'error'])
     addEventListener(
       kind,
-      ({ detail }: CustomEventInit) => told.push(`${kind} ${detail?.sentence ?? ''}`.trim()),
+      ({ detail }: CustomEventInit) => embedEvents.push(`${kind} ${detail?.sentence ?? ''}`.trim()),
       true,
     )
-  Object.assign(window, { told })
+  Object.assign(window, { embedEvents })
 }
 
-const toldIn = (page: Page): Promise<string[]> => page.evaluate('told')
-/** Has the first cluster of the page do something. */
+const toldIn = (page: Page): Promise<string[]> => page.evaluate('embedEvents')
+/** Evaluates a method call, such as `seek(0)`, on the page's first embed. */
 const order = (page: Page, call: string): Promise<unknown> =>
   page.evaluate(`document.querySelector('raft-scenario').${call}`)
 const next = (frame: FrameLocator) => frame.getByRole('button', { name: 'Next', exact: true })
 const pauseIn = (frame: FrameLocator) => frame.getByRole('button', { name: 'Pause', exact: true })
 
-test('a page with a strict policy shows a cluster and talks with it', async ({
-  page,
-  baseURL,
-  visitHost,
-}) => {
+test('a host page with a strict CSP can show and control an embed', async ({ page, baseURL, visitHost }) => {
   const { origin } = new URL(baseURL ?? '')
   const address = await visitHost(
     `<meta http-equiv="content-security-policy" content="default-src 'none'; script-src ${origin}; frame-src ${origin}; img-src data:">
@@ -78,10 +74,10 @@ test('a page with a strict policy shows a cluster and talks with it', async ({
   expect(page.url()).toBe(address)
 })
 
-test.describe('a page that the address of a frame does not name', () => {
+test.describe('a host that does not match the embed’s host parameter', () => {
   test.use({ expected: /target origin/ })
 
-  test('is neither heard nor told anything', async ({ page, baseURL, visitHost }) => {
+  test('cannot control the embed', async ({ page, baseURL, visitHost }) => {
     await visitHost(`<iframe src="${baseURL}embed.html?host=https://example.org#/scenario/figure-8">`)
     const frame = page.frameLocator('iframe')
     await expect(next(frame)).toBeVisible()
@@ -96,7 +92,7 @@ test.describe('a page that the address of a frame does not name', () => {
   })
 })
 
-test('of twenty clusters only those work that are seen, and time stands when they are scrolled away', async ({
+test('only embeds near the viewport load, and they pause when scrolled out of view', async ({
   page,
   baseURL,
   visitHost,
@@ -142,12 +138,12 @@ test('in a reveal.js deck the cluster plays while its slide is shown', async ({
   await expect.poll(() => toldIn(page)).toContain('paused')
 })
 
-test('an address that leads nowhere says so', async ({ page }) => {
+test('an invalid fragment shows an error', async ({ page }) => {
   await page.goto('/embed.html#nonsense')
   await expect(page.getByText('This link does not hold a scenario.')).toBeVisible()
 })
 
-test('the Share dialog gives the code, and shows what it does', async ({ page, visitHost }) => {
+test('the Share dialog provides working embed code and a preview', async ({ page, visitHost }) => {
   await open(page)
   await pause(page)
   await page.getByRole('button', { name: 'Share link' }).click()

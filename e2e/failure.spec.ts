@@ -24,15 +24,15 @@ import {
 } from './screen.ts'
 import { expect, test } from './visit.ts'
 
-test.describe('a worker that fails', () => {
-  test.use({ expected: /a planted fault|404/ })
+test.describe('a simulation worker failure', () => {
+  test.use({ expected: /injected fault|404/ })
 
-  test('is told, nothing is lost, and it starts again at the same moment', async ({ page }) => {
+  test('is reported, with options to save the scenario and restart at the same time', async ({ page }) => {
     await plantFault(page)
     await open(page)
     const panel = page.getByRole('alert').filter({ hasText: 'The simulation stopped working' })
     await expect(panel).toBeVisible()
-    await expect(panel).toContainText('a planted fault')
+    await expect(panel).toContainText('injected fault')
     await isPaused(page)
     const at = await timeOf(page)
     const download = page.waitForEvent('download')
@@ -48,9 +48,7 @@ test.describe('a worker that fails', () => {
     await expect(leader(page)).toBeVisible()
   })
 
-  test('is noticed even if it only falls silent, and it starts again at the same moment', async ({
-    page,
-  }) => {
+  test('is detected when the worker hangs, and the run restarts at the same time', async ({ page }) => {
     await plantSilence(page)
     await open(page)
     const panel = page.getByRole('alert').filter({ hasText: 'The simulation stopped working' })
@@ -66,7 +64,7 @@ test.describe('a worker that fails', () => {
     await expect(leader(page)).toBeVisible()
   })
 
-  test('can be left for a fresh cluster', async ({ page }) => {
+  test('offers to open a fresh cluster', async ({ page }) => {
     await plantFault(page)
     await open(page, await linkTo({ ...clusterOf(3), name: 'Three' }, 0))
     const panel = page.getByRole('alert').filter({ hasText: 'The simulation stopped working' })
@@ -78,7 +76,7 @@ test.describe('a worker that fails', () => {
     await expect(page.getByRole('button', { name: 'Fresh cluster' })).toBeVisible()
   })
 
-  test('in a lesson is told, and the lesson starts again', async ({ page }) => {
+  test('is reported in a lesson, which can be restarted', async ({ page }) => {
     await loseWorker(page)
     await page.goto('/#/learn/is-a-majority-enough')
     const panel = page.getByRole('alert').filter({ hasText: 'The simulation stopped working' })
@@ -89,7 +87,7 @@ test.describe('a worker that fails', () => {
     await expect(server(page, 1)).toBeVisible()
   })
 
-  test('is told where it cannot be loaded at all', async ({ page }) => {
+  test('is reported when the script fails to load', async ({ page }) => {
     await loseWorker(page)
     await page.goto('/')
     const panel = page.getByRole('alert').filter({ hasText: 'The simulation stopped working' })
@@ -101,8 +99,8 @@ test.describe('a worker that fails', () => {
   })
 })
 
-test.describe('a moment that makes no sense', () => {
-  test.use({ expected: /a planted fault|undefined|null/ })
+test.describe('a malformed frame', () => {
+  test.use({ expected: /injected fault|undefined|null/ })
 
   for (const [what, spoil] of [
     ['lacks its servers', 'answer.servers = undefined'],
@@ -110,7 +108,7 @@ test.describe('a moment that makes no sense', () => {
     ['has a message that was never sent', 'answer.flights = [1e6]'],
     ['has servers without logs', 'for (const server of answer.servers) server.tail = undefined'],
   ] as const) {
-    test(`and ${what} leads to the ways on from a failure`, async ({ page }) => {
+    test(`that ${what} shows the recovery options`, async ({ page }) => {
       await plantMalformed(page, 100, spoil)
       await open(page)
       await setSpeed(page, 7)
@@ -128,7 +126,7 @@ test.describe('a moment that makes no sense', () => {
     })
   }
 
-  test('for the timeline alone leaves all else at work', async ({ page }) => {
+  test('that breaks only the timeline leaves the rest of the page working', async ({ page }) => {
     await plantMalformed(page, 100, 'answer.safety.notes = undefined')
     await open(page)
     await setSpeed(page, 9)
@@ -140,10 +138,10 @@ test.describe('a moment that makes no sense', () => {
   })
 })
 
-test.describe('a fault of the page as a whole', () => {
-  test.use({ expected: /a planted fault/ })
+test.describe('a top-level error', () => {
+  test.use({ expected: /injected fault/ })
 
-  test('leads to the ways on, and nothing of the work is lost', async ({ page }) => {
+  test('shows the recovery options and preserves edits', async ({ page }) => {
     await open(page)
     await setSpeed(page, 9)
     await expect(leader(page)).toBeVisible()
@@ -152,12 +150,12 @@ test.describe('a fault of the page as a whole', () => {
     await expect(server(page, 1, 'crashed')).toBeVisible()
     await page.evaluate(() => {
       Element.prototype.requestFullscreen = () => {
-        throw new Error('a planted fault')
+        throw new Error('injected fault')
       }
     })
     await page.keyboard.press('p')
     const panel = page.getByRole('alert').filter({ hasText: 'The simulation stopped working' })
-    await expect(panel).toContainText('a planted fault')
+    await expect(panel).toContainText('injected fault')
     await panel.getByRole('button', { name: 'Start it again here' }).click()
     await expect(server(page, 1, 'crashed')).toBeVisible()
     await page.keyboard.press('Control+z')
@@ -165,23 +163,21 @@ test.describe('a fault of the page as a whole', () => {
   })
 })
 
-test.describe('what throws with every animation frame', () => {
-  test.use({ expected: /a planted fault/ })
+test.describe('an error on every animation frame', () => {
+  test.use({ expected: /injected fault/ })
 
-  test('is told once, and time goes on', async ({ page, context }) => {
+  test('is reported once, and playback continues', async ({ page, context }) => {
     const complaints: string[] = []
     context.on('weberror', (thrown) => complaints.push(thrown.error().message))
     await open(page)
     await page.evaluate(() => {
       Object.defineProperty(CharacterData.prototype, 'data', {
         set() {
-          throw new Error('a planted fault')
+          throw new Error('injected fault')
         },
       })
     })
-    const notice = page
-      .getByRole('alert')
-      .filter({ hasText: 'A part of this page failed: “a planted fault”' })
+    const notice = page.getByRole('alert').filter({ hasText: 'A part of this page failed: “injected fault”' })
     await expect(notice).toBeVisible()
     await setSpeed(page, 9)
     await expect(leader(page)).toBeVisible()
@@ -189,10 +185,10 @@ test.describe('what throws with every animation frame', () => {
   })
 })
 
-test.describe('a painter that fails', () => {
-  test.use({ expected: /a planted fault/ })
+test.describe('a rendering worker failure', () => {
+  test.use({ expected: /injected fault/ })
 
-  test('is replaced by the page itself', async ({ page }) => {
+  test('falls back to the main thread', async ({ page }) => {
     await plantPainterFault(page)
     await open(page)
     await setSpeed(page, 9)
@@ -207,10 +203,10 @@ test.describe('a painter that fails', () => {
   })
 })
 
-test.describe('a part of the page that cannot be loaded', () => {
+test.describe('a chunk that fails to load', () => {
   test.use({ expected: /404|dynamically imported|lazy|Dialog/ })
 
-  test('leaves the rest at work', async ({ page }) => {
+  test('leaves the rest of the page working', async ({ page }) => {
     await page.route('**/assets/ExportDialog-*.js', (route) => route.fulfill({ status: 404 }))
     await open(page)
     await page.getByRole('button', { name: 'Share link' }).click()
@@ -222,14 +218,14 @@ test.describe('a part of the page that cannot be loaded', () => {
   })
 
   for (const file of ['main', 'start'])
-    test(`is told if it is the program itself: ${file}`, async ({ page }) => {
+    test(`is reported if it is the ${file} chunk`, async ({ page }) => {
       await page.route(`**/assets/${file}-*.js`, (route) => route.fulfill({ status: 404 }))
       await page.goto('/')
       await expect(page.getByRole('alert')).toContainText('This page could not be loaded')
     })
 })
 
-test('time goes on after servers are added with quick clicks while it runs', async ({ page }) => {
+test('playback continues after servers are added in quick succession', async ({ page }) => {
   await open(page)
   await setSpeed(page, 5)
   await page.keyboard.press('m')
@@ -240,9 +236,7 @@ test('time goes on after servers are added with quick clicks while it runs', asy
   await expect.poll(() => timeOf(page)).toBeGreaterThan(at + 20)
 })
 
-test('a far moment says how far the simulation has come, and rests where somebody stops it', async ({
-  page,
-}) => {
+test('a long seek shows its progress and pauses where it is canceled', async ({ page }) => {
   await page.goto(`/${await linkTo({ ...clusterOf(5), name: 'Far' }, 1e9)}`)
   const panel = cluster(page).locator('div').filter({ hasText: 'Simulating …' }).last()
   await expect(panel).toContainText('of 1,000,000 s')
@@ -259,7 +253,7 @@ test('a far moment says how far the simulation has come, and rests where somebod
   await expect.poll(() => timeOf(page)).toBeCloseTo(at)
 })
 
-test('a broken promise stops the run, says which, and leads back', async ({ page }) => {
+test('a violation stops the run, names the property, and clears on rewind', async ({ page }) => {
   await plantViolation(page)
   await open(page)
   await setSpeed(page, 9)

@@ -21,13 +21,13 @@ const ending = (page: Page) => page.getByRole('alert').filter({ hasText: 'stops 
 const outcome = (page: Page) => finder(page).getByRole('status')
 const start = (page: Page) => finder(page).getByRole('button', { name: 'Start' }).click()
 
-/** What a rule leads to takes a while on a machine with much else to do. */
+/** A search can be slow on a busy machine. */
 const SEARCH = { timeout: 90_000 }
 /** The alert also contains a style sheet, which is not text. */
 const INNER = { useInnerText: true }
 test.describe.configure({ timeout: 150_000 })
 
-/** Opens what a search found in a cluster that counts any minority, at its first step. */
+/** Finds a counterexample for `countMinority` and opens its tour at the first step. */
 async function find(page: Page): Promise<void> {
   await open(page, await linkTo(clusterOf(3, { countMinority: true }), 0))
   await page.keyboard.press('f')
@@ -35,7 +35,10 @@ async function find(page: Page): Promise<void> {
   await expect(storyBar(page)).toBeVisible(SEARCH)
 }
 
-test('a rule switched off is found out, played with its steps, and shared', async ({ page, newVisitor }) => {
+test('a counterexample for an unsafe rule can be found, stepped through and shared', async ({
+  page,
+  newVisitor,
+}) => {
   await open(page)
   await page.keyboard.press('r')
   const rule = dialog(page, 'Rules').getByRole('radiogroup', { name: 'Commit old entries by counting' })
@@ -93,7 +96,9 @@ test('a rule switched off is found out, played with its steps, and shared', asyn
   await expect(storyBar(page)).toBeHidden()
 })
 
-test('of a correct cluster it says what was tried, and stops when told to', async ({ page }) => {
+test('a search of a correct cluster reports its progress and can be stopped and resumed', async ({
+  page,
+}) => {
   await open(page, await linkTo(clusterOf(3, { sessions: true }), 0))
   await openTab(page, 'Safety')
   await page.getByRole('button', { name: 'Find a violation' }).click()
@@ -105,7 +110,7 @@ test('of a correct cluster it says what was tried, and stops when told to', asyn
   const count = async () =>
     Number(/[\d,]+/.exec((await tried.textContent())?.replace('scenarios', '') ?? '')?.[0].replace(/,/g, ''))
   await expect.poll(count, SEARCH).toBeGreaterThan(50)
-  // Time on the stage goes on meanwhile.
+  // Playback continues during the search.
   const before = await timeOf(page)
   await expect.poll(() => timeOf(page)).toBeGreaterThan(before)
   await finder(page).getByRole('button', { name: 'Stop' }).click()
@@ -124,7 +129,7 @@ test('of a correct cluster it says what was tried, and stops when told to', asyn
   await expect(outcome(page)).toBeHidden()
 })
 
-test('without sessions clients are promised less, which is said, unless it is asked for', async ({
+test('without sessions, the dialog warns about duplicate commands and can search for them', async ({
   page,
 }) => {
   await open(page)
@@ -139,7 +144,7 @@ test('without sessions clients are promised less, which is said, unless it is as
   await expect(page.getByRole('status').filter({ hasText: 'twice' }).first()).toBeVisible()
 })
 
-test('what was found is still there after a reload, and the steps end with an edit', async ({ page }) => {
+test('a counterexample survives a reload, and an edit closes its tour', async ({ page }) => {
   await find(page)
   const title = await page.title()
   await toLastStop(page)
@@ -151,7 +156,7 @@ test('what was found is still there after a reload, and the steps end with an ed
   await openTab(page, 'Safety')
   await page.getByRole('button', { name: 'Walk through it' }).click()
   await expect(storyBar(page)).toContainText('How it came about')
-  // Whichever the link has selected.
+  // Clear the selection restored from the link.
   await page.keyboard.press('Escape')
   await page.keyboard.press('1')
   await page.keyboard.press('x')
@@ -159,7 +164,7 @@ test('what was found is still there after a reload, and the steps end with an ed
   await expect(storyBar(page)).toBeHidden()
 })
 
-test('a reload in the middle of a search leaves everything as it was', async ({ page }) => {
+test('reloading during a search preserves the scenario', async ({ page }) => {
   await open(page, await linkTo(clusterOf(3, { sessions: true }), 100))
   await page.keyboard.press('1')
   await page.keyboard.press('x')
@@ -172,7 +177,7 @@ test('a reload in the middle of a search leaves everything as it was', async ({ 
   await expect(finder(page)).toBeHidden()
 })
 
-test('in present mode the steps stand in large type, and a clicker goes by them', async ({ page }) => {
+test('in presentation mode, the tour uses large text and follows a clicker', async ({ page }) => {
   await find(page)
   await page.keyboard.press('p')
   await expect(page.getByRole('button', { name: 'Leave present mode' })).toBeVisible()
@@ -193,9 +198,9 @@ test('in present mode the steps stand in large type, and a clicker goes by them'
   await expect(storyBar(page).getByRole('button', { name: 'Close the story' })).toBeVisible()
 })
 
-test.describe('where the searching worker does not come', () => {
+test.describe('when the search worker fails to load', () => {
   test.use({ expected: /searcher|ERR_FAILED/ })
-  test('that is said, and the page goes on', async ({ page }) => {
+  test('an error is shown and the page keeps working', async ({ page }) => {
     await page.route(/\/searcher-[^/]*\.js/, (route) => route.abort())
     await open(page)
     await page.keyboard.press('f')

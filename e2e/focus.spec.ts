@@ -14,7 +14,7 @@ async function enter(page: Page, control: Locator): Promise<void> {
   await page.keyboard.press('Enter')
 }
 
-/** Ways to lose what has the focus, and what has it then. */
+/** Each case has a title, an action that removes the focused element, and the element that should get focus. */
 const LOSSES: readonly [string, (page: Page) => Promise<void>, (page: Page) => Locator][] = [
   [
     'Escape in the command box',
@@ -41,7 +41,7 @@ const LOSSES: readonly [string, (page: Page) => Promise<void>, (page: Page) => L
     'a partition',
     async (page) => {
       await page.keyboard.press('c')
-      // Until this is there, the tool of the same name is the first.
+      // Until the apply button appears, this locator matches the toolbar button of the same name.
       const apply = cluster(page).getByRole('button', { name: 'Partition', exact: true }).first()
       await expect(apply).toBeDisabled()
       await enter(page, server(page, 1))
@@ -72,7 +72,7 @@ const LOSSES: readonly [string, (page: Page) => Promise<void>, (page: Page) => L
 ]
 
 for (const [what, lose, found] of LOSSES) {
-  test(`the focus survives ${what}`, async ({ page }) => {
+  test(`focus is restored after ${what}`, async ({ page }) => {
     await begin(page)
     await lose(page)
     await expect(found(page)).toBeFocused()
@@ -80,7 +80,7 @@ for (const [what, lose, found] of LOSSES) {
 }
 
 test.describe('Space', () => {
-  test('plays and pauses after a click, whatever was clicked', async ({ page }) => {
+  test('toggles playback after any mouse click', async ({ page }) => {
     await begin(page)
     await page.getByRole('button', { name: 'Scenarios' }).click()
     await dialog(page, 'Scenarios')
@@ -97,7 +97,7 @@ test.describe('Space', () => {
     await expect(server(page, 2)).toHaveAttribute('aria-pressed', 'true')
   })
 
-  test('presses a button and ticks a box that were reached by keyboard', async ({ page }) => {
+  test('activates a button or checkbox that was focused by keyboard', async ({ page }) => {
     await begin(page)
     await page.keyboard.press('m')
     const box = cluster(page).getByRole('checkbox', { name: 'S5' })
@@ -114,7 +114,7 @@ test.describe('Space', () => {
   })
 })
 
-test('a button that can do nothing more keeps the focus', async ({ page }) => {
+test('a button keeps focus when it becomes disabled', async ({ page }) => {
   await begin(page)
   const back = playback(page).getByRole('button', { name: 'Go to the start' })
   await enter(page, back)

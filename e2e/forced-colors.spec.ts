@@ -3,18 +3,18 @@ import { expect, test } from './visit.ts'
 
 const link = await linkTo(clusterOf(5, { clientRate: 20 }), 900)
 
-// Contrast themes paint every background alike, unless a page uses the theme's own colours.
+// Forced-colors mode overrides every background that is not a system color.
 const MARKS = [
   ['the playhead', '.timeline-playhead', '::before'],
   ['a commit index', '.logs-mark.commit', undefined],
   ['a match index', '.logs-mark.match', undefined],
-  ['the tool in hand', '.tools [aria-pressed=true]', undefined],
+  ['the active tool', '.tools [aria-pressed=true]', undefined],
   ['the open tab', '[role=tab][aria-selected=true]', undefined],
 ] as const
 
 test.use({ contextOptions: { forcedColors: 'active' } })
 
-test('a contrast theme shows every mark', async ({ page }) => {
+test('every marker is visible in forced-colors mode', async ({ page }) => {
   await open(page, link)
   await isPaused(page)
   for (const [what, selector, pseudo] of MARKS) {

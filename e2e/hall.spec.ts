@@ -3,14 +3,14 @@ import { isClean } from './is-clean.ts'
 import { cluster, dialog, server, storyBar } from './screen.ts'
 import { expect, test } from './visit.ts'
 
-// A lecture: a projector, and nothing but a clicker.
+// Lessons in presentation mode, at projector size. A clicker sends PageDown and PageUp.
 
 test.use({ viewport: { width: 1280, height: 720 } })
 
 const place = (page: Page) => page.getByRole('heading', { level: 1 })
 const hall = (page: Page) => page.locator('.presentation')
 
-/** Shows a lesson to an audience, from one of its stops on. */
+/** Opens a lesson in presentation mode at the 1-based step `at`. */
 async function presentLesson(page: Page, id: string, at = 1): Promise<void> {
   await page.goto(`/#/learn/${id}/${at}`)
   await page.getByRole('button', { name: 'Present' }).click()
@@ -18,14 +18,13 @@ async function presentLesson(page: Page, id: string, at = 1): Promise<void> {
   await rests(page)
 }
 
-/** The words of a stop are there: they are read out only then. */
 const rests = (page: Page) =>
   expect(storyBar(page).locator('[aria-live=polite]')).toHaveText(/\w/, { timeout: 15_000 })
 
 const seen = async (page: Page): Promise<string> =>
   `${await place(page).textContent()} ${await storyBar(page).textContent()}`
 
-test('a classic takes nine presses, each changes what is seen, and the next lesson follows', async ({
+test('a seven-step lesson takes at most nine presses, each with a visible effect, and leads to the next lesson', async ({
   page,
 }) => {
   test.slow()
@@ -51,7 +50,9 @@ test('a classic takes nine presses, each changes what is seen, and the next less
   await expect(hall(page)).toBeVisible()
 })
 
-test('a reload keeps the stop and the hall, and a black screen ends with any key', async ({ page }) => {
+test('a reload keeps the step and presentation mode, and a key press ends a blank screen', async ({
+  page,
+}) => {
   await presentLesson(page, 'two-leaders', 2)
   await page.keyboard.press('2')
   await page.keyboard.press('PageUp')
@@ -75,7 +76,7 @@ test('a reload keeps the stop and the hall, and a black screen ends with any key
   }
 })
 
-test('“what if that message is lost?” takes two clicks, and one key leads back', async ({ page }) => {
+test('dropping a message takes two clicks, and one key returns to the lesson', async ({ page }) => {
   await presentLesson(page, 'raft-in-three-minutes', 3)
   const before = await seen(page)
   await pointAtMessage(page, 3, 4)
@@ -83,7 +84,7 @@ test('“what if that message is lost?” takes two clicks, and one key leads ba
   await page.mouse.up()
   await cluster(page).getByRole('button', { name: 'Drop' }).click()
   await expect(storyBar(page)).toContainText('You are trying something')
-  // It plays on, so that all can see what it leads to.
+  // Playback resumes to show the consequences.
   await expect(server(page, 3, 'leader')).toBeVisible({ timeout: 15_000 })
   await expect(place(page)).toHaveText(/3 \/ 8$/)
   await page.keyboard.press('PageDown')
@@ -93,7 +94,7 @@ test('“what if that message is lost?” takes two clicks, and one key leads ba
   expect(await seen(page)).toBe(before)
 })
 
-test('beside the lesson, two clicks show what happens without a message, and one key leads back', async ({
+test('two clicks compare runs with and without a message, and one key returns to the lesson', async ({
   page,
 }) => {
   await presentLesson(page, 'raft-in-three-minutes', 3)
@@ -104,7 +105,7 @@ test('beside the lesson, two clicks show what happens without a message, and one
   await cluster(page).getByRole('button', { name: 'What if it is lost?' }).click()
   const tried = page.getByRole('region', { name: 'What if', exact: true })
   await expect(tried).toContainText('is dropped')
-  // It plays, so that all can see what it leads to.
+  // Playback starts automatically.
   await expect(tried.getByRole('button', { name: /^S3, leader/ })).toBeVisible({ timeout: 15_000 })
   await page.keyboard.press('PageUp')
   await expect(place(page)).toHaveText(/3 \/ 8$/)
@@ -118,7 +119,7 @@ async function pointAtMessage(page: Page, from: number, to: number): Promise<voi
   const mix = (share: number, start: number, size: number, end: number, other: number) =>
     (1 - share) * (start + size / 2) + share * (end + other / 2)
   for (let share = 0.2; share < 0.8; share += 0.04) {
-    // The discs are above the middle of what a server takes with its words.
+    // The bounding box includes the labels, so the disc is above its center.
     const y = mix(share, a.y, a.height, b.y, b.height) - 0.15 * a.height
     await page.mouse.move(mix(share, a.x, a.width, b.x, b.width), y)
     if ((await cluster(page).getAttribute('title'))?.startsWith('RequestVote') === true) return
@@ -126,7 +127,7 @@ async function pointAtMessage(page: Page, from: number, to: number): Promise<voi
   throw new Error('there is no message')
 }
 
-test('a click on a server answers, where servers are asked for', async ({ page }) => {
+test('clicking a server answers a question about servers', async ({ page }) => {
   await presentLesson(page, 'is-a-majority-enough', 4)
   await server(page, 2).click()
   await expect(storyBar(page).getByRole('button', { name: 'S2', exact: true })).toHaveAttribute(
@@ -135,12 +136,12 @@ test('a click on a server answers, where servers are asked for', async ({ page }
   )
   await page.keyboard.press('PageDown')
   await expect(storyBar(page).getByRole('listitem')).toHaveCount(4)
-  // From then on a click is no answer any more.
+  // Once the answer is revealed, a click selects the server as usual.
   await server(page, 2).click()
   await expect(cluster(page).getByRole('button', { name: 'Crash S2' })).toBeVisible()
 })
 
-test('a number leads to its stop, whatever has the focus and was tried before', async ({ page }) => {
+test('typing a number jumps to that step, regardless of focus and earlier experiments', async ({ page }) => {
   await presentLesson(page, 'is-a-majority-enough', 5)
   await page.keyboard.press('x')
   await server(page, 3).click()
@@ -154,7 +155,7 @@ test('a number leads to its stop, whatever has the focus and was tried before', 
   await expect(storyBar(page)).not.toContainText('You are trying something')
 })
 
-test('the rules open over the logs, and can be changed for all to see', async ({ page }) => {
+test('the Rules dialog opens within the viewport', async ({ page }) => {
   await presentLesson(page, 'raft-in-three-minutes', 3)
   await page.keyboard.press('r')
   const rules = dialog(page, 'Rules')
@@ -163,7 +164,7 @@ test('the rules open over the logs, and can be changed for all to see', async ({
   await expect(rules).toBeHidden()
 })
 
-test('axe finds nothing wrong in a hall', async ({ page }) => {
+test('presentation mode has no axe violations', async ({ page }) => {
   await presentLesson(page, 'is-a-majority-enough', 4)
   for (const state of ['a question', 'its answer', 'something tried']) {
     if (state === 'its answer') {

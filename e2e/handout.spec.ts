@@ -1,12 +1,12 @@
 import { dialog, drawn } from './screen.ts'
 import { expect, test } from './visit.ts'
 
-test('a lesson and a scenario become sheets to print', async ({ page }) => {
+test('lessons and scenarios can be printed as handouts', async ({ page }) => {
   await page.goto('/#/learn/two-leaders/2')
   await page.getByRole('button', { name: 'Print as a hand-out' }).click()
   const paper = page.getByRole('article')
   await expect(paper.getByRole('heading', { name: '3 · Can there be two leaders?' })).toBeVisible()
-  // Seven stops and two solutions.
+  // The lesson has seven steps and two solutions.
   await expect(paper.getByRole('listitem').filter({ has: page.locator('.stage') })).toHaveCount(7)
   await expect(
     paper.getByRole('listitem').filter({ hasText: 'S5’s. S5 reaches three of five' }),

@@ -2,9 +2,12 @@ import AxeBuilder from '@axe-core/playwright'
 import type { Page } from '@playwright/test'
 import { expect, test } from './visit.ts'
 
-/** Axe finds nothing wrong in a part of the page, neither in light nor in dark. `what` is to be seen there. */
+/**
+ * Soft-asserts that axe finds no accessibility violations within `selector`, in both themes. `label` names
+ * the check in the test report. Leaves the page in the light theme.
+ */
 export const isClean = (page: Page, what: string, part = 'html'): Promise<void> =>
-  test.step(`axe finds nothing wrong: ${what}`, async () =>
+  test.step(`no axe violations: ${what}`, async () =>
     expect.soft(await complaints(page, part), what).toEqual([]))
 
 async function complaints(page: Page, part: string): Promise<readonly string[]> {
@@ -12,12 +15,12 @@ async function complaints(page: Page, part: string): Promise<readonly string[]> 
   for (const theme of ['dark', 'light'] as const) {
     await page.emulateMedia({ colorScheme: theme })
     await expect(page.locator('html')).toHaveAttribute('data-theme', theme)
-    // Without the legacy mode, a new blank page would be opened each time, only to put the results together.
+    // Legacy mode avoids opening a blank page on every run just to merge the results.
     const axe = new AxeBuilder({ page })
       .include(part)
       .options({ resultTypes: ['violations'] })
       .setLegacyMode()
-    // In the dark theme only the colours are others.
+    // The dark theme differs only in color.
     const { violations } = await (theme === 'dark' ? axe.withRules(['color-contrast']) : axe).analyze()
     for (const { id, nodes } of violations)
       for (const { target, failureSummary } of nodes)

@@ -10,7 +10,7 @@ const PHONE = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch:
 
 const code = (page: Page) => page.getByRole('img', { name: 'QR code' })
 
-/** The address in the code on the screen. */
+/** Waits for the QR code and returns its URL. */
 async function scanned(page: Page): Promise<string> {
   await expect(code(page)).toBeVisible()
   const address = await scan(page)
@@ -18,7 +18,7 @@ async function scanned(page: Page): Promise<string> {
   return address ?? ''
 }
 
-test('a phone joins a lesson at the stop on the projector', async ({ page, newVisitor }) => {
+test('a phone joins a lesson at the presented step', async ({ page, newVisitor }) => {
   await page.setViewportSize(HALL)
   await page.goto('/#/learn/is-a-majority-enough/5')
   await expect(page.getByText('5 / 7')).toBeVisible()
@@ -36,7 +36,7 @@ test('a phone joins a lesson at the stop on the projector', async ({ page, newVi
   await expect(phone.getByText('5 / 7')).toBeVisible()
   await expect(phone.getByRole('region', { name: 'This stop' })).toContainText('S5 won and copied its log')
 
-  // A clicker takes the code away, and only then goes on.
+  // The first clicker press only closes the QR code.
   await page.keyboard.press('PageUp')
   await expect(code(page)).toBeHidden()
   await expect(page.getByText('5 / 7')).toBeVisible()
@@ -44,7 +44,7 @@ test('a phone joins a lesson at the stop on the projector', async ({ page, newVi
   await expect(page.getByText('4 / 7')).toBeVisible()
 })
 
-test('a phone joins a scenario of the library that is presented', async ({ page, newVisitor }) => {
+test('a phone joins a presented library scenario', async ({ page, newVisitor }) => {
   await page.setViewportSize(HALL)
   await open(page, '#/scenario/leader-crash/3')
   await page.keyboard.press('p')
@@ -67,7 +67,7 @@ test('a phone joins a scenario of the library that is presented', async ({ page,
   await expect.poll(() => timeOf(phone)).toBe(await timeOf(page))
 })
 
-test('a phone joins a changed cluster at its moment', async ({ page, newVisitor }) => {
+test('a phone joins an edited scenario at the same simulated time', async ({ page, newVisitor }) => {
   await page.setViewportSize(HALL)
   await open(page, await linkTo(libraryScenario('leader-crash'), 300))
   await isPaused(page)
@@ -84,7 +84,9 @@ test('a phone joins a changed cluster at its moment', async ({ page, newVisitor 
   await expect.poll(() => timeOf(phone)).toBe(300)
 })
 
-test('a link too long for a hall says so, and offers the scenario it began as', async ({ page }) => {
+test('a link too long for a readable QR code shows a warning and offers the original scenario', async ({
+  page,
+}) => {
   const script = Array.from({ length: 150 }, (_, i) => ({
     at: millis(i * 13),
     skip: 0,
@@ -103,7 +105,7 @@ test('a link too long for a hall says so, and offers the scenario it began as', 
   expect(await scanned(page)).toMatch(/#\/join\/scenario\/leader-crash$/)
 })
 
-test('a short address keeps the viewer’s own work', async ({ page }) => {
+test('opening a library route preserves the user’s edits', async ({ page }) => {
   await open(page)
   await page.keyboard.press('1')
   await page.keyboard.press('x')
@@ -114,7 +116,7 @@ test('a short address keeps the viewer’s own work', async ({ page }) => {
   await expect(server(page, 1, 'crashed')).toBeVisible()
 })
 
-test('an address that does not work says so, and leads on', async ({ page }) => {
+test('an invalid join URL shows an error and links to the first lesson', async ({ page }) => {
   for (const [address, words] of [
     ['w1.abc', 'This link was cut short'],
     ['learn/no-such-lesson/3', 'There is no lesson at this address.'],
@@ -127,8 +129,8 @@ test('an address that does not work says so, and leads on', async ({ page }) => 
   await expect(page.getByText('1 / 8')).toBeVisible()
 })
 
-test('a link that is opened while the page still looks for earlier work is not lost', async ({ page }) => {
-  // What the browser keeps is found only after the viewer has gone on.
+test('a link opened while saved scenarios are still loading takes precedence', async ({ page }) => {
+  // Delay opening IndexedDB until after the navigation.
   await page.addInitScript(() => {
     const gone = new Promise((resolve) => addEventListener('hashchange', resolve))
     const open = IDBFactory.prototype.open

@@ -17,14 +17,14 @@ import {
 } from './screen.ts'
 import { expect, test } from './visit.ts'
 
-/** What has the focus, as a short name, and whether that shows. */
+/** Returns the focused element's name and whether it has a visible focus indicator. */
 const focused = (page: Page) =>
   page.evaluate(() => {
     const element = document.activeElement ?? document.body
     const isMarked = (style: CSSStyleDeclaration) =>
       (style.outlineStyle !== 'none' && Number.parseFloat(style.outlineWidth) > 0) ||
       style.boxShadow !== 'none'
-    // The mark may be on what is drawn over the element, or on a shape in it.
+    // The indicator may be on a pseudo-element or on a child SVG shape.
     const styles = [getComputedStyle(element), getComputedStyle(element, '::after')]
     const shapes = element instanceof SVGElement ? [...element.querySelectorAll('.server-halo, rect')] : []
     const isDrawn = shapes.some((shape) => getComputedStyle(shape).stroke !== 'none')
@@ -50,10 +50,10 @@ async function led(page: Page): Promise<number> {
   return leaderId(page)
 }
 
-test('the whole story by keyboard alone', async ({ page }) => {
+test('the main workflow needs only a keyboard', async ({ page }) => {
   const first = await led(page)
   const friend = (first % 5) + 1
-  await test.step('one event on and back, to the next and the last worth a stop, start and end', async () => {
+  await test.step('step by event and by notable event, and jump to the start and end', async () => {
     const between = await moment(page)
     await press(page, 'ArrowLeft')
     await expect.poll(() => moment(page)).not.toEqual(between)
@@ -125,7 +125,7 @@ test('the whole story by keyboard alone', async ({ page }) => {
     await press(page, 'Escape')
     await expect(server(page, friend)).toHaveAttribute('aria-pressed', 'false')
   })
-  await test.step('present mode', async () => {
+  await test.step('presentation mode', async () => {
     await press(page, 'p')
     await expect(page.getByRole('button', { name: 'Leave present mode' })).toBeVisible()
     await press(page, 'Home')
@@ -133,7 +133,7 @@ test('the whole story by keyboard alone', async ({ page }) => {
     await press(page, 'PageDown')
     const caption = page.getByRole('region', { name: 'What happened' })
     await expect(caption).toContainText('became a candidate')
-    // An election is told as one, not as the no-op that follows it.
+    // The caption describes the election, not the no-op entry that follows it.
     for (const sentence of ['S5 voted', 'S4 voted', 'S2 voted', 'S1 voted', 'S3 was elected leader']) {
       await press(page, 'PageDown')
       await expect(caption).toContainText(sentence)
@@ -143,7 +143,7 @@ test('the whole story by keyboard alone', async ({ page }) => {
   })
 })
 
-/** Presses Tab until this has the focus. */
+/** Presses Tab until `target` has focus. */
 async function tabTo(page: Page, wanted: Locator): Promise<void> {
   for (let i = 0; i < 90; i++) {
     if (await wanted.evaluate((element) => element === document.activeElement)) return
@@ -152,9 +152,7 @@ async function tabTo(page: Page, wanted: Locator): Promise<void> {
   throw new Error(`the Tab key does not lead to ${wanted}`)
 }
 
-test('the Tab key reaches everything, in the order of the page, and the focus always shows', async ({
-  page,
-}) => {
+test('Tab reaches every area of the page, and focus is always visible', async ({ page }) => {
   await led(page)
   const names: string[] = []
   for (let i = 0; i < 90; i++) {
@@ -179,7 +177,7 @@ test('the Tab key reaches everything, in the order of the page, and the focus al
   expect(names.filter((name) => /^S\d, .*, term 1/.test(name))).toHaveLength(5)
 })
 
-test('each dialog keeps the focus, and gives it back', async ({ page }) => {
+test('each dialog holds focus and restores it on close', async ({ page }) => {
   await led(page)
   for (const [name, title] of DIALOGS) {
     await test.step(title, async () => {
@@ -201,7 +199,7 @@ test('each dialog keeps the focus, and gives it back', async ({ page }) => {
   }
 })
 
-test('the keys are listed, and the list opened by ? gives the focus back', async ({ page }) => {
+test('? lists the shortcuts, and closing the list restores focus', async ({ page }) => {
   await led(page)
   await tabTo(page, server(page, 2))
   await press(page, '?')
@@ -211,7 +209,7 @@ test('the keys are listed, and the list opened by ? gives the focus back', async
   await expect(server(page, 2)).toBeFocused()
 })
 
-test('single-key shortcuts are switched off, and stay off', async ({ page }) => {
+test('single-key shortcuts stay disabled after a reload', async ({ page }) => {
   await led(page)
   await press(page, '?')
   const choice = dialog(page, 'Keys').getByRole('radiogroup', { name: 'Single-key shortcuts' })
@@ -229,7 +227,7 @@ test('single-key shortcuts are switched off, and stay off', async ({ page }) => 
   await expect(cluster(page).getByRole('button', { name: 'Add S6' })).toBeVisible()
 })
 
-test('tabs, logs and the playhead have their own arrows', async ({ page }) => {
+test('tabs, logs and the playhead handle arrow keys themselves', async ({ page }) => {
   const first = await led(page)
   await press(page, 'Enter')
   await page.keyboard.type('put x 3')

@@ -11,7 +11,7 @@ const rests = (page: Page) => expect(words(page)).toHaveText(/\w/, { timeout: 15
 const seen = async (page: Page): Promise<string> =>
   `${await place(page).textContent()} ${await storyBar(page).textContent()}`
 
-/** A scenario becomes a small talk: a stop here, and one at the next intervention. */
+/** Adds a two-step tour to a library scenario: one step at `ms` and one at the next intervention. */
 async function writeStory(page: Page, scenario: string, ms: number, texts: readonly [string, string]) {
   await open(page, await linkTo(libraryScenario(scenario), ms))
   for (const text of texts) {
@@ -24,7 +24,7 @@ async function writeStory(page: Page, scenario: string, ms: number, texts: reado
   }
 }
 
-test('a lecture is made, and given with a clicker: three lessons and two own scenarios', async ({
+test('a lecture of three lessons and two saved scenarios can be created and presented with a clicker', async ({
   page,
   newVisitor,
 }) => {
@@ -65,7 +65,7 @@ test('a lecture is made, and given with a clicker: three lessons and two own sce
   await expect(notes).toContainText('Who decides who leads?')
   await page.bringToFront()
 
-  /** One press of the clicker, and what it changes. */
+  /** Presses a clicker key and waits for the screen to change. */
   const press = async (key = 'PageDown') => {
     const before = await seen(page)
     await page.keyboard.press(key)
@@ -77,7 +77,7 @@ test('a lecture is made, and given with a clicker: three lessons and two own sce
   await press()
   await rests(page)
 
-  await test.step('a question from the hall is answered live', async () => {
+  await test.step('experiment live and return to the step', async () => {
     const before = await seen(page)
     await page.keyboard.press('x')
     await server(page, 1).click()
@@ -89,7 +89,7 @@ test('a lecture is made, and given with a clicker: three lessons and two own sce
     expect(await seen(page)).toBe(before)
   })
 
-  await test.step('a reload changes nothing, and the speaker’s window goes on', async () => {
+  await test.step('a reload keeps the step and the connection to the speaker window', async () => {
     const before = await seen(page)
     await page.reload()
     await rests(page)
@@ -98,7 +98,7 @@ test('a lecture is made, and given with a clicker: three lessons and two own sce
     await expect.poll(() => seen(page)).not.toBe(before)
   })
 
-  await test.step('the clicker leads through all of it', async () => {
+  await test.step('click through to the end', async () => {
     let presses = 0
     while (!(await storyBar(page).textContent())?.includes('The end')) {
       await press()
@@ -107,7 +107,7 @@ test('a lecture is made, and given with a clicker: three lessons and two own sce
     await isAt(stops)
   })
 
-  await test.step('the room joins at the same stop', async () => {
+  await test.step('a phone joins at the same step', async () => {
     const own = stops - 2
     for (const digit of String(own)) await page.keyboard.press(digit)
     await page.keyboard.press('Enter')

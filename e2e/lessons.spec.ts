@@ -11,7 +11,7 @@ async function openLesson(page: Page, id: string, at = 1): Promise<void> {
   await expect(stop(page)).toContainText(/\w/)
 }
 
-test('a newcomer is offered a lesson, takes it to its end, and is not asked again', async ({ page }) => {
+test('a first-time user is offered a lesson, completes it, and is not asked again', async ({ page }) => {
   await open(page)
   await page.getByRole('button', { name: 'Show me, 3 min' }).click()
   await expect(page.getByRole('heading', { level: 1 })).toContainText('Raft in three minutes')
@@ -37,7 +37,7 @@ test('a newcomer is offered a lesson, takes it to its end, and is not asked agai
   await expect(page.getByRole('button', { name: 'Show me, 3 min' })).toHaveCount(0)
 })
 
-test('digits lead to stops, unless single-key shortcuts are off', async ({ page }) => {
+test('digits jump to steps unless single-key shortcuts are off', async ({ page }) => {
   await openLesson(page, 'two-leaders')
   await page.keyboard.press('4')
   await expect(stop(page)).toContainText('different terms')
@@ -50,7 +50,9 @@ test('digits lead to stops, unless single-key shortcuts are off', async ({ page 
   await expect(page).toHaveURL(/two-leaders\/3$/)
 })
 
-test('who can win is answered by the cluster, on the stage or beside it', async ({ page }) => {
+test('an election question accepts answers on the stage and in the panel, and shows simulated results', async ({
+  page,
+}) => {
   await openLesson(page, 'is-a-majority-enough', 4)
   await expect(heading(page)).toHaveText('Who can win the next election?')
   await server(page, 2).click()
@@ -69,7 +71,7 @@ test('who can win is answered by the cluster, on the stage or beside it', async 
 })
 
 for (const width of [1280, 390])
-  test(`${width} px wide, a viewer takes over at a stop, and comes back to it`, async ({ page }) => {
+  test(`at ${width} px, the user can open a step in the sandbox and return`, async ({ page }) => {
     await page.setViewportSize({ width, height: 720 })
     await openLesson(page, 'two-leaders', 3)
     await page.getByRole('button', { name: 'Try it yourself' }).click()
@@ -80,8 +82,8 @@ for (const width of [1280, 390])
     await expect(page).toHaveURL(/two-leaders\/3$/)
   })
 
-test('the words of a stop wait for its picture, however long the simulation takes', async ({ page }) => {
-  // A busy machine: the page hears nothing from its workers until we let it.
+test('a step’s text waits until its state has been simulated', async ({ page }) => {
+  // Emulate a busy machine by holding back worker messages.
   await page.addInitScript(() => {
     let held: (() => void)[] | null = []
     const hear = Object.getOwnPropertyDescriptor(Worker.prototype, 'onmessage')?.set
@@ -108,14 +110,14 @@ test('the words of a stop wait for its picture, however long the simulation take
   await expect(server(page, 5, 'leader')).toBeVisible()
 })
 
-test('a question leads to the stop that answers it', async ({ page }) => {
+test('a search result links to the step that answers it', async ({ page }) => {
   await page.goto('/#/learn')
   await page.getByRole('searchbox').fill('timeouts random')
   await page.getByRole('link', { name: 'Why are election timeouts random?' }).click()
   await expect(stop(page)).toContainText('Random times')
 })
 
-test('a challenge gives hints, and says when it is solved', async ({ page }) => {
+test('a challenge gives hints and reports when it is solved', async ({ page }) => {
   await page.goto('/#/learn/challenges')
   await page.getByRole('button', { name: /^Elect S4/ }).click()
   const challenge = page.getByRole('complementary', { name: 'Challenge' })
@@ -128,7 +130,7 @@ test('a challenge gives hints, and says when it is solved', async ({ page }) => 
   await expect(challenge).toContainText('Solved!', { timeout: 15_000 })
 })
 
-test('axe finds nothing wrong with the course and its lessons', async ({ page }) => {
+test('the course and its lessons have no axe violations', async ({ page }) => {
   test.slow()
   for (const address of ['', '/challenges', '/two-leaders/4', '/which-can-win/4']) {
     await page.goto(`/#/learn${address}`)
@@ -138,7 +140,7 @@ test('axe finds nothing wrong with the course and its lessons', async ({ page })
   }
 })
 
-test('a lesson fits on a phone, with the button under the thumb', async ({ newVisitor }) => {
+test('a lesson and its buttons fit on a phone screen', async ({ newVisitor }) => {
   const page = await newVisitor({ viewport: { width: 390, height: 844 }, hasTouch: true })
   await openLesson(page, 'is-a-majority-enough', 4)
   for (const name of ['S2', 'S5', 'Show me', 'Back'])
@@ -146,7 +148,7 @@ test('a lesson fits on a phone, with the button under the thumb', async ({ newVi
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390)
 })
 
-test('in the logs, no entry’s words touch its term, on a page of any width', async ({ page }) => {
+test('a log entry’s label never overlaps its term at any viewport width', async ({ page }) => {
   for (const [id, at] of [
     ['not-all-at-once', 5],
     ['carried-out-twice', 4],
@@ -162,7 +164,9 @@ test('in the logs, no entry’s words touch its term, on a page of any width', a
   }
 })
 
-/** The titles of the cells in which the term, were it this one, would reach the words beside it. */
+/**
+ * Runs in the page: writes `term` into each cell and returns the titles of those whose label no longer fits.
+ */
 function touching(cells: Element[], term: string): string[] {
   const found = cells.filter((cell) => {
     const [number, words] = [cell.querySelector('i'), cell.querySelector('b')]

@@ -13,7 +13,7 @@ async function start(page: Page): Promise<void> {
 const isDone = (page: Page) =>
   expect(section(page).getByText('All futures have been tried.')).toBeAttached({ timeout: 60_000 })
 
-test('the moment at which a stale read became unavoidable is found, and leads there', async ({ page }) => {
+test('the estimate finds when a stale read became unavoidable and links to that time', async ({ page }) => {
   await open(page, await linkTo(libraryScenario('stale-read'), 600))
   await isPaused(page)
   await openTab(page, 'Safety')
@@ -47,7 +47,9 @@ test('the moment at which a stale read became unavoidable is found, and leads th
   await expect(curve(page)).toBeVisible()
 })
 
-test('a correct cluster breaks nothing; to ask of something else begins anew', async ({ page }) => {
+test('a correct cluster has no violations, and choosing another outcome restarts the estimate', async ({
+  page,
+}) => {
   await open(page, await linkTo(libraryScenario('minority-leader'), 300))
   await openTab(page, 'Safety')
   await start(page)
@@ -60,7 +62,7 @@ test('a correct cluster breaks nothing; to ask of something else begins anew', a
   await expect(section(page)).toContainText('It became unavoidable at 192.0 ms')
 })
 
-test('it stops when told to, and an edit drops what was found', async ({ page }) => {
+test('the estimate can be stopped, and an edit discards its results', async ({ page }) => {
   await open(page, await linkTo(libraryScenario('stale-read'), 300))
   await isPaused(page)
   await openTab(page, 'Safety')

@@ -5,7 +5,7 @@ import { server, storyBar, toLastStop } from './screen.ts'
 import { expect, test } from './visit.ts'
 
 const answers = (page: Page) => page.getByRole('complementary', { name: 'Answers' })
-/** The first answer waits for its worker to load, which takes long on a busy machine. */
+/** The first result waits for the worker to load, which is slow on a busy machine. */
 const FIRST = { timeout: 20_000 }
 const cell = (page: Page, name: string | RegExp) => page.getByRole('button', { name })
 
@@ -14,7 +14,7 @@ async function openBoard(page: Page, logs = ''): Promise<void> {
   await expect(answers(page)).toContainText('A correct cluster', FIRST)
 }
 
-test('an exam question is answered, watched, and changed', async ({ page }) => {
+test('logs can be analyzed, replayed and edited', async ({ page }) => {
   await page.goto('/#/learn')
   await page.getByRole('link', { name: 'Log board' }).click()
   await expect(answers(page)).toContainText('A correct cluster can get here', FIRST)
@@ -22,7 +22,7 @@ test('an exam question is answered, watched, and changed', async ({ page }) => {
   await expect(answers(page)).toContainText('If S5 comes back, it can win with S2, S3 and S4 and erase it.')
   await expect(cell(page, 'S1, entry 3: term 2, not committed')).toHaveAttribute('aria-pressed', 'true')
 
-  await test.step('the run that leads there ends at these logs', async () => {
+  await test.step('the generated run ends with these logs', async () => {
     await answers(page).getByRole('button', { name: 'Watch how' }).click()
     await expect(storyBar(page)).toContainText('empty logs')
     await toLastStop(page)
@@ -37,7 +37,7 @@ test('an exam question is answered, watched, and changed', async ({ page }) => {
     await page.getByRole('button', { name: 'Back to the logs' }).click()
   })
 
-  await test.step('with the keyboard the logs become impossible, and Undo brings them back', async () => {
+  await test.step('a keyboard edit makes the logs unreachable, and Undo restores them', async () => {
     await expect(answers(page)).toContainText('A correct cluster can get here', FIRST)
     await cell(page, /^S4, entry 2/).click()
     await page.keyboard.press('2')
@@ -48,7 +48,7 @@ test('an exam question is answered, watched, and changed', async ({ page }) => {
     await expect(answers(page)).toContainText('A correct cluster can get here')
   })
 
-  await test.step('before an audience logs and answers fill the screen', async () => {
+  await test.step('in presentation mode, logs and answers fill the screen', async () => {
     const letters = async () => (await cell(page, /^S4, entry 2/).boundingBox())?.height ?? 0
     const before = await letters()
     await page.keyboard.press('p')
@@ -60,7 +60,7 @@ test('an exam question is answered, watched, and changed', async ({ page }) => {
   })
 })
 
-test('logs are typed as text, and shared by their address', async ({ page, newVisitor }) => {
+test('logs can be entered as text and shared by URL', async ({ page, newVisitor }) => {
   await openBoard(page)
   const field = page.getByRole('textbox', { name: 'As text' })
   await field.fill('1 1 2\n1 1\nx')
@@ -77,7 +77,7 @@ test('logs are typed as text, and shared by their address', async ({ page, newVi
   expect(await friend.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390)
 })
 
-test('a puzzle meets each answer with a reason, and remembers that it was solved', async ({ page }) => {
+test('a puzzle explains wrong answers and is marked as solved', async ({ page }) => {
   await openBoard(page)
   await page.getByRole('link', { name: 'Puzzle 1', exact: true }).click()
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Puzzle 1 of 20')
@@ -102,7 +102,7 @@ test('a puzzle meets each answer with a reason, and remembers that it was solved
   await expect(page.getByText('1 of 20 solved')).toBeVisible()
 })
 
-test('logs are saved as pictures that look the same elsewhere', async ({ page, newVisitor }) => {
+test('logs export as self-contained images', async ({ page, newVisitor }) => {
   await openBoard(page, '/1122.1222.11.1.1')
   await page.getByRole('button', { name: 'Picture for a sheet' }).click()
   await page.getByLabel('With the answers').check()
@@ -133,7 +133,7 @@ test('logs are saved as pictures that look the same elsewhere', async ({ page, n
   expect(await friend.evaluate(() => document.querySelector('img')?.naturalWidth)).toBeGreaterThan(1000)
 })
 
-test('axe finds nothing wrong with logs that can occur, and with others', async ({ page }) => {
+test('reachable and unreachable logs have no axe violations', async ({ page }) => {
   for (const logs of ['', '/1122.1222.11.1.1']) {
     await openBoard(page, logs)
     await expect(page.locator('[data-stale]')).toHaveCount(0)
@@ -141,7 +141,7 @@ test('axe finds nothing wrong with logs that can occur, and with others', async 
   }
 })
 
-test('axe finds nothing wrong before and after a puzzle is answered', async ({ page }) => {
+test('a puzzle has no axe violations before or after it is answered', async ({ page }) => {
   await page.goto('/#/board/ask/112.111.1')
   await page.getByRole('button', { name: 'It cannot' }).click()
   await isClean(page, 'the board')

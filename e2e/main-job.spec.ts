@@ -26,7 +26,7 @@ import { expect, test } from './visit.ts'
 
 const step = (page: Page, name: string) => playback(page).getByRole('button', { name }).click()
 
-/** A cluster with a leader, at rest. */
+/** Opens the app, pauses after the first election, and returns the leader's ID. */
 async function led(page: Page): Promise<number> {
   await open(page)
   await setSpeed(page, 9)
@@ -46,11 +46,11 @@ async function command(page: Page, id: number, text: string): Promise<void> {
   await expect(box).toHaveValue('')
   await box.press('Escape')
   await expect(box).toBeHidden()
-  // A second click on the server lets go of it.
+  // A second click deselects the server.
   await server(page, id).click()
 }
 
-/** The terms in the servers' logs at one moment, as in `1 1 2 3`; each log that differs from others once. */
+/** Returns the distinct logs on screen, each as a sequence of terms such as `1 1 2 3`. */
 async function termsInLogs(page: Page): Promise<readonly string[]> {
   const cells = logs(page).getByRole('gridcell', { name: /^S\d, entry/ })
   const labels = await cells.evaluateAll((all) => all.map((cell) => cell.getAttribute('aria-label') ?? ''))
@@ -59,7 +59,7 @@ async function termsInLogs(page: Page): Promise<readonly string[]> {
   return [...new Set([1, 2, 3, 4, 5].map((id) => ofServer(id).map(termIn).join(' ')))]
 }
 
-test('five servers elect a leader within three seconds of the page being there', async ({ page }) => {
+test('five servers elect a leader within three seconds of page load', async ({ page }) => {
   await open(page)
   const start = Date.now()
   await expect(cluster(page).getByRole('button', { name: /^S\d,/ })).toHaveCount(5)
@@ -68,7 +68,7 @@ test('five servers elect a leader within three seconds of the page being there',
   await expect(page.getByText('Leader S3', { exact: true })).toBeVisible()
 })
 
-test('time stops, goes one event on and back, and is pulled back by the playhead', async ({ page }) => {
+test('playback can be paused, stepped in both directions, and scrubbed', async ({ page }) => {
   await led(page)
   await isPaused(page)
   const here = await moment(page)
@@ -83,7 +83,7 @@ test('time stops, goes one event on and back, and is pulled back by the playhead
   await expect.poll(() => moment(page)).toEqual(next)
 
   const box = await playhead(page).boundingBox()
-  if (box === null) throw new Error('the playhead has no place')
+  if (box === null) throw new Error('the playhead is not visible')
   const [x, y] = [box.x + box.width / 2, box.y + box.height / 2]
   await page.mouse.move(x, y)
   await page.mouse.down()
@@ -94,7 +94,7 @@ test('time stops, goes one event on and back, and is pulled back by the playhead
   expect(await moment(page)).not.toEqual(back)
 })
 
-test('a crashed leader is replaced; undo and redo bring back the very same states', async ({ page }) => {
+test('a crashed leader is replaced, and undo and redo restore identical states', async ({ page }) => {
   const first = await led(page)
   const before = await moment(page)
   const linkBefore = await linkOf(page)
@@ -128,7 +128,7 @@ async function hashOf(link: string): Promise<number | null> {
   return decoded.ok ? decoded.stateHash : null
 }
 
-test('a split network, a leader in the minority, and how its log is repaired', async ({ page }) => {
+test('a minority leader’s log is repaired after a partition heals', async ({ page }) => {
   const old = await led(page)
   const friend = (old % 5) + 1
   await test.step('the leader commits its no-op', async () => {
@@ -149,7 +149,7 @@ test('a split network, a leader in the minority, and how its log is repaired', a
   await test.step('a command to the leader in the minority is not committed', async () => {
     await command(page, old, 'put x 3')
     await play(page)
-    // The client asks again and again, and each time adds an entry.
+    // Every client retry appends another entry.
     await expect(server(page, old, 'log to ([2-9]|1\\d), committed to [01]')).toBeVisible()
     await expect(server(page, friend, 'log to ([2-9]|1\\d), committed to [01]')).toBeVisible()
   })
@@ -168,7 +168,7 @@ test('a split network, a leader in the minority, and how its log is repaired', a
     await page.getByRole('button', { name: 'Main', exact: true }).click()
     await pause(page)
     await cluster(page).getByRole('button', { name: 'Heal all' }).click()
-    // It is seen for a moment only: event by event, none is missed.
+    // The strikethrough is brief, so step through the events one by one.
     const struckOut = logs(page).getByRole('gridcell', { name: /about to be erased/ })
     await expect(async () => {
       await step(page, 'Next event')
@@ -182,14 +182,18 @@ test('a split network, a leader in the minority, and how its log is repaired', a
     ).toBeVisible()
     await expect(server(page, old, 'follower.*committed to [1-9]')).toBeVisible()
     await expect(server(page, friend, 'follower.*committed to [1-9]')).toBeVisible()
-    // An entry may be on its way at any moment, so the logs are the same now and then, not always.
+    // New entries keep arriving, so the logs are only intermittently equal.
     await expect.poll(() => termsInLogs(page)).toEqual([expect.stringMatching(/^1( [2-9])+$/)])
     await pause(page)
     await expect(leader(page)).toHaveCount(1)
   })
 })
 
-test('a copied link shows somebody else the very same moment', async ({ page, context, newVisitor }) => {
+test('a copied link reproduces the same state in another browser profile', async ({
+  page,
+  context,
+  newVisitor,
+}) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write'])
   const first = await led(page)
   await command(page, first, 'put x 3')
@@ -214,11 +218,11 @@ test('a copied link shows somebody else the very same moment', async ({ page, co
   await expect(server(other, 2)).toHaveAttribute('aria-pressed', 'true')
   await expect(other.getByRole('button', { name: 'Fresh cluster' })).toBeVisible()
   expect(await linkOf(other)).toBe(link)
-  // The link needed the same hash from the worker as the earlier comparison, so that has finished too.
+  // Creating the link waited for the state hash, so the replay check has finished too.
   expect(await other.getByText('replays differently').count()).toBe(0)
   expect(await hashOf(link)).not.toBeNull()
 
-  // It goes on in the same way as well.
+  // Both runs also continue identically.
   for (const visitor of [page, other]) {
     for (let i = 0; i < 4; i++) {
       const before = await moment(visitor)

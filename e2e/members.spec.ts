@@ -21,7 +21,7 @@ import { expect, test } from './visit.ts'
 
 const members = (page: Page) => cluster(page).getByRole('group', { name: 'Members of the cluster' })
 
-/** A cluster with a leader, at rest, with all that happens in the story. */
+/** Opens the app, pauses after the first commit, and returns the leader's ID. */
 async function led(page: Page, fragment = ''): Promise<number> {
   await open(page, fragment)
   await setSpeed(page, 9)
@@ -45,7 +45,7 @@ test('a server is added, becomes a member, and is removed again', async ({ page,
   await expect(server(page, 6)).toBeVisible()
   await expect(members(page).getByRole('checkbox', { name: 'S6' })).not.toBeChecked()
 
-  await test.step('the leader brings it up to date, and then it counts', async () => {
+  await test.step('it becomes a voter after catching up', async () => {
     await play(page)
     await expect(members(page).getByRole('checkbox', { name: 'S6' })).toBeChecked()
     await expect(
@@ -53,7 +53,7 @@ test('a server is added, becomes a member, and is removed again', async ({ page,
     ).toBeVisible()
     await pause(page)
   })
-  await test.step('a reload and a link keep it', async () => {
+  await test.step('a reload and a link preserve it', async () => {
     const shown = await moment(page)
     const link = await linkOf(page)
     await page.reload()
@@ -65,10 +65,10 @@ test('a server is added, becomes a member, and is removed again', async ({ page,
     await isPaused(other)
     await expect.poll(() => moment(other)).toEqual(shown)
   })
-  await test.step('it is removed from beside it, and undo brings it back', async () => {
+  await test.step('its menu removes it, and undo restores it', async () => {
     await choose(page, 6, 'Remove from the cluster')
     await play(page)
-    // The leader's line is soon gone: a removed server goes on to stand for election, again and again.
+    // Check the stage, because the removed server's repeated elections flood the event list.
     await expect(server(page, 6, 'not a member')).toBeVisible()
     await pause(page)
     await page.keyboard.press('m')
@@ -78,7 +78,7 @@ test('a server is added, becomes a member, and is removed again', async ({ page,
   })
 })
 
-test('several servers change at once by joint consensus, and not without it', async ({ page }) => {
+test('changing several members at once requires joint consensus', async ({ page }) => {
   const id = await led(page, await linkTo(clusterOf(3), 0))
   await page.keyboard.press('m')
   const box = members(page)
@@ -101,7 +101,7 @@ test('several servers change at once by joint consensus, and not without it', as
   await expect(box.getByRole('status')).toContainText('A cluster needs at least one member')
 })
 
-test('leadership is handed over by keyboard, from the leader alone', async ({ page }) => {
+test('only the leader’s menu can transfer leadership, and it opens by keyboard', async ({ page }) => {
   const id = await led(page)
   const heir = (id % 5) + 1
   await page.keyboard.press(`${heir}`)
@@ -129,7 +129,7 @@ test('leadership is handed over by keyboard, from the leader alone', async ({ pa
   await expect(story(page).getByText(`told S${heir} to start an election`)).toBeVisible()
 })
 
-test('a server restarts with an empty disk, and gets a slow one', async ({ page }) => {
+test('a server’s disk can be wiped and slowed down', async ({ page }) => {
   const id = await led(page)
   const other = (id % 5) + 1
   await page.keyboard.press(`${other}`)

@@ -1,4 +1,4 @@
-// Lets a monkey loose on the built page: `npm run monkey -- --seconds 180 --seed 7`.
+// Runs the monkey test (random input) against the build: `npm run monkey -- --seconds 180 --seed 7`.
 import { spawnSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'

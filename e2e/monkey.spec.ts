@@ -3,16 +3,15 @@ import { Monkey } from './monkey.ts'
 import { clusterOf, libraryScenario, linkTo } from './screen.ts'
 import { expect, test } from './visit.ts'
 
-/** `npm run monkey` goes on for longer, and from other seeds. */
+/** `npm run monkey` overrides the duration and the seed. */
 const SECONDS = Number(process.env['WHITEWATER_MONKEY_SECONDS'] ?? 12)
 const SEED = Number(process.env['WHITEWATER_MONKEY_SEED'] ?? 1)
 const VISITS = Math.max(3, Math.round(SECONDS / 15))
 
-/** A page that takes longer than that to react is felt to be slow. */
 const REACTS_MS = 200
 /** Per action. A page load takes a few: evaluating scripts, the first render, and the route. */
 const MAX_SLOW_FRAMES = 3
-/** A busy machine may stop a browser for a while; a page that is slow for so long is slow itself. */
+/** Generous, because a busy machine can stall the browser for several seconds. */
 const PATIENCE_MS = 6000
 
 const SCREENS: readonly BrowserContextOptions[] = [
@@ -22,12 +21,10 @@ const SCREENS: readonly BrowserContextOptions[] = [
   { viewport: { width: 844, height: 390 }, hasTouch: true, isMobile: true },
 ]
 
-// A click on a section opens the paper.
-test.use({ expected: /^asked for: https:\/\/(raft\.github\.io|github\.com\/ongardie)\// })
+// Section references link to the paper and the thesis.
+test.use({ expected: /^external request: https:\/\/(raft\.github\.io|github\.com\/ongardie)\// })
 
-test('random clicks, keys, drags and touches neither break nor freeze the page, nor lose work', async ({
-  newVisitor,
-}) => {
+test('random input causes no errors, freezes or data loss', async ({ newVisitor }) => {
   test.setTimeout(1000 * (2 * SECONDS + 90))
   const far = { ...clusterOf(5), name: 'Far' }
   const links = [
@@ -42,7 +39,7 @@ test('random clicks, keys, drags and touches neither break nor freeze the page, 
   for (let visit = 0; visit < VISITS; visit++) {
     const screen = SCREENS[(SEED + visit) % SCREENS.length]
     const page = await newVisitor(screen)
-    // It would cover the page, which then rests.
+    // A popup would hide the page and suspend its playback.
     page.on('popup', (paper) => void paper.close())
     const browser = await page.context().newCDPSession(page)
     const monkey = new Monkey(page, browser, SEED * 1000 + visit, links, screen?.hasTouch === true)
@@ -51,7 +48,7 @@ test('random clicks, keys, drags and touches neither break nor freeze the page, 
   }
 })
 
-/** Lets it loose for a while, and looks after each deed whether all is well. */
+/** Runs the monkey for `ms`, checking the page's health after each action. */
 async function watch(page: Page, browser: CDPSession, monkey: Monkey, ms: number): Promise<void> {
   const complaints: string[] = []
   page.on('pageerror', (error) => complaints.push(error.stack ?? error.message))
@@ -76,7 +73,7 @@ async function watch(page: Page, browser: CDPSession, monkey: Monkey, ms: number
     }
   } catch (error) {
     const deeds = monkey.deeds.slice(-30).join('\n  ')
-    throw new Error(`${error}\n${page.url()}\n\nThe last of ${monkey.deeds.length} deeds:\n  ${deeds}`)
+    throw new Error(`${error}\n${page.url()}\n\nThe last of ${monkey.deeds.length} actions:\n  ${deeds}`)
   }
 }
 
@@ -88,7 +85,7 @@ async function inTime<T>(work: Promise<T>): Promise<T> {
   return Promise.race([work, late]).finally(() => clearTimeout(timer))
 }
 
-/** Asks the page something; one that is being left for another is asked again. */
+/** Evaluates `callback` in the page, retrying if a navigation interrupts it. */
 async function ask<T>(page: Page, question: () => T | Promise<T>): Promise<T> {
   for (;;) {
     try {
@@ -111,13 +108,13 @@ async function reacts(page: Page, browser: CDPSession): Promise<void> {
   }
 }
 
-/** For how many milliseconds the page has had a processor. */
+/** Returns the total CPU time of the page's main thread. */
 async function workOf(browser: CDPSession): Promise<number> {
   const { metrics } = await inTime(browser.send('Performance.getMetrics'))
   return 1000 * (metrics.find(({ name }) => name === 'TaskDuration')?.value ?? 0)
 }
 
-/** Unless it rests. */
+/** Asserts that the clock advances, unless playback is paused. */
 async function timeMoves(page: Page): Promise<void> {
   const clock = () =>
     ask(page, () => {
@@ -129,7 +126,7 @@ async function timeMoves(page: Page): Promise<void> {
   await expect.poll(clock, { message: 'time moves', timeout: PATIENCE_MS }).not.toBe(before)
 }
 
-/** Commands that the browser has once kept are kept for good, in the present work or an earlier one. */
+/** Asserts that every command seen in storage before is still there, and adds new ones to `savedKeys`. */
 async function nothingIsLost(page: Page, { sent }: Monkey, work: Set<string>): Promise<void> {
   const kept = await ask(page, keptByBrowser)
   const isKept = (key: string) => kept.includes(`"${key}"`)
@@ -137,7 +134,7 @@ async function nothingIsLost(page: Page, { sent }: Monkey, work: Set<string>): P
   for (const key of sent.filter(isKept)) work.add(key)
 }
 
-/** Runs in the page: all that it has stored, whichever way, as one text. */
+/** Runs in the page: returns the contents of localStorage and IndexedDB as one string. */
 async function keptByBrowser(): Promise<string> {
   const resultOf = <T>(request: IDBRequest<T>) =>
     new Promise<T>((resolve, reject) => {

@@ -11,13 +11,13 @@ interface Target extends Point {
 }
 
 /**
- * Clicks, types, drags and touches at random. The same seed wishes for the same things; what comes of
- * it depends on how fast the page is.
+ * Sends random clicks, keys, drags and touches to a page. The seed fixes the random choices, but their
+ * effects also depend on timing.
  */
 export class Monkey {
-  /** What it did, the latest last. */
+  /** Descriptions of the actions performed, oldest first. */
   readonly deeds: string[] = []
-  /** Keys of the commands that it has sent: whatever it does, they must stay somewhere in its work. */
+  /** Keys of the `put` commands typed so far, used to detect data loss. */
   readonly sent: string[] = []
   private readonly page: Page
   private readonly seed: number
@@ -49,7 +49,7 @@ export class Monkey {
       this.goAway,
       this.rest,
     ] as const
-    // What is done is on the list before it is over: it may never be.
+    // Each action logs itself before it runs, in case it hangs.
     await this.one<() => Promise<void>>(deeds).call(this)
   }
 
@@ -111,7 +111,7 @@ export class Monkey {
   private async sendCommand(): Promise<void> {
     const key = `m${this.seed}k${this.sent.length}`
     this.note(`send put ${key}`)
-    // Whatever is open is left first.
+    // Close any open dialog, menu or tool first.
     for (let i = 0; i < 3; i++) await this.page.keyboard.press('Escape')
     await this.page.keyboard.press('Enter')
     await this.page.keyboard.type(`put ${key} 1`)
@@ -133,11 +133,11 @@ export class Monkey {
     await this.page.mouse.move(from.x, from.y)
     await this.page.mouse.down()
     await this.page.mouse.move(to.x, to.y, { steps: 8 })
-    // Sometimes it forgets to let go, until it clicks again.
+    // Occasionally leave the button held until the next click.
     if (this.below(8) > 0) await this.page.mouse.up()
   }
 
-  /** With one finger, or with two that start together. */
+  /** Performs a one-finger swipe or a two-finger pinch. */
   private async pull(from: Point, to: Point): Promise<void> {
     const isPinch = this.below(3) === 0
     const at = (share: number) => {
@@ -187,15 +187,15 @@ export class Monkey {
     }, link)
   }
 
-  /** And comes back, without waiting until all is there. */
+  /** Reloads or moves through the history, without waiting for the page to finish loading. */
   private async goAway(): Promise<void> {
     const how = this.one(['reload', 'reload', 'goBack', 'goForward'] as const)
     this.note(how)
-    // A page that has only just come cannot always be left yet.
+    // Navigation can fail right after the previous one commits.
     await this.page[how]({ waitUntil: 'commit' }).catch((error) => {
       if (!/Not attached to an active page/.test(String(error))) throw error
     })
-    // Back may lead out of the page.
+    // Going back may leave the app.
     if (this.page.url().startsWith('about:')) await this.page.goto('/', { waitUntil: 'commit' })
   }
 
@@ -206,7 +206,10 @@ export class Monkey {
   }
 }
 
-/** Runs in the page: what can be clicked. What leads to other sites is left out, and what deletes work for good. */
+/**
+ * Runs in the page: returns the clickable elements in view, except external links and buttons that delete
+ * saved data.
+ */
 function targetsOnScreen(): Target[] {
   const all = document.querySelectorAll(
     'button, a, input, select, summary, textarea, [role=button], [role=tab], [role=slider], [role=gridcell], [role^=menuitem]',

@@ -6,7 +6,7 @@ import { runNpm } from '../src/tooling/testing/npm.ts'
 import { leader, server, setSpeed } from './screen.ts'
 import { expect, test } from './visit.ts'
 
-test('one file from disk runs the cluster, the lessons and the log board', async ({ page }) => {
+test('the single-file build runs the sandbox, lessons and log board from disk', async ({ page }) => {
   const folder = mkdtempSync(join(tmpdir(), 'one-file-'))
   runNpm(['run', 'build:single', '--', '--outDir', folder])
   expect(readdirSync(folder)).toEqual(['index.html'])

@@ -1,7 +1,7 @@
 import { isClean } from './is-clean.ts'
 import { expect, test } from './visit.ts'
 
-test('the function for a language is copied, and the whole format is explained', async ({
+test('the trace guide offers a logging snippet to copy and documents the format', async ({
   page,
   context,
 }) => {

@@ -3,7 +3,7 @@ import type { Page } from '@playwright/test'
 import { dialog, libraryScenario, linkTo, open } from './screen.ts'
 import { expect, test } from './visit.ts'
 
-/** What a click on Save gives. */
+/** Clicks Save and returns the downloaded file. */
 async function saved(page: Page): Promise<Buffer> {
   const [file] = await Promise.all([
     page.waitForEvent('download'),
@@ -12,7 +12,7 @@ async function saved(page: Page): Promise<Buffer> {
   return readFile(await file.path())
 }
 
-/** The size of a picture that is opened by itself, and how many of its pixels are dark: letters are there, or they are not. */
+/** Decodes an image and returns its size and its fraction of dark pixels, which reveals missing text. */
 const seen = (page: Page, type: string, file: Buffer) =>
   page.evaluate(
     async ([type, data]) => {
@@ -32,8 +32,8 @@ const seen = (page: Page, type: string, file: Buffer) =>
     [type, file.toString('base64')] as const,
   )
 
-test('what is on the screen is saved as pictures that need nothing else', async ({ page }) => {
-  // Films take their time on a busy machine.
+test('the current view exports as self-contained images', async ({ page }) => {
+  // Video encoding is slow on a busy machine.
   test.slow()
   // A candidate has asked for votes, and there is a partition.
   await open(page, await linkTo(libraryScenario('minority-leader'), 372))
@@ -43,7 +43,7 @@ test('what is on the screen is saved as pictures that need nothing else', async 
   await expect(desk.getByAltText('As it will be saved')).toBeVisible()
 
   const light = (await saved(page)).toString()
-  // Any program can draw it: no fonts, no style sheets, nothing from elsewhere.
+  // A portable SVG uses no fonts, style sheets or external resources.
   expect(light).not.toMatch(/<text|<style|<image|<foreignObject|var\(|color-mix|NaN|undefined/)
   expect([...light.matchAll(/https?:[^"]*/g)].map(String)).toEqual(['http://www.w3.org/2000/svg'])
   expect(light).toContain('<title>S5, candidate, term 2, log to 1, committed to 1</title>')
@@ -63,20 +63,20 @@ test('what is on the screen is saved as pictures that need nothing else', async 
   expect(svg.dark).toBeGreaterThan(0.02)
   expect(png.dark).toBeCloseTo(svg.dark, 2)
 
-  await test.step('the way there is saved as a film', async () => {
+  await test.step('a time range exports as a video and a GIF', async () => {
     const film = async (form: string) => {
       await desk.getByRole('radio', { name: form }).check()
       return saved(page)
     }
     await desk.getByRole('radio', { name: 'Video' }).check()
     await desk.getByLabel('Speed').selectOption('1/50×')
-    // Half a minute of film, of which nothing is wanted.
+    // Start a 30-second video, which leaves time to cancel.
     await desk.getByRole('spinbutton', { name: 'To, ms' }).fill('940')
     await desk.getByRole('button', { name: 'Save' }).click()
     await expect(desk.getByRole('progressbar')).toBeVisible()
     await desk.getByRole('button', { name: 'Cancel' }).click()
     await expect(desk.getByRole('button', { name: 'Save' })).toBeFocused()
-    // A fifth of a second, and a second in which the end can be looked at.
+    // 0.2 s of playback, plus 1 s holding the last frame.
     await desk.getByRole('spinbutton', { name: 'From, ms' }).fill('368')
     await desk.getByRole('spinbutton', { name: 'To, ms' }).fill('372')
     const [video, gif] = [await film('Video'), await film('GIF')]
@@ -87,7 +87,7 @@ test('what is on the screen is saved as pictures that need nothing else', async 
       return decoder.tracks.selectedTrack?.frameCount
     }, gif.toString('base64'))
     expect(frames).toBe(15)
-    // This page plays no films.
+    // The app's Content Security Policy blocks video.
     await page.goto('about:blank')
     const played = await page.evaluate(async (data) => {
       const screen = document.createElement('video')

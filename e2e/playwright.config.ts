@@ -5,9 +5,9 @@ import { launchOptions } from './launch.mjs'
 const ROOT = fileURLToPath(new URL('..', import.meta.url))
 const PORT = process.env['WHITEWATER_PORT'] || '4179'
 const URL_BASE = `http://127.0.0.1:${PORT}/`
-/** Another build than dist can be tested: `WHITEWATER_DIST=some/folder`. */
+/** Set `WHITEWATER_DIST` to test a build in another folder. */
 const DIST = process.env['WHITEWATER_DIST'] || 'dist'
-/** Pictures of the page for people to look at test nothing: `WHITEWATER_SHOTS=some/folder npm run test:e2e -- screenshots`. */
+/** Screenshots for manual review are opt-in: `WHITEWATER_SHOTS=some/folder npm run test:e2e -- screenshots`. */
 const hasShots = Boolean(process.env['WHITEWATER_SHOTS'])
 
 export default defineConfig({
@@ -15,7 +15,7 @@ export default defineConfig({
   testIgnore: hasShots ? [] : ['screenshots.spec.ts'],
   outputDir: '../node_modules/.cache/whitewater/e2e',
   reporter: 'list',
-  // More at a time are hardly faster on two cores, and some would wait too long for a picture.
+  // On two cores, more workers are barely faster and cause timeouts.
   workers: 2,
   // Otherwise the last file runs alone.
   fullyParallel: true,
@@ -25,7 +25,7 @@ export default defineConfig({
   forbidOnly: Boolean(process.env['CI']),
   use: {
     baseURL: URL_BASE,
-    // Each test is a first visit: to keep the whole page for the next one would only take time.
+    // Every test uses a fresh profile, so precaching would only waste time.
     serviceWorkers: 'block',
     launchOptions: launchOptions(),
   },

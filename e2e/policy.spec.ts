@@ -3,7 +3,7 @@ import { drawn, leader } from './screen.ts'
 import { serve } from './serve.mjs'
 import { DIST, expect, test } from './visit.ts'
 
-/** What the browser refuses if an attacker gets markup into the page. */
+/** Injects an inline event handler and returns the CSP directive that blocks it, or "nothing". */
 const refused = (page: Page): Promise<string> =>
   page.evaluate(
     () =>
@@ -14,10 +14,10 @@ const refused = (page: Page): Promise<string> =>
       }),
   )
 
-test.describe('with code in the markup', () => {
+test.describe('an injected inline event handler', () => {
   test.use({ expected: /inline event handler|script-src-attr/ })
 
-  test('the page has the browser refuse it', async ({ page }) => {
+  test('is blocked by the page’s own CSP', async ({ page }) => {
     const response = await page.goto('/')
     expect(response?.headers()['content-security-policy']).toBeUndefined()
     await drawn(page)
@@ -32,10 +32,10 @@ test('the theme is set before any script file has loaded', async ({ page }) => {
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark')
 })
 
-test.describe('where the web server forbids all code and styles within the page', () => {
+test.describe('when the server’s CSP forbids inline scripts and styles', () => {
   test.use({ expected: /inline/ })
 
-  test('files do the same, and the cluster elects a leader', async ({ page }) => {
+  test('the app is still styled and elects a leader', async ({ page }) => {
     const site = await serve(DIST, 0, { strict: true })
     try {
       await page.addInitScript(() => {

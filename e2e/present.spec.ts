@@ -12,7 +12,7 @@ import {
 } from './screen.ts'
 import { expect, test } from './visit.ts'
 
-// What can be done to a cluster can be done in front of an audience as well.
+// Sandbox tools and legibility in presentation mode.
 
 const message = { from: 3, to: 1, n: 1, copy: 0 }
 const scenario = {
@@ -35,7 +35,7 @@ test('a selected message is dropped', async ({ page }) => {
   await expect(page.getByRole('region', { name: 'What happened' })).toContainText('Dropped')
 })
 
-test('a tool in hand is seen, acts, and is put away', async ({ page }) => {
+test('a tool can be selected, used and dismissed', async ({ page }) => {
   await page.keyboard.press('Escape')
   await page.keyboard.press('x')
   await expect(toolbar(page).getByRole('button', { name: 'Crash' })).toHaveAttribute('aria-pressed', 'true')
@@ -71,7 +71,7 @@ test('a command is sent to a server', async ({ page }) => {
   await expect(cluster(page).getByRole('button', { name: 'Client C1, 1 command open' })).toBeVisible()
 })
 
-test('from the back row all words can be read', async ({ page }) => {
+test('all text in the sandbox is at least 20 px', async ({ page }) => {
   for (const scenario of [
     clusterOf(5, { clientRate: 20 }),
     clusterOf(9, { clientRate: 20 }),
@@ -87,7 +87,7 @@ test('from the back row all words can be read', async ({ page }) => {
   }
 })
 
-test('so can all words of a lesson, with its answers', async ({ page }) => {
+test('all text in a lesson, including answers, is at least 20 px', async ({ page }) => {
   for (const [lesson, stops] of [
     ['is-a-majority-enough', 7],
     ['raft-in-three-minutes', 8],

@@ -13,7 +13,7 @@ import {
 } from './screen.ts'
 import { expect, test } from './visit.ts'
 
-test('PreVote is switched on, kept by a reload and by a link, and works', async ({ page, newVisitor }) => {
+test('enabling PreVote takes effect and survives a reload and a link', async ({ page, newVisitor }) => {
   await open(page)
   await setSpeed(page, 9)
   await expect(leader(page)).toBeVisible()
@@ -46,7 +46,7 @@ test('PreVote is switched on, kept by a reload and by a link, and works', async 
   await expect(server(page, 1, 'term 1')).toBeVisible()
 })
 
-test('a rule that breaks Raft’s promises is marked, on the sheet and on the page', async ({ page }) => {
+test('an unsafe setting is flagged in the dialog and in the header', async ({ page }) => {
   await open(page)
   await pause(page)
   await page.getByRole('button', { name: 'Settings', exact: true }).click()
@@ -62,7 +62,7 @@ test('a rule that breaks Raft’s promises is marked, on the sheet and on the pa
   await expect(notice).toBeHidden()
 })
 
-test('a rule is broken, the page says so as long as it is, and a link keeps it', async ({
+test('a link preserves unsafe rules, and the warning stays until they are reset', async ({
   page,
   newVisitor,
 }) => {

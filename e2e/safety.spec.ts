@@ -7,7 +7,9 @@ const row = (page: Page, name: string) => panel(page).getByRole('listitem').filt
 const chip = (page: Page) => page.getByRole('button', { name: /safety properties hold/ })
 const ending = (page: Page) => page.getByRole('alert').filter({ hasText: 'stops here' })
 
-test('a stale read stops play at its answer, with evidence, its causes, and a way on', async ({ page }) => {
+test('a stale read pauses playback and shows evidence, causes and an option to continue', async ({
+  page,
+}) => {
   await open(page, await linkTo(libraryScenario('stale-read'), 600))
   await expect(chip(page)).toHaveAccessibleName('5 of 5 safety properties hold')
   await openTab(page, 'Safety')
@@ -58,7 +60,7 @@ test('a stale read stops play at its answer, with evidence, its causes, and a wa
   await expect(ending(page)).toBeHidden()
 })
 
-test('a committed entry that is lost ends the run, and is outlined on every view', async ({ page }) => {
+test('losing a committed entry ends the run and highlights the entry', async ({ page }) => {
   const { settings, ...figure8 } = libraryScenario('figure-8-overwritten')
   const broken = { ...figure8, settings: { ...settings, commitOldTerms: true } }
   await open(page, await linkTo(broken, 420))
@@ -84,7 +86,7 @@ test('a committed entry that is lost ends the run, and is outlined on every view
   await expect(chip(page)).toHaveAccessibleName('5 of 5 safety properties hold')
 })
 
-test('a command applied twice without sessions is told, but was never promised not to be', async ({
+test('without sessions, a command applied twice is reported but does not pause playback', async ({
   page,
 }) => {
   await open(page, await linkTo(libraryScenario('lost-reply'), 500))

@@ -1,10 +1,10 @@
 import type { Page } from '@playwright/test'
 import jsQR from 'jsqr'
 
-/** A camera far away sees the screen this much smaller. */
+/** Emulates a phone camera at the back of a room. */
 const AWAY = 3
 
-/** The text of the QR code that a page shows, read from a small picture of the screen; `null` if there is none. */
+/** Decodes the QR code in a downscaled screenshot of the page. Returns `null` if none is readable. */
 export async function scan(page: Page): Promise<string | null> {
   const picture = (await page.screenshot()).toString('base64')
   const { width, pixels } = await page.evaluate(

@@ -29,14 +29,14 @@ const openFromLibrary = async (page: Page, title: string) => {
   await expect(dialog(page, 'Scenarios')).toBeHidden()
 }
 
-test('every scenario of the library opens from the dialog, at rest with its story', async ({ page }) => {
+test('every library scenario opens from the dialog, paused and with its tour', async ({ page }) => {
   test.setTimeout(180_000)
   await open(page)
   for (const { id, title, scenario } of SCENARIO_LIBRARY) {
     await test.step(title, async () => {
       await openFromLibrary(page, title)
       await expect(page).toHaveTitle(`${scenario.name} — Whitewater`)
-      // Where members change, there may be more by that moment.
+      // Membership changes may already have added servers.
       const servers = cluster(page).getByRole('button', { name: /^S\d,/ })
       await expect.poll(() => servers.count()).toBeGreaterThanOrEqual(scenario.servers)
       const at = scenario.view.at / 1000
@@ -52,7 +52,7 @@ test('every scenario of the library opens from the dialog, at rest with its stor
   }
 })
 
-test('the last stop offers the next scenario', async ({ page }) => {
+test('the last step offers the next scenario', async ({ page }) => {
   await open(page)
   await openFromLibrary(page, 'The first election')
   for (const [words, button] of [
@@ -67,7 +67,7 @@ test('the last stop offers the next scenario', async ({ page }) => {
   }
 })
 
-test('a story fits on a phone, and axe finds nothing wrong with it', async ({ newVisitor }) => {
+test('a tour fits on a phone and has no axe violations', async ({ newVisitor }) => {
   const page = await newVisitor({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
   const story = SCENARIO_LIBRARY.find(({ id }) => id === 'remove-leader')?.scenario ?? DEFAULT_SCENARIO
   await open(page, await linkTo(story, story.view.at / 1000))
@@ -78,7 +78,7 @@ test('a story fits on a phone, and axe finds nothing wrong with it', async ({ ne
   await isClean(page, 'the story', '.caption-bar')
 })
 
-test('a story ends where the viewer does something, and goes on with undo', async ({ page }) => {
+test('an intervention truncates the tour, and undo restores it', async ({ page }) => {
   await open(page)
   await openFromLibrary(page, 'A split vote')
   await expect(storyBar(page)).toContainText('Watch the colours')
@@ -97,13 +97,13 @@ test('a story ends where the viewer does something, and goes on with undo', asyn
   await expect(page.getByRole('region', { name: 'Now' })).toBeVisible()
 })
 
-test('a link to a scenario without a story opens as it always did', async ({ page }) => {
+test('a scenario without a tour shows the live caption', async ({ page }) => {
   await open(page, await linkTo(libraryScenario('split-vote'), 174))
   await expect(page.getByRole('region', { name: 'Now' })).toContainText('S1 does not vote for S2.')
   await expect(storyBar(page)).toBeHidden()
 })
 
-test('a new cluster has as many servers as wanted, and its seed', async ({ page }) => {
+test('the new-cluster form sets the server count and validates the seed', async ({ page }) => {
   await open(page)
   await page.getByRole('button', { name: 'Scenarios', exact: true }).click()
   const form = dialog(page, 'Scenarios').getByRole('form', { name: 'New cluster' })
@@ -118,7 +118,7 @@ test('a new cluster has as many servers as wanted, and its seed', async ({ page 
   await expect(cluster(page).getByRole('button', { name: /^S\d,/ })).toHaveCount(9)
 })
 
-test('a moment far on is told of at once: the story stands at the present', async ({ page }) => {
+test('after a long seek, the event list is scrolled to the current event', async ({ page }) => {
   await open(page, await linkTo(libraryScenario('figure-7'), 180))
   await openTab(page, 'Clients')
   await open(page, await linkTo(clusterOf(5, { clientRate: 200 }), 5400))
@@ -129,23 +129,23 @@ test('a moment far on is told of at once: the story stands at the present', asyn
   await expect(page.getByRole('button', { name: 'Back to now' })).toBeHidden()
 })
 
-test('in a crowded story, whoever scrolls up sees the lines just before', async ({ page }) => {
+test('scrolling up in a busy event list shows the most recent events', async ({ page }) => {
   const far = { latencyMin: millis(100), latencyMax: millis(200), rpcTimeout: millis(800) }
   const patient = { electionTimeoutMin: millis(1000), electionTimeoutMax: millis(2000) }
   const crowd = clusterOf(9, { clientRate: 20, heartbeatInterval: millis(13), ...far, ...patient })
   await open(page, await linkTo(crowd, 5000, { slowdown: 10 }))
   await page.keyboard.press('Space')
-  // As long as it follows, only the lines in view are there.
+  // While the list follows playback, it renders only the visible rows.
   await expect.poll(() => story(page).getByRole('listitem').count()).toBeLessThan(12)
   await story(page).hover()
   await page.mouse.wheel(0, -60)
   await expect(page.getByRole('button', { name: 'Back to now' })).toBeVisible()
-  // There is more above, and it is not the oldest lines that are in view.
+  // The list must not have jumped to its oldest rows.
   const above = await story(page).evaluate((list) => list.parentElement?.scrollTop ?? 0)
   expect(above).toBeGreaterThan(100)
 })
 
-test('the servers of another cluster stand in their places at once', async ({ page }) => {
+test('servers do not animate into position when another scenario opens', async ({ page }) => {
   await open(page, await linkTo(clusterOf(1), 0))
   const places = page.evaluate(async () => {
     const seen = new Set<string>()
@@ -161,9 +161,7 @@ test('the servers of another cluster stand in their places at once', async ({ pa
   expect(await places).toHaveLength(1)
 })
 
-test('a split vote can be seen: each vote has its candidate’s colour, and says whose it is', async ({
-  page,
-}) => {
+test('in a split vote, each vote has its candidate’s color and label', async ({ page }) => {
   await open(page, await linkTo(libraryScenario('split-vote'), 174))
   const votes = (id: number) => server(page, id).locator('.server-pip circle')
   const colorOf = (id: number) =>

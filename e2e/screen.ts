@@ -7,33 +7,43 @@ import { DEFAULT_SCENARIO } from '../src/core/scenario/scenario.ts'
 import type { Settings } from '../src/core/simulation/settings.ts'
 import { expect } from './visit.ts'
 
-/** The screen's parts, found as a viewer finds them. */
-
+/** Locates the stage, which shows the servers and in-flight messages. */
 export const cluster = (page: Page): Locator => page.getByRole('region', { name: 'Cluster' })
+/** Locates the bar with the play, step and speed controls. */
 export const playback = (page: Page): Locator => page.getByRole('region', { name: 'Playback' })
+/** Locates a dialog by its title. */
 export const dialog = (page: Page, name: string): Locator => page.getByRole('dialog', { name })
+/** Locates the timeline's slider for simulated time. */
 export const playhead = (page: Page): Locator => page.getByRole('slider', { name: 'Simulated time' })
+/** Locates the list in the "What happened" panel. */
 export const story = (page: Page): Locator => page.getByRole('list', { name: 'What happened' })
+/** Locates the grid of all servers' log entries. */
 export const logs = (page: Page): Locator => page.getByRole('grid', { name: 'Logs' })
-/** The bar under the stage with a scenario's stops. */
+/** Locates the bar below the stage that shows the steps of a scenario's tour. */
 export const storyBar = (page: Page): Locator => page.getByRole('region', { name: 'Story', exact: true })
+/** Locates the stage's tools, such as Crash and Partition. */
 export const toolbar = (page: Page): Locator => page.getByRole('toolbar', { name: 'Tools' })
+/** Locates the rows of the event list that describe the current event. */
 export const present = (page: Page): Locator => story(page).locator('[aria-current=step]')
 
-/** A server on the stage; `also` is part of what it says of itself: `leader`, `term 2`. */
+/**
+ * Locates a server on the stage. `labelPattern` is a regular expression that its label must contain, such as
+ * `leader` or `term 2`.
+ */
 export const server = (page: Page, id: number, also = ''): Locator =>
   cluster(page).getByRole('button', { name: new RegExp(`^S${id},.*${also}`) })
 
+/** Locates every server on the stage that is in the leader role. */
 export const leader = (page: Page): Locator =>
   cluster(page).getByRole('button', { name: /^S\d, leader, term/ })
 
-/** Opens the page, at a link's moment if one is given, and waits for the cluster to be drawn. */
+/** Opens the app, optionally at a URL fragment (including the `#`), and waits for the cluster to render. */
 export async function open(page: Page, fragment = ''): Promise<void> {
   await page.goto(`/${fragment}`)
   await drawn(page)
 }
 
-/** The servers are there and do something, and the fonts are there. */
+/** Waits until the stage and timeline have rendered and the fonts have loaded. */
 export async function drawn(page: Page): Promise<void> {
   await expect(server(page, 1)).toBeVisible()
   await expect(page.locator('[aria-busy=true]')).toHaveCount(0)
@@ -41,7 +51,10 @@ export async function drawn(page: Page): Promise<void> {
   await page.evaluate(() => document.fonts.ready)
 }
 
-/** A link that opens a scenario, at rest, at a time in ms. */
+/**
+ * Returns a URL fragment that opens `scenario` paused at simulated time `ms`. `hash` is the state hash that
+ * the replay should match.
+ */
 export async function linkTo(
   scenario: Scenario,
   ms: number,
@@ -54,47 +67,55 @@ export async function linkTo(
   )
 }
 
-/** A run of the library, without its story: the page shows it as it shows any other. */
+/**
+ * Returns a library scenario without its tour.
+ * @throws if `id` is unknown.
+ */
 export const libraryScenario = (id: string): Scenario => {
   const found = SCENARIO_LIBRARY.find((entry) => entry.id === id)
   if (found === undefined) throw new Error(`there is no scenario ${id}`)
   return { ...found.scenario, stops: [] }
 }
 
-/** The fresh cluster with other servers or settings. */
+/** Returns the default scenario with the given server count and setting overrides. */
 export const clusterOf = (servers: number, settings: Partial<Settings> = {}): Scenario => ({
   ...DEFAULT_SCENARIO,
   servers,
   settings: { ...DEFAULT_SCENARIO.settings, ...settings },
 })
 
+/** Clicks the Play button. Playback must be paused. */
 export const play = (page: Page): Promise<void> =>
   playback(page).getByRole('button', { name: 'Play', exact: true }).click()
 
-/** Resolves when the moment of the pause is drawn: while it plays, the time is written only now and then. */
+/** Pauses playback and waits one frame, so that the throttled clock shows the final time. */
 export async function pause(page: Page): Promise<void> {
   await playback(page).getByRole('button', { name: 'Pause', exact: true }).click()
   await page.evaluate(() => new Promise(requestAnimationFrame))
 }
 
-/** Real time is this many times slower than simulated time: 0 is 1/1000, 9 is 1. */
+/** Sets the speed slider: position 0 is 1/1000 of real time, and 9 is real time. */
 export const setSpeed = (page: Page, step: number): Promise<void> =>
   playback(page).getByRole('slider', { name: 'Speed' }).fill(`${step}`)
 
+/** Waits until playback is paused, and fails the test on timeout. */
 export async function isPaused(page: Page): Promise<void> {
   await expect(playback(page).getByRole('button', { name: 'Play', exact: true })).toBeVisible()
 }
 
-/** The simulated time of a page at rest, in ms. */
+/** Returns the playhead's simulated time in milliseconds. It is exact only while paused. */
 export const timeOf = async (page: Page): Promise<number> =>
   Number(await playhead(page).getAttribute('aria-valuenow'))
 
-/** Which server leads. */
+/** Returns the ID of the first leader on the stage, waiting for one if necessary. */
 export async function leaderId(page: Page): Promise<number> {
   return Number(/^S(\d)/.exec((await leader(page).first().getAttribute('aria-label')) ?? '')?.[1])
 }
 
-/** All that a page shows of its moment, once it rests: the time, each server, each log, and what the event did. */
+/**
+ * Waits for the page to settle, then returns the labels of the clock, servers, logs and current event for
+ * comparison.
+ */
 export async function moment(page: Page): Promise<readonly string[]> {
   let shown: readonly string[] = []
   const isSame = async () => {
@@ -102,7 +123,7 @@ export async function moment(page: Page): Promise<readonly string[]> {
     shown = await shownOf(page)
     return shown.join() === before
   }
-  // The panels follow the stage ten times a second. The first look comes at once, and is never the last.
+  // Panels update every 100 ms, so two equal samples 200 ms apart mean that they have settled.
   await expect.poll(isSame, { intervals: [200] }).toBe(true)
   return shown
 }
@@ -122,7 +143,7 @@ async function shownOf(page: Page): Promise<readonly string[]> {
   return [time ?? '', ...servers, ...rows, ...cells, ...sentences]
 }
 
-/** Goes to a scenario's last stop, without waiting for the way there. Returns how many stops there are. */
+/** Jumps to the last step of the open tour and returns the number of steps. */
 export async function toLastStop(page: Page): Promise<number> {
   const stops = storyBar(page).getByRole('listitem')
   const count = await stops.count()
@@ -134,13 +155,13 @@ export async function toLastStop(page: Page): Promise<number> {
   return count
 }
 
-/** One of the panels beside the stage. */
+/** Opens a side panel by its tab name and waits for its content. */
 export async function openTab(page: Page, name: string | RegExp): Promise<void> {
   await page.getByRole('tab', { name }).click()
   await expect(page.getByRole('tabpanel', { name })).not.toBeEmpty()
 }
 
-/** The share dialog's link, with the dialog closed again. It pauses. */
+/** Opens the Share dialog, which pauses playback, closes it again, and returns its URL. */
 export async function linkOf(page: Page): Promise<string> {
   return test.step('read the link', async () => {
     await page.getByRole('button', { name: 'Share link' }).click()
@@ -153,7 +174,7 @@ export async function linkOf(page: Page): Promise<string> {
   })
 }
 
-/** All words that are seen, and are smaller on the screen than so many pixels. */
+/** Returns all visible text rendered smaller than `minPx`, as "text: size" strings. */
 export const smallPrint = (page: Page, least: number): Promise<string[]> =>
   page.evaluate((least) => {
     const found: string[] = []
@@ -175,7 +196,7 @@ export const smallPrint = (page: Page, least: number): Promise<string[]> =>
     return found
   }, least)
 
-/** The buttons in the header that open dialogs, and the title of each. */
+/** The dialogs that the header opens, as [button name, dialog title] pairs. */
 export const DIALOGS = [
   ['Scenarios', 'Scenarios'],
   ['Rules', 'Rules'],

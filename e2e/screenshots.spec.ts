@@ -29,7 +29,7 @@ const halves = {
 }
 const mid = { selection: { kind: 'server', server: serverId(3) } } as const
 
-/** What is shot: a scenario, and when in ms. */
+/** Each entry has a name, a URL fragment and the simulated time in ms. */
 const STATES = [
   ['empty', await linkTo(clusterOf(5), 1), 1],
   ['mid-flight', await linkTo(libraryScenario('minority-leader'), 360, mid), 360],
@@ -40,7 +40,7 @@ const STATES = [
   ['long logs', await linkTo(busy, 5400), 5400],
 ] as const
 
-/** Saves a screenshot, for people to look at: no test compares it. */
+/** Saves a screenshot for manual review. Nothing compares it to a baseline. */
 async function shot(page: Page, name: string): Promise<void> {
   const path = join(process.env['WHITEWATER_SHOTS'] ?? '', `${name}.png`)
   await page.screenshot({ path, animations: 'disabled', fullPage: true })
@@ -98,7 +98,7 @@ for (const theme of ['light', 'dark'] as const) {
     })
 
     test.describe('with a worker that fails', () => {
-      test.use({ expected: /a planted fault/ })
+      test.use({ expected: /injected fault/ })
       test('the failure panel', async ({ page }) => {
         await plantFault(page)
         await open(page)

@@ -1,10 +1,10 @@
 import { libraryScenario, linkTo, open, openTab, present } from './screen.ts'
 import { expect, test } from './visit.ts'
 
-// The one thing that the viewer can ask another machine for.
-test.use({ expected: /^asked for: https:\/\/raft\.github\.io\/raft\.pdf/ })
+// Links to the paper cause an external request.
+test.use({ expected: /^external request: https:\/\/raft\.github\.io\/raft\.pdf/ })
 
-test('a section leads to its page in the paper, in a new tab, which is not told from where', async ({
+test('a section reference opens its page of the paper in a new tab, without a referrer', async ({
   page,
   context,
 }) => {
@@ -24,7 +24,7 @@ test('a section leads to its page in the paper, in a new tab, which is not told 
   expect(await paper.evaluate(() => window.opener)).toBeNull()
   await paper.close()
 
-  // In the list, where a click on the row goes to its moment, the section is a link of its own.
+  // In the event list, clicking the link must not also seek to the row's event.
   await openTab(page, 'What happened')
   const before = await present(page).count()
   const [second] = await Promise.all([

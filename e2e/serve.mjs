@@ -1,5 +1,5 @@
-// Serves a built page on a port of this machine, and tells which files were asked for. What is not there is not found, as
-// with any web server: `node e2e/serve.mjs FOLDER PORT`.
+// A static file server for tests, with no single-page fallback. Usage: `node e2e/support/serve.mjs FOLDER
+// PORT`.
 import { readFile } from 'node:fs/promises'
 import { createServer } from 'node:http'
 import { extname, join, posix } from 'node:path'
@@ -15,10 +15,10 @@ const TYPES = {
   '.webmanifest': 'application/manifest+json',
 }
 
-/** The browser asks for this, also on behalf of a worker, whenever it refuses something by the policy. */
+/** The URL path to which browsers report Content Security Policy violations, including those in workers. */
 export const REFUSED = '/refused'
 
-/** As strict as a web server may be: no code and no styles within the page, no fonts as text, nothing from elsewhere. */
+/** Forbids inline scripts and styles, data-URL fonts, and all other origins. */
 const STRICT = [
   "default-src 'none'",
   "script-src 'self'",
@@ -35,23 +35,23 @@ const STRICT = [
 ].join('; ')
 
 /**
- * A file that was asked for, and when: in milliseconds as of `Date.now()`.
- * @typedef {{ readonly file: string, readonly at: number }} Asked
+ * A served file and the time of the request, from `Date.now()`.
+ * @typedef {{ readonly file: string, readonly at: number }} ServedRequest
  */
 
 /**
- * Workers are always under the strict policy. The page itself is under its own alone, as with most web servers, unless
- * `strict` is set.
+ * Serves `folder` on 127.0.0.1. Scripts, and therefore workers, always get a strict Content Security Policy header.
+ * HTML pages get it only if `strict` is set.
  * @param {string} folder
- * @param {number} [port] a free one if none is given
+ * @param {number} [port] defaults to an unused port
  * @param {{ readonly strict?: boolean, readonly headers?: Record<string, string> }} [options] `headers` are sent with every file
- * @returns {Promise<{ url: string, asked: Asked[], close: () => void }>} `asked` grows while it is served
+ * @returns {Promise<{ url: string, requests: ServedRequest[], close: () => void }>} `requests` is a live log of the files served
  */
 export async function serve(folder, port = 0, { strict = false, headers = {} } = {}) {
-  /** @type {Asked[]} */
-  const asked = []
+  /** @type {ServedRequest[]} */
+  const requests = []
   const server = createServer(async ({ url = '/' }, response) => {
-    // Normalizing first: no path leads out of the folder.
+    // Normalizing prevents path traversal.
     const path = posix.normalize(new URL(url, 'http://localhost').pathname)
     const file = path.endsWith('/') ? `${path}index.html` : path
     const at = Date.now()
@@ -61,7 +61,7 @@ export async function serve(folder, port = 0, { strict = false, headers = {} } =
     }
     try {
       const body = await readFile(join(folder, file))
-      asked.push({ file: file.slice(1), at })
+      requests.push({ file: file.slice(1), at })
       response.writeHead(200, {
         ...headers,
         'content-type': TYPES[extname(file)] ?? 'application/octet-stream',
@@ -75,7 +75,7 @@ export async function serve(folder, port = 0, { strict = false, headers = {} } =
   await new Promise((resolve) => server.listen(port, '127.0.0.1', () => resolve(undefined)))
   const address = server.address()
   const at = typeof address === 'object' ? address?.port : undefined
-  return { url: `http://127.0.0.1:${at}/`, asked, close: () => server.close().closeAllConnections() }
+  return { url: `http://127.0.0.1:${at}/`, requests, close: () => server.close().closeAllConnections() }
 }
 
 const [, program = '', folder, port] = process.argv

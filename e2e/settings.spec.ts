@@ -1,7 +1,7 @@
 import { cluster, dialog, leader, open, pause, play, present, setSpeed } from './screen.ts'
 import { expect, test } from './visit.ts'
 
-test('a heartbeat slower than the election timeout is explained, takes effect, and is undone', async ({
+test('a heartbeat slower than the election timeout shows a warning, takes effect, and can be undone', async ({
   page,
 }) => {
   await open(page)
@@ -19,7 +19,7 @@ test('a heartbeat slower than the election timeout is explained, takes effect, a
   await expect(settings.getByRole('button', { name: /warning/ })).toBeVisible()
   await expect(present(page)).toContainText('heartbeat interval 400.0 ms')
 
-  await test.step('the page can be used beside the dialog: followers depose the leader', async () => {
+  await test.step('playback works with the dialog open, and followers depose the leader', async () => {
     await play(page)
     await expect(cluster(page).getByText(/^Term [3-9]/)).toBeVisible({ timeout: 20_000 })
     await pause(page)
@@ -34,9 +34,7 @@ test('a heartbeat slower than the election timeout is explained, takes effect, a
   await expect(settings.getByText('With these settings, a leader can keep its role.')).toBeVisible()
 })
 
-test('a slider changes a setting once it is let go, and a value out of range is refused', async ({
-  page,
-}) => {
+test('a slider commits its value on release, and out-of-range input is rejected', async ({ page }) => {
   await open(page)
   await pause(page)
   await page.getByRole('button', { name: 'Settings', exact: true }).click()

@@ -29,15 +29,15 @@ const whole = await linkTo(minority, 900)
 const changed = `${whole.slice(0, 30)}${whole.charAt(30) === 'A' ? 'B' : 'A'}${whole.slice(31)}`
 
 for (const [what, fragment, sentence] of [
-  ['cut short', whole.slice(0, whole.length / 2), SHORT],
-  ['cut after its tag', '#w1.', SHORT],
-  ['with another letter', changed, NONE],
-  ['of a newer version', '#w9.AAAA', NEWER],
-  ['that is none', '#hello', NONE],
-  ['of signs', '#w1.%20%3Cscript%3E!!', NONE],
+  ['that is truncated', whole.slice(0, whole.length / 2), SHORT],
+  ['with only a version tag', '#w1.', SHORT],
+  ['with a corrupt character', changed, NONE],
+  ['from a newer version', '#w9.AAAA', NEWER],
+  ['with an unrelated fragment', '#hello', NONE],
+  ['with invalid characters', '#w1.%20%3Cscript%3E!!', NONE],
   ['of 100 kB', `#w1.${'QUJD'.repeat(25_000)}`, `${NONE} It is too long.`],
 ] as const) {
-  test(`a link ${what}: a plain sentence, and a page that works behind it`, async ({ page }) => {
+  test(`a link ${what} shows an error and falls back to a fresh cluster`, async ({ page }) => {
     await open(page, fragment)
     await expect(page.getByRole('alert').getByText(sentence, { exact: true })).toBeVisible()
     await expect(page.getByRole('button', { name: 'Fresh cluster' })).toBeVisible()
@@ -48,7 +48,7 @@ for (const [what, fragment, sentence] of [
   })
 }
 
-test('a link opens at its moment, with its name and selection', async ({ page }) => {
+test('a link restores the time, name and selection', async ({ page }) => {
   await open(page, await linkTo(minority, 900, { selection: { kind: 'server', server: serverId(2) } }))
   await isPaused(page)
   await expect.poll(() => timeOf(page)).toBe(900)
@@ -57,7 +57,7 @@ test('a link opens at its moment, with its name and selection', async ({ page })
   await expect(server(page, 2)).toHaveAttribute('aria-pressed', 'true')
 })
 
-test('a link made while time runs leads to the moment that is then on the screen', async ({ page }) => {
+test('a link created during playback has the displayed time', async ({ page }) => {
   await open(page)
   await setSpeed(page, 9)
   for (let i = 0; i < 4; i++) {
@@ -69,7 +69,7 @@ test('a link made while time runs leads to the moment that is then on the screen
   }
 })
 
-test('a far moment does not come back to whoever has left it', async ({ page }) => {
+test('a long seek does not override a later one', async ({ page }) => {
   const busy = clusterOf(5, {
     clientRate: 50,
     electionTimeoutMin: millis(1000),
@@ -81,7 +81,7 @@ test('a far moment does not come back to whoever has left it', async ({ page }) 
   await expectStable(page, 1500, async () => expect(await timeOf(page)).toBe(0))
 })
 
-test('a link never costs the viewer their own work', async ({ page }) => {
+test('opening a link preserves the user’s edits', async ({ page }) => {
   await open(page)
   await setSpeed(page, 9)
   await expect(leader(page)).toBeVisible()
@@ -101,7 +101,7 @@ test('a link never costs the viewer their own work', async ({ page }) => {
   await expect(server(page, 1, 'crashed')).toBeVisible()
   await expect.poll(() => moment(page)).toEqual(mine)
 
-  // By the library as well, and then from the list of earlier works.
+  // Repeat with a library scenario, and return through the list of saved scenarios.
   await page.getByRole('button', { name: 'Scenarios', exact: true }).click()
   await dialog(page, 'Scenarios')
     .getByRole('button', { name: /^A split vote/ })
@@ -114,7 +114,7 @@ test('a link never costs the viewer their own work', async ({ page }) => {
   await expect.poll(() => moment(page)).toEqual(mine)
 })
 
-test('a bad link in the address leaves the work in progress alone', async ({ page }) => {
+test('an invalid link leaves the current scenario unchanged', async ({ page }) => {
   await open(page)
   await page.keyboard.press('1')
   await page.keyboard.press('x')
@@ -126,7 +126,7 @@ test('a bad link in the address leaves the work in progress alone', async ({ pag
   await expect(server(page, 1, 'crashed')).toBeVisible()
 })
 
-test('a link whose history is another one here says so, and from when', async ({ page }) => {
+test('a link with a different state hash reports a replay mismatch and its time', async ({ page }) => {
   await open(page, await linkTo(minority, 900, {}, 12345))
   const told = page.getByRole('status').getByText(/replays differently here: by 900 ms/)
   await expect(told).toBeVisible()
@@ -135,7 +135,7 @@ test('a link whose history is another one here says so, and from when', async ({
   expect(await timeOf(page)).toBe(900)
 })
 
-test('a link that is too long says so, and offers a file', async ({ page }) => {
+test('an overlong link shows a warning and offers a file instead', async ({ page }) => {
   const script = Array.from({ length: 400 }, (_, i) => ({
     at: millis(i * 13),
     skip: 0,
@@ -153,7 +153,7 @@ test('a link that is too long says so, and offers a file', async ({ page }) => {
   expect((await download).suggestedFilename()).toBe('fresh-cluster.whitewater.json')
 })
 
-test('what happened is saved as text, and as a diagram', async ({ page }) => {
+test('the event history exports as text and as a Mermaid diagram', async ({ page }) => {
   await open(page, await linkTo(libraryScenario('figure-8'), 200))
   await page.getByRole('button', { name: 'Share link' }).click()
   await dialog(page, 'Share').getByText('Save what happened as a file').click()

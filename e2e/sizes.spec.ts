@@ -20,11 +20,11 @@ import { expect, test } from './visit.ts'
 
 const link = await linkTo(libraryScenario('minority-leader'), 900)
 
-/** Nothing that matters lies outside the page, once the timeline has come to the moment that a link opens at. */
+/** Retries `assertFitsWidth` until the timeline has scrolled to the link's time. */
 const fits = (page: Page, width: number): Promise<void> =>
   expect(() => fitsNow(page, width)).toPass({ timeout: 10_000 })
 
-/** The page never scrolls sideways, and nothing that matters lies outside it. */
+/** Asserts that the page does not scroll horizontally and that its main controls are within `width`. */
 async function fitsNow(page: Page, width: number): Promise<void> {
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(width)
   for (const part of [
@@ -46,10 +46,10 @@ for (const [width, height] of [
   [390, 844],
   [360, 740],
 ] as const) {
-  test.describe(`on a phone of ${width}×${height}`, () => {
+  test.describe(`on a ${width}×${height} phone`, () => {
     test.use({ viewport: { width, height }, hasTouch: true, isMobile: true })
 
-    test('everything is done by touch, and nothing lies beside the page', async ({ page }) => {
+    test('the controls work by touch, and nothing overflows horizontally', async ({ page }) => {
       await open(page, link)
       await isPaused(page)
       await fits(page, width)
@@ -71,12 +71,12 @@ for (const [width, height] of [
       const client = await cluster(page)
         .getByRole('button', { name: /^Client C1/ })
         .boundingBox()
-      expect((client?.y ?? 0) + (client?.height ?? 0), 'the client is free').toBeLessThan(box?.y ?? 0)
+      expect((client?.y ?? 0) + (client?.height ?? 0), 'the client is not covered').toBeLessThan(box?.y ?? 0)
       await cluster(page).getByRole('textbox', { name: 'Command' }).press('Enter')
       await cluster(page).getByRole('textbox', { name: 'Command' }).fill('put x')
       await cluster(page).getByRole('button', { name: 'Send to the leader' }).tap()
       const error = await cluster(page).getByRole('alert').boundingBox()
-      expect((error?.x ?? 0) + (error?.width ?? 0), 'the error is whole').toBeLessThanOrEqual(width)
+      expect((error?.x ?? 0) + (error?.width ?? 0), 'the error is not clipped').toBeLessThanOrEqual(width)
       expect(error?.height).toBeLessThan(50)
       await cluster(page).getByRole('textbox', { name: 'Command' }).fill('put x 3')
       await cluster(page).getByRole('button', { name: 'Send to the leader' }).tap()
@@ -97,7 +97,7 @@ for (const [width, height] of [
       }
     })
 
-    test('its dialogs fit the screen', async ({ page }) => {
+    test('dialogs fit the screen', async ({ page }) => {
       await open(page, link)
       for (const [button, title] of [
         ['Scenarios', 'Scenarios'],
@@ -117,7 +117,7 @@ for (const [width, height] of [
   })
 }
 
-/** What stands on what on the stage: discs, the words under them, clients, the tools, the vital signs. */
+/** Describes every stage element that is clipped or overlaps a server's disc or label. */
 async function overlaps(page: Page): Promise<readonly string[]> {
   return page.evaluate(() => {
     const boxOf = (element: Element) => {
@@ -167,9 +167,7 @@ const SIZES = [
 ] as const
 
 for (const [count, cluster] of clusters) {
-  test(`on no screen does anything on the stage cover anything else, with servers S1 to S${count}`, async ({
-    page,
-  }) => {
+  test(`stage elements do not overlap at any screen size in a cluster of ${count}`, async ({ page }) => {
     await open(page, cluster)
     await isPaused(page)
     for (const [width, height] of SIZES) {
@@ -187,10 +185,10 @@ for (const [count, cluster] of clusters) {
   })
 }
 
-test.describe('on a phone on its side', () => {
+test.describe('on a phone in landscape', () => {
   test.use({ viewport: { width: 932, height: 430 }, hasTouch: true, isMobile: true })
 
-  test('the cluster, the sentence and the controls are on the first screen', async ({ page }) => {
+  test('the cluster, caption and controls are visible without scrolling', async ({ page }) => {
     const sizes = [
       [932, 430],
       [844, 390],
@@ -218,7 +216,7 @@ test.describe('on a phone on its side', () => {
   })
 })
 
-test('messages pass below the words under the servers', async ({ page }) => {
+test('server labels are drawn above messages', async ({ page }) => {
   await open(page, link)
   const [below, above] = await page.evaluate(() => {
     const boxes = (selector: string) =>
@@ -232,14 +230,14 @@ test('messages pass below the words under the servers', async ({ page }) => {
   expect(above).toEqual(below)
 })
 
-test('under nine logs on a low screen there is room for what happened', async ({ page }) => {
+test('the event list has room below nine logs on a short screen', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 })
   await open(page, clusters[2]?.[1])
   await isPaused(page)
   expect((await page.locator('.events-lists').boundingBox())?.height).toBeGreaterThan(50)
 })
 
-test('why no leader is possible is said to the end', async ({ page }) => {
+test('the “No leader possible” caption is not truncated', async ({ page }) => {
   const crash = (id: number) => ({
     at: millis(400),
     skip: id,
@@ -258,18 +256,18 @@ test('why no leader is possible is said to the end', async ({ page }) => {
   }
 })
 
-test('a notice moves no server', async ({ page }) => {
+test('a toast does not shift the servers', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 })
   await open(page, link)
   await isPaused(page)
   const before = await server(page, 1).boundingBox()
   await page.keyboard.press('i')
   await expect(page.getByRole('status').getByText('Select a server first.')).toBeVisible()
-  // Long enough for servers to glide.
+  // Longer than the servers' position animation.
   await expectStable(page, 600, async () => expect(await server(page, 1).boundingBox()).toEqual(before))
 })
 
-test('on large screens nothing scrolls, and nothing lies beside the page', async ({ page }) => {
+test('the page does not scroll or overflow on large screens', async ({ page }) => {
   await open(page, link)
   await isPaused(page)
   for (const [width, height] of [
@@ -297,14 +295,14 @@ test('on large screens nothing scrolls, and nothing lies beside the page', async
   }
 })
 
-test('the legend folds when the window becomes too narrow for it', async ({ page }) => {
+test('the legend collapses in a narrow window', async ({ page }) => {
   await open(page)
   await expect(page.locator('.legend ul')).toBeVisible()
   await page.setViewportSize({ width: 844, height: 390 })
   await expect(page.locator('.legend ul')).toBeHidden()
 })
 
-test('the tools of present mode need no scrollbar', async ({ page }) => {
+test('the presentation toolbar needs no scrollbar', async ({ page }) => {
   await open(page)
   await page.keyboard.press('p')
   const beyond = await page

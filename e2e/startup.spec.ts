@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test'
 import { cluster, libraryScenario, linkTo, open, server } from './screen.ts'
 import { expect, test } from './visit.ts'
 
-/** Keeps the program away until the returned function is called. */
+/** Delays the main chunk until the returned function is called. */
 async function withhold(page: Page): Promise<() => void> {
   let release = () => {}
   const released = new Promise<void>((resolve) => {
@@ -15,7 +15,7 @@ async function withhold(page: Page): Promise<() => void> {
   return () => release()
 }
 
-test('who goes elsewhere before the program is there finds only that', async ({ page }) => {
+test('navigating before the main chunk loads shows only the new route', async ({ page }) => {
   const release = await withhold(page)
   await page.goto('/', { waitUntil: 'commit' })
   await page.evaluate(() => {
@@ -28,7 +28,7 @@ test('who goes elsewhere before the program is there finds only that', async ({ 
   await expect(server(page, 5)).toBeVisible()
 })
 
-test('with a link no other cluster is seen before its own', async ({ page }) => {
+test('the default cluster does not flash before a linked scenario', async ({ page }) => {
   const release = await withhold(page)
   await page.goto(`/${await linkTo(libraryScenario('figure-7'), 0)}`, { waitUntil: 'commit' })
   await expect(page.locator('#root')).toBeEmpty()
@@ -38,7 +38,7 @@ test('with a link no other cluster is seen before its own', async ({ page }) => 
   expect(await page.evaluate('counts')).toEqual([7])
 })
 
-test('with work in progress no other cluster is seen before it', async ({ page }) => {
+test('the default cluster does not flash before a saved scenario', async ({ page }) => {
   await open(page)
   await server(page, 2).click()
   await page.keyboard.press('x')
@@ -52,7 +52,7 @@ test('with work in progress no other cluster is seen before it', async ({ page }
   await expect(cluster(page)).toBeVisible()
 })
 
-/** Runs in the page: remembers each number of servers that is ever on the stage. */
+/** Runs in the page: records each change in the number of rendered servers in `window.counts`. */
 function recordCounts(): void {
   const counts: number[] = []
   new MutationObserver(() => {

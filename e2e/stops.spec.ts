@@ -22,7 +22,7 @@ const words = (page: Page) => storyBar(page).locator('.step-text')
 const rows = (page: Page) => sheet(page).locator('.step-list-row span')
 const go = (page: Page, name: string) => playback(page).getByRole('button', { name }).click()
 
-/** What is typed replaces the words that a stop begins with. */
+/** Adds a tour step and types `text` over its default text. */
 async function add(page: Page, text: string): Promise<void> {
   await playback(page).getByRole('button', { name: 'Add a stop here' }).click()
   await expect(sheet(page).getByLabel('What the audience reads')).toBeFocused()
@@ -35,7 +35,7 @@ async function stopsIn(link: string): Promise<readonly TourStep[]> {
   return decoded.ok ? decoded.scenario.stops : []
 }
 
-test('a story is written, put in order, kept, told and shared', async ({ page, newVisitor }) => {
+test('a tour can be written, reordered, saved, played and shared', async ({ page, newVisitor }) => {
   test.slow()
   await open(page, await linkTo(libraryScenario('leader-crash'), 245))
   await add(page, 'S3 leads.')
@@ -82,7 +82,7 @@ test('a story is written, put in order, kept, told and shared', async ({ page, n
   await expect(storyBar(other).getByRole('listitem')).toHaveCount(3)
 })
 
-test('a stop points at what is clicked, and a click lets go', async ({ page }) => {
+test('clicking an element toggles its highlight in a step', async ({ page }) => {
   await open(page, await linkTo(libraryScenario('leader-crash'), 245))
   await add(page, 'Look here.')
   const points = sheet(page).getByRole('group', { name: 'What it points at' })
@@ -111,7 +111,7 @@ test('a stop points at what is clicked, and a click lets go', async ({ page }) =
   await expect(cluster(page).locator('.link-highlight')).toHaveCount(1)
 })
 
-test('what is typed is kept, and a stop can ask “what if …?”', async ({ page }) => {
+test('typed text survives a reload, and a step can ask a what-if question', async ({ page }) => {
   await open(page, await linkTo(libraryScenario('leader-crash'), 245))
   await add(page, 'One.')
   await page.keyboard.type(' Two.')

@@ -158,7 +158,7 @@ test('a lecture that does not fit in storage can be saved to a file', async ({ p
   expect((await download).suggestedFilename()).toBe('week-5.whitewater.json')
 })
 
-test('a double-click deletes one stop', async ({ page }) => {
+test('a double-click deletes one tour step', async ({ page }) => {
   await open(page)
   const text = page.getByLabel('What the audience reads')
   for (const words of ['First', 'Second']) {

@@ -3,12 +3,12 @@ import { expect, test } from './visit.ts'
 
 test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
 
-// Found by random touches, seed 11: the browser took the drag for "back" and left the page.
+// Regression: the browser treated a horizontal drag as a back gesture.
 for (const [where, key] of [
   ['on the page', null],
   ['in a dialog', 'r'],
 ] as const) {
-  test(`a finger that moves to the side ${where} does not leave it`, async ({ page }) => {
+  test(`a horizontal swipe ${where} does not navigate back`, async ({ page }) => {
     await open(page)
     if (key !== null) {
       await page.keyboard.press(key)
@@ -20,7 +20,7 @@ for (const [where, key] of [
     for (let x = 80; x <= 350; x += 30)
       await browser.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints: [{ x, y: 400 }] })
     await browser.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] })
-    // Going back takes the browser a moment.
+    // Back navigation is asynchronous.
     await expectStable(page, 500, () => expect(page.url()).toBe(href))
     await drawn(page)
   })

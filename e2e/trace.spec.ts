@@ -7,7 +7,7 @@ import { expect, test } from './visit.ts'
 const now = (page: Page) => page.getByRole('region', { name: 'Now' })
 const lines = (page: Page) => page.getByRole('list', { name: 'Lines of the trace' })
 
-/** A leader of one server that elects itself: Raft allows all of it. */
+/** A single server elects itself. The trace has no violations and one unparsable line. */
 const ALLOWED = [
   '{"t":1,"node":1,"event":"start","term":0,"vote":null,"role":"follower","commit":0,"log":[]}',
   '{"t":2,"node":1,"event":"timeout","term":1,"vote":1,"role":"leader"}',
@@ -46,11 +46,13 @@ async function drop(page: Page, name: string, text: string): Promise<void> {
   await page.dispatchEvent('body', 'drop', { dataTransfer: data })
 }
 
-test('the example is judged: its first mistake, its line, and what it led to', async ({ page }) => {
+test('the example trace shows its first violation, the offending line and the server states', async ({
+  page,
+}) => {
   await page.goto('/#/learn')
   await page.getByRole('link', { name: 'Check your own Raft' }).click()
   await expect(page.getByText('Nothing is uploaded.')).toBeVisible()
-  await isClean(page, 'the ways to a trace')
+  await isClean(page, 'the start page')
   await page.getByRole('button', { name: 'Try an example' }).click()
   await expect(now(page)).toContainText(
     'Your Raft breaks a rule. At 344.1 ms S1 voted for S3, though S1’s own log is newer. §5.4.1',
@@ -60,10 +62,10 @@ test('the example is judged: its first mistake, its line, and what it led to', a
   await isClean(page, 'the problem')
   await page.getByRole('tab', { name: /^Server/ }).click()
   await expect(page.getByRole('row', { name: 'S3 candidate 2 S3 1 1, term 1' })).toBeVisible()
-  await isClean(page, 'what a server knew')
+  await isClean(page, 'the server panel')
 })
 
-test('a trace is opened, pasted, or dropped, also onto the cluster', async ({ page }) => {
+test('a trace can be opened, pasted, or dropped onto the sandbox', async ({ page }) => {
   await open(page)
   await drop(page, 'mine.ndjson', TWO_VOTES)
   await expect(page).toHaveURL(/#\/trace$/)
@@ -86,7 +88,7 @@ test('a trace is opened, pasted, or dropped, also onto the cluster', async ({ pa
   await expect(now(page)).toContainText('S2 voted for S3 in term 1')
 })
 
-test('a report is a page of its own, in which hostile text stays text', async ({ page }, info) => {
+test('the standalone report escapes HTML from the trace', async ({ page }, info) => {
   const hostile = '</code></style><script>document.title = "hacked"</script><img src="x" onerror="alert(1)">'
   const other = { t: 0, node: 4, event: 'state', term: 1, role: 'follower', log: [[1, hostile]] }
   await page.goto('/#/trace')
@@ -106,7 +108,7 @@ test('a report is a page of its own, in which hostile text stays text', async ({
   await expect(page).toHaveTitle('A rule that this Raft breaks')
 })
 
-test('the viewer walks along what led to a problem, also before an audience', async ({ page }) => {
+test('the user can step through a violation’s causes, including in presentation mode', async ({ page }) => {
   await page.goto('/#/trace')
   await page.getByRole('button', { name: 'Try an example' }).click()
   await page.getByRole('button', { name: 'How it came about' }).click()
@@ -117,7 +119,7 @@ test('the viewer walks along what led to a problem, also before an audience', as
   await expect(page.getByText('Line 58 of your trace')).toBeVisible()
   await lines(page).getByRole('button', { name: /^60/ }).click()
   await expect(page.getByText('Line 60 of your trace')).toBeVisible()
-  // Before an audience, a clicker leads to the same problem.
+  // In presentation mode, the clicker reaches the same violation.
   await page.keyboard.press('p')
   const words = page.getByRole('region', { name: 'What happened' })
   await expect(page.getByRole('button', { name: 'Leave present mode' })).toBeVisible()
@@ -132,7 +134,7 @@ test('the viewer walks along what led to a problem, also before an audience', as
   await expect(lines(page)).toBeVisible()
 })
 
-test('a correct Raft with the same faults stands beside the trace, and opens as a scenario', async ({
+test('a correct run with the same faults is shown beside the trace and opens as a scenario', async ({
   page,
 }) => {
   await page.goto('/#/trace')
@@ -141,7 +143,7 @@ test('a correct Raft with the same faults stands beside the trace, and opens as 
   await page.getByRole('button', { name: 'Open as scenario' }).click()
   const correct = page.getByRole('region', { name: 'A correct Raft' })
   await expect(correct.getByRole('button', { name: /^S3, candidate, term 2/ })).toBeVisible()
-  // Its S3 lacks an entry, so nobody votes for it.
+  // In the correct run, S3 gets no votes because it lacks an entry.
   await page.getByRole('button', { name: /S3 leads term 2/ }).click()
   await expect(
     page.getByRole('region', { name: 'Your Raft' }).getByRole('button', { name: /^S3, leader/ }),
@@ -151,7 +153,7 @@ test('a correct Raft with the same faults stands beside the trace, and opens as 
   await expect(page).toHaveTitle(/Example, with a correct Raft/)
 })
 
-test('a long trace can be stopped', async ({ page }) => {
+test('loading a long trace can be canceled', async ({ page }) => {
   await page.goto('/#/trace')
   await expect(page.getByRole('button', { name: 'Open a trace' })).toBeVisible()
   await page.evaluate(() => {

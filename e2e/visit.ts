@@ -9,28 +9,28 @@ import {
 } from '@playwright/test'
 import { REFUSED } from './serve.mjs'
 
-/** The built page. */
+/** Absolute path of the build under test. */
 export const DIST = resolve(
   fileURLToPath(new URL('..', import.meta.url)),
   process.env['WHITEWATER_DIST'] || 'dist',
 )
 
-/** Where tests serve the page from: nothing else may be asked for anything. */
+/** A request to any other host fails the test. */
 const HERE = '127.0.0.1'
 
 interface Options {
-  /** Complaints that a test causes on purpose. */
+  /** Matches the errors and warnings that a test causes on purpose. */
   readonly expected: RegExp | null
 }
 
 interface Fixtures {
-  /** A new visitor: a page with a browser profile of its own. */
+  /** Opens a page in a new browser context, which shares no storage with the test's other pages. */
   readonly newVisitor: (screen?: BrowserContextOptions) => Promise<Page>
 }
 
 /**
- * Every test fails if the page logs an error or a warning, throws, asks another machine for anything, or does what a
- * strict Content-Security-Policy forbids.
+ * Playwright's `test`, extended to fail if a page logs an error or warning, throws, makes an external
+ * request, or violates the Content Security Policy.
  */
 export const test = base.extend<Fixtures & Options>({
   expected: [null, { option: true }],
@@ -61,7 +61,7 @@ const unexpected = (complaints: readonly string[], expected: RegExp | null): str
 function listenTo(context: BrowserContext): string[] {
   const complaints: string[] = []
   context.on('console', (message) => {
-    // The tests' own doing (playwright.config.ts).
+    // Caused by `serviceWorkers: 'block'` in playwright.config.ts.
     if (message.text() === 'Service Worker registration blocked by Playwright') return
     if (['error', 'warning', 'assert'].includes(message.type()))
       complaints.push(`${message.type()}: ${message.text()}`)
@@ -70,7 +70,8 @@ function listenTo(context: BrowserContext): string[] {
   context.on('request', (request) => {
     const { protocol, hostname, pathname } = new URL(request.url())
     if (pathname === REFUSED) complaints.push(`refused by the web server’s policy: ${request.postData()}`)
-    if (protocol.startsWith('http') && hostname !== HERE) complaints.push(`asked for: ${request.url()}`)
+    if (protocol.startsWith('http') && hostname !== HERE)
+      complaints.push(`external request: ${request.url()}`)
   })
   return complaints
 }

@@ -3,7 +3,7 @@ import { isClean } from './is-clean.ts'
 import { isPaused, leader, leaderId, libraryScenario, linkTo, open, playback, smallPrint } from './screen.ts'
 import { expect, test } from './visit.ts'
 
-// Two runs on one clock.
+// The what-if view, which plays two runs side by side on one clock.
 
 const side = (page: Page, name: 'As it is' | 'What if') => page.getByRole('region', { name, exact: true })
 const servers = (page: Page, name: 'As it is' | 'What if') =>
@@ -11,13 +11,13 @@ const servers = (page: Page, name: 'As it is' | 'What if') =>
 const labels = (page: Page, name: 'As it is' | 'What if') =>
   servers(page, name).evaluateAll((all) => all.map((one) => one.getAttribute('aria-label')))
 
-/** A cluster with a leader, at rest. */
+/** Opens a paused cluster that has a leader. */
 const atRest = async (page: Page) => {
   await open(page, await linkTo(libraryScenario('first-election'), 500))
   await isPaused(page)
 }
 
-test('a crash is tried, moved, kept and undone, and the cluster beside it stays as it is', async ({
+test('a what-if crash can be added, moved, applied and undone without affecting the original run', async ({
   page,
 }) => {
   await atRest(page)
@@ -48,7 +48,7 @@ test('a crash is tried, moved, kept and undone, and the cluster beside it stays 
   await handle.press('Shift+ArrowLeft')
   await expect(side(page, 'What if')).toContainText(`S${id} crashes at 490.0 ms`)
 
-  // Before an audience, it can be pulled along the timeline.
+  // The handle can also be dragged in presentation mode.
   await page.keyboard.press('p')
   await expect.poll(() => smallPrint(page, 19.9)).toEqual([])
   await handle.hover()
@@ -66,7 +66,7 @@ test('a crash is tried, moved, kept and undone, and the cluster beside it stays 
   await expect(leader(page)).toHaveAccessibleName(new RegExp(`^S${id}, leader, term 1`))
 })
 
-test('Escape leads back to the moment at which it was asked', async ({ page }) => {
+test('Escape returns to the time at which the comparison started', async ({ page }) => {
   await atRest(page)
   await page.getByRole('button', { name: 'What if…' }).click()
   await expect(servers(page, 'What if')).toHaveCount(5)
@@ -78,7 +78,7 @@ test('Escape leads back to the moment at which it was asked', async ({ page }) =
   await expect(page.getByRole('slider', { name: 'Simulated time' })).toHaveAttribute('aria-valuenow', '500.0')
 })
 
-test('two scenarios of the library play side by side, and a link opens both', async ({
+test('two library scenarios play side by side, and a link opens both', async ({
   page,
   context,
   newVisitor,
@@ -105,7 +105,7 @@ test('two scenarios of the library play side by side, and a link opens both', as
     await expect.poll(() => labels(visitor, name)).toEqual(await labels(page, name))
 })
 
-test('a reload keeps what is tried, and it can still be undone', async ({ page }) => {
+test('a reload preserves the comparison and its undo history', async ({ page }) => {
   await atRest(page)
   const id = await leaderId(page)
   await page.getByRole('button', { name: 'What if…' }).click()
@@ -124,15 +124,13 @@ test('a reload keeps what is tried, and it can still be undone', async ({ page }
   await expect(side(page, 'What if')).not.toContainText('crashes')
   await page.getByRole('button', { name: 'Leave' }).click()
   await expect(page.getByRole('slider', { name: 'Simulated time' })).toHaveAttribute('aria-valuenow', '500.0')
-  // What was left does not come back.
+  // A closed comparison is not restored.
   await page.reload()
   await isPaused(page)
   await expect(side(page, 'What if')).toHaveCount(0)
 })
 
-test('in a lesson, something can be tried and asked, and the lesson goes on from the same stop', async ({
-  page,
-}) => {
+test('a lesson resumes at the same step after a comparison or a question', async ({ page }) => {
   await page.goto('/#/learn/two-leaders/2')
   const stop = page.getByRole('region', { name: 'This stop' })
   const words = await stop.locator('.step-text').textContent()
@@ -152,7 +150,7 @@ test('in a lesson, something can be tried and asked, and the lesson goes on from
   await expect(stop.locator('.step-text')).toHaveText(words ?? '')
 })
 
-test('a stop of a lesson shows two runs, and then says what came of it', async ({ page }) => {
+test('a lesson step shows a comparison and then explains the outcome', async ({ page }) => {
   await page.goto('/#/learn/is-my-request-lost/3')
   const stop = page.getByRole('region', { name: 'This stop' })
   await stop.getByRole('button', { name: 'Try it' }).click()

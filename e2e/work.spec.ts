@@ -31,18 +31,18 @@ async function crashOne(page: Page): Promise<readonly string[]> {
   return moment(page)
 }
 
-/** Crashes servers at the moment on the screen, one after the other. */
+/** Crashes the given servers in order, at the current time. */
 async function crash(page: Page, ...servers: readonly number[]): Promise<void> {
   for (const id of servers) {
     await page.keyboard.press(`${id}`)
     await page.keyboard.press('x')
     await expect(server(page, id, 'crashed')).toBeVisible()
-    // The selection would make the next crash this one's.
+    // Deselect the server before the next crash.
     await page.keyboard.press('Escape')
   }
 }
 
-/** The interventions of the scenario on the screen, in a few words each. */
+/** Returns the labels of the open scenario's interventions. */
 async function script(page: Page): Promise<readonly string[]> {
   const decoded = await decodeScenarioLink((await linkOf(page)).replace(/^.*#/, '#'))
   return decoded.ok
@@ -54,7 +54,9 @@ const undo = (page: Page): Promise<void> => page.keyboard.press('Control+z')
 const redo = (page: Page): Promise<void> => page.keyboard.press('Control+y')
 
 test.describe('edits', () => {
-  test('can be undone and redone after a reload, with what an edit in the past cut off', async ({ page }) => {
+  test('can be undone and redone after a reload, including interventions replaced by an edit in the past', async ({
+    page,
+  }) => {
     await open(page)
     await setSpeed(page, 9)
     await expect(leader(page)).toBeVisible()
@@ -81,7 +83,7 @@ test.describe('edits', () => {
   })
 })
 
-/** The names of all earlier works, the latest first. */
+/** Returns the names of the saved scenarios, newest first. */
 async function earlierNames(page: Page): Promise<readonly string[]> {
   await page.getByRole('button', { name: 'Scenarios', exact: true }).click()
   const earlier = dialog(page, 'Scenarios').getByRole('region', { name: 'Your earlier work' })
@@ -110,13 +112,11 @@ async function rename(page: Page, name: string): Promise<void> {
   await expect(nameOf(page, name)).toBeVisible()
 }
 
-/** The scenario that is open, by its name in the head of the page. */
+/** Locates the open scenario's name in the header. */
 const nameOf = (page: Page, name: string) => page.locator('.header-name', { hasText: name })
 
 test.describe('a reload', () => {
-  test('in present mode leads back there, to the same moment of a scenario nobody changed', async ({
-    page,
-  }) => {
+  test('restores presentation mode and the position in an unedited scenario', async ({ page }) => {
     await open(page, await linkTo(libraryScenario('leader-crash'), 400))
     await page.keyboard.press('ArrowRight')
     await page.keyboard.press('p')
@@ -133,7 +133,7 @@ test.describe('a reload', () => {
     await expect(page.getByText('edited')).toBeHidden()
   })
 
-  test('in present mode leads back there with work in progress, and a new visit does not', async ({
+  test('restores presentation mode for an edited scenario, but a new tab does not', async ({
     page,
     context,
   }) => {
@@ -152,7 +152,7 @@ test.describe('a reload', () => {
     await expect(server(other, 1, 'crashed')).toBeVisible()
   })
 
-  test('keeps the moment of a fresh cluster, and a plain new visit begins anew', async ({ page }) => {
+  test('restores the time of a fresh cluster, but a new visit starts over', async ({ page }) => {
     await open(page)
     await setSpeed(page, 9)
     await expect(leader(page)).toBeVisible()
@@ -169,9 +169,7 @@ test.describe('a reload', () => {
 })
 
 test.describe('Back and Forward', () => {
-  test('bring the scenario that belongs to the address, own work included, also after a reload', async ({
-    page,
-  }) => {
+  test('restore each history entry’s scenario and edits, even after a reload', async ({ page }) => {
     await open(page)
     const mine = await crashOne(page)
     const minority = libraryScenario('minority-leader')
@@ -197,7 +195,7 @@ test.describe('Back and Forward', () => {
     await expect(server(page, 1, 'crashed')).toBeHidden()
   })
 
-  test('lead through what was opened from the library', async ({ page }) => {
+  test('move between scenarios opened from the library', async ({ page }) => {
     await open(page)
     await crashOne(page)
     await openFromLibrary(page, 'A split vote')
@@ -212,7 +210,7 @@ test.describe('Back and Forward', () => {
   })
 })
 
-test('all works are kept, however many', async ({ page }) => {
+test('older saved scenarios are not evicted', async ({ page }) => {
   test.slow()
   await open(page)
   const names = Array.from({ length: 12 }, (_, i) => `Work ${i + 1}`)
@@ -229,7 +227,7 @@ test('all works are kept, however many', async ({ page }) => {
   expect(await earlierNames(page)).toEqual(names.toReversed())
 })
 
-test('an edit outlives the browser that is killed half a second after it', async ({
+test('an edit survives killing the browser 500 ms later', async ({
   playwright,
   launchOptions,
   baseURL,
@@ -260,8 +258,8 @@ test('an edit outlives the browser that is killed half a second after it', async
   await next.close()
 })
 
-test.describe('work in progress', () => {
-  test('survives a reload, at the same moment, with its script', async ({ page }) => {
+test.describe('an edited scenario', () => {
+  test('survives a reload with its position and script', async ({ page }) => {
     await open(page)
     const mine = await crashOne(page)
     await page.reload()
@@ -274,9 +272,7 @@ test.describe('work in progress', () => {
     await expect(server(page, 1, 'follower')).toBeVisible()
   })
 
-  test('on top of a link comes back in its place, and the link as it was is one click away', async ({
-    page,
-  }) => {
+  test('that started from a link survives a reload', async ({ page }) => {
     await open(page, await linkTo(libraryScenario('leader-crash'), 400))
     await isPaused(page)
     await page.keyboard.press('1')
@@ -287,7 +283,7 @@ test.describe('work in progress', () => {
     await expect.poll(() => timeOf(page)).toBe(400)
   })
 
-  test('changed in two tabs is two works from then on', async ({ page, context }) => {
+  test('is forked when two tabs change it', async ({ page, context }) => {
     await open(page)
     await crashOne(page)
     const other = await context.newPage()
@@ -308,7 +304,7 @@ test.describe('work in progress', () => {
     await expect(server(other, 3, 'crashed')).toBeHidden()
   })
 
-  test('is taken over from where it was kept before there were journals', async ({ page }) => {
+  test('is migrated from the legacy localStorage format', async ({ page }) => {
     const work = (name: string, savedAt: number) => {
       const scenario = { ...libraryScenario('leader-crash'), name }
       const file = JSON.stringify({ whitewater: 1, ...scenario })
@@ -329,10 +325,10 @@ test.describe('work in progress', () => {
 
   const noScenario = { id: 'a', name: 'Mine', file: '{}' }
   for (const [what, value, entry] of [
-    ['half a JSON text', '{"id":', '{"id":'],
-    ['a scenario that is none', JSON.stringify(noScenario), noScenario],
+    ['truncated JSON', '{"id":', '{"id":'],
+    ['an invalid scenario', JSON.stringify(noScenario), noScenario],
   ] as const) {
-    test(`kept as ${what} is told, stays, and can be saved to a file`, async ({ page }) => {
+    test(`stored as ${what} is reported, preserved and downloadable`, async ({ page }) => {
       await keepBefore(page, { 'whitewater.current': value })
       await open(page)
       await expect(page.getByRole('alert').getByText(/^The page cannot read/)).toBeVisible()
@@ -349,7 +345,7 @@ test.describe('work in progress', () => {
     })
   }
 
-  test('in a damaged journal says so, stays, and the page goes on with a fresh cluster', async ({ page }) => {
+  test('with a corrupt journal is reported and preserved, and a fresh cluster opens', async ({ page }) => {
     await open(page)
     await crash(page, 1)
     await damage(page, '"Crash"', '"Explode"')
@@ -363,7 +359,7 @@ test.describe('work in progress', () => {
     expect(await earlierNames(page)).toEqual(['Fresh cluster'])
   })
 
-  test('cannot be kept where storage is forbidden: the page says so, and works', async ({ page }) => {
+  test('stays usable, with a warning, when storage is blocked', async ({ page }) => {
     await page.addInitScript(() => {
       for (const name of ['localStorage', 'sessionStorage', 'indexedDB']) {
         Object.defineProperty(window, name, {
@@ -384,11 +380,7 @@ test.describe('work in progress', () => {
     await expect(server(page, 1, 'crashed')).toBeVisible()
   })
 
-  test('that the browser has no room for is told before anything is lost, with a file as the way out', async ({
-    page,
-    context,
-    baseURL,
-  }) => {
+  test('can be saved to a file from the warning when storage is full', async ({ page, context, baseURL }) => {
     const session = await context.newCDPSession(page)
     const { origin } = new URL(baseURL ?? '')
     await session.send('Storage.overrideQuotaForOrigin', { origin, quotaSize: 1 })
@@ -404,7 +396,7 @@ test.describe('work in progress', () => {
   })
 })
 
-/** Puts something into the browser's storage before the page is opened for the first time. */
+/** Populates localStorage before the app first loads. */
 async function keepBefore(page: Page, entries: Readonly<Record<string, string>>): Promise<void> {
   await page.route('**/empty', (route) => route.fulfill({ contentType: 'text/html', body: '' }))
   await page.goto('/empty')
@@ -413,7 +405,7 @@ async function keepBefore(page: Page, entries: Readonly<Record<string, string>>)
   }, entries)
 }
 
-/** Changes the journals that the browser keeps. */
+/** Replaces `before` with `after` in every journal in IndexedDB. */
 async function damage(page: Page, before: string, after: string): Promise<void> {
   await page.evaluate(
     async ([from, to]) => {
@@ -444,7 +436,7 @@ async function choose(page: Page, name: string, content: string | Buffer): Promi
 }
 
 test.describe('a file', () => {
-  test('holds the work, and opens at the same moment', async ({ page, newVisitor }) => {
+  test('restores the scenario and its position', async ({ page, newVisitor }) => {
     await open(page)
     const mine = await crashOne(page)
     await page.getByRole('button', { name: 'Scenarios', exact: true }).click()
@@ -475,23 +467,23 @@ test.describe('a file', () => {
   const unmatched = { whitewater: 1, seed: 1, servers: 2, initial: [disk('1'), disk('2')] }
 
   const REFUSED = [
-    ['of something else', Buffer.from([0x89, 0x50, 0x4e, 0x47, 0]), /not a scenario: it is not JSON/],
-    ['of other JSON', '{"name":"package"}', /its first field should be "whitewater": 1/],
-    ['of a newer version', '{"whitewater":2}', /made by a newer version of the program/],
+    ['binary data', Buffer.from([0x89, 0x50, 0x4e, 0x47, 0]), /not a scenario: it is not JSON/],
+    ['unrelated JSON', '{"name":"package"}', /its first field should be "whitewater": 1/],
+    ['a newer version', '{"whitewater":2}', /made by a newer version of the program/],
     [
-      'with a bad value',
+      'an invalid value',
       '{"whitewater":1,"seed":1,"servers":12}',
       /servers must be a whole number from 1 to 9/,
     ],
     [
-      'whose logs break Log Matching',
+      'logs that violate Log Matching',
       JSON.stringify(unmatched),
       /S1 and S2 both have an entry of term 1 at index 1/,
     ],
-    ['of 5 MB', `"${'x'.repeat(5_000_000)}"`, /too large for a scenario: 5.0 MB/],
+    ['5 MB of data', `"${'x'.repeat(5_000_000)}"`, /too large for a scenario: 5.0 MB/],
   ] as const
 
-  test('that holds no sound scenario is refused in a plain sentence', async ({ page }) => {
+  test('without a valid scenario is rejected with a readable error', async ({ page }) => {
     await open(page)
     for (const [what, content, sentence] of REFUSED) {
       await test.step(what, async () => {

@@ -53,7 +53,7 @@ afterEach(async ({ task }) => {
   expect(await read('.failure')).toEqual([])
 })
 
-/** The label, or else the text, of every element that matches. */
+/** Returns the ARIA label, or else the text, of every matching element. */
 const read = (selector: string): Promise<string[]> =>
   driver.executeScript(
     (css: string) =>
@@ -134,7 +134,7 @@ test('opens a link after an edit and a visit to another site', async () => {
 test.for(COURSE_LESSONS)('simulates every step of the lesson $id', async ({ id, scenes }) => {
   const steps = scenes.flatMap(({ scenario }) => scenario.stops).length
   await open(`${site}#/learn/${id}/${steps}`)
-  // A worker can die after its first answer, so one step is not enough. Going backward skips the questions.
+  // A worker can die after its first response, so one step is not enough. Going backward skips the questions.
   for (let step = steps; step >= 1; step--) {
     await expect.poll(() => driver.getCurrentUrl()).toMatch(new RegExp(`/${step === 1 ? id : step}$`))
     await expectShown(SERVERS)

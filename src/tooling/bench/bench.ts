@@ -172,7 +172,8 @@ async function playFrom(
 ): Promise<void> {
   // A build refuses links from a newer engine and warns about older ones, so use its own version.
   const core = await importCore<Record<string, number>>(folder, 'scenario/scenario.ts')
-  const engine = core['ENGINE'] ?? scenario.engine
+  const engine = core['ENGINE_VERSION'] ?? core['ENGINE'] // Its name in older commits.
+  if (engine === undefined) throw new Error(`${folder} exports no engine version`)
   const fragment = await encodeScenarioLink(
     { ...scenario, engine, view: { ...scenario.view, at, skip: null } },
     null,

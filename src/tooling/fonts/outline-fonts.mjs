@@ -1,13 +1,13 @@
-// Writes the letters of the page's fonts as shapes (`npm run fonts`), for pictures that are opened in other programs: few of
-// those know a font that comes inside a picture.
+// Extracts glyph outlines from the app's fonts (`npm run fonts`). Exported SVGs draw text as paths, because
+// few programs support embedded fonts.
 import { readFile, writeFile } from 'node:fs/promises'
-// @ts-expect-error it comes without types
+// @ts-expect-error The package has no type declarations.
 import { convert } from 'fontverter'
 import { Blob, Face, Font, Variation } from 'harfbuzzjs'
 
 const LETTERS = `${Array.from({ length: 94 }, (_, i) => String.fromCharCode(33 + i)).join('')}←→↑↓§✓✗–—‘’“”×·…▲●≥≤≠µ±∞−`
 
-/** Text of another weight is drawn in the nearest of these. */
+/** Other weights use the nearest of these faces. */
 const FACES = [
   { name: 'Inter 500', files: ['inter'], weight: 500 },
   { name: 'Inter 650', files: ['inter'], weight: 650 },
@@ -15,7 +15,7 @@ const FACES = [
   { name: 'JetBrains Mono 700', files: ['jetbrains-mono', 'jetbrains-mono-arrows'], weight: 700 },
 ]
 
-/** Units to the height of a line of text: fine enough for print. */
+/** Precise enough for print after rounding to integers. */
 const UNITS = 1000
 
 const fonts = new URL('../../ui/fonts/', import.meta.url)
@@ -34,15 +34,15 @@ for (const { name, files, weight } of FACES) {
       if (glyph) letters[letter] = contoursOf(font.glyphToPath(glyph))
     }
   }
-  // What stands for a deletion is in neither font.
+  // Neither font has the deletion symbol.
   letters['✕'] = letters['×'] ?? []
   outlines[name] = letters
 }
 await writeFile(new URL('outlines.json', fonts), `${JSON.stringify(outlines)}\n`)
 
 /**
- * A letter's lines one after another: where each begins, and its way from there in steps. So a letter is put into a text by
- * adding to the beginnings alone. The vertical axis points down.
+ * Converts a glyph's SVG path to a flat list of `x, y, relativePath` triples, one per contour, with y pointing down.
+ * Positioning the glyph then only requires offsetting each `x` and `y`.
  * @param {string} path
  */
 function contoursOf(path) {

@@ -1,8 +1,8 @@
-// Cuts the two fonts down to the characters the page uses (`npm run fonts`). The results are committed,
-// so a build needs neither this script nor its packages.
+// Subsets the fonts to the characters that the app uses (`npm run fonts`). The output is committed, so builds
+// do not need this script.
 import { readFile, writeFile } from 'node:fs/promises'
 import { createRequire } from 'node:module'
-// @ts-expect-error it comes without types
+// @ts-expect-error The package has no type declarations.
 import subsetFont from 'subset-font'
 
 const ASCII = String.fromCharCode(...Array.from({ length: 95 }, (_, i) => 32 + i))
@@ -19,7 +19,7 @@ const FONTS = [
     features: ['kern', 'mark', 'mkmk', 'tnum', 'ccmp', 'locl'],
   },
   {
-    // No `calt`: ligatures such as `->` or `>=` would redraw what a log entry really says.
+    // No `calt`: ligatures for `->` or `>=` would misrepresent the text of log entries.
     source: '@fontsource-variable/jetbrains-mono/files/jetbrains-mono-latin-wght-normal.woff2',
     target: 'jetbrains-mono.woff2',
     characters: ASCII + EXTRA,
@@ -27,7 +27,7 @@ const FONTS = [
     features: ['kern', 'mark', 'ccmp', 'locl', 'zero'],
   },
   {
-    // The variable font is published without its arrows; they come from the regular weight.
+    // The variable font is published without arrows, so they come from the static Medium font.
     source: 'jetbrains-mono/fonts/webfonts/JetBrainsMono-Medium.woff2',
     target: 'jetbrains-mono-arrows.woff2',
     characters: ARROWS,

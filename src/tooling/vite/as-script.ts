@@ -7,7 +7,10 @@ const BROWSER_CHECK = fileURLToPath(new URL('../../app/boot/browser-check.ts', i
 /** The oldest supported browsers. The README and browser-support.ts name the same versions. */
 const BROWSER_TARGETS = ['safari16.4', 'ios16.4', 'firefox121', 'chrome111', 'edge111']
 
-/** A module and all that it imports, as one plain script. */
+/**
+ * Bundles the module at path `input` and its imports into a minified classic script (IIFE), and returns the
+ * code.
+ */
 export async function asScript(input: string, target = BROWSER_TARGETS): Promise<string> {
   const build = await rolldown({ input, platform: 'browser', transform: { target } })
   const { output } = await build.generate({ format: 'iife', minify: true, codeSplitting: false })
@@ -16,8 +19,8 @@ export async function asScript(input: string, target = BROWSER_TARGETS): Promise
 }
 
 /**
- * The script that other sites name in their pages: its name stays, and it is no module, since a browser takes modules
- * from elsewhere only where the web server allows it.
+ * Emits `raft-scenario.js`, which other sites load to embed a cluster. It has no content hash, and is a
+ * classic script because cross-origin modules require CORS headers.
  */
 export const hostScript = (): Plugin => ({
   name: 'whitewater-host-script',

@@ -1,8 +1,8 @@
 import type { HtmlTagDescriptor, Plugin } from 'vite'
 
 /**
- * What a chat shows of a link to the page: its title, a sentence and a picture. Chats need the picture's whole address, so
- * the build has to know where the page will be: `WHITEWATER_ADDRESS=https://example.org/raft/ npm run build`.
+ * Adds Open Graph tags to index.html. The preview image needs an absolute URL, so it is included only if the
+ * deployment URL is set: `WHITEWATER_ADDRESS=https://example.org/raft/ npm run build`.
  */
 export const linkPreview = (address = process.env['WHITEWATER_ADDRESS'] ?? ''): Plugin => ({
   name: 'whitewater-link-preview',

@@ -2,7 +2,9 @@ import { Marked, type Tokens } from 'marked'
 import type { Plugin } from 'vite'
 import type { MarkdownBlock, MarkdownSection } from '../../features/trace/DocSectionBody.tsx'
 
-/** Lets the page show files of `docs`: `import { sections } from '…/docs/trace.md'`. */
+/**
+ * Compiles imported Markdown files to HTML, split at headings: `import { sections } from '…/docs/trace.md'`.
+ */
 export const markdown = (): Plugin => ({
   name: 'whitewater-markdown',
   transform: (text, id) =>
@@ -13,7 +15,7 @@ export const markdown = (): Plugin => ({
 
 const marked = new Marked({
   renderer: {
-    // Another file of `docs` has no address in the built page.
+    // Relative links become plain text, because `docs` is not deployed.
     link({ href, tokens }: Tokens.Link) {
       const text = this.parser.parseInline(tokens)
       return /^https?:/.test(href) ? `<a href="${href}">${text}</a>` : text
@@ -21,7 +23,7 @@ const marked = new Marked({
   },
 })
 
-/** Code stays apart from the rest, so that the page can copy it. */
+/** Splits Markdown at its headings. Code blocks stay raw text, so that the UI can offer to copy them. */
 export function sectionsOf(text: string): MarkdownSection[] {
   const sections: { title: string; parts: MarkdownBlock[] }[] = []
   for (const token of marked.lexer(text)) {

@@ -4,7 +4,7 @@ import { supportedBrowsers } from './as-script.ts'
 import { markdown } from './markdown.ts'
 import { oneFile, workersWithin } from './one-file.ts'
 
-/** `npm run build:single`: the whole program as one page, which works opened from disk. */
+/** `npm run build:single`: builds the app as a single HTML file that works from a `file:` URL. */
 export default defineConfig({
   base: './',
   publicDir: false,

@@ -5,30 +5,33 @@ import { policyFor } from './policy.ts'
 const ICON = 'public/icon.svg'
 const WORKER = /new Worker\(new URL\('([^']+)', import\.meta\.url\), \{\s*type: 'module',?\s*\}\)/g
 
-/** Puts each worker into the program as text: a page that was opened from disk may load no other files. */
+/** Inlines every worker into the bundle, because a `file:` page cannot load worker scripts. */
 export const workersWithin = (): Plugin => ({
-  name: 'whitewater-workers-within',
+  name: 'whitewater-inline-workers',
   enforce: 'pre',
   transform(code, id) {
     // The modules that Vite generates for inlined workers have a query after the extension.
     if (!/\.tsx?$/.test(id) || !code.includes('new Worker(')) return null
     const files: string[] = []
-    const text = code.replace(WORKER, (_, file: string) => `new Within${files.push(file) - 1}()`)
+    const text = code.replace(WORKER, (_, file: string) => `new InlineWorker${files.push(file) - 1}()`)
     if (text.includes('new Worker(')) throw new Error(`cannot inline a worker in ${id}`)
-    const imports = files.map((file, i) => `import Within${i} from '${file}?worker&inline'`)
+    const imports = files.map((file, i) => `import InlineWorker${i} from '${file}?worker&inline'`)
     return { code: [...imports, text].join('\n'), map: null }
   },
 })
 
-/** Puts program, styles, icon and policy into the page, so that nothing else is left. */
+/**
+ * Inlines the script, styles, icon and Content Security Policy into index.html. Fails the build if any other
+ * file remains.
+ */
 export const oneFile = (): Plugin => ({
-  name: 'whitewater-one-file',
+  name: 'whitewater-single-file',
   generateBundle: {
-    // Until then the program is not finished.
+    // Run after other plugins have finalized the chunks.
     order: 'post',
     handler(_, bundle) {
       const page = bundle['index.html']
-      if (page?.type !== 'asset') throw new Error('there is no page')
+      if (page?.type !== 'asset') throw new Error('the bundle has no index.html')
       const icon = `data:image/svg+xml,${encodeURIComponent(readFileSync(ICON, 'utf8'))}`
       const html = `${page.source}`
         .replace('./icon.svg', () => icon)
@@ -39,7 +42,7 @@ export const oneFile = (): Plugin => ({
           (_, name: string) => `<script type="module">${unended(textOf(take(bundle, name)))}</script>`,
         )
       const left = Object.keys(bundle).filter((name) => name !== 'index.html')
-      if (left.length > 0) throw new Error(`these would stay outside: ${left.join(', ')}`)
+      if (left.length > 0) throw new Error(`files were not inlined: ${left.join(', ')}`)
       const policy = `<meta http-equiv="Content-Security-Policy" content="${policyFor(html, { isOneFile: true })}">`
       page.source = html.replace('<head>', () => `<head>${policy}`)
     },
@@ -49,11 +52,11 @@ export const oneFile = (): Plugin => ({
 const STYLES = /<link rel="stylesheet"[^>]*href="\.\/([^"]+)"[^>]*>/g
 const PROGRAM = /<script type="module"[^>]*src="\.\/([^"]+)"[^>]*><\/script>/g
 
-/** The browser looks for the end of a script before it reads any code. */
+/** Escapes the sequences that the HTML parser interprets inside a script element. */
 const unended = (code: string): string =>
   code.replaceAll('</script', '<\\/script').replaceAll('<!--', '\\x3c!--')
 
-/** Takes a file out of what is written. */
+/** Removes a file from the bundle and returns it. */
 function take(bundle: Rolldown.OutputBundle, name: string): Rolldown.OutputBundle[string] | undefined {
   const file = bundle[name]
   delete bundle[name]
@@ -61,6 +64,6 @@ function take(bundle: Rolldown.OutputBundle, name: string): Rolldown.OutputBundl
 }
 
 function textOf(file: Rolldown.OutputBundle[string] | undefined): string {
-  if (file === undefined) throw new Error('a file of the page is missing')
+  if (file === undefined) throw new Error('index.html refers to a file that is not in the bundle')
   return file.type === 'chunk' ? file.code : `${file.source}`
 }

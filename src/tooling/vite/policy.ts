@@ -1,7 +1,10 @@
 import { createHash } from 'node:crypto'
 import type { Plugin } from 'vite'
 
-/** Puts the policy into the built page. While it is developed, Vite itself needs code and styles in the markup. */
+/**
+ * Adds a Content Security Policy meta tag to each built page. It is off in development, where Vite injects
+ * inline scripts and styles.
+ */
 export const policy = (): Plugin => ({
   name: 'whitewater-policy',
   apply: 'build',
@@ -17,7 +20,10 @@ export const policy = (): Plugin => ({
   },
 })
 
-/** Only this site's own files, and what the build itself has put into the page: nothing from or to anywhere else. */
+/**
+ * Returns a Content Security Policy that allows same-origin resources and, by hash, the inline scripts and
+ * styles in `html`.
+ */
 export const policyFor = (html: string, { isOneFile = false } = {}): string =>
   [
     "default-src 'none'",
@@ -26,7 +32,7 @@ export const policyFor = (html: string, { isOneFile = false } = {}): string =>
     isOneFile ? 'font-src data:' : "font-src 'self'",
     "img-src 'self' data:",
     isOneFile ? 'worker-src blob:' : "worker-src 'self'",
-    // What a frame in another page will look like.
+    // For the embed preview in the Share dialog.
     "frame-src 'self'",
     "manifest-src 'self'",
     "connect-src 'self'",
@@ -34,7 +40,7 @@ export const policyFor = (html: string, { isOneFile = false } = {}): string =>
     "form-action 'none'",
   ].join('; ')
 
-/** Allows what the page's elements of a kind hold, to the last character. */
+/** Returns space-separated CSP hash sources for the inline `tag` elements in `html`. */
 function hashesOf(tag: 'script' | 'style', html: string): string {
   const contents = [...html.matchAll(new RegExp(`<${tag}[^>]*>([^]*?)</${tag}>`, 'g'))].map(
     ([, text = '']) => text,

@@ -21,7 +21,7 @@ export const preload = (): Plugin => ({
       const styles = program.flatMap(({ viteMetadata }) => [...(viteMetadata?.importedCss ?? [])])
       const fonts = Object.keys(bundle).filter((name) => FONT.test(name))
       if (program.length === 0 || styles.length === 0 || fonts.length === 0)
-        throw new Error('the page has another shape than expected')
+        throw new Error('expected a dynamically imported main chunk, styles and fonts')
       const links = [
         ...program.map(({ fileName }) => link(fileName, { rel: 'modulepreload' })),
         ...styles.map((name) => link(name, { rel: 'stylesheet' })),
@@ -36,10 +36,10 @@ export const preload = (): Plugin => ({
   },
 })
 
-/** Chunks, and all that they import at once. */
+/** Returns the named chunks and their transitive static imports. */
 function withImports(names: readonly string[], bundle: Rolldown.OutputBundle): Rolldown.OutputChunk[] {
   const found = new Set(names)
-  // What is added meanwhile is gone through as well.
+  // Set iteration also visits the items added during the loop.
   for (const name of found) {
     const chunk = bundle[name]
     if (chunk?.type === 'chunk') for (const next of chunk.imports) found.add(next)
