@@ -1,82 +1,113 @@
-import { PlaybackBar } from '../ui/cluster/playback/PlaybackBar.tsx'
-import { ViolationBanner } from '../ui/cluster/safety/ViolationBanner.tsx'
-import { ClusterStage } from '../ui/cluster/stage/ClusterStage.tsx'
-import { Timeline } from '../ui/cluster/timeline/Timeline.tsx'
-import { useFocusRecovery } from '../ui/components/focus.ts'
-import { PanelErrorBoundary } from '../ui/errors/Area.tsx'
-import { ToastErrorBoundary } from '../ui/errors/Part.tsx'
-import { FeatureSlot } from '../ui/extensions/registry.ts'
-import { useRunState } from '../ui/hooks/run-context.ts'
-import { useTour } from '../ui/hooks/use-tour.ts'
-import { useKeyboardCommands } from '../ui/keyboard/use-commands.ts'
-import { SidePanel } from '../ui/workspace/Aside.tsx'
-import { WorkspaceOverlays } from '../ui/workspace/Dialogs.tsx'
-import { WorkspaceModeSwitch } from '../ui/workspace/Workspace.tsx'
-import { CaptionBar } from './caption-bar/NowBar.tsx'
-import { TourBar } from './caption-bar/StoryBar.tsx'
-import { useTourEndAction } from './caption-bar/use-onward.ts'
-import { SimulatorHeader } from './header/Header.tsx'
-import { useScenarioTitle } from './screen.ts'
-import '../ui/workspace/app.css'
-import './forced-colors.css'
+import { lazy, type ReactElement, StrictMode, Suspense, useLayoutEffect, useState } from 'react'
+import type { Run } from '../engine/client/run/run.ts'
+import { StandaloneQrCodeDialog } from '../features/join/QrCodeDialog.tsx'
+import { currentRoute, onNavigation } from '../services/routing/navigation.ts'
+import type { Route } from '../services/routing/routes.ts'
+import { getErrorMessage } from '../services/ui-state/faults.ts'
+import { closeDialog, stopPresenting } from '../services/ui-state/page.ts'
+import { RunErrorBoundary } from '../ui/errors/boundaries.tsx'
+import { FatalErrorScreen } from '../ui/errors/FatalErrorScreen.tsx'
+import { RunContext, useRun } from '../ui/hooks/run-context.ts'
+import { FileOpenerContext } from '../ui/hooks/use-file-picker.ts'
+import { useFullscreenWhilePresenting } from './fullscreen.ts'
+import { openUserFile } from './open-file.ts'
+import { SimulatorPage } from './SimulatorPage.tsx'
 
-/** The main page: the user's own simulation, in normal, comparison or present mode. */
-export function SimulatorPage() {
-  const endAction = useTourEndAction()
-  useFocusRecovery()
-  useScenarioTitle()
+/** The application inside its context provider and top-level error boundary. */
+export const App = ({ run }: { readonly run: Run }) => (
+  <StrictMode>
+    <RunContext value={run}>
+      <RunErrorBoundary
+        fallback={(error) => <FatalErrorScreen message={getErrorMessage(error)} />}
+        onError={resetUiMode}
+      >
+        <AppRouter />
+      </RunErrorBoundary>
+    </RunContext>
+  </StrictMode>
+)
+
+/** The open dialog or present mode may have caused the error, so neither should survive a restart. */
+function resetUiMode(): void {
+  closeDialog()
+  stopPresenting()
+}
+
+const CourseRoute = lazy(() =>
+  import('../features/course/CourseRoute.tsx').then((module) => ({ default: module.CourseRoute })),
+)
+const JoinPage = lazy(() =>
+  import('../features/join/JoinPage.tsx').then((module) => ({ default: module.JoinPage })),
+)
+const LogBoard = lazy(() =>
+  import('../features/log-board/LogBoardPage.tsx').then((module) => ({ default: module.LogBoardPage })),
+)
+const TracePage = lazy(() =>
+  import('../features/trace/TracePage.tsx').then((module) => ({ default: module.TracePage })),
+)
+const LectureRoute = lazy(() =>
+  import('../features/lecture/LectureRoute.tsx').then((module) => ({ default: module.LectureRoute })),
+)
+const HandoutPage = lazy(() =>
+  import('../features/handout/HandoutPage.tsx').then((module) => ({ default: module.HandoutPage })),
+)
+const SpeakerPage = lazy(() =>
+  import('../features/presentation/speaker/SpeakerPage.tsx').then((module) => ({
+    default: module.SpeakerPage,
+  })),
+)
+
+/** Renders the page of the current route. Every page but the simulator is loaded on demand. */
+export function AppRouter() {
+  const [{ route, key }, setPage] = useState(() => ({ route: currentRoute(), key: 0 }))
+  useLayoutEffect(
+    () =>
+      onNavigation(({ route }, hasFragmentChanged) => {
+        if (hasFragmentChanged) setPage(({ key }) => ({ route, key: key + 1 }))
+      }),
+    [],
+  )
+  useFullscreenWhilePresenting()
+  const { player } = useRun()
+  // The simulator's clock is stopped while another page is shown.
+  useLayoutEffect(() => {
+    if (route.kind !== 'cluster') return
+    player.start()
+    return () => player.stop()
+  }, [player, route.kind])
   return (
-    <WorkspaceModeSwitch endAction={endAction} onExplore={null}>
-      <SimulatorLayout />
-    </WorkspaceModeSwitch>
+    <FileOpenerContext value={openUserFile}>
+      {route.kind === 'cluster' ? <SimulatorPage /> : <Suspense>{renderLazyPage(route, key)}</Suspense>}
+    </FileOpenerContext>
   )
 }
 
-/** Normal-mode layout: the stage and side panel above the playback bar and timeline. */
-function SimulatorLayout() {
-  const hasTour = useTour((tour) => tour.entries.length > 0)
-  const hasEnded = useRunState(({ frame, strayed }) => (frame?.end ?? frame?.violation ?? strayed) !== null)
-  const curve = useRunState((state) => state.showsProbabilityCurve)
-  useKeyboardCommands()
-  return (
-    <div className="app">
-      <PanelErrorBoundary name="The title bar">
-        <SimulatorHeader />
-      </PanelErrorBoundary>
-      <main className="app-main">
-        <div className="app-stage">
-          <ClusterStage />
-          {hasEnded && (
-            <ToastErrorBoundary>
-              <ViolationBanner />
-            </ToastErrorBoundary>
-          )}
-        </div>
-        <SidePanel />
-      </main>
-      {hasTour ? (
-        <ToastErrorBoundary>
-          <TourBar />
-        </ToastErrorBoundary>
-      ) : (
-        <PanelErrorBoundary name="The caption">
-          <CaptionBar />
-        </PanelErrorBoundary>
-      )}
-      <footer className="app-time">
-        <PanelErrorBoundary name="The playback bar">
-          <PlaybackBar />
-        </PanelErrorBoundary>
-        {curve && (
-          <ToastErrorBoundary>
-            <FeatureSlot name="aboveTimeline" presenting={false} />
-          </ToastErrorBoundary>
-        )}
-        <PanelErrorBoundary name="The timeline">
-          <Timeline />
-        </PanelErrorBoundary>
-      </footer>
-      <WorkspaceOverlays />
-    </div>
-  )
+/**
+ * `key` changes with each navigation, so that a link to another step of the open lesson or lecture restarts
+ * it there.
+ */
+function renderLazyPage(route: Exclude<Route, { kind: 'cluster' }>, key: number): ReactElement {
+  switch (route.kind) {
+    case 'course':
+    case 'lesson':
+      return <CourseRoute key={key} route={route} />
+    case 'lectures':
+    case 'talk':
+      return <LectureRoute key={key} route={route} />
+    case 'speaker':
+      return <SpeakerPage key={key} presentationId={route.presentationId} />
+    case 'board':
+      return (
+        <>
+          <LogBoard route={route} />
+          <StandaloneQrCodeDialog />
+        </>
+      )
+    case 'trace':
+      return <TracePage />
+    case 'join':
+      return <JoinPage to={route.to} />
+    case 'handout':
+      return <HandoutPage key={route.of} fragment={route.of} />
+  }
 }

@@ -6,7 +6,7 @@ import { openScenario } from '../services/persistence/current.ts'
 import { currentFragment, navigate } from '../services/routing/navigation.ts'
 import { stubHistory } from '../services/routing/testing/fake-history.ts'
 import { loadLinkedScenario } from '../services/sharing/library-address.ts'
-import { startSession } from './begin.ts'
+import { startSession } from './session.ts'
 
 vi.mock('../services/sharing/library-address.ts')
 vi.stubGlobal('document', new EventTarget())

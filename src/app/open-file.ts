@@ -1,7 +1,7 @@
 import { MAX_SCENARIO_FILE_LENGTH, parseScenarioFile } from '../core/scenario/file.ts'
 import { isLectureFile } from '../core/scenario/lecture.ts'
 import type { Run } from '../engine/client/run/run.ts'
-import { importLectureFile } from '../features/lecture/state/lecture-files.ts'
+import { importLectureFile } from '../features/lecture/import-lecture.ts'
 import { isTraceFile, TRACE_SNIFF_BYTES } from '../features/trace/state/is-trace-file.ts'
 import { startTraceCheck } from '../features/trace/state/trace-check.ts'
 import { pausePlayback } from '../services/actions/navigate.ts'

@@ -1,7 +1,7 @@
 import { startSimulationWorker } from '../../engine/client/workers/simulation-worker.ts'
 import { initPreferences } from '../../services/ui-state/preferences.ts'
 import { rejectOldBrowser } from './browser-support.ts'
-import { showAppLoadError } from './missing.ts'
+import { showAppLoadError } from './load-error.ts'
 
 /** True in embed.html, where no worker starts until the iframe is visible. */
 const isEmbedded = 'embedded' in document.documentElement.dataset

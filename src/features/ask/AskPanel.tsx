@@ -1,20 +1,40 @@
-import { ChevronRight } from 'lucide-react'
+import { Check, ChevronRight, MessageCircleQuestion, Play, X } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { useStore } from 'zustand'
+import type { ElectionForecast } from '../../analysis/ask/elections.ts'
 import type { LogEntryRef } from '../../analysis/queries/world.ts'
+import {
+  describeCandidacy,
+  describeCommitAnswer,
+  describeElectionWinners,
+  describeEntryLossAnswer,
+  describeProgressAnswer,
+  type ExplainedAnswer,
+  formatFuturesTried,
+  formatFutureTitle,
+} from '../../content/narration/futures/answers.ts'
 import { formatEntryPayload } from '../../core/raft/format-command.ts'
 import type { LogEntry } from '../../core/raft/log.ts'
 import type { Frame, ServerFrame } from '../../engine/protocol/protocol.ts'
+import { isPresenting, useUiState } from '../../services/ui-state/page.ts'
+import { Button } from '../../ui/components/Button.tsx'
+import { CommandButton } from '../../ui/components/CommandButton.tsx'
+import { DialogFrame } from '../../ui/components/DialogFrame.tsx'
+import { formatServerName } from '../../ui/components/format.ts'
+import { PaperSectionLink } from '../../ui/components/rich-text.tsx'
+import { isSlotFilled } from '../../ui/extensions/registry.ts'
 import { useRun, useThrottledRunState } from '../../ui/hooks/run-context.ts'
-import { AskAnswerView } from './AnswerView.tsx'
 import {
+  type AskAnswer,
   type AskTopic,
   askAboutCurrentState,
   closeAskAnswer,
+  compareWithElection,
+  compareWithFuture,
   getAskPanelStore,
   selectEntryToAskAbout,
-} from './ask.ts'
-import './asking.css'
+} from './ask-store.ts'
+import './ask-panel.css'
 
 /**
  * Offers questions about the current cluster state, such as who can win an election, and answers them by
@@ -139,3 +159,115 @@ const storesEntry = ({ entries }: ServerFrame, item: LogEntryRef): boolean =>
 
 const isSameEntry = (a: LogEntryRef, b: LogEntryRef | null): boolean =>
   a.index === b?.index && a.term === b.term
+
+/** The Ask panel in a dialog, with larger text in present mode. */
+export function AskDialog() {
+  const presenting = useUiState(isPresenting)
+  return (
+    <DialogFrame title="Ask about this moment" shape="wide">
+      <div className={presenting ? 'ask-panel-presenting' : undefined}>
+        <AskPanel />
+      </div>
+    </DialogFrame>
+  )
+}
+
+/** Toolbar button that opens the Ask dialog in lessons and present mode, which have no side panel. */
+export const AskButton = () => (
+  <CommandButton command="dialog.ask" variant="quiet" iconOnly>
+    <MessageCircleQuestion aria-hidden="true" />
+  </CommandButton>
+)
+
+/**
+ * Shows an answer in the Ask panel, with the number of simulated futures and a button to watch one. `null`
+ * shows a loading message.
+ */
+export function AskAnswerView({ answer }: { answer: AskAnswer | null }) {
+  switch (answer?.kind) {
+    case 'winners':
+      return <WinnersAnswer candidacies={answer.candidacies} />
+    case 'loss':
+      return <TextAnswer description={describeEntryLossAnswer(answer)} answer={answer} />
+    case 'commit':
+      return <TextAnswer description={describeCommitAnswer(answer)} answer={answer} />
+    case 'progress':
+      return <TextAnswer description={describeProgressAnswer(answer)} answer={answer} />
+    default:
+      return <p className="ask-panel-answer">Trying futures…</p>
+  }
+}
+
+interface TextAnswerProps {
+  readonly description: ExplainedAnswer
+  readonly answer: Exclude<AskAnswer, { kind: 'winners' | 'election' }>
+}
+
+function TextAnswer({ description, answer }: TextAnswerProps) {
+  const run = useRun()
+  const { tried, found } = answer
+  const { reasons, rule } = description
+  return (
+    <div className="ask-panel-answer" ref={revealQuestion}>
+      <p>
+        <b>{description.answer}</b> {reasons.join(' ')} {rule !== null && <PaperSectionLink rule={rule} />}
+      </p>
+      {tried > 0 && (
+        <p className="ask-panel-footer">
+          {found !== null && isSlotFilled('comparisonView') && (
+            <Button small onClick={() => compareWithFuture(run, found.future, formatFutureTitle(answer))}>
+              <Play aria-hidden="true" />
+              Watch it
+            </Button>
+          )}
+          <span>{formatFuturesTried(tried)}</span>
+        </p>
+      )}
+    </div>
+  )
+}
+
+function WinnersAnswer({ candidacies }: { candidacies: readonly ElectionForecast[] }) {
+  const run = useRun()
+  const tried = candidacies.filter(({ instead }) => instead !== 'down' && instead !== 'paused')
+  return (
+    <div className="ask-panel-answer" ref={revealQuestion}>
+      <p>
+        <b>{describeElectionWinners(candidacies)}</b>
+      </p>
+      <ul className="ask-panel-servers">
+        {candidacies.map((candidacy) => {
+          const { server, wins, instead } = candidacy
+          const name = formatServerName(server)
+          return (
+            <li key={server}>
+              <span className={wins ? 'ask-panel-mark good' : 'ask-panel-mark'}>
+                {wins ? <Check aria-hidden="true" /> : <X aria-hidden="true" />}
+              </span>
+              <span>
+                <b>{name}</b> {describeCandidacy(candidacy)}
+              </span>
+              {(instead === null || instead === 'waits') && isSlotFilled('comparisonView') && (
+                <Button
+                  small
+                  variant="quiet"
+                  label={`Watch ${name}`}
+                  onClick={() => void compareWithElection(run, server)}
+                >
+                  <Play aria-hidden="true" />
+                </Button>
+              )}
+            </li>
+          )
+        })}
+      </ul>
+      <p className="ask-panel-footer">
+        <span>{formatFuturesTried(tried.length)}</span>
+      </p>
+    </div>
+  )
+}
+
+/** In a short panel, the answer may appear below the visible area. */
+const revealQuestion = (element: Element | null) =>
+  element?.closest('.ask-panel-question')?.scrollIntoView({ block: 'nearest' })

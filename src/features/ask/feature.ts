@@ -1,9 +1,7 @@
 import { createDialogCommand } from '../../services/commands/command.ts'
 import type { Feature } from '../../ui/extensions/registry.ts'
-import { AskButton } from './AskButton.tsx'
-import { AskDialog } from './AskDialog.tsx'
-import { AskPanel } from './AskPanel.tsx'
-import { isAskPanelVisible, selectEntryToAskAbout } from './ask.ts'
+import { AskButton, AskDialog, AskPanel } from './AskPanel.tsx'
+import { isAskPanelVisible, selectEntryToAskAbout } from './ask-store.ts'
 
 /** Answers questions about the current state by simulating possible futures. */
 export const askFeature: Feature = {

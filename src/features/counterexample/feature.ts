@@ -1,8 +1,7 @@
 import { createDialogCommand } from '../../services/commands/command.ts'
 import type { Feature } from '../../ui/extensions/registry.ts'
-import { FindViolationButton } from './FindButton.tsx'
-import { FindViolationDialog } from './FindDialog.tsx'
-import { ExplainViolationButton } from './WalkButton.tsx'
+import { ExplainViolationButton, FindViolationButton } from './buttons.tsx'
+import { FindViolationDialog } from './FindViolationDialog.tsx'
 
 /** Searches for a run that violates a safety property, and explains it. */
 export const counterexampleFeature: Feature = {

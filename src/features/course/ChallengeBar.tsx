@@ -5,7 +5,7 @@ import { COURSE_URL_FRAGMENT } from '../../services/routing/routes.ts'
 import { openDialog } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { useRun } from '../../ui/hooks/run-context.ts'
-import { getChallengeStore, leaveChallenge, showNextChallengeHint } from './state/challenge.ts'
+import { getChallengeStore, leaveChallenge, showNextChallengeHint } from './challenges.ts'
 import './challenge-bar.css'
 
 /**

@@ -7,8 +7,8 @@ import { RAFT_FAQ } from '../../content/lessons/faq.ts'
 import { LESSON_CHAPTERS, type Lesson } from '../../content/lessons/lesson.ts'
 import { courseProgressStore } from '../../services/persistence/progress.ts'
 import { handoutUrlFragment, lessonUrlFragment } from '../../services/routing/routes.ts'
-import { CourseLayout } from '../../ui/course/CourseFrame.tsx'
-import { ClusterThumbnail } from '../../ui/course/Vignette.tsx'
+import { ClusterThumbnail } from '../../ui/course/ClusterThumbnail.tsx'
+import { CourseLayout } from '../../ui/course/CourseLayout.tsx'
 
 interface Props {
   readonly part: 'lessons' | 'challenges'

@@ -1,18 +1,17 @@
-import { useEffect, useMemo, useState } from 'react'
+import { useEffect, useMemo, useRef, useState } from 'react'
+import type { Micros } from '../../core/base/ids.ts'
+import type { Run } from '../../engine/client/run/run.ts'
+import { pausePlayback, startPlayback } from '../../services/actions/navigate.ts'
 import { currentFragment } from '../../services/routing/navigation.ts'
 import { getErrorMessage } from '../../services/ui-state/faults.ts'
 import { preferencesStore } from '../../services/ui-state/preferences.ts'
-import { FatalErrorScreen } from '../../ui/errors/Failure.tsx'
-import { RunErrorBoundary } from '../../ui/errors/Guard.tsx'
-import { ReloadButton } from '../../ui/errors/ReloadButton.tsx'
+import { RunErrorBoundary } from '../../ui/errors/boundaries.tsx'
+import { FatalErrorScreen, ReloadButton } from '../../ui/errors/FatalErrorScreen.tsx'
 import { RunContext } from '../../ui/hooks/run-context.ts'
-import { EmbeddedPlayer } from './Embedded.tsx'
-import { connectToHostPage } from './host.ts'
+import { EmbeddedPlayer } from './EmbeddedPlayer.tsx'
+import { connectToHostPage, executeHostPageCommand, forwardEventsToHostPage } from './host-page.ts'
 import { type EmbedOptions, parseEmbedOptions } from './options.ts'
-import { executeHostPageCommand, forwardEventsToHostPage } from './talk.ts'
 import { useEmbeddedRun } from './use-embedded-run.ts'
-import { useIsVisible } from './use-is-seen.ts'
-import { usePlayWhileVisible } from './use-play-while-seen.ts'
 import './embed.css'
 
 /** Root component of the embed iframe. The simulation starts only when the iframe first becomes visible. */
@@ -70,4 +69,53 @@ function ActiveEmbed({ options, isVisible }: { options: EmbedOptions; isVisible:
       </RunErrorBoundary>
     </RunContext>
   )
+}
+
+/** Whether the iframe is in the viewport and, in a reveal.js deck, on the current slide. */
+export function useIsVisible(options: EmbedOptions): boolean {
+  const [isInView, setInView] = useState(false)
+  const [isSlideShown, setSlideShown] = useState(!options.isOnSlide)
+  useEffect(() => {
+    const observer = new IntersectionObserver(([entry]) => setInView(entry?.isIntersecting === true))
+    observer.observe(document.documentElement)
+    const onMessage = ({ source, data }: MessageEvent<unknown>) => {
+      if (source === window.parent && (data === 'slide:start' || data === 'slide:stop'))
+        setSlideShown(data === 'slide:start')
+    }
+    addEventListener('message', onMessage)
+    if (options.isOnSlide) connectToHostPage(options.host)?.post('listening')
+    return () => {
+      observer.disconnect()
+      removeEventListener('message', onMessage)
+    }
+  }, [options])
+  return isInView && isSlideShown
+}
+
+/**
+ * Pauses playback while the iframe is hidden and resumes it afterward. Also pauses at the `to` option's time.
+ */
+export function usePlayWhileVisible(
+  run: Run | null,
+  isVisible: boolean,
+  { autoplay, to }: EmbedOptions,
+): void {
+  const shouldResume = useRef(autoplay)
+  useEffect(() => {
+    if (run === null || !isVisible) return
+    if (shouldResume.current) void run.player.settled().then(() => startPlayback(run))
+    return () => {
+      shouldResume.current = run.state.getState().playing
+      pausePlayback(run)
+    }
+  }, [run, isVisible])
+  useEffect(() => {
+    if (run === null || to === null) return
+    const end = (to * 1000) as Micros
+    return run.player.onTick((now) => {
+      if (now < end || !run.state.getState().playing) return
+      pausePlayback(run)
+      void run.player.seek({ kind: 'time', at: end, skip: null })
+    })
+  }, [run, to])
 }

@@ -1,8 +1,13 @@
 import { useEffect, useState } from 'react'
+import { millis } from '../../core/base/ids.ts'
+import type { Scenario } from '../../core/scenario/scenario.ts'
 import { Run } from '../../engine/client/run/run.ts'
 import { pausePlayback } from '../../services/actions/navigate.ts'
-import { startTour } from '../../services/tour/tour.ts'
-import { type EmbedContent, loadEmbedContent } from './find-told.ts'
+import { getScenarioLink, parseRoute } from '../../services/routing/routes.ts'
+import { loadLinkedScenario } from '../../services/sharing/library-address.ts'
+import { loadRouteContent } from '../../services/sharing/route-content.ts'
+import { startTour, type TourPartWithScenes } from '../../services/tour/tour.ts'
+import type { ComparisonOptions } from '../../services/ui-state/page.ts'
 import type { EmbedOptions } from './options.ts'
 
 export interface EmbeddedRun {
@@ -43,4 +48,41 @@ function createRun({ scenario, lesson }: EmbedContent): Run {
   run.start()
   if (lesson !== null) void startTour(run, lesson.acts, lesson.stop)
   return run
+}
+
+/** The scenario, lesson or comparison shown in an embed iframe. */
+export interface EmbedContent {
+  readonly scenario: Scenario
+  /** The lesson and its 0-based initial step, or `null` for a plain scenario. */
+  readonly lesson: { readonly acts: readonly TourPartWithScenes[]; readonly stop: number } | null
+  /** A second scenario to show side by side, if any. */
+  readonly comparison: ComparisonOptions | null
+}
+
+const NO_SCENARIO = 'This frame has no scenario. Copy its code again from the Share dialog.'
+
+/** Loads the content for a URL fragment. Resolves to a user-facing error message if the fragment is invalid. */
+export async function loadEmbedContent(
+  fragment: string,
+  { from }: EmbedOptions,
+): Promise<EmbedContent | string> {
+  const route = parseRoute(fragment)
+  if (route.kind !== 'lesson' && getScenarioLink(route) === null) return NO_SCENARIO
+  const content = await loadRouteContent(route)
+  if (typeof content === 'string') return content
+  if (content.kind !== 'scenario') {
+    const { parts, stop } = content
+    const scenario = parts[0]?.scenes[0]
+    return scenario === undefined
+      ? NO_SCENARIO
+      : { scenario, lesson: { acts: parts, stop: stop - 1 }, comparison: null }
+  }
+  const { scenario, link } = content
+  const other = link.comparison && (await loadLinkedScenario(link.comparison))
+  const view = from === null ? scenario.view : { ...scenario.view, at: millis(from), skip: null }
+  return {
+    scenario: { ...scenario, view },
+    lesson: null,
+    comparison: other?.ok === true ? { scenario: other.scenario } : null,
+  }
 }

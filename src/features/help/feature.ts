@@ -1,6 +1,6 @@
 import { createDialogCommand } from '../../services/commands/command.ts'
 import type { Feature } from '../../ui/extensions/registry.ts'
-import { KeyboardShortcutsDialog } from './KeysDialog.tsx'
+import { KeyboardShortcutsDialog } from './KeyboardShortcutsDialog.tsx'
 
 /** Lists the keyboard shortcuts. */
 export const helpFeature: Feature = {

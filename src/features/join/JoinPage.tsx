@@ -1,9 +1,9 @@
 import { useEffect } from 'react'
 import { lessonUrlFragment } from '../../services/routing/routes.ts'
-import { ClusterThumbnail } from '../../ui/course/Vignette.tsx'
-import { ReloadButton } from '../../ui/errors/ReloadButton.tsx'
-import type { LinkPreview } from './invitation.ts'
-import { useLinkPreview } from './use-invitation.ts'
+import { ClusterThumbnail } from '../../ui/course/ClusterThumbnail.tsx'
+import { ReloadButton } from '../../ui/errors/FatalErrorScreen.tsx'
+import type { LinkPreview } from './link-preview.ts'
+import { useLinkPreview } from './link-preview.ts'
 import './join-page.css'
 
 const FIRST_LESSON = lessonUrlFragment('raft-in-three-minutes')

@@ -1,7 +1,6 @@
 import { createDialogCommand } from '../../services/commands/command.ts'
 import type { Feature } from '../../ui/extensions/registry.ts'
-import { QrCodeButton } from './JoinButton.tsx'
-import { QrCodeDialog } from './JoinDialog.tsx'
+import { QrCodeButton, QrCodeDialog } from './QrCodeDialog.tsx'
 
 /** Shows a QR code that lets an audience open the current page. */
 export const joinFeature: Feature = {

@@ -1,32 +1,41 @@
-import { Download, Printer, Redo2, Undo2 } from 'lucide-react'
-import { useEffect, useId } from 'react'
+import { ChevronDown, ChevronUp, Download, Link, NotebookPen, Printer, Redo2, Undo2, X } from 'lucide-react'
+import { useEffect, useId, useState } from 'react'
 import { useStore } from 'zustand'
-import { type Lecture, MAX_LECTURE_DESCRIPTION_LENGTH } from '../../core/scenario/lecture.ts'
+import {
+  encodeLectureLink,
+  type Lecture,
+  type LecturePart,
+  MAX_LECTURE_DESCRIPTION_LENGTH,
+  MAX_LECTURE_NOTES_LENGTH,
+} from '../../core/scenario/lecture.ts'
+import { fitsShareUrlLimit } from '../../core/scenario/link.ts'
 import { MAX_SCENARIO_NAME_LENGTH } from '../../core/scenario/scenario.ts'
 import type { SavedLecture } from '../../services/lectures/kept-lectures.ts'
 import {
   lectureStore,
+  moveLecturePart,
   undoOrRedoLecture,
   updateLecture,
+  updateLecturePart,
   watchLectures,
 } from '../../services/lectures/lectures.ts'
-import { describeLectureSize } from '../../services/lectures/programme.ts'
+import { countTourSteps, describeLectureSize, resolveLecturePart } from '../../services/lectures/programme.ts'
 import { downloadLecture } from '../../services/lectures/save-lecture.ts'
 import { sanitizeMultilineInput } from '../../services/persistence/names.ts'
-import { navigate } from '../../services/routing/navigation.ts'
+import { navigate, toAbsoluteUrl } from '../../services/routing/navigation.ts'
 import {
   handoutUrlFragment,
   LECTURES_URL_FRAGMENT,
   lecturePlaybackUrlFragment,
 } from '../../services/routing/routes.ts'
+import { copyTextToClipboard } from '../../services/sharing/share.ts'
+import { showToast } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
-import { CourseLayout } from '../../ui/course/CourseFrame.tsx'
-import { useKeyboardCommands } from '../../ui/keyboard/use-commands.ts'
-import { LecturePartPicker } from './AddParts.tsx'
-import { PresentLectureButton } from './GiveButton.tsx'
-import { PartRow } from './PartRow.tsx'
-import { CopyLinkButton } from './ShareLecture.tsx'
-import { LectureStorageStatus } from './StorageStatus.tsx'
+import { formatCount } from '../../ui/components/format.ts'
+import { CourseLayout } from '../../ui/course/CourseLayout.tsx'
+import { useKeyboardCommands } from '../../ui/keyboard/use-keyboard-commands.ts'
+import { LectureStorageStatus, PresentLectureButton } from './controls.tsx'
+import { LecturePartPicker } from './LecturePartPicker.tsx'
 import '../../ui/components/field.css'
 import './lectures.css'
 
@@ -163,4 +172,109 @@ function TitleFields({ id, lecture: { name, about } }: { id: string; lecture: Le
       />
     </div>
   )
+}
+
+interface PartRowProps {
+  readonly lectureId: string
+  readonly index: number
+  readonly part: LecturePart
+  /** The number of parts in the lecture. */
+  readonly partCount: number
+}
+
+/** One part in the lecture editor, with its speaker notes and buttons to move or remove it. */
+export function PartRow({ lectureId, index, part, partCount: partCount }: PartRowProps) {
+  const [isEditingNotes, setEditingNotes] = useState(false)
+  const field = useId()
+  const resolved = resolveLecturePart(part)
+  const title = resolved?.title ?? 'A part that this version does not have'
+  return (
+    <li className="lecture-entry">
+      <span className="lecture-number">{index + 1}</span>
+      <span className="lecture-title">
+        <b>{title}</b>
+        <span>
+          {resolved === null
+            ? 'It is left out.'
+            : `${formatCount(countTourSteps(resolved), 'stop')}, about ${resolved.minutes} min`}
+        </span>
+      </span>
+      <Button
+        variant="quiet"
+        aria-expanded={isEditingNotes}
+        aria-controls={field}
+        label={`Notes for ‘${title}’`}
+        onClick={() => setEditingNotes(!isEditingNotes)}
+      >
+        <NotebookPen aria-hidden="true" data-full={part.notes === '' ? undefined : ''} />
+      </Button>
+      <Button
+        variant="quiet"
+        label={`Move ‘${title}’ up`}
+        disabled={index === 0}
+        onClick={() => moveLecturePart(lectureId, index, -1)}
+      >
+        <ChevronUp aria-hidden="true" />
+      </Button>
+      <Button
+        variant="quiet"
+        label={`Move ‘${title}’ down`}
+        disabled={index === partCount - 1}
+        onClick={() => moveLecturePart(lectureId, index, 1)}
+      >
+        <ChevronDown aria-hidden="true" />
+      </Button>
+      <Button
+        variant="quiet"
+        singleClick
+        label={`Take out ‘${title}’`}
+        onClick={() => updateLecturePart(lectureId, index, null)}
+      >
+        <X aria-hidden="true" />
+      </Button>
+      {(isEditingNotes || part.notes !== '') && (
+        <textarea
+          id={field}
+          className="field"
+          rows={2}
+          maxLength={MAX_LECTURE_NOTES_LENGTH}
+          aria-label={`Notes for ‘${title}’`}
+          placeholder="Only you see this, in the speaker’s window."
+          value={part.notes}
+          onChange={({ currentTarget }) =>
+            updateLecturePart(lectureId, index, {
+              ...part,
+              notes: sanitizeMultilineInput(currentTarget.value, MAX_LECTURE_NOTES_LENGTH),
+            })
+          }
+        />
+      )}
+    </li>
+  )
+}
+
+export const CopyLinkButton = ({ lecture }: { lecture: Lecture }) => (
+  <Button onClick={() => void copyLectureLink(lecture)}>
+    <Link aria-hidden="true" /> Copy link
+  </Button>
+)
+
+/**
+ * Copies a link that contains the lecture without its speaker notes. Offers a file instead if the link is too
+ * long.
+ */
+export async function copyLectureLink(lecture: Lecture): Promise<void> {
+  const link = encodeLectureLink(lecture).then((text) => toAbsoluteUrl(lecturePlaybackUrlFragment(text)))
+  if (!fitsShareUrlLimit(await link)) {
+    showToast(
+      'This lecture is too long for a link: it holds large scenarios of your own. Send it as a file.',
+      'bad',
+      {
+        label: 'Save to file',
+        run: () => downloadLecture(lecture),
+      },
+    )
+  } else if (await copyTextToClipboard(link))
+    showToast('Link copied. Whoever opens it can follow the lecture.')
+  else showToast('This browser does not let the page copy. Save the lecture to a file instead.', 'bad')
 }

@@ -12,7 +12,7 @@ import type { Fact } from '../../core/simulation/facts.ts'
 import { seekToEvent } from '../../services/actions/navigate.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { formatInteger, formatMillis } from '../../ui/components/format.ts'
-import { SentenceText } from '../../ui/components/Telling.tsx'
+import { SentenceText } from '../../ui/components/rich-text.tsx'
 import { useRun, useThrottledRunState } from '../../ui/hooks/run-context.ts'
 import {
   clearLikelihoodEstimate,

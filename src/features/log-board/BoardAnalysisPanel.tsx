@@ -12,8 +12,7 @@ import {
 import { formatNodeName } from '../../core/base/ids.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { Button } from '../../ui/components/Button.tsx'
-import { PaperSectionLink } from '../../ui/components/Section.tsx'
-import { GlossaryText } from '../../ui/components/Words.tsx'
+import { GlossaryText, PaperSectionLink } from '../../ui/components/rich-text.tsx'
 import { findMostInstructiveEntry, findServersWithEntry, withBoardHistoryTour } from './analysis.ts'
 import type { AnalyzedBoard } from './worker/protocol.ts'
 

@@ -14,8 +14,8 @@ import {
 } from '../../services/tour/tour.ts'
 import { showToast, togglePresenting } from '../../services/ui-state/page.ts'
 import { useRun } from '../../ui/hooks/run-context.ts'
-import { useKeyboardCommands } from '../../ui/keyboard/use-commands.ts'
-import type { TourEndAction } from '../../ui/tour/Ways.tsx'
+import { useKeyboardCommands } from '../../ui/keyboard/use-keyboard-commands.ts'
+import type { TourEndAction } from '../../ui/tour/TourNavigation.tsx'
 
 const group = 'Present mode'
 

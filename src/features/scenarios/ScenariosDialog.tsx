@@ -1,22 +1,24 @@
-import { Columns2 } from 'lucide-react'
+import { Columns2, Download, FolderOpen } from 'lucide-react'
+import { useId, useState } from 'react'
 import type { LibraryEntry } from '../../content/library/library.ts'
-import type { Scenario } from '../../core/scenario/scenario.ts'
+import { MAX_SCENARIO_NAME_LENGTH, type Scenario } from '../../core/scenario/scenario.ts'
 import type { Run } from '../../engine/client/run/run.ts'
+import { renameScenario } from '../../services/actions/edit.ts'
 import { setPlaying } from '../../services/actions/navigate.ts'
 import { openScenario } from '../../services/persistence/current.ts'
+import { downloadCurrentScenario } from '../../services/persistence/files.ts'
 import { findLibraryEntry, LIBRARY_GROUPS } from '../../services/persistence/library.ts'
+import { sanitizeNameInput } from '../../services/persistence/names.ts'
 import { navigate } from '../../services/routing/navigation.ts'
 import { BOARD_URL_FRAGMENT } from '../../services/routing/routes.ts'
 import { closeDialog, startComparison } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { DialogFrame } from '../../ui/components/DialogFrame.tsx'
 import { isSlotFilled } from '../../ui/extensions/registry.ts'
-import { useRun } from '../../ui/hooks/run-context.ts'
-import { SavedScenarioList } from './EarlierWork.tsx'
-import { NewClusterForm } from './NewCluster.tsx'
-import { ClusterSizeIcon } from './Ring.tsx'
-import { CurrentScenarioSection } from './ThisScenario.tsx'
-import { UndoneVersionList } from './UndoneVersions.tsx'
+import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
+import { useFilePicker } from '../../ui/hooks/use-file-picker.ts'
+import { ClusterSizeIcon, NewClusterForm } from './NewClusterForm.tsx'
+import { SavedScenarioList, UndoneVersionList } from './SavedScenarioList.tsx'
 import './scenarios-dialog.css'
 
 /** Opens a scenario and plays it, unless it has a tour, which starts paused. */
@@ -118,5 +120,44 @@ function OpenScenarioButton({
         {violatesSafety && ' · breaks a promise of Raft'}
       </span>
     </button>
+  )
+}
+
+/** Controls to rename the open scenario, save it to a file or open another file. */
+export function CurrentScenarioSection() {
+  const run = useRun()
+  const pickFile = useFilePicker(closeDialog)
+  const id = useId()
+  const name = useRunState(({ scenario }) => scenario.name)
+  /** The uncommitted name, or `null` if it is not being edited. */
+  const [text, setText] = useState<string | null>(null)
+  const commit = () => {
+    if (text !== null) renameScenario(run, sanitizeNameInput(text))
+    setText(null)
+  }
+  return (
+    <section className="user-scenario-section" aria-label="This scenario">
+      <h3>This scenario</h3>
+      <label htmlFor={id}>Name</label>
+      <input
+        id={id}
+        className="field"
+        maxLength={MAX_SCENARIO_NAME_LENGTH}
+        autoComplete="off"
+        placeholder="Unnamed"
+        value={text ?? name}
+        onChange={({ currentTarget }) => setText(currentTarget.value)}
+        onBlur={commit}
+        onKeyDown={({ key }) => key === 'Enter' && commit()}
+      />
+      <div className="user-scenario-row">
+        <Button onClick={() => void downloadCurrentScenario(run)}>
+          <Download aria-hidden="true" /> Save to file
+        </Button>
+        <Button onClick={pickFile}>
+          <FolderOpen aria-hidden="true" /> Open file…
+        </Button>
+      </div>
+    </section>
   )
 }

@@ -5,8 +5,8 @@ import type { UnsafeRaftVariant } from '../../core/scenario/settings/unsafe-vari
 import type { Settings } from '../../core/simulation/settings.ts'
 import { isWayBroken, UNSAFE_VALUES_OF_REGULAR_SETTINGS } from '../../services/actions/unsafe-ways.ts'
 import { Button } from '../../ui/components/Button.tsx'
-import { PaperSectionLink } from '../../ui/components/Section.tsx'
-import { OnOffSwitch } from '../../ui/components/Switch.tsx'
+import { OnOffSwitch } from '../../ui/components/OnOffSwitch.tsx'
+import { PaperSectionLink } from '../../ui/components/rich-text.tsx'
 import { NumberSettingInput } from './NumberSettingInput.tsx'
 import { formatSettingWithUnit } from './setting-scale.ts'
 

@@ -1,4 +1,4 @@
-import { Check, Copy, Download, Image, Printer, QrCode, TriangleAlert } from 'lucide-react'
+import { Check, ChevronDown, Copy, Download, Image, Printer, QrCode, TriangleAlert } from 'lucide-react'
 import { useEffect, useId, useState } from 'react'
 import { formatNodeName, serverId } from '../../core/base/ids.ts'
 import type { ScenarioSelection } from '../../core/scenario/scenario.ts'
@@ -7,14 +7,18 @@ import { downloadCurrentScenario } from '../../services/persistence/files.ts'
 import { formatScenarioTitle } from '../../services/persistence/names.ts'
 import { navigate } from '../../services/routing/navigation.ts'
 import { handoutUrlFragment } from '../../services/routing/routes.ts'
-import { copyLinkToClipboard, createShareLink, type ShareLink } from '../../services/sharing/share.ts'
-import { closeDialog, openDialog } from '../../services/ui-state/page.ts'
+import { downloadRunHistory } from '../../services/sharing/save-history.ts'
+import {
+  copyLinkToClipboard,
+  copyTextToClipboard,
+  createShareLink,
+  type ShareLink,
+} from '../../services/sharing/share.ts'
+import { closeDialog, openDialog, showToast } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { DialogFrame } from '../../ui/components/DialogFrame.tsx'
 import { formatCount, formatInteger, formatMillis, formatPlaybackSpeed } from '../../ui/components/format.ts'
 import { useRun } from '../../ui/hooks/run-context.ts'
-import { EmbedSection } from './EmbedCode.tsx'
-import { HistoryExportSection } from './HistoryFiles.tsx'
 import './share-dialog.css'
 
 /** Dialog with a link to the scenario at the current position, and other ways to share or export it. */
@@ -152,3 +156,71 @@ function describeSelection(selection: ScenarioSelection | null): string {
   const { from, to } = selection.message
   return `a message from ${formatNodeName(serverId(from))} to ${formatNodeName(serverId(to))}`
 }
+
+/** A collapsible section that downloads the events so far as text, a Mermaid diagram or JSON. */
+export function HistoryExportSection() {
+  const run = useRun()
+  return (
+    <details className="share-more">
+      <summary>
+        Save what happened as a file <ChevronDown size={15} aria-hidden="true" />
+      </summary>
+      <div className="share-actions">
+        <Button onClick={() => downloadRunHistory(run, 'text')}>
+          <Download aria-hidden="true" /> Text
+        </Button>
+        <Button onClick={() => downloadRunHistory(run, 'mermaid')}>
+          <Download aria-hidden="true" /> Mermaid diagram
+        </Button>
+        <Button onClick={() => downloadRunHistory(run, 'json')}>
+          <Download aria-hidden="true" /> JSON
+        </Button>
+      </div>
+    </details>
+  )
+}
+
+/** A collapsible section with the HTML snippet that embeds the scenario, and a live preview. */
+export function EmbedSection({ url }: { url: string }) {
+  const [isOpen, setOpen] = useState(false)
+  return (
+    <details className="share-more" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+      <summary>
+        Show it in slides or on a web page <ChevronDown size={15} aria-hidden="true" />
+      </summary>
+      {isOpen && <EmbedPreview url={url} />}
+    </details>
+  )
+}
+
+function EmbedPreview({ url }: { url: string }) {
+  const [copied, setCopied] = useState(false)
+  const code = buildEmbedSnippet(url)
+  const copy = async () => {
+    const isDone = await copyTextToClipboard(Promise.resolve(code))
+    setCopied(isDone)
+    if (!isDone)
+      showToast('This browser does not let the page copy: select the code and copy it yourself.', 'bad')
+  }
+  return (
+    <>
+      <iframe title="What it will look like" src={`./embed.html${new URL(url).hash}`} />
+      <textarea
+        className="field mono"
+        readOnly
+        rows={3}
+        aria-label="Code"
+        value={code}
+        onFocus={({ currentTarget }) => currentTarget.select()}
+      />
+      <Button onClick={() => void copy()}>
+        {copied ? <Check aria-hidden="true" /> : <Copy aria-hidden="true" />}{' '}
+        {copied ? 'Copied' : 'Copy code'}
+      </Button>
+    </>
+  )
+}
+
+/** The URL needs no attribute escaping, because the browser has already percent-encoded it. */
+const buildEmbedSnippet = (url: string): string =>
+  `<script src="${new URL('raft-scenario.js', url)}"></script>\n<raft-scenario src="${url}"></raft-scenario>`

@@ -17,7 +17,7 @@ import {
   updateTourStep,
 } from '../../services/tour/stops.ts'
 import { Button } from '../../ui/components/Button.tsx'
-import { smoothScrollIntoView } from '../../ui/components/bring.ts'
+import { smoothScrollIntoView } from '../../ui/components/dom.ts'
 import { formatServerName } from '../../ui/components/format.ts'
 import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
 import { useIsAtTourStep } from '../../ui/hooks/use-tour.ts'

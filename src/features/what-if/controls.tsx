@@ -65,8 +65,8 @@ export function whatIfServerActions(run: Run, server: ServerFrame): readonly Ser
   if (activeComparison() !== null) return []
   const onSelect = listPossibleServerInterventions(server).map(([label, act]) => ({
     label,
-    holds: null,
-    does: () => tryWhatIf(run, act),
+    checked: null,
+    onSelect: () => tryWhatIf(run, act),
   }))
   return [{ kind: 'what if', label: 'What if it …', icon: Split, disabledReason: null, onSelect }]
 }

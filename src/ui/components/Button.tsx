@@ -3,7 +3,7 @@ import { useStore } from 'zustand'
 import { isSingleKeyShortcut } from '../../services/commands/keys.ts'
 import { showToast } from '../../services/ui-state/page.ts'
 import { preferencesStore } from '../../services/ui-state/preferences.ts'
-import './kit.css'
+import './controls.css'
 
 export interface ButtonProps extends Omit<ComponentProps<'button'>, 'type'> {
   /** The visual style. Defaults to `plain`. */

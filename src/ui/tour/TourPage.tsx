@@ -1,7 +1,9 @@
 import { ChevronLeft, Image, Printer } from 'lucide-react'
-import { useEffect } from 'react'
+import { useEffect, useState } from 'react'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { getCurrentScenario } from '../../engine/client/run/current-view.ts'
+import { Run } from '../../engine/client/run/run.ts'
+import { pausePlayback } from '../../services/actions/navigate.ts'
 import { currentFragment, navigate } from '../../services/routing/navigation.ts'
 import { handoutUrlFragment } from '../../services/routing/routes.ts'
 import { revealAnswerOrAdvanceTour } from '../../services/tour/questions.ts'
@@ -9,6 +11,7 @@ import {
   getCurrentTourPart,
   jumpToTourStep,
   returnToTourStep,
+  startTour,
   stepTour,
   type TourPartWithScenes,
 } from '../../services/tour/tour.ts'
@@ -18,19 +21,22 @@ import { ClusterStage } from '../cluster/stage/ClusterStage.tsx'
 import { Timeline } from '../cluster/timeline/Timeline.tsx'
 import { Button } from '../components/Button.tsx'
 import { CommandButton } from '../components/CommandButton.tsx'
-import { useFocusRecovery } from '../components/focus.ts'
-import { ToastRegion } from '../components/Notice.tsx'
-import { PanelErrorBoundary } from '../errors/Area.tsx'
+import { ToastRegion } from '../components/ToastRegion.tsx'
+import { PanelErrorBoundary } from '../errors/boundaries.tsx'
+import { getShortcutHint } from '../extensions/command-table.ts'
 import { FeatureSlot, restoreFeatureSession } from '../extensions/registry.ts'
 import { RunContext, useRun } from '../hooks/run-context.ts'
 import { useIsTourSuspended, useTour } from '../hooks/use-tour.ts'
-import { isButtonActivationKey, isKeyEventWithin, useKeyboardCommands } from '../keyboard/use-commands.ts'
-import { ActiveDialog } from '../workspace/Dialogs.tsx'
-import { WorkspaceModeSwitch } from '../workspace/Workspace.tsx'
-import { StepPanel } from './StopPanel.tsx'
-import { useOpenInSimulator } from './use-explore.ts'
-import { useTourRun } from './use-tour-run.ts'
-import type { TourEndAction } from './Ways.tsx'
+import { useFocusRecovery } from '../keyboard/focus.ts'
+import {
+  isButtonActivationKey,
+  isKeyEventWithin,
+  useKeyboardCommands,
+} from '../keyboard/use-keyboard-commands.ts'
+import { ActiveDialog, WorkspaceModeSwitch } from '../workspace/Workspace.tsx'
+import { type TourEndAction, TourNavigation } from './TourNavigation.tsx'
+import { TourStepContent } from './TourStepContent.tsx'
+import { useOpenInSimulator } from './use-open-in-simulator.ts'
 import './lesson.css'
 
 interface Props {
@@ -163,3 +169,48 @@ function TourLayout({ home, endAction, onExplore }: ActiveTourProps) {
 }
 
 const NO_VIEWS: readonly string[] = []
+
+/** Shows the current step's content above the navigation buttons. */
+export function StepPanel({ endAction, onTry }: { endAction: TourEndAction | null; onTry: () => void }) {
+  const isTravelling = useTour((tour) => tour.isAnimating)
+  const isAwaited = useTour((tour) => tour.isSeeking)
+  return (
+    <section className="step-panel" aria-label="This stop">
+      <div className="step-content" aria-live="polite" data-seeking={isTravelling ? '' : undefined}>
+        {/* The text refers to the stage, so it waits until the stage has reached the step. */}
+        {isAwaited && <p className="step-loading">Simulating …</p>}
+        {!isAwaited && !isTravelling && (
+          <>
+            <TourStepContent />
+            <Button variant="quiet" className="step-try" aria-live="off" onClick={onTry}>
+              Try it yourself
+            </Button>
+          </>
+        )}
+      </div>
+      <TourNavigation endAction={endAction} hotkey={getShortcutHint('tour.next')} />
+    </section>
+  )
+}
+
+/** Creates a separate run for a tour and closes it on unmount. Returns `null` until it exists. */
+export function useTourRun(parts: readonly TourPartWithScenes[], step: number): Run | null {
+  const [run, setRun] = useState<Run | null>(null)
+  // Later changes to the step must not restart the tour.
+  const [initialStep] = useState(step)
+  useEffect(() => {
+    const scene = parts.flatMap(({ scenes }) => scenes)[0]
+    if (scene === undefined) return
+    const tourRun = new Run(scene)
+    pausePlayback(tourRun)
+    tourRun.player.start()
+    tourRun.start()
+    void startTour(tourRun, parts, initialStep - 1)
+    setRun(tourRun)
+    return () => {
+      setRun(null)
+      tourRun.close()
+    }
+  }, [parts, initialStep])
+  return run
+}

@@ -1,13 +1,22 @@
-import { type PropsWithChildren, useEffect } from 'react'
+import { type PropsWithChildren, useContext, useEffect } from 'react'
 import {
   activeComparison,
+  closeDialog,
   endComparison,
   isPresenting,
   stopPresenting,
   useUiState,
 } from '../../services/ui-state/page.ts'
-import { ToastErrorBoundary } from '../errors/Part.tsx'
-import { FeatureSlot, type FeatureSlotProps, isSlotFilled } from '../extensions/registry.ts'
+import { FileDropZone } from '../components/FileDropZone.tsx'
+import { ToastErrorBoundary } from '../errors/boundaries.tsx'
+import {
+  FeatureSlot,
+  type FeatureSlotProps,
+  isSlotFilled,
+  registeredFeatures,
+} from '../extensions/registry.ts'
+import { useRun } from '../hooks/run-context.ts'
+import { FileOpenerContext } from '../hooks/use-file-picker.ts'
 
 type Props = FeatureSlotProps['presentationView'] & Pick<FeatureSlotProps['comparisonView'], 'onExplore'>
 
@@ -29,6 +38,32 @@ export function WorkspaceModeSwitch({ endAction, onExplore, children }: PropsWit
   return (
     <ToastErrorBoundary key="presentation" onError={stopPresenting}>
       <FeatureSlot name="presentationView" endAction={endAction} />
+    </ToastErrorBoundary>
+  )
+}
+
+/** Renders the active dialog and the page-wide drop zone that opens files. */
+export function WorkspaceOverlays() {
+  const run = useRun()
+  const openFile = useContext(FileOpenerContext)
+  return (
+    <>
+      <ActiveDialog />
+      <FileDropZone text="Drop the file to open it" onFile={(file) => void openFile?.(run, file)} />
+    </>
+  )
+}
+
+/**
+ * Renders the component that a feature registered for the open dialog, if any. Closes the dialog if it
+ * throws.
+ */
+export function ActiveDialog() {
+  const dialog = useUiState((state) => state.dialog)
+  const Component = dialog && registeredFeatures().find(({ dialogs }) => dialogs?.[dialog])?.dialogs?.[dialog]
+  return (
+    <ToastErrorBoundary key={dialog} onError={closeDialog}>
+      {Component && <Component />}
     </ToastErrorBoundary>
   )
 }

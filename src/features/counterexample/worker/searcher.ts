@@ -1,7 +1,7 @@
 // Entry point of a counterexample search worker. Each search starts its own pool of them.
 
+import { CounterexampleSearcher } from './counterexample-searcher.ts'
 import type { SearchWorkerReport, SearchWorkerRequest } from './search-messages.ts'
-import { CounterexampleSearcher } from './searching.ts'
 
 const searcher = new CounterexampleSearcher((report: SearchWorkerReport) => self.postMessage(report))
 

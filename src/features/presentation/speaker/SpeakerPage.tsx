@@ -6,11 +6,11 @@ import { pausePlayback } from '../../../services/actions/navigate.ts'
 import type { CommandId } from '../../../services/commands/command.ts'
 import { ClusterStage } from '../../../ui/cluster/stage/ClusterStage.tsx'
 import { CommandButton } from '../../../ui/components/CommandButton.tsx'
-import { ToastRegion } from '../../../ui/components/Notice.tsx'
+import { ToastRegion } from '../../../ui/components/ToastRegion.tsx'
 import { RunContext } from '../../../ui/hooks/run-context.ts'
-import { useKeyboardCommands } from '../../../ui/keyboard/use-commands.ts'
-import { TourMarkupText } from '../../../ui/tour/Marked.tsx'
-import { WorkspaceOverlays } from '../../../ui/workspace/Dialogs.tsx'
+import { useKeyboardCommands } from '../../../ui/keyboard/use-keyboard-commands.ts'
+import { TourMarkupText } from '../../../ui/tour/TourStepContent.tsx'
+import { WorkspaceOverlays } from '../../../ui/workspace/Workspace.tsx'
 import {
   openSpeakerChannel,
   type PresentationStatus,

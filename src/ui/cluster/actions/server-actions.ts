@@ -99,8 +99,8 @@ export function listServerActions(run: Run, frame: Frame, server: ServerFrame): 
       disabledReason: whyCannotTransferLeadership(server),
       onSelect: listTransferTargets(server).map((to) => ({
         label: formatNodeName(to),
-        holds: null,
-        does: () => addIntervention(run, { kind: 'Transfer', server: id, to }),
+        checked: null,
+        onSelect: () => addIntervention(run, { kind: 'Transfer', server: id, to }),
       })),
     },
     membershipAction(run, frame, id),
@@ -112,8 +112,8 @@ export function listServerActions(run: Run, frame: Frame, server: ServerFrame): 
       disabledReason: frame.servers.length === 1 ? 'There is no other server.' : null,
       onSelect: listServerLinks(frame, id).map(({ from, to, isCut }) => ({
         label: `${formatNodeName(from)} → ${formatNodeName(to)}`,
-        holds: isCut,
-        does: () => addIntervention(run, { kind: isCut ? 'Mend' : 'Cut', from, to }),
+        checked: isCut,
+        onSelect: () => addIntervention(run, { kind: isCut ? 'Mend' : 'Cut', from, to }),
       })),
     },
     {
@@ -126,8 +126,8 @@ export function listServerActions(run: Run, frame: Frame, server: ServerFrame): 
           latency === null
             ? `cluster’s, ${formatDurationMs(frame.settings.diskLatency)}`
             : formatDurationMs(latency),
-        holds: latency === server.diskLatency,
-        does: () => addIntervention(run, { kind: 'SetDisk', server: id, latency }),
+        checked: latency === server.diskLatency,
+        onSelect: () => addIntervention(run, { kind: 'SetDisk', server: id, latency }),
       })),
     },
     {
@@ -137,8 +137,8 @@ export function listServerActions(run: Run, frame: Frame, server: ServerFrame): 
       disabledReason: null,
       onSelect: withCurrentValue(CLOCK_RATE_CHOICES, server.clockRate).map((rate) => ({
         label: `${rate / 10} %`,
-        holds: rate === server.clockRate,
-        does: () => addIntervention(run, { kind: 'SetClock', server: id, rate }),
+        checked: rate === server.clockRate,
+        onSelect: () => addIntervention(run, { kind: 'SetClock', server: id, rate }),
       })),
     },
     {

@@ -4,7 +4,7 @@ import { parseClientCommand } from '../../../content/narration/parse-command.ts'
 import type { ServerId } from '../../../core/base/ids.ts'
 import { addIntervention } from '../../../services/actions/edit.ts'
 import { useRun } from '../../hooks/run-context.ts'
-import '../../components/kit.css'
+import '../../components/controls.css'
 import './clients.css'
 
 /** Shared by all command boxes, oldest first. */

@@ -1,7 +1,7 @@
 import { memo, useLayoutEffect, useRef } from 'react'
 import { memoizePerRun, type Run } from '../../../engine/client/run/run.ts'
+import { setElementText } from '../../components/dom.ts'
 import { formatMillis } from '../../components/format.ts'
-import { setElementText } from '../../components/set-text.ts'
 import { useRun } from '../../hooks/run-context.ts'
 
 interface Props {

@@ -1,5 +1,5 @@
 import { openPanel, type SidePanelId } from '../../../services/ui-state/page.ts'
-import { smoothScrollIntoView } from '../../components/bring.ts'
+import { smoothScrollIntoView } from '../../components/dom.ts'
 
 /** Opens a side panel and scrolls it into view, since on phones the panels are below the stage. */
 export function showPanel(panel: SidePanelId): void {

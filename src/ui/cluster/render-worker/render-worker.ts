@@ -2,7 +2,7 @@
 // frame.
 
 import { assert, unreachable } from '../../../core/base/assert.ts'
-import type { CanvasRenderer, RenderWorkerMessage } from '../../canvas/painting.ts'
+import type { CanvasRenderer, RenderWorkerMessage } from '../../canvas/renderer.ts'
 import { StageRenderer } from '../stage/canvas/stage-renderer.ts'
 import { TimelineRenderer } from '../timeline/canvas/timeline-renderer.ts'
 

@@ -1,5 +1,5 @@
 import { openWorkerPort, type WorkerPort } from '../../../engine/client/workers/worker-port.ts'
-import type { RenderWorkerMessage } from '../../canvas/painting.ts'
+import type { RenderWorkerMessage } from '../../canvas/renderer.ts'
 import inter from '../../fonts/inter.woff2?url'
 
 /** Starts the worker that draws the stage and timeline canvases, and sends it the UI font to load. */

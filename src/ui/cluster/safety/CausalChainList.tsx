@@ -3,7 +3,7 @@ import { fetchCausalChain, type CausalChain as Links } from '../../../engine/cli
 import { seekToEvent } from '../../../services/actions/navigate.ts'
 import { Button } from '../../components/Button.tsx'
 import { formatMillis } from '../../components/format.ts'
-import { SentenceText } from '../../components/Telling.tsx'
+import { SentenceText } from '../../components/rich-text.tsx'
 import { useRun } from '../../hooks/run-context.ts'
 
 interface Props {

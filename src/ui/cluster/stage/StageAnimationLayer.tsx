@@ -1,8 +1,12 @@
 import { useEffect, useRef } from 'react'
 import type { Run } from '../../../engine/client/run/run.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
-import { attachCanvasRenderer, type CanvasRendererHandle, useCanvasGeneration } from '../../canvas/painter.ts'
-import { reducedMotionQuery } from '../../hooks/media-query.ts'
+import {
+  attachCanvasRenderer,
+  type CanvasRendererHandle,
+  useCanvasGeneration,
+} from '../../canvas/render-worker-client.ts'
+import { reducedMotionQuery } from '../../hooks/browser.ts'
 import { useRun } from '../../hooks/run-context.ts'
 import { isMessageSelected } from '../selectors/messages.ts'
 import { findRecentlyLostMessages } from './canvas/message-glyphs.ts'

@@ -1,6 +1,6 @@
 import { requestRedraw } from '../../../engine/client/run/frame-loop.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
-import { attachCanvasRenderer, type CanvasRendererHandle } from '../../canvas/painter.ts'
+import { attachCanvasRenderer, type CanvasRendererHandle } from '../../canvas/render-worker-client.ts'
 import { timelineCamera } from './camera.ts'
 import type {
   HighlightedMessageLine,

@@ -1,5 +1,5 @@
 import { unreachable } from '../../../../core/base/assert.ts'
-import { type AnyCanvas, type Context2D, createBufferCanvas, getContext2D } from '../../../canvas/painting.ts'
+import { type AnyCanvas, type Context2D, createBufferCanvas, getContext2D } from '../../../canvas/renderer.ts'
 import {
   GLYPH_DATA_RADIX,
   MAX_GLYPH_ENTRIES,

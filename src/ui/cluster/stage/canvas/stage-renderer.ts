@@ -4,7 +4,7 @@ import {
   type CanvasRenderer,
   type Context2D,
   getContext2D,
-} from '../../../canvas/painting.ts'
+} from '../../../canvas/renderer.ts'
 import { DISK_WRITE_BAR_HALF_WIDTH, SERVER_DISC_RADIUS, type StagePoint } from '../layout/glyph-metrics.ts'
 import { getNodePosition, pointOnMessagePath, type StageLayout } from '../layout/stage-layout.ts'
 import { appendEntriesGlyphWidth, drawMessageGlyph, GlyphSpriteCache } from './draw-glyphs.ts'

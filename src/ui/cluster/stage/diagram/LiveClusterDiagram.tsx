@@ -10,7 +10,7 @@ import {
   isTourAwaitingServerClick,
 } from '../../../../services/tour/questions.ts'
 import { getTourStore, isAtTourStep } from '../../../../services/tour/tour.ts'
-import { reducedMotionQuery } from '../../../hooks/media-query.ts'
+import { reducedMotionQuery } from '../../../hooks/browser.ts'
 import { useRun, useRunState } from '../../../hooks/run-context.ts'
 import { useTour } from '../../../hooks/use-tour.ts'
 import { serializeHighlightedServers, useHighlightTargets } from '../../caption/highlights.ts'

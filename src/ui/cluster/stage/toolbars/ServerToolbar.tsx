@@ -4,7 +4,7 @@ import { type KeyboardEvent, type RefObject, useLayoutEffect, useRef, useState }
 import { findConfigurationSource } from '../../../../analysis/queries/cluster.ts'
 import { formatNodeName, type ServerId } from '../../../../core/base/ids.ts'
 import { Button } from '../../../components/Button.tsx'
-import { ToastErrorBoundary } from '../../../errors/Part.tsx'
+import { ToastErrorBoundary } from '../../../errors/boundaries.tsx'
 import type { ServerAction, ServerActionChoice } from '../../../extensions/registry.ts'
 import { useRun, useRunState, useThrottledRunState } from '../../../hooks/run-context.ts'
 import {

@@ -19,7 +19,7 @@ import {
 import { isPresenting, openDialog, useUiState } from '../../../../services/ui-state/page.ts'
 import { Button } from '../../../components/Button.tsx'
 import { CommandButton } from '../../../components/CommandButton.tsx'
-import { ToastErrorBoundary } from '../../../errors/Part.tsx'
+import { ToastErrorBoundary } from '../../../errors/boundaries.tsx'
 import { FeatureSlot } from '../../../extensions/registry.ts'
 import { useRun, useRunState, useThrottledRunState } from '../../../hooks/run-context.ts'
 import { MessageActions } from '../../actions/MessageActions.tsx'

@@ -1,5 +1,5 @@
 import { range, tickStep } from 'd3'
-import type { Context2D } from '../../../canvas/painting.ts'
+import type { Context2D } from '../../../canvas/renderer.ts'
 import { formatMillis } from '../../../components/format.ts'
 import { TIMELINE_FONT_SIZE_PX, type TimelineLayout, type TimelineViewport } from '../model/layout.ts'
 import type { TimelinePalette } from './palette.ts'

@@ -1,5 +1,5 @@
 import type { ServerStatusChange } from '../../../../core/simulation/columns.ts'
-import { type Context2D, createExportablePath } from '../../../canvas/painting.ts'
+import { type Context2D, createExportablePath } from '../../../canvas/renderer.ts'
 import {
   findIndexAtTime,
   type LaneIcon,

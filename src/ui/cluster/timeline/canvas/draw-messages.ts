@@ -1,5 +1,5 @@
 import { group, range } from 'd3'
-import type { Context2D } from '../../../canvas/painting.ts'
+import type { Context2D } from '../../../canvas/renderer.ts'
 import type { TimelineLayout } from '../model/layout.ts'
 import {
   MESSAGE_LINE_STYLES,

@@ -1,4 +1,4 @@
-import type { Context2D } from '../../../canvas/painting.ts'
+import type { Context2D } from '../../../canvas/renderer.ts'
 import { findIndexAtTime, type TermStart } from '../model/lane-indexes.ts'
 import type { TimelineLayout } from '../model/layout.ts'
 import { type TimelineViewport, timeToViewportX } from '../model/layout.ts'

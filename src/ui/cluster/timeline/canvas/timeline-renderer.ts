@@ -5,7 +5,7 @@ import {
   type Context2D,
   createBufferCanvas,
   getContext2D,
-} from '../../../canvas/painting.ts'
+} from '../../../canvas/renderer.ts'
 import type { TimelineLaneSlice } from '../model/lane-indexes.ts'
 import type { TimelineLayout, TimelineViewport } from '../model/layout.ts'
 import type { PackedMessageLines, TimelineMessageLine } from '../model/message-lines.ts'

@@ -1,0 +1,80 @@
+import { PlaybackBar } from '../ui/cluster/playback/PlaybackBar.tsx'
+import { ViolationBanner } from '../ui/cluster/safety/ViolationBanner.tsx'
+import { ClusterStage } from '../ui/cluster/stage/ClusterStage.tsx'
+import { Timeline } from '../ui/cluster/timeline/Timeline.tsx'
+import { PanelErrorBoundary, ToastErrorBoundary } from '../ui/errors/boundaries.tsx'
+import { FeatureSlot } from '../ui/extensions/registry.ts'
+import { useRunState } from '../ui/hooks/run-context.ts'
+import { useTour } from '../ui/hooks/use-tour.ts'
+import { useFocusRecovery } from '../ui/keyboard/focus.ts'
+import { useKeyboardCommands } from '../ui/keyboard/use-keyboard-commands.ts'
+import { SidePanel } from '../ui/workspace/SidePanel.tsx'
+import { WorkspaceModeSwitch, WorkspaceOverlays } from '../ui/workspace/Workspace.tsx'
+import { CaptionBar } from './caption-bar/CaptionBar.tsx'
+import { useTourEndAction } from './caption-bar/end-actions.ts'
+import { TourBar } from './caption-bar/TourBar.tsx'
+import { useScenarioTitle } from './fullscreen.ts'
+import { SimulatorHeader } from './SimulatorHeader.tsx'
+import '../ui/workspace/app.css'
+import './forced-colors.css'
+
+/** The main page: the user's own simulation, in normal, comparison or present mode. */
+export function SimulatorPage() {
+  const endAction = useTourEndAction()
+  useFocusRecovery()
+  useScenarioTitle()
+  return (
+    <WorkspaceModeSwitch endAction={endAction} onExplore={null}>
+      <SimulatorLayout />
+    </WorkspaceModeSwitch>
+  )
+}
+
+/** Normal-mode layout: the stage and side panel above the playback bar and timeline. */
+function SimulatorLayout() {
+  const hasTour = useTour((tour) => tour.entries.length > 0)
+  const hasEnded = useRunState(({ frame, strayed }) => (frame?.end ?? frame?.violation ?? strayed) !== null)
+  const curve = useRunState((state) => state.showsProbabilityCurve)
+  useKeyboardCommands()
+  return (
+    <div className="app">
+      <PanelErrorBoundary name="The title bar">
+        <SimulatorHeader />
+      </PanelErrorBoundary>
+      <main className="app-main">
+        <div className="app-stage">
+          <ClusterStage />
+          {hasEnded && (
+            <ToastErrorBoundary>
+              <ViolationBanner />
+            </ToastErrorBoundary>
+          )}
+        </div>
+        <SidePanel />
+      </main>
+      {hasTour ? (
+        <ToastErrorBoundary>
+          <TourBar />
+        </ToastErrorBoundary>
+      ) : (
+        <PanelErrorBoundary name="The caption">
+          <CaptionBar />
+        </PanelErrorBoundary>
+      )}
+      <footer className="app-time">
+        <PanelErrorBoundary name="The playback bar">
+          <PlaybackBar />
+        </PanelErrorBoundary>
+        {curve && (
+          <ToastErrorBoundary>
+            <FeatureSlot name="aboveTimeline" presenting={false} />
+          </ToastErrorBoundary>
+        )}
+        <PanelErrorBoundary name="The timeline">
+          <Timeline />
+        </PanelErrorBoundary>
+      </footer>
+      <WorkspaceOverlays />
+    </div>
+  )
+}

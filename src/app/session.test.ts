@@ -1,0 +1,262 @@
+import { setToast } from '../services/ui-state/page.ts'
+import 'fake-indexeddb/auto'
+import { beforeEach, describe, expect, test, vi } from 'vitest'
+import { millis, serverId } from '../core/base/ids.ts'
+import type { Scenario } from '../core/scenario/scenario.ts'
+import { DEFAULT_SCENARIO } from '../core/scenario/scenario.ts'
+import { listAbandonedVersions } from '../engine/client/run/edits.ts'
+import { Run } from '../engine/client/run/run.ts'
+import { ManualWorkerPort } from '../engine/worker/testing/test-port.ts'
+import {
+  addIntervention,
+  redoEdit,
+  renameScenario,
+  restoreAbandonedVersion,
+  undoEdit,
+} from '../services/actions/edit.ts'
+import { seekToTime } from '../services/actions/navigate.ts'
+import {
+  getOpenScenarioId,
+  listOtherSavedScenarios,
+  openSavedScenarioById,
+  openScenario,
+  saveOpenScenario,
+} from '../services/persistence/current.ts'
+import { migrateLegacyScenarios } from '../services/persistence/old-works.ts'
+import { type SavedScenario, scenarioRepository } from '../services/persistence/shelf.ts'
+import { loadTabScenario } from '../services/persistence/tab.ts'
+import { createSafeStorage, safeLocalStorage } from '../services/storage/safe-storage.ts'
+import { uiStore } from '../services/ui-state/page.ts'
+import { startSession } from './session.ts'
+
+let run = new Run()
+let port: ManualWorkerPort
+
+/** Creates an empty in-memory stand-in for Web Storage. */
+function createFakeStorage() {
+  const items = new Map<string, string>()
+  return {
+    kept: items,
+    getItem: (key: string) => items.get(key) ?? null,
+    setItem: (key: string, value: string) => void items.set(key, value),
+    removeItem: (key: string) => void items.delete(key),
+  }
+}
+const fakeHistory = {
+  state: null as unknown,
+  address: '',
+  replaceState: (state: unknown, _: string, address: string) =>
+    void Object.assign(fakeHistory, { state, address }),
+  pushState: (state: unknown, _: string, address: string) =>
+    void Object.assign(fakeHistory, { state, address }),
+}
+vi.stubGlobal('history', fakeHistory)
+vi.stubGlobal('location', { hash: '', pathname: '/', search: '' })
+vi.stubGlobal('document', { addEventListener: () => undefined })
+vi.stubGlobal('addEventListener', () => undefined)
+vi.stubGlobal('requestAnimationFrame', () => undefined)
+
+const crash = (server: number) => addIntervention(run, { kind: 'Crash', server: serverId(server) })
+const script = () => run.state.getState().scenario.script.map(({ act }) => 'server' in act && act.server)
+const toastText = () => uiStore.getState().toast?.text ?? null
+const otherSavedNames = async () => (await listOtherSavedScenarios(run)).records.map(({ name }) => name)
+const named = (name: string): Scenario => ({ ...DEFAULT_SCENARIO, name })
+
+/** Waits for pending writes, then reads the saved record of the open scenario. */
+async function readSaved(): Promise<SavedScenario | null> {
+  await new Promise((resolve) => setTimeout(resolve, 20))
+  return scenarioRepository.find(getOpenScenarioId(run))
+}
+
+/** Simulates a page load: either a reload of this tab or a new visit. */
+async function loadPage(how: 'reload' | 'new'): Promise<void> {
+  await readSaved()
+  if (how === 'new') fakeHistory.state = null
+  run = new Run()
+  run.state.setState({ playing: false })
+  await startSession(run)
+  run.start(() => {
+    port = new ManualWorkerPort()
+    return port
+  })
+  await port.respondToAll()
+}
+
+async function seekToMs(ms: number): Promise<void> {
+  seekToTime(run, millis(ms))
+  await port.respondToAll()
+}
+
+beforeEach(async () => {
+  vi.stubGlobal('localStorage', createFakeStorage())
+  vi.stubGlobal('sessionStorage', createFakeStorage())
+  for (const { id } of (await scenarioRepository.all()).records) await scenarioRepository.remove(id)
+  setToast(null)
+  await loadPage('new')
+})
+
+test('saves an edit immediately', async () => {
+  await seekToMs(500)
+  crash(1)
+  expect(loadTabScenario(getOpenScenarioId(run))?.journal).toMatch(/"Crash"/)
+  expect(await readSaved()).toMatchObject({ acts: 1, left: false, view: { at: 500_000 } })
+})
+
+test.for(['reload', 'new'] as const)('undo and redo survive a page load (%s)', async (how) => {
+  await seekToMs(500)
+  for (const server of [1, 2, 3]) {
+    crash(server)
+    await port.respondToAll()
+  }
+  await seekToMs(0)
+  crash(4)
+  expect(toastText()).toBe('Your change replaced 3 later interventions.')
+  await port.respondToAll()
+  await loadPage(how)
+  expect(script()).toEqual([4])
+  undoEdit(run)
+  expect(script()).toEqual([1, 2, 3])
+  undoEdit(run)
+  await port.respondToAll()
+  await loadPage(how)
+  expect(script()).toEqual([1, 2])
+  redoEdit(run)
+  redoEdit(run)
+  expect(script()).toEqual([4])
+})
+
+test('an abandoned redo branch can be restored after a reload', async () => {
+  await seekToMs(500)
+  crash(1)
+  await port.respondToAll()
+  crash(2)
+  undoEdit(run)
+  undoEdit(run)
+  await port.respondToAll()
+  crash(3)
+  await port.respondToAll()
+  await loadPage('reload')
+  const [version, ...others] = listAbandonedVersions(run.state.getState())
+  expect([version?.scenario.script.length, others]).toEqual([2, []])
+  if (version !== undefined) restoreAbandonedVersion(run, version)
+  expect([script(), listAbandonedVersions(run.state.getState())]).toEqual([[1, 2], []])
+  undoEdit(run)
+  expect(script()).toEqual([3])
+})
+
+test('never saves the target of an unfinished seek as the position', async () => {
+  const busy = { ...named('Far'), settings: { ...DEFAULT_SCENARIO.settings, clientRate: 20 } }
+  void openScenario(run, { ...busy, view: { ...busy.view, at: millis(1e9) } })
+  for (let i = 0; i < 4; i++) await port.respond()
+  const reached = run.player.now
+  renameScenario(run, 'Mine')
+  await port.respond()
+  saveOpenScenario(run)
+  const view = (await readSaved())?.view
+  expect(reached).toBeGreaterThan(0)
+  expect(view?.at).toBeGreaterThanOrEqual(reached)
+  expect(view?.at).toBeLessThan(millis(1e6))
+  undoEdit(run)
+  expect(run.state.getState().positionAfterEdit.at).toBe(reached)
+})
+
+describe('a saved scenario that is also open in another tab', () => {
+  /** Simulates the other tab saving one more edit. */
+  const editInOtherTab = async () => {
+    const work = (await readSaved()) as SavedScenario
+    const step = JSON.stringify({ patches: [], before: work.view, after: work.view })
+    await scenarioRepository.save({ ...work, name: 'Theirs', journal: `${work.journal}\n${step}` }, 'nothing')
+  }
+
+  test('is forked once both tabs have edited it, with a single toast', async () => {
+    renameScenario(run, 'Mine')
+    await port.respondToAll()
+    await editInOtherTab()
+    renameScenario(run, 'Mine too')
+    await readSaved()
+    expect(toastText()).toBe('Another tab has changed this work too. Both are kept under Scenarios.')
+    expect([(await readSaved())?.name, await otherSavedNames()]).toEqual(['Mine too', ['Theirs']])
+    setToast(null)
+    await port.respondToAll()
+    renameScenario(run, 'Still mine')
+    expect([(await readSaved())?.name, await otherSavedNames(), toastText()]).toEqual([
+      'Still mine',
+      ['Theirs'],
+      null,
+    ])
+  })
+
+  test('keeps the other tab’s version if this tab has no new edits', async () => {
+    renameScenario(run, 'Mine')
+    await editInOtherTab()
+    saveOpenScenario(run)
+    expect((await readSaved())?.name).toBe('Theirs')
+  })
+})
+
+test('a reopened scenario keeps its ID and position', async () => {
+  await seekToMs(900)
+  renameScenario(run, 'Mine')
+  await port.respondToAll()
+  const id = getOpenScenarioId(run)
+  void openScenario(run, named('Another'))
+  await port.respondToAll()
+  await readSaved()
+  expect([toastText(), await otherSavedNames()]).toEqual([
+    'Your work ‘Mine’ is kept under Scenarios.',
+    ['Mine'],
+  ])
+  expect(await openSavedScenarioById(run, id)).toBe(true)
+  await port.respondToAll()
+  expect([getOpenScenarioId(run), run.player.now, await otherSavedNames()]).toEqual([id, 900_000, []])
+})
+
+test.for([
+  ['#/learn/elections/2', '/#/learn/elections/2', 'a lesson stays in the address'],
+  ['', '/', 'a plain address stays plain'],
+])('restores the scenario in progress at fragment %s with URL %s: %s', async ([hash, address]) => {
+  renameScenario(run, 'Mine')
+  await readSaved()
+  vi.stubGlobal('location', { hash, pathname: '/', search: '' })
+  await loadPage('new')
+  vi.stubGlobal('location', { hash: '', pathname: '/', search: '' })
+  expect([run.state.getState().scenario.name, fakeHistory.address]).toEqual(['Mine', address])
+})
+
+describe('scenarios saved in the legacy localStorage format', () => {
+  const legacyRecord = (id: string, savedAt: number) => {
+    const file = JSON.stringify({ whitewater: 1, ...named(id) })
+    return { id, name: id, servers: 5, savedAt, link: null, file }
+  }
+
+  test('are migrated, then removed from localStorage', async () => {
+    const before = createFakeStorage()
+    before.kept.set('whitewater.current', JSON.stringify(legacyRecord('Mine', 3)))
+    before.kept.set(
+      'whitewater.shelf',
+      JSON.stringify([legacyRecord('Second', 2), { format: 2 }, legacyRecord('First', 1)]),
+    )
+    const { records, unreadable } = await (async () => {
+      await migrateLegacyScenarios(
+        createSafeStorage(() => before),
+        scenarioRepository,
+      )
+      return scenarioRepository.all()
+    })()
+    expect(records.map(({ id, left }) => [id, left])).toEqual([
+      ['Mine', false],
+      ['Second', true],
+      ['First', true],
+    ])
+    expect(unreadable).toMatchObject([{ entry: { format: 2 } }])
+    expect(toastText()).toBe('The page cannot read some of your earlier work. It stays under Scenarios.')
+    expect(before.kept.size).toBe(0)
+  })
+
+  test('stay in localStorage if the migration fails', async () => {
+    safeLocalStorage.set('whitewater.current', JSON.stringify(legacyRecord('Mine', 3)))
+    vi.spyOn(scenarioRepository, 'save').mockResolvedValueOnce({ id: 'Mine', problem: 'full' })
+    await migrateLegacyScenarios(safeLocalStorage, scenarioRepository)
+    expect(safeLocalStorage.get('whitewater.current')).not.toBeNull()
+  })
+})

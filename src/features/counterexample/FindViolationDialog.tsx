@@ -1,0 +1,244 @@
+import { Play, Radar, Square } from 'lucide-react'
+import { useEffect, useId, useState } from 'react'
+import { useStore } from 'zustand'
+import { SAFETY_PROPERTY_TEXT } from '../../content/narration/safety/safety.ts'
+import { unreachable } from '../../core/base/assert.ts'
+import type { SafetyPropertyId } from '../../core/check/properties.ts'
+import { describeActiveUnsafeVariants } from '../../services/actions/unsafe.ts'
+import { Button } from '../../ui/components/Button.tsx'
+import { DialogFrame } from '../../ui/components/DialogFrame.tsx'
+import { formatInteger } from '../../ui/components/format.ts'
+import { useRun, useThrottledRunState } from '../../ui/hooks/run-context.ts'
+import {
+  getViolationSearchStore,
+  resetViolationSearch,
+  startViolationSearch,
+  stopViolationSearch,
+  type ViolationSearchState,
+  type ViolationSearchStats,
+  type ViolationSearchTarget,
+} from './violation-search.ts'
+import './find-violation-dialog.css'
+
+const ALL_PROPERTIES = Object.keys(SAFETY_PROPERTY_TEXT) as SafetyPropertyId[]
+const FIGURE_3_PROPERTIES = ALL_PROPERTIES.filter((id) => SAFETY_PROPERTY_TEXT[id].section === 'Fig. 3')
+const OTHER_PROPERTIES = ALL_PROPERTIES.filter((id) => !FIGURE_3_PROPERTIES.includes(id))
+
+/**
+ * Dialog that searches for a scenario that violates a safety property under the current settings, and opens
+ * it.
+ */
+export function FindViolationDialog() {
+  const run = useRun()
+  const [target, setTarget] = useState<ViolationSearchTarget>('best')
+  const currentlyBroken = useThrottledRunState(describeActiveUnsafeVariants)
+  // Results refer to the settings with which the search started, which may have changed since.
+  const subject = useSearchState((state) => state.input)
+  const broken = subject?.broken ?? currentlyBroken
+  const sessions = useThrottledRunState(
+    ({ frame, scenario }) => (frame?.settings ?? scenario.settings).sessions,
+  )
+  const kind = useSearchState((state) => state.kind)
+  const isBusy = kind === 'searching' || kind === 'shrinking'
+  useEffect(() => () => resetViolationSearch(run), [run])
+  const changeTarget = (next: ViolationSearchTarget) => {
+    setTarget(next)
+    resetViolationSearch(run)
+  }
+  return (
+    <DialogFrame
+      title="Find a violation"
+      description="Tries faults, timings and commands with the rules and settings as they are now, on clusters of several sizes, until one breaks a promise. Message loss, the no-op and whatever else a correct cluster bears are varied as well. What is found is made simple, and opens."
+      shape="side"
+      footer={
+        isBusy ? (
+          <Button onClick={() => stopViolationSearch(run)}>
+            <Square aria-hidden="true" /> {kind === 'shrinking' ? 'Open it as it is' : 'Stop'}
+          </Button>
+        ) : (
+          <Button variant="primary" onClick={() => startViolationSearch(run, target)}>
+            {kind === 'idle' ? <Radar aria-hidden="true" /> : <Play aria-hidden="true" />}
+            {kind === 'idle' ? 'Start' : 'Search on'}
+          </Button>
+        )
+      }
+    >
+      <div className="find">
+        {subject !== null && broken !== currentlyBroken && (
+          <p className="find-note">
+            The cluster on the screen has changed since. This was found with the cluster as it was when the
+            search began.
+          </p>
+        )}
+        <BrokenRuleList names={broken} />
+        <TargetSelect value={target} anyBroken={broken !== ''} disabled={isBusy} onChange={changeTarget} />
+        <SearchStatus anyBroken={broken !== ''} isBest={target === 'best'} />
+        <SearchMetrics />
+        {!sessions && !dependsOnSessions(target) && (
+          <p className="find-note">
+            Client sessions are off: nothing keeps a command that is sent again from being applied again (§8).
+            The search does not count that as a violation, nor anything else that clients see
+            {broken === '' ? '' : ', unless the broken rule shows in it'}.
+          </p>
+        )}
+      </div>
+    </DialogFrame>
+  )
+}
+
+const dependsOnSessions = (target: ViolationSearchTarget): boolean =>
+  target === 'ExactlyOnce' || target === 'Linearizability'
+
+/** In a long list of broken rules, those after this many are summarized in one line. */
+const MAX_LISTED_RULES = 4
+
+function BrokenRuleList({ names }: { names: string }) {
+  const all = names.split('\n')
+  const [first, rest] =
+    all.length > MAX_LISTED_RULES + 1
+      ? [all.slice(0, MAX_LISTED_RULES), all.slice(MAX_LISTED_RULES)]
+      : [all, []]
+  return (
+    <section className="find-unsafe-rules" aria-label="Rules broken now">
+      <h3>Rules broken now</h3>
+      {names === '' ? (
+        <p>None: this cluster should keep all that it promises. Rules can be broken under Rules.</p>
+      ) : (
+        <ul>
+          {first.map((name) => (
+            <li key={name}>{name}</li>
+          ))}
+          {rest.length > 0 && (
+            <li title={rest.join('\n')}>
+              and {rest.length} more: {rest.slice(0, 2).join(', ')}
+              {rest.length > 2 && ' …'}
+            </li>
+          )}
+        </ul>
+      )}
+    </section>
+  )
+}
+
+interface TargetSelectProps {
+  readonly value: ViolationSearchTarget
+  readonly anyBroken: boolean
+  readonly disabled: boolean
+  readonly onChange: (target: ViolationSearchTarget) => void
+}
+
+function TargetSelect({ value, anyBroken, disabled, onChange }: TargetSelectProps) {
+  const id = useId()
+  const options = (ids: readonly SafetyPropertyId[]) =>
+    ids.map((property) => (
+      <option key={property} value={property}>
+        {SAFETY_PROPERTY_TEXT[property].name}
+      </option>
+    ))
+  return (
+    <div className="find-target">
+      <label htmlFor={id}>Look for</label>
+      <select
+        id={id}
+        className="field"
+        value={value}
+        disabled={disabled}
+        onChange={({ currentTarget }) => onChange(currentTarget.value as ViolationSearchTarget)}
+      >
+        <option value="best">{anyBroken ? 'The clearest effect of what is broken' : 'Anything'}</option>
+        {anyBroken && <option value="any">Anything, also the breach of the rule itself</option>}
+        <optgroup label="Safety properties">{options(FIGURE_3_PROPERTIES)}</optgroup>
+        <optgroup label="Conditions and promises to clients">{options(OTHER_PROPERTIES)}</optgroup>
+      </select>
+    </div>
+  )
+}
+
+/** Describes the search's progress or result, and any worker failure. */
+export function SearchStatus({ anyBroken, isBest }: { anyBroken: boolean; isBest: boolean }) {
+  const state = useSearchState((current) => current)
+  return (
+    <>
+      <p className="find-outcome" role="status">
+        {describeStatus(state, anyBroken)}
+      </p>
+      {isBest && <TargetProperties {...state} />}
+      {state.workerError !== null && (
+        <p className="find-lost">
+          {state.workerError} {state.kind === 'searching' && 'The others go on.'}
+        </p>
+      )}
+    </>
+  )
+}
+
+/** Names the safety properties that the broken rules are expected to violate. */
+function TargetProperties({ kind, looksFor }: ViolationSearchState) {
+  if (kind === 'idle' || looksFor === null) return null
+  const names = looksFor.map((target) =>
+    target in SAFETY_PROPERTY_TEXT ? SAFETY_PROPERTY_TEXT[target as SafetyPropertyId].name : target,
+  )
+  return <p className="find-description">Looks for a breach of {names.join(' or ')}.</p>
+}
+
+function describeStatus({ kind, tried, found, workers }: ViolationSearchState, anyBroken: boolean): string {
+  switch (kind) {
+    case 'idle':
+      return ''
+    case 'searching':
+      return `Searching with ${workers === 1 ? 'one worker' : `${workers} workers`}. ${
+        anyBroken
+          ? 'Nothing so far; some rules take a while.'
+          : 'No violation so far. However long it goes on, that will be no proof.'
+      }`
+    case 'shrinking': {
+      const scenarios = formatQuantity(tried.scenarios, 'scenario')
+      const sizes = found === null ? '' : `: ${found.from} → ${found.to} interventions`
+      return `Found after ${scenarios} in ${tried.seconds.toFixed(1)} s. Making it simpler${sizes}.`
+    }
+    case 'stopped':
+      return anyBroken
+        ? `Nothing found in ${formatStats(tried)}. That does not make it safe: search on, or look for something else.`
+        : `No violation in ${formatStats(tried)}. That is no proof: it says what was tried, and there is always more to try.`
+    case 'failed':
+      return `The search had to stop after ${formatStats(tried)}: no worker is left.`
+    default:
+      return unreachable(kind)
+  }
+}
+
+/** Shows the number of scenarios and events searched so far, and the search rate. */
+export function SearchMetrics() {
+  const kind = useSearchState((state) => state.kind)
+  const { scenarios, events, seconds } = useSearchState((state) => state.tried)
+  if (kind === 'idle') return null
+  const rate = seconds > 0 ? Math.round(scenarios / seconds) : 0
+  return (
+    <dl className="find-stats">
+      <Metric name="scenarios" value={formatInteger(scenarios)} />
+      <Metric name="events" value={formatInteger(events)} />
+      <Metric name="per second" value={formatInteger(rate)} />
+      <Metric name="seconds" value={seconds.toFixed(1)} />
+    </dl>
+  )
+}
+
+function Metric({ name, value }: { name: string; value: string }) {
+  return (
+    <div>
+      <dt>{name}</dt>
+      <dd className="tabular">{value}</dd>
+    </div>
+  )
+}
+
+export const formatQuantity = (n: number, noun: string): string =>
+  n === 1 ? `one ${noun}` : `${formatInteger(n)} ${noun}s`
+
+/** Formats search totals, for example "412,000 scenarios (39,200,000 events, 43.2 s)". */
+export const formatStats = ({ scenarios, events, seconds }: ViolationSearchStats): string =>
+  `${formatQuantity(scenarios, 'scenario')} (${formatQuantity(events, 'event')}, ${seconds.toFixed(1)} s)`
+
+export function useSearchState<T>(selector: (state: ViolationSearchState) => T): T {
+  return useStore(getViolationSearchStore(useRun()), selector)
+}

@@ -1,0 +1,27 @@
+import { Footprints, Radar } from 'lucide-react'
+import { useState } from 'react'
+import { startViolationTour } from '../../services/tour/tour.ts'
+import { Button } from '../../ui/components/Button.tsx'
+import { CommandButton } from '../../ui/components/CommandButton.tsx'
+import { useRun } from '../../ui/hooks/run-context.ts'
+
+/** Opens the "Find a violation" dialog. */
+export function FindViolationButton() {
+  return (
+    <CommandButton command="dialog.find" small>
+      <Radar aria-hidden="true" /> Find a violation
+    </CommandButton>
+  )
+}
+
+/** Starts a step-by-step explanation of the violation at the event with index `event`. */
+export function ExplainViolationButton({ event }: { event: number }) {
+  const run = useRun()
+  const [isUnavailable, setUnavailable] = useState(false)
+  const showExplanation = async () => setUnavailable(!(await startViolationTour(run, event)))
+  return (
+    <Button small disabled={isUnavailable} onClick={() => void showExplanation()}>
+      <Footprints aria-hidden="true" /> {isUnavailable ? 'No explanation available' : 'Walk through it'}
+    </Button>
+  )
+}

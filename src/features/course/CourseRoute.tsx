@@ -1,0 +1,77 @@
+import { useCallback, useMemo } from 'react'
+import type { Challenge } from '../../content/lessons/challenges.ts'
+import { COURSE_LESSONS } from '../../content/lessons/course/course.ts'
+import type { Lesson } from '../../content/lessons/lesson.ts'
+import { findLesson, lessonToTourPart } from '../../services/lectures/programme.ts'
+import { markCourseItemDone } from '../../services/persistence/progress.ts'
+import { navigate, replaceFragment } from '../../services/routing/navigation.ts'
+import { COURSE_URL_FRAGMENT, lessonUrlFragment, type RouteOf } from '../../services/routing/routes.ts'
+import { Button } from '../../ui/components/Button.tsx'
+import { useRun } from '../../ui/hooks/run-context.ts'
+import { TourPage } from '../../ui/tour/TourPage.tsx'
+import { CoursePage } from './CoursePage.tsx'
+import { startChallenge } from './challenges.ts'
+
+/** Renders the course overview or a single lesson, depending on the route. */
+export function CourseRoute({ route }: { route: RouteOf<'course' | 'lesson'> }) {
+  const run = useRun()
+  if (route.kind === 'lesson') return <LessonPage id={route.id} step={route.stop} />
+  const attempt = (challenge: Challenge) => {
+    navigate('#/')
+    startChallenge(run, challenge)
+  }
+  return <CoursePage part={route.part} onTry={attempt} />
+}
+
+interface LessonPageProps {
+  readonly id: string
+  readonly step: number
+}
+
+/** Plays the lesson `id` from the given 1-based step, or shows a not-found page. */
+export function LessonPage({ id, step }: LessonPageProps) {
+  const lesson = findLesson(id)
+  return lesson === undefined ? <LessonNotFound /> : <LessonTour key={id} lesson={lesson} step={step} />
+}
+
+const CHALLENGES_ACTION = {
+  label: 'Try a challenge',
+  go: () => navigate(`${COURSE_URL_FRAGMENT}/challenges`),
+}
+
+function LessonTour({ lesson, step }: { lesson: Lesson; step: number }) {
+  const acts = useMemo(() => [lessonToTourPart(lesson)], [lesson])
+  const onStop = useCallback(
+    (step: number, isLast: boolean) => {
+      replaceFragment(lessonUrlFragment(lesson.id, step))
+      if (isLast) markCourseItemDone(lesson.id)
+    },
+    [lesson],
+  )
+  const next = COURSE_LESSONS[COURSE_LESSONS.indexOf(lesson) + 1]
+  return (
+    <TourPage
+      parts={acts}
+      initialStep={step}
+      onStepChange={onStop}
+      home={{ label: 'All lessons', fragment: COURSE_URL_FRAGMENT }}
+      endAction={
+        next === undefined
+          ? CHALLENGES_ACTION
+          : { label: 'Next lesson', go: () => navigate(lessonUrlFragment(next.id)) }
+      }
+    />
+  )
+}
+
+function LessonNotFound() {
+  return (
+    <main className="lesson-missing">
+      <h1>There is no such lesson</h1>
+      <p>It may have been renamed. All lessons are in the course.</p>
+      <Button variant="primary" onClick={() => navigate(COURSE_URL_FRAGMENT)}>
+        All lessons
+      </Button>
+    </main>
+  )
+}

@@ -1,0 +1,99 @@
+import { expect, test } from 'vitest'
+import { CHALLENGES } from '../../content/lessons/challenges.ts'
+import { millis } from '../../core/base/ids.ts'
+import {
+  atMillis,
+  clientRequest,
+  crashServer,
+  forceElectionTimeout,
+  getCommand,
+  healNetwork,
+  isolateServer,
+  partitionNetwork,
+  putCommand,
+  restartServer,
+} from '../../core/scenario/script-builders.ts'
+import type { ScriptItem } from '../../core/simulation/script.ts'
+import { Run } from '../../engine/client/run/run.ts'
+import { ManualWorkerPort } from '../../engine/worker/testing/test-port.ts'
+import { CHALLENGE_GOALS } from './challenges.ts'
+
+/**
+ * A solution for each challenge, and a time at which it is solved. Without interventions, S3 leads from 183
+ * ms.
+ */
+const SOLUTIONS: Readonly<Record<string, { readonly script: readonly ScriptItem[]; readonly ms: number }>> = {
+  'elect-s4': { script: [atMillis(20, forceElectionTimeout(4))], ms: 120 },
+  'two-leaders-at-once': { script: [atMillis(300, isolateServer(3))], ms: 700 },
+  'race-ahead': { script: [atMillis(300, isolateServer(1))], ms: 1500 },
+  'hands-off': { script: [atMillis(300, isolateServer(1)), atMillis(900, healNetwork)], ms: 1200 },
+  'stop-all-commits': {
+    script: [
+      atMillis(300, partitionNetwork([3, 1], [2, 4, 5])),
+      atMillis(310, clientRequest(3, putCommand('x', '1'))),
+    ],
+    ms: 850,
+  },
+  'three-crashes': {
+    script: [
+      atMillis(300, crashServer(1)),
+      atMillis(310, clientRequest(3, putCommand('x', '1'))),
+      atMillis(400, restartServer(1)),
+      atMillis(420, crashServer(2)),
+      atMillis(430, clientRequest(3, putCommand('x', '2'))),
+      atMillis(520, restartServer(2)),
+      atMillis(540, crashServer(4)),
+      atMillis(550, clientRequest(3, putCommand('x', '3'))),
+    ],
+    ms: 700,
+  },
+  'longer-than-the-leader': {
+    script: [
+      atMillis(300, isolateServer(3)),
+      ...[1, 2, 3, 4].map((n) => atMillis(310 + n, clientRequest(3, putCommand('x', `${n}`)))),
+      atMillis(800, crashServer(3)),
+      atMillis(810, restartServer(3)),
+    ],
+    ms: 815,
+  },
+  'build-figure-8': {
+    script: [
+      atMillis(300, partitionNetwork([3, 1], [2, 4, 5])),
+      atMillis(310, clientRequest(3, putCommand('x', '1'))),
+      atMillis(360, crashServer(3)),
+      atMillis(365, healNetwork),
+      atMillis(370, restartServer(3)),
+      atMillis(375, forceElectionTimeout(3)),
+      atMillis(420, partitionNetwork([3, 1, 2], [4, 5])),
+    ],
+    ms: 520,
+  },
+  'read-the-past': {
+    script: [
+      atMillis(250, clientRequest(3, putCommand('x', '1'))),
+      atMillis(350, isolateServer(3)),
+      atMillis(400, forceElectionTimeout(1)),
+      atMillis(480, clientRequest(1, putCommand('x', '2'))),
+      atMillis(600, clientRequest(3, getCommand('x'))),
+    ],
+    ms: 700,
+  },
+}
+
+test.each(CHALLENGES.map((challenge) => [challenge.title, challenge] as const))(
+  '%s starts unsolved and can be solved',
+  async (_, challenge) => {
+    const { script, ms } = SOLUTIONS[challenge.id] ?? { script: [], ms: 0 }
+    const [run, port] = [new Run(), new ManualWorkerPort()]
+    run.state.setState({ playing: false })
+    run.start(() => port)
+    const isSolvedAt = async (time: number) => {
+      void run.open({ ...challenge.scenario, script, view: { ...challenge.scenario.view, at: millis(time) } })
+      await port.respondToAll()
+      const { frame } = run.state.getState()
+      return frame !== null && CHALLENGE_GOALS[challenge.id]?.({ frame, facts: run.records.facts, script })
+    }
+    expect(await isSolvedAt(10)).toBe(false)
+    expect(await isSolvedAt(ms)).toBe(true)
+  },
+)

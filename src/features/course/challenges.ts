@@ -1,0 +1,138 @@
+import { createStore } from 'zustand/vanilla'
+import {
+  countQuorum,
+  currentLeader,
+  getCommitKnowledge,
+  isQuorum,
+  runningLeaders,
+} from '../../analysis/queries/cluster.ts'
+import type { Challenge } from '../../content/lessons/challenges.ts'
+import { logIndex, type ServerId } from '../../core/base/ids.ts'
+import { memoizePerRun, type Run } from '../../engine/client/run/run.ts'
+import type { Frame, ServerFrame } from '../../engine/protocol/protocol.ts'
+import { setPlaying } from '../../services/actions/navigate.ts'
+import { openScenario } from '../../services/persistence/current.ts'
+import { markCourseItemDone } from '../../services/persistence/progress.ts'
+
+/** The user's progress on the active challenge. `challenge` is `null` if there is none. */
+export interface ChallengeAttempt {
+  readonly challenge: Challenge | null
+  readonly isSolved: boolean
+  /** How many hints have been shown. */
+  readonly hints: number
+}
+
+const NO_ATTEMPT: ChallengeAttempt = { challenge: null, isSolved: false, hints: 0 }
+
+/**
+ * Returns a run's challenge store, which checks the goal after every state change and records a solved
+ * challenge.
+ */
+export const getChallengeStore = memoizePerRun((run) => {
+  const attempt = createStore<ChallengeAttempt>()(() => NO_ATTEMPT)
+  run.state.subscribe(({ frame, scenario }) => {
+    const { challenge, isSolved } = attempt.getState()
+    if (challenge === null) return
+    // Opening another scenario ends the challenge.
+    if (scenario.name !== challenge.scenario.name) return attempt.setState(NO_ATTEMPT)
+    if (isSolved || frame === null || !run.isCurrentFrame(frame)) return
+    const isReached = CHALLENGE_GOALS[challenge.id]?.({
+      frame,
+      facts: run.records.facts,
+      script: scenario.script,
+    })
+    if (isReached !== true) return
+    attempt.setState({ isSolved: true })
+    markCourseItemDone(challenge.id)
+  })
+  return attempt
+})
+
+/** Opens a challenge's scenario and starts playback. Edits to the previous scenario stay saved. */
+export function startChallenge(run: Run, challenge: Challenge): void {
+  void openScenario(run, challenge.scenario)
+  getChallengeStore(run).setState({ challenge, isSolved: false, hints: 0 })
+  setPlaying(run, true)
+}
+
+export const showNextChallengeHint = (run: Run): void =>
+  getChallengeStore(run).setState(({ hints }) => ({ hints: hints + 1 }))
+
+export const leaveChallenge = (run: Run): void => getChallengeStore(run).setState(NO_ATTEMPT)
+
+/** The run state against which a challenge's goal is checked. */
+interface GoalContext {
+  readonly frame: Frame
+  readonly facts: Run['records']['facts']
+  readonly script: readonly { readonly act: object }[]
+}
+
+const HALF_SECOND_MICROS = 500_000
+
+/** Maps each challenge ID to a predicate that is true if the current frame solves it. */
+export const CHALLENGE_GOALS: Readonly<Record<string, (context: GoalContext) => boolean>> = {
+  'elect-s4': ({ frame }) => runningLeaders(frame.servers).some(({ id }) => id === 4),
+  'two-leaders-at-once': ({ frame }) => runningLeaders(frame.servers).length > 1,
+  'race-ahead': ({ frame }) =>
+    runningLeaders(frame.servers).some((leader) =>
+      frame.servers.some(({ currentTerm }) => currentTerm >= leader.currentTerm + 3),
+    ),
+  'hands-off': ({ frame, facts, script }) =>
+    facts.some(
+      ({ event, fact }) =>
+        event < frame.events &&
+        fact.kind === 'TermAdopted' &&
+        fact.role === 'leader' &&
+        !script.some(({ act }) => 'server' in act && act.server === fact.server),
+    ),
+  'stop-all-commits': ({ frame, facts }) =>
+    frame.clients.some(({ open }) =>
+      open.some(({ issuedAt }) => frame.time - issuedAt >= HALF_SECOND_MICROS),
+    ) &&
+    runningLeaders(frame.servers).length > 0 &&
+    findCrashedServers(frame, facts).size === 0 &&
+    frame.servers.every(({ state }) => state === 'up'),
+  'three-crashes': ({ frame, facts }) => {
+    const operations = frame.clients.flatMap(({ done }) => done)
+    const answered = operations.filter(({ state }) => state === 'answered').length
+    const isHealthy =
+      runningLeaders(frame.servers).length === 1 && frame.clients.every(({ open }) => open.length === 0)
+    return (
+      findCrashedServers(frame, facts).size >= 3 &&
+      answered >= 3 &&
+      answered === operations.length &&
+      isHealthy
+    )
+  },
+  'longer-than-the-leader': ({ frame }) => {
+    const leader = currentLeader(frame.servers)
+    return frame.servers.some(
+      ({ role, state, lastIndex }) =>
+        role === 'follower' && state === 'up' && leader !== null && lastIndex >= leader.lastIndex + 3,
+    )
+  },
+  'build-figure-8': ({ frame }) =>
+    runningLeaders(frame.servers).some((leader) => hasOldEntryOnMajority(frame, leader)),
+  'read-the-past': ({ frame }) => frame.safety.broken.includes('Linearizability'),
+}
+
+const findCrashedServers = ({ events }: Frame, facts: GoalContext['facts']): ReadonlySet<ServerId> =>
+  new Set(
+    facts.flatMap(({ event, fact }) =>
+      event < events && fact.kind === 'ServerCrashed' ? [fact.server] : [],
+    ),
+  )
+
+/** Whether a majority stores an uncommitted entry from before the leader's term (Raft §5.4.2). */
+function hasOldEntryOnMajority(frame: Frame, leader: ServerFrame): boolean {
+  return leader.tail.some((term, i) => {
+    const index = leader.lastIndex - leader.tail.length + 1 + i
+    const isOld = term < leader.currentTerm && !getCommitKnowledge(frame, logIndex(index)).isCommitted
+    const stores = (id: ServerId) =>
+      frame.servers.some((server) => server.id === id && termAt(server, index) === term)
+    return isOld && isQuorum(countQuorum(leader.members, frame.settings, stores))
+  })
+}
+
+const termAt = ({ tail, lastIndex }: ServerFrame, index: number): number | undefined =>
+  tail[index - (lastIndex - tail.length + 1)]

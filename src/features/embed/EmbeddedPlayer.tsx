@@ -1,0 +1,95 @@
+import { ChevronLeft, ChevronRight, ExternalLink, Pause, Play } from 'lucide-react'
+import type { ReactNode } from 'react'
+import { EventCaption } from '../../ui/cluster/caption/EventCaption.tsx'
+import { LogMatrix } from '../../ui/cluster/logs/LogMatrix.tsx'
+import { ClusterStage } from '../../ui/cluster/stage/ClusterStage.tsx'
+import { CommandButton } from '../../ui/components/CommandButton.tsx'
+import { PanelErrorBoundary } from '../../ui/errors/boundaries.tsx'
+import { FeatureSlot, isSlotFilled } from '../../ui/extensions/registry.ts'
+import { useRunState } from '../../ui/hooks/run-context.ts'
+import { useIsAtTourStep, useTour } from '../../ui/hooks/use-tour.ts'
+import { TourNavigation } from '../../ui/tour/TourNavigation.tsx'
+import { TourStepContent } from '../../ui/tour/TourStepContent.tsx'
+import type { EmbedOptions } from './options.ts'
+import type { EmbedContent } from './use-embedded-run.ts'
+
+interface Props {
+  readonly content: EmbedContent
+  readonly options: EmbedOptions
+  /** URL of the same content in the full application. */
+  readonly fullAppUrl: string
+}
+
+/**
+ * The compact player in the embed iframe: the stage and a caption, with optional logs and playback controls.
+ */
+export function EmbeddedPlayer({ content, options, fullAppUrl }: Props) {
+  const hasTour = useTour((tour) => tour.entries.length > 0)
+  if (content.comparison !== null && isSlotFilled('comparisonView'))
+    return (
+      <div className="embed-comparison">
+        <FeatureSlot name="comparisonView" whatIf={content.comparison} onExplore={null} />
+      </div>
+    )
+  return (
+    <main className={options.hasLogs ? 'embed with-logs' : 'embed'}>
+      <div className="embed-stage">
+        <PanelErrorBoundary name="The cluster">
+          <ClusterStage isLesson />
+        </PanelErrorBoundary>
+      </div>
+      {options.hasLogs && (
+        <div className="embed-logs">
+          <PanelErrorBoundary name="The log view">
+            <LogMatrix plain />
+          </PanelErrorBoundary>
+        </div>
+      )}
+      <EmbedCaption />
+      {options.hasControls && (
+        <footer className="embed-footer">
+          {hasTour ? <TourNavigation endAction={null} /> : <PlaybackButtons />}
+          <a
+            className="button quiet icon"
+            href={fullAppUrl}
+            target="_blank"
+            rel="noreferrer"
+            title="Open in full"
+          >
+            <ExternalLink aria-hidden="true" />
+            <span className="visually-hidden">Open in full</span>
+          </a>
+        </footer>
+      )}
+    </main>
+  )
+}
+
+function EmbedCaption(): ReactNode {
+  const isAtStop = useIsAtTourStep()
+  const isLoading = useRunState(({ frame }) => frame === null)
+  return (
+    <section className="embed-caption" aria-label="Now" aria-live={isAtStop ? 'polite' : 'off'}>
+      {isAtStop ? <TourStepContent /> : !isLoading && <EventCaption />}
+    </section>
+  )
+}
+
+function PlaybackButtons() {
+  const playing = useRunState((state) => state.playing)
+  const isFirst = useRunState(({ frame }) => frame === null || frame.events === 0)
+  const isLast = useRunState(({ frame }) => frame === null || frame.end !== null)
+  return (
+    <div className="embed-steps">
+      <CommandButton command="time.previousEvent" hideShortcut variant="quiet" iconOnly disabled={isFirst}>
+        <ChevronLeft />
+      </CommandButton>
+      <CommandButton command="time.play" hideShortcut variant="primary" disabled={isLast && !playing}>
+        {playing ? <Pause aria-hidden="true" /> : <Play aria-hidden="true" />} {playing ? 'Pause' : 'Play'}
+      </CommandButton>
+      <CommandButton command="time.nextEvent" hideShortcut variant="quiet" iconOnly disabled={isLast}>
+        <ChevronRight />
+      </CommandButton>
+    </div>
+  )
+}

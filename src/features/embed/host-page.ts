@@ -1,0 +1,153 @@
+import { describeFact } from '../../content/narration/facts/describe-fact.ts'
+import { describeViolation } from '../../content/narration/safety/safety.ts'
+import { toPlainText } from '../../content/narration/sentence.ts'
+import type { Micros } from '../../core/base/ids.ts'
+import type { Run } from '../../engine/client/run/run.ts'
+import type { RunState } from '../../engine/client/run/state.ts'
+import type { Frame } from '../../engine/protocol/protocol.ts'
+import { pausePlayback, startPlayback, stepByEvent } from '../../services/actions/navigate.ts'
+import { getTourStore, isAtTourStep } from '../../services/tour/tour.ts'
+
+/** A message from the embedding page. `whitewater` is the command's name. */
+export type HostCommand = Readonly<Record<string, unknown>> & { readonly whitewater: string }
+
+/** A `postMessage` connection from the iframe to the page that embeds it. */
+export interface HostPageConnection {
+  readonly post: (type: string, payload?: Readonly<Record<string, unknown>>) => void
+  readonly onCommand: (listener: (command: HostCommand) => void) => () => void
+}
+
+/** The origin of a page opened from disk. It is not a valid `postMessage` target. */
+const OPAQUE_ORIGIN = 'null'
+
+/**
+ * Connects to the parent window, exchanging messages only with `origin`. Returns `null` outside an iframe or
+ * if the origin is missing or invalid.
+ */
+export function connectToHostPage(origin: string | null): HostPageConnection | null {
+  if (window.parent === window || origin === null || !isOrigin(origin)) return null
+  const { parent } = window
+  return {
+    post: (type, payload = {}) =>
+      parent.postMessage({ ...payload, whitewater: type }, origin === OPAQUE_ORIGIN ? '*' : origin),
+    onCommand(listener) {
+      const onMessage = ({ source, origin: from, data }: MessageEvent<unknown>) => {
+        if (source === parent && from === origin && isHostCommand(data)) listener(data)
+      }
+      addEventListener('message', onMessage)
+      return () => removeEventListener('message', onMessage)
+    },
+  }
+}
+
+function isOrigin(text: string): boolean {
+  try {
+    return text === OPAQUE_ORIGIN || new URL(text).origin === text
+  } catch {
+    return false
+  }
+}
+
+const isHostCommand = (data: unknown): data is HostCommand =>
+  typeof data === 'object' && data !== null && typeof (data as Partial<HostCommand>).whitewater === 'string'
+
+/** Posts a message to the embedding page. docs/embed.md lists the message types. */
+type PostToHost = (type: string, payload?: Readonly<Record<string, unknown>>) => void
+
+/** After a long seek, only this many of the most recent events are posted. */
+const MAX_POSTED_EVENTS = 200
+
+/**
+ * Posts a run's events, playback changes and tour steps to the embedding page. Returns an unsubscribe
+ * function.
+ */
+export function forwardEventsToHostPage(run: Run, post: PostToHost): () => void {
+  const tour = getTourStore(run)
+  let isReady = false
+  let lastStep = -1
+  const postStep = () => {
+    const tourState = tour.getState()
+    const step = isAtTourStep(run, tourState) ? tourState.index : -1
+    if (step !== lastStep && step >= 0) post('stop', { number: step + 1, of: tourState.entries.length })
+    lastStep = step
+  }
+  const onStateChange = (
+    { frame, scenario, playing }: RunState,
+    before: Pick<RunState, 'frame' | 'playing'>,
+  ) => {
+    if (frame === null) return
+    if (!isReady)
+      post('ready', { name: scenario.name, servers: scenario.servers, stops: scenario.stops.length })
+    if (isReady && frame !== before.frame) postEvents(run, frame, before.frame, post)
+    isReady = true
+    if (playing !== before.playing) post(playing ? 'playing' : 'paused', { ms: run.player.now / 1000 })
+    postStep()
+  }
+  const cleanups = [run.state.subscribe(onStateChange), tour.subscribe(postStep)]
+  onStateChange(run.state.getState(), { frame: null, playing: run.state.getState().playing })
+  return () => {
+    for (const stop of cleanups) stop()
+  }
+}
+
+function postEvents({ records }: Run, frame: Frame, before: Frame | null, post: PostToHost): void {
+  if (before === null || before.epoch !== frame.epoch || frame.events <= before.events) return
+  const facts = records.facts.slice(records.factsUpTo(before.events), records.factsUpTo(frame.events))
+  for (const { at, fact } of facts.slice(-MAX_POSTED_EVENTS)) {
+    const sentence = describeFact(fact)
+    post('event', {
+      ms: at / 1000,
+      who: sentence.subject,
+      sentence: toPlainText(sentence),
+      section: sentence.rule,
+    })
+  }
+  if (frame.violation !== null)
+    post('violation', { ms: frame.at / 1000, sentence: describeViolation(frame.violation)[0] })
+  if (frame.end !== null && before.end === null) post('ended', { ms: frame.end.at / 1000 })
+}
+
+/** Executes a command from the embedding page. Returns an error message, or `null` on success. */
+export function executeHostPageCommand(
+  run: Run,
+  command: Readonly<Record<string, unknown>>,
+  post: PostToHost,
+): string | null {
+  switch (command['whitewater']) {
+    case 'play':
+      startPlayback(run)
+      return null
+    case 'pause':
+      pausePlayback(run)
+      return null
+    case 'step':
+      if (command['by'] !== 1 && command['by'] !== -1) return '“step” needs “by”: 1 or -1.'
+      stepByEvent(run, command['by'])
+      return null
+    case 'seek': {
+      const { ms } = command
+      if (typeof ms !== 'number' || !(ms >= 0 && ms < Infinity)) return '“seek” needs “ms”: a time from 0 on.'
+      pausePlayback(run)
+      void run.player.seek({ kind: 'time', at: Math.floor(ms * 1000) as Micros, skip: null })
+      return null
+    }
+    case 'state':
+      post('state', { ...summarizeState(run), id: command['id'] })
+      return null
+    default:
+      return `There is no “${command['whitewater']}”. Ask for load, play, pause, step, seek or state.`
+  }
+}
+
+function summarizeState(run: Run) {
+  const { frame, playing } = run.state.getState()
+  const servers = (frame?.servers ?? []).map(({ id, state, role, currentTerm, commitIndex, lastIndex }) => ({
+    name: `S${id}`,
+    state,
+    role,
+    term: currentTerm,
+    entries: lastIndex,
+    committed: commitIndex,
+  }))
+  return { ms: run.player.now / 1000, playing, servers }
+}

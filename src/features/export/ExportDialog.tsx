@@ -1,0 +1,316 @@
+import { Copy, Download } from 'lucide-react'
+import { useCallback, useEffect, useId, useRef, useState } from 'react'
+import type { Run } from '../../engine/client/run/run.ts'
+import { pausePlayback } from '../../services/actions/navigate.ts'
+import { downloadFile } from '../../services/persistence/files.ts'
+import { formatScenarioTitle, toScenarioFileName } from '../../services/persistence/names.ts'
+import { showToast } from '../../services/ui-state/page.ts'
+import { Button } from '../../ui/components/Button.tsx'
+import { DialogFrame } from '../../ui/components/DialogFrame.tsx'
+import { formatMillis } from '../../ui/components/format.ts'
+import { useRun } from '../../ui/hooks/run-context.ts'
+import {
+  copyImageToClipboard,
+  IMAGE_SECTIONS,
+  IMAGE_THEMES,
+  ImageRenderer,
+  type ImageSection,
+  type ImageSourceState,
+  type ImageTheme,
+  layOutImage,
+  rasterizeToPng,
+  type SvgImage,
+  svgToDataUrl,
+} from './image/image-renderer.tsx'
+import { loadExportFonts } from './svg/text.ts'
+import {
+  getDefaultVideoRange,
+  type VideoRange,
+  VideoRangeFields,
+  validateVideoRange,
+} from './VideoRangeFields.tsx'
+import { canEncodeVideo, renderVideo, type VideoExportOptions } from './video.ts'
+import './export-dialog.css'
+
+const SECTION_LABELS = { stage: 'Servers', logs: 'Logs', timeline: 'Timeline' } as const
+const THEME_LABELS = { light: 'Light', dark: 'Dark', black: 'Black on white' } as const
+const FORMATS = ['svg', 'png', 'video', 'gif'] as const
+const FORMAT_LABELS = { svg: 'SVG', png: 'PNG', video: 'Video', gif: 'GIF' } as const
+const SCALES = [1, 2, 4] as const
+
+interface ExportOptions {
+  readonly sections: readonly ImageSection[]
+  readonly theme: ImageTheme
+  readonly format: (typeof FORMATS)[number]
+  /** PNG pixels per SVG unit. */
+  readonly scale: (typeof SCALES)[number]
+}
+
+/** Remembered between openings of the dialog, so that a series of exports looks consistent. */
+let lastOptions: ExportOptions = { sections: ['stage', 'logs'], theme: 'light', format: 'svg', scale: 2 }
+
+const MAX_LOG_COLUMNS = 24
+
+/** Dialog that exports the current state as SVG or PNG, or a time range as a video or GIF. */
+export function ExportDialog() {
+  const run = useRun()
+  const source = usePausedState(run)
+  const [options, setOptions] = useState(lastOptions)
+  const [chosenRange, setRange] = useState<VideoRange | null>(null)
+  const { sections, theme, format, scale } = options
+  const updateOptions = (change: Partial<ExportOptions>) => {
+    lastOptions = { ...options, ...change }
+    setOptions(lastOptions)
+  }
+  const image = useRenderedImage(run, source, sections, theme)
+  const { progress, exportVideo } = useVideoExport(run, MAX_LOG_COLUMNS)
+  const name = toScenarioFileName(run.state.getState().scenario.name).replace('.whitewater.json', '')
+  const isVideo = format === 'video' || format === 'gif'
+  const range = chosenRange ?? getDefaultVideoRange(run, source?.now ?? 0)
+  const save = () => {
+    if (image === null) return
+    if (isVideo) void exportVideo({ ...range, sections, theme, format }, name)
+    else void downloadImage(image, `${name}.${format}`, format === 'png' ? scale : null)
+  }
+  // One button both starts and cancels a video export, so that it keeps the focus.
+  const actions = (
+    <div className="export-actions">
+      {progress !== null && <progress value={progress.done} aria-label="Making the film" />}
+      <Button
+        key="main"
+        variant={progress === null ? 'primary' : 'plain'}
+        disabledReason={isVideo && progress === null ? validateVideoRange(range) : null}
+        onClick={progress?.cancel ?? save}
+      >
+        {progress === null && <Download aria-hidden="true" />}
+        {progress === null ? 'Save' : 'Cancel'}
+      </Button>
+      {!isVideo && (
+        <Button onClick={() => image !== null && void copyImageToClipboard(image, scale)}>
+          <Copy aria-hidden="true" /> Copy
+        </Button>
+      )}
+    </div>
+  )
+  return (
+    <DialogFrame title="Save picture or film" shape="wide" footer={actions}>
+      <div className="export-layout">
+        <div className="export-preview">
+          {progress !== null ? (
+            <VideoPreview canvas={progress.canvas} />
+          ) : (
+            image !== null && <img src={svgToDataUrl(image.svg)} alt="As it will be saved" />
+          )}
+        </div>
+        <fieldset className="export-options" disabled={progress !== null}>
+          <CheckboxGroupField
+            title="Show"
+            options={IMAGE_SECTIONS}
+            labels={SECTION_LABELS}
+            value={sections}
+            onChange={(chosen) => chosen.length > 0 && updateOptions({ sections: chosen })}
+          />
+          <RadioGroupField
+            title="Colours"
+            options={IMAGE_THEMES}
+            labels={THEME_LABELS}
+            value={theme}
+            onChange={(value) => updateOptions({ theme: value })}
+          />
+          <RadioGroupField
+            title="File"
+            options={FORMATS.filter((value) => value !== 'video' || canEncodeVideo())}
+            labels={FORMAT_LABELS}
+            value={format}
+            onChange={(value) => updateOptions({ format: value })}
+          />
+          {format === 'png' && image !== null && (
+            <RadioGroupField
+              title="Size in pixels"
+              options={SCALES}
+              labels={formatSizeLabels(image)}
+              value={scale}
+              onChange={(value) => updateOptions({ scale: value })}
+            />
+          )}
+          {isVideo && source !== null && <VideoRangeFields range={range} onChange={setRange} />}
+        </fieldset>
+      </div>
+    </DialogFrame>
+  )
+}
+
+const formatSizeLabels = ({ width, height }: SvgImage): Readonly<Record<(typeof SCALES)[number], string>> => {
+  const size = (scale: number) => `${width * scale} × ${height * scale}`
+  return { 1: size(1), 2: size(2), 4: size(4) }
+}
+
+/** Shows the video frame that is being encoded. */
+function VideoPreview({ canvas }: { canvas: HTMLCanvasElement }) {
+  const box = useRef<HTMLDivElement>(null)
+  useEffect(() => box.current?.replaceChildren(canvas), [canvas])
+  return <div ref={box} className="export-unfinished" />
+}
+
+/** Downloads the image as a PNG at `scale`, or as SVG if `scale` is `null`. */
+async function downloadImage(image: SvgImage, name: string, scale: number | null): Promise<void> {
+  try {
+    if (scale === null) downloadFile(name, image.svg, 'image/svg+xml')
+    else downloadFile(name, await rasterizeToPng(image, scale), 'image/png')
+    showToast(`Saved as ${name}`)
+  } catch {
+    showToast('The picture could not be made. Try SVG instead.', 'bad')
+  }
+}
+
+/**
+ * Pauses playback and fetches the current frame with enough log entries for export. Returns `null` while
+ * loading.
+ */
+function usePausedState(run: Run): ImageSourceState | null {
+  const [source, setSource] = useState<ImageSourceState | null>(null)
+  useEffect(() => {
+    let isCanceled = false
+    const load = async () => {
+      pausePlayback(run)
+      await Promise.all([run.player.settled(), loadExportFonts()])
+      const { frame } = run.state.getState()
+      const { now } = run.player
+      if (frame === null) return
+      const fullFrame = await run.frameAt(run.player.currentPosition(frame), {
+        first: 'head',
+        columns: MAX_LOG_COLUMNS,
+      })
+      if (!isCanceled) setSource({ frame: fullFrame ?? frame, now })
+    }
+    void load()
+    return () => {
+      isCanceled = true
+    }
+  }, [run])
+  return source
+}
+
+function useRenderedImage(
+  run: Run,
+  source: ImageSourceState | null,
+  sections: readonly ImageSection[],
+  theme: ImageTheme,
+): SvgImage | null {
+  const [image, setImage] = useState<SvgImage | null>(null)
+  useEffect(() => {
+    if (source === null) return
+    // Deferred, because the renderer calls `flushSync`, which is not allowed inside an effect.
+    const timer = setTimeout(() => {
+      const renderer = new ImageRenderer(run, theme)
+      const title = `${formatScenarioTitle(run.state.getState().scenario.name)}, ${formatMillis(source.now)} ms`
+      setImage(renderer.render(layOutImage(sections, source.frame), source, title))
+      renderer.dispose()
+    })
+    return () => clearTimeout(timer)
+  }, [run, source, sections, theme])
+  return image
+}
+
+export interface VideoExportProgress {
+  /** The completed fraction, from 0 to 1. */
+  readonly done: number
+  /** Holds the frame that is being encoded. */
+  readonly canvas: HTMLCanvasElement
+  cancel(): void
+}
+
+/**
+ * Returns a function that renders and downloads a video, and its progress (`null` when idle). Unmounting
+ * cancels the export.
+ */
+export function useVideoExport(run: Run, columns: number) {
+  const [progress, setProgress] = useState<VideoExportProgress | null>(null)
+  const activeController = useRef<AbortController | null>(null)
+  useEffect(() => () => activeController.current?.abort(), [])
+  const exportVideo = useCallback(
+    async (options: VideoExportOptions, name: string) => {
+      const controller = new AbortController()
+      const { signal } = controller
+      activeController.current = controller
+      const cancel = () => controller.abort()
+      const canvas = document.createElement('canvas')
+      const onProgress = (done: number) => !signal.aborted && setProgress({ done, canvas, cancel })
+      onProgress(0)
+      try {
+        const file = await renderVideo(run, options, { columns, canvas, signal, onProgress })
+        if (file === null) return
+        downloadFile(name + file.extension, file.blob, file.blob.type)
+        showToast(`Saved as ${name}${file.extension}`)
+      } catch {
+        if (!signal.aborted) showToast('The film could not be made. Try a GIF, or less time.', 'bad')
+      } finally {
+        setProgress(null)
+      }
+    },
+    [run, columns],
+  )
+  return { progress, exportVideo }
+}
+
+interface OptionGroupProps<T extends string | number> {
+  readonly title: string
+  readonly options: readonly T[]
+  readonly labels: Readonly<Record<T, string>>
+}
+
+/** A labeled group of radio buttons, styled as a segmented control. */
+export function RadioGroupField<T extends string | number>({
+  title,
+  options,
+  labels,
+  value,
+  onChange,
+}: OptionGroupProps<T> & { readonly value: T; readonly onChange: (option: T) => void }) {
+  const id = useId()
+  return (
+    <div className="export-option">
+      <b id={id}>{title}</b>
+      <div className="segments" role="radiogroup" aria-labelledby={id}>
+        {options.map((option) => (
+          <label key={option}>
+            <input type="radio" name={id} checked={option === value} onChange={() => onChange(option)} />
+            <span>{labels[option]}</span>
+          </label>
+        ))}
+      </div>
+    </div>
+  )
+}
+
+/** A labeled group of checkboxes. Reports the checked values in the order of `options`. */
+export function CheckboxGroupField<T extends string | number>({
+  title,
+  options,
+  labels,
+  value,
+  onChange,
+}: OptionGroupProps<T> & {
+  readonly value: readonly T[]
+  readonly onChange: (values: readonly T[]) => void
+}) {
+  return (
+    <fieldset className="export-option">
+      <legend>{title}</legend>
+      <div className="export-checkboxes">
+        {options.map((option) => (
+          <label key={option}>
+            <input
+              type="checkbox"
+              checked={value.includes(option)}
+              onChange={({ currentTarget: { checked } }) =>
+                onChange(options.filter((other) => (other === option ? checked : value.includes(other))))
+              }
+            />
+            {labels[option]}
+          </label>
+        ))}
+      </div>
+    </fieldset>
+  )
+}

@@ -1,0 +1,90 @@
+import { useId } from 'react'
+import { PLAYBACK_SLOWDOWNS } from '../../core/scenario/scenario.ts'
+import type { Run } from '../../engine/client/run/run.ts'
+import { formatPlaybackSpeed } from '../../ui/components/format.ts'
+import { getVideoDurationSeconds } from './video.ts'
+
+/** The range of simulated time to export, in µs, played at 1/slowdown of real speed. */
+export interface VideoRange {
+  readonly from: number
+  readonly to: number
+  readonly slowdown: number
+}
+
+const DEFAULT_VIDEO_SECONDS = 8
+const MAX_VIDEO_SECONDS = 180
+
+/**
+ * Returns a video range that ends at `now` (µs) and starts no earlier than the previous tour step. If that
+ * would be very short, the range starts at `now` instead.
+ */
+export function getDefaultVideoRange(run: Run, now: number): VideoRange {
+  const { scenario, slowdown } = run.state.getState()
+  const defaultDuration = (DEFAULT_VIDEO_SECONDS * 1e6) / slowdown
+  const times = scenario.stops.map(({ at }) => at)
+  const from = Math.max(0, now - defaultDuration, ...times.filter((at) => at < now))
+  if (now - from > defaultDuration / 8) return { from, to: now, slowdown }
+  return { from: now, to: Math.min(now + defaultDuration, ...times.filter((at) => at > now)), slowdown }
+}
+
+/** Returns a user-facing error message if a video range is empty or too long, or `null` if it is valid. */
+export function validateVideoRange({ from, to, slowdown }: VideoRange): string | null {
+  if (!(from >= 0 && to > from)) return 'The film must end after it starts.'
+  if (getVideoDurationSeconds({ from, to, slowdown }) > MAX_VIDEO_SECONDS)
+    return 'A film can take three minutes. Choose less time, or more speed.'
+  return null
+}
+
+/** Form fields for a video's start, end and speed, with the resulting duration or a validation error. */
+export function VideoRangeFields({
+  range,
+  onChange,
+}: {
+  range: VideoRange
+  onChange: (range: VideoRange) => void
+}) {
+  const id = useId()
+  const error = validateVideoRange(range)
+  const field = (name: 'from' | 'to', label: string) => (
+    <label>
+      {label}
+      <input
+        className="field"
+        type="number"
+        min={0}
+        step="any"
+        defaultValue={Math.round(range[name] / 100) / 10}
+        aria-invalid={error !== null}
+        onChange={({ currentTarget }) => onChange({ ...range, [name]: currentTarget.valueAsNumber * 1000 })}
+      />
+    </label>
+  )
+  return (
+    <div className="export-option">
+      <div className="export-range">
+        {field('from', 'From, ms')}
+        {field('to', 'To, ms')}
+        <label htmlFor={id}>
+          Speed
+          <select
+            id={id}
+            className="field"
+            value={range.slowdown}
+            onChange={({ currentTarget }) => onChange({ ...range, slowdown: Number(currentTarget.value) })}
+          >
+            {[...new Set([...PLAYBACK_SLOWDOWNS, range.slowdown])]
+              .sort((a, b) => a - b)
+              .map((slowdown) => (
+                <option key={slowdown} value={slowdown}>
+                  {formatPlaybackSpeed(slowdown)}
+                </option>
+              ))}
+          </select>
+        </label>
+      </div>
+      <p className="export-note" role="status">
+        {error ?? `The film takes ${Math.round(getVideoDurationSeconds(range))} seconds.`}
+      </p>
+    </div>
+  )
+}

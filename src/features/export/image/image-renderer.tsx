@@ -1,0 +1,282 @@
+import { flushSync } from 'react-dom'
+import { createRoot, type Root } from 'react-dom/client'
+import { findConfigurationSource } from '../../../analysis/queries/cluster.ts'
+import type { Run } from '../../../engine/client/run/run.ts'
+import type { Frame } from '../../../engine/protocol/protocol.ts'
+import { showToast } from '../../../services/ui-state/page.ts'
+import { readStagePalette } from '../../../ui/cluster/stage/canvas/palette.ts'
+import {
+  drawInFlightMessages,
+  drawMessageLosses,
+  drawServerTimers,
+} from '../../../ui/cluster/stage/canvas/stage-renderer.ts'
+import { ClientGlyphs, serializeClientStatuses } from '../../../ui/cluster/stage/diagram/ClientGlyphs.tsx'
+import { ClusterDiagram, LeadershipTransferArrow } from '../../../ui/cluster/stage/diagram/ClusterDiagram.tsx'
+import { MIN_FONT_SIZE_PX } from '../../../ui/cluster/stage/layout/glyph-metrics.ts'
+import { computeStageLayout, type StageLayout } from '../../../ui/cluster/stage/layout/stage-layout.ts'
+import { packStageScene, RoleLabelOverlay } from '../../../ui/cluster/stage/StageAnimationLayer.tsx'
+import type { TimelineViewport } from '../../../ui/cluster/timeline/model/layout.ts'
+import { svgPaintAttributes } from '../svg/attributes.ts'
+import { recordCanvasAsSvg } from '../svg/canvas-recorder.ts'
+import { serializeSvgElement } from '../svg/serialize.ts'
+import { escapeXml } from '../svg/text.ts'
+import { LogsImage, type LogsImageLayout, layOutLogsImage } from './LogsImage.tsx'
+import { getTimelineImageHeight, TimelineImageRenderer, timelineViewportEndingAt } from './timeline-image.ts'
+import './image-renderer.css'
+
+/** The views that an exported image can include, in layout order. */
+export const IMAGE_SECTIONS = ['stage', 'logs', 'timeline'] as const
+export type ImageSection = (typeof IMAGE_SECTIONS)[number]
+/** Color themes for export. `black` is for print and uses shapes and labels in place of colors. */
+export const IMAGE_THEMES = ['light', 'dark', 'black'] as const
+export type ImageTheme = (typeof IMAGE_THEMES)[number]
+
+/** A standalone SVG document and its size in pixels. */
+export interface SvgImage {
+  readonly svg: string
+  readonly width: number
+  readonly height: number
+}
+
+/** The simulation state and time that an exported image shows. */
+export interface ImageSourceState {
+  readonly frame: Frame
+  /** Simulated time in µs. */
+  readonly now: number
+  /**
+   * Playback runs at 1/slowdown of real speed. Determines how long the animation of a dropped message lasts.
+   */
+  readonly slowdown?: number
+}
+
+const MARGIN_PX = 16
+/** Width of a section that has its row to itself. */
+const FULL_WIDTH_PX = 904
+const STAGE_HEIGHT_PX = 560
+/** The stage's size and the logs' maximum width when they share a row. */
+const SIDE_BY_SIDE_PX = { width: 640, height: 460, logs: 670 }
+const INSETS = { top: 14, bottom: 14 }
+
+interface SectionBox {
+  readonly section: ImageSection
+  readonly x: number
+  readonly y: number
+  readonly width: number
+  readonly height: number
+}
+
+/** The size of an exported image and the positions of its sections, in pixels. Constant throughout a video. */
+export interface ImageLayout {
+  readonly boxes: readonly SectionBox[]
+  readonly logs: LogsImageLayout
+  readonly width: number
+  readonly height: number
+}
+
+/** Renders states of a run as standalone SVG images, using a hidden DOM container. Call `dispose` when done. */
+export class ImageRenderer {
+  private readonly run: Run
+  private readonly theme: ImageTheme
+  private readonly timeline: TimelineImageRenderer
+  private readonly container = document.createElement('div')
+  private readonly root: Root
+
+  constructor(run: Run, theme: ImageTheme) {
+    this.run = run
+    this.theme = theme
+    this.timeline = new TimelineImageRenderer(run)
+    this.container.className = 'export-offscreen stage'
+    this.container.dataset['theme'] = theme
+    this.container.inert = true
+    this.container.translate = false
+    document.body.append(this.container)
+    this.root = createRoot(this.container)
+  }
+
+  dispose(): void {
+    this.root.unmount()
+    this.container.remove()
+  }
+
+  render(
+    { boxes, logs, width, height }: ImageLayout,
+    source: ImageSourceState,
+    title: string,
+    view?: TimelineViewport,
+  ): SvgImage {
+    const background = svgPaintAttributes('fill', getComputedStyle(this.container).getPropertyValue('--bg'))
+    const groups = boxes.map((box) => {
+      const inside = this.renderSection(box, source, logs, view)
+      return `<g transform="translate(${box.x} ${box.y})">${inside}</g>`
+    })
+    const svg = [
+      `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}">`,
+      title === '' ? '' : `<title>${escapeXml(title)}</title>`,
+      `<rect width="${width}" height="${height}"${background}/>`,
+      ...groups,
+      '</svg>',
+    ].join('\n')
+    return { svg, width, height }
+  }
+
+  private renderSection(
+    { section, width, height }: SectionBox,
+    source: ImageSourceState,
+    logs: LogsImageLayout,
+    view?: TimelineViewport,
+  ): string {
+    const { frame, now } = source
+    switch (section) {
+      case 'stage':
+        return this.renderStage(source, width, height)
+      case 'logs':
+        flushSync(() => this.root.render(<LogsImage frame={frame} layout={logs} />))
+        return this.serializeLayers()[0] ?? ''
+      case 'timeline': {
+        const shown = view ?? timelineViewportEndingAt(now, width)
+        return this.timeline.draw(now, frame.servers.length, { view: shown, height }, this.container)
+      }
+    }
+  }
+
+  private renderStage({ frame, now, slowdown }: ImageSourceState, width: number, height: number): string {
+    const layout = computeStageLayout(frame.servers.length, width, height, INSETS)
+    const clients = serializeClientStatuses(this.run, frame.clients)
+    const isBlack = this.theme === 'black'
+    flushSync(() =>
+      this.root.render(<StageImage frame={frame} layout={layout} clients={clients} isBlack={isBlack} />),
+    )
+    const [servers = '', roles = ''] = this.serializeLayers()
+    const moving = recordCanvasAsSvg((context) => {
+      const target = {
+        pen: context,
+        palette: readStagePalette(this.container),
+        sprites: null,
+        layout,
+        ratio: 1,
+        trails: true,
+        steps: false,
+      }
+      const scene = { ...packStageScene(this.run, frame, now, slowdown), selected: -1 }
+      drawServerTimers(target, scene, now)
+      drawInFlightMessages(target, scene, now)
+      drawMessageLosses(target, scene, now)
+    })
+    return servers + moving + roles
+  }
+
+  private serializeLayers(): string[] {
+    return [...this.container.children].map((child) => serializeSvgElement(child))
+  }
+}
+
+/**
+ * Lays out the selected sections of an exported image: the stage and logs side by side, with the timeline
+ * below.
+ */
+export function layOutImage(sections: readonly ImageSection[], frame: Frame): ImageLayout {
+  const has = (section: ImageSection) => sections.includes(section)
+  const isSideBySide = has('stage') && has('logs')
+  const logs = layOutLogsImage(frame, isSideBySide ? SIDE_BY_SIDE_PX.logs : FULL_WIDTH_PX)
+  const stage = isSideBySide ? SIDE_BY_SIDE_PX : { width: FULL_WIDTH_PX, height: STAGE_HEIGHT_PX }
+  const rowHeight = Math.max(has('stage') ? stage.height : 0, has('logs') ? logs.height : 0)
+  const boxes: SectionBox[] = []
+  if (has('stage'))
+    boxes.push({ section: 'stage', x: MARGIN_PX, y: MARGIN_PX, width: stage.width, height: rowHeight })
+  if (has('logs')) {
+    const x = isSideBySide ? 2 * MARGIN_PX + stage.width : MARGIN_PX
+    boxes.push({ section: 'logs', x, y: MARGIN_PX + Math.round((rowHeight - logs.height) / 2), ...logs })
+  }
+  if (has('timeline')) {
+    const width = Math.max(FULL_WIDTH_PX, ...boxes.map((box) => box.x + box.width - MARGIN_PX))
+    const height = getTimelineImageHeight(frame.servers.length)
+    boxes.push({
+      section: 'timeline',
+      x: MARGIN_PX,
+      y: rowHeight === 0 ? MARGIN_PX : rowHeight + 2 * MARGIN_PX,
+      width,
+      height,
+    })
+  }
+  const width = Math.max(...boxes.map((box) => box.x + box.width)) + MARGIN_PX
+  const height = Math.max(...boxes.map((box) => box.y + box.height)) + MARGIN_PX
+  return { boxes, logs, width, height }
+}
+
+interface StageImageProps {
+  readonly frame: Frame
+  readonly layout: StageLayout
+  /** The clients' state, serialized as the stage's client markers expect it. */
+  readonly clients: string
+  readonly isBlack: boolean
+}
+
+/**
+ * Renders the servers and their role labels as two SVG layers, so that messages can be drawn in between.
+ * Omits selection and highlights.
+ */
+export function StageImage({ frame: { servers, cuts }, layout, clients, isBlack }: StageImageProps) {
+  const configServer = findConfigurationSource(servers)
+  return (
+    <>
+      <ClusterDiagram
+        layout={layout}
+        minFontSize={MIN_FONT_SIZE_PX}
+        servers={servers}
+        cuts={cuts}
+        selection={null}
+        groups={NO_GROUPS}
+        stageId="picture"
+        isMonochrome={isBlack}
+        onPick={noop}
+      >
+        {configServer?.leaderState?.transfer != null && (
+          <LeadershipTransferArrow
+            leader={configServer}
+            transfer={configServer.leaderState.transfer}
+            layout={layout}
+          />
+        )}
+        <ClientGlyphs layout={layout} clients={clients} />
+      </ClusterDiagram>
+      <RoleLabelOverlay layout={layout} stageId="picture" />
+    </>
+  )
+}
+
+const NO_GROUPS: readonly number[] = []
+const noop = () => undefined
+
+/** Encodes SVG markup as a `data:` URL. The content security policy does not allow `blob:` images. */
+export const svgToDataUrl = (svg: string): string => `data:image/svg+xml,${encodeURIComponent(svg)}`
+
+/** Rasterizes an image at `scale` pixels per SVG unit. Rejects if the browser cannot encode the PNG. */
+export async function rasterizeToPng(image: SvgImage, scale: number): Promise<Blob> {
+  const canvas = document.createElement('canvas')
+  canvas.width = image.width * scale
+  canvas.height = image.height * scale
+  await drawSvgOnCanvas(canvas, image)
+  const blob = await new Promise<Blob | null>((resolve) => canvas.toBlob(resolve, 'image/png'))
+  if (blob === null) throw new Error('the browser made no picture')
+  return blob
+}
+
+/** Copies an image to the clipboard as a PNG and reports the outcome in a toast. */
+export async function copyImageToClipboard(image: SvgImage, scale: number): Promise<void> {
+  try {
+    // Safari allows clipboard writes only synchronously in the click handler, so pass the promise without
+    // awaiting it.
+    await navigator.clipboard.write([new ClipboardItem({ 'image/png': rasterizeToPng(image, scale) })])
+    showToast('Picture copied')
+  } catch {
+    showToast('This browser does not let the page copy pictures. Save it instead.', 'bad')
+  }
+}
+
+/** Draws an SVG image, scaled to fill the canvas. */
+export async function drawSvgOnCanvas(canvas: HTMLCanvasElement, { svg }: SvgImage): Promise<void> {
+  const image = new Image()
+  image.src = svgToDataUrl(svg)
+  await image.decode()
+  canvas.getContext('2d')?.drawImage(image, 0, 0, canvas.width, canvas.height)
+}

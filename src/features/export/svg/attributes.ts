@@ -1,0 +1,32 @@
+const colorCache = new Map<string, readonly [color: string, opacity: number]>()
+let colorContext: CanvasRenderingContext2D | null = null
+
+/** Converts any CSS color to `#rrggbb` and an opacity from 0 to 1, which all SVG viewers support. */
+export function normalizeColor(color: string): readonly [color: string, opacity: number] {
+  const cached = colorCache.get(color)
+  if (cached !== undefined) return cached
+  colorContext ??= document.createElement('canvas').getContext('2d', { willReadFrequently: true })
+  if (colorContext === null) return [color, 1]
+  colorContext.clearRect(0, 0, 1, 1)
+  colorContext.fillStyle = color
+  colorContext.fillRect(0, 0, 1, 1)
+  const [red = 0, green = 0, blue = 0, alpha = 0] = colorContext.getImageData(0, 0, 1, 1).data
+  const hex = [red, green, blue].map((part) => part.toString(16).padStart(2, '0')).join('')
+  const normalized = [`#${hex}`, Number((alpha / 255).toFixed(2))] as const
+  colorCache.set(color, normalized)
+  return normalized
+}
+
+/**
+ * Returns the SVG `fill` or `stroke` attribute for a CSS color, with a leading space and an opacity attribute
+ * if needed. An invisible stroke yields an empty string.
+ */
+export function svgPaintAttributes(attribute: 'fill' | 'stroke', color: string, alpha = 1): string {
+  const [normalized, opacity] = color === 'none' ? ['none', 1] : normalizeColor(color)
+  if (opacity === 0 || normalized === 'none') return attribute === 'fill' ? ' fill="none"' : ''
+  const totalOpacity = opacity * alpha
+  return ` ${attribute}="${normalized}"${totalOpacity < 1 ? ` ${attribute}-opacity="${formatSvgNumber(totalOpacity)}"` : ''}`
+}
+
+/** Formats a number with at most `digits` decimals and no trailing zeros. */
+export const formatSvgNumber = (value: number, digits = 2): string => `${Number(value.toFixed(digits))}`

@@ -1,0 +1,138 @@
+import OUTLINES from '../../../ui/fonts/outlines.json'
+import { formatSvgNumber, svgPaintAttributes } from './attributes.ts'
+
+export interface SvgTextOptions extends FontStyle {
+  readonly text: string
+  readonly x: number
+  readonly y: number
+  readonly anchor: string
+  readonly fill: string
+  readonly alpha?: number
+  /** An outline around the glyphs that separates them from the background. */
+  readonly halo?: { readonly color: string; readonly width: number } | undefined
+}
+
+/** For each text alignment, the fraction of the width that lies left of the anchor point. */
+const ANCHOR_OFFSETS: Readonly<Record<string, number>> = { middle: 0.5, center: 0.5, end: 1, right: 1 }
+
+/**
+ * Returns SVG markup for a line of text: outline paths if all glyphs are available, or else a `<text>`
+ * element.
+ */
+export function renderTextAsSvg({
+  text,
+  x,
+  y,
+  anchor,
+  fill,
+  alpha = 1,
+  halo,
+  ...font
+}: SvgTextOptions): string {
+  const outline = getTextOutline(text, font)
+  if (outline === null) return fill === 'none' ? '' : renderTextElement({ text, x, y, anchor, fill, ...font })
+  const scale = font.size / UNITS_PER_EM
+  const left = x - (ANCHOR_OFFSETS[anchor] ?? 0) * outline.width * scale
+  const transform = `transform="matrix(${formatSvgNumber(scale, 5)} 0 0 ${formatSvgNumber(scale, 5)} ${formatSvgNumber(left)} ${formatSvgNumber(y)})"`
+  const haloPath =
+    halo === undefined
+      ? ''
+      : `<path ${transform} d="${outline.path}" fill="none"${svgPaintAttributes('stroke', halo.color)} stroke-width="${formatSvgNumber(halo.width / scale)}" stroke-linejoin="round"/>`
+  return fill === 'none'
+    ? haloPath
+    : `${haloPath}<path ${transform} d="${outline.path}"${svgPaintAttributes('fill', fill, alpha)}/>`
+}
+
+/** Fallback for glyphs that our fonts lack. Relies on the fonts of the SVG viewer. */
+function renderTextElement({
+  text,
+  x,
+  y,
+  anchor,
+  fill,
+  family,
+  weight,
+  size,
+}: Omit<SvgTextOptions, 'rim'>): string {
+  const textAnchor =
+    ANCHOR_OFFSETS[anchor] === 0.5 ? 'middle' : ANCHOR_OFFSETS[anchor] === 1 ? 'end' : 'start'
+  const font = family.includes('Mono') ? 'monospace' : 'sans-serif'
+  return `<text x="${formatSvgNumber(x)}" y="${formatSvgNumber(y)}" text-anchor="${textAnchor}" font-family="${font}" font-weight="${weight}" font-size="${formatSvgNumber(size)}"${svgPaintAttributes('fill', fill)}>${escapeXml(text)}</text>`
+}
+
+/** Escapes text for use in XML content or a double-quoted attribute. */
+export const escapeXml = (text: string): string =>
+  text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('"', '&quot;')
+
+/** CSS font properties. `size` is in pixels. */
+export interface FontStyle {
+  readonly family: string
+  readonly weight: number
+  readonly size: number
+}
+
+export interface TextOutline {
+  /** SVG path data in font units, with the origin at the left end of the baseline. */
+  readonly path: string
+  /** Advance width in font units. */
+  readonly width: number
+}
+
+export const UNITS_PER_EM = 1000
+
+type GlyphOutline = readonly (number | string)[]
+const FACES: Readonly<Record<string, Readonly<Record<string, GlyphOutline>>>> = OUTLINES as never
+
+const outlineCache = new Map<string, TextOutline | null>()
+
+/**
+ * Converts text to glyph outlines, so that it looks the same without our fonts. Returns `null` if a glyph is
+ * missing.
+ */
+export function getTextOutline(
+  text: string,
+  { family, weight }: Omit<FontStyle, 'size'>,
+): TextOutline | null {
+  const name = family.includes('Mono') ? 'JetBrains Mono' : 'Inter'
+  // Outlines exist only for these weights (see src/tooling/fonts/outline-fonts.mjs).
+  const faceWeight = name === 'Inter' ? (weight < 575 ? 500 : 650) : weight < 600 ? 500 : 700
+  const key = `${faceWeight} ${name} ${text}`
+  const cached = outlineCache.get(key)
+  if (cached !== undefined) return cached
+  const outline = buildOutline(text, `${faceWeight} 100px "${name}"`, FACES[`${name} ${faceWeight}`] ?? {})
+  outlineCache.set(key, outline)
+  return outline
+}
+
+function buildOutline(text: string, font: string, glyphs: (typeof FACES)[string]): TextOutline | null {
+  const context = getMeasureContext()
+  context.font = font
+  const widthOf = (part: string) => context.measureText(part).width * (UNITS_PER_EM / 100)
+  let path = ''
+  let before = ''
+  for (const letter of text) {
+    before += letter
+    if (letter.trim() === '') continue
+    const outline = glyphs[letter]
+    if (outline === undefined) return null
+    // Measure together with the preceding text to include kerning.
+    const left = widthOf(before) - widthOf(letter)
+    for (let i = 0; i < outline.length; i += 3)
+      path += `M${formatSvgNumber(Number(outline[i]) + left, 0)} ${outline[i + 1]}${outline[i + 2]}`
+  }
+  return { path, width: widthOf(text) }
+}
+
+let measureContext: CanvasRenderingContext2D | null = null
+
+function getMeasureContext(): CanvasRenderingContext2D {
+  measureContext ??= document.createElement('canvas').getContext('2d')
+  if (measureContext === null) throw new Error('the browser measures no text')
+  return measureContext
+}
+
+/** Loads the fonts needed to measure text in exported images. Await it before rendering one. */
+export const loadExportFonts = (): Promise<unknown> =>
+  Promise.all(
+    ['500 9px Inter', '650 9px Inter', '500 9px "JetBrains Mono"'].map((font) => document.fonts.load(font)),
+  )

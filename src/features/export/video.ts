@@ -1,0 +1,182 @@
+import type { Micros } from '../../core/base/ids.ts'
+import type { Run } from '../../engine/client/run/run.ts'
+import type { Frame } from '../../engine/protocol/protocol.ts'
+import {
+  drawSvgOnCanvas,
+  ImageRenderer,
+  type ImageSection,
+  type ImageTheme,
+  layOutImage,
+} from './image/image-renderer.tsx'
+import { timelineViewportBetween } from './image/timeline-image.ts'
+
+/** The time range, content and file format of a video export. */
+export interface VideoExportOptions {
+  /** Start and end in simulated µs. */
+  readonly from: number
+  readonly to: number
+  /** Simulated time runs at 1/slowdown of real time. */
+  readonly slowdown: number
+  readonly sections: readonly ImageSection[]
+  readonly theme: ImageTheme
+  readonly format: VideoFormat
+}
+
+/** Output width in pixels. GIFs are narrower because they compress much worse. */
+const OUTPUT_WIDTH_PX = { video: 1440, gif: 900 } as const
+/** How long the last frame is held. */
+const FINAL_HOLD_SECONDS = 1
+
+/** Returns a video's duration in seconds, including the hold on its last frame. */
+export const getVideoDurationSeconds = ({
+  from,
+  to,
+  slowdown,
+}: Pick<VideoExportOptions, 'from' | 'to' | 'slowdown'>): number =>
+  ((to - from) * slowdown) / 1e6 + FINAL_HOLD_SECONDS
+
+export interface RenderJob {
+  /** The maximum number of log entries to show per server. */
+  readonly columns: number
+  /** Each frame is drawn here before it is encoded. */
+  readonly canvas: HTMLCanvasElement
+  readonly signal: AbortSignal
+  /** Called after each frame with the completed fraction, from 0 to 1. */
+  onProgress(done: number): void
+}
+
+/**
+ * Renders and encodes a video frame by frame without moving the playhead. Resolves to `null` if aborted, and
+ * rejects if the simulation or the encoder fails.
+ */
+export async function renderVideo(
+  run: Run,
+  options: VideoExportOptions,
+  { columns, canvas, signal, onProgress }: RenderJob,
+): Promise<{ readonly blob: Blob; readonly extension: string } | null> {
+  const { from, to, slowdown, sections, theme, format } = options
+  const fetchFrame = async (time: number): Promise<Frame> => {
+    const position = { kind: 'time', at: Math.floor(time) as Micros, skip: null } as const
+    const frame = await run.frameAt(position, { first: 'head', columns })
+    if (frame === null) throw new Error('the simulation does not answer')
+    return frame
+  }
+  const last = await fetchFrame(to)
+  const layout = layOutImage(sections, last)
+  const view = timelineViewportBetween(from, to, layout.width)
+  // Video codecs require even dimensions.
+  const scale = OUTPUT_WIDTH_PX[format] / layout.width
+  canvas.width = 2 * Math.round((layout.width * scale) / 2)
+  canvas.height = 2 * Math.round((layout.height * scale) / 2)
+  // The GIF encoder reads back every frame's pixels.
+  canvas.getContext('2d', { willReadFrequently: format === 'gif' })
+  const encoder = await (format === 'gif' ? createGifEncoder : createVideoEncoder)(canvas)
+  const renderer = new ImageRenderer(run, theme)
+  try {
+    const count = Math.max(1, Math.round(getVideoDurationSeconds(options) * VIDEO_FRAME_RATES[format]))
+    let frame = await fetchFrame(from)
+    for (let i = 0; i < count; i++) {
+      const now = Math.min(to, from + ((i / VIDEO_FRAME_RATES[format]) * 1e6) / slowdown)
+      if (now >= frame.until) frame = await fetchFrame(now)
+      await drawSvgOnCanvas(canvas, renderer.render(layout, { frame, now, slowdown }, '', view))
+      await encoder.addFrame(i)
+      if (signal.aborted) return null
+      onProgress((i + 1) / count)
+    }
+    return { blob: await encoder.finish(), extension: encoder.extension }
+  } finally {
+    if (signal.aborted) encoder.cancel()
+    renderer.dispose()
+    // A long run keeps records only around the last requested position, so request the playhead's again.
+    await fetchFrame(run.player.now).catch(() => undefined)
+  }
+}
+
+/** Encodes successive contents of a canvas into a video or GIF file. */
+export interface VideoFileEncoder {
+  /** The file extension, including the dot. */
+  readonly extension: string
+  addFrame(frame: number): Promise<void>
+  finish(): Promise<Blob>
+  /** Discards the output and releases the encoder. */
+  cancel(): void
+}
+
+/** Frames per second for each output format. */
+export const VIDEO_FRAME_RATES = { video: 30, gif: 12.5 } as const
+export type VideoFormat = keyof typeof VIDEO_FRAME_RATES
+
+/** Whether WebCodecs video encoding is available. Most browsers require a secure context. */
+export const canEncodeVideo = (): boolean => 'VideoEncoder' in globalThis
+
+/**
+ * Creates an encoder for H.264 in MP4, which presentation software supports best, falling back to WebM.
+ * Rejects if no codec is available.
+ */
+export async function createVideoEncoder(canvas: HTMLCanvasElement): Promise<VideoFileEncoder> {
+  const {
+    BufferTarget,
+    CanvasSource,
+    getFirstEncodableVideoCodec,
+    Mp4OutputFormat,
+    Output,
+    QUALITY_VERY_HIGH,
+    WebMOutputFormat,
+  } = await import('mediabunny')
+  const { width, height } = canvas
+  const codec = await getFirstEncodableVideoCodec(['avc', 'vp9', 'vp8'], { width, height })
+  if (codec === null) throw new Error('this browser cannot make a video')
+  const isMp4 = codec === 'avc'
+  const target = new BufferTarget()
+  const format = isMp4 ? new Mp4OutputFormat({ fastStart: 'in-memory' }) : new WebMOutputFormat()
+  const output = new Output({ format, target })
+  // Lower quality leaves ghost trails behind moving messages.
+  const source = new CanvasSource(canvas, { codec, quality: QUALITY_VERY_HIGH })
+  output.addVideoTrack(source, { frameRate: VIDEO_FRAME_RATES.video })
+  await output.start()
+  return {
+    extension: isMp4 ? '.mp4' : '.webm',
+    addFrame: (frame) => source.add(frame / VIDEO_FRAME_RATES.video, 1 / VIDEO_FRAME_RATES.video),
+    async finish() {
+      await output.finalize()
+      return new Blob([target.buffer ?? new ArrayBuffer()], { type: isMp4 ? 'video/mp4' : 'video/webm' })
+    },
+    cancel: () => void output.cancel(),
+  }
+}
+
+/** One of a GIF's 256 palette entries is reserved for transparency. */
+const MAX_GIF_COLORS = 255
+
+export async function createGifEncoder(canvas: HTMLCanvasElement): Promise<VideoFileEncoder> {
+  const { applyPalette, GIFEncoder, quantize } = await import('gifenc')
+  const { width, height } = canvas
+  const encoder = GIFEncoder()
+  let previous: Uint32Array | null = null
+  return {
+    extension: '.gif',
+    async addFrame() {
+      const pixels = canvas.getContext('2d')?.getImageData(0, 0, width, height).data
+      if (pixels === undefined) throw new Error('the browser shows no pixels')
+      const palette = quantize(pixels, MAX_GIF_COLORS)
+      const indexes = applyPalette(pixels, palette)
+      const current = new Uint32Array(pixels.buffer)
+      // Unchanged pixels become transparent, which compresses well.
+      if (previous !== null)
+        for (let i = 0; i < current.length; i++) if (current[i] === previous[i]) indexes[i] = palette.length
+      encoder.writeFrame(indexes, width, height, {
+        palette: [...palette, [0, 0, 0]],
+        delay: 1000 / VIDEO_FRAME_RATES.gif,
+        transparent: previous !== null,
+        transparentIndex: palette.length,
+        dispose: 1,
+      })
+      previous = current
+    },
+    async finish() {
+      encoder.finish()
+      return new Blob([encoder.bytes()], { type: 'image/gif' })
+    },
+    cancel: () => undefined,
+  }
+}

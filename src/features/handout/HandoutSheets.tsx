@@ -1,0 +1,211 @@
+import type { ElectionForecast } from '../../analysis/ask/elections.ts'
+import { describeCandidacy, formatWinnersHeading } from '../../content/narration/futures/answers.ts'
+import type { TourQuestion } from '../../core/scenario/tour-step.ts'
+import type { ServerFrame } from '../../engine/protocol/protocol.ts'
+import { buildJoinUrl } from '../../services/sharing/join.ts'
+import { createQrCode, isScannableWhenProjected } from '../../services/sharing/qr.ts'
+import { formatServerName } from '../../ui/components/format.ts'
+import { TourMarkupText } from '../../ui/tour/TourStepContent.tsx'
+import { HandoutFigure } from './HandoutFigure.tsx'
+import type { HandoutStep } from './handout-content.ts'
+
+/** The content of a printable handout, with one part per lesson or scenario. */
+export interface Handout {
+  readonly parts: readonly { readonly title: string; readonly steps: readonly HandoutStep[] }[]
+  /** URL fragment of the interactive version. */
+  readonly fragment: string
+}
+
+/** Renders a handout's steps and questions, followed by the solutions on a separate page. */
+export function HandoutSheets({ parts, fragment }: Handout) {
+  const numbered = numberSteps(parts)
+  const asked = numbered.flatMap(({ items }) => items.filter(({ picture }) => hasQuestion(picture)))
+  return (
+    // Always printed in the light theme.
+    <article className="handout-paper" data-theme="light">
+      {numbered.map(({ title, items }, i) => (
+        <section key={i}>
+          <header>
+            <h2>{title}</h2>
+            {i === 0 && <HandoutQrCode to={fragment} />}
+          </header>
+          <ol>
+            {items.map(({ number, picture }) => (
+              <PrintedStep key={number} number={number} {...picture} />
+            ))}
+          </ol>
+        </section>
+      ))}
+      {asked.length > 0 && (
+        <section className="handout-solutions">
+          <header>
+            <h2>Solutions</h2>
+          </header>
+          <ol>
+            {asked.map(({ number, picture }) => (
+              <li key={number} value={number}>
+                <PrintedSolution {...picture} />
+              </li>
+            ))}
+          </ol>
+        </section>
+      )}
+    </article>
+  )
+}
+
+const hasQuestion = ({ stop: { question } }: HandoutStep): boolean =>
+  question !== null && question.kind !== 'do'
+
+/** Numbers the steps consecutively across all parts. */
+function numberSteps(parts: Handout['parts']) {
+  let last = 0
+  return parts.map(({ title, steps }) => ({
+    title,
+    items: steps.map((picture) => ({ number: ++last, picture })),
+  }))
+}
+
+function PrintedStep({ number, stop, frozenRun, hasLogs }: HandoutStep & { number: number }) {
+  const { text, question } = stop
+  const servers = frozenRun.state.getState().frame?.servers ?? []
+  return (
+    <li value={number}>
+      <p className="handout-text">
+        <TourMarkupText text={text} />
+      </p>
+      <HandoutFigure frozenRun={frozenRun} hasLogs={hasLogs}>
+        {question !== null && <PrintedQuestion question={question} servers={servers} />}
+      </HandoutFigure>
+    </li>
+  )
+}
+
+/** A QR code for the interactive version. Omitted for local files and links too long to scan reliably. */
+function HandoutQrCode({ to }: { to: string }) {
+  const code = location.protocol === 'file:' ? null : createQrCode(buildJoinUrl(to))
+  if (code === null || !isScannableWhenProjected(code)) return null
+  return (
+    <p className="handout-qr-code">
+      See it run
+      <svg
+        viewBox={`0 0 ${code.width} ${code.width}`}
+        shapeRendering="crispEdges"
+        role="img"
+        aria-label="QR code"
+      >
+        <path d={code.path} />
+      </svg>
+    </p>
+  )
+}
+
+interface PrintedQuestionProps {
+  readonly question: TourQuestion
+  readonly servers: readonly ServerFrame[]
+}
+
+/** A printed question, with checkboxes and space for an explanation. */
+export function PrintedQuestion({ question, servers }: PrintedQuestionProps) {
+  if (question.kind === 'do')
+    return (
+      <p className="handout-next">
+        What happens next: <b>{question.button}</b>
+      </p>
+    )
+  const options = listOptions(question, servers)
+  return (
+    <div className="handout-question">
+      <h3>
+        <TourMarkupText text={question.text} />
+      </h3>
+      {options.length > 0 && (
+        <ul>
+          {options.map((option) => (
+            <li key={option}>{option}</li>
+          ))}
+        </ul>
+      )}
+      <p className="handout-answer-space">{options.length > 0 && 'Why?'}</p>
+    </div>
+  )
+}
+
+function listOptions(question: TourQuestion, servers: readonly ServerFrame[]): readonly string[] {
+  if (question.kind === 'choice') return question.options.map(({ text }) => text)
+  if (question.kind === 'number' || question.kind === 'what if') return []
+  return servers.filter(({ state }) => state !== 'down').map(({ id }) => formatServerName(id))
+}
+
+/** Shows the correct answer to a step's question and explains it. */
+export function PrintedSolution({ stop: { question }, candidacies, whatIfRun }: HandoutStep) {
+  if (question === null || question.kind === 'do') return null
+  const right = formatCorrectAnswer(question, candidacies ?? [])
+  return (
+    <>
+      <h3>{question.text}</h3>
+      <p>
+        {right !== '' && <b>{right}. </b>}
+        <TourMarkupText text={getExplanation(question)} />
+      </p>
+      <ul>
+        {question.kind === 'choice' &&
+          groupWrongOptions(question).map(([reply, texts]) => (
+            <li key={reply}>
+              Not {texts.map((text) => `“${text}”`).join(' or ')}: <TourMarkupText text={reply} />
+            </li>
+          ))}
+        {candidacies
+          ?.filter(({ instead }) => instead !== 'down')
+          .map((candidacy) => (
+            <li key={candidacy.server}>
+              <b>{formatServerName(candidacy.server)}</b> {describeCandidacy(candidacy)}
+            </li>
+          ))}
+      </ul>
+      {whatIfRun !== null && <HandoutFigure frozenRun={whatIfRun} hasLogs />}
+    </>
+  )
+}
+
+function formatCorrectAnswer(question: TourQuestion, candidacies: readonly ElectionForecast[]): string {
+  switch (question.kind) {
+    case 'choice':
+      return question.right === null ? '' : (question.options[question.right]?.text ?? '')
+    case 'servers':
+      return formatServers(question.right)
+    case 'winners':
+      if (!candidacies.some(({ wins }) => wins)) return formatWinnersHeading(candidacies)
+      return formatServers(candidacies.filter(({ wins }) => wins).map(({ server }) => server))
+    case 'number':
+      return `${question.right}`
+    default:
+      return ''
+  }
+}
+
+const formatServers = (servers: readonly number[]): string =>
+  servers.length === 0 ? 'None of them' : servers.map(formatServerName).join(', ')
+
+type ChoiceQuestion = Extract<TourQuestion, { readonly kind: 'choice' }>
+
+/**
+ * Returns the explanation of the correct answer. If there is no correct option, all options share one reply.
+ */
+const getExplanation = (question: TourQuestion): string =>
+  question.kind === 'choice'
+    ? (question.options[question.right ?? 0]?.reply ?? '')
+    : 'reply' in question
+      ? question.reply
+      : ''
+
+/** Groups the wrong options by their explanation. */
+function groupWrongOptions({
+  options,
+  right,
+}: ChoiceQuestion): readonly (readonly [reply: string, texts: string[]])[] {
+  const texts = new Map<string, string[]>()
+  for (const { text, reply } of options) texts.set(reply, [...(texts.get(reply) ?? []), text])
+  texts.delete(options[right ?? 0]?.reply ?? '')
+  return [...texts]
+}

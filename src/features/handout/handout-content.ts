@@ -1,0 +1,108 @@
+import type { ElectionForecast } from '../../analysis/ask/elections.ts'
+import { logIndex } from '../../core/base/ids.ts'
+import type { Scenario } from '../../core/scenario/scenario.ts'
+import type { TourStep } from '../../core/scenario/tour-step.ts'
+import { Run } from '../../engine/client/run/run.ts'
+import { addIntervention } from '../../services/actions/edit.ts'
+import { formatScenarioTitle } from '../../services/persistence/names.ts'
+import { parseRoute } from '../../services/routing/routes.ts'
+import { getJoinTargetForRun } from '../../services/sharing/join.ts'
+import { loadRouteContent } from '../../services/sharing/route-content.ts'
+import { getTourStepPosition, type TourPartWithScenes } from '../../services/tour/tour.ts'
+
+/** The tour from which a handout is built. */
+export interface HandoutSource {
+  readonly acts: readonly TourPartWithScenes[]
+  /** URL fragment of the interactive version. */
+  readonly fragment: string
+}
+
+/**
+ * Loads the tour at a URL fragment, or resolves to an error message. The plain simulator route refers to the
+ * scenario in `mainRun`.
+ */
+export async function loadHandoutSource(fragment: string, mainRun: Run): Promise<HandoutSource | string> {
+  const route = parseRoute(fragment)
+  if (route.kind === 'cluster' && route.link === null) return loadFromMainRun(mainRun)
+  const content = await loadRouteContent(route)
+  if (typeof content === 'string') return content
+  const acts = content.kind === 'scenario' ? toTourParts(content.scenario) : content.parts
+  if (typeof acts === 'string') return acts
+  return acts.length === 0 ? 'There is nothing in this lecture yet.' : { acts, fragment }
+}
+
+async function loadFromMainRun(mainRun: Run): Promise<HandoutSource | string> {
+  const { frame } = mainRun.state.getState()
+  // After a reload, the scenario may still be loading.
+  if (frame === null || !mainRun.isCurrentFrame(frame))
+    await new Promise<void>((resolve) => mainRun.afterLastEdit(resolve))
+  const acts = toTourParts(mainRun.state.getState().scenario)
+  return typeof acts === 'string' ? acts : { acts, fragment: (await getJoinTargetForRun(mainRun)).to }
+}
+
+const toTourParts = (scenario: Scenario): readonly TourPartWithScenes[] | string =>
+  scenario.stops.length === 0
+    ? 'This scenario has no stops. Add stops to it, then print it.'
+    : [{ title: formatScenarioTitle(scenario.name), notes: '', fragment: null, scenes: [scenario] }]
+
+/** A tour step with the simulation results needed to print it. */
+export interface HandoutStep {
+  readonly stop: TourStep
+  /** A run frozen at this step, for components that read from `RunContext`. */
+  readonly frozenRun: Run
+  readonly hasLogs: boolean
+  /** Each server's election outcome for a `winners` question, otherwise `null`. */
+  readonly candidacies: readonly ElectionForecast[] | null
+  /** The frozen outcome of a `what if` question's intervention, otherwise `null`. */
+  readonly whatIfRun: Run | null
+}
+
+/** Simulates a scenario and captures its state at each tour step. Rejects if the simulation fails. */
+export async function captureHandoutSteps(scenario: Scenario): Promise<readonly HandoutStep[]> {
+  // As in present mode, show the logs unless the tour chooses its views. Lessons, whose scenarios are
+  // unnamed, always choose.
+  const choosesViews = scenario.name === '' || scenario.stops.some(({ shows }) => shows.length > 0)
+  const run = new Run(scenario)
+  run.player.setLogWindow({ first: logIndex(1), columns: MAX_LOG_COLUMNS })
+  run.start()
+  try {
+    const steps: HandoutStep[] = []
+    for (const stop of scenario.stops) {
+      await run.player.seek(getTourStepPosition(stop))
+      const { question } = stop
+      const request =
+        question?.kind === 'winners' ? { kind: question.kind, position: getTourStepPosition(stop) } : null
+      const response = request && (await run.request(request))
+      const frozenRun = freezeRun(run, scenario, stop)
+      const whatIfRun = question?.kind === 'what if' ? await simulateWhatIf(run, scenario, question) : null
+      const hasLogs = !choosesViews || stop.shows.includes('logs')
+      steps.push({ stop, frozenRun, hasLogs, candidacies: response?.candidacies ?? null, whatIfRun })
+    }
+    return steps
+  } finally {
+    run.close()
+  }
+}
+
+const MAX_LOG_COLUMNS = 40
+
+async function simulateWhatIf(run: Run, scenario: Scenario, question: WhatIfQuestion): Promise<Run> {
+  run.keepsLaterInterventions = true
+  addIntervention(run, question.act)
+  await run.player.seek({ kind: 'time', at: question.until, skip: null })
+  const frozenRun = freezeRun(run, scenario, null)
+  await run.open(scenario)
+  return frozenRun
+}
+
+type WhatIfQuestion = Extract<NonNullable<TourStep['question']>, { readonly kind: 'what if' }>
+
+/** Copies the current frame into a read-only run without a worker. */
+function freezeRun({ state, player }: Run, scenario: Scenario, stop: TourStep | null): Run {
+  const { frame } = state.getState()
+  if (frame === null) throw new Error('the simulation has failed')
+  const frozenRun = new Run({ ...scenario, stops: stop === null ? [] : [stop] }, true)
+  frozenRun.state.setState({ frame, playing: false })
+  frozenRun.player.now = player.now
+  return frozenRun
+}

@@ -1,0 +1,87 @@
+import { Fragment, useId } from 'react'
+import { useStore } from 'zustand'
+import { getKeyCapLabels } from '../../services/commands/keys.ts'
+import { preferencesStore, setSingleKeyShortcuts } from '../../services/ui-state/preferences.ts'
+import { DialogFrame } from '../../ui/components/DialogFrame.tsx'
+import { OnOffSwitch } from '../../ui/components/OnOffSwitch.tsx'
+import { listUiCommands } from '../../ui/extensions/command-table.ts'
+import './keyboard-shortcuts-dialog.css'
+
+interface ShortcutRow {
+  readonly group: string
+  readonly description: string
+  /** The alternative shortcuts, each as a list of key labels. */
+  readonly shortcuts: readonly (readonly string[])[]
+}
+
+function listShortcutRows(): readonly ShortcutRow[] {
+  const mac = /Mac|iP(hone|ad)/.test(navigator.platform)
+  return listUiCommands()
+    .toSorted((a, b) => (a.order ?? 0) - (b.order ?? 0))
+    .flatMap(({ group, label, keys = [], helpKeys = keys }) =>
+      group === undefined
+        ? []
+        : [{ group, description: label, shortcuts: helpKeys.map((key) => getKeyCapLabels(key, mac)) }],
+    )
+}
+
+/** Lists all keyboard shortcuts, with a switch that turns off single-key shortcuts. */
+export function KeyboardShortcutsDialog() {
+  const rows = listShortcutRows()
+  const groups = [...new Set(rows.map(({ group }) => group))]
+  return (
+    <DialogFrame title="Keys" shape="wide">
+      <SingleKeySwitch />
+      <div className="keys">
+        {groups.map((group) => (
+          <section key={group}>
+            <h3>{group}</h3>
+            <dl>
+              {rows
+                .filter((row) => row.group === group)
+                .map((row) => (
+                  <div key={row.description}>
+                    <dt>
+                      <ShortcutList shortcuts={row.shortcuts} />
+                    </dt>
+                    <dd>{row.description}</dd>
+                  </div>
+                ))}
+            </dl>
+          </section>
+        ))}
+      </div>
+    </DialogFrame>
+  )
+}
+
+function SingleKeySwitch() {
+  const id = useId()
+  const isOn = useStore(preferencesStore, (state) => state.singleKeys)
+  return (
+    <div className="keys-single">
+      <div>
+        <b id={id}>Single-key shortcuts</b>
+        <p>Turn them off if you dictate, or if you press keys by accident. The other keys still work.</p>
+      </div>
+      <OnOffSwitch labelId={id} value={isOn} disabled={false} onCommit={setSingleKeyShortcuts} />
+    </div>
+  )
+}
+
+function ShortcutList({ shortcuts }: Pick<ShortcutRow, 'shortcuts'>) {
+  const shown =
+    shortcuts.length > 3
+      ? [shortcuts[0], shortcuts.at(-1)].filter((shortcut) => shortcut !== undefined)
+      : shortcuts
+  return shown.map((shortcut, i) => (
+    <Fragment key={shortcut.join()}>
+      {i > 0 && <span className="keys-or">{shortcuts.length > 3 ? 'to' : 'or'}</span>}
+      {shortcut.map((cap) => (
+        <kbd className="keys-cap" key={cap}>
+          {cap}
+        </kbd>
+      ))}
+    </Fragment>
+  ))
+}

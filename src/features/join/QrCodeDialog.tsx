@@ -1,0 +1,188 @@
+import { Dialog } from '@base-ui/react/dialog'
+import { QrCodeIcon, X } from 'lucide-react'
+import { type CSSProperties, type KeyboardEvent, useEffect, useRef, useState } from 'react'
+import { pausePlayback } from '../../services/actions/navigate.ts'
+import { downloadCurrentScenario } from '../../services/persistence/files.ts'
+import { onNavigation } from '../../services/routing/navigation.ts'
+import { buildJoinUrl, getJoinTargetForRoute, type JoinTarget } from '../../services/sharing/join.ts'
+import { createQrCode, isScannableWhenProjected, type QrCode } from '../../services/sharing/qr.ts'
+import { closeDialog, notifyChunkLoadError, useUiState } from '../../services/ui-state/page.ts'
+import { Button } from '../../ui/components/Button.tsx'
+import { CommandButton } from '../../ui/components/CommandButton.tsx'
+import { formatInteger } from '../../ui/components/format.ts'
+import { ToastErrorBoundary } from '../../ui/errors/boundaries.tsx'
+import { useRun } from '../../ui/hooks/run-context.ts'
+import { type LinkPreview, useLinkPreview } from './link-preview.ts'
+import './qr-code-dialog.css'
+
+/** Longer URLs are not shown as text, because nobody would type them. */
+const MAX_DISPLAYED_URL_LENGTH = 100
+/** Presentation remotes have no Escape key, so their navigation keys also close the dialog. */
+const CLOSE_KEYS = /^(q|Page(Up|Down)|Arrow(Left|Right))$/i
+
+const close = () => closeDialog()
+
+/** Full-screen dialog with a QR code that links to the current page and position. */
+export function QrCodeDialog() {
+  const target = useJoinTarget()
+  // The user's fallback choice when the QR code is too dense.
+  const [fallback, setFallback] = useState<string | null>(null)
+  const [allowsDense, setAllowsDense] = useState(false)
+  const popup = useRef<HTMLDivElement>(null)
+  const to = fallback ?? target?.to ?? null
+  const preview = useLinkPreview(to)
+  const url = to === null ? '' : buildJoinUrl(to)
+  const code = to === null ? null : createQrCode(url)
+  const isShown = code !== null && (allowsDense || isScannableWhenProjected(code))
+  const onKeyDown = (event: KeyboardEvent) => {
+    if (!CLOSE_KEYS.test(event.key) || event.ctrlKey || event.metaKey || event.altKey) return
+    event.preventDefault()
+    close()
+  }
+  return (
+    <Dialog.Root open onOpenChange={(open) => !open && close()}>
+      <Dialog.Portal>
+        <Dialog.Popup
+          className="join"
+          ref={popup}
+          initialFocus={popup}
+          // `useFocusRecovery` restores the focus.
+          finalFocus={false}
+          onKeyDown={onKeyDown}
+        >
+          {isShown && <QrCodeFigure code={code} url={url} />}
+          <div className="join-text">
+            <PreviewHeading preview={preview} />
+            {isShown && <p>Scan the code with your phone’s camera.</p>}
+            {target !== null && !isShown && (
+              <DenseCodeWarning
+                length={url.length}
+                onShowOriginal={target.original === null ? null : () => setFallback(target.original)}
+                onShowAnyway={code === null ? null : () => setAllowsDense(true)}
+              />
+            )}
+          </div>
+          <Dialog.Close
+            render={
+              <Button variant="quiet" label="Close" hotkey="Esc" className="join-close">
+                <X aria-hidden="true" />
+              </Button>
+            }
+          />
+        </Dialog.Popup>
+      </Dialog.Portal>
+    </Dialog.Root>
+  )
+}
+
+/** Pauses playback and returns the link to the current position, or `null` while it is being built. */
+function useJoinTarget(): JoinTarget | null {
+  const run = useRun()
+  const [target, setTarget] = useState<JoinTarget | null>(null)
+  useEffect(() => {
+    pausePlayback(run)
+    let isCanceled = false
+    getJoinTargetForRoute(run).then(
+      (found) => !isCanceled && setTarget(found),
+      () => {
+        close()
+        notifyChunkLoadError()
+      },
+    )
+    // The QR code would be stale on another page.
+    const unsubscribe = onNavigation(close)
+    return () => {
+      isCanceled = true
+      unsubscribe()
+    }
+  }, [run])
+  return target
+}
+
+function PreviewHeading({ preview }: { preview: LinkPreview | string | null }) {
+  const { title, step } = typeof preview === 'object' && preview !== null ? preview : DEFAULT_HEADING
+  return (
+    <>
+      <Dialog.Title className="join-title">{title}</Dialog.Title>
+      {step !== null && (
+        <p className="join-step">
+          Step {step.at} of {step.of}
+        </p>
+      )}
+    </>
+  )
+}
+
+const DEFAULT_HEADING = { title: 'Join', step: null } as const
+
+function QrCodeFigure({ code: { path, width }, url }: { code: QrCode; url: string }) {
+  const displayUrl = url.replace(/^https?:\/\//, '')
+  const isTypeable = displayUrl.length <= MAX_DISPLAYED_URL_LENGTH && !/#.*\./.test(displayUrl)
+  return (
+    <>
+      <svg
+        className="join-qr-code"
+        viewBox={`0 0 ${width} ${width}`}
+        shapeRendering="crispEdges"
+        role="img"
+        aria-label="QR code"
+      >
+        <path d={path} />
+      </svg>
+      {isTypeable && (
+        <p className="join-url" style={{ '--length': displayUrl.length } as CSSProperties}>
+          {displayUrl}
+        </p>
+      )}
+    </>
+  )
+}
+
+interface DenseCodeWarningProps {
+  /** The link's length in characters. */
+  readonly length: number
+  /** Shows the QR code of the unedited scenario. `null` if there is none. */
+  readonly onShowOriginal: (() => void) | null
+  /** Shows the dense QR code anyway. `null` if the link exceeds a QR code's capacity. */
+  readonly onShowAnyway: (() => void) | null
+}
+
+/** Offers alternatives when the QR code would be too dense to scan from a distance. */
+export function DenseCodeWarning({ length, onShowOriginal, onShowAnyway }: DenseCodeWarningProps) {
+  const run = useRun()
+  return (
+    <>
+      <p>
+        This scenario is too long for a code that the whole room can read. Its link has{' '}
+        {formatInteger(length)} characters.
+      </p>
+      <div className="join-actions">
+        {onShowOriginal !== null && (
+          <Button variant="primary" onClick={onShowOriginal}>
+            Show the code of the original scenario
+          </Button>
+        )}
+        <Button
+          variant={onShowOriginal === null ? 'primary' : 'plain'}
+          onClick={() => void downloadCurrentScenario(run)}
+        >
+          Save to a file, and send that
+        </Button>
+        {onShowAnyway !== null && <Button onClick={onShowAnyway}>Show the fine code anyway</Button>}
+      </div>
+    </>
+  )
+}
+
+/** Renders the QR code dialog while it is open, for pages that do not render `ActiveDialog`. */
+export function StandaloneQrCodeDialog() {
+  const isOpen = useUiState(({ dialog }) => dialog === 'join')
+  return <ToastErrorBoundary onError={closeDialog}>{isOpen && <QrCodeDialog />}</ToastErrorBoundary>
+}
+
+/** Toolbar button that shows the QR code for the audience. */
+export const QrCodeButton = () => (
+  <CommandButton command="dialog.join" variant="quiet" className="join-button" label="Show a QR code">
+    <QrCodeIcon aria-hidden="true" />
+  </CommandButton>
+)

@@ -1,0 +1,110 @@
+import { useEffect, useState } from 'react'
+import type { Lesson } from '../../content/lessons/lesson.ts'
+import type { Lecture } from '../../core/scenario/lecture.ts'
+import type { Scenario } from '../../core/scenario/scenario.ts'
+import { lectureTitle } from '../../services/lectures/lectures.ts'
+import { parseRoute, type ScenarioSource, scenarioUrlFragment } from '../../services/routing/routes.ts'
+import { loadRouteContent } from '../../services/sharing/route-content.ts'
+import { formatCount } from '../../ui/components/format.ts'
+
+/** A summary of a link's content, written for people who are new to Raft. */
+export interface LinkPreview {
+  readonly title: string
+  /** One or two introductory paragraphs. */
+  readonly about: readonly string[]
+  /** The thumbnail, in the notation of `ClusterThumbnail`. */
+  readonly picture: string
+  /** The linked step (1-based) and the step count, or `null` if there is no tour. */
+  readonly step: { readonly at: number; readonly of: number } | null
+  /** URL fragment of the first step, or `null` if unknown. */
+  readonly start: string | null
+}
+
+const RAFT_INTRODUCTION = 'Raft keeps the same list on several servers, even when some of them crash.'
+
+/**
+ * Loads and summarizes the content at a URL fragment. Resolves to a user-facing error message if the fragment
+ * is invalid.
+ */
+export async function loadLinkPreview(fragment: string): Promise<LinkPreview | string> {
+  const route = parseRoute(fragment)
+  if (route.kind === 'board') return LOG_BOARD_PREVIEW
+  const content = await loadRouteContent(route)
+  if (typeof content === 'string') return content
+  if (content.kind === 'scenario') return previewScenario(content.scenario, content.link.source)
+  const { stop, stepCount, start } = content
+  const summary =
+    content.kind === 'lesson' ? describeLesson(content.lesson) : describeLecture(content.lecture)
+  return { ...summary, step: { at: Math.min(stop, stepCount), of: stepCount }, start }
+}
+
+const LOG_BOARD_PREVIEW: LinkPreview = {
+  title: 'Log board',
+  about: [RAFT_INTRODUCTION, 'Here are the lists of some servers. See what can happen to them next.'],
+  picture: 'L2 f2 f1 f2 f1',
+  step: null,
+  start: null,
+}
+
+const describeLesson = ({ title, chapter, description, thumbnail }: Lesson) => ({
+  title,
+  about:
+    chapter === null
+      ? [description]
+      : [RAFT_INTRODUCTION, 'This lesson answers one question about it, step by step.'],
+  picture: thumbnail,
+})
+
+const describeLecture = (lecture: Lecture) => ({
+  title: lectureTitle(lecture),
+  about: [lecture.about || RAFT_INTRODUCTION, 'Follow the lecture here, and try everything yourself.'],
+  picture: 'L1 f1 f1 f1 f1',
+})
+
+function previewScenario({ name, servers, stops, view }: Scenario, source: ScenarioSource): LinkPreview {
+  const [first] = stops
+  const summary =
+    first === undefined
+      ? `Here is a simulated cluster of ${formatCount(servers, 'server')}. You can watch it, and break things.`
+      : excerpt(first.text)
+  return {
+    title: name || 'A Raft cluster',
+    about: [RAFT_INTRODUCTION, summary],
+    picture: ['L1', ...Array.from({ length: servers - 1 }, () => 'f1')].join(' '),
+    step:
+      first === undefined
+        ? null
+        : { at: Math.max(1, stops.findLastIndex(({ at }) => at <= view.at) + 1), of: stops.length },
+    start: source.kind === 'library' ? scenarioUrlFragment(source.id) : null,
+  }
+}
+
+/** Returns the first two sentences of a step's text, without bold markup or citations. */
+const excerpt = (text: string): string =>
+  text
+    .replace(/\*\*| \([^)]*(§|D )\d[^)]*\)/g, '')
+    .split(/(?<=[.?!])\s+/)
+    .slice(0, 2)
+    .join(' ')
+
+const LOAD_ERROR_MESSAGE = 'It could not be loaded. Check the connection, then reload the page.'
+
+/** Returns the preview for the URL fragment `to`, an error message, or `null` while loading. */
+export function useLinkPreview(to: string | null): LinkPreview | string | null {
+  const [loaded, setLoaded] = useState<{ readonly to: string; readonly result: LinkPreview | string } | null>(
+    null,
+  )
+  useEffect(() => {
+    if (to === null) return
+    let isCanceled = false
+    void loadLinkPreview(to)
+      .catch(() => LOAD_ERROR_MESSAGE)
+      .then((result) => {
+        if (!isCanceled) setLoaded({ to, result })
+      })
+    return () => {
+      isCanceled = true
+    }
+  }, [to])
+  return loaded?.to === to ? loaded.result : null
+}

@@ -1,0 +1,131 @@
+import { Plus } from 'lucide-react'
+import { useEffect, useState } from 'react'
+import { COURSE_LESSONS } from '../../content/lessons/course/course.ts'
+import type { LecturePart } from '../../core/scenario/lecture.ts'
+import type { Scenario } from '../../core/scenario/scenario.ts'
+import { getCurrentScenario } from '../../engine/client/run/current-view.ts'
+import type { Run } from '../../engine/client/run/run.ts'
+import { addLecturePart } from '../../services/lectures/lectures.ts'
+import { countTourSteps, resolveLecturePart } from '../../services/lectures/programme.ts'
+import { listOtherSavedScenarios } from '../../services/persistence/current.ts'
+import { parseEditJournal } from '../../services/persistence/journal.ts'
+import { LIBRARY_GROUPS } from '../../services/persistence/library.ts'
+import { useRun } from '../../ui/hooks/run-context.ts'
+
+interface Props {
+  readonly lectureId: string
+  readonly parts: readonly LecturePart[]
+}
+
+type Source = 'Lessons' | 'Scenarios' | 'Your own'
+const SOURCES: readonly Source[] = ['Lessons', 'Scenarios', 'Your own']
+
+/** Lists the lessons, library scenarios and saved scenarios that can be added to a lecture. */
+export function LecturePartPicker({ lectureId, parts }: Props) {
+  const [source, setSource] = useState<Source>('Lessons')
+  return (
+    <section className="lecture-add" aria-label="Add a part">
+      <h2>Add a part</h2>
+      <fieldset className="lecture-sources" aria-label="From">
+        {SOURCES.map((item) => (
+          <button key={item} type="button" aria-pressed={source === item} onClick={() => setSource(item)}>
+            {item}
+          </button>
+        ))}
+      </fieldset>
+      {source === 'Your own' ? (
+        <UserScenarioList lectureId={lectureId} />
+      ) : (
+        <ul>
+          {(source === 'Lessons' ? LESSONS : SCENARIOS).map((part) => (
+            <PartOption
+              key={part.id}
+              part={part}
+              isIncluded={parts.some((item) => item.kind === part.kind && item.id === part.id)}
+              onAdd={() => addLecturePart(lectureId, part)}
+            />
+          ))}
+        </ul>
+      )}
+    </section>
+  )
+}
+
+const LESSONS = COURSE_LESSONS.map(({ id }) => ({ kind: 'lesson', id, notes: '' }) as const)
+const SCENARIOS = LIBRARY_GROUPS.flatMap(({ entries }) =>
+  entries
+    .filter(({ scenario }) => scenario.stops.length > 0)
+    .map(({ id }) => ({ kind: 'library', id, notes: '' }) as const),
+)
+
+function UserScenarioList({ lectureId }: { lectureId: string }) {
+  const run = useRun()
+  const [scenarios, setScenarios] = useState<readonly UserScenario[] | null>(null)
+  useEffect(() => void loadUserScenarios(run).then(setScenarios), [run])
+  if (scenarios === null) return null
+  return (
+    <>
+      <ul>
+        {scenarios.map(({ id, scenario }) => {
+          const part = { kind: 'own', scenario, notes: '' } as const
+          return (
+            <PartOption
+              key={id}
+              part={part}
+              isIncluded={false}
+              onAdd={() => addLecturePart(lectureId, part)}
+            />
+          )
+        })}
+      </ul>
+      <p className="lecture-hint">
+        {scenarios.length === 0 && 'None of your scenarios has stops yet. '}
+        To make a scenario part of a lecture, open it, go to a moment that matters, and choose “Add a stop
+        here”.
+      </p>
+    </>
+  )
+}
+
+function PartOption({
+  part,
+  isIncluded,
+  onAdd,
+}: {
+  part: LecturePart
+  isIncluded: boolean
+  onAdd: () => void
+}) {
+  const resolved = resolveLecturePart(part)
+  if (resolved === null) return null
+  return (
+    <li>
+      <button type="button" onClick={onAdd}>
+        <Plus aria-hidden="true" />
+        <span>
+          <b>{resolved.title}</b>
+          <span>
+            {countTourSteps(resolved)} stops{isIncluded && ' · already in it'}
+          </span>
+        </span>
+      </button>
+    </li>
+  )
+}
+
+export interface UserScenario {
+  readonly id: string
+  readonly scenario: Scenario
+}
+
+/** Returns the user's scenarios that have a tour: the open one if it was edited, then the saved ones. */
+export async function loadUserScenarios(run: Run): Promise<readonly UserScenario[]> {
+  const { records } = await listOtherSavedScenarios(run)
+  const saved = records.flatMap(({ id, journal, view }) => {
+    const read = parseEditJournal(journal, view)
+    return read.ok ? [{ id, scenario: read.edits.scenario }] : []
+  })
+  const { edited } = run.state.getState()
+  const open = edited ? [{ id: 'open', scenario: getCurrentScenario(run) }] : []
+  return [...open, ...saved].filter(({ scenario }) => scenario.stops.length > 0)
+}

@@ -1,0 +1,82 @@
+import { useCallback, useEffect, useMemo, useState } from 'react'
+import { useStore } from 'zustand'
+import type { Lecture } from '../../core/scenario/lecture.ts'
+import { findLecture } from '../../services/lectures/find-lecture.ts'
+import { lectureStore } from '../../services/lectures/lectures.ts'
+import { countTourSteps, resolveLectureParts } from '../../services/lectures/programme.ts'
+import { navigate, replaceFragment } from '../../services/routing/navigation.ts'
+import {
+  LECTURES_URL_FRAGMENT,
+  lectureEditorUrlFragment,
+  lecturePlaybackUrlFragment,
+  type RouteOf,
+} from '../../services/routing/routes.ts'
+import { Button } from '../../ui/components/Button.tsx'
+import { TourPage } from '../../ui/tour/TourPage.tsx'
+import { LectureEditor } from './LectureEditor.tsx'
+import { LectureListPage } from './LectureListPage.tsx'
+
+/** Renders the lecture list, editor or player, depending on the route. */
+export function LectureRoute({ route }: { route: RouteOf<'lectures' | 'talk'> }) {
+  if (route.kind === 'talk') return <LecturePlayer source={route.of} step={route.stop} />
+  return route.id === null ? <LectureListPage /> : <LectureEditor key={route.id} id={route.id} />
+}
+
+interface LecturePlayerProps {
+  /** The ID of a saved lecture, or an encoded lecture from a link. */
+  readonly source: string
+  readonly step: number
+}
+
+/** Loads a lecture and plays it from the given 1-based step. */
+export function LecturePlayer({ source, step }: LecturePlayerProps) {
+  const found = useLecture(source)
+  if (found === null) return <div className="lesson" aria-busy="true" />
+  if (typeof found === 'string') return <LectureUnavailable reason={found} />
+  return <LectureTour key={source} source={source} lecture={found} step={step} />
+}
+
+function LectureTour({ source, lecture, step }: LecturePlayerProps & { lecture: Lecture }) {
+  const acts = useMemo(
+    () => resolveLectureParts(lecture).filter((part) => countTourSteps(part) > 0),
+    [lecture],
+  )
+  const onStop = useCallback(
+    (step: number) => replaceFragment(lecturePlaybackUrlFragment(source, step)),
+    [source],
+  )
+  const isOwn = useStore(lectureStore, ({ all }) => all?.some(({ id }) => id === source) === true)
+  if (acts.length === 0) return <LectureUnavailable reason="There is nothing in this lecture yet." />
+  const home = isOwn
+    ? { label: 'To your lecture', fragment: lectureEditorUrlFragment(source) }
+    : { label: 'All lectures', fragment: LECTURES_URL_FRAGMENT }
+  return <TourPage parts={acts} initialStep={step} onStepChange={onStop} home={home} endAction={null} />
+}
+
+const LectureUnavailable = ({ reason }: { reason: string }) => (
+  <main className="lesson-missing">
+    <h1>This lecture cannot be shown</h1>
+    <p>{reason}</p>
+    <Button variant="primary" onClick={() => navigate(LECTURES_URL_FRAGMENT)}>
+      All lectures
+    </Button>
+  </main>
+)
+
+/**
+ * Loads a lecture by ID or from its encoded form. Returns `null` while loading and an error message on
+ * failure.
+ */
+export function useLecture(source: string): Lecture | string | null {
+  const [found, setFound] = useState<Lecture | string | null>(null)
+  useEffect(() => {
+    let isCurrent = true
+    void findLecture(source).then((lecture) => {
+      if (isCurrent) setFound(lecture)
+    })
+    return () => {
+      isCurrent = false
+    }
+  }, [source])
+  return found
+}

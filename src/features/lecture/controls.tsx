@@ -1,0 +1,47 @@
+import { Presentation } from 'lucide-react'
+import { useStore } from 'zustand'
+import type { Lecture } from '../../core/scenario/lecture.ts'
+import { lectureStore } from '../../services/lectures/lectures.ts'
+import { countTourSteps, resolveLectureParts } from '../../services/lectures/programme.ts'
+import { downloadUnreadableRecords } from '../../services/persistence/files.ts'
+import { navigate } from '../../services/routing/navigation.ts'
+import { lecturePlaybackUrlFragment } from '../../services/routing/routes.ts'
+import { startPresenting } from '../../services/ui-state/page.ts'
+import { Button } from '../../ui/components/Button.tsx'
+import { formatCount } from '../../ui/components/format.ts'
+
+/** Starts a lecture in present mode at its first step. Disabled if the lecture is empty. */
+export function PresentLectureButton({ id, lecture }: { id: string; lecture: Lecture }) {
+  const isEmpty = resolveLectureParts(lecture).every((part) => countTourSteps(part) === 0)
+  const present = () => {
+    startPresenting()
+    navigate(lecturePlaybackUrlFragment(id))
+  }
+  return (
+    <Button
+      variant="primary"
+      disabledReason={isEmpty ? 'Add a lesson or a scenario first.' : null}
+      onClick={present}
+    >
+      <Presentation aria-hidden="true" /> Give it
+    </Button>
+  )
+}
+
+/** Explains why saved lectures may be missing, and offers unreadable ones as a file. */
+export function LectureStorageStatus() {
+  const { isPartial, unreadable } = useStore(lectureStore)
+  if (isPartial)
+    return (
+      <p className="learn-about">
+        This browser’s storage is not responding. Saved lectures will appear when it does.
+      </p>
+    )
+  if (unreadable.length === 0) return null
+  return (
+    <div className="lectures-actions lectures-unreadable">
+      <p>This browser has {formatCount(unreadable.length, 'saved lecture')} that the page cannot read.</p>
+      <Button onClick={() => downloadUnreadableRecords(unreadable)}>Save to file</Button>
+    </div>
+  )
+}

@@ -1,0 +1,16 @@
+import { parseLectureFile } from '../../core/scenario/lecture.ts'
+import { addLecture } from '../../services/lectures/lectures.ts'
+import { navigate } from '../../services/routing/navigation.ts'
+import { lectureEditorUrlFragment } from '../../services/routing/routes.ts'
+import { showToast } from '../../services/ui-state/page.ts'
+
+/**
+ * Saves the lecture in a file's text and opens it in the editor. If the file is invalid, shows a toast and
+ * returns false.
+ */
+export function importLectureFile(text: string): boolean {
+  const parsed = parseLectureFile(text)
+  if (parsed.ok) navigate(lectureEditorUrlFragment(addLecture(parsed.lecture)))
+  else showToast(parsed.sentence, 'bad')
+  return parsed.ok
+}

@@ -1,0 +1,85 @@
+import { Dices } from 'lucide-react'
+import { type FormEvent, useId, useState } from 'react'
+import { MAX_SERVERS } from '../../core/base/ids.ts'
+import type { Scenario } from '../../core/scenario/scenario.ts'
+import { randomSeed } from '../../services/persistence/chance.ts'
+import { createBlankScenario, parseSeedInput } from '../../services/persistence/library.ts'
+import { Button } from '../../ui/components/Button.tsx'
+import { useRun } from '../../ui/hooks/run-context.ts'
+
+const CLUSTER_SIZES = Array.from({ length: MAX_SERVERS }, (_, i) => i + 1)
+
+/** Form that creates an empty scenario from a server count and a random seed. */
+export function NewClusterForm({ onStart }: { onStart: (scenario: Scenario) => void }) {
+  const run = useRun()
+  const id = useId()
+  const [servers, setServers] = useState(() => run.state.getState().scenario.servers)
+  const [text, setText] = useState(() => `${randomSeed()}`)
+  const seed = parseSeedInput(text)
+  const start = (event: FormEvent) => {
+    event.preventDefault()
+    if (seed !== null) onStart(createBlankScenario(servers, seed))
+  }
+  return (
+    <form className="user-scenario-section" onSubmit={start} aria-label="New cluster">
+      <h3>
+        <ClusterSizeIcon servers={servers} /> New cluster
+      </h3>
+      <span id={`${id}-servers`}>Servers</span>
+      <div className="segments" role="radiogroup" aria-labelledby={`${id}-servers`}>
+        {CLUSTER_SIZES.map((size) => (
+          <label key={size}>
+            <input
+              type="radio"
+              name={`${id}-size`}
+              checked={size === servers}
+              onChange={() => setServers(size)}
+            />
+            <span>{size}</span>
+          </label>
+        ))}
+      </div>
+      <label htmlFor={`${id}-seed`}>Seed: the same seed gives the same history</label>
+      <div className="user-scenario-row">
+        <input
+          id={`${id}-seed`}
+          className="field mono"
+          inputMode="numeric"
+          autoComplete="off"
+          value={text}
+          aria-invalid={seed === null}
+          aria-describedby={`${id}-bad`}
+          onChange={({ currentTarget }) => setText(currentTarget.value)}
+        />
+        <Button label="Another seed" onClick={() => setText(`${randomSeed()}`)}>
+          <Dices aria-hidden="true" />
+        </Button>
+      </div>
+      <p id={`${id}-bad`} className="user-scenario-error" aria-live="polite">
+        {seed === null && 'A whole number from 0 to 4,294,967,295.'}
+      </p>
+      <button type="submit" className="button primary" disabled={seed === null}>
+        Start
+      </button>
+    </form>
+  )
+}
+
+/** An icon with one dot per server, arranged in a circle as on the stage. */
+export function ClusterSizeIcon({ servers }: { servers: number }) {
+  const angles = Array.from({ length: servers }, (_, i) => (i / servers - 0.25) * 2 * Math.PI)
+  const radius = servers === 1 ? 0 : 9
+  return (
+    <svg className="ring" viewBox="-13 -13 26 26" aria-hidden="true">
+      {servers > 1 && <circle className="ring-line" r={radius} />}
+      {angles.map((angle) => (
+        <circle
+          key={angle}
+          cx={radius * Math.cos(angle)}
+          cy={radius * Math.sin(angle)}
+          r={servers > 6 ? 2.4 : 3}
+        />
+      ))}
+    </svg>
+  )
+}

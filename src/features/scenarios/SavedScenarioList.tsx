@@ -1,0 +1,150 @@
+import { Trash2 } from 'lucide-react'
+import { useEffect, useState } from 'react'
+import { formatInterventionLabel } from '../../content/narration/interventions.ts'
+import { listAbandonedVersions, type UndoEntry } from '../../engine/client/run/edits.ts'
+import { restoreAbandonedVersion } from '../../services/actions/edit.ts'
+import {
+  deleteSavedScenario,
+  listOtherSavedScenarios,
+  openSavedScenarioById,
+  restoreDeletedScenario,
+} from '../../services/persistence/current.ts'
+import { downloadUnreadableRecords } from '../../services/persistence/files.ts'
+import { formatScenarioTitle } from '../../services/persistence/names.ts'
+import type { RepositoryContents, UnreadableRecord } from '../../services/persistence/repository.ts'
+import type { SavedScenario } from '../../services/persistence/shelf.ts'
+import { closeDialog } from '../../services/ui-state/page.ts'
+import { Button } from '../../ui/components/Button.tsx'
+import { formatCount } from '../../ui/components/format.ts'
+import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
+
+const EMPTY_CONTENTS: RepositoryContents<SavedScenario> = { records: [], unreadable: [], isPartial: false }
+const COLLAPSED_ROW_COUNT = 5
+
+/** Lists the user's saved scenarios other than the open one, with buttons to open or delete them. */
+export function SavedScenarioList() {
+  const run = useRun()
+  const [{ records, unreadable, isPartial }, setContents] = useState(EMPTY_CONTENTS)
+  const [isExpanded, setExpanded] = useState(false)
+  useEffect(() => void listOtherSavedScenarios(run, setContents).then(setContents), [run])
+  if (records.length + unreadable.length === 0 && !isPartial) return null
+  return (
+    <section className="user-scenario-section saved-scenarios" aria-label="Your earlier work">
+      <h3>Your earlier work</h3>
+      <ul className="saved-list">
+        {records.slice(0, isExpanded ? Infinity : COLLAPSED_ROW_COUNT).map((saved) => (
+          <SavedScenarioRow key={saved.id} saved={saved} />
+        ))}
+      </ul>
+      {!isExpanded && records.length > COLLAPSED_ROW_COUNT && (
+        <Button small onClick={() => setExpanded(true)}>
+          Show all {records.length}
+        </Button>
+      )}
+      {unreadable.length > 0 && <UnreadableRow unreadable={unreadable} />}
+      {isPartial && (
+        <p className="saved-unreadable">
+          This browser’s storage is not responding. Saved work will appear when it does.
+        </p>
+      )}
+    </section>
+  )
+}
+
+function SavedScenarioRow({ saved }: { saved: SavedScenario }) {
+  const run = useRun()
+  const [isRemoved, setRemoved] = useState(false)
+  const title = formatScenarioTitle(saved.name)
+  const open = async () => {
+    if (await openSavedScenarioById(run, saved.id)) closeDialog()
+  }
+  const remove = () => {
+    void deleteSavedScenario(saved.id).then((isDeleted) => {
+      if (!isDeleted) setRemoved(false)
+    })
+    setRemoved(true)
+  }
+  const restore = () => {
+    restoreDeletedScenario(saved)
+    setRemoved(false)
+  }
+  if (isRemoved) {
+    return (
+      <li>
+        <span className="saved-deleted">Deleted ‘{title}’</span>
+        <Button small singleClick onClick={restore}>
+          Undo
+        </Button>
+      </li>
+    )
+  }
+  return (
+    <li>
+      <button type="button" className="saved-open" onClick={() => void open()}>
+        <b>{title}</b>
+        <span>
+          {formatCount(saved.acts, 'intervention')}, {formatSavedAt(saved.savedAt)}
+        </span>
+      </button>
+      <Button small variant="quiet" label={`Delete ‘${title}’`} singleClick onClick={remove}>
+        <Trash2 aria-hidden="true" />
+      </Button>
+    </li>
+  )
+}
+
+/** Offers a download of records that are corrupt or from a newer version. They are never deleted. */
+function UnreadableRow({ unreadable }: { unreadable: readonly UnreadableRecord[] }) {
+  return (
+    <div className="saved-unreadable">
+      <p>This browser also keeps {formatCount(unreadable.length, 'work')} that the page cannot read.</p>
+      <Button small onClick={() => downloadUnreadableRecords(unreadable)}>
+        Save to file
+      </Button>
+    </div>
+  )
+}
+
+const formatSavedAt = (savedAt: number): string =>
+  new Date(savedAt).toLocaleString('en', {
+    day: 'numeric',
+    month: 'short',
+    hour: '2-digit',
+    minute: '2-digit',
+    hourCycle: 'h23',
+  })
+
+/**
+ * Lists restorable versions of the scenario that Redo can no longer reach because the user edited after
+ * undoing.
+ */
+export function UndoneVersionList() {
+  const run = useRun()
+  const scenario = useRunState((state) => state.scenario)
+  const abandoned = useRunState((state) => state.abandoned)
+  const versions = listAbandonedVersions({ scenario, abandoned })
+  if (versions.length === 0) return null
+  const open = (version: UndoEntry) => {
+    restoreAbandonedVersion(run, version)
+    closeDialog()
+  }
+  return (
+    <section className="user-scenario-section" aria-label="Changes you undid">
+      <h3>Changes you undid</h3>
+      <ul className="saved-list">
+        {versions.map((version) => {
+          const { script } = version.scenario
+          const last = script.at(-1)
+          return (
+            <li key={JSON.stringify(script)}>
+              <button type="button" className="saved-open" onClick={() => open(version)}>
+                <b>{last && formatInterventionLabel(last.act)}</b>
+                <span>{formatCount(script.length, 'intervention')}</span>
+              </button>
+            </li>
+          )
+        })}
+      </ul>
+    </section>
+  )
+}

@@ -1,0 +1,57 @@
+import { X } from 'lucide-react'
+import { useEffect, useRef } from 'react'
+import { type ToastMessage as Said, setToast, uiStore, useUiState } from '../../services/ui-state/page.ts'
+import { Button } from './Button.tsx'
+import './toast.css'
+
+const TOAST_DURATION_MS = 6000
+/** How often to retry dismissing a toast that is hovered or focused. */
+const DISMISS_RETRY_MS = 1500
+
+const dismiss = () => setToast(null)
+
+/** Displays the current toast. It disappears after a few seconds unless it is an error, hovered or focused. */
+export function ToastRegion() {
+  const toast = useUiState((state) => state.toast)
+  // Screen readers announce changes only in a live region that already exists.
+  return (
+    <div className="toast-container" role="status" aria-live="polite">
+      {toast !== null && <ToastCard toast={toast} />}
+    </div>
+  )
+}
+
+function ToastCard({ toast }: { toast: Said }) {
+  const box = useRef<HTMLDivElement>(null)
+  const isError = toast.tone === 'bad'
+  useEffect(() => {
+    if (isError) return
+    const tryDismiss = () => {
+      if (box.current?.matches(':hover, :focus-within')) timer = setTimeout(tryDismiss, DISMISS_RETRY_MS)
+      else if (uiStore.getState().toast === toast) dismiss()
+    }
+    let timer = setTimeout(tryDismiss, TOAST_DURATION_MS)
+    return () => clearTimeout(timer)
+  }, [isError, toast])
+  const { text, action } = toast
+  return (
+    <div className={isError ? 'toast bad' : 'toast'} ref={box}>
+      <p role={isError ? 'alert' : undefined}>{text}</p>
+      {action !== null && (
+        <Button
+          small
+          singleClick
+          onClick={() => {
+            dismiss()
+            action.run()
+          }}
+        >
+          {action.label}
+        </Button>
+      )}
+      <Button small variant="quiet" label="Close" onClick={dismiss}>
+        <X aria-hidden="true" />
+      </Button>
+    </div>
+  )
+}

@@ -1,0 +1,14 @@
+import { reducedMotionQuery } from '../hooks/browser.ts'
+
+/** Scrolls an element into view smoothly, or instantly if the user prefers reduced motion. Ignores `null`. */
+export function smoothScrollIntoView(element: Element | null, block: ScrollLogicalPosition): void {
+  const prefersReducedMotion = reducedMotionQuery().matches
+  element?.scrollIntoView({ block, behavior: prefersReducedMotion ? 'instant' : 'smooth' })
+}
+
+/** Sets an element's text outside React. Reuses its text node, which is cheaper, unless a translator replaced it. */
+export function setElementText(element: Element, text: string): void {
+  const node = element.firstChild
+  if (node instanceof Text && node === element.lastChild) node.data = text
+  else element.textContent = text
+}

@@ -1,0 +1,121 @@
+import { type ReactNode, useEffect, useId, useRef, useState } from 'react'
+import { createPortal } from 'react-dom'
+import { GLOSSARY, type GlossaryEntry } from '../../content/narration/glossary.ts'
+import { formatPaperSectionTitle, paperSectionUrl } from '../../content/narration/paper-sections.ts'
+import type { EventSentence } from '../../content/narration/sentence.ts'
+import './glossary.css'
+
+const ENTRY_BY_FORM = new Map(
+  GLOSSARY.flatMap((entry) => entry.forms.map((form) => [form.toLowerCase(), entry] as const)),
+)
+// Longest first, so that "election timeout" matches before "election".
+const FORMS = [...ENTRY_BY_FORM.keys()].sort((a, b) => b.length - a.length)
+const TERM_PATTERN = new RegExp(`\\b(${FORMS.join('|')})\\b`, 'i')
+
+/** Renders text in which the first occurrence of each glossary term shows its definition on click. */
+export function GlossaryText({ text }: { text: string }) {
+  return linkGlossaryTerms(text, new Set())
+}
+
+/**
+ * Turns the glossary terms in `text` into definition buttons. Skips terms in `seen` and adds new ones to it.
+ */
+export function linkGlossaryTerms(text: string, seen: Set<GlossaryEntry>): ReactNode[] {
+  const parts = text.split(new RegExp(TERM_PATTERN, 'gi'))
+  let tail = ''
+  return parts.map((whole, i) => {
+    const part = whole.slice(tail.length)
+    tail = ''
+    const found = i % 2 === 1 ? ENTRY_BY_FORM.get(part.toLowerCase()) : undefined
+    if (found === undefined || seen.has(found)) return part
+    seen.add(found)
+    // Browsers may wrap after a button, so keep suffixes and punctuation attached: `log.`, `leader’s`.
+    tail = /^\S*/.exec(parts[i + 1] ?? '')?.[0] ?? ''
+    return (
+      <span key={i} className="glossary-term-wrapper">
+        <GlossaryButton entry={found}>{part}</GlossaryButton>
+        {tail}
+      </span>
+    )
+  })
+}
+
+/** A glossary term and its definition card. The Popover API would do this, but it needs Safari 17. */
+function GlossaryButton({ entry, children }: { entry: GlossaryEntry; children: string }) {
+  const id = useId()
+  const button = useRef<HTMLButtonElement>(null)
+  const card = useRef<HTMLDivElement>(null)
+  const [isOpen, setOpen] = useState(false)
+  useEffect(() => {
+    if (!isOpen) return
+    const closeIfOutside = ({ target }: Event) => {
+      const isInside = target instanceof Node && [button, card].some((ref) => ref.current?.contains(target))
+      if (!isInside) setOpen(false)
+    }
+    const closeOnKey = (event: KeyboardEvent) => {
+      // Space and Enter toggle the card through its button. Any other key may open something beneath it.
+      if (event.key === ' ' || event.key === 'Enter') return
+      if (event.key === 'Escape') event.stopPropagation()
+      setOpen(false)
+    }
+    const listeners = new AbortController()
+    const options = { capture: true, signal: listeners.signal }
+    addEventListener('pointerdown', closeIfOutside, options)
+    addEventListener('click', closeIfOutside, options)
+    addEventListener('keydown', closeOnKey, options)
+    return () => listeners.abort()
+  }, [isOpen])
+  return (
+    <>
+      <button
+        type="button"
+        className="glossary-term"
+        ref={button}
+        aria-expanded={isOpen}
+        aria-describedby={isOpen ? id : undefined}
+        onClick={() => setOpen(!isOpen)}
+      >
+        {children}
+      </button>
+      {isOpen &&
+        createPortal(
+          <div id={id} ref={card} role="alert" className="glossary-card">
+            <b>{entry.word}</b> {entry.definition}
+          </div>,
+          document.body,
+        )}
+    </>
+  )
+}
+
+interface PaperSectionLinkProps {
+  /** The citation as displayed, for example `§5.4.2`. */
+  readonly rule: string
+  readonly className?: string
+  /** Pass -1 inside a list that manages keyboard focus by row. */
+  readonly tabIndex?: number
+}
+
+/** A link that opens a section of the Raft paper or thesis in a new tab. */
+export function PaperSectionLink({ rule, className = '', tabIndex }: PaperSectionLinkProps) {
+  const title = formatPaperSectionTitle(rule)
+  return (
+    <a
+      className={`section ${className}`}
+      href={paperSectionUrl(rule)}
+      target="_blank"
+      rel="noreferrer"
+      title={title}
+      aria-label={`${rule} (${title}; opens in a new tab)`}
+      tabIndex={tabIndex}
+    >
+      {rule}
+    </a>
+  )
+}
+
+/** Renders a narration sentence with its emphasized parts in bold. */
+export function SentenceText({ sentence }: { sentence: EventSentence }) {
+  // Parts are never reordered, so the index is a stable key.
+  return sentence.parts.map((part, i) => (part.strong === true ? <b key={i}>{part.text}</b> : part.text))
+}

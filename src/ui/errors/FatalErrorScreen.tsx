@@ -1,0 +1,65 @@
+import { useEffect } from 'react'
+import { pausePlayback } from '../../services/actions/navigate.ts'
+import { openDefaultScenario } from '../../services/persistence/current.ts'
+import { downloadRecoveryFile } from '../../services/persistence/files.ts'
+import { currentRoute } from '../../services/routing/navigation.ts'
+import { isChunkLoadError } from '../../services/ui-state/faults.ts'
+import { reloadPage } from '../../services/ui-state/reload.ts'
+import { useRun } from '../hooks/run-context.ts'
+import './failure.css'
+
+/**
+ * Shows a fatal simulation or rendering error, with buttons to restart, save the scenario or reload. It
+ * avoids other views, lazy chunks and the worker, because any of them may be what failed.
+ */
+export function FatalErrorScreen({ message }: { message: string }) {
+  const run = useRun()
+  // A lesson's scenario cannot be replaced with a new cluster.
+  const isLesson = currentRoute().kind === 'lesson'
+  useEffect(() => pausePlayback(run), [run])
+  // Restarting cannot help, because the browser remembers a failed import.
+  if (isChunkLoadError(message))
+    return (
+      <div className="failure" role="alert">
+        <h2>This page could not be loaded</h2>
+        <p>The site may have been updated. Check the connection, then reload the page.</p>
+        <div className="failure-actions">
+          <ReloadButton />
+        </div>
+      </div>
+    )
+  return (
+    <div className="failure" role="alert">
+      <h2>The simulation stopped working</h2>
+      <p>Your scenario is safe. The fault is in this page, and it says: “{message}”</p>
+      <div className="failure-actions">
+        <button type="button" className="button primary" onClick={() => run.restart()}>
+          Start it again here
+        </button>
+        <button type="button" className="button" onClick={() => downloadRecoveryFile(run)}>
+          Save the scenario
+        </button>
+        {!isLesson && (
+          <button
+            type="button"
+            className="button"
+            onClick={() => {
+              run.restart()
+              void openDefaultScenario(run)
+            }}
+          >
+            Open a fresh cluster
+          </button>
+        )}
+        <ReloadButton />
+      </div>
+    </div>
+  )
+}
+
+/** Reloads the page. Offered after a chunk fails to load, because a redeploy may have replaced it. */
+export const ReloadButton = () => (
+  <button type="button" className="button" onClick={reloadPage}>
+    Reload
+  </button>
+)

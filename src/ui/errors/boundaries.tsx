@@ -1,0 +1,69 @@
+import { type ReactNode, Suspense } from 'react'
+import { ErrorBoundary } from 'react-error-boundary'
+import { notifyUnexpectedError } from '../../services/ui-state/faults.ts'
+import { useRun, useRunState } from '../hooks/run-context.ts'
+import './failure.css'
+
+interface RunErrorBoundaryProps {
+  readonly children: ReactNode
+  /** Renders the replacement for the children after one of them throws. */
+  readonly fallback: (error: unknown) => ReactNode
+  readonly onError?: (error: unknown) => void
+}
+
+/** An error boundary that resets whenever the run in context is restarted. */
+export function RunErrorBoundary({ children, fallback, onError }: RunErrorBoundaryProps) {
+  const restarts = useRunState((state) => state.restarts)
+  return (
+    <ErrorBoundary
+      key={restarts}
+      fallbackRender={({ error }) => fallback(error)}
+      onError={(error) => onError?.(error)}
+    >
+      {children}
+    </ErrorBoundary>
+  )
+}
+
+interface PanelErrorBoundaryProps {
+  /** The panel's name as it starts the error message, for example "The timeline". */
+  readonly name: string
+  readonly children: ReactNode
+}
+
+/** Error boundary for one panel. Shows the failure in its place while the rest of the page keeps working. */
+export const PanelErrorBoundary = ({ name, children }: PanelErrorBoundaryProps) => (
+  <RunErrorBoundary fallback={() => <PanelError name={name} />}>{children} </RunErrorBoundary>
+)
+
+function PanelError({ name }: { name: string }) {
+  const run = useRun()
+  return (
+    <div className="panel-failure" role="alert">
+      <p>{name} stopped working. Your scenario is safe.</p>
+      <button type="button" className="button small" onClick={() => run.restart()}>
+        Start it again here
+      </button>
+    </div>
+  )
+}
+
+interface ToastErrorBoundaryProps {
+  readonly children: ReactNode
+  /** Called when the children throw or fail to load. */
+  readonly onError?: () => void
+}
+
+/** Error boundary for optional UI: if it throws or fails to load, it is hidden and a toast reports the error. */
+export function ToastErrorBoundary({ children, onError }: ToastErrorBoundaryProps) {
+  const run = useRun()
+  const handleError = (error: unknown) => {
+    notifyUnexpectedError(run, error)
+    onError?.()
+  }
+  return (
+    <RunErrorBoundary fallback={() => null} onError={handleError}>
+      <Suspense>{children}</Suspense>
+    </RunErrorBoundary>
+  )
+}

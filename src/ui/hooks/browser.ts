@@ -1,0 +1,44 @@
+import { useMediaQuery as useBaseMediaQuery } from '@base-ui/react/unstable-use-media-query'
+import { type RefObject, useEffect, useLayoutEffect, useState } from 'react'
+
+/**
+ * Tracks the `clientWidth` and `clientHeight` of an element, or of its parent, in CSS pixels. `initial` applies until the
+ * first measurement, which precedes the first paint. The element must be mounted as long as the calling component.
+ */
+export function useElementSize(
+  ref: RefObject<HTMLElement | null>,
+  initial: { width?: number; height?: number },
+  target: 'self' | 'parent' = 'self',
+): { width: number; height: number } {
+  const [size, setSize] = useState({ width: 0, height: 0, ...initial })
+  useLayoutEffect(() => {
+    const element = target === 'parent' ? ref.current?.parentElement : ref.current
+    if (!element) return
+    const measure = () => {
+      const { clientWidth: width, clientHeight: height } = element
+      setSize((old) => (old.width === width && old.height === height ? old : { width, height }))
+    }
+    const observer = new ResizeObserver(measure)
+    observer.observe(element)
+    measure()
+    return () => observer.disconnect()
+  }, [ref, target])
+  return size
+}
+
+/** Whether a CSS media query matches. Re-renders when that changes; false outside a browser. */
+export const useMediaQuery = (query: string): boolean => useBaseMediaQuery(query, {})
+
+/** The user's reduced-motion preference, for event handlers and canvas code. */
+export const reducedMotionQuery = (): MediaQueryList => matchMedia('(prefers-reduced-motion: reduce)')
+
+/** Sets the document title to "`title` — Whitewater" and restores the previous title on unmount. */
+export function usePageTitle(title: string): void {
+  useEffect(() => {
+    const before = document.title
+    document.title = `${title} — Whitewater`
+    return () => {
+      document.title = before
+    }
+  }, [title])
+}

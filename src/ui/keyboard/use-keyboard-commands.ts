@@ -1,0 +1,67 @@
+import { useLayoutEffect } from 'react'
+import type { Run } from '../../engine/client/run/run.ts'
+import type { CommandScope } from '../../services/commands/command.ts'
+import { shortcutFromKeyEvent } from '../../services/commands/keys.ts'
+import { type DialogId, isScreenBlank, uiStore } from '../../services/ui-state/page.ts'
+import { activateCommandScope, executeShortcut } from '../extensions/command-table.ts'
+import { useRun } from '../hooks/run-context.ts'
+import { wasFocusedByPointer } from './focus.ts'
+
+interface Options extends CommandScope {
+  /** The run that shortcuts act on. Defaults to the one in context. */
+  readonly target?: Run
+  /** Replaces the default rules for which keys the focused element keeps. Must be a stable function. */
+  readonly focusOwnsKey?: (event: KeyboardEvent) => boolean
+}
+
+/** Turns on keyboard shortcuts and applies the view's bindings. Only a page's top-level view calls this. */
+export function useKeyboardCommands({ target, focusOwnsKey, ...scope }: Options = {}): void {
+  const contextRun = useRun()
+  const run = target ?? contextRun
+  // Layout effects, so that keys work from the first paint.
+  useLayoutEffect(() => activateCommandScope(scope))
+  useLayoutEffect(() => {
+    const dispatch = (event: KeyboardEvent) => {
+      const shortcut = shortcutFromKeyEvent(event)
+      if (shortcut !== null && executeShortcut(run, shortcut)) event.preventDefault()
+    }
+    const onKeyDown = (event: KeyboardEvent) => {
+      if (!event.defaultPrevented && !isModalOpen() && !(focusOwnsKey ?? controlOwnsKey)(event))
+        dispatch(event)
+    }
+    // As in a media player, a clicked button leaves Space and Enter to the page. One reached by Tab keeps them.
+    const onKeyAfterClick = (event: KeyboardEvent) => {
+      if (!isButtonActivationKey(event) || !wasFocusedByPointer() || isModalOpen() || isScreenBlank()) return
+      event.stopPropagation()
+      dispatch(event)
+    }
+    addEventListener('keydown', onKeyDown)
+    if (focusOwnsKey === undefined) addEventListener('keydown', onKeyAfterClick, true)
+    return () => {
+      removeEventListener('keydown', onKeyDown)
+      removeEventListener('keydown', onKeyAfterClick, true)
+    }
+  }, [run, focusOwnsKey])
+}
+
+const NON_MODAL: readonly DialogId[] = [null, 'settings', 'rules', 'find', 'stops']
+
+const isModalOpen = (): boolean => !NON_MODAL.includes(uiStore.getState().dialog)
+
+/** Whether a key was pressed in an element that matches a CSS selector, or in one of its descendants. */
+export const isKeyEventWithin = ({ target }: KeyboardEvent, selector: string): boolean =>
+  target instanceof Element && target.closest(selector) !== null
+
+/** Whether the key activates the focused button or link. */
+export const isButtonActivationKey = (event: KeyboardEvent): boolean =>
+  (event.key === ' ' || event.key === 'Enter') && isKeyEventWithin(event, 'button, a, summary, [role=button]')
+
+const TEXT_FIELDS =
+  'input:not([type=range], [type=radio], [type=checkbox]), textarea, select, [contenteditable]'
+const ARROW_CONTROLS = '[role=slider], input[type=range], [role=tab], [role=grid], [data-handles-arrow-keys]'
+
+const controlOwnsKey = (event: KeyboardEvent): boolean =>
+  isKeyEventWithin(event, TEXT_FIELDS) ||
+  isButtonActivationKey(event) ||
+  (event.key === ' ' && isKeyEventWithin(event, '[type=radio], [type=checkbox]')) ||
+  (/^(Arrow|Home|End|Page)/.test(event.key) && isKeyEventWithin(event, ARROW_CONTROLS))

@@ -1,0 +1,63 @@
+import { ChevronLeft, ChevronRight, Pause, Play, X } from 'lucide-react'
+import { type ReactNode, useEffect } from 'react'
+import { pausePlayback, setPlaying } from '../../services/actions/navigate.ts'
+import { toggleBlankScreen } from '../../services/ui-state/page.ts'
+import { CommandButton } from '../components/CommandButton.tsx'
+import { useRun, useRunState } from '../hooks/run-context.ts'
+
+interface Props {
+  /** The label of the forward button. Defaults to "Next". */
+  readonly nextLabel?: string
+  /** Extra buttons, placed before the exit button. */
+  readonly children?: ReactNode
+}
+
+/** The presenter's buttons in present mode: back, play or pause, next and exit. */
+export function PresentationControls({ nextLabel = 'Next', children }: Props) {
+  const playing = useRunState((state) => state.playing)
+  return (
+    <div className="presentation-controls">
+      <CommandButton command="presentation.back" variant="quiet" label="Back">
+        <ChevronLeft aria-hidden="true" />
+      </CommandButton>
+      <CommandButton command="time.play" hideShortcut variant="quiet" label={playing ? 'Pause' : 'Play'}>
+        {playing ? <Pause aria-hidden="true" /> : <Play aria-hidden="true" />}
+      </CommandButton>
+      <CommandButton command="presentation.next" variant="quiet" label={nextLabel}>
+        <ChevronRight aria-hidden="true" />
+      </CommandButton>
+      {children}
+      <CommandButton command="presentation.toggle" variant="quiet" label="Leave present mode">
+        <X aria-hidden="true" />
+      </CommandButton>
+    </div>
+  )
+}
+
+/** Blacks out the screen and pauses playback until the next key press or click. */
+export function BlankScreen() {
+  const run = useRun()
+  useEffect(() => {
+    const { playing } = run.state.getState()
+    pausePlayback(run)
+    const leave = (event: Event) => {
+      event.preventDefault()
+      event.stopImmediatePropagation()
+      toggleBlankScreen()
+    }
+    addEventListener('keydown', leave, true)
+    return () => {
+      removeEventListener('keydown', leave, true)
+      if (playing) setPlaying(run, true)
+    }
+  }, [run])
+  return (
+    <button
+      type="button"
+      className="presentation-blank"
+      aria-label="Show the screen again"
+      ref={(button) => button?.focus()}
+      onClick={toggleBlankScreen}
+    />
+  )
+}

@@ -1,0 +1,52 @@
+import { type RefObject, useEffect, useLayoutEffect, useState } from 'react'
+
+/** The smallest text scale that is still legible on a projector. */
+const MIN_TEXT_SCALE = 0.8
+const TEXT_SCALE_STEP = 0.05
+
+/**
+ * Lowers an element's `--fit` CSS variable from 1 to at least 0.8 until its text fits. Runs again when the
+ * content or size changes.
+ */
+export function useShrinkTextToFit(box: RefObject<HTMLElement | null>): void {
+  useLayoutEffect(() => {
+    const element = box.current
+    if (element === null) return
+    const shrink = () => {
+      for (let size = 1; size >= MIN_TEXT_SCALE - TEXT_SCALE_STEP / 2; size -= TEXT_SCALE_STEP) {
+        element.style.setProperty('--fit', size.toFixed(2))
+        if (element.scrollHeight <= element.clientHeight) return
+      }
+    }
+    shrink()
+    const contentObserver = new MutationObserver(shrink)
+    contentObserver.observe(element, { childList: true, subtree: true, characterData: true })
+    const observer = new ResizeObserver(shrink)
+    observer.observe(element)
+    return () => {
+      contentObserver.disconnect()
+      observer.disconnect()
+    }
+  }, [box])
+}
+
+const IDLE_TIMEOUT_MS = 3000
+
+/** Whether the pointer has been inactive for three seconds. Present mode then hides its controls. */
+export function useIsPointerIdle(): boolean {
+  const [isIdle, setIdle] = useState(false)
+  useEffect(() => {
+    let timer = setTimeout(() => setIdle(true), IDLE_TIMEOUT_MS)
+    const wake = () => {
+      clearTimeout(timer)
+      setIdle(false)
+      timer = setTimeout(() => setIdle(true), IDLE_TIMEOUT_MS)
+    }
+    for (const kind of ['pointermove', 'pointerdown']) addEventListener(kind, wake)
+    return () => {
+      clearTimeout(timer)
+      for (const kind of ['pointermove', 'pointerdown']) removeEventListener(kind, wake)
+    }
+  }, [])
+  return isIdle
+}

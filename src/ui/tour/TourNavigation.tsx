@@ -1,0 +1,81 @@
+import { ChevronLeft } from 'lucide-react'
+import { revealAnswerOrAdvanceTour } from '../../services/tour/questions.ts'
+import { jumpToTourStep, stepTour, type Tour } from '../../services/tour/tour.ts'
+import { Button } from '../components/Button.tsx'
+import { useRun } from '../hooks/run-context.ts'
+import { useIsAtTourStep, useTour, useTourStepIndex } from '../hooks/use-tour.ts'
+import './tour-step.css'
+
+/** The label and handler of the button shown after a tour's last step, such as "Next lesson". */
+export interface TourEndAction {
+  readonly label: string
+  readonly go: () => void
+}
+
+/** A tour's Back and Next buttons, with one dot per step. At the last step, `endAction` replaces Next. */
+export function TourNavigation({
+  endAction,
+  hotkey,
+}: {
+  endAction: TourEndAction | null
+  hotkey?: string | undefined
+}) {
+  const run = useRun()
+  const stepIndex = useTourStepIndex()
+  const isAtStep = useIsAtTourStep()
+  const count = useTour((tour) => tour.entries.length)
+  const isTravelling = useTour((tour) => tour.isAnimating)
+  const nextLabel = useNextButtonLabel()
+  const isOver = stepIndex === count - 1 && !isTravelling && nextLabel === 'Next'
+  return (
+    <div className="step-nav">
+      <Button
+        variant="quiet"
+        disabled={stepIndex < 0 || (stepIndex === 0 && isAtStep)}
+        onClick={() => stepTour(run, -1)}
+      >
+        <ChevronLeft aria-hidden="true" /> Back
+      </Button>
+      <ol className="step-dots" aria-label="Stops">
+        {Array.from({ length: count }, (_, i) => (
+          <li key={i}>
+            <button
+              type="button"
+              aria-label={`Stop ${i + 1}`}
+              aria-current={i === stepIndex ? 'step' : undefined}
+              data-past={i < stepIndex ? '' : undefined}
+              onClick={() => void jumpToTourStep(run, i)}
+            />
+          </li>
+        ))}
+      </ol>
+      {isOver ? (
+        // Show "The end" only while the playhead is actually at the last step.
+        (isAtStep || endAction !== null) && (
+          <Button variant="primary" disabled={endAction === null} onClick={endAction?.go}>
+            {endAction?.label ?? 'The end'}
+          </Button>
+        )
+      ) : (
+        <Button variant="primary" onClick={() => revealAnswerOrAdvanceTour(run)} hotkey={hotkey}>
+          {nextLabel}
+        </Button>
+      )}
+    </div>
+  )
+}
+
+/** Returns the current label of the tour's forward button, such as "Next", "Show me" or "Skip ahead". */
+export function useNextButtonLabel(): string {
+  const isAtStep = useIsAtTourStep()
+  return useTour((tour) => getNextLabel(tour, isAtStep))
+}
+
+function getNextLabel({ entries, index, isAnimating, isAnswered, chosen }: Tour, isAtStep: boolean): string {
+  const question = entries[index]?.step.question ?? null
+  if (isAnimating) return 'Skip ahead'
+  if (!isAtStep || question === null) return 'Next'
+  if (question.kind === 'do') return question.button
+  if (isAnswered) return 'Next'
+  return chosen.length === 0 && question.kind !== 'what if' ? 'Show me' : 'Try it'
+}

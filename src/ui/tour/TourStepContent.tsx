@@ -1,0 +1,202 @@
+import { Check, X } from 'lucide-react'
+import { Fragment } from 'react'
+import { describeCandidacy, formatWinnersHeading } from '../../content/narration/futures/answers.ts'
+import type { GlossaryEntry } from '../../content/narration/glossary.ts'
+import type { TourQuestion } from '../../core/scenario/tour-step.ts'
+import { chooseTourAnswer, getCorrectAnswerServers } from '../../services/tour/questions.ts'
+import { formatServerName } from '../components/format.ts'
+import { linkGlossaryTerms, PaperSectionLink } from '../components/rich-text.tsx'
+import { useRun, useRunState } from '../hooks/run-context.ts'
+import { useTour } from '../hooks/use-tour.ts'
+
+/** Shows the text and question of the tour's current step. Renders nothing if there is no step. */
+export function TourStepContent() {
+  const step = useTour((tour) => tour.entries[tour.index]?.step)
+  const isAnswered = useTour((tour) => tour.isAnswered)
+  if (step === undefined) return null
+  const { text, question } = step
+  // The election results need the space, so they replace the text.
+  const showsElectionResults = question?.kind === 'winners' && isAnswered
+  return (
+    <>
+      {!showsElectionResults && (
+        <p className="step-text">
+          <TourMarkupText text={text} />
+        </p>
+      )}
+      {question !== null && <QuestionForm question={question} />}
+    </>
+  )
+}
+
+/**
+ * Matches `**bold**` with any attached suffix, `_italics_` outside words, and citations such as `§5.4.2` or
+ * `D 9.6` (thesis).
+ */
+const MARKUP_PATTERN = /(\*\*[^*]+\*\*[^\s*_]*|(?<!\w)_[^_]+_(?!\w)|§\d+(?:\.\d+)*|\bD \d+(?:\.\d+)+)/
+
+/**
+ * Renders a tour step's markup: `**bold**`, `_italics_`, citations as links to the paper, and glossary terms
+ * with definitions.
+ */
+export function TourMarkupText({ text }: { text: string }) {
+  const seen = new Set<GlossaryEntry>()
+  return text.split(MARKUP_PATTERN).map((part, i) => {
+    if (i % 2 === 0) return <Fragment key={i}>{linkGlossaryTerms(part, seen)}</Fragment>
+    if (part.startsWith('**')) return <b key={i}>{linkGlossaryTerms(part.replaceAll('**', ''), seen)}</b>
+    if (part.startsWith('_')) return <i key={i}>{part.slice(1, -1)}</i>
+    return <PaperSectionLink key={i} rule={part} />
+  })
+}
+
+/** Shows a tour step's question and inputs and, once it is answered, the solution and explanation. */
+export function QuestionForm({ question }: { question: TourQuestion }) {
+  const isAnswered = useTour((tour) => tour.isAnswered)
+  const showsElectionResults = question.kind === 'winners' && isAnswered
+  return (
+    <div className="question">
+      {!showsElectionResults && <h2>{question.text}</h2>}
+      {question.kind === 'choice' && <ChoiceOptions question={question} />}
+      {question.kind === 'servers' && !isAnswered && <ServerOptions isSingle={question.right.length === 1} />}
+      {question.kind === 'winners' && !isAnswered && <ServerOptions isSingle={false} />}
+      {question.kind === 'number' && <NumberField isAnswered={isAnswered} />}
+      {showsElectionResults && <ElectionResults />}
+      {question.kind === 'servers' && isAnswered && <CorrectServers />}
+      {isAnswered && 'reply' in question && question.reply !== '' && <Reply text={question.reply} />}
+    </div>
+  )
+}
+
+function ChoiceOptions({ question: { options, right } }: { question: TourQuestion & { kind: 'choice' } }) {
+  const run = useRun()
+  const chosen = useTour((tour) => tour.chosen[0] ?? -1)
+  const isAnswered = useTour((tour) => tour.isAnswered)
+  return (
+    <>
+      <div className="question-options">
+        {options.map(({ text }, i) => (
+          <button
+            key={i}
+            type="button"
+            className="question-option"
+            aria-pressed={chosen === i}
+            data-correct={isAnswered && right === i ? '' : undefined}
+            disabled={isAnswered}
+            onClick={() => chooseTourAnswer(run, i)}
+          >
+            {isAnswered && right === i && <Check aria-label="Right:" />}
+            {text}
+          </button>
+        ))}
+      </div>
+      {isAnswered && <Reply text={composeReply(options, chosen, right)} />}
+    </>
+  )
+}
+
+function Reply({ text }: { text: string }) {
+  return (
+    <p className="question-feedback" ref={revealReply}>
+      <TourMarkupText text={text} />
+    </p>
+  )
+}
+
+/** On a small screen, the reply may appear below the visible area. */
+const revealReply = (element: Element | null) => element?.scrollIntoView({ block: 'nearest' })
+
+/** Joins the explanations of the chosen option and the correct one, omitting a duplicate. */
+function composeReply(options: readonly { readonly reply: string }[], chosen: number, right: number | null) {
+  const replies = [chosen, right ?? (chosen === -1 ? 0 : -1)].map((i) => options[i]?.reply ?? '')
+  return [...new Set(replies)].join(' ').trim()
+}
+
+function ServerOptions({ isSingle }: { isSingle: boolean }) {
+  const run = useRun()
+  const chosen = useTour((tour) => tour.chosen)
+  const states = useRunState(({ frame }) => (frame?.servers ?? []).map(({ state }) => state).join())
+  return (
+    <>
+      <p className="question-hint">
+        {isSingle
+          ? 'Choose it here or in the picture.'
+          : 'Choose here or in the picture. There may be more than one.'}
+      </p>
+      <div className="question-options">
+        {states.split(',').map((state, i) => (
+          <button
+            key={i}
+            type="button"
+            className="question-option"
+            aria-pressed={chosen.includes(i + 1)}
+            disabled={state === 'down'}
+            title={state === 'down' ? `${formatServerName(i + 1)} is down` : undefined}
+            onClick={() => chooseTourAnswer(run, i + 1)}
+          >
+            {formatServerName(i + 1)}
+          </button>
+        ))}
+      </div>
+    </>
+  )
+}
+
+function NumberField({ isAnswered }: { isAnswered: boolean }) {
+  const run = useRun()
+  const chosen = useTour((tour) => tour.chosen[0])
+  return (
+    <input
+      className="question-number"
+      type="number"
+      min={0}
+      inputMode="numeric"
+      aria-label="Your answer"
+      disabled={isAnswered}
+      value={chosen ?? ''}
+      onChange={(event) => event.target.value !== '' && chooseTourAnswer(run, Number(event.target.value))}
+    />
+  )
+}
+
+/**
+ * Lists the outcome of each server's simulated election and highlights those that the user predicted wrongly.
+ */
+function ElectionResults() {
+  const candidacies = useTour((tour) => tour.candidacies) ?? []
+  const chosen = useTour((tour) => tour.chosen)
+  return (
+    <>
+      <h2>{formatWinnersHeading(candidacies)}</h2>
+      <p className="question-hint">
+        <TourMarkupText text="Each server tried to become leader, in its own copy of this cluster." />
+      </p>
+      <ul className="question-results">
+        {candidacies
+          .filter(({ instead }) => instead !== 'down')
+          .map((candidacy) => {
+            const { server, wins } = candidacy
+            const isSurprise = chosen.length > 0 && wins !== chosen.includes(server)
+            return (
+              <li key={server} className={isSurprise ? 'surprise' : undefined}>
+                <span className={wins ? 'question-mark good' : 'question-mark bad'}>
+                  {wins ? <Check aria-hidden="true" /> : <X aria-hidden="true" />}
+                </span>
+                <b>{formatServerName(server)}</b>
+                <span>{describeCandidacy(candidacy)}</span>
+              </li>
+            )
+          })}
+      </ul>
+    </>
+  )
+}
+
+function CorrectServers() {
+  const right = useTour(getCorrectAnswerServers) ?? []
+  return (
+    <p className="question-hint">
+      <Check aria-hidden="true" />{' '}
+      <b>{right.length === 0 ? 'None of them' : right.map(formatServerName).join(', ')}</b>
+    </p>
+  )
+}
