@@ -81,7 +81,7 @@ export class TimelineImageRenderer {
     const part = {
       lanes,
       // A term that began before the viewport is labeled at its left edge.
-      reigns: termStarts.map(({ at, term }) => ({ at: Math.max(at, view.start), term })),
+      termStarts: termStarts.map(({ at, term }) => ({ at: Math.max(at, view.start), term })),
       signs: this.signs.within(view.start, Math.min(end, now)),
     }
     const drawBackground = (context: Context2D) => {
