@@ -91,22 +91,23 @@ async function restoreComparison(): Promise<void> {
   await openLinkedComparison(route.link, signal)
 }
 
-async function openInitialScenario(run: Run, { route, workId, signal }: RouteNavigation): Promise<void> {
+async function openInitialScenario(run: Run, { route, scenarioId, signal }: RouteNavigation): Promise<void> {
   try {
-    if (workId !== null && (await restoreHistoryEntry(run, workId, signal))) return await restoreComparison()
+    if (scenarioId !== null && (await restoreHistoryEntry(run, scenarioId, signal)))
+      return await restoreComparison()
     await openLinkOrResume(run, getScenarioLink(route), signal)
   } catch {
     showToast('The page could not open what was here before. Look for it under Scenarios.', 'bad')
   } finally {
-    if (workId === null && !signal.aborted)
+    if (scenarioId === null && !signal.aborted)
       replaceScenarioHistoryEntry(getOpenScenarioId(run), currentFragment())
   }
 }
 
 /** Opens the right scenario after Back, Forward or a link pasted into the address bar. */
-async function handleNavigation(run: Run, { route, workId, signal }: RouteNavigation): Promise<void> {
-  if (workId === getOpenScenarioId(run)) return
-  if (workId !== null && (await restoreHistoryEntry(run, workId, signal))) return
+async function handleNavigation(run: Run, { route, scenarioId, signal }: RouteNavigation): Promise<void> {
+  if (scenarioId === getOpenScenarioId(run)) return
+  if (scenarioId !== null && (await restoreHistoryEntry(run, scenarioId, signal))) return
   const link = getScenarioLink(route)
   if (link !== null && (await openScenarioLink(run, link, signal))) return
   if (!signal.aborted) replaceScenarioHistoryEntry(getOpenScenarioId(run), currentFragment())

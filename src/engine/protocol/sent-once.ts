@@ -9,20 +9,20 @@ export interface InternTableUpdate {
 
 /** Assigns ids to objects, so that each is sent only once as long as consecutive frames refer to it. */
 export class ObjectInterner {
-  private readonly interned = new Map<object, { readonly ticket: number; isNamed: boolean }>()
+  private readonly interned = new Map<object, { readonly id: number; isUsed: boolean }>()
   private added: [number, object][] = []
   private last = 0
 
   readonly intern = <T extends object>(value: T): InternedId<T> => {
     const known = this.interned.get(value)
     if (known !== undefined) {
-      known.isNamed = true
-      return known.ticket as InternedId<T>
+      known.isUsed = true
+      return known.id as InternedId<T>
     }
-    const ticket = ++this.last
-    this.interned.set(value, { ticket, isNamed: true })
-    this.added.push([ticket, value])
-    return ticket as InternedId<T>
+    const id = ++this.last
+    this.interned.set(value, { id, isUsed: true })
+    this.added.push([id, value])
+    return id as InternedId<T>
   }
 
   /** Ends a frame: returns the new objects, and evicts those that the frame did not use. */
@@ -30,11 +30,11 @@ export class ObjectInterner {
     const { added } = this
     const dropped: number[] = []
     this.interned.forEach((known, value) => {
-      if (!known.isNamed) {
-        dropped.push(known.ticket)
+      if (!known.isUsed) {
+        dropped.push(known.id)
         this.interned.delete(value)
       }
-      known.isNamed = false
+      known.isUsed = false
     })
     this.added = []
     return { added, dropped }
@@ -46,12 +46,12 @@ export class InternTable {
   private readonly objects = new Map<number, object>()
 
   update({ added, dropped }: InternTableUpdate): void {
-    for (const [ticket, value] of added) this.objects.set(ticket, value)
-    for (const ticket of dropped) this.objects.delete(ticket)
+    for (const [id, value] of added) this.objects.set(id, value)
+    for (const id of dropped) this.objects.delete(id)
   }
 
-  readonly get = <T>(ticket: InternedId<T>): T => {
-    const value = this.objects.get(ticket)
+  readonly get = <T>(id: InternedId<T>): T => {
+    const value = this.objects.get(id)
     if (value === undefined) throw new Error('a part of the frame is not known here')
     return value as T
   }

@@ -2,8 +2,9 @@ import { RotateCcw, TriangleAlert } from 'lucide-react'
 import { memo, useId } from 'react'
 import type { SettingDefinition } from '../../core/scenario/settings/definition.ts'
 import type { UnsafeRaftVariant } from '../../core/scenario/settings/unsafe-variants.ts'
+import { isUnsafeVariantActive } from '../../core/scenario/settings/unsafe-variants.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
-import { isWayBroken, UNSAFE_VALUES_OF_REGULAR_SETTINGS } from '../../services/actions/unsafe-ways.ts'
+import { UNSAFE_VALUES_OF_REGULAR_SETTINGS } from '../../services/actions/unsafe-ways.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { OnOffSwitch } from '../../ui/components/OnOffSwitch.tsx'
 import { PaperSectionLink } from '../../ui/components/rich-text.tsx'
@@ -153,7 +154,7 @@ export function UnsafeOptionFields({
   onCommit,
 }: UnsafeOptionFieldsProps) {
   return UNSAFE_VALUES_OF_REGULAR_SETTINGS.map((option) => {
-    const isBroken = isWayBroken(option, settings, clocks)
+    const isBroken = isUnsafeVariantActive(option, settings, clocks)
     return (
       <UnsafeOptionField
         key={option.id}

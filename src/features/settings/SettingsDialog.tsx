@@ -1,6 +1,8 @@
 import { RotateCcw, TriangleAlert } from 'lucide-react'
 import { type ReactNode, useCallback, useEffect, useMemo, useState } from 'react'
+import { findUnsafeSettingKeys } from '../../core/scenario/settings/unsafe-variants.ts'
 import type { SettingsWarning } from '../../core/scenario/settings/warnings.ts'
+import { findSettingsWarnings } from '../../core/scenario/settings/warnings.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
 import {
   changeRunSettings,
@@ -8,9 +10,7 @@ import {
   ENVIRONMENT_SETTING_SECTIONS,
   RAFT_RULE_SECTIONS,
   type SettingsSection,
-  warningsAbout,
 } from '../../services/actions/settings.ts'
-import { unsafeIn } from '../../services/actions/unsafe-ways.ts'
 import { openDialog } from '../../services/ui-state/page.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { DialogFrame } from '../../ui/components/DialogFrame.tsx'
@@ -65,10 +65,10 @@ export function SettingsSheet({ which, groups, noWarningsText }: Props) {
   const keys = useMemo(() => groups.flatMap(({ rows }) => rows.map(({ key }) => key)), [groups])
   const rates = useMemo(() => (clocks === '' ? [] : clocks.split(',').map(Number)), [clocks])
   const warnings = useMemo(
-    () => warningsAbout(wanted, rates).filter((warning) => keys.includes(anchorSettingOf(warning))),
+    () => findSettingsWarnings(wanted, rates).filter((warning) => keys.includes(anchorSettingOf(warning))),
     [wanted, rates, keys],
   )
-  const unsafe = unsafeIn(wanted, rates)
+  const unsafe = findUnsafeSettingKeys(wanted, rates)
   const reset = () => commit(Object.fromEntries(keys.map((key) => [key, DEFAULT_SCENARIO_SETTINGS[key]])))
   const differing = keys.filter((key) => wanted[key] !== DEFAULT_SCENARIO_SETTINGS[key]).length
   return (

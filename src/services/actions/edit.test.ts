@@ -50,7 +50,7 @@ const frame = (): Frame => {
   return frame
 }
 /** The displayed state, without fields that depend on earlier requests. */
-const shown = () => ({ ...frame(), epoch: null, more: null, now: run.player.now })
+const shown = () => ({ ...frame(), epoch: null, recordDelta: null, now: run.player.now })
 
 /** Asserts that the cached records match a simulation from scratch. */
 function expectTrueRecords(): void {

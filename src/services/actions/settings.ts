@@ -1,8 +1,6 @@
 import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
 import type { SettingDefinition, SettingGroup, SettingKey } from '../../core/scenario/settings/definition.ts'
 import { SETTING_DEFINITIONS } from '../../core/scenario/settings/table.ts'
-import type { SettingsWarning } from '../../core/scenario/settings/warnings.ts'
-import { findSettingsWarnings } from '../../core/scenario/settings/warnings.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import { addIntervention } from './edit.ts'
@@ -33,9 +31,6 @@ export const RAFT_RULE_SECTIONS = buildSections(
 
 /** The settings of a new scenario. */
 export const DEFAULT_SCENARIO_SETTINGS: Settings = DEFAULT_SCENARIO.settings
-
-export const warningsAbout = (settings: Settings, clocks: readonly number[]): readonly SettingsWarning[] =>
-  findSettingsWarnings(settings, clocks)
 
 export function pickChangedSettings(current: Settings, wanted: Partial<Settings>): Partial<Settings> {
   const keys = (Object.keys(wanted) as SettingKey[]).filter((key) => wanted[key] !== current[key])

@@ -4,10 +4,10 @@ import { memoizePerRun, type Run } from '../../engine/client/run/run.ts'
 type IsCancelled = () => boolean
 
 /** The tail of a run's queue of relative steps, and a count of absolute seeks. */
-const getStepQueue = memoizePerRun(() => ({ last: Promise.resolve(), leaps: 0 }))
+const getStepQueue = memoizePerRun(() => ({ last: Promise.resolve(), seekCount: 0 }))
 
 export function cancelQueuedSteps(run: Run): void {
-  getStepQueue(run).leaps++
+  getStepQueue(run).seekCount++
 }
 
 /**
@@ -19,9 +19,9 @@ export function enqueueStep(
   step: (events: number, isCancelled: IsCancelled) => unknown,
 ): Promise<void> {
   const queue = getStepQueue(run)
-  const initialSeekCount = queue.leaps
+  const initialSeekCount = queue.seekCount
   const { scenario } = run.state.getState()
-  const isCancelled = () => queue.leaps !== initialSeekCount || run.state.getState().scenario !== scenario
+  const isCancelled = () => queue.seekCount !== initialSeekCount || run.state.getState().scenario !== scenario
   queue.last = queue.last.then(async () => {
     const events = isCancelled() ? null : await getTargetEventCount(run)
     if (events !== null && !isCancelled()) await step(events, isCancelled)

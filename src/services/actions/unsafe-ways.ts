@@ -1,10 +1,4 @@
-import {
-  findUnsafeSettingKeys,
-  isUnsafeVariantActive,
-  UNSAFE_RAFT_VARIANTS,
-  type UnsafeRaftVariant,
-} from '../../core/scenario/settings/unsafe-variants.ts'
-import type { Settings } from '../../core/simulation/settings.ts'
+import { UNSAFE_RAFT_VARIANTS, type UnsafeRaftVariant } from '../../core/scenario/settings/unsafe-variants.ts'
 import { RAFT_RULE_SECTIONS } from './settings.ts'
 
 const BREAKABLE_RULE_SETTINGS = RAFT_RULE_SECTIONS.flatMap(({ name, rows }) =>
@@ -18,12 +12,3 @@ const BREAKABLE_RULE_SETTINGS = RAFT_RULE_SECTIONS.flatMap(({ name, rows }) =>
 export const UNSAFE_VALUES_OF_REGULAR_SETTINGS: readonly UnsafeRaftVariant[] = UNSAFE_RAFT_VARIANTS.filter(
   (variant) => !BREAKABLE_RULE_SETTINGS.some(({ key }) => key === variant.key),
 )
-
-export const unsafeIn = (settings: Settings, clocks: readonly number[]): readonly (keyof Settings)[] =>
-  findUnsafeSettingKeys(settings, clocks)
-
-export const isWayBroken = (
-  variant: UnsafeRaftVariant,
-  settings: Settings,
-  clocks: readonly number[],
-): boolean => isUnsafeVariantActive(variant, settings, clocks)

@@ -167,7 +167,7 @@ export async function listOtherSavedScenarios(
 ): Promise<RepositoryContents<SavedScenario>> {
   const withoutOpen = (all: RepositoryContents<SavedScenario>) => ({
     ...all,
-    works: all.records.filter(({ id }) => id !== getOpenScenarioId(run)),
+    records: all.records.filter(({ id }) => id !== getOpenScenarioId(run)),
   })
   return withoutOpen(await scenarioRepository.all((all) => onLate?.(withoutOpen(all))))
 }

@@ -35,7 +35,7 @@ export function createSaveWatcher(
   }
 }
 
-/** Passes on the result of `Repository.remove`, and warns if the deletion fails or hangs. */
+/** Passes on the result of `DocumentRepository.remove`, and warns if the deletion fails or hangs. */
 export async function warnIfDeletionFails(deleting: Promise<boolean>): Promise<boolean> {
   await withTimeout(deleting, STORAGE_TIMEOUT_MS, () =>
     showToast('This browser’s storage is not responding, so what you deleted may still be saved.', 'bad'),

@@ -132,7 +132,7 @@ describe('an unreadable record', () => {
     const bad = what === 'nothing but an id' ? { id: 'bad' } : { ...createRecord('bad'), ...change }
     await save(createRecord('good'))
     await write(bad)
-    expect(await repository.all()).toMatchObject({ works: [{ id: 'good' }], unreadable: [bad] })
+    expect(await repository.all()).toMatchObject({ records: [{ id: 'good' }], unreadable: [bad] })
     expect(await repository.find('bad')).toBeNull()
     expect(await save(createRecord('bad'))).toEqual({ id: 'bad, other', problem: null })
     expect((await repository.all()).unreadable).toEqual([bad])

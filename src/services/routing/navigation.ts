@@ -5,7 +5,7 @@ import { parseRoute, type Route } from './routes.ts'
 export interface RouteNavigation {
   readonly route: Route
   /** The scenario that was open at this entry, or null if the entry is new. */
-  readonly workId: string | null
+  readonly scenarioId: string | null
   /** Aborted by the next navigation and by `cancelNavigation`. Check it after every `await`. */
   readonly signal: AbortSignal
 }
@@ -31,7 +31,7 @@ export function getHistoryEntryScenarioId(): string | null {
 /** Describes the current history entry. Its signal is not yet aborted. */
 export const currentNavigation = (): RouteNavigation => ({
   route: currentRoute(),
-  workId: getHistoryEntryScenarioId(),
+  scenarioId: getHistoryEntryScenarioId(),
   signal: controller.signal,
 })
 
@@ -79,8 +79,8 @@ export function replaceFragment(fragment: string): void {
 }
 
 /** Records the open scenario in a new or the current history entry. This is not a navigation. */
-export function writeHistoryEntry(mode: 'push' | 'replace', workId: string, fragment: string): void {
-  history[`${mode}State`]({ whitewater: workId }, '', location.pathname + location.search + fragment)
+export function writeHistoryEntry(mode: 'push' | 'replace', scenarioId: string, fragment: string): void {
+  history[`${mode}State`]({ whitewater: scenarioId }, '', location.pathname + location.search + fragment)
   lastFragment = currentFragment()
 }
 

@@ -38,7 +38,9 @@ test('a violation of an unguaranteed property is hidden until the last tour step
   const violation = { kind: 'ExactlyOnce', promised: false } as Frame['violation']
   const frame: Frame = { ...buildInitialFrame(DEFAULT_SCENARIO), time: millis(6), events: 7, violation }
   const tourTo = (ms: number) => ({
-    legs: [{ scene: 0, act: { title: '', notes: '', address: null }, stop: { at: millis(ms) } as TourStep }],
+    entries: [
+      { scene: 0, part: { title: '', notes: '', fragment: null }, step: { at: millis(ms) } as TourStep },
+    ],
   })
   expect(shouldShowViolation(frame, { entries: [] })).toBe(true)
   expect(shouldShowViolation(frame, tourTo(6))).toBe(true)

@@ -12,7 +12,7 @@ export const isGuaranteeViolatedAt = ({ end, safety, events }: Frame): boolean =
  * Whether `frame` has a violation or run end to show. Violations of properties that are not guaranteed are
  * hidden before a tour's last step, where they would distract.
  */
-export function shouldShowViolation(frame: Frame, { entries }: Pick<Tour, 'legs'>): boolean {
+export function shouldShowViolation(frame: Frame, { entries }: Pick<Tour, 'entries'>): boolean {
   if (frame.violation === null && frame.end === null) return false
   return isGuaranteeViolatedAt(frame) || frame.time >= (entries.at(-1)?.step.at ?? 0)
 }

@@ -77,7 +77,7 @@ beforeEach(async () => {
 
 describe('the tour of a scenario', () => {
   test('starts paused at the first step, titled with the scenario name', () => {
-    expect(getTourStore(run).getState()).toMatchObject({ index: 0, isTravelling: false })
+    expect(getTourStore(run).getState()).toMatchObject({ index: 0, isAnimating: false })
     expect(getCurrentTourPart(getTourStore(run).getState()).title).toBe('A story')
     expect(tourPosition()).toEqual({ index: 0, isAtStop: true, now: 100 })
   })
@@ -92,17 +92,17 @@ describe('the tour of a scenario', () => {
   })
 
   test('is seeking until the frame of the step is displayed', async () => {
-    const isAwaited = () => getTourStore(run).getState().isSeeking
+    const isSeeking = () => getTourStore(run).getState().isSeeking
     void jumpToTourStep(run, 2)
-    expect([isAwaited(), tourPosition().now]).toEqual([true, 100])
+    expect([isSeeking(), tourPosition().now]).toEqual([true, 100])
     await settle()
-    expect([isAwaited(), tourPosition().now]).toEqual([false, 400])
+    expect([isSeeking(), tourPosition().now]).toEqual([false, 400])
     void jumpToTourStep(run, 2)
-    expect(isAwaited()).toBe(false)
+    expect(isSeeking()).toBe(false)
     void jumpToTourStep(run, 0)
     void jumpToTourStep(run, 1)
     await settle()
-    expect([isAwaited(), tourPosition().now]).toEqual([false, 160])
+    expect([isSeeking(), tourPosition().now]).toEqual([false, 160])
   })
 
   test('advances from a step that is still loading', async () => {

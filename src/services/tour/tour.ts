@@ -89,8 +89,8 @@ export const getTourStore = memoizePerRun((run) => {
       const isOwn = entries[0]?.step === stops[0]
       tour.setState(isOwn ? createScenarioTour(scenario, index, positionAfterEdit) : NO_TOUR, true)
     } else if (entries.length > 0) {
-      const act = { title: scenario.name, notes: '', address: null }
-      tour.setState({ ...singleScene(scenario), entries: entries.map((entry) => ({ ...entry, act })) })
+      const part = { title: scenario.name, notes: '', fragment: null }
+      tour.setState({ ...singleScene(scenario), entries: entries.map((entry) => ({ ...entry, part })) })
     }
   })
   return tour
@@ -105,8 +105,8 @@ const singleScene = (scenario: Scenario) => ({ scenes: [scenario], opened: { sce
 function createScenarioTour(scenario: Scenario, minIndex = 0, position: TimePosition = scenario.view): Tour {
   const { name, stops } = scenario
   if (stops.length === 0) return NO_TOUR
-  const act = { title: name, notes: '', address: null }
-  const entries = stops.map((stop) => ({ scene: 0, act, stop }))
+  const part = { title: name, notes: '', fragment: null }
+  const entries = stops.map((step) => ({ scene: 0, part, step }))
   const isThere = ({ step }: TourEntry) =>
     step.at === position.at && (step.skip ?? position.skip) === (position.skip ?? step.skip)
   const found = entries.findIndex((entry, i) => i >= minIndex && isThere(entry))
@@ -124,11 +124,11 @@ const MAX_TRANSITION_MS = 4000
  * Starts a tour through the given parts at step `index` (0-based across all parts, clamped). Resolves when
  * that step is displayed.
  */
-export function startTour(run: Run, acts: readonly TourPartWithScenes[], index = 0): Promise<void> {
-  const parts = acts.flatMap((act) => act.scenes.map((scenario) => ({ act, scenario })))
-  const scenes = parts.map((part) => part.scenario)
-  const entries = parts.flatMap((part, scene) =>
-    part.scenario.stops.map((stop) => ({ scene, act: part.act, stop })),
+export function startTour(run: Run, parts: readonly TourPartWithScenes[], index = 0): Promise<void> {
+  const partScenes = parts.flatMap((part) => part.scenes.map((scenario) => ({ part, scenario })))
+  const scenes = partScenes.map(({ scenario }) => scenario)
+  const entries = partScenes.flatMap(({ part, scenario }, scene) =>
+    scenario.stops.map((step) => ({ scene, part, step })),
   )
   const { scenario } = run.state.getState()
   const scene = scenes.indexOf(scenario)
@@ -180,10 +180,10 @@ export function isAtTourStep(run: Run, tour: Tour): boolean {
   const { state, player } = run
   const { entries, index, isAnimating } = tour
   const { frame, playing } = state.getState()
-  const stop = entries[index]?.step
+  const step = entries[index]?.step
   if (isTourSuspended(run, tour)) return false
-  if (frame === null || playing || isAnimating || stop === undefined) return false
-  const { at, skip } = stop
+  if (frame === null || playing || isAnimating || step === undefined) return false
+  const { at, skip } = step
   // A step past the end of the run counts as reached at the end.
   if (frame.end !== null && at > frame.end.at) return true
   return player.now === at && (skip === null || (frame.at === at ? frame.eventsNow : 0) === skip)
@@ -192,8 +192,8 @@ export function isAtTourStep(run: Run, tour: Tour): boolean {
 /** Whether playback is paused at the current tour step, or seeking to it. */
 export function isAtOrSeekingTourStep(run: Run, tour: Tour): boolean {
   const { seekTarget } = run.player
-  const stop = tour.entries[tour.index]?.step
-  const isComing = seekTarget?.kind === 'time' && seekTarget.at === stop?.at && seekTarget.skip === stop.skip
+  const step = tour.entries[tour.index]?.step
+  const isComing = seekTarget?.kind === 'time' && seekTarget.at === step?.at && seekTarget.skip === step.skip
   return isComing || isAtTourStep(run, tour)
 }
 
@@ -208,8 +208,8 @@ export function getCurrentTourIndex(run: Run, tour: Tour): number {
     : lastPassedIndex(entries, entries[index]?.scene ?? 0, run.player.now)
 }
 
-const lastPassedIndex = (legs: readonly TourEntry[], scene: number, now: number): number =>
-  legs.findLastIndex((entry) => entry.scene < scene || (entry.scene === scene && entry.step.at <= now))
+const lastPassedIndex = (entries: readonly TourEntry[], scene: number, now: number): number =>
+  entries.findLastIndex((entry) => entry.scene < scene || (entry.scene === scene && entry.step.at <= now))
 
 /** Plays to the next tour step (1) or jumps to the previous one (−1). Returns false if there is none. */
 export function stepTour(run: Run, by: 1 | -1): boolean {
@@ -267,8 +267,8 @@ async function animateToStep(run: Run, index: number): Promise<void> {
   if (isStillAt(tour.getState(), entries, index)) tour.setState({ isAnimating: false })
 }
 
-const isStillAt = (tour: Tour, legs: Tour['entries'], index: number): boolean =>
-  tour.entries === legs && tour.index === index
+const isStillAt = (tour: Tour, entries: Tour['entries'], index: number): boolean =>
+  tour.entries === entries && tour.index === index
 
 function isSceneOpen(run: Run, { scene }: TourEntry): boolean {
   const { opened } = getTourStore(run).getState()

@@ -108,7 +108,7 @@ export function applyEditOperation(edits: EditHistory, step: EditOperation): Edi
 export function listAbandonedVersions({
   scenario,
   abandoned,
-}: Pick<EditHistory, 'scenario' | 'undone'>): readonly UndoEntry[] {
+}: Pick<EditHistory, 'scenario' | 'abandoned'>): readonly UndoEntry[] {
   const scriptPrefix = ({ script }: Scenario) => JSON.stringify(script).slice(0, -1)
   const versions = new Map(abandoned.toReversed().map((edit) => [scriptPrefix(edit.scenario), edit]))
   return [...versions]

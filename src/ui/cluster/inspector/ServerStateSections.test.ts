@@ -8,7 +8,7 @@ const leader = (id: number, in_: number, learner: number, state: ServerFrame['st
     id: serverId(id),
     state,
     currentTerm: term(in_),
-    office: { change: { learners: [serverId(learner)], round: in_, upTo: logIndex(7) } },
+    leaderState: { change: { learners: [serverId(learner)], round: in_, upTo: logIndex(7) } },
   }) as unknown as ServerFrame
 
 test('finds the live leader with the highest term that is catching up a learner (Thesis §4.2.1)', () => {

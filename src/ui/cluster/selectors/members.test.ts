@@ -13,7 +13,7 @@ import {
 
 type ServerView = Pick<
   ServerFrame,
-  'id' | 'state' | 'role' | 'currentTerm' | 'lastIndex' | 'lastTerm' | 'members' | 'office'
+  'id' | 'state' | 'role' | 'currentTerm' | 'lastIndex' | 'lastTerm' | 'members' | 'leaderState'
 >
 
 const ids = (...numbers: number[]) => numbers.map(serverId)

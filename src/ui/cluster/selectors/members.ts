@@ -16,7 +16,7 @@ export type MembershipStatus = 'voter' | 'old' | 'new' | 'both' | 'learner' | 'o
 
 type ServerView = Pick<
   ServerFrame,
-  'id' | 'state' | 'role' | 'currentTerm' | 'lastIndex' | 'lastTerm' | 'members' | 'office'
+  'id' | 'state' | 'role' | 'currentTerm' | 'lastIndex' | 'lastTerm' | 'members' | 'leaderState'
 >
 
 /** Returns the status of server `id` according to another server's configuration. */

@@ -357,7 +357,7 @@ export function describePendingWork({
   lastIndex,
   leaderState,
   writing,
-}: Pick<ServerFrame, 'lastIndex' | 'office' | 'writing'>): string[] {
+}: Pick<ServerFrame, 'lastIndex' | 'leaderState' | 'writing'>): string[] {
   const waits: string[] = []
   if (leaderState !== null) {
     const { transfer, reads, batchDue, batchFrom } = leaderState
