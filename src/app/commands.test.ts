@@ -3,8 +3,8 @@ import { DEFAULT_SCENARIO } from '../core/scenario/scenario.ts'
 import { Run } from '../engine/client/run/run.ts'
 import { resolveCommands } from '../services/commands/command.ts'
 import { shortcutFromKeyEvent } from '../services/commands/keys.ts'
-import { closeDialog, uiStore } from '../services/ui-state/page.ts'
 import { preferencesStore } from '../services/ui-state/preferences.ts'
+import { closeDialog, uiStore } from '../services/ui-state/ui-store.ts'
 import {
   activateCommandScope,
   executeCommand,

@@ -1,6 +1,6 @@
 import { useEffect } from 'react'
 import { formatScenarioTitle } from '../services/persistence/names.ts'
-import { isPresenting, useUiState } from '../services/ui-state/page.ts'
+import { isPresenting, useUiState } from '../services/ui-state/ui-store.ts'
 import { useRunState } from '../ui/hooks/run-context.ts'
 
 /** Full screen ends within this time of the Escape key that ended it, including the window's animation. */

@@ -2,13 +2,13 @@ import 'fake-indexeddb/auto'
 import { beforeAll, beforeEach, expect, test, vi } from 'vitest'
 import { DEFAULT_SCENARIO } from '../core/scenario/scenario.ts'
 import { Run } from '../engine/client/run/run.ts'
-import { openScenario } from '../services/persistence/current.ts'
+import { openScenario } from '../services/persistence/open-scenario.ts'
 import { currentFragment, navigate } from '../services/routing/navigation.ts'
 import { stubHistory } from '../services/routing/testing/fake-history.ts'
-import { loadLinkedScenario } from '../services/sharing/library-address.ts'
+import { loadLinkedScenario } from '../services/sharing/library-links.ts'
 import { startSession } from './session.ts'
 
-vi.mock('../services/sharing/library-address.ts')
+vi.mock('../services/sharing/library-links.ts')
 vi.stubGlobal('document', new EventTarget())
 vi.stubGlobal('requestAnimationFrame', () => undefined)
 

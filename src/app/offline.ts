@@ -1,6 +1,6 @@
 import { currentRoute } from '../services/routing/navigation.ts'
-import { isPresenting, showToast, uiStore } from '../services/ui-state/page.ts'
 import { reloadPage } from '../services/ui-state/reload.ts'
+import { isPresenting, showToast, uiStore } from '../services/ui-state/ui-store.ts'
 
 /** Keeps precaching from competing with the initial page load. */
 const REGISTRATION_DELAY_MS = 4000

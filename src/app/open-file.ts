@@ -4,11 +4,11 @@ import type { Run } from '../engine/client/run/run.ts'
 import { importLectureFile } from '../features/lecture/import-lecture.ts'
 import { isTraceFile, TRACE_SNIFF_BYTES } from '../features/trace/state/is-trace-file.ts'
 import { startTraceCheck } from '../features/trace/state/trace-check.ts'
-import { pausePlayback } from '../services/actions/navigate.ts'
-import { openScenario } from '../services/persistence/current.ts'
+import { pausePlayback } from '../services/actions/playback.ts'
+import { openScenario } from '../services/persistence/open-scenario.ts'
 import { navigate } from '../services/routing/navigation.ts'
 import { TRACE_URL_FRAGMENT } from '../services/routing/routes.ts'
-import { showToast } from '../services/ui-state/page.ts'
+import { showToast } from '../services/ui-state/ui-store.ts'
 
 /** Opens a scenario, lecture or trace file. On failure, shows a toast and resolves to false. */
 export async function openUserFile(run: Run, file: File): Promise<boolean> {

@@ -1,12 +1,12 @@
-import { setToast } from '../services/ui-state/page.ts'
+import { setToast } from '../services/ui-state/ui-store.ts'
 import 'fake-indexeddb/auto'
 import { beforeEach, describe, expect, test, vi } from 'vitest'
 import { millis, serverId } from '../core/base/ids.ts'
 import type { Scenario } from '../core/scenario/scenario.ts'
 import { DEFAULT_SCENARIO } from '../core/scenario/scenario.ts'
-import { listAbandonedVersions } from '../engine/client/run/edits.ts'
+import { listAbandonedVersions } from '../engine/client/run/edit-history.ts'
 import { Run } from '../engine/client/run/run.ts'
-import { ManualWorkerPort } from '../engine/worker/testing/test-port.ts'
+import { ManualWorkerPort } from '../engine/worker/testing/in-process-worker.ts'
 import {
   addIntervention,
   redoEdit,
@@ -14,19 +14,19 @@ import {
   restoreAbandonedVersion,
   undoEdit,
 } from '../services/actions/edit.ts'
-import { seekToTime } from '../services/actions/navigate.ts'
+import { seekToTime } from '../services/actions/playback.ts'
 import {
   getOpenScenarioId,
   listOtherSavedScenarios,
   openSavedScenarioById,
   openScenario,
   saveOpenScenario,
-} from '../services/persistence/current.ts'
-import { migrateLegacyScenarios } from '../services/persistence/old-works.ts'
-import { type SavedScenario, scenarioRepository } from '../services/persistence/shelf.ts'
-import { loadTabScenario } from '../services/persistence/tab.ts'
+} from '../services/persistence/open-scenario.ts'
+import { type SavedScenario, scenarioRepository } from '../services/persistence/scenario-repository.ts'
+import { migrateLegacyScenarios } from '../services/persistence/startup.ts'
+import { loadTabScenario } from '../services/persistence/tab-state.ts'
 import { createSafeStorage, safeLocalStorage } from '../services/storage/safe-storage.ts'
-import { uiStore } from '../services/ui-state/page.ts'
+import { uiStore } from '../services/ui-state/ui-store.ts'
 import { startSession } from './session.ts'
 
 let run = new Run()

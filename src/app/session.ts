@@ -1,23 +1,30 @@
 import type { ScenarioViewState } from '../core/scenario/scenario.ts'
 import type { Run } from '../engine/client/run/run.ts'
+import { STORAGE_TIMEOUT_MS, withTimeout } from '../services/persistence/database.ts'
+import { formatScenarioTitle } from '../services/persistence/names.ts'
 import {
   getOpenScenarioId,
   openSavedScenario,
   openSavedScenarioById,
   saveOpenScenario,
-} from '../services/persistence/current.ts'
-import { formatScenarioTitle } from '../services/persistence/names.ts'
-import { migrateLegacyScenarios } from '../services/persistence/old-works.ts'
-import { IN_PROGRESS_STORAGE_KEY, shouldOpenDefaultScenario } from '../services/persistence/opens-fresh.ts'
+} from '../services/persistence/open-scenario.ts'
 import { courseProgressStore, syncCourseProgress } from '../services/persistence/progress.ts'
-import { isOutdatedSave, type SavedScenario, scenarioRepository } from '../services/persistence/shelf.ts'
+import {
+  isOutdatedSave,
+  type SavedScenario,
+  scenarioRepository,
+} from '../services/persistence/scenario-repository.ts'
+import {
+  IN_PROGRESS_STORAGE_KEY,
+  migrateLegacyScenarios,
+  shouldOpenDefaultScenario,
+} from '../services/persistence/startup.ts'
 import {
   loadTabScenario,
   replaceScenarioHistoryEntry,
   savePresentingFlag,
   wasPresenting,
-} from '../services/persistence/tab.ts'
-import { STORAGE_TIMEOUT_MS, withTimeout } from '../services/persistence/timeout.ts'
+} from '../services/persistence/tab-state.ts'
 import {
   cancelNavigation,
   currentFragment,
@@ -29,7 +36,7 @@ import {
 import { getScenarioLink, type ScenarioLink } from '../services/routing/routes.ts'
 import { openLinkedComparison, openScenarioLink } from '../services/sharing/share.ts'
 import { safeLocalStorage } from '../services/storage/safe-storage.ts'
-import { isPresenting, setToast, showToast, startPresenting, uiStore } from '../services/ui-state/page.ts'
+import { isPresenting, setToast, showToast, startPresenting, uiStore } from '../services/ui-state/ui-store.ts'
 import { restoreFeatureSession } from '../ui/extensions/registry.ts'
 
 /** How long startup waits for a saved scenario before it continues without it. */

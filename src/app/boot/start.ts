@@ -1,4 +1,4 @@
-import { startSimulationWorker } from '../../engine/client/workers/simulation-worker.ts'
+import { startSimulationWorker } from '../../engine/client/workers/simulation-client.ts'
 import { initPreferences } from '../../services/ui-state/preferences.ts'
 import { rejectOldBrowser } from './browser-support.ts'
 import { showAppLoadError } from './load-error.ts'

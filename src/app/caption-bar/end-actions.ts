@@ -1,6 +1,6 @@
 import { useStore } from 'zustand'
-import { openScenario } from '../../services/persistence/current.ts'
 import { findNextLibraryEntry } from '../../services/persistence/library.ts'
+import { openScenario } from '../../services/persistence/open-scenario.ts'
 import { navigate } from '../../services/routing/navigation.ts'
 import { parseRoute } from '../../services/routing/routes.ts'
 import { useRun, useRunState } from '../../ui/hooks/run-context.ts'

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
+import type { EncodedResponse } from '../protocol/encoding.ts'
 import type { FrameSource, WorkerRequest } from '../protocol/protocol.ts'
-import type { EncodedResponse } from '../protocol/wire.ts'
 import { createRequestDispatcher } from './dispatcher.ts'
 import { SimulationSession } from './session.ts'
 

@@ -1,3 +1,4 @@
+import { type EncodedResponse, ResponseEncoder } from '../protocol/encoding.ts'
 import type {
   FrameSource,
   RequestEnvelope,
@@ -5,7 +6,6 @@ import type {
   WorkerRequestParams,
   WorkerResponseMap,
 } from '../protocol/protocol.ts'
-import { type EncodedResponse, ResponseEncoder } from '../protocol/wire.ts'
 
 type Handlers = {
   [Kind in WorkerRequest['kind']]?: (

@@ -1,9 +1,37 @@
 import { listCutLinks, listLinkOverrides } from '../../analysis/queries/world.ts'
-import { type LogIndex, logIndex, type Micros } from '../../core/base/ids.ts'
+import { type LogIndex, logIndex, type Micros, NEVER, type Term } from '../../core/base/ids.ts'
+import {
+  type CheckerNote,
+  FIGURE_3_PROPERTIES,
+  type SafetyViolation,
+  violatesGuarantee,
+} from '../../core/check/properties.ts'
+import { type IndexedConfiguration, listVoters } from '../../core/raft/configuration.ts'
+import { entriesBetween, type Log, lastIndex, lastTerm, termAt } from '../../core/raft/log.ts'
+import { leaseExpiryTime } from '../../core/raft/reads.ts'
+import type { PendingMembershipChange, Server } from '../../core/raft/server.ts'
+import type { ClientSession } from '../../core/raft/sessions.ts'
+import type { Snapshot } from '../../core/raft/snapshot.ts'
+import { type HostClock, toGlobalTime, toLocalTime } from '../../core/simulation/clock.ts'
+import type { InFlightMessage } from '../../core/simulation/flight.ts'
+import type { SimulationHistory } from '../../core/simulation/history.ts'
+import type { Host } from '../../core/simulation/host.ts'
+import type { Settings } from '../../core/simulation/settings.ts'
 import type { World } from '../../core/simulation/world.ts'
-import type { ClientFrame, Frame, LogWindow, RecordDelta } from '../protocol/protocol.ts'
-import { buildSafetyFrame, type CheckedHistory, findViolationAtEvent } from './safety-frame.ts'
-import { buildServerFrame } from './server-frame.ts'
+import type {
+  ClientFrame,
+  DiskWriteFrame,
+  Frame,
+  LeaderStateFrame,
+  LogWindow,
+  MembershipFrame,
+  PeerFrame,
+  RecordDelta,
+  SafetyFrame,
+  ServerFrame,
+  SessionFrame,
+  SnapshotFrame,
+} from '../protocol/protocol.ts'
 import { listUpcomingEvents } from './upcoming.ts'
 
 const MAX_MESSAGES_PER_FRAME = 600
@@ -60,4 +88,175 @@ function firstVisibleIndex({ first, columns }: LogWindow, world: World): LogInde
 function clientFrame(client: World['clients'][number]): ClientFrame {
   const { id, leader, open, done, nextAt } = client
   return { id, leader, open, done, nextAt }
+}
+
+/** A simulation history whose events are checked for safety violations as they are computed. */
+export type CheckedHistory = SimulationHistory<SafetyViolation, CheckerNote>
+
+/** Summarizes the safety checks up to the history's current position. */
+export function buildSafetyFrame({ notes, end, world }: CheckedHistory): SafetyFrame {
+  const past = notes.filter(({ event }) => event < world.events)
+  const last = end !== null && end.event < world.events ? end.verdict : null
+  const all: readonly CheckerNote[] = last === null ? past : [...past, last]
+  const violations = all.filter(
+    (note): note is SafetyViolation => note.kind !== 'Untold' && violatesGuarantee(note),
+  )
+  const broken = violations.map(({ kind }) => kind)
+  const stops = violations.map(({ event }) => event)
+  const held = FIGURE_3_PROPERTIES.filter((id) => !broken.includes(id)).length
+  const faulty = world.hosts.filter(({ losses }) => losses > 0).map(({ id }) => id)
+  return { held, notes: all, broken, stops, faulty }
+}
+
+/** Returns the most serious violation detected at event index `event`, or `null` if there is none. */
+export function findViolationAtEvent({ notes, end }: CheckedHistory, event: number): SafetyViolation | null {
+  if (end !== null && end.event === event && end.verdict !== null) return end.verdict
+  const here = notes.flatMap((note) => (note.event === event && note.kind !== 'Untold' ? [note] : []))
+  return here.find(violatesGuarantee) ?? here[0] ?? null
+}
+
+/** The number of entries in the miniature log under each server. */
+const LOG_TAIL_LENGTH = 12
+
+const MAX_INBOX_MESSAGES = 60
+
+const NONE: readonly never[] = []
+
+/** Builds the display state of one server, including `columns` log entries starting at `first`. */
+export function buildServerFrame(
+  host: Host,
+  { settings, now }: World,
+  flights: readonly InFlightMessage[],
+  { first, columns }: { readonly first: LogIndex; readonly columns: number },
+): ServerFrame {
+  const { server, clock, up, paused } = host
+  const { log } = server
+  return {
+    id: server.id,
+    state: up ? (paused ? 'paused' : 'up') : 'down',
+    role: server.role,
+    currentTerm: server.currentTerm,
+    votedFor: server.votedFor,
+    leaderId: server.leaderId,
+    commitIndex: server.commitIndex,
+    lastApplied: server.lastApplied,
+    lastIndex: lastIndex(log),
+    lastTerm: lastTerm(log),
+    electionDue: up ? toGlobalTime(clock, server.electionDue) : NEVER,
+    electionSetAt: toGlobalTime(clock, server.electionSetAt),
+    clockRate: clock.rate,
+    peers: server.role === 'follower' ? NONE : server.peers.map((peer) => peerFrame(host, peer)),
+    store: [...server.store],
+    entries: entriesBetween(log, first, logIndex(first + columns - 1)),
+    tail: getLogTailTerms(log),
+    pendingTruncationIndex: up ? findPendingTruncation(server, flights) : null,
+    waiting: host.inbox.slice(0, MAX_INBOX_MESSAGES),
+    waitingCount: host.inbox.length,
+    snapshot: snapshotFrame(server.snapshot),
+    incoming: incomingFrame(server),
+    members: membersFrame(server),
+    sessions: server.sessions.size === 0 ? NONE : [...server.sessions].map(sessionFrame),
+    heardAt: toGlobalTime(clock, server.heardAt),
+    diskLatency: host.writing.latency,
+    writing: diskWriteFrame(host),
+    leaderState: server.role === 'leader' ? leaderStateFrame(host, settings, now) : null,
+  }
+}
+
+function peerFrame({ clock }: Host, peer: Server['peers'][number]): PeerFrame {
+  const { id, nextIndex, matchIndex, vote, mode, heardAt, sending } = peer
+  return {
+    id,
+    nextIndex,
+    matchIndex,
+    vote,
+    heartbeatDue: toGlobalTime(clock, peer.heartbeatDue),
+    retryDue: toGlobalTime(clock, peer.retryDue),
+    mode,
+    inFlight: peer.inFlight.length,
+    heardAt: toGlobalTime(clock, heardAt),
+    sending: sending === null ? null : { offset: sending.offset, bytes: sending.snapshot.bytes },
+  }
+}
+
+function snapshotFrame(snapshot: Snapshot | null): SnapshotFrame | null {
+  if (snapshot === null) return null
+  const { lastIncludedIndex, lastIncludedTerm, bytes, store, sessions, configuration } = snapshot
+  return {
+    lastIncludedIndex,
+    lastIncludedTerm,
+    bytes,
+    store: [...store],
+    sessions: sessions.size,
+    voters: listVoters(configuration.configuration),
+  }
+}
+
+function incomingFrame({ incoming }: Server): ServerFrame['incoming'] {
+  if (incoming === null) return null
+  const { snapshot, received } = incoming
+  return { lastIncludedIndex: snapshot.lastIncludedIndex, received, bytes: snapshot.bytes }
+}
+
+function membersFrame({ configurations, commitIndex }: Server): MembershipFrame {
+  const { index, configuration } = configurations[configurations.length - 1] as IndexedConfiguration
+  return { index, ...configuration, committed: index <= commitIndex }
+}
+
+const sessionFrame = ([session, { client, usedAt, answers }]: readonly [
+  LogIndex,
+  ClientSession,
+]): SessionFrame => ({ session, client, usedAt, answers: [...answers.keys()] })
+
+function diskWriteFrame({ writing, server, up, paused }: Host): DiskWriteFrame | null {
+  if (writing.content === null) return null
+  const { durableIndex, durableTerm } = server
+  const until = up && !paused ? writing.doneAt : NEVER
+  return { until, durableIndex, durableTerm, held: writing.held.length }
+}
+
+function leaderStateFrame({ server, clock }: Host, settings: Settings, now: Micros): LeaderStateFrame {
+  const { transfer, change, reads, quorumDue, batchDue, batchFrom } = server
+  const leaseUntil = () => toGlobalTime(clock, leaseExpiryTime(server, settings, toLocalTime(clock, now)))
+  return {
+    transfer: transfer === null ? null : { ...transfer, due: toGlobalTime(clock, transfer.due) },
+    change: change === null ? null : changeFrame(change, clock),
+    reads: reads.map(({ client, serial, key, index }) => ({ client, serial, key, index })),
+    leaseUntil: settings.reads === 'lease' ? leaseUntil() : null,
+    quorumDue: toGlobalTime(clock, quorumDue),
+    batchDue: toGlobalTime(clock, batchDue),
+    batchFrom,
+  }
+}
+
+function changeFrame({ target, learners, round, upTo, due }: PendingMembershipChange, clock: HostClock) {
+  return { target, learners, round, upTo, due: toGlobalTime(clock, due) }
+}
+
+/** Returns the terms of the last few entries of `log`, oldest first, for the miniature log on the stage. */
+export function getLogTailTerms(log: Log): Term[] {
+  const tail: Term[] = []
+  for (let i = Math.max(log.base, log.length - LOG_TAIL_LENGTH) + 1; i <= log.length; i++)
+    tail.push(termAt(log, logIndex(i)))
+  return tail
+}
+
+/**
+ * Returns the first index at which an acceptable in-flight AppendEntries conflicts with the server's log
+ * (§5.3).
+ */
+function findPendingTruncation(server: Server, flights: readonly InFlightMessage[]): LogIndex | null {
+  const { log } = server
+  for (const { message, lost } of flights) {
+    if (message.to !== server.id || message.kind !== 'AppendEntries' || lost !== null) continue
+    if (message.term < server.currentTerm || message.prevLogIndex > log.length) continue
+    const { prevLogIndex, prevLogTerm } = message
+    if (prevLogIndex >= log.base && termAt(log, prevLogIndex) !== prevLogTerm) continue
+    for (const entry of message.entries) {
+      if (entry.index <= log.base) continue
+      if (entry.index > log.length) break
+      if (termAt(log, entry.index) !== entry.term) return entry.index
+    }
+  }
+  return null
 }

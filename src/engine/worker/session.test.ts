@@ -13,10 +13,10 @@ import type { Intervention } from '../../core/simulation/script.ts'
 import { BASIC_CLUSTER_SETTINGS } from '../../core/simulation/settings.ts'
 import { hashWorldState } from '../../core/simulation/state-hash.ts'
 import { World } from '../../core/simulation/world.ts'
-import { RecordCache } from '../client/run/records.ts'
+import { RecordCache } from '../client/run/record-cache.ts'
 import type { Frame, Position } from '../protocol/protocol.ts'
 import { SimulationSession } from './session.ts'
-import { pickRandomIntervention, SeededTestRandom } from './testing/test-kit.ts'
+import { pickRandomIntervention, SeededTestRandom } from './testing/random-interventions.ts'
 
 const STEPS = 12
 

@@ -7,11 +7,10 @@ import { type HistoryBudget, SimulationHistory } from '../../core/simulation/his
 import type { RunPosition } from '../../core/simulation/position.ts'
 import { hashWorldStateIncrementally } from '../../core/simulation/state-hash.ts'
 import type { Frame, SimulationSource, WorkerRequestParams, WorkerResponseMap } from '../protocol/protocol.ts'
-import { findViolationCauses } from './causes.ts'
+import type { CheckedHistory } from './frame.ts'
 import { buildFrame } from './frame.ts'
-import { findEntryOriginEvent } from './origin.ts'
-import type { CheckedHistory } from './safety-frame.ts'
-import { RecordSync } from './telling.ts'
+import { findEntryOriginEvent, findViolationCauses } from './history-queries.ts'
+import { RecordSync } from './record-sync.ts'
 
 /** The real time spent on a request before a partial result is returned. */
 const TIME_SLICE_MS = 15

@@ -16,7 +16,7 @@ import {
 import { formatEntryPayload } from '../../core/raft/format-command.ts'
 import type { LogEntry } from '../../core/raft/log.ts'
 import type { Frame, ServerFrame } from '../../engine/protocol/protocol.ts'
-import { isPresenting, useUiState } from '../../services/ui-state/page.ts'
+import { isPresenting, useUiState } from '../../services/ui-state/ui-store.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { CommandButton } from '../../ui/components/CommandButton.tsx'
 import { DialogFrame } from '../../ui/components/DialogFrame.tsx'

@@ -4,11 +4,11 @@ import type { FutureScript } from '../../analysis/ask/future.ts'
 import type { LogEntryRef } from '../../analysis/queries/world.ts'
 import { formatNodeName, type ServerId } from '../../core/base/ids.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
-import { createSafeStore } from '../../engine/client/run/create-state.ts'
-import { getViewStateToSave } from '../../engine/client/run/current-view.ts'
 import { memoizePerRun, type Run, toSeekPosition } from '../../engine/client/run/run.ts'
-import { pausePlayback } from '../../services/actions/navigate.ts'
-import { activeComparison, isPresenting, startComparison, uiStore } from '../../services/ui-state/page.ts'
+import { createSafeStore } from '../../engine/client/run/safe-store.ts'
+import { getViewStateToSave } from '../../engine/client/run/view-state.ts'
+import { pausePlayback } from '../../services/actions/playback.ts'
+import { activeComparison, isPresenting, startComparison, uiStore } from '../../services/ui-state/ui-store.ts'
 
 /**
  * The questions in the Ask panel. `winners` and `progress` concern the cluster; `loss` and `commit` concern

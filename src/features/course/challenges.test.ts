@@ -15,7 +15,7 @@ import {
 } from '../../core/scenario/script-builders.ts'
 import type { ScriptItem } from '../../core/simulation/script.ts'
 import { Run } from '../../engine/client/run/run.ts'
-import { ManualWorkerPort } from '../../engine/worker/testing/test-port.ts'
+import { ManualWorkerPort } from '../../engine/worker/testing/in-process-worker.ts'
 import { CHALLENGE_GOALS } from './challenges.ts'
 
 /**

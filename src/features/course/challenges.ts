@@ -10,8 +10,8 @@ import type { Challenge } from '../../content/lessons/challenges.ts'
 import { logIndex, type ServerId } from '../../core/base/ids.ts'
 import { memoizePerRun, type Run } from '../../engine/client/run/run.ts'
 import type { Frame, ServerFrame } from '../../engine/protocol/protocol.ts'
-import { setPlaying } from '../../services/actions/navigate.ts'
-import { openScenario } from '../../services/persistence/current.ts'
+import { setPlaying } from '../../services/actions/playback.ts'
+import { openScenario } from '../../services/persistence/open-scenario.ts'
 import { markCourseItemDone } from '../../services/persistence/progress.ts'
 
 /** The user's progress on the active challenge. `challenge` is `null` if there is none. */

@@ -5,7 +5,7 @@ import type { Micros } from '../../core/base/ids.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import type { RunState } from '../../engine/client/run/state.ts'
 import type { Frame } from '../../engine/protocol/protocol.ts'
-import { pausePlayback, startPlayback, stepByEvent } from '../../services/actions/navigate.ts'
+import { pausePlayback, startPlayback, stepByEvent } from '../../services/actions/playback.ts'
 import { getTourStore, isAtTourStep } from '../../services/tour/tour.ts'
 
 /** A message from the embedding page. `whitewater` is the command's name. */

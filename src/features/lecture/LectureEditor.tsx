@@ -10,8 +10,14 @@ import {
 } from '../../core/scenario/lecture.ts'
 import { fitsShareUrlLimit } from '../../core/scenario/link.ts'
 import { MAX_SCENARIO_NAME_LENGTH } from '../../core/scenario/scenario.ts'
-import type { SavedLecture } from '../../services/lectures/kept-lectures.ts'
 import {
+  countTourSteps,
+  describeLectureSize,
+  resolveLecturePart,
+} from '../../services/lectures/lecture-parts.ts'
+import type { SavedLecture } from '../../services/lectures/lecture-repository.ts'
+import {
+  downloadLecture,
   lectureStore,
   moveLecturePart,
   undoOrRedoLecture,
@@ -19,8 +25,6 @@ import {
   updateLecturePart,
   watchLectures,
 } from '../../services/lectures/lectures.ts'
-import { countTourSteps, describeLectureSize, resolveLecturePart } from '../../services/lectures/programme.ts'
-import { downloadLecture } from '../../services/lectures/save-lecture.ts'
 import { sanitizeMultilineInput } from '../../services/persistence/names.ts'
 import { navigate, toAbsoluteUrl } from '../../services/routing/navigation.ts'
 import {
@@ -29,7 +33,7 @@ import {
   lecturePlaybackUrlFragment,
 } from '../../services/routing/routes.ts'
 import { copyTextToClipboard } from '../../services/sharing/share.ts'
-import { showToast } from '../../services/ui-state/page.ts'
+import { showToast } from '../../services/ui-state/ui-store.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { formatCount } from '../../ui/components/format.ts'
 import { CourseLayout } from '../../ui/course/CourseLayout.tsx'

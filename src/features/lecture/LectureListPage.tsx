@@ -2,7 +2,8 @@ import { FolderOpen, Plus, Trash2 } from 'lucide-react'
 import { useEffect } from 'react'
 import { useStore } from 'zustand'
 import type { Lecture } from '../../core/scenario/lecture.ts'
-import type { SavedLecture } from '../../services/lectures/kept-lectures.ts'
+import { describeLectureSize } from '../../services/lectures/lecture-parts.ts'
+import type { SavedLecture } from '../../services/lectures/lecture-repository.ts'
 import {
   addLecture,
   lectureStore,
@@ -11,7 +12,6 @@ import {
   restoreLecture,
   watchLectures,
 } from '../../services/lectures/lectures.ts'
-import { describeLectureSize } from '../../services/lectures/programme.ts'
 import { navigate } from '../../services/routing/navigation.ts'
 import { lectureEditorUrlFragment } from '../../services/routing/routes.ts'
 import { Button } from '../../ui/components/Button.tsx'

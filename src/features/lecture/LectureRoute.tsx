@@ -1,9 +1,8 @@
 import { useCallback, useEffect, useMemo, useState } from 'react'
 import { useStore } from 'zustand'
 import type { Lecture } from '../../core/scenario/lecture.ts'
-import { findLecture } from '../../services/lectures/find-lecture.ts'
-import { lectureStore } from '../../services/lectures/lectures.ts'
-import { countTourSteps, resolveLectureParts } from '../../services/lectures/programme.ts'
+import { countTourSteps, resolveLectureParts } from '../../services/lectures/lecture-parts.ts'
+import { findLecture, lectureStore } from '../../services/lectures/lectures.ts'
 import { navigate, replaceFragment } from '../../services/routing/navigation.ts'
 import {
   LECTURES_URL_FRAGMENT,

@@ -2,7 +2,7 @@ import { parseLectureFile } from '../../core/scenario/lecture.ts'
 import { addLecture } from '../../services/lectures/lectures.ts'
 import { navigate } from '../../services/routing/navigation.ts'
 import { lectureEditorUrlFragment } from '../../services/routing/routes.ts'
-import { showToast } from '../../services/ui-state/page.ts'
+import { showToast } from '../../services/ui-state/ui-store.ts'
 
 /**
  * Saves the lecture in a file's text and opens it in the editor. If the file is invalid, shows a toast and

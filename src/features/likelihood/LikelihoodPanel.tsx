@@ -9,7 +9,7 @@ import {
 } from '../../content/narration/futures/probability.ts'
 import type { EventSentence } from '../../content/narration/sentence.ts'
 import type { Fact } from '../../core/simulation/facts.ts'
-import { seekToEvent } from '../../services/actions/navigate.ts'
+import { seekToEvent } from '../../services/actions/playback.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { formatInteger, formatMillis } from '../../ui/components/format.ts'
 import { SentenceText } from '../../ui/components/rich-text.tsx'

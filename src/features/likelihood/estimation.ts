@@ -14,7 +14,7 @@ import type { Scenario } from '../../core/scenario/scenario.ts'
 import { memoizePerRun, type Run } from '../../engine/client/run/run.ts'
 import { startWorkerPool, type WorkerPool, workerPoolSize } from '../../engine/client/workers/worker-pool.ts'
 import { openWorkerPort } from '../../engine/client/workers/worker-port.ts'
-import { notifyChunkLoadError } from '../../services/ui-state/page.ts'
+import { notifyChunkLoadError } from '../../services/ui-state/ui-store.ts'
 import { useRun } from '../../ui/hooks/run-context.ts'
 import type { LikelihoodWorkerRequest, LikelihoodWorkerResponse } from './worker/session.ts'
 

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
 import { downloadFile } from '../../services/persistence/files.ts'
-import { notifyChunkLoadError, showToast } from '../../services/ui-state/page.ts'
+import { notifyChunkLoadError, showToast } from '../../services/ui-state/ui-store.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import FONT from '../../ui/fonts/inter.woff2?url'
 import { type BoardImage, renderBoardImage } from './board-image.ts'

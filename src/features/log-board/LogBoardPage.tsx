@@ -15,7 +15,7 @@ import {
   stopPresenting,
   togglePresenting,
   useUiState,
-} from '../../services/ui-state/page.ts'
+} from '../../services/ui-state/ui-store.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { CourseLayout } from '../../ui/course/CourseLayout.tsx'
 import { getShortcutHint } from '../../ui/extensions/command-table.ts'

@@ -8,7 +8,7 @@ import {
   returnToTourStep,
   type Tour,
 } from '../../services/tour/tour.ts'
-import { isScreenBlank, showToast, useUiState } from '../../services/ui-state/page.ts'
+import { isScreenBlank, showToast, useUiState } from '../../services/ui-state/ui-store.ts'
 import { EventCaption } from '../../ui/cluster/caption/EventCaption.tsx'
 import { LogMatrix } from '../../ui/cluster/logs/LogMatrix.tsx'
 import { ViolationBanner } from '../../ui/cluster/safety/ViolationBanner.tsx'

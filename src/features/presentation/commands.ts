@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
 import type { Run } from '../../engine/client/run/run.ts'
-import { seekToLandmark } from '../../services/actions/navigate.ts'
+import { seekToLandmark } from '../../services/actions/playback.ts'
 import { createPresenterBindings, type UiCommand } from '../../services/commands/command.ts'
 import { hasToolOrSelection, stepMainEvent } from '../../services/commands/core-commands.ts'
 import { revealAnswerOrAdvanceTour } from '../../services/tour/questions.ts'
@@ -12,7 +12,7 @@ import {
   jumpToTourStep,
   returnToTourStep,
 } from '../../services/tour/tour.ts'
-import { showToast, togglePresenting } from '../../services/ui-state/page.ts'
+import { showToast, togglePresenting } from '../../services/ui-state/ui-store.ts'
 import { useRun } from '../../ui/hooks/run-context.ts'
 import { useKeyboardCommands } from '../../ui/keyboard/use-keyboard-commands.ts'
 import type { TourEndAction } from '../../ui/tour/TourNavigation.tsx'

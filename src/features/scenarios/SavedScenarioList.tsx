@@ -1,19 +1,19 @@
 import { Trash2 } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import { formatInterventionLabel } from '../../content/narration/interventions.ts'
-import { listAbandonedVersions, type UndoEntry } from '../../engine/client/run/edits.ts'
+import { listAbandonedVersions, type UndoEntry } from '../../engine/client/run/edit-history.ts'
 import { restoreAbandonedVersion } from '../../services/actions/edit.ts'
+import { downloadUnreadableRecords } from '../../services/persistence/files.ts'
+import { formatScenarioTitle } from '../../services/persistence/names.ts'
 import {
   deleteSavedScenario,
   listOtherSavedScenarios,
   openSavedScenarioById,
   restoreDeletedScenario,
-} from '../../services/persistence/current.ts'
-import { downloadUnreadableRecords } from '../../services/persistence/files.ts'
-import { formatScenarioTitle } from '../../services/persistence/names.ts'
+} from '../../services/persistence/open-scenario.ts'
 import type { RepositoryContents, UnreadableRecord } from '../../services/persistence/repository.ts'
-import type { SavedScenario } from '../../services/persistence/shelf.ts'
-import { closeDialog } from '../../services/ui-state/page.ts'
+import type { SavedScenario } from '../../services/persistence/scenario-repository.ts'
+import { closeDialog } from '../../services/ui-state/ui-store.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { formatCount } from '../../ui/components/format.ts'
 import { useRun, useRunState } from '../../ui/hooks/run-context.ts'

@@ -4,7 +4,7 @@ import type { SettingDefinition } from '../../core/scenario/settings/definition.
 import type { UnsafeRaftVariant } from '../../core/scenario/settings/unsafe-variants.ts'
 import { isUnsafeVariantActive } from '../../core/scenario/settings/unsafe-variants.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
-import { UNSAFE_VALUES_OF_REGULAR_SETTINGS } from '../../services/actions/unsafe-ways.ts'
+import { UNSAFE_VALUES_OF_REGULAR_SETTINGS } from '../../services/actions/settings.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { OnOffSwitch } from '../../ui/components/OnOffSwitch.tsx'
 import { PaperSectionLink } from '../../ui/components/rich-text.tsx'

@@ -11,7 +11,7 @@ import {
   RAFT_RULE_SECTIONS,
   type SettingsSection,
 } from '../../services/actions/settings.ts'
-import { openDialog } from '../../services/ui-state/page.ts'
+import { openDialog } from '../../services/ui-state/ui-store.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { DialogFrame } from '../../ui/components/DialogFrame.tsx'
 import { FeatureSlot } from '../../ui/extensions/registry.ts'

@@ -2,19 +2,18 @@ import { Check, ChevronDown, Copy, Download, Image, Printer, QrCode, TriangleAle
 import { useEffect, useId, useState } from 'react'
 import { formatNodeName, serverId } from '../../core/base/ids.ts'
 import type { ScenarioSelection } from '../../core/scenario/scenario.ts'
-import { pausePlayback } from '../../services/actions/navigate.ts'
-import { downloadCurrentScenario } from '../../services/persistence/files.ts'
+import { pausePlayback } from '../../services/actions/playback.ts'
+import { downloadCurrentScenario, downloadRunHistory } from '../../services/persistence/files.ts'
 import { formatScenarioTitle } from '../../services/persistence/names.ts'
 import { navigate } from '../../services/routing/navigation.ts'
 import { handoutUrlFragment } from '../../services/routing/routes.ts'
-import { downloadRunHistory } from '../../services/sharing/save-history.ts'
 import {
   copyLinkToClipboard,
   copyTextToClipboard,
   createShareLink,
   type ShareLink,
 } from '../../services/sharing/share.ts'
-import { closeDialog, openDialog, showToast } from '../../services/ui-state/page.ts'
+import { closeDialog, openDialog, showToast } from '../../services/ui-state/ui-store.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { DialogFrame } from '../../ui/components/DialogFrame.tsx'
 import { formatCount, formatInteger, formatMillis, formatPlaybackSpeed } from '../../ui/components/format.ts'

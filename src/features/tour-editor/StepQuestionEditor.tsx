@@ -12,7 +12,7 @@ import {
 import type { Intervention } from '../../core/simulation/script.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import type { Frame } from '../../engine/protocol/protocol.ts'
-import { TOUR_QUESTION_TEMPLATES, updateTourStep } from '../../services/tour/stops.ts'
+import { TOUR_QUESTION_TEMPLATES, updateTourStep } from '../../services/tour/step-editing.ts'
 import { listPossibleServerInterventions } from '../../ui/cluster/actions/server-actions.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { formatDurationMs, formatServerName } from '../../ui/components/format.ts'

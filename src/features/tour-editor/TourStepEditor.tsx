@@ -8,14 +8,14 @@ import {
   type TourPanelId,
   type TourStep,
 } from '../../core/scenario/tour-step.ts'
-import { toggleStageTool } from '../../services/selection/tools.ts'
+import { toggleStageTool } from '../../services/selection/selection.ts'
 import {
   deleteTourStep,
   moveTourStepToPlayhead,
   reorderTourStep,
   toggleStepHighlight,
   updateTourStep,
-} from '../../services/tour/stops.ts'
+} from '../../services/tour/step-editing.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { smoothScrollIntoView } from '../../ui/components/dom.ts'
 import { formatServerName } from '../../ui/components/format.ts'

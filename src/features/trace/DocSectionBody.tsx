@@ -1,6 +1,6 @@
 import { Copy } from 'lucide-react'
 import { copyTextToClipboard } from '../../services/sharing/share.ts'
-import { showToast } from '../../services/ui-state/page.ts'
+import { showToast } from '../../services/ui-state/ui-store.ts'
 import { Button } from '../../ui/components/Button.tsx'
 
 /** A heading and its content, extracted from a Markdown file at build time. */

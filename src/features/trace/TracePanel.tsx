@@ -1,7 +1,7 @@
 import { CircleCheck } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import type { TraceSourceLine } from '../../engine/protocol/protocol.ts'
-import { seekToEvent } from '../../services/actions/navigate.ts'
+import { seekToEvent } from '../../services/actions/playback.ts'
 import { CausalChainList } from '../../ui/cluster/safety/CausalChainList.tsx'
 import { formatInteger, formatServerName } from '../../ui/components/format.ts'
 import { useRun, useThrottledRunState } from '../../ui/hooks/run-context.ts'

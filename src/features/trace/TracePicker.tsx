@@ -1,6 +1,6 @@
 import { ClipboardPaste, FolderOpen } from 'lucide-react'
 import { type ReactNode, useEffect, useRef } from 'react'
-import { showToast } from '../../services/ui-state/page.ts'
+import { showToast } from '../../services/ui-state/ui-store.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { startTraceCheck } from './state/trace-check.ts'
 

@@ -1,5 +1,5 @@
 import { useRef } from 'react'
-import { seekToEvent } from '../../services/actions/navigate.ts'
+import { seekToEvent } from '../../services/actions/playback.ts'
 import { EventCaption } from '../../ui/cluster/caption/EventCaption.tsx'
 import { showPanel } from '../../ui/cluster/panels/show-panel.ts'
 import { computeTimelineLayout, serverLaneY } from '../../ui/cluster/timeline/model/layout.ts'

@@ -1,6 +1,6 @@
 import { Network, Scale, Scissors, Terminal, Undo2, Users } from 'lucide-react'
 import { useCallback, useMemo } from 'react'
-import { getCurrentScenario } from '../../engine/client/run/current-view.ts'
+import { getCurrentScenario } from '../../engine/client/run/view-state.ts'
 import { ClusterStage } from '../../ui/cluster/stage/ClusterStage.tsx'
 import type { StageLayout } from '../../ui/cluster/stage/layout/stage-layout.ts'
 import { Timeline } from '../../ui/cluster/timeline/Timeline.tsx'

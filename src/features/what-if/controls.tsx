@@ -2,8 +2,13 @@ import { Split } from 'lucide-react'
 import type { Intervention } from '../../core/simulation/script.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import type { ServerFrame } from '../../engine/protocol/protocol.ts'
-import { pausePlayback } from '../../services/actions/navigate.ts'
-import { activeComparison, isPresenting, startComparison, useUiState } from '../../services/ui-state/page.ts'
+import { pausePlayback } from '../../services/actions/playback.ts'
+import {
+  activeComparison,
+  isPresenting,
+  startComparison,
+  useUiState,
+} from '../../services/ui-state/ui-store.ts'
 import { listPossibleServerInterventions } from '../../ui/cluster/actions/server-actions.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import type { FeatureSlotProps, ServerAction } from '../../ui/extensions/registry.ts'

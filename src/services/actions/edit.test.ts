@@ -6,11 +6,11 @@ import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
 import { SimulationHistory } from '../../core/simulation/history.ts'
 import type { Intervention } from '../../core/simulation/script.ts'
 import { Run } from '../../engine/client/run/run.ts'
-import { runAnimationFrames, stubAnimationFrames } from '../../engine/client/run/testing/test-frames.ts'
+import { runAnimationFrames, stubAnimationFrames } from '../../engine/client/run/testing/animation-frames.ts'
 import type { Frame } from '../../engine/protocol/protocol.ts'
-import { ManualWorkerPort } from '../../engine/worker/testing/test-port.ts'
+import { ManualWorkerPort } from '../../engine/worker/testing/in-process-worker.ts'
 import { addIntervention, redoEdit, renameScenario, undoEdit } from './edit.ts'
-import { pausePlayback, seekToEvent, seekToTime, startPlayback } from './navigate.ts'
+import { pausePlayback, seekToEvent, seekToTime, startPlayback } from './playback.ts'
 
 let run: Run
 

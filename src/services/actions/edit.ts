@@ -8,10 +8,10 @@ import {
   type EditOperation,
   type TimePosition,
   type UndoEntry,
-} from '../../engine/client/run/edits.ts'
+} from '../../engine/client/run/edit-history.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import type { Position } from '../../engine/protocol/protocol.ts'
-import { isPresenting, showToast } from '../ui-state/page.ts'
+import { isPresenting, showToast } from '../ui-state/ui-store.ts'
 
 /** Whether a run accepts edits. A recorded trace does not: every action in this module ignores it. */
 export const canEditRun = (run: Run): boolean => !run.isRecorded

@@ -1,8 +1,15 @@
 import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
 import type { SettingDefinition, SettingGroup, SettingKey } from '../../core/scenario/settings/definition.ts'
 import { SETTING_DEFINITIONS } from '../../core/scenario/settings/table.ts'
+import {
+  findUnsafeSettingKeys,
+  listActiveUnsafeVariants,
+  UNSAFE_RAFT_VARIANTS,
+  type UnsafeRaftVariant,
+} from '../../core/scenario/settings/unsafe-variants.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
 import type { Run } from '../../engine/client/run/run.ts'
+import type { RunState } from '../../engine/client/run/state.ts'
 import { addIntervention } from './edit.ts'
 
 /** A titled group of settings in a settings dialog. */
@@ -47,3 +54,31 @@ export function changeRunSettings(run: Run, wanted: Partial<Settings>): void {
   const settings = pickChangedSettings(frame.settings, wanted)
   if (Object.keys(settings).length > 0) addIntervention(run, { kind: 'Change', settings })
 }
+
+const BREAKABLE_RULE_SETTINGS = RAFT_RULE_SECTIONS.flatMap(({ name, rows }) =>
+  name === 'Rules you can break' ? rows : [],
+)
+
+/**
+ * The unsafe Raft variants that are enabled by a value of a regular setting, rather than by their own switch
+ * under "Rules you can break".
+ */
+export const UNSAFE_VALUES_OF_REGULAR_SETTINGS: readonly UnsafeRaftVariant[] = UNSAFE_RAFT_VARIANTS.filter(
+  (variant) => !BREAKABLE_RULE_SETTINGS.some(({ key }) => key === variant.key),
+)
+
+/** Counts the settings that void Raft's safety guarantees at the displayed position. */
+export const countUnsafeSettings = ({ frame, scenario }: RunState): number =>
+  findUnsafeSettingKeys(
+    frame?.settings ?? scenario.settings,
+    frame?.servers.map(({ clockRate }) => clockRate),
+  ).length
+
+/** Returns the labels of the unsafe Raft variants enabled at the displayed position, one per line. */
+export const describeActiveUnsafeVariants = ({ frame, scenario }: RunState): string =>
+  listActiveUnsafeVariants(
+    frame?.settings ?? scenario.settings,
+    frame?.servers.map(({ clockRate }) => clockRate) ?? [],
+  )
+    .map(({ label }) => label)
+    .join('\n')

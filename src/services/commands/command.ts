@@ -1,6 +1,6 @@
 import type { Run } from '../../engine/client/run/run.ts'
 import { canEditRun } from '../actions/edit.ts'
-import { type DialogId, isPresenting, openDialog, toggleBlankScreen } from '../ui-state/page.ts'
+import { type DialogId, isPresenting, openDialog, toggleBlankScreen } from '../ui-state/ui-store.ts'
 import type { Shortcut } from './keys.ts'
 
 /** Identifies a row of the command table. Features supply the `dialog.` and `presentation.` rows. */

@@ -1,4 +1,5 @@
 import type { Run } from '../../engine/client/run/run.ts'
+import { healNetwork, toggleServerIsolation } from '../actions/cluster.ts'
 import { canEditRun, redoEdit, undoEdit } from '../actions/edit.ts'
 import {
   seekToEnd,
@@ -7,14 +8,19 @@ import {
   stepByEvent,
   stepPlaybackSpeed,
   togglePlayback,
-} from '../actions/navigate.ts'
-import { healNetwork, toggleServerIsolation } from '../actions/servers.ts'
-import { getSelectedServerId, setSelection } from '../selection/selection.ts'
-import { applyToolToServer, openCommandBox, resetStageTool, toggleStageTool } from '../selection/tools.ts'
+} from '../actions/playback.ts'
+import {
+  applyToolToServer,
+  getSelectedServerId,
+  openCommandBox,
+  resetStageTool,
+  setSelection,
+  toggleStageTool,
+} from '../selection/selection.ts'
 import { revealAnswerOrAdvanceTour } from '../tour/questions.ts'
 import { stepTour } from '../tour/tour.ts'
-import { showToast, stopPresenting } from '../ui-state/page.ts'
 import { toggleTheme } from '../ui-state/preferences.ts'
+import { showToast, stopPresenting } from '../ui-state/ui-store.ts'
 import type { UiCommand } from './command.ts'
 
 const inGroup = (group: NonNullable<UiCommand['group']>, commands: readonly UiCommand[]): UiCommand[] =>

@@ -1,28 +1,31 @@
 import { MAX_SCENARIO_FILE_LENGTH } from '../../core/scenario/file.ts'
 import {
+  decodeLectureLink,
   type Lecture,
   type LecturePart,
   MAX_LECTURE_NOTES_LENGTH,
   MAX_LECTURE_PARTS,
   serializeLecture,
 } from '../../core/scenario/lecture.ts'
-import { createSafeStore } from '../../engine/client/run/create-state.ts'
-import { createRandomId } from '../persistence/chance.ts'
+import { createSafeStore } from '../../engine/client/run/safe-store.ts'
+import { downloadFile } from '../persistence/files.ts'
+import { toScenarioFileName } from '../persistence/names.ts'
+import { createRandomId } from '../persistence/random.ts'
 import type { RepositoryContents, UnreadableRecord } from '../persistence/repository.ts'
 import { createSaveWatcher, warnIfDeletionFails } from '../persistence/save-warning.ts'
 import { currentFragment, navigate } from '../routing/navigation.ts'
 import { lectureEditorUrlFragment } from '../routing/routes.ts'
-import { setToast, showToast, uiStore } from '../ui-state/page.ts'
-import { applyLecturePatch, diffLectures } from './history.ts'
+import { setToast, showToast, uiStore } from '../ui-state/ui-store.ts'
 import {
+  applyLecturePatch,
+  diffLectures,
   fromLectureRecord,
   includesVersion,
   type LectureRecord,
   lectureRepository,
   type SavedLecture,
   toLectureRecord,
-} from './kept-lectures.ts'
-import { downloadLecture } from './save-lecture.ts'
+} from './lecture-repository.ts'
 
 interface LecturesState {
   /** The saved lectures; `null` until loaded. */
@@ -228,4 +231,30 @@ function switchToCopy(entry: SavedLecture, copyId: string): void {
     navigate(lectureEditorUrlFragment(copyId), { replace: true })
   showToast('Another tab has changed this lecture too. Both versions are saved under Your lectures.')
   void loadSavedLectures()
+}
+
+/**
+ * Loads a lecture by its saved id or from its link encoding. Resolves to an error message for the user if
+ * that fails.
+ */
+export async function findLecture(idOrEncoded: string): Promise<Lecture | string> {
+  if (/^l\d/.test(idOrEncoded) && idOrEncoded.includes('.')) {
+    const read = await decodeLectureLink(idOrEncoded)
+    return read.ok ? read.lecture : read.sentence
+  }
+  await loadSavedLectures()
+  const { all, unreadable, isPartial } = lectureStore.getState()
+  const saved = all?.find(({ id }) => id === idOrEncoded)
+  if (saved !== undefined) return saved.lecture
+  if (isPartial) return 'This browser’s storage is not responding. Reload the page to try again.'
+  if (unreadable.some(({ id }) => id === idOrEncoded))
+    return 'It is damaged, or was saved by a newer version of Whitewater.'
+  return 'It was made in another browser. Ask for a link or a file.'
+}
+
+/** Downloads a lecture as a file, including the speaker's notes. */
+export function downloadLecture(lecture: Lecture): void {
+  const name = toScenarioFileName(lecture.name === '' ? 'lecture' : lecture.name)
+  downloadFile(name, serializeLecture(lecture))
+  showToast(`Saved as ${name}`)
 }

@@ -1,11 +1,16 @@
+import {
+  formatHistoryAsJson,
+  formatHistoryAsMermaid,
+  formatHistoryAsText,
+} from '../../content/narration/facts/history-export.ts'
 import { serializeScenario } from '../../core/scenario/file.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
-import { getCurrentScenario, getScenarioAfterSeek } from '../../engine/client/run/current-view.ts'
 import type { Run } from '../../engine/client/run/run.ts'
-import { showToast } from '../ui-state/page.ts'
+import { getCurrentScenario, getScenarioAfterSeek } from '../../engine/client/run/view-state.ts'
+import { showToast } from '../ui-state/ui-store.ts'
 import { toScenarioFileName } from './names.ts'
 import type { UnreadableRecord } from './repository.ts'
-import { serializeScenarioCompact } from './shelf.ts'
+import { serializeScenarioCompact } from './scenario-repository.ts'
 
 /** Downloads the run's scenario without waiting for the worker, so that it also works after a crash. */
 export function downloadRecoveryFile(run: Run): void {
@@ -37,4 +42,61 @@ export function downloadFile(name: string, content: BlobPart, type = 'applicatio
   anchor.download = name
   anchor.click()
   setTimeout(() => URL.revokeObjectURL(url), 10_000)
+}
+
+const HISTORY_EXTENSIONS = { text: '.txt', json: '.history.json', mermaid: '.mmd' } as const
+
+/**
+ * Downloads the run's events up to the displayed position as text, JSON or a Mermaid diagram. The start of a
+ * very long run may be missing.
+ */
+export function downloadRunHistory(run: Run, format: keyof typeof HISTORY_EXTENSIONS): void {
+  const { frame, scenario } = run.state.getState()
+  const events = frame?.events ?? 0
+  const facts = run.records.facts.slice(0, run.records.factsUpTo(events))
+  const messages = run.records.messages.filter(({ event }) => event < events)
+  const text =
+    format === 'text'
+      ? formatHistoryAsText(facts)
+      : format === 'json'
+        ? formatHistoryAsJson(facts)
+        : formatHistoryAsMermaid(messages, facts)
+  const name = toScenarioFileName(scenario.name).replace('.whitewater.json', HISTORY_EXTENSIONS[format])
+  downloadFile(name, text, 'text/plain')
+  showToast(`Saved as ${name}`)
+}
+
+/**
+ * Calls `onDrop` with the first file dropped on the window, and `onHover` as a dragged file enters or leaves
+ * it. Returns a function that removes the listeners.
+ */
+export function listenForFileDrops(
+  onDrop: (file: File) => void,
+  onHover: (above: boolean) => void,
+): () => void {
+  const holdsFile = ({ dataTransfer }: DragEvent) => dataTransfer?.types.includes('Files') === true
+  const over = (event: DragEvent) => {
+    if (!holdsFile(event)) return
+    event.preventDefault()
+    onHover(true)
+  }
+  const leave = (event: DragEvent) => {
+    // A null `relatedTarget` means that the pointer left the window, not just an element.
+    if (event.relatedTarget === null) onHover(false)
+  }
+  const drop = (event: DragEvent) => {
+    if (!holdsFile(event)) return
+    event.preventDefault()
+    onHover(false)
+    const file = event.dataTransfer?.files[0]
+    if (file !== undefined) onDrop(file)
+  }
+  addEventListener('dragover', over)
+  addEventListener('dragleave', leave)
+  addEventListener('drop', drop)
+  return () => {
+    removeEventListener('dragover', over)
+    removeEventListener('dragleave', leave)
+    removeEventListener('drop', drop)
+  }
 }

@@ -8,9 +8,9 @@ import {
   type EditHistory,
   type EditOperation,
   type ScenarioChange,
-} from '../../engine/client/run/edits.ts'
+} from '../../engine/client/run/edit-history.ts'
 import { parseEditJournal } from './journal.ts'
-import { serializeEditJournal, serializeScenarioCompact } from './shelf.ts'
+import { serializeEditJournal, serializeScenarioCompact } from './scenario-repository.ts'
 
 const at = (ms: number) => ({ at: millis(ms), skip: 0 })
 

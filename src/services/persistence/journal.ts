@@ -8,7 +8,7 @@ import {
   type EditHistory,
   type EditOperation,
   type TimePosition,
-} from '../../engine/client/run/edits.ts'
+} from '../../engine/client/run/edit-history.ts'
 
 /** The restored edit history, or an error message for the user. */
 export type JournalParseResult =

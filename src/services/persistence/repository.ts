@@ -1,7 +1,6 @@
 import { createSafeStorage } from '../storage/safe-storage.ts'
-import { createRandomId } from './chance.ts'
-import { IndexedDbStore, SAVED_AT_INDEX } from './database.ts'
-import { STORAGE_TIMEOUT_MS, withTimeout } from './timeout.ts'
+import { IndexedDbStore, SAVED_AT_INDEX, STORAGE_TIMEOUT_MS, withTimeout } from './database.ts'
+import { createRandomId } from './random.ts'
 
 interface StoredRecord {
   readonly id: string

@@ -1,6 +1,6 @@
-import { showToast } from '../ui-state/page.ts'
+import { showToast } from '../ui-state/ui-store.ts'
+import { STORAGE_TIMEOUT_MS, withTimeout } from './database.ts'
 import type { SaveResult } from './repository.ts'
-import { STORAGE_TIMEOUT_MS, withTimeout } from './timeout.ts'
 
 const WARNINGS = {
   full: 'This browser’s storage is full. Save your work to a file before you leave.',

@@ -1,8 +1,12 @@
+import { unreachable } from '../../core/base/assert.ts'
 import { type ServerId, serverId } from '../../core/base/ids.ts'
 import type { ScenarioSelection } from '../../core/scenario/scenario.ts'
 import type { Run } from '../../engine/client/run/run.ts'
-import { toggleStepHighlight } from '../tour/stops.ts'
-import { openPanel } from '../ui-state/page.ts'
+import type { StageTool } from '../../engine/client/run/state.ts'
+import { crashOrRestartServer, forceElectionTimeout } from '../actions/cluster.ts'
+import { addIntervention } from '../actions/edit.ts'
+import { toggleStepHighlight } from '../tour/step-editing.ts'
+import { openPanel, showToast, uiStore } from '../ui-state/ui-store.ts'
 
 /** Returns the id of the selected server, or `null` if no server is selected. */
 export function getSelectedServerId(run: Run): ServerId | null {
@@ -28,4 +32,80 @@ export function selectAndInspect(run: Run, selection: ScenarioSelection): void {
   if (run.state.getState().tool === 'point') return toggleStepHighlight(run, selection)
   run.state.setState({ selection })
   openPanel(selection.kind)
+}
+
+/**
+ * Activates a tool, or deactivates it if it is already active. If a server is selected, `crash` and `timeout`
+ * apply to it immediately instead.
+ */
+export function toggleStageTool(run: Run, tool: StageTool): void {
+  const { frame, tool: current } = run.state.getState()
+  const selected = getSelectedServerId(run)
+  if (selected !== null && tool === 'crash') return crashOrRestartServer(run, selected)
+  if (selected !== null && tool === 'timeout') return forceElectionTimeout(run, selected)
+  if (tool === current) return resetStageTool(run)
+  const groups = tool === 'partition' && frame !== null ? frame.servers.map(() => 0) : []
+  run.state.setState({ tool, groups })
+}
+
+/** Shows the input for a client command. Unlike `toggleStageTool`, a second call leaves it open. */
+export function openCommandBox(run: Run): void {
+  run.state.setState({ tool: 'command' })
+}
+
+/** Returns to the select tool and discards any draft partition. */
+export function resetStageTool(run: Run): void {
+  run.state.setState({ tool: 'select', groups: [] })
+}
+
+/** Handles a click on server `id` according to the active tool. */
+export function applyToolToServer(run: Run, id: number): void {
+  const { tool, selection, groups } = run.state.getState()
+  switch (tool) {
+    case 'crash':
+      return crashOrRestartServer(run, id)
+    case 'timeout':
+      return forceElectionTimeout(run, id)
+    case 'partition':
+      return run.state.setState(({ frame }) => ({
+        groups: cycleGroup(groups, id, frame?.servers.length ?? 0),
+      }))
+    case 'point':
+      return selectAndInspect(run, { kind: 'server', server: serverId(id) })
+    case 'select':
+    case 'command':
+    case 'members': {
+      const isSelected = selection?.kind === 'server' && selection.server === id
+      if (!isSelected) return selectAndInspect(run, { kind: 'server', server: serverId(id) })
+      selectServer(run, null)
+      if (uiStore.getState().panel === 'server') openPanel('happened')
+      return
+    }
+    default:
+      return unreachable(tool)
+  }
+}
+
+/** Moves a server to the next of three partition groups. Newly added servers start in the first. */
+function cycleGroup(groups: readonly number[], id: number, servers: number): number[] {
+  const all = Array.from({ length: servers }, (_, i) => groups[i] ?? 0)
+  return all.map((group, i) => (i === id - 1 ? (group + 1) % 3 : group))
+}
+
+/**
+ * Converts a group number per server (indexed by id − 1) to lists of server ids. Returns `null` if all are in
+ * one group.
+ */
+export function toPartitionGroups(groups: readonly number[]): readonly (readonly ServerId[])[] | null {
+  const sides = [0, 1, 2].map((n) => groups.flatMap((group, i) => (group === n ? [serverId(i + 1)] : [])))
+  const filled = sides.filter((side) => side.length > 0)
+  return filled.length > 1 ? filled : null
+}
+
+/** Partitions the network as drafted with the partition tool, or shows a hint if there is only one group. */
+export function applyDraftPartition(run: Run): void {
+  const groups = toPartitionGroups(run.state.getState().groups)
+  if (groups === null) return showToast('First click the servers on one side.')
+  addIntervention(run, { kind: 'Partition', groups })
+  resetStageTool(run)
 }

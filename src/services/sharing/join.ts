@@ -1,12 +1,12 @@
 import { encodeLectureLink } from '../../core/scenario/lecture.ts'
 import { encodeScenarioLink } from '../../core/scenario/link.ts'
-import { getScenarioAfterSeek } from '../../engine/client/run/current-view.ts'
 import type { Run } from '../../engine/client/run/run.ts'
-import { findLecture } from '../lectures/find-lecture.ts'
+import { getScenarioAfterSeek } from '../../engine/client/run/view-state.ts'
+import { findLecture } from '../lectures/lectures.ts'
 import { currentFragment, currentRoute, toAbsoluteUrl } from '../routing/navigation.ts'
 import { joinUrlFragment, lecturePlaybackUrlFragment } from '../routing/routes.ts'
 import { getTourStore } from '../tour/tour.ts'
-import { findLibraryUrlFragment, findOriginalLibraryUrlFragment } from './library-address.ts'
+import { findLibraryUrlFragment, findOriginalLibraryUrlFragment } from './library-links.ts'
 
 /** The destination of the QR code that an audience scans to follow along. */
 export interface JoinTarget {

@@ -1,7 +1,7 @@
 import type { Lesson } from '../../content/lessons/lesson.ts'
 import type { Lecture } from '../../core/scenario/lecture.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
-import { findLecture } from '../lectures/find-lecture.ts'
+import { findLecture } from '../lectures/lectures.ts'
 import {
   getScenarioLink,
   lecturePlaybackUrlFragment,
@@ -10,7 +10,7 @@ import {
   type ScenarioLink,
 } from '../routing/routes.ts'
 import type { TourPartWithScenes } from '../tour/tour.ts'
-import { loadLinkedScenario } from './library-address.ts'
+import { loadLinkedScenario } from './library-links.ts'
 
 interface TourContent {
   /** The parts that have at least one step. */
@@ -29,7 +29,7 @@ export type RouteContent =
   | { readonly kind: 'scenario'; readonly scenario: Scenario; readonly link: ScenarioLink }
 
 /** Loaded on demand, because it includes every lesson and library scenario. */
-const importLectureParts = () => import('../lectures/programme.ts')
+const importLectureParts = () => import('../lectures/lecture-parts.ts')
 
 /**
  * Loads what a route names without opening it. Resolves to an error message for the user if it names nothing, or

@@ -4,8 +4,8 @@ import { decodeScenarioLink, encodeScenarioLink } from '../../core/scenario/link
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
 import { Run } from '../../engine/client/run/run.ts'
-import { ManualWorkerPort } from '../../engine/worker/testing/test-port.ts'
-import { seekToStart, seekToTime, startPlayback } from '../actions/navigate.ts'
+import { ManualWorkerPort } from '../../engine/worker/testing/in-process-worker.ts'
+import { seekToStart, seekToTime, startPlayback } from '../actions/playback.ts'
 import { parseScenarioLink } from '../routing/routes.ts'
 import { createShareLink, openScenarioLink } from './share.ts'
 

@@ -1,15 +1,14 @@
 import { encodeScenarioLink, fitsShareUrlLimit, MAX_SHARE_URL_LENGTH } from '../../core/scenario/link.ts'
-import type { Scenario } from '../../core/scenario/scenario.ts'
-import { getScenarioAfterSeek } from '../../engine/client/run/current-view.ts'
+import { ENGINE_VERSION, type Scenario } from '../../core/scenario/scenario.ts'
 import { type Run, toSeekPosition } from '../../engine/client/run/run.ts'
-import { pausePlayback } from '../actions/navigate.ts'
-import { openScenario } from '../persistence/current.ts'
+import { getScenarioAfterSeek } from '../../engine/client/run/view-state.ts'
+import { pausePlayback } from '../actions/playback.ts'
+import { openScenario } from '../persistence/open-scenario.ts'
 import { currentNavigation, toAbsoluteUrl } from '../routing/navigation.ts'
 import type { ScenarioLink } from '../routing/routes.ts'
-import { openDialog, showToast, startComparison } from '../ui-state/page.ts'
 import { reloadPage } from '../ui-state/reload.ts'
-import { loadLinkedScenario } from './library-address.ts'
-import { describeReplayMismatch, setReplayMismatchWarning } from './strayed.ts'
+import { openDialog, showToast, startComparison } from '../ui-state/ui-store.ts'
+import { loadLinkedScenario } from './library-links.ts'
 
 /** A shareable URL that encodes a scenario, and whether it is within the recommended length. */
 export interface ShareLink {
@@ -125,4 +124,27 @@ async function checkReplay(run: Run, scenario: Scenario, stateHash: number | nul
   const hash = stateHash === null ? null : await fetchStateHash(run, scenario)
   const warning = describeReplayMismatch(scenario, stateHash, hash)
   if (run.state.getState().scenario === scenario) setReplayMismatchWarning(run, warning)
+}
+
+/**
+ * Returns a warning if a link's state hash differs from the locally replayed one, or `null` if they match. If
+ * either hash is unknown (`null`), warns only if the engine versions differ.
+ */
+export function describeReplayMismatch(
+  { engine, view }: Scenario,
+  expectedHash: number | null,
+  actualHash: number | null,
+): string | null {
+  const known = expectedHash !== null && actualHash !== null
+  if (known ? expectedHash === actualHash : engine === ENGINE_VERSION) return null
+  const at = `${view.at / 1000} ms`
+  const older = `the link was made with an older engine (${engine}; this is ${ENGINE_VERSION})`
+  if (!known) return `This scenario may replay differently here: ${older}.`
+  const differs = `This scenario replays differently here: by ${at} its history is not the one the link was made from`
+  return engine < ENGINE_VERSION ? `${differs}, since ${older}.` : `${differs}.`
+}
+
+/** Shows the warning that a link replayed differently than for its author; null dismisses it. */
+export function setReplayMismatchWarning(run: Run, strayed: string | null): void {
+  run.state.setState({ strayed })
 }

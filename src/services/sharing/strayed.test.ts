@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { millis } from '../../core/base/ids.ts'
 import { DEFAULT_SCENARIO, ENGINE_VERSION } from '../../core/scenario/scenario.ts'
-import { describeReplayMismatch } from './strayed.ts'
+import { describeReplayMismatch } from './share.ts'
 
 const scenario = { ...DEFAULT_SCENARIO, view: { ...DEFAULT_SCENARIO.view, at: millis(1842.6) } }
 const older = { ...scenario, engine: ENGINE_VERSION - 1 }

@@ -1,6 +1,6 @@
 import type { ServerId } from '../../core/base/ids.ts'
 import type { Run } from '../../engine/client/run/run.ts'
-import { startComparison } from '../ui-state/page.ts'
+import { startComparison } from '../ui-state/ui-store.ts'
 import { getTourStepPosition, getTourStore, isAtOrSeekingTourStep, stepTour, type Tour } from './tour.ts'
 
 /**

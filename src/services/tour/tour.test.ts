@@ -5,10 +5,10 @@ import type { Scenario } from '../../core/scenario/scenario.ts'
 import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
 import type { TourStep } from '../../core/scenario/tour-step.ts'
 import { Run } from '../../engine/client/run/run.ts'
-import { runAnimationFrames, stubAnimationFrames } from '../../engine/client/run/testing/test-frames.ts'
-import { ManualWorkerPort } from '../../engine/worker/testing/test-port.ts'
+import { runAnimationFrames, stubAnimationFrames } from '../../engine/client/run/testing/animation-frames.ts'
+import { ManualWorkerPort } from '../../engine/worker/testing/in-process-worker.ts'
 import { addIntervention, redoEdit, renameScenario, undoEdit } from '../actions/edit.ts'
-import { setToast, startPresenting, stopPresenting, uiStore } from '../ui-state/page.ts'
+import { setToast, startPresenting, stopPresenting, uiStore } from '../ui-state/ui-store.ts'
 import { revealAnswerOrAdvanceTour } from './questions.ts'
 import {
   getCurrentTourIndex,

@@ -3,11 +3,13 @@ import type { ElectionForecast } from '../../analysis/ask/elections.ts'
 import type { Micros } from '../../core/base/ids.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import type { TourStep } from '../../core/scenario/tour-step.ts'
-import type { TimePosition } from '../../engine/client/run/edits.ts'
+import type { TimePosition } from '../../engine/client/run/edit-history.ts'
 import { memoizePerRun, type Run } from '../../engine/client/run/run.ts'
+import type { RunState } from '../../engine/client/run/state.ts'
 import type { Position } from '../../engine/protocol/protocol.ts'
-import { pausePlayback, seekToLandmark, setPlaying } from '../actions/navigate.ts'
-import { isPresenterExperiment, revertToScenario } from './trying.ts'
+import { redoEdit, undoEdit } from '../actions/edit.ts'
+import { pausePlayback, seekToLandmark, setPlaying } from '../actions/playback.ts'
+import { isPresenting } from '../ui-state/ui-store.ts'
 
 /** The state of a guided tour through the steps of one or more scenarios (its scenes). */
 export interface Tour {
@@ -324,3 +326,23 @@ export const getTitleIfPartStarts = ({ entries, index }: Tour): string =>
 
 /** Marks the tour as completed, when the user advances past its last step. */
 export const finishTour = (run: Run): void => getTourStore(run).setState({ isOver: true })
+
+/**
+ * Whether a state change is an edit in present mode. Such edits suspend the tour, and are undone when it
+ * resumes.
+ */
+export const isPresenterExperiment = (state: RunState, before: RunState): boolean =>
+  isPresenting() && isEdit(state, before)
+
+/** Distinguishes editing a scenario from opening another one. */
+const isEdit = ({ undoable, redoable }: RunState, before: RunState): boolean =>
+  [undoable, redoable].some((edits) => edits.at(-1)?.scenario === before.scenario)
+
+/** Undoes or redoes edits until the run holds `scenario`. Does nothing if it is not in the edit history. */
+export function revertToScenario(run: Run, scenario: Scenario): void {
+  const isIn = (edits: readonly { readonly scenario: Scenario }[]) =>
+    edits.some((edit) => edit.scenario === scenario)
+  const { undoable, redoable } = run.state.getState()
+  const step = isIn(undoable) ? undoEdit : isIn(redoable) ? redoEdit : null
+  while (step !== null && run.state.getState().scenario !== scenario) step(run)
+}

@@ -1,8 +1,8 @@
 import type { ComponentProps, ReactNode } from 'react'
 import { useStore } from 'zustand'
 import { isSingleKeyShortcut } from '../../services/commands/keys.ts'
-import { showToast } from '../../services/ui-state/page.ts'
 import { preferencesStore } from '../../services/ui-state/preferences.ts'
+import { showToast } from '../../services/ui-state/ui-store.ts'
 import './controls.css'
 
 export interface ButtonProps extends Omit<ComponentProps<'button'>, 'type'> {

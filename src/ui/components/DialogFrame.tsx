@@ -1,7 +1,7 @@
 import { Dialog } from '@base-ui/react/dialog'
 import { X } from 'lucide-react'
 import { type ReactNode, useRef } from 'react'
-import { closeDialog } from '../../services/ui-state/page.ts'
+import { closeDialog } from '../../services/ui-state/ui-store.ts'
 import { Button } from './Button.tsx'
 import './field.css'
 import './dialog.css'

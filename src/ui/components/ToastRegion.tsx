@@ -1,6 +1,6 @@
 import { X } from 'lucide-react'
 import { useEffect, useRef } from 'react'
-import { type ToastMessage as Said, setToast, uiStore, useUiState } from '../../services/ui-state/page.ts'
+import { type ToastMessage as Said, setToast, uiStore, useUiState } from '../../services/ui-state/ui-store.ts'
 import { Button } from './Button.tsx'
 import './toast.css'
 

@@ -1,6 +1,6 @@
 import { type ReactNode, Suspense } from 'react'
 import { ErrorBoundary } from 'react-error-boundary'
-import { notifyUnexpectedError } from '../../services/ui-state/faults.ts'
+import { notifyUnexpectedError } from '../../services/ui-state/errors.ts'
 import { useRun, useRunState } from '../hooks/run-context.ts'
 import './failure.css'
 

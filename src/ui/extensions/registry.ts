@@ -10,7 +10,7 @@ import type { Scenario } from '../../core/scenario/scenario.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import type { Frame, ServerFrame } from '../../engine/protocol/protocol.ts'
 import type { UiCommand } from '../../services/commands/command.ts'
-import type { ComparisonOptions, DialogId, SidePanelId } from '../../services/ui-state/page.ts'
+import type { ComparisonOptions, DialogId, SidePanelId } from '../../services/ui-state/ui-store.ts'
 
 /** What one feature adds to the shared UI. */
 export interface Feature {

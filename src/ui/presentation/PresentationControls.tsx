@@ -1,7 +1,7 @@
 import { ChevronLeft, ChevronRight, Pause, Play, X } from 'lucide-react'
 import { type ReactNode, useEffect } from 'react'
-import { pausePlayback, setPlaying } from '../../services/actions/navigate.ts'
-import { toggleBlankScreen } from '../../services/ui-state/page.ts'
+import { pausePlayback, setPlaying } from '../../services/actions/playback.ts'
+import { toggleBlankScreen } from '../../services/ui-state/ui-store.ts'
 import { CommandButton } from '../components/CommandButton.tsx'
 import { useRun, useRunState } from '../hooks/run-context.ts'
 

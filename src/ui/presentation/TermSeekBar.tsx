@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useRef } from 'react'
 import type { Run } from '../../engine/client/run/run.ts'
-import { seekToTime, stepByEvent } from '../../services/actions/navigate.ts'
+import { seekToTime, stepByEvent } from '../../services/actions/playback.ts'
 import type { Tour } from '../../services/tour/tour.ts'
 import { ServerStatusIndex } from '../cluster/timeline/model/lane-indexes.ts'
 import { updateSliderAriaTime } from '../cluster/timeline/playhead.ts'

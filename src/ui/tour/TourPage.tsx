@@ -1,9 +1,9 @@
 import { ChevronLeft, Image, Printer } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import type { Scenario } from '../../core/scenario/scenario.ts'
-import { getCurrentScenario } from '../../engine/client/run/current-view.ts'
 import { Run } from '../../engine/client/run/run.ts'
-import { pausePlayback } from '../../services/actions/navigate.ts'
+import { getCurrentScenario } from '../../engine/client/run/view-state.ts'
+import { pausePlayback } from '../../services/actions/playback.ts'
 import { currentFragment, navigate } from '../../services/routing/navigation.ts'
 import { handoutUrlFragment } from '../../services/routing/routes.ts'
 import { revealAnswerOrAdvanceTour } from '../../services/tour/questions.ts'
@@ -15,7 +15,7 @@ import {
   stepTour,
   type TourPartWithScenes,
 } from '../../services/tour/tour.ts'
-import { endComparison } from '../../services/ui-state/page.ts'
+import { endComparison } from '../../services/ui-state/ui-store.ts'
 import { LogMatrix } from '../cluster/logs/LogMatrix.tsx'
 import { ClusterStage } from '../cluster/stage/ClusterStage.tsx'
 import { Timeline } from '../cluster/timeline/Timeline.tsx'

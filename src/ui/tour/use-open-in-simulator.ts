@@ -1,6 +1,6 @@
 import { createStore } from 'zustand/vanilla'
 import type { Scenario } from '../../core/scenario/scenario.ts'
-import { openScenario } from '../../services/persistence/current.ts'
+import { openScenario } from '../../services/persistence/open-scenario.ts'
 import { currentFragment, navigate } from '../../services/routing/navigation.ts'
 import { useRun } from '../hooks/run-context.ts'
 

@@ -1,5 +1,5 @@
 import type { Frame } from '../../engine/protocol/protocol.ts'
-import { openPanel, type SidePanelId, useUiState } from '../../services/ui-state/page.ts'
+import { openPanel, type SidePanelId, useUiState } from '../../services/ui-state/ui-store.ts'
 import { ClientsPanel } from '../cluster/clients/ClientsPanel.tsx'
 import { EventListPanel } from '../cluster/events/EventListPanel.tsx'
 import { ScreenReaderAnnouncer } from '../cluster/events/ScreenReaderAnnouncer.tsx'

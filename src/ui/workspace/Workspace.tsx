@@ -6,7 +6,7 @@ import {
   isPresenting,
   stopPresenting,
   useUiState,
-} from '../../services/ui-state/page.ts'
+} from '../../services/ui-state/ui-store.ts'
 import { FileDropZone } from '../components/FileDropZone.tsx'
 import { ToastErrorBoundary } from '../errors/boundaries.tsx'
 import {

@@ -1,4 +1,4 @@
-import { reportErrorOnce } from './report.ts'
+import { reportErrorOnce } from './report-error.ts'
 
 /** Caps the time step, so that playback does not jump ahead after a stall. */
 const MAX_STEP_MS = 100

@@ -1,10 +1,10 @@
 import type { StoreApi } from 'zustand/vanilla'
 import type { Micros } from '../../../core/base/ids.ts'
 import type { Frame, LogWindow, Position } from '../../protocol/protocol.ts'
-import type { SimulationClient } from './engine.ts'
+import type { SimulationClient } from '../workers/simulation-client.ts'
 import { isPageHidden, onAnimationFrame, requestRedraw } from './frame-loop.ts'
-import type { RecordCache } from './records.ts'
-import { reportErrorOnce } from './report.ts'
+import type { RecordCache } from './record-cache.ts'
+import { reportErrorOnce } from './report-error.ts'
 import type { RunState } from './state.ts'
 
 /**

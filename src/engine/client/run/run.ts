@@ -1,14 +1,22 @@
 import type { StoreApi } from 'zustand/vanilla'
-import type { Scenario, ScenarioViewState } from '../../../core/scenario/scenario.ts'
-import { DEFAULT_SCENARIO } from '../../../core/scenario/scenario.ts'
-import type { Frame, LogWindow, Position, WorkerRequest, WorkerResponseMap } from '../../protocol/protocol.ts'
-import { RECORDED_EPOCH } from '../../protocol/protocol.ts'
-import { type FrameSourcePort, startSimulationWorker } from '../workers/simulation-worker.ts'
-import { createSafeStore } from './create-state.ts'
-import { createEditHistory, type EditHistory } from './edits.ts'
-import { SimulationClient } from './engine.ts'
+import { DEFAULT_SCENARIO, type Scenario, type ScenarioViewState } from '../../../core/scenario/scenario.ts'
+import {
+  type Frame,
+  type LogWindow,
+  type Position,
+  RECORDED_EPOCH,
+  type WorkerRequest,
+  type WorkerResponseMap,
+} from '../../protocol/protocol.ts'
+import {
+  type FrameSourcePort,
+  SimulationClient,
+  startSimulationWorker,
+} from '../workers/simulation-client.ts'
+import { createEditHistory, type EditHistory } from './edit-history.ts'
 import { Player } from './player.ts'
-import { RecordCache } from './records.ts'
+import { RecordCache } from './record-cache.ts'
+import { createSafeStore } from './safe-store.ts'
 import { createInitialRunState, type RunState } from './state.ts'
 
 /**
@@ -180,4 +188,15 @@ export function memoizePerRun<T>(make: (run: Run) => T): (run: Run) => T {
     cache.set(run, found)
     return found.it
   }
+}
+
+/** The captioned events that led to a safety violation, oldest first. */
+export type CausalChain = WorkerResponseMap['causes']['links']
+
+/**
+ * Asks the worker what led to the violation at event index `event`. Resolves to `null` if the request fails.
+ */
+export async function fetchCausalChain(run: Run, event: number): Promise<CausalChain | null> {
+  const answer = await run.request({ kind: 'causes', event }).catch(() => null)
+  return answer?.links ?? null
 }

@@ -1,6 +1,6 @@
 import type { Scenario, ScenarioSelection } from '../../../core/scenario/scenario.ts'
 import type { Frame } from '../../protocol/protocol.ts'
-import { createEditHistory, type EditHistory } from './edits.ts'
+import { createEditHistory, type EditHistory } from './edit-history.ts'
 
 /** The health of a run's worker. */
 export type RunStatus =

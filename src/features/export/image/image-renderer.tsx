@@ -3,7 +3,7 @@ import { createRoot, type Root } from 'react-dom/client'
 import { findConfigurationSource } from '../../../analysis/queries/cluster.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
-import { showToast } from '../../../services/ui-state/page.ts'
+import { showToast } from '../../../services/ui-state/ui-store.ts'
 import { readStagePalette } from '../../../ui/cluster/stage/canvas/palette.ts'
 import {
   drawInFlightMessages,

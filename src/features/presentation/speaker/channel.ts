@@ -1,5 +1,5 @@
 import type { Scenario } from '../../../core/scenario/scenario.ts'
-import type { EditOperation } from '../../../engine/client/run/edits.ts'
+import type { EditOperation } from '../../../engine/client/run/edit-history.ts'
 import type { Position } from '../../../engine/protocol/protocol.ts'
 import type { CommandId } from '../../../services/commands/command.ts'
 

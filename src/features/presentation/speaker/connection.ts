@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react'
 import type { Run } from '../../../engine/client/run/run.ts'
 import { replayEditOperation } from '../../../services/actions/edit.ts'
-import { createRandomId } from '../../../services/persistence/chance.ts'
+import { createRandomId } from '../../../services/persistence/random.ts'
 import { speakerUrlFragment } from '../../../services/routing/routes.ts'
 import { createSafeStorage } from '../../../services/storage/safe-storage.ts'
 import {
@@ -10,7 +10,7 @@ import {
   isTourSuspended,
   jumpToTourStep,
 } from '../../../services/tour/tour.ts'
-import { activeComparison, isScreenBlank } from '../../../services/ui-state/page.ts'
+import { activeComparison, isScreenBlank } from '../../../services/ui-state/ui-store.ts'
 import { executeCommand } from '../../../ui/extensions/command-table.ts'
 import { useRun } from '../../../ui/hooks/run-context.ts'
 import { openSpeakerChannel, type PresentationStatus } from './channel.ts'

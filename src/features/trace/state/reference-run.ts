@@ -1,8 +1,8 @@
 import type { Scenario } from '../../../core/scenario/scenario.ts'
-import { createSafeStore } from '../../../engine/client/run/create-state.ts'
 import { Run } from '../../../engine/client/run/run.ts'
+import { createSafeStore } from '../../../engine/client/run/safe-store.ts'
 import { sanitizeNameInput } from '../../../services/persistence/names.ts'
-import { showToast } from '../../../services/ui-state/page.ts'
+import { showToast } from '../../../services/ui-state/ui-store.ts'
 
 /**
  * Holds the reference run, if open: the built-in Raft facing the trace's faults and commands on the same

@@ -1,11 +1,11 @@
 import type { Micros } from '../../../core/base/ids.ts'
 import { DEFAULT_SCENARIO, PLAYBACK_SLOWDOWNS } from '../../../core/scenario/scenario.ts'
-import { createSafeStore } from '../../../engine/client/run/create-state.ts'
 import { Run } from '../../../engine/client/run/run.ts'
-import { connectFrameSource, type FrameSourcePort } from '../../../engine/client/workers/simulation-worker.ts'
+import { createSafeStore } from '../../../engine/client/run/safe-store.ts'
+import { connectFrameSource, type FrameSourcePort } from '../../../engine/client/workers/simulation-client.ts'
 import { openWorkerPort, type WorkerPort } from '../../../engine/client/workers/worker-port.ts'
-import { pausePlayback, seekToEvent } from '../../../services/actions/navigate.ts'
-import { notifyChunkLoadError, openPanel } from '../../../services/ui-state/page.ts'
+import { pausePlayback, seekToEvent } from '../../../services/actions/playback.ts'
+import { notifyChunkLoadError, openPanel } from '../../../services/ui-state/ui-store.ts'
 import type {
   TraceCheckResult,
   TraceMetadata,

@@ -9,7 +9,7 @@ import { type FactRecord, type MessageRecord, toMessageRecord } from '../../../c
 import { ARRIVAL_PROGRESS, type InFlightMessage } from '../../../core/simulation/flight.ts'
 import { factImportance } from '../../../core/simulation/notable.ts'
 import { MIN_RETAINED_RECORDS, RunRecords } from '../../../core/simulation/records.ts'
-import type { RecordSource } from '../../../engine/worker/telling.ts'
+import type { RecordSource } from '../../../engine/worker/record-sync.ts'
 
 /** How far the window extends before the requested position. */
 const EVENTS_BEFORE = 3000

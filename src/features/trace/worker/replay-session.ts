@@ -30,8 +30,8 @@ import {
   type WorkerRequestParams,
   type WorkerResponseMap,
 } from '../../../engine/protocol/protocol.ts'
-import { getLogTailTerms } from '../../../engine/worker/server-frame.ts'
-import { RecordSync } from '../../../engine/worker/telling.ts'
+import { getLogTailTerms } from '../../../engine/worker/frame.ts'
+import { RecordSync } from '../../../engine/worker/record-sync.ts'
 import { describeTraceEventCauses } from './causes.ts'
 import type { TraceMetadata } from './protocol.ts'
 import { InFlightMessageIndex, ReplayRecordWindow } from './replay-records.ts'

@@ -5,9 +5,9 @@ import type { Scenario } from '../../../core/scenario/scenario.ts'
 import type { ScriptItem } from '../../../core/simulation/script.ts'
 import { type Run, toSeekPosition } from '../../../engine/client/run/run.ts'
 import { editScenario, undoEdit } from '../../../services/actions/edit.ts'
-import { pausePlayback, seekToTime, stepByEvent } from '../../../services/actions/navigate.ts'
+import { pausePlayback, seekToTime, stepByEvent } from '../../../services/actions/playback.ts'
 import { setSelection } from '../../../services/selection/selection.ts'
-import { endComparison, showToast } from '../../../services/ui-state/page.ts'
+import { endComparison, showToast } from '../../../services/ui-state/ui-store.ts'
 import type { RunComparison } from './comparison.ts'
 
 /** Ends the comparison and restores the position and selection from when it started. */

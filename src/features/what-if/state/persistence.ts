@@ -1,14 +1,14 @@
 import { encodeScenarioLink, fitsShareUrlLimit } from '../../../core/scenario/link.ts'
 import type { ScenarioViewState } from '../../../core/scenario/scenario.ts'
-import { getCurrentScenario, getViewStateToSave } from '../../../engine/client/run/current-view.ts'
-import { pausePlayback } from '../../../services/actions/navigate.ts'
+import { getCurrentScenario, getViewStateToSave } from '../../../engine/client/run/view-state.ts'
+import { pausePlayback } from '../../../services/actions/playback.ts'
 import { parseEditJournal } from '../../../services/persistence/journal.ts'
-import { serializeEditJournal } from '../../../services/persistence/shelf.ts'
+import { serializeEditJournal } from '../../../services/persistence/scenario-repository.ts'
 import {
   COMPARISON_STORAGE_KEY,
   currentPageFragment,
   safeSessionStorage,
-} from '../../../services/persistence/tab.ts'
+} from '../../../services/persistence/tab-state.ts'
 import {
   currentFragment,
   getHistoryEntryScenarioId,
@@ -22,7 +22,7 @@ import {
   showToast,
   startComparison,
   uiStore,
-} from '../../../services/ui-state/page.ts'
+} from '../../../services/ui-state/ui-store.ts'
 import type { RunComparison } from './comparison.ts'
 
 interface SavedComparison {

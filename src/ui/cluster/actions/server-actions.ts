@@ -19,18 +19,19 @@ import { formatNodeName, type Micros, millis, type ServerId } from '../../../cor
 import type { Intervention } from '../../../core/simulation/script.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
 import type { Frame, ServerFrame } from '../../../engine/protocol/protocol.ts'
-import { addIntervention } from '../../../services/actions/edit.ts'
-import { requestMembershipChange, whyCannotChangeMembers } from '../../../services/actions/members.ts'
 import {
   crashOrRestartServer,
   forceElectionTimeout,
   isServerIsolated,
   listTransferTargets,
+  requestMembershipChange,
   toggleServerIsolation,
+  whyCannotChangeMembers,
   whyCannotForceTimeout,
   whyCannotTransferLeadership,
-} from '../../../services/actions/servers.ts'
-import { openCommandBox } from '../../../services/selection/tools.ts'
+} from '../../../services/actions/cluster.ts'
+import { addIntervention } from '../../../services/actions/edit.ts'
+import { openCommandBox } from '../../../services/selection/selection.ts'
 import { formatDurationMs } from '../../components/format.ts'
 import { getShortcutHint } from '../../extensions/command-table.ts'
 import { registeredFeatures, type ServerAction } from '../../extensions/registry.ts'

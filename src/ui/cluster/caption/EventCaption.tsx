@@ -1,6 +1,6 @@
 import { describeQuorumLoss } from '../../../content/narration/quorum.ts'
-import { seekToEvent } from '../../../services/actions/navigate.ts'
-import { isPresenting, useUiState } from '../../../services/ui-state/page.ts'
+import { seekToEvent } from '../../../services/actions/playback.ts'
+import { isPresenting, useUiState } from '../../../services/ui-state/ui-store.ts'
 import { Button } from '../../components/Button.tsx'
 import { PaperSectionLink } from '../../components/rich-text.tsx'
 import { useRun, useRunState } from '../../hooks/run-context.ts'

@@ -13,8 +13,8 @@ import {
   putIntervention,
 } from '../../../core/simulation/testing/test-kit.ts'
 import type { RecordDelta } from '../../../engine/protocol/protocol.ts'
+import type { CheckedHistory } from '../../../engine/worker/frame.ts'
 import { buildFrame } from '../../../engine/worker/frame.ts'
-import type { CheckedHistory } from '../../../engine/worker/safety-frame.ts'
 import { describeCaption, findCaptionFact } from './describe-caption.ts'
 
 /** Every message takes 10 ms. S1 leads from 21 ms, appends a command at 110 ms, and commits it at 130 ms. */

@@ -14,7 +14,7 @@ import type { VoteRefusal } from '../../../core/raft/election-facts.ts'
 import type { FactRecord } from '../../../core/simulation/columns.ts'
 import type { Fact } from '../../../core/simulation/facts.ts'
 import { factImportance } from '../../../core/simulation/notable.ts'
-import type { RecordCache } from '../../../engine/client/run/records.ts'
+import type { RecordCache } from '../../../engine/client/run/record-cache.ts'
 import type { Frame, ServerFrame } from '../../../engine/protocol/protocol.ts'
 
 /** The text of the caption below the stage. */

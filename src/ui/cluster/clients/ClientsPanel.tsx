@@ -5,7 +5,7 @@ import { formatClientCommand, formatCommandResult } from '../../../core/raft/for
 import type { ClientOperation } from '../../../core/simulation/clients.ts'
 import type { ClientFrame, Frame } from '../../../engine/protocol/protocol.ts'
 import { addIntervention } from '../../../services/actions/edit.ts'
-import { seekToEvent } from '../../../services/actions/navigate.ts'
+import { seekToEvent } from '../../../services/actions/playback.ts'
 import { Button } from '../../components/Button.tsx'
 import { formatDurationMs } from '../../components/format.ts'
 import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'

@@ -3,7 +3,7 @@ import { SAFETY_PROPERTY_TEXT } from '../../../content/narration/safety/safety.t
 import { formatNodeName } from '../../../core/base/ids.ts'
 import type { Frame, ServerFrame } from '../../../engine/protocol/protocol.ts'
 import { selectServer } from '../../../services/selection/selection.ts'
-import { openPanel } from '../../../services/ui-state/page.ts'
+import { openPanel } from '../../../services/ui-state/ui-store.ts'
 import { Button } from '../../components/Button.tsx'
 import { termColor } from '../../components/format.ts'
 import type { ServerAction } from '../../extensions/registry.ts'

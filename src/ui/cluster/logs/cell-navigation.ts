@@ -2,8 +2,8 @@ import { type CSSProperties, type KeyboardEvent, type MouseEvent, useState } fro
 import { logIndex, serverId } from '../../../core/base/ids.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
 import type { ServerFrame } from '../../../engine/protocol/protocol.ts'
-import { seekToEntryOrigin } from '../../../services/actions/navigate.ts'
-import { toggleStepHighlight } from '../../../services/tour/stops.ts'
+import { seekToEntryOrigin } from '../../../services/actions/playback.ts'
+import { toggleStepHighlight } from '../../../services/tour/step-editing.ts'
 import { registeredFeatures } from '../../extensions/registry.ts'
 import { useRun } from '../../hooks/run-context.ts'
 

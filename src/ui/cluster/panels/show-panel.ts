@@ -1,4 +1,4 @@
-import { openPanel, type SidePanelId } from '../../../services/ui-state/page.ts'
+import { openPanel, type SidePanelId } from '../../../services/ui-state/ui-store.ts'
 import { smoothScrollIntoView } from '../../components/dom.ts'
 
 /** Opens a side panel and scrolls it into view, since on phones the panels are below the stage. */

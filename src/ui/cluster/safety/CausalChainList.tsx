@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react'
-import { fetchCausalChain, type CausalChain as Links } from '../../../engine/client/run/causes.ts'
-import { seekToEvent } from '../../../services/actions/navigate.ts'
+import { fetchCausalChain, type CausalChain as Links } from '../../../engine/client/run/run.ts'
+import { seekToEvent } from '../../../services/actions/playback.ts'
 import { Button } from '../../components/Button.tsx'
 import { formatMillis } from '../../components/format.ts'
 import { SentenceText } from '../../components/rich-text.tsx'

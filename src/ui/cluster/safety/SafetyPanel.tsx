@@ -15,13 +15,13 @@ import { toPlainText } from '../../../content/narration/sentence.ts'
 import type { SafetyPropertyId } from '../../../core/check/properties.ts'
 import type { Frame, SafetyFrame } from '../../../engine/protocol/protocol.ts'
 import { undoEdit } from '../../../services/actions/edit.ts'
-import { seekToEvent, startPlayback } from '../../../services/actions/navigate.ts'
-import { describeActiveUnsafeVariants } from '../../../services/actions/unsafe.ts'
+import { seekToEvent, startPlayback } from '../../../services/actions/playback.ts'
+import { describeActiveUnsafeVariants } from '../../../services/actions/settings.ts'
 import {
   findLastBrokenRuleFact,
   isGuaranteeViolatedAt,
   listViolationFrames,
-} from '../../../services/tour/broken.ts'
+} from '../../../services/tour/violations.ts'
 import { Button } from '../../components/Button.tsx'
 import { formatMillis } from '../../components/format.ts'
 import { PaperSectionLink, SentenceText } from '../../components/rich-text.tsx'

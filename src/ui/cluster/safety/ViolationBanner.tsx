@@ -6,14 +6,14 @@ import type { SafetyViolation } from '../../../core/check/properties.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
 import { undoEdit } from '../../../services/actions/edit.ts'
-import { seekToEvent, startPlayback } from '../../../services/actions/navigate.ts'
-import { setReplayMismatchWarning } from '../../../services/sharing/strayed.ts'
+import { seekToEvent, startPlayback } from '../../../services/actions/playback.ts'
+import { setReplayMismatchWarning } from '../../../services/sharing/share.ts'
 import {
   findLastBrokenRuleFact,
   isGuaranteeViolatedAt,
   shouldShowViolation,
-} from '../../../services/tour/broken.ts'
-import { isPresenting, useUiState } from '../../../services/ui-state/page.ts'
+} from '../../../services/tour/violations.ts'
+import { isPresenting, useUiState } from '../../../services/ui-state/ui-store.ts'
 import { Button } from '../../components/Button.tsx'
 import { formatMillis, formatServerName } from '../../components/format.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'

@@ -25,7 +25,7 @@ import { type Host, updateWakeTime } from '../../../core/simulation/host.ts'
 import type { Intervention, ScriptItem, SimulationConfig } from '../../../core/simulation/script.ts'
 import { DEFAULT_SETTINGS } from '../../../core/simulation/settings.ts'
 import { World } from '../../../core/simulation/world.ts'
-import { buildServerFrame } from '../../../engine/worker/server-frame.ts'
+import { buildServerFrame } from '../../../engine/worker/frame.ts'
 import { getStatusChipValues } from './ClusterStatusChips.tsx'
 
 const RUNS = process.env['WHITEWATER_LONG'] === '1' ? 5000 : 60

@@ -9,8 +9,8 @@ import {
   seekToStart,
   stepByEvent,
   stepByTime,
-} from '../../../services/actions/navigate.ts'
-import { isPresenting, useUiState } from '../../../services/ui-state/page.ts'
+} from '../../../services/actions/playback.ts'
+import { isPresenting, useUiState } from '../../../services/ui-state/ui-store.ts'
 import { useCanvasGeneration } from '../../canvas/render-worker-client.ts'
 import { Button } from '../../components/Button.tsx'
 import { formatServerName } from '../../components/format.ts'

@@ -3,7 +3,7 @@ import { findConfigurationSource } from '../../../../analysis/queries/cluster.ts
 import { serverId } from '../../../../core/base/ids.ts'
 import type { HighlightTarget } from '../../../../core/scenario/tour-step.ts'
 import type { Run } from '../../../../engine/client/run/run.ts'
-import { applyToolToServer } from '../../../../services/selection/tools.ts'
+import { applyToolToServer } from '../../../../services/selection/selection.ts'
 import {
   chooseTourAnswer,
   isServerQuestion,

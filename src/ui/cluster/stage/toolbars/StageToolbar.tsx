@@ -10,13 +10,13 @@ import {
   getNextServerId,
   requestMembershipChange,
   whyCannotChangeMembers,
-} from '../../../../services/actions/members.ts'
+} from '../../../../services/actions/cluster.ts'
 import {
   applyDraftPartition,
   resetStageTool,
   toPartitionGroups,
-} from '../../../../services/selection/tools.ts'
-import { isPresenting, openDialog, useUiState } from '../../../../services/ui-state/page.ts'
+} from '../../../../services/selection/selection.ts'
+import { isPresenting, openDialog, useUiState } from '../../../../services/ui-state/ui-store.ts'
 import { Button } from '../../../components/Button.tsx'
 import { CommandButton } from '../../../components/CommandButton.tsx'
 import { ToastErrorBoundary } from '../../../errors/boundaries.tsx'

@@ -1,0 +1,129 @@
+import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest'
+import type { FactRecord } from '../../../core/simulation/columns.ts'
+import type { Frame } from '../../protocol/protocol.ts'
+import { Run } from './run.ts'
+import { getThrottledRunStores } from './throttled-stores.ts'
+
+const run = new Run()
+
+// One clock for all tests: the throttle remembers when it last let a frame through.
+beforeAll(() => {
+  vi.useFakeTimers()
+})
+beforeEach(() => {
+  run.state.setState({ frame: frameOf(0) })
+  vi.advanceTimersByTime(1000)
+})
+afterAll(() => {
+  vi.useRealTimers()
+})
+
+const frameOf = (events: number) => ({ events }) as Frame
+const shown = () => getThrottledRunStores(run).throttled.getState().frame?.events
+
+test('passes on about ten frames a second, including the last', () => {
+  let changes = 0
+  const stop = getThrottledRunStores(run).throttled.subscribe(() => changes++)
+  for (let i = 1; i <= 60; i++) {
+    run.state.setState({ frame: frameOf(i), status: { kind: 'ready' } })
+    vi.advanceTimersByTime(1000 / 60)
+  }
+  vi.advanceTimersByTime(200)
+  stop()
+  expect(changes).toBeGreaterThanOrEqual(9)
+  expect(changes).toBeLessThanOrEqual(12)
+  expect(shown()).toBe(60)
+})
+
+test('slows to two updates a second when facts come too fast to read', () => {
+  const times: number[] = []
+  const stop = getThrottledRunStores(run).throttled.subscribe(() => times.push(performance.now()))
+  for (let i = 1; i <= 180; i++) {
+    run.records.facts.push({ event: i } as FactRecord)
+    run.state.setState({ frame: frameOf(i + 1), status: { kind: 'ready' } })
+    vi.advanceTimersByTime(1000 / 60)
+  }
+  stop()
+  run.records.facts.length = 0
+  const gaps = times.slice(3).map((time, i) => time - (times[i + 2] ?? 0))
+  expect(Math.min(...gaps)).toBeGreaterThan(400)
+  expect(Math.max(...gaps)).toBeLessThan(550)
+})
+
+test.each([
+  { flightCount: 100, playing: true, least: 60, most: 60 },
+  { flightCount: 200, playing: false, least: 60, most: 60 },
+  { flightCount: 200, playing: true, least: 7, most: 12 },
+])(
+  'the live store passes on at most $most of 60 frames with $flightCount messages (playing: $playing)',
+  (it) => {
+    const { flightCount, playing, least, most } = it
+    const { live } = getThrottledRunStores(run)
+    run.state.setState({ playing })
+    let changes = 0
+    const stop = live.subscribe(() => changes++)
+    for (let i = 1; i <= 60; i++) {
+      run.state.setState({ frame: { ...frameOf(i), flightCount } })
+      vi.advanceTimersByTime(1000 / 60)
+    }
+    stop()
+    expect(changes).toBeGreaterThanOrEqual(least)
+    expect(changes).toBeLessThanOrEqual(most)
+    run.state.setState({ playing: false })
+    expect(live.getState().frame?.events).toBe(60)
+  },
+)
+
+test('lag stays bounded with several runs', () => {
+  const runs = Array.from({ length: 4 }, () => new Run())
+  let lag = 0
+  for (let i = 1; i <= 120; i++) {
+    for (const one of runs) {
+      one.state.setState({ frame: { ...frameOf(i), flightCount: 200 } })
+      lag = Math.max(lag, i - (getThrottledRunStores(one).live.getState().frame?.events ?? 0))
+    }
+    vi.advanceTimersByTime(1000 / 60)
+  }
+  expect(lag).toBeLessThanOrEqual(11)
+})
+
+test('a long seek passes on few frames, and its final frame immediately', () => {
+  const { live, throttled } = getThrottledRunStores(run)
+  run.state.setState({ playing: false })
+  let changes = 0
+  const stop = throttled.subscribe(() => changes++)
+  for (let i = 1; i <= 300; i++) {
+    run.state.setState({ frame: { ...frameOf(i), reached: false } })
+    vi.advanceTimersByTime(1000 / 60)
+  }
+  stop()
+  expect(changes).toBeGreaterThanOrEqual(2)
+  expect(changes).toBeLessThanOrEqual(3)
+  run.state.setState({ frame: { ...frameOf(301), reached: true } })
+  expect([live, throttled].map((store) => store.getState().frame?.events)).toEqual([301, 301])
+})
+
+test('a single step is not delayed', () => {
+  run.state.setState({ frame: frameOf(7) })
+  expect(shown()).toBe(7)
+})
+
+test('user actions bypass the throttle', () => {
+  run.state.setState({ frame: frameOf(1) })
+  run.state.setState({ frame: frameOf(2) })
+  expect(shown()).toBe(1)
+  run.state.setState({ tool: 'crash' })
+  expect([getThrottledRunStores(run).throttled.getState().tool, shown()]).toEqual(['crash', 2])
+})
+
+test('keeps updating after an exception', () => {
+  run.state.setState({ frame: frameOf(1) })
+  run.state.setState({ frame: frameOf(2) })
+  vi.spyOn(run.records, 'factsUpTo').mockImplementationOnce(() => {
+    throw new Error('a planted fault')
+  })
+  expect(() => vi.advanceTimersByTime(200)).toThrow('a planted fault')
+  run.state.setState({ frame: frameOf(3) })
+  vi.advanceTimersByTime(200)
+  expect(shown()).toBe(3)
+})

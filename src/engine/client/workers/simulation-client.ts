@@ -1,0 +1,116 @@
+import { type EncodedResponse, ResponseDecoder } from '../../protocol/encoding.ts'
+import type {
+  RequestEnvelope,
+  ResponseEnvelope,
+  WorkerRequest,
+  WorkerResponseMap,
+} from '../../protocol/protocol.ts'
+import { openWorkerPort, type WorkerPort } from './worker-port.ts'
+
+type PendingRequest = { resolve: (answer: never) => void; reject: (error: Error) => void }
+
+/** Only time during which the page is visible counts. */
+const RESPONSE_TIMEOUT_MS = 10_000
+
+/**
+ * A promise-based request/response client for the simulation worker, with a watchdog that detects a hung
+ * worker.
+ */
+export class SimulationClient {
+  private readonly port: FrameSourcePort
+  private readonly onFailure: (message: string | null) => void
+  private readonly pending = new Map<number, PendingRequest>()
+  private lastId = 0
+  /** Why the worker is permanently unusable; `null` while it is healthy. */
+  private failure: string | null = null
+  /** How long the worker has been silent with a request pending. */
+  private silentMs = 0
+
+  /**
+   * `onFailure` receives the reason for a failure, or `null` when a worker that timed out responds after all.
+   */
+  constructor(port: FrameSourcePort, onFailure: (message: string | null) => void) {
+    this.port = port
+    this.onFailure = onFailure
+    port.onmessage = ({ data }) => {
+      this.resetWatchdog()
+      const settle = this.pending.get(data.id)
+      this.pending.delete(data.id)
+      if (data.kind === 'answer') return settle?.resolve(data.answer as never)
+      if (data.kind === 'unsupported') return settle?.reject(new Error('unsupported request'))
+      settle?.reject(new Error(data.message))
+      this.fail(data.message)
+    }
+    port.onerror = ({ message }) => this.fail(message || 'the simulation could not be started')
+  }
+
+  request<Kind extends WorkerRequest['kind']>(
+    question: WorkerRequest & { kind: Kind },
+  ): Promise<WorkerResponseMap[Kind]> {
+    if (this.failure !== null) return Promise.reject(new Error(this.failure))
+    const id = ++this.lastId
+    return new Promise((resolve, reject) => {
+      this.pending.set(id, { resolve: resolve as PendingRequest['resolve'], reject })
+      this.port.postMessage({ id, question })
+    })
+  }
+
+  /** Adds `ms` to the watchdog timer, and reports a failure when it reaches the timeout. */
+  advanceWatchdog(ms: number): void {
+    if (this.pending.size === 0) this.silentMs = 0
+    if (this.pending.size === 0 || this.failure !== null) return
+    const before = this.silentMs
+    this.silentMs += ms
+    if (before < RESPONSE_TIMEOUT_MS && this.silentMs >= RESPONSE_TIMEOUT_MS)
+      this.onFailure(`no answer for ${RESPONSE_TIMEOUT_MS / 1000} seconds`)
+  }
+
+  private resetWatchdog(): void {
+    if (this.silentMs >= RESPONSE_TIMEOUT_MS && this.failure === null) this.onFailure(null)
+    this.silentMs = 0
+  }
+
+  /** Marks the worker as permanently failed, rejects pending requests and calls `onFailure`. */
+  fail(message: string): void {
+    if (this.failure !== null) return
+    this.failure = message
+    this.rejectPending(message)
+    this.onFailure(message)
+  }
+
+  private rejectPending(why: string): void {
+    for (const { reject } of this.pending.values()) reject(new Error(why))
+    this.pending.clear()
+  }
+
+  stop(): void {
+    this.failure ??= 'stopped'
+    this.port.terminate()
+    this.rejectPending(this.failure)
+  }
+}
+
+/** A port to a simulation or a recorded trace, with frames already decoded. */
+export type FrameSourcePort = WorkerPort<RequestEnvelope, ResponseEnvelope>
+
+/** Starts a worker that simulates one scenario at a time. */
+export const startSimulationWorker = (): FrameSourcePort =>
+  connectFrameSource(() => new Worker(new URL('../../worker/worker.ts', import.meta.url), { type: 'module' }))
+
+/** Like `openWorkerPort`, but decodes delta-encoded frames. A reply that cannot be decoded goes to `onerror`. */
+export function connectFrameSource(create: () => Worker | MessagePort): FrameSourcePort {
+  const encoded = openWorkerPort<RequestEnvelope, EncodedResponse>(create)
+  const decoder = new ResponseDecoder()
+  const port: FrameSourcePort = { ...encoded, onmessage: null, onerror: null }
+  encoded.onerror = (event) => port.onerror?.(event)
+  encoded.onmessage = ({ data }) => {
+    let reply: ResponseEnvelope
+    try {
+      reply = decoder.decode(data)
+    } catch (error) {
+      return port.onerror?.({ message: `an answer of the simulation cannot be read (${error})` })
+    }
+    port.onmessage?.({ data: reply })
+  }
+  return port
+}

@@ -1,0 +1,104 @@
+import { beforeEach, describe, expect, test } from 'vitest'
+import { micros } from '../../core/base/ids.ts'
+import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
+import { atMillis } from '../../core/simulation/testing/test-kit.ts'
+import type { InternTableUpdate } from '../protocol/encoding.ts'
+import { ResponseDecoder, ResponseEncoder } from '../protocol/encoding.ts'
+import type { Frame, ResponseEnvelope } from '../protocol/protocol.ts'
+import { SimulationSession } from './session.ts'
+import { cloneAndFreezeInterned } from './testing/in-process-worker.ts'
+
+describe('encoded frames', () => {
+  const session = new SimulationSession()
+  beforeEach(() => void session.load({ scenario: DEFAULT_SCENARIO, epoch: 1 }))
+  const frameAt = (ms: number): ResponseEnvelope => {
+    const position = { kind: 'time', at: micros(ms * 1000), skip: null } as const
+    const answer = session.frame({
+      position,
+      window: { first: 'head', columns: 10 },
+      have: 0,
+    })
+    return answer.reached ? { id: ms, kind: 'answer', answer } : frameAt(ms)
+  }
+
+  test('round-trip when seeking forward and backward', () => {
+    const encoder = new ResponseEncoder()
+    const decoder = new ResponseDecoder()
+    let flights = 0
+    for (const ms of [0, 171, 172, 173, 180, 181, 172, 171, 400, 2000]) {
+      const reply = frameAt(ms)
+      expect(decoder.decode(cloneAndFreezeInterned(encoder.encode(reply)))).toEqual(reply)
+      flights += ((reply as { answer: Frame }).answer.flights ?? []).length
+    }
+    expect(flights).toBeGreaterThan(8)
+  })
+
+  test('carry each message, entry and command once, and evict unused ones', () => {
+    const settings = { ...DEFAULT_SCENARIO.settings, clientRate: 200 }
+    session.load({ scenario: { ...DEFAULT_SCENARIO, settings }, epoch: 2 })
+    const [encoder, decoder] = [new ResponseEncoder(), new ResponseDecoder()]
+    let kept = 0
+    const crossed = (ms: number) => {
+      const sent = cloneAndFreezeInterned(encoder.encode(frameAt(ms)))
+      const { added, dropped } = (sent as { answer: { delivery: InternTableUpdate } }).answer.delivery
+      kept += added.length - dropped.length
+      const { flights, servers, clients } = (decoder.decode(sent) as { answer: Frame }).answer
+      const entries = servers.flatMap((server) => server.entries)
+      const commands = clients.flatMap(({ open, done }) => [...open, ...done])
+      return { added: added.length, shown: new Set([...flights, ...entries, ...commands]) }
+    }
+    const [before, after] = [crossed(400), crossed(405)]
+    expect(after.added).toBeGreaterThan(0)
+    expect(after.added).toBeLessThan(before.added / 2)
+    expect([...after.shown].filter((thing) => !before.shown.has(thing))).toHaveLength(after.added)
+    expect(crossed(3000).shown.size).toBe(kept)
+  })
+
+  test('preserve the identity of unchanged objects', () => {
+    const [encoder, decoder] = [new ResponseEncoder(), new ResponseDecoder()]
+    const [before, after] = [1000, 2000].map(
+      (ms) =>
+        (decoder.decode(cloneAndFreezeInterned(encoder.encode(frameAt(ms)))) as { answer: Frame }).answer,
+    )
+    expect(after?.servers[0]).not.toEqual(before?.servers[0])
+    expect(after?.servers[0]?.entries).toHaveLength(1)
+    expect(after?.servers[0]?.entries).toBe(before?.servers[0]?.entries)
+    expect(after?.settings).toBe(before?.settings)
+  })
+
+  test('round-trip with clients, paused servers and changing cluster sizes', () => {
+    const [encoder, decoder] = [new ResponseEncoder(), new ResponseDecoder()]
+    const settings = {
+      ...DEFAULT_SCENARIO.settings,
+      clientRate: 50,
+      snapshotAt: 5,
+      diskLatency: micros(3000),
+    }
+    const script = [atMillis(400, { kind: 'Pause', server: 2 }), atMillis(600, { kind: 'Resume', server: 2 })]
+    for (const servers of [5, 3, 7]) {
+      session.load({ scenario: { ...DEFAULT_SCENARIO, servers, settings, script }, epoch: servers })
+      for (let ms = 0; ms < 1600; ms += 53) {
+        const reply = frameAt(ms % 800)
+        expect(decoder.decode(cloneAndFreezeInterned(encoder.encode(reply)))).toEqual(reply)
+      }
+    }
+  })
+
+  test('have their interned objects frozen on both sides in tests', () => {
+    const reply = frameAt(1000)
+    for (const side of [
+      reply,
+      new ResponseDecoder().decode(cloneAndFreezeInterned(new ResponseEncoder().encode(reply))),
+    ]) {
+      const entry = (side as { answer: Frame }).answer.servers[0]?.entries[0] ?? {}
+      expect(() => Object.assign(entry, { term: 9 })).toThrow(TypeError)
+    }
+  })
+
+  test('do not affect other responses', () => {
+    const reply: ResponseEnvelope = { id: 1, kind: 'answer', answer: { epoch: 3 } }
+    expect(new ResponseDecoder().decode(new ResponseEncoder().encode(reply))).toEqual(reply)
+    const failure: ResponseEnvelope = { id: 2, kind: 'failure', message: 'no' }
+    expect(new ResponseDecoder().decode(new ResponseEncoder().encode(failure))).toEqual(failure)
+  })
+})

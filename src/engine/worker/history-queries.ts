@@ -1,0 +1,48 @@
+import { captionCounterexample, type NarratedEvent } from '../../content/counterexample/captions.ts'
+import { captionsToTourSteps } from '../../content/counterexample/counterexample-scenario.ts'
+import type { LogIndex, ServerId, Term } from '../../core/base/ids.ts'
+import { type Log, termAt } from '../../core/raft/log.ts'
+import type { WorkerResponseMap } from '../protocol/protocol.ts'
+import { type CheckedHistory, findViolationAtEvent } from './frame.ts'
+
+/**
+ * Returns the causal chain of the violation at `event`, as captions and as tour steps. Both are empty if
+ * there is no violation.
+ */
+export function findViolationCauses(history: CheckedHistory, event: number): WorkerResponseMap['causes'] {
+  const links = buildCausalChain(history, event)
+  return { links, stops: captionsToTourSteps(links) }
+}
+
+function buildCausalChain(history: CheckedHistory, event: number): readonly NarratedEvent[] {
+  const violation = findViolationAtEvent(history, event)
+  if (violation !== null) return captionCounterexample(history, { ...violation, violation })
+  const { end } = history
+  if (end?.event !== event || end.fact?.kind !== 'Impossible') return []
+  const { at } = end
+  const { server, what } = end.fact
+  return captionCounterexample(history, { kind: what.kind, at, event, servers: [server], violation: null })
+}
+
+/**
+ * Returns the index of the event that gave `server` the log entry (or the snapshot ending) at `index`, as of
+ * `events` events. Returns −1 if it was there from the start or does not exist. Moves the history's cursor.
+ */
+export function findEntryOriginEvent(
+  history: CheckedHistory,
+  events: number,
+  server: ServerId,
+  index: LogIndex,
+): number {
+  history.seek(events)
+  const { log, snapshot } = history.world.hostOf(server)?.server ?? {}
+  if (log === undefined || index > log.length || index < log.base) return -1
+  if (snapshot?.lastIncludedIndex === index)
+    return history.since(events, (hosts) => hosts[server - 1]?.server.snapshot?.lastIncludedIndex === index)
+  const term = termAt(log, index)
+  return history.since(events, (hosts) => hasEntry(hosts[server - 1]?.server.log, index, term))
+}
+
+/** Compacted entries count as present. */
+const hasEntry = (log: Log | undefined, index: LogIndex, term: Term): boolean =>
+  log !== undefined && index <= log.length && (index < log.base || termAt(log, index) === term)

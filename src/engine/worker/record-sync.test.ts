@@ -1,0 +1,46 @@
+import { expect, test } from 'vitest'
+import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
+import { RecordCache } from '../client/run/record-cache.ts'
+import type { Frame } from '../protocol/protocol.ts'
+import { SimulationSession } from './session.ts'
+
+/** Sets up a run that exceeds its record budget. */
+function longRun() {
+  const session = new SimulationSession(() => 0, { keyframes: 400_000, records: 300 })
+  const records = new RecordCache()
+  session.load({
+    scenario: { ...DEFAULT_SCENARIO, settings: { ...DEFAULT_SCENARIO.settings, clientRate: 20 } },
+    epoch: 1,
+  })
+  const show = (events: number, have = records.lastDeltaNumber()): Frame => {
+    const position = { kind: 'events', events } as const
+    const frame = session.frame({
+      position,
+      window: { first: 'head', columns: 10 },
+      have,
+    })
+    records.applyDelta(frame.recordDelta)
+    return frame
+  }
+  for (let events = 0; events <= 6000; events += 50) show(events)
+  return { records, show }
+}
+
+test('a jump returns the frame first, and the surrounding records on the next request', () => {
+  const { show } = longRun()
+  const leap = show(1000)
+  expect([leap.events, leap.reached, leap.recordDelta.unfinished]).toEqual([1000, true, true])
+  expect([leap.recordDelta.messages, leap.recordDelta.facts]).toEqual([[], []])
+  const { facts, unfinished } = show(1000).recordDelta
+  expect(unfinished).toBe(false)
+  expect(facts.filter(({ event }) => Math.abs(event - 1000) < 10).length).toBeGreaterThan(0)
+})
+
+test('resends all records after a missed response', () => {
+  const { records, show } = longRun()
+  const { facts } = records
+  const before = facts.slice(-100)
+  facts.length = 0
+  show(6000, -1)
+  expect(facts.slice(-100)).toEqual(before)
+})

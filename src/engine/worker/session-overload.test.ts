@@ -1,0 +1,92 @@
+import { expect, test } from 'vitest'
+import { millis } from '../../core/base/ids.ts'
+import type { Scenario } from '../../core/scenario/scenario.ts'
+import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
+import { BASIC_CLUSTER_SETTINGS } from '../../core/simulation/settings.ts'
+import { hashWorldState } from '../../core/simulation/state-hash.ts'
+import { World } from '../../core/simulation/world.ts'
+import { RecordCache } from '../client/run/record-cache.ts'
+import type { Frame } from '../protocol/protocol.ts'
+import { SimulationSession } from './session.ts'
+
+/** Nine servers that start an election every millisecond, with message latencies of up to a minute. */
+const storm: Scenario = {
+  ...DEFAULT_SCENARIO,
+  servers: 9,
+  settings: {
+    ...BASIC_CLUSTER_SETTINGS,
+    electionTimeoutMin: millis(1),
+    electionTimeoutMax: millis(1),
+    rpcTimeout: millis(1),
+    duplicate: 1_000_000,
+    latencyMax: millis(60_000),
+  },
+}
+const FAR = { kind: 'time', at: millis(60_000), skip: null } as const
+
+/** Creates a session whose time slice expires at every clock read, so each request does minimal work. */
+function createTimeStarvedSession(scenario: Scenario) {
+  let now = 0
+  const session = new SimulationSession(() => {
+    now += 1000
+    return now
+  })
+  const mirror = new RecordCache()
+  session.load({ scenario, epoch: 1 })
+  const frame = (): Frame => {
+    const window = { first: 'head', columns: 10 } as const
+    const answer = session.frame({ position: FAR, window, have: mirror.lastDeltaNumber() })
+    mirror.applyDelta(answer.recordDelta)
+    return answer
+  }
+  return { mirror, session, frame }
+}
+
+test('a frame truncates the in-flight messages but counts them all', () => {
+  const { frame } = createTimeStarvedSession(storm)
+  const all = new World(storm)
+  for (let answers = 1; ; answers++) {
+    const { flights, flightCount, events, end } = frame()
+    // Sorting is slow, so check only some frames.
+    if (end === null && answers % 16 !== 1) continue
+    while (all.events < events) all.advance()
+    const sorted = [...all.network.flights.all()].sort((a, b) => a.at - b.at || a.seq - b.seq)
+    expect(flightCount).toBe(sorted.length)
+    expect(flights.map(({ serial }) => serial)).toEqual(sorted.slice(0, 600).map(({ serial }) => serial))
+    if (end === null) continue
+    expect(end.fact).toEqual({ kind: 'TooManyMessages', most: 20_000 })
+    expect(answers).toBeGreaterThan(10)
+    return
+  }
+})
+
+test('new and changed records arrive in bounded batches', () => {
+  const at = millis(100)
+  const script = [{ at, skip: 0, act: { kind: 'Partition', groups: [[1, 2, 3, 4]] } }]
+  const { frame, mirror } = createTimeStarvedSession({ ...storm, script } as unknown as Scenario)
+  let maxBatchSize = 0
+  for (let answer = frame(); answer.end === null || answer.recordDelta.unfinished; answer = frame())
+    maxBatchSize = Math.max(
+      maxBatchSize,
+      answer.recordDelta.messages.length,
+      answer.recordDelta.changed.length,
+    )
+  expect(maxBatchSize).toBe(2000)
+  const stopped = mirror.messages.filter(({ sentAt, lost }) => sentAt < at && lost)
+  expect(stopped.length).toBeGreaterThan(2000)
+})
+
+test('hashing resumes across requests, even with frame requests in between', () => {
+  const { session, frame } = createTimeStarvedSession(storm)
+  const world = new World(storm)
+  while (world.advance());
+  let answers = 1
+  for (; answers < 10_000; answers++) {
+    const { hash } = session.hash({ position: FAR })
+    if (answers % 7 === 0) frame()
+    if (hash === 'later') continue
+    expect(hash).toBe(hashWorldState(world))
+    break
+  }
+  expect(answers).toBeGreaterThan(20_000 / 500)
+})

@@ -1,0 +1,69 @@
+import { freeze } from 'immer'
+import type { Scenario } from '../../../core/scenario/scenario.ts'
+import { type EncodedResponse, ResponseDecoder } from '../../protocol/encoding.ts'
+import type { Frame, RequestEnvelope, ResponseEnvelope } from '../../protocol/protocol.ts'
+import { createRequestDispatcher } from '../dispatcher.ts'
+import { SimulationSession } from '../session.ts'
+
+/**
+ * Copies a reply as `postMessage` would, and freezes its interned objects on both sides. They are sent only once, so
+ * a later mutation would silently show stale data; frozen, it throws.
+ */
+export function cloneAndFreezeInterned(reply: EncodedResponse): EncodedResponse {
+  const copy = structuredClone(reply)
+  for (const side of [reply, copy])
+    if (side.kind === 'answer' && 'delivery' in side.answer) freeze(side.answer.delivery.added, true)
+  return copy
+}
+
+/**
+ * An in-process simulation worker for tests. Requests queue up until the test calls `respond` or
+ * `respondToAll`.
+ */
+export class ManualWorkerPort {
+  onmessage: ((event: { data: ResponseEnvelope }) => void) | null = null
+  onerror: ((event: { message: string }) => void) | null = null
+  readonly requests: RequestEnvelope[] = []
+  lastResponse: unknown = null
+  /** How far each read advances the fake clock, which makes time slicing deterministic. */
+  clockStepMs = 0.05
+  private time = 0
+  private readonly session = new SimulationSession(() => {
+    this.time += this.clockStepMs
+    return this.time
+  })
+  private readonly decoder = new ResponseDecoder()
+  private readonly replies: EncodedResponse[] = []
+  private readonly dispatch = createRequestDispatcher(this.session, (reply) => this.replies.push(reply))
+
+  postMessage(ask: RequestEnvelope): void {
+    this.requests.push(ask)
+  }
+
+  terminate(): void {
+    this.requests.length = 0
+  }
+
+  /** Responds to the oldest request, and waits for the client to process the response. */
+  async respond(): Promise<void> {
+    void this.dispatch({ data: this.requests.shift() as RequestEnvelope })
+    const reply = this.decoder.decode(cloneAndFreezeInterned(this.replies.shift() as EncodedResponse))
+    if (reply.kind === 'failure') throw new Error(reply.message)
+    if (reply.kind === 'answer') this.lastResponse = reply.answer
+    this.onmessage?.({ data: reply })
+    await new Promise((resolve) => setTimeout(resolve, 0))
+  }
+
+  /** Responds until the queue is empty, including follow-up requests. */
+  async respondToAll(): Promise<void> {
+    while (this.requests.length > 0) await this.respond()
+  }
+}
+
+/** The frame of `scenario` before its first event. */
+export function buildInitialFrame(scenario: Scenario): Frame {
+  const session = new SimulationSession()
+  session.load({ scenario, epoch: 1 })
+  const position = { kind: 'events', events: 0 } as const
+  return session.frame({ position, window: { first: 'head', columns: 12 }, have: 0 })
+}

@@ -1,0 +1,95 @@
+import { describe, expect, it } from 'vitest'
+import { type ServerId, serverId } from '../../core/base/ids.ts'
+import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
+import type { Settings } from '../../core/simulation/settings.ts'
+import type { Frame, ServerFrame } from '../../engine/protocol/protocol.ts'
+import { buildInitialFrame } from '../../engine/worker/testing/in-process-worker.ts'
+import {
+  diffMembership,
+  getNextServerId,
+  listTransferTargets,
+  whyCannotChangeMembers,
+  whyCannotTransferLeadership,
+} from './cluster.ts'
+
+const ids = (...all: number[]): ServerId[] => all.map(serverId)
+
+function frameOf(servers: number, membership: Settings['membership'] = 'single'): Frame {
+  const frame = buildInitialFrame({ ...DEFAULT_SCENARIO, servers })
+  return { ...frame, settings: { ...frame.settings, membership } }
+}
+
+/** Returns S1 as leader, with optional overrides. */
+function first(changed: Partial<ServerFrame> = {}): ServerFrame {
+  const [server] = frameOf(3).servers
+  if (server === undefined) throw new Error('there is no S1')
+  const none = { change: null, reads: [], leaseUntil: null, quorumDue: Infinity, batchDue: Infinity }
+  const leaderState = { transfer: null, ...none } as unknown as ServerFrame['leaderState']
+  return { ...server, role: 'leader', leaderState, ...changed }
+}
+
+describe('getNextServerId', () => {
+  it('returns the next id, up to nine', () => {
+    expect([getNextServerId(frameOf(5)), getNextServerId(frameOf(8)), getNextServerId(frameOf(9))]).toEqual([
+      6,
+      9,
+      null,
+    ])
+  })
+})
+
+describe('a membership change', () => {
+  it('lists the servers to add and remove', () => {
+    expect(diffMembership(ids(1, 3, 4), ids(1, 2, 3))).toEqual({ add: [4], remove: [2] })
+  })
+
+  it.each<[readonly ServerId[], Settings['membership'], RegExp | null]>([
+    [ids(1, 2, 3, 4), 'single', null],
+    [ids(1, 2), 'single', null],
+    [ids(1, 2, 3), 'single', /already/],
+    [ids(), 'joint', /at least one/],
+    [ids(1, 2, 4), 'single', /one server at a time/],
+    [ids(1, 2, 4), 'joint', null],
+    [ids(4, 5), 'jump', null],
+  ])('to %j, %s', (wanted, membership, why) => {
+    const said = whyCannotChangeMembers(wanted, ids(1, 2, 3), frameOf(5, membership))
+    if (why === null) expect(said).toBeNull()
+    else expect(said).toMatch(why)
+  })
+
+  it('is refused if the servers are already being added', () => {
+    const frame = frameOf(5)
+    const change = { target: ids(1, 2, 3, 4), learners: ids(4), round: 1, upTo: 0, due: 0 }
+    const { leaderState } = first()
+    const teaching = { ...frame, servers: [first({ leaderState: { ...leaderState, change } as never })] }
+    expect(whyCannotChangeMembers(ids(1, 2, 3, 4), ids(1, 2, 3), teaching)).toBe('S4 is already being added.')
+    expect(whyCannotChangeMembers(ids(1, 2, 3, 5), ids(1, 2, 3), teaching)).toBeNull()
+    expect(whyCannotChangeMembers(ids(1, 2), ids(1, 2, 3), teaching)).toBeNull()
+    const command = { kind: 'ChangeMembers', add: ids(4, 5), remove: [] }
+    const asking = { ...frame, clients: [{ open: [{ command }] } as never] }
+    expect(whyCannotChangeMembers(ids(1, 2, 3, 4, 5), ids(1, 2, 3), asking)).toBe(
+      'S4, S5 are already being added.',
+    )
+  })
+})
+
+describe('leadership', () => {
+  it('can be transferred to any other voter', () => {
+    const members = { index: 0 as never, voters: ids(1, 2), next: ids(2, 4), committed: false }
+    expect(listTransferTargets(first())).toEqual([2, 3])
+    expect(listTransferTargets(first({ members }))).toEqual([2, 4])
+  })
+
+  it('can be transferred only by a running leader with no transfer in progress', () => {
+    const transfer = { to: serverId(2), due: 0 as never, told: false }
+    const { leaderState } = first()
+    expect(whyCannotTransferLeadership(first())).toBeNull()
+    expect(whyCannotTransferLeadership(first({ state: 'paused' }))).toBe('S1 is paused.')
+    expect(whyCannotTransferLeadership(first({ role: 'follower', leaderState: null }))).toBe(
+      'S1 is not the leader.',
+    )
+    expect(
+      whyCannotTransferLeadership(first({ leaderState: leaderState && { ...leaderState, transfer } })),
+    ).toBe('S1 is already handing over to S2.')
+  })
+})

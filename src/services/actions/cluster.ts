@@ -1,0 +1,131 @@
+import { formatNodeName, MAX_SERVERS, type ServerId, serverId } from '../../core/base/ids.ts'
+import type { Run } from '../../engine/client/run/run.ts'
+import type { Frame, ServerFrame } from '../../engine/protocol/protocol.ts'
+import { showToast } from '../ui-state/ui-store.ts'
+import { addIntervention } from './edit.ts'
+
+function serverOf(run: Run, id: number): ServerFrame | undefined {
+  return run.state.getState().frame?.servers[id - 1]
+}
+
+/** Adds an intervention that restarts server `id` if it is down, and crashes it otherwise. */
+export function crashOrRestartServer(run: Run, id: number): void {
+  const server = serverOf(run, id)
+  if (server === undefined) return
+  addIntervention(run, { kind: server.state === 'down' ? 'Restart' : 'Crash', server: server.id })
+}
+
+/** Returns a message explaining why a server's election timeout cannot be forced, or `null` if it can. */
+export function whyCannotForceTimeout({ id, state, role }: ServerFrame): string | null {
+  if (state !== 'up') return `${formatNodeName(id)} is ${state}.`
+  return role === 'leader' ? `${formatNodeName(id)} is the leader: a leader has no election timer.` : null
+}
+
+/**
+ * Adds an intervention that expires the election timer of server `id`, or shows a toast explaining why it
+ * cannot.
+ */
+export function forceElectionTimeout(run: Run, id: number): void {
+  const server = serverOf(run, id)
+  if (server === undefined) return
+  const why = whyCannotForceTimeout(server)
+  if (why === null) addIntervention(run, { kind: 'TimeOut', server: server.id })
+  else showToast(why)
+}
+
+/** Whether all links to and from server `id` are cut. */
+export function isServerIsolated(frame: Frame, id: number): boolean {
+  const others = frame.servers.length - 1
+  return others > 0 && frame.cuts.filter(([from, to]) => from === id || to === id).length === 2 * others
+}
+
+/** Cuts all links of server `id`. If it is already isolated, heals the whole network instead. */
+export function toggleServerIsolation(run: Run, id: number): void {
+  const { frame } = run.state.getState()
+  if (frame === null) return
+  if (isServerIsolated(frame, id)) healNetwork(run)
+  else addIntervention(run, { kind: 'Isolate', server: serverId(id) })
+}
+
+/** Adds an intervention that restores all cut links, or shows a toast if there are none. */
+export function healNetwork(run: Run): void {
+  if (run.state.getState().frame?.cuts.length === 0) showToast('No link is cut.')
+  else addIntervention(run, { kind: 'Heal' })
+}
+
+/** Returns a message explaining why a server cannot transfer leadership, or `null` if it can. */
+export function whyCannotTransferLeadership(server: ServerFrame): string | null {
+  const { id, state, role, leaderState } = server
+  if (state !== 'up') return `${formatNodeName(id)} is ${state}.`
+  if (role !== 'leader' || leaderState === null) return `${formatNodeName(id)} is not the leader.`
+  if (leaderState.transfer !== null)
+    return `${formatNodeName(id)} is already handing over to ${formatNodeName(leaderState.transfer.to)}.`
+  return listTransferTargets(server).length === 0 ? 'There is no other member.' : null
+}
+
+/** Lists the servers that a leader can transfer leadership to: all other voters, in id order. */
+export const listTransferTargets = ({ id, members: { voters, next } }: ServerFrame): readonly ServerId[] =>
+  [...new Set([...voters, ...(next ?? [])])].filter((other) => other !== id).sort((a, b) => a - b)
+
+/** Returns the id that a newly added server would get, or `null` if the cluster is at its maximum size. */
+export const getNextServerId = ({ servers }: Frame): ServerId | null =>
+  servers.length < MAX_SERVERS ? serverId(servers.length + 1) : null
+
+/** Returns the servers to add and remove to turn `members` into `wanted`. */
+export function diffMembership(
+  wanted: readonly ServerId[],
+  members: readonly ServerId[],
+): { readonly add: readonly ServerId[]; readonly remove: readonly ServerId[] } {
+  return {
+    add: wanted.filter((id) => !members.includes(id)),
+    remove: members.filter((id) => !wanted.includes(id)),
+  }
+}
+
+/** Servers that are catching up, or named in a pending request to add them. */
+const listJoiningServers = ({ servers, clients }: Frame): readonly ServerId[] => [
+  ...servers.flatMap(({ leaderState }) => leaderState?.change?.learners ?? []),
+  ...clients.flatMap(({ open }) =>
+    open.flatMap(({ command }) => (command.kind === 'ChangeMembers' ? command.add : [])),
+  ),
+]
+
+/**
+ * Returns a message explaining why a change from `members` to `wanted` cannot be requested, or `null` if it
+ * can. The leader may still reject it.
+ */
+export function whyCannotChangeMembers(
+  wanted: readonly ServerId[],
+  members: readonly ServerId[],
+  frame: Frame,
+): string | null {
+  const { add, remove } = diffMembership(wanted, members)
+  const changes = add.length + remove.length
+  if (frame.end !== null) return 'The run has ended.'
+  if (changes === 0) return 'The cluster already has these members.'
+  if (wanted.length === 0) return 'A cluster needs at least one member.'
+  const joining = listJoiningServers(frame)
+  if (remove.length === 0 && add.every((id) => joining.includes(id)))
+    return `${add.map(formatNodeName).join(', ')} ${add.length === 1 ? 'is' : 'are'} already being added.`
+  if (changes > 1 && frame.settings.membership === 'single')
+    return 'The rules allow one server at a time. Joint consensus changes several at once.'
+  return null
+}
+
+/** Adds an intervention that asks the leader to change the membership from `members` to `wanted`. */
+export function requestMembershipChange(
+  run: Run,
+  wanted: readonly ServerId[],
+  members: readonly ServerId[],
+): void {
+  addIntervention(run, { kind: 'ChangeMembers', ...diffMembership(wanted, members) })
+}
+
+/** Starts an empty server, asks the leader to add it, and selects it. Shows a toast if the cluster is full. */
+export function addServerToCluster(run: Run): void {
+  const { frame } = run.state.getState()
+  const id = frame === null ? null : getNextServerId(frame)
+  if (id === null) return showToast(`A cluster has at most ${MAX_SERVERS} servers.`)
+  addIntervention(run, { kind: 'ChangeMembers', add: [id], remove: [] })
+  run.state.setState({ selection: { kind: 'server', server: id } })
+}

@@ -1,0 +1,360 @@
+import { beforeEach, describe, expect, test } from 'vitest'
+import { SCENARIO_LIBRARY } from '../../content/library/library.ts'
+import { millis } from '../../core/base/ids.ts'
+import type { Scenario } from '../../core/scenario/scenario.ts'
+import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
+import { Run } from '../../engine/client/run/run.ts'
+import { runAnimationFrames, stubAnimationFrames } from '../../engine/client/run/testing/animation-frames.ts'
+import { getCurrentScenario, getScenarioAfterSeek } from '../../engine/client/run/view-state.ts'
+import type { Frame } from '../../engine/protocol/protocol.ts'
+import { ManualWorkerPort } from '../../engine/worker/testing/in-process-worker.ts'
+import { renameScenario } from './edit.ts'
+import {
+  cancelSeekAndPause,
+  pausePlayback,
+  seekToEnd,
+  seekToEvent,
+  seekToLandmark,
+  seekToStart,
+  seekToTime,
+  startPlayback,
+  stepByEvent,
+  stepByTime,
+} from './playback.ts'
+
+let run: Run
+
+let port: ManualWorkerPort
+stubAnimationFrames()
+
+const frame = (): Frame => {
+  const { frame } = run.state.getState()
+  if (frame === null) throw new Error('nothing is shown')
+  return frame
+}
+
+const flushTasks = () => new Promise((resolve) => setTimeout(resolve, 0))
+
+/** Runs queued steps, then responds until no request is left. */
+async function respondToAll(): Promise<void> {
+  await flushTasks()
+  await port.respondToAll()
+}
+
+/** Plays until a frame is requested. */
+function playUntilAsked(): void {
+  startPlayback(run)
+  for (let i = 0; port.requests.length === 0 && i < 1000; i++) runAnimationFrames()
+  expect(port.requests.map(({ question }) => question.kind)).toEqual(['frame'])
+}
+
+/** Opens two minutes in, so both the seek and the records take several responses. */
+const far: Scenario = {
+  ...DEFAULT_SCENARIO,
+  settings: { ...DEFAULT_SCENARIO.settings, clientRate: 20 },
+  view: { ...DEFAULT_SCENARIO.view, at: millis(120_000) },
+}
+
+/** An isolated leader serves a stale read after a new leader is elected. */
+const stale = fromLibrary('stale-read', 600)
+/** A response is lost, so the command is retried at 500 ms and applied twice. */
+const twice = fromLibrary('lost-reply', 500)
+
+function fromLibrary(name: string, ms: number): Scenario {
+  const found = SCENARIO_LIBRARY.find(({ id }) => id === name)
+  if (found === undefined) throw new Error('the library has lost it')
+  return { ...found.scenario, view: { ...found.scenario.view, at: millis(ms), slowdown: 1 } }
+}
+
+beforeEach(async () => {
+  run = new Run()
+  run.state.setState({ playing: false })
+  run.player.start()
+  run.start(() => {
+    port = new ManualWorkerPort()
+    return port
+  })
+  void run.open(DEFAULT_SCENARIO)
+  run.state.setState({ slowdown: 1 })
+  await respondToAll()
+})
+
+test('pausing stays at the displayed frame, even with the next one requested', async () => {
+  seekToTime(run, millis(300))
+  await respondToAll()
+  playUntilAsked()
+  pausePlayback(run)
+  const { now } = run.player
+  const { events } = frame()
+  await respondToAll()
+  runAnimationFrames(5)
+  expect([run.player.now, frame().events]).toEqual([now, events])
+  stepByEvent(run, 1)
+  await respondToAll()
+  expect(frame().events).toBe(events + 1)
+})
+
+describe('the shared position', () => {
+  test('is the displayed one, even with a playback request in flight', async () => {
+    seekToTime(run, millis(300))
+    await respondToAll()
+    playUntilAsked()
+    pausePlayback(run)
+    const shared = getScenarioAfterSeek(run)
+    await respondToAll()
+    const { view } = await shared
+    expect(view.at).toBe(Math.floor(run.player.now))
+    expect(view).toEqual(getCurrentScenario(run).view)
+    runAnimationFrames(5)
+    expect(view.at).toBe(Math.floor(run.player.now))
+  })
+
+  test('is the target of a pending seek', async () => {
+    seekToTime(run, millis(300))
+    const shared = getScenarioAfterSeek(run)
+    await respondToAll()
+    expect((await shared).view.at).toBe(300_000)
+  })
+
+  test('resolves immediately if the worker is idle or has failed', async () => {
+    expect((await getScenarioAfterSeek(run)).view.at).toBe(0)
+    seekToTime(run, millis(300))
+    port.onerror?.({ message: 'a planted fault' })
+    expect((await getScenarioAfterSeek(run)).view.at).toBe(300_000)
+  })
+
+  test('is the opening position while a scenario loads', () => {
+    void run.open(far)
+    expect(getCurrentScenario(run)).toEqual({ ...far, view: { ...far.view, skip: null, slowdown: 10 } })
+  })
+})
+
+describe('a long seek', () => {
+  test('is superseded by a new seek', async () => {
+    const shown = run.open(far)
+    await port.respond()
+    await port.respond()
+    expect(frame().time).toBeLessThan(far.view.at)
+    seekToStart(run)
+    await respondToAll()
+    await shown
+    runAnimationFrames(5)
+    await respondToAll()
+    expect([run.player.now, frame().events]).toEqual([0, 0])
+  })
+
+  test('that is cancelled ignores the reply in flight', async () => {
+    void run.open(far)
+    await port.respond()
+    await port.respond()
+    const shown = [run.player.now, frame().events]
+    expect(port.requests).toHaveLength(1)
+    cancelSeekAndPause(run)
+    await port.respond()
+    expect([run.player.now, frame().events]).toEqual(shown)
+    await respondToAll()
+    expect([run.player.now, frame().events]).toEqual(shown)
+  })
+
+  test('that is cancelled leaves a complete frame with its records', async () => {
+    void run.open(far)
+    await port.respond()
+    await port.respond()
+    cancelSeekAndPause(run)
+    await respondToAll()
+    expect(frame().time).toBeLessThan(far.view.at)
+    expect(frame().reached).toBe(true)
+    expect(run.records.lacksFactsUpTo(frame().events)).toBe(false)
+  })
+
+  test('completes despite a log window change and a rename', async () => {
+    void run.open(far)
+    await port.respond()
+    await port.respond()
+    run.player.setLogWindow({ first: 'head', columns: 23 })
+    renameScenario(run, 'Mine')
+    await respondToAll()
+    expect([run.player.now, run.state.getState().scenario.name]).toEqual([120_000_000, 'Mine'])
+    run.player.setLogWindow({ first: 'head', columns: 10 })
+    await respondToAll()
+    expect(run.player.now).toBe(120_000_000)
+  })
+
+  test('allows playback while records are still arriving', async () => {
+    void run.open(far)
+    while (run.player.seekTarget !== null) await port.respond()
+    expect(frame().recordDelta.unfinished).toBe(true)
+    run.state.setState({ slowdown: 1 })
+    startPlayback(run)
+    const before = run.player.now
+    for (let i = 0; i < 10; i++) {
+      runAnimationFrames()
+      await port.respond()
+    }
+    expect(run.player.now - before).toBeGreaterThan(70_000)
+    pausePlayback(run)
+    await respondToAll()
+    expect(frame().recordDelta.unfinished).toBe(false)
+    expect(run.records.facts.at(-1)?.at).toBeGreaterThan(119_000_000)
+  })
+
+  test('keeps its target when the log window changes', async () => {
+    seekToTime(run, 1234)
+    run.player.setLogWindow({ first: 'head', columns: 23 })
+    await respondToAll()
+    expect(run.player.now).toBe(1234)
+    run.player.setLogWindow({ first: 'head', columns: 10 })
+    seekToTime(run, 5678)
+    await respondToAll()
+    expect(run.player.now).toBe(5678)
+  })
+})
+
+describe('steps made faster than frames arrive', () => {
+  test('start from the target of the previous step', async () => {
+    seekToEvent(run, 40)
+    await respondToAll()
+    seekToStart(run)
+    for (let i = 0; i < 3; i++) stepByEvent(run, 1)
+    await respondToAll()
+    expect(frame().events).toBe(3)
+    for (let i = 0; i < 2; i++) stepByEvent(run, -1)
+    await respondToAll()
+    expect(frame().events).toBe(1)
+  })
+
+  test('accumulate when moving between notable events', async () => {
+    seekToStart(run)
+    void seekToLandmark(run, 'beat', 1)
+    await respondToAll()
+    const first = frame().events
+    void seekToLandmark(run, 'beat', 1)
+    void seekToLandmark(run, 'beat', 1)
+    await respondToAll()
+    const third = frame().events
+    expect(third).toBeGreaterThan(first)
+    seekToEvent(run, 200)
+    await respondToAll()
+    seekToStart(run)
+    for (let i = 0; i < 3; i++) void seekToLandmark(run, 'beat', 1)
+    await respondToAll()
+    expect(frame().events).toBe(third)
+    void seekToLandmark(run, 'beat', -1)
+    void seekToLandmark(run, 'beat', -1)
+    await respondToAll()
+    expect(frame().events).toBe(first)
+  })
+
+  test('start from the target of a pending seek', async () => {
+    seekToTime(run, millis(300))
+    await respondToAll()
+    const { events } = frame()
+    seekToStart(run)
+    seekToTime(run, millis(300))
+    stepByEvent(run, 1)
+    await respondToAll()
+    expect(frame().events).toBe(events + 1)
+    seekToTime(run, millis(300))
+    for (let i = 0; i < 3; i++) stepByTime(run, millis(100))
+    stepByTime(run, -millis(50))
+    await respondToAll()
+    expect(run.player.now).toBe(550_000)
+  })
+
+  test('are cancelled by a seek', async () => {
+    seekToEvent(run, 40)
+    await respondToAll()
+    void seekToLandmark(run, 'election', -1)
+    stepByEvent(run, 1)
+    await flushTasks()
+    seekToStart(run)
+    await respondToAll()
+    expect(frame().events).toBe(0)
+    stepByEvent(run, 1)
+    seekToEnd(run, run.records.knownTo)
+    await respondToAll()
+    expect(run.player.now).toBe(run.records.knownTo)
+  })
+
+  test('start from the paused position during playback', async () => {
+    seekToTime(run, millis(300))
+    await respondToAll()
+    playUntilAsked()
+    stepByEvent(run, 1)
+    expect(run.state.getState().playing).toBe(false)
+    await port.respond()
+    const { events } = frame()
+    await respondToAll()
+    expect(frame().events).toBe(events + 1)
+  })
+
+  test('still work after a worker failure', async () => {
+    void seekToLandmark(run, 'beat', 1)
+    await flushTasks()
+    port.onerror?.({ message: 'a planted fault' })
+    run.restart()
+    await respondToAll()
+    stepByEvent(run, 1)
+    await respondToAll()
+    expect(frame().events).toBe(1)
+  })
+})
+
+describe('a violation during playback', () => {
+  const playOn = async (maxFrames: number) => {
+    for (let i = 0; i < maxFrames && run.state.getState().playing; i++) {
+      runAnimationFrames()
+      await respondToAll()
+    }
+  }
+
+  test('pauses at its event, even if a slow worker returns partial frames', async () => {
+    void run.open(stale)
+    await respondToAll()
+    port.clockStepMs = 20
+    startPlayback(run)
+    await playOn(2000)
+    const { violation, events } = frame()
+    expect(violation).toMatchObject({ kind: 'Linearizability', event: events - 1 })
+    expect([run.player.now, run.player.seekTarget]).toEqual([violation?.at, null])
+  })
+
+  test('pauses at its event, and playback can resume', async () => {
+    void run.open(stale)
+    await respondToAll()
+    startPlayback(run)
+    await playOn(2000)
+    expect(run.state.getState().playing).toBe(false)
+    const { violation, events, end, safety } = frame()
+    expect(end).toBeNull()
+    expect(violation).toMatchObject({ kind: 'Linearizability', event: events - 1 })
+    expect(run.player.now).toBe(violation?.at)
+    expect(safety).toMatchObject({ held: 5, broken: ['Linearizability'] })
+    startPlayback(run)
+    await playOn(10)
+    expect(run.state.getState().playing).toBe(true)
+    expect(frame().events).toBeGreaterThan(events)
+    expect(frame().violation).toBeNull()
+    expect(frame().safety.broken).toEqual(['Linearizability'])
+    seekToEvent(run, events - 1)
+    await respondToAll()
+    expect(frame().safety.broken).toEqual([])
+  })
+
+  test('does not pause if the property is not guaranteed, as for duplicates without sessions', async () => {
+    void run.open(twice)
+    await respondToAll()
+    startPlayback(run)
+    while (run.player.now < millis(700)) {
+      runAnimationFrames()
+      await respondToAll()
+    }
+    expect(run.state.getState().playing).toBe(true)
+    const { notes, broken, stops } = frame().safety
+    expect(notes).toMatchObject([{ kind: 'ExactlyOnce', promised: false }])
+    expect([broken, stops]).toEqual([[], []])
+    seekToEvent(run, (notes[0]?.event ?? 0) + 1)
+    await respondToAll()
+    expect(frame().violation).toMatchObject({ kind: 'ExactlyOnce' })
+  })
+})

@@ -1,0 +1,190 @@
+import { formatNodeName, type LogIndex, type Micros, type ServerId } from '../../core/base/ids.ts'
+import { PLAYBACK_SLOWDOWNS } from '../../core/scenario/scenario.ts'
+import { memoizePerRun, type Run } from '../../engine/client/run/run.ts'
+import type { Landmark } from '../../engine/protocol/protocol.ts'
+import { showToast } from '../ui-state/ui-store.ts'
+
+/** Starts playback, unless the run has ended or has no frame yet. */
+export function startPlayback(run: Run): void {
+  if (run.state.getState().frame?.end === null || run.player.canPlayPastEnd())
+    run.state.setState({ playing: true })
+}
+
+/** Pauses playback at the displayed time. */
+export function pausePlayback(run: Run): void {
+  run.state.setState({ playing: false })
+}
+
+/** Starts or pauses playback. Unlike `startPlayback`, it also works while a scenario is loading. */
+export function setPlaying(run: Run, playing: boolean): void {
+  run.state.setState({ playing })
+}
+
+/** Pauses a playing run, or starts a paused one. */
+export function togglePlayback(run: Run): void {
+  if (run.state.getState().playing) pausePlayback(run)
+  else startPlayback(run)
+}
+
+/** Sets the playback speed to 1/`slowdown` of real time. */
+export function setSlowdown(run: Run, slowdown: number): void {
+  run.state.setState({ slowdown })
+}
+
+/** Switches to the next slower (+1) or faster (−1) playback speed, if there is one. */
+export function stepPlaybackSpeed(run: Run, by: 1 | -1): void {
+  const { slowdown } = run.state.getState()
+  const at = PLAYBACK_SLOWDOWNS.findIndex((step) => step >= slowdown)
+  const next = PLAYBACK_SLOWDOWNS[Math.max(0, Math.min(PLAYBACK_SLOWDOWNS.length - 1, at + by))]
+  if (next !== undefined) setSlowdown(run, next)
+}
+
+/** Cancels a long seek, and pauses at the time simulated so far. */
+export function cancelSeekAndPause(run: Run): void {
+  run.player.cancelSeek()
+  pausePlayback(run)
+}
+
+/** Seeks to the simulated time `at` (µs) without pausing. */
+export function seekToTime(run: Run, at: number): void {
+  cancelQueuedSteps(run)
+  showTime(run, at)
+}
+
+const showTime = (run: Run, at: number): void =>
+  void run.player.seek({ kind: 'time', at: Math.max(0, Math.floor(at)) as Micros, skip: null })
+
+/** Pauses and seeks to the state after the first `events` events. */
+export function seekToEvent(run: Run, events: number): void {
+  cancelQueuedSteps(run)
+  pausePlayback(run)
+  void run.player.seek({ kind: 'events', events: Math.max(0, events) })
+}
+
+/** Pauses and moves one event forward (1) or backward (−1). */
+export function stepByEvent(run: Run, by: 1 | -1): void {
+  pausePlayback(run)
+  void enqueueStep(
+    run,
+    (events) => void run.player.seek({ kind: 'events', events: Math.max(0, events + by) }),
+  )
+}
+
+/** Moves the playback position by `by` µs, backward if negative. */
+export function stepByTime(run: Run, by: number): void {
+  void enqueueStep(run, async (_, isCancelled) => {
+    await run.player.settled()
+    if (!isCancelled()) showTime(run, run.player.now + by)
+  })
+}
+
+const LANDMARK_NAMES: Readonly<Record<Landmark, string>> = {
+  beat: 'event worth a stop',
+  election: 'election',
+  commit: 'commit',
+  act: 'intervention',
+}
+
+/**
+ * Pauses and seeks to the next (1) or previous (−1) election, commit, intervention or notable event. `others`
+ * lists additional event counts to stop at. Shows a toast if there is nothing to seek to.
+ */
+export function seekToLandmark(
+  run: Run,
+  what: Landmark,
+  direction: 1 | -1,
+  others: readonly number[] = [],
+): Promise<void> {
+  pausePlayback(run)
+  return enqueueStep(run, async (from, isCancelled) => {
+    const response = await run.request({ kind: 'find', what, from, direction }).catch(() => null)
+    if (response === undefined || response === null || isCancelled()) return
+    const { searchedTo } = response
+    const ahead = others.filter((other) => (other - from) * direction > 0)
+    const found = response.events === null ? ahead : [response.events, ...ahead]
+    const events = found.length === 0 ? null : direction * Math.min(...found.map((one) => one * direction))
+    if (events !== null) void run.player.seek({ kind: 'events', events })
+    else if (direction === -1) showToast(`There is no earlier ${LANDMARK_NAMES[what]}.`)
+    else showToast(`No further ${LANDMARK_NAMES[what]} up to ${(searchedTo / 1000).toFixed(0)} ms.`)
+  })
+}
+
+/**
+ * Pauses and seeks to the event that gave `server` its log entry at `index`. `what` names the entry in the
+ * toast shown if it was there from the start.
+ */
+export function seekToEntryOrigin(run: Run, server: ServerId, index: LogIndex, what: string): Promise<void> {
+  pausePlayback(run)
+  return enqueueStep(run, async (events, isCancelled) => {
+    const response = await run.request({ kind: 'origin', events, server, index })
+    if (response === null || isCancelled()) return
+    void run.player.seek({ kind: 'events', events: response.event + 1 })
+    if (response.event < 0) showToast(`${formatNodeName(server)} had ${what} on its disk from the start.`)
+  })
+}
+
+/** Pauses and seeks to the state before the first event. */
+export function seekToStart(run: Run): void {
+  seekToEvent(run, 0)
+}
+
+/** Pauses and seeks to `knownTo`, the latest time simulated so far (µs). */
+export function seekToEnd(run: Run, knownTo: number): void {
+  pausePlayback(run)
+  seekToTime(run, knownTo)
+}
+
+/** Whether a seek or an edit has superseded a queued step. */
+type IsCancelled = () => boolean
+
+/** The tail of a run's queue of relative steps, and a count of absolute seeks. */
+const getStepQueue = memoizePerRun(() => ({ last: Promise.resolve(), seekCount: 0 }))
+
+export function cancelQueuedSteps(run: Run): void {
+  getStepQueue(run).seekCount++
+}
+
+/**
+ * Queues a relative move, so that rapid key presses add up even before their frames arrive. `step` receives
+ * the event count at the target of the previous move.
+ */
+export function enqueueStep(
+  run: Run,
+  step: (events: number, isCancelled: IsCancelled) => unknown,
+): Promise<void> {
+  const queue = getStepQueue(run)
+  const initialSeekCount = queue.seekCount
+  const { scenario } = run.state.getState()
+  const isCancelled = () => queue.seekCount !== initialSeekCount || run.state.getState().scenario !== scenario
+  queue.last = queue.last.then(async () => {
+    const events = isCancelled() ? null : await getTargetEventCount(run)
+    if (events !== null && !isCancelled()) await step(events, isCancelled)
+  })
+  return queue.last
+}
+
+async function getTargetEventCount({ player, state }: Run): Promise<number | null> {
+  if (player.seekTarget?.kind === 'events') return player.seekTarget.events
+  await player.settled()
+  return state.getState().frame?.events ?? null
+}
+
+/**
+ * Pauses playback and resumes it after the next edit, giving the user time to act on an in-flight message.
+ * Does nothing if already paused.
+ */
+export function pauseUntilNextEdit(run: Run): void {
+  if (!run.state.getState().playing) return
+  run.state.setState({ playing: false })
+  getAutoResumeState(run).isHeld = true
+}
+
+const getAutoResumeState = memoizePerRun((run) => {
+  const hold = { isHeld: false }
+  run.state.subscribe(({ playing, steps }, before) => {
+    if (!hold.isHeld || (!playing && steps === before.steps)) return
+    hold.isHeld = false
+    run.state.setState({ playing: true })
+  })
+  return hold
+})

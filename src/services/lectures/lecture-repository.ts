@@ -1,0 +1,105 @@
+import { type Lecture, parseLectureFile, serializeLecture } from '../../core/scenario/lecture.ts'
+import { DocumentRepository } from '../persistence/repository.ts'
+
+/** For each page load that edited a lecture, a number that grows with each of its edits. */
+type VersionVector = Readonly<Record<string, number>>
+
+/** A lecture saved in this browser, with its version and undo history. */
+export interface SavedLecture {
+  readonly id: string
+  /** When it was last changed, in ms since 1970. */
+  readonly savedAt: number
+  readonly lecture: Lecture
+  readonly version: VersionVector
+  /** Stacks, with the next step last. */
+  readonly undo: readonly LecturePatch[]
+  readonly redo: readonly LecturePatch[]
+}
+
+/** A lecture as it is stored. Earlier versions of the program wrote none of the optional fields. */
+export interface LectureRecord {
+  readonly id: string
+  readonly savedAt: number
+  readonly file: string
+  readonly version?: VersionVector
+  readonly undo?: unknown
+  readonly redo?: unknown
+}
+
+/** Serializes a lecture for storage. */
+export const toLectureRecord = ({ lecture, ...rest }: SavedLecture): LectureRecord => ({
+  ...rest,
+  file: serializeLecture(lecture),
+})
+
+/** Parses a stored lecture; `null` if its file is unreadable. */
+export function fromLectureRecord(record: LectureRecord): SavedLecture | null {
+  const { id, savedAt, file, undo, redo } = record
+  const read = parseLectureFile(file)
+  if (!read.ok) return null
+  return {
+    id,
+    savedAt,
+    lecture: read.lecture,
+    version: versionOf(record),
+    undo: parseLecturePatches(undo),
+    redo: parseLecturePatches(redo),
+  }
+}
+
+/** Whether `version` has seen every edit that `other` has. */
+export const includesVersion = (version: VersionVector, other: VersionVector): boolean =>
+  Object.entries(other).every(([writer, count]) => (version[writer] ?? 0) >= count)
+
+const versionOf = ({ version, savedAt }: LectureRecord): VersionVector => version ?? { unversioned: savedAt }
+
+function isLectureRecord(value: unknown): value is LectureRecord {
+  const { id, savedAt, file, version } = (value ?? {}) as Record<string, unknown>
+  return (
+    typeof id === 'string' &&
+    Number.isFinite(savedAt) &&
+    Object.values(version ?? {}).every(Number.isFinite) &&
+    typeof file === 'string' &&
+    parseLectureFile(file).ok
+  )
+}
+
+/** The lectures saved in this browser. */
+export const lectureRepository = new DocumentRepository('whitewater-lectures', {
+  isValid: isLectureRecord,
+  supersedes: (record, other) => includesVersion(versionOf(record), versionOf(other)),
+})
+
+/** One undo or redo step: replaces `count` parts at `start` with those in `file`, and takes its name and description. */
+export interface LecturePatch {
+  readonly start: number
+  readonly count: number
+  /** A lecture file, so that a stored patch is validated like any other input. */
+  readonly file: string
+}
+
+/** Returns the patch that turns `from` into `to`. Parts are compared by identity. */
+export function diffLectures(from: Lecture, to: Lecture): LecturePatch {
+  const shorter = Math.min(from.parts.length, to.parts.length)
+  let start = 0
+  while (start < shorter && from.parts[start] === to.parts[start]) start++
+  let tail = 0
+  while (start + tail < shorter && from.parts.at(-1 - tail) === to.parts.at(-1 - tail)) tail++
+  const parts = to.parts.slice(start, to.parts.length - tail)
+  return { start, count: from.parts.length - start - tail, file: serializeLecture({ ...to, parts }) }
+}
+
+/** Returns the patched lecture, or `null` if the patch is damaged. */
+export function applyLecturePatch(lecture: Lecture, { start, count, file }: LecturePatch): Lecture | null {
+  const read = parseLectureFile(file)
+  return read.ok
+    ? { ...read.lecture, parts: lecture.parts.toSpliced(start, count, ...read.lecture.parts) }
+    : null
+}
+
+/** Reads a stored stack of patches. A missing or damaged one is empty. */
+export function parseLecturePatches(value: unknown): readonly LecturePatch[] {
+  const isPatch = (patch: Partial<LecturePatch> | null) =>
+    typeof patch?.file === 'string' && Number.isInteger(patch.start) && Number.isInteger(patch.count)
+  return Array.isArray(value) && value.every(isPatch) ? value : []
+}

@@ -1,0 +1,189 @@
+import type { Scenario } from '../../core/scenario/scenario.ts'
+import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
+import type { EditHistory } from '../../engine/client/run/edit-history.ts'
+import { memoizePerRun, type Run } from '../../engine/client/run/run.ts'
+import { getViewStateToSave } from '../../engine/client/run/view-state.ts'
+import { safeLocalStorage } from '../storage/safe-storage.ts'
+import { setToast, showToast } from '../ui-state/ui-store.ts'
+import { downloadScenario } from './files.ts'
+import { parseEditJournal } from './journal.ts'
+import { formatScenarioTitle } from './names.ts'
+import { createRandomId } from './random.ts'
+import type { RepositoryContents, SaveResult } from './repository.ts'
+import { createSaveWatcher, warnIfDeletionFails } from './save-warning.ts'
+import {
+  type SavedScenario,
+  scenarioRepository,
+  serializeEditJournal,
+  serializeScenarioCompact,
+} from './scenario-repository.ts'
+import { IN_PROGRESS_STORAGE_KEY } from './startup.ts'
+import {
+  pushScenarioHistoryEntry,
+  removeTabScenario,
+  replaceScenarioHistoryEntry,
+  saveTabScenario,
+  type TabScenario,
+} from './tab-state.ts'
+
+/** Autosave bookkeeping for a run's open scenario. */
+interface SaveState {
+  id: string
+  /** The id to save under if another tab has made conflicting edits. */
+  conflictCopyId: string
+  link: string | null
+  /** The scenario before any edit: the first line of its journal. */
+  opened: string
+  savedAt: number
+  /** The journal at the last save; `null` before the first. */
+  savedJournal: string | null
+}
+
+const getSaveState = memoizePerRun(
+  (run): SaveState => ({
+    id: createRandomId(),
+    conflictCopyId: createRandomId(),
+    link: null,
+    opened: serializeScenarioCompact(run.state.getState().scenario),
+    savedAt: 0,
+    savedJournal: null,
+  }),
+)
+
+/** Returns the id that identifies the run's scenario in storage and in the browser history. */
+export const getOpenScenarioId = (run: Run): string => getSaveState(run).id
+
+/** Saves the current scenario and replaces it with the default cluster. */
+export const openDefaultScenario = (run: Run): Promise<void> => openScenario(run, DEFAULT_SCENARIO)
+
+/**
+ * Saves the current scenario, then opens `scenario` in a new browser history entry. `link` is the URL
+ * fragment it came from, if any. Resolves when it is displayed.
+ */
+export function openScenario(run: Run, scenario: Scenario, link: string | null = null): Promise<void> {
+  return replaceScenario(run, scenario, null, {
+    id: createRandomId(),
+    link,
+    opened: serializeScenarioCompact(scenario),
+  })
+}
+
+function replaceScenario(
+  run: Run,
+  scenario: Scenario,
+  edits: EditHistory | null,
+  as: Pick<SaveState, 'id' | 'link' | 'opened'>,
+): Promise<void> {
+  setToast(null)
+  saveOpenScenario(run, as.id !== getOpenScenarioId(run))
+  Object.assign(getSaveState(run), as, { otherId: createRandomId(), savedJournal: null })
+  pushScenarioHistoryEntry(as.id, edits === null ? as.link : null)
+  return run.open(scenario, edits)
+}
+
+/**
+ * Reopens a saved scenario with its position and undo history. Returns false and shows a toast if it cannot
+ * be parsed.
+ */
+export function openSavedScenario(run: Run, saved: SavedScenario | TabScenario): boolean {
+  const read = parseEditJournal(saved.journal, saved.view)
+  if (!read.ok) {
+    showToast(`This browser kept your work, but the page cannot read it. ${read.sentence}`, 'bad')
+    return false
+  }
+  const { edited, playing, strayed } = { edited: true, playing: false, strayed: null, ...saved }
+  const { id, link, journal } = saved
+  const [opened = ''] = journal.split('\n', 1)
+  void replaceScenario(run, read.edits.scenario, edited ? read.edits : null, { id, link, opened })
+  run.state.setState({ playing, strayed })
+  return true
+}
+
+/**
+ * Saves the run's scenario to sessionStorage and, if it was edited, to permanent storage. Pass `left` when
+ * switching to another scenario, so that the next visit does not resume this one.
+ */
+export function saveOpenScenario(run: Run, left = false): void {
+  const saveState = getSaveState(run)
+  const { scenario, steps, edited, playing, strayed } = run.state.getState()
+  const { id, link, opened } = saveState
+  saveState.savedAt = Math.max(Date.now(), saveState.savedAt + 1)
+  const record: SavedScenario = {
+    id,
+    name: scenario.name,
+    servers: scenario.servers,
+    acts: scenario.script.length,
+    savedAt: saveState.savedAt,
+    link,
+    left,
+    view: getViewStateToSave(run),
+    journal: serializeEditJournal(opened, steps),
+  }
+  saveTabScenario({ ...record, edited, playing, strayed })
+  if (!edited) return
+  if (left) safeLocalStorage.remove(IN_PROGRESS_STORAGE_KEY)
+  else
+    safeLocalStorage.set(
+      IN_PROGRESS_STORAGE_KEY,
+      JSON.stringify({ id, savedAt: record.savedAt, view: record.view }),
+    )
+  const hasEdits = left || record.journal !== saveState.savedJournal
+  saveState.savedJournal = record.journal
+  void watchSave(id, scenarioRepository.save(record, saveState.conflictCopyId, { hasEdits })).then((saved) =>
+    onSaved(run, record, saved),
+  )
+}
+
+function onSaved(run: Run, record: SavedScenario, { id, problem }: SaveResult): void {
+  const saveState = getSaveState(run)
+  if (id !== record.id && saveState.id === record.id) {
+    Object.assign(saveState, { id, otherId: createRandomId() })
+    replaceScenarioHistoryEntry(id, null)
+    showToast('Another tab has changed this work too. Both are kept under Scenarios.')
+  }
+  if (problem === null && record.left) notifySaved(run, { ...record, id })
+}
+
+function notifySaved(run: Run, { id, name }: SavedScenario): void {
+  const goBack = () => void openSavedScenarioById(run, id)
+  showToast(`Your work ‘${formatScenarioTitle(name)}’ is kept under Scenarios.`, 'plain', {
+    label: 'Back to it',
+    run: goBack,
+  })
+}
+
+const watchSave = createSaveWatcher(scenarioRepository, downloadSavedScenario)
+
+async function downloadSavedScenario(id: string): Promise<void> {
+  const record = await scenarioRepository.find(id)
+  const read = record === null ? null : parseEditJournal(record.journal, record.view)
+  if (read?.ok === true) downloadScenario(read.edits.scenario)
+}
+
+/** All saved scenarios except the open one. If storage is slow, the list is partial and `onLate` gets the full one. */
+export async function listOtherSavedScenarios(
+  run: Run,
+  onLate?: (contents: RepositoryContents<SavedScenario>) => void,
+): Promise<RepositoryContents<SavedScenario>> {
+  const withoutOpen = (all: RepositoryContents<SavedScenario>) => ({
+    ...all,
+    records: all.records.filter(({ id }) => id !== getOpenScenarioId(run)),
+  })
+  return withoutOpen(await scenarioRepository.all((all) => onLate?.(withoutOpen(all))))
+}
+
+/** Loads and opens a saved scenario. Resolves to false if it is missing or unreadable. */
+export async function openSavedScenarioById(run: Run, id: string): Promise<boolean> {
+  const record = await scenarioRepository.find(id)
+  return record !== null && openSavedScenario(run, record)
+}
+
+/** Deletes a saved scenario. Resolves to false, after a warning, if storage rejects the deletion. */
+export function deleteSavedScenario(id: string): Promise<boolean> {
+  removeTabScenario(id)
+  return warnIfDeletionFails(scenarioRepository.remove(id))
+}
+
+/** Undoes `deleteSavedScenario`. Works until the page is closed. */
+export const restoreDeletedScenario = ({ id }: SavedScenario): void =>
+  void watchSave(id, scenarioRepository.restore(id))

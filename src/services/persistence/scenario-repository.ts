@@ -1,0 +1,84 @@
+import { MAX_SERVERS } from '../../core/base/ids.ts'
+import {
+  MAX_SCENARIO_NAME_LENGTH,
+  type Scenario,
+  type ScenarioViewState,
+} from '../../core/scenario/scenario.ts'
+import type { EditOperation } from '../../engine/client/run/edit-history.ts'
+import { DocumentRepository } from './repository.ts'
+
+/** An edited scenario as stored in the browser: its edit journal, plus a summary for listing it. */
+export interface SavedScenario {
+  readonly id: string
+  readonly name: string
+  readonly servers: number
+  /** The number of interventions. */
+  readonly acts: number
+  /** When it was last saved, in ms since 1970. */
+  readonly savedAt: number
+  /** The URL fragment it was opened from, if any. */
+  readonly link: string | null
+  /** The user switched to another scenario, so the next visit does not resume this one. */
+  readonly left: boolean
+  /** The position, selection and speed to restore. */
+  readonly view: ScenarioViewState
+  /** See `serializeEditJournal`. */
+  readonly journal: string
+}
+
+/**
+ * Serializes an edit history as JSON lines: the original scenario (`opened`), then one line per operation.
+ * Journals are append-only, so two of them conflict unless one is a prefix of the other.
+ */
+export const serializeEditJournal = (opened: string, steps: readonly EditOperation[]): string =>
+  [opened, ...steps.map((step) => JSON.stringify(step))].join('\n')
+
+/** Serializes a scenario in the file format, on a single line. */
+export const serializeScenarioCompact = (scenario: Scenario): string =>
+  JSON.stringify({ whitewater: 1, ...scenario })
+
+/** Stores edited scenarios in IndexedDB, comparing their journals to detect conflicts between tabs. */
+export class ScenarioRepository extends DocumentRepository<SavedScenario> {
+  constructor() {
+    super('whitewater', { isValid: isSavedScenario, supersedes })
+  }
+
+  /** Returns the most recently saved scenario, or `null` if there is none or the user switched away from it. */
+  async inProgress(): Promise<SavedScenario | null> {
+    const saved = await this.latest()
+    return saved?.left === false ? saved : null
+  }
+}
+
+const supersedes = (saved: SavedScenario, other: SavedScenario): boolean =>
+  saved.journal === other.journal ? saved.savedAt >= other.savedAt : saved.journal.startsWith(other.journal)
+
+/** Whether `stored` is a saved scenario that has all the edits of `saved`, and more. */
+export const isOutdatedSave = (saved: SavedScenario, stored: unknown): boolean =>
+  isSavedScenario(stored) &&
+  stored.journal.length > saved.journal.length &&
+  stored.journal.startsWith(saved.journal)
+
+const MAX_DATE_MS = 8.64e15
+
+/** Checks the shape of a stored scenario record, without parsing its journal. */
+export function isSavedScenario(value: unknown): value is SavedScenario {
+  if (typeof value !== 'object' || value === null) return false
+  const { id, name, servers, acts, savedAt, link, left, view, journal } = value as Record<string, unknown>
+  return (
+    [id, name, journal].every((part) => typeof part === 'string') &&
+    (name as string).length <= MAX_SCENARIO_NAME_LENGTH &&
+    isIntegerInRange(1, MAX_SERVERS, servers) &&
+    isIntegerInRange(0, Infinity, acts) &&
+    isIntegerInRange(0, MAX_DATE_MS, savedAt) &&
+    (link === null || typeof link === 'string') &&
+    typeof left === 'boolean' &&
+    typeof view === 'object'
+  )
+}
+
+const isIntegerInRange = (min: number, max: number, value: unknown): boolean =>
+  typeof value === 'number' && Number.isInteger(value) && value >= min && value <= max
+
+/** The scenarios saved in this browser. */
+export const scenarioRepository = new ScenarioRepository()

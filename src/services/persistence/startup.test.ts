@@ -1,0 +1,45 @@
+import { afterEach, expect, test, vi } from 'vitest'
+import {
+  IN_PROGRESS_STORAGE_KEY,
+  LEGACY_IN_PROGRESS_STORAGE_KEY,
+  shouldOpenDefaultScenario,
+} from './startup.ts'
+
+afterEach(() => vi.unstubAllGlobals())
+
+function stubBrowser(hash: string, historyState: unknown, getItem: (key: string) => string | null): void {
+  vi.stubGlobal('location', { hash })
+  vi.stubGlobal('history', { state: historyState })
+  vi.stubGlobal('localStorage', { getItem })
+}
+
+test.for([
+  ['', null, '', true, 'nothing'],
+  ['#', null, '', true, 'an empty fragment'],
+  ['#/elsewhere', null, '', true, 'a fragment that is no link'],
+  ['#w1.abc', null, '', false, 'a link'],
+  ['#/scenario/leader-crash', null, '', false, 'a scenario of the library'],
+  ['#/join/learn/two-leaders', null, '', false, 'an invitation'],
+  ['#/board/112.11.1', null, '', false, 'a log board'],
+  ['#/trace', null, '', false, 'the page for traces'],
+  ['', null, IN_PROGRESS_STORAGE_KEY, false, 'work in progress'],
+  ['', null, LEGACY_IN_PROGRESS_STORAGE_KEY, false, 'work that was kept before there were journals'],
+  ['', { whitewater: 'a' }, '', false, 'a reload'],
+  ['', { other: 'a' }, '', true, 'the state of another program'],
+] as const)(
+  'fragment %s, history state %s, stored key %s: opens the default scenario: %s (%s)',
+  ([hash, historyState, storedKey, fresh]) => {
+    stubBrowser(hash, historyState, (key) => (key === storedKey ? '{}' : null))
+    expect(shouldOpenDefaultScenario()).toBe(fresh)
+  },
+)
+
+test('links still open when storage is blocked', () => {
+  const forbidden = () => {
+    throw new Error('forbidden')
+  }
+  stubBrowser('', null, forbidden)
+  expect(shouldOpenDefaultScenario()).toBe(true)
+  stubBrowser('#w1.abc', null, forbidden)
+  expect(shouldOpenDefaultScenario()).toBe(false)
+})

@@ -1,0 +1,83 @@
+import {
+  cancelNavigation,
+  currentFragment,
+  currentRoute,
+  getHistoryEntryScenarioId,
+  writeHistoryEntry,
+} from '../routing/navigation.ts'
+import { getScenarioLink } from '../routing/routes.ts'
+import { createSafeStorage } from '../storage/safe-storage.ts'
+import { isSavedScenario, type SavedScenario } from './scenario-repository.ts'
+
+/** The scenario, edited or not, at an entry of this tab's browser history. It is stored for Back and reload. */
+export interface TabScenario extends SavedScenario {
+  readonly edited: boolean
+  readonly playing: boolean
+  readonly strayed: string | null
+}
+
+/** A sessionStorage wrapper that never throws, and falls back to memory if storage is blocked or full. */
+export const safeSessionStorage = createSafeStorage(() => sessionStorage)
+const PREFIX = 'whitewater.'
+const PRESENTING_KEY = `${PREFIX}presenting`
+/** The sessionStorage key for the second run of a what-if comparison. */
+export const COMPARISON_STORAGE_KEY = `${PREFIX}beside`
+
+/** The scenarios that have had a history entry since the page loaded. */
+const idsInHistory = new Set<string>()
+
+/**
+ * Assigns scenario `id` to the current browser history entry. `fragment` is its link, or `null` if no link
+ * matches it.
+ */
+export function replaceScenarioHistoryEntry(id: string, fragment: string | null): void {
+  idsInHistory.add(id)
+  writeHistoryEntry('replace', id, fragment ?? currentPageFragment())
+}
+
+/**
+ * Adds a browser history entry for scenario `id`, so that Back returns to the current one. `fragment` is its
+ * link, if any.
+ */
+export function pushScenarioHistoryEntry(id: string, fragment: string | null): void {
+  idsInHistory.add(id)
+  const currentId = getHistoryEntryScenarioId()
+  if (currentId === id) return
+  cancelNavigation()
+  // The current entry has nothing for Back to restore, so reuse it.
+  if (currentId === null || safeSessionStorage.get(PREFIX + currentId) === null)
+    replaceScenarioHistoryEntry(id, fragment)
+  else writeHistoryEntry('push', id, fragment ?? currentPageFragment())
+}
+
+/** Returns the current fragment if it names a page, or an empty string if it is a scenario link. */
+export const currentPageFragment = (): string =>
+  getScenarioLink(currentRoute()) === null ? currentFragment() : ''
+
+/** Saves a scenario to sessionStorage, if Back or a reload can lead to it. */
+export function saveTabScenario(scenario: TabScenario): void {
+  if (idsInHistory.has(scenario.id)) safeSessionStorage.set(PREFIX + scenario.id, JSON.stringify(scenario))
+}
+
+/** Reads a scenario from sessionStorage. Returns `null` if it is missing or invalid. */
+export function loadTabScenario(id: string): TabScenario | null {
+  try {
+    const found: unknown = JSON.parse(safeSessionStorage.get(PREFIX + id) ?? 'null')
+    return isSavedScenario(found) ? (found as TabScenario) : null
+  } catch {
+    return null
+  }
+}
+
+/** Removes a scenario from sessionStorage, so that Back cannot restore it. */
+export const removeTabScenario = (id: string): void => safeSessionStorage.remove(PREFIX + id)
+
+/** Makes present mode survive a reload, which many presentation remotes can trigger with one button. */
+export function savePresentingFlag(presenting: boolean): void {
+  if (presenting) safeSessionStorage.set(PRESENTING_KEY, 'yes')
+  else safeSessionStorage.remove(PRESENTING_KEY)
+}
+
+/** Whether this tab was in present mode before it was reloaded. */
+export const wasPresenting = (): boolean =>
+  getHistoryEntryScenarioId() !== null && safeSessionStorage.get(PRESENTING_KEY) !== null

@@ -1,0 +1,82 @@
+import { expect, test } from 'vitest'
+import { SCENARIO_LIBRARY } from '../../content/library/library.ts'
+import { millis } from '../../core/base/ids.ts'
+import { parseScenarioFile, serializeScenario } from '../../core/scenario/file.ts'
+import { encodeScenarioLink } from '../../core/scenario/link.ts'
+import type { Scenario } from '../../core/scenario/scenario.ts'
+import { parseScenarioLink, scenarioUrlFragment } from '../routing/routes.ts'
+import {
+  findLibraryUrlFragment,
+  findOriginalLibraryUrlFragment,
+  loadLinkedScenario,
+} from './library-links.ts'
+
+const loadFragment = (fragment: string) => loadLinkedScenario(parseScenarioLink(fragment).source)
+
+const scenarioAt = async (fragment: string): Promise<Scenario> => {
+  const read = await loadFragment(fragment)
+  if (!read.ok) throw new Error(read.sentence)
+  return read.scenario
+}
+
+const entriesWithTours = SCENARIO_LIBRARY.filter(({ scenario }) => scenario.stops.length > 0)
+
+test('every library tour step round-trips through its fragment', async () => {
+  expect(entriesWithTours.length).toBeGreaterThan(30)
+  for (const { id, scenario } of entriesWithTours) {
+    for (const [i, { at, skip }] of scenario.stops.entries()) {
+      const fragment = scenarioUrlFragment(id, i + 1)
+      const opened = await scenarioAt(fragment)
+      expect(opened).toEqual({ ...scenario, view: { ...scenario.view, at, skip } })
+      expect(await findLibraryUrlFragment(opened)).toBe(fragment)
+    }
+  }
+})
+
+const crash =
+  entriesWithTours.find(({ id }) => id === 'leader-crash')?.scenario ?? SCENARIO_LIBRARY[0]?.scenario
+if (crash === undefined) throw new Error('the library is empty')
+
+test('a position between steps links to the earlier step', async () => {
+  const at = millis(430)
+  expect(await findLibraryUrlFragment({ ...crash, view: { ...crash.view, at } })).toBe(
+    '#/scenario/leader-crash/3',
+  )
+})
+
+test('recognizes a library scenario after saving and parsing it', async () => {
+  const read = parseScenarioFile(serializeScenario(crash))
+  expect(read.ok && (await findLibraryUrlFragment(read.scenario))).toBe('#/scenario/leader-crash')
+})
+
+test('a modified scenario has no library fragment, but its original does', async () => {
+  const changed = { ...crash, seed: crash.seed + 1 }
+  expect(await findLibraryUrlFragment(changed)).toBeNull()
+  expect(findOriginalLibraryUrlFragment(changed)).toBe('#/scenario/leader-crash')
+  expect(findOriginalLibraryUrlFragment({ ...changed, name: 'My own' })).toBeNull()
+})
+
+test.for([
+  ['#/scenario/leader-crash/99', 'a stop behind the last', crash.stops.at(-1)?.at],
+  ['#/scenario/leader-crash/0', 'a stop before the first', crash.stops[0]?.at],
+  ['#/scenario/leader-crash/3.', 'the end of a sentence', crash.stops[2]?.at],
+  ['#/scenario/fresh/2', 'a scenario without stops', 0],
+] as const)('%s: %s', async ([fragment, , at]) => {
+  expect((await scenarioAt(fragment)).view.at).toBe(at)
+})
+
+test.for(['#/scenario/', '#/scenario/no-such-one/2', '#/scenario/leader-crash/3/4', '#/scenario/%20'])(
+  '%s gives an error message',
+  async (fragment) => {
+    const read = await loadFragment(fragment)
+    expect(read.ok || read.sentence).toMatch(/no scenario at this address/)
+  },
+)
+
+test('loads an encoded link', async () => {
+  expect((await scenarioAt(await encodeScenarioLink(crash, null))).name).toBe(crash.name)
+})
+
+test('an oversized fragment is rejected without backtracking', async () => {
+  expect((await loadFragment(scenarioUrlFragment(`${'-'.repeat(1_000_000)}!x`))).ok).toBe(false)
+})

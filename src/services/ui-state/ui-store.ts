@@ -1,0 +1,154 @@
+import { useStore } from 'zustand'
+import type { Micros } from '../../core/base/ids.ts'
+import type { Scenario, ScenarioViewState } from '../../core/scenario/scenario.ts'
+import type { Intervention } from '../../core/simulation/script.ts'
+import type { EditHistory } from '../../engine/client/run/edit-history.ts'
+import { createSafeStore } from '../../engine/client/run/safe-store.ts'
+import { reloadPage } from './reload.ts'
+
+/** A temporary notification with an optional action button. */
+export interface ToastMessage {
+  readonly text: string
+  readonly tone: 'plain' | 'bad'
+  readonly action: { readonly label: string; readonly run: () => void } | null
+}
+
+/** Identifies a tab of the side panel. */
+export type SidePanelId = 'trace' | 'happened' | 'next' | 'ask' | 'server' | 'message' | 'clients' | 'safety'
+/** Identifies a dialog; `null` means that none is open. */
+export type DialogId =
+  'ask' | 'scenarios' | 'settings' | 'rules' | 'share' | 'picture' | 'join' | 'keys' | 'find' | 'stops' | null
+
+/** Describes a second run, shown beside the main run on the same clock. */
+export interface ComparisonOptions {
+  /** Applied to the second run at the current time. */
+  readonly act?: Intervention
+  /** The second run's scenario. Defaults to the main run's. */
+  readonly scenario?: Scenario
+  /** Defaults to a description of the difference. */
+  readonly title?: string
+  /** Starts playback immediately. */
+  readonly plays?: boolean
+  /** Plays to this time, then pauses. */
+  readonly until?: Micros
+  /** The second run's state from before a reload. */
+  readonly before?: {
+    /** Its initial scenario, as a single-line file. */
+    readonly opened: string
+    readonly edits: EditHistory
+    /** Where the comparison started. */
+    readonly begun: ScenarioViewState
+  }
+}
+
+/** How the current route is displayed. Every combination of the two fields is valid. */
+export interface UiMode {
+  /** `blank` is a presentation whose screen is temporarily black. */
+  readonly display: 'normal' | 'presenting' | 'blank'
+  readonly comparison: ComparisonOptions | null
+}
+
+/** UI state that is independent of any run. Invariant: `mode` allows `dialog`. */
+export interface UiState {
+  readonly mode: UiMode
+  readonly panel: SidePanelId
+  readonly dialog: DialogId
+  readonly toast: ToastMessage | null
+}
+
+const store = createSafeStore<UiState>({
+  mode: { display: 'normal', comparison: null },
+  panel: 'happened',
+  dialog: null,
+  toast: null,
+})
+
+/**
+ * The global UI state: display mode, side panel, dialog and toast. Only the actions in this module can change
+ * it.
+ */
+export const uiStore: Omit<typeof store, 'setState'> = store
+
+/** Whether present mode is on, even with a blank screen. Call it directly, or pass it to `useUiState`. */
+export const isPresenting = ({ mode } = uiStore.getState()): boolean => mode.display !== 'normal'
+
+/** Whether the presenter has turned the screen black. Call it directly, or pass it to `useUiState`. */
+export const isScreenBlank = ({ mode } = uiStore.getState()): boolean => mode.display === 'blank'
+
+/**
+ * Returns the options of the side-by-side comparison, or `null` if a single run is shown. Call it directly,
+ * or pass it to `useUiState`.
+ */
+export const activeComparison = ({ mode } = uiStore.getState()): ComparisonOptions | null => mode.comparison
+
+/** All other dialogs would replace, share or edit the main scenario, which a comparison holds fixed. */
+const COMPARISON_DIALOGS: readonly DialogId[] = [null, 'settings', 'rules', 'picture', 'keys']
+
+const allowsDialog = ({ comparison }: UiMode, dialog: DialogId): boolean =>
+  comparison === null || COMPARISON_DIALOGS.includes(dialog)
+
+function changeMode(change: Partial<UiMode>): void {
+  const { mode: previous, dialog } = store.getState()
+  const mode = { ...previous, ...change }
+  store.setState({ mode, dialog: allowsDialog(mode, dialog) ? dialog : null })
+}
+
+/** Enters present mode. An active comparison continues. */
+export const startPresenting = (): void => changeMode({ display: 'presenting' })
+
+/** Leaves present mode, including its blank screen. */
+export const stopPresenting = (): void => changeMode({ display: 'normal' })
+
+/** Enters or leaves present mode. */
+export const togglePresenting = (): void => (isPresenting() ? stopPresenting() : startPresenting())
+
+/** Turns the screen black, or restores it. Does nothing outside present mode. */
+export function toggleBlankScreen(): void {
+  if (isPresenting()) changeMode({ display: isScreenBlank() ? 'presenting' : 'blank' })
+}
+
+/** Shows a second run, and closes any dialog that a comparison does not allow. */
+export const startComparison = (comparison: ComparisonOptions): void => changeMode({ comparison })
+
+/** Closes the side-by-side comparison and returns to a single run. */
+export const endComparison = (): void => changeMode({ comparison: null })
+
+/** Replaces the open dialog. If the mode does not allow the new one, a toast explains why. */
+export function openDialog(dialog: DialogId): void {
+  if (allowsDialog(store.getState().mode, dialog)) store.setState({ dialog })
+  else showToast('First keep one of the two, or close them.')
+}
+
+/** Closes the open dialog, if any. */
+export const closeDialog = (): void => store.setState({ dialog: null })
+
+/** Selects a tab of the side panel. */
+export const openPanel = (panel: SidePanelId): void => store.setState({ panel })
+
+/** Replaces the toast; null dismisses it. */
+export const setToast = (toast: ToastMessage | null): void => store.setState({ toast })
+
+/** Subscribes a component to a slice of the global UI state. */
+export function useUiState<T>(selector: (state: UiState) => T): T {
+  return useStore(uiStore, selector)
+}
+
+/** Shows a toast, replacing the current one. Use the tone `bad` for errors; `action` adds a button. */
+export function showToast(
+  text: string,
+  tone: ToastMessage['tone'] = 'plain',
+  action: ToastMessage['action'] = null,
+): void {
+  setToast({ text, tone, action })
+}
+
+/**
+ * Shows a toast with a Reload button after lazily loaded code failed to download, as when offline or after a
+ * new deployment.
+ */
+export function notifyChunkLoadError(): void {
+  showToast('A part of this page could not be loaded. Check the connection, then reload the page.', 'bad', {
+    label: 'Reload',
+    run: reloadPage,
+  })
+}
