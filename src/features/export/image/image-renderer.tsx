@@ -149,13 +149,13 @@ export class ImageRenderer {
     const [servers = '', roles = ''] = this.serializeLayers()
     const moving = recordCanvasAsSvg((context) => {
       const target = {
-        pen: context,
+        context: context,
         palette: readStagePalette(this.container),
         sprites: null,
         layout,
         ratio: 1,
         trails: true,
-        steps: false,
+        reducedMotion: false,
       }
       const scene = { ...packStageScene(this.run, frame, now, slowdown), selected: -1 }
       drawServerTimers(target, scene, now)

@@ -57,7 +57,7 @@ export class TimelineImageRenderer {
   private readonly run: Run
   private readonly messages = new MessageIntervalIndex()
   private readonly conditions = new ServerStatusIndex()
-  private readonly signs = new LaneIconIndex()
+  private readonly icons = new LaneIconIndex()
 
   constructor(run: Run) {
     this.run = run
@@ -72,7 +72,7 @@ export class TimelineImageRenderer {
     const { records, state } = this.run
     this.messages.update(records, () => undefined)
     this.conditions.update(records.conditions)
-    this.signs.update(records.facts)
+    this.icons.update(records.facts)
     const layout = computeTimelineLayout(height, servers)
     const palette = readTimelinePalette(themed)
     const end = view.start + view.width * view.perPixel
@@ -82,7 +82,7 @@ export class TimelineImageRenderer {
       lanes,
       // A term that began before the viewport is labeled at its left edge.
       termStarts: termStarts.map(({ at, term }) => ({ at: Math.max(at, view.start), term })),
-      signs: this.signs.within(view.start, Math.min(end, now)),
+      icons: this.icons.within(view.start, Math.min(end, now)),
     }
     const drawBackground = (context: Context2D) => {
       drawLaneGuides(context, layout, palette, view)
@@ -105,7 +105,7 @@ export class TimelineImageRenderer {
       )
       drawServerLanes(context, part, layout, palette, view)
       drawTermBand(context, part, layout, palette, view)
-      drawLaneIcons(context, part.signs, layout, palette, view)
+      drawLaneIcons(context, part.icons, layout, palette, view)
     }
     const drawLabels = (context: Context2D) => {
       context.font = `650 12px ${palette['font-ui']}`

@@ -34,11 +34,11 @@ export interface CaptionText {
  * while the cluster moves on, so its claims are checked again: they are updated, or the caption is marked as past.
  */
 export function describeCaption({ fact, at, event: number }: FactRecord, frame: Frame): CaptionText {
-  const { summary: meaning, subject, parts, rule } = describeFact(fact)
+  const { summary: sentences, subject, parts, rule } = describeFact(fact)
   const text = `${subject} ${parts.map((part) => part.text).join('')}`.trim()
   const event = `At ${describeDuration(at)}: ${text}`
   const isLatest = number === frame.events - 1
-  const [headline, detail = ''] = meaning
+  const [headline, detail = ''] = sentences
   if (headline !== undefined && (stillHolds(fact, frame) ?? isLatest))
     return { headline, detail: currentDetail(fact, frame) ?? detail, event, rule }
   // If the sentence has a subject, the text after the colon is a reason, which the event line already gives.

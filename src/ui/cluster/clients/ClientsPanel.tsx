@@ -202,7 +202,7 @@ function OperationStatus({ client, operation }: OperationRowProps) {
 const MAX_COMMANDS_PER_SECOND = 100
 
 /** Sets the steady client's commands per second. The change applies when the slider is released. */
-export function RateSlider({ rate }: { rate: number }) {
+function RateSlider({ rate }: { rate: number }) {
   const run = useRun()
   const [dragged, setDragged] = useState<number | null>(null)
   const slider = useRef<HTMLInputElement>(null)

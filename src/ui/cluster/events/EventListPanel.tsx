@@ -23,9 +23,9 @@ import {
   buildEventListWindow,
   type EventListFilter,
   type EventListRow,
+  type EventListWindow,
   findLeaderTermAt,
   PAST_ROWS_UNDER_LOAD,
-  type EventListWindow as StoryLines,
 } from './rows.ts'
 import { useAutoScroll } from './use-auto-scroll.ts'
 import './event-list.css'
@@ -123,7 +123,7 @@ function EventList({ frame, filter }: { frame: Frame; filter: EventListFilter })
 }
 
 interface ScrollingRowsProps {
-  readonly list: StoryLines
+  readonly list: EventListWindow
   readonly frame: Frame
   readonly playing: boolean
   readonly atFrontier: boolean
@@ -240,7 +240,7 @@ function leaderColor(run: Run, { server, event }: EventListRow): string | null {
   return term === null ? null : termColor(term)
 }
 
-export interface EventRowProps {
+interface EventRowProps {
   readonly event: number
   readonly at: number
   readonly cause: number
@@ -255,7 +255,7 @@ export interface EventRowProps {
 }
 
 /** A recorded fact with its time, subject and paper reference. Clicking it seeks to the event. */
-export const EventRow = memo(function StoryRow(props: EventRowProps) {
+const EventRow = memo(function StoryRow(props: EventRowProps) {
   const run = useRun()
   const { event, at, cause, sentence, color, tense, latest, showCauseLink } = props
   return (
@@ -300,7 +300,7 @@ export const EventRow = memo(function StoryRow(props: EventRowProps) {
 })
 
 /** A scheduled event with a countdown. */
-export const PreviewRow = memo(function ComingRow({ at, sentence }: { at: number; sentence: EventSentence }) {
+const PreviewRow = memo(function ComingRow({ at, sentence }: { at: number; sentence: EventSentence }) {
   return (
     <li className="events-row" data-tense="ahead">
       <time>

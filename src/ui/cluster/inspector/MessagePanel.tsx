@@ -190,7 +190,7 @@ function MessagePicker({ frame }: { frame: Frame }) {
 }
 
 /** A progress bar from sender to receiver, updated outside React on every animation frame. */
-export function MessageProgress({ flight }: { flight: InFlightMessage }) {
+function MessageProgress({ flight }: { flight: InFlightMessage }) {
   const run = useRun()
   const bar = useRef<HTMLDivElement>(null)
   useLayoutEffect(
@@ -229,7 +229,7 @@ export function MessageProgress({ flight }: { flight: InFlightMessage }) {
   )
 }
 
-export const MessageContents = memo(function MessageContents({ message }: { message: Message }) {
+const MessageContents = memo(function MessageContents({ message }: { message: Message }) {
   return (
     <section>
       <h3>Contents</h3>

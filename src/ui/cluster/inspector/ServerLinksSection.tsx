@@ -111,7 +111,7 @@ const FIELDS: readonly { key: Key; label: string; unit: string; scale: number; m
   ]
 
 /** Edits the settings for one direction of a link and applies them as one intervention. */
-export function LinkForm({ from, to, own, cluster, onDone }: LinkFormProps) {
+function LinkForm({ from, to, own, cluster, onDone }: LinkFormProps) {
   const run = useRun()
   const id = useId()
   const settings = own ?? cluster

@@ -145,7 +145,7 @@ function ServerPicker({ frame }: { frame: Frame }) {
 /** These actions have their own sections in the panel. */
 const OMITTED_ACTIONS: readonly ServerAction['kind'][] = ['command', 'links']
 
-export function ActionButtons({ frame, server }: { frame: Frame; server: ServerFrame }) {
+function ActionButtons({ frame, server }: { frame: Frame; server: ServerFrame }) {
   const actions = listServerActions(useRun(), frame, server).filter(
     ({ kind }) => !OMITTED_ACTIONS.includes(kind),
   )

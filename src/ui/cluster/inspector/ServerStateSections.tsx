@@ -316,7 +316,7 @@ const Deadline = ({ at, server: { state } }: { at: Micros; server: ServerFrame }
  * Time since the server heard from a leader. It rejects candidates for one election timeout afterward (Thesis
  * §4.2.3, §9.6).
  */
-export function LeaderHeardField({ frame, server }: { frame: Frame; server: ServerFrame }) {
+function LeaderHeardField({ frame, server }: { frame: Frame; server: ServerFrame }) {
   const { preVote, checkQuorum, reads } = frame.settings
   const { heardAt, role, state } = server
   const matters = preVote || checkQuorum || reads === 'lease'
@@ -380,7 +380,7 @@ export function findCatchUpLeader(
     : { id: first.id, round: change.round, upTo: change.upTo }
 }
 
-export const Field = ({ name, children }: { name: string; children: ReactNode }) => (
+const Field = ({ name, children }: { name: string; children: ReactNode }) => (
   <div>
     <dt>{name}</dt>
     <dd>{children}</dd>

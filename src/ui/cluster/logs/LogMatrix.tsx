@@ -246,7 +246,7 @@ interface IndexHeaderProps {
 }
 
 /** The header row of log indexes. */
-export const IndexHeader = memo(function Indexes({ first, columns, column, last }: IndexHeaderProps) {
+const IndexHeader = memo(function Indexes({ first, columns, column, last }: IndexHeaderProps) {
   const from = Math.max(1, first - OVERSCAN_COLUMNS)
   const to = Math.min(last, first + columns + OVERSCAN_COLUMNS)
   return (
@@ -278,14 +278,7 @@ interface RowHeaderProps {
 }
 
 /** The server name at the start of a row. Clicking it selects the server. */
-export const RowHeader = memo(function RowName({
-  id,
-  state,
-  term,
-  standing,
-  isSelected,
-  plain,
-}: RowHeaderProps) {
+const RowHeader = memo(function RowName({ id, state, term, standing, isSelected, plain }: RowHeaderProps) {
   const run = useRun()
   const label = useThrottledRunState(({ frame }) => describeLog(frame, id, plain))
   const tag = standing === 'learner' || standing === 'outside' ? standing : null
@@ -329,10 +322,9 @@ function describeLog(frame: Frame | null, id: ServerFrame['id'], plain: boolean)
 }
 
 /** Returns the leader with the highest term, or `null` if there is none. */
-export const latestLeader = (servers: readonly ServerFrame[]): ServerFrame | null =>
-  listLeaders(servers)[0] ?? null
+const latestLeader = (servers: readonly ServerFrame[]): ServerFrame | null => listLeaders(servers)[0] ?? null
 
-export const findPeer = (leader: ServerFrame | null, id: ServerFrame['id']): PeerFrame | null =>
+const findPeer = (leader: ServerFrame | null, id: ServerFrame['id']): PeerFrame | null =>
   leader?.peers.find((peer) => peer.id === id) ?? null
 
 interface ScrollbarProps {
@@ -350,7 +342,7 @@ const MIN_THUMB_PX = 28
  * A pointer-only scrollbar that also shows the compacted range. Keyboard users scroll through the grid
  * itself.
  */
-export function Scrollbar({ scroll, visibleFraction, width, compacted }: ScrollbarProps) {
+function Scrollbar({ scroll, visibleFraction, width, compacted }: ScrollbarProps) {
   const length = Math.max(MIN_THUMB_PX, Math.round(visibleFraction * width))
   const offset = scroll.maxLeft <= 0 ? 0 : (scroll.left / scroll.maxLeft) * (width - length)
   const onDrag = (event: PointerEvent<HTMLDivElement>) => {

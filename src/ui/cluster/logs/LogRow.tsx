@@ -223,7 +223,7 @@ interface SnapshotCellsProps {
 }
 
 /** The server's snapshot and the progress of any incoming snapshot (Raft §7). */
-export function SnapshotCells(props: SnapshotCellsProps) {
+function SnapshotCells(props: SnapshotCellsProps) {
   const { server, column, left } = props
   const { snapshot, incoming, lastIndex } = server
   return (

@@ -60,7 +60,7 @@ export interface LogScrollState {
 }
 
 /** Translates wheel and drag input into horizontal scrolling. */
-export class ScrollGestures {
+class ScrollGestures {
   private readonly view: HTMLElement
   private readonly scroll: () => LogScrollState
   private drag: { readonly x: number; readonly left: number; moved: boolean } | null = null

@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'react'
-import { fetchCausalChain, type CausalChain as Links } from '../../../engine/client/run/run.ts'
+import { type CausalChain, fetchCausalChain } from '../../../engine/client/run/run.ts'
 import { seekToEvent } from '../../../services/actions/playback.ts'
 import { Button } from '../../components/Button.tsx'
 import { formatMillis } from '../../components/format.ts'
@@ -18,7 +18,7 @@ interface Props {
  */
 export function CausalChainList({ event, events }: Props) {
   const run = useRun()
-  const [links, setLinks] = useState<Links | null>(null)
+  const [links, setLinks] = useState<CausalChain | null>(null)
   const [showAll, setShowAll] = useState(false)
   useEffect(() => {
     let isCurrent = true
@@ -58,16 +58,16 @@ export function CausalChainList({ event, events }: Props) {
 }
 
 /** Returns the index of the last link at or before the playhead, or −1 if there is none. */
-const currentLinkIndex = (links: Links, events: number): number =>
+const currentLinkIndex = (links: CausalChain, events: number): number =>
   links.findLastIndex(({ event }) => event < events)
 
-function ChainNavigation({ links, events }: { links: Links; events: number }) {
+function ChainNavigation({ links, events }: { links: CausalChain; events: number }) {
   const run = useRun()
   const index = currentLinkIndex(links, events)
   const isOn = links[index]?.event === events - 1
   const earlier = links[isOn ? index - 1 : index]
   const later = links[index + 1]
-  const go = (link: Links[number] | undefined) => () => {
+  const go = (link: CausalChain[number] | undefined) => () => {
     if (link !== undefined) seekToEvent(run, link.event + 1)
   }
   return (
@@ -82,7 +82,13 @@ function ChainNavigation({ links, events }: { links: Links; events: number }) {
   )
 }
 
-function ChainItem({ link: { event, at, sentences }, isHere }: { link: Links[number]; isHere: boolean }) {
+function ChainItem({
+  link: { event, at, sentences },
+  isHere,
+}: {
+  link: CausalChain[number]
+  isHere: boolean
+}) {
   const run = useRun()
   const item = useRef<HTMLLIElement>(null)
   const wasHere = useRef(isHere)

@@ -142,7 +142,7 @@ interface ViolationDetailsProps {
 }
 
 /** Explains a violation or a halted run, with its causal chain and buttons to go back or continue. */
-export function ViolationDetails({ frame, events }: ViolationDetailsProps) {
+function ViolationDetails({ frame, events }: ViolationDetailsProps) {
   const run = useRun()
   const canUndo = useThrottledRunState((state) => state.undoable.length > 0)
   const { end, violation, epoch } = frame

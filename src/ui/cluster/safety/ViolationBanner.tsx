@@ -103,7 +103,7 @@ function bannerSentences(run: Run, frame: Frame): readonly string[] {
  * Outlines the servers and log cells involved in a violation. It injects a stylesheet, so the stage and log
  * components need not know about violations. A compacted entry maps to its snapshot's cell.
  */
-export function ViolationOutlines({ violation, servers }: Pick<Frame, 'violation' | 'servers'>) {
+function ViolationOutlines({ violation, servers }: Pick<Frame, 'violation' | 'servers'>) {
   const rules = violation === null ? '' : outlineRules(violation, servers)
   // The Content Security Policy blocks <style> elements.
   useLayoutEffect(() => {

@@ -94,26 +94,26 @@ function StageContent({ isLesson, beside }: Required<Props>) {
     return Number((narrow ? frame.cuts.length > 0 : servers > 7) && isDisputed)
   })
   const [toolbarHeight, setToolbarHeight] = useState(0)
-  const isBeside = beside !== null
+  const isSideBySide = beside !== null
   const isEditable = beside?.isOpen !== false && canEditRun(run)
-  const hidesToolbar = hasEnded || isLesson || isBeside || !canEditRun(run)
+  const hidesToolbar = hasEnded || isLesson || isSideBySide || !canEditRun(run)
   // Side by side, a phone has no room for chips, and a presentation needs both rings to be the same size.
-  const showsChips = !(isLesson && narrow) && !(isBeside && (narrow || presenting))
+  const showsChips = !(isLesson && narrow) && !(isSideBySide && (narrow || presenting))
   const target = useMemo(() => {
     if (presenting)
       return computeStageLayout(servers, size.width, size.height, {
         ...presentationStageInsets(servers, showsChips ? rows : 0, presentationMinFontSize()),
-        toolbarHeight: isBeside ? Math.max(MIN_INSET_PX, toolbarHeight) : toolbarHeight,
+        toolbarHeight: isSideBySide ? Math.max(MIN_INSET_PX, toolbarHeight) : toolbarHeight,
       })
     const insets = defaultStageInsets(size.width, rows)
     // Without a toolbar, the ring can extend almost to the bottom.
     const bare = { bottom: MIN_INSET_PX, help: 0 }
     // Side by side, only the active tool's controls need space.
-    const below = isBeside ? { ...bare, foot: toolbarHeight } : hidesToolbar ? bare : { foot: toolbarHeight }
+    const below = isSideBySide ? { ...bare, toolbarHeight } : hidesToolbar ? bare : { toolbarHeight }
     // Lessons show at most the majority chip, which fits beside S1.
     const above = isLesson || !showsChips ? { top: MIN_INSET_PX, spare: 0 } : {}
     return computeStageLayout(servers, size.width, size.height, { ...insets, ...above, ...below })
-  }, [servers, size, presenting, rows, hidesToolbar, isBeside, isLesson, showsChips, toolbarHeight])
+  }, [servers, size, presenting, rows, hidesToolbar, isSideBySide, isLesson, showsChips, toolbarHeight])
   const layout = useAnimatedLayout(target, useInitialServerCount())
   return (
     <section
@@ -137,14 +137,14 @@ function StageContent({ isLesson, beside }: Required<Props>) {
           <StageAnimationLayer layout={layout} stageId={beside?.name} />
           {hasSelected && !isLesson && isEditable && (
             <ToastErrorBoundary>
-              <ServerToolbar layout={layout} isBeside={isBeside} />
+              <ServerToolbar layout={layout} isSideBySide={isSideBySide} />
             </ToastErrorBoundary>
           )}
         </>
       )}
       {showsChips && <ClusterStatusChips isEditable={isEditable} onHeight={setChipsHeight} />}
-      {!isLesson && !isBeside && <StageLegend />}
-      {!isLesson && isEditable && <StageToolbar onHeight={setToolbarHeight} hideButtons={isBeside} />}
+      {!isLesson && !isSideBySide && <StageLegend />}
+      {!isLesson && isEditable && <StageToolbar onHeight={setToolbarHeight} hideButtons={isSideBySide} />}
       <SeekProgressOverlay />
     </section>
   )
@@ -261,7 +261,7 @@ function handlePointerMove(run: Run, event: PointerEvent<HTMLElement>, layout: S
 const PROGRESS_DELAY_MS = 300
 
 /** Shows the progress of a long seek, with a button to stop it. */
-export function SeekProgressOverlay() {
+function SeekProgressOverlay() {
   const run = useRun()
   const isSeeking = useRunState(
     ({ status, frame }) =>

@@ -128,7 +128,7 @@ export function formatLeaders(servers: readonly ServerStatus[], term: number): s
 }
 
 /** Shows how many links are cut, with a "Heal all" button if the run is editable. */
-export function CutLinksChip({ isEditable }: { isEditable: boolean }) {
+function CutLinksChip({ isEditable }: { isEditable: boolean }) {
   const run = useRun()
   const text = useRunState(({ frame }) => (frame === null ? '' : describeCuts(frame)))
   if (text === '') return null
@@ -157,7 +157,7 @@ function describeCuts({ cuts }: Frame): string {
 const MAX_RULE_NAMES = 2
 
 /** Lists the deliberately broken rules in presentation mode, where the header is hidden. */
-export function BrokenRulesChip() {
+function BrokenRulesChip() {
   const names = useRunState(describeActiveUnsafeVariants).split('\n')
   const isMany = names.length > MAX_RULE_NAMES
   return (

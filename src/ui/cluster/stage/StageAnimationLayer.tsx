@@ -73,7 +73,7 @@ export function RoleLabelOverlay({ layout, stageId }: Props) {
 const BURST_MS = 500
 
 /** Owns the stage's canvas on the main thread and sends layout and frame updates to its `StageRenderer`. */
-export class StageCanvas {
+class StageCanvas {
   private readonly run: Run
   private readonly canvas = document.createElement('canvas')
   private readonly renderer: CanvasRendererHandle<StageRenderCommand>

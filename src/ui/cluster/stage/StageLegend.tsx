@@ -87,13 +87,13 @@ const renderItem = ({ name, icon }: LegendItem) => (
   </li>
 )
 
-export const isWideWindow = (): boolean => (globalThis.innerWidth ?? Infinity) >= 1280
+const isWideWindow = (): boolean => (globalThis.innerWidth ?? Infinity) >= 1280
 
 /** How long an item stays in the legend after its last message is gone, to prevent flicker. */
 const LINGER_MS = 2500
 
 /** Tracks the comma-separated legend names of the messages that are, or recently were, on the stage. */
-export const getVisibleItemsStore = memoizePerRun((run) => {
+const getVisibleItemsStore = memoizePerRun((run) => {
   const { throttled } = getThrottledRunStores(run)
   const store = createSafeStore({ names: '' })
   const seen = new Map<string, number>()
@@ -137,12 +137,12 @@ function legendNameOf(message: Message): string {
   }
 }
 
-export interface LegendItem {
+interface LegendItem {
   readonly name: string
   readonly icon: ReactNode
 }
 
-export const BASIC_ITEMS: readonly LegendItem[] = [
+const BASIC_ITEMS: readonly LegendItem[] = [
   {
     name: 'AppendEntries',
     icon: (
@@ -196,9 +196,9 @@ export const BASIC_ITEMS: readonly LegendItem[] = [
 ]
 
 /** A feature beyond Raft §5 that adds symbols to the stage. */
-export type Extension = 'preVote' | 'snapshot' | 'transfer' | 'lease' | 'checkQuorum' | 'disk'
+type Extension = 'preVote' | 'snapshot' | 'transfer' | 'lease' | 'checkQuorum' | 'disk'
 
-export const EXTENSION_ITEMS: Readonly<Record<Extension, readonly LegendItem[]>> = {
+const EXTENSION_ITEMS: Readonly<Record<Extension, readonly LegendItem[]>> = {
   preVote: [
     {
       name: 'PreVote',

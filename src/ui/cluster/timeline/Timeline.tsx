@@ -215,7 +215,7 @@ interface ViolationMarkersProps {
 const NO_NOTES: readonly CheckerNote[] = []
 
 /** Marks each violation with a vertical line, and with a ring on the lane of each server involved. */
-export function ViolationMarkers({ height, lanes, presenting }: ViolationMarkersProps) {
+function ViolationMarkers({ height, lanes, presenting }: ViolationMarkersProps) {
   const run = useRun()
   const servers = useThrottledRunState((state) => lanes ?? state.frame?.servers.length ?? 0)
   const notes = useThrottledRunState((state) => state.frame?.safety.notes ?? NO_NOTES)

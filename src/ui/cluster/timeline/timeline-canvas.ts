@@ -105,9 +105,9 @@ export class TimelineCanvas {
     for (const index of lanes) {
       const from = viewOf(index).start
       const to = from + TILE_WIDTH_PX * perPixel
-      const signs = this.icons.within(from - TILE_OVERHANG_PX * perPixel, to + TILE_OVERHANG_PX * perPixel)
-      const part = { ...this.statuses.within(from, to, layout.servers), signs }
-      this.renderer.send({ kind: 'lanes', index, part })
+      const icons = this.icons.within(from - TILE_OVERHANG_PX * perPixel, to + TILE_OVERHANG_PX * perPixel)
+      const slice = { ...this.statuses.within(from, to, layout.servers), icons }
+      this.renderer.send({ kind: 'lanes', index, slice })
     }
     if (this.messageTiles.hasPending || this.laneTiles.hasPending) requestRedraw()
     return messages.length + lanes.length > 0

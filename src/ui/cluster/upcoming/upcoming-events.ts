@@ -61,5 +61,5 @@ export function isSameUpcomingEvent(a: UpcomingEvent, b: UpcomingEvent): boolean
 }
 
 /** Serial numbers are not enough: after an edit, a different message can have the same one. */
-export const isSameDelivery = (a: InFlightMessage, b: InFlightMessage): boolean =>
+const isSameDelivery = (a: InFlightMessage, b: InFlightMessage): boolean =>
   a.serial === b.serial && a.at === b.at && a.legAt === b.legAt && a.cause === b.cause && a.lost === b.lost

@@ -117,7 +117,7 @@ export interface StageDrawContext {
 const TRAIL_FRACTION = 0.2
 
 /** Message glyphs shrink less than servers on a small stage. */
-export const messageGlyphScale = (layout: StageLayout): number => Math.max(0.8, layout.scale)
+const messageGlyphScale = (layout: StageLayout): number => Math.max(0.8, layout.scale)
 
 /** Reads an index that is known to be in range. */
 const at = (list: Float64Array, i: number): number => list[i] ?? 0

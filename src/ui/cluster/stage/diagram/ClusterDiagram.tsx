@@ -133,7 +133,7 @@ interface LinksProps {
 }
 
 /** Draws a line between each pair of servers: dotted if either has crashed, and with a bar across it if cut. */
-export const Links = memo(function Links({ layout, down, cuts }: LinksProps) {
+const Links = memo(function Links({ layout, down, cuts }: LinksProps) {
   const off = new Set(down.split(' ').map(Number))
   const cut = new Set(cuts.split(' '))
   const pairs = layout.servers.flatMap((a, i) =>

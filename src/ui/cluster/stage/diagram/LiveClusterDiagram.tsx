@@ -90,13 +90,7 @@ function isAwaitingServerAnswer(run: Run): boolean {
 const NO_SERVERS: readonly number[] = []
 const NO_TARGETS: ReturnType<typeof useHighlightTargets> = []
 
-export function HighlightedLinks({
-  layout,
-  targets,
-}: {
-  layout: StageLayout
-  targets: readonly HighlightTarget[]
-}) {
+function HighlightedLinks({ layout, targets }: { layout: StageLayout; targets: readonly HighlightTarget[] }) {
   return targets.map((target) => {
     if (target.kind !== 'link') return null
     const [a, b] = [layout.servers[target.from - 1], layout.servers[target.to - 1]]
@@ -135,7 +129,7 @@ export function findLinkAtPoint(
 }
 
 /** Circles the highlighted messages. Highlights appear only while paused, so the circles need no animation. */
-export function HighlightedMessages({
+function HighlightedMessages({
   layout,
   targets,
 }: {

@@ -110,12 +110,12 @@ export function computeStageLayout(
 }
 
 /** Places the servers on an ellipse, shrinking them until they no longer overlap. */
-export function placeServers(
+function placeServers(
   count: number,
   width: number,
   height: number,
   insets: StageInsets,
-): Omit<StageLayout, 'walls'> {
+): Omit<StageLayout, 'cutMarks'> {
   const isShallow = height < SHORT_STAGE_HEIGHT_PX
   const spare = isShallow && count <= 5 ? (insets.spare ?? 0) : 0
   const top = insets.top - spare

@@ -18,7 +18,7 @@ import './server-toolbar.css'
 import './overflow-menu.css'
 
 /** A floating toolbar of actions next to the selected server. */
-export function ServerToolbar({ layout, isBeside }: { layout: StageLayout; isBeside: boolean }) {
+export function ServerToolbar({ layout, isSideBySide }: { layout: StageLayout; isSideBySide: boolean }) {
   const run = useRun()
   const id = useRunState(({ selection, tool }) =>
     selection?.kind === 'server' && tool !== 'partition' ? selection.server : null,
@@ -29,7 +29,7 @@ export function ServerToolbar({ layout, isBeside }: { layout: StageLayout; isBes
   const server = id === null ? undefined : frame?.servers[id - 1]
   if (frame === null || server === undefined) return null
   const hasBadges = findConfigurationSource(frame.servers)?.members.next != null
-  const { x: left, y: top } = positionServerToolbar(layout, server.id, { hasBadges, boxes, isBeside })
+  const { x: left, y: top } = positionServerToolbar(layout, server.id, { hasBadges, boxes, isSideBySide })
   const name = formatNodeName(server.id)
   return (
     <div className="server-actions" style={{ left, top }} role="toolbar" aria-label={name} ref={bar}>
@@ -134,7 +134,7 @@ interface OverflowMenuProps {
 }
 
 /** Menu of the server actions that have no toolbar button. */
-export function OverflowMenu({ id, anchor, onClose }: OverflowMenuProps) {
+function OverflowMenu({ id, anchor, onClose }: OverflowMenuProps) {
   const run = useRun()
   const frame = useThrottledRunState((state) => state.frame)
   const server = frame?.servers[id - 1]

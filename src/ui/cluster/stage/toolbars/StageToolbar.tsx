@@ -158,7 +158,7 @@ function useReportHeight(container: RefObject<HTMLElement | null>, onHeight: (he
 }
 
 /** Shows the actions for the selected message while it is in flight. */
-export function SelectedMessage() {
+function SelectedMessage() {
   const flight = useThrottledRunState(({ frame, selection }) =>
     frame?.flights.find(({ name }) => isMessageSelected(selection, name)),
   )
@@ -176,7 +176,7 @@ export function SelectedMessage() {
 }
 
 /** Shows the groups chosen so far, and a button that applies the partition. */
-export function PartitionControls() {
+function PartitionControls() {
   const run = useRun()
   const groups = useRunState((state) => state.groups)
   const chosen = toPartitionGroups(groups)
@@ -195,7 +195,7 @@ export function PartitionControls() {
 }
 
 /** Controls for adding a server or choosing a new set of members. */
-export function MembershipControls() {
+function MembershipControls() {
   const frame = useThrottledRunState((state) => state.frame)
   return frame === null ? null : <MembershipForm frame={frame} members={getLatestMembers(frame)} />
 }

@@ -47,7 +47,7 @@ test('on side-by-side phone stages, the toolbar does not cover its server', () =
   })
   for (const [i, { x, y }] of layout.servers.entries()) {
     const box = serverToolbarBounds(
-      positionServerToolbar(layout, i + 1, { hasBadges: false, boxes: [], isBeside: true }),
+      positionServerToolbar(layout, i + 1, { hasBadges: false, boxes: [], isSideBySide: true }),
     )
     const middle = { left: x - 12, top: y - 12, right: x + 12, bottom: y + 12 }
     expect(overlapArea(box, middle)).toBe(0)

@@ -31,7 +31,7 @@ export interface ToolbarPlacementOptions {
   readonly hasBadges: boolean
   readonly boxes: readonly BoundingBox[]
   /** Side-by-side stages have no main toolbar and, on phones, no status chips. */
-  readonly isBeside?: boolean
+  readonly isSideBySide?: boolean
 }
 const DEFAULT_OPTIONS: ToolbarPlacementOptions = { hasBadges: false, boxes: [] }
 
@@ -108,12 +108,12 @@ export function overlapArea(a: BoundingBox, b: BoundingBox): number {
 function candidatePositions(
   layout: StageLayout,
   id: number,
-  { hasBadges, isBeside = false }: ToolbarPlacementOptions,
+  { hasBadges, isSideBySide = false }: ToolbarPlacementOptions,
 ): StagePoint[] {
   const { servers, scale, width, height } = layout
   const isNarrow = width < NARROW_STAGE_WIDTH_PX
-  const highest = isNarrow ? (isBeside ? EDGE_MARGIN_PX : TOP_INSET_PX.narrow) : TOP_INSET_PX.wide
-  const lowest = height - (isBeside ? EDGE_MARGIN_PX : BOTTOM_INSET_PX) - SERVER_TOOLBAR_SIZE_PX.height
+  const highest = isNarrow ? (isSideBySide ? EDGE_MARGIN_PX : TOP_INSET_PX.narrow) : TOP_INSET_PX.wide
+  const lowest = height - (isSideBySide ? EDGE_MARGIN_PX : BOTTOM_INSET_PX) - SERVER_TOOLBAR_SIZE_PX.height
   const { x, y } = servers[id - 1] ?? { x: width / 2, y: height / 2 }
   const reach = Math.max((SERVER_DISC_RADIUS + 8) * scale, hasBadges ? badgeExtent(scale) : 0) + GAP_PX
   const above = y - (SERVER_DISC_RADIUS + 25) * scale - GAP_PX - SERVER_TOOLBAR_SIZE_PX.height

@@ -37,7 +37,7 @@ export type TimelineRenderCommand =
   | { readonly kind: 'configure'; readonly config: TimelineRenderConfig }
   /** Redraws one layer of a tile. */
   | { readonly kind: 'messages'; readonly index: number; readonly lines: PackedMessageLines }
-  | { readonly kind: 'lanes'; readonly index: number; readonly part: TimelineLaneSlice }
+  | { readonly kind: 'lanes'; readonly index: number; readonly slice: TimelineLaneSlice }
   /** Shows the viewport that begins at `start`, with lanes clipped at `known` (both in µs). */
   | {
       readonly kind: 'show'
@@ -92,9 +92,9 @@ export class TimelineRenderer implements CanvasRenderer<TimelineRenderCommand> {
         return
       case 'lanes':
         this.draw(command.index, 'lanes', (context, { layout, palette }, view) => {
-          drawServerLanes(context, command.part, layout, palette, view)
-          drawTermBand(context, command.part, layout, palette, view)
-          drawLaneIcons(context, command.part.signs, layout, palette, view)
+          drawServerLanes(context, command.slice, layout, palette, view)
+          drawTermBand(context, command.slice, layout, palette, view)
+          drawLaneIcons(context, command.slice.icons, layout, palette, view)
         })
         return
       case 'show':

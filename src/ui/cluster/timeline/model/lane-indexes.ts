@@ -34,7 +34,7 @@ export interface TimelineLaneSlice {
   /** Each server's status changes in chronological order, indexed by ID − 1. */
   readonly lanes: readonly (readonly ServerStatusChange[])[]
   readonly termStarts: readonly TermStart[]
-  readonly signs: readonly LaneIcon[]
+  readonly icons: readonly LaneIcon[]
 }
 
 /** Incrementally indexes a run's status changes by server, and tracks when each term started. */
@@ -58,7 +58,7 @@ export class ServerStatusIndex {
    * Returns the changes between two times (µs), plus the one in effect at `from` and the first one after
    * `to`.
    */
-  within(from: number, to: number, servers: number): Omit<TimelineLaneSlice, 'signs'> {
+  within(from: number, to: number, servers: number): Omit<TimelineLaneSlice, 'icons'> {
     const cut = <T extends { readonly at: number }>(list: readonly T[]) =>
       list.slice(findIndexAtTime(list, from), findIndexAtTime(list, to) + 2)
     const lanes = Array.from({ length: servers }, (_, i) => cut(this.forServer(i + 1)))
