@@ -144,7 +144,7 @@ function useSampleAtPlayhead(): void {
 }
 
 /** Describes the estimate at the playhead, or at the last sampled point before it. */
-export function CurrentEstimate() {
+function CurrentEstimate() {
   const events = useThrottledRunState(({ frame }) => frame?.events ?? 0)
   const time = useThrottledRunState(({ frame }) => frame?.time ?? 0)
   const points = useLikelihoodState((state) => state.points)
@@ -173,18 +173,18 @@ export function CurrentEstimate() {
 /**
  * Reports where the outcome became unavoidable, or where its probability rose most, and what happened there.
  */
-export function TurningPointSummary() {
+function TurningPointSummary() {
   const run = useRun()
-  const turn = useLikelihoodState((state) => state.turn)
+  const turningPoint = useLikelihoodState((state) => state.turningPoint)
   const isDone = useLikelihoodState(({ phase }) => phase === 'done')
   const isCertain = useLikelihoodState(({ points }) => points.every(({ share }) => share === 1))
-  if (turn === null)
+  if (turningPoint === null)
     return isDone ? (
       <p>
         {isCertain ? 'It was bound to come from the start.' : 'At no moment does the share rise by much.'}
       </p>
     ) : null
-  const { before, after, unavoidable } = turn
+  const { before, after, unavoidable } = turningPoint
   const isExact = after.events === before.events + 1
   return (
     <div className="likelihood-turning-point">
@@ -216,7 +216,7 @@ function describeNotableFacts(facts: readonly Fact[]): readonly EventSentence[] 
 }
 
 /** Lists the points of the curve as an accessible table. */
-export function EstimateTable() {
+function EstimateTable() {
   const run = useRun()
   const points = useLikelihoodState((state) => state.points)
   return (

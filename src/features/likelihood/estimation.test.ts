@@ -25,22 +25,22 @@ const scenario = SCENARIO_LIBRARY.find(({ id }) => id === 'minority-leader')?.sc
 
 /** Reports a probability of 25% before event 23, and 100% from then on. */
 const stubSession = {
-  do(job: LikelihoodWorkerRequest): LikelihoodWorkerResponse {
+  handle(job: LikelihoodWorkerRequest): LikelihoodWorkerResponse {
     const at = (events: number) => (events * 10_000) as Micros
     const happened = { events: 50, at: at(50), facts: [] }
     const positions = [0, 10, 20, 30, 40].map((events) => ({ events, at: at(events) }))
-    if (job.kind === 'begin') return { kind: 'course', course: { positions, happened, horizon: at(150) } }
+    if (job.kind === 'begin') return { kind: 'plan', plan: { positions, happened, horizon: at(150) } }
     const { events, count } = job.batch
     return {
-      kind: 'tally',
-      tally: { batch: job.batch, at: at(events), facts: [], hits: events < 23 ? count / 4 : count },
+      kind: 'result',
+      result: { batch: job.batch, at: at(events), facts: [], hits: events < 23 ? count / 4 : count },
     }
   },
 }
 
-let session: { do(job: LikelihoodWorkerRequest): LikelihoodWorkerResponse } | undefined
-type FuturesPort = FakeWorker<LikelihoodWorkerRequest, LikelihoodWorkerResponse>
-let ports: FuturesPort[]
+let session: { handle(job: LikelihoodWorkerRequest): LikelihoodWorkerResponse } | undefined
+type FakeLikelihoodWorker = FakeWorker<LikelihoodWorkerRequest, LikelihoodWorkerResponse>
+let ports: FakeLikelihoodWorker[]
 beforeEach(() => {
   session = stubSession
   vi.useFakeTimers()
@@ -55,15 +55,15 @@ afterEach(() => {
   vi.unstubAllGlobals()
 })
 
-const sessions = new WeakMap<FuturesPort, Pick<LikelihoodWorkerSession, 'do'>>()
+const sessions = new WeakMap<FakeLikelihoodWorker, Pick<LikelihoodWorkerSession, 'handle'>>()
 
 /** Answers a worker's oldest job. Returns false if it has none. */
-function answerNextJob(port: FuturesPort): boolean {
+function answerNextJob(port: FakeLikelihoodWorker): boolean {
   const job = port.requests.shift()
   if (job === undefined) return false
   const own = sessions.get(port) ?? session ?? new LikelihoodWorkerSession()
   sessions.set(port, own)
-  port.respond(own.do(job))
+  port.respond(own.handle(job))
   return true
 }
 
@@ -82,22 +82,22 @@ test('the worker pool runs trials until every point has enough', () => {
   expect(run.state.getState().showsProbabilityCurve).toBe(true)
   expect(state().phase).toBe('running')
   runToCompletion()
-  const { phase, points, tried, turn, horizon } = state()
+  const { phase, points, tried, turningPoint, horizon } = state()
   expect(phase).toBe('done')
   expect(horizon).toBe(2_000_000)
   for (const point of points) expect(point.tried).toBe(point.certain ? 0 : 300)
   expect(tried).toBe(300 * points.filter(({ certain }) => !certain).length)
-  expect(turn).toMatchObject({ unavoidable: true, after: { events: 42 } })
-  expect(turn?.after.facts).not.toEqual([])
+  expect(turningPoint).toMatchObject({ unavoidable: true, after: { events: 42 } })
+  expect(turningPoint?.after.facts).not.toEqual([])
 })
 
 test('the results do not depend on worker speed', () => {
   startLikelihoodEstimate(run)
   runToCompletion()
-  const { points, turn } = state()
-  expect(turn).toMatchObject({ before: { events: 22, share: 0.25 }, after: { events: 23, share: 1 } })
+  const { points, turningPoint } = state()
+  expect(turningPoint).toMatchObject({ before: { events: 22, share: 0.25 }, after: { events: 23, share: 1 } })
   startLikelihoodEstimate(run)
-  const [quick, slow] = ports.slice(2) as [FuturesPort, FuturesPort]
+  const [quick, slow] = ports.slice(2) as [FakeLikelihoodWorker, FakeLikelihoodWorker]
   for (let i = 0; answerNextJob(quick) || answerNextJob(slow); i++) if (i % 7 === 0) answerNextJob(slow)
   vi.runAllTimers()
   expect(state().phase).toBe('done')

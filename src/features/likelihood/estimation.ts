@@ -24,7 +24,7 @@ export interface LikelihoodState {
   /** `outdated` means that the results were discarded because the scenario was edited. */
   readonly phase: 'none' | 'running' | 'stopped' | 'done' | 'failed' | 'outdated'
   readonly points: readonly LikelihoodPoint[]
-  readonly turn: LikelihoodTurningPoint | null
+  readonly turningPoint: LikelihoodTurningPoint | null
   /** The number of trials so far. `seconds` is the wall-clock time they took. */
   readonly tried: number
   readonly seconds: number
@@ -36,7 +36,7 @@ export interface LikelihoodState {
 
 const NO_RESULTS = {
   points: [],
-  turn: null,
+  turningPoint: null,
   tried: 0,
   seconds: 0,
   horizon: 0 as Micros,
@@ -95,7 +95,7 @@ class Estimation {
         ),
       size: workerPoolSize(),
       job: () => ({ kind: 'begin', setup: bare, outcome, until }),
-      onReport: (report, worker) => this.handleResponse(report, worker),
+      onReport: (response, worker) => this.handleResponse(response, worker),
       onFail: (message, worker, left) => this.handleFailure(message, worker, left),
     })
   }
@@ -111,8 +111,8 @@ class Estimation {
     )
   }
 
-  sampleAt(forkPoint: SamplePosition): void {
-    this.curve?.sampleAt(forkPoint)
+  sampleAt(position: SamplePosition): void {
+    this.curve?.sampleAt(position)
     this.assignBatches()
   }
 
@@ -122,18 +122,18 @@ class Estimation {
     this.pool.stop()
   }
 
-  private handleResponse(report: LikelihoodWorkerResponse, worker: number): void {
-    switch (report.kind) {
-      case 'course':
-        if (this.curve === null) this.store.setState({ horizon: report.course.horizon })
-        this.curve ??= new LikelihoodCurve(report.course)
+  private handleResponse(response: LikelihoodWorkerResponse, worker: number): void {
+    switch (response.kind) {
+      case 'plan':
+        if (this.curve === null) this.store.setState({ horizon: response.plan.horizon })
+        this.curve ??= new LikelihoodCurve(response.plan)
         break
-      case 'tally':
+      case 'result':
         this.assigned.delete(worker)
-        this.curve?.addResult(report.tally)
+        this.curve?.addResult(response.result)
         break
       default:
-        return unreachable(report)
+        return unreachable(response)
     }
     this.idle.add(worker)
     this.assignBatches()
@@ -170,7 +170,7 @@ class Estimation {
     const seconds = (performance.now() - this.startedAt) / 1000
     this.store.setState(({ phase, seconds: before }) => ({
       points,
-      turn: curve.isFirstPassDone ? findTurningPoint(points) : null,
+      turningPoint: curve.isFirstPassDone ? findTurningPoint(points) : null,
       tried: curve.tried,
       seconds: phase === 'running' ? seconds : before,
       phase: isDone ? 'done' : phase,
@@ -218,9 +218,9 @@ export function setLikelihoodOutcome(run: Run, outcome: SampledOutcome): void {
 }
 
 /** Adds a sample point to a running or finished estimate. Does nothing in other phases. */
-export function estimateLikelihoodAt(run: Run, forkPoint: SamplePosition): void {
+export function estimateLikelihoodAt(run: Run, position: SamplePosition): void {
   const { phase } = getLikelihoodStore(run).getState()
-  if (phase === 'running' || phase === 'done') controllerOf(run).estimation?.sampleAt(forkPoint)
+  if (phase === 'running' || phase === 'done') controllerOf(run).estimation?.sampleAt(position)
 }
 
 /** Subscribes to a slice of the current run's likelihood estimate. */

@@ -33,19 +33,19 @@ export function BoardAnalysisPanel({ analysis, isStale, cell, onOpen, onLose }: 
   const { board, answer, losses } = analysis
   // A newly added entry is not in the analysis yet.
   const isThere = cell !== null && board[cell.server - 1]?.log[cell.index - 1] !== undefined
-  const asked = isThere ? cell : findMostInstructiveEntry(analysis)
+  const activeCell = isThere ? cell : findMostInstructiveEntry(analysis)
   return (
     <div className="board-results" data-stale={isStale || undefined} aria-busy={isStale}>
       <ReachabilitySection board={board} answer={answer} onOpen={onOpen} />
       {answer.kind !== 'impossible' && (
         <>
           <Candidates candidates={answer.candidates} />
-          {asked !== null && (
+          {activeCell !== null && (
             <EntrySafety
               board={board}
-              cell={asked}
+              cell={activeCell}
               answer={answer}
-              loss={losses[asked.server - 1]?.[asked.index - 1] ?? null}
+              loss={losses[activeCell.server - 1]?.[activeCell.index - 1] ?? null}
               onLose={onLose}
             />
           )}

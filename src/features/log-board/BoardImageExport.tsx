@@ -41,17 +41,17 @@ export function BoardImageExport({ analysis }: { analysis: AnalyzedBoard | null 
   )
 }
 
-export async function loadFontAsBase64(): Promise<string> {
+async function loadFontAsBase64(): Promise<string> {
   const bytes = new Uint8Array(await (await fetch(FONT)).arrayBuffer())
   return btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''))
 }
 
-export const saveAsSvg = ({ svg }: BoardImage): void => downloadFile('logs.svg', svg, 'image/svg+xml')
+const saveAsSvg = ({ svg }: BoardImage): void => downloadFile('logs.svg', svg, 'image/svg+xml')
 
 /** Gives enough resolution for printing. */
 const PNG_SCALE = 3
 
-export async function saveAsPng({ svg, width, height }: BoardImage): Promise<void> {
+async function saveAsPng({ svg, width, height }: BoardImage): Promise<void> {
   const image = new Image()
   image.src = svgDataUrl(svg)
   await image.decode()
@@ -64,4 +64,4 @@ export async function saveAsPng({ svg, width, height }: BoardImage): Promise<voi
   downloadFile('logs.png', blob, 'image/png')
 }
 
-export const svgDataUrl = (svg: string): string => `data:image/svg+xml,${encodeURIComponent(svg)}`
+const svgDataUrl = (svg: string): string => `data:image/svg+xml,${encodeURIComponent(svg)}`

@@ -51,11 +51,11 @@ function EditableBoard({ route }: { route: RouteOf<'board'> }) {
   const { board, selected, change, select, undo } = useBoardEditor(route)
   const open = useOpenInWorkspace()
   const [isExportOpen, setExportOpen] = useState(false)
-  const { answered, lose } = useBoardAnalysis(board, open)
+  const { analysis, requestLoss } = useBoardAnalysis(board, open)
   // Until the user selects an entry, default to the most instructive one.
-  const asked =
+  const activeCell =
     selected ??
-    (answered === null || answered.answer.kind === 'impossible' ? null : findMostInstructiveEntry(answered))
+    (analysis === null || analysis.answer.kind === 'impossible' ? null : findMostInstructiveEntry(analysis))
   const presenting = useUiState(isPresenting)
   useKeyboardCommands({
     only: ['presentation.toggle'],
@@ -79,12 +79,12 @@ function EditableBoard({ route }: { route: RouteOf<'board'> }) {
           </p>
           <EditableLogGrid
             board={board}
-            analysis={answered}
-            selected={asked}
+            analysis={analysis}
+            selected={activeCell}
             onSelect={select}
             onChange={change}
           />
-          <LogEntryToolbar board={board} cell={asked} onChange={change} />
+          <LogEntryToolbar board={board} cell={activeCell} onChange={change} />
           <div className="board-tools">
             <label>
               Servers{' '}
@@ -124,15 +124,15 @@ function EditableBoard({ route }: { route: RouteOf<'board'> }) {
               <QrCode aria-hidden="true" />
             </Button>
           </div>
-          {isExportOpen && <BoardImageExport analysis={answered} />}
+          {isExportOpen && <BoardImageExport analysis={analysis} />}
         </section>
         <aside className="board-answers" aria-label="Answers">
           <BoardAnalysisPanel
-            analysis={answered}
-            isStale={answered?.board !== board}
-            cell={asked}
+            analysis={analysis}
+            isStale={analysis?.board !== board}
+            cell={activeCell}
             onOpen={open}
-            onLose={lose}
+            onLose={requestLoss}
           />
         </aside>
         <div className="board-more">
@@ -164,7 +164,7 @@ function EditableBoard({ route }: { route: RouteOf<'board'> }) {
 const isInField = (event: KeyboardEvent): boolean => isKeyEventWithin(event, 'input, textarea, select')
 
 /** Links to all puzzles and marks the solved ones. */
-export function PuzzleList() {
+function PuzzleList() {
   const done = useStore(courseProgressStore, (state) => state.done)
   const solved = LOG_PUZZLES.filter((logs) => done.includes(puzzleProgressId(logs)))
   return (

@@ -47,14 +47,14 @@ export function LogPuzzlePage({ logs }: { logs: string }) {
 function Questions({ logs, board: first, number }: { logs: string; board: LogBoardState; number: number }) {
   const [board] = useState(first)
   const open = useOpenInWorkspace()
-  const { answered, lose } = useBoardAnalysis(board, open)
+  const { analysis, requestLoss } = useBoardAnalysis(board, open)
   const [guess, setGuess] = useState(EMPTY_PUZZLE_GUESS)
   const [reasons, setReasons] = useState<readonly string[] | null>(null)
-  const [asked, setAsked] = useState<LogBoardCell | null>(null)
-  const cell = asked ?? (answered === null ? null : questionCell(answered))
+  const [activeCell, setActiveCell] = useState<LogBoardCell | null>(null)
+  const cell = activeCell ?? (analysis === null ? null : questionCell(analysis))
   const check = () => {
-    if (answered === null) return
-    const found = explainPuzzleMistakes(guess, answered, cell)
+    if (analysis === null) return
+    const found = explainPuzzleMistakes(guess, analysis, cell)
     setReasons(found)
     if (found.length === 0) markCourseItemDone(puzzleProgressId(logs))
   }
@@ -66,9 +66,9 @@ function Questions({ logs, board: first, number }: { logs: string; board: LogBoa
       <section className="board-logs" aria-label="Logs">
         <EditableLogGrid
           board={board}
-          analysis={reasons === null ? null : answered}
+          analysis={reasons === null ? null : analysis}
           selected={cell}
-          onSelect={reasons === null ? () => undefined : setAsked}
+          onSelect={reasons === null ? () => undefined : setActiveCell}
           onChange={refuse}
         />
       </section>
@@ -81,7 +81,7 @@ function Questions({ logs, board: first, number }: { logs: string; board: LogBoa
                 variant="primary"
                 onClick={check}
                 disabledReason={
-                  answered === null
+                  analysis === null
                     ? 'The logs are still being looked at.'
                     : isPuzzleGuessComplete(guess, cell)
                       ? null
@@ -121,7 +121,13 @@ function Questions({ logs, board: first, number }: { logs: string; board: LogBoa
           </section>
         )}
         {reasons !== null && (
-          <BoardAnalysisPanel analysis={answered} isStale={false} cell={cell} onOpen={open} onLose={lose} />
+          <BoardAnalysisPanel
+            analysis={analysis}
+            isStale={false}
+            cell={cell}
+            onOpen={open}
+            onLose={requestLoss}
+          />
         )}
       </aside>
     </div>
@@ -150,7 +156,7 @@ interface GuessFormProps {
 }
 
 function GuessForm({ board, cell, guess, onChange }: GuessFormProps) {
-  const { can, winners, fate } = guess
+  const { isReachable, winners, commitStatus } = guess
   const toggle = (id: ServerId) =>
     onChange({
       ...guess,
@@ -160,12 +166,16 @@ function GuessForm({ board, cell, guess, onChange }: GuessFormProps) {
     <>
       <Choice title="Can a correct cluster get here?">
         {([true, false] as const).map((yes) => (
-          <ToggleButton key={`${yes}`} isOn={can === yes} onClick={() => onChange({ ...guess, can: yes })}>
+          <ToggleButton
+            key={`${yes}`}
+            isOn={isReachable === yes}
+            onClick={() => onChange({ ...guess, isReachable: yes })}
+          >
             {yes ? 'It can' : 'It cannot'}
           </ToggleButton>
         ))}
       </Choice>
-      {can !== false && (
+      {isReachable !== false && (
         <>
           <Choice title="Who can win an election now?">
             {board.map((_, s) => (
@@ -181,7 +191,11 @@ function GuessForm({ board, cell, guess, onChange }: GuessFormProps) {
           {cell !== null && (
             <Choice title={`Entry ${cell.index} of ${formatNodeName(cell.server)} …`}>
               {(Object.keys(COMMIT_STATUS_PHRASES) as CommitStatus[]).map((one) => (
-                <ToggleButton key={one} isOn={fate === one} onClick={() => onChange({ ...guess, fate: one })}>
+                <ToggleButton
+                  key={one}
+                  isOn={commitStatus === one}
+                  onClick={() => onChange({ ...guess, commitStatus: one })}
+                >
                   {COMMIT_STATUS_PHRASES[one]}
                 </ToggleButton>
               ))}

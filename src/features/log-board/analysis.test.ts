@@ -8,8 +8,8 @@ import { validateScenario } from '../../core/scenario/validate.ts'
 import { findMostInstructiveEntry, findServersWithEntry, withBoardHistoryTour } from './analysis.ts'
 import { LOG_BOARD_EXAMPLES } from './examples.ts'
 
-function answersFor(address: string) {
-  const read = decodeBoardFromUrl(address)
+function answersFor(encodedLogs: string) {
+  const read = decodeBoardFromUrl(encodedLogs)
   if (!read.ok) throw new Error(read.sentence)
   const { board } = read
   const losses = board.map(({ log }, s) =>
@@ -23,8 +23,8 @@ test.for([
   ['112.112.112.11.1', { server: 1, index: 3 }, 'the last one that a majority has'],
   ['1.2.3', null, 'no entry is on a majority'],
   ['0.0.0', null, 'there is no entry'],
-] as const)('the most instructive entry of %s is %o: %s', ([address, cell]) => {
-  expect(findMostInstructiveEntry(answersFor(address))).toEqual(cell)
+] as const)('the most instructive entry of %s is %o: %s', ([encodedLogs, cell]) => {
+  expect(findMostInstructiveEntry(answersFor(encodedLogs))).toEqual(cell)
 })
 
 test('a server holds an entry only if all preceding entries match', () => {

@@ -3,7 +3,7 @@ import type { LogBoardState } from '../../analysis/log-board/board.ts'
 import { describeBoardCandidate, explainUnreachableLogs } from '../../content/narration/log-board.ts'
 import { formatNodeName, serverId } from '../../core/base/ids.ts'
 
-export interface BoardImageOptions {
+interface BoardImageOptions {
   /** Whether to color entries by term. Otherwise the image is black on white. */
   readonly colored: boolean
   /** The answers to include, or `null` to draw only the logs. */

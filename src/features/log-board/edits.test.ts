@@ -11,8 +11,8 @@ import {
   withVotedFor,
 } from './edits.ts'
 
-function boardAt(address: string): LogBoardState {
-  const read = decodeBoardFromUrl(address)
+function boardAt(encodedLogs: string): LogBoardState {
+  const read = decodeBoardFromUrl(encodedLogs)
   if (!read.ok) throw new Error(read.sentence)
   return read.board
 }
@@ -21,32 +21,32 @@ const at = (server: number, index: number) => ({ server: serverId(server), index
 const S2 = serverId(2)
 
 test.for([
-  ['an entry gets another term', (board: LogBoardState) => withEntryTerm(board, at(2, 1), 3), '112.31.0'],
+  ['changes the term of an entry', (board: LogBoardState) => withEntryTerm(board, at(2, 1), 3), '112.31.0'],
   [
-    'the cell after the last one begins an entry',
+    'the cell after the last entry appends',
     (board: LogBoardState) => withEntryTerm(board, at(2, 3), 3),
     '112.113.0',
   ],
-  ['no entry has a gap before it', (board: LogBoardState) => withEntryTerm(board, at(2, 4), 3), '112.11.0'],
-  ['no term is below 1', (board: LogBoardState) => withEntryTerm(board, at(2, 1), 0), '112.11.0'],
+  ['rejects a gap in the log', (board: LogBoardState) => withEntryTerm(board, at(2, 4), 3), '112.11.0'],
+  ['rejects terms below 1', (board: LogBoardState) => withEntryTerm(board, at(2, 1), 0), '112.11.0'],
   [
-    'the entries after a removed one move up',
+    'removing an entry shifts later entries',
     (board: LogBoardState) => withoutLogEntry(board, at(1, 1)),
     '12.11.0',
   ],
   [
-    'the cell after the last one stands for the last',
+    'removing past the end removes the last entry',
     (board: LogBoardState) => withoutLogEntry(board, at(2, 3)),
     '112.1.0',
   ],
   [
-    'nothing is taken from an empty log',
+    'removing from an empty log does nothing',
     (board: LogBoardState) => withoutLogEntry(board, at(3, 1)),
     '112.11.0',
   ],
   ['new servers have empty logs', (board: LogBoardState) => withServerCount(board, 5), '112.11.0.0.0'],
-] as const)('%s', ([, change, address]) => {
-  expect(encodeBoardForUrl(change(boardAt('112.11.0')))).toBe(address)
+] as const)('%s', ([, change, encodedLogs]) => {
+  expect(encodeBoardForUrl(change(boardAt('112.11.0')))).toBe(encodedLogs)
 })
 
 test('a vote is cleared when its term or its candidate is removed', () => {

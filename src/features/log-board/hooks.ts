@@ -19,23 +19,23 @@ import { BoardWorkerClient } from './worker-client.ts'
  * `onLost`.
  */
 export function useBoardAnalysis(board: LogBoardState, onLost: (run: Scenario) => void) {
-  const [answered, setAnalysis] = useState<AnalyzedBoard | null>(null)
+  const [analysis, setAnalysis] = useState<AnalyzedBoard | null>(null)
   const client = useRef<BoardWorkerClient | null>(null)
   const onLostRef = useRef(onLost)
   onLostRef.current = onLost
   useEffect(() => {
     const opened = new BoardWorkerClient({
-      onReport: (report, { board }) =>
-        report.kind === 'lost' ? onLostRef.current(report.run) : setAnalysis({ ...report, board }),
+      onResponse: (response, { board }) =>
+        response.kind === 'lost' ? onLostRef.current(response.run) : setAnalysis({ ...response, board }),
       onFail: notifyChunkLoadError,
     })
     client.current = opened
     return () => opened.close()
   }, [])
   useEffect(() => client.current?.request({ kind: 'answer', board }), [board])
-  const lose = (start: Scenario, loss: EntryLossPlan, cell: LogBoardCell) =>
+  const requestLoss = (start: Scenario, loss: EntryLossPlan, cell: LogBoardCell) =>
     client.current?.request({ kind: 'lose', board, start, loss, cell })
-  return { answered, lose }
+  return { analysis, requestLoss }
 }
 
 /**

@@ -25,20 +25,22 @@ test("the puzzles match the generator's output and are sorted by difficulty", ()
 })
 
 test.for(LOG_PUZZLES)('%s: correct answers are accepted and wrong ones explained', (logs) => {
-  const answered = answersTo(logs)
-  const { answer } = answered
+  const analysis = answersTo(logs)
+  const { answer } = analysis
   if (answer.kind === 'undecided') throw new Error('it is not decided')
   if (answer.kind === 'impossible') {
-    expect(explainPuzzleMistakes({ ...EMPTY_PUZZLE_GUESS, can: false }, answered, null)).toEqual([])
-    expect(explainPuzzleMistakes({ ...EMPTY_PUZZLE_GUESS, can: true }, answered, null)).toHaveLength(1)
+    expect(explainPuzzleMistakes({ ...EMPTY_PUZZLE_GUESS, isReachable: false }, analysis, null)).toEqual([])
+    expect(explainPuzzleMistakes({ ...EMPTY_PUZZLE_GUESS, isReachable: true }, analysis, null)).toHaveLength(
+      1,
+    )
     return
   }
-  const cell = findMostInstructiveEntry(answered)
-  const fate = cell === null ? null : (answer.fates[cell.server - 1]?.[cell.index - 1] ?? null)
+  const cell = findMostInstructiveEntry(analysis)
+  const commitStatus = cell === null ? null : (answer.fates[cell.server - 1]?.[cell.index - 1] ?? null)
   const winners = answer.candidates.filter(({ wins }) => wins).map(({ server }) => server)
-  const right = { can: true, winners, fate }
+  const right = { isReachable: true, winners, commitStatus }
   expect(isPuzzleGuessComplete(right, cell)).toBe(true)
-  expect(explainPuzzleMistakes(right, answered, cell)).toEqual([])
-  expect(explainPuzzleMistakes({ ...right, can: false }, answered, cell)).toHaveLength(1)
-  expect(explainPuzzleMistakes({ ...right, winners: [] }, answered, cell)).toHaveLength(winners.length)
+  expect(explainPuzzleMistakes(right, analysis, cell)).toEqual([])
+  expect(explainPuzzleMistakes({ ...right, isReachable: false }, analysis, cell)).toHaveLength(1)
+  expect(explainPuzzleMistakes({ ...right, winners: [] }, analysis, cell)).toHaveLength(winners.length)
 })

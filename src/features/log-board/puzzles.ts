@@ -43,33 +43,35 @@ export const puzzleProgressId = (logs: string): string => `board/${logs}`
 
 /** The user's answers to a log puzzle. `null` marks an unanswered question. */
 export interface PuzzleGuess {
-  readonly can: boolean | null
+  readonly isReachable: boolean | null
   readonly winners: readonly ServerId[]
-  readonly fate: CommitStatus | null
+  readonly commitStatus: CommitStatus | null
 }
 
-export const EMPTY_PUZZLE_GUESS: PuzzleGuess = { can: null, winners: [], fate: null }
+export const EMPTY_PUZZLE_GUESS: PuzzleGuess = { isReachable: null, winners: [], commitStatus: null }
 
 /** Whether all required questions are answered. Declaring the logs unreachable needs no further answers. */
-export const isPuzzleGuessComplete = ({ can, fate }: PuzzleGuess, cell: LogBoardCell | null): boolean =>
-  can === false || (can === true && (fate !== null || cell === null))
+export const isPuzzleGuessComplete = (
+  { isReachable, commitStatus }: PuzzleGuess,
+  cell: LogBoardCell | null,
+): boolean => isReachable === false || (isReachable === true && (commitStatus !== null || cell === null))
 
 /** Returns an explanation for each wrong answer in a guess, or an empty array if all are correct. */
 export function explainPuzzleMistakes(
-  { can, winners, fate }: PuzzleGuess,
+  { isReachable, winners, commitStatus }: PuzzleGuess,
   analysis: AnalyzedBoard,
   cell: LogBoardCell | null,
 ): string[] {
   const { answer, board, losses } = analysis
   if (answer.kind === 'impossible')
-    return can ? [`These logs cannot occur. ${explainUnreachableLogs(answer.why).text}`] : []
+    return isReachable ? [`These logs cannot occur. ${explainUnreachableLogs(answer.why).text}`] : []
   if (answer.kind === 'undecided') return []
-  if (can === false) return [`These logs can occur. ${describeLeaderHistory(answer.history)}`]
+  if (isReachable === false) return [`These logs can occur. ${describeLeaderHistory(answer.history)}`]
   const aboutWinners = answer.candidates
     .filter(({ server, wins }) => wins !== winners.includes(server))
     .map((one) => `${formatNodeName(one.server)} ${describeBoardCandidate(one, board.length)}.`)
   const real = cell === null ? null : (answer.fates[cell.server - 1]?.[cell.index - 1] ?? null)
-  if (cell === null || real === null || real === fate) return aboutWinners
+  if (cell === null || real === null || real === commitStatus) return aboutWinners
   const loss = losses[cell.server - 1]?.[cell.index - 1] ?? null
   const holders = findServersWithEntry(board, cell).length
   return [
@@ -79,15 +81,15 @@ export function explainPuzzleMistakes(
 }
 
 function explainCommitStatus(
-  fate: CommitStatus,
+  commitStatus: CommitStatus,
   holders: number,
   { board }: AnalyzedBoard,
   loss: EntryLossPlan | null,
 ): string {
-  if (fate === 'yes') return 'Every run that ends in these logs commits it.'
-  if (fate === 'maybe') return 'A majority has it, but the logs do not tell when it got there.'
+  if (commitStatus === 'yes') return 'Every run that ends in these logs commits it.'
+  if (commitStatus === 'maybe') return 'A majority has it, but the logs do not tell when it got there.'
   if (loss === null) return 'No run that ends in these logs commits it.'
-  return describeEntrySafety(fate, holders, board.length, loss).replace(/^No\. /, '')
+  return describeEntrySafety(commitStatus, holders, board.length, loss).replace(/^No\. /, '')
 }
 
 export const COMMIT_STATUS_PHRASES = {

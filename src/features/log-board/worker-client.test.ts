@@ -14,13 +14,16 @@ afterEach(() => void vi.useRealTimers())
 function createClient() {
   const workers = stubWorkers()
   const reported: unknown[] = []
-  const desk = new BoardWorkerClient({ onReport: (_, job) => reported.push(job), onFail: () => undefined })
-  return { desk, workers, reported }
+  const client = new BoardWorkerClient({
+    onResponse: (_, request) => reported.push(request),
+    onFail: () => undefined,
+  })
+  return { client, workers, reported }
 }
 
 test('only the latest request is queued while the worker is busy', () => {
-  const { desk, workers, reported } = createClient()
-  for (const entries of [1, 2, 3]) desk.request(jobOf(entries))
+  const { client, workers, reported } = createClient()
+  for (const entries of [1, 2, 3]) client.request(jobOf(entries))
   expect(workers[0]?.requests).toEqual([jobOf(1)])
   workers[0]?.respond({ kind: 'answer' })
   workers[0]?.respond({ kind: 'answer' })
@@ -30,11 +33,11 @@ test('only the latest request is queued while the worker is busy', () => {
 })
 
 test('a slow request is abandoned only when a newer one arrives', () => {
-  const { desk, workers, reported } = createClient()
-  desk.request(jobOf(1))
+  const { client, workers, reported } = createClient()
+  client.request(jobOf(1))
   vi.advanceTimersByTime(10_000)
   expect(workers).toHaveLength(1)
-  desk.request(jobOf(2))
+  client.request(jobOf(2))
   vi.advanceTimersByTime(1)
   expect(workers.map(({ isTerminated }) => isTerminated)).toEqual([true, false])
   workers[0]?.respond({ kind: 'answer' })

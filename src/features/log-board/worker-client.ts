@@ -7,7 +7,7 @@ const SUPERSEDE_AFTER_MS = 1000
 type BoardPort = WorkerPort<BoardWorkerRequest, BoardWorkerResponse>
 
 interface Options {
-  readonly onReport: (report: BoardWorkerResponse, job: BoardWorkerRequest) => void
+  readonly onResponse: (response: BoardWorkerResponse, request: BoardWorkerRequest) => void
   readonly onFail: () => void
 }
 
@@ -18,7 +18,7 @@ interface Options {
 export class BoardWorkerClient {
   private readonly options: Options
   private worker: BoardPort
-  private inProgress: { readonly job: BoardWorkerRequest; readonly at: number } | null = null
+  private inProgress: { readonly request: BoardWorkerRequest; readonly at: number } | null = null
   private queued: BoardWorkerRequest | null = null
   private timer: ReturnType<typeof setTimeout> | undefined
 
@@ -27,9 +27,9 @@ export class BoardWorkerClient {
     this.worker = this.startWorker()
   }
 
-  request(job: BoardWorkerRequest): void {
-    if (this.inProgress === null) return this.send(job)
-    this.queued = job
+  request(request: BoardWorkerRequest): void {
+    if (this.inProgress === null) return this.send(request)
+    this.queued = request
     clearTimeout(this.timer)
     this.timer = setTimeout(() => this.restartWorker(), this.inProgress.at + SUPERSEDE_AFTER_MS - Date.now())
   }
@@ -48,17 +48,17 @@ export class BoardWorkerClient {
     return worker
   }
 
-  private send(job: BoardWorkerRequest): void {
-    this.inProgress = { job, at: Date.now() }
-    this.worker.postMessage(job)
+  private send(request: BoardWorkerRequest): void {
+    this.inProgress = { request, at: Date.now() }
+    this.worker.postMessage(request)
   }
 
-  private handleResponse(report: BoardWorkerResponse): void {
+  private handleResponse(response: BoardWorkerResponse): void {
     clearTimeout(this.timer)
-    const job = this.inProgress?.job
+    const request = this.inProgress?.request
     this.inProgress = null
     this.sendQueued()
-    if (job !== undefined) this.options.onReport(report, job)
+    if (request !== undefined) this.options.onResponse(response, request)
   }
 
   private restartWorker(): void {

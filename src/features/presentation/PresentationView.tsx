@@ -28,13 +28,13 @@ import { TourStepContent } from '../../ui/tour/TourStepContent.tsx'
 import { WorkspaceOverlays } from '../../ui/workspace/Workspace.tsx'
 import { usePresentationCommands } from './commands.ts'
 import { openSpeakerWindow, useSpeakerConnection } from './speaker/connection.ts'
+import '../../ui/presentation/presentation-caption.css'
 import '../../ui/presentation/presentation.css'
 import '../../ui/presentation/presentation-stage.css'
 import '../../ui/presentation/presentation-dialogs.css'
-import '../../ui/presentation/presentation-caption.css'
 
 /**
- * Presentation mode: the cluster, its logs and a caption, sized for a projector. `onward` is offered after
+ * Presentation mode: the cluster, its logs and a caption, sized for a projector. `endAction` is offered after
  * the tour.
  */
 export function PresentationView({ endAction }: { endAction: TourEndAction | null }) {
@@ -45,13 +45,13 @@ export function PresentationView({ endAction }: { endAction: TourEndAction | nul
   const curve = useRunState((state) => state.showsProbabilityCurve)
   const shows = useTour(visiblePanels)
   // Show the logs during a detour from the tour, since the presenter may send a client command.
-  const isAway = useIsTourSuspended()
+  const isSuspended = useIsTourSuspended()
   const hasTimeline = curve || shows.includes('timeline')
   return (
     <div
       className="presentation"
       data-idle={isIdle || hasSpeaker}
-      data-logs={shows === '' || shows.includes('logs') || isAway}
+      data-logs={shows === '' || shows.includes('logs') || isSuspended}
       data-time={hasTimeline}
     >
       <main className="presentation-main">
@@ -99,11 +99,11 @@ function visiblePanels({ entries, scenes, index }: Tour): string {
 }
 
 /** Shows the current step's text and question in large type or, between steps, the latest event. */
-export function PresentationCaption({ endAction }: { endAction: TourEndAction | null }) {
+function PresentationCaption({ endAction }: { endAction: TourEndAction | null }) {
   const hasEnded = useRunState(({ frame, strayed }) => (frame?.end ?? frame?.violation ?? strayed) !== null)
   const hasSteps = useTour(({ entries }) => entries.length > 0)
-  const isAtStop = useIsAtTourStep()
-  const isAway = useIsTourSuspended()
+  const isAtStep = useIsAtTourStep()
+  const isSuspended = useIsTourSuspended()
   const isOver = useTour((tour) => tour.isOver)
   const box = useRef<HTMLDivElement>(null)
   useShrinkTextToFit(box)
@@ -113,19 +113,19 @@ export function PresentationCaption({ endAction }: { endAction: TourEndAction | 
       <div
         className="presentation-caption-content"
         ref={box}
-        aria-live={isAtStop || !hasSteps ? 'polite' : 'off'}
+        aria-live={isAtStep || !hasSteps ? 'polite' : 'off'}
       >
-        {isAway ? (
+        {isSuspended ? (
           <DetourCaption />
-        ) : isOver && isAtStop ? (
+        ) : isOver && isAtStep ? (
           <EndCaption endAction={endAction} />
-        ) : isAtStop ? (
+        ) : isAtStep ? (
           <StepCaption />
         ) : (
           <EventCaption />
         )}
       </div>
-      {hasEnded && !isAtStop && (
+      {hasEnded && !isAtStep && (
         <ToastErrorBoundary>
           <ViolationBanner />
         </ToastErrorBoundary>
@@ -188,16 +188,16 @@ interface FooterProps {
 }
 
 /** Shows the term strip, the presenter's controls and the position in the lecture. */
-export function PresentationFooter({ typedStep }: FooterProps) {
+function PresentationFooter({ typedStep }: FooterProps) {
   const name = useRunState(({ scenario }) => scenario.name)
   const title = useTour((tour) => getCurrentTourPart(tour).title) || formatScenarioTitle(name)
   const count = useTour((tour) => tour.entries.length)
   const stepIndex = useTourStepIndex()
-  const wayOn = useNextButtonLabel()
+  const nextLabel = useNextButtonLabel()
   return (
     <footer className="presentation-footer">
       <TermSeekBar />
-      <PresentationControls nextLabel={wayOn}>
+      <PresentationControls nextLabel={nextLabel}>
         <FeatureSlot name="tourToolbar" />
         <Button variant="quiet" label="Open the speaker’s window" onClick={openNotes}>
           <NotebookText aria-hidden="true" />

@@ -105,7 +105,7 @@ function goToStepNumber(run: Run, stepNumber: number): void {
   else void jumpToTourStep(run, stepNumber - 1)
 }
 
-/** Moves to the next stop or main event. After the last stop it finishes the tour, and then follows `endAction`. */
+/** Moves to the next step or notable event. At the end, finishes the tour and then runs `endAction`. */
 function advance(run: Run, endAction: TourEndAction | null): void {
   const tour = getTourStore(run).getState()
   if (revealAnswerOrAdvanceTour(run)) return

@@ -78,7 +78,7 @@ export const SettingField = memo(function SettingField(props: Props) {
 })
 
 /** A setting's help text, with a reference to the paper or the thesis. */
-export function SettingDescription({
+function SettingDescription({
   id,
   about,
   rule,

@@ -59,18 +59,18 @@ const SHEETS: readonly { readonly which: Sheet; readonly title: string }[] = [
 ]
 
 /** Shows the cluster settings at the playhead. A change is recorded as an intervention at that time. */
-export function SettingsSheet({ which, groups, noWarningsText }: Props) {
-  const { wanted, draft, commit, fixed } = useDraftSettings()
+function SettingsSheet({ which, groups, noWarningsText }: Props) {
+  const { settings, draft, commit, disabled } = useDraftSettings()
   const clocks = useRunState(({ frame }) => frame?.servers.map(({ clockRate }) => clockRate).join() ?? '')
   const keys = useMemo(() => groups.flatMap(({ rows }) => rows.map(({ key }) => key)), [groups])
   const rates = useMemo(() => (clocks === '' ? [] : clocks.split(',').map(Number)), [clocks])
   const warnings = useMemo(
-    () => findSettingsWarnings(wanted, rates).filter((warning) => keys.includes(anchorSettingOf(warning))),
-    [wanted, rates, keys],
+    () => findSettingsWarnings(settings, rates).filter((warning) => keys.includes(anchorSettingOf(warning))),
+    [settings, rates, keys],
   )
-  const unsafe = findUnsafeSettingKeys(wanted, rates)
+  const unsafe = findUnsafeSettingKeys(settings, rates)
   const reset = () => commit(Object.fromEntries(keys.map((key) => [key, DEFAULT_SCENARIO_SETTINGS[key]])))
-  const differing = keys.filter((key) => wanted[key] !== DEFAULT_SCENARIO_SETTINGS[key]).length
+  const differing = keys.filter((key) => settings[key] !== DEFAULT_SCENARIO_SETTINGS[key]).length
   return (
     <DialogFrame
       title={SHEETS.find((sheet) => sheet.which === which)?.title ?? ''}
@@ -80,7 +80,7 @@ export function SettingsSheet({ which, groups, noWarningsText }: Props) {
         <SheetFooter
           warnings={warnings}
           noWarningsText={noWarningsText}
-          canReset={!fixed && differing > 0}
+          canReset={!disabled && differing > 0}
           onReset={reset}
         >
           {which === 'rules' && unsafe.length > 0 && <FeatureSlot name="safetyActions" />}
@@ -88,7 +88,7 @@ export function SettingsSheet({ which, groups, noWarningsText }: Props) {
       }
     >
       <SheetTabs which={which} />
-      {fixed && (
+      {disabled && (
         <p className="settings-fixed">The run has ended. Go back to an earlier moment to change settings.</p>
       )}
       <ScrollToFirstUnsafe />
@@ -101,9 +101,9 @@ export function SettingsSheet({ which, groups, noWarningsText }: Props) {
             <SettingField
               key={row.key}
               row={row}
-              value={wanted[row.key]}
+              value={settings[row.key]}
               defaultValue={DEFAULT_SCENARIO_SETTINGS[row.key]}
-              disabled={fixed}
+              disabled={disabled}
               unsafe={unsafe.includes(row.key)}
               warned={warnings.some((warning) => warning.keys.includes(row.key))}
               warning={warningTextFor(row.key, warnings)}
@@ -113,10 +113,10 @@ export function SettingsSheet({ which, groups, noWarningsText }: Props) {
           ))}
           {name === BREAKABLE_GROUP && (
             <UnsafeOptionFields
-              settings={wanted}
+              settings={settings}
               clocks={rates}
               unsafe={unsafe}
-              disabled={fixed}
+              disabled={disabled}
               onCommit={commit}
             />
           )}
@@ -164,7 +164,7 @@ function SheetTabs({ which }: { which: Sheet }) {
 function useDraftSettings() {
   const run = useRun()
   const text = useRunState(({ frame, scenario }) => JSON.stringify(frame?.settings ?? scenario.settings))
-  const fixed = useRunState(({ frame }) => frame !== null && frame.end !== null)
+  const disabled = useRunState(({ frame }) => frame !== null && frame.end !== null)
   const [drafted, setDrafted] = useState<Partial<Settings>>({})
   const [seen, setSeen] = useState(text)
   if (seen !== text) {
@@ -172,7 +172,7 @@ function useDraftSettings() {
     setSeen(text)
     setDrafted({})
   }
-  const wanted = useMemo(() => ({ ...(JSON.parse(text) as Settings), ...drafted }), [text, drafted])
+  const settings = useMemo(() => ({ ...(JSON.parse(text) as Settings), ...drafted }), [text, drafted])
   const draft = useCallback(
     (changes: Partial<Settings>) => setDrafted((before) => ({ ...before, ...changes })),
     [],
@@ -184,7 +184,7 @@ function useDraftSettings() {
     },
     [draft, run],
   )
-  return { wanted, draft, commit, fixed }
+  return { settings, draft, commit, disabled }
 }
 
 const SETTING_ORDER = [...ENVIRONMENT_SETTING_SECTIONS, ...RAFT_RULE_SECTIONS].flatMap(({ rows }) =>

@@ -28,7 +28,7 @@ export function AutosaveTextField({ label, value, maxLength, rows, help, placeho
     id,
     className: 'field',
     value: text,
-    maxLength: maxLength,
+    maxLength,
     placeholder,
     'aria-describedby': `${id}-help`,
     onChange: ({ currentTarget }: { currentTarget: { value: string } }) => setDraft(currentTarget.value),

@@ -194,7 +194,7 @@ interface WhatIfFieldsProps {
 }
 
 /** Edits a what-if question: the intervention in the second run, and how long the comparison plays. */
-export function WhatIfFields({ at, question, change }: WhatIfFieldsProps) {
+function WhatIfFields({ at, question, change }: WhatIfFieldsProps) {
   const { act, until } = question
   const groupsJson = useRunState(({ frame }) =>
     frame === null ? '' : JSON.stringify(listInterventions(frame)),
@@ -259,7 +259,7 @@ export function WhatIfFields({ at, question, change }: WhatIfFieldsProps) {
  * Returns "What if the leader crashes?", using the first server if there is no leader, or `null` without
  * servers.
  */
-export function defaultWhatIfQuestion(run: Run, at: Micros): WhatIfStepQuestion | null {
+function defaultWhatIfQuestion(run: Run, at: Micros): WhatIfStepQuestion | null {
   const servers = run.state.getState().frame?.servers ?? []
   const server = currentLeader(servers) ?? servers[0]
   if (server === undefined) return null

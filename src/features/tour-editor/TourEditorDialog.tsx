@@ -78,7 +78,7 @@ export function AddTourStepButton() {
 }
 
 /** Prefills a new step's text and targets from the current caption. */
-export function initialStepContent(run: Run): TourStepDraft {
+function initialStepContent(run: Run): TourStepDraft {
   const { record, text } = getCaptionStore(run).getState()
   if (record === null || text === null) return { text: '', targets: [] }
   return { text: `${text.headline} ${text.detail}`.trim(), targets: findHighlightTargets(record.fact) }

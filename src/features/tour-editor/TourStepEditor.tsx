@@ -95,7 +95,7 @@ function VisiblePanelsField({ index, shows }: { index: number; shows: TourStep['
 /** Buttons that reorder the step, move it to the playhead or delete it. */
 function StepActions({ index, count }: { index: number; count: number }) {
   const run = useRun()
-  const isAtStop = useIsAtTourStep()
+  const isAtStep = useIsAtTourStep()
   return (
     <div className="step-position">
       <Button
@@ -113,7 +113,7 @@ function StepActions({ index, count }: { index: number; count: number }) {
         <ArrowDown aria-hidden="true" />
       </Button>
       <Button
-        disabledReason={isAtStop ? 'It is at this moment already. Go to another one first.' : null}
+        disabledReason={isAtStep ? 'It is at this moment already. Go to another one first.' : null}
         onClick={() => moveTourStepToPlayhead(run, index)}
       >
         Move it to this moment
@@ -126,7 +126,7 @@ function StepActions({ index, count }: { index: number; count: number }) {
 }
 
 /** Edits what a step highlights. Targets are clicked on the stage or in the logs, or chosen from a list. */
-export function StepTargetsField({ step }: { step: TourStep }) {
+function StepTargetsField({ step }: { step: TourStep }) {
   const run = useRun()
   const servers = useRunState(({ frame }) => frame?.servers.length ?? 0)
   const others = listServerAndLinkTargets(servers).filter(
@@ -197,7 +197,7 @@ export function formatTourStepLabel({ text, question }: TourStep): string {
   return words.split('\n', 1)[0] ?? words
 }
 
-export function formatTarget(target: HighlightTarget): string {
+function formatTarget(target: HighlightTarget): string {
   switch (target.kind) {
     case 'server':
       return formatServerName(target.server)

@@ -75,7 +75,7 @@ interface ProblemCardProps {
 }
 
 /** Shows one problem with its trace excerpt, a debugging hint and its consequences. */
-export function ProblemCard({ problem, texts, isFirst }: ProblemCardProps) {
+function ProblemCard({ problem, texts, isFirst }: ProblemCardProps) {
   const { line, detail, hint, again, then } = problem
   // The worker sends line texts only for the first few consequences.
   const shown = then.filter((other) => texts.has(other.line))

@@ -24,7 +24,7 @@ export function TraceHeader() {
     await downloadTraceReport(run, trace, problem)
   }
   const { input, choose } = useTraceFilePicker()
-  const { names, events } = playback.read
+  const { names, events } = playback.metadata
   return (
     <header className="header">
       <h1 className="header-logo">

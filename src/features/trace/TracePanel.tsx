@@ -94,7 +94,7 @@ interface ProblemDetailsProps {
 }
 
 /** Shows a problem's debugging hint, consequences and causes. */
-export function ProblemDetails({ problem, events }: ProblemDetailsProps) {
+function ProblemDetails({ problem, events }: ProblemDetailsProps) {
   const { hint, again, consequences } = problem
   return (
     <>
@@ -121,7 +121,7 @@ export function ProblemDetails({ problem, events }: ProblemDetailsProps) {
 }
 
 /** Lists findings by line number. Clicking one seeks to its event. */
-export function LineList({ lines }: { lines: readonly LocatedTraceLine[] }) {
+function LineList({ lines }: { lines: readonly LocatedTraceLine[] }) {
   const run = useRun()
   return (
     <ol className="trace-findings">
@@ -137,7 +137,7 @@ export function LineList({ lines }: { lines: readonly LocatedTraceLine[] }) {
 }
 
 /** Summarizes the whole check: problems other than `here`, inconclusive findings and unreadable lines. */
-export function CheckSummary({ here }: { here: LocatedTraceProblem | null }) {
+function CheckSummary({ here }: { here: LocatedTraceProblem | null }) {
   const { result } = useTrace()
   if (result === null) return null
   const others = result.problems.filter((problem) => problem !== here)

@@ -66,7 +66,7 @@ function checkText(text: string): void {
 }
 
 /** Checks the clipboard's text as a trace, or shows a toast if the browser denies access. */
-export async function checkClipboard(): Promise<void> {
+async function checkClipboard(): Promise<void> {
   const text = await navigator.clipboard?.readText?.().catch(() => null)
   if (text === undefined || text === null)
     showToast('The browser does not allow this button to paste. Press Ctrl+V.')

@@ -34,18 +34,18 @@ const PANELS: SidePanelTabs = [
 /** Plays back a trace with the regular stage and timeline, next to the trace's source lines. */
 export function TraceWorkspace({ trace }: { trace: PlayableTrace }) {
   const own = useRun()
-  const { run, read } = trace.playback
+  const { run, metadata } = trace.playback
   // Set during render, so that the children use the trace's server names from their first render.
-  setServerNames(read.names)
+  setServerNames(metadata.names)
   useEffect(() => {
-    setServerNames(read.names)
+    setServerNames(metadata.names)
     return () => setServerNames([])
-  }, [read])
+  }, [metadata])
   useEffect(() => {
     run.player.start()
     return () => run.player.stop()
   }, [run])
-  useZoomToLatency(read.latencyMicros)
+  useZoomToLatency(metadata.latencyMicros)
   return (
     <RunContext value={run}>
       <TraceContext value={trace}>
@@ -118,7 +118,7 @@ const REFERENCE_STAGE = { name: 'other', label: 'Cluster, a correct Raft', isOpe
  * Shows the trace next to the built-in Raft under the same faults and commands. `own` is the main workspace's
  * run.
  */
-export function ReferenceComparison({ correct, own }: { correct: Run; own: Run }) {
+function ReferenceComparison({ correct, own }: { correct: Run; own: Run }) {
   useEffect(() => {
     correct.player.start()
     return () => correct.player.stop()
@@ -159,7 +159,7 @@ export function ReferenceComparison({ correct, own }: { correct: Run; own: Run }
 }
 
 /** Tabulates the servers' recorded state. Traces contain no timers, disk state or replication progress. */
-export function ServerTable() {
+function ServerTable() {
   const run = useRun()
   const servers = useThrottledRunState(({ frame }) => frame?.servers ?? [])
   const selected = useThrottledRunState(({ selection }) =>

@@ -4,7 +4,7 @@ import type { LoadedTrace } from './state/trace-check.ts'
 import type { LocatedTraceProblem } from './worker/protocol.ts'
 
 /** A loaded trace that has a run for playback. */
-export type PlayableTrace = LoadedTrace & { readonly shown: NonNullable<LoadedTrace['playback']> }
+export type PlayableTrace = LoadedTrace & { readonly playback: NonNullable<LoadedTrace['playback']> }
 
 /** Provides the trace that is being played back. */
 export const TraceContext = createContext<PlayableTrace | null>(null)
@@ -15,7 +15,7 @@ export const TraceContext = createContext<PlayableTrace | null>(null)
  */
 export function useTrace(): PlayableTrace {
   const trace = useContext(TraceContext)
-  if (trace === null) throw new Error('no trace is shown here')
+  if (trace === null) throw new Error('useTrace requires a TraceContext provider')
   return trace
 }
 

@@ -22,9 +22,9 @@ export function ComparisonPane({
   side,
   onExplore,
 }: { side: 0 | 1 } & Pick<FeatureSlotProps['comparisonView'], 'onExplore'>) {
-  const pair = useRunComparison()
-  const isOther = side === 1
-  const name = isOther ? 'What if' : 'As it is'
+  const comparison = useRunComparison()
+  const isVariant = side === 1
+  const name = isVariant ? 'What if' : 'As it is'
   const { text, originalText } = useScenarioDiff()
   // The breakpoint at which what-if.css stacks the two runs.
   const isNarrow = useMediaQuery('(max-width: 640px), (max-width: 900px) and (orientation: portrait)')
@@ -34,34 +34,34 @@ export function ComparisonPane({
   )
   const beside = useMemo(
     () => ({
-      name: isOther ? 'other' : 'own',
+      name: isVariant ? 'other' : 'own',
       label: `Cluster, ${name.toLowerCase()}`,
-      isOpen: isOther,
+      isOpen: isVariant,
       marks,
     }),
-    [isOther, marks, name],
+    [isVariant, marks, name],
   )
   return (
     <section className="what-if-side" aria-label={name}>
       <header className="what-if-header">
         <h2>{name}</h2>
-        <span className="what-if-change">{isOther ? text : originalText}</span>
-        {isOther && <InterventionToolbar />}
+        <span className="what-if-change">{isVariant ? text : originalText}</span>
+        {isVariant && <InterventionToolbar />}
         {onExplore === null ? (
           <Button
             small
             className="what-if-keep"
             aria-label={`Keep “${name}”`}
-            onClick={() => (isOther ? keepWhatIfScenario(pair) : keepOriginalScenario())}
+            onClick={() => (isVariant ? keepWhatIfScenario(comparison) : keepOriginalScenario())}
           >
             Keep this
           </Button>
         ) : (
-          isOther && (
+          isVariant && (
             <Button
               small
               className="what-if-keep"
-              onClick={() => onExplore(getCurrentScenario(pair.variant))}
+              onClick={() => onExplore(getCurrentScenario(comparison.variant))}
             >
               Try it yourself
             </Button>
@@ -72,12 +72,12 @@ export function ComparisonPane({
         <ClusterStage beside={beside} />
       </div>
       {/* Narrow screens show only the variant's timeline, which has the drag handles. */}
-      {(isOther || !isNarrow) && (
+      {(isVariant || !isNarrow) && (
         <div className="what-if-time">
           <PanelErrorBoundary name="The timeline">
             <Timeline label={`Timeline, ${name.toLowerCase()}`}>
               <TimelineDifferenceMarkers />
-              {isOther && <InterventionDragHandles />}
+              {isVariant && <InterventionDragHandles />}
             </Timeline>
           </PanelErrorBoundary>
         </div>
@@ -105,7 +105,7 @@ function OutcomeCaption({ side }: { side: 0 | 1 }) {
 }
 
 /** Buttons for undo and for cluster-wide interventions in the variant run. */
-export function InterventionToolbar() {
+function InterventionToolbar() {
   const canUndo = useRunState(({ undoable }) => undoable.length > 0)
   return (
     <span className="what-if-tools" role="toolbar" aria-label="Try">

@@ -26,44 +26,42 @@ import {
 import { cancelComparison, seekToDifference, stepBothRuns } from './state/actions.ts'
 import { hasRunEnded, type RunComparison } from './state/comparison.ts'
 import { copyComparisonLink } from './state/persistence.ts'
+import '../../ui/cluster/playback/playback-bar.css'
+import '../../ui/workspace/header.css'
 import '../../ui/presentation/presentation-stage.css'
 import '../../ui/presentation/presentation-dialogs.css'
 import './what-if.css'
-import '../../ui/workspace/header.css'
-import '../../ui/cluster/playback/playback-bar.css'
-
-// The presentation stylesheets are needed because this view can be presented too.
 
 type Props = FeatureSlotProps['comparisonView']
 
 /** Shows the current run next to a variant that the user can change, both on the same clock. */
 export function WhatIfView({ whatIf, onExplore }: Props) {
-  const pair = useStartRunComparison(whatIf)
+  const comparison = useStartRunComparison(whatIf)
   // An effect starts the comparison, so this placeholder is replaced almost immediately.
-  if (pair === null) return <div className="what-if" aria-busy="true" />
+  if (comparison === null) return <div className="what-if" aria-busy="true" />
   return (
-    <RunComparisonContext value={pair}>
+    <RunComparisonContext value={comparison}>
       <ComparisonLayout onExplore={onExplore} />
     </RunComparisonContext>
   )
 }
 
 function ComparisonLayout({ onExplore }: Pick<Props, 'onExplore'>) {
-  const pair = useRunComparison()
+  const comparison = useRunComparison()
   const presenting = useUiState(isPresenting)
   const isBlank = useUiState(isScreenBlank)
-  useKeyboardCommands({ target: pair.variant, bindings: comparisonBindings(pair) })
+  useKeyboardCommands({ target: comparison.variant, bindings: comparisonBindings(comparison) })
   return (
     <div className={presenting ? 'what-if presenting presentation' : 'what-if'}>
       <ComparisonHeader />
       <main className="what-if-sides">
         <ComparisonPane side={0} onExplore={onExplore} />
-        <RunContext value={pair.variant}>
+        <RunContext value={comparison.variant}>
           <ComparisonPane side={1} onExplore={onExplore} />
         </RunContext>
       </main>
       <ComparisonFooter />
-      <RunContext value={pair.variant}>
+      <RunContext value={comparison.variant}>
         <ActiveDialog />
       </RunContext>
       {presenting && <FeatureSlot name="remoteControl" />}
@@ -73,8 +71,8 @@ function ComparisonLayout({ onExplore }: Pick<Props, 'onExplore'>) {
 }
 
 /** Shows the what-if question, with buttons to leave, present and share. */
-export function ComparisonHeader() {
-  const pair = useRunComparison()
+function ComparisonHeader() {
+  const comparison = useRunComparison()
   const { question } = useScenarioDiff()
   const title = useUiState(({ mode }) => mode.comparison?.title)
   return (
@@ -83,7 +81,7 @@ export function ComparisonHeader() {
         variant="quiet"
         label="Leave"
         hotkey={getShortcutHint('page.cancel')}
-        onClick={() => cancelComparison(pair)}
+        onClick={() => cancelComparison(comparison)}
       >
         <X aria-hidden="true" />
       </Button>
@@ -93,7 +91,7 @@ export function ComparisonHeader() {
         <CommandButton command="presentation.toggle" className="what-if-present">
           Present
         </CommandButton>
-        <Button variant="primary" onClick={() => void copyComparisonLink(pair)}>
+        <Button variant="primary" onClick={() => void copyComparisonLink(comparison)}>
           <span>
             Share<span className="header-wide"> link</span>
           </span>
@@ -104,12 +102,15 @@ export function ComparisonHeader() {
 }
 
 /** The playback controls shared by both runs. */
-export function ComparisonFooter() {
-  const pair = useRunComparison()
-  const { original } = pair
+function ComparisonFooter() {
+  const comparison = useRunComparison()
+  const { original } = comparison
   const playing = useRunState((state) => state.playing)
   const presenting = useUiState(isPresenting)
-  const isOver = useStore(pair.variant.state, () => hasRunEnded(original) && hasRunEnded(pair.variant))
+  const isOver = useStore(
+    comparison.variant.state,
+    () => hasRunEnded(original) && hasRunEnded(comparison.variant),
+  )
   return (
     <section className="what-if-footer transport" aria-label="Playback">
       {presenting && (
@@ -132,7 +133,7 @@ export function ComparisonFooter() {
         <CommandButton command="time.nextEvent" variant="quiet" iconOnly>
           <ChevronRight />
         </CommandButton>
-        <SimulationClock run={pair.original} />
+        <SimulationClock run={comparison.original} />
       </div>
       <p className="what-if-note">
         One clock and the same luck on both sides: what differs comes from the change.
@@ -144,8 +145,8 @@ export function ComparisonFooter() {
 
 /** Buttons that seek to the first and the next difference. */
 function DifferenceButtons() {
-  const pair = useRunComparison()
-  const times = useRunDifferences((compared) => compared.times)
+  const comparison = useRunComparison()
+  const times = useRunDifferences((differences) => differences.times)
   const now = useRunState(({ frame }) => frame?.time ?? 0)
   const next = times.find((at) => at > now)
   const [first] = times
@@ -153,13 +154,13 @@ function DifferenceButtons() {
   return (
     <span className="what-if-jumps">
       {first !== undefined && now > first && (
-        <Button variant="quiet" onClick={() => seekToDifference(pair, first)}>
+        <Button variant="quiet" onClick={() => seekToDifference(comparison, first)}>
           First difference
         </Button>
       )}
       <Button
         disabledReason={goal === undefined ? 'No further difference is known. Play on.' : null}
-        onClick={() => goal !== undefined && seekToDifference(pair, goal)}
+        onClick={() => goal !== undefined && seekToDifference(comparison, goal)}
       >
         {goal === first ? 'First difference' : 'Next difference'}
         {goal !== undefined && <small className="tabular">{formatMillis(goal)} ms</small>}
@@ -170,27 +171,27 @@ function DifferenceButtons() {
 }
 
 /** Sends playback commands to the original run, which owns the shared clock. All others act on the variant. */
-export const comparisonBindings = (pair: RunComparison): CommandBinding[] => [
+const comparisonBindings = (comparison: RunComparison): CommandBinding[] => [
   ...createPresenterBindings(
-    () => goToNextDifference(pair),
-    () => cancelComparison(pair),
+    () => goToNextDifference(comparison),
+    () => cancelComparison(comparison),
   ),
-  { id: 'time.nextEvent', run: () => stepBothRuns(pair, 1) },
-  { id: 'time.previousEvent', run: () => stepBothRuns(pair, -1) },
+  { id: 'time.nextEvent', run: () => stepBothRuns(comparison, 1) },
+  { id: 'time.previousEvent', run: () => stepBothRuns(comparison, -1) },
   ...CORE_COMMANDS.filter(({ group }) => group === 'Time').map(({ id, run }) => ({
     id,
-    run: () => run?.(pair.original),
+    run: () => run?.(comparison.original),
   })),
   {
     id: 'page.cancel',
-    enabled: () => !hasToolOrSelection(pair.variant) && uiStore.getState().dialog === null,
-    run: () => cancelComparison(pair),
+    enabled: () => !hasToolOrSelection(comparison.variant) && uiStore.getState().dialog === null,
+    run: () => cancelComparison(comparison),
   },
 ]
 
 /** If no later difference is known, toggles playback, which finds more. */
-function goToNextDifference(pair: RunComparison): void {
-  const next = pair.compared.getState().times.find((at) => at > pair.original.player.now)
-  if (next === undefined) togglePlayback(pair.original)
-  else seekToDifference(pair, next)
+function goToNextDifference(comparison: RunComparison): void {
+  const next = comparison.differences.getState().times.find((at) => at > comparison.original.player.now)
+  if (next === undefined) togglePlayback(comparison.original)
+  else seekToDifference(comparison, next)
 }

@@ -26,14 +26,14 @@ export const RunComparisonContext = createContext<RunComparison | null>(null)
  * @throws Error outside a `RunComparisonContext` provider.
  */
 export function useRunComparison(): RunComparison {
-  const pair = useContext(RunComparisonContext)
-  if (pair === null) throw new Error('nothing is compared here')
-  return pair
+  const comparison = useContext(RunComparisonContext)
+  if (comparison === null) throw new Error('useRunComparison requires a RunComparisonContext provider')
+  return comparison
 }
 
 /** Subscribes to a slice of the differences between the two compared runs. */
-export function useRunDifferences<T>(selector: (compared: DifferenceState) => T): T {
-  return useStore(useRunComparison().compared, selector)
+export function useRunDifferences<T>(selector: (differences: DifferenceState) => T): T {
+  return useStore(useRunComparison().differences, selector)
 }
 
 /** Returns the result of `selector`, reevaluated at a throttled rate whenever either run changes. */
@@ -45,25 +45,25 @@ export function useBothRunsSelector(selector: () => string): string {
 
 /** Runs a comparison for as long as the component is mounted. Returns `null` until it has started. */
 export function useStartRunComparison(whatIf: ComparisonOptions): RunComparison | null {
-  const own = useRun()
-  const [pair, setPair] = useState<RunComparison | null>(null)
+  const original = useRun()
+  const [comparison, setComparison] = useState<RunComparison | null>(null)
   useEffect(() => {
-    const started = startRunComparison(own, whatIf, startSimulationWorker)
+    const started = startRunComparison(original, whatIf, startSimulationWorker)
     const stop = autosaveComparison(started, whatIf)
-    setPair(started)
+    setComparison(started)
     return () => {
-      setPair(null)
+      setComparison(null)
       stop()
       started.close()
     }
-  }, [own, whatIf])
-  return pair
+  }, [original, whatIf])
+  return comparison
 }
 
 /** Returns `[headline, detail]` for the outcome of one run up to the playhead. */
 export function useOutcomeDescription(side: 0 | 1): readonly [string, string] {
   const { original, variant } = useRunComparison()
-  const lags = useRunDifferences((compared) => compared.lags)
+  const lags = useRunDifferences((differences) => differences.lags)
   const divergedAt = useRunDifferences(({ times }) => times[0])
   const details = useRunDifferences(({ now }) => describeMinorDifference(now))
   const text = useBothRunsSelector(() => {
@@ -98,8 +98,8 @@ export function useScenarioDiff(): DiffDescription {
     return {
       question: formatWhatIfQuestion(change),
       text: describeWhatIfChanges(change),
-      were: describeOriginalSettings(change.were),
-      acts: change.added,
+      originalText: describeOriginalSettings(change.were),
+      interventions: change.added,
     }
   }, [here, there])
 }
@@ -108,7 +108,7 @@ export function useScenarioDiff(): DiffDescription {
  * How a variant scenario differs from the original. `added` and `left` are the added and removed script
  * items.
  */
-export interface ScenarioDiff {
+interface ScenarioDiff {
   readonly added: readonly ScriptItem[]
   readonly left: readonly ScriptItem[]
   /** The variant's values for the initial settings that differ. */
@@ -118,9 +118,9 @@ export interface ScenarioDiff {
 }
 
 /** Returns the script items and initial settings in which two scenarios differ. */
-export const diffScenarios = (own: Scenario, other: Scenario): ScenarioDiff => ({
-  added: subtractScript(other, own),
-  left: subtractScript(own, other),
-  settings: diffSettings(own.settings, other.settings),
-  were: diffSettings(other.settings, own.settings),
+const diffScenarios = (original: Scenario, variant: Scenario): ScenarioDiff => ({
+  added: subtractScript(variant, original),
+  left: subtractScript(original, variant),
+  settings: diffSettings(original.settings, variant.settings),
+  were: diffSettings(variant.settings, original.settings),
 })

@@ -21,11 +21,11 @@ const SIGN_WIDTH_PX = 13
 
 /** Underlines each server's timeline lane wherever its status differs between the two runs. */
 export function TimelineDifferenceMarkers() {
-  const pair = useRunComparison()
+  const comparison = useRunComparison()
   const run = useRun()
   const presenting = useUiState(isPresenting)
   const servers = useThrottledRunState(({ frame }) => frame?.servers.length ?? 0)
-  const text = useBothRunsSelector(() => JSON.stringify(findDivergentIntervals(pair)))
+  const text = useBothRunsSelector(() => JSON.stringify(findDivergentIntervals(comparison)))
   const box = useRef<HTMLDivElement>(null)
   const signWidth = presenting ? presentationMinFontSize() : SIGN_WIDTH_PX
   // Any render may add marks that have no position yet.
@@ -72,10 +72,7 @@ export function TimelineDifferenceMarkers() {
 }
 
 /** Returns the intervals, up to the playhead, in which a server's status differs between the two runs. */
-export const findDivergentIntervals = ({
-  original,
-  variant,
-}: RunComparison): readonly StatusDiffInterval[] =>
+const findDivergentIntervals = ({ original, variant }: RunComparison): readonly StatusDiffInterval[] =>
   // The variant has no records until its worker first responds.
   variant.records.conditions.length === 0
     ? []

@@ -86,9 +86,9 @@ class TraceChecker {
       const { line } = events[place] as TraceEvent
       if (when.has(line)) when.set(line, i)
     })
-    const isDoubtful = createInconclusivePredicate(this.recording, this.pairs)
+    const isInconclusive = createInconclusivePredicate(this.recording, this.pairs)
     return this.problems
-      .map((problem) => (isDoubtful(problem) ? { ...problem, isInconclusive: true } : problem))
+      .map((problem) => (isInconclusive(problem) ? { ...problem, isInconclusive: true } : problem))
       .sort((a, b) => (when.get(a.line) ?? 0) - (when.get(b.line) ?? 0))
   }
 

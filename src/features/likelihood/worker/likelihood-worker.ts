@@ -2,4 +2,4 @@ import { type LikelihoodWorkerRequest, LikelihoodWorkerSession } from './session
 
 const session = new LikelihoodWorkerSession()
 
-self.onmessage = ({ data }: MessageEvent<LikelihoodWorkerRequest>) => self.postMessage(session.do(data))
+self.onmessage = ({ data }: MessageEvent<LikelihoodWorkerRequest>) => self.postMessage(session.handle(data))

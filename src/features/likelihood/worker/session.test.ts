@@ -6,17 +6,17 @@ import { LikelihoodWorkerSession } from './session.ts'
 test('two sessions give identical responses to the same requests', () => {
   const setup = createTestConfig({ settings: { noOp: true }, script: ELECT_S1_SCRIPT })
   const heard = [new LikelihoodWorkerSession(), new LikelihoodWorkerSession()].map((session) => [
-    session.do({ kind: 'begin', setup, outcome: 'two leaders', until: 300_000 as Micros }),
-    session.do({ kind: 'try', batch: { events: 5, first: 10, count: 7 } }),
+    session.handle({ kind: 'begin', setup, outcome: 'two leaders', until: 300_000 as Micros }),
+    session.handle({ kind: 'try', batch: { events: 5, first: 10, count: 7 } }),
   ])
   expect(heard[0]).toMatchObject([
-    { kind: 'course', course: { happened: null, horizon: 1_300_000 } },
-    { kind: 'tally', tally: { batch: { events: 5, first: 10, count: 7 }, hits: 0 } },
+    { kind: 'plan', plan: { happened: null, horizon: 1_300_000 } },
+    { kind: 'result', result: { batch: { events: 5, first: 10, count: 7 }, hits: 0 } },
   ])
   expect(heard[1]).toEqual(heard[0])
 })
 
 test('running trials before a scenario is loaded throws', () => {
   const job = { kind: 'try', batch: { events: 0, first: 0, count: 1 } } as const
-  expect(() => new LikelihoodWorkerSession().do(job)).toThrow('there is a scenario to try futures of')
+  expect(() => new LikelihoodWorkerSession().handle(job)).toThrow('a scenario is loaded before trials run')
 })

@@ -23,24 +23,24 @@ export type LikelihoodWorkerRequest =
 
 /** A likelihood worker's response: the sample points for `begin`, or the number of hits for `try`. */
 export type LikelihoodWorkerResponse =
-  | { readonly kind: 'course'; readonly course: SamplingPlan }
-  | { readonly kind: 'tally'; readonly tally: SampleBatchResult }
+  | { readonly kind: 'plan'; readonly plan: SamplingPlan }
+  | { readonly kind: 'result'; readonly result: SampleBatchResult }
 
 /** Handles the requests of one likelihood worker. Throws if `try` arrives before `begin`. */
 export class LikelihoodWorkerSession {
-  private futures: OutcomeSampler | null = null
+  private sampler: OutcomeSampler | null = null
 
-  do(job: LikelihoodWorkerRequest): LikelihoodWorkerResponse {
+  handle(job: LikelihoodWorkerRequest): LikelihoodWorkerResponse {
     switch (job.kind) {
       case 'begin': {
         const { setup, outcome, until } = job
-        const course = createSamplingPlan(setup, outcome, until)
-        this.futures = new OutcomeSampler(setup, outcome, course.horizon)
-        return { kind: 'course', course }
+        const plan = createSamplingPlan(setup, outcome, until)
+        this.sampler = new OutcomeSampler(setup, outcome, plan.horizon)
+        return { kind: 'plan', plan }
       }
       case 'try':
-        assert(this.futures !== null, 'there is a scenario to try futures of')
-        return { kind: 'tally', tally: this.futures.runBatch(job.batch) }
+        assert(this.sampler !== null, 'a scenario is loaded before trials run')
+        return { kind: 'result', result: this.sampler.runBatch(job.batch) }
       default:
         return unreachable(job)
     }

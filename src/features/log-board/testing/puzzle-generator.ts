@@ -40,9 +40,9 @@ export function generateLogPuzzles(): string[] {
   const puzzles: string[] = []
   for (let i = 0, minPoints = 0; i < PUZZLE_COUNT; i++) {
     const wanted = EASIEST + ((HARDEST - EASIEST) * i) / (PUZZLE_COUNT - 1)
-    const can = !UNREACHABLE_PUZZLE_NUMBERS.includes(i + 1)
+    const isReachable = !UNREACHABLE_PUZZLE_NUMBERS.includes(i + 1)
     const [next] = [...found]
-      .filter(([, one]) => one.isReachable === can && one.points >= minPoints)
+      .filter(([, one]) => one.isReachable === isReachable && one.points >= minPoints)
       .sort(([, a], [, b]) => Math.abs(a.points - wanted) - Math.abs(b.points - wanted))
     if (next === undefined) break
     puzzles.push(next[0])
@@ -103,7 +103,7 @@ export function ratePuzzleDifficulty(board: LogBoardState): Difficulty | null {
   )
   const unsafe = computeCommitStatuses(board)
     .flat()
-    .filter((fate) => fate === 'maybe')
+    .filter((commitStatus) => commitStatus === 'maybe')
   const isDown = board.some(({ up }) => !up)
   return {
     isReachable: true,

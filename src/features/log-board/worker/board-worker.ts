@@ -8,15 +8,15 @@ import type { BoardWorkerRequest, BoardWorkerResponse } from './protocol.ts'
 
 self.onmessage = ({ data }: MessageEvent<BoardWorkerRequest>) => self.postMessage(handleRequest(data))
 
-function handleRequest(job: BoardWorkerRequest): BoardWorkerResponse {
-  const { board } = job
-  switch (job.kind) {
+function handleRequest(request: BoardWorkerRequest): BoardWorkerResponse {
+  const { board } = request
+  switch (request.kind) {
     case 'answer':
       return { kind: 'answer', answer: analyzeLogBoard(board), losses: findAllLosses(board) }
     case 'lose':
-      return { kind: 'lost', run: buildEntryLossScenario(board, job.start, job.loss, job.cell) }
+      return { kind: 'lost', run: buildEntryLossScenario(board, request.start, request.loss, request.cell) }
     default:
-      return unreachable(job)
+      return unreachable(request)
   }
 }
 

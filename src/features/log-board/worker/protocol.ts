@@ -20,7 +20,7 @@ export type BoardWorkerResponse =
   ({ readonly kind: 'answer' } & BoardAnalysisResult) | { readonly kind: 'lost'; readonly run: Scenario }
 
 /** Everything that the worker computes about one log board. */
-export interface BoardAnalysisResult {
+interface BoardAnalysisResult {
   readonly answer: LogBoardAnalysis
   /** How each entry can be lost, indexed by `[server - 1][index - 1]`, or `null` if it currently cannot be. */
   readonly losses: readonly (readonly (EntryLossPlan | null)[])[]

@@ -77,8 +77,8 @@ const Disconnected = () => (
 )
 
 /** Shows the private notes, the current step's text and a preview of the next step. */
-export const SpeakerNotes = ({
-  status: { title, notes, words, question, next, isAway },
+const SpeakerNotes = ({
+  status: { title, notes, text, question, next, isSuspended },
 }: {
   status: PresentationStatus
 }) => (
@@ -87,14 +87,14 @@ export const SpeakerNotes = ({
     {notes !== '' && <p className="prompter-notes">{notes}</p>}
     <section aria-label="Now">
       <h2>Now</h2>
-      {isAway ? (
+      {isSuspended ? (
         <p>You are trying something. “Back” returns to the lecture.</p>
       ) : (
         <p>
-          <TourMarkupText text={words} />
+          <TourMarkupText text={text} />
         </p>
       )}
-      {!isAway && question !== '' && <p className="prompter-question">{question}</p>}
+      {!isSuspended && question !== '' && <p className="prompter-question">{question}</p>}
     </section>
     <section aria-label="Next">
       <h2>Next</h2>
@@ -106,7 +106,7 @@ export const SpeakerNotes = ({
 const SECOND_MS = 1000
 
 /** Shows the elapsed lecture time, which a click resets, and the time of day. */
-export function SpeakerClock() {
+function SpeakerClock() {
   const [startedAt, setStartedAt] = useState(() => Date.now())
   const [now, setNow] = useState(() => Date.now())
   useEffect(() => {
@@ -131,7 +131,7 @@ export function SpeakerClock() {
 }
 
 /** Remote controls for the audience window. */
-export function SpeakerControls({
+function SpeakerControls({
   status,
   send,
 }: {
@@ -147,14 +147,15 @@ export function SpeakerControls({
       remote('presentation.blank'),
     ],
   })
-  const { stop, stops, isBlank, isAway, isAnswered, question } = status
+  const { stepNumber, stepCount, isBlank, isSuspended, isAnswered, question } = status
   return (
     <footer className="speaker-controls">
       <CommandButton command="presentation.back">
-        <ChevronLeft aria-hidden="true" /> {isAway ? 'Back to the lecture' : 'Back'}
+        <ChevronLeft aria-hidden="true" /> {isSuspended ? 'Back to the lecture' : 'Back'}
       </CommandButton>
       <CommandButton command="presentation.next" variant="primary">
-        {question !== '' && !isAnswered && !isAway ? 'Answer' : 'Next'} <ChevronRight aria-hidden="true" />
+        {question !== '' && !isAnswered && !isSuspended ? 'Answer' : 'Next'}{' '}
+        <ChevronRight aria-hidden="true" />
       </CommandButton>
       <CommandButton command="presentation.blank" aria-pressed={isBlank}>
         <MonitorOff aria-hidden="true" /> Blank the screen
@@ -162,16 +163,18 @@ export function SpeakerControls({
       <label>
         Stop{' '}
         <select
-          value={stop}
-          onChange={({ currentTarget }) => send({ kind: 'stop', stop: Number(currentTarget.value) })}
+          value={stepNumber}
+          onChange={({ currentTarget }) =>
+            send({ kind: 'goToStep', stepNumber: Number(currentTarget.value) })
+          }
         >
-          {Array.from({ length: stops }, (_, i) => (
+          {Array.from({ length: stepCount }, (_, i) => (
             <option key={i} value={i + 1}>
               {i + 1}
             </option>
           ))}
         </select>{' '}
-        of {stops}
+        of {stepCount}
       </label>
     </footer>
   )
@@ -181,17 +184,17 @@ export function SpeakerControls({
  * Keeps `run` in sync with the audience window of presentation `id`, and forwards local edits to that window.
  * Returns the channel; closing it stops the mirroring.
  */
-export function mirrorPresentation(
+function mirrorPresentation(
   run: Run,
   id: string,
   onStatus: (status: PresentationStatus) => void,
 ): SpeakerChannel<PresenterCommand> {
-  const channel = openSpeakerChannel('hall', id, (status) => {
-    if (status === 'who is there?') return channel.send({ kind: 'hello' })
+  const channel = openSpeakerChannel('audience', id, (status) => {
+    if (status === 'ping') return channel.send({ kind: 'hello' })
     applyStatus(run, status)
     onStatus(status)
   })
-  const stop = run.state.subscribe(({ steps }, before) => {
+  const unsubscribe = run.state.subscribe(({ steps }, before) => {
     const step = steps.at(-1)
     if (step !== undefined && steps.length > before.steps.length) channel.send({ kind: 'edit', step })
   })
@@ -199,7 +202,7 @@ export function mirrorPresentation(
   return {
     send: channel.send,
     close() {
-      stop()
+      unsubscribe()
       channel.close()
     },
   }

@@ -11,39 +11,39 @@ export interface PresentationStatus {
   /** The title of the current lecture section. */
   readonly title: string
   /** The current step number, starting at 1. */
-  readonly stop: number
-  readonly stops: number
+  readonly stepNumber: number
+  readonly stepCount: number
   /** The text of the current step. */
-  readonly words: string
+  readonly text: string
   readonly question: string
   readonly isAnswered: boolean
   readonly notes: string
   /** The text of the next step, or '' at the last step. */
   readonly next: string
   /** Whether the presenter has left the tour to experiment. */
-  readonly isAway: boolean
+  readonly isSuspended: boolean
   readonly isBlank: boolean
 }
 
 /** Sent when the audience window connects. An open speaker window replies with `hello`. */
-export type Ping = 'who is there?'
+type Ping = 'ping'
 
 /** A message from the speaker window to the audience window. */
 export type PresenterCommand =
   | { readonly kind: 'hello' }
   | { readonly kind: 'command'; readonly id: CommandId }
-  | { readonly kind: 'stop'; readonly stop: number }
+  | { readonly kind: 'goToStep'; readonly stepNumber: number }
   /** A scenario edit made in the speaker window, to be repeated in the audience window. */
   | { readonly kind: 'edit'; readonly step: EditOperation }
 
-type Side = 'hall' | 'speaker'
+type Side = 'audience' | 'speaker'
 type Envelope =
-  | { readonly to: 'hall'; readonly said: PresenterCommand }
-  | { readonly to: 'speaker'; readonly said: PresentationStatus | Ping }
+  | { readonly to: 'audience'; readonly message: PresenterCommand }
+  | { readonly to: 'speaker'; readonly message: PresentationStatus | Ping }
 
 /** One end of the channel between the audience window and the speaker window. */
 export interface SpeakerChannel<Out> {
-  send(said: Out): void
+  send(message: Out): void
   close(): void
 }
 
@@ -54,21 +54,21 @@ export function openSpeakerChannel(
   onMessage: (command: PresenterCommand) => void,
 ): SpeakerChannel<PresentationStatus | Ping>
 export function openSpeakerChannel(
-  side: 'hall',
+  side: 'audience',
   id: string,
   onMessage: (status: PresentationStatus | Ping) => void,
 ): SpeakerChannel<PresenterCommand>
 export function openSpeakerChannel(
   side: Side,
   id: string,
-  onMessage: (said: never) => void,
+  onMessage: (message: never) => void,
 ): SpeakerChannel<PresentationStatus | Ping | PresenterCommand> {
   const channel = new BroadcastChannel(`whitewater-speaker-${id}`)
   channel.onmessage = ({ data }: MessageEvent<Envelope>) => {
-    if (data.to !== side) onMessage(data.said as never)
+    if (data.to !== side) onMessage(data.message as never)
   }
   return {
-    send: (said) => channel.postMessage({ to: side, said }),
+    send: (message) => channel.postMessage({ to: side, message }),
     close: () => channel.close(),
   }
 }

@@ -52,7 +52,7 @@ const POLL_INTERVAL_MS = 100
 const HEARTBEAT_INTERVAL_MS = 1000
 
 /** Publishes the run's status to the speaker window and executes its commands. Returns a cleanup function. */
-export function connectSpeakerWindow(run: Run, onConnect: () => void): () => void {
+function connectSpeakerWindow(run: Run, onConnect: () => void): () => void {
   let isConnected = false
   let lastSent: { key: string; at: number; scenario: PresentationStatus['scenario'] } = {
     key: '',
@@ -76,12 +76,12 @@ export function connectSpeakerWindow(run: Run, onConnect: () => void): () => voi
       lastSent = { key: '', at: 0, scenario: null }
       onConnect()
     } else if (command.kind === 'command') executeCommand(run, command.id)
-    else if (command.kind === 'stop') void jumpToTourStep(run, command.stop - 1)
+    else if (command.kind === 'goToStep') void jumpToTourStep(run, command.stepNumber - 1)
     else replayEditOperation(run, command.step)
     publish()
   })
   // Reconnect to a speaker window that was opened before this page reloaded.
-  channel.send('who is there?')
+  channel.send('ping')
   const timer = setInterval(publish, POLL_INTERVAL_MS)
   return () => {
     clearInterval(timer)
@@ -93,19 +93,19 @@ function getStatus(run: Run, position: PresentationStatus['position']): Omit<Pre
   const tour = getTourStore(run).getState()
   const { entries, index, isAnswered } = tour
   const { text = '', question = null, notes = '' } = entries[index]?.step ?? {}
-  const act = getCurrentTourPart(tour)
+  const part = getCurrentTourPart(tour)
   const next = entries[index + 1]
   return {
     position,
-    title: act.title,
-    stop: index + 1,
-    stops: entries.length,
-    words: text,
+    title: part.title,
+    stepNumber: index + 1,
+    stepCount: entries.length,
+    text,
     question: question === null || question.kind === 'do' ? '' : question.text,
     isAnswered,
-    notes: [act.notes, notes].filter(Boolean).join('\n\n'),
-    next: next === undefined ? '' : next.part === act ? next.step.text : `**${next.part.title}**`,
-    isAway: isTourSuspended(run, tour) || activeComparison() !== null,
+    notes: [part.notes, notes].filter(Boolean).join('\n\n'),
+    next: next === undefined ? '' : next.part === part ? next.step.text : `**${next.part.title}**`,
+    isSuspended: isTourSuspended(run, tour) || activeComparison() !== null,
     isBlank: isScreenBlank(),
   }
 }

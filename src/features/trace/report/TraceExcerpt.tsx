@@ -28,7 +28,7 @@ export function TraceExcerpt({ line, texts, field = null }: Props) {
   )
 }
 
-export interface NumberedLine {
+interface NumberedLine {
   readonly line: number
   readonly text: string
 }

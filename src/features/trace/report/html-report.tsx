@@ -68,7 +68,7 @@ function renderReportHtml(data: ReportData): string {
 }
 
 /** Explains one problem to a reader who has neither the trace nor Whitewater. */
-export function Report({ data }: { data: ReportData }) {
+function Report({ data }: { data: ReportData }) {
   const { name, result, problem, steps, servers } = data
   const { line, sentence, detail, hint, section, field, consequences } = problem
   return (
@@ -153,7 +153,7 @@ function ServerRow({ server }: { server: ServerFrame }) {
   )
 }
 
-export interface ReportData {
+interface ReportData {
   readonly name: string
   readonly result: TraceCheckResult
   readonly problem: LocatedTraceProblem
@@ -164,7 +164,7 @@ export interface ReportData {
   readonly messages: readonly MessageRecord[]
 }
 
-export interface ReportStep {
+interface ReportStep {
   readonly event: number
   readonly at: Micros
   readonly sentences: readonly EventSentence[]
@@ -179,7 +179,7 @@ const MARGIN_PX = 30
 const MAX_ARROWS = 40
 
 /** Draws the steps and messages on one lane per server, with time running from left to right. */
-export function SequenceDiagram({ data: { steps, servers, messages, problem } }: { data: ReportData }) {
+function SequenceDiagram({ data: { steps, servers, messages, problem } }: { data: ReportData }) {
   const from = steps[0]?.at ?? problem.at
   const to = Math.max(problem.at, from + 1)
   const margin = (to - from) / 20

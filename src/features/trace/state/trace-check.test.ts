@@ -11,30 +11,30 @@ beforeEach(() => {
 })
 afterEach(closeTrace)
 
-const shown = () => traceCheckStore.getState().check
-const judged = { problems: [], events: 7 } as unknown as TraceCheckResult
+const currentCheck = () => traceCheckStore.getState().check
+const result = { problems: [], events: 7 } as unknown as TraceCheckResult
 
 test('a check reports progress, then its result, and terminates its worker', () => {
   startTraceCheck('a.ndjson', { kind: 'example' })
   workers[0]?.respond({ kind: 'progress', share: 0.5 })
-  expect(shown()).toEqual({ kind: 'running', name: 'a.ndjson', share: 0.5 })
-  workers[0]?.respond({ kind: 'judged', judged })
-  expect(shown()).toEqual({ kind: 'open', name: 'a.ndjson', shown: null, judged })
+  expect(currentCheck()).toEqual({ kind: 'running', name: 'a.ndjson', share: 0.5 })
+  workers[0]?.respond({ kind: 'checked', result })
+  expect(currentCheck()).toEqual({ kind: 'open', name: 'a.ndjson', playback: null, result })
   expect(workers[0]?.isTerminated).toBe(true)
 })
 
 test('a trace is playable during the check, then seeks to the first problem', () => {
-  const read = { names: ['0', '1', '2'], events: 9, flight: 3000, hasClock: true }
+  const metadata = { names: ['0', '1', '2'], events: 9, latencyMicros: 3000, hasClock: true }
   startTraceCheck('a', { kind: 'example' })
-  workers[0]?.respond({ kind: 'read', read })
-  const check = shown()
+  workers[0]?.respond({ kind: 'parsed', metadata })
+  const check = currentCheck()
   const run = check.kind === 'open' ? check.playback?.run : undefined
   expect(run?.isRecorded).toBe(true)
   expect(run?.state.getState()).toMatchObject({ playing: false, slowdown: 100, scenario: { servers: 3 } })
   expect(workers[0]?.transferred).toEqual([expect.any(MessagePort)])
   workers[0]?.respond({
-    kind: 'judged',
-    judged: { problems: [{ events: 7 }] } as unknown as TraceCheckResult,
+    kind: 'checked',
+    result: { problems: [{ events: 7 }] } as unknown as TraceCheckResult,
   })
   expect(run?.player.seekTarget).toEqual({ kind: 'events', events: 7 })
   expect(workers[0]?.isTerminated).toBe(false)
@@ -45,18 +45,18 @@ test('a trace is playable during the check, then seeks to the first problem', ()
 test('responses to a canceled or superseded check are ignored', () => {
   startTraceCheck('a', { kind: 'example' })
   closeTrace()
-  workers[0]?.respond({ kind: 'judged', judged })
-  expect(shown()).toEqual({ kind: 'none' })
+  workers[0]?.respond({ kind: 'checked', result })
+  expect(currentCheck()).toEqual({ kind: 'none' })
   startTraceCheck('b', { kind: 'example' })
   startTraceCheck('c', { kind: 'example' })
-  workers[1]?.respond({ kind: 'judged', judged })
-  expect(shown()).toEqual({ kind: 'running', name: 'c', share: 0 })
+  workers[1]?.respond({ kind: 'checked', result })
+  expect(currentCheck()).toEqual({ kind: 'running', name: 'c', share: 0 })
   expect(workers.map(({ isTerminated }) => isTerminated)).toEqual([true, true, false])
 })
 
 test('a worker crash marks the check as failed', () => {
   startTraceCheck('a', { kind: 'example' })
   workers[0]?.crash('a planted fault')
-  expect(shown()).toEqual({ kind: 'failed', name: 'a' })
+  expect(currentCheck()).toEqual({ kind: 'failed', name: 'a' })
   expect(workers[0]?.isTerminated).toBe(true)
 })

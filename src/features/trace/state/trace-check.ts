@@ -15,7 +15,7 @@ import type {
 import { stopReferenceRun } from './reference-run.ts'
 
 /** The loading and checking state of the most recently opened trace. */
-export type TraceCheckState =
+type TraceCheckState =
   | { readonly kind: 'none' }
   /** `share` is the fraction of the file parsed so far, from 0 to 1. */
   | { readonly kind: 'running'; readonly name: string; readonly share: number }
@@ -27,7 +27,7 @@ export interface LoadedTrace {
   readonly kind: 'open'
   readonly name: string
   /** `null` if the trace has no events, or too many servers to draw. */
-  readonly playback: { readonly run: Run; readonly read: TraceMetadata } | null
+  readonly playback: { readonly run: Run; readonly metadata: TraceMetadata } | null
   /** `null` while the check is running. */
   readonly result: TraceCheckResult | null
 }
@@ -65,32 +65,32 @@ export function startTraceCheck(name: string, job: TraceWorkerRequest): void {
   else port.postMessage(job, [playback.port2])
 }
 
-function handleResponse(name: string, playback: MessagePort, response: TraceWorkerResponse): void {
+function handleResponse(name: string, playbackPort: MessagePort, response: TraceWorkerResponse): void {
   const { check } = traceCheckStore.getState()
   switch (response.kind) {
     case 'progress':
       return setCheck({ kind: 'running', name, share: response.share })
-    case 'read': {
+    case 'parsed': {
       openPanel('trace')
-      const { read } = response
+      const { metadata } = response
       return setCheck({
         kind: 'open',
         name,
         playback: {
-          read,
+          metadata,
           run: createRecordedRun(
             name,
-            read,
-            connectFrameSource(() => playback),
+            metadata,
+            connectFrameSource(() => playbackPort),
           ),
         },
         result: null,
       })
     }
-    case 'judged': {
+    case 'checked': {
       const playback = check.kind === 'open' ? check.playback : null
-      setCheck({ kind: 'open', name, playback, result: response.judged })
-      if (playback !== null) return seekToFirstProblem(playback.run, response.judged)
+      setCheck({ kind: 'open', name, playback, result: response.result })
+      if (playback !== null) return seekToFirstProblem(playback.run, response.result)
       // Without playback, the worker is no longer needed.
       worker?.terminate()
       return
@@ -119,7 +119,7 @@ export function closeTrace(): void {
 const MIN_VISIBLE_LATENCY_MICROS = 250_000
 
 /** Creates a paused run that plays back a trace from `engine`. */
-export function createRecordedRun(
+function createRecordedRun(
   name: string,
   { names, events, latencyMicros }: TraceMetadata,
   engine: FrameSourcePort,
@@ -138,7 +138,7 @@ export function createRecordedRun(
 }
 
 /** Seeks to the first problem, unless the user has already started playback or moved the playhead. */
-export function seekToFirstProblem(run: Run, { problems }: TraceCheckResult): void {
+function seekToFirstProblem(run: Run, { problems }: TraceCheckResult): void {
   const [first] = problems
   // Trace times are normalized so that the first event is at 0.
   const isAtStart = !run.state.getState().playing && run.player.now === 0

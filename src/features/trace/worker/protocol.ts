@@ -14,8 +14,8 @@ export type TraceWorkerResponse =
   /** `share` is the fraction of the file parsed so far, from 0 to 1. */
   | { readonly kind: 'progress'; readonly share: number }
   /** Parsing is done and playback can start while the check runs. */
-  | { readonly kind: 'read'; readonly read: TraceMetadata }
-  | { readonly kind: 'judged'; readonly judged: TraceCheckResult }
+  | { readonly kind: 'parsed'; readonly metadata: TraceMetadata }
+  | { readonly kind: 'checked'; readonly result: TraceCheckResult }
   /** The file cannot be read, or is too large for the browser's memory. */
   | { readonly kind: 'failed' }
 

@@ -71,7 +71,7 @@ export class ReplayRecordWindow extends RunRecords implements RecordSource {
 }
 
 /** The record's cause is the event that sent the received message, or -1. */
-export const toFactRecord = (replay: TraceReplay, event: number, fact: FactRecord['fact']): FactRecord => ({
+const toFactRecord = (replay: TraceReplay, event: number, fact: FactRecord['fact']): FactRecord => ({
   event,
   at: replay.timeOf(event),
   cause: replay.timeline.senders[event] ?? -1,
@@ -127,7 +127,7 @@ export class InFlightMessageIndex {
 }
 
 /** Returns `null` for message types that the simulator does not support. */
-export function toInFlightMessage(replay: TraceReplay, serial: number): InFlightMessage | null {
+function toInFlightMessage(replay: TraceReplay, serial: number): InFlightMessage | null {
   const { from, to, said, request, sent, arrived, sentAt, endsAt, after } = replay.messages[
     serial
   ] as ReplayMessage
@@ -159,7 +159,7 @@ export function toInFlightMessage(replay: TraceReplay, serial: number): InFlight
 }
 
 /** Returns the timeline record of message number `serial`, or `null` if its type is unsupported. */
-export function replayMessageRecord(replay: TraceReplay, serial: number): MessageRecord | null {
+function replayMessageRecord(replay: TraceReplay, serial: number): MessageRecord | null {
   const flight = toInFlightMessage(replay, serial)
   if (flight === null) return null
   const { sent, arrived } = replay.messages[serial] as ReplayMessage

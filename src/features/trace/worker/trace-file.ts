@@ -20,8 +20,8 @@ export async function parseTraceFile(
   onProgress: (share: number) => void,
 ): Promise<ParsedTrace> {
   const parser = new TraceParser()
-  for await (const { readLine, share } of lines.chunks()) {
-    parser.write(readLine)
+  for await (const { text, share } of lines.chunks()) {
+    parser.write(text)
     onProgress(share)
   }
   return parser.end()
@@ -59,7 +59,7 @@ export async function buildTraceCheckResult(
       ...problem,
       ...positionOf(problem.line),
       server: nodeIndexToServerId(names.indexOf(problem.node)),
-      led: problem.then.map((other) => ({ ...other, events: positionOf(other.line).events })),
+      consequences: problem.then.map((other) => ({ ...other, events: positionOf(other.line).events })),
     })),
     unreadable: unreadable.slice(0, MAX_UNREADABLE_LINES),
     unreadableLines: unreadable.length,
@@ -95,7 +95,7 @@ export class LineIndexedFile {
   }
 
   /** Yields the text in chunks, with the fraction read so far, and builds the line index. */
-  async *chunks(): AsyncGenerator<{ readonly readLine: string; readonly share: number }> {
+  async *chunks(): AsyncGenerator<{ readonly text: string; readonly share: number }> {
     const decoder = new TextDecoder()
     const read = (start: number) => this.bytes(start, start + CHUNK_BYTES)
     let nextChunk = read(0)
@@ -107,7 +107,7 @@ export class LineIndexedFile {
       for (let at = bytes.indexOf(NEWLINE); at >= 0; at = bytes.indexOf(NEWLINE, at + 1))
         this.starts.push(start + at + 1)
       // A chunk can end inside a multibyte character.
-      yield { readLine: decoder.decode(bytes, { stream: end < this.size }), share: end / this.size }
+      yield { text: decoder.decode(bytes, { stream: end < this.size }), share: end / this.size }
     }
   }
 

@@ -9,7 +9,7 @@ import { DEFAULT_SCENARIO, MAX_SCRIPT_LENGTH, type Scenario } from '../../../cor
 import type { Intervention, ScriptItem } from '../../../core/simulation/script.ts'
 import type { Settings } from '../../../core/simulation/settings.ts'
 
-export interface TraceConversionResult {
+interface TraceConversionResult {
   readonly scenario: Scenario
   /** False if the script was truncated to the maximum length. */
   readonly isWhole: boolean

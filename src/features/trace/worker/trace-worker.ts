@@ -22,17 +22,17 @@ self.onmessage = async ({ data: job, ports: [port] }: MessageEvent<TraceWorkerRe
     const session = canPlay ? new TraceReplaySession(new TraceReplay(recording), lines) : null
     if (session !== null && port !== undefined) {
       port.onmessage = createRequestDispatcher(session, (reply) => port.postMessage(reply))
-      respond({ kind: 'read', read: session.summary })
+      respond({ kind: 'parsed', metadata: session.summary })
     }
     const found = await checkTraceAsync(recording)
     session?.setProblems(found.filter(({ isInconclusive }) => !isInconclusive))
-    const judged = await buildTraceCheckResult(
+    const result = await buildTraceCheckResult(
       recording,
       found,
       lines,
       (line) => session?.positionOf(line) ?? START_POSITION,
     )
-    respond({ kind: 'judged', judged })
+    respond({ kind: 'checked', result })
   } catch {
     respond({ kind: 'failed' })
   }

@@ -76,9 +76,9 @@ afterEach(() => {
   endComparison()
 })
 
-async function pairOf(scenario: Scenario): Promise<RunComparison> {
-  const own = await runOf(scenario)
-  open = startRunComparison(own, { act: { kind: 'Isolate', server: serverId(1) } }, port)
+async function compareWithS1Isolated(scenario: Scenario): Promise<RunComparison> {
+  const original = await runOf(scenario)
+  open = startRunComparison(original, { act: { kind: 'Isolate', server: serverId(1) } }, port)
   await settle()
   return open
 }
@@ -93,7 +93,7 @@ test.for(SCENARIOS.map(({ id, scenario }) => [id, scenario] as const))(
     const alone = await runOf(scenario)
     const hashes = [await hashOf(alone, 700), await hashOf(alone, 1000)]
     alone.close()
-    const { original, variant } = await pairOf(scenario)
+    const { original, variant } = await compareWithS1Isolated(scenario)
     expect(original.state.getState().scenario.script).toEqual(scenario.script)
     expect(variant.state.getState().scenario.script).toHaveLength(scenario.script.length + 1)
     seekToTime(original, millis(1000))
@@ -138,14 +138,14 @@ function statesAt({ scenario }: RunState, ms: number) {
 test.for(SCENARIOS.map(({ id, scenario }) => [id, scenario] as const))(
   'the differences marked in %s are exactly the differences in state',
   async ([, scenario]) => {
-    const { original, variant, compared } = await pairOf(scenario)
+    const { original, variant, differences } = await compareWithS1Isolated(scenario)
     for (const ms of [150, 170, 400, 1000]) {
       seekToTime(original, millis(ms))
       await settle()
       // The UI ends a run at a safety violation, whereas a bare World continues.
       if (hasRunEnded(original) || hasRunEnded(variant)) continue
       const [a, b] = [statesAt(original.state.getState(), ms), statesAt(variant.state.getState(), ms)]
-      const { servers, entries, messages, links } = compared.getState().now
+      const { servers, entries, messages, links } = differences.getState().now
       const ids = (a.servers.length > b.servers.length ? a : b).servers.map((_, i) => i + 1)
       expect(servers.map(({ server }) => server)).toEqual(
         ids.filter((id) => a.servers[id - 1] !== b.servers[id - 1]),
@@ -179,27 +179,27 @@ test.for(SCENARIOS.map(({ id, scenario }) => [id, scenario] as const))(
 test('when one run ends, the clock keeps running for the other', async () => {
   const ends = SCENARIO_LIBRARY.find(({ id }) => id === 'lost-vote')?.scenario as Scenario
   const goesOn = SCENARIO_LIBRARY.find(({ id }) => id === 'kept-vote')?.scenario as Scenario
-  const own = await runOf(ends)
-  open = startRunComparison(own, { scenario: goesOn }, port)
+  const original = await runOf(ends)
+  open = startRunComparison(original, { scenario: goesOn }, port)
   await settle()
-  seekToTime(own, millis(400))
+  seekToTime(original, millis(400))
   await settle()
-  expect(own.state.getState().frame?.end?.at).toBeLessThan(millis(300))
-  expect([own.player.now, open.variant.player.now]).toEqual([millis(400), millis(400)])
-  togglePlayback(own)
+  expect(original.state.getState().frame?.end?.at).toBeLessThan(millis(300))
+  expect([original.player.now, open.variant.player.now]).toEqual([millis(400), millis(400)])
+  togglePlayback(original)
   await settle()
   await settle()
-  expect(own.state.getState().playing).toBe(true)
-  expect(own.player.now).toBeGreaterThan(millis(400))
-  expect(open.variant.player.now).toBe(own.player.now)
+  expect(original.state.getState().playing).toBe(true)
+  expect(original.player.now).toBeGreaterThan(millis(400))
+  expect(open.variant.player.now).toBe(original.player.now)
 })
 
 test('keeping the variant is a single undoable edit', async () => {
   const { scenario } = SCENARIO_LIBRARY.find(({ id }) => id === 'first-election') ?? { scenario: null }
-  const pair = await pairOf(scenario as Scenario)
-  const { original, variant } = pair
+  const comparison = await compareWithS1Isolated(scenario as Scenario)
+  const { original, variant } = comparison
   const before = original.state.getState().scenario
-  keepWhatIfScenario(pair)
+  keepWhatIfScenario(comparison)
   await settle()
   expect(original.state.getState().scenario.script).toEqual(variant.state.getState().scenario.script)
   expect(activeComparison()).toBeNull()
@@ -212,14 +212,14 @@ async function outcomesWith(seed: number, ...changes: ScriptItem[]): Promise<str
   const original = { ...DEFAULT_SCENARIO, seed, script: ELECT_S1_SCRIPT }
   const changed = { ...original, script: [...ELECT_S1_SCRIPT, ...changes] }
   const { times, lags } = compareRunsUntil(original, changed, millis(500))
-  const [own, other] = [await runOf(original), await runOf(changed)]
+  const [original, other] = [await runOf(original), await runOf(changed)]
   const shown = new Set<string>()
   for (let ms = 3; ms < 120; ms++) {
-    for (const run of [own, other]) seekToTime(run, millis(ms))
+    for (const run of [original, other]) seekToTime(run, millis(ms))
     await settle()
-    shown.add(describeComparisonOutcomes(own, other, times[0], lags).flat().join(' '))
+    shown.add(describeComparisonOutcomes(original, other, times[0], lags).flat().join(' '))
   }
-  own.close()
+  original.close()
   other.close()
   return [...shown]
 }

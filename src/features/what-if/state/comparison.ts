@@ -19,7 +19,7 @@ import { type ComparisonOptions, endComparison } from '../../../services/ui-stat
 export interface RunComparison {
   readonly original: Run
   readonly variant: Run
-  readonly compared: StoreApi<DifferenceState>
+  readonly differences: StoreApi<DifferenceState>
   /** The position and selection when the comparison started. */
   readonly begun: ScenarioViewState
   /** The variant's scenario before any edits, serialized on one line. */
@@ -56,7 +56,7 @@ export function startRunComparison(
   if (whatIf.act !== undefined) addIntervention(variant, whatIf.act)
   variant.player.start()
   variant.start(makePort)
-  const { compared, stop } = trackRunDifferences(original, variant)
+  const { differences, stop } = trackRunDifferences(original, variant)
   const cleanups = [
     stop,
     original.player.playUntilEndOf(variant.player),
@@ -74,7 +74,7 @@ export function startRunComparison(
   return {
     original,
     variant,
-    compared,
+    differences,
     begun,
     opened,
     close() {
@@ -173,11 +173,11 @@ const LOOKAHEAD_MICROS = 2_000_000
 const SEARCH_INTERVAL_MS = 150
 
 /** Continuously compares two runs. Returns a store with the results, and a function that stops comparing. */
-export function trackRunDifferences(
-  own: Run,
-  other: Run,
-): { compared: StoreApi<DifferenceState>; stop: () => void } {
-  const compared = createStore<DifferenceState>()(() => ({
+function trackRunDifferences(
+  original: Run,
+  variant: Run,
+): { differences: StoreApi<DifferenceState>; stop: () => void } {
+  const differences = createStore<DifferenceState>()(() => ({
     now: NO_DIFFERENCE,
     times: [],
     lags: [],
@@ -186,35 +186,35 @@ export function trackRunDifferences(
   let shown: readonly [Frame, Frame] | null = null
   let key = ''
   const compareFrames = () => {
-    const [a, b] = [own.state.getState().frame, other.state.getState().frame]
+    const [a, b] = [original.state.getState().frame, variant.state.getState().frame]
     if (a === null || b === null || (a === shown?.[0] && b === shown[1])) return
     // The two runs' frames arrive independently, so wait until both are at the playhead.
-    if (!isAtPlayhead(own, a) || !isAtPlayhead(other, b)) return
+    if (!isAtPlayhead(original, a) || !isAtPlayhead(variant, b)) return
     shown = [a, b]
     const now = diffClusterStates(a, b)
     const next = JSON.stringify(now)
-    if (next !== key) compared.setState({ now })
+    if (next !== key) differences.setState({ now })
     key = next
   }
   let searched: unknown
   let isSearching = false
   const search = async () => {
-    const { scenario } = other.state.getState()
-    const { until } = compared.getState()
-    if (isSearching || (scenario === searched && own.player.now + LOOKAHEAD_MICROS / 2 < until)) return
+    const { scenario } = variant.state.getState()
+    const { until } = differences.getState()
+    if (isSearching || (scenario === searched && original.player.now + LOOKAHEAD_MICROS / 2 < until)) return
     isSearching = true
     searched = scenario
-    const upTo = Math.floor(own.player.now + LOOKAHEAD_MICROS) as Micros
-    const { seed, servers, settings, initial, script } = own.state.getState().scenario
+    const upTo = Math.floor(original.player.now + LOOKAHEAD_MICROS) as Micros
+    const { seed, servers, settings, initial, script } = original.state.getState().scenario
     const from = { seed, servers, settings, initial, script }
-    const found = await other.request({ kind: 'differences', from, until: upTo })
+    const found = await variant.request({ kind: 'differences', from, until: upTo })
     isSearching = false
-    if (found !== null) compared.setState({ ...found, until: upTo })
+    if (found !== null) differences.setState({ ...found, until: upTo })
   }
-  const unsubscribe = other.player.onTick(compareFrames)
+  const unsubscribe = variant.player.onTick(compareFrames)
   const timer = setInterval(() => void search(), SEARCH_INTERVAL_MS)
   return {
-    compared,
+    differences,
     stop() {
       unsubscribe()
       clearInterval(timer)

@@ -17,16 +17,19 @@ import type { Frame, ServerFrame } from '../../../engine/protocol/protocol.ts'
  * playhead.
  */
 export function describeComparisonOutcomes(
-  own: Run,
+  original: Run,
   other: Run,
   divergedAt: Micros | undefined,
   lags: readonly TimingLag[],
 ) {
   // Use the frames' time, which may trail the playhead, because their values are the ones described.
-  const at = Math.max(...[own, other].map(({ state }) => state.getState().frame?.at ?? 0))
+  const at = Math.max(...[original, other].map(({ state }) => state.getState().frame?.at ?? 0))
   const current = lags.filter(({ from, to }) => from <= at && at < to)
   const reversed = current.map((lag) => ({ ...lag, delay: -lag.delay }))
-  return [outcomeOf(own, other, divergedAt, reversed), outcomeOf(other, own, divergedAt, current)] as const
+  return [
+    outcomeOf(original, other, divergedAt, reversed),
+    outcomeOf(other, original, divergedAt, current),
+  ] as const
 }
 
 /**
@@ -51,7 +54,7 @@ function outcomeOf(
     first === null || first.server === last?.server ? undefined : here?.servers[first.server - 1]
   return describeRunOutcome({
     ...leadership,
-    hasDiverged: hasDiverged,
+    hasDiverged,
     leaderLossCause: first === null ? null : findLeadershipLoss(run, first.server, from, now),
     isOldLeaderUnaware: last !== null && deposed !== undefined && isRunningLeader(deposed),
     ...(here === null || there === null ? NO_DIFFERENCES : differencesBetween(here, there, lags)),

@@ -74,8 +74,8 @@ export function autosaveComparison(
 /** Removes the comparison from session storage and from the URL. */
 function clearSavedComparison(): void {
   safeSessionStorage.remove(COMPARISON_STORAGE_KEY)
-  const [own = '', other] = currentFragment().split(COMPARISON_SEPARATOR)
-  if (other !== undefined) replaceFragment(own)
+  const [original = '', other] = currentFragment().split(COMPARISON_SEPARATOR)
+  if (other !== undefined) replaceFragment(original)
 }
 
 /** Reopens the comparison that was saved for this scenario and route. Returns false if there is none. */
@@ -100,8 +100,8 @@ function readSavedComparison(): SavedComparison | null {
 }
 
 /** Copies a link that opens both runs at the playhead. If copying fails, puts the link in the address bar. */
-export async function copyComparisonLink(pair: RunComparison): Promise<void> {
-  const address = createComparisonLink(pair)
+export async function copyComparisonLink(comparison: RunComparison): Promise<void> {
+  const address = createComparisonLink(comparison)
   if (await copyTextToClipboard(address)) return showToast('Link to both copied')
   replaceFragment(new URL(await address).hash)
   showToast('This browser does not let the page copy. The link stands in the address bar.', 'bad')

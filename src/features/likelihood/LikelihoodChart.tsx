@@ -15,7 +15,7 @@ import './likelihood-curve.css'
 const AXIS_TICKS = [1, 0.5, 0]
 
 /** Plots the estimated probability of the selected outcome above the timeline, on the same time axis. */
-export function LikelihoodCurve({ presenting }: { presenting: boolean }) {
+export function LikelihoodChart({ presenting }: { presenting: boolean }) {
   const outcome = useLikelihoodState((state) => state.outcome)
   return (
     <section
@@ -41,7 +41,7 @@ export function LikelihoodCurve({ presenting }: { presenting: boolean }) {
 function Plot() {
   const run = useRun()
   const points = useLikelihoodState((state) => state.points)
-  const turn = useLikelihoodState((state) => state.turn)
+  const turningPoint = useLikelihoodState((state) => state.turningPoint)
   const outcome = useLikelihoodState((state) => state.outcome)
   const [focused, setFocused] = useState(0)
   const plot = useRef<HTMLDivElement>(null)
@@ -84,7 +84,7 @@ function Plot() {
             className="likelihood-point"
             data-at={point.at}
             data-share={point.share}
-            data-turning-point={point.events === turn?.after.events ? '' : undefined}
+            data-turning-point={point.events === turningPoint?.after.events ? '' : undefined}
             tabIndex={i === tabStop ? 0 : -1}
             aria-label={`${formatMillis(point.at)} ms: ${describePoint(point, outcome)}. Go there`}
             title={`${formatMillis(point.at)} ms: ${describePoint(point, outcome)}`}
@@ -94,9 +94,9 @@ function Plot() {
           />
         ))}
       </fieldset>
-      {turn !== null && (
-        <b className="likelihood-turning-point-mark" data-at={turn.after.at} aria-hidden="true">
-          {formatProbability(turn.before.share)} → {formatProbability(turn.after.share)}
+      {turningPoint !== null && (
+        <b className="likelihood-turning-point-mark" data-at={turningPoint.after.at} aria-hidden="true">
+          {formatProbability(turningPoint.before.share)} → {formatProbability(turningPoint.after.share)}
         </b>
       )}
     </div>
@@ -136,7 +136,7 @@ interface Sample {
 }
 
 /** Positions the curve and its markers directly in the DOM, so that they follow the timeline's pan and zoom. */
-export class CurveRenderer {
+class CurveRenderer {
   private readonly run: Run
   private readonly plot: HTMLElement
   private readonly observer: ResizeObserver
