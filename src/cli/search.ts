@@ -147,7 +147,7 @@ function runSearch(options: Options): {
     settings,
     wanted,
     seed,
-    beyond: breakages.flatMap((one) => one.extraFaults),
+    extraFaults: breakages.flatMap((one) => one.extraFaults),
   })
   const start = performance.now()
   for (;;) {

@@ -8,7 +8,7 @@ import { describeFact } from '../content/narration/facts/describe-fact.ts'
 import { toPlainText } from '../content/narration/sentence.ts'
 import type { Micros } from '../core/base/ids.ts'
 import { parseScenarioFile } from '../core/scenario/file.ts'
-import { decodeScenarioLink, describeReplayMismatch, encodeScenarioLink } from '../core/scenario/link.ts'
+import { decodeScenarioLink, describeLinkHashMismatch, encodeScenarioLink } from '../core/scenario/link.ts'
 import type { Scenario } from '../core/scenario/scenario.ts'
 import type { Fact } from '../core/simulation/facts.ts'
 import { advanceWorldTo } from '../core/simulation/position.ts'
@@ -31,7 +31,7 @@ async function main(args: readonly string[]): Promise<void> {
   if (source === undefined || positionals.length !== 1) throw new UsageError(USAGE)
   const { scenario, expectedHash } = await loadScenario(source)
   const hash = expectedHash !== null || values.link ? hashAtView(scenario) : null
-  if (expectedHash !== null && expectedHash !== hash) printError(describeReplayMismatch(scenario.view.at))
+  if (expectedHash !== null && expectedHash !== hash) printError(describeLinkHashMismatch(scenario.view.at))
   if (values.link) return printOutput(await encodeScenarioLink(scenario, hash))
   const until = parseEndTime(values.until, scenario)
   if (values.trace) return printTrace(scenario, until)

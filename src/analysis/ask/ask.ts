@@ -23,7 +23,7 @@ import {
   logHasEntry,
   summarizeCluster,
 } from '../queries/world.ts'
-import { baseTimeoutMicros, ForkPoint, type FutureScript, type SimulatedFuture } from './future.ts'
+import { baseTimeoutMicros, type ForkPoint, type FutureScript, type SimulatedFuture } from './future.ts'
 import { analyzeEntryLoss, type EntryLossAnswer } from './loss.ts'
 import { findSmallestRemedy, type Remedy, type RemedyStep } from './remedy.ts'
 
@@ -36,8 +36,6 @@ export type ClusterQuestion =
 
 /** The answer to a `ClusterQuestion`. It has the same `kind` as the question. */
 export type ClusterAnswer = ElectionAnswer | EntryLossAnswer | CommitAnswer | ProgressAnswer
-
-export { ForkPoint as Moment }
 
 /** Answers a question by simulating possible futures from `fork`. The original run is not affected. */
 export function answerClusterQuestion(fork: ForkPoint, question: ClusterQuestion): ClusterAnswer {
@@ -56,12 +54,13 @@ export function answerClusterQuestion(fork: ForkPoint, question: ClusterQuestion
 }
 
 /** Whether a server would win an election started now, with a script that plays the election. */
-export interface ElectionAnswer {
+interface ElectionAnswer {
   readonly kind: 'election'
   readonly wins: boolean
   readonly future: FutureScript
 }
 
+/** Forces `server` to start an election in a future of `fork`, and reports whether it wins. */
 export function simulateElection(fork: ForkPoint, server: ServerId): ElectionAnswer {
   const future = fork.createFuture()
   const wins = future.elect(server)
@@ -88,6 +87,7 @@ export interface CommitAnswer {
   readonly tried: number
 }
 
+/** Reports how far an entry is replicated, and searches for the fewest actions that get it committed. */
 export function findCommitConditions(fork: ForkPoint, entry: LogEntryRef): CommitAnswer {
   const { setup, state } = fork
   const { hosts } = state
@@ -101,7 +101,7 @@ export function findCommitConditions(fork: ForkPoint, entry: LogEntryRef): Commi
   const extraSteps: readonly RemedyStep[] = [{ kind: 'Command' }, ...elections]
   const found =
     fate === 'open'
-      ? findSmallestRemedy(fork, extraSteps, (future, help) => tryToCommitEntry(future, help, entry))
+      ? findSmallestRemedy(fork, extraSteps, (future, steps) => tryToCommitEntry(future, steps, entry))
       : null
   return {
     kind: 'commit',
@@ -122,11 +122,15 @@ export function findCommitConditions(fork: ForkPoint, entry: LogEntryRef): Commi
   }
 }
 
-function tryToCommitEntry(future: SimulatedFuture, help: readonly RemedyStep[], entry: LogEntryRef): boolean {
+function tryToCommitEntry(
+  future: SimulatedFuture,
+  steps: readonly RemedyStep[],
+  entry: LogEntryRef,
+): boolean {
   const timeout = 4 * baseTimeoutMicros(future.world)
   const isDecided = (world: World) => getEntryOutcome(world, entry) !== 'open'
-  for (const step of help) if (step.kind === 'Elect' && !future.elect(step.server)) return false
-  if (help.some(({ kind }) => kind === 'Command')) {
+  for (const step of steps) if (step.kind === 'Elect' && !future.elect(step.server)) return false
+  if (steps.some(({ kind }) => kind === 'Command')) {
     const leads = ({ hosts }: World) => findLeaderHost(hosts) !== null
     if (!future.runUntil((world) => leads(world) || isDecided(world), timeout)) return false
     const leader = findLeaderHost(future.world.hosts)

@@ -146,5 +146,5 @@ function connectVoters(future: SimulatedFuture, candidate: Host): void {
 
 const HEAL = { kind: 'Heal' } as const
 
-export const hasCutLink = ({ world }: SimulatedFuture, hosts: readonly Host[]): boolean =>
+const hasCutLink = ({ world }: SimulatedFuture, hosts: readonly Host[]): boolean =>
   hosts.some((a) => hosts.some((b) => world.network.isCut(a.id, b.id)))

@@ -47,7 +47,7 @@ export function findSmallestRemedy(
   const { hosts } = fork.state
   const triedBefore = fork.tried
   const alternatives: (readonly RemedyStep[])[] = []
-  let smallest: Omit<Remedy, 'instead'> | null = null
+  let smallest: Omit<Remedy, 'alternatives'> | null = null
   const cluster = summarizeCluster(fork.state)
   const leader = currentLeader(cluster.servers)
   const depose =
@@ -61,19 +61,19 @@ export function findSmallestRemedy(
     if (fork.isBudgetExhausted || fork.tried - triedBefore >= MAX_FUTURES) break
     if (steps.length > 0 && !isWorthTrying(cluster, steps)) continue
     const future = fork.createFuture()
-    for (const one of steps) {
-      if (one.kind === 'Reboot') {
-        future.intervene({ kind: 'Crash', server: one.server })
-        future.intervene({ kind: 'Restart', server: one.server })
-      } else if (one.kind !== 'Command' && one.kind !== 'Elect') future.intervene(one)
+    for (const step of steps) {
+      if (step.kind === 'Reboot') {
+        future.intervene({ kind: 'Crash', server: step.server })
+        future.intervene({ kind: 'Restart', server: step.server })
+      } else if (step.kind !== 'Command' && step.kind !== 'Elect') future.intervene(step)
     }
     if (!succeeds(future, steps)) continue
     if (smallest !== null) {
       alternatives.push(steps)
       continue
     }
-    const played = future.toScript()
-    smallest = { steps, future: played, after: (played.until - fork.at) as Micros }
+    const script = future.toScript()
+    smallest = { steps, future: script, after: (script.until - fork.at) as Micros }
   }
   return smallest && { ...smallest, alternatives }
 }
@@ -100,12 +100,13 @@ function* subsetsOfSize<T>(all: readonly T[], size: number): Generator<readonly 
 }
 
 /** Rejects remedies that contradict themselves, or that leave no server with a running quorum. */
-function isWorthTrying({ servers, settings }: ClusterSummary, help: readonly RemedyStep[]): boolean {
+function isWorthTrying({ servers, settings }: ClusterSummary, steps: readonly RemedyStep[]): boolean {
   const has = (kind: RemedyStep['kind'], id: ServerId) =>
-    help.some((one) => one.kind === kind && 'server' in one && one.server === id)
+    steps.some((step) => step.kind === kind && 'server' in step && step.server === id)
   const runs = (id: ServerId) =>
     servers[id - 1]?.state === 'up' ? !has('Crash', id) : has('Restart', id) || has('Resume', id)
-  if (help.filter(({ kind }) => kind === 'Elect').length > 1) return false
-  if (help.some((one) => (one.kind === 'Elect' || one.kind === 'Reboot') && !runs(one.server))) return false
+  if (steps.filter(({ kind }) => kind === 'Elect').length > 1) return false
+  if (steps.some((step) => (step.kind === 'Elect' || step.kind === 'Reboot') && !runs(step.server)))
+    return false
   return servers.some(({ id, members }) => runs(id) && isQuorum(countQuorum(members, settings, runs)))
 }

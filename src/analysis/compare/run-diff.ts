@@ -84,7 +84,7 @@ export interface TimingLag {
 }
 
 /** Records when each measure of a run takes each of its values. */
-export class Milestones {
+class Milestones {
   readonly changes = new Map<ComparedMetric, { readonly at: Micros; readonly value: string }[]>()
   private readonly positions = new Map<ComparedMetric, { index: number; term: number }>()
 
@@ -122,7 +122,7 @@ export class Milestones {
 }
 
 /** Returns the intervals in which two runs differ in a measure only because one is at most 50 ms ahead. */
-export function findLags(first: Milestones, second: Milestones): TimingLag[] {
+function findLags(first: Milestones, second: Milestones): TimingLag[] {
   return [
     ...findLagsBehind(first, second),
     ...Array.from(findLagsBehind(second, first), (lag) => ({ ...lag, delay: -lag.delay })),

@@ -4,7 +4,7 @@ import type { InFlightMessage } from '../../core/simulation/flight.ts'
 import type { MessageId } from '../../core/simulation/script.ts'
 
 /** The parts of a server that are compared: its Figure 2 state, timers, clock and disk. */
-export interface ComparedServer {
+interface ComparedServer {
   readonly id: ServerId
   readonly state: string
   readonly role: string

@@ -42,7 +42,7 @@ export function findStatusDiffIntervals(
   return found
 }
 
-export interface LeaderAndTerm {
+interface LeaderAndTerm {
   readonly server: ServerId
   readonly term: number
 }

@@ -34,7 +34,7 @@ const MIN_Z_SCORE = 2.5
  * get a coarse curve first, then adds points where the curve jumps, then adds samples for precision. Batches
  * may run on any worker and finish in any order.
  */
-export class LikelihoodCurve {
+export class LikelihoodEstimator {
   private readonly byEvents = new Map<number, LikelihoodPoint>()
   private readonly happened: SamplePosition | null
   private queue: SampleBatch[] = []
@@ -158,7 +158,7 @@ function batchesOf(events: number, from: number, to: number): SampleBatch[] {
 }
 
 /** Whether two estimates differ by more than sampling noise. */
-export function isSignificantStep(a: LikelihoodPoint, b: LikelihoodPoint): boolean {
+function isSignificantStep(a: LikelihoodPoint, b: LikelihoodPoint): boolean {
   const step = Math.abs(a.share - b.share)
   return (
     step >= MIN_SIGNIFICANT_STEP && step * step > MIN_Z_SCORE * MIN_Z_SCORE * (varianceOf(a) + varianceOf(b))

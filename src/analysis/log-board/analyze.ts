@@ -9,7 +9,7 @@ import { type BoardReplay, minimizeReplayScript, replayBoardHistory } from './re
 import { simplifyBoardHistory } from './simplify-history.ts'
 import { findUnreachableReason, type UnreachableBoardReason } from './unreachable.ts'
 
-/** All that the log board says about some logs. `src/content/narration/log-board.ts` puts it into words. */
+/** Whether a correct Raft cluster can reach a set of logs, with an example run or the reason it cannot. */
 export type LogBoardAnalysis = ReachableBoardAnalysis | UnreachableBoardAnalysis | UndecidedBoardAnalysis
 
 /** The analysis of logs that a correct cluster can reach, including a history that produces them. */
@@ -20,13 +20,13 @@ export interface ReachableBoardAnalysis extends BoardDetails {
   readonly replay: BoardReplay
 }
 
-export interface UnreachableBoardAnalysis {
+interface UnreachableBoardAnalysis {
   readonly kind: 'impossible'
   readonly why: UnreachableBoardReason
 }
 
 /** No history was found, but one may exist: the search is incomplete for more than five servers. */
-export interface UndecidedBoardAnalysis extends BoardDetails {
+interface UndecidedBoardAnalysis extends BoardDetails {
   readonly kind: 'undecided'
 }
 

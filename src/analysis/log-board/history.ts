@@ -19,7 +19,7 @@ export interface LeaderTerm {
 export type BoardHistory = readonly LeaderTerm[]
 
 /** Identifies an entry by a server that stores it (0-based) and the length of the prefix that it ends. */
-export interface EntryLocation {
+interface EntryLocation {
   readonly server: number
   readonly length: number
 }
@@ -28,7 +28,7 @@ export interface EntryLocation {
  * Restricts which histories are accepted. An entry is committed once it, or a later entry, reaches a majority
  * during the term that created it (§5.4.2).
  */
-export interface HistoryConstraints {
+interface HistoryConstraints {
   /** An entry that must reach a majority in its own term. */
   readonly committed?: EntryLocation
   /** An entry that must never be committed. */
@@ -258,7 +258,7 @@ class HistorySearch {
       return null
     }
     const voters = present.filter((one) => one !== id && !refusing.includes(one))
-    const takers = before.flatMap((one, s) =>
+    const recipients = before.flatMap((one, s) =>
       s === id - 1 || one === logs[s]
         ? []
         : [{ server: serverId(s + 1), length: (logs[s] as LogPrefix).index }],
@@ -269,7 +269,7 @@ class HistorySearch {
     return {
       logs: before,
       asking: rest,
-      reign: { term, leader: id, from: base.index, to: log.index, voters, takers },
+      leaderTerm: { term, leader: id, from: base.index, to: log.index, voters, recipients },
     }
   }
 
@@ -362,7 +362,7 @@ function relevantTerms(logs: readonly (readonly Term[])[], until: readonly numbe
 }
 
 /** A log prefix, interned in a trie so that equal prefixes can be compared by identity. */
-export class LogPrefix implements LogEndPosition {
+class LogPrefix implements LogEndPosition {
   readonly id: number
   /** The term of the last entry, or 0 if the prefix is empty. */
   readonly term: number

@@ -14,7 +14,7 @@ import { captureDiskStates, ScriptDivergedError, ScriptedCluster } from './scrip
 import { boardVotesInTerm, canBeCandidate, canHaveVoted, findRejectedCandidate } from './votes.ts'
 
 /** The simulated time at which a leader's term ends in a replay. */
-export interface TermEnd {
+interface TermEnd {
   readonly at: Micros
   readonly leaderTerm: LeaderTerm
 }

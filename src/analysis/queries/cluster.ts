@@ -19,7 +19,7 @@ export interface ServerStatus {
  * A server's status, last log entry and latest configuration. `members.index` is 0 for the initial
  * configuration.
  */
-export interface ServerLogSummary extends ServerStatus {
+interface ServerLogSummary extends ServerStatus {
   readonly lastIndex: LogIndex
   readonly lastTerm: Term
   readonly members: Configuration & { readonly index: LogIndex }
@@ -161,7 +161,7 @@ export const reachesQuorum = (cluster: ClusterSummary, { id, members }: ServerLo
   isQuorum(countQuorum(members, cluster.settings, (peer) => areConnected(cluster, id, peer)))
 
 /** The followers whose logs end before the leader's matchIndex for them, because they lost acknowledged entries. */
-export const followersWithLostEntries = (
+const followersWithLostEntries = (
   { servers }: Pick<ClusterSummary, 'servers'>,
   leader: ServerSummary,
 ): readonly ServerId[] =>
@@ -209,7 +209,7 @@ export function isElectionRuledOut(cluster: ClusterSummary, candidate: ServerSum
 }
 
 /** Whether a running server has messages that leave only when its disk write completes. */
-export const hasHeldMessages = ({ state, writing }: ServerSummary): boolean =>
+const hasHeldMessages = ({ state, writing }: ServerSummary): boolean =>
   state === 'up' && writing !== null && writing.held > 0
 
 const carriesEntries = (message: Message): boolean =>

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { micros, serverId } from '../../core/base/ids.ts'
-import type { ClientOperation } from '../../core/check/linearizability/client-operation.ts'
+import type { ObservedClientOperation } from '../../core/check/linearizability/client-operation.ts'
 import type { SafetyViolation } from '../../core/check/properties.ts'
 import type { InvariantViolation } from '../../core/raft/facts.ts'
 import type { Unbranded } from '../../core/raft/testing/test-kit.ts'
@@ -77,15 +77,15 @@ const put = (server: number, index: number, value: string): PartialFact => ({
 })
 
 const timestamp = (event: number) => ({ place: event, event, at: micros(event) })
-const write = (value: string, invoked: number, answered: number | null): ClientOperation =>
+const write = (value: string, invoked: number, answered: number | null): ObservedClientOperation =>
   ({
     client: 101,
     serial: invoked,
     command: { kind: 'Put', key: 'x', value },
     invoked: timestamp(invoked),
     answered: answered === null ? null : { ...timestamp(answered), result: { kind: 'Done' } },
-  }) as unknown as ClientOperation
-const read = (invoked: number, answered: number): ClientOperation => ({
+  }) as unknown as ObservedClientOperation
+const read = (invoked: number, answered: number): ObservedClientOperation => ({
   ...write('', invoked, answered),
   command: { kind: 'Get', key: 'x' },
 })

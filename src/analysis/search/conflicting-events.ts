@@ -1,6 +1,6 @@
 import { unreachable } from '../../core/base/assert.ts'
 import type { LogIndex, ServerId, Term } from '../../core/base/ids.ts'
-import type { ClientOperation } from '../../core/check/linearizability/client-operation.ts'
+import type { ObservedClientOperation } from '../../core/check/linearizability/client-operation.ts'
 import type { LinearizabilityEvidence } from '../../core/check/linearizability/evidence.ts'
 import type { SafetyViolation } from '../../core/check/properties.ts'
 import { isKeyValueCommand, isSamePayload } from '../../core/raft/commands.ts'
@@ -278,7 +278,7 @@ function operationEvents(records: Records, { operations, source }: Linearizabili
 }
 
 /** Returns the event in which the client received its response, and the election of the server that sent it. */
-function responseEvents(records: Records, { client, answered }: ClientOperation): number[] {
+function responseEvents(records: Records, { client, answered }: ObservedClientOperation): number[] {
   if (answered === null) return []
   const given = records.findLast(
     ({ event, fact }) => event <= answered.event && isAnswer(fact) && fact.client === client,
@@ -291,10 +291,10 @@ function responseEvents(records: Records, { client, answered }: ClientOperation)
 const isAnswer = (fact: Fact): fact is Extract<Fact, { kind: 'CommandAnswered' | 'ReadAnswered' }> =>
   fact.kind === 'CommandAnswered' || fact.kind === 'ReadAnswered'
 
-const isWrite = ({ command }: ClientOperation): boolean => command.kind !== 'Get'
+const isWrite = ({ command }: ObservedClientOperation): boolean => command.kind !== 'Get'
 
 /** Returns the event in which a leader appended the write, and that leader's election. */
-function writeEvents(records: Records, { client, command, invoked }: ClientOperation): number[] {
+function writeEvents(records: Records, { client, command, invoked }: ObservedClientOperation): number[] {
   const record = records.find(
     ({ event, fact }) =>
       event >= invoked.event &&

@@ -105,7 +105,7 @@ function chooseMoves(
 }
 
 /** The mix of faults, cluster sizes and settings that the search uses to stress one part of the protocol. */
-export interface SearchStrategy {
+interface SearchStrategy {
   /** The relative weight of each move. Each run uses a random subset. */
   readonly moves: Readonly<Partial<Record<SearchMoveKind, number>>>
   /** Moves that every run uses. */
@@ -134,7 +134,7 @@ const SHORT_CLIENT_TIMEOUTS: Partial<Settings> = { clientTimeout: millis(40), cl
 /** Latencies of 1 to 5 ms, so that many round trips fit into one timeout. */
 export const FAST_NETWORK_SETTINGS: Partial<Settings> = { latencyMin: millis(1), latencyMax: millis(5) }
 
-export const SEARCH_STRATEGIES: Readonly<Record<SearchFocus, SearchStrategy>> = {
+const SEARCH_STRATEGIES: Readonly<Record<SearchFocus, SearchStrategy>> = {
   votes: {
     moves: {
       TimeOut: 10,
@@ -291,4 +291,5 @@ export const SEARCH_FOCUSES_BY_VIOLATION: Readonly<
   Linearizability: ['reads', 'retries'],
 }
 
+/** Every part of the protocol that the counterexample search has a strategy for. */
 export const ALL_SEARCH_FOCUSES = Object.keys(SEARCH_STRATEGIES) as SearchFocus[]

@@ -19,7 +19,7 @@ import {
 } from './plan.ts'
 
 /** What a `CounterexampleSearch` looks for, and in which cluster. */
-export interface CounterexampleSearchOptions {
+interface CounterexampleSearchOptions {
   /** The cluster's settings, including any broken rules. Each run may also vary safe settings. */
   readonly settings: Settings
   /** The violations to look for, or `null` for any property that the settings guarantee. */
@@ -30,11 +30,11 @@ export interface CounterexampleSearchOptions {
   readonly first?: number
   readonly stride?: number
   /** Faults outside Raft's failure model that runs may inject. */
-  readonly beyond?: readonly SearchMoveKind[]
+  readonly extraFaults?: readonly SearchMoveKind[]
 }
 
 /** The number of scenarios and events simulated so far, and the counterexample if one was found. */
-export interface CounterexampleSearchProgress {
+interface CounterexampleSearchProgress {
   readonly scenarios: number
   readonly events: number
   readonly found: Counterexample | null
@@ -95,24 +95,28 @@ const duplicatesWouldMislead = (
 
 /** Targets the enabled bugs, or if there are none, the likely sources of the wanted violations. */
 function targetsOf(options: CounterexampleSearchOptions): SearchTarget[] {
-  const { wanted, beyond = [] } = options
+  const { wanted, extraFaults = [] } = options
   const bugs = suspectedBugs(options)
   if (bugs.length > 0)
-    return bugs.map(({ focus, preferredSettings }) => ({ aim: focus, helps: preferredSettings, beyond }))
+    return bugs.map(({ focus, preferredSettings }) => ({
+      focus,
+      preferredSettings,
+      extraFaults,
+    }))
   const focuses =
     wanted === null
       ? ALL_SEARCH_FOCUSES
       : wanted.flatMap((kind) => SEARCH_FOCUSES_BY_VIOLATION[kind] ?? ALL_SEARCH_FOCUSES)
-  return [...new Set(focuses)].map((aim) => ({ aim, helps: [], beyond }))
+  return [...new Set(focuses)].map((focus) => ({ focus, preferredSettings: [], extraFaults }))
 }
 
 /** Returns the enabled bugs that could cause the wanted violations. */
-function suspectedBugs({ settings, wanted, beyond = [] }: CounterexampleSearchOptions): SearchableBug[] {
+function suspectedBugs({ settings, wanted, extraFaults = [] }: CounterexampleSearchOptions): SearchableBug[] {
   const counts = ({ name }: SearchableBug) =>
     name !== NO_SESSIONS_VARIANT_ID || wanted?.includes('ExactlyOnce') === true
   return [
     ...bugsEnabledBy(settings).filter(counts),
-    ...SEARCHABLE_BUGS.filter((one) => isEnabledByFaults(one, beyond)),
+    ...SEARCHABLE_BUGS.filter((one) => isEnabledByFaults(one, extraFaults)),
   ]
 }
 
@@ -122,13 +126,13 @@ const isEnabledByFaults = (bug: SearchableBug, allowed: readonly SearchMoveKind[
 /** Durations of the `Wait` move, on the order of an election timeout. */
 const WAIT_MICROS = [50_000, 100_000, 200_000]
 
-export interface PlanResult {
+interface PlanResult {
   readonly events: number
   readonly counterexample: Counterexample | null
 }
 
 /** Runs a plan, choosing each intervention from the current state and recording it in a replayable script. */
-export function executePlan(plan: SearchRunPlan, random: SearchRandom, filter: ViolationFilter): PlanResult {
+function executePlan(plan: SearchRunPlan, random: SearchRandom, filter: ViolationFilter): PlanResult {
   const { seed, servers, settings, moves, maxGap, events } = plan
   const script: ScriptItem[] = []
   const setup: SimulationConfig = { seed, servers, settings, initial: null, script }

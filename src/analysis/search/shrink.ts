@@ -224,7 +224,7 @@ const renumberMessage = (name: MessageId, removed: number): MessageId => ({
 })
 
 /** A shrinking pass that replaces interventions with simpler ones, such as a long delay with a drop. */
-export function* simplifyInterventions(
+function* simplifyInterventions(
   setup: SimulationConfig,
 ): Generator<SimulationConfig, void, SimulationConfig | null> {
   let best = setup
@@ -272,9 +272,7 @@ const ROUNDING_MICROS = [10_000, 5_000, 1_000]
 const SHORT_GAP_MICROS = 20_000
 
 /** A shrinking pass that reduces the idle time between interventions. */
-export function* shortenGaps(
-  setup: SimulationConfig,
-): Generator<SimulationConfig, void, SimulationConfig | null> {
+function* shortenGaps(setup: SimulationConfig): Generator<SimulationConfig, void, SimulationConfig | null> {
   let best = setup
   for (let i = 0; i < best.script.length; i++) {
     for (const part of [1, 0.5]) {

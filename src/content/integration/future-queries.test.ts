@@ -38,7 +38,7 @@ describe('Can this entry still be lost?', () => {
   test('Figure 8 (c): an entry of an old term can, though it is on a majority (§5.4.2)', () => {
     const fork = at('figure-8', 350)
     const answer = analyzeEntryLoss(fork, entry(2, 2))
-    expect(answer).toMatchObject({ fate: 'open', isPromised: true, holders: [1, 2, 3] })
+    expect(answer).toMatchObject({ fate: 'open', rulesIntact: true, holders: [1, 2, 3] })
     expect(answer.found).toMatchObject({ leader: 5, term: 5 })
     const future = answer.found?.future
     expect(future !== undefined && getEntryOutcome(replayFuture(fork, future), entry(2, 2))).toBe('replaced')

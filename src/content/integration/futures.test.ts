@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import {
   findTurningPoint,
-  LikelihoodCurve,
+  LikelihoodEstimator,
   type LikelihoodPoint,
   MAX_SAMPLES_PER_POINT,
 } from '../../analysis/likelihood/curve.ts'
@@ -29,7 +29,7 @@ interface SampledCurve {
 function sampleCurve(setup: typeof figure8, outcome: SampledOutcome): SampledCurve {
   const course = createSamplingPlan(setup, outcome, setup.view.at)
   const futures = new OutcomeSampler(setup, outcome, course.horizon)
-  const curve = new LikelihoodCurve(course)
+  const curve = new LikelihoodEstimator(course)
   for (let batch = curve.next(); batch !== null; batch = curve.next())
     curve.addResult(futures.runBatch(batch))
   expect(curve.isDone).toBe(true)

@@ -8,7 +8,7 @@ import { ByteWriter } from '../../core/scenario/encoding/bytes.ts'
 import { crc32, toBase64url } from '../../core/scenario/encoding/url-fragment.ts'
 import {
   decodeScenarioLink,
-  describeReplayMismatch,
+  describeLinkHashMismatch,
   encodeScenarioLink,
   fitsShareUrlLimit,
   MAX_SHARE_URL_LENGTH,
@@ -480,5 +480,5 @@ test('the defaults that links omit never change (bump the link version instead)'
 })
 
 test('the replay mismatch warning includes the time', () => {
-  expect(describeReplayMismatch(micros(1_234_500))).toContain('1234.5 ms')
+  expect(describeLinkHashMismatch(micros(1_234_500))).toContain('1234.5 ms')
 })

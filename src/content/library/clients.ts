@@ -3,9 +3,9 @@ import {
   atMillis,
   clientRequest,
   dropNthMessage,
-  forceElectionTimeout,
+  expireElectionTimer,
   getCommand,
-  healNetwork,
+  HEAL_NETWORK,
   initialViewAt,
   isolateServer,
   putCommand,
@@ -20,7 +20,7 @@ const C1 = clientId(11)
 
 /** Drops S1's nth reply to C1, so C1 retries its put after a newer write has been applied. */
 const lostReplyScript = (n: number) => [
-  atMillis(10, forceElectionTimeout(1)),
+  atMillis(10, expireElectionTimer(1)),
   atMillis(60, clientRequest(1, putCommand('x', '0'))),
   atMillis(200, clientRequest(1, putCommand('x', '1'))),
   atMillis(250, dropNthMessage(1, C1, n)),
@@ -76,14 +76,14 @@ export const clientSessionExamples = defineLibraryVariants(
 
 /** Isolates leader S1 so that it does not learn that S2 has taken over. Clients can still reach both. */
 const deposedLeaderScript = (...more: readonly ScriptItem[]) => [
-  atMillis(160, forceElectionTimeout(1)),
+  atMillis(160, expireElectionTimer(1)),
   atMillis(230, clientRequest(1, putCommand('x', '1'))),
   ...more,
   atMillis(400, isolateServer(1)),
-  atMillis(560, forceElectionTimeout(2)),
+  atMillis(560, expireElectionTimer(2)),
   atMillis(600, clientRequest(2, putCommand('x', '2'))),
   atMillis(690, clientRequest(1, getCommand('x'))),
-  atMillis(1000, healNetwork),
+  atMillis(1000, HEAL_NETWORK),
 ]
 
 /** A read sent to a deposed leader, using local reads, ReadIndex and leases (Thesis §6.4). */

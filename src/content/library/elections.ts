@@ -4,7 +4,7 @@ import {
   buildScenario,
   clientRequest,
   crashServer,
-  forceElectionTimeout,
+  expireElectionTimer,
   transferLeadershipTo as handOver,
   initialViewAt,
   putCommand,
@@ -83,7 +83,7 @@ const leaderCrashScenario = buildScenario({
   name: 'The leader crashes',
   seed: 12,
   script: [
-    atMillis(10, forceElectionTimeout(3)),
+    atMillis(10, expireElectionTimer(3)),
     atMillis(80, clientRequest(3, putCommand('x', '1'))),
     atMillis(250, crashServer(3)),
     atMillis(700, restartServer(3)),
@@ -123,7 +123,7 @@ export const leadershipTransferExamples = defineLibraryVariants(
       [601, 'S4 leads. For 200 ms, there was no leader. §5.2'],
     ],
     script: [
-      atMillis(10, forceElectionTimeout(1)),
+      atMillis(10, expireElectionTimer(1)),
       atMillis(100, clientRequest(1, putCommand('x', '1'))),
       atMillis(400, crashServer(1)),
     ],
@@ -140,7 +140,7 @@ export const leadershipTransferExamples = defineLibraryVariants(
       [401, 'S1 is switched off, and S3 still leads. D 3.10'],
     ],
     script: [
-      atMillis(10, forceElectionTimeout(1)),
+      atMillis(10, expireElectionTimer(1)),
       atMillis(100, clientRequest(1, putCommand('x', '1'))),
       atMillis(300, handOver(1, 3)),
       atMillis(400, crashServer(1)),

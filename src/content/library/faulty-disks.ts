@@ -2,8 +2,8 @@ import {
   atMillis,
   clientRequest,
   crashServer,
-  forceElectionTimeout,
-  healNetwork,
+  expireElectionTimer,
+  HEAL_NETWORK,
   initialViewAt,
   LONG_CLIENT_TIMEOUTS,
   partitionNetwork,
@@ -19,11 +19,11 @@ const CHAPTER = 'Faulty disks'
 /** S3 votes for S1 in term 1. After `fault`, S2 starts an election in the same term. */
 const twoCandidates = (...fault: Parameters<typeof atMillis>[1][]) => [
   atMillis(5, partitionNetwork([1, 3], [2])),
-  atMillis(10, forceElectionTimeout(1)),
+  atMillis(10, expireElectionTimer(1)),
   atMillis(70, partitionNetwork([2, 3], [1])),
   ...fault.map((act, i) => atMillis(75 + i, act)),
-  atMillis(80, forceElectionTimeout(2)),
-  atMillis(200, healNetwork),
+  atMillis(80, expireElectionTimer(2)),
+  atMillis(200, HEAL_NETWORK),
 ]
 
 /** A voter restarts with and without its persisted vote. Losing it elects two leaders (Raft §5.2). */
@@ -64,12 +64,12 @@ export const lostVoteExamples = defineLibraryVariants(
 
 /** Commits an entry on S1 and S3 only, then isolates S1 and applies `fault`. */
 const onTwoOfThree = (...fault: Parameters<typeof atMillis>[1][]) => [
-  atMillis(10, forceElectionTimeout(1)),
+  atMillis(10, expireElectionTimer(1)),
   atMillis(80, partitionNetwork([1, 3], [2])),
   atMillis(90, clientRequest(1, putCommand('x', '1'))),
   atMillis(200, partitionNetwork([2, 3], [1])),
   ...fault.map((act, i) => atMillis(205 + i, act)),
-  atMillis(900, healNetwork),
+  atMillis(900, HEAL_NETWORK),
 ]
 
 /** A follower restarts with and without its log. Losing it loses a committed entry (Raft §5.4.1). */

@@ -3,9 +3,9 @@ import {
   atMillis,
   clientRequest,
   crashServer,
+  expireElectionTimer,
   forceClientTimeout,
-  forceElectionTimeout,
-  healNetwork,
+  HEAL_NETWORK,
   initialDiskState,
   initialViewAt,
   LONG_CLIENT_TIMEOUTS,
@@ -28,7 +28,7 @@ export const addServerExamples = defineLibraryVariants(
     initial: [1, 2, 3].map(() => initialDiskState(1, 1, '111111111111')),
     settings: { ...LONG_CLIENT_TIMEOUTS, noOp: true, maxEntries: 1 },
     script: [
-      atMillis(10, forceElectionTimeout(1)),
+      atMillis(10, expireElectionTimer(1)),
       atMillis(150, crashServer(3)),
       atMillis(200, membershipChange([4], [])),
       atMillis(260, clientRequest(1, putCommand('z', '1'))),
@@ -74,7 +74,7 @@ export const removeLeaderExample = defineLibraryEntry(
     seed: 6,
     settings: { noOp: true },
     script: [
-      atMillis(10, forceElectionTimeout(1)),
+      atMillis(10, expireElectionTimer(1)),
       atMillis(60, clientRequest(1, putCommand('x', '0'))),
       atMillis(200, membershipChange([], [1])),
       atMillis(700, { kind: 'Command', server: null, command: putCommand('x', '1') }),
@@ -107,7 +107,7 @@ export const jointConsensusExamples = defineLibraryVariants(
     servers: 3,
     settings: { noOp: true, preVote: true },
     script: [
-      atMillis(10, forceElectionTimeout(1)),
+      atMillis(10, expireElectionTimer(1)),
       atMillis(60, clientRequest(1, putCommand('x', '0'))),
       atMillis(200, membershipChange([4, 5], [2, 3])),
       atMillis(600, { kind: 'Command', server: null, command: putCommand('x', '1') }),
@@ -157,12 +157,12 @@ export const disjointMajoritiesExamples = defineLibraryVariants(
     servers: 3,
     settings: { ...LONG_CLIENT_TIMEOUTS, noOp: true, preVote: true },
     script: [
-      atMillis(10, forceElectionTimeout(1)),
+      atMillis(10, expireElectionTimer(1)),
       atMillis(60, clientRequest(1, putCommand('x', '0'))),
       atMillis(200, membershipChange([4, 5], [2, 3])),
       atMillis(205, partitionNetwork([1, 4, 5], [2, 3])),
       atMillis(700, clientRequest(2, putCommand('x', '1'))),
-      atMillis(1200, healNetwork),
+      atMillis(1200, HEAL_NETWORK),
     ],
     view: initialViewAt(200, 50, 1),
   },
@@ -214,19 +214,19 @@ export const singleServerChangeBugExamples = defineLibraryVariants(
     servers: 4,
     settings: { ...LONG_CLIENT_TIMEOUTS, electionTimeoutMin: millis(1500), electionTimeoutMax: millis(2500) },
     script: [
-      atMillis(10, forceElectionTimeout(1)),
+      atMillis(10, expireElectionTimer(1)),
       atMillis(60, clientRequest(1, putCommand('x', '1'))),
       atMillis(200, membershipChange([5], [])), // S1 adds S5: only these two know
       atMillis(201, partitionNetwork([1, 5], [2, 3, 4])),
       atMillis(320, crashServer(1)),
-      atMillis(330, forceElectionTimeout(2)), // S2 leads term 2 and removes S1: only S2 and S3 know, two of the three that remain
+      atMillis(330, expireElectionTimer(2)), // S2 leads term 2 and removes S1: only S2 and S3 know, two of the three that remain
       atMillis(375, partitionNetwork([1, 4, 5], [2, 3])),
       atMillis(380, membershipChange([], [1])),
       atMillis(385, forceClientTimeout(3)),
       atMillis(480, restartServer(1)), // S1 leads term 3 with S4 and S5, three of its five
-      atMillis(485, forceElectionTimeout(1)),
-      atMillis(520, forceElectionTimeout(1)),
-      atMillis(700, healNetwork),
+      atMillis(485, expireElectionTimer(1)),
+      atMillis(520, expireElectionTimer(1)),
+      atMillis(700, HEAL_NETWORK),
       atMillis(800, clientRequest(1, putCommand('y', '2'))),
     ],
     view: initialViewAt(195, 50, 1),
@@ -279,7 +279,7 @@ export const removedServerExamples = defineLibraryVariants(
     seed: 10,
     settings: { noOp: true },
     script: [
-      atMillis(10, forceElectionTimeout(1)),
+      atMillis(10, expireElectionTimer(1)),
       atMillis(60, clientRequest(1, putCommand('x', '0'))),
       atMillis(200, membershipChange([], [5])),
       atMillis(2500, crashServer(5)),

@@ -3,7 +3,7 @@ import {
   atMillis,
   clientRequest,
   crashServer,
-  forceElectionTimeout,
+  expireElectionTimer,
   initialViewAt,
   putCommand,
   restartServer,
@@ -23,7 +23,7 @@ export const batchingExamples = defineLibraryVariants(
   {
     seed: 14,
     settings: { heartbeatInterval: millis(100) },
-    script: [atMillis(10, forceElectionTimeout(1)), ...burst(170)],
+    script: [atMillis(10, expireElectionTimer(1)), ...burst(170)],
     view: initialViewAt(178, 50, 1),
   },
   {
@@ -59,7 +59,7 @@ export const pipeliningExamples = defineLibraryVariants(
     seed: 15,
     servers: 3,
     settings: { maxEntries: 1 },
-    script: [atMillis(10, forceElectionTimeout(1)), ...burst(198)],
+    script: [atMillis(10, expireElectionTimer(1)), ...burst(198)],
     view: initialViewAt(205, 50, 1),
   },
   {
@@ -100,7 +100,7 @@ export const parallelWriteExamples = defineLibraryVariants(
     seed: 16,
     servers: 3,
     settings: { diskLatency: millis(30) },
-    script: [atMillis(10, forceElectionTimeout(1)), atMillis(300, clientRequest(1, putCommand('x', '1')))],
+    script: [atMillis(10, expireElectionTimer(1)), atMillis(300, clientRequest(1, putCommand('x', '1')))],
     view: initialViewAt(305, 50, 1),
   },
   {
@@ -149,7 +149,7 @@ export const crashBeforeWriteExample = defineLibraryEntry(
     seed: 17,
     settings: { parallelWrite: true, diskLatency: millis(10) },
     script: [
-      atMillis(10, forceElectionTimeout(1)),
+      atMillis(10, expireElectionTimer(1)),
       atMillis(100, setDiskLatency(1, 400)),
       atMillis(200, clientRequest(1, putCommand('x', '1'))),
       atMillis(300, crashServer(1)),

@@ -3,8 +3,8 @@ import {
   buildScenario,
   clientRequest,
   crashServer,
-  forceElectionTimeout,
-  healNetwork,
+  expireElectionTimer,
+  HEAL_NETWORK,
   initialDiskState,
   initialViewAt,
   isolateServer,
@@ -22,13 +22,13 @@ const minorityLeaderScenario = buildScenario({
   seed: 3,
   settings: LONG_CLIENT_TIMEOUTS,
   script: [
-    atMillis(10, forceElectionTimeout(1)),
+    atMillis(10, expireElectionTimer(1)),
     atMillis(60, clientRequest(1, putCommand('x', '1'))),
     atMillis(200, partitionNetwork([1, 2], [3, 4, 5])),
     atMillis(220, clientRequest(1, putCommand('x', '2'))),
     atMillis(260, clientRequest(1, putCommand('y', '2'))),
     atMillis(520, clientRequest(3, putCommand('x', '3'))),
-    atMillis(700, healNetwork),
+    atMillis(700, HEAL_NETWORK),
   ],
   view: initialViewAt(690, 50),
 })
@@ -67,7 +67,7 @@ export const figure7Scenario = buildScenario({
     initialDiskState(4, 6, '1114444'), // (e) led term 4 and has both extra and missing entries
     initialDiskState(3, 7, '11122233333'), // (f) led terms 2 and 3 and heard nothing since
   ],
-  script: [atMillis(10, forceElectionTimeout(1)), atMillis(130, clientRequest(1, putCommand('x', '8')))],
+  script: [atMillis(10, expireElectionTimer(1)), atMillis(130, clientRequest(1, putCommand('x', '8')))],
   view: initialViewAt(30, 50),
 })
 
@@ -104,19 +104,19 @@ export const logRepairExample = toLibraryEntry('Log replication', figure7Scenari
  * S4 have already voted in term 3.
  */
 export const figure8ScriptPrefix: readonly ScriptItem[] = [
-  atMillis(10, forceElectionTimeout(1)), // (a) S1 leads term 2 and replicates index 2 to S2 only
+  atMillis(10, expireElectionTimer(1)), // (a) S1 leads term 2 and replicates index 2 to S2 only
   atMillis(70, partitionNetwork([1, 2], [3, 4, 5])),
   atMillis(75, clientRequest(1, putCommand('y', '2'))),
   atMillis(115, crashServer(1)), // (b) S5 leads term 3 with the votes of S3 and S4, and takes another entry at index 2
-  atMillis(120, healNetwork),
-  atMillis(125, forceElectionTimeout(5)),
+  atMillis(120, HEAL_NETWORK),
+  atMillis(125, expireElectionTimer(5)),
   atMillis(164, isolateServer(5)),
   atMillis(170, clientRequest(5, putCommand('y', '3'))),
   atMillis(200, crashServer(5)), // (c) S1 is back, leads term 4, and replicates its old entry to S3: it is on a majority
-  atMillis(205, healNetwork),
+  atMillis(205, HEAL_NETWORK),
   atMillis(210, restartServer(1)),
-  atMillis(215, forceElectionTimeout(1)),
-  atMillis(260, forceElectionTimeout(1)),
+  atMillis(215, expireElectionTimer(1)),
+  atMillis(260, expireElectionTimer(1)),
   atMillis(292, partitionNetwork([1, 2, 3], [4, 5])),
 ]
 
@@ -134,7 +134,7 @@ const figure8eScenario = buildScenario({
   script: [
     ...figure8ScriptPrefix,
     atMillis(370, clientRequest(1, putCommand('z', '4'))),
-    atMillis(425, healNetwork),
+    atMillis(425, HEAL_NETWORK),
     atMillis(430, restartServer(5)),
   ], // (e) S1 commits both
   view: initialViewAt(330, 50),
@@ -149,10 +149,10 @@ export const figure8dScenario = buildScenario({
     atMillis(352, isolateServer(1)),
     atMillis(353, clientRequest(1, putCommand('z', '4'))),
     atMillis(380, crashServer(1)), // (d) S5 leads again and overwrites the entry of term 2 on the others
-    atMillis(382, healNetwork),
+    atMillis(382, HEAL_NETWORK),
     atMillis(385, restartServer(5)),
-    atMillis(387, forceElectionTimeout(5)),
-    atMillis(425, forceElectionTimeout(5)),
+    atMillis(387, expireElectionTimer(5)),
+    atMillis(425, expireElectionTimer(5)),
     atMillis(490, restartServer(1)),
     atMillis(560, clientRequest(5, putCommand('z', '5'))),
   ],
@@ -216,10 +216,10 @@ export const noOpEntryExamples = defineLibraryVariants(
     seed: 2,
     settings: LONG_CLIENT_TIMEOUTS,
     script: [
-      atMillis(10, forceElectionTimeout(1)),
+      atMillis(10, expireElectionTimer(1)),
       atMillis(80, clientRequest(1, putCommand('x', '1'))),
       atMillis(130, crashServer(1)),
-      atMillis(280, forceElectionTimeout(2)),
+      atMillis(280, expireElectionTimer(2)),
       atMillis(1100, clientRequest(2, putCommand('y', '2'))),
     ],
     view: initialViewAt(300, 50, 2),

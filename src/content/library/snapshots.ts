@@ -1,7 +1,7 @@
 import {
   atMillis,
   crashServer,
-  forceElectionTimeout,
+  expireElectionTimer,
   initialViewAt,
   restartServer,
   settingsChange,
@@ -17,7 +17,7 @@ export const snapshotExamples = defineLibraryVariants(
     servers: 3,
     settings: { maxEntries: 4, clientRate: 15 },
     script: [
-      atMillis(10, forceElectionTimeout(1)),
+      atMillis(10, expireElectionTimer(1)),
       atMillis(150, crashServer(3)),
       atMillis(1000, settingsChange({ clientRate: 0 })),
       atMillis(1100, restartServer(3)),

@@ -24,6 +24,7 @@ export interface CommittedLogSlot {
   committed: CommitRecord | null
 }
 
+/** A saved position of a `CommittedLog`, to be passed to its `restore` method. */
 export interface CommittedLogCheckpoint {
   readonly slots: number
   readonly committed: number
@@ -109,12 +110,13 @@ export class CommittedLog {
   }
 }
 
+/** Whether an entry was committed in a term before `term`. `null` stands for an uncommitted entry. */
 export function isCommittedBeforeTerm(committed: CommitRecord | null, term: Term): committed is CommitRecord {
   return committed !== null && committed.term < term
 }
 
 /** Tracks the log index at which each client write was first applied, to detect duplicates (§8). */
-export class AppliedCommands {
+class AppliedCommands {
   /** Keyed by client, then by the command's serial number. */
   private readonly first = new Map<ClientId, Map<number, LogIndex>>()
 

@@ -116,12 +116,12 @@ function candidateConfigurations(configurations: readonly number[], before: numb
 }
 
 /** Returns the voters of a configuration entry, or `null` for any other entry. */
-export function voterSetsOfEntry({ command }: LogEntry): VoterSets | null {
+function voterSetsOfEntry({ command }: LogEntry): VoterSets | null {
   return command.kind === 'Configuration' ? command.configuration : null
 }
 
 /** Returns a voter set in which no majority has the entry on disk, or `null` if there is no such set. */
-export function findSetLackingMajority(
+function findSetLackingMajority(
   { voters, next }: VoterSets,
   entry: LogEntry,
   hosts: readonly Host[],
@@ -136,7 +136,7 @@ function isMajority(voters: readonly ServerId[], entry: LogEntry, hosts: readonl
   return 2 * count > voters.length
 }
 
-export const hasEntryOnDisk = (host: Host | undefined, entry: LogEntry): boolean =>
+const hasEntryOnDisk = (host: Host | undefined, entry: LogEntry): boolean =>
   host !== undefined && logSliceHasEntry(host.disk.log, entry)
 
 /** The log on a disk before it failed, and the number of entries that survived. */
@@ -146,7 +146,7 @@ interface DiskLoss extends Readonly<ObservedServerState['written']> {
 }
 
 /** Tracks the entries lost to disk failures, which are outside Raft's failure model. */
-export class DiskLossHistory {
+class DiskLossHistory {
   private readonly all: DiskLoss[] = []
 
   /** Records a disk failure, given the log before and after it. */

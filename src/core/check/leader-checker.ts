@@ -108,7 +108,7 @@ const isMissing = (
   isCommittedBeforeTerm(slot.committed, leader.term) && !logSliceHasEntry(leader, slot.entry)
 
 /** A leader and an immutable view of its log at the time of its election. */
-export interface ElectedLeader {
+interface ElectedLeader {
   readonly term: Term
   readonly server: ServerId
   readonly buffer: readonly LogEntry[]
@@ -118,7 +118,7 @@ export interface ElectedLeader {
 }
 
 /** Every leader elected during a run. */
-export class LeaderHistory {
+class LeaderHistory {
   private readonly byTerm = new Map<Term, ElectedLeader>()
   /** In election order, which may differ from term order. */
   private readonly inOrder: ElectedLeader[] = []

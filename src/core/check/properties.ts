@@ -35,10 +35,10 @@ export type SafetyViolation = {
   /** The number of the event that caused the violation, or −1 if the initial state did. */
   readonly event: number
   readonly servers: readonly ServerId[]
-} & ViolationDetails
+} & SafetyViolationDetails
 
 /** The property-specific fields of a `SafetyViolation`. */
-export type ViolationDetails =
+export type SafetyViolationDetails =
   /** Two servers were leader in `term`. */
   | { readonly kind: 'ElectionSafety'; readonly term: Term }
   /** The leader of `term` removed or replaced its entry at `index`. */
@@ -127,14 +127,14 @@ export type ViolationDetails =
   | { readonly kind: 'Linearizability'; readonly evidence: LinearizabilityEvidence }
 
 /** A callback that reports a violation in the current event. The offending server comes first. */
-export type ViolationReporter = (servers: readonly ServerId[], details: ViolationDetails) => void
+export type ViolationReporter = (servers: readonly ServerId[], details: SafetyViolationDetails) => void
 
 /** False for a duplicate command without a session, which Raft allows (§8). True for every other violation. */
-export const violatesGuarantee = (details: ViolationDetails): boolean =>
+export const violatesGuarantee = (details: SafetyViolationDetails): boolean =>
   details.kind !== 'ExactlyOnce' || details.promised
 
 /** Reports that the linearizability check for `key` exceeded its budget and is undecided from this event on. */
-export interface UndecidedKeyNote {
+interface UndecidedKeyNote {
   readonly kind: 'Untold'
   readonly at: Micros
   readonly event: number

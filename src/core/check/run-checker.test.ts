@@ -11,7 +11,7 @@ import { RunChecker } from './run-checker.ts'
 const at = (ms: number, act: Intervention): ScriptItem => ({ at: millis(ms), skip: 0, act })
 const put = (value: string): KeyValueCommand => ({ kind: 'Put', key: 'x', value })
 const get: KeyValueCommand = { kind: 'Get', key: 'x' }
-const tell = (server: number, command: KeyValueCommand): Intervention => ({
+const send = (server: number, command: KeyValueCommand): Intervention => ({
   kind: 'Command',
   server: serverId(server),
   command,
@@ -51,12 +51,12 @@ function checkRun(
 /** Leader S1's response to the first put is dropped, so C1 retries it after a second put. */
 const lostAnswer = (nth: number, ms = 150) => [
   at(10, timeOut(1)),
-  at(100, tell(1, put('1'))),
+  at(100, send(1, put('1'))),
   at(ms, {
     kind: 'Drop',
     message: { from: serverId(1), to: clientId(11), n: nth, copy: 0 },
   }),
-  at(250, tell(1, put('2'))),
+  at(250, send(1, put('2'))),
 ]
 
 describe('exactly-once application (§8)', () => {
@@ -116,18 +116,18 @@ describe('exactly-once application (§8)', () => {
 
   test('ignores a retried get', () => {
     const [first, , drop] = lostAnswer(1)
-    expect(checkRun(setupOf([first!, at(100, tell(1, get)), drop!])).notes).toEqual([])
+    expect(checkRun(setupOf([first!, at(100, send(1, get)), drop!])).notes).toEqual([])
   })
 })
 
 /** S1 is isolated and S2 takes over. A client then reads from S1. */
 const deposed = [
   at(10, timeOut(1)),
-  at(100, tell(1, put('1'))),
+  at(100, send(1, put('1'))),
   at(300, isolate(1)),
   at(460, timeOut(2)),
-  at(500, tell(2, put('2'))),
-  at(600, tell(1, get)),
+  at(500, send(2, put('2'))),
+  at(600, send(1, get)),
 ]
 
 describe('linearizability', () => {
@@ -154,7 +154,7 @@ describe('linearizability', () => {
       votedFor: null,
       log: [{ term: term(1), command: put(value) }],
     })
-    const script = [at(10, timeOut(1)), at(100, tell(1, get))]
+    const script = [at(10, timeOut(1)), at(100, send(1, get))]
     const run = checkRun(setupOf(script, { noOp: true }, 3, [disk('7'), disk('7'), disk('7')]))
     expect(run.notes).toEqual([])
     expect(run.world.clients[0]?.done[0]?.result).toEqual({ kind: 'Found', value: '7' })
@@ -162,7 +162,7 @@ describe('linearizability', () => {
 })
 
 describe('committed entries are on a majority of disks (§5.3)', () => {
-  const settled = [at(10, timeOut(1)), at(100, tell(1, put('1')))]
+  const settled = [at(10, timeOut(1)), at(100, send(1, put('1')))]
   const lose = (server: number, ms: number) => [
     at(ms, { kind: 'Crash', server: serverId(server) }),
     at(ms + 5, { kind: 'RestartWithout', server: serverId(server), loses: 'disk' }),
@@ -183,7 +183,7 @@ describe('committed entries are on a majority of disks (§5.3)', () => {
 
   test('reports an entry committed on two of five disks', () => {
     const away = [3, 4, 5].map((id) => at(90, isolate(id)))
-    const script = [at(10, timeOut(1)), ...away, at(100, tell(1, put('1')))]
+    const script = [at(10, timeOut(1)), ...away, at(100, send(1, put('1')))]
     const { notes } = checkRun(setupOf(script, { countMinority: true }, 5))
     expect(notes[0]).toMatchObject({ kind: 'CommittedStays', index: 1, outside: false, servers: [1] })
     const [note] = notes
@@ -213,7 +213,7 @@ describe('committed entries are on a majority of disks (§5.3)', () => {
 })
 
 describe('RunChecker', () => {
-  const script = [...lostAnswer(1), at(600, tell(2, get)), at(700, tell(1, put('3'))), at(800, tell(1, get))]
+  const script = [...lostAnswer(1), at(600, send(2, get)), at(700, send(1, put('3'))), at(800, send(1, get))]
   const settings = { clientRate: 15, loss: 60_000, reads: 'local' as const }
 
   test('repeats the same notes after restoring a checkpoint', () => {

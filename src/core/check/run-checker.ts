@@ -59,7 +59,7 @@ interface ObservedClient {
 }
 
 /** Feeds the simulated clients' requests and responses to a `LinearizabilityChecker`. */
-export class ClientChecker {
+class ClientChecker {
   /** Keys already reported as undecided. */
   private undecidedKeys: readonly string[] = []
   private readonly checker = new LinearizabilityChecker()

@@ -232,15 +232,15 @@ describe('State Machine Safety (Fig. 3)', () => {
       const { world, checker } = startCluster({ ...steady, settings: { ...settings, snapshotAt: 4 } })
       const server = serverOf(world, 'follower')
       if (server.snapshot === null) throw new Error('it has no snapshot')
-      return { world, watch: checker, server, snapshot: server.snapshot }
+      return { world, checker, server, snapshot: server.snapshot }
     }
     const wrong = compacting()
     wrong.server.log.baseTerm = term(9)
-    expect(wrong.watch.afterEvent(wrong.world)).toBeNull()
+    expect(wrong.checker.afterEvent(wrong.world)).toBeNull()
     const other = compacting()
     other.server.snapshot = { ...other.snapshot, lastIncludedTerm: term(9) }
     other.server.log.length = other.server.log.base
-    expect(other.watch.afterEvent(other.world)).toMatchObject({
+    expect(other.checker.afterEvent(other.world)).toMatchObject({
       kind: 'StateMachineSafety',
       index: other.snapshot.lastIncludedIndex,
       mine: 9,

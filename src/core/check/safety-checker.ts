@@ -20,7 +20,7 @@ import {
 import {
   NON_FATAL_PROPERTIES,
   type SafetyViolation,
-  type ViolationDetails,
+  type SafetyViolationDetails,
   type ViolationReporter,
 } from './properties.ts'
 import { StoreChecker } from './store-checker.ts'
@@ -156,7 +156,7 @@ export class SafetyChecker {
   }
 
   /** Keeps only the first fatal violation of an event, since later ones may just be its consequences. */
-  private report(servers: readonly ServerId[], details: ViolationDetails): void {
+  private report(servers: readonly ServerId[], details: SafetyViolationDetails): void {
     const { now, event } = this.world
     if (!NON_FATAL_PROPERTIES.includes(details.kind)) {
       this.found ??= { at: now, event, servers, ...details }
@@ -261,7 +261,7 @@ function configurationsIn({ log }: Server): number[] {
 }
 
 /** Non-fatal violations with the same key are reported only once. */
-function deduplicationKey(details: ViolationDetails): string {
+function deduplicationKey(details: SafetyViolationDetails): string {
   switch (details.kind) {
     case 'ExactlyOnce':
       return `${details.kind} ${details.promised}`
@@ -282,7 +282,7 @@ function termBefore({ log }: Server, unchanged: number): Term {
 }
 
 /** An entry that has appeared in some server's log. */
-export interface KnownEntry {
+interface KnownEntry {
   readonly entry: LogEntry
   /** The term of the preceding entry. */
   readonly before: Term
@@ -298,7 +298,7 @@ interface EntryNode extends KnownEntry {
  * Every entry ever seen, by index and term. If each (index, term) always has the same command and the same
  * preceding term, Log Matching follows by induction (§5.3).
  */
-export class LogEntryHistory {
+class LogEntryHistory {
   /** For each log index, a linked list of the entries seen there, newest first. */
   private readonly byIndex: (EntryNode | null)[] = [null]
   /** The log indexes in insertion order, for rollback. */
@@ -333,7 +333,7 @@ export class LogEntryHistory {
  * Every vote that has reached a disk, and so must survive a crash. Stored in parallel arrays of numbers,
  * because a leaderless run accumulates many votes.
  */
-export class VoteHistory {
+class VoteHistory {
   /** In the order in which the votes were cast. */
   private readonly voters: number[] = []
   private readonly terms: Term[] = []

@@ -48,7 +48,7 @@ function codecForSetting(row: SettingDefinition): Codec<never> {
 }
 
 /** Encodes a subset of the settings as a count followed by tag-value pairs. */
-export const partialSettingsCodec: Codec<Partial<Settings>> = {
+const partialSettingsCodec: Codec<Partial<Settings>> = {
   validate: (value) => validateFields(value, settingCodecs, []),
   write(writer, settings) {
     const given = SETTING_DEFINITIONS.filter(({ key }) => settings[key] !== undefined)
@@ -86,7 +86,7 @@ const linkSettingCodecs = Object.fromEntries(
 ) as FieldCodecs<LinkSettings>
 
 /** Encodes the network settings that override the defaults for one server-to-server link. */
-export const linkSettingsCodec: Codec<LinkSettings> = {
+const linkSettingsCodec: Codec<LinkSettings> = {
   ...(partialSettingsCodec as Codec<LinkSettings>),
   validate: (value) => validateFields(value, linkSettingCodecs, LINK_SETTING_KEYS),
 }
@@ -94,8 +94,11 @@ export const linkSettingsCodec: Codec<LinkSettings> = {
 const MAX_COUNT = 1_000_000_000
 const MAX_WORD_LENGTH = 16
 
+/** Validates and encodes a simulated time in µs, up to about 11 days. */
 export const timestampCodec = microsCodec<Micros>(0, 1_000_000_000_000)
+/** Validates and encodes an integer from 0 to one billion. */
 export const countCodec = integerCodec<number>(0, MAX_COUNT)
+/** Validates and encodes a server ID. Whether that server exists is checked separately. */
 export const serverIdCodec: Codec<ServerId> = {
   ...integerCodec(1, MAX_SERVERS),
   referencedServers: (id) => [id],
@@ -110,6 +113,7 @@ const key = stringCodec(
 )
 const value = stringCodec(isWord, `must be at most ${MAX_WORD_LENGTH} visible characters`)
 
+/** Validates and encodes a key-value command. Keys and values have at most 16 characters. */
 export const commandCodec = taggedUnionCodec<KeyValueCommand>('command', {
   Put: [1, { key, value }],
   Get: [2, { key }],

@@ -76,7 +76,7 @@ const scenario: Codec<Scenario> = {
   referencedServers: () => [],
 }
 
-export const LECTURE_FIELD_CODECS: FieldCodecs<Lecture> = {
+const LECTURE_FIELD_CODECS: FieldCodecs<Lecture> = {
   name: stringCodec(
     (value) => value.length <= MAX_SCENARIO_NAME_LENGTH,
     `must be a text of at most ${MAX_SCENARIO_NAME_LENGTH} characters`,
@@ -92,13 +92,13 @@ export const LECTURE_FIELD_CODECS: FieldCodecs<Lecture> = {
   ),
 }
 /** A valid lecture, or a user-facing error message in `sentence`. */
-export type LectureValidationResult =
+type LectureValidationResult =
   { readonly ok: true; readonly lecture: Lecture } | { readonly ok: false; readonly sentence: string }
 
 /**
  * Validates untrusted data as a lecture and sanitizes its name. Any error message starts with `errorPrefix`.
  */
-export function validateLecture(value: unknown, errorPrefix: string): LectureValidationResult {
+function validateLecture(value: unknown, errorPrefix: string): LectureValidationResult {
   const found = validateFields(value, LECTURE_FIELD_CODECS, Object.keys(LECTURE_FIELD_CODECS))
   if (found !== null) {
     const [field, i, ...rest] = found.path
@@ -112,7 +112,7 @@ export function validateLecture(value: unknown, errorPrefix: string): LectureVal
 }
 
 /** The JSON field that holds the format version and distinguishes a lecture file from a scenario file. */
-export const VERSION_FIELD = 'whitewaterLecture'
+const VERSION_FIELD = 'whitewaterLecture'
 
 /** Whether a file's text starts like a lecture file. Does not validate it. */
 export const isLectureFile = (text: string): boolean => text.slice(0, 200).includes(`"${VERSION_FIELD}"`)

@@ -8,7 +8,7 @@ import { validateScenario } from './validate.ts'
 /** The longest URL, in characters, that is safe to share. Some chat apps truncate messages at 2,000. */
 export const MAX_SHARE_URL_LENGTH = 1900
 
-export type LinkProblem = 'cut short' | 'newer version' | 'not a scenario'
+type LinkProblem = 'cut short' | 'newer version' | 'not a scenario'
 
 /** The scenario and expected state hash decoded from a link, or a user-facing error message in `sentence`. */
 export type LinkDecodeResult =
@@ -58,5 +58,5 @@ const failure = (problem: LinkProblem, detail?: string): LinkDecodeResult => ({
 })
 
 /** Returns the warning shown when the replayed state at time `at` does not match the hash in the link. */
-export const describeReplayMismatch = (at: Micros): string =>
+export const describeLinkHashMismatch = (at: Micros): string =>
   `This scenario replays differently here: by ${at / 1000} ms its history is not the one the link was made from.`

@@ -137,7 +137,7 @@ const question = taggedUnionCodec<TourQuestion>('question', {
   do: [5, { text: stepText, button: stepText, server: nullableIntegerCodec(serverIdCodec) }],
 })
 
-export const tourStepsCodec: Codec<readonly TourStep[]> = arrayCodec(
+const tourStepsCodec: Codec<readonly TourStep[]> = arrayCodec(
   objectCodec<TourStep>({
     at: timestampCodec,
     skip: nullableIntegerCodec(countCodec),

@@ -67,7 +67,7 @@ export function countScenarioServers({ servers, script }: Pick<Scenario, 'server
   return Math.max(servers, ...script.flatMap(({ act }) => (act.kind === 'ChangeMembers' ? act.add : [])))
 }
 
-export const DEFAULT_SERVER_COUNT = 5
+const DEFAULT_SERVER_COUNT = 5
 
 /**
  * The scenario that the app opens with: five servers and no script. With this seed, S3 is the only candidate.

@@ -26,11 +26,11 @@ export const crashServer = on('Crash')
 /** Builds an intervention that restarts a crashed server from its disk. */
 export const restartServer = on('Restart')
 /** Builds an intervention that makes a server's election timer expire immediately. */
-export const forceElectionTimeout = on('TimeOut')
+export const expireElectionTimer = on('TimeOut')
 /** Builds an intervention that cuts a server off from all other servers. */
 export const isolateServer = on('Isolate')
 /** The intervention that restores all cut links. */
-export const healNetwork: Intervention = { kind: 'Heal' }
+export const HEAL_NETWORK: Intervention = { kind: 'Heal' }
 
 /** Builds an intervention that restarts a server without its vote, or with an empty disk. */
 export const restartWithDataLoss = (server: number, loses: 'vote' | 'disk'): Intervention => ({

@@ -8,10 +8,10 @@ import type { World } from './world.ts'
 
 /** Finds fault with what the run itself stops at, and with nothing else. */
 const createChecker = (): HistoryChecker<string> => ({
-  atStart: null,
-  after: (world: World) => (world.halted === null ? null : 'at fault'),
-  mark: () => null,
-  backTo: () => undefined,
+  initialViolation: null,
+  afterEvent: (world: World) => (world.halted === null ? null : 'at fault'),
+  checkpoint: () => null,
+  restore: () => undefined,
 })
 
 const apart: readonly ScriptItem[] = [
@@ -101,7 +101,7 @@ test('what the judge notes stays with its event, and goes where the event is und
     const one: { noted: readonly { readonly event: number }[] } & Omit<HistoryChecker<string>, 'noted'> = {
       ...createChecker(),
       noted: [],
-      after(world: World) {
+      afterEvent(world: World) {
         one.noted = world.events % 100 === 0 ? [{ event: world.event }] : []
         return null
       },

@@ -41,12 +41,12 @@ export interface EventNote {
  */
 export interface HistoryChecker<Verdict, Note extends EventNote = EventNote> {
   /** A violation in the initial state, or `null` if there is none. */
-  readonly atStart: Verdict | null
+  readonly initialViolation: Verdict | null
   /** Non-fatal findings about the last checked event. */
-  readonly noted?: readonly Note[]
-  after(world: World): Verdict | null
-  mark(): unknown
-  backTo(mark: unknown, world: World): void
+  readonly notes?: readonly Note[]
+  afterEvent(world: World): Verdict | null
+  checkpoint(): unknown
+  restore(mark: unknown, world: World): void
 }
 
 /**
@@ -97,8 +97,9 @@ export class SimulationHistory<Verdict, Note extends EventNote = EventNote> impl
     this.knownTo = this.world.now
     this.checker = checker(this.world)
     this.recording = new RunRecorder(this.world, [], budget.records)
-    const { atStart } = this.checker
-    if (atStart !== null) this.end = { event: -1, at: this.world.now, fact: null, verdict: atStart }
+    const { initialViolation } = this.checker
+    if (initialViolation !== null)
+      this.end = { event: -1, at: this.world.now, fact: null, verdict: initialViolation }
     this.keyframes.add(this.keyframe(true))
   }
 
@@ -201,7 +202,7 @@ export class SimulationHistory<Verdict, Note extends EventNote = EventNote> impl
     this.world = new World(setup)
     this.world.observer = this
     this.restore(keyframe)
-    this.checker.backTo(checker?.mark, this.world)
+    this.checker.restore(checker?.mark, this.world)
     this.keyframes.discardAfter(keyframe)
     this.count = state.events
     this.knownTo = state.now
@@ -300,15 +301,15 @@ export class SimulationHistory<Verdict, Note extends EventNote = EventNote> impl
   }
 
   private checkLastEvent(): void {
-    const verdict = this.checker.after(this.world)
-    const { noted = [] } = this.checker
+    const verdict = this.checker.afterEvent(this.world)
+    const { notes = [] } = this.checker
     const { halted, now: at, event } = this.world
-    if (noted.length > 0) this.notes = [...this.notes, ...noted]
+    if (notes.length > 0) this.notes = [...this.notes, ...notes]
     if (halted !== null || verdict !== null) this.end = { event, at, fact: halted?.fact ?? null, verdict }
   }
 
   private keyframe(isNew: boolean): Keyframe {
-    const checker = isNew ? { mark: this.checker.mark() } : null
+    const checker = isNew ? { mark: this.checker.checkpoint() } : null
     return { state: this.world.snapshot(), past: copyLatestEvents(this.past), checker }
   }
 

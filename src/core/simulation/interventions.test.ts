@@ -262,10 +262,10 @@ describe('a message hurried to a paused server waits there from that moment', ()
   it.each([0, 1_000_000])('its record ends there, at a loss of %i', (loss) => {
     const setup = createTestConfig({ settings: { ...settings, loss }, script: script() })
     const history = new SimulationHistory(setup, () => ({
-      atStart: null,
-      after: () => null,
-      mark: () => null,
-      backTo: () => undefined,
+      initialViolation: null,
+      afterEvent: () => null,
+      checkpoint: () => null,
+      restore: () => undefined,
     }))
     history.goTo({ kind: 'time', at: millis(2.5), skip: null })
     const sent = { from: 1, to: 2, kind: 'RequestVote', sentAt: 1000 }

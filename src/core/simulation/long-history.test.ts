@@ -24,10 +24,10 @@ const setup = createTestConfig({ script, settings: { clientRate: 20, loss: 20_00
 function createChecker(): HistoryChecker<string> {
   let seen = 0
   return {
-    atStart: null,
-    after: (world: World) => (++seen === world.events ? null : `${seen} of ${world.events}`),
-    mark: () => seen,
-    backTo: (mark: unknown) => {
+    initialViolation: null,
+    afterEvent: (world: World) => (++seen === world.events ? null : `${seen} of ${world.events}`),
+    checkpoint: () => seen,
+    restore: (mark: unknown) => {
       seen = mark as number
     },
   }

@@ -29,10 +29,10 @@ test('what a run has come to is the same where it is gone back and forth', () =>
   const straight = new World(busy)
   while (straight.events < 3000) straight.advance()
   const history = new SimulationHistory(busy, () => ({
-    atStart: null,
-    after: () => null,
-    mark: () => null,
-    backTo: () => undefined,
+    initialViolation: null,
+    afterEvent: () => null,
+    checkpoint: () => null,
+    restore: () => undefined,
   }))
   for (const events of [2500, 300, 2800, 1, 3000]) history.seek(events)
   expect(hashWorldState(history.world)).toBe(hashWorldState(straight))

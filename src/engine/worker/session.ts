@@ -1,5 +1,6 @@
-import { answerClusterQuestion, Moment } from '../../analysis/ask/ask.ts'
+import { answerClusterQuestion } from '../../analysis/ask/ask.ts'
 import { forecastElections } from '../../analysis/ask/elections.ts'
+import { ForkPoint } from '../../analysis/ask/future.ts'
 import { compareRunsUntil } from '../../analysis/compare/run-diff.ts'
 import { RunChecker } from '../../core/check/run-checker.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
@@ -119,7 +120,7 @@ export class SimulationSession implements SimulationSource {
   futures({ position, asked }: WorkerRequestParams['futures']): WorkerResponseMap['futures'] {
     const { setup, state } = this.snapshotAt(position)
     return answerClusterQuestion(
-      new Moment(setup, state, position.kind === 'time' ? position.at : state.now),
+      new ForkPoint(setup, state, position.kind === 'time' ? position.at : state.now),
       asked,
     )
   }

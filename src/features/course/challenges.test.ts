@@ -5,9 +5,9 @@ import {
   atMillis,
   clientRequest,
   crashServer,
-  forceElectionTimeout,
+  expireElectionTimer,
   getCommand,
-  healNetwork,
+  HEAL_NETWORK,
   isolateServer,
   partitionNetwork,
   putCommand,
@@ -23,10 +23,10 @@ import { CHALLENGE_GOALS } from './challenges.ts'
  * ms.
  */
 const SOLUTIONS: Readonly<Record<string, { readonly script: readonly ScriptItem[]; readonly ms: number }>> = {
-  'elect-s4': { script: [atMillis(20, forceElectionTimeout(4))], ms: 120 },
+  'elect-s4': { script: [atMillis(20, expireElectionTimer(4))], ms: 120 },
   'two-leaders-at-once': { script: [atMillis(300, isolateServer(3))], ms: 700 },
   'race-ahead': { script: [atMillis(300, isolateServer(1))], ms: 1500 },
-  'hands-off': { script: [atMillis(300, isolateServer(1)), atMillis(900, healNetwork)], ms: 1200 },
+  'hands-off': { script: [atMillis(300, isolateServer(1)), atMillis(900, HEAL_NETWORK)], ms: 1200 },
   'stop-all-commits': {
     script: [
       atMillis(300, partitionNetwork([3, 1], [2, 4, 5])),
@@ -61,9 +61,9 @@ const SOLUTIONS: Readonly<Record<string, { readonly script: readonly ScriptItem[
       atMillis(300, partitionNetwork([3, 1], [2, 4, 5])),
       atMillis(310, clientRequest(3, putCommand('x', '1'))),
       atMillis(360, crashServer(3)),
-      atMillis(365, healNetwork),
+      atMillis(365, HEAL_NETWORK),
       atMillis(370, restartServer(3)),
-      atMillis(375, forceElectionTimeout(3)),
+      atMillis(375, expireElectionTimer(3)),
       atMillis(420, partitionNetwork([3, 1, 2], [4, 5])),
     ],
     ms: 520,
@@ -72,7 +72,7 @@ const SOLUTIONS: Readonly<Record<string, { readonly script: readonly ScriptItem[
     script: [
       atMillis(250, clientRequest(3, putCommand('x', '1'))),
       atMillis(350, isolateServer(3)),
-      atMillis(400, forceElectionTimeout(1)),
+      atMillis(400, expireElectionTimer(1)),
       atMillis(480, clientRequest(1, putCommand('x', '2'))),
       atMillis(600, clientRequest(3, getCommand('x'))),
     ],

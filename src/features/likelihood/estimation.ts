@@ -2,7 +2,7 @@ import { useStore } from 'zustand'
 import { createStore } from 'zustand/vanilla'
 import {
   findTurningPoint,
-  LikelihoodCurve,
+  LikelihoodEstimator,
   type LikelihoodPoint,
   type LikelihoodTurningPoint,
 } from '../../analysis/likelihood/curve.ts'
@@ -77,7 +77,7 @@ class Estimation {
   private readonly idle = new Set<number>()
   private readonly assigned = new Map<number, SampleBatch>()
   private readonly pool: WorkerPool<LikelihoodWorkerRequest>
-  private curve: LikelihoodCurve | null = null
+  private curve: LikelihoodEstimator | null = null
   private publishTimer: ReturnType<typeof setTimeout> | null = null
   private isOver = false
 
@@ -126,7 +126,7 @@ class Estimation {
     switch (response.kind) {
       case 'plan':
         if (this.curve === null) this.store.setState({ horizon: response.plan.horizon })
-        this.curve ??= new LikelihoodCurve(response.plan)
+        this.curve ??= new LikelihoodEstimator(response.plan)
         break
       case 'result':
         this.assigned.delete(worker)

@@ -139,6 +139,7 @@ function committedIn(logs: readonly string[], log: string, now: number): string 
   return ''
 }
 
+/** Yields every way to pick one log per server from that server's `choices`. */
 export function* logCombinations(choices: readonly (readonly string[])[]): Generator<readonly string[]> {
   const [first, ...rest] = choices
   if (first === undefined) return yield []

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { clientId, logIndex, type Micros, serverId, term } from '../../../core/base/ids.ts'
-import type { ClientOperation } from '../../../core/check/linearizability/client-operation.ts'
+import type { ObservedClientOperation } from '../../../core/check/linearizability/client-operation.ts'
 import { FIGURE_3_PROPERTIES, type SafetyViolation } from '../../../core/check/properties.ts'
 import type { KeyValueCommand } from '../../../core/raft/commands.ts'
 import { describeClientOperation, describeViolation, SAFETY_PROPERTY_TEXT } from './safety.ts'
@@ -16,14 +16,14 @@ test('the five properties of Figure 3 come first', () => {
 
 const put = (value: string): KeyValueCommand => ({ kind: 'Put', key: 'x', value })
 const moment = (place: number) => ({ place, event: place, at: (1000 * place) as Micros })
-const later: ClientOperation = {
+const later: ObservedClientOperation = {
   client: clientId(12),
   serial: 1,
   command: put('1'),
   invoked: moment(1),
   answered: { ...moment(2), result: { kind: 'Done' } },
 }
-const stale: ClientOperation = {
+const stale: ObservedClientOperation = {
   client: clientId(11),
   serial: 4,
   command: { kind: 'Get', key: 'x' },
@@ -31,7 +31,10 @@ const stale: ClientOperation = {
   answered: { ...moment(6), result: { kind: 'Found', value: '1' } },
 }
 
-const linearizability = (possible: readonly string[], source: ClientOperation | null): SafetyViolation => ({
+const linearizability = (
+  possible: readonly string[],
+  source: ObservedClientOperation | null,
+): SafetyViolation => ({
   ...where,
   kind: 'Linearizability',
   evidence: {

@@ -1,6 +1,9 @@
 import { unreachable } from '../../../core/base/assert.ts'
 import { formatNodeName, type NodeId, type ServerId } from '../../../core/base/ids.ts'
-import type { ClientOperation, RegisterValue } from '../../../core/check/linearizability/client-operation.ts'
+import type {
+  ObservedClientOperation,
+  RegisterValue,
+} from '../../../core/check/linearizability/client-operation.ts'
 import type { LinearizabilityEvidence } from '../../../core/check/linearizability/evidence.ts'
 import type { SafetyPropertyId, SafetyViolation } from '../../../core/check/properties.ts'
 import type { PaperSection } from '../../../core/raft/facts.ts'
@@ -243,7 +246,7 @@ function describePossibleValues(key: string, possible: readonly RegisterValue[])
 }
 
 /** Returns a noun phrase such as `C1’s get x`. Commands from the initial logs have no client. */
-function identifyOperation({ client, command }: ClientOperation): string {
+function identifyOperation({ client, command }: ObservedClientOperation): string {
   const words = formatClientCommand(command)
   return client === null
     ? `${words}, there from the start,`
@@ -251,7 +254,7 @@ function identifyOperation({ client, command }: ClientOperation): string {
 }
 
 /** Describes a client operation on one line: `C1’s put x 2: sent at 600.0 ms, answered “done” at 640.0 ms`. */
-export function describeClientOperation(operation: ClientOperation): string {
+export function describeClientOperation(operation: ObservedClientOperation): string {
   const { command, invoked, answered, client } = operation
   const sent =
     client === null

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { clientId, micros } from '../../base/ids.ts'
 import type { CommandResult, KeyValueCommand } from '../../raft/commands.ts'
 import { LinearizabilityChecker } from './checker.ts'
-import { type ClientOperation, getRegisterEffect } from './client-operation.ts'
+import { getRegisterEffect, type ObservedClientOperation } from './client-operation.ts'
 import { ContradictionTester, type LinearizabilityEvidence, truncateOperationHistory } from './evidence.ts'
 import { checkLinearizabilityOffline } from './testing/offline-checker.ts'
 import { findLinearization } from './wing-gong.ts'
@@ -38,7 +38,7 @@ function op(
 }
 
 /** Parses one string per client, such as `0-2 put 1, 3- get`. A span without an end is unanswered. */
-function history(...lines: string[]): ClientOperation[] {
+function history(...lines: string[]): ObservedClientOperation[] {
   return lines.flatMap((line, i) =>
     line.split(',').map((text) => {
       const [span = '', ...words] = text.trim().split(' ')
@@ -61,15 +61,18 @@ function parse([verb, a = '', b = '', c]: string[]): [KeyValueCommand, CommandRe
 
 /** Feeds a history to the online checker in chronological order. */
 function play(
-  operations: readonly ClientOperation[],
+  operations: readonly ObservedClientOperation[],
   checker = new LinearizabilityChecker(),
-  lost: (operation: ClientOperation) => boolean = () => false,
+  lost: (operation: ObservedClientOperation) => boolean = () => false,
 ): LinearizabilityChecker {
   for (const step of stepsOf(operations, lost)) step(checker)
   return checker
 }
 
-function stepsOf(operations: readonly ClientOperation[], lost: (operation: ClientOperation) => boolean) {
+function stepsOf(
+  operations: readonly ObservedClientOperation[],
+  lost: (operation: ObservedClientOperation) => boolean,
+) {
   const end = Math.max(0, ...operations.map(({ invoked }) => invoked.place))
   const steps = operations.flatMap((operation) => {
     const { client, serial, command, invoked, answered } = operation
@@ -93,7 +96,7 @@ function stepsOf(operations: readonly ClientOperation[], lost: (operation: Clien
   return steps.sort((a, b) => a.place - b.place).map(({ step }) => step)
 }
 
-function verdicts(operations: readonly ClientOperation[]): string[] {
+function verdicts(operations: readonly ObservedClientOperation[]): string[] {
   const offline = checkLinearizabilityOffline(operations).kind
   const online = play(operations).verdict().kind
   const lost = play(operations, new LinearizabilityChecker(), () => true).verdict().kind
@@ -184,14 +187,14 @@ describe('an unanswered operation', () => {
 })
 
 describe('evidence', () => {
-  const evidenceOf = (operations: readonly ClientOperation[]): LinearizabilityEvidence => {
+  const evidenceOf = (operations: readonly ObservedClientOperation[]): LinearizabilityEvidence => {
     const offline = checkLinearizabilityOffline(operations)
     const online = play(operations).verdict()
     if (offline.kind !== 'no' || online.kind !== 'no') throw new Error('it is linearizable')
     expect(namesIn(online.evidence)).toEqual(namesIn(offline.evidence))
     return offline.evidence
   }
-  const named = ({ client, command, answered }: ClientOperation) =>
+  const named = ({ client, command, answered }: ObservedClientOperation) =>
     [client, command.kind, 'value' in command ? command.value : '', answered?.result.kind].join(' ')
   const namesIn = ({ operation, found, possible, source, operations }: LinearizabilityEvidence) => ({
     operation: named(operation),
@@ -294,8 +297,11 @@ describe('search budgets', () => {
 })
 
 /** Decides linearizability by trying every order, across all keys, against an independent store. */
-function bruteForce(operations: readonly ClientOperation[]): boolean {
-  const explain = (left: readonly ClientOperation[], store: Readonly<Record<string, string>>): boolean => {
+function bruteForce(operations: readonly ObservedClientOperation[]): boolean {
+  const explain = (
+    left: readonly ObservedClientOperation[],
+    store: Readonly<Record<string, string>>,
+  ): boolean => {
     if (left.every(({ answered }) => answered === null)) return true
     return left.some((one) => {
       const rest = left.filter((other) => other !== one)
@@ -341,7 +347,7 @@ interface Draft {
   readonly times: readonly [number, number, number]
   readonly open: boolean
   /** A value to return instead of the correct one, or `undefined` for a correct response. */
-  readonly lie: string | null | undefined
+  readonly wrongValue: string | null | undefined
   readonly lost: boolean
 }
 
@@ -357,22 +363,22 @@ const draft: fc.Arbitrary<Draft> = fc.record({
 })
 
 /** Applies the drafts to one store and returns the history that clients see, including falsified responses. */
-function toHistory(drafts: readonly Draft[]): ClientOperation[] {
+function toHistory(drafts: readonly Draft[]): ObservedClientOperation[] {
   let store: Readonly<Record<string, string>> = {}
-  const moments = drafts.flatMap(({ times }, i) => times.map((when, phase) => ({ i, phase, when })))
-  moments.sort((a, b) => a.when - b.when || a.i - b.i || a.phase - b.phase)
+  const points = drafts.flatMap(({ times }, i) => times.map((when, phase) => ({ i, phase, when })))
+  points.sort((a, b) => a.when - b.when || a.i - b.i || a.phase - b.phase)
   const places = drafts.map(() => [0, 0, 0])
   const results: CommandResult[] = []
-  for (const [place, { i, phase }] of moments.entries()) {
-    const { command, lie } = drafts[i] as Draft
+  for (const [place, { i, phase }] of points.entries()) {
+    const { command, wrongValue } = drafts[i] as Draft
     places[i]![phase] = place
     if (phase !== 1) continue
     const after = apply(store, command)
     store = after.store
     results[i] =
-      lie === undefined || after.result.kind === 'Done'
+      wrongValue === undefined || after.result.kind === 'Done'
         ? after.result
-        : ({ ...after.result, value: lie } as CommandResult)
+        : ({ ...after.result, value: wrongValue } as CommandResult)
   }
   return drafts.map(({ command, open }, i) => {
     const [from = 0, , to = 0] = places[i] ?? []
@@ -385,7 +391,7 @@ const forAll = <T>(arbitrary: fc.Arbitrary<T>, check: (value: T) => void, runs =
   fc.assert(fc.property(arbitrary, check), { numRuns: runs, seed: 4 })
 
 describe('on small histories', { timeout: 3_600_000 }, () => {
-  const lostIn = (all: readonly Draft[]) => (operation: ClientOperation) =>
+  const lostIn = (all: readonly Draft[]) => (operation: ObservedClientOperation) =>
     all[(operation.client ?? 11) - 11]?.lost ?? false
 
   it('the offline and online checkers agree with brute force', () => {
@@ -454,7 +460,7 @@ describe('on small histories', { timeout: 3_600_000 }, () => {
 
   /** Asserts that the operation could have returned exactly the values in `possible`. */
   function expectPossible(
-    unanswered: readonly ClientOperation[],
+    unanswered: readonly ObservedClientOperation[],
     { operation, possible }: LinearizabilityEvidence,
   ) {
     const { command, answered } = operation
@@ -469,8 +475,8 @@ describe('on small histories', { timeout: 3_600_000 }, () => {
 
   /** Checks a contradiction by brute force, modeling the key's starting value as an initial write. */
   function contradictsByForce(
-    known: readonly ClientOperation[],
-    core: readonly ClientOperation[],
+    known: readonly ObservedClientOperation[],
+    core: readonly ObservedClientOperation[],
     place: number,
     values: LinearizabilityEvidence['before']['values'],
   ): boolean {
@@ -513,7 +519,7 @@ describe('on longer histories', { timeout: 3_600_000 }, () => {
     let wrong = 0
     let unknown = 0
     const rarelyLie = (all: readonly Draft[]) =>
-      all.map((one, i) => (i % 12 === 0 ? one : { ...one, lie: undefined }))
+      all.map((one, i) => (i % 12 === 0 ? one : { ...one, wrongValue: undefined }))
     forAll(
       fc.array(draft, { minLength: 20, maxLength: 60 }).map(rarelyLie),
       (all) => {

@@ -1,7 +1,7 @@
 import { assert } from '../../base/assert.ts'
 import type { ClientId, Micros } from '../../base/ids.ts'
 import type { CommandResult, KeyValueCommand } from '../../raft/commands.ts'
-import type { ClientOperation, OperationTimestamp } from './client-operation.ts'
+import type { ObservedClientOperation, OperationTimestamp } from './client-operation.ts'
 import { buildLinearizabilityEvidence, type LinearizabilityEvidence } from './evidence.ts'
 import { KeyLinearizations } from './key-linearizations.ts'
 
@@ -28,8 +28,8 @@ interface OpenOperation {
   readonly id: number
 }
 
-interface MutableOperation extends Omit<ClientOperation, 'answered'> {
-  answered: ClientOperation['answered']
+interface MutableOperation extends Omit<ObservedClientOperation, 'answered'> {
+  answered: ObservedClientOperation['answered']
 }
 
 /**
@@ -76,7 +76,7 @@ export class LinearizabilityChecker {
     this.set(key, after)
     if (this.evidence !== null || before.verdict.kind !== 'yes' || after.verdict.kind !== 'no') return null
     const ofKey = this.operations.filter(({ command }) => command.key === key).map((one) => ({ ...one }))
-    const last = ofKey.find(({ answered }) => answered?.place === timestamp.place) as ClientOperation
+    const last = ofKey.find(({ answered }) => answered?.place === timestamp.place) as ObservedClientOperation
     this.evidence = buildLinearizabilityEvidence(ofKey, last, after.verdict.possible)
     return this.evidence
   }

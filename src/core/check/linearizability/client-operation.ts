@@ -18,7 +18,7 @@ export interface OperationTimestamp {
  * A command and its response, as seen by the client. If unanswered, it may take effect once at any later
  * time, or never.
  */
-export interface ClientOperation {
+export interface ObservedClientOperation {
   /** `null` for commands in the initial logs, which have no client. */
   readonly client: ClientId | null
   readonly serial: number

@@ -1,7 +1,7 @@
 import {
-  type ClientOperation,
   getRegisterEffect,
   IMPOSSIBLE_REGISTER_VALUE,
+  type ObservedClientOperation,
   type RegisterValue,
 } from './client-operation.ts'
 import { KeyLinearizations } from './key-linearizations.ts'
@@ -11,18 +11,18 @@ import { findLinearization, type InitialRegisterValue, type RegisterOperation } 
 export interface LinearizabilityEvidence {
   readonly key: string
   /** The first get or compare-and-set whose response no valid order explains. */
-  readonly operation: ClientOperation
+  readonly operation: ObservedClientOperation
   /** The value that the response reported. */
   readonly found: RegisterValue
   /** The values that the key could have held during the operation. Empty if they were not computed. */
   readonly possible: readonly RegisterValue[]
   /** The last write of `found` invoked before the response, or `null` if there was none. */
-  readonly source: ClientOperation | null
+  readonly source: ObservedClientOperation | null
   /**
    * The conflicting operations, including `operation`, in invocation order. They conflict whether or not any
    * other operations took effect.
    */
-  readonly operations: readonly ClientOperation[]
+  readonly operations: readonly ObservedClientOperation[]
   /** The values that the key may have held when `operations` began. */
   readonly before: { readonly place: number; readonly values: readonly RegisterValue[] | 'any' }
 }
@@ -39,8 +39,8 @@ const MAX_TOTAL_STEPS = 100_000
  * operations become optional instead, so a conflict among the rest is also a conflict in the full history.
  */
 export function buildLinearizabilityEvidence(
-  operations: readonly ClientOperation[],
-  last: ClientOperation,
+  operations: readonly ObservedClientOperation[],
+  last: ObservedClientOperation,
   possible: readonly RegisterValue[],
 ): LinearizabilityEvidence {
   const { key } = last.command
@@ -60,9 +60,9 @@ export function buildLinearizabilityEvidence(
  * Returns the history as it stood when `last` was answered, in invocation order. Later responses are removed.
  */
 export function truncateOperationHistory(
-  operations: readonly ClientOperation[],
-  last: ClientOperation,
-): ClientOperation[] {
+  operations: readonly ObservedClientOperation[],
+  last: ObservedClientOperation,
+): ObservedClientOperation[] {
   const end = last.answered?.place ?? Infinity
   return operations
     .filter(({ invoked }) => invoked.place < end)
@@ -71,7 +71,7 @@ export function truncateOperationHistory(
 }
 
 interface Contradiction {
-  readonly core: readonly ClientOperation[]
+  readonly core: readonly ObservedClientOperation[]
   readonly place: number
   readonly values: readonly RegisterValue[] | 'any'
 }
@@ -81,14 +81,14 @@ interface Contradiction {
  * at `place` and that every other write after that point is optional.
  */
 export class ContradictionTester {
-  private readonly required: ReadonlyMap<ClientOperation, RegisterOperation>
+  private readonly required: ReadonlyMap<ObservedClientOperation, RegisterOperation>
   private readonly optional: readonly {
-    readonly operation: ClientOperation
+    readonly operation: ObservedClientOperation
     readonly step: RegisterOperation
     readonly until: number
   }[]
 
-  constructor(operations: readonly ClientOperation[]) {
+  constructor(operations: readonly ObservedClientOperation[]) {
     this.required = new Map(operations.map((operation) => [operation, stepOf(operation)]))
     this.optional = [...this.required].flatMap(([operation, step]) => {
       if (step.sets === undefined) return []
@@ -96,7 +96,7 @@ export class ContradictionTester {
     })
   }
 
-  isWrite(operation: ClientOperation): boolean {
+  isWrite(operation: ObservedClientOperation): boolean {
     return this.required.get(operation)?.sets !== undefined
   }
 
@@ -125,7 +125,7 @@ export class ContradictionTester {
   }
 }
 
-function stepOf({ command, invoked, answered }: ClientOperation): RegisterOperation {
+function stepOf({ command, invoked, answered }: ObservedClientOperation): RegisterOperation {
   const effect = getRegisterEffect(command, answered?.result ?? null)
   return { ...effect, invoked: invoked.place, answered: answered?.place ?? Infinity }
 }
@@ -146,15 +146,15 @@ function relevantWrites(
 }
 
 class EvidenceShrinker {
-  private readonly known: readonly ClientOperation[]
-  private readonly last: ClientOperation
+  private readonly known: readonly ObservedClientOperation[]
+  private readonly last: ObservedClientOperation
   private readonly contradictions: ContradictionTester
   private stepsLeft = MAX_TOTAL_STEPS
 
-  constructor(known: readonly ClientOperation[], last: ClientOperation) {
+  constructor(known: readonly ObservedClientOperation[], last: ObservedClientOperation) {
     this.known = known
     this.contradictions = new ContradictionTester(known)
-    this.last = known.find(({ invoked }) => invoked.place === last.invoked.place) as ClientOperation
+    this.last = known.find(({ invoked }) => invoked.place === last.invoked.place) as ObservedClientOperation
   }
 
   /**
@@ -201,7 +201,7 @@ class EvidenceShrinker {
     }
   }
 
-  private answeredSince(place: number, what: 'writes' | 'all'): ClientOperation[] {
+  private answeredSince(place: number, what: 'writes' | 'all'): ObservedClientOperation[] {
     return this.known.filter((one) => {
       if (one.answered === null || one.invoked.place < place) return false
       return what === 'all' || one === this.last || this.contradictions.isWrite(one)
@@ -227,10 +227,10 @@ class EvidenceShrinker {
  * search.
  */
 export function replayKeyOperations(
-  operations: readonly ClientOperation[],
+  operations: readonly ObservedClientOperation[],
   lookahead: boolean,
   place = Infinity,
-): { readonly states: KeyLinearizations; readonly wrong: ClientOperation | null } {
+): { readonly states: KeyLinearizations; readonly wrong: ObservedClientOperation | null } {
   const points = operations.flatMap(({ invoked, answered }, id) =>
     [invoked, ...(answered === null ? [] : [answered])].map((point) => ({ place: point.place, id })),
   )
@@ -238,7 +238,7 @@ export function replayKeyOperations(
   let states = KeyLinearizations.start
   for (const point of points) {
     if (point.place >= place) break
-    const operation = operations[point.id] as ClientOperation
+    const operation = operations[point.id] as ObservedClientOperation
     const { command, invoked, answered } = operation
     if (point.place === invoked.place) {
       const result = lookahead && answered !== null ? answered.result : null

@@ -193,7 +193,7 @@ function subsumes(a: Possibility, b: Possibility): boolean {
 }
 
 /** An operation that has been invoked but not answered. */
-export interface PendingOperation {
+interface PendingOperation {
   readonly id: number
   readonly command: KeyValueCommand
   readonly invoked: number
@@ -209,7 +209,7 @@ interface PastValue {
 }
 
 /** A summary of one linearization that explains all responses so far. */
-export interface Possibility {
+interface Possibility {
   readonly state: RegisterValue
   /** The IDs of the unanswered operations that have already taken effect. */
   readonly taken: readonly number[]
@@ -220,13 +220,13 @@ export interface Possibility {
 }
 
 /** The search budget for one response. */
-export const MAX_ATTEMPTS = 3000
+const MAX_ATTEMPTS = 3000
 
 /**
  * Extends a `Possibility` in every way that explains a new response. A "swap" is a successful
  * compare-and-set.
  */
-export class ExtensionSearch {
+class ExtensionSearch {
   tried = 0
   private readonly answered: PendingOperation
   private readonly now: number
@@ -433,10 +433,10 @@ function relevantAbandoned(
   }
 }
 
-export const isReader = ({ command, effect }: PendingOperation): boolean =>
+const isReader = ({ command, effect }: PendingOperation): boolean =>
   effect.sets === undefined || command.kind === 'CompareAndSet'
 
-export const mayFindAnything = (one: PendingOperation): boolean => isReader(one) && !one.foreseen
+const mayFindAnything = (one: PendingOperation): boolean => isReader(one) && !one.foreseen
 
 /** Returns the result that a command gets when its key holds `value`. */
 function answerOf(command: KeyValueCommand, value: RegisterValue): CommandResult {

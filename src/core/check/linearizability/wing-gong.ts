@@ -11,7 +11,7 @@ export interface RegisterOperation extends RegisterEffect {
 export type InitialRegisterValue = RegisterValue | undefined
 
 /** The result of `findLinearization`. `unknown` means that it ran out of steps, and `order` is then partial. */
-export type LinearizationResult<S extends RegisterOperation> =
+type LinearizationResult<S extends RegisterOperation> =
   | { readonly kind: 'yes' | 'unknown'; readonly order: readonly S[]; readonly steps: number }
   | { readonly kind: 'no'; readonly steps: number }
 

@@ -12,6 +12,7 @@ export interface Codec<T> {
    * @throws DecodeError if the bytes are malformed.
    */
   read(reader: ByteReader): unknown
+  /** Returns the server IDs in a value, so that validation can check that they exist. */
   referencedServers(value: T): readonly number[]
 }
 
@@ -161,7 +162,7 @@ export type UnionVariantCodecs<T extends Tagged> = {
   readonly [Kind in T['kind']]: readonly [number: number, fields: FieldCodecs<OfKind<T, Kind>>]
 }
 
-export interface UnionCodec<T> extends Codec<T> {
+interface UnionCodec<T> extends Codec<T> {
   /** Decodes a variant whose tag has already been read. */
   readFields(number: number, reader: ByteReader): unknown
 }
@@ -221,7 +222,7 @@ function throwNewerVersion(): never {
 }
 
 /** A problem in untrusted input: the path to the invalid field, and a message such as "must be a list". */
-export interface ValidationIssue {
+interface ValidationIssue {
   readonly path: readonly (string | number)[]
   readonly text: string
 }
@@ -230,13 +231,13 @@ export interface ValidationIssue {
 export const createValidationIssue = (text: string): ValidationIssue => ({ path: [], text })
 
 /** Prepends a field name or array index to an issue's path. */
-export const nestIssue = (location: string | number, { path, text }: ValidationIssue): ValidationIssue => ({
+const nestIssue = (location: string | number, { path, text }: ValidationIssue): ValidationIssue => ({
   path: [location, ...path],
   text,
 })
 
-/** Quotes untrusted text for an error message, truncating it and escaping invisible characters. */
-export const quoted = (text: string): string => `"${revealInvisibleChars(text.slice(0, 40))}"`
+/** Quotes untrusted text for an error message, truncating it and replacing invisible characters. */
+const quoted = (text: string): string => `"${revealInvisibleChars(text.slice(0, 40))}"`
 
 /** Formats an issue for the user, as in "Script line 3: act.server must be a whole number from 1 to 9." */
 export function formatValidationIssue({ path, text }: ValidationIssue): string {

@@ -167,7 +167,7 @@ const UNSAFE_SETTING_TEXT: Partial<Record<keyof Settings, string>> = {
 /**
  * Warns about settings that break Raft's guarantees. `clocks` are the servers' clock rates (1000 is normal).
  */
-export function unsafeWarnings(settings: Settings, clocks: readonly number[]): SettingsWarning[] {
+function unsafeWarnings(settings: Settings, clocks: readonly number[]): SettingsWarning[] {
   return findUnsafeSettingKeys(settings, clocks).map((key) => {
     const isLease = key === 'reads' && settings.reads === 'lease'
     const sentence = isLease
@@ -192,7 +192,7 @@ function leaseSentence(clocks: readonly number[]): string {
 }
 
 /** Warns about extensions beyond §5 that work poorly with the other settings. */
-export function extensionWarnings(settings: Settings): SettingsWarning[] {
+function extensionWarnings(settings: Settings): SettingsWarning[] {
   return [
     ...memberWarnings(settings),
     ...snapshotWarnings(settings),

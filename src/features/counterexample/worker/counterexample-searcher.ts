@@ -56,8 +56,8 @@ export class CounterexampleSearcher {
     this.task = task
     this.breakages = listActiveBugs(settings, clocks)
     const wanted = this.resolveTargets(task)
-    const beyond = this.breakages.flatMap((rule) => rule.extraFaults)
-    this.search = new CounterexampleSearch({ settings, wanted, seed, first, stride, beyond })
+    const extraFaults = this.breakages.flatMap((rule) => rule.extraFaults)
+    this.search = new CounterexampleSearch({ settings, wanted, seed, first, stride, extraFaults })
     this.post({ kind: 'begun', looksFor: wanted })
   }
 

@@ -3,7 +3,7 @@ import {
   atMillis,
   clientRequest,
   dropNthMessage,
-  forceElectionTimeout,
+  expireElectionTimer,
   putCommand,
 } from '../../../../core/scenario/script-builders.ts'
 import { highlightEntry } from '../../../../core/scenario/tour-step.ts'
@@ -14,7 +14,7 @@ const lostAnswer = (n: number, ms: number) => ({
   seed: 12,
   servers: 3,
   script: [
-    atMillis(10, forceElectionTimeout(1)),
+    atMillis(10, expireElectionTimer(1)),
     atMillis(100, clientRequest(1, putCommand('x', '1'))),
     atMillis(ms, dropNthMessage(1, clientId(11), n)),
     atMillis(260, clientRequest(1, putCommand('x', '2'))),

@@ -5,8 +5,8 @@ import {
   clientRequest,
   crashServer,
   dropNthMessage,
-  forceElectionTimeout,
-  healNetwork,
+  expireElectionTimer,
+  HEAL_NETWORK,
   isolateServer,
   putCommand,
   restartServer,
@@ -15,7 +15,7 @@ import { highlightEntry, highlightServers } from '../../../../core/scenario/tour
 import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion, whatIfQuestion } from '../../lesson.ts'
 
 const cluster = { seed: 12, settings: DEFAULT_SCENARIO.settings }
-const upToPut = [atMillis(10, forceElectionTimeout(1)), atMillis(100, clientRequest(1, putCommand('x', '5')))]
+const upToPut = [atMillis(10, expireElectionTimer(1)), atMillis(100, clientRequest(1, putCommand('x', '5')))]
 
 export const isMyRequestLostLesson: Lesson = {
   id: 'is-my-request-lost',
@@ -33,7 +33,7 @@ export const isMyRequestLostLesson: Lesson = {
           ...upToPut,
           atMillis(113, isolateServer(1)),
           atMillis(114, crashServer(1)),
-          atMillis(200, healNetwork),
+          atMillis(200, HEAL_NETWORK),
           atMillis(700, restartServer(1)),
         ],
       },

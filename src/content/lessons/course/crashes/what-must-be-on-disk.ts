@@ -3,8 +3,8 @@ import {
   atMillis,
   clientRequest,
   crashServer,
-  forceElectionTimeout,
-  healNetwork,
+  expireElectionTimer,
+  HEAL_NETWORK,
   partitionNetwork,
   putCommand,
   restartServer,
@@ -16,10 +16,10 @@ import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '..
 const cluster = { seed: 18, servers: 3 }
 const before = [
   atMillis(5, partitionNetwork([1, 3], [2])),
-  atMillis(10, forceElectionTimeout(1)),
+  atMillis(10, expireElectionTimer(1)),
   atMillis(70, partitionNetwork([2, 3], [1])),
 ]
-const after = [atMillis(80, forceElectionTimeout(2)), atMillis(200, healNetwork)]
+const after = [atMillis(80, expireElectionTimer(2)), atMillis(200, HEAL_NETWORK)]
 
 export const whatMustBeOnDiskLesson: Lesson = {
   id: 'what-must-be-on-disk',
@@ -81,7 +81,7 @@ export const whatMustBeOnDiskLesson: Lesson = {
         servers: 3,
         settings: DEFAULT_SCENARIO.settings,
         script: [
-          atMillis(10, forceElectionTimeout(1)),
+          atMillis(10, expireElectionTimer(1)),
           atMillis(80, clientRequest(1, putCommand('x', '5'))),
           atMillis(200, crashServer(2)),
           atMillis(230, restartServer(2)),

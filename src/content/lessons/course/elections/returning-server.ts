@@ -1,8 +1,8 @@
 import {
   atMillis,
   clientRequest,
-  forceElectionTimeout,
-  healNetwork,
+  expireElectionTimer,
+  HEAL_NETWORK,
   isolateServer,
   putCommand,
 } from '../../../../core/scenario/script-builders.ts'
@@ -12,10 +12,10 @@ import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '..
 const cluster = {
   seed: 17,
   script: [
-    atMillis(10, forceElectionTimeout(1)),
+    atMillis(10, expireElectionTimer(1)),
     atMillis(200, isolateServer(2)),
     atMillis(300, clientRequest(1, putCommand('x', '1'))),
-    atMillis(690, healNetwork),
+    atMillis(690, HEAL_NETWORK),
   ],
 }
 

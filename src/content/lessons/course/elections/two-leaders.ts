@@ -1,8 +1,8 @@
 import {
   atMillis,
   clientRequest,
-  forceElectionTimeout,
-  healNetwork,
+  expireElectionTimer,
+  HEAL_NETWORK,
   LONG_CLIENT_TIMEOUTS,
   partitionNetwork,
   putCommand,
@@ -24,12 +24,12 @@ export const twoLeadersLesson: Lesson = {
         seed: 3,
         settings: LONG_CLIENT_TIMEOUTS,
         script: [
-          atMillis(10, forceElectionTimeout(1)),
+          atMillis(10, expireElectionTimer(1)),
           atMillis(60, clientRequest(1, putCommand('x', '1'))),
           atMillis(200, partitionNetwork([1, 2], [3, 4, 5])),
           atMillis(400, clientRequest(1, putCommand('y', '2'))),
           atMillis(402, clientRequest(5, putCommand('y', '3'))),
-          atMillis(560, healNetwork),
+          atMillis(560, HEAL_NETWORK),
         ],
       },
       lessonStep(199, 'S1 leads term 1. All five logs are equal: they have one **entry**, x←1.', {

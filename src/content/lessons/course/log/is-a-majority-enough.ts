@@ -2,8 +2,8 @@ import {
   atMillis,
   clientRequest,
   crashServer,
-  forceElectionTimeout,
-  healNetwork,
+  expireElectionTimer,
+  HEAL_NETWORK,
   putCommand,
   restartServer,
 } from '../../../../core/scenario/script-builders.ts'
@@ -32,10 +32,10 @@ export const isAMajorityEnoughLesson: Lesson = {
         script: [
           ...figure8ScriptPrefix,
           atMillis(380, crashServer(1)),
-          atMillis(382, healNetwork),
+          atMillis(382, HEAL_NETWORK),
           atMillis(385, restartServer(5)),
-          atMillis(387, forceElectionTimeout(5)),
-          atMillis(425, forceElectionTimeout(5)),
+          atMillis(387, expireElectionTimer(5)),
+          atMillis(425, expireElectionTimer(5)),
         ],
       },
       lessonStep(116, 'S1 led term 2 and wrote **y←2**. It copied y←2 to S2 only. Then S1 crashed.', {
@@ -92,7 +92,7 @@ export const isAMajorityEnoughLesson: Lesson = {
           ...figure8ScriptPrefix,
           atMillis(352, clientRequest(1, putCommand('z', '4'))),
           atMillis(420, crashServer(1)),
-          atMillis(422, healNetwork),
+          atMillis(422, HEAL_NETWORK),
           atMillis(425, restartServer(5)),
         ],
       },

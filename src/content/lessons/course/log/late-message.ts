@@ -2,7 +2,7 @@ import { millis } from '../../../../core/base/ids.ts'
 import {
   atMillis,
   clientRequest,
-  forceElectionTimeout,
+  expireElectionTimer,
   LONG_CLIENT_TIMEOUTS,
   putCommand,
 } from '../../../../core/scenario/script-builders.ts'
@@ -34,14 +34,14 @@ export const lateMessageLesson: Lesson = {
         servers: 3,
         settings: LONG_CLIENT_TIMEOUTS,
         script: [
-          atMillis(10, forceElectionTimeout(1)),
+          atMillis(10, expireElectionTimer(1)),
           atMillis(100, clientRequest(1, putCommand('x', '1'))),
           atMillis(114, duplicateFirst),
           atMillis(115, delayCopy(1, 110)),
           atMillis(116, duplicateFirst),
           atMillis(117, delayCopy(2, 290)),
           atMillis(160, clientRequest(1, putCommand('y', '2'))),
-          atMillis(290, forceElectionTimeout(3)),
+          atMillis(290, expireElectionTimer(3)),
         ],
       },
       lessonStep(

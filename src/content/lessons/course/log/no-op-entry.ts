@@ -2,7 +2,7 @@ import {
   atMillis,
   clientRequest,
   crashServer,
-  forceElectionTimeout,
+  expireElectionTimer,
   LONG_CLIENT_TIMEOUTS,
   putCommand,
 } from '../../../../core/scenario/script-builders.ts'
@@ -12,10 +12,10 @@ import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '..
 const cluster = {
   seed: 2,
   script: [
-    atMillis(10, forceElectionTimeout(1)),
+    atMillis(10, expireElectionTimer(1)),
     atMillis(80, clientRequest(1, putCommand('x', '1'))),
     atMillis(130, crashServer(1)),
-    atMillis(280, forceElectionTimeout(2)),
+    atMillis(280, expireElectionTimer(2)),
     atMillis(700, clientRequest(2, putCommand('y', '2'))),
   ],
 }

@@ -2,8 +2,8 @@ import {
   atMillis,
   clientRequest,
   crashServer,
-  forceElectionTimeout,
-  healNetwork,
+  expireElectionTimer,
+  HEAL_NETWORK,
   isolateServer,
   LONG_CLIENT_TIMEOUTS,
   putCommand,
@@ -12,7 +12,7 @@ import { highlightEntry, highlightServers } from '../../../../core/scenario/tour
 import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '../../lesson.ts'
 
 const cluster = { seed: 4, settings: LONG_CLIENT_TIMEOUTS }
-const upToPut = [atMillis(10, forceElectionTimeout(1)), atMillis(120, clientRequest(1, putCommand('x', '5')))]
+const upToPut = [atMillis(10, expireElectionTimer(1)), atMillis(120, clientRequest(1, putCommand('x', '5')))]
 
 export const whenIsACommandSafeLesson: Lesson = {
   id: 'when-is-a-command-safe',
@@ -30,7 +30,7 @@ export const whenIsACommandSafeLesson: Lesson = {
           ...upToPut,
           atMillis(133, isolateServer(1)),
           atMillis(133.5, crashServer(1)),
-          atMillis(200, healNetwork),
+          atMillis(200, HEAL_NETWORK),
         ],
       },
       lessonStep(

@@ -1,8 +1,8 @@
 import {
   atMillis,
   clientRequest,
-  forceElectionTimeout,
-  healNetwork,
+  expireElectionTimer,
+  HEAL_NETWORK,
   LONG_CLIENT_TIMEOUTS,
   membershipChange,
   partitionNetwork,
@@ -21,12 +21,12 @@ const cluster = {
   seed: 8,
   servers: 3,
   script: [
-    atMillis(10, forceElectionTimeout(1)),
+    atMillis(10, expireElectionTimer(1)),
     atMillis(60, clientRequest(1, putCommand('x', '0'))),
     atMillis(200, membershipChange([4, 5], [])),
     atMillis(205, partitionNetwork([1, 4, 5], [2, 3])),
     atMillis(330, clientRequest(1, putCommand('x', '1'))),
-    atMillis(700, healNetwork),
+    atMillis(700, HEAL_NETWORK),
   ],
 }
 const settings = { ...LONG_CLIENT_TIMEOUTS, noOp: true, preVote: true }

@@ -2,7 +2,7 @@ import {
   atMillis,
   clientRequest,
   crashServer,
-  forceElectionTimeout,
+  expireElectionTimer,
   LONG_CLIENT_TIMEOUTS,
   putCommand,
   restartServer,
@@ -25,7 +25,7 @@ export const logTooLongLesson: Lesson = {
         servers: 3,
         settings: { ...LONG_CLIENT_TIMEOUTS, snapshotAt: 6 },
         script: [
-          atMillis(10, forceElectionTimeout(1)),
+          atMillis(10, expireElectionTimer(1)),
           atMillis(60, clientRequest(1, putCommand('x', '1'))),
           atMillis(130, crashServer(3)),
           atMillis(150, clientRequest(1, putCommand('x', '2'))),

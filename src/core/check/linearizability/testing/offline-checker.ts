@@ -1,4 +1,4 @@
-import { type ClientOperation, getRegisterEffect, type RegisterValue } from '../client-operation.ts'
+import { getRegisterEffect, type ObservedClientOperation, type RegisterValue } from '../client-operation.ts'
 import {
   buildLinearizabilityEvidence,
   type LinearizabilityEvidence,
@@ -10,7 +10,7 @@ import { findLinearization, type RegisterOperation } from '../wing-gong.ts'
 /** Whether a complete client history is linearizable, with a valid order or the evidence against one. */
 export type LinearizabilityResult =
   /** `orders` has a valid order for each key on which the search finished. */
-  | { readonly kind: 'yes'; readonly orders: ReadonlyMap<string, readonly ClientOperation[]> }
+  | { readonly kind: 'yes'; readonly orders: ReadonlyMap<string, readonly ObservedClientOperation[]> }
   | { readonly kind: 'no'; readonly evidence: LinearizabilityEvidence }
   /** The search gave up after `steps` steps. */
   | { readonly kind: 'unknown'; readonly steps: number }
@@ -18,13 +18,13 @@ export type LinearizabilityResult =
 const MAX_STEPS = 200_000
 
 interface Failure {
-  readonly ofKey: readonly ClientOperation[]
-  readonly last: ClientOperation
+  readonly ofKey: readonly ObservedClientOperation[]
+  readonly last: ObservedClientOperation
   readonly possible: readonly RegisterValue[]
 }
 
 interface KeyStep extends RegisterOperation {
-  readonly operation: ClientOperation
+  readonly operation: ObservedClientOperation
 }
 
 /**
@@ -33,10 +33,10 @@ interface KeyStep extends RegisterOperation {
  * high concurrency, or the Wing-Gong search, which also produces an order. Every key starts out absent.
  */
 export function checkLinearizabilityOffline(
-  operations: readonly ClientOperation[],
+  operations: readonly ObservedClientOperation[],
   maxSteps = MAX_STEPS,
 ): LinearizabilityResult {
-  const orders = new Map<string, readonly ClientOperation[]>()
+  const orders = new Map<string, readonly ObservedClientOperation[]>()
   let unknown = 0
   let first: Failure | null = null
   for (const [key, ofKey] of byKey(operations)) {
@@ -57,8 +57,8 @@ export function checkLinearizabilityOffline(
   return unknown > 0 ? { kind: 'unknown', steps: unknown } : { kind: 'yes', orders }
 }
 
-function byKey(operations: readonly ClientOperation[]): Map<string, ClientOperation[]> {
-  const keys = new Map<string, ClientOperation[]>()
+function byKey(operations: readonly ObservedClientOperation[]): Map<string, ObservedClientOperation[]> {
+  const keys = new Map<string, ObservedClientOperation[]>()
   for (const operation of operations) {
     const ofKey = keys.get(operation.command.key)
     if (ofKey === undefined) keys.set(operation.command.key, [operation])
@@ -67,16 +67,16 @@ function byKey(operations: readonly ClientOperation[]): Map<string, ClientOperat
   return keys
 }
 
-function stepOf(operation: ClientOperation): KeyStep {
+function stepOf(operation: ObservedClientOperation): KeyStep {
   const { command, invoked, answered } = operation
   const effect = getRegisterEffect(command, answered?.result ?? null)
   return { ...effect, operation, invoked: invoked.place, answered: answeredAt(operation) }
 }
 
-const answeredAt = ({ answered }: ClientOperation): number => answered?.place ?? Infinity
+const answeredAt = ({ answered }: ObservedClientOperation): number => answered?.place ?? Infinity
 
 /** Finds the first response that makes the history non-linearizable. */
-function findFirstFailure(ofKey: readonly ClientOperation[], maxSteps: number): Failure {
+function findFirstFailure(ofKey: readonly ObservedClientOperation[], maxSteps: number): Failure {
   const { states, wrong } = replayKeyOperations(ofKey, false)
   if (states.verdict.kind === 'no' && wrong !== null)
     return { ofKey, last: wrong, possible: states.verdict.possible }
@@ -87,14 +87,15 @@ function findFirstFailure(ofKey: readonly ClientOperation[], maxSteps: number): 
   let high = answers.length - 1
   while (low < high) {
     const middle = (low + high) >> 1
-    if (isWrong(truncateOperationHistory(ofKey, answers[middle] as ClientOperation), maxSteps)) high = middle
+    if (isWrong(truncateOperationHistory(ofKey, answers[middle] as ObservedClientOperation), maxSteps))
+      high = middle
     else low = middle + 1
   }
-  return { ofKey, last: answers[high] as ClientOperation, possible: [] }
+  return { ofKey, last: answers[high] as ObservedClientOperation, possible: [] }
 }
 
 /** Whether this prefix of a history is proven to be non-linearizable. */
-function isWrong(known: readonly ClientOperation[], maxSteps: number): boolean {
+function isWrong(known: readonly ObservedClientOperation[], maxSteps: number): boolean {
   const verdict = replayKeyOperations(known, true).states.verdict.kind
   return (
     verdict === 'no' ||
