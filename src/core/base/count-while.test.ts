@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { countWhile } from './count-while.ts'
 
-test('as many as there are at the start, in few looks', () => {
+test('counts the matching prefix with a logarithmic number of calls', () => {
   fc.assert(
     fc.property(fc.array(fc.integer()), fc.integer(), (numbers, bound) => {
       const sorted = numbers.toSorted((a, b) => a - b)

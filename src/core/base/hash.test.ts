@@ -3,13 +3,13 @@ import { Hasher } from './hash.ts'
 
 const of = (fill: (hash: Hasher) => Hasher): number => fill(new Hasher()).value()
 
-describe('a hash', () => {
-  it('of the same values is the same', () => {
+describe('Hasher', () => {
+  it('gives equal hashes for equal input', () => {
     const fill = (hash: Hasher) => hash.number(7).string('x').boolean(true).number(null)
     expect(of(fill)).toBe(of(fill))
   })
 
-  it('tells values, kinds, order and ends apart', () => {
+  it('distinguishes values, types, order and string boundaries', () => {
     const hashes = [
       of((hash) => hash),
       of((hash) => hash.number(0)),
@@ -31,7 +31,7 @@ describe('a hash', () => {
     expect(new Set(hashes).size).toBe(hashes.length)
   })
 
-  it('of a hundred thousand neighbours collides hardly ever', () => {
+  it('rarely collides on 100,000 consecutive inputs', () => {
     const seen = new Set<number>()
     for (let i = 0; i < 100_000; i++) seen.add(of((hash) => hash.number(i).number(i * 3)))
     expect(seen.size).toBeGreaterThan(99_980)

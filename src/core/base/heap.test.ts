@@ -16,20 +16,17 @@ function drain(heap: MinHeap<TimedItem>): TimedItem[] {
   return out
 }
 
-describe('a heap', () => {
-  it.each([0, 1, 2, 3, 10, 100, 1000])(
-    'gives %i items back by time, and by seq where times are equal',
-    (count) => {
-      for (let seed = 1; seed <= 10; seed++) {
-        const items = some(count, seed)
-        const heap = new MinHeap<TimedItem>()
-        for (const item of items) heap.push(item)
-        expect(drain(heap)).toEqual(items.sort(byTime))
-      }
-    },
-  )
+describe('MinHeap', () => {
+  it.each([0, 1, 2, 3, 10, 100, 1000])('pops %i items ordered by time, then by seq', (count) => {
+    for (let seed = 1; seed <= 10; seed++) {
+      const items = some(count, seed)
+      const heap = new MinHeap<TimedItem>()
+      for (const item of items) heap.push(item)
+      expect(drain(heap)).toEqual(items.sort(byTime))
+    }
+  })
 
-  it('keeps the order while items come and go', () => {
+  it('stays ordered under interleaved pushes and pops', () => {
     const heap = new MinHeap<TimedItem>()
     let kept: TimedItem[] = []
     for (const item of some(500, 7)) {
@@ -41,7 +38,7 @@ describe('a heap', () => {
     }
   })
 
-  it('can be rewritten: items change, items go, and the order holds', () => {
+  it('stays ordered after rewrite changes and removes items', () => {
     const heap = new MinHeap<TimedItem>()
     for (const item of some(100, 3)) heap.push(item)
     heap.rewrite((item) => (item.seq % 2 === 0 ? { ...item, at: 100 - item.at } : null))
@@ -50,7 +47,7 @@ describe('a heap', () => {
     expect(all).toEqual([...all].sort(byTime))
   })
 
-  it.each([0, 1, 7, 99, 100, 200])('tells the %i earliest, and stays as it is', (count) => {
+  it.each([0, 1, 7, 99, 100, 200])('returns the %i earliest items without removing them', (count) => {
     const heap = new MinHeap<TimedItem>()
     const items = some(100, 3)
     for (const item of items) heap.push(item)
@@ -58,7 +55,7 @@ describe('a heap', () => {
     expect(drain(heap)).toEqual([...items].sort(byTime))
   })
 
-  it('and its copy do not disturb each other', () => {
+  it('is independent of its copy', () => {
     const heap = new MinHeap<TimedItem>()
     for (const item of some(10, 3)) heap.push(item)
     const copy = heap.copy()

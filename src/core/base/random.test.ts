@@ -3,12 +3,12 @@ import { RandomPurpose, randomChance, randomIntBetween, randomUint32 } from './r
 
 const many = Array.from({ length: 100_000 }, (_, n) => n)
 
-describe('draws', () => {
-  it('depend on their key alone', () => {
+describe('randomUint32', () => {
+  it('depends only on its key', () => {
     expect(randomUint32(7, RandomPurpose.Latency, 3, 5)).toBe(randomUint32(7, RandomPurpose.Latency, 3, 5))
   })
 
-  it('stay what they are: shared links depend on them', () => {
+  it('returns the fixed values that shared URLs rely on', () => {
     expect([
       randomUint32(0, RandomPurpose.ElectionTimeout, 1, 0),
       randomUint32(7, RandomPurpose.Latency, 18, 1),
@@ -16,7 +16,7 @@ describe('draws', () => {
     ]).toEqual([4002904712, 3974049045, 2501059484])
   })
 
-  it('change with every part of the key', () => {
+  it('changes with every part of the key', () => {
     const draws = [
       randomUint32(7, 2, 3, 5),
       randomUint32(8, 2, 3, 5),
@@ -31,7 +31,7 @@ describe('draws', () => {
     ['n', (i: number) => randomUint32(7, RandomPurpose.Latency, 3, i)],
     ['who', (i: number) => randomUint32(7, RandomPurpose.Latency, i, 5)],
     ['seed', (i: number) => randomUint32(i, RandomPurpose.Latency, 3, 5)],
-  ])('are whole 32-bit numbers, even over the range, as %s goes up', (_, of) => {
+  ])('is uniformly distributed over 32 bits as %s increases', (_, of) => {
     const parts = new Array<number>(16).fill(0)
     for (const i of many) {
       const value = of(i)
@@ -39,11 +39,11 @@ describe('draws', () => {
       const part = Math.floor(value / 2 ** 28)
       parts[part] = (parts[part] ?? 0) + 1
     }
-    // 6250 in each are expected, with a standard deviation of 77.
+    // Each bucket expects 6250 values, with a standard deviation of 77.
     for (const count of parts) expect(Math.abs(count - 6250)).toBeLessThan(400)
   })
 
-  it('of neighbours are not alike: half of the bits differ', () => {
+  it('differs in half of the bits between consecutive values', () => {
     let bits = 0
     for (const n of many) {
       let differ =
@@ -54,18 +54,18 @@ describe('draws', () => {
   })
 })
 
-describe('drawBetween', () => {
-  it('reaches both ends and nothing beyond', () => {
+describe('randomIntBetween', () => {
+  it('includes both bounds and stays within them', () => {
     const values = new Set(many.map((n) => randomIntBetween(7, RandomPurpose.Latency, 3, n, 10, 14)))
     expect([...values].sort()).toEqual([10, 11, 12, 13, 14])
   })
 
-  it('gives the one value of an empty range', () => {
+  it('returns the bound when both bounds are equal', () => {
     expect(randomIntBetween(7, RandomPurpose.Latency, 3, 1, 10, 10)).toBe(10)
   })
 })
 
-describe('drawChance', () => {
+describe('randomChance', () => {
   it.each([0, 1000, 250_000, 999_999, 1_000_000])('is true %i times in a million', (parts) => {
     const hits = many.filter((n) => randomChance(7, RandomPurpose.Loss, 3, n, parts)).length
     expect(Math.abs(hits - parts / 10)).toBeLessThan(parts === 0 || parts === 1_000_000 ? 1 : 600)

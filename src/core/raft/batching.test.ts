@@ -7,8 +7,8 @@ import { appendReply, clientRequest, leader, voteReply } from './testing/test-ki
 const settings = { batchDelay: 20_000, heartbeatInterval: 10_000_000, rpcTimeout: 10_000_000 }
 const requests = (...serials: readonly number[]) => serials.map((serial) => clientRequest(serial))
 
-describe('a leader collects commands and sends them out together (D 10.2.2)', () => {
-  it('one message to each, when the time is up, counted from the first', () => {
+describe('command batching (Thesis §10.2.2)', () => {
+  it('sends one message per follower, batchDelay after the first command', () => {
     const bench = leader({ term: 4, settings }).receive(...requests(1, 2))
     bench.wait(19_999).receive(...requests(3))
     expect(bench.sent('AppendEntries')).toEqual([])
@@ -23,13 +23,13 @@ describe('a leader collects commands and sends them out together (D 10.2.2)', ()
     expect(bench.factsOfKind('BatchSent')).toMatchObject([{ first: 1, last: 3 }])
   })
 
-  it('they are in the leader’s own log, and on its disk, at once (§5.3)', () => {
+  it('appends and persists batched commands immediately (§5.3)', () => {
     const bench = leader({ term: 4, settings }).receive(...requests(1, 2))
     expect(bench.log).toBe('44')
     expect(bench.effects.filter(({ kind }) => kind === 'stored')).toHaveLength(2)
   })
 
-  it('goes out at once when batching is switched off', () => {
+  it('flushes the batch when batching is disabled', () => {
     const bench = leader({ term: 4, settings }).receive(...requests(1, 2))
     const was = { ...bench.settings }
     bench.change({ batchDelay: 0 }).step({ kind: 'SettingsChanged', was }).wait(0)
@@ -50,7 +50,7 @@ describe('a leader collects commands and sends them out together (D 10.2.2)', ()
     expect(bench.factsOfKind('BatchSent')).toHaveLength(1)
   })
 
-  it('with no delay, each command goes out at once', () => {
+  it('sends each command immediately when batchDelay is 0', () => {
     const bench = leader({ term: 4 }).receive(...requests(1, 2))
     expect(bench.sent('AppendEntries')).toHaveLength(4)
     expect(bench.factsOfKind('BatchStarted')).toEqual([])
@@ -69,7 +69,7 @@ describe('a leader collects commands and sends them out together (D 10.2.2)', ()
     expect(bench.factsOfKind('EntriesSent')).toMatchObject([{ to: 3, first: 1, last: 1 }])
   })
 
-  it('an answer to a heartbeat sends nothing of what is still being collected', () => {
+  it('a heartbeat reply does not flush the open batch', () => {
     const bench = establishedLeader({ settings }).step({ kind: 'Heartbeat' })
     const beats = bench.sent('AppendEntries')
     expect(beats).toHaveLength(2)
@@ -81,12 +81,12 @@ describe('a leader collects commands and sends them out together (D 10.2.2)', ()
     expect(bench.sent('AppendEntries')).toMatchObject([{ entries: [{}] }, { entries: [{}] }])
   })
 
-  it('alone, a leader commits at once', () => {
+  it('a single-server leader commits immediately', () => {
     const bench = leader({ term: 4, servers: 1, settings }).receive(...requests(1))
     expect(bench.server.commitIndex).toBe(1)
   })
 
-  it('a change of members does not wait, and takes along what does', () => {
+  it('a membership change flushes the batch', () => {
     const bench = establishedLeader({ settings }).receive(...requests(1), changeMembersRequest([], [3]))
     expect(bench.sent('AppendEntries')).toMatchObject([{ to: 2, entries: [{ index: 2 }, { index: 3 }] }])
   })
@@ -101,7 +101,7 @@ describe('a leader collects commands and sends them out together (D 10.2.2)', ()
     expect(bench.sent('AppendEntries')).toEqual([])
   })
 
-  it('when it is turned off meanwhile, what was collected still goes out, with the next command or by itself', () => {
+  it('still sends the open batch after batchDelay becomes 0', () => {
     const bench = leader({ term: 4, settings })
       .receive(...requests(1))
       .change({ batchDelay: 0 })
@@ -115,7 +115,7 @@ describe('a leader collects commands and sends them out together (D 10.2.2)', ()
   })
 })
 
-it('the target of a transfer gets the collected commands at once (D 3.10)', () => {
+it('the target of a transfer gets the collected commands at once (Thesis §3.10)', () => {
   const bench = leader({ term: 4, settings: { ...settings, maxEntries: 1 } }).receive(...requests(1, 2))
   bench.step({ kind: 'Transfer', to: serverId(2) })
   const first = bench.sent('AppendEntries')
@@ -131,7 +131,7 @@ it('a follower that lacks older entries does not wait for the batch', () => {
   expect(bench.sent('AppendEntries')).toMatchObject([{ to: 2, entries: [{ index: 2 }] }])
 })
 
-it('what it had collected is told, not what a follower lacks besides', () => {
+it('BatchSent covers only the batch, not a follower’s backlog', () => {
   const bench = leader({ term: 4, log: '111', settings })
   bench.peer(3).nextIndex = logIndex(1)
   bench.receive(...requests(1, 2)).wait(20_000)

@@ -32,13 +32,13 @@ import {
 
 type Settings = NonNullable<TestServerOptions['settings']>
 
-/** What one server does where a rule matters, as the rule is kept and as it is broken. */
+/** A situation in which a server behaves differently depending on whether a rule is broken. */
 interface Case {
   readonly rule: BreakableRule
   readonly section: string
   readonly name: string
   readonly play: (settings: Settings) => ServerTestBench
-  /** What shows it; for the rule kept and for the rule broken it is as in `shows`. */
+  /** Extracts the value to compare with `expected`. */
   readonly observe: (bench: ServerTestBench) => unknown
   readonly expected: readonly [kept: unknown, broken: unknown]
 }
@@ -50,7 +50,7 @@ const get = clientRequest(7, { kind: 'Get', key: 'x' })
 const compacted = (settings: Settings): ServerTestBench =>
   follower({ term: 4, log: '113', base: 3, settings })
 
-/** The leader of term 3 is asked for x, and S2 answers its question from term 5. */
+/** The leader of term 3 starts a read, and S2 replies to its heartbeat from term 5. */
 function readWithHigherTermReply(settings: Settings): ServerTestBench {
   const bench = leader({ term: 3, settings: { reads: 'readIndex', ...settings } }).receive(clientRequest())
   acknowledgeEntries(bench, 2).clearEffects().receive(get)
@@ -60,7 +60,7 @@ function readWithHigherTermReply(settings: Settings): ServerTestBench {
 
 const lease = { reads: 'lease', heartbeatInterval: 10_000_000, rpcTimeout: 10_000_000 } as const
 
-/** The leader has committed an entry of its own; now `others` alone answer it, and then it is asked for x. */
+/** Commits an entry, has only `others` acknowledge the next heartbeat, and then sends a Get. */
 function readUnderLease(bench: ServerTestBench, ...others: number[]): ServerTestBench {
   bench.receive(clientRequest(1))
   for (const id of [2, 3]) acknowledgeEntries(bench, id)
@@ -83,7 +83,7 @@ const cases: readonly Case[] = [
   {
     rule: 'voteWithoutComparing',
     section: '§5.4.1',
-    name: 'and is told beforehand that it would (D 9.6)',
+    name: 'a candidate with a shorter log gets the pre-vote (Thesis §9.6)',
     play: (settings) => follower({ term: 2, log: '112', settings }).receive(preVote({ term: 3, log: '11' })),
     observe: (bench) => bench.sent('PreVoteReply').map((reply) => reply.voteGranted),
     expected: [[false], [true]],
@@ -103,7 +103,7 @@ const cases: readonly Case[] = [
   {
     rule: 'voteTwice',
     section: '§5.2',
-    name: 'even from a leader, which gets no election timer by it',
+    name: 'a leader votes again without starting an election timer',
     play: (settings) => leader({ term: 2, settings }).receive(requestVote({ from: 3, term: 2 })),
     observe: (bench) => [...granted(bench), bench.server.role, bench.server.electionDue],
     expected: [
@@ -159,7 +159,7 @@ const cases: readonly Case[] = [
   {
     rule: 'truncateAlways',
     section: '§5.3',
-    name: 'and so does a late heartbeat',
+    name: 'a late heartbeat truncates the log',
     play: (settings) =>
       follower({ term: 2, log: '1122', settings }).receive(appendEntries({ log: '1122', prev: 3, count: 0 })),
     observe: (bench) => bench.log,
@@ -168,7 +168,7 @@ const cases: readonly Case[] = [
   {
     rule: 'skipConsistencyCheck',
     section: '§5.3',
-    name: 'an entry is appended after another than the leader has there',
+    name: 'an entry is appended after a mismatched entry',
     play: (settings) =>
       follower({ term: 2, log: '11', settings }).receive(appendEntries({ term: 3, log: '123', prev: 2 })),
     observe: (bench) => bench.log,
@@ -185,7 +185,7 @@ const cases: readonly Case[] = [
   {
     rule: 'countMinority',
     section: '§5.2',
-    name: 'and a leader commits what two of five store (§5.3)',
+    name: 'a leader commits what two of five store (§5.3)',
     play: (settings) => {
       const bench = leader({ servers: 5, term: 2, settings }).receive(clientRequest())
       return acknowledgeEntries(bench, 2)
@@ -196,7 +196,7 @@ const cases: readonly Case[] = [
   {
     rule: 'countMinority',
     section: '§5.2',
-    name: 'and reads by a lease that two of five have given it (D 6.4.1)',
+    name: 'a leader reads under a lease from two of five (Thesis §6.4.1)',
     play: (settings) =>
       readUnderLease(leader({ servers: 5, term: 2, settings: { ...lease, ...settings } }), 2),
     observe: (bench) => bench.factsOfKind('ReadAnswered').map(({ way }) => way.kind),
@@ -216,7 +216,7 @@ const cases: readonly Case[] = [
   {
     rule: 'applyUncommitted',
     section: '§5.3',
-    name: 'and a leader answers its client at once (§8)',
+    name: 'a leader answers its client at once (§8)',
     play: (settings) => leader({ term: 2, settings }).receive(clientRequest()),
     observe: (bench) => bench.sent('ClientReply').length,
     expected: [0, 1],
@@ -252,7 +252,7 @@ const cases: readonly Case[] = [
   {
     rule: 'ignoreSnapshotBoundary',
     section: '§7',
-    name: 'what follows an entry of another term stays behind an installed snapshot',
+    name: 'a conflicting suffix survives a snapshot install',
     play: (settings) => follower({ term: 4, log: '1122', settings }).receive(installSnapshot({ log: '113' })),
     observe: (bench) => bench.log,
     expected: ['', '2'],
@@ -260,7 +260,7 @@ const cases: readonly Case[] = [
   {
     rule: 'acceptStaleSnapshot',
     section: '§7',
-    name: 'a snapshot of less than is committed puts the server back',
+    name: 'a stale snapshot rolls the server back',
     play: (settings) => compacted(settings).receive(installSnapshot({ log: '11' })),
     observe: ({ server }) => [server.commitIndex, server.lastApplied, server.log.length],
     expected: [
@@ -271,7 +271,7 @@ const cases: readonly Case[] = [
   {
     rule: 'acceptStaleSnapshot',
     section: '§7',
-    name: 'and one that comes again takes away what has followed it',
+    name: 'a duplicate snapshot erases later entries',
     play: (settings) => {
       const again = installSnapshot({ log: '113' })
       const next = appendEntries({ term: 7, log: '1137', prev: 3 })
@@ -298,7 +298,7 @@ const cases: readonly Case[] = [
   {
     rule: 'keepOldVotes',
     section: '§5.2',
-    name: 'so it does for one that asks first whether it could win (D 9.6)',
+    name: 'old votes survive a pre-vote (Thesis §9.6)',
     play: (settings) =>
       candidate({ servers: 5, term: 2, settings: { preVote: true, ...settings } })
         .receive(voteReply({ from: 2, term: 2 }))
@@ -315,7 +315,7 @@ const cases: readonly Case[] = [
   {
     rule: 'ignoreTermsInReplies',
     section: '§5.1',
-    name: 'a leader stays in its term, and its question counts as answered (D 6.4)',
+    name: 'a leader stays in its term, and the reply confirms its read (Thesis §6.4)',
     play: readWithHigherTermReply,
     observe: (bench) => [
       bench.server.role,
@@ -330,7 +330,7 @@ const cases: readonly Case[] = [
   {
     rule: 'ignoreTermsInReplies',
     section: '§5.1',
-    name: 'nor does the answer to a snapshot end it',
+    name: 'a snapshot reply does not depose the leader',
     play: (settings) => {
       const bench = leaderSendingSnapshot({ settings })
       const refusal = installSnapshotReply(lastSentToS2(bench, 'InstallSnapshot'), 0)
@@ -347,13 +347,13 @@ const cases: readonly Case[] = [
 describe.each(cases.map((one) => [`${one.rule} (${one.section}): ${one.name}`, one] as const))(
   '%s',
   (_, one) => {
-    it('not as long as the rule is kept', () => {
+    it('behaves correctly with the rule intact', () => {
       const bench = one.play({})
       expect(one.observe(bench)).toEqual(one.expected[0])
       expect(bench.factsOfKind('RuleBroken')).toEqual([])
     })
 
-    it('once it is broken, which is told', () => {
+    it('misbehaves and emits RuleBroken with the rule broken', () => {
       const bench = one.play({ [one.rule]: true })
       expect(one.observe(bench)).toEqual(one.expected[1])
       const { rule: broken, section: rule } = one
@@ -362,10 +362,10 @@ describe.each(cases.map((one) => [`${one.rule} (${one.section}): ${one.name}`, o
   },
 )
 
-describe('where a rule makes no difference, breaking it changes and tells nothing', () => {
+describe('a broken rule has no effect where it does not apply', () => {
   const all = Object.fromEntries(BREAKABLE_RULES.map((rule) => [rule, true]))
   it.each<[string, (settings: Settings) => ServerTestBench]>([
-    ['a vote that is due', (settings) => follower({ settings }).receive(requestVote({ log: '11' }))],
+    ['a valid vote', (settings) => follower({ settings }).receive(requestVote({ log: '11' }))],
     [
       'entries that agree',
       (settings) => follower({ log: '1', settings }).receive(appendEntries({ log: '112' })),
@@ -384,12 +384,8 @@ describe('where a rule makes no difference, breaking it changes and tells nothin
 
   it.each([
     ['a vote', requestVote({ from: 3, term: 2, log: '1' }), 'VoteRefused'],
-    [
-      'a vote that is asked about beforehand (D 9.6)',
-      preVote({ from: 3, term: 2, log: '1' }),
-      'PreVoteRefused',
-    ],
-  ] as const)('%s that is taken, for a log that is behind', (_, request, refused) => {
+    ['a pre-vote (Thesis §9.6)', preVote({ from: 3, term: 2, log: '1' }), 'PreVoteRefused'],
+  ] as const)('refuses %s to a stale log even with voteTwice', (_, request, refused) => {
     const start = { term: 2, votedFor: 2, log: '11' }
     const told = ({ effects, ...bench }: ServerTestBench) => [effects.length, bench.server.votedFor]
     const kept = follower(start).receive(request)
@@ -399,26 +395,26 @@ describe('where a rule makes no difference, breaking it changes and tells nothin
     expect(told(bench)).toEqual(told(kept))
   })
 
-  it('a lease that a majority has given', () => {
+  it('a lease granted by a real majority', () => {
     const start = { servers: 5, term: 2 }
     const bench = readUnderLease(leader({ ...start, settings: { ...lease, countMinority: true } }), 2, 3)
     expect(bench.effects).toEqual(readUnderLease(leader({ ...start, settings: lease }), 2, 3).effects)
     expect(bench.factsOfKind('ReadAnswered')).toHaveLength(1)
   })
 
-  it('a log that is too short is no place for later entries even without the check (§5.3)', () => {
+  it('a short log still refuses later entries without the consistency check (§5.3)', () => {
     const bench = follower({ log: '1', settings: { skipConsistencyCheck: true } })
     bench.receive(appendEntries({ log: '112', prev: 2 }))
     expect(bench.factsOfKind('AppendRefused')).toMatchObject([{ why: { kind: 'LogTooShort' } }])
   })
 })
 
-it('has a case for every rule, and all are kept by default', () => {
+it('every rule has a test case and is intact by default', () => {
   expect(new Set(cases.map(({ rule }) => rule))).toEqual(new Set(BREAKABLE_RULES))
   for (const rule of BREAKABLE_RULES) expect(BASIC_RAFT_SETTINGS[rule]).toBe(false)
 })
 
-it('committed entries that are cut off are left for the judge to see, not the guard (Figure 3)', () => {
+it('truncateAlways erases committed entries without throwing, so that the checker can report it', () => {
   const bench = follower({ term: 2, log: '12', settings: { truncateAlways: true } })
   bench.receive(
     appendEntries({ log: '12', prev: 2, leaderCommit: 2 }),
@@ -427,7 +423,7 @@ it('committed entries that are cut off are left for the judge to see, not the gu
   expect([bench.log, bench.server.commitIndex]).toEqual(['1', logIndex(2)])
 })
 
-describe('what is told beside a broken rule says what was so', () => {
+describe('facts stay accurate when a rule is broken', () => {
   const votes: readonly [string, Partial<Settings>, TestServerOptions, readonly BreakableRule[]][] = [
     ['a second vote', { voteTwice: true }, { votedFor: 2 }, ['voteTwice']],
     ['a vote for a log behind', { voteWithoutComparing: true }, { log: '11' }, ['voteWithoutComparing']],
@@ -454,12 +450,12 @@ describe('what is told beside a broken rule says what was so', () => {
     }
   })
 
-  it('with all kept, a vote says nothing of it', () => {
+  it('a correct vote has no broke field', () => {
     const bench = follower({ term: 2 }).receive(requestVote({ term: 2 }))
     expect(Object.keys(bench.factsOfKind('VoteGranted')[0] ?? {})).not.toContain('broke')
   })
 
-  it('entries that are known, where what follows them is erased (§5.3)', () => {
+  it('EntriesKnown reports that later entries were erased (§5.3)', () => {
     const late = appendEntries({ log: '1122', prev: 0, count: 1 })
     const known = (truncateAlways: boolean) =>
       follower({ term: 2, log: '1122', settings: { truncateAlways } })
@@ -471,7 +467,7 @@ describe('what is told beside a broken rule says what was so', () => {
     expect(known(true)).toMatchObject([{ erasedRest: true }])
   })
 
-  it('a reply of a later term is not one to an earlier request (§5.1)', () => {
+  it('a reply from a later term is not reported as stale (§5.1)', () => {
     const bench = readWithHigherTermReply({ ignoreTermsInReplies: true })
     expect(bench.factsOfKind('AppendReplyIgnored')).toMatchObject([{ why: 'LaterTerm' }])
     const sending = leaderSendingSnapshot({ settings: { ignoreTermsInReplies: true } })
@@ -480,7 +476,7 @@ describe('what is told beside a broken rule says what was so', () => {
     expect(sending.factsOfKind('SnapshotReplyIgnored')).toMatchObject([{ laterTerm: true }])
   })
 
-  it('an entry of an earlier term that a minority stores, or majorities of both old and new (§5.4.2)', () => {
+  it('CommitHeld reports a minority or joint quorum (§5.4.2)', () => {
     const five = (settings: Settings) => leader({ term: 4, log: '12', servers: 5, settings })
     expect(acknowledgeEntries(five({ countMinority: true }), 2, 2).factsOfKind('CommitHeld')).toMatchObject([
       { index: 2, storedBy: 'Minority' },
@@ -498,7 +494,7 @@ describe('what is told beside a broken rule says what was so', () => {
     expect(bench.factsOfKind('CommitHeld')).toMatchObject([{ index: 2, storedBy: 'Majorities' }])
   })
 
-  it('an entry that a minority stores, and that is committed all the same (§5.2)', () => {
+  it('Committed reports a commit by a minority (§5.2)', () => {
     const five = (settings: Settings) =>
       leader({ term: 4, servers: 5, settings }).receive(clientRequest()).clearEffects()
     expect(acknowledgeEntries(five({ countMinority: true }), 2).factsOfKind('Committed')).toMatchObject([
@@ -508,7 +504,7 @@ describe('what is told beside a broken rule says what was so', () => {
     expect(majority.map((fact) => 'onMinority' in fact)).toEqual([false])
   })
 
-  it('a read that a minority has to confirm, or majorities of both old and new (D 6.4)', () => {
+  it('ReadStarted reports a minority or joint quorum (Thesis §6.4)', () => {
     const reading = (settings: Settings) =>
       establishedLeader({ settings: { reads: 'readIndex', ...settings } }).receive(get)
     const majority = reading({}).factsOfKind('ReadStarted')
@@ -522,7 +518,7 @@ describe('what is told beside a broken rule says what was so', () => {
     expect(joint.factsOfKind('ReadStarted')).toMatchObject([{ askedOf: 'Majorities' }])
   })
 
-  it('an election after the promises of a minority (D 9.6)', () => {
+  it('BecameCandidate reports a pre-vote won with a minority (Thesis §9.6)', () => {
     const asking = (settings: Settings) =>
       preCandidate({ servers: 5, term: 2, settings }).receive(preVoteReply({ from: 2, term: 2 }))
     expect(asking({ countMinority: true }).factsOfKind('BecameCandidate')).toMatchObject([
@@ -533,7 +529,7 @@ describe('what is told beside a broken rule says what was so', () => {
   })
 })
 
-it('forgetTerm (§5.1): its disk has forgotten, too, so that its vote of term 1 counts when that is written', () => {
+it('forgetTerm resets durableTerm, so the vote in term 1 counts once persisted (§5.1)', () => {
   const bench = follower({ term: 5, votedFor: 2, servers: 1, settings: { forgetTerm: true } })
   bench.slowDisk = true
   bench.step({ kind: 'Restarted' })
@@ -549,7 +545,7 @@ it('countMinority (§5.2): a candidate needs at least one vote, if only its own'
   expect(bench.step({ kind: 'ElectionTimeout' }).server.role).toBe('candidate')
 })
 
-it('commitOldTerms (§5.4.2): a get that waits for an entry of the leader’s own term waits on (D 6.4)', () => {
+it('commitOldTerms does not release a read that awaits a current-term entry (Thesis §6.4)', () => {
   const get = clientRequest(1, { kind: 'Get', key: 'x' })
   const bench = leader({
     term: 4,

@@ -17,10 +17,10 @@ import {
   syncPeersWithConfiguration,
 } from './server.ts'
 
-/** D 4.2.1: after this many slow rounds, the leader abandons the change. */
+/** Thesis §4.2.1: after this many slow rounds, the leader abandons the change. */
 const MAX_CATCH_UP_ROUNDS = 10
 
-/** Handles a client's request to add or remove servers (§6, D 4.1). The server must be the leader. */
+/** Handles a client's request to add or remove servers (§6, Thesis §4.1). The server must be the leader. */
 export function onMembershipChangeRequest(
   server: Server,
   request: ClientRequest,
@@ -84,7 +84,7 @@ function replyToClient(
   out.send({ kind: 'ClientReply', from: id, to, leader: id, serial, result, upTo })
 }
 
-/** D 4.2.1: a voter with an empty log could stop all commits, so a new server gets the log before it gets a vote. */
+/** Thesis §4.2.1: a voter with an empty log could stop all commits, so a new server gets the log before it gets a vote. */
 function startCatchUp(
   server: Server,
   request: RequestId,
@@ -113,7 +113,7 @@ function changeTo(
 }
 
 /**
- * Advances a membership change whose current phase has finished (§6, D 4.2.1). Returns whether a log entry
+ * Advances a membership change whose current phase has finished (§6, Thesis §4.2.1). Returns whether a log entry
  * was appended.
  */
 export function continueMembershipChange(server: Server, context: RaftContext): boolean {
@@ -125,11 +125,11 @@ export function continueMembershipChange(server: Server, context: RaftContext): 
 
 /**
  * A catch-up round ends when the learners have every entry that existed at its start. They become voters
- * after a round that is shorter than the minimum election timeout (D 4.2.1).
+ * after a round that is shorter than the minimum election timeout (Thesis §4.2.1).
  */
 function continueCatchUp(server: Server, context: RaftContext): void {
   const { change } = server
-  // During a transfer, a new entry would only delay the new leader (D 3.10).
+  // During a transfer, a new entry would only delay the new leader (Thesis §3.10).
   if (change === null || server.transfer !== null) return
   const { learners, upTo, round, startedAt } = change
   if (!learners.every((id) => isCaughtUp(server, id, upTo))) return
@@ -154,7 +154,7 @@ function isCaughtUp(server: Server, id: ServerId, upTo: number): boolean {
   return peer !== undefined && peer.ackedRpc > 0 && peer.matchIndex >= upTo
 }
 
-/** Aborts the pending change and notifies the client when the new servers fail to catch up (D 4.2.1). */
+/** Aborts the pending change and notifies the client when the new servers fail to catch up (Thesis §4.2.1). */
 export function abandonMembershipChange(server: Server, context: RaftContext): void {
   const { change } = server
   if (change === null) return

@@ -19,17 +19,17 @@ import {
 } from './testing/test-kit.ts'
 
 const settings = { checkQuorum: true }
-/** Heartbeats that leave the quorum timer as the only one to look at. */
+/** Long heartbeat and retry intervals, so that only the quorum timer fires. */
 const quiet = { ...settings, heartbeatInterval: 10_000_000, rpcTimeout: 10_000_000 }
 
-/** These followers answer a heartbeat that is sent now. */
+/** Sends a heartbeat and delivers replies from the given followers. */
 function hear(bench: ServerTestBench, ...ids: readonly number[]): ServerTestBench {
   bench.clearEffects().step({ kind: 'Heartbeat' })
   const asked = bench.sent('AppendEntries').filter(({ to }) => ids.includes(to))
   return bench.receive(...asked.map((request) => appendReply(request)))
 }
 
-/** Gives a leader another configuration, as an entry of the log would. */
+/** Replaces the leader’s configuration without appending an entry. */
 function regroup(
   { server, now }: ServerTestBench,
   voters: readonly number[],
@@ -42,7 +42,7 @@ function regroup(
   syncPeersWithConfiguration(server, now)
 }
 
-describe('a leader that hears from no majority steps down (D 6.2)', () => {
+describe('a leader that hears from no majority steps down (Thesis §6.2)', () => {
   it.each([
     { servers: 2, heard: [], stays: false },
     { servers: 2, heard: [2], stays: true },
@@ -53,7 +53,7 @@ describe('a leader that hears from no majority steps down (D 6.2)', () => {
     { servers: 5, heard: [5], stays: false },
     { servers: 5, heard: [2, 5], stays: true },
     { servers: 1, heard: [], stays: true },
-  ])('of $servers servers, it hears $heard: stays $stays', ({ servers, heard, stays }) => {
+  ])('$servers servers, replies from $heard: stays leader is $stays', ({ servers, heard, stays }) => {
     const bench = leader({ term: 4, servers, settings: quiet })
     hear(bench.wait(150_000).wait(1000), ...heard).wait(149_000)
     expect(bench.server.role).toBe(stays ? 'leader' : 'follower')
@@ -62,7 +62,7 @@ describe('a leader that hears from no majority steps down (D 6.2)', () => {
     )
   })
 
-  it('it keeps its term and its vote, knows no leader, and waits like any follower', () => {
+  it('keeps its term and vote, clears leaderId and starts an election timer', () => {
     const { server, now } = leader({ term: 4, servers: 3, settings: quiet }).wait(150_000).wait(150_000)
     expect(server).toMatchObject({ role: 'follower', currentTerm: 4, votedFor: 1, leaderId: null })
     expect(server.electionDue).toBe(now + 200_000)
@@ -74,7 +74,7 @@ describe('a leader that hears from no majority steps down (D 6.2)', () => {
     expect(bench.server).toMatchObject({ role: 'leader', currentTerm: 4 })
   })
 
-  it('a refused AppendEntries is heard as well: that follower still takes it for its leader', () => {
+  it('counts a refused AppendEntries as contact', () => {
     const bench = leader({ term: 4, log: '13', servers: 3, settings: quiet }).wait(150_000).wait(1000)
     bench.step({ kind: 'Heartbeat' })
     const conflict = { conflictTerm: null, conflictIndex: 1 }
@@ -82,26 +82,26 @@ describe('a leader that hears from no majority steps down (D 6.2)', () => {
     expect(bench.wait(149_000).server.role).toBe('leader')
   })
 
-  it('answers to an earlier term of its own are not', () => {
+  it('does not count replies to requests from an earlier term', () => {
     const bench = leader({ term: 4, servers: 3, settings: quiet }).wait(150_000).wait(1000)
     bench.receive(appendReply(appendEntries({ from: 1, to: 2, term: 3 }), { term: 3 }))
     bench.receive(appendReply(appendEntries({ from: 1, to: 2, term: 3 }), { term: 4 }))
     expect(bench.wait(149_000).server.role).toBe('follower')
   })
 
-  it('nor are vote requests, votes and clients', () => {
+  it('does not count vote requests, votes or client requests', () => {
     const bench = leader({ term: 4, servers: 3, settings: quiet }).wait(150_000).wait(1000)
     bench.receive(requestVote({ term: 4 }), preVote({ term: 5 }), voteReply({ term: 4 }), clientRequest())
     expect(bench.wait(149_000).server.role).toBe('follower')
   })
 
-  it('learners do not count (D 4.2.1)', () => {
+  it('learners do not count (Thesis §4.2.1)', () => {
     const start = { term: 4, log: '1', settings: { ...quiet, changeAfterOwnEntry: false } }
     const bench = leader(start).receive(
       clientRequest(1, { kind: 'ChangeMembers', add: [serverId(4)], remove: [] }),
     )
     expect(bench.server.change?.learners).toEqual([4])
-    const conflict = { conflictTerm: null, conflictIndex: 1 } // it has nothing yet, but it answers
+    const conflict = { conflictTerm: null, conflictIndex: 1 } // the learner replies with an empty log
     const [asked] = bench.sent('AppendEntries').filter(({ to }) => to === 4)
     if (asked === undefined) throw new Error('nothing was sent to S4')
     bench.wait(150_000).wait(1000).clearEffects().receive(appendReply(asked, { conflict }))
@@ -120,13 +120,13 @@ describe('a leader that hears from no majority steps down (D 6.2)', () => {
     expect(bench.server.role).toBe(stays ? 'leader' : 'follower')
   })
 
-  it('a leader that is no voter does not count itself', () => {
+  it('a non-voting leader does not count itself', () => {
     const bench = leader({ term: 4, servers: 3, settings: quiet }).wait(150_000)
     regroup(bench, [2, 3])
     expect(hear(bench.wait(1000), 2).wait(149_000).server.role).toBe('follower')
   })
 
-  it('a voter that has just come has an election timeout to answer, too', () => {
+  it('gives a newly added voter one election timeout to reply', () => {
     const bench = leader({ term: 4, servers: 1, settings: { ...quiet, catchUp: false, noOp: true } }).wait(
       149_000,
     )
@@ -135,7 +135,7 @@ describe('a leader that hears from no majority steps down (D 6.2)', () => {
     expect(bench.wait(150_000).server.role).toBe('follower')
   })
 
-  it('what it was at goes with the office', () => {
+  it('clears pending leader work on stepping down', () => {
     const bench = leader({ term: 4, servers: 3, settings: { ...quiet, reads: 'readIndex', noOp: true } })
     hear(bench, 2)
       .clearEffects()
@@ -151,19 +151,19 @@ describe('a leader that hears from no majority steps down (D 6.2)', () => {
     expect(bench.sent('AppendEntries')).toEqual([])
   })
 
-  it('nor does a leader look any more that a later term deposed', () => {
+  it('stops the quorum timer when deposed by a later term', () => {
     const bench = leader({ term: 4, settings: quiet })
     bench.receive(voteReply({ term: 5, voteGranted: false, requestTerm: 4 }))
     expect(bench.server).toMatchObject({ role: 'follower', quorumDue: Infinity })
   })
 
-  it('off, it leads on', () => {
+  it('stays leader when CheckQuorum is disabled', () => {
     const bench = leader({ term: 4, servers: 3 })
     for (let i = 0; i < 9; i++) bench.wait(150_000)
     expect(bench.server.role).toBe('leader')
   })
 
-  it('turned on in mid-term, it begins to look, and turned off it stops', () => {
+  it('can be enabled and disabled in the middle of a term', () => {
     const bench = leader({ term: 4, servers: 3 })
     for (let i = 0; i < 9; i++) bench.wait(50_000)
     bench.change(settings)
@@ -177,15 +177,15 @@ describe('a leader that hears from no majority steps down (D 6.2)', () => {
   })
 })
 
-describe('a server that hears a leader disregards candidates (D 4.2.3)', () => {
-  /** Follows S3 in term 4, and heard from it `ago`. */
+describe('a server that hears a leader disregards candidates (Thesis §4.2.3)', () => {
+  /** A follower in term 4 that last heard from its leader S3 `ago` microseconds ago. */
   const hearing = (ago: number, on = settings) =>
     follower({ term: 4, log: '13', settings: on })
       .receive(appendEntries({ from: 3, term: 4, log: '13', prev: 2 }))
       .wait(ago)
       .clearEffects()
 
-  it('no vote, and the newer term is not adopted; but there is an answer', () => {
+  it('refuses the vote without adopting the higher term', () => {
     const bench = hearing(149_999)
     const { electionDue } = bench.server
     bench.receive(requestVote({ term: 9, log: '139' }))
@@ -198,12 +198,12 @@ describe('a server that hears a leader disregards candidates (D 4.2.3)', () => {
     expect(bench.effects.some(({ kind }) => kind === 'stored')).toBe(false)
   })
 
-  it('after the shortest election timeout without it, the vote is free', () => {
+  it('votes again after the minimum election timeout', () => {
     const bench = hearing(150_000).receive(requestVote({ term: 5, log: '13' }))
     expect(bench.server).toMatchObject({ currentTerm: 5, votedFor: 2 })
   })
 
-  it('an InstallSnapshot is heard like an AppendEntries', () => {
+  it('counts InstallSnapshot as leader contact', () => {
     const bench = follower({ term: 4, settings }).wait(160_000)
     bench.receive(installSnapshot({ from: 3, term: 4, log: '13', bytes: 10 }))
     bench.receive(requestVote({ term: 5, log: '1344' }))
@@ -213,7 +213,7 @@ describe('a server that hears a leader disregards candidates (D 4.2.3)', () => {
   it.each([
     ['follower', hearing(0)],
     ['leader', leader({ term: 4, log: '13', settings })],
-  ])('a %s obeys the later term of anything else', (_, bench) => {
+  ])('a %s still adopts a higher term from other messages', (_, bench) => {
     bench.receive(voteReply({ term: 9, requestTerm: 4, voteGranted: false }))
     expect(bench.server).toMatchObject({ role: 'follower', currentTerm: 9 })
   })
@@ -224,21 +224,21 @@ describe('a server that hears a leader disregards candidates (D 4.2.3)', () => {
     expect(bench.sent('RequestVoteReply')).toMatchObject([{ term: 4, voteGranted: false }])
   })
 
-  it('but by the transfer that it asked for itself (D 3.10)', () => {
+  it('grants the vote during a leadership transfer (Thesis §3.10)', () => {
     for (const bench of [leader({ term: 4, settings }), hearing(0)]) {
       bench.receive({ ...requestVote({ term: 5, log: '134' }), transfer: true })
       expect(bench.server).toMatchObject({ role: 'follower', currentTerm: 5, votedFor: 2 })
     }
   })
 
-  it('a transfer overrules nothing else', () => {
+  it('still compares logs during a transfer', () => {
     const bench = hearing(0).receive({ ...requestVote({ term: 5, log: '1' }), transfer: true })
     expect(bench.sent('RequestVoteReply')).toMatchObject([{ voteGranted: false }])
     expect(bench.factsOfKind('VoteRefused')).toMatchObject([{ why: { kind: 'LogBehind' } }])
     expect(bench.server.currentTerm).toBe(5)
   })
 
-  it('a term that it learned by the way frees no vote: it has just promised the leader to wait (D 6.4.1)', () => {
+  it('keeps refusing after learning a higher term, to protect the lease (Thesis §6.4.1)', () => {
     const bench = hearing(0).receive(preVoteReply({ from: 2, term: 5, requestTerm: 5, voteGranted: false }))
     expect(bench.server).toMatchObject({ currentTerm: 5, leaderId: null })
     bench.wait(149_999).receive(requestVote({ term: 5, log: '13' }))
@@ -247,12 +247,12 @@ describe('a server that hears a leader disregards candidates (D 4.2.3)', () => {
     expect(bench.server.votedFor).toBe(2)
   })
 
-  it('nor does the leader’s own term', () => {
+  it('also refuses a request in the leader’s own term', () => {
     const bench = hearing(0).receive(requestVote({ term: 4, log: '13' }))
     expect(bench.server.votedFor).toBeNull()
   })
 
-  it('off, the later term counts (Figure 2)', () => {
+  it('adopts the higher term when CheckQuorum is disabled (Figure 2)', () => {
     const bench = hearing(0, { checkQuorum: false }).receive(requestVote({ term: 9, log: '13' }))
     expect(bench.server).toMatchObject({ currentTerm: 9, votedFor: 2 })
   })
@@ -265,7 +265,7 @@ describe('a server that hears a leader disregards candidates (D 4.2.3)', () => {
     expect(bench.server).toMatchObject({ currentTerm: 5, votedFor: 2 })
   })
 
-  it('a restarted server may have extended a lease, so it acts as if it had (D 6.4.1)', () => {
+  it('a restarted server may have extended a lease, so it acts as if it had (Thesis §6.4.1)', () => {
     const leases = { ...settings, reads: 'lease' } as const
     const bench = follower({ term: 4, settings: leases }).receive(requestVote({ term: 5 }))
     expect(bench.server.votedFor).toBeNull()
@@ -284,13 +284,13 @@ describe('a candidate that is disregarded', () => {
     expect(bench.sent('RequestVote')).toMatchObject([{ to: 3 }])
   })
 
-  it('no server of an earlier term can have granted a vote', () => {
+  it('ignores a granted vote from an earlier term', () => {
     const bench = candidate({ term: 5, servers: 3, settings })
     bench.receive(voteReply({ from: 2, term: 4, requestTerm: 5, voteGranted: true }))
     expect(bench.server.role).toBe('candidate')
   })
 
-  it('answers the old leader, so that it steps down: that takes PreVote to prevent', () => {
+  it('still deposes the old leader with its reply, unless PreVote is on', () => {
     const three = candidate({ id: 3, term: 5, settings })
     three.receive(appendEntries({ from: 1, to: 3, term: 4 }))
     expect(three.sent('AppendEntriesReply')).toMatchObject([{ to: 1, term: 5, success: false }])
@@ -299,10 +299,10 @@ describe('a candidate that is disregarded', () => {
   })
 })
 
-describe('the one-way cut that needs both (D 6.2, 9.6)', () => {
+describe('a one-way partition needs both CheckQuorum and PreVote (Thesis §6.2, Thesis §9.6)', () => {
   const both = { ...settings, preVote: true }
 
-  it('a leader that can send but not hear stops all elections until it steps down', () => {
+  it('a leader that can send but not receive blocks elections until it steps down', () => {
     const two = follower({ id: 2, term: 4, settings: both })
     const one = leader({ term: 4, settings: both })
     const beats = () => one.sent('AppendEntries').filter(({ to }) => to === 2)
@@ -315,20 +315,20 @@ describe('the one-way cut that needs both (D 6.2, 9.6)', () => {
     expect(two.wait(200_000).server.role).toBe('pre-candidate')
   })
 
-  it('and then it keeps asking without an answer, and does not raise its term', () => {
+  it('with PreVote, the former leader does not raise its term', () => {
     const one = leader({ term: 4, settings: both })
     for (let i = 0; i < 40; i++) one.wait(50_000)
     expect(one.server).toMatchObject({ role: 'pre-candidate', currentTerm: 4 })
   })
 
-  it('without PreVote its term rises and rises, and each request deposes its successor’s', () => {
+  it('without PreVote, the former leader keeps raising its term', () => {
     const one = leader({ term: 4, settings })
     for (let i = 0; i < 40; i++) one.wait(50_000)
     expect(one.server.role).toBe('candidate')
     expect(one.server.currentTerm).toBeGreaterThan(8)
   })
 
-  it('a heartbeat that is only sent is no sign of life', () => {
+  it('an unanswered heartbeat does not count as contact', () => {
     const bench = leader({ term: 4, settings }).wait(50_000).wait(50_000).wait(50_000).wait(150_000)
     expect(bench.server.role).toBe('follower')
     expect(bench.now).toBe(micros(1_300_000))
@@ -351,7 +351,7 @@ it('a leader first checks one election timeout after its election, even without 
   ])
 })
 
-it('a new member has not answered yet', () => {
+it('SteppedDown does not list a new member that has never replied', () => {
   const bench = establishedLeader({ settings: quiet }).wait(150_000).wait(100_000)
   bench.receive(changeMembersRequest([4])).wait(50_000)
   expect(bench.factsOfKind('SteppedDown')).toMatchObject([{ why: { kind: 'NoQuorum', heard: [] } }])

@@ -7,13 +7,13 @@ import { currentConfiguration, findPeer, type Peer, type Server } from './server
 import type { RaftSettings } from './settings.ts'
 import { becomeFollower } from './terms.ts'
 
-/** Schedules the leader's next quorum check, if CheckQuorum or lease reads are enabled (D 6.2). */
+/** Schedules the leader's next quorum check, if CheckQuorum or lease reads are enabled (Thesis §6.2). */
 export function setQuorumTimer(server: Server, context: RaftContext): void {
   const { settings, now } = context
   if (isLeaderStickinessEnabled(settings)) server.quorumDue = (now + settings.electionTimeoutMin) as Micros
 }
 
-/** D 6.2: a leader steps down if no majority has answered for an election timeout. Learners do not count. */
+/** Thesis §6.2: a leader steps down if no majority has answered for an election timeout. Learners do not count. */
 export function checkQuorum(server: Server, context: RaftContext): void {
   const { settings, now, out } = context
   server.quorumDue = NEVER
@@ -36,7 +36,7 @@ export function checkQuorum(server: Server, context: RaftContext): void {
 }
 
 /**
- * Whether the server is the leader or has heard from one within the minimum election timeout (D 4.2.3, D
+ * Whether the server is the leader or has heard from one within the minimum election timeout (Thesis §4.2.3, D
  * 9.6).
  */
 export function hasRecentLeaderContact(server: Server, { now, settings }: RaftContext): boolean {
@@ -45,8 +45,8 @@ export function hasRecentLeaderContact(server: Server, { now, settings }: RaftCo
 
 /**
  * Whether to refuse a RequestVote without adopting its term, because a leader is still active. This stops
- * removed servers from deposing the leader (D 4.2.3). It also covers requests in the current term, since the
- * previous term's leader may still hold a lease (D 6.4.1). Leadership transfers are exempt.
+ * removed servers from deposing the leader (Thesis §4.2.3). It also covers requests in the current term, since the
+ * previous term's leader may still hold a lease (Thesis §6.4.1). Leadership transfers are exempt.
  */
 export function shouldDisregardVoteRequest(
   server: Server,
@@ -58,14 +58,14 @@ export function shouldDisregardVoteRequest(
 }
 
 /**
- * Whether the server may have extended a leader's lease and so must not vote yet, even for itself (D 6.4.1).
+ * Whether the server may have extended a leader's lease and so must not vote yet, even for itself (Thesis §6.4.1).
  * The election timer outlasts the lease, so this matters only for a timeout forced by the user.
  */
 export const isBoundByLease = (server: Server, context: RaftContext): boolean =>
   context.settings.reads === 'lease' && hasRecentLeaderContact(server, context)
 
 /**
- * Whether servers in contact with a leader refuse votes (D 4.2.3), as both CheckQuorum and lease reads
+ * Whether servers in contact with a leader refuse votes (Thesis §4.2.3), as both CheckQuorum and lease reads
  * require. Such a leader must step down on its own when it loses its majority, so lease reads imply
  * CheckQuorum.
  */

@@ -2,7 +2,7 @@ import type { ClientId, LogIndex, Micros, ServerId, Term } from '../base/ids.ts'
 import type { ClientCommand, CommandResult } from './commands.ts'
 import type { NonstandardQuorum } from './replication-facts.ts'
 
-/** Facts that a server reports while handling client commands and sessions (§8, D 6.3). */
+/** Facts that a server reports while handling client commands and sessions (§8, Thesis §6.3). */
 export type ClientFact =
   | {
       readonly kind: 'CommandAppended'
@@ -17,7 +17,7 @@ export type ClientFact =
       readonly leader: ServerId | null
       readonly command: ClientCommand
     }
-  /** The leader takes no commands during a transfer of leadership (D 3.10). */
+  /** The leader takes no commands during a transfer of leadership (Thesis §3.10). */
   | {
       readonly kind: 'CommandHeldOff'
       readonly client: ClientId
@@ -33,7 +33,7 @@ export type ClientFact =
       /** Why the command was not applied; `null` if it was. */
       readonly skipped: 'Repeated' | 'SessionExpired' | null
     }
-  /** The command changed nothing: it was applied before, or its session has ended (D 6.3). */
+  /** The command changed nothing: it was applied before, or its session has ended (Thesis §6.3). */
   | {
       readonly kind: 'CommandSkipped'
       readonly client: ClientId
@@ -44,7 +44,7 @@ export type ClientFact =
   | { readonly kind: 'SessionOpened'; readonly client: ClientId; readonly session: LogIndex }
   | { readonly kind: 'SessionEnded'; readonly client: ClientId; readonly session: LogIndex }
 
-/** Facts about reads that bypass the log (D 6.4). A read reflects all entries up to `index`. */
+/** Facts about reads that bypass the log (Thesis §6.4). A read reflects all entries up to `index`. */
 export type ReadFact =
   | {
       readonly kind: 'ReadStarted'

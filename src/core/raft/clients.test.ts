@@ -12,7 +12,7 @@ import {
 } from './testing/test-kit.ts'
 
 describe('clients (§8)', () => {
-  it('a follower names the leader it knows, and appends nothing', () => {
+  it('a follower redirects to the leader and appends nothing', () => {
     const bench = follower({ term: 4 })
       .receive(appendEntries({ from: 3, term: 4 }))
       .clearEffects()
@@ -25,7 +25,7 @@ describe('clients (§8)', () => {
   it.each([
     ['follower that has heard from no leader', follower],
     ['candidate', candidate],
-  ])('a %s says that it knows of none', (_, make) => {
+  ])('a %s replies that it knows no leader', (_, make) => {
     const bench = make({ term: 4 }).receive(clientRequest(7))
     expect(bench.sent('ClientReply')).toMatchObject([{ serial: 7, leader: null, result: null }])
   })
@@ -68,7 +68,7 @@ describe('clients (§8)', () => {
   })
 })
 
-it('a leader answers for no entry of an earlier term, though it took it then: the client asks again', () => {
+it('a reelected leader does not reply for entries from its earlier term', () => {
   const bench = leader({ term: 4, settings: { noOp: true } }).receive(clientRequest(7))
   bench.receive(requestVote({ from: 3, term: 5 })).clearEffects()
   bench.step({ kind: 'ElectionTimeout' }).receive(voteReply({ from: 2, term: 6 }))

@@ -33,7 +33,7 @@ function redirect(server: Server, request: ClientRequest, context: RaftContext):
   rejectClientRequest(server, { client, serial }, leader, context)
 }
 
-/** D 3.10: new commands would delay the transfer of leadership. The client asks again. */
+/** Thesis §3.10: new commands would delay the transfer of leadership. The client asks again. */
 function rejectDuringTransfer(
   server: Server,
   request: ClientRequest,
@@ -60,14 +60,14 @@ function appendCommand(
   else if (server.batchDue === NEVER) startBatch(server, context)
 }
 
-/** D 10.2.2: the leader waits for more commands, to send them together. */
+/** Thesis §10.2.2: the leader waits for more commands, to send them together. */
 function startBatch(server: Server, { now, settings, out }: RaftContext): void {
   server.batchDue = (now + settings.batchDelay) as Micros
   server.batchFrom = lastIndex(server.log)
   out.fact({ kind: 'BatchStarted', server: server.id, rule: 'D 10.2.2', due: server.batchDue })
 }
 
-/** Closes the leader's current batch of commands and queues it for all followers (D 10.2.2). */
+/** Closes the leader's current batch of commands and queues it for all followers (Thesis §10.2.2). */
 export function sendBatch(server: Server, { out }: RaftContext): void {
   server.batchDue = NEVER
   const { id, log, batchFrom: first } = server

@@ -18,7 +18,7 @@ it.each([
     { kind: 'OpenSession', most: 1 },
     { kind: 'OpenSession', most: 2 },
   ],
-] as const)('%o and %o are each itself, and not the other', (one, two) => {
+] as const)('isSamePayload distinguishes %o from %o', (one, two) => {
   expect([isSamePayload(one, one), isSamePayload(two, two)]).toEqual([true, true])
   expect([isSamePayload(one, two), isSamePayload(two, one)]).toEqual([false, false])
 })

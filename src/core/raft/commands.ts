@@ -14,7 +14,7 @@ export type KeyValueCommand =
       readonly value: string
     }
 
-/** A membership change, requested by an administrator (D 4.1). */
+/** A membership change, requested by an administrator (Thesis §4.1). */
 export interface ChangeMembersCommand {
   readonly kind: 'ChangeMembers'
   readonly add: readonly ServerId[]
@@ -29,9 +29,9 @@ export interface RequestId {
   readonly client: ClientId
   /** The client's sequence number for this request, starting at 1. */
   readonly serial: number
-  /** The session ID, which is the index of the entry that opened the session (D 6.3), or `null` without one. */
+  /** The session ID, which is the index of the entry that opened the session (Thesis §6.3), or `null` without one. */
   readonly session: LogIndex | null
-  /** The client's lowest unanswered serial number. Cached results below it can be discarded (D 6.3). */
+  /** The client's lowest unanswered serial number. Cached results below it can be discarded (Thesis §6.3). */
   readonly firstOpen: number
 }
 
@@ -40,7 +40,7 @@ export type EntryPayload =
   | KeyValueCommand
   /** A new leader's first entry. Committing it also commits all earlier entries (§8). */
   | { readonly kind: 'NoOp' }
-  /** Opens a client's session. If there are more than `most`, the least recently used one ends (D 6.3). */
+  /** Opens a client's session. If there are more than `most`, the least recently used one ends (Thesis §6.3). */
   | { readonly kind: 'OpenSession'; readonly most: number }
   /** The cluster's configuration from this entry on (§6). */
   | { readonly kind: 'Configuration'; readonly configuration: Configuration }
@@ -53,7 +53,7 @@ export type CommandResult =
   | { readonly kind: 'Found'; readonly value: string | null }
   | { readonly kind: 'Mismatch'; readonly value: string | null }
   | { readonly kind: 'SessionOpened'; readonly session: LogIndex }
-  /** The session is unknown, so an earlier attempt may have taken effect or not (D 6.3). */
+  /** The session is unknown, so an earlier attempt may have taken effect or not (Thesis §6.3). */
   | { readonly kind: 'SessionExpired' }
   | { readonly kind: 'ChangeRefused'; readonly why: 'NotOneAtATime' | 'NobodyLeft' | 'NotCaughtUp' }
 

@@ -25,7 +25,7 @@ describe('the leader commits what a majority stores (§5.3; Figure 2, Leaders)',
     { servers: 5, others: 2 },
     { servers: 7, others: 3 },
     { servers: 9, others: 4 },
-  ])('of $servers servers, itself and $others others, no fewer', ({ servers, others }) => {
+  ])('needs $others acknowledgments with $servers servers', ({ servers, others }) => {
     const bench = leader({ term: 4, servers }).receive(clientRequest())
     for (let from = 2; from < 2 + others; from++) {
       expect(bench.server.commitIndex).toBe(0)
@@ -34,13 +34,13 @@ describe('the leader commits what a majority stores (§5.3; Figure 2, Leaders)',
     expect(bench.server.commitIndex).toBe(1)
   })
 
-  it('one follower’s acknowledgements count once', () => {
+  it('one follower’s acknowledgments count once', () => {
     const bench = leader({ term: 4, servers: 5 }).receive(clientRequest())
     acknowledge(acknowledge(acknowledge(bench, 2, 1), 2, 1), 2, 1)
     expect(bench.server.commitIndex).toBe(0)
   })
 
-  it('the highest index on a majority, on any servers', () => {
+  it('commits the highest index stored on any majority', () => {
     const bench = leader({ term: 4, servers: 5 })
     bench.receive(...[1, 2, 3, 4].map((serial) => clientRequest(serial)))
     acknowledge(acknowledge(acknowledge(bench, 2, 1), 3, 4), 4, 2)
@@ -51,7 +51,7 @@ describe('the leader commits what a majority stores (§5.3; Figure 2, Leaders)',
     ])
   })
 
-  it('acknowledgements that come in the wrong order never take a commit back', () => {
+  it('reordered acknowledgments never lower commitIndex', () => {
     const bench = leader({ term: 4 }).receive(clientRequest(1), clientRequest(2))
     acknowledge(acknowledge(bench, 2, 2), 2, 1)
     expect(bench.server.commitIndex).toBe(2)
@@ -59,7 +59,7 @@ describe('the leader commits what a majority stores (§5.3; Figure 2, Leaders)',
 })
 
 describe('an entry of an earlier term is never committed by counting (§5.4.2)', () => {
-  it('though every server stores it', () => {
+  it('stays uncommitted even if every server stores it', () => {
     const bench = leader({ term: 4, log: '12', servers: 3 })
     acknowledge(acknowledge(bench, 2, 2), 3, 2)
     expect(bench.server.commitIndex).toBe(0)
@@ -96,28 +96,28 @@ describe('an entry of an earlier term is never committed by counting (§5.4.2)',
   })
 })
 
-describe('a follower takes min(leaderCommit, the last entry vouched for) (Figure 2, AppendEntries 5)', () => {
+describe('a follower sets commitIndex to min(leaderCommit, last new index) (Figure 2, AppendEntries 5)', () => {
   it.each([
-    { mine: '1122', prev: 4, count: 0, leaderCommit: 3, commit: 3, why: 'the leader’s, where that is less' },
-    { mine: '1122', prev: 4, count: 0, leaderCommit: 9, commit: 4, why: 'as far as the heartbeat vouches' },
+    { mine: '1122', prev: 4, count: 0, leaderCommit: 3, commit: 3, why: 'leaderCommit is lower' },
+    { mine: '1122', prev: 4, count: 0, leaderCommit: 9, commit: 4, why: 'up to prevLogIndex' },
     { mine: '1122', prev: 2, count: 1, leaderCommit: 9, commit: 3, why: 'not its own log’s end' },
     { mine: '1122', prev: 2, count: 0, leaderCommit: 9, commit: 2, why: 'not its own log’s end' },
     { mine: '11', prev: 2, count: 2, leaderCommit: 4, commit: 4, why: 'new entries at once' },
-    { mine: '1122', prev: 0, count: 0, leaderCommit: 9, commit: 0, why: 'nothing vouched, nothing learned' },
+    { mine: '1122', prev: 0, count: 0, leaderCommit: 9, commit: 0, why: 'no entry is confirmed' },
   ])('$mine, $count after $prev, leaderCommit $leaderCommit: $commit, $why', (row) => {
     const bench = follower({ term: 7, log: row.mine })
     bench.receive(appendEntries({ term: 7, log: '112255', ...row }))
     expect(bench.server).toMatchObject({ commitIndex: row.commit, lastApplied: row.commit })
   })
 
-  it('nothing from a request it refuses', () => {
+  it('ignores leaderCommit in a refused request', () => {
     const bench = follower({ term: 7, log: '1133' })
     bench.receive(appendEntries({ term: 7, log: '1122', prev: 4, leaderCommit: 4 }))
     bench.receive(appendEntries({ term: 6, log: '1133', prev: 4, leaderCommit: 4 }))
     expect(bench.server.commitIndex).toBe(0)
   })
 
-  it('a late request with a smaller leaderCommit takes nothing back', () => {
+  it('ignores a lower leaderCommit in a delayed request', () => {
     const bench = follower({ term: 7, log: '1122' })
     for (const leaderCommit of [3, 1]) {
       bench.receive(appendEntries({ term: 7, log: '1122', prev: 4, leaderCommit }))
@@ -126,8 +126,8 @@ describe('a follower takes min(leaderCommit, the last entry vouched for) (Figure
   })
 })
 
-describe('what is committed is applied, in order, once (§5.3; Figure 2, All Servers)', () => {
-  it('by a follower, as it learns of it', () => {
+describe('committed entries are applied once and in order (§5.3; Figure 2, All Servers)', () => {
+  it('a follower applies entries as leaderCommit advances', () => {
     const bench = follower({ term: 7, log: '1122' })
     for (const leaderCommit of [1, 3, 3, 4]) {
       bench.receive(appendEntries({ term: 7, log: '1122', prev: 4, leaderCommit }))
@@ -140,7 +140,7 @@ describe('what is committed is applied, in order, once (§5.3; Figure 2, All Ser
     expect(bench.server.store.get('x')).toBe('2.4')
   })
 
-  it('never before it is committed', () => {
+  it('an uncommitted entry is not applied', () => {
     const bench = leader({ term: 4 }).receive(clientRequest())
     expect(bench.server.lastApplied).toBe(0)
     expect(bench.server.store.size).toBe(0)

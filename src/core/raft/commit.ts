@@ -74,7 +74,7 @@ const holdersOf = (server: Server, index: LogIndex): ServerId[] =>
   listVoters(currentConfiguration(server)).filter((voter) => lastStoredOn(server, voter) >= index)
 
 /**
- * Whether the leader has committed an entry of its own term, and so knows everything that is committed (§8, D 6.4).
+ * Whether the leader has committed an entry of its own term, and so knows everything that is committed (§8, Thesis §6.4).
  */
 export const hasCommittedInCurrentTerm = ({ log, commitIndex, currentTerm }: Server): boolean =>
   termAt(log, commitIndex) === currentTerm

@@ -20,11 +20,11 @@ it.each([
   [4, 3],
   [5, 3],
   [9, 5],
-])('of %i servers, %i make a majority', (servers, majority) => {
+])('a majority of %i servers is %i', (servers, majority) => {
   expect(majoritySize(ids(Array.from({ length: servers }, (_, i) => i + 1)))).toBe(majority)
 })
 
-describe('a majority (§6)', () => {
+describe('quorums (§6)', () => {
   it.each([
     { voters: [1, 2, 3], next: null, agree: [1, 2], quorum: true, why: 'a majority' },
     { voters: [1, 2, 3], next: null, agree: [1, 4, 5], quorum: false, why: 'those outside do not count' },
@@ -60,7 +60,7 @@ describe('a majority (§6)', () => {
       why: 'all the new ones, half the old',
     },
     { voters: [], next: null, agree: [1, 2, 3], quorum: false, why: 'there are no members' },
-  ])('of $voters and $next agree $agree: $quorum, $why', ({ voters, next, agree, quorum }) => {
+  ])('voters $voters, next $next, agreeing $agree: $quorum ($why)', ({ voters, next, agree, quorum }) => {
     expect(hasQuorum(testConfiguration(voters, next), (id) => agree.includes(id))).toBe(quorum)
   })
 
@@ -72,13 +72,13 @@ describe('a majority (§6)', () => {
     { values: [9, 0, 0, 9, 9], voters: [1, 2, 3], next: [1, 4, 5], value: 0 },
     { values: [9, 9, 9, 9, 9], voters: [], next: null, value: 0 },
   ])(
-    '$values by server, of $voters and $next: a quorum has reached $value',
+    'values $values, voters $voters, next $next: the quorum value is $value',
     ({ values, voters, next, value }) => {
       expect(highestQuorumValue(testConfiguration(voters, next), (id) => values[id - 1] ?? 0)).toBe(value)
     },
   )
 
-  it('the two ways to count are one: a value is reached if a quorum has at least as much', () => {
+  it('highestQuorumValue is consistent with hasQuorum', () => {
     const sets = [[1], [1, 2], [1, 2, 3], [2, 3, 4], [1, 2, 3, 4], [3, 4]]
     const differences: unknown[] = []
     let compared = 0
@@ -96,12 +96,12 @@ describe('a majority (§6)', () => {
   })
 })
 
-describe('the members', () => {
+describe('configurations', () => {
   it.each([
     { voters: [1, 2], next: null, all: [1, 2] },
     { voters: [2, 3], next: [1, 3, 5], all: [1, 2, 3, 5] },
     { voters: [10], next: [2], all: [2, 10] },
-  ])('of $voters and $next: $all, by id', ({ voters, next, all }) => {
+  ])('lists the voters of $voters and $next as $all', ({ voters, next, all }) => {
     const configuration = testConfiguration(voters, next)
     expect(listVoters(configuration)).toEqual(all)
     for (let id = 1; id <= 10; id++) expect(isVoter(configuration, serverId(id))).toBe(all.includes(id))
@@ -115,7 +115,7 @@ describe('the members', () => {
     { one: testConfiguration([1, 2], [3]), two: testConfiguration([1, 2]), same: false },
     { one: testConfiguration([1, 2], [3]), two: testConfiguration([1, 2], [4]), same: false },
     { one: NO_CONFIGURATION, two: testConfiguration([]), same: true },
-  ])('$one and $two: the same $same', ({ one, two, same }) => {
+  ])('isSameConfiguration of $one and $two is $same', ({ one, two, same }) => {
     expect([isSameConfiguration(one, two), isSameConfiguration(two, one)]).toEqual([same, same])
   })
 })

@@ -11,7 +11,7 @@ import {
   voteReply,
 } from './testing/test-kit.ts'
 
-/** A leader with one entry that it has sent. Its disk finishes when the test says so. */
+/** A leader that has sent one entry and is still writing it to disk. */
 function slow(start: TestServerOptions = {}): ServerTestBench {
   const bench = leader({ term: 4, ...start })
   bench.slowDisk = true
@@ -26,7 +26,7 @@ function written(
   return bench.step({ kind: 'Written', term: bench.server.currentTerm, upTo: logIndex(upTo), logVersion })
 }
 
-describe('an entry counts for the leader itself once it is on its own disk (D 10.2.1)', () => {
+describe('an entry counts for the leader itself once it is on its own disk (Thesis §10.2.1)', () => {
   it.each([
     { servers: 1, acks: [], own: true, why: 'alone, its disk decides' },
     { servers: 2, acks: [2], own: true, why: 'of two, both' },
@@ -48,27 +48,27 @@ describe('an entry counts for the leader itself once it is on its own disk (D 10
     expect(bench.sent('ClientReply')).toHaveLength(1)
   })
 
-  it('as far as it was written, and no further', () => {
+  it('commits only up to the written index', () => {
     const bench = slow({ servers: 1 }).receive(clientRequest(2), clientRequest(3))
     expect(written(bench, 2).server.commitIndex).toBe(2)
     expect(written(bench, 3).server.commitIndex).toBe(3)
     expect(bench.factsOfKind('WriteDone')).toMatchObject([{ upTo: 2 }, { upTo: 3 }])
   })
 
-  it('an entry of an earlier term that is written commits nothing (§5.4.2)', () => {
+  it('writing an entry from an earlier term commits nothing (§5.4.2)', () => {
     const bench = leader({ term: 4, log: '12', servers: 2 })
     acknowledgeEntries(bench, 2, 2)
     bench.server.durableIndex = logIndex(1)
     expect(written(bench, 2).server.commitIndex).toBe(0)
   })
 
-  it('writes that are done in another order take nothing back', () => {
+  it('out-of-order completions never lower durableIndex', () => {
     const bench = slow({ servers: 1 }).receive(clientRequest(2))
     written(written(bench, 2), 1)
     expect(bench.server).toMatchObject({ durableIndex: 2, commitIndex: 2 })
   })
 
-  it('the no-op of a new leader, too (§8)', () => {
+  it('also applies to a new leader’s no-op (§8)', () => {
     const bench = follower({ servers: 1, settings: { noOp: true } })
     bench.slowDisk = true
     bench.step({ kind: 'ElectionTimeout' })
@@ -78,19 +78,19 @@ describe('an entry counts for the leader itself once it is on its own disk (D 10
   })
 })
 
-describe('a write vouches for the entries that were written (D 10.2.1)', () => {
-  /** A follower with entries 1 to 4, of which all but two go and are replaced, while nothing new is written. */
+describe('a completed write covers only the entries that it wrote (Thesis §10.2.1)', () => {
+  /** A follower whose entries 3 and 4 have been replaced in memory but not yet on disk. */
   function overwritten(): ServerTestBench {
     const bench = follower({ term: 4, log: '1122' })
     bench.slowDisk = true
     return bench.receive(appendEntries({ from: 3, term: 4, log: '1133', prev: 2 }))
   }
 
-  it('erased entries are on no disk any more', () => {
+  it('truncation lowers durableIndex', () => {
     expect(overwritten().server.durableIndex).toBe(2)
   })
 
-  it('one that began before they were erased says nothing about those in their place', () => {
+  it('ignores a write that started before the truncation', () => {
     const bench = overwritten()
     written(bench, 4, bench.server.logVersion - 1)
     expect(bench.server.durableIndex).toBe(2)
@@ -98,7 +98,7 @@ describe('a write vouches for the entries that were written (D 10.2.1)', () => {
     expect(written(bench, 4).server.durableIndex).toBe(4)
   })
 
-  it('and does not make them count for this server when it leads', () => {
+  it('still ignores that write after becoming leader', () => {
     const bench = overwritten()
     const { logVersion } = bench.server
     bench
@@ -112,7 +112,7 @@ describe('a write vouches for the entries that were written (D 10.2.1)', () => {
     expect(written(bench, 5, logVersion).server.commitIndex).toBe(5)
   })
 
-  it('entries that are appended leave what was written as it is', () => {
+  it('appending leaves durableIndex and logVersion unchanged', () => {
     const bench = follower({ term: 4, log: '11' })
     bench.slowDisk = true
     const { logVersion } = bench.server
@@ -120,7 +120,7 @@ describe('a write vouches for the entries that were written (D 10.2.1)', () => {
     expect(bench.server).toMatchObject({ durableIndex: 2, logVersion })
   })
 
-  it('a follower commits nothing by it', () => {
+  it('a completed write commits nothing on a follower', () => {
     const bench = written(overwritten(), 4)
     expect(bench.server).toMatchObject({ durableIndex: 4, commitIndex: 0 })
   })
@@ -143,14 +143,14 @@ describe('a candidate’s own vote counts once it is on its disk (Figure 2)', ()
   const writtenOf = (bench: ServerTestBench, of: number): ServerTestBench =>
     bench.step({ kind: 'Written', term: term(of), upTo: logIndex(0), logVersion: bench.server.logVersion })
 
-  it('one more vote is no majority before that', () => {
+  it('does not win with one other vote until the write completes', () => {
     const bench = newCandidate().receive(voteReply({ from: 2, term: 2 }))
     expect(bench.server.role).toBe('candidate')
     expect(writtenOf(bench, 2).server.role).toBe('leader')
     expect(bench.factsOfKind('OwnVoteWritten')).toMatchObject([{ term: 2, votes: 2, needed: 2 }])
   })
 
-  it('the vote of an earlier election is not the vote of this one', () => {
+  it('ignores the write from an earlier election', () => {
     const bench = newCandidate()
       .step({ kind: 'ElectionTimeout' })
       .receive(voteReply({ from: 2, term: 3 }))
@@ -159,7 +159,7 @@ describe('a candidate’s own vote counts once it is on its disk (Figure 2)', ()
     expect(writtenOf(bench, 3).server.role).toBe('leader')
   })
 
-  it('it is told of once', () => {
+  it('emits OwnVoteWritten once', () => {
     const bench = writtenOf(writtenOf(newCandidate(), 2), 2)
     expect(bench.factsOfKind('OwnVoteWritten')).toMatchObject([{ votes: 1, needed: 2 }])
   })

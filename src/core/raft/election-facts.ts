@@ -66,9 +66,9 @@ export type ElectionFact =
 /**
  * Why a server became a candidate, other than by a normal timeout (`TimedOut`):
  * - `Forced`: the user fired its election timer.
- * - `PreVotes`: it won a pre-vote (D 9.6).
+ * - `PreVotes`: it won a pre-vote (Thesis §9.6).
  * - `FewPreVotes`: it won a pre-vote only because of the `countMinority` bug.
- * - `Transfer`: the leader sent TimeoutNow (D 3.10).
+ * - `Transfer`: the leader sent TimeoutNow (Thesis §3.10).
  */
 export type CandidacyReason = 'TimedOut' | 'Forced' | 'PreVotes' | 'FewPreVotes' | 'Transfer'
 
@@ -79,7 +79,7 @@ export interface VoteTally {
   readonly joint: { readonly votes: number; readonly needed: number } | null
 }
 
-/** Facts about the PreVote phase (D 9.6). `term` is the term that the election would have. */
+/** Facts about the PreVote phase (Thesis §9.6). `term` is the term that the election would have. */
 export type PreVoteFact =
   | {
       readonly kind: 'PreVoteStarted'
@@ -117,7 +117,7 @@ export type EligibilityFact =
 
 /** Why a server refused a vote or pre-vote. `mine` is the voter's value and `theirs` the candidate's. */
 export type VoteRefusal =
-  /** It heard from a leader recently (D 4.2.3, D 9.6); `leader` is `null` if it no longer knows which. */
+  /** It heard from a leader recently (Thesis §4.2.3, Thesis §9.6); `leader` is `null` if it no longer knows which. */
   | { readonly kind: 'HearsLeader'; readonly leader: ServerId | null }
   | { readonly kind: 'StaleTerm'; readonly mine: Term }
   | { readonly kind: 'AlreadyVoted'; readonly votedFor: ServerId }

@@ -13,7 +13,7 @@ import {
 
 const start = { term: 4, log: '13', servers: 5 }
 
-/** By how much a message, after 100 ms of silence, puts the election off. */
+/** Waits 100 ms, delivers the messages and returns how far they postponed the election, in microseconds. */
 function timerExtension(subject: ServerTestBench, ...messages: readonly PeerMessage[]): number {
   const { server } = subject
   const before = server.electionDue
@@ -21,7 +21,7 @@ function timerExtension(subject: ServerTestBench, ...messages: readonly PeerMess
   return server.electionDue - before
 }
 
-describe('the election timer starts over (Figure 2, Followers)', () => {
+describe('the election timer resets (Figure 2, Followers)', () => {
   it('on a granted vote', () => {
     expect(timerExtension(follower(start), requestVote({ term: 4, log: '13' }))).toBe(100_000)
   })
@@ -30,7 +30,7 @@ describe('the election timer starts over (Figure 2, Followers)', () => {
     expect(timerExtension(follower(start), appendEntries({ term: 4, log: '13', prev: 2 }))).toBe(100_000)
   })
 
-  it('also on one that fails the consistency check', () => {
+  it('on an AppendEntries that fails the consistency check', () => {
     const subject = follower(start)
     expect(timerExtension(subject, appendEntries({ term: 4, log: '1333', prev: 4 }))).toBe(100_000)
     expect(subject.sent('AppendEntriesReply')).toMatchObject([{ success: false }])
@@ -44,17 +44,17 @@ describe('the election timer starts over (Figure 2, Followers)', () => {
     expect(timerExtension(candidate(start), appendEntries({ term: 4, log: '13', prev: 2 }))).toBe(100_000)
   })
 
-  it('as an election starts', () => {
+  it('when an election starts', () => {
     const { server, now } = follower(start).wait(200_000)
     expect(server).toMatchObject({ role: 'candidate', electionSetAt: now, electionDue: now + 200_000 })
   })
 
-  it('as a leader steps down, which had none', () => {
+  it('when a leader steps down', () => {
     const { server, now } = leader(start).receive(requestVote({ term: 6 }))
     expect(server).toMatchObject({ role: 'follower', electionDue: now + 200_000 })
   })
 
-  it('for a new time each time, so that votes seldom split (§5.2)', () => {
+  it('with a new random timeout each time (§5.2)', () => {
     const subject = follower(start)
     subject.timeout = 170_000
     subject.receive(appendEntries({ term: 4, log: '13', prev: 2 }))
@@ -65,7 +65,7 @@ describe('the election timer starts over (Figure 2, Followers)', () => {
   })
 })
 
-describe('the election timer runs on', () => {
+describe('the election timer keeps running', () => {
   it.each([
     ['a vote refused to a log that is behind (§5.4.1)', requestVote({ term: 4, log: '1' })],
     ['a vote refused to an earlier term (§5.1)', requestVote({ term: 3, log: '13' })],
@@ -73,16 +73,16 @@ describe('the election timer runs on', () => {
     ['a later term in a reply (§5.1)', voteReply({ term: 6, voteGranted: false, requestTerm: 4 })],
     ['an AppendEntries of an earlier term (§5.1)', appendEntries({ term: 3, log: '13' })],
     ['a vote without a request', voteReply({ term: 4 })],
-    ['an acknowledgement without a request', appendReply(appendEntries({ from: 1, to: 2, term: 4 }))],
-  ])('a follower’s, on %s', (_, message) => {
+    ['an acknowledgment without a request', appendReply(appendEntries({ from: 1, to: 2, term: 4 }))],
+  ])('for a follower, on %s', (_, message) => {
     expect(timerExtension(follower(start), message)).toBe(0)
   })
 
-  it('a follower’s, on a vote refused as it went to another (§5.2)', () => {
+  it('for a follower that refuses because it has already voted (§5.2)', () => {
     expect(timerExtension(follower({ ...start, votedFor: 3 }), requestVote({ term: 4, log: '13' }))).toBe(0)
   })
 
-  it('a follower’s, on a vote that its candidate asks for again', () => {
+  it('for a follower that repeats a granted vote', () => {
     const subject = follower(start).receive(requestVote({ term: 4, log: '13' }))
     expect(timerExtension(subject, requestVote({ term: 4, log: '13' }))).toBe(0)
     expect(subject.sent('RequestVoteReply')).toMatchObject([{ voteGranted: true }, { voteGranted: true }])
@@ -93,7 +93,7 @@ describe('the election timer runs on', () => {
     ['a refusal', voteReply({ term: 4, voteGranted: false })],
     ['another candidate of its term', requestVote({ term: 4, log: '13' })],
     ['a later term alone', requestVote({ term: 6, log: '1' })],
-  ])('a candidate’s, on %s (§5.2)', (_, message) => {
+  ])('for a candidate, on %s (§5.2)', (_, message) => {
     expect(timerExtension(candidate(start), message)).toBe(0)
   })
 })

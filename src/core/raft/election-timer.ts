@@ -15,7 +15,7 @@ export function setElectionTimer(server: Server, context: RaftContext): void {
 
 /**
  * Returns why the server must not start an election, or `null` if it may. A removed server stays eligible
- * until its removal is committed, because the cluster may need it to lead until then (D 4.2.2).
+ * until its removal is committed, because the cluster may need it to lead until then (Thesis §4.2.2).
  */
 export function findIneligibilityReason(
   server: Server,

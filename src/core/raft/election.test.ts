@@ -20,13 +20,13 @@ describe('starting an election (§5.2)', () => {
     expect(bench.server).toMatchObject({ role: 'candidate', currentTerm: 4, votedFor: 1, leaderId: null })
   })
 
-  it('it asks every other server, with its last entry’s index and term', () => {
+  it('requests votes from all peers with its last log index and term', () => {
     const bench = follower({ term: 3, log: '1123', servers: 5 }).wait(200_000)
     const asked = { term: 4, candidateId: 1, lastLogIndex: 4, lastLogTerm: 3 }
     expect(bench.sent('RequestVote')).toMatchObject([2, 3, 4, 5].map((to) => ({ from: 1, to, ...asked })))
   })
 
-  it('its term and its own vote are on disk before any request leaves', () => {
+  it('persists its term and vote before sending requests', () => {
     const bench = follower({ term: 3, servers: 3 }).wait(200_000)
     const [first] = bench.effects
     expect(first).toEqual({ kind: 'stored', term: 4, votedFor: 1, log: '' })
@@ -41,7 +41,7 @@ describe('starting an election (§5.2)', () => {
     expect(bench.factsOfKind('BecameCandidate')).toMatchObject([{ term: 5, again: true, waited: 200_000 }])
   })
 
-  it('a vote from the election before does not count in the new one', () => {
+  it('ignores a vote from the previous election', () => {
     const bench = candidate({ term: 4, servers: 3 }).wait(200_000).clearEffects()
     bench.receive(voteReply({ from: 2, term: 4 }))
     expect(bench.server.role).toBe('candidate')
@@ -80,7 +80,7 @@ describe('voting (Figure 2, RequestVote RPC)', () => {
     { mine: '122', theirs: '112', granted: true, why: 'only the last entry and the length count' },
     { mine: '1', theirs: '', granted: false, why: 'an empty log is behind any other' },
     { mine: '', theirs: '3', granted: true, why: 'any log is ahead of an empty one' },
-  ])('$mine for $theirs: $granted, $why (§5.4.1)', ({ mine, theirs, granted }) => {
+  ])('voter log $mine, candidate log $theirs: $granted, $why (§5.4.1)', ({ mine, theirs, granted }) => {
     const bench = follower({ term: 3, log: mine }).receive(requestVote({ term: 4, log: theirs }))
     expect(bench.sent('RequestVoteReply')).toMatchObject([{ to: 2, term: 4, voteGranted: granted }])
     expect(bench.server.votedFor).toBe(granted ? 2 : null)
@@ -106,15 +106,15 @@ describe('voting (Figure 2, RequestVote RPC)', () => {
     ])
   })
 
-  it('a vote is on disk before its reply leaves (§5.1)', () => {
+  it('persists the vote before replying (§5.1)', () => {
     const bench = follower({ term: 4, log: '1' }).receive(requestVote({ term: 4, log: '1' }))
-    const stored = bench.effects.findIndex((deed) => deed.kind === 'stored' && deed.votedFor === 2)
-    const sent = bench.effects.findIndex((deed) => deed.kind === 'sent')
+    const stored = bench.effects.findIndex((effect) => effect.kind === 'stored' && effect.votedFor === 2)
+    const sent = bench.effects.findIndex((effect) => effect.kind === 'sent')
     expect(stored).toBeGreaterThanOrEqual(0)
     expect(stored).toBeLessThan(sent)
   })
 
-  it('a later term is adopted, and stored, even where the vote is refused; the vote is then still free (§5.1)', () => {
+  it('adopts and persists a higher term on a refusal, and can still vote in it (§5.1)', () => {
     const bench = follower({ term: 3, votedFor: 3, log: '3' })
     bench.receive(requestVote({ from: 2, term: 5, log: '1' }))
     expect(bench.server).toMatchObject({ currentTerm: 5, votedFor: null })
@@ -141,7 +141,7 @@ describe('counting votes (§5.2)', () => {
     { servers: 6, others: 3 },
     { servers: 7, others: 3 },
     { servers: 9, others: 4 },
-  ])('of $servers servers, $others others make it leader and fewer do not', ({ servers, others }) => {
+  ])('with $servers servers, needs exactly $others other votes', ({ servers, others }) => {
     const bench = candidate({ term: 4, servers })
     for (let voter = 2; voter < 2 + others; voter++) {
       expect(bench.server.role).toBe('candidate')
@@ -150,7 +150,7 @@ describe('counting votes (§5.2)', () => {
     expect(bench.server.role).toBe('leader')
   })
 
-  it('one voter’s answers count once, however often they come', () => {
+  it('counts duplicate votes once', () => {
     const bench = candidate({ term: 4, servers: 5 })
     const vote = voteReply({ from: 2, term: 4 })
     bench.receive(vote, vote, vote)
@@ -159,24 +159,24 @@ describe('counting votes (§5.2)', () => {
     expect(bench.factsOfKind('VoteReplyIgnored')).toHaveLength(2)
   })
 
-  it('refusals do not add up to anything', () => {
+  it('does not count refusals', () => {
     const bench = candidate({ term: 4, servers: 3 })
     bench.receive(...[2, 3].map((from) => voteReply({ from, term: 4, voteGranted: false })))
     expect(bench.server).toMatchObject({ role: 'candidate', currentTerm: 4 })
   })
 
-  it('a new leader makes itself known at once, with an empty AppendEntries to everyone', () => {
+  it('a new leader immediately sends a heartbeat to every peer', () => {
     const bench = candidate({ term: 4, log: '12', servers: 3 }).receive(voteReply({ term: 4 }))
     const heartbeat = { term: 4, leaderId: 1, prevLogIndex: 2, prevLogTerm: 2, entries: [], leaderCommit: 0 }
     expect(bench.sent('AppendEntries')).toMatchObject([2, 3].map((to) => ({ to, ...heartbeat })))
   })
 
-  it('it begins with nextIndex after its own log and matchIndex 0 (Figure 2)', () => {
+  it('initializes nextIndex to its last index + 1 and matchIndex to 0 (Figure 2)', () => {
     const bench = leader({ term: 4, log: '112', servers: 3 })
     expect(bench.server.peers).toMatchObject([2, 3].map((id) => ({ id, nextIndex: 4, matchIndex: 0 })))
   })
 
-  it('a vote that comes after the majority does not start the leader over', () => {
+  it('a late vote does not reinitialize the leader', () => {
     const bench = leader({ term: 4, servers: 5 }).receive(clientRequest())
     for (const request of bench.sent('AppendEntries').slice(0, 2)) bench.receive(appendReply(request))
     const before = JSON.stringify(bench.server)
@@ -185,14 +185,14 @@ describe('counting votes (§5.2)', () => {
     expect(bench.effects).toMatchObject([{ fact: { kind: 'VoteReplyIgnored', why: 'NotCandidate' } }])
   })
 
-  it('a vote for a follower that was candidate of that very term counts for nothing', () => {
+  it('ignores a vote after reverting to follower in the same term', () => {
     const bench = candidate({ term: 4, servers: 3 }).receive(appendEntries({ from: 3, term: 4 }))
     bench.receive(voteReply({ from: 2, term: 4 }))
     expect(bench.server).toMatchObject({ role: 'follower', leaderId: 3 })
   })
 })
 
-describe('giving way', () => {
+describe('losing an election', () => {
   it('a candidate that hears from a leader of its own term follows it, and keeps its vote (§5.2)', () => {
     const bench = candidate({ term: 4 }).receive(appendEntries({ from: 3, term: 4 }))
     expect(bench.server).toMatchObject({ role: 'follower', currentTerm: 4, votedFor: 1, leaderId: 3 })
@@ -201,7 +201,7 @@ describe('giving way', () => {
     expect(bench.sent('RequestVoteReply')).toMatchObject([{ voteGranted: false }])
   })
 
-  it('a candidate does not give way to a leader of an earlier term (§5.2)', () => {
+  it('a candidate rejects a leader from an earlier term (§5.2)', () => {
     const bench = candidate({ term: 4 }).receive(appendEntries({ from: 3, term: 3 }))
     expect(bench.server).toMatchObject({ role: 'candidate', currentTerm: 4, leaderId: null })
     expect(bench.sent('AppendEntriesReply')).toMatchObject([{ term: 4, success: false }])
@@ -223,7 +223,7 @@ describe('giving way', () => {
   })
 })
 
-describe('asking again (§5.1)', () => {
+describe('RequestVote retries (§5.1)', () => {
   it('a candidate repeats its request to servers that have not answered', () => {
     const settings = { rpcTimeout: 80_000 }
     const bench = candidate({ term: 4, servers: 5, settings })
@@ -245,7 +245,7 @@ describe('asking again (§5.1)', () => {
   })
 })
 
-it('a voter that refused first and then votes for it in the same term counts (D 4.2.3)', () => {
+it('counts a vote from a server that first refused in the same election (Thesis §4.2.3)', () => {
   const bench = candidate({ term: 5, settings: { checkQuorum: true } })
   bench.receive(voteReply({ from: 2, term: 4, requestTerm: 5, voteGranted: false }))
   expect(bench.server.role).toBe('candidate')

@@ -155,7 +155,7 @@ function reasonToIgnore(
   { settings }: RaftContext,
 ): 'OldElection' | 'NotCandidate' | 'CountedBefore' | null {
   if (reply.requestTerm !== server.currentTerm) return 'OldElection'
-  // A voter stays in an earlier term only if it disregarded the request (D 4.2.3). Then it refuses.
+  // A voter stays in an earlier term only if it disregarded the request (Thesis §4.2.3). Then it refuses.
   if (reply.term < server.currentTerm && (reply.voteGranted || !isLeaderStickinessEnabled(settings)))
     return 'OldElection'
   if (server.role !== 'candidate') return 'NotCandidate'

@@ -11,7 +11,7 @@ it.each<[KeyValueCommand, string, string]>([
   [get, 'x?', 'get x'],
   [{ kind: 'Delete', key: 'x' }, 'x✕', 'delete x'],
   [cas, 'x:3→5', 'cas x 3 5'],
-])('%j in a log cell, and in words', (command, cell, words) => {
+])('formats %j for a log cell and as typed text', (command, cell, words) => {
   expect([formatEntryPayload(command), formatClientCommand(command)]).toEqual([cell, words])
 })
 
@@ -21,6 +21,6 @@ it.each<[KeyValueCommand, CommandResult, string]>([
   [get, { kind: 'Found', value: null }, 'there is no x'],
   [cas, { kind: 'Mismatch', value: '4' }, 'not done, x is 4'],
   [cas, { kind: 'Mismatch', value: null }, 'not done, there is no x'],
-])('the answer to %j, %j', (command, result, text) => {
+])('formats the result of %j: %j', (command, result, text) => {
   expect(formatCommandResult(command, result)).toBe(text)
 })

@@ -15,7 +15,7 @@ function impossible(act: () => void): InvariantViolationError {
   throw new Error('nothing was thrown')
 }
 
-describe('what Raft rules out stops the run (Figure 3)', () => {
+describe('invariant violations throw (Figure 3)', () => {
   it('two leaders of one term: Election Safety', () => {
     const bench = leader({ term: 4 })
     const { what, server } = impossible(() => bench.receive(appendEntries({ from: 3, term: 4 })))
@@ -31,7 +31,7 @@ describe('what Raft rules out stops the run (Figure 3)', () => {
     expect(bench.log).toBe('1122')
   })
 
-  it('an answer that vouches for more than the leader has, after its disk was lost: Leader Append-Only', () => {
+  it('a reply that acknowledges more entries than the leader has: Leader Append-Only', () => {
     const bench = leader({ term: 4, log: '11' })
     const request = appendEntries({ from: 1, term: 4, log: '111', prev: 2 })
     const answer = { ...appendReply(request), from: serverId(2) }
@@ -39,7 +39,7 @@ describe('what Raft rules out stops the run (Figure 3)', () => {
     expect(what).toEqual({ kind: 'VouchesForMore', follower: 2, vouched: 3, lastIndex: 2 })
   })
 
-  it('an uncommitted entry right behind the committed ones may go', () => {
+  it('erasing the first uncommitted entry is allowed', () => {
     const bench = follower({ term: 4, log: '1122' })
     bench.receive(appendEntries({ term: 4, log: '1122', prev: 4, leaderCommit: 3 }))
     bench.receive(appendEntries({ from: 3, term: 5, log: '1123', prev: 3 }))
@@ -48,7 +48,7 @@ describe('what Raft rules out stops the run (Figure 3)', () => {
   })
 })
 
-describe('guards that no message can reach through a correct server', () => {
+describe('guards that are unreachable in a correct server', () => {
   it('a leader that would overwrite its own entry: Leader Append-Only', () => {
     const bench = leader({ term: 4, log: '1144' })
     const request = appendEntries({ from: 3, term: 4, log: '1133', prev: 2 })
@@ -59,7 +59,7 @@ describe('guards that no message can reach through a correct server', () => {
     expect(bench.log).toBe('1144')
   })
 
-  it('a commit index that would move back', () => {
+  it('a decreasing commitIndex', () => {
     const bench = follower({ term: 4, log: '1122' })
     setCommitIndex(bench.server, logIndex(3))
     const { what } = impossible(() => setCommitIndex(bench.server, logIndex(2)))

@@ -25,7 +25,7 @@ import {
   type TestServerOptions,
 } from './testing/test-kit.ts'
 
-describe('a follower that is sent a snapshot (§7; Figure 13, 5 to 8)', () => {
+describe('installing a snapshot (§7; Figure 13, steps 5 to 8)', () => {
   it.each([
     { mine: '112233', after: '33', kept: 2, dropped: 0, why: 'it agrees, and what follows stays' },
     { mine: '1122', after: '', kept: 0, dropped: 0, why: 'it agrees to the last entry' },
@@ -42,34 +42,34 @@ describe('a follower that is sent a snapshot (§7; Figure 13, 5 to 8)', () => {
     expect(bench.sent('InstallSnapshotReply')).toMatchObject([{ done: true, received: 100, rpcId: 1 }])
   })
 
-  it('a newer one takes the place of an older one', () => {
+  it('replaces an older snapshot', () => {
     const bench = follower({ term: 7, log: '112233', base: 2 }).receive(installSnapshot({ log: '1122' }))
     expect([bench.log, bench.server.log.base]).toEqual(['33', 4])
     expect(bench.server.snapshot?.lastIncludedIndex).toBe(4)
   })
 
-  it('what stays behind it is not committed by it', () => {
+  it('does not commit the retained entries after it', () => {
     const bench = follower({ term: 7, log: '112233' }).receive(installSnapshot({ log: '1122' }))
     expect(bench.server.commitIndex).toBe(4)
     bench.receive(appendEntries({ term: 7, log: '11225', prev: 4 }))
     expect(bench.log).toBe('5')
   })
 
-  it('it is on disk before the answer leaves', () => {
+  it('persists the snapshot before replying', () => {
     const { effects } = follower({ term: 7, log: '11' }).receive(installSnapshot({ log: '1122' }))
-    const stored = effects.findIndex((deed) => deed.kind === 'stored')
+    const stored = effects.findIndex((effect) => effect.kind === 'stored')
     expect(stored).toBeGreaterThanOrEqual(0)
-    expect(stored).toBeLessThan(effects.findIndex((deed) => deed.kind === 'sent'))
+    expect(stored).toBeLessThan(effects.findIndex((effect) => effect.kind === 'sent'))
   })
 
-  it('what the state machine does then leaves the snapshot as it was', () => {
+  it('applying later entries does not mutate the snapshot', () => {
     const bench = follower({ term: 7 }).receive(installSnapshot({ log: '1122' }))
     bench.receive(appendEntries({ term: 7, log: '11223', prev: 4, leaderCommit: 5 }))
     expect(bench.server.store.get('x')).toBe('3.5')
     expect(bench.server.snapshot?.store.get('x')).toBe('2.4')
   })
 
-  it('what was being written of a log that went says nothing about the new one (D 10.2.1)', () => {
+  it('ignores a pending disk write of the discarded log (Thesis §10.2.1)', () => {
     const bench = follower({ term: 7, log: '113333' })
     const { logVersion } = bench.server
     bench.slowDisk = true
@@ -80,7 +80,7 @@ describe('a follower that is sent a snapshot (§7; Figure 13, 5 to 8)', () => {
     expect(bench.server.durableIndex).toBeLessThanOrEqual(4)
   })
 
-  it('a log that agrees is the same log: what was being written still counts', () => {
+  it('keeps logVersion and durableIndex if the log matches', () => {
     const bench = follower({ term: 7, log: '112233' })
     const { logVersion } = bench.server
     bench.receive(installSnapshot({ log: '1122' }))
@@ -88,11 +88,11 @@ describe('a follower that is sent a snapshot (§7; Figure 13, 5 to 8)', () => {
   })
 })
 
-describe('a late snapshot moves nothing back (§7)', () => {
+describe('a stale snapshot never rolls the server back (§7)', () => {
   it.each([
     { log: '11', why: 'older than what is committed' },
     { log: '1122', why: 'exactly what is committed' },
-  ])('of $log, when 1122 is committed: $why', ({ log }) => {
+  ])('ignores a snapshot of $log when 1122 is committed: $why', ({ log }) => {
     const bench = follower({ term: 7, log: '112233' })
     bench.receive(appendEntries({ term: 7, log: '112233', prev: 6, leaderCommit: 4 })).clearEffects()
     const before = copyServer(bench.server)
@@ -104,20 +104,20 @@ describe('a late snapshot moves nothing back (§7)', () => {
     expect(bench.sent('InstallSnapshotReply')).toMatchObject([{ done: true }])
   })
 
-  it('nor one that is older than its own', () => {
+  it('ignores a snapshot older than its own', () => {
     const bench = follower({ term: 7, log: '1122', base: 4 }).receive(installSnapshot({ log: '112' }))
     expect(bench.server.log).toMatchObject({ base: 4, baseTerm: 2 })
     expect(bench.server.snapshot?.lastIncludedIndex).toBe(4)
   })
 
-  it('the same one twice is installed once', () => {
+  it('installs a duplicate snapshot once', () => {
     const request = installSnapshot({ log: '1122' })
     const bench = follower({ term: 7 }).receive(request, request)
     expect(bench.factsOfKind('SnapshotInstalled')).toHaveLength(1)
     expect(bench.sent('InstallSnapshotReply')).toMatchObject([{ done: true }, { done: true }])
   })
 
-  it('one of an earlier term is refused (Figure 13, 1)', () => {
+  it('refuses a snapshot from an earlier term (Figure 13, step 1)', () => {
     const bench = follower({ term: 8, log: '11' }).receive(installSnapshot({ term: 7, log: '1122' }))
     expect(bench.factsOfKind('SnapshotRefused')).toMatchObject([
       { why: { kind: 'StaleTerm', mine: 8, theirs: 7 } },
@@ -127,8 +127,8 @@ describe('a late snapshot moves nothing back (§7)', () => {
   })
 })
 
-describe('a snapshot comes from the leader (§5.1, §5.2)', () => {
-  it('any chunk of it restarts the election timer', () => {
+describe('InstallSnapshot counts as leader contact (§5.1, §5.2)', () => {
+  it('every chunk resets the election timer', () => {
     const bench = follower({ term: 7 }).wait(150_000)
     bench.receive(installSnapshot({ from: 3, log: '1122', bytes: 10 }))
     expect(bench.server).toMatchObject({ leaderId: 3, electionDue: bench.now + 200_000, heardAt: bench.now })
@@ -142,7 +142,7 @@ describe('a snapshot comes from the leader (§5.1, §5.2)', () => {
   })
 })
 
-describe('a snapshot brings its configuration (§7)', () => {
+describe('a snapshot includes its configuration (§7)', () => {
   const configuration = { index: logIndex(3), configuration: testConfiguration([1, 2, 3, 4]) }
 
   it('a new server learns the members from it, and can start elections from then on', () => {
@@ -162,8 +162,8 @@ describe('a snapshot brings its configuration (§7)', () => {
   })
 
   it.each([
-    { log: '11', last: [1, 2, 3, 4], why: 'a log that does not fit: the one in it goes' },
-    { log: '1122', last: [1, 2], why: 'a log that agrees: the one behind the snapshot stays' },
+    { log: '11', last: [1, 2, 3, 4], why: 'discards the configuration of a mismatched log' },
+    { log: '1122', last: [1, 2], why: 'keeps a later configuration of a matching log' },
   ])('$why', ({ log, last }) => {
     const bench = follower({ term: 7 })
     bench.receive(appendEntriesWithConfiguration(testConfiguration([1, 2]), { term: 7, log }))
@@ -172,7 +172,7 @@ describe('a snapshot brings its configuration (§7)', () => {
     expect(bench.server.configurations[0]).toEqual(configuration)
   })
 
-  it('and that one may still be rolled back, to the snapshot’s', () => {
+  it('a retained configuration can be rolled back to the snapshot’s', () => {
     const bench = follower({ term: 7 }).receive(
       appendEntriesWithConfiguration(testConfiguration([1, 2]), { term: 7, log: '1122' }),
     )
@@ -204,7 +204,7 @@ describe('a snapshot in chunks (Figure 13, 2 to 4)', () => {
         [40, 60],
       ],
       received: [40, 40, 100],
-      why: 'one doubled',
+      why: 'one duplicated',
     },
     {
       parts: [
@@ -243,7 +243,7 @@ describe('a snapshot in chunks (Figure 13, 2 to 4)', () => {
       received: [40, 60, 100],
       why: 'other sizes, overlapping',
     },
-  ])('$why: the answers say what is there', ({ parts, received }) => {
+  ])('replies with the bytes received: $why', ({ parts, received }) => {
     const bench = follower({ term: 7, log: '11' })
     for (const [offset = 0, bytes = 0] of parts) bench.receive(part(offset, bytes))
     const answers = bench.sent('InstallSnapshotReply')
@@ -252,7 +252,7 @@ describe('a snapshot in chunks (Figure 13, 2 to 4)', () => {
     expect(bench.server).toMatchObject({ commitIndex: 4, incoming: null })
   })
 
-  it('nothing happens to the log before all of it is there', () => {
+  it('leaves the log unchanged until all chunks have arrived', () => {
     const bench = follower({ term: 7, log: '113' }).receive(part(0, 40), part(40, 40), part(81, 19))
     expect([bench.log, bench.server.commitIndex, bench.server.snapshot]).toEqual(['113', 0, null])
     expect(bench.factsOfKind('SnapshotRefused')).toMatchObject([
@@ -261,7 +261,7 @@ describe('a snapshot in chunks (Figure 13, 2 to 4)', () => {
     expect(bench.effects.some(({ kind }) => kind === 'stored')).toBe(false)
   })
 
-  it('parts of another snapshot do not fit', () => {
+  it('does not mix chunks from different snapshots', () => {
     const bench = follower({ term: 7 }).receive(part(0, 40), part(40, 60, { log: '11223' }))
     expect(bench.server).toMatchObject({ commitIndex: 0, incoming: { received: 40 } })
     bench.receive(part(40, 60, { log: '1123' }))
@@ -270,7 +270,7 @@ describe('a snapshot in chunks (Figure 13, 2 to 4)', () => {
     expect(bench.server.commitIndex).toBe(5)
   })
 
-  it('another leader begins anew, and what it sends from further on is refused', () => {
+  it('requires a new leader to start at offset 0', () => {
     const bench = follower({ term: 7 }).receive(part(0, 40), part(40, 60, { from: 3, term: 8 }))
     expect(bench.server).toMatchObject({ currentTerm: 8, leaderId: 3, commitIndex: 0 })
     expect(bench.factsOfKind('SnapshotRefused')).toMatchObject([
@@ -285,7 +285,7 @@ describe('a snapshot in chunks (Figure 13, 2 to 4)', () => {
     expect(bench.server).toMatchObject({ commitIndex: 0, incoming: { received: 40 } })
   })
 
-  it('what has come so far is forgotten when entries have made it needless', () => {
+  it('discards partial data once commitIndex reaches the snapshot', () => {
     const bench = follower({ term: 7 }).receive(part(0, 40))
     bench.receive(appendEntries({ term: 7, log: '1122', leaderCommit: 3 }))
     expect(bench.server.incoming?.received).toBe(40)
@@ -294,18 +294,20 @@ describe('a snapshot in chunks (Figure 13, 2 to 4)', () => {
   })
 })
 
-describe('a follower is sent a snapshot (§7)', () => {
+describe('sending a snapshot (§7)', () => {
   it.each([
     { next: 1, kind: 'InstallSnapshot' },
     { next: 3, kind: 'InstallSnapshot' },
     { next: 4, kind: 'AppendEntries' },
     { next: 5, kind: 'AppendEntries' },
-  ] as const)('of 112233, up to 3 in a snapshot, if it needs $next next: $kind', ({ next, kind }) => {
+  ] as const)('with entries through 3 compacted, nextIndex $next leads to $kind', ({ next, kind }) => {
     const bench = leader({ term: 7, log: '112233', base: 3 }).wait(50_000)
     const request = lastSentToS2(bench, 'AppendEntries')
     bench.clearEffects()
     bench.receive(appendReply(request, { conflict: { conflictTerm: null, conflictIndex: next } }))
-    expect(bench.effects.flatMap((deed) => (deed.kind === 'sent' ? [deed.message.kind] : []))).toEqual([kind])
+    expect(bench.effects.flatMap((effect) => (effect.kind === 'sent' ? [effect.message.kind] : []))).toEqual([
+      kind,
+    ])
     if (kind === 'AppendEntries') expect(lastSentToS2(bench, kind).prevLogIndex).toBe(next - 1)
   })
 
@@ -317,7 +319,7 @@ describe('a follower is sent a snapshot (§7)', () => {
     },
     { backUp: 'term', conflict: { conflictTerm: 2, conflictIndex: 4 }, why: 'the term at its end' },
     { backUp: 'one', conflict: { conflictTerm: 2, conflictIndex: 2 }, why: 'one entry at a time' },
-  ] as const)('backing up into it, by $backUp: $why', ({ backUp, conflict }) => {
+  ] as const)('switches to the snapshot when backing up by $backUp: $why', ({ backUp, conflict }) => {
     const bench = leader({ term: 7, log: '112233', base: 4, settings: { backUp } }).wait(50_000)
     while (bench.peer(2).mode !== 'snapshot') {
       const request = lastSentToS2(bench, 'AppendEntries')
@@ -330,7 +332,7 @@ describe('a follower is sent a snapshot (§7)', () => {
     })
   })
 
-  it('it carries what Figure 13 says', () => {
+  it('includes the fields of Figure 13', () => {
     const bench = leaderSendingSnapshot()
     const { snapshot } = bench.server
     const place = { lastIncludedIndex: 3, lastIncludedTerm: 2, offset: 0, bytes: 100, done: true }
@@ -340,13 +342,13 @@ describe('a follower is sent a snapshot (§7)', () => {
     ])
   })
 
-  it('meanwhile new entries wait, and heartbeats come bare, from where the log begins', () => {
+  it('sends only empty heartbeats during the transfer', () => {
     const bench = leaderSendingSnapshot().clearEffects().receive(clientRequest()).wait(50_000)
     const sent = bench.sent('AppendEntries').filter(({ to }) => to === 2)
     expect(sent).toMatchObject([{ prevLogIndex: 3, prevLogTerm: 2, entries: [] }])
   })
 
-  it('what has come to it too late for entries gets the snapshot when entries are due again', () => {
+  it('sends the snapshot when entries are compacted before a retry', () => {
     const bench = leader({ term: 7, log: '1', settings: { snapshotAt: 2 } }).receive(clientRequest())
     acknowledgeEntries(bench, 3).wait(0)
     expect(bench.server.log.base).toBe(2)
@@ -358,7 +360,7 @@ describe('a follower is sent a snapshot (§7)', () => {
 const chunked: TestServerOptions = { settings: { snapshotChunk: 40 } }
 
 describe('sending in chunks (Figure 13)', () => {
-  it('the next follows the answer, and the last is marked', () => {
+  it('sends each chunk after the previous reply and marks the last as done', () => {
     const bench = leaderSendingSnapshot(chunked)
     for (let i = 0; i < 3; i++) bench.receive(installSnapshotReply(lastSentToS2(bench, 'InstallSnapshot')))
     expect(bench.sent('InstallSnapshot')).toMatchObject([
@@ -369,7 +371,7 @@ describe('sending in chunks (Figure 13)', () => {
     expect(bench.peer(2)).toMatchObject({ mode: 'probe', matchIndex: 3, nextIndex: 4, sending: null })
   })
 
-  it('an unanswered one is repeated (§5.1)', () => {
+  it('retries an unanswered chunk (§5.1)', () => {
     const bench = leaderSendingSnapshot({ settings: { ...chunked.settings, heartbeatInterval: 10_000_000 } })
     bench.receive(installSnapshotReply(lastSentToS2(bench, 'InstallSnapshot')))
     for (let round = 0; round < 10; round++) {
@@ -379,7 +381,7 @@ describe('sending in chunks (Figure 13)', () => {
     }
   })
 
-  it('two answers to a chunk that was sent twice bring the next once', () => {
+  it('sends the next chunk once after duplicate replies', () => {
     const bench = leaderSendingSnapshot(chunked)
     const first = lastSentToS2(bench, 'InstallSnapshot')
     const second = lastSentToS2(bench.wait(80_000), 'InstallSnapshot')
@@ -388,7 +390,7 @@ describe('sending in chunks (Figure 13)', () => {
     expect(bench.factsOfKind('SnapshotReplyIgnored')).toHaveLength(1)
   })
 
-  it('it gets through where every answer takes longer than rpcTimeout', () => {
+  it('completes even if every reply takes longer than rpcTimeout', () => {
     const bench = leaderSendingSnapshot(chunked)
     for (let i = 0; i < 3; i++) {
       const request = lastSentToS2(bench, 'InstallSnapshot')
@@ -405,7 +407,7 @@ describe('sending in chunks (Figure 13)', () => {
     expect(lastSentToS2(bench, 'InstallSnapshot')).toMatchObject({ offset: 0 })
   })
 
-  it('an old answer that tells of less than is known takes nothing back', () => {
+  it('a stale reply does not lower the offset', () => {
     const bench = leaderSendingSnapshot(chunked)
     const first = lastSentToS2(bench, 'InstallSnapshot')
     bench.receive(
@@ -417,7 +419,7 @@ describe('sending in chunks (Figure 13)', () => {
     expect(bench.peer(2).sending?.offset).toBe(80)
   })
 
-  it('the leader compacts again meanwhile: it finishes the one it began, then sends what is missing', () => {
+  it('finishes the current snapshot before sending a newer one', () => {
     const bench = leaderSendingSnapshot({ settings: { ...chunked.settings, snapshotAt: 2 } })
     bench.receive(clientRequest())
     acknowledgeEntries(bench, 3).wait(0)
@@ -436,8 +438,8 @@ describe('sending in chunks (Figure 13)', () => {
   })
 })
 
-describe('when it is there (§7)', () => {
-  it('it counts as stored, and entries follow right after', () => {
+describe('completing a snapshot transfer (§7)', () => {
+  it('advances matchIndex and sends the following entries', () => {
     const bench = leaderSendingSnapshot()
     const request = lastSentToS2(bench, 'InstallSnapshot')
     bench.receive(clientRequest()).clearEffects().receive(installSnapshotReply(request))
@@ -447,7 +449,7 @@ describe('when it is there (§7)', () => {
     expect(lastSentToS2(bench, 'AppendEntries')).toMatchObject({ prevLogIndex: 3, prevLogTerm: 2, entries })
   })
 
-  it('doubled answers move nothing more', () => {
+  it('ignores duplicate replies', () => {
     const bench = leaderSendingSnapshot()
     const answer = installSnapshotReply(lastSentToS2(bench, 'InstallSnapshot'))
     const before = structuredClone(bench.receive(answer).peer(2))
@@ -458,7 +460,7 @@ describe('when it is there (§7)', () => {
   it.each([
     { pipeline: 0, why: 'one at a time' },
     { pipeline: 4, why: 'pipelined' },
-  ])('though its answer is lost, a heartbeat’s tells of it ($why)', ({ pipeline }) => {
+  ])('recovers from a lost reply through the next heartbeat ($why)', ({ pipeline }) => {
     const bench = leaderSendingSnapshot({ settings: { pipeline } }).receive(clientRequest()).wait(50_000)
     bench.clearEffects().receive(appendReply(lastSentToS2(bench.wait(50_000), 'AppendEntries')))
     expect(bench.peer(2)).toMatchObject({ matchIndex: 3, sending: null })
@@ -469,7 +471,7 @@ describe('when it is there (§7)', () => {
   it.each([
     { pipeline: 0, why: 'one at a time' },
     { pipeline: 4, why: 'pipelined' },
-  ])('a late answer to entries of before does not end the wait for it ($why)', ({ pipeline }) => {
+  ])('a late AppendEntries reply does not end the transfer ($why)', ({ pipeline }) => {
     const bench = leader({ term: 7, log: '112233', base: 3, settings: { pipeline } }).wait(50_000)
     const late = { ...lastSentToS2(bench, 'AppendEntries'), prevLogIndex: logIndex(2) }
     rejectWithEmptyLog(bench).receive(appendReply(late))
@@ -478,7 +480,7 @@ describe('when it is there (§7)', () => {
     expect(lastSentToS2(bench, 'InstallSnapshot')).toMatchObject({ offset: 0, lastIncludedIndex: 3 })
   })
 
-  it('a refusal meanwhile is no news', () => {
+  it('ignores a refused AppendEntries during the transfer', () => {
     const bench = leaderSendingSnapshot().wait(50_000).clearEffects()
     const before = structuredClone(bench.peer(2))
     rejectWithEmptyLog(bench, lastSentToS2(leaderSendingSnapshot().wait(50_000), 'AppendEntries'))
@@ -486,7 +488,7 @@ describe('when it is there (§7)', () => {
     expect(bench.factsOfKind('AppendReplyIgnored')).toMatchObject([{ why: 'SnapshotUnderWay' }])
   })
 
-  it('an answer of a later term ends the leadership', () => {
+  it('steps down on a reply from a later term', () => {
     const bench = leaderSendingSnapshot()
     bench.receive({
       ...installSnapshotReply(lastSentToS2(bench, 'InstallSnapshot')),
@@ -496,14 +498,14 @@ describe('when it is there (§7)', () => {
     expect(bench.server).toMatchObject({ role: 'follower', currentTerm: 8 })
   })
 
-  it('an answer to an earlier term of the same leader counts for nothing', () => {
+  it('ignores a reply to a request from an earlier term', () => {
     const bench = leaderSendingSnapshot()
     const request = lastSentToS2(bench, 'InstallSnapshot')
     bench.receive({ ...installSnapshotReply(request), requestTerm: term(6) })
     expect(bench.peer(2)).toMatchObject({ matchIndex: 0, mode: 'snapshot' })
   })
 
-  it('one from a server that is no member any more, too', () => {
+  it('ignores a reply from a non-member', () => {
     const bench = leaderSendingSnapshot()
     const answer = installSnapshotReply(lastSentToS2(bench, 'InstallSnapshot'))
     bench.clearEffects().receive({ ...answer, from: serverId(9) })
@@ -511,7 +513,7 @@ describe('when it is there (§7)', () => {
   })
 })
 
-/** Delivers what S1 and S2 have to say to each other, at once, until they agree; fails if they never do. */
+/** Exchanges messages between S1 and S2 until their logs match. Throws if they never do. */
 function talk(one: ServerTestBench, two: ServerTestBench): void {
   for (let round = 0; round < 200; round++) {
     const requests = [...one.sent('AppendEntries'), ...one.sent('InstallSnapshot')].filter(
@@ -520,12 +522,12 @@ function talk(one: ServerTestBench, two: ServerTestBench): void {
     two.clearEffects().receive(...requests)
     one.clearEffects().receive(...two.sent('AppendEntriesReply'), ...two.sent('InstallSnapshotReply'))
     if (one.peer(2).matchIndex === one.server.log.length) return
-    if (!one.effects.some((deed) => deed.kind === 'sent')) one.wait(50_000)
+    if (!one.effects.some((effect) => effect.kind === 'sent')) one.wait(50_000)
   }
   throw new Error('they never agree')
 }
 
-describe('any two logs, with any snapshots, come to agree', () => {
+describe('any two logs converge, wherever they are compacted', () => {
   const logs = ['', '1', '12', '1123', '1222', '22', '3333', '122333', '113']
   const canCoexist = (one: string, two: string): boolean =>
     [...one].every((digit, i) => digit !== two[i] || one.slice(0, i) === two.slice(0, i))
@@ -562,13 +564,13 @@ describe('any two logs, with any snapshots, come to agree', () => {
   })
 })
 
-it('parts of another snapshot do not fit, though it ends in the same term (Figure 13)', () => {
+it('does not mix chunks of two snapshots with the same last term (Figure 13)', () => {
   const bench = follower({ term: 7 })
   bench.receive(installSnapshot({ log: '1122', bytes: 40 }), installSnapshot({ log: '11222', offset: 40 }))
   expect(bench.server).toMatchObject({ commitIndex: 0, incoming: { received: 40 } })
 })
 
-it('an answer about the snapshot before says nothing about the one that is being sent', () => {
+it('ignores a reply about the previous snapshot', () => {
   const bench = leaderSendingSnapshot({ settings: { snapshotChunk: 40, snapshotAt: 2 } })
   const old = installSnapshotReply(lastSentToS2(bench, 'InstallSnapshot'))
   acknowledgeEntries(bench.receive(clientRequest()), 3).wait(0)
@@ -578,7 +580,7 @@ it('an answer about the snapshot before says nothing about the one that is being
   expect(bench.sent('InstallSnapshot')).toEqual([])
 })
 
-it('pipelined, entries follow a snapshot at once, even if earlier ones are unanswered (D 10.2.2)', () => {
+it('pipelined, entries follow a snapshot at once, even if earlier ones are unanswered (Thesis §10.2.2)', () => {
   const bench = leader({ term: 7, log: '11223', settings: { pipeline: 1, snapshotAt: 1, noOp: true } })
   acknowledgeEntries(bench, 3).wait(0).step({ kind: 'Heartbeat' })
   const request = lastSentToS2(bench, 'InstallSnapshot')

@@ -17,7 +17,7 @@ import {
 
 const replies = (bench: ServerTestBench) => bench.sent('ClientReply').map(({ result }) => result)
 
-/** The leader of three, asked for others. */
+/** The leader of three servers, just after it has started a joint consensus change. */
 const changing = (add: readonly number[], remove: readonly number[], settings = {}) =>
   establishedLeader({ settings: { membership: 'joint', ...settings } }).receive(
     changeMembersRequest(add, remove),
@@ -31,7 +31,7 @@ describe('elections in joint consensus need both majorities (§6)', () => {
     { votes: [4, 5, 6], leads: false, why: 'no old one but itself' },
     { votes: [2, 4, 5], leads: true, why: 'two of three, and three of four' },
     { votes: [2, 3, 4], leads: false, why: 'four of six, but two of the four new ones' },
-  ])('of 1, 2, 3 and 1, 4, 5, 6 votes of $votes: $why', ({ votes, leads }) => {
+  ])('from 1, 2, 3 to 1, 4, 5, 6, with votes from $votes: $why', ({ votes, leads }) => {
     const bench = follower({ term: 4 })
     bench.receive(
       appendEntriesWithConfiguration(testConfiguration([1, 2, 3], [1, 4, 5, 6]), { term: 4, log: '4' }),
@@ -41,7 +41,7 @@ describe('elections in joint consensus need both majorities (§6)', () => {
     expect(bench.server.role).toBe(leads ? 'leader' : 'candidate')
   })
 
-  it('the tally says how far each is', () => {
+  it('reports a separate tally for each set', () => {
     const bench = follower({ term: 4 })
     bench.receive(
       appendEntriesWithConfiguration(testConfiguration([1, 2, 3], [1, 4, 5, 6]), { term: 4, log: '4' }),
@@ -67,8 +67,8 @@ describe('commitment in joint consensus needs both majorities (§6)', () => {
   })
 })
 
-describe('from the old members to the new (§6, Figure 11)', () => {
-  it('the new ones alone follow, as soon as both together are committed, and not before', () => {
+describe('the transition from C-old to C-new (§6, Figure 11)', () => {
+  it('appends C-new only once C-old,new is committed', () => {
     const bench = acknowledgeEntries(changing([4], [3]), 4)
     expect(bench.factsOfKind('ConfigurationAppended')).toHaveLength(1)
     acknowledgeEntries(bench, 2)
@@ -82,7 +82,7 @@ describe('from the old members to the new (§6, Figure 11)', () => {
     expect(replies(bench)).toEqual([{ kind: 'Done' }])
   })
 
-  it('the client is answered though the joint entry is in a snapshot by then', () => {
+  it('replies to the client even if C-old,new has been compacted', () => {
     const bench = changing([4], [3], { snapshotAt: 1 })
     acknowledgeEntries(acknowledgeEntries(bench, 4).wait(0), 2).wait(0)
     expect(bench.server.log.base).toBe(2)
@@ -90,7 +90,7 @@ describe('from the old members to the new (§6, Figure 11)', () => {
     expect(replies(bench)).toEqual([{ kind: 'Done' }])
   })
 
-  it('no other change before that is committed', () => {
+  it('defers other changes until C-new is committed', () => {
     const bench = changing([4], []).receive(changeMembersRequest([5], [], 10))
     acknowledgeEntries(acknowledgeEntries(bench, 2), 3).receive(changeMembersRequest([5], [], 11))
     expect(membersOf(bench)).toEqual(testConfiguration([1, 2, 3, 4]))
@@ -102,13 +102,13 @@ describe('from the old members to the new (§6, Figure 11)', () => {
     expect(membersOf(bench)).toEqual(testConfiguration([1, 2, 3, 4], [1, 2, 3, 4, 5]))
   })
 
-  it('though the way to change is another by then', () => {
+  it('completes even if the membership setting changes midway', () => {
     const bench = changing([4], []).change({ membership: 'single' })
     acknowledgeEntries(acknowledgeEntries(bench, 2), 3)
     expect(membersOf(bench)).toEqual(testConfiguration([1, 2, 3, 4]))
   })
 
-  it('an entry of a client is committed by both as well', () => {
+  it('client commands also need both majorities', () => {
     const bench = changing([4, 5], [2, 3]).receive(clientRequest())
     acknowledgeEntries(acknowledgeEntries(bench, 4), 5)
     expect(bench.server.commitIndex).toBe(1)
@@ -116,8 +116,8 @@ describe('from the old members to the new (§6, Figure 11)', () => {
   })
 })
 
-describe('a leader that is not among the new ones (§6)', () => {
-  it('leads until the new members are committed, without counting itself then', () => {
+describe('a leader that is not in C-new (§6)', () => {
+  it('leads until C-new is committed, without counting itself', () => {
     const bench = changing([4], [1])
     acknowledgeEntries(acknowledgeEntries(bench, 2), 4)
     expect(membersOf(bench)).toEqual(testConfiguration([2, 3, 4]))
@@ -131,14 +131,14 @@ describe('a leader that is not among the new ones (§6)', () => {
     expect(bench.factsOfKind('SteppedDown')).toMatchObject([{ why: { kind: 'Removed' } }])
   })
 
-  it('counts itself among the old ones while both decide', () => {
+  it('counts itself in C-old during joint consensus', () => {
     const bench = changing([4], [1])
     acknowledgeEntries(acknowledgeEntries(bench, 3), 4)
     expect(bench.factsOfKind('Committed').at(-1)).toMatchObject({ last: 2, storedOn: [1, 3, 4] })
   })
 })
 
-describe('joint consensus over a change of leaders (§6)', () => {
+describe('joint consensus across a leader change (§6)', () => {
   /** A follower of the leader that began the change from 1, 2, 3 to 1, 2, 4 becomes leader of term 5. */
   function successor(leaderCommit: number): ServerTestBench {
     const bench = follower({ term: 4, settings: { noOp: true, catchUp: false, membership: 'joint' } })
@@ -158,14 +158,14 @@ describe('joint consensus over a change of leaders (§6)', () => {
     expect(acknowledgeEntries(bench, 2).server.commitIndex).toBe(4)
   })
 
-  it('or at once, if it knows that C-old,new is committed', () => {
+  it('the new leader appends C-new immediately if C-old,new is already committed', () => {
     const bench = successor(2)
     expect(bench.log).toBe('4455')
     expect(membersOf(bench)).toEqual(testConfiguration([1, 2, 4]))
     expect(acknowledgeEntries(bench, 2).server.commitIndex).toBe(4)
   })
 
-  it('the old members hold again if the next leader does not have it', () => {
+  it('reverts to C-old if the next leader lacks C-old,new', () => {
     const bench = follower({ term: 4 })
     bench.receive(
       appendEntriesWithConfiguration(testConfiguration([1, 2, 3], [1, 4, 5]), { term: 4, log: '4' }),
@@ -174,7 +174,7 @@ describe('joint consensus over a change of leaders (§6)', () => {
     expect(membersOf(bench)).toEqual(testConfiguration([1, 2, 3]))
   })
 
-  it('both hold again if the new ones alone are rolled back', () => {
+  it('reverts to C-old,new if C-new is erased', () => {
     const bench = follower({ term: 4 })
     bench.receive(
       appendEntriesWithConfiguration(testConfiguration([1, 2, 3], [1, 4, 5]), { term: 4, log: '4' }),

@@ -11,7 +11,7 @@ it.each<[KeyValueCommand, CommandResult, string | undefined]>([
   [{ kind: 'CompareAndSet', key: 'x', expected: '3', value: '5' }, { kind: 'Done' }, '5'],
   [{ kind: 'CompareAndSet', key: 'x', expected: '4', value: '5' }, { kind: 'Mismatch', value: '3' }, '3'],
   [{ kind: 'CompareAndSet', key: 'y', expected: '4', value: '5' }, { kind: 'Mismatch', value: null }, '3'],
-])('where x is 3, %j answers %j', (command, result, after) => {
+])('with x = 3, %j returns %j', (command, result, after) => {
   const store: KeyValueStore = new Map([['x', '3']])
   expect(applyCommand(store, command)).toEqual(result)
   expect(store.get('x')).toBe(after)

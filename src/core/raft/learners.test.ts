@@ -24,8 +24,8 @@ function adding(joining: readonly number[], start: TestServerOptions = {}): Serv
 
 const replies = (bench: ServerTestBench) => bench.sent('ClientReply').map(({ result }) => result)
 
-describe('a new server gets the log before it gets a vote (D 4.2.1)', () => {
-  it('it is sent what there is, but no configuration is made yet', () => {
+describe('a new server gets the log before it gets a vote (Thesis §4.2.1)', () => {
+  it('replicates the log without changing the configuration', () => {
     const bench = adding([4])
     expect(bench.factsOfKind('CatchUpStarted')).toMatchObject([{ learners: [4], upTo: 3 }])
     expect(bench.sent('AppendEntries').map(({ to }) => to)).toEqual([4])
@@ -36,7 +36,7 @@ describe('a new server gets the log before it gets a vote (D 4.2.1)', () => {
     expect(bench.sent('AppendEntries')).toMatchObject([{ to: 4, prevLogIndex: 0, entries: [{}, {}, {}] }])
   })
 
-  it('one that has it all becomes a member', () => {
+  it('promotes a learner that has caught up', () => {
     const bench = acknowledgeEntries(adding([4]), 4)
     expect(bench.factsOfKind('CatchUpRoundDone')).toMatchObject([{ round: 1, fast: true }])
     expect(membersOf(bench)).toEqual(testConfiguration([1, 2, 3, 4]))
@@ -45,11 +45,11 @@ describe('a new server gets the log before it gets a vote (D 4.2.1)', () => {
     expect(replies(bench)).toEqual([{ kind: 'Done' }])
   })
 
-  it('not one that has only a part', () => {
+  it('does not promote a learner that is still behind', () => {
     expect(membersOf(acknowledgeEntries(adding([4]), 4, 2))).toEqual(testConfiguration([1, 2, 3]))
   })
 
-  it('it is in time from the snapshot on, where the entries are gone', () => {
+  it('sends a snapshot if the entries are compacted', () => {
     const bench = adding([4], { log: '12', base: 2 })
     const [request] = bench.sent('AppendEntries')
     if (request === undefined) throw new Error('nothing was sent')
@@ -57,36 +57,36 @@ describe('a new server gets the log before it gets a vote (D 4.2.1)', () => {
     expect(bench.sent('InstallSnapshot')).toMatchObject([{ to: 4, lastIncludedIndex: 2 }])
   })
 
-  it('an empty log is caught up with by an answer', () => {
+  it('with an empty log, promotes the learner on its first reply', () => {
     const bench = adding([2], { log: '', servers: 1, settings: { noOp: false, changeAfterOwnEntry: false } })
     expect(membersOf(bench)).toEqual(testConfiguration([1]))
     expect(membersOf(acknowledgeEntries(bench, 2))).toEqual(testConfiguration([1, 2]))
   })
 
-  it('but only by its own answer: it may be down', () => {
+  it('with an empty log, does not promote the learner on another server’s reply', () => {
     const bench = adding([4], { log: '', settings: { noOp: false, changeAfterOwnEntry: false } })
     expect(membersOf(acknowledgeEntries(bench, 2))).toEqual(testConfiguration([1, 2, 3]))
     expect(membersOf(acknowledgeEntries(bench, 4))).toEqual(testConfiguration([1, 2, 3, 4]))
   })
 
-  it('none is needed to take one away', () => {
+  it('skips catch-up when removing a server', () => {
     const bench = establishedLeader({ settings: { catchUp: true } }).receive(changeMembersRequest([], [3]))
     expect(membersOf(bench)).toEqual(testConfiguration([1, 2]))
   })
 })
 
-describe('learners count nowhere (D 4.2.1)', () => {
-  // Of two learners, one has everything; the other is still awaited.
+describe('learners have no vote (Thesis §4.2.1)', () => {
+  // With two learners, one can be caught up while the change still waits for the other.
   const joint = { membership: 'joint' } as const
 
-  it('not for commitment', () => {
+  it('do not count toward commits', () => {
     const bench = adding([4, 5], { settings: joint }).receive(clientRequest())
     expect(acknowledgeEntries(bench, 4).server.commitIndex).toBe(3)
     acknowledgeEntries(bench, 2)
     expect(bench.factsOfKind('Committed')).toMatchObject([{ last: 4, storedOn: [1, 2] }])
   })
 
-  it('nor in elections: a deposed leader asks only the voters', () => {
+  it('are not asked for votes', () => {
     const bench = adding([4]).receive(voteReply({ term: 5, voteGranted: false }))
     bench.clearEffects().step({ kind: 'ElectionTimeout' })
     expect(bench.sent('RequestVote').map(({ to }) => to)).toEqual([2, 3])
@@ -94,12 +94,12 @@ describe('learners count nowhere (D 4.2.1)', () => {
     expect(bench.server.role).toBe('candidate')
   })
 
-  it('nor as a target of a transfer (D 3.10)', () => {
+  it('cannot be the target of a transfer (Thesis §3.10)', () => {
     const bench = adding([4]).step({ kind: 'Transfer', to: serverId(4) })
     expect(bench.factsOfKind('TransferRefused')).toMatchObject([{ why: 'NotAVoter' }])
   })
 
-  it('nor for reads (D 6.4)', () => {
+  it('do not confirm reads (Thesis §6.4)', () => {
     const bench = adding([6, 7], { servers: 5, settings: { ...joint, reads: 'readIndex' } })
     bench.receive(clientRequest(1, { kind: 'Get', key: 'x' }))
     acknowledgeEntries(acknowledgeEntries(bench, 6), 2)
@@ -108,7 +108,7 @@ describe('learners count nowhere (D 4.2.1)', () => {
     expect(replies(bench)).toMatchObject([{ kind: 'Found' }])
   })
 
-  it('they get heartbeats and new entries like any follower', () => {
+  it('receive heartbeats and entries like any follower', () => {
     const bench = acknowledgeEntries(adding([4]), 4, 2)
       .clearEffects()
       .receive(clientRequest())
@@ -118,8 +118,8 @@ describe('learners count nowhere (D 4.2.1)', () => {
   })
 })
 
-describe('rounds (D 4.2.1)', () => {
-  it('a round takes in what there was when it began, and one that is slow is followed by another', () => {
+describe('catch-up rounds (Thesis §4.2.1)', () => {
+  it('a round covers the entries present at its start, and a slow round triggers another', () => {
     const bench = adding([4]).wait(149_000).receive(clientRequest()).wait(1_000)
     acknowledgeEntries(bench, 4, 3)
     expect(bench.factsOfKind('CatchUpRoundDone')).toMatchObject([{ round: 1, took: 150_000, fast: false }])
@@ -129,7 +129,7 @@ describe('rounds (D 4.2.1)', () => {
     expect(membersOf(bench)).toEqual(testConfiguration([1, 2, 3, 4]))
   })
 
-  it('after a slow round without new entries, the next is over as it begins', () => {
+  it('a round without new entries ends immediately', () => {
     const bench = acknowledgeEntries(adding([4]).wait(200_000), 4)
     expect(bench.factsOfKind('CatchUpRoundDone')).toMatchObject([
       { round: 1, fast: false },
@@ -138,13 +138,13 @@ describe('rounds (D 4.2.1)', () => {
     expect(membersOf(bench)).toEqual(testConfiguration([1, 2, 3, 4]))
   })
 
-  it('two new ones: the slower decides', () => {
+  it('waits for the slower of two learners', () => {
     const bench = acknowledgeEntries(adding([4, 5], { settings: { membership: 'joint' } }), 4)
     expect(membersOf(bench)).toEqual(testConfiguration([1, 2, 3]))
     expect(membersOf(acknowledgeEntries(bench, 5))).toEqual(testConfiguration([1, 2, 3], [1, 2, 3, 4, 5]))
   })
 
-  it('after ten slow rounds the change is given up', () => {
+  it('abandons the change after ten slow rounds', () => {
     const bench = adding([4], { settings: { electionTimeoutMin: 150_000, electionTimeoutMax: 400_000 } })
     for (let round = 1; round <= 10; round++) {
       expect(bench.server.change?.round).toBe(round)
@@ -157,7 +157,7 @@ describe('rounds (D 4.2.1)', () => {
     expect(membersOf(bench)).toEqual(testConfiguration([1, 2, 3]))
   })
 
-  it('one that never answers is given up in time, and holds up nothing until then', () => {
+  it('times out an unresponsive learner without blocking commits', () => {
     const bench = adding([4], { settings: { electionTimeoutMax: 300_000 } }).receive(clientRequest())
     expect(acknowledgeEntries(bench, 2).server.commitIndex).toBe(4)
     bench.wait(2_999_999)
@@ -174,15 +174,15 @@ describe('rounds (D 4.2.1)', () => {
   })
 })
 
-describe('what puts an end to it', () => {
-  it('a leader that steps down forgets its learners, and the client is sent elsewhere', () => {
+describe('interrupted catch-up', () => {
+  it('a deposed leader drops its learners and rejects the request', () => {
     const bench = adding([4]).receive(voteReply({ term: 5, voteGranted: false }))
     expect(bench.server).toMatchObject({ role: 'follower', change: null })
     expect(bench.server.peers.map(({ id }) => id)).toEqual([2, 3])
     expect(bench.sent('ClientReply')).toMatchObject([{ serial: 9, result: null, leader: null }])
   })
 
-  it('during a transfer of leadership, no server becomes a member (D 3.10)', () => {
+  it('during a transfer of leadership, no server becomes a member (Thesis §3.10)', () => {
     const bench = adding([4], { settings: { heartbeatInterval: 10_000_000 } })
     bench.step({ kind: 'Transfer', to: serverId(2) })
     acknowledgeEntries(bench, 4)
@@ -193,7 +193,7 @@ describe('what puts an end to it', () => {
   })
 })
 
-it('the leader abandons it in time, even without other deadlines', () => {
+it('the catch-up timeout is included in the server’s next deadline', () => {
   const settings = { catchUp: true, heartbeatInterval: 10_000_000, rpcTimeout: 10_000_000 }
   const bench = establishedLeader({ settings }).receive(changeMembersRequest([4]))
   expect(nextServerDeadline(bench.server)).toBe(bench.now + 3_000_000)

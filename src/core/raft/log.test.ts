@@ -32,15 +32,15 @@ describe('a log (§5.3)', () => {
     expect([lastIndex(emptyLog()), lastTerm(emptyLog())]).toEqual([0, 0])
   })
 
-  it.each([0, 5])('has no entry %i', (index) => {
+  it.each([0, 5])('throws for the missing index %i', (index) => {
     expect(() => entryAt(logFromTerms('1123'), logIndex(index))).toThrow('Assertion failed')
   })
 
-  it('takes entries only in order', () => {
+  it('rejects an out-of-order append', () => {
     expect(() => appendToLog(logFromTerms('11'), entry('1', 4))).toThrow('in order')
   })
 
-  it('gives a stretch of entries, and none from behind its end', () => {
+  it('clamps a range of entries to its end', () => {
     const log = logFromTerms('1123')
     truncateLogFrom(log, logIndex(4))
     const stretch = (from: number, to: number) =>
@@ -53,7 +53,7 @@ describe('a log (§5.3)', () => {
     ['1122233', 4, 3],
     ['1122233', 1, 1],
     ['1111', 4, 1],
-  ])('in %s the run of entry %i begins at %i', (terms, index, first) => {
+  ])('in %s, the term of entry %i starts at index %i', (terms, index, first) => {
     expect(firstIndexOfTerm(logFromTerms(terms), logIndex(index))).toBe(first)
   })
 
@@ -82,15 +82,15 @@ const ofRequest = (other: Partial<RequestId>): LogEntry => {
   return { ...entry, request: entry.request && { ...entry.request, ...other } }
 }
 
-describe('holders of one log do not disturb each other', () => {
-  it('one appends, the other keeps its end', () => {
+describe('copies of a log are independent', () => {
+  it('appending does not affect the copy', () => {
     const log = logFromTerms('11')
     const kept = copyLog(log)
     appendToLog(log, entry('2', 3))
     expect([formatLogTerms(log), formatLogTerms(kept)]).toEqual(['112', '11'])
   })
 
-  it('both append, each its own', () => {
+  it('both copies can append different entries', () => {
     const log = logFromTerms('11')
     const other = copyLog(log)
     appendToLog(log, entry('2', 3))
@@ -98,7 +98,7 @@ describe('holders of one log do not disturb each other', () => {
     expect([formatLogTerms(log), formatLogTerms(other)]).toEqual(['112', '113'])
   })
 
-  it('one erases and writes anew, the other keeps what was', () => {
+  it('truncating and appending does not affect the copy', () => {
     const log = logFromTerms('1122')
     const kept = copyLog(log)
     truncateLogFrom(log, logIndex(3))
@@ -107,7 +107,7 @@ describe('holders of one log do not disturb each other', () => {
     expect([formatLogTerms(log), formatLogTerms(kept)]).toEqual(['1133', '1122'])
   })
 
-  it('both append the same, and share it', () => {
+  it('copies that append equal entries keep sharing the buffer', () => {
     const log = logFromTerms('11')
     const other = copyLog(log)
     appendToLog(log, requested('v'))
@@ -124,7 +124,7 @@ describe('holders of one log do not disturb each other', () => {
     ['other open requests', ofRequest({ firstOpen: 0 })],
     ['no request', { ...requested('v'), request: null }],
     ['another term', { ...requested('v'), term: term(3) }],
-  ])('both append, alike but for %s, each its own', (_, entry) => {
+  ])('copies diverge when one appends an entry with %s', (_, entry) => {
     const log = logFromTerms('11')
     const other = copyLog(log)
     appendToLog(log, requested('v'))
@@ -145,7 +145,7 @@ describe('a log after a snapshot (§7)', () => {
     { terms: '1123', base: 2, after: '23', last: [4, 3], first: 3 },
     { terms: '1123', base: 3, after: '3', last: [4, 3], first: 4 },
     { terms: '1123', base: 4, after: '', last: [4, 3], first: 5 },
-  ])('$terms up to $base: what stays is $after, and its end is where it was', (row) => {
+  ])('compacting $terms through $base leaves $after and keeps the last index and term', (row) => {
     const log = compacted(row.terms, row.base)
     expect(formatLogTerms(log)).toBe(row.after)
     expect([lastIndex(log), lastTerm(log)]).toEqual(row.last)
@@ -172,7 +172,7 @@ describe('a log after a snapshot (§7)', () => {
       expect(() => compactLogTo(log, logIndex(nothing))).toThrow('something to compact')
   })
 
-  it('takes entries after it', () => {
+  it('accepts entries after the snapshot', () => {
     const log = emptyLogAfterSnapshot(logIndex(4), term(3))
     expect([lastIndex(log), lastTerm(log)]).toEqual([4, 3])
     expect(() => appendToLog(log, entry('3', 4))).toThrow('in order')
@@ -180,7 +180,7 @@ describe('a log after a snapshot (§7)', () => {
     expect([formatLogTerms(log), entryAt(log, logIndex(5)).index]).toEqual(['3', 5])
   })
 
-  it('loses entries after the snapshot, never those in it', () => {
+  it('can be truncated only after the snapshot', () => {
     const log = compacted('1123', 2)
     expect(() => truncateLogFrom(log, logIndex(2))).toThrow('something to remove')
     truncateLogFrom(log, logIndex(3))
@@ -194,33 +194,40 @@ describe('a log after a snapshot (§7)', () => {
     [1, 3, []],
     [2, 4, [4]],
     [7, 9, []],
-  ])('of entries %i to %i it gives those that it has: %j', (from, to, found) => {
+  ])('returns the uncompacted entries from %i to %i: %j', (from, to, found) => {
     const indices = entriesBetween(compacted('112334', 3), logIndex(from), logIndex(to))
     expect(indices.map(({ index }) => index)).toEqual(found)
   })
 
   it.each([
     ['112222', 3, 6, 4, 'the snapshot hides where the term began'],
-    ['112233', 2, 4, 3, 'a term that begins right behind it'],
+    ['112233', 2, 4, 3, 'a term that begins right after the snapshot'],
     ['112233', 3, 6, 5, 'a term that begins further on'],
-    ['112233', 3, 3, 3, 'the place of the snapshot itself'],
-  ])('in %s, compacted to %i, the run of entry %i begins at %i: %s', (terms, base, index, first) => {
+    ['112233', 3, 3, 3, 'the snapshot’s last index'],
+  ])('in %s, compacted to %i, the term of entry %i starts at index %i: %s', (terms, base, index, first) => {
     expect(firstIndexOfTerm(compacted(terms, base), logIndex(index))).toBe(first)
   })
 
   it.each([
-    { terms: '112244', base: 3, wanted: 2, from: 6, last: 4, why: 'behind the snapshot' },
+    { terms: '112244', base: 3, wanted: 2, from: 6, last: 4, why: 'after the snapshot' },
     { terms: '112244', base: 4, wanted: 2, from: 6, last: 4, why: 'the last one in the snapshot' },
     { terms: '112244', base: 4, wanted: 1, from: 6, last: null, why: 'hidden in it' },
     { terms: '112244', base: 4, wanted: 3, from: 6, last: null, why: 'there is none' },
-    { terms: '112244', base: 4, wanted: 2, from: 3, last: null, why: 'the search begins in front of it' },
+    {
+      terms: '112244',
+      base: 4,
+      wanted: 2,
+      from: 3,
+      last: null,
+      why: 'the search begins before the boundary',
+    },
     { terms: '112244', base: 6, wanted: 4, from: 6, last: 6, why: 'nothing but the snapshot' },
   ])('in $terms, compacted to $base, the last of term $wanted up to $from is $last: $why', (row) => {
     const found = lastIndexOfTerm(compacted(row.terms, row.base), term(row.wanted), logIndex(row.from))
     expect(found).toBe(row.last)
   })
 
-  it('one holder compacts, appends and erases; the other keeps what was', () => {
+  it('compacting, appending and truncating do not affect a copy', () => {
     const log = logFromTerms('1122')
     const kept = copyLog(log)
     compactLogTo(log, logIndex(2))
@@ -231,7 +238,7 @@ describe('a log after a snapshot (§7)', () => {
     expect([formatLogTerms(log), formatLogTerms(kept)]).toEqual(['4', '1122'])
   })
 
-  it('entries behind a shortened slice do not come back with compaction', () => {
+  it('compaction does not restore truncated entries', () => {
     const log = logFromTerms('112222')
     truncateLogFrom(log, logIndex(5))
     compactLogTo(log, logIndex(2))

@@ -37,7 +37,7 @@ export type MembershipFact =
     }
   | { readonly kind: 'CatchUpGivenUp'; readonly learners: readonly ServerId[]; readonly rounds: number }
 
-/** Facts about leadership transfer (D 3.10). */
+/** Facts about leadership transfer (Thesis §3.10). */
 export type TransferFact =
   | { readonly kind: 'TransferStarted'; readonly to: ServerId; readonly behind: boolean }
   | {

@@ -23,7 +23,7 @@ import {
 
 const replies = (bench: ServerTestBench) => bench.sent('ClientReply').map(({ result }) => result)
 
-describe('what a leader is asked for (§6, D 4.1)', () => {
+describe('membership change requests (§6, Thesis §4.1)', () => {
   it.each([
     { way: 'single', add: [4], remove: [], after: [1, 2, 3, 4] },
     { way: 'single', add: [], remove: [2], after: [1, 3] },
@@ -57,13 +57,13 @@ describe('what a leader is asked for (§6, D 4.1)', () => {
     { add: [2], remove: [] },
     { add: [], remove: [4] },
     { add: [], remove: [] },
-  ])('add $add, remove $remove is so already: answered at once', ({ add, remove }) => {
+  ])('add $add, remove $remove changes nothing and succeeds immediately', ({ add, remove }) => {
     const bench = establishedLeader().receive(changeMembersRequest(add, remove))
     expect(replies(bench)).toEqual([{ kind: 'Done' }])
     expect(bench.log).toBe('4')
   })
 
-  it('others name the leader', () => {
+  it('a follower redirects to the leader', () => {
     const bench = follower({ term: 4 }).receive(
       appendEntries({ from: 3, term: 4 }),
       changeMembersRequest([4]),
@@ -72,8 +72,8 @@ describe('what a leader is asked for (§6, D 4.1)', () => {
   })
 })
 
-describe('no change before an entry of the leader’s own term is committed (D 4.1, the bug of 2015)', () => {
-  it('a leader that has committed nothing in its term says to ask again', () => {
+describe('no change before an entry of the leader’s own term is committed (Thesis §4.1, as corrected in 2015)', () => {
+  it('tells the client to retry if nothing is committed in this term', () => {
     const bench = leader({ term: 4, log: '12' }).receive(changeMembersRequest([4]))
     expect(bench.factsOfKind('ChangeHeld')).toMatchObject([{ why: 'NoOwnEntry' }])
     expect(replies(bench)).toEqual([null])
@@ -86,7 +86,7 @@ describe('no change before an entry of the leader’s own term is committed (D 4
   })
 
   it.each([{ snapshotAt: 0 }, { snapshotAt: 1 }])(
-    'its no-op is, in a snapshot too ($snapshotAt)',
+    'a committed no-op is enough, even if compacted (snapshotAt $snapshotAt)',
     (settings) => {
       const bench = establishedLeader({ log: '12', settings })
         .wait(0)
@@ -103,8 +103,8 @@ describe('no change before an entry of the leader’s own term is committed (D 4
   })
 })
 
-describe('one change at a time (D 4.1)', () => {
-  it('the next waits until the one before is committed', () => {
+describe('one change at a time (Thesis §4.1)', () => {
+  it('defers a change until the previous one is committed', () => {
     const bench = establishedLeader().receive(changeMembersRequest([4]), changeMembersRequest([5]))
     expect(bench.factsOfKind('ChangeHeld')).toMatchObject([{ why: 'AnotherChange' }])
     expect(replies(bench)).toEqual([null])
@@ -112,7 +112,7 @@ describe('one change at a time (D 4.1)', () => {
     expect(membersOf(bench)).toEqual(testConfiguration([1, 2, 3, 4, 5]))
   })
 
-  it('a change of an earlier leader, too', () => {
+  it('also waits for an earlier leader’s change', () => {
     const bench = follower({ term: 3, settings: { catchUp: false, noOp: true } })
     bench
       .receive(appendEntriesWithConfiguration(testConfiguration([1, 2, 3, 4]), { term: 3, log: '3' }))
@@ -124,7 +124,7 @@ describe('one change at a time (D 4.1)', () => {
   })
 })
 
-describe('a configuration counts from the moment it is in the log (§6, D 4.1)', () => {
+describe('a configuration takes effect as soon as it is in the log (§6, Thesis §4.1)', () => {
   it.each([
     { servers: 3, add: [4], remove: [], acks: [2, 3], why: 'of four, three' },
     { servers: 4, add: [5], remove: [], acks: [2, 5], why: 'the new one counts for its own addition' },
@@ -132,7 +132,7 @@ describe('a configuration counts from the moment it is in the log (§6, D 4.1)',
     { servers: 4, add: [], remove: [4], acks: [3], why: 'of three, two' },
     { servers: 2, add: [], remove: [2], acks: [], why: 'one is enough at once' },
     { servers: 1, add: [2], remove: [], acks: [2], why: 'the only one needs the new one' },
-  ])('of $servers, add $add, remove $remove: $why', ({ servers, add, remove, acks }) => {
+  ])('$servers servers, add $add, remove $remove: $why', ({ servers, add, remove, acks }) => {
     const bench = establishedLeader({ servers }).receive(changeMembersRequest(add, remove))
     for (const id of acks) {
       expect([bench.server.commitIndex, replies(bench)]).toEqual([1, []])
@@ -142,13 +142,13 @@ describe('a configuration counts from the moment it is in the log (§6, D 4.1)',
     expect(replies(bench)).toEqual([{ kind: 'Done' }])
   })
 
-  it('entries before it, too, need the new majority from then on', () => {
+  it('earlier uncommitted entries also need the new majority', () => {
     const bench = establishedLeader({ servers: 3 }).receive(clientRequest(), changeMembersRequest([4]))
     acknowledgeEntries(bench, 2, 2)
     expect(bench.server.commitIndex).toBe(1)
   })
 
-  it('a removed server is sent nothing more, and its answers count for nothing', () => {
+  it('stops replicating to a removed server and ignores its replies', () => {
     const bench = establishedLeader({ servers: 3 })
       .receive(changeMembersRequest([], [3]))
       .wait(50_000)
@@ -157,14 +157,14 @@ describe('a configuration counts from the moment it is in the log (§6, D 4.1)',
     expect(bench.server.commitIndex).toBe(1)
   })
 
-  it('a new one is sent the entry that makes it a member at once', () => {
+  it('sends the configuration entry to a new member immediately', () => {
     const bench = establishedLeader({ servers: 3 }).receive(changeMembersRequest([4]))
     const [first] = bench.sent('AppendEntries').filter(({ to }) => to === 4)
     expect(first).toMatchObject({ prevLogIndex: 1, entries: [{ index: 2 }] })
     expect(bench.factsOfKind('EntriesSent').at(-1)).toMatchObject({ to: 4, first: 2, last: 2 })
   })
 
-  it('a new one has an election timeout to be heard from, like the others (D 6.2)', () => {
+  it('gives a new member one election timeout to reply (Thesis §6.2)', () => {
     const settings = { checkQuorum: true, heartbeatInterval: 10_000_000, rpcTimeout: 10_000_000 }
     const bench = establishedLeader({ servers: 1, settings }).wait(150_000).wait(149_000)
     bench.receive(changeMembersRequest([2])).wait(1000)
@@ -172,7 +172,7 @@ describe('a configuration counts from the moment it is in the log (§6, D 4.1)',
     expect(bench.wait(150_000).server.role).toBe('follower')
   })
 
-  it('a follower uses it at once, and stores it first', () => {
+  it('a follower adopts it immediately and keeps it across a restart', () => {
     const bench = follower({ term: 4 }).receive(
       appendEntriesWithConfiguration(testConfiguration([1, 2]), { term: 4, log: '4' }),
     )
@@ -185,13 +185,13 @@ describe('a configuration counts from the moment it is in the log (§6, D 4.1)',
     expect(again.configurations).toEqual(bench.server.configurations)
   })
 
-  it('the same entry twice is one configuration', () => {
+  it('adopts a duplicate entry once', () => {
     const request = appendEntriesWithConfiguration(testConfiguration([1, 2]), { term: 4, log: '4' })
     const bench = follower({ term: 4 }).receive(request, request)
     expect(bench.server.configurations).toHaveLength(2)
   })
 
-  it('not one in a request that it refuses', () => {
+  it('ignores a configuration in a refused request', () => {
     const bench = follower({ term: 4 })
     bench.receive(appendEntriesWithConfiguration(testConfiguration([1, 2]), { term: 4, log: '44', prev: 1 }))
     bench.receive(appendEntriesWithConfiguration(testConfiguration([1, 2]), { term: 3, log: '3' }))
@@ -199,12 +199,12 @@ describe('a configuration counts from the moment it is in the log (§6, D 4.1)',
   })
 })
 
-describe('it goes with its entry, and the one before holds again (§6)', () => {
+describe('erasing a configuration entry restores the previous configuration (§6)', () => {
   it.each([
     { from: 3, last: [1, 2, 3, 4], why: 'the last one goes' },
     { from: 2, last: [1, 2, 3], why: 'two go' },
     { from: 1, last: [1, 2, 3], why: 'all entries go' },
-    { from: 4, last: [1, 2, 3, 4, 5], why: 'a conflict behind them takes none' },
+    { from: 4, last: [1, 2, 3, 4, 5], why: 'a later conflict erases none' },
   ])('a conflict at $from: $why', ({ from, last }) => {
     const bench = follower({ term: 4 })
     bench.receive(appendEntriesWithConfiguration(testConfiguration([1, 2, 3, 4]), { term: 4, log: '4' }))
@@ -218,7 +218,7 @@ describe('it goes with its entry, and the one before holds again (§6)', () => {
     expect(bench.factsOfKind('ConfigurationRolledBack')).toHaveLength(last.length === 5 ? 0 : 1)
   })
 
-  it('another in its place holds instead', () => {
+  it('adopts a configuration that overwrites the erased one', () => {
     const bench = follower({ term: 4 }).receive(
       appendEntriesWithConfiguration(testConfiguration([1, 2]), { term: 4, log: '4' }),
     )
@@ -228,31 +228,31 @@ describe('it goes with its entry, and the one before holds again (§6)', () => {
   })
 })
 
-describe('elections go by the candidate’s latest configuration (§6)', () => {
+describe('elections use the candidate’s latest configuration (§6)', () => {
   const startElectionOf = (voters: readonly number[]) =>
     follower({ term: 4 })
       .receive(appendEntriesWithConfiguration(testConfiguration(voters), { term: 4, log: '4' }))
       .step({ kind: 'ElectionTimeout' })
 
-  it('it asks its members, and no one else', () => {
+  it('requests votes only from members', () => {
     const bench = startElectionOf([1, 2, 4, 5])
     expect(bench.sent('RequestVote').map(({ to }) => to)).toEqual([2, 4, 5])
   })
 
-  it('votes from outside do not count', () => {
+  it('ignores votes from non-members', () => {
     const bench = startElectionOf([1, 2, 4]).receive(voteReply({ from: 3, term: 5 }))
     expect(bench.server.role).toBe('candidate')
     expect(bench.receive(voteReply({ from: 4, term: 5 })).server.role).toBe('leader')
   })
 
-  it('a voter does not ask whether the candidate, or itself, is a member (D 4.2.2)', () => {
+  it('a voter checks neither the candidate’s membership nor its own (Thesis §4.2.2)', () => {
     const bench = follower({ id: 3, term: 4 })
     bench.receive(appendEntriesWithConfiguration(testConfiguration([1, 2]), { to: 3, term: 4, log: '4' }))
     bench.receive(requestVote({ from: 5, to: 3, term: 5, log: '444' }))
     expect(bench.sent('RequestVoteReply')).toMatchObject([{ to: 5, voteGranted: true }])
   })
 
-  it('nor whether a leader is: it takes entries from any (D 4.1)', () => {
+  it('a follower accepts entries from a leader outside its configuration (Thesis §4.1)', () => {
     const bench = follower({ id: 3, voters: [] }).receive(
       appendEntries({ from: 1, to: 3, term: 4, log: '44' }),
     )
@@ -260,8 +260,8 @@ describe('elections go by the candidate’s latest configuration (§6)', () => {
   })
 })
 
-describe('which servers start elections (D 4.2.2)', () => {
-  it('a server that was told nothing yet waits, however long', () => {
+describe('which servers start elections (Thesis §4.2.2)', () => {
+  it('a server without a configuration never times out', () => {
     const bench = follower({ id: 4, voters: [] }).wait(10_000_000)
     expect([bench.server.role, bench.effects]).toEqual(['follower', []])
     bench.receive(
@@ -270,13 +270,13 @@ describe('which servers start elections (D 4.2.2)', () => {
     expect(bench.server.electionDue).toBe(bench.now + 200_000)
   })
 
-  it('even if the user makes its timer run out', () => {
+  it('a server without a configuration ignores a forced timeout', () => {
     const bench = follower({ id: 4, voters: [] }).step({ kind: 'ElectionTimeout' })
     expect(bench.factsOfKind('NotStanding')).toMatchObject([{ why: 'NoConfiguration' }])
     expect(bench.server).toMatchObject({ role: 'follower', currentTerm: 1, electionDue: Infinity })
   })
 
-  it('one whose first configuration is rolled back knows no members again', () => {
+  it('a server becomes ineligible when its only configuration is rolled back', () => {
     const bench = follower({ id: 4, voters: [] })
     bench.receive(
       appendEntriesWithConfiguration(testConfiguration([1, 2, 3, 4]), { to: 4, term: 4, log: '' }),
@@ -288,7 +288,7 @@ describe('which servers start elections (D 4.2.2)', () => {
   it.each([
     { leaderCommit: 0, starts: true, why: 'its vote may still be needed' },
     { leaderCommit: 2, starts: false, why: 'it knows that it is out' },
-  ])('one that is left out, with $leaderCommit committed: $why', ({ leaderCommit, starts }) => {
+  ])('a removed server with commitIndex $leaderCommit: $why', ({ leaderCommit, starts }) => {
     const bench = follower({ id: 3, term: 4 })
     bench
       .receive(
@@ -299,7 +299,7 @@ describe('which servers start elections (D 4.2.2)', () => {
     expect(bench.wait(0).factsOfKind('NotStanding')).toHaveLength(starts ? 0 : 1)
   })
 
-  it('and if it wins, it does not count itself, commits the change, and steps down', () => {
+  it('a removed server can win without its own vote, commit its removal and step down', () => {
     const bench = follower({ id: 3, term: 4, settings: { noOp: true } })
     bench
       .receive(appendEntriesWithConfiguration(testConfiguration([1, 2]), { to: 3, term: 4, log: '4' }))
@@ -315,8 +315,8 @@ describe('which servers start elections (D 4.2.2)', () => {
   })
 })
 
-describe('a leader that removes itself (§6, D 4.2.2)', () => {
-  it('leads on until that is committed, without counting itself, and then steps down', () => {
+describe('a leader that removes itself (§6, Thesis §4.2.2)', () => {
+  it('leads without counting itself until the change is committed, then steps down', () => {
     const bench = establishedLeader({ servers: 4 }).receive(changeMembersRequest([], [1]))
     acknowledgeEntries(bench, 2).clearEffects().wait(50_000)
     expect(bench.sent('AppendEntries').map(({ to }) => to)).toEqual([2, 3, 4])
@@ -333,21 +333,21 @@ describe('a leader that removes itself (§6, D 4.2.2)', () => {
     expect(replies(bench)).toEqual([{ kind: 'Done' }])
   })
 
-  it('of two: the other one decides', () => {
+  it('with two servers, needs the other server to commit', () => {
     const bench = establishedLeader({ servers: 2 }).receive(changeMembersRequest([], [1]))
     expect(bench.server).toMatchObject({ role: 'leader', commitIndex: 1 })
     expect(acknowledgeEntries(bench, 2).server).toMatchObject({ role: 'follower', commitIndex: 2 })
   })
 
-  it('it takes commands meanwhile', () => {
+  it('accepts commands until it steps down', () => {
     const bench = establishedLeader({ servers: 3 }).receive(changeMembersRequest([], [1]), clientRequest())
     acknowledgeEntries(acknowledgeEntries(bench, 2), 3)
     expect(bench.server).toMatchObject({ role: 'follower', commitIndex: 3 })
   })
 })
 
-describe('a change of members and a transfer of leadership (D 3.10)', () => {
-  it('while leadership is handed over, a change has to wait like any command', () => {
+describe('membership changes during a leadership transfer (Thesis §3.10)', () => {
+  it('defers a change during the transfer', () => {
     const bench = establishedLeader()
       .receive(clientRequest())
       .step({ kind: 'Transfer', to: serverId(2) })
@@ -356,14 +356,14 @@ describe('a change of members and a transfer of leadership (D 3.10)', () => {
     expect(membersOf(bench)).toEqual(testConfiguration([1, 2, 3]))
   })
 
-  it('a server that is just being removed is no target', () => {
+  it('refuses to transfer to a server that is being removed', () => {
     const bench = establishedLeader()
       .receive(changeMembersRequest([], [3]))
       .step({ kind: 'Transfer', to: serverId(3) })
     expect(bench.factsOfKind('TransferRefused')).toMatchObject([{ why: 'NotAVoter' }])
   })
 
-  it('a target that joint consensus removes meanwhile is given up after an election timeout', () => {
+  it('abandons the transfer if joint consensus removes the target', () => {
     const settings = { membership: 'joint', heartbeatInterval: 10_000_000 } as const
     const bench = establishedLeader({ settings }).receive(changeMembersRequest([], [3]))
     bench.step({ kind: 'Transfer', to: serverId(3) })
@@ -379,7 +379,7 @@ describe('a change of members and a transfer of leadership (D 3.10)', () => {
   })
 })
 
-it('after a jump, two majorities may share no server (§6, Figure 10)', () => {
+it('a direct switch allows two disjoint majorities (§6, Figure 10)', () => {
   const old = follower({ id: 1, term: 4 }).step({ kind: 'ElectionTimeout' })
   old.receive(voteReply({ from: 2, to: 1, term: 5 }))
   const jumped = follower({ id: 5, term: 4, voters: [] })
@@ -394,7 +394,7 @@ it('after a jump, two majorities may share no server (§6, Figure 10)', () => {
   ])
 })
 
-it('an answer from a server that was removed and added again counts for what it says', () => {
+it('accepts a delayed reply from a server that was removed and added again', () => {
   const bench = establishedLeader().receive(changeMembersRequest([], [3]))
   const [late] = bench.sent('AppendEntries').filter(({ to }) => to === 2)
   acknowledgeEntries(bench, 2).receive(changeMembersRequest([3], [], 10))
@@ -404,7 +404,7 @@ it('an answer from a server that was removed and added again counts for what it 
   expect(bench.peer(3).matchIndex).toBe(1)
 })
 
-it('a configuration that is here already is not adopted again with what follows it (§5.3)', () => {
+it('does not adopt a stored configuration again when it is resent with more entries (§5.3)', () => {
   const request = appendEntriesWithConfiguration(testConfiguration([1, 2]), { term: 4, log: '4' })
   const more = appendEntries({ term: 4, log: '444', prev: 2 }).entries
   const bench = follower({ term: 4 }).receive(request, { ...request, entries: [...request.entries, ...more] })

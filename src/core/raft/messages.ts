@@ -25,7 +25,7 @@ export interface RequestVote extends PeerEnvelope {
   readonly lastLogIndex: LogIndex
   readonly lastLogTerm: Term
   /**
-   * Set during a leadership transfer, so that servers vote even though they have an active leader (D 4.2.3).
+   * Set during a leadership transfer, so that servers vote even though they have an active leader (Thesis §4.2.3).
    */
   readonly transfer: boolean
 }
@@ -38,7 +38,7 @@ export interface RequestVoteReply extends PeerEnvelope {
   readonly requestTerm: Term
 }
 
-/** D 9.6: asks whether the receiver would grant a RequestVote. `term` is the term of that election. */
+/** Thesis §9.6: asks whether the receiver would grant a RequestVote. `term` is the term of that election. */
 export interface PreVote extends PeerEnvelope {
   readonly kind: 'PreVote'
   readonly candidateId: ServerId
@@ -123,7 +123,7 @@ export interface InstallSnapshotReply extends PeerEnvelope {
   readonly requestTerm: Term
 }
 
-/** D 3.10: the leader tells a server that has its whole log to start an election at once. */
+/** Thesis §3.10: the leader tells a server that has its whole log to start an election at once. */
 export interface TimeoutNow extends PeerEnvelope {
   readonly kind: 'TimeoutNow'
 }

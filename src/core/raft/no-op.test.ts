@@ -4,12 +4,12 @@ import { candidate, clientRequest, leader, type TestServerOptions, voteReply } f
 
 const settings = { noOp: true }
 
-/** Just elected, with nothing forgotten of how it began. */
+/** A newly elected leader, with the effects of its election still recorded. */
 const elected = (start: TestServerOptions = {}) =>
   candidate({ term: 4, settings, ...start }).receive(voteReply({ term: 4 }))
 
-describe('a leader begins its term with an entry of its own (§8, D 6.4)', () => {
-  it('at the end of its log, for no client', () => {
+describe('a new leader’s no-op entry (§8, Thesis §6.4)', () => {
+  it('is appended without a client request', () => {
     const bench = elected({ log: '13' })
     expect(bench.log).toBe('134')
     expect(bench.server.log.buffer[2]).toEqual({
@@ -21,31 +21,31 @@ describe('a leader begins its term with an entry of its own (§8, D 6.4)', () =>
     ])
   })
 
-  it('its first message carries it to everyone, and it is stored before that leaves', () => {
+  it('is persisted and then sent in the first AppendEntries', () => {
     const bench = elected({ log: '13' })
     const carried = { term: 4, prevLogIndex: 2, entries: [{ command: { kind: 'NoOp' } }] }
     expect(bench.sent('AppendEntries')).toMatchObject([2, 3].map((to) => ({ to, ...carried })))
     expect(bench.effects.find(({ kind }) => kind !== 'told')).toMatchObject({ kind: 'stored', log: '134' })
   })
 
-  it('once a majority has it, all the tail of earlier terms is committed with it (§5.4.2)', () => {
+  it('commits the entries from earlier terms along with it (§5.4.2)', () => {
     const bench = elected({ log: '13' })
     expect(acknowledgeEntries(bench, 2, 2).server.commitIndex).toBe(0)
     expect(acknowledgeEntries(bench, 2, 3).server.commitIndex).toBe(3)
     expect(bench.factsOfKind('Committed')).toMatchObject([{ first: 1, last: 3, earlier: 2 }])
   })
 
-  it('it changes nothing, and no client gets an answer', () => {
+  it('changes no state and triggers no client reply', () => {
     const bench = acknowledgeEntries(elected(), 2)
     expect(bench.server).toMatchObject({ lastApplied: 1, store: new Map(), sessions: new Map() })
     expect(bench.sent('ClientReply')).toEqual([])
   })
 
-  it('alone in its cluster, it commits at once', () => {
+  it('commits immediately in a single-server cluster', () => {
     expect(leader({ term: 4, servers: 1, log: '13', settings }).server.commitIndex).toBe(3)
   })
 
-  it('each term has its own', () => {
+  it('is appended once per term', () => {
     const bench = elected()
       .wait(50_000)
       .receive(voteReply({ term: 5, voteGranted: false }))
@@ -53,7 +53,7 @@ describe('a leader begins its term with an entry of its own (§8, D 6.4)', () =>
     expect(bench.log).toBe('46')
   })
 
-  it('off, the tail stays uncommitted until a client comes', () => {
+  it('when disabled, old entries stay uncommitted until the next command', () => {
     const bench = acknowledgeEntries(leader({ term: 4, log: '13' }), 2)
     expect(bench.log).toBe('13')
     expect(bench.server.commitIndex).toBe(0)

@@ -15,7 +15,7 @@ import {
 
 const SILENT = { heartbeatInterval: 10_000_000, rpcTimeout: 80_000 }
 
-/** What has been sent to S2 and carries entries, as first and last. */
+/** The first and last index of each non-empty AppendEntries sent to S2. */
 const sentRanges = (bench: ServerTestBench) =>
   withEntries(bench).map(({ prevLogIndex, entries }) => [prevLogIndex + 1, prevLogIndex + entries.length])
 
@@ -36,7 +36,7 @@ const probing = (pipeline: number, start: TestServerOptions = {}) =>
     ...requests(1),
   )
 
-/** The same when S2 has acknowledged that. */
+/** A leader in replicate mode, after S2 has acknowledged the first command. */
 const replicating = (pipeline: number, start: TestServerOptions = {}) => {
   const bench = probing(pipeline, start)
   return bench.receive(appendReply(last(bench))).clearEffects()
@@ -44,7 +44,7 @@ const replicating = (pipeline: number, start: TestServerOptions = {}) => {
 
 const refusal = (conflictIndex: number) => ({ conflict: { conflictTerm: null, conflictIndex } })
 
-describe('while its place is sought, a follower gets one message at a time (D 10.2.2)', () => {
+describe('probe mode sends one message at a time (Thesis §10.2.2)', () => {
   it('new commands wait for the answer to the first', () => {
     const bench = probing(3).receive(...requests(2, 3))
     expect(sentRanges(bench)).toEqual([[1, 1]])
@@ -52,7 +52,7 @@ describe('while its place is sought, a follower gets one message at a time (D 10
     expect(bench.peer(2).mode).toBe('probe')
   })
 
-  it('an acknowledgement makes it known, and what has waited goes out', () => {
+  it('an acknowledgment switches to replicate mode and sends the backlog', () => {
     const bench = probing(3).receive(...requests(2, 3))
     bench.receive(appendReply(last(bench)))
     expect(sentRanges(bench)).toEqual([
@@ -65,14 +65,14 @@ describe('while its place is sought, a follower gets one message at a time (D 10
     expect(bench.peer(2)).toMatchObject({ mode: 'replicate', matchIndex: 1, nextIndex: 4 })
   })
 
-  it('a refusal moves it back, and is followed by one message again', () => {
+  it('a refusal lowers nextIndex and sends one more probe', () => {
     const bench = probing(3, { log: '11', settings: { maxEntries: 1 } })
     bench.clearEffects().receive(appendReply({ ...last(probing(3, { log: '11' })) }, refusal(1)))
     expect(sentRanges(bench)).toEqual([[1, 1]])
     expect(bench.peer(2)).toMatchObject({ mode: 'probe', nextIndex: 1 })
   })
 
-  it('an answer that vouches for less than was asked leaves it unknown', () => {
+  it('keeps probing after a reply that acknowledges less than nextIndex - 1', () => {
     const bench = leader({ term: 4, log: '1122', servers: 2, settings: { ...SILENT, pipeline: 3 } })
     bench.receive(...requests(1)).step({ kind: 'Heartbeat' })
     expect(last(bench)).toMatchObject({ prevLogIndex: 0, entries: [] })
@@ -80,15 +80,15 @@ describe('while its place is sought, a follower gets one message at a time (D 10
     expect(bench.peer(2)).toMatchObject({ mode: 'probe', nextIndex: 5, matchIndex: 0 })
   })
 
-  it('a heartbeat that finds the follower’s log complete makes it known too', () => {
+  it('a successful heartbeat also switches to replicate mode', () => {
     const bench = leader({ term: 4, log: '11', servers: 2, settings: { ...SILENT, pipeline: 3 } })
     bench.step({ kind: 'Heartbeat' }).receive(appendReply(last(bench)))
     expect(bench.peer(2)).toMatchObject({ mode: 'replicate', nextIndex: 3, matchIndex: 2 })
   })
 })
 
-describe('when it is known, nextIndex runs ahead of the answers (D 10.2.2)', () => {
-  it('each command leaves at once, by itself', () => {
+describe('replicate mode advances nextIndex without waiting for replies (Thesis §10.2.2)', () => {
+  it('sends each command immediately in its own message', () => {
     const bench = replicating(4).receive(...requests(2, 3, 4))
     expect(sentRanges(bench)).toEqual([
       [2, 2],
@@ -107,7 +107,7 @@ describe('when it is known, nextIndex runs ahead of the answers (D 10.2.2)', () 
         [3, 3],
       ],
     },
-  ])('with $pipeline on their way, the rest waits', ({ pipeline, sent }) => {
+  ])('waits when $pipeline messages are in flight', ({ pipeline, sent }) => {
     const bench = replicating(pipeline).receive(...requests(2, 3, 4, 5))
     expect(sentRanges(bench)).toEqual(sent)
     expect(bench.factsOfKind('PipelineFull')[0]).toMatchObject({ to: 2, inFlight: pipeline })
@@ -117,7 +117,7 @@ describe('when it is known, nextIndex runs ahead of the answers (D 10.2.2)', () 
     expect(sentRanges(bench)).toEqual([[sent.length + 2, 5]])
   })
 
-  it('a long log leaves in as many messages as may be on their way', () => {
+  it('fills the pipeline from a long log', () => {
     const bench = leader({
       term: 4,
       log: '1'.repeat(9),
@@ -134,18 +134,18 @@ describe('when it is known, nextIndex runs ahead of the answers (D 10.2.2)', () 
     ])
   })
 
-  it('one acknowledgement vouches for all before it', () => {
+  it('acknowledgments are cumulative', () => {
     const bench = replicating(4).receive(...requests(2, 3, 4))
     const [first, , third] = withEntries(bench)
     if (first === undefined || third === undefined) throw new Error('three were sent')
     bench.clearEffects().receive(appendReply(third), appendReply(first))
     expect(bench.peer(2)).toMatchObject({ matchIndex: 4, nextIndex: 5, inFlight: [], retryDue: Infinity })
-    expect(bench.effects.some((deed) => deed.kind === 'sent' && deed.message.kind === 'AppendEntries')).toBe(
-      false,
-    )
+    expect(
+      bench.effects.some((effect) => effect.kind === 'sent' && effect.message.kind === 'AppendEntries'),
+    ).toBe(false)
   })
 
-  it('heartbeats are not counted, and go out when it is full', () => {
+  it('heartbeats do not count toward the limit and bypass a full pipeline', () => {
     const bench = replicating(1)
       .receive(...requests(2, 3))
       .clearEffects()
@@ -158,7 +158,7 @@ describe('when it is known, nextIndex runs ahead of the answers (D 10.2.2)', () 
     expect(sentRanges(idle)).toEqual([[2, 2]])
   })
 
-  it('at 0 none of this is done: each message begins where the last answer left off', () => {
+  it('without pipelining, each message starts after the last acknowledged entry', () => {
     const bench = replicating(0).receive(...requests(2, 3))
     expect(sentRanges(bench)).toEqual([
       [2, 2],
@@ -169,8 +169,8 @@ describe('when it is known, nextIndex runs ahead of the answers (D 10.2.2)', () 
   })
 })
 
-describe('what went out in vain goes out again (D 10.2.2)', () => {
-  it('a refusal, of what overtook the rest, goes back to seeking', () => {
+describe('retransmission (Thesis §10.2.2)', () => {
+  it('returns to probe mode when a reordered request is refused', () => {
     const bench = replicating(4).receive(...requests(2, 3, 4))
     const [first, , third] = withEntries(bench)
     if (first === undefined || third === undefined) throw new Error('three were sent')
@@ -182,7 +182,7 @@ describe('what went out in vain goes out again (D 10.2.2)', () => {
     expect(bench.peer(2)).toMatchObject({ mode: 'replicate', matchIndex: 2 })
   })
 
-  it('a refusal that comes again, or late, moves nothing', () => {
+  it('ignores a duplicate or late refusal', () => {
     const bench = replicating(4).receive(...requests(2, 3))
     const [, second] = withEntries(bench)
     if (second === undefined) throw new Error('two were sent')
@@ -195,7 +195,7 @@ describe('what went out in vain goes out again (D 10.2.2)', () => {
     expect(bench.factsOfKind('AppendReplyIgnored').map(({ why }) => why)).toContain('KnownToMatch')
   })
 
-  it('a silence goes back to what is known to match', () => {
+  it('resends from matchIndex after a timeout', () => {
     const bench = replicating(4)
       .receive(...requests(2, 3))
       .clearEffects()
@@ -205,7 +205,7 @@ describe('what went out in vain goes out again (D 10.2.2)', () => {
     expect(bench.factsOfKind('EntriesSent')).toMatchObject([{ why: 'Unanswered' }])
   })
 
-  it('the silence is counted from the last progress', () => {
+  it('restarts the retry timer on progress', () => {
     const bench = replicating(4).receive(...requests(2, 3))
     const [first] = withEntries(bench)
     if (first === undefined) throw new Error('two were sent')
@@ -215,11 +215,11 @@ describe('what went out in vain goes out again (D 10.2.2)', () => {
   })
 
   it.each([
-    { pipeline: 1, known: false, why: 'its place is sought' },
-    { pipeline: 4, known: false, why: 'its place is sought' },
-    { pipeline: 1, known: true, why: 'all that may be is on its way' },
+    { pipeline: 1, known: false, why: 'probing' },
+    { pipeline: 4, known: false, why: 'probing' },
+    { pipeline: 1, known: true, why: 'the pipeline is full' },
     { pipeline: 2, known: true, why: 'there is room for more' },
-  ])('answered heartbeats do not put it off: $why (at $pipeline)', ({ pipeline, known }) => {
+  ])('heartbeat replies do not postpone the retry: $why (pipeline $pipeline)', ({ pipeline, known }) => {
     const start: TestServerOptions = { settings: { heartbeatInterval: 30_000 } }
     const bench = known ? replicating(pipeline, start).receive(...requests(2)) : probing(pipeline, start)
     const lost = sentRanges(bench)
@@ -245,13 +245,13 @@ describe('what went out in vain goes out again (D 10.2.2)', () => {
   })
 })
 
-describe('the setting is changed while the leader leads', () => {
+describe('changing the pipeline depth during a term', () => {
   it.each([
     { from: 0, to: 4 },
     { from: 4, to: 0 },
     { from: 4, to: 1 },
     { from: 1, to: 4 },
-  ])('from $from to $to: what was lost, and what is new, still arrives', ({ from, to }) => {
+  ])('from $from to $to: both lost and new entries are replicated', ({ from, to }) => {
     const one = replicating(from)
       .receive(...requests(2, 3, 4))
       .clearEffects()
@@ -262,7 +262,10 @@ describe('the setting is changed while the leader leads', () => {
   })
 })
 
-/** Lets S1 and S2 talk, for so many rounds of 10 ms; `fate` says how often a message arrives, and how late. */
+/**
+ * Exchanges messages between S1 and S2 in 10 ms rounds. `deliveryDelays` returns one delay, in rounds, per
+ * delivered copy.
+ */
 function exchangeMessages(
   one: ServerTestBench,
   two: ServerTestBench,
@@ -287,7 +290,7 @@ function exchangeMessages(
   }
 }
 
-/** A small keyed chance, the same everywhere. */
+/** A deterministic linear congruential generator. */
 function seededRandom(seed: number): (of: number) => number {
   let state = seed * 2_654_435 + 12_345
   return (of) => {
@@ -296,7 +299,7 @@ function seededRandom(seed: number): (of: number) => number {
   }
 }
 
-describe('everything arrives, though messages are lost, duplicated and reordered (§5.1)', () => {
+describe('replication completes despite loss, duplication and reordering (§5.1)', () => {
   const settings = [
     { pipeline: 0, snapshotAt: 0, snapshotChunk: 0 },
     { pipeline: 1, snapshotAt: 0, snapshotChunk: 0 },
@@ -305,7 +308,7 @@ describe('everything arrives, though messages are lost, duplicated and reordered
     { pipeline: 1, snapshotAt: 3, snapshotChunk: 0 },
     { pipeline: 4, snapshotAt: 3, snapshotChunk: 30 },
   ]
-  it.each(settings)('pipeline $pipeline, snapshots at $snapshotAt in $snapshotChunk', (given) => {
+  it.each(settings)('pipeline $pipeline, snapshotAt $snapshotAt, snapshotChunk $snapshotChunk', (given) => {
     const unfinished: number[] = []
     for (let seed = 1; seed <= 40; seed++) {
       const next = seededRandom(seed)
@@ -330,7 +333,7 @@ describe('everything arrives, though messages are lost, duplicated and reordered
   })
 })
 
-it('a follower that has nothing in common gets everything, however many may be on their way', () => {
+it('repairs a completely divergent log at any pipeline depth', () => {
   for (const pipeline of [0, 1, 2, 8]) {
     const settings = { pipeline, maxEntries: 2 }
     const one = leader({ term: 4, log: '1122222', servers: 2, settings }).receive(...requests(1))
@@ -340,7 +343,7 @@ it('a follower that has nothing in common gets everything, however many may be o
   }
 })
 
-it('turned off, it leaves nothing behind: nextIndex moves on answers again', () => {
+it('disabling pipelining returns followers to probe mode', () => {
   const bench = leader({ term: 4, settings: { pipeline: 4 } }).receive(clientRequest())
   acknowledgeEntries(bench, 2)
   expect(bench.peer(2).mode).toBe('replicate')
@@ -354,7 +357,7 @@ it('turned off, it leaves nothing behind: nextIndex moves on answers again', () 
   ])
 })
 
-it('an answer that vouches for all but the last leaves its place unknown', () => {
+it('keeps probing if all but the last entry is acknowledged', () => {
   const bench = leader({ term: 4, log: '1122', servers: 2, settings: { ...SILENT, pipeline: 3 } })
   expect(acknowledgeEntries(bench, 2, 3).peer(2)).toMatchObject({
     mode: 'probe',
@@ -363,14 +366,14 @@ it('an answer that vouches for all but the last leaves its place unknown', () =>
   })
 })
 
-it('without a pipeline, what is acknowledged is followed by the rest, by lease too (§5.3)', () => {
+it('with lease reads and no pipelining, an acknowledgment triggers the remaining entries (§5.3)', () => {
   const bench = probing(0, { settings: { reads: 'lease', maxEntries: 1 } }).receive(...requests(2))
   const asked = last(bench)
   bench.clearEffects().receive(appendReply(asked))
   expect(bench.factsOfKind('EntriesSent')).toMatchObject([{ to: 2, first: 2, last: 2, why: 'StillBehind' }])
 })
 
-it('of a follower that is silent, only the latest messages are remembered', () => {
+it('tracks only the latest 64 RPCs to an unresponsive follower', () => {
   const bench = leader({ term: 4, servers: 2, settings: { pipeline: 3 } })
   for (let i = 0; i < 100; i++) bench.step({ kind: 'Heartbeat' })
   const { inFlight } = bench.peer(2)

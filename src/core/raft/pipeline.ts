@@ -4,7 +4,7 @@ import type { PerformanceFact } from './replication-facts.ts'
 import { NO_IN_FLIGHT_RPCS, type Peer, type Server } from './server.ts'
 
 /*
- * D 10.2.2, pipelining: the leader sends entries without waiting for answers. First it probes, one message at a time,
+ * Thesis §10.2.2, pipelining: the leader sends entries without waiting for answers. First it probes, one message at a time,
  * until it knows where the logs agree. Then it replicates: nextIndex runs ahead of the answers, with up to `pipeline`
  * messages in flight. After a refusal or a timeout it probes again. If `pipeline` is 0, nextIndex moves only with the
  * answers.

@@ -18,14 +18,14 @@ import {
 
 const settings = { preVote: true }
 
-/** What a PreVote may never change. */
+/** The state that a PreVote must not change. */
 const stateOf = ({ server }: ServerTestBench) => {
   const { currentTerm, votedFor, role, leaderId, electionDue, electionSetAt, heardAt } = server
   return { currentTerm, votedFor, role, leaderId, electionDue, electionSetAt, heardAt }
 }
 
-describe('before an election, a server asks whether it could win (D 9.6)', () => {
-  it('its term and its vote stay, and nothing is stored', () => {
+describe('before an election, a server asks whether it could win (Thesis §9.6)', () => {
+  it('keeps its term and vote and persists nothing', () => {
     const bench = follower({ term: 4, votedFor: 2, log: '13', servers: 5, settings })
     bench
       .receive(appendEntries({ from: 3, term: 4, log: '13', prev: 2 }))
@@ -36,7 +36,7 @@ describe('before an election, a server asks whether it could win (D 9.6)', () =>
     expect(bench.sent('RequestVote')).toEqual([])
   })
 
-  it('it names the term that the election would have, and its last entry', () => {
+  it('sends the proposed term and its last log entry', () => {
     const bench = follower({ term: 4, log: '13', servers: 5, settings }).wait(200_000)
     const asked = { term: 5, candidateId: 1, lastLogIndex: 2, lastLogTerm: 3 }
     expect(bench.sent('PreVote')).toMatchObject([2, 3, 4, 5].map((to) => ({ from: 1, to, ...asked })))
@@ -48,7 +48,7 @@ describe('before an election, a server asks whether it could win (D 9.6)', () =>
     { servers: 3, others: 1 },
     { servers: 4, others: 2 },
     { servers: 5, others: 2 },
-  ])('of $servers, it takes $others others, and then it asks for votes', ({ servers, others }) => {
+  ])('with $servers servers, starts an election after $others grants', ({ servers, others }) => {
     const bench = preCandidate({ term: 4, servers })
     for (let from = 2; from < 2 + others; from++) {
       expect(bench.server).toMatchObject({ role: 'pre-candidate', currentTerm: 4 })
@@ -59,7 +59,7 @@ describe('before an election, a server asks whether it could win (D 9.6)', () =>
     expect(bench.sent('RequestVote')[0]).toMatchObject({ term: 5, transfer: false })
   })
 
-  it('a cluster of one has no server to ask', () => {
+  it('a single server becomes leader directly', () => {
     const bench = follower({ term: 4, servers: 1, settings }).wait(200_000)
     expect(bench.server).toMatchObject({ role: 'leader', currentTerm: 5 })
   })
@@ -80,18 +80,18 @@ describe('before an election, a server asks whether it could win (D 9.6)', () =>
     expect(bench.factsOfKind('VoteRetried')).toMatchObject([{ to: 4, rule: 'D 9.6' }])
   })
 
-  it('after a failed election, it asks first, too', () => {
+  it('runs a pre-vote after a failed election too', () => {
     const bench = candidate({ term: 4 }).change(settings).wait(200_000)
     expect(bench.server).toMatchObject({ role: 'pre-candidate', currentTerm: 4, votedFor: 1 })
   })
 
-  it('it takes no commands, and knows of no leader', () => {
+  it('rejects commands without naming a leader', () => {
     const bench = preCandidate({ term: 4 }).receive(clientRequest(7))
     expect(bench.sent('ClientReply')).toMatchObject([{ serial: 7, leader: null, result: null }])
   })
 })
 
-describe('the answer promises nothing (D 9.6)', () => {
+describe('a PreVote reply is not binding (Thesis §9.6)', () => {
   it.each([
     ['follower', 4, () => follower({ term: 4, log: '13' }), true],
     ['follower', 9, () => follower({ term: 4, log: '13' }), true],
@@ -99,7 +99,7 @@ describe('the answer promises nothing (D 9.6)', () => {
     ['candidate', 5, () => candidate({ term: 4, log: '13' }), true],
     ['pre-candidate', 5, () => preCandidate({ term: 4, log: '13' }), true],
     ['leader', 9, () => leader({ term: 4, log: '13' }), false],
-  ] as const)('a %s asked about term %i stays just as it is', (_, term, make, granted) => {
+  ] as const)('a %s is unchanged by a PreVote for term %i', (_, term, make, granted) => {
     const bench = make()
     bench.wait(30_000).clearEffects()
     const before = stateOf(bench)
@@ -110,7 +110,7 @@ describe('the answer promises nothing (D 9.6)', () => {
     expect(bench.sent('PreVoteReply')).toMatchObject([{ to: 2, ...answer }])
   })
 
-  it('so two may be told yes, and one of them gets the vote', () => {
+  it('grants pre-votes to two servers but a vote to only one', () => {
     const bench = follower({ term: 4 }).receive(preVote({ from: 2, term: 5 }), preVote({ from: 3, term: 5 }))
     expect(bench.sent('PreVoteReply')).toMatchObject([{ voteGranted: true }, { voteGranted: true }])
     bench.receive(requestVote({ from: 3, term: 5 }), requestVote({ from: 2, term: 5 }))
@@ -118,7 +118,7 @@ describe('the answer promises nothing (D 9.6)', () => {
   })
 })
 
-describe('the answer is no where the vote would be refused, or a leader is heard (D 9.6)', () => {
+describe('refuses a pre-vote if it would refuse the vote or has an active leader (Thesis §9.6)', () => {
   const heard = (term: number) => follower({ term, log: '13' }).receive(appendEntries({ term, log: '13' }))
   it.each([
     ['its log is behind (§5.4.1)', follower({ term: 4, log: '13' }), { term: 5, log: '1' }, 'LogBehind'],
@@ -145,19 +145,19 @@ describe('the answer is no where the vote would be refused, or a leader is heard
     expect(bench.sent('PreVoteReply')).toMatchObject([{ voteGranted: granted }])
   })
 
-  it('a leader that is of an earlier term is not heard', () => {
+  it('a leader from an earlier term does not count as active', () => {
     const bench = follower({ term: 4 }).receive(appendEntries({ from: 3, term: 3 }), preVote({ term: 5 }))
     expect(bench.sent('PreVoteReply')).toMatchObject([{ voteGranted: true }])
   })
 
-  it('nor does a leader that stepped down still hear itself', () => {
+  it('a deposed leader grants pre-votes', () => {
     const bench = leader({ term: 4 }).receive(requestVote({ from: 3, term: 5 }), preVote({ term: 6 }))
     expect(bench.sent('PreVoteReply')).toMatchObject([{ voteGranted: true }])
   })
 })
 
-describe('a pre-candidate and what it gets', () => {
-  it('an AppendEntries of its term: it follows that leader, and late answers are nothing', () => {
+describe('messages received by a pre-candidate', () => {
+  it('follows a leader of its term and ignores late replies', () => {
     const bench = preCandidate({ term: 4 })
       .wait(50_000)
       .receive(appendEntries({ from: 3, term: 4 }))
@@ -171,7 +171,7 @@ describe('a pre-candidate and what it gets', () => {
     ])
   })
 
-  it('an AppendEntries of an earlier term: it refuses it, and stays a pre-candidate', () => {
+  it('refuses an AppendEntries from an earlier term', () => {
     const bench = preCandidate({ term: 4 }).receive(appendEntries({ from: 3, term: 3 }))
     expect(bench.sent('AppendEntriesReply')).toMatchObject([{ to: 3, term: 4, success: false }])
     expect(bench.receive(preVoteReply({ from: 2, term: 4 })).server.role).toBe('candidate')
@@ -182,8 +182,8 @@ describe('a pre-candidate and what it gets', () => {
     ['even a grant', preVoteReply({ term: 5, requestTerm: 5, voteGranted: true })],
     ['a RequestVote of a log that is behind', requestVote({ term: 6, log: '1' })],
     ['a vote', voteReply({ term: 6, requestTerm: 4, voteGranted: false })],
-    ['an acknowledgement', appendReply(appendEntries({ from: 1, to: 2, term: 4 }), { term: 6 })],
-  ])('%s of a later term: it follows in that term, on the same timer', (_, message) => {
+    ['an acknowledgment', appendReply(appendEntries({ from: 1, to: 2, term: 4 }), { term: 6 })],
+  ])('becomes follower without resetting its timer on %s from a later term', (_, message) => {
     const bench = preCandidate({ term: 4, log: '13' }).wait(30_000)
     const due = bench.server.electionDue
     bench.receive(message)
@@ -192,13 +192,13 @@ describe('a pre-candidate and what it gets', () => {
     expect(bench.server.role).toBe('follower')
   })
 
-  it('a PreVote of a later term: only an answer', () => {
+  it('replies to a PreVote for a later term without changing state', () => {
     const bench = preCandidate({ term: 4 }).receive(preVote({ from: 3, term: 9 }))
     expect(bench.server).toMatchObject({ role: 'pre-candidate', currentTerm: 4 })
     expect(bench.sent('PreVoteReply')).toMatchObject([{ to: 3, term: 4, requestTerm: 9, voteGranted: true }])
   })
 
-  it('a RequestVote of its own term: it votes, and waits for that candidate (§5.2)', () => {
+  it('grants a vote in its own term and becomes follower (§5.2)', () => {
     const bench = preCandidate({ term: 4 })
       .wait(30_000)
       .receive(requestVote({ from: 3, term: 4 }))
@@ -208,24 +208,24 @@ describe('a pre-candidate and what it gets', () => {
     expect(bench.server).toMatchObject({ role: 'follower', currentTerm: 4 })
   })
 
-  it('a RequestVote that it granted before: it repeats its answer, and stays a pre-candidate', () => {
+  it('stays a pre-candidate when repeating an earlier vote', () => {
     const bench = preCandidate({ term: 4, votedFor: 3 }).receive(requestVote({ from: 3, term: 4 }))
     expect(bench.sent('RequestVoteReply')).toMatchObject([{ to: 3, voteGranted: true }])
     expect(bench.receive(preVoteReply({ from: 2, term: 4 })).server.role).toBe('candidate')
   })
 
-  it('a RequestVote that it refuses: it stays a pre-candidate', () => {
+  it('stays a pre-candidate when refusing a vote', () => {
     const bench = preCandidate({ term: 4, log: '3' }).receive(requestVote({ from: 3, term: 4, log: '' }))
     expect(bench.server).toMatchObject({ role: 'pre-candidate', votedFor: null })
   })
 
-  it('TimeoutNow: it starts an election at once (D 3.10)', () => {
+  it('starts an election immediately on TimeoutNow (Thesis §3.10)', () => {
     const bench = preCandidate({ term: 4 }).receive(timeoutNow({ term: 4 }))
     expect(bench.server).toMatchObject({ role: 'candidate', currentTerm: 5 })
   })
 })
 
-describe('an answer counts for the question it answers, once, and is never a vote', () => {
+describe('counting pre-votes', () => {
   it('a late grant does not elect the candidate', () => {
     const bench = preCandidate({ term: 4, servers: 5 })
     bench.receive(...[2, 3].map((from) => preVoteReply({ from, term: 4 }))).clearEffects()
@@ -236,25 +236,25 @@ describe('an answer counts for the question it answers, once, and is never a vot
     expect(bench.server.role).toBe('leader')
   })
 
-  it('nor is one that the voter gave in the new term', () => {
+  it('a grant sent in the new term is not a vote', () => {
     const bench = preCandidate({ term: 4, servers: 3 }).receive(preVoteReply({ from: 2, term: 4 }))
     bench.receive(preVoteReply({ from: 3, term: 5, requestTerm: 5 }))
     expect(bench.server).toMatchObject({ role: 'candidate', currentTerm: 5 })
   })
 
-  it('a late vote is no answer', () => {
+  it('a late vote is not a pre-vote', () => {
     const bench = candidate({ term: 4, servers: 3 }).change(settings).wait(200_000)
     bench.receive(voteReply({ from: 2, term: 4 }))
     expect(bench.server).toMatchObject({ role: 'pre-candidate', currentTerm: 4 })
     expect(bench.factsOfKind('VoteReplyIgnored')).toMatchObject([{ voter: 2, why: 'NotCandidate' }])
   })
 
-  it('one for another term does not count', () => {
+  it('ignores a grant for another term', () => {
     const bench = preCandidate({ term: 4 }).receive(preVoteReply({ term: 3, requestTerm: 4 }))
     expect(bench.server.role).toBe('pre-candidate')
   })
 
-  it('one counts once, however often it comes', () => {
+  it('counts duplicate grants once', () => {
     const bench = preCandidate({ term: 4, servers: 5 })
     bench.receive(...[2, 2, 2].map((from) => preVoteReply({ from, term: 4 })))
     expect(bench.server.role).toBe('pre-candidate')
@@ -262,25 +262,25 @@ describe('an answer counts for the question it answers, once, and is never a vot
     expect(bench.factsOfKind('VoteReplyIgnored')).toHaveLength(2)
   })
 
-  it('a refusal counts for nothing', () => {
+  it('does not count refusals', () => {
     const bench = preCandidate({ term: 4, servers: 3 })
     bench.receive(...[2, 3].map((from) => preVoteReply({ from, term: 4, voteGranted: false })))
     expect(bench.server.role).toBe('pre-candidate')
     expect(bench.factsOfKind('PreVoteDenied')).toMatchObject([{ voter: 2 }, { voter: 3 }])
   })
 
-  it('one of a server that is no member does not count', () => {
+  it('ignores a grant from a non-member', () => {
     const bench = preCandidate({ term: 4, servers: 3 }).receive(preVoteReply({ from: 7, term: 4 }))
     expect(bench.server.role).toBe('pre-candidate')
   })
 
-  it('one from a server of an earlier term counts: it will follow into the new one', () => {
+  it('counts a grant from a server in an earlier term', () => {
     const bench = preCandidate({ term: 4 }).receive(preVoteReply({ term: 2, requestTerm: 5 }))
     expect(bench.server).toMatchObject({ role: 'candidate', currentTerm: 5 })
   })
 })
 
-describe('what it is for', () => {
+describe('disruption by a rejoining server', () => {
   /** S3 was cut off and timed out many times; now it is back, with a log that is behind. */
   const back = (preVote: boolean) => {
     const three = follower({ id: 3, term: 4, log: '1', settings: { preVote } })
@@ -291,11 +291,11 @@ describe('what it is for', () => {
   it.each([
     { preVote: false, term: 13 },
     { preVote: true, term: 4 },
-  ])('a server that is cut off: with PreVote $preVote its term rises to $term', ({ preVote, term }) => {
+  ])('a partitioned server with PreVote $preVote ends in term $term', ({ preVote, term }) => {
     expect(back(preVote).server.currentTerm).toBe(term)
   })
 
-  it('back again, it deposes the leader without, and is told no with it', () => {
+  it('a rejoining server deposes the leader only without PreVote', () => {
     const one = leader({ term: 4, log: '13' }).receive(
       ...back(false).clearEffects().wait(200_000).sent('RequestVote').slice(0, 1),
     )
@@ -309,7 +309,7 @@ describe('what it is for', () => {
     ])
   })
 
-  it('a server of a later term is not locked out: it learns nothing, but the others learn its term', () => {
+  it('a pre-candidate learns a higher term from a refusal', () => {
     const asked = follower({ term: 9, log: '13' }).receive(preVote({ from: 2, term: 5, log: '1344' }))
     expect(asked.sent('PreVoteReply')).toMatchObject([{ to: 2, term: 9, voteGranted: false }])
     const asker = preCandidate({ id: 2, term: 4, log: '1344' }).receive(...asked.sent('PreVoteReply'))
@@ -318,19 +318,19 @@ describe('what it is for', () => {
   })
 })
 
-it('its timer starts anew as it asks, and it asks again when that runs out', () => {
+it('a pre-vote resets the election timer and repeats when it fires', () => {
   const bench = follower({ term: 4, settings: { preVote: true } }).wait(200_000)
   expect(bench.server.electionDue).toBe(bench.now + 200_000)
   expect(bench.clearEffects().wait(199_999).factsOfKind('PreVoteStarted')).toEqual([])
   expect(bench.wait(1).factsOfKind('PreVoteStarted')).toMatchObject([{ again: true }])
 })
 
-it('a server that refused first and then would vote for it counts', () => {
+it('counts a grant from a server that first refused', () => {
   const bench = preCandidate({ term: 4 }).receive(preVoteReply({ from: 2, term: 4, voteGranted: false }))
   expect(bench.receive(preVoteReply({ from: 2, term: 4 })).server.role).toBe('candidate')
 })
 
-it('a late question of the one that has the vote of that term is granted: it has not voted for another', () => {
+it('grants a late PreVote from the candidate that it already voted for', () => {
   const bench = follower({ term: 4 }).receive(
     requestVote({ from: 2, term: 5 }),
     preVote({ from: 2, term: 5 }),

@@ -12,7 +12,7 @@ import { isQuorumReached } from './quorum.ts'
 import { currentConfiguration, findPeer, NO_VOTES, type Peer, resetPeers, type Server } from './server.ts'
 import { nextTerm } from './terms.ts'
 
-/** D 9.6: before a server raises its term, it asks whether it could win an election. Nothing durable changes. */
+/** Thesis §9.6: before a server raises its term, it asks whether it could win an election. Nothing durable changes. */
 export function startPreVote(server: Server, context: RaftContext, forced: boolean): void {
   const again = server.role === 'pre-candidate'
   const waited = micros(Math.max(0, context.now - server.electionSetAt))
@@ -45,7 +45,7 @@ export function sendPreVote(server: Server, peer: Peer, context: RaftContext): v
 }
 
 /**
- * Replies to a PreVote. The reply is not binding, so the term, vote and election timer are unchanged (D 9.6).
+ * Replies to a PreVote. The reply is not binding, so the term, vote and election timer are unchanged (Thesis §9.6).
  */
 export function onPreVote(server: Server, request: PreVote, context: RaftContext): void {
   const { candidateId: candidate, term } = request
@@ -75,7 +75,7 @@ function decidePreVote(server: Server, request: PreVote, context: RaftContext): 
   return decideVote(server, request, isTaken ? votedFor : null, context)
 }
 
-/** D 9.6: if a majority would vote for it, the server starts an election. The answers do not count as votes. */
+/** Thesis §9.6: if a majority would vote for it, the server starts an election. The answers do not count as votes. */
 export function onPreVoteReply(server: Server, reply: PreVoteReply, context: RaftContext): void {
   const { out } = context
   const { id } = server

@@ -28,11 +28,11 @@ function leading(reads: ReadMode, start: TestServerOptions = {}): ServerTestBenc
   return bench.clearEffects()
 }
 
-/** The AppendEntries sent to one follower since the last `forget`, oldest first. */
+/** The AppendEntries sent to one follower since the last `clearEffects`, oldest first. */
 const sentTo = (bench: ServerTestBench, id: number): AppendEntries[] =>
   bench.sent('AppendEntries').filter(({ to }) => to === id)
 
-/** These answer the newest heartbeat that was sent to them. */
+/** Delivers each given follower’s reply to its latest heartbeat. */
 function confirm(bench: ServerTestBench, ...ids: readonly number[]): ServerTestBench {
   for (const id of ids) {
     const request = sentTo(bench, id).at(-1)
@@ -42,7 +42,7 @@ function confirm(bench: ServerTestBench, ...ids: readonly number[]): ServerTestB
   return bench
 }
 
-/** A heartbeat goes out now; these answer it. */
+/** Sends a heartbeat and delivers replies from the given followers. */
 const heartbeatRound = (bench: ServerTestBench, ...ids: readonly number[]): ServerTestBench =>
   confirm(bench.clearEffects().step({ kind: 'Heartbeat' }), ...ids)
 
@@ -50,8 +50,8 @@ const voteFrom = (from: number, term: number) => voteReply({ from, term })
 
 const found = (value: string | null, serial = 7) => ({ serial, result: { kind: 'Found', value } })
 
-describe('a get by ReadIndex (§8, D 6.4)', () => {
-  it('puts nothing into the log, and is answered from the state machine after a round of heartbeats', () => {
+describe('ReadIndex reads (§8, Thesis §6.4)', () => {
+  it('answers after a heartbeat round without appending to the log', () => {
     const bench = leading('readIndex').receive(get())
     expect(bench.factsOfKind('ReadStarted')).toMatchObject([{ key: 'x', index: 1, rule: 'D 6.4' }])
     expect(bench.sent('AppendEntries')).toMatchObject([{ to: 2 }, { to: 3 }])
@@ -70,7 +70,7 @@ describe('a get by ReadIndex (§8, D 6.4)', () => {
     { servers: 3, others: 1 },
     { servers: 4, others: 2 },
     { servers: 5, others: 2 },
-  ])('of $servers servers, $others others confirm, no fewer', ({ servers, others }) => {
+  ])('with $servers servers, needs exactly $others confirmations', ({ servers, others }) => {
     const bench = leading('readIndex', { servers }).receive(get())
     for (let id = 2; id < 2 + others; id++) {
       expect(bench.sent('ClientReply')).toEqual([])
@@ -81,12 +81,12 @@ describe('a get by ReadIndex (§8, D 6.4)', () => {
     expect(bench.sent('ClientReply')).toHaveLength(1)
   })
 
-  it('one follower that answers twice is one', () => {
+  it('counts duplicate confirmations once', () => {
     const bench = leading('readIndex', { servers: 5 }).receive(get())
     expect(confirm(bench, 2, 2, 2).sent('ClientReply')).toEqual([])
   })
 
-  it('only heartbeats sent after it count, not those that are under way', () => {
+  it('counts only heartbeats sent after the read arrived', () => {
     const bench = leading('readIndex', { servers: 5 }).step({ kind: 'Heartbeat' })
     const early = bench.sent('AppendEntries')
     bench.clearEffects().receive(get())
@@ -97,7 +97,7 @@ describe('a get by ReadIndex (§8, D 6.4)', () => {
     expect(confirm(bench, 4).sent('ClientReply')).toHaveLength(1)
   })
 
-  it('what a follower has confirmed, a late answer of its does not take back', () => {
+  it('a late reply does not undo a confirmation', () => {
     const bench = leading('readIndex', { servers: 5 }).step({ kind: 'Heartbeat' })
     const [early] = sentTo(bench, 2)
     if (early === undefined) throw new Error('nothing was sent to S2')
@@ -105,7 +105,7 @@ describe('a get by ReadIndex (§8, D 6.4)', () => {
     expect(confirm(bench, 3).sent('ClientReply')).toMatchObject([found('1')])
   })
 
-  it('a later read is not confirmed by what confirms an earlier one', () => {
+  it('confirming an earlier read does not confirm a later one', () => {
     const bench = leading('readIndex').receive(get(7))
     const [first] = sentTo(bench, 2)
     bench.receive(get(8))
@@ -114,12 +114,12 @@ describe('a get by ReadIndex (§8, D 6.4)', () => {
     expect(confirm(bench, 2).sent('ClientReply')).toMatchObject([found('1', 7), found('1', 8)])
   })
 
-  it('but an earlier one by what confirms a later one', () => {
+  it('confirming a later read also confirms earlier ones', () => {
     const bench = confirm(leading('readIndex').receive(get(7), get(8)), 3)
     expect(bench.sent('ClientReply')).toMatchObject([found('1', 7), found('1', 8)])
   })
 
-  it('a refused AppendEntries confirms as well: that follower takes it for its leader', () => {
+  it('counts a refused AppendEntries as confirmation', () => {
     const bench = leading('readIndex').receive(get())
     const conflict = { conflictTerm: null, conflictIndex: 1 }
     const [request] = sentTo(bench, 2)
@@ -128,7 +128,7 @@ describe('a get by ReadIndex (§8, D 6.4)', () => {
     expect(bench.sent('ClientReply')).toMatchObject([found('1')])
   })
 
-  it('so does the answer to a snapshot (§7)', () => {
+  it('counts an InstallSnapshot reply as confirmation (§7)', () => {
     const start = { term: 7, log: '11223', base: 3, settings: { reads: 'readIndex', noOp: true } } as const
     const bench = acknowledgeEntries(leader({ ...start, servers: 3 }), 3).wait(50_000)
     rejectWithEmptyLog(bench)
@@ -140,14 +140,14 @@ describe('a get by ReadIndex (§8, D 6.4)', () => {
     expect(bench.sent('ClientReply')).toHaveLength(1)
   })
 
-  it('an answer of an earlier term does not', () => {
+  it('ignores a reply from an earlier term', () => {
     const bench = leading('readIndex').receive(get())
     const old = appendEntries({ from: 1, to: 2, term: 3, rpcId: 99 })
     bench.receive(appendReply(old), appendReply(old, { term: 4 }))
     expect(bench.sent('ClientReply')).toEqual([])
   })
 
-  it('nor does a learner (D 4.2.1)', () => {
+  it('ignores a learner’s reply (Thesis §4.2.1)', () => {
     const bench = leading('readIndex', { servers: 3, log: '1' }).receive(
       changeMembersRequest([4], [], 1),
       get(),
@@ -165,7 +165,7 @@ describe('a get by ReadIndex (§8, D 6.4)', () => {
     { heard: [2, 3], answered: false },
     { heard: [4, 5], answered: false },
     { heard: [2, 5], answered: true },
-  ])('in joint consensus $heard confirm: $answered (§6)', ({ heard, answered }) => {
+  ])('in joint consensus, confirmed by $heard: answered is $answered (§6)', ({ heard, answered }) => {
     const bench = leading('readIndex', { servers: 5 })
     const joint = { index: logIndex(2), configuration: testConfiguration([1, 2, 3], [1, 4, 5]) } // not committed yet
     bench.server.configurations = [...bench.server.configurations, joint]
@@ -174,7 +174,7 @@ describe('a get by ReadIndex (§8, D 6.4)', () => {
     expect(bench.sent('ClientReply')).toHaveLength(answered ? 1 : 0)
   })
 
-  it('sees all that was committed before it is answered', () => {
+  it('reflects every write committed before the reply', () => {
     const bench = leading('readIndex').receive(get())
     bench.receive(clientRequest(2, { kind: 'Put', key: 'x', value: '2' }))
     expect(acknowledgeEntries(bench, 2).sent('ClientReply').slice(-1)).toMatchObject([
@@ -182,25 +182,25 @@ describe('a get by ReadIndex (§8, D 6.4)', () => {
     ])
   })
 
-  it('and tells what is not there', () => {
+  it('returns null for a missing key', () => {
     const bench = leading('readIndex', { servers: 1 }).receive(clientRequest(7, { kind: 'Get', key: 'y' }))
     expect(bench.sent('ClientReply')).toMatchObject([found(null)])
   })
 })
 
 describe.each(['readIndex', 'lease'] as const)(
-  'a get by %s waits for an entry of the leader’s term',
+  'a %s read waits for a commit in the leader’s term',
   (reads) => {
     const start = { term: 4, log: '13', settings: { reads, heartbeatInterval: 10_000_000 } }
 
-    it('what is committed it cannot know before (D 6.4, step 1)', () => {
+    it('is held until that commit (Thesis §6.4, step 1)', () => {
       const bench = acknowledgeEntries(leader(start), 2).clearEffects().receive(get())
       expect(bench.factsOfKind('ReadHeld')).toMatchObject([{ key: 'x', term: 4 }])
       heartbeatRound(bench, 2, 3)
       expect(bench.sent('ClientReply')).toEqual([])
     })
 
-    it('then it starts, with a round of heartbeats of its own', () => {
+    it('starts its own heartbeat round after that commit', () => {
       const bench = leader(start)
         .receive(get(), clientRequest(8, { kind: 'Put', key: 'x', value: '8' }))
         .clearEffects()
@@ -211,19 +211,19 @@ describe.each(['readIndex', 'lease'] as const)(
       expect(confirm(entry, 3).sent('ClientReply')[1]).toMatchObject({ upTo: 3, ...found('8') })
     })
 
-    it('the entry may be the no-op', () => {
+    it('is released by the no-op', () => {
       const bench = leader({ ...start, settings: { ...start.settings, noOp: true } }).receive(get())
       expect(acknowledgeEntries(bench, 2).factsOfKind('ReadStarted')).toMatchObject([{ index: 3 }])
     })
 
-    it('a commit that a previous leader told of is not enough', () => {
+    it('is not released by a previous leader’s commit', () => {
       const bench = follower(start).receive(appendEntries({ term: 4, log: '13', prev: 2, leaderCommit: 2 }))
       bench.wait(200_000).receive(voteFrom(2, 5)).clearEffects().receive(get())
       expect(bench.server).toMatchObject({ role: 'leader', currentTerm: 5, commitIndex: 2 })
       expect(bench.factsOfKind('ReadHeld')).toMatchObject([{ term: 5 }])
     })
 
-    it('alone in its cluster it is answered as the entry is committed', () => {
+    it('is answered on commit in a single-server cluster', () => {
       const bench = leader({ ...start, servers: 1 }).receive(get())
       expect(bench.sent('ClientReply')).toEqual([])
       expect(bench.receive(clientRequest(8)).sent('ClientReply')).toMatchObject([{ serial: 8 }, found('1')])
@@ -231,14 +231,14 @@ describe.each(['readIndex', 'lease'] as const)(
   },
 )
 
-describe('only a leader answers a get (D 6.4)', () => {
-  it.each(['readIndex', 'lease'] as const)('by %s: what waits when it steps down is dropped', (reads) => {
+describe('only a leader answers reads (Thesis §6.4)', () => {
+  it.each(['readIndex', 'lease'] as const)('drops pending %s reads on stepping down', (reads) => {
     const held = leader({ term: 4, settings: { reads } }).receive(get())
-    // One that waits for its round of heartbeats; a leader whose lease has run out steps down at the same time.
+    // Only ReadIndex has a started read here: a leader whose lease expires steps down at the same time.
     const started = leading('readIndex').receive(get())
     for (const bench of reads === 'lease' ? [held] : [held, started]) {
       expect(bench.server.reads).toHaveLength(1)
-      // A vote request would not do it under a lease.
+      // Use a reply, because a leader with a lease disregards vote requests.
       bench.clearEffects().receive(voteReply({ from: 2, term: 5 }))
       expect(bench.server.reads).toEqual([])
       expect(bench.factsOfKind('ReadsDropped')).toMatchObject([{ count: 1 }])
@@ -246,7 +246,7 @@ describe('only a leader answers a get (D 6.4)', () => {
     }
   })
 
-  it('answers that come after that answer nothing', () => {
+  it('ignores confirmations after stepping down', () => {
     const bench = leading('readIndex').receive(get())
     const asked = bench.sent('AppendEntries')
     bench.receive(requestVote({ term: 5, log: '44444' })).clearEffects()
@@ -265,15 +265,15 @@ describe('only a leader answers a get (D 6.4)', () => {
   })
 })
 
-describe('a get by lease (D 6.4.1)', () => {
+describe('lease reads (Thesis §6.4.1)', () => {
   const withCheckQuorum = { settings: { checkQuorum: true } }
-  /** What is left of a lease, or `null` if it is over. */
+  /** Sends a Get and returns the remaining lease time in microseconds, or `null` if the lease has expired. */
   function left(bench: ServerTestBench): number | null {
     const [answered] = bench.clearEffects().receive(get()).factsOfKind('ReadAnswered')
     return answered?.way.kind === 'lease' ? answered.way.left : null
   }
 
-  it('is answered at once while a majority is bound', () => {
+  it('answers immediately while the lease holds', () => {
     const bench = heartbeatRound(leading('lease', withCheckQuorum), 2).clearEffects().receive(get())
     expect(bench.sent('ClientReply')).toMatchObject([{ leader: 1, upTo: 1, ...found('1') }])
     expect(bench.sent('AppendEntries')).toEqual([])
@@ -289,7 +289,7 @@ describe('a get by lease (D 6.4.1)', () => {
     expect(bench.factsOfKind('LeaseOver')).toMatchObject([{ key: 'x', rule: 'D 6.4.1' }])
   })
 
-  it('when it is over, a round of heartbeats answers, and renews it', () => {
+  it('falls back to a heartbeat round after expiry, which renews the lease', () => {
     const bench = heartbeatRound(leading('lease', withCheckQuorum), 2).clearEffects().wait(149_000).wait(1000)
     bench.receive(get())
     expect(bench.sent('ClientReply')).toEqual([])
@@ -297,7 +297,7 @@ describe('a get by lease (D 6.4.1)', () => {
     expect(left(bench)).toBe(150_000)
   })
 
-  it('an answer to an old heartbeat binds from then only, and late ones shorten nothing', () => {
+  it('a late reply to an old heartbeat does not shorten the lease', () => {
     const bench = leading('lease', withCheckQuorum).wait(1000).clearEffects().step({ kind: 'Heartbeat' })
     const [old] = sentTo(bench, 2)
     if (old === undefined) throw new Error('nothing was sent to S2')
@@ -314,9 +314,9 @@ describe('a get by lease (D 6.4.1)', () => {
     { servers: 5, heard: { S2: 0, S3: 30_000 }, expected: 60_000 },
     { servers: 5, heard: { S2: 0, S4: 20_000, S3: 30_000 }, expected: 80_000 },
     { servers: 4, heard: { S2: 0, S4: 20_000, S3: 30_000 }, expected: 80_000 },
-  ])('of $servers servers, the majority that was heard last counts: $heard', (row) => {
+  ])('with $servers servers, the most recent majority determines the lease: $heard', (row) => {
     const bench = leading('lease', { servers: row.servers, ...withCheckQuorum })
-    const start = bench.now + 200_000 // what was acknowledged before is past
+    const start = bench.now + 200_000 // after the earlier lease has expired
     for (const [name, at] of Object.entries(row.heard)) {
       bench.now = micros(start + at)
       heartbeatRound(bench, Number(name.slice(1)))
@@ -325,7 +325,7 @@ describe('a get by lease (D 6.4.1)', () => {
     expect(left(bench)).toBe(row.expected)
   })
 
-  it('a transfer ends it for the rest of the term: voters do not wait for it then', () => {
+  it('a transfer disables the lease for the rest of the term', () => {
     const bench = heartbeatRound(leading('lease', withCheckQuorum), 2, 3)
     expect(left(bench)).toBe(150_000)
     bench.step({ kind: 'Transfer', to: serverId(2) })
@@ -336,7 +336,7 @@ describe('a get by lease (D 6.4.1)', () => {
     expect(left(bench)).toBeNull()
   })
 
-  it('a transfer that was refused ends nothing', () => {
+  it('a refused transfer keeps the lease', () => {
     const bench = heartbeatRound(leading('lease', withCheckQuorum), 2).step({
       kind: 'Transfer',
       to: serverId(9),
@@ -344,7 +344,7 @@ describe('a get by lease (D 6.4.1)', () => {
     expect(left(bench)).toBe(150_000)
   })
 
-  it('the next term begins a new one', () => {
+  it('a new term allows a new lease', () => {
     const bench = heartbeatRound(leading('lease', withCheckQuorum), 2).step({
       kind: 'Transfer',
       to: serverId(2),
@@ -356,11 +356,11 @@ describe('a get by lease (D 6.4.1)', () => {
     expect(left(heartbeatRound(bench, 2))).toBe(150_000)
   })
 
-  it('alone in its cluster, it is always bound to itself', () => {
+  it('a single-server leader always holds the lease', () => {
     expect(left(leading('lease', { servers: 1, ...withCheckQuorum }).wait(1_000_000))).toBe(150_000)
   })
 
-  it('is over before any of those that are bound grants a vote (D 4.2.3)', () => {
+  it('the lease expires before any acknowledging follower can vote (Thesis §4.2.3)', () => {
     const one = leading('lease', withCheckQuorum).wait(1000).clearEffects().step({ kind: 'Heartbeat' })
     const two = follower({ id: 2, term: 4, ...withCheckQuorum })
     two.now = micros(one.now + 20_000)
@@ -374,15 +374,15 @@ describe('a get by lease (D 6.4.1)', () => {
   })
 })
 
-describe('a local get', () => {
-  it('is answered from the local store, without asking other servers: unsafe', () => {
+describe('local reads', () => {
+  it('answers from the local store without contacting other servers', () => {
     const bench = leader({ term: 4, settings: { reads: 'local' } }).receive(get())
     expect(bench.sent('ClientReply')).toMatchObject([found(null)])
     expect(bench.factsOfKind('ReadAnswered')).toMatchObject([{ way: { kind: 'local' } }])
     expect(bench.sent('AppendEntries')).toEqual([])
   })
 
-  it('by a leader that is deposed and does not know it, it is stale; ReadIndex gets no answer there', () => {
+  it('an isolated leader answers a local read but not a ReadIndex read', () => {
     for (const reads of ['local', 'readIndex'] as const) {
       const bench = leading(reads)
         .receive(clientRequest(2, { kind: 'Put', key: 'x', value: '2' }))
@@ -393,8 +393,8 @@ describe('a local get', () => {
   })
 })
 
-describe('a get through the log', () => {
-  it('is an entry like any other', () => {
+describe('reads through the log', () => {
+  it('appends a Get like any other command', () => {
     const bench = leading('log').receive(get())
     expect(bench.log).toBe('44')
     expect(bench.server.reads).toEqual([])
@@ -402,13 +402,13 @@ describe('a get through the log', () => {
   })
 })
 
-describe('other commands never take these ways', () => {
-  it.each(['readIndex', 'lease', 'local'] as const)('with %s, a put is an entry', (reads) => {
+describe('writes always go through the log', () => {
+  it.each(['readIndex', 'lease', 'local'] as const)('appends a Put when reads is %s', (reads) => {
     expect(leading(reads).receive(clientRequest(2)).log).toBe('44')
   })
 })
 
-it('the answer to a snapshot of an earlier term confirms nothing (D 6.4)', () => {
+it('the answer to a snapshot of an earlier term confirms nothing (Thesis §6.4)', () => {
   const start = { term: 7, log: '11223', base: 3, settings: { reads: 'readIndex', noOp: true } } as const
   const bench = rejectWithEmptyLog(acknowledgeEntries(leader({ ...start, servers: 3 }), 3).wait(50_000))
   const old = {
@@ -420,7 +420,7 @@ it('the answer to a snapshot of an earlier term confirms nothing (D 6.4)', () =>
   expect(bench.sent('ClientReply')).toEqual([])
 })
 
-it('a get that comes again is answered once', () => {
+it('a retried Get is answered once', () => {
   const bench = leading('readIndex').receive(get(), get())
   expect(confirm(bench, 2).sent('ClientReply')).toHaveLength(1)
 })
@@ -433,7 +433,7 @@ const lastsFor = (bench: ServerTestBench) =>
     .map(({ way }) => (way.kind === 'lease' ? way.left : way.kind))
 
 it.each([{ pipeline: 0 }, { pipeline: 4 }])(
-  'of two heartbeats on their way, each binds from when it was sent: $pipeline',
+  'each in-flight heartbeat extends the lease from its own send time (pipeline $pipeline)',
   (settings) => {
     const bench = leading('lease', { settings }).wait(60_000).step({ kind: 'Heartbeat' })
     bench.wait(50_000).step({ kind: 'Heartbeat' }).wait(10_000)
@@ -446,17 +446,14 @@ it.each([
   { heard: [2, 3], left: [] },
   { heard: [4, 5], left: [] },
   { heard: [2, 4], left: [150_000] },
-])(
-  'in joint consensus a lease takes a majority of both, not of the union: $heard (§6)',
-  ({ heard, left }) => {
-    const bench = leading('lease')
-    const configuration = testConfiguration([1, 2, 3], [1, 4, 5])
-    bench.server.configurations = [...bench.server.configurations, { index: logIndex(2), configuration }]
-    bench.now = micros(bench.now + 200_000)
-    syncPeersWithConfiguration(bench.server, bench.now)
-    expect(lastsFor(heartbeatRound(bench, ...heard))).toEqual(left)
-  },
-)
+])('in joint consensus, a lease needs a majority of each set: $heard (§6)', ({ heard, left }) => {
+  const bench = leading('lease')
+  const configuration = testConfiguration([1, 2, 3], [1, 4, 5])
+  bench.server.configurations = [...bench.server.configurations, { index: logIndex(2), configuration }]
+  bench.now = micros(bench.now + 200_000)
+  syncPeersWithConfiguration(bench.server, bench.now)
+  expect(lastsFor(heartbeatRound(bench, ...heard))).toEqual(left)
+})
 
 it('a read is answered when the leader becomes its own majority (§6)', () => {
   const bench = leading('readIndex', { servers: 2 }).receive(get(), changeMembersRequest([], [2], 9))
@@ -464,7 +461,7 @@ it('a read is answered when the leader becomes its own majority (§6)', () => {
   expect(bench.server.reads).toEqual([])
 })
 
-it('a server that may have extended a lease starts no election, even if it is made to time out (D 6.4.1)', () => {
+it('a server that may have extended a lease starts no election, even if it is made to time out (Thesis §6.4.1)', () => {
   const bench = follower({ term: 4, settings: { reads: 'lease' } })
   bench
     .receive(appendEntries({ from: 3, term: 4 }))

@@ -42,7 +42,7 @@ export function onReadRequest(
   server.reads = [...server.reads, startRead(server, read, context)]
 }
 
-/** D 6.4, steps 2 and 3: notes the readIndex, and asks the followers whether this server still leads. */
+/** Thesis §6.4, steps 2 and 3: notes the readIndex, and asks the followers whether this server still leads. */
 function startRead(server: Server, read: PendingRead, { out, settings }: RaftContext): PendingRead {
   const { commitIndex: index, lastRpcId: after } = server
   const { client, key } = read
@@ -61,7 +61,7 @@ function askedOf(server: Server, { countMinority }: RaftSettings): { readonly as
 
 /**
  * Starts held reads once the leader has committed an entry in its term, and answers each read for which a
- * majority has since confirmed its leadership (D 6.4, steps 1, 4 and 5).
+ * majority has since confirmed its leadership (Thesis §6.4, steps 1, 4 and 5).
  */
 export function answerPendingReads(server: Server, context: RaftContext): void {
   if (server.reads.length === 0) return
@@ -94,7 +94,7 @@ function answerRead(
 }
 
 /**
- * Returns the remaining lease time, or 0 if it has expired (D 6.4.1). A lease starts when the leader sends
+ * Returns the remaining lease time, or 0 if it has expired (Thesis §6.4.1). A lease starts when the leader sends
  * heartbeats that a majority acknowledges, and lasts for the minimum election timeout.
  */
 const leaseLeft = (server: Server, { now, settings }: RaftContext): Micros =>
@@ -117,7 +117,7 @@ export function leaseExpiryTime(server: Server, settings: RaftSettings, now: Mic
 }
 
 /**
- * Discards the read lease after a settings change. Only replies to new RPCs can establish another (D 6.4.1).
+ * Discards the read lease after a settings change. Only replies to new RPCs can establish another (Thesis §6.4.1).
  */
 export function invalidateLease(server: Server, { now }: RaftContext): void {
   if (server.role !== 'leader') server.heardAt = now

@@ -70,12 +70,12 @@ export type ReplicationFact =
         | 'SnapshotUnderWay'
     }
 
-/** Facts about batching, pipelining and parallel disk writes (D 10.2). */
+/** Facts about batching, pipelining and parallel disk writes (Thesis §10.2). */
 export type PerformanceFact =
-  /** The leader collects commands, to send them together (D 10.2.2). */
+  /** The leader collects commands, to send them together (Thesis §10.2.2). */
   | { readonly kind: 'BatchStarted'; readonly due: Micros }
   | { readonly kind: 'BatchSent'; readonly first: LogIndex; readonly last: LogIndex }
-  /** The limit of AppendEntries in flight to this follower is reached (D 10.2.2). */
+  /** The limit of AppendEntries in flight to this follower is reached (Thesis §10.2.2). */
   | { readonly kind: 'PipelineFull'; readonly to: ServerId; readonly inFlight: number }
   | {
       readonly kind: 'ModeChanged'

@@ -34,12 +34,12 @@ describe('sending entries (§5.3)', () => {
     expect(bench.sent('AppendEntries')).toMatchObject([2, 3, 4, 5].map((to) => ({ to, ...request })))
   })
 
-  it('it is on the leader’s own disk before any request leaves (§5.1)', () => {
+  it('persists the entry before sending it (§5.1)', () => {
     const { effects } = leader({ term: 4, log: '11' }).receive(clientRequest())
     expect(effects[0]).toMatchObject({ kind: 'stored', log: '114' })
   })
 
-  it('heartbeats go out at the interval, empty to those that have everything', () => {
+  it('sends empty heartbeats to up-to-date followers at each interval', () => {
     const bench = leader({ term: 4, log: '11', settings: { heartbeatInterval: 50_000 } })
     bench.wait(49_999)
     expect(bench.effects).toEqual([])
@@ -62,7 +62,7 @@ describe('sending entries (§5.3)', () => {
     expect(bench.factsOfKind('HeartbeatsSent')).toMatchObject([{ to: [2, 3], behind: [3] }])
   })
 
-  it('sending anything to a follower puts off its heartbeat (§5.2: heartbeats are for idle periods)', () => {
+  it('any AppendEntries postpones the follower’s next heartbeat (§5.2)', () => {
     const bench = leader({ term: 4 })
     bench.wait(30_000).receive(clientRequest()).clearEffects()
     bench.wait(20_000)
@@ -84,7 +84,7 @@ describe('sending entries (§5.3)', () => {
     }
   })
 
-  it('one request carries at most maxEntries; the rest follows on the acknowledgement', () => {
+  it('one request carries at most maxEntries; the rest follows on the acknowledgment', () => {
     const bench = leader({ term: 4, log: '1'.repeat(7), settings: { maxEntries: 3 } })
     const conflict = { conflictTerm: null, conflictIndex: 1 }
     bench.receive(appendReply(newest(bench.wait(50_000)), { conflict }))
@@ -99,22 +99,22 @@ describe('sending entries (§5.3)', () => {
   })
 })
 
-describe('hearing that entries are stored (§5.3; Figure 2, Leaders)', () => {
-  it('matchIndex becomes what the request vouched for, and nextIndex the one after', () => {
+describe('successful AppendEntries replies (§5.3; Figure 2, Leaders)', () => {
+  it('sets matchIndex to the request’s last index and nextIndex to the one after', () => {
     const bench = leader({ term: 4, log: '11' }).receive(clientRequest())
     bench.receive(appendReply(newest(bench)))
     expect(bench.peer(2)).toMatchObject({ matchIndex: 3, nextIndex: 4 })
     expect(bench.peer(3)).toMatchObject({ matchIndex: 0, nextIndex: 3 })
   })
 
-  it('it is not the follower’s or the leader’s last index, which may be further on', () => {
+  it('does not take matchIndex from the current end of the log', () => {
     const bench = leader({ term: 4, log: '11' })
     const heartbeat = newest(bench.wait(50_000))
     bench.receive(clientRequest(1), clientRequest(2)).receive(appendReply(heartbeat))
     expect(bench.peer(2).matchIndex).toBe(2)
   })
 
-  it('doubled, overtaken and late acknowledgements move nothing back', () => {
+  it('duplicate and reordered replies never lower matchIndex', () => {
     const bench = leader({ term: 4, log: '11' }).receive(clientRequest(1))
     const first = newest(bench)
     const second = newest(bench.receive(clientRequest(2)))
@@ -124,7 +124,7 @@ describe('hearing that entries are stored (§5.3; Figure 2, Leaders)', () => {
     expect(bench.factsOfKind('AppendReplyIgnored')).toHaveLength(3)
   })
 
-  it('an acknowledgement from an earlier term of the same leader counts for nothing', () => {
+  it('ignores a reply to a request from an earlier term', () => {
     const bench = leader({ term: 4, log: '11' }).receive(clientRequest())
     const old = { ...appendReply(newest(bench)), requestTerm: term(3) }
     bench.receive(old)
@@ -132,7 +132,7 @@ describe('hearing that entries are stored (§5.3; Figure 2, Leaders)', () => {
     expect(bench.factsOfKind('AppendReplyIgnored')).toMatchObject([{ why: 'OldTerm' }])
   })
 
-  it('an acknowledgement of an earlier request does not end the wait for the newest', () => {
+  it('keeps the retry timer when only an earlier request is acknowledged', () => {
     const settings = { heartbeatInterval: 10_000_000, rpcTimeout: 80_000 }
     const bench = leader({ term: 4, settings, servers: 2 }).receive(clientRequest(1))
     const first = newest(bench)
@@ -143,7 +143,7 @@ describe('hearing that entries are stored (§5.3; Figure 2, Leaders)', () => {
     expect(bench.wait(80_000).sent('AppendEntries')).toMatchObject([again])
   })
 
-  it('one of an earlier request that vouches for everything does end it, and the clock finds nothing due', () => {
+  it('cancels the retry timer when an earlier request covers the whole log', () => {
     const settings = { heartbeatInterval: 10_000_000, rpcTimeout: 80_000 }
     const bench = leader({ term: 4, settings, servers: 2 }).receive(clientRequest())
     const first = newest(bench)
@@ -159,24 +159,21 @@ describe('hearing that entries are stored (§5.3; Figure 2, Leaders)', () => {
   it.each([
     { why: 'by a follower that was still in the old term', replyTerm: 4 },
     { why: 'by one that has heard of the new term', replyTerm: 6 },
-  ])(
-    'acknowledgements of its earlier reign do not count for a leader elected again: $why',
-    ({ replyTerm }) => {
-      const bench = leader({ term: 4, log: '11' }).receive(clientRequest())
-      const old = newest(bench)
-      bench.receive(voteReply({ term: 5, voteGranted: false })).step({ kind: 'ElectionTimeout' })
-      bench.receive(voteReply({ from: 3, term: 6 })).wait(50_000)
-      expect(bench.server).toMatchObject({ role: 'leader', currentTerm: 6 })
-      expect(newest(bench).rpcId).toBeLessThanOrEqual(old.rpcId)
-      const before = structuredClone(bench.peer(2))
-      bench.clearEffects().receive(appendReply(old, { term: replyTerm }))
-      expect(bench.peer(2)).toEqual(before)
-      expect(bench.server.commitIndex).toBe(0)
-      expect(bench.factsOfKind('AppendReplyIgnored')).toMatchObject([{ follower: 2, why: 'OldTerm' }])
-    },
-  )
+  ])('a reelected leader ignores replies to its earlier term: $why', ({ replyTerm }) => {
+    const bench = leader({ term: 4, log: '11' }).receive(clientRequest())
+    const old = newest(bench)
+    bench.receive(voteReply({ term: 5, voteGranted: false })).step({ kind: 'ElectionTimeout' })
+    bench.receive(voteReply({ from: 3, term: 6 })).wait(50_000)
+    expect(bench.server).toMatchObject({ role: 'leader', currentTerm: 6 })
+    expect(newest(bench).rpcId).toBeLessThanOrEqual(old.rpcId)
+    const before = structuredClone(bench.peer(2))
+    bench.clearEffects().receive(appendReply(old, { term: replyTerm }))
+    expect(bench.peer(2)).toEqual(before)
+    expect(bench.server.commitIndex).toBe(0)
+    expect(bench.factsOfKind('AppendReplyIgnored')).toMatchObject([{ follower: 2, why: 'OldTerm' }])
+  })
 
-  it('a deposed leader ignores them', () => {
+  it('a deposed leader ignores replies', () => {
     const bench = leader({ term: 4, log: '11' })
     const request = newest(bench.wait(50_000))
     bench
@@ -188,8 +185,8 @@ describe('hearing that entries are stored (§5.3; Figure 2, Leaders)', () => {
   })
 })
 
-describe('hearing a refusal (§5.3)', () => {
-  it('nextIndex goes back, and the next try leaves at once', () => {
+describe('refused AppendEntries requests (§5.3)', () => {
+  it('lowers nextIndex and retries immediately', () => {
     const bench = leader({ term: 4, log: '1122' })
     const request = newest(bench.wait(50_000))
     bench.clearEffects().receive(appendReply(request, { conflict: { conflictTerm: null, conflictIndex: 2 } }))
@@ -210,7 +207,7 @@ describe('hearing a refusal (§5.3)', () => {
     ])
   })
 
-  it('a refusal from before what is known to match moves nothing', () => {
+  it('ignores a refusal below matchIndex', () => {
     const bench = leaderWith('1122', 4)
     const old = { ...newest(bench.wait(50_000)), prevLogIndex: logIndex(3) }
     bench.receive(appendReply(old, { conflict: { conflictTerm: null, conflictIndex: 2 } }))
@@ -218,7 +215,7 @@ describe('hearing a refusal (§5.3)', () => {
     expect(bench.factsOfKind('AppendReplyIgnored')).toMatchObject([{ why: 'KnownToMatch' }])
   })
 
-  it('nextIndex never goes back to what is known to match', () => {
+  it('keeps nextIndex above matchIndex', () => {
     const bench = leaderWith('1122', 2)
     bench.receive(
       appendReply(newest(bench.wait(50_000)), { conflict: { conflictTerm: null, conflictIndex: 1 } }),
@@ -226,7 +223,7 @@ describe('hearing a refusal (§5.3)', () => {
     expect(bench.peer(2)).toMatchObject({ nextIndex: 3, matchIndex: 2 })
   })
 
-  it('a refusal of a later term ends the leadership (§5.1)', () => {
+  it('steps down on a refusal from a later term (§5.1)', () => {
     const bench = leader({ term: 4, log: '1122' })
     bench.receive({ ...appendReply(newest(bench.wait(50_000)), { term: 6 }), success: false })
     expect(bench.server).toMatchObject({ role: 'follower', currentTerm: 6 })
@@ -237,7 +234,7 @@ describe('hearing a refusal (§5.3)', () => {
 const canCoexist = (one: string, two: string): boolean =>
   [...one].every((digit, i) => digit !== two[i] || one.slice(0, i) === two.slice(0, i))
 
-/** Lets S1 (the leader) and S2 talk until S2 stores all; returns how often S2 refused. */
+/** Exchanges messages until S2 has the leader’s whole log. Returns the number of refusals. */
 function repair(one: ServerTestBench, two: ServerTestBench): number {
   let refusals = 0
   for (let request = newest(one.wait(50_000)); ; request = newest(one)) {
@@ -249,7 +246,7 @@ function repair(one: ServerTestBench, two: ServerTestBench): number {
   }
 }
 
-describe('Figure 7: a new leader brings every follower to its own log (§5.3)', () => {
+describe('Figure 7: a new leader repairs every follower’s log (§5.3)', () => {
   const LEADER = '1114455666'
   it.each([
     { name: 'a', log: '111445566', byTerm: 1, byOne: 1, after: LEADER },
@@ -270,7 +267,7 @@ describe('Figure 7: a new leader brings every follower to its own log (§5.3)', 
   it.each([
     { name: 'c', log: '11144556666' },
     { name: 'd', log: '111445566677' },
-  ])('($name) loses what it has too much with the leader’s first new entry', ({ log }) => {
+  ])('($name) loses its extra entries when the leader appends a new one', ({ log }) => {
     const one = leader({ term: 8, log: LEADER }).receive(clientRequest())
     const two = follower({ id: 2, term: 7, log })
     repair(one, two)
@@ -289,7 +286,7 @@ describe('Figure 7: a new leader brings every follower to its own log (§5.3)', 
     expect(one.factsOfKind('NextBackedUp')).toMatchObject([{ from, to, why }])
   })
 
-  it('any two logs come to agree both ways, and going back by terms never takes more refusals', () => {
+  it('any two logs converge, and backing up by term never takes more refusals than by entry', () => {
     const logs = [
       '',
       '1',
@@ -328,7 +325,7 @@ it('every AppendEntries carries the commit index, even with old entries (Figure 
   expect(newest(bench.step({ kind: 'Heartbeat' }))).toMatchObject({ prevLogIndex: 0, leaderCommit: 2 })
 })
 
-it('a new command that has to wait is not what is sent', () => {
+it('reports StillBehind when older entries displace a new command', () => {
   const bench = leader({ term: 4, log: '11', servers: 2, settings: { maxEntries: 2 } })
   bench.peer(2).nextIndex = logIndex(1)
   bench.receive(clientRequest())

@@ -105,7 +105,7 @@ export function endSnapshotTransfer(peer: Peer): void {
   stopWaiting(peer)
 }
 
-/** Whether all entries that the follower lacks belong to the batch that is still open (D 10.2.2). */
+/** Whether all entries that the follower lacks belong to the batch that is still open (Thesis §10.2.2). */
 const awaitsBatch = ({ batchDue, batchFrom, transfer }: Server, { nextIndex }: Peer): boolean =>
   batchDue !== NEVER && nextIndex >= batchFrom && transfer === null
 

@@ -2,20 +2,20 @@ import { describe, expect, it } from 'vitest'
 import { copyServer, nextServerDeadline } from './server.ts'
 import { candidate, clientRequest, follower, formatLogTerms, leader } from './testing/test-kit.ts'
 
-describe('when a server next has something to do by itself', () => {
-  it('a follower: when its election timer runs out', () => {
+describe('nextServerDeadline', () => {
+  it('is the election timeout for a follower', () => {
     const { server, now } = follower()
     expect(nextServerDeadline(server)).toBe(now + 200_000)
   })
 
-  it('a candidate: when it asks again, or starts over', () => {
+  it('is the next retry or election timeout for a candidate', () => {
     const { server, now } = candidate({ settings: { rpcTimeout: 80_000 } })
     expect(nextServerDeadline(server)).toBe(now + 80_000)
     for (const peer of server.peers) peer.retryDue = server.electionDue
     expect(nextServerDeadline(server)).toBe(now + 200_000)
   })
 
-  it('a leader: at the next heartbeat, or when it sends again', () => {
+  it('is the next heartbeat or retry for a leader', () => {
     const bench = leader({ settings: { heartbeatInterval: 50_000, rpcTimeout: 30_000 } })
     expect(nextServerDeadline(bench.server)).toBe(bench.now + 50_000)
     bench.receive(clientRequest())
@@ -23,7 +23,7 @@ describe('when a server next has something to do by itself', () => {
   })
 })
 
-it('a copy of a server changes with it in nothing', () => {
+it('a copy of a server is independent of the original', () => {
   const bench = leader({ servers: 1, log: '11', term: 2 })
   const copy = copyServer(bench.server)
   bench.receive(clientRequest())

@@ -25,7 +25,7 @@ import { listStoredConfigurations, type Snapshot } from './snapshot.ts'
 
 /**
  * A server's Raft role (§5.1). A `pre-candidate` is running a PreVote round and has not raised its term yet
- * (D 9.6).
+ * (Thesis §9.6).
  */
 export type Role = 'follower' | 'pre-candidate' | 'candidate' | 'leader'
 
@@ -61,12 +61,12 @@ export interface Server extends PersistentState {
   electionSetAt: Micros
   /** When the server last heard from a leader. */
   heardAt: Micros
-  /** Whether the current election was triggered by a leadership transfer (D 3.10). */
+  /** Whether the current election was triggered by a leadership transfer (Thesis §3.10). */
   byTransfer: boolean
   /** Votes from the previous election, carried through a pre-vote by the `keepOldVotes` bug. */
   oldVotes: readonly ServerId[]
 
-  /** The last log index on disk. A leader counts its own copy only up to this index (D 10.2.1). */
+  /** The last log index on disk. A leader counts its own copy only up to this index (Thesis §10.2.1). */
   durableIndex: LogIndex
   /** The latest term on disk. A candidate counts its own vote only once this equals currentTerm. */
   durableTerm: Term
@@ -82,18 +82,18 @@ export interface Server extends PersistentState {
   lastRpcId: number
   /** The last entry that a majority stores but this leader must not commit by counting (§5.4.2). */
   heldBack: LogIndex
-  /** When the leader next checks that a majority is still responding (D 6.2). */
+  /** When the leader next checks that a majority is still responding (Thesis §6.2). */
   quorumDue: Micros
-  /** Disables the read lease for the rest of the term, because a TimeoutNow may be in flight (D 6.4.1). */
+  /** Disables the read lease for the rest of the term, because a TimeoutNow may be in flight (Thesis §6.4.1). */
   leaseOver: boolean
   /** When the open batch of commands is sent, or `NEVER`. `batchFrom` is the index of its first entry. */
   batchDue: Micros
   batchFrom: LogIndex
-  /** The leadership transfer in progress (D 3.10). `told` is set once TimeoutNow has been sent. */
+  /** The leadership transfer in progress (Thesis §3.10). `told` is set once TimeoutNow has been sent. */
   transfer: { readonly to: ServerId; readonly due: Micros; readonly told: boolean } | null
-  /** The membership change that is waiting for new servers to catch up (D 4.2.1). */
+  /** The membership change that is waiting for new servers to catch up (Thesis §4.2.1). */
   change: PendingMembershipChange | null
-  /** Unanswered reads, oldest first (D 6.4). */
+  /** Unanswered reads, oldest first (Thesis §6.4). */
   reads: readonly PendingRead[]
 }
 
@@ -141,7 +141,7 @@ export interface InFlightRpc {
   readonly last: LogIndex
 }
 
-/** A membership change whose new servers are still catching up as non-voting learners (D 4.2.1). */
+/** A membership change whose new servers are still catching up as non-voting learners (Thesis §4.2.1). */
 export interface PendingMembershipChange {
   readonly request: RequestId
   readonly way: RaftSettings['membership']
@@ -156,7 +156,7 @@ export interface PendingMembershipChange {
   readonly due: Micros
 }
 
-/** A Get that bypasses the log and is waiting for the leader to confirm its leadership (D 6.4). */
+/** A Get that bypasses the log and is waiting for the leader to confirm its leadership (Thesis §6.4). */
 export interface PendingRead {
   readonly client: ClientId
   readonly serial: number

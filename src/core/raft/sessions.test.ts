@@ -11,7 +11,7 @@ import { appendEntries, clientRequest, follower, leader, type ServerTestBench } 
 const settings = { sessions: true }
 const empty = (): StateMachine => ({ store: new Map(), sessions: new Map() })
 
-/** What clients ask, as the entries of a log: a session; or to put a command's serial number into x. */
+/** Shorthand for a log entry that either opens a session or writes its own serial number to x. */
 type RequestSpec =
   | { readonly opens: number; readonly most?: number }
   | {
@@ -39,7 +39,7 @@ function entryOf(asked: RequestSpec, index: number): LogEntry {
   return { ...base, command, request }
 }
 
-/** Applies them in order, from index 1 on; tells what came of the last. */
+/** Applies the entries in order from index 1 and returns the last outcome. */
 function apply(state: StateMachine, ...asked: readonly RequestSpec[]): ApplyOutcome {
   const outcomes = asked.map((one, i) => applyEntry(state, entryOf(one, i + 1)))
   return outcomes.at(-1) as ApplyOutcome
@@ -47,14 +47,14 @@ function apply(state: StateMachine, ...asked: readonly RequestSpec[]): ApplyOutc
 
 const opened: RequestSpec = { opens: 11 }
 
-describe('a command in a session is applied once (§8, D 6.3)', () => {
+describe('a command in a session is applied once (§8, Thesis §6.3)', () => {
   const counter = (serial: number, expected: string, value: string, firstOpen = serial): LogEntry => ({
     ...{ index: logIndex(serial + 1), term: term(4) },
     command: { kind: 'CompareAndSet', key: 'x', expected, value },
     request: { client: clientId(11), serial, session: logIndex(1), firstOpen },
   })
 
-  it('a retry gets the answer of the first time, and changes nothing', () => {
+  it('a retry returns the cached result and changes nothing', () => {
     const state = empty()
     apply(state, opened)
     state.store.set('x', '0')
@@ -64,13 +64,13 @@ describe('a command in a session is applied once (§8, D 6.3)', () => {
     expect(state.store.get('x')).toBe('1')
   })
 
-  it('though much happened in between', () => {
+  it('detects a retry after intervening writes', () => {
     const state = empty()
     apply(state, opened, { serial: 2, session: 1 }, { serial: 9, session: null }, { serial: 2, session: 1 })
     expect(state.store.get('x')).toBe('9')
   })
 
-  it('also where the answer was a get’s: it stays what it was', () => {
+  it('a retried Get returns its original value', () => {
     const state = empty()
     apply(state, opened, { serial: 2, session: 1 })
     const read: LogEntry = { ...entryOf({ serial: 3, session: 1 }, 3), command: { kind: 'Get', key: 'x' } }
@@ -81,7 +81,7 @@ describe('a command in a session is applied once (§8, D 6.3)', () => {
     })
   })
 
-  it('outside sessions it is applied each time', () => {
+  it('a retry without a session is applied again', () => {
     const state = empty()
     apply(state, { serial: 2, session: null }, { serial: 9, session: null }, { serial: 2, session: null })
     expect(state.store.get('x')).toBe('2')
@@ -100,7 +100,7 @@ describe('a command in a session is applied once (§8, D 6.3)', () => {
       ...{ skipped: null, answer: { kind: 'Done' }, x: '2' },
     },
     {
-      why: 'and then be repeated in any order',
+      why: 'retries may come out of order',
       log: [
         ...[opened, { serial: 3, session: 1, firstOpen: 2 }, { serial: 2, session: 1 }],
         { serial: 3, session: 1, firstOpen: 2 },
@@ -113,7 +113,7 @@ describe('a command in a session is applied once (§8, D 6.3)', () => {
       ...{ skipped: 'Repeated', answer: null, x: '3' },
     },
     {
-      why: 'even one that was never applied: the client has given it up',
+      why: 'an unapplied request below firstOpen is skipped',
       log: [opened, { serial: 5, session: 1, firstOpen: 5 }, { serial: 4, session: 1 }],
       ...{ skipped: 'Repeated', answer: null, x: '5' },
     },
@@ -154,7 +154,7 @@ describe('a command in a session is applied once (§8, D 6.3)', () => {
     expect(state.store.get('x') ?? null).toBe(x)
   })
 
-  it('answers that the client has are forgotten', () => {
+  it('discards cached results below firstOpen', () => {
     const state = empty()
     apply(
       state,
@@ -169,8 +169,8 @@ describe('a command in a session is applied once (§8, D 6.3)', () => {
   })
 })
 
-describe('a session is opened by an entry, and named by its index (D 6.3)', () => {
-  it('the answer tells the name', () => {
+describe('opening and evicting sessions (Thesis §6.3)', () => {
+  it('returns the entry’s index as the session ID', () => {
     const state = empty()
     expect(apply(state, { serial: 1, session: null }, opened)).toEqual({
       ...{ result: { kind: 'SessionOpened', session: 2 }, skipped: null, ended: [] },
@@ -178,7 +178,7 @@ describe('a session is opened by an entry, and named by its index (D 6.3)', () =
     expect([...state.sessions.keys()]).toEqual([2])
   })
 
-  it('opened twice, there are two: nothing tells one from the other yet', () => {
+  it('a duplicate request opens a second session', () => {
     const state = empty()
     apply(state, opened, opened)
     expect([...state.sessions.keys()]).toEqual([1, 2])
@@ -186,17 +186,17 @@ describe('a session is opened by an entry, and named by its index (D 6.3)', () =
 
   it.each<{ why: string; log: readonly RequestSpec[]; ended: object[]; left: number[] }>([
     {
-      why: 'of more than there may be, the longest unused ends',
+      why: 'evicts the least recently used session',
       log: [{ opens: 1 }, { opens: 2 }, { opens: 3, most: 2 }],
       ...{ ended: [{ session: 1, client: 1 }], left: [2, 3] },
     },
     {
-      why: 'a command is a use',
+      why: 'a command counts as use',
       log: [{ opens: 1 }, { opens: 2 }, { serial: 2, session: 1 }, { opens: 3, most: 2 }],
       ...{ ended: [{ session: 2, client: 2 }], left: [1, 4] },
     },
     {
-      why: 'so is a retry',
+      why: 'a retry counts as use',
       log: [
         { opens: 1 },
         { serial: 2, session: 1 },
@@ -207,12 +207,12 @@ describe('a session is opened by an entry, and named by its index (D 6.3)', () =
       ...{ ended: [{ session: 3, client: 2 }], left: [1, 5] },
     },
     {
-      why: 'as many as there may be stay',
+      why: 'evicts nothing within the limit',
       log: [{ opens: 1 }, { opens: 2, most: 2 }],
       ...{ ended: [], left: [1, 2] },
     },
     {
-      why: 'a bound that came down takes as many as it must',
+      why: 'a lowered limit evicts several sessions',
       log: [{ opens: 1 }, { opens: 2 }, { opens: 3 }, { opens: 4 }, { opens: 5, most: 2 }],
       ended: [1, 2, 3].map((session) => ({ session, client: session })),
       left: [4, 5],
@@ -228,7 +228,7 @@ describe('a session is opened by an entry, and named by its index (D 6.3)', () =
     expect([...state.sessions.keys()]).toEqual(left)
   })
 
-  it('a session that ended applies nothing any more, not even a retry', () => {
+  it('an expired session rejects even retries', () => {
     const state = empty()
     const log: RequestSpec[] = [
       opened,
@@ -243,7 +243,7 @@ describe('a session is opened by an entry, and named by its index (D 6.3)', () =
   })
 })
 
-describe('sessions are replicated state: the same on every server (D 6.3)', () => {
+describe('sessions are replicated state: the same on every server (Thesis §6.3)', () => {
   const log = [1, 2, 3].map((opens, i) => entryOf({ opens, most: 2 }, i + 1))
   const put = entryOf({ serial: 2, session: 1 }, 4)
 
@@ -259,7 +259,7 @@ describe('sessions are replicated state: the same on every server (D 6.3)', () =
     expect(two).toEqual(one)
   })
 
-  it('however the commits came, one by one or at once', () => {
+  it('do not depend on how commits are grouped', () => {
     const ways = [[1, 2, 3, 4], [4], [2, 4]].map((commits) => {
       const bench = follower({ term: 4, settings })
       for (const leaderCommit of commits)
@@ -270,7 +270,7 @@ describe('sessions are replicated state: the same on every server (D 6.3)', () =
     expect(ways[2]).toEqual(ways[0])
   })
 
-  it('a follower applies and skips in silence: the leader answers and tells', () => {
+  it('a follower sends no replies and reports no skipped commands', () => {
     const bench = follower({ term: 4, settings })
     const request = appendEntries({ term: 4, leaderCommit: 4 })
     bench.receive({ ...request, entries: [...log, put] })
@@ -278,7 +278,7 @@ describe('sessions are replicated state: the same on every server (D 6.3)', () =
     expect(bench.factsOfKind('CommandSkipped')).toEqual([])
   })
 
-  it('a copy of a server keeps its own', () => {
+  it('a copy of a server has independent sessions', () => {
     const bench = withSession()
     const copy = copyServer(bench.server)
     bench.receive(put1(2))
@@ -287,7 +287,7 @@ describe('sessions are replicated state: the same on every server (D 6.3)', () =
   })
 })
 
-/** A leader alone, with a session that C1 opened. */
+/** A single-server leader with an open session for C1. */
 function withSession(more: object = {}): ServerTestBench {
   const bench = leader({ term: 4, servers: 1, settings: { ...settings, ...more } })
   return bench.receive(clientRequest(1, { kind: 'OpenSession' })).clearEffects()
@@ -295,8 +295,8 @@ function withSession(more: object = {}): ServerTestBench {
 const put1 = (serial: number, firstOpen = serial) =>
   clientRequest(serial, { kind: 'Put', key: 'x', value: `${serial}` }, { session: 1, firstOpen })
 
-describe('through a leader (§8)', () => {
-  it('opening one takes the log’s way, and carries the bound of that moment', () => {
+describe('sessions on the leader (§8)', () => {
+  it('appends OpenSession to the log with the current session limit', () => {
     const bench = leader({ term: 4, settings: { ...settings, mostSessions: 3 } })
     bench.receive(clientRequest(1, { kind: 'OpenSession' }))
     expect(bench.server.log.buffer[0]?.command).toEqual({ kind: 'OpenSession', most: 3 })
@@ -307,7 +307,7 @@ describe('through a leader (§8)', () => {
     expect(bench.factsOfKind('SessionOpened')).toMatchObject([{ client: 11, session: 1, rule: 'D 6.3' }])
   })
 
-  it('a command that is asked for twice is in the log twice, applied once, and answered both times', () => {
+  it('a duplicate command is appended twice, applied once and answered twice', () => {
     const bench = withSession().receive(put1(2))
     bench.server.store.set('x', 'since then')
     bench.receive(put1(2))
@@ -318,13 +318,13 @@ describe('through a leader (§8)', () => {
     expect(bench.factsOfKind('CommandSkipped')).toMatchObject([{ index: 3, serial: 2, why: 'Repeated' }])
   })
 
-  it('without sessions it is applied twice', () => {
+  it('a duplicate command is applied twice without sessions', () => {
     const bench = leader({ term: 4, servers: 1 }).receive(clientRequest(2))
     bench.server.store.set('x', 'since then')
     expect(bench.receive(clientRequest(2)).server.store.get('x')).toBe('1')
   })
 
-  it('a retry that another leader gets is known to it all the same', () => {
+  it('a new leader recognizes a retry', () => {
     const old = withSession().receive(put1(2))
     const entries = old.server.log.buffer
     const bench = follower({ id: 1, term: 4, settings, servers: 2 })
@@ -340,7 +340,7 @@ describe('through a leader (§8)', () => {
     expect(bench.server.store.get('x')).toBe('since then')
   })
 
-  it('a fact tells which client’s session ended', () => {
+  it('reports which client’s session was evicted', () => {
     const bench = withSession({ mostSessions: 1 })
     bench.receive({ ...clientRequest(1, { kind: 'OpenSession' }), from: clientId(12) }, put1(2))
     expect(bench.factsOfKind('SessionEnded')).toMatchObject([{ client: 11, session: 1 }])
@@ -350,11 +350,11 @@ describe('through a leader (§8)', () => {
   })
 })
 
-describe('snapshots carry them (§7, D 6.3)', () => {
-  /** Its log has been compacted behind the session and what was done in it. */
+describe('snapshots include sessions (§7, Thesis §6.3)', () => {
+  /** A leader whose session and commands have been compacted into a snapshot. */
   const compacted = () => withSession({ snapshotAt: 2 }).receive(put1(2), put1(3, 2)).wait(0)
 
-  it('after a restart, a retry is still known', () => {
+  it('restores cached results after a restart', () => {
     const { server } = compacted()
     expect(server.log.base).toBeGreaterThanOrEqual(2)
     const again = startServer(serverId(1), initialConfiguration([serverId(1)]), server)
@@ -362,7 +362,7 @@ describe('snapshots carry them (§7, D 6.3)', () => {
     expect(again.sessions.get(logIndex(1))?.answers.get(2)).toEqual({ kind: 'Done' })
   })
 
-  it('a follower that installs it has them, too', () => {
+  it('a follower recognizes retries after installing the snapshot', () => {
     const { server } = compacted()
     const { snapshot } = server
     if (snapshot === null) throw new Error('there is one')
@@ -381,7 +381,7 @@ describe('snapshots carry them (§7, D 6.3)', () => {
     expect(bench.server.store.get('x')).toBe('since then')
   })
 
-  it('a snapshot that was taken does not change as the sessions go on', () => {
+  it('later session activity does not mutate the snapshot', () => {
     const bench = compacted()
     const before = JSON.stringify([...(bench.server.snapshot?.sessions ?? [])])
     const { snapshot } = bench.server

@@ -4,7 +4,7 @@ import { type CommandResult, isKeyValueCommand } from './commands.ts'
 import { applyCommand, type KeyValueStore } from './key-value.ts'
 import type { LogEntry } from './log.ts'
 
-/** The replicated record that lets servers detect a client's duplicate requests (D 6.3). Immutable. */
+/** The replicated record that lets servers detect a client's duplicate requests (Thesis §6.3). Immutable. */
 export interface ClientSession {
   readonly client: ClientId
   /** The index of the last entry that used this session. */
@@ -74,7 +74,7 @@ const EXPIRED: ApplyOutcome = {
   ended: NO_SESSIONS,
 }
 
-/** D 6.3: the limit is part of the entry, so every server ends the same session at the same entry. */
+/** Thesis §6.3: the limit is part of the entry, so every server ends the same session at the same entry. */
 function openSession(
   { sessions }: StateMachine,
   { index, request }: LogEntry,

@@ -5,9 +5,9 @@ import { appendReply, clientRequest, leader, type ServerTestBench } from './test
 
 const get = (serial = 7) => clientRequest(serial, { kind: 'Get', key: 'x' })
 
-describe('a lease counts from when its rule came into force (D 6.4.1)', () => {
+describe('changing lease settings invalidates the lease (Thesis §6.4.1)', () => {
   const quiet = { heartbeatInterval: 10_000_000, rpcTimeout: 10_000_000 }
-  /** A leader that may read, with a heartbeat on its way to each follower. */
+  /** A leader with a committed entry and a heartbeat in flight to each follower. */
   function beating(settings: Partial<RaftSettings>): ServerTestBench {
     const bench = leader({ term: 4, settings: { ...quiet, ...settings } }).receive(clientRequest())
     for (const { id } of bench.server.peers) acknowledgeEntries(bench, id)
@@ -24,7 +24,7 @@ describe('a lease counts from when its rule came into force (D 6.4.1)', () => {
     bench.receive(...bench.sent('AppendEntries').map((one) => appendReply(one)))
   const waysOf = (bench: ServerTestBench) => bench.clearEffects().receive(get()).factsOfKind('ReadAnswered')
 
-  it('answers to earlier messages promise no lease', () => {
+  it('replies to heartbeats sent before leases were enabled grant no lease', () => {
     const bench = answers(changeTo(beating({ reads: 'readIndex', pipeline: 4 }), { reads: 'lease' }))
     expect(waysOf(bench)).toEqual([])
     expect(waysOf(answers(bench.clearEffects().step({ kind: 'Heartbeat' })))).toMatchObject([
@@ -32,14 +32,14 @@ describe('a lease counts from when its rule came into force (D 6.4.1)', () => {
     ])
   })
 
-  it('nor is a shorter promise a longer one', () => {
+  it('raising the election timeout does not extend an existing lease', () => {
     const bench = answers(beating({ reads: 'lease' }))
     expect(waysOf(bench)).toMatchObject([{ way: { kind: 'lease', left: 150_000 } }])
     changeTo(bench, { electionTimeoutMin: 3_000_000, electionTimeoutMax: 4_000_000 })
     expect(waysOf(bench)).toEqual([])
   })
 
-  it('another setting changes nothing about it', () => {
+  it('an unrelated setting keeps the lease', () => {
     const bench = changeTo(answers(beating({ reads: 'lease' })), { maxEntries: 3 })
     expect(waysOf(bench)).toMatchObject([{ way: { kind: 'lease', left: 150_000 } }])
   })

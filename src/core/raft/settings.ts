@@ -24,7 +24,7 @@ export interface BreakableRules {
   readonly countMinority: boolean
   /** Servers apply entries before they are committed, and leaders answer then (against §5.3). */
   readonly applyUncommitted: boolean
-  /** Reads do not wait until the leader has committed an entry of its own term (against D 6.4). */
+  /** Reads do not wait until the leader has committed an entry of its own term (against Thesis §6.4). */
   readonly readBeforeOwnEntry: boolean
   /**
    * Servers never compare the last entry of a snapshot: not in votes, consistency checks or installs (against §7).
@@ -77,34 +77,34 @@ export interface RaftSettings extends BreakableRules {
   readonly backUp: 'term' | 'one'
   /** A new leader appends an empty entry (§8). */
   readonly noOp: boolean
-  /** Before a server raises its term, it asks whether it could win the election (D 9.6). */
+  /** Before a server raises its term, it asks whether it could win the election (Thesis §9.6). */
   readonly preVote: boolean
-  /** A leader steps down if no majority answers (D 6.2). Servers that hear a leader refuse votes (D 4.2.3). */
+  /** A leader steps down if no majority answers (Thesis §6.2). Servers that hear a leader refuse votes (Thesis §4.2.3). */
   readonly checkQuorum: boolean
   /** A server takes a snapshot when its log has this many applied entries (§7); 0 for never. */
   readonly snapshotAt: number
   /** Maximum number of bytes per InstallSnapshot (§7). 0 sends the whole snapshot at once. */
   readonly snapshotChunk: number
-  /** How members change: one server at a time (D 4.1), by joint consensus (§6), or all at once, which is unsafe. */
+  /** How members change: one server at a time (Thesis §4.1), by joint consensus (§6), or all at once, which is unsafe. */
   readonly membership: 'single' | 'joint' | 'jump'
   /** A leader changes members only after it has committed an entry of its own term. Without this, it is unsafe. */
   readonly changeAfterOwnEntry: boolean
-  /** New servers receive the log before they get a vote (D 4.2.1). */
+  /** New servers receive the log before they get a vote (Thesis §4.2.1). */
   readonly catchUp: boolean
-  /** Clients open sessions, so that a retried command is applied once (§8, D 6.3). */
+  /** Clients open sessions, so that a retried command is applied once (§8, Thesis §6.3). */
   readonly sessions: boolean
-  /** Maximum number of open sessions. Opening another evicts the least recently used one (D 6.3). */
+  /** Maximum number of open sessions. Opening another evicts the least recently used one (Thesis §6.3). */
   readonly mostSessions: number
   /**
-   * How a leader serves a Get: through the log, by ReadIndex or lease (D 6.4), or from local state, which is
+   * How a leader serves a Get: through the log, by ReadIndex or lease (Thesis §6.4), or from local state, which is
    * unsafe.
    */
   readonly reads: 'log' | 'readIndex' | 'lease' | 'local'
-  /** How long a leader collects commands to send them together (D 10.2.2); 0 sends each at once. */
+  /** How long a leader collects commands to send them together (Thesis §10.2.2); 0 sends each at once. */
   readonly batchDelay: Micros
-  /** Maximum number of non-empty AppendEntries in flight per follower (D 10.2.2). 0 disables pipelining. */
+  /** Maximum number of non-empty AppendEntries in flight per follower (Thesis §10.2.2). 0 disables pipelining. */
   readonly pipeline: number
-  /** A leader sends entries while it is still writing them to its own disk (D 10.2.1). */
+  /** A leader sends entries while it is still writing them to its own disk (Thesis §10.2.1). */
   readonly parallelWrite: boolean
 }
 

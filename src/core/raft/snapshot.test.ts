@@ -15,7 +15,7 @@ import {
   type ServerTestBench,
 } from './testing/test-kit.ts'
 
-/** A follower with that log that learns that so much of it is committed. */
+/** A follower with the given log that has committed through index `commit`. */
 function committed(log: string, commit: number, snapshotAt: number): ServerTestBench {
   const bench = follower({ term: 7, log, settings: { snapshotAt } })
   bench.receive(appendEntries({ term: 7, log, prev: log.length, leaderCommit: commit }))
@@ -25,8 +25,8 @@ function committed(log: string, commit: number, snapshotAt: number): ServerTestB
 describe('each server compacts its log by itself (§7)', () => {
   it.each([
     { commit: 2, snapshotAt: 3, after: '112233', base: 0, why: 'not enough is applied' },
-    { commit: 3, snapshotAt: 3, after: '233', base: 3, why: 'as many as set are applied' },
-    { commit: 5, snapshotAt: 3, after: '3', base: 5, why: 'all that is applied goes' },
+    { commit: 3, snapshotAt: 3, after: '233', base: 3, why: 'the threshold is reached' },
+    { commit: 5, snapshotAt: 3, after: '3', base: 5, why: 'all applied entries are compacted' },
     { commit: 6, snapshotAt: 3, after: '', base: 6, why: 'it may be the whole log' },
     { commit: 6, snapshotAt: 0, after: '112233', base: 0, why: 'it is turned off' },
   ])('$commit of six committed, a snapshot at $snapshotAt: $why', ({ commit, snapshotAt, after, base }) => {
@@ -35,16 +35,16 @@ describe('each server compacts its log by itself (§7)', () => {
     expect(server.snapshot?.lastIncludedIndex ?? 0).toBe(base)
   })
 
-  it('it has the state, the last index and its term, and is on disk', () => {
+  it('persists the state with its last index and term', () => {
     const bench = committed('112233', 4, 3)
     expect(bench.server.snapshot).toMatchObject({ lastIncludedIndex: 4, lastIncludedTerm: 2 })
     expect(bench.server.snapshot?.store).toEqual(new Map([['x', '2.4']]))
     expect(bench.factsOfKind('SnapshotTaken')).toMatchObject([{ first: 1, last: 4, rule: '§7' }])
-    expect(bench.effects.some((deed) => deed.kind === 'stored' && deed.log === '33')).toBe(true)
+    expect(bench.effects.some((effect) => effect.kind === 'stored' && effect.log === '33')).toBe(true)
     expect(bench.server).toMatchObject({ commitIndex: 4, lastApplied: 4 })
   })
 
-  it('the next one comes after as many again, and counts from the last', () => {
+  it('counts the threshold from the previous snapshot', () => {
     const bench = committed('112233', 4, 3)
     const commit = (leaderCommit: number, log: string) =>
       bench.receive(appendEntries({ term: 7, log, prev: 6, leaderCommit })).wait(0)
@@ -53,20 +53,20 @@ describe('each server compacts its log by itself (§7)', () => {
     expect(bench.factsOfKind('SnapshotTaken')).toMatchObject([{ last: 4 }, { first: 5, last: 7 }])
   })
 
-  it('what is applied later is not in it', () => {
+  it('excludes entries applied later', () => {
     const bench = committed('112233', 4, 3)
     bench.receive(appendEntries({ term: 7, log: '112233', prev: 6, leaderCommit: 6 }))
     expect(bench.server.store.get('x')).toBe('3.6')
     expect(bench.server.snapshot?.store.get('x')).toBe('2.4')
   })
 
-  it('a leader takes one, too, and stays leader', () => {
+  it('a leader compacts too and stays leader', () => {
     const bench = leader({ term: 7, servers: 1, settings: { snapshotAt: 2 } })
     bench.receive(clientRequest(1), clientRequest(2)).wait(0).receive(clientRequest(3))
     expect(bench.server).toMatchObject({ role: 'leader', commitIndex: 3, log: { base: 2, length: 3 } })
   })
 
-  it('a setting that goes down counts from the next entry applied', () => {
+  it('a lower threshold takes effect at the next applied entry', () => {
     const bench = committed('112233', 4, 0)
     bench.change({ snapshotAt: 2 }).wait(0)
     expect(bench.server.log.base).toBe(0)
@@ -74,7 +74,7 @@ describe('each server compacts its log by itself (§7)', () => {
     expect(bench.server.log.base).toBe(5)
   })
 
-  it('the same entries make the same snapshot on every server, however each came to them', () => {
+  it('equal entries produce equal snapshots on every server', () => {
     const one = committed('112233', 4, 4)
     const two = committed('112233', 2, 2)
     two.receive(appendEntries({ term: 7, log: '112233', prev: 6, leaderCommit: 4 })).wait(0)
@@ -82,8 +82,8 @@ describe('each server compacts its log by itself (§7)', () => {
   })
 })
 
-describe('what a snapshot carries', () => {
-  it('the sessions (D 6.3)', () => {
+describe('snapshot contents', () => {
+  it('include the sessions (Thesis §6.3)', () => {
     const settings = { snapshotAt: 2, sessions: true }
     const bench = leader({ term: 7, servers: 1, settings }).receive(
       clientRequest(1, { kind: 'OpenSession' }),
@@ -95,7 +95,7 @@ describe('what a snapshot carries', () => {
     expect(restarted(bench).sessions).toEqual(bench.server.sessions)
   })
 
-  it('the latest configuration in it, not one that may still be rolled back (§7)', () => {
+  it('include the latest applied configuration, not an uncommitted one (§7)', () => {
     const bench = follower({ term: 7, settings: { snapshotAt: 2 } })
     bench.receive(
       appendEntriesWithConfiguration(testConfiguration([1, 2, 3, 4]), { term: 7, log: '1', leaderCommit: 2 }),
@@ -111,18 +111,18 @@ describe('what a snapshot carries', () => {
     expect(snapshot).toMatchObject({ lastIncludedIndex: 3, configuration: { index: 2 } })
     expect(snapshot?.configuration.configuration).toEqual(testConfiguration([1, 2, 3, 4]))
     expect(membersOf(bench)).toEqual(testConfiguration([1, 2, 3]))
-    // The one behind it goes, and the snapshot's holds.
+    // Erasing the later configuration restores the snapshot’s.
     bench.receive(appendEntries({ from: 3, term: 8, log: '1778', prev: 3 }))
     expect(membersOf(bench)).toEqual(testConfiguration([1, 2, 3, 4]))
   })
 })
 
-/** What is left of a server after a crash. */
+/** Restarts the server from its persistent state. */
 const restarted = ({ server }: ServerTestBench) =>
   startServer(server.id, initialConfiguration([1, 2, 3].map(serverId)), server)
 
 describe('a restart (§7)', () => {
-  it('begins with the snapshot and what is in the log behind it', () => {
+  it('restores the snapshot and the entries after it', () => {
     const bench = committed('112233', 4, 3)
     const again = restarted(bench)
     expect(again).toMatchObject({ commitIndex: 4, lastApplied: 4, role: 'follower' })
@@ -130,7 +130,7 @@ describe('a restart (§7)', () => {
     expect([again.log.base, again.log.baseTerm, formatLogTerms(again.log)]).toEqual([4, 2, '33'])
   })
 
-  it('what it applies then does not change the snapshot', () => {
+  it('copies the store, so that later writes do not mutate the snapshot', () => {
     const bench = committed('112233', 4, 3)
     const again = restarted(bench)
     again.store.set('x', 'other')
@@ -138,7 +138,7 @@ describe('a restart (§7)', () => {
     expect(copyServer(again).snapshot).toBe(again.snapshot)
   })
 
-  it('knows the configuration of the snapshot, and those behind it, though the first one says otherwise', () => {
+  it('prefers the configurations in the snapshot and log to the initial one', () => {
     const bench = follower({ term: 7, voters: [], settings: { snapshotAt: 2 } })
     bench
       .receive(
@@ -154,7 +154,7 @@ describe('a restart (§7)', () => {
   })
 })
 
-/** A follower with that log, four entries of it in a snapshot, gets `count` entries after `prev` from a leader. */
+/** Sends `count` entries after `prev` to a follower whose first four entries are compacted. */
 function overlap({
   mine,
   theirs,
@@ -172,22 +172,36 @@ function overlap({
   )
 }
 
-describe('AppendEntries where the snapshot ends (§7)', () => {
+describe('AppendEntries at the snapshot boundary (§7)', () => {
   it.each([
     { mine: '112233', theirs: '1122', prev: 4, after: '33', erased: [], why: 'a heartbeat right at it' },
-    { mine: '112233', theirs: '11', prev: 2, after: '33', erased: [], why: 'a heartbeat in front of it' },
+    {
+      mine: '112233',
+      theirs: '11',
+      prev: 2,
+      after: '33',
+      erased: [],
+      why: 'a heartbeat before the boundary',
+    },
     { mine: '112233', theirs: '112233', prev: 0, after: '33', erased: [], why: 'all that is known, again' },
     { mine: '112233', theirs: '112', prev: 0, after: '33', erased: [], why: 'only entries in the snapshot' },
     { mine: '112233', theirs: '1122', prev: 1, after: '33', erased: [], why: 'to the end of it' },
     { mine: '112233', theirs: '11223344', prev: 2, after: '3344', erased: [], why: 'across it, and more' },
-    { mine: '1122', theirs: '112233', prev: 3, after: '33', erased: [], why: 'across it, nothing behind' },
+    {
+      mine: '1122',
+      theirs: '112233',
+      prev: 3,
+      after: '33',
+      erased: [],
+      why: 'across the boundary of a fully compacted log',
+    },
     {
       mine: '112233',
       theirs: '112244',
       prev: 1,
       after: '44',
       erased: [5, 6],
-      why: 'a conflict right behind it',
+      why: 'a conflict right after the snapshot',
     },
     {
       mine: '112233',
@@ -197,8 +211,15 @@ describe('AppendEntries where the snapshot ends (§7)', () => {
       erased: [5, 6],
       why: 'anchored at it, a conflict',
     },
-    { mine: '112223', theirs: '11222', prev: 0, after: '23', erased: [], why: 'one known entry behind it' },
-  ])('$theirs after $prev to $mine: $why', ({ after, erased, ...row }) => {
+    {
+      mine: '112223',
+      theirs: '11222',
+      prev: 0,
+      after: '23',
+      erased: [],
+      why: 'one known entry after the snapshot',
+    },
+  ])('log $mine accepts $theirs after index $prev: $why', ({ after, erased, ...row }) => {
     const bench = overlap(row)
     expect(bench.log).toBe(after)
     expect(bench.server.log.base).toBe(4)
@@ -214,7 +235,7 @@ describe('AppendEntries where the snapshot ends (§7)', () => {
       theirs: '1122444',
       prev: 6,
       conflict: [3, 5],
-      why: 'another term, begun right behind it',
+      why: 'another term, begun right after the snapshot',
     },
     {
       mine: '112222',
@@ -224,9 +245,9 @@ describe('AppendEntries where the snapshot ends (§7)', () => {
       why: 'a term that it hides the start of',
     },
     { mine: '112233', theirs: '112233333', prev: 8, conflict: [null, 7], why: 'too short' },
-    { mine: '1122', theirs: '1122333', prev: 6, conflict: [null, 5], why: 'nothing behind it' },
+    { mine: '1122', theirs: '1122333', prev: 6, conflict: [null, 5], why: 'no entries after the snapshot' },
   ])(
-    'what follows $prev in $theirs does not fit $mine: $why',
+    'log $mine refuses $theirs after index $prev: $why',
     ({ conflict: [conflictTerm, conflictIndex], ...row }) => {
       const bench = overlap(row)
       expect(bench.sent('AppendEntriesReply')).toMatchObject([
@@ -242,13 +263,13 @@ describe('AppendEntries where the snapshot ends (§7)', () => {
     expect(bench.server).toMatchObject({ commitIndex: 4, lastApplied: 4 })
   })
 
-  it('a request across it commits and applies only what is behind it', () => {
+  it('an overlapping request applies only the entries after the snapshot', () => {
     const bench = follower({ term: 7, log: '112233', base: 4 })
     bench.receive(appendEntries({ term: 7, log: '112233', prev: 2, leaderCommit: 6 }))
     expect(bench.factsOfKind('Applied')).toMatchObject([{ first: 5, last: 6 }])
   })
 
-  it('no leader’s log can conflict with it: it would lack committed entries (Figure 3)', () => {
+  it('throws if the leader’s log conflicts with the snapshot (Figure 3)', () => {
     expect(() => overlap({ mine: '112233', theirs: '1133', prev: 2 })).toThrow(InvariantViolationError)
   })
 })
@@ -280,7 +301,7 @@ describe('lastIncludedTerm replaces the last entry’s term (§7)', () => {
   })
 })
 
-it('where one has come from the leader meanwhile, none is taken', () => {
+it('skips a scheduled compaction after installing a newer snapshot', () => {
   const bench = follower({ term: 7, settings: { snapshotAt: 1 } })
   bench.receive(appendEntries({ term: 7, log: '1', leaderCommit: 1 }), installSnapshot({ log: '1122' }))
   expect(bench.server.compactDue).toBe(bench.now)

@@ -42,7 +42,7 @@ export type ServerInput =
   | { readonly kind: 'ElectionTimeout' }
   | { readonly kind: 'Heartbeat' }
   | { readonly kind: 'Retry'; readonly peer: ServerId }
-  /** The user requests a leadership transfer (D 3.10). */
+  /** The user requests a leadership transfer (Thesis §3.10). */
   | { readonly kind: 'Transfer'; readonly to: ServerId }
   /** The settings in the context have changed. */
   | { readonly kind: 'SettingsChanged'; readonly was: RaftSettings }
@@ -105,7 +105,7 @@ function handle(server: Server, input: ServerInput, context: RaftContext): void 
 }
 
 function onStart(server: Server, context: RaftContext): void {
-  // It may have extended a leader's lease just before it went down, so it acts as if it had (D 6.4.1).
+  // It may have extended a leader's lease just before it went down, so it acts as if it had (Thesis §6.4.1).
   if (context.settings.reads === 'lease') server.heardAt = context.now
   setElectionTimer(server, context)
 }

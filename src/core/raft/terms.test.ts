@@ -43,7 +43,7 @@ describe('a later term makes any server a follower in that term (§5.1; Figure 2
     expect(effects[0]).toEqual({ kind: 'stored', term: 6, votedFor: null, log: '13' })
   })
 
-  it.each(cases(6))('a %s that gets %s says so, and what it was', (role, kind, message) => {
+  it.each(cases(6))('a %s that receives %s reports its previous term and role', (role, kind, message) => {
     const told = bench(role).receive(message).factsOfKind('TermAdopted')
     expect(told).toEqual([
       { kind: 'TermAdopted', server: 1, rule: '§5.1', was: 4, term: 6, role, from: 2, message: kind },
@@ -51,13 +51,13 @@ describe('a later term makes any server a follower in that term (§5.1; Figure 2
   })
 })
 
-describe('an earlier term changes no server (§5.1)', () => {
+describe('a message from an earlier term changes no state (§5.1)', () => {
   it.each(cases(3))('a %s that gets %s', (role, _, message) => {
     const subject = bench(role)
     const before = JSON.stringify(subject.server)
     subject.receive(message)
     expect(JSON.stringify(subject.server)).toBe(before)
-    expect(subject.effects.some((deed) => deed.kind === 'stored')).toBe(false)
+    expect(subject.effects.some((effect) => effect.kind === 'stored')).toBe(false)
   })
 
   it.each(['follower', 'candidate', 'leader'] as const)(

@@ -8,7 +8,7 @@ import type { Server } from './server.ts'
 
 /**
  * §5.1; Figure 2, "Rules for Servers: All Servers": a server adopts any higher term, in a request or a reply, and
- * becomes a follower. It handles the message after that. A PreVote names a term that no server has yet (D 9.6).
+ * becomes a follower. It handles the message after that. A PreVote names a term that no server has yet (Thesis §9.6).
  */
 export function adoptHigherTerm(server: Server, message: PeerMessage, context: RaftContext): void {
   if (message.term <= server.currentTerm || message.kind === 'PreVote') return

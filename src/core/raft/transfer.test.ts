@@ -24,15 +24,15 @@ const transfer = (bench: ServerTestBench, to: number): ServerTestBench =>
 const leading = (start: TestServerOptions = {}): ServerTestBench =>
   acknowledgeEntries(leader({ term: 4, log: '13', ...start }).receive(clientRequest()), 2).clearEffects()
 
-describe('leadership is handed over (D 3.10)', () => {
-  it('a target that has the whole log is told to start an election at once', () => {
+describe('leadership transfer (Thesis §3.10)', () => {
+  it('sends TimeoutNow immediately to an up-to-date target', () => {
     const bench = transfer(leading(), 2)
     expect(bench.sent('TimeoutNow')).toMatchObject([{ from: 1, to: 2, term: 4, leader: 1 }])
     expect(bench.factsOfKind('TransferStarted')).toMatchObject([{ to: 2, behind: false, rule: 'D 3.10' }])
     expect(bench.server).toMatchObject({ role: 'leader', currentTerm: 4 })
   })
 
-  it('one that is behind is brought up to date first', () => {
+  it('brings a lagging target up to date first', () => {
     const bench = transfer(leading(), 3)
     expect(bench.sent('TimeoutNow')).toEqual([])
     expect(bench.factsOfKind('TransferStarted')).toMatchObject([{ to: 3, behind: true }])
@@ -41,14 +41,14 @@ describe('leadership is handed over (D 3.10)', () => {
     expect(acknowledgeEntries(bench, 3, 3).sent('TimeoutNow')).toMatchObject([{ to: 3, term: 4 }])
   })
 
-  it('it is told once, and others that have the whole log are not', () => {
+  it('sends TimeoutNow once, and only to the target', () => {
     const bench = acknowledgeEntries(transfer(leading({ servers: 4 }), 3), 4)
     expect(bench.sent('TimeoutNow')).toEqual([])
     acknowledgeEntries(acknowledgeEntries(bench, 3), 3)
     expect(bench.sent('TimeoutNow')).toMatchObject([{ to: 3 }])
   })
 
-  it('not even again when C-new follows C-old,new meanwhile (§6)', () => {
+  it('does not resend TimeoutNow when C-new is appended (§6)', () => {
     const bench = leading({ servers: 5, settings: { membership: 'joint', changeAfterOwnEntry: false } })
     acknowledgeEntries(bench, 3).clearEffects()
     bench.receive(changeMembersRequest([], [5]))
@@ -60,7 +60,7 @@ describe('leadership is handed over (D 3.10)', () => {
     expect(bench.sent('TimeoutNow')).toHaveLength(1)
   })
 
-  it('one that needs the snapshot gets that, and the entries after it, first (§7)', () => {
+  it('sends a needed snapshot and the following entries first (§7)', () => {
     const bench = transfer(leaderSendingSnapshot(), 2)
     expect(bench.sent('TimeoutNow')).toEqual([])
     bench.receive(installSnapshotReply(lastSentToS2(bench, 'InstallSnapshot')))
@@ -68,7 +68,7 @@ describe('leadership is handed over (D 3.10)', () => {
     expect(acknowledgeEntries(bench, 2).sent('TimeoutNow')).toMatchObject([{ to: 2 }])
   })
 
-  it('entries that are on their way already are not sent again (D 10.2.2)', () => {
+  it('does not resend entries that are in flight (Thesis §10.2.2)', () => {
     const bench = leading({ settings: { pipeline: 4 } })
       .receive(clientRequest(2))
       .clearEffects()
@@ -79,19 +79,19 @@ describe('leadership is handed over (D 3.10)', () => {
 
   it.each([
     ['to itself', leading(), 1, 'Itself'],
-    ['to a stranger', leading(), 9, 'NotAVoter'],
+    ['to a non-member', leading(), 9, 'NotAVoter'],
     ['by a follower', follower({ term: 4 }), 2, 'NotLeader'],
     ['by a candidate', candidate({ term: 4 }), 2, 'NotLeader'],
     ['while another is under way', transfer(leading(), 2).clearEffects(), 3, 'UnderWay'],
     ['while the same one is under way', transfer(leading(), 2).clearEffects(), 2, 'UnderWay'],
-  ])('not %s', (_, bench, to, why) => {
+  ])('is refused %s', (_, bench, to, why) => {
     const { transfer: was, leaseOver } = bench.server
     expect(transfer(bench, to).sent('TimeoutNow')).toEqual([])
     expect(bench.factsOfKind('TransferRefused')).toMatchObject([{ to, why }])
     expect(bench.server).toMatchObject({ transfer: was, leaseOver })
   })
 
-  it('not to a learner (D 4.2.1)', () => {
+  it('is refused to a learner (Thesis §4.2.1)', () => {
     const bench = leading({ settings: { changeAfterOwnEntry: false } }).receive(changeMembersRequest([4]))
     expect(bench.server.peers.map(({ id }) => id)).toEqual([2, 3, 4])
     expect(transfer(acknowledgeEntries(bench, 4, 2), 4).factsOfKind('TransferRefused')).toMatchObject([
@@ -100,7 +100,7 @@ describe('leadership is handed over (D 3.10)', () => {
   })
 })
 
-describe('meanwhile the leader takes nothing new (D 3.10)', () => {
+describe('the leader accepts no new requests during a transfer (Thesis §3.10)', () => {
   it.each([
     ['a command', clientRequest(7), 'log'],
     ['a get through the log', clientRequest(7, { kind: 'Get', key: 'x' }), 'log'],
@@ -108,7 +108,7 @@ describe('meanwhile the leader takes nothing new (D 3.10)', () => {
     ['a get by lease', clientRequest(7, { kind: 'Get', key: 'x' }), 'lease'],
     ['a session', clientRequest(7, { kind: 'OpenSession' }), 'log'],
     ['a change of members', changeMembersRequest([4], [], 7), 'log'],
-  ] as const)('%s is held off', (_, request, reads) => {
+  ] as const)('rejects %s', (_, request, reads) => {
     const bench = transfer(leading({ settings: { reads } }), 3).clearEffects()
     bench.receive(request)
     expect(bench.log).toBe('134')
@@ -117,14 +117,14 @@ describe('meanwhile the leader takes nothing new (D 3.10)', () => {
     expect(bench.factsOfKind('CommandHeldOff')).toMatchObject([{ to: 3, rule: 'D 3.10' }])
   })
 
-  it('what came before is still answered', () => {
+  it('still answers earlier commands', () => {
     const bench = transfer(leading().receive(clientRequest(7)), 2)
     expect(acknowledgeEntries(bench, 2).sent('ClientReply')).toMatchObject([
       { serial: 7, result: { kind: 'Done' } },
     ])
   })
 
-  it('after an election timeout it is abandoned, and commands are welcome again', () => {
+  it('abandons the transfer after an election timeout and accepts commands again', () => {
     const bench = transfer(leading(), 3)
     bench.wait(299_999).receive(clientRequest(7))
     expect(bench.log).toBe('134')
@@ -134,17 +134,17 @@ describe('meanwhile the leader takes nothing new (D 3.10)', () => {
     expect(bench.log).toBe('1344')
   })
 
-  it('an abandoned one does not come back when the target has caught up', () => {
+  it('does not resume an abandoned transfer when the target catches up', () => {
     const bench = transfer(leading(), 3).wait(300_000)
     expect(acknowledgeEntries(bench, 3).sent('TimeoutNow')).toEqual([])
   })
 
-  it('then it can be tried again', () => {
+  it('allows a new transfer after abandoning one', () => {
     const bench = transfer(leading(), 3).wait(300_000).clearEffects()
     expect(transfer(bench, 2).sent('TimeoutNow')).toMatchObject([{ to: 2 }])
   })
 
-  it('it ends with the office', () => {
+  it('clears the transfer on stepping down', () => {
     const bench = transfer(leading(), 2).receive({ ...requestVote({ term: 5, log: '134' }), transfer: true })
     expect(bench.server).toMatchObject({ role: 'follower', currentTerm: 5, votedFor: 2, transfer: null })
     bench.clearEffects().receive(clientRequest(7))
@@ -152,7 +152,7 @@ describe('meanwhile the leader takes nothing new (D 3.10)', () => {
   })
 })
 
-describe('the target starts an election at once (D 3.10)', () => {
+describe('the target starts an election at once (Thesis §3.10)', () => {
   const both = { preVote: true, checkQuorum: true }
   const target = (settings: TestServerOptions['settings'] = {}) =>
     follower({ term: 4, log: '13', settings })
@@ -160,8 +160,8 @@ describe('the target starts an election at once (D 3.10)', () => {
       .clearEffects()
 
   it.each([
-    ['plainly', {}],
-    ['PreVote or not: it would only ask what the leader knows', both],
+    ['with default settings', {}],
+    ['skipping PreVote', both],
   ])('%s', (_, settings) => {
     const bench = target(settings).receive(timeoutNow({ term: 4 }))
     expect(bench.server).toMatchObject({ role: 'candidate', currentTerm: 5, votedFor: 1 })
@@ -171,7 +171,7 @@ describe('the target starts an election at once (D 3.10)', () => {
     expect(bench.effects.find(({ kind }) => kind !== 'told')).toMatchObject({ kind: 'stored', term: 5 })
   })
 
-  it('and wins though all the others hear the leader', () => {
+  it('wins even though the voters have an active leader', () => {
     const two = target(both).receive(timeoutNow({ term: 4 }))
     const [request] = two.sent('RequestVote').filter(({ to }) => to === 3)
     const three = follower({ id: 3, term: 4, log: '13', settings: both })
@@ -182,7 +182,7 @@ describe('the target starts an election at once (D 3.10)', () => {
     })
   })
 
-  it('asking again, it still says so', () => {
+  it('keeps the transfer flag on retries', () => {
     const bench = target(both)
       .receive(timeoutNow({ term: 4 }))
       .clearEffects()
@@ -190,7 +190,7 @@ describe('the target starts an election at once (D 3.10)', () => {
     expect(bench.sent('RequestVote')).toMatchObject([{ transfer: true }, { transfer: true }])
   })
 
-  it('but a later election is its own affair, with all that it takes', () => {
+  it('treats its next election as a normal one', () => {
     const bench = target(both)
       .receive(timeoutNow({ term: 4 }))
       .clearEffects()
@@ -206,7 +206,7 @@ describe('the target starts an election at once (D 3.10)', () => {
     ])
   })
 
-  it('doubled, it counts once: the second is of an earlier term', () => {
+  it('ignores a duplicate TimeoutNow as stale', () => {
     const bench = target().receive(timeoutNow({ term: 4 }), timeoutNow({ term: 4 }))
     expect(bench.server.currentTerm).toBe(5)
     expect(bench.factsOfKind('TimeoutNowIgnored')).toMatchObject([{ why: 'StaleTerm' }])
@@ -228,7 +228,7 @@ describe('the target starts an election at once (D 3.10)', () => {
     ['follower', follower],
     ['pre-candidate', preCandidate],
     ['leader', leader],
-  ])('a %s of an earlier term adopts the leader’s before it starts the election (§5.1)', (_, make) => {
+  ])('a %s in an earlier term adopts the leader’s term first (§5.1)', (_, make) => {
     const bench = make({ term: 3 })
       .clearEffects()
       .receive(timeoutNow({ term: 4 }))
@@ -250,7 +250,7 @@ it('a target that has not answered yet counts as behind', () => {
   expect(bench.sent('TimeoutNow')).toEqual([])
 })
 
-it('the leader abandons it in time, even without other deadlines', () => {
+it('the transfer timeout is included in the server’s next deadline', () => {
   const settings = { heartbeatInterval: 10_000_000, rpcTimeout: 10_000_000 }
   const bench = establishedLeader({ settings }).step({ kind: 'Transfer', to: serverId(2) })
   expect(nextServerDeadline(bench.server)).toBe(bench.now + 300_000)

@@ -8,7 +8,7 @@ import type { TimeoutNow } from './messages.ts'
 import { currentConfiguration, findPeer, type Server } from './server.ts'
 
 /**
- * Starts transferring leadership to server `to`, or emits a TransferRefused fact (D 3.10). The leader rejects
+ * Starts transferring leadership to server `to`, or emits a TransferRefused fact (Thesis §3.10). The leader rejects
  * new commands during the transfer.
  */
 export function startLeadershipTransfer(server: Server, to: ServerId, context: RaftContext): void {
@@ -21,7 +21,7 @@ export function startLeadershipTransfer(server: Server, to: ServerId, context: R
     return
   }
   server.transfer = { to, due: (now + settings.electionTimeoutMax) as Micros, told: false }
-  // D 6.4.1: voters will not wait for the lease to end in this election.
+  // Thesis §6.4.1: voters will not wait for the lease to end in this election.
   server.leaseOver = true
   const behind = peer.matchIndex < server.log.length
   out.fact({ kind: 'TransferStarted', server: id, rule: 'D 3.10', to, behind })
@@ -38,7 +38,7 @@ function reasonToRefuse(
   return server.transfer === null ? null : 'UnderWay'
 }
 
-/** Sends TimeoutNow as soon as the transfer's target has the leader's whole log (D 3.10). */
+/** Sends TimeoutNow as soon as the transfer's target has the leader's whole log (Thesis §3.10). */
 export function continueLeadershipTransfer(server: Server, { out }: RaftContext): void {
   const { transfer, id, currentTerm: term, log } = server
   if (transfer === null || transfer.told) return
@@ -50,7 +50,7 @@ export function continueLeadershipTransfer(server: Server, { out }: RaftContext)
   out.send({ kind: 'TimeoutNow', from: id, to, leader: id, term })
 }
 
-/** Cancels a transfer that has timed out, so that the leader accepts commands again (D 3.10). */
+/** Cancels a transfer that has timed out, so that the leader accepts commands again (Thesis §3.10). */
 export function abandonLeadershipTransfer(server: Server, { out }: RaftContext): void {
   const { transfer, id } = server
   if (transfer === null) return
@@ -58,7 +58,7 @@ export function abandonLeadershipTransfer(server: Server, { out }: RaftContext):
   out.fact({ kind: 'TransferAbandoned', server: id, rule: 'D 3.10', to: transfer.to })
 }
 
-/** Starts an election immediately at the leader's request, skipping PreVote (D 3.10). */
+/** Starts an election immediately at the leader's request, skipping PreVote (Thesis §3.10). */
 export function onTimeoutNow(server: Server, message: TimeoutNow, context: RaftContext): void {
   const { from: leader } = message
   const why = reasonToIgnore(server, message)

@@ -4,8 +4,8 @@ import { atMillis, ELECT_S1_SCRIPT, ObservedRun, putIntervention } from './testi
 const settings = { latencyMin: 10_000, latencyMax: 10_000, sessions: true }
 const names = (run: ObservedRun) => run.factsOfKind('ClientSent').map(({ command }) => command.kind)
 
-describe('a client with sessions (D 6.3)', () => {
-  it('opens one before its first command, and uses it for all that follow', () => {
+describe('a client with sessions (Thesis §6.3)', () => {
+  it('opens a session before its first command and reuses it', () => {
     const script = [
       ...ELECT_S1_SCRIPT,
       atMillis(60, putIntervention('1')),
@@ -24,7 +24,7 @@ describe('a client with sessions (D 6.3)', () => {
     ])
   })
 
-  it('has a command applied once, though it asks twice because the answer was lost', () => {
+  it('has a command applied once when it retries after a lost reply', () => {
     // The answer leaves S1 at 130 ms.
     const drop = atMillis(135, { kind: 'Drop', message: { from: 1, to: 11, n: 2, copy: 0 } })
     const script = [...ELECT_S1_SCRIPT, atMillis(60, putIntervention('1')), drop]
@@ -35,8 +35,8 @@ describe('a client with sessions (D 6.3)', () => {
     expect(run.factsOfKind('ClientAnswered').at(-1)).toMatchObject({ result: { kind: 'Done' } })
   })
 
-  // Found by the long search: no client asked again, and all commands waited until the clients gave up.
-  it('asks for another when the first was not opened in time', () => {
+  // Regression test: nothing requested a new session, so all commands waited until they timed out.
+  it('requests another session if opening the first one times out', () => {
     const crashes = [1, 2, 3].map((server) => atMillis(0, { kind: 'Crash', server }))
     const later = atMillis(300, putIntervention('2'))
     const patient = { ...settings, clientTimeout: 100_000, clientPatience: 450_000 }
@@ -49,9 +49,9 @@ describe('a client with sessions (D 6.3)', () => {
     expect(run.world.clients[0]?.open.map(({ command }) => command.kind)).toEqual(['Put', 'OpenSession'])
   })
 
-  it('gives up what it cannot know, and opens another session for what follows', () => {
+  it('abandons a command whose session expired and opens a new session', () => {
     const settled = { ...settings, mostSessions: 1 }
-    // The steady client's session ends the first one.
+    // The workload client's session evicts the first one.
     const steady = atMillis(200, { kind: 'Change', settings: { clientRate: 20 } })
     const stop = atMillis(290, { kind: 'Change', settings: { clientRate: 0 } })
     const script = [

@@ -4,7 +4,7 @@ import { atMillis, ELECT_S1_SCRIPT, ObservedRun, putIntervention } from './testi
 const settings = { latencyMin: 10_000, latencyMax: 10_000 }
 
 describe('a client (§8)', () => {
-  it('sent on to the leader, it goes there, and there first the next time', () => {
+  it('follows a redirect and remembers the leader', () => {
     const script = [
       ...ELECT_S1_SCRIPT,
       atMillis(60, putIntervention('1', 3)),
@@ -19,7 +19,7 @@ describe('a client (§8)', () => {
     ])
   })
 
-  it('sent on, it sends its next command to that leader, answered or not', () => {
+  it('uses a redirect for its next command even before it has a result', () => {
     const script = [
       ...ELECT_S1_SCRIPT,
       atMillis(60, putIntervention('1', 3)),
@@ -42,7 +42,7 @@ describe('a client (§8)', () => {
     expect(run.factsOfKind('ClientSent').map(({ server }) => server)).toEqual([1, 1, 2])
   })
 
-  it('forgets a leader that leads no more', () => {
+  it('forgets a leader that has stepped down', () => {
     const restart = [
       atMillis(120, { kind: 'Crash', server: 1 }),
       atMillis(121, { kind: 'Restart', server: 1 }),
@@ -58,7 +58,7 @@ describe('a client (§8)', () => {
     expect(run.factsOfKind('ClientSent').map(({ server }) => server)).toEqual([1, 1, 2])
   })
 
-  it('told that there is no leader, it waits a while, then tries the next server', () => {
+  it('backs off and tries the next server when no leader is known', () => {
     const run = new ObservedRun({ settings, script: [atMillis(5, putIntervention('1', 3))] }).until(200)
     expect(run.factsOfKind('ClientToldNoLeader')[0]).toMatchObject({ server: 3 })
     const sent = run.facts.filter(({ fact }) => fact.kind === 'ClientSent')
@@ -66,7 +66,7 @@ describe('a client (§8)', () => {
     expect(sent[1]?.fact).toMatchObject({ server: 1, attempt: 2 })
   })
 
-  it('without an answer in time, it tries the next server', () => {
+  it('tries the next server after a timeout', () => {
     const script = [
       ...ELECT_S1_SCRIPT,
       atMillis(60, { kind: 'Crash', server: 1 }),
@@ -77,7 +77,7 @@ describe('a client (§8)', () => {
     expect(run.factsOfKind('ClientSent').at(-1)).toMatchObject({ server: 2, attempt: 2 })
   })
 
-  it('by hand, its wait ends at once', () => {
+  it('times out immediately on a ClientTimeOut intervention', () => {
     const script = [
       ...ELECT_S1_SCRIPT,
       atMillis(60, { kind: 'Crash', server: 1 }),
@@ -88,7 +88,7 @@ describe('a client (§8)', () => {
     expect(run.factsOfKind('ClientTimedOut')).toMatchObject([{ server: 1, waited: 20_000 }])
   })
 
-  it('after clientPatience it gives the command up', () => {
+  it('gives up after clientPatience', () => {
     const crashes = [1, 2, 3].map((server) => atMillis(0, { kind: 'Crash', server }))
     const patient = { ...settings, clientTimeout: 100_000, clientPatience: 350_000 }
     const run = new ObservedRun({
@@ -100,7 +100,7 @@ describe('a client (§8)', () => {
     expect(run.world.clients[0]).toMatchObject({ open: [], done: [{ state: 'given up' }] })
   })
 
-  it('an answer that comes twice is ignored the second time', () => {
+  it('ignores a duplicate reply', () => {
     // The answer leaves S1 at 90 ms and arrives at 100 ms.
     const twice = atMillis(95, { kind: 'Duplicate', message: { from: 1, to: 11, n: 1, copy: 0 } })
     const run = new ObservedRun({
@@ -112,7 +112,7 @@ describe('a client (§8)', () => {
   })
 })
 
-describe('the steady client', () => {
+describe('the workload client', () => {
   it.each([1, 5, 20])('sends %i commands a second', (clientRate) => {
     const run = new ObservedRun({ settings: { ...settings, clientRate }, script: ELECT_S1_SCRIPT }).until(
       10_000,
@@ -122,7 +122,7 @@ describe('the steady client', () => {
     expect(run.factsOfKind('ClientAnswered').length).toBeGreaterThanOrEqual(fresh.length - 2)
   })
 
-  it('stops and starts again with its rate', () => {
+  it('stops and resumes when clientRate changes', () => {
     const script = [
       ...ELECT_S1_SCRIPT,
       atMillis(1000, { kind: 'Change', settings: { clientRate: 0 } }),

@@ -37,7 +37,7 @@ const BUSY_LEADER_GRACE_TIMEOUTS = 4
 export interface ClientOperation {
   readonly serial: number
   readonly command: ClientCommand
-  /** The session used since the first attempt (D 6.3), or `null` if there is none. */
+  /** The session used since the first attempt (Thesis §6.3), or `null` if there is none. */
   readonly session: LogIndex | null
   /**
    * For a Get, the index of the key's last acknowledged write when the Get was issued. Used to detect stale
@@ -51,7 +51,7 @@ export interface ClientOperation {
   /** The target of each attempt in the current round; see `nextServer`. */
   readonly tried: readonly ServerId[]
   /**
-   * `waiting` and `backing off` lead to a retry at `dueAt`. `no session` waits for a session to open (D 6.3).
+   * `waiting` and `backing off` lead to a retry at `dueAt`. `no session` waits for a session to open (Thesis §6.3).
    * The other states are final.
    */
   readonly state: 'waiting' | 'backing off' | 'no session' | 'answered' | 'given up'
@@ -66,7 +66,7 @@ export interface Client {
   readonly id: ClientId
   /** The server that it believes to be the leader. */
   leader: ServerId | null
-  /** Its open session (D 6.3). */
+  /** Its open session (Thesis §6.3). */
   session: LogIndex | null
   lastSerial: number
   open: ClientOperation[]
@@ -163,7 +163,7 @@ function askForSession(client: Client, server: ServerId, context: ClientContext)
   if (!asks) issueClientCommand(client, { kind: 'OpenSession' }, server, context)
 }
 
-/** D 6.3: a session makes a write apply once. A get that bypasses the log writes nothing. */
+/** Thesis §6.3: a session makes a write apply once. A get that bypasses the log writes nothing. */
 const needsSession = (command: ClientCommand, { sessions, reads }: Settings): boolean =>
   sessions && isKeyValueCommand(command) && (command.kind !== 'Get' || reads === 'log')
 
@@ -256,7 +256,7 @@ function finishAnswered(
   if (result.kind === 'SessionOpened' && session === null) takeSession(client, result.session, context)
 }
 
-/** D 6.3: sends the commands that waited for a session. */
+/** Thesis §6.3: sends the commands that waited for a session. */
 function takeSession(client: Client, session: LogIndex, context: ClientContext): void {
   client.session = session
   for (const waiting of client.open.slice()) {
@@ -268,7 +268,7 @@ function takeSession(client: Client, session: LogIndex, context: ClientContext):
   }
 }
 
-/** D 6.3: the command may have taken effect, so it must not be retried. */
+/** Thesis §6.3: the command may have taken effect, so it must not be retried. */
 function loseSession(
   client: Client,
   operation: ClientOperation,

@@ -5,7 +5,7 @@ import { atMillis, ObservedRun } from './testing/test-kit.ts'
 
 describe('a clock', () => {
   it.each([100, 500, 999, 1000, 1001, 1500, 3000, 10_000])(
-    'at %i thousandths reaches a deadline first when it says so',
+    'at rate %i, toGlobalTime returns the earliest time that reaches a deadline',
     (rate) => {
       const clock = withClockRate(withClockRate(ACCURATE_CLOCK, micros(1234), 700), micros(98_765), rate)
       for (let local = clock.local + 1; local < clock.local + 5000; local += 7) {
@@ -23,18 +23,18 @@ describe('a clock', () => {
     expect(toLocalTime(withClockRate(slow, micros(300_000), 2000), micros(300_000))).toBe(200_000)
   })
 
-  it('never reaches what never comes', () => {
+  it('maps NEVER to NEVER', () => {
     expect(toGlobalTime(withClockRate(ACCURATE_CLOCK, micros(5), 300), NEVER)).toBe(NEVER)
   })
 })
 
-describe('a server lives by its own clock', () => {
+describe('server timers follow the local clock', () => {
   const settings = { electionTimeoutMin: 200_000, electionTimeoutMax: 200_000 }
   it.each([
     { rate: 2000, due: 100 },
     { rate: 1000, due: 200 },
     { rate: 500, due: 400 },
-  ])('its election timer of 200 ms runs out after $due ms at $rate thousandths', ({ rate, due }) => {
+  ])('a 200 ms election timer fires after $due ms at rate $rate', ({ rate, due }) => {
     const run = new ObservedRun({
       servers: 1,
       settings,
@@ -45,7 +45,7 @@ describe('a server lives by its own clock', () => {
     expect(run.until(due).leaders()).toEqual([1])
   })
 
-  it('a rate that changes half way leaves what has passed', () => {
+  it('a rate change preserves the time already elapsed', () => {
     const script = [atMillis(100, { kind: 'SetClock', server: 1, rate: 500 })]
     const run = new ObservedRun({ servers: 1, settings, script })
     expect(run.until(299.999).leaders()).toEqual([])

@@ -15,12 +15,12 @@ const timers = (election: number) => ({
   rpcTimeout: 1000,
   duplicate: 1_000_000,
 })
-/** Everybody stands for election every millisecond, and what they say is long on its way. */
+/** Every server starts an election each millisecond, and latency is very high. */
 const storm = createTestConfig({
   servers: 9,
   settings: { ...timers(1000), latencyMin: 0, latencyMax: 60_000_000 },
 })
-/** S1 leads, and sends more than arrives. */
+/** S1 leads and sends messages faster than they arrive. */
 const flood = createTestConfig({
   servers: 9,
   settings: { ...timers(10_000_000), latencyMin: 100_000, latencyMax: 1_000_000 },
@@ -34,11 +34,11 @@ const createChecker = () => ({
 })
 const fact = { kind: 'TooManyMessages', most: 20_000 }
 
-describe('a run with too many messages on their way', () => {
+describe('a run with too many in-flight messages', () => {
   it.each([
     ['storm', storm],
     ['flood', flood],
-  ])('%s: stops there, in the same way for all', (_, setup) => {
+  ])('%s: World and SimulationHistory halt at the same event', (_, setup) => {
     const world = new World(setup)
     while (world.advance());
     expect(world.network.flights.size).toBeGreaterThan(20_000)
@@ -50,7 +50,7 @@ describe('a run with too many messages on their way', () => {
     expect(hashWorldState(history.world)).toBe(hashWorldState(world))
   })
 
-  it('is gone back in, and ends again', () => {
+  it('halts at the same event after seeking back', () => {
     const history = new SimulationHistory(flood, createChecker)
     history.goTo(FAR)
     const { count, end } = history
@@ -62,7 +62,7 @@ describe('a run with too many messages on their way', () => {
     }
   })
 
-  it('counts those that wait for a paused server', () => {
+  it('counts messages queued at a paused server', () => {
     const script = [...ELECT_S1_SCRIPT, atMillis(100, { kind: 'Pause', server: 2 })]
     const settings = { ...timers(10_000_000), latencyMin: 1000, latencyMax: 1000 }
     const { world, facts } = new ObservedRun({ servers: 2, settings, script }).until(60_000)
@@ -70,8 +70,8 @@ describe('a run with too many messages on their way', () => {
     expect(facts.at(-1)?.fact).toEqual(fact)
   })
 
-  it('has keyframes that do not hold all messages over and over', () => {
-    // Without a limit on their bytes: their distance alone has to keep them small.
+  it('spaces keyframes so that copied messages stay linear in the event count', () => {
+    // Disable the byte budget, so that only the spacing limits the total size.
     const history = new SimulationHistory(flood, createChecker, {
       keyframes: Infinity,
       records: MIN_RETAINED_RECORDS,

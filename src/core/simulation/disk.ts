@@ -80,7 +80,7 @@ export function finishDiskWrite(
 /** Queues a message if it must wait for a pending disk write. Returns whether it was queued. */
 export function holdUntilPersisted({ writing, server }: Host, message: Message, settings: Settings): boolean {
   if (writing.content === null || !requiresPersistence(message)) return false
-  // D 10.2.1: a leader may replicate entries before they reach its own disk.
+  // Thesis §10.2.1: a leader may replicate entries before they reach its own disk.
   if (settings.parallelWrite && server.role === 'leader' && message.kind === 'AppendEntries') return false
   writing.held = [...writing.held, { message, needs: writing.asked }]
   return true

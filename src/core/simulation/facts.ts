@@ -109,11 +109,11 @@ type ClientCommandFact =
       readonly next: ServerId
     }
   | { readonly kind: 'ClientToldNoLeader'; readonly server: ServerId }
-  /** The server is the leader but cannot accept the request yet (D 3.10, D 4.1). */
+  /** The server is the leader but cannot accept the request yet (Thesis §3.10, Thesis §4.1). */
   | { readonly kind: 'ClientToldToWait'; readonly server: ServerId }
-  /** The client must open a session before it sends the command (D 6.3). */
+  /** The client must open a session before it sends the command (Thesis §6.3). */
   | { readonly kind: 'ClientNeedsSession' }
-  /** The session has expired, so it is unknown whether the command took effect (D 6.3). */
+  /** The session has expired, so it is unknown whether the command took effect (Thesis §6.3). */
   | { readonly kind: 'ClientLostSession'; readonly server: ServerId }
   | { readonly kind: 'ClientTimedOut'; readonly server: ServerId; readonly waited: Micros }
   | { readonly kind: 'ClientGaveUp'; readonly waited: Micros }

@@ -10,7 +10,7 @@ import {
   timeAtMessageProgress,
 } from './flight.ts'
 
-/** On its way from 1000 to 21,000 µs. */
+/** A message in flight from 1,000 to 21,000 µs. */
 const flight = (lossPlace = 0): InFlightMessage => ({
   at: micros(21_000),
   seq: 1,
@@ -27,20 +27,20 @@ const flight = (lossPlace = 0): InFlightMessage => ({
   lost: null,
 })
 
-describe('a message moves evenly', () => {
+describe('a message travels at constant speed', () => {
   it.each([
     [1000, 0],
     [6000, 250_000],
     [11_000, PARTITION_PROGRESS],
     [21_000, ARRIVAL_PROGRESS],
     [99_000, ARRIVAL_PROGRESS],
-  ])('at %i µs it has come to %i', (now, place) => {
+  ])('at %i µs its progress is %i', (now, place) => {
     expect(messageProgressAt(flight(), micros(now))).toBe(place)
     if (now <= 21_000) expect(timeAtMessageProgress(flight(), place)).toBe(now)
   })
 })
 
-describe('what ends a message is what it meets first', () => {
+describe('a message ends at the earliest of loss, cut and arrival', () => {
   it.each([
     { lossPlace: 0, cut: false, now: 1000, at: 21_000, lost: null },
     { lossPlace: 0, cut: true, now: 1000, at: 11_000, lost: 'Cut' },

@@ -6,7 +6,7 @@ import { hashWorldState } from './state-hash.ts'
 import { atMillis, createTestConfig, ELECT_S1_SCRIPT, putIntervention } from './testing/test-kit.ts'
 import type { World } from './world.ts'
 
-/** Finds fault with what the run itself stops at, and with nothing else. */
+/** A checker that reports a violation only when the world halts. */
 const createChecker = (): HistoryChecker<string> => ({
   initialViolation: null,
   afterEvent: (world: World) => (world.halted === null ? null : 'at fault'),
@@ -21,8 +21,8 @@ const apart: readonly ScriptItem[] = [
 ]
 const together = [...apart, atMillis(6000, { kind: 'Heal' })]
 /**
- * S2 has an entry of a term that nobody else was ever in, which no run of Raft can leave on its disk. When it comes
- * back, its log is the most up-to-date, and it erases what the others have committed meanwhile.
+ * S2 starts with an entry from a term that no other server has seen, which a real run cannot produce. After
+ * rejoining, it wins an election and erases committed entries.
  */
 const doctored = (script: readonly ScriptItem[] = together) =>
   createTestConfig({ logs: ['', '5', ''], script })
@@ -35,7 +35,7 @@ function ended() {
   return { history, end: history.end }
 }
 
-test('a run that meets the impossible ends at that event, with what the run and what the judge say', () => {
+test('an invariant violation ends the run with both the halt fact and the checker’s verdict', () => {
   const { history, end } = ended()
   const what = { kind: 'ErasesCommitted', index: 1, commitIndex: 1, leader: 2 }
   expect(end).toMatchObject({ fact: { kind: 'Impossible', what }, verdict: 'at fault' })
@@ -44,7 +44,7 @@ test('a run that meets the impossible ends at that event, with what the run and 
   expect(history.knownTo).toBe(end.at)
 })
 
-test('nothing lies beyond the end', () => {
+test('seeking stops at the end of the run', () => {
   const { history, end } = ended()
   for (const events of [end.event + 2, 1_000_000]) expect(history.seek(events)).toBe(end.event + 1)
   expect(history.until()).toBe(Infinity)
@@ -56,7 +56,7 @@ test('nothing lies beyond the end', () => {
   expect(history.recording.facts.filter(({ fact }) => fact.kind === 'Impossible')).toHaveLength(1)
 })
 
-test('one goes back from the end, and comes to the same end again', () => {
+test('replaying after seeking back reaches the same end', () => {
   const { history, end } = ended()
   history.seek(1_000_000)
   const hash = hashWorldState(history.world)
@@ -73,7 +73,7 @@ test('one goes back from the end, and comes to the same end again', () => {
   }
 })
 
-test('without what led to the end the run goes on', () => {
+test('the run continues once the cause of the violation is removed', () => {
   const { history, end } = ended()
   expect(end.event).toBeGreaterThan(256)
   history.rebase(doctored(apart))
@@ -89,14 +89,14 @@ test('without what led to the end the run goes on', () => {
   expect(history.end).toEqual(end)
 })
 
-test('an edit behind the end changes nothing of it', () => {
+test('an edit after the end does not change the run', () => {
   const { history, end } = ended()
   history.rebase(doctored([...together, atMillis(15_000, { kind: 'Crash', server: 1 })]))
   expect(history.seek(1_000_000)).toBe(end.event + 1)
   expect(history.end).toEqual(end)
 })
 
-test('what the judge notes stays with its event, and goes where the event is undone', () => {
+test('checker notes survive seeking and are discarded with their events', () => {
   const counting = (): HistoryChecker<string, { readonly event: number }> => {
     const one: { noted: readonly { readonly event: number }[] } & Omit<HistoryChecker<string>, 'noted'> = {
       ...createChecker(),

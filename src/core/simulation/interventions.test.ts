@@ -11,20 +11,20 @@ import {
   putIntervention,
 } from './testing/test-kit.ts'
 
-/** All messages take exactly 20 ms, so S1's vote requests of 1 ms are half way at 11 ms. */
+/** All messages take exactly 20 ms, so S1's vote requests of 1 ms are halfway at 11 ms. */
 const settings = { latencyMin: 20_000, latencyMax: 20_000 }
 const run = (script: readonly ScriptItem[], servers = 3) =>
   new ObservedRun({ servers, settings, script: [...ELECT_S1_SCRIPT, ...script] })
 const split: Unbranded<Intervention> = { kind: 'Partition', groups: [[1], [2, 3]] }
 const heal: Unbranded<Intervention> = { kind: 'Heal' }
 
-describe('a partition is a wall half way along each link', () => {
+describe('a partition drops messages halfway along the link', () => {
   it.each([
     { why: 'raised before it is sent', script: [atMillis(0.5, split)], lost: true },
-    { why: 'raised before it is half way', script: [atMillis(10.9, split)], lost: true },
+    { why: 'raised before it is halfway', script: [atMillis(10.9, split)], lost: true },
     { why: 'raised after it has passed', script: [atMillis(11.1, split)], lost: false },
     {
-      why: 'raised, and gone before it is half way',
+      why: 'raised, and gone before it is halfway',
       script: [atMillis(2, split), atMillis(10.9, heal)],
       lost: false,
     },
@@ -34,13 +34,13 @@ describe('a partition is a wall half way along each link', () => {
       script: [atMillis(2, split), atMillis(5, heal), atMillis(9, split)],
       lost: true,
     },
-  ])('a message is stopped there: $why: $lost', ({ script, lost }) => {
+  ])('partition $why: lost is $lost', ({ script, lost }) => {
     const sorted = [...ELECT_S1_SCRIPT, ...script].sort((a, b) => a.at - b.at)
     const { how, at: when } = new ObservedRun({ settings, script: sorted }).until(30).end(1, 2, 1) ?? {}
     expect([how, when]).toEqual(lost ? ['lost', 11_000] : ['arrived', 21_000])
   })
 
-  it('within a group all arrives; those in no group are one more', () => {
+  it('keeps links within a group and puts unlisted servers in their own group', () => {
     const subject = run([atMillis(2, { kind: 'Partition', groups: [[1, 2], [3]] })], 5).until(3)
     expect(subject.factsOfKind('Partitioned')).toMatchObject([{ groups: [[1, 2], [3], [4, 5]] }])
     const { world } = subject
@@ -54,7 +54,7 @@ describe('a partition is a wall half way along each link', () => {
     ])
   })
 
-  it('clients are on no side of it', () => {
+  it('does not affect clients', () => {
     const subject = run([
       atMillis(50, split),
       atMillis(60, putIntervention('1', 1)),
@@ -65,8 +65,8 @@ describe('a partition is a wall half way along each link', () => {
   })
 })
 
-describe('cuts', () => {
-  it('of one direction let the other through', () => {
+describe('link cuts', () => {
+  it('affect only one direction', () => {
     const { world } = run([atMillis(2, { kind: 'Cut', from: 1, to: 2 })]).until(3)
     expect([world.network.isCut(1, 2), world.network.isCut(2, 1), world.network.isCut(1, 3)]).toEqual([
       true,
@@ -75,7 +75,7 @@ describe('cuts', () => {
     ])
   })
 
-  it('add up, are mended one by one, and all heal at once', () => {
+  it('accumulate and can be restored individually or all at once', () => {
     const cut = (from: number, to: number) => atMillis(2, { kind: 'Cut', from, to })
     const mend = atMillis(4, { kind: 'Mend', from: 1, to: 2 })
     const { world } = run([cut(1, 2), cut(2, 3), mend]).until(5)
@@ -87,7 +87,7 @@ describe('cuts', () => {
     ).toBe(false)
   })
 
-  it('isolate one server both ways, on top of those there are', () => {
+  it('isolate a server in both directions without clearing other cuts', () => {
     const { world } = run([
       atMillis(2, { kind: 'Cut', from: 2, to: 3 }),
       atMillis(3, { kind: 'Isolate', server: 1 }),
@@ -105,7 +105,7 @@ describe('cuts', () => {
 })
 
 describe('a paused server', () => {
-  it('does nothing when its timers run out, and does it on resuming', () => {
+  it('does not fire its timers', () => {
     const script = [atMillis(40, { kind: 'Pause', server: 2 }), atMillis(45, { kind: 'Crash', server: 1 })]
     const subject = run([...script, atMillis(900, { kind: 'Resume', server: 2 })])
     subject.until(899)
@@ -117,7 +117,7 @@ describe('a paused server', () => {
     ).toBeLessThanOrEqual(40_000)
   })
 
-  it('takes what waited in its order, before its timers fire', () => {
+  it('handles queued messages in order before its timers on resuming', () => {
     const script = [
       atMillis(45, { kind: 'Pause', server: 2 }),
       atMillis(50, putIntervention('1')),
@@ -143,7 +143,7 @@ describe('a paused server', () => {
     ).toEqual(waiting)
   })
 
-  it('that crashes loses what waited', () => {
+  it('loses its queued messages if it crashes', () => {
     const script = [
       atMillis(45, { kind: 'Pause', server: 2 }),
       atMillis(50, putIntervention('1')),
@@ -160,26 +160,27 @@ describe('a paused server', () => {
   })
 })
 
-describe('one message, by its name', () => {
+describe('interventions on a single message', () => {
   const message = { from: 1, to: 2, n: 1, copy: 0 }
-  it('dropped, it never arrives', () => {
+  it('Drop prevents delivery', () => {
     const subject = run([atMillis(5, { kind: 'Drop', message })]).until(60)
     expect(subject.end(1, 2, 1)).toMatchObject({ at: 5000, how: 'lost' })
     expect(subject.factsOfKind('MessageLost')).toMatchObject([{ from: 1, to: 2, why: 'Dropped' }])
   })
 
-  it('delayed, it arrives so much later', () => {
+  it('Delay postpones arrival by the given time', () => {
     const subject = run([atMillis(5, { kind: 'Delay', message, by: 7000 })]).until(60)
     expect(subject.end(1, 2, 1)).toMatchObject({ at: 28_000, how: 'arrived' })
   })
 
-  it('delayed before the wall, it reaches the wall later', () => {
+  it('Delay also postpones reaching a partition', () => {
     const subject = run([atMillis(5, { kind: 'Delay', message, by: 16_000 }), atMillis(6, split)]).until(60)
-    // At 5 ms it has come 4 of 20 ms; the other 0.8 of its way takes 32 ms, and 0.3 of the way is left to the wall.
+    // At 5 ms the message has covered 20% of the link. The other 80% now take 32 ms, and the cut is 30%
+    // ahead.
     expect(subject.end(1, 2, 1)).toMatchObject({ at: 17_000, how: 'lost' })
   })
 
-  it('doubled, both arrive, the copy later', () => {
+  it('Duplicate delivers a copy after the original', () => {
     const subject = run([atMillis(5, { kind: 'Duplicate', message })]).until(60)
     expect(subject.end(1, 2, 1)).toMatchObject({ at: 21_000, how: 'arrived' })
     expect(subject.end(1, 2, 1, 1)).toMatchObject({ how: 'arrived' })
@@ -187,7 +188,7 @@ describe('one message, by its name', () => {
     expect(subject.factsOfKind('VoteGranted').map(({ again }) => again)).toContain(true)
   })
 
-  it('doubled again when the copy is gone, it has another name', () => {
+  it('Duplicate does not reuse the ID of a dropped copy', () => {
     const copy = { ...message, copy: 1 }
     const script = [
       atMillis(5, { kind: 'Duplicate', message }),
@@ -201,7 +202,7 @@ describe('one message, by its name', () => {
     expect(new Set(names).size).toBe(names.length)
   })
 
-  it('doubled while a copy waits at a paused server, it has another name', () => {
+  it('Duplicate does not reuse the ID of a copy queued at a paused server', () => {
     const script = [
       atMillis(2, { kind: 'Pause', server: 2 }),
       atMillis(3, { kind: 'Duplicate', message }),
@@ -215,7 +216,7 @@ describe('one message, by its name', () => {
     expect(copies).toEqual([0, 1, 2, 3])
   })
 
-  it('doubled more often than copies can be named, it stays as it is', () => {
+  it('Duplicate has no effect beyond the copy limit', () => {
     const again = Array.from({ length: 33 }, (_, i) => atMillis(5, { kind: 'Duplicate', message }, i))
     const subject = run(again).until(60)
     const copies = subject.flights.flatMap(({ name }) => (name.to === 2 && name.n === 1 ? [name.copy] : []))
@@ -224,12 +225,12 @@ describe('one message, by its name', () => {
     expect(subject.factsOfKind('NothingToDo')).toMatchObject([{ why }, { why }])
   })
 
-  it('delivered, it arrives now', () => {
+  it('Deliver makes the message arrive immediately', () => {
     const subject = run([atMillis(5, { kind: 'Deliver', message })]).until(60)
     expect(subject.end(1, 2, 1)).toMatchObject({ at: 5000, how: 'arrived' })
   })
 
-  it('that is not on its way is said to be missing', () => {
+  it('reports NoSuchMessage if the message is not in flight', () => {
     const subject = run([atMillis(40, { kind: 'Drop', message })]).until(60)
     expect(subject.factsOfKind('NothingToDo')).toMatchObject([
       { why: { kind: 'NoSuchMessage', from: 1, to: 2 } },
@@ -237,7 +238,7 @@ describe('one message, by its name', () => {
   })
 })
 
-describe('a message hurried to a paused server waits there from that moment', () => {
+describe('a message delivered early to a paused server is queued immediately', () => {
   const script = (...more: readonly ScriptItem[]) => [
     ...ELECT_S1_SCRIPT,
     atMillis(2, { kind: 'Pause', server: 2 }),
@@ -249,7 +250,7 @@ describe('a message hurried to a paused server waits there from that moment', ()
   it.each([
     { why: 'that was going to be lost', loss: 1_000_000 },
     { why: 'that was going to arrive', loss: 0 },
-  ])('one $why is not planned into the past by a change of the cuts', ({ loss }) => {
+  ])('healing does not reschedule a message $why into the past', ({ loss }) => {
     const subject = new ObservedRun({
       settings: { ...settings, loss },
       script: script(...justResumed),
@@ -259,7 +260,7 @@ describe('a message hurried to a paused server waits there from that moment', ()
     expect(subject.end(1, 2, 1)).toMatchObject({ at: 40_000, how: 'arrived' })
   })
 
-  it.each([0, 1_000_000])('its record ends there, at a loss of %i', (loss) => {
+  it.each([0, 1_000_000])('its record ends at the early delivery (loss %i)', (loss) => {
     const setup = createTestConfig({ settings: { ...settings, loss }, script: script() })
     const history = new SimulationHistory(setup, () => ({
       initialViolation: null,
@@ -281,7 +282,7 @@ describe('a message hurried to a paused server waits there from that moment', ()
   })
 })
 
-describe('timers by hand', () => {
+describe('manually fired timers', () => {
   it('a heartbeat goes out at once, and the next an interval later', () => {
     const subject = run([atMillis(50, { kind: 'Heartbeat', server: 1 })]).until(99)
     const beats = subject.flights.filter(
@@ -296,7 +297,7 @@ describe('timers by hand', () => {
   })
 })
 
-describe('where there is nothing to act on, that is said', () => {
+describe('an intervention without effect reports why', () => {
   it.each<[Unbranded<Intervention>, object]>([
     [
       { kind: 'Restart', server: 1 },
@@ -336,7 +337,7 @@ describe('where there is nothing to act on, that is said', () => {
     expect(subject.factsOfKind('NothingToDo')).toEqual([{ kind: 'NothingToDo', why }])
   })
 
-  it('a paused server does nothing by hand', () => {
+  it('a paused server ignores a forced timeout', () => {
     const subject = run([
       atMillis(60, { kind: 'Pause', server: 2 }),
       atMillis(61, { kind: 'TimeOut', server: 2 }),
@@ -353,7 +354,7 @@ describe('settings', () => {
     expect(late.every(({ lost }) => lost === 'Loss')).toBe(true)
   })
 
-  it('of one link hold for its direction', () => {
+  it('of a link apply only to that link', () => {
     const slow = { latencyMin: 90_000, latencyMax: 90_000, loss: 0, duplicate: 0, reorder: 0 }
     const subject = run([atMillis(42, { kind: 'SetLink', from: 1, to: 2, settings: slow })]).until(99)
     const took = (to: number) =>

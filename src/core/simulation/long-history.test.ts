@@ -6,7 +6,7 @@ import { hashWorldState } from './state-hash.ts'
 import { atMillis, createTestConfig, ELECT_S1_SCRIPT, putIntervention } from './testing/test-kit.ts'
 import { World } from './world.ts'
 
-/** So little that a history of some thousand events is a long one. */
+/** Small enough that a few thousand events trigger eviction. */
 const BUDGET = { keyframes: 300_000, records: 400 }
 const EVENTS = 12_000
 
@@ -20,7 +20,7 @@ const script: readonly ScriptItem[] = [
 ]
 const setup = createTestConfig({ script, settings: { clientRate: 20, loss: 20_000, duplicate: 20_000 } })
 
-/** Counts what it has seen, so that it notices if it is asked twice, or not at all. */
+/** A checker that reports a violation if an event is checked twice or skipped. */
 function createChecker(): HistoryChecker<string> {
   let seen = 0
   return {
@@ -38,7 +38,7 @@ const long = () => {
   for (let events = 0; events <= EVENTS; events += 100) history.seek(events)
   return history
 }
-/** The same, with everything on record. */
+/** The same run with the default budget, so that nothing is evicted. */
 const whole = new SimulationHistory(setup, createChecker)
 for (let events = 0; events <= EVENTS; events += 100) whole.seek(events)
 
@@ -49,7 +49,7 @@ const hashAfter = (events: number): number => {
 }
 
 describe('a long history', () => {
-  test('keeps no more than it may', () => {
+  test('stays within its memory budget', () => {
     const history = long()
     const { recording } = history
     const most = 2 * BUDGET.records
@@ -64,17 +64,20 @@ describe('a long history', () => {
     expect(remade.length).toBeLessThan(20)
   })
 
-  test.each([0, 1, 700, 4321, 4320, 11_999, 8000, 12_000])('is the same behind %i events', (events) => {
-    const history = long()
-    history.seek(5000)
-    expect(history.seek(events)).toBe(events)
-    expect(hashWorldState(history.world)).toBe(hashAfter(events))
-    whole.seek(events)
-    expect(history.happened).toEqual(whole.happened)
-    expect(history.until()).toBe(whole.until())
-  })
+  test.each([0, 1, 700, 4321, 4320, 11_999, 8000, 12_000])(
+    'matches a straight run after seeking to event %i',
+    (events) => {
+      const history = long()
+      history.seek(5000)
+      expect(history.seek(events)).toBe(events)
+      expect(hashWorldState(history.world)).toBe(hashAfter(events))
+      whole.seek(events)
+      expect(history.happened).toEqual(whole.happened)
+      expect(history.until()).toBe(whole.until())
+    },
+  )
 
-  test.each([300, 2500, 6000, 6100, 5000, 11_900])('has on record what is around event %i', (place) => {
+  test.each([300, 2500, 6000, 6100, 5000, 11_900])('records the window around event %i', (place) => {
     const history = long()
     history.seek(place)
     expect(history.record(place)).toBe(true)
@@ -87,7 +90,7 @@ describe('a long history', () => {
     )
     expect(recording.facts.filter(isNear)).toEqual(whole.recording.facts.filter(isNear))
     expect(recording.facts.filter(isNear).length).toBeGreaterThan(20)
-    // What holds for each server is known, since whenever that is.
+    // Each server's status is available, however long ago it last changed.
     for (const server of [1, 2, 3]) {
       const last = (one: typeof whole) =>
         one.recording.conditions.findLast((it) => it.server === server && it.event < place)
@@ -119,7 +122,7 @@ describe('a long history', () => {
     }
   })
 
-  test('goes on from an edit long ago as if it had never been long', () => {
+  test('matches a straight run after an early script edit', () => {
     const history = long()
     const edited = { ...setup, script: [...script.slice(0, 3), atMillis(4000, { kind: 'Heal' })] }
     history.rebase(edited)
@@ -130,7 +133,7 @@ describe('a long history', () => {
     expect(hashWorldState(history.world)).toBe(hashWorldState(straight))
   })
 
-  test('passes what is on the way to a far moment without a record of it', () => {
+  test('does not record the events passed by a long seek', () => {
     const history = new SimulationHistory(setup, createChecker, BUDGET)
     history.seek(EVENTS)
     expect(history.recording.end).toBe(0)
@@ -139,7 +142,7 @@ describe('a long history', () => {
     expect(history.recording.complete).toBeGreaterThan(EVENTS / 2)
   })
 
-  test('is come back to at once after something else was put on record', () => {
+  test('returns to the displayed position without a replay after recording', () => {
     const history = new SimulationHistory(setup, createChecker, BUDGET)
     history.seek(EVENTS - 100)
     history.record(EVENTS - 100)
@@ -148,21 +151,18 @@ describe('a long history', () => {
     expect(events).toBe(0)
   })
 
-  test.each([100, 1500])(
-    'gets its end on record in turns of %i events, however few keyframes fit',
-    (turn) => {
-      const history = new SimulationHistory(setup, createChecker, { ...BUDGET, keyframes: 40_000 })
-      history.seek(EVENTS)
-      const executed = vi.spyOn(history.world, 'advance')
-      const isLate = () => executed.mock.calls.length % turn === 0
-      // Between two turns the moment is shown again.
-      for (let i = 0; i < EVENTS / turn && !history.record(EVENTS, isLate); i++) history.seek(EVENTS)
-      expect(history.hasOnRecord(EVENTS)).toBe(true)
-      expect(executed.mock.calls.length).toBeLessThanOrEqual(EVENTS)
-    },
-  )
+  test.each([100, 1500])('finishes recording in slices of %i events with a tiny keyframe budget', (turn) => {
+    const history = new SimulationHistory(setup, createChecker, { ...BUDGET, keyframes: 40_000 })
+    history.seek(EVENTS)
+    const executed = vi.spyOn(history.world, 'advance')
+    const isLate = () => executed.mock.calls.length % turn === 0
+    // Seek back to the displayed position between slices.
+    for (let i = 0; i < EVENTS / turn && !history.record(EVENTS, isLate); i++) history.seek(EVENTS)
+    expect(history.hasOnRecord(EVENTS)).toBe(true)
+    expect(executed.mock.calls.length).toBeLessThanOrEqual(EVENTS)
+  })
 
-  test('is gone through in steps, however far it is', () => {
+  test('makes progress when a seek yields after every event', () => {
     const history = new SimulationHistory(setup, createChecker, BUDGET)
     let steps = 1
     while (!history.goTo({ kind: 'events', events: EVENTS }, () => true)) steps++

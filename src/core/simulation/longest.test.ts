@@ -14,7 +14,7 @@ test.each<[keyof RunLimits, number, typeof busy]>([
   ['entries', 70, busy],
   ['commands', 90, busy],
   ['terms', 20, leaderless],
-])('a run stops when it has come to its last of the %s', (what, most, setup) => {
+])('a run halts at its limit on %s', (what, most, setup) => {
   const longest = { ...DEFAULT_RUN_LIMITS, [what]: most }
   const world = new World(setup, longest)
   while (world.advance());
@@ -25,7 +25,7 @@ test.each<[keyof RunLimits, number, typeof busy]>([
   expect({ entries, terms, events, commands }[what]).toBe(most)
 })
 
-test('what a run has come to is the same where it is gone back and forth', () => {
+test('the run’s counters are unaffected by seeking back and forth', () => {
   const straight = new World(busy)
   while (straight.events < 3000) straight.advance()
   const history = new SimulationHistory(busy, () => ({

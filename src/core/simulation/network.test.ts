@@ -35,7 +35,7 @@ describe('latency', () => {
     expect(new Set(arrivals).size).toBe(arrivals.length)
   })
 
-  it('with reordering, later messages overtake those held up, and only those', () => {
+  it('with reordering, about the configured share of messages is overtaken', () => {
     const flights = stream(new Network(1), 2000, 5, { ...base, reorder: 200_000 })
     const overtaken = flights.filter((flight, i) =>
       flights.slice(i + 1).some((next) => next.arrivesAt < flight.arrivesAt),
@@ -45,7 +45,7 @@ describe('latency', () => {
 })
 
 describe('loss and duplication', () => {
-  it.each([0, 100_000, 500_000, certain])('%i messages in a million are lost, on the way', (loss) => {
+  it.each([0, 100_000, 500_000, certain])('loses %i messages per million in transit', (loss) => {
     const lost = stream(new Network(1), 5000, 50, { ...base, loss }).filter(
       (flight) => flight.lost === 'Loss',
     )
@@ -56,22 +56,19 @@ describe('loss and duplication', () => {
     }
   })
 
-  it.each([0, 100_000, certain])(
-    '%i in a million arrive twice, the second at a time of its own',
-    (duplicate) => {
-      const network = new Network(1)
-      const sent = Array.from({ length: 2000 }, (_, i) =>
-        network.send(requestVote({ from: 1, to: 2 }), { ...base, duplicate }, millis(i * 50), 0),
-      )
-      const twice = sent.filter((one) => one.duplicate !== null)
-      expect(Math.abs(twice.length - duplicate / 500)).toBeLessThan(duplicate % certain === 0 ? 1 : 60)
-      for (const { flight, duplicate: copy } of twice) expect(copy?.name).toEqual({ ...flight.name, copy: 1 })
-    },
-  )
+  it.each([0, 100_000, certain])('duplicates %i messages per million', (duplicate) => {
+    const network = new Network(1)
+    const sent = Array.from({ length: 2000 }, (_, i) =>
+      network.send(requestVote({ from: 1, to: 2 }), { ...base, duplicate }, millis(i * 50), 0),
+    )
+    const twice = sent.filter((one) => one.duplicate !== null)
+    expect(Math.abs(twice.length - duplicate / 500)).toBeLessThan(duplicate % certain === 0 ? 1 : 60)
+    for (const { flight, duplicate: copy } of twice) expect(copy?.name).toEqual({ ...flight.name, copy: 1 })
+  })
 })
 
-describe('settings of one link', () => {
-  it('hold in its direction alone, until they are taken back', () => {
+describe('per-link settings', () => {
+  it('apply to one direction until they are cleared', () => {
     const network = new Network(1)
     network.setLink(S1, S2, { ...base, loss: certain })
     const lost = (from: number, to: number) =>
@@ -82,7 +79,7 @@ describe('settings of one link', () => {
   })
 })
 
-describe('draws are keyed by link and number', () => {
+describe('randomness is keyed by link and sequence number', () => {
   it('traffic on other links changes nothing on this one', () => {
     const alone = stream(new Network(1), 100, 50)
     const busy = new Network(1)
@@ -96,7 +93,7 @@ describe('draws are keyed by link and number', () => {
     )
   })
 
-  it('messages that chance doubles or loses do not shift the draws of the rest', () => {
+  it('loss and duplication do not change the latency of other messages', () => {
     const settings = { ...base, loss: 300_000, duplicate: 300_000 }
     const plain = stream(new Network(1), 200, 50).map(({ arrivesAt }) => arrivesAt)
     expect(stream(new Network(1), 200, 50, settings).map(({ arrivesAt }) => arrivesAt)).toEqual(plain)
@@ -111,7 +108,7 @@ describe('draws are keyed by link and number', () => {
 })
 
 describe('a copy of a network', () => {
-  it('goes on in the same way, and by itself', () => {
+  it('behaves identically and is independent of the original', () => {
     const network = new Network(1)
     stream(network, 10, 50)
     const copy = network.copy()

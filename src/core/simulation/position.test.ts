@@ -17,7 +17,7 @@ test.each([
   [1000, 9, 3],
   [1000, null, 3],
   [1001, 0, 3],
-] as const)('at %i µs, %s of its events: %i in all', (time, skip, events) => {
+] as const)('advancing to %i µs with skip %s executes %i events', (time, skip, events) => {
   const world = new World(setup)
   advanceWorldTo(world, micros(time), skip)
   expect(world.events).toBe(events)

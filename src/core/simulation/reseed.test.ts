@@ -3,14 +3,14 @@ import { hashWorldState } from './state-hash.ts'
 import { createTestConfig } from './testing/test-kit.ts'
 import { World } from './world.ts'
 
-describe('a world with other luck', () => {
+describe('World.reseed', () => {
   const busy = createTestConfig({ servers: 5, settings: { clientRate: 20, loss: 50_000, duplicate: 30_000 } })
   const hashAfter = (world: World, events: number) => {
     while (world.events < events) world.advance()
     return hashWorldState(world)
   }
 
-  it('has the history of its own seed until then, and another from then on', () => {
+  it('keeps the current state and changes what follows', () => {
     const own = new World(busy)
     const before = hashAfter(own, 300)
     const start = own.snapshot()
@@ -27,7 +27,7 @@ describe('a world with other luck', () => {
     expect(hashAfter(own, 600)).toBe(after)
   })
 
-  it('keeps what was drawn: timers that run and messages on their way', () => {
+  it('keeps running timers and in-flight messages', () => {
     const world = new World(busy)
     hashAfter(world, 300)
     const drawn = () => ({

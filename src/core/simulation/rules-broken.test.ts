@@ -17,7 +17,7 @@ const isBroken = (
 
 const change = (settings: Partial<Settings>): Intervention => ({ kind: 'Change', settings })
 
-describe('a run is outside of what Raft relies on', () => {
+describe('hasBrokenRaftAssumptions', () => {
   it.each<[Partial<Settings>, boolean]>([
     [{}, false],
     [{ sessions: false, reads: 'local' }, false],
@@ -30,18 +30,18 @@ describe('a run is outside of what Raft relies on', () => {
     expect(isBroken({}, [change(settings)])).toBe(broken)
   })
 
-  it('once a disk has lost something', () => {
+  it('is true after a storage fault', () => {
     const act = { kind: 'RestartWithout', server: serverId(1), loses: 'vote' } as const
     expect(isBroken({}, [act], 0)).toBe(false)
     expect(isBroken({}, [act])).toBe(true)
   })
 
-  it('for good, though the rule is kept again; not before it was broken', () => {
+  it('stays true after a broken rule is restored', () => {
     const acts = [change({ voteTwice: true }), change({ voteTwice: false })]
     expect([0, 1, 2].map((done) => isBroken({}, acts, done))).toEqual([false, true, true])
   })
 
-  it('by two changes that are harmless alone', () => {
+  it('detects two changes that are unsafe only in combination', () => {
     const joint = { membership: 'joint' } as const
     expect(isBroken(joint, [change({ changeAfterOwnEntry: false })])).toBe(false)
     const acts = [change({ changeAfterOwnEntry: false }), change({ membership: 'single' })]

@@ -52,7 +52,7 @@ export const INTERVENTION_SCHEMAS = {
   Heartbeat: [6, { server: 'server' }],
   /** The server repeats an unanswered RPC now. */
   Retry: [7, { server: 'server', peer: 'server' }],
-  /** The leader hands leadership over (D 3.10). */
+  /** The leader hands leadership over (Thesis §3.10). */
   Transfer: [27, { server: 'server', to: 'server' }],
   SetClock: [8, { server: 'server', rate: 'clockRate' }],
   SetDisk: [28, { server: 'server', latency: 'diskLatency' }],

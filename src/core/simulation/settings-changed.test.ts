@@ -13,7 +13,7 @@ const get = (server: number): Unbranded<Intervention> => ({
   command: { kind: 'Get', key: 'x' },
 })
 
-/** S1 leads and is cut off; S2 is elected instead and takes another value. */
+/** The leader S1 is isolated, and S2 is elected and commits a new value. */
 const deposed = [
   atMillis(210, { kind: 'TimeOut', server: 1 }),
   atMillis(300, putIntervention('old')),
@@ -22,20 +22,20 @@ const deposed = [
   atMillis(700, putIntervention('new', 2)),
 ]
 
-describe('a lease counts from when its rule came into force (D 6.4.1)', () => {
+describe('changing lease settings invalidates the lease (Thesis §6.4.1)', () => {
   it.each<[string, Change, Change]>([
     [
-      'it was no lease before',
+      'enabling leases',
       { reads: 'log', electionTimeoutMin: 1_000_000, electionTimeoutMax: 2_000_000 },
       { reads: 'lease' },
     ],
     [
-      'nor with answers to pipelined messages',
+      'enabling leases while pipelining',
       { reads: 'readIndex', pipeline: 4, electionTimeoutMin: 1_000_000, electionTimeoutMax: 2_000_000 },
       { reads: 'lease' },
     ],
     [
-      'it was a shorter one before',
+      'raising the election timeout',
       { reads: 'lease', electionTimeoutMin: 100_000, electionTimeoutMax: 200_000 },
       { electionTimeoutMin: 3_000_000, electionTimeoutMax: 4_000_000 },
     ],
@@ -47,7 +47,7 @@ describe('a lease counts from when its rule came into force (D 6.4.1)', () => {
   })
 })
 
-it('a change of members goes the way that it was allowed (§6)', () => {
+it('a membership change finishes with the method that it started with (§6)', () => {
   const members = atMillis(300, { kind: 'ChangeMembers', add: [4, 5], remove: [2, 3] })
   const script = [
     ...ELECT_S1_SCRIPT,
@@ -63,7 +63,7 @@ it('a change of members goes the way that it was allowed (§6)', () => {
   ])
 })
 
-it('a command that was sent without a session is never sent with one (D 6.3)', () => {
+it('a command that was sent without a session is never sent with one (Thesis §6.3)', () => {
   const reply = (n: number) => ({ from: 1, to: 11, n, copy: 0 })
   const settings = { latencyMin: 10_000, latencyMax: 10_000, clientTimeout: 100_000 }
   const lost = atMillis(135, { kind: 'Drop', message: reply(1) })
@@ -82,7 +82,7 @@ it('a command that was sent without a session is never sent with one (D 6.3)', (
   expect(new Set(sessionsOf(1))).toEqual(new Set([null]))
 })
 
-it('a disk keeps its own latency over a crash', () => {
+it('a disk keeps its latency override across a crash', () => {
   const script = [
     atMillis(1, { kind: 'SetDisk', server: 2, latency: 50_000 }),
     atMillis(10, { kind: 'Crash', server: 2 }),
@@ -91,7 +91,7 @@ it('a disk keeps its own latency over a crash', () => {
   expect(new ObservedRun({ script }).until(30).host(2).writing.latency).toBe(50_000)
 })
 
-it('a snapshot of the world stays what it was when a disk with a write under way becomes fast', () => {
+it('a world snapshot is unaffected when disk latency drops to 0 during a write', () => {
   const script = [...ELECT_S1_SCRIPT, change(10, { diskLatency: 0 }), atMillis(200, putIntervention('a'))]
   const run = new ObservedRun({ settings: { diskLatency: 30_000 }, script }).until(5)
   const snapshot = run.world.snapshot()
@@ -100,8 +100,8 @@ it('a snapshot of the world stays what it was when a disk with a write under way
   expect(hashWorldState(run.until(400).world)).toBe(end)
 })
 
-it('who is protected by a lease steps down when it hears no majority (D 6.2)', () => {
-  // Only S2 hears S1, and S1 hears no server. If S1 did not step down, S2 would follow it without end.
+it('a leader with lease reads steps down when it loses its majority (Thesis §6.2)', () => {
+  // Only S2 receives from S1, and S1 receives nothing. Unless S1 steps down, S2 follows it forever.
   const cuts = [
     [1, 3],
     [3, 1],

@@ -12,7 +12,7 @@ import {
 } from './testing/test-kit.ts'
 import { World } from './world.ts'
 
-/** A busy run: traffic, loss, a crash, a partition, a pause and a crooked clock. */
+/** A busy run with client traffic, loss, a crash, a partition, a pause and clock drift. */
 const busy = {
   seed: 5,
   servers: 5,
@@ -44,7 +44,7 @@ describe('a crash (§5.1, Figure 2)', () => {
   ]
   const run = () => new ObservedRun({ script: [...script, atMillis(170, { kind: 'Restart', server: 1 })] })
 
-  it('leaves currentTerm, votedFor and the log, and takes everything else', () => {
+  it('preserves currentTerm, votedFor and the log, and resets volatile state', () => {
     const subject = run().until(149)
     expect(subject.server(1)).toMatchObject({ role: 'leader', commitIndex: 2, lastApplied: 2, leaderId: 1 })
     subject.until(160)
@@ -57,7 +57,7 @@ describe('a crash (§5.1, Figure 2)', () => {
       expect(peer).toMatchObject({ matchIndex: 0, vote: 'awaited', unanswered: 0 })
   })
 
-  it('stops its timers and loses what is sent to it', () => {
+  it('stops the server’s timers and drops messages sent to it', () => {
     const subject = run().until(169)
     expect(subject.host(1).wakeAt).toBe(Infinity)
     expect(subject.factsOfKind('MessageLost').every(({ to, why }) => to === 1 && why === 'ServerDown')).toBe(
@@ -72,7 +72,7 @@ describe('a crash (§5.1, Figure 2)', () => {
     expect(subject.server(1).electionDue).toBeLessThan(Infinity)
   })
 
-  it('a vote given before it holds after it', () => {
+  it('preserves a vote across the restart', () => {
     const voteThenCrash = [
       atMillis(1, { kind: 'TimeOut', server: 1 }),
       atMillis(30, { kind: 'Crash', server: 3 }),
@@ -82,7 +82,7 @@ describe('a crash (§5.1, Figure 2)', () => {
     expect(subject.server(3).votedFor).toBe(1)
   })
 
-  it('what it knew of the commit comes back from the leader', () => {
+  it('a restarted follower relearns commitIndex from the leader', () => {
     const subject = new ObservedRun({
       script: [
         ...script.slice(0, 3),
@@ -96,7 +96,7 @@ describe('a crash (§5.1, Figure 2)', () => {
   })
 })
 
-describe('the impossible', () => {
+describe('an invariant violation', () => {
   /** S2 is made a second leader of term 1 by force. */
   function twoLeaders(): ObservedRun {
     const subject = new ObservedRun({ script: ELECT_S1_SCRIPT }).until(60)
@@ -117,13 +117,13 @@ describe('the impossible', () => {
     expect(facts.at(-1)?.fact).toBe(world.halted?.fact)
   })
 
-  it('lets nothing happen afterwards', () => {
+  it('prevents further events', () => {
     const { world } = twoLeaders()
     const before = hashWorldState(world)
     expect([world.advance(), world.nextAt(), hashWorldState(world)]).toEqual([false, Infinity, before])
   })
 
-  it('stays so in a snapshot, and is gone before it', () => {
+  it('is saved and restored with snapshots', () => {
     const { world } = twoLeaders()
     const after = world.snapshot()
     const start = new World(world.setup).snapshot()
@@ -134,7 +134,7 @@ describe('the impossible', () => {
   })
 })
 
-it('what is committed stays so when whoever knew it crashes', () => {
+it('the world’s commit index does not decrease when a server loses its own', () => {
   const { world } = new ObservedRun({
     script: [...ELECT_S1_SCRIPT, atMillis(60, putIntervention('1', 1))],
   }).until(60)
@@ -151,8 +151,8 @@ it('what is committed stays so when whoever knew it crashes', () => {
   expect(world.committed).toBe(1)
 })
 
-describe('the same setup gives the same history', () => {
-  /** The state's hash after every so many events. */
+describe('the same config produces the same run', () => {
+  /** Returns the state hash after every 250 events. */
   function hashes(step: (world: World) => void, count = 4000): number[] {
     const world = new World(createTestConfig(busy))
     const found: number[] = []
@@ -164,18 +164,18 @@ describe('the same setup gives the same history', () => {
   }
   const straight = hashes((world) => world.advance())
 
-  it('over and over', () => {
+  it('when repeated', () => {
     expect(hashes((world) => world.advance())).toEqual(straight)
     expect(new Set(straight).size).toBe(straight.length)
   })
 
-  it('whether or not somebody watches', () => {
+  it('with or without an observer', () => {
     const watched = new ObservedRun(busy)
     while (watched.world.events < 4000) watched.world.advance()
     expect(hashWorldState(watched.world)).toBe(straight.at(-1))
   })
 
-  it('however often it is asked when the next event is', () => {
+  it('when nextAt is called between events', () => {
     const asked = hashes((world) => {
       const next = world.nextAt()
       world.advance()
@@ -184,7 +184,7 @@ describe('the same setup gives the same history', () => {
     expect(asked).toEqual(straight)
   })
 
-  it('in leaps from time to time, and with snapshots taken on the way', () => {
+  it('when advanced in time slices with snapshots in between', () => {
     const world = new World(createTestConfig(busy))
     for (let time = 0; world.events < 3900; time += 7000) {
       while (world.nextAt() <= time) world.advance()
@@ -200,7 +200,7 @@ describe('the same setup gives the same history', () => {
   it.each([
     ['busy', busy],
     ['tied', tied],
-  ])('from any snapshot on, though the world has run on meanwhile (%s)', (_, given) => {
+  ])('when resumed from any earlier snapshot (%s)', (_, given) => {
     const world = new World(createTestConfig(given))
     for (let start = 0; start < 3500; start += 437) {
       while (world.events < start) world.advance()
@@ -219,15 +219,15 @@ describe('the same setup gives the same history', () => {
     }
   })
 
-  it('with another seed, another one', () => {
+  it('unless the seed differs', () => {
     const other = new World(createTestConfig({ ...busy, seed: 6 }))
     while (other.events < 4000) other.advance()
     expect(hashWorldState(other)).not.toBe(straight.at(-1))
   })
 })
 
-describe('a change to the script changes what it causes, and no more', () => {
-  it('without one crash, links that it does not concern carry the same messages at the same times', () => {
+describe('a script edit affects only causally related events', () => {
+  it('removing a crash leaves the traffic on unrelated links unchanged', () => {
     const crash = atMillis(300, { kind: 'Crash', server: 5 })
     const flights = (script: readonly ScriptItem[]) =>
       new ObservedRun({ servers: 5, settings: { loss: 50_000 }, script: [...ELECT_S1_SCRIPT, ...script] })
@@ -252,7 +252,7 @@ describe('a change to the script changes what it causes, and no more', () => {
     ).toEqual(alone)
   })
 
-  it('elections wait for times between the two bounds, all over the range', () => {
+  it('election timeouts cover the configured range', () => {
     const waits: number[] = []
     for (let seed = 1; seed <= 20; seed++) {
       const run = new ObservedRun({
@@ -288,7 +288,7 @@ describe('several events in one microsecond', () => {
     expect(order(skip)).toEqual(kinds)
   })
 
-  it('its place decides what it meets', () => {
+  it('skip determines which messages arrive before a crash', () => {
     const granted = (skip: number) => {
       const script = [...ELECT_S1_SCRIPT, atMillis(21, { kind: 'Crash', server: 3 }, skip)]
       return new ObservedRun({ settings, script })
@@ -301,7 +301,7 @@ describe('several events in one microsecond', () => {
 })
 
 describe('causes', () => {
-  it('come before their events, and a message’s is the event that sent it', () => {
+  it('precede their events, and a delivery is caused by the sending event', () => {
     const { events } = new ObservedRun(busy).until(3000)
     expect(events.length).toBeGreaterThan(500)
     events.forEach(({ cause, what }, index) => {
