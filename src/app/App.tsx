@@ -39,7 +39,7 @@ const CourseRoute = lazy(() =>
 const JoinPage = lazy(() =>
   import('../features/join/JoinPage.tsx').then((module) => ({ default: module.JoinPage })),
 )
-const LogBoard = lazy(() =>
+const LogBoardPage = lazy(() =>
   import('../features/log-board/LogBoardPage.tsx').then((module) => ({ default: module.LogBoardPage })),
 )
 const TracePage = lazy(() =>
@@ -58,7 +58,7 @@ const SpeakerPage = lazy(() =>
 )
 
 /** Renders the page of the current route. Every page but the simulator is loaded on demand. */
-export function AppRouter() {
+function AppRouter() {
   const [{ route, key }, setPage] = useState(() => ({ route: currentRoute(), key: 0 }))
   useLayoutEffect(
     () =>
@@ -99,7 +99,7 @@ function renderLazyPage(route: Exclude<Route, { kind: 'cluster' }>, key: number)
     case 'board':
       return (
         <>
-          <LogBoard route={route} />
+          <LogBoardPage route={route} />
           <StandaloneQrCodeDialog />
         </>
       )

@@ -84,7 +84,7 @@ function showBrokenRules(): void {
 }
 
 /** Lists the Raft rules that the settings break, and opens the Rules dialog on click. */
-export function BrokenRulesBadge() {
+function BrokenRulesBadge() {
   const names = useRunState(describeActiveUnsafeVariants).split('\n')
   const count = names.length === 1 ? '1 rule broken' : `${names.length} rules broken`
   const nameList = names.join(', ')

@@ -1,3 +1,5 @@
+import { useEffect } from 'react'
+import { formatScenarioTitle } from '../services/persistence/names.ts'
 import { PlaybackBar } from '../ui/cluster/playback/PlaybackBar.tsx'
 import { ViolationBanner } from '../ui/cluster/safety/ViolationBanner.tsx'
 import { ClusterStage } from '../ui/cluster/stage/ClusterStage.tsx'
@@ -13,7 +15,6 @@ import { WorkspaceModeSwitch, WorkspaceOverlays } from '../ui/workspace/Workspac
 import { CaptionBar } from './caption-bar/CaptionBar.tsx'
 import { useTourEndAction } from './caption-bar/end-actions.ts'
 import { TourBar } from './caption-bar/TourBar.tsx'
-import { useScenarioTitle } from './fullscreen.ts'
 import { SimulatorHeader } from './SimulatorHeader.tsx'
 import '../ui/workspace/app.css'
 import './forced-colors.css'
@@ -77,4 +78,11 @@ function SimulatorLayout() {
       <WorkspaceOverlays />
     </div>
   )
+}
+
+function useScenarioTitle(): void {
+  const name = useRunState(({ scenario }) => scenario.name)
+  useEffect(() => {
+    document.title = `${formatScenarioTitle(name)} — Whitewater`
+  }, [name])
 }

@@ -1,7 +1,5 @@
 import { useEffect } from 'react'
-import { formatScenarioTitle } from '../services/persistence/names.ts'
 import { isPresenting, useUiState } from '../services/ui-state/ui-store.ts'
-import { useRunState } from '../ui/hooks/run-context.ts'
 
 /** Full screen ends within this time of the Escape key that ended it, including the window's animation. */
 const FULLSCREEN_EXIT_MS = 1000
@@ -54,11 +52,4 @@ function enterFullscreen(): void {
     .requestFullscreen?.()
     .then(() => keyboard?.lock?.(['Escape']))
     .catch(() => undefined)
-}
-
-export function useScenarioTitle(): void {
-  const name = useRunState(({ scenario }) => scenario.name)
-  useEffect(() => {
-    document.title = `${formatScenarioTitle(name)} — Whitewater`
-  }, [name])
 }

@@ -36,7 +36,7 @@ let port: ManualWorkerPort
 function createFakeStorage() {
   const items = new Map<string, string>()
   return {
-    kept: items,
+    items,
     getItem: (key: string) => items.get(key) ?? null,
     setItem: (key: string, value: string) => void items.set(key, value),
     removeItem: (key: string) => void items.delete(key),
@@ -231,8 +231,8 @@ describe('scenarios saved in the legacy localStorage format', () => {
 
   test('are migrated, then removed from localStorage', async () => {
     const before = createFakeStorage()
-    before.kept.set('whitewater.current', JSON.stringify(legacyRecord('Mine', 3)))
-    before.kept.set(
+    before.items.set('whitewater.current', JSON.stringify(legacyRecord('Mine', 3)))
+    before.items.set(
       'whitewater.shelf',
       JSON.stringify([legacyRecord('Second', 2), { format: 2 }, legacyRecord('First', 1)]),
     )
@@ -250,7 +250,7 @@ describe('scenarios saved in the legacy localStorage format', () => {
     ])
     expect(unreadable).toMatchObject([{ entry: { format: 2 } }])
     expect(toastText()).toBe('The page cannot read some of your earlier work. It stays under Scenarios.')
-    expect(before.kept.size).toBe(0)
+    expect(before.items.size).toBe(0)
   })
 
   test('stay in localStorage if the migration fails', async () => {

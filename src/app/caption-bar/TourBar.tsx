@@ -23,7 +23,7 @@ export function TourBar() {
   const entries = useTour((tour) => tour.entries)
   const title = useTour((tour) => getCurrentTourPart(tour).title)
   const isFirst = useTour((tour) => tour.index === 0)
-  const isAtStop = useIsAtTourStep()
+  const isAtStep = useIsAtTourStep()
   const back = useReturnAction()
   useEffect(() => {
     // Do not move the focus or the timeline while the user is editing the tour.
@@ -39,8 +39,8 @@ export function TourBar() {
   return (
     <section className="caption-bar" aria-label="Story" tabIndex={-1} ref={bar}>
       {/* Events between steps change too quickly to announce. They are in the event list. */}
-      <div className="caption-bar-text" aria-live={isAtStop ? 'polite' : 'off'}>
-        {isAtStop ? (
+      <div className="caption-bar-text" aria-live={isAtStep ? 'polite' : 'off'}>
+        {isAtStep ? (
           <>
             {isFirst && <h2>{title}</h2>}
             <TourStepContent />

@@ -183,7 +183,7 @@ export const AskButton = () => (
  * Shows an answer in the Ask panel, with the number of simulated futures and a button to watch one. `null`
  * shows a loading message.
  */
-export function AskAnswerView({ answer }: { answer: AskAnswer | null }) {
+function AskAnswerView({ answer }: { answer: AskAnswer | null }) {
   switch (answer?.kind) {
     case 'winners':
       return <WinnersAnswer candidacies={answer.candidacies} />

@@ -21,7 +21,7 @@ export type AskAnswer =
   ClusterAnswer | { readonly kind: 'winners'; readonly candidacies: readonly ElectionForecast[] }
 
 /** The Ask panel's open question and its answer. */
-export interface AskPanelState {
+interface AskPanelState {
   readonly topic: AskTopic | null
   /** The selected log entry, or `null` until the user selects one. */
   readonly entry: LogEntryRef | null

@@ -33,8 +33,8 @@ export function FindViolationDialog() {
   const [target, setTarget] = useState<ViolationSearchTarget>('best')
   const currentlyBroken = useThrottledRunState(describeActiveUnsafeVariants)
   // Results refer to the settings with which the search started, which may have changed since.
-  const subject = useSearchState((state) => state.input)
-  const broken = subject?.broken ?? currentlyBroken
+  const input = useSearchState((state) => state.input)
+  const broken = input?.broken ?? currentlyBroken
   const sessions = useThrottledRunState(
     ({ frame, scenario }) => (frame?.settings ?? scenario.settings).sessions,
   )
@@ -64,7 +64,7 @@ export function FindViolationDialog() {
       }
     >
       <div className="find">
-        {subject !== null && broken !== currentlyBroken && (
+        {input !== null && broken !== currentlyBroken && (
           <p className="find-note">
             The cluster on the screen has changed since. This was found with the cluster as it was when the
             search began.
@@ -155,7 +155,7 @@ function TargetSelect({ value, anyBroken, disabled, onChange }: TargetSelectProp
 }
 
 /** Describes the search's progress or result, and any worker failure. */
-export function SearchStatus({ anyBroken, isBest }: { anyBroken: boolean; isBest: boolean }) {
+function SearchStatus({ anyBroken, isBest }: { anyBroken: boolean; isBest: boolean }) {
   const state = useSearchState((current) => current)
   return (
     <>
@@ -173,9 +173,9 @@ export function SearchStatus({ anyBroken, isBest }: { anyBroken: boolean; isBest
 }
 
 /** Names the safety properties that the broken rules are expected to violate. */
-function TargetProperties({ kind, looksFor }: ViolationSearchState) {
-  if (kind === 'idle' || looksFor === null) return null
-  const names = looksFor.map((target) =>
+function TargetProperties({ kind, targets }: ViolationSearchState) {
+  if (kind === 'idle' || targets === null) return null
+  const names = targets.map((target) =>
     target in SAFETY_PROPERTY_TEXT ? SAFETY_PROPERTY_TEXT[target as SafetyPropertyId].name : target,
   )
   return <p className="find-description">Looks for a breach of {names.join(' or ')}.</p>
@@ -208,7 +208,7 @@ function describeStatus({ kind, tried, found, workers }: ViolationSearchState, a
 }
 
 /** Shows the number of scenarios and events searched so far, and the search rate. */
-export function SearchMetrics() {
+function SearchMetrics() {
   const kind = useSearchState((state) => state.kind)
   const { scenarios, events, seconds } = useSearchState((state) => state.tried)
   if (kind === 'idle') return null
@@ -232,13 +232,13 @@ function Metric({ name, value }: { name: string; value: string }) {
   )
 }
 
-export const formatQuantity = (n: number, noun: string): string =>
+const formatQuantity = (n: number, noun: string): string =>
   n === 1 ? `one ${noun}` : `${formatInteger(n)} ${noun}s`
 
 /** Formats search totals, for example "412,000 scenarios (39,200,000 events, 43.2 s)". */
 export const formatStats = ({ scenarios, events, seconds }: ViolationSearchStats): string =>
   `${formatQuantity(scenarios, 'scenario')} (${formatQuantity(events, 'event')}, ${seconds.toFixed(1)} s)`
 
-export function useSearchState<T>(selector: (state: ViolationSearchState) => T): T {
+function useSearchState<T>(selector: (state: ViolationSearchState) => T): T {
   return useStore(getViolationSearchStore(useRun()), selector)
 }

@@ -92,27 +92,27 @@ describe('counterexample search', () => {
 
   test('sums the progress of all workers', () => {
     startViolationSearch(run, 'any')
-    worker(0).respond({ kind: 'begun', looksFor: ['OneVote'] })
-    worker(0).respond({ kind: 'tried', scenarios: 100, events: 9000 })
-    worker(2).respond({ kind: 'tried', scenarios: 50, events: 5000 })
-    worker(2).respond({ kind: 'tried', scenarios: 60, events: 6000 })
+    worker(0).respond({ kind: 'started', targets: ['OneVote'] })
+    worker(0).respond({ kind: 'progress', scenarios: 100, events: 9000 })
+    worker(2).respond({ kind: 'progress', scenarios: 50, events: 5000 })
+    worker(2).respond({ kind: 'progress', scenarios: 60, events: 6000 })
     advanceToStatsUpdate()
     expect(getViolationSearchStore(run).getState()).toMatchObject({
-      looksFor: ['OneVote'],
+      targets: ['OneVote'],
       tried: { scenarios: 160, events: 15_000, seconds: 0.15 },
     })
   })
 
   test('stops immediately and keeps its statistics', () => {
     startViolationSearch(run, 'best')
-    worker(1).respond({ kind: 'tried', scenarios: 10, events: 900 })
+    worker(1).respond({ kind: 'progress', scenarios: 10, events: 900 })
     stopViolationSearch(run)
     expect(workers.every(({ isTerminated }) => isTerminated)).toBe(true)
     expect(getViolationSearchStore(run).getState()).toMatchObject({
       kind: 'stopped',
       tried: { scenarios: 10, events: 900 },
     })
-    worker(1).respond({ kind: 'tried', scenarios: 999, events: 999 })
+    worker(1).respond({ kind: 'progress', scenarios: 999, events: 999 })
     advanceToStatsUpdate()
     expect(getViolationSearchStore(run).getState().tried.scenarios).toBe(10)
   })
@@ -163,7 +163,7 @@ describe('counterexample search', () => {
     expect(getViolationSearchStore(run).getState().kind).toBe('searching')
     stopViolationSearch(run)
     expect(getViolationSearchStore(run).getState().kind).toBe('shrinking')
-    expect(worker(0).requests.slice(-2)).toEqual([{ kind: 'shrink' }, { kind: 'enough' }])
+    expect(worker(0).requests.slice(-2)).toEqual([{ kind: 'shrink' }, { kind: 'stopShrinking' }])
     worker(0).respond({ kind: 'shrunk', found, size: 11, link: '#w1.abc' })
     expect(uiStore.getState().dialog).toBeNull()
     expect(firstStepText()).toContain('Made simpler: 12 → 12 interventions.')
@@ -173,7 +173,7 @@ describe('counterexample search', () => {
   test('opens the counterexample at time 0, with its tour and its link in the URL', () => {
     stubCoreCount(2)
     startViolationSearch(run, 'best')
-    worker(0).respond({ kind: 'tried', scenarios: 500, events: 50_000 })
+    worker(0).respond({ kind: 'progress', scenarios: 500, events: 50_000 })
     worker(0).respond({ kind: 'found', scenario: 499, size: 23 })
     expect(worker(0).requests.at(-1)).toEqual({ kind: 'shrink' })
     worker(0).respond({ kind: 'shrinking', size: 5 })

@@ -30,13 +30,13 @@ export interface ViolationSearchStats {
 }
 
 /** The number of interventions in a counterexample before (`from`) and after (`to`) shrinking. */
-export interface ShrinkProgress {
+interface ShrinkProgress {
   readonly from: number
   readonly to: number
 }
 
 /** The search target and cluster configuration, captured when the search starts. */
-export interface SearchInput {
+interface SearchInput {
   readonly wanted: ViolationSearchTarget
   readonly servers: number
   readonly settings: Settings
@@ -50,7 +50,7 @@ export interface ViolationSearchState {
   readonly kind: 'idle' | 'searching' | 'shrinking' | 'stopped' | 'failed'
   readonly input: SearchInput | null
   /** The kinds of violation being searched for, or `null` for all of them. */
-  readonly looksFor: readonly SearchFindingKind[] | null
+  readonly targets: readonly SearchFindingKind[] | null
   readonly tried: ViolationSearchStats
   readonly found: ShrinkProgress | null
   /** The number of workers started. */
@@ -62,7 +62,7 @@ const EMPTY_STATS: ViolationSearchStats = { scenarios: 0, events: 0, seconds: 0 
 const IDLE: ViolationSearchState = {
   kind: 'idle',
   input: null,
-  looksFor: null,
+  targets: null,
   tried: EMPTY_STATS,
   found: null,
   workers: 0,
@@ -145,7 +145,7 @@ class SearchCoordinator {
     const best = this.winner ?? this.best()
     if (best === undefined) return false
     if (this.winner === null) this.startShrinking(best)
-    this.pool.post(best.workerIndex, { kind: 'enough' })
+    this.pool.post(best.workerIndex, { kind: 'stopShrinking' })
     return true
   }
 
@@ -165,9 +165,9 @@ class SearchCoordinator {
 
   private handleReport(report: SearchWorkerReport, workerIndex: number): void {
     switch (report.kind) {
-      case 'begun':
-        return this.store.setState({ looksFor: report.looksFor })
-      case 'tried':
+      case 'started':
+        return this.store.setState({ targets: report.targets })
+      case 'progress':
         return void this.statsByWorker.set(workerIndex, report)
       case 'found':
         this.candidates.push({ workerIndex, scenario: report.scenario, size: report.size })

@@ -77,7 +77,7 @@ function Lessons({ done }: { done: readonly string[] }) {
       {query.trim() !== '' && <SearchResults query={query} />}
       {first !== undefined && (
         <a className="learn-first" href={lessonUrlFragment(first.id)}>
-          <ClusterThumbnail picture={first.thumbnail} />
+          <ClusterThumbnail notation={first.thumbnail} />
           <span>
             <b>{first.title}</b>
             <span>{first.description}</span>
@@ -116,7 +116,7 @@ function Chapter({ name, lessons, done }: ChapterProps) {
         {lessons.map((lesson) => (
           <div key={lesson.id} className="learn-lesson">
             <a className="learn-card" href={lessonUrlFragment(lesson.id)}>
-              <ClusterThumbnail picture={lesson.thumbnail} />
+              <ClusterThumbnail notation={lesson.thumbnail} />
               <b>{lesson.title}</b>
               <span>{lesson.description}</span>
               <span className="learn-footer">

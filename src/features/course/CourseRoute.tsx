@@ -29,7 +29,7 @@ interface LessonPageProps {
 }
 
 /** Plays the lesson `id` from the given 1-based step, or shows a not-found page. */
-export function LessonPage({ id, step }: LessonPageProps) {
+function LessonPage({ id, step }: LessonPageProps) {
   const lesson = findLesson(id)
   return lesson === undefined ? <LessonNotFound /> : <LessonTour key={id} lesson={lesson} step={step} />
 }
@@ -40,8 +40,8 @@ const CHALLENGES_ACTION = {
 }
 
 function LessonTour({ lesson, step }: { lesson: Lesson; step: number }) {
-  const acts = useMemo(() => [lessonToTourPart(lesson)], [lesson])
-  const onStop = useCallback(
+  const parts = useMemo(() => [lessonToTourPart(lesson)], [lesson])
+  const onStepChange = useCallback(
     (step: number, isLast: boolean) => {
       replaceFragment(lessonUrlFragment(lesson.id, step))
       if (isLast) markCourseItemDone(lesson.id)
@@ -51,9 +51,9 @@ function LessonTour({ lesson, step }: { lesson: Lesson; step: number }) {
   const next = COURSE_LESSONS[COURSE_LESSONS.indexOf(lesson) + 1]
   return (
     <TourPage
-      parts={acts}
+      parts={parts}
       initialStep={step}
-      onStepChange={onStop}
+      onStepChange={onStepChange}
       home={{ label: 'All lessons', fragment: COURSE_URL_FRAGMENT }}
       endAction={
         next === undefined

@@ -15,7 +15,7 @@ import { openScenario } from '../../services/persistence/open-scenario.ts'
 import { markCourseItemDone } from '../../services/persistence/progress.ts'
 
 /** The user's progress on the active challenge. `challenge` is `null` if there is none. */
-export interface ChallengeAttempt {
+interface ChallengeAttempt {
   readonly challenge: Challenge | null
   readonly isSolved: boolean
   /** How many hints have been shown. */

@@ -72,7 +72,7 @@ function ActiveEmbed({ options, isVisible }: { options: EmbedOptions; isVisible:
 }
 
 /** Whether the iframe is in the viewport and, in a reveal.js deck, on the current slide. */
-export function useIsVisible(options: EmbedOptions): boolean {
+function useIsVisible(options: EmbedOptions): boolean {
   const [isInView, setInView] = useState(false)
   const [isSlideShown, setSlideShown] = useState(!options.isOnSlide)
   useEffect(() => {
@@ -95,11 +95,7 @@ export function useIsVisible(options: EmbedOptions): boolean {
 /**
  * Pauses playback while the iframe is hidden and resumes it afterward. Also pauses at the `to` option's time.
  */
-export function usePlayWhileVisible(
-  run: Run | null,
-  isVisible: boolean,
-  { autoplay, to }: EmbedOptions,
-): void {
+function usePlayWhileVisible(run: Run | null, isVisible: boolean, { autoplay, to }: EmbedOptions): void {
   const shouldResume = useRef(autoplay)
   useEffect(() => {
     if (run === null || !isVisible) return

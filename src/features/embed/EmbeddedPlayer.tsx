@@ -66,11 +66,11 @@ export function EmbeddedPlayer({ content, options, fullAppUrl }: Props) {
 }
 
 function EmbedCaption(): ReactNode {
-  const isAtStop = useIsAtTourStep()
+  const isAtStep = useIsAtTourStep()
   const isLoading = useRunState(({ frame }) => frame === null)
   return (
-    <section className="embed-caption" aria-label="Now" aria-live={isAtStop ? 'polite' : 'off'}>
-      {isAtStop ? <TourStepContent /> : !isLoading && <EventCaption />}
+    <section className="embed-caption" aria-label="Now" aria-live={isAtStep ? 'polite' : 'off'}>
+      {isAtStep ? <TourStepContent /> : !isLoading && <EventCaption />}
     </section>
   )
 }

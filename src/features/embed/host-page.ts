@@ -9,10 +9,10 @@ import { pausePlayback, startPlayback, stepByEvent } from '../../services/action
 import { getTourStore, isAtTourStep } from '../../services/tour/tour.ts'
 
 /** A message from the embedding page. `whitewater` is the command's name. */
-export type HostCommand = Readonly<Record<string, unknown>> & { readonly whitewater: string }
+type HostCommand = Readonly<Record<string, unknown>> & { readonly whitewater: string }
 
 /** A `postMessage` connection from the iframe to the page that embeds it. */
-export interface HostPageConnection {
+interface HostPageConnection {
   readonly post: (type: string, payload?: Readonly<Record<string, unknown>>) => void
   readonly onCommand: (listener: (command: HostCommand) => void) => () => void
 }

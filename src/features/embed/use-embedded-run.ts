@@ -10,7 +10,7 @@ import { startTour, type TourPartWithScenes } from '../../services/tour/tour.ts'
 import type { ComparisonOptions } from '../../services/ui-state/ui-store.ts'
 import type { EmbedOptions } from './options.ts'
 
-export interface EmbeddedRun {
+interface EmbeddedRun {
   readonly run: Run
   readonly content: EmbedContent
 }
@@ -46,7 +46,7 @@ function createRun({ scenario, lesson }: EmbedContent): Run {
   pausePlayback(run)
   run.player.start()
   run.start()
-  if (lesson !== null) void startTour(run, lesson.acts, lesson.stop)
+  if (lesson !== null) void startTour(run, lesson.parts, lesson.stepIndex)
   return run
 }
 
@@ -54,7 +54,7 @@ function createRun({ scenario, lesson }: EmbedContent): Run {
 export interface EmbedContent {
   readonly scenario: Scenario
   /** The lesson and its 0-based initial step, or `null` for a plain scenario. */
-  readonly lesson: { readonly acts: readonly TourPartWithScenes[]; readonly stop: number } | null
+  readonly lesson: { readonly parts: readonly TourPartWithScenes[]; readonly stepIndex: number } | null
   /** A second scenario to show side by side, if any. */
   readonly comparison: ComparisonOptions | null
 }
@@ -62,10 +62,7 @@ export interface EmbedContent {
 const NO_SCENARIO = 'This frame has no scenario. Copy its code again from the Share dialog.'
 
 /** Loads the content for a URL fragment. Resolves to a user-facing error message if the fragment is invalid. */
-export async function loadEmbedContent(
-  fragment: string,
-  { from }: EmbedOptions,
-): Promise<EmbedContent | string> {
+async function loadEmbedContent(fragment: string, { from }: EmbedOptions): Promise<EmbedContent | string> {
   const route = parseRoute(fragment)
   if (route.kind !== 'lesson' && getScenarioLink(route) === null) return NO_SCENARIO
   const content = await loadRouteContent(route)
@@ -75,7 +72,7 @@ export async function loadEmbedContent(
     const scenario = parts[0]?.scenes[0]
     return scenario === undefined
       ? NO_SCENARIO
-      : { scenario, lesson: { acts: parts, stop: stop - 1 }, comparison: null }
+      : { scenario, lesson: { parts, stepIndex: stop - 1 }, comparison: null }
   }
   const { scenario, link } = content
   const other = link.comparison && (await loadLinkedScenario(link.comparison))

@@ -212,7 +212,7 @@ function useRenderedImage(
   return image
 }
 
-export interface VideoExportProgress {
+interface VideoExportProgress {
   /** The completed fraction, from 0 to 1. */
   readonly done: number
   /** Holds the frame that is being encoded. */
@@ -224,7 +224,7 @@ export interface VideoExportProgress {
  * Returns a function that renders and downloads a video, and its progress (`null` when idle). Unmounting
  * cancels the export.
  */
-export function useVideoExport(run: Run, columns: number) {
+function useVideoExport(run: Run, columns: number) {
   const [progress, setProgress] = useState<VideoExportProgress | null>(null)
   const activeController = useRef<AbortController | null>(null)
   useEffect(() => () => activeController.current?.abort(), [])
@@ -260,7 +260,7 @@ interface OptionGroupProps<T extends string | number> {
 }
 
 /** A labeled group of radio buttons, styled as a segmented control. */
-export function RadioGroupField<T extends string | number>({
+function RadioGroupField<T extends string | number>({
   title,
   options,
   labels,
@@ -284,7 +284,7 @@ export function RadioGroupField<T extends string | number>({
 }
 
 /** A labeled group of checkboxes. Reports the checked values in the order of `options`. */
-export function CheckboxGroupField<T extends string | number>({
+function CheckboxGroupField<T extends string | number>({
   title,
   options,
   labels,

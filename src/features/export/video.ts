@@ -35,7 +35,7 @@ export const getVideoDurationSeconds = ({
 }: Pick<VideoExportOptions, 'from' | 'to' | 'slowdown'>): number =>
   ((to - from) * slowdown) / 1e6 + FINAL_HOLD_SECONDS
 
-export interface RenderJob {
+interface RenderJob {
   /** The maximum number of log entries to show per server. */
   readonly columns: number
   /** Each frame is drawn here before it is encoded. */
@@ -93,7 +93,7 @@ export async function renderVideo(
 }
 
 /** Encodes successive contents of a canvas into a video or GIF file. */
-export interface VideoFileEncoder {
+interface VideoFileEncoder {
   /** The file extension, including the dot. */
   readonly extension: string
   addFrame(frame: number): Promise<void>
@@ -103,8 +103,8 @@ export interface VideoFileEncoder {
 }
 
 /** Frames per second for each output format. */
-export const VIDEO_FRAME_RATES = { video: 30, gif: 12.5 } as const
-export type VideoFormat = keyof typeof VIDEO_FRAME_RATES
+const VIDEO_FRAME_RATES = { video: 30, gif: 12.5 } as const
+type VideoFormat = keyof typeof VIDEO_FRAME_RATES
 
 /** Whether WebCodecs video encoding is available. Most browsers require a secure context. */
 export const canEncodeVideo = (): boolean => 'VideoEncoder' in globalThis
@@ -113,7 +113,7 @@ export const canEncodeVideo = (): boolean => 'VideoEncoder' in globalThis
  * Creates an encoder for H.264 in MP4, which presentation software supports best, falling back to WebM.
  * Rejects if no codec is available.
  */
-export async function createVideoEncoder(canvas: HTMLCanvasElement): Promise<VideoFileEncoder> {
+async function createVideoEncoder(canvas: HTMLCanvasElement): Promise<VideoFileEncoder> {
   const {
     BufferTarget,
     CanvasSource,
@@ -148,7 +148,7 @@ export async function createVideoEncoder(canvas: HTMLCanvasElement): Promise<Vid
 /** One of a GIF's 256 palette entries is reserved for transparency. */
 const MAX_GIF_COLORS = 255
 
-export async function createGifEncoder(canvas: HTMLCanvasElement): Promise<VideoFileEncoder> {
+async function createGifEncoder(canvas: HTMLCanvasElement): Promise<VideoFileEncoder> {
   const { applyPalette, GIFEncoder, quantize } = await import('gifenc')
   const { width, height } = canvas
   const encoder = GIFEncoder()

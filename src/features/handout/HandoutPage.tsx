@@ -62,7 +62,7 @@ async function buildHandout(fragment: string, mainRun: Run): Promise<Handout | s
   const source = await loadHandoutSource(fragment, mainRun)
   if (typeof source === 'string') return source
   const parts: Handout['parts'][number][] = []
-  for (const { title, scenes } of source.acts) {
+  for (const { title, scenes } of source.parts) {
     const steps: HandoutStep[] = []
     for (const scene of scenes) steps.push(...(await captureHandoutSteps(scene)))
     parts.push({ title, steps })

@@ -19,7 +19,7 @@ export interface Handout {
 /** Renders a handout's steps and questions, followed by the solutions on a separate page. */
 export function HandoutSheets({ parts, fragment }: Handout) {
   const numbered = numberSteps(parts)
-  const asked = numbered.flatMap(({ items }) => items.filter(({ picture }) => hasQuestion(picture)))
+  const asked = numbered.flatMap(({ items }) => items.filter(({ captured }) => hasQuestion(captured)))
   return (
     // Always printed in the light theme.
     <article className="handout-paper" data-theme="light">
@@ -30,8 +30,8 @@ export function HandoutSheets({ parts, fragment }: Handout) {
             {i === 0 && <HandoutQrCode to={fragment} />}
           </header>
           <ol>
-            {items.map(({ number, picture }) => (
-              <PrintedStep key={number} number={number} {...picture} />
+            {items.map(({ number, captured }) => (
+              <PrintedStep key={number} number={number} {...captured} />
             ))}
           </ol>
         </section>
@@ -42,9 +42,9 @@ export function HandoutSheets({ parts, fragment }: Handout) {
             <h2>Solutions</h2>
           </header>
           <ol>
-            {asked.map(({ number, picture }) => (
+            {asked.map(({ number, captured }) => (
               <li key={number} value={number}>
-                <PrintedSolution {...picture} />
+                <PrintedSolution {...captured} />
               </li>
             ))}
           </ol>
@@ -54,7 +54,7 @@ export function HandoutSheets({ parts, fragment }: Handout) {
   )
 }
 
-const hasQuestion = ({ stop: { question } }: HandoutStep): boolean =>
+const hasQuestion = ({ step: { question } }: HandoutStep): boolean =>
   question !== null && question.kind !== 'do'
 
 /** Numbers the steps consecutively across all parts. */
@@ -62,12 +62,12 @@ function numberSteps(parts: Handout['parts']) {
   let last = 0
   return parts.map(({ title, steps }) => ({
     title,
-    items: steps.map((picture) => ({ number: ++last, picture })),
+    items: steps.map((captured) => ({ number: ++last, captured })),
   }))
 }
 
-function PrintedStep({ number, stop, frozenRun, hasLogs }: HandoutStep & { number: number }) {
-  const { text, question } = stop
+function PrintedStep({ number, step, frozenRun, hasLogs }: HandoutStep & { number: number }) {
+  const { text, question } = step
   const servers = frozenRun.state.getState().frame?.servers ?? []
   return (
     <li value={number}>
@@ -106,7 +106,7 @@ interface PrintedQuestionProps {
 }
 
 /** A printed question, with checkboxes and space for an explanation. */
-export function PrintedQuestion({ question, servers }: PrintedQuestionProps) {
+function PrintedQuestion({ question, servers }: PrintedQuestionProps) {
   if (question.kind === 'do')
     return (
       <p className="handout-next">
@@ -138,7 +138,7 @@ function listOptions(question: TourQuestion, servers: readonly ServerFrame[]): r
 }
 
 /** Shows the correct answer to a step's question and explains it. */
-export function PrintedSolution({ stop: { question }, candidacies, whatIfRun }: HandoutStep) {
+function PrintedSolution({ step: { question }, candidacies, whatIfRun }: HandoutStep) {
   if (question === null || question.kind === 'do') return null
   const right = formatCorrectAnswer(question, candidacies ?? [])
   return (

@@ -11,8 +11,8 @@ import { loadRouteContent } from '../../services/sharing/route-content.ts'
 import { getTourStepPosition, type TourPartWithScenes } from '../../services/tour/tour.ts'
 
 /** The tour from which a handout is built. */
-export interface HandoutSource {
-  readonly acts: readonly TourPartWithScenes[]
+interface HandoutSource {
+  readonly parts: readonly TourPartWithScenes[]
   /** URL fragment of the interactive version. */
   readonly fragment: string
 }
@@ -26,9 +26,9 @@ export async function loadHandoutSource(fragment: string, mainRun: Run): Promise
   if (route.kind === 'cluster' && route.link === null) return loadFromMainRun(mainRun)
   const content = await loadRouteContent(route)
   if (typeof content === 'string') return content
-  const acts = content.kind === 'scenario' ? toTourParts(content.scenario) : content.parts
-  if (typeof acts === 'string') return acts
-  return acts.length === 0 ? 'There is nothing in this lecture yet.' : { acts, fragment }
+  const parts = content.kind === 'scenario' ? toTourParts(content.scenario) : content.parts
+  if (typeof parts === 'string') return parts
+  return parts.length === 0 ? 'There is nothing in this lecture yet.' : { parts, fragment }
 }
 
 async function loadFromMainRun(mainRun: Run): Promise<HandoutSource | string> {
@@ -36,8 +36,8 @@ async function loadFromMainRun(mainRun: Run): Promise<HandoutSource | string> {
   // After a reload, the scenario may still be loading.
   if (frame === null || !mainRun.isCurrentFrame(frame))
     await new Promise<void>((resolve) => mainRun.afterLastEdit(resolve))
-  const acts = toTourParts(mainRun.state.getState().scenario)
-  return typeof acts === 'string' ? acts : { acts, fragment: (await getJoinTargetForRun(mainRun)).to }
+  const parts = toTourParts(mainRun.state.getState().scenario)
+  return typeof parts === 'string' ? parts : { parts, fragment: (await getJoinTargetForRun(mainRun)).to }
 }
 
 const toTourParts = (scenario: Scenario): readonly TourPartWithScenes[] | string =>
@@ -47,7 +47,7 @@ const toTourParts = (scenario: Scenario): readonly TourPartWithScenes[] | string
 
 /** A tour step with the simulation results needed to print it. */
 export interface HandoutStep {
-  readonly stop: TourStep
+  readonly step: TourStep
   /** A run frozen at this step, for components that read from `RunContext`. */
   readonly frozenRun: Run
   readonly hasLogs: boolean
@@ -67,16 +67,16 @@ export async function captureHandoutSteps(scenario: Scenario): Promise<readonly 
   run.start()
   try {
     const steps: HandoutStep[] = []
-    for (const stop of scenario.stops) {
-      await run.player.seek(getTourStepPosition(stop))
-      const { question } = stop
+    for (const step of scenario.stops) {
+      await run.player.seek(getTourStepPosition(step))
+      const { question } = step
       const request =
-        question?.kind === 'winners' ? { kind: question.kind, position: getTourStepPosition(stop) } : null
+        question?.kind === 'winners' ? { kind: question.kind, position: getTourStepPosition(step) } : null
       const response = request && (await run.request(request))
-      const frozenRun = freezeRun(run, scenario, stop)
+      const frozenRun = freezeRun(run, scenario, step)
       const whatIfRun = question?.kind === 'what if' ? await simulateWhatIf(run, scenario, question) : null
-      const hasLogs = !choosesViews || stop.shows.includes('logs')
-      steps.push({ stop, frozenRun, hasLogs, candidacies: response?.candidacies ?? null, whatIfRun })
+      const hasLogs = !choosesViews || step.shows.includes('logs')
+      steps.push({ step, frozenRun, hasLogs, candidacies: response?.candidacies ?? null, whatIfRun })
     }
     return steps
   } finally {
@@ -98,10 +98,10 @@ async function simulateWhatIf(run: Run, scenario: Scenario, question: WhatIfQues
 type WhatIfQuestion = Extract<NonNullable<TourStep['question']>, { readonly kind: 'what if' }>
 
 /** Copies the current frame into a read-only run without a worker. */
-function freezeRun({ state, player }: Run, scenario: Scenario, stop: TourStep | null): Run {
+function freezeRun({ state, player }: Run, scenario: Scenario, step: TourStep | null): Run {
   const { frame } = state.getState()
   if (frame === null) throw new Error('the simulation has failed')
-  const frozenRun = new Run({ ...scenario, stops: stop === null ? [] : [stop] }, true)
+  const frozenRun = new Run({ ...scenario, stops: step === null ? [] : [step] }, true)
   frozenRun.state.setState({ frame, playing: false })
   frozenRun.player.now = player.now
   return frozenRun

@@ -34,11 +34,11 @@ export function JoinPage({ to }: { to: string }) {
   )
 }
 
-function PreviewCard({ preview: { title, about, picture, step, start }, to }: PreviewCardProps) {
+function PreviewCard({ preview: { title, about, thumbnail, step, start }, to }: PreviewCardProps) {
   const isLater = step !== null && step.at > 1
   return (
     <>
-      <ClusterThumbnail picture={picture} />
+      <ClusterThumbnail notation={thumbnail} />
       <h1>{title}</h1>
       {about.map((paragraph) => (
         <p key={paragraph}>{paragraph}</p>

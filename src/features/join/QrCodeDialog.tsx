@@ -148,7 +148,7 @@ interface DenseCodeWarningProps {
 }
 
 /** Offers alternatives when the QR code would be too dense to scan from a distance. */
-export function DenseCodeWarning({ length, onShowOriginal, onShowAnyway }: DenseCodeWarningProps) {
+function DenseCodeWarning({ length, onShowOriginal, onShowAnyway }: DenseCodeWarningProps) {
   const run = useRun()
   return (
     <>

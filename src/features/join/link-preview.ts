@@ -13,7 +13,7 @@ export interface LinkPreview {
   /** One or two introductory paragraphs. */
   readonly about: readonly string[]
   /** The thumbnail, in the notation of `ClusterThumbnail`. */
-  readonly picture: string
+  readonly thumbnail: string
   /** The linked step (1-based) and the step count, or `null` if there is no tour. */
   readonly step: { readonly at: number; readonly of: number } | null
   /** URL fragment of the first step, or `null` if unknown. */
@@ -41,7 +41,7 @@ export async function loadLinkPreview(fragment: string): Promise<LinkPreview | s
 const LOG_BOARD_PREVIEW: LinkPreview = {
   title: 'Log board',
   about: [RAFT_INTRODUCTION, 'Here are the lists of some servers. See what can happen to them next.'],
-  picture: 'L2 f2 f1 f2 f1',
+  thumbnail: 'L2 f2 f1 f2 f1',
   step: null,
   start: null,
 }
@@ -52,13 +52,13 @@ const describeLesson = ({ title, chapter, description, thumbnail }: Lesson) => (
     chapter === null
       ? [description]
       : [RAFT_INTRODUCTION, 'This lesson answers one question about it, step by step.'],
-  picture: thumbnail,
+  thumbnail,
 })
 
 const describeLecture = (lecture: Lecture) => ({
   title: lectureTitle(lecture),
   about: [lecture.about || RAFT_INTRODUCTION, 'Follow the lecture here, and try everything yourself.'],
-  picture: 'L1 f1 f1 f1 f1',
+  thumbnail: 'L1 f1 f1 f1 f1',
 })
 
 function previewScenario({ name, servers, stops, view }: Scenario, source: ScenarioSource): LinkPreview {
@@ -70,7 +70,7 @@ function previewScenario({ name, servers, stops, view }: Scenario, source: Scena
   return {
     title: name || 'A Raft cluster',
     about: [RAFT_INTRODUCTION, summary],
-    picture: ['L1', ...Array.from({ length: servers - 1 }, () => 'f1')].join(' '),
+    thumbnail: ['L1', ...Array.from({ length: servers - 1 }, () => 'f1')].join(' '),
     step:
       first === undefined
         ? null

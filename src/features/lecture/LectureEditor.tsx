@@ -187,7 +187,7 @@ interface PartRowProps {
 }
 
 /** One part in the lecture editor, with its speaker notes and buttons to move or remove it. */
-export function PartRow({ lectureId, index, part, partCount: partCount }: PartRowProps) {
+function PartRow({ lectureId, index, part, partCount }: PartRowProps) {
   const [isEditingNotes, setEditingNotes] = useState(false)
   const field = useId()
   const resolved = resolveLecturePart(part)
@@ -257,7 +257,7 @@ export function PartRow({ lectureId, index, part, partCount: partCount }: PartRo
   )
 }
 
-export const CopyLinkButton = ({ lecture }: { lecture: Lecture }) => (
+const CopyLinkButton = ({ lecture }: { lecture: Lecture }) => (
   <Button onClick={() => void copyLectureLink(lecture)}>
     <Link aria-hidden="true" /> Copy link
   </Button>
@@ -267,7 +267,7 @@ export const CopyLinkButton = ({ lecture }: { lecture: Lecture }) => (
  * Copies a link that contains the lecture without its speaker notes. Offers a file instead if the link is too
  * long.
  */
-export async function copyLectureLink(lecture: Lecture): Promise<void> {
+async function copyLectureLink(lecture: Lecture): Promise<void> {
   const link = encodeLectureLink(lecture).then((text) => toAbsoluteUrl(lecturePlaybackUrlFragment(text)))
   if (!fitsShareUrlLimit(await link)) {
     showToast(

@@ -97,12 +97,12 @@ function LectureRow({ saved, isDeleted }: { saved: SavedLecture; isDeleted: bool
   )
 }
 
-export const EMPTY_LECTURE: Lecture = { name: '', about: '', parts: [] }
+const EMPTY_LECTURE: Lecture = { name: '', about: '', parts: [] }
 
 const lessonPart = (id: string, notes = '') => ({ kind: 'lesson', id, notes }) as const
 
 /** An introductory lecture that users can present as is or use as a template. */
-export const RAFT_IN_45_MINUTES: Lecture = {
+const RAFT_IN_45_MINUTES: Lecture = {
   name: 'Raft in 45 minutes',
   about: 'How several servers keep the same list, even when some of them crash.',
   parts: [

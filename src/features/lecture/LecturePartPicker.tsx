@@ -113,13 +113,13 @@ function PartOption({
   )
 }
 
-export interface UserScenario {
+interface UserScenario {
   readonly id: string
   readonly scenario: Scenario
 }
 
 /** Returns the user's scenarios that have a tour: the open one if it was edited, then the saved ones. */
-export async function loadUserScenarios(run: Run): Promise<readonly UserScenario[]> {
+async function loadUserScenarios(run: Run): Promise<readonly UserScenario[]> {
   const { records } = await listOtherSavedScenarios(run)
   const saved = records.flatMap(({ id, journal, view }) => {
     const read = parseEditJournal(journal, view)

@@ -28,7 +28,7 @@ interface LecturePlayerProps {
 }
 
 /** Loads a lecture and plays it from the given 1-based step. */
-export function LecturePlayer({ source, step }: LecturePlayerProps) {
+function LecturePlayer({ source, step }: LecturePlayerProps) {
   const found = useLecture(source)
   if (found === null) return <div className="lesson" aria-busy="true" />
   if (typeof found === 'string') return <LectureUnavailable reason={found} />
@@ -36,20 +36,22 @@ export function LecturePlayer({ source, step }: LecturePlayerProps) {
 }
 
 function LectureTour({ source, lecture, step }: LecturePlayerProps & { lecture: Lecture }) {
-  const acts = useMemo(
+  const parts = useMemo(
     () => resolveLectureParts(lecture).filter((part) => countTourSteps(part) > 0),
     [lecture],
   )
-  const onStop = useCallback(
+  const onStepChange = useCallback(
     (step: number) => replaceFragment(lecturePlaybackUrlFragment(source, step)),
     [source],
   )
   const isOwn = useStore(lectureStore, ({ all }) => all?.some(({ id }) => id === source) === true)
-  if (acts.length === 0) return <LectureUnavailable reason="There is nothing in this lecture yet." />
+  if (parts.length === 0) return <LectureUnavailable reason="There is nothing in this lecture yet." />
   const home = isOwn
     ? { label: 'To your lecture', fragment: lectureEditorUrlFragment(source) }
     : { label: 'All lectures', fragment: LECTURES_URL_FRAGMENT }
-  return <TourPage parts={acts} initialStep={step} onStepChange={onStop} home={home} endAction={null} />
+  return (
+    <TourPage parts={parts} initialStep={step} onStepChange={onStepChange} home={home} endAction={null} />
+  )
 }
 
 const LectureUnavailable = ({ reason }: { reason: string }) => (
@@ -66,7 +68,7 @@ const LectureUnavailable = ({ reason }: { reason: string }) => (
  * Loads a lecture by ID or from its encoded form. Returns `null` while loading and an error message on
  * failure.
  */
-export function useLecture(source: string): Lecture | string | null {
+function useLecture(source: string): Lecture | string | null {
   const [found, setFound] = useState<Lecture | string | null>(null)
   useEffect(() => {
     let isCurrent = true

@@ -124,7 +124,7 @@ function OpenScenarioButton({
 }
 
 /** Controls to rename the open scenario, save it to a file or open another file. */
-export function CurrentScenarioSection() {
+function CurrentScenarioSection() {
   const run = useRun()
   const pickFile = useFilePicker(closeDialog)
   const id = useId()

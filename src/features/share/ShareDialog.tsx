@@ -157,7 +157,7 @@ function describeSelection(selection: ScenarioSelection | null): string {
 }
 
 /** A collapsible section that downloads the events so far as text, a Mermaid diagram or JSON. */
-export function HistoryExportSection() {
+function HistoryExportSection() {
   const run = useRun()
   return (
     <details className="share-more">
@@ -180,7 +180,7 @@ export function HistoryExportSection() {
 }
 
 /** A collapsible section with the HTML snippet that embeds the scenario, and a live preview. */
-export function EmbedSection({ url }: { url: string }) {
+function EmbedSection({ url }: { url: string }) {
   const [isOpen, setOpen] = useState(false)
   return (
     <details className="share-more" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>

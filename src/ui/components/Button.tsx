@@ -5,6 +5,7 @@ import { preferencesStore } from '../../services/ui-state/preferences.ts'
 import { showToast } from '../../services/ui-state/ui-store.ts'
 import './controls.css'
 
+/** The props of `Button`: those of a native button plus the options below. */
 export interface ButtonProps extends Omit<ComponentProps<'button'>, 'type'> {
   /** The visual style. Defaults to `plain`. */
   variant?: 'plain' | 'quiet' | 'primary' | 'danger'
@@ -70,7 +71,7 @@ export function Button({
 }
 
 /** A shortcut hint, excluded from the button's accessible name. */
-export function KeyHint({ children }: { children: ReactNode }) {
+function KeyHint({ children }: { children: ReactNode }) {
   return (
     <span className="key" aria-hidden="true">
       {children}

@@ -1,6 +1,6 @@
 import { X } from 'lucide-react'
 import { useEffect, useRef } from 'react'
-import { type ToastMessage as Said, setToast, uiStore, useUiState } from '../../services/ui-state/ui-store.ts'
+import { setToast, type ToastMessage, uiStore, useUiState } from '../../services/ui-state/ui-store.ts'
 import { Button } from './Button.tsx'
 import './toast.css'
 
@@ -21,7 +21,7 @@ export function ToastRegion() {
   )
 }
 
-function ToastCard({ toast }: { toast: Said }) {
+function ToastCard({ toast }: { toast: ToastMessage }) {
   const box = useRef<HTMLDivElement>(null)
   const isError = toast.tone === 'bad'
   useEffect(() => {

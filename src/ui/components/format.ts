@@ -5,8 +5,8 @@ import { termColorToken } from './term-colors.ts'
 const ONE_DECIMAL = new Intl.NumberFormat('en', { minimumFractionDigits: 1 })
 
 /**
- * Formats microseconds as milliseconds, rounded down to one decimal and without a unit: 1842600 becomes "1
- * 842.6".
+ * Formats microseconds as milliseconds, rounded down to one decimal and without a unit:
+ * 1842600 becomes "1 842.6".
  */
 export function formatMillis(micros: number): string {
   // Adding 0 turns -0 into 0, which would otherwise be printed with its sign.

@@ -7,12 +7,12 @@ const HEIGHT = 110
 const RADIUS = 10
 
 /**
- * A decorative thumbnail of a cluster. `picture` has one token per server: `L2` is the leader of term 2, `f2`
+ * A decorative thumbnail of a cluster. `notation` has one token per server: `L2` is the leader of term 2, `f2`
  * a follower, `c3` a candidate and `x` a crashed server. Server numbers after `|` are partitioned from the
  * rest, as in `L2 f2 c3 | 3`.
  */
-export function ClusterThumbnail({ picture }: { picture: string }) {
-  const [tokens = '', partition = ''] = picture.split('|')
+export function ClusterThumbnail({ notation }: { notation: string }) {
+  const [tokens = '', partition = ''] = notation.split('|')
   const servers = tokens.trim().split(/\s+/)
   const positions = servers.map((_, i) => {
     const angle = (i / servers.length - 0.25) * 2 * Math.PI

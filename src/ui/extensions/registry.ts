@@ -40,7 +40,7 @@ export interface FeatureSlotProps {
   tourToolbar: object
   /** Buttons in the playback bar of a simulation. */
   playbackToolbar: object
-  /** Directly above the timeline while `RunState.curve` is set. */
+  /** Directly above the timeline while `RunState.showsProbabilityCurve` is set. */
   aboveTimeline: { presenting: boolean }
   /** Buttons for a message in flight: icons on the stage (`compact`), labeled in the inspector. */
   messageActions: { message: Frame['flights'][number]['name']; compact: boolean }

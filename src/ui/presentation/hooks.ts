@@ -5,7 +5,7 @@ const MIN_TEXT_SCALE = 0.8
 const TEXT_SCALE_STEP = 0.05
 
 /**
- * Lowers an element's `--fit` CSS variable from 1 to at least 0.8 until its text fits. Runs again when the
+ * Lowers an element's `--fit` CSS variable (from 1, but not below 0.8) until its text fits. Runs again when the
  * content or size changes.
  */
 export function useShrinkTextToFit(box: RefObject<HTMLElement | null>): void {

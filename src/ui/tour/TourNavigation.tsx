@@ -24,9 +24,9 @@ export function TourNavigation({
   const stepIndex = useTourStepIndex()
   const isAtStep = useIsAtTourStep()
   const count = useTour((tour) => tour.entries.length)
-  const isTravelling = useTour((tour) => tour.isAnimating)
+  const isAnimating = useTour((tour) => tour.isAnimating)
   const nextLabel = useNextButtonLabel()
-  const isOver = stepIndex === count - 1 && !isTravelling && nextLabel === 'Next'
+  const isOver = stepIndex === count - 1 && !isAnimating && nextLabel === 'Next'
   return (
     <div className="step-nav">
       <Button

@@ -171,15 +171,15 @@ function TourLayout({ home, endAction, onExplore }: ActiveTourProps) {
 const NO_VIEWS: readonly string[] = []
 
 /** Shows the current step's content above the navigation buttons. */
-export function StepPanel({ endAction, onTry }: { endAction: TourEndAction | null; onTry: () => void }) {
-  const isTravelling = useTour((tour) => tour.isAnimating)
-  const isAwaited = useTour((tour) => tour.isSeeking)
+function StepPanel({ endAction, onTry }: { endAction: TourEndAction | null; onTry: () => void }) {
+  const isAnimating = useTour((tour) => tour.isAnimating)
+  const isSeeking = useTour((tour) => tour.isSeeking)
   return (
     <section className="step-panel" aria-label="This stop">
-      <div className="step-content" aria-live="polite" data-seeking={isTravelling ? '' : undefined}>
+      <div className="step-content" aria-live="polite" data-seeking={isAnimating ? '' : undefined}>
         {/* The text refers to the stage, so it waits until the stage has reached the step. */}
-        {isAwaited && <p className="step-loading">Simulating …</p>}
-        {!isAwaited && !isTravelling && (
+        {isSeeking && <p className="step-loading">Simulating …</p>}
+        {!isSeeking && !isAnimating && (
           <>
             <TourStepContent />
             <Button variant="quiet" className="step-try" aria-live="off" onClick={onTry}>
@@ -194,7 +194,7 @@ export function StepPanel({ endAction, onTry }: { endAction: TourEndAction | nul
 }
 
 /** Creates a separate run for a tour and closes it on unmount. Returns `null` until it exists. */
-export function useTourRun(parts: readonly TourPartWithScenes[], step: number): Run | null {
+function useTourRun(parts: readonly TourPartWithScenes[], step: number): Run | null {
   const [run, setRun] = useState<Run | null>(null)
   // Later changes to the step must not restart the tour.
   const [initialStep] = useState(step)

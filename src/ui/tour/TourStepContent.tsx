@@ -50,7 +50,7 @@ export function TourMarkupText({ text }: { text: string }) {
 }
 
 /** Shows a tour step's question and inputs and, once it is answered, the solution and explanation. */
-export function QuestionForm({ question }: { question: TourQuestion }) {
+function QuestionForm({ question }: { question: TourQuestion }) {
   const isAnswered = useTour((tour) => tour.isAnswered)
   const showsElectionResults = question.kind === 'winners' && isAnswered
   return (

@@ -67,13 +67,13 @@ describe('CounterexampleSearcher', { timeout: 60_000 }, () => {
   test('reports its targets, then its progress after each slice', () => {
     const worker = createSearcher()
     worker.handleRequest(task({ forgetVote: true }))
-    expect(reports).toEqual([{ kind: 'begun', looksFor: ['ElectionSafety'] }])
+    expect(reports).toEqual([{ kind: 'started', targets: ['ElectionSafety'] }])
     expect(worker.runSlice()).toBe(true)
-    const before = last('tried')
+    const before = last('progress')
     expect(before?.scenarios).toBe(20)
     expect(worker.runSlice()).toBe(true)
-    expect(last('tried')?.scenarios).toBe(40)
-    expect(last('tried')?.events).toBeGreaterThan(before?.events ?? 0)
+    expect(last('progress')?.scenarios).toBe(40)
+    expect(last('progress')?.events).toBeGreaterThan(before?.events ?? 0)
   })
 
   test.for([
@@ -91,9 +91,9 @@ describe('CounterexampleSearcher', { timeout: 60_000 }, () => {
     [{ forgetVote: true }, 'any', null],
     [{ forgetVote: true }, 'OneVote', ['OneVote']],
     [{ sessions: false }, 'best', null],
-  ] as const)('with settings %j and target %s, searches for %j', ([settings, wanted, looksFor]) => {
+  ] as const)('with settings %j and target %s, searches for %j', ([settings, wanted, targets]) => {
     createSearcher().handleRequest(task(settings, { wanted }))
-    expect(last('begun')?.looksFor).toEqual(looksFor)
+    expect(last('started')?.targets).toEqual(targets)
   })
 
   test('stops at a violation, shrinks it on request and reports a valid scenario', async () => {
@@ -101,7 +101,7 @@ describe('CounterexampleSearcher', { timeout: 60_000 }, () => {
     worker.handleRequest(task({ countMinority: true }))
     expect(runSlices(worker, 100)).toBe(false)
     const found = last('found')
-    expect(found?.scenario).toBe((last('tried')?.scenarios ?? 0) - 1)
+    expect(found?.scenario).toBe((last('progress')?.scenarios ?? 0) - 1)
     worker.handleRequest({ kind: 'upTo', scenario: 1 })
     expect(worker.runSlice()).toBe(false)
     expect(reports.at(-1)).toEqual(found)
@@ -125,7 +125,7 @@ describe('CounterexampleSearcher', { timeout: 60_000 }, () => {
     worker.handleRequest(task({ countMinority: true }))
     runSlices(worker, 100)
     worker.handleRequest({ kind: 'shrink' })
-    worker.handleRequest({ kind: 'enough' })
+    worker.handleRequest({ kind: 'stopShrinking' })
     expect(worker.runSlice()).toBe(false)
     await expect.poll(() => last('shrunk')).toBeDefined()
     expect(last('shrunk')?.size).toBe(last('shrinking')?.size)
@@ -140,7 +140,7 @@ describe('CounterexampleSearcher', { timeout: 60_000 }, () => {
     expect(runSlices(worker, 100)).toBe(false)
     expect(last('done')).toBeDefined()
     // 1, 4, … 97
-    expect(last('tried')?.scenarios).toBe(33)
+    expect(last('progress')?.scenarios).toBe(33)
   })
 
   test('finishes immediately if it is already past that index', () => {
@@ -150,7 +150,7 @@ describe('CounterexampleSearcher', { timeout: 60_000 }, () => {
     worker.handleRequest({ kind: 'upTo', scenario: 5 })
     expect(worker.runSlice()).toBe(false)
     expect(reports.at(-1)).toEqual({ kind: 'done' })
-    expect(last('tried')?.scenarios).toBe(20)
+    expect(last('progress')?.scenarios).toBe(20)
   })
 
   test('finds the same first violation with any number of workers', () => {
@@ -162,8 +162,8 @@ describe('CounterexampleSearcher', { timeout: 60_000 }, () => {
   test('targets stale lease reads only if clocks drift', () => {
     const lease = { reads: 'lease', sessions: true } as const
     createSearcher().handleRequest(task(lease, { clocks: [1000, 1000, 1000] }))
-    expect(last('begun')?.looksFor).toBeNull()
+    expect(last('started')?.targets).toBeNull()
     createSearcher().handleRequest(task(lease, { clocks: [1000, 500, 1000] }))
-    expect(last('begun')?.looksFor).toEqual(['Linearizability'])
+    expect(last('started')?.targets).toEqual(['Linearizability'])
   })
 })

@@ -23,7 +23,7 @@ export class CounterexampleSearcher {
   private readonly clock: () => number
   private task: Task | null = null
   private search: CounterexampleSearch | null = null
-  private breakages: readonly SearchableBug[] = []
+  private activeBugs: readonly SearchableBug[] = []
   /** Exclusive upper bound on the scenario indexes to search. */
   private end = Number.POSITIVE_INFINITY
   private shrinking: Generator<Counterexample, Counterexample> | null = null
@@ -38,7 +38,7 @@ export class CounterexampleSearcher {
   handleRequest(job: SearchWorkerRequest): void {
     if (job.kind === 'search') this.startSearch(job)
     else if (job.kind === 'upTo') this.end = job.scenario
-    else if (job.kind === 'enough') this.shouldStopShrinking = true
+    else if (job.kind === 'stopShrinking') this.shouldStopShrinking = true
     else this.beginShrinking()
   }
 
@@ -54,16 +54,16 @@ export class CounterexampleSearcher {
   private startSearch(task: Task): void {
     const { settings, clocks, seed, first, stride } = task
     this.task = task
-    this.breakages = listActiveBugs(settings, clocks)
+    this.activeBugs = listActiveBugs(settings, clocks)
     const wanted = this.resolveTargets(task)
-    const extraFaults = this.breakages.flatMap((rule) => rule.extraFaults)
+    const extraFaults = this.activeBugs.flatMap((rule) => rule.extraFaults)
     this.search = new CounterexampleSearch({ settings, wanted, seed, first, stride, extraFaults })
-    this.post({ kind: 'begun', looksFor: wanted })
+    this.post({ kind: 'started', targets: wanted })
   }
 
   private resolveTargets({ wanted }: Task): readonly SearchFindingKind[] | null {
     if (wanted === 'any') return null
-    return wanted === 'best' ? expectedViolationKinds(this.breakages) : [wanted]
+    return wanted === 'best' ? expectedViolationKinds(this.activeBugs) : [wanted]
   }
 
   private searchSlice(search: CounterexampleSearch, { first, stride }: Task): boolean {
@@ -72,7 +72,7 @@ export class CounterexampleSearcher {
     do search.step(Math.min(SCENARIOS_PER_CLOCK_CHECK, remaining()))
     while (search.progress().found === null && remaining() > 0 && this.clock() < deadline)
     const { scenarios, events, found } = search.progress()
-    this.post({ kind: 'tried', scenarios, events })
+    this.post({ kind: 'progress', scenarios, events })
     if (found !== null) {
       const scenario = first + (scenarios - 1) * stride
       this.post({ kind: 'found', scenario, size: found.setup.script.length })
@@ -102,7 +102,7 @@ export class CounterexampleSearcher {
   }
 
   private async reportResult(shrunk: Counterexample): Promise<void> {
-    const [only, ...others] = this.breakages
+    const [only, ...others] = this.activeBugs
     const found = buildCounterexampleScenario(
       shrunk,
       only === undefined || others.length > 0 ? '' : only.title,

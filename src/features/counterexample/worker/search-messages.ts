@@ -24,13 +24,13 @@ export type SearchWorkerRequest =
   /** This worker's counterexample was chosen: shrink it and report the result. */
   | { readonly kind: 'shrink' }
   /** Stop shrinking and report the current result. */
-  | { readonly kind: 'enough' }
+  | { readonly kind: 'stopShrinking' }
 
 /** A message from a counterexample search worker to the page. Counts are cumulative. */
 export type SearchWorkerReport =
-  /** The search has started. `looksFor` lists the targeted kinds of violation, or is `null` for all of them. */
-  | { readonly kind: 'begun'; readonly looksFor: readonly SearchFindingKind[] | null }
-  | { readonly kind: 'tried'; readonly scenarios: number; readonly events: number }
+  /** The search has started. `targets` lists the targeted kinds of violation, or is `null` for all of them. */
+  | { readonly kind: 'started'; readonly targets: readonly SearchFindingKind[] | null }
+  | { readonly kind: 'progress'; readonly scenarios: number; readonly events: number }
   | { readonly kind: 'found'; readonly scenario: number; readonly size: number }
   /** The worker reached the `upTo` limit without finding a violation. */
   | { readonly kind: 'done' }

@@ -66,7 +66,7 @@ interface SectionBox {
 }
 
 /** The size of an exported image and the positions of its sections, in pixels. Constant throughout a video. */
-export interface ImageLayout {
+interface ImageLayout {
   readonly boxes: readonly SectionBox[]
   readonly logs: LogsImageLayout
   readonly width: number
@@ -215,7 +215,7 @@ interface StageImageProps {
  * Renders the servers and their role labels as two SVG layers, so that messages can be drawn in between.
  * Omits selection and highlights.
  */
-export function StageImage({ frame: { servers, cuts }, layout, clients, isBlack }: StageImageProps) {
+function StageImage({ frame: { servers, cuts }, layout, clients, isBlack }: StageImageProps) {
   const configServer = findConfigurationSource(servers)
   return (
     <>

@@ -2,7 +2,7 @@ const colorCache = new Map<string, readonly [color: string, opacity: number]>()
 let colorContext: CanvasRenderingContext2D | null = null
 
 /** Converts any CSS color to `#rrggbb` and an opacity from 0 to 1, which all SVG viewers support. */
-export function normalizeColor(color: string): readonly [color: string, opacity: number] {
+function normalizeColor(color: string): readonly [color: string, opacity: number] {
   const cached = colorCache.get(color)
   if (cached !== undefined) return cached
   colorContext ??= document.createElement('canvas').getContext('2d', { willReadFrequently: true })

@@ -1,7 +1,7 @@
 import OUTLINES from '../../../ui/fonts/outlines.json'
 import { formatSvgNumber, svgPaintAttributes } from './attributes.ts'
 
-export interface SvgTextOptions extends FontStyle {
+interface SvgTextOptions extends FontStyle {
   readonly text: string
   readonly x: number
   readonly y: number
@@ -53,7 +53,7 @@ function renderTextElement({
   family,
   weight,
   size,
-}: Omit<SvgTextOptions, 'rim'>): string {
+}: Omit<SvgTextOptions, 'halo'>): string {
   const textAnchor =
     ANCHOR_OFFSETS[anchor] === 0.5 ? 'middle' : ANCHOR_OFFSETS[anchor] === 1 ? 'end' : 'start'
   const font = family.includes('Mono') ? 'monospace' : 'sans-serif'
@@ -65,20 +65,20 @@ export const escapeXml = (text: string): string =>
   text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('"', '&quot;')
 
 /** CSS font properties. `size` is in pixels. */
-export interface FontStyle {
+interface FontStyle {
   readonly family: string
   readonly weight: number
   readonly size: number
 }
 
-export interface TextOutline {
+interface TextOutline {
   /** SVG path data in font units, with the origin at the left end of the baseline. */
   readonly path: string
   /** Advance width in font units. */
   readonly width: number
 }
 
-export const UNITS_PER_EM = 1000
+const UNITS_PER_EM = 1000
 
 type GlyphOutline = readonly (number | string)[]
 const FACES: Readonly<Record<string, Readonly<Record<string, GlyphOutline>>>> = OUTLINES as never
@@ -89,10 +89,7 @@ const outlineCache = new Map<string, TextOutline | null>()
  * Converts text to glyph outlines, so that it looks the same without our fonts. Returns `null` if a glyph is
  * missing.
  */
-export function getTextOutline(
-  text: string,
-  { family, weight }: Omit<FontStyle, 'size'>,
-): TextOutline | null {
+function getTextOutline(text: string, { family, weight }: Omit<FontStyle, 'size'>): TextOutline | null {
   const name = family.includes('Mono') ? 'JetBrains Mono' : 'Inter'
   // Outlines exist only for these weights (see src/tooling/fonts/outline-fonts.mjs).
   const faceWeight = name === 'Inter' ? (weight < 575 ? 500 : 650) : weight < 600 ? 500 : 700
