@@ -1,13 +1,13 @@
 import react from '@vitejs/plugin-react'
 import { defineConfig } from 'vitest/config'
-import { hostScript, supportedBrowsers } from './src/tooling/vite/as-script.ts'
-import { linkPreview } from './src/tooling/vite/link-preview.ts'
-import { markdown } from './src/tooling/vite/markdown.ts'
-import { offline } from './src/tooling/vite/offline.ts'
-import { policy } from './src/tooling/vite/policy.ts'
-import { preload } from './src/tooling/vite/preload.ts'
+import { embedScriptPlugin, browserSupportPlugin } from './src/tooling/vite/as-script.ts'
+import { linkPreviewPlugin } from './src/tooling/vite/link-preview.ts'
+import { markdownPlugin } from './src/tooling/vite/markdown.ts'
+import { serviceWorkerPlugin } from './src/tooling/vite/offline.ts'
+import { contentSecurityPolicyPlugin } from './src/tooling/vite/policy.ts'
+import { preloadPlugin } from './src/tooling/vite/preload.ts'
 
-const PAGE = '{engine/client,services,ui,features,app,tooling}'
+const ISOLATED_LAYERS = '{engine/client,services,ui,features,app,tooling}'
 /** `npm run test:long` selects the mode `long`, which runs `*.long.ts` instead of the quick tests. */
 const testOptions = (folders: string, mode: string) =>
   mode === 'long'
@@ -18,13 +18,13 @@ export default defineConfig(({ mode }) => ({
   base: './', // Relative URLs let the build work from any directory.
   plugins: [
     react(),
-    markdown(),
-    hostScript(),
-    supportedBrowsers(),
-    preload(),
-    linkPreview(),
-    policy(),
-    offline(),
+    markdownPlugin(),
+    embedScriptPlugin(),
+    browserSupportPlugin(),
+    preloadPlugin(),
+    linkPreviewPlugin(),
+    contentSecurityPolicyPlugin(),
+    serviceWorkerPlugin(),
   ],
   // One file per worker: WebKit evaluates a worker's entry file again when a chunk imports it.
   worker: { format: 'es', rolldownOptions: { output: { codeSplitting: false } } },
@@ -45,10 +45,10 @@ export default defineConfig(({ mode }) => ({
     execArgv: ['--min-semi-space-size=64', '--max-semi-space-size=64'],
     projects: [
       // These layers have module-level state and use module mocks, so their test files need isolation.
-      { extends: true, test: { name: 'page', ...testOptions(PAGE, mode) } },
+      { extends: true, test: { name: 'page', ...testOptions(ISOLATED_LAYERS, mode) } },
       {
         extends: true,
-        test: { name: 'core', ...testOptions('*', mode), exclude: [`src/${PAGE}/**`], isolate: false },
+        test: { name: 'core', ...testOptions('*', mode), exclude: [`src/${ISOLATED_LAYERS}/**`], isolate: false },
       },
     ],
   },

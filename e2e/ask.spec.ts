@@ -1,12 +1,19 @@
-import { isClean } from './is-clean.ts'
-import { dialog, isPaused, libraryScenario, linkTo, logs, open } from './screen.ts'
+import { expectNoAxeViolations } from './is-clean.ts'
+import {
+  dialogByTitle,
+  expectPaused,
+  libraryScenarioWithoutTour,
+  logGrid,
+  openApp,
+  scenarioLinkAt,
+} from './screen.ts'
 import { expect, test } from './visit.ts'
 
 // The Ask panel, which answers questions about the current state by simulating possible futures.
 
 test('an entry on a majority can still be lost, and the page shows how', async ({ page }) => {
-  await open(page, await linkTo(libraryScenario('figure-8'), 350))
-  await isPaused(page)
+  await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour('figure-8'), 350))
+  await expectPaused(page)
   await page.getByRole('tab', { name: 'Ask' }).click()
   const panel = page.getByRole('tabpanel', { name: 'Ask' })
 
@@ -17,7 +24,7 @@ test('an entry on a majority can still be lost, and the page shows how', async (
   await panel.getByRole('button', { name: 'Can this entry still be lost?' }).click()
   await expect(panel).toContainText('Yes. S5 does not store it and could become leader if conditions change.')
   await expect(panel).toContainText('2 futures tried')
-  await isClean(page, 'the answers', '.panels')
+  await expectNoAxeViolations(page, 'the answers', '.panels')
 
   await panel.getByRole('button', { name: 'Watch it' }).click()
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('How entry 2 of term 2 can be lost')
@@ -27,18 +34,18 @@ test('an entry on a majority can still be lost, and the page shows how', async (
   await page.keyboard.press('Escape')
   await expect(panel).toContainText('Yes. S5 does not store it and could become leader if conditions change.')
   // Clicking another entry makes it the subject of the question.
-  await logs(page)
+  await logGrid(page)
     .getByRole('gridcell', { name: /^S1, entry 1:/ })
     .click()
   await expect(panel).toContainText('No. All five servers store it')
 })
 
 test('in presentation mode, the questions open in a dialog', async ({ page }) => {
-  await open(page, await linkTo(libraryScenario('minority-leader'), 300))
-  await isPaused(page)
+  await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour('minority-leader'), 300))
+  await expectPaused(page)
   await page.keyboard.press('p')
   await page.getByRole('button', { name: 'Ask about this moment' }).click()
-  const questions = dialog(page, 'Ask about this moment')
+  const questions = dialogByTitle(page, 'Ask about this moment')
   await questions.getByRole('button', { name: 'What must happen before it is committed?' }).click()
   await expect(questions).toContainText(
     /One way: heal the network\..* Two of five servers have it on disk, and a quorum is three\./,

@@ -2,9 +2,9 @@
 
 import type { Page } from '@playwright/test'
 
-const WORKER = '**/assets/worker-*.js'
+const SIMULATION_WORKER_URL = '**/assets/worker-*.js'
 
-const FAULT = `
+const ERROR_SCRIPT = `
 const answer = self.onmessage
 let asked = 0
 self.onmessage = (event) => {
@@ -12,16 +12,16 @@ self.onmessage = (event) => {
   return answer(event)
 }`
 
-const SILENCE = `
+const HANG_SCRIPT = `
 const answer = self.onmessage
 let asked = 0
 self.onmessage = (event) => ++asked > 12 ? undefined : answer(event)`
 
-const violation = (from: number) => `
+const violationScript = (fromMicros: number) => `
 const post = self.postMessage.bind(self)
 self.postMessage = (reply) => {
   const { answer } = reply
-  if (answer?.servers !== undefined && answer.time >= ${from}) {
+  if (answer?.servers !== undefined && answer.time >= ${fromMicros}) {
     const event = answer.events - 1
     const violation = { kind: 'ElectionSafety', event, at: answer.at, servers: [3, 4], term: 1 }
     answer.violation = violation
@@ -32,18 +32,18 @@ self.postMessage = (reply) => {
   post(reply)
 }`
 
-const malformed = (from: number, spoil: string) => `
+const mutationScript = (fromMs: number, mutation: string) => `
 const tell = self.postMessage.bind(self)
 self.postMessage = (reply) => {
   const { answer } = reply
-  if (answer?.servers !== undefined && answer.time >= ${from * 1000}) { ${spoil} }
+  if (answer?.servers !== undefined && answer.time >= ${fromMs * 1000}) { ${mutation} }
   tell(reply)
 }`
 
-const NO_PAINTER = `
+const RENDER_ERROR_SCRIPT = `
 addEventListener('message', () => { throw new Error('injected fault') })`
 
-async function append(page: Page, code: string, file = WORKER): Promise<void> {
+async function appendToWorker(page: Page, code: string, file = SIMULATION_WORKER_URL): Promise<void> {
   await page.route(file, async (route) => {
     const response = await route.fetch()
     await route.fulfill({ response, body: (await response.text()) + code })
@@ -51,26 +51,27 @@ async function append(page: Page, code: string, file = WORKER): Promise<void> {
 }
 
 /** Makes the simulation worker throw "injected fault" on every request after the 12th. */
-export const plantFault = (page: Page): Promise<void> => append(page, FAULT)
+export const injectWorkerError = (page: Page): Promise<void> => appendToWorker(page, ERROR_SCRIPT)
 /** Makes the simulation worker ignore every request after the 12th. */
-export const plantSilence = (page: Page): Promise<void> => append(page, SILENCE)
+export const injectWorkerHang = (page: Page): Promise<void> => appendToWorker(page, HANG_SCRIPT)
 /**
  * Makes every frame from simulated time `fromMs` on report an Election Safety violation. Long seeks advance
  * in chunks and stop at the first such frame.
  */
-export const plantViolation = (page: Page, from = 200): Promise<void> => append(page, violation(from * 1000))
+export const injectSafetyViolation = (page: Page, fromMs = 200): Promise<void> =>
+  appendToWorker(page, violationScript(fromMs * 1000))
 /**
  * Corrupts every frame from simulated time `fromMs` on. `mutation` is JavaScript source that modifies the
  * variable `frame`.
  */
-export const plantMalformed = (page: Page, from: number, spoil: string): Promise<void> =>
-  append(page, malformed(from, spoil))
+export const injectMalformedFrames = (page: Page, fromMs: number, mutation: string): Promise<void> =>
+  appendToWorker(page, mutationScript(fromMs, mutation))
 /** Makes the canvas rendering worker throw "injected fault" on every message. */
-export const plantPainterFault = (page: Page): Promise<void> =>
-  append(page, NO_PAINTER, '**/assets/render-worker-*.js')
+export const injectRenderWorkerError = (page: Page): Promise<void> =>
+  appendToWorker(page, RENDER_ERROR_SCRIPT, '**/assets/render-worker-*.js')
 /** Removes the injected faults from simulation workers that start after this call. */
-export const mendWorker = (page: Page): Promise<void> => page.unroute(WORKER)
+export const clearWorkerFaults = (page: Page): Promise<void> => page.unroute(SIMULATION_WORKER_URL)
 /** Makes requests for the simulation worker's script fail with a 404. */
-export async function loseWorker(page: Page): Promise<void> {
-  await page.route(WORKER, (route) => route.fulfill({ status: 404 }))
+export async function blockWorkerScript(page: Page): Promise<void> {
+  await page.route(SIMULATION_WORKER_URL, (route) => route.fulfill({ status: 404 }))
 }

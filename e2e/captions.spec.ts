@@ -1,9 +1,9 @@
-import { server } from './screen.ts'
+import { serverButton } from './screen.ts'
 import { expect, test } from './visit.ts'
 
 test('a caption describes the displayed state, not the state at the time of its event', async ({ page }) => {
   await page.goto('/#/learn/when-is-a-command-safe/4')
-  await expect(server(page, 1, 'leader')).toBeVisible()
+  await expect(serverButton(page, 1, 'leader')).toBeVisible()
   await page.getByRole('button', { name: 'Try it yourself' }).click()
   const now = page.getByRole('region', { name: 'Now' })
   await expect(now).toContainText('C1 knows that put x 5 is done.')

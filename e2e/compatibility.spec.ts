@@ -1,5 +1,12 @@
 import type { Page } from '@playwright/test'
-import { clusterOf, leader, linkTo, open, openTab, server } from './screen.ts'
+import {
+  leaderButton,
+  openApp,
+  openPanelTab,
+  scenarioLinkAt,
+  scenarioWithServers,
+  serverButton,
+} from './screen.ts'
 import { expect, test } from './visit.ts'
 
 const TRANSLATORS = ['replaces', 'inserts and removes', 'merges', 'wraps', 'copies'] as const
@@ -23,22 +30,22 @@ const translate = (page: Page, how: (typeof TRANSLATORS)[number]) =>
 for (const how of TRANSLATORS)
   test(`the whole page stays current under a translator that ${how} text nodes`, async ({
     page,
-    newVisitor,
+    newIsolatedPage,
   }) => {
     test.slow()
-    const untranslated = await newVisitor()
+    const untranslated = await newIsolatedPage()
     const both = (action: (page: Page) => Promise<unknown>) => Promise.all([page, untranslated].map(action))
-    const link = await linkTo(clusterOf(5, { clientRate: 20 }), 400)
+    const link = await scenarioLinkAt(scenarioWithServers(5, { clientRate: 20 }), 400)
     await both(async (it) => {
       await it.goto(`/${link}`)
       await it.locator('.timeline canvas').first().waitFor()
-      await server(it, 1).waitFor()
+      await serverButton(it, 1).waitFor()
     })
     const textOf = (it: Page) => it.locator('#root').textContent()
     const keys = (...all: string[]) => all.map((key) => (it: Page) => it.keyboard.press(key))
     for (const action of [
       ...keys('ArrowRight', 'ArrowRight', 'ArrowLeft', '3', 'ArrowRight', '2', 'Home'),
-      (it: Page) => openTab(it, 'Clients'),
+      (it: Page) => openPanelTab(it, 'Clients'),
       (it: Page) => it.keyboard.press('p').then(() => it.locator('.presentation').waitFor()),
       ...keys('PageDown', 'p'),
     ]) {
@@ -60,7 +67,7 @@ test('when the browser consumes Escape to exit full screen, only the topmost lay
     await page.waitForFunction(() => document.fullscreenElement !== null)
     await page.evaluate(() => document.exitFullscreen())
   }
-  await open(page)
+  await openApp(page)
   await page.keyboard.press('p')
   await expect(page.locator('.presentation')).toBeVisible()
   await page.keyboard.press('q')
@@ -84,17 +91,17 @@ test('the page runs and presents without any optional API', async ({ page }) => 
     ] as const)
       for (const name of names) Reflect.deleteProperty(owner, name)
   })
-  await open(page)
-  await expect(leader(page)).toBeVisible({ timeout: 15_000 })
+  await openApp(page)
+  await expect(leaderButton(page)).toBeVisible({ timeout: 15_000 })
   await page.keyboard.press('p')
   await expect(page.locator('.presentation')).toBeVisible()
   await page.keyboard.press('Escape')
   await expect(page.locator('.presentation')).toBeHidden()
-  await expect(server(page, 1)).toBeVisible()
+  await expect(serverButton(page, 1)).toBeVisible()
 })
 
 test.describe('an old browser', () => {
-  test.use({ expected: /Unexpected token/ })
+  test.use({ expectedErrors: /Unexpected token/ })
   for (const path of ['/', '/embed.html'])
     for (const canParse of [true, false])
       test(`gets a notice at ${path} if it ${canParse ? 'can' : 'cannot'} parse the scripts`, async ({

@@ -2,40 +2,40 @@ import { cp, mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import {
-  DIALOGS,
-  dialog,
-  drawn,
-  isPaused,
-  leader,
-  libraryScenario,
-  linkTo,
-  server,
-  setSpeed,
-  timeOf,
+  dialogByTitle,
+  expectPaused,
+  HEADER_DIALOGS,
+  leaderButton,
+  libraryScenarioWithoutTour,
+  readTimeMs,
+  scenarioLinkAt,
+  serverButton,
+  setSpeedSlider,
+  waitForCluster,
 } from './screen.ts'
-import { serve } from './serve.mjs'
-import { DIST, expect, test } from './visit.ts'
+import { startStaticServer } from './serve.mjs'
+import { DIST_DIR, expect, test } from './visit.ts'
 
 const PATH = 'some/deep/path/'
 
 test('the build works from a subdirectory and requests nothing outside it', async ({ page }) => {
   const folder = await mkdtemp(join(tmpdir(), 'whitewater-'))
-  await cp(DIST, join(folder, PATH), { recursive: true })
-  const site = await serve(folder)
+  await cp(DIST_DIR, join(folder, PATH), { recursive: true })
+  const site = await startStaticServer(folder)
   try {
-    await page.goto(site.url + PATH + (await linkTo(libraryScenario('leader-crash'), 700)))
-    await drawn(page)
-    await isPaused(page)
-    expect(await timeOf(page)).toBe(700)
-    await expect(server(page, 3)).toBeVisible()
-    for (const [name, title] of DIALOGS) {
+    await page.goto(site.url + PATH + (await scenarioLinkAt(libraryScenarioWithoutTour('leader-crash'), 700)))
+    await waitForCluster(page)
+    await expectPaused(page)
+    expect(await readTimeMs(page)).toBe(700)
+    await expect(serverButton(page, 3)).toBeVisible()
+    for (const [name, title] of HEADER_DIALOGS) {
       await page.getByRole('button', { name, exact: true }).click()
-      await expect(dialog(page, title)).toBeVisible()
+      await expect(dialogByTitle(page, title)).toBeVisible()
       await page.keyboard.press('Escape')
     }
-    await setSpeed(page, 9)
+    await setSpeedSlider(page, 9)
     await page.keyboard.press('Space')
-    await expect(leader(page)).toHaveCount(1)
+    await expect(leaderButton(page)).toHaveCount(1)
     expect(site.requests.length).toBeGreaterThan(8)
     expect(site.requests.filter(({ file }) => !file.startsWith(PATH))).toEqual([])
   } finally {

@@ -1,12 +1,14 @@
 import { fileURLToPath } from 'node:url'
 import { computeCorpusHashes } from '../src/core/check/testing/corpus.ts'
 import { EXPECTED_HASHES } from '../src/core/check/testing/expected-hashes.ts'
-import { asScript } from '../src/tooling/vite/as-script.ts'
+import { bundleClassicScript } from '../src/tooling/vite/as-script.ts'
 import { expect, test } from './visit.ts'
 
 test('history hashes from a browser worker match Node and the recorded values', async ({ page }) => {
   // Compiled for the same browsers, and with the same minifier, as the application.
-  const script = await asScript(fileURLToPath(new URL('./fixtures/corpus-worker.ts', import.meta.url)))
+  const script = await bundleClassicScript(
+    fileURLToPath(new URL('./fixtures/corpus-worker.ts', import.meta.url)),
+  )
   const hashes = await page.evaluate(
     (source) =>
       new Promise((resolve, reject) => {

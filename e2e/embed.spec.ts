@@ -3,8 +3,8 @@ import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { FrameLocator, Page } from '@playwright/test'
-import { dialog, expectStable, open, pause } from './screen.ts'
-import { serve } from './serve.mjs'
+import { clickPause, dialogByTitle, expectStable, openApp } from './screen.ts'
+import { startStaticServer } from './serve.mjs'
 import { test as base, expect } from './visit.ts'
 
 /** `visitHost` opens `html` on another origin, records the events of its embeds, and resolves with its URL. */
@@ -14,11 +14,11 @@ const test = base.extend<{ visitHost: (html: string) => Promise<string> }>({
     const folder = await mkdtemp(join(tmpdir(), 'host-'))
     await cp(resolve('reveal.js'), join(folder, 'reveal.js'))
     await cp(resolve('reveal.js/reveal.css'), join(folder, 'reveal.css'))
-    const site = await serve(folder)
+    const site = await startStaticServer(folder)
     await use(async (html) => {
       await writeFile(join(folder, 'index.html'), `<!doctype html><link rel="icon" href="data:,">${html}`)
       await page.goto(site.url)
-      await page.evaluate(rememberTold)
+      await page.evaluate(recordEmbedEvents)
       return site.url
     })
     site.close()
@@ -27,7 +27,7 @@ const test = base.extend<{ visitHost: (html: string) => Promise<string> }>({
 })
 
 /** Runs in the page: collects embed events in `window.embedEvents`. */
-function rememberTold(): void {
+function recordEmbedEvents(): void {
   const embedEvents: string[] = []
   for (const kind of ['ready', 'playing', 'paused', 'stop', 'event', 'violation', 'ended', 'error'])
     addEventListener(
@@ -38,16 +38,16 @@ function rememberTold(): void {
   Object.assign(window, { embedEvents })
 }
 
-const toldIn = (page: Page): Promise<string[]> => page.evaluate('embedEvents')
+const readEmbedEvents = (page: Page): Promise<string[]> => page.evaluate('embedEvents')
 /** Evaluates a method call, such as `seek(0)`, on the page's first embed. */
-const order = (page: Page, call: string): Promise<unknown> =>
+const callEmbed = (page: Page, call: string): Promise<unknown> =>
   page.evaluate(`document.querySelector('raft-scenario').${call}`)
 const next = (frame: FrameLocator) => frame.getByRole('button', { name: 'Next', exact: true })
 const pauseIn = (frame: FrameLocator) => frame.getByRole('button', { name: 'Pause', exact: true })
 
 test('a host page with a strict CSP can show and control an embed', async ({ page, baseURL, visitHost }) => {
   const { origin } = new URL(baseURL ?? '')
-  const address = await visitHost(
+  const hostUrl = await visitHost(
     `<meta http-equiv="content-security-policy" content="default-src 'none'; script-src ${origin}; frame-src ${origin}; img-src data:">
     <script src="${origin}/raft-scenario.js"></script>
     <raft-scenario src="${origin}/#/scenario/figure-8" logs="no"></raft-scenario>`,
@@ -60,34 +60,34 @@ test('a host page with a strict CSP can show and control an embed', async ({ pag
     './#/scenario/figure-8',
   )
   await expect
-    .poll(() => order(page, 'state()'))
+    .poll(() => callEmbed(page, 'state()'))
     .toMatchObject({ playing: false, servers: Array(5).fill({}) })
 
-  await order(page, 'seek(0)')
-  await expect.poll(() => order(page, 'state()')).toMatchObject({ ms: 0 })
-  await order(page, 'step()')
-  await expect.poll(() => toldIn(page)).toContainEqual(expect.stringMatching(/^event S\d/))
-  await order(page, 'seek(-5)')
-  await expect.poll(() => toldIn(page)).toContain('error “seek” needs “ms”: a time from 0 on.')
-  await order(page, "load('#/learn/two-leaders/2')")
+  await callEmbed(page, 'seek(0)')
+  await expect.poll(() => callEmbed(page, 'state()')).toMatchObject({ ms: 0 })
+  await callEmbed(page, 'step()')
+  await expect.poll(() => readEmbedEvents(page)).toContainEqual(expect.stringMatching(/^event S\d/))
+  await callEmbed(page, 'seek(-5)')
+  await expect.poll(() => readEmbedEvents(page)).toContain('error “seek” needs “ms”: a time from 0 on.')
+  await callEmbed(page, "load('#/learn/two-leaders/2')")
   await expect(frame.getByText('Does S1 stop leading?')).toBeVisible()
-  expect(page.url()).toBe(address)
+  expect(page.url()).toBe(hostUrl)
 })
 
 test.describe('a host that does not match the embed’s host parameter', () => {
-  test.use({ expected: /target origin/ })
+  test.use({ expectedErrors: /target origin/ })
 
   test('cannot control the embed', async ({ page, baseURL, visitHost }) => {
     await visitHost(`<iframe src="${baseURL}embed.html?host=https://example.org#/scenario/figure-8">`)
     const frame = page.frameLocator('iframe')
     await expect(next(frame)).toBeVisible()
-    const words = frame.getByRole('region', { name: 'Now' })
-    await expect(words).toContainText('Three of five servers')
+    const caption = frame.getByRole('region', { name: 'Now' })
+    await expect(caption).toContainText('Three of five servers')
     await page.evaluate(() =>
       document.querySelector('iframe')?.contentWindow?.postMessage({ whitewater: 'seek', ms: 0 }, '*'),
     )
     await expectStable(page, 500, async () =>
-      expect(await words.textContent()).toContain('Three of five servers'),
+      expect(await caption.textContent()).toContain('Three of five servers'),
     )
   })
 })
@@ -101,8 +101,8 @@ test('only embeds near the viewport load, and they pause when scrolled out of vi
   await visitHost(`<script src="${baseURL}raft-scenario.js"></script>${cluster.repeat(20)}`)
   const first = page.frameLocator('iframe').first()
   await expect(pauseIn(first).or(next(first))).toBeVisible()
-  await expect.poll(() => toldIn(page)).toContain('playing')
-  const working = await Promise.all(
+  await expect.poll(() => readEmbedEvents(page)).toContain('playing')
+  const stageCounts = await Promise.all(
     page.frames().map((frame) =>
       frame
         .locator('.stage')
@@ -110,12 +110,12 @@ test('only embeds near the viewport load, and they pause when scrolled out of vi
         .catch(() => 0),
     ),
   )
-  expect(working.filter((count) => count > 0).length).toBeLessThan(5)
+  expect(stageCounts.filter((count) => count > 0).length).toBeLessThan(5)
   await page.evaluate(() => scrollTo(0, 9 * 600))
-  await expect.poll(() => toldIn(page)).toContain('paused')
-  const then = await order(page, 'state()')
+  await expect.poll(() => readEmbedEvents(page)).toContain('paused')
+  const pausedState = await callEmbed(page, 'state()')
   await expectStable(page, 300, async () =>
-    expect(await order(page, 'state()')).toEqual({ ...(then as object), id: expect.any(Number) }),
+    expect(await callEmbed(page, 'state()')).toEqual({ ...(pausedState as object), id: expect.any(Number) }),
   )
 })
 
@@ -131,11 +131,11 @@ test('in a reveal.js deck the cluster plays while its slide is shown', async ({
     <script src="/reveal.js"></script><script>Reveal.initialize({ transition: 'none' })</script>`,
   )
   await page.waitForFunction('Reveal.isReady()')
-  await expectStable(page, 500, async () => expect(await toldIn(page)).not.toContain('playing'))
+  await expectStable(page, 500, async () => expect(await readEmbedEvents(page)).not.toContain('playing'))
   await page.evaluate('Reveal.next()')
-  await expect.poll(() => toldIn(page)).toContain('playing')
+  await expect.poll(() => readEmbedEvents(page)).toContain('playing')
   await page.evaluate('Reveal.next()')
-  await expect.poll(() => toldIn(page)).toContain('paused')
+  await expect.poll(() => readEmbedEvents(page)).toContain('paused')
 })
 
 test('an invalid fragment shows an error', async ({ page }) => {
@@ -144,12 +144,12 @@ test('an invalid fragment shows an error', async ({ page }) => {
 })
 
 test('the Share dialog provides working embed code and a preview', async ({ page, visitHost }) => {
-  await open(page)
-  await pause(page)
+  await openApp(page)
+  await clickPause(page)
   await page.getByRole('button', { name: 'Share link' }).click()
-  await dialog(page, 'Share').getByText('Show it in slides or on a web page').click()
+  await dialogByTitle(page, 'Share').getByText('Show it in slides or on a web page').click()
   await expect(page.frameLocator('iframe').getByRole('button', { name: 'Play' })).toBeVisible()
-  const code = await dialog(page, 'Share').getByLabel('Code').inputValue()
+  const code = await dialogByTitle(page, 'Share').getByLabel('Code').inputValue()
   await visitHost(code)
   await expect(page.frameLocator('iframe').getByRole('button', { name: 'Play' })).toBeVisible()
 })

@@ -1,7 +1,7 @@
-import { clusterOf, isPaused, linkTo, open } from './screen.ts'
+import { expectPaused, openApp, scenarioLinkAt, scenarioWithServers } from './screen.ts'
 import { expect, test } from './visit.ts'
 
-const link = await linkTo(clusterOf(5, { clientRate: 20 }), 900)
+const link = await scenarioLinkAt(scenarioWithServers(5, { clientRate: 20 }), 900)
 
 // Forced-colors mode overrides every background that is not a system color.
 const MARKS = [
@@ -15,10 +15,10 @@ const MARKS = [
 test.use({ contextOptions: { forcedColors: 'active' } })
 
 test('every marker is visible in forced-colors mode', async ({ page }) => {
-  await open(page, link)
-  await isPaused(page)
+  await openApp(page, link)
+  await expectPaused(page)
   for (const [what, selector, pseudo] of MARKS) {
-    const [mark, ground] = await page
+    const [mark, background] = await page
       .locator(selector)
       .first()
       .evaluate(
@@ -28,7 +28,7 @@ test('every marker is visible in forced-colors mode', async ({ page }) => {
         ],
         pseudo,
       )
-    expect.soft(mark, what).not.toBe(ground)
+    expect.soft(mark, what).not.toBe(background)
     expect.soft(mark, what).not.toBe('rgba(0, 0, 0, 0)')
   }
 })

@@ -1,4 +1,4 @@
-import { dialog, drawn } from './screen.ts'
+import { dialogByTitle, waitForCluster } from './screen.ts'
 import { expect, test } from './visit.ts'
 
 test('lessons and scenarios can be printed as handouts', async ({ page }) => {
@@ -17,9 +17,9 @@ test('lessons and scenarios can be printed as handouts', async ({ page }) => {
   await expect(page.getByText('Does S1 stop leading?')).toBeVisible()
 
   await page.goto('/#/scenario/figure-8')
-  await drawn(page)
+  await waitForCluster(page)
   await page.getByRole('button', { name: 'Share link' }).click()
-  await dialog(page, 'Share').getByRole('button', { name: 'Hand-out' }).click()
+  await dialogByTitle(page, 'Share').getByRole('button', { name: 'Hand-out' }).click()
   await expect(paper.getByRole('heading', { name: 'Figure 8' })).toBeVisible()
   await expect(paper.getByRole('img', { name: 'QR code' })).toBeVisible()
 })

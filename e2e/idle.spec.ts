@@ -1,5 +1,13 @@
 import type { Page } from '@playwright/test'
-import { clusterOf, linkTo, open, pause, play, playhead, timeOf } from './screen.ts'
+import {
+  clickPause,
+  clickPlay,
+  openApp,
+  playheadSlider,
+  readTimeMs,
+  scenarioLinkAt,
+  scenarioWithServers,
+} from './screen.ts'
 import { expect, test } from './visit.ts'
 
 /** Runs in a page or worker: counts the animation frames requested in half a second. */
@@ -29,13 +37,13 @@ test('no animation frames are requested while paused or hidden', async ({ page }
       Object.defineProperty(document, 'hidden', { value, configurable: true })
       document.dispatchEvent(new Event('visibilitychange'))
     }, hidden)
-  await open(page)
+  await openApp(page)
   await expectAnimating(page)
   await setHidden(true)
   await expectIdle(page)
   await setHidden(false)
   await expectAnimating(page)
-  await pause(page)
+  await clickPause(page)
   await expectIdle(page)
   await page.getByRole('button', { name: 'What if…' }).click()
   await expect(page.getByRole('region', { name: 'What if', exact: true })).toBeVisible()
@@ -51,14 +59,14 @@ for (const path of ['#/learn', '#/learn/two-leaders', '#/board', '#/trace', 'emb
   })
 
 test('a paused timeline redraws after each change, then goes idle again', async ({ page }) => {
-  await open(page, await linkTo(clusterOf(5), 3000))
+  await openApp(page, await scenarioLinkAt(scenarioWithServers(5), 3000))
   const canvas = page.locator('.timeline canvas')
   const pixels = () => canvas.evaluate((element: HTMLCanvasElement) => element.toDataURL())
   const changes = {
     theme: () => page.emulateMedia({ colorScheme: 'dark' }),
     zoom: () => page.getByRole('button', { name: 'Zoom in' }).dispatchEvent('click'),
     resize: () => page.setViewportSize({ width: 1200, height: 800 }),
-    seek: () => playhead(page).press('Home'),
+    seek: () => playheadSlider(page).press('Home'),
   }
   for (const [name, change] of Object.entries(changes)) {
     await expectIdle(page)
@@ -67,10 +75,10 @@ test('a paused timeline redraws after each change, then goes idle again', async 
     await expect.poll(async () => (await pixels()) !== before, name).toBe(true)
   }
   await expectIdle(page)
-  expect(await timeOf(page)).toBe(0)
+  expect(await readTimeMs(page)).toBe(0)
   await canvas.hover({ force: true })
   await expect(page.locator('.timeline-tip')).toBeVisible()
   await expectIdle(page)
-  await play(page)
+  await clickPlay(page)
   await expectAnimating(page)
 })

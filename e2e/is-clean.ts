@@ -6,18 +6,18 @@ import { expect, test } from './visit.ts'
  * Soft-asserts that axe finds no accessibility violations within `selector`, in both themes. `label` names
  * the check in the test report. Leaves the page in the light theme.
  */
-export const isClean = (page: Page, what: string, part = 'html'): Promise<void> =>
-  test.step(`no axe violations: ${what}`, async () =>
-    expect.soft(await complaints(page, part), what).toEqual([]))
+export const expectNoAxeViolations = (page: Page, label: string, selector = 'html'): Promise<void> =>
+  test.step(`no axe violations: ${label}`, async () =>
+    expect.soft(await findAxeViolations(page, selector), label).toEqual([]))
 
-async function complaints(page: Page, part: string): Promise<readonly string[]> {
+async function findAxeViolations(page: Page, selector: string): Promise<readonly string[]> {
   const found: string[] = []
   for (const theme of ['dark', 'light'] as const) {
     await page.emulateMedia({ colorScheme: theme })
     await expect(page.locator('html')).toHaveAttribute('data-theme', theme)
     // Legacy mode avoids opening a blank page on every run just to merge the results.
     const axe = new AxeBuilder({ page })
-      .include(part)
+      .include(selector)
       .options({ resultTypes: ['violations'] })
       .setLegacyMode()
     // The dark theme differs only in color.

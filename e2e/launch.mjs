@@ -12,7 +12,7 @@ const INSTALL_TIMEOUT_MS = 5 * 60_000
 const IS_ROOT = process.getuid?.() === 0
 
 /** Returns Playwright launch options: its defaults, without the GPU and background network traffic. */
-export function launchOptions() {
+export function chromiumLaunchOptions() {
   const args = [
     '--disable-gpu',
     '--disable-background-networking',
@@ -20,7 +20,7 @@ export function launchOptions() {
     '--disable-sync',
     '--disable-quic',
   ]
-  return { executablePath: findBrowser(), args }
+  return { executablePath: findOrInstallChromium(), args }
 }
 
 /**
@@ -28,7 +28,7 @@ export function launchOptions() {
  * Debian's package is the last resort, and only if this process already runs as root.
  * @throws with instructions if there is none.
  */
-export function findBrowser() {
+export function findOrInstallChromium() {
   const chosen = process.env['WHITEWATER_CHROMIUM']
   if (chosen && !canStart(chosen))
     throw new Error(`WHITEWATER_CHROMIUM is set, but ${chosen} does not start.`)

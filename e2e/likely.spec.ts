@@ -1,5 +1,13 @@
 import type { Page } from '@playwright/test'
-import { expectStable, isPaused, libraryScenario, linkTo, open, openTab, timeOf } from './screen.ts'
+import {
+  expectPaused,
+  expectStable,
+  libraryScenarioWithoutTour,
+  openApp,
+  openPanelTab,
+  readTimeMs,
+  scenarioLinkAt,
+} from './screen.ts'
 import { expect, test } from './visit.ts'
 
 const section = (page: Page) => page.getByRole('region', { name: 'How likely?' })
@@ -10,20 +18,20 @@ async function start(page: Page): Promise<void> {
   await button(page, 'Start').click()
   await expect(curve(page)).toBeVisible()
 }
-const isDone = (page: Page) =>
+const waitForEstimate = (page: Page) =>
   expect(section(page).getByText('All futures have been tried.')).toBeAttached({ timeout: 60_000 })
 
 test('the estimate finds when a stale read became unavoidable and links to that time', async ({ page }) => {
-  await open(page, await linkTo(libraryScenario('stale-read'), 600))
-  await isPaused(page)
-  await openTab(page, 'Safety')
+  await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour('stale-read'), 600))
+  await expectPaused(page)
+  await openPanelTab(page, 'Safety')
   await start(page)
   await expect(section(page)).toContainText(/\d futures in [\d.]+ s, each followed to 2.000.0 ms/)
-  await isDone(page)
+  await waitForEstimate(page)
   await expect(section(page)).toContainText('All of 300 futures from here end in a violation (at least 98 %')
   await expect(section(page)).toContainText(/It became unavoidable at 363.1 ms: 85.% of the futures before/)
   await button(page, 'at 363.1 ms').click()
-  await expect.poll(() => timeOf(page)).toBeCloseTo(363.1, 0)
+  await expect.poll(() => readTimeMs(page)).toBeCloseTo(363.1, 0)
 
   await expect(curve(page)).toContainText('Futures that end in a violation')
   await expect(curve(page)).toContainText(/85.% → /)
@@ -32,7 +40,7 @@ test('the estimate finds when a stale read became unavoidable and links to that 
   await page.keyboard.press('End')
   await expect(curve(page).getByRole('button', { name: /^716.2 ms: it has come about/ })).toBeFocused()
   await page.keyboard.press('Enter')
-  await expect.poll(() => timeOf(page)).toBeCloseTo(716.2, 0)
+  await expect.poll(() => readTimeMs(page)).toBeCloseTo(716.2, 0)
   await expect(section(page)).toContainText('It has come about in this very history, at 716.2 ms.')
 
   await section(page)
@@ -41,7 +49,7 @@ test('the estimate finds when a stale read became unavoidable and links to that 
   const rows = section(page).getByRole('row')
   expect(await rows.count()).toBeGreaterThan(12)
   await rows.nth(1).getByRole('button', { name: '0.0 ms' }).click()
-  await expect.poll(() => timeOf(page)).toBe(0)
+  await expect.poll(() => readTimeMs(page)).toBe(0)
 
   await page.keyboard.press('p')
   await expect(curve(page)).toBeVisible()
@@ -50,31 +58,31 @@ test('the estimate finds when a stale read became unavoidable and links to that 
 test('a correct cluster has no violations, and choosing another outcome restarts the estimate', async ({
   page,
 }) => {
-  await open(page, await linkTo(libraryScenario('minority-leader'), 300))
-  await openTab(page, 'Safety')
+  await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour('minority-leader'), 300))
+  await openPanelTab(page, 'Safety')
   await start(page)
-  await isDone(page)
+  await waitForEstimate(page)
   await expect(section(page)).toContainText('None of 300 futures from here end in a violation (at most 2')
   await expect(section(page)).toContainText('At no moment does the share rise by much.')
   await section(page).getByRole('combobox').selectOption({ label: 'two leaders at once' })
   await expect(curve(page)).toContainText('Futures that have two leaders at once')
-  await isDone(page)
+  await waitForEstimate(page)
   await expect(section(page)).toContainText('It became unavoidable at 192.0 ms')
 })
 
 test('the estimate can be stopped, and an edit discards its results', async ({ page }) => {
-  await open(page, await linkTo(libraryScenario('stale-read'), 300))
-  await isPaused(page)
-  await openTab(page, 'Safety')
+  await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour('stale-read'), 300))
+  await expectPaused(page)
+  await openPanelTab(page, 'Safety')
   await start(page)
   await expect(curve(page).getByRole('button')).not.toHaveCount(0)
   await button(page, 'Stop').click()
-  const figures = section(page).locator('.likelihood-stats')
-  const stopped = await figures.textContent()
-  await expectStable(page, 500, async () => expect(await figures.textContent()).toBe(stopped))
+  const stats = section(page).locator('.likelihood-stats')
+  const stopped = await stats.textContent()
+  await expectStable(page, 500, async () => expect(await stats.textContent()).toBe(stopped))
   await page.keyboard.press('2')
   await page.keyboard.press('x')
-  await openTab(page, 'Safety')
+  await openPanelTab(page, 'Safety')
   await expect(section(page)).toContainText(
     'The scenario has changed, so what was found before no longer holds.',
   )

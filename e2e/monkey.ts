@@ -14,28 +14,28 @@ interface Target extends Point {
  * Sends random clicks, keys, drags and touches to a page. The seed fixes the random choices, but their
  * effects also depend on timing.
  */
-export class Monkey {
+export class MonkeyTester {
   /** Descriptions of the actions performed, oldest first. */
-  readonly deeds: string[] = []
+  readonly actionLog: string[] = []
   /** Keys of the `put` commands typed so far, used to detect data loss. */
-  readonly sent: string[] = []
+  readonly sentKeys: string[] = []
   private readonly page: Page
   private readonly seed: number
   private readonly links: readonly string[]
-  private readonly browser: CDPSession
+  private readonly devtools: CDPSession
   private readonly hasTouch: boolean
-  private drawn = 0
+  private drawCount = 0
 
-  constructor(page: Page, browser: CDPSession, seed: number, links: readonly string[], hasTouch: boolean) {
+  constructor(page: Page, devtools: CDPSession, seed: number, links: readonly string[], hasTouch: boolean) {
     this.page = page
     this.seed = seed
     this.links = links
-    this.browser = browser
+    this.devtools = devtools
     this.hasTouch = hasTouch
   }
 
-  async act(): Promise<void> {
-    const deeds = [
+  async performRandomAction(): Promise<void> {
+    const actions = [
       ...Array(8).fill(this.clickSomething),
       ...Array(6).fill(this.pressKey),
       ...Array(3).fill(this.drag),
@@ -45,29 +45,29 @@ export class Monkey {
       this.turnWheel,
       this.typeSomething,
       this.resize,
-      this.changeAddress,
-      this.goAway,
-      this.rest,
+      this.changeFragment,
+      this.navigate,
+      this.wait,
     ] as const
     // Each action logs itself before it runs, in case it hangs.
-    await this.one<() => Promise<void>>(deeds).call(this)
+    await this.pick<() => Promise<void>>(actions).call(this)
   }
 
-  private below(n: number): number {
-    return randomUint32(this.seed, RandomPurpose.Search, 0, this.drawn++) % n
+  private randomInt(n: number): number {
+    return randomUint32(this.seed, RandomPurpose.Search, 0, this.drawCount++) % n
   }
 
-  private one<T>(list: readonly T[]): T {
-    return list[this.below(list.length)] as T
+  private pick<T>(list: readonly T[]): T {
+    return list[this.randomInt(list.length)] as T
   }
 
-  private note(deed: string): void {
-    this.deeds.push(deed)
+  private log(action: string): void {
+    this.actionLog.push(action)
   }
 
-  private anywhere(): Point {
+  private randomPoint(): Point {
     const { width, height } = this.page.viewportSize() ?? { width: 800, height: 600 }
-    return { x: this.below(width), y: this.below(height) }
+    return { x: this.randomInt(width), y: this.randomInt(height) }
   }
 
   private async click({ x, y }: Point): Promise<void> {
@@ -77,24 +77,24 @@ export class Monkey {
 
   private async target(): Promise<Target> {
     const targets = await this.page.evaluate(targetsOnScreen).catch(() => [])
-    return targets.length === 0 ? { ...this.anywhere(), name: 'nothing' } : this.one(targets)
+    return targets.length === 0 ? { ...this.randomPoint(), name: 'nothing' } : this.pick(targets)
   }
 
   private async clickSomething(): Promise<void> {
     const target = await this.target()
-    this.note(`click ‘${target.name}’`)
+    this.log(`click ‘${target.name}’`)
     await this.click(target)
   }
 
   private async clickFast(): Promise<void> {
     const target = await this.target()
-    this.note(`click ‘${target.name}’ thrice`)
+    this.log(`click ‘${target.name}’ thrice`)
     for (let i = 0; i < 3; i++) await this.click(target)
   }
 
   private async clickAnywhere(): Promise<void> {
-    const point = this.anywhere()
-    this.note(`click at ${point.x}, ${point.y}`)
+    const point = this.randomPoint()
+    this.log(`click at ${point.x}, ${point.y}`)
     await this.click(point)
   }
 
@@ -102,46 +102,49 @@ export class Monkey {
     // Features import style sheets, so their commands cannot be loaded here.
     const featureKeys = [...'rfpqs?'].map((key) => [key])
     const coreKeys = CORE_COMMANDS.flatMap(({ keys, run }) => (keys && run ? [keys] : []))
-    const name = this.one(this.one([...coreKeys, ...featureKeys]))
-    const times = this.one([1, 1, 1, 2, 8])
-    this.note(`press ${name} ${times} times`)
+    const name = this.pick(this.pick([...coreKeys, ...featureKeys]))
+    const times = this.pick([1, 1, 1, 2, 8])
+    this.log(`press ${name} ${times} times`)
     for (let i = 0; i < times; i++) await this.page.keyboard.press(name)
   }
 
   private async sendCommand(): Promise<void> {
-    const key = `m${this.seed}k${this.sent.length}`
-    this.note(`send put ${key}`)
+    const key = `m${this.seed}k${this.sentKeys.length}`
+    this.log(`send put ${key}`)
     // Close any open dialog, menu or tool first.
     for (let i = 0; i < 3; i++) await this.page.keyboard.press('Escape')
     await this.page.keyboard.press('Enter')
     await this.page.keyboard.type(`put ${key} 1`)
     await this.page.keyboard.press('Enter')
-    this.sent.push(key)
+    this.sentKeys.push(key)
   }
 
   private async typeSomething(): Promise<void> {
-    const text = this.one(['', ' ', '7', '-1', '1e99', 'put x 1', '👩‍👩‍👧 \u200b', '<b>', 'a'.repeat(300)])
-    this.note(`type ${JSON.stringify(text.slice(0, 20))}`)
+    const text = this.pick(['', ' ', '7', '-1', '1e99', 'put x 1', '👩‍👩‍👧 \u200b', '<b>', 'a'.repeat(300)])
+    this.log(`type ${JSON.stringify(text.slice(0, 20))}`)
     await this.page.keyboard.insertText(text)
-    await this.page.keyboard.press(this.one(['Enter', 'Tab', 'Escape']))
+    await this.page.keyboard.press(this.pick(['Enter', 'Tab', 'Escape']))
   }
 
   private async drag(): Promise<void> {
-    const [from, to] = [this.below(3) === 0 ? this.anywhere() : await this.target(), this.anywhere()]
-    this.note(`drag from ${from.x}, ${from.y} to ${to.x}, ${to.y}`)
-    if (this.hasTouch) return this.pull(from, to)
+    const [from, to] = [
+      this.randomInt(3) === 0 ? this.randomPoint() : await this.target(),
+      this.randomPoint(),
+    ]
+    this.log(`drag from ${from.x}, ${from.y} to ${to.x}, ${to.y}`)
+    if (this.hasTouch) return this.touchDrag(from, to)
     await this.page.mouse.move(from.x, from.y)
     await this.page.mouse.down()
     await this.page.mouse.move(to.x, to.y, { steps: 8 })
     // Occasionally leave the button held until the next click.
-    if (this.below(8) > 0) await this.page.mouse.up()
+    if (this.randomInt(8) > 0) await this.page.mouse.up()
   }
 
   /** Performs a one-finger swipe or a two-finger pinch. */
-  private async pull(from: Point, to: Point): Promise<void> {
-    const isPinch = this.below(3) === 0
-    const at = (share: number) => {
-      const point = { x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share }
+  private async touchDrag(from: Point, to: Point): Promise<void> {
+    const isPinch = this.randomInt(3) === 0
+    const at = (fraction: number) => {
+      const point = { x: from.x + (to.x - from.x) * fraction, y: from.y + (to.y - from.y) * fraction }
       return isPinch
         ? [
             { ...point, id: 0 },
@@ -150,17 +153,17 @@ export class Monkey {
         : [{ ...point, id: 0 }]
     }
     const touch = (type: 'touchStart' | 'touchMove' | 'touchEnd', touchPoints: object[]) =>
-      this.browser.send('Input.dispatchTouchEvent', { type, touchPoints: touchPoints as never })
+      this.devtools.send('Input.dispatchTouchEvent', { type, touchPoints: touchPoints as never })
     await touch('touchStart', at(0))
     for (let i = 1; i <= 6; i++) await touch('touchMove', at(i / 6))
     await touch('touchEnd', [])
   }
 
   private async turnWheel(): Promise<void> {
-    const { x, y } = this.anywhere()
-    const [dx, dy] = [this.one([0, 0, 300, -300]), this.one([120, -120, 1200, -5000])]
-    const held = this.one(['', '', 'Control', 'Shift'])
-    this.note(`turn the wheel by ${dx}, ${dy} at ${x}, ${y} ${held}`)
+    const { x, y } = this.randomPoint()
+    const [dx, dy] = [this.pick([0, 0, 300, -300]), this.pick([120, -120, 1200, -5000])]
+    const held = this.pick(['', '', 'Control', 'Shift'])
+    this.log(`turn the wheel by ${dx}, ${dy} at ${x}, ${y} ${held}`)
     await this.page.mouse.move(x, y)
     if (held !== '') await this.page.keyboard.down(held)
     await this.page.mouse.wheel(dx, dy)
@@ -174,23 +177,23 @@ export class Monkey {
       { width: 320, height: 256 },
       { width: 1280, height: 720 },
     ]
-    const { width, height } = this.one(others)
-    this.note(`resize to ${width} × ${height}`)
+    const { width, height } = this.pick(others)
+    this.log(`resize to ${width} × ${height}`)
     await this.page.setViewportSize({ width, height })
   }
 
-  private async changeAddress(): Promise<void> {
-    const link = this.one(this.links)
-    this.note(`go to ${link}`)
+  private async changeFragment(): Promise<void> {
+    const link = this.pick(this.links)
+    this.log(`go to ${link}`)
     await this.page.evaluate((hash) => {
       location.hash = hash
     }, link)
   }
 
   /** Reloads or moves through the history, without waiting for the page to finish loading. */
-  private async goAway(): Promise<void> {
-    const how = this.one(['reload', 'reload', 'goBack', 'goForward'] as const)
-    this.note(how)
+  private async navigate(): Promise<void> {
+    const how = this.pick(['reload', 'reload', 'goBack', 'goForward'] as const)
+    this.log(how)
     // Navigation can fail right after the previous one commits.
     await this.page[how]({ waitUntil: 'commit' }).catch((error) => {
       if (!/Not attached to an active page/.test(String(error))) throw error
@@ -199,9 +202,9 @@ export class Monkey {
     if (this.page.url().startsWith('about:')) await this.page.goto('/', { waitUntil: 'commit' })
   }
 
-  private async rest(): Promise<void> {
-    const ms = this.one([50, 300, 1000])
-    this.note(`rest for ${ms} ms`)
+  private async wait(): Promise<void> {
+    const ms = this.pick([50, 300, 1000])
+    this.log(`rest for ${ms} ms`)
     await this.page.waitForTimeout(ms)
   }
 }

@@ -2,9 +2,9 @@ import { cp, mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import type { Page } from '@playwright/test'
 import { preview } from 'vite'
-import { drawn, server } from './screen.ts'
-import { serve } from './serve.mjs'
-import { test as base, expect as baseExpect, DIST } from './visit.ts'
+import { serverButton, waitForCluster } from './screen.ts'
+import { startStaticServer } from './serve.mjs'
+import { test as base, expect as baseExpect, DIST_DIR } from './visit.ts'
 
 const expect = baseExpect.configure({ timeout: 90_000 })
 
@@ -19,7 +19,7 @@ const HOSTS = {
     return { url: host.resolvedUrls?.local[0] ?? '', close: () => host.close() }
   },
   'GitHub Pages': (folder: string) =>
-    serve(folder, 0, { headers: { 'cache-control': 'max-age=600', vary: 'Accept-Encoding' } }),
+    startStaticServer(folder, 0, { headers: { 'cache-control': 'max-age=600', vary: 'Accept-Encoding' } }),
 }
 
 interface Site {
@@ -65,8 +65,8 @@ const filesIn = async (folder: string) =>
 async function deploy(folder: string, version: string): Promise<void> {
   await rm(join(folder, 'assets'), { recursive: true, force: true })
   const rename = (text: string) => text.replace(/(?<!raft)(-[\w-]{8})\.(js|css)\b/g, `$1-${version}.$2`)
-  for (const name of await filesIn(DIST)) {
-    const [from, to] = [join(DIST, name), join(folder, rename(name))]
+  for (const name of await filesIn(DIST_DIR)) {
+    const [from, to] = [join(DIST_DIR, name), join(folder, rename(name))]
     await mkdir(dirname(to), { recursive: true })
     if (/\.(js|html)$/.test(name)) {
       const text = rename(await readFile(from, 'utf8'))
@@ -115,7 +115,7 @@ async function acceptUpdate(page: Page, version: string): Promise<void> {
 
 async function expectLessonAt(page: Page, url: string): Promise<void> {
   await page.goto(`${url}#/learn/two-leaders/2`)
-  await expect(server(page, 1)).toBeVisible()
+  await expect(serverButton(page, 1)).toBeVisible()
 }
 
 const cachedUrls = (page: Page) =>
@@ -208,7 +208,7 @@ test('the legacy service worker is upgraded, and only its own cache is deleted',
 })
 
 test.describe('under Vary: Origin', () => {
-  test.use({ host: 'vite preview', expected: /MIME type|404/ })
+  test.use({ host: 'vite preview', expectedErrors: /MIME type|404/ })
 
   test('the legacy service worker is replaced although its page cannot start', async ({ page, site }) => {
     await deployLegacyWorker(site.folder)
@@ -224,11 +224,11 @@ test.describe('under Vary: Origin', () => {
 })
 
 test.describe('after a redeploy without a service worker', () => {
-  test.use({ serviceWorkers: 'block', expected: /404|dynamically imported|preload CSS|MIME type/ })
+  test.use({ serviceWorkers: 'block', expectedErrors: /404|dynamically imported|preload CSS|MIME type/ })
   const reloadButton = (page: Page) => page.getByRole('button', { name: 'Reload', exact: true })
 
   for (const [what, open] of [
-    ['dialog', (page: Page) => drawn(page).then(() => page.keyboard.press('s'))],
+    ['dialog', (page: Page) => waitForCluster(page).then(() => page.keyboard.press('s'))],
     ['route', (page: Page) => page.evaluate(() => location.assign('#/learn'))],
   ] as const)
     test(`a missing ${what} offers a reload`, async ({ page, site }) => {

@@ -1,4 +1,4 @@
-import { isClean } from './is-clean.ts'
+import { expectNoAxeViolations } from './is-clean.ts'
 import { expect, test } from './visit.ts'
 
 test('the trace guide offers a logging snippet to copy and documents the format', async ({
@@ -13,5 +13,5 @@ test('the trace guide offers a logging snippet to copy and documents the format'
   expect(await page.evaluate(() => navigator.clipboard.readText())).toContain('def trace(server, event')
   await page.getByText('All about the format').click()
   await expect(page.getByRole('cell', { name: 'logFrom' })).toBeVisible()
-  await isClean(page, 'the whole format')
+  await expectNoAxeViolations(page, 'the whole format')
 })

@@ -1,19 +1,19 @@
 import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
-import { dialog, libraryScenario, linkTo, open } from './screen.ts'
+import { dialogByTitle, libraryScenarioWithoutTour, openApp, scenarioLinkAt } from './screen.ts'
 import { expect, test } from './visit.ts'
 
 /** Clicks Save and returns the downloaded file. */
-async function saved(page: Page): Promise<Buffer> {
+async function download(page: Page): Promise<Buffer> {
   const [file] = await Promise.all([
     page.waitForEvent('download'),
-    dialog(page, 'Save picture or film').getByRole('button', { name: 'Save' }).click(),
+    dialogByTitle(page, 'Save picture or film').getByRole('button', { name: 'Save' }).click(),
   ])
   return readFile(await file.path())
 }
 
 /** Decodes an image and returns its size and its fraction of dark pixels, which reveals missing text. */
-const seen = (page: Page, type: string, file: Buffer) =>
+const measureImage = (page: Page, type: string, file: Buffer) =>
   page.evaluate(
     async ([type, data]) => {
       const image = new Image()
@@ -22,9 +22,9 @@ const seen = (page: Page, type: string, file: Buffer) =>
       const canvas = document.createElement('canvas')
       const { naturalWidth: width, naturalHeight: height } = image
       Object.assign(canvas, { width, height })
-      const pen = canvas.getContext('2d')
-      pen?.drawImage(image, 0, 0)
-      const pixels = pen?.getImageData(0, 0, width, height).data ?? []
+      const context = canvas.getContext('2d')
+      context?.drawImage(image, 0, 0)
+      const pixels = context?.getImageData(0, 0, width, height).data ?? []
       let dark = 0
       for (let i = 0; i < pixels.length; i += 4) if ((pixels[i] ?? 255) < 60) dark++
       return { width, height, dark: dark / (width * height) }
@@ -36,50 +36,50 @@ test('the current view exports as self-contained images', async ({ page }) => {
   // Video encoding is slow on a busy machine.
   test.slow()
   // A candidate has asked for votes, and there is a partition.
-  await open(page, await linkTo(libraryScenario('minority-leader'), 372))
+  await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour('minority-leader'), 372))
   await page.getByRole('button', { name: 'Share link' }).click()
-  await dialog(page, 'Share').getByRole('button', { name: 'Picture' }).click()
-  const desk = dialog(page, 'Save picture or film')
-  await expect(desk.getByAltText('As it will be saved')).toBeVisible()
+  await dialogByTitle(page, 'Share').getByRole('button', { name: 'Picture' }).click()
+  const exportDialog = dialogByTitle(page, 'Save picture or film')
+  await expect(exportDialog.getByAltText('As it will be saved')).toBeVisible()
 
-  const light = (await saved(page)).toString()
+  const light = (await download(page)).toString()
   // A portable SVG uses no fonts, style sheets or external resources.
   expect(light).not.toMatch(/<text|<style|<image|<foreignObject|var\(|color-mix|NaN|undefined/)
   expect([...light.matchAll(/https?:[^"]*/g)].map(String)).toEqual(['http://www.w3.org/2000/svg'])
   expect(light).toContain('<title>S5, candidate, term 2, log to 1, committed to 1</title>')
 
-  await desk.getByRole('checkbox', { name: 'Timeline' }).check()
-  await desk.getByRole('radio', { name: 'Black on white' }).check()
-  await expect.poll(async () => (await saved(page)).toString()).toMatch(/clipPath/)
-  const black = await saved(page)
+  await exportDialog.getByRole('checkbox', { name: 'Timeline' }).check()
+  await exportDialog.getByRole('radio', { name: 'Black on white' }).check()
+  await expect.poll(async () => (await download(page)).toString()).toMatch(/clipPath/)
+  const black = await download(page)
   const colors = new Set([...black.toString().matchAll(/#([0-9a-f]{6})/g)].map(([, color = '']) => color))
   expect([...colors].filter((color) => !/^(..)\1\1$/.test(color))).toEqual([])
 
-  await desk.getByRole('radio', { name: 'PNG' }).check()
-  const svg = await seen(page, 'image/svg+xml', black)
-  const png = await seen(page, 'image/png', await saved(page))
+  await exportDialog.getByRole('radio', { name: 'PNG' }).check()
+  const svg = await measureImage(page, 'image/svg+xml', black)
+  const png = await measureImage(page, 'image/png', await download(page))
   expect(svg.width).toBeGreaterThan(1000)
   expect([png.width, png.height]).toEqual([2 * svg.width, 2 * svg.height])
   expect(svg.dark).toBeGreaterThan(0.02)
   expect(png.dark).toBeCloseTo(svg.dark, 2)
 
   await test.step('a time range exports as a video and a GIF', async () => {
-    const film = async (form: string) => {
-      await desk.getByRole('radio', { name: form }).check()
-      return saved(page)
+    const exportAs = async (format: string) => {
+      await exportDialog.getByRole('radio', { name: format }).check()
+      return download(page)
     }
-    await desk.getByRole('radio', { name: 'Video' }).check()
-    await desk.getByLabel('Speed').selectOption('1/50×')
+    await exportDialog.getByRole('radio', { name: 'Video' }).check()
+    await exportDialog.getByLabel('Speed').selectOption('1/50×')
     // Start a 30-second video, which leaves time to cancel.
-    await desk.getByRole('spinbutton', { name: 'To, ms' }).fill('940')
-    await desk.getByRole('button', { name: 'Save' }).click()
-    await expect(desk.getByRole('progressbar')).toBeVisible()
-    await desk.getByRole('button', { name: 'Cancel' }).click()
-    await expect(desk.getByRole('button', { name: 'Save' })).toBeFocused()
+    await exportDialog.getByRole('spinbutton', { name: 'To, ms' }).fill('940')
+    await exportDialog.getByRole('button', { name: 'Save' }).click()
+    await expect(exportDialog.getByRole('progressbar')).toBeVisible()
+    await exportDialog.getByRole('button', { name: 'Cancel' }).click()
+    await expect(exportDialog.getByRole('button', { name: 'Save' })).toBeFocused()
     // 0.2 s of playback, plus 1 s holding the last frame.
-    await desk.getByRole('spinbutton', { name: 'From, ms' }).fill('368')
-    await desk.getByRole('spinbutton', { name: 'To, ms' }).fill('372')
-    const [video, gif] = [await film('Video'), await film('GIF')]
+    await exportDialog.getByRole('spinbutton', { name: 'From, ms' }).fill('368')
+    await exportDialog.getByRole('spinbutton', { name: 'To, ms' }).fill('372')
+    const [video, gif] = [await exportAs('Video'), await exportAs('GIF')]
     const frames = await page.evaluate(async (data) => {
       const bytes = Uint8Array.from(atob(data), (letter) => letter.charCodeAt(0))
       const decoder = new ImageDecoder({ data: bytes, type: 'image/gif' })

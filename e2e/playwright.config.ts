@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url'
 import { defineConfig } from '@playwright/test'
-import { launchOptions } from './launch.mjs'
+import { chromiumLaunchOptions } from './launch.mjs'
 
 const ROOT = fileURLToPath(new URL('..', import.meta.url))
 const PORT = process.env['WHITEWATER_PORT'] || '4179'
@@ -27,7 +27,7 @@ export default defineConfig({
     baseURL: URL_BASE,
     // Every test uses a fresh profile, so precaching would only waste time.
     serviceWorkers: 'block',
-    launchOptions: launchOptions(),
+    launchOptions: chromiumLaunchOptions(),
   },
   webServer: {
     command: `node e2e/serve.mjs "${DIST}" ${PORT}`,

@@ -1,10 +1,10 @@
 import type { Page } from '@playwright/test'
-import { drawn, leader } from './screen.ts'
-import { serve } from './serve.mjs'
-import { DIST, expect, test } from './visit.ts'
+import { leaderButton, waitForCluster } from './screen.ts'
+import { startStaticServer } from './serve.mjs'
+import { DIST_DIR, expect, test } from './visit.ts'
 
 /** Injects an inline event handler and returns the CSP directive that blocks it, or "nothing". */
-const refused = (page: Page): Promise<string> =>
+const injectInlineHandler = (page: Page): Promise<string> =>
   page.evaluate(
     () =>
       new Promise((resolve) => {
@@ -15,13 +15,13 @@ const refused = (page: Page): Promise<string> =>
   )
 
 test.describe('an injected inline event handler', () => {
-  test.use({ expected: /inline event handler|script-src-attr/ })
+  test.use({ expectedErrors: /inline event handler|script-src-attr/ })
 
   test('is blocked by the page’s own CSP', async ({ page }) => {
     const response = await page.goto('/')
     expect(response?.headers()['content-security-policy']).toBeUndefined()
-    await drawn(page)
-    expect(await refused(page)).toBe('script-src-attr')
+    await waitForCluster(page)
+    expect(await injectInlineHandler(page)).toBe('script-src-attr')
   })
 })
 
@@ -33,10 +33,10 @@ test('the theme is set before any script file has loaded', async ({ page }) => {
 })
 
 test.describe('when the server’s CSP forbids inline scripts and styles', () => {
-  test.use({ expected: /inline/ })
+  test.use({ expectedErrors: /inline/ })
 
   test('the app is still styled and elects a leader', async ({ page }) => {
-    const site = await serve(DIST, 0, { strict: true })
+    const site = await startStaticServer(DIST_DIR, 0, { strict: true })
     try {
       await page.addInitScript(() => {
         const refusals: string[] = []
@@ -44,8 +44,8 @@ test.describe('when the server’s CSP forbids inline scripts and styles', () =>
         addEventListener('securitypolicyviolation', (event) => refusals.push(event.effectiveDirective))
       })
       await page.goto(site.url)
-      await drawn(page)
-      await expect(leader(page)).toHaveCount(1)
+      await waitForCluster(page)
+      await expect(leaderButton(page)).toHaveCount(1)
       await expect(page.locator('.app')).toHaveCSS('display', 'grid')
       // The old-browser check and the theme script.
       expect(await page.evaluate('refusals')).toEqual(['script-src-elem', 'script-src-elem'])

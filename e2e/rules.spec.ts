@@ -1,57 +1,57 @@
 import {
-  dialog,
-  drawn,
-  leader,
-  linkOf,
-  open,
-  pause,
-  play,
-  present,
-  server,
-  setSpeed,
-  story,
+  clickPause,
+  clickPlay,
+  currentEventRows,
+  dialogByTitle,
+  eventList,
+  leaderButton,
+  openApp,
+  readShareLink,
+  serverButton,
+  setSpeedSlider,
+  waitForCluster,
 } from './screen.ts'
 import { expect, test } from './visit.ts'
 
-test('enabling PreVote takes effect and survives a reload and a link', async ({ page, newVisitor }) => {
-  await open(page)
-  await setSpeed(page, 9)
-  await expect(leader(page)).toBeVisible()
-  await pause(page)
+test('enabling PreVote takes effect and survives a reload and a link', async ({ page, newIsolatedPage }) => {
+  await openApp(page)
+  await setSpeedSlider(page, 9)
+  await expect(leaderButton(page)).toBeVisible()
+  await clickPause(page)
   await page.getByRole('button', { name: 'Rules', exact: true }).click()
-  const preVote = dialog(page, 'Rules').getByRole('radiogroup', { name: 'PreVote' })
+  const preVote = dialogByTitle(page, 'Rules').getByRole('radiogroup', { name: 'PreVote' })
   await expect(preVote.getByRole('radio', { name: 'off' })).toBeChecked()
   await preVote.getByRole('radio', { name: 'on' }).check({ force: true })
-  await expect(present(page)).toContainText('PreVote on')
-  const link = await linkOf(page)
+  await expect(currentEventRows(page)).toContainText('PreVote on')
+  const link = await readShareLink(page)
 
-  const other = await newVisitor()
+  const other = await newIsolatedPage()
   await other.goto(link)
   await page.reload()
   for (const each of [page, other]) {
-    await drawn(each)
+    await waitForCluster(each)
     await each.keyboard.press('r')
-    const group = dialog(each, 'Rules').getByRole('radiogroup', { name: 'PreVote' })
+    const group = dialogByTitle(each, 'Rules').getByRole('radiogroup', { name: 'PreVote' })
     await expect(group.getByRole('radio', { name: 'on' })).toBeChecked()
     await each.getByRole('button', { name: 'Close' }).click()
   }
   await page.keyboard.press('1')
   await page.keyboard.press('t')
   await page.getByRole('tab', { name: 'What happened' }).click()
-  await expect(present(page)).toContainText('started a pre-vote for term 2')
-  await setSpeed(page, 9)
-  await play(page)
-  await expect(story(page).getByText('refused S1’s pre-vote').first()).toBeVisible()
-  await pause(page)
-  await expect(server(page, 1, 'term 1')).toBeVisible()
+  await expect(currentEventRows(page)).toContainText('started a pre-vote for term 2')
+  await setSpeedSlider(page, 9)
+  await clickPlay(page)
+  await expect(eventList(page).getByText('refused S1’s pre-vote').first()).toBeVisible()
+  await clickPause(page)
+  await expect(serverButton(page, 1, 'term 1')).toBeVisible()
 })
 
 test('an unsafe setting is flagged in the dialog and in the header', async ({ page }) => {
-  await open(page)
-  await pause(page)
+  await openApp(page)
+  await clickPause(page)
   await page.getByRole('button', { name: 'Settings', exact: true }).click()
   await page.getByRole('navigation', { name: 'Settings' }).getByRole('button', { name: 'Rules' }).click()
-  const rules = dialog(page, 'Rules')
+  const rules = dialogByTitle(page, 'Rules')
   await expect(rules.getByText('No setting here breaks Raft’s promises.')).toBeVisible()
   await rules.getByRole('radio', { name: 'local (unsafe)' }).check({ force: true })
   await expect(rules.getByText('returns values that are out of date')).toBeVisible()
@@ -64,28 +64,28 @@ test('an unsafe setting is flagged in the dialog and in the header', async ({ pa
 
 test('a link preserves unsafe rules, and the warning stays until they are reset', async ({
   page,
-  newVisitor,
+  newIsolatedPage,
 }) => {
-  await open(page)
-  await pause(page)
+  await openApp(page)
+  await clickPause(page)
   await page.getByRole('button', { name: 'Rules', exact: true }).click()
-  const section = dialog(page, 'Rules').getByRole('region', { name: 'Rules you can break' })
+  const section = dialogByTitle(page, 'Rules').getByRole('region', { name: 'Rules you can break' })
   const rule = (name: string) => section.getByRole('radiogroup', { name })
   await rule('Commit old entries by counting').getByRole('radio', { name: 'on' }).check({ force: true })
-  await expect(present(page)).toContainText('commit old terms on')
+  await expect(currentEventRows(page)).toContainText('commit old terms on')
   await rule('Jump between configurations').getByRole('radio', { name: 'on' }).check({ force: true })
-  await dialog(page, 'Rules').getByRole('button', { name: 'Close' }).click()
-  const link = await linkOf(page)
+  await dialogByTitle(page, 'Rules').getByRole('button', { name: 'Close' }).click()
+  const link = await readShareLink(page)
 
-  const other = await newVisitor()
+  const other = await newIsolatedPage()
   await other.goto(link)
-  await drawn(other)
+  await waitForCluster(other)
   const notice = other.getByRole('banner').getByRole('button', { name: 'Unsafe' })
   const both = 'Commit old entries by counting, Jump between configurations'
   await expect(notice).toHaveAccessibleName(`Unsafe, 2 rules broken: ${both}`)
   await notice.click()
-  const label = dialog(other, 'Rules').getByText('Commit old entries by counting', { exact: true })
+  const label = dialogByTitle(other, 'Rules').getByText('Commit old entries by counting', { exact: true })
   await expect(label).toBeInViewport()
-  await dialog(other, 'Rules').getByRole('button', { name: 'Reset all' }).click()
+  await dialogByTitle(other, 'Rules').getByRole('button', { name: 'Reset all' }).click()
   await expect(notice).toBeHidden()
 })

@@ -1,10 +1,14 @@
 // Runs the browser tests against the built page; further arguments go to Playwright.
 import { spawnSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
-import { freePort } from './free-port.mjs'
-import { findBrowser, PLAYWRIGHT_CLI } from './launch.mjs'
+import { findFreePort } from './free-port.mjs'
+import { findOrInstallChromium, PLAYWRIGHT_CLI } from './launch.mjs'
 
 const config = fileURLToPath(new URL('playwright.config.ts', import.meta.url))
-const env = { ...process.env, WHITEWATER_CHROMIUM: findBrowser(), WHITEWATER_PORT: await freePort() }
+const env = {
+  ...process.env,
+  WHITEWATER_CHROMIUM: findOrInstallChromium(),
+  WHITEWATER_PORT: await findFreePort(),
+}
 const args = [PLAYWRIGHT_CLI, 'test', '--config', config, ...process.argv.slice(2)]
 process.exit(spawnSync(process.execPath, args, { stdio: 'inherit', env }).status ?? 1)

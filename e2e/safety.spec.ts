@@ -1,26 +1,36 @@
 import type { Page } from '@playwright/test'
-import { isPaused, libraryScenario, linkTo, logs, open, openTab, play, setSpeed, timeOf } from './screen.ts'
+import {
+  clickPlay,
+  expectPaused,
+  libraryScenarioWithoutTour,
+  logGrid,
+  openApp,
+  openPanelTab,
+  readTimeMs,
+  scenarioLinkAt,
+  setSpeedSlider,
+} from './screen.ts'
 import { expect, test } from './visit.ts'
 
 const panel = (page: Page) => page.getByRole('tabpanel', { name: /Safety/ })
 const row = (page: Page, name: string) => panel(page).getByRole('listitem').filter({ hasText: name })
 const chip = (page: Page) => page.getByRole('button', { name: /safety properties hold/ })
-const ending = (page: Page) => page.getByRole('alert').filter({ hasText: 'stops here' })
+const runEndAlert = (page: Page) => page.getByRole('alert').filter({ hasText: 'stops here' })
 
 test('a stale read pauses playback and shows evidence, causes and an option to continue', async ({
   page,
 }) => {
-  await open(page, await linkTo(libraryScenario('stale-read'), 600))
+  await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour('stale-read'), 600))
   await expect(chip(page)).toHaveAccessibleName('5 of 5 safety properties hold')
-  await openTab(page, 'Safety')
+  await openPanelTab(page, 'Safety')
   await expect(row(page, 'Linearizability')).toContainText('holds')
-  await setSpeed(page, 7)
-  await play(page)
-  await expect(ending(page)).toContainText('Play stops here.')
-  await isPaused(page)
-  const at = await timeOf(page)
+  await setSpeedSlider(page, 7)
+  await clickPlay(page)
+  await expect(runEndAlert(page)).toContainText('Play stops here.')
+  await expectPaused(page)
+  const at = await readTimeMs(page)
   expect(at).toBeGreaterThan(690)
-  await expect(ending(page)).toContainText('x can only have been 2')
+  await expect(runEndAlert(page)).toContainText('x can only have been 2')
   await expect(chip(page)).toHaveAccessibleName('5 of 5 safety properties hold, 1 more violated: see Safety')
   await expect(row(page, 'Linearizability')).toContainText('violated')
   await expect(row(page, 'Exactly once')).toContainText('holds')
@@ -29,51 +39,54 @@ test('a stale read pauses playback and shows evidence, causes and an option to c
   const chain = panel(page).getByRole('list', { name: 'How it came about' })
   await expect(chain.getByRole('listitem').last()).toContainText('C1')
   await chain.getByRole('listitem').first().getByRole('button').click()
-  await expect.poll(() => timeOf(page)).toBeLessThan(at)
-  await expect(ending(page)).toBeHidden()
+  await expect.poll(() => readTimeMs(page)).toBeLessThan(at)
+  await expect(runEndAlert(page)).toBeHidden()
   await expect(row(page, 'Linearizability')).toContainText('holds')
   await expect(panel(page)).toContainText('Linearizability is violated at 716.2 ms')
   await expect(chain.locator('[aria-current=step]')).toHaveText(
     (await chain.getByRole('listitem').first().textContent()) ?? '',
   )
-  const first = await timeOf(page)
+  const first = await readTimeMs(page)
   await panel(page).getByRole('button', { name: 'Later', exact: true }).click()
-  await expect.poll(() => timeOf(page)).toBeGreaterThan(first)
+  await expect.poll(() => readTimeMs(page)).toBeGreaterThan(first)
   await panel(page).getByRole('button', { name: 'Earlier', exact: true }).click()
-  await expect.poll(() => timeOf(page)).toBe(first)
+  await expect.poll(() => readTimeMs(page)).toBe(first)
   await panel(page).getByRole('button', { name: 'Forward to it' }).click()
-  await expect.poll(() => timeOf(page)).toBe(at)
-  await expect(ending(page)).toBeVisible()
+  await expect.poll(() => readTimeMs(page)).toBe(at)
+  await expect(runEndAlert(page)).toBeVisible()
   await panel(page).getByRole('button', { name: 'Go back before it' }).click()
-  await expect(ending(page)).toBeHidden()
+  await expect(runEndAlert(page)).toBeHidden()
 
-  await play(page)
-  await expect(ending(page)).toBeVisible()
-  await expect.poll(() => timeOf(page)).toBe(at)
-  await ending(page).getByRole('button', { name: 'Go on' }).click()
-  await expect(ending(page)).toBeHidden()
-  await expect.poll(() => timeOf(page)).toBeGreaterThan(at + 20)
+  await clickPlay(page)
+  await expect(runEndAlert(page)).toBeVisible()
+  await expect.poll(() => readTimeMs(page)).toBe(at)
+  await runEndAlert(page).getByRole('button', { name: 'Go on' }).click()
+  await expect(runEndAlert(page)).toBeHidden()
+  await expect.poll(() => readTimeMs(page)).toBeGreaterThan(at + 20)
   await row(page, 'Linearizability').getByRole('button', { name: 'at 716.2 ms' }).click()
-  await expect.poll(() => timeOf(page)).toBe(at)
+  await expect.poll(() => readTimeMs(page)).toBe(at)
   await page.keyboard.press('ArrowRight')
   await page.keyboard.press('ArrowRight')
-  await expect(ending(page)).toBeHidden()
+  await expect(runEndAlert(page)).toBeHidden()
 })
 
 test('losing a committed entry ends the run and highlights the entry', async ({ page }) => {
-  const { settings, ...figure8 } = libraryScenario('figure-8-overwritten')
+  const { settings, ...figure8 } = libraryScenarioWithoutTour('figure-8-overwritten')
   const broken = { ...figure8, settings: { ...settings, commitOldTerms: true } }
-  await open(page, await linkTo(broken, 420))
-  await openTab(page, 'Safety')
-  await setSpeed(page, 7)
-  await play(page)
-  await expect(ending(page)).toContainText('The run stops here.')
+  await openApp(page, await scenarioLinkAt(broken, 420))
+  await openPanelTab(page, 'Safety')
+  await setSpeedSlider(page, 7)
+  await clickPlay(page)
+  await expect(runEndAlert(page)).toContainText('The run stops here.')
   await expect(chip(page)).toHaveAccessibleName('4 of 5 safety properties hold: see Safety')
   await expect(panel(page)).toContainText('Leader Completeness is violated')
   await expect(row(page, 'Leader Completeness').last()).toContainText('violated')
-  const cell = logs(page).getByRole('gridcell', { name: /^S5, entry 2:/ })
+  const cell = logGrid(page).getByRole('gridcell', { name: /^S5, entry 2:/ })
   await expect(cell).toHaveCSS('outline-style', 'solid')
-  await expect(logs(page).getByRole('gridcell', { name: /^S5, entry 1:/ })).toHaveCSS('outline-style', 'none')
+  await expect(logGrid(page).getByRole('gridcell', { name: /^S5, entry 1:/ })).toHaveCSS(
+    'outline-style',
+    'none',
+  )
   await expect(page.getByRole('button', { name: 'Leader Completeness violated: go there' })).toBeVisible()
   const chain = panel(page).getByRole('list', { name: 'How it came about' })
   await panel(page)
@@ -81,7 +94,7 @@ test('losing a committed entry ends the run and highlights the entry', async ({ 
     .click()
   await expect(chain).toContainText('S1 committed')
   await panel(page).getByRole('button', { name: 'Go back before it' }).click()
-  await expect(ending(page)).toBeHidden()
+  await expect(runEndAlert(page)).toBeHidden()
   await expect(cell).toHaveCSS('outline-style', 'none')
   await expect(chip(page)).toHaveAccessibleName('5 of 5 safety properties hold')
 })
@@ -89,15 +102,15 @@ test('losing a committed entry ends the run and highlights the entry', async ({ 
 test('without sessions, a command applied twice is reported but does not pause playback', async ({
   page,
 }) => {
-  await open(page, await linkTo(libraryScenario('lost-reply'), 500))
-  await openTab(page, 'Safety')
-  await setSpeed(page, 7)
-  await play(page)
+  await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour('lost-reply'), 500))
+  await openPanelTab(page, 'Safety')
+  await setSpeedSlider(page, 7)
+  await clickPlay(page)
   await expect(row(page, 'Exactly once')).toContainText('Client sessions are off')
   await expect(chip(page)).toHaveAccessibleName('5 of 5 safety properties hold')
-  await expect(ending(page)).toContainText('x can only have been 2')
+  await expect(runEndAlert(page)).toContainText('x can only have been 2')
   await expect(chip(page)).toHaveAccessibleName('5 of 5 safety properties hold, 1 more violated: see Safety')
   await row(page, 'Exactly once').getByRole('button').click()
   await expect(panel(page)).toContainText('Play does not stop for it: with these settings')
-  await expect(ending(page)).toBeHidden()
+  await expect(runEndAlert(page)).toBeHidden()
 })

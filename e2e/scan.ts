@@ -2,22 +2,22 @@ import type { Page } from '@playwright/test'
 import jsQR from 'jsqr'
 
 /** Emulates a phone camera at the back of a room. */
-const AWAY = 3
+const DOWNSCALE_FACTOR = 3
 
 /** Decodes the QR code in a downscaled screenshot of the page. Returns `null` if none is readable. */
-export async function scan(page: Page): Promise<string | null> {
-  const picture = (await page.screenshot()).toString('base64')
+export async function scanQrCode(page: Page): Promise<string | null> {
+  const screenshot = (await page.screenshot()).toString('base64')
   const { width, pixels } = await page.evaluate(
-    async ([picture, away]) => {
-      const bytes = Uint8Array.from(atob(picture), (letter) => letter.charCodeAt(0))
+    async ([screenshot, factor]) => {
+      const bytes = Uint8Array.from(atob(screenshot), (letter) => letter.charCodeAt(0))
       const image = await createImageBitmap(new Blob([bytes]))
-      const [width, height] = [image.width, image.height].map((size) => Math.round(size / away))
+      const [width, height] = [image.width, image.height].map((size) => Math.round(size / factor))
       const context = new OffscreenCanvas(width ?? 0, height ?? 0).getContext('2d')
       context?.drawImage(image, 0, 0, width ?? 0, height ?? 0)
       const { data = [] } = context?.getImageData(0, 0, width ?? 0, height ?? 0) ?? {}
       return { width: width ?? 0, pixels: Array.from(data) }
     },
-    [picture, AWAY] as const,
+    [screenshot, DOWNSCALE_FACTOR] as const,
   )
   return jsQR(Uint8ClampedArray.from(pixels), width, pixels.length / 4 / width)?.data ?? null
 }

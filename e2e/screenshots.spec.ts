@@ -2,17 +2,17 @@ import { join } from 'node:path'
 import type { Page } from '@playwright/test'
 import { millis, serverId } from '../src/core/base/ids.ts'
 import { partitionNetwork } from '../src/core/scenario/script-builders.ts'
-import { plantFault, plantViolation } from './broken-worker.ts'
+import { injectSafetyViolation, injectWorkerError } from './broken-worker.ts'
 import {
-  clusterOf,
-  dialog,
-  isPaused,
-  libraryScenario,
-  linkTo,
-  open,
-  openTab,
-  server,
-  timeOf,
+  dialogByTitle,
+  expectPaused,
+  libraryScenarioWithoutTour,
+  openApp,
+  openPanelTab,
+  readTimeMs,
+  scenarioLinkAt,
+  scenarioWithServers,
+  serverButton,
 } from './screen.ts'
 import { expect, test } from './visit.ts'
 
@@ -22,22 +22,22 @@ const SIZES = [
   [390, 844],
 ] as const
 
-const busy = clusterOf(5, { clientRate: 200 })
+const busy = scenarioWithServers(5, { clientRate: 200 })
 const halves = {
-  ...clusterOf(5),
+  ...scenarioWithServers(5),
   script: [{ at: millis(250), skip: 0, act: partitionNetwork([1, 2], [3, 4, 5]) }],
 }
 const mid = { selection: { kind: 'server', server: serverId(3) } } as const
 
 /** Each entry has a name, a URL fragment and the simulated time in ms. */
 const STATES = [
-  ['empty', await linkTo(clusterOf(5), 1), 1],
-  ['mid-flight', await linkTo(libraryScenario('minority-leader'), 360, mid), 360],
-  ['partition', await linkTo(halves, 300), 300],
-  ['one server', await linkTo(clusterOf(1, { clientRate: 20 }), 900), 900],
-  ['nine servers', await linkTo(clusterOf(9, { clientRate: 20 }), 900), 900],
-  ['figure 7', await linkTo(libraryScenario('figure-7'), 180), 180],
-  ['long logs', await linkTo(busy, 5400), 5400],
+  ['empty', await scenarioLinkAt(scenarioWithServers(5), 1), 1],
+  ['mid-flight', await scenarioLinkAt(libraryScenarioWithoutTour('minority-leader'), 360, mid), 360],
+  ['partition', await scenarioLinkAt(halves, 300), 300],
+  ['one server', await scenarioLinkAt(scenarioWithServers(1, { clientRate: 20 }), 900), 900],
+  ['nine servers', await scenarioLinkAt(scenarioWithServers(9, { clientRate: 20 }), 900), 900],
+  ['figure 7', await scenarioLinkAt(libraryScenarioWithoutTour('figure-7'), 180), 180],
+  ['long logs', await scenarioLinkAt(busy, 5400), 5400],
 ] as const
 
 /** Saves a screenshot for manual review. Nothing compares it to a baseline. */
@@ -47,10 +47,10 @@ async function shot(page: Page, name: string): Promise<void> {
 }
 
 async function go(page: Page, link: string, at: number): Promise<void> {
-  await open(page, link)
-  await isPaused(page)
+  await openApp(page, link)
+  await expectPaused(page)
   // Long logs take a while to simulate.
-  await expect.poll(() => timeOf(page), { timeout: 20_000 }).toBe(at)
+  await expect.poll(() => readTimeMs(page), { timeout: 20_000 }).toBe(at)
 }
 
 for (const theme of ['light', 'dark'] as const) {
@@ -62,8 +62,8 @@ for (const theme of ['light', 'dark'] as const) {
         const save = (name: string) => shot(page, `${theme} ${width} ${name}`)
         for (const [name, link, at] of STATES) {
           await go(page, link, at)
-          if (name === 'mid-flight') await openTab(page, /^Server/)
-          else await openTab(page, 'What happened')
+          if (name === 'mid-flight') await openPanelTab(page, /^Server/)
+          else await openPanelTab(page, 'What happened')
           await save(name)
         }
         const narrow = width < 500
@@ -73,10 +73,10 @@ for (const theme of ['light', 'dark'] as const) {
           [narrow ? 'Share' : 'Share link', 'Share'],
         ] as const) {
           await page.getByRole('button', { name: button, exact: true }).click()
-          await expect(dialog(page, title)).toBeVisible()
+          await expect(dialogByTitle(page, title)).toBeVisible()
           await save(title)
           await page.keyboard.press('Escape')
-          await expect(dialog(page, title)).toBeHidden()
+          await expect(dialogByTitle(page, title)).toBeHidden()
         }
       })
     }
@@ -90,21 +90,21 @@ for (const theme of ['light', 'dark'] as const) {
     })
 
     test('the end of a run', async ({ page }) => {
-      await plantViolation(page, 360)
+      await injectSafetyViolation(page, 360)
       await go(page, STATES[1][1], 360)
-      await openTab(page, /^Safety/)
+      await openPanelTab(page, /^Safety/)
       await expect(page.getByText('The run stops here.')).toBeVisible()
       await shot(page, `${theme} end of a run`)
     })
 
     test.describe('with a worker that fails', () => {
-      test.use({ expected: /injected fault/ })
+      test.use({ expectedErrors: /injected fault/ })
       test('the failure panel', async ({ page }) => {
-        await plantFault(page)
-        await open(page)
+        await injectWorkerError(page)
+        await openApp(page)
         await expect(page.getByText('The simulation stopped working')).toBeVisible()
         await shot(page, `${theme} failure`)
-        await expect(server(page, 1)).toBeAttached()
+        await expect(serverButton(page, 1)).toBeAttached()
       })
     })
   })

@@ -1,8 +1,14 @@
-import { libraryScenario, linkTo, open, openTab, present } from './screen.ts'
+import {
+  currentEventRows,
+  libraryScenarioWithoutTour,
+  openApp,
+  openPanelTab,
+  scenarioLinkAt,
+} from './screen.ts'
 import { expect, test } from './visit.ts'
 
 // Links to the paper cause an external request.
-test.use({ expected: /^external request: https:\/\/raft\.github\.io\/raft\.pdf/ })
+test.use({ expectedErrors: /^external request: https:\/\/raft\.github\.io\/raft\.pdf/ })
 
 test('a section reference opens its page of the paper in a new tab, without a referrer', async ({
   page,
@@ -11,7 +17,7 @@ test('a section reference opens its page of the paper in a new tab, without a re
   await context.route('https://raft.github.io/**', (route) =>
     route.fulfill({ contentType: 'text/html', body: 'the paper' }),
   )
-  await open(page, await linkTo(libraryScenario('split-vote'), 174))
+  await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour('split-vote'), 174))
   const name = /^§5\.2 \(Raft paper, §5\.2: electing a leader; opens in a new tab\)$/
   const now = page.getByRole('region', { name: 'Now' }).getByRole('link', { name })
   const [asked, paper] = await Promise.all([
@@ -25,12 +31,12 @@ test('a section reference opens its page of the paper in a new tab, without a re
   await paper.close()
 
   // In the event list, clicking the link must not also seek to the row's event.
-  await openTab(page, 'What happened')
-  const before = await present(page).count()
+  await openPanelTab(page, 'What happened')
+  const before = await currentEventRows(page).count()
   const [second] = await Promise.all([
     context.waitForEvent('page'),
-    present(page).getByRole('link', { name }).first().click(),
+    currentEventRows(page).getByRole('link', { name }).first().click(),
   ])
   await expect(second).toHaveURL('https://raft.github.io/raft.pdf#page=5')
-  await expect(present(page)).toHaveCount(before)
+  await expect(currentEventRows(page)).toHaveCount(before)
 })

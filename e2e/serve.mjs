@@ -6,7 +6,7 @@ import { extname, join, posix } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
 /** @type {Readonly<Record<string, string>>} */
-const TYPES = {
+const MIME_TYPES = {
   '.html': 'text/html; charset=utf-8',
   '.js': 'text/javascript',
   '.css': 'text/css',
@@ -16,10 +16,10 @@ const TYPES = {
 }
 
 /** The URL path to which browsers report Content Security Policy violations, including those in workers. */
-export const REFUSED = '/refused'
+export const CSP_REPORT_PATH = '/refused'
 
 /** Forbids inline scripts and styles, data-URL fonts, and all other origins. */
-const STRICT = [
+const STRICT_CSP = [
   "default-src 'none'",
   "script-src 'self'",
   "style-src 'self'",
@@ -31,7 +31,7 @@ const STRICT = [
   "connect-src 'self'",
   "base-uri 'none'",
   "form-action 'none'",
-  `report-uri ${REFUSED}`,
+  `report-uri ${CSP_REPORT_PATH}`,
 ].join('; ')
 
 /**
@@ -47,7 +47,7 @@ const STRICT = [
  * @param {{ readonly strict?: boolean, readonly headers?: Record<string, string> }} [options] `headers` are sent with every file
  * @returns {Promise<{ url: string, requests: ServedRequest[], close: () => void }>} `requests` is a live log of the files served
  */
-export async function serve(folder, port = 0, { strict = false, headers = {} } = {}) {
+export async function startStaticServer(folder, port = 0, { strict = false, headers = {} } = {}) {
   /** @type {ServedRequest[]} */
   const requests = []
   const server = createServer(async ({ url = '/' }, response) => {
@@ -55,7 +55,7 @@ export async function serve(folder, port = 0, { strict = false, headers = {} } =
     const path = posix.normalize(new URL(url, 'http://localhost').pathname)
     const file = path.endsWith('/') ? `${path}index.html` : path
     const at = Date.now()
-    if (path === REFUSED) {
+    if (path === CSP_REPORT_PATH) {
       response.writeHead(204).end()
       return
     }
@@ -64,8 +64,8 @@ export async function serve(folder, port = 0, { strict = false, headers = {} } =
       requests.push({ file: file.slice(1), at })
       response.writeHead(200, {
         ...headers,
-        'content-type': TYPES[extname(file)] ?? 'application/octet-stream',
-        ...(strict || extname(file) !== '.html' ? { 'content-security-policy': STRICT } : {}),
+        'content-type': MIME_TYPES[extname(file)] ?? 'application/octet-stream',
+        ...(strict || extname(file) !== '.html' ? { 'content-security-policy': STRICT_CSP } : {}),
       })
       response.end(body)
     } catch {
@@ -79,4 +79,5 @@ export async function serve(folder, port = 0, { strict = false, headers = {} } =
 }
 
 const [, program = '', folder, port] = process.argv
-if (program === fileURLToPath(import.meta.url) && folder !== undefined) await serve(folder, Number(port))
+if (program === fileURLToPath(import.meta.url) && folder !== undefined)
+  await startStaticServer(folder, Number(port))

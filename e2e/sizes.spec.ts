@@ -1,39 +1,39 @@
 import type { Page } from '@playwright/test'
 import { millis, serverId } from '../src/core/base/ids.ts'
 import {
-  cluster,
-  clusterOf,
-  dialog,
+  clusterStage,
+  dialogByTitle,
+  expectPaused,
   expectStable,
-  isPaused,
-  libraryScenario,
-  linkTo,
-  logs,
-  open,
-  openTab,
-  playback,
-  playhead,
-  server,
-  toolbar,
+  libraryScenarioWithoutTour,
+  logGrid,
+  openApp,
+  openPanelTab,
+  playbackControls,
+  playheadSlider,
+  scenarioLinkAt,
+  scenarioWithServers,
+  serverButton,
+  stageToolbar,
 } from './screen.ts'
 import { expect, test } from './visit.ts'
 
-const link = await linkTo(libraryScenario('minority-leader'), 900)
+const link = await scenarioLinkAt(libraryScenarioWithoutTour('minority-leader'), 900)
 
 /** Retries `assertFitsWidth` until the timeline has scrolled to the link's time. */
-const fits = (page: Page, width: number): Promise<void> =>
-  expect(() => fitsNow(page, width)).toPass({ timeout: 10_000 })
+const expectFitsWidth = (page: Page, width: number): Promise<void> =>
+  expect(() => assertFitsWidth(page, width)).toPass({ timeout: 10_000 })
 
 /** Asserts that the page does not scroll horizontally and that its main controls are within `width`. */
-async function fitsNow(page: Page, width: number): Promise<void> {
+async function assertFitsWidth(page: Page, width: number): Promise<void> {
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(width)
   for (const part of [
-    server(page, 1),
-    server(page, 5),
-    toolbar(page),
-    playback(page),
-    logs(page),
-    playhead(page),
+    serverButton(page, 1),
+    serverButton(page, 5),
+    stageToolbar(page),
+    playbackControls(page),
+    logGrid(page),
+    playheadSlider(page),
   ]) {
     const box = await part.boundingBox({ timeout: 4000 })
     expect(box, `${part} is there`).not.toBeNull()
@@ -50,38 +50,38 @@ for (const [width, height] of [
     test.use({ viewport: { width, height }, hasTouch: true, isMobile: true })
 
     test('the controls work by touch, and nothing overflows horizontally', async ({ page }) => {
-      await open(page, link)
-      await isPaused(page)
-      await fits(page, width)
-      await server(page, 2).tap()
-      await expect(server(page, 2)).toHaveAttribute('aria-pressed', 'true')
-      await cluster(page).getByRole('button', { name: 'Crash S2' }).tap()
-      await expect(server(page, 2, 'crashed')).toBeVisible()
-      await playback(page).getByRole('button', { name: 'Undo' }).tap()
-      await expect(server(page, 2, 'crashed')).toBeHidden()
-      await server(page, 2).tap()
+      await openApp(page, link)
+      await expectPaused(page)
+      await expectFitsWidth(page, width)
+      await serverButton(page, 2).tap()
+      await expect(serverButton(page, 2)).toHaveAttribute('aria-pressed', 'true')
+      await clusterStage(page).getByRole('button', { name: 'Crash S2' }).tap()
+      await expect(serverButton(page, 2, 'crashed')).toBeVisible()
+      await playbackControls(page).getByRole('button', { name: 'Undo' }).tap()
+      await expect(serverButton(page, 2, 'crashed')).toBeHidden()
+      await serverButton(page, 2).tap()
 
-      await toolbar(page).getByRole('button', { name: 'Crash', exact: true }).tap()
-      await server(page, 4).tap()
-      await expect(server(page, 4, 'crashed')).toBeVisible()
-      await toolbar(page).getByRole('button', { name: 'Client command' }).tap()
-      await cluster(page).getByRole('textbox', { name: 'Command' }).fill('put x 3')
-      await fits(page, width)
-      const box = await cluster(page).getByRole('textbox', { name: 'Command' }).boundingBox()
-      const client = await cluster(page)
+      await stageToolbar(page).getByRole('button', { name: 'Crash', exact: true }).tap()
+      await serverButton(page, 4).tap()
+      await expect(serverButton(page, 4, 'crashed')).toBeVisible()
+      await stageToolbar(page).getByRole('button', { name: 'Client command' }).tap()
+      await clusterStage(page).getByRole('textbox', { name: 'Command' }).fill('put x 3')
+      await expectFitsWidth(page, width)
+      const box = await clusterStage(page).getByRole('textbox', { name: 'Command' }).boundingBox()
+      const client = await clusterStage(page)
         .getByRole('button', { name: /^Client C1/ })
         .boundingBox()
       expect((client?.y ?? 0) + (client?.height ?? 0), 'the client is not covered').toBeLessThan(box?.y ?? 0)
-      await cluster(page).getByRole('textbox', { name: 'Command' }).press('Enter')
-      await cluster(page).getByRole('textbox', { name: 'Command' }).fill('put x')
-      await cluster(page).getByRole('button', { name: 'Send to the leader' }).tap()
-      const error = await cluster(page).getByRole('alert').boundingBox()
+      await clusterStage(page).getByRole('textbox', { name: 'Command' }).press('Enter')
+      await clusterStage(page).getByRole('textbox', { name: 'Command' }).fill('put x')
+      await clusterStage(page).getByRole('button', { name: 'Send to the leader' }).tap()
+      const error = await clusterStage(page).getByRole('alert').boundingBox()
       expect((error?.x ?? 0) + (error?.width ?? 0), 'the error is not clipped').toBeLessThanOrEqual(width)
       expect(error?.height).toBeLessThan(50)
-      await cluster(page).getByRole('textbox', { name: 'Command' }).fill('put x 3')
-      await cluster(page).getByRole('button', { name: 'Send to the leader' }).tap()
-      await expect(cluster(page).getByRole('textbox', { name: 'Command' })).toHaveValue('')
-      await toolbar(page).getByRole('button', { name: 'Select', exact: true }).tap()
+      await clusterStage(page).getByRole('textbox', { name: 'Command' }).fill('put x 3')
+      await clusterStage(page).getByRole('button', { name: 'Send to the leader' }).tap()
+      await expect(clusterStage(page).getByRole('textbox', { name: 'Command' })).toHaveValue('')
+      await stageToolbar(page).getByRole('button', { name: 'Select', exact: true }).tap()
 
       for (const panel of [
         'What comes next',
@@ -92,33 +92,33 @@ for (const [width, height] of [
         'Safety',
         'What happened',
       ]) {
-        await openTab(page, panel)
-        await fits(page, width)
+        await openPanelTab(page, panel)
+        await expectFitsWidth(page, width)
       }
     })
 
     test('dialogs fit the screen', async ({ page }) => {
-      await open(page, link)
+      await openApp(page, link)
       for (const [button, title] of [
         ['Scenarios', 'Scenarios'],
         ['Share', 'Share'],
         ['Network', 'Network and timing'],
       ] as const) {
         await page.getByRole('button', { name: button, exact: true }).tap()
-        const box = await dialog(page, title).boundingBox()
+        const box = await dialogByTitle(page, title).boundingBox()
         expect(box?.x).toBeGreaterThanOrEqual(0)
         expect((box?.x ?? 0) + (box?.width ?? 0)).toBeLessThanOrEqual(width)
         expect(box?.height).toBeLessThanOrEqual(height)
         expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(width)
-        await dialog(page, title).getByRole('button', { name: 'Close' }).tap()
-        await expect(dialog(page, title)).toBeHidden()
+        await dialogByTitle(page, title).getByRole('button', { name: 'Close' }).tap()
+        await expect(dialogByTitle(page, title)).toBeHidden()
       }
     })
   })
 }
 
 /** Describes every stage element that is clipped or overlaps a server's disc or label. */
-async function overlaps(page: Page): Promise<readonly string[]> {
+async function findOverlaps(page: Page): Promise<readonly string[]> {
   return page.evaluate(() => {
     const boxOf = (element: Element) => {
       const { left, top, right, bottom } = element.getBoundingClientRect()
@@ -126,7 +126,7 @@ async function overlaps(page: Page): Promise<readonly string[]> {
     }
     const all = (selector: string) => [...document.querySelectorAll(`.stage ${selector}`)].map(boxOf)
     const discs = all('.server-disc')
-    const words = all('.server-role')
+    const labels = all('.server-role')
     const others = [
       ...all('.tools'),
       ...all('.tools-help'),
@@ -135,12 +135,12 @@ async function overlaps(page: Page): Promise<readonly string[]> {
       ...all('.client > rect'),
     ]
     const [stage] = [...document.querySelectorAll('.stage')].map(boxOf)
-    const meet = (a: (typeof discs)[0], b: (typeof discs)[0]) =>
+    const intersects = (a: (typeof discs)[0], b: (typeof discs)[0]) =>
       a !== b && a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom
-    const found = [...discs, ...words].flatMap((a) =>
-      [...discs, ...words, ...others].filter((b) => meet(a, b)).map((b) => `${a.name} on ${b.name}`),
+    const found = [...discs, ...labels].flatMap((a) =>
+      [...discs, ...labels, ...others].filter((b) => intersects(a, b)).map((b) => `${a.name} on ${b.name}`),
     )
-    const outside = [...discs, ...words, ...others].filter(
+    const outside = [...discs, ...labels, ...others].filter(
       ({ left, top, right, bottom }) =>
         stage === undefined ||
         left < stage.left ||
@@ -153,7 +153,10 @@ async function overlaps(page: Page): Promise<readonly string[]> {
 }
 
 const clusters = await Promise.all(
-  [1, 5, 9].map(async (count) => [count, await linkTo(clusterOf(count, { clientRate: 20 }), 900)] as const),
+  [1, 5, 9].map(
+    async (count) =>
+      [count, await scenarioLinkAt(scenarioWithServers(count, { clientRate: 20 }), 900)] as const,
+  ),
 )
 
 const SIZES = [
@@ -168,16 +171,16 @@ const SIZES = [
 
 for (const [count, cluster] of clusters) {
   test(`stage elements do not overlap at any screen size in a cluster of ${count}`, async ({ page }) => {
-    await open(page, cluster)
-    await isPaused(page)
+    await openApp(page, cluster)
+    await expectPaused(page)
     for (const [width, height] of SIZES) {
       await test.step(`${width}×${height}`, async () => {
         await page.setViewportSize({ width, height })
-        await expect.poll(() => overlaps(page)).toEqual([])
+        await expect.poll(() => findOverlaps(page)).toEqual([])
         expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(width)
         await page.keyboard.press('x')
         await expect(page.getByText('Click a server to crash')).toBeVisible()
-        await expect.poll(() => overlaps(page)).toEqual([])
+        await expect.poll(() => findOverlaps(page)).toEqual([])
         await page.keyboard.press('Escape')
         await expect(page.getByText('Click a server to crash')).toBeHidden()
       })
@@ -195,29 +198,29 @@ test.describe('on a phone in landscape', () => {
       [667, 375],
     ] as const
     for (const [count, cluster] of clusters) {
-      await open(page, cluster)
-      await isPaused(page)
+      await openApp(page, cluster)
+      await expectPaused(page)
       for (const [width, height] of sizes) {
         await page.setViewportSize({ width, height })
         const parts = [
-          ...Array.from({ length: count }, (_, i) => server(page, i + 1)),
+          ...Array.from({ length: count }, (_, i) => serverButton(page, i + 1)),
           page.getByRole('region', { name: 'Now' }),
-          playback(page).getByRole('button', { name: 'Play', exact: true }),
+          playbackControls(page).getByRole('button', { name: 'Play', exact: true }),
         ]
         for (const part of parts) await expect(part).toBeInViewport({ ratio: 1 })
       }
     }
-    await open(page, link)
+    await openApp(page, link)
     for (const [width, height] of sizes) {
       await page.setViewportSize({ width, height })
-      const disc = server(page, 1).locator('.server-disc')
+      const disc = serverButton(page, 1).locator('.server-disc')
       await expect.poll(async () => (await disc.boundingBox())?.width).toBeGreaterThan(44)
     }
   })
 })
 
 test('server labels are drawn above messages', async ({ page }) => {
-  await open(page, link)
+  await openApp(page, link)
   const [below, above] = await page.evaluate(() => {
     const boxes = (selector: string) =>
       [...document.querySelectorAll(selector)].map((element) => {
@@ -232,8 +235,8 @@ test('server labels are drawn above messages', async ({ page }) => {
 
 test('the event list has room below nine logs on a short screen', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 })
-  await open(page, clusters[2]?.[1])
-  await isPaused(page)
+  await openApp(page, clusters[2]?.[1])
+  await expectPaused(page)
   expect((await page.locator('.events-lists').boundingBox())?.height).toBeGreaterThan(50)
 })
 
@@ -243,13 +246,13 @@ test('the “No leader possible” caption is not truncated', async ({ page }) =
     skip: id,
     act: { kind: 'Crash', server: serverId(id) } as const,
   })
-  const halted = await linkTo({ ...clusterOf(5), script: [1, 2, 3].map(crash) }, 900)
+  const halted = await scenarioLinkAt({ ...scenarioWithServers(5), script: [1, 2, 3].map(crash) }, 900)
   for (const [width, height] of [
     [1440, 900],
     [1280, 720],
   ] as const) {
     await page.setViewportSize({ width, height })
-    await open(page, halted)
+    await openApp(page, halted)
     const sentence = page.getByText('No leader possible')
     await expect(sentence).toBeVisible()
     expect(await sentence.evaluate((words) => words.scrollWidth - words.clientWidth)).toBeLessThanOrEqual(0)
@@ -258,18 +261,18 @@ test('the “No leader possible” caption is not truncated', async ({ page }) =
 
 test('a toast does not shift the servers', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 })
-  await open(page, link)
-  await isPaused(page)
-  const before = await server(page, 1).boundingBox()
+  await openApp(page, link)
+  await expectPaused(page)
+  const before = await serverButton(page, 1).boundingBox()
   await page.keyboard.press('i')
   await expect(page.getByRole('status').getByText('Select a server first.')).toBeVisible()
   // Longer than the servers' position animation.
-  await expectStable(page, 600, async () => expect(await server(page, 1).boundingBox()).toEqual(before))
+  await expectStable(page, 600, async () => expect(await serverButton(page, 1).boundingBox()).toEqual(before))
 })
 
 test('the page does not scroll or overflow on large screens', async ({ page }) => {
-  await open(page, link)
-  await isPaused(page)
+  await openApp(page, link)
+  await expectPaused(page)
   for (const [width, height] of [
     [1280, 720],
     [1440, 900],
@@ -284,29 +287,29 @@ test('the page does not scroll or overflow on large screens', async ({ page }) =
         return scrollWidth > width || scrollHeight > height
       }
       await page.setViewportSize({ width, height })
-      await fits(page, width)
+      await expectFitsWidth(page, width)
       expect(await scrolls()).toBe(false)
       await page.keyboard.press('p')
       await expect(page.getByRole('button', { name: 'Leave present mode' })).toBeVisible()
       expect(await scrolls()).toBe(false)
       await page.keyboard.press('p')
-      await expect(playback(page)).toBeVisible()
+      await expect(playbackControls(page)).toBeVisible()
     })
   }
 })
 
 test('the legend collapses in a narrow window', async ({ page }) => {
-  await open(page)
+  await openApp(page)
   await expect(page.locator('.legend ul')).toBeVisible()
   await page.setViewportSize({ width: 844, height: 390 })
   await expect(page.locator('.legend ul')).toBeHidden()
 })
 
 test('the presentation toolbar needs no scrollbar', async ({ page }) => {
-  await open(page)
+  await openApp(page)
   await page.keyboard.press('p')
-  const beyond = await page
+  const overflow = await page
     .locator('.presentation .tools')
     .evaluate((bar) => [bar.scrollWidth - bar.clientWidth, bar.scrollHeight - bar.clientHeight])
-  expect(beyond).toEqual([0, 0])
+  expect(overflow).toEqual([0, 0])
 })

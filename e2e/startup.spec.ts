@@ -1,9 +1,9 @@
 import type { Page } from '@playwright/test'
-import { cluster, libraryScenario, linkTo, open, server } from './screen.ts'
+import { clusterStage, libraryScenarioWithoutTour, openApp, scenarioLinkAt, serverButton } from './screen.ts'
 import { expect, test } from './visit.ts'
 
 /** Delays the main chunk until the returned function is called. */
-async function withhold(page: Page): Promise<() => void> {
+async function delayMainChunk(page: Page): Promise<() => void> {
   let release = () => {}
   const released = new Promise<void>((resolve) => {
     release = resolve
@@ -16,40 +16,42 @@ async function withhold(page: Page): Promise<() => void> {
 }
 
 test('navigating before the main chunk loads shows only the new route', async ({ page }) => {
-  const release = await withhold(page)
+  const release = await delayMainChunk(page)
   await page.goto('/', { waitUntil: 'commit' })
   await page.evaluate(() => {
     location.hash = '#/learn'
   })
   release()
   await expect(page.getByRole('link', { name: /Raft in three minutes/ })).toBeVisible()
-  await expect(server(page, 5)).toBeHidden()
+  await expect(serverButton(page, 5)).toBeHidden()
   await page.goBack()
-  await expect(server(page, 5)).toBeVisible()
+  await expect(serverButton(page, 5)).toBeVisible()
 })
 
 test('the default cluster does not flash before a linked scenario', async ({ page }) => {
-  const release = await withhold(page)
-  await page.goto(`/${await linkTo(libraryScenario('figure-7'), 0)}`, { waitUntil: 'commit' })
+  const release = await delayMainChunk(page)
+  await page.goto(`/${await scenarioLinkAt(libraryScenarioWithoutTour('figure-7'), 0)}`, {
+    waitUntil: 'commit',
+  })
   await expect(page.locator('#root')).toBeEmpty()
   await page.evaluate(recordCounts)
   release()
-  await expect(server(page, 7)).toBeVisible()
+  await expect(serverButton(page, 7)).toBeVisible()
   expect(await page.evaluate('counts')).toEqual([7])
 })
 
 test('the default cluster does not flash before a saved scenario', async ({ page }) => {
-  await open(page)
-  await server(page, 2).click()
+  await openApp(page)
+  await serverButton(page, 2).click()
   await page.keyboard.press('x')
-  await expect(server(page, 2, 'crashed')).toBeVisible()
+  await expect(serverButton(page, 2, 'crashed')).toBeVisible()
   await expect.poll(() => page.evaluate(() => localStorage.length)).toBe(1)
-  const release = await withhold(page)
+  const release = await delayMainChunk(page)
   await page.reload({ waitUntil: 'commit' })
   await expect(page.locator('#root')).toBeEmpty()
   release()
-  await expect(server(page, 2, 'crashed')).toBeVisible()
-  await expect(cluster(page)).toBeVisible()
+  await expect(serverButton(page, 2, 'crashed')).toBeVisible()
+  await expect(clusterStage(page)).toBeVisible()
 })
 
 /** Runs in the page: records each change in the number of rendered servers in `window.counts`. */

@@ -1,5 +1,12 @@
 import type { Page } from '@playwright/test'
-import { dialog, leader, open, playback, server, setSpeed } from './screen.ts'
+import {
+  dialogByTitle,
+  leaderButton,
+  openApp,
+  playbackControls,
+  serverButton,
+  setSpeedSlider,
+} from './screen.ts'
 import { expect, test } from './visit.ts'
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true })
@@ -12,12 +19,12 @@ const committed = (page: Page) =>
 async function crash(page: Page, id: number): Promise<void> {
   await page.keyboard.press(`${id}`)
   await page.keyboard.press('x')
-  await expect(server(page, id, 'crashed')).toBeVisible()
+  await expect(serverButton(page, id, 'crashed')).toBeVisible()
 }
 
 /** Saves a scenario in which S1 has crashed, then blocks the database until `page` is closed. */
 async function saveAndLock(page: Page): Promise<void> {
-  await open(page)
+  await openApp(page)
   await crash(page, 1)
   await committed(page)
   await page.evaluate(async () => {
@@ -41,25 +48,25 @@ test('a blocked database does not block startup, and saved work opens when it ar
 }) => {
   await saveAndLock(page)
   const other = await context.newPage()
-  await open(other)
-  await setSpeed(other, 9)
-  await expect(leader(other)).toBeVisible()
+  await openApp(other)
+  await setSpeedSlider(other, 9)
+  await expect(leaderButton(other)).toBeVisible()
   await page.close()
-  await expect(server(other, 1, 'crashed')).toBeVisible()
+  await expect(serverButton(other, 1, 'crashed')).toBeVisible()
 })
 
 test('saved work that arrives late does not replace new edits', async ({ page, context }) => {
   await saveAndLock(page)
   const other = await context.newPage()
-  await open(other)
+  await openApp(other)
   await crash(other, 2)
   await expect(other.getByRole('alert').getByText(/not responding/)).toBeVisible()
   await page.close()
   await committed(other)
-  await expect(server(other, 2, 'crashed')).toBeVisible()
+  await expect(serverButton(other, 2, 'crashed')).toBeVisible()
   await button(other, 'Scenarios').click()
   await other.locator('.saved-open').click()
-  await expect(server(other, 1, 'crashed')).toBeVisible()
+  await expect(serverButton(other, 1, 'crashed')).toBeVisible()
 })
 
 for (const [fault, script] of [
@@ -75,13 +82,13 @@ for (const [fault, script] of [
     context,
   }) => {
     await page.addInitScript(script)
-    await open(page, '#/scenario/split-vote')
+    await openApp(page, '#/scenario/split-vote')
     await expect(button(page, 'A split vote')).toBeVisible()
     await crash(page, 2)
     await page.close()
     const next = await context.newPage()
-    await open(next)
-    await expect(server(next, 2, 'crashed')).toBeVisible()
+    await openApp(next)
+    await expect(serverButton(next, 2, 'crashed')).toBeVisible()
     await committed(next)
   })
 }
@@ -159,15 +166,15 @@ test('a lecture that does not fit in storage can be saved to a file', async ({ p
 })
 
 test('a double-click deletes one tour step', async ({ page }) => {
-  await open(page)
+  await openApp(page)
   const text = page.getByLabel('What the audience reads')
   for (const words of ['First', 'Second']) {
     await page.keyboard.press('Escape')
-    await playback(page).getByRole('button', { name: 'Add a stop here' }).click()
+    await playbackControls(page).getByRole('button', { name: 'Add a stop here' }).click()
     await expect(text).toBeFocused()
     await text.fill(words)
   }
   await button(page, 'Delete the stop').dblclick()
-  await expect(dialog(page, 'Your story')).not.toContainText('Second')
-  await expect(dialog(page, 'Your story')).toContainText('First')
+  await expect(dialogByTitle(page, 'Your story')).not.toContainText('Second')
+  await expect(dialogByTitle(page, 'Your story')).toContainText('First')
 })

@@ -1,4 +1,4 @@
-import { drawn, expectStable, open } from './screen.ts'
+import { expectStable, openApp, waitForCluster } from './screen.ts'
 import { expect, test } from './visit.ts'
 
 test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
@@ -9,7 +9,7 @@ for (const [where, key] of [
   ['in a dialog', 'r'],
 ] as const) {
   test(`a horizontal swipe ${where} does not navigate back`, async ({ page }) => {
-    await open(page)
+    await openApp(page)
     if (key !== null) {
       await page.keyboard.press(key)
       await expect(page.getByRole('dialog')).toBeVisible()
@@ -22,6 +22,6 @@ for (const [where, key] of [
     await browser.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] })
     // Back navigation is asynchronous.
     await expectStable(page, 500, () => expect(page.url()).toBe(href))
-    await drawn(page)
+    await waitForCluster(page)
   })
 }

@@ -1,7 +1,7 @@
 import { pathToFileURL } from 'node:url'
 import type { Page } from '@playwright/test'
-import { isClean } from './is-clean.ts'
-import { open } from './screen.ts'
+import { expectNoAxeViolations } from './is-clean.ts'
+import { openApp } from './screen.ts'
 import { expect, test } from './visit.ts'
 
 const now = (page: Page) => page.getByRole('region', { name: 'Now' })
@@ -52,21 +52,21 @@ test('the example trace shows its first violation, the offending line and the se
   await page.goto('/#/learn')
   await page.getByRole('link', { name: 'Check your own Raft' }).click()
   await expect(page.getByText('Nothing is uploaded.')).toBeVisible()
-  await isClean(page, 'the start page')
+  await expectNoAxeViolations(page, 'the start page')
   await page.getByRole('button', { name: 'Try an example' }).click()
   await expect(now(page)).toContainText(
     'Your Raft breaks a rule. At 344.1 ms S1 voted for S3, though S1’s own log is newer. §5.4.1',
   )
   await expect(lines(page).locator('mark')).toHaveText('"VoteGranted":true')
   await expect(page.getByRole('button', { name: 'S3, candidate, term 2, log to 1' })).toBeVisible()
-  await isClean(page, 'the problem')
+  await expectNoAxeViolations(page, 'the problem')
   await page.getByRole('tab', { name: /^Server/ }).click()
   await expect(page.getByRole('row', { name: 'S3 candidate 2 S3 1 1, term 1' })).toBeVisible()
-  await isClean(page, 'the server panel')
+  await expectNoAxeViolations(page, 'the server panel')
 })
 
 test('a trace can be opened, pasted, or dropped onto the sandbox', async ({ page }) => {
-  await open(page)
+  await openApp(page)
   await drop(page, 'mine.ndjson', TWO_VOTES)
   await expect(page).toHaveURL(/#\/trace$/)
   await expect(now(page)).toContainText('S2 voted for S3 in term 1')
@@ -129,7 +129,7 @@ test('the user can step through a violation’s causes, including in presentatio
   await expect(words).toContainText('Your Raft breaks a rule.')
   await page.keyboard.press('PageUp')
   await expect(words).toContainText('S3 starts an election.')
-  await isClean(page, 'the page')
+  await expectNoAxeViolations(page, 'the page')
   await page.keyboard.press('p')
   await expect(lines(page)).toBeVisible()
 })

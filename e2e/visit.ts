@@ -7,25 +7,25 @@ import {
   expect,
   type Page,
 } from '@playwright/test'
-import { REFUSED } from './serve.mjs'
+import { CSP_REPORT_PATH } from './serve.mjs'
 
 /** Absolute path of the build under test. */
-export const DIST = resolve(
+export const DIST_DIR = resolve(
   fileURLToPath(new URL('..', import.meta.url)),
   process.env['WHITEWATER_DIST'] || 'dist',
 )
 
 /** A request to any other host fails the test. */
-const HERE = '127.0.0.1'
+const TEST_HOST = '127.0.0.1'
 
 interface Options {
   /** Matches the errors and warnings that a test causes on purpose. */
-  readonly expected: RegExp | null
+  readonly expectedErrors: RegExp | null
 }
 
 interface Fixtures {
   /** Opens a page in a new browser context, which shares no storage with the test's other pages. */
-  readonly newVisitor: (screen?: BrowserContextOptions) => Promise<Page>
+  readonly newIsolatedPage: (options?: BrowserContextOptions) => Promise<Page>
 }
 
 /**
@@ -33,45 +33,45 @@ interface Fixtures {
  * request, or violates the Content Security Policy.
  */
 export const test = base.extend<Fixtures & Options>({
-  expected: [null, { option: true }],
-  context: async ({ context, expected }, use) => {
-    const complaints = listenTo(context)
+  expectedErrors: [null, { option: true }],
+  context: async ({ context, expectedErrors }, use) => {
+    const errors = collectErrors(context)
     await use(context)
-    expect(unexpected(complaints, expected)).toEqual([])
+    expect(unexpected(errors, expectedErrors)).toEqual([])
   },
-  newVisitor: async ({ browser, baseURL, expected }, use) => {
+  newIsolatedPage: async ({ browser, baseURL, expectedErrors }, use) => {
     const contexts: BrowserContext[] = []
-    const complaints: string[][] = []
-    await use(async (screen = {}) => {
-      const context = await browser.newContext(baseURL === undefined ? screen : { ...screen, baseURL })
+    const errors: string[][] = []
+    await use(async (options = {}) => {
+      const context = await browser.newContext(baseURL === undefined ? options : { ...options, baseURL })
       contexts.push(context)
-      complaints.push(listenTo(context))
+      errors.push(collectErrors(context))
       return context.newPage()
     })
     for (const context of contexts) await context.close()
-    expect(unexpected(complaints.flat(), expected)).toEqual([])
+    expect(unexpected(errors.flat(), expectedErrors)).toEqual([])
   },
 })
 
 export { expect }
 
-const unexpected = (complaints: readonly string[], expected: RegExp | null): string[] =>
-  complaints.filter((complaint) => expected?.test(complaint) !== true)
+const unexpected = (errors: readonly string[], expectedErrors: RegExp | null): string[] =>
+  errors.filter((error) => expectedErrors?.test(error) !== true)
 
-function listenTo(context: BrowserContext): string[] {
-  const complaints: string[] = []
+function collectErrors(context: BrowserContext): string[] {
+  const errors: string[] = []
   context.on('console', (message) => {
     // Caused by `serviceWorkers: 'block'` in playwright.config.ts.
     if (message.text() === 'Service Worker registration blocked by Playwright') return
     if (['error', 'warning', 'assert'].includes(message.type()))
-      complaints.push(`${message.type()}: ${message.text()}`)
+      errors.push(`${message.type()}: ${message.text()}`)
   })
-  context.on('weberror', (thrown) => complaints.push(`thrown: ${thrown.error().message}`))
+  context.on('weberror', (thrown) => errors.push(`thrown: ${thrown.error().message}`))
   context.on('request', (request) => {
     const { protocol, hostname, pathname } = new URL(request.url())
-    if (pathname === REFUSED) complaints.push(`refused by the web server’s policy: ${request.postData()}`)
-    if (protocol.startsWith('http') && hostname !== HERE)
-      complaints.push(`external request: ${request.url()}`)
+    if (pathname === CSP_REPORT_PATH) errors.push(`refused by the web server’s policy: ${request.postData()}`)
+    if (protocol.startsWith('http') && hostname !== TEST_HOST)
+      errors.push(`external request: ${request.url()}`)
   })
-  return complaints
+  return errors
 }

@@ -1,6 +1,15 @@
 import type { Page } from '@playwright/test'
-import { isClean } from './is-clean.ts'
-import { isPaused, leader, leaderId, libraryScenario, linkTo, open, playback, smallPrint } from './screen.ts'
+import { expectNoAxeViolations } from './is-clean.ts'
+import {
+  expectPaused,
+  findTextSmallerThan,
+  leaderButton,
+  libraryScenarioWithoutTour,
+  openApp,
+  playbackControls,
+  readLeaderId,
+  scenarioLinkAt,
+} from './screen.ts'
 import { expect, test } from './visit.ts'
 
 // The what-if view, which plays two runs side by side on one clock.
@@ -12,16 +21,16 @@ const labels = (page: Page, name: 'As it is' | 'What if') =>
   servers(page, name).evaluateAll((all) => all.map((one) => one.getAttribute('aria-label')))
 
 /** Opens a paused cluster that has a leader. */
-const atRest = async (page: Page) => {
-  await open(page, await linkTo(libraryScenario('first-election'), 500))
-  await isPaused(page)
+const openWithLeader = async (page: Page) => {
+  await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour('first-election'), 500))
+  await expectPaused(page)
 }
 
 test('a what-if crash can be added, moved, applied and undone without affecting the original run', async ({
   page,
 }) => {
-  await atRest(page)
-  const id = await leaderId(page)
+  await openWithLeader(page)
+  const id = await readLeaderId(page)
   await page.getByRole('button', { name: 'What if…' }).click()
   await expect(servers(page, 'What if')).toHaveCount(5)
   const before = await labels(page, 'As it is')
@@ -50,7 +59,7 @@ test('a what-if crash can be added, moved, applied and undone without affecting 
 
   // The handle can also be dragged in presentation mode.
   await page.keyboard.press('p')
-  await expect.poll(() => smallPrint(page, 19.9)).toEqual([])
+  await expect.poll(() => findTextSmallerThan(page, 19.9)).toEqual([])
   await handle.hover()
   await page.mouse.down()
   await page.mouse.move(0, 0)
@@ -61,30 +70,30 @@ test('a what-if crash can be added, moved, applied and undone without affecting 
   await page.keyboard.press('p')
 
   await page.getByRole('button', { name: 'Keep “What if”' }).click()
-  await expect(leader(page)).toHaveAccessibleName(/term 2/)
+  await expect(leaderButton(page)).toHaveAccessibleName(/term 2/)
   await page.keyboard.press('Control+z')
-  await expect(leader(page)).toHaveAccessibleName(new RegExp(`^S${id}, leader, term 1`))
+  await expect(leaderButton(page)).toHaveAccessibleName(new RegExp(`^S${id}, leader, term 1`))
 })
 
 test('Escape returns to the time at which the comparison started', async ({ page }) => {
-  await atRest(page)
+  await openWithLeader(page)
   await page.getByRole('button', { name: 'What if…' }).click()
   await expect(servers(page, 'What if')).toHaveCount(5)
-  await isClean(page, 'two runs')
+  await expectNoAxeViolations(page, 'two runs')
   await page.keyboard.press('Space')
-  await expect(playback(page)).toContainText(/5[1-9]\d\.\d/)
+  await expect(playbackControls(page)).toContainText(/5[1-9]\d\.\d/)
   await page.keyboard.press('Escape')
-  await isPaused(page)
+  await expectPaused(page)
   await expect(page.getByRole('slider', { name: 'Simulated time' })).toHaveAttribute('aria-valuenow', '500.0')
 })
 
 test('two library scenarios play side by side, and a link opens both', async ({
   page,
   context,
-  newVisitor,
+  newIsolatedPage,
 }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write'])
-  await open(page)
+  await openApp(page)
   await page.getByRole('button', { name: 'Scenarios' }).click()
   await page.getByRole('button', { name: /side by side: “A returning server causes trouble”/ }).click()
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('What if PreVote is on?')
@@ -96,7 +105,7 @@ test('two library scenarios play side by side, and a link opens both', async ({
   const link = await page.evaluate(() => navigator.clipboard.readText())
   expect(link.length).toBeLessThan(1900)
 
-  const visitor = await newVisitor({ viewport: { width: 390, height: 844 } })
+  const visitor = await newIsolatedPage({ viewport: { width: 390, height: 844 } })
   await visitor.goto(link.slice(link.indexOf('/#')))
   await expect(servers(visitor, 'What if')).toHaveCount(5, { timeout: 20_000 })
   await expect(visitor.getByRole('heading', { level: 1 })).toHaveText('What if PreVote is on?')
@@ -106,8 +115,8 @@ test('two library scenarios play side by side, and a link opens both', async ({
 })
 
 test('a reload preserves the comparison and its undo history', async ({ page }) => {
-  await atRest(page)
-  const id = await leaderId(page)
+  await openWithLeader(page)
+  const id = await readLeaderId(page)
   await page.getByRole('button', { name: 'What if…' }).click()
   await servers(page, 'What if')
     .nth(id - 1)
@@ -126,20 +135,20 @@ test('a reload preserves the comparison and its undo history', async ({ page }) 
   await expect(page.getByRole('slider', { name: 'Simulated time' })).toHaveAttribute('aria-valuenow', '500.0')
   // A closed comparison is not restored.
   await page.reload()
-  await isPaused(page)
+  await expectPaused(page)
   await expect(side(page, 'What if')).toHaveCount(0)
 })
 
 test('a lesson resumes at the same step after a comparison or a question', async ({ page }) => {
   await page.goto('/#/learn/two-leaders/2')
-  const stop = page.getByRole('region', { name: 'This stop' })
-  const words = await stop.locator('.step-text').textContent()
+  const stepPanel = page.getByRole('region', { name: 'This stop' })
+  const text = await stepPanel.locator('.step-text').textContent()
   await page.getByRole('button', { name: 'What if…' }).click()
   await servers(page, 'What if').first().click()
   await page.keyboard.press('x')
   await expect(side(page, 'What if')).toContainText('S1 crashes at')
   await page.getByRole('button', { name: 'Leave' }).click()
-  await expect(stop.locator('.step-text')).toHaveText(words ?? '')
+  await expect(stepPanel.locator('.step-text')).toHaveText(text ?? '')
 
   await page.getByRole('button', { name: 'Ask about this moment' }).click()
   const questions = page.getByRole('dialog', { name: 'Ask about this moment' })
@@ -147,19 +156,19 @@ test('a lesson resumes at the same step after a comparison or a question', async
   await questions.getByRole('button', { name: 'Watch it' }).click()
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('How a new command is committed')
   await page.getByRole('button', { name: 'Leave' }).click()
-  await expect(stop.locator('.step-text')).toHaveText(words ?? '')
+  await expect(stepPanel.locator('.step-text')).toHaveText(text ?? '')
 })
 
 test('a lesson step shows a comparison and then explains the outcome', async ({ page }) => {
   await page.goto('/#/learn/is-my-request-lost/3')
-  const stop = page.getByRole('region', { name: 'This stop' })
-  await stop.getByRole('button', { name: 'Try it' }).click()
+  const stepPanel = page.getByRole('region', { name: 'This stop' })
+  await stepPanel.getByRole('button', { name: 'Try it' }).click()
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('What if S2 crashes now, just as S1 did?')
   await expect(side(page, 'What if').getByRole('button', { name: /^S4, leader/ })).toBeVisible({
     timeout: 30_000,
   })
   await expect(side(page, 'As it is').getByRole('button', { name: /^S2, leader/ })).toBeVisible()
   await page.getByRole('button', { name: 'Leave' }).click()
-  await expect(stop).toContainText('Another server becomes')
-  await expect(stop.getByRole('button', { name: 'Next' })).toBeVisible()
+  await expect(stepPanel).toContainText('Another server becomes')
+  await expect(stepPanel.getByRole('button', { name: 'Next' })).toBeVisible()
 })

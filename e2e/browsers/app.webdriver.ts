@@ -7,9 +7,9 @@ import { afterEach, beforeAll, expect, inject, test, vi } from 'vitest'
 import { COURSE_LESSONS } from '../../src/content/lessons/course/course.ts'
 import { generateExampleTrace } from '../../src/features/trace/worker/example-trace.ts'
 import { runNpm } from '../../src/tooling/testing/npm.ts'
-import { serve } from '../serve.mjs'
-import { launch } from './driver.ts'
-import { ERRORS_KEY, prepareSite } from './site.ts'
+import { startStaticServer } from '../serve.mjs'
+import { launchWebDriver } from './driver.ts'
+import { copyInstrumentedBuild, PAGE_ERRORS_STORAGE_KEY } from './site.ts'
 
 const SCREENSHOTS = 'node_modules/.cache/whitewater/browsers'
 const LEADER = '[aria-label*=", leader, term"]'
@@ -21,15 +21,15 @@ let site: string
 let otherSite: string
 
 beforeAll(async () => {
-  const browser = await launch(engine)
+  const browser = await launchWebDriver(engine)
   driver = browser.driver
   return browser.close
 })
 
 beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'whitewater-'))
-  prepareSite(folder, engine === 'webkit')
-  const [server, other] = await Promise.all([serve(folder), serve(folder)])
+  copyInstrumentedBuild(folder, engine === 'webkit')
+  const [server, other] = await Promise.all([startStaticServer(folder), startStaticServer(folder)])
   site = server.url
   otherSite = other.url.replace('127.0.0.1', 'localhost')
   return () => {
@@ -46,7 +46,7 @@ afterEach(async ({ task }) => {
     writeFileSync(join(SCREENSHOTS, name), await driver.takeScreenshot(), 'base64')
   }
   const errors = await driver.executeScript(
-    `const errors = sessionStorage.getItem('${ERRORS_KEY}'); sessionStorage.removeItem('${ERRORS_KEY}'); return errors`,
+    `const errors = sessionStorage.getItem('${PAGE_ERRORS_STORAGE_KEY}'); sessionStorage.removeItem('${PAGE_ERRORS_STORAGE_KEY}'); return errors`,
   )
   expect(errors).toBeNull()
   // A dead simulation logs nothing, and a lesson's text still shows.

@@ -3,18 +3,18 @@ import { existsSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 import { Builder, type WebDriver } from 'selenium-webdriver'
 import { vi } from 'vitest'
-import { freePort } from '../free-port.mjs'
+import { findFreePort } from '../free-port.mjs'
 
 /** A browser with a fresh profile. `close` also ends its driver and virtual display. */
-export interface Browser {
+export interface WebDriverSession {
   readonly driver: WebDriver
   close(): Promise<void>
 }
 
 /** Starts a browser with a 1440 × 1000 window. Throws, naming the program, if one is not installed. */
-export async function launch(engine: 'webkit' | 'firefox'): Promise<Browser> {
+export async function launchWebDriver(engine: 'webkit' | 'firefox'): Promise<WebDriverSession> {
   const { program, args, capabilities } = engine === 'firefox' ? firefox() : webkit()
-  const port = await freePort()
+  const port = await findFreePort()
   const url = `http://127.0.0.1:${port}`
   // In its own process group, so that one signal also ends its children.
   const server = spawn(program, [...args, `--port=${port}`], { detached: true, stdio: 'ignore' })

@@ -2,7 +2,7 @@ import { cpSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 
 /** The sessionStorage key under which the page's errors collect, one per line. WebKit's driver has no console log. */
-export const ERRORS_KEY = 'test.errors'
+export const PAGE_ERRORS_STORAGE_KEY = 'test.errors'
 
 /** APIs that Safari 16.4 lacks on an iPhone. */
 const NEWER_APIS = {
@@ -22,7 +22,7 @@ const NEWER_APIS = {
 }
 
 const COLLECT_ERRORS = `{
-  const log = (...parts) => { sessionStorage['${ERRORS_KEY}'] = (sessionStorage['${ERRORS_KEY}'] ?? '') + parts.join(' ') + '\\n' }
+  const log = (...parts) => { sessionStorage['${PAGE_ERRORS_STORAGE_KEY}'] = (sessionStorage['${PAGE_ERRORS_STORAGE_KEY}'] ?? '') + parts.join(' ') + '\\n' }
   console.error = log
   addEventListener('error', (event) => log(event.message))
   addEventListener('unhandledrejection', (event) => log(event.reason))
@@ -39,7 +39,7 @@ const COLLECT_ERRORS = `{
  * Copies the build into `folder`, with a script that collects errors and, for `asOldIphone`, removes newer APIs.
  * Also adds other.html, an unrelated page that can hold embeds.
  */
-export function prepareSite(folder: string, asOldIphone: boolean): void {
+export function copyInstrumentedBuild(folder: string, asOldIphone: boolean): void {
   cpSync(process.env['WHITEWATER_DIST'] || 'dist', folder, { recursive: true })
   const removals = Object.entries(asOldIphone ? NEWER_APIS : {}).flatMap(([owner, names]) =>
     names.map((name) => `delete ${owner}.${name}`),

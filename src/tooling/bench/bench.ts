@@ -7,7 +7,7 @@ import { chromium, type Page } from '@playwright/test'
 import { median } from 'd3'
 import { rolldown } from 'rolldown'
 import { preview } from 'vite'
-import { launchOptions } from '../../../e2e/launch.mjs'
+import { chromiumLaunchOptions } from '../../../e2e/launch.mjs'
 import { type Micros, millis } from '../../core/base/ids.ts'
 import { encodeScenarioLink } from '../../core/scenario/link.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
@@ -15,13 +15,13 @@ import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
 import { BASIC_CLUSTER_SETTINGS } from '../../core/simulation/settings.ts'
 import { World } from '../../core/simulation/world.ts'
 import {
-  cpuUse,
-  frameRate,
-  idleFrameRequests,
-  sampleMemory,
-  startPlayback,
-  startupTime,
-  withPage,
+  countIdleFrameRequests,
+  measureCpuPercent,
+  measureFrameRate,
+  measureStartupMs,
+  openAndPlay,
+  sampleMemoryMb,
+  withFreshPage,
 } from './browser-metrics.ts'
 
 const SECTIONS = { startup, frames, cpu, idle, memory, headless }
@@ -76,7 +76,7 @@ console.log(
 )
 const current = await serve('.')
 const checkouts = values.baseline === undefined ? [current] : [current, await serve(values.baseline)]
-const browser = await chromium.launch(launchOptions())
+const browser = await chromium.launch(chromiumLaunchOptions())
 try {
   printRow('', 'current', 'baseline', 'ratio', 'budget')
   for (const [name, section] of Object.entries(SECTIONS))
@@ -86,7 +86,7 @@ try {
 }
 
 async function startup(): Promise<void> {
-  report('first screen works, ms', await alternatePages(9, (page, { url }) => startupTime(page, url)), {
+  report('first screen works, ms', await alternatePages(9, (page, { url }) => measureStartupMs(page, url)), {
     max: 1.25,
     relative: true,
   })
@@ -98,7 +98,7 @@ async function frames(): Promise<void> {
     for (const throttling of [1, 4]) {
       const rates = await alternatePages(2, async (page, checkout) => {
         await playFrom(page, checkout, scenario, millis(5000))
-        return frameRate(page, throttling)
+        return measureFrameRate(page, throttling)
       })
       report(`frames/s, ${scenario.servers} servers, ${throttling}× throttling`, rates, {
         min: 0.9,
@@ -109,28 +109,28 @@ async function frames(): Promise<void> {
 
 async function cpu(): Promise<void> {
   const percentages = await alternatePages(3, async (page, { url }) => {
-    await startPlayback(page, url)
-    return cpuUse(browser)
+    await openAndPlay(page, url)
+    return measureCpuPercent(browser)
   })
   report('CPU during playback, % of a core', percentages, { max: 1, relative: true })
 }
 
 async function idle(): Promise<void> {
   for (const state of ['paused', 'hidden'] as const)
-    await withPage(browser, async (page) => {
-      await startPlayback(page, current.url)
-      report(`frame requests/s, ${state}`, [await idleFrameRequests(page, state)], { max: 0 })
+    await withFreshPage(browser, async (page) => {
+      await openAndPlay(page, current.url)
+      report(`frame requests/s, ${state}`, [await countIdleFrameRequests(page, state)], { max: 0 })
     })
 }
 
 async function memory(): Promise<void> {
   if (process.platform !== 'linux') return console.log('Memory is measured only on Linux.')
   const { now } = simulate(World)
-  await withPage(browser, async (page) => {
+  await withFreshPage(browser, async (page) => {
     const start = performance.now()
     await playFrom(page, current, STEADY, now)
     report('open and play at a million events, s', [(performance.now() - start) / 1000])
-    const samples = await sampleMemory(browser)
+    const samples = await sampleMemoryMb(browser)
     const peak = Math.max(...samples)
     const earlierPeak = Math.max(...samples.slice(0, (2 * samples.length) / 3))
     report('peak memory during that playback, MB', [peak], { max: 500 })
@@ -178,7 +178,7 @@ async function playFrom(
     { ...scenario, engine, view: { ...scenario.view, at, skip: null } },
     null,
   )
-  await startPlayback(page, url + fragment, at / 1000)
+  await openAndPlay(page, url + fragment, at / 1000)
 }
 
 function linkedScriptSize({ folder }: Checkout): number {
@@ -213,7 +213,7 @@ function alternatePages(
   rounds: number,
   measure: (page: Page, checkout: Checkout) => Promise<number>,
 ): Promise<number[]> {
-  return alternate(rounds, (checkout) => withPage(browser, (page) => measure(page, checkout)))
+  return alternate(rounds, (checkout) => withFreshPage(browser, (page) => measure(page, checkout)))
 }
 
 /** Prints one result, and sets the exit code if it misses its budget. */

@@ -8,7 +8,7 @@ const SAMPLE_MS = 4000
 const MEMORY_SECONDS = 45
 
 /** Runs `measure` in a new browser profile, and closes it afterwards. */
-export async function withPage<T>(browser: Browser, measure: (page: Page) => Promise<T>): Promise<T> {
+export async function withFreshPage<T>(browser: Browser, measure: (page: Page) => Promise<T>): Promise<T> {
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, serviceWorkers: 'block' })
   try {
     return await measure(page)
@@ -18,7 +18,7 @@ export async function withPage<T>(browser: Browser, measure: (page: Page) => Pro
 }
 
 /** Milliseconds from navigation until the worker's first frame, the stage and the timeline are all on screen. */
-export async function startupTime(page: Page, url: string): Promise<number> {
+export async function measureStartupMs(page: Page, url: string): Promise<number> {
   await page.addInitScript(() => {
     let replies = 0
     window.Worker = class extends Worker {
@@ -44,7 +44,7 @@ export async function startupTime(page: Page, url: string): Promise<number> {
 }
 
 /** Opens `url`, waits until it shows the simulated time `atMs`, and starts playback. */
-export async function startPlayback(page: Page, url: string, atMs = 0): Promise<void> {
+export async function openAndPlay(page: Page, url: string, atMs = 0): Promise<void> {
   await page.goto(url)
   const playhead = await page.getByRole('slider', { name: 'Simulated time' }).elementHandle()
   await page.waitForFunction(
@@ -58,7 +58,7 @@ export async function startPlayback(page: Page, url: string, atMs = 0): Promise<
 }
 
 /** Frames per second, with the main thread slowed down by the factor `throttling`. */
-export async function frameRate(page: Page, throttling: number): Promise<number> {
+export async function measureFrameRate(page: Page, throttling: number): Promise<number> {
   const session = await page.context().newCDPSession(page)
   await session.send('Emulation.setCPUThrottlingRate', { rate: throttling })
   return page.evaluate(async (durationMs) => {
@@ -71,7 +71,7 @@ export async function frameRate(page: Page, throttling: number): Promise<number>
 }
 
 /** Animation frames that the page and its workers request in a second. Headless tabs never hide, so that is emulated. */
-export async function idleFrameRequests(page: Page, state: 'paused' | 'hidden'): Promise<number> {
+export async function countIdleFrameRequests(page: Page, state: 'paused' | 'hidden'): Promise<number> {
   if (state === 'paused') await page.getByRole('button', { name: 'Pause', exact: true }).click()
   else await page.evaluate(() => void Object.defineProperty(document, 'hidden', { value: true }))
   await sleep(WARM_UP_MS)
@@ -91,7 +91,7 @@ export async function idleFrameRequests(page: Page, state: 'paused' | 'hidden'):
 }
 
 /** CPU use of all browser processes, in percent of one core. */
-export async function cpuUse(browser: Browser): Promise<number> {
+export async function measureCpuPercent(browser: Browser): Promise<number> {
   const before = new Map((await listProcesses(browser)).map(({ id, cpuTime }) => [id, cpuTime]))
   const start = performance.now()
   await sleep(SAMPLE_MS)
@@ -102,7 +102,7 @@ export async function cpuUse(browser: Browser): Promise<number> {
 }
 
 /** Private memory of the largest tab and its workers in MB, sampled once a second. Works only on Linux. */
-export async function sampleMemory(browser: Browser): Promise<number[]> {
+export async function sampleMemoryMb(browser: Browser): Promise<number[]> {
   const samples: number[] = []
   while (samples.length < MEMORY_SECONDS) {
     const renderers = (await listProcesses(browser)).filter(({ type }) => type === 'renderer')

@@ -5,7 +5,7 @@ import { readFile, writeFile } from 'node:fs/promises'
 import { convert } from 'fontverter'
 import { Blob, Face, Font, Variation } from 'harfbuzzjs'
 
-const LETTERS = `${Array.from({ length: 94 }, (_, i) => String.fromCharCode(33 + i)).join('')}←→↑↓§✓✗–—‘’“”×·…▲●≥≤≠µ±∞−`
+const CHARACTERS = `${Array.from({ length: 94 }, (_, i) => String.fromCharCode(33 + i)).join('')}←→↑↓§✓✗–—‘’“”×·…▲●≥≤≠µ±∞−`
 
 /** Other weights use the nearest of these faces. */
 const FACES = [
@@ -16,27 +16,27 @@ const FACES = [
 ]
 
 /** Precise enough for print after rounding to integers. */
-const UNITS = 1000
+const UNITS_PER_EM = 1000
 
 const fonts = new URL('../../ui/fonts/', import.meta.url)
 /** @type {Record<string, Record<string, (string | number)[]>>} */
 const outlines = {}
 for (const { name, files, weight } of FACES) {
   /** @type {Record<string, (string | number)[]>} */
-  const letters = {}
+  const glyphs = {}
   for (const file of files) {
     const face = new Face(new Blob(await convert(await readFile(new URL(`${file}.woff2`, fonts)), 'sfnt')))
     const font = new Font(face)
     font.setVariations([new Variation('wght', weight)])
-    font.setScale(UNITS, UNITS)
-    for (const letter of LETTERS) {
-      const glyph = font.nominalGlyph(letter.codePointAt(0) ?? 0)
-      if (glyph) letters[letter] = contoursOf(font.glyphToPath(glyph))
+    font.setScale(UNITS_PER_EM, UNITS_PER_EM)
+    for (const character of CHARACTERS) {
+      const glyph = font.nominalGlyph(character.codePointAt(0) ?? 0)
+      if (glyph) glyphs[character] = parseContours(font.glyphToPath(glyph))
     }
   }
   // Neither font has the deletion symbol.
-  letters['✕'] = letters['×'] ?? []
-  outlines[name] = letters
+  glyphs['✕'] = glyphs['×'] ?? []
+  outlines[name] = glyphs
 }
 await writeFile(new URL('outlines.json', fonts), `${JSON.stringify(outlines)}\n`)
 
@@ -45,7 +45,7 @@ await writeFile(new URL('outlines.json', fonts), `${JSON.stringify(outlines)}\n`
  * Positioning the glyph then only requires offsetting each `x` and `y`.
  * @param {string} path
  */
-function contoursOf(path) {
+function parseContours(path) {
   /** @type {(string | number)[]} */
   const contours = []
   let [x, y] = [0, 0]
@@ -58,8 +58,8 @@ function contoursOf(path) {
       contours.push(x, y, '')
       continue
     }
-    const steps = points.map((at, i) => at - (i % 2 ? y : x))
-    const text = steps.map((step, i) => (i > 0 && step >= 0 ? ` ${step}` : `${step}`)).join('')
+    const deltas = points.map((at, i) => at - (i % 2 ? y : x))
+    const text = deltas.map((step, i) => (i > 0 && step >= 0 ? ` ${step}` : `${step}`)).join('')
     contours.push(`${contours.pop()}${command.toLowerCase()}${text}`)
     ;[x = x, y = y] = points.slice(-2)
   }

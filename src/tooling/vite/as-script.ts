@@ -2,7 +2,7 @@ import { fileURLToPath } from 'node:url'
 import { rolldown } from 'rolldown'
 import type { Plugin } from 'vite'
 
-const HOST = fileURLToPath(new URL('../../features/embed/element/raft-scenario.ts', import.meta.url))
+const EMBED_ELEMENT = fileURLToPath(new URL('../../features/embed/element/raft-scenario.ts', import.meta.url))
 const BROWSER_CHECK = fileURLToPath(new URL('../../app/boot/browser-check.ts', import.meta.url))
 /** The oldest supported browsers. The README and browser-support.ts name the same versions. */
 const BROWSER_TARGETS = ['safari16.4', 'ios16.4', 'firefox121', 'chrome111', 'edge111']
@@ -11,7 +11,7 @@ const BROWSER_TARGETS = ['safari16.4', 'ios16.4', 'firefox121', 'chrome111', 'ed
  * Bundles the module at path `input` and its imports into a minified classic script (IIFE), and returns the
  * code.
  */
-export async function asScript(input: string, target = BROWSER_TARGETS): Promise<string> {
+export async function bundleClassicScript(input: string, target = BROWSER_TARGETS): Promise<string> {
   const build = await rolldown({ input, platform: 'browser', transform: { target } })
   const { output } = await build.generate({ format: 'iife', minify: true, codeSplitting: false })
   await build.close()
@@ -22,20 +22,24 @@ export async function asScript(input: string, target = BROWSER_TARGETS): Promise
  * Emits `raft-scenario.js`, which other sites load to embed a cluster. It has no content hash, and is a
  * classic script because cross-origin modules require CORS headers.
  */
-export const hostScript = (): Plugin => ({
+export const embedScriptPlugin = (): Plugin => ({
   name: 'whitewater-host-script',
   apply: 'build',
   async generateBundle() {
-    this.emitFile({ type: 'asset', fileName: 'raft-scenario.js', source: await asScript(HOST) })
+    this.emitFile({
+      type: 'asset',
+      fileName: 'raft-scenario.js',
+      source: await bundleClassicScript(EMBED_ELEMENT),
+    })
   },
 })
 
 /** Compiles scripts and styles for the supported browsers, and adds a script that shows a notice in older ones. */
-export const supportedBrowsers = (): Plugin => ({
+export const browserSupportPlugin = (): Plugin => ({
   name: 'whitewater-supported-browsers',
   apply: 'build',
   config: () => ({ build: { target: BROWSER_TARGETS } }),
   transformIndexHtml: async () => [
-    { tag: 'script', children: await asScript(BROWSER_CHECK, ['es2015']), injectTo: 'body' },
+    { tag: 'script', children: await bundleClassicScript(BROWSER_CHECK, ['es2015']), injectTo: 'body' },
   ],
 })

@@ -4,29 +4,29 @@ import type { HtmlTagDescriptor, Plugin } from 'vite'
  * Adds Open Graph tags to index.html. The preview image needs an absolute URL, so it is included only if the
  * deployment URL is set: `WHITEWATER_ADDRESS=https://example.org/raft/ npm run build`.
  */
-export const linkPreview = (address = process.env['WHITEWATER_ADDRESS'] ?? ''): Plugin => ({
+export const linkPreviewPlugin = (siteUrl = process.env['WHITEWATER_ADDRESS'] ?? ''): Plugin => ({
   name: 'whitewater-link-preview',
   apply: 'build',
   transformIndexHtml(html, { path }) {
     if (path !== '/index.html') return []
-    const about = /<meta\s+name="description"\s+content="([^"]*)"/.exec(html)?.[1] ?? ''
+    const description = /<meta\s+name="description"\s+content="([^"]*)"/.exec(html)?.[1] ?? ''
     const title = /<title>([^<]*)</.exec(html)?.[1] ?? ''
     const tags = [
-      property('og:type', 'website'),
-      property('og:title', title),
-      property('og:description', about),
+      metaTag('og:type', 'website'),
+      metaTag('og:title', title),
+      metaTag('og:description', description),
     ]
-    if (address === '') return tags
+    if (siteUrl === '') return tags
     return [
       ...tags,
-      property('og:url', address),
-      property('og:image', new URL('screenshot.png', address).href),
+      metaTag('og:url', siteUrl),
+      metaTag('og:image', new URL('screenshot.png', siteUrl).href),
       { tag: 'meta', attrs: { name: 'twitter:card', content: 'summary_large_image' } },
     ]
   },
 })
 
-const property = (name: string, content: string): HtmlTagDescriptor => ({
+const metaTag = (name: string, content: string): HtmlTagDescriptor => ({
   tag: 'meta',
   attrs: { property: name, content },
 })

@@ -5,11 +5,11 @@ import type { MarkdownBlock, MarkdownSection } from '../../features/trace/DocSec
 /**
  * Compiles imported Markdown files to HTML, split at headings: `import { sections } from '…/docs/trace.md'`.
  */
-export const markdown = (): Plugin => ({
+export const markdownPlugin = (): Plugin => ({
   name: 'whitewater-markdown',
   transform: (text, id) =>
     id.endsWith('.md')
-      ? { code: `export const sections = ${JSON.stringify(sectionsOf(text))}`, map: null }
+      ? { code: `export const sections = ${JSON.stringify(parseSections(text))}`, map: null }
       : null,
 })
 
@@ -24,7 +24,7 @@ const marked = new Marked({
 })
 
 /** Splits Markdown at its headings. Code blocks stay raw text, so that the UI can offer to copy them. */
-export function sectionsOf(text: string): MarkdownSection[] {
+export function parseSections(text: string): MarkdownSection[] {
   const sections: { title: string; parts: MarkdownBlock[] }[] = []
   for (const token of marked.lexer(text)) {
     if (token.type === 'heading') sections.push({ title: token['text'], parts: [] })

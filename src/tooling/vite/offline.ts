@@ -2,7 +2,7 @@ import type { Plugin } from 'vite'
 import { VitePWA } from 'vite-plugin-pwa'
 
 /** Builds the service worker and injects the list of files to precache. The app registers the worker itself. */
-export const offline = (): Plugin[] =>
+export const serviceWorkerPlugin = (): Plugin[] =>
   VitePWA({
     // The generated worker would delete the chunks that a lecture in another tab has yet to load.
     strategies: 'injectManifest',

@@ -1,14 +1,14 @@
 import react from '@vitejs/plugin-react'
 import { defineConfig } from 'vite'
-import { supportedBrowsers } from './as-script.ts'
-import { markdown } from './markdown.ts'
-import { oneFile, workersWithin } from './one-file.ts'
+import { browserSupportPlugin } from './as-script.ts'
+import { markdownPlugin } from './markdown.ts'
+import { inlineWorkersPlugin, singleFilePlugin } from './one-file.ts'
 
 /** `npm run build:single`: builds the app as a single HTML file that works from a `file:` URL. */
 export default defineConfig({
   base: './',
   publicDir: false,
-  plugins: [react(), markdown(), supportedBrowsers(), workersWithin(), oneFile()],
+  plugins: [react(), markdownPlugin(), browserSupportPlugin(), inlineWorkersPlugin(), singleFilePlugin()],
   worker: { format: 'iife' },
   build: {
     outDir: 'dist-single',

@@ -1,19 +1,23 @@
 import { readFileSync } from 'node:fs'
 import type { Plugin, Rolldown } from 'vite'
-import { policyFor } from './policy.ts'
+import { buildContentSecurityPolicy } from './policy.ts'
 
 const ICON = 'public/icon.svg'
-const WORKER = /new Worker\(new URL\('([^']+)', import\.meta\.url\), \{\s*type: 'module',?\s*\}\)/g
+const WORKER_CONSTRUCTOR =
+  /new Worker\(new URL\('([^']+)', import\.meta\.url\), \{\s*type: 'module',?\s*\}\)/g
 
 /** Inlines every worker into the bundle, because a `file:` page cannot load worker scripts. */
-export const workersWithin = (): Plugin => ({
+export const inlineWorkersPlugin = (): Plugin => ({
   name: 'whitewater-inline-workers',
   enforce: 'pre',
   transform(code, id) {
     // The modules that Vite generates for inlined workers have a query after the extension.
     if (!/\.tsx?$/.test(id) || !code.includes('new Worker(')) return null
     const files: string[] = []
-    const text = code.replace(WORKER, (_, file: string) => `new InlineWorker${files.push(file) - 1}()`)
+    const text = code.replace(
+      WORKER_CONSTRUCTOR,
+      (_, file: string) => `new InlineWorker${files.push(file) - 1}()`,
+    )
     if (text.includes('new Worker(')) throw new Error(`cannot inline a worker in ${id}`)
     const imports = files.map((file, i) => `import InlineWorker${i} from '${file}?worker&inline'`)
     return { code: [...imports, text].join('\n'), map: null }
@@ -24,7 +28,7 @@ export const workersWithin = (): Plugin => ({
  * Inlines the script, styles, icon and Content Security Policy into index.html. Fails the build if any other
  * file remains.
  */
-export const oneFile = (): Plugin => ({
+export const singleFilePlugin = (): Plugin => ({
   name: 'whitewater-single-file',
   generateBundle: {
     // Run after other plugins have finalized the chunks.
@@ -36,24 +40,25 @@ export const oneFile = (): Plugin => ({
       const html = `${page.source}`
         .replace('./icon.svg', () => icon)
         .replace(/<link rel="(manifest|apple-touch-icon)"[^>]*>/g, '')
-        .replace(STYLES, (_, name: string) => `<style>${textOf(take(bundle, name))}</style>`)
+        .replace(STYLESHEET_TAG, (_, name: string) => `<style>${textOf(take(bundle, name))}</style>`)
         .replace(
-          PROGRAM,
-          (_, name: string) => `<script type="module">${unended(textOf(take(bundle, name)))}</script>`,
+          SCRIPT_TAG,
+          (_, name: string) =>
+            `<script type="module">${escapeInlineScript(textOf(take(bundle, name)))}</script>`,
         )
-      const left = Object.keys(bundle).filter((name) => name !== 'index.html')
-      if (left.length > 0) throw new Error(`files were not inlined: ${left.join(', ')}`)
-      const policy = `<meta http-equiv="Content-Security-Policy" content="${policyFor(html, { isOneFile: true })}">`
+      const remaining = Object.keys(bundle).filter((name) => name !== 'index.html')
+      if (remaining.length > 0) throw new Error(`files were not inlined: ${remaining.join(', ')}`)
+      const policy = `<meta http-equiv="Content-Security-Policy" content="${buildContentSecurityPolicy(html, { isSingleFile: true })}">`
       page.source = html.replace('<head>', () => `<head>${policy}`)
     },
   },
 })
 
-const STYLES = /<link rel="stylesheet"[^>]*href="\.\/([^"]+)"[^>]*>/g
-const PROGRAM = /<script type="module"[^>]*src="\.\/([^"]+)"[^>]*><\/script>/g
+const STYLESHEET_TAG = /<link rel="stylesheet"[^>]*href="\.\/([^"]+)"[^>]*>/g
+const SCRIPT_TAG = /<script type="module"[^>]*src="\.\/([^"]+)"[^>]*><\/script>/g
 
 /** Escapes the sequences that the HTML parser interprets inside a script element. */
-const unended = (code: string): string =>
+const escapeInlineScript = (code: string): string =>
   code.replaceAll('</script', '<\\/script').replaceAll('<!--', '\\x3c!--')
 
 /** Removes a file from the bundle and returns it. */

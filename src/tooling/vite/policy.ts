@@ -5,7 +5,7 @@ import type { Plugin } from 'vite'
  * Adds a Content Security Policy meta tag to each built page. It is off in development, where Vite injects
  * inline scripts and styles.
  */
-export const policy = (): Plugin => ({
+export const contentSecurityPolicyPlugin = (): Plugin => ({
   name: 'whitewater-policy',
   apply: 'build',
   transformIndexHtml: {
@@ -13,7 +13,7 @@ export const policy = (): Plugin => ({
     handler: (html) => [
       {
         tag: 'meta',
-        attrs: { 'http-equiv': 'Content-Security-Policy', content: policyFor(html) },
+        attrs: { 'http-equiv': 'Content-Security-Policy', content: buildContentSecurityPolicy(html) },
         injectTo: 'head-prepend',
       },
     ],
@@ -24,14 +24,14 @@ export const policy = (): Plugin => ({
  * Returns a Content Security Policy that allows same-origin resources and, by hash, the inline scripts and
  * styles in `html`.
  */
-export const policyFor = (html: string, { isOneFile = false } = {}): string =>
+export const buildContentSecurityPolicy = (html: string, { isSingleFile = false } = {}): string =>
   [
     "default-src 'none'",
-    `script-src 'self' ${hashesOf('script', html)}`,
-    `style-src 'self' ${hashesOf('style', html)}`,
-    isOneFile ? 'font-src data:' : "font-src 'self'",
+    `script-src 'self' ${hashSources('script', html)}`,
+    `style-src 'self' ${hashSources('style', html)}`,
+    isSingleFile ? 'font-src data:' : "font-src 'self'",
     "img-src 'self' data:",
-    isOneFile ? 'worker-src blob:' : "worker-src 'self'",
+    isSingleFile ? 'worker-src blob:' : "worker-src 'self'",
     // For the embed preview in the Share dialog.
     "frame-src 'self'",
     "manifest-src 'self'",
@@ -41,7 +41,7 @@ export const policyFor = (html: string, { isOneFile = false } = {}): string =>
   ].join('; ')
 
 /** Returns space-separated CSP hash sources for the inline `tag` elements in `html`. */
-function hashesOf(tag: 'script' | 'style', html: string): string {
+function hashSources(tag: 'script' | 'style', html: string): string {
   const contents = [...html.matchAll(new RegExp(`<${tag}[^>]*>([^]*?)</${tag}>`, 'g'))].map(
     ([, text = '']) => text,
   )

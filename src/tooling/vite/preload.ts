@@ -1,43 +1,43 @@
 import { fileURLToPath } from 'node:url'
 import type { HtmlTagDescriptor, Plugin, Rolldown } from 'vite'
-import { asScript } from './as-script.ts'
+import { bundleClassicScript } from './as-script.ts'
 
-const INLINE = fileURLToPath(new URL('../../app/boot/inline.ts', import.meta.url))
+const THEME_SCRIPT = fileURLToPath(new URL('../../app/boot/inline.ts', import.meta.url))
 const FONT = /\.woff2$/
 
 /**
  * Links the main chunk, its styles and the fonts from the HTML, so that they download in parallel with the small entry
  * script, and inlines the script that sets the theme.
  */
-export const preload = (): Plugin => ({
+export const preloadPlugin = (): Plugin => ({
   name: 'whitewater-preload',
   apply: 'build',
   transformIndexHtml: {
     order: 'post',
     async handler(_, { path, chunk, bundle = {} }) {
-      const atOnce = withImports([chunk?.fileName ?? ''], bundle)
-      const later = atOnce.flatMap(({ dynamicImports }) => dynamicImports)
-      const program = withImports(later, bundle).filter((one) => !atOnce.includes(one))
-      const styles = program.flatMap(({ viteMetadata }) => [...(viteMetadata?.importedCss ?? [])])
+      const entryChunks = withStaticImports([chunk?.fileName ?? ''], bundle)
+      const lazyNames = entryChunks.flatMap(({ dynamicImports }) => dynamicImports)
+      const mainChunks = withStaticImports(lazyNames, bundle).filter((one) => !entryChunks.includes(one))
+      const styles = mainChunks.flatMap(({ viteMetadata }) => [...(viteMetadata?.importedCss ?? [])])
       const fonts = Object.keys(bundle).filter((name) => FONT.test(name))
-      if (program.length === 0 || styles.length === 0 || fonts.length === 0)
+      if (mainChunks.length === 0 || styles.length === 0 || fonts.length === 0)
         throw new Error('expected a dynamically imported main chunk, styles and fonts')
       const links = [
-        ...program.map(({ fileName }) => link(fileName, { rel: 'modulepreload' })),
+        ...mainChunks.map(({ fileName }) => link(fileName, { rel: 'modulepreload' })),
         ...styles.map((name) => link(name, { rel: 'stylesheet' })),
       ]
       if (path !== '/index.html') return links
       return [
         ...fonts.map((name) => link(name, { rel: 'preload', as: 'font', type: 'font/woff2' })),
         ...links,
-        { tag: 'script', children: await asScript(INLINE), injectTo: 'body' },
+        { tag: 'script', children: await bundleClassicScript(THEME_SCRIPT), injectTo: 'body' },
       ]
     },
   },
 })
 
 /** Returns the named chunks and their transitive static imports. */
-function withImports(names: readonly string[], bundle: Rolldown.OutputBundle): Rolldown.OutputChunk[] {
+function withStaticImports(names: readonly string[], bundle: Rolldown.OutputBundle): Rolldown.OutputChunk[] {
   const found = new Set(names)
   // Set iteration also visits the items added during the loop.
   for (const name of found) {
