@@ -44,9 +44,13 @@ test('a slow link does not replace a later one', async () => {
 })
 
 test.for([
-  ['going back', () => history.back(), ['initial', '#/scenario/initial']],
-  ['going to another page', () => navigate('#/learn'), ['initial', '#/learn']],
-  ['opening a scenario', () => void openScenario(run, { ...DEFAULT_SCENARIO, name: 'other' }), ['other', '']],
+  ['going back', (): void => history.back(), ['initial', '#/scenario/initial']],
+  ['going to another page', (): void => navigate('#/learn'), ['initial', '#/learn']],
+  [
+    'opening a scenario',
+    (): void => void openScenario(run, { ...DEFAULT_SCENARIO, name: 'other' }),
+    ['other', ''],
+  ],
 ] as const)('%s cancels a link that is still loading', async ([, interrupt, expected]) => {
   const finish = followSlowLink('slow')
   interrupt()

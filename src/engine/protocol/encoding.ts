@@ -37,8 +37,7 @@ export type EncodedResponse =
   | Exclude<ResponseEnvelope, { kind: 'answer' }>
   | { readonly id: number; readonly kind: 'answer'; readonly answer: EncodedResult }
 
-export const isFrame = (answer: WorkerResponseMap[keyof WorkerResponseMap]): answer is Frame =>
-  'flights' in answer
+const isFrame = (answer: WorkerResponseMap[keyof WorkerResponseMap]): answer is Frame => 'flights' in answer
 const isEncodedFrame = (answer: EncodedResult): answer is EncodedFrame => 'flights' in answer
 
 /**

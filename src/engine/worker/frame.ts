@@ -123,7 +123,7 @@ const MAX_INBOX_MESSAGES = 60
 const NONE: readonly never[] = []
 
 /** Builds the display state of one server, including `columns` log entries starting at `first`. */
-export function buildServerFrame(
+function buildServerFrame(
   host: Host,
   { settings, now }: World,
   flights: readonly InFlightMessage[],

@@ -29,7 +29,7 @@ interface Edit {
 /** A minimal UI that seeks, caches records, edits the script and undoes edits. */
 class FakeUi {
   readonly session: SimulationSession
-  readonly mirror = new RecordCache()
+  readonly records = new RecordCache()
   scenario: Scenario
   frame: Frame
   private readonly isWhole: boolean
@@ -57,11 +57,11 @@ class FakeUi {
 
   /** Requests a frame and applies only its records, as for a superseded seek. */
   pull(position: Position): Frame {
-    const have = this.mirror.lastDeltaNumber()
+    const have = this.records.lastDeltaNumber()
     const frame = structuredClone(
       this.session.frame({ position, window: { first: 'head', columns: 10 }, have }),
     )
-    this.mirror.applyDelta(frame.recordDelta)
+    this.records.applyDelta(frame.recordDelta)
     return frame
   }
 
@@ -118,7 +118,7 @@ class FakeUi {
 
   /** Asserts that the frame and the records match a simulation from scratch. */
   check(): void {
-    const { frame, mirror, scenario } = this
+    const { frame, records, scenario } = this
     const known: SimulationHistory<SafetyViolation> | null = this.session['history']
     if (known === null) throw new Error('nothing is loaded')
     const reference = new SimulationHistory(scenario, (world) => new SafetyChecker(world))
@@ -129,12 +129,15 @@ class FakeUi {
     reference.seek(known.count)
     if (this.isWhole) {
       for (const column of ['messages', 'conditions', 'facts'] as const)
-        expect([column, firstDifference(mirror[column], reference.recording[column])]).toEqual([column, null])
+        expect([column, firstDifference(records[column], reference.recording[column])]).toEqual([
+          column,
+          null,
+        ])
     } else {
       const isNear = ({ event }: { readonly event: number }) => Math.abs(event - frame.events) < 10
-      expect(mirror.facts.filter(isNear)).toEqual(reference.recording.facts.filter(isNear))
+      expect(records.facts.filter(isNear)).toEqual(reference.recording.facts.filter(isNear))
       const sent = ({ serial }: MessageRecord) => serial
-      expect(mirror.messages.filter(isNear).map(sent)).toEqual(
+      expect(records.messages.filter(isNear).map(sent)).toEqual(
         reference.recording.messages.filter(isNear).map(sent),
       )
     }
@@ -165,58 +168,57 @@ function runRandomActions(seed: number, budget?: HistoryBudget): void {
   const chance = () => random.below(2) * 50_000
   const settings = { ...BASIC_CLUSTER_SETTINGS, clientRate: 20, loss: chance(), duplicate: chance() }
   const servers = 2 + random.below(4)
-  const page = new FakeUi(
+  const ui = new FakeUi(
     { ...DEFAULT_SCENARIO, seed, servers, settings: { ...settings, reorder: chance() } },
     budget,
   )
   for (let step = 0; step < STEPS; step++) {
-    random.pick(ACTIONS)(page, random)
-    page.check()
+    random.pick(ACTIONS)(ui, random)
+    ui.check()
   }
 }
 
-const randomPosition = (page: FakeUi, random: SeededTestRandom): Position => {
-  const { time } = page.frame
+const randomPosition = (ui: FakeUi, random: SeededTestRandom): Position => {
+  const { time } = ui.frame
   const when = random.below(2) === 0 ? random.below(3_000_000) : time + random.below(200_000)
   return { kind: 'time', at: when as Micros, skip: random.pick([null, null, random.below(3)]) }
 }
 
-const act = (page: FakeUi, random: SeededTestRandom): void => {
+const act = (ui: FakeUi, random: SeededTestRandom): void => {
   // A run that has ended accepts no interventions.
-  if (page.frame.end !== null) page.show(page.here())
-  else page.act(pickRandomIntervention(random, page.frame))
+  if (ui.frame.end !== null) ui.show(ui.here())
+  else ui.act(pickRandomIntervention(random, ui.frame))
 }
 
 /** Repeated entries are picked more often. */
-const EDITS: readonly ((page: FakeUi, random: SeededTestRandom) => void)[] = [
+const EDITS: readonly ((ui: FakeUi, random: SeededTestRandom) => void)[] = [
   act,
   act,
   act,
-  (page) => page.undo(),
-  (page) => page.undo(),
-  (page) => page.redo(),
-  (page) => page.rename(),
+  (ui) => ui.undo(),
+  (ui) => ui.undo(),
+  (ui) => ui.redo(),
+  (ui) => ui.rename(),
 ]
 
-const ACTIONS: readonly ((page: FakeUi, random: SeededTestRandom) => void)[] = [
-  (page, random) => page.show(randomPosition(page, random)),
-  (page, random) => page.show(randomPosition(page, random)),
-  (page, random) =>
-    page.show({ kind: 'events', events: Math.max(0, page.frame.events + random.below(5) - 2) }),
-  (page, random) => {
+const ACTIONS: readonly ((ui: FakeUi, random: SeededTestRandom) => void)[] = [
+  (ui, random) => ui.show(randomPosition(ui, random)),
+  (ui, random) => ui.show(randomPosition(ui, random)),
+  (ui, random) => ui.show({ kind: 'events', events: Math.max(0, ui.frame.events + random.below(5) - 2) }),
+  (ui, random) => {
     const direction = random.pick([1, -1] as const)
     const what = direction === 1 ? 'beat' : random.pick(['beat', 'election', 'commit', 'act'] as const)
-    const { events } = page.session.find({ what, from: page.frame.events, direction })
+    const { events } = ui.session.find({ what, from: ui.frame.events, direction })
     // Sometimes ignore the result. Either branch syncs the records.
-    if (events !== null && random.below(2) === 0) page.show({ kind: 'events', events })
-    else page.show(page.here())
+    if (events !== null && random.below(2) === 0) ui.show({ kind: 'events', events })
+    else ui.show(ui.here())
   },
-  (page, random) => {
+  (ui, random) => {
     // Edit while the worker has simulated further than the UI has seen.
-    page.hash(randomPosition(page, random))
-    if (random.below(2) === 0) page.pull(randomPosition(page, random))
-    random.pick(EDITS)(page, random)
-    page.show(page.here())
+    ui.hash(randomPosition(ui, random))
+    if (random.below(2) === 0) ui.pull(randomPosition(ui, random))
+    random.pick(EDITS)(ui, random)
+    ui.show(ui.here())
   },
   ...EDITS,
 ]
@@ -235,34 +237,34 @@ describe('regressions found by random testing', () => {
 
   /** Seeks to a time at which a deliverable message to S2 is in flight. */
   function withMessageToS2(): { page: FakeUi; message: InFlightMessage } {
-    const page = new FakeUi(steady)
+    const ui = new FakeUi(steady)
     for (let ms = 1000; ms < 1100; ms++) {
-      const { flights } = page.show({ kind: 'time', at: millis(ms), skip: null })
+      const { flights } = ui.show({ kind: 'time', at: millis(ms), skip: null })
       const message = flights.find(({ name, lost }) => name.to === S2 && lost === null)
-      if (message !== undefined) return { page, message }
+      if (message !== undefined) return { page: ui, message }
     }
     throw new Error('nobody writes to S2')
   }
 
   test('an edit preserves record changes that have not been sent yet', () => {
-    const { page, message } = withMessageToS2()
-    page.act({ kind: 'Crash', server: S2 })
-    expect(page.mirror.messages[message.serial]?.lost).toBe(false)
-    page.hash({ kind: 'time', at: millis(6000), skip: null })
-    page.rename()
-    expect(page.mirror.messages[message.serial]?.lost).toBe(true)
-    page.check()
+    const { page: ui, message } = withMessageToS2()
+    ui.act({ kind: 'Crash', server: S2 })
+    expect(ui.records.messages[message.serial]?.lost).toBe(false)
+    ui.hash({ kind: 'time', at: millis(6000), skip: null })
+    ui.rename()
+    expect(ui.records.messages[message.serial]?.lost).toBe(true)
+    ui.check()
   })
 
   test('a message delivered early to a paused server keeps its record after an edit', () => {
-    const { page, message } = withMessageToS2()
-    page.act({ kind: 'Pause', server: S2 })
-    const { time } = page.frame
-    page.act({ kind: 'Deliver', message: message.name })
-    page.show({ kind: 'time', at: millis(6000), skip: null })
-    expect(page.mirror.messages[message.serial]?.endsAt).toBe(time)
-    page.rename()
-    page.check()
+    const { page: ui, message } = withMessageToS2()
+    ui.act({ kind: 'Pause', server: S2 })
+    const { time } = ui.frame
+    ui.act({ kind: 'Deliver', message: message.name })
+    ui.show({ kind: 'time', at: millis(6000), skip: null })
+    expect(ui.records.messages[message.serial]?.endsAt).toBe(time)
+    ui.rename()
+    ui.check()
   })
 })
 

@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useRef, useState } from 'react'
 import type { Micros } from '../../core/base/ids.ts'
 import type { Run } from '../../engine/client/run/run.ts'
-import { pausePlayback, startPlayback } from '../../services/actions/playback.ts'
+import { pausePlayback, resumePlayback } from '../../services/actions/playback.ts'
 import { currentFragment } from '../../services/routing/navigation.ts'
 import { getErrorMessage } from '../../services/ui-state/errors.ts'
 import { preferencesStore } from '../../services/ui-state/preferences.ts'
@@ -99,7 +99,7 @@ function usePlayWhileVisible(run: Run | null, isVisible: boolean, { autoplay, to
   const shouldResume = useRef(autoplay)
   useEffect(() => {
     if (run === null || !isVisible) return
-    if (shouldResume.current) void run.player.settled().then(() => startPlayback(run))
+    if (shouldResume.current) void run.player.settled().then(() => resumePlayback(run))
     return () => {
       shouldResume.current = run.state.getState().playing
       pausePlayback(run)

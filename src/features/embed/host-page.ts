@@ -5,7 +5,7 @@ import type { Micros } from '../../core/base/ids.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import type { RunState } from '../../engine/client/run/state.ts'
 import type { Frame } from '../../engine/protocol/protocol.ts'
-import { pausePlayback, startPlayback, stepByEvent } from '../../services/actions/playback.ts'
+import { pausePlayback, resumePlayback, stepByEvent } from '../../services/actions/playback.ts'
 import { getTourStore, isAtTourStep } from '../../services/tour/tour.ts'
 
 /** A message from the embedding page. `whitewater` is the command's name. */
@@ -115,7 +115,7 @@ export function executeHostPageCommand(
 ): string | null {
   switch (command['whitewater']) {
     case 'play':
-      startPlayback(run)
+      resumePlayback(run)
       return null
     case 'pause':
       pausePlayback(run)

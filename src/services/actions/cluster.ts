@@ -25,7 +25,7 @@ export function whyCannotForceTimeout({ id, state, role }: ServerFrame): string 
  * Adds an intervention that expires the election timer of server `id`, or shows a toast explaining why it
  * cannot.
  */
-export function forceElectionTimeout(run: Run, id: number): void {
+export function expireElectionTimer(run: Run, id: number): void {
   const server = serverOf(run, id)
   if (server === undefined) return
   const why = whyCannotForceTimeout(server)
@@ -43,12 +43,12 @@ export function isServerIsolated(frame: Frame, id: number): boolean {
 export function toggleServerIsolation(run: Run, id: number): void {
   const { frame } = run.state.getState()
   if (frame === null) return
-  if (isServerIsolated(frame, id)) healNetwork(run)
+  if (isServerIsolated(frame, id)) healAllLinks(run)
   else addIntervention(run, { kind: 'Isolate', server: serverId(id) })
 }
 
 /** Adds an intervention that restores all cut links, or shows a toast if there are none. */
-export function healNetwork(run: Run): void {
+export function healAllLinks(run: Run): void {
   if (run.state.getState().frame?.cuts.length === 0) showToast('No link is cut.')
   else addIntervention(run, { kind: 'Heal' })
 }

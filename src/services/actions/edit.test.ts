@@ -10,7 +10,7 @@ import { runAnimationFrames, stubAnimationFrames } from '../../engine/client/run
 import type { Frame } from '../../engine/protocol/protocol.ts'
 import { ManualWorkerPort } from '../../engine/worker/testing/in-process-worker.ts'
 import { addIntervention, redoEdit, renameScenario, undoEdit } from './edit.ts'
-import { pausePlayback, seekToEvent, seekToTime, startPlayback } from './playback.ts'
+import { pausePlayback, resumePlayback, seekToEvent, seekToTime } from './playback.ts'
 
 let run: Run
 
@@ -19,7 +19,7 @@ stubAnimationFrames()
 
 /** Plays until a frame is requested. */
 function playUntilAsked(): void {
-  startPlayback(run)
+  resumePlayback(run)
   for (let i = 0; port.requests.length === 0 && i < 1000; i++) runAnimationFrames()
   expect(port.requests.map(({ question }) => question.kind)).toEqual(['frame'])
 }

@@ -65,8 +65,8 @@ function truncateTourSteps(
   { at, skip }: { at: Micros; skip: number },
 ): readonly TourStep[] {
   return stops
-    .filter((stop) => stop.at < at || (stop.at === at && (stop.skip ?? skip) <= skip))
-    .map((stop) => (stop.at === at && stop.skip === null ? { ...stop, skip } : stop))
+    .filter((step) => step.at < at || (step.at === at && (step.skip ?? skip) <= skip))
+    .map((step) => (step.at === at && step.skip === null ? { ...step, skip } : step))
 }
 
 function notifyReplaced(run: Run, count: number): void {

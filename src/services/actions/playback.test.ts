@@ -12,12 +12,12 @@ import { renameScenario } from './edit.ts'
 import {
   cancelSeekAndPause,
   pausePlayback,
+  resumePlayback,
   seekToEnd,
   seekToEvent,
   seekToLandmark,
   seekToStart,
   seekToTime,
-  startPlayback,
   stepByEvent,
   stepByTime,
 } from './playback.ts'
@@ -43,7 +43,7 @@ async function respondToAll(): Promise<void> {
 
 /** Plays until a frame is requested. */
 function playUntilAsked(): void {
-  startPlayback(run)
+  resumePlayback(run)
   for (let i = 0; port.requests.length === 0 && i < 1000; i++) runAnimationFrames()
   expect(port.requests.map(({ question }) => question.kind)).toEqual(['frame'])
 }
@@ -119,7 +119,7 @@ describe('the shared position', () => {
   test('resolves immediately if the worker is idle or has failed', async () => {
     expect((await getScenarioAfterSeek(run)).view.at).toBe(0)
     seekToTime(run, millis(300))
-    port.onerror?.({ message: 'a planted fault' })
+    port.onerror?.({ message: 'injected error' })
     expect((await getScenarioAfterSeek(run)).view.at).toBe(300_000)
   })
 
@@ -185,7 +185,7 @@ describe('a long seek', () => {
     while (run.player.seekTarget !== null) await port.respond()
     expect(frame().recordDelta.unfinished).toBe(true)
     run.state.setState({ slowdown: 1 })
-    startPlayback(run)
+    resumePlayback(run)
     const before = run.player.now
     for (let i = 0; i < 10; i++) {
       runAnimationFrames()
@@ -291,7 +291,7 @@ describe('steps made faster than frames arrive', () => {
   test('still work after a worker failure', async () => {
     void seekToLandmark(run, 'beat', 1)
     await flushTasks()
-    port.onerror?.({ message: 'a planted fault' })
+    port.onerror?.({ message: 'injected error' })
     run.restart()
     await respondToAll()
     stepByEvent(run, 1)
@@ -312,7 +312,7 @@ describe('a violation during playback', () => {
     void run.open(stale)
     await respondToAll()
     port.clockStepMs = 20
-    startPlayback(run)
+    resumePlayback(run)
     await playOn(2000)
     const { violation, events } = frame()
     expect(violation).toMatchObject({ kind: 'Linearizability', event: events - 1 })
@@ -322,7 +322,7 @@ describe('a violation during playback', () => {
   test('pauses at its event, and playback can resume', async () => {
     void run.open(stale)
     await respondToAll()
-    startPlayback(run)
+    resumePlayback(run)
     await playOn(2000)
     expect(run.state.getState().playing).toBe(false)
     const { violation, events, end, safety } = frame()
@@ -330,7 +330,7 @@ describe('a violation during playback', () => {
     expect(violation).toMatchObject({ kind: 'Linearizability', event: events - 1 })
     expect(run.player.now).toBe(violation?.at)
     expect(safety).toMatchObject({ held: 5, broken: ['Linearizability'] })
-    startPlayback(run)
+    resumePlayback(run)
     await playOn(10)
     expect(run.state.getState().playing).toBe(true)
     expect(frame().events).toBeGreaterThan(events)
@@ -344,7 +344,7 @@ describe('a violation during playback', () => {
   test('does not pause if the property is not guaranteed, as for duplicates without sessions', async () => {
     void run.open(twice)
     await respondToAll()
-    startPlayback(run)
+    resumePlayback(run)
     while (run.player.now < millis(700)) {
       runAnimationFrames()
       await respondToAll()

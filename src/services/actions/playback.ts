@@ -5,7 +5,7 @@ import type { Landmark } from '../../engine/protocol/protocol.ts'
 import { showToast } from '../ui-state/ui-store.ts'
 
 /** Starts playback, unless the run has ended or has no frame yet. */
-export function startPlayback(run: Run): void {
+export function resumePlayback(run: Run): void {
   if (run.state.getState().frame?.end === null || run.player.canPlayPastEnd())
     run.state.setState({ playing: true })
 }
@@ -15,7 +15,7 @@ export function pausePlayback(run: Run): void {
   run.state.setState({ playing: false })
 }
 
-/** Starts or pauses playback. Unlike `startPlayback`, it also works while a scenario is loading. */
+/** Starts or pauses playback. Unlike `resumePlayback`, it also works while a scenario is loading. */
 export function setPlaying(run: Run, playing: boolean): void {
   run.state.setState({ playing })
 }
@@ -23,7 +23,7 @@ export function setPlaying(run: Run, playing: boolean): void {
 /** Pauses a playing run, or starts a paused one. */
 export function togglePlayback(run: Run): void {
   if (run.state.getState().playing) pausePlayback(run)
-  else startPlayback(run)
+  else resumePlayback(run)
 }
 
 /** Sets the playback speed to 1/`slowdown` of real time. */
@@ -140,7 +140,7 @@ type IsCancelled = () => boolean
 /** The tail of a run's queue of relative steps, and a count of absolute seeks. */
 const getStepQueue = memoizePerRun(() => ({ last: Promise.resolve(), seekCount: 0 }))
 
-export function cancelQueuedSteps(run: Run): void {
+function cancelQueuedSteps(run: Run): void {
   getStepQueue(run).seekCount++
 }
 
@@ -148,10 +148,7 @@ export function cancelQueuedSteps(run: Run): void {
  * Queues a relative move, so that rapid key presses add up even before their frames arrive. `step` receives
  * the event count at the target of the previous move.
  */
-export function enqueueStep(
-  run: Run,
-  step: (events: number, isCancelled: IsCancelled) => unknown,
-): Promise<void> {
+function enqueueStep(run: Run, step: (events: number, isCancelled: IsCancelled) => unknown): Promise<void> {
   const queue = getStepQueue(run)
   const initialSeekCount = queue.seekCount
   const { scenario } = run.state.getState()

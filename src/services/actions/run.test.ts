@@ -47,7 +47,7 @@ test('a throwing tick listener is reported, and stops neither the loop nor other
   const drawn: number[] = []
   run.state.setState({ playing: true })
   run.player.onTick(() => {
-    throw new Error('a planted fault')
+    throw new Error('injected error')
   })
   run.player.onTick((now) => drawn.push(now))
   for (let i = 1; i <= 3; i++) paint(i * 16)

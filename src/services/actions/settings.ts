@@ -39,7 +39,7 @@ export const RAFT_RULE_SECTIONS = buildSections(
 /** The settings of a new scenario. */
 export const DEFAULT_SCENARIO_SETTINGS: Settings = DEFAULT_SCENARIO.settings
 
-export function pickChangedSettings(current: Settings, wanted: Partial<Settings>): Partial<Settings> {
+function pickChangedSettings(current: Settings, wanted: Partial<Settings>): Partial<Settings> {
   const keys = (Object.keys(wanted) as SettingKey[]).filter((key) => wanted[key] !== current[key])
   return Object.fromEntries(keys.map((key) => [key, wanted[key]]))
 }

@@ -1,5 +1,5 @@
 import type { Run } from '../../engine/client/run/run.ts'
-import { healNetwork, toggleServerIsolation } from '../actions/cluster.ts'
+import { healAllLinks, toggleServerIsolation } from '../actions/cluster.ts'
 import { canEditRun, redoEdit, undoEdit } from '../actions/edit.ts'
 import {
   seekToEnd,
@@ -99,7 +99,7 @@ export const CORE_COMMANDS: readonly UiCommand[] = [
       enabled: canEditRun,
       run: (run) => toggleStageTool(run, 'members'),
     },
-    { id: 'cluster.heal', label: 'Heal the network', keys: ['h'], enabled: canEditRun, run: healNetwork },
+    { id: 'cluster.heal', label: 'Heal the network', keys: ['h'], enabled: canEditRun, run: healAllLinks },
     // The button toggles the input, but Enter never closes it.
     {
       id: 'tool.command',

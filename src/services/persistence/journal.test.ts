@@ -86,15 +86,15 @@ describe('rejects an invalid journal:', () => {
 
   test.for<[string, readonly unknown[]]>([
     ['no scenario', []],
-    ['a step that is none', ['jump']],
+    ['an unknown operation', ['jump']],
     ['a step without patches', [{ before: at(0), after: at(0) }]],
-    ['patches that lead nowhere', [put(['a', 'b', 'c'], 1)]],
+    ['a patch with an invalid path', [put(['a', 'b', 'c'], 1)]],
     ['a patch of the prototype', [put(['__proto__', 'polluted'], true)]],
-    ['a moment after the end of time', [evil({ after: { at: 1e300, skip: null } })]],
+    ['a time out of range', [evil({ after: { at: 1e300, skip: null } })]],
     ['an unknown intervention', [put(['script'], [{ ...at(1), act: { kind: 'Explode' } }])]],
-    ['a script that is none', [put(['script'], 7)]],
-    ['it, though undone', [put(['servers'], 1e9), 'undo']],
-    ['it, though mended later', [put(['seed'], 'x'), put(['seed'], 1)]],
+    ['a script that is not an array', [put(['script'], 7)]],
+    ['an invalid version that was undone', [put(['servers'], 1e9), 'undo']],
+    ['an invalid version that was later fixed', [put(['seed'], 'x'), put(['seed'], 1)]],
     [
       'an earlier line that changes while the last stays',
       [...STEPS.slice(0, 2), put(['script', 0, 'at'], -1)],

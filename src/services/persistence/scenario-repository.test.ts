@@ -121,13 +121,13 @@ test('reopens a database that the browser closed', async () => {
 describe('an unreadable record', () => {
   test.for([
     ['nothing but an id', {}],
-    ['a time that no date has', { savedAt: 1e300 }],
-    ['a time in words', { savedAt: 'yesterday' }],
+    ['a timestamp out of range', { savedAt: 1e300 }],
+    ['a non-numeric timestamp', { savedAt: 'yesterday' }],
     ['half a server', { servers: 2.5 }],
     ['a billion servers', { servers: 1e9 }],
     ['a name of 100 kB', { name: 'x'.repeat(100_000) }],
     ['a number for a link', { link: 7 }],
-    ['a journal that is no text', { journal: { whitewater: 1 } }],
+    ['a journal that is not a string', { journal: { whitewater: 1 } }],
   ] as const)('is listed separately and never overwritten: %s', async ([what, change]) => {
     const bad = what === 'nothing but an id' ? { id: 'bad' } : { ...createRecord('bad'), ...change }
     await save(createRecord('good'))

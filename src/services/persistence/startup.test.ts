@@ -16,14 +16,14 @@ function stubBrowser(hash: string, historyState: unknown, getItem: (key: string)
 test.for([
   ['', null, '', true, 'nothing'],
   ['#', null, '', true, 'an empty fragment'],
-  ['#/elsewhere', null, '', true, 'a fragment that is no link'],
+  ['#/elsewhere', null, '', true, 'a fragment that is not a link'],
   ['#w1.abc', null, '', false, 'a link'],
   ['#/scenario/leader-crash', null, '', false, 'a scenario of the library'],
-  ['#/join/learn/two-leaders', null, '', false, 'an invitation'],
+  ['#/join/learn/two-leaders', null, '', false, 'a join link'],
   ['#/board/112.11.1', null, '', false, 'a log board'],
   ['#/trace', null, '', false, 'the page for traces'],
   ['', null, IN_PROGRESS_STORAGE_KEY, false, 'work in progress'],
-  ['', null, LEGACY_IN_PROGRESS_STORAGE_KEY, false, 'work that was kept before there were journals'],
+  ['', null, LEGACY_IN_PROGRESS_STORAGE_KEY, false, 'a legacy saved scenario'],
   ['', { whitewater: 'a' }, '', false, 'a reload'],
   ['', { other: 'a' }, '', true, 'the state of another program'],
 ] as const)(

@@ -41,17 +41,17 @@ export async function migrateLegacyScenarios(
     if (text === null) continue
     const entries = parseEntries(text).map((entry) => ({
       entry,
-      work: convertLegacyEntry(entry, key === LEGACY_LIST_KEY),
+      record: convertLegacyEntry(entry, key === LEGACY_LIST_KEY),
     }))
     const results = await Promise.all(
-      entries.map(async ({ entry, work }) =>
-        isSavedScenario(work)
-          ? (await repository.save(work, createRandomId())).problem === null
+      entries.map(async ({ entry, record }) =>
+        isSavedScenario(record)
+          ? (await repository.save(record, createRandomId())).problem === null
           : repository.storeUnreadable({ id: createRandomId(), entry }),
       ),
     )
     if (results.every(Boolean)) store.remove(key)
-    if (!entries.every(({ work }) => isSavedScenario(work)))
+    if (!entries.every(({ record }) => isSavedScenario(record)))
       showToast('The page cannot read some of your earlier work. It stays under Scenarios.', 'bad')
   }
 }

@@ -5,7 +5,7 @@ import type { Scenario } from '../../core/scenario/scenario.ts'
 import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
 import { Run } from '../../engine/client/run/run.ts'
 import { ManualWorkerPort } from '../../engine/worker/testing/in-process-worker.ts'
-import { seekToStart, seekToTime, startPlayback } from '../actions/playback.ts'
+import { resumePlayback, seekToStart, seekToTime } from '../actions/playback.ts'
 import { parseScenarioLink } from '../routing/routes.ts'
 import { createShareLink, openScenarioLink } from './share.ts'
 
@@ -82,7 +82,7 @@ test('seeking away from a loading link cancels its seek and its replay check', a
   }
   expect([run.player.now, run.state.getState().strayed]).toEqual([0, null])
   seekToTime(run, millis(40))
-  startPlayback(run)
+  resumePlayback(run)
   await port.respondToAll()
   expect(run.player.now).toBe(40_000)
 })

@@ -32,10 +32,10 @@ export async function createShareLink(run: Run): Promise<ShareLink> {
 /** Returns the state hash at the scenario's opening position, or `null` if the worker is unavailable. */
 async function fetchStateHash(run: Run, scenario: Scenario): Promise<number | null> {
   if (run.state.getState().status.kind !== 'ready') return null
-  const question = { kind: 'hash', position: toSeekPosition(scenario.view) } as const
+  const request = { kind: 'hash', position: toSeekPosition(scenario.view) } as const
   for (;;) {
-    const answer = await run.request(question)
-    if (answer?.hash !== 'later') return answer?.hash ?? null
+    const response = await run.request(request)
+    if (response?.hash !== 'later') return response?.hash ?? null
   }
 }
 
@@ -122,7 +122,7 @@ async function checkReplay(run: Run, scenario: Scenario, stateHash: number | nul
   // Skip the check if the user has moved on.
   if (present !== scenario || frame === null || (frame.end === null && frame.time < scenario.view.at)) return
   const hash = stateHash === null ? null : await fetchStateHash(run, scenario)
-  const warning = describeReplayMismatch(scenario, stateHash, hash)
+  const warning = describeLinkReplayMismatch(scenario, stateHash, hash)
   if (run.state.getState().scenario === scenario) setReplayMismatchWarning(run, warning)
 }
 
@@ -130,7 +130,7 @@ async function checkReplay(run: Run, scenario: Scenario, stateHash: number | nul
  * Returns a warning if a link's state hash differs from the locally replayed one, or `null` if they match. If
  * either hash is unknown (`null`), warns only if the engine versions differ.
  */
-export function describeReplayMismatch(
+export function describeLinkReplayMismatch(
   { engine, view }: Scenario,
   expectedHash: number | null,
   actualHash: number | null,

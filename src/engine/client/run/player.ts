@@ -70,10 +70,10 @@ export class Player {
   }
 
   /** Attaches a worker client. Only frames of `epoch` are displayed from now on. */
-  connect(engine: SimulationClient, epoch: number): void {
+  connect(client: SimulationClient, epoch: number): void {
     // A request to a replaced worker will never complete.
-    if (engine !== this.client) this.busy = false
-    this.client = engine
+    if (client !== this.client) this.busy = false
+    this.client = client
     this.epoch = epoch
   }
 
@@ -118,9 +118,9 @@ export class Player {
   }
 
   /** Lets an external clock set this player's time and handle all its seeks. */
-  follow(guide: ExternalClock): void {
-    this.externalClock = guide
-    this.now = guide.getTime().now
+  follow(clock: ExternalClock): void {
+    this.externalClock = clock
+    this.now = clock.getTime().now
   }
 
   /** Lets playback continue past the end of this run until `companion` ends too. Returns a function that undoes this. */
@@ -225,8 +225,8 @@ export class Player {
     for (const listener of this.listeners) this.draw(listener, this.state.getState().frame ?? frame, elapsed)
   }
 
-  private syncToClock({ epoch, at, until, end }: Frame, guide: ExternalClock): void {
-    const { now, skip } = guide.getTime()
+  private syncToClock({ epoch, at, until, end }: Frame, clock: ExternalClock): void {
+    const { now, skip } = clock.getTime()
     const time = Math.floor(now) as Micros
     const requested = `${this.epoch} ${time} ${skip}`
     const isWithinFrame = at < time && (time < until || end !== null)
@@ -272,14 +272,14 @@ export class Player {
     this.busy = true
     this.isCancelled = false
     this.stale = false
-    const onResponse = (answer: Frame) => {
+    const onResponse = (response: Frame) => {
       if (this.client !== client) return
-      if (!(answer.time >= 0)) throw new Error('it has no time')
+      if (!(response.time >= 0)) throw new Error('it has no time')
       this.busy = false
       // Records are sent only once, so apply them even if the frame is obsolete.
-      this.records.applyDelta(answer.recordDelta)
+      this.records.applyDelta(response.recordDelta)
       requestRedraw()
-      if (answer.epoch === this.epoch && !this.isCancelled) this.applyFrame(answer, seekTarget)
+      if (response.epoch === this.epoch && !this.isCancelled) this.applyFrame(response, seekTarget)
       if (this.seekTarget === null) this.notifySettled()
       this.pump()
     }

@@ -132,9 +132,9 @@ export class Run {
 
   /** Sends a request to the worker. Resolves to `null` if it fails or is unsupported. */
   async request<Kind extends WorkerRequest['kind']>(
-    question: WorkerRequest & { kind: Kind },
+    request: WorkerRequest & { kind: Kind },
   ): Promise<WorkerResponseMap[Kind] | null> {
-    return (await this.client?.request<Kind>(question).catch(() => null)) ?? null
+    return (await this.client?.request<Kind>(request).catch(() => null)) ?? null
   }
 
   /**
@@ -197,6 +197,6 @@ export type CausalChain = WorkerResponseMap['causes']['links']
  * Asks the worker what led to the violation at event index `event`. Resolves to `null` if the request fails.
  */
 export async function fetchCausalChain(run: Run, event: number): Promise<CausalChain | null> {
-  const answer = await run.request({ kind: 'causes', event }).catch(() => null)
-  return answer?.links ?? null
+  const response = await run.request({ kind: 'causes', event }).catch(() => null)
+  return response?.links ?? null
 }

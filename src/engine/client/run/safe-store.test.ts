@@ -7,7 +7,7 @@ vi.mock(import('./report-error.ts'), () => ({ reportErrorOnce: vi.fn() }))
 test('a throwing listener blocks neither other listeners nor the update', () => {
   const state = createSafeStore({ count: 0 })
   const seen: number[] = []
-  const fault = new Error('a planted fault')
+  const fault = new Error('injected error')
   state.subscribe(() => {
     throw fault
   })

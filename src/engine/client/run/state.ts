@@ -40,6 +40,7 @@ export interface RunState extends EditHistory {
   readonly showsProbabilityCurve: boolean
 }
 
+/** Returns the state of a run whose worker has not responded yet. */
 export const createInitialRunState = (scenario: Scenario): RunState => ({
   ...createEditHistory(scenario),
   status: { kind: 'starting' },

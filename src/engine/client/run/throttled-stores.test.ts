@@ -120,9 +120,9 @@ test('keeps updating after an exception', () => {
   run.state.setState({ frame: frameOf(1) })
   run.state.setState({ frame: frameOf(2) })
   vi.spyOn(run.records, 'factsUpTo').mockImplementationOnce(() => {
-    throw new Error('a planted fault')
+    throw new Error('injected error')
   })
-  expect(() => vi.advanceTimersByTime(200)).toThrow('a planted fault')
+  expect(() => vi.advanceTimersByTime(200)).toThrow('injected error')
   run.state.setState({ frame: frameOf(3) })
   vi.advanceTimersByTime(200)
   expect(shown()).toBe(3)

@@ -17,18 +17,18 @@ class SilentPort implements FrameSourcePort {
 }
 
 let port: SilentPort
-let engine: SimulationClient
+let client: SimulationClient
 let failures: (string | null)[]
 beforeEach(() => {
   port = new SilentPort()
   failures = []
-  engine = new SimulationClient(port, (message) => failures.push(message))
+  client = new SimulationClient(port, (message) => failures.push(message))
 })
 
-const sendRequest = () => engine.request({ kind: 'find', what: 'beat', from: 0, direction: 1 })
+const sendRequest = () => client.request({ kind: 'find', what: 'beat', from: 0, direction: 1 })
 /** Advances the watchdog in steps of one animation frame. */
 const wait = (seconds: number) => {
-  for (let i = 0; i < seconds * 60; i++) engine.advanceWatchdog(1000 / 60)
+  for (let i = 0; i < seconds * 60; i++) client.advanceWatchdog(1000 / 60)
 }
 const FAILED = 'no answer for 10 seconds'
 
@@ -71,18 +71,18 @@ test('a late response clears the failure', async () => {
 
 test('a failure rejects pending and later requests, and is reported once', async () => {
   const open = sendRequest()
-  port.onerror?.({ message: 'a planted fault' })
-  await expect(open).rejects.toThrow('a planted fault')
-  await expect(sendRequest()).rejects.toThrow('a planted fault')
+  port.onerror?.({ message: 'injected error' })
+  await expect(open).rejects.toThrow('injected error')
+  await expect(sendRequest()).rejects.toThrow('injected error')
   wait(20)
   port.respond(1)
-  expect(failures).toEqual(['a planted fault'])
+  expect(failures).toEqual(['injected error'])
   expect(port.requests).toHaveLength(1)
 })
 
 test('stopping rejects pending requests without reporting a failure', async () => {
   const open = sendRequest()
-  engine.stop()
+  client.stop()
   await expect(open).rejects.toThrow('stopped')
   expect(failures).toEqual([])
 })
@@ -96,7 +96,7 @@ test.for([
   ['a frame without servers', frameReply({ servers: undefined })],
 ] as const)('%s rejects the request and is reported once', async ([, reply]) => {
   const workers = stubWorkers()
-  engine = new SimulationClient(startSimulationWorker(), (message) => failures.push(message))
+  client = new SimulationClient(startSimulationWorker(), (message) => failures.push(message))
   const pending = sendRequest()
   workers[0]?.respond(reply)
   await expect(pending).rejects.toThrow('an answer of the simulation cannot be read')
@@ -106,15 +106,15 @@ test.for([
 test('a worker that failed before the engine was attached rejects the first request', async () => {
   const workers = stubWorkers()
   const early = startSimulationWorker()
-  workers[0]?.crash('a planted fault')
-  engine = new SimulationClient(early, () => undefined)
-  await expect(sendRequest()).rejects.toThrow('a planted fault')
+  workers[0]?.crash('injected error')
+  client = new SimulationClient(early, () => undefined)
+  await expect(sendRequest()).rejects.toThrow('injected error')
 })
 
 test('a worker that the browser refuses to start rejects the first request', async () => {
-  stubWorkers(new Error('a planted fault'))
-  engine = new SimulationClient(startSimulationWorker(), () => undefined)
-  await expect(sendRequest()).rejects.toThrow('a planted fault')
+  stubWorkers(new Error('injected error'))
+  client = new SimulationClient(startSimulationWorker(), () => undefined)
+  await expect(sendRequest()).rejects.toThrow('injected error')
 })
 
 test('an unsupported request is rejected without failing the worker', async () => {

@@ -43,9 +43,9 @@ test('posts a job to a single worker', () => {
 test('reports a crash once and keeps the other workers running', () => {
   const pool = start(2)
   worker(0).onmessage?.({ data: 'at work' })
-  worker(0).crash('a planted fault')
+  worker(0).crash('injected error')
   worker(0).crash('a second fault')
-  expect(failed).toEqual(['0 One of the background workers broke off: a planted fault. 1 left'])
+  expect(failed).toEqual(['0 One of the background workers broke off: injected error. 1 left'])
   expect(worker(0).isTerminated).toBe(true)
   pool.post(0, { first: 9, stride: 9 })
   expect(worker(0).requests).toHaveLength(1)

@@ -22,9 +22,9 @@ test('a missing script is a load error', () => {
 
 test('an exception in the worker is not a load error', () => {
   const { worker, onLoadError, onerror } = open()
-  worker?.crash('a planted fault')
+  worker?.crash('injected error')
   expect(onLoadError).not.toHaveBeenCalled()
-  expect(onerror).toHaveBeenCalledWith({ message: 'a planted fault' })
+  expect(onerror).toHaveBeenCalledWith({ message: 'injected error' })
 })
 
 test('no handler runs after terminate', () => {

@@ -36,8 +36,8 @@ export class ManualWorkerPort {
   private readonly replies: EncodedResponse[] = []
   private readonly dispatch = createRequestDispatcher(this.session, (reply) => this.replies.push(reply))
 
-  postMessage(ask: RequestEnvelope): void {
-    this.requests.push(ask)
+  postMessage(request: RequestEnvelope): void {
+    this.requests.push(request)
   }
 
   terminate(): void {

@@ -21,7 +21,7 @@ import type { Run } from '../../../engine/client/run/run.ts'
 import type { Frame, ServerFrame } from '../../../engine/protocol/protocol.ts'
 import {
   crashOrRestartServer,
-  forceElectionTimeout,
+  expireElectionTimer,
   isServerIsolated,
   listTransferTargets,
   requestMembershipChange,
@@ -73,7 +73,7 @@ export function listServerActions(run: Run, frame: Frame, server: ServerFrame): 
       icon: AlarmClock,
       hotkey: getShortcutHint('tool.timeout'),
       disabledReason: whyCannotForceTimeout(server),
-      onSelect: () => forceElectionTimeout(run, id),
+      onSelect: () => expireElectionTimer(run, id),
     },
     {
       kind: 'isolate',

@@ -15,7 +15,7 @@ import { toPlainText } from '../../../content/narration/sentence.ts'
 import type { SafetyPropertyId } from '../../../core/check/properties.ts'
 import type { Frame, SafetyFrame } from '../../../engine/protocol/protocol.ts'
 import { undoEdit } from '../../../services/actions/edit.ts'
-import { seekToEvent, startPlayback } from '../../../services/actions/playback.ts'
+import { resumePlayback, seekToEvent } from '../../../services/actions/playback.ts'
 import { describeActiveUnsafeVariants } from '../../../services/actions/settings.ts'
 import {
   findLastBrokenRuleFact,
@@ -180,7 +180,7 @@ function ViolationDetails({ frame, events }: ViolationDetailsProps) {
           </Button>
         )}
         {isHere && end === null && (
-          <Button small onClick={() => startPlayback(run)}>
+          <Button small onClick={() => resumePlayback(run)}>
             {isGuaranteed ? 'Go on all the same' : 'Go on'}
           </Button>
         )}

@@ -6,7 +6,7 @@ import type { SafetyViolation } from '../../../core/check/properties.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
 import { undoEdit } from '../../../services/actions/edit.ts'
-import { seekToEvent, startPlayback } from '../../../services/actions/playback.ts'
+import { resumePlayback, seekToEvent } from '../../../services/actions/playback.ts'
 import { setReplayMismatchWarning } from '../../../services/sharing/share.ts'
 import {
   findLastBrokenRuleFact,
@@ -71,7 +71,7 @@ export function ViolationBanner() {
           </Button>
         )}
         {frame.end === null && (
-          <Button small onClick={() => startPlayback(run)}>
+          <Button small onClick={() => resumePlayback(run)}>
             Go on
           </Button>
         )}

@@ -2,7 +2,7 @@ import { Check, TriangleAlert, X } from 'lucide-react'
 import { useCallback } from 'react'
 import { listLeaders, type ServerStatus } from '../../../analysis/queries/cluster.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
-import { healNetwork } from '../../../services/actions/cluster.ts'
+import { healAllLinks } from '../../../services/actions/cluster.ts'
 import { countUnsafeSettings, describeActiveUnsafeVariants } from '../../../services/actions/settings.ts'
 import { isPresenting, useUiState } from '../../../services/ui-state/ui-store.ts'
 import { formatServerName } from '../../components/format.ts'
@@ -136,7 +136,7 @@ function CutLinksChip({ isEditable }: { isEditable: boolean }) {
     <span className="chip cuts">
       {text}
       {isEditable && (
-        <button type="button" onClick={() => healNetwork(run)} title="Heal all links (H)">
+        <button type="button" onClick={() => healAllLinks(run)} title="Heal all links (H)">
           Heal all
         </button>
       )}

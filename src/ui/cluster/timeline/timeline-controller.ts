@@ -1,7 +1,7 @@
 import { requestRedraw } from '../../../engine/client/run/frame-loop.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
-import { pausePlayback, seekToEvent, seekToTime, startPlayback } from '../../../services/actions/playback.ts'
+import { pausePlayback, resumePlayback, seekToEvent, seekToTime } from '../../../services/actions/playback.ts'
 import { selectAndInspect } from '../../../services/selection/selection.ts'
 import { isPresenting } from '../../../services/ui-state/ui-store.ts'
 import { reducedMotionQuery } from '../../hooks/browser.ts'
@@ -121,7 +121,7 @@ export class TimelineController {
         this.dragX = null
         timelineCamera.isScrubbing = false
         timelineCamera.follow(true)
-        if (this.wasPlaying) startPlayback(this.run)
+        if (this.wasPlaying) resumePlayback(this.run)
       },
       pan: (pixels: number) => timelineCamera.pan(pixels, this.run.records.knownTo),
       zoom: (factor: number, x: number) => timelineCamera.zoom(factor, x),
