@@ -42,7 +42,7 @@ const MAX_ALTERNATIVES = 2
 export function findSmallestRemedy(
   fork: ForkPoint,
   extraSteps: readonly RemedyStep[],
-  succeeds: (future: SimulatedFuture, help: readonly RemedyStep[]) => boolean,
+  succeeds: (future: SimulatedFuture, steps: readonly RemedyStep[]) => boolean,
 ): Remedy | null {
   const { hosts } = fork.state
   const triedBefore = fork.tried

@@ -133,14 +133,14 @@ const VIOLATIONS: readonly (readonly [
     [0],
   ],
   [
-    'how it came to the term',
+    'the adoption of the higher term',
     [{ kind: 'TermAdopted', server: 1, term: 3 }, campaigned(2, 3), campaigned(1, 4)],
     [1],
     { kind: 'TermsRise', was: 3, term: 0 },
     [0],
   ],
   [
-    'what it held committed',
+    'the earlier, higher commit',
     [learned(1, 1, 4), learned(2, 5)],
     [1],
     { kind: 'CommitRises', was: 4, index: 2 },
@@ -154,14 +154,14 @@ const VIOLATIONS: readonly (readonly [
     [0],
   ],
   [
-    'the commit that its log no longer bears',
+    'the commit beyond the end of the log',
     [learned(1, 2, 3), appended(1, 4)],
     [1],
     { kind: 'IndexOrder', lastApplied: 3, commitIndex: 3, lastLogIndex: 2 },
     [0],
   ],
   [
-    'how it came by what it applies',
+    'the append of the applied entry',
     [appended(1, 2, 3), learned(1, 1, 2)],
     [1],
     { kind: 'IndexOrder', lastApplied: 3, commitIndex: 2, lastLogIndex: 3 },
@@ -182,7 +182,7 @@ const VIOLATIONS: readonly (readonly [
     [0],
   ],
   [
-    'a configuration, and what stands before',
+    'a configuration and the preceding entries',
     [appended(1, 2), noOp(2, 2), { kind: 'ConfigurationAppended', server: 2, index: 3 }],
     [1, 2],
     { kind: 'LogMatching', term: 2, index: 3, differs: 'EntryBefore' },
@@ -203,7 +203,7 @@ const VIOLATIONS: readonly (readonly [
     [1],
   ],
   [
-    'what the other stores, if it waits for no commit',
+    'the append on the other server if it has no commit',
     [noOp(2, 3), noOp(1, 3)],
     [1, 2],
     { kind: 'StateMachineSafety', index: 3, mine: 1, theirs: 2 },
@@ -218,14 +218,14 @@ const VIOLATIONS: readonly (readonly [
   ],
   ['the commit', [committed(2, 1, 2)], [1], { kind: 'CommittedStays', index: 2 }, [0]],
   [
-    'how the lost entry came to be, and what stands in its place, with the elections of their leaders',
+    'the appends of the lost entry and its replacement, and the elections of their leaders',
     [led(2, 1), put(2, 1, 'a'), led(3, 3), put(3, 1, 'b'), led(2, 4), committed(2, 1), led(3, 5)],
     [3, 2],
     { kind: 'LeaderCompleteness', term: 5, index: 1, entryTerm: 1, found: 3 },
     [0, 1, 2, 3, 4, 5],
   ],
   [
-    'the members that each of two leaders counts, and who put them into its log',
+    'the configurations of both leaders and their origins',
     [led(4, 1), members(4), led(1, 2), members(1), adopted(2), led(4, 3), led(2, 3)],
     [2, 4],
     { kind: 'ElectionSafety', term: 3 },
@@ -233,14 +233,14 @@ const VIOLATIONS: readonly (readonly [
   ],
   ['what it applied', [learned(1, 2), learned(2, 2)], [1], { kind: 'StoreFollowsLog', index: 2 }, [0]],
   [
-    'where it stood first',
+    'the first append of a duplicated command',
     [put(1, 2, 'a'), put(1, 3, 'a')],
     [1],
     { kind: 'ExactlyOnce', first: 2, index: 3 },
     [0],
   ],
   [
-    'answers, and how what should have been seen was written',
+    'the responses and the write that a read missed',
     [{ kind: 'ClientSent' }, put(1, 1, 'a'), { kind: 'ClientSent' }, put(1, 2, 'b'), { kind: 'ClientSent' }],
     [1],
     {

@@ -46,7 +46,12 @@ test('routine facts are captioned when an event has no others', () => {
     for (const sentence of sentences) expect(toPlainText(sentence)).not.toBe('')
 })
 
-const NULL_CHECKER = { atStart: null, after: () => null, mark: () => null, backTo: () => {} }
+const NULL_CHECKER = {
+  initialViolation: null,
+  afterEvent: () => null,
+  checkpoint: () => null,
+  restore: () => {},
+}
 
 test.each<[string, SearchFindingKind, readonly RegExp[]]>([
   ['vote-twice', 'ElectionSafety', [/votes a second time/, /was elected leader/, /was elected leader/]],

@@ -72,7 +72,12 @@ function replayToViolation({ setup, finding }: Counterexample): World {
 }
 
 /** The search has already checked the run, so the replay needs no checker. */
-const NULL_CHECKER = { atStart: null, after: () => null, mark: () => null, backTo: () => {} }
+const NULL_CHECKER = {
+  initialViolation: null,
+  afterEvent: () => null,
+  checkpoint: () => null,
+  restore: () => {},
+}
 
 /** Formats a scenario name as `Title: summary`, or just `Summary` if `title` is empty. */
 export function formatCounterexampleName(title: string, summary: string): string {

@@ -42,7 +42,7 @@ function searchFor(name: string, seed: number): { search: CounterexampleSearch; 
   const breakage = getBreakage(name)
   const { symptoms: wanted, extraFaults } = breakage
   const settings = settingsWithBugs([breakage])
-  return { settings, search: new CounterexampleSearch({ settings, wanted, extraFaults: extraFaults, seed }) }
+  return { settings, search: new CounterexampleSearch({ settings, wanted, extraFaults, seed }) }
 }
 
 /** Searches up to `limit` scenarios, and throws if none is a counterexample. */

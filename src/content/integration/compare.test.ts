@@ -172,13 +172,13 @@ test('measures leaderless time and the intervals in which leadership differs', (
   expect(summarizeLeadership(conditions, millis(200), millis(500))).toEqual({
     first: { server: 1, term: 1 },
     last: { server: 2, term: 2 },
-    without: 150_000,
+    leaderlessMicros: 150_000,
   })
   expect(summarizeLeadership(conditions, millis(120), millis(300))).toMatchObject({
     last: null,
-    without: 100_000,
+    leaderlessMicros: 100_000,
   })
-  expect(summarizeLeadership(conditions, millis(400), millis(450))).toMatchObject({ without: 0 })
+  expect(summarizeLeadership(conditions, millis(400), millis(450))).toMatchObject({ leaderlessMicros: 0 })
   const stable = conditions.slice(0, 3)
   expect(findStatusDiffIntervals(conditions, stable, millis(500))).toEqual([
     { server: 1, from: millis(200), to: millis(500) },

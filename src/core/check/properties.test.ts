@@ -81,7 +81,7 @@ const timeouts = (min: number, max: number): Intervention => ({
 
 const LIVENESS_CONDITIONS: readonly LivenessCondition[] = [
   {
-    name: 'a majority that runs (§5.1)',
+    name: 'a running majority (§5.1)',
     isMissing: ({ hosts }) =>
       hosts.every(
         ({ up, server }) =>
@@ -98,7 +98,7 @@ const LIVENESS_CONDITIONS: readonly LivenessCondition[] = [
   },
   {
     // A removed server may never learn of its removal, and its elections keep deposing the leader.
-    name: 'a leader that is protected from removed servers (D 4.2.3)',
+    name: 'a leader that is protected from removed servers (Thesis §4.2.3)',
     isMissing: ({ hosts, settings }) => {
       const latest = hosts.reduce((a, b) => (b.server.commitIndex > a.server.commitIndex ? b : a))
       const members = listVoters(currentConfiguration(latest.server))
@@ -264,7 +264,7 @@ describe('under random interventions', { timeout: 3_600_000 }, () => {
   it('unsafe settings cause reproducible violations and never crash the simulator', () => {
     const reached: string[] = []
     const ends = collectOutcomes(unsafeFuzzPlans, (world) => new UnsafeBehaviorObserver(world, reached))
-    const summary = `${tally(reached)}; it came to ${tally(ends)}`
+    const summary = `${tally(reached)}; outcomes: ${tally(ends)}`
     for (const behavior of UNSAFE_BEHAVIORS)
       expect(reached.filter((one) => one === behavior).length, summary).toBeGreaterThan(UNSAFE_RUNS / 30)
     for (const end of ['ElectionSafety', 'StateMachineSafety', 'LeaderCompleteness', 'Impossible'])
@@ -275,7 +275,7 @@ describe('under random interventions', { timeout: 3_600_000 }, () => {
     const reached = new Set<BreakableRule>()
     const ends = collectOutcomes(brokenRuleFuzzPlans, () => new BrokenRuleObserver(reached))
     expect([...reached].sort()).toEqual([...BREAKABLE_RULES].sort())
-    const summary = `it came to ${tally(ends)}`
+    const summary = `outcomes: ${tally(ends)}`
     for (const end of ['ElectionSafety', 'StateMachineSafety', 'LogMatching', 'LeaderCompleteness'])
       expect(ends, summary).toContain(end)
   })

@@ -22,9 +22,9 @@ describe('a majority must have reached the term of every initial entry (§5.2)',
   })
 
   test.each([
-    ['of whom a minority never heard', starting([2, '2'], [2, ''], [1, ''])],
+    ['that a minority has not reached', starting([2, '2'], [2, ''], [1, ''])],
     ['that later terms followed', starting([2, '2'], [7, ''], [1, ''])],
-    ['that nobody has an entry of', starting([9, '1'], [1, ''], [1, ''])],
+    ['with no entries', starting([9, '1'], [1, ''], [1, ''])],
     ['of a cluster of one', starting([3, '123'])],
   ])('accepts a term %s', (_, scenario) => {
     expect(findScenarioInconsistency(scenario)).toBeNull()

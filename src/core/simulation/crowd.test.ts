@@ -27,10 +27,10 @@ const flood = createTestConfig({
   script: ELECT_S1_SCRIPT,
 })
 const createChecker = () => ({
-  atStart: null,
-  after: () => null,
-  mark: () => null,
-  backTo: () => undefined,
+  initialViolation: null,
+  afterEvent: () => null,
+  checkpoint: () => null,
+  restore: () => undefined,
 })
 const fact = { kind: 'TooManyMessages', most: 20_000 }
 

@@ -98,11 +98,11 @@ test('an edit after the end does not change the run', () => {
 
 test('checker notes survive seeking and are discarded with their events', () => {
   const counting = (): HistoryChecker<string, { readonly event: number }> => {
-    const one: { noted: readonly { readonly event: number }[] } & Omit<HistoryChecker<string>, 'noted'> = {
+    const one: { notes: readonly { readonly event: number }[] } & Omit<HistoryChecker<string>, 'notes'> = {
       ...createChecker(),
-      noted: [],
+      notes: [],
       afterEvent(world: World) {
-        one.noted = world.events % 100 === 0 ? [{ event: world.event }] : []
+        one.notes = world.events % 100 === 0 ? [{ event: world.event }] : []
         return null
       },
     }
@@ -110,15 +110,15 @@ test('checker notes survive seeking and are discarded with their events', () => 
   }
   const history = new SimulationHistory(createTestConfig({ script: apart }), counting)
   history.seek(950)
-  const noted = [99, 199, 299, 399, 499, 599, 699, 799, 899].map((event) => ({ event }))
-  expect(history.notes).toEqual(noted)
+  const notes = [99, 199, 299, 399, 499, 599, 699, 799, 899].map((event) => ({ event }))
+  expect(history.notes).toEqual(notes)
   history.seek(10)
   history.seek(950)
-  expect(history.notes).toEqual(noted)
+  expect(history.notes).toEqual(notes)
   history.seek(560)
   const { now } = history.world
   history.rebase(createTestConfig({ script: [...apart, { at: now, skip: 0, act: { kind: 'Heal' } }] }))
   expect(history.notes.every(({ event }) => event < 560)).toBe(true)
   history.seek(950)
-  expect(history.notes).toEqual(noted)
+  expect(history.notes).toEqual(notes)
 })

@@ -63,8 +63,8 @@ test('states what must happen before explaining why', () => {
     'It is waiting for one more server to store it. Two of five servers have it on disk, and a quorum is three. No help is needed: it is committed after 48.2 ms. §5.3',
   )
   const healed = {
-    help: [{ kind: 'Heal' }, { kind: 'Elect', server: serverId(2) }],
-    instead: [],
+    steps: [{ kind: 'Heal' }, { kind: 'Elect', server: serverId(2) }],
+    alternatives: [],
     future,
     after,
   } as const

@@ -109,29 +109,29 @@ const NO = ['no', 'no', 'no']
 describe('a register', () => {
   it.for([
     ['nothing happened', YES, ['0-1 get none']],
-    ['one after the other', YES, ['0-1 put 1, 2-3 get 1, 4-5 delete, 6-7 get none']],
-    ['a read at the same time may see the old value', YES, ['0-5 put 1', '1-2 get none']],
-    ['… or the new one', YES, ['0-5 put 1', '1-2 get 1']],
-    ['but not the new one and then the old', NO, ['0-9 put 1', '1-2 get 1, 3-4 get none']],
-    ['not even two clients', NO, ['0-9 put 1', '1-2 get 1', '3-4 get none']],
-    ['two that read at the same time may differ', YES, ['0-9 put 1', '1-4 get 1', '2-3 get none']],
+    ['sequential operations', YES, ['0-1 put 1, 2-3 get 1, 4-5 delete, 6-7 get none']],
+    ['a concurrent read may see the old value', YES, ['0-5 put 1', '1-2 get none']],
+    ['a concurrent read may see the new value', YES, ['0-5 put 1', '1-2 get 1']],
+    ['a client cannot see the new value and then the old', NO, ['0-9 put 1', '1-2 get 1, 3-4 get none']],
+    ['two clients cannot see the new value and then the old', NO, ['0-9 put 1', '1-2 get 1', '3-4 get none']],
+    ['concurrent reads may differ', YES, ['0-9 put 1', '1-4 get 1', '2-3 get none']],
     ['a stale read', NO, ['0-1 put 1, 2-3 put 2', '4-5 get 1']],
     ['a read of what nobody wrote', NO, ['0-1 put 1', '2-3 get 7']],
     ['a read of what is only written later', NO, ['2-3 put 1', '0-1 get 1']],
     ['a lost write', NO, ['0-1 put 1', '2-3 get none']],
-    ['two writes at the same time, either order', YES, ['0-3 put 1', '1-2 put 2', '4-5 get 1']],
-    ['… but one order for all', NO, ['0-3 put 1, 4-5 get 1', '1-2 put 2, 6-7 get 2']],
+    ['concurrent writes may take either order', YES, ['0-3 put 1', '1-2 put 2', '4-5 get 1']],
+    ['all clients must see the same order', NO, ['0-3 put 1, 4-5 get 1', '1-2 put 2, 6-7 get 2']],
     // Herlihy & Wing 1990, Figures 1 and 2, adapted to a register.
-    ['their accepted history', YES, ['0-3 put 1, 6-9 get 2', '1-2 put 2, 5-8 get 2']],
-    ['their refused history', NO, ['0-1 put 1, 8-9 get 1', '2-3 put 2, 4-5 get 2']],
+    ['the linearizable example from the paper', YES, ['0-3 put 1, 6-9 get 2', '1-2 put 2, 5-8 get 2']],
+    ['the non-linearizable example from the paper', NO, ['0-1 put 1, 8-9 get 1', '2-3 put 2, 4-5 get 2']],
     ['a chain of reads across writes', NO, ['0-9 put 1', '1-8 put 2', '2-3 get 1, 4-5 get 2, 6-7 get 1']],
-    ['a write between two that see it', YES, ['0-9 put 1', '1-8 put 2', '2-3 get 1, 4-5 get 2']],
-    ['an overwritten value, read afterwards by one who waited', YES, ['0-9 put 1', '1-3 put 2', '2-8 get 1']],
     [
-      'an overwritten value, read by one who came later',
-      NO,
-      ['0-3 put 1', '1-2 put 2', '4-5 get 2, 6-7 get 1'],
+      'successive reads may see different concurrent writes',
+      YES,
+      ['0-9 put 1', '1-8 put 2', '2-3 get 1, 4-5 get 2'],
     ],
+    ['a concurrent read may see an overwritten value', YES, ['0-9 put 1', '1-3 put 2', '2-8 get 1']],
+    ['a later read cannot see an overwritten value', NO, ['0-3 put 1', '1-2 put 2', '4-5 get 2, 6-7 get 1']],
   ] as const)('%s', ([, verdict, lines]) => {
     expect(verdicts(history(...lines))).toEqual(verdict)
   })
@@ -140,7 +140,7 @@ describe('a register', () => {
 describe('compare-and-set', () => {
   it.for([
     ['succeeds on what it expects', YES, ['0-1 put 1, 2-3 cas 1 2, 4-5 get 2']],
-    ['fails on anything else, and says what', YES, ['0-1 put 1, 2-3 cas 3 2 1, 4-5 get 1']],
+    ['fails on any other value and returns it', YES, ['0-1 put 1, 2-3 cas 3 2 1, 4-5 get 1']],
     ['cannot fail on what it expects', NO, ['0-1 put 1, 2-3 cas 1 2 1']],
     ['cannot succeed on anything else', NO, ['0-1 put 1, 2-3 cas 3 2']],
     ['fails on a key that is not there', YES, ['0-1 cas 3 2 none']],
@@ -148,12 +148,12 @@ describe('compare-and-set', () => {
     ['the other sees what the first wrote', YES, ['0-1 put 1, 2-5 cas 1 2', '3-4 cas 1 3 2']],
     ['a lost update', NO, ['0-1 put 1, 2-5 cas 1 2, 8-9 get 2', '3-6 cas 1 3 1']],
     [
-      'after itself, by a write at the same time',
+      'succeeds twice if a concurrent write restores the value',
       YES,
       ['0-1 put 1, 2-5 cas 1 2', '3-6 put 1', '7-8 cas 1 3'],
     ],
-    ['a chain that needs writes that are open', YES, ['0- put 1', '1- cas 1 2', '3-4 cas 2 3', '5-6 get 3']],
-    ['… which serve only once', NO, ['0- put 1', '1- cas 1 2', '3-4 cas 2 3, 5-6 cas 2 3']],
+    ['may depend on unanswered writes', YES, ['0- put 1', '1- cas 1 2', '3-4 cas 2 3', '5-6 get 3']],
+    ['cannot use an unanswered write twice', NO, ['0- put 1', '1- cas 1 2', '3-4 cas 2 3, 5-6 cas 2 3']],
   ] as const)('%s', ([, verdict, lines]) => {
     expect(verdicts(history(...lines))).toEqual(verdict)
   })
@@ -163,15 +163,15 @@ describe('an unanswered operation', () => {
   it.for([
     ['may never take effect', YES, ['0- put 1', '1-2 get none, 3-4 get none']],
     ['may take effect late', YES, ['0- put 1', '1-2 put 2, 3-4 get 2, 5-6 get 1']],
-    ['but once', NO, ['0- put 1', '1-2 put 2, 3-4 get 1, 5-6 put 2, 7-8 get 1']],
+    ['takes effect at most once', NO, ['0- put 1', '1-2 put 2, 3-4 get 1, 5-6 put 2, 7-8 get 1']],
     ['two may take effect twice', YES, ['0- put 1', '0.5- put 1', '1-2 get 1, 5-6 put 2, 7-8 get 1']],
-    ['not before it is asked', NO, ['3- put 1', '1-2 get 1']],
-    ['and cannot be taken back', NO, ['0- put 1', '1-2 put 2, 3-4 get 1, 5-6 get 2']],
+    ['cannot take effect before its invocation', NO, ['3- put 1', '1-2 get 1']],
+    ['cannot be undone', NO, ['0- put 1', '1-2 put 2, 3-4 get 1, 5-6 get 2']],
     ['may delete', YES, ['0- delete', '1-2 put 2, 3-4 get 2, 5-6 get none']],
-    ['a get says nothing', YES, ['0- get', '1-2 put 2, 3-4 get 2']],
+    ['imposes no constraint if it is a get', YES, ['0- get', '1-2 put 2, 3-4 get 2']],
     ['a compare-and-set may have failed', YES, ['0- cas 1 2', '1-2 put 1, 3-4 put 3, 5-6 get 3']],
-    ['… or not', YES, ['0- cas 1 2', '1-2 put 1, 3-4 get 2']],
-    ['… but only on what it expects', NO, ['0- cas 1 2', '1-2 put 3, 3-4 get 2']],
+    ['a compare-and-set may have succeeded', YES, ['0- cas 1 2', '1-2 put 1, 3-4 get 2']],
+    ['a compare-and-set still needs its expected value', NO, ['0- cas 1 2', '1-2 put 3, 3-4 get 2']],
   ] as const)('%s', ([, verdict, lines]) => {
     expect(verdicts(history(...lines))).toEqual(verdict)
   })
