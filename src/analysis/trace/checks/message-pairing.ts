@@ -67,7 +67,7 @@ const ENOUGH = 100
 
 /**
  * How many lines change a state and are followed by one of the same server that cannot: it sends or applies something.
- * Without the first line, the second would show a change out of nothing (`Recording.hasGaps`).
+ * Without the first line, the second would show a change out of nothing (`ParsedTrace.hasGaps`).
  */
 function followedUp(events: readonly TraceEvent[]): number {
   const changed: boolean[] = []

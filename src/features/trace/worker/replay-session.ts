@@ -135,7 +135,9 @@ export class TraceReplaySession implements RecordedSource {
       committed: replay.committedBy(events),
       at,
       scriptDone: 0,
-      servers: replay.ids.map((_, node) => buildServerFrame(replay, node, events, first, window.columns)),
+      servers: replay.ids.map((_, node) =>
+        buildRecordedServerFrame(replay, node, events, first, window.columns),
+      ),
       flights: flights.slice(0, MAX_MESSAGES_PER_FRAME),
       flightCount: flights.length,
       cuts: [],
@@ -227,7 +229,7 @@ export function firstVisibleIndex(
 /**
  * Builds a server's frame from the trace. Unrecorded state, such as timers and disks, gets neutral defaults.
  */
-export function buildServerFrame(
+function buildRecordedServerFrame(
   replay: TraceReplay,
   node: number,
   eventCount: number,

@@ -209,10 +209,10 @@ test('keeping the variant is a single undoable edit', async () => {
 
 /** Every pair of outcomes shown during the first election, with and without `changes`. */
 async function outcomesWith(seed: number, ...changes: ScriptItem[]): Promise<string[]> {
-  const original = { ...DEFAULT_SCENARIO, seed, script: ELECT_S1_SCRIPT }
-  const changed = { ...original, script: [...ELECT_S1_SCRIPT, ...changes] }
-  const { times, lags } = compareRunsUntil(original, changed, millis(500))
-  const [original, other] = [await runOf(original), await runOf(changed)]
+  const baseline = { ...DEFAULT_SCENARIO, seed, script: ELECT_S1_SCRIPT }
+  const changed = { ...baseline, script: [...ELECT_S1_SCRIPT, ...changes] }
+  const { times, lags } = compareRunsUntil(baseline, changed, millis(500))
+  const [original, other] = [await runOf(baseline), await runOf(changed)]
   const shown = new Set<string>()
   for (let ms = 3; ms < 120; ms++) {
     for (const run of [original, other]) seekToTime(run, millis(ms))
