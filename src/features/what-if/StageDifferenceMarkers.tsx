@@ -1,7 +1,7 @@
 import type { ClusterStateDiff, ServerDiffField } from '../../analysis/compare/state-diff.ts'
 import { describeServerDifferences } from '../../content/narration/what-if.ts'
 import { isSameMessageId } from '../../ui/cluster/selectors/messages.ts'
-import { messageProgressAt } from '../../ui/cluster/stage/canvas/message-glyphs.ts'
+import { messageProgressFraction } from '../../ui/cluster/stage/canvas/message-glyphs.ts'
 import { getCutMarkPosition } from '../../ui/cluster/stage/layout/cut-marks.ts'
 import { SERVER_DISC_RADIUS } from '../../ui/cluster/stage/layout/glyph-metrics.ts'
 import {
@@ -114,7 +114,7 @@ function MessageMarks({ layout, names }: { layout: StageLayout; names: ClusterSt
     ?.filter((flight) => names.some((name) => isSameMessageId(name, flight.name)))
     .map((flight) => {
       const { from, to } = flight.message
-      const { x, y } = pointOnMessagePath(layout, from, to, messageProgressAt(flight, run.player.now))
+      const { x, y } = pointOnMessagePath(layout, from, to, messageProgressFraction(flight, run.player.now))
       return (
         <circle
           key={flight.serial}

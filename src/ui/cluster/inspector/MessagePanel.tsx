@@ -18,7 +18,7 @@ import { MessageActions } from '../actions/MessageActions.tsx'
 import { Countdown } from '../panels/Countdown.tsx'
 import { formatCompactConfiguration } from '../selectors/members.ts'
 import { isSameMessageId } from '../selectors/messages.ts'
-import { messageProgressAt } from '../stage/canvas/message-glyphs.ts'
+import { messageProgressFraction } from '../stage/canvas/message-glyphs.ts'
 import { MessageIcon } from '../upcoming/MessageIcon.tsx'
 import { UpcomingEventRow } from '../upcoming/UpcomingEventsPanel.tsx'
 import { listMessageFields } from './message-fields.ts'
@@ -196,7 +196,7 @@ function MessageProgress({ flight }: { flight: InFlightMessage }) {
   useLayoutEffect(
     () =>
       run.player.onTick((now) => {
-        bar.current?.style.setProperty('scale', `${messageProgressAt(flight, now).toFixed(4)} 1`)
+        bar.current?.style.setProperty('scale', `${messageProgressFraction(flight, now).toFixed(4)} 1`)
       }),
     [flight, run.player.onTick],
   )
@@ -209,7 +209,7 @@ function MessageProgress({ flight }: { flight: InFlightMessage }) {
         {lost !== null && (
           <span
             className="message-loss"
-            style={{ left: `${messageProgressAt(flight, at) * 100}%` }}
+            style={{ left: `${messageProgressFraction(flight, at) * 100}%` }}
             aria-hidden="true"
           >
             ×

@@ -7,8 +7,10 @@ import { TERM_COLOR_TOKENS } from '../../../components/term-colors.ts'
 import { pointOnMessagePath, type StageLayout } from '../layout/stage-layout.ts'
 
 /** Returns how far a message has traveled, from 0 to 1, at simulated time `now` (µs). */
-export const messageProgressAt = ({ legAt, legFrom, arrivesAt }: InFlightMessage, now: number): number =>
-  interpolateMessageProgress(legAt, legFrom, arrivesAt, now)
+export const messageProgressFraction = (
+  { legAt, legFrom, arrivesAt }: InFlightMessage,
+  now: number,
+): number => interpolateMessageProgress(legAt, legFrom, arrivesAt, now)
 
 /**
  * Returns the progress (0 to 1) at `now` of a message that was `legFrom` parts per million along its path at
@@ -114,7 +116,7 @@ export function findMessageAtPoint(
   reducedMotion = false,
 ): InFlightMessage | null {
   const distanceOf = (flight: InFlightMessage) => {
-    const progress = messageProgressAt(flight, now)
+    const progress = messageProgressFraction(flight, now)
     const at = pointOnMessagePath(
       layout,
       flight.message.from,

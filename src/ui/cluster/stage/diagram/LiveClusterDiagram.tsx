@@ -16,7 +16,7 @@ import { useTour } from '../../../hooks/use-tour.ts'
 import { serializeHighlightedServers, useHighlightTargets } from '../../caption/highlights.ts'
 import { isSameMessageId } from '../../selectors/messages.ts'
 import { useStableServersSelector } from '../../selectors/stable-servers.ts'
-import { messageProgressAt, quantizeProgress } from '../canvas/message-glyphs.ts'
+import { messageProgressFraction, quantizeProgress } from '../canvas/message-glyphs.ts'
 import { pointOnMessagePath, type StageLayout } from '../layout/stage-layout.ts'
 import { LiveClientGlyphs } from './ClientGlyphs.tsx'
 import { ClusterDiagram, LeadershipTransferArrow } from './ClusterDiagram.tsx'
@@ -145,7 +145,7 @@ function HighlightedMessages({
     .filter((flight) => names.some((name) => isSameMessageId(name, flight.name)))
     .map((flight) => {
       const { from, to } = flight.message
-      const along = messageProgressAt(flight, run.player.now)
+      const along = messageProgressFraction(flight, run.player.now)
       const { x, y } = pointOnMessagePath(layout, from, to, reducedMotion ? quantizeProgress(along) : along)
       return (
         <circle
