@@ -33,7 +33,7 @@ interface PanelErrorBoundaryProps {
 
 /** Error boundary for one panel. Shows the failure in its place while the rest of the page keeps working. */
 export const PanelErrorBoundary = ({ name, children }: PanelErrorBoundaryProps) => (
-  <RunErrorBoundary fallback={() => <PanelError name={name} />}>{children} </RunErrorBoundary>
+  <RunErrorBoundary fallback={() => <PanelError name={name} />}>{children}</RunErrorBoundary>
 )
 
 function PanelError({ name }: { name: string }) {
