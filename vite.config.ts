@@ -1,11 +1,11 @@
 import react from '@vitejs/plugin-react'
 import { defineConfig } from 'vitest/config'
-import { embedScriptPlugin, browserSupportPlugin } from './src/tooling/vite/as-script.ts'
-import { linkPreviewPlugin } from './src/tooling/vite/link-preview.ts'
-import { markdownPlugin } from './src/tooling/vite/markdown.ts'
-import { serviceWorkerPlugin } from './src/tooling/vite/offline.ts'
-import { contentSecurityPolicyPlugin } from './src/tooling/vite/policy.ts'
-import { preloadPlugin } from './src/tooling/vite/preload.ts'
+import { embedScriptPlugin, browserSupportPlugin } from './src/tooling/vite/script-plugins.ts'
+import { linkPreviewPlugin } from './src/tooling/vite/html-plugins.ts'
+import { markdownPlugin } from './src/tooling/vite/markdown-plugin.ts'
+import { serviceWorkerPlugin } from './src/tooling/vite/script-plugins.ts'
+import { contentSecurityPolicyPlugin } from './src/tooling/vite/html-plugins.ts'
+import { preloadPlugin } from './src/tooling/vite/html-plugins.ts'
 
 const ISOLATED_LAYERS = '{engine/client,services,ui,features,app,tooling}'
 /** `npm run test:long` selects the mode `long`, which runs `*.long.ts` instead of the quick tests. */

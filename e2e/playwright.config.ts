@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url'
 import { defineConfig } from '@playwright/test'
-import { chromiumLaunchOptions } from './launch.mjs'
+import { chromiumLaunchOptions } from './support/chromium.mjs'
 
 const ROOT = fileURLToPath(new URL('..', import.meta.url))
 const PORT = process.env['WHITEWATER_PORT'] || '4179'
@@ -30,7 +30,7 @@ export default defineConfig({
     launchOptions: chromiumLaunchOptions(),
   },
   webServer: {
-    command: `node e2e/serve.mjs "${DIST}" ${PORT}`,
+    command: `node e2e/support/serve.mjs "${DIST}" ${PORT}`,
     cwd: ROOT,
     url: URL_BASE,
     reuseExistingServer: false,

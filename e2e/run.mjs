@@ -1,8 +1,8 @@
 // Runs the browser tests against the built page; further arguments go to Playwright.
 import { spawnSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
-import { findFreePort } from './free-port.mjs'
-import { findOrInstallChromium, PLAYWRIGHT_CLI } from './launch.mjs'
+import { findOrInstallChromium, PLAYWRIGHT_CLI } from './support/chromium.mjs'
+import { findFreePort } from './support/free-port.mjs'
 
 const config = fileURLToPath(new URL('playwright.config.ts', import.meta.url))
 const env = {

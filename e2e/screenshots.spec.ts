@@ -2,7 +2,6 @@ import { join } from 'node:path'
 import type { Page } from '@playwright/test'
 import { millis, serverId } from '../src/core/base/ids.ts'
 import { partitionNetwork } from '../src/core/scenario/script-builders.ts'
-import { injectSafetyViolation, injectWorkerError } from './broken-worker.ts'
 import {
   dialogByTitle,
   expectPaused,
@@ -13,8 +12,9 @@ import {
   scenarioLinkAt,
   scenarioWithServers,
   serverButton,
-} from './screen.ts'
-import { expect, test } from './visit.ts'
+} from './support/app.ts'
+import { expect, test } from './support/test.ts'
+import { injectSafetyViolation, injectWorkerError } from './support/worker-faults.ts'
 
 const SIZES = [
   [1440, 900],

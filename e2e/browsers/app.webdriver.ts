@@ -7,7 +7,7 @@ import { afterEach, beforeAll, expect, inject, test, vi } from 'vitest'
 import { COURSE_LESSONS } from '../../src/content/lessons/course/course.ts'
 import { generateExampleTrace } from '../../src/features/trace/worker/example-trace.ts'
 import { runNpm } from '../../src/tooling/testing/npm.ts'
-import { startStaticServer } from '../serve.mjs'
+import { startStaticServer } from '../support/serve.mjs'
 import { launchWebDriver } from './driver.ts'
 import { copyInstrumentedBuild, PAGE_ERRORS_STORAGE_KEY } from './site.ts'
 

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 import { Builder, type WebDriver } from 'selenium-webdriver'
 import { vi } from 'vitest'
-import { findFreePort } from '../free-port.mjs'
+import { findFreePort } from '../support/free-port.mjs'
 
 /** A browser with a fresh profile. `close` also ends its driver and virtual display. */
 export interface WebDriverSession {

@@ -1,0 +1,133 @@
+import type { Locator, Page } from '@playwright/test'
+import {
+  clusterStage,
+  dialogByTitle,
+  expectPaused,
+  openApp,
+  playbackControls,
+  scenarioLinkAt,
+  scenarioWithServers,
+  serverButton,
+  stageToolbar,
+} from '../support/app.ts'
+import { expect, test } from '../support/test.ts'
+
+const link = await scenarioLinkAt(scenarioWithServers(5), 400)
+
+async function openPaused(page: Page): Promise<void> {
+  await openApp(page, link)
+  await expectPaused(page)
+}
+
+async function activate(page: Page, control: Locator): Promise<void> {
+  await control.focus()
+  await page.keyboard.press('Enter')
+}
+
+/** Each case has a title, an action that removes the focused element, and the element that should get focus. */
+const FOCUS_LOSS_CASES: readonly [string, (page: Page) => Promise<void>, (page: Page) => Locator][] = [
+  [
+    'Escape in the command box',
+    async (page) => {
+      await activate(page, stageToolbar(page).getByRole('button', { name: 'Client command' }))
+      await expect(clusterStage(page).getByRole('textbox', { name: 'Command' })).toBeFocused()
+      await page.keyboard.press('Escape')
+    },
+    (page) => stageToolbar(page).getByRole('button', { name: 'Client command' }),
+  ],
+  [
+    'Escape in a server’s menu',
+    async (page) => {
+      await activate(page, serverButton(page, 2))
+      await activate(page, clusterStage(page).getByRole('button', { name: 'More for S2' }))
+      await expect(page.getByRole('menu')).toBeVisible()
+      await page.keyboard.press('ArrowDown')
+      await page.keyboard.press('Escape')
+      await expect(page.getByRole('menu')).toBeHidden()
+    },
+    (page) => clusterStage(page).getByRole('button', { name: 'More for S2' }),
+  ],
+  [
+    'a partition',
+    async (page) => {
+      await page.keyboard.press('c')
+      // Until the apply button appears, this locator matches the toolbar button of the same name.
+      const apply = clusterStage(page).getByRole('button', { name: 'Partition', exact: true }).first()
+      await expect(apply).toBeDisabled()
+      await activate(page, serverButton(page, 1))
+      await activate(page, apply)
+      await expect(clusterStage(page).getByText('4 links cut')).toBeVisible()
+    },
+    (page) => serverButton(page, 1),
+  ],
+  [
+    'healing',
+    async (page) => {
+      await activate(page, serverButton(page, 1))
+      await page.keyboard.press('i')
+      await activate(page, clusterStage(page).getByRole('button', { name: 'Heal all', exact: true }))
+      await expect(clusterStage(page).getByText('4 links cut')).toBeHidden()
+    },
+    (page) => serverButton(page, 1),
+  ],
+  [
+    'present mode, and leaving it',
+    async (page) => {
+      await activate(page, page.getByRole('button', { name: 'Present', exact: true }))
+      await expect(clusterStage(page)).toBeFocused()
+      await activate(page, page.getByRole('button', { name: 'Leave present mode' }))
+    },
+    (page) => page.getByRole('button', { name: 'Present', exact: true }),
+  ],
+]
+
+for (const [what, loseFocus, expectedFocus] of FOCUS_LOSS_CASES) {
+  test(`focus is restored after ${what}`, async ({ page }) => {
+    await openPaused(page)
+    await loseFocus(page)
+    await expect(expectedFocus(page)).toBeFocused()
+  })
+}
+
+test.describe('Space', () => {
+  test('toggles playback after any mouse click', async ({ page }) => {
+    await openPaused(page)
+    await page.getByRole('button', { name: 'Scenarios' }).click()
+    await dialogByTitle(page, 'Scenarios')
+      .getByRole('button', { name: /^Fresh cluster/ })
+      .click()
+    const pause = playbackControls(page).getByRole('button', { name: 'Pause', exact: true })
+    await expect(pause).toBeVisible()
+    await page.keyboard.press(' ')
+    await expectPaused(page)
+    await expect(dialogByTitle(page, 'Scenarios')).toBeHidden()
+    await serverButton(page, 2).click()
+    await page.keyboard.press(' ')
+    await expect(pause).toBeVisible()
+    await expect(serverButton(page, 2)).toHaveAttribute('aria-pressed', 'true')
+  })
+
+  test('activates a button or checkbox that was focused by keyboard', async ({ page }) => {
+    await openPaused(page)
+    await page.keyboard.press('m')
+    const box = clusterStage(page).getByRole('checkbox', { name: 'S5' })
+    await box.focus()
+    await page.keyboard.press(' ')
+    await expect(box).not.toBeChecked()
+    await page.keyboard.press('Tab')
+    await page.keyboard.press('Shift+Tab')
+    await page.keyboard.press('Escape')
+    await serverButton(page, 2).focus()
+    await page.keyboard.press(' ')
+    await expect(serverButton(page, 2)).toHaveAttribute('aria-pressed', 'true')
+    await expectPaused(page)
+  })
+})
+
+test('a button keeps focus when it becomes disabled', async ({ page }) => {
+  await openPaused(page)
+  const back = playbackControls(page).getByRole('button', { name: 'Go to the start' })
+  await activate(page, back)
+  await expect(back).toBeDisabled()
+  await expect(back).toBeFocused()
+})

@@ -1,0 +1,34 @@
+import { expectPaused, openApp, scenarioLinkAt, scenarioWithServers } from '../support/app.ts'
+import { expect, test } from '../support/test.ts'
+
+const link = await scenarioLinkAt(scenarioWithServers(5, { clientRate: 20 }), 900)
+
+// Forced-colors mode overrides every background that is not a system color.
+const MARKS = [
+  ['the playhead', '.timeline-playhead', '::before'],
+  ['a commit index', '.logs-mark.commit', undefined],
+  ['a match index', '.logs-mark.match', undefined],
+  ['the active tool', '.tools [aria-pressed=true]', undefined],
+  ['the open tab', '[role=tab][aria-selected=true]', undefined],
+] as const
+
+test.use({ contextOptions: { forcedColors: 'active' } })
+
+test('every marker is visible in forced-colors mode', async ({ page }) => {
+  await openApp(page, link)
+  await expectPaused(page)
+  for (const [what, selector, pseudo] of MARKS) {
+    const [mark, background] = await page
+      .locator(selector)
+      .first()
+      .evaluate(
+        (element, part) => [
+          getComputedStyle(element, part).backgroundColor,
+          getComputedStyle(document.body).backgroundColor,
+        ],
+        pseudo,
+      )
+    expect.soft(mark, what).not.toBe(background)
+    expect.soft(mark, what).not.toBe('rgba(0, 0, 0, 0)')
+  }
+})

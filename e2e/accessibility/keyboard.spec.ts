@@ -1,0 +1,256 @@
+import type { Locator, Page } from '@playwright/test'
+import {
+  clusterStage,
+  currentEventRows,
+  dialogByTitle,
+  expectPaused,
+  HEADER_DIALOGS,
+  leaderButton,
+  logGrid,
+  openApp,
+  playbackControls,
+  playheadSlider,
+  readDisplayedState,
+  readLeaderId,
+  readTimeMs,
+  serverButton,
+} from '../support/app.ts'
+import { expect, test } from '../support/test.ts'
+
+/** Returns the focused element's name and whether it has a visible focus indicator. */
+const readFocus = (page: Page) =>
+  page.evaluate(() => {
+    const element = document.activeElement ?? document.body
+    const isMarked = (style: CSSStyleDeclaration) =>
+      (style.outlineStyle !== 'none' && Number.parseFloat(style.outlineWidth) > 0) ||
+      style.boxShadow !== 'none'
+    // The indicator may be on a pseudo-element or on a child SVG shape.
+    const styles = [getComputedStyle(element), getComputedStyle(element, '::after')]
+    const shapes = element instanceof SVGElement ? [...element.querySelectorAll('.server-halo, rect')] : []
+    const isDrawn = shapes.some((shape) => getComputedStyle(shape).stroke !== 'none')
+    const name = element.getAttribute('aria-label') ?? element.textContent ?? ''
+    const isBody = element === document.body
+    return { isBody, name: name.slice(0, 60), shows: isDrawn || styles.some(isMarked) }
+  })
+
+const press = async (page: Page, ...keys: readonly string[]) => {
+  for (const key of keys) await page.keyboard.press(key)
+}
+
+async function openWithLeader(page: Page): Promise<number> {
+  await openApp(page)
+  await press(page, ']', ']', ']')
+  await expect(playbackControls(page).getByRole('slider', { name: 'Speed' })).toHaveAttribute(
+    'aria-valuetext',
+    'real time',
+  )
+  await expect(leaderButton(page)).toHaveCount(1)
+  await press(page, ' ')
+  await expectPaused(page)
+  return readLeaderId(page)
+}
+
+test('the main workflow needs only a keyboard', async ({ page }) => {
+  const first = await openWithLeader(page)
+  const follower = (first % 5) + 1
+  await test.step('step by event and by notable event, and jump to the start and end', async () => {
+    const between = await readDisplayedState(page)
+    await press(page, 'ArrowLeft')
+    await expect.poll(() => readDisplayedState(page)).not.toEqual(between)
+    const here = await readDisplayedState(page)
+    await press(page, 'ArrowRight')
+    await expect.poll(() => readDisplayedState(page)).not.toEqual(here)
+    await press(page, 'ArrowLeft')
+    await expect.poll(() => readDisplayedState(page)).toEqual(here)
+    await press(page, 'Home')
+    await expect.poll(() => readTimeMs(page)).toBe(0)
+    await press(page, 'Shift+ArrowRight')
+    await expect(currentEventRows(page).first()).toContainText('became a candidate in term 1')
+    const notableState = await readDisplayedState(page)
+    await press(page, 'PageDown')
+    await expect(currentEventRows(page).filter({ hasText: 'voted for' })).toBeVisible()
+    await press(page, 'PageUp')
+    await expect.poll(() => readDisplayedState(page)).toEqual(notableState)
+    await press(page, 'PageDown')
+    await expect.poll(() => readDisplayedState(page)).not.toEqual(notableState)
+    await press(page, 'Shift+ArrowLeft')
+    await expect.poll(() => readDisplayedState(page)).toEqual(notableState)
+    await press(page, 'End')
+    await expect(leaderButton(page)).toHaveCount(1)
+  })
+  await test.step('a command', async () => {
+    await press(page, 'Enter')
+    await expect(clusterStage(page).getByRole('textbox', { name: 'Command' })).toBeFocused()
+    await page.keyboard.type('put x')
+    await press(page, 'Enter')
+    await expect(clusterStage(page).getByRole('alert')).toHaveText('put needs a key and a value: put x 3.')
+    await page.keyboard.type(' 3')
+    await press(page, 'Enter')
+    await expect(currentEventRows(page).first()).toContainText('put x 3')
+    await press(page, 'Escape')
+    await expect(clusterStage(page).getByRole('textbox', { name: 'Command' })).toBeHidden()
+    await press(page, ' ')
+    await expect(serverButton(page, first, 'committed to 1')).toBeVisible()
+    await press(page, ' ')
+    await expectPaused(page)
+  })
+  await test.step('a partition', async () => {
+    await press(page, 'c', `${first}`, `${follower}`)
+    await expect(
+      clusterStage(page).getByText(`S${Math.min(first, follower)} S${Math.max(first, follower)}`),
+    ).toBeVisible()
+    await tabTo(page, clusterStage(page).getByRole('button', { name: 'Partition', exact: true }).first())
+    await press(page, 'Enter')
+    await expect(clusterStage(page).getByText('6 links cut')).toBeVisible()
+    await press(page, 'h')
+    await expect(clusterStage(page).getByText('6 links cut')).toBeHidden()
+    await press(page, 'Control+z')
+    await expect(clusterStage(page).getByText('6 links cut')).toBeVisible()
+    await press(page, 'Control+Shift+z')
+    await expect(clusterStage(page).getByText('6 links cut')).toBeHidden()
+  })
+  await test.step('a timeout, an isolation and a crash', async () => {
+    await press(page, `${follower}`)
+    await expect(serverButton(page, follower)).toHaveAttribute('aria-pressed', 'true')
+    await press(page, 't')
+    await expect(serverButton(page, follower, 'candidate')).toBeVisible()
+    await press(page, 'i')
+    await expect(clusterStage(page).getByText('4 links cut')).toBeVisible()
+    await press(page, 'i')
+    await expect(clusterStage(page).getByText('4 links cut')).toBeHidden()
+    await press(page, 'x')
+    await expect(serverButton(page, follower, 'crashed')).toBeVisible()
+    await press(page, 'x')
+    await expect(serverButton(page, follower, 'follower')).toBeVisible()
+    await press(page, 'Escape')
+    await expect(serverButton(page, follower)).toHaveAttribute('aria-pressed', 'false')
+  })
+  await test.step('presentation mode', async () => {
+    await press(page, 'p')
+    await expect(page.getByRole('button', { name: 'Leave present mode' })).toBeVisible()
+    await press(page, 'Home')
+    await expect.poll(() => readTimeMs(page)).toBe(0)
+    await press(page, 'PageDown')
+    const caption = page.getByRole('region', { name: 'What happened' })
+    await expect(caption).toContainText('became a candidate')
+    // The caption describes the election, not the no-op entry that follows it.
+    for (const sentence of ['S5 voted', 'S4 voted', 'S2 voted', 'S1 voted', 'S3 was elected leader']) {
+      await press(page, 'PageDown')
+      await expect(caption).toContainText(sentence)
+    }
+    await press(page, 'p')
+    await expect(playbackControls(page)).toBeVisible()
+  })
+})
+
+/** Presses Tab until `target` has focus. */
+async function tabTo(page: Page, target: Locator): Promise<void> {
+  for (let i = 0; i < 90; i++) {
+    if (await target.evaluate((element) => element === document.activeElement)) return
+    await press(page, 'Tab')
+  }
+  throw new Error(`the Tab key does not lead to ${target}`)
+}
+
+test('Tab reaches every area of the page, and focus is always visible', async ({ page }) => {
+  await openWithLeader(page)
+  const names: string[] = []
+  for (let i = 0; i < 90; i++) {
+    await press(page, 'Tab')
+    const { isBody, name, shows } = await readFocus(page)
+    if (isBody) break
+    expect(shows, `the focus on ${name} shows`).toBe(true)
+    names.push(name)
+  }
+  const landmarks = [
+    /Scenarios/,
+    /Share/,
+    /^S1,/,
+    /^S5,/,
+    /^Select/,
+    /What happened/,
+    /^Pause|^Play/,
+    /Simulated time/,
+  ]
+  const order = landmarks.map((landmark) => names.findIndex((name) => landmark.test(name)))
+  expect(order).not.toContain(-1)
+  expect(names.filter((name) => /^S\d, .*, term 1/.test(name))).toHaveLength(5)
+})
+
+test('each dialog holds focus and restores it on close', async ({ page }) => {
+  await openWithLeader(page)
+  for (const [name, title] of HEADER_DIALOGS) {
+    await test.step(title, async () => {
+      const opener = page.getByRole('button', { name, exact: true })
+      await tabTo(page, opener)
+      await press(page, 'Enter')
+      await expect(dialogByTitle(page, title)).toBeVisible()
+      const inside = () =>
+        dialogByTitle(page, title).evaluate((element) => element.contains(document.activeElement))
+      await expect.poll(inside).toBe(true)
+      for (let i = 0; i < 4; i++) {
+        await press(page, 'Tab')
+        await expect.poll(async () => (await readFocus(page)).shows).toBe(true)
+        await expect.poll(inside).toBe(true)
+      }
+      await press(page, 'Escape')
+      await expect(dialogByTitle(page, title)).toBeHidden()
+      await expect(opener).toBeFocused()
+    })
+  }
+})
+
+test('? lists the shortcuts, and closing the list restores focus', async ({ page }) => {
+  await openWithLeader(page)
+  await tabTo(page, serverButton(page, 2))
+  await press(page, '?')
+  await expect(dialogByTitle(page, 'Keys').getByText('Make it start an election')).toBeVisible()
+  await press(page, 'Escape')
+  await expect(dialogByTitle(page, 'Keys')).toBeHidden()
+  await expect(serverButton(page, 2)).toBeFocused()
+})
+
+test('single-key shortcuts stay disabled after a reload', async ({ page }) => {
+  await openWithLeader(page)
+  await press(page, '?')
+  const choice = dialogByTitle(page, 'Keys').getByRole('radiogroup', { name: 'Single-key shortcuts' })
+  await choice.getByRole('radio', { name: 'off' }).check()
+  await press(page, 'Escape')
+  await page.reload()
+  await expect(playbackControls(page)).toBeVisible()
+  await press(page, 'm', '?')
+  await press(page, ' ')
+  await expect(clusterStage(page).getByRole('button', { name: 'Add S6' })).toBeHidden()
+  await expect(dialogByTitle(page, 'Keys')).toBeHidden()
+  await page.getByRole('button', { name: 'Keys', exact: true }).click()
+  await choice.getByRole('radio', { name: 'on' }).check()
+  await press(page, 'Escape', 'm')
+  await expect(clusterStage(page).getByRole('button', { name: 'Add S6' })).toBeVisible()
+})
+
+test('tabs, logs and the playhead handle arrow keys themselves', async ({ page }) => {
+  const first = await openWithLeader(page)
+  await press(page, 'Enter')
+  await page.keyboard.type('put x 3')
+  await press(page, 'Enter', 'Escape', ' ')
+  await expect(serverButton(page, first, 'committed to 2')).toBeVisible()
+  await press(page, ' ')
+  await expectPaused(page)
+  await tabTo(page, page.getByRole('tab', { name: 'What happened' }))
+  for (const tab of ['What comes next', 'Ask', 'Server', 'Message', 'Clients', 'Safety']) {
+    await press(page, 'ArrowRight')
+    await expect(page.getByRole('tab', { name: tab })).toHaveAttribute('aria-selected', 'true')
+    await expect(page.getByRole('tab', { name: tab })).toBeFocused()
+  }
+  await press(page, 'Home')
+  await expect(page.getByRole('tab', { name: 'What happened' })).toHaveAttribute('aria-selected', 'true')
+  await logGrid(page).focus()
+  await press(page, 'ArrowRight', 'ArrowDown', 'Enter')
+  await expect(currentEventRows(page).first()).toContainText('appended entry 1')
+  await playheadSlider(page).focus()
+  const at = await readTimeMs(page)
+  await press(page, 'ArrowRight')
+  await expect.poll(() => readTimeMs(page)).toBeGreaterThanOrEqual(at)
+  await press(page, 'Home')
+  await expect.poll(() => readTimeMs(page)).toBe(0)
+})

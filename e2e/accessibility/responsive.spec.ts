@@ -1,0 +1,315 @@
+import type { Page } from '@playwright/test'
+import { millis, serverId } from '../../src/core/base/ids.ts'
+import {
+  clusterStage,
+  dialogByTitle,
+  expectPaused,
+  expectStable,
+  libraryScenarioWithoutTour,
+  logGrid,
+  openApp,
+  openPanelTab,
+  playbackControls,
+  playheadSlider,
+  scenarioLinkAt,
+  scenarioWithServers,
+  serverButton,
+  stageToolbar,
+} from '../support/app.ts'
+import { expect, test } from '../support/test.ts'
+
+const link = await scenarioLinkAt(libraryScenarioWithoutTour('minority-leader'), 900)
+
+/** Retries `assertFitsWidth` until the timeline has scrolled to the link's time. */
+const expectFitsWidth = (page: Page, width: number): Promise<void> =>
+  expect(() => assertFitsWidth(page, width)).toPass({ timeout: 10_000 })
+
+/** Asserts that the page does not scroll horizontally and that its main controls are within `width`. */
+async function assertFitsWidth(page: Page, width: number): Promise<void> {
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(width)
+  for (const part of [
+    serverButton(page, 1),
+    serverButton(page, 5),
+    stageToolbar(page),
+    playbackControls(page),
+    logGrid(page),
+    playheadSlider(page),
+  ]) {
+    const box = await part.boundingBox({ timeout: 4000 })
+    expect(box, `${part} is there`).not.toBeNull()
+    expect(box?.x, `${part} begins on the page`).toBeGreaterThanOrEqual(-12)
+    expect((box?.x ?? 0) + (box?.width ?? 0), `${part} ends on the page`).toBeLessThanOrEqual(width + 12)
+  }
+}
+
+for (const [width, height] of [
+  [390, 844],
+  [360, 740],
+] as const) {
+  test.describe(`on a ${width}×${height} phone`, () => {
+    test.use({ viewport: { width, height }, hasTouch: true, isMobile: true })
+
+    test('the controls work by touch, and nothing overflows horizontally', async ({ page }) => {
+      await openApp(page, link)
+      await expectPaused(page)
+      await expectFitsWidth(page, width)
+      await serverButton(page, 2).tap()
+      await expect(serverButton(page, 2)).toHaveAttribute('aria-pressed', 'true')
+      await clusterStage(page).getByRole('button', { name: 'Crash S2' }).tap()
+      await expect(serverButton(page, 2, 'crashed')).toBeVisible()
+      await playbackControls(page).getByRole('button', { name: 'Undo' }).tap()
+      await expect(serverButton(page, 2, 'crashed')).toBeHidden()
+      await serverButton(page, 2).tap()
+
+      await stageToolbar(page).getByRole('button', { name: 'Crash', exact: true }).tap()
+      await serverButton(page, 4).tap()
+      await expect(serverButton(page, 4, 'crashed')).toBeVisible()
+      await stageToolbar(page).getByRole('button', { name: 'Client command' }).tap()
+      await clusterStage(page).getByRole('textbox', { name: 'Command' }).fill('put x 3')
+      await expectFitsWidth(page, width)
+      const box = await clusterStage(page).getByRole('textbox', { name: 'Command' }).boundingBox()
+      const client = await clusterStage(page)
+        .getByRole('button', { name: /^Client C1/ })
+        .boundingBox()
+      expect((client?.y ?? 0) + (client?.height ?? 0), 'the client is not covered').toBeLessThan(box?.y ?? 0)
+      await clusterStage(page).getByRole('textbox', { name: 'Command' }).press('Enter')
+      await clusterStage(page).getByRole('textbox', { name: 'Command' }).fill('put x')
+      await clusterStage(page).getByRole('button', { name: 'Send to the leader' }).tap()
+      const error = await clusterStage(page).getByRole('alert').boundingBox()
+      expect((error?.x ?? 0) + (error?.width ?? 0), 'the error is not clipped').toBeLessThanOrEqual(width)
+      expect(error?.height).toBeLessThan(50)
+      await clusterStage(page).getByRole('textbox', { name: 'Command' }).fill('put x 3')
+      await clusterStage(page).getByRole('button', { name: 'Send to the leader' }).tap()
+      await expect(clusterStage(page).getByRole('textbox', { name: 'Command' })).toHaveValue('')
+      await stageToolbar(page).getByRole('button', { name: 'Select', exact: true }).tap()
+
+      for (const panel of [
+        'What comes next',
+        'Ask',
+        /^Server/,
+        'Message',
+        'Clients',
+        'Safety',
+        'What happened',
+      ]) {
+        await openPanelTab(page, panel)
+        await expectFitsWidth(page, width)
+      }
+    })
+
+    test('dialogs fit the screen', async ({ page }) => {
+      await openApp(page, link)
+      for (const [button, title] of [
+        ['Scenarios', 'Scenarios'],
+        ['Share', 'Share'],
+        ['Network', 'Network and timing'],
+      ] as const) {
+        await page.getByRole('button', { name: button, exact: true }).tap()
+        const box = await dialogByTitle(page, title).boundingBox()
+        expect(box?.x).toBeGreaterThanOrEqual(0)
+        expect((box?.x ?? 0) + (box?.width ?? 0)).toBeLessThanOrEqual(width)
+        expect(box?.height).toBeLessThanOrEqual(height)
+        expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(width)
+        await dialogByTitle(page, title).getByRole('button', { name: 'Close' }).tap()
+        await expect(dialogByTitle(page, title)).toBeHidden()
+      }
+    })
+  })
+}
+
+/** Describes every stage element that is clipped or overlaps a server's disc or label. */
+async function findOverlaps(page: Page): Promise<readonly string[]> {
+  return page.evaluate(() => {
+    const boxOf = (element: Element) => {
+      const { left, top, right, bottom } = element.getBoundingClientRect()
+      return { name: element.textContent || element.getAttribute('class') || '', left, top, right, bottom }
+    }
+    const all = (selector: string) => [...document.querySelectorAll(`.stage ${selector}`)].map(boxOf)
+    const discs = all('.server-disc')
+    const labels = all('.server-role')
+    const others = [
+      ...all('.tools'),
+      ...all('.tools-help'),
+      ...all('.status-chips .chip'),
+      ...all('.legend summary'),
+      ...all('.client > rect'),
+    ]
+    const [stage] = [...document.querySelectorAll('.stage')].map(boxOf)
+    const intersects = (a: (typeof discs)[0], b: (typeof discs)[0]) =>
+      a !== b && a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom
+    const found = [...discs, ...labels].flatMap((a) =>
+      [...discs, ...labels, ...others].filter((b) => intersects(a, b)).map((b) => `${a.name} on ${b.name}`),
+    )
+    const outside = [...discs, ...labels, ...others].filter(
+      ({ left, top, right, bottom }) =>
+        stage === undefined ||
+        left < stage.left ||
+        top < stage.top ||
+        right > stage.right ||
+        bottom > stage.bottom,
+    )
+    return [...found, ...outside.map(({ name }) => `${name} cut off`)]
+  })
+}
+
+const clusters = await Promise.all(
+  [1, 5, 9].map(
+    async (count) =>
+      [count, await scenarioLinkAt(scenarioWithServers(count, { clientRate: 20 }), 900)] as const,
+  ),
+)
+
+const SIZES = [
+  [1280, 720],
+  [1024, 576],
+  [932, 430],
+  [844, 390],
+  [640, 400],
+  [390, 844],
+  [320, 256],
+] as const
+
+for (const [count, cluster] of clusters) {
+  test(`stage elements do not overlap at any screen size in a cluster of ${count}`, async ({ page }) => {
+    await openApp(page, cluster)
+    await expectPaused(page)
+    for (const [width, height] of SIZES) {
+      await test.step(`${width}×${height}`, async () => {
+        await page.setViewportSize({ width, height })
+        await expect.poll(() => findOverlaps(page)).toEqual([])
+        expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(width)
+        await page.keyboard.press('x')
+        await expect(page.getByText('Click a server to crash')).toBeVisible()
+        await expect.poll(() => findOverlaps(page)).toEqual([])
+        await page.keyboard.press('Escape')
+        await expect(page.getByText('Click a server to crash')).toBeHidden()
+      })
+    }
+  })
+}
+
+test.describe('on a phone in landscape', () => {
+  test.use({ viewport: { width: 932, height: 430 }, hasTouch: true, isMobile: true })
+
+  test('the cluster, caption and controls are visible without scrolling', async ({ page }) => {
+    const sizes = [
+      [932, 430],
+      [844, 390],
+      [667, 375],
+    ] as const
+    for (const [count, cluster] of clusters) {
+      await openApp(page, cluster)
+      await expectPaused(page)
+      for (const [width, height] of sizes) {
+        await page.setViewportSize({ width, height })
+        const parts = [
+          ...Array.from({ length: count }, (_, i) => serverButton(page, i + 1)),
+          page.getByRole('region', { name: 'Now' }),
+          playbackControls(page).getByRole('button', { name: 'Play', exact: true }),
+        ]
+        for (const part of parts) await expect(part).toBeInViewport({ ratio: 1 })
+      }
+    }
+    await openApp(page, link)
+    for (const [width, height] of sizes) {
+      await page.setViewportSize({ width, height })
+      const disc = serverButton(page, 1).locator('.server-disc')
+      await expect.poll(async () => (await disc.boundingBox())?.width).toBeGreaterThan(44)
+    }
+  })
+})
+
+test('server labels are drawn above messages', async ({ page }) => {
+  await openApp(page, link)
+  const [below, above] = await page.evaluate(() => {
+    const boxes = (selector: string) =>
+      [...document.querySelectorAll(selector)].map((element) => {
+        const { x, y, width, height } = element.getBoundingClientRect()
+        return [x, y, width, height].map(Math.round)
+      })
+    return [boxes('.server-role'), boxes('.stage-messages canvas ~ svg use')]
+  })
+  expect(above).toHaveLength(5)
+  expect(above).toEqual(below)
+})
+
+test('the event list has room below nine logs on a short screen', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 })
+  await openApp(page, clusters[2]?.[1])
+  await expectPaused(page)
+  expect((await page.locator('.events-lists').boundingBox())?.height).toBeGreaterThan(50)
+})
+
+test('the “No leader possible” caption is not truncated', async ({ page }) => {
+  const crash = (id: number) => ({
+    at: millis(400),
+    skip: id,
+    act: { kind: 'Crash', server: serverId(id) } as const,
+  })
+  const halted = await scenarioLinkAt({ ...scenarioWithServers(5), script: [1, 2, 3].map(crash) }, 900)
+  for (const [width, height] of [
+    [1440, 900],
+    [1280, 720],
+  ] as const) {
+    await page.setViewportSize({ width, height })
+    await openApp(page, halted)
+    const sentence = page.getByText('No leader possible')
+    await expect(sentence).toBeVisible()
+    expect(await sentence.evaluate((words) => words.scrollWidth - words.clientWidth)).toBeLessThanOrEqual(0)
+  }
+})
+
+test('a toast does not shift the servers', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 })
+  await openApp(page, link)
+  await expectPaused(page)
+  const before = await serverButton(page, 1).boundingBox()
+  await page.keyboard.press('i')
+  await expect(page.getByRole('status').getByText('Select a server first.')).toBeVisible()
+  // Longer than the servers' position animation.
+  await expectStable(page, 600, async () => expect(await serverButton(page, 1).boundingBox()).toEqual(before))
+})
+
+test('the page does not scroll or overflow on large screens', async ({ page }) => {
+  await openApp(page, link)
+  await expectPaused(page)
+  for (const [width, height] of [
+    [1280, 720],
+    [1440, 900],
+    [3840, 2160],
+  ] as const) {
+    await test.step(`${width}×${height}`, async () => {
+      const scrolls = async () => {
+        const { scrollWidth, scrollHeight } = await page.evaluate(() => {
+          const { scrollWidth, scrollHeight } = document.documentElement
+          return { scrollWidth, scrollHeight }
+        })
+        return scrollWidth > width || scrollHeight > height
+      }
+      await page.setViewportSize({ width, height })
+      await expectFitsWidth(page, width)
+      expect(await scrolls()).toBe(false)
+      await page.keyboard.press('p')
+      await expect(page.getByRole('button', { name: 'Leave present mode' })).toBeVisible()
+      expect(await scrolls()).toBe(false)
+      await page.keyboard.press('p')
+      await expect(playbackControls(page)).toBeVisible()
+    })
+  }
+})
+
+test('the legend collapses in a narrow window', async ({ page }) => {
+  await openApp(page)
+  await expect(page.locator('.legend ul')).toBeVisible()
+  await page.setViewportSize({ width: 844, height: 390 })
+  await expect(page.locator('.legend ul')).toBeHidden()
+})
+
+test('the presentation toolbar needs no scrollbar', async ({ page }) => {
+  await openApp(page)
+  await page.keyboard.press('p')
+  const overflow = await page
+    .locator('.presentation .tools')
+    .evaluate((bar) => [bar.scrollWidth - bar.clientWidth, bar.scrollHeight - bar.clientHeight])
+  expect(overflow).toEqual([0, 0])
+})

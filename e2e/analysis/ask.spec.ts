@@ -1,0 +1,56 @@
+import {
+  dialogByTitle,
+  expectPaused,
+  libraryScenarioWithoutTour,
+  logGrid,
+  openApp,
+  scenarioLinkAt,
+} from '../support/app.ts'
+import { expectNoAxeViolations } from '../support/axe.ts'
+import { expect, test } from '../support/test.ts'
+
+// The Ask panel, which answers questions about the current state by simulating possible futures.
+
+test('an entry on a majority can still be lost, and the page shows how', async ({ page }) => {
+  await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour('figure-8'), 350))
+  await expectPaused(page)
+  await page.getByRole('tab', { name: 'Ask' }).click()
+  const panel = page.getByRole('tabpanel', { name: 'Ask' })
+
+  await panel.getByRole('button', { name: 'Who can win an election now?' }).click()
+  await expect(panel).toContainText('S1, S2 and S3 can win.')
+  await panel.getByRole('button', { name: 'What must happen before it is committed?' }).click()
+  await expect(panel).toContainText('One way: send a new command.')
+  await panel.getByRole('button', { name: 'Can this entry still be lost?' }).click()
+  await expect(panel).toContainText('Yes. S5 does not store it and could become leader if conditions change.')
+  await expect(panel).toContainText('2 futures tried')
+  await expectNoAxeViolations(page, 'the answers', '.panels')
+
+  await panel.getByRole('button', { name: 'Watch it' }).click()
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('How entry 2 of term 2 can be lost')
+  const future = page.getByRole('region', { name: 'What if', exact: true })
+  await expect(future.getByRole('button', { name: /^S5, leader, term 5/ })).toBeVisible({ timeout: 40_000 })
+
+  await page.keyboard.press('Escape')
+  await expect(panel).toContainText('Yes. S5 does not store it and could become leader if conditions change.')
+  // Clicking another entry makes it the subject of the question.
+  await logGrid(page)
+    .getByRole('gridcell', { name: /^S1, entry 1:/ })
+    .click()
+  await expect(panel).toContainText('No. All five servers store it')
+})
+
+test('in presentation mode, the questions open in a dialog', async ({ page }) => {
+  await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour('minority-leader'), 300))
+  await expectPaused(page)
+  await page.keyboard.press('p')
+  await page.getByRole('button', { name: 'Ask about this moment' }).click()
+  const questions = dialogByTitle(page, 'Ask about this moment')
+  await questions.getByRole('button', { name: 'What must happen before it is committed?' }).click()
+  await expect(questions).toContainText(
+    /One way: heal the network\..* Two of five servers have it on disk, and a quorum is three\./,
+  )
+  await questions.getByRole('button', { name: 'Watch it' }).click()
+  await expect(page.getByRole('region', { name: 'What if', exact: true })).toBeVisible()
+  await expect(questions).toBeHidden()
+})

@@ -1,0 +1,217 @@
+import type { Page } from '@playwright/test'
+import {
+  clickLastTourStep,
+  clusterStage,
+  dialogByTitle,
+  expectPaused,
+  expectStable,
+  openApp,
+  openPanelTab,
+  readShareLink,
+  readTimeMs,
+  scenarioLinkAt,
+  scenarioWithServers,
+  serverButton,
+  tourBar,
+} from '../support/app.ts'
+import { expect, test } from '../support/test.ts'
+
+const searchDialog = (page: Page) => dialogByTitle(page, 'Find a violation')
+const runEndAlert = (page: Page) => page.getByRole('alert').filter({ hasText: 'stops here' })
+const outcome = (page: Page) => searchDialog(page).getByRole('status')
+const start = (page: Page) => searchDialog(page).getByRole('button', { name: 'Start' }).click()
+
+/** A search can be slow on a busy machine. */
+const SEARCH_TIMEOUT = { timeout: 90_000 }
+/** The alert also contains a style sheet, which is not text. */
+const INNER_TEXT = { useInnerText: true }
+test.describe.configure({ timeout: 150_000 })
+
+/** Finds a counterexample for `countMinority` and opens its tour at the first step. */
+async function findCounterexample(page: Page): Promise<void> {
+  await openApp(page, await scenarioLinkAt(scenarioWithServers(3, { countMinority: true }), 0))
+  await page.keyboard.press('f')
+  await start(page)
+  await expect(tourBar(page)).toBeVisible(SEARCH_TIMEOUT)
+}
+
+test('a counterexample for an unsafe rule can be found, stepped through and shared', async ({
+  page,
+  newIsolatedPage,
+}) => {
+  await openApp(page)
+  await page.keyboard.press('r')
+  const rule = dialogByTitle(page, 'Rules').getByRole('radiogroup', {
+    name: 'Commit old entries by counting',
+  })
+  await rule.getByRole('radio', { name: 'on' }).check({ force: true })
+  await expect(page.getByRole('button', { name: /^Unsafe, 1 rule broken/ })).toBeVisible()
+  await dialogByTitle(page, 'Rules').getByRole('button', { name: 'Find a violation' }).click()
+  await expect(searchDialog(page)).toContainText('Commit old entries by counting')
+  await start(page)
+  await expect(outcome(page)).toContainText('Searching with')
+  await expect(searchDialog(page)).toContainText(
+    'Looks for a breach of Leader Completeness or State Machine Safety.',
+  )
+  await expect(tourBar(page)).toBeVisible(SEARCH_TIMEOUT)
+  await expect(searchDialog(page)).toBeHidden()
+  await expect(page.getByRole('heading', { name: 'Whitewater' })).toBeVisible()
+  await expect(page).toHaveTitle(/^Commit old entries by counting: /)
+  const savedToast = page.getByText('Your work ‘Fresh cluster’ is kept under Scenarios.')
+  await expect(savedToast).toBeVisible()
+  expect(new URL(page.url()).hash).toMatch(/^#w/)
+
+  await expect(tourBar(page)).toContainText(/Found after [\d,]+ scenarios?/)
+  await expectPaused(page)
+  await tourBar(page).getByRole('button', { name: 'Next' }).click()
+  await expect(tourBar(page).getByRole('button', { name: 'Skip ahead' })).toBeVisible()
+  const count = await clickLastTourStep(page)
+  expect(count).toBeGreaterThan(3)
+  await expect(runEndAlert(page)).toBeVisible()
+  await expect(tourBar(page).getByRole('button', { name: 'The end' })).toBeDisabled()
+  const at = await readTimeMs(page)
+  const last = (await tourBar(page).locator('.step-text').textContent()) ?? ''
+  await tourBar(page).getByRole('button', { name: 'Back' }).click()
+  await expect(runEndAlert(page)).toBeHidden()
+  await expect.poll(() => readTimeMs(page)).toBeLessThan(at)
+  await page.keyboard.press('PageDown')
+  await expect(runEndAlert(page)).toBeVisible()
+  const alertText = await runEndAlert(page).innerText()
+  expect(alertText).toMatch(
+    /At [\d.]+ ms, S\d breaks a rule: it commits an entry of an earlier term by counting/,
+  )
+
+  const other = await newIsolatedPage()
+  await other.goto(await readShareLink(page))
+  await expect(runEndAlert(other)).toHaveText(alertText, INNER_TEXT)
+  expect(await readTimeMs(other)).toBe(at)
+  await openPanelTab(other, 'Safety')
+  await other.getByRole('button', { name: 'Walk through it' }).click()
+  await expect(tourBar(other)).toContainText('How it came about')
+  expect(await clickLastTourStep(other)).toBe(count - 1)
+  await expect(runEndAlert(other)).toHaveText(alertText, INNER_TEXT)
+  await expect(tourBar(other).locator('.step-text')).toHaveText(last)
+
+  await page.getByRole('button', { name: 'Scenarios', exact: true }).click()
+  const savedList = page.getByRole('region', { name: 'Your earlier work' })
+  await savedList.getByRole('button', { name: /^Fresh cluster/ }).click()
+  await expect(page.getByRole('button', { name: /^Unsafe, 1 rule broken/ })).toBeVisible()
+  await expect(serverButton(page, 5)).toBeVisible()
+  await expect(tourBar(page)).toBeHidden()
+})
+
+test('a search of a correct cluster reports its progress and can be stopped and resumed', async ({
+  page,
+}) => {
+  await openApp(page, await scenarioLinkAt(scenarioWithServers(3, { sessions: true }), 0))
+  await openPanelTab(page, 'Safety')
+  await page.getByRole('button', { name: 'Find a violation' }).click()
+  await expect(searchDialog(page)).toContainText('None: this cluster should keep all that it promises.')
+  await expect(searchDialog(page)).not.toContainText('Client sessions are off')
+  await start(page)
+  await expect(outcome(page)).toContainText('that will be no proof')
+  const tried = searchDialog(page).locator('dl > div').filter({ hasText: 'scenarios' })
+  const count = async () =>
+    Number(/[\d,]+/.exec((await tried.textContent())?.replace('scenarios', '') ?? '')?.[0].replace(/,/g, ''))
+  await expect.poll(count, SEARCH_TIMEOUT).toBeGreaterThan(50)
+  // Playback continues during the search.
+  const before = await readTimeMs(page)
+  await expect.poll(() => readTimeMs(page)).toBeGreaterThan(before)
+  await searchDialog(page).getByRole('button', { name: 'Stop' }).click()
+  await expect(outcome(page)).toHaveText(
+    /^No violation in [\d,]+ scenarios \([\d,]+ events, [\d.]+ s\)\. That is no proof: /,
+  )
+  const stopped = await count()
+  await expectStable(page, 400, async () => expect(await count()).toBe(stopped))
+  await searchDialog(page).getByRole('button', { name: 'Search on' }).click()
+  await expect(outcome(page)).toContainText('Searching with')
+  await expect.poll(count).toBeGreaterThan(stopped)
+  await page.keyboard.press('Escape')
+  await expect(searchDialog(page)).toBeHidden()
+  await page.keyboard.press('f')
+  await expect(searchDialog(page).getByRole('button', { name: 'Start' })).toBeVisible()
+  await expect(outcome(page)).toBeHidden()
+})
+
+test('without sessions, the dialog warns about duplicate commands and can search for them', async ({
+  page,
+}) => {
+  await openApp(page)
+  await page.keyboard.press('f')
+  await expect(searchDialog(page)).toContainText('Client sessions are off')
+  await searchDialog(page).getByRole('combobox', { name: 'Look for' }).selectOption('Exactly once')
+  await expect(searchDialog(page)).not.toContainText('Client sessions are off')
+  await start(page)
+  await expect(tourBar(page)).toBeVisible(SEARCH_TIMEOUT)
+  await expect(page).toHaveTitle(/^A command applied twice/)
+  await clickLastTourStep(page)
+  await expect(page.getByRole('status').filter({ hasText: 'twice' }).first()).toBeVisible()
+})
+
+test('a counterexample survives a reload, and an edit closes its tour', async ({ page }) => {
+  await findCounterexample(page)
+  const title = await page.title()
+  await clickLastTourStep(page)
+  const alertText = await runEndAlert(page).innerText()
+  await page.reload()
+  await expect(runEndAlert(page)).toHaveText(alertText, INNER_TEXT)
+  expect(await page.title()).toBe(title)
+  await expect(tourBar(page).getByRole('button', { name: 'The end' })).toBeVisible()
+  await openPanelTab(page, 'Safety')
+  await page.getByRole('button', { name: 'Walk through it' }).click()
+  await expect(tourBar(page)).toContainText('How it came about')
+  // Clear the selection restored from the link.
+  await page.keyboard.press('Escape')
+  await page.keyboard.press('1')
+  await page.keyboard.press('x')
+  await expect(serverButton(page, 1, 'crashed')).toBeVisible()
+  await expect(tourBar(page)).toBeHidden()
+})
+
+test('reloading during a search preserves the scenario', async ({ page }) => {
+  await openApp(page, await scenarioLinkAt(scenarioWithServers(3, { sessions: true }), 100))
+  await page.keyboard.press('1')
+  await page.keyboard.press('x')
+  await expect(serverButton(page, 1, 'crashed')).toBeVisible()
+  await page.keyboard.press('f')
+  await start(page)
+  await expect(outcome(page)).toContainText('Searching with')
+  await page.reload()
+  await expect(serverButton(page, 1, 'crashed')).toBeVisible()
+  await expect(searchDialog(page)).toBeHidden()
+})
+
+test('in presentation mode, the tour uses large text and follows a clicker', async ({ page }) => {
+  await findCounterexample(page)
+  await page.keyboard.press('p')
+  await expect(page.getByRole('button', { name: 'Leave present mode' })).toBeVisible()
+  await expect(tourBar(page)).toContainText('Found after')
+  await page.keyboard.press('PageDown')
+  await expect(page.getByRole('button', { name: 'Skip ahead' })).toBeVisible()
+  await page.keyboard.press('PageDown')
+  await expect(tourBar(page)).not.toContainText('Found after')
+  await page.keyboard.press('PageUp')
+  await expect(tourBar(page)).toContainText('Found after')
+  const stepText = tourBar(page).locator('.step-text')
+  const size = await stepText.evaluate((element) => Number.parseFloat(getComputedStyle(element).fontSize))
+  expect(size).toBeGreaterThanOrEqual(19)
+  const below = await tourBar(page).boundingBox()
+  const stage = await clusterStage(page).boundingBox()
+  expect((stage?.y ?? 0) + (stage?.height ?? 0)).toBeLessThanOrEqual((below?.y ?? 0) + 1)
+  await page.getByRole('button', { name: 'Leave present mode' }).click()
+  await expect(tourBar(page).getByRole('button', { name: 'Close the story' })).toBeVisible()
+})
+
+test.describe('when the search worker fails to load', () => {
+  test.use({ expectedErrors: /searcher|ERR_FAILED/ })
+  test('an error is shown and the page keeps working', async ({ page }) => {
+    await page.route(/\/searcher-[^/]*\.js/, (route) => route.abort())
+    await openApp(page)
+    await page.keyboard.press('f')
+    await start(page)
+    await expect(outcome(page)).toContainText('no worker is left')
+    await expect(searchDialog(page)).toContainText('A background worker could not be started')
+    await page.keyboard.press('Escape')
+    await expect(serverButton(page, 1)).toBeVisible()
+  })
+})

@@ -1,0 +1,94 @@
+import type { Page } from '@playwright/test'
+import {
+  expectPaused,
+  expectStable,
+  libraryScenarioWithoutTour,
+  openApp,
+  openPanelTab,
+  readTimeMs,
+  scenarioLinkAt,
+} from '../support/app.ts'
+import { expect, test } from '../support/test.ts'
+
+const section = (page: Page) => page.getByRole('region', { name: 'How likely?' })
+const curve = (page: Page) => page.getByRole('region', { name: 'How likely, over time' })
+const button = (page: Page, name: string) => section(page).getByRole('button', { name, exact: true })
+
+async function start(page: Page): Promise<void> {
+  await button(page, 'Start').click()
+  await expect(curve(page)).toBeVisible()
+}
+const waitForEstimate = (page: Page) =>
+  expect(section(page).getByText('All futures have been tried.')).toBeAttached({ timeout: 60_000 })
+
+test('the estimate finds when a stale read became unavoidable and links to that time', async ({ page }) => {
+  await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour('stale-read'), 600))
+  await expectPaused(page)
+  await openPanelTab(page, 'Safety')
+  await start(page)
+  await expect(section(page)).toContainText(/\d futures in [\d.]+ s, each followed to 2.000.0 ms/)
+  await waitForEstimate(page)
+  await expect(section(page)).toContainText('All of 300 futures from here end in a violation (at least 98 %')
+  await expect(section(page)).toContainText(/It became unavoidable at 363.1 ms: 85.% of the futures before/)
+  await button(page, 'at 363.1 ms').click()
+  await expect.poll(() => readTimeMs(page)).toBeCloseTo(363.1, 0)
+
+  await expect(curve(page)).toContainText('Futures that end in a violation')
+  await expect(curve(page)).toContainText(/85.% → /)
+  const point = curve(page).getByRole('button', { name: /^363.1 ms: .* end in a violation\. Go there$/ })
+  await point.focus()
+  await page.keyboard.press('End')
+  await expect(curve(page).getByRole('button', { name: /^716.2 ms: it has come about/ })).toBeFocused()
+  await page.keyboard.press('Enter')
+  await expect.poll(() => readTimeMs(page)).toBeCloseTo(716.2, 0)
+  await expect(section(page)).toContainText('It has come about in this very history, at 716.2 ms.')
+
+  await section(page)
+    .getByText(/moments as a table$/)
+    .click()
+  const rows = section(page).getByRole('row')
+  expect(await rows.count()).toBeGreaterThan(12)
+  await rows.nth(1).getByRole('button', { name: '0.0 ms' }).click()
+  await expect.poll(() => readTimeMs(page)).toBe(0)
+
+  await page.keyboard.press('p')
+  await expect(curve(page)).toBeVisible()
+})
+
+test('a correct cluster has no violations, and choosing another outcome restarts the estimate', async ({
+  page,
+}) => {
+  await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour('minority-leader'), 300))
+  await openPanelTab(page, 'Safety')
+  await start(page)
+  await waitForEstimate(page)
+  await expect(section(page)).toContainText('None of 300 futures from here end in a violation (at most 2')
+  await expect(section(page)).toContainText('At no moment does the share rise by much.')
+  await section(page).getByRole('combobox').selectOption({ label: 'two leaders at once' })
+  await expect(curve(page)).toContainText('Futures that have two leaders at once')
+  await waitForEstimate(page)
+  await expect(section(page)).toContainText('It became unavoidable at 192.0 ms')
+})
+
+test('the estimate can be stopped, and an edit discards its results', async ({ page }) => {
+  await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour('stale-read'), 300))
+  await expectPaused(page)
+  await openPanelTab(page, 'Safety')
+  await start(page)
+  await expect(curve(page).getByRole('button')).not.toHaveCount(0)
+  await button(page, 'Stop').click()
+  const stats = section(page).locator('.likelihood-stats')
+  const stopped = await stats.textContent()
+  await expectStable(page, 500, async () => expect(await stats.textContent()).toBe(stopped))
+  await page.keyboard.press('2')
+  await page.keyboard.press('x')
+  await openPanelTab(page, 'Safety')
+  await expect(section(page)).toContainText(
+    'The scenario has changed, so what was found before no longer holds.',
+  )
+  await expect(curve(page)).toBeHidden()
+  await button(page, 'Start').click()
+  await expect(curve(page)).toBeVisible()
+  await button(page, 'Take the curve away').click()
+  await expect(curve(page)).toBeHidden()
+})

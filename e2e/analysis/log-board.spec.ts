@@ -1,0 +1,155 @@
+import { readFile } from 'node:fs/promises'
+import type { Page } from '@playwright/test'
+import { clickLastTourStep, serverButton, tourBar } from '../support/app.ts'
+import { expectNoAxeViolations } from '../support/axe.ts'
+import { expect, test } from '../support/test.ts'
+
+const answers = (page: Page) => page.getByRole('complementary', { name: 'Answers' })
+/** The first result waits for the worker to load, which is slow on a busy machine. */
+const WORKER_STARTUP = { timeout: 20_000 }
+const cell = (page: Page, name: string | RegExp) => page.getByRole('button', { name })
+
+async function openBoard(page: Page, logs = ''): Promise<void> {
+  await page.goto(`/#/board${logs}`)
+  await expect(answers(page)).toContainText('A correct cluster', WORKER_STARTUP)
+}
+
+test('logs can be analyzed, replayed and edited', async ({ page }) => {
+  await page.goto('/#/learn')
+  await page.getByRole('link', { name: 'Log board' }).click()
+  await expect(answers(page)).toContainText('A correct cluster can get here', WORKER_STARTUP)
+  await expect(answers(page)).toContainText('S4 loses: S1, S2 and S3 have newer logs')
+  await expect(answers(page)).toContainText('If S5 comes back, it can win with S2, S3 and S4 and erase it.')
+  await expect(cell(page, 'S1, entry 3: term 2, not committed')).toHaveAttribute('aria-pressed', 'true')
+
+  await test.step('the generated run ends with these logs', async () => {
+    await answers(page).getByRole('button', { name: 'Watch how' }).click()
+    await expect(tourBar(page)).toContainText('empty logs')
+    await clickLastTourStep(page)
+    await expect(tourBar(page)).toContainText('These are your logs')
+    await expect(serverButton(page, 5, 'crashed')).toBeVisible()
+    await tourBar(page).getByRole('button', { name: 'Back to the logs' }).first().click()
+  })
+
+  await test.step('the entry gets lost', async () => {
+    await answers(page).getByRole('button', { name: 'Watch it get lost' }).click(WORKER_STARTUP)
+    await expect(serverButton(page, 5, 'leader')).toBeVisible({ timeout: 30_000 })
+    await page.getByRole('button', { name: 'Back to the logs' }).click()
+  })
+
+  await test.step('a keyboard edit makes the logs unreachable, and Undo restores them', async () => {
+    await expect(answers(page)).toContainText('A correct cluster can get here', WORKER_STARTUP)
+    await cell(page, /^S4, entry 2/).click()
+    await page.keyboard.press('2')
+    await expect(answers(page)).toContainText('A correct cluster cannot get here')
+    await expect(page).toHaveURL(/#\/board\/1124\.112\.112\.12\.113d$/)
+    await expect(page.locator('[data-invalid]')).toHaveCount(2)
+    await page.getByRole('button', { name: 'Undo' }).click()
+    await expect(answers(page)).toContainText('A correct cluster can get here')
+  })
+
+  await test.step('in presentation mode, logs and answers fill the screen', async () => {
+    const cellHeight = async () => (await cell(page, /^S4, entry 2/).boundingBox())?.height ?? 0
+    const before = await cellHeight()
+    await page.keyboard.press('p')
+    await expect(page.getByRole('heading', { name: 'Puzzles' })).toBeHidden()
+    expect(await cellHeight()).toBeGreaterThan(1.3 * before)
+    await expect(answers(page)).toBeInViewport({ ratio: 0.8 })
+    await page.keyboard.press('Escape')
+    await expect(page.getByRole('heading', { name: 'Puzzles' })).toBeVisible()
+  })
+})
+
+test('logs can be entered as text and shared by URL', async ({ page, newIsolatedPage }) => {
+  await openBoard(page)
+  const field = page.getByRole('textbox', { name: 'As text' })
+  await field.fill('1 1 2\n1 1\nx')
+  await expect(page.getByText('“x” is not a term')).toBeVisible()
+  await field.fill('1 1 2\n1 1\n- down')
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Any three logs')
+  await expect(answers(page)).toContainText('S1 wins with S2')
+  const otherPage = await newIsolatedPage({
+    viewport: { width: 390, height: 844 },
+    isMobile: true,
+    hasTouch: true,
+  })
+  await otherPage.goto(page.url())
+  await expect(answers(otherPage)).toContainText('S1 wins with S2', WORKER_STARTUP)
+  await cell(otherPage, 'Add an entry to S2').tap()
+  await otherPage.getByRole('button', { name: 'Term 2', exact: true }).tap()
+  await expect(cell(otherPage, /^S2, entry 3: term 2/)).toBeVisible()
+  expect(await otherPage.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390)
+})
+
+test('a puzzle explains wrong answers and is marked as solved', async ({ page }) => {
+  await openBoard(page)
+  await page.getByRole('link', { name: 'Puzzle 1', exact: true }).click()
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Puzzle 1 of 20')
+  const userAnswers = page.getByRole('complementary', { name: 'Your answers' })
+  const pick = (name: string) => userAnswers.getByRole('button', { name, exact: true }).click()
+  await expect(cell(page, /committed/)).toHaveCount(3)
+  for (const name of ['It can', 'S1', 'S3', 'is not committed']) await pick(name)
+  await userAnswers.getByRole('button', { name: 'Compare with the logs' }).click(WORKER_STARTUP)
+  await expect(userAnswers.getByRole('list', { name: 'Reasons' }).getByRole('listitem')).toHaveText([
+    'S2 wins with S3.',
+    'S3 loses: S1 and S2 have newer logs.',
+    'Entry 2 is certainly committed. Every run that ends in these logs commits it.',
+  ])
+  await pick('Change my answers')
+  for (const name of ['S2', 'S3', 'is certainly committed']) await pick(name)
+  await pick('Compare with the logs')
+  await expect(userAnswers).toContainText('Your answers hold')
+  await page.getByRole('link', { name: 'Next puzzle' }).click()
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Puzzle 2 of 20')
+  await page.getByRole('link', { name: 'All puzzles and examples' }).click()
+  await expect(page.getByRole('link', { name: 'Puzzle 1, solved' })).toBeVisible()
+  await expect(page.getByText('1 of 20 solved')).toBeVisible()
+})
+
+test('logs export as self-contained images', async ({ page, newIsolatedPage }) => {
+  await openBoard(page, '/1122.1222.11.1.1')
+  await page.getByRole('button', { name: 'Picture for a sheet' }).click()
+  await page.getByLabel('With the answers').check()
+  await expect(page.getByAltText('The logs as they will be saved')).toBeVisible()
+  const save = async (kind: string) => {
+    const [file] = await Promise.all([
+      page.waitForEvent('download'),
+      page.getByRole('button', { name: `Save as ${kind}` }).click(),
+    ])
+    return readFile(await file.path())
+  }
+  const svg = await save('SVG')
+  const otherPage = await newIsolatedPage()
+  await otherPage.goto(`data:image/svg+xml;base64,${svg.toString('base64')}`)
+  await expect(otherPage.getByText('A correct cluster cannot get here.')).toBeVisible()
+  const seen = await otherPage.evaluate(async () => {
+    await document.fonts.ready
+    const width = Number(document.documentElement.getAttribute('width'))
+    const ends = [...document.querySelectorAll('text')].map((text) => text.getBBox().x + text.getBBox().width)
+    return {
+      fonts: [...document.fonts].map(({ status }) => status),
+      cutOff: ends.filter((end) => end > width),
+    }
+  })
+  expect(seen).toEqual({ fonts: ['loaded'], cutOff: [] })
+  const png = await save('PNG')
+  await otherPage.goto(`data:image/png;base64,${png.toString('base64')}`)
+  expect(await otherPage.evaluate(() => document.querySelector('img')?.naturalWidth)).toBeGreaterThan(1000)
+})
+
+test('reachable and unreachable logs have no axe violations', async ({ page }) => {
+  for (const logs of ['', '/1122.1222.11.1.1']) {
+    await openBoard(page, logs)
+    await expect(page.locator('[data-stale]')).toHaveCount(0)
+    await expectNoAxeViolations(page, 'the board')
+  }
+})
+
+test('a puzzle has no axe violations before or after it is answered', async ({ page }) => {
+  await page.goto('/#/board/ask/112.111.1')
+  await page.getByRole('button', { name: 'It cannot' }).click()
+  await expectNoAxeViolations(page, 'the board')
+  await page.getByRole('button', { name: 'Compare with the logs' }).click()
+  await expect(page.getByText('These logs can occur.')).toBeVisible(WORKER_STARTUP)
+  await expectNoAxeViolations(page, 'the board')
+})

@@ -1,0 +1,182 @@
+import { pathToFileURL } from 'node:url'
+import type { Page } from '@playwright/test'
+import { openApp } from '../support/app.ts'
+import { expectNoAxeViolations } from '../support/axe.ts'
+import { expect, test } from '../support/test.ts'
+
+const now = (page: Page) => page.getByRole('region', { name: 'Now' })
+const lines = (page: Page) => page.getByRole('list', { name: 'Lines of the trace' })
+
+/** A single server elects itself. The trace has no violations and one unparsable line. */
+const ALLOWED = [
+  '{"t":1,"node":1,"event":"start","term":0,"vote":null,"role":"follower","commit":0,"log":[]}',
+  '{"t":2,"node":1,"event":"timeout","term":1,"vote":1,"role":"leader"}',
+  'not a line of a trace',
+  '',
+].join('\n')
+
+/** S2 votes for S1, and then for S3 in the same term. */
+const TWO_VOTES = [1, 3]
+  .map((peer) => {
+    const msg = { Term: 1, CandidateId: peer, LastLogIndex: 0, LastLogTerm: 0 }
+    const state = { term: 1, vote: peer, role: 'follower', commit: 0, log: [] }
+    const reply = { Term: 1, VoteGranted: true }
+    return JSON.stringify({
+      t: peer,
+      node: 2,
+      event: 'recv',
+      peer,
+      type: 'RequestVote',
+      msg,
+      reply,
+      ...state,
+    })
+  })
+  .join('\n')
+
+async function drop(page: Page, name: string, text: string): Promise<void> {
+  const data = await page.evaluateHandle(
+    ([name, text]) => {
+      const transfer = new DataTransfer()
+      transfer.items.add(new File([text], name))
+      return transfer
+    },
+    [name, text] as const,
+  )
+  await page.dispatchEvent('body', 'drop', { dataTransfer: data })
+}
+
+test('the example trace shows its first violation, the offending line and the server states', async ({
+  page,
+}) => {
+  await page.goto('/#/learn')
+  await page.getByRole('link', { name: 'Check your own Raft' }).click()
+  await expect(page.getByText('Nothing is uploaded.')).toBeVisible()
+  await expectNoAxeViolations(page, 'the start page')
+  await page.getByRole('button', { name: 'Try an example' }).click()
+  await expect(now(page)).toContainText(
+    'Your Raft breaks a rule. At 344.1 ms S1 voted for S3, though S1’s own log is newer. §5.4.1',
+  )
+  await expect(lines(page).locator('mark')).toHaveText('"VoteGranted":true')
+  await expect(page.getByRole('button', { name: 'S3, candidate, term 2, log to 1' })).toBeVisible()
+  await expectNoAxeViolations(page, 'the problem')
+  await page.getByRole('tab', { name: /^Server/ }).click()
+  await expect(page.getByRole('row', { name: 'S3 candidate 2 S3 1 1, term 1' })).toBeVisible()
+  await expectNoAxeViolations(page, 'the server panel')
+})
+
+test('a trace can be opened, pasted, or dropped onto the sandbox', async ({ page }) => {
+  await openApp(page)
+  await drop(page, 'mine.ndjson', TWO_VOTES)
+  await expect(page).toHaveURL(/#\/trace$/)
+  await expect(now(page)).toContainText('S2 voted for S3 in term 1')
+  await expect(page.getByText('Line 2 of your trace')).toBeVisible()
+  await page.getByLabel('Trace', { exact: true }).setInputFiles({
+    name: 'allowed.log',
+    mimeType: 'text/plain',
+    buffer: Buffer.from(ALLOWED),
+  })
+  await now(page).getByRole('button', { name: 'No problem found' }).click()
+  await expect(page.getByRole('heading', { name: 'Raft allows everything in this trace' })).toBeInViewport()
+  await page.getByText('one line could not be read').click()
+  await expect(page.getByText('Line 3', { exact: true })).toBeVisible()
+  await page.evaluate((text) => {
+    const clipboardData = new DataTransfer()
+    clipboardData.setData('text', text)
+    document.body.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }))
+  }, TWO_VOTES)
+  await expect(now(page)).toContainText('S2 voted for S3 in term 1')
+})
+
+test('the standalone report escapes HTML from the trace', async ({ page }, info) => {
+  const hostile = '</code></style><script>document.title = "hacked"</script><img src="x" onerror="alert(1)">'
+  const other = { t: 0, node: 4, event: 'state', term: 1, role: 'follower', log: [[1, hostile]] }
+  await page.goto('/#/trace')
+  await page.getByLabel('Trace', { exact: true }).setInputFiles({
+    name: 'lab <img src=x>.ndjson',
+    mimeType: 'text/plain',
+    buffer: Buffer.from(`${JSON.stringify(other)}\n${TWO_VOTES}`),
+  })
+  const download = page.waitForEvent('download')
+  await page.getByRole('button', { name: 'Save report' }).click()
+  const file = info.outputPath('report.html')
+  await (await download).saveAs(file)
+  await page.goto(pathToFileURL(file).href)
+  await expect(page.getByRole('heading', { level: 1 })).toContainText('Line 3: S2 voted for S3 in term 1')
+  await expect(page.getByText(hostile).first()).toBeVisible()
+  await expect(page.locator('img, script')).toHaveCount(0)
+  await expect(page).toHaveTitle('A rule that this Raft breaks')
+})
+
+test('the user can step through a violation’s causes, including in presentation mode', async ({ page }) => {
+  await page.goto('/#/trace')
+  await page.getByRole('button', { name: 'Try an example' }).click()
+  await page.getByRole('button', { name: 'How it came about' }).click()
+  await page.getByRole('button', { name: 'Earlier' }).click()
+  await expect(now(page)).toContainText('S3 starts an election.')
+  await expect(page.getByText('Line 53 of your trace')).toBeVisible()
+  await page.getByRole('button', { name: 'To the problem' }).click()
+  await expect(page.getByText('Line 58 of your trace')).toBeVisible()
+  await lines(page).getByRole('button', { name: /^60/ }).click()
+  await expect(page.getByText('Line 60 of your trace')).toBeVisible()
+  // In presentation mode, the clicker reaches the same violation.
+  await page.keyboard.press('p')
+  const words = page.getByRole('region', { name: 'What happened' })
+  await expect(page.getByRole('button', { name: 'Leave present mode' })).toBeVisible()
+  await page.keyboard.press('PageUp')
+  await expect(words).toContainText('S2 votes for S3.')
+  await page.keyboard.press('PageUp')
+  await expect(words).toContainText('Your Raft breaks a rule.')
+  await page.keyboard.press('PageUp')
+  await expect(words).toContainText('S3 starts an election.')
+  await expectNoAxeViolations(page, 'the page')
+  await page.keyboard.press('p')
+  await expect(lines(page)).toBeVisible()
+})
+
+test('a correct run with the same faults is shown beside the trace and opens as a scenario', async ({
+  page,
+}) => {
+  await page.goto('/#/trace')
+  await page.getByRole('button', { name: 'Try an example' }).click()
+  await expect(now(page)).toContainText('S1 voted for S3')
+  await page.getByRole('button', { name: 'Open as scenario' }).click()
+  const correct = page.getByRole('region', { name: 'A correct Raft' })
+  await expect(correct.getByRole('button', { name: /^S3, candidate, term 2/ })).toBeVisible()
+  // In the correct run, S3 gets no votes because it lacks an entry.
+  await page.getByRole('button', { name: /S3 leads term 2/ }).click()
+  await expect(
+    page.getByRole('region', { name: 'Your Raft' }).getByRole('button', { name: /^S3, leader/ }),
+  ).toBeVisible()
+  await expect(correct.getByRole('button', { name: /^S3, candidate, term 2/ })).toBeVisible()
+  await page.getByRole('button', { name: 'Open alone' }).click()
+  await expect(page).toHaveTitle(/Example, with a correct Raft/)
+})
+
+test('loading a long trace can be canceled', async ({ page }) => {
+  await page.goto('/#/trace')
+  await expect(page.getByRole('button', { name: 'Open a trace' })).toBeVisible()
+  await page.evaluate(() => {
+    const line = `${JSON.stringify({ t: 1, node: 1, event: 'state', term: 1 })}\n`
+    const dataTransfer = new DataTransfer()
+    dataTransfer.items.add(new File(Array(60).fill(line.repeat(20_000)), 'long.ndjson'))
+    document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true }))
+  })
+  await page.getByRole('button', { name: 'Stop' }).click()
+  await expect(page.getByRole('button', { name: 'Open a trace' })).toBeVisible()
+})
+
+test('the trace guide offers a logging snippet to copy and documents the format', async ({
+  page,
+  context,
+}) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write'])
+  await page.goto('/#/trace')
+  await page.getByRole('button', { name: 'Python' }).click()
+  await page.getByRole('button', { name: 'Copy' }).first().click()
+  await expect(page.getByText('Copied')).toBeVisible()
+  expect(await page.evaluate(() => navigator.clipboard.readText())).toContain('def trace(server, event')
+  await page.getByText('All about the format').click()
+  await expect(page.getByRole('cell', { name: 'logFrom' })).toBeVisible()
+  await expectNoAxeViolations(page, 'the whole format')
+})

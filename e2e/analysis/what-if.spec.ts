@@ -1,0 +1,174 @@
+import type { Page } from '@playwright/test'
+import {
+  expectPaused,
+  findTextSmallerThan,
+  leaderButton,
+  libraryScenarioWithoutTour,
+  openApp,
+  playbackControls,
+  readLeaderId,
+  scenarioLinkAt,
+} from '../support/app.ts'
+import { expectNoAxeViolations } from '../support/axe.ts'
+import { expect, test } from '../support/test.ts'
+
+// The what-if view, which plays two runs side by side on one clock.
+
+const side = (page: Page, name: 'As it is' | 'What if') => page.getByRole('region', { name, exact: true })
+const servers = (page: Page, name: 'As it is' | 'What if') =>
+  side(page, name).getByRole('button', { name: /^S\d,/ })
+const labels = (page: Page, name: 'As it is' | 'What if') =>
+  servers(page, name).evaluateAll((all) => all.map((one) => one.getAttribute('aria-label')))
+
+/** Opens a paused cluster that has a leader. */
+const openWithLeader = async (page: Page) => {
+  await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour('first-election'), 500))
+  await expectPaused(page)
+}
+
+test('a what-if crash can be added, moved, applied and undone without affecting the original run', async ({
+  page,
+}) => {
+  await openWithLeader(page)
+  const id = await readLeaderId(page)
+  await page.getByRole('button', { name: 'What if…' }).click()
+  await expect(servers(page, 'What if')).toHaveCount(5)
+  const before = await labels(page, 'As it is')
+  expect(await labels(page, 'What if')).toEqual(before)
+
+  await servers(page, 'What if')
+    .nth(id - 1)
+    .click()
+  await page.keyboard.press('x')
+  await expect(side(page, 'What if')).toContainText(`S${id} crashes at 500.0 ms`)
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(`What if S${id} crashes?`)
+  expect(await labels(page, 'As it is')).toEqual(before)
+
+  await page.getByRole('button', { name: /^Next difference/ }).click()
+  await page.keyboard.press('Space')
+  await expect(side(page, 'What if')).toContainText(
+    /leads in term 2\. The cluster had no leader for \d+ ms/,
+    { timeout: 20_000 },
+  )
+  await expect(side(page, 'As it is')).toContainText(`S${id} goes on leading`)
+  await page.keyboard.press('Space')
+
+  const handle = page.getByRole('slider', { name: `When S${id} crashes` })
+  await handle.press('Shift+ArrowLeft')
+  await expect(side(page, 'What if')).toContainText(`S${id} crashes at 490.0 ms`)
+
+  // The handle can also be dragged in presentation mode.
+  await page.keyboard.press('p')
+  await expect.poll(() => findTextSmallerThan(page, 19.9)).toEqual([])
+  await handle.hover()
+  await page.mouse.down()
+  await page.mouse.move(0, 0)
+  await page.mouse.up()
+  await expect(side(page, 'What if')).toContainText(`S${id} crashes at 0.0 ms`)
+  await page.keyboard.press('Control+z')
+  await expect(side(page, 'What if')).toContainText(`S${id} crashes at 490.0 ms`)
+  await page.keyboard.press('p')
+
+  await page.getByRole('button', { name: 'Keep “What if”' }).click()
+  await expect(leaderButton(page)).toHaveAccessibleName(/term 2/)
+  await page.keyboard.press('Control+z')
+  await expect(leaderButton(page)).toHaveAccessibleName(new RegExp(`^S${id}, leader, term 1`))
+})
+
+test('Escape returns to the time at which the comparison started', async ({ page }) => {
+  await openWithLeader(page)
+  await page.getByRole('button', { name: 'What if…' }).click()
+  await expect(servers(page, 'What if')).toHaveCount(5)
+  await expectNoAxeViolations(page, 'two runs')
+  await page.keyboard.press('Space')
+  await expect(playbackControls(page)).toContainText(/5[1-9]\d\.\d/)
+  await page.keyboard.press('Escape')
+  await expectPaused(page)
+  await expect(page.getByRole('slider', { name: 'Simulated time' })).toHaveAttribute('aria-valuenow', '500.0')
+})
+
+test('two library scenarios play side by side, and a link opens both', async ({
+  page,
+  context,
+  newIsolatedPage,
+}) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write'])
+  await openApp(page)
+  await page.getByRole('button', { name: 'Scenarios' }).click()
+  await page.getByRole('button', { name: /side by side: “A returning server causes trouble”/ }).click()
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('What if PreVote is on?')
+  await page.getByRole('button', { name: 'Pause' }).click()
+  await page.getByRole('slider', { name: 'Simulated time' }).first().press('Home')
+  await page.getByRole('button', { name: /^First difference/ }).click()
+  await page.getByRole('button', { name: 'Share link' }).click()
+  await expect(page.getByRole('status')).toContainText(['Link to both copied'])
+  const link = await page.evaluate(() => navigator.clipboard.readText())
+  expect(link.length).toBeLessThan(1900)
+
+  const visitor = await newIsolatedPage({ viewport: { width: 390, height: 844 } })
+  await visitor.goto(link.slice(link.indexOf('/#')))
+  await expect(servers(visitor, 'What if')).toHaveCount(5, { timeout: 20_000 })
+  await expect(visitor.getByRole('heading', { level: 1 })).toHaveText('What if PreVote is on?')
+  await expect(side(visitor, 'What if')).toContainText('PreVote on, from the start')
+  for (const name of ['As it is', 'What if'] as const)
+    await expect.poll(() => labels(visitor, name)).toEqual(await labels(page, name))
+})
+
+test('a reload preserves the comparison and its undo history', async ({ page }) => {
+  await openWithLeader(page)
+  const id = await readLeaderId(page)
+  await page.getByRole('button', { name: 'What if…' }).click()
+  await servers(page, 'What if')
+    .nth(id - 1)
+    .click()
+  await page.keyboard.press('x')
+  await expect(side(page, 'What if')).toContainText(`S${id} crashes at 500.0 ms`)
+  await page.keyboard.press('Shift+ArrowRight')
+  const before = await labels(page, 'What if')
+
+  await page.reload()
+  await expect(side(page, 'What if')).toContainText(`S${id} crashes at 500.0 ms`)
+  await expect.poll(() => labels(page, 'What if')).toEqual(before)
+  await page.keyboard.press('Control+z')
+  await expect(side(page, 'What if')).not.toContainText('crashes')
+  await page.getByRole('button', { name: 'Leave' }).click()
+  await expect(page.getByRole('slider', { name: 'Simulated time' })).toHaveAttribute('aria-valuenow', '500.0')
+  // A closed comparison is not restored.
+  await page.reload()
+  await expectPaused(page)
+  await expect(side(page, 'What if')).toHaveCount(0)
+})
+
+test('a lesson resumes at the same step after a comparison or a question', async ({ page }) => {
+  await page.goto('/#/learn/two-leaders/2')
+  const stepPanel = page.getByRole('region', { name: 'This stop' })
+  const text = await stepPanel.locator('.step-text').textContent()
+  await page.getByRole('button', { name: 'What if…' }).click()
+  await servers(page, 'What if').first().click()
+  await page.keyboard.press('x')
+  await expect(side(page, 'What if')).toContainText('S1 crashes at')
+  await page.getByRole('button', { name: 'Leave' }).click()
+  await expect(stepPanel.locator('.step-text')).toHaveText(text ?? '')
+
+  await page.getByRole('button', { name: 'Ask about this moment' }).click()
+  const questions = page.getByRole('dialog', { name: 'Ask about this moment' })
+  await questions.getByRole('button', { name: 'Can the cluster still make progress?' }).click()
+  await questions.getByRole('button', { name: 'Watch it' }).click()
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('How a new command is committed')
+  await page.getByRole('button', { name: 'Leave' }).click()
+  await expect(stepPanel.locator('.step-text')).toHaveText(text ?? '')
+})
+
+test('a lesson step shows a comparison and then explains the outcome', async ({ page }) => {
+  await page.goto('/#/learn/is-my-request-lost/3')
+  const stepPanel = page.getByRole('region', { name: 'This stop' })
+  await stepPanel.getByRole('button', { name: 'Try it' }).click()
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('What if S2 crashes now, just as S1 did?')
+  await expect(side(page, 'What if').getByRole('button', { name: /^S4, leader/ })).toBeVisible({
+    timeout: 30_000,
+  })
+  await expect(side(page, 'As it is').getByRole('button', { name: /^S2, leader/ })).toBeVisible()
+  await page.getByRole('button', { name: 'Leave' }).click()
+  await expect(stepPanel).toContainText('Another server becomes')
+  await expect(stepPanel.getByRole('button', { name: 'Next' })).toBeVisible()
+})

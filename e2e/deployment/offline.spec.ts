@@ -1,0 +1,256 @@
+import { cp, mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises'
+import { dirname, join } from 'node:path'
+import type { Page } from '@playwright/test'
+import { preview } from 'vite'
+import { serverButton, waitForCluster } from '../support/app.ts'
+import { startStaticServer } from '../support/serve.mjs'
+import { test as base, expect as baseExpect, DIST_DIR } from '../support/test.ts'
+
+const expect = baseExpect.configure({ timeout: 90_000 })
+
+const HOSTS = {
+  'vite preview': async (outDir: string) => {
+    const host = await preview({
+      configFile: false,
+      base: './',
+      build: { outDir },
+      preview: { host: '127.0.0.1', port: 0 },
+    })
+    return { url: host.resolvedUrls?.local[0] ?? '', close: () => host.close() }
+  },
+  'GitHub Pages': (folder: string) =>
+    startStaticServer(folder, 0, { headers: { 'cache-control': 'max-age=600', vary: 'Accept-Encoding' } }),
+}
+
+interface Site {
+  readonly folder: string
+  readonly url: string
+  readonly close: () => unknown
+}
+
+const test = base.extend<{ host: keyof typeof HOSTS; site: Site }>({
+  host: ['GitHub Pages', { option: true }],
+  site: async ({ host }, use, info) => {
+    const folder = info.outputPath('site')
+    await deploy(folder, 'v1')
+    const running = await HOSTS[host](folder)
+    await use({ folder, ...running })
+    await running.close()
+    await rm(folder, { recursive: true })
+  },
+})
+
+test.use({ serviceWorkers: 'allow' })
+test.describe.configure({ timeout: 300_000 })
+
+// Skips the app's four-second delay before a first installation. Update checks keep their real timing.
+test.beforeEach(({ context }) =>
+  context.addInitScript(() => {
+    if (location.protocol !== 'http:') return
+    if (navigator.serviceWorker.controller?.scriptURL === new URL('service-worker.js', location.href).href)
+      return
+    window.setTimeout = new Proxy(setTimeout, {
+      apply: (original, _, [callback, ms, ...args]) => original(callback, ms === 4000 ? 0 : ms, ...args),
+    })
+  }),
+)
+
+/** Lists the files of a build, relative to its folder. */
+const filesIn = async (folder: string) =>
+  (await readdir(folder, { recursive: true }))
+    .filter((name) => name.includes('.'))
+    .map((name) => name.replaceAll('\\', '/'))
+
+/** Replaces a deployment with a copy of the build in which every chunk has a new name and every page a new revision. */
+async function deploy(folder: string, version: string): Promise<void> {
+  await rm(join(folder, 'assets'), { recursive: true, force: true })
+  const rename = (text: string) => text.replace(/(?<!raft)(-[\w-]{8})\.(js|css)\b/g, `$1-${version}.$2`)
+  for (const name of await filesIn(DIST_DIR)) {
+    const [from, to] = [join(DIST_DIR, name), join(folder, rename(name))]
+    await mkdir(dirname(to), { recursive: true })
+    if (/\.(js|html)$/.test(name)) {
+      const text = rename(await readFile(from, 'utf8'))
+      await writeFile(
+        to,
+        text
+          .replace('<html lang="en"', `$& data-version="${version}"`)
+          .replaceAll('"revision":"', `$&${version}`),
+      )
+    } else await cp(from, to)
+  }
+}
+
+async function deployLegacyWorker(folder: string): Promise<void> {
+  const files = ['./', ...(await filesIn(folder)).filter((name) => name !== 'index.html')]
+  const code = await readFile(new URL('../fixtures/legacy-service-worker.txt', import.meta.url), 'utf8')
+  await writeFile(
+    join(folder, 'service-worker.js'),
+    `const FILES=${JSON.stringify(files)},VERSION="1";${code}`,
+  )
+}
+
+/** Visits a deployment and waits until its own service worker controls the page. */
+async function install(page: Page, url: string): Promise<void> {
+  await page.goto(`${url}#/board`)
+  await expect
+    .poll(() => page.evaluate(() => navigator.serviceWorker.controller?.scriptURL), { intervals: [100] })
+    .toBe(`${url}service-worker.js`)
+}
+
+/** Stops the server and clears the HTTP cache, so that only the service worker can answer. */
+async function goOffline(page: Page, site: Site): Promise<void> {
+  await site.close()
+  await (await page.context().newCDPSession(page)).send('Network.clearBrowserCache')
+}
+
+const updateButton = (page: Page) => page.getByRole('button', { name: 'Use it now' })
+const expectVersion = (page: Page, version: string) =>
+  expect(page.locator('html')).toHaveAttribute('data-version', version)
+
+async function acceptUpdate(page: Page, version: string): Promise<void> {
+  await page.reload()
+  await updateButton(page).click()
+  await expectVersion(page, version)
+}
+
+async function expectLessonAt(page: Page, url: string): Promise<void> {
+  await page.goto(`${url}#/learn/two-leaders/2`)
+  await expect(serverButton(page, 1)).toBeVisible()
+}
+
+const cachedUrls = (page: Page) =>
+  page.evaluate(async () => {
+    const requests = (await caches.keys()).map(async (name) => (await caches.open(name)).keys())
+    return (await Promise.all(requests))
+      .flat()
+      .map(({ url }) => url)
+      .join('\n')
+  })
+
+for (const host of ['vite preview', 'GitHub Pages'] as const) {
+  test.describe(host, () => {
+    test.use({ host })
+
+    test('every entry point works offline after the first visit', async ({ page, context, site }) => {
+      await install(page, site.url)
+      const { installabilityErrors } = await (await context.newCDPSession(page)).send(
+        'Page.getInstallabilityErrors',
+      )
+      expect(installabilityErrors.map(({ errorId }) => errorId)).toEqual(['in-incognito'])
+      await goOffline(page, site)
+      for (const path of ['', 'index.html', '?from=slides', 'embed.html?theme=dark'])
+        await expectLessonAt(page, site.url + path)
+    })
+
+    test('an update waits until it is accepted, and then replaces the old files', async ({ page, site }) => {
+      await install(page, site.url)
+      await deploy(site.folder, 'v2')
+      await page.reload()
+      await updateButton(page).waitFor()
+      await expectVersion(page, 'v1')
+      await acceptUpdate(page, 'v2')
+      expect(await cachedUrls(page)).not.toContain('-v1.js')
+      await goOffline(page, site)
+      await expectLessonAt(page, `${site.url}index.html`)
+      await expectVersion(page, 'v2')
+    })
+  })
+}
+
+test('a lecture keeps running and loading its chunks while another tab updates twice', async ({
+  page,
+  context,
+  site,
+}) => {
+  await install(page, site.url)
+  await page.keyboard.press('p')
+  const other = await context.newPage()
+  await install(other, site.url)
+  for (const version of ['v2', 'v3']) {
+    await deploy(site.folder, version)
+    await acceptUpdate(other, version)
+    expect(await updateButton(page).count()).toBe(0)
+  }
+  await goOffline(page, site)
+  await expectLessonAt(page, site.url)
+  await expectVersion(page, 'v1')
+  await page.keyboard.press('p')
+  await updateButton(page).click()
+  await expectVersion(page, 'v3')
+})
+
+test('nested and sibling deployments keep their own caches', async ({ page, site }) => {
+  await install(page, site.url)
+  for (const name of ['spring', 'fall']) {
+    await deploy(join(site.folder, name), name)
+    await install(page, `${site.url}${name}/`)
+    expect(await updateButton(page).count()).toBe(0)
+  }
+  await deploy(site.folder, 'v2')
+  await install(page, site.url)
+  await acceptUpdate(page, 'v2')
+  await goOffline(page, site)
+  for (const name of ['spring', 'fall']) {
+    await expectLessonAt(page, `${site.url}${name}/`)
+    await expectVersion(page, name)
+  }
+})
+
+test('the legacy service worker is upgraded, and only its own cache is deleted', async ({ page, site }) => {
+  await deployLegacyWorker(site.folder)
+  await install(page, site.url)
+  await page.evaluate(async () => (await caches.open('whitewater other')).put('./other/', new Response()))
+  await deploy(site.folder, 'v2')
+  await acceptUpdate(page, 'v2')
+  const urls = await cachedUrls(page)
+  expect(urls).not.toContain('-v1.js')
+  expect(urls).toContain('/other/')
+})
+
+test.describe('under Vary: Origin', () => {
+  test.use({ host: 'vite preview', expectedErrors: /MIME type|404/ })
+
+  test('the legacy service worker is replaced although its page cannot start', async ({ page, site }) => {
+    await deployLegacyWorker(site.folder)
+    await install(page, site.url)
+    await deploy(site.folder, 'v2')
+    await page.reload()
+    await expect
+      .poll(() => page.evaluate(async () => (await fetch('./')).text()), { intervals: [3000] })
+      .toContain('data-version="v2"')
+    await page.reload()
+    await expectVersion(page, 'v2')
+  })
+})
+
+test.describe('after a redeploy without a service worker', () => {
+  test.use({ serviceWorkers: 'block', expectedErrors: /404|dynamically imported|preload CSS|MIME type/ })
+  const reloadButton = (page: Page) => page.getByRole('button', { name: 'Reload', exact: true })
+
+  for (const [what, open] of [
+    ['dialog', (page: Page) => waitForCluster(page).then(() => page.keyboard.press('s'))],
+    ['route', (page: Page) => page.evaluate(() => location.assign('#/learn'))],
+  ] as const)
+    test(`a missing ${what} offers a reload`, async ({ page, site }) => {
+      await page.goto(site.url, { waitUntil: 'networkidle' })
+      await deploy(site.folder, 'v2')
+      await open(page)
+      await reloadButton(page).click()
+      await expectVersion(page, 'v2')
+    })
+
+  for (const [script, path] of [
+    ['main', ''],
+    ['worker', ''],
+    ['board-worker', '#/board'],
+    ['EmbedPage', 'embed.html#/learn/two-leaders'],
+  ] as const)
+    test(`a missing ${script} script offers a reload`, async ({ page, site }) => {
+      await page.route(`**/assets/${script}-*-v1.js`, (route) => route.fulfill({ status: 404 }))
+      await page.goto(site.url + path)
+      await expect(reloadButton(page)).toBeVisible()
+      await deploy(site.folder, 'v2')
+      await reloadButton(page).click()
+      await expectVersion(page, 'v2')
+    })
+})

@@ -1,0 +1,27 @@
+import { mkdtempSync, readdirSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { runNpm } from '../../src/tooling/testing/npm.ts'
+import { leaderButton, serverButton, setSpeedSlider } from '../support/app.ts'
+import { expect, test } from '../support/test.ts'
+
+test('the single-file build runs the sandbox, lessons and log board from disk', async ({ page }) => {
+  const folder = mkdtempSync(join(tmpdir(), 'one-file-'))
+  runNpm(['run', 'build:single', '--', '--outDir', folder])
+  expect(readdirSync(folder)).toEqual(['index.html'])
+  const url = pathToFileURL(join(folder, 'index.html')).href
+
+  await page.goto(url)
+  await setSpeedSlider(page, 9)
+  await expect(leaderButton(page)).toBeVisible()
+  await page.goto(`${url}#/learn/two-leaders/2`)
+  await expect(page.getByText('Does S1 stop leading?')).toBeVisible()
+  await expect(serverButton(page, 1, 'leader')).toBeVisible()
+  await page.keyboard.press('s')
+  await expect(page.getByAltText('As it will be saved')).toBeVisible()
+  await page.keyboard.press('Escape')
+  await page.goto(`${url}#/board`)
+  await expect(page.getByText('A correct cluster can get here')).toBeVisible()
+  rmSync(folder, { recursive: true })
+})

@@ -1,0 +1,45 @@
+import { cp, mkdtemp, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import {
+  dialogByTitle,
+  expectPaused,
+  HEADER_DIALOGS,
+  leaderButton,
+  libraryScenarioWithoutTour,
+  readTimeMs,
+  scenarioLinkAt,
+  serverButton,
+  setSpeedSlider,
+  waitForCluster,
+} from '../support/app.ts'
+import { startStaticServer } from '../support/serve.mjs'
+import { DIST_DIR, expect, test } from '../support/test.ts'
+
+const PATH = 'some/deep/path/'
+
+test('the build works from a subdirectory and requests nothing outside it', async ({ page }) => {
+  const folder = await mkdtemp(join(tmpdir(), 'whitewater-'))
+  await cp(DIST_DIR, join(folder, PATH), { recursive: true })
+  const site = await startStaticServer(folder)
+  try {
+    await page.goto(site.url + PATH + (await scenarioLinkAt(libraryScenarioWithoutTour('leader-crash'), 700)))
+    await waitForCluster(page)
+    await expectPaused(page)
+    expect(await readTimeMs(page)).toBe(700)
+    await expect(serverButton(page, 3)).toBeVisible()
+    for (const [name, title] of HEADER_DIALOGS) {
+      await page.getByRole('button', { name, exact: true }).click()
+      await expect(dialogByTitle(page, title)).toBeVisible()
+      await page.keyboard.press('Escape')
+    }
+    await setSpeedSlider(page, 9)
+    await page.keyboard.press('Space')
+    await expect(leaderButton(page)).toHaveCount(1)
+    expect(site.requests.length).toBeGreaterThan(8)
+    expect(site.requests.filter(({ file }) => !file.startsWith(PATH))).toEqual([])
+  } finally {
+    site.close()
+    await rm(folder, { recursive: true })
+  }
+})

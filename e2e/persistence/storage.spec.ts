@@ -1,0 +1,180 @@
+import type { Page } from '@playwright/test'
+import {
+  dialogByTitle,
+  leaderButton,
+  openApp,
+  playbackControls,
+  serverButton,
+  setSpeedSlider,
+} from '../support/app.ts'
+import { expect, test } from '../support/test.ts'
+
+const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true })
+const nameField = (page: Page) => page.getByLabel('What is it called?')
+const lectureNames = (page: Page) => page.locator('.lectures-list a b')
+
+const committed = (page: Page) =>
+  expect.poll(() => page.evaluate(() => Object.keys(localStorage).join())).not.toContain('.pending.')
+
+async function crash(page: Page, id: number): Promise<void> {
+  await page.keyboard.press(`${id}`)
+  await page.keyboard.press('x')
+  await expect(serverButton(page, id, 'crashed')).toBeVisible()
+}
+
+/** Saves a scenario in which S1 has crashed, then blocks the database until `page` is closed. */
+async function saveAndLock(page: Page): Promise<void> {
+  await openApp(page)
+  await crash(page, 1)
+  await committed(page)
+  await page.evaluate(async () => {
+    const request = indexedDB.open('whitewater')
+    await new Promise((resolve) => request.addEventListener('success', resolve))
+    const store = request.result.transaction('works', 'readwrite').objectStore('works')
+    const keepAlive = () => store.count().addEventListener('success', keepAlive)
+    keepAlive()
+  })
+}
+
+async function newLecture(page: Page, name: string): Promise<void> {
+  await page.goto('/#/lectures')
+  await button(page, /^Start from/).click()
+  await nameField(page).fill(name)
+}
+
+test('a blocked database does not block startup, and saved work opens when it arrives', async ({
+  page,
+  context,
+}) => {
+  await saveAndLock(page)
+  const other = await context.newPage()
+  await openApp(other)
+  await setSpeedSlider(other, 9)
+  await expect(leaderButton(other)).toBeVisible()
+  await page.close()
+  await expect(serverButton(other, 1, 'crashed')).toBeVisible()
+})
+
+test('saved work that arrives late does not replace new edits', async ({ page, context }) => {
+  await saveAndLock(page)
+  const other = await context.newPage()
+  await openApp(other)
+  await crash(other, 2)
+  await expect(other.getByRole('alert').getByText(/not responding/)).toBeVisible()
+  await page.close()
+  await committed(other)
+  await expect(serverButton(other, 2, 'crashed')).toBeVisible()
+  await button(other, 'Scenarios').click()
+  await other.locator('.saved-open').click()
+  await expect(serverButton(other, 1, 'crashed')).toBeVisible()
+})
+
+for (const [fault, script] of [
+  [
+    'never opens',
+    'const open = indexedDB.open.bind(indexedDB); indexedDB.open = () => Object.assign(open("unused"), { addEventListener() {} })',
+  ],
+  ['throws', 'indexedDB.open = () => { throw new Error("denied") }'],
+  ['is absent', 'delete window.indexedDB'],
+] as const) {
+  test(`if IndexedDB ${fault}, a link opens and the next visit recovers the edits`, async ({
+    page,
+    context,
+  }) => {
+    await page.addInitScript(script)
+    await openApp(page, '#/scenario/split-vote')
+    await expect(button(page, 'A split vote')).toBeVisible()
+    await crash(page, 2)
+    await page.close()
+    const next = await context.newPage()
+    await openApp(next)
+    await expect(serverButton(next, 2, 'crashed')).toBeVisible()
+    await committed(next)
+  })
+}
+
+test('a lecture open in two tabs gets the edits of both', async ({ page, context }) => {
+  await newLecture(page, 'Week')
+  const other = await context.newPage()
+  await other.goto(page.url())
+  await other.getByLabel('What is it about?').fill('Elections')
+  await expect(page.getByLabel('What is it about?')).toHaveValue('Elections')
+  await nameField(page).pressSequentially(' 5 of 12')
+  await expect(nameField(other)).toHaveValue('Week 5 of 12')
+  await page.goto('/#/lectures')
+  await expect(lectureNames(page)).toHaveText(['Week 5 of 12'])
+})
+
+test('a tab that missed a change to a lecture continues in a copy', async ({ page, context }) => {
+  await page.addInitScript(() => {
+    for (const type of ['storage', 'focus'])
+      addEventListener(type, (event) => event.stopImmediatePropagation())
+  })
+  await newLecture(page, 'Week')
+  const other = await context.newPage()
+  await other.goto(page.url())
+  await nameField(other).fill('Theirs')
+  await committed(other)
+  await nameField(page).fill('Mine')
+  await expect(page.getByText(/Another tab has changed this lecture too/)).toBeVisible()
+  await page.reload()
+  await expect(nameField(page)).toHaveValue('Mine')
+  await expect(nameField(other)).toHaveValue('Theirs')
+  await page.goto('/#/lectures')
+  await expect(lectureNames(page)).toHaveText(['Mine', 'Theirs'])
+})
+
+test('a double-click deletes one lecture, and every deletion can be undone', async ({ page }) => {
+  for (const name of ['C', 'B', 'A']) await newLecture(page, name)
+  await page.goto('/#/lectures')
+  await button(page, 'Delete ‘A’').dblclick()
+  await expect(lectureNames(page)).toHaveText(['B', 'C'])
+  await button(page, 'Delete ‘B’').click()
+  await button(page, 'Undo').first().dblclick()
+  await button(page, 'Undo').click()
+  await page.reload()
+  await expect(lectureNames(page)).toHaveText(['A', 'B', 'C'])
+})
+
+test('a double-click removes one part, and undo works after a reload', async ({ page }) => {
+  await newLecture(page, 'Week')
+  const parts = page.locator('.lecture-title b')
+  const titles = await parts.allTextContents()
+  await button(page, /^Take out/)
+    .first()
+    .dblclick()
+  await expect(parts).toHaveText(titles.slice(1))
+  await button(page, /^Take out/)
+    .first()
+    .click()
+  await page.reload()
+  await button(page, 'Undo').click()
+  await page.keyboard.press('Control+z')
+  await expect(parts).toHaveText(titles)
+})
+
+test('a lecture that does not fit in storage can be saved to a file', async ({ page, context, baseURL }) => {
+  const devtools = await context.newCDPSession(page)
+  await devtools.send('Storage.overrideQuotaForOrigin', {
+    origin: new URL(baseURL ?? '').origin,
+    quotaSize: 1,
+  })
+  await newLecture(page, 'Week 5')
+  const download = page.waitForEvent('download')
+  await page.getByRole('status').filter({ hasText: 'storage is full' }).getByText('Save to file').click()
+  expect((await download).suggestedFilename()).toBe('week-5.whitewater.json')
+})
+
+test('a double-click deletes one tour step', async ({ page }) => {
+  await openApp(page)
+  const text = page.getByLabel('What the audience reads')
+  for (const words of ['First', 'Second']) {
+    await page.keyboard.press('Escape')
+    await playbackControls(page).getByRole('button', { name: 'Add a stop here' }).click()
+    await expect(text).toBeFocused()
+    await text.fill(words)
+  }
+  await button(page, 'Delete the stop').dblclick()
+  await expect(dialogByTitle(page, 'Your story')).not.toContainText('Second')
+  await expect(dialogByTitle(page, 'Your story')).toContainText('First')
+})

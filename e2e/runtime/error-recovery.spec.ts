@@ -1,0 +1,273 @@
+import {
+  clickPause,
+  clickPlay,
+  clusterStage,
+  expectPaused,
+  leaderButton,
+  openApp,
+  playbackControls,
+  playheadSlider,
+  readTimeMs,
+  scenarioLinkAt,
+  scenarioWithServers,
+  serverButton,
+  setSpeedSlider,
+} from '../support/app.ts'
+import { expect, test } from '../support/test.ts'
+import {
+  blockWorkerScript,
+  clearWorkerFaults,
+  injectMalformedFrames,
+  injectRenderWorkerError,
+  injectSafetyViolation,
+  injectWorkerError,
+  injectWorkerHang,
+} from '../support/worker-faults.ts'
+
+test.describe('a simulation worker failure', () => {
+  test.use({ expectedErrors: /injected fault|404/ })
+
+  test('is reported, with options to save the scenario and restart at the same time', async ({ page }) => {
+    await injectWorkerError(page)
+    await openApp(page)
+    const panel = page.getByRole('alert').filter({ hasText: 'The simulation stopped working' })
+    await expect(panel).toBeVisible()
+    await expect(panel).toContainText('injected fault')
+    await expectPaused(page)
+    const at = await readTimeMs(page)
+    const download = page.waitForEvent('download')
+    await panel.getByRole('button', { name: 'Save the scenario' }).click()
+    expect((await download).suggestedFilename()).toBe('fresh-cluster.whitewater.json')
+
+    await clearWorkerFaults(page)
+    await panel.getByRole('button', { name: 'Start it again here' }).click()
+    await expect(panel).toBeHidden()
+    await expect.poll(() => readTimeMs(page)).toBe(at)
+    await setSpeedSlider(page, 9)
+    await page.keyboard.press('Space')
+    await expect(leaderButton(page)).toBeVisible()
+  })
+
+  test('is detected when the worker hangs, and the run restarts at the same time', async ({ page }) => {
+    await injectWorkerHang(page)
+    await openApp(page)
+    const panel = page.getByRole('alert').filter({ hasText: 'The simulation stopped working' })
+    await expect(panel).toContainText('no answer for 10 seconds', { timeout: 20_000 })
+    await expectPaused(page)
+    const at = await readTimeMs(page)
+    await clearWorkerFaults(page)
+    await panel.getByRole('button', { name: 'Start it again here' }).click()
+    await expect(panel).toBeHidden()
+    await expect.poll(() => readTimeMs(page)).toBe(at)
+    await setSpeedSlider(page, 9)
+    await page.keyboard.press('Space')
+    await expect(leaderButton(page)).toBeVisible()
+  })
+
+  test('offers to open a fresh cluster', async ({ page }) => {
+    await injectWorkerError(page)
+    await openApp(page, await scenarioLinkAt({ ...scenarioWithServers(3), name: 'Three' }, 0))
+    const panel = page.getByRole('alert').filter({ hasText: 'The simulation stopped working' })
+    await expect(panel).toBeVisible()
+    await clearWorkerFaults(page)
+    await panel.getByRole('button', { name: 'Open a fresh cluster' }).click()
+    await expect(panel).toBeHidden()
+    await expect(serverButton(page, 5)).toBeVisible()
+    await expect(page.getByRole('button', { name: 'Fresh cluster' })).toBeVisible()
+  })
+
+  test('is reported in a lesson, which can be restarted', async ({ page }) => {
+    await blockWorkerScript(page)
+    await page.goto('/#/learn/is-a-majority-enough')
+    const panel = page.getByRole('alert').filter({ hasText: 'The simulation stopped working' })
+    await expect(panel).toBeVisible()
+    await clearWorkerFaults(page)
+    await panel.getByRole('button', { name: 'Start it again here' }).click()
+    await expect(panel).toBeHidden()
+    await expect(serverButton(page, 1)).toBeVisible()
+  })
+
+  test('is reported when the script fails to load', async ({ page }) => {
+    await blockWorkerScript(page)
+    await page.goto('/')
+    const panel = page.getByRole('alert').filter({ hasText: 'The simulation stopped working' })
+    await expect(panel).toBeVisible()
+    await clearWorkerFaults(page)
+    await panel.getByRole('button', { name: 'Start it again here' }).click()
+    await expect(panel).toBeHidden()
+    await expect(serverButton(page, 1)).toBeVisible()
+  })
+})
+
+test.describe('a malformed frame', () => {
+  test.use({ expectedErrors: /injected fault|undefined|null/ })
+
+  for (const [what, mutation] of [
+    ['lacks its servers', 'answer.servers = undefined'],
+    ['lacks its time', 'answer.time = undefined'],
+    ['has a message that was never sent', 'answer.flights = [1e6]'],
+    ['has servers without logs', 'for (const server of answer.servers) server.tail = undefined'],
+  ] as const) {
+    test(`that ${what} shows the recovery options`, async ({ page }) => {
+      await injectMalformedFrames(page, 100, mutation)
+      await openApp(page)
+      await setSpeedSlider(page, 7)
+      const panel = page.getByRole('alert').filter({ hasText: 'The simulation stopped working' })
+      await expect(panel).toBeVisible()
+      const download = page.waitForEvent('download')
+      await panel.getByRole('button', { name: 'Save the scenario' }).click()
+      expect((await download).suggestedFilename()).toBe('fresh-cluster.whitewater.json')
+      await clearWorkerFaults(page)
+      await panel.getByRole('button', { name: 'Start it again here' }).click()
+      await expect(panel).toBeHidden()
+      await setSpeedSlider(page, 9)
+      await clickPlay(page)
+      await expect(leaderButton(page)).toBeVisible()
+    })
+  }
+
+  test('that breaks only the timeline leaves the rest of the page working', async ({ page }) => {
+    await injectMalformedFrames(page, 100, 'answer.safety.notes = undefined')
+    await openApp(page)
+    await setSpeedSlider(page, 9)
+    await expect(page.getByText('The timeline stopped working.')).toBeVisible()
+    await expect(leaderButton(page)).toBeVisible()
+    await clearWorkerFaults(page)
+    await page.getByRole('alert').getByRole('button', { name: 'Start it again here' }).first().click()
+    await expect(playheadSlider(page)).toBeVisible()
+  })
+})
+
+test.describe('a top-level error', () => {
+  test.use({ expectedErrors: /injected fault/ })
+
+  test('shows the recovery options and preserves edits', async ({ page }) => {
+    await openApp(page)
+    await setSpeedSlider(page, 9)
+    await expect(leaderButton(page)).toBeVisible()
+    await page.keyboard.press('1')
+    await page.keyboard.press('x')
+    await expect(serverButton(page, 1, 'crashed')).toBeVisible()
+    await page.evaluate(() => {
+      Element.prototype.requestFullscreen = () => {
+        throw new Error('injected fault')
+      }
+    })
+    await page.keyboard.press('p')
+    const panel = page.getByRole('alert').filter({ hasText: 'The simulation stopped working' })
+    await expect(panel).toContainText('injected fault')
+    await panel.getByRole('button', { name: 'Start it again here' }).click()
+    await expect(serverButton(page, 1, 'crashed')).toBeVisible()
+    await page.keyboard.press('Control+z')
+    await expect(serverButton(page, 1, 'crashed')).toBeHidden()
+  })
+})
+
+test.describe('an error on every animation frame', () => {
+  test.use({ expectedErrors: /injected fault/ })
+
+  test('is reported once, and playback continues', async ({ page, context }) => {
+    const errors: string[] = []
+    context.on('weberror', (thrown) => errors.push(thrown.error().message))
+    await openApp(page)
+    await page.evaluate(() => {
+      Object.defineProperty(CharacterData.prototype, 'data', {
+        set() {
+          throw new Error('injected fault')
+        },
+      })
+    })
+    const toast = page.getByRole('alert').filter({ hasText: 'A part of this page failed: “injected fault”' })
+    await expect(toast).toBeVisible()
+    await setSpeedSlider(page, 9)
+    await expect(leaderButton(page)).toBeVisible()
+    expect(errors.length).toBeLessThan(4)
+  })
+})
+
+test.describe('a rendering worker failure', () => {
+  test.use({ expectedErrors: /injected fault/ })
+
+  test('falls back to the main thread', async ({ page }) => {
+    await injectRenderWorkerError(page)
+    await openApp(page)
+    await setSpeedSlider(page, 9)
+    await expect(leaderButton(page)).toBeVisible()
+    await clickPause(page)
+    const isPainted = () =>
+      page.locator('.stage-messages canvas').evaluate((canvas: HTMLCanvasElement) => {
+        const context = canvas.getContext('2d')
+        return context?.getImageData(0, 0, canvas.width, canvas.height).data.some((byte) => byte > 0)
+      })
+    await expect.poll(isPainted).toBe(true)
+  })
+})
+
+test.describe('a chunk that fails to load', () => {
+  test.use({ expectedErrors: /404|dynamically imported|lazy|Dialog/ })
+
+  test('leaves the rest of the page working', async ({ page }) => {
+    await page.route('**/assets/ExportDialog-*.js', (route) => route.fulfill({ status: 404 }))
+    await openApp(page)
+    await page.getByRole('button', { name: 'Share link' }).click()
+    await page.getByRole('dialog', { name: 'Share' }).getByRole('button', { name: 'Picture' }).click()
+    await expect(page.getByText(/could not be loaded/)).toBeVisible()
+    await setSpeedSlider(page, 9)
+    await page.getByRole('button', { name: 'Play', exact: true }).click()
+    await expect(leaderButton(page)).toBeVisible()
+  })
+
+  for (const file of ['main', 'start'])
+    test(`is reported if it is the ${file} chunk`, async ({ page }) => {
+      await page.route(`**/assets/${file}-*.js`, (route) => route.fulfill({ status: 404 }))
+      await page.goto('/')
+      await expect(page.getByRole('alert')).toContainText('This page could not be loaded')
+    })
+})
+
+test('playback continues after servers are added in quick succession', async ({ page }) => {
+  await openApp(page)
+  await setSpeedSlider(page, 5)
+  await page.keyboard.press('m')
+  const add = clusterStage(page).getByRole('button', { name: /^Add/ })
+  for (let i = 0; i < 3; i++) await add.click()
+  await expect(serverButton(page, 8)).toBeVisible()
+  const at = await readTimeMs(page)
+  await expect.poll(() => readTimeMs(page)).toBeGreaterThan(at + 20)
+})
+
+test('a long seek shows its progress and pauses where it is canceled', async ({ page }) => {
+  await page.goto(`/${await scenarioLinkAt({ ...scenarioWithServers(5), name: 'Far' }, 1e9)}`)
+  const panel = clusterStage(page).locator('div').filter({ hasText: 'Simulating …' }).last()
+  await expect(panel).toContainText('of 1,000,000 s')
+  await panel.getByRole('button', { name: 'Stop' }).click()
+  await expect(panel).toBeHidden()
+  await expectPaused(page)
+  const at = await readTimeMs(page)
+  expect(at).toBeLessThan(1e9)
+  await page.keyboard.press('1')
+  await page.keyboard.press('x')
+  await expect(serverButton(page, 1, 'crashed')).toBeVisible()
+  await page.keyboard.press('Control+z')
+  await expect(serverButton(page, 1, 'crashed')).toBeHidden()
+  await expect.poll(() => readTimeMs(page)).toBeCloseTo(at)
+})
+
+test('a violation stops the run, names the property, and clears on rewind', async ({ page }) => {
+  await injectSafetyViolation(page)
+  await openApp(page)
+  await setSpeedSlider(page, 9)
+  const banner = clusterStage(page).page().getByRole('alert').filter({ hasText: 'The run stops here.' })
+  await expect(banner).toContainText('S3 and S4 both led in term 1.')
+  await expectPaused(page)
+  await expect(playbackControls(page).getByRole('button', { name: 'Play', exact: true })).toBeDisabled()
+  await expect(playbackControls(page).getByRole('button', { name: 'Next event' })).toBeDisabled()
+  await banner.getByRole('button', { name: 'Details' }).click()
+  const safety = page.getByRole('tabpanel', { name: /Safety/ })
+  await expect(safety).toContainText('4 of 5 safety properties hold')
+  await expect(safety).toContainText('Election Safety is violated')
+  await expect(clusterStage(page).getByRole('button', { name: /see Safety/ })).toBeVisible()
+  await page.keyboard.press('Home')
+  await expect(banner).toBeHidden()
+  await expect(safety).toContainText('5 of 5 safety properties hold')
+})

@@ -1,0 +1,237 @@
+import type { Page } from '@playwright/test'
+import { decodeScenarioLink } from '../../src/core/scenario/link.ts'
+import {
+  clickPause,
+  clickPlay,
+  clusterStage,
+  currentEventRows,
+  dialogByTitle,
+  eventList,
+  expectPaused,
+  leaderButton,
+  logGrid,
+  openApp,
+  playbackControls,
+  playheadSlider,
+  readDisplayedState,
+  readLeaderId,
+  readShareLink,
+  readTimeMs,
+  serverButton,
+  setSpeedSlider,
+  stageToolbar,
+  waitForCluster,
+} from '../support/app.ts'
+import { expect, test } from '../support/test.ts'
+
+const clickControl = (page: Page, name: string) =>
+  playbackControls(page).getByRole('button', { name }).click()
+
+/** Opens the app, pauses after the first election, and returns the leader's ID. */
+async function openWithLeader(page: Page): Promise<number> {
+  await openApp(page)
+  await setSpeedSlider(page, 9)
+  await expect(leaderButton(page)).toHaveCount(1)
+  await clickPause(page)
+  return readLeaderId(page)
+}
+
+async function sendCommand(page: Page, id: number, text: string): Promise<void> {
+  await serverButton(page, id).click()
+  await clusterStage(page)
+    .getByRole('button', { name: `Send a command to S${id}` })
+    .click()
+  const box = clusterStage(page).getByRole('textbox', { name: 'Command' })
+  await box.fill(text)
+  await box.press('Enter')
+  await expect(box).toHaveValue('')
+  await box.press('Escape')
+  await expect(box).toBeHidden()
+  // A second click deselects the server.
+  await serverButton(page, id).click()
+}
+
+/** Returns the distinct logs on screen, each as a sequence of terms such as `1 1 2 3`. */
+async function termsInLogs(page: Page): Promise<readonly string[]> {
+  const cells = logGrid(page).getByRole('gridcell', { name: /^S\d, entry/ })
+  const labels = await cells.evaluateAll((all) => all.map((cell) => cell.getAttribute('aria-label') ?? ''))
+  const ofServer = (id: number) => labels.filter((label) => label.startsWith(`S${id},`))
+  const termIn = (label: string) => /term (\d+)/.exec(label)?.[1]
+  return [...new Set([1, 2, 3, 4, 5].map((id) => ofServer(id).map(termIn).join(' ')))]
+}
+
+test('five servers elect a leader within three seconds of page load', async ({ page }) => {
+  await openApp(page)
+  const start = Date.now()
+  await expect(clusterStage(page).getByRole('button', { name: /^S\d,/ })).toHaveCount(5)
+  await expect(leaderButton(page)).toBeVisible({ timeout: 3000 })
+  expect(Date.now() - start).toBeLessThan(3000)
+  await expect(page.getByText('Leader S3', { exact: true })).toBeVisible()
+})
+
+test('playback can be paused, stepped in both directions, and scrubbed', async ({ page }) => {
+  await openWithLeader(page)
+  await expectPaused(page)
+  const here = await readDisplayedState(page)
+  await clickControl(page, 'Next event')
+  await expect.poll(() => readDisplayedState(page)).not.toEqual(here)
+  const next = await readDisplayedState(page)
+  await clickControl(page, 'Previous event')
+  await expect.poll(() => readTimeMs(page)).toBeLessThan(Number.parseFloat(next[0] ?? ''))
+  const back = await readDisplayedState(page)
+  expect(back.slice(1, 6)).toEqual(here.slice(1, 6))
+  await clickControl(page, 'Next event')
+  await expect.poll(() => readDisplayedState(page)).toEqual(next)
+
+  const box = await playheadSlider(page).boundingBox()
+  if (box === null) throw new Error('the playhead is not visible')
+  const [x, y] = [box.x + box.width / 2, box.y + box.height / 2]
+  await page.mouse.move(x, y)
+  await page.mouse.down()
+  await page.mouse.move(x - 30, y)
+  await page.mouse.move(x - 120, y, { steps: 5 })
+  await page.mouse.up()
+  await expect.poll(() => readTimeMs(page)).toBeLessThan(Number.parseFloat(back[0] ?? '') - 10)
+  expect(await readDisplayedState(page)).not.toEqual(back)
+})
+
+test('a crashed leader is replaced, and undo and redo restore identical states', async ({ page }) => {
+  const first = await openWithLeader(page)
+  const before = await readDisplayedState(page)
+  const linkBefore = await readShareLink(page)
+  await serverButton(page, first).click()
+  await clusterStage(page)
+    .getByRole('button', { name: `Crash S${first}` })
+    .click()
+  await expect(serverButton(page, first, 'crashed')).toBeVisible()
+  await serverButton(page, first).click()
+  const after = await readDisplayedState(page)
+  const linkAfter = await readShareLink(page)
+
+  await clickControl(page, 'Undo')
+  await expect(serverButton(page, first, 'leader')).toBeVisible()
+  expect((await readDisplayedState(page)).slice(0, -1)).toEqual(before.slice(0, -1))
+  expect(await hashOf(await readShareLink(page))).toBe(await hashOf(linkBefore))
+  await clickControl(page, 'Redo')
+  await expect(serverButton(page, first, 'crashed')).toBeVisible()
+  expect(await readDisplayedState(page)).toEqual(after)
+  expect(await readShareLink(page)).toBe(linkAfter)
+
+  await clickPlay(page)
+  await expect(leaderButton(page)).toHaveCount(1)
+  await clickPause(page)
+  expect(await readLeaderId(page)).not.toBe(first)
+  await expect(leaderButton(page)).toHaveAccessibleName(/term 2/)
+})
+
+async function hashOf(link: string): Promise<number | null> {
+  const decoded = await decodeScenarioLink(new URL(link).hash)
+  return decoded.ok ? decoded.stateHash : null
+}
+
+test('a minority leader’s log is repaired after a partition heals', async ({ page }) => {
+  const old = await openWithLeader(page)
+  const follower = (old % 5) + 1
+  await test.step('the leader commits its no-op', async () => {
+    await clickPlay(page)
+    await expect(serverButton(page, old, 'committed to 1')).toBeVisible()
+    await clickPause(page)
+  })
+  await test.step('split the network', async () => {
+    await stageToolbar(page).getByRole('button', { name: 'Partition' }).click()
+    const apply = clusterStage(page).getByRole('button', { name: 'Partition', exact: true }).first()
+    await expect(apply).toBeDisabled()
+    await serverButton(page, old).click()
+    await serverButton(page, follower).click()
+    await apply.click()
+    await expect(clusterStage(page).getByText('6 links cut')).toBeVisible()
+    await expect(currentEventRows(page)).toContainText('Partition: ')
+  })
+  await test.step('a command to the leader in the minority is not committed', async () => {
+    await sendCommand(page, old, 'put x 3')
+    await clickPlay(page)
+    // Every client retry appends another entry.
+    await expect(serverButton(page, old, 'log to ([2-9]|1\\d), committed to [01]')).toBeVisible()
+    await expect(serverButton(page, follower, 'log to ([2-9]|1\\d), committed to [01]')).toBeVisible()
+  })
+  await test.step('the majority elects its own leader, and commits', async () => {
+    await expect(leaderButton(page)).toHaveCount(2)
+    await clickPause(page)
+    const ids = await leaderButton(page).evaluateAll((all) =>
+      all.map((one) => Number(one.getAttribute('aria-label')?.charAt(1))),
+    )
+    const [newLeader = 0] = ids.filter((id) => id !== old)
+    await sendCommand(page, newLeader, 'put y 7')
+    await clickPlay(page)
+    await expect(serverButton(page, newLeader, 'committed to [3-9]')).toBeVisible()
+  })
+  await test.step('the network heals: the old leader’s entry is struck out, and erased', async () => {
+    await page.getByRole('button', { name: 'Main', exact: true }).click()
+    await clickPause(page)
+    await clusterStage(page).getByRole('button', { name: 'Heal all' }).click()
+    // The strikethrough is brief, so step through the events one by one.
+    const struckOut = logGrid(page).getByRole('gridcell', { name: /about to be erased/ })
+    await expect(async () => {
+      await clickControl(page, 'Next event')
+      await expect(struckOut.first()).toBeVisible({ timeout: 100 })
+    }).toPass({ timeout: 30_000, intervals: [0] })
+    await clickPlay(page)
+    await expect(
+      eventList(page)
+        .getByText(/^erased entr(y|ies) 2.*its entry 2 is of term 1/)
+        .first(),
+    ).toBeVisible()
+    await expect(serverButton(page, old, 'follower.*committed to [1-9]')).toBeVisible()
+    await expect(serverButton(page, follower, 'follower.*committed to [1-9]')).toBeVisible()
+    // New entries keep arriving, so the logs are only intermittently equal.
+    await expect.poll(() => termsInLogs(page)).toEqual([expect.stringMatching(/^1( [2-9])+$/)])
+    await clickPause(page)
+    await expect(leaderButton(page)).toHaveCount(1)
+  })
+})
+
+test('a copied link reproduces the same state in another browser profile', async ({
+  page,
+  context,
+  newIsolatedPage,
+}) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write'])
+  const first = await openWithLeader(page)
+  await sendCommand(page, first, 'put x 3')
+  await clickPlay(page)
+  await expect(serverButton(page, first, 'committed to 2')).toBeVisible()
+  await clickPause(page)
+  await serverButton(page, 2).click()
+  await page.getByRole('tab', { name: 'What happened' }).click()
+  await page.getByRole('button', { name: 'Share link' }).click()
+  await dialogByTitle(page, 'Share').getByRole('button', { name: 'Copy link' }).click()
+  await expect(page.getByRole('status').getByText('Link copied')).toBeVisible()
+  const link = await page.evaluate(() => navigator.clipboard.readText())
+  await page.keyboard.press('Escape')
+  const state = await readDisplayedState(page)
+  expect(state.join()).toContain('S3, entry 2: x←3')
+
+  const other = await newIsolatedPage()
+  await other.goto(link)
+  await waitForCluster(other)
+  await expectPaused(other)
+  await expect.poll(() => readDisplayedState(other)).toEqual(state)
+  await expect(serverButton(other, 2)).toHaveAttribute('aria-pressed', 'true')
+  await expect(other.getByRole('button', { name: 'Fresh cluster' })).toBeVisible()
+  expect(await readShareLink(other)).toBe(link)
+  // Creating the link waited for the state hash, so the replay check has finished too.
+  expect(await other.getByText('replays differently').count()).toBe(0)
+  expect(await hashOf(link)).not.toBeNull()
+
+  // Both runs also continue identically.
+  for (const visitor of [page, other]) {
+    for (let i = 0; i < 4; i++) {
+      const before = await readDisplayedState(visitor)
+      await clickControl(visitor, 'Next event')
+      await expect.poll(() => readDisplayedState(visitor)).not.toEqual(before)
+    }
+  }
+  await expect(async () =>
+    expect(await readDisplayedState(other)).toEqual(await readDisplayedState(page)),
+  ).toPass({ timeout: 5000 })
+})

@@ -1,0 +1,116 @@
+import type { Page } from '@playwright/test'
+import {
+  clickPlay,
+  expectPaused,
+  libraryScenarioWithoutTour,
+  logGrid,
+  openApp,
+  openPanelTab,
+  readTimeMs,
+  scenarioLinkAt,
+  setSpeedSlider,
+} from '../support/app.ts'
+import { expect, test } from '../support/test.ts'
+
+const panel = (page: Page) => page.getByRole('tabpanel', { name: /Safety/ })
+const row = (page: Page, name: string) => panel(page).getByRole('listitem').filter({ hasText: name })
+const chip = (page: Page) => page.getByRole('button', { name: /safety properties hold/ })
+const runEndAlert = (page: Page) => page.getByRole('alert').filter({ hasText: 'stops here' })
+
+test('a stale read pauses playback and shows evidence, causes and an option to continue', async ({
+  page,
+}) => {
+  await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour('stale-read'), 600))
+  await expect(chip(page)).toHaveAccessibleName('5 of 5 safety properties hold')
+  await openPanelTab(page, 'Safety')
+  await expect(row(page, 'Linearizability')).toContainText('holds')
+  await setSpeedSlider(page, 7)
+  await clickPlay(page)
+  await expect(runEndAlert(page)).toContainText('Play stops here.')
+  await expectPaused(page)
+  const at = await readTimeMs(page)
+  expect(at).toBeGreaterThan(690)
+  await expect(runEndAlert(page)).toContainText('x can only have been 2')
+  await expect(chip(page)).toHaveAccessibleName('5 of 5 safety properties hold, 1 more violated: see Safety')
+  await expect(row(page, 'Linearizability')).toContainText('violated')
+  await expect(row(page, 'Exactly once')).toContainText('holds')
+  await expect(panel(page).getByRole('button', { name: /^C1’s put x 2: sent/ })).toBeVisible()
+
+  const chain = panel(page).getByRole('list', { name: 'How it came about' })
+  await expect(chain.getByRole('listitem').last()).toContainText('C1')
+  await chain.getByRole('listitem').first().getByRole('button').click()
+  await expect.poll(() => readTimeMs(page)).toBeLessThan(at)
+  await expect(runEndAlert(page)).toBeHidden()
+  await expect(row(page, 'Linearizability')).toContainText('holds')
+  await expect(panel(page)).toContainText('Linearizability is violated at 716.2 ms')
+  await expect(chain.locator('[aria-current=step]')).toHaveText(
+    (await chain.getByRole('listitem').first().textContent()) ?? '',
+  )
+  const first = await readTimeMs(page)
+  await panel(page).getByRole('button', { name: 'Later', exact: true }).click()
+  await expect.poll(() => readTimeMs(page)).toBeGreaterThan(first)
+  await panel(page).getByRole('button', { name: 'Earlier', exact: true }).click()
+  await expect.poll(() => readTimeMs(page)).toBe(first)
+  await panel(page).getByRole('button', { name: 'Forward to it' }).click()
+  await expect.poll(() => readTimeMs(page)).toBe(at)
+  await expect(runEndAlert(page)).toBeVisible()
+  await panel(page).getByRole('button', { name: 'Go back before it' }).click()
+  await expect(runEndAlert(page)).toBeHidden()
+
+  await clickPlay(page)
+  await expect(runEndAlert(page)).toBeVisible()
+  await expect.poll(() => readTimeMs(page)).toBe(at)
+  await runEndAlert(page).getByRole('button', { name: 'Go on' }).click()
+  await expect(runEndAlert(page)).toBeHidden()
+  await expect.poll(() => readTimeMs(page)).toBeGreaterThan(at + 20)
+  await row(page, 'Linearizability').getByRole('button', { name: 'at 716.2 ms' }).click()
+  await expect.poll(() => readTimeMs(page)).toBe(at)
+  await page.keyboard.press('ArrowRight')
+  await page.keyboard.press('ArrowRight')
+  await expect(runEndAlert(page)).toBeHidden()
+})
+
+test('losing a committed entry ends the run and highlights the entry', async ({ page }) => {
+  const { settings, ...figure8 } = libraryScenarioWithoutTour('figure-8-overwritten')
+  const broken = { ...figure8, settings: { ...settings, commitOldTerms: true } }
+  await openApp(page, await scenarioLinkAt(broken, 420))
+  await openPanelTab(page, 'Safety')
+  await setSpeedSlider(page, 7)
+  await clickPlay(page)
+  await expect(runEndAlert(page)).toContainText('The run stops here.')
+  await expect(chip(page)).toHaveAccessibleName('4 of 5 safety properties hold: see Safety')
+  await expect(panel(page)).toContainText('Leader Completeness is violated')
+  await expect(row(page, 'Leader Completeness').last()).toContainText('violated')
+  const cell = logGrid(page).getByRole('gridcell', { name: /^S5, entry 2:/ })
+  await expect(cell).toHaveCSS('outline-style', 'solid')
+  await expect(logGrid(page).getByRole('gridcell', { name: /^S5, entry 1:/ })).toHaveCSS(
+    'outline-style',
+    'none',
+  )
+  await expect(page.getByRole('button', { name: 'Leader Completeness violated: go there' })).toBeVisible()
+  const chain = panel(page).getByRole('list', { name: 'How it came about' })
+  await panel(page)
+    .getByRole('button', { name: /^Show all \d+ steps$/ })
+    .click()
+  await expect(chain).toContainText('S1 committed')
+  await panel(page).getByRole('button', { name: 'Go back before it' }).click()
+  await expect(runEndAlert(page)).toBeHidden()
+  await expect(cell).toHaveCSS('outline-style', 'none')
+  await expect(chip(page)).toHaveAccessibleName('5 of 5 safety properties hold')
+})
+
+test('without sessions, a command applied twice is reported but does not pause playback', async ({
+  page,
+}) => {
+  await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour('lost-reply'), 500))
+  await openPanelTab(page, 'Safety')
+  await setSpeedSlider(page, 7)
+  await clickPlay(page)
+  await expect(row(page, 'Exactly once')).toContainText('Client sessions are off')
+  await expect(chip(page)).toHaveAccessibleName('5 of 5 safety properties hold')
+  await expect(runEndAlert(page)).toContainText('x can only have been 2')
+  await expect(chip(page)).toHaveAccessibleName('5 of 5 safety properties hold, 1 more violated: see Safety')
+  await row(page, 'Exactly once').getByRole('button').click()
+  await expect(panel(page)).toContainText('Play does not stop for it: with these settings')
+  await expect(runEndAlert(page)).toBeHidden()
+})

@@ -1,0 +1,186 @@
+import type { Page } from '@playwright/test'
+import { SCENARIO_LIBRARY } from '../../src/content/library/library.ts'
+import { millis } from '../../src/core/base/ids.ts'
+import { DEFAULT_SCENARIO } from '../../src/core/scenario/scenario.ts'
+import {
+  clusterStage,
+  dialogByTitle,
+  eventList,
+  expectPaused,
+  libraryScenarioWithoutTour,
+  openApp,
+  openPanelTab,
+  readTimeMs,
+  scenarioLinkAt,
+  scenarioWithServers,
+  serverButton,
+  tourBar,
+} from '../support/app.ts'
+import { expectNoAxeViolations } from '../support/axe.ts'
+import { expect, test } from '../support/test.ts'
+
+const escapeRegExp = (text: string): string => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')
+
+const openFromLibrary = async (page: Page, title: string) => {
+  await page.getByRole('button', { name: 'Scenarios', exact: true }).click()
+  await dialogByTitle(page, 'Scenarios')
+    .getByRole('button', { name: new RegExp(`^${escapeRegExp(title)} `) })
+    .click()
+  await expect(dialogByTitle(page, 'Scenarios')).toBeHidden()
+}
+
+test('every library scenario opens from the dialog, paused and with its tour', async ({ page }) => {
+  test.setTimeout(180_000)
+  await openApp(page)
+  for (const { id, title, scenario } of SCENARIO_LIBRARY) {
+    await test.step(title, async () => {
+      await openFromLibrary(page, title)
+      await expect(page).toHaveTitle(`${scenario.name} — Whitewater`)
+      // Membership changes may already have added servers.
+      const servers = clusterStage(page).getByRole('button', { name: /^S\d,/ })
+      await expect.poll(() => servers.count()).toBeGreaterThanOrEqual(scenario.servers)
+      const at = scenario.view.at / 1000
+      if (id === 'fresh') {
+        await expect.poll(() => readTimeMs(page)).toBeGreaterThan(at)
+        return
+      }
+      await expect(tourBar(page)).toContainText(scenario.name)
+      await expect(tourBar(page)).toContainText(/Watch|Count/)
+      await expectPaused(page)
+      expect(await readTimeMs(page)).toBe(at)
+    })
+  }
+})
+
+test('the last step offers the next scenario', async ({ page }) => {
+  await openApp(page)
+  await openFromLibrary(page, 'The first election')
+  for (const [text, button] of [
+    ['Watch the ring of S4 run out.', 'Next'],
+    ['S4’s time is up first', 'Next'],
+    ['one vote in a term', 'Next'],
+    ['S4 has three of five votes', 'Next: A split vote'],
+    ['each vote has the colour', 'Next'],
+  ] as const) {
+    await expect(tourBar(page)).toContainText(text, { timeout: 10_000 })
+    await tourBar(page).getByRole('button', { name: button, exact: true }).click()
+  }
+})
+
+test('a tour fits on a phone and has no axe violations', async ({ newIsolatedPage }) => {
+  const page = await newIsolatedPage({
+    viewport: { width: 390, height: 844 },
+    hasTouch: true,
+    isMobile: true,
+  })
+  const story = SCENARIO_LIBRARY.find(({ id }) => id === 'remove-leader')?.scenario ?? DEFAULT_SCENARIO
+  await openApp(page, await scenarioLinkAt(story, story.view.at / 1000))
+  await expect(tourBar(page)).toContainText('Watch whose copies count')
+  await expect(tourBar(page)).not.toBeFocused()
+  await expect(tourBar(page).getByRole('button', { name: 'Next', exact: true })).toBeInViewport({ ratio: 1 })
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390)
+  await expectNoAxeViolations(page, 'the story', '.caption-bar')
+})
+
+test('an intervention truncates the tour, and undo restores it', async ({ page }) => {
+  await openApp(page)
+  await openFromLibrary(page, 'A split vote')
+  await expect(tourBar(page)).toContainText('Watch the colours')
+  await page.keyboard.press('ArrowRight')
+  await expect(tourBar(page)).toContainText('S5 starts an election.')
+  await tourBar(page).getByRole('button', { name: 'Back' }).click()
+  await expect(tourBar(page)).toContainText('Watch the colours')
+  await page.keyboard.press('1')
+  await page.keyboard.press('x')
+  await expect(serverButton(page, 1, 'crashed')).toBeVisible()
+  await expect(tourBar(page)).toContainText('S1 has crashed.')
+  await expect(tourBar(page).getByRole('listitem')).toHaveCount(1)
+  await page.getByRole('status').getByRole('button', { name: 'Undo' }).click()
+  await expect(tourBar(page).getByRole('listitem')).toHaveCount(5)
+  await tourBar(page).getByRole('button', { name: 'Close the story' }).click()
+  await expect(page.getByRole('region', { name: 'Now' })).toBeVisible()
+})
+
+test('a scenario without a tour shows the live caption', async ({ page }) => {
+  await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour('split-vote'), 174))
+  await expect(page.getByRole('region', { name: 'Now' })).toContainText('S1 does not vote for S2.')
+  await expect(tourBar(page)).toBeHidden()
+})
+
+test('the new-cluster form sets the server count and validates the seed', async ({ page }) => {
+  await openApp(page)
+  await page.getByRole('button', { name: 'Scenarios', exact: true }).click()
+  const form = dialogByTitle(page, 'Scenarios').getByRole('form', { name: 'New cluster' })
+  await form.getByRole('radio', { name: '9' }).check({ force: true })
+  const seed = form.getByRole('textbox', { name: /Seed/ })
+  await seed.fill('minus one')
+  await expect(form.getByText('A whole number from 0 to 4,294,967,295.')).toBeVisible()
+  await expect(form.getByRole('button', { name: 'Start' })).toBeDisabled()
+  await seed.fill('31')
+  await form.getByRole('button', { name: 'Start' }).click()
+  await expect(serverButton(page, 9)).toBeVisible()
+  await expect(clusterStage(page).getByRole('button', { name: /^S\d,/ })).toHaveCount(9)
+})
+
+test('after a long seek, the event list is scrolled to the current event', async ({ page }) => {
+  await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour('figure-7'), 180))
+  await openPanelTab(page, 'Clients')
+  await openApp(page, await scenarioLinkAt(scenarioWithServers(5, { clientRate: 200 }), 5400))
+  await openPanelTab(page, 'What happened')
+  const last = eventList(page).getByRole('listitem').last()
+  await expect(last).toContainText(/^5.400/, { timeout: 15_000 })
+  await expect(last).toBeInViewport()
+  await expect(page.getByRole('button', { name: 'Back to now' })).toBeHidden()
+})
+
+test('scrolling up in a busy event list shows the most recent events', async ({ page }) => {
+  const highLatency = { latencyMin: millis(100), latencyMax: millis(200), rpcTimeout: millis(800) }
+  const longTimeouts = { electionTimeoutMin: millis(1000), electionTimeoutMax: millis(2000) }
+  const crowd = scenarioWithServers(9, {
+    clientRate: 20,
+    heartbeatInterval: millis(13),
+    ...highLatency,
+    ...longTimeouts,
+  })
+  await openApp(page, await scenarioLinkAt(crowd, 5000, { slowdown: 10 }))
+  await page.keyboard.press('Space')
+  // While the list follows playback, it renders only the visible rows.
+  await expect.poll(() => eventList(page).getByRole('listitem').count()).toBeLessThan(12)
+  await eventList(page).hover()
+  await page.mouse.wheel(0, -60)
+  await expect(page.getByRole('button', { name: 'Back to now' })).toBeVisible()
+  // The list must not have jumped to its oldest rows.
+  const above = await eventList(page).evaluate((list) => list.parentElement?.scrollTop ?? 0)
+  expect(above).toBeGreaterThan(100)
+})
+
+test('servers do not animate into position when another scenario opens', async ({ page }) => {
+  await openApp(page, await scenarioLinkAt(scenarioWithServers(1), 0))
+  const positions = page.evaluate(async () => {
+    const seen = new Set<string>()
+    const until = performance.now() + 3000
+    while (performance.now() < until) {
+      const all = [...document.querySelectorAll('.server')]
+      if (all.length === 9) seen.add(all.map((one) => one.getAttribute('transform')).join())
+      await new Promise(requestAnimationFrame)
+    }
+    return [...seen]
+  })
+  await page.goto(await scenarioLinkAt(scenarioWithServers(9), 0))
+  expect(await positions).toHaveLength(1)
+})
+
+test('in a split vote, each vote has its candidate’s color and label', async ({ page }) => {
+  await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour('split-vote'), 174))
+  const votes = (id: number) => serverButton(page, id).locator('.server-pip circle')
+  const colorOf = (id: number) =>
+    votes(id)
+      .first()
+      .evaluate((pip) => getComputedStyle(pip).fill)
+  await expect(serverButton(page, 1, 'follower, voted for S5')).toBeVisible()
+  await expect(serverButton(page, 3, 'follower, voted for S2')).toBeVisible()
+  await expect(votes(1)).toHaveCount(1)
+  expect(await colorOf(1)).toBe(await colorOf(5))
+  expect(await colorOf(3)).toBe(await colorOf(2))
+  expect(new Set(await Promise.all([2, 4, 5].map(colorOf))).size).toBe(3)
+})

@@ -1,0 +1,155 @@
+import { cp, mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { createRequire } from 'node:module'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import type { FrameLocator, Page } from '@playwright/test'
+import { clickPause, dialogByTitle, expectStable, openApp } from '../support/app.ts'
+import { startStaticServer } from '../support/serve.mjs'
+import { test as base, expect } from '../support/test.ts'
+
+/** `visitHost` opens `html` on another origin, records the events of its embeds, and resolves with its URL. */
+const test = base.extend<{ visitHost: (html: string) => Promise<string> }>({
+  visitHost: async ({ page }, use) => {
+    const { resolve } = createRequire(import.meta.url)
+    const folder = await mkdtemp(join(tmpdir(), 'host-'))
+    await cp(resolve('reveal.js'), join(folder, 'reveal.js'))
+    await cp(resolve('reveal.js/reveal.css'), join(folder, 'reveal.css'))
+    const site = await startStaticServer(folder)
+    await use(async (html) => {
+      await writeFile(join(folder, 'index.html'), `<!doctype html><link rel="icon" href="data:,">${html}`)
+      await page.goto(site.url)
+      await page.evaluate(recordEmbedEvents)
+      return site.url
+    })
+    site.close()
+    await rm(folder, { recursive: true })
+  },
+})
+
+/** Runs in the page: collects embed events in `window.embedEvents`. */
+function recordEmbedEvents(): void {
+  const embedEvents: string[] = []
+  for (const kind of ['ready', 'playing', 'paused', 'stop', 'event', 'violation', 'ended', 'error'])
+    addEventListener(
+      kind,
+      ({ detail }: CustomEventInit) => embedEvents.push(`${kind} ${detail?.sentence ?? ''}`.trim()),
+      true,
+    )
+  Object.assign(window, { embedEvents })
+}
+
+const readEmbedEvents = (page: Page): Promise<string[]> => page.evaluate('embedEvents')
+/** Evaluates a method call, such as `seek(0)`, on the page's first embed. */
+const callEmbed = (page: Page, call: string): Promise<unknown> =>
+  page.evaluate(`document.querySelector('raft-scenario').${call}`)
+const next = (frame: FrameLocator) => frame.getByRole('button', { name: 'Next', exact: true })
+const pauseIn = (frame: FrameLocator) => frame.getByRole('button', { name: 'Pause', exact: true })
+
+test('a host page with a strict CSP can show and control an embed', async ({ page, baseURL, visitHost }) => {
+  const { origin } = new URL(baseURL ?? '')
+  const hostUrl = await visitHost(
+    `<meta http-equiv="content-security-policy" content="default-src 'none'; script-src ${origin}; frame-src ${origin}; img-src data:">
+    <script src="${origin}/raft-scenario.js"></script>
+    <raft-scenario src="${origin}/#/scenario/figure-8" logs="no"></raft-scenario>`,
+  )
+  const frame = page.frameLocator('iframe')
+  await expect(next(frame)).toBeVisible()
+  await expect(frame.getByRole('grid', { name: 'Logs' })).toHaveCount(0)
+  await expect(frame.getByRole('link', { name: 'Open in full' })).toHaveAttribute(
+    'href',
+    './#/scenario/figure-8',
+  )
+  await expect
+    .poll(() => callEmbed(page, 'state()'))
+    .toMatchObject({ playing: false, servers: Array(5).fill({}) })
+
+  await callEmbed(page, 'seek(0)')
+  await expect.poll(() => callEmbed(page, 'state()')).toMatchObject({ ms: 0 })
+  await callEmbed(page, 'step()')
+  await expect.poll(() => readEmbedEvents(page)).toContainEqual(expect.stringMatching(/^event S\d/))
+  await callEmbed(page, 'seek(-5)')
+  await expect.poll(() => readEmbedEvents(page)).toContain('error “seek” needs “ms”: a time from 0 on.')
+  await callEmbed(page, "load('#/learn/two-leaders/2')")
+  await expect(frame.getByText('Does S1 stop leading?')).toBeVisible()
+  expect(page.url()).toBe(hostUrl)
+})
+
+test.describe('a host that does not match the embed’s host parameter', () => {
+  test.use({ expectedErrors: /target origin/ })
+
+  test('cannot control the embed', async ({ page, baseURL, visitHost }) => {
+    await visitHost(`<iframe src="${baseURL}embed.html?host=https://example.org#/scenario/figure-8">`)
+    const frame = page.frameLocator('iframe')
+    await expect(next(frame)).toBeVisible()
+    const caption = frame.getByRole('region', { name: 'Now' })
+    await expect(caption).toContainText('Three of five servers')
+    await page.evaluate(() =>
+      document.querySelector('iframe')?.contentWindow?.postMessage({ whitewater: 'seek', ms: 0 }, '*'),
+    )
+    await expectStable(page, 500, async () =>
+      expect(await caption.textContent()).toContain('Three of five servers'),
+    )
+  })
+})
+
+test('only embeds near the viewport load, and they pause when scrolled out of view', async ({
+  page,
+  baseURL,
+  visitHost,
+}) => {
+  const cluster = `<raft-scenario src="#/scenario/figure-7" style="height: 600px" autoplay></raft-scenario>`
+  await visitHost(`<script src="${baseURL}raft-scenario.js"></script>${cluster.repeat(20)}`)
+  const first = page.frameLocator('iframe').first()
+  await expect(pauseIn(first).or(next(first))).toBeVisible()
+  await expect.poll(() => readEmbedEvents(page)).toContain('playing')
+  const stageCounts = await Promise.all(
+    page.frames().map((frame) =>
+      frame
+        .locator('.stage')
+        .count()
+        .catch(() => 0),
+    ),
+  )
+  expect(stageCounts.filter((count) => count > 0).length).toBeLessThan(5)
+  await page.evaluate(() => scrollTo(0, 9 * 600))
+  await expect.poll(() => readEmbedEvents(page)).toContain('paused')
+  const pausedState = await callEmbed(page, 'state()')
+  await expectStable(page, 300, async () =>
+    expect(await callEmbed(page, 'state()')).toEqual({ ...(pausedState as object), id: expect.any(Number) }),
+  )
+})
+
+test('in a reveal.js deck the cluster plays while its slide is shown', async ({
+  page,
+  baseURL,
+  visitHost,
+}) => {
+  const slide = `<section><raft-scenario src="#/scenario/figure-7" style="height: 500px" autoplay></raft-scenario></section>`
+  await visitHost(
+    `<link rel="stylesheet" href="/reveal.css"><script src="${baseURL}raft-scenario.js"></script>
+    <div class="reveal"><div class="slides"><section>Logs</section>${slide}<section>The end</section></div></div>
+    <script src="/reveal.js"></script><script>Reveal.initialize({ transition: 'none' })</script>`,
+  )
+  await page.waitForFunction('Reveal.isReady()')
+  await expectStable(page, 500, async () => expect(await readEmbedEvents(page)).not.toContain('playing'))
+  await page.evaluate('Reveal.next()')
+  await expect.poll(() => readEmbedEvents(page)).toContain('playing')
+  await page.evaluate('Reveal.next()')
+  await expect.poll(() => readEmbedEvents(page)).toContain('paused')
+})
+
+test('an invalid fragment shows an error', async ({ page }) => {
+  await page.goto('/embed.html#nonsense')
+  await expect(page.getByText('This link does not hold a scenario.')).toBeVisible()
+})
+
+test('the Share dialog provides working embed code and a preview', async ({ page, visitHost }) => {
+  await openApp(page)
+  await clickPause(page)
+  await page.getByRole('button', { name: 'Share link' }).click()
+  await dialogByTitle(page, 'Share').getByText('Show it in slides or on a web page').click()
+  await expect(page.frameLocator('iframe').getByRole('button', { name: 'Play' })).toBeVisible()
+  const code = await dialogByTitle(page, 'Share').getByLabel('Code').inputValue()
+  await visitHost(code)
+  await expect(page.frameLocator('iframe').getByRole('button', { name: 'Play' })).toBeVisible()
+})

@@ -1,0 +1,171 @@
+import { readFile } from 'node:fs/promises'
+import { millis, serverId } from '../../src/core/base/ids.ts'
+import { decodeScenarioLink } from '../../src/core/scenario/link.ts'
+import {
+  clickPause,
+  clickPlay,
+  dialogByTitle,
+  expectPaused,
+  expectStable,
+  leaderButton,
+  libraryScenarioWithoutTour,
+  openApp,
+  readDisplayedState,
+  readShareLink,
+  readTimeMs,
+  scenarioLinkAt,
+  scenarioWithServers,
+  serverButton,
+  setSpeedSlider,
+} from '../support/app.ts'
+import { expect, test } from '../support/test.ts'
+
+const TRUNCATED_ERROR = 'This link was cut short: its end is missing. Ask for it again, or for a file.'
+const VERSION_ERROR = 'This link was made by a newer version of the program. Reload the page to get it.'
+const INVALID_ERROR = 'This link does not hold a scenario.'
+
+const minority = libraryScenarioWithoutTour('minority-leader')
+const validLink = await scenarioLinkAt(minority, 900)
+const corruptLink = `${validLink.slice(0, 30)}${validLink.charAt(30) === 'A' ? 'B' : 'A'}${validLink.slice(31)}`
+
+for (const [what, fragment, sentence] of [
+  ['that is truncated', validLink.slice(0, validLink.length / 2), TRUNCATED_ERROR],
+  ['with only a version tag', '#w1.', TRUNCATED_ERROR],
+  ['with a corrupt character', corruptLink, INVALID_ERROR],
+  ['from a newer version', '#w9.AAAA', VERSION_ERROR],
+  ['with an unrelated fragment', '#hello', INVALID_ERROR],
+  ['with invalid characters', '#w1.%20%3Cscript%3E!!', INVALID_ERROR],
+  ['of 100 kB', `#w1.${'QUJD'.repeat(25_000)}`, `${INVALID_ERROR} It is too long.`],
+] as const) {
+  test(`a link ${what} shows an error and falls back to a fresh cluster`, async ({ page }) => {
+    await openApp(page, fragment)
+    await expect(page.getByRole('alert').getByText(sentence, { exact: true })).toBeVisible()
+    await expect(page.getByRole('button', { name: 'Fresh cluster' })).toBeVisible()
+    await setSpeedSlider(page, 9)
+    await expect(leaderButton(page)).toBeVisible()
+    await page.getByRole('status').getByRole('button', { name: 'Close' }).click()
+    await expect(page.getByText(sentence)).toBeHidden()
+  })
+}
+
+test('a link restores the time, name and selection', async ({ page }) => {
+  await openApp(
+    page,
+    await scenarioLinkAt(minority, 900, { selection: { kind: 'server', server: serverId(2) } }),
+  )
+  await expectPaused(page)
+  await expect.poll(() => readTimeMs(page)).toBe(900)
+  await expect(page.getByRole('button', { name: minority.name })).toBeVisible()
+  await expect(page).toHaveTitle(`${minority.name} — Whitewater`)
+  await expect(serverButton(page, 2)).toHaveAttribute('aria-pressed', 'true')
+})
+
+test('a link created during playback has the displayed time', async ({ page }) => {
+  await openApp(page)
+  await setSpeedSlider(page, 9)
+  for (let i = 0; i < 4; i++) {
+    if (i > 0) await clickPlay(page)
+    await expect.poll(() => readTimeMs(page)).toBeGreaterThan(100 * (i + 1))
+    const decoded = await decodeScenarioLink((await readShareLink(page)).replace(/^.*#/, '#'))
+    const at = decoded.ok ? decoded.scenario.view.at : -1
+    expect(Math.floor(at / 100) / 10).toBe(await readTimeMs(page))
+  }
+})
+
+test('a long seek does not override a later one', async ({ page }) => {
+  const busy = scenarioWithServers(5, {
+    clientRate: 50,
+    electionTimeoutMin: millis(1000),
+    electionTimeoutMax: millis(2000),
+  })
+  await openApp(page, await scenarioLinkAt(busy, 600_000))
+  await page.keyboard.press('Home')
+  await expect.poll(() => readTimeMs(page)).toBe(0)
+  await expectStable(page, 1500, async () => expect(await readTimeMs(page)).toBe(0))
+})
+
+test('opening a link preserves the user’s edits', async ({ page }) => {
+  await openApp(page)
+  await setSpeedSlider(page, 9)
+  await expect(leaderButton(page)).toBeVisible()
+  await clickPause(page)
+  await page.keyboard.press('1')
+  await page.keyboard.press('x')
+  await expect(serverButton(page, 1, 'crashed')).toBeVisible()
+  await page.getByRole('tab', { name: 'What happened' }).click()
+  const state = await readDisplayedState(page)
+
+  await page.evaluate((link) => {
+    location.hash = link
+  }, validLink)
+  await expect(page.getByRole('button', { name: minority.name })).toBeVisible()
+  await expect(serverButton(page, 1, 'crashed')).toBeHidden()
+  await page.getByRole('status').getByRole('button', { name: 'Back to it' }).click()
+  await expect(serverButton(page, 1, 'crashed')).toBeVisible()
+  await expect.poll(() => readDisplayedState(page)).toEqual(state)
+
+  // Repeat with a library scenario, and return through the list of saved scenarios.
+  await page.getByRole('button', { name: 'Scenarios', exact: true }).click()
+  await dialogByTitle(page, 'Scenarios')
+    .getByRole('button', { name: /^A split vote/ })
+    .click()
+  await expect(page.getByRole('button', { name: 'A split vote' })).toBeVisible()
+  await page.getByRole('button', { name: 'Scenarios', exact: true }).click()
+  const savedList = dialogByTitle(page, 'Scenarios').getByRole('region', { name: 'Your earlier work' })
+  await savedList.getByRole('button', { name: /^Fresh cluster/ }).click()
+  await expect(dialogByTitle(page, 'Scenarios')).toBeHidden()
+  await expect.poll(() => readDisplayedState(page)).toEqual(state)
+})
+
+test('an invalid link leaves the current scenario unchanged', async ({ page }) => {
+  await openApp(page)
+  await page.keyboard.press('1')
+  await page.keyboard.press('x')
+  await expect(serverButton(page, 1, 'crashed')).toBeVisible()
+  await page.evaluate(() => {
+    location.hash = '#w9.AAAA'
+  })
+  await expect(page.getByRole('alert').getByText(VERSION_ERROR)).toBeVisible()
+  await expect(serverButton(page, 1, 'crashed')).toBeVisible()
+})
+
+test('a link with a different state hash reports a replay mismatch and its time', async ({ page }) => {
+  await openApp(page, await scenarioLinkAt(minority, 900, {}, 12345))
+  const warning = page.getByRole('status').getByText(/replays differently here: by 900 ms/)
+  await expect(warning).toBeVisible()
+  await page.getByRole('button', { name: 'Understood' }).click()
+  await expect(warning).toBeHidden()
+  expect(await readTimeMs(page)).toBe(900)
+})
+
+test('an overlong link shows a warning and offers a file instead', async ({ page }) => {
+  const script = Array.from({ length: 400 }, (_, i) => ({
+    at: millis(i * 13),
+    skip: 0,
+    act: {
+      kind: 'Command' as const,
+      server: null,
+      command: { kind: 'Put' as const, key: `k${(i * 7919) % 1009}`, value: `${(i * 104729) % 99991}` },
+    },
+  }))
+  await openApp(page, await scenarioLinkAt({ ...scenarioWithServers(3), script }, 100))
+  await page.getByRole('button', { name: 'Share link' }).click()
+  await expect(dialogByTitle(page, 'Share').getByText('This link is too long to send.')).toBeVisible()
+  const download = page.waitForEvent('download')
+  await dialogByTitle(page, 'Share').getByRole('button', { name: 'Save to file' }).click()
+  expect((await download).suggestedFilename()).toBe('fresh-cluster.whitewater.json')
+})
+
+test('the event history exports as text and as a Mermaid diagram', async ({ page }) => {
+  await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour('figure-8'), 200))
+  await page.getByRole('button', { name: 'Share link' }).click()
+  await dialogByTitle(page, 'Share').getByText('Save what happened as a file').click()
+  for (const [name, text] of [
+    ['Text', 'S1 was elected leader of term 2'],
+    ['Mermaid diagram', 'S1->>S2: RequestVote'],
+  ] as const) {
+    const saved = page.waitForEvent('download')
+    await page.getByRole('button', { name }).click()
+    expect(await readFile(await (await saved).path(), 'utf8')).toContain(text)
+  }
+})

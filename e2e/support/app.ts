@@ -1,0 +1,218 @@
+import { type Locator, type Page, test } from '@playwright/test'
+import { SCENARIO_LIBRARY } from '../../src/content/library/library.ts'
+import { millis } from '../../src/core/base/ids.ts'
+import { encodeScenarioLink } from '../../src/core/scenario/link.ts'
+import type { Scenario, ScenarioViewState } from '../../src/core/scenario/scenario.ts'
+import { DEFAULT_SCENARIO } from '../../src/core/scenario/scenario.ts'
+import type { Settings } from '../../src/core/simulation/settings.ts'
+import { expect } from './test.ts'
+
+/** Locates the stage, which shows the servers and in-flight messages. */
+export const clusterStage = (page: Page): Locator => page.getByRole('region', { name: 'Cluster' })
+/** Locates the bar with the play, step and speed controls. */
+export const playbackControls = (page: Page): Locator => page.getByRole('region', { name: 'Playback' })
+/** Locates a dialog by its title. */
+export const dialogByTitle = (page: Page, name: string): Locator => page.getByRole('dialog', { name })
+/** Locates the timeline's slider for simulated time. */
+export const playheadSlider = (page: Page): Locator => page.getByRole('slider', { name: 'Simulated time' })
+/** Locates the list in the "What happened" panel. */
+export const eventList = (page: Page): Locator => page.getByRole('list', { name: 'What happened' })
+/** Locates the grid of all servers' log entries. */
+export const logGrid = (page: Page): Locator => page.getByRole('grid', { name: 'Logs' })
+/** Locates the bar below the stage that shows the steps of a scenario's tour. */
+export const tourBar = (page: Page): Locator => page.getByRole('region', { name: 'Story', exact: true })
+/** Locates the stage's tools, such as Crash and Partition. */
+export const stageToolbar = (page: Page): Locator => page.getByRole('toolbar', { name: 'Tools' })
+/** Locates the rows of the event list that describe the current event. */
+export const currentEventRows = (page: Page): Locator => eventList(page).locator('[aria-current=step]')
+
+/**
+ * Locates a server on the stage. `labelPattern` is a regular expression that its label must contain, such as
+ * `leader` or `term 2`.
+ */
+export const serverButton = (page: Page, id: number, labelPattern = ''): Locator =>
+  clusterStage(page).getByRole('button', { name: new RegExp(`^S${id},.*${labelPattern}`) })
+
+/** Locates every server on the stage that is in the leader role. */
+export const leaderButton = (page: Page): Locator =>
+  clusterStage(page).getByRole('button', { name: /^S\d, leader, term/ })
+
+/** Opens the app, optionally at a URL fragment (including the `#`), and waits for the cluster to render. */
+export async function openApp(page: Page, fragment = ''): Promise<void> {
+  await page.goto(`/${fragment}`)
+  await waitForCluster(page)
+}
+
+/** Waits until the stage and timeline have rendered and the fonts have loaded. */
+export async function waitForCluster(page: Page): Promise<void> {
+  await expect(serverButton(page, 1)).toBeVisible()
+  await expect(page.locator('[aria-busy=true]')).toHaveCount(0)
+  await expect(page.locator('.timeline:not(:has(canvas))')).toHaveCount(0)
+  await page.evaluate(() => document.fonts.ready)
+}
+
+/**
+ * Returns a URL fragment that opens `scenario` paused at simulated time `ms`. `hash` is the state hash that
+ * the replay should match.
+ */
+export async function scenarioLinkAt(
+  scenario: Scenario,
+  ms: number,
+  view: Partial<ScenarioViewState> = {},
+  hash: number | null = null,
+): Promise<string> {
+  return encodeScenarioLink(
+    { ...scenario, view: { ...scenario.view, at: millis(ms), skip: null, ...view } },
+    hash,
+  )
+}
+
+/**
+ * Returns a library scenario without its tour.
+ * @throws if `id` is unknown.
+ */
+export const libraryScenarioWithoutTour = (id: string): Scenario => {
+  const found = SCENARIO_LIBRARY.find((entry) => entry.id === id)
+  if (found === undefined) throw new Error(`there is no scenario ${id}`)
+  return { ...found.scenario, stops: [] }
+}
+
+/** Returns the default scenario with the given server count and setting overrides. */
+export const scenarioWithServers = (servers: number, settings: Partial<Settings> = {}): Scenario => ({
+  ...DEFAULT_SCENARIO,
+  servers,
+  settings: { ...DEFAULT_SCENARIO.settings, ...settings },
+})
+
+/** Clicks the Play button. Playback must be paused. */
+export const clickPlay = (page: Page): Promise<void> =>
+  playbackControls(page).getByRole('button', { name: 'Play', exact: true }).click()
+
+/** Pauses playback and waits one frame, so that the throttled clock shows the final time. */
+export async function clickPause(page: Page): Promise<void> {
+  await playbackControls(page).getByRole('button', { name: 'Pause', exact: true }).click()
+  await page.evaluate(() => new Promise(requestAnimationFrame))
+}
+
+/** Sets the speed slider: position 0 is 1/1000 of real time, and 9 is real time. */
+export const setSpeedSlider = (page: Page, position: number): Promise<void> =>
+  playbackControls(page).getByRole('slider', { name: 'Speed' }).fill(`${position}`)
+
+/** Waits until playback is paused, and fails the test on timeout. */
+export async function expectPaused(page: Page): Promise<void> {
+  await expect(playbackControls(page).getByRole('button', { name: 'Play', exact: true })).toBeVisible()
+}
+
+/** Returns the playhead's simulated time in milliseconds. It is exact only while paused. */
+export const readTimeMs = async (page: Page): Promise<number> =>
+  Number(await playheadSlider(page).getAttribute('aria-valuenow'))
+
+/** Returns the ID of the first leader on the stage, waiting for one if necessary. */
+export async function readLeaderId(page: Page): Promise<number> {
+  return Number(/^S(\d)/.exec((await leaderButton(page).first().getAttribute('aria-label')) ?? '')?.[1])
+}
+
+/**
+ * Waits for the page to settle, then returns the labels of the clock, servers, logs and current event for
+ * comparison.
+ */
+export async function readDisplayedState(page: Page): Promise<readonly string[]> {
+  let shown: readonly string[] = []
+  const isSame = async () => {
+    const before = shown.join()
+    shown = await readLabels(page)
+    return shown.join() === before
+  }
+  // Panels update every 100 ms, so two equal samples 200 ms apart mean that they have settled.
+  await expect.poll(isSame, { intervals: [200] }).toBe(true)
+  return shown
+}
+
+async function readLabels(page: Page): Promise<readonly string[]> {
+  const labels = (locator: Locator) =>
+    locator.evaluateAll((found) =>
+      found.map((element) => element.getAttribute('aria-label') ?? element.textContent ?? ''),
+    )
+  const [time, servers, rows, cells, sentences] = await Promise.all([
+    playheadSlider(page).getAttribute('aria-valuetext'),
+    labels(clusterStage(page).getByRole('button', { name: /^S\d,/ })),
+    labels(page.getByRole('region', { name: 'Logs' }).getByRole('button', { name: /^S\d.*entries/ })),
+    labels(logGrid(page).getByRole('gridcell')),
+    labels(currentEventRows(page)),
+  ])
+  return [time ?? '', ...servers, ...rows, ...cells, ...sentences]
+}
+
+/** Jumps to the last step of the open tour and returns the number of steps. */
+export async function clickLastTourStep(page: Page): Promise<number> {
+  const steps = tourBar(page).getByRole('listitem')
+  const count = await steps.count()
+  await steps
+    .nth(count - 1)
+    .getByRole('button')
+    .click()
+  await expectPaused(page)
+  return count
+}
+
+/** Opens a side panel by its tab name and waits for its content. */
+export async function openPanelTab(page: Page, name: string | RegExp): Promise<void> {
+  await page.getByRole('tab', { name }).click()
+  await expect(page.getByRole('tabpanel', { name })).not.toBeEmpty()
+}
+
+/** Opens the Share dialog, which pauses playback, closes it again, and returns its URL. */
+export async function readShareLink(page: Page): Promise<string> {
+  return test.step('read the link', async () => {
+    await page.getByRole('button', { name: 'Share link' }).click()
+    const field = dialogByTitle(page, 'Share').getByRole('textbox', { name: 'Link' })
+    await expect(field).toHaveValue(/#w/)
+    const link = await field.inputValue()
+    await page.keyboard.press('Escape')
+    await expect(dialogByTitle(page, 'Share')).toBeHidden()
+    return link
+  })
+}
+
+/** Returns all visible text rendered smaller than `minPx`, as "text: size" strings. */
+export const findTextSmallerThan = (page: Page, minPx: number): Promise<string[]> =>
+  page.evaluate((minPx) => {
+    const found: string[] = []
+    const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT)
+    while (walker.nextNode()) {
+      const { textContent, parentElement: parent } = walker.currentNode
+      if (
+        !/\w/.test(textContent ?? '') ||
+        parent === null ||
+        !parent.checkVisibility({ visibilityProperty: true })
+      )
+        continue
+      const isScreenReaderOnly =
+        parent.closest('.visually-hidden, .tools-name, .tools .key, title, script, noscript') !== null
+      const scale = parent instanceof SVGGraphicsElement ? (parent.getScreenCTM()?.a ?? 1) : 1
+      const size = Number.parseFloat(getComputedStyle(parent).fontSize) * scale
+      if (!isScreenReaderOnly && size < minPx) found.push(`${textContent}: ${size.toFixed(1)}`)
+    }
+    return found
+  }, minPx)
+
+/** The dialogs that the header opens, as [button name, dialog title] pairs. */
+export const HEADER_DIALOGS = [
+  ['Scenarios', 'Scenarios'],
+  ['Rules', 'Rules'],
+  ['Settings', 'Network and timing'],
+  ['Keys', 'Keys'],
+  ['Share link', 'Share'],
+] as const
+
+/**
+ * Checks that something does not happen, by repeating `assertion` for at least `durationMs` and ten frames.
+ * Unlike a sleep, this notices passing changes and cannot elapse while the page is stalled.
+ */
+export async function expectStable(page: Page, durationMs: number, assertion: () => unknown): Promise<void> {
+  const end = Date.now() + durationMs
+  for (let frame = 0; frame < 10 || Date.now() < end; frame++) {
+    await page.evaluate(() => new Promise(requestAnimationFrame))
+    await assertion()
+  }
+}

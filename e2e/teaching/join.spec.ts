@@ -1,0 +1,159 @@
+import type { Page } from '@playwright/test'
+import { millis } from '../../src/core/base/ids.ts'
+import {
+  dialogByTitle,
+  expectPaused,
+  libraryScenarioWithoutTour,
+  openApp,
+  readTimeMs,
+  scenarioLinkAt,
+  serverButton,
+  tourBar,
+} from '../support/app.ts'
+import { expectNoAxeViolations } from '../support/axe.ts'
+import { scanQrCode } from '../support/qr-code.ts'
+import { expect, test } from '../support/test.ts'
+
+const PROJECTOR = { width: 1280, height: 720 }
+const PHONE = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true }
+
+const qrCode = (page: Page) => page.getByRole('img', { name: 'QR code' })
+
+/** Waits for the QR code and returns its URL. */
+async function readQrUrl(page: Page): Promise<string> {
+  await expect(qrCode(page)).toBeVisible()
+  const url = await scanQrCode(page)
+  expect(url).not.toBeNull()
+  return url ?? ''
+}
+
+test('a phone joins a lesson at the presented step', async ({ page, newIsolatedPage }) => {
+  await page.setViewportSize(PROJECTOR)
+  await page.goto('/#/learn/is-a-majority-enough/5')
+  await expect(page.getByText('5 / 7')).toBeVisible()
+  await page.getByRole('button', { name: 'Show a QR code' }).click()
+  await expect(dialogByTitle(page, 'Is a majority enough?')).toContainText('Step 5 of 7')
+  const url = await readQrUrl(page)
+  await expect(dialogByTitle(page, 'Is a majority enough?')).toContainText(url.replace('http://', ''))
+
+  const phone = await newIsolatedPage(PHONE)
+  await phone.goto(url)
+  await expect(phone.getByRole('heading', { name: 'Is a majority enough?' })).toBeVisible()
+  await expect(phone.getByText('Raft keeps the same list on several servers')).toBeVisible()
+  await expect(phone).toHaveTitle('Is a majority enough? — Whitewater')
+  await phone.getByRole('link', { name: 'Join at step 5 of 7' }).click()
+  await expect(phone.getByText('5 / 7')).toBeVisible()
+  await expect(phone.getByRole('region', { name: 'This stop' })).toContainText('S5 won and copied its log')
+
+  // The first clicker press only closes the QR code.
+  await page.keyboard.press('PageUp')
+  await expect(qrCode(page)).toBeHidden()
+  await expect(page.getByText('5 / 7')).toBeVisible()
+  await page.keyboard.press('PageUp')
+  await expect(page.getByText('4 / 7')).toBeVisible()
+})
+
+test('a phone joins a presented library scenario', async ({ page, newIsolatedPage }) => {
+  await page.setViewportSize(PROJECTOR)
+  await openApp(page, '#/scenario/leader-crash/3')
+  await page.keyboard.press('p')
+  await expect(page.getByRole('button', { name: 'Leave present mode' })).toBeVisible()
+  await page.keyboard.press('q')
+  const url = await readQrUrl(page)
+  expect(url).toMatch(/#\/join\/scenario\/leader-crash\/3$/)
+  const { height = 0 } = (await qrCode(page).boundingBox()) ?? {}
+  expect(height / PROJECTOR.height).toBeGreaterThan(0.85)
+  await expectNoAxeViolations(page, 'the code', '.join')
+  await page.keyboard.press('q')
+  await expect(qrCode(page)).toBeHidden()
+
+  const phone = await newIsolatedPage(PHONE)
+  await phone.goto(url)
+  await expect(phone.getByRole('heading', { name: 'The leader crashes' })).toBeVisible()
+  await expectNoAxeViolations(phone, 'what a phone joins', '.join-page')
+  await phone.getByRole('link', { name: 'Join at step 3 of 6' }).click()
+  await expect(tourBar(phone)).toContainText('S1 has waited in vain.')
+  await expect.poll(() => readTimeMs(phone)).toBe(await readTimeMs(page))
+})
+
+test('a phone joins an edited scenario at the same simulated time', async ({ page, newIsolatedPage }) => {
+  await page.setViewportSize(PROJECTOR)
+  await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour('leader-crash'), 300))
+  await expectPaused(page)
+  await page.keyboard.press('1')
+  await page.keyboard.press('x')
+  await expect(serverButton(page, 1, 'crashed')).toBeVisible()
+  await page.getByRole('button', { name: 'Share link' }).click()
+  await dialogByTitle(page, 'Share').getByRole('button', { name: 'QR code' }).click()
+  const phone = await newIsolatedPage(PHONE)
+  await phone.goto(await readQrUrl(page))
+  await expect(phone.getByRole('heading', { name: 'The leader crashes' })).toBeVisible()
+  await phone.getByRole('link', { name: 'Start' }).click()
+  await expect(serverButton(phone, 1, 'crashed')).toBeVisible()
+  await expect.poll(() => readTimeMs(phone)).toBe(300)
+})
+
+test('a link too long for a readable QR code shows a warning and offers the original scenario', async ({
+  page,
+}) => {
+  const script = Array.from({ length: 150 }, (_, i) => ({
+    at: millis(i * 13),
+    skip: 0,
+    act: {
+      kind: 'Command' as const,
+      server: null,
+      command: { kind: 'Put' as const, key: `k${(i * 7919) % 1009}`, value: `${(i * 104729) % 99991}` },
+    },
+  }))
+  await page.setViewportSize(PROJECTOR)
+  await openApp(page, await scenarioLinkAt({ ...libraryScenarioWithoutTour('leader-crash'), script }, 100))
+  await page.keyboard.press('q')
+  const joinDialog = dialogByTitle(page, 'The leader crashes')
+  await expect(joinDialog).toContainText('too long for a code that the whole room can read')
+  await joinDialog.getByRole('button', { name: 'Show the code of the original scenario' }).click()
+  expect(await readQrUrl(page)).toMatch(/#\/join\/scenario\/leader-crash$/)
+})
+
+test('opening a library route preserves the user’s edits', async ({ page }) => {
+  await openApp(page)
+  await page.keyboard.press('1')
+  await page.keyboard.press('x')
+  await expect(serverButton(page, 1, 'crashed')).toBeVisible()
+  await page.goto('/#/scenario/split-vote/2')
+  await expect(page.getByRole('button', { name: 'A split vote' })).toBeVisible()
+  await page.getByRole('status').getByRole('button', { name: 'Back to it' }).click()
+  await expect(serverButton(page, 1, 'crashed')).toBeVisible()
+})
+
+test('an invalid join URL shows an error and links to the first lesson', async ({ page }) => {
+  for (const [url, message] of [
+    ['w1.abc', 'This link was cut short'],
+    ['learn/no-such-lesson/3', 'There is no lesson at this address.'],
+    ['', 'The address is not complete.'],
+  ] as const) {
+    await page.goto(`/#/join/${url}`)
+    await expect(page.getByText(message)).toBeVisible()
+  }
+  await page.getByRole('link', { name: 'Raft in three minutes' }).click()
+  await expect(page.getByText('1 / 8')).toBeVisible()
+})
+
+test('a link opened while saved scenarios are still loading takes precedence', async ({ page }) => {
+  // Delay opening IndexedDB until after the navigation.
+  await page.addInitScript(() => {
+    const navigated = new Promise((resolve) => addEventListener('hashchange', resolve))
+    const open = IDBFactory.prototype.open
+    IDBFactory.prototype.open = function (...args) {
+      const request = open.apply(this, args)
+      const delay = (event: Event) => {
+        event.stopImmediatePropagation()
+        void navigated.then(() => request.dispatchEvent(new Event('success')))
+      }
+      request.addEventListener('success', delay, { once: true })
+      return request
+    }
+  })
+  await openApp(page)
+  await page.goto('/#/scenario/split-vote/2')
+  await expect(page.getByRole('button', { name: 'A split vote' })).toBeVisible()
+})

@@ -1,0 +1,138 @@
+import type { Page } from '@playwright/test'
+import {
+  clusterStage,
+  dialogByTitle,
+  libraryScenarioWithoutTour,
+  openApp,
+  playbackControls,
+  scenarioLinkAt,
+  serverButton,
+  tourBar,
+} from '../support/app.ts'
+import { scanQrCode } from '../support/qr-code.ts'
+import { expect, test } from '../support/test.ts'
+
+test.use({ viewport: { width: 1280, height: 720 } })
+
+const heading = (page: Page) => page.getByRole('heading', { level: 1 })
+const stepText = (page: Page) => tourBar(page).locator('[aria-live=polite]')
+const waitForStepText = (page: Page) => expect(stepText(page)).toHaveText(/\w/, { timeout: 15_000 })
+const readStepText = async (page: Page): Promise<string> =>
+  `${await heading(page).textContent()} ${await tourBar(page).textContent()}`
+
+/** Adds a two-step tour to a library scenario: one step at `ms` and one at the next intervention. */
+async function writeTour(page: Page, scenario: string, ms: number, texts: readonly [string, string]) {
+  await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour(scenario), ms))
+  for (const text of texts) {
+    await playbackControls(page).getByRole('button', { name: 'Add a stop here' }).click()
+    const field = dialogByTitle(page, 'Your story').getByLabel('What the audience reads')
+    await expect(field).toBeFocused()
+    await field.fill(text)
+    await page.keyboard.press('Escape')
+    await playbackControls(page).getByRole('button', { name: 'Next intervention' }).click()
+  }
+}
+
+test('a lecture of three lessons and two saved scenarios can be created and presented with a clicker', async ({
+  page,
+  newIsolatedPage,
+}) => {
+  test.setTimeout(120_000)
+  await writeTour(page, 'leader-crash', 245, ['S3 leads.', 'Now S3 crashes.'])
+  await writeTour(page, 'minority-leader', 200, ['All is well.', 'Now the network splits.'])
+
+  await page.goto('/#/lectures')
+  await page.getByRole('button', { name: 'New lecture' }).click()
+  await page.getByLabel('What is it called?').fill('Raft, week 5')
+  await page.getByLabel('What is it about?').fill('How servers agree. And what goes wrong.')
+  const add = page.getByRole('region', { name: 'Add a part' })
+  const choose = (name: string) => add.getByRole('button', { name }).click()
+  for (const lesson of [
+    'Who decides who leads?',
+    'What if two servers ask at once?',
+    'When is a command safe?',
+  ])
+    await choose(lesson)
+  await choose('Your own')
+  await choose('A leader in the minority')
+  await choose('The leader crashes')
+  const parts = page.getByRole('list', { name: 'Parts' }).getByRole('listitem')
+  await expect(parts).toHaveCount(5)
+  await page.getByRole('button', { name: 'Move ‘The leader crashes’ up' }).click()
+  await page.getByRole('button', { name: 'Notes for ‘The leader crashes’' }).click()
+  await page
+    .getByRole('textbox', { name: 'Notes for ‘The leader crashes’' })
+    .fill('Ask who was here last week.')
+
+  await page.getByRole('button', { name: 'Give it' }).click()
+  await waitForStepText(page)
+  const [speaker] = await Promise.all([
+    page.waitForEvent('popup'),
+    page.getByRole('button', { name: 'Open the speaker’s window' }).click(),
+  ])
+  const notes = speaker.getByRole('complementary', { name: 'Notes' })
+  await expect(notes).toContainText('Who decides who leads?')
+  await page.bringToFront()
+
+  /** Presses a clicker key and waits for the screen to change. */
+  const press = async (key = 'PageDown') => {
+    const before = await readStepText(page)
+    await page.keyboard.press(key)
+    await expect.poll(() => readStepText(page)).not.toBe(before)
+  }
+  const stepCount = Number((await heading(page).textContent())?.split('/')[1])
+  const expectStep = (step: number) => expect(heading(page)).toContainText(`${step} / ${stepCount}`)
+  await press()
+  await press()
+  await waitForStepText(page)
+
+  await test.step('experiment live and return to the step', async () => {
+    const before = await readStepText(page)
+    await page.keyboard.press('x')
+    await serverButton(page, 1).click()
+    await expect(tourBar(page)).toContainText('You are trying something')
+    await expect(notes).toContainText('You are trying something')
+    await expect(serverButton(speaker, 1, 'crashed')).toBeVisible()
+    await press('PageUp')
+    await waitForStepText(page)
+    expect(await readStepText(page)).toBe(before)
+  })
+
+  await test.step('a reload keeps the step and the connection to the speaker window', async () => {
+    const before = await readStepText(page)
+    await page.reload()
+    await waitForStepText(page)
+    expect(await readStepText(page)).toBe(before)
+    await speaker.getByRole('button', { name: /Next|Answer/ }).click()
+    await expect.poll(() => readStepText(page)).not.toBe(before)
+  })
+
+  await test.step('click through to the end', async () => {
+    let presses = 0
+    while (!(await tourBar(page).textContent())?.includes('The end')) {
+      await press()
+      expect(++presses).toBeLessThan(3 * stepCount)
+    }
+    await expectStep(stepCount)
+  })
+
+  await test.step('a phone joins at the same step', async () => {
+    const customStep = stepCount - 2
+    for (const digit of String(customStep)) await page.keyboard.press(digit)
+    await page.keyboard.press('Enter')
+    await expectStep(customStep)
+    await expect(tourBar(page)).toContainText('Now S3 crashes.')
+    await expect(notes).toContainText('Ask who was here last week.')
+    await page.keyboard.press('q')
+    await expect(page.getByRole('img', { name: 'QR code' })).toBeVisible()
+    const phone = await newIsolatedPage({
+      viewport: { width: 390, height: 844 },
+      isMobile: true,
+      hasTouch: true,
+    })
+    await phone.goto((await scanQrCode(page)) ?? '')
+    await phone.getByRole('link', { name: /Join|Start/ }).click()
+    await expect(tourBar(phone)).toContainText('Now S3 crashes.')
+    await expect(clusterStage(phone)).toBeVisible()
+  })
+})

@@ -1,0 +1,183 @@
+import type { Page } from '@playwright/test'
+import { clusterStage, dialogByTitle, serverButton, tourBar } from '../support/app.ts'
+import { expectNoAxeViolations } from '../support/axe.ts'
+import { expect, test } from '../support/test.ts'
+
+// Lessons in presentation mode, at projector size. A clicker sends PageDown and PageUp.
+
+test.use({ viewport: { width: 1280, height: 720 } })
+
+const heading = (page: Page) => page.getByRole('heading', { level: 1 })
+const presentation = (page: Page) => page.locator('.presentation')
+
+/** Opens a lesson in presentation mode at the 1-based step `at`. */
+async function presentLesson(page: Page, id: string, at = 1): Promise<void> {
+  await page.goto(`/#/learn/${id}/${at}`)
+  await page.getByRole('button', { name: 'Present' }).click()
+  await expect(presentation(page)).toBeVisible()
+  await waitForStepText(page)
+}
+
+const waitForStepText = (page: Page) =>
+  expect(tourBar(page).locator('[aria-live=polite]')).toHaveText(/\w/, { timeout: 15_000 })
+
+const readStepText = async (page: Page): Promise<string> =>
+  `${await heading(page).textContent()} ${await tourBar(page).textContent()}`
+
+test('a seven-step lesson takes at most nine presses, each with a visible effect, and leads to the next lesson', async ({
+  page,
+}) => {
+  test.slow()
+  await presentLesson(page, 'whose-log-is-right')
+  await expect(heading(page)).toHaveText(/^\d+ · Whose log is right.*1 \/ 7$/)
+  let presses = 0
+  while (!(await heading(page).textContent())?.endsWith('7 / 7')) {
+    const before = await readStepText(page)
+    await page.keyboard.press('PageDown')
+    presses++
+    await expect.poll(() => readStepText(page)).not.toBe(before)
+    await waitForStepText(page)
+  }
+  expect(presses).toBeLessThanOrEqual(9)
+  await page.keyboard.press('PageDown')
+  await expect(tourBar(page)).toContainText('The end')
+  await page.keyboard.press('PageUp')
+  await expect(tourBar(page)).not.toContainText('The end')
+  await page.keyboard.press('PageDown')
+  await page.keyboard.press('PageDown')
+  await expect(heading(page)).toHaveText(/1 \/ 7$/)
+  await expect(heading(page)).not.toContainText('Whose log is right')
+  await expect(presentation(page)).toBeVisible()
+})
+
+test('a reload keeps the step and presentation mode, and a key press ends a blank screen', async ({
+  page,
+}) => {
+  await presentLesson(page, 'two-leaders', 2)
+  await page.keyboard.press('2')
+  await page.keyboard.press('PageUp')
+  await waitForStepText(page)
+  await page.keyboard.press('4')
+  await expect(page.getByRole('status')).toContainText(['Go to stop 4'])
+  await page.keyboard.press('Enter')
+  await expect(heading(page)).toHaveText(/4 \/ 7$/)
+  await waitForStepText(page)
+  const before = await readStepText(page)
+  await page.reload()
+  await waitForStepText(page)
+  expect(await readStepText(page)).toBe(before)
+  for (const key of ['b', '.']) {
+    await page.keyboard.press(key)
+    const blank = page.getByRole('button', { name: 'Show the screen again' })
+    await expect(blank).toBeVisible()
+    await page.keyboard.press('PageDown')
+    await expect(blank).toBeHidden()
+    expect(await readStepText(page)).toBe(before)
+  }
+})
+
+test('dropping a message takes two clicks, and one key returns to the lesson', async ({ page }) => {
+  await presentLesson(page, 'raft-in-three-minutes', 3)
+  const before = await readStepText(page)
+  await pointAtMessage(page, 3, 4)
+  await page.mouse.down()
+  await page.mouse.up()
+  await clusterStage(page).getByRole('button', { name: 'Drop' }).click()
+  await expect(tourBar(page)).toContainText('You are trying something')
+  // Playback resumes to show the consequences.
+  await expect(serverButton(page, 3, 'leader')).toBeVisible({ timeout: 15_000 })
+  await expect(heading(page)).toHaveText(/3 \/ 8$/)
+  await page.keyboard.press('PageDown')
+  await expect(tourBar(page)).toContainText('You are trying something')
+  await page.keyboard.press('PageUp')
+  await expect(serverButton(page, 3, 'candidate')).toBeVisible()
+  expect(await readStepText(page)).toBe(before)
+})
+
+test('two clicks compare runs with and without a message, and one key returns to the lesson', async ({
+  page,
+}) => {
+  await presentLesson(page, 'raft-in-three-minutes', 3)
+  const before = await readStepText(page)
+  await pointAtMessage(page, 3, 4)
+  await page.mouse.down()
+  await page.mouse.up()
+  await clusterStage(page).getByRole('button', { name: 'What if it is lost?' }).click()
+  const whatIf = page.getByRole('region', { name: 'What if', exact: true })
+  await expect(whatIf).toContainText('is dropped')
+  // Playback starts automatically.
+  await expect(whatIf.getByRole('button', { name: /^S3, leader/ })).toBeVisible({ timeout: 15_000 })
+  await page.keyboard.press('PageUp')
+  await expect(heading(page)).toHaveText(/3 \/ 8$/)
+  expect(await readStepText(page)).toBe(before)
+})
+
+/** Moves the pointer along the link between two servers until it is over a message. */
+async function pointAtMessage(page: Page, from: number, to: number): Promise<void> {
+  const [a, b] = await Promise.all([
+    serverButton(page, from).boundingBox(),
+    serverButton(page, to).boundingBox(),
+  ])
+  if (a === null || b === null) throw new Error('there are no such servers')
+  const interpolate = (fraction: number, start: number, size: number, end: number, other: number) =>
+    (1 - fraction) * (start + size / 2) + fraction * (end + other / 2)
+  for (let fraction = 0.2; fraction < 0.8; fraction += 0.04) {
+    // The bounding box includes the labels, so the disc is above its center.
+    const y = interpolate(fraction, a.y, a.height, b.y, b.height) - 0.15 * a.height
+    await page.mouse.move(interpolate(fraction, a.x, a.width, b.x, b.width), y)
+    if ((await clusterStage(page).getAttribute('title'))?.startsWith('RequestVote') === true) return
+  }
+  throw new Error('there is no message')
+}
+
+test('clicking a server answers a question about servers', async ({ page }) => {
+  await presentLesson(page, 'is-a-majority-enough', 4)
+  await serverButton(page, 2).click()
+  await expect(tourBar(page).getByRole('button', { name: 'S2', exact: true })).toHaveAttribute(
+    'aria-pressed',
+    'true',
+  )
+  await page.keyboard.press('PageDown')
+  await expect(tourBar(page).getByRole('listitem')).toHaveCount(4)
+  // Once the answer is revealed, a click selects the server as usual.
+  await serverButton(page, 2).click()
+  await expect(clusterStage(page).getByRole('button', { name: 'Crash S2' })).toBeVisible()
+})
+
+test('typing a number jumps to that step, regardless of focus and earlier experiments', async ({ page }) => {
+  await presentLesson(page, 'is-a-majority-enough', 5)
+  await page.keyboard.press('x')
+  await serverButton(page, 3).click()
+  await expect(tourBar(page)).toContainText('You are trying something')
+  await page.keyboard.press('PageUp')
+  await waitForStepText(page)
+  await serverButton(page, 3).focus()
+  await page.keyboard.press('7')
+  await page.keyboard.press('Enter')
+  await expect(heading(page)).toHaveText(/7 \/ 7$/)
+  await expect(tourBar(page)).not.toContainText('You are trying something')
+})
+
+test('the Rules dialog opens within the viewport', async ({ page }) => {
+  await presentLesson(page, 'raft-in-three-minutes', 3)
+  await page.keyboard.press('r')
+  const rules = dialogByTitle(page, 'Rules')
+  await expect(rules.getByRole('heading', { name: 'Rules', exact: true })).toBeInViewport()
+  await page.keyboard.press('Escape')
+  await expect(rules).toBeHidden()
+})
+
+test('presentation mode has no axe violations', async ({ page }) => {
+  await presentLesson(page, 'is-a-majority-enough', 4)
+  for (const state of ['a question', 'its answer', 'something tried']) {
+    if (state === 'its answer') {
+      await page.keyboard.press('PageDown')
+      await expect(tourBar(page).getByRole('listitem')).toHaveCount(4)
+    } else if (state === 'something tried') {
+      await page.keyboard.press('x')
+      await serverButton(page, 3).click()
+      await expect(tourBar(page)).toContainText('You are trying something')
+    }
+    await expectNoAxeViolations(page, state)
+  }
+})

@@ -1,0 +1,184 @@
+import type { Page } from '@playwright/test'
+import { clusterStage, openApp, serverButton } from '../support/app.ts'
+import { expectNoAxeViolations } from '../support/axe.ts'
+import { expect, test } from '../support/test.ts'
+
+const stepPanel = (page: Page) => page.getByRole('region', { name: 'This stop' })
+const heading = (page: Page) => stepPanel(page).getByRole('heading')
+
+async function openLesson(page: Page, id: string, at = 1): Promise<void> {
+  await page.goto(`/#/learn/${id}/${at}`)
+  await expect(stepPanel(page)).toContainText(/\w/)
+}
+
+test('a first-time user is offered a lesson, completes it, and is not asked again', async ({ page }) => {
+  await openApp(page)
+  await page.getByRole('button', { name: 'Show me, 3 min' }).click()
+  await expect(page.getByRole('heading', { level: 1 })).toContainText('Raft in three minutes')
+  await expect(stepPanel(page)).toContainText('Five servers keep the same list')
+  for (const [at, label] of [
+    [2, 'S3’s ring runs out first'],
+    [3, 'may I lead?'],
+  ] as const) {
+    await page.keyboard.press('Space')
+    await expect(stepPanel(page)).toContainText(label, { timeout: 8000 })
+    await expect(page).toHaveURL(new RegExp(`/${at}$`))
+  }
+  await stepPanel(page).getByRole('button', { name: '2', exact: true }).click()
+  await stepPanel(page).getByRole('button', { name: 'Try it' }).click()
+  await expect(stepPanel(page)).toContainText('two servers could win')
+  await expect(stepPanel(page)).toContainText('Three of five is a majority')
+  await page.keyboard.press('8')
+  await expect(stepPanel(page)).toContainText('x = 7 is in its log')
+  await page.goto('/#/learn')
+  await expect(page.getByRole('link', { name: /Raft in three minutes/ })).toContainText('Again')
+  await page.getByRole('link', { name: 'To the cluster' }).click()
+  await expect(serverButton(page, 1)).toBeVisible()
+  await expect(page.getByRole('button', { name: 'Show me, 3 min' })).toHaveCount(0)
+})
+
+test('digits jump to steps unless single-key shortcuts are off', async ({ page }) => {
+  await openLesson(page, 'two-leaders')
+  await page.keyboard.press('4')
+  await expect(stepPanel(page)).toContainText('different terms')
+  await page.evaluate(() => localStorage.setItem('whitewater.single-keys', 'off'))
+  await page.reload()
+  await expect(stepPanel(page)).toContainText('different terms')
+  await expect(serverButton(page, 5, 'leader')).toBeVisible()
+  await page.keyboard.press('7')
+  await page.keyboard.press('ArrowLeft')
+  await expect(page).toHaveURL(/two-leaders\/3$/)
+})
+
+test('an election question accepts answers on the stage and in the panel, and shows simulated results', async ({
+  page,
+}) => {
+  await openLesson(page, 'is-a-majority-enough', 4)
+  await expect(heading(page)).toHaveText('Who can win the next election?')
+  await serverButton(page, 2).click()
+  await expect(stepPanel(page).getByRole('button', { name: 'S2', exact: true })).toHaveAttribute(
+    'aria-pressed',
+    'true',
+  )
+  await stepPanel(page).getByRole('button', { name: 'S4', exact: true }).click()
+  await stepPanel(page).getByRole('button', { name: 'Try it' }).click()
+  const results = stepPanel(page)
+    .getByRole('listitem')
+    .filter({ hasText: /wins|loses/ })
+  await expect(results).toHaveCount(4)
+  await expect(results.filter({ hasText: /^S5/ })).toContainText('wins with S3 and S4')
+  await expect(results.filter({ hasText: /^S4/ })).toContainText('loses: S2, S3 and S5 have newer logs')
+})
+
+for (const width of [1280, 390])
+  test(`at ${width} px, the user can open a step in the sandbox and return`, async ({ page }) => {
+    await page.setViewportSize({ width, height: 720 })
+    await openLesson(page, 'two-leaders', 3)
+    await page.getByRole('button', { name: 'Try it yourself' }).click()
+    await expect(page.getByRole('toolbar', { name: 'Tools' })).toBeVisible()
+    await expect(serverButton(page, 5, 'leader')).toBeVisible()
+    await page.getByRole('button', { name: 'Back to the lesson' }).click()
+    await expect(stepPanel(page)).toContainText('two leaders')
+    await expect(page).toHaveURL(/two-leaders\/3$/)
+  })
+
+test('a step’s text waits until its state has been simulated', async ({ page }) => {
+  // Emulate a busy machine by holding back worker messages.
+  await page.addInitScript(() => {
+    let held: (() => void)[] | null = []
+    const setListener = Object.getOwnPropertyDescriptor(Worker.prototype, 'onmessage')?.set
+    Object.defineProperty(Worker.prototype, 'onmessage', {
+      set(listener: (event: MessageEvent) => void) {
+        setListener?.call(this, (event: MessageEvent) => {
+          if (held === null) listener(event)
+          else held.push(() => listener(event))
+        })
+      },
+    })
+    addEventListener('go-on', () => {
+      const late = held ?? []
+      held = null
+      for (const deliver of late) deliver()
+    })
+  })
+  await page.goto('/#/learn/two-leaders/4')
+  await expect(stepPanel(page)).toContainText('Simulating')
+  await expect(stepPanel(page)).not.toContainText('different terms')
+  await expect(serverButton(page, 5, 'leader')).toHaveCount(0)
+  await page.evaluate(() => dispatchEvent(new Event('go-on')))
+  await expect(stepPanel(page)).toContainText('different terms')
+  await expect(serverButton(page, 5, 'leader')).toBeVisible()
+})
+
+test('a search result links to the step that answers it', async ({ page }) => {
+  await page.goto('/#/learn')
+  await page.getByRole('searchbox').fill('timeouts random')
+  await page.getByRole('link', { name: 'Why are election timeouts random?' }).click()
+  await expect(stepPanel(page)).toContainText('Random times')
+})
+
+test('a challenge gives hints and reports when it is solved', async ({ page }) => {
+  await page.goto('/#/learn/challenges')
+  await page.getByRole('button', { name: /^Elect S4/ }).click()
+  const challenge = page.getByRole('complementary', { name: 'Challenge' })
+  await expect(challenge).toContainText('Make S4 the leader')
+  await challenge.getByRole('button', { name: 'Hint' }).click()
+  await expect(challenge).toContainText('A server that times out first asks first.')
+  await expect(clusterStage(page)).toBeVisible()
+  await page.keyboard.press('4')
+  await page.keyboard.press('t')
+  await expect(challenge).toContainText('Solved!', { timeout: 15_000 })
+})
+
+test('the course and its lessons have no axe violations', async ({ page }) => {
+  test.slow()
+  for (const path of ['', '/challenges', '/two-leaders/4', '/which-can-win/4']) {
+    await page.goto(`/#/learn${path}`)
+    await expect(page.getByRole('heading', { level: 1 })).toBeVisible()
+    await expect(page.locator('[aria-busy=true]')).toHaveCount(0)
+    await expectNoAxeViolations(page, `#/learn${path}`)
+  }
+})
+
+test('a lesson and its buttons fit on a phone screen', async ({ newIsolatedPage }) => {
+  const page = await newIsolatedPage({ viewport: { width: 390, height: 844 }, hasTouch: true })
+  await openLesson(page, 'is-a-majority-enough', 4)
+  for (const name of ['S2', 'S5', 'Show me', 'Back'])
+    await expect(stepPanel(page).getByRole('button', { name, exact: true })).toBeInViewport({ ratio: 1 })
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390)
+})
+
+test('a log entry’s label never overlaps its term at any viewport width', async ({ page }) => {
+  for (const [id, at] of [
+    ['not-all-at-once', 5],
+    ['carried-out-twice', 4],
+  ] as const) {
+    await openLesson(page, id, at)
+    const cells = page.locator('.logs-cell')
+    await expect(cells.first()).toBeVisible()
+    for (const width of [320, 390, 1280]) {
+      await page.setViewportSize({ width, height: 700 })
+      for (const term of ['7', '12', '345'])
+        expect(
+          await cells.evaluateAll(findOverlappingCells, term),
+          `${width} pixels, terms like ${term}`,
+        ).toEqual([])
+    }
+  }
+})
+
+/**
+ * Runs in the page: writes `term` into each cell and returns the titles of those whose label no longer fits.
+ */
+function findOverlappingCells(cells: Element[], term: string): string[] {
+  const found = cells.filter((cell) => {
+    const [number, label] = [cell.querySelector('i'), cell.querySelector('b')]
+    if (!(cell instanceof HTMLElement) || number === null || label === null) return true
+    number.textContent = term
+    cell.style.setProperty('--logs-digits', `${term.length}`)
+    const box = cell.getBoundingClientRect()
+    const text = label.getBoundingClientRect()
+    return number.getBoundingClientRect().right > text.left || text.right > box.right || text.width < 5
+  })
+  return found.map((cell) => cell.getAttribute('title') ?? '')
+}

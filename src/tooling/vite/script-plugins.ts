@@ -1,0 +1,64 @@
+import { fileURLToPath } from 'node:url'
+import { rolldown } from 'rolldown'
+import type { Plugin } from 'vite'
+import { VitePWA } from 'vite-plugin-pwa'
+
+const EMBED_ELEMENT = fileURLToPath(new URL('../../features/embed/element/raft-scenario.ts', import.meta.url))
+const BROWSER_CHECK = fileURLToPath(new URL('../../app/boot/browser-check.ts', import.meta.url))
+/** The oldest supported browsers. The README and browser-support.ts name the same versions. */
+const BROWSER_TARGETS = ['safari16.4', 'ios16.4', 'firefox121', 'chrome111', 'edge111']
+
+/**
+ * Bundles the module at path `input` and its imports into a minified classic script (IIFE), and returns the
+ * code.
+ */
+export async function bundleClassicScript(input: string, target = BROWSER_TARGETS): Promise<string> {
+  const build = await rolldown({ input, platform: 'browser', transform: { target } })
+  const { output } = await build.generate({ format: 'iife', minify: true, codeSplitting: false })
+  await build.close()
+  return output[0].code
+}
+
+/**
+ * Emits `raft-scenario.js`, which other sites load to embed a cluster. It has no content hash, and is a
+ * classic script because cross-origin modules require CORS headers.
+ */
+export const embedScriptPlugin = (): Plugin => ({
+  name: 'whitewater-host-script',
+  apply: 'build',
+  async generateBundle() {
+    this.emitFile({
+      type: 'asset',
+      fileName: 'raft-scenario.js',
+      source: await bundleClassicScript(EMBED_ELEMENT),
+    })
+  },
+})
+
+/** Compiles scripts and styles for the supported browsers, and adds a script that shows a notice in older ones. */
+export const browserSupportPlugin = (): Plugin => ({
+  name: 'whitewater-supported-browsers',
+  apply: 'build',
+  config: () => ({ build: { target: BROWSER_TARGETS } }),
+  transformIndexHtml: async () => [
+    { tag: 'script', children: await bundleClassicScript(BROWSER_CHECK, ['es2015']), injectTo: 'body' },
+  ],
+})
+
+/** Builds the service worker and injects the list of files to precache. The app registers the worker itself. */
+export const serviceWorkerPlugin = (): Plugin[] =>
+  VitePWA({
+    // The generated worker would delete the chunks that a lecture in another tab has yet to load.
+    strategies: 'injectManifest',
+    srcDir: 'src/app/service-worker',
+    // Installed workers check this URL for updates, so it must never change.
+    filename: 'service-worker.ts',
+    injectRegister: false,
+    manifest: false, // It is in public/.
+    injectManifest: {
+      rollupFormat: 'iife',
+      globPatterns: ['**/*'],
+      // Only other sites and link previews request these.
+      globIgnores: ['raft-scenario.js', 'screenshot.png'],
+    },
+  })
