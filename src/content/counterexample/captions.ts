@@ -73,7 +73,7 @@ export function captionCounterexample<Verdict>(
 
 function replayEvent<Verdict>(history: SimulationHistory<Verdict>, event: number): ExecutedEvent | null {
   history.seek(event + 1)
-  return history.happened?.event === event ? history.happened : null
+  return history.lastEvent?.event === event ? history.lastEvent : null
 }
 
 /**

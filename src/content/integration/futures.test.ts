@@ -8,7 +8,7 @@ import {
 import type { SampledOutcome } from '../../analysis/likelihood/outcome.ts'
 import { createSamplingPlan, OutcomeSampler, type SamplingPlan } from '../../analysis/likelihood/sampling.ts'
 import { type Micros, micros } from '../../core/base/ids.ts'
-import { atMillis, createTestConfig, ELECT_S1_SCRIPT } from '../../core/simulation/testing/test-kit.ts'
+import { createTestConfig, ELECT_S1_SCRIPT, scriptItemAt } from '../../core/simulation/testing/test-kit.ts'
 import { SCENARIO_LIBRARY } from '../library/library.ts'
 
 function fromLibrary(id: string) {
@@ -95,12 +95,12 @@ describe('sampling futures', { timeout: 60_000 }, () => {
   it('finds a second without a leader when a majority is down', () => {
     const script = [
       ...ELECT_S1_SCRIPT,
-      atMillis(300, { kind: 'Crash', server: 1 }),
-      atMillis(301, { kind: 'Crash', server: 2 }),
+      scriptItemAt(300, { kind: 'Crash', server: 1 }),
+      scriptItemAt(301, { kind: 'Crash', server: 2 }),
     ]
     const setup = {
       ...figure8,
-      ...createTestConfig({ script: [...script, atMillis(1400, { kind: 'Restart', server: 1 })] }),
+      ...createTestConfig({ script: [...script, scriptItemAt(1400, { kind: 'Restart', server: 1 })] }),
     }
     const { course, points } = sampleCurve(setup, 'no leader')
     expect(course.happened?.at).toBeLessThan(1_400_000)

@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest'
 import type { Unbranded } from '../raft/testing/test-kit.ts'
 import type { Settings } from '../simulation/settings.ts'
 import {
-  atMillis,
   createTestConfig,
   ELECT_S1_SCRIPT,
   putIntervention,
+  scriptItemAt,
 } from '../simulation/testing/test-kit.ts'
 import { World } from '../simulation/world.ts'
 import type { SafetyViolation } from './properties.ts'
@@ -14,7 +14,7 @@ import { SafetyChecker } from './safety-checker.ts'
 /** Returns all violations within `until` ms, in order, up to and including the first fatal one. */
 function allViolations(
   settings: Partial<Unbranded<Settings>>,
-  script: readonly ReturnType<typeof atMillis>[],
+  script: readonly ReturnType<typeof scriptItemAt>[],
   until: number,
 ): SafetyViolation[] {
   const world = new World(createTestConfig({ settings, script }))
@@ -31,7 +31,7 @@ function allViolations(
 /** Returns the first violation other than `CommittedStays` within `until` ms, or `null`. */
 function firstViolation(
   settings: Partial<Unbranded<Settings>>,
-  script: readonly ReturnType<typeof atMillis>[],
+  script: readonly ReturnType<typeof scriptItemAt>[],
   until = 1000,
 ): SafetyViolation | null {
   const world = new World(createTestConfig({ settings, script }))
@@ -45,8 +45,8 @@ function firstViolation(
 }
 
 const restart = (server: number) => [
-  atMillis(100, { kind: 'Crash', server }),
-  atMillis(110, { kind: 'Restart', server }),
+  scriptItemAt(100, { kind: 'Crash', server }),
+  scriptItemAt(110, { kind: 'Restart', server }),
 ]
 
 describe('state that a server forgets on restart', () => {
@@ -61,7 +61,7 @@ describe('state that a server forgets on restart', () => {
   })
 
   it('reports a forgotten term (§5.1)', () => {
-    const script = [...ELECT_S1_SCRIPT, atMillis(60, putIntervention('a')), ...restart(3)]
+    const script = [...ELECT_S1_SCRIPT, scriptItemAt(60, putIntervention('a')), ...restart(3)]
     expect(firstViolation({ forgetTerm: true }, script)).toMatchObject({ kind: 'TermsRise', was: 1, term: 0 })
     expect(firstViolation({ forgetTerm: false }, script)).toBeNull()
   })
@@ -79,18 +79,18 @@ describe('a rule broken mid-run causes violations only from then on', () => {
     [{ applyUncommitted: true }, 'IndexOrder'],
     [{ countMinority: true }, 'LeaderCompleteness'],
   ] as const)('%j', (broken, kind) => {
-    const partition = atMillis(150, { kind: 'Partition', groups: [[1], [2], [3]] })
+    const partition = scriptItemAt(150, { kind: 'Partition', groups: [[1], [2], [3]] })
     const stand = [
-      atMillis(400, { kind: 'TimeOut', server: 2 }),
-      atMillis(400, { kind: 'TimeOut', server: 3 }),
+      scriptItemAt(400, { kind: 'TimeOut', server: 2 }),
+      scriptItemAt(400, { kind: 'TimeOut', server: 3 }),
     ]
     const script = [
       ...ELECT_S1_SCRIPT,
-      atMillis(100, putIntervention('a')),
+      scriptItemAt(100, putIntervention('a')),
       partition,
-      atMillis(300, { kind: 'Change', settings: broken }),
+      scriptItemAt(300, { kind: 'Change', settings: broken }),
     ]
-    script.push(atMillis(310, putIntervention('b')), ...stand)
+    script.push(scriptItemAt(310, putIntervention('b')), ...stand)
     const found = firstViolation({}, script)
     expect(found?.kind).toBe(kind)
     expect(found?.at).toBeGreaterThanOrEqual(300_000)
@@ -98,22 +98,22 @@ describe('a rule broken mid-run causes violations only from then on', () => {
   })
 })
 
-const timeOut = (ms: number, server: number) => atMillis(ms, { kind: 'TimeOut', server })
-const isolate = (ms: number, server: number) => atMillis(ms, { kind: 'Isolate', server })
+const timeOut = (ms: number, server: number) => scriptItemAt(ms, { kind: 'TimeOut', server })
+const isolate = (ms: number, server: number) => scriptItemAt(ms, { kind: 'Isolate', server })
 const restoreLink = (ms: number, a: number, b: number) => [
-  atMillis(ms, { kind: 'Mend', from: a, to: b }),
-  atMillis(ms, { kind: 'Mend', from: b, to: a }),
+  scriptItemAt(ms, { kind: 'Mend', from: a, to: b }),
+  scriptItemAt(ms, { kind: 'Mend', from: b, to: a }),
 ]
 const loseDisk = (ms: number, server: number) => [
-  atMillis(ms, { kind: 'Crash', server }),
-  atMillis(ms + 5, { kind: 'RestartWithout', server, loses: 'disk' }),
+  scriptItemAt(ms, { kind: 'Crash', server }),
+  scriptItemAt(ms + 5, { kind: 'RestartWithout', server, loses: 'disk' }),
 ]
 
 describe('an entry applied before it is committed', () => {
-  const deposed = [timeOut(10, 1), isolate(60, 1), atMillis(62, putIntervention('a')), timeOut(150, 2)]
+  const deposed = [timeOut(10, 1), isolate(60, 1), scriptItemAt(62, putIntervention('a')), timeOut(150, 2)]
 
   it('is not subject to Leader Completeness (§5.4)', () => {
-    const script = [...deposed, atMillis(210, putIntervention('b', 2))]
+    const script = [...deposed, scriptItemAt(210, putIntervention('b', 2))]
     const found = allViolations({ applyUncommitted: true }, script, 600)
     expect(found.map(({ kind }) => kind)).toEqual(['IndexOrder', 'StateMachineSafety'])
     expect(found.at(-1)).toMatchObject({ servers: [2, 1], index: 1, mine: 2, theirs: 1 })
@@ -125,7 +125,7 @@ describe('an entry applied before it is committed', () => {
     ])
     const lost = [
       timeOut(10, 1),
-      atMillis(60, putIntervention('a')),
+      scriptItemAt(60, putIntervention('a')),
       ...loseDisk(300, 2),
       ...loseDisk(300, 3),
     ]
@@ -140,11 +140,11 @@ describe('an entry applied before it is committed', () => {
 describe('a server that reenters a term', () => {
   it('is checked against its earlier vote in that term (§5.2)', () => {
     const script = [
-      atMillis(1, { kind: 'Cut', from: 1, to: 3 }),
+      scriptItemAt(1, { kind: 'Cut', from: 1, to: 3 }),
       timeOut(10, 1),
       isolate(40, 1),
-      atMillis(60, { kind: 'Crash', server: 2 }),
-      atMillis(65, { kind: 'Restart', server: 2 }),
+      scriptItemAt(60, { kind: 'Crash', server: 2 }),
+      scriptItemAt(65, { kind: 'Restart', server: 2 }),
       timeOut(80, 3),
     ]
     expect(allViolations({ forgetTerm: true }, script, 150)).toMatchObject([
@@ -154,7 +154,9 @@ describe('a server that reenters a term', () => {
     ])
     // A vote lost to a disk failure is not reported against the server.
     const faulty = script.map((item) =>
-      item.act.kind === 'Restart' ? atMillis(65, { kind: 'RestartWithout', server: 2, loses: 'vote' }) : item,
+      item.act.kind === 'Restart'
+        ? scriptItemAt(65, { kind: 'RestartWithout', server: 2, loses: 'vote' })
+        : item,
     )
     expect(allViolations({}, faulty, 150).map(({ kind }) => kind)).toEqual(['ElectionSafety'])
   })
@@ -163,13 +165,13 @@ describe('a server that reenters a term', () => {
     const script = [
       isolate(1, 3),
       timeOut(10, 2),
-      atMillis(60, putIntervention('a', 2)),
+      scriptItemAt(60, putIntervention('a', 2)),
       timeOut(150, 1),
-      atMillis(195, { kind: 'Crash', server: 2 }),
+      scriptItemAt(195, { kind: 'Crash', server: 2 }),
       ...loseDisk(195, 1),
       ...restoreLink(201, 3, 1),
-      atMillis(202, { kind: 'Crash', server: 3 }),
-      atMillis(203, { kind: 'Restart', server: 3 }),
+      scriptItemAt(202, { kind: 'Crash', server: 3 }),
+      scriptItemAt(203, { kind: 'Restart', server: 3 }),
       timeOut(204, 1),
       timeOut(205, 1),
     ]
@@ -185,22 +187,25 @@ describe('a server that reenters a term', () => {
 })
 
 describe('a committed entry on too few disks', () => {
-  const minority = atMillis(400, { kind: 'Change', settings: { countMinority: true } })
-  const few = (script: readonly ReturnType<typeof atMillis>[]) =>
+  const minority = scriptItemAt(400, { kind: 'Change', settings: { countMinority: true } })
+  const few = (script: readonly ReturnType<typeof scriptItemAt>[]) =>
     allViolations({}, script, 700).filter(({ kind }) => kind === 'CommittedStays')
 
   it('is not blamed on an unrelated earlier disk failure', () => {
     const script = [timeOut(10, 1), ...loseDisk(60, 2), isolate(390, 2), isolate(390, 3)]
-    expect(few([...script, minority, atMillis(410, putIntervention('a'))])).toMatchObject([
+    expect(few([...script, minority, scriptItemAt(410, putIntervention('a'))])).toMatchObject([
       { index: 1, outside: false },
     ])
   })
 
   it('is reported even after disk failures lost another entry', () => {
-    const script = [timeOut(10, 1), atMillis(60, putIntervention('a')), isolate(190, 2), isolate(190, 3)]
+    const script = [timeOut(10, 1), scriptItemAt(60, putIntervention('a')), isolate(190, 2), isolate(190, 3)]
     script.push(...loseDisk(200, 2), ...loseDisk(210, 3))
-    script.push(atMillis(220, { kind: 'Crash', server: 2 }), atMillis(220, { kind: 'Crash', server: 3 }))
-    expect(few([...script, minority, atMillis(410, putIntervention('b'))])).toMatchObject([
+    script.push(
+      scriptItemAt(220, { kind: 'Crash', server: 2 }),
+      scriptItemAt(220, { kind: 'Crash', server: 3 }),
+    )
+    expect(few([...script, minority, scriptItemAt(410, putIntervention('b'))])).toMatchObject([
       { index: 1, outside: true },
       { index: 2, outside: false, servers: [1] },
     ])

@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest'
 import { logIndex, serverId } from '../base/ids.ts'
 import { nextServerDeadline } from './server.ts'
 import { acknowledgeEntries, changeMembersRequest, establishedLeader } from './testing/members-kit.ts'
-import { appendReply, clientRequest, leader, voteReply } from './testing/test-kit.ts'
+import { appendReply, leader, requestFromC1, voteReply } from './testing/test-kit.ts'
 
 const settings = { batchDelay: 20_000, heartbeatInterval: 10_000_000, rpcTimeout: 10_000_000 }
-const requests = (...serials: readonly number[]) => serials.map((serial) => clientRequest(serial))
+const requests = (...serials: readonly number[]) => serials.map((serial) => requestFromC1(serial))
 
 describe('command batching (Thesis §10.2.2)', () => {
   it('sends one message per follower, batchDelay after the first command', () => {

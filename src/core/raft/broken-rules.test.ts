@@ -18,12 +18,12 @@ import {
   appendEntries,
   appendReply,
   candidate,
-  clientRequest,
   follower,
   leader,
   preCandidate,
   preVote,
   preVoteReply,
+  requestFromC1,
   requestVote,
   type ServerTestBench,
   type TestServerOptions,
@@ -44,7 +44,7 @@ interface Case {
 }
 
 const granted = (bench: ServerTestBench) => bench.sent('RequestVoteReply').map((reply) => reply.voteGranted)
-const get = clientRequest(7, { kind: 'Get', key: 'x' })
+const get = requestFromC1(7, { kind: 'Get', key: 'x' })
 
 /** A server with its whole log in a snapshot, which ends in term 3. */
 const compacted = (settings: Settings): ServerTestBench =>
@@ -52,7 +52,7 @@ const compacted = (settings: Settings): ServerTestBench =>
 
 /** The leader of term 3 starts a read, and S2 replies to its heartbeat from term 5. */
 function readWithHigherTermReply(settings: Settings): ServerTestBench {
-  const bench = leader({ term: 3, settings: { reads: 'readIndex', ...settings } }).receive(clientRequest())
+  const bench = leader({ term: 3, settings: { reads: 'readIndex', ...settings } }).receive(requestFromC1())
   acknowledgeEntries(bench, 2).clearEffects().receive(get)
   const reply = appendReply(lastSentToS2(bench, 'AppendEntries'), { term: 5 })
   return bench.receive({ ...reply, success: false })
@@ -62,7 +62,7 @@ const lease = { reads: 'lease', heartbeatInterval: 10_000_000, rpcTimeout: 10_00
 
 /** Commits an entry, has only `others` acknowledge the next heartbeat, and then sends a Get. */
 function readUnderLease(bench: ServerTestBench, ...others: number[]): ServerTestBench {
-  bench.receive(clientRequest(1))
+  bench.receive(requestFromC1(1))
   for (const id of [2, 3]) acknowledgeEntries(bench, id)
   bench.wait(1000).clearEffects().step({ kind: 'Heartbeat' })
   const sent = bench.sent('AppendEntries')
@@ -187,7 +187,7 @@ const cases: readonly Case[] = [
     section: '§5.2',
     name: 'a leader commits what two of five store (§5.3)',
     play: (settings) => {
-      const bench = leader({ servers: 5, term: 2, settings }).receive(clientRequest())
+      const bench = leader({ servers: 5, term: 2, settings }).receive(requestFromC1())
       return acknowledgeEntries(bench, 2)
     },
     observe: (bench) => bench.server.commitIndex,
@@ -217,7 +217,7 @@ const cases: readonly Case[] = [
     rule: 'applyUncommitted',
     section: '§5.3',
     name: 'a leader answers its client at once (§8)',
-    play: (settings) => leader({ term: 2, settings }).receive(clientRequest()),
+    play: (settings) => leader({ term: 2, settings }).receive(requestFromC1()),
     observe: (bench) => bench.sent('ClientReply').length,
     expected: [0, 1],
   },
@@ -496,7 +496,7 @@ describe('facts stay accurate when a rule is broken', () => {
 
   it('Committed reports a commit by a minority (§5.2)', () => {
     const five = (settings: Settings) =>
-      leader({ term: 4, servers: 5, settings }).receive(clientRequest()).clearEffects()
+      leader({ term: 4, servers: 5, settings }).receive(requestFromC1()).clearEffects()
     expect(acknowledgeEntries(five({ countMinority: true }), 2).factsOfKind('Committed')).toMatchObject([
       { onMinority: true },
     ])
@@ -546,7 +546,7 @@ it('countMinority (§5.2): a candidate needs at least one vote, if only its own'
 })
 
 it('commitOldTerms does not release a read that awaits a current-term entry (Thesis §6.4)', () => {
-  const get = clientRequest(1, { kind: 'Get', key: 'x' })
+  const get = requestFromC1(1, { kind: 'Get', key: 'x' })
   const bench = leader({
     term: 4,
     log: '12',

@@ -8,11 +8,11 @@ import {
   appendEntries,
   appendReply,
   candidate,
-  clientRequest,
   follower,
   leader,
   preVote,
   preVoteReply,
+  requestFromC1,
   requestVote,
   type ServerTestBench,
   voteReply,
@@ -91,14 +91,14 @@ describe('a leader that hears from no majority steps down (Thesis §6.2)', () =>
 
   it('does not count vote requests, votes or client requests', () => {
     const bench = leader({ term: 4, servers: 3, settings: quiet }).wait(150_000).wait(1000)
-    bench.receive(requestVote({ term: 4 }), preVote({ term: 5 }), voteReply({ term: 4 }), clientRequest())
+    bench.receive(requestVote({ term: 4 }), preVote({ term: 5 }), voteReply({ term: 4 }), requestFromC1())
     expect(bench.wait(149_000).server.role).toBe('follower')
   })
 
   it('learners do not count (Thesis §4.2.1)', () => {
     const start = { term: 4, log: '1', settings: { ...quiet, changeAfterOwnEntry: false } }
     const bench = leader(start).receive(
-      clientRequest(1, { kind: 'ChangeMembers', add: [serverId(4)], remove: [] }),
+      requestFromC1(1, { kind: 'ChangeMembers', add: [serverId(4)], remove: [] }),
     )
     expect(bench.server.change?.learners).toEqual([4])
     const conflict = { conflictTerm: null, conflictIndex: 1 } // the learner replies with an empty log
@@ -130,7 +130,7 @@ describe('a leader that hears from no majority steps down (Thesis §6.2)', () =>
     const bench = leader({ term: 4, servers: 1, settings: { ...quiet, catchUp: false, noOp: true } }).wait(
       149_000,
     )
-    bench.receive(clientRequest(1, { kind: 'ChangeMembers', add: [serverId(2)], remove: [] }))
+    bench.receive(requestFromC1(1, { kind: 'ChangeMembers', add: [serverId(2)], remove: [] }))
     expect(bench.wait(1000).server.role).toBe('leader')
     expect(bench.wait(150_000).server.role).toBe('follower')
   })
@@ -139,7 +139,7 @@ describe('a leader that hears from no majority steps down (Thesis §6.2)', () =>
     const bench = leader({ term: 4, servers: 3, settings: { ...quiet, reads: 'readIndex', noOp: true } })
     hear(bench, 2)
       .clearEffects()
-      .receive(clientRequest(7, { kind: 'Get', key: 'x' }))
+      .receive(requestFromC1(7, { kind: 'Get', key: 'x' }))
     bench
       .wait(150_000)
       .step({ kind: 'Transfer', to: serverId(2) })

@@ -4,9 +4,9 @@ import {
   appendEntries,
   appendReply,
   candidate,
-  clientRequest,
   follower,
   leader,
+  requestFromC1,
   requestVote,
   voteReply,
 } from './testing/test-kit.ts'
@@ -16,7 +16,7 @@ describe('clients (§8)', () => {
     const bench = follower({ term: 4 })
       .receive(appendEntries({ from: 3, term: 4 }))
       .clearEffects()
-    bench.receive(clientRequest(7))
+    bench.receive(requestFromC1(7))
     expect(bench.sent('ClientReply')).toMatchObject([{ to: 11, serial: 7, leader: 3, result: null }])
     expect(bench.log).toBe('')
     expect(bench.factsOfKind('CommandRedirected')).toMatchObject([{ leader: 3 }])
@@ -26,18 +26,18 @@ describe('clients (§8)', () => {
     ['follower that has heard from no leader', follower],
     ['candidate', candidate],
   ])('a %s replies that it knows no leader', (_, make) => {
-    const bench = make({ term: 4 }).receive(clientRequest(7))
+    const bench = make({ term: 4 }).receive(requestFromC1(7))
     expect(bench.sent('ClientReply')).toMatchObject([{ serial: 7, leader: null, result: null }])
   })
 
   it('a server in a new term forgets the old leader', () => {
     const bench = follower({ term: 4 }).receive(appendEntries({ from: 3, term: 4 }))
-    bench.wait(200_000).clearEffects().receive(clientRequest())
+    bench.wait(200_000).clearEffects().receive(requestFromC1())
     expect(bench.sent('ClientReply')).toMatchObject([{ leader: null }])
   })
 
   it('the leader answers when the command is applied, and not before', () => {
-    const bench = leader({ term: 4 }).receive(clientRequest(7, { kind: 'Put', key: 'x', value: '3' }))
+    const bench = leader({ term: 4 }).receive(requestFromC1(7, { kind: 'Put', key: 'x', value: '3' }))
     expect(bench.sent('ClientReply')).toEqual([])
     const [request] = bench.sent('AppendEntries')
     if (request !== undefined) bench.receive(appendReply(request))
@@ -49,8 +49,8 @@ describe('clients (§8)', () => {
 
   it('a get goes through the log like any command, so it sees what is committed before it', () => {
     const bench = leader({ term: 4, servers: 1 })
-    bench.receive(clientRequest(1, { kind: 'Put', key: 'x', value: '3' }))
-    bench.receive(clientRequest(2, { kind: 'Get', key: 'x' }))
+    bench.receive(requestFromC1(1, { kind: 'Put', key: 'x', value: '3' }))
+    bench.receive(requestFromC1(2, { kind: 'Get', key: 'x' }))
     expect(bench.log).toBe('44')
     expect(bench.sent('ClientReply')[1]).toMatchObject({ serial: 2, result: { kind: 'Found', value: '3' } })
   })
@@ -60,7 +60,7 @@ describe('clients (§8)', () => {
     const request = appendEntries({ term: 4, log: '4', leaderCommit: 1 })
     const entries = request.entries.map((entry) => ({
       ...entry,
-      request: { client: clientRequest().from, serial: 1, session: null, firstOpen: 1 },
+      request: { client: requestFromC1().from, serial: 1, session: null, firstOpen: 1 },
     }))
     bench.receive({ ...request, entries })
     expect(bench.server.lastApplied).toBe(1)
@@ -69,7 +69,7 @@ describe('clients (§8)', () => {
 })
 
 it('a reelected leader does not reply for entries from its earlier term', () => {
-  const bench = leader({ term: 4, settings: { noOp: true } }).receive(clientRequest(7))
+  const bench = leader({ term: 4, settings: { noOp: true } }).receive(requestFromC1(7))
   bench.receive(requestVote({ from: 3, term: 5 })).clearEffects()
   bench.step({ kind: 'ElectionTimeout' }).receive(voteReply({ from: 2, term: 6 }))
   acknowledgeEntries(bench, 2)

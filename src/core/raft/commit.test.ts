@@ -4,9 +4,9 @@ import type { AppendEntries } from './messages.ts'
 import {
   appendEntries,
   appendReply,
-  clientRequest,
   follower,
   leader,
+  requestFromC1,
   type ServerTestBench,
 } from './testing/test-kit.ts'
 
@@ -26,7 +26,7 @@ describe('the leader commits what a majority stores (§5.3; Figure 2, Leaders)',
     { servers: 7, others: 3 },
     { servers: 9, others: 4 },
   ])('needs $others acknowledgments with $servers servers', ({ servers, others }) => {
-    const bench = leader({ term: 4, servers }).receive(clientRequest())
+    const bench = leader({ term: 4, servers }).receive(requestFromC1())
     for (let from = 2; from < 2 + others; from++) {
       expect(bench.server.commitIndex).toBe(0)
       acknowledge(bench, from, 1)
@@ -35,14 +35,14 @@ describe('the leader commits what a majority stores (§5.3; Figure 2, Leaders)',
   })
 
   it('one follower’s acknowledgments count once', () => {
-    const bench = leader({ term: 4, servers: 5 }).receive(clientRequest())
+    const bench = leader({ term: 4, servers: 5 }).receive(requestFromC1())
     acknowledge(acknowledge(acknowledge(bench, 2, 1), 2, 1), 2, 1)
     expect(bench.server.commitIndex).toBe(0)
   })
 
   it('commits the highest index stored on any majority', () => {
     const bench = leader({ term: 4, servers: 5 })
-    bench.receive(...[1, 2, 3, 4].map((serial) => clientRequest(serial)))
+    bench.receive(...[1, 2, 3, 4].map((serial) => requestFromC1(serial)))
     acknowledge(acknowledge(acknowledge(bench, 2, 1), 3, 4), 4, 2)
     expect(bench.server.commitIndex).toBe(2)
     expect(bench.factsOfKind('Committed')).toMatchObject([
@@ -52,7 +52,7 @@ describe('the leader commits what a majority stores (§5.3; Figure 2, Leaders)',
   })
 
   it('reordered acknowledgments never lower commitIndex', () => {
-    const bench = leader({ term: 4 }).receive(clientRequest(1), clientRequest(2))
+    const bench = leader({ term: 4 }).receive(requestFromC1(1), requestFromC1(2))
     acknowledge(acknowledge(bench, 2, 2), 2, 1)
     expect(bench.server.commitIndex).toBe(2)
   })
@@ -69,14 +69,14 @@ describe('an entry of an earlier term is never committed by counting (§5.4.2)',
   })
 
   it('it is committed along with the first entry of the leader’s own term', () => {
-    const bench = leader({ term: 4, log: '12', servers: 3 }).receive(clientRequest())
+    const bench = leader({ term: 4, log: '12', servers: 3 }).receive(requestFromC1())
     acknowledge(bench, 2, 3)
     expect(bench.server.commitIndex).toBe(3)
     expect(bench.factsOfKind('Committed')).toMatchObject([{ first: 1, last: 3, earlier: 2 }])
   })
 
   it('Figure 8 (c): S1 leads term 4, entry 2 of term 2 is on S1, S2 and S3, and still not committed', () => {
-    const bench = leader({ term: 4, log: '12', servers: 5 }).receive(clientRequest())
+    const bench = leader({ term: 4, log: '12', servers: 5 }).receive(requestFromC1())
     acknowledge(acknowledge(bench, 2, 2), 3, 2)
     expect(bench.log).toBe('124')
     expect(bench.server.commitIndex).toBe(0)
@@ -90,7 +90,7 @@ describe('an entry of an earlier term is never committed by counting (§5.4.2)',
   })
 
   it('Figure 8 (e): once entry 3 of term 4 is on a majority, all before it is committed', () => {
-    const bench = leader({ term: 4, log: '12', servers: 5 }).receive(clientRequest())
+    const bench = leader({ term: 4, log: '12', servers: 5 }).receive(requestFromC1())
     acknowledge(acknowledge(bench, 2, 3), 3, 3)
     expect(bench.server.commitIndex).toBe(3)
   })
@@ -141,7 +141,7 @@ describe('committed entries are applied once and in order (§5.3; Figure 2, All 
   })
 
   it('an uncommitted entry is not applied', () => {
-    const bench = leader({ term: 4 }).receive(clientRequest())
+    const bench = leader({ term: 4 }).receive(requestFromC1())
     expect(bench.server.lastApplied).toBe(0)
     expect(bench.server.store.size).toBe(0)
     expect(bench.log).toBe('4')

@@ -3,9 +3,9 @@ import { logIndex, term } from '../base/ids.ts'
 import { acknowledgeEntries } from './testing/members-kit.ts'
 import {
   appendEntries,
-  clientRequest,
   follower,
   leader,
+  requestFromC1,
   type ServerTestBench,
   type TestServerOptions,
   voteReply,
@@ -15,7 +15,7 @@ import {
 function slow(start: TestServerOptions = {}): ServerTestBench {
   const bench = leader({ term: 4, ...start })
   bench.slowDisk = true
-  return bench.receive(clientRequest())
+  return bench.receive(requestFromC1())
 }
 
 function written(
@@ -49,7 +49,7 @@ describe('an entry counts for the leader itself once it is on its own disk (Thes
   })
 
   it('commits only up to the written index', () => {
-    const bench = slow({ servers: 1 }).receive(clientRequest(2), clientRequest(3))
+    const bench = slow({ servers: 1 }).receive(requestFromC1(2), requestFromC1(3))
     expect(written(bench, 2).server.commitIndex).toBe(2)
     expect(written(bench, 3).server.commitIndex).toBe(3)
     expect(bench.factsOfKind('WriteDone')).toMatchObject([{ upTo: 2 }, { upTo: 3 }])
@@ -63,7 +63,7 @@ describe('an entry counts for the leader itself once it is on its own disk (Thes
   })
 
   it('out-of-order completions never lower durableIndex', () => {
-    const bench = slow({ servers: 1 }).receive(clientRequest(2))
+    const bench = slow({ servers: 1 }).receive(requestFromC1(2))
     written(written(bench, 2), 1)
     expect(bench.server).toMatchObject({ durableIndex: 2, commitIndex: 2 })
   })
@@ -105,7 +105,7 @@ describe('a completed write covers only the entries that it wrote (Thesis §10.2
       .step({ kind: 'ElectionTimeout' })
       .step({ kind: 'Written', term: bench.server.currentTerm, upTo: logIndex(2), logVersion })
       .receive(voteReply({ from: 2, term: 5 }))
-      .receive(clientRequest())
+      .receive(requestFromC1())
     acknowledgeEntries(bench, 2)
     expect(written(bench, 4, logVersion - 1).server.commitIndex).toBe(0)
     expect(written(bench, 4, logVersion).server.commitIndex).toBe(0)

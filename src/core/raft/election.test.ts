@@ -4,9 +4,9 @@ import {
   appendEntries,
   appendReply,
   candidate,
-  clientRequest,
   follower,
   leader,
+  requestFromC1,
   requestVote,
   voteReply,
 } from './testing/test-kit.ts'
@@ -61,7 +61,7 @@ describe('starting an election (§5.2)', () => {
   it('a cluster of one elects itself at once, and commits what it appends', () => {
     const bench = follower({ servers: 1 }).wait(200_000)
     expect(bench.server).toMatchObject({ role: 'leader', currentTerm: 2 })
-    bench.receive(clientRequest())
+    bench.receive(requestFromC1())
     expect(bench.server).toMatchObject({ commitIndex: 1, lastApplied: 1 })
     expect(bench.sent('ClientReply')).toMatchObject([{ result: { kind: 'Done' } }])
   })
@@ -177,7 +177,7 @@ describe('counting votes (§5.2)', () => {
   })
 
   it('a late vote does not reinitialize the leader', () => {
-    const bench = leader({ term: 4, servers: 5 }).receive(clientRequest())
+    const bench = leader({ term: 4, servers: 5 }).receive(requestFromC1())
     for (const request of bench.sent('AppendEntries').slice(0, 2)) bench.receive(appendReply(request))
     const before = JSON.stringify(bench.server)
     bench.clearEffects().receive(voteReply({ from: 5, term: 4 }))

@@ -4,7 +4,7 @@ import { copyServer } from './server.ts'
 import {
   acknowledgeEntries,
   appendEntriesWithConfiguration,
-  membersOf,
+  benchConfiguration,
   testConfiguration,
 } from './testing/members-kit.ts'
 import {
@@ -18,9 +18,9 @@ import {
   appendEntries,
   appendReply,
   candidate,
-  clientRequest,
   follower,
   leader,
+  requestFromC1,
   type ServerTestBench,
   type TestServerOptions,
 } from './testing/test-kit.ts'
@@ -149,7 +149,7 @@ describe('a snapshot includes its configuration (§7)', () => {
     const bench = follower({ id: 4, voters: [], term: 7 })
     expect(bench.server.electionDue).toBe(Infinity)
     bench.receive(installSnapshot({ to: 4, log: '1122', configuration }))
-    expect(membersOf(bench)).toEqual(testConfiguration([1, 2, 3, 4]))
+    expect(benchConfiguration(bench)).toEqual(testConfiguration([1, 2, 3, 4]))
     expect(bench.server.electionDue).toBe(bench.now + 200_000)
     expect(bench.server.peers.map(({ id }) => id)).toEqual([1, 2, 3])
   })
@@ -168,7 +168,7 @@ describe('a snapshot includes its configuration (§7)', () => {
     const bench = follower({ term: 7 })
     bench.receive(appendEntriesWithConfiguration(testConfiguration([1, 2]), { term: 7, log }))
     bench.receive(installSnapshot({ log: '1122', configuration }))
-    expect(membersOf(bench)).toEqual(testConfiguration(last))
+    expect(benchConfiguration(bench)).toEqual(testConfiguration(last))
     expect(bench.server.configurations[0]).toEqual(configuration)
   })
 
@@ -178,7 +178,7 @@ describe('a snapshot includes its configuration (§7)', () => {
     )
     bench.receive(installSnapshot({ log: '1122', configuration }))
     bench.receive(appendEntries({ from: 3, term: 8, log: '11228', prev: 4 }))
-    expect(membersOf(bench)).toEqual(testConfiguration([1, 2, 3, 4]))
+    expect(benchConfiguration(bench)).toEqual(testConfiguration([1, 2, 3, 4]))
     expect(bench.server.peers.map(({ id }) => id)).toEqual([2, 3, 4])
   })
 })
@@ -343,13 +343,13 @@ describe('sending a snapshot (§7)', () => {
   })
 
   it('sends only empty heartbeats during the transfer', () => {
-    const bench = leaderSendingSnapshot().clearEffects().receive(clientRequest()).wait(50_000)
+    const bench = leaderSendingSnapshot().clearEffects().receive(requestFromC1()).wait(50_000)
     const sent = bench.sent('AppendEntries').filter(({ to }) => to === 2)
     expect(sent).toMatchObject([{ prevLogIndex: 3, prevLogTerm: 2, entries: [] }])
   })
 
   it('sends the snapshot when entries are compacted before a retry', () => {
-    const bench = leader({ term: 7, log: '1', settings: { snapshotAt: 2 } }).receive(clientRequest())
+    const bench = leader({ term: 7, log: '1', settings: { snapshotAt: 2 } }).receive(requestFromC1())
     acknowledgeEntries(bench, 3).wait(0)
     expect(bench.server.log.base).toBe(2)
     bench.clearEffects().wait(80_000)
@@ -421,7 +421,7 @@ describe('sending in chunks (Figure 13)', () => {
 
   it('finishes the current snapshot before sending a newer one', () => {
     const bench = leaderSendingSnapshot({ settings: { ...chunked.settings, snapshotAt: 2 } })
-    bench.receive(clientRequest())
+    bench.receive(requestFromC1())
     acknowledgeEntries(bench, 3).wait(0)
     expect(bench.server.log.base).toBe(6)
     for (let i = 0; i < 3; i++) bench.receive(installSnapshotReply(lastSentToS2(bench, 'InstallSnapshot')))
@@ -442,7 +442,7 @@ describe('completing a snapshot transfer (§7)', () => {
   it('advances matchIndex and sends the following entries', () => {
     const bench = leaderSendingSnapshot()
     const request = lastSentToS2(bench, 'InstallSnapshot')
-    bench.receive(clientRequest()).clearEffects().receive(installSnapshotReply(request))
+    bench.receive(requestFromC1()).clearEffects().receive(installSnapshotReply(request))
     expect(bench.factsOfKind('SnapshotAcknowledged')).toMatchObject([{ follower: 2, lastIncludedIndex: 3 }])
     expect(bench.peer(2).matchIndex).toBe(3)
     const entries = [{ index: 4 }, { index: 5 }, { index: 6 }]
@@ -461,7 +461,7 @@ describe('completing a snapshot transfer (§7)', () => {
     { pipeline: 0, why: 'one at a time' },
     { pipeline: 4, why: 'pipelined' },
   ])('recovers from a lost reply through the next heartbeat ($why)', ({ pipeline }) => {
-    const bench = leaderSendingSnapshot({ settings: { pipeline } }).receive(clientRequest()).wait(50_000)
+    const bench = leaderSendingSnapshot({ settings: { pipeline } }).receive(requestFromC1()).wait(50_000)
     bench.clearEffects().receive(appendReply(lastSentToS2(bench.wait(50_000), 'AppendEntries')))
     expect(bench.peer(2)).toMatchObject({ matchIndex: 3, sending: null })
     expect(bench.peer(2).mode).not.toBe('snapshot')
@@ -548,7 +548,7 @@ describe('any two logs converge, wherever they are compacted', () => {
             if (mine.slice(0, theirBase) !== theirs.slice(0, theirBase)) continue
             const one = leader({ term: 8, log: mine, base, settings: { ...settings, maxEntries: 2 } })
             const two = follower({ id: 2, term: 7, log: theirs, base: theirBase })
-            talk(one.receive(clientRequest()), two)
+            talk(one.receive(requestFromC1()), two)
             const start = two.server.log.base
             expect([mine, base, theirs, theirBase, two.log]).toEqual([
               mine,
@@ -573,7 +573,7 @@ it('does not mix chunks of two snapshots with the same last term (Figure 13)', (
 it('ignores a reply about the previous snapshot', () => {
   const bench = leaderSendingSnapshot({ settings: { snapshotChunk: 40, snapshotAt: 2 } })
   const old = installSnapshotReply(lastSentToS2(bench, 'InstallSnapshot'))
-  acknowledgeEntries(bench.receive(clientRequest()), 3).wait(0)
+  acknowledgeEntries(bench.receive(requestFromC1()), 3).wait(0)
   for (let i = 0; i < 3; i++) bench.receive(installSnapshotReply(lastSentToS2(bench, 'InstallSnapshot')))
   bench.clearEffects().receive(old, { ...old, received: 100, done: true })
   expect(bench.peer(2).sending).toMatchObject({ offset: 0, snapshot: { lastIncludedIndex: 6 } })
@@ -584,6 +584,6 @@ it('pipelined, entries follow a snapshot at once, even if earlier ones are unans
   const bench = leader({ term: 7, log: '11223', settings: { pipeline: 1, snapshotAt: 1, noOp: true } })
   acknowledgeEntries(bench, 3).wait(0).step({ kind: 'Heartbeat' })
   const request = lastSentToS2(bench, 'InstallSnapshot')
-  bench.receive(clientRequest()).clearEffects().receive(installSnapshotReply(request))
+  bench.receive(requestFromC1()).clearEffects().receive(installSnapshotReply(request))
   expect(lastSentToS2(bench, 'AppendEntries')).toMatchObject({ prevLogIndex: 6, entries: [{ index: 7 }] })
 })

@@ -3,14 +3,14 @@ import { serverId } from '../base/ids.ts'
 import { nextServerDeadline } from './server.ts'
 import {
   acknowledgeEntries,
+  benchConfiguration,
   changeMembersRequest,
   establishedLeader,
-  membersOf,
   testConfiguration,
 } from './testing/members-kit.ts'
 import {
   appendReply,
-  clientRequest,
+  requestFromC1,
   type ServerTestBench,
   type TestServerOptions,
   voteReply,
@@ -29,7 +29,7 @@ describe('a new server gets the log before it gets a vote (Thesis §4.2.1)', () 
     const bench = adding([4])
     expect(bench.factsOfKind('CatchUpStarted')).toMatchObject([{ learners: [4], upTo: 3 }])
     expect(bench.sent('AppendEntries').map(({ to }) => to)).toEqual([4])
-    expect(membersOf(bench)).toEqual(testConfiguration([1, 2, 3]))
+    expect(benchConfiguration(bench)).toEqual(testConfiguration([1, 2, 3]))
     const [request] = bench.sent('AppendEntries')
     if (request === undefined) throw new Error('nothing was sent')
     bench.clearEffects().receive(appendReply(request, { conflict: { conflictTerm: null, conflictIndex: 1 } }))
@@ -39,14 +39,14 @@ describe('a new server gets the log before it gets a vote (Thesis §4.2.1)', () 
   it('promotes a learner that has caught up', () => {
     const bench = acknowledgeEntries(adding([4]), 4)
     expect(bench.factsOfKind('CatchUpRoundDone')).toMatchObject([{ round: 1, fast: true }])
-    expect(membersOf(bench)).toEqual(testConfiguration([1, 2, 3, 4]))
+    expect(benchConfiguration(bench)).toEqual(testConfiguration([1, 2, 3, 4]))
     expect(bench.peer(4)).toMatchObject({ matchIndex: 3 })
     acknowledgeEntries(acknowledgeEntries(bench, 2), 3)
     expect(replies(bench)).toEqual([{ kind: 'Done' }])
   })
 
   it('does not promote a learner that is still behind', () => {
-    expect(membersOf(acknowledgeEntries(adding([4]), 4, 2))).toEqual(testConfiguration([1, 2, 3]))
+    expect(benchConfiguration(acknowledgeEntries(adding([4]), 4, 2))).toEqual(testConfiguration([1, 2, 3]))
   })
 
   it('sends a snapshot if the entries are compacted', () => {
@@ -59,19 +59,19 @@ describe('a new server gets the log before it gets a vote (Thesis §4.2.1)', () 
 
   it('with an empty log, promotes the learner on its first reply', () => {
     const bench = adding([2], { log: '', servers: 1, settings: { noOp: false, changeAfterOwnEntry: false } })
-    expect(membersOf(bench)).toEqual(testConfiguration([1]))
-    expect(membersOf(acknowledgeEntries(bench, 2))).toEqual(testConfiguration([1, 2]))
+    expect(benchConfiguration(bench)).toEqual(testConfiguration([1]))
+    expect(benchConfiguration(acknowledgeEntries(bench, 2))).toEqual(testConfiguration([1, 2]))
   })
 
   it('with an empty log, does not promote the learner on another server’s reply', () => {
     const bench = adding([4], { log: '', settings: { noOp: false, changeAfterOwnEntry: false } })
-    expect(membersOf(acknowledgeEntries(bench, 2))).toEqual(testConfiguration([1, 2, 3]))
-    expect(membersOf(acknowledgeEntries(bench, 4))).toEqual(testConfiguration([1, 2, 3, 4]))
+    expect(benchConfiguration(acknowledgeEntries(bench, 2))).toEqual(testConfiguration([1, 2, 3]))
+    expect(benchConfiguration(acknowledgeEntries(bench, 4))).toEqual(testConfiguration([1, 2, 3, 4]))
   })
 
   it('skips catch-up when removing a server', () => {
     const bench = establishedLeader({ settings: { catchUp: true } }).receive(changeMembersRequest([], [3]))
-    expect(membersOf(bench)).toEqual(testConfiguration([1, 2]))
+    expect(benchConfiguration(bench)).toEqual(testConfiguration([1, 2]))
   })
 })
 
@@ -80,7 +80,7 @@ describe('learners have no vote (Thesis §4.2.1)', () => {
   const joint = { membership: 'joint' } as const
 
   it('do not count toward commits', () => {
-    const bench = adding([4, 5], { settings: joint }).receive(clientRequest())
+    const bench = adding([4, 5], { settings: joint }).receive(requestFromC1())
     expect(acknowledgeEntries(bench, 4).server.commitIndex).toBe(3)
     acknowledgeEntries(bench, 2)
     expect(bench.factsOfKind('Committed')).toMatchObject([{ last: 4, storedOn: [1, 2] }])
@@ -101,7 +101,7 @@ describe('learners have no vote (Thesis §4.2.1)', () => {
 
   it('do not confirm reads (Thesis §6.4)', () => {
     const bench = adding([6, 7], { servers: 5, settings: { ...joint, reads: 'readIndex' } })
-    bench.receive(clientRequest(1, { kind: 'Get', key: 'x' }))
+    bench.receive(requestFromC1(1, { kind: 'Get', key: 'x' }))
     acknowledgeEntries(acknowledgeEntries(bench, 6), 2)
     expect(replies(bench)).toEqual([])
     acknowledgeEntries(bench, 3)
@@ -111,7 +111,7 @@ describe('learners have no vote (Thesis §4.2.1)', () => {
   it('receive heartbeats and entries like any follower', () => {
     const bench = acknowledgeEntries(adding([4]), 4, 2)
       .clearEffects()
-      .receive(clientRequest())
+      .receive(requestFromC1())
     expect(bench.sent('AppendEntries').map(({ to }) => to)).toEqual([2, 3, 4])
     bench.clearEffects().wait(50_000)
     expect(bench.sent('AppendEntries').map(({ to }) => to)).toEqual([2, 3, 4])
@@ -120,13 +120,13 @@ describe('learners have no vote (Thesis §4.2.1)', () => {
 
 describe('catch-up rounds (Thesis §4.2.1)', () => {
   it('a round covers the entries present at its start, and a slow round triggers another', () => {
-    const bench = adding([4]).wait(149_000).receive(clientRequest()).wait(1_000)
+    const bench = adding([4]).wait(149_000).receive(requestFromC1()).wait(1_000)
     acknowledgeEntries(bench, 4, 3)
     expect(bench.factsOfKind('CatchUpRoundDone')).toMatchObject([{ round: 1, took: 150_000, fast: false }])
     expect(bench.server.change).toMatchObject({ round: 2, upTo: 4, startedAt: bench.now })
     acknowledgeEntries(bench.wait(149_999), 4, 4)
     expect(bench.factsOfKind('CatchUpRoundDone')).toMatchObject([{}, { round: 2, fast: true }])
-    expect(membersOf(bench)).toEqual(testConfiguration([1, 2, 3, 4]))
+    expect(benchConfiguration(bench)).toEqual(testConfiguration([1, 2, 3, 4]))
   })
 
   it('a round without new entries ends immediately', () => {
@@ -135,13 +135,15 @@ describe('catch-up rounds (Thesis §4.2.1)', () => {
       { round: 1, fast: false },
       { round: 2, took: 0, fast: true },
     ])
-    expect(membersOf(bench)).toEqual(testConfiguration([1, 2, 3, 4]))
+    expect(benchConfiguration(bench)).toEqual(testConfiguration([1, 2, 3, 4]))
   })
 
   it('waits for the slower of two learners', () => {
     const bench = acknowledgeEntries(adding([4, 5], { settings: { membership: 'joint' } }), 4)
-    expect(membersOf(bench)).toEqual(testConfiguration([1, 2, 3]))
-    expect(membersOf(acknowledgeEntries(bench, 5))).toEqual(testConfiguration([1, 2, 3], [1, 2, 3, 4, 5]))
+    expect(benchConfiguration(bench)).toEqual(testConfiguration([1, 2, 3]))
+    expect(benchConfiguration(acknowledgeEntries(bench, 5))).toEqual(
+      testConfiguration([1, 2, 3], [1, 2, 3, 4, 5]),
+    )
   })
 
   it('abandons the change after ten slow rounds', () => {
@@ -149,16 +151,16 @@ describe('catch-up rounds (Thesis §4.2.1)', () => {
     for (let round = 1; round <= 10; round++) {
       expect(bench.server.change?.round).toBe(round)
       const { length } = bench.server.log
-      bench.receive(clientRequest(round)).wait(200_000)
+      bench.receive(requestFromC1(round)).wait(200_000)
       acknowledgeEntries(bench, 4, length)
     }
     expect(bench.factsOfKind('CatchUpGivenUp')).toMatchObject([{ learners: [4], rounds: 10 }])
     expect(replies(bench)).toEqual([{ kind: 'ChangeRefused', why: 'NotCaughtUp' }])
-    expect(membersOf(bench)).toEqual(testConfiguration([1, 2, 3]))
+    expect(benchConfiguration(bench)).toEqual(testConfiguration([1, 2, 3]))
   })
 
   it('times out an unresponsive learner without blocking commits', () => {
-    const bench = adding([4], { settings: { electionTimeoutMax: 300_000 } }).receive(clientRequest())
+    const bench = adding([4], { settings: { electionTimeoutMax: 300_000 } }).receive(requestFromC1())
     expect(acknowledgeEntries(bench, 2).server.commitIndex).toBe(4)
     bench.wait(2_999_999)
     expect(bench.server.change).not.toBe(null)
@@ -186,10 +188,10 @@ describe('interrupted catch-up', () => {
     const bench = adding([4], { settings: { heartbeatInterval: 10_000_000 } })
     bench.step({ kind: 'Transfer', to: serverId(2) })
     acknowledgeEntries(bench, 4)
-    expect(membersOf(bench)).toEqual(testConfiguration([1, 2, 3]))
+    expect(benchConfiguration(bench)).toEqual(testConfiguration([1, 2, 3]))
     bench.wait(300_000)
     expect(bench.server.transfer).toBe(null)
-    expect(membersOf(acknowledgeEntries(bench, 4))).toEqual(testConfiguration([1, 2, 3, 4]))
+    expect(benchConfiguration(acknowledgeEntries(bench, 4))).toEqual(testConfiguration([1, 2, 3, 4]))
   })
 })
 

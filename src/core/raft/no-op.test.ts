@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { acknowledgeEntries } from './testing/members-kit.ts'
-import { candidate, clientRequest, leader, type TestServerOptions, voteReply } from './testing/test-kit.ts'
+import { candidate, leader, requestFromC1, type TestServerOptions, voteReply } from './testing/test-kit.ts'
 
 const settings = { noOp: true }
 
@@ -57,6 +57,6 @@ describe('a new leader’s no-op entry (§8, Thesis §6.4)', () => {
     const bench = acknowledgeEntries(leader({ term: 4, log: '13' }), 2)
     expect(bench.log).toBe('13')
     expect(bench.server.commitIndex).toBe(0)
-    expect(acknowledgeEntries(bench.receive(clientRequest()), 2).server.commitIndex).toBe(3)
+    expect(acknowledgeEntries(bench.receive(requestFromC1()), 2).server.commitIndex).toBe(3)
   })
 })

@@ -6,9 +6,9 @@ import { BASIC_RAFT_SETTINGS, type RaftSettings } from './settings.ts'
 import { acknowledgeEntries } from './testing/members-kit.ts'
 import {
   appendReply,
-  clientRequest,
   follower,
   leader,
+  requestFromC1,
   type ServerTestBench,
   type TestServerOptions,
 } from './testing/test-kit.ts'
@@ -28,7 +28,7 @@ function last(bench: ServerTestBench): AppendEntries {
   return found
 }
 
-const requests = (...serials: readonly number[]) => serials.map((serial) => clientRequest(serial))
+const requests = (...serials: readonly number[]) => serials.map((serial) => requestFromC1(serial))
 
 /** A leader that does not know yet how far S2's log matches. It has sent S2 its first command. */
 const probing = (pipeline: number, start: TestServerOptions = {}) =>
@@ -318,7 +318,7 @@ describe('replication completes despite loss, duplication and reordering (§5.1)
       const two = follower({ id: 2, term: 4, log: ['', '11', '1133', '3'][seed % 4] ?? '', settings: given })
       two.server.electionDue = Infinity as typeof two.now
       for (let serial = 1; serial <= 12; serial++) {
-        one.receive(clientRequest(serial))
+        one.receive(requestFromC1(serial))
         two.timeout = 1e9
         exchangeMessages(one, two, next(8), deliveryDelays)
       }
@@ -344,12 +344,12 @@ it('repairs a completely divergent log at any pipeline depth', () => {
 })
 
 it('disabling pipelining returns followers to probe mode', () => {
-  const bench = leader({ term: 4, settings: { pipeline: 4 } }).receive(clientRequest())
+  const bench = leader({ term: 4, settings: { pipeline: 4 } }).receive(requestFromC1())
   acknowledgeEntries(bench, 2)
   expect(bench.peer(2).mode).toBe('replicate')
   const was = { ...BASIC_RAFT_SETTINGS, pipeline: 4 } as RaftSettings
   bench.change({ pipeline: 0 }).step({ kind: 'SettingsChanged', was })
-  bench.clearEffects().receive(clientRequest(2), clientRequest(3))
+  bench.clearEffects().receive(requestFromC1(2), requestFromC1(3))
   expect(bench.peer(2)).toMatchObject({ mode: 'probe', nextIndex: 2, inFlight: [] })
   expect(bench.sent('AppendEntries').filter(({ to }) => to === 2)).toMatchObject([
     { prevLogIndex: 1 },

@@ -4,12 +4,12 @@ import {
   appendEntries,
   appendReply,
   candidate,
-  clientRequest,
   follower,
   leader,
   preCandidate,
   preVote,
   preVoteReply,
+  requestFromC1,
   requestVote,
   type ServerTestBench,
   timeoutNow,
@@ -86,7 +86,7 @@ describe('before an election, a server asks whether it could win (Thesis §9.6)'
   })
 
   it('rejects commands without naming a leader', () => {
-    const bench = preCandidate({ term: 4 }).receive(clientRequest(7))
+    const bench = preCandidate({ term: 4 }).receive(requestFromC1(7))
     expect(bench.sent('ClientReply')).toMatchObject([{ serial: 7, leader: null, result: null }])
   })
 })

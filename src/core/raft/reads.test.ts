@@ -8,9 +8,9 @@ import {
   appendEntries,
   appendReply,
   candidate,
-  clientRequest,
   follower,
   leader,
+  requestFromC1,
   requestVote,
   type ServerTestBench,
   type TestServerOptions,
@@ -18,12 +18,12 @@ import {
 } from './testing/test-kit.ts'
 
 type ReadMode = 'log' | 'readIndex' | 'lease' | 'local'
-const get = (serial = 7) => clientRequest(serial, { kind: 'Get', key: 'x' })
+const get = (serial = 7) => requestFromC1(serial, { kind: 'Get', key: 'x' })
 
 /** A leader of term 4 that has committed x = 1 in that term, but has sent nothing since. */
 function leading(reads: ReadMode, start: TestServerOptions = {}): ServerTestBench {
   const settings = { reads, heartbeatInterval: 10_000_000, rpcTimeout: 10_000_000, ...start.settings }
-  const bench = leader({ term: 4, ...start, settings }).receive(clientRequest())
+  const bench = leader({ term: 4, ...start, settings }).receive(requestFromC1())
   for (const { id } of bench.server.peers) acknowledgeEntries(bench, id)
   return bench.clearEffects()
 }
@@ -176,14 +176,14 @@ describe('ReadIndex reads (§8, Thesis §6.4)', () => {
 
   it('reflects every write committed before the reply', () => {
     const bench = leading('readIndex').receive(get())
-    bench.receive(clientRequest(2, { kind: 'Put', key: 'x', value: '2' }))
+    bench.receive(requestFromC1(2, { kind: 'Put', key: 'x', value: '2' }))
     expect(acknowledgeEntries(bench, 2).sent('ClientReply').slice(-1)).toMatchObject([
       { upTo: 2, ...found('2') },
     ])
   })
 
   it('returns null for a missing key', () => {
-    const bench = leading('readIndex', { servers: 1 }).receive(clientRequest(7, { kind: 'Get', key: 'y' }))
+    const bench = leading('readIndex', { servers: 1 }).receive(requestFromC1(7, { kind: 'Get', key: 'y' }))
     expect(bench.sent('ClientReply')).toMatchObject([found(null)])
   })
 })
@@ -202,7 +202,7 @@ describe.each(['readIndex', 'lease'] as const)(
 
     it('starts its own heartbeat round after that commit', () => {
       const bench = leader(start)
-        .receive(get(), clientRequest(8, { kind: 'Put', key: 'x', value: '8' }))
+        .receive(get(), requestFromC1(8, { kind: 'Put', key: 'x', value: '8' }))
         .clearEffects()
       const entry = acknowledgeEntries(bench, 2)
       expect(entry.server.commitIndex).toBe(3)
@@ -226,7 +226,7 @@ describe.each(['readIndex', 'lease'] as const)(
     it('is answered on commit in a single-server cluster', () => {
       const bench = leader({ ...start, servers: 1 }).receive(get())
       expect(bench.sent('ClientReply')).toEqual([])
-      expect(bench.receive(clientRequest(8)).sent('ClientReply')).toMatchObject([{ serial: 8 }, found('1')])
+      expect(bench.receive(requestFromC1(8)).sent('ClientReply')).toMatchObject([{ serial: 8 }, found('1')])
     })
   },
 )
@@ -350,7 +350,7 @@ describe('lease reads (Thesis §6.4.1)', () => {
       to: serverId(2),
     })
     bench.receive({ ...requestVote({ term: 5, log: '44' }), transfer: true }).wait(200_000)
-    bench.receive(voteFrom(3, 6)).clearEffects().receive(clientRequest(9))
+    bench.receive(voteFrom(3, 6)).clearEffects().receive(requestFromC1(9))
     acknowledgeEntries(bench, 2)
     expect(bench.server).toMatchObject({ role: 'leader', currentTerm: 6, leaseOver: false })
     expect(left(heartbeatRound(bench, 2))).toBe(150_000)
@@ -385,7 +385,7 @@ describe('local reads', () => {
   it('an isolated leader answers a local read but not a ReadIndex read', () => {
     for (const reads of ['local', 'readIndex'] as const) {
       const bench = leading(reads)
-        .receive(clientRequest(2, { kind: 'Put', key: 'x', value: '2' }))
+        .receive(requestFromC1(2, { kind: 'Put', key: 'x', value: '2' }))
         .clearEffects()
       bench.wait(1_000_000).receive(get())
       expect(bench.sent('ClientReply')).toMatchObject(reads === 'local' ? [found('1')] : [])
@@ -404,7 +404,7 @@ describe('reads through the log', () => {
 
 describe('writes always go through the log', () => {
   it.each(['readIndex', 'lease', 'local'] as const)('appends a Put when reads is %s', (reads) => {
-    expect(leading(reads).receive(clientRequest(2)).log).toBe('44')
+    expect(leading(reads).receive(requestFromC1(2)).log).toBe('44')
   })
 })
 

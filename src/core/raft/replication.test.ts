@@ -5,9 +5,9 @@ import { nextServerDeadline } from './server.ts'
 import { acknowledgeEntries } from './testing/members-kit.ts'
 import {
   appendReply,
-  clientRequest,
   follower,
   leader,
+  requestFromC1,
   type ServerTestBench,
   voteReply,
 } from './testing/test-kit.ts'
@@ -29,13 +29,13 @@ function leaderWith(log: string, known: number, settings = {}): ServerTestBench 
 
 describe('sending entries (§5.3)', () => {
   it('a command goes to every follower at once', () => {
-    const bench = leader({ term: 4, log: '11', servers: 5 }).receive(clientRequest())
+    const bench = leader({ term: 4, log: '11', servers: 5 }).receive(requestFromC1())
     const request = { term: 4, prevLogIndex: 2, prevLogTerm: 1, entries: [{ index: 3, term: 4 }] }
     expect(bench.sent('AppendEntries')).toMatchObject([2, 3, 4, 5].map((to) => ({ to, ...request })))
   })
 
   it('persists the entry before sending it (§5.1)', () => {
-    const { effects } = leader({ term: 4, log: '11' }).receive(clientRequest())
+    const { effects } = leader({ term: 4, log: '11' }).receive(requestFromC1())
     expect(effects[0]).toMatchObject({ kind: 'stored', log: '114' })
   })
 
@@ -51,7 +51,7 @@ describe('sending entries (§5.3)', () => {
   })
 
   it('a heartbeat carries the entries that a follower has not acknowledged', () => {
-    const bench = leader({ term: 4, log: '11' }).receive(clientRequest())
+    const bench = leader({ term: 4, log: '11' }).receive(requestFromC1())
     const request = newest(bench)
     bench.receive(appendReply(request)).clearEffects().wait(50_000)
     const sent = bench.sent('AppendEntries').map(({ to, entries }) => [to, entries.length])
@@ -64,7 +64,7 @@ describe('sending entries (§5.3)', () => {
 
   it('any AppendEntries postpones the follower’s next heartbeat (§5.2)', () => {
     const bench = leader({ term: 4 })
-    bench.wait(30_000).receive(clientRequest()).clearEffects()
+    bench.wait(30_000).receive(requestFromC1()).clearEffects()
     bench.wait(20_000)
     expect(bench.effects).toEqual([])
     bench.wait(30_000)
@@ -73,7 +73,7 @@ describe('sending entries (§5.3)', () => {
 
   it('an unanswered request is repeated after each rpcTimeout (§5.1)', () => {
     const settings = { heartbeatInterval: 10_000_000, rpcTimeout: 80_000 }
-    const bench = leader({ term: 4, settings }).receive(clientRequest())
+    const bench = leader({ term: 4, settings }).receive(requestFromC1())
     bench.receive(appendReply(newest(bench)))
     for (let round = 1; round <= 30; round++) {
       bench.clearEffects().wait(79_999)
@@ -101,7 +101,7 @@ describe('sending entries (§5.3)', () => {
 
 describe('successful AppendEntries replies (§5.3; Figure 2, Leaders)', () => {
   it('sets matchIndex to the request’s last index and nextIndex to the one after', () => {
-    const bench = leader({ term: 4, log: '11' }).receive(clientRequest())
+    const bench = leader({ term: 4, log: '11' }).receive(requestFromC1())
     bench.receive(appendReply(newest(bench)))
     expect(bench.peer(2)).toMatchObject({ matchIndex: 3, nextIndex: 4 })
     expect(bench.peer(3)).toMatchObject({ matchIndex: 0, nextIndex: 3 })
@@ -110,14 +110,14 @@ describe('successful AppendEntries replies (§5.3; Figure 2, Leaders)', () => {
   it('does not take matchIndex from the current end of the log', () => {
     const bench = leader({ term: 4, log: '11' })
     const heartbeat = newest(bench.wait(50_000))
-    bench.receive(clientRequest(1), clientRequest(2)).receive(appendReply(heartbeat))
+    bench.receive(requestFromC1(1), requestFromC1(2)).receive(appendReply(heartbeat))
     expect(bench.peer(2).matchIndex).toBe(2)
   })
 
   it('duplicate and reordered replies never lower matchIndex', () => {
-    const bench = leader({ term: 4, log: '11' }).receive(clientRequest(1))
+    const bench = leader({ term: 4, log: '11' }).receive(requestFromC1(1))
     const first = newest(bench)
-    const second = newest(bench.receive(clientRequest(2)))
+    const second = newest(bench.receive(requestFromC1(2)))
     bench.receive(appendReply(second), appendReply(first), appendReply(second), appendReply(first))
     expect(bench.peer(2)).toMatchObject({ matchIndex: 4, nextIndex: 5 })
     expect(bench.factsOfKind('MatchAdvanced')).toMatchObject([{ follower: 2, from: 0, to: 4 }])
@@ -125,7 +125,7 @@ describe('successful AppendEntries replies (§5.3; Figure 2, Leaders)', () => {
   })
 
   it('ignores a reply to a request from an earlier term', () => {
-    const bench = leader({ term: 4, log: '11' }).receive(clientRequest())
+    const bench = leader({ term: 4, log: '11' }).receive(requestFromC1())
     const old = { ...appendReply(newest(bench)), requestTerm: term(3) }
     bench.receive(old)
     expect(bench.peer(2).matchIndex).toBe(0)
@@ -134,9 +134,9 @@ describe('successful AppendEntries replies (§5.3; Figure 2, Leaders)', () => {
 
   it('keeps the retry timer when only an earlier request is acknowledged', () => {
     const settings = { heartbeatInterval: 10_000_000, rpcTimeout: 80_000 }
-    const bench = leader({ term: 4, settings, servers: 2 }).receive(clientRequest(1))
+    const bench = leader({ term: 4, settings, servers: 2 }).receive(requestFromC1(1))
     const first = newest(bench)
-    bench.receive(clientRequest(2)).clearEffects().receive(appendReply(first))
+    bench.receive(requestFromC1(2)).clearEffects().receive(appendReply(first))
     expect(bench.peer(2).matchIndex).toBe(1)
     expect(bench.sent('AppendEntries')).toEqual([])
     const again = { prevLogIndex: 1, entries: [{ index: 2 }] }
@@ -145,7 +145,7 @@ describe('successful AppendEntries replies (§5.3; Figure 2, Leaders)', () => {
 
   it('cancels the retry timer when an earlier request covers the whole log', () => {
     const settings = { heartbeatInterval: 10_000_000, rpcTimeout: 80_000 }
-    const bench = leader({ term: 4, settings, servers: 2 }).receive(clientRequest())
+    const bench = leader({ term: 4, settings, servers: 2 }).receive(requestFromC1())
     const first = newest(bench)
     const second = newest(bench.wait(80_000))
     expect(second).toMatchObject({ entries: first.entries, rpcId: first.rpcId + 1 })
@@ -160,7 +160,7 @@ describe('successful AppendEntries replies (§5.3; Figure 2, Leaders)', () => {
     { why: 'by a follower that was still in the old term', replyTerm: 4 },
     { why: 'by one that has heard of the new term', replyTerm: 6 },
   ])('a reelected leader ignores replies to its earlier term: $why', ({ replyTerm }) => {
-    const bench = leader({ term: 4, log: '11' }).receive(clientRequest())
+    const bench = leader({ term: 4, log: '11' }).receive(requestFromC1())
     const old = newest(bench)
     bench.receive(voteReply({ term: 5, voteGranted: false })).step({ kind: 'ElectionTimeout' })
     bench.receive(voteReply({ from: 3, term: 6 })).wait(50_000)
@@ -268,7 +268,7 @@ describe('Figure 7: a new leader repairs every follower’s log (§5.3)', () => 
     { name: 'c', log: '11144556666' },
     { name: 'd', log: '111445566677' },
   ])('($name) loses its extra entries when the leader appends a new one', ({ log }) => {
-    const one = leader({ term: 8, log: LEADER }).receive(clientRequest())
+    const one = leader({ term: 8, log: LEADER }).receive(requestFromC1())
     const two = follower({ id: 2, term: 7, log })
     repair(one, two)
     expect(two.log).toBe(`${LEADER}8`)
@@ -306,7 +306,7 @@ describe('Figure 7: a new leader repairs every follower’s log (§5.3)', () => 
     for (const mine of logs) {
       for (const theirs of logs.filter((other) => canCoexist(mine, other))) {
         const counts = (['term', 'one'] as const).map((backUp) => {
-          const one = leader({ term: 8, log: mine, settings: { backUp } }).receive(clientRequest())
+          const one = leader({ term: 8, log: mine, settings: { backUp } }).receive(requestFromC1())
           const two = follower({ id: 2, term: 7, log: theirs })
           const count = repair(one, two)
           expect([backUp, mine, theirs, two.log]).toEqual([backUp, mine, theirs, `${mine}8`])
@@ -319,7 +319,7 @@ describe('Figure 7: a new leader repairs every follower’s log (§5.3)', () => 
 })
 
 it('every AppendEntries carries the commit index, even with old entries (Figure 2)', () => {
-  const bench = leader({ term: 4, servers: 2 }).receive(clientRequest(1), clientRequest(2))
+  const bench = leader({ term: 4, servers: 2 }).receive(requestFromC1(1), requestFromC1(2))
   acknowledgeEntries(bench, 2)
   bench.peer(2).nextIndex = logIndex(1)
   expect(newest(bench.step({ kind: 'Heartbeat' }))).toMatchObject({ prevLogIndex: 0, leaderCommit: 2 })
@@ -328,7 +328,7 @@ it('every AppendEntries carries the commit index, even with old entries (Figure 
 it('reports StillBehind when older entries displace a new command', () => {
   const bench = leader({ term: 4, log: '11', servers: 2, settings: { maxEntries: 2 } })
   bench.peer(2).nextIndex = logIndex(1)
-  bench.receive(clientRequest())
+  bench.receive(requestFromC1())
   expect(bench.factsOfKind('EntriesSent')).toMatchObject([{ first: 1, last: 2, why: 'StillBehind' }])
 })
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { copyServer, nextServerDeadline } from './server.ts'
-import { candidate, clientRequest, follower, formatLogTerms, leader } from './testing/test-kit.ts'
+import { candidate, follower, formatLogTerms, leader, requestFromC1 } from './testing/test-kit.ts'
 
 describe('nextServerDeadline', () => {
   it('is the election timeout for a follower', () => {
@@ -18,7 +18,7 @@ describe('nextServerDeadline', () => {
   it('is the next heartbeat or retry for a leader', () => {
     const bench = leader({ settings: { heartbeatInterval: 50_000, rpcTimeout: 30_000 } })
     expect(nextServerDeadline(bench.server)).toBe(bench.now + 50_000)
-    bench.receive(clientRequest())
+    bench.receive(requestFromC1())
     expect(nextServerDeadline(bench.server)).toBe(bench.now + 30_000)
   })
 })
@@ -26,7 +26,7 @@ describe('nextServerDeadline', () => {
 it('a copy of a server is independent of the original', () => {
   const bench = leader({ servers: 1, log: '11', term: 2 })
   const copy = copyServer(bench.server)
-  bench.receive(clientRequest())
+  bench.receive(requestFromC1())
   expect(bench.log).toBe('112')
   expect([formatLogTerms(copy.log), copy.store.size, copy.commitIndex]).toEqual(['11', 0, 0])
 })

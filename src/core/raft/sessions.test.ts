@@ -6,7 +6,7 @@ import { copyServer, initialConfiguration, startServer } from './server.ts'
 import { type ApplyOutcome, applyEntry, type StateMachine } from './sessions.ts'
 import { acknowledgeEntries } from './testing/members-kit.ts'
 import { installSnapshot } from './testing/snapshot-kit.ts'
-import { appendEntries, clientRequest, follower, leader, type ServerTestBench } from './testing/test-kit.ts'
+import { appendEntries, follower, leader, requestFromC1, type ServerTestBench } from './testing/test-kit.ts'
 
 const settings = { sessions: true }
 const empty = (): StateMachine => ({ store: new Map(), sessions: new Map() })
@@ -290,15 +290,15 @@ describe('sessions are replicated state: the same on every server (Thesis §6.3)
 /** A single-server leader with an open session for C1. */
 function withSession(more: object = {}): ServerTestBench {
   const bench = leader({ term: 4, servers: 1, settings: { ...settings, ...more } })
-  return bench.receive(clientRequest(1, { kind: 'OpenSession' })).clearEffects()
+  return bench.receive(requestFromC1(1, { kind: 'OpenSession' })).clearEffects()
 }
 const put1 = (serial: number, firstOpen = serial) =>
-  clientRequest(serial, { kind: 'Put', key: 'x', value: `${serial}` }, { session: 1, firstOpen })
+  requestFromC1(serial, { kind: 'Put', key: 'x', value: `${serial}` }, { session: 1, firstOpen })
 
 describe('sessions on the leader (§8)', () => {
   it('appends OpenSession to the log with the current session limit', () => {
     const bench = leader({ term: 4, settings: { ...settings, mostSessions: 3 } })
-    bench.receive(clientRequest(1, { kind: 'OpenSession' }))
+    bench.receive(requestFromC1(1, { kind: 'OpenSession' }))
     expect(bench.server.log.buffer[0]?.command).toEqual({ kind: 'OpenSession', most: 3 })
     expect(bench.sent('ClientReply')).toEqual([])
     expect(acknowledgeEntries(bench, 2).sent('ClientReply')).toMatchObject([
@@ -319,9 +319,9 @@ describe('sessions on the leader (§8)', () => {
   })
 
   it('a duplicate command is applied twice without sessions', () => {
-    const bench = leader({ term: 4, servers: 1 }).receive(clientRequest(2))
+    const bench = leader({ term: 4, servers: 1 }).receive(requestFromC1(2))
     bench.server.store.set('x', 'since then')
-    expect(bench.receive(clientRequest(2)).server.store.get('x')).toBe('1')
+    expect(bench.receive(requestFromC1(2)).server.store.get('x')).toBe('1')
   })
 
   it('a new leader recognizes a retry', () => {
@@ -342,7 +342,7 @@ describe('sessions on the leader (§8)', () => {
 
   it('reports which client’s session was evicted', () => {
     const bench = withSession({ mostSessions: 1 })
-    bench.receive({ ...clientRequest(1, { kind: 'OpenSession' }), from: clientId(12) }, put1(2))
+    bench.receive({ ...requestFromC1(1, { kind: 'OpenSession' }), from: clientId(12) }, put1(2))
     expect(bench.factsOfKind('SessionEnded')).toMatchObject([{ client: 11, session: 1 }])
     expect(bench.sent('ClientReply')[1]).toMatchObject({ serial: 2, result: { kind: 'SessionExpired' } })
     expect(bench.factsOfKind('CommandSkipped')).toMatchObject([{ serial: 2, why: 'SessionExpired' }])
@@ -385,7 +385,7 @@ describe('snapshots include sessions (§7, Thesis §6.3)', () => {
     const bench = compacted()
     const before = JSON.stringify([...(bench.server.snapshot?.sessions ?? [])])
     const { snapshot } = bench.server
-    bench.change({ snapshotAt: 0 }).receive(put1(4), clientRequest(5, { kind: 'OpenSession' }))
+    bench.change({ snapshotAt: 0 }).receive(put1(4), requestFromC1(5, { kind: 'OpenSession' }))
     expect(JSON.stringify([...(snapshot?.sessions ?? [])])).toBe(before)
   })
 })

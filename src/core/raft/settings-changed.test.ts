@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest'
 import type { RaftSettings } from './settings.ts'
 import { acknowledgeEntries } from './testing/members-kit.ts'
-import { appendReply, clientRequest, leader, type ServerTestBench } from './testing/test-kit.ts'
+import { appendReply, leader, requestFromC1, type ServerTestBench } from './testing/test-kit.ts'
 
-const get = (serial = 7) => clientRequest(serial, { kind: 'Get', key: 'x' })
+const get = (serial = 7) => requestFromC1(serial, { kind: 'Get', key: 'x' })
 
 describe('changing lease settings invalidates the lease (Thesis §6.4.1)', () => {
   const quiet = { heartbeatInterval: 10_000_000, rpcTimeout: 10_000_000 }
   /** A leader with a committed entry and a heartbeat in flight to each follower. */
   function beating(settings: Partial<RaftSettings>): ServerTestBench {
-    const bench = leader({ term: 4, settings: { ...quiet, ...settings } }).receive(clientRequest())
+    const bench = leader({ term: 4, settings: { ...quiet, ...settings } }).receive(requestFromC1())
     for (const { id } of bench.server.peers) acknowledgeEntries(bench, id)
     return bench.clearEffects().step({ kind: 'Heartbeat' })
   }

@@ -2,15 +2,19 @@ import { describe, expect, it } from 'vitest'
 import { logIndex, serverId } from '../base/ids.ts'
 import { InvariantViolationError } from './effects.ts'
 import { copyServer, initialConfiguration, startServer } from './server.ts'
-import { appendEntriesWithConfiguration, membersOf, testConfiguration } from './testing/members-kit.ts'
+import {
+  appendEntriesWithConfiguration,
+  benchConfiguration,
+  testConfiguration,
+} from './testing/members-kit.ts'
 import { installSnapshot } from './testing/snapshot-kit.ts'
 import {
   appendEntries,
   candidate,
-  clientRequest,
   follower,
   formatLogTerms,
   leader,
+  requestFromC1,
   requestVote,
   type ServerTestBench,
 } from './testing/test-kit.ts'
@@ -62,7 +66,7 @@ describe('each server compacts its log by itself (§7)', () => {
 
   it('a leader compacts too and stays leader', () => {
     const bench = leader({ term: 7, servers: 1, settings: { snapshotAt: 2 } })
-    bench.receive(clientRequest(1), clientRequest(2)).wait(0).receive(clientRequest(3))
+    bench.receive(requestFromC1(1), requestFromC1(2)).wait(0).receive(requestFromC1(3))
     expect(bench.server).toMatchObject({ role: 'leader', commitIndex: 3, log: { base: 2, length: 3 } })
   })
 
@@ -86,8 +90,8 @@ describe('snapshot contents', () => {
   it('include the sessions (Thesis §6.3)', () => {
     const settings = { snapshotAt: 2, sessions: true }
     const bench = leader({ term: 7, servers: 1, settings }).receive(
-      clientRequest(1, { kind: 'OpenSession' }),
-      clientRequest(2, undefined, { session: 1, firstOpen: 2 }),
+      requestFromC1(1, { kind: 'OpenSession' }),
+      requestFromC1(2, undefined, { session: 1, firstOpen: 2 }),
     )
     bench.wait(0)
     expect(bench.server.sessions.get(logIndex(1))?.answers.get(2)).toEqual({ kind: 'Done' })
@@ -110,10 +114,10 @@ describe('snapshot contents', () => {
     const { snapshot } = bench.server
     expect(snapshot).toMatchObject({ lastIncludedIndex: 3, configuration: { index: 2 } })
     expect(snapshot?.configuration.configuration).toEqual(testConfiguration([1, 2, 3, 4]))
-    expect(membersOf(bench)).toEqual(testConfiguration([1, 2, 3]))
+    expect(benchConfiguration(bench)).toEqual(testConfiguration([1, 2, 3]))
     // Erasing the later configuration restores the snapshot’s.
     bench.receive(appendEntries({ from: 3, term: 8, log: '1778', prev: 3 }))
-    expect(membersOf(bench)).toEqual(testConfiguration([1, 2, 3, 4]))
+    expect(benchConfiguration(bench)).toEqual(testConfiguration([1, 2, 3, 4]))
   })
 })
 
@@ -292,7 +296,7 @@ describe('lastIncludedTerm replaces the last entry’s term (§7)', () => {
   })
 
   it('in a leader’s AppendEntries, with entries and without', () => {
-    const bench = leader({ term: 7, log: '1122', base: 4 }).wait(50_000).receive(clientRequest())
+    const bench = leader({ term: 7, log: '1122', base: 4 }).wait(50_000).receive(requestFromC1())
     const anchor = { to: 2, prevLogIndex: 4, prevLogTerm: 2 }
     expect(bench.sent('AppendEntries').filter(({ to }) => to === 2)).toMatchObject([
       { ...anchor, entries: [] },

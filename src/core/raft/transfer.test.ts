@@ -7,10 +7,10 @@ import { installSnapshotReply, lastSentToS2, leaderSendingSnapshot } from './tes
 import {
   appendEntries,
   candidate,
-  clientRequest,
   follower,
   leader,
   preCandidate,
+  requestFromC1,
   requestVote,
   type ServerTestBench,
   type TestServerOptions,
@@ -22,7 +22,7 @@ const transfer = (bench: ServerTestBench, to: number): ServerTestBench =>
 
 /** A leader of term 4. S2 has its whole log, S3 nothing yet. */
 const leading = (start: TestServerOptions = {}): ServerTestBench =>
-  acknowledgeEntries(leader({ term: 4, log: '13', ...start }).receive(clientRequest()), 2).clearEffects()
+  acknowledgeEntries(leader({ term: 4, log: '13', ...start }).receive(requestFromC1()), 2).clearEffects()
 
 describe('leadership transfer (Thesis §3.10)', () => {
   it('sends TimeoutNow immediately to an up-to-date target', () => {
@@ -70,7 +70,7 @@ describe('leadership transfer (Thesis §3.10)', () => {
 
   it('does not resend entries that are in flight (Thesis §10.2.2)', () => {
     const bench = leading({ settings: { pipeline: 4 } })
-      .receive(clientRequest(2))
+      .receive(requestFromC1(2))
       .clearEffects()
     transfer(bench, 2)
     expect(bench.sent('AppendEntries')).toEqual([])
@@ -102,11 +102,11 @@ describe('leadership transfer (Thesis §3.10)', () => {
 
 describe('the leader accepts no new requests during a transfer (Thesis §3.10)', () => {
   it.each([
-    ['a command', clientRequest(7), 'log'],
-    ['a get through the log', clientRequest(7, { kind: 'Get', key: 'x' }), 'log'],
-    ['a get by ReadIndex', clientRequest(7, { kind: 'Get', key: 'x' }), 'readIndex'],
-    ['a get by lease', clientRequest(7, { kind: 'Get', key: 'x' }), 'lease'],
-    ['a session', clientRequest(7, { kind: 'OpenSession' }), 'log'],
+    ['a command', requestFromC1(7), 'log'],
+    ['a get through the log', requestFromC1(7, { kind: 'Get', key: 'x' }), 'log'],
+    ['a get by ReadIndex', requestFromC1(7, { kind: 'Get', key: 'x' }), 'readIndex'],
+    ['a get by lease', requestFromC1(7, { kind: 'Get', key: 'x' }), 'lease'],
+    ['a session', requestFromC1(7, { kind: 'OpenSession' }), 'log'],
     ['a change of members', changeMembersRequest([4], [], 7), 'log'],
   ] as const)('rejects %s', (_, request, reads) => {
     const bench = transfer(leading({ settings: { reads } }), 3).clearEffects()
@@ -118,7 +118,7 @@ describe('the leader accepts no new requests during a transfer (Thesis §3.10)',
   })
 
   it('still answers earlier commands', () => {
-    const bench = transfer(leading().receive(clientRequest(7)), 2)
+    const bench = transfer(leading().receive(requestFromC1(7)), 2)
     expect(acknowledgeEntries(bench, 2).sent('ClientReply')).toMatchObject([
       { serial: 7, result: { kind: 'Done' } },
     ])
@@ -126,9 +126,9 @@ describe('the leader accepts no new requests during a transfer (Thesis §3.10)',
 
   it('abandons the transfer after an election timeout and accepts commands again', () => {
     const bench = transfer(leading(), 3)
-    bench.wait(299_999).receive(clientRequest(7))
+    bench.wait(299_999).receive(requestFromC1(7))
     expect(bench.log).toBe('134')
-    bench.clearEffects().wait(1).receive(clientRequest(8))
+    bench.clearEffects().wait(1).receive(requestFromC1(8))
     expect(bench.factsOfKind('TransferAbandoned')).toMatchObject([{ to: 3 }])
     expect(bench.server).toMatchObject({ role: 'leader', transfer: null })
     expect(bench.log).toBe('1344')
@@ -147,7 +147,7 @@ describe('the leader accepts no new requests during a transfer (Thesis §3.10)',
   it('clears the transfer on stepping down', () => {
     const bench = transfer(leading(), 2).receive({ ...requestVote({ term: 5, log: '134' }), transfer: true })
     expect(bench.server).toMatchObject({ role: 'follower', currentTerm: 5, votedFor: 2, transfer: null })
-    bench.clearEffects().receive(clientRequest(7))
+    bench.clearEffects().receive(requestFromC1(7))
     expect(bench.factsOfKind('CommandRedirected')).toHaveLength(1)
   })
 })
@@ -243,7 +243,7 @@ describe('the target starts an election at once (Thesis §3.10)', () => {
 })
 
 it('a target that has not answered yet counts as behind', () => {
-  const bench = establishedLeader({ settings: { pipeline: 4 } }).receive(clientRequest())
+  const bench = establishedLeader({ settings: { pipeline: 4 } }).receive(requestFromC1())
   expect(bench.peer(2)).toMatchObject({ matchIndex: 1, nextIndex: 3 })
   bench.step({ kind: 'Transfer', to: serverId(2) })
   expect(bench.factsOfKind('TransferStarted')).toMatchObject([{ to: 2, behind: true }])

@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { millis } from '../base/ids.ts'
 import { MANUAL_CLIENT_ID } from './clients.ts'
-import { atMillis, ELECT_S1_SCRIPT, ObservedRun, putIntervention } from './testing/test-kit.ts'
+import { ELECT_S1_SCRIPT, ObservedRun, putIntervention, scriptItemAt } from './testing/test-kit.ts'
 
 const idsUpTo = (servers: number) => Array.from({ length: servers }, (_, i) => i + 1)
 const manualClient = ({ world }: ObservedRun) => world.clients.find(({ id }) => id === MANUAL_CLIENT_ID)!
@@ -17,8 +17,8 @@ test.each([3, 5, 7, 9])(
       const groups = [minority, ids.filter((id) => !minority.includes(id))]
       const script = [
         ...ELECT_S1_SCRIPT,
-        atMillis(200, { kind: 'Partition', groups }),
-        atMillis(200, putIntervention('1')),
+        scriptItemAt(200, { kind: 'Partition', groups }),
+        scriptItemAt(200, putIntervention('1')),
       ]
       const run = new ObservedRun({ servers, settings: { noOp: true }, script }).until(1200)
       expect(manualClient(run).done, `minority ${minority}`).toMatchObject([{ state: 'answered' }])
@@ -37,10 +37,10 @@ test('a client leaves a deposed leader that keeps telling it to wait', () => {
   ]
   const script = [
     ...ELECT_S1_SCRIPT,
-    atMillis(150, putIntervention('1')),
-    atMillis(200, { kind: 'Partition', groups }),
-    atMillis(700, remove(7)),
-    atMillis(720, remove(6)),
+    scriptItemAt(150, putIntervention('1')),
+    scriptItemAt(200, { kind: 'Partition', groups }),
+    scriptItemAt(700, remove(7)),
+    scriptItemAt(720, remove(6)),
   ]
   const run = new ObservedRun({ servers: 7, settings: { noOp: true }, script }).until(3000)
   expect(run.factsOfKind('ClientToldToWait')[0]).toMatchObject({ server: 1 })
@@ -73,12 +73,14 @@ test('liveness: while a majority is connected, every request is answered', () =>
       const majority = idsUpTo(servers).filter((id) => !minority.includes(id))
       const command = kind === 'Put' ? { kind, key: 'x', value: '1' } : { kind, key: 'x' }
       const script = [
-        atMillis(1, { kind: 'TimeOut', server: minority[0]! }),
+        scriptItemAt(1, { kind: 'TimeOut', server: minority[0]! }),
         ...(isOneWay
-          ? minority.flatMap((from) => majority.map((to) => atMillis(200, { kind: 'Cut', from, to })))
-          : [atMillis(200, { kind: 'Partition', groups: [minority, majority] })]),
-        ...minority.flatMap((server, i) => (faults[i] ? [atMillis(200, { kind: faults[i], server })] : [])),
-        atMillis(sentAt, { kind: 'Command', server: target, command }),
+          ? minority.flatMap((from) => majority.map((to) => scriptItemAt(200, { kind: 'Cut', from, to })))
+          : [scriptItemAt(200, { kind: 'Partition', groups: [minority, majority] })]),
+        ...minority.flatMap((server, i) =>
+          faults[i] ? [scriptItemAt(200, { kind: faults[i], server })] : [],
+        ),
+        scriptItemAt(sentAt, { kind: 'Command', server: target, command }),
       ]
       const run = new ObservedRun({
         servers,

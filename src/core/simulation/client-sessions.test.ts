@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { atMillis, ELECT_S1_SCRIPT, ObservedRun, putIntervention } from './testing/test-kit.ts'
+import { ELECT_S1_SCRIPT, ObservedRun, putIntervention, scriptItemAt } from './testing/test-kit.ts'
 
 const settings = { latencyMin: 10_000, latencyMax: 10_000, sessions: true }
 const names = (run: ObservedRun) => run.factsOfKind('ClientSent').map(({ command }) => command.kind)
@@ -8,9 +8,9 @@ describe('a client with sessions (Thesis §6.3)', () => {
   it('opens a session before its first command and reuses it', () => {
     const script = [
       ...ELECT_S1_SCRIPT,
-      atMillis(60, putIntervention('1')),
-      atMillis(61, putIntervention('2')),
-      atMillis(300, putIntervention('3')),
+      scriptItemAt(60, putIntervention('1')),
+      scriptItemAt(61, putIntervention('2')),
+      scriptItemAt(300, putIntervention('3')),
     ]
     const run = new ObservedRun({ settings, script }).until(500)
     expect(names(run)).toEqual(['OpenSession', 'Put', 'Put', 'Put'])
@@ -26,8 +26,8 @@ describe('a client with sessions (Thesis §6.3)', () => {
 
   it('has a command applied once when it retries after a lost reply', () => {
     // The answer leaves S1 at 130 ms.
-    const drop = atMillis(135, { kind: 'Drop', message: { from: 1, to: 11, n: 2, copy: 0 } })
-    const script = [...ELECT_S1_SCRIPT, atMillis(60, putIntervention('1')), drop]
+    const drop = scriptItemAt(135, { kind: 'Drop', message: { from: 1, to: 11, n: 2, copy: 0 } })
+    const script = [...ELECT_S1_SCRIPT, scriptItemAt(60, putIntervention('1')), drop]
     const given = { settings: { ...settings, clientTimeout: 100_000 }, script }
     const run = new ObservedRun(given).until(800)
     expect(run.factsOfKind('ClientTimedOut')).toHaveLength(1)
@@ -37,12 +37,12 @@ describe('a client with sessions (Thesis §6.3)', () => {
 
   // Regression test: nothing requested a new session, so all commands waited until they timed out.
   it('requests another session if opening the first one times out', () => {
-    const crashes = [1, 2, 3].map((server) => atMillis(0, { kind: 'Crash', server }))
-    const later = atMillis(300, putIntervention('2'))
+    const crashes = [1, 2, 3].map((server) => scriptItemAt(0, { kind: 'Crash', server }))
+    const later = scriptItemAt(300, putIntervention('2'))
     const patient = { ...settings, clientTimeout: 100_000, clientPatience: 450_000 }
     const run = new ObservedRun({
       settings: patient,
-      script: [...crashes, atMillis(1, putIntervention('1')), later],
+      script: [...crashes, scriptItemAt(1, putIntervention('1')), later],
     })
     run.until(510)
     expect(run.factsOfKind('ClientGaveUp').map(({ command }) => command.kind)).toEqual(['Put', 'OpenSession'])
@@ -52,15 +52,15 @@ describe('a client with sessions (Thesis §6.3)', () => {
   it('abandons a command whose session expired and opens a new session', () => {
     const settled = { ...settings, mostSessions: 1 }
     // The workload client's session evicts the first one.
-    const steady = atMillis(200, { kind: 'Change', settings: { clientRate: 20 } })
-    const stop = atMillis(290, { kind: 'Change', settings: { clientRate: 0 } })
+    const steady = scriptItemAt(200, { kind: 'Change', settings: { clientRate: 20 } })
+    const stop = scriptItemAt(290, { kind: 'Change', settings: { clientRate: 0 } })
     const script = [
       ...ELECT_S1_SCRIPT,
-      atMillis(60, putIntervention('1')),
+      scriptItemAt(60, putIntervention('1')),
       steady,
       stop,
-      atMillis(400, putIntervention('2')),
-      atMillis(500, putIntervention('3')),
+      scriptItemAt(400, putIntervention('2')),
+      scriptItemAt(500, putIntervention('3')),
     ]
     const run = new ObservedRun({ settings: settled, script }).until(800)
     expect(run.factsOfKind('ClientLostSession')).toMatchObject([{ client: 11, command: { value: '2' } }])

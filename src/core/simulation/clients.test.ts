@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { atMillis, ELECT_S1_SCRIPT, ObservedRun, putIntervention } from './testing/test-kit.ts'
+import { ELECT_S1_SCRIPT, ObservedRun, putIntervention, scriptItemAt } from './testing/test-kit.ts'
 
 const settings = { latencyMin: 10_000, latencyMax: 10_000 }
 
@@ -7,8 +7,8 @@ describe('a client (§8)', () => {
   it('follows a redirect and remembers the leader', () => {
     const script = [
       ...ELECT_S1_SCRIPT,
-      atMillis(60, putIntervention('1', 3)),
-      atMillis(200, putIntervention('2', null)),
+      scriptItemAt(60, putIntervention('1', 3)),
+      scriptItemAt(200, putIntervention('2', null)),
     ]
     const run = new ObservedRun({ settings, script }).until(400)
     expect(run.factsOfKind('ClientSentOn')).toMatchObject([{ server: 3, leader: 1 }])
@@ -22,8 +22,8 @@ describe('a client (§8)', () => {
   it('uses a redirect for its next command even before it has a result', () => {
     const script = [
       ...ELECT_S1_SCRIPT,
-      atMillis(60, putIntervention('1', 3)),
-      atMillis(82, putIntervention('2', null)),
+      scriptItemAt(60, putIntervention('1', 3)),
+      scriptItemAt(82, putIntervention('2', null)),
     ]
     const run = new ObservedRun({ settings, script }).until(90)
     expect(run.factsOfKind('ClientSent')).toMatchObject([{ server: 3 }, { server: 1 }])
@@ -31,12 +31,12 @@ describe('a client (§8)', () => {
   })
 
   it('forgets a leader that does not answer', () => {
-    const crash = atMillis(120, { kind: 'Crash', server: 1 })
+    const crash = scriptItemAt(120, { kind: 'Crash', server: 1 })
     const script = [
       ...ELECT_S1_SCRIPT,
-      atMillis(60, putIntervention('1', 1)),
+      scriptItemAt(60, putIntervention('1', 1)),
       crash,
-      atMillis(121, putIntervention('2', null)),
+      scriptItemAt(121, putIntervention('2', null)),
     ]
     const run = new ObservedRun({ settings: { ...settings, clientTimeout: 50_000 }, script }).until(171)
     expect(run.factsOfKind('ClientSent').map(({ server }) => server)).toEqual([1, 1, 2])
@@ -44,14 +44,14 @@ describe('a client (§8)', () => {
 
   it('forgets a leader that has stepped down', () => {
     const restart = [
-      atMillis(120, { kind: 'Crash', server: 1 }),
-      atMillis(121, { kind: 'Restart', server: 1 }),
+      scriptItemAt(120, { kind: 'Crash', server: 1 }),
+      scriptItemAt(121, { kind: 'Restart', server: 1 }),
     ]
     const script = [
       ...ELECT_S1_SCRIPT,
-      atMillis(60, putIntervention('1', 1)),
+      scriptItemAt(60, putIntervention('1', 1)),
       ...restart,
-      atMillis(122, putIntervention('2', null)),
+      scriptItemAt(122, putIntervention('2', null)),
     ]
     const run = new ObservedRun({ settings, script }).until(202)
     expect(run.factsOfKind('ClientToldNoLeader')).toMatchObject([{ server: 1 }])
@@ -59,7 +59,7 @@ describe('a client (§8)', () => {
   })
 
   it('backs off and tries the next server when no leader is known', () => {
-    const run = new ObservedRun({ settings, script: [atMillis(5, putIntervention('1', 3))] }).until(200)
+    const run = new ObservedRun({ settings, script: [scriptItemAt(5, putIntervention('1', 3))] }).until(200)
     expect(run.factsOfKind('ClientToldNoLeader')[0]).toMatchObject({ server: 3 })
     const sent = run.facts.filter(({ fact }) => fact.kind === 'ClientSent')
     expect(sent.slice(0, 2).map((one) => one.at)).toEqual([5000, 85_000])
@@ -69,8 +69,8 @@ describe('a client (§8)', () => {
   it('tries the next server after a timeout', () => {
     const script = [
       ...ELECT_S1_SCRIPT,
-      atMillis(60, { kind: 'Crash', server: 1 }),
-      atMillis(70, putIntervention('1', 1)),
+      scriptItemAt(60, { kind: 'Crash', server: 1 }),
+      scriptItemAt(70, putIntervention('1', 1)),
     ]
     const run = new ObservedRun({ settings: { ...settings, clientTimeout: 100_000 }, script }).until(171)
     expect(run.factsOfKind('ClientTimedOut')).toMatchObject([{ server: 1, waited: 100_000 }])
@@ -80,20 +80,20 @@ describe('a client (§8)', () => {
   it('times out immediately on a ClientTimeOut intervention', () => {
     const script = [
       ...ELECT_S1_SCRIPT,
-      atMillis(60, { kind: 'Crash', server: 1 }),
-      atMillis(70, putIntervention('1', 1)),
+      scriptItemAt(60, { kind: 'Crash', server: 1 }),
+      scriptItemAt(70, putIntervention('1', 1)),
     ]
-    const timeOut = atMillis(90, { kind: 'ClientTimeOut', client: 11, serial: 1 })
+    const timeOut = scriptItemAt(90, { kind: 'ClientTimeOut', client: 11, serial: 1 })
     const run = new ObservedRun({ settings, script: [...script, timeOut] }).until(90)
     expect(run.factsOfKind('ClientTimedOut')).toMatchObject([{ server: 1, waited: 20_000 }])
   })
 
   it('gives up after clientPatience', () => {
-    const crashes = [1, 2, 3].map((server) => atMillis(0, { kind: 'Crash', server }))
+    const crashes = [1, 2, 3].map((server) => scriptItemAt(0, { kind: 'Crash', server }))
     const patient = { ...settings, clientTimeout: 100_000, clientPatience: 350_000 }
     const run = new ObservedRun({
       settings: patient,
-      script: [...crashes, atMillis(1, putIntervention('1', 1))],
+      script: [...crashes, scriptItemAt(1, putIntervention('1', 1))],
     }).until(1000)
     expect(run.factsOfKind('ClientSent').map(({ server }) => server)).toEqual([1, 2, 3, 1])
     expect(run.factsOfKind('ClientGaveUp')).toMatchObject([{ waited: 400_000 }])
@@ -102,10 +102,10 @@ describe('a client (§8)', () => {
 
   it('ignores a duplicate reply', () => {
     // The answer leaves S1 at 90 ms and arrives at 100 ms.
-    const twice = atMillis(95, { kind: 'Duplicate', message: { from: 1, to: 11, n: 1, copy: 0 } })
+    const twice = scriptItemAt(95, { kind: 'Duplicate', message: { from: 1, to: 11, n: 1, copy: 0 } })
     const run = new ObservedRun({
       settings,
-      script: [...ELECT_S1_SCRIPT, atMillis(60, putIntervention('1', 1)), twice],
+      script: [...ELECT_S1_SCRIPT, scriptItemAt(60, putIntervention('1', 1)), twice],
     }).until(200)
     expect(run.factsOfKind('ClientAnswered')).toHaveLength(1)
     expect(run.factsOfKind('ClientReplyIgnored')).toMatchObject([{ client: 11, serial: 1, server: 1 }])
@@ -125,8 +125,8 @@ describe('the workload client', () => {
   it('stops and resumes when clientRate changes', () => {
     const script = [
       ...ELECT_S1_SCRIPT,
-      atMillis(1000, { kind: 'Change', settings: { clientRate: 0 } }),
-      atMillis(2000, { kind: 'Change', settings: { clientRate: 10 } }),
+      scriptItemAt(1000, { kind: 'Change', settings: { clientRate: 0 } }),
+      scriptItemAt(2000, { kind: 'Change', settings: { clientRate: 10 } }),
     ]
     const run = new ObservedRun({ settings: { ...settings, clientRate: 10 }, script }).until(3000)
     const times = run.facts.flatMap(({ at: when, fact }) =>
@@ -138,7 +138,7 @@ describe('the workload client', () => {
   })
 
   it('has at most ten commands open', () => {
-    const crashes = [1, 2, 3].map((server) => atMillis(0, { kind: 'Crash', server }))
+    const crashes = [1, 2, 3].map((server) => scriptItemAt(0, { kind: 'Crash', server }))
     const run = new ObservedRun({ settings: { ...settings, clientRate: 50 }, script: crashes }).until(2000)
     expect(run.world.clients[1]?.open).toHaveLength(10)
   })

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { micros, NEVER } from '../base/ids.ts'
 import { ACCURATE_CLOCK, toGlobalTime, toLocalTime, withClockRate } from './clock.ts'
-import { atMillis, ObservedRun } from './testing/test-kit.ts'
+import { ObservedRun, scriptItemAt } from './testing/test-kit.ts'
 
 describe('a clock', () => {
   it.each([100, 500, 999, 1000, 1001, 1500, 3000, 10_000])(
@@ -38,7 +38,7 @@ describe('server timers follow the local clock', () => {
     const run = new ObservedRun({
       servers: 1,
       settings,
-      script: [atMillis(0, { kind: 'SetClock', server: 1, rate })],
+      script: [scriptItemAt(0, { kind: 'SetClock', server: 1, rate })],
     })
     run.until(due - 0.001)
     expect(run.leaders()).toEqual([])
@@ -46,7 +46,7 @@ describe('server timers follow the local clock', () => {
   })
 
   it('a rate change preserves the time already elapsed', () => {
-    const script = [atMillis(100, { kind: 'SetClock', server: 1, rate: 500 })]
+    const script = [scriptItemAt(100, { kind: 'SetClock', server: 1, rate: 500 })]
     const run = new ObservedRun({ servers: 1, settings, script })
     expect(run.until(299.999).leaders()).toEqual([])
     expect(run.until(300).leaders()).toEqual([1])

@@ -2,7 +2,7 @@ import type { Micros, NodeId, ServerId } from '../base/ids.ts'
 import type { Message, MessageKind } from '../raft/messages.ts'
 import type { Role } from '../raft/server.ts'
 import type { Fact } from './facts.ts'
-import { ARRIVAL_PROGRESS, type InFlightMessage, messageProgressAt } from './flight.ts'
+import { ARRIVAL_PROGRESS, type InFlightMessage, linkProgressAt } from './flight.ts'
 
 /** A compact summary of one message, used to draw the timeline. */
 export interface MessageRecord extends MessageOutcome {
@@ -70,7 +70,7 @@ export const plannedMessageOutcome = (flight: InFlightMessage): MessageOutcome =
   messageOutcome(flight, flight.at, flight.lost !== null)
 
 export function messageOutcome(flight: InFlightMessage, endsAt: Micros, lost: boolean): MessageOutcome {
-  return { endsAt, lost, place: lost ? messageProgressAt(flight, endsAt) : ARRIVAL_PROGRESS }
+  return { endsAt, lost, place: lost ? linkProgressAt(flight, endsAt) : ARRIVAL_PROGRESS }
 }
 
 function toneOf(message: Message): MessageRecord['tone'] {

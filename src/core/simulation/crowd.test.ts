@@ -4,7 +4,7 @@ import { SimulationHistory } from './history.ts'
 import type { Keyframe } from './keyframes.ts'
 import { MIN_RETAINED_RECORDS } from './records.ts'
 import { hashWorldState } from './state-hash.ts'
-import { atMillis, createTestConfig, ELECT_S1_SCRIPT, ObservedRun } from './testing/test-kit.ts'
+import { createTestConfig, ELECT_S1_SCRIPT, ObservedRun, scriptItemAt } from './testing/test-kit.ts'
 import { World } from './world.ts'
 
 const FAR = { kind: 'time', at: micros(60_000_000), skip: null } as const
@@ -63,7 +63,7 @@ describe('a run with too many in-flight messages', () => {
   })
 
   it('counts messages queued at a paused server', () => {
-    const script = [...ELECT_S1_SCRIPT, atMillis(100, { kind: 'Pause', server: 2 })]
+    const script = [...ELECT_S1_SCRIPT, scriptItemAt(100, { kind: 'Pause', server: 2 })]
     const settings = { ...timers(10_000_000), latencyMin: 1000, latencyMax: 1000 }
     const { world, facts } = new ObservedRun({ servers: 2, settings, script }).until(60_000)
     expect(world.hosts[1]?.inbox.length).toBeGreaterThan(19_000)

@@ -4,10 +4,10 @@ import { requestVote } from '../raft/testing/test-kit.ts'
 import {
   ARRIVAL_PROGRESS,
   type InFlightMessage,
-  messageProgressAt,
+  linkProgressAt,
   PARTITION_PROGRESS,
   scheduleArrivalOrLoss,
-  timeAtMessageProgress,
+  timeAtLinkProgress,
 } from './flight.ts'
 
 /** A message in flight from 1,000 to 21,000 µs. */
@@ -35,8 +35,8 @@ describe('a message travels at constant speed', () => {
     [21_000, ARRIVAL_PROGRESS],
     [99_000, ARRIVAL_PROGRESS],
   ])('at %i µs its progress is %i', (now, place) => {
-    expect(messageProgressAt(flight(), micros(now))).toBe(place)
-    if (now <= 21_000) expect(timeAtMessageProgress(flight(), place)).toBe(now)
+    expect(linkProgressAt(flight(), micros(now))).toBe(place)
+    if (now <= 21_000) expect(timeAtLinkProgress(flight(), place)).toBe(now)
   })
 })
 

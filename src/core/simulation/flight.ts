@@ -34,7 +34,7 @@ export interface InFlightMessage extends TimedItem {
 }
 
 /** Returns when a message reaches the given progress, which it must not have passed yet. */
-export function timeAtMessageProgress(flight: InFlightMessage, progress: number): Micros {
+export function timeAtLinkProgress(flight: InFlightMessage, progress: number): Micros {
   const { legAt, legFrom, arrivesAt } = flight
   if (progress >= ARRIVAL_PROGRESS) return arrivesAt
   const share = Math.floor(((arrivesAt - legAt) * (progress - legFrom)) / (ARRIVAL_PROGRESS - legFrom))
@@ -42,7 +42,7 @@ export function timeAtMessageProgress(flight: InFlightMessage, progress: number)
 }
 
 /** Returns how far a message has traveled at time `now`, from 0 (sender) to `ARRIVAL_PROGRESS` (recipient). */
-export function messageProgressAt(flight: InFlightMessage, now: Micros): number {
+export function linkProgressAt(flight: InFlightMessage, now: Micros): number {
   const { legAt, legFrom, arrivesAt } = flight
   if (now >= arrivesAt) return ARRIVAL_PROGRESS
   return legFrom + Math.floor(((ARRIVAL_PROGRESS - legFrom) * (now - legAt)) / (arrivesAt - legAt))
@@ -54,10 +54,10 @@ export function messageProgressAt(flight: InFlightMessage, now: Micros): number 
  */
 export function scheduleArrivalOrLoss(flight: InFlightMessage, cut: boolean, now: Micros): InFlightMessage {
   const cutAt =
-    cut && messageProgressAt(flight, now) < PARTITION_PROGRESS
-      ? timeAtMessageProgress(flight, PARTITION_PROGRESS)
+    cut && linkProgressAt(flight, now) < PARTITION_PROGRESS
+      ? timeAtLinkProgress(flight, PARTITION_PROGRESS)
       : Infinity
-  const loss = flight.lossPlace > 0 ? timeAtMessageProgress(flight, flight.lossPlace) : Infinity
+  const loss = flight.lossPlace > 0 ? timeAtLinkProgress(flight, flight.lossPlace) : Infinity
   if (cutAt < loss) return withNextEvent(flight, cutAt as Micros, 'Cut')
   if (loss < Infinity) return withNextEvent(flight, loss as Micros, 'Loss')
   return withNextEvent(flight, flight.arrivesAt, null)

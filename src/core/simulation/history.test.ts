@@ -3,7 +3,7 @@ import { millis } from '../base/ids.ts'
 import { type HistoryChecker, SimulationHistory } from './history.ts'
 import type { ScriptItem } from './script.ts'
 import { hashWorldState } from './state-hash.ts'
-import { atMillis, createTestConfig, ELECT_S1_SCRIPT, putIntervention } from './testing/test-kit.ts'
+import { createTestConfig, ELECT_S1_SCRIPT, putIntervention, scriptItemAt } from './testing/test-kit.ts'
 import type { World } from './world.ts'
 
 /** A checker that reports a violation only when the world halts. */
@@ -15,11 +15,11 @@ const createChecker = (): HistoryChecker<string> => ({
 })
 
 const apart: readonly ScriptItem[] = [
-  atMillis(0.5, { kind: 'Isolate', server: 2 }),
+  scriptItemAt(0.5, { kind: 'Isolate', server: 2 }),
   ...ELECT_S1_SCRIPT,
-  atMillis(60, putIntervention('1')),
+  scriptItemAt(60, putIntervention('1')),
 ]
-const together = [...apart, atMillis(6000, { kind: 'Heal' })]
+const together = [...apart, scriptItemAt(6000, { kind: 'Heal' })]
 /**
  * S2 starts with an entry from a term that no other server has seen, which a real run cannot produce. After
  * rejoining, it wins an election and erases committed entries.
@@ -67,7 +67,7 @@ test('replaying after seeking back reaches the same end', () => {
     history.seek(events + 1)
     expect(history.world.now).toBe(until)
     expect(history.seek(1_000_000)).toBe(end.event + 1)
-    expect(history.happened?.facts.at(-1)).toEqual(end.fact)
+    expect(history.lastEvent?.facts.at(-1)).toEqual(end.fact)
     expect(hashWorldState(history.world)).toBe(hash)
     expect(history.end).toEqual(end)
   }
@@ -91,7 +91,7 @@ test('the run continues once the cause of the violation is removed', () => {
 
 test('an edit after the end does not change the run', () => {
   const { history, end } = ended()
-  history.rebase(doctored([...together, atMillis(15_000, { kind: 'Crash', server: 1 })]))
+  history.rebase(doctored([...together, scriptItemAt(15_000, { kind: 'Crash', server: 1 })]))
   expect(history.seek(1_000_000)).toBe(end.event + 1)
   expect(history.end).toEqual(end)
 })

@@ -104,8 +104,8 @@ export class SimulationHistory<Verdict, Note extends EventNote = EventNote> impl
   }
 
   /** The last event before the cursor, or `null` at the start of the run. */
-  get happened(): ExecutedEvent | null {
-    return this.past.happened
+  get lastEvent(): ExecutedEvent | null {
+    return this.past.lastEvent
   }
 
   /** Returns the time of the next event after the cursor, or Infinity if there is none. */
@@ -163,8 +163,8 @@ export class SimulationHistory<Verdict, Note extends EventNote = EventNote> impl
   }
 
   /** Whether the recording covers the window around the given event count. */
-  hasOnRecord(eventCount: number): boolean {
-    return this.isNearRecord(eventCount) && this.isOnRecord(eventCount, this.budget.records / 10)
+  isRecordedAround(eventCount: number): boolean {
+    return this.isNearRecord(eventCount) && this.isRecordedThrough(eventCount, this.budget.records / 10)
   }
 
   /**
@@ -172,7 +172,7 @@ export class SimulationHistory<Verdict, Note extends EventNote = EventNote> impl
    * cursor.
    */
   record(eventCount: number, shouldYield = never): boolean {
-    if (this.hasOnRecord(eventCount)) return true
+    if (this.isRecordedAround(eventCount)) return true
     if (this.world.events === eventCount) this.keyframes.bookmark('shown', this.keyframe(false))
     const isDone = this.recordAround(eventCount, shouldYield)
     if (!isDone) this.keyframes.bookmark('work', this.keyframe(false))
@@ -189,7 +189,7 @@ export class SimulationHistory<Verdict, Note extends EventNote = EventNote> impl
     this.seek(this.recording.end)
     this.isFastForwarding = false
     // Record further ahead than required, so that playback does not need more right away.
-    return this.run(() => this.isOnRecord(eventCount, records / 5), shouldYield)
+    return this.run(() => this.isRecordedThrough(eventCount, records / 5), shouldYield)
   }
 
   /**
@@ -218,7 +218,7 @@ export class SimulationHistory<Verdict, Note extends EventNote = EventNote> impl
 
   event(event: number, at: Micros, cause: number, what: EventTrigger): void {
     this.facts = []
-    this.past.happened = { event, at, cause, what, facts: this.facts }
+    this.past.lastEvent = { event, at, cause, what, facts: this.facts }
     this.isRecording = event === this.recording.end && !this.isFastForwarding
     if (what.kind !== 'Act') return
     this.mark('beat', 'act')
@@ -228,12 +228,12 @@ export class SimulationHistory<Verdict, Note extends EventNote = EventNote> impl
   fact(fact: Fact): void {
     this.facts.push(fact)
     const weight = factImportance(fact)
-    const { happened } = this.past
-    if (weight === 'quiet' || happened === null) return
+    const { lastEvent } = this.past
+    if (weight === 'quiet' || lastEvent === null) return
     if (weight === 'beat') this.mark('beat')
     if (fact.kind === 'BecameLeader') this.mark('election')
     if (fact.kind === 'Committed') this.mark('commit')
-    const { event, at, cause } = happened
+    const { event, at, cause } = lastEvent
     if (this.isRecording) this.recording.facts.push({ event, at, cause, fact })
   }
 
@@ -270,7 +270,7 @@ export class SimulationHistory<Verdict, Note extends EventNote = EventNote> impl
     return eventCount <= end + records / 2 && (complete === 0 || eventCount >= complete + records / 80)
   }
 
-  private isOnRecord(eventCount: number, after: number): boolean {
+  private isRecordedThrough(eventCount: number, after: number): boolean {
     const { end, isFull } = this.recording
     return end >= Math.min(this.count, eventCount + after) || (isFull && end > eventCount)
   }
@@ -278,7 +278,7 @@ export class SimulationHistory<Verdict, Note extends EventNote = EventNote> impl
   private mark(...kinds: readonly LandmarkKind[]): void {
     const { past } = this
     for (const kind of kinds) past.last[kind] = this.world.event
-    past.notable = past.happened
+    past.notable = past.lastEvent
   }
 
   /** Whether the cursor is at the end of the run. */

@@ -4,11 +4,11 @@ import type { Unbranded } from '../raft/testing/test-kit.ts'
 import { SimulationHistory } from './history.ts'
 import type { Intervention, ScriptItem } from './script.ts'
 import {
-  atMillis,
   createTestConfig,
   ELECT_S1_SCRIPT,
   ObservedRun,
   putIntervention,
+  scriptItemAt,
 } from './testing/test-kit.ts'
 
 /** All messages take exactly 20 ms, so S1's vote requests of 1 ms are halfway at 11 ms. */
@@ -20,18 +20,18 @@ const heal: Unbranded<Intervention> = { kind: 'Heal' }
 
 describe('a partition drops messages halfway along the link', () => {
   it.each([
-    { why: 'raised before it is sent', script: [atMillis(0.5, split)], lost: true },
-    { why: 'raised before it is halfway', script: [atMillis(10.9, split)], lost: true },
-    { why: 'raised after it has passed', script: [atMillis(11.1, split)], lost: false },
+    { why: 'raised before it is sent', script: [scriptItemAt(0.5, split)], lost: true },
+    { why: 'raised before it is halfway', script: [scriptItemAt(10.9, split)], lost: true },
+    { why: 'raised after it has passed', script: [scriptItemAt(11.1, split)], lost: false },
     {
       why: 'raised, and gone before it is halfway',
-      script: [atMillis(2, split), atMillis(10.9, heal)],
+      script: [scriptItemAt(2, split), scriptItemAt(10.9, heal)],
       lost: false,
     },
-    { why: 'gone too late', script: [atMillis(2, split), atMillis(11.1, heal)], lost: true },
+    { why: 'gone too late', script: [scriptItemAt(2, split), scriptItemAt(11.1, heal)], lost: true },
     {
       why: 'raised again in time',
-      script: [atMillis(2, split), atMillis(5, heal), atMillis(9, split)],
+      script: [scriptItemAt(2, split), scriptItemAt(5, heal), scriptItemAt(9, split)],
       lost: true,
     },
   ])('partition $why: lost is $lost', ({ script, lost }) => {
@@ -41,7 +41,7 @@ describe('a partition drops messages halfway along the link', () => {
   })
 
   it('keeps links within a group and puts unlisted servers in their own group', () => {
-    const subject = run([atMillis(2, { kind: 'Partition', groups: [[1, 2], [3]] })], 5).until(3)
+    const subject = run([scriptItemAt(2, { kind: 'Partition', groups: [[1, 2], [3]] })], 5).until(3)
     expect(subject.factsOfKind('Partitioned')).toMatchObject([{ groups: [[1, 2], [3], [4, 5]] }])
     const { world } = subject
     const cuts = (from: number) => [1, 2, 3, 4, 5].filter((to) => world.network.isCut(from, to))
@@ -56,9 +56,9 @@ describe('a partition drops messages halfway along the link', () => {
 
   it('does not affect clients', () => {
     const subject = run([
-      atMillis(50, split),
-      atMillis(60, putIntervention('1', 1)),
-      atMillis(60, putIntervention('2', 2)),
+      scriptItemAt(50, split),
+      scriptItemAt(60, putIntervention('1', 1)),
+      scriptItemAt(60, putIntervention('2', 2)),
     ]).until(81)
     expect(subject.factsOfKind('CommandAppended')).toHaveLength(1)
     expect(subject.factsOfKind('CommandRedirected')).toHaveLength(1)
@@ -67,7 +67,7 @@ describe('a partition drops messages halfway along the link', () => {
 
 describe('link cuts', () => {
   it('affect only one direction', () => {
-    const { world } = run([atMillis(2, { kind: 'Cut', from: 1, to: 2 })]).until(3)
+    const { world } = run([scriptItemAt(2, { kind: 'Cut', from: 1, to: 2 })]).until(3)
     expect([world.network.isCut(1, 2), world.network.isCut(2, 1), world.network.isCut(1, 3)]).toEqual([
       true,
       false,
@@ -76,12 +76,12 @@ describe('link cuts', () => {
   })
 
   it('accumulate and can be restored individually or all at once', () => {
-    const cut = (from: number, to: number) => atMillis(2, { kind: 'Cut', from, to })
-    const mend = atMillis(4, { kind: 'Mend', from: 1, to: 2 })
+    const cut = (from: number, to: number) => scriptItemAt(2, { kind: 'Cut', from, to })
+    const mend = scriptItemAt(4, { kind: 'Mend', from: 1, to: 2 })
     const { world } = run([cut(1, 2), cut(2, 3), mend]).until(5)
     expect([world.network.isCut(1, 2), world.network.isCut(2, 3)]).toEqual([false, true])
     expect(
-      run([cut(1, 2), cut(2, 3), atMillis(4, heal)])
+      run([cut(1, 2), cut(2, 3), scriptItemAt(4, heal)])
         .until(5)
         .world.network.isCut(2, 3),
     ).toBe(false)
@@ -89,8 +89,8 @@ describe('link cuts', () => {
 
   it('isolate a server in both directions without clearing other cuts', () => {
     const { world } = run([
-      atMillis(2, { kind: 'Cut', from: 2, to: 3 }),
-      atMillis(3, { kind: 'Isolate', server: 1 }),
+      scriptItemAt(2, { kind: 'Cut', from: 2, to: 3 }),
+      scriptItemAt(3, { kind: 'Isolate', server: 1 }),
     ]).until(4)
     const cut = (from: number, to: number) => world.network.isCut(from, to)
     expect([cut(1, 2), cut(1, 3), cut(2, 1), cut(3, 1), cut(2, 3), cut(3, 2)]).toEqual([
@@ -106,8 +106,11 @@ describe('link cuts', () => {
 
 describe('a paused server', () => {
   it('does not fire its timers', () => {
-    const script = [atMillis(40, { kind: 'Pause', server: 2 }), atMillis(45, { kind: 'Crash', server: 1 })]
-    const subject = run([...script, atMillis(900, { kind: 'Resume', server: 2 })])
+    const script = [
+      scriptItemAt(40, { kind: 'Pause', server: 2 }),
+      scriptItemAt(45, { kind: 'Crash', server: 1 }),
+    ]
+    const subject = run([...script, scriptItemAt(900, { kind: 'Resume', server: 2 })])
     subject.until(899)
     expect(subject.server(2)).toMatchObject({ role: 'follower', currentTerm: 1 })
     expect(
@@ -119,10 +122,10 @@ describe('a paused server', () => {
 
   it('handles queued messages in order before its timers on resuming', () => {
     const script = [
-      atMillis(45, { kind: 'Pause', server: 2 }),
-      atMillis(50, putIntervention('1')),
-      atMillis(60, putIntervention('2')),
-      atMillis(130, { kind: 'Resume', server: 2 }),
+      scriptItemAt(45, { kind: 'Pause', server: 2 }),
+      scriptItemAt(50, putIntervention('1')),
+      scriptItemAt(60, putIntervention('2')),
+      scriptItemAt(130, { kind: 'Resume', server: 2 }),
     ]
     const subject = run(script).until(129)
     expect(subject.factsOfKind('MessageHeld').length).toBeGreaterThanOrEqual(3)
@@ -145,9 +148,9 @@ describe('a paused server', () => {
 
   it('loses its queued messages if it crashes', () => {
     const script = [
-      atMillis(45, { kind: 'Pause', server: 2 }),
-      atMillis(50, putIntervention('1')),
-      atMillis(100, { kind: 'Crash', server: 2 }),
+      scriptItemAt(45, { kind: 'Pause', server: 2 }),
+      scriptItemAt(50, putIntervention('1')),
+      scriptItemAt(100, { kind: 'Crash', server: 2 }),
     ]
     const subject = run(script).until(99)
     const waiting = subject.host(2).inbox.length
@@ -163,25 +166,28 @@ describe('a paused server', () => {
 describe('interventions on a single message', () => {
   const message = { from: 1, to: 2, n: 1, copy: 0 }
   it('Drop prevents delivery', () => {
-    const subject = run([atMillis(5, { kind: 'Drop', message })]).until(60)
+    const subject = run([scriptItemAt(5, { kind: 'Drop', message })]).until(60)
     expect(subject.end(1, 2, 1)).toMatchObject({ at: 5000, how: 'lost' })
     expect(subject.factsOfKind('MessageLost')).toMatchObject([{ from: 1, to: 2, why: 'Dropped' }])
   })
 
   it('Delay postpones arrival by the given time', () => {
-    const subject = run([atMillis(5, { kind: 'Delay', message, by: 7000 })]).until(60)
+    const subject = run([scriptItemAt(5, { kind: 'Delay', message, by: 7000 })]).until(60)
     expect(subject.end(1, 2, 1)).toMatchObject({ at: 28_000, how: 'arrived' })
   })
 
   it('Delay also postpones reaching a partition', () => {
-    const subject = run([atMillis(5, { kind: 'Delay', message, by: 16_000 }), atMillis(6, split)]).until(60)
+    const subject = run([
+      scriptItemAt(5, { kind: 'Delay', message, by: 16_000 }),
+      scriptItemAt(6, split),
+    ]).until(60)
     // At 5 ms the message has covered 20% of the link. The other 80% now take 32 ms, and the cut is 30%
     // ahead.
     expect(subject.end(1, 2, 1)).toMatchObject({ at: 17_000, how: 'lost' })
   })
 
   it('Duplicate delivers a copy after the original', () => {
-    const subject = run([atMillis(5, { kind: 'Duplicate', message })]).until(60)
+    const subject = run([scriptItemAt(5, { kind: 'Duplicate', message })]).until(60)
     expect(subject.end(1, 2, 1)).toMatchObject({ at: 21_000, how: 'arrived' })
     expect(subject.end(1, 2, 1, 1)).toMatchObject({ how: 'arrived' })
     expect(subject.end(1, 2, 1, 1)?.at).toBeGreaterThan(21_000)
@@ -191,9 +197,9 @@ describe('interventions on a single message', () => {
   it('Duplicate does not reuse the ID of a dropped copy', () => {
     const copy = { ...message, copy: 1 }
     const script = [
-      atMillis(5, { kind: 'Duplicate', message }),
-      atMillis(6, { kind: 'Drop', message: copy }),
-      atMillis(7, { kind: 'Duplicate', message }),
+      scriptItemAt(5, { kind: 'Duplicate', message }),
+      scriptItemAt(6, { kind: 'Drop', message: copy }),
+      scriptItemAt(7, { kind: 'Duplicate', message }),
     ]
     const subject = run(script).until(60)
     expect(subject.end(1, 2, 1, 1)).toMatchObject({ at: 6000, how: 'lost' })
@@ -204,12 +210,12 @@ describe('interventions on a single message', () => {
 
   it('Duplicate does not reuse the ID of a copy queued at a paused server', () => {
     const script = [
-      atMillis(2, { kind: 'Pause', server: 2 }),
-      atMillis(3, { kind: 'Duplicate', message }),
-      atMillis(4, { kind: 'Deliver', message }),
-      atMillis(5, { kind: 'Duplicate', message: { ...message, copy: 1 } }),
-      atMillis(200, { kind: 'Resume', server: 2 }),
-      atMillis(200, { kind: 'Duplicate', message }, 1),
+      scriptItemAt(2, { kind: 'Pause', server: 2 }),
+      scriptItemAt(3, { kind: 'Duplicate', message }),
+      scriptItemAt(4, { kind: 'Deliver', message }),
+      scriptItemAt(5, { kind: 'Duplicate', message: { ...message, copy: 1 } }),
+      scriptItemAt(200, { kind: 'Resume', server: 2 }),
+      scriptItemAt(200, { kind: 'Duplicate', message }, 1),
     ]
     const { flights } = run(script).until(300)
     const copies = flights.flatMap(({ name }) => (name.to === 2 && name.n === 1 ? [name.copy] : []))
@@ -217,7 +223,7 @@ describe('interventions on a single message', () => {
   })
 
   it('Duplicate has no effect beyond the copy limit', () => {
-    const again = Array.from({ length: 33 }, (_, i) => atMillis(5, { kind: 'Duplicate', message }, i))
+    const again = Array.from({ length: 33 }, (_, i) => scriptItemAt(5, { kind: 'Duplicate', message }, i))
     const subject = run(again).until(60)
     const copies = subject.flights.flatMap(({ name }) => (name.to === 2 && name.n === 1 ? [name.copy] : []))
     expect(copies).toEqual(Array.from({ length: 32 }, (_, i) => i))
@@ -226,12 +232,12 @@ describe('interventions on a single message', () => {
   })
 
   it('Deliver makes the message arrive immediately', () => {
-    const subject = run([atMillis(5, { kind: 'Deliver', message })]).until(60)
+    const subject = run([scriptItemAt(5, { kind: 'Deliver', message })]).until(60)
     expect(subject.end(1, 2, 1)).toMatchObject({ at: 5000, how: 'arrived' })
   })
 
   it('reports NoSuchMessage if the message is not in flight', () => {
-    const subject = run([atMillis(40, { kind: 'Drop', message })]).until(60)
+    const subject = run([scriptItemAt(40, { kind: 'Drop', message })]).until(60)
     expect(subject.factsOfKind('NothingToDo')).toMatchObject([
       { why: { kind: 'NoSuchMessage', from: 1, to: 2 } },
     ])
@@ -241,11 +247,11 @@ describe('interventions on a single message', () => {
 describe('a message delivered early to a paused server is queued immediately', () => {
   const script = (...more: readonly ScriptItem[]) => [
     ...ELECT_S1_SCRIPT,
-    atMillis(2, { kind: 'Pause', server: 2 }),
-    atMillis(3, { kind: 'Deliver', message: { from: 1, to: 2, n: 1, copy: 0 } }),
+    scriptItemAt(2, { kind: 'Pause', server: 2 }),
+    scriptItemAt(3, { kind: 'Deliver', message: { from: 1, to: 2, n: 1, copy: 0 } }),
     ...more,
   ]
-  const justResumed = [atMillis(40, { kind: 'Resume', server: 2 }), atMillis(40, heal, 1)]
+  const justResumed = [scriptItemAt(40, { kind: 'Resume', server: 2 }), scriptItemAt(40, heal, 1)]
 
   it.each([
     { why: 'that was going to be lost', loss: 1_000_000 },
@@ -284,7 +290,7 @@ describe('a message delivered early to a paused server is queued immediately', (
 
 describe('manually fired timers', () => {
   it('a heartbeat goes out at once, and the next an interval later', () => {
-    const subject = run([atMillis(50, { kind: 'Heartbeat', server: 1 })]).until(99)
+    const subject = run([scriptItemAt(50, { kind: 'Heartbeat', server: 1 })]).until(99)
     const beats = subject.flights.filter(
       ({ name, message }) => name.to === 2 && message.kind === 'AppendEntries',
     )
@@ -292,7 +298,7 @@ describe('manually fired timers', () => {
   })
 
   it('an unanswered request is sent again', () => {
-    const subject = run([atMillis(2, { kind: 'Retry', server: 1, peer: 2 })]).until(3)
+    const subject = run([scriptItemAt(2, { kind: 'Retry', server: 1, peer: 2 })]).until(3)
     expect(subject.factsOfKind('VoteRetried')).toMatchObject([{ server: 1, to: 2 }])
   })
 })
@@ -333,14 +339,14 @@ describe('an intervention without effect reports why', () => {
       { kind: 'NoSuchCommand', client: 11 },
     ],
   ])('%j', (act, why) => {
-    const subject = run([atMillis(60, { kind: 'Crash', server: 3 }), atMillis(85, act)]).until(86)
+    const subject = run([scriptItemAt(60, { kind: 'Crash', server: 3 }), scriptItemAt(85, act)]).until(86)
     expect(subject.factsOfKind('NothingToDo')).toEqual([{ kind: 'NothingToDo', why }])
   })
 
   it('a paused server ignores a forced timeout', () => {
     const subject = run([
-      atMillis(60, { kind: 'Pause', server: 2 }),
-      atMillis(61, { kind: 'TimeOut', server: 2 }),
+      scriptItemAt(60, { kind: 'Pause', server: 2 }),
+      scriptItemAt(61, { kind: 'TimeOut', server: 2 }),
     ]).until(62)
     expect(subject.factsOfKind('NothingToDo')).toMatchObject([{ why: { kind: 'ServerPaused', server: 2 } }])
   })
@@ -348,7 +354,7 @@ describe('an intervention without effect reports why', () => {
 
 describe('settings', () => {
   it('change while the cluster runs', () => {
-    const subject = run([atMillis(60, { kind: 'Change', settings: { loss: 1_000_000 } })]).until(200)
+    const subject = run([scriptItemAt(60, { kind: 'Change', settings: { loss: 1_000_000 } })]).until(200)
     const late = subject.flights.filter(({ sentAt }) => sentAt >= 60_000)
     expect(late.length).toBeGreaterThan(0)
     expect(late.every(({ lost }) => lost === 'Loss')).toBe(true)
@@ -356,7 +362,7 @@ describe('settings', () => {
 
   it('of a link apply only to that link', () => {
     const slow = { latencyMin: 90_000, latencyMax: 90_000, loss: 0, duplicate: 0, reorder: 0 }
-    const subject = run([atMillis(42, { kind: 'SetLink', from: 1, to: 2, settings: slow })]).until(99)
+    const subject = run([scriptItemAt(42, { kind: 'SetLink', from: 1, to: 2, settings: slow })]).until(99)
     const took = (to: number) =>
       subject.flights
         .filter(({ name, sentAt }) => name.from === 1 && name.to === to && sentAt > 42_000)

@@ -3,7 +3,7 @@ import { type HistoryChecker, SimulationHistory } from './history.ts'
 import type { LandmarkKind } from './past.ts'
 import type { ScriptItem } from './script.ts'
 import { hashWorldState } from './state-hash.ts'
-import { atMillis, createTestConfig, ELECT_S1_SCRIPT, putIntervention } from './testing/test-kit.ts'
+import { createTestConfig, ELECT_S1_SCRIPT, putIntervention, scriptItemAt } from './testing/test-kit.ts'
 import { World } from './world.ts'
 
 /** Small enough that a few thousand events trigger eviction. */
@@ -12,11 +12,11 @@ const EVENTS = 12_000
 
 const script: readonly ScriptItem[] = [
   ...ELECT_S1_SCRIPT,
-  atMillis(60, putIntervention('1')),
-  atMillis(3000, { kind: 'Crash', server: 1 }),
-  atMillis(5000, { kind: 'Restart', server: 1 }),
-  atMillis(9000, { kind: 'Isolate', server: 2 }),
-  atMillis(11_000, { kind: 'Heal' }),
+  scriptItemAt(60, putIntervention('1')),
+  scriptItemAt(3000, { kind: 'Crash', server: 1 }),
+  scriptItemAt(5000, { kind: 'Restart', server: 1 }),
+  scriptItemAt(9000, { kind: 'Isolate', server: 2 }),
+  scriptItemAt(11_000, { kind: 'Heal' }),
 ]
 const setup = createTestConfig({ script, settings: { clientRate: 20, loss: 20_000, duplicate: 20_000 } })
 
@@ -72,7 +72,7 @@ describe('a long history', () => {
       expect(history.seek(events)).toBe(events)
       expect(hashWorldState(history.world)).toBe(hashAfter(events))
       whole.seek(events)
-      expect(history.happened).toEqual(whole.happened)
+      expect(history.lastEvent).toEqual(whole.lastEvent)
       expect(history.until()).toBe(whole.until())
     },
   )
@@ -124,7 +124,7 @@ describe('a long history', () => {
 
   test('matches a straight run after an early script edit', () => {
     const history = long()
-    const edited = { ...setup, script: [...script.slice(0, 3), atMillis(4000, { kind: 'Heal' })] }
+    const edited = { ...setup, script: [...script.slice(0, 3), scriptItemAt(4000, { kind: 'Heal' })] }
     history.rebase(edited)
     const straight = new World(edited)
     while (straight.events < 9000) straight.advance()
@@ -158,7 +158,7 @@ describe('a long history', () => {
     const isLate = () => executed.mock.calls.length % turn === 0
     // Seek back to the displayed position between slices.
     for (let i = 0; i < EVENTS / turn && !history.record(EVENTS, isLate); i++) history.seek(EVENTS)
-    expect(history.hasOnRecord(EVENTS)).toBe(true)
+    expect(history.isRecordedAround(EVENTS)).toBe(true)
     expect(executed.mock.calls.length).toBeLessThanOrEqual(EVENTS)
   })
 

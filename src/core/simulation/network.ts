@@ -7,7 +7,7 @@ import {
   ARRIVAL_PROGRESS,
   hasMessageId,
   type InFlightMessage,
-  messageProgressAt,
+  linkProgressAt,
   scheduleArrivalOrLoss,
   withUpdatedCopyCount,
 } from './flight.ts'
@@ -140,7 +140,7 @@ export class Network {
 
   /** Postpones a message's arrival. It continues from its current progress at a lower speed. */
   delay(flight: InFlightMessage, by: Micros, now: Micros): void {
-    const legFrom = Math.min(messageProgressAt(flight, now), ARRIVAL_PROGRESS - 1)
+    const legFrom = Math.min(linkProgressAt(flight, now), ARRIVAL_PROGRESS - 1)
     const arrivesAt = (flight.arrivesAt + by) as Micros
     const later = { ...flight, legAt: now, legFrom, arrivesAt }
     this.replace(flight, scheduleArrivalOrLoss(later, this.isCut(flight.name.from, flight.name.to), now))
@@ -158,7 +158,7 @@ export class Network {
       this.linkOverrides[link] ?? base,
     )
     const arrivesAt = (Math.max(flight.arrivesAt, now) + more) as Micros
-    const legFrom = Math.min(messageProgressAt(flight, now), ARRIVAL_PROGRESS - 1)
+    const legFrom = Math.min(linkProgressAt(flight, now), ARRIVAL_PROGRESS - 1)
     const twin = { ...flight, name: { from, to, n, copy }, copies: copy, cause }
     const ready = {
       ...twin,

@@ -25,7 +25,7 @@ export interface ExecutedEvent {
 /** The most recent events as of some position in a run. Each keyframe stores a copy. */
 export interface LatestEvents {
   /** The last event; `null` at the start. */
-  happened: ExecutedEvent | null
+  lastEvent: ExecutedEvent | null
   /** The last notable event, or `null` if there has been none. */
   notable: ExecutedEvent | null
   /** The index of the last event of each kind, or -1 if there has been none. */
@@ -33,7 +33,7 @@ export interface LatestEvents {
 }
 
 export const INITIAL_LATEST_EVENTS: LatestEvents = {
-  happened: null,
+  lastEvent: null,
   notable: null,
   last: { beat: -1, election: -1, commit: -1, act: -1 },
 }

@@ -19,7 +19,7 @@ export class RunRecords {
   /** The index of the first event from which no record is missing. */
   complete = 0
   /** The number of records that have been evicted. */
-  readonly forgotten = { messages: 0, facts: 0 }
+  readonly evicted = { messages: 0, facts: 0 }
   private readonly minRetained: number
 
   constructor(minRetained = MIN_RETAINED_RECORDS) {
@@ -55,9 +55,9 @@ export class RunRecords {
 
   /** Trims each list that has outgrown its limit. */
   protected evictOldest(): void {
-    const { forgotten, minRetained } = this
-    forgotten.messages += this.evictFrom(this.messages, minRetained).length
-    forgotten.facts += this.evictFrom(this.facts, minRetained).length
+    const { evicted, minRetained } = this
+    evicted.messages += this.evictFrom(this.messages, minRetained).length
+    evicted.facts += this.evictFrom(this.facts, minRetained).length
     // Keep each server's last evicted status, since it still applies at the start of the window.
     const holding = new Map<ServerId, ServerStatusChange>()
     for (const condition of this.evictFrom(this.conditions, minRetained / MESSAGES_PER_STATUS_CHANGE))

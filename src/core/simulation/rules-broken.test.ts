@@ -3,7 +3,7 @@ import { serverId } from '../base/ids.ts'
 import { hasBrokenRaftAssumptions } from './rules-broken.ts'
 import type { Intervention } from './script.ts'
 import type { Settings } from './settings.ts'
-import { atMillis, createTestConfig } from './testing/test-kit.ts'
+import { createTestConfig, scriptItemAt } from './testing/test-kit.ts'
 
 const isBroken = (
   settings: Partial<Settings>,
@@ -11,7 +11,7 @@ const isBroken = (
   scriptDone = acts.length,
 ) =>
   hasBrokenRaftAssumptions({
-    setup: createTestConfig({ settings, script: acts.map((act, i) => atMillis(i, act)) }),
+    setup: createTestConfig({ settings, script: acts.map((act, i) => scriptItemAt(i, act)) }),
     scriptDone,
   })
 

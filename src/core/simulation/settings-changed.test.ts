@@ -3,10 +3,10 @@ import type { Unbranded } from '../raft/testing/test-kit.ts'
 import type { Intervention } from './script.ts'
 import type { Settings } from './settings.ts'
 import { hashWorldState } from './state-hash.ts'
-import { atMillis, ELECT_S1_SCRIPT, ObservedRun, putIntervention } from './testing/test-kit.ts'
+import { ELECT_S1_SCRIPT, ObservedRun, putIntervention, scriptItemAt } from './testing/test-kit.ts'
 
 type Change = Partial<Unbranded<Settings>>
-const change = (time: number, settings: Change) => atMillis(time, { kind: 'Change', settings })
+const change = (time: number, settings: Change) => scriptItemAt(time, { kind: 'Change', settings })
 const get = (server: number): Unbranded<Intervention> => ({
   kind: 'Command',
   server,
@@ -15,11 +15,11 @@ const get = (server: number): Unbranded<Intervention> => ({
 
 /** The leader S1 is isolated, and S2 is elected and commits a new value. */
 const deposed = [
-  atMillis(210, { kind: 'TimeOut', server: 1 }),
-  atMillis(300, putIntervention('old')),
-  atMillis(400, { kind: 'Isolate', server: 1 }),
-  atMillis(620, { kind: 'TimeOut', server: 2 }),
-  atMillis(700, putIntervention('new', 2)),
+  scriptItemAt(210, { kind: 'TimeOut', server: 1 }),
+  scriptItemAt(300, putIntervention('old')),
+  scriptItemAt(400, { kind: 'Isolate', server: 1 }),
+  scriptItemAt(620, { kind: 'TimeOut', server: 2 }),
+  scriptItemAt(700, putIntervention('new', 2)),
 ]
 
 describe('changing lease settings invalidates the lease (Thesis §6.4.1)', () => {
@@ -40,7 +40,7 @@ describe('changing lease settings invalidates the lease (Thesis §6.4.1)', () =>
       { electionTimeoutMin: 3_000_000, electionTimeoutMax: 4_000_000 },
     ],
   ])('%s', (_, before, after) => {
-    const script = [...deposed, change(800, after), atMillis(810, get(1))]
+    const script = [...deposed, change(800, after), scriptItemAt(810, get(1))]
     const run = new ObservedRun({ settings: { noOp: true, ...before }, script }).until(1200)
     expect(run.factsOfKind('CommandAnswered')).toHaveLength(2)
     expect(run.factsOfKind('ReadAnswered').map(({ server }) => server)).not.toContain(1)
@@ -48,10 +48,10 @@ describe('changing lease settings invalidates the lease (Thesis §6.4.1)', () =>
 })
 
 it('a membership change finishes with the method that it started with (§6)', () => {
-  const members = atMillis(300, { kind: 'ChangeMembers', add: [4, 5], remove: [2, 3] })
+  const members = scriptItemAt(300, { kind: 'ChangeMembers', add: [4, 5], remove: [2, 3] })
   const script = [
     ...ELECT_S1_SCRIPT,
-    atMillis(100, putIntervention('a')),
+    scriptItemAt(100, putIntervention('a')),
     members,
     change(322, { membership: 'single' }),
   ]
@@ -66,12 +66,12 @@ it('a membership change finishes with the method that it started with (§6)', ()
 it('a command that was sent without a session is never sent with one (Thesis §6.3)', () => {
   const reply = (n: number) => ({ from: 1, to: 11, n, copy: 0 })
   const settings = { latencyMin: 10_000, latencyMax: 10_000, clientTimeout: 100_000 }
-  const lost = atMillis(135, { kind: 'Drop', message: reply(1) })
+  const lost = scriptItemAt(135, { kind: 'Drop', message: reply(1) })
   const script = [
     ...ELECT_S1_SCRIPT,
-    atMillis(100, putIntervention('A')),
+    scriptItemAt(100, putIntervention('A')),
     change(115, { sessions: true }),
-    atMillis(116, putIntervention('B')),
+    scriptItemAt(116, putIntervention('B')),
     lost,
   ]
   const run = new ObservedRun({ settings, script }).until(800)
@@ -84,15 +84,15 @@ it('a command that was sent without a session is never sent with one (Thesis §6
 
 it('a disk keeps its latency override across a crash', () => {
   const script = [
-    atMillis(1, { kind: 'SetDisk', server: 2, latency: 50_000 }),
-    atMillis(10, { kind: 'Crash', server: 2 }),
-    atMillis(20, { kind: 'Restart', server: 2 }),
+    scriptItemAt(1, { kind: 'SetDisk', server: 2, latency: 50_000 }),
+    scriptItemAt(10, { kind: 'Crash', server: 2 }),
+    scriptItemAt(20, { kind: 'Restart', server: 2 }),
   ]
   expect(new ObservedRun({ script }).until(30).host(2).writing.latency).toBe(50_000)
 })
 
 it('a world snapshot is unaffected when disk latency drops to 0 during a write', () => {
-  const script = [...ELECT_S1_SCRIPT, change(10, { diskLatency: 0 }), atMillis(200, putIntervention('a'))]
+  const script = [...ELECT_S1_SCRIPT, change(10, { diskLatency: 0 }), scriptItemAt(200, putIntervention('a'))]
   const run = new ObservedRun({ settings: { diskLatency: 30_000 }, script }).until(5)
   const snapshot = run.world.snapshot()
   const end = hashWorldState(run.until(400).world)
@@ -106,8 +106,8 @@ it('a leader with lease reads steps down when it loses its majority (Thesis §6.
     [1, 3],
     [3, 1],
     [2, 1],
-  ].map(([from, to]) => atMillis(500, { kind: 'Cut', from: from as number, to: to as number }))
-  const script = [atMillis(310, { kind: 'TimeOut', server: 1 }), ...cuts, change(600, { clientRate: 20 })]
+  ].map(([from, to]) => scriptItemAt(500, { kind: 'Cut', from: from as number, to: to as number }))
+  const script = [scriptItemAt(310, { kind: 'TimeOut', server: 1 }), ...cuts, change(600, { clientRate: 20 })]
   const run = new ObservedRun({ settings: { noOp: true, reads: 'lease' }, script }).until(20_000)
   expect(run.factsOfKind('SteppedDown')[0]).toMatchObject({ server: 1, why: { kind: 'NoQuorum' } })
   expect(run.server(2).commitIndex).toBeGreaterThan(100)

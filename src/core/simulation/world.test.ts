@@ -4,11 +4,11 @@ import { formatLogTerms } from '../raft/testing/test-kit.ts'
 import type { ScriptItem } from './script.ts'
 import { hashWorldState } from './state-hash.ts'
 import {
-  atMillis,
   createTestConfig,
   ELECT_S1_SCRIPT,
   ObservedRun,
   putIntervention,
+  scriptItemAt,
 } from './testing/test-kit.ts'
 import { World } from './world.ts'
 
@@ -18,31 +18,32 @@ const busy = {
   servers: 5,
   settings: { clientRate: 20, loss: 50_000, duplicate: 30_000, reorder: 50_000 },
   script: [
-    atMillis(400, { kind: 'Crash', server: 2 }),
-    atMillis(600, {
+    scriptItemAt(400, { kind: 'Crash', server: 2 }),
+    scriptItemAt(600, {
       kind: 'Partition',
       groups: [
         [1, 3],
         [2, 4, 5],
       ],
     }),
-    atMillis(700, { kind: 'Restart', server: 2 }),
-    atMillis(900, { kind: 'Pause', server: 4 }),
-    atMillis(1000, { kind: 'Heal' }),
-    atMillis(1200, { kind: 'Resume', server: 4 }),
-    atMillis(1300, { kind: 'SetClock', server: 5, rate: 1300 }),
-    atMillis(1500, putIntervention('7', null)),
+    scriptItemAt(700, { kind: 'Restart', server: 2 }),
+    scriptItemAt(900, { kind: 'Pause', server: 4 }),
+    scriptItemAt(1000, { kind: 'Heal' }),
+    scriptItemAt(1200, { kind: 'Resume', server: 4 }),
+    scriptItemAt(1300, { kind: 'SetClock', server: 5, rate: 1300 }),
+    scriptItemAt(1500, putIntervention('7', null)),
   ],
 } as const
 
 describe('a crash (§5.1, Figure 2)', () => {
   const script = [
     ...ELECT_S1_SCRIPT,
-    atMillis(50, putIntervention('1')),
-    atMillis(60, putIntervention('2')),
-    atMillis(150, { kind: 'Crash', server: 1 }),
+    scriptItemAt(50, putIntervention('1')),
+    scriptItemAt(60, putIntervention('2')),
+    scriptItemAt(150, { kind: 'Crash', server: 1 }),
   ]
-  const run = () => new ObservedRun({ script: [...script, atMillis(170, { kind: 'Restart', server: 1 })] })
+  const run = () =>
+    new ObservedRun({ script: [...script, scriptItemAt(170, { kind: 'Restart', server: 1 })] })
 
   it('preserves currentTerm, votedFor and the log, and resets volatile state', () => {
     const subject = run().until(149)
@@ -74,9 +75,9 @@ describe('a crash (§5.1, Figure 2)', () => {
 
   it('preserves a vote across the restart', () => {
     const voteThenCrash = [
-      atMillis(1, { kind: 'TimeOut', server: 1 }),
-      atMillis(30, { kind: 'Crash', server: 3 }),
-      atMillis(31, { kind: 'Restart', server: 3 }),
+      scriptItemAt(1, { kind: 'TimeOut', server: 1 }),
+      scriptItemAt(30, { kind: 'Crash', server: 3 }),
+      scriptItemAt(31, { kind: 'Restart', server: 3 }),
     ]
     const subject = new ObservedRun({ servers: 5, script: voteThenCrash }).until(31)
     expect(subject.server(3).votedFor).toBe(1)
@@ -86,8 +87,8 @@ describe('a crash (§5.1, Figure 2)', () => {
     const subject = new ObservedRun({
       script: [
         ...script.slice(0, 3),
-        atMillis(150, { kind: 'Crash', server: 2 }),
-        atMillis(160, { kind: 'Restart', server: 2 }),
+        scriptItemAt(150, { kind: 'Crash', server: 2 }),
+        scriptItemAt(160, { kind: 'Restart', server: 2 }),
       ],
     })
     expect(subject.until(160).server(2)).toMatchObject({ commitIndex: 0, lastApplied: 0 })
@@ -136,7 +137,7 @@ describe('an invariant violation', () => {
 
 it('the world’s commit index does not decrease when a server loses its own', () => {
   const { world } = new ObservedRun({
-    script: [...ELECT_S1_SCRIPT, atMillis(60, putIntervention('1', 1))],
+    script: [...ELECT_S1_SCRIPT, scriptItemAt(60, putIntervention('1', 1))],
   }).until(60)
   const knows = () => world.hosts.filter(({ server }) => server.commitIndex === world.committed)
   while (world.committed === 0) world.advance()
@@ -228,7 +229,7 @@ describe('the same config produces the same run', () => {
 
 describe('a script edit affects only causally related events', () => {
   it('removing a crash leaves the traffic on unrelated links unchanged', () => {
-    const crash = atMillis(300, { kind: 'Crash', server: 5 })
+    const crash = scriptItemAt(300, { kind: 'Crash', server: 5 })
     const flights = (script: readonly ScriptItem[]) =>
       new ObservedRun({ servers: 5, settings: { loss: 50_000 }, script: [...ELECT_S1_SCRIPT, ...script] })
         .until(1000)
@@ -241,14 +242,14 @@ describe('a script edit affects only causally related events', () => {
 
   it('a server’s nth election timeout is the same, whatever the others do', () => {
     const waits = (script: readonly ScriptItem[]) =>
-      new ObservedRun({ servers: 3, script: [atMillis(0, { kind: 'Isolate', server: 3 }), ...script] })
+      new ObservedRun({ servers: 3, script: [scriptItemAt(0, { kind: 'Isolate', server: 3 }), ...script] })
         .until(3000)
         .factsOfKind('BecameCandidate')
         .flatMap(({ server, waited }) => (server === 3 ? [waited] : []))
     const alone = waits([])
     expect(alone.length).toBeGreaterThan(8)
     expect(
-      waits([atMillis(200, { kind: 'Crash', server: 1 }), atMillis(900, putIntervention('1', 2))]),
+      waits([scriptItemAt(200, { kind: 'Crash', server: 1 }), scriptItemAt(900, putIntervention('1', 2))]),
     ).toEqual(alone)
   })
 
@@ -258,7 +259,7 @@ describe('a script edit affects only causally related events', () => {
       const run = new ObservedRun({
         seed,
         servers: 3,
-        script: [atMillis(0, { kind: 'Isolate', server: 3 })],
+        script: [scriptItemAt(0, { kind: 'Isolate', server: 3 })],
       }).until(5000)
       for (const { server, waited } of run.factsOfKind('BecameCandidate'))
         if (server === 3) waits.push(waited ?? 0)
@@ -274,7 +275,7 @@ describe('several events in one microsecond', () => {
   /** All messages take 20 ms, so the vote requests of S1 arrive at S2 and S3 at 21 ms exactly. */
   const settings = { latencyMin: 20_000, latencyMax: 20_000 }
   const order = (skip: number) => {
-    const script = [...ELECT_S1_SCRIPT, atMillis(21, { kind: 'Crash', server: 3 }, skip)]
+    const script = [...ELECT_S1_SCRIPT, scriptItemAt(21, { kind: 'Crash', server: 3 }, skip)]
     const { events } = new ObservedRun({ settings, script }).until(21)
     return events.filter((event) => event.at === 21_000).map(({ what }) => what.kind)
   }
@@ -290,7 +291,7 @@ describe('several events in one microsecond', () => {
 
   it('skip determines which messages arrive before a crash', () => {
     const granted = (skip: number) => {
-      const script = [...ELECT_S1_SCRIPT, atMillis(21, { kind: 'Crash', server: 3 }, skip)]
+      const script = [...ELECT_S1_SCRIPT, scriptItemAt(21, { kind: 'Crash', server: 3 }, skip)]
       return new ObservedRun({ settings, script })
         .until(21)
         .factsOfKind('VoteGranted')
@@ -313,7 +314,7 @@ describe('causes', () => {
   it('an election’s cause is the event that last set the timer', () => {
     const run = new ObservedRun({
       servers: 3,
-      script: [...ELECT_S1_SCRIPT, atMillis(200, { kind: 'Crash', server: 1 })],
+      script: [...ELECT_S1_SCRIPT, scriptItemAt(200, { kind: 'Crash', server: 1 })],
     }).until(600)
     const election = run.events.find(({ at: when, what }) => when > millis(200) && what.kind === 'Timer')
     const cause = run.events[election?.cause ?? -1]

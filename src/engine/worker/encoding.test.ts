@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, test } from 'vitest'
 import { micros } from '../../core/base/ids.ts'
 import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
-import { atMillis } from '../../core/simulation/testing/test-kit.ts'
+import { scriptItemAt } from '../../core/simulation/testing/test-kit.ts'
 import type { InternTableUpdate } from '../protocol/encoding.ts'
 import { ResponseDecoder, ResponseEncoder } from '../protocol/encoding.ts'
 import type { Frame, ResponseEnvelope } from '../protocol/protocol.ts'
@@ -74,7 +74,10 @@ describe('encoded frames', () => {
       snapshotAt: 5,
       diskLatency: micros(3000),
     }
-    const script = [atMillis(400, { kind: 'Pause', server: 2 }), atMillis(600, { kind: 'Resume', server: 2 })]
+    const script = [
+      scriptItemAt(400, { kind: 'Pause', server: 2 }),
+      scriptItemAt(600, { kind: 'Resume', server: 2 }),
+    ]
     for (const servers of [5, 3, 7]) {
       session.load({ scenario: { ...DEFAULT_SCENARIO, servers, settings, script }, epoch: servers })
       for (let ms = 0; ms < 1600; ms += 53) {

@@ -69,7 +69,7 @@ export function buildFrame(
     clients: world.clients.map(clientFrame),
     settings: world.settings,
     firstLogIndex: first,
-    happened: history.happened,
+    happened: history.lastEvent,
     upcoming: isEnd ? [] : listUpcomingEvents(world, flights),
     end: isEnd && history.end !== null ? { ...history.end, violation: history.end.verdict } : null,
     violation: findViolationAtEvent(history, world.events - 1),

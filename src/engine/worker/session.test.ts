@@ -124,7 +124,7 @@ class FakeUi {
     const reference = new SimulationHistory(scenario, (world) => new SafetyChecker(world))
     expect(reference.seek(frame.events)).toBe(frame.events)
     expect(this.hash({ kind: 'events', events: frame.events })).toBe(hashWorldState(reference.world))
-    expect(frame.happened).toEqual(reference.happened)
+    expect(frame.happened).toEqual(reference.lastEvent)
     expect(frame.until).toBe(reference.until())
     reference.seek(known.count)
     if (this.isWhole) {

@@ -72,7 +72,8 @@ export class SimulationSession implements SimulationSource {
     this.isSeeking = !reached
     // Answer a jump immediately. Rebuild the surrounding records only if the user stays nearby.
     const isNearby = Math.abs(events - this.lastEvents) < MAX_NEARBY_EVENTS
-    const isRecorded = !reached || history.hasOnRecord(events) || (isNearby && history.record(events, isLate))
+    const isRecorded =
+      !reached || history.isRecordedAround(events) || (isNearby && history.record(events, isLate))
     this.lastEvents = events
     if (history.world.events !== events) history.seek(events)
     const batch = this.recordSync.next(history.recording, have)

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { millis } from '../../core/base/ids.ts'
-import { atMillis, createTestConfig, ELECT_S1_SCRIPT } from '../../core/simulation/testing/test-kit.ts'
+import { createTestConfig, ELECT_S1_SCRIPT, scriptItemAt } from '../../core/simulation/testing/test-kit.ts'
 import type { EventTrigger } from '../../core/simulation/trace.ts'
 import { World } from '../../core/simulation/world.ts'
 import type { UpcomingEvent } from '../protocol/protocol.ts'
@@ -10,10 +10,10 @@ import { listUpcomingEvents } from './upcoming.ts'
 function resumed(): World {
   const script = [
     ...ELECT_S1_SCRIPT,
-    atMillis(45, { kind: 'Pause', server: 1 }),
-    atMillis(45, { kind: 'Pause', server: 2 }, 1),
-    atMillis(400, { kind: 'Resume', server: 2 }),
-    atMillis(400, { kind: 'Resume', server: 1 }, 1),
+    scriptItemAt(45, { kind: 'Pause', server: 1 }),
+    scriptItemAt(45, { kind: 'Pause', server: 2 }, 1),
+    scriptItemAt(400, { kind: 'Resume', server: 2 }),
+    scriptItemAt(400, { kind: 'Resume', server: 1 }, 1),
   ]
   const world = new World(createTestConfig({ script }))
   while (world.scriptDone < script.length) world.advance()
@@ -75,9 +75,9 @@ test('predicts the next event with all extensions enabled', () => {
     ...{ pipeline: 2, diskLatency: 7_000, clientRate: 40 },
   }
   const script = [
-    atMillis(400, { kind: 'Transfer', server: 1, to: 3 }),
-    atMillis(900, { kind: 'ChangeMembers', add: [4], remove: [] }),
-    atMillis(905, { kind: 'Pause', server: 4 }),
+    scriptItemAt(400, { kind: 'Transfer', server: 1, to: 3 }),
+    scriptItemAt(900, { kind: 'ChangeMembers', add: [4], remove: [] }),
+    scriptItemAt(905, { kind: 'Pause', server: 4 }),
   ]
   const world = new World(createTestConfig({ settings, script }))
   const seen = new Set<string>()
@@ -105,8 +105,8 @@ test.for([
 ] as const)('during a write of %i ms, heartbeats may wait for the disk: %s', ([latency, waits]) => {
   const script = [
     ...ELECT_S1_SCRIPT,
-    atMillis(200, { kind: 'SetDisk', server: 1, latency: millis(latency) }),
-    atMillis(201, { kind: 'Command', server: 1, command: { kind: 'Put', key: 'x', value: '1' } }),
+    scriptItemAt(200, { kind: 'SetDisk', server: 1, latency: millis(latency) }),
+    scriptItemAt(201, { kind: 'Command', server: 1, command: { kind: 'Put', key: 'x', value: '1' } }),
   ]
   const world = new World(createTestConfig({ script }))
   while (world.now < millis(300) && world.hosts[0]?.writing.content === null) world.advance()

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
 import {
-  atMillis,
   ELECT_S1_SCRIPT,
   ObservedRun,
   putIntervention,
+  scriptItemAt,
 } from '../../../core/simulation/testing/test-kit.ts'
 import { toPlainText } from '../sentence.ts'
 import { describeFact } from './describe-fact.ts'
@@ -19,20 +19,20 @@ function factsOfRun(seed: number) {
   }
   const script = [
     ...ELECT_S1_SCRIPT,
-    atMillis(300, {
+    scriptItemAt(300, {
       kind: 'Partition',
       groups: [
         [1, 2],
         [3, 4, 5],
       ],
     }),
-    atMillis(400, putIntervention('7', 3)),
-    atMillis(600, { kind: 'Pause', server: 4 }),
-    atMillis(800, { kind: 'Heal' }),
-    atMillis(900, { kind: 'Crash', server: 1 }),
-    atMillis(950, { kind: 'Resume', server: 4 }),
-    atMillis(1200, { kind: 'Restart', server: 1 }),
-    atMillis(1300, { kind: 'SetClock', server: 2, rate: 1500 }),
+    scriptItemAt(400, putIntervention('7', 3)),
+    scriptItemAt(600, { kind: 'Pause', server: 4 }),
+    scriptItemAt(800, { kind: 'Heal' }),
+    scriptItemAt(900, { kind: 'Crash', server: 1 }),
+    scriptItemAt(950, { kind: 'Resume', server: 4 }),
+    scriptItemAt(1200, { kind: 'Restart', server: 1 }),
+    scriptItemAt(1300, { kind: 'SetClock', server: 2, rate: 1500 }),
   ] as const
   return new ObservedRun({ seed, servers: 5, settings, script }).until(2000).facts
 }

@@ -4,20 +4,23 @@ import { InMemoryTraceWriter } from '../../../analysis/trace/testing/helpers.ts'
 import { toCourseLabFormat } from '../../../analysis/trace/testing/transforms.ts'
 import type { TraceOutputLine } from '../../../analysis/trace/writing/trace-writer.ts'
 import {
-  atMillis,
   createTestConfig,
   ELECT_S1_SCRIPT,
   putIntervention,
+  scriptItemAt,
 } from '../../../core/simulation/testing/test-kit.ts'
 import { World } from '../../../core/simulation/world.ts'
 import { checkAndDescribeTrace } from './testing/trace-builders.ts'
 
 function someTrace(): readonly TraceOutputLine[] {
-  const restart = [atMillis(300, { kind: 'Crash', server: 1 }), atMillis(900, { kind: 'Restart', server: 1 })]
+  const restart = [
+    scriptItemAt(300, { kind: 'Crash', server: 1 }),
+    scriptItemAt(900, { kind: 'Restart', server: 1 }),
+  ]
   const script = [
     ...ELECT_S1_SCRIPT,
-    atMillis(100, putIntervention('1')),
-    atMillis(120, putIntervention('2')),
+    scriptItemAt(100, putIntervention('1')),
+    scriptItemAt(120, putIntervention('2')),
     ...restart,
   ]
   const world = new World(createTestConfig({ script, settings: { snapshotAt: 3, clientRate: 20 } }))

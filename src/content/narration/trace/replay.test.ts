@@ -6,10 +6,10 @@ import { TraceWriter } from '../../../analysis/trace/writing/trace-writer.ts'
 import { millis } from '../../../core/base/ids.ts'
 import { advanceWorldTo } from '../../../core/simulation/position.ts'
 import {
-  atMillis,
   createTestConfig,
   ELECT_S1_SCRIPT,
   putIntervention,
+  scriptItemAt,
 } from '../../../core/simulation/testing/test-kit.ts'
 import { World } from '../../../core/simulation/world.ts'
 import { describeFact } from '../facts/describe-fact.ts'
@@ -19,12 +19,12 @@ const setup = createTestConfig({
   servers: 3,
   script: [
     ...ELECT_S1_SCRIPT,
-    atMillis(100, putIntervention('1')),
-    atMillis(150, { kind: 'Isolate', server: 1 }),
-    atMillis(160, putIntervention('2')),
-    atMillis(500, { kind: 'Crash', server: 2 }),
-    atMillis(700, { kind: 'Restart', server: 2 }),
-    atMillis(800, { kind: 'Heal' }),
+    scriptItemAt(100, putIntervention('1')),
+    scriptItemAt(150, { kind: 'Isolate', server: 1 }),
+    scriptItemAt(160, putIntervention('2')),
+    scriptItemAt(500, { kind: 'Crash', server: 2 }),
+    scriptItemAt(700, { kind: 'Restart', server: 2 }),
+    scriptItemAt(800, { kind: 'Heal' }),
   ],
 })
 

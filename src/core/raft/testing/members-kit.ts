@@ -6,16 +6,16 @@ import { currentConfiguration } from '../server.ts'
 import {
   appendEntries,
   appendReply,
-  clientRequest,
   entriesFromTerms,
   leader,
+  requestFromC1,
   type ServerTestBench,
   type TestServerOptions,
 } from './test-kit.ts'
 
 /** Builds a client request that adds and removes the given servers. */
 export const changeMembersRequest = (add: readonly number[], remove: readonly number[] = [], serial = 9) =>
-  clientRequest(serial, { kind: 'ChangeMembers', add: add.map(serverId), remove: remove.map(serverId) })
+  requestFromC1(serial, { kind: 'ChangeMembers', add: add.map(serverId), remove: remove.map(serverId) })
 
 /** Builds a configuration from plain server numbers. Pass `next` for joint consensus. */
 export const testConfiguration = (
@@ -61,7 +61,7 @@ export function acknowledgeEntries(
 }
 
 /** Returns the current configuration of the server under test. */
-export const membersOf = ({ server }: ServerTestBench): Configuration => currentConfiguration(server)
+export const benchConfiguration = ({ server }: ServerTestBench): Configuration => currentConfiguration(server)
 
 /** Creates a leader of term 4 whose no-op is committed, so that it accepts membership changes. */
 export function establishedLeader(start: TestServerOptions = {}): ServerTestBench {

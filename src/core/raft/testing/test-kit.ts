@@ -351,7 +351,7 @@ export function appendReply(
 }
 
 /** Builds a request from C1 to S1, by default `put x 1`. */
-export function clientRequest(
+export function requestFromC1(
   serial = 1,
   command: ClientCommand = { kind: 'Put', key: 'x', value: '1' },
   { session = null, firstOpen = serial }: { session?: number | null; firstOpen?: number } = {},

@@ -50,14 +50,14 @@ function diskOf(terms: string): InitialServerState {
 }
 
 /** Builds a script item that runs an intervention at `time` milliseconds. */
-export const atMillis = (time: number, act: Unbranded<Intervention>, skip = 0): ScriptItem => ({
+export const scriptItemAt = (time: number, act: Unbranded<Intervention>, skip = 0): ScriptItem => ({
   at: millis(time),
   skip,
   act: act as Intervention,
 })
 
 /** A script that makes S1 the leader of term 1 right after the start, regardless of the seed. */
-export const ELECT_S1_SCRIPT: readonly ScriptItem[] = [atMillis(1, { kind: 'TimeOut', server: 1 })]
+export const ELECT_S1_SCRIPT: readonly ScriptItem[] = [scriptItemAt(1, { kind: 'TimeOut', server: 1 })]
 
 /** Builds an intervention in which C1 sends `put x <value>` to `server`. */
 export const putIntervention = (value: string, server: number | null = 1): Unbranded<Intervention> => ({

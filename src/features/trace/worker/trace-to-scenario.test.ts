@@ -7,10 +7,10 @@ import { validateScenario } from '../../../core/scenario/validate.ts'
 import { advanceWorldTo } from '../../../core/simulation/position.ts'
 import type { SimulationConfig } from '../../../core/simulation/script.ts'
 import {
-  atMillis,
   createTestConfig,
   ELECT_S1_SCRIPT,
   putIntervention,
+  scriptItemAt,
 } from '../../../core/simulation/testing/test-kit.ts'
 import { World } from '../../../core/simulation/world.ts'
 import { convertTraceToScenario } from './trace-to-scenario.ts'
@@ -19,12 +19,12 @@ const original = createTestConfig({
   servers: 3,
   script: [
     ...ELECT_S1_SCRIPT,
-    atMillis(100, putIntervention('1')),
-    atMillis(150, { kind: 'Isolate', server: 3 }),
-    atMillis(160, putIntervention('2')),
-    atMillis(300, { kind: 'Heal' }),
-    atMillis(400, { kind: 'Crash', server: 2 }),
-    atMillis(450, { kind: 'Restart', server: 2 }),
+    scriptItemAt(100, putIntervention('1')),
+    scriptItemAt(150, { kind: 'Isolate', server: 3 }),
+    scriptItemAt(160, putIntervention('2')),
+    scriptItemAt(300, { kind: 'Heal' }),
+    scriptItemAt(400, { kind: 'Crash', server: 2 }),
+    scriptItemAt(450, { kind: 'Restart', server: 2 }),
   ],
 })
 
@@ -48,7 +48,7 @@ test('infers the snapshot threshold', () => {
 
 test('detects membership changes', () => {
   const change = { kind: 'ChangeMembers', add: [serverId(4)], remove: [] } as const
-  const script = [...ELECT_S1_SCRIPT, atMillis(100, change)]
+  const script = [...ELECT_S1_SCRIPT, scriptItemAt(100, change)]
   expect(convertTraceToScenario(replayOf(createTestConfig({ script }))).changesMembers).toBe(true)
 })
 

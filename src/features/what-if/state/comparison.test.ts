@@ -8,7 +8,7 @@ import { currentConfiguration } from '../../../core/raft/server.ts'
 import type { Scenario } from '../../../core/scenario/scenario.ts'
 import { DEFAULT_SCENARIO } from '../../../core/scenario/scenario.ts'
 import type { ScriptItem } from '../../../core/simulation/script.ts'
-import { atMillis, ELECT_S1_SCRIPT } from '../../../core/simulation/testing/test-kit.ts'
+import { ELECT_S1_SCRIPT, scriptItemAt } from '../../../core/simulation/testing/test-kit.ts'
 import { World } from '../../../core/simulation/world.ts'
 import { Run } from '../../../engine/client/run/run.ts'
 import type { RunState } from '../../../engine/client/run/state.ts'
@@ -228,13 +228,16 @@ test.each([1, 2])('one lost vote request changes only the timing (seed %i)', asy
   const shown: string[] = []
   for (const to of [2, 3, 4, 5])
     shown.push(
-      ...(await outcomesWith(seed, atMillis(2, { kind: 'Drop', message: { from: 1, to, n: 1, copy: 0 } }))),
+      ...(await outcomesWith(
+        seed,
+        scriptItemAt(2, { kind: 'Drop', message: { from: 1, to, n: 1, copy: 0 } }),
+      )),
     )
   expect(shown).toContainEqual(expect.stringMatching(/same, ([\d.]+ ms) earlier.* same, \1 later/))
   expect(shown.filter((text) => /entr(y|ies)|is (still )?in term/.test(text))).toEqual([])
 })
 
 test('a commit that one run never reaches is a different outcome', async () => {
-  const shown = await outcomesWith(DEFAULT_SCENARIO.seed, atMillis(42, { kind: 'Isolate', server: 1 }))
+  const shown = await outcomesWith(DEFAULT_SCENARIO.seed, scriptItemAt(42, { kind: 'Isolate', server: 1 }))
   expect(shown.at(-1)).toMatch(/One entry is committed.*No entries are committed/)
 })

@@ -178,7 +178,7 @@ test('captions match the displayed state, and event rows match the state after t
     let shown: FactRecord | null = null
     for (let events = 1; events <= trial.world.events; events++) {
       if (history.seek(events) < events || history.end !== null) break
-      const { world, recording, happened } = history
+      const { world, recording, lastEvent } = history
       for (const { server } of world.hosts)
         for (let index = committed.size + 1; index <= server.commitIndex; index++)
           committed.set(index, termAt(server.log, logIndex(index)))
@@ -207,7 +207,7 @@ test('captions match the displayed state, and event rows match the state after t
             falseClaims.set(pattern, `seed ${seed}, event ${events}: ${pattern} in "${text}"`)
         }
       }
-      for (const fact of happened?.facts ?? []) check(EVENT_ORACLES, toPlainText(describeFact(fact)), fact)
+      for (const fact of lastEvent?.facts ?? []) check(EVENT_ORACLES, toPlainText(describeFact(fact)), fact)
       const latest = findCaptionFact({ facts, factsUpTo: () => facts.length }, events)
       if (latest === null) continue
       // During playback, a caption stays on screen although newer events have happened.

@@ -7,10 +7,10 @@ import type { FactRecord } from '../../../core/simulation/columns.ts'
 import { SimulationHistory } from '../../../core/simulation/history.ts'
 import type { ScriptItem } from '../../../core/simulation/script.ts'
 import {
-  atMillis,
   createTestConfig,
   ELECT_S1_SCRIPT,
   putIntervention,
+  scriptItemAt,
 } from '../../../core/simulation/testing/test-kit.ts'
 import type { RecordDelta } from '../../../engine/protocol/protocol.ts'
 import type { CheckedHistory } from '../../../engine/worker/frame.ts'
@@ -19,13 +19,13 @@ import { describeCaption, findCaptionFact } from './describe-caption.ts'
 
 /** Every message takes 10 ms. S1 leads from 21 ms, appends a command at 110 ms, and commits it at 130 ms. */
 function play(untilMs: number, servers: number, ...faults: ScriptItem[]) {
-  const script = [...ELECT_S1_SCRIPT, atMillis(100, putIntervention('1')), ...faults]
+  const script = [...ELECT_S1_SCRIPT, scriptItemAt(100, putIntervention('1')), ...faults]
   const setup = createTestConfig({ servers, script, settings: { latencyMin: 10_000, latencyMax: 10_000 } })
   const history: CheckedHistory = new SimulationHistory(setup, (world) => new RunChecker(world))
   const lines: string[] = []
   while (history.until() <= millis(untilMs)) {
     history.seek(history.world.events + 1)
-    for (const fact of history.happened?.facts ?? []) lines.push(toPlainText(describeFact(fact)))
+    for (const fact of history.lastEvent?.facts ?? []) lines.push(toPlainText(describeFact(fact)))
   }
   const { facts } = history.recording
   const frame = buildFrame(
@@ -54,7 +54,7 @@ test('a caption that no longer holds is marked as past', () => {
   const { record, caption } = play(50, 3)
   expect(caption).toContain('S1 leads now.')
   expect(
-    describeCaption(record, play(105, 3, atMillis(101, { kind: 'Crash', server: 1 })).frame),
+    describeCaption(record, play(105, 3, scriptItemAt(101, { kind: 'Crash', server: 1 })).frame),
   ).toMatchObject({
     headline: expect.stringMatching(/^Earlier: S1 was elected/),
     event: expect.stringMatching(/^At 21.0 ms: /),
@@ -62,13 +62,13 @@ test('a caption that no longer holds is marked as past', () => {
 })
 
 test('an entry stays committed when the only server that knew it crashes', () => {
-  const { caption, events } = play(1000, 5, atMillis(135, { kind: 'Crash', server: 1 }))
+  const { caption, events } = play(1000, 5, scriptItemAt(135, { kind: 'Crash', server: 1 }))
   expect(caption).toBe('Entry 1 is committed. No running server knows that.')
   expect(events).not.toContain('cannot commit')
 })
 
 test('messages are reported as sent only once the disk has released them', () => {
-  const slowDisk = atMillis(100, { kind: 'SetDisk', server: 1, latency: 80_000 })
+  const slowDisk = scriptItemAt(100, { kind: 'SetDisk', server: 1, latency: 80_000 })
   const { caption, events } = play(185, 3, slowDisk)
   expect(caption).toContain('It is waiting for the disk.')
   const sinceAppend = events.slice(events.indexOf('S1 appended'))
@@ -78,7 +78,7 @@ test('messages are reported as sent only once the disk has released them', () =>
 })
 
 describe('a follower whose disk is wiped', () => {
-  const wipe = atMillis(400, { kind: 'RestartWithout', server: 3, loses: 'disk' })
+  const wipe = scriptItemAt(400, { kind: 'RestartWithout', server: 3, loses: 'disk' })
 
   test('is not said to keep its log', () => {
     const { caption, events } = play(400, 3, wipe)
@@ -92,7 +92,7 @@ describe('a follower whose disk is wiped', () => {
     expect(events).toContain('ignored S3’s refusal: matchIndex 1 still counts entries that S3 has lost')
     expect(frame.servers[2]?.lastIndex).toBe(0)
     expect(
-      play(2200, 3, wipe, atMillis(2000, { kind: 'TimeOut', server: 2 })).frame.servers[2]?.lastIndex,
+      play(2200, 3, wipe, scriptItemAt(2000, { kind: 'TimeOut', server: 2 })).frame.servers[2]?.lastIndex,
     ).toBe(1)
   })
 })

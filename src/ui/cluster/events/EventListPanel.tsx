@@ -97,7 +97,7 @@ function EventList({ frame, filter }: { frame: Frame; filter: EventListFilter })
   const [pinnedAt, setPinnedAt] = useState<number | null>(null)
   const upTo = run.records.factsUpTo(frame.events)
   const isLoading = run.records.lacksFactsUpTo(frame.events)
-  const from = pinnedAt === null ? null : Math.max(0, pinnedAt - run.records.forgotten.facts)
+  const from = pinnedAt === null ? null : Math.max(0, pinnedAt - run.records.evicted.facts)
   const pastRows = getThrottledRunStores(run).isCrowded() ? PAST_ROWS_UNDER_LOAD : undefined
   const list = buildEventListWindow(
     run.records.facts,
@@ -133,13 +133,13 @@ interface ScrollingRowsProps {
 /** The past and future rows, as two lists in one scroll container. */
 function ScrollingRows({ list, frame, playing, atFrontier, setPinnedAt }: ScrollingRowsProps) {
   const run = useRun()
-  const { forgotten } = run.records
+  const { evicted } = run.records
   const { rows, first, more, gap, cut } = list
   const scroller = useRef<HTMLDivElement>(null)
   const { away, setAway, onScroll, inView } = useAutoScroll(scroller, frame.events, playing, cut)
   useLayoutEffect(
-    () => setPinnedAt((old) => (away ? (old ?? forgotten.facts + first) : null)),
-    [away, first, forgotten, setPinnedAt],
+    () => setPinnedAt((old) => (away ? (old ?? evicted.facts + first) : null)),
+    [away, first, evicted, setPinnedAt],
   )
   const pastEnd = rows.findLastIndex(({ tense }) => tense !== 'ahead') + 1
   const last = cut ? undefined : rows[pastEnd - 1]
@@ -161,7 +161,7 @@ function ScrollingRows({ list, frame, playing, atFrontier, setPinnedAt }: Scroll
   )
   const showEarlier = () => {
     setAway(true)
-    setPinnedAt(forgotten.facts + Math.max(0, first - PAGE_SIZE))
+    setPinnedAt(evicted.facts + Math.max(0, first - PAGE_SIZE))
   }
   return (
     <>
