@@ -38,7 +38,7 @@ export function attachCanvasRenderer<Command>(
   const surface = canvas.transferControlToOffscreen()
   post({ kind: 'open', id, rendererKind: type.kind, surface }, [surface])
   return {
-    send: (command, transfer = []) => post({ kind: 'order', id, command }, transfer),
+    send: (command, transfer = []) => post({ kind: 'command', id, command }, transfer),
     close: () => post({ kind: 'close', id }, []),
   }
 }

@@ -25,7 +25,7 @@ export type RenderWorkerMessage =
       readonly rendererKind: string
       readonly surface: OffscreenCanvas
     }
-  | { readonly kind: 'order'; readonly id: number; readonly command: unknown }
+  | { readonly kind: 'command'; readonly id: number; readonly command: unknown }
   | { readonly kind: 'close'; readonly id: number }
   /** A batch of messages, to reduce `postMessage` overhead. */
   | { readonly kind: 'all'; readonly messages: readonly RenderWorkerMessage[] }

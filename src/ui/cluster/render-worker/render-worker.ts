@@ -37,7 +37,7 @@ function dispatch(message: Exclude<RenderWorkerMessage, { kind: 'all' | 'font' }
       renderers.set(message.id, new type(message.surface))
       return
     }
-    case 'order': {
+    case 'command': {
       const renderer = renderers.get(message.id)
       if (renderer === undefined) return
       renderer.receive(message.command as never)
