@@ -103,10 +103,10 @@ test.describe('a malformed frame', () => {
   test.use({ expectedErrors: /injected fault|undefined|null/ })
 
   for (const [what, mutation] of [
-    ['lacks its servers', 'answer.servers = undefined'],
-    ['lacks its time', 'answer.time = undefined'],
-    ['has a message that was never sent', 'answer.flights = [1e6]'],
-    ['has servers without logs', 'for (const server of answer.servers) server.tail = undefined'],
+    ['lacks its servers', 'frame.servers = undefined'],
+    ['lacks its time', 'frame.time = undefined'],
+    ['has a message that was never sent', 'frame.flights = [1e6]'],
+    ['has servers without logs', 'for (const server of frame.servers) server.tail = undefined'],
   ] as const) {
     test(`that ${what} shows the recovery options`, async ({ page }) => {
       await injectMalformedFrames(page, 100, mutation)
@@ -127,7 +127,7 @@ test.describe('a malformed frame', () => {
   }
 
   test('that breaks only the timeline leaves the rest of the page working', async ({ page }) => {
-    await injectMalformedFrames(page, 100, 'answer.safety.notes = undefined')
+    await injectMalformedFrames(page, 100, 'frame.safety.notes = undefined')
     await openApp(page)
     await setSpeedSlider(page, 9)
     await expect(page.getByText('The timeline stopped working.')).toBeVisible()

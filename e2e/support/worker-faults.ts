@@ -5,39 +5,39 @@ import type { Page } from '@playwright/test'
 const SIMULATION_WORKER_URL = '**/assets/worker-*.js'
 
 const ERROR_SCRIPT = `
-const answer = self.onmessage
-let asked = 0
+const handle = self.onmessage
+let requests = 0
 self.onmessage = (event) => {
-  if (++asked > 12) throw new Error('injected fault')
-  return answer(event)
+  if (++requests > 12) throw new Error('injected fault')
+  return handle(event)
 }`
 
 const HANG_SCRIPT = `
-const answer = self.onmessage
-let asked = 0
-self.onmessage = (event) => ++asked > 12 ? undefined : answer(event)`
+const handle = self.onmessage
+let requests = 0
+self.onmessage = (event) => ++requests > 12 ? undefined : handle(event)`
 
 const violationScript = (fromMicros: number) => `
 const post = self.postMessage.bind(self)
 self.postMessage = (reply) => {
-  const { answer } = reply
-  if (answer?.servers !== undefined && answer.time >= ${fromMicros}) {
-    const event = answer.events - 1
-    const violation = { kind: 'ElectionSafety', event, at: answer.at, servers: [3, 4], term: 1 }
-    answer.violation = violation
-    answer.safety = { ...answer.safety, held: 4, notes: [violation], broken: [violation.kind] }
-    answer.end = { event, at: answer.at, fact: null, violation }
-    answer.upcoming = []
+  const frame = reply.answer
+  if (frame?.servers !== undefined && frame.time >= ${fromMicros}) {
+    const event = frame.events - 1
+    const violation = { kind: 'ElectionSafety', event, at: frame.at, servers: [3, 4], term: 1 }
+    frame.violation = violation
+    frame.safety = { ...frame.safety, held: 4, notes: [violation], broken: [violation.kind] }
+    frame.end = { event, at: frame.at, fact: null, violation }
+    frame.upcoming = []
   }
   post(reply)
 }`
 
 const mutationScript = (fromMs: number, mutation: string) => `
-const tell = self.postMessage.bind(self)
+const post = self.postMessage.bind(self)
 self.postMessage = (reply) => {
-  const { answer } = reply
-  if (answer?.servers !== undefined && answer.time >= ${fromMs * 1000}) { ${mutation} }
-  tell(reply)
+  const frame = reply.answer
+  if (frame?.servers !== undefined && frame.time >= ${fromMs * 1000}) { ${mutation} }
+  post(reply)
 }`
 
 const RENDER_ERROR_SCRIPT = `

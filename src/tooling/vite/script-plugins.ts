@@ -24,7 +24,7 @@ export async function bundleClassicScript(input: string, target = BROWSER_TARGET
  * classic script because cross-origin modules require CORS headers.
  */
 export const embedScriptPlugin = (): Plugin => ({
-  name: 'whitewater-host-script',
+  name: 'whitewater-embed-script',
   apply: 'build',
   async generateBundle() {
     this.emitFile({
