@@ -1,8 +1,8 @@
 import { unreachable } from '../../core/base/assert.ts'
 import { logIndex, type ServerId, type Term } from '../../core/base/ids.ts'
-import { type EntryPayload, isSamePayload } from '../../core/raft/commands.ts'
-import { entriesBetween } from '../../core/raft/log.ts'
-import { hasBrokenRaftAssumptions } from '../../core/simulation/rules-broken.ts'
+import { type EntryPayload, isSamePayload } from '../../core/raft/model/commands.ts'
+import { entriesBetween } from '../../core/raft/model/log.ts'
+import { hasBrokenRaftAssumptions } from '../../core/simulation/script.ts'
 import type { World } from '../../core/simulation/world.ts'
 import {
   type CommitObstacle,

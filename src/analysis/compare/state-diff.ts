@@ -1,6 +1,6 @@
 import type { LogIndex, ServerId } from '../../core/base/ids.ts'
-import type { LogEntry } from '../../core/raft/log.ts'
-import type { InFlightMessage } from '../../core/simulation/flight.ts'
+import type { LogEntry } from '../../core/raft/model/log.ts'
+import type { InFlightMessage } from '../../core/simulation/network.ts'
 import type { MessageId } from '../../core/simulation/script.ts'
 
 /** The parts of a server that are compared: its Figure 2 state, timers, clock and disk. */

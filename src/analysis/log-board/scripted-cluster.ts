@@ -1,7 +1,7 @@
 import { logIndex, type Micros, millis, type ServerId, type Term } from '../../core/base/ids.ts'
-import { isKeyValueCommand } from '../../core/raft/commands.ts'
-import { entriesBetween, lastIndex, lastTerm, termAt } from '../../core/raft/log.ts'
-import type { Server } from '../../core/raft/server.ts'
+import { isKeyValueCommand } from '../../core/raft/model/commands.ts'
+import { entriesBetween, lastIndex, lastTerm, termAt } from '../../core/raft/model/log.ts'
+import type { Server } from '../../core/raft/model/server.ts'
 import type {
   InitialServerState,
   Intervention,

@@ -3,10 +3,10 @@ import type { LogIndex, ServerId, Term } from '../../core/base/ids.ts'
 import type { ObservedClientOperation } from '../../core/check/linearizability/client-operation.ts'
 import type { LinearizabilityEvidence } from '../../core/check/linearizability/evidence.ts'
 import type { SafetyViolation } from '../../core/check/properties.ts'
-import { isKeyValueCommand, isSamePayload } from '../../core/raft/commands.ts'
-import type { InvariantViolation } from '../../core/raft/facts.ts'
-import type { FactRecord } from '../../core/simulation/columns.ts'
+import { isKeyValueCommand, isSamePayload } from '../../core/raft/model/commands.ts'
+import type { InvariantViolation } from '../../core/raft/model/facts.ts'
 import type { Fact } from '../../core/simulation/facts.ts'
+import type { FactRecord } from '../../core/simulation/records.ts'
 import type { SearchFinding } from './counterexample.ts'
 
 type FactPredicate = (fact: Fact) => boolean

@@ -6,9 +6,9 @@ import {
   violatesGuarantee,
 } from '../../core/check/properties.ts'
 import { RunChecker } from '../../core/check/run-checker.ts'
-import type { InvariantViolation } from '../../core/raft/facts.ts'
+import type { InvariantViolation } from '../../core/raft/model/facts.ts'
+import type { RunHalt } from '../../core/simulation/event-context.ts'
 import type { SimulationConfig } from '../../core/simulation/script.ts'
-import type { RunHalt } from '../../core/simulation/trace.ts'
 import { World } from '../../core/simulation/world.ts'
 
 /**

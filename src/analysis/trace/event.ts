@@ -1,6 +1,6 @@
 import type { LogIndex, Term } from '../../core/base/ids.ts'
-import type { Log } from '../../core/raft/log.ts'
-import type { Role } from '../../core/raft/server.ts'
+import type { Log } from '../../core/raft/model/log.ts'
+import type { Role } from '../../core/raft/model/server.ts'
 import type { TraceEventKind, TraceMessage } from './parsed-line.ts'
 
 /** One event of a trace, with its server's complete state before and after. */

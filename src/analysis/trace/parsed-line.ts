@@ -1,4 +1,4 @@
-import type { Role } from '../../core/raft/server.ts'
+import type { Role } from '../../core/raft/model/server.ts'
 
 /** One trace line in a format-independent form. Servers are identified by their names in the trace. */
 export interface ParsedTraceLine {

@@ -8,9 +8,9 @@ import {
   summarizeLeadership,
 } from '../../analysis/compare/status-diff.ts'
 import { logIndex, millis, serverId } from '../../core/base/ids.ts'
-import { listVoters } from '../../core/raft/configuration.ts'
-import { entriesBetween, lastIndex } from '../../core/raft/log.ts'
-import { currentConfiguration } from '../../core/raft/server.ts'
+import { listVoters } from '../../core/raft/model/configuration.ts'
+import { entriesBetween, lastIndex } from '../../core/raft/model/log.ts'
+import { currentConfiguration } from '../../core/raft/model/server.ts'
 import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
 import type { Intervention, ScriptItem, SimulationConfig } from '../../core/simulation/script.ts'
 import { World } from '../../core/simulation/world.ts'

@@ -8,7 +8,11 @@ import {
 import type { SampledOutcome } from '../../analysis/likelihood/outcome.ts'
 import { createSamplingPlan, OutcomeSampler, type SamplingPlan } from '../../analysis/likelihood/sampling.ts'
 import { type Micros, micros } from '../../core/base/ids.ts'
-import { createTestConfig, ELECT_S1_SCRIPT, scriptItemAt } from '../../core/simulation/testing/test-kit.ts'
+import {
+  createTestConfig,
+  ELECT_S1_SCRIPT,
+  scriptItemAt,
+} from '../../core/simulation/testing/observed-run.ts'
 import { SCENARIO_LIBRARY } from '../library/library.ts'
 
 function fromLibrary(id: string) {

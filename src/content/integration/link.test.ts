@@ -3,7 +3,7 @@ import fc from 'fast-check'
 import { describe, expect, it, test } from 'vitest'
 import { micros } from '../../core/base/ids.ts'
 import { sanitizeName } from '../../core/base/visible.ts'
-import { BREAKABLE_RULES } from '../../core/raft/settings.ts'
+import { BREAKABLE_RULES } from '../../core/raft/model/settings.ts'
 import { ByteWriter } from '../../core/scenario/encoding/bytes.ts'
 import { crc32, toBase64url } from '../../core/scenario/encoding/url-fragment.ts'
 import {
@@ -24,7 +24,7 @@ import {
   ALL_INTERVENTION_KINDS,
   buildIntervention,
   type InterventionFieldFactories,
-} from '../../core/simulation/testing/test-kit.ts'
+} from '../../core/simulation/testing/observed-run.ts'
 import { SCENARIO_LIBRARY } from '../library/library.ts'
 
 const arbitraryWord = (minLength: number) =>

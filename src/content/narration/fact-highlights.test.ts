@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { Unbranded } from '../../core/raft/testing/test-kit.ts'
+import type { Unbranded } from '../../core/raft/testing/server-test-bench.ts'
 import type { Fact } from '../../core/simulation/facts.ts'
 import { findMostImportantFact } from './fact-highlights.ts'
 

@@ -1,7 +1,7 @@
 import { isServer, type LogIndex, logIndex, type ServerId } from '../../core/base/ids.ts'
 import type { HighlightTarget } from '../../core/scenario/tour-step.ts'
 import type { Fact } from '../../core/simulation/facts.ts'
-import { factImportance } from '../../core/simulation/notable.ts'
+import { factImportance } from '../../core/simulation/notable-events.ts'
 
 /** Among notable facts, these kinds take precedence, in this order. */
 const PRIORITY_ORDER: readonly Fact['kind'][] = [

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { Unbranded } from '../../core/raft/testing/test-kit.ts'
+import type { Unbranded } from '../../core/raft/testing/server-test-bench.ts'
 import type { Intervention } from '../../core/simulation/script.ts'
 import { describeIntervention, formatInterventionLabel } from './interventions.ts'
 

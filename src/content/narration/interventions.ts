@@ -1,5 +1,5 @@
 import { formatNodeName, type NodeId } from '../../core/base/ids.ts'
-import { formatClientCommand } from '../../core/raft/format-command.ts'
+import { formatClientCommand } from '../../core/raft/model/format-command.ts'
 import type { Intervention, MessageId } from '../../core/simulation/script.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
 import { formatPartitionGroups } from './sentence.ts'

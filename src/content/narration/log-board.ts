@@ -9,7 +9,7 @@ import type { BoardHistory, LeaderTerm } from '../../analysis/log-board/history.
 import type { UnreachableBoardReason } from '../../analysis/log-board/unreachable.ts'
 import { unreachable } from '../../core/base/assert.ts'
 import { formatNodeName, logIndex } from '../../core/base/ids.ts'
-import type { PaperSection } from '../../core/raft/facts.ts'
+import type { PaperSection } from '../../core/raft/model/facts.ts'
 import {
   capitalize,
   formatEntryRange,

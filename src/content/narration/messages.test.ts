@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { MessageKind } from '../../core/raft/messages.ts'
+import type { MessageKind } from '../../core/raft/model/messages.ts'
 import { describeMessageKind, formatMessageTitle } from './messages.ts'
 
 it.each<[MessageKind, string, string]>([

@@ -1,7 +1,7 @@
 import { unreachable } from '../../core/base/assert.ts'
 import { formatNodeName } from '../../core/base/ids.ts'
-import { formatClientCommand } from '../../core/raft/format-command.ts'
-import type { ClientReply, Message, MessageKind } from '../../core/raft/messages.ts'
+import { formatClientCommand } from '../../core/raft/model/format-command.ts'
+import type { ClientReply, Message, MessageKind } from '../../core/raft/model/messages.ts'
 import { formatEntryRange } from './sentence.ts'
 
 const NOUNS: Readonly<Record<MessageKind, string>> = {

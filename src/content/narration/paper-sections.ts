@@ -1,4 +1,4 @@
-import type { PaperSection } from '../../core/raft/facts.ts'
+import type { PaperSection } from '../../core/raft/model/facts.ts'
 
 /** URL of the extended version of the Raft paper. Page numbers in this file refer to that version. */
 export const RAFT_PAPER_URL = 'https://raft.github.io/raft.pdf'

@@ -1,5 +1,5 @@
 import { revealInvisibleChars } from '../../core/base/visible.ts'
-import type { KeyValueCommand } from '../../core/raft/commands.ts'
+import type { KeyValueCommand } from '../../core/raft/model/commands.ts'
 
 /** A parsed key-value command, or a user-facing error message in `sentence`. */
 export type CommandParseResult =

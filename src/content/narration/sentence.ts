@@ -1,5 +1,5 @@
 import { formatNodeName, type LogIndex, type Micros, type NodeId } from '../../core/base/ids.ts'
-import type { FactImportance } from '../../core/simulation/notable.ts'
+import type { FactImportance } from '../../core/simulation/notable-events.ts'
 
 /** A span of text within a sentence. `strong` spans state what happened and are rendered in bold. */
 export interface SentencePart {

@@ -1,6 +1,6 @@
 import { unreachable } from '../../core/base/assert.ts'
 import type { Micros } from '../../core/base/ids.ts'
-import type { BreakableRule } from '../../core/raft/settings.ts'
+import type { BreakableRule } from '../../core/raft/model/settings.ts'
 import type { LinkSettings, Settings } from '../../core/simulation/settings.ts'
 import { describeDuration } from './sentence.ts'
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { clientId, logIndex, type Micros, serverId, term } from '../../core/base/ids.ts'
-import type { Message } from '../../core/raft/messages.ts'
+import type { Message } from '../../core/raft/model/messages.ts'
 import type { ClientOperation } from '../../core/simulation/clients.ts'
-import type { InFlightMessage } from '../../core/simulation/flight.ts'
+import type { InFlightMessage } from '../../core/simulation/network.ts'
 import { toPlainText } from './sentence.ts'
 import { describeUpcomingEvent, formatUpcomingEventLine, type UpcomingEventInfo } from './upcoming.ts'
 

@@ -1,7 +1,7 @@
 import { unreachable } from '../../core/base/assert.ts'
 import { type ClientId, formatNodeName, type NodeId, type ServerId } from '../../core/base/ids.ts'
 import type { ClientOperation } from '../../core/simulation/clients.ts'
-import type { InFlightMessage } from '../../core/simulation/flight.ts'
+import type { InFlightMessage } from '../../core/simulation/network.ts'
 import type { Intervention } from '../../core/simulation/script.ts'
 import { describeIntervention } from './interventions.ts'
 import { summarizeMessage } from './messages.ts'

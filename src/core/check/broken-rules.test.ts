@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest'
-import type { Unbranded } from '../raft/testing/test-kit.ts'
+import type { Unbranded } from '../raft/testing/server-test-bench.ts'
 import type { Settings } from '../simulation/settings.ts'
 import {
   createTestConfig,
   ELECT_S1_SCRIPT,
   putIntervention,
   scriptItemAt,
-} from '../simulation/testing/test-kit.ts'
+} from '../simulation/testing/observed-run.ts'
 import { World } from '../simulation/world.ts'
 import type { SafetyViolation } from './properties.ts'
 import { SafetyChecker } from './safety-checker.ts'

@@ -1,5 +1,5 @@
 import type { ClientId, LogIndex, ServerId, Term } from '../base/ids.ts'
-import type { LogEntry } from '../raft/log.ts'
+import type { LogEntry } from '../raft/model/log.ts'
 import { ReferenceKeyValueStore } from './reference-store.ts'
 
 /** The voters of a configuration. In joint consensus, a commit also needs a majority of `next` (§6). */

@@ -1,6 +1,6 @@
 import type { ServerId } from '../base/ids.ts'
-import type { LogEntry } from '../raft/log.ts'
-import type { Server } from '../raft/server.ts'
+import type { LogEntry } from '../raft/model/log.ts'
+import type { Server } from '../raft/model/server.ts'
 import type { Host } from '../simulation/host.ts'
 import type { CommittedLog, VoterSets } from './committed-log.ts'
 import { countUnchangedEntries, logSliceHasEntry, type ObservedServerState } from './observed-state.ts'

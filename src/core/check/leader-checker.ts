@@ -1,6 +1,6 @@
 import { logIndex, type ServerId, type Term } from '../base/ids.ts'
-import type { LogEntry } from '../raft/log.ts'
-import type { Server } from '../raft/server.ts'
+import type { LogEntry } from '../raft/model/log.ts'
+import type { Server } from '../raft/model/server.ts'
 import {
   type CommitRecord,
   type CommittedLog,

@@ -1,8 +1,8 @@
 import { unreachable } from '../base/assert.ts'
 import { type LogIndex, logIndex, type ServerId, type Term, term } from '../base/ids.ts'
-import { type EntryPayload, isKeyValueCommand, type KeyValueCommand } from '../raft/commands.ts'
-import type { Log, LogEntry } from '../raft/log.ts'
-import type { PersistentState, Role } from '../raft/server.ts'
+import { type EntryPayload, isKeyValueCommand, type KeyValueCommand } from '../raft/model/commands.ts'
+import type { Log, LogEntry } from '../raft/model/log.ts'
+import type { PersistentState, Role } from '../raft/model/server.ts'
 import type { Host } from '../simulation/host.ts'
 
 /** The checker's copy of a server's state as of the previous event, used to detect what has changed. */

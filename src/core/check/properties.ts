@@ -1,5 +1,5 @@
 import type { ClientId, LogIndex, Micros, ServerId, Term } from '../base/ids.ts'
-import type { KeyValueCommand } from '../raft/commands.ts'
+import type { KeyValueCommand } from '../raft/model/commands.ts'
 import type { LinearizabilityEvidence } from './linearizability/evidence.ts'
 
 /** The five safety properties in Figure 3 of the Raft paper. */

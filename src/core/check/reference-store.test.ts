@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { clientId, logIndex, term } from '../base/ids.ts'
-import type { EntryPayload } from '../raft/commands.ts'
-import type { LogEntry } from '../raft/log.ts'
+import type { EntryPayload } from '../raft/model/commands.ts'
+import type { LogEntry } from '../raft/model/log.ts'
 import { ReferenceSessionTable } from './reference-store.ts'
 
 const put: EntryPayload = { kind: 'Put', key: 'x', value: '1' }

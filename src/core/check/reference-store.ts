@@ -1,6 +1,6 @@
 import { unreachable } from '../base/assert.ts'
-import { isKeyValueCommand, type KeyValueCommand } from '../raft/commands.ts'
-import type { LogEntry } from '../raft/log.ts'
+import { isKeyValueCommand, type KeyValueCommand } from '../raft/model/commands.ts'
+import type { LogEntry } from '../raft/model/log.ts'
 
 interface Version {
   readonly index: number

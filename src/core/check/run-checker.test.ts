@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { clientId, type Micros, millis, serverId, term } from '../base/ids.ts'
-import type { KeyValueCommand } from '../raft/commands.ts'
+import type { KeyValueCommand } from '../raft/model/commands.ts'
 import type { Host } from '../simulation/host.ts'
 import type { InitialServerState, Intervention, ScriptItem, SimulationConfig } from '../simulation/script.ts'
 import { BASIC_CLUSTER_SETTINGS, type Settings } from '../simulation/settings.ts'

@@ -1,4 +1,4 @@
-import { isKeyValueCommand, type KeyValueCommand } from '../raft/commands.ts'
+import { isKeyValueCommand, type KeyValueCommand } from '../raft/model/commands.ts'
 import type { Client, ClientOperation } from '../simulation/clients.ts'
 import type { World } from '../simulation/world.ts'
 import { LinearizabilityChecker, type LinearizabilityCheckpoint } from './linearizability/checker.ts'

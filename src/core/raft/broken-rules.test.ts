@@ -1,19 +1,13 @@
 import { describe, expect, it } from 'vitest'
 import { logIndex, term } from '../base/ids.ts'
-import { BASIC_RAFT_SETTINGS, BREAKABLE_RULES, type BreakableRule } from './settings.ts'
+import { BASIC_RAFT_SETTINGS, BREAKABLE_RULES, type BreakableRule } from './model/settings.ts'
 import {
   acknowledgeEntries,
   appendEntriesWithConfiguration,
   changeMembersRequest,
   establishedLeader,
   testConfiguration,
-} from './testing/members-kit.ts'
-import {
-  installSnapshot,
-  installSnapshotReply,
-  lastSentToS2,
-  leaderSendingSnapshot,
-} from './testing/snapshot-kit.ts'
+} from './testing/membership-fixtures.ts'
 import {
   appendEntries,
   appendReply,
@@ -28,7 +22,13 @@ import {
   type ServerTestBench,
   type TestServerOptions,
   voteReply,
-} from './testing/test-kit.ts'
+} from './testing/server-test-bench.ts'
+import {
+  installSnapshot,
+  installSnapshotReply,
+  lastSentToS2,
+  leaderSendingSnapshot,
+} from './testing/snapshot-fixtures.ts'
 
 type Settings = NonNullable<TestServerOptions['settings']>
 

@@ -1,31 +1,45 @@
 import { unreachable } from '../base/assert.ts'
-import { NEVER, type ServerId } from '../base/ids.ts'
-import { onAppendEntries } from './append-entries.ts'
-import { abandonMembershipChange, continueMembershipChange } from './change-members.ts'
-import { checkQuorum, isBoundByLease, setQuorumTimer, shouldDisregardVoteRequest } from './check-quorum.ts'
-import { onClientRequest, sendBatch } from './clients.ts'
-import { advanceCommitIndex, applyCommitted } from './commit.ts'
-import { compactLog } from './compaction.ts'
-import { type CompletedWrite, onWriteDone } from './durable.ts'
-import type { RaftContext } from './effects.ts'
-import { onRequestVote, onRequestVoteReply, sendRequestVote, startElection } from './election.ts'
-import { findIneligibilityReason, setElectionTimer } from './election-timer.ts'
-import { onInstallSnapshot, onInstallSnapshotReply, sendSnapshot } from './install-snapshot.ts'
-import type { PeerMessage, ServerMessage } from './messages.ts'
-import { onPreVote, onPreVoteReply, sendPreVote, startPreVote } from './pre-vote.ts'
-import { answerPendingReads } from './reads.ts'
-import { onAppendEntriesReply, retryEntries } from './replication.ts'
-import { sendToFollowers } from './send-entries.ts'
-import { findPeer, type Peer, queueSend, type Server } from './server.ts'
-import type { RaftSettings } from './settings.ts'
-import { onSettingsChanged } from './settings-changed.ts'
-import { adoptHigherTerm, restoreTermAndVote } from './terms.ts'
+import { type LogIndex, logIndex, NEVER, type ServerId, type Term } from '../base/ids.ts'
+import { abandonMembershipChange, continueMembershipChange } from './clients/change-members.ts'
+import { onClientRequest, sendBatch } from './clients/clients.ts'
+import { answerPendingReads, invalidateLease } from './clients/reads.ts'
+import {
+  checkQuorum,
+  isBoundByLease,
+  setQuorumTimer,
+  shouldDisregardVoteRequest,
+} from './election/check-quorum.ts'
+import {
+  countOwnVote,
+  onRequestVote,
+  onRequestVoteReply,
+  sendRequestVote,
+  startElection,
+} from './election/election.ts'
+import { onPreVote, onPreVoteReply, sendPreVote, startPreVote } from './election/pre-vote.ts'
+import {
+  adoptHigherTerm,
+  findIneligibilityReason,
+  restoreTermAndVote,
+  setElectionTimer,
+} from './election/terms.ts'
 import {
   abandonLeadershipTransfer,
   continueLeadershipTransfer,
   onTimeoutNow,
   startLeadershipTransfer,
-} from './transfer.ts'
+} from './election/transfer.ts'
+import type { RaftContext } from './model/effects.ts'
+import type { PeerMessage, ServerMessage } from './model/messages.ts'
+import { findPeer, type Peer, queueSend, type Server } from './model/server.ts'
+import type { RaftSettings } from './model/settings.ts'
+import { onAppendEntries } from './replication/append-entries.ts'
+import { advanceCommitIndex, applyCommitted } from './replication/commit.ts'
+import { compactLog } from './replication/compaction.ts'
+import { onInstallSnapshot, onInstallSnapshotReply, sendSnapshot } from './replication/install-snapshot.ts'
+import { stopPipelining } from './replication/pipeline.ts'
+import { onAppendEntriesReply, retryEntries } from './replication/replication.ts'
+import { sendToFollowers } from './replication/send-entries.ts'
 
 /** An input to `stepServer`: a message, a timer, a finished disk write or a user action. */
 export type ServerInput =
@@ -211,4 +225,47 @@ function retry(server: Server, peer: Peer, context: RaftContext): void {
     default:
       unreachable(server.role)
   }
+}
+
+/**
+ * Describes a finished disk write: the persisted term and vote, and the log through `upTo` as of
+ * `logVersion`.
+ */
+export interface CompletedWrite {
+  readonly term: Term
+  readonly upTo: LogIndex
+  readonly logVersion: number
+}
+
+/**
+ * Records a finished disk write. A server counts its own vote and entries only once they are durable (D
+ * 10.2.1).
+ */
+export function onWriteDone(
+  server: Server,
+  { term, upTo, logVersion }: CompletedWrite,
+  context: RaftContext,
+): void {
+  if (term > server.durableTerm) {
+    server.durableTerm = term
+    countOwnVote(server, context)
+  }
+  // If the log was truncated after the write began, the written entries may no longer be the current ones.
+  if (logVersion !== server.logVersion || upTo <= server.durableIndex) return
+  server.durableIndex = logIndex(upTo)
+  context.out.fact({ kind: 'WriteDone', server: server.id, rule: 'D 10.2.1', upTo })
+}
+
+/**
+ * Adjusts the lease, the open batch and the pipelines after a settings change. `was` holds the previous
+ * settings.
+ */
+export function onSettingsChanged(server: Server, was: RaftSettings, context: RaftContext): void {
+  const { reads, electionTimeoutMin, pipeline, batchDelay } = context.settings
+  if (reads === 'lease' && (was.reads !== reads || was.electionTimeoutMin !== electionTimeoutMin))
+    invalidateLease(server, context)
+  // Without batching, the commands collected so far go out now.
+  if (batchDelay === 0 && server.batchDue !== NEVER) server.batchDue = context.now
+  if (pipeline === 0 && was.pipeline !== 0)
+    for (const peer of server.peers) stopPipelining(server, peer, context)
 }

@@ -8,7 +8,7 @@ import {
   type ServerId,
 } from '../base/ids.ts'
 import { revealInvisibleChars } from '../base/visible.ts'
-import type { KeyValueCommand } from '../raft/commands.ts'
+import type { KeyValueCommand } from '../raft/model/commands.ts'
 import {
   INTERVENTION_SCHEMAS,
   type Intervention,

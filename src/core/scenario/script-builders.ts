@@ -2,7 +2,7 @@
 // from 1.
 
 import { clientId, millis, type NodeId, type ServerId, serverId, term } from '../base/ids.ts'
-import type { KeyValueCommand } from '../raft/commands.ts'
+import type { KeyValueCommand } from '../raft/model/commands.ts'
 import type { InitialServerState, Intervention, ScriptItem } from '../simulation/script.ts'
 import type { Settings } from '../simulation/settings.ts'
 import {

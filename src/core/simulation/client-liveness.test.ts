@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { millis } from '../base/ids.ts'
 import { MANUAL_CLIENT_ID } from './clients.ts'
-import { ELECT_S1_SCRIPT, ObservedRun, putIntervention, scriptItemAt } from './testing/test-kit.ts'
+import { ELECT_S1_SCRIPT, ObservedRun, putIntervention, scriptItemAt } from './testing/observed-run.ts'
 
 const idsUpTo = (servers: number) => Array.from({ length: servers }, (_, i) => i + 1)
 const manualClient = ({ world }: ObservedRun) => world.clients.find(({ id }) => id === MANUAL_CLIENT_ID)!

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { ELECT_S1_SCRIPT, ObservedRun, putIntervention, scriptItemAt } from './testing/test-kit.ts'
+import { ELECT_S1_SCRIPT, ObservedRun, putIntervention, scriptItemAt } from './testing/observed-run.ts'
 
 const settings = { latencyMin: 10_000, latencyMax: 10_000 }
 

@@ -14,8 +14,8 @@ import {
   type CommandResult,
   isKeyValueCommand,
   type KeyValueCommand,
-} from '../raft/commands.ts'
-import type { ClientReply, ClientRequest } from '../raft/messages.ts'
+} from '../raft/model/commands.ts'
+import type { ClientReply, ClientRequest } from '../raft/model/messages.ts'
 import type { ClientSideFact } from './facts.ts'
 import type { Settings } from './settings.ts'
 

@@ -1,13 +1,12 @@
 import type { ClientId, LogIndex, Micros, ServerId } from '../base/ids.ts'
-import type { Message } from '../raft/messages.ts'
+import type { Message } from '../raft/model/messages.ts'
 import type { ServerInput } from '../raft/step.ts'
 import type { Client, ClientContext } from './clients.ts'
 import type { Fact, MessageLossReason } from './facts.ts'
-import type { InFlightMessage } from './flight.ts'
 import type { Host } from './host.ts'
-import type { Network } from './network.ts'
+import type { InFlightMessage, Network } from './network.ts'
+import type { ScriptItem } from './script.ts'
 import type { Settings } from './settings.ts'
-import type { SimulationObserver } from './trace.ts'
 
 /** The part of `World` that code may use while it handles an event. It cannot advance or rewind time. */
 export interface EventContext {
@@ -29,4 +28,34 @@ export interface EventContext {
   run(host: Host, input: ServerInput): void
   arrive(flight: InFlightMessage): void
   lose(flight: InFlightMessage, why: MessageLossReason): void
+}
+
+/** What triggered a simulation event: a message, a timer, a disk, a client or an intervention (`Act`). */
+export type EventTrigger =
+  | { readonly kind: 'Arrival'; readonly flight: InFlightMessage }
+  | { readonly kind: 'Loss'; readonly flight: InFlightMessage }
+  | { readonly kind: 'Timer'; readonly server: ServerId }
+  /** A disk write has finished. */
+  | { readonly kind: 'Disk'; readonly server: ServerId }
+  | { readonly kind: 'Client'; readonly client: ClientId }
+  | { readonly kind: 'Act'; readonly item: ScriptItem }
+
+/** Receives the events, facts and messages of a running `World`, which keeps no record of them itself. */
+export interface SimulationObserver {
+  /** Called when an event begins. `cause` is the index of the event that led to it, or -1 if there is none. */
+  event(index: number, at: Micros, cause: number, what: EventTrigger): void
+  fact(fact: Fact): void
+  sent(flight: InFlightMessage): void
+  /** Called when a message is delivered or lost. */
+  ended(flight: InFlightMessage, how: 'arrived' | 'lost'): void
+  /** Called when an intervention may have changed the arrival time or outcome of in-flight messages. */
+  redirected(): void
+}
+
+/** Records when and why a run stopped permanently. */
+export interface RunHalt {
+  readonly at: Micros
+  /** The index of the run's last event. */
+  readonly event: number
+  readonly fact: Fact
 }

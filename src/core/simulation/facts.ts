@@ -1,7 +1,7 @@
 import type { ClientId, LogIndex, Micros, NodeId, ServerId } from '../base/ids.ts'
-import type { ClientCommand, CommandResult } from '../raft/commands.ts'
-import type { RaftFact } from '../raft/facts.ts'
-import type { MessageKind } from '../raft/messages.ts'
+import type { ClientCommand, CommandResult } from '../raft/model/commands.ts'
+import type { RaftFact } from '../raft/model/facts.ts'
+import type { MessageKind } from '../raft/model/messages.ts'
 import type { LinkSettings, Settings } from './settings.ts'
 
 /** Facts reported by the simulator rather than by a Raft server: faults, network events and client activity. */

@@ -3,7 +3,7 @@ import { millis } from '../base/ids.ts'
 import { type HistoryChecker, SimulationHistory } from './history.ts'
 import type { ScriptItem } from './script.ts'
 import { hashWorldState } from './state-hash.ts'
-import { createTestConfig, ELECT_S1_SCRIPT, putIntervention, scriptItemAt } from './testing/test-kit.ts'
+import { createTestConfig, ELECT_S1_SCRIPT, putIntervention, scriptItemAt } from './testing/observed-run.ts'
 import type { World } from './world.ts'
 
 /** A checker that reports a violation only when the world halts. */

@@ -1,21 +1,21 @@
 import type { Micros } from '../base/ids.ts'
+import type { EventTrigger, SimulationObserver } from './event-context.ts'
 import type { Fact } from './facts.ts'
-import type { InFlightMessage } from './flight.ts'
 import type { Host } from './host.ts'
 import { KEYFRAME_BUDGET_BYTES, type Keyframe, KeyframeStore } from './keyframes.ts'
-import { factImportance } from './notable.ts'
+import type { InFlightMessage } from './network.ts'
 import {
   copyLatestEvents,
   type ExecutedEvent,
+  factImportance,
   INITIAL_LATEST_EVENTS,
   type LandmarkKind,
   toFactRecords,
-} from './past.ts'
+} from './notable-events.ts'
 import { hasReachedPosition, isPastPosition, type RunPosition } from './position.ts'
-import { RunRecorder } from './recording.ts'
+import { RunRecorder } from './recorder.ts'
 import { MIN_RETAINED_RECORDS } from './records.ts'
 import type { ScriptItem, SimulationConfig } from './script.ts'
-import type { EventTrigger, SimulationObserver } from './trace.ts'
 import { World } from './world.ts'
 
 /** Memory limits for a `SimulationHistory`. */

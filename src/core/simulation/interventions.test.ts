@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { millis } from '../base/ids.ts'
-import type { Unbranded } from '../raft/testing/test-kit.ts'
+import type { Unbranded } from '../raft/testing/server-test-bench.ts'
 import { SimulationHistory } from './history.ts'
 import type { Intervention, ScriptItem } from './script.ts'
 import {
@@ -9,7 +9,7 @@ import {
   ObservedRun,
   putIntervention,
   scriptItemAt,
-} from './testing/test-kit.ts'
+} from './testing/observed-run.ts'
 
 /** All messages take exactly 20 ms, so S1's vote requests of 1 ms are halfway at 11 ms. */
 const settings = { latencyMin: 20_000, latencyMax: 20_000 }

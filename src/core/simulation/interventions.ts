@@ -1,6 +1,6 @@
 import { unreachable } from '../base/assert.ts'
 import { isServer, MAX_MESSAGE_COPIES, type NodeId, type ServerId } from '../base/ids.ts'
-import { lastIndex } from '../raft/log.ts'
+import { lastIndex } from '../raft/model/log.ts'
 import {
   issueClientCommand,
   MANUAL_CLIENT_ID,
@@ -8,11 +8,10 @@ import {
   retryOrGiveUp,
   WORKLOAD_CLIENT_ID,
 } from './clients.ts'
-import { withClockRate } from './clock.ts'
 import type { EventContext } from './event-context.ts'
 import type { NoEffectReason } from './facts.ts'
-import { type InFlightMessage, withUpdatedCopyCount } from './flight.ts'
-import { crashHost, type Host, loseStorage, updateWakeTime } from './host.ts'
+import { crashHost, type Host, loseStorage, updateWakeTime, withClockRate } from './host.ts'
+import { type InFlightMessage, withUpdatedCopyCount } from './network.ts'
 import type { Intervention, MessageId } from './script.ts'
 import type { Settings } from './settings.ts'
 

@@ -1,6 +1,6 @@
 import { countWhile } from '../base/count-while.ts'
-import type { InFlightMessage } from './flight.ts'
-import type { LatestEvents } from './past.ts'
+import type { InFlightMessage } from './network.ts'
+import type { LatestEvents } from './notable-events.ts'
 import { isPastPosition, type RunPosition } from './position.ts'
 import type { World } from './world.ts'
 import type { WorldState } from './world-state.ts'

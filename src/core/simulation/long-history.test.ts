@@ -1,9 +1,9 @@
 import { describe, expect, test, vi } from 'vitest'
 import { type HistoryChecker, SimulationHistory } from './history.ts'
-import type { LandmarkKind } from './past.ts'
+import type { LandmarkKind } from './notable-events.ts'
 import type { ScriptItem } from './script.ts'
 import { hashWorldState } from './state-hash.ts'
-import { createTestConfig, ELECT_S1_SCRIPT, putIntervention, scriptItemAt } from './testing/test-kit.ts'
+import { createTestConfig, ELECT_S1_SCRIPT, putIntervention, scriptItemAt } from './testing/observed-run.ts'
 import { World } from './world.ts'
 
 /** Small enough that a few thousand events trigger eviction. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { millis, serverId } from '../base/ids.ts'
-import { requestVote } from '../raft/testing/test-kit.ts'
-import type { InFlightMessage } from './flight.ts'
+import { requestVote } from '../raft/testing/server-test-bench.ts'
+import type { InFlightMessage } from './network.ts'
 import { Network } from './network.ts'
 import { BASIC_CLUSTER_SETTINGS, type LinkSettings } from './settings.ts'
 

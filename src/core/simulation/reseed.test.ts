@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { hashWorldState } from './state-hash.ts'
-import { createTestConfig } from './testing/test-kit.ts'
+import { createTestConfig } from './testing/observed-run.ts'
 import { World } from './world.ts'
 
 describe('World.reseed', () => {

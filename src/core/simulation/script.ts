@@ -1,5 +1,6 @@
 import type { ClientId, Micros, ServerId, Term } from '../base/ids.ts'
-import type { KeyValueCommand } from '../raft/commands.ts'
+import type { KeyValueCommand } from '../raft/model/commands.ts'
+import { BREAKABLE_RULES } from '../raft/model/settings.ts'
 import type { LinkSettings, Settings } from './settings.ts'
 
 /** Identifies a message as the `n`th one from `from` to `to`. Traffic on other links does not affect the ID. */
@@ -12,7 +13,7 @@ export interface MessageId {
   readonly copy: number
 }
 
-/** What a field of an intervention can hold. `src/core/scenario/intervention-codec.ts` says how each is checked and written. */
+/** Maps the field type names used in `INTERVENTION_SCHEMAS` to their value types. */
 export interface InterventionFieldTypes {
   readonly server: ServerId
   /** `null` lets the client choose the server. */
@@ -119,3 +120,31 @@ export interface SimulationConfig {
   /** The scheduled interventions, sorted by time. */
   readonly script: readonly ScriptItem[]
 }
+
+/**
+ * Whether the run has so far used a broken rule, an unsafe membership setting or a storage fault, so that
+ * Raft's invariants may not hold. Unsafe local reads do not count, because they change no state.
+ */
+export function hasBrokenRaftAssumptions({
+  setup,
+  scriptDone,
+}: {
+  readonly setup: SimulationConfig
+  readonly scriptDone: number
+}): boolean {
+  let { settings } = setup
+  if (hasUnsafeSetting(settings)) return true
+  for (const { act } of setup.script.slice(0, scriptDone)) {
+    if (act.kind === 'RestartWithout') return true
+    if (act.kind !== 'Change') continue
+    settings = { ...settings, ...act.settings }
+    if (hasUnsafeSetting(settings)) return true
+  }
+  return false
+}
+
+const hasUnsafeSetting = (settings: Settings): boolean =>
+  BREAKABLE_RULES.some((rule) => settings[rule]) ||
+  settings.membership === 'jump' ||
+  // Joint consensus is safe without this rule, because every election needs a majority of the old members.
+  (settings.membership === 'single' && !settings.changeAfterOwnEntry)

@@ -1,11 +1,12 @@
-import type { Micros } from '../base/ids.ts'
+import type { LogIndex, Micros, ServerId } from '../base/ids.ts'
 import { RandomPurpose, randomIntBetween } from '../base/random.ts'
-import type { RaftContext, RaftEffects } from '../raft/effects.ts'
-import { annotateFact } from './annotate-fact.ts'
-import { toLocalTime } from './clock.ts'
-import { persistServerState } from './disk.ts'
+import type { RaftContext, RaftEffects } from '../raft/model/effects.ts'
+import type { RaftFact } from '../raft/model/facts.ts'
+import { termAt } from '../raft/model/log.ts'
+import { findPeer, type Server } from '../raft/model/server.ts'
 import type { EventContext } from './event-context.ts'
-import type { Host } from './host.ts'
+import type { Fact, FactAnnotations } from './facts.ts'
+import { type Host, persistServerState, toLocalTime } from './host.ts'
 import type { Settings } from './settings.ts'
 
 /** Connects the Raft core to the simulated network, disk and clock. One instance is reused for all servers. */
@@ -54,4 +55,110 @@ export class ServerContext implements RaftContext {
       Math.max(low, high),
     ) as Micros
   }
+}
+
+/**
+ * Adds what only the simulator knows to a fact that a server has just reported, so that the narration does not present
+ * a server's belief as the truth. Returns the same fact if there is nothing to add. Never changes the world.
+ */
+export function annotateFact(fact: RaftFact, world: EventContext): Fact {
+  const host = world.hostOf(fact.server)
+  if (host === undefined) return fact
+  const heldFor = heldRecipients(fact, host, world)
+  const annotations = correctBelief(fact, host, world)
+  if (heldFor.length > 0) return { ...fact, ...annotations, heldFor }
+  return annotations === null ? fact : { ...fact, ...annotations }
+}
+
+const NOBODY: readonly ServerId[] = []
+
+/** Returns the recipients of the fact's messages that `holdUntilPersisted` is holding back. */
+function heldRecipients(
+  fact: RaftFact,
+  { writing, server }: Host,
+  { settings }: EventContext,
+): readonly ServerId[] {
+  if (writing.content === null) return NOBODY
+  switch (fact.kind) {
+    case 'BecameCandidate':
+      return server.peers.map(({ id }) => id)
+    case 'VoteRetried':
+      return server.role === 'candidate' ? [fact.to] : NOBODY
+    case 'VoteGranted':
+    case 'VoteRefused':
+      return [fact.candidate]
+    case 'AppendRefused':
+    case 'SnapshotRefused':
+      return [fact.leader]
+    case 'EntriesSent':
+      return settings.parallelWrite ? NOBODY : [fact.to]
+    case 'HeartbeatsSent': {
+      // Only heartbeats that carry entries wait. This round has used the leader's most recent RPC ids.
+      const count = fact.to.length
+      return writing.held.slice(-count).flatMap(({ message }) => {
+        if (message.kind !== 'AppendEntries' || message.term !== server.currentTerm) return []
+        return message.rpcId > server.lastRpcId - count ? [message.to] : []
+      })
+    }
+    default:
+      return NOBODY
+  }
+}
+
+function correctBelief(
+  fact: RaftFact,
+  { server, losses }: Host,
+  world: EventContext,
+): FactAnnotations | null {
+  switch (fact.kind) {
+    case 'VoteGranted':
+      return losses > 0 || world.settings.forgetVote || world.settings.forgetTerm
+        ? { mayHaveVoted: true }
+        : null
+    case 'AppendRefused':
+      return staleMatchIndex(world.hostOf(fact.leader)?.server, server)
+    case 'AppendReplyIgnored':
+      return fact.why === 'KnownToMatch' ? staleMatchIndex(server, world.hostOf(fact.follower)?.server) : null
+    case 'NextBackedUp': {
+      const stale = staleMatchIndex(server, world.hostOf(fact.follower)?.server)
+      return stale?.staleMatchIndex === fact.to - 1 ? stale : null
+    }
+    case 'MatchAdvanced':
+      return lostCopies(server, [fact.follower], fact.to, world)
+    case 'Committed':
+      return lostCopies(server, fact.storedOn, fact.last, world)
+    case 'CommitHeld': {
+      if (fact.index <= world.committed) return { alreadyCommitted: true }
+      const counted = server.peers.flatMap(({ id, matchIndex }) => (matchIndex >= fact.index ? [id] : []))
+      return lostCopies(server, counted, fact.index, world)
+    }
+    default:
+      return null
+  }
+}
+
+/** matchIndex never decreases within a term (Figure 2), so a leader does not resend entries that a follower has lost. */
+function staleMatchIndex(leader: Server | undefined, follower: Server | undefined): FactAnnotations | null {
+  if (leader?.role !== 'leader' || follower === undefined || follower.currentTerm > leader.currentTerm)
+    return null
+  const peer = findPeer(leader, follower.id)
+  // A snapshot replaces the follower's log whatever matchIndex says.
+  if (peer === undefined || peer.mode === 'snapshot') return null
+  return lacksEntry(follower, leader, peer.matchIndex) ? { staleMatchIndex: peer.matchIndex } : null
+}
+
+function lostCopies(
+  leader: Server,
+  counted: readonly ServerId[],
+  index: LogIndex,
+  world: EventContext,
+): FactAnnotations | null {
+  const lostBy = counted.filter((id) => lacksEntry((world.hostOf(id) as Host).server, leader, index))
+  return lostBy.length === 0 ? null : { lostBy }
+}
+
+/** Whether a follower lacks the leader's entry at `index`. Compacted entries are committed, and so count as equal. */
+function lacksEntry({ log }: Server, leader: Server, index: LogIndex): boolean {
+  if (index > log.length) return true
+  return index >= Math.max(log.base, leader.log.base) && termAt(log, index) !== termAt(leader.log, index)
 }

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import type { Unbranded } from '../raft/testing/test-kit.ts'
+import type { Unbranded } from '../raft/testing/server-test-bench.ts'
 import type { Intervention } from './script.ts'
 import type { Settings } from './settings.ts'
 import { hashWorldState } from './state-hash.ts'
-import { ELECT_S1_SCRIPT, ObservedRun, putIntervention, scriptItemAt } from './testing/test-kit.ts'
+import { ELECT_S1_SCRIPT, ObservedRun, putIntervention, scriptItemAt } from './testing/observed-run.ts'
 
 type Change = Partial<Unbranded<Settings>>
 const change = (time: number, settings: Change) => scriptItemAt(time, { kind: 'Change', settings })

@@ -1,8 +1,8 @@
 import { Hasher } from '../base/hash.ts'
-import type { Log } from '../raft/log.ts'
+import type { Log } from '../raft/model/log.ts'
 import type { Client } from './clients.ts'
-import type { InFlightMessage } from './flight.ts'
 import type { Host } from './host.ts'
+import type { InFlightMessage } from './network.ts'
 import { BASIC_CLUSTER_SETTINGS, EXTENSION_SETTING_KEYS } from './settings.ts'
 import type { WorldState } from './world-state.ts'
 

@@ -1,9 +1,10 @@
 import type { LogIndex, Micros, Term } from '../base/ids.ts'
 import type { Client } from './clients.ts'
+import type { RunHalt } from './event-context.ts'
+import type { Fact } from './facts.ts'
 import type { Host } from './host.ts'
 import type { Network } from './network.ts'
 import type { Settings } from './settings.ts'
-import type { RunHalt } from './trace.ts'
 
 /** A snapshot of a `World` from which the run can resume deterministically. `World` documents the fields. */
 export interface WorldState {
@@ -24,3 +25,45 @@ export interface WorldState {
   readonly halted: RunHalt | null
   readonly acked: ReadonlyMap<string, LogIndex>
 }
+
+/** Upper bounds that halt a run before it uses too much time or memory. */
+export interface RunLimits {
+  readonly events: number
+  /** Maximum number of entries appended by leaders. */
+  readonly entries: number
+  /** Maximum number of commands issued by clients. */
+  readonly commands: number
+  readonly terms: number
+}
+
+/**
+ * The default limits let an idle cluster reach the maximum scenario time, which takes about 180 million
+ * events.
+ */
+export const DEFAULT_RUN_LIMITS: RunLimits = {
+  events: 250_000_000,
+  entries: 300_000,
+  commands: 300_000,
+  terms: 300_000,
+}
+
+/**
+ * Returns a TooLong fact for the first limit that the run has reached, or `null` if it is within all of them.
+ */
+export function findExceededRunLimit(
+  { events, entries, terms, clients }: Pick<WorldState, 'events' | 'entries' | 'terms' | 'clients'>,
+  limits: RunLimits,
+): Fact | null {
+  let commands = 0
+  for (const { lastSerial } of clients) commands += lastSerial
+  if (events >= limits.events) return tooLong('events', limits)
+  if (entries >= limits.entries) return tooLong('entries', limits)
+  if (commands >= limits.commands) return tooLong('commands', limits)
+  return terms >= limits.terms ? tooLong('terms', limits) : null
+}
+
+const tooLong = (what: keyof RunLimits, limits: RunLimits): Fact => ({
+  kind: 'TooLong',
+  what,
+  most: limits[what],
+})

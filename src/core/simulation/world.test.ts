@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { logIndex, micros, millis } from '../base/ids.ts'
-import { formatLogTerms } from '../raft/testing/test-kit.ts'
+import { formatLogTerms } from '../raft/testing/server-test-bench.ts'
 import type { ScriptItem } from './script.ts'
 import { hashWorldState } from './state-hash.ts'
 import {
@@ -9,7 +9,7 @@ import {
   ObservedRun,
   putIntervention,
   scriptItemAt,
-} from './testing/test-kit.ts'
+} from './testing/observed-run.ts'
 import { World } from './world.ts'
 
 /** A busy run with client traffic, loss, a crash, a partition, a pause and clock drift. */

@@ -9,11 +9,11 @@ import {
   type ServerId,
   serverId,
 } from '../base/ids.ts'
-import { NO_CONFIGURATION } from '../raft/configuration.ts'
-import { InvariantViolationError } from '../raft/effects.ts'
-import { entriesBetween } from '../raft/log.ts'
-import type { Message } from '../raft/messages.ts'
-import { initialConfiguration, type Server } from '../raft/server.ts'
+import { NO_CONFIGURATION } from '../raft/model/configuration.ts'
+import { InvariantViolationError } from '../raft/model/effects.ts'
+import { entriesBetween } from '../raft/model/log.ts'
+import type { Message } from '../raft/model/messages.ts'
+import { initialConfiguration, type Server } from '../raft/model/server.ts'
 import { type ServerInput, stepServer } from '../raft/step.ts'
 import {
   type Client,
@@ -27,19 +27,26 @@ import {
   rescheduleWorkload,
   WORKLOAD_CLIENT_ID,
 } from './clients.ts'
-import { finishDiskWrite, holdUntilPersisted } from './disk.ts'
+import type { RunHalt, SimulationObserver } from './event-context.ts'
 import type { Fact, MessageLossReason } from './facts.ts'
-import type { InFlightMessage } from './flight.ts'
-import { copyHost, createHost, findTimerCause, type Host, updateWakeTime } from './host.ts'
+import {
+  copyHost,
+  createHost,
+  findTimerCause,
+  finishDiskWrite,
+  type Host,
+  holdUntilPersisted,
+  updateWakeTime,
+} from './host.ts'
 import { executeIntervention } from './interventions.ts'
-import { DEFAULT_RUN_LIMITS, findExceededRunLimit, type RunLimits } from './longest.ts'
+import type { InFlightMessage } from './network.ts'
 import { Network } from './network.ts'
-import { hasBrokenRaftAssumptions } from './rules-broken.ts'
 import type { ScriptItem, SimulationConfig } from './script.ts'
+import { hasBrokenRaftAssumptions } from './script.ts'
 import { ServerContext } from './server-context.ts'
 import type { Settings } from './settings.ts'
-import type { RunHalt, SimulationObserver } from './trace.ts'
 import type { WorldState } from './world-state.ts'
+import { DEFAULT_RUN_LIMITS, findExceededRunLimit, type RunLimits } from './world-state.ts'
 
 /**
  * The run halts above this limit, since settings that send faster than messages arrive would exhaust memory.

@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, test } from 'vitest'
 import { micros } from '../../core/base/ids.ts'
 import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
-import { scriptItemAt } from '../../core/simulation/testing/test-kit.ts'
+import { scriptItemAt } from '../../core/simulation/testing/observed-run.ts'
 import type { InternTableUpdate } from '../protocol/encoding.ts'
 import { ResponseDecoder, ResponseEncoder } from '../protocol/encoding.ts'
 import type { Frame, ResponseEnvelope } from '../protocol/protocol.ts'

@@ -6,16 +6,15 @@ import {
   type SafetyViolation,
   violatesGuarantee,
 } from '../../core/check/properties.ts'
-import { type IndexedConfiguration, listVoters } from '../../core/raft/configuration.ts'
-import { entriesBetween, type Log, lastIndex, lastTerm, termAt } from '../../core/raft/log.ts'
-import { leaseExpiryTime } from '../../core/raft/reads.ts'
-import type { PendingMembershipChange, Server } from '../../core/raft/server.ts'
-import type { ClientSession } from '../../core/raft/sessions.ts'
-import type { Snapshot } from '../../core/raft/snapshot.ts'
-import { type HostClock, toGlobalTime, toLocalTime } from '../../core/simulation/clock.ts'
-import type { InFlightMessage } from '../../core/simulation/flight.ts'
+import { leaseExpiryTime } from '../../core/raft/clients/reads.ts'
+import { type IndexedConfiguration, listVoters } from '../../core/raft/model/configuration.ts'
+import { entriesBetween, type Log, lastIndex, lastTerm, termAt } from '../../core/raft/model/log.ts'
+import type { PendingMembershipChange, Server } from '../../core/raft/model/server.ts'
+import type { ClientSession, Snapshot } from '../../core/raft/model/state-machine.ts'
 import type { SimulationHistory } from '../../core/simulation/history.ts'
 import type { Host } from '../../core/simulation/host.ts'
+import { type HostClock, toGlobalTime, toLocalTime } from '../../core/simulation/host.ts'
+import type { InFlightMessage } from '../../core/simulation/network.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
 import type { World } from '../../core/simulation/world.ts'
 import type {

@@ -1,6 +1,5 @@
 import { countWhile } from '../../core/base/count-while.ts'
-import type { MessageRecord } from '../../core/simulation/columns.ts'
-import type { RunRecords } from '../../core/simulation/records.ts'
+import type { MessageRecord, RunRecords } from '../../core/simulation/records.ts'
 import type { RecordDelta } from '../protocol/protocol.ts'
 
 /** A soft limit that keeps each response from blocking the main thread. */

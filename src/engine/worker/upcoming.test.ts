@@ -1,7 +1,11 @@
 import { expect, test } from 'vitest'
 import { millis } from '../../core/base/ids.ts'
-import { createTestConfig, ELECT_S1_SCRIPT, scriptItemAt } from '../../core/simulation/testing/test-kit.ts'
-import type { EventTrigger } from '../../core/simulation/trace.ts'
+import type { EventTrigger } from '../../core/simulation/event-context.ts'
+import {
+  createTestConfig,
+  ELECT_S1_SCRIPT,
+  scriptItemAt,
+} from '../../core/simulation/testing/observed-run.ts'
 import { World } from '../../core/simulation/world.ts'
 import type { UpcomingEvent } from '../protocol/protocol.ts'
 import { listUpcomingEvents } from './upcoming.ts'

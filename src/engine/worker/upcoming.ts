@@ -1,8 +1,8 @@
 import { type Micros, NEVER, type ServerId } from '../../core/base/ids.ts'
-import type { Server } from '../../core/raft/server.ts'
-import { toGlobalTime } from '../../core/simulation/clock.ts'
-import type { InFlightMessage } from '../../core/simulation/flight.ts'
+import type { Server } from '../../core/raft/model/server.ts'
 import type { Host } from '../../core/simulation/host.ts'
+import { toGlobalTime } from '../../core/simulation/host.ts'
+import type { InFlightMessage } from '../../core/simulation/network.ts'
 import type { World } from '../../core/simulation/world.ts'
 import type { UpcomingEvent } from '../protocol/protocol.ts'
 

@@ -13,8 +13,8 @@ import {
   formatFuturesTried,
   formatFutureTitle,
 } from '../../content/narration/futures/answers.ts'
-import { formatEntryPayload } from '../../core/raft/format-command.ts'
-import type { LogEntry } from '../../core/raft/log.ts'
+import { formatEntryPayload } from '../../core/raft/model/format-command.ts'
+import type { LogEntry } from '../../core/raft/model/log.ts'
 import type { Frame, ServerFrame } from '../../engine/protocol/protocol.ts'
 import { isPresenting, useUiState } from '../../services/ui-state/ui-store.ts'
 import { Button } from '../../ui/components/Button.tsx'

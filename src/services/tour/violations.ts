@@ -1,4 +1,4 @@
-import type { FactRecord } from '../../core/simulation/columns.ts'
+import type { FactRecord } from '../../core/simulation/records.ts'
 import { memoizePerRun, type Run } from '../../engine/client/run/run.ts'
 import type { RunState } from '../../engine/client/run/state.ts'
 import type { Frame } from '../../engine/protocol/protocol.ts'

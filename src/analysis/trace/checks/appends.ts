@@ -1,5 +1,5 @@
 import { logIndex, term } from '../../../core/base/ids.ts'
-import type { Log, LogEntry } from '../../../core/raft/log.ts'
+import type { Log, LogEntry } from '../../../core/raft/model/log.ts'
 import type { TraceServerState } from '../event.ts'
 import type { TraceMessage } from '../parsed-line.ts'
 import type { AcknowledgedEntryTracker } from './acknowledged.ts'

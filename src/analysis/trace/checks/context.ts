@@ -1,4 +1,4 @@
-import type { Server } from '../../../core/raft/server.ts'
+import type { Server } from '../../../core/raft/model/server.ts'
 import type { TraceEvent, TraceServerState } from '../event.ts'
 import type { TraceLogBuilder } from '../parsing/log-builder.ts'
 import { nodeIndexToServerId, type RecordedCluster } from './recorded-cluster.ts'

@@ -1,5 +1,5 @@
 import type { ServerId } from '../../../core/base/ids.ts'
-import type { LogEntry } from '../../../core/raft/log.ts'
+import type { LogEntry } from '../../../core/raft/model/log.ts'
 import type { TraceEvent } from '../event.ts'
 import type { ParsedTrace } from '../parsing/parser.ts'
 import type { TraceCheckContext } from './context.ts'

@@ -1,6 +1,6 @@
 import type { LogIndex, ServerId, Term } from '../../../core/base/ids.ts'
 import type { SafetyViolation } from '../../../core/check/properties.ts'
-import type { RaftFact } from '../../../core/raft/facts.ts'
+import type { RaftFact } from '../../../core/raft/model/facts.ts'
 
 /** A violation of Raft's rules, attributed to a server and a line of the trace. */
 export interface TraceProblem {

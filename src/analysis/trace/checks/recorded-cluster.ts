@@ -1,6 +1,6 @@
 import { type Micros, type ServerId, serverId, type Term } from '../../../core/base/ids.ts'
 import type { CheckableWorld } from '../../../core/check/safety-checker.ts'
-import { emptyPersistentState, initialConfiguration } from '../../../core/raft/server.ts'
+import { emptyPersistentState, initialConfiguration } from '../../../core/raft/model/server.ts'
 import { createHost, type Host, idleDiskWriteState } from '../../../core/simulation/host.ts'
 import type { TraceEvent, TraceServerState } from '../event.ts'
 import type { ParsedTrace } from '../parsing/parser.ts'

@@ -1,11 +1,11 @@
 import { AssertionFailedError } from '../../../core/base/assert.ts'
 import type { Micros } from '../../../core/base/ids.ts'
-import type { RaftContext } from '../../../core/raft/effects.ts'
-import { InvariantViolationError } from '../../../core/raft/effects.ts'
-import type { RaftFact } from '../../../core/raft/facts.ts'
-import type { Message } from '../../../core/raft/messages.ts'
-import { copyServer, type Server } from '../../../core/raft/server.ts'
-import { BASIC_RAFT_SETTINGS } from '../../../core/raft/settings.ts'
+import type { RaftContext } from '../../../core/raft/model/effects.ts'
+import { InvariantViolationError } from '../../../core/raft/model/effects.ts'
+import type { RaftFact } from '../../../core/raft/model/facts.ts'
+import type { Message } from '../../../core/raft/model/messages.ts'
+import { copyServer, type Server } from '../../../core/raft/model/server.ts'
+import { BASIC_RAFT_SETTINGS } from '../../../core/raft/model/settings.ts'
 import { type ServerInput, stepServer } from '../../../core/raft/step.ts'
 
 /** The new state, facts and outgoing messages from one step of the built-in Raft implementation. */

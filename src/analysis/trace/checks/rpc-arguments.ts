@@ -1,5 +1,5 @@
 import { logIndex, term } from '../../../core/base/ids.ts'
-import { lastTerm } from '../../../core/raft/log.ts'
+import { lastTerm } from '../../../core/raft/model/log.ts'
 import type { TraceEvent, TraceServerState } from '../event.ts'
 import type { RecordedEntryId, TraceMessage } from '../parsed-line.ts'
 import type { TraceProblem, TraceRuleViolation } from './problem.ts'

@@ -1,4 +1,4 @@
-import type { Role } from '../../../core/raft/server.ts'
+import type { Role } from '../../../core/raft/model/server.ts'
 import type {
   LineParseResult,
   RecordedEntryId,

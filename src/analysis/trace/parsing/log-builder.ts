@@ -1,5 +1,5 @@
 import { logIndex, type Term, term } from '../../../core/base/ids.ts'
-import type { EntryPayload } from '../../../core/raft/commands.ts'
+import type { EntryPayload } from '../../../core/raft/model/commands.ts'
 import {
   appendToLog,
   compactLogTo,
@@ -9,7 +9,7 @@ import {
   type LogEntry,
   termAt,
   truncateLogFrom,
-} from '../../../core/raft/log.ts'
+} from '../../../core/raft/model/log.ts'
 import type { RecordedLogEntry, RecordedServerState } from '../parsed-line.ts'
 
 /**

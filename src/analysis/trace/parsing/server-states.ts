@@ -1,5 +1,5 @@
 import { type LogIndex, logIndex, term } from '../../../core/base/ids.ts'
-import { emptyLog } from '../../../core/raft/log.ts'
+import { emptyLog } from '../../../core/raft/model/log.ts'
 import type { TraceServerState, TraceVote } from '../event.ts'
 import type { ParsedTraceLine } from '../parsed-line.ts'
 import type { TraceLogBuilder } from './log-builder.ts'

@@ -12,7 +12,7 @@ export interface RaftMutant {
 
 /** `file: name, from, to` of each. */
 const IN: Readonly<Record<string, readonly (readonly [name: string, from: string, to: string])[]>> = {
-  'ballot.ts': [
+  'election/ballot.ts': [
     [
       'a vote compares only lengths',
       'theirs.term < mine.term || (theirs.term === mine.term && theirs.index < mine.index)',
@@ -32,7 +32,7 @@ const IN: Readonly<Record<string, readonly (readonly [name: string, from: string
     ],
     ['a second vote in a term', 'votedFor !== null && !context', 'votedFor === null && !context'],
   ],
-  'election.ts': [
+  'election/election.ts': [
     [
       'any second candidate counts as the first',
       'votedFor === request.candidateId ? null : votedFor',
@@ -64,7 +64,7 @@ const IN: Readonly<Record<string, readonly (readonly [name: string, from: string
       'lastLogTerm: server.currentTerm',
     ],
   ],
-  'configuration.ts': [
+  'model/configuration.ts': [
     ['half of the servers is a majority', 'Math.floor(set.length / 2) + 1', 'Math.ceil(set.length / 2)'],
     [
       'a candidate counts itself twice',
@@ -77,7 +77,7 @@ const IN: Readonly<Record<string, readonly (readonly [name: string, from: string
       'quorumSize(set, shortfall + 1) - 1]',
     ],
   ],
-  'terms.ts': [
+  'election/terms.ts': [
     [
       'a server follows lower terms',
       'message.term <= server.currentTerm',
@@ -99,7 +99,7 @@ const IN: Readonly<Record<string, readonly (readonly [name: string, from: string
       "message.kind.endsWith('Reply') || message.kind === 'PreVote'",
     ],
   ],
-  'append-entries.ts': [
+  'replication/append-entries.ts': [
     [
       'entries of a deposed leader',
       'request.term < server.currentTerm)',
@@ -136,7 +136,7 @@ const IN: Readonly<Record<string, readonly (readonly [name: string, from: string
       'reply(server, request, true, null, context)',
     ],
   ],
-  'commit.ts': [
+  'replication/commit.ts': [
     [
       'commitIndex follows leaderCommit alone',
       'Math.min(request.leaderCommit, vouched)',
@@ -165,7 +165,7 @@ const IN: Readonly<Record<string, readonly (readonly [name: string, from: string
       ': logIndex(Math.min(log.length, commitIndex + 1))\n}',
     ],
   ],
-  'replication.ts': [
+  'replication/replication.ts': [
     [
       'a success vouches for the whole log',
       'advanceMatchIndex(peer, vouched)',
@@ -178,7 +178,7 @@ const IN: Readonly<Record<string, readonly (readonly [name: string, from: string
       "peer.matchIndex = logIndex(prevLogIndex)\n  resetPipeline(server, peer, 'Refused'",
     ],
   ],
-  'send-entries.ts': [
+  'replication/send-entries.ts': [
     [
       'a leader announces more than it committed',
       'leaderCommit: server.commitIndex',
@@ -190,14 +190,14 @@ const IN: Readonly<Record<string, readonly (readonly [name: string, from: string
       'prevLogTerm: server.currentTerm',
     ],
   ],
-  'leadership.ts': [
+  'election/leadership.ts': [
     [
       'new entries get the term before',
       'term: server.currentTerm, command',
       'term: (server.currentTerm - 1) as typeof server.currentTerm, command',
     ],
   ],
-  'install-snapshot.ts': [
+  'replication/install-snapshot.ts': [
     [
       'a stale snapshot is installed',
       'lastIncludedIndex <= commitIndex &&',
@@ -215,7 +215,7 @@ const IN: Readonly<Record<string, readonly (readonly [name: string, from: string
       'emptyLogAfterSnapshot(lastIncludedIndex, server.currentTerm)',
     ],
   ],
-  'compaction.ts': [
+  'replication/compaction.ts': [
     [
       'a snapshot holds one entry more than is applied',
       'compactLogTo(log, lastApplied)',

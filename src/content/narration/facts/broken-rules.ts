@@ -1,7 +1,11 @@
 import { unreachable } from '../../../core/base/assert.ts'
 import { formatNodeName } from '../../../core/base/ids.ts'
-import type { InvariantViolation, InvariantViolationFact, RuleBrokenFact } from '../../../core/raft/facts.ts'
-import type { BreakableRule } from '../../../core/raft/settings.ts'
+import type {
+  InvariantViolation,
+  InvariantViolationFact,
+  RuleBrokenFact,
+} from '../../../core/raft/model/facts.ts'
+import type { BreakableRule } from '../../../core/raft/model/settings.ts'
 import { emphasize, possessive, type SentencePartInput } from '../sentence.ts'
 import { type FactFormatters, factDescription } from './fact-description.ts'
 

@@ -1,11 +1,11 @@
 import { unreachable } from '../../../core/base/assert.ts'
 import { formatNodeName } from '../../../core/base/ids.ts'
-import type { ClientFact, ReadFact } from '../../../core/raft/client-facts.ts'
+import type { ClientFact, ReadFact } from '../../../core/raft/model/client-facts.ts'
 import {
   describeMembershipRefusal,
   formatClientCommand,
   formatCommandResult,
-} from '../../../core/raft/format-command.ts'
+} from '../../../core/raft/model/format-command.ts'
 import type { ClientSideFact } from '../../../core/simulation/facts.ts'
 import {
   capitalize,

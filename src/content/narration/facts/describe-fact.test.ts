@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { BREAKABLE_RULES } from '../../../core/raft/settings.ts'
+import { BREAKABLE_RULES } from '../../../core/raft/model/settings.ts'
 import type { Fact } from '../../../core/simulation/facts.ts'
 import { type EventSentence, toPlainText } from '../sentence.ts'
 import { describeFact } from './describe-fact.ts'

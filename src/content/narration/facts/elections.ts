@@ -6,9 +6,9 @@ import type {
   PreVoteFact,
   VoteRefusal,
   VoteTally,
-} from '../../../core/raft/election-facts.ts'
-import type { TransferFact } from '../../../core/raft/membership-facts.ts'
-import type { BreakableRule } from '../../../core/raft/settings.ts'
+} from '../../../core/raft/model/election-facts.ts'
+import type { TransferFact } from '../../../core/raft/model/membership-facts.ts'
+import type { BreakableRule } from '../../../core/raft/model/settings.ts'
 import { describeMessageKind } from '../messages.ts'
 import {
   capitalize,

@@ -1,5 +1,5 @@
 import { formatNodeName } from '../../../core/base/ids.ts'
-import type { FactRecord, MessageRecord } from '../../../core/simulation/columns.ts'
+import type { FactRecord, MessageRecord } from '../../../core/simulation/records.ts'
 import { formatMessageTitle } from '../messages.ts'
 import { describeDuration, toPlainText } from '../sentence.ts'
 import { describeFact } from './describe-fact.ts'

@@ -1,7 +1,7 @@
 import { formatNodeName, type ServerId } from '../../../core/base/ids.ts'
-import type { Configuration } from '../../../core/raft/configuration.ts'
-import { describeMembershipRefusal } from '../../../core/raft/format-command.ts'
-import type { MembershipFact } from '../../../core/raft/membership-facts.ts'
+import type { Configuration } from '../../../core/raft/model/configuration.ts'
+import { describeMembershipRefusal } from '../../../core/raft/model/format-command.ts'
+import type { MembershipFact } from '../../../core/raft/model/membership-facts.ts'
 import {
   capitalize,
   describeDuration,

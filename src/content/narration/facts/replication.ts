@@ -1,6 +1,10 @@
 import { unreachable } from '../../../core/base/assert.ts'
 import { formatNodeName, type LogIndex, logIndex, type ServerId } from '../../../core/base/ids.ts'
-import type { CommitFact, PerformanceFact, ReplicationFact } from '../../../core/raft/replication-facts.ts'
+import type {
+  CommitFact,
+  PerformanceFact,
+  ReplicationFact,
+} from '../../../core/raft/model/replication-facts.ts'
 import type { Fact } from '../../../core/simulation/facts.ts'
 import {
   capitalize,

@@ -4,7 +4,7 @@ import {
   ObservedRun,
   putIntervention,
   scriptItemAt,
-} from '../../../core/simulation/testing/test-kit.ts'
+} from '../../../core/simulation/testing/observed-run.ts'
 import { toPlainText } from '../sentence.ts'
 import { describeFact } from './describe-fact.ts'
 

@@ -1,6 +1,6 @@
 import { unreachable } from '../../../core/base/assert.ts'
 import { formatNodeName } from '../../../core/base/ids.ts'
-import type { SnapshotFact } from '../../../core/raft/snapshot-facts.ts'
+import type { SnapshotFact } from '../../../core/raft/model/replication-facts.ts'
 import { emphasize, formatEntryRange, possessive } from '../sentence.ts'
 import type { FactOfKind } from './fact-description.ts'
 import {

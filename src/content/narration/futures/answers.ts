@@ -6,7 +6,7 @@ import type { CommitObstacle } from '../../../analysis/queries/cluster.ts'
 import type { LogEntryRef } from '../../../analysis/queries/world.ts'
 import { unreachable } from '../../../core/base/assert.ts'
 import { formatNodeName, type ServerId } from '../../../core/base/ids.ts'
-import type { VoteRefusal } from '../../../core/raft/election-facts.ts'
+import type { VoteRefusal } from '../../../core/raft/model/election-facts.ts'
 import { describeQuorumCount, describeQuorumShortage } from '../quorum.ts'
 import {
   capitalize,

@@ -6,8 +6,8 @@ import type {
 } from '../../../core/check/linearizability/client-operation.ts'
 import type { LinearizabilityEvidence } from '../../../core/check/linearizability/evidence.ts'
 import type { SafetyPropertyId, SafetyViolation } from '../../../core/check/properties.ts'
-import type { PaperSection } from '../../../core/raft/facts.ts'
-import { formatClientCommand, formatCommandResult } from '../../../core/raft/format-command.ts'
+import type { PaperSection } from '../../../core/raft/model/facts.ts'
+import { formatClientCommand, formatCommandResult } from '../../../core/raft/model/format-command.ts'
 import { formatNodeList, pluralForm } from '../sentence.ts'
 
 /** A safety property's display name, definition and section in the Raft paper. */

@@ -8,7 +8,7 @@ import {
   ELECT_S1_SCRIPT,
   putIntervention,
   scriptItemAt,
-} from '../../../core/simulation/testing/test-kit.ts'
+} from '../../../core/simulation/testing/observed-run.ts'
 import { World } from '../../../core/simulation/world.ts'
 import { checkAndDescribeTrace } from './testing/trace-builders.ts'
 

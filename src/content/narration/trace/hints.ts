@@ -1,7 +1,7 @@
 import type { TraceRuleViolation } from '../../../analysis/trace/checks/problem.ts'
 import type { SafetyPropertyId } from '../../../core/check/properties.ts'
-import type { VoteRefusal } from '../../../core/raft/election-facts.ts'
-import type { AppendRefusal } from '../../../core/raft/replication-facts.ts'
+import type { VoteRefusal } from '../../../core/raft/model/election-facts.ts'
+import type { AppendRefusal } from '../../../core/raft/model/replication-facts.ts'
 
 type HintKey =
   | Exclude<TraceRuleViolation['kind'], 'PromiseBroken' | 'VotedAgainstRule' | 'AcceptedAgainstRule'>

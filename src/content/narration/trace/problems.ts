@@ -1,8 +1,8 @@
 import type { TraceProblem, TraceRuleViolation } from '../../../analysis/trace/checks/problem.ts'
 import { unreachable } from '../../../core/base/assert.ts'
 import { formatNodeName, type NodeId, type ServerId } from '../../../core/base/ids.ts'
-import type { VoteRefusal } from '../../../core/raft/election-facts.ts'
-import type { AppendRefusal } from '../../../core/raft/replication-facts.ts'
+import type { VoteRefusal } from '../../../core/raft/model/election-facts.ts'
+import type { AppendRefusal } from '../../../core/raft/model/replication-facts.ts'
 import { describeMessageKind } from '../messages.ts'
 import { describeViolation, SAFETY_PROPERTY_TEXT } from '../safety/safety.ts'
 import {

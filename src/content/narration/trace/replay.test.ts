@@ -10,7 +10,7 @@ import {
   ELECT_S1_SCRIPT,
   putIntervention,
   scriptItemAt,
-} from '../../../core/simulation/testing/test-kit.ts'
+} from '../../../core/simulation/testing/observed-run.ts'
 import { World } from '../../../core/simulation/world.ts'
 import { describeFact } from '../facts/describe-fact.ts'
 import { toPlainText } from '../sentence.ts'

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { clientId, micros } from '../../base/ids.ts'
-import type { CommandResult, KeyValueCommand } from '../../raft/commands.ts'
+import type { CommandResult, KeyValueCommand } from '../../raft/model/commands.ts'
 import { LinearizabilityChecker } from './checker.ts'
 import { getRegisterEffect, type ObservedClientOperation } from './client-operation.ts'
 import { ContradictionTester, type LinearizabilityEvidence, truncateOperationHistory } from './evidence.ts'

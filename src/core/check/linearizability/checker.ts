@@ -1,6 +1,6 @@
 import { assert } from '../../base/assert.ts'
 import type { ClientId, Micros } from '../../base/ids.ts'
-import type { CommandResult, KeyValueCommand } from '../../raft/commands.ts'
+import type { CommandResult, KeyValueCommand } from '../../raft/model/commands.ts'
 import type { ObservedClientOperation, OperationTimestamp } from './client-operation.ts'
 import { buildLinearizabilityEvidence, type LinearizabilityEvidence } from './evidence.ts'
 import { KeyLinearizations } from './key-linearizations.ts'

@@ -1,6 +1,6 @@
 import { unreachable } from '../../base/assert.ts'
 import type { ClientId, Micros } from '../../base/ids.ts'
-import type { CommandResult, KeyValueCommand } from '../../raft/commands.ts'
+import type { CommandResult, KeyValueCommand } from '../../raft/model/commands.ts'
 
 /** The value of one key in the store, or `null` if the key is absent. */
 export type RegisterValue = string | null

@@ -1,4 +1,4 @@
-import type { CommandResult, KeyValueCommand } from '../../raft/commands.ts'
+import type { CommandResult, KeyValueCommand } from '../../raft/model/commands.ts'
 import {
   getRegisterEffect,
   IMPOSSIBLE_REGISTER_VALUE,

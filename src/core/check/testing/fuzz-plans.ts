@@ -1,10 +1,10 @@
 import fc from 'fast-check'
 import type { Micros } from '../../base/ids.ts'
-import type { KeyValueCommand } from '../../raft/commands.ts'
-import { BREAKABLE_RULES, type BreakableRule } from '../../raft/settings.ts'
+import type { KeyValueCommand } from '../../raft/model/commands.ts'
+import { BREAKABLE_RULES, type BreakableRule } from '../../raft/model/settings.ts'
 import type { Intervention } from '../../simulation/script.ts'
 import { DEFAULT_SETTINGS, type Settings } from '../../simulation/settings.ts'
-import { ALL_INTERVENTION_KINDS } from '../../simulation/testing/test-kit.ts'
+import { ALL_INTERVENTION_KINDS } from '../../simulation/testing/observed-run.ts'
 import type { FuzzMove, FuzzPlan } from './fuzz-run.ts'
 
 const between = (min: number, max: number) => fc.integer({ min: min, max: max })

@@ -1,6 +1,7 @@
 import { type Micros, type ServerId, serverId } from '../../base/ids.ts'
-import { isKeyValueCommand, type KeyValueCommand } from '../../raft/commands.ts'
+import { isKeyValueCommand, type KeyValueCommand } from '../../raft/model/commands.ts'
 import { MANUAL_CLIENT_ID, WORKLOAD_CLIENT_ID } from '../../simulation/clients.ts'
+import type { SimulationObserver } from '../../simulation/event-context.ts'
 import type {
   InitialServerState,
   Intervention,
@@ -9,8 +10,7 @@ import type {
   SimulationConfig,
 } from '../../simulation/script.ts'
 import type { LinkSettings, Settings } from '../../simulation/settings.ts'
-import { buildIntervention } from '../../simulation/testing/test-kit.ts'
-import type { SimulationObserver } from '../../simulation/trace.ts'
+import { buildIntervention } from '../../simulation/testing/observed-run.ts'
 import { World } from '../../simulation/world.ts'
 import type { CheckerNote, SafetyViolation } from '../properties.ts'
 import { RunChecker } from '../run-checker.ts'

@@ -1,4 +1,4 @@
-import type { PaperSection } from '../../raft/facts.ts'
+import type { PaperSection } from '../../raft/model/facts.ts'
 import type { Settings } from '../../simulation/settings.ts'
 
 /** The name of a simulation setting, such as `heartbeatInterval`. */

@@ -1,5 +1,5 @@
-import { SECTION_BY_BREAKABLE_RULE } from '../../raft/broken-rules.ts'
-import type { BreakableRule } from '../../raft/settings.ts'
+import { SECTION_BY_BREAKABLE_RULE } from '../../raft/model/broken-rules.ts'
+import type { BreakableRule } from '../../raft/model/settings.ts'
 import type { LinkSettings } from '../../simulation/settings.ts'
 import type { SettingDefinition, SettingKey, SwitchSettingDefinition } from './definition.ts'
 

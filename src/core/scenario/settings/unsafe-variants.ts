@@ -1,5 +1,5 @@
-import type { PaperSection } from '../../raft/facts.ts'
-import { BREAKABLE_RULES } from '../../raft/settings.ts'
+import type { PaperSection } from '../../raft/model/facts.ts'
+import { BREAKABLE_RULES } from '../../raft/model/settings.ts'
 import type { Settings } from '../../simulation/settings.ts'
 import type { SettingKey } from './definition.ts'
 import { BREAKABLE_RULE_SETTINGS } from './table.ts'

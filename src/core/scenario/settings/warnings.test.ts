@@ -1,5 +1,5 @@
 import { describe, expect, it, test } from 'vitest'
-import { BREAKABLE_RULES } from '../../raft/settings.ts'
+import { BREAKABLE_RULES } from '../../raft/model/settings.ts'
 import { DEFAULT_SETTINGS, type Settings } from '../../simulation/settings.ts'
 import { getSettingDefinition, LINK_SETTING_KEYS, SETTING_DEFINITIONS } from './table.ts'
 import { findSettingsWarnings } from './warnings.ts'

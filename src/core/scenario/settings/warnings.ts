@@ -1,4 +1,4 @@
-import type { BreakableRule } from '../../raft/settings.ts'
+import type { BreakableRule } from '../../raft/model/settings.ts'
 import type { Settings } from '../../simulation/settings.ts'
 import type { SettingKey } from './definition.ts'
 import { findUnsafeSettingKeys } from './unsafe-variants.ts'

@@ -1,7 +1,7 @@
 import { type Micros, type ServerId, serverId } from '../../../core/base/ids.ts'
 import { RandomPurpose, randomUint32 } from '../../../core/base/random.ts'
 import type { Intervention } from '../../../core/simulation/script.ts'
-import { ALL_INTERVENTION_KINDS, buildIntervention } from '../../../core/simulation/testing/test-kit.ts'
+import { ALL_INTERVENTION_KINDS, buildIntervention } from '../../../core/simulation/testing/observed-run.ts'
 import type { Frame } from '../../protocol/protocol.ts'
 
 /** A deterministic random number generator for randomized tests. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { Micros } from '../../../core/base/ids.ts'
-import { createTestConfig, ELECT_S1_SCRIPT } from '../../../core/simulation/testing/test-kit.ts'
+import { createTestConfig, ELECT_S1_SCRIPT } from '../../../core/simulation/testing/observed-run.ts'
 import { LikelihoodWorkerSession } from './session.ts'
 
 test('two sessions give identical responses to the same requests', () => {

@@ -5,10 +5,15 @@ import type { TraceReplay } from '../../../analysis/trace/replay/replay.ts'
 import type { ReplayMessage } from '../../../analysis/trace/replay/replay-messages.ts'
 import { countWhile } from '../../../core/base/count-while.ts'
 import type { Micros } from '../../../core/base/ids.ts'
-import { type FactRecord, type MessageRecord, toMessageRecord } from '../../../core/simulation/columns.ts'
-import { ARRIVAL_PROGRESS, type InFlightMessage } from '../../../core/simulation/flight.ts'
-import { factImportance } from '../../../core/simulation/notable.ts'
-import { MIN_RETAINED_RECORDS, RunRecords } from '../../../core/simulation/records.ts'
+import { ARRIVAL_PROGRESS, type InFlightMessage } from '../../../core/simulation/network.ts'
+import { factImportance } from '../../../core/simulation/notable-events.ts'
+import {
+  type FactRecord,
+  type MessageRecord,
+  MIN_RETAINED_RECORDS,
+  RunRecords,
+  toMessageRecord,
+} from '../../../core/simulation/records.ts'
 import type { RecordSource } from '../../../engine/worker/record-sync.ts'
 
 /** How far the window extends before the requested position. */

@@ -14,8 +14,8 @@ import {
   term,
 } from '../../../core/base/ids.ts'
 import { FIGURE_3_PROPERTIES, type SafetyViolation } from '../../../core/check/properties.ts'
-import { emptyLog, entriesBetween, lastIndex, lastTerm } from '../../../core/raft/log.ts'
-import { factImportance } from '../../../core/simulation/notable.ts'
+import { emptyLog, entriesBetween, lastIndex, lastTerm } from '../../../core/raft/model/log.ts'
+import { factImportance } from '../../../core/simulation/notable-events.ts'
 import type { RunPosition } from '../../../core/simulation/position.ts'
 import { BASIC_CLUSTER_SETTINGS } from '../../../core/simulation/settings.ts'
 import {

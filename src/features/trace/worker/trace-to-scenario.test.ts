@@ -11,7 +11,7 @@ import {
   ELECT_S1_SCRIPT,
   putIntervention,
   scriptItemAt,
-} from '../../../core/simulation/testing/test-kit.ts'
+} from '../../../core/simulation/testing/observed-run.ts'
 import { World } from '../../../core/simulation/world.ts'
 import { convertTraceToScenario } from './trace-to-scenario.ts'
 

@@ -3,15 +3,15 @@ import { describeFact } from '../../../content/narration/facts/describe-fact.ts'
 import { toPlainText } from '../../../content/narration/sentence.ts'
 import { millis } from '../../../core/base/ids.ts'
 import { RunChecker } from '../../../core/check/run-checker.ts'
-import type { FactRecord } from '../../../core/simulation/columns.ts'
 import { SimulationHistory } from '../../../core/simulation/history.ts'
+import type { FactRecord } from '../../../core/simulation/records.ts'
 import type { ScriptItem } from '../../../core/simulation/script.ts'
 import {
   createTestConfig,
   ELECT_S1_SCRIPT,
   putIntervention,
   scriptItemAt,
-} from '../../../core/simulation/testing/test-kit.ts'
+} from '../../../core/simulation/testing/observed-run.ts'
 import type { RecordDelta } from '../../../engine/protocol/protocol.ts'
 import type { CheckedHistory } from '../../../engine/worker/frame.ts'
 import { buildFrame } from '../../../engine/worker/frame.ts'

@@ -1,7 +1,7 @@
 import { useStore } from 'zustand'
 import { shallow } from 'zustand/shallow'
 import { shouldInterruptNarration } from '../../../content/narration/fact-highlights.ts'
-import type { FactRecord } from '../../../core/simulation/columns.ts'
+import type { FactRecord } from '../../../core/simulation/records.ts'
 import { memoizePerRun } from '../../../engine/client/run/run.ts'
 import { createSafeStore } from '../../../engine/client/run/safe-store.ts'
 import { getThrottledRunStores } from '../../../engine/client/run/throttled-stores.ts'

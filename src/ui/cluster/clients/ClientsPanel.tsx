@@ -1,7 +1,7 @@
 import { memo, useEffect, useRef, useState } from 'react'
 import { unreachable } from '../../../core/base/assert.ts'
 import { type ClientId, formatNodeName, type ServerId, serverId } from '../../../core/base/ids.ts'
-import { formatClientCommand, formatCommandResult } from '../../../core/raft/format-command.ts'
+import { formatClientCommand, formatCommandResult } from '../../../core/raft/model/format-command.ts'
 import type { ClientOperation } from '../../../core/simulation/clients.ts'
 import type { ClientFrame, Frame } from '../../../engine/protocol/protocol.ts'
 import { addIntervention } from '../../../services/actions/edit.ts'

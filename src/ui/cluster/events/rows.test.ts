@@ -2,8 +2,8 @@ import { expect, test } from 'vitest'
 import { toPlainText } from '../../../content/narration/sentence.ts'
 import { type Micros, serverId, term } from '../../../core/base/ids.ts'
 import { WORKLOAD_CLIENT_ID } from '../../../core/simulation/clients.ts'
-import type { FactRecord, ServerStatusChange } from '../../../core/simulation/columns.ts'
 import type { Fact } from '../../../core/simulation/facts.ts'
+import type { FactRecord, ServerStatusChange } from '../../../core/simulation/records.ts'
 import { buildEventListWindow, findLeaderTermAt } from './rows.ts'
 
 const crashed = (server: number): Fact => ({

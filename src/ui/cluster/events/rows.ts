@@ -2,8 +2,8 @@ import { describeEventWithoutFacts, describeFact } from '../../../content/narrat
 import type { EventSentence } from '../../../content/narration/sentence.ts'
 import { countWhile } from '../../../core/base/count-while.ts'
 import { type Micros, type ServerId, serverId } from '../../../core/base/ids.ts'
-import type { FactRecord, ServerStatusChange } from '../../../core/simulation/columns.ts'
 import type { Fact } from '../../../core/simulation/facts.ts'
+import type { FactRecord, ServerStatusChange } from '../../../core/simulation/records.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
 
 /** Whether the event list shows only notable facts (`main`) or all recorded facts. */

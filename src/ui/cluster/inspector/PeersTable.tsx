@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { formatNodeName, type Micros } from '../../../core/base/ids.ts'
-import { majoritySize } from '../../../core/raft/configuration.ts'
+import { majoritySize } from '../../../core/raft/model/configuration.ts'
 import type { Settings } from '../../../core/simulation/settings.ts'
 import type { PeerFrame, ServerFrame } from '../../../engine/protocol/protocol.ts'
 import { Countdown, ElapsedTime } from '../panels/Countdown.tsx'

@@ -1,7 +1,7 @@
 import { HardDrive, MemoryStick } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { formatNodeName, type LogIndex, type Micros, type ServerId } from '../../../core/base/ids.ts'
-import { isVoter, majoritySize } from '../../../core/raft/configuration.ts'
+import { isVoter, majoritySize } from '../../../core/raft/model/configuration.ts'
 import type { Frame, LeaderStateFrame, ServerFrame } from '../../../engine/protocol/protocol.ts'
 import { formatDurationMs, termColor } from '../../components/format.ts'
 import { Countdown, ElapsedTime } from '../panels/Countdown.tsx'

@@ -1,8 +1,8 @@
 import { unreachable } from '../../../core/base/assert.ts'
 import { formatNodeName, type ServerId } from '../../../core/base/ids.ts'
-import { describeMembershipRefusal, formatClientCommand } from '../../../core/raft/format-command.ts'
-import type { ClientReply, Message } from '../../../core/raft/messages.ts'
-import type { Snapshot } from '../../../core/raft/snapshot.ts'
+import { describeMembershipRefusal, formatClientCommand } from '../../../core/raft/model/format-command.ts'
+import type { ClientReply, Message } from '../../../core/raft/model/messages.ts'
+import type { Snapshot } from '../../../core/raft/model/state-machine.ts'
 import { formatCompactConfiguration } from '../selectors/members.ts'
 
 /** A message field formatted for display. `note` explains fields that are not in the paper. */

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { findConfigurationSource } from '../../../analysis/queries/cluster.ts'
 import { logIndex, type Micros, serverId, term } from '../../../core/base/ids.ts'
-import type { Role } from '../../../core/raft/server.ts'
+import type { Role } from '../../../core/raft/model/server.ts'
 import type { ServerFrame } from '../../../engine/protocol/protocol.ts'
 import { IDLE_LEADER_STATE } from '../testing/fixtures.ts'
 import {

@@ -4,7 +4,7 @@ import {
   listLeaders,
 } from '../../../analysis/queries/cluster.ts'
 import type { ServerId } from '../../../core/base/ids.ts'
-import { type Configuration, majoritySize } from '../../../core/raft/configuration.ts'
+import { type Configuration, majoritySize } from '../../../core/raft/model/configuration.ts'
 import type { MembershipFrame, ServerFrame } from '../../../engine/protocol/protocol.ts'
 import { formatServerName } from '../../components/format.ts'
 

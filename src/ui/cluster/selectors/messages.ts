@@ -1,7 +1,7 @@
 import type { ClientId } from '../../../core/base/ids.ts'
 import type { ScenarioSelection } from '../../../core/scenario/scenario.ts'
 import type { ClientOperation } from '../../../core/simulation/clients.ts'
-import type { FactRecord } from '../../../core/simulation/columns.ts'
+import type { FactRecord } from '../../../core/simulation/records.ts'
 import type { MessageId } from '../../../core/simulation/script.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
 

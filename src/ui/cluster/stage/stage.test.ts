@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { logIndex, type Micros, micros, NEVER, serverId, term } from '../../../core/base/ids.ts'
-import type { LogEntry } from '../../../core/raft/log.ts'
-import type { InstallSnapshot, Message } from '../../../core/raft/messages.ts'
-import type { InFlightMessage } from '../../../core/simulation/flight.ts'
+import type { LogEntry } from '../../../core/raft/model/log.ts'
+import type { InstallSnapshot, Message } from '../../../core/raft/model/messages.ts'
+import type { InFlightMessage } from '../../../core/simulation/network.ts'
 import { BASIC_CLUSTER_SETTINGS } from '../../../core/simulation/settings.ts'
 import type { LeaderStateFrame, ServerFrame } from '../../../engine/protocol/protocol.ts'
 import {

@@ -1,6 +1,6 @@
 import { formatMessageTitle } from '../../../content/narration/messages.ts'
 import { formatNodeName } from '../../../core/base/ids.ts'
-import type { MessageRecord } from '../../../core/simulation/columns.ts'
+import type { MessageRecord } from '../../../core/simulation/records.ts'
 import { formatMillis, formatServerName } from '../../components/format.ts'
 import type { InterventionMark } from './canvas/draw-annotations.ts'
 import type { LaneIcon, LaneIconIndex, LaneIconKind } from './model/lane-indexes.ts'

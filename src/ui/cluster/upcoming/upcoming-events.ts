@@ -1,6 +1,6 @@
 import type { UpcomingEventInfo } from '../../../content/narration/upcoming.ts'
 import { unreachable } from '../../../core/base/assert.ts'
-import type { InFlightMessage } from '../../../core/simulation/flight.ts'
+import type { InFlightMessage } from '../../../core/simulation/network.ts'
 import type { ScriptItem } from '../../../core/simulation/script.ts'
 import type { UpcomingEvent } from '../../../engine/protocol/protocol.ts'
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { createTestConfig, ELECT_S1_SCRIPT } from '../../../../core/simulation/testing/test-kit.ts'
+import { createTestConfig, ELECT_S1_SCRIPT } from '../../../../core/simulation/testing/observed-run.ts'
 import { World } from '../../../../core/simulation/world.ts'
 import { computeStageLayout, defaultStageInsets, pointOnMessagePath } from '../layout/stage-layout.ts'
 import { findMessageAtPoint, messageProgressFraction, quantizeProgress } from './message-glyphs.ts'

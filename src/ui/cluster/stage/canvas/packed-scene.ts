@@ -1,5 +1,5 @@
-import type { MessageRecord } from '../../../../core/simulation/columns.ts'
-import type { InFlightMessage } from '../../../../core/simulation/flight.ts'
+import type { InFlightMessage } from '../../../../core/simulation/network.ts'
+import type { MessageRecord } from '../../../../core/simulation/records.ts'
 import type { Settings } from '../../../../core/simulation/settings.ts'
 import type { ServerFrame } from '../../../../engine/protocol/protocol.ts'
 import { encodeGlyphData, getMessageGlyphKind, MESSAGE_GLYPH_KINDS } from './message-glyphs.ts'

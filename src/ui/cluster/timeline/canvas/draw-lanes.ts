@@ -1,4 +1,4 @@
-import type { ServerStatusChange } from '../../../../core/simulation/columns.ts'
+import type { ServerStatusChange } from '../../../../core/simulation/records.ts'
 import { type Context2D, createExportablePath } from '../../../canvas/renderer.ts'
 import {
   findIndexAtTime,

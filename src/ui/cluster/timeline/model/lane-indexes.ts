@@ -1,5 +1,5 @@
 import { countWhile } from '../../../../core/base/count-while.ts'
-import type { FactRecord, ServerStatusChange } from '../../../../core/simulation/columns.ts'
+import type { FactRecord, ServerStatusChange } from '../../../../core/simulation/records.ts'
 
 export type LaneIconKind =
   | 'snapshot'

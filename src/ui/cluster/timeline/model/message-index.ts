@@ -1,5 +1,5 @@
 import { countWhile } from '../../../../core/base/count-while.ts'
-import type { MessageRecord } from '../../../../core/simulation/columns.ts'
+import type { MessageRecord } from '../../../../core/simulation/records.ts'
 
 const BLOCK_SIZE = 64
 

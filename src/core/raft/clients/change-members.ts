@@ -1,0 +1,166 @@
+import type { Micros, ServerId } from '../../base/ids.ts'
+import { rejectClientRequest } from '../election/terms.ts'
+import type { ChangeMembersCommand, CommandResult, RequestId } from '../model/commands.ts'
+import { createConfiguration, isSameServerSet } from '../model/configuration.ts'
+import type { RaftContext } from '../model/effects.ts'
+import { lastIndex } from '../model/log.ts'
+import type { MembershipFact } from '../model/membership-facts.ts'
+import type { ClientRequest } from '../model/messages.ts'
+import {
+  currentConfiguration,
+  findPeer,
+  type PendingMembershipChange,
+  queueSend,
+  type Server,
+  syncPeersWithConfiguration,
+} from '../model/server.ts'
+import { hasCommittedInCurrentTerm } from '../replication/commit.ts'
+import { appendConfiguration, finishConfigurationChange } from '../replication/membership.ts'
+
+/** Thesis §4.2.1: after this many slow rounds, the leader abandons the change. */
+const MAX_CATCH_UP_ROUNDS = 10
+
+/** Handles a client's request to add or remove servers (§6, Thesis §4.1). The server must be the leader. */
+export function onMembershipChangeRequest(
+  server: Server,
+  request: ClientRequest,
+  { add, remove }: ChangeMembersCommand,
+  context: RaftContext,
+): void {
+  const { voters } = currentConfiguration(server)
+  const joining = [...new Set(add)].filter((id) => !voters.includes(id))
+  const leaving = [...new Set(remove)].filter((id) => voters.includes(id))
+  const target = [...voters.filter((id) => !leaving.includes(id)), ...joining].sort((a, b) => a - b)
+  const held = reasonToHold(server, context)
+  const refused = reasonToRefuse(target, joining.length + leaving.length, context)
+  const requestId = requestIdOf(request)
+  const fact = (details: MembershipFact) => context.out.fact({ server: server.id, rule: 'D 4.1', ...details })
+  if (held !== null) {
+    fact({ kind: 'ChangeHeld', why: held })
+    rejectClientRequest(server, requestId, server.id, context)
+  } else if (isSameServerSet(target, voters)) {
+    fact({ kind: 'ChangeNeedless' })
+    replyToClient(server, requestId, { kind: 'Done' }, context)
+  } else if (refused !== null) {
+    fact({ kind: 'ChangeRefused', why: refused })
+    replyToClient(server, requestId, { kind: 'ChangeRefused', why: refused }, context)
+  } else if (joining.length > 0 && context.settings.catchUp) {
+    startCatchUp(server, requestId, target, joining, context)
+  } else changeTo(server, { request: requestId, target, way: context.settings.membership }, context)
+}
+
+/** Returns why the client has to retry the change later, or `null` if it can start now. */
+function reasonToHold(server: Server, { settings }: RaftContext): 'AnotherChange' | 'NoOwnEntry' | null {
+  const latest = server.configurations[server.configurations.length - 1]
+  const open = server.change !== null || (latest !== undefined && latest.index > server.commitIndex)
+  if (open || currentConfiguration(server).next !== null) return 'AnotherChange'
+  return settings.changeAfterOwnEntry && !hasCommittedInCurrentTerm(server) ? 'NoOwnEntry' : null
+}
+
+/** Returns why the change is invalid, or `null` if it is valid. */
+function reasonToRefuse(
+  target: readonly ServerId[],
+  differences: number,
+  { settings }: RaftContext,
+): 'NotOneAtATime' | 'NobodyLeft' | null {
+  if (target.length === 0) return 'NobodyLeft'
+  return settings.membership === 'single' && differences > 1 ? 'NotOneAtATime' : null
+}
+
+const requestIdOf = ({ from: client, serial, session, firstOpen }: ClientRequest): RequestId => ({
+  client,
+  serial,
+  session,
+  firstOpen,
+})
+
+function replyToClient(
+  server: Server,
+  { client: to, serial }: RequestId,
+  result: CommandResult,
+  { out }: RaftContext,
+): void {
+  const { id, commitIndex: upTo } = server
+  out.send({ kind: 'ClientReply', from: id, to, leader: id, serial, result, upTo })
+}
+
+/** Thesis §4.2.1: a voter with an empty log could stop all commits, so a new server gets the log before it gets a vote. */
+function startCatchUp(
+  server: Server,
+  request: RequestId,
+  target: readonly ServerId[],
+  learners: readonly ServerId[],
+  context: RaftContext,
+): void {
+  const { now, settings, out } = context
+  const due = (now + MAX_CATCH_UP_ROUNDS * settings.electionTimeoutMax) as Micros
+  const upTo = lastIndex(server.log)
+  server.change = { request, way: settings.membership, target, learners, round: 1, upTo, startedAt: now, due }
+  syncPeersWithConfiguration(server, now)
+  out.fact({ kind: 'CatchUpStarted', server: server.id, rule: 'D 4.2.1', learners, upTo })
+  const peers = server.peers.filter(({ id }) => learners.includes(id))
+  queueSend(peers, 'Heartbeat')
+}
+
+function changeTo(
+  server: Server,
+  { request, target, way }: Pick<PendingMembershipChange, 'request' | 'target' | 'way'>,
+  context: RaftContext,
+): void {
+  const { voters } = currentConfiguration(server)
+  const members = way === 'joint' ? { voters, next: target } : createConfiguration(target)
+  appendConfiguration(server, members, request, context)
+}
+
+/**
+ * Advances a membership change whose current phase has finished (§6, Thesis §4.2.1). Returns whether a log entry
+ * was appended.
+ */
+export function continueMembershipChange(server: Server, context: RaftContext): boolean {
+  const { length } = server.log
+  continueCatchUp(server, context)
+  finishConfigurationChange(server, context)
+  return server.log.length > length
+}
+
+/**
+ * A catch-up round ends when the learners have every entry that existed at its start. They become voters
+ * after a round that is shorter than the minimum election timeout (Thesis §4.2.1).
+ */
+function continueCatchUp(server: Server, context: RaftContext): void {
+  const { change } = server
+  // During a transfer, a new entry would only delay the new leader (Thesis §3.10).
+  if (change === null || server.transfer !== null) return
+  const { learners, upTo, round, startedAt } = change
+  if (!learners.every((id) => isCaughtUp(server, id, upTo))) return
+  const { now, settings, out } = context
+  const took = (now - startedAt) as Micros
+  const fast = took < settings.electionTimeoutMin
+  const { id } = server
+  out.fact({ kind: 'CatchUpRoundDone', server: id, rule: 'D 4.2.1', learners, round, took, fast })
+  if (fast) {
+    server.change = null
+    changeTo(server, change, context)
+  } else if (round === MAX_CATCH_UP_ROUNDS) abandonMembershipChange(server, context)
+  else {
+    server.change = { ...change, round: round + 1, upTo: lastIndex(server.log), startedAt: now }
+    continueCatchUp(server, context) // without new entries, the next round ends at once
+  }
+}
+
+/** A learner that has never answered may be down, even if there is nothing to send it. */
+function isCaughtUp(server: Server, id: ServerId, upTo: number): boolean {
+  const peer = findPeer(server, id)
+  return peer !== undefined && peer.ackedRpc > 0 && peer.matchIndex >= upTo
+}
+
+/** Aborts the pending change and notifies the client when the new servers fail to catch up (Thesis §4.2.1). */
+export function abandonMembershipChange(server: Server, context: RaftContext): void {
+  const { change } = server
+  if (change === null) return
+  const { learners, round: rounds, request } = change
+  server.change = null
+  syncPeersWithConfiguration(server, context.now)
+  context.out.fact({ kind: 'CatchUpGivenUp', server: server.id, rule: 'D 4.2.1', learners, rounds })
+  replyToClient(server, request, { kind: 'ChangeRefused', why: 'NotCaughtUp' }, context)
+}

@@ -1,0 +1,76 @@
+import { type Micros, NEVER } from '../../base/ids.ts'
+import { appendOwnEntry } from '../election/leadership.ts'
+import { rejectClientRequest } from '../election/terms.ts'
+import type { EntryPayload } from '../model/commands.ts'
+import type { RaftContext } from '../model/effects.ts'
+import { lastIndex } from '../model/log.ts'
+import type { ClientRequest } from '../model/messages.ts'
+import { queueSend, type Server } from '../model/server.ts'
+import { onMembershipChangeRequest } from './change-members.ts'
+import { onReadRequest } from './reads.ts'
+
+/**
+ * Handles a client request (§5.3, §8; Figure 2, "If command received from client: append entry to local
+ * log"). A server that is not the leader redirects the client.
+ */
+export function onClientRequest(server: Server, request: ClientRequest, context: RaftContext): void {
+  const { command } = request
+  const { reads, mostSessions } = context.settings
+  if (server.role !== 'leader') redirect(server, request, context)
+  else if (server.transfer !== null) rejectDuringTransfer(server, request, server.transfer.to, context)
+  else if (command.kind === 'ChangeMembers') onMembershipChangeRequest(server, request, command, context)
+  else if (command.kind === 'OpenSession')
+    appendCommand(server, request, { kind: 'OpenSession', most: mostSessions }, context)
+  else if (command.kind === 'Get' && reads !== 'log')
+    onReadRequest(server, request, command.key, reads, context)
+  else appendCommand(server, request, command, context)
+}
+
+function redirect(server: Server, request: ClientRequest, context: RaftContext): void {
+  const { from: client, command, serial } = request
+  const { id, leaderId: leader } = server
+  context.out.fact({ kind: 'CommandRedirected', server: id, rule: '§8', client, leader, command })
+  rejectClientRequest(server, { client, serial }, leader, context)
+}
+
+/** Thesis §3.10: new commands would delay the transfer of leadership. The client asks again. */
+function rejectDuringTransfer(
+  server: Server,
+  request: ClientRequest,
+  to: Server['id'],
+  context: RaftContext,
+): void {
+  const { from: client, command, serial } = request
+  const { id } = server
+  context.out.fact({ kind: 'CommandHeldOff', server: id, rule: 'D 3.10', client, to, command })
+  rejectClientRequest(server, { client, serial }, id, context)
+}
+
+function appendCommand(
+  server: Server,
+  request: ClientRequest,
+  payload: EntryPayload,
+  context: RaftContext,
+): void {
+  const { from: client, command, serial, session, firstOpen } = request
+  const { id } = server
+  const { index, term } = appendOwnEntry(server, payload, { client, serial, session, firstOpen }, context)
+  context.out.fact({ kind: 'CommandAppended', server: id, rule: '§5.3', client, index, term, command })
+  if (context.settings.batchDelay === 0) queueSend(server.peers, 'NewCommand')
+  else if (server.batchDue === NEVER) startBatch(server, context)
+}
+
+/** Thesis §10.2.2: the leader waits for more commands, to send them together. */
+function startBatch(server: Server, { now, settings, out }: RaftContext): void {
+  server.batchDue = (now + settings.batchDelay) as Micros
+  server.batchFrom = lastIndex(server.log)
+  out.fact({ kind: 'BatchStarted', server: server.id, rule: 'D 10.2.2', due: server.batchDue })
+}
+
+/** Closes the leader's current batch of commands and queues it for all followers (Thesis §10.2.2). */
+export function sendBatch(server: Server, { out }: RaftContext): void {
+  server.batchDue = NEVER
+  const { id, log, batchFrom: first } = server
+  out.fact({ kind: 'BatchSent', server: id, rule: 'D 10.2.2', first, last: lastIndex(log) })
+  queueSend(server.peers, 'NewCommand')
+}

@@ -1,0 +1,133 @@
+import type { Micros, ServerId } from '../../base/ids.ts'
+import {
+  allowedQuorumShortfall,
+  breaksRule,
+  isQuorumReached,
+  reportBrokenRule,
+} from '../model/broken-rules.ts'
+import type { ReadFact } from '../model/client-facts.ts'
+import { highestQuorumValue, listVoters } from '../model/configuration.ts'
+import type { RaftContext } from '../model/effects.ts'
+import type { ClientRequest } from '../model/messages.ts'
+import type { NonstandardQuorum } from '../model/replication-facts.ts'
+import { currentConfiguration, findPeer, type PendingRead, queueSend, type Server } from '../model/server.ts'
+import type { RaftSettings } from '../model/settings.ts'
+import { hasCommittedInCurrentTerm } from '../replication/commit.ts'
+
+/**
+ * Handles a Get on the leader without a log entry, using ReadIndex, a lease or an unsafe local read (§8, D
+ * 6.4).
+ */
+export function onReadRequest(
+  server: Server,
+  { from: client, serial }: ClientRequest,
+  key: string,
+  way: 'readIndex' | 'lease' | 'local',
+  context: RaftContext,
+): void {
+  const read: PendingRead = { client, serial, key, index: null, after: server.lastRpcId }
+  if (way === 'local') return answerRead(server, read, { kind: 'local' }, context)
+  // A retried get replaces the earlier one: one answer is enough.
+  server.reads = server.reads.filter((other) => other.client !== client || other.serial !== serial)
+  if (!hasCommittedInCurrentTerm(server) && !breaksRule(server, 'readBeforeOwnEntry', context)) {
+    const { id, currentTerm: term } = server
+    server.reads = [...server.reads, read]
+    context.out.fact({ kind: 'ReadHeld', server: id, rule: 'D 6.4', client, key, term })
+    return
+  }
+  if (way === 'lease') {
+    const left = leaseLeft(server, context)
+    if (left > 0) {
+      if (!hasMajorityLease(server, context)) reportBrokenRule(server, 'countMinority', context)
+      return answerRead(server, read, { kind: 'lease', left }, context)
+    }
+    context.out.fact({ kind: 'LeaseOver', server: server.id, rule: 'D 6.4.1', client, key })
+  }
+  server.reads = [...server.reads, startRead(server, read, context)]
+}
+
+/** Thesis §6.4, steps 2 and 3: notes the readIndex, and asks the followers whether this server still leads. */
+function startRead(server: Server, read: PendingRead, { out, settings }: RaftContext): PendingRead {
+  const { commitIndex: index, lastRpcId: after } = server
+  const { client, key } = read
+  const by = askedOf(server, settings)
+  out.fact({ kind: 'ReadStarted', server: server.id, rule: 'D 6.4', client, key, index, ...by })
+  queueSend(server.peers, 'Heartbeat')
+  return { ...read, index, after }
+}
+
+/** Returns the `askedOf` field of a ReadStarted fact, or `{}` for a simple majority. */
+function askedOf(server: Server, { countMinority }: RaftSettings): { readonly askedOf?: NonstandardQuorum } {
+  const { voters, next } = currentConfiguration(server)
+  if (countMinority && voters.length > 1) return { askedOf: 'Minority' }
+  return next === null ? {} : { askedOf: 'Majorities' }
+}
+
+/**
+ * Starts held reads once the leader has committed an entry in its term, and answers each read for which a
+ * majority has since confirmed its leadership (Thesis §6.4, steps 1, 4 and 5).
+ */
+export function answerPendingReads(server: Server, context: RaftContext): void {
+  if (server.reads.length === 0) return
+  if (server.reads.some(({ index }) => index === null) && hasCommittedInCurrentTerm(server))
+    server.reads = server.reads.map((read) => (read.index === null ? startRead(server, read, context) : read))
+  for (const read of server.reads) {
+    if (read.index === null) continue
+    const agrees = (id: ServerId) => id === server.id || (findPeer(server, id)?.ackedRpc ?? 0) > read.after
+    if (!isQuorumReached(server, agrees, context)) continue
+    server.reads = server.reads.filter((other) => other !== read)
+    const heard = listVoters(currentConfiguration(server)).filter((id) => id !== server.id && agrees(id))
+    const unchecked = context.settings.ignoreTermsInReplies ? { unchecked: true as const } : {}
+    answerRead(server, read, { kind: 'readIndex', heard, ...unchecked }, context)
+  }
+}
+
+/** All committed entries are applied, so the state machine includes everything up to the readIndex. */
+function answerRead(
+  server: Server,
+  { client, serial, key }: PendingRead,
+  way: (ReadFact & { kind: 'ReadAnswered' })['way'],
+  { out }: RaftContext,
+): void {
+  const { id, lastApplied: index } = server
+  const value = server.store.get(key) ?? null
+  const rule = way.kind === 'lease' ? 'D 6.4.1' : 'D 6.4'
+  out.fact({ kind: 'ReadAnswered', server: id, rule, client, key, value, index, way })
+  const result = { kind: 'Found', value } as const
+  out.send({ kind: 'ClientReply', from: id, to: client, leader: id, serial, result, upTo: index })
+}
+
+/**
+ * Returns the remaining lease time, or 0 if it has expired (Thesis §6.4.1). A lease starts when the leader sends
+ * heartbeats that a majority acknowledges, and lasts for the minimum election timeout.
+ */
+const leaseLeft = (server: Server, { now, settings }: RaftContext): Micros =>
+  Math.max(0, leaseExpiryTime(server, settings, now) - now) as Micros
+
+/** Whether the lease would hold without `countMinority`. */
+const hasMajorityLease = (server: Server, { now, settings }: RaftContext): boolean =>
+  leaseExpiryTime(server, { ...settings, countMinority: false }, now) > now
+
+/**
+ * Returns when the leader's read lease expires on its local clock, or a time up to `now` if it has none (D
+ * 6.4.1).
+ */
+export function leaseExpiryTime(server: Server, settings: RaftSettings, now: Micros): Micros {
+  if (server.leaseOver) return now
+  const { id } = server
+  const sentAt = (one: ServerId) => (one === id ? now : (findPeer(server, one)?.ackedSentAt ?? 0))
+  const since = highestQuorumValue(currentConfiguration(server), sentAt, allowedQuorumShortfall(settings))
+  return since > 0 ? ((since + settings.electionTimeoutMin) as Micros) : now
+}
+
+/**
+ * Discards the read lease after a settings change. Only replies to new RPCs can establish another (Thesis §6.4.1).
+ */
+export function invalidateLease(server: Server, { now }: RaftContext): void {
+  if (server.role !== 'leader') server.heardAt = now
+  for (const peer of server.peers) {
+    peer.ackedSentAt = NOT_SENT
+    peer.inFlight = peer.inFlight.map((sent) => ({ ...sent, sentAt: NOT_SENT }))
+  }
+}
+const NOT_SENT = -1 as Micros

@@ -1,0 +1,58 @@
+import type { ServerId } from '../../base/ids.ts'
+import { reportBrokenRule } from '../model/broken-rules.ts'
+import type { RaftContext } from '../model/effects.ts'
+import type { VoteRefusal } from '../model/election-facts.ts'
+import { lastIndex, lastTerm } from '../model/log.ts'
+import type { PreVote, RequestVote } from '../model/messages.ts'
+import type { Server } from '../model/server.ts'
+import type { BreakableRule } from '../model/settings.ts'
+
+/** A server's decision on a RequestVote or PreVote request. */
+export interface VoteDecision {
+  /** The reason for refusing, or `null` if the vote is granted. */
+  readonly why: VoteRefusal | null
+  /** The Raft rules that were broken by granting the vote. */
+  readonly broke: readonly BreakableRule[]
+}
+
+export const refuseVote = (why: VoteRefusal): VoteDecision => ({ why, broke: [] })
+
+/**
+ * Decides whether to grant a vote (§5.2, §5.4.1). `votedFor` is the other candidate that already has this
+ * server's vote in the request's term, or `null` if there is none.
+ */
+export function decideVote(
+  server: Server,
+  request: RequestVote | PreVote,
+  votedFor: ServerId | null,
+  context: RaftContext,
+): VoteDecision {
+  if (votedFor !== null && !context.settings.voteTwice) return refuseVote({ kind: 'AlreadyVoted', votedFor })
+  const compared = compareLogs(server, request, context)
+  if (compared.why !== null) return compared
+  const broke: readonly BreakableRule[] =
+    votedFor === null ? compared.broke : ['voteTwice', ...compared.broke]
+  for (const rule of broke) reportBrokenRule(server, rule, context)
+  return { why: null, broke }
+}
+
+/** §5.4.1: the log with the later last term is more up-to-date; if the terms are equal, the longer log is. */
+function compareLogs(
+  server: Server,
+  request: RequestVote | PreVote,
+  { settings }: RaftContext,
+): VoteDecision {
+  const mine = { index: lastIndex(server.log), term: lastTerm(server.log) }
+  const theirs = { index: request.lastLogIndex, term: request.lastLogTerm }
+  const behind = theirs.term < mine.term || (theirs.term === mine.term && theirs.index < mine.index)
+  if (!behind) return { why: null, broke: [] }
+  if (settings.voteWithoutComparing) return { why: null, broke: ['voteWithoutComparing'] }
+  // §7: if no entry follows the snapshot, its last entry counts as the log's last.
+  const isBoundary = mine.index > 0 && mine.index === server.log.base
+  if (isBoundary && settings.ignoreSnapshotBoundary) return { why: null, broke: ['ignoreSnapshotBoundary'] }
+  return refuseVote({ kind: 'LogBehind', mine, theirs })
+}
+
+/** Returns the optional `broke` field to spread into a vote fact, or `{}` if no rule was broken. */
+export const brokenRulesField = ({ broke }: VoteDecision): { readonly broke?: readonly BreakableRule[] } =>
+  broke.length === 0 ? {} : { broke }

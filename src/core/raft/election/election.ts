@@ -1,0 +1,195 @@
+import { assert } from '../../base/assert.ts'
+import { type Micros, micros, NEVER, type ServerId } from '../../base/ids.ts'
+import { allowedQuorumShortfall, breaksRule, isQuorumReached } from '../model/broken-rules.ts'
+import { quorumSize } from '../model/configuration.ts'
+import type { RaftContext } from '../model/effects.ts'
+import type { CandidacyReason, VoteRefusal, VoteTally } from '../model/election-facts.ts'
+import { lastIndex, lastTerm } from '../model/log.ts'
+import type { RequestVote, RequestVoteReply } from '../model/messages.ts'
+import {
+  currentConfiguration,
+  findPeer,
+  NO_VOTES,
+  type Peer,
+  resetPeers,
+  type Server,
+} from '../model/server.ts'
+import { brokenRulesField, decideVote, refuseVote, type VoteDecision } from './ballot.ts'
+import { isLeaderStickinessEnabled, shouldDisregardVoteRequest } from './check-quorum.ts'
+import { becomeLeader } from './leadership.ts'
+import { nextTerm, setElectionTimer } from './terms.ts'
+
+/**
+ * Makes the server a candidate: increments its term, votes for itself and requests votes from all peers
+ * (§5.2; Figure 2, "On conversion to candidate, start election").
+ */
+export function startElection(server: Server, context: RaftContext, why: CandidacyReason): void {
+  const again = server.role === 'candidate'
+  const old = previousElectionVotes(server)
+  const waited = micros(Math.max(0, context.now - server.electionSetAt))
+  server.role = 'candidate'
+  server.byTransfer = why === 'Transfer'
+  server.currentTerm = nextTerm(server.currentTerm)
+  server.votedFor = server.id
+  server.leaderId = null
+  startCount(server, old, context)
+  context.out.persist(server)
+  setElectionTimer(server, context)
+  const { id, currentTerm: term } = server
+  context.out.fact({ kind: 'BecameCandidate', server: id, rule: '§5.2', term, again, waited, why })
+  for (const peer of server.peers) sendRequestVote(server, peer, context)
+  becomeLeaderOnMajority(server, context)
+}
+
+/** §5.2: a vote counts for one term, so each election starts without any. */
+function startCount(server: Server, old: readonly ServerId[], context: RaftContext): void {
+  resetPeers(server)
+  server.oldVotes = NO_VOTES
+  if (old.length === 0 || !breaksRule(server, 'keepOldVotes', context)) return
+  for (const peer of server.peers) if (old.includes(peer.id)) peer.vote = 'granted'
+}
+
+/**
+ * Returns the peers that voted for this server in the election that just timed out, for the `keepOldVotes`
+ * bug.
+ */
+export function previousElectionVotes({ role, peers, oldVotes: kept }: Server): readonly ServerId[] {
+  if (role === 'pre-candidate') return kept
+  if (role !== 'candidate') return NO_VOTES
+  return peers.filter(({ vote }) => vote === 'granted').map(({ id }) => id)
+}
+
+/** Sends or resends a RequestVote to one peer and starts its retry timer (§5.1). */
+export function sendRequestVote(server: Server, peer: Peer, context: RaftContext): void {
+  assert(server.role === 'candidate', 'only a candidate asks for votes')
+  peer.retryDue = (context.now + context.settings.rpcTimeout) as Micros
+  context.out.send({
+    kind: 'RequestVote',
+    from: server.id,
+    to: peer.id,
+    leader: server.leaderId,
+    term: server.currentTerm,
+    candidateId: server.id,
+    lastLogIndex: lastIndex(server.log),
+    lastLogTerm: lastTerm(server.log),
+    transfer: server.byTransfer,
+  })
+}
+
+/**
+ * Grants or refuses a vote and replies (§5.2, §5.4.1; Figure 2, "RequestVote RPC"). The caller must have
+ * adopted a higher term first, unless `shouldDisregardVoteRequest` applies.
+ */
+export function onRequestVote(server: Server, request: RequestVote, context: RaftContext): void {
+  const { out } = context
+  const { candidateId: candidate, term } = request
+  const ballot = decideRequestVote(server, request, context)
+  const { why } = ballot
+  if (why === null) {
+    const again = server.votedFor === candidate
+    if (!again) grantVote(server, candidate, context)
+    const broke = brokenRulesField(ballot)
+    out.fact({ kind: 'VoteGranted', server: server.id, rule: '§5.2', candidate, term, again, ...broke })
+  } else {
+    out.fact({ kind: 'VoteRefused', server: server.id, rule: ruleOf(why), candidate, term, why })
+  }
+  out.send({
+    kind: 'RequestVoteReply',
+    from: server.id,
+    to: request.from,
+    leader: server.leaderId,
+    term: server.currentTerm,
+    voteGranted: why === null,
+    requestTerm: term,
+  })
+}
+
+/**
+ * Granting a vote resets the election timer (Figure 2, "Followers"). Repeating the reply must not: a
+ * candidate that receives no replies keeps retrying, which would stop its voters from ever timing out.
+ */
+function grantVote(server: Server, candidate: ServerId, context: RaftContext): void {
+  server.votedFor = candidate
+  context.out.persist(server)
+  // Voting for another candidate cancels this server's own pre-vote.
+  if (server.role === 'pre-candidate') server.role = 'follower'
+  setElectionTimer(server, context)
+}
+
+function decideRequestVote(server: Server, request: RequestVote, context: RaftContext): VoteDecision {
+  const { currentTerm, votedFor, leaderId } = server
+  if (shouldDisregardVoteRequest(server, request, context))
+    return refuseVote({ kind: 'HearsLeader', leader: leaderId })
+  assert(request.term <= currentTerm, 'higher terms are adopted before dispatch')
+  if (request.term < currentTerm) return refuseVote({ kind: 'StaleTerm', mine: currentTerm })
+  return decideVote(server, request, votedFor === request.candidateId ? null : votedFor, context)
+}
+
+function ruleOf(why: VoteRefusal): '§5.1' | '§5.2' | '§5.4.1' | 'D 4.2.3' {
+  if (why.kind === 'HearsLeader') return 'D 4.2.3'
+  if (why.kind === 'LogBehind') return '§5.4.1'
+  return why.kind === 'StaleTerm' ? '§5.1' : '§5.2'
+}
+
+/** Counts a vote and becomes leader on a majority (§5.2). Duplicate and stale replies are ignored. */
+export function onRequestVoteReply(server: Server, reply: RequestVoteReply, context: RaftContext): void {
+  const { out } = context
+  const { id, currentTerm: term } = server
+  const voter = reply.from
+  const peer = findPeer(server, voter)
+  const ignored = reasonToIgnore(server, reply, peer, context)
+  if (ignored !== null || peer === undefined) {
+    const why = ignored ?? 'OldElection'
+    out.fact({ kind: 'VoteReplyIgnored', server: id, rule: '§5.2', voter, granted: reply.voteGranted, why })
+    return
+  }
+  peer.retryDue = NEVER
+  peer.vote = reply.voteGranted ? 'granted' : 'refused'
+  if (!reply.voteGranted) {
+    out.fact({ kind: 'VoteDenied', server: id, rule: '§5.2', voter, term })
+    return
+  }
+  out.fact({ kind: 'VoteCounted', server: id, rule: '§5.2', voter, term, ...tallyVotes(server, context) })
+  becomeLeaderOnMajority(server, context)
+}
+
+function reasonToIgnore(
+  server: Server,
+  reply: RequestVoteReply,
+  peer: Peer | undefined,
+  { settings }: RaftContext,
+): 'OldElection' | 'NotCandidate' | 'CountedBefore' | null {
+  if (reply.requestTerm !== server.currentTerm) return 'OldElection'
+  // A voter stays in an earlier term only if it disregarded the request (Thesis §4.2.3). Then it refuses.
+  if (reply.term < server.currentTerm && (reply.voteGranted || !isLeaderStickinessEnabled(settings)))
+    return 'OldElection'
+  if (server.role !== 'candidate') return 'NotCandidate'
+  return peer?.vote === 'granted' || (peer?.vote === 'refused' && !reply.voteGranted) ? 'CountedBefore' : null
+}
+
+/** Whether a server voted for this candidate. Its own vote counts once it is on its disk. */
+function hasGrantedVote(server: Server, id: ServerId): boolean {
+  if (id !== server.id) return findPeer(server, id)?.vote === 'granted'
+  return server.role !== 'candidate' || server.durableTerm === server.currentTerm
+}
+
+/** The votes so far and the votes needed, in each set of voters. */
+export function tallyVotes(server: Server, { settings }: RaftContext): VoteTally {
+  const { voters, next } = currentConfiguration(server)
+  const count = (set: readonly ServerId[]) => set.filter((id) => hasGrantedVote(server, id)).length
+  const needed = (set: readonly ServerId[]) => quorumSize(set, allowedQuorumShortfall(settings))
+  const joint = next === null ? null : { votes: count(next), needed: needed(next) }
+  return { votes: count(voters), needed: needed(voters), joint }
+}
+
+/** Counts a candidate's vote for itself once it has been persisted (Figure 2). This may win the election. */
+export function countOwnVote(server: Server, context: RaftContext): void {
+  const { id, role, currentTerm: term, durableTerm } = server
+  if (role !== 'candidate' || durableTerm !== term) return
+  context.out.fact({ kind: 'OwnVoteWritten', server: id, rule: '§5.2', term, ...tallyVotes(server, context) })
+  becomeLeaderOnMajority(server, context)
+}
+
+function becomeLeaderOnMajority(server: Server, context: RaftContext): void {
+  if (isQuorumReached(server, (id) => hasGrantedVote(server, id), context)) becomeLeader(server, context)
+}

@@ -1,0 +1,54 @@
+import { assert } from '../../base/assert.ts'
+import { logIndex, NEVER, type ServerId } from '../../base/ids.ts'
+import type { EntryPayload, RequestId } from '../model/commands.ts'
+import { listVoters } from '../model/configuration.ts'
+import type { RaftContext } from '../model/effects.ts'
+import { appendToLog, type LogEntry, lastIndex } from '../model/log.ts'
+import { currentConfiguration, isVotingMember, queueSend, resetPeers, type Server } from '../model/server.ts'
+import { setQuorumTimer } from './check-quorum.ts'
+
+/**
+ * Makes a candidate the leader, resets its per-follower state and queues the initial heartbeats (§5.2; Figure
+ * 2, "Leaders: Upon election").
+ */
+export function becomeLeader(server: Server, context: RaftContext): void {
+  assert(server.role === 'candidate', 'only a candidate becomes leader')
+  const voters: ServerId[] = isVotingMember(server) ? [server.id] : []
+  for (const peer of server.peers) if (peer.vote === 'granted') voters.push(peer.id)
+  server.role = 'leader'
+  server.leaderId = server.id
+  server.electionDue = NEVER
+  server.lastRpcId = 0
+  server.heldBack = logIndex(0)
+  server.leaseOver = false
+  resetPeers(server)
+  for (const peer of server.peers) peer.heardAt = context.now
+  setQuorumTimer(server, context)
+  const { id, currentTerm: term } = server
+  const servers = listVoters(currentConfiguration(server)).length
+  context.out.fact({ kind: 'BecameLeader', server: id, rule: '§5.2', term, voters, servers })
+  if (context.settings.noOp) appendNoOp(server, context)
+  queueSend(server.peers, 'Heartbeat')
+}
+
+/** §8: with an entry of its own term, the leader learns what is committed without waiting for a client. */
+function appendNoOp(server: Server, context: RaftContext): void {
+  const { index, term } = appendOwnEntry(server, { kind: 'NoOp' }, null, context)
+  context.out.fact({ kind: 'NoOpAppended', server: server.id, rule: '§8', index, term })
+}
+
+/**
+ * Appends an entry in the leader's current term, persists it and returns it (§5.3). The caller queues
+ * replication.
+ */
+export function appendOwnEntry(
+  server: Server,
+  command: EntryPayload,
+  request: RequestId | null,
+  context: RaftContext,
+): LogEntry {
+  const entry = { index: logIndex(lastIndex(server.log) + 1), term: server.currentTerm, command, request }
+  appendToLog(server.log, entry)
+  context.out.persist(server)
+  return entry
+}

@@ -1,0 +1,111 @@
+import { assert } from '../../base/assert.ts'
+import { type Micros, micros, NEVER } from '../../base/ids.ts'
+import { isQuorumReached } from '../model/broken-rules.ts'
+import { hasQuorum } from '../model/configuration.ts'
+import type { RaftContext } from '../model/effects.ts'
+import { lastIndex, lastTerm } from '../model/log.ts'
+import type { PreVote, PreVoteReply } from '../model/messages.ts'
+import {
+  currentConfiguration,
+  findPeer,
+  NO_VOTES,
+  type Peer,
+  resetPeers,
+  type Server,
+} from '../model/server.ts'
+import { brokenRulesField, decideVote, refuseVote, type VoteDecision } from './ballot.ts'
+import { hasRecentLeaderContact } from './check-quorum.ts'
+import { previousElectionVotes, startElection, tallyVotes } from './election.ts'
+import { nextTerm, setElectionTimer } from './terms.ts'
+
+/** Thesis §9.6: before a server raises its term, it asks whether it could win an election. Nothing durable changes. */
+export function startPreVote(server: Server, context: RaftContext, forced: boolean): void {
+  const again = server.role === 'pre-candidate'
+  const waited = micros(Math.max(0, context.now - server.electionSetAt))
+  server.oldVotes = context.settings.keepOldVotes ? previousElectionVotes(server) : NO_VOTES
+  server.role = 'pre-candidate'
+  server.leaderId = null
+  resetPeers(server)
+  setElectionTimer(server, context)
+  const { id, currentTerm } = server
+  const term = nextTerm(currentTerm)
+  context.out.fact({ kind: 'PreVoteStarted', server: id, rule: 'D 9.6', term, again, waited, forced })
+  for (const peer of server.peers) sendPreVote(server, peer, context)
+  startElectionOnMajority(server, context)
+}
+
+/** Sends or resends a PreVote to one peer and starts its retry timer. */
+export function sendPreVote(server: Server, peer: Peer, context: RaftContext): void {
+  assert(server.role === 'pre-candidate', 'only a pre-candidate asks')
+  peer.retryDue = (context.now + context.settings.rpcTimeout) as Micros
+  context.out.send({
+    kind: 'PreVote',
+    from: server.id,
+    to: peer.id,
+    leader: server.leaderId,
+    term: nextTerm(server.currentTerm),
+    candidateId: server.id,
+    lastLogIndex: lastIndex(server.log),
+    lastLogTerm: lastTerm(server.log),
+  })
+}
+
+/**
+ * Replies to a PreVote. The reply is not binding, so the term, vote and election timer are unchanged (Thesis §9.6).
+ */
+export function onPreVote(server: Server, request: PreVote, context: RaftContext): void {
+  const { candidateId: candidate, term } = request
+  const ballot = decidePreVote(server, request, context)
+  const { why } = ballot
+  const { id, currentTerm } = server
+  const about = { server: id, rule: 'D 9.6', candidate, term } as const
+  if (why === null) context.out.fact({ kind: 'PreVoteGranted', ...about, ...brokenRulesField(ballot) })
+  else context.out.fact({ kind: 'PreVoteRefused', ...about, why })
+  context.out.send({
+    kind: 'PreVoteReply',
+    from: id,
+    to: request.from,
+    leader: server.leaderId,
+    term: currentTerm,
+    voteGranted: why === null,
+    requestTerm: term,
+  })
+}
+
+/** How this server would answer a RequestVote of that term. */
+function decidePreVote(server: Server, request: PreVote, context: RaftContext): VoteDecision {
+  const { currentTerm, votedFor, leaderId } = server
+  if (request.term < currentTerm) return refuseVote({ kind: 'StaleTerm', mine: currentTerm })
+  if (hasRecentLeaderContact(server, context)) return refuseVote({ kind: 'HearsLeader', leader: leaderId })
+  const isTaken = request.term === currentTerm && votedFor !== request.candidateId
+  return decideVote(server, request, isTaken ? votedFor : null, context)
+}
+
+/** Thesis §9.6: if a majority would vote for it, the server starts an election. The answers do not count as votes. */
+export function onPreVoteReply(server: Server, reply: PreVoteReply, context: RaftContext): void {
+  const { out } = context
+  const { id } = server
+  const { from: voter, voteGranted: granted, requestTerm: term } = reply
+  const peer = findPeer(server, voter)
+  const stale = server.role !== 'pre-candidate' || term !== nextTerm(server.currentTerm)
+  if (stale || peer === undefined || peer.vote === 'granted') {
+    const why = stale || peer === undefined ? 'OldElection' : 'CountedBefore'
+    out.fact({ kind: 'VoteReplyIgnored', server: id, rule: 'D 9.6', voter, granted, why })
+    return
+  }
+  peer.retryDue = NEVER
+  peer.vote = granted ? 'granted' : 'refused'
+  if (!granted) {
+    out.fact({ kind: 'PreVoteDenied', server: id, rule: 'D 9.6', voter, term })
+    return
+  }
+  out.fact({ kind: 'PreVoteCounted', server: id, rule: 'D 9.6', voter, term, ...tallyVotes(server, context) })
+  startElectionOnMajority(server, context)
+}
+
+function startElectionOnMajority(server: Server, context: RaftContext): void {
+  const { id } = server
+  const agrees = (one: Server['id']) => one === id || findPeer(server, one)?.vote === 'granted'
+  if (!isQuorumReached(server, agrees, context)) return
+  startElection(server, context, hasQuorum(currentConfiguration(server), agrees) ? 'PreVotes' : 'FewPreVotes')
+}

@@ -1,0 +1,132 @@
+import { type ClientId, logIndex, type Micros, NEVER, type Term, term } from '../../base/ids.ts'
+import { breaksRule } from '../model/broken-rules.ts'
+import { listVoters } from '../model/configuration.ts'
+import { InvariantViolationError, type RaftContext } from '../model/effects.ts'
+import type { EligibilityFact } from '../model/election-facts.ts'
+import type { AppendEntries, InstallSnapshot, PeerMessage } from '../model/messages.ts'
+import { isVotingMember, type Server, syncPeersWithConfiguration } from '../model/server.ts'
+
+/**
+ * §5.1; Figure 2, "Rules for Servers: All Servers": a server adopts any higher term, in a request or a reply, and
+ * becomes a follower. It handles the message after that. A PreVote names a term that no server has yet (Thesis §9.6).
+ */
+export function adoptHigherTerm(server: Server, message: PeerMessage, context: RaftContext): void {
+  if (message.term <= server.currentTerm || message.kind === 'PreVote') return
+  if (isReply(message) && breaksRule(server, 'ignoreTermsInReplies', context)) return
+  const { role, currentTerm: was } = server
+  server.currentTerm = message.term
+  server.votedFor = null
+  becomeFollower(server, context)
+  server.leaderId = null
+  context.out.persist(server)
+  context.out.fact({
+    kind: 'TermAdopted',
+    server: server.id,
+    rule: '§5.1',
+    was,
+    term: message.term,
+    role,
+    from: message.from,
+    message: message.kind,
+  })
+}
+
+const isReply = (message: PeerMessage): boolean => 'requestTerm' in message
+
+/**
+ * Makes the server a follower and clears any leader state. Only a former leader gets a new election timer,
+ * since a higher term alone must not postpone an election.
+ */
+export function becomeFollower(server: Server, context: RaftContext): void {
+  const wasLeader = server.role === 'leader'
+  server.role = 'follower'
+  if (!wasLeader) return
+  rejectPendingRequests(server, context)
+  for (const peer of server.peers) peer.sendReason = null
+  server.quorumDue = NEVER
+  server.batchDue = NEVER
+  server.transfer = null
+  setElectionTimer(server, context)
+}
+
+/**
+ * Accepts the sender of a current-term request as leader and resets the election timer, even if the request
+ * is then refused (§5.2).
+ * @throws InvariantViolationError if this server leads the same term.
+ */
+export function acknowledgeLeader(
+  server: Server,
+  request: AppendEntries | InstallSnapshot,
+  context: RaftContext,
+): void {
+  const { leaderId: leader, term } = request
+  if (server.role === 'leader')
+    throw new InvariantViolationError(server, { kind: 'TwoLeaders', term, other: leader })
+  if (server.role !== 'follower') {
+    // votedFor stays: a candidate has voted for itself in this term, and a term has one vote.
+    const rule = server.role === 'candidate' ? '§5.2' : 'D 9.6'
+    server.role = 'follower'
+    context.out.fact({ kind: 'YieldedToLeader', server: server.id, rule, leader, term })
+  }
+  server.leaderId = leader
+  server.heardAt = context.now
+  setElectionTimer(server, context)
+}
+
+/** Applies the `forgetTerm` and `forgetVote` bugs on restart. A correct server keeps both values (Figure 2). */
+export function restoreTermAndVote(server: Server, context: RaftContext): void {
+  if (server.currentTerm > 0 && breaksRule(server, 'forgetTerm', context)) {
+    server.currentTerm = term(0)
+    server.durableTerm = term(0)
+    server.votedFor = null // a vote belongs to a term
+  }
+  if (server.votedFor !== null && breaksRule(server, 'forgetVote', context)) server.votedFor = null
+}
+
+export const nextTerm = (current: Term): Term => (current + 1) as Term
+
+/**
+ * Restarts the election timer with a random timeout (§5.2), or stops it for a leader or an ineligible server.
+ */
+export function setElectionTimer(server: Server, context: RaftContext): void {
+  server.electionSetAt = context.now
+  const waits = server.role !== 'leader' && findIneligibilityReason(server) === null
+  server.electionDue = waits ? ((context.now + context.electionTimeout()) as Micros) : NEVER
+}
+
+/**
+ * Returns why the server must not start an election, or `null` if it may. A removed server stays eligible
+ * until its removal is committed, because the cluster may need it to lead until then (Thesis §4.2.2).
+ */
+export function findIneligibilityReason(
+  server: Server,
+): Exclude<(EligibilityFact & { kind: 'NotStanding' })['why'], 'Lends'> | null {
+  const latest = server.configurations[server.configurations.length - 1]
+  if (latest === undefined || listVoters(latest.configuration).length === 0) return 'NoConfiguration'
+  return isVotingMember(server) || latest.index > server.commitIndex ? null : 'NotAMember'
+}
+
+/** Sends a reply without a result, which tells the client to retry, with `leader` if it is known (§8). */
+export function rejectClientRequest(
+  { id }: Server,
+  { client: to, serial }: { readonly client: ClientId; readonly serial: number },
+  leader: Server['leaderId'],
+  { out }: RaftContext,
+): void {
+  out.send({ kind: 'ClientReply', from: id, to, leader, serial, result: null, upTo: logIndex(0) })
+}
+
+/** Rejects the pending reads and membership change of a deposed leader, so that the clients retry elsewhere. */
+export function rejectPendingRequests(server: Server, context: RaftContext): void {
+  const { id, reads, change } = server
+  if (reads.length > 0) {
+    server.reads = []
+    context.out.fact({ kind: 'ReadsDropped', server: id, rule: 'D 6.4', count: reads.length })
+    for (const read of reads) rejectClientRequest(server, read, null, context)
+  }
+  if (change !== null) {
+    server.change = null
+    syncPeersWithConfiguration(server, context.now)
+    rejectClientRequest(server, change.request, null, context)
+  }
+}

@@ -1,0 +1,81 @@
+import type { Micros, ServerId } from '../../base/ids.ts'
+import { isVoter } from '../model/configuration.ts'
+import type { RaftContext } from '../model/effects.ts'
+import type { TransferFact } from '../model/membership-facts.ts'
+import type { TimeoutNow } from '../model/messages.ts'
+import { currentConfiguration, findPeer, type Server } from '../model/server.ts'
+import { startElection } from './election.ts'
+import { findIneligibilityReason } from './terms.ts'
+
+/**
+ * Starts transferring leadership to server `to`, or emits a TransferRefused fact (Thesis §3.10). The leader rejects
+ * new commands during the transfer.
+ */
+export function startLeadershipTransfer(server: Server, to: ServerId, context: RaftContext): void {
+  const { now, settings, out } = context
+  const { id } = server
+  const why = reasonToRefuse(server, to)
+  const peer = findPeer(server, to)
+  if (why !== null || peer === undefined) {
+    out.fact({ kind: 'TransferRefused', server: id, rule: 'D 3.10', to, why: why ?? 'NotAVoter' })
+    return
+  }
+  server.transfer = { to, due: (now + settings.electionTimeoutMax) as Micros, told: false }
+  // Thesis §6.4.1: voters will not wait for the lease to end in this election.
+  server.leaseOver = true
+  const behind = peer.matchIndex < server.log.length
+  out.fact({ kind: 'TransferStarted', server: id, rule: 'D 3.10', to, behind })
+  if (behind) peer.sendReason = 'StillBehind'
+}
+
+function reasonToRefuse(
+  server: Server,
+  to: ServerId,
+): (TransferFact & { kind: 'TransferRefused' })['why'] | null {
+  if (server.role !== 'leader') return 'NotLeader'
+  if (to === server.id) return 'Itself'
+  if (!isVoter(currentConfiguration(server), to)) return 'NotAVoter'
+  return server.transfer === null ? null : 'UnderWay'
+}
+
+/** Sends TimeoutNow as soon as the transfer's target has the leader's whole log (Thesis §3.10). */
+export function continueLeadershipTransfer(server: Server, { out }: RaftContext): void {
+  const { transfer, id, currentTerm: term, log } = server
+  if (transfer === null || transfer.told) return
+  const { to } = transfer
+  const peer = findPeer(server, to)
+  if (peer === undefined || peer.matchIndex < log.length) return
+  server.transfer = { ...transfer, told: true }
+  out.fact({ kind: 'TimeoutNowSent', server: id, rule: 'D 3.10', to })
+  out.send({ kind: 'TimeoutNow', from: id, to, leader: id, term })
+}
+
+/** Cancels a transfer that has timed out, so that the leader accepts commands again (Thesis §3.10). */
+export function abandonLeadershipTransfer(server: Server, { out }: RaftContext): void {
+  const { transfer, id } = server
+  if (transfer === null) return
+  server.transfer = null
+  out.fact({ kind: 'TransferAbandoned', server: id, rule: 'D 3.10', to: transfer.to })
+}
+
+/** Starts an election immediately at the leader's request, skipping PreVote (Thesis §3.10). */
+export function onTimeoutNow(server: Server, message: TimeoutNow, context: RaftContext): void {
+  const { from: leader } = message
+  const why = reasonToIgnore(server, message)
+  const { id } = server
+  if (why !== null) {
+    context.out.fact({ kind: 'TimeoutNowIgnored', server: id, rule: 'D 3.10', leader, why })
+    return
+  }
+  context.out.fact({ kind: 'TimeoutNowTaken', server: id, rule: 'D 3.10', leader })
+  startElection(server, context, 'Transfer')
+}
+
+function reasonToIgnore(
+  server: Server,
+  { term }: TimeoutNow,
+): (TransferFact & { kind: 'TimeoutNowIgnored' })['why'] | null {
+  if (term < server.currentTerm) return 'StaleTerm'
+  if (server.role === 'leader') return 'Leader'
+  return findIneligibilityReason(server) === null ? null : 'NotAMember'
+}

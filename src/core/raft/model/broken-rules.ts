@@ -1,0 +1,59 @@
+import type { ServerId } from '../../base/ids.ts'
+import { hasQuorum } from './configuration.ts'
+import type { RaftContext } from './effects.ts'
+import type { PaperSection } from './facts.ts'
+import { currentConfiguration, type Server } from './server.ts'
+import type { BreakableRule, RaftSettings } from './settings.ts'
+
+/** Maps each breakable rule to the section of the Raft paper or thesis that states it. */
+export const SECTION_BY_BREAKABLE_RULE: Readonly<Record<BreakableRule, PaperSection>> = {
+  voteWithoutComparing: '§5.4.1',
+  voteTwice: '§5.2',
+  forgetVote: 'Fig. 2',
+  forgetTerm: '§5.1',
+  commitOldTerms: '§5.4.2',
+  truncateAlways: '§5.3',
+  skipConsistencyCheck: '§5.3',
+  countMinority: '§5.2',
+  applyUncommitted: '§5.3',
+  readBeforeOwnEntry: 'D 6.4',
+  ignoreSnapshotBoundary: '§7',
+  acceptStaleSnapshot: '§7',
+  keepOldVotes: '§5.2',
+  ignoreTermsInReplies: '§5.1',
+}
+
+/**
+ * Returns whether the settings break the given rule, and emits a RuleBroken fact if so. Because of that side
+ * effect, call it last in a condition, once the rule is known to affect the outcome.
+ */
+export function breaksRule(server: Server, broken: BreakableRule, context: RaftContext): boolean {
+  if (!context.settings[broken]) return false
+  reportBrokenRule(server, broken, context)
+  return true
+}
+
+/** Emits a RuleBroken fact that cites the section stating the rule. */
+export function reportBrokenRule(server: Server, broken: BreakableRule, { out }: RaftContext): void {
+  out.fact({ kind: 'RuleBroken', server: server.id, rule: SECTION_BY_BREAKABLE_RULE[broken], broken })
+}
+
+/**
+ * Whether `agrees` holds for a quorum of the server's current configuration (§5.2). The `countMinority` bug
+ * accepts one server fewer and emits a RuleBroken fact.
+ */
+export function isQuorumReached(
+  server: Server,
+  agrees: (id: ServerId) => boolean,
+  context: RaftContext,
+): boolean {
+  const members = currentConfiguration(server)
+  if (hasQuorum(members, agrees)) return true
+  return hasQuorum(members, agrees, 1) && breaksRule(server, 'countMinority', context)
+}
+
+/**
+ * Returns how many servers a quorum may fall short of a majority: 1 with the `countMinority` bug, otherwise
+ * 0.
+ */
+export const allowedQuorumShortfall = ({ countMinority }: RaftSettings): number => (countMinority ? 1 : 0)

@@ -1,0 +1,70 @@
+import type { ClientId, LogIndex, Micros, ServerId, Term } from '../../base/ids.ts'
+import type { ClientCommand, CommandResult } from './commands.ts'
+import type { NonstandardQuorum } from './replication-facts.ts'
+
+/** Facts that a server reports while handling client commands and sessions (§8, Thesis §6.3). */
+export type ClientFact =
+  | {
+      readonly kind: 'CommandAppended'
+      readonly client: ClientId
+      readonly index: LogIndex
+      readonly term: Term
+      readonly command: ClientCommand
+    }
+  | {
+      readonly kind: 'CommandRedirected'
+      readonly client: ClientId
+      readonly leader: ServerId | null
+      readonly command: ClientCommand
+    }
+  /** The leader takes no commands during a transfer of leadership (Thesis §3.10). */
+  | {
+      readonly kind: 'CommandHeldOff'
+      readonly client: ClientId
+      readonly to: ServerId
+      readonly command: ClientCommand
+    }
+  | {
+      readonly kind: 'CommandAnswered'
+      readonly client: ClientId
+      readonly index: LogIndex
+      readonly command: ClientCommand
+      readonly result: CommandResult
+      /** Why the command was not applied; `null` if it was. */
+      readonly skipped: 'Repeated' | 'SessionExpired' | null
+    }
+  /** The command changed nothing: it was applied before, or its session has ended (Thesis §6.3). */
+  | {
+      readonly kind: 'CommandSkipped'
+      readonly client: ClientId
+      readonly index: LogIndex
+      readonly serial: number
+      readonly why: 'Repeated' | 'SessionExpired'
+    }
+  | { readonly kind: 'SessionOpened'; readonly client: ClientId; readonly session: LogIndex }
+  | { readonly kind: 'SessionEnded'; readonly client: ClientId; readonly session: LogIndex }
+
+/** Facts about reads that bypass the log (Thesis §6.4). A read reflects all entries up to `index`. */
+export type ReadFact =
+  | {
+      readonly kind: 'ReadStarted'
+      readonly client: ClientId
+      readonly key: string
+      readonly index: LogIndex
+      /** The quorum that must confirm leadership. Absent for a simple majority. */
+      readonly askedOf?: NonstandardQuorum
+    }
+  | { readonly kind: 'ReadHeld'; readonly client: ClientId; readonly key: string; readonly term: Term }
+  | { readonly kind: 'LeaseOver'; readonly client: ClientId; readonly key: string }
+  | {
+      readonly kind: 'ReadAnswered'
+      readonly client: ClientId
+      readonly key: string
+      readonly value: string | null
+      readonly index: LogIndex
+      readonly way: /** `unchecked` is set if replies from a later term could count as confirmations, in violation of §5.1. */
+        | { readonly kind: 'readIndex'; readonly heard: readonly ServerId[]; readonly unchecked?: true }
+        | { readonly kind: 'lease'; readonly left: Micros }
+        | { readonly kind: 'local' }
+    }
+  | { readonly kind: 'ReadsDropped'; readonly count: number }

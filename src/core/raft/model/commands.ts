@@ -1,0 +1,88 @@
+import { unreachable } from '../../base/assert.ts'
+import type { ClientId, LogIndex, ServerId } from '../../base/ids.ts'
+import { type Configuration, isSameConfiguration } from './configuration.ts'
+
+/** An operation on the replicated key-value store. Keys and values are short strings. */
+export type KeyValueCommand =
+  | { readonly kind: 'Put'; readonly key: string; readonly value: string }
+  | { readonly kind: 'Get'; readonly key: string }
+  | { readonly kind: 'Delete'; readonly key: string }
+  | {
+      readonly kind: 'CompareAndSet'
+      readonly key: string
+      readonly expected: string
+      readonly value: string
+    }
+
+/** A membership change, requested by an administrator (Thesis §4.1). */
+export interface ChangeMembersCommand {
+  readonly kind: 'ChangeMembers'
+  readonly add: readonly ServerId[]
+  readonly remove: readonly ServerId[]
+}
+
+/** Any command that a client can send to the leader. */
+export type ClientCommand = KeyValueCommand | ChangeMembersCommand | { readonly kind: 'OpenSession' }
+
+/** Identifies a client request across retries. */
+export interface RequestId {
+  readonly client: ClientId
+  /** The client's sequence number for this request, starting at 1. */
+  readonly serial: number
+  /** The session ID, which is the index of the entry that opened the session (Thesis §6.3), or `null` without one. */
+  readonly session: LogIndex | null
+  /** The client's lowest unanswered serial number. Cached results below it can be discarded (Thesis §6.3). */
+  readonly firstOpen: number
+}
+
+/** The content of a log entry: a key-value command or one of Raft's internal entries. */
+export type EntryPayload =
+  | KeyValueCommand
+  /** A new leader's first entry. Committing it also commits all earlier entries (§8). */
+  | { readonly kind: 'NoOp' }
+  /** Opens a client's session. If there are more than `most`, the least recently used one ends (Thesis §6.3). */
+  | { readonly kind: 'OpenSession'; readonly most: number }
+  /** The cluster's configuration from this entry on (§6). */
+  | { readonly kind: 'Configuration'; readonly configuration: Configuration }
+  /** An entry from an imported trace. `text` is empty if the trace records only terms. */
+  | { readonly kind: 'Recorded'; readonly text: string }
+
+/** The result that is returned to the client. `value` is `null` if the key does not exist. */
+export type CommandResult =
+  | { readonly kind: 'Done' }
+  | { readonly kind: 'Found'; readonly value: string | null }
+  | { readonly kind: 'Mismatch'; readonly value: string | null }
+  | { readonly kind: 'SessionOpened'; readonly session: LogIndex }
+  /** The session is unknown, so an earlier attempt may have taken effect or not (Thesis §6.3). */
+  | { readonly kind: 'SessionExpired' }
+  | { readonly kind: 'ChangeRefused'; readonly why: 'NotOneAtATime' | 'NobodyLeft' | 'NotCaughtUp' }
+
+/** Whether the payload is a Put, Get, Delete or CompareAndSet. */
+export const isKeyValueCommand = (payload: EntryPayload | ClientCommand): payload is KeyValueCommand =>
+  payload.kind === 'Put' ||
+  payload.kind === 'Get' ||
+  payload.kind === 'Delete' ||
+  payload.kind === 'CompareAndSet'
+
+/** Compares two log entry payloads by value. */
+export function isSamePayload(a: EntryPayload, b: EntryPayload): boolean {
+  switch (a.kind) {
+    case 'Put':
+      return b.kind === 'Put' && a.key === b.key && a.value === b.value
+    case 'Get':
+    case 'Delete':
+      return b.kind === a.kind && a.key === b.key
+    case 'CompareAndSet':
+      return b.kind === 'CompareAndSet' && a.key === b.key && a.expected === b.expected && a.value === b.value
+    case 'NoOp':
+      return b.kind === 'NoOp'
+    case 'OpenSession':
+      return b.kind === 'OpenSession' && a.most === b.most
+    case 'Configuration':
+      return b.kind === 'Configuration' && isSameConfiguration(a.configuration, b.configuration)
+    case 'Recorded':
+      return b.kind === 'Recorded' && a.text === b.text
+    default:
+      return unreachable(a)
+  }
+}

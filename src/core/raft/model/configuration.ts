@@ -1,0 +1,93 @@
+import type { LogIndex, ServerId } from '../../base/ids.ts'
+
+/**
+ * An immutable set of voting servers (§6). Joint consensus needs separate majorities of `voters` and `next`.
+ */
+export interface Configuration {
+  /** Sorted by ID. Empty if the server does not know the cluster's members yet. */
+  readonly voters: readonly ServerId[]
+  /** The new voters (C-new) during joint consensus, otherwise `null`. */
+  readonly next: readonly ServerId[] | null
+}
+
+/** A configuration with the index of its log entry. The index is 0 for the cluster's initial configuration. */
+export interface IndexedConfiguration {
+  readonly index: LogIndex
+  readonly configuration: Configuration
+}
+
+/** The configuration of a new server, which does not know the members yet. */
+export const NO_CONFIGURATION: Configuration = { voters: [], next: null }
+
+/** Creates a non-joint configuration. `voters` must be sorted by ID. */
+export const createConfiguration = (voters: readonly ServerId[]): Configuration => ({ voters, next: null })
+
+/** Compares two configurations by value, including both sets of a joint configuration. */
+export const isSameConfiguration = (a: Configuration, b: Configuration): boolean =>
+  isSameServerSet(a.voters, b.voters) &&
+  (a.next === null || b.next === null ? a.next === b.next : isSameServerSet(a.next, b.next))
+
+/** Whether two sorted lists contain the same server IDs. */
+export const isSameServerSet = (a: readonly ServerId[], b: readonly ServerId[]): boolean =>
+  a.length === b.length && a.every((id, i) => id === b[i])
+
+/** Whether a server has a vote, in either part of a joint configuration. */
+export const isVoter = ({ voters, next }: Configuration, id: ServerId): boolean =>
+  voters.includes(id) || next?.includes(id) === true
+
+/** Returns all voters sorted by ID, including both sets of a joint configuration. */
+export function listVoters({ voters, next }: Configuration): readonly ServerId[] {
+  if (next === null) return voters
+  return [...new Set([...voters, ...next])].sort((a, b) => a - b)
+}
+
+/** Returns the smallest number of servers that form a majority of `set`. */
+export const majoritySize = (set: readonly ServerId[]): number => Math.floor(set.length / 2) + 1
+
+/** Returns how many servers of `set` must agree: a majority minus `shortfall`, but at least one. */
+export const quorumSize = (set: readonly ServerId[], shortfall: number): number =>
+  Math.max(1, majoritySize(set) - shortfall)
+
+/**
+ * Whether `agrees` holds for a majority of the voters or, in joint consensus, for a majority of each set
+ * (§6). `shortfall` lowers each threshold to simulate the `countMinority` bug.
+ */
+export function hasQuorum(
+  { voters, next }: Configuration,
+  agrees: (id: ServerId) => boolean,
+  shortfall = 0,
+): boolean {
+  return hasMajority(voters, agrees, shortfall) && (next === null || hasMajority(next, agrees, shortfall))
+}
+
+function hasMajority(
+  set: readonly ServerId[],
+  agrees: (id: ServerId) => boolean,
+  shortfall: number,
+): boolean {
+  let count = 0
+  for (const id of set) if (agrees(id)) count++
+  return count >= quorumSize(set, shortfall)
+}
+
+/**
+ * Returns the highest value, such as a matchIndex, that a quorum has reached, or 0 if there are no voters.
+ * `reached` gives each server's value. Quorums are counted as in `hasQuorum`.
+ */
+export function highestQuorumValue(
+  { voters, next }: Configuration,
+  reached: (id: ServerId) => number,
+  shortfall = 0,
+): number {
+  const value = majorityValue(voters, reached, shortfall)
+  return next === null ? value : Math.min(value, majorityValue(next, reached, shortfall))
+}
+
+function majorityValue(
+  set: readonly ServerId[],
+  reached: (id: ServerId) => number,
+  shortfall: number,
+): number {
+  const descending = set.map(reached).sort((a, b) => b - a)
+  return descending[quorumSize(set, shortfall) - 1] ?? 0
+}

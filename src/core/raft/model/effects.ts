@@ -1,0 +1,39 @@
+import type { Micros } from '../../base/ids.ts'
+import type { InvariantViolation, RaftFact } from './facts.ts'
+import type { Message } from './messages.ts'
+import type { Server } from './server.ts'
+import type { RaftSettings } from './settings.ts'
+
+/** The side effects that a server can request. The Raft core performs no I/O itself. */
+export interface RaftEffects {
+  /** Hands a message to the network, which may lose, delay, duplicate or reorder it. */
+  send(message: Message): void
+  /** Writes currentTerm, votedFor, log and snapshot to disk, before any message sent after this leaves (§5.1). */
+  persist(server: Server): void
+  fact(fact: RaftFact): void
+}
+
+/** The environment of one server transition: clock, settings, randomness and side effects. */
+export interface RaftContext {
+  /** The current time on the server's local clock. */
+  now: Micros
+  readonly settings: RaftSettings
+  readonly out: RaftEffects
+  /** Draws a random election timeout from the configured range. */
+  electionTimeout(): Micros
+}
+
+/**
+ * Thrown when a server reaches a state that correct Raft rules out. The simulator catches it and halts the
+ * run.
+ */
+export class InvariantViolationError extends Error {
+  readonly server: Server
+  readonly what: InvariantViolation
+
+  constructor(server: Server, what: InvariantViolation) {
+    super(`S${server.id}: ${what.kind}`)
+    this.server = server
+    this.what = what
+  }
+}

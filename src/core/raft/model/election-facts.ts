@@ -1,0 +1,124 @@
+import type { LogIndex, Micros, ServerId, Term } from '../../base/ids.ts'
+import type { MessageKind } from './messages.ts'
+import type { Role } from './server.ts'
+import type { BreakableRule } from './settings.ts'
+
+/** A log entry's index and term. */
+export interface EntryId {
+  readonly index: LogIndex
+  readonly term: Term
+}
+
+/** Time since the election timer was reset. `null` in imported traces, which do not record it. */
+type Waited = Micros | null
+
+/** Facts that a server reports about elections and term changes (§5.1, §5.2). */
+export type ElectionFact =
+  | {
+      readonly kind: 'BecameCandidate'
+      readonly term: Term
+      readonly again: boolean
+      readonly waited: Waited
+      readonly why: CandidacyReason
+    }
+  | { readonly kind: 'LeaderHasNoElectionTimer'; readonly term: Term }
+  | { readonly kind: 'VoteRetried'; readonly to: ServerId; readonly term: Term }
+  | {
+      readonly kind: 'VoteGranted'
+      readonly candidate: ServerId
+      readonly term: Term
+      readonly again: boolean
+      /** The rules that this vote broke. */
+      readonly broke?: readonly BreakableRule[]
+    }
+  | {
+      readonly kind: 'VoteRefused'
+      readonly candidate: ServerId
+      readonly term: Term
+      readonly why: VoteRefusal
+    }
+  | ({ readonly kind: 'VoteCounted'; readonly voter: ServerId; readonly term: Term } & VoteTally)
+  /** A candidate's own vote counts once it is on its disk. */
+  | ({ readonly kind: 'OwnVoteWritten'; readonly term: Term } & VoteTally)
+  | { readonly kind: 'VoteDenied'; readonly voter: ServerId; readonly term: Term }
+  | {
+      readonly kind: 'VoteReplyIgnored'
+      readonly voter: ServerId
+      readonly granted: boolean
+      readonly why: 'OldElection' | 'NotCandidate' | 'CountedBefore'
+    }
+  | {
+      readonly kind: 'BecameLeader'
+      readonly term: Term
+      readonly voters: readonly ServerId[]
+      readonly servers: number
+    }
+  | {
+      readonly kind: 'TermAdopted'
+      readonly was: Term
+      readonly term: Term
+      readonly role: Role
+      readonly from: ServerId
+      readonly message: MessageKind
+    }
+  | { readonly kind: 'YieldedToLeader'; readonly leader: ServerId; readonly term: Term }
+
+/**
+ * Why a server became a candidate, other than by a normal timeout (`TimedOut`):
+ * - `Forced`: the user fired its election timer.
+ * - `PreVotes`: it won a pre-vote (Thesis §9.6).
+ * - `FewPreVotes`: it won a pre-vote only because of the `countMinority` bug.
+ * - `Transfer`: the leader sent TimeoutNow (Thesis §3.10).
+ */
+export type CandidacyReason = 'TimedOut' | 'Forced' | 'PreVotes' | 'FewPreVotes' | 'Transfer'
+
+/** A candidate's votes received and needed. `joint` is the count for C-new during joint consensus (§6). */
+export interface VoteTally {
+  readonly votes: number
+  readonly needed: number
+  readonly joint: { readonly votes: number; readonly needed: number } | null
+}
+
+/** Facts about the PreVote phase (Thesis §9.6). `term` is the term that the election would have. */
+export type PreVoteFact =
+  | {
+      readonly kind: 'PreVoteStarted'
+      readonly term: Term
+      readonly again: boolean
+      readonly waited: Waited
+      readonly forced: boolean
+    }
+  | {
+      readonly kind: 'PreVoteGranted'
+      readonly candidate: ServerId
+      readonly term: Term
+      /** The rules that such a vote would break. */
+      readonly broke?: readonly BreakableRule[]
+    }
+  | {
+      readonly kind: 'PreVoteRefused'
+      readonly candidate: ServerId
+      readonly term: Term
+      readonly why: VoteRefusal
+    }
+  | ({ readonly kind: 'PreVoteCounted'; readonly voter: ServerId; readonly term: Term } & VoteTally)
+  | { readonly kind: 'PreVoteDenied'; readonly voter: ServerId; readonly term: Term }
+
+/** Facts reporting that a leader stepped down on its own, or that a server may not start an election. */
+export type EligibilityFact =
+  | {
+      readonly kind: 'SteppedDown'
+      readonly term: Term
+      readonly why:
+        | { readonly kind: 'NoQuorum'; readonly heard: readonly ServerId[] }
+        | { readonly kind: 'Removed' }
+    }
+  | { readonly kind: 'NotStanding'; readonly why: 'NoConfiguration' | 'NotAMember' | 'Lends' }
+
+/** Why a server refused a vote or pre-vote. `mine` is the voter's value and `theirs` the candidate's. */
+export type VoteRefusal =
+  /** It heard from a leader recently (Thesis §4.2.3, Thesis §9.6); `leader` is `null` if it no longer knows which. */
+  | { readonly kind: 'HearsLeader'; readonly leader: ServerId | null }
+  | { readonly kind: 'StaleTerm'; readonly mine: Term }
+  | { readonly kind: 'AlreadyVoted'; readonly votedFor: ServerId }
+  | { readonly kind: 'LogBehind'; readonly mine: EntryId; readonly theirs: EntryId }

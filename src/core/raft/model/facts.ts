@@ -1,0 +1,80 @@
+import type { LogIndex, ServerId, Term } from '../../base/ids.ts'
+import type { ClientFact, ReadFact } from './client-facts.ts'
+import type { ElectionFact, EligibilityFact, PreVoteFact } from './election-facts.ts'
+import type { MembershipFact, TransferFact } from './membership-facts.ts'
+import type { CommitFact, PerformanceFact, ReplicationFact, SnapshotFact } from './replication-facts.ts'
+import type { BreakableRule } from './settings.ts'
+
+/** A citation: `§` and `Fig.` refer to the Raft paper, and `D` to a section of Ongaro's thesis. */
+export type PaperSection =
+  | '§5.1'
+  | '§5.2'
+  | '§5.3'
+  | '§5.4.1'
+  | '§5.4.2'
+  | '§6'
+  | '§7'
+  | '§8'
+  | 'D 3.10'
+  | 'D 4.1'
+  | 'D 4.2.1'
+  | 'D 4.2.2'
+  | 'D 4.2.3'
+  | 'D 6.2'
+  | 'D 6.3'
+  | 'D 6.4'
+  | 'D 6.4.1'
+  | 'D 9.6'
+  | 'D 10.2.1'
+  | 'D 10.2.2'
+  | 'Fig. 2'
+  | 'Fig. 3'
+
+/**
+ * A structured record of one decision by a server, with the section that justifies it. Captions and the event
+ * log are generated from these facts.
+ */
+export type RaftFact = { readonly server: ServerId; readonly rule: PaperSection } & (
+  | ElectionFact
+  | PreVoteFact
+  | EligibilityFact
+  | ReplicationFact
+  | PerformanceFact
+  | SnapshotFact
+  | MembershipFact
+  | TransferFact
+  | CommitFact
+  | ClientFact
+  | ReadFact
+  | RuleBrokenFact
+  | InvariantViolationFact
+)
+
+/**
+ * Reports that a deliberately broken rule changed the server's behavior. The following facts describe the
+ * effect.
+ */
+export type RuleBrokenFact = { readonly kind: 'RuleBroken'; readonly broken: BreakableRule }
+
+/** Reports a state that correct Raft rules out. The run halts at the event that caused it. */
+export type InvariantViolationFact = { readonly kind: 'Impossible'; readonly what: InvariantViolation }
+
+/** A violation of Raft's invariants (Figure 3) that a single server can detect locally. */
+export type InvariantViolation =
+  | { readonly kind: 'TwoLeaders'; readonly term: Term; readonly other: ServerId }
+  | { readonly kind: 'LeaderOverwrites'; readonly term: Term; readonly index: LogIndex }
+  | { readonly kind: 'CommitMovesBack'; readonly from: LogIndex; readonly to: LogIndex }
+  | {
+      readonly kind: 'VouchesForMore'
+      readonly follower: ServerId
+      readonly vouched: LogIndex
+      readonly lastIndex: LogIndex
+    }
+  | {
+      readonly kind: 'ErasesCommitted'
+      readonly index: LogIndex
+      readonly commitIndex: LogIndex
+      readonly leader: ServerId
+    }
+  /** An internal assertion failed in a run with deliberately broken rules. */
+  | { readonly kind: 'Contradiction'; readonly assumed: string }

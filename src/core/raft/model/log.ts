@@ -1,0 +1,139 @@
+import { AssertionFailedError, assert } from '../../base/assert.ts'
+import { type LogIndex, logIndex, type Term, term } from '../../base/ids.ts'
+import { type EntryPayload, isSamePayload, type RequestId } from './commands.ts'
+
+/** An immutable log entry (§5.3), shared between servers, messages and keyframes. */
+export interface LogEntry {
+  readonly index: LogIndex
+  /** The term in which a leader received it. */
+  readonly term: Term
+  readonly command: EntryPayload
+  /** The client request that created the entry, or `null` if there was none. */
+  readonly request: RequestId | null
+}
+
+/**
+ * A Raft log, stored as a copy-on-write view of an array that the server, its disk and the keyframes share.
+ * Truncating only shortens the view, and appending a different entry afterward copies the array. `buffer[0]`
+ * is entry `base + 1`, the first one after the snapshot (§7).
+ */
+export interface Log {
+  buffer: LogEntry[]
+  /** The index of the last entry, which equals the number of entries including compacted ones. */
+  length: number
+  /** The snapshot's lastIncludedIndex; 0 without a snapshot. */
+  base: LogIndex
+  /** The snapshot's lastIncludedTerm. */
+  baseTerm: Term
+}
+
+/** Creates a log with no entries and no snapshot. */
+export const emptyLog = (): Log => ({ buffer: [], length: 0, base: logIndex(0), baseTerm: term(0) })
+
+/** Returns an independent copy of the log in constant time. The entry array is shared copy-on-write. */
+export const copyLog = ({ buffer, length, base, baseTerm }: Log): Log => ({ buffer, length, base, baseTerm })
+
+/** Returns the index of the last log entry, even if it is compacted, or 0 for an empty log. */
+export const lastIndex = (log: Log): LogIndex => logIndex(log.length)
+
+/** The term of the last entry; 0 for an empty log. */
+export const lastTerm = (log: Log): Term => termAt(log, lastIndex(log))
+
+/** Returns the index of the first entry after the snapshot, or 1 without a snapshot. */
+export const firstIndex = (log: Log): LogIndex => logIndex(log.base + 1)
+
+/**
+ * Returns the term of the entry at `index`, which may be the snapshot's last entry (§7). Index 0 has term 0.
+ * @throws AssertionFailedError if `index` is before `log.base` or past the end.
+ */
+export function termAt(log: Log, index: LogIndex): Term {
+  return index === log.base ? log.baseTerm : entryAt(log, index).term
+}
+
+/**
+ * Returns the log entry at the 1-based `index`.
+ * @throws AssertionFailedError if the entry is compacted or does not exist.
+ */
+export function entryAt(log: Log, index: LogIndex): LogEntry {
+  if (index > log.base && index <= log.length) return log.buffer[index - 1 - log.base] as LogEntry
+  throw new AssertionFailedError(`the log has an entry ${index}`)
+}
+
+/** Returns the entries with indexes `from` through `to` inclusive, omitting compacted and missing ones. */
+export function entriesBetween(log: Log, from: LogIndex, to: LogIndex): readonly LogEntry[] {
+  const first = Math.max(from - 1 - log.base, 0)
+  return from > to ? NO_ENTRIES : log.buffer.slice(first, Math.max(0, Math.min(to, log.length) - log.base))
+}
+const NO_ENTRIES: readonly LogEntry[] = []
+
+/**
+ * Appends an entry without affecting copies of the log.
+ * @throws AssertionFailedError if `entry.index` is not the next index.
+ */
+export function appendToLog(log: Log, entry: LogEntry): void {
+  assert(entry.index === log.length + 1, 'entries are appended in order')
+  const at = log.length - log.base
+  if (log.buffer.length > at) {
+    if (isSameEntry(log.buffer[at] as LogEntry, entry)) {
+      log.length++
+      return
+    }
+    log.buffer = log.buffer.slice(0, at)
+  }
+  log.buffer.push(entry)
+  log.length++
+}
+
+/** Replaying a run appends equal entries again. Detecting that avoids copying the shared array. */
+function isSameEntry(a: LogEntry, b: LogEntry): boolean {
+  if (a === b) return true
+  if (a.term !== b.term || !isSameRequest(a.request, b.request)) return false
+  return isSamePayload(a.command, b.command)
+}
+
+function isSameRequest(a: RequestId | null, b: RequestId | null): boolean {
+  if (a === null || b === null) return a === b
+  return (
+    a.client === b.client && a.serial === b.serial && a.session === b.session && a.firstOpen === b.firstOpen
+  )
+}
+
+/** Removes the entry at `index` and all that follow it (§5.3). */
+export function truncateLogFrom(log: Log, index: LogIndex): void {
+  assert(index > log.base && index <= log.length, 'there is something to remove')
+  log.length = index - 1
+}
+
+/** Drops the entries up to `index`, which a snapshot now replaces (§7). */
+export function compactLogTo(log: Log, index: LogIndex): void {
+  assert(index > log.base && index <= log.length, 'there is something to compact')
+  log.baseTerm = termAt(log, index)
+  log.buffer = log.buffer.slice(index - log.base, log.length - log.base)
+  log.base = index
+}
+
+/** Creates a log with no entries that continues from a snapshot's last index and term (§7). */
+export const emptyLogAfterSnapshot = (base: LogIndex, baseTerm: Term): Log => ({
+  buffer: [],
+  length: base,
+  base,
+  baseTerm,
+})
+
+/** Returns the index of the first uncompacted entry with the same term as the entry at `index`. */
+export function firstIndexOfTerm(log: Log, index: LogIndex): LogIndex {
+  const wanted = termAt(log, index)
+  let first: number = index
+  while (first > log.base + 1 && termAt(log, logIndex(first - 1)) === wanted) first--
+  return logIndex(first)
+}
+
+/** Returns the index of the last entry of term `wanted` at or before `from`, or `null` if there is none. */
+export function lastIndexOfTerm(log: Log, wanted: Term, from: LogIndex): LogIndex | null {
+  for (let i: number = Math.min(from, log.length); i >= Math.max(1, log.base); i--) {
+    const found = termAt(log, logIndex(i))
+    if (found === wanted) return logIndex(i)
+    if (found < wanted) return null
+  }
+  return null
+}

@@ -1,0 +1,183 @@
+import type { LogIndex, Micros, ServerId, Term } from '../../base/ids.ts'
+
+/** Facts that leaders and followers report about heartbeats and log replication (§5.3). */
+export type ReplicationFact =
+  | {
+      readonly kind: 'HeartbeatsSent'
+      readonly to: readonly ServerId[]
+      readonly behind: readonly ServerId[]
+    }
+  | {
+      readonly kind: 'EntriesSent'
+      readonly to: ServerId
+      readonly first: LogIndex
+      readonly last: LogIndex
+      readonly why: 'NewCommand' | 'StillBehind' | 'AfterRefusal' | 'Unanswered' | 'AfterSnapshot'
+    }
+  | { readonly kind: 'NoOpAppended'; readonly index: LogIndex; readonly term: Term }
+  /** An entry appended in an imported trace, where the client is unknown. `text` may be empty. */
+  | { readonly kind: 'EntryAdded'; readonly index: LogIndex; readonly term: Term; readonly text: string }
+  | { readonly kind: 'AppendRefused'; readonly leader: ServerId; readonly why: AppendRefusal }
+  | { readonly kind: 'HeartbeatAccepted'; readonly leader: ServerId; readonly upTo: LogIndex }
+  | {
+      readonly kind: 'EntriesErased'
+      readonly leader: ServerId
+      readonly first: LogIndex
+      readonly last: LogIndex
+      readonly mine: Term
+      /** `null` if the leader sent no entry for that index. */
+      readonly theirs: Term | null
+    }
+  | {
+      readonly kind: 'EntriesAppended'
+      readonly leader: ServerId
+      readonly first: LogIndex
+      readonly last: LogIndex
+    }
+  | {
+      readonly kind: 'EntriesKnown'
+      readonly leader: ServerId
+      readonly first: LogIndex
+      readonly last: LogIndex
+      /** The entries after them were erased, against §5.3. */
+      readonly erasedRest?: true
+    }
+  | {
+      readonly kind: 'MatchAdvanced'
+      readonly follower: ServerId
+      readonly from: LogIndex
+      readonly to: LogIndex
+    }
+  | {
+      readonly kind: 'NextBackedUp'
+      readonly follower: ServerId
+      readonly from: LogIndex
+      readonly to: LogIndex
+      readonly why: 'PastTerm' | 'ToOwnTerm' | 'LogEnds' | 'OneByOne'
+      readonly conflictTerm: Term | null
+    }
+  | {
+      readonly kind: 'AppendReplyIgnored'
+      readonly follower: ServerId
+      readonly success: boolean
+      readonly why:
+        | 'OldTerm'
+        | 'LaterTerm'
+        | 'NotLeader'
+        | 'KnownToMatch'
+        | 'AlreadyBackedUp'
+        | 'NothingNew'
+        | 'SnapshotUnderWay'
+    }
+
+/** Facts about batching, pipelining and parallel disk writes (Thesis §10.2). */
+export type PerformanceFact =
+  /** The leader collects commands, to send them together (Thesis §10.2.2). */
+  | { readonly kind: 'BatchStarted'; readonly due: Micros }
+  | { readonly kind: 'BatchSent'; readonly first: LogIndex; readonly last: LogIndex }
+  /** The limit of AppendEntries in flight to this follower is reached (Thesis §10.2.2). */
+  | { readonly kind: 'PipelineFull'; readonly to: ServerId; readonly inFlight: number }
+  | {
+      readonly kind: 'ModeChanged'
+      readonly follower: ServerId
+      readonly mode: 'probe' | 'replicate'
+      readonly why: 'Matched' | 'Refused' | 'Unanswered' | 'TurnedOff'
+    }
+  /** The entries through `upTo` have reached the server's disk, so its own copies now count toward a commit. */
+  | { readonly kind: 'WriteDone'; readonly upTo: LogIndex }
+
+/** Why a server refused an AppendEntries request. `mine` is its own value and `theirs` the leader's. */
+export type AppendRefusal =
+  | { readonly kind: 'StaleTerm'; readonly mine: Term; readonly theirs: Term }
+  | { readonly kind: 'LogTooShort'; readonly prevLogIndex: LogIndex; readonly lastLogIndex: LogIndex }
+  | { readonly kind: 'TermDiffers'; readonly index: LogIndex; readonly mine: Term; readonly theirs: Term }
+
+/**
+ * A quorum other than a simple majority: both majorities of joint consensus (§6), or a minority under
+ * `countMinority`.
+ */
+export type NonstandardQuorum = 'Majorities' | 'Minority'
+
+/** Facts about committing and applying entries (§5.3, §5.4.2). `first` and `last` are inclusive. */
+export type CommitFact =
+  | {
+      readonly kind: 'Committed'
+      readonly first: LogIndex
+      readonly last: LogIndex
+      readonly storedOn: readonly ServerId[]
+      /** How many of these entries are of earlier terms. */
+      readonly earlier: number
+      /** Fewer than a majority store the last one, against §5.2. */
+      readonly onMinority?: true
+    }
+  | {
+      readonly kind: 'CommitHeld'
+      readonly index: LogIndex
+      readonly entryTerm: Term
+      readonly term: Term
+      readonly storedBy?: NonstandardQuorum
+    }
+  | {
+      readonly kind: 'CommitLearned'
+      readonly first: LogIndex
+      readonly last: LogIndex
+      readonly leader: ServerId
+    }
+  | { readonly kind: 'Applied'; readonly first: LogIndex; readonly last: LogIndex }
+
+/** Facts about taking, sending and installing snapshots (§7). Sizes and offsets are in bytes. */
+export type SnapshotFact =
+  | {
+      readonly kind: 'SnapshotTaken'
+      readonly first: LogIndex
+      readonly last: LogIndex
+      readonly bytes: number
+    }
+  | {
+      readonly kind: 'SnapshotSent'
+      readonly to: ServerId
+      readonly lastIncludedIndex: LogIndex
+      readonly offset: number
+      readonly bytes: number
+      readonly total: number
+      readonly why: 'TooFarBehind' | 'NextChunk' | 'Unanswered'
+    }
+  | {
+      readonly kind: 'ChunkReceived'
+      readonly leader: ServerId
+      readonly lastIncludedIndex: LogIndex
+      readonly received: number
+      readonly total: number
+    }
+  | {
+      readonly kind: 'SnapshotRefused'
+      readonly leader: ServerId
+      readonly why:
+        | { readonly kind: 'StaleTerm'; readonly mine: Term; readonly theirs: Term }
+        | { readonly kind: 'ChunkMissing'; readonly received: number; readonly offset: number }
+    }
+  | {
+      readonly kind: 'SnapshotIgnored'
+      readonly leader: ServerId
+      readonly lastIncludedIndex: LogIndex
+      readonly commitIndex: LogIndex
+    }
+  | {
+      readonly kind: 'SnapshotInstalled'
+      readonly leader: ServerId
+      readonly lastIncludedIndex: LogIndex
+      readonly lastIncludedTerm: Term
+      /**
+       * The number of log entries retained after the snapshot. `dropped` counts those discarded with a
+       * mismatched log.
+       */
+      readonly kept: number
+      readonly dropped: number
+    }
+  | {
+      readonly kind: 'SnapshotAcknowledged'
+      readonly follower: ServerId
+      readonly lastIncludedIndex: LogIndex
+    }
+  /** `laterTerm`: the reply had a later term, which this server ignored, against §5.1. */
+  | { readonly kind: 'SnapshotReplyIgnored'; readonly follower: ServerId; readonly laterTerm?: true }

@@ -1,0 +1,327 @@
+import {
+  type ClientId,
+  type LogIndex,
+  logIndex,
+  type Micros,
+  NEVER,
+  type ServerId,
+  type Term,
+  term,
+} from '../../base/ids.ts'
+import type { RequestId } from './commands.ts'
+import {
+  type Configuration,
+  createConfiguration,
+  type IndexedConfiguration,
+  isVoter,
+  listVoters,
+} from './configuration.ts'
+import { copyLog, emptyLog, type Log, lastIndex } from './log.ts'
+import type { ReplicationFact } from './replication-facts.ts'
+import type { RaftSettings } from './settings.ts'
+import type { ClientSessions, KeyValueStore } from './state-machine.ts'
+import { listStoredConfigurations, type Snapshot } from './state-machine.ts'
+
+/**
+ * A server's Raft role (§5.1). A `pre-candidate` is running a PreVote round and has not raised its term yet
+ * (Thesis §9.6).
+ */
+export type Role = 'follower' | 'pre-candidate' | 'candidate' | 'leader'
+
+/**
+ * The state that survives a crash: Figure 2's "Persistent state on all servers", plus the latest snapshot
+ * (§7).
+ */
+export interface PersistentState {
+  currentTerm: Term
+  votedFor: ServerId | null
+  log: Log
+  snapshot: Snapshot | null
+}
+
+/** The complete state of one Raft server (Figure 2), as plain data. All times refer to its local clock. */
+export interface Server extends PersistentState {
+  readonly id: ServerId
+  role: Role
+  /** The leader of currentTerm, if this server knows it. */
+  leaderId: ServerId | null
+  commitIndex: LogIndex
+  lastApplied: LogIndex
+  store: KeyValueStore
+  sessions: ClientSessions
+  /** Known configurations, oldest first. The last one is in effect, committed or not (§6). */
+  configurations: readonly IndexedConfiguration[]
+  /** The other voters and any learners, sorted by ID. */
+  peers: Peer[]
+
+  /** When the election timer fires. `NEVER` for a leader. */
+  electionDue: Micros
+  /** When the election timer was last set. */
+  electionSetAt: Micros
+  /** When the server last heard from a leader. */
+  heardAt: Micros
+  /** Whether the current election was triggered by a leadership transfer (Thesis §3.10). */
+  byTransfer: boolean
+  /** Votes from the previous election, carried through a pre-vote by the `keepOldVotes` bug. */
+  oldVotes: readonly ServerId[]
+
+  /** The last log index on disk. A leader counts its own copy only up to this index (Thesis §10.2.1). */
+  durableIndex: LogIndex
+  /** The latest term on disk. A candidate counts its own vote only once this equals currentTerm. */
+  durableTerm: Term
+  /** Incremented on each log truncation, to detect disk writes that started before it. */
+  logVersion: number
+  /** When to take the next snapshot (§7), or `NEVER`. */
+  compactDue: Micros
+  /** The snapshot being received from the leader, and the number of bytes received so far. */
+  incoming: { readonly leader: ServerId; readonly snapshot: Snapshot; readonly received: number } | null
+
+  // Leaders only.
+  /** The ID of the last RPC sent in this term. */
+  lastRpcId: number
+  /** The last entry that a majority stores but this leader must not commit by counting (§5.4.2). */
+  heldBack: LogIndex
+  /** When the leader next checks that a majority is still responding (Thesis §6.2). */
+  quorumDue: Micros
+  /** Disables the read lease for the rest of the term, because a TimeoutNow may be in flight (Thesis §6.4.1). */
+  leaseOver: boolean
+  /** When the open batch of commands is sent, or `NEVER`. `batchFrom` is the index of its first entry. */
+  batchDue: Micros
+  batchFrom: LogIndex
+  /** The leadership transfer in progress (Thesis §3.10). `told` is set once TimeoutNow has been sent. */
+  transfer: { readonly to: ServerId; readonly due: Micros; readonly told: boolean } | null
+  /** The membership change that is waiting for new servers to catch up (Thesis §4.2.1). */
+  change: PendingMembershipChange | null
+  /** Unanswered reads, oldest first (Thesis §6.4). */
+  reads: readonly PendingRead[]
+}
+
+/** What a leader or a candidate knows about another server. */
+export interface Peer {
+  readonly id: ServerId
+  /** Index of the next log entry to send to it (leaders). */
+  nextIndex: LogIndex
+  /** Highest entry known to be replicated on it (leaders). */
+  matchIndex: LogIndex
+  /** The peer's response in the current election (candidates). */
+  vote: 'awaited' | 'granted' | 'refused'
+  /** Why a message to this peer is queued for the end of the current step. `null` between steps. */
+  sendReason: SendReason | null
+  /** The rpcId of the newest unanswered AppendEntries with entries; 0 if there is none. */
+  unanswered: number
+  /** When the next heartbeat to this peer is due. */
+  heartbeatDue: Micros
+  /** When to repeat the unanswered RPC. */
+  retryDue: Micros
+  /**
+   * `probe` searches for the last matching entry, `replicate` pipelines entries, and `snapshot` sends a
+   * snapshot.
+   */
+  mode: 'probe' | 'replicate' | 'snapshot'
+  /** Unanswered RPCs, oldest first. Tracked only for pipelining and lease reads. */
+  inFlight: readonly InFlightRpc[]
+  /** When the leader last heard from it in this term. */
+  heardAt: Micros
+  /** The highest RPC ID that the peer has answered in this term. `ackedSentAt` is when that RPC was sent. */
+  ackedRpc: number
+  ackedSentAt: Micros
+  /** The snapshot that the leader is sending it, and how many bytes of it have arrived. */
+  sending: { readonly snapshot: Snapshot; readonly offset: number } | null
+}
+
+/** Why a leader has queued an AppendEntries for a follower. */
+export type SendReason = 'Heartbeat' | (ReplicationFact & { kind: 'EntriesSent' })['why']
+
+/** An AppendEntries that a follower has not answered. */
+export interface InFlightRpc {
+  readonly rpcId: number
+  readonly sentAt: Micros
+  /** The index of the last entry in the request, or 0 for a heartbeat. */
+  readonly last: LogIndex
+}
+
+/** A membership change whose new servers are still catching up as non-voting learners (Thesis §4.2.1). */
+export interface PendingMembershipChange {
+  readonly request: RequestId
+  readonly way: RaftSettings['membership']
+  /** The voters after the change. */
+  readonly target: readonly ServerId[]
+  readonly learners: readonly ServerId[]
+  readonly round: number
+  /** The round ends when all learners have the log up to here. */
+  readonly upTo: LogIndex
+  readonly startedAt: Micros
+  /** When the leader abandons the change. */
+  readonly due: Micros
+}
+
+/** A Get that bypasses the log and is waiting for the leader to confirm its leadership (Thesis §6.4). */
+export interface PendingRead {
+  readonly client: ClientId
+  readonly serial: number
+  readonly key: string
+  /** readIndex; `null` until the leader has committed an entry of its own term. */
+  readonly index: LogIndex | null
+  /** Only replies to RPCs with a higher ID than this confirm leadership for the read. */
+  readonly after: number
+}
+
+/** Creates the persistent state of a new server: term 0, no vote and an empty log. */
+export const emptyPersistentState = (): PersistentState => ({
+  currentTerm: term(0),
+  votedFor: null,
+  log: emptyLog(),
+  snapshot: null,
+})
+
+/** Creates the configuration that a new cluster starts with, at log index 0. */
+export const initialConfiguration = (voters: readonly ServerId[]): IndexedConfiguration => ({
+  index: logIndex(0),
+  configuration: createConfiguration(voters),
+})
+
+/**
+ * Creates a follower from the state on `disk`, as on startup or after a crash (§5.1). `first` is the
+ * configuration to use if the disk has none. Timers start with the `Started` or `Restarted` input.
+ */
+export function startServer(id: ServerId, first: IndexedConfiguration, disk: PersistentState): Server {
+  const { currentTerm, votedFor, snapshot } = disk
+  const log = copyLog(disk.log)
+  const server: Server = {
+    id,
+    currentTerm,
+    votedFor,
+    log,
+    snapshot,
+    role: 'follower',
+    leaderId: null,
+    commitIndex: logIndex(0),
+    lastApplied: logIndex(0),
+    store: new Map(),
+    sessions: new Map(),
+    configurations: listStoredConfigurations(first, disk),
+    peers: [],
+    electionDue: NEVER,
+    electionSetAt: 0 as Micros,
+    heardAt: LONG_AGO,
+    byTransfer: false,
+    oldVotes: NO_VOTES,
+    durableIndex: lastIndex(log),
+    durableTerm: currentTerm,
+    logVersion: 0,
+    compactDue: NEVER,
+    incoming: null,
+    lastRpcId: 0,
+    heldBack: logIndex(0),
+    quorumDue: NEVER,
+    leaseOver: false,
+    batchDue: NEVER,
+    batchFrom: logIndex(0),
+    transfer: null,
+    change: null,
+    reads: NO_READS,
+  }
+  if (snapshot !== null) loadSnapshot(server, snapshot)
+  resetPeers(server)
+  return server
+}
+
+const LONG_AGO = -1e12 as Micros
+const NO_READS: readonly PendingRead[] = []
+/** The shared empty value of `Server.oldVotes`. */
+export const NO_VOTES: readonly ServerId[] = []
+
+/** Restores the state machine from a snapshot and sets commitIndex and lastApplied to its last index. */
+export function loadSnapshot(server: Server, snapshot: Snapshot): void {
+  server.store = new Map(snapshot.store)
+  server.sessions = new Map(snapshot.sessions)
+  server.lastApplied = snapshot.lastIncludedIndex
+  server.commitIndex = snapshot.lastIncludedIndex
+}
+
+/** Returns the server's state for another voter or learner, or `undefined` if `id` is not one of its peers. */
+export function findPeer(server: Server, id: ServerId): Peer | undefined {
+  for (const peer of server.peers) if (peer.id === id) return peer
+  return undefined
+}
+
+/** Returns the configuration in effect on a server: the latest in its log, committed or not (§6). */
+export function currentConfiguration(server: Server): Configuration {
+  return (server.configurations[server.configurations.length - 1] as IndexedConfiguration).configuration
+}
+
+/** Whether the server is a voter in its own current configuration. */
+export const isVotingMember = (server: Server): boolean => isVoter(currentConfiguration(server), server.id)
+
+/** Reinitializes all per-peer state, as required when starting an election or becoming leader. */
+export function resetPeers(server: Server): void {
+  const last = lastIndex(server.log)
+  server.peers = []
+  for (const id of listVoters(currentConfiguration(server)))
+    if (id !== server.id) server.peers.push(newPeer(id, last, 0 as Micros))
+}
+
+/**
+ * Updates `server.peers` after the voters or learners have changed, preserving the state of remaining peers.
+ * New peers start with nextIndex = `last` + 1 and heardAt = `now`.
+ */
+export function syncPeersWithConfiguration(server: Server, now: Micros, last = lastIndex(server.log)): void {
+  const ids = new Set([...listVoters(currentConfiguration(server)), ...(server.change?.learners ?? [])])
+  ids.delete(server.id)
+  server.peers = [...ids].sort((a, b) => a - b).map((id) => findPeer(server, id) ?? newPeer(id, last, now))
+}
+
+/** Figure 2, "Volatile state on leaders": nextIndex starts at the leader's last log index + 1. */
+function newPeer(id: ServerId, last: LogIndex, heardAt: Micros): Peer {
+  return {
+    id,
+    nextIndex: logIndex(last + 1),
+    matchIndex: logIndex(0),
+    vote: 'awaited',
+    sendReason: null,
+    unanswered: 0,
+    heartbeatDue: NEVER,
+    retryDue: NEVER,
+    mode: 'probe',
+    inFlight: NO_IN_FLIGHT_RPCS,
+    heardAt,
+    ackedRpc: 0,
+    ackedSentAt: -1 as Micros,
+    sending: null,
+  }
+}
+
+/** The shared empty value of `Peer.inFlight`. */
+export const NO_IN_FLIGHT_RPCS: readonly InFlightRpc[] = []
+
+/** Queues an AppendEntries for each peer, to be sent at the end of the current step. */
+export function queueSend(peers: readonly Peer[], reason: SendReason): void {
+  for (const peer of peers) peer.sendReason = reason
+}
+
+/** Returns the server's earliest timer deadline on its local clock, or `NEVER` if no timer is running. */
+export function nextServerDeadline(server: Server): Micros {
+  let due = server.electionDue < server.compactDue ? server.electionDue : server.compactDue
+  if (server.role === 'follower') return due
+  for (const peer of server.peers) {
+    if (peer.heartbeatDue < due) due = peer.heartbeatDue
+    if (peer.retryDue < due) due = peer.retryDue
+  }
+  if (server.role !== 'leader') return due
+  if (server.quorumDue < due) due = server.quorumDue
+  if (server.batchDue < due) due = server.batchDue
+  if (server.transfer !== null && server.transfer.due < due) due = server.transfer.due
+  if (server.change !== null && server.change.due < due) due = server.change.due
+  return due
+}
+
+/** Returns an independent copy of a server. Immutable data such as entries and snapshots is shared. */
+export function copyServer(server: Server): Server {
+  return {
+    ...server,
+    log: copyLog(server.log),
+    store: new Map(server.store),
+    sessions: new Map(server.sessions),
+    peers: server.peers.map((peer) => ({ ...peer })),
+  }
+}

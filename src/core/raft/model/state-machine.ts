@@ -1,0 +1,156 @@
+import { assert, unreachable } from '../../base/assert.ts'
+import type { ClientId, LogIndex, Term } from '../../base/ids.ts'
+import { type CommandResult, isKeyValueCommand, type KeyValueCommand } from './commands.ts'
+import type { IndexedConfiguration } from './configuration.ts'
+import { entriesBetween, firstIndex, type Log, type LogEntry, lastIndex } from './log.ts'
+
+/** The replicated record that lets servers detect a client's duplicate requests (Thesis §6.3). Immutable. */
+export interface ClientSession {
+  readonly client: ClientId
+  /** The index of the last entry that used this session. */
+  readonly usedAt: LogIndex
+  /** The client's lowest unanswered serial number. Requests below it are never applied again. */
+  readonly firstOpen: number
+  /** Cached results for requests that the client may still retry, by serial number. */
+  readonly answers: ReadonlyMap<number, CommandResult>
+}
+
+/** Open client sessions, keyed by the index of the entry that opened each one. */
+export type ClientSessions = Map<LogIndex, ClientSession>
+
+/** The replicated state: servers that have applied the same entries have the same state. */
+export interface StateMachine {
+  readonly store: KeyValueStore
+  readonly sessions: ClientSessions
+}
+
+export interface EndedSession {
+  readonly session: LogIndex
+  readonly client: ClientId
+}
+
+/** The result and side effects of applying one log entry to the state machine. */
+export interface ApplyOutcome {
+  /** The result for the client, or `null` if no reply is needed. */
+  readonly result: CommandResult | null
+  /** Why the command changed nothing: it was applied before, or its session has ended. */
+  readonly skipped: 'Repeated' | 'SessionExpired' | null
+  /** The sessions that ended to make room for a new one. */
+  readonly ended: readonly EndedSession[]
+}
+
+/**
+ * Applies a committed entry to `state` in place, skipping requests that their session has already seen (D
+ * 6.3).
+ */
+export function applyEntry(state: StateMachine, entry: LogEntry): ApplyOutcome {
+  const { command, request } = entry
+  if (command.kind === 'OpenSession') return openSession(state, entry, command.most)
+  if (command.kind === 'Configuration') return { result: DONE, skipped: null, ended: NO_SESSIONS }
+  if (!isKeyValueCommand(command)) return NO_EFFECT
+  const session = request?.session ?? null
+  if (request === null || session === null)
+    return { result: applyCommand(state.store, command), skipped: null, ended: NO_SESSIONS }
+  const open = state.sessions.get(session)
+  if (open === undefined) return EXPIRED
+  if (request.serial < open.firstOpen) return ANSWERED
+  const known = open.answers.get(request.serial)
+  const result = known ?? applyCommand(state.store, command)
+  const firstOpen = Math.max(open.firstOpen, request.firstOpen)
+  const answers = new Map<number, CommandResult>()
+  for (const [serial, answer] of open.answers) if (serial >= firstOpen) answers.set(serial, answer)
+  answers.set(request.serial, result)
+  state.sessions.set(session, { client: open.client, usedAt: entry.index, firstOpen, answers })
+  return { result, skipped: known === undefined ? null : 'Repeated', ended: NO_SESSIONS }
+}
+
+const DONE: CommandResult = { kind: 'Done' }
+const NO_SESSIONS: readonly EndedSession[] = []
+const NO_EFFECT: ApplyOutcome = { result: null, skipped: null, ended: NO_SESSIONS }
+const ANSWERED: ApplyOutcome = { result: null, skipped: 'Repeated', ended: NO_SESSIONS }
+const EXPIRED: ApplyOutcome = {
+  result: { kind: 'SessionExpired' },
+  skipped: 'SessionExpired',
+  ended: NO_SESSIONS,
+}
+
+/** Thesis §6.3: the limit is part of the entry, so every server ends the same session at the same entry. */
+function openSession(
+  { sessions }: StateMachine,
+  { index, request }: LogEntry,
+  maxSessions: number,
+): ApplyOutcome {
+  if (request === null) return NO_EFFECT
+  const ended: EndedSession[] = []
+  // The limit may have been higher when the others were opened.
+  while (sessions.size > 0 && sessions.size >= maxSessions) {
+    const oldest = leastRecentlyUsed(sessions)
+    ended.push(oldest)
+    sessions.delete(oldest.session)
+  }
+  sessions.set(index, { client: request.client, usedAt: index, firstOpen: 0, answers: new Map() })
+  return { result: { kind: 'SessionOpened', session: index }, skipped: null, ended }
+}
+
+function leastRecentlyUsed(sessions: ClientSessions): EndedSession {
+  let found: EndedSession | null = null
+  let oldestUse = Infinity
+  for (const [session, { client, usedAt }] of sessions) {
+    if (usedAt >= oldestUse) continue
+    oldestUse = usedAt
+    found = { session, client }
+  }
+  assert(found !== null, 'there are sessions')
+  return found
+}
+
+/** The contents of the replicated key-value store that serves as Raft's state machine (§2). */
+export type KeyValueStore = Map<string, string>
+
+/** Applies a command to `store` in place and returns its result. It is deterministic. */
+export function applyCommand(store: KeyValueStore, command: KeyValueCommand): CommandResult {
+  switch (command.kind) {
+    case 'Put':
+      store.set(command.key, command.value)
+      return { kind: 'Done' }
+    case 'Get':
+      return { kind: 'Found', value: store.get(command.key) ?? null }
+    case 'Delete':
+      store.delete(command.key)
+      return { kind: 'Done' }
+    case 'CompareAndSet': {
+      const found = store.get(command.key) ?? null
+      if (found !== command.expected) return { kind: 'Mismatch', value: found }
+      store.set(command.key, command.value)
+      return { kind: 'Done' }
+    }
+    default:
+      return unreachable(command)
+  }
+}
+
+/** An immutable copy of the state machine that replaces the log entries through `lastIncludedIndex` (§7). */
+export interface Snapshot {
+  readonly lastIncludedIndex: LogIndex
+  readonly lastIncludedTerm: Term
+  readonly store: ReadonlyMap<string, string>
+  readonly sessions: ReadonlyMap<LogIndex, ClientSession>
+  /** The latest configuration among the entries it replaces. */
+  readonly configuration: IndexedConfiguration
+  /** The simulated size in bytes. */
+  readonly bytes: number
+}
+
+/**
+ * Returns the snapshot's configuration (or `first` without a snapshot), followed by those in the log, oldest
+ * first.
+ */
+export function listStoredConfigurations(
+  first: IndexedConfiguration,
+  { snapshot, log }: { readonly snapshot: Snapshot | null; readonly log: Log },
+): IndexedConfiguration[] {
+  const found: IndexedConfiguration[] = [snapshot?.configuration ?? first]
+  for (const { index, command } of entriesBetween(log, firstIndex(log), lastIndex(log)))
+    if (command.kind === 'Configuration') found.push({ index, configuration: command.configuration })
+  return found
+}

@@ -1,0 +1,194 @@
+import { unreachable } from '../../base/assert.ts'
+import { type LogIndex, logIndex } from '../../base/ids.ts'
+import { acknowledgeLeader } from '../election/terms.ts'
+import { breaksRule } from '../model/broken-rules.ts'
+import { InvariantViolationError, type RaftContext } from '../model/effects.ts'
+import { appendToLog, firstIndexOfTerm, lastIndex, termAt, truncateLogFrom } from '../model/log.ts'
+import type { AppendEntries, LogConflictHint } from '../model/messages.ts'
+import type { AppendRefusal } from '../model/replication-facts.ts'
+import type { Server } from '../model/server.ts'
+import { learnCommitIndex } from './commit.ts'
+import { adoptConfiguration, rollBackConfigurations } from './membership.ts'
+
+/**
+ * Handles an AppendEntries request, following the steps of Figure 2, "Receiver implementation" (§5.3). The
+ * caller must have adopted a higher term first.
+ */
+export function onAppendEntries(server: Server, request: AppendEntries, context: RaftContext): void {
+  if (request.term < server.currentTerm) {
+    const why: AppendRefusal = { kind: 'StaleTerm', mine: server.currentTerm, theirs: request.term }
+    refuse(server, request, why, null, context)
+    return
+  }
+  acknowledgeLeader(server, request, context)
+  const why = findInconsistency(server, request, context)
+  if (why !== null) {
+    refuse(server, request, why, conflictOf(server, why), context)
+    return
+  }
+  const vouched = logIndex(request.prevLogIndex + request.entries.length)
+  storeEntries(server, request, vouched, context)
+  learnCommitIndex(server, request, vouched, context)
+  reply(server, request, true, null, context)
+}
+
+/**
+ * The consistency check (§5.3; Figure 2, AppendEntries step 2). Returns `null` if the log contains the entry
+ * that precedes the new ones. Entries in a snapshot are committed, so they always match (§7).
+ */
+function findInconsistency(
+  server: Server,
+  request: AppendEntries,
+  context: RaftContext,
+): AppendRefusal | null {
+  const { prevLogIndex, prevLogTerm } = request
+  if (prevLogIndex < server.log.base) return null
+  const lastLogIndex = lastIndex(server.log)
+  if (prevLogIndex > lastLogIndex) return { kind: 'LogTooShort', prevLogIndex, lastLogIndex }
+  const mine = termAt(server.log, prevLogIndex)
+  if (mine === prevLogTerm || breaksRule(server, 'skipConsistencyCheck', context)) return null
+  if (prevLogIndex === server.log.base && breaksRule(server, 'ignoreSnapshotBoundary', context)) return null
+  return { kind: 'TermDiffers', index: prevLogIndex, mine, theirs: prevLogTerm }
+}
+
+function conflictOf(server: Server, why: AppendRefusal): LogConflictHint | null {
+  switch (why.kind) {
+    case 'StaleTerm':
+      return null
+    case 'LogTooShort':
+      return { conflictTerm: null, conflictIndex: logIndex(why.lastLogIndex + 1) }
+    case 'TermDiffers':
+      return { conflictTerm: why.mine, conflictIndex: firstIndexOfTerm(server.log, why.index) }
+    default:
+      return unreachable(why)
+  }
+}
+
+/**
+ * Figure 2, AppendEntries 3 and 4: only a conflict of terms erases entries. A late or duplicate request agrees with
+ * the log, so it must erase nothing (§5.3).
+ */
+function storeEntries(server: Server, request: AppendEntries, vouched: LogIndex, context: RaftContext): void {
+  const { out } = context
+  const { entries, leaderId: leader } = request
+  const first = logIndex(request.prevLogIndex + 1)
+  const known = countKnownEntries(server, request)
+  const erasedRest = known === entries.length && eraseRest(server, request, vouched, context)
+  if (entries.length === 0) {
+    out.fact({ kind: 'HeartbeatAccepted', server: server.id, rule: '§5.2', leader, upTo: vouched })
+    return
+  }
+  if (known === entries.length) {
+    const also = erasedRest ? { erasedRest } : {}
+    out.fact({ kind: 'EntriesKnown', server: server.id, rule: '§5.3', leader, first, last: vouched, ...also })
+    return
+  }
+  const from = logIndex(first + known)
+  if (from <= server.log.length) eraseConflictingEntries(server, request, from, context)
+  for (let i = known; i < entries.length; i++) {
+    const entry = entries[i]
+    if (entry !== undefined) appendToLog(server.log, entry)
+  }
+  out.persist(server)
+  out.fact({ kind: 'EntriesAppended', server: server.id, rule: '§5.3', leader, first: from, last: vouched })
+  for (const { index, command } of entries)
+    if (index >= from && command.kind === 'Configuration')
+      adoptConfiguration(server, index, command.configuration, context)
+}
+
+/** Counts the request's leading entries that are already in the log or its snapshot (§7). */
+function countKnownEntries({ log }: Server, { entries }: AppendEntries): number {
+  let known = 0
+  for (const { index, term } of entries) {
+    if (index > log.length || (index >= log.base && termAt(log, index) !== term)) break
+    known++
+  }
+  return known
+}
+
+/**
+ * Implements the `truncateAlways` bug: erases the entries after a matching request. Returns whether any were
+ * erased.
+ */
+function eraseRest(server: Server, request: AppendEntries, vouched: LogIndex, context: RaftContext): boolean {
+  const last = Math.max(vouched, server.log.base)
+  if (last === server.log.length || !breaksRule(server, 'truncateAlways', context)) return false
+  erase(server, request, logIndex(last + 1), context)
+  context.out.persist(server)
+  return true
+}
+
+/**
+ * Erases the conflicting entry at `index` and all entries after it (§5.3).
+ * @throws InvariantViolationError if the server is a leader or the entry is committed (Figure 3).
+ */
+export function eraseConflictingEntries(
+  server: Server,
+  request: AppendEntries,
+  index: LogIndex,
+  context: RaftContext,
+): void {
+  const { leaderId: leader, term } = request
+  const { commitIndex } = server
+  if (server.role === 'leader')
+    throw new InvariantViolationError(server, { kind: 'LeaderOverwrites', term, index })
+  if (index <= commitIndex)
+    throw new InvariantViolationError(server, { kind: 'ErasesCommitted', index, commitIndex, leader })
+  erase(server, request, index, context)
+}
+
+function erase(server: Server, request: AppendEntries, index: LogIndex, context: RaftContext): void {
+  const { leaderId: leader } = request
+  const last = lastIndex(server.log)
+  const mine = termAt(server.log, index)
+  const theirs = request.entries[index - request.prevLogIndex - 1]?.term ?? null
+  truncateLogFrom(server.log, index)
+  server.logVersion++
+  server.durableIndex = logIndex(Math.min(server.durableIndex, index - 1))
+  const rule = '§5.3'
+  context.out.fact({
+    kind: 'EntriesErased',
+    server: server.id,
+    rule,
+    leader,
+    first: index,
+    last,
+    mine,
+    theirs,
+  })
+  rollBackConfigurations(server, index, context)
+}
+
+function refuse(
+  server: Server,
+  request: AppendEntries,
+  why: AppendRefusal,
+  conflict: LogConflictHint | null,
+  context: RaftContext,
+): void {
+  const rule = why.kind === 'StaleTerm' ? '§5.1' : '§5.3'
+  context.out.fact({ kind: 'AppendRefused', server: server.id, rule, leader: request.leaderId, why })
+  reply(server, request, false, conflict, context)
+}
+
+function reply(
+  server: Server,
+  request: AppendEntries,
+  success: boolean,
+  conflict: LogConflictHint | null,
+  context: RaftContext,
+): void {
+  context.out.send({
+    kind: 'AppendEntriesReply',
+    from: server.id,
+    to: request.from,
+    leader: server.leaderId,
+    term: server.currentTerm,
+    success,
+    rpcId: request.rpcId,
+    requestTerm: request.term,
+    prevLogIndex: request.prevLogIndex,
+    lastVouchedIndex: logIndex(request.prevLogIndex + request.entries.length),
+    conflict,
+  })
+}

@@ -1,0 +1,182 @@
+import { type LogIndex, logIndex, type ServerId } from '../../base/ids.ts'
+import { allowedQuorumShortfall, breaksRule, reportBrokenRule } from '../model/broken-rules.ts'
+import { isKeyValueCommand } from '../model/commands.ts'
+import { highestQuorumValue, listVoters } from '../model/configuration.ts'
+import { InvariantViolationError, type RaftContext } from '../model/effects.ts'
+import { entryAt, type LogEntry, lastIndex, termAt } from '../model/log.ts'
+import type { AppendEntries } from '../model/messages.ts'
+import type { NonstandardQuorum } from '../model/replication-facts.ts'
+import { currentConfiguration, findPeer, type Server } from '../model/server.ts'
+import { type ApplyOutcome, applyEntry } from '../model/state-machine.ts'
+import { scheduleCompactionIfNeeded } from './compaction.ts'
+
+/**
+ * §5.3, §5.4.2; Figure 2, last rule for leaders: "If there exists an N such that N > commitIndex, a majority of
+ * matchIndex[i] ≥ N, and log[N].term == currentTerm: set commitIndex = N". Entries of earlier terms are committed
+ * along with it, never by counting: a majority may store them, and a later leader may still erase them (Figure 8).
+ */
+export function advanceCommitIndex(server: Server, context: RaftContext): void {
+  const { id, currentTerm: term, commitIndex, log } = server
+  if (commitIndex >= log.length) return
+  const index = highestOnMajority(server, allowedQuorumShortfall(context.settings))
+  if (index <= commitIndex) return
+  const entryTerm = termAt(log, index)
+  if (entryTerm !== term && !breaksRule(server, 'commitOldTerms', context)) {
+    if (index === server.heldBack) return
+    server.heldBack = index
+    const by = storedBy(server, index, context)
+    context.out.fact({ kind: 'CommitHeld', server: id, rule: '§5.4.2', index, entryTerm, term, ...by })
+    return
+  }
+  const first = logIndex(commitIndex + 1)
+  let earlier = 0
+  for (let i = first; i <= index; i++) if (termAt(log, i) !== term) earlier++
+  const storedOn = holdersOf(server, index)
+  const onMinority = isOnMinority(server, index, context)
+  if (onMinority) reportBrokenRule(server, 'countMinority', context)
+  setCommitIndex(server, index)
+  const fact = {
+    kind: 'Committed',
+    server: id,
+    rule: '§5.4.2',
+    first,
+    last: index,
+    storedOn,
+    earlier,
+  } as const
+  context.out.fact(onMinority ? { ...fact, onMinority } : fact)
+}
+
+/** The highest index that a majority of the voters stores (§5.3); in joint consensus, a majority of both sets (§6). */
+const highestOnMajority = (server: Server, shortfall: number): LogIndex =>
+  logIndex(
+    highestQuorumValue(currentConfiguration(server), (voter) => lastStoredOn(server, voter), shortfall),
+  )
+
+/** Returns a follower's matchIndex or, for the leader itself, the last index that has reached its disk. */
+const lastStoredOn = (leader: Server, voter: ServerId): number =>
+  voter === leader.id ? leader.durableIndex : (findPeer(leader, voter)?.matchIndex ?? 0)
+
+const isOnMinority = (server: Server, index: LogIndex, { settings }: RaftContext): boolean =>
+  settings.countMinority && index > highestOnMajority(server, 0)
+
+function storedBy(
+  server: Server,
+  index: LogIndex,
+  context: RaftContext,
+): { readonly storedBy?: NonstandardQuorum } {
+  if (isOnMinority(server, index, context)) return { storedBy: 'Minority' }
+  return currentConfiguration(server).next === null ? {} : { storedBy: 'Majorities' }
+}
+
+const holdersOf = (server: Server, index: LogIndex): ServerId[] =>
+  listVoters(currentConfiguration(server)).filter((voter) => lastStoredOn(server, voter) >= index)
+
+/**
+ * Whether the leader has committed an entry of its own term, and so knows everything that is committed (§8, Thesis §6.4).
+ */
+export const hasCommittedInCurrentTerm = ({ log, commitIndex, currentTerm }: Server): boolean =>
+  termAt(log, commitIndex) === currentTerm
+
+/**
+ * Figure 2, AppendEntries 5: "set commitIndex = min(leaderCommit, index of last new entry)". Later entries in this
+ * log may still conflict with the leader's.
+ */
+export function learnCommitIndex(
+  server: Server,
+  request: AppendEntries,
+  vouched: LogIndex,
+  context: RaftContext,
+): void {
+  const last = logIndex(Math.min(request.leaderCommit, vouched))
+  if (last <= server.commitIndex) return
+  const first = logIndex(server.commitIndex + 1)
+  setCommitIndex(server, last)
+  const { id } = server
+  context.out.fact({ kind: 'CommitLearned', server: id, rule: '§5.3', first, last, leader: request.leaderId })
+}
+
+/**
+ * Sets commitIndex and discards a partially received snapshot that is now obsolete.
+ * @throws InvariantViolationError if commitIndex would decrease.
+ */
+export function setCommitIndex(server: Server, to: LogIndex): void {
+  const from = server.commitIndex
+  if (to < from) throw new InvariantViolationError(server, { kind: 'CommitMovesBack', from, to })
+  server.commitIndex = to
+  if (server.incoming !== null && server.incoming.snapshot.lastIncludedIndex <= to) server.incoming = null
+}
+
+/**
+ * §5.3; Figure 2, first rule for all servers: "If commitIndex > lastApplied: increment lastApplied, apply
+ * log[lastApplied] to state machine". The leader answers its clients then (§8).
+ */
+export function applyCommitted(server: Server, context: RaftContext): void {
+  const { id, lastApplied } = server
+  const last = lastToApply(server, context)
+  if (last <= lastApplied) return
+  while (server.lastApplied < last) {
+    server.lastApplied = logIndex(server.lastApplied + 1)
+    const entry = entryAt(server.log, server.lastApplied)
+    const outcome = applyEntry(server, entry)
+    reportOutcome(server, entry, outcome, context)
+    answerClient(server, entry, outcome, context)
+  }
+  context.out.fact({ kind: 'Applied', server: id, rule: '§5.3', first: logIndex(lastApplied + 1), last })
+  scheduleCompactionIfNeeded(server, context)
+}
+
+/** Returns commitIndex, or the last log index if the `applyUncommitted` bug is enabled. */
+function lastToApply(server: Server, context: RaftContext): LogIndex {
+  const { log, lastApplied, commitIndex } = server
+  const isMore = log.length > lastApplied && log.length > commitIndex
+  return isMore && breaksRule(server, 'applyUncommitted', context) ? lastIndex(log) : commitIndex
+}
+
+/**
+ * Emits facts about sessions and skipped commands. They are the same on all servers, so only the leader
+ * reports them.
+ */
+function reportOutcome(
+  server: Server,
+  { index, request, command }: LogEntry,
+  { skipped, ended }: ApplyOutcome,
+  { out }: RaftContext,
+): void {
+  if (request === null || server.role !== 'leader') return
+  const { id } = server
+  const { client, serial } = request
+  if (skipped !== null)
+    out.fact({ kind: 'CommandSkipped', server: id, rule: 'D 6.3', client, index, serial, why: skipped })
+  for (const one of ended) out.fact({ kind: 'SessionEnded', server: id, rule: 'D 6.3', ...one })
+  if (command.kind === 'OpenSession')
+    out.fact({ kind: 'SessionOpened', server: id, rule: 'D 6.3', client, session: index })
+}
+
+/**
+ * Replies to the client if this leader appended the entry. A joint consensus change is answered only at
+ * C-new.
+ */
+function answerClient(
+  server: Server,
+  { command, index, term, request }: LogEntry,
+  { result, skipped }: ApplyOutcome,
+  context: RaftContext,
+): void {
+  if (request === null || result === null || server.role !== 'leader' || term !== server.currentTerm) return
+  if (command.kind === 'Configuration' && command.configuration.next !== null) return
+  const { client, serial } = request
+  const { id } = server
+  if (isKeyValueCommand(command))
+    context.out.fact({
+      kind: 'CommandAnswered',
+      server: id,
+      rule: '§8',
+      client,
+      index,
+      command,
+      result,
+      skipped,
+    })
+  context.out.send({ kind: 'ClientReply', from: id, to: client, leader: id, serial, result, upTo: index })
+}

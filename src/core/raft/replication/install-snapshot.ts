@@ -1,0 +1,237 @@
+import { assert } from '../../base/assert.ts'
+import { type LogIndex, logIndex, type Micros, NEVER } from '../../base/ids.ts'
+import { acknowledgeLeader, setElectionTimer } from '../election/terms.ts'
+import { breaksRule } from '../model/broken-rules.ts'
+import type { RaftContext } from '../model/effects.ts'
+import { compactLogTo, emptyLogAfterSnapshot, termAt } from '../model/log.ts'
+import type { InstallSnapshot, InstallSnapshotReply } from '../model/messages.ts'
+import type { SnapshotFact } from '../model/replication-facts.ts'
+import {
+  findPeer,
+  loadSnapshot,
+  type Peer,
+  type Server,
+  syncPeersWithConfiguration,
+} from '../model/server.ts'
+import { listStoredConfigurations, type Snapshot } from '../model/state-machine.ts'
+import { clearInFlightRpcs, recordRpcReply, trackSentRpc } from './pipeline.ts'
+import { advanceMatchIndex, endSnapshotTransfer } from './replication.ts'
+
+type SnapshotSendReason = (SnapshotFact & { kind: 'SnapshotSent' })['why']
+
+/**
+ * Sends the next snapshot chunk to a follower that needs compacted entries, starting the transfer if
+ * necessary (§7; Figure 13).
+ */
+export function sendSnapshot(
+  server: Server,
+  peer: Peer,
+  why: SnapshotSendReason,
+  context: RaftContext,
+): void {
+  const { settings, now, out } = context
+  const { id, currentTerm: term } = server
+  if (peer.mode !== 'snapshot') {
+    assert(server.snapshot !== null, 'a leader without the next entry has a snapshot')
+    clearInFlightRpcs(peer)
+    peer.mode = 'snapshot'
+    peer.sending = { snapshot: server.snapshot, offset: 0 }
+  }
+  assert(peer.sending !== null, 'the leader knows which snapshot it is sending')
+  const { snapshot, offset } = peer.sending
+  const { lastIncludedIndex, lastIncludedTerm, bytes: total } = snapshot
+  const rest = total - offset
+  const bytes = settings.snapshotChunk === 0 ? rest : Math.min(rest, settings.snapshotChunk)
+  server.lastRpcId++
+  trackSentRpc(server, peer, logIndex(0), context)
+  peer.unanswered = server.lastRpcId
+  peer.retryDue = (now + settings.rpcTimeout) as Micros
+  peer.heartbeatDue = (now + settings.heartbeatInterval) as Micros
+  const { id: to } = peer
+  out.fact({ kind: 'SnapshotSent', server: id, rule: '§7', to, lastIncludedIndex, offset, bytes, total, why })
+  out.send({
+    kind: 'InstallSnapshot',
+    from: id,
+    to,
+    leader: id,
+    term,
+    leaderId: id,
+    lastIncludedIndex,
+    lastIncludedTerm,
+    offset,
+    bytes,
+    done: bytes === rest,
+    snapshot,
+    rpcId: server.lastRpcId,
+  })
+}
+
+/**
+ * Handles a snapshot chunk, following the steps of Figure 13. The caller must have adopted a higher term
+ * first.
+ */
+export function onInstallSnapshot(server: Server, request: InstallSnapshot, context: RaftContext): void {
+  const { out } = context
+  const { leaderId: leader, lastIncludedIndex, offset, bytes, snapshot } = request
+  const { id, currentTerm: mine, commitIndex } = server
+  if (request.term < mine) {
+    const why = { kind: 'StaleTerm', mine, theirs: request.term } as const
+    out.fact({ kind: 'SnapshotRefused', server: id, rule: '§5.1', leader, why })
+    return reply(server, request, 0, false, context)
+  }
+  acknowledgeLeader(server, request, context)
+  // Everything in the snapshot is already committed here. Installing it would roll the server back.
+  if (lastIncludedIndex <= commitIndex && !breaksRule(server, 'acceptStaleSnapshot', context)) {
+    out.fact({ kind: 'SnapshotIgnored', server: id, rule: '§7', leader, lastIncludedIndex, commitIndex })
+    return reply(server, request, snapshot.bytes, true, context)
+  }
+  const received = bytesReceived(server, request)
+  if (offset > received) {
+    const why = { kind: 'ChunkMissing', received, offset } as const
+    out.fact({ kind: 'SnapshotRefused', server: id, rule: '§7', leader, why })
+    return reply(server, request, received, false, context)
+  }
+  const has = Math.max(received, offset + bytes)
+  if (has < snapshot.bytes) {
+    server.incoming = { leader, snapshot, received: has }
+    const total = snapshot.bytes
+    out.fact({
+      kind: 'ChunkReceived',
+      server: id,
+      rule: '§7',
+      leader,
+      lastIncludedIndex,
+      received: has,
+      total,
+    })
+    return reply(server, request, has, false, context)
+  }
+  install(server, request, context)
+  reply(server, request, has, true, context)
+}
+
+/**
+ * Returns how many bytes of this snapshot have arrived. A different leader starts again at 0 (Figure 13, step
+ * 2).
+ */
+function bytesReceived({ incoming }: Server, request: InstallSnapshot): number {
+  if (incoming === null || incoming.leader !== request.leaderId) return 0
+  const { snapshot, received } = incoming
+  const isSame =
+    snapshot.lastIncludedIndex === request.lastIncludedIndex &&
+    snapshot.lastIncludedTerm === request.lastIncludedTerm
+  return isSame ? received : 0
+}
+
+/** Figure 13, 6: whether the log has the last entry of the snapshot. */
+function hasLastIncluded(
+  server: Server,
+  { lastIncludedIndex, lastIncludedTerm }: Snapshot,
+  context: RaftContext,
+): boolean {
+  const { log } = server
+  if (lastIncludedIndex <= log.base || lastIncludedIndex > log.length) return false
+  const isSameTerm = termAt(log, lastIncludedIndex) === lastIncludedTerm
+  return isSameTerm || breaksRule(server, 'ignoreSnapshotBoundary', context)
+}
+
+/**
+ * Figure 13, steps 5 to 8: keeps the entries after the snapshot if the log matches it, and otherwise discards
+ * the log.
+ */
+function install(
+  server: Server,
+  { snapshot, leaderId: leader }: InstallSnapshot,
+  context: RaftContext,
+): void {
+  const { lastIncludedIndex, lastIncludedTerm } = snapshot
+  const { log, id } = server
+  const agrees = hasLastIncluded(server, snapshot, context)
+  const kept = agrees ? log.length - lastIncludedIndex : 0
+  const dropped = agrees ? 0 : log.length - log.base
+  if (agrees) compactLogTo(log, lastIncludedIndex)
+  else {
+    server.log = emptyLogAfterSnapshot(lastIncludedIndex, lastIncludedTerm)
+    server.logVersion++
+    server.durableIndex = logIndex(Math.min(server.durableIndex, lastIncludedIndex))
+  }
+  server.incoming = null
+  server.snapshot = snapshot
+  loadSnapshot(server, snapshot)
+  server.configurations = listStoredConfigurations(snapshot.configuration, server)
+  syncPeersWithConfiguration(server, context.now)
+  if (server.electionDue === NEVER) setElectionTimer(server, context)
+  context.out.persist(server)
+  context.out.fact({
+    kind: 'SnapshotInstalled',
+    server: id,
+    rule: '§7',
+    leader,
+    lastIncludedIndex,
+    lastIncludedTerm,
+    kept,
+    dropped,
+  })
+}
+
+function reply(
+  server: Server,
+  request: InstallSnapshot,
+  received: number,
+  done: boolean,
+  { out }: RaftContext,
+): void {
+  const { id: from, currentTerm: term, leaderId: leader } = server
+  const { from: to, lastIncludedIndex, rpcId, term: requestTerm } = request
+  const kind = 'InstallSnapshotReply'
+  out.send({ kind, from, to, leader, term, lastIncludedIndex, received, done, rpcId, requestTerm })
+}
+
+/**
+ * Handles the reply to a snapshot chunk: sends the next chunk, or resumes log replication after the last one
+ * (§7).
+ */
+export function onInstallSnapshotReply(
+  server: Server,
+  answer: InstallSnapshotReply,
+  context: RaftContext,
+): void {
+  const { id } = server
+  const { from: follower, lastIncludedIndex, rpcId, requestTerm, term, done, received } = answer
+  const peer = findPeer(server, follower)
+  // With `ignoreTermsInReplies`, a reply from a later term counts as contact, but its content is ignored.
+  const isCurrent = server.role === 'leader' && requestTerm === server.currentTerm && term >= requestTerm
+  if (isCurrent && peer !== undefined) recordRpcReply(peer, rpcId, context)
+  const sending = isCurrent && term === requestTerm ? (peer?.sending ?? null) : null
+  if (peer === undefined || sending === null || !isFreshReply(peer, sending, answer)) {
+    const late = isCurrent && term > requestTerm ? ({ laterTerm: true } as const) : {}
+    context.out.fact({ kind: 'SnapshotReplyIgnored', server: id, rule: '§7', follower, ...late })
+  } else if (done) onSnapshotStored(server, peer, lastIncludedIndex, context)
+  else {
+    peer.sending = { snapshot: sending.snapshot, offset: received }
+    sendSnapshot(server, peer, 'NextChunk', context)
+  }
+}
+
+/** An answer to an earlier RPC counts only if it confirms more bytes. The latest answer always counts. */
+function isFreshReply(
+  { unanswered }: Peer,
+  { snapshot, offset }: NonNullable<Peer['sending']>,
+  { lastIncludedIndex, done, received, rpcId }: InstallSnapshotReply,
+): boolean {
+  if (snapshot.lastIncludedIndex !== lastIncludedIndex) return false
+  return done || received > offset || rpcId === unanswered
+}
+
+function onSnapshotStored(
+  server: Server,
+  peer: Peer,
+  lastIncludedIndex: LogIndex,
+  { out }: RaftContext,
+): void {
+  const { id: follower } = peer
+  endSnapshotTransfer(peer)
+  out.fact({ kind: 'SnapshotAcknowledged', server: server.id, rule: '§7', follower, lastIncludedIndex })
+  if (lastIncludedIndex > peer.matchIndex) advanceMatchIndex(peer, lastIncludedIndex)
+  peer.sendReason = 'AfterSnapshot'
+}

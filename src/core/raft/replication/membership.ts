@@ -1,0 +1,90 @@
+import { type LogIndex, logIndex, NEVER } from '../../base/ids.ts'
+import { appendOwnEntry } from '../election/leadership.ts'
+import { becomeFollower, setElectionTimer } from '../election/terms.ts'
+import type { RequestId } from '../model/commands.ts'
+import { type Configuration, createConfiguration, isVoter } from '../model/configuration.ts'
+import type { RaftContext } from '../model/effects.ts'
+import { currentConfiguration, queueSend, type Server, syncPeersWithConfiguration } from '../model/server.ts'
+
+/** Appends a configuration entry on the leader. It takes effect immediately, before it is committed (§6). */
+export function appendConfiguration(
+  server: Server,
+  members: Configuration,
+  request: RequestId | null,
+  context: RaftContext,
+): void {
+  const was = currentConfiguration(server)
+  const { index } = appendOwnEntry(
+    server,
+    { kind: 'Configuration', configuration: members },
+    request,
+    context,
+  )
+  activateConfiguration(server, index, members, context)
+  const about = { server: server.id, rule: '§6', index, was, configuration: members } as const
+  context.out.fact({ kind: 'ConfigurationAppended', ...about })
+  queueSend(server.peers, 'NewCommand')
+}
+
+/** Switches a follower to the configuration that it has just stored at `index`, committed or not (§6). */
+export function adoptConfiguration(
+  server: Server,
+  index: LogIndex,
+  members: Configuration,
+  context: RaftContext,
+): void {
+  const was = currentConfiguration(server)
+  activateConfiguration(server, index, members, context)
+  const about = { server: server.id, rule: '§6', index, was, configuration: members } as const
+  context.out.fact({ kind: 'ConfigurationAdopted', ...about })
+  if (server.electionDue === NEVER) setElectionTimer(server, context)
+}
+
+function activateConfiguration(
+  server: Server,
+  index: LogIndex,
+  members: Configuration,
+  { now }: RaftContext,
+): void {
+  server.configurations = [...server.configurations, { index, configuration: members }]
+  syncPeersWithConfiguration(server, now, logIndex(index - 1))
+}
+
+/** Restores the previous configuration after the log was truncated at index `from` (§6). */
+export function rollBackConfigurations(server: Server, from: LogIndex, context: RaftContext): void {
+  const latest = server.configurations[server.configurations.length - 1]
+  if (latest === undefined || latest.index < from) return
+  server.configurations = server.configurations.filter(({ index }) => index < from)
+  syncPeersWithConfiguration(server, context.now)
+  const { index, configuration: was } = latest
+  const about = {
+    server: server.id,
+    rule: '§6',
+    index,
+    was,
+    configuration: currentConfiguration(server),
+  } as const
+  context.out.fact({ kind: 'ConfigurationRolledBack', ...about })
+}
+
+/**
+ * §6: once C-old,new is committed, the leader appends C-new. Once C-new is, a leader that is not in it steps down.
+ */
+export function finishConfigurationChange(server: Server, context: RaftContext): void {
+  const latest = server.configurations[server.configurations.length - 1]
+  if (latest === undefined || latest.index > server.commitIndex) return
+  const { next } = latest.configuration
+  if (next !== null) {
+    appendConfiguration(server, createConfiguration(next), requestOf(server, latest.index), context)
+  } else if (!isVoter(latest.configuration, server.id)) {
+    becomeFollower(server, context)
+    server.leaderId = null
+    const { id, currentTerm: term } = server
+    context.out.fact({ kind: 'SteppedDown', server: id, rule: '§6', term, why: { kind: 'Removed' } })
+  }
+}
+
+/** Returns the client request that created an entry, or `null` if there was none or the entry is compacted. */
+function requestOf({ log }: Server, index: LogIndex): RequestId | null {
+  return index > log.base ? (log.buffer[index - 1 - log.base]?.request ?? null) : null
+}

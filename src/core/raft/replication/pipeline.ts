@@ -1,0 +1,99 @@
+import { type LogIndex, logIndex, type Micros } from '../../base/ids.ts'
+import type { RaftContext } from '../model/effects.ts'
+import type { PerformanceFact } from '../model/replication-facts.ts'
+import { NO_IN_FLIGHT_RPCS, type Peer, type Server } from '../model/server.ts'
+
+/*
+ * Thesis §10.2.2, pipelining: the leader sends entries without waiting for answers. First it probes, one message at a time,
+ * until it knows where the logs agree. Then it replicates: nextIndex runs ahead of the answers, with up to `pipeline`
+ * messages in flight. After a refusal or a timeout it probes again. If `pipeline` is 0, nextIndex moves only with the
+ * answers.
+ */
+
+/** Maximum number of unanswered RPCs tracked per follower. */
+const MAX_TRACKED_RPCS = 64
+
+type ModeChangeReason = (PerformanceFact & { kind: 'ModeChanged' })['why']
+
+/** Whether the leader may send this follower more entries now. */
+export function hasPipelineCapacity(peer: Peer, { settings: { pipeline } }: RaftContext): boolean {
+  if (pipeline === 0) return true
+  let withEntries = 0
+  for (const { last } of peer.inFlight) if (last > 0) withEntries++
+  return withEntries < (peer.mode === 'replicate' ? pipeline : 1)
+}
+
+/**
+ * Adds the latest RPC to `peer.inFlight` if pipelining or leases need it. `last` is its last entry's index,
+ * or 0.
+ */
+export function trackSentRpc(
+  server: Server,
+  peer: Peer,
+  last: LogIndex,
+  { now, settings }: RaftContext,
+): void {
+  if (settings.pipeline === 0 && settings.reads !== 'lease') return
+  const sent = { rpcId: server.lastRpcId, sentAt: now, last }
+  peer.inFlight = [...peer.inFlight.slice(1 - MAX_TRACKED_RPCS), sent]
+}
+
+/**
+ * Records a follower's reply in the current term. Even a refusal confirms leadership for reads and
+ * CheckQuorum.
+ */
+export function recordRpcReply(peer: Peer, rpcId: number, { now }: RaftContext): void {
+  peer.heardAt = now
+  if (rpcId <= peer.ackedRpc) return
+  peer.ackedRpc = rpcId
+  for (const sent of peer.inFlight) if (sent.rpcId === rpcId) peer.ackedSentAt = sent.sentAt
+  // Stop tracking older heartbeats. RPCs with entries stay until those entries are known to match.
+  if (peer.inFlight.length > 0)
+    peer.inFlight = peer.inFlight.filter((sent) => sent.last > 0 || sent.rpcId > rpcId)
+}
+
+/** Releases the in-flight RPCs acknowledged through index `vouched`, and ends probing once the logs match. */
+export function advancePipeline(server: Server, peer: Peer, vouched: LogIndex, context: RaftContext): void {
+  const waiting = peer.inFlight.length
+  if (waiting > 0) peer.inFlight = peer.inFlight.filter(({ last }) => last === 0 || last > vouched)
+  const { pipeline, rpcTimeout } = context.settings
+  if (pipeline === 0 || peer.mode === 'snapshot') return
+  // Only progress extends the wait: the answer to a heartbeat says nothing about lost entries.
+  const hasMoved = peer.inFlight.length < waiting
+  if (hasMoved && hasUnacknowledgedData(peer, vouched)) peer.retryDue = (context.now + rpcTimeout) as Micros
+  const isMatchKnown = vouched >= peer.nextIndex - 1
+  if (peer.mode === 'probe' && isMatchKnown) changeMode(server, peer, 'replicate', 'Matched', context)
+}
+
+/** Whether a snapshot or any entry after index `vouched` is still in flight to this follower. */
+export const hasUnacknowledgedData = ({ mode, inFlight }: Peer, vouched: LogIndex): boolean =>
+  mode === 'snapshot' || inFlight.some(({ last }) => last > vouched)
+
+/** Returns to probing from the last known match, because pipelined entries may have been lost or refused. */
+export function resetPipeline(server: Server, peer: Peer, why: ModeChangeReason, context: RaftContext): void {
+  if (peer.mode === 'replicate') {
+    peer.nextIndex = logIndex(peer.matchIndex + 1)
+    changeMode(server, peer, 'probe', why, context)
+  }
+  clearInFlightRpcs(peer)
+}
+
+/** Returns a follower to probe mode after pipelining has been disabled. */
+export function stopPipelining(server: Server, peer: Peer, context: RaftContext): void {
+  if (peer.mode === 'replicate') resetPipeline(server, peer, 'TurnedOff', context)
+}
+
+export function clearInFlightRpcs(peer: Peer): void {
+  peer.inFlight = NO_IN_FLIGHT_RPCS
+}
+
+function changeMode(
+  server: Server,
+  peer: Peer,
+  mode: 'probe' | 'replicate',
+  why: ModeChangeReason,
+  { out }: RaftContext,
+): void {
+  peer.mode = mode
+  out.fact({ kind: 'ModeChanged', server: server.id, rule: 'D 10.2.2', follower: peer.id, mode, why })
+}

@@ -1,0 +1,163 @@
+import { assert, unreachable } from '../../base/assert.ts'
+import { type LogIndex, logIndex, NEVER } from '../../base/ids.ts'
+import { InvariantViolationError, type RaftContext } from '../model/effects.ts'
+import { lastIndex, lastIndexOfTerm } from '../model/log.ts'
+import type { AppendEntriesReply, LogConflictHint } from '../model/messages.ts'
+import type { ReplicationFact } from '../model/replication-facts.ts'
+import { findPeer, type Peer, type Server } from '../model/server.ts'
+import {
+  advancePipeline,
+  clearInFlightRpcs,
+  hasUnacknowledgedData,
+  recordRpcReply,
+  resetPipeline,
+} from './pipeline.ts'
+
+type IgnoreReason = (ReplicationFact & { kind: 'AppendReplyIgnored' })['why']
+
+/**
+ * Updates a follower's nextIndex and matchIndex from its reply (§5.3; Figure 2, "Leaders"). The caller must
+ * have adopted a higher term first.
+ */
+export function onAppendEntriesReply(server: Server, reply: AppendEntriesReply, context: RaftContext): void {
+  const peer = findPeer(server, reply.from)
+  const { currentTerm, role } = server
+  // With `ignoreTermsInReplies`, a reply from a later term counts as contact, but its content is ignored.
+  const isCurrent = role === 'leader' && reply.requestTerm === currentTerm && reply.term >= currentTerm
+  if (isCurrent && peer !== undefined) recordRpcReply(peer, reply.rpcId, context)
+  const ignored = reasonToIgnore(server, reply, peer)
+  if (ignored === null && peer !== undefined) return handleReply(server, peer, reply, context)
+  const { from: follower, success } = reply
+  const why = ignored ?? 'OldTerm'
+  context.out.fact({ kind: 'AppendReplyIgnored', server: server.id, rule: '§5.3', follower, success, why })
+}
+
+/** Returns why a delayed, duplicate or reordered reply must be ignored, or `null` if it is still relevant. */
+function reasonToIgnore(
+  server: Server,
+  reply: AppendEntriesReply,
+  peer: Peer | undefined,
+): IgnoreReason | null {
+  if (reply.requestTerm !== server.currentTerm || reply.term < server.currentTerm) return 'OldTerm'
+  if (reply.term > server.currentTerm) return 'LaterTerm'
+  if (server.role !== 'leader' || peer === undefined) return 'NotLeader'
+  if (reply.success) return null
+  if (peer.mode === 'snapshot') return 'SnapshotUnderWay'
+  if (reply.prevLogIndex <= peer.matchIndex) return 'KnownToMatch'
+  if (peer.mode === 'replicate') return null
+  return reply.prevLogIndex === peer.nextIndex - 1 ? null : 'AlreadyBackedUp'
+}
+
+function handleReply(server: Server, peer: Peer, reply: AppendEntriesReply, context: RaftContext): void {
+  const { rpcId, success, conflict, lastVouchedIndex: vouched } = reply
+  assert(success === (conflict === null), 'a refusal in the current term names the conflict')
+  if (rpcId >= peer.unanswered && (conflict !== null || !hasUnacknowledgedData(peer, vouched)))
+    stopWaiting(peer)
+  if (conflict === null) onSuccess(server, peer, vouched, context)
+  else onRefusal(server, peer, reply, conflict, context)
+}
+
+function stopWaiting(peer: Peer): void {
+  peer.unanswered = 0
+  peer.retryDue = NEVER
+}
+
+/**
+ * Figure 2, "If successful: update nextIndex and matchIndex for follower". matchIndex comes from the request,
+ * not from the length of the follower's log, and never decreases.
+ */
+function onSuccess(server: Server, peer: Peer, vouched: LogIndex, context: RaftContext): void {
+  const { id: follower, matchIndex: from } = peer
+  const { id, log } = server
+  if (vouched > log.length)
+    throw new InvariantViolationError(server, {
+      kind: 'VouchesForMore',
+      follower,
+      vouched,
+      lastIndex: lastIndex(log),
+    })
+  advancePipeline(server, peer, vouched, context)
+  if (vouched > from) {
+    context.out.fact({ kind: 'MatchAdvanced', server: id, rule: '§5.3', follower, from, to: vouched })
+    advanceMatchIndex(peer, vouched)
+  } else {
+    const why = 'NothingNew'
+    context.out.fact({ kind: 'AppendReplyIgnored', server: id, rule: '§5.3', follower, success: true, why })
+  }
+  // Once the whole log is acknowledged, any outstanding retry no longer needs a reply.
+  if (peer.matchIndex >= log.length) stopWaiting(peer)
+  else if ((peer.unanswered === 0 || peer.mode === 'replicate') && !awaitsBatch(server, peer))
+    peer.sendReason = 'StillBehind'
+}
+
+/** Raises a follower's matchIndex to `to` and keeps nextIndex ahead of it. */
+export function advanceMatchIndex(peer: Peer, to: LogIndex): void {
+  peer.matchIndex = to
+  peer.nextIndex = logIndex(Math.max(peer.nextIndex, to + 1))
+  // The snapshot has arrived, even if its answer has not.
+  if (peer.sending !== null && peer.sending.snapshot.lastIncludedIndex <= to) endSnapshotTransfer(peer)
+}
+
+/** Switches a follower from receiving a snapshot back to receiving log entries. */
+export function endSnapshotTransfer(peer: Peer): void {
+  peer.mode = 'probe'
+  peer.sending = null
+  stopWaiting(peer)
+}
+
+/** Whether all entries that the follower lacks belong to the batch that is still open (Thesis §10.2.2). */
+const awaitsBatch = ({ batchDue, batchFrom, transfer }: Server, { nextIndex }: Peer): boolean =>
+  batchDue !== NEVER && nextIndex >= batchFrom && transfer === null
+
+/** Figure 2, "If AppendEntries fails because of log inconsistency: decrement nextIndex and retry". */
+function onRefusal(
+  server: Server,
+  peer: Peer,
+  { prevLogIndex }: AppendEntriesReply,
+  conflict: LogConflictHint,
+  context: RaftContext,
+): void {
+  const from = logIndex(prevLogIndex + 1)
+  const { to, why } = backUp(server, from, conflict, context.settings.backUp)
+  resetPipeline(server, peer, 'Refused', context)
+  peer.nextIndex = logIndex(Math.max(to, peer.matchIndex + 1))
+  assert(peer.nextIndex < from, 'a refusal always moves nextIndex back')
+  const { id: follower, nextIndex } = peer
+  const { conflictTerm } = conflict
+  const about = { server: server.id, rule: '§5.3', follower, from, to: nextIndex, why, conflictTerm } as const
+  context.out.fact({ kind: 'NextBackedUp', ...about })
+  peer.sendReason = 'AfterRefusal'
+}
+
+/**
+ * §5.3, last paragraphs: if the leader has entries of the conflicting term, the logs may agree up to the last of
+ * them. If it has none, it skips all of the follower's entries of that term.
+ */
+function backUp(
+  server: Server,
+  nextIndex: LogIndex,
+  { conflictTerm, conflictIndex }: LogConflictHint,
+  way: 'term' | 'one',
+): { to: LogIndex; why: (ReplicationFact & { kind: 'NextBackedUp' })['why'] } {
+  switch (way) {
+    case 'one':
+      return { to: logIndex(nextIndex - 1), why: 'OneByOne' }
+    case 'term': {
+      if (conflictTerm === null) return { to: conflictIndex, why: 'LogEnds' }
+      const own = lastIndexOfTerm(server.log, conflictTerm, logIndex(nextIndex - 2))
+      // In a scenario's hand-written initial logs, a term may start at different indexes, so `own` can be too
+      // low.
+      if (own !== null && own >= conflictIndex) return { to: logIndex(own + 1), why: 'ToOwnTerm' }
+      return { to: conflictIndex, why: 'PastTerm' }
+    }
+    default:
+      return unreachable(way)
+  }
+}
+
+/** §5.1: the leader repeats entries that were not answered in time. */
+export function retryEntries(server: Server, peer: Peer, context: RaftContext): void {
+  resetPipeline(server, peer, 'Unanswered', context)
+  clearInFlightRpcs(peer)
+  peer.sendReason = 'Unanswered'
+}

@@ -1,0 +1,117 @@
+import { type LogIndex, logIndex, type Micros, type ServerId } from '../../base/ids.ts'
+import type { RaftContext } from '../model/effects.ts'
+import { entriesBetween, type LogEntry, termAt } from '../model/log.ts'
+import type { Peer, SendReason, Server } from '../model/server.ts'
+import { sendSnapshot } from './install-snapshot.ts'
+import { hasPipelineCapacity, trackSentRpc } from './pipeline.ts'
+
+/**
+ * Sends the heartbeats and entries queued during this step (§5.2, §5.3; Figure 2, "If last log index ≥
+ * nextIndex for a follower: send AppendEntries"). Sending last ensures that every message carries the latest
+ * commitIndex.
+ */
+export function sendToFollowers(server: Server, context: RaftContext): void {
+  let heartbeats: Peer[] | null = null
+  for (const peer of server.peers) {
+    const { sendReason } = peer
+    if (sendReason === null) continue
+    peer.sendReason = null
+    if (sendReason !== 'Heartbeat') sendEntries(server, peer, sendReason, context)
+    else if (heartbeats === null) heartbeats = [peer]
+    else heartbeats.push(peer)
+  }
+  if (heartbeats !== null) sendHeartbeats(server, heartbeats, context)
+}
+
+/** §5.2: a heartbeat keeps a follower from starting an election. It also carries entries that the follower lacks. */
+function sendHeartbeats(server: Server, to: readonly Peer[], context: RaftContext): void {
+  const behind: ServerId[] = []
+  for (const peer of to) {
+    if (peer.nextIndex <= server.log.length) behind.push(peer.id)
+    if (isTooFarBehind(server, peer)) sendSnapshot(server, peer, 'TooFarBehind', context)
+    else if (peer.mode === 'snapshot' || !hasPipelineCapacity(peer, context))
+      sendBareHeartbeat(server, peer, context)
+    else sendAppendEntries(server, peer, context)
+  }
+  const ids = to.map((peer) => peer.id)
+  context.out.fact({ kind: 'HeartbeatsSent', server: server.id, rule: '§5.2', to: ids, behind })
+}
+
+/** Whether the follower's next entry has been compacted and no snapshot transfer has started yet (§7). */
+const isTooFarBehind = ({ log }: Server, { mode, nextIndex }: Peer): boolean =>
+  mode !== 'snapshot' && nextIndex <= log.base
+
+/** §5.3: sends a follower the entries from its nextIndex on, as many as are allowed. */
+function sendEntries(
+  server: Server,
+  peer: Peer,
+  reason: Exclude<SendReason, 'Heartbeat'>,
+  context: RaftContext,
+): void {
+  if (peer.mode === 'snapshot' || peer.nextIndex > server.log.length) return
+  if (isTooFarBehind(server, peer)) return sendSnapshot(server, peer, 'TooFarBehind', context)
+  const { id } = server
+  do {
+    if (!hasPipelineCapacity(peer, context)) {
+      const inFlight = peer.inFlight.filter(({ last }) => last > 0).length
+      context.out.fact({ kind: 'PipelineFull', server: id, rule: 'D 10.2.2', to: peer.id, inFlight })
+      return
+    }
+    const first = peer.nextIndex
+    const last = sendAppendEntries(server, peer, context)
+    // Older entries may fill the message, so that the new one has to wait.
+    const why = reason === 'NewCommand' && last < server.log.length ? 'StillBehind' : reason
+    context.out.fact({ kind: 'EntriesSent', server: id, rule: '§5.3', to: peer.id, first, last, why })
+  } while (
+    peer.mode === 'replicate' &&
+    peer.nextIndex <= server.log.length &&
+    hasPipelineCapacity(peer, context)
+  )
+}
+
+/** Figure 2, "AppendEntries RPC", from the sender's side. Returns the index of the last entry it carries. */
+function sendAppendEntries(server: Server, peer: Peer, context: RaftContext): LogIndex {
+  const prevLogIndex = logIndex(peer.nextIndex - 1)
+  const to = logIndex(prevLogIndex + context.settings.maxEntries)
+  const entries = entriesBetween(server.log, peer.nextIndex, to)
+  const last = logIndex(prevLogIndex + entries.length)
+  transmit(server, peer, prevLogIndex, entries, context)
+  if (entries.length > 0) {
+    peer.unanswered = server.lastRpcId
+    peer.retryDue = (context.now + context.settings.rpcTimeout) as Micros
+    if (peer.mode === 'replicate') peer.nextIndex = logIndex(last + 1)
+  }
+  return last
+}
+
+/** Sends an empty heartbeat to a follower whose pipeline is full or that is receiving a snapshot. */
+function sendBareHeartbeat(server: Server, peer: Peer, context: RaftContext): void {
+  transmit(server, peer, logIndex(Math.max(peer.matchIndex, server.log.base)), [], context)
+}
+
+function transmit(
+  server: Server,
+  peer: Peer,
+  prevLogIndex: LogIndex,
+  entries: readonly LogEntry[],
+  context: RaftContext,
+): void {
+  const { settings, now, out } = context
+  server.lastRpcId++
+  peer.heartbeatDue = (now + settings.heartbeatInterval) as Micros
+  const last = entries.length === 0 ? logIndex(0) : logIndex(prevLogIndex + entries.length)
+  trackSentRpc(server, peer, last, context)
+  out.send({
+    kind: 'AppendEntries',
+    from: server.id,
+    to: peer.id,
+    leader: server.id,
+    term: server.currentTerm,
+    leaderId: server.id,
+    prevLogIndex,
+    prevLogTerm: termAt(server.log, prevLogIndex),
+    entries,
+    leaderCommit: server.commitIndex,
+    rpcId: server.lastRpcId,
+  })
+}

@@ -1,0 +1,71 @@
+import { logIndex, serverId, term } from '../../base/ids.ts'
+import type { Configuration } from '../model/configuration.ts'
+import type { LogEntry } from '../model/log.ts'
+import type { AppendEntries } from '../model/messages.ts'
+import { currentConfiguration } from '../model/server.ts'
+import {
+  appendEntries,
+  appendReply,
+  entriesFromTerms,
+  leader,
+  requestFromC1,
+  type ServerTestBench,
+  type TestServerOptions,
+} from './server-test-bench.ts'
+
+/** Builds a client request that adds and removes the given servers. */
+export const changeMembersRequest = (add: readonly number[], remove: readonly number[] = [], serial = 9) =>
+  requestFromC1(serial, { kind: 'ChangeMembers', add: add.map(serverId), remove: remove.map(serverId) })
+
+/** Builds a configuration from plain server numbers. Pass `next` for joint consensus. */
+export const testConfiguration = (
+  voters: readonly number[],
+  next: readonly number[] | null = null,
+): Configuration => ({
+  voters: voters.map(serverId),
+  next: next?.map(serverId) ?? null,
+})
+
+/** Builds a configuration entry at `index` in term `of`. */
+export const configurationEntry = (index: number, of: number, configured: Configuration): LogEntry => ({
+  index: logIndex(index),
+  term: term(of),
+  command: { kind: 'Configuration', configuration: configured },
+  request: null,
+})
+
+type Append = Parameters<typeof appendEntries>[0]
+
+/** Builds an AppendEntries with the entries of `log` after `prev`, followed by a configuration entry. */
+export function appendEntriesWithConfiguration(
+  configured: Configuration,
+  given: Append & { log: string },
+): AppendEntries {
+  const { log, prev = 0, term: of = 2 } = given
+  const request = appendEntries({ ...given, term: of })
+  const before = entriesFromTerms(log.slice(prev), prev + 1)
+  return { ...request, entries: [...before, configurationEntry(log.length + 1, of, configured)] }
+}
+
+/**
+ * Delivers a successful reply from server `from` for all entries through `index` (by default, the whole log).
+ */
+export function acknowledgeEntries(
+  bench: ServerTestBench,
+  from: number,
+  index = bench.server.log.length,
+): ServerTestBench {
+  const { id, currentTerm, lastRpcId: rpcId } = bench.server
+  const request = appendEntries({ from: id, to: from, term: currentTerm, rpcId })
+  return bench.receive(appendReply({ ...request, prevLogIndex: logIndex(index) }))
+}
+
+/** Returns the current configuration of the server under test. */
+export const benchConfiguration = ({ server }: ServerTestBench): Configuration => currentConfiguration(server)
+
+/** Creates a leader of term 4 whose no-op is committed, so that it accepts membership changes. */
+export function establishedLeader(start: TestServerOptions = {}): ServerTestBench {
+  const bench = leader({ term: 4, ...start, settings: { noOp: true, catchUp: false, ...start.settings } })
+  for (const { id } of bench.server.peers) acknowledgeEntries(bench, id)
+  return bench.clearEffects()
+}

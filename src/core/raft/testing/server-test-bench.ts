@@ -1,0 +1,369 @@
+import { clientId, logIndex, type Micros, micros, serverId, term } from '../../base/ids.ts'
+import type { ClientCommand, KeyValueCommand } from '../model/commands.ts'
+import { type IndexedConfiguration, majoritySize } from '../model/configuration.ts'
+import type { RaftContext } from '../model/effects.ts'
+import type { RaftFact } from '../model/facts.ts'
+import {
+  appendToLog,
+  compactLogTo,
+  emptyLog,
+  entriesBetween,
+  type Log,
+  type LogEntry,
+  lastIndex,
+} from '../model/log.ts'
+import type {
+  AppendEntries,
+  AppendEntriesReply,
+  ClientRequest,
+  Message,
+  PreVote,
+  PreVoteReply,
+  RequestVote,
+  RequestVoteReply,
+  ServerMessage,
+  TimeoutNow,
+} from '../model/messages.ts'
+import { currentConfiguration, initialConfiguration, type Server, startServer } from '../model/server.ts'
+import { BASIC_RAFT_SETTINGS, type RaftSettings } from '../model/settings.ts'
+import type { Snapshot } from '../model/state-machine.ts'
+import { type ServerInput, stepServer } from '../step.ts'
+
+/** Recursively replaces branded numbers in `T` with `number`, so that tests can use plain literals. */
+export type Unbranded<T> = T extends number
+  ? number
+  : T extends string | boolean | null | undefined
+    ? T
+    : { readonly [K in keyof T]: Unbranded<T[K]> }
+
+/** A side effect of the server under test: a sent message, an emitted fact or a disk write. */
+export type RecordedEffect =
+  | { readonly kind: 'sent'; readonly message: Message }
+  | { readonly kind: 'told'; readonly fact: RaftFact }
+  | { readonly kind: 'stored'; readonly term: number; readonly votedFor: number | null; readonly log: string }
+
+/**
+ * The initial state of a server under test. `log` has one digit per entry, giving its term, such as `'1123'`.
+ */
+export interface TestServerOptions {
+  readonly id?: number
+  readonly servers?: number
+  readonly term?: number
+  readonly votedFor?: number | null
+  readonly log?: string
+  /** The number of leading log entries that are compacted into a snapshot. */
+  readonly base?: number
+  /** The initial voters. Defaults to all servers; pass `[]` for a new server without a configuration. */
+  readonly voters?: readonly number[]
+  /** Overrides for `BASIC_RAFT_SETTINGS`. */
+  readonly settings?: Partial<Unbranded<RaftSettings>>
+}
+
+/** Runs a single server in isolation. The test supplies its inputs, and the bench records its side effects. */
+export class ServerTestBench {
+  readonly server: Server
+  readonly settings: RaftSettings
+  effects: RecordedEffect[] = []
+  now: Micros = micros(1_000_000)
+  /** The fixed election timeout, in microseconds. */
+  timeout = 200_000
+  /** If set, a disk write completes only when the test sends a `Written` input. */
+  slowDisk = false
+  readonly context: RaftContext
+
+  constructor({
+    id = 1,
+    servers = 3,
+    term: currentTerm = 1,
+    votedFor = null,
+    log: terms = '',
+    base = 0,
+    voters = Array.from({ length: servers }, (_, i) => i + 1),
+    settings,
+  }: TestServerOptions = {}) {
+    const first = initialConfiguration(voters.map(serverId))
+    const voted = votedFor === null ? null : serverId(votedFor)
+    const log = logFromTerms(terms)
+    if (base > 0) compactLogTo(log, logIndex(base))
+    const snapshot = base > 0 ? snapshotFromTerms(terms.slice(0, base), first) : null
+    const disk = { currentTerm: term(currentTerm), votedFor: voted, log, snapshot }
+    this.server = startServer(serverId(id), first, disk)
+    this.settings = { ...BASIC_RAFT_SETTINGS, ...(settings as Partial<RaftSettings>) }
+    this.context = this.contextOf(this.settings)
+    this.step({ kind: 'Started' })
+    this.clearEffects()
+  }
+
+  step(input: ServerInput): this {
+    this.context.now = this.now
+    stepServer(this.server, input, this.context)
+    return this
+  }
+
+  /** Advances the clock by `time` microseconds and sends one `Tick`. */
+  wait(time: number): this {
+    this.now = micros(this.now + time)
+    return this.step({ kind: 'Tick' })
+  }
+
+  receive(...messages: readonly ServerMessage[]): this {
+    for (const message of messages) this.step({ kind: 'Message', message })
+    return this
+  }
+
+  /** Changes settings without sending a `SettingsChanged` input. */
+  change(settings: Partial<Unbranded<RaftSettings>>): this {
+    Object.assign(this.settings, settings)
+    return this
+  }
+
+  clearEffects(): this {
+    this.effects = []
+    return this
+  }
+
+  /** Returns the messages of the given kind sent since the last `clearEffects`. */
+  sent<Kind extends Message['kind']>(kind: Kind): (Message & { kind: Kind })[] {
+    return this.effects.flatMap((effect) =>
+      effect.kind === 'sent' && isOf(effect.message, kind) ? [effect.message] : [],
+    )
+  }
+
+  /** Returns the facts of the given kind emitted since the last `clearEffects`. */
+  factsOfKind<Kind extends RaftFact['kind']>(kind: Kind): (RaftFact & { kind: Kind })[] {
+    return this.effects.flatMap((effect) =>
+      effect.kind === 'told' && isOf(effect.fact, kind) ? [effect.fact] : [],
+    )
+  }
+
+  /** The terms of the uncompacted log entries, such as `'1123'`. */
+  get log(): string {
+    return formatLogTerms(this.server.log)
+  }
+
+  peer(id: number) {
+    const peer = this.server.peers.find((other) => other.id === id)
+    if (peer === undefined) throw new Error(`no S${id}`)
+    return peer
+  }
+
+  private contextOf(settings: RaftSettings): RaftContext {
+    return {
+      now: this.now,
+      settings,
+      out: {
+        send: (message) => this.effects.push({ kind: 'sent', message }),
+        fact: (fact) => this.effects.push({ kind: 'told', fact }),
+        persist: (server) => {
+          const { currentTerm, votedFor, log } = server
+          if (!this.slowDisk) {
+            server.durableIndex = lastIndex(log)
+            server.durableTerm = currentTerm
+          }
+          this.effects.push({ kind: 'stored', term: currentTerm, votedFor, log: formatLogTerms(log) })
+        },
+      },
+      electionTimeout: () => micros(this.timeout),
+    }
+  }
+}
+
+function isOf<T extends { kind: string }, Kind extends T['kind']>(
+  item: T,
+  kind: Kind,
+): item is T & { kind: Kind } {
+  return item.kind === kind
+}
+
+/** Creates a test bench whose server is a follower, by default S1 of three in term 1. */
+export const follower = (start: TestServerOptions = {}): ServerTestBench => new ServerTestBench(start)
+
+/** Creates a test bench whose server is a candidate in `start.term`, which must be at least 1. */
+export function candidate(start: TestServerOptions = {}): ServerTestBench {
+  const bench = new ServerTestBench({ ...start, term: (start.term ?? 1) - 1 })
+  const { preVote, reads } = bench.settings
+  bench.change({ preVote: false, reads: 'log' }).step({ kind: 'ElectionTimeout' })
+  return bench.change({ preVote, reads }).clearEffects()
+}
+
+/** Creates a test bench whose server is in `start.term` and has just started a pre-vote. */
+export function preCandidate(start: TestServerOptions = {}): ServerTestBench {
+  const bench = new ServerTestBench({ ...start, settings: { preVote: true, ...start.settings } })
+  return bench.step({ kind: 'ElectionTimeout' }).clearEffects()
+}
+
+/** Creates a test bench whose server has just won the election of `start.term` with a minimal majority. */
+export function leader(start: TestServerOptions = {}): ServerTestBench {
+  const bench = candidate(start)
+  const { server } = bench
+  for (const peer of server.peers.slice(0, majoritySize(currentConfiguration(server).voters) - 1)) {
+    bench.receive(voteReply({ from: peer.id, to: server.id, term: server.currentTerm }))
+  }
+  return bench.clearEffects()
+}
+
+/** Builds a log with one entry per digit of `terms`, such as `'1123'`. */
+export function logFromTerms(terms: string): Log {
+  const log = emptyLog()
+  for (const entry of entriesFromTerms(terms)) appendToLog(log, entry)
+  return log
+}
+
+/**
+ * Builds one entry per digit of `terms`, starting at index `from`. Equal index and term give an equal
+ * command.
+ */
+export function entriesFromTerms(terms: string, from = 1): LogEntry[] {
+  return [...terms].map((digit, i) => {
+    const command: KeyValueCommand = { kind: 'Put', key: 'x', value: `${digit}.${from + i}` }
+    return { index: logIndex(from + i), term: term(Number(digit)), command, request: null }
+  })
+}
+
+/** Builds a 100-byte snapshot of the log that `logFromTerms(terms)` would create. */
+export function snapshotFromTerms(
+  terms: string,
+  configuration: IndexedConfiguration = initialConfiguration([1, 2, 3].map(serverId)),
+): Snapshot {
+  const last = entriesFromTerms(terms).at(-1)
+  if (last?.command.kind !== 'Put') throw new Error('a snapshot needs entries')
+  const { index: lastIncludedIndex, term: lastIncludedTerm, command } = last
+  const store = new Map([[command.key, command.value]])
+  return { lastIncludedIndex, lastIncludedTerm, store, sessions: new Map(), configuration, bytes: 100 }
+}
+
+/** Concatenates the terms of a log's uncompacted entries, such as `'1123'`. */
+export const formatLogTerms = (log: Log): string =>
+  entriesBetween(log, logIndex(1), logIndex(log.length))
+    .map((entry) => entry.term)
+    .join('')
+
+/** The last term of a log written as terms; 0 if it is empty. */
+const lastOf = (terms: string): number => Number(terms.at(-1) ?? 0)
+
+interface EnvelopeOptions {
+  readonly from?: number
+  readonly to?: number
+  readonly term?: number
+}
+
+/** Builds a RequestVote from a candidate with the given log, by default from S2 to S1. */
+export function requestVote({
+  from = 2,
+  to = 1,
+  term: of = 2,
+  log = '',
+}: EnvelopeOptions & { log?: string }): RequestVote {
+  return {
+    kind: 'RequestVote',
+    from: serverId(from),
+    to: serverId(to),
+    leader: null,
+    term: term(of),
+    candidateId: serverId(from),
+    lastLogIndex: logIndex(log.length),
+    lastLogTerm: term(lastOf(log)),
+    transfer: false,
+  }
+}
+
+type Vote = EnvelopeOptions & { voteGranted?: boolean; requestTerm?: number }
+
+/** Builds a RequestVoteReply, by default a granted vote from S2 to S1. */
+export function voteReply({ from = 2, to = 1, term: of = 2, voteGranted = true, requestTerm = of }: Vote) {
+  const reply: RequestVoteReply = {
+    kind: 'RequestVoteReply',
+    from: serverId(from),
+    to: serverId(to),
+    leader: null,
+    term: term(of),
+    voteGranted,
+    requestTerm: term(requestTerm),
+  }
+  return reply
+}
+
+/** Builds a PreVote from a server with the given log. `term` is the proposed election term. */
+export function preVote(given: EnvelopeOptions & { log?: string }): PreVote {
+  const { transfer: _, ...request } = requestVote(given)
+  return { ...request, kind: 'PreVote' }
+}
+
+/** Builds a PreVoteReply. `term` is the voter's current term. */
+export function preVoteReply({ term: of = 1, requestTerm = of + 1, ...rest }: Vote): PreVoteReply {
+  return { ...voteReply({ ...rest, term: of, requestTerm }), kind: 'PreVoteReply' }
+}
+
+/** Builds a TimeoutNow, by default from S2 to S1. */
+export function timeoutNow({ from = 2, to = 1, term: of = 1 }: EnvelopeOptions): TimeoutNow {
+  const leader = serverId(from)
+  return { kind: 'TimeoutNow', from: leader, to: serverId(to), leader, term: term(of) }
+}
+
+type Append = EnvelopeOptions & {
+  log?: string
+  prev?: number
+  count?: number
+  leaderCommit?: number
+  rpcId?: number
+}
+
+/**
+ * Builds an AppendEntries with `count` entries of the leader's `log` after index `prev` (by default, all of
+ * them).
+ */
+export function appendEntries(given: Append): AppendEntries {
+  const { from = 2, to = 1, term: of = 2, log = '', prev = 0, leaderCommit = 0, rpcId = 1 } = given
+  const { count = log.length - prev } = given
+  return {
+    kind: 'AppendEntries',
+    from: serverId(from),
+    to: serverId(to),
+    leader: serverId(from),
+    term: term(of),
+    leaderId: serverId(from),
+    prevLogIndex: logIndex(prev),
+    prevLogTerm: term(lastOf(log.slice(0, prev))),
+    entries: entriesFromTerms(log.slice(prev, prev + count), prev + 1),
+    leaderCommit: logIndex(leaderCommit),
+    rpcId,
+  }
+}
+
+/** Builds the reply to an AppendEntries. It reports success unless `conflict` is given. */
+export function appendReply(
+  request: AppendEntries,
+  { term: of = request.term, conflict = null }: Partial<Unbranded<AppendEntriesReply>> = {},
+): AppendEntriesReply {
+  return {
+    kind: 'AppendEntriesReply',
+    from: request.to,
+    to: request.from,
+    leader: request.from,
+    term: term(of),
+    success: conflict === null,
+    rpcId: request.rpcId,
+    requestTerm: request.term,
+    prevLogIndex: request.prevLogIndex,
+    lastVouchedIndex: logIndex(request.prevLogIndex + request.entries.length),
+    conflict: conflict as AppendEntriesReply['conflict'],
+  }
+}
+
+/** Builds a request from C1 to S1, by default `put x 1`. */
+export function requestFromC1(
+  serial = 1,
+  command: ClientCommand = { kind: 'Put', key: 'x', value: '1' },
+  { session = null, firstOpen = serial }: { session?: number | null; firstOpen?: number } = {},
+): ClientRequest {
+  return {
+    kind: 'ClientRequest',
+    from: clientId(11),
+    to: serverId(1),
+    leader: null,
+    serial,
+    session: session === null ? null : logIndex(session),
+    firstOpen,
+    command,
+  }
+}

@@ -1,0 +1,81 @@
+import { serverId, term } from '../../base/ids.ts'
+import type { IndexedConfiguration } from '../model/configuration.ts'
+import type { AppendEntries, InstallSnapshot, InstallSnapshotReply, Message } from '../model/messages.ts'
+import {
+  appendReply,
+  leader,
+  type ServerTestBench,
+  snapshotFromTerms,
+  type TestServerOptions,
+} from './server-test-bench.ts'
+
+interface InstallSnapshotOptions {
+  readonly from?: number
+  readonly to?: number
+  readonly term?: number
+  readonly log: string
+  readonly offset?: number
+  readonly bytes?: number
+  readonly configuration?: IndexedConfiguration
+  readonly rpcId?: number
+}
+
+/** Builds an InstallSnapshot for a 100-byte snapshot of `log`, by default in a single chunk. */
+export function installSnapshot(given: InstallSnapshotOptions): InstallSnapshot {
+  const { from = 2, to = 1, term: of = 7, log, offset = 0, bytes = 100 - offset, rpcId = 1 } = given
+  const snapshot = snapshotFromTerms(log, given.configuration)
+  const { lastIncludedIndex, lastIncludedTerm } = snapshot
+  return {
+    kind: 'InstallSnapshot',
+    from: serverId(from),
+    to: serverId(to),
+    leader: serverId(from),
+    term: term(of),
+    leaderId: serverId(from),
+    lastIncludedIndex,
+    lastIncludedTerm,
+    offset,
+    bytes,
+    done: offset + bytes === snapshot.bytes,
+    snapshot,
+    rpcId,
+  }
+}
+
+/** Builds a reply that confirms `received` bytes, by default through the end of the request's chunk. */
+export function installSnapshotReply(
+  request: InstallSnapshot,
+  received = request.offset + request.bytes,
+): InstallSnapshotReply {
+  const { from: to, to: from, leaderId: leader, term: of, lastIncludedIndex, rpcId, snapshot } = request
+  const done = received === snapshot.bytes
+  const kind = 'InstallSnapshotReply'
+  return { kind, from, to, leader, term: of, lastIncludedIndex, received, done, rpcId, requestTerm: of }
+}
+
+/** Returns the last message of the given kind sent to S2. Throws if there is none. */
+export function lastSentToS2<Kind extends Message['kind']>(
+  bench: ServerTestBench,
+  kind: Kind,
+): Message & { kind: Kind } {
+  const found = bench.sent(kind).findLast(({ to }) => to === serverId(2))
+  if (found === undefined) throw new Error(`no ${kind} was sent to S2`)
+  return found
+}
+
+/**
+ * Delivers a refusal from S2 that reports an empty log, so that a leader with a compacted log sends its
+ * snapshot.
+ */
+export function rejectWithEmptyLog(
+  bench: ServerTestBench,
+  request: AppendEntries = lastSentToS2(bench, 'AppendEntries'),
+): ServerTestBench {
+  return bench.receive(appendReply(request, { conflict: { conflictTerm: null, conflictIndex: 1 } }))
+}
+
+/** Creates a leader of term 7 that has just sent its first snapshot chunk to S2. */
+export function leaderSendingSnapshot(start: TestServerOptions = {}): ServerTestBench {
+  const bench = leader({ term: 7, log: '11223', base: 3, ...start }).step({ kind: 'Heartbeat' })
+  return rejectWithEmptyLog(bench)
+}

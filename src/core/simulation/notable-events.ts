@@ -1,0 +1,127 @@
+import type { Micros } from '../base/ids.ts'
+import type { EventTrigger } from './event-context.ts'
+import type { Fact } from './facts.ts'
+import type { FactRecord } from './records.ts'
+
+/**
+ * How prominently a fact is shown. `beat` marks a notable event where stepping stops, `minor` appears only in
+ * the event log, and `quiet` is routine traffic that is not recorded.
+ */
+export type FactImportance = 'beat' | 'minor' | 'quiet'
+
+/** Fact kinds that are always minor, regardless of their fields. */
+const MINOR: ReadonlySet<Fact['kind']> = new Set<Fact['kind']>([
+  'VoteCounted',
+  'OwnVoteWritten',
+  'VoteDenied',
+  'PreVoteGranted',
+  'PreVoteCounted',
+  'PreVoteDenied',
+  'NotStanding',
+  'EntriesAppended',
+  'EntriesKnown',
+  'MatchAdvanced',
+  'BatchStarted',
+  'BatchSent',
+  'ModeChanged',
+  'WriteDone',
+  'MessagesReleased',
+  'ChunkReceived',
+  'SnapshotRefused',
+  'SnapshotAcknowledged',
+  'ChangeNeedless',
+  'CatchUpRoundDone',
+  'TimeoutNowIgnored',
+  'CommitLearned',
+  'CommandAnswered',
+  'CommandHeldOff',
+  'SessionOpened',
+  'ReadStarted',
+  'LeaseOver',
+  'ReadAnswered',
+  'ReadsDropped',
+  'ClientSent',
+  'ClientSentOn',
+  'ClientIgnoredRedirect',
+  'ClientToldNoLeader',
+  'ClientToldToWait',
+  'ClientNeedsSession',
+])
+
+const QUIET: ReadonlySet<Fact['kind']> = new Set<Fact['kind']>([
+  'VoteRetried',
+  'VoteReplyIgnored',
+  'HeartbeatsSent',
+  'HeartbeatAccepted',
+  'AppendReplyIgnored',
+  'PipelineFull',
+  'SnapshotReplyIgnored',
+  'Applied',
+  'ClientReplyIgnored',
+  'MessageHeld',
+])
+
+/** Classifies a fact as notable (`beat`), `minor` or routine (`quiet`). */
+export function factImportance(fact: Fact): FactImportance {
+  if (MINOR.has(fact.kind)) return 'minor'
+  if (QUIET.has(fact.kind)) return 'quiet'
+  switch (fact.kind) {
+    case 'VoteGranted':
+      return fact.again ? 'quiet' : 'beat'
+    case 'TermAdopted':
+      return fact.role === 'leader' || fact.role === 'candidate' ? 'beat' : 'minor'
+    case 'EntriesSent':
+      return fact.why === 'Unanswered' ? 'quiet' : 'minor'
+    case 'SnapshotSent':
+      if (fact.why === 'Unanswered') return 'quiet'
+      return fact.why === 'NextChunk' ? 'minor' : 'beat'
+    case 'MessageDuplicated':
+      return fact.byHand ? 'beat' : 'minor'
+    case 'MessageLost':
+      if (fact.why === 'Dropped') return 'beat'
+      return fact.why === 'Cut' || fact.why === 'ServerDown' ? 'quiet' : 'minor'
+    default:
+      return 'beat'
+  }
+}
+
+/**
+ * A kind of event that playback can jump to: any notable event (`beat`), an election win, a commit or an
+ * intervention.
+ */
+export type LandmarkKind = 'beat' | 'election' | 'commit' | 'act'
+
+/**
+ * One simulation event, with its index, time, trigger and facts. `cause` is the index of the event that led
+ * to it, or -1.
+ */
+export interface ExecutedEvent {
+  readonly event: number
+  readonly at: Micros
+  readonly cause: number
+  readonly what: EventTrigger
+  readonly facts: readonly Fact[]
+}
+
+/** The most recent events as of some position in a run. Each keyframe stores a copy. */
+export interface LatestEvents {
+  /** The last event; `null` at the start. */
+  lastEvent: ExecutedEvent | null
+  /** The last notable event, or `null` if there has been none. */
+  notable: ExecutedEvent | null
+  /** The index of the last event of each kind, or -1 if there has been none. */
+  readonly last: Record<LandmarkKind, number>
+}
+
+export const INITIAL_LATEST_EVENTS: LatestEvents = {
+  lastEvent: null,
+  notable: null,
+  last: { beat: -1, election: -1, commit: -1, act: -1 },
+}
+
+export const copyLatestEvents = (past: LatestEvents): LatestEvents => ({ ...past, last: { ...past.last } })
+
+/** Converts an event's facts to records, leaving out routine (`quiet`) ones. */
+export function toFactRecords({ event, at, cause, facts }: ExecutedEvent): FactRecord[] {
+  return facts.flatMap((fact) => (factImportance(fact) === 'quiet' ? [] : [{ event, at, cause, fact }]))
+}

@@ -1,0 +1,93 @@
+import type { InFlightMessage } from './network.ts'
+import {
+  type FactRecord,
+  type MessageOutcome,
+  messageOutcome,
+  plannedMessageOutcome,
+  RunRecords,
+  type ServerStatusChange,
+  toMessageRecord,
+} from './records.ts'
+import type { World } from './world.ts'
+
+/** Records the messages, facts and server status changes of a running simulation. */
+export class RunRecorder extends RunRecords {
+  /** The index of the next event to record. */
+  end: number
+  /** The latest status of each server, indexed by ID. */
+  private latest: (ServerStatusChange | undefined)[] = []
+  /**
+   * Serial numbers of messages whose outcome changed after they were recorded. The consumer clears this set.
+   */
+  readonly changed = new Set<number>()
+
+  /**
+   * Starts recording at the world's current event. `initialFacts` carries over facts from before that event.
+   */
+  constructor(world: World, initialFacts: readonly FactRecord[], minRetained: number) {
+    super(minRetained)
+    this.complete = world.events
+    this.end = world.events
+    this.facts.push(...initialFacts)
+    this.messages.push(...listUndeliveredMessages(world).map(toMessageRecord))
+    this.recordStatusChanges(world)
+  }
+
+  sent(flight: InFlightMessage): void {
+    this.messages.push(toMessageRecord(flight))
+  }
+
+  ended(flight: InFlightMessage, how: 'arrived' | 'lost', { now }: World): void {
+    this.change(flight, messageOutcome(flight, now, how === 'lost'))
+  }
+
+  /** Refreshes the outcomes of all undelivered messages after an intervention. */
+  redirected(world: World): void {
+    for (const flight of listUndeliveredMessages(world)) this.change(flight, plannedMessageOutcome(flight))
+  }
+
+  /** Finishes recording the current event. */
+  after(world: World): void {
+    this.recordStatusChanges(world)
+    this.end = world.events
+    this.evictOldest()
+  }
+
+  /** Discards the records after the world's current event, once the world has been rewound. */
+  backTo(world: World): void {
+    this.end = world.events
+    this.truncateFrom(this.end)
+    this.latest = []
+    for (const condition of this.conditions) this.latest[condition.server] = condition
+    this.redirected(world)
+  }
+
+  private change({ serial }: InFlightMessage, end: MessageOutcome): void {
+    const place = this.indexOfMessage(serial)
+    const old = this.messages[place]
+    if (old === undefined || hasSameEnd(old, end)) return
+    this.messages[place] = { ...old, ...end }
+    this.changed.add(serial)
+  }
+
+  private recordStatusChanges({ hosts, now: at, event }: World): void {
+    for (const host of hosts) {
+      const state = host.up ? (host.paused ? 'paused' : 'up') : 'down'
+      const { role, currentTerm: term, id: server } = host.server
+      const old = this.latest[server]
+      if (old !== undefined && old.role === role && old.term === term && old.state === state) continue
+      const condition: ServerStatusChange = { event, at, server, role, term, state }
+      this.conditions.push(condition)
+      this.latest[server] = condition
+    }
+  }
+}
+
+/** Returns the messages that are in flight or queued at paused servers, in sending order. */
+function listUndeliveredMessages({ network, hosts }: World): InFlightMessage[] {
+  const flights = [...network.flights.all(), ...hosts.flatMap(({ inbox }) => inbox)]
+  return flights.sort((a, b) => a.serial - b.serial)
+}
+
+const hasSameEnd = (a: MessageOutcome, b: MessageOutcome): boolean =>
+  a.endsAt === b.endsAt && a.lost === b.lost && a.place === b.place

@@ -1,0 +1,42 @@
+import { expect, test } from 'vitest'
+import { SimulationHistory } from './history.ts'
+import { hashWorldState } from './state-hash.ts'
+import { createTestConfig, ELECT_S1_SCRIPT } from './testing/observed-run.ts'
+import { World } from './world.ts'
+import { DEFAULT_RUN_LIMITS, type RunLimits } from './world-state.ts'
+
+const busy = createTestConfig({ script: ELECT_S1_SCRIPT, settings: { clientRate: 100 } })
+/** All messages are lost, so there is one election after another. */
+const leaderless = createTestConfig({ settings: { loss: 1_000_000 } })
+
+test.each<[keyof RunLimits, number, typeof busy]>([
+  ['events', 5000, busy],
+  ['entries', 70, busy],
+  ['commands', 90, busy],
+  ['terms', 20, leaderless],
+])('a run halts at its limit on %s', (what, most, setup) => {
+  const longest = { ...DEFAULT_RUN_LIMITS, [what]: most }
+  const world = new World(setup, longest)
+  while (world.advance());
+  const fact = { kind: 'TooLong', what, most }
+  expect(world.halted).toMatchObject({ event: world.events - 1, fact })
+  const { entries, terms, events, clients } = world
+  const commands = clients.reduce((sum, { lastSerial }) => sum + lastSerial, 0)
+  expect({ entries, terms, events, commands }[what]).toBe(most)
+})
+
+test('the run’s counters are unaffected by seeking back and forth', () => {
+  const straight = new World(busy)
+  while (straight.events < 3000) straight.advance()
+  const history = new SimulationHistory(busy, () => ({
+    initialViolation: null,
+    afterEvent: () => null,
+    checkpoint: () => null,
+    restore: () => undefined,
+  }))
+  for (const events of [2500, 300, 2800, 1, 3000]) history.seek(events)
+  expect(hashWorldState(history.world)).toBe(hashWorldState(straight))
+  const { entries, terms } = history.world
+  expect([entries, terms]).toEqual([straight.entries, straight.terms])
+  expect(entries).toBe(straight.hosts[0]?.server.log.length)
+})
