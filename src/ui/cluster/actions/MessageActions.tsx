@@ -17,7 +17,7 @@ interface Props {
 }
 
 /** Buttons that deliver, delay, duplicate or drop an in-flight message. */
-export const MessageActions = memo(function FlightActions({ message, showLabels = false }: Props) {
+export const MessageActions = memo(function MessageActions({ message, showLabels = false }: Props) {
   const run = useRun()
   const { from, to, n, copy } = message
   const name: MessageId = { from, to, n, copy }

@@ -255,7 +255,7 @@ interface EventRowProps {
 }
 
 /** A recorded fact with its time, subject and paper reference. Clicking it seeks to the event. */
-const EventRow = memo(function StoryRow(props: EventRowProps) {
+const EventRow = memo(function EventRow(props: EventRowProps) {
   const run = useRun()
   const { event, at, cause, sentence, color, tense, latest, showCauseLink } = props
   return (
@@ -300,7 +300,7 @@ const EventRow = memo(function StoryRow(props: EventRowProps) {
 })
 
 /** A scheduled event with a countdown. */
-const PreviewRow = memo(function ComingRow({ at, sentence }: { at: number; sentence: EventSentence }) {
+const PreviewRow = memo(function PreviewRow({ at, sentence }: { at: number; sentence: EventSentence }) {
   return (
     <li className="events-row" data-tense="ahead">
       <time>

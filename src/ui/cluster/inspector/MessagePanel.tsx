@@ -78,7 +78,13 @@ function useLastKnown(frame: Frame | null, name: MessageId | null): InFlightMess
   return known
 }
 
-const InFlightDetails = memo(function OnItsWay({ flight, frame }: { flight: InFlightMessage; frame: Frame }) {
+const InFlightDetails = memo(function InFlightDetails({
+  flight,
+  frame,
+}: {
+  flight: InFlightMessage
+  frame: Frame
+}) {
   const { message } = flight
   const waits = frame.servers.some(({ waiting }) => waiting.includes(flight))
   return (

@@ -246,7 +246,7 @@ interface IndexHeaderProps {
 }
 
 /** The header row of log indexes. */
-const IndexHeader = memo(function Indexes({ first, columns, column, last }: IndexHeaderProps) {
+const IndexHeader = memo(function IndexHeader({ first, columns, column, last }: IndexHeaderProps) {
   const from = Math.max(1, first - OVERSCAN_COLUMNS)
   const to = Math.min(last, first + columns + OVERSCAN_COLUMNS)
   return (
@@ -278,7 +278,7 @@ interface RowHeaderProps {
 }
 
 /** The server name at the start of a row. Clicking it selects the server. */
-const RowHeader = memo(function RowName({ id, state, term, standing, isSelected, plain }: RowHeaderProps) {
+const RowHeader = memo(function RowHeader({ id, state, term, standing, isSelected, plain }: RowHeaderProps) {
   const run = useRun()
   const label = useThrottledRunState(({ frame }) => describeLog(frame, id, plain))
   const tag = standing === 'learner' || standing === 'outside' ? standing : null

@@ -31,7 +31,7 @@ export interface LogRowProps {
 }
 
 /** One server's row in the log matrix. */
-export const LogRow = memo(function Row(props: LogRowProps) {
+export const LogRow = memo(function LogRow(props: LogRowProps) {
   const { server, peer, isPipelined, column, pitch, isLow, left, active, highlighted } = props
   const highlightedIndexes = highlighted.split(' ').map(Number)
   const { id, state, commitIndex, pendingTruncationIndex, entries, lastIndex, snapshot, incoming, writing } =
@@ -201,7 +201,7 @@ const Cell = memo(function Cell(props: CellProps) {
   )
 })
 
-const IndexMarker = memo(function Mark({
+const IndexMarker = memo(function IndexMarker({
   kind,
   x,
 }: {

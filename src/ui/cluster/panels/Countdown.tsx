@@ -15,7 +15,7 @@ export const Countdown = memo(function Countdown({ at }: Props) {
 })
 
 /** Shows the simulated time since `at`, in ms. Follows playback without re-rendering. */
-export const ElapsedTime = memo(function Elapsed({ at }: Props) {
+export const ElapsedTime = memo(function ElapsedTime({ at }: Props) {
   return <LiveDuration at={at} sign={-1} />
 })
 

@@ -29,7 +29,7 @@ function activeExtensions({ settings, servers, upcoming }: Frame): Extension[] {
 }
 
 /** Explains the symbols on the stage. In presentation mode, it lists only those currently in use. */
-export const StageLegend = memo(function Legend() {
+export const StageLegend = memo(function StageLegend() {
   return useUiState(isPresenting) ? <PresentationLegend /> : <FullLegend />
 })
 

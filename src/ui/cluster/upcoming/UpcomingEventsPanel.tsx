@@ -96,7 +96,7 @@ interface Props {
 }
 
 /** A list row for a scheduled event, with a countdown, a description and actions. */
-export const UpcomingEventRow = memo(function NextRow({ next, script, selected }: Props) {
+export const UpcomingEventRow = memo(function UpcomingEventRow({ next, script, selected }: Props) {
   const run = useRun()
   const ahead = resolveUpcomingEvent(next, script)
   if (ahead === null) return null

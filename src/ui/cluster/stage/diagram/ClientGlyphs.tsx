@@ -7,7 +7,7 @@ import { isStaleRead } from '../../selectors/messages.ts'
 import type { StageLayout } from '../layout/stage-layout.ts'
 
 /** Renders the client glyphs for the current run. */
-export const LiveClientGlyphs = memo(function Clients({ layout }: { layout: StageLayout }) {
+export const LiveClientGlyphs = memo(function LiveClientGlyphs({ layout }: { layout: StageLayout }) {
   const run = useRun()
   const clients = useRunState(({ frame }) => serializeClientStatuses(run, frame?.clients ?? []))
   return <ClientGlyphs layout={layout} clients={clients} />
