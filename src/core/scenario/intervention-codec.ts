@@ -114,7 +114,7 @@ const key = stringCodec(
 const value = stringCodec(isWord, `must be at most ${MAX_WORD_LENGTH} visible characters`)
 
 /** Validates and encodes a key-value command. Keys and values have at most 16 characters. */
-export const commandCodec = taggedUnionCodec<KeyValueCommand>('command', {
+export const commandCodec: Codec<KeyValueCommand> = taggedUnionCodec<KeyValueCommand>('command', {
   Put: [1, { key, value }],
   Get: [2, { key }],
   Delete: [3, { key }],

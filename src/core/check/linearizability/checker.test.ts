@@ -358,7 +358,10 @@ const draft: fc.Arbitrary<Draft> = fc.record({
     .tuple(time, fc.integer({ min: 0, max: 300 }), fc.integer({ min: 0, max: 300 }))
     .map(([from, a, b]) => [from, from + a, from + a + b] as const),
   open: fc.integer({ min: 0, max: 4 }).map((n) => n === 0),
-  lie: fc.oneof({ weight: 6, arbitrary: fc.constant(undefined) }, fc.constantFrom('1', '2', '3', null)),
+  wrongValue: fc.oneof(
+    { weight: 6, arbitrary: fc.constant(undefined) },
+    fc.constantFrom('1', '2', '3', null),
+  ),
   lost: fc.boolean(),
 })
 
