@@ -59,7 +59,7 @@ export function buildFrame(
     at: world.now,
     scriptDone: world.scriptDone,
     servers: world.hosts.map((host) =>
-      buildServerFrame(host, world, flights, { first, columns: window.columns }),
+      hostToServerFrame(host, world, flights, { first, columns: window.columns }),
     ),
     flights,
     flightCount: world.network.flights.size,
@@ -122,7 +122,7 @@ const MAX_INBOX_MESSAGES = 60
 const NONE: readonly never[] = []
 
 /** Builds the display state of one server, including `columns` log entries starting at `first`. */
-function buildServerFrame(
+export function hostToServerFrame(
   host: Host,
   { settings, now }: World,
   flights: readonly InFlightMessage[],

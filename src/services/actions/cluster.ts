@@ -25,7 +25,7 @@ export function whyCannotForceTimeout({ id, state, role }: ServerFrame): string 
  * Adds an intervention that expires the election timer of server `id`, or shows a toast explaining why it
  * cannot.
  */
-export function expireElectionTimer(run: Run, id: number): void {
+export function triggerElectionTimeout(run: Run, id: number): void {
   const server = serverOf(run, id)
   if (server === undefined) return
   const why = whyCannotForceTimeout(server)

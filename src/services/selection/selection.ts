@@ -3,7 +3,7 @@ import { type ServerId, serverId } from '../../core/base/ids.ts'
 import type { ScenarioSelection } from '../../core/scenario/scenario.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import type { StageTool } from '../../engine/client/run/state.ts'
-import { crashOrRestartServer, expireElectionTimer } from '../actions/cluster.ts'
+import { crashOrRestartServer, triggerElectionTimeout } from '../actions/cluster.ts'
 import { addIntervention } from '../actions/edit.ts'
 import { toggleStepHighlight } from '../tour/step-editing.ts'
 import { openPanel, showToast, uiStore } from '../ui-state/ui-store.ts'
@@ -42,7 +42,7 @@ export function toggleStageTool(run: Run, tool: StageTool): void {
   const { frame, tool: current } = run.state.getState()
   const selected = getSelectedServerId(run)
   if (selected !== null && tool === 'crash') return crashOrRestartServer(run, selected)
-  if (selected !== null && tool === 'timeout') return expireElectionTimer(run, selected)
+  if (selected !== null && tool === 'timeout') return triggerElectionTimeout(run, selected)
   if (tool === current) return resetStageTool(run)
   const groups = tool === 'partition' && frame !== null ? frame.servers.map(() => 0) : []
   run.state.setState({ tool, groups })
@@ -65,7 +65,7 @@ export function applyToolToServer(run: Run, id: number): void {
     case 'crash':
       return crashOrRestartServer(run, id)
     case 'timeout':
-      return expireElectionTimer(run, id)
+      return triggerElectionTimeout(run, id)
     case 'partition':
       return run.state.setState(({ frame }) => ({
         groups: cycleGroup(groups, id, frame?.servers.length ?? 0),

@@ -21,11 +21,11 @@ import type { Run } from '../../../engine/client/run/run.ts'
 import type { Frame, ServerFrame } from '../../../engine/protocol/protocol.ts'
 import {
   crashOrRestartServer,
-  expireElectionTimer,
   isServerIsolated,
   listTransferTargets,
   requestMembershipChange,
   toggleServerIsolation,
+  triggerElectionTimeout,
   whyCannotChangeMembers,
   whyCannotForceTimeout,
   whyCannotTransferLeadership,
@@ -73,7 +73,7 @@ export function listServerActions(run: Run, frame: Frame, server: ServerFrame): 
       icon: AlarmClock,
       hotkey: getShortcutHint('tool.timeout'),
       disabledReason: whyCannotForceTimeout(server),
-      onSelect: () => expireElectionTimer(run, id),
+      onSelect: () => triggerElectionTimeout(run, id),
     },
     {
       kind: 'isolate',

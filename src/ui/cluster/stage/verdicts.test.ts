@@ -25,7 +25,7 @@ import { type Host, updateWakeTime } from '../../../core/simulation/host.ts'
 import type { Intervention, ScriptItem, SimulationConfig } from '../../../core/simulation/script.ts'
 import { DEFAULT_SETTINGS } from '../../../core/simulation/settings.ts'
 import { World } from '../../../core/simulation/world.ts'
-import { buildServerFrame } from '../../../engine/worker/frame.ts'
+import { hostToServerFrame } from '../../../engine/worker/frame.ts'
 import { getStatusChipValues } from './ClusterStatusChips.tsx'
 
 const RUNS = process.env['WHITEWATER_LONG'] === '1' ? 5000 : 60
@@ -78,7 +78,7 @@ function checkRun(seed: number, report: Check): number {
 function checkChipsAndStatus(run: Run, check: Check): VoterSets {
   const { world, commits } = run
   const { hosts } = world
-  const servers = hosts.map((host) => buildServerFrame(host, world, [], { first: logIndex(1), columns: 1 }))
+  const servers = hosts.map((host) => hostToServerFrame(host, world, [], { first: logIndex(1), columns: 1 }))
   const frame = { ...summarizeCluster(world), servers }
   const [term = '', leaders = '', committed = '', majority = ''] = getStatusChipValues(frame).map(String)
   check(
