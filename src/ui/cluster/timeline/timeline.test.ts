@@ -33,10 +33,10 @@ const message = (sentAt: number, endsAt: number, more: Partial<MessageRecord> = 
   ...more,
 })
 
-const records = (messages: MessageRecord[], rewrites = 0, forgotten = 0) => ({
+const records = (messages: MessageRecord[], rewrites = 0, evicted = 0) => ({
   messages,
   rewrites,
-  forgotten: { messages: forgotten },
+  evicted: { messages: evicted },
 })
 
 describe('camera', () => {

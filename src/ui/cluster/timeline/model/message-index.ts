@@ -7,7 +7,7 @@ const BLOCK_SIZE = 64
 export interface MessageRecordSource {
   readonly messages: readonly MessageRecord[]
   readonly rewrites: number
-  readonly forgotten: { readonly messages: number }
+  readonly evicted: { readonly messages: number }
 }
 
 /**
@@ -20,16 +20,16 @@ export class MessageIntervalIndex {
   /** The latest end time in each block of messages. */
   private readonly ends: number[] = []
   private rewrites = 0
-  private forgotten = 0
+  private evicted = 0
 
   /** Syncs with the records, and calls `invalidate` with each time range (µs) that needs redrawing. */
   update(
-    { messages, rewrites, forgotten }: MessageRecordSource,
+    { messages, rewrites, evicted }: MessageRecordSource,
     invalidate: (from: number, to: number) => void,
   ): void {
     const { seen } = this
-    if (forgotten.messages > this.forgotten) this.evict(forgotten.messages - this.forgotten)
-    this.forgotten = forgotten.messages
+    if (evicted.messages > this.evicted) this.evict(evicted.messages - this.evicted)
+    this.evicted = evicted.messages
     let i = rewrites === this.rewrites ? seen.length : 0
     this.rewrites = rewrites
     for (; i < messages.length; i++) {
