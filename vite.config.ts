@@ -1,11 +1,16 @@
 import react from '@vitejs/plugin-react'
 import { defineConfig } from 'vitest/config'
-import { embedScriptPlugin, browserSupportPlugin } from './src/tooling/vite/script-plugins.ts'
-import { linkPreviewPlugin } from './src/tooling/vite/html-plugins.ts'
+import {
+  contentSecurityPolicyPlugin,
+  linkPreviewPlugin,
+  preloadPlugin,
+} from './src/tooling/vite/html-plugins.ts'
 import { markdownPlugin } from './src/tooling/vite/markdown-plugin.ts'
-import { serviceWorkerPlugin } from './src/tooling/vite/script-plugins.ts'
-import { contentSecurityPolicyPlugin } from './src/tooling/vite/html-plugins.ts'
-import { preloadPlugin } from './src/tooling/vite/html-plugins.ts'
+import {
+  browserSupportPlugin,
+  embedScriptPlugin,
+  serviceWorkerPlugin,
+} from './src/tooling/vite/script-plugins.ts'
 
 const ISOLATED_LAYERS = '{engine/client,services,ui,features,app,tooling}'
 /** `npm run test:long` selects the mode `long`, which runs `*.long.ts` instead of the quick tests. */
@@ -48,7 +53,12 @@ export default defineConfig(({ mode }) => ({
       { extends: true, test: { name: 'page', ...testOptions(ISOLATED_LAYERS, mode) } },
       {
         extends: true,
-        test: { name: 'core', ...testOptions('*', mode), exclude: [`src/${ISOLATED_LAYERS}/**`], isolate: false },
+        test: {
+          name: 'core',
+          ...testOptions('*', mode),
+          exclude: [`src/${ISOLATED_LAYERS}/**`],
+          isolate: false,
+        },
       },
     ],
   },

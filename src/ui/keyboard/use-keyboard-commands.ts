@@ -58,7 +58,7 @@ export const isButtonActivationKey = (event: KeyboardEvent): boolean =>
 
 const TEXT_FIELDS =
   'input:not([type=range], [type=radio], [type=checkbox]), textarea, select, [contenteditable]'
-const ARROW_CONTROLS = '[role=slider], input[type=range], [role=tab], [role=grid], [data-handles-arrow-keys]'
+const ARROW_CONTROLS = '[role=slider], input[type=range], [role=tab], [role=grid]'
 
 const controlOwnsKey = (event: KeyboardEvent): boolean =>
   isKeyEventWithin(event, TEXT_FIELDS) ||
