@@ -19,6 +19,9 @@ export function sanitizeName(text: string): string {
   return BLANK.test(name) ? '' : name
 }
 
-/** Replaces control characters, line breaks and bidi marks with `\uXXXX`. One-line JSON keeps its value. */
+/**
+ * Replaces control characters, line breaks and bidi marks with `\uXXXX` escapes. Safe to apply to single-line
+ * JSON.
+ */
 export const escapeControlChars = (text: string): string =>
   text.replace(CONTROLS, (control) => `\\u${control.charCodeAt(0).toString(16).padStart(4, '0')}`)

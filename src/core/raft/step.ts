@@ -238,8 +238,8 @@ export interface CompletedWrite {
 }
 
 /**
- * Records a finished disk write. A server counts its own vote and entries only once they are durable (D
- * 10.2.1).
+ * Records a finished disk write. A server counts its own vote and entries only once they are durable
+ * (Thesis §10.2.1).
  */
 export function onWriteDone(
   server: Server,

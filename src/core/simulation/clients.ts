@@ -51,8 +51,8 @@ export interface ClientOperation {
   /** The target of each attempt in the current round; see `nextServer`. */
   readonly tried: readonly ServerId[]
   /**
-   * `waiting` and `backing off` lead to a retry at `dueAt`. `no session` waits for a session to open (Thesis §6.3).
-   * The other states are final.
+   * `waiting` and `backing off` lead to a retry at `dueAt`. `no session` waits for a session to open
+   * (Thesis §6.3). The other states are final.
    */
   readonly state: 'waiting' | 'backing off' | 'no session' | 'answered' | 'given up'
   readonly dueAt: Micros

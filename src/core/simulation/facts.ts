@@ -15,7 +15,10 @@ export type WorldFact =
       readonly server: ServerId
       readonly lastIndex: LogIndex
       readonly unwritten: number | null
-      /** The disk may not have the server's latest term, vote and log: a write was in progress, or the disk fails. */
+      /**
+       * The disk may not have the server's latest term, vote and log: a write was in progress, or the disk
+       * fails.
+       */
       readonly diskIncomplete?: true
     }
   /** A write has finished, and `count` messages that were waiting for it leave. */

@@ -36,8 +36,8 @@ export interface EventNote {
 }
 
 /**
- * Checks the world after each newly simulated event. A non-null verdict from `afterEvent` ends the run. `checkpoint` and
- * `restore` save and restore the checker's state when the script is edited.
+ * Checks the world after each newly simulated event. A non-null verdict from `afterEvent` ends the run.
+ * `checkpoint` and `restore` save and restore the checker's state when the script is edited.
  */
 export interface HistoryChecker<Verdict, Note extends EventNote = EventNote> {
   /** A violation in the initial state, or `null` if there is none. */

@@ -58,8 +58,9 @@ export class ServerContext implements RaftContext {
 }
 
 /**
- * Adds what only the simulator knows to a fact that a server has just reported, so that the narration does not present
- * a server's belief as the truth. Returns the same fact if there is nothing to add. Never changes the world.
+ * Adds what only the simulator knows to a fact that a server has just reported, so that the narration does
+ * not present a server's belief as the truth. Returns the same fact if there is nothing to add. Never changes
+ * the world.
  */
 export function annotateFact(fact: RaftFact, world: EventContext): Fact {
   const host = world.hostOf(fact.server)
@@ -137,7 +138,10 @@ function correctBelief(
   }
 }
 
-/** matchIndex never decreases within a term (Figure 2), so a leader does not resend entries that a follower has lost. */
+/**
+ * matchIndex never decreases within a term (Figure 2), so a leader does not resend entries that a follower
+ * has lost.
+ */
 function staleMatchIndex(leader: Server | undefined, follower: Server | undefined): FactAnnotations | null {
   if (leader?.role !== 'leader' || follower === undefined || follower.currentTerm > leader.currentTerm)
     return null
@@ -157,7 +161,10 @@ function lostCopies(
   return lostBy.length === 0 ? null : { lostBy }
 }
 
-/** Whether a follower lacks the leader's entry at `index`. Compacted entries are committed, and so count as equal. */
+/**
+ * Whether a follower lacks the leader's entry at `index`. Compacted entries are committed, and so count as
+ * equal.
+ */
 function lacksEntry({ log }: Server, leader: Server, index: LogIndex): boolean {
   if (index > log.length) return true
   return index >= Math.max(log.base, leader.log.base) && termAt(log, index) !== termAt(leader.log, index)

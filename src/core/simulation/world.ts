@@ -72,7 +72,10 @@ export class World {
   halted: RunHalt | null = null
   /** For each key, the log index of the last write acknowledged to a client. */
   acked = new Map<string, LogIndex>()
-  /** The highest commitIndex that any server has had. A crash resets the server's own, but entries stay committed. */
+  /**
+   * The highest commitIndex that any server has had. A crash resets the server's own, but entries stay
+   * committed.
+   */
   committed = logIndex(0)
   /** The first committed entry of each term. Shared with keyframes, so never mutated. */
   committedTerms: WorldState['committedTerms'] = []
@@ -264,7 +267,9 @@ export class World {
     this.halted = { at: this.now, event: this.event, fact }
   }
 
-  /** Changes all random draws from now on. Running timers, messages in flight and the script stay as they are. */
+  /**
+   * Changes all random draws from now on. Running timers, messages in flight and the script stay as they are.
+   */
   reseed(seed: number): void {
     this.seed = seed
     this.network.reseed(seed)

@@ -84,7 +84,10 @@ function replyToClient(
   out.send({ kind: 'ClientReply', from: id, to, leader: id, serial, result, upTo })
 }
 
-/** Thesis §4.2.1: a voter with an empty log could stop all commits, so a new server gets the log before it gets a vote. */
+/**
+ * Thesis §4.2.1: a voter with an empty log could stop all commits, so a new server gets the log before it
+ * gets a vote.
+ */
 function startCatchUp(
   server: Server,
   request: RequestId,

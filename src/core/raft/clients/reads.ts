@@ -15,8 +15,8 @@ import type { RaftSettings } from '../model/settings.ts'
 import { hasCommittedInCurrentTerm } from '../replication/commit.ts'
 
 /**
- * Handles a Get on the leader without a log entry, using ReadIndex, a lease or an unsafe local read (§8, D
- * 6.4).
+ * Handles a Get on the leader without a log entry, using ReadIndex, a lease or an unsafe local read (§8,
+ * Thesis §6.4).
  */
 export function onReadRequest(
   server: Server,
@@ -109,8 +109,8 @@ const hasMajorityLease = (server: Server, { now, settings }: RaftContext): boole
   leaseExpiryTime(server, { ...settings, countMinority: false }, now) > now
 
 /**
- * Returns when the leader's read lease expires on its local clock, or a time up to `now` if it has none (D
- * 6.4.1).
+ * Returns when the leader's read lease expires on its local clock, or a time up to `now` if it has none
+ * (Thesis §6.4.1).
  */
 export function leaseExpiryTime(server: Server, settings: RaftSettings, now: Micros): Micros {
   if (server.leaseOver) return now
@@ -121,7 +121,8 @@ export function leaseExpiryTime(server: Server, settings: RaftSettings, now: Mic
 }
 
 /**
- * Discards the read lease after a settings change. Only replies to new RPCs can establish another (Thesis §6.4.1).
+ * Discards the read lease after a settings change. Only replies to new RPCs can establish another
+ * (Thesis §6.4.1).
  */
 export function invalidateLease(server: Server, { now }: RaftContext): void {
   if (server.role !== 'leader') server.heardAt = now

@@ -13,7 +13,10 @@ export function setQuorumTimer(server: Server, context: RaftContext): void {
   if (isLeaderStickinessEnabled(settings)) server.quorumDue = (now + settings.electionTimeoutMin) as Micros
 }
 
-/** Thesis §6.2: a leader steps down if no majority has answered for an election timeout. Learners do not count. */
+/**
+ * Thesis §6.2: a leader steps down if no majority has answered for an election timeout. Learners do not
+ * count.
+ */
 export function checkQuorum(server: Server, context: RaftContext): void {
   const { settings, now, out } = context
   server.quorumDue = NEVER
@@ -36,8 +39,8 @@ export function checkQuorum(server: Server, context: RaftContext): void {
 }
 
 /**
- * Whether the server is the leader or has heard from one within the minimum election timeout (Thesis §4.2.3, D
- * 9.6).
+ * Whether the server is the leader or has heard from one within the minimum election timeout (Thesis §4.2.3,
+ * Thesis §9.6).
  */
 export function hasRecentLeaderContact(server: Server, { now, settings }: RaftContext): boolean {
   return server.role === 'leader' || now - server.heardAt < settings.electionTimeoutMin
@@ -45,8 +48,8 @@ export function hasRecentLeaderContact(server: Server, { now, settings }: RaftCo
 
 /**
  * Whether to refuse a RequestVote without adopting its term, because a leader is still active. This stops
- * removed servers from deposing the leader (Thesis §4.2.3). It also covers requests in the current term, since the
- * previous term's leader may still hold a lease (Thesis §6.4.1). Leadership transfers are exempt.
+ * removed servers from deposing the leader (Thesis §4.2.3). It also covers requests in the current term,
+ * since the previous term's leader may still hold a lease (Thesis §6.4.1). Leadership transfers are exempt.
  */
 export function shouldDisregardVoteRequest(
   server: Server,
@@ -58,8 +61,9 @@ export function shouldDisregardVoteRequest(
 }
 
 /**
- * Whether the server may have extended a leader's lease and so must not vote yet, even for itself (Thesis §6.4.1).
- * The election timer outlasts the lease, so this matters only for a timeout forced by the user.
+ * Whether the server may have extended a leader's lease and so must not vote yet, even for itself
+ * (Thesis §6.4.1). The election timer outlasts the lease, so this matters only for a timeout forced by the
+ * user.
  */
 export const isBoundByLease = (server: Server, context: RaftContext): boolean =>
   context.settings.reads === 'lease' && hasRecentLeaderContact(server, context)

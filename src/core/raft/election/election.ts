@@ -173,7 +173,7 @@ function hasGrantedVote(server: Server, id: ServerId): boolean {
   return server.role !== 'candidate' || server.durableTerm === server.currentTerm
 }
 
-/** The votes so far and the votes needed, in each set of voters. */
+/** Counts a candidate's votes and the votes needed, separately for each set of a joint configuration. */
 export function tallyVotes(server: Server, { settings }: RaftContext): VoteTally {
   const { voters, next } = currentConfiguration(server)
   const count = (set: readonly ServerId[]) => set.filter((id) => hasGrantedVote(server, id)).length

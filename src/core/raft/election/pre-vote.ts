@@ -18,7 +18,10 @@ import { hasRecentLeaderContact } from './check-quorum.ts'
 import { previousElectionVotes, startElection, tallyVotes } from './election.ts'
 import { nextTerm, setElectionTimer } from './terms.ts'
 
-/** Thesis §9.6: before a server raises its term, it asks whether it could win an election. Nothing durable changes. */
+/**
+ * Makes the server a pre-candidate and asks its peers whether it could win, without raising its term
+ * (Thesis §9.6). `forced` is true if the user fired the timer.
+ */
 export function startPreVote(server: Server, context: RaftContext, forced: boolean): void {
   const again = server.role === 'pre-candidate'
   const waited = micros(Math.max(0, context.now - server.electionSetAt))
@@ -51,7 +54,8 @@ export function sendPreVote(server: Server, peer: Peer, context: RaftContext): v
 }
 
 /**
- * Replies to a PreVote. The reply is not binding, so the term, vote and election timer are unchanged (Thesis §9.6).
+ * Replies to a PreVote. The reply is not binding, so the term, vote and election timer are unchanged
+ * (Thesis §9.6).
  */
 export function onPreVote(server: Server, request: PreVote, context: RaftContext): void {
   const { candidateId: candidate, term } = request
@@ -81,7 +85,7 @@ function decidePreVote(server: Server, request: PreVote, context: RaftContext): 
   return decideVote(server, request, isTaken ? votedFor : null, context)
 }
 
-/** Thesis §9.6: if a majority would vote for it, the server starts an election. The answers do not count as votes. */
+/** Counts a pre-vote and starts a real election once a majority has granted one (Thesis §9.6). */
 export function onPreVoteReply(server: Server, reply: PreVoteReply, context: RaftContext): void {
   const { out } = context
   const { id } = server

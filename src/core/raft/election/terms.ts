@@ -7,8 +7,8 @@ import type { AppendEntries, InstallSnapshot, PeerMessage } from '../model/messa
 import { isVotingMember, type Server, syncPeersWithConfiguration } from '../model/server.ts'
 
 /**
- * §5.1; Figure 2, "Rules for Servers: All Servers": a server adopts any higher term, in a request or a reply, and
- * becomes a follower. It handles the message after that. A PreVote names a term that no server has yet (Thesis §9.6).
+ * Adopts the message's term and reverts to follower if that term is higher (§5.1; Figure 2, "All Servers").
+ * PreVote requests are exempt, because their term is only proposed (Thesis §9.6).
  */
 export function adoptHigherTerm(server: Server, message: PeerMessage, context: RaftContext): void {
   if (message.term <= server.currentTerm || message.kind === 'PreVote') return

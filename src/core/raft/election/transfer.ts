@@ -8,8 +8,8 @@ import { startElection } from './election.ts'
 import { findIneligibilityReason } from './terms.ts'
 
 /**
- * Starts transferring leadership to server `to`, or emits a TransferRefused fact (Thesis §3.10). The leader rejects
- * new commands during the transfer.
+ * Starts transferring leadership to server `to`, or emits a TransferRefused fact (Thesis §3.10). The leader
+ * rejects new commands during the transfer.
  */
 export function startLeadershipTransfer(server: Server, to: ServerId, context: RaftContext): void {
   const { now, settings, out } = context

@@ -29,7 +29,10 @@ export interface RequestId {
   readonly client: ClientId
   /** The client's sequence number for this request, starting at 1. */
   readonly serial: number
-  /** The session ID, which is the index of the entry that opened the session (Thesis §6.3), or `null` without one. */
+  /**
+   * The session ID, which is the index of the entry that opened the session (Thesis §6.3), or `null` without
+   * one.
+   */
   readonly session: LogIndex | null
   /** The client's lowest unanswered serial number. Cached results below it can be discarded (Thesis §6.3). */
   readonly firstOpen: number

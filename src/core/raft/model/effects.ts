@@ -8,7 +8,9 @@ import type { RaftSettings } from './settings.ts'
 export interface RaftEffects {
   /** Hands a message to the network, which may lose, delay, duplicate or reorder it. */
   send(message: Message): void
-  /** Writes currentTerm, votedFor, log and snapshot to disk, before any message sent after this leaves (§5.1). */
+  /**
+   * Writes currentTerm, votedFor, log and snapshot to disk, before any message sent after this leaves (§5.1).
+   */
   persist(server: Server): void
   fact(fact: RaftFact): void
 }

@@ -117,7 +117,10 @@ export type EligibilityFact =
 
 /** Why a server refused a vote or pre-vote. `mine` is the voter's value and `theirs` the candidate's. */
 export type VoteRefusal =
-  /** It heard from a leader recently (Thesis §4.2.3, Thesis §9.6); `leader` is `null` if it no longer knows which. */
+  /**
+   * It heard from a leader recently (Thesis §4.2.3, Thesis §9.6); `leader` is `null` if it no longer knows
+   * which.
+   */
   | { readonly kind: 'HearsLeader'; readonly leader: ServerId | null }
   | { readonly kind: 'StaleTerm'; readonly mine: Term }
   | { readonly kind: 'AlreadyVoted'; readonly votedFor: ServerId }

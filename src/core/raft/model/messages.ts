@@ -25,7 +25,8 @@ export interface RequestVote extends PeerEnvelope {
   readonly lastLogIndex: LogIndex
   readonly lastLogTerm: Term
   /**
-   * Set during a leadership transfer, so that servers vote even though they have an active leader (Thesis §4.2.3).
+   * Set during a leadership transfer, so that servers vote even though they have an active leader
+   * (Thesis §4.2.3).
    */
   readonly transfer: boolean
 }

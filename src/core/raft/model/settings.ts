@@ -14,9 +14,14 @@ export interface BreakableRules {
   readonly forgetVote: boolean
   /** A restarted server has forgotten its term, and starts at 0 (against §5.1). */
   readonly forgetTerm: boolean
-  /** Leaders commit entries of earlier terms by counting the servers that store them (against §5.4.2; Figure 8). */
+  /**
+   * Leaders commit entries of earlier terms by counting the servers that store them (against §5.4.2; Figure
+   * 8).
+   */
   readonly commitOldTerms: boolean
-  /** Followers erase everything after the entries of an AppendEntries, even without a conflict (against §5.3). */
+  /**
+   * Followers erase everything after the entries of an AppendEntries, even without a conflict (against §5.3).
+   */
   readonly truncateAlways: boolean
   /** Followers append entries although the one before them has another term (against §5.3). */
   readonly skipConsistencyCheck: boolean
@@ -27,7 +32,8 @@ export interface BreakableRules {
   /** Reads do not wait until the leader has committed an entry of its own term (against Thesis §6.4). */
   readonly readBeforeOwnEntry: boolean
   /**
-   * Servers never compare the last entry of a snapshot: not in votes, consistency checks or installs (against §7).
+   * Servers never compare the last entry of a snapshot: not in votes, consistency checks or installs (against
+   * §7).
    */
   readonly ignoreSnapshotBoundary: boolean
   /** Followers install a snapshot even if it is older than their state (against §7). */
@@ -35,7 +41,8 @@ export interface BreakableRules {
   /** Candidates also count the votes of their last election (against §5.2). */
   readonly keepOldVotes: boolean
   /**
-   * Servers ignore higher terms in replies, but count the replies for reads, leases and CheckQuorum (against §5.1).
+   * Servers ignore higher terms in replies, but count the replies for reads, leases and CheckQuorum (against
+   * §5.1).
    */
   readonly ignoreTermsInReplies: boolean
 }
@@ -79,15 +86,24 @@ export interface RaftSettings extends BreakableRules {
   readonly noOp: boolean
   /** Before a server raises its term, it asks whether it could win the election (Thesis §9.6). */
   readonly preVote: boolean
-  /** A leader steps down if no majority answers (Thesis §6.2). Servers that hear a leader refuse votes (Thesis §4.2.3). */
+  /**
+   * A leader steps down if no majority answers (Thesis §6.2). Servers that hear a leader refuse votes
+   * (Thesis §4.2.3).
+   */
   readonly checkQuorum: boolean
   /** A server takes a snapshot when its log has this many applied entries (§7); 0 for never. */
   readonly snapshotAt: number
   /** Maximum number of bytes per InstallSnapshot (§7). 0 sends the whole snapshot at once. */
   readonly snapshotChunk: number
-  /** How members change: one server at a time (Thesis §4.1), by joint consensus (§6), or all at once, which is unsafe. */
+  /**
+   * How members change: one server at a time (Thesis §4.1), by joint consensus (§6), or all at once, which is
+   * unsafe.
+   */
   readonly membership: 'single' | 'joint' | 'jump'
-  /** A leader changes members only after it has committed an entry of its own term. Without this, it is unsafe. */
+  /**
+   * A leader changes members only after it has committed an entry of its own term. Without this, it is
+   * unsafe.
+   */
   readonly changeAfterOwnEntry: boolean
   /** New servers receive the log before they get a vote (Thesis §4.2.1). */
   readonly catchUp: boolean
@@ -96,13 +112,15 @@ export interface RaftSettings extends BreakableRules {
   /** Maximum number of open sessions. Opening another evicts the least recently used one (Thesis §6.3). */
   readonly mostSessions: number
   /**
-   * How a leader serves a Get: through the log, by ReadIndex or lease (Thesis §6.4), or from local state, which is
-   * unsafe.
+   * How a leader serves a Get: through the log, by ReadIndex or lease (Thesis §6.4), or from local state,
+   * which is unsafe.
    */
   readonly reads: 'log' | 'readIndex' | 'lease' | 'local'
   /** How long a leader collects commands to send them together (Thesis §10.2.2); 0 sends each at once. */
   readonly batchDelay: Micros
-  /** Maximum number of non-empty AppendEntries in flight per follower (Thesis §10.2.2). 0 disables pipelining. */
+  /**
+   * Maximum number of non-empty AppendEntries in flight per follower (Thesis §10.2.2). 0 disables pipelining.
+   */
   readonly pipeline: number
   /** A leader sends entries while it is still writing them to its own disk (Thesis §10.2.1). */
   readonly parallelWrite: boolean

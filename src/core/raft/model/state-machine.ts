@@ -40,8 +40,8 @@ export interface ApplyOutcome {
 }
 
 /**
- * Applies a committed entry to `state` in place, skipping requests that their session has already seen (D
- * 6.3).
+ * Applies a committed entry to `state` in place, skipping requests that their session has already seen
+ * (Thesis §6.3).
  */
 export function applyEntry(state: StateMachine, entry: LogEntry): ApplyOutcome {
   const { command, request } = entry

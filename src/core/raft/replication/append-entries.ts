@@ -65,8 +65,8 @@ function conflictOf(server: Server, why: AppendRefusal): LogConflictHint | null 
 }
 
 /**
- * Figure 2, AppendEntries 3 and 4: only a conflict of terms erases entries. A late or duplicate request agrees with
- * the log, so it must erase nothing (§5.3).
+ * Figure 2, AppendEntries 3 and 4: only a conflict of terms erases entries. A late or duplicate request
+ * agrees with the log, so it must erase nothing (§5.3).
  */
 function storeEntries(server: Server, request: AppendEntries, vouched: LogIndex, context: RaftContext): void {
   const { out } = context

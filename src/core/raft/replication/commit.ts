@@ -11,9 +11,10 @@ import { type ApplyOutcome, applyEntry } from '../model/state-machine.ts'
 import { scheduleCompactionIfNeeded } from './compaction.ts'
 
 /**
- * §5.3, §5.4.2; Figure 2, last rule for leaders: "If there exists an N such that N > commitIndex, a majority of
- * matchIndex[i] ≥ N, and log[N].term == currentTerm: set commitIndex = N". Entries of earlier terms are committed
- * along with it, never by counting: a majority may store them, and a later leader may still erase them (Figure 8).
+ * §5.3, §5.4.2; Figure 2, last rule for leaders: "If there exists an N such that N > commitIndex, a majority
+ * of matchIndex[i] ≥ N, and log[N].term == currentTerm: set commitIndex = N". Entries of earlier terms are
+ * committed along with it, never by counting: a majority may store them, and a later leader may still erase
+ * them (Figure 8).
  */
 export function advanceCommitIndex(server: Server, context: RaftContext): void {
   const { id, currentTerm: term, commitIndex, log } = server
@@ -47,7 +48,10 @@ export function advanceCommitIndex(server: Server, context: RaftContext): void {
   context.out.fact(onMinority ? { ...fact, onMinority } : fact)
 }
 
-/** The highest index that a majority of the voters stores (§5.3); in joint consensus, a majority of both sets (§6). */
+/**
+ * The highest index that a majority of the voters stores (§5.3); in joint consensus, a majority of both sets
+ * (§6).
+ */
 const highestOnMajority = (server: Server, shortfall: number): LogIndex =>
   logIndex(
     highestQuorumValue(currentConfiguration(server), (voter) => lastStoredOn(server, voter), shortfall),
@@ -73,14 +77,15 @@ const holdersOf = (server: Server, index: LogIndex): ServerId[] =>
   listVoters(currentConfiguration(server)).filter((voter) => lastStoredOn(server, voter) >= index)
 
 /**
- * Whether the leader has committed an entry of its own term, and so knows everything that is committed (§8, Thesis §6.4).
+ * Whether the leader has committed an entry of its own term, and so knows everything that is committed (§8,
+ * Thesis §6.4).
  */
 export const hasCommittedInCurrentTerm = ({ log, commitIndex, currentTerm }: Server): boolean =>
   termAt(log, commitIndex) === currentTerm
 
 /**
- * Figure 2, AppendEntries 5: "set commitIndex = min(leaderCommit, index of last new entry)". Later entries in this
- * log may still conflict with the leader's.
+ * Figure 2, AppendEntries 5: "set commitIndex = min(leaderCommit, index of last new entry)". Later entries in
+ * this log may still conflict with the leader's.
  */
 export function learnCommitIndex(
   server: Server,

@@ -68,7 +68,8 @@ export function rollBackConfigurations(server: Server, from: LogIndex, context: 
 }
 
 /**
- * §6: once C-old,new is committed, the leader appends C-new. Once C-new is, a leader that is not in it steps down.
+ * Continues a change once its configuration is committed (§6): appends C-new after C-old,new, or steps down
+ * if this leader was removed.
  */
 export function finishConfigurationChange(server: Server, context: RaftContext): void {
   const latest = server.configurations[server.configurations.length - 1]

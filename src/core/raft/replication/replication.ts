@@ -155,7 +155,7 @@ function backUp(
   }
 }
 
-/** §5.1: the leader repeats entries that were not answered in time. */
+/** Queues a follower's unacknowledged entries for resending after an RPC timeout (§5.1). */
 export function retryEntries(server: Server, peer: Peer, context: RaftContext): void {
   resetPipeline(server, peer, 'Unanswered', context)
   clearInFlightRpcs(peer)

@@ -23,7 +23,10 @@ export function sendToFollowers(server: Server, context: RaftContext): void {
   if (heartbeats !== null) sendHeartbeats(server, heartbeats, context)
 }
 
-/** §5.2: a heartbeat keeps a follower from starting an election. It also carries entries that the follower lacks. */
+/**
+ * §5.2: a heartbeat keeps a follower from starting an election. It also carries entries that the follower
+ * lacks.
+ */
 function sendHeartbeats(server: Server, to: readonly Peer[], context: RaftContext): void {
   const behind: ServerId[] = []
   for (const peer of to) {
