@@ -84,7 +84,7 @@ interface Candidacy<Kind extends string> {
 export const isReplyMessage = ({ kind }: TraceMessage): boolean => kind.endsWith('Reply')
 
 /** The user-facing reason why a trace line could not be parsed. */
-export interface LineParseError {
+interface LineParseError {
   readonly why: string
 }
 

@@ -39,7 +39,7 @@ export interface LibraryEntry {
 }
 
 /** Library scenarios that are meant to be compared, such as a problem and its fix. */
-export interface VariantGroup {
+interface VariantGroup {
   /** The ID of the group's first entry. */
   readonly baselineId: string
   /** The settings that differ between the variants. Empty if only their scripts differ. */
@@ -99,7 +99,7 @@ export function toLibraryEntry(chapter: LibraryChapter, scenario: Scenario, info
 }
 
 /** The text of a library scenario's tour. To look up event times, run `npm run sim -- ID`. */
-export interface TourDefinition {
+interface TourDefinition {
   /** Shown in the library and at the start of the first step. */
   readonly description: string
   /** The sentence that ends the first step, telling the user where to look. */

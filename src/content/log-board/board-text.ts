@@ -8,7 +8,7 @@ export const MAX_BOARD_TERM = 99
 /**
  * Maximum input length in characters. The largest board needs about 1,000, which leaves room for any spacing.
  */
-export const MAX_BOARD_TEXT_LENGTH = 10_000
+const MAX_BOARD_TEXT_LENGTH = 10_000
 
 /** A parsed log board, or a user-facing error message in `sentence`. */
 export type BoardParseResult =

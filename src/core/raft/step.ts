@@ -241,11 +241,7 @@ export interface CompletedWrite {
  * Records a finished disk write. A server counts its own vote and entries only once they are durable
  * (Thesis §10.2.1).
  */
-export function onWriteDone(
-  server: Server,
-  { term, upTo, logVersion }: CompletedWrite,
-  context: RaftContext,
-): void {
+function onWriteDone(server: Server, { term, upTo, logVersion }: CompletedWrite, context: RaftContext): void {
   if (term > server.durableTerm) {
     server.durableTerm = term
     countOwnVote(server, context)
@@ -260,7 +256,7 @@ export function onWriteDone(
  * Adjusts the lease, the open batch and the pipelines after a settings change. `was` holds the previous
  * settings.
  */
-export function onSettingsChanged(server: Server, was: RaftSettings, context: RaftContext): void {
+function onSettingsChanged(server: Server, was: RaftSettings, context: RaftContext): void {
   const { reads, electionTimeoutMin, pipeline, batchDelay } = context.settings
   if (reads === 'lease' && (was.reads !== reads || was.electionTimeoutMin !== electionTimeoutMin))
     invalidateLease(server, context)

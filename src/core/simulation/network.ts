@@ -293,7 +293,7 @@ export function withUpdatedCopyCount(flight: InFlightMessage, copy: InFlightMess
   return isSame ? { ...flight, copies: copy.copies } : flight
 }
 
-export const hasMessageId = (flight: InFlightMessage, name: MessageId): boolean =>
+const hasMessageId = (flight: InFlightMessage, name: MessageId): boolean =>
   flight.name.from === name.from &&
   flight.name.to === name.to &&
   flight.name.n === name.n &&

@@ -62,7 +62,7 @@ export class ServerContext implements RaftContext {
  * not present a server's belief as the truth. Returns the same fact if there is nothing to add. Never changes
  * the world.
  */
-export function annotateFact(fact: RaftFact, world: EventContext): Fact {
+function annotateFact(fact: RaftFact, world: EventContext): Fact {
   const host = world.hostOf(fact.server)
   if (host === undefined) return fact
   const heldFor = heldRecipients(fact, host, world)

@@ -14,7 +14,7 @@ export interface LinkSettings {
   readonly reorder: number
 }
 
-export interface ClientSettings {
+interface ClientSettings {
   /** Commands per second sent by the workload client. 0 disables it. */
   readonly clientRate: number
   /** How long a client waits for an answer before it tries another server. */
@@ -25,7 +25,7 @@ export interface ClientSettings {
   readonly clientPatience: Micros
 }
 
-export interface DiskSettings {
+interface DiskSettings {
   /** How long a disk write takes to become durable. 0 is instantaneous. `SetDisk` overrides it per server. */
   readonly diskLatency: Micros
 }

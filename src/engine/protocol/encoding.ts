@@ -135,7 +135,7 @@ export class ResponseDecoder {
 }
 
 /** An id sent in place of an immutable object, such as a log entry. */
-export type InternedId<T> = number & { readonly standsFor: T }
+type InternedId<T> = number & { readonly standsFor: T }
 
 /** The objects that the decoder must add to its intern table for a frame, and the ids that it can drop. */
 export interface InternTableUpdate {
@@ -144,7 +144,7 @@ export interface InternTableUpdate {
 }
 
 /** Assigns ids to objects, so that each is sent only once as long as consecutive frames refer to it. */
-export class ObjectInterner {
+class ObjectInterner {
   private readonly interned = new Map<object, { readonly id: number; isUsed: boolean }>()
   private added: [number, object][] = []
   private last = 0
@@ -178,7 +178,7 @@ export class ObjectInterner {
 }
 
 /** Resolves the ids assigned by `ObjectInterner`. */
-export class InternTable {
+class InternTable {
   private readonly objects = new Map<number, object>()
 
   update({ added, dropped }: InternTableUpdate): void {

@@ -170,7 +170,7 @@ export interface SafetyFrame {
 }
 
 /** When and why a run ended. */
-export interface EndFrame {
+interface EndFrame {
   readonly event: number
   readonly at: Micros
   readonly fact: Fact | null
@@ -178,7 +178,7 @@ export interface EndFrame {
 }
 
 /** The network settings of a directed link that overrides the cluster's. */
-export interface LinkFrame {
+interface LinkFrame {
   readonly from: ServerId
   readonly to: ServerId
   readonly settings: LinkSettings

@@ -93,7 +93,7 @@ function clientFrame(client: World['clients'][number]): ClientFrame {
 export type CheckedHistory = SimulationHistory<SafetyViolation, CheckerNote>
 
 /** Summarizes the safety checks up to the history's current position. */
-export function buildSafetyFrame({ notes, end, world }: CheckedHistory): SafetyFrame {
+function buildSafetyFrame({ notes, end, world }: CheckedHistory): SafetyFrame {
   const past = notes.filter(({ event }) => event < world.events)
   const last = end !== null && end.event < world.events ? end.verdict : null
   const all: readonly CheckerNote[] = last === null ? past : [...past, last]

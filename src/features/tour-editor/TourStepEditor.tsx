@@ -222,7 +222,7 @@ export function requestStepEditorFocus(next: 'write' | 'point'): void {
 }
 
 /** Applies the requested focus. The text is also selected, so that typing replaces it. */
-export function applyPendingFocus(): void {
+function applyPendingFocus(): void {
   if (pendingFocus === null) return
   const text = document.querySelector<HTMLTextAreaElement>('.step-editor textarea')
   const button = document.querySelector<HTMLElement>('.step-highlights div .button')

@@ -98,7 +98,7 @@ export function applyLecturePatch(lecture: Lecture, { start, count, file }: Lect
 }
 
 /** Reads a stored stack of patches. A missing or damaged one is empty. */
-export function parseLecturePatches(value: unknown): readonly LecturePatch[] {
+function parseLecturePatches(value: unknown): readonly LecturePatch[] {
   const isPatch = (patch: Partial<LecturePatch> | null) =>
     typeof patch?.file === 'string' && Number.isInteger(patch.start) && Number.isInteger(patch.count)
   return Array.isArray(value) && value.every(isPatch) ? value : []

@@ -24,7 +24,7 @@ export function chooseTourAnswer(run: Run, choice: number): void {
  * Reveals the answer. A `winners` question simulates the elections first, and a `what if` question starts a
  * comparison.
  */
-export async function revealAnswer(run: Run): Promise<void> {
+async function revealAnswer(run: Run): Promise<void> {
   const tour = getTourStore(run)
   const { entries, index } = tour.getState()
   const step = entries[index]?.step

@@ -33,7 +33,7 @@ export interface Tour {
 }
 
 /** A step, with the scene index and the tour part that it belongs to. */
-export interface TourEntry {
+interface TourEntry {
   readonly scene: number
   readonly part: TourPart
   readonly step: TourStep
@@ -331,7 +331,7 @@ export const finishTour = (run: Run): void => getTourStore(run).setState({ isOve
  * Whether a state change is an edit in present mode. Such edits suspend the tour, and are undone when it
  * resumes.
  */
-export const isPresenterExperiment = (state: RunState, before: RunState): boolean =>
+const isPresenterExperiment = (state: RunState, before: RunState): boolean =>
   isPresenting() && isEdit(state, before)
 
 /** Distinguishes editing a scenario from opening another one. */
@@ -339,7 +339,7 @@ const isEdit = ({ undoable, redoable }: RunState, before: RunState): boolean =>
   [undoable, redoable].some((edits) => edits.at(-1)?.scenario === before.scenario)
 
 /** Undoes or redoes edits until the run holds `scenario`. Does nothing if it is not in the edit history. */
-export function revertToScenario(run: Run, scenario: Scenario): void {
+function revertToScenario(run: Run, scenario: Scenario): void {
   const isIn = (edits: readonly { readonly scenario: Scenario }[]) =>
     edits.some((edit) => edit.scenario === scenario)
   const { undoable, redoable } = run.state.getState()

@@ -42,7 +42,7 @@ export interface ComparisonOptions {
 }
 
 /** How the current route is displayed. Every combination of the two fields is valid. */
-export interface UiMode {
+interface UiMode {
   /** `blank` is a presentation whose screen is temporarily black. */
   readonly display: 'normal' | 'presenting' | 'blank'
   readonly comparison: ComparisonOptions | null

@@ -19,7 +19,7 @@ export interface SendReceivePairing {
 }
 
 /** The indexes of the events that sent and received identical messages on one link, in file order. */
-export interface IdenticalMessageGroup {
+interface IdenticalMessageGroup {
   readonly sent: number[]
   readonly received: number[]
 }

@@ -135,7 +135,7 @@ function logOf(fields: JsonFieldReader): RecordedLog | undefined {
 }
 
 /** Parses log entries given as terms, `[term, command]` pairs or objects. */
-export function parseLogEntries(list: readonly unknown[]): RecordedLogEntry[] {
+function parseLogEntries(list: readonly unknown[]): RecordedLogEntry[] {
   return list.map((entry) => {
     if (typeof entry === 'number') return justTerm(entry)
     if (Array.isArray(entry)) return { term: coerceToNumber(entry[0]) ?? 0, command: commandOf(entry[1]) }

@@ -342,7 +342,7 @@ export const describeInconclusiveProblem = (problem: TraceProblem, names: readon
 const formatTraceServerName = (name: string): string => (/^\d+$/.test(name) ? `S${name}` : name)
 
 /** Replaces the positional names S1, S2, … in `text` with the names that the trace uses. */
-export function substituteServerNames(text: string, names: readonly string[]): string {
+function substituteServerNames(text: string, names: readonly string[]): string {
   const replacements = new Map(
     names.map((name, i) => [formatNodeName((i + 1) as NodeId), formatTraceServerName(name)]),
   )

@@ -117,7 +117,7 @@ export function rejectClientRequest(
 }
 
 /** Rejects the pending reads and membership change of a deposed leader, so that the clients retry elsewhere. */
-export function rejectPendingRequests(server: Server, context: RaftContext): void {
+function rejectPendingRequests(server: Server, context: RaftContext): void {
   const { id, reads, change } = server
   if (reads.length > 0) {
     server.reads = []

@@ -4,7 +4,7 @@ import type { Role } from './server.ts'
 import type { BreakableRule } from './settings.ts'
 
 /** A log entry's index and term. */
-export interface EntryId {
+interface EntryId {
   readonly index: LogIndex
   readonly term: Term
 }

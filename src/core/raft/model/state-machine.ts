@@ -24,7 +24,7 @@ export interface StateMachine {
   readonly sessions: ClientSessions
 }
 
-export interface EndedSession {
+interface EndedSession {
   readonly session: LogIndex
   readonly client: ClientId
 }

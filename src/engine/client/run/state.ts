@@ -3,7 +3,7 @@ import type { Frame } from '../../protocol/protocol.ts'
 import { createEditHistory, type EditHistory } from './edit-history.ts'
 
 /** The health of a run's worker. */
-export type RunStatus =
+type RunStatus =
   | { readonly kind: 'starting' }
   | { readonly kind: 'ready' }
   /** The scenario is intact, and `Run.restart` can recover. */

@@ -216,11 +216,7 @@ const NONE: readonly never[] = []
 const ZERO = 0 as Micros
 
 /** Returns the log index of the leftmost visible column. */
-export function firstVisibleIndex(
-  replay: TraceReplay,
-  eventCount: number,
-  { first, columns }: LogWindow,
-): LogIndex {
+function firstVisibleIndex(replay: TraceReplay, eventCount: number, { first, columns }: LogWindow): LogIndex {
   if (first !== 'head') return first
   const lengths = replay.ids.map((_, node) => replay.serverAt(node, eventCount)?.state.log.length ?? 0)
   return logIndex(Math.max(1, ...lengths.map((length) => length + 2 - columns)))
