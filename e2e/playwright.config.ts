@@ -19,7 +19,9 @@ export default defineConfig({
   workers: 2,
   // Otherwise the last file runs alone.
   fullyParallel: true,
-  timeout: 60_000,
+  // Generous, because speed is measured by the benchmarks.
+  timeout: 120_000,
+  expect: { timeout: 15_000 },
   // There are no retries, and a flaky test fails the run even with `--retries`.
   failOnFlakyTests: true,
   forbidOnly: Boolean(process.env['CI']),

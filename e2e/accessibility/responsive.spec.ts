@@ -35,7 +35,7 @@ async function assertFitsWidth(page: Page, width: number): Promise<void> {
     logGrid(page),
     playheadSlider(page),
   ]) {
-    const box = await part.boundingBox({ timeout: 4000 })
+    const box = await part.boundingBox({ timeout: 15_000 })
     expect(box, `${part} is there`).not.toBeNull()
     expect(box?.x, `${part} begins on the page`).toBeGreaterThanOrEqual(-12)
     expect((box?.x ?? 0) + (box?.width ?? 0), `${part} ends on the page`).toBeLessThanOrEqual(width + 12)

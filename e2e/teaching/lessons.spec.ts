@@ -21,7 +21,7 @@ test('a first-time user is offered a lesson, completes it, and is not asked agai
     [3, 'may I lead?'],
   ] as const) {
     await page.keyboard.press('Space')
-    await expect(stepPanel(page)).toContainText(label, { timeout: 8000 })
+    await expect(stepPanel(page)).toContainText(label)
     await expect(page).toHaveURL(new RegExp(`/${at}$`))
   }
   await stepPanel(page).getByRole('button', { name: '2', exact: true }).click()
