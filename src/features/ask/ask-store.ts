@@ -30,9 +30,18 @@ interface AskPanelState {
   /** The answer applies to this scenario after `events` events. */
   readonly scenario: Scenario | null
   readonly events: number
+  /** Incremented for each question, so that an answer to an earlier one can be discarded. */
+  readonly requestId: number
 }
 
-const INITIAL_STATE: AskPanelState = { topic: null, entry: null, answer: null, scenario: null, events: 0 }
+const INITIAL_STATE: AskPanelState = {
+  topic: null,
+  entry: null,
+  answer: null,
+  scenario: null,
+  events: 0,
+  requestId: 0,
+}
 
 /** Returns the Ask panel's store for a run. */
 export const getAskPanelStore = memoizePerRun(() => createSafeStore<AskPanelState>(INITIAL_STATE))
@@ -65,15 +74,15 @@ export async function askAboutCurrentState(
 ): Promise<void> {
   pausePlayback(run)
   const store = getAskPanelStore(run)
-  store.setState({ topic, answer: null, scenario: null })
+  const requestId = store.getState().requestId + 1
+  const isCurrent = () => store.getState().requestId === requestId && store.getState().topic !== null
+  store.setState({ topic, answer: null, scenario: null, requestId })
   await run.player.settled()
   const { frame, scenario } = run.state.getState()
-  if (frame === null) return
+  if (frame === null || !isCurrent()) return
   store.setState({ scenario, events: frame.events })
   const answer = await computeAnswer(run, topic, entry)
-  const latest = store.getState()
-  if (latest.topic === topic && latest.scenario === scenario && latest.events === frame.events)
-    store.setState({ answer })
+  if (isCurrent()) store.setState({ answer })
 }
 
 async function computeAnswer(

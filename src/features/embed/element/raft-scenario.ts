@@ -56,17 +56,21 @@ class RaftScenario extends HTMLElement {
     this.sendCommand('load', { src })
   }
 
-  /** Resolves to the current time, playback status and server states. */
+  /** Resolves to the current time, playback status and server states, once a scenario has loaded. */
   state(): Promise<unknown> {
     const id = ++this.lastId
     return new Promise((resolve) => {
+      const request = () => this.sendCommand('state', { id })
       const onState = (event: Event) => {
         if (!(event instanceof CustomEvent) || event.detail.id !== id) return
         this.removeEventListener('state', onState)
+        this.removeEventListener('ready', request)
         resolve(event.detail)
       }
       this.addEventListener('state', onState)
-      this.sendCommand('state', { id })
+      // The iframe drops commands while it is loading, so repeat the request when it becomes ready.
+      this.addEventListener('ready', request)
+      request()
     })
   }
 

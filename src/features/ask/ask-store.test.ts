@@ -1,0 +1,27 @@
+import { expect, test } from 'vitest'
+import { logIndex, term } from '../../core/base/ids.ts'
+import { Run } from '../../engine/client/run/run.ts'
+import { ManualWorkerPort } from '../../engine/worker/testing/in-process-worker.ts'
+import { askAboutCurrentState, getAskPanelStore } from './ask-store.ts'
+
+test('the answer about a previously selected entry is discarded', async () => {
+  const [run, port] = [new Run(), new ManualWorkerPort()]
+  run.state.setState({ playing: false })
+  run.start(() => port)
+  await port.respondToAll()
+  const resolvers: ((response: never) => void)[] = []
+  run.request = () => new Promise<never>((resolve) => resolvers.push(resolve))
+  const ask = (index: number) => askAboutCurrentState(run, 'loss', { index: logIndex(index), term: term(1) })
+
+  const first = ask(1)
+  await expect.poll(() => resolvers).toHaveLength(1)
+  const second = ask(2)
+  await expect.poll(() => resolvers).toHaveLength(2)
+
+  resolvers[0]?.('about entry 1' as never)
+  await first
+  expect(getAskPanelStore(run).getState().answer).toBeNull()
+  resolvers[1]?.('about entry 2' as never)
+  await second
+  expect(getAskPanelStore(run).getState().answer).toBe('about entry 2')
+})
