@@ -60,6 +60,7 @@ export function selectEntryToAskAbout(run: Run, { index, term }: LogEntryRef): v
   if (topic === 'loss' || topic === 'commit') void askAboutCurrentState(run, topic, entry)
 }
 
+/** Collapses the open question in the Ask panel and discards its answer. */
 export const closeAskAnswer = (run: Run): void =>
   getAskPanelStore(run).setState({ topic: null, answer: null })
 

@@ -55,9 +55,11 @@ export function startChallenge(run: Run, challenge: Challenge): void {
   setPlaying(run, true)
 }
 
+/** Reveals one more hint for the run's active challenge. */
 export const showNextChallengeHint = (run: Run): void =>
   getChallengeStore(run).setState(({ hints }) => ({ hints: hints + 1 }))
 
+/** Ends the run's active challenge. Its scenario stays open. */
 export const leaveChallenge = (run: Run): void => getChallengeStore(run).setState(NO_ATTEMPT)
 
 /** The run state against which a challenge's goal is checked. */

@@ -42,6 +42,7 @@ export const withoutLogEntry = (board: LogBoardState, { server, index }: LogBoar
 export const defaultNewEntryTerm = (board: LogBoardState, server: ServerId): Term =>
   board[server - 1]?.log.at(-1) ?? term(1)
 
+/** Returns a copy of the log board with `server` marked as running or crashed. */
 export const withServerUp = (board: LogBoardState, server: ServerId, up: boolean): LogBoardState =>
   withServer(board, server, (one) => ({ ...one, up }))
 
@@ -57,6 +58,7 @@ export const withCurrentTerm = (
     votedFor: currentTerm === null || currentTerm === 0 ? null : one.votedFor,
   }))
 
+/** Returns a copy of the log board with a server's votedFor set. `null` leaves the vote unspecified. */
 export const withVotedFor = (
   board: LogBoardState,
   server: ServerId,

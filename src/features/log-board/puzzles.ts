@@ -48,6 +48,7 @@ export interface PuzzleGuess {
   readonly commitStatus: CommitStatus | null
 }
 
+/** The initial state of a log puzzle's form, with no question answered. */
 export const EMPTY_PUZZLE_GUESS: PuzzleGuess = { isReachable: null, winners: [], commitStatus: null }
 
 /** Whether all required questions are answered. Declaring the logs unreachable needs no further answers. */
@@ -92,6 +93,7 @@ function explainCommitStatus(
   return describeEntrySafety(commitStatus, holders, board.length, loss).replace(/^No\. /, '')
 }
 
+/** User-facing text for each commit status, completing a sentence such as "Entry 3 …". */
 export const COMMIT_STATUS_PHRASES = {
   yes: 'is certainly committed',
   maybe: 'may be committed',

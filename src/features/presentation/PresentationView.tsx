@@ -44,7 +44,7 @@ export function PresentationView({ endAction }: { endAction: TourEndAction | nul
   const isBlank = useUiState(isScreenBlank)
   const curve = useRunState((state) => state.showsProbabilityCurve)
   const shows = useTour(visiblePanels)
-  // Show the logs during a detour from the tour, since the presenter may send a client command.
+  // Show the logs while the tour is suspended, since the presenter may send a client command.
   const isSuspended = useIsTourSuspended()
   const hasTimeline = curve || shows.includes('timeline')
   return (

@@ -136,7 +136,7 @@ function LineList({ lines }: { lines: readonly LocatedTraceLine[] }) {
   )
 }
 
-/** Summarizes the whole check: problems other than `here`, inconclusive findings and unreadable lines. */
+/** Summarizes the whole check: the other problems, inconclusive findings and unreadable lines. */
 function CheckSummary({ here }: { here: LocatedTraceProblem | null }) {
   const { result } = useTrace()
   if (result === null) return null

@@ -114,10 +114,7 @@ function useZoomToLatency(latencyMicros: number): void {
 const TRACE_STAGE = { name: 'own', label: 'Cluster, your Raft', isOpen: false, marks: () => null }
 const REFERENCE_STAGE = { name: 'other', label: 'Cluster, a correct Raft', isOpen: false, marks: () => null }
 
-/**
- * Shows the trace next to the built-in Raft under the same faults and commands. `own` is the main workspace's
- * run.
- */
+/** Shows the trace next to the built-in Raft under the same faults and commands. */
 function ReferenceComparison({ correct, own }: { correct: Run; own: Run }) {
   useEffect(() => {
     correct.player.start()

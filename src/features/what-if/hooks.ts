@@ -19,6 +19,7 @@ import { type DifferenceState, type RunComparison, startRunComparison } from './
 import { describeComparisonOutcomes } from './state/outcome.ts'
 import { autosaveComparison } from './state/persistence.ts'
 
+/** Provides the two compared runs to the components of the what-if view. */
 export const RunComparisonContext = createContext<RunComparison | null>(null)
 
 /**

@@ -26,9 +26,11 @@ import './image-renderer.css'
 
 /** The views that an exported image can include, in layout order. */
 export const IMAGE_SECTIONS = ['stage', 'logs', 'timeline'] as const
+/** A view that an exported image or video can include. */
 export type ImageSection = (typeof IMAGE_SECTIONS)[number]
 /** Color themes for export. `black` is for print and uses shapes and labels in place of colors. */
 export const IMAGE_THEMES = ['light', 'dark', 'black'] as const
+/** The color theme of an exported image or video. */
 export type ImageTheme = (typeof IMAGE_THEMES)[number]
 
 /** A standalone SVG document and its size in pixels. */
