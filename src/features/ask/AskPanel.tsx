@@ -42,7 +42,7 @@ import './ask-panel.css'
  */
 export function AskPanel() {
   const frame = useThrottledRunState((state) => state.frame)
-  const chosen = useStore(getAskPanelStore(useRun()), ({ entry }) => entry)
+  const selectedEntry = useStore(getAskPanelStore(useRun()), ({ entry }) => entry)
   if (frame === null) return null
   if (frame.end !== null)
     return (
@@ -51,7 +51,7 @@ export function AskPanel() {
       </div>
     )
   const entries = listDistinctEntries(frame)
-  const entry = entries.find((item) => isSameEntry(item, chosen)) ?? pickDefaultEntry(frame, entries)
+  const entry = entries.find((item) => isSameEntry(item, selectedEntry)) ?? pickDefaultEntry(frame, entries)
   return (
     <div className="panel ask-panel">
       <section aria-labelledby="asking-title">

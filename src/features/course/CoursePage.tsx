@@ -146,10 +146,10 @@ function Chapter({ name, lessons, done }: ChapterProps) {
 
 /** Lists the questions that contain every word of the query, each linked to the lesson step that answers it. */
 function SearchResults({ query }: { query: string }) {
-  const words = query.toLowerCase().split(/\s+/).filter(Boolean)
+  const searchTerms = query.toLowerCase().split(/\s+/).filter(Boolean)
   const found = RAFT_FAQ.filter(({ text, lesson }) => {
     const all = `${text} ${COURSE_LESSONS.find(({ id }) => id === lesson)?.title ?? ''}`.toLowerCase()
-    return words.every((word) => all.includes(word))
+    return searchTerms.every((word) => all.includes(word))
   })
   return (
     <ul className="learn-answers" aria-label="Answers" aria-live="polite">

@@ -86,7 +86,7 @@ export function forwardEventsToHostPage(run: Run, post: PostToHost): () => void 
   const cleanups = [run.state.subscribe(onStateChange), tour.subscribe(postStep)]
   onStateChange(run.state.getState(), { frame: null, playing: run.state.getState().playing })
   return () => {
-    for (const stop of cleanups) stop()
+    for (const cleanup of cleanups) cleanup()
   }
 }
 

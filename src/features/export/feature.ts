@@ -6,6 +6,6 @@ import type { Feature } from '../../ui/extensions/registry.ts'
 export const exportFeature: Feature = {
   commands: [createDialogCommand('picture', 'Save a picture or film', { key: 's', order: 50 })],
   dialogs: {
-    picture: lazy(() => import('./ExportDialog.tsx').then((it) => ({ default: it.ExportDialog }))),
+    picture: lazy(() => import('./ExportDialog.tsx').then((module) => ({ default: module.ExportDialog }))),
   },
 }

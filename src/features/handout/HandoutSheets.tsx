@@ -19,7 +19,7 @@ export interface Handout {
 /** Renders a handout's steps and questions, followed by the solutions on a separate page. */
 export function HandoutSheets({ parts, fragment }: Handout) {
   const numbered = numberSteps(parts)
-  const asked = numbered.flatMap(({ items }) => items.filter(({ captured }) => hasQuestion(captured)))
+  const questionSteps = numbered.flatMap(({ items }) => items.filter(({ captured }) => hasQuestion(captured)))
   return (
     // Always printed in the light theme.
     <article className="handout-paper" data-theme="light">
@@ -36,13 +36,13 @@ export function HandoutSheets({ parts, fragment }: Handout) {
           </ol>
         </section>
       ))}
-      {asked.length > 0 && (
+      {questionSteps.length > 0 && (
         <section className="handout-solutions">
           <header>
             <h2>Solutions</h2>
           </header>
           <ol>
-            {asked.map(({ number, captured }) => (
+            {questionSteps.map(({ number, captured }) => (
               <li key={number} value={number}>
                 <PrintedSolution {...captured} />
               </li>
@@ -140,12 +140,12 @@ function listOptions(question: TourQuestion, servers: readonly ServerFrame[]): r
 /** Shows the correct answer to a step's question and explains it. */
 function PrintedSolution({ step: { question }, candidacies, whatIfRun }: HandoutStep) {
   if (question === null || question.kind === 'do') return null
-  const right = formatCorrectAnswer(question, candidacies ?? [])
+  const correctAnswer = formatCorrectAnswer(question, candidacies ?? [])
   return (
     <>
       <h3>{question.text}</h3>
       <p>
-        {right !== '' && <b>{right}. </b>}
+        {correctAnswer !== '' && <b>{correctAnswer}. </b>}
         <TourMarkupText text={getExplanation(question)} />
       </p>
       <ul>

@@ -34,13 +34,13 @@ export function JoinPage({ to }: { to: string }) {
   )
 }
 
-function PreviewCard({ preview: { title, about, thumbnail, step, start }, to }: PreviewCardProps) {
+function PreviewCard({ preview: { title, paragraphs, thumbnail, step, start }, to }: PreviewCardProps) {
   const isLater = step !== null && step.at > 1
   return (
     <>
       <ClusterThumbnail notation={thumbnail} />
       <h1>{title}</h1>
-      {about.map((paragraph) => (
+      {paragraphs.map((paragraph) => (
         <p key={paragraph}>{paragraph}</p>
       ))}
       <a className="button primary" href={to}>

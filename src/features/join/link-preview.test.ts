@@ -20,13 +20,13 @@ test('previews a lesson step', async () => {
 })
 
 test('previews a step of a library scenario', async () => {
-  const { about, ...others } = await loadValidPreview('#/scenario/leader-crash/3')
+  const { paragraphs, ...others } = await loadValidPreview('#/scenario/leader-crash/3')
   expect(others).toMatchObject({
     title: 'The leader crashes',
     step: { at: 3, of: 6 },
     start: '#/scenario/leader-crash',
   })
-  expect(about[1]).toBe('S3 leads, then crashes. A follower notices the silence and takes over.')
+  expect(paragraphs[1]).toBe('S3 leads, then crashes. A follower notices the silence and takes over.')
 })
 
 test('previews a shared scenario with and without a tour', async () => {
@@ -40,12 +40,12 @@ test('previews a shared scenario with and without a tour', async () => {
   })
   const plain = await loadValidPreview(await encodeScenarioLink({ ...DEFAULT_SCENARIO, name: '' }, null))
   expect(plain).toMatchObject({ title: 'A Raft cluster', step: null })
-  expect(plain.about[1]).toContain('cluster of 5 servers')
+  expect(plain.paragraphs[1]).toContain('cluster of 5 servers')
 })
 
 test('keeps descriptions short and free of markup and citations', async () => {
   for (const { id } of SCENARIO_LIBRARY) {
-    const text = (await loadValidPreview(`#/scenario/${id}`)).about.join(' ')
+    const text = (await loadValidPreview(`#/scenario/${id}`)).paragraphs.join(' ')
     expect(text).not.toMatch(/\*\*|§|\bD \d/)
     expect(text.length).toBeLessThan(330)
   }

@@ -11,7 +11,7 @@ import { formatCount } from '../../ui/components/format.ts'
 export interface LinkPreview {
   readonly title: string
   /** One or two introductory paragraphs. */
-  readonly about: readonly string[]
+  readonly paragraphs: readonly string[]
   /** The thumbnail, in the notation of `ClusterThumbnail`. */
   readonly thumbnail: string
   /** The linked step (1-based) and the step count, or `null` if there is no tour. */
@@ -40,7 +40,7 @@ export async function loadLinkPreview(fragment: string): Promise<LinkPreview | s
 
 const LOG_BOARD_PREVIEW: LinkPreview = {
   title: 'Log board',
-  about: [RAFT_INTRODUCTION, 'Here are the lists of some servers. See what can happen to them next.'],
+  paragraphs: [RAFT_INTRODUCTION, 'Here are the lists of some servers. See what can happen to them next.'],
   thumbnail: 'L2 f2 f1 f2 f1',
   step: null,
   start: null,
@@ -69,7 +69,7 @@ function previewScenario({ name, servers, stops, view }: Scenario, source: Scena
       : excerpt(first.text)
   return {
     title: name || 'A Raft cluster',
-    about: [RAFT_INTRODUCTION, summary],
+    paragraphs: [RAFT_INTRODUCTION, summary],
     thumbnail: ['L1', ...Array.from({ length: servers - 1 }, () => 'f1')].join(' '),
     step:
       first === undefined

@@ -122,8 +122,8 @@ interface UserScenario {
 async function loadUserScenarios(run: Run): Promise<readonly UserScenario[]> {
   const { records } = await listOtherSavedScenarios(run)
   const saved = records.flatMap(({ id, journal, view }) => {
-    const read = parseEditJournal(journal, view)
-    return read.ok ? [{ id, scenario: read.edits.scenario }] : []
+    const parsed = parseEditJournal(journal, view)
+    return parsed.ok ? [{ id, scenario: parsed.edits.scenario }] : []
   })
   const { edited } = run.state.getState()
   const open = edited ? [{ id: 'open', scenario: getCurrentScenario(run) }] : []

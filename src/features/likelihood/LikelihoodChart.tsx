@@ -50,9 +50,9 @@ function Plot() {
   useEffect(() => {
     if (plot.current === null) return
     renderer.current = new CurveRenderer(run, plot.current)
-    const stop = run.player.onTick((now) => renderer.current?.tick(now))
+    const unsubscribe = run.player.onTick((now) => renderer.current?.tick(now))
     return () => {
-      stop()
+      unsubscribe()
       renderer.current?.stop()
     }
   }, [run])
@@ -180,8 +180,8 @@ class CurveRenderer {
   }
 
   tick(now: number): void {
-    const head = this.plot.querySelector<HTMLElement>('.likelihood-now')
-    if (head !== null) head.style.transform = `translateX(${timelineCamera.xOf(now)}px)`
+    const playhead = this.plot.querySelector<HTMLElement>('.likelihood-now')
+    if (playhead !== null) playhead.style.transform = `translateX(${timelineCamera.xOf(now)}px)`
     const inputs = [
       timelineCamera.start,
       timelineCamera.perPixel,

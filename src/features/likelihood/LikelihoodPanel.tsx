@@ -149,7 +149,7 @@ function CurrentEstimate() {
   const time = useThrottledRunState(({ frame }) => frame?.time ?? 0)
   const points = useLikelihoodState((state) => state.points)
   const outcome = useLikelihoodState((state) => state.outcome)
-  const point = points.findLast((one) => one.events <= events)
+  const point = points.findLast((sample) => sample.events <= events)
   const last = points.at(-1)
   if (point === undefined) return null
   if (point.certain)
@@ -160,11 +160,11 @@ function CurrentEstimate() {
     )
   const { low, high } = wilsonInterval(point.hits, point.tried)
   const [subject, predicate] = describeOutcomeProbability({ ...point, low, high }, outcome)
-  const isHere = point.events === events
-  const isBeyond = point === last && !isHere && time > point.at
+  const isAtPlayhead = point.events === events
+  const isBeyond = point === last && !isAtPlayhead && time > point.at
   return (
     <p className="likelihood-here">
-      <b>{subject}</b> from {isHere ? 'here' : `${formatMillis(point.at)} ms`} {predicate}.
+      <b>{subject}</b> from {isAtPlayhead ? 'here' : `${formatMillis(point.at)} ms`} {predicate}.
       {isBeyond && ' That is as far as the history was known: try anew to have it up to here.'}
     </p>
   )

@@ -58,17 +58,17 @@ afterEach(() => {
 const sessions = new WeakMap<FakeLikelihoodWorker, Pick<LikelihoodWorkerSession, 'handle'>>()
 
 /** Answers a worker's oldest job. Returns false if it has none. */
-function answerNextJob(port: FakeLikelihoodWorker): boolean {
+function respondToNextJob(port: FakeLikelihoodWorker): boolean {
   const job = port.requests.shift()
   if (job === undefined) return false
-  const own = sessions.get(port) ?? session ?? new LikelihoodWorkerSession()
-  sessions.set(port, own)
-  port.respond(own.handle(job))
+  const workerSession = sessions.get(port) ?? session ?? new LikelihoodWorkerSession()
+  sessions.set(port, workerSession)
+  port.respond(workerSession.handle(job))
   return true
 }
 
 /** Has every live worker answer one job. Returns false if none had a job. */
-const round = () => ports.filter(({ isTerminated }) => !isTerminated).filter(answerNextJob).length > 0
+const round = () => ports.filter(({ isTerminated }) => !isTerminated).filter(respondToNextJob).length > 0
 const runToCompletion = () => {
   while (round());
   vi.runAllTimers()
@@ -98,7 +98,8 @@ test('the results do not depend on worker speed', () => {
   expect(turningPoint).toMatchObject({ before: { events: 22, share: 0.25 }, after: { events: 23, share: 1 } })
   startLikelihoodEstimate(run)
   const [quick, slow] = ports.slice(2) as [FakeLikelihoodWorker, FakeLikelihoodWorker]
-  for (let i = 0; answerNextJob(quick) || answerNextJob(slow); i++) if (i % 7 === 0) answerNextJob(slow)
+  for (let i = 0; respondToNextJob(quick) || respondToNextJob(slow); i++)
+    if (i % 7 === 0) respondToNextJob(slow)
   vi.runAllTimers()
   expect(state().phase).toBe('done')
   expect(state().points).toEqual(points)

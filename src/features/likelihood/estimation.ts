@@ -77,16 +77,16 @@ class Estimation {
   private readonly idle = new Set<number>()
   private readonly assigned = new Map<number, SampleBatch>()
   private readonly pool: WorkerPool<LikelihoodWorkerRequest>
-  private curve: LikelihoodEstimator | null = null
+  private estimator: LikelihoodEstimator | null = null
   private publishTimer: ReturnType<typeof setTimeout> | null = null
-  private isOver = false
+  private isStopped = false
 
   constructor(run: Run, setup: Scenario, outcome: SampledOutcome) {
     this.setup = setup
     this.store = getLikelihoodStore(run)
     const until = Math.max(MIN_HISTORY_MICROS, run.records.knownTo, Math.floor(run.player.now)) as Micros
     const { seed, servers, settings, initial, script } = setup
-    const bare = { seed, servers, settings, initial, script }
+    const config = { seed, servers, settings, initial, script }
     this.pool = startWorkerPool<LikelihoodWorkerRequest, LikelihoodWorkerResponse>({
       startWorker: () =>
         openWorkerPort(
@@ -94,9 +94,9 @@ class Estimation {
           notifyChunkLoadError,
         ),
       size: workerPoolSize(),
-      job: () => ({ kind: 'begin', setup: bare, outcome, until }),
+      job: () => ({ kind: 'begin', setup: config, outcome, until }),
       onReport: (response, worker) => this.handleResponse(response, worker),
-      onFail: (message, worker, left) => this.handleFailure(message, worker, left),
+      onFail: (message, worker, workersLeft) => this.handleFailure(message, worker, workersLeft),
     })
   }
 
@@ -112,12 +112,12 @@ class Estimation {
   }
 
   sampleAt(position: SamplePosition): void {
-    this.curve?.sampleAt(position)
+    this.estimator?.sampleAt(position)
     this.assignBatches()
   }
 
   stop(): void {
-    this.isOver = true
+    this.isStopped = true
     if (this.publishTimer !== null) clearTimeout(this.publishTimer)
     this.pool.stop()
   }
@@ -125,12 +125,12 @@ class Estimation {
   private handleResponse(response: LikelihoodWorkerResponse, worker: number): void {
     switch (response.kind) {
       case 'plan':
-        if (this.curve === null) this.store.setState({ horizon: response.plan.horizon })
-        this.curve ??= new LikelihoodEstimator(response.plan)
+        if (this.estimator === null) this.store.setState({ horizon: response.plan.horizon })
+        this.estimator ??= new LikelihoodEstimator(response.plan)
         break
       case 'result':
         this.assigned.delete(worker)
-        this.curve?.addResult(response.result)
+        this.estimator?.addResult(response.result)
         break
       default:
         return unreachable(response)
@@ -140,20 +140,20 @@ class Estimation {
     this.publishTimer ??= setTimeout(() => this.publish(), PUBLISH_INTERVAL_MS)
   }
 
-  private handleFailure(message: string, worker: number, left: number): void {
+  private handleFailure(message: string, worker: number, workersLeft: number): void {
     const batch = this.assigned.get(worker)
     this.assigned.delete(worker)
     this.idle.delete(worker)
-    if (batch !== undefined) this.curve?.requeue(batch)
+    if (batch !== undefined) this.estimator?.requeue(batch)
     this.store.setState({ failure: message })
-    if (left === 0) this.isOver = true
-    if (left === 0) this.store.setState({ phase: 'failed' })
+    if (workersLeft === 0) this.isStopped = true
+    if (workersLeft === 0) this.store.setState({ phase: 'failed' })
     else this.assignBatches()
   }
 
   private assignBatches(): void {
     for (const worker of this.idle) {
-      const batch = this.curve?.next() ?? null
+      const batch = this.estimator?.next() ?? null
       if (batch === null) return
       this.idle.delete(worker)
       this.assigned.set(worker, batch)
@@ -163,15 +163,15 @@ class Estimation {
 
   publish(): void {
     this.publishTimer = null
-    const { curve } = this
-    if (curve === null || this.isOver) return
-    const isDone = curve.isDone && this.assigned.size === 0
-    const points = curve.points()
+    const { estimator } = this
+    if (estimator === null || this.isStopped) return
+    const isDone = estimator.isDone && this.assigned.size === 0
+    const points = estimator.points()
     const seconds = (performance.now() - this.startedAt) / 1000
     this.store.setState(({ phase, seconds: before }) => ({
       points,
-      turningPoint: curve.isFirstPassDone ? findTurningPoint(points) : null,
-      tried: curve.tried,
+      turningPoint: estimator.isFirstPassDone ? findTurningPoint(points) : null,
+      tried: estimator.tried,
       seconds: phase === 'running' ? seconds : before,
       phase: isDone ? 'done' : phase,
     }))

@@ -32,8 +32,8 @@ export function BoardAnalysisPanel({ analysis, isStale, cell, onOpen, onLose }: 
   if (analysis === null) return <p className="board-loading">Looking at the logs…</p>
   const { board, answer, losses } = analysis
   // A newly added entry is not in the analysis yet.
-  const isThere = cell !== null && board[cell.server - 1]?.log[cell.index - 1] !== undefined
-  const activeCell = isThere ? cell : findMostInstructiveEntry(analysis)
+  const isAnalyzed = cell !== null && board[cell.server - 1]?.log[cell.index - 1] !== undefined
+  const activeCell = isAnalyzed ? cell : findMostInstructiveEntry(analysis)
   return (
     <div className="board-results" data-stale={isStale || undefined} aria-busy={isStale}>
       <ReachabilitySection board={board} answer={answer} onOpen={onOpen} />
@@ -124,14 +124,15 @@ function Candidates({ candidates }: { candidates: readonly BoardElectionResult[]
         Who can win an election now? <PaperSectionLink rule="§5.4.1" />
       </h2>
       <ul className="board-candidates">
-        {candidates.map((one) => (
-          <li key={one.server} data-down={one.up ? undefined : ''}>
-            {one.wins ? (
+        {candidates.map((candidate) => (
+          <li key={candidate.server} data-down={candidate.up ? undefined : ''}>
+            {candidate.wins ? (
               <Check className="good" aria-hidden="true" />
             ) : (
-              <X className={one.up ? 'bad' : ''} aria-hidden="true" />
+              <X className={candidate.up ? 'bad' : ''} aria-hidden="true" />
             )}
-            <b>{formatNodeName(one.server)}</b> <span>{describeBoardCandidate(one, candidates.length)}</span>
+            <b>{formatNodeName(candidate.server)}</b>{' '}
+            <span>{describeBoardCandidate(candidate, candidates.length)}</span>
           </li>
         ))}
       </ul>

@@ -58,12 +58,12 @@ export function EditableLogGrid({ board, analysis, selected, onSelect, onChange 
           </tr>
         </thead>
         <tbody>
-          {board.map((one, s) => (
+          {board.map((serverState, s) => (
             <Row
               key={s}
               {...{ board, analysis, selected, onSelect, onChange, onKeyDown }}
               server={serverId(s + 1)}
-              state={one}
+              state={serverState}
             />
           ))}
         </tbody>
@@ -92,7 +92,7 @@ function Row({ board, analysis, selected, onSelect, onChange, onKeyDown, server,
   const isConflicting = (index: number) =>
     conflicts.some((cell) => cell.server === server && cell.index === index)
   const isSelected = (index: number) => selected?.server === server && selected.index === index
-  const first = selected ?? { server: 1, index: 1 }
+  const tabStop = selected ?? { server: 1, index: 1 }
   return (
     <tr data-down={up ? undefined : ''}>
       <th scope="row" className="board-name" data-invalid={isConflicting(0) || undefined}>
@@ -112,7 +112,7 @@ function Row({ board, analysis, selected, onSelect, onChange, onKeyDown, server,
       {[...log, null].map((term, i) => {
         const cell = { server, index: i + 1 }
         const status = commitStatusOf(analysis, cell, term)
-        const about = status === null ? '' : `, ${COMMIT_STATUS_LABELS[status]}`
+        const statusSuffix = status === null ? '' : `, ${COMMIT_STATUS_LABELS[status]}`
         return (
           <td key={i}>
             <button
@@ -124,9 +124,11 @@ function Row({ board, analysis, selected, onSelect, onChange, onKeyDown, server,
               data-commit-status={term === null ? 'new' : (status ?? undefined)}
               data-invalid={isConflicting(i + 1) || undefined}
               style={term === null ? undefined : ({ '--term': termColor(term) } as CSSProperties)}
-              tabIndex={first.server === server && first.index === i + 1 ? 0 : -1}
+              tabIndex={tabStop.server === server && tabStop.index === i + 1 ? 0 : -1}
               aria-label={
-                term === null ? `Add an entry to ${name}` : `${name}, entry ${i + 1}: term ${term}${about}`
+                term === null
+                  ? `Add an entry to ${name}`
+                  : `${name}, entry ${i + 1}: term ${term}${statusSuffix}`
               }
               onClick={() =>
                 term === null

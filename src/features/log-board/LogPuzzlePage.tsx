@@ -31,12 +31,16 @@ import type { AnalyzedBoard } from './worker/protocol.ts'
 export function LogPuzzlePage({ logs }: { logs: string }) {
   const number = LOG_PUZZLES.indexOf(logs) + 1
   const title = number === 0 ? 'A puzzle' : `Puzzle ${number} of ${LOG_PUZZLES.length}`
-  const read = decodeBoardFromUrl(logs)
+  const decoded = decodeBoardFromUrl(logs)
   useFocusRecovery()
   usePageTitle(title)
   return (
     <CourseLayout activeTab="Log board" title={title}>
-      {read.ok ? <Questions logs={logs} board={read.board} number={number} /> : <p>{read.sentence}</p>}
+      {decoded.ok ? (
+        <Questions logs={logs} board={decoded.board} number={number} />
+      ) : (
+        <p>{decoded.sentence}</p>
+      )}
       <p className="board-hint">
         <a href={BOARD_URL_FRAGMENT}>All puzzles and examples</a>
       </p>
@@ -59,7 +63,7 @@ function Questions({ logs, board: first, number }: { logs: string; board: LogBoa
     if (found.length === 0) markCourseItemDone(puzzleProgressId(logs))
   }
   const next = LOG_PUZZLES[number]
-  const refuse = () =>
+  const rejectEdit = () =>
     showToast('The logs of a puzzle stay as they are. Open them on the board to change them.')
   return (
     <div className="board" data-puzzle={reasons === null ? 'open' : 'answered'}>
@@ -69,7 +73,7 @@ function Questions({ logs, board: first, number }: { logs: string; board: LogBoa
           analysis={reasons === null ? null : analysis}
           selected={cell}
           onSelect={reasons === null ? () => undefined : setActiveCell}
-          onChange={refuse}
+          onChange={rejectEdit}
         />
       </section>
       <aside className="board-answers" aria-label="Your answers">
@@ -160,7 +164,7 @@ function GuessForm({ board, cell, guess, onChange }: GuessFormProps) {
   const toggle = (id: ServerId) =>
     onChange({
       ...guess,
-      winners: winners.includes(id) ? winners.filter((one) => one !== id) : [...winners, id],
+      winners: winners.includes(id) ? winners.filter((winner) => winner !== id) : [...winners, id],
     })
   return (
     <>
@@ -190,13 +194,13 @@ function GuessForm({ board, cell, guess, onChange }: GuessFormProps) {
           </Choice>
           {cell !== null && (
             <Choice title={`Entry ${cell.index} of ${formatNodeName(cell.server)} …`}>
-              {(Object.keys(COMMIT_STATUS_PHRASES) as CommitStatus[]).map((one) => (
+              {(Object.keys(COMMIT_STATUS_PHRASES) as CommitStatus[]).map((status) => (
                 <ToggleButton
-                  key={one}
-                  isOn={commitStatus === one}
-                  onClick={() => onChange({ ...guess, commitStatus: one })}
+                  key={status}
+                  isOn={commitStatus === status}
+                  onClick={() => onChange({ ...guess, commitStatus: status })}
                 >
-                  {COMMIT_STATUS_PHRASES[one]}
+                  {COMMIT_STATUS_PHRASES[status]}
                 </ToggleButton>
               ))}
             </Choice>

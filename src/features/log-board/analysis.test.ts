@@ -8,10 +8,10 @@ import { validateScenario } from '../../core/scenario/validate.ts'
 import { findMostInstructiveEntry, findServersWithEntry, withBoardHistoryTour } from './analysis.ts'
 import { LOG_BOARD_EXAMPLES } from './examples.ts'
 
-function answersFor(encodedLogs: string) {
-  const read = decodeBoardFromUrl(encodedLogs)
-  if (!read.ok) throw new Error(read.sentence)
-  const { board } = read
+function analyzeEncodedLogs(encodedLogs: string) {
+  const decoded = decodeBoardFromUrl(encodedLogs)
+  if (!decoded.ok) throw new Error(decoded.sentence)
+  const { board } = decoded
   const losses = board.map(({ log }, s) =>
     log.map((_, i) => findEntryLossPlan(board, { server: serverId(s + 1), index: i + 1 })),
   )
@@ -24,33 +24,33 @@ test.for([
   ['1.2.3', null, 'no entry is on a majority'],
   ['0.0.0', null, 'there is no entry'],
 ] as const)('the most instructive entry of %s is %o: %s', ([encodedLogs, cell]) => {
-  expect(findMostInstructiveEntry(answersFor(encodedLogs))).toEqual(cell)
+  expect(findMostInstructiveEntry(analyzeEncodedLogs(encodedLogs))).toEqual(cell)
 })
 
 test('a server holds an entry only if all preceding entries match', () => {
-  expect(findServersWithEntry(answersFor('12.12.22').board, { server: serverId(1), index: 2 })).toEqual([
-    1, 2,
-  ])
+  expect(
+    findServersWithEntry(analyzeEncodedLogs('12.12.22').board, { server: serverId(1), index: 2 }),
+  ).toEqual([1, 2])
 })
 
 test.for(LOG_BOARD_EXAMPLES)(
   '$name is either unreachable or has a tour that ends at its logs',
   ({ name, logs }) => {
-    const { answer } = answersFor(logs)
+    const { answer } = analyzeEncodedLogs(logs)
     expect(answer.kind).toBe(name === 'Impossible logs' ? 'impossible' : 'possible')
     if (answer.kind !== 'possible') return
-    const story = withBoardHistoryTour(buildBoardHistoryScenario(answer.replay))
-    expect(validateScenario(story)).toEqual({ ok: true, scenario: story })
-    expect(story.view.at).toBe(0)
-    expect(story.stops.at(-1)?.text).toContain('These are your logs')
-    expect(story.stops.at(-1)?.at).toBe(buildBoardHistoryScenario(answer.replay).view.at)
-    const times = story.stops.map(({ at }) => at)
+    const withTour = withBoardHistoryTour(buildBoardHistoryScenario(answer.replay))
+    expect(validateScenario(withTour)).toEqual({ ok: true, scenario: withTour })
+    expect(withTour.view.at).toBe(0)
+    expect(withTour.stops.at(-1)?.text).toContain('These are your logs')
+    expect(withTour.stops.at(-1)?.at).toBe(buildBoardHistoryScenario(answer.replay).view.at)
+    const times = withTour.stops.map(({ at }) => at)
     expect(times).toEqual([...new Set(times)].sort((a, b) => a - b))
   },
 )
 
 test('empty logs give a tour with one step', () => {
-  const { answer } = answersFor('0.0.0')
+  const { answer } = analyzeEncodedLogs('0.0.0')
   expect(
     answer.kind === 'possible' && withBoardHistoryTour(buildBoardHistoryScenario(answer.replay)).stops,
   ).toHaveLength(1)

@@ -21,35 +21,35 @@ export function findMostInstructiveEntry({ board, losses }: AnalyzedBoard): LogB
   const cells = board.flatMap(({ log }, s) =>
     log.map((_, i) => ({ server: serverId(s + 1), index: i + 1 }) satisfies LogBoardCell),
   )
-  const common = cells
+  const onMajority = cells
     .filter((cell) => findServersWithEntry(board, cell).length * 2 > board.length)
     .sort((a, b) => b.index - a.index)
-  const isLost = ({ server, index }: LogBoardCell) => (losses[server - 1]?.[index - 1] ?? null) !== null
-  return common.find(isLost) ?? common[0] ?? null
+  const canBeLost = ({ server, index }: LogBoardCell) => (losses[server - 1]?.[index - 1] ?? null) !== null
+  return onMajority.find(canBeLost) ?? onMajority[0] ?? null
 }
 
 const START = { at: 0 as Micros, skip: 0 }
 const STEP_DEFAULTS = { targets: [], shows: ['logs'], question: null, notes: '' } as const
 
 /** Rewinds a scenario that produces the board's logs, and adds tour steps at its start and at those logs. */
-export function withBoardHistoryTour(run: Scenario): Scenario {
+export function withBoardHistoryTour(scenario: Scenario): Scenario {
   const first: TourStep = {
     ...START,
     ...STEP_DEFAULTS,
     text: 'Every cluster starts with empty logs. **Watch how this one gets to yours.**',
   }
   const last: TourStep = {
-    at: run.view.at,
-    skip: run.view.skip,
+    at: scenario.view.at,
+    skip: scenario.view.skip,
     ...STEP_DEFAULTS,
     text: '**These are your logs.**',
   }
   // If a step already exists at the final time, append the closing text to it.
-  const leaderSteps = run.stops.map((stop) =>
-    stop.at === last.at ? { ...stop, text: `${stop.text} ${last.text}` } : stop,
+  const leaderSteps = scenario.stops.map((step) =>
+    step.at === last.at ? { ...step, text: `${step.text} ${last.text}` } : step,
   )
-  const hasFinalStep = run.stops.at(-1)?.at === last.at
+  const hasFinalStep = scenario.stops.at(-1)?.at === last.at
   const stops =
     last.at === 0 ? [{ ...first, text: last.text }] : [first, ...leaderSteps, ...(hasFinalStep ? [] : [last])]
-  return { ...run, stops, view: { ...run.view, ...START } }
+  return { ...scenario, stops, view: { ...scenario.view, ...START } }
 }

@@ -7,9 +7,9 @@ import { LIGHT_THEME_TERM_COLORS, renderBoardImage } from './board-image.ts'
 const font = 'AAAA'
 
 function figure8() {
-  const read = decodeBoardFromUrl('124.12.12.1.13d')
-  if (!read.ok) throw new Error(read.sentence)
-  return { board: read.board, solution: analyzeLogBoard(read.board) }
+  const decoded = decodeBoardFromUrl('124.12.12.1.13d')
+  if (!decoded.ok) throw new Error(decoded.sentence)
+  return { board: decoded.board, solution: analyzeLogBoard(decoded.board) }
 }
 
 test("the image uses the light theme's term colors", () => {
@@ -34,5 +34,5 @@ test('a monochrome image with the solution shows who can win', () => {
   const { svg } = renderBoardImage(board, { colored: false, solution, font })
   expect(svg).toContain('wins with S2, S3 and S4')
   expect(svg).toContain('not committed')
-  expect(LIGHT_THEME_TERM_COLORS.filter((ink) => svg.includes(ink))).toEqual([])
+  expect(LIGHT_THEME_TERM_COLORS.filter((color) => svg.includes(color))).toEqual([])
 })

@@ -48,7 +48,7 @@ export function renderBoardImage(
   const columns = Math.max(1, ...board.map(({ log }) => log.length))
   const colorOf = (term: number) =>
     colored ? (LIGHT_THEME_TERM_COLORS[(term - 1) % LIGHT_THEME_TERM_COLORS.length] as string) : BLACK
-  const fates = solution === null || solution.kind === 'impossible' ? null : solution.fates
+  const statuses = solution === null || solution.kind === 'impossible' ? null : solution.fates
   const afterCells = LEFT_PX + columns * CELL_PX + 18
   const rows = board.flatMap(({ log, up }, s) => {
     const y = TOP_PX + s * ROW_PX
@@ -57,7 +57,7 @@ export function renderBoardImage(
       renderText(MARGIN_PX, y + 25, formatNodeName(serverId(s + 1)), 'font-weight="650"'),
       ...(up ? [] : [renderText(MARGIN_PX + 28, y + 25, 'down', 'font-size="13" fill="#666"')]),
       ...log.map((term, i) =>
-        renderCell(LEFT_PX + i * CELL_PX, y, term, colorOf(term), fates?.[s]?.[i] ?? null),
+        renderCell(LEFT_PX + i * CELL_PX, y, term, colorOf(term), statuses?.[s]?.[i] ?? null),
       ),
       ...(candidate
         ? [renderText(afterCells, y + 25, describeBoardCandidate(candidate, board.length), 'font-size="14"')]
@@ -65,10 +65,10 @@ export function renderBoardImage(
     ]
   })
   const below = TOP_PX + board.length * ROW_PX + 12
-  const words = solution === null ? [] : describeReachability(solution)
-  const legend = fates === null ? [] : renderLegend(below)
-  const first = below + (fates === null ? 14 : 44)
-  const lines = words.map((line, i) => renderText(MARGIN_PX, first + i * 22, line, 'font-size="14"'))
+  const verdictLines = solution === null ? [] : describeReachability(solution)
+  const legend = statuses === null ? [] : renderLegend(below)
+  const first = below + (statuses === null ? 14 : 44)
+  const lines = verdictLines.map((line, i) => renderText(MARGIN_PX, first + i * 22, line, 'font-size="14"'))
   const header = Array.from({ length: columns }, (_, i) =>
     renderText(
       LEFT_PX + i * CELL_PX + CELL_PX / 2,
@@ -78,17 +78,19 @@ export function renderBoardImage(
     ),
   )
   const annotated =
-    fates === null || solution === null || solution.kind === 'impossible' ? [] : solution.candidates
+    statuses === null || solution === null || solution.kind === 'impossible' ? [] : solution.candidates
   const width = Math.ceil(
     MARGIN_PX +
       Math.max(
         LEFT_PX + columns * CELL_PX,
-        fates === null ? 0 : 440,
-        ...annotated.map((one) => afterCells + estimateTextWidth(describeBoardCandidate(one, board.length))),
-        ...words.map((line) => MARGIN_PX + estimateTextWidth(line)),
+        statuses === null ? 0 : 440,
+        ...annotated.map(
+          (result) => afterCells + estimateTextWidth(describeBoardCandidate(result, board.length)),
+        ),
+        ...verdictLines.map((line) => MARGIN_PX + estimateTextWidth(line)),
       ),
   )
-  const height = solution === null ? below : first + words.length * 22
+  const height = solution === null ? below : first + verdictLines.length * 22
   const svg = [
     `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" font-family="WhitewaterSheet, Inter, sans-serif" font-size="17" fill="${BLACK}">`,
     `<title>Logs of ${board.length} servers</title>`,
@@ -124,26 +126,26 @@ function renderCell(x: number, y: number, term: number, color: string, status: C
 }
 
 function renderLegend(y: number): string[] {
-  const small = (x: number, status: CommitStatus) =>
+  const swatch = (x: number, status: CommitStatus) =>
     `<g transform="translate(${x} ${y}) scale(0.45)">${renderCell(0, 0, 0, '#444', status).replace(/<text.*/, '')}</g>`
   return [
-    small(MARGIN_PX, 'yes') + renderText(MARGIN_PX + 24, y + 14, 'certainly committed', 'font-size="13"'),
-    small(MARGIN_PX + 166, 'maybe') +
+    swatch(MARGIN_PX, 'yes') + renderText(MARGIN_PX + 24, y + 14, 'certainly committed', 'font-size="13"'),
+    swatch(MARGIN_PX + 166, 'maybe') +
       renderText(MARGIN_PX + 190, y + 14, 'may be committed', 'font-size="13"'),
-    small(MARGIN_PX + 318, 'no') + renderText(MARGIN_PX + 342, y + 14, 'not committed', 'font-size="13"'),
+    swatch(MARGIN_PX + 318, 'no') + renderText(MARGIN_PX + 342, y + 14, 'not committed', 'font-size="13"'),
   ]
 }
 
 function describeReachability(answer: LogBoardAnalysis): string[] {
   if (answer.kind === 'possible') return ['A correct cluster can get here.']
   if (answer.kind === 'undecided') return ['Whether a correct cluster can get here is not decided.']
-  const { text: why, rule } = explainUnreachableLogs(answer.why)
+  const { text: reason, rule } = explainUnreachableLogs(answer.why)
   // One sentence per line.
-  return ['A correct cluster cannot get here.', ...why.split(/(?<=\.) /), rule]
+  return ['A correct cluster cannot get here.', ...reason.split(/(?<=\.) /), rule]
 }
 
-const renderText = (x: number, y: number, words: string, attributes: string): string =>
-  `<text x="${x}" y="${y}" ${attributes}>${words.replaceAll('&', '&amp;').replaceAll('<', '&lt;')}</text>`
+const renderText = (x: number, y: number, text: string, attributes: string): string =>
+  `<text x="${x}" y="${y}" ${attributes}>${text.replaceAll('&', '&amp;').replaceAll('<', '&lt;')}</text>`
 
 /** Returns a generous estimate, in pixels, for a 14 px font. */
-const estimateTextWidth = (words: string): number => words.length * 7.4
+const estimateTextWidth = (text: string): number => text.length * 7.4

@@ -86,7 +86,7 @@ export function BoardTextEditor({ board, onChange }: { board: LogBoardState; onC
   const id = useId()
   const [draft, setDraft] = useState<TextDraft | null>(null)
   const currentDraft = draft?.board === board ? draft : null
-  const type = (text: string) => {
+  const onInput = (text: string) => {
     const parsed = parseBoard(text)
     if (!parsed.ok) return setDraft({ text, board, problem: parsed.sentence })
     setDraft({ text, board: parsed.board, problem: null })
@@ -107,7 +107,7 @@ export function BoardTextEditor({ board, onChange }: { board: LogBoardState; onC
         value={currentDraft?.text ?? formatBoard(board)}
         aria-invalid={(currentDraft?.problem ?? null) !== null}
         aria-describedby={`${id}-problem`}
-        onChange={({ currentTarget }) => type(currentTarget.value)}
+        onChange={({ currentTarget }) => onInput(currentTarget.value)}
       />
       <p id={`${id}-problem`} className="board-error" aria-live="polite">
         {currentDraft?.problem}

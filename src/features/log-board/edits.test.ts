@@ -12,9 +12,9 @@ import {
 } from './edits.ts'
 
 function boardAt(encodedLogs: string): LogBoardState {
-  const read = decodeBoardFromUrl(encodedLogs)
-  if (!read.ok) throw new Error(read.sentence)
-  return read.board
+  const decoded = decodeBoardFromUrl(encodedLogs)
+  if (!decoded.ok) throw new Error(decoded.sentence)
+  return decoded.board
 }
 
 const at = (server: number, index: number) => ({ server: serverId(server), index })
@@ -61,14 +61,14 @@ test('a vote is cleared when its term or its candidate is removed', () => {
 })
 
 test('entries can be typed in sequence and deleted', () => {
-  let now = { board: boardAt('0.0.0'), cell: at(2, 1) }
+  let state = { board: boardAt('0.0.0'), cell: at(2, 1) }
   const press = (keys: string[]) => {
-    for (const key of keys) now = applyLogGridKey(key, now.board, now.cell) ?? now
+    for (const key of keys) state = applyLogGridKey(key, state.board, state.cell) ?? state
   }
   press(['1', '1', '2', 'x', '3'])
-  expect([encodeBoardForUrl(now.board), now.cell]).toEqual(['0.1123.0', at(2, 5)])
+  expect([encodeBoardForUrl(state.board), state.cell]).toEqual(['0.1123.0', at(2, 5)])
   press(['Backspace', 'Home', '+'])
-  expect([encodeBoardForUrl(now.board), now.cell]).toEqual(['0.212.0', at(2, 1)])
+  expect([encodeBoardForUrl(state.board), state.cell]).toEqual(['0.212.0', at(2, 1)])
 })
 
 test.for([

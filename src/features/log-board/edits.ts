@@ -9,8 +9,8 @@ const EMPTY_SERVER: LogBoardServer = { log: [], currentTerm: null, votedFor: nul
 const withServer = (
   board: LogBoardState,
   server: ServerId,
-  change: (one: LogBoardServer) => LogBoardServer,
-): LogBoardState => board.map((one, s) => (s === server - 1 ? change(one) : one))
+  change: (state: LogBoardServer) => LogBoardServer,
+): LogBoardState => board.map((state, s) => (s === server - 1 ? change(state) : state))
 
 /**
  * Sets an entry's term, or appends an entry if the cell follows the log's end. Returns `board` if out of
@@ -19,23 +19,23 @@ const withServer = (
 export function withEntryTerm(
   board: LogBoardState,
   { server, index }: LogBoardCell,
-  wanted: number,
+  newTerm: number,
 ): LogBoardState {
   const length = board[server - 1]?.log.length ?? 0
-  if (wanted < 1 || wanted > MAX_BOARD_TERM || index > Math.min(length + 1, MAX_BOARD_LOG_ENTRIES))
+  if (newTerm < 1 || newTerm > MAX_BOARD_TERM || index > Math.min(length + 1, MAX_BOARD_LOG_ENTRIES))
     return board
-  return withServer(board, server, (one) => {
-    const log = [...one.log]
-    log[index - 1] = term(wanted)
-    return { ...one, log }
+  return withServer(board, server, (state) => {
+    const log = [...state.log]
+    log[index - 1] = term(newTerm)
+    return { ...state, log }
   })
 }
 
 /** Removes a log entry. A cell beyond the end of the log removes the last entry. */
 export const withoutLogEntry = (board: LogBoardState, { server, index }: LogBoardCell): LogBoardState =>
-  withServer(board, server, (one) => ({
-    ...one,
-    log: one.log.toSpliced(Math.min(index, one.log.length) - 1, one.log.length === 0 ? 0 : 1),
+  withServer(board, server, (state) => ({
+    ...state,
+    log: state.log.toSpliced(Math.min(index, state.log.length) - 1, state.log.length === 0 ? 0 : 1),
   }))
 
 /** Returns the term of the server's last entry, or 1 if its log is empty. */
@@ -44,7 +44,7 @@ export const defaultNewEntryTerm = (board: LogBoardState, server: ServerId): Ter
 
 /** Returns a copy of the log board with `server` marked as running or crashed. */
 export const withServerUp = (board: LogBoardState, server: ServerId, up: boolean): LogBoardState =>
-  withServer(board, server, (one) => ({ ...one, up }))
+  withServer(board, server, (state) => ({ ...state, up }))
 
 /** Sets a server's currentTerm. A term of `null` (unspecified) or 0 also clears its vote. */
 export const withCurrentTerm = (
@@ -52,10 +52,10 @@ export const withCurrentTerm = (
   server: ServerId,
   currentTerm: Term | null,
 ): LogBoardState =>
-  withServer(board, server, (one) => ({
-    ...one,
+  withServer(board, server, (state) => ({
+    ...state,
     currentTerm,
-    votedFor: currentTerm === null || currentTerm === 0 ? null : one.votedFor,
+    votedFor: currentTerm === null || currentTerm === 0 ? null : state.votedFor,
   }))
 
 /** Returns a copy of the log board with a server's votedFor set. `null` leaves the vote unspecified. */
@@ -63,15 +63,15 @@ export const withVotedFor = (
   board: LogBoardState,
   server: ServerId,
   votedFor: LogBoardServer['votedFor'],
-): LogBoardState => withServer(board, server, (one) => ({ ...one, votedFor }))
+): LogBoardState => withServer(board, server, (state) => ({ ...state, votedFor }))
 
 /** Resizes the cluster. New servers have empty logs, and votes for removed servers become unspecified. */
 export function withServerCount(board: LogBoardState, servers: number): LogBoardState {
-  const kept = board.slice(0, servers).map((one) => {
-    const isGone = typeof one.votedFor === 'number' && one.votedFor > servers
-    return isGone ? { ...one, votedFor: null } : one
+  const remaining = board.slice(0, servers).map((state) => {
+    const votedForRemovedServer = typeof state.votedFor === 'number' && state.votedFor > servers
+    return votedForRemovedServer ? { ...state, votedFor: null } : state
   })
-  return [...kept, ...Array.from({ length: servers - kept.length }, () => EMPTY_SERVER)]
+  return [...remaining, ...Array.from({ length: servers - remaining.length }, () => EMPTY_SERVER)]
 }
 
 /**

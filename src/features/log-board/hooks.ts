@@ -43,9 +43,9 @@ export function useBoardAnalysis(board: LogBoardState, onLost: (run: Scenario) =
  */
 export function useOpenInWorkspace(): (scenario: Scenario) => void {
   const run = useRun()
-  const explore = useOpenInSimulator()
+  const openInSimulator = useOpenInSimulator()
   return (scenario) => {
-    explore(scenario)
+    openInSimulator(scenario)
     setPlaying(run, scenario.stops.length === 0)
   }
 }
@@ -83,7 +83,7 @@ export function useBoardEditor(route: RouteOf<'board'>) {
     board,
     selected,
     change,
-    select: (cell: LogBoardCell | null) => setState((one) => ({ ...one, selected: cell })),
+    select: (cell: LogBoardCell | null) => setState((previous) => ({ ...previous, selected: cell })),
     undo:
       last === undefined
         ? null
@@ -92,14 +92,14 @@ export function useBoardEditor(route: RouteOf<'board'>) {
 }
 
 function initialState(route: RouteOf<'board'>): State {
-  const read = decodeBoardFromUrl(route.logs ?? DEFAULT_BOARD_LOGS)
-  const first = read.ok ? read : decodeBoardFromUrl(DEFAULT_BOARD_LOGS)
+  const decoded = decodeBoardFromUrl(route.logs ?? DEFAULT_BOARD_LOGS)
+  const first = decoded.ok ? decoded : decodeBoardFromUrl(DEFAULT_BOARD_LOGS)
   return { route, board: first.ok ? first.board : [], selected: null, undoStack: [] }
 }
 
 function findParseError(logs: string | null): string | null {
-  const read = logs === null ? null : decodeBoardFromUrl(logs)
-  return read === null || read.ok ? null : read.sentence
+  const decoded = logs === null ? null : decodeBoardFromUrl(logs)
+  return decoded === null || decoded.ok ? null : decoded.sentence
 }
 
 /** Replaces the board with logs that are pasted anywhere outside a text field. */

@@ -7,10 +7,10 @@ import { findMostInstructiveEntry } from './analysis.ts'
 import { EMPTY_PUZZLE_GUESS, explainPuzzleMistakes, isPuzzleGuessComplete, LOG_PUZZLES } from './puzzles.ts'
 import { generateLogPuzzles, ratePuzzleDifficulty } from './testing/puzzle-generator.ts'
 
-function answersTo(logs: string) {
-  const read = decodeBoardFromUrl(logs)
-  if (!read.ok) throw new Error(read.sentence)
-  const { board } = read
+function analyzeEncodedLogs(logs: string) {
+  const decoded = decodeBoardFromUrl(logs)
+  if (!decoded.ok) throw new Error(decoded.sentence)
+  const { board } = decoded
   const losses = board.map(({ log }, s) =>
     log.map((_, i) => findEntryLossPlan(board, { server: serverId(s + 1), index: i + 1 })),
   )
@@ -19,13 +19,13 @@ function answersTo(logs: string) {
 
 test("the puzzles match the generator's output and are sorted by difficulty", () => {
   expect(LOG_PUZZLES).toEqual(generateLogPuzzles())
-  const points = LOG_PUZZLES.map((logs) => ratePuzzleDifficulty(answersTo(logs).board)?.points ?? 0)
+  const points = LOG_PUZZLES.map((logs) => ratePuzzleDifficulty(analyzeEncodedLogs(logs).board)?.points ?? 0)
   expect(points).toEqual(points.toSorted((a, b) => a - b))
   expect(new Set(LOG_PUZZLES).size).toBe(20)
 })
 
 test.for(LOG_PUZZLES)('%s: correct answers are accepted and wrong ones explained', (logs) => {
-  const analysis = answersTo(logs)
+  const analysis = analyzeEncodedLogs(logs)
   const { answer } = analysis
   if (answer.kind === 'undecided') throw new Error('it is not decided')
   if (answer.kind === 'impossible') {
@@ -38,9 +38,9 @@ test.for(LOG_PUZZLES)('%s: correct answers are accepted and wrong ones explained
   const cell = findMostInstructiveEntry(analysis)
   const commitStatus = cell === null ? null : (answer.fates[cell.server - 1]?.[cell.index - 1] ?? null)
   const winners = answer.candidates.filter(({ wins }) => wins).map(({ server }) => server)
-  const right = { isReachable: true, winners, commitStatus }
-  expect(isPuzzleGuessComplete(right, cell)).toBe(true)
-  expect(explainPuzzleMistakes(right, analysis, cell)).toEqual([])
-  expect(explainPuzzleMistakes({ ...right, isReachable: false }, analysis, cell)).toHaveLength(1)
-  expect(explainPuzzleMistakes({ ...right, winners: [] }, analysis, cell)).toHaveLength(winners.length)
+  const correctGuess = { isReachable: true, winners, commitStatus }
+  expect(isPuzzleGuessComplete(correctGuess, cell)).toBe(true)
+  expect(explainPuzzleMistakes(correctGuess, analysis, cell)).toEqual([])
+  expect(explainPuzzleMistakes({ ...correctGuess, isReachable: false }, analysis, cell)).toHaveLength(1)
+  expect(explainPuzzleMistakes({ ...correctGuess, winners: [] }, analysis, cell)).toHaveLength(winners.length)
 })

@@ -68,16 +68,19 @@ export function explainPuzzleMistakes(
     return isReachable ? [`These logs cannot occur. ${explainUnreachableLogs(answer.why).text}`] : []
   if (answer.kind === 'undecided') return []
   if (isReachable === false) return [`These logs can occur. ${describeLeaderHistory(answer.history)}`]
-  const aboutWinners = answer.candidates
+  const winnerMistakes = answer.candidates
     .filter(({ server, wins }) => wins !== winners.includes(server))
-    .map((one) => `${formatNodeName(one.server)} ${describeBoardCandidate(one, board.length)}.`)
-  const real = cell === null ? null : (answer.fates[cell.server - 1]?.[cell.index - 1] ?? null)
-  if (cell === null || real === null || real === commitStatus) return aboutWinners
+    .map(
+      (candidate) =>
+        `${formatNodeName(candidate.server)} ${describeBoardCandidate(candidate, board.length)}.`,
+    )
+  const actualStatus = cell === null ? null : (answer.fates[cell.server - 1]?.[cell.index - 1] ?? null)
+  if (cell === null || actualStatus === null || actualStatus === commitStatus) return winnerMistakes
   const loss = losses[cell.server - 1]?.[cell.index - 1] ?? null
   const holders = findServersWithEntry(board, cell).length
   return [
-    ...aboutWinners,
-    `Entry ${cell.index} ${COMMIT_STATUS_PHRASES[real]}. ${explainCommitStatus(real, holders, analysis, loss)}`,
+    ...winnerMistakes,
+    `Entry ${cell.index} ${COMMIT_STATUS_PHRASES[actualStatus]}. ${explainCommitStatus(actualStatus, holders, analysis, loss)}`,
   ]
 }
 

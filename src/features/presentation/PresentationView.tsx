@@ -42,11 +42,11 @@ export function PresentationView({ endAction }: { endAction: TourEndAction | nul
   const hasSpeaker = useSpeakerConnection()
   const isIdle = useIsPointerIdle()
   const isBlank = useUiState(isScreenBlank)
-  const curve = useRunState((state) => state.showsProbabilityCurve)
+  const showsCurve = useRunState((state) => state.showsProbabilityCurve)
   const shows = useTour(visiblePanels)
   // Show the logs while the tour is suspended, since the presenter may send a client command.
   const isSuspended = useIsTourSuspended()
-  const hasTimeline = curve || shows.includes('timeline')
+  const hasTimeline = showsCurve || shows.includes('timeline')
   return (
     <div
       className="presentation"
@@ -65,7 +65,7 @@ export function PresentationView({ endAction }: { endAction: TourEndAction | nul
         </aside>
         {hasTimeline && (
           <div className="presentation-time">
-            {curve && (
+            {showsCurve && (
               <ToastErrorBoundary>
                 <FeatureSlot name="aboveTimeline" presenting />
               </ToastErrorBoundary>
@@ -91,11 +91,11 @@ export function PresentationView({ endAction }: { endAction: TourEndAction | nul
  * always specify them.
  */
 function visiblePanels({ entries, scenes, index }: Tour): string {
-  const here = entries[index]
-  const isLesson = here !== undefined && scenes[here.scene]?.name === ''
+  const current = entries[index]
+  const isLesson = current !== undefined && scenes[current.scene]?.name === ''
   const isSpecified =
-    isLesson || entries.some(({ part, step }) => part === here?.part && step.shows.length > 0)
-  return isSpecified ? here?.step.shows.join(' ') || 'nothing' : ''
+    isLesson || entries.some(({ part, step }) => part === current?.part && step.shows.length > 0)
+  return isSpecified ? current?.step.shows.join(' ') || 'nothing' : ''
 }
 
 /** Shows the current step's text and question in large type or, between steps, the latest event. */

@@ -75,14 +75,14 @@ function LogBoardSection() {
 /** A library scenario's card. A variant of another scenario also gets a button that compares the two. */
 function LibraryCard({ entry }: { entry: LibraryEntry }) {
   const run = useRun()
-  const first =
+  const baseline =
     entry.variantGroup === null || entry.variantGroup.baselineId === entry.id
       ? undefined
       : findLibraryEntry(entry.variantGroup.baselineId)
-  if (first === undefined || !isSlotFilled('comparisonView')) return <OpenScenarioButton entry={entry} />
+  if (baseline === undefined || !isSlotFilled('comparisonView')) return <OpenScenarioButton entry={entry} />
   const compare = () => {
     closeDialog()
-    void openScenario(run, first.scenario)
+    void openScenario(run, baseline.scenario)
     setPlaying(run, true)
     startComparison({ scenario: entry.scenario })
   }
@@ -92,7 +92,7 @@ function LibraryCard({ entry }: { entry: LibraryEntry }) {
       <Button
         small
         variant="quiet"
-        aria-label={`See both side by side: “${first.title}” and “${entry.title}”`}
+        aria-label={`See both side by side: “${baseline.title}” and “${entry.title}”`}
         onClick={compare}
       >
         <Columns2 aria-hidden="true" />

@@ -11,7 +11,7 @@ import {
 
 interface Props {
   readonly row: NumericSettingDefinition
-  readonly aboutId: string
+  readonly descriptionId: string
   readonly value: number
   readonly disabled: boolean
   /** Called continuously while the user drags or types. */
@@ -34,7 +34,7 @@ export function NumberSettingInput(props: Props) {
         value={nearestSliderIndex(values, value)}
         disabled={disabled}
         aria-label={row.label}
-        aria-describedby={props.aboutId}
+        aria-describedby={props.descriptionId}
         aria-valuetext={formatSettingWithUnit(row, value)}
         onChange={({ currentTarget }) => onDraft(values[Number(currentTarget.value)] ?? value)}
         onPointerUp={commit}
@@ -48,7 +48,7 @@ export function NumberSettingInput(props: Props) {
   )
 }
 
-function NumberField({ row, aboutId, value, disabled, onDraft, onCommit }: Props) {
+function NumberField({ row, descriptionId, value, disabled, onDraft, onCommit }: Props) {
   /** The uncommitted input, or `null` when not editing. */
   const [text, setText] = useState<string | null>(null)
   const isInvalid = text !== null && parseSettingInput(row, text) === null
@@ -76,7 +76,7 @@ function NumberField({ row, aboutId, value, disabled, onDraft, onCommit }: Props
         value={text ?? formatSettingNumber(row, value)}
         disabled={disabled}
         aria-label={row.label}
-        aria-describedby={aboutId}
+        aria-describedby={descriptionId}
         aria-invalid={isInvalid}
         onChange={({ currentTarget }) => draft(currentTarget.value)}
         onBlur={commit}

@@ -57,7 +57,7 @@ export const SettingField = memo(function SettingField(props: Props) {
       ) : (
         <NumberSettingInput
           row={row}
-          aboutId={`${id}-about`}
+          descriptionId={`${id}-about`}
           value={value as number}
           disabled={disabled}
           onDraft={(next) => onDraft({ [row.key]: next })}

@@ -196,7 +196,7 @@ const SETTING_ORDER = [...ENVIRONMENT_SETTING_SECTIONS, ...RAFT_RULE_SECTIONS].f
  * shifts a slider during a drag.
  */
 const anchorSettingOf = ({ keys }: SettingsWarning): keyof Settings =>
-  SETTING_ORDER.findLast((one) => keys.includes(one)) ?? 'electionTimeoutMin'
+  SETTING_ORDER.findLast((key) => keys.includes(key)) ?? 'electionTimeoutMin'
 
 function warningTextFor(key: keyof Settings, warnings: readonly SettingsWarning[]): string {
   return warnings
@@ -214,14 +214,15 @@ interface SheetFooterProps {
 }
 
 function SheetFooter({ warnings, noWarningsText, canReset, onReset, children }: SheetFooterProps) {
-  const toFirst = () => document.querySelector('.setting-warning')?.scrollIntoView({ block: 'center' })
+  const scrollToFirstWarning = () =>
+    document.querySelector('.setting-warning')?.scrollIntoView({ block: 'center' })
   return (
     <div className="settings-footer">
       <div aria-live="polite">
         {warnings.length === 0 ? (
           <span className="settings-no-warnings">{noWarningsText}</span>
         ) : (
-          <Button small variant="quiet" className="settings-warnings" onClick={toFirst}>
+          <Button small variant="quiet" className="settings-warnings" onClick={scrollToFirstWarning}>
             <TriangleAlert aria-hidden="true" />
             {warnings.length === 1 ? 'One warning' : `${warnings.length} warnings`}
           </Button>

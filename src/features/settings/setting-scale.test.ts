@@ -24,7 +24,7 @@ test.for(rows.map((row) => [row.key, row] as const))(
     expect([all[0], all.at(-1)]).toEqual([row.min, row.max])
     expect(all).toEqual([...new Set(all)].toSorted((a, b) => a - b))
     expect(all).toContain(DEFAULT_SCENARIO.settings[key as keyof typeof DEFAULT_SCENARIO.settings])
-    for (const stop of all) expect(parseSettingInput(row, formatSettingNumber(row, stop))).toBe(stop)
+    for (const value of all) expect(parseSettingInput(row, formatSettingNumber(row, value))).toBe(value)
   },
 )
 

@@ -23,7 +23,7 @@ export function AutosaveTextField({ label, value, maxLength, rows, help, placeho
     onSave(sanitizeMultilineInput(text, maxLength), coalesce),
   )
   const text = draft ?? value
-  const left = maxLength - text.length
+  const remaining = maxLength - text.length
   const field = {
     id,
     className: 'field',
@@ -37,14 +37,14 @@ export function AutosaveTextField({ label, value, maxLength, rows, help, placeho
       setDraft(null)
     },
   }
-  const isNearlyFull = left <= maxLength / 10
+  const isNearlyFull = remaining <= maxLength / 10
   return (
     <div className="step-field">
       <label htmlFor={id}>{label}</label>
       {rows === undefined ? <input {...field} autoComplete="off" /> : <textarea {...field} rows={rows} />}
       <p id={`${id}-help`} aria-live="polite">
         {isNearlyFull
-          ? `There is room for ${left === 1 ? 'one more character' : `${left} more characters`}.`
+          ? `There is room for ${remaining === 1 ? 'one more character' : `${remaining} more characters`}.`
           : help}
       </p>
     </div>
@@ -54,16 +54,16 @@ export function AutosaveTextField({ label, value, maxLength, rows, help, placeho
 /** Saves `draft` after a debounce delay. Returns a function that saves it immediately. */
 function useAutosave(draft: string | null, write: Props['onSave']): () => void {
   const latest = useRef({ draft, write })
-  const hasBegun = useRef(false)
+  const hasSaved = useRef(false)
   useEffect(() => {
     latest.current = { draft, write }
-    if (draft === null) hasBegun.current = false
+    if (draft === null) hasSaved.current = false
   })
   const [save] = useState(() => () => {
     const { draft, write } = latest.current
     if (draft === null) return
-    write(draft, hasBegun.current)
-    hasBegun.current = true
+    write(draft, hasSaved.current)
+    hasSaved.current = true
   })
   useEffect(() => {
     if (draft === null) return

@@ -47,9 +47,11 @@ export function StepQuestionEditor({ index, step: { at, question } }: { index: n
         aria-label="Kind of question"
         value={question?.kind ?? ''}
         onChange={({ currentTarget: { value } }) => {
-          const kind = KINDS.find((one) => one.kind === value)?.kind
-          const first = kind === undefined ? null : TOUR_QUESTION_TEMPLATES[kind]
-          updateTourStep(run, index, { question: value === WHAT_IF ? defaultWhatIfQuestion(run, at) : first })
+          const kind = KINDS.find((item) => item.kind === value)?.kind
+          const template = kind === undefined ? null : TOUR_QUESTION_TEMPLATES[kind]
+          updateTourStep(run, index, {
+            question: value === WHAT_IF ? defaultWhatIfQuestion(run, at) : template,
+          })
         }}
       >
         <option value="">No question</option>
@@ -106,8 +108,11 @@ function ChoiceOptions({
   change: QuestionChangeHandler
 }) {
   const { options, right } = question
-  const put = (i: number, to: Partial<(typeof options)[number]>, coalesce: boolean) =>
-    change({ ...question, options: options.map((one, k) => (k === i ? { ...one, ...to } : one)) }, coalesce)
+  const updateOption = (i: number, to: Partial<(typeof options)[number]>, coalesce: boolean) =>
+    change(
+      { ...question, options: options.map((existing, k) => (k === i ? { ...existing, ...to } : existing)) },
+      coalesce,
+    )
   const remove = (i: number) => {
     const moved = right === null || right === i ? null : right > i ? right - 1 : right
     change({ ...question, options: options.filter((_, k) => k !== i), right: moved })
@@ -121,7 +126,7 @@ function ChoiceOptions({
               label={`Answer ${i + 1}`}
               value={text}
               maxLength={MAX_STEP_TEXT_LENGTH}
-              onSave={(to, coalesce) => put(i, { text: to }, coalesce)}
+              onSave={(to, coalesce) => updateOption(i, { text: to }, coalesce)}
             />
             <Button
               aria-pressed={right === i}
@@ -136,7 +141,7 @@ function ChoiceOptions({
               label={`What you say to answer ${i + 1}`}
               value={reply}
               maxLength={MAX_STEP_TEXT_LENGTH}
-              onSave={(to, coalesce) => put(i, { reply: to }, coalesce)}
+              onSave={(to, coalesce) => updateOption(i, { reply: to }, coalesce)}
             />
           </li>
         ))}
@@ -166,15 +171,15 @@ function CorrectServers({
   const servers = useRunState(({ frame }) => frame?.servers.length ?? 0)
   const { right } = question
   const toggle = (id: number) => {
-    const left = right.filter((one) => one !== id)
+    const remaining = right.filter((server) => server !== id)
     const added = [...right, serverId(id)].sort((a, b) => a - b)
-    change({ ...question, right: left.length < right.length ? left : added })
+    change({ ...question, right: remaining.length < right.length ? remaining : added })
   }
   return (
     <fieldset className="step-servers">
       <legend>Which are right?</legend>
       {Array.from({ length: servers }, (_, i) => i + 1).map((id) => (
-        <Button key={id} aria-pressed={right.some((one) => one === id)} onClick={() => toggle(id)}>
+        <Button key={id} aria-pressed={right.some((server) => server === id)} onClick={() => toggle(id)}>
           {formatServerName(id)}
         </Button>
       ))}
@@ -201,8 +206,10 @@ function WhatIfFields({ at, question, change }: WhatIfFieldsProps) {
   )
   const groups: readonly InterventionGroup[] = groupsJson === '' ? [] : JSON.parse(groupsJson)
   const selected = JSON.stringify(act)
-  const isListed = groups.some(({ options }) => options.some(([, one]) => JSON.stringify(one) === selected))
-  const put = (next: Intervention) =>
+  const isListed = groups.some(({ options }) =>
+    options.some(([, intervention]) => JSON.stringify(intervention) === selected),
+  )
+  const setIntervention = (next: Intervention) =>
     // Regenerate the question text only if the author has not edited it.
     change({
       ...question,
@@ -218,13 +225,13 @@ function WhatIfFields({ at, question, change }: WhatIfFieldsProps) {
           id="what-if-act"
           className="field"
           value={selected}
-          onChange={({ currentTarget: { value } }) => put(JSON.parse(value))}
+          onChange={({ currentTarget: { value } }) => setIntervention(JSON.parse(value))}
         >
           {!isListed && <option value={selected}>{describeIntervention(act)}</option>}
           {groups.map(({ name, options }) => (
             <optgroup key={name} label={name}>
-              {options.map(([label, one]) => (
-                <option key={JSON.stringify(one)} value={JSON.stringify(one)}>
+              {options.map(([label, intervention]) => (
+                <option key={JSON.stringify(intervention)} value={JSON.stringify(intervention)}>
                   {label}
                 </option>
               ))}

@@ -62,7 +62,7 @@ export function AddTourStepButton() {
   const run = useRun()
   const add = () => {
     addTourStep(run, initialStepContent(run))
-    requestStepEditorFocus('write')
+    requestStepEditorFocus('text')
     openDialog('stops')
   }
   return (

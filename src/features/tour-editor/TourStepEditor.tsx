@@ -63,9 +63,9 @@ export function TourStepEditor({ index, step, count }: Props) {
   )
 }
 
-const OPTIONAL_PANELS: readonly { readonly what: TourPanelId; readonly name: string }[] = [
-  { what: 'logs', name: 'Logs' },
-  { what: 'timeline', name: 'Timeline' },
+const OPTIONAL_PANELS: readonly { readonly panel: TourPanelId; readonly name: string }[] = [
+  { panel: 'logs', name: 'Logs' },
+  { panel: 'timeline', name: 'Timeline' },
 ]
 
 /** Selects the panels that the step shows in presentation mode. */
@@ -74,14 +74,14 @@ function VisiblePanelsField({ index, shows }: { index: number; shows: TourStep['
   return (
     <fieldset className="step-inline-fields">
       <legend>On the big screen, also show</legend>
-      {OPTIONAL_PANELS.map(({ what, name }) => (
-        <label key={what}>
+      {OPTIONAL_PANELS.map(({ panel, name }) => (
+        <label key={panel}>
           <input
             type="checkbox"
-            checked={shows.includes(what)}
+            checked={shows.includes(panel)}
             onChange={({ currentTarget: { checked } }) =>
               updateTourStep(run, index, {
-                shows: checked ? [...shows, what] : shows.filter((one) => one !== what),
+                shows: checked ? [...shows, panel] : shows.filter((candidate) => candidate !== panel),
               })
             }
           />
@@ -130,10 +130,10 @@ function StepTargetsField({ step }: { step: TourStep }) {
   const run = useRun()
   const servers = useRunState(({ frame }) => frame?.servers.length ?? 0)
   const others = listServerAndLinkTargets(servers).filter(
-    (one) => !targetNames(step).includes(formatTarget(one)),
+    (candidate) => !targetNames(step).includes(formatTarget(candidate)),
   )
-  const click = () => {
-    requestStepEditorFocus('point')
+  const startPicking = () => {
+    requestStepEditorFocus('targets')
     toggleStageTool(run, 'point')
     smoothScrollIntoView(document.querySelector('.stage'), 'nearest')
   }
@@ -155,7 +155,7 @@ function StepTargetsField({ step }: { step: TourStep }) {
         </span>
       ))}
       <div>
-        <Button onClick={click}>
+        <Button onClick={startPicking}>
           <MousePointerClick aria-hidden="true" /> Click in the picture
         </Button>
         <select
@@ -193,8 +193,8 @@ function listServerAndLinkTargets(servers: number): readonly HighlightTarget[] {
 
 /** Returns the first line of a step's text, or of its question if it has no text. */
 export function formatTourStepLabel({ text, question }: TourStep): string {
-  const words = text.replaceAll('**', '').trim() || question?.text || 'No words yet'
-  return words.split('\n', 1)[0] ?? words
+  const label = text.replaceAll('**', '').trim() || question?.text || 'No words yet'
+  return label.split('\n', 1)[0] ?? label
 }
 
 function formatTarget(target: HighlightTarget): string {
@@ -214,10 +214,10 @@ function formatTarget(target: HighlightTarget): string {
 
 const endpointName = (id: number): string => (id <= 9 ? formatServerName(id) : `C${id - 10}`)
 
-let pendingFocus: 'write' | 'point' | null = null
+let pendingFocus: 'text' | 'targets' | null = null
 
-/** Makes the step editor's next render focus its text field ('write') or its target button ('point'). */
-export function requestStepEditorFocus(next: 'write' | 'point'): void {
+/** Makes the step editor's next render focus its text field ('text') or its target button ('targets'). */
+export function requestStepEditorFocus(next: 'text' | 'targets'): void {
   pendingFocus = next
 }
 
@@ -226,9 +226,9 @@ function applyPendingFocus(): void {
   if (pendingFocus === null) return
   const text = document.querySelector<HTMLTextAreaElement>('.step-editor textarea')
   const button = document.querySelector<HTMLElement>('.step-highlights div .button')
-  const found = pendingFocus === 'write' ? text : button
+  const found = pendingFocus === 'text' ? text : button
   if (found === null) return
   found.focus()
-  if (pendingFocus === 'write') text?.select()
+  if (pendingFocus === 'text') text?.select()
   pendingFocus = null
 }

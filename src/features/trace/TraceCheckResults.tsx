@@ -11,12 +11,12 @@ import type { TraceCheckResult } from './worker/protocol.ts'
 export function TraceCheckResults({ name, result }: { name: string; result: TraceCheckResult }) {
   const { servers, events, problems, texts } = result
   const [first, ...others] = problems
-  const about = useRef<HTMLParagraphElement>(null)
+  const summaryRef = useRef<HTMLParagraphElement>(null)
   // The control that opened the trace is gone, so move the focus here for screen reader and keyboard users.
-  useEffect(() => about.current?.focus({ preventScroll: true }), [])
+  useEffect(() => summaryRef.current?.focus({ preventScroll: true }), [])
   return (
     <>
-      <p ref={about} className="trace-about" tabIndex={-1}>
+      <p ref={summaryRef} className="trace-about" tabIndex={-1}>
         <b>{name}</b>
         {events > 0 &&
           ` · ${formatCount(servers, 'server')} · ${formatCount(events, 'event')} · ${formatCount(problems.length, 'problem')}`}

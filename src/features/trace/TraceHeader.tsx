@@ -17,7 +17,7 @@ export function TraceHeader() {
   const run = useRun()
   const trace = useTrace()
   const { name, playback } = trace
-  const here = useCurrentTraceProblem()
+  const currentProblem = useCurrentTraceProblem()
   const [first] = useTraceProblems()
   const save = async (problem: LocatedTraceProblem) => {
     const { downloadTraceReport } = await import('./report/html-report.tsx')
@@ -63,7 +63,7 @@ export function TraceHeader() {
         </CommandButton>
         <Button onClick={closeTrace}>Close</Button>
         {first !== undefined && (
-          <Button variant="primary" onClick={() => void save(here ?? first)}>
+          <Button variant="primary" onClick={() => void save(currentProblem ?? first)}>
             <span className="header-wide">Save report</span>
             <span className="header-narrow">Report</span>
           </Button>

@@ -25,28 +25,31 @@ export function TracePanel() {
   if (problem !== null && problem !== last) setLast(problem)
   const followed = problem ?? (last !== null && events < last.events ? last : null)
   const lines = useLines(events)
-  const here = lines.find((line) => line.events === events)
+  const currentLine = lines.find((line) => line.events === events)
   return (
     <div className="panel trace-panel">
       <p className="trace-location">
-        {here?.server == null ? (
+        {currentLine?.server == null ? (
           'The beginning of your trace'
         ) : (
           <>
-            Line <b>{formatInteger(here.line)}</b> of your trace, written by{' '}
-            <b>{formatServerName(here.server)}</b>
+            Line <b>{formatInteger(currentLine.line)}</b> of your trace, written by{' '}
+            <b>{formatServerName(currentLine.server)}</b>
           </>
         )}
       </p>
       <ol className="trace-lines" aria-label="Lines of the trace">
         {lines.map(({ line, text, events: at }) => {
-          const isHere = line === here?.line
-          const [before, marked, after] = splitAroundJsonField(text, isHere ? (problem?.field ?? null) : null)
+          const isCurrent = line === currentLine?.line
+          const [before, marked, after] = splitAroundJsonField(
+            text,
+            isCurrent ? (problem?.field ?? null) : null,
+          )
           return (
             <li
               key={line}
-              aria-current={isHere || undefined}
-              data-violation={(isHere && problem !== null) || undefined}
+              aria-current={isCurrent || undefined}
+              data-violation={(isCurrent && problem !== null) || undefined}
             >
               <button
                 type="button"
@@ -65,7 +68,7 @@ export function TracePanel() {
         })}
       </ol>
       {followed !== null && <ProblemDetails problem={followed} events={events} />}
-      <CheckSummary here={followed} />
+      <CheckSummary shownProblem={followed} />
     </div>
   )
 }
@@ -137,16 +140,16 @@ function LineList({ lines }: { lines: readonly LocatedTraceLine[] }) {
 }
 
 /** Summarizes the whole check: the other problems, inconclusive findings and unreadable lines. */
-function CheckSummary({ here }: { here: LocatedTraceProblem | null }) {
+function CheckSummary({ shownProblem }: { shownProblem: LocatedTraceProblem | null }) {
   const { result } = useTrace()
   if (result === null) return null
-  const others = result.problems.filter((problem) => problem !== here)
+  const others = result.problems.filter((problem) => problem !== shownProblem)
   return (
     <section className="trace-verdict" aria-label="The whole trace">
       {result.problems.length === 0 && result.undecided === undefined && <NoProblems />}
       {others.length > 0 && (
         <>
-          <h3>{here === null ? 'What is wrong in this trace' : 'Other problems'}</h3>
+          <h3>{shownProblem === null ? 'What is wrong in this trace' : 'Other problems'}</h3>
           <LineList lines={others} />
         </>
       )}

@@ -23,13 +23,13 @@ import '../../ui/presentation/presentation-caption.css'
 export function TracePresentationView() {
   const run = useRun()
   const { name } = useTrace()
-  const stops = useTraceProblems().map(({ events }) => events)
+  const problemPositions = useTraceProblems().map(({ events }) => events)
   const problem = useCurrentTraceProblem()
   const isBlank = useUiState(isScreenBlank)
   const isIdle = useIsPointerIdle()
   const box = useRef<HTMLDivElement>(null)
   useShrinkTextToFit(box)
-  const go = (direction: 1 | -1) => void seekToLandmark(run, 'beat', direction, stops)
+  const go = (direction: 1 | -1) => void seekToLandmark(run, 'beat', direction, problemPositions)
   useKeyboardCommands({
     bindings: createPresenterBindings(
       () => go(1),

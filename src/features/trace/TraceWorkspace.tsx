@@ -33,7 +33,7 @@ const PANELS: SidePanelTabs = [
 
 /** Plays back a trace with the regular stage and timeline, next to the trace's source lines. */
 export function TraceWorkspace({ trace }: { trace: PlayableTrace }) {
-  const own = useRun()
+  const mainRun = useRun()
   const { run, metadata } = trace.playback
   // Set during render, so that the children use the trace's server names from their first render.
   setServerNames(metadata.names)
@@ -49,16 +49,16 @@ export function TraceWorkspace({ trace }: { trace: PlayableTrace }) {
   return (
     <RunContext value={run}>
       <TraceContext value={trace}>
-        <ActiveView own={own} />
+        <ActiveView mainRun={mainRun} />
       </TraceContext>
     </RunContext>
   )
 }
 
 /** Switches between the workspace and presentation mode. */
-function ActiveView({ own }: { own: Run }) {
+function ActiveView({ mainRun }: { mainRun: Run }) {
   const presenting = useUiState(isPresenting)
-  if (!presenting) return <WorkspaceLayout own={own} />
+  if (!presenting) return <WorkspaceLayout mainRun={mainRun} />
   return (
     <ToastErrorBoundary onError={stopPresenting}>
       <TracePresentationView />
@@ -66,8 +66,8 @@ function ActiveView({ own }: { own: Run }) {
   )
 }
 
-function WorkspaceLayout({ own }: { own: Run }) {
-  const correct = useStore(referenceRunStore, ({ run }) => run)
+function WorkspaceLayout({ mainRun }: { mainRun: Run }) {
+  const referenceRun = useStore(referenceRunStore, ({ run }) => run)
   const isChecking = useTrace().result === null
   useKeyboardCommands()
   return (
@@ -75,7 +75,11 @@ function WorkspaceLayout({ own }: { own: Run }) {
       <TraceHeader />
       <main className="app-main">
         <div className="app-stage">
-          {correct === null ? <ClusterStage /> : <ReferenceComparison correct={correct} own={own} />}
+          {referenceRun === null ? (
+            <ClusterStage />
+          ) : (
+            <ReferenceComparison referenceRun={referenceRun} mainRun={mainRun} />
+          )}
         </div>
         <SidePanel panels={PANELS} />
       </main>
@@ -115,17 +119,17 @@ const TRACE_STAGE = { name: 'own', label: 'Cluster, your Raft', isOpen: false, m
 const REFERENCE_STAGE = { name: 'other', label: 'Cluster, a correct Raft', isOpen: false, marks: () => null }
 
 /** Shows the trace next to the built-in Raft under the same faults and commands. */
-function ReferenceComparison({ correct, own }: { correct: Run; own: Run }) {
+function ReferenceComparison({ referenceRun, mainRun }: { referenceRun: Run; mainRun: Run }) {
   useEffect(() => {
-    correct.player.start()
-    return () => correct.player.stop()
-  }, [correct])
+    referenceRun.player.start()
+    return () => referenceRun.player.stop()
+  }, [referenceRun])
   const open = () => {
-    const { scenario, frame } = correct.state.getState()
+    const { scenario, frame } = referenceRun.state.getState()
     const view =
-      frame === null ? scenario.view : { ...scenario.view, at: correct.player.currentPosition(frame).at }
+      frame === null ? scenario.view : { ...scenario.view, at: referenceRun.player.currentPosition(frame).at }
     stopReferenceRun()
-    void openScenario(own, { ...scenario, view })
+    void openScenario(mainRun, { ...scenario, view })
     navigate('#/')
   }
   return (
@@ -147,7 +151,7 @@ function ReferenceComparison({ correct, own }: { correct: Run; own: Run }) {
             <X aria-hidden="true" />
           </Button>
         </header>
-        <RunContext value={correct}>
+        <RunContext value={referenceRun}>
           <ClusterStage beside={REFERENCE_STAGE} />
         </RunContext>
       </section>

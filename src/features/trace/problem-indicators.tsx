@@ -21,7 +21,9 @@ export function TraceProblemBar() {
   const problem = useCurrentTraceProblem()
   const problems = useTraceProblems()
   const events = useThrottledRunState(({ frame }) => frame?.events ?? 0)
-  const next = problems.find((one) => one.events > events) ?? problems.find((one) => one !== problem)
+  const next =
+    problems.find((candidate) => candidate.events > events) ??
+    problems.find((candidate) => candidate !== problem)
   return (
     <section className="live-caption" aria-label="Now" data-violation={problem !== null || undefined}>
       {problem === null ? <EventCaption /> : <TraceProblemCaption problem={problem} />}

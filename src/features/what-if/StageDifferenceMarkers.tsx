@@ -25,8 +25,8 @@ export function StageDifferenceMarkers({ layout, side }: Props) {
       {difference.links.map(([from, to]) => (
         <LinkMark key={`${from}-${to}`} from={from} to={to} layout={layout} />
       ))}
-      {difference.servers.map((one) => (
-        <ServerMark key={one.server} id={one.server} aspects={one.in} layout={layout} />
+      {difference.servers.map((diff) => (
+        <ServerMark key={diff.server} id={diff.server} aspects={diff.in} layout={layout} />
       ))}
       <EntryMarks layout={layout} entries={difference.entries} />
       <MessageMarks layout={layout} names={difference.messages[side]} />
@@ -62,11 +62,11 @@ function LinkMark({ from, to, layout }: { from: number; to: number; layout: Stag
   const [a, b] = [layout.servers[from - 1], layout.servers[to - 1]]
   if (a === undefined || b === undefined) return null
   const [dx, dy] = [b.x - a.x, b.y - a.y]
-  const share = getCutMarkPosition(layout, from, to) + LINK_MARK_OFFSET_PX / (Math.hypot(dx, dy) || 1)
+  const fraction = getCutMarkPosition(layout, from, to) + LINK_MARK_OFFSET_PX / (Math.hypot(dx, dy) || 1)
   return (
     <g
       transform={formatSvgTransform(
-        { x: a.x + dx * share, y: a.y + dy * share },
+        { x: a.x + dx * fraction, y: a.y + dy * fraction },
         Math.max(0.7, layout.scale),
       )}
     >
@@ -111,13 +111,13 @@ function MessageMarks({ layout, names }: { layout: StageLayout; names: ClusterSt
   const run = useRun()
   const flights = useRunState(({ frame, playing }) => (playing ? null : frame?.flights))
   return flights
-    ?.filter((flight) => names.some((name) => isSameMessageId(name, flight.name)))
-    .map((flight) => {
-      const { from, to } = flight.message
-      const { x, y } = pointOnMessagePath(layout, from, to, messageProgressFraction(flight, run.player.now))
+    ?.filter((inFlight) => names.some((name) => isSameMessageId(name, inFlight.name)))
+    .map((inFlight) => {
+      const { from, to } = inFlight.message
+      const { x, y } = pointOnMessagePath(layout, from, to, messageProgressFraction(inFlight, run.player.now))
       return (
         <circle
-          key={flight.serial}
+          key={inFlight.serial}
           className="message-highlight"
           cx={x}
           cy={y}

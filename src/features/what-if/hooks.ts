@@ -50,11 +50,11 @@ export function useStartRunComparison(whatIf: ComparisonOptions): RunComparison 
   const [comparison, setComparison] = useState<RunComparison | null>(null)
   useEffect(() => {
     const started = startRunComparison(original, whatIf, startSimulationWorker)
-    const stop = autosaveComparison(started, whatIf)
+    const stopAutosave = autosaveComparison(started, whatIf)
     setComparison(started)
     return () => {
       setComparison(null)
-      stop()
+      stopAutosave()
       started.close()
     }
   }, [original, whatIf])
@@ -66,16 +66,16 @@ export function useOutcomeDescription(side: 0 | 1): readonly [string, string] {
   const { original, variant } = useRunComparison()
   const lags = useRunDifferences((differences) => differences.lags)
   const divergedAt = useRunDifferences(({ times }) => times[0])
-  const details = useRunDifferences(({ now }) => describeMinorDifference(now))
+  const minorDifference = useRunDifferences(({ now }) => describeMinorDifference(now))
   const text = useBothRunsSelector(() => {
     const both = describeComparisonOutcomes(original, variant, divergedAt, lags)
-    const [first, rest] = both[side]
-    const isAlike =
+    const [headline, detail] = both[side]
+    const hasSameOutcome =
       divergedAt !== undefined && divergedAt <= original.player.now && both[0].join() === both[1].join()
-    return [first, isAlike && rest === '' ? details : rest].join('|')
+    return [headline, hasSameOutcome && detail === '' ? minorDifference : detail].join('|')
   })
-  const [first = '', rest = ''] = text.split('|')
-  return [first, rest]
+  const [headline = '', detail = ''] = text.split('|')
+  return [headline, detail]
 }
 
 interface DiffDescription {
@@ -92,17 +92,17 @@ interface DiffDescription {
 /** Describes how the variant scenario differs from the original. */
 export function useScenarioDiff(): DiffDescription {
   const { original, variant } = useRunComparison()
-  const here = useStore(original.state, ({ scenario }) => scenario)
-  const there = useStore(variant.state, ({ scenario }) => scenario)
+  const originalScenario = useStore(original.state, ({ scenario }) => scenario)
+  const variantScenario = useStore(variant.state, ({ scenario }) => scenario)
   return useMemo(() => {
-    const change = diffScenarios(here, there)
+    const change = diffScenarios(originalScenario, variantScenario)
     return {
       question: formatWhatIfQuestion(change),
       text: describeWhatIfChanges(change),
       originalText: describeOriginalSettings(change.were),
       interventions: change.added,
     }
-  }, [here, there])
+  }, [originalScenario, variantScenario])
 }
 
 /**

@@ -51,12 +51,12 @@ export function TimelineDifferenceMarkers() {
   const { height } = useElementSize(box, { height: 190 })
   const layout = computeTimelineLayout(height, servers, presenting)
   // A server that exists only in the other run has no lane here.
-  const stretches = (JSON.parse(text) as readonly StatusDiffInterval[]).filter(
+  const intervals = (JSON.parse(text) as readonly StatusDiffInterval[]).filter(
     ({ server }) => server <= servers,
   )
   return (
     <div className="what-if-lanes" ref={box}>
-      {stretches.map(({ server, from, to }) => (
+      {intervals.map(({ server, from, to }) => (
         <div
           key={`${server} ${from}`}
           data-from={from}
@@ -142,11 +142,11 @@ function useDrag(
   useEffect(() => {
     const element = handle.current
     if (element === null) return
-    const stop = new AbortController()
+    const controller = new AbortController()
     let hasMoved = false
     // Both listeners stop propagation, or the timeline would move its playhead too.
     const on = (kind: 'pointerdown' | 'pointermove', listener: (event: PointerEvent) => void) =>
-      element.addEventListener(kind, listener, { signal: stop.signal })
+      element.addEventListener(kind, listener, { signal: controller.signal })
     on('pointerdown', (event) => {
       event.stopPropagation()
       hasMoved = false
@@ -159,6 +159,6 @@ function useDrag(
       latest.current(event.clientX - track.left, hasMoved)
       hasMoved = true
     })
-    return () => stop.abort()
+    return () => controller.abort()
   }, [handle])
 }

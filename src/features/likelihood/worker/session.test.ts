@@ -5,15 +5,15 @@ import { LikelihoodWorkerSession } from './session.ts'
 
 test('two sessions give identical responses to the same requests', () => {
   const setup = createTestConfig({ settings: { noOp: true }, script: ELECT_S1_SCRIPT })
-  const heard = [new LikelihoodWorkerSession(), new LikelihoodWorkerSession()].map((session) => [
+  const responses = [new LikelihoodWorkerSession(), new LikelihoodWorkerSession()].map((session) => [
     session.handle({ kind: 'begin', setup, outcome: 'two leaders', until: 300_000 as Micros }),
     session.handle({ kind: 'try', batch: { events: 5, first: 10, count: 7 } }),
   ])
-  expect(heard[0]).toMatchObject([
+  expect(responses[0]).toMatchObject([
     { kind: 'plan', plan: { happened: null, horizon: 1_300_000 } },
     { kind: 'result', result: { batch: { events: 5, first: 10, count: 7 }, hits: 0 } },
   ])
-  expect(heard[1]).toEqual(heard[0])
+  expect(responses[1]).toEqual(responses[0])
 })
 
 test('running trials before a scenario is loaded throws', () => {

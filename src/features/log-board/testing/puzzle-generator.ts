@@ -39,11 +39,11 @@ export function generateLogPuzzles(): string[] {
   }
   const puzzles: string[] = []
   for (let i = 0, minPoints = 0; i < PUZZLE_COUNT; i++) {
-    const wanted = EASIEST + ((HARDEST - EASIEST) * i) / (PUZZLE_COUNT - 1)
+    const targetPoints = EASIEST + ((HARDEST - EASIEST) * i) / (PUZZLE_COUNT - 1)
     const isReachable = !UNREACHABLE_PUZZLE_NUMBERS.includes(i + 1)
     const [next] = [...found]
-      .filter(([, one]) => one.isReachable === isReachable && one.points >= minPoints)
-      .sort(([, a], [, b]) => Math.abs(a.points - wanted) - Math.abs(b.points - wanted))
+      .filter(([, rating]) => rating.isReachable === isReachable && rating.points >= minPoints)
+      .sort(([, a], [, b]) => Math.abs(a.points - targetPoints) - Math.abs(b.points - targetPoints))
     if (next === undefined) break
     puzzles.push(next[0])
     found.delete(next[0])
@@ -53,19 +53,25 @@ export function generateLogPuzzles(): string[] {
 }
 
 function boardFor(seed: number): LogBoardState {
-  const pick = (what: number, max: number) => randomIntBetween(seed, RandomPurpose.Search, 2, what, 0, max)
+  const pick = (drawIndex: number, max: number) =>
+    randomIntBetween(seed, RandomPurpose.Search, 2, drawIndex, 0, max)
   const { board } = randomWalk(seed, pick(0, 2) === 0 ? 3 : 5, 3 + pick(1, 4), 3 + pick(2, 2))
   const latest = Math.max(0, ...board.flatMap(({ log }) => log))
   const down = pick(3, 2) === 0 ? pick(4, board.length - 1) : -1
   const isMutated = pick(5, 1) === 0
   return board.map(({ log }, s) => {
     // A mutation either appends an entry of a new term or replaces the last entry with another server's.
-    const others = [
+    const mutations = [
       [...log, latest + 1 + s],
       [...log.slice(0, -1), board[pick(6, board.length - 1)]?.log.at(-1) ?? term(1)],
     ]
-    const other = isMutated && log.length > 0 ? others[pick(10 + s, 4)] : undefined
-    return { log: (other ?? log).map((one) => term(one)), currentTerm: null, votedFor: null, up: s !== down }
+    const other = isMutated && log.length > 0 ? mutations[pick(10 + s, 4)] : undefined
+    return {
+      log: (other ?? log).map((value) => term(value)),
+      currentTerm: null,
+      votedFor: null,
+      up: s !== down,
+    }
   })
 }
 
@@ -88,8 +94,8 @@ export function ratePuzzleDifficulty(board: LogBoardState): Difficulty | null {
     Math.max(...board.map(({ log }) => log.length)) +
     new Set(board.flatMap(({ log }) => log)).size
   if (findBoardHistory(board) === null) {
-    const why = findUnreachableReason(board)
-    return why === null ? null : { isReachable: false, points: size + POINTS_BY_REASON[why.kind] }
+    const reason = findUnreachableReason(board)
+    return reason === null ? null : { isReachable: false, points: size + POINTS_BY_REASON[reason.kind] }
   }
   const candidates = predictBoardElections(board)
   const winners = candidates.filter(({ wins }) => wins).length

@@ -30,12 +30,12 @@ export function SpeakerWindowConnection(): null {
 }
 
 /** Session storage keeps the presentation ID across reloads, so that the speaker window can reconnect. */
-const tab = createSafeStorage(() => sessionStorage)
+const tabStorage = createSafeStorage(() => sessionStorage)
 const PRESENTATION_ID_KEY = 'whitewater.hall'
 
 function getPresentationId(): string {
-  const id = tab.get(PRESENTATION_ID_KEY) ?? createRandomId()
-  tab.set(PRESENTATION_ID_KEY, id)
+  const id = tabStorage.get(PRESENTATION_ID_KEY) ?? createRandomId()
+  tabStorage.set(PRESENTATION_ID_KEY, id)
   return id
 }
 

@@ -11,11 +11,11 @@ interface Props {
 export function TraceExcerpt({ line, texts, field = null }: Props) {
   return (
     <ol className="trace-excerpt" aria-label="Lines of the trace">
-      {getContextLines(line, texts).map((one) => {
-        const [before, marked, after] = splitAroundJsonField(one.text, one.line === line ? field : null)
+      {getContextLines(line, texts).map((row) => {
+        const [before, marked, after] = splitAroundJsonField(row.text, row.line === line ? field : null)
         return (
-          <li key={one.line} aria-current={one.line === line || undefined}>
-            <span className="trace-number">{formatInteger(one.line)}</span>
+          <li key={row.line} aria-current={row.line === line || undefined}>
+            <span className="trace-number">{formatInteger(row.line)}</span>
             <code>
               {before}
               {marked !== '' && <mark>{marked}</mark>}
@@ -36,9 +36,9 @@ interface NumberedLine {
 /** Returns `line` and the two lines on each side of it, skipping any that are not in `texts`. */
 export function getContextLines(line: number, texts: ReadonlyMap<number, string>): NumberedLine[] {
   const near = [-2, -1, 0, 1, 2].map((by) => line + by)
-  return near.flatMap((one) => {
-    const text = texts.get(one)
-    return text === undefined ? [] : [{ line: one, text }]
+  return near.flatMap((lineNumber) => {
+    const text = texts.get(lineNumber)
+    return text === undefined ? [] : [{ line: lineNumber, text }]
   })
 }
 

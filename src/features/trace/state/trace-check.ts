@@ -44,7 +44,7 @@ let worker: TracePort | null = null
 const setCheck = (check: TraceCheckState) => traceCheckStore.setState({ check })
 
 /** Closes the current trace, then parses and checks a new one in a worker. Results go to `traceCheckStore`. */
-export function startTraceCheck(name: string, job: TraceWorkerRequest): void {
+export function startTraceCheck(name: string, request: TraceWorkerRequest): void {
   closeTrace()
   const port: TracePort = openWorkerPort(
     () => new Worker(new URL('../worker/trace-worker.ts', import.meta.url), { type: 'module' }),
@@ -57,12 +57,12 @@ export function startTraceCheck(name: string, job: TraceWorkerRequest): void {
   port.onmessage = ({ data }) => handleResponse(name, playback.port1, data)
   port.onerror = () => fail(name)
   // In WebKit, the workers of a page opened from disk cannot read any Blob, so the page reads it for them.
-  if (job.kind === 'file' && job.file instanceof Blob && location.protocol === 'file:')
-    job.file
+  if (request.kind === 'file' && request.file instanceof Blob && location.protocol === 'file:')
+    request.file
       .arrayBuffer()
       .then((file) => port.postMessage({ kind: 'file', file }, [playback.port2]))
       .catch(() => worker === port && fail(name))
-  else port.postMessage(job, [playback.port2])
+  else port.postMessage(request, [playback.port2])
 }
 
 function handleResponse(name: string, playbackPort: MessagePort, response: TraceWorkerResponse): void {
@@ -125,7 +125,8 @@ function createRecordedRun(
   engine: FrameSourcePort,
 ): Run {
   const slowdown =
-    PLAYBACK_SLOWDOWNS.find((one) => one * Math.max(1, latencyMicros) >= MIN_VISIBLE_LATENCY_MICROS) ?? 1000
+    PLAYBACK_SLOWDOWNS.find((factor) => factor * Math.max(1, latencyMicros) >= MIN_VISIBLE_LATENCY_MICROS) ??
+    1000
   const view = { at: 0 as Micros, skip: null, selection: null, slowdown: latencyMicros === 0 ? 10 : slowdown }
   const run = new Run({ ...DEFAULT_SCENARIO, name, servers: names.length, view }, true)
   pausePlayback(run)

@@ -42,10 +42,14 @@ function causeOf(replay: TraceReplay, step: number): number {
   if (kind !== 'send' || message === null) return -1
   // A reply is caused by its request; a request, by a change of the sender's log, role or term.
   if (isReplyMessage(message))
-    return replay.lastStep(node, step, (one) => one.kind === 'recv' && one.peer === peer)
+    return replay.lastStep(node, step, (earlier) => earlier.kind === 'recv' && earlier.peer === peer)
   if (message.kind === 'AppendEntries' && message.entries.length > 0)
-    return replay.lastStep(node, step, (one) => one.before.log !== one.after.log)
-  return replay.lastStep(node, step, (one) => one.before.role !== after.role || one.before.term < after.term)
+    return replay.lastStep(node, step, (earlier) => earlier.before.log !== earlier.after.log)
+  return replay.lastStep(
+    node,
+    step,
+    (earlier) => earlier.before.role !== after.role || earlier.before.term < after.term,
+  )
 }
 
 /** Returns the last step before `event` that changed the same server's log or vote, or -1. */

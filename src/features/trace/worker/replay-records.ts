@@ -122,8 +122,8 @@ export class InFlightMessageIndex {
           message.sentAt > time ? message.sentAt : message.arrived < 0 ? message.endsAt : Infinity
         until = Math.min(until, changesAt)
         if (message.sentAt > time) continue
-        const flight = this.cache.get(i) ?? toInFlightMessage(this.replay, i)
-        if (flight !== null) known.set(i, flight)
+        const inFlight = this.cache.get(i) ?? toInFlightMessage(this.replay, i)
+        if (inFlight !== null) known.set(i, inFlight)
       }
     }
     this.cache = known
@@ -165,10 +165,10 @@ function toInFlightMessage(replay: TraceReplay, serial: number): InFlightMessage
 
 /** Returns the timeline record of message number `serial`, or `null` if its type is unsupported. */
 function replayMessageRecord(replay: TraceReplay, serial: number): MessageRecord | null {
-  const flight = toInFlightMessage(replay, serial)
-  if (flight === null) return null
+  const inFlight = toInFlightMessage(replay, serial)
+  if (inFlight === null) return null
   const { sent, arrived } = replay.messages[serial] as ReplayMessage
-  const record = toMessageRecord(flight)
+  const record = toMessageRecord(inFlight)
   if (arrived < 0) return { ...record, lost: false, unseen: 'arrival' }
   return sent < 0 ? { ...record, unseen: 'sending' } : record
 }

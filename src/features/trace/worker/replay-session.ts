@@ -98,14 +98,14 @@ export class TraceReplaySession implements RecordedSource {
     const { line } = replay.timeline.events[Math.max(0, events - 1)] ?? { line: 1 }
     const near = Array.from({ length: 2 * around + 1 }, (_, i) => line - around + i)
     const texts = await this.file.readLines(near)
-    const lines = near.flatMap((one): TraceSourceLine[] => {
-      const text = texts.get(one)
+    const lines = near.flatMap((lineNumber): TraceSourceLine[] => {
+      const text = texts.get(lineNumber)
       if (text === undefined) return []
-      const eventCount = replay.stepsThroughLine(one)
+      const eventCount = replay.stepsThroughLine(lineNumber)
       const event = replay.timeline.events[eventCount - 1]
       return event === undefined
-        ? [{ line: one, text, server: null, events: null }]
-        : [{ line: one, text, server: nodeIndexToServerId(event.node), events: eventCount }]
+        ? [{ line: lineNumber, text, server: null, events: null }]
+        : [{ line: lineNumber, text, server: nodeIndexToServerId(event.node), events: eventCount }]
     })
     return { lines }
   }
@@ -203,10 +203,10 @@ export class TraceReplaySession implements RecordedSource {
     const entryIn = ({ log }: TraceServerState) =>
       index > log.length ? undefined : log.buffer[index - 1 - log.base]
     let { event } = this.replay.lastOf(node, events)
-    const mine = event === undefined ? undefined : entryIn(event.after)
+    const entry = event === undefined ? undefined : entryIn(event.after)
     for (let step = events - 1; step >= 0; step--) {
       event = this.replay.timeline.events[step]
-      if (event?.node === node && entryIn(event.before) !== mine) return { event: step }
+      if (event?.node === node && entryIn(event.before) !== entry) return { event: step }
     }
     return { event: -1 }
   }

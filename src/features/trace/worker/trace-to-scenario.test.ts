@@ -34,9 +34,9 @@ function replayOf(setup: SimulationConfig): TraceReplay {
   world.observer = writer
   advanceWorldTo(world, millis(600), null)
   writer.end()
-  const reading = new TraceParser()
-  for (const line of writer.lines) reading.take(line)
-  return new TraceReplay(reading.end())
+  const parser = new TraceParser()
+  for (const line of writer.lines) parser.take(line)
+  return new TraceReplay(parser.end())
 }
 
 test('infers the snapshot threshold', () => {
@@ -64,9 +64,9 @@ test('simulating the converted scenario reproduces the logs', () => {
     'Crash',
     'Restart',
   ])
-  const again = new World(scenario)
-  advanceWorldTo(again, millis(600), null)
-  const logs = again.hosts.map(({ server }) => server.log.buffer.map(({ command }) => command))
+  const resimulated = new World(scenario)
+  advanceWorldTo(resimulated, millis(600), null)
+  const logs = resimulated.hosts.map(({ server }) => server.log.buffer.map(({ command }) => command))
   expect(logs[0]).toMatchObject([{ kind: 'NoOp' }, { kind: 'Put', value: '1' }, { kind: 'Put', value: '2' }])
   expect(logs).toEqual([logs[0], logs[0], logs[0]])
 })

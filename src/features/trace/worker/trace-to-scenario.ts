@@ -137,14 +137,14 @@ const clampTimeout = (time: number): Micros =>
 
 /** Returns the longest time, in µs, that a server went without a message before it started an election. */
 function longestSilence(replay: TraceReplay): number {
-  const heard = new Map<ServerId, number>()
+  const lastReceivedAt = new Map<ServerId, number>()
   let longest = 0
   replay.timeline.events.forEach(({ node, kind, after, before }, step) => {
     const server = nodeIndexToServerId(node)
     const at = replay.timeOf(step)
     if (after.role === 'candidate' && before.role !== 'candidate')
-      longest = Math.max(longest, at - (heard.get(server) ?? 0))
-    if (kind === 'recv' || kind === 'start') heard.set(server, at)
+      longest = Math.max(longest, at - (lastReceivedAt.get(server) ?? 0))
+    if (kind === 'recv' || kind === 'start') lastReceivedAt.set(server, at)
   })
   return longest
 }

@@ -24,14 +24,14 @@ export const keepOriginalScenario = (): void => endComparison()
 /** Ends the comparison and replaces the original scenario with the variant, as one undoable edit. */
 export function keepWhatIfScenario({ original, variant }: RunComparison): void {
   const { frame } = original.state.getState()
-  const { frame: there, scenario } = variant.state.getState()
-  if (frame === null || there === null) return
+  const { frame: variantFrame, scenario } = variant.state.getState()
+  if (frame === null || variantFrame === null) return
   const { name, seed, servers, settings, initial, script } = scenario
   const divergesAt = subtractScript(scenario, original.state.getState().scenario)[0]?.at ?? 0
   editScenario(
     original,
     original.player.currentPosition(frame),
-    variant.player.currentPosition(there),
+    variant.player.currentPosition(variantFrame),
     (draft: Draft<Scenario>) => {
       Object.assign(draft, { name, seed, servers, settings, initial, script })
       // Tour steps after the divergence describe a history that no longer happens.
@@ -44,11 +44,16 @@ export function keepWhatIfScenario({ original, variant }: RunComparison): void {
 
 /** Pauses and seeks to the next (1) or previous (-1) event in either run. */
 export function stepBothRuns({ original, variant }: RunComparison, by: 1 | -1): void {
-  const [here, there] = [original.state.getState().frame, variant.state.getState().frame]
-  if (here === null || there === null) return
+  const [originalFrame, variantFrame] = [original.state.getState().frame, variant.state.getState().frame]
+  if (originalFrame === null || variantFrame === null) return
   pausePlayback(original)
-  if (by === 1) return there.until < here.until ? seekToTime(original, there.until) : stepByEvent(original, 1)
-  return there.at > here.at ? seekToTime(original, there.at - 1) : stepByEvent(original, -1)
+  if (by === 1)
+    return variantFrame.until < originalFrame.until
+      ? seekToTime(original, variantFrame.until)
+      : stepByEvent(original, 1)
+  return variantFrame.at > originalFrame.at
+    ? seekToTime(original, variantFrame.at - 1)
+    : stepByEvent(original, -1)
 }
 
 /** Pauses both runs and seeks to the simulated time `at` (µs). */
@@ -61,14 +66,14 @@ export function seekToDifference({ original }: RunComparison, at: number): void 
 export function rescheduleIntervention(run: Run, item: ScriptItem, at: Micros, coalesce: boolean): void {
   const { scenario, frame } = run.state.getState()
   if (frame === null || at === item.at || !scenario.script.includes(item)) return
-  const here = run.player.currentPosition(frame)
+  const position = run.player.currentPosition(frame)
   const script = rescheduleScriptItem(scenario.script, item, at)
   editScenario(
     run,
-    here,
-    here,
+    position,
+    position,
     (draft) => void Object.assign(draft, { script }),
-    { ...here, skip: null },
+    { ...position, skip: null },
     coalesce,
   )
 }

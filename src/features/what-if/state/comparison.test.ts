@@ -43,7 +43,7 @@ async function settle(): Promise<void> {
     const now = [...ticks.values()]
     ticks.clear()
     for (const tick of now) tick(clock)
-    for (const one of ports) await one.respondToAll()
+    for (const worker of ports) await worker.respondToAll()
   }
 }
 
@@ -59,9 +59,9 @@ async function runOf(scenario: Scenario): Promise<Run> {
 async function hashOf(run: Run, ms: number): Promise<unknown> {
   let hash: unknown = 'later'
   while (hash === 'later') {
-    const asked = run.request({ kind: 'hash', position: { kind: 'time', at: millis(ms), skip: null } })
-    for (const one of ports) await one.respondToAll()
-    hash = (await asked)?.hash
+    const response = run.request({ kind: 'hash', position: { kind: 'time', at: millis(ms), skip: null } })
+    for (const worker of ports) await worker.respondToAll()
+    hash = (await response)?.hash
   }
   return hash
 }
@@ -84,8 +84,8 @@ async function compareWithS1Isolated(scenario: Scenario): Promise<RunComparison>
 }
 
 // Twenty scenarios, from all chapters.
-const placeOf = (i: number) => Math.floor((i * 20) / SCENARIO_LIBRARY.length)
-const SCENARIOS = SCENARIO_LIBRARY.filter((_, i) => placeOf(i) !== placeOf(i - 1))
+const bucketOf = (i: number) => Math.floor((i * 20) / SCENARIO_LIBRARY.length)
+const SCENARIOS = SCENARIO_LIBRARY.filter((_, i) => bucketOf(i) !== bucketOf(i - 1))
 
 test.for(SCENARIOS.map(({ id, scenario }) => [id, scenario] as const))(
   'a comparison does not affect the original run of %s',
@@ -164,13 +164,15 @@ test.for(SCENARIOS.map(({ id, scenario }) => [id, scenario] as const))(
       )
       const alone = (these: typeof a, others: typeof b) =>
         these.flights
-          .filter(({ text }) => !others.flights.some((one) => one.text === text))
+          .filter(({ text }) => !others.flights.some((other) => other.text === text))
           .map(({ name }) => JSON.stringify(name))
           .sort()
       const marked = messages.map((names) => names.map((name) => JSON.stringify(name)).sort())
       expect(marked).toEqual([alone(a, b), alone(b, a)])
-      const cutApart = [...a.cuts, ...b.cuts].filter((cut) => a.cuts.includes(cut) !== b.cuts.includes(cut))
-      const sorted = cutApart.map((cut) => cut.split('>').sort().join())
+      const differingCuts = [...a.cuts, ...b.cuts].filter(
+        (cut) => a.cuts.includes(cut) !== b.cuts.includes(cut),
+      )
+      const sorted = differingCuts.map((cut) => cut.split('>').sort().join())
       expect(links.map(String).sort()).toEqual([...new Set(sorted)].sort())
     }
   },
@@ -178,9 +180,9 @@ test.for(SCENARIOS.map(({ id, scenario }) => [id, scenario] as const))(
 
 test('when one run ends, the clock keeps running for the other', async () => {
   const ends = SCENARIO_LIBRARY.find(({ id }) => id === 'lost-vote')?.scenario as Scenario
-  const goesOn = SCENARIO_LIBRARY.find(({ id }) => id === 'kept-vote')?.scenario as Scenario
+  const continues = SCENARIO_LIBRARY.find(({ id }) => id === 'kept-vote')?.scenario as Scenario
   const original = await runOf(ends)
-  open = startRunComparison(original, { scenario: goesOn }, port)
+  open = startRunComparison(original, { scenario: continues }, port)
   await settle()
   seekToTime(original, millis(400))
   await settle()

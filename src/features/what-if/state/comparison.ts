@@ -40,18 +40,18 @@ export function startRunComparison(
   // The panes are small, so a selection's popover would cover other servers.
   setSelection(original, null)
   const { scenario, frame, playing, slowdown } = original.state.getState()
-  const first = { ...(whatIf.scenario ?? scenario), stops: [], view }
-  const variant = new Run(first)
+  const initialScenario = { ...(whatIf.scenario ?? scenario), stops: [], view }
+  const variant = new Run(initialScenario)
   const { opened, edits, begun } = whatIf.before ?? {
-    opened: serializeScenarioCompact(first),
+    opened: serializeScenarioCompact(initialScenario),
     edits: null,
     begun: view,
   }
   if (edits !== null) void variant.open(edits.scenario, edits)
   variant.keepsLaterInterventions = true
   // Show the original's frame until the variant's worker responds.
-  const isSeen = frame !== null && edits === null && original.isCurrentFrame(frame)
-  variant.state.setState({ playing, slowdown, ...(isSeen && { frame: { ...frame, epoch: 0 } }) })
+  const canReuseFrame = frame !== null && edits === null && original.isCurrentFrame(frame)
+  variant.state.setState({ playing, slowdown, ...(canReuseFrame && { frame: { ...frame, epoch: 0 } }) })
   variant.player.follow(sharedClock(original, variant))
   if (whatIf.act !== undefined) addIntervention(variant, whatIf.act)
   variant.player.start()
@@ -78,7 +78,7 @@ export function startRunComparison(
     begun,
     opened,
     close() {
-      for (const stop of cleanups) stop()
+      for (const cleanup of cleanups) cleanup()
       variant.close()
     },
   }
@@ -137,8 +137,8 @@ const SHARED_KEYS = ['playing', 'slowdown', 'selection'] as const satisfies read
  */
 function syncState(from: Run, to: Run): () => void {
   return from.state.subscribe((state, before) => {
-    const there = to.state.getState()
-    const changed = SHARED_KEYS.filter((key) => state[key] !== before[key] && state[key] !== there[key])
+    const target = to.state.getState()
+    const changed = SHARED_KEYS.filter((key) => state[key] !== before[key] && state[key] !== target[key])
     if (changed.length > 0) to.state.setState(Object.fromEntries(changed.map((key) => [key, state[key]])))
   })
 }
@@ -146,8 +146,13 @@ function syncState(from: Run, to: Run): () => void {
 /** Pauses the shared clock when the variant violates a safety property. */
 const pauseOnViolation = (original: Run, variant: Run): (() => void) =>
   variant.state.subscribe(({ frame, playing }, before) => {
-    const stops = before.frame?.safety.stops.length ?? 0
-    if (playing && frame !== null && frame.epoch === before.frame?.epoch && frame.safety.stops.length > stops)
+    const previousViolations = before.frame?.safety.stops.length ?? 0
+    if (
+      playing &&
+      frame !== null &&
+      frame.epoch === before.frame?.epoch &&
+      frame.safety.stops.length > previousViolations
+    )
       pausePlayback(original)
   })
 

@@ -42,23 +42,25 @@ function outcomeOf(
   divergedAt: Micros | undefined,
   lags: readonly TimingLag[],
 ): readonly [string, string] {
-  const [here, there] = [run.state.getState().frame, other.state.getState().frame]
+  const [ownFrame, otherFrame] = [run.state.getState().frame, other.state.getState().frame]
   const now = Math.floor(run.player.now) as Micros
   const hasDiverged = divergedAt !== undefined && divergedAt <= now
   // The description starts when the runs stopped having the same leader.
-  const alike = findLeaderDivergenceTime(run.records.conditions, other.records.conditions, now)
-  const from = hasDiverged ? (alike ?? divergedAt) : now
+  const leadersDivergedAt = findLeaderDivergenceTime(run.records.conditions, other.records.conditions, now)
+  const from = hasDiverged ? (leadersDivergedAt ?? divergedAt) : now
   const leadership = summarizeLeadership(run.records.conditions, from, now)
   const { first, last } = leadership
   const deposed =
-    first === null || first.server === last?.server ? undefined : here?.servers[first.server - 1]
+    first === null || first.server === last?.server ? undefined : ownFrame?.servers[first.server - 1]
   return describeRunOutcome({
     ...leadership,
     hasDiverged,
     leaderLossCause: first === null ? null : findLeadershipLoss(run, first.server, from, now),
     isOldLeaderUnaware: last !== null && deposed !== undefined && isRunningLeader(deposed),
-    ...(here === null || there === null ? NO_DIFFERENCES : differencesBetween(here, there, lags)),
-    violations: (here?.safety.broken ?? []).map((id) => SAFETY_PROPERTY_TEXT[id].name),
+    ...(ownFrame === null || otherFrame === null
+      ? NO_DIFFERENCES
+      : differencesBetween(ownFrame, otherFrame, lags)),
+    violations: (ownFrame?.safety.broken ?? []).map((id) => SAFETY_PROPERTY_TEXT[id].name),
   })
 }
 
@@ -73,29 +75,29 @@ const NO_DIFFERENCES = {
 
 /** The largest difference in each measure, ignoring measures in which one run merely lags. */
 function differencesBetween(
-  here: Frame,
-  there: Frame,
+  ownFrame: Frame,
+  otherFrame: Frame,
   lags: readonly TimingLag[],
 ): Pick<ComparedRunOutcome, keyof typeof NO_DIFFERENCES> {
-  const { servers } = here
-  const missing = there.servers[servers.length]
-  const other = servers.find(({ id, state }) => state !== there.servers[id - 1]?.state)
+  const { servers } = ownFrame
+  const missing = otherFrame.servers[servers.length]
+  const other = servers.find(({ id, state }) => state !== otherFrame.servers[id - 1]?.state)
   const lagIn = (measure: ComparedMetric) => lags.find((lag) => lag.measure === measure)
   const followers = servers.filter(({ id, role }) => role !== 'leader' && !lagIn(`term ${id}`))
   const leaderLags = servers
-    .filter((server) => termLedBy(server) !== termLedBy(there.servers[server.id - 1]))
+    .filter((server) => termLedBy(server) !== termLedBy(otherFrame.servers[server.id - 1]))
     .map(({ id }) => lagIn(`leads ${id}`))
   const hasSameLeaders = !leaderLags.includes(undefined)
   const lag = leaderLags[0] ?? lagIn('committed')
-  const isEquallySafe = here.safety.broken.length === there.safety.broken.length
+  const isEquallySafe = ownFrame.safety.broken.length === otherFrame.safety.broken.length
   return {
     lag:
       lags.length > 0 && hasSameLeaders && isEquallySafe
         ? { delay: lag?.delay ?? null, affectsLeader: leaderLags.length > 0 }
         : null,
-    committed: [here.committed, lagIn('committed') ? here.committed : there.committed],
-    deposed: hasSameLeaders ? null : deposedLeaderDifference(here, there),
-    term: largestDifference(followers, there, ({ currentTerm }) => currentTerm),
+    committed: [ownFrame.committed, lagIn('committed') ? ownFrame.committed : otherFrame.committed],
+    deposed: hasSameLeaders ? null : deposedLeaderDifference(ownFrame, otherFrame),
+    term: largestDifference(followers, otherFrame, ({ currentTerm }) => currentTerm),
     state:
       missing !== undefined
         ? { server: missing.id, is: 'missing' }
@@ -104,7 +106,7 @@ function differencesBetween(
           : { server: other.id, is: other.state },
     log: largestDifference(
       servers.filter(({ id }) => !lagIn(`log ${id}`)),
-      there,
+      otherFrame,
       ({ lastIndex }) => lastIndex,
     ),
   }
@@ -116,13 +118,16 @@ const termLedBy = (server: ServerFrame | undefined): number | null =>
 /**
  * If both runs have the same latest leader, finds a deposed leader that has stepped down in only one of them.
  */
-function deposedLeaderDifference(here: Frame, there: Frame): ComparedRunOutcome['deposed'] {
-  const [[latest, old], [other, older]] = [runningLeaders(here.servers), runningLeaders(there.servers)]
-  if (latest?.id !== other?.id || latest?.currentTerm !== other?.currentTerm || old?.id === older?.id)
+function deposedLeaderDifference(ownFrame: Frame, otherFrame: Frame): ComparedRunOutcome['deposed'] {
+  const [[latest, stale], [other, otherStale]] = [
+    runningLeaders(ownFrame.servers),
+    runningLeaders(otherFrame.servers),
+  ]
+  if (latest?.id !== other?.id || latest?.currentTerm !== other?.currentTerm || stale?.id === otherStale?.id)
     return null
-  if (old !== undefined) return { server: old.id, knows: false }
-  const it = older && here.servers[older.id - 1]
-  return it?.state === 'up' ? { server: it.id, knows: true } : null
+  if (stale !== undefined) return { server: stale.id, knows: false }
+  const formerLeader = otherStale && ownFrame.servers[otherStale.id - 1]
+  return formerLeader?.state === 'up' ? { server: formerLeader.id, knows: true } : null
 }
 
 function largestDifference(
@@ -130,10 +135,10 @@ function largestDifference(
   { servers: others }: Frame,
   measureOf: (server: ServerFrame) => number,
 ): ServerValueDifference | null {
-  const all = servers.map((one) => ({
-    server: one.id,
-    here: measureOf(one),
-    there: measureOf(others[one.id - 1] ?? one),
+  const all = servers.map((state) => ({
+    server: state.id,
+    here: measureOf(state),
+    there: measureOf(others[state.id - 1] ?? state),
   }))
   const distance = ({ here, there }: ServerValueDifference) => Math.abs(here - there)
   const found = all.toSorted((a, b) => distance(b) - distance(a))[0]

@@ -46,14 +46,14 @@ export function autosaveComparison(
 ): () => void {
   const save = () => {
     const journal = serializeEditJournal(opened, variant.state.getState().steps)
-    const now: SavedComparison = {
+    const saved: SavedComparison = {
       place: currentLocationKey(),
       journal,
       view: getViewStateToSave(variant),
       begun,
       title,
     }
-    safeSessionStorage.set(COMPARISON_STORAGE_KEY, JSON.stringify(now))
+    safeSessionStorage.set(COMPARISON_STORAGE_KEY, JSON.stringify(saved))
   }
   save()
   const cleanups = [
@@ -66,7 +66,7 @@ export function autosaveComparison(
   ]
   addEventListener('pagehide', save)
   return () => {
-    for (const stop of cleanups) stop()
+    for (const cleanup of cleanups) cleanup()
     removeEventListener('pagehide', save)
   }
 }
@@ -83,10 +83,10 @@ export function restoreComparison(): boolean {
   const saved = readSavedComparison()
   if (saved === null) return false
   const { place, journal, view, begun, title } = saved
-  const read = parseEditJournal(journal, view)
-  if (place !== currentLocationKey() || !read.ok) return false
+  const parsed = parseEditJournal(journal, view)
+  if (place !== currentLocationKey() || !parsed.ok) return false
   const [opened = ''] = journal.split('\n', 1)
-  startComparison({ ...(title !== undefined && { title }), before: { opened, edits: read.edits, begun } })
+  startComparison({ ...(title !== undefined && { title }), before: { opened, edits: parsed.edits, begun } })
   return true
 }
 
@@ -101,9 +101,9 @@ function readSavedComparison(): SavedComparison | null {
 
 /** Copies a link that opens both runs at the playhead. If copying fails, puts the link in the address bar. */
 export async function copyComparisonLink(comparison: RunComparison): Promise<void> {
-  const address = createComparisonLink(comparison)
-  if (await copyTextToClipboard(address)) return showToast('Link to both copied')
-  replaceFragment(new URL(await address).hash)
+  const url = createComparisonLink(comparison)
+  if (await copyTextToClipboard(url)) return showToast('Link to both copied')
+  replaceFragment(new URL(await url).hash)
   showToast('This browser does not let the page copy. The link stands in the address bar.', 'bad')
 }
 
@@ -115,6 +115,6 @@ async function createComparisonLink({ original, variant }: RunComparison): Promi
   const both = url + COMPARISON_SEPARATOR + link.slice(1)
   if (fitsShareUrlLimit(both)) return both
   // Too long: drop the tour, whose text can be larger than the script.
-  const bare = await encodeScenarioLink({ ...getCurrentScenario(original), stops: [] }, null)
-  return toAbsoluteUrl(bare) + COMPARISON_SEPARATOR + link.slice(1)
+  const linkWithoutTour = await encodeScenarioLink({ ...getCurrentScenario(original), stops: [] }, null)
+  return toAbsoluteUrl(linkWithoutTour) + COMPARISON_SEPARATOR + link.slice(1)
 }
