@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { Unbranded } from '../../core/raft/testing/server-test-bench.ts'
 import type { Fact } from '../../core/simulation/facts.ts'
-import { findMostImportantFact } from './fact-highlights.ts'
+import { findHighlightTargets, findMostImportantFact } from './fact-highlights.ts'
 
 const of = { server: 3, rule: '§5.2', term: 4 } as const
 const became = { ...of, kind: 'BecameCandidate', again: false, waited: 150_000, why: 'TimedOut' } as const
@@ -15,9 +15,20 @@ test.for<[string, readonly Unbranded<Fact>[], string | undefined]>([
   ['an election outweighs the no-op that follows', [elected, noOp], 'BecameLeader'],
   ['an election outweighs the candidacy before it', [became, elected, noOp], 'BecameLeader'],
   ['a broken rule outweighs the election it decides', [broke, elected], 'RuleBroken'],
-  ['of equal beats, the first caused the others', [voted, became], 'VoteGranted'],
-  ['a beat outweighs the routine before it', [applied, noOp], 'NoOpAppended'],
+  ['the first of equally important facts wins', [voted, became], 'VoteGranted'],
+  ['a notable fact outweighs a routine one', [applied, noOp], 'NoOpAppended'],
   ['an event without facts has none', [], undefined],
 ])('%s', ([, facts, kind]) => {
   expect(findMostImportantFact(facts as Fact[])?.kind).toBe(kind)
+})
+
+const indexChange = { server: 3, rule: '§5.3', follower: 5 } as const
+
+test.for<[Unbranded<Fact>, number[]]>([
+  [{ ...indexChange, kind: 'MatchAdvanced', from: 0, to: 2 }, [3, 5]],
+  [{ ...indexChange, kind: 'NextBackedUp', from: 2, to: 1, why: 'OneByOne', conflictTerm: null }, [3, 5]],
+  [{ kind: 'LinkCut', from: 1, to: 2 }, [1, 2]],
+  [{ kind: 'MessageHeld', from: 11, to: 2, message: 'ClientRequest' }, [2]],
+])('`from` and `to` are highlighted only if they are servers: %j', ([fact, servers]) => {
+  expect(findHighlightTargets(fact as Fact)).toEqual(servers.map((server) => ({ kind: 'server', server })))
 })

@@ -47,7 +47,13 @@ function rankOf(fact: Fact): number {
 }
 
 /** Fact fields that may hold a server ID. */
-const SERVER_FIELDS = ['server', 'candidate', 'voter', 'leader', 'follower', 'from', 'to'] as const
+const SERVER_FIELDS = ['server', 'candidate', 'voter', 'leader', 'follower'] as const
+
+/** Kinds whose `from` and `to` are log indexes rather than node IDs. Omitting one is a compile error. */
+const INDEX_CHANGE_KINDS: Record<Extract<Fact, { from: LogIndex } | { to: LogIndex }>['kind'], true> = {
+  MatchAdvanced: true,
+  NextBackedUp: true,
+}
 
 /** For a longer range of entries, only this many at the end are highlighted. */
 const MAX_HIGHLIGHTED_ENTRIES = 12
@@ -55,10 +61,11 @@ const MAX_HIGHLIGHTED_ENTRIES = 12
 /** Returns the servers and log entries that a fact refers to, so the UI can highlight them. */
 export function findHighlightTargets(fact: Fact): readonly HighlightTarget[] {
   const fields: Readonly<Record<string, unknown>> = { ...fact }
+  const idFields = fact.kind in INDEX_CHANGE_KINDS ? SERVER_FIELDS : [...SERVER_FIELDS, 'from', 'to']
   const servers = new Set(
-    SERVER_FIELDS.map((field) => fields[field]).filter(
-      (id): id is ServerId => typeof id === 'number' && isServer(id as ServerId),
-    ),
+    idFields
+      .map((field) => fields[field])
+      .filter((id): id is ServerId => typeof id === 'number' && isServer(id as ServerId)),
   )
   const on = 'storedOn' in fact ? fact.storedOn : [...servers].slice(0, 1)
   const entries = entriesIn(fields).flatMap((index) =>
