@@ -20,6 +20,12 @@ export function chooseTourAnswer(run: Run, choice: number): void {
   else tour.setState({ chosen: [...chosen, choice].sort((a, b) => a - b) })
 }
 
+/** Withdraws the user's answer to the current tour question, unless the solution is already revealed. */
+export function clearTourAnswer(run: Run): void {
+  const tour = getTourStore(run)
+  if (!tour.getState().isAnswered) tour.setState({ chosen: [] })
+}
+
 /**
  * Reveals the answer. A `winners` question simulates the elections first, and a `what if` question starts a
  * comparison.

@@ -3,7 +3,7 @@ import { Fragment } from 'react'
 import { describeCandidacy, formatWinnersHeading } from '../../content/narration/futures/answers.ts'
 import type { GlossaryEntry } from '../../content/narration/glossary.ts'
 import type { TourQuestion } from '../../core/scenario/tour-step.ts'
-import { chooseTourAnswer, getCorrectAnswerServers } from '../../services/tour/questions.ts'
+import { chooseTourAnswer, clearTourAnswer, getCorrectAnswerServers } from '../../services/tour/questions.ts'
 import { formatServerName } from '../components/format.ts'
 import { linkGlossaryTerms, PaperSectionLink } from '../components/rich-text.tsx'
 import { useRun, useRunState } from '../hooks/run-context.ts'
@@ -153,7 +153,9 @@ function NumberField({ isAnswered }: { isAnswered: boolean }) {
       aria-label="Your answer"
       disabled={isAnswered}
       value={chosen ?? ''}
-      onChange={(event) => event.target.value !== '' && chooseTourAnswer(run, Number(event.target.value))}
+      onChange={({ target }) =>
+        target.value === '' ? clearTourAnswer(run) : chooseTourAnswer(run, Number(target.value))
+      }
     />
   )
 }

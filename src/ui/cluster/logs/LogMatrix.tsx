@@ -15,7 +15,6 @@ import {
   activateLogCell,
   findClickedLogCell,
   type LogCellPosition,
-  logCellElementId,
   logOffsetStyle,
   useLogKeyboardNavigation,
 } from './cell-navigation.ts'
@@ -134,7 +133,7 @@ function Matrix({ large, plain }: Required<Props>) {
     if (start < at || end > at) scroll.scrollTo(start < at ? start : end)
   }
   const highlights = useHighlightTargets()
-  const { active, isActiveHere, onKey } = useLogKeyboardNavigation(servers, firstShown, reveal)
+  const { active, activeCellId, onKey } = useLogKeyboardNavigation(servers, firstShown, reveal)
   return (
     <>
       <Heading>
@@ -168,9 +167,7 @@ function Matrix({ large, plain }: Required<Props>) {
           <table
             className={longest === 0 ? 'logs-grid empty' : 'logs-grid'}
             ref={track}
-            {...gridAttributes(
-              active !== null && isActiveHere ? logCellElementId(active.server, active.index) : undefined,
-            )}
+            {...gridAttributes(activeCellId)}
             aria-labelledby="logs-title"
             aria-rowcount={servers.length + 1}
             aria-colcount={columns}

@@ -31,8 +31,25 @@ export function useLogKeyboardNavigation(
     event.preventDefault()
     event.stopPropagation()
   }
-  const entries = active === null ? [] : (servers[active.server - 1]?.entries ?? [])
-  return { active, isActiveHere: entries.some(({ index }) => index === active?.index), onKey }
+  const activeCellId = active === null ? undefined : findRenderedLogCellId(servers, active, firstShown)
+  return { active, activeCellId, onKey }
+}
+
+/**
+ * Returns the DOM ID of an entry's or snapshot's cell, or undefined if that cell is not rendered while the
+ * viewport starts at log index `firstShown`.
+ */
+export function findRenderedLogCellId(
+  servers: readonly ServerFrame[],
+  { server, index }: LogCellPosition,
+  firstShown: number,
+): string | undefined {
+  const row = servers[server - 1]
+  const isRendered =
+    index === row?.snapshot?.lastIncludedIndex
+      ? index >= firstShown
+      : row?.entries.some((entry) => entry.index === index)
+  return isRendered ? logCellElementId(server, index) : undefined
 }
 
 /** Identifies a cell of the log matrix by server ID and log index. */

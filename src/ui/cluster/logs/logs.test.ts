@@ -1,11 +1,21 @@
 import { describe, expect, test } from 'vitest'
 import { logIndex, serverId } from '../../../core/base/ids.ts'
 import type { ServerFrame } from '../../../engine/protocol/protocol.ts'
-import { findLogCellAfterKey } from './cell-navigation.ts'
+import { findLogCellAfterKey, findRenderedLogCellId } from './cell-navigation.ts'
 import { computeFittedLogSizes, computeLogSizes, countLogColumns, countVisibleLogColumns } from './sizes.ts'
 
 describe('a compacted log (§7)', () => {
   const s1 = serverId(1)
+
+  test('a snapshot can be the active descendant until it scrolls out of view', () => {
+    const servers = [
+      { snapshot: { lastIncludedIndex: 9 }, entries: [{ index: 10 }] },
+    ] as unknown as ServerFrame[]
+    const idsFrom = (firstShown: number) =>
+      [8, 9, 10].map((index) => findRenderedLogCellId(servers, { server: 1, index }, firstShown))
+    expect(idsFrom(9)).toEqual([undefined, 'log-1-9', 'log-1-10'])
+    expect(idsFrom(10)).toEqual([undefined, undefined, 'log-1-10'])
+  })
 
   test('keyboard navigation stops at the snapshot', () => {
     const servers = [
