@@ -117,7 +117,9 @@ const abstention = (server: ServerId, instead: ElectionForecast['instead']): Ele
   term: null,
 })
 
-/** The question is whether this server can win, not whether it is the fastest. */
+/**
+ * Stops the other servers' timers, to test whether this server can win rather than whether it is the fastest.
+ */
 function disableOtherElectionTimers(world: World, id: ServerId): void {
   for (const host of world.hosts) {
     if (host.id === id || !host.up || host.paused || host.server.electionDue === NEVER) continue

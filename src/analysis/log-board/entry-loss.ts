@@ -9,7 +9,7 @@ import { ScriptedCluster } from './scripted-cluster.ts'
 export interface EntryLossPlan {
   readonly winner: ServerId
   readonly voters: readonly ServerId[]
-  /** Whether the winner must restart first. With `needsOthers`, other crashed servers must restart to vote. */
+  /** Whether the winner is crashed. `votersMustRestart` is set if it also needs votes from crashed servers. */
   readonly comesBack: boolean
   readonly needsOthers: boolean
 }

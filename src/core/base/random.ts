@@ -21,6 +21,7 @@ export const RandomPurpose = {
   /** Seeds for alternative continuations of a run. */
   Future: 14,
 } as const
+/** Identifies what a random number is used for, such as message latency or an election timeout. */
 export type RandomPurpose = (typeof RandomPurpose)[keyof typeof RandomPurpose]
 
 /**

@@ -199,7 +199,7 @@ const FIRST_ON_SERVER = 32
 type OnServer = Extract<Intervention, { kind: (typeof ON_SERVER)[number] }>
 const isOnServer = (act: Intervention): act is OnServer => ON_SERVER.some((kind) => kind === act.kind)
 
-/** Validates and encodes an intervention, using the tags and fields declared in `INTERVENTIONS`. */
+/** Validates and encodes an intervention, using the tags and fields declared in `INTERVENTION_SCHEMAS`. */
 export const interventionCodec: Codec<Intervention> = {
   ...anyKind,
   write(to, act) {

@@ -93,10 +93,12 @@ export interface ClientContext {
   acknowledged(key: string): LogIndex
 }
 
+/** Creates an idle client with no session and no known leader. */
 export function createClient(id: ClientId): Client {
   return { id, leader: null, session: null, lastSerial: 0, open: [], done: [], nextAt: NEVER, ticks: 0 }
 }
 
+/** Returns an independent copy of a client. Operations are immutable and so are shared. */
 export function copyClient(client: Client): Client {
   return { ...client, open: client.open.slice(), done: client.done.slice() }
 }

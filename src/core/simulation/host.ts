@@ -35,6 +35,7 @@ export interface DiskWriteState {
   cause: number
 }
 
+/** Creates the state of a disk with no pending writes. A `null` latency uses the cluster's setting. */
 export const idleDiskWriteState = (latency: Micros | null = null): DiskWriteState => ({
   content: null,
   doneAt: NEVER,
@@ -142,6 +143,7 @@ export function loseStorage(host: Host, loses: 'vote' | 'disk'): void {
   host.server = startServer(host.id, host.first, host.disk)
 }
 
+/** Returns an independent copy of a host, including its server and disk. Immutable data is shared. */
 export function copyHost(host: Host): Host {
   return {
     ...host,
@@ -260,6 +262,7 @@ export interface HostClock {
   readonly rate: number
 }
 
+/** A server clock with no offset or drift, which always reads the simulation time. */
 export const ACCURATE_CLOCK: HostClock = { local: 0 as Micros, global: 0 as Micros, rate: 1000 }
 
 /** Converts a simulation time to the reading of a server's local clock. */

@@ -37,9 +37,8 @@ interface SizedKeyframe extends Keyframe {
 }
 
 /**
- * Stores keyframes within a memory budget. Those from the first pass (`made`) are evenly spaced and thinned
- * as the run grows. Those from replays (`remade`) are dense, to make stepping back fast, and are evicted
- * oldest first.
+ * Stores keyframes within a memory budget. Those from the first pass are evenly spaced and thinned as the run
+ * grows. Those from replays are dense, to make stepping back fast, and are evicted oldest first.
  */
 export class KeyframeStore {
   private made: SizedKeyframe[] = []

@@ -4,8 +4,8 @@ import type { Fact } from './facts.ts'
 import type { FactRecord } from './records.ts'
 
 /**
- * How prominently a fact is shown. `beat` marks a notable event where stepping stops, `minor` appears only in
- * the event log, and `quiet` is routine traffic that is not recorded.
+ * How prominently a fact is shown. Stepping stops at `notable` facts, `minor` ones appear only in the event
+ * log, and `quiet` ones are routine traffic that is not recorded.
  */
 export type FactImportance = 'beat' | 'minor' | 'quiet'
 
@@ -61,7 +61,7 @@ const QUIET: ReadonlySet<Fact['kind']> = new Set<Fact['kind']>([
   'MessageHeld',
 ])
 
-/** Classifies a fact as notable (`beat`), `minor` or routine (`quiet`). */
+/** Classifies a fact as `notable`, `minor` or `quiet` (routine), which determines where it is shown. */
 export function factImportance(fact: Fact): FactImportance {
   if (MINOR.has(fact.kind)) return 'minor'
   if (QUIET.has(fact.kind)) return 'quiet'
@@ -86,8 +86,7 @@ export function factImportance(fact: Fact): FactImportance {
 }
 
 /**
- * A kind of event that playback can jump to: any notable event (`beat`), an election win, a commit or an
- * intervention.
+ * A kind of event that playback can jump to: any notable event, an election win, a commit or an intervention.
  */
 export type LandmarkKind = 'beat' | 'election' | 'commit' | 'act'
 
@@ -113,12 +112,14 @@ export interface LatestEvents {
   readonly last: Record<LandmarkKind, number>
 }
 
+/** The `LatestEvents` of a run that has executed no events. Copy it before mutating it. */
 export const INITIAL_LATEST_EVENTS: LatestEvents = {
   lastEvent: null,
   notable: null,
   last: { beat: -1, election: -1, commit: -1, act: -1 },
 }
 
+/** Returns a copy of a `LatestEvents` record that can be updated without affecting the original. */
 export const copyLatestEvents = (past: LatestEvents): LatestEvents => ({ ...past, last: { ...past.last } })
 
 /** Converts an event's facts to records, leaving out routine (`quiet`) ones. */

@@ -144,6 +144,7 @@ export function toMessageRecord(flight: InFlightMessage): MessageRecord {
 export const plannedMessageOutcome = (flight: InFlightMessage): MessageOutcome =>
   messageOutcome(flight, flight.at, flight.lost !== null)
 
+/** Builds the outcome of a message that arrives or is lost at `endsAt`, including how far it traveled. */
 export function messageOutcome(flight: InFlightMessage, endsAt: Micros, lost: boolean): MessageOutcome {
   return { endsAt, lost, place: lost ? linkProgressAt(flight, endsAt) : ARRIVAL_PROGRESS }
 }

@@ -405,7 +405,7 @@ export class World {
     }
   }
 
-  /** Runs `act` and halts the run if it throws an `InvariantViolationError`. */
+  /** Runs `action` and halts the run if it throws an `InvariantViolationError`. */
   private haltOnViolation(act: () => void): void {
     try {
       act()

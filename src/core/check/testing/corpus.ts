@@ -194,9 +194,7 @@ const FEATURES: Readonly<Record<string, SimulationConfig>> = {
   ),
 }
 
-/**
- * Named simulations that cover every feature. Their histories must be identical on every machine and browser.
- */
+/** Named simulations that cover every feature. Their histories must be identical in every JavaScript engine. */
 export const DETERMINISM_CORPUS: Readonly<Record<string, SimulationConfig>> = {
   quiet: setup(1, 3, {}, []),
   'one server': setup(2, 1, { clientRate: 10 }, [

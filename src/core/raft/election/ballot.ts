@@ -15,6 +15,7 @@ export interface VoteDecision {
   readonly broke: readonly BreakableRule[]
 }
 
+/** Creates the decision to refuse a vote or pre-vote for the given reason. */
 export const refuseVote = (why: VoteRefusal): VoteDecision => ({ why, broke: [] })
 
 /**

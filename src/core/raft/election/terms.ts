@@ -83,6 +83,7 @@ export function restoreTermAndVote(server: Server, context: RaftContext): void {
   if (server.votedFor !== null && breaksRule(server, 'forgetVote', context)) server.votedFor = null
 }
 
+/** Returns the term after `current`, in which a server's next election takes place (§5.2). */
 export const nextTerm = (current: Term): Term => (current + 1) as Term
 
 /**

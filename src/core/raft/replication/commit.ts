@@ -11,10 +11,9 @@ import { type ApplyOutcome, applyEntry } from '../model/state-machine.ts'
 import { scheduleCompactionIfNeeded } from './compaction.ts'
 
 /**
- * §5.3, §5.4.2; Figure 2, last rule for leaders: "If there exists an N such that N > commitIndex, a majority
- * of matchIndex[i] ≥ N, and log[N].term == currentTerm: set commitIndex = N". Entries of earlier terms are
- * committed along with it, never by counting: a majority may store them, and a later leader may still erase
- * them (Figure 8).
+ * Advances the leader's commitIndex to the highest entry of its own term that a majority stores (§5.3,
+ * §5.4.2; Figure 2, last rule for leaders). Entries of earlier terms are committed along with it, never by
+ * counting replicas, because a later leader could still erase them (Figure 8).
  */
 export function advanceCommitIndex(server: Server, context: RaftContext): void {
   const { id, currentTerm: term, commitIndex, log } = server
@@ -84,8 +83,8 @@ export const hasCommittedInCurrentTerm = ({ log, commitIndex, currentTerm }: Ser
   termAt(log, commitIndex) === currentTerm
 
 /**
- * Figure 2, AppendEntries 5: "set commitIndex = min(leaderCommit, index of last new entry)". Later entries in
- * this log may still conflict with the leader's.
+ * Raises a follower's commitIndex to min(leaderCommit, `vouched`), where `vouched` is the last index that the
+ * request covers (Figure 2, AppendEntries step 5). Later entries may still conflict with the leader's.
  */
 export function learnCommitIndex(
   server: Server,
@@ -113,8 +112,8 @@ export function setCommitIndex(server: Server, to: LogIndex): void {
 }
 
 /**
- * §5.3; Figure 2, first rule for all servers: "If commitIndex > lastApplied: increment lastApplied, apply
- * log[lastApplied] to state machine". The leader answers its clients then (§8).
+ * Applies newly committed entries to the state machine in order (§5.3; Figure 2, "All Servers"). A leader
+ * also replies to the clients that sent them (§8).
  */
 export function applyCommitted(server: Server, context: RaftContext): void {
   const { id, lastApplied } = server

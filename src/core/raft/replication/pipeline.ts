@@ -83,6 +83,7 @@ export function stopPipelining(server: Server, peer: Peer, context: RaftContext)
   if (peer.mode === 'replicate') resetPipeline(server, peer, 'TurnedOff', context)
 }
 
+/** Stops tracking a follower's unanswered RPCs, which frees its pipeline capacity. */
 export function clearInFlightRpcs(peer: Peer): void {
   peer.inFlight = NO_IN_FLIGHT_RPCS
 }
