@@ -76,7 +76,9 @@ function replaceScenario(
 ): Promise<void> {
   setToast(null)
   saveOpenScenario(run, as.id !== getOpenScenarioId(run))
-  Object.assign(getSaveState(run), as, { otherId: createRandomId(), savedJournal: null })
+  const saveState = Object.assign(getSaveState(run), as)
+  saveState.conflictCopyId = createRandomId()
+  saveState.savedJournal = null
   pushScenarioHistoryEntry(as.id, edits === null ? as.link : null)
   return run.open(scenario, edits)
 }
@@ -137,7 +139,8 @@ export function saveOpenScenario(run: Run, left = false): void {
 function onSaved(run: Run, record: SavedScenario, { id, problem }: SaveResult): void {
   const saveState = getSaveState(run)
   if (id !== record.id && saveState.id === record.id) {
-    Object.assign(saveState, { id, otherId: createRandomId() })
+    saveState.id = id
+    saveState.conflictCopyId = createRandomId()
     replaceScenarioHistoryEntry(id, null)
     showToast('Another tab has changed this work too. Both are kept under Scenarios.')
   }
