@@ -35,7 +35,7 @@ export function SimulatorPage() {
 function SimulatorLayout() {
   const hasTour = useTour((tour) => tour.entries.length > 0)
   const hasEnded = useRunState(({ frame, strayed }) => (frame?.end ?? frame?.violation ?? strayed) !== null)
-  const curve = useRunState((state) => state.showsProbabilityCurve)
+  const showsProbabilityCurve = useRunState((state) => state.showsProbabilityCurve)
   useKeyboardCommands()
   return (
     <div className="app">
@@ -66,7 +66,7 @@ function SimulatorLayout() {
         <PanelErrorBoundary name="The playback bar">
           <PlaybackBar />
         </PanelErrorBoundary>
-        {curve && (
+        {showsProbabilityCurve && (
           <ToastErrorBoundary>
             <FeatureSlot name="aboveTimeline" presenting={false} />
           </ToastErrorBoundary>

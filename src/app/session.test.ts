@@ -69,9 +69,9 @@ async function readSaved(): Promise<SavedScenario | null> {
 }
 
 /** Simulates a page load: either a reload of this tab or a new visit. */
-async function loadPage(how: 'reload' | 'new'): Promise<void> {
+async function loadPage(loadKind: 'reload' | 'new'): Promise<void> {
   await readSaved()
-  if (how === 'new') fakeHistory.state = null
+  if (loadKind === 'new') fakeHistory.state = null
   run = new Run()
   run.state.setState({ playing: false })
   await startSession(run)
@@ -102,7 +102,7 @@ test('saves an edit immediately', async () => {
   expect(await readSaved()).toMatchObject({ acts: 1, left: false, view: { at: 500_000 } })
 })
 
-test.for(['reload', 'new'] as const)('undo and redo survive a page load (%s)', async (how) => {
+test.for(['reload', 'new'] as const)('undo and redo survive a page load (%s)', async (loadKind) => {
   await seekToMs(500)
   for (const server of [1, 2, 3]) {
     crash(server)
@@ -112,13 +112,13 @@ test.for(['reload', 'new'] as const)('undo and redo survive a page load (%s)', a
   crash(4)
   expect(toastText()).toBe('Your change replaced 3 later interventions.')
   await port.respondToAll()
-  await loadPage(how)
+  await loadPage(loadKind)
   expect(script()).toEqual([4])
   undoEdit(run)
   expect(script()).toEqual([1, 2, 3])
   undoEdit(run)
   await port.respondToAll()
-  await loadPage(how)
+  await loadPage(loadKind)
   expect(script()).toEqual([1, 2])
   redoEdit(run)
   redoEdit(run)
@@ -163,9 +163,12 @@ test('never saves the target of an unfinished seek as the position', async () =>
 describe('a saved scenario that is also open in another tab', () => {
   /** Simulates the other tab saving one more edit. */
   const editInOtherTab = async () => {
-    const work = (await readSaved()) as SavedScenario
-    const step = JSON.stringify({ patches: [], before: work.view, after: work.view })
-    await scenarioRepository.save({ ...work, name: 'Theirs', journal: `${work.journal}\n${step}` }, 'nothing')
+    const saved = (await readSaved()) as SavedScenario
+    const step = JSON.stringify({ patches: [], before: saved.view, after: saved.view })
+    await scenarioRepository.save(
+      { ...saved, name: 'Theirs', journal: `${saved.journal}\n${step}` },
+      'nothing',
+    )
   }
 
   test('is forked once both tabs have edited it, with a single toast', async () => {

@@ -1,4 +1,4 @@
-// Entry point of the inline script that `supportedBrowsers` adds to every page.
+// Entry point of the inline script that `browserSupportPlugin` adds to every page.
 import { rejectOldBrowser } from './browser-support.ts'
 
 rejectOldBrowser()

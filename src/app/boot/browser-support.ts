@@ -1,6 +1,6 @@
 // This file also runs in browsers that cannot parse the application, so it uses only long-established DOM APIs.
 
-/** Replaces the page with a notice if the browser is older than those in the README. Returns whether it is. */
+/** If the browser is older than the README requires, replaces the page with a message and returns true. */
 export function rejectOldBrowser(): boolean {
   if (isSupported()) return false
   const notice = document.createElement('div')

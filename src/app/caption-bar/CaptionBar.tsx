@@ -25,7 +25,7 @@ export function CaptionBar() {
       ) : back === null ? (
         <WelcomePrompt />
       ) : (
-        <Button variant="primary" onClick={back.go}>
+        <Button variant="primary" onClick={back.onSelect}>
           {back.label}
         </Button>
       )}

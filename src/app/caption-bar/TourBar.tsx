@@ -52,7 +52,7 @@ export function TourBar() {
       <TourNavigation endAction={useTourEndAction()} />
       <span className="caption-bar-actions">
         {back !== null && (
-          <Button variant="quiet" label={back.label} onClick={back.go}>
+          <Button variant="quiet" label={back.label} onClick={back.onSelect}>
             <CornerUpLeft aria-hidden="true" />
           </Button>
         )}

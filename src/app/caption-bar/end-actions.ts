@@ -19,7 +19,7 @@ export function useTourEndAction(): TourEndAction | null {
     undoable.length > 0 ? null : findNextLibraryEntry(scenario.name),
   )
   if (next === null) return back
-  return { label: `Next: ${next.title}`, go: () => void openScenario(run, next.scenario) }
+  return { label: `Next: ${next.title}`, onSelect: () => void openScenario(run, next.scenario) }
 }
 
 /**
@@ -29,9 +29,9 @@ export function useTourEndAction(): TourEndAction | null {
 export function useReturnAction(): TourEndAction | null {
   const from = useStore(returnPageStore, (state) => state.from)
   if (from === null) return null
-  const go = () => {
+  const onSelect = () => {
     returnPageStore.setState({ from: null })
     navigate(from)
   }
-  return { label: parseRoute(from).kind === 'board' ? 'Back to the logs' : 'Back to the lesson', go }
+  return { label: parseRoute(from).kind === 'board' ? 'Back to the logs' : 'Back to the lesson', onSelect }
 }

@@ -36,7 +36,7 @@ function LessonPage({ id, step }: LessonPageProps) {
 
 const CHALLENGES_ACTION = {
   label: 'Try a challenge',
-  go: () => navigate(`${COURSE_URL_FRAGMENT}/challenges`),
+  onSelect: () => navigate(`${COURSE_URL_FRAGMENT}/challenges`),
 }
 
 function LessonTour({ lesson, step }: { lesson: Lesson; step: number }) {
@@ -58,7 +58,7 @@ function LessonTour({ lesson, step }: { lesson: Lesson; step: number }) {
       endAction={
         next === undefined
           ? CHALLENGES_ACTION
-          : { label: 'Next lesson', go: () => navigate(lessonUrlFragment(next.id)) }
+          : { label: 'Next lesson', onSelect: () => navigate(lessonUrlFragment(next.id)) }
       }
     />
   )

@@ -30,7 +30,7 @@ export function HandoutFigure({ frozenRun, hasLogs, children }: Props) {
       <div className="handout-figure">
         {/* Inert, because the controls inside are only illustrations. */}
         <div className="stage" style={{ width: STAGE_BOX.width, height: STAGE_BOX.height }} inert>
-          <LiveClusterDiagram layout={layout} minFontSize={MIN_FONT_SIZE_PX} isLesson beside={null} />
+          <LiveClusterDiagram layout={layout} minFontSize={MIN_FONT_SIZE_PX} isLesson sideBySide={null} />
           <MessageLayer layout={layout} />
         </div>
         <div>

@@ -184,7 +184,7 @@ class CurveRenderer {
     if (playhead !== null) playhead.style.transform = `translateX(${timelineCamera.xOf(now)}px)`
     const inputs = [
       timelineCamera.start,
-      timelineCamera.perPixel,
+      timelineCamera.microsPerPixel,
       timelineCamera.width,
       this.height,
       this.samples,

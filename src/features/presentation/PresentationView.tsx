@@ -169,7 +169,7 @@ function EndCaption({ endAction }: { endAction: TourEndAction | null }) {
   return (
     <>
       <h2>The end</h2>
-      {endAction !== null && <CaptionButton onClick={endAction.go}>{endAction.label}</CaptionButton>}
+      {endAction !== null && <CaptionButton onClick={endAction.onSelect}>{endAction.label}</CaptionButton>}
     </>
   )
 }

@@ -110,6 +110,6 @@ function advance(run: Run, endAction: TourEndAction | null): void {
   const tour = getTourStore(run).getState()
   if (revealAnswerOrAdvanceTour(run)) return
   if (!tour.isOver && isAtTourStep(run, tour)) finishTour(run)
-  else if (tour.isOver && endAction !== null) endAction.go()
+  else if (tour.isOver && endAction !== null) endAction.onSelect()
   else void seekToLandmark(run, 'beat', 1)
 }

@@ -106,10 +106,10 @@ const MESSAGE_WIDTH_PX = 12
 /** Zooms the timeline so that a typical message is `MESSAGE_WIDTH_PX` wide. Restores the zoom on unmount. */
 function useZoomToLatency(latencyMicros: number): void {
   useEffect(() => {
-    const { perPixel, start } = timelineCamera
-    if (latencyMicros > 0) timelineCamera.zoom((perPixel * MESSAGE_WIDTH_PX) / latencyMicros, 0)
+    const { microsPerPixel, start } = timelineCamera
+    if (latencyMicros > 0) timelineCamera.zoom((microsPerPixel * MESSAGE_WIDTH_PX) / latencyMicros, 0)
     return () => {
-      timelineCamera.zoom(timelineCamera.perPixel / perPixel, 0)
+      timelineCamera.zoom(timelineCamera.microsPerPixel / microsPerPixel, 0)
       timelineCamera.start = start
     }
   }, [latencyMicros])
@@ -138,7 +138,7 @@ function ReferenceComparison({ referenceRun, mainRun }: { referenceRun: Run; mai
         <header>
           <h2>Your Raft</h2>
         </header>
-        <ClusterStage beside={TRACE_STAGE} />
+        <ClusterStage sideBySide={TRACE_STAGE} />
       </section>
       <section aria-label="A correct Raft">
         <header>
@@ -152,7 +152,7 @@ function ReferenceComparison({ referenceRun, mainRun }: { referenceRun: Run; mai
           </Button>
         </header>
         <RunContext value={referenceRun}>
-          <ClusterStage beside={REFERENCE_STAGE} />
+          <ClusterStage sideBySide={REFERENCE_STAGE} />
         </RunContext>
       </section>
     </div>

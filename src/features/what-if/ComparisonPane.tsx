@@ -32,7 +32,7 @@ export function ComparisonPane({
     (layout: StageLayout) => <StageDifferenceMarkers layout={layout} side={side} />,
     [side],
   )
-  const beside = useMemo(
+  const sideBySide = useMemo(
     () => ({
       name: isVariant ? 'other' : 'own',
       label: `Cluster, ${name.toLowerCase()}`,
@@ -69,7 +69,7 @@ export function ComparisonPane({
         )}
       </header>
       <div className="what-if-stage">
-        <ClusterStage beside={beside} />
+        <ClusterStage sideBySide={sideBySide} />
       </div>
       {/* Narrow screens show only the variant's timeline, which has the drag handles. */}
       {(isVariant || !isNarrow) && (

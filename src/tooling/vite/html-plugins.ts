@@ -18,7 +18,9 @@ export const preloadPlugin = (): Plugin => ({
     async handler(_, { path, chunk, bundle = {} }) {
       const entryChunks = withStaticImports([chunk?.fileName ?? ''], bundle)
       const lazyNames = entryChunks.flatMap(({ dynamicImports }) => dynamicImports)
-      const mainChunks = withStaticImports(lazyNames, bundle).filter((one) => !entryChunks.includes(one))
+      const mainChunks = withStaticImports(lazyNames, bundle).filter(
+        (lazyChunk) => !entryChunks.includes(lazyChunk),
+      )
       const styles = mainChunks.flatMap(({ viteMetadata }) => [...(viteMetadata?.importedCss ?? [])])
       const fonts = Object.keys(bundle).filter((name) => FONT.test(name))
       if (mainChunks.length === 0 || styles.length === 0 || fonts.length === 0)

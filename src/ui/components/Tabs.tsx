@@ -8,7 +8,7 @@ export interface TabDefinition<Id extends string> {
   /** Replaces the label where space is tight. */
   readonly short?: string
   /** Adds a warning badge with this text as its tooltip. */
-  readonly alarm?: string | undefined
+  readonly warning?: string | undefined
 }
 
 interface TabsProps<Id extends string> {
@@ -27,13 +27,13 @@ export function Tabs<Id extends string>({ name, tabs, open, onOpen, children }: 
   return (
     <BaseTabs.Root className="tabs-root" value={open} onValueChange={(id: Id) => onOpen(id)}>
       <BaseTabs.List ref={list} className="tabs" aria-label={name} activateOnFocus>
-        {tabs.map(({ id, label, short, alarm }) => (
+        {tabs.map(({ id, label, short, warning }) => (
           <BaseTabs.Tab key={id} id={tabId(id)} value={id} className="tabs-tab">
             {short === undefined ? label : <Label label={label} short={short} />}
-            {alarm !== undefined && (
-              <span className="tabs-alert" title={alarm}>
+            {warning !== undefined && (
+              <span className="tabs-alert" title={warning}>
                 <span aria-hidden="true">!</span>
-                <span className="visually-hidden">{alarm}</span>
+                <span className="visually-hidden">{warning}</span>
               </span>
             )}
           </BaseTabs.Tab>

@@ -33,7 +33,7 @@ export interface FeatureSlotProps {
   /** Replaces the workspace while two runs are compared. A lesson passes `onExplore` to open a result for editing. */
   comparisonView: { whatIf: ComparisonOptions; onExplore: ((scenario: Scenario) => void) | null }
   /** Replaces the workspace in present mode. `endAction` is offered after the tour's last step. */
-  presentationView: { endAction: { readonly label: string; readonly go: () => void } | null }
+  presentationView: { endAction: { readonly label: string; readonly onSelect: () => void } | null }
   /** Mounted by another view in present mode so that a remote control can drive it. */
   remoteControl: object
   /** Icon buttons in the header of a lesson and the footer of present mode. */

@@ -13,7 +13,7 @@ export const RunContext = createContext<Run | null>(null)
  */
 export function useRun(): Run {
   const run = useContext(RunContext)
-  if (run === null) throw new Error('no run is shown here')
+  if (run === null) throw new Error('useRun requires a RunContext provider')
   return run
 }
 

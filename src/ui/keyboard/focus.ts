@@ -41,12 +41,12 @@ export function useFocusRecovery(): void {
       childList: true,
       attributeFilter: ['class', 'disabled', 'hidden', 'open'],
     })
-    const stop = onAnimationFrame(recoverFocus)
+    const unsubscribe = onAnimationFrame(recoverFocus)
     return () => {
       document.removeEventListener('focusin', onFocus)
       document.removeEventListener('focusout', requestRedraw)
       observer.disconnect()
-      stop()
+      unsubscribe()
     }
   }, [])
 }

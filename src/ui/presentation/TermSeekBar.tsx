@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useRef } from 'react'
+import { useEffect, useRef, useState } from 'react'
 import type { Run } from '../../engine/client/run/run.ts'
 import { seekToTime, stepByEvent } from '../../services/actions/playback.ts'
 import type { Tour } from '../../services/tour/tour.ts'
@@ -15,17 +15,18 @@ const DEFAULT_DURATION_MICROS = 300_000
 export function TermSeekBar() {
   const run = useRun()
   const strip = useRef<HTMLDivElement>(null)
-  const terms = useLeaderTerms()
+  const terms = useTermStarts()
   const planned = useTour(lastStepTime)
   const now = useThrottledRunState(({ frame }) => frame?.time ?? 0)
   const until = growDuration(planned || DEFAULT_DURATION_MICROS, now)
   useEffect(
     () =>
       run.player.onTick((now) => {
-        const share = `${((100 * now) / until).toFixed(2)}%`
+        const percentage = `${((100 * now) / until).toFixed(2)}%`
         const { current } = strip
         if (current === null) return
-        if (current.style.getPropertyValue('--now') !== share) current.style.setProperty('--now', share)
+        if (current.style.getPropertyValue('--now') !== percentage)
+          current.style.setProperty('--now', percentage)
         updateSliderAriaTime(run, current, now)
       }),
     [run, until],
@@ -75,18 +76,18 @@ function growDuration(planned: number, now: number): number {
   return until
 }
 
-function useLeaderTerms() {
+function useTermStarts() {
   const run = useRun()
-  const index = useMemo(() => (run === null ? null : new ServerStatusIndex()), [run])
+  const [index] = useState(() => new ServerStatusIndex())
   useThrottledRunState(() => run.records.version)
-  index?.update(run.records.conditions)
-  return [...(index?.termStarts ?? [])]
+  index.update(run.records.conditions)
+  return [...index.termStarts]
 }
 
 function handleArrowKey(run: Run, event: React.KeyboardEvent): void {
-  const by = { ArrowRight: 1, ArrowUp: 1, ArrowLeft: -1, ArrowDown: -1 }[event.key]
-  if (by === undefined) return
+  const direction = { ArrowRight: 1, ArrowUp: 1, ArrowLeft: -1, ArrowDown: -1 }[event.key]
+  if (direction === undefined) return
   event.preventDefault()
   event.stopPropagation()
-  stepByEvent(run, by === 1 ? 1 : -1)
+  stepByEvent(run, direction === 1 ? 1 : -1)
 }

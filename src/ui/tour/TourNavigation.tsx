@@ -9,7 +9,7 @@ import './tour-step.css'
 /** The label and handler of the button shown after a tour's last step, such as "Next lesson". */
 export interface TourEndAction {
   readonly label: string
-  readonly go: () => void
+  readonly onSelect: () => void
 }
 
 /** A tour's Back and Next buttons, with one dot per step. At the last step, `endAction` replaces Next. */
@@ -52,7 +52,7 @@ export function TourNavigation({
       {isOver ? (
         // Show "The end" only while the playhead is actually at the last step.
         (isAtStep || endAction !== null) && (
-          <Button variant="primary" disabled={endAction === null} onClick={endAction?.go}>
+          <Button variant="primary" disabled={endAction === null} onClick={endAction?.onSelect}>
             {endAction?.label ?? 'The end'}
           </Button>
         )

@@ -57,11 +57,11 @@ function Panels({ panels }: { panels: SidePanelTabs }) {
     state.selection?.kind === 'server' ? state.selection.server : null,
   )
   const hasBegun = useThrottledRunState(({ frame }) => frame !== null && frame.events > 0)
-  const alarm = useThrottledRunState(({ frame }) => frame && getSafetyWarning(frame))
+  const warning = useThrottledRunState(({ frame }) => frame && getSafetyWarning(frame))
   const tabs = panels.map((panel): TabDefinition<SidePanelId> => {
     if (panel.id === 'server' && selected !== null)
       return { ...panel, label: `Server ${formatServerName(selected)}`, short: formatServerName(selected) }
-    return panel.id === 'safety' ? { ...panel, alarm: alarm ?? undefined } : panel
+    return panel.id === 'safety' ? { ...panel, warning: warning ?? undefined } : panel
   })
   const { id: open, Body } = panels.find(({ id }) => id === requested) ?? panels[0]
   return (

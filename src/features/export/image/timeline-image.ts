@@ -47,7 +47,7 @@ export function timelineViewportBetween(from: number, to: number, width: number)
   const plot = width - NAME_WIDTH_PX
   return {
     start: from - PADDING_RATIO * length,
-    perPixel: ((1 + 2 * PADDING_RATIO) * length) / plot,
+    microsPerPixel: ((1 + 2 * PADDING_RATIO) * length) / plot,
     width: plot,
   }
 }
@@ -75,7 +75,7 @@ export class TimelineImageRenderer {
     this.icons.update(records.facts)
     const layout = computeTimelineLayout(height, servers)
     const palette = readTimelinePalette(themed)
-    const end = view.start + view.width * view.perPixel
+    const end = view.start + view.width * view.microsPerPixel
     const script = state.getState().scenario.script.filter(({ at }) => at <= now)
     const { lanes, termStarts } = this.conditions.within(view.start, end, servers)
     const part = {
@@ -86,11 +86,11 @@ export class TimelineImageRenderer {
     }
     const drawBackground = (context: Context2D) => {
       drawLaneGuides(context, layout, palette, view)
-      const { start, perPixel, width } = view
+      const { start, microsPerPixel, width } = view
       context.translate(AXIS_INSET_PX, 0)
       drawTimeAxis(context, layout, palette, {
-        start: start + AXIS_INSET_PX * perPixel,
-        perPixel,
+        start: start + AXIS_INSET_PX * microsPerPixel,
+        microsPerPixel,
         width: width - 2 * AXIS_INSET_PX,
       })
     }
@@ -98,7 +98,7 @@ export class TimelineImageRenderer {
       drawMessageLines(context, packMessageLines(this.messages, layout, view), layout, palette)
       drawInterventionMarks(
         context,
-        layOutInterventionMarks(context, script, view.perPixel, layout, palette),
+        layOutInterventionMarks(context, script, view.microsPerPixel, layout, palette),
         layout,
         palette,
         view,
@@ -116,7 +116,9 @@ export class TimelineImageRenderer {
       context.font = `500 10.5px ${palette['font-ui']}`
       context.fillText('Term', 4, layout.bandTop + layout.bandHeight / 2)
     }
-    const pastWidth = formatSvgNumber(Math.max(0, Math.min(view.width, (now - view.start) / view.perPixel)))
+    const pastWidth = formatSvgNumber(
+      Math.max(0, Math.min(view.width, (now - view.start) / view.microsPerPixel)),
+    )
     return [
       `<clipPath id="past"><path d="M0 0h${pastWidth}v${height}h-${pastWidth}z"/></clipPath>`,
       recordCanvasAsSvg(drawLabels),

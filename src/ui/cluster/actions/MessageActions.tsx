@@ -20,24 +20,28 @@ interface Props {
 export const MessageActions = memo(function MessageActions({ message, showLabels = false }: Props) {
   const run = useRun()
   const { from, to, n, copy } = message
-  const name: MessageId = { from, to, n, copy }
+  const messageId: MessageId = { from, to, n, copy }
   const actions = [
     {
       label: 'Deliver now',
       icon: <FastForward />,
-      onClick: () => addIntervention(run, { kind: 'Deliver', message: name }),
+      onClick: () => addIntervention(run, { kind: 'Deliver', message: messageId }),
     },
     {
       label: 'Delay by 50 ms',
       icon: <Hourglass />,
-      onClick: () => addIntervention(run, { kind: 'Delay', message: name, by: MESSAGE_DELAY }),
+      onClick: () => addIntervention(run, { kind: 'Delay', message: messageId, by: MESSAGE_DELAY }),
     },
     {
       label: 'Double',
       icon: <CopyPlus />,
-      onClick: () => addIntervention(run, { kind: 'Duplicate', message: name }),
+      onClick: () => addIntervention(run, { kind: 'Duplicate', message: messageId }),
     },
-    { label: 'Drop', icon: <Trash2 />, onClick: () => addIntervention(run, { kind: 'Drop', message: name }) },
+    {
+      label: 'Drop',
+      icon: <Trash2 />,
+      onClick: () => addIntervention(run, { kind: 'Drop', message: messageId }),
+    },
   ]
   return (
     <span className={showLabels ? 'panel-actions' : 'upcoming-actions'}>

@@ -50,7 +50,7 @@ export const STORAGE_LOSS_ACTION_KINDS: readonly string[] = ['forget vote', 'los
 export function listServerActions(run: Run, frame: Frame, server: ServerFrame): readonly ServerAction[] {
   const { id, state } = server
   const isDown = state === 'down'
-  const isCutOff = isServerIsolated(frame, id)
+  const isIsolated = isServerIsolated(frame, id)
   const all: ServerAction[] = [
     {
       kind: 'crash',
@@ -77,9 +77,9 @@ export function listServerActions(run: Run, frame: Frame, server: ServerFrame): 
     },
     {
       kind: 'isolate',
-      label: isCutOff ? 'Heal all links' : 'Isolate',
-      ...(isCutOff && { fullLabel: 'Heal all links' }),
-      icon: isCutOff ? Link2 : Unlink,
+      label: isIsolated ? 'Heal all links' : 'Isolate',
+      ...(isIsolated && { fullLabel: 'Heal all links' }),
+      icon: isIsolated ? Link2 : Unlink,
       hotkey: getShortcutHint('cluster.isolate'),
       disabledReason: frame.servers.length === 1 ? 'There is no other server.' : null,
       onSelect: () => toggleServerIsolation(run, id),
@@ -176,19 +176,21 @@ export function listPossibleServerInterventions({
     ['times out', { kind: 'TimeOut', server }, state === 'up' && role !== 'leader'],
     ['is isolated', { kind: 'Isolate', server }, true],
   ]
-  return all.flatMap(([label, act, isPossible]) => (isPossible ? [[label, act] as const] : []))
+  return all.flatMap(([label, intervention, isPossible]) =>
+    isPossible ? [[label, intervention] as const] : [],
+  )
 }
 
 function membershipAction(run: Run, frame: Frame, id: ServerId): ServerAction {
   const members = getLatestMembers(frame)
   const isMember = members.includes(id)
-  const wanted = isMember ? members.filter((one) => one !== id) : [...members, id]
+  const newMembers = isMember ? members.filter((member) => member !== id) : [...members, id]
   return {
     kind: 'membership',
     label: isMember ? 'Remove from the cluster' : 'Add to the cluster',
     icon: isMember ? UserMinus : UserPlus,
-    disabledReason: whyCannotChangeMembers(wanted, members, frame),
-    onSelect: () => requestMembershipChange(run, wanted, members),
+    disabledReason: whyCannotChangeMembers(newMembers, members, frame),
+    onSelect: () => requestMembershipChange(run, newMembers, members),
   }
 }
 

@@ -16,7 +16,7 @@ export function EventCaption() {
   const { record, text } = useCaption()
   const presenting = useUiState(isPresenting)
   const playing = useRunState((state) => state.playing)
-  const halted = useRunState(({ frame }) => (frame === null ? null : describeQuorumLoss(frame)))
+  const quorumLoss = useRunState(({ frame }) => (frame === null ? null : describeQuorumLoss(frame)))
   const servers = useRunState(({ scenario }) => scenario.servers)
   if (record === null || text === null) {
     return (
@@ -35,7 +35,7 @@ export function EventCaption() {
     <>
       <div className="live-caption-text">
         <p>
-          <b>{headline}</b> <span>{halted ?? detail}</span>
+          <b>{headline}</b> <span>{quorumLoss ?? detail}</span>
         </p>
         <p className="live-caption-technical">
           <span>{event}</span>

@@ -40,16 +40,18 @@ interface OracleContext {
 /** A pattern that matches a claim, and a predicate that verifies it using the captured numbers. */
 type Oracle = readonly [RegExp, (context: OracleContext, a: number, b: number) => boolean]
 
-const runs = ({ up, paused }: Host) => up && !paused
-const leads = ({ world }: OracleContext, one: Host) =>
-  runs(one) &&
-  one.server.role === 'leader' &&
+const isRunning = ({ up, paused }: Host) => up && !paused
+const isCurrentLeader = ({ world }: OracleContext, candidate: Host) =>
+  isRunning(candidate) &&
+  candidate.server.role === 'leader' &&
   !world.hosts.some(
     (other) =>
-      runs(other) && other.server.role === 'leader' && other.server.currentTerm > one.server.currentTerm,
+      isRunning(other) &&
+      other.server.role === 'leader' &&
+      other.server.currentTerm > candidate.server.currentTerm,
   )
 const reaches = ({ world }: OracleContext, a: Host, b: Host) =>
-  runs(a) && runs(b) && (a === b || !world.network.isCut(a.id, b.id))
+  isRunning(a) && isRunning(b) && (a === b || !world.network.isCut(a.id, b.id))
 const termIn = ({ committed }: OracleContext, log: Log, index: number) =>
   index > log.length ? -1 : index < log.base ? (committed.get(index) ?? 0) : termAt(log, logIndex(index))
 const agree = (m: OracleContext, a: Host, b: Host, index: number) =>
@@ -72,19 +74,22 @@ const countsLost = (m: OracleContext, leader: Host, follower: number) =>
   )
 
 const CAPTION_ORACLES: readonly Oracle[] = [
-  [/leads now|It is the leader|stays leader/, (m) => leads(m, m.self)],
-  [/S(\d) leads already/, (m, a) => leads(m, m.host(a))],
+  [/leads now|It is the leader|stays leader/, (m) => isCurrentLeader(m, m.self)],
+  [/S(\d) leads already/, (m, a) => isCurrentLeader(m, m.host(a))],
   [/no longer leads|It does not lead/, (m) => m.self.server.role !== 'leader'],
   [/knows of no leader/, (m) => m.self.server.leaderId === null],
-  [/starts an(?:other)? election/, (m) => runs(m.self) && m.self.server.role === 'candidate'],
-  [/asks whether it could win/, (m) => runs(m.self) && m.self.server.role === 'pre-candidate'],
-  [/gives up its election|is back, as a follower/, (m) => runs(m.self) && m.self.server.role === 'follower'],
+  [/starts an(?:other)? election/, (m) => isRunning(m.self) && m.self.server.role === 'candidate'],
+  [/asks whether it could win/, (m) => isRunning(m.self) && m.self.server.role === 'pre-candidate'],
+  [
+    /gives up its election|is back, as a follower/,
+    (m) => isRunning(m.self) && m.self.server.role === 'follower',
+  ],
   [/votes for S(\d)/, (m, a) => m.self.server.votedFor === a],
   [/already voted for S(\d)/, (m, a) => m.self.server.votedFor === a],
   [/has entries that S(\d) lacks/, (m, a) => !agree(m, m.self, m.host(a), m.self.server.log.length)],
   [/has crashed/, (m) => !m.self.up],
   [/^S\d is paused/, (m) => m.self.paused],
-  [/is running again/, (m) => runs(m.self)],
+  [/is running again/, (m) => isRunning(m.self)],
   [/Its log is empty/, (m) => m.self.server.log.length === 0],
   [/still has its log/, (m) => m.self.server.log.length > 0],
   [
@@ -113,15 +118,20 @@ const CAPTION_ORACLES: readonly Oracle[] = [
   [/It is waiting for the disk/, (m) => !hasEntry(m, m.self.disk.log)],
   [
     /a leader was elected after/,
-    (m) => !leads(m, m.self) || m.world.hosts.some(({ server }) => lastTerm(server.log) > entryOf(m).term),
+    (m) =>
+      !isCurrentLeader(m, m.self) ||
+      m.world.hosts.some(({ server }) => lastTerm(server.log) > entryOf(m).term),
   ],
   [/[Ee]ntr\w+ (?:\d+–)?(\d+) (?:is|are) committed/, (m, index) => m.committed.has(index)],
   [/never to lose/, (m) => m.world.hosts.every(({ losses }) => losses === 0)],
   [/so it must wait/, (m) => !m.committed.has(entryOf(m).index)],
-  [/A majority has entry (\d+)/, (m, index) => majority(m, m.self, (one) => agree(m, one, m.self, index))],
+  [
+    /A majority has entry (\d+)/,
+    (m, index) => majority(m, m.self, (candidate) => agree(m, candidate, m.self, index)),
+  ],
   [
     /No running server knows/,
-    (m) => m.world.hosts.filter(runs).every(({ server }) => server.commitIndex < entryOf(m).index),
+    (m) => m.world.hosts.filter(isRunning).every(({ server }) => server.commitIndex < entryOf(m).index),
   ],
   [/does not know that yet/, (m) => m.self.server.commitIndex < entryOf(m).index],
   [

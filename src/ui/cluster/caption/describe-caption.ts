@@ -46,9 +46,9 @@ export function describeCaption({ fact, at, event: number }: FactRecord, frame: 
   return { headline: isLatest ? `${summary}.` : `Earlier: ${summary}.`, detail: '', event, rule }
 }
 
-const serverIn = ({ servers }: Frame, id: ServerId): ServerFrame | undefined =>
+const findServer = ({ servers }: Frame, id: ServerId): ServerFrame | undefined =>
   servers.find((server) => server.id === id)
-const leads = ({ servers }: Frame, id: ServerId): boolean => currentLeader(servers)?.id === id
+const isCurrentLeader = ({ servers }: Frame, id: ServerId): boolean => currentLeader(servers)?.id === id
 const isCut = ({ cuts }: Frame, from: ServerId, to: ServerId): boolean =>
   cuts.some(([a, b]) => a === from && b === to)
 
@@ -88,11 +88,11 @@ function stillHolds(fact: Fact, frame: Frame): boolean | null {
     case 'LinkMended':
       return canSendMessage(frame, fact.from, fact.to)
     case 'ServerCrashed':
-      return serverIn(frame, fact.server)?.state === 'down'
+      return findServer(frame, fact.server)?.state === 'down'
     case 'ServerPaused':
-      return serverIn(frame, fact.server)?.state === 'paused'
+      return findServer(frame, fact.server)?.state === 'paused'
     default: {
-      const server = 'server' in fact ? serverIn(frame, fact.server) : undefined
+      const server = 'server' in fact ? findServer(frame, fact.server) : undefined
       return server === undefined ? null : server.state === 'up' && holdsForServer(fact, server, frame)
     }
   }
@@ -128,7 +128,7 @@ function holdsForServer(fact: Fact, server: ServerFrame, frame: Frame): boolean 
     case 'SteppedDown':
       return role === 'follower' && isSameTerm
     case 'YieldedToLeader':
-      return role === 'follower' && leads(frame, fact.leader)
+      return role === 'follower' && isCurrentLeader(frame, fact.leader)
     case 'CommandAppended':
     case 'EntryAdded':
     case 'NoOpAppended':
@@ -139,7 +139,7 @@ function holdsForServer(fact: Fact, server: ServerFrame, frame: Frame): boolean 
       if (role !== 'leader' || !isSameTerm || server.commitIndex >= fact.index) return false
       if (getCommitKnowledge(frame, fact.index).isCommitted) return fact.alreadyCommitted === true
       if (frame.servers.some(({ lastTerm }) => lastTerm > currentTerm)) return null
-      return hasQuorum(members, (voter) => (serverIn(frame, voter)?.lastIndex ?? 0) >= fact.index) || null
+      return hasQuorum(members, (voter) => (findServer(frame, voter)?.lastIndex ?? 0) >= fact.index) || null
     case 'AppendRefused':
       return rejectionHolds(fact, server, frame)
     case 'NextBackedUp':
@@ -161,7 +161,7 @@ function holdsForServer(fact: Fact, server: ServerFrame, frame: Frame): boolean 
     case 'TimeoutNowSent':
       return leaderState?.transfer?.to === fact.to
     case 'TransferAbandoned':
-      return leads(frame, id)
+      return isCurrentLeader(frame, id)
     case 'SnapshotTaken':
       return server.snapshot?.lastIncludedIndex === fact.last
     case 'SnapshotSent':
@@ -174,15 +174,15 @@ function holdsForServer(fact: Fact, server: ServerFrame, frame: Frame): boolean 
   }
 }
 
-function refusalHolds(why: VoteRefusal, voter: ServerFrame, candidateId: ServerId, frame: Frame): boolean {
-  const candidate = serverIn(frame, candidateId)
-  switch (why.kind) {
+function refusalHolds(reason: VoteRefusal, voter: ServerFrame, candidateId: ServerId, frame: Frame): boolean {
+  const candidate = findServer(frame, candidateId)
+  switch (reason.kind) {
     case 'StaleTerm':
-      return voter.currentTerm === why.mine
+      return voter.currentTerm === reason.mine
     case 'AlreadyVoted':
-      return voter.votedFor === why.votedFor
+      return voter.votedFor === reason.votedFor
     case 'HearsLeader':
-      return why.leader === voter.id ? leads(frame, voter.id) : voter.leaderId === why.leader
+      return reason.leader === voter.id ? isCurrentLeader(frame, voter.id) : voter.leaderId === reason.leader
     case 'LogBehind':
       return candidate !== undefined && compareLogRecency(voter, candidate) > 0
   }
@@ -194,7 +194,7 @@ function rejectionHolds(
   frame: Frame,
 ): boolean | null {
   const { why, staleMatchIndex } = fact
-  const leader = serverIn(frame, fact.leader)
+  const leader = findServer(frame, fact.leader)
   if (leader === undefined) return null
   if (why.kind === 'StaleTerm') return leader.role !== 'leader' || leader.currentTerm === why.theirs
   if (leader.role !== 'leader' || leader.currentTerm !== follower.currentTerm) return false
@@ -233,7 +233,7 @@ function currentDetail(fact: Fact, frame: Frame): string | null {
 /** Describes an entry's replication progress. `entry.server` must still be the leader of the entry's term. */
 function describeReplication(entry: { server: ServerId; index: LogIndex; term: Term }, frame: Frame): string {
   const { index, term } = entry
-  const { id, commitIndex, members, writing } = serverIn(frame, entry.server) as ServerFrame
+  const { id, commitIndex, members, writing } = findServer(frame, entry.server) as ServerFrame
   if (commitIndex >= index) return 'It is committed now.'
   // A later leader may have replicated, committed or replaced the entry.
   if (
@@ -254,7 +254,7 @@ function describeReplication(entry: { server: ServerId; index: LogIndex; term: T
     (rival) =>
       isVoter(rival.members, rival.id) &&
       hasQuorum(rival.members, (voter) =>
-        others.some((one) => one.id === voter && compareLogRecency(rival, one) >= 0),
+        others.some((server) => server.id === voter && compareLogRecency(rival, server) >= 0),
       ),
   )
   return canBeLost ? 'It can still be lost.' : 'It is not committed yet.'

@@ -22,14 +22,14 @@ const operation: ClientOperation = {
   cause: 4,
 }
 
-/** The row as text, without what its buttons say. */
+/** Renders a row as plain text, without its button labels. */
 function textOf(changes: Partial<ClientOperation>): string {
   const row = <OperationRow client={clientId(11)} operation={{ ...operation, ...changes }} />
   const markup = renderToStaticMarkup(<RunContext value={new Run()}>{row}</RunContext>)
   return markup.replace(/<button.*?<\/button>/g, '').replace(/<[^>]*>/g, '')
 }
 
-// How long it has waited is written between the words by the clock.
+// The elapsed time is filled in by an effect, so static markup has a double space in its place.
 test.for<[string, Partial<ClientOperation>]>([
   ['waiting  for S3', {}],
   ['waiting  for S3, attempt 2', { attempt: 2 }],

@@ -165,20 +165,20 @@ const STATUS_SYMBOLS: Readonly<Record<ClientOperation['state'], string>> = {
 function OperationStatus({ client, operation }: OperationRowProps) {
   const run = useRun()
   const { state, server, attempt, issuedAt, dueAt, result, command } = operation
-  const inSession = operation.session === null ? '' : `, session ${operation.session}`
-  const tried = attempt > 1 ? `, attempt ${attempt}${inSession}` : ''
+  const sessionSuffix = operation.session === null ? '' : `, session ${operation.session}`
+  const attemptSuffix = attempt > 1 ? `, attempt ${attempt}${sessionSuffix}` : ''
   switch (state) {
     case 'waiting':
       return (
         <>
           waiting <ElapsedTime at={issuedAt} /> for {formatNodeName(server)}
-          {tried}
+          {attemptSuffix}
         </>
       )
     case 'backing off':
       return (
         <>
-          knows no leader{tried}; will retry in <Countdown at={dueAt} />
+          knows no leader{attemptSuffix}; will retry in <Countdown at={dueAt} />
         </>
       )
     case 'no session':
@@ -189,7 +189,7 @@ function OperationStatus({ client, operation }: OperationRowProps) {
           {isStaleRead(run, client, operation) && <b className="operation-stale">stale: </b>}
           {result === null ? 'done' : formatCommandResult(command, result)}, from {formatNodeName(server)}{' '}
           after {formatDurationMs(dueAt - issuedAt)}
-          {tried}
+          {attemptSuffix}
         </>
       )
     case 'given up':

@@ -27,7 +27,7 @@ interface Props {
  * Text input that parses a client command such as `put x 3` and sends it. The arrow keys recall earlier
  * commands.
  */
-export function CommandBox({ server, name, submitLabel: sendText = 'Send', onEscape, id }: Props) {
+export function CommandBox({ server, name, submitLabel = 'Send', onEscape, id }: Props) {
   const run = useRun()
   const ownId = useId()
   const inputId = id ?? ownId
@@ -92,7 +92,7 @@ export function CommandBox({ server, name, submitLabel: sendText = 'Send', onEsc
       />
       <button type="submit" className="button">
         <CornerDownLeft aria-hidden="true" />
-        {sendText}
+        {submitLabel}
       </button>
       <p
         id={`${inputId}-help`}

@@ -109,7 +109,7 @@ function EventList({ frame, filter }: { frame: Frame; filter: EventListFilter })
     isLoading,
     pastRows,
   )
-  const atFrontier = upTo === run.records.facts.length && frame.end === null && !list.cut
+  const atFrontier = upTo === run.records.facts.length && frame.end === null && !list.isTruncated
   if (list.rows.length === 0 && !isLoading) return <EmptyState frame={frame} />
   return (
     <ScrollingRows
@@ -134,17 +134,22 @@ interface ScrollingRowsProps {
 function ScrollingRows({ list, frame, playing, atFrontier, setPinnedAt }: ScrollingRowsProps) {
   const run = useRun()
   const { evicted } = run.records
-  const { rows, first, more, gap, cut } = list
+  const { rows, first, hasEarlier, hasGap, isTruncated } = list
   const scroller = useRef<HTMLDivElement>(null)
-  const { away, setAway, onScroll, inView } = useAutoScroll(scroller, frame.events, playing, cut)
+  const { isScrolledAway, setScrolledAway, onScroll, inView } = useAutoScroll(
+    scroller,
+    frame.events,
+    playing,
+    isTruncated,
+  )
   useLayoutEffect(
-    () => setPinnedAt((old) => (away ? (old ?? evicted.facts + first) : null)),
-    [away, first, evicted, setPinnedAt],
+    () => setPinnedAt((old) => (isScrolledAway ? (old ?? evicted.facts + first) : null)),
+    [isScrolledAway, first, evicted, setPinnedAt],
   )
   const pastEnd = rows.findLastIndex(({ tense }) => tense !== 'ahead') + 1
-  const last = cut ? undefined : rows[pastEnd - 1]
+  const last = isTruncated ? undefined : rows[pastEnd - 1]
   // Under load every row changes on each update, so render only the visible ones and reuse their elements.
-  const recyclesRows = getThrottledRunStores(run).isCrowded() && !away
+  const recyclesRows = getThrottledRunStores(run).isCrowded() && !isScrolledAway
   const pastStart = recyclesRows ? Math.max(0, pastEnd - inView.past) : 0
   const renderRow = (row: EventListRow, i: number, lines: readonly EventListRow[]) => (
     <EventRow
@@ -160,7 +165,7 @@ function ScrollingRows({ list, frame, playing, atFrontier, setPinnedAt }: Scroll
     />
   )
   const showEarlier = () => {
-    setAway(true)
+    setScrolledAway(true)
     setPinnedAt(evicted.facts + Math.max(0, first - PAGE_SIZE))
   }
   return (
@@ -169,13 +174,13 @@ function ScrollingRows({ list, frame, playing, atFrontier, setPinnedAt }: Scroll
         <div
           ref={scroller}
           className="events-lists"
-          data-scrolled-away={away ? '' : undefined}
+          data-scrolled-away={isScrolledAway ? '' : undefined}
           onScroll={onScroll}
         >
           <ol className="events-list" aria-label="What happened">
-            {more && (
+            {hasEarlier && (
               <li className="events-more">
-                {gap ? (
+                {hasGap ? (
                   'Loading what came before…'
                 ) : (
                   <button type="button" className="panel-link" onClick={showEarlier}>
@@ -191,13 +196,15 @@ function ScrollingRows({ list, frame, playing, atFrontier, setPinnedAt }: Scroll
             aria-label="What follows"
             hidden={pastEnd === rows.length && !atFrontier}
           >
-            {rows.slice(pastEnd, playing && !away ? pastEnd + inView.ahead : undefined).map(renderRow)}
+            {rows
+              .slice(pastEnd, playing && !isScrolledAway ? pastEnd + inView.ahead : undefined)
+              .map(renderRow)}
             {atFrontier && <UpcomingPreview frame={frame} />}
           </ol>
         </div>
       </div>
-      {away && (
-        <Button small className="events-back" onClick={() => setAway(false)}>
+      {isScrolledAway && (
+        <Button small className="events-back" onClick={() => setScrolledAway(false)}>
           Back to now
         </Button>
       )}
@@ -212,8 +219,10 @@ function UpcomingPreview({ frame }: { frame: Frame }) {
     return <li className="events-more events-hint">Pause or slow down to see what comes next.</li>
   // Keyed by position, because updating text is cheaper than remounting rows ten times a second.
   return frame.upcoming.slice(0, PREVIEW_ROW_COUNT).map((next, i) => {
-    const ahead = resolveUpcomingEvent(next, script)
-    return ahead && <PreviewRow key={i} at={next.at} sentence={describeUpcomingEvent(ahead)} />
+    const upcomingEvent = resolveUpcomingEvent(next, script)
+    return (
+      upcomingEvent && <PreviewRow key={i} at={next.at} sentence={describeUpcomingEvent(upcomingEvent)} />
+    )
   })
 }
 

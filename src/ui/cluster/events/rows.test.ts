@@ -48,11 +48,11 @@ const at = (events: number, own: readonly Fact[] = []) => {
 }
 
 test('lists past rows, the current event, then recorded future rows', () => {
-  const { rows, more, cut } = buildEventListWindow(facts, 100, at(100), 'all', false, null)
+  const { rows, hasEarlier, isTruncated } = buildEventListWindow(facts, 100, at(100), 'all', false, null)
   const tenses = rows.map(({ tense }) => tense)
   expect(tenses).toEqual([...Array(39).fill('past'), 'now', ...Array(8).fill('ahead')])
   expect(rows[39]?.event).toBe(99)
-  expect({ more, cut }).toEqual({ more: true, cut: false })
+  expect({ hasEarlier, isTruncated }).toEqual({ hasEarlier: true, isTruncated: false })
 })
 
 test('the main filter keeps only notable facts', () => {
@@ -83,7 +83,7 @@ test('a current event without facts still gets a row', () => {
 
 test('shows a gap instead of older rows while the preceding facts are loading', () => {
   const known = facts.slice(0, 50)
-  const { rows, more, gap, cut } = buildEventListWindow(
+  const { rows, hasEarlier, hasGap, isTruncated } = buildEventListWindow(
     known,
     50,
     at(300, [moved(2), quiet]),
@@ -96,16 +96,21 @@ test('shows a gap instead of older rows while the preceding facts are loading', 
     [299, 'now'],
     [299, 'now'],
   ])
-  expect({ more, gap, cut }).toEqual({ more: true, gap: true, cut: false })
+  expect({ hasEarlier, hasGap, isTruncated }).toEqual({ hasEarlier: true, hasGap: true, isTruncated: false })
   const held = buildEventListWindow(known, 50, at(300), 'all', true, 20, true)
-  expect([held.rows.length, held.rows.at(-1)?.event, held.gap, held.cut]).toEqual([30, 49, false, true])
+  expect([held.rows.length, held.rows.at(-1)?.event, held.hasGap, held.isTruncated]).toEqual([
+    30,
+    49,
+    false,
+    true,
+  ])
 })
 
 test('a pinned list keeps its first row and is truncated if the current event is far ahead', () => {
   const near = buildEventListWindow(facts, 100, at(100), 'all', false, 30)
-  expect([near.rows[0]?.event, near.first, near.cut]).toEqual([30, 30, false])
+  expect([near.rows[0]?.event, near.first, near.isTruncated]).toEqual([30, 30, false])
   const far = buildEventListWindow(facts, 300, at(300), 'all', true, 0)
-  expect([far.rows[0]?.event, far.more, far.cut]).toEqual([0, false, true])
+  expect([far.rows[0]?.event, far.hasEarlier, far.isTruncated]).toEqual([0, false, true])
   expect(far.rows.every(({ tense }) => tense === 'past')).toBe(true)
 })
 

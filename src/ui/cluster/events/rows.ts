@@ -41,11 +41,11 @@ export interface EventListWindow {
   /** Index of the fact at which the window starts. */
   readonly first: number
   /** Whether earlier facts exist. */
-  readonly more: boolean
+  readonly hasEarlier: boolean
   /** Whether the facts just before the current event are still loading. */
-  readonly gap: boolean
+  readonly hasGap: boolean
   /** Whether the window ends before the current event. */
-  readonly cut: boolean
+  readonly isTruncated: boolean
 }
 
 /**
@@ -71,8 +71,8 @@ export function buildEventListWindow(
   const end = from === null ? upTo : Math.min(upTo, from + MAX_PINNED_FACTS)
   const past: EventListRow[] = []
   let first = end
-  const gap = isLoading && from === null
-  const until = gap ? first : Math.max(0, from ?? upTo - MAX_FACTS_SCANNED)
+  const hasGap = isLoading && from === null
+  const until = hasGap ? first : Math.max(0, from ?? upTo - MAX_FACTS_SCANNED)
   while (
     first > until &&
     (from !== null || past.length < pastRows || (pastRows === PAST_ROWS && first % START_ALIGNMENT !== 0))
@@ -83,10 +83,17 @@ export function buildEventListWindow(
     past.push(rowOf(record, first, record.event === currentEvent ? 'now' : 'past'))
   }
   past.reverse()
-  const more = first > 0 || gap
-  if (end < upTo || (isLoading && !gap)) return { rows: past, first, more, gap, cut: true }
+  const hasEarlier = first > 0 || hasGap
+  if (end < upTo || (isLoading && !hasGap))
+    return { rows: past, first, hasEarlier, hasGap, isTruncated: true }
   if (expandCurrent) past.push(...currentEventRows(frame))
-  return { rows: [...past, ...futureRows(facts, upTo, passesFilter)], first, more, gap, cut: false }
+  return {
+    rows: [...past, ...futureRows(facts, upTo, passesFilter)],
+    first,
+    hasEarlier,
+    hasGap,
+    isTruncated: false,
+  }
 }
 
 function futureRows(
@@ -151,8 +158,8 @@ export function findLeaderTermAt(
   server: ServerId,
   event: number,
 ): number | null {
-  const over = countWhile(changes, (change) => change.event <= event)
-  for (let i = over - 1; i >= 0; i--) {
+  const pastCount = countWhile(changes, (change) => change.event <= event)
+  for (let i = pastCount - 1; i >= 0; i--) {
     const change = changes[i]
     if (change?.server === server)
       return change.role === 'leader' && change.state !== 'down' ? change.term : null

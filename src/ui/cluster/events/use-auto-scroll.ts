@@ -15,15 +15,15 @@ const INPUT_EVENTS = ['wheel', 'touchmove', 'pointerdown', 'keydown'] as const
 /**
  * Auto-scrolls the event list so that the end of the scroller's first child (the past rows) stays at a fixed
  * position. Stops when the user scrolls away, and resumes when they scroll back or seek while paused.
- * @param cut Whether the rows end before the current event, in which case scrolling back does not resume.
+ * @param isTruncated Whether the rows end before the current event, in which case scrolling back does not resume.
  */
 export function useAutoScroll(
   scroller: RefObject<HTMLElement | null>,
   events: number,
   playing: boolean,
-  cut: boolean,
+  isTruncated: boolean,
 ) {
-  const [away, setAway] = useState(false)
+  const [isScrolledAway, setScrolledAway] = useState(false)
   const [height, setHeight] = useState(Infinity)
   const target = useRef(0)
   const isOwnScroll = useRef(false)
@@ -31,13 +31,13 @@ export function useAutoScroll(
   useLayoutEffect(() => {
     const moved = !playing && !before.current.playing && events !== before.current.events
     before.current = { events, playing }
-    if (moved) setAway(false)
+    if (moved) setScrolledAway(false)
   }, [events, playing])
   // The target depends only on element sizes. A ResizeObserver runs after layout, whereas measuring after
   // each render would force an extra one.
   useLayoutEffect(() => {
     const element = scroller.current
-    if (element === null || away) return
+    if (element === null || isScrolledAway) return
     const observer = new ResizeObserver(() => {
       setHeight(element.clientHeight)
       target.current = targetScrollTop(element)
@@ -45,9 +45,9 @@ export function useAutoScroll(
       isOwnScroll.current = true
       element.scrollTop = target.current
     })
-    for (const each of [element, ...element.children]) observer.observe(each)
+    for (const observed of [element, ...element.children]) observer.observe(observed)
     return () => observer.disconnect()
-  }, [scroller, away])
+  }, [scroller, isScrolledAway])
   /** Height of the past rows when the user scrolled away. */
   const pastHeight = useRef<number | null>(null)
   const inputAt = useRef(-USER_SCROLL_WINDOW_MS)
@@ -68,26 +68,27 @@ export function useAutoScroll(
     if (element === null) return
     // The user may also have scrolled during the same animation frame.
     if (wasSet && Math.abs(element.scrollTop - target.current) <= SCROLL_TOLERANCE_PX) return
-    if (!away && performance.now() - inputAt.current > USER_SCROLL_WINDOW_MS) return
-    const expected = away ? targetScrollTop(element) : target.current
-    const isAway = (away && cut) || Math.abs(element.scrollTop - expected) > SCROLL_TOLERANCE_PX
-    if (isAway && !away) pastHeight.current = heightOfPast(element)
-    setAway(isAway)
-  }, [scroller, away, cut])
+    if (!isScrolledAway && performance.now() - inputAt.current > USER_SCROLL_WINDOW_MS) return
+    const expected = isScrolledAway ? targetScrollTop(element) : target.current
+    const isAway =
+      (isScrolledAway && isTruncated) || Math.abs(element.scrollTop - expected) > SCROLL_TOLERANCE_PX
+    if (isAway && !isScrolledAway) pastHeight.current = heightOfPast(element)
+    setScrolledAway(isAway)
+  }, [scroller, isScrolledAway, isTruncated])
   // Compensate for rows that were skipped during auto-scroll and now reappear above the viewport.
   useLayoutEffect(() => {
     const element = scroller.current
-    if (!away || element === null || pastHeight.current === null) return
+    if (!isScrolledAway || element === null || pastHeight.current === null) return
     element.scrollTop += heightOfPast(element) - pastHeight.current
     pastHeight.current = null
-  }, [scroller, away])
+  }, [scroller, isScrolledAway])
   const below = spaceBelow(height)
   /** Number of past and future rows that fill the viewport. */
   const inView = {
     past: Math.ceil((height - below) / MIN_ROW_HEIGHT_PX),
     ahead: Math.ceil(below / MIN_ROW_HEIGHT_PX),
   }
-  return { away, setAway, onScroll, inView }
+  return { isScrolledAway, setScrolledAway, onScroll, inView }
 }
 
 const spaceBelow = (height: number): number => Math.min(SPACE_BELOW_PX, height / 3)

@@ -35,14 +35,14 @@ export function MessagePanel() {
   const name = useThrottledRunState((state) =>
     state.selection?.kind === 'message' ? state.selection.message : null,
   )
-  const known = useLastKnown(frame, name)
+  const lastKnown = useLastKnown(frame, name)
   if (frame === null) return null
   if (name === null) return <MessagePicker frame={frame} />
   const flight = findMessage(frame, name)
   return (
     <div className="panel">
       {flight === null ? (
-        <NotInFlightDetails name={name} known={known} />
+        <NotInFlightDetails name={name} lastKnown={lastKnown} />
       ) : (
         <InFlightDetails flight={flight} frame={frame} />
       )}
@@ -68,14 +68,14 @@ function findMessage({ flights, servers }: Frame, name: MessageId): InFlightMess
 /** Remembers the selected message, so that its contents stay visible after delivery. */
 function useLastKnown(frame: Frame | null, name: MessageId | null): InFlightMessage | null {
   const last = useRef<InFlightMessage | null>(null)
-  const [known, setKnown] = useState<InFlightMessage | null>(null)
+  const [lastKnown, setKnown] = useState<InFlightMessage | null>(null)
   useEffect(() => {
     const flight = frame === null || name === null ? null : findMessage(frame, name)
     if (flight !== null) last.current = flight
     const isStillSelected = last.current !== null && name !== null && isSameMessageId(last.current.name, name)
     setKnown(isStillSelected ? last.current : null)
   }, [frame, name])
-  return known
+  return lastKnown
 }
 
 const InFlightDetails = memo(function InFlightDetails({
@@ -86,11 +86,11 @@ const InFlightDetails = memo(function InFlightDetails({
   frame: Frame
 }) {
   const { message } = flight
-  const waits = frame.servers.some(({ waiting }) => waiting.includes(flight))
+  const isQueued = frame.servers.some(({ waiting }) => waiting.includes(flight))
   return (
     <>
       <Title flight={flight} />
-      {waits ? (
+      {isQueued ? (
         <p>It has arrived and waits until {formatNodeName(message.to)} resumes.</p>
       ) : (
         <>
@@ -123,13 +123,17 @@ function Title({ flight }: { flight: InFlightMessage }) {
   )
 }
 
-function NotInFlightDetails({ name, known }: { name: MessageId; known: InFlightMessage | null }) {
+function NotInFlightDetails({ name, lastKnown }: { name: MessageId; lastKnown: InFlightMessage | null }) {
   const run = useRun()
-  const record = run.records.messages.findLast((one) => isSameMessageId(one, name))
+  const record = run.records.messages.findLast((sent) => isSameMessageId(sent, name))
   const now = useThrottledRunState((state) => state.frame?.time ?? 0)
   return (
     <>
-      {known === null ? <p className="panel-title">{formatEndpoints(name)}</p> : <Title flight={known} />}
+      {lastKnown === null ? (
+        <p className="panel-title">{formatEndpoints(name)}</p>
+      ) : (
+        <Title flight={lastKnown} />
+      )}
       <div className="panel-empty">
         <p>
           <b>It is not in flight now.</b>
@@ -137,7 +141,7 @@ function NotInFlightDetails({ name, known }: { name: MessageId; known: InFlightM
         </p>
         {record !== undefined && <SeekButtons record={record} />}
       </div>
-      {known !== null && <MessageContents message={known.message} />}
+      {lastKnown !== null && <MessageContents message={lastKnown.message} />}
     </>
   )
 }

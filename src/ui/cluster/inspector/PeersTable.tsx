@@ -22,13 +22,13 @@ interface Column {
 export function PeersTable({ server, settings }: Props) {
   const { role, peers } = server
   if (role === 'follower' || peers.length === 0) return null
-  const leads = role === 'leader'
-  const columns = leads ? leaderColumns(server, settings) : candidateColumns(server)
+  const isLeader = role === 'leader'
+  const columns = isLeader ? leaderColumns(server, settings) : candidateColumns(server)
   return (
     <section>
       <h3>
-        {leads ? 'Its followers' : role === 'candidate' ? 'Votes' : 'Pre-votes'}{' '}
-        <small>{leads ? 'in memory, reset by each election' : formatVoteTally(server)}</small>
+        {isLeader ? 'Its followers' : role === 'candidate' ? 'Votes' : 'Pre-votes'}{' '}
+        <small>{isLeader ? 'in memory, reset by each election' : formatVoteTally(server)}</small>
       </h3>
       <table className={columns.length > 5 ? 'inspector-peers many' : 'inspector-peers'}>
         <thead>
@@ -43,7 +43,7 @@ export function PeersTable({ server, settings }: Props) {
         </thead>
         <tbody>
           {peers.map((peer) => (
-            <tr key={peer.id} data-vote={leads ? undefined : peer.vote}>
+            <tr key={peer.id} data-vote={isLeader ? undefined : peer.vote}>
               <th scope="row">{formatNodeName(peer.id)}</th>
               {columns.map(({ name, render }) => (
                 <td key={name}>{render(peer)}</td>
@@ -58,7 +58,7 @@ export function PeersTable({ server, settings }: Props) {
 
 /** Omits the columns for features that are disabled. */
 function leaderColumns({ lastIndex, peers, state }: ServerFrame, settings: Settings): Column[] {
-  const runs = state === 'up'
+  const isRunning = state === 'up'
   const columns: Column[] = [
     { name: 'nextIndex', render: ({ nextIndex }) => nextIndex },
     {
@@ -82,14 +82,17 @@ function leaderColumns({ lastIndex, peers, state }: ServerFrame, settings: Setti
     })
   return [
     ...columns,
-    { name: 'heartbeat in', render: ({ heartbeatDue }) => <Due at={heartbeatDue} runs={runs} /> },
-    { name: 'retry in', render: ({ retryDue }) => <Due at={retryDue} runs={runs} /> },
+    {
+      name: 'heartbeat in',
+      render: ({ heartbeatDue }) => <TimerCountdown at={heartbeatDue} isRunning={isRunning} />,
+    },
+    { name: 'retry in', render: ({ retryDue }) => <TimerCountdown at={retryDue} isRunning={isRunning} /> },
   ]
 }
 
 const candidateColumns = ({ state }: ServerFrame): Column[] => [
   { name: 'answer', render: ({ vote }) => <span className="inspector-vote">{VOTE_LABELS[vote]}</span> },
-  { name: 'retry in', render: ({ retryDue }) => <Due at={retryDue} runs={state === 'up'} /> },
+  { name: 'retry in', render: ({ retryDue }) => <TimerCountdown at={retryDue} isRunning={state === 'up'} /> },
 ]
 
 const VOTE_LABELS = { awaited: '… awaited', granted: '✓ granted', refused: '✗ refused' } as const
@@ -108,17 +111,17 @@ export function formatVoteTally({
   members,
 }: Pick<ServerFrame, 'id' | 'peers' | 'members'>): string {
   const { voters, next } = members
-  const grants = (one: number) =>
-    one === id || peers.some((peer) => peer.id === one && peer.vote === 'granted')
-  const part = (set: readonly number[]) => set.filter(grants).length
+  const grants = (voter: number) =>
+    voter === id || peers.some((peer) => peer.id === voter && peer.vote === 'granted')
+  const countVotes = (set: readonly number[]) => set.filter(grants).length
   const own = voters.includes(id) || next?.includes(id) === true ? ', its own included' : ''
-  if (next === null) return `${part(voters)} of the ${majoritySize(voters)} it needs${own}`
-  return `${part(voters)} of ${majoritySize(voters)} in C-old and ${part(next)} of ${majoritySize(next)} in C-new${own}`
+  if (next === null) return `${countVotes(voters)} of the ${majoritySize(voters)} it needs${own}`
+  return `${countVotes(voters)} of ${majoritySize(voters)} in C-old and ${countVotes(next)} of ${majoritySize(next)} in C-new${own}`
 }
 
 const None = ({ children }: { children: ReactNode }) => <span className="inspector-empty">{children}</span>
 
-function Due({ at, runs }: { at: Micros; runs: boolean }) {
+function TimerCountdown({ at, isRunning }: { at: Micros; isRunning: boolean }) {
   if (at === Infinity) return <None>–</None>
-  return runs ? <Countdown at={at} /> : <None>stopped</None>
+  return isRunning ? <Countdown at={at} /> : <None>stopped</None>
 }

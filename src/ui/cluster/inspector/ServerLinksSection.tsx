@@ -28,7 +28,7 @@ export function ServerLinksSection({ frame, server }: Props) {
       <ul>
         {links.map(({ from, to, isCut }) => {
           const key = `${formatNodeName(from)} → ${formatNodeName(to)}`
-          const own = frame.links.find((link) => link.from === from && link.to === to)?.settings ?? null
+          const overrides = frame.links.find((link) => link.from === from && link.to === to)?.settings ?? null
           return (
             <LinkRow
               key={key}
@@ -36,7 +36,7 @@ export function ServerLinksSection({ frame, server }: Props) {
               from={from}
               to={to}
               cut={isCut}
-              own={own}
+              overrides={overrides}
               cluster={frame.settings}
               open={open === key}
               onOpen={() => setOpen(open === key ? null : key)}
@@ -54,19 +54,19 @@ interface LinkRowProps {
   readonly to: ServerId
   readonly cut: boolean
   /** This link's overrides, or `null` if it uses the cluster's settings. */
-  readonly own: LinkSettings | null
+  readonly overrides: LinkSettings | null
   readonly cluster: LinkSettings
   readonly open: boolean
   readonly onOpen: () => void
 }
 
-function LinkRow({ name, from, to, cut, own, cluster, open, onOpen }: LinkRowProps) {
+function LinkRow({ name, from, to, cut, overrides, cluster, open, onOpen }: LinkRowProps) {
   const run = useRun()
   return (
     <li>
       <span className="mono inspector-link-name">{name}</span>
       <span className="inspector-link-state" data-cut={cut ? '' : undefined}>
-        {cut ? 'cut' : own === null ? 'works' : describeLinkSettings(own)}
+        {cut ? 'cut' : overrides === null ? 'works' : describeLinkSettings(overrides)}
       </span>
       <Button
         small
@@ -78,7 +78,7 @@ function LinkRow({ name, from, to, cut, own, cluster, open, onOpen }: LinkRowPro
       <Button small variant="quiet" label={`Settings of ${name}`} aria-expanded={open} onClick={onOpen}>
         <SlidersHorizontal />
       </Button>
-      {open && <LinkForm from={from} to={to} own={own} cluster={cluster} onDone={onOpen} />}
+      {open && <LinkForm from={from} to={to} overrides={overrides} cluster={cluster} onDone={onOpen} />}
     </li>
   )
 }
@@ -86,7 +86,7 @@ function LinkRow({ name, from, to, cut, own, cluster, open, onOpen }: LinkRowPro
 interface LinkFormProps {
   readonly from: ServerId
   readonly to: ServerId
-  readonly own: LinkSettings | null
+  readonly overrides: LinkSettings | null
   readonly cluster: LinkSettings
   readonly onDone: () => void
 }
@@ -111,10 +111,10 @@ const FIELDS: readonly { key: Key; label: string; unit: string; scale: number; m
   ]
 
 /** Edits the settings for one direction of a link and applies them as one intervention. */
-function LinkForm({ from, to, own, cluster, onDone }: LinkFormProps) {
+function LinkForm({ from, to, overrides, cluster, onDone }: LinkFormProps) {
   const run = useRun()
   const id = useId()
-  const settings = own ?? cluster
+  const settings = overrides ?? cluster
   const onSubmit = (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault()
     addIntervention(run, {
@@ -153,7 +153,7 @@ function LinkForm({ from, to, own, cluster, onDone }: LinkFormProps) {
         <button type="submit" className="button primary small">
           Apply
         </button>
-        {own !== null && (
+        {overrides !== null && (
           <Button small onClick={reset}>
             Use the cluster’s settings
           </Button>

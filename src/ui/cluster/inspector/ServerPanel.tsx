@@ -41,7 +41,7 @@ export function ServerPanel() {
 
 function Inspector({ frame, server }: { frame: Frame; server: ServerFrame }) {
   const { id } = server
-  const alone = frame.servers.length === 1
+  const isSingleServer = frame.servers.length === 1
   return (
     <div className="panel">
       <header className="panel-title">
@@ -65,7 +65,7 @@ function Inspector({ frame, server }: { frame: Frame; server: ServerFrame }) {
         </h3>
         <CommandBox key={id} server={id} name={`Command for ${formatNodeName(id)}`} />
       </section>
-      {!alone && <ServerLinksSection key={id} frame={frame} server={id} />}
+      {!isSingleServer && <ServerLinksSection key={id} frame={frame} server={id} />}
     </div>
   )
 }
@@ -92,13 +92,13 @@ function ServerStatusLine({ frame, server }: { frame: Frame; server: ServerFrame
   const { role, state, currentTerm, waitingCount } = server
   if (state === 'down') return <span>Crashed: its memory is lost, its disk is kept</span>
   const label = `${describeRole(role, getMembershipStatus(frame.servers, server))}, term ${currentTerm}`
-  const waits = waitingCount === 1 ? 'one message waits' : `${waitingCount} messages wait`
+  const queueText = waitingCount === 1 ? 'one message waits' : `${waitingCount} messages wait`
   return (
     <>
       <span style={role === 'leader' ? { color: termColor(currentTerm), fontWeight: 600 } : undefined}>
         {label}
       </span>
-      {state === 'paused' && <span className="chip">Paused, {waits}</span>}
+      {state === 'paused' && <span className="chip">Paused, {queueText}</span>}
     </>
   )
 }
@@ -113,12 +113,12 @@ const ROLE_LABELS = {
 /** Combines the server's role and membership status into one label. */
 function describeRole(
   role: ServerFrame['role'],
-  { standing, to }: { readonly standing: MembershipStatus; readonly to: string },
+  { membership, countedBy }: { readonly membership: MembershipStatus; readonly countedBy: string },
 ): string {
   const name = ROLE_LABELS[role]
-  if (standing === 'learner') return role === 'follower' ? 'Learner (non-voting)' : `${name}, non-voting`
-  if (standing === 'outside') return role === 'follower' ? 'Not a member' : `${name}, not a member`
-  return to === '' ? name : `${name}, member for ${to}`
+  if (membership === 'learner') return role === 'follower' ? 'Learner (non-voting)' : `${name}, non-voting`
+  if (membership === 'outside') return role === 'follower' ? 'Not a member' : `${name}, not a member`
+  return countedBy === '' ? name : `${name}, member for ${countedBy}`
 }
 
 function ServerPicker({ frame }: { frame: Frame }) {

@@ -3,12 +3,12 @@ import { logIndex, serverId, term } from '../../../core/base/ids.ts'
 import type { ServerFrame } from '../../../engine/protocol/protocol.ts'
 import { findCatchUpLeader } from './ServerStateSections.tsx'
 
-const leader = (id: number, in_: number, learner: number, state: ServerFrame['state'] = 'up') =>
+const leader = (id: number, leaderTerm: number, learner: number, state: ServerFrame['state'] = 'up') =>
   ({
     id: serverId(id),
     state,
-    currentTerm: term(in_),
-    leaderState: { change: { learners: [serverId(learner)], round: in_, upTo: logIndex(7) } },
+    currentTerm: term(leaderTerm),
+    leaderState: { change: { learners: [serverId(learner)], round: leaderTerm, upTo: logIndex(7) } },
   }) as unknown as ServerFrame
 
 test('finds the live leader with the highest term that is catching up a learner (Thesis §4.2.1)', () => {

@@ -227,9 +227,9 @@ export function MembershipSection({ frame, server }: { frame: Frame; server: Ser
   )
 }
 
-function describeOwnVote(counts: boolean, learns: boolean): string {
+function describeOwnVote(counts: boolean, isLearner: boolean): string {
   if (counts) return 'counts'
-  return learns ? 'none yet' : 'none: not a member'
+  return isLearner ? 'none yet' : 'none: not a member'
 }
 
 const VoterSetField = ({ name, set }: { name: string; set: readonly ServerId[] }) => (
@@ -277,8 +277,8 @@ export function LeaderStateSection({ server }: { server: ServerFrame }) {
 const describeQuorum = ({ members }: ServerFrame): string =>
   members.next === null ? 'a majority' : 'a majority of C-old and one of C-new'
 
-function leaderFields(office: LeaderStateFrame, server: ServerFrame): [string, ReactNode][] {
-  const { transfer, leaseUntil, quorumDue, batchDue, batchFrom } = office
+function leaderFields(leaderState: LeaderStateFrame, server: ServerFrame): [string, ReactNode][] {
+  const { transfer, leaseUntil, quorumDue, batchDue, batchFrom } = leaderState
   const fields: [string, ReactNode][] = []
   const until = (at: Micros) => <Deadline at={at} server={server} />
   if (leaseUntil !== null) fields.push(['lease left', until(leaseUntil)])
@@ -296,12 +296,12 @@ function leaderFields(office: LeaderStateFrame, server: ServerFrame): [string, R
     ])
   }
   if (transfer !== null) {
-    const what = transfer.told ? 'TimeoutNow was sent' : 'its log catches up first'
+    const progress = transfer.told ? 'TimeoutNow was sent' : 'its log catches up first'
     fields.push([
       'hands over to',
       <>
         {formatNodeName(transfer.to)}
-        <small>{what}; new commands wait</small>
+        <small>{progress}; new commands wait</small>
       </>,
     ])
     fields.push(['abandoned in', until(transfer.due)])
@@ -319,8 +319,8 @@ const Deadline = ({ at, server: { state } }: { at: Micros; server: ServerFrame }
 function LeaderHeardField({ frame, server }: { frame: Frame; server: ServerFrame }) {
   const { preVote, checkQuorum, reads } = frame.settings
   const { heardAt, role, state } = server
-  const matters = preVote || checkQuorum || reads === 'lease'
-  if (!matters || role === 'leader' || state === 'down' || heardAt < 0) return null
+  const isRelevant = preVote || checkQuorum || reads === 'lease'
+  if (!isRelevant || role === 'leader' || state === 'down' || heardAt < 0) return null
   return (
     <Field name="leader heard">
       <ElapsedTime at={heardAt} />

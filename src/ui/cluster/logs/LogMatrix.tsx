@@ -46,12 +46,12 @@ export function LogMatrix({ large = false, plain = false }: Props) {
   const isWaiting = useRunState(({ frame }) => frame === null)
   return (
     <section className={large ? 'logs large' : 'logs'} aria-labelledby="logs-title">
-      {isWaiting ? <Waiting /> : <Matrix large={large} plain={plain} />}
+      {isWaiting ? <LoadingState /> : <Matrix large={large} plain={plain} />}
     </section>
   )
 }
 
-function Waiting() {
+function LoadingState() {
   return (
     <>
       <Heading />
@@ -102,21 +102,21 @@ function Matrix({ large, plain }: Required<Props>) {
   const track = useRef<HTMLTableElement>(null)
   const { width } = useElementSize(view, { width: 560 }, 'parent')
   const selected = useRunState(({ selection }) => (selection?.kind === 'server' ? selection.server : 0))
-  const isLow = useMediaQuery('(max-height: 760px) and (min-width: 901px)')
+  const isShortWindow = useMediaQuery('(max-height: 760px) and (min-width: 901px)')
   const hasInitialLogs = useRunState(({ scenario }) => scenario.initial !== null)
   const longest = Math.max(...servers.map((server) => server.lastIndex))
   // When presenting a scenario that starts with long logs, show only the terms.
   const termsOnly = large && hasInitialLogs && longest >= PRESENTATION_LOG_COLUMNS
   const sizes =
     plain && !large
-      ? computeFittedLogSizes(width, servers.length, longest, isLow)
-      : { ...computeLogSizes(width, servers.length, { large, terms: termsOnly, low: isLow }), termsOnly }
+      ? computeFittedLogSizes(width, servers.length, longest, isShortWindow)
+      : { ...computeLogSizes(width, servers.length, { large, terms: termsOnly, isShortWindow }), termsOnly }
   const visible = countVisibleLogColumns(width, sizes)
   const columns = countLogColumns(longest, width, sizes)
-  const total = sizes.names + columns * sizes.column
-  const scroll = useLogScroll(view, track, sizes.column, Math.max(0, total - width))
+  const total = sizes.nameWidth + columns * sizes.columnWidth
+  const scroll = useLogScroll(view, track, sizes.columnWidth, Math.max(0, total - width))
   const { isAtHead } = scroll
-  const firstShown = Math.floor(scroll.left / sizes.column) + 1
+  const firstShown = Math.floor(scroll.left / sizes.columnWidth) + 1
   const leader = latestLeader(servers)
   const markerSource = plain ? null : leader
   const compacted = Math.max(...servers.map(({ snapshot }) => snapshot?.lastIncludedIndex ?? 0))
@@ -127,8 +127,8 @@ function Matrix({ large, plain }: Required<Props>) {
   }, [isAtHead, firstShown, visible, run.player.setLogWindow])
 
   const reveal = ({ index }: LogCellPosition) => {
-    const start = (index - 1) * sizes.column
-    const end = start + sizes.column - (width - sizes.names)
+    const start = (index - 1) * sizes.columnWidth
+    const end = start + sizes.columnWidth - (width - sizes.nameWidth)
     const at = scroll.left
     if (start < at || end > at) scroll.scrollTo(start < at ? start : end)
   }
@@ -141,7 +141,7 @@ function Matrix({ large, plain }: Required<Props>) {
           <MarkerLegend isPipelined={isPipelined} />
         )}
         {!isAtHead && (
-          <Button small className="logs-follow" onClick={() => scroll.scrollTo(columns * sizes.column)}>
+          <Button small className="logs-follow" onClick={() => scroll.scrollTo(columns * sizes.columnWidth)}>
             Follow the head
           </Button>
         )}
@@ -157,7 +157,7 @@ function Matrix({ large, plain }: Required<Props>) {
               id={server.id}
               state={server.state}
               term={server === leader ? server.currentTerm : 0}
-              standing={getMembershipStatus(servers, server).standing}
+              membership={getMembershipStatus(servers, server).membership}
               isSelected={server.id === selected}
               plain={plain}
             />
@@ -175,7 +175,7 @@ function Matrix({ large, plain }: Required<Props>) {
               width:
                 (visible >= columns
                   ? columns
-                  : Math.ceil(columns / COLUMN_GROWTH_STEP) * COLUMN_GROWTH_STEP) * sizes.column,
+                  : Math.ceil(columns / COLUMN_GROWTH_STEP) * COLUMN_GROWTH_STEP) * sizes.columnWidth,
             }}
             onKeyDown={onKey}
             onClick={(event) => {
@@ -184,7 +184,12 @@ function Matrix({ large, plain }: Required<Props>) {
             }}
           >
             <thead>
-              <IndexHeader first={firstShown} columns={visible} column={sizes.column} last={columns} />
+              <IndexHeader
+                first={firstShown}
+                columns={visible}
+                columnWidth={sizes.columnWidth}
+                last={columns}
+              />
             </thead>
             <tbody>
               {servers.map((server) => (
@@ -193,10 +198,10 @@ function Matrix({ large, plain }: Required<Props>) {
                   server={server}
                   peer={findPeer(markerSource, server.id)}
                   isPipelined={isPipelined}
-                  column={sizes.column}
-                  pitch={sizes.pitch}
-                  isLow={hasSingleLineCells(sizes)}
-                  left={(firstShown - 1) * sizes.column}
+                  columnWidth={sizes.columnWidth}
+                  rowHeight={sizes.rowHeight}
+                  isSingleLine={hasSingleLineCells(sizes)}
+                  left={(firstShown - 1) * sizes.columnWidth}
                   visible={visible}
                   active={active?.server === server.id ? active.index : null}
                   highlighted={serializeHighlightedEntries(highlights, server.id)}
@@ -238,12 +243,12 @@ const SCROLLBAR_PLACEHOLDER = <div className="logs-overview" data-idle="true" />
 interface IndexHeaderProps {
   readonly first: number
   readonly columns: number
-  readonly column: number
+  readonly columnWidth: number
   readonly last: number
 }
 
 /** The header row of log indexes. */
-const IndexHeader = memo(function IndexHeader({ first, columns, column, last }: IndexHeaderProps) {
+const IndexHeader = memo(function IndexHeader({ first, columns, columnWidth, last }: IndexHeaderProps) {
   const from = Math.max(1, first - OVERSCAN_COLUMNS)
   const to = Math.min(last, first + columns + OVERSCAN_COLUMNS)
   return (
@@ -254,7 +259,7 @@ const IndexHeader = memo(function IndexHeader({ first, columns, column, last }: 
           className="logs-index"
           scope="col"
           aria-colindex={index}
-          style={logOffsetStyle((index - 1) * column)}
+          style={logOffsetStyle((index - 1) * columnWidth)}
         >
           {index}
         </th>
@@ -268,17 +273,24 @@ interface RowHeaderProps {
   readonly state: ServerFrame['state']
   /** The server's term if it is the latest leader, otherwise 0. */
   readonly term: number
-  readonly standing: MembershipStatus
+  readonly membership: MembershipStatus
   readonly isSelected: boolean
   /** Omits nextIndex and matchIndex from the label. */
   readonly plain: boolean
 }
 
 /** The server name at the start of a row. Clicking it selects the server. */
-const RowHeader = memo(function RowHeader({ id, state, term, standing, isSelected, plain }: RowHeaderProps) {
+const RowHeader = memo(function RowHeader({
+  id,
+  state,
+  term,
+  membership,
+  isSelected,
+  plain,
+}: RowHeaderProps) {
   const run = useRun()
   const label = useThrottledRunState(({ frame }) => describeLog(frame, id, plain))
-  const tag = standing === 'learner' || standing === 'outside' ? standing : null
+  const tag = membership === 'learner' || membership === 'outside' ? membership : null
   return (
     <button
       type="button"
@@ -299,7 +311,7 @@ const RowHeader = memo(function RowHeader({ id, state, term, standing, isSelecte
 
 /** Summarizes a server's log for the tooltip and for screen readers. */
 function describeLog(frame: Frame | null, id: ServerFrame['id'], plain: boolean): string {
-  const server = frame?.servers.find((one) => one.id === id)
+  const server = frame?.servers.find((candidate) => candidate.id === id)
   if (frame === null || server === undefined) return formatServerName(id)
   const { state, lastIndex, commitIndex, snapshot } = server
   const leader = latestLeader(frame.servers)
@@ -314,8 +326,8 @@ function describeLog(frame: Frame | null, id: ServerFrame['id'], plain: boolean)
     lastIndex === 0
       ? 'no entries'
       : `${base}${lastIndex === snapshot?.lastIncludedIndex ? '' : `${entries}, `}committed up to ${commitIndex}`
-  const known = peer === null ? '' : `, nextIndex ${peer.nextIndex}, matchIndex ${peer.matchIndex}`
-  return `${formatServerName(id)}${role}: ${length}${known}`
+  const peerIndexes = peer === null ? '' : `, nextIndex ${peer.nextIndex}, matchIndex ${peer.matchIndex}`
+  return `${formatServerName(id)}${role}: ${length}${peerIndexes}`
 }
 
 /** Returns the leader with the highest term, or `null` if there is none. */

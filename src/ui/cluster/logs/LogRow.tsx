@@ -9,17 +9,18 @@ import { logCellElementId, logOffsetStyle } from './cell-navigation.ts'
 import './cells.css'
 import './cell-variants.css'
 
+/** The server that a row of the log matrix shows, and the row's geometry and highlights. */
 export interface LogRowProps {
   readonly server: ServerFrame
   /** The leader's replication state for this server; `null` hides the nextIndex and matchIndex markers. */
   readonly peer: PeerFrame | null
   /** Whether pipelining is on, so that probing differs from replicating (Thesis §10.2.2). */
   readonly isPipelined: boolean
-  /** Column width in CSS pixels. `pitch` is the row height. */
-  readonly column: number
-  readonly pitch: number
+  /** Column width in CSS pixels. `rowHeight` is the row height. */
+  readonly columnWidth: number
+  readonly rowHeight: number
   /** Puts the command beside the term, for cells too short for two lines. */
-  readonly isLow: boolean
+  readonly isSingleLine: boolean
   /** Scroll offset in CSS pixels, rounded down to a whole column. */
   readonly left: number
   /** Number of visible columns. */
@@ -32,7 +33,7 @@ export interface LogRowProps {
 
 /** One server's row in the log matrix. */
 export const LogRow = memo(function LogRow(props: LogRowProps) {
-  const { server, peer, isPipelined, column, pitch, isLow, left, active, highlighted } = props
+  const { server, peer, isPipelined, columnWidth, rowHeight, isSingleLine, left, active, highlighted } = props
   const highlightedIndexes = highlighted.split(' ').map(Number)
   const { id, state, commitIndex, pendingTruncationIndex, entries, lastIndex, snapshot, incoming, writing } =
     server
@@ -42,12 +43,12 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
       className={`logs-row ${state}`}
       aria-rowindex={id + 1}
       aria-label={formatServerName(id)}
-      style={{ height: pitch }}
+      style={{ height: rowHeight }}
     >
       {isScrolledPast(props) && (
         <td
           className="logs-behind"
-          style={{ left: left + column + 4 }}
+          style={{ left: left + columnWidth + 4 }}
         >{`← ends with entry ${lastIndex}`}</td>
       )}
       {(snapshot !== null || incoming !== null) && <SnapshotCells {...props} />}
@@ -63,25 +64,25 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
           status={
             entry.index <= commitIndex
               ? 'committed'
-              : isDoomed(entry, pendingTruncationIndex)
+              : willBeTruncated(entry, pendingTruncationIndex)
                 ? 'doomed'
                 : 'open'
           }
-          column={column}
-          isLow={isLow}
+          columnWidth={columnWidth}
+          isSingleLine={isSingleLine}
           isActive={active === entry.index}
           isHighlighted={highlightedIndexes.includes(entry.index)}
         />
       ))}
-      {commitIndex > 0 && <IndexMarker kind="commit" x={commitIndex * column} />}
+      {commitIndex > 0 && <IndexMarker kind="commit" x={commitIndex * columnWidth} />}
       {peer !== null && (
         <IndexMarker
           kind={isPipelined && peer.mode === 'probe' ? 'next probe' : 'next'}
-          x={(peer.nextIndex - 0.5) * column}
+          x={(peer.nextIndex - 0.5) * columnWidth}
         />
       )}
       {peer !== null && peer.matchIndex > 0 && (
-        <IndexMarker kind="match" x={(peer.matchIndex - 0.5) * column} />
+        <IndexMarker kind="match" x={(peer.matchIndex - 0.5) * columnWidth} />
       )}
     </tr>
   )
@@ -90,9 +91,9 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
 /** Compares only the state that the row displays. */
 function arePropsEqual(a: LogRowProps, b: LogRowProps): boolean {
   return (
-    a.column === b.column &&
-    a.pitch === b.pitch &&
-    a.isLow === b.isLow &&
+    a.columnWidth === b.columnWidth &&
+    a.rowHeight === b.rowHeight &&
+    a.isSingleLine === b.isSingleLine &&
     a.active === b.active &&
     a.highlighted === b.highlighted &&
     ((a.left === b.left && a.visible === b.visible) || (!dependsOnScroll(a) && !dependsOnScroll(b))) &&
@@ -115,16 +116,17 @@ function arePropsEqual(a: LogRowProps, b: LogRowProps): boolean {
 /** Whether the log ends to the left of the viewport. */
 const isScrolledPast = ({
   server: { lastIndex },
-  column,
+  columnWidth,
   left,
-}: Pick<LogRowProps, 'server' | 'column' | 'left'>): boolean => lastIndex > 0 && lastIndex * column <= left
+}: Pick<LogRowProps, 'server' | 'column' | 'left'>): boolean =>
+  lastIndex > 0 && lastIndex * columnWidth <= left
 
 /** Whether the row has content that sticks to the viewport's left edge. */
 const dependsOnScroll = (props: LogRowProps): boolean =>
   isScrolledPast(props) || props.server.snapshot !== null || props.server.incoming !== null
 
-const isDoomed = ({ index }: LogEntry, doomedFrom: number | null): boolean =>
-  doomedFrom !== null && index >= doomedFrom
+const willBeTruncated = ({ index }: LogEntry, truncateFrom: number | null): boolean =>
+  truncateFrom !== null && index >= truncateFrom
 
 type CellStatus = 'committed' | 'open' | 'doomed'
 
@@ -152,10 +154,10 @@ const MAX_UNCLIPPED_CHARS = 3
 const MAX_CONFIGURATION_CHARS = { below: 7, beside: 6 } as const
 
 /** Shortens a configuration that does not fit. The cell's tooltip has the full text. */
-function abbreviateConfiguration(text: string, isLow: boolean): string {
-  if (text.length <= MAX_CONFIGURATION_CHARS[isLow ? 'beside' : 'below']) return text
+function abbreviateConfiguration(text: string, isSingleLine: boolean): string {
+  if (text.length <= MAX_CONFIGURATION_CHARS[isSingleLine ? 'beside' : 'below']) return text
   if (text.includes('+')) return 'joint'
-  return isLow ? text : 'members'
+  return isSingleLine ? text : 'members'
 }
 
 interface CellProps {
@@ -167,15 +169,27 @@ interface CellProps {
   readonly status: CellStatus
   /** Whether the entry is on this server's disk. */
   readonly isWritten: boolean
-  readonly column: number
-  readonly isLow: boolean
+  readonly columnWidth: number
+  readonly isSingleLine: boolean
   readonly isActive: boolean
   readonly isHighlighted: boolean
 }
 
 const Cell = memo(function Cell(props: CellProps) {
-  const { server, index, term, text, kind, status, isWritten, column, isLow, isActive, isHighlighted } = props
-  const shown = kind === 'Configuration' ? abbreviateConfiguration(text, isLow) : text
+  const {
+    server,
+    index,
+    term,
+    text,
+    kind,
+    status,
+    isWritten,
+    columnWidth,
+    isSingleLine,
+    isActive,
+    isHighlighted,
+  } = props
+  const shown = kind === 'Configuration' ? abbreviateConfiguration(text, isSingleLine) : text
   const label = `${formatServerName(server)}, entry ${index}: ${PAYLOAD_PREFIXES[kind] ?? ''}${text}, term ${term}, ${STATUS_LABELS[status]}${isWritten ? '' : ', not on its disk yet'}`
   return (
     <td
@@ -188,7 +202,7 @@ const Cell = memo(function Cell(props: CellProps) {
       data-index={index}
       style={
         {
-          ...logOffsetStyle((index - 1) * column),
+          ...logOffsetStyle((index - 1) * columnWidth),
           '--logs-term': termColor(term),
           '--logs-digits': `${term}`.length,
           '--logs-letters': shown.length,
@@ -214,7 +228,7 @@ const IndexMarker = memo(function IndexMarker({
 interface SnapshotCellsProps {
   readonly server: ServerFrame
   /** The column width and the scroll offset, in CSS pixels. */
-  readonly column: number
+  readonly columnWidth: number
   readonly left: number
   /** Number of visible columns. */
   readonly visible: number
@@ -224,17 +238,20 @@ interface SnapshotCellsProps {
 
 /** The server's snapshot and the progress of any incoming snapshot (Raft §7). */
 function SnapshotCells(props: SnapshotCellsProps) {
-  const { server, column, left } = props
+  const { server, columnWidth, left } = props
   const { snapshot, incoming, lastIndex } = server
   return (
     <>
-      {snapshot !== null && snapshot.lastIncludedIndex * column > left && (
+      {snapshot !== null && snapshot.lastIncludedIndex * columnWidth > left && (
         <SnapshotCell {...props} snapshot={snapshot} />
       )}
       {incoming !== null && (
         <td
           className="logs-incoming"
-          style={{ left: Math.max(left + column, lastIndex * column) + 3, width: 4 * column - 6 }}
+          style={{
+            left: Math.max(left + columnWidth, lastIndex * columnWidth) + 3,
+            width: 4 * columnWidth - 6,
+          }}
           title={`Receives a snapshot up to entry ${incoming.lastIncludedIndex}`}
         >
           <s style={{ width: `${(100 * incoming.received) / Math.max(1, incoming.bytes)}%` }} />
@@ -252,15 +269,15 @@ const SNAPSHOT_OVERSCAN_COLUMNS = 6
 function SnapshotCell({
   server,
   snapshot,
-  column,
+  columnWidth,
   left,
   visible,
   active,
 }: SnapshotCellsProps & { snapshot: NonNullable<ServerFrame['snapshot']> }) {
   const { lastIncludedIndex: last, lastIncludedTerm: term, bytes } = snapshot
-  const from = Math.max(0, left - SNAPSHOT_OVERSCAN_COLUMNS * column)
+  const from = Math.max(0, left - SNAPSHOT_OVERSCAN_COLUMNS * columnWidth)
   // If the block's end is scrolled out of view, its label sticks to the left edge.
-  const isCut = last * column > left + visible * column
+  const isClipped = last * columnWidth > left + visible * columnWidth
   const label = `${formatServerName(server.id)}: snapshot of entries 1 to ${last}, the last of term ${term}, ${bytes} bytes`
   return (
     <td
@@ -274,18 +291,18 @@ function SnapshotCell({
       style={
         {
           left: from,
-          width: last * column - from - 3,
+          width: last * columnWidth - from - 3,
           '--logs-term': termColor(term),
           '--logs-digits': `${term}`.length,
           '--logs-letters': `…${last}`.length,
-          '--logs-inset': isCut ? `${left - from + 8}px` : undefined,
+          '--logs-inset': isClipped ? `${left - from + 8}px` : undefined,
         } as CSSProperties
       }
     >
-      <span className={isCut ? 'cut' : undefined}>
-        {isCut ? `snapshot to ${last}, term ${term}` : last > 2 && 'snapshot'}
+      <span className={isClipped ? 'cut' : undefined}>
+        {isClipped ? `snapshot to ${last}, term ${term}` : last > 2 && 'snapshot'}
       </span>
-      {!isCut && (
+      {!isClipped && (
         <div>
           <i>{term}</i>
           <b>…{last}</b>

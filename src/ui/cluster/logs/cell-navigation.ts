@@ -82,12 +82,12 @@ export function activateLogCell(
 ): void {
   if (run.state.getState().tool === 'point')
     return toggleStepHighlight(run, { kind: 'entry', server: serverId(server), index: logIndex(index) })
-  const entry = servers[server - 1]?.entries.find((one) => one.index === index)
+  const entry = servers[server - 1]?.entries.find((candidate) => candidate.index === index)
   if (entry !== undefined && registeredFeatures().some((feature) => feature.onLogEntryClick?.(run, entry)))
     return
   const isSnapshot = index === servers[server - 1]?.snapshot?.lastIncludedIndex
-  const what = isSnapshot ? 'its snapshot' : `entry ${index}`
-  void seekToEntryOrigin(run, serverId(server), logIndex(index), what)
+  const description = isSnapshot ? 'its snapshot' : `entry ${index}`
+  void seekToEntryOrigin(run, serverId(server), logIndex(index), description)
 }
 
 /**
@@ -100,7 +100,7 @@ export function findLogCellAfterKey(
   isFirstKey: boolean,
   servers: readonly ServerFrame[],
 ): LogCellPosition | null {
-  const by = isFirstKey ? 0 : 1
+  const distance = isFirstKey ? 0 : 1
   const clampToLog = (row: number, at: number): LogCellPosition | null => {
     const target = servers[Math.max(1, Math.min(servers.length, row)) - 1]
     if (target === undefined) return null
@@ -110,13 +110,13 @@ export function findLogCellAfterKey(
   }
   switch (key) {
     case 'ArrowLeft':
-      return clampToLog(server, index - by)
+      return clampToLog(server, index - distance)
     case 'ArrowRight':
-      return clampToLog(server, index + by)
+      return clampToLog(server, index + distance)
     case 'ArrowUp':
-      return clampToLog(server - by, index)
+      return clampToLog(server - distance, index)
     case 'ArrowDown':
-      return clampToLog(server + by, index)
+      return clampToLog(server + distance, index)
     case 'Home':
       return clampToLog(server, 1)
     case 'End':

@@ -39,16 +39,18 @@ describe('a compacted log (§7)', () => {
 
 describe('sizes', () => {
   test('rows shrink as servers are added', () => {
-    expect(computeLogSizes(528, 5, { large: false }).pitch * 5).toBe(195)
-    expect(computeLogSizes(528, 9, { large: false }).pitch * 9).toBeLessThanOrEqual(252)
-    expect(computeLogSizes(528, 9, { large: false }).pitch).toBeGreaterThanOrEqual(28)
+    expect(computeLogSizes(528, 5, { large: false }).rowHeight * 5).toBe(195)
+    expect(computeLogSizes(528, 9, { large: false }).rowHeight * 9).toBeLessThanOrEqual(252)
+    expect(computeLogSizes(528, 9, { large: false }).rowHeight).toBeGreaterThanOrEqual(28)
   })
 
   test('rows shrink on a short screen but remain large enough to tap', () => {
-    expect(computeLogSizes(466, 5, { large: false, low: true }).pitch).toBeLessThan(
-      computeLogSizes(466, 5, { large: false }).pitch,
+    expect(computeLogSizes(466, 5, { large: false, isShortWindow: true }).rowHeight).toBeLessThan(
+      computeLogSizes(466, 5, { large: false }).rowHeight,
     )
-    expect(computeLogSizes(466, 9, { large: false, low: true }).pitch).toBeGreaterThanOrEqual(24)
+    expect(computeLogSizes(466, 9, { large: false, isShortWindow: true }).rowHeight).toBeGreaterThanOrEqual(
+      24,
+    )
   })
 
   test.for([518, 793, 1618])(
@@ -56,21 +58,21 @@ describe('sizes', () => {
     (width) => {
       const sizes = computeLogSizes(width, 7, { large: true, terms: true })
       expect(countLogColumns(12, width, sizes)).toBe(13)
-      expect(sizes.names + 13 * sizes.column).toBeLessThanOrEqual(width)
+      expect(sizes.nameWidth + 13 * sizes.columnWidth).toBeLessThanOrEqual(width)
       expect(sizes.scale).toBeGreaterThanOrEqual(1.5)
     },
   )
 
   test.for([5, 7, 9])('a presentation fits %i logs within 400 px of height', (servers) => {
-    expect(computeLogSizes(518, servers, { large: true }).pitch * servers).toBeLessThan(400)
+    expect(computeLogSizes(518, servers, { large: true }).rowHeight * servers).toBeLessThan(400)
   })
 
   test.for([330, 366, 464])('a lesson %i px wide fits Figure 7 by showing only terms', (width) => {
     const sizes = computeFittedLogSizes(width, 7, 12)
     expect(sizes.termsOnly).toBe(true)
-    expect(sizes.names + countLogColumns(12, width, sizes) * sizes.column).toBeLessThanOrEqual(width)
-    expect(sizes.column).toBeGreaterThanOrEqual(20)
-    expect(sizes.pitch).toBeGreaterThanOrEqual(24)
+    expect(sizes.nameWidth + countLogColumns(12, width, sizes) * sizes.columnWidth).toBeLessThanOrEqual(width)
+    expect(sizes.columnWidth).toBeGreaterThanOrEqual(20)
+    expect(sizes.rowHeight).toBeGreaterThanOrEqual(24)
     expect(computeFittedLogSizes(width, 7, 5).termsOnly).toBe(false)
   })
 
@@ -78,7 +80,7 @@ describe('sizes', () => {
     const sizes = computeLogSizes(528, 5, { large: false })
     expect(countVisibleLogColumns(528, sizes)).toBe(11)
     expect(countLogColumns(0, 528, sizes)).toBe(10)
-    expect(sizes.names + countLogColumns(0, 528, sizes) * sizes.column).toBeLessThanOrEqual(528)
+    expect(sizes.nameWidth + countLogColumns(0, 528, sizes) * sizes.columnWidth).toBeLessThanOrEqual(528)
     expect(countLogColumns(40, 528, sizes)).toBe(41)
   })
 })

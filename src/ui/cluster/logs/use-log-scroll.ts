@@ -12,17 +12,17 @@ const MIN_ANIMATION_GAP_MS = 250
 export function useLogScroll(
   view: RefObject<HTMLElement | null>,
   track: RefObject<HTMLElement | null>,
-  column: number,
+  columnWidth: number,
   maxLeft: number,
 ): LogScrollState {
-  const [chosen, choose] = useState<number | 'head'>('head')
-  const isAtHead = chosen === 'head'
-  const left = isAtHead ? maxLeft : Math.min(chosen, maxLeft)
+  const [position, setPosition] = useState<number | 'head'>('head')
+  const isAtHead = position === 'head'
+  const left = isAtHead ? maxLeft : Math.min(position, maxLeft)
   const scrollTo = (wanted: number) => {
     const clamped = Math.max(0, Math.min(maxLeft, wanted))
     // The next wheel event may arrive before React renders this one.
     latest.current = { ...latest.current, left: clamped }
-    choose(clamped >= maxLeft - 2 ? 'head' : clamped)
+    setPosition(clamped >= maxLeft - 2 ? 'head' : clamped)
   }
   const scroll: LogScrollState = { left, maxLeft, isAtHead, scrollTo }
   const latest = useRef(scroll)
@@ -34,9 +34,11 @@ export function useLogScroll(
     const wasIdle = performance.now() - movedAt.current > MIN_ANIMATION_GAP_MS
     movedAt.current = performance.now()
     style.transitionProperty =
-      isAtHead && wasIdle && distance > 0 && distance <= MAX_ANIMATED_COLUMNS * column ? 'transform' : 'none'
+      isAtHead && wasIdle && distance > 0 && distance <= MAX_ANIMATED_COLUMNS * columnWidth
+        ? 'transform'
+        : 'none'
     style.transform = `translateX(${-Math.round(left * devicePixelRatio) / devicePixelRatio}px)`
-  }, [track, left, isAtHead, column])
+  }, [track, left, isAtHead, columnWidth])
   useLayoutEffect(() => {
     latest.current = scroll
   })
@@ -73,8 +75,8 @@ class ScrollGestures {
 
   listen(): () => void {
     const { view } = this
-    const stop = new AbortController()
-    const { signal } = stop
+    const listeners = new AbortController()
+    const { signal } = listeners
     const capturing = { capture: true, signal }
     view.addEventListener('wheel', this.onWheel, { passive: false, signal })
     view.addEventListener('pointerdown', this.onPointerDown, capturing)
@@ -82,15 +84,15 @@ class ScrollGestures {
     view.addEventListener('pointerup', this.onPointerUp, capturing)
     view.addEventListener('pointercancel', this.onPointerUp, capturing)
     view.addEventListener('click', this.onClick, capturing)
-    return () => stop.abort()
+    return () => listeners.abort()
   }
 
   private readonly onWheel = (event: WheelEvent) => {
     const { left, maxLeft, scrollTo } = this.scroll()
     if (event.ctrlKey || maxLeft <= 0) return
-    const by = Math.abs(event.deltaX) >= Math.abs(event.deltaY) ? event.deltaX : event.deltaY
+    const delta = Math.abs(event.deltaX) >= Math.abs(event.deltaY) ? event.deltaX : event.deltaY
     event.preventDefault()
-    scrollTo(left + by)
+    scrollTo(left + delta)
   }
 
   private readonly onPointerDown = (event: PointerEvent) => {
@@ -102,11 +104,11 @@ class ScrollGestures {
   private readonly onPointerMove = (event: PointerEvent) => {
     const { drag, view } = this
     if (drag === null) return
-    const by = event.clientX - drag.x
-    if (!drag.moved && Math.abs(by) < DRAG_THRESHOLD_PX) return
+    const delta = event.clientX - drag.x
+    if (!drag.moved && Math.abs(delta) < DRAG_THRESHOLD_PX) return
     if (!drag.moved) view.setPointerCapture(event.pointerId)
     drag.moved = true
-    this.scroll().scrollTo(drag.left - by)
+    this.scroll().scrollTo(drag.left - delta)
   }
 
   private readonly onPointerUp = () => {

@@ -36,9 +36,9 @@ export function PlaybackBar() {
         <SpeedSlider />
         <span className="transport-gap" />
         {canEditRun(run) && <FeatureSlot name="playbackToolbar" />}
-        <JumpButtons what="election" name="Election" />
-        <JumpButtons what="commit" name="Commit" />
-        <JumpButtons what="act" name={run.isRecorded ? 'Crash' : 'Intervention'} />
+        <JumpButtons landmark="election" name="Election" />
+        <JumpButtons landmark="commit" name="Commit" />
+        <JumpButtons landmark="act" name={run.isRecorded ? 'Crash' : 'Intervention'} />
         {canEditRun(run) && <UndoRedoButtons />}
         <ZoomButtons />
       </div>
@@ -111,7 +111,7 @@ function SpeedSlider() {
   )
 }
 
-function JumpButtons({ what, name }: { what: Landmark; name: string }) {
+function JumpButtons({ landmark, name }: { landmark: Landmark; name: string }) {
   const run = useRun()
   const lower = name.toLowerCase()
   return (
@@ -121,7 +121,7 @@ function JumpButtons({ what, name }: { what: Landmark; name: string }) {
         type="button"
         aria-label={`Previous ${lower}`}
         title={`Previous ${lower}`}
-        onClick={() => void seekToLandmark(run, what, -1)}
+        onClick={() => void seekToLandmark(run, landmark, -1)}
       >
         <ChevronLeft />
       </button>
@@ -130,7 +130,7 @@ function JumpButtons({ what, name }: { what: Landmark; name: string }) {
         type="button"
         aria-label={`Next ${lower}`}
         title={`Next ${lower}`}
-        onClick={() => void seekToLandmark(run, what, 1)}
+        onClick={() => void seekToLandmark(run, landmark, 1)}
       >
         <ChevronRight />
       </button>
@@ -169,8 +169,8 @@ function ZoomButtons() {
 /** Returns the speed slider step nearest to `slowdown` on a logarithmic scale. Higher steps are faster. */
 export function slowdownToSliderStep(slowdown: number): number {
   let nearest = 0
-  PLAYBACK_SLOWDOWNS.forEach((each, i) => {
-    const ratio = Math.abs(Math.log(each / slowdown))
+  PLAYBACK_SLOWDOWNS.forEach((candidate, i) => {
+    const ratio = Math.abs(Math.log(candidate / slowdown))
     if (ratio < Math.abs(Math.log((PLAYBACK_SLOWDOWNS[nearest] ?? 1) / slowdown))) nearest = i
   })
   return PLAYBACK_SLOWDOWNS.length - 1 - nearest

@@ -19,7 +19,7 @@ addEventListener('message', ({ data }: MessageEvent<RenderWorkerMessage>) => onM
 
 function onMessage(message: RenderWorkerMessage): void {
   if (message.kind === 'all') {
-    for (const one of message.messages) onMessage(one)
+    for (const batched of message.messages) onMessage(batched)
   } else if (message.kind === 'font') {
     fontLoaded = loadFont(message.family, message.source, message.weight)
   } else {
@@ -33,7 +33,7 @@ function dispatch(message: Exclude<RenderWorkerMessage, { kind: 'all' | 'font' }
   switch (message.kind) {
     case 'open': {
       const type = [StageRenderer, TimelineRenderer].find(({ kind }) => kind === message.rendererKind)
-      assert(type !== undefined, 'the worker knows every kind of painting')
+      assert(type !== undefined, 'the renderer kind is registered in the worker')
       renderers.set(message.id, new type(message.surface))
       return
     }

@@ -44,7 +44,7 @@ export function CausalChainList({ event, events }: Props) {
           <ChainItem
             key={link.event}
             link={link}
-            isHere={link.event === shown[currentLinkIndex(shown, events)]?.event}
+            isAtPlayhead={link.event === shown[currentLinkIndex(shown, events)]?.event}
           />
         ))}
       </ol>
@@ -64,18 +64,18 @@ const currentLinkIndex = (links: CausalChain, events: number): number =>
 function ChainNavigation({ links, events }: { links: CausalChain; events: number }) {
   const run = useRun()
   const index = currentLinkIndex(links, events)
-  const isOn = links[index]?.event === events - 1
-  const earlier = links[isOn ? index - 1 : index]
+  const isExactlyAtLink = links[index]?.event === events - 1
+  const earlier = links[isExactlyAtLink ? index - 1 : index]
   const later = links[index + 1]
-  const go = (link: CausalChain[number] | undefined) => () => {
+  const seekHandler = (link: CausalChain[number] | undefined) => () => {
     if (link !== undefined) seekToEvent(run, link.event + 1)
   }
   return (
     <span className="safety-walk">
-      <Button small onClick={go(earlier)} disabled={earlier === undefined}>
+      <Button small onClick={seekHandler(earlier)} disabled={earlier === undefined}>
         Earlier
       </Button>
-      <Button small onClick={go(later)} disabled={later === undefined}>
+      <Button small onClick={seekHandler(later)} disabled={later === undefined}>
         Later
       </Button>
     </span>
@@ -84,24 +84,24 @@ function ChainNavigation({ links, events }: { links: CausalChain; events: number
 
 function ChainItem({
   link: { event, at, sentences },
-  isHere,
+  isAtPlayhead,
 }: {
   link: CausalChain[number]
-  isHere: boolean
+  isAtPlayhead: boolean
 }) {
   const run = useRun()
   const item = useRef<HTMLLIElement>(null)
-  const wasHere = useRef(isHere)
+  const wasAtPlayhead = useRef(isAtPlayhead)
   useEffect(() => {
     // Do not scroll on mount: the user should see the explanation above the list first.
-    if (isHere && !wasHere.current) item.current?.scrollIntoView({ block: 'nearest' })
-    wasHere.current = isHere
-  }, [isHere])
+    if (isAtPlayhead && !wasAtPlayhead.current) item.current?.scrollIntoView({ block: 'nearest' })
+    wasAtPlayhead.current = isAtPlayhead
+  }, [isAtPlayhead])
   return (
     <li ref={item}>
       <button
         type="button"
-        aria-current={isHere ? 'step' : undefined}
+        aria-current={isAtPlayhead ? 'step' : undefined}
         onClick={() => seekToEvent(run, event + 1)}
       >
         <time>{formatMillis(at)} ms</time>{' '}

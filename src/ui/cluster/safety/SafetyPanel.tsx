@@ -48,8 +48,12 @@ export function SafetyPanel() {
   const { safety } = frame
   return (
     <div className="panel">
-      {listViolationFrames(run, frame).map((broken) => (
-        <ViolationDetails key={`${broken.epoch} ${broken.events}`} frame={broken} events={frame.events} />
+      {listViolationFrames(run, frame).map((violationFrame) => (
+        <ViolationDetails
+          key={`${violationFrame.epoch} ${violationFrame.events}`}
+          frame={violationFrame}
+          events={frame.events}
+        />
       ))}
       {!run.isRecorded && <FeatureSlot name="safetyActions" />}
       <PropertyList
@@ -146,7 +150,7 @@ function ViolationDetails({ frame, events }: ViolationDetailsProps) {
   const run = useRun()
   const canUndo = useThrottledRunState((state) => state.undoable.length > 0)
   const { end, violation, epoch } = frame
-  const isHere = events === frame.events
+  const isAtPlayhead = events === frame.events
   const isGuaranteed = isGuaranteeViolatedAt(frame)
   const name =
     violation === null
@@ -156,16 +160,16 @@ function ViolationDetails({ frame, events }: ViolationDetailsProps) {
     <section className="safety-violation" data-guaranteed={isGuaranteed} aria-label={name}>
       <div className="safety-description" role="status">
         <h3>
-          <span aria-hidden="true">✗</span> {isHere ? name : `${name} at ${formatMillis(frame.at)} ms`}
+          <span aria-hidden="true">✗</span> {isAtPlayhead ? name : `${name} at ${formatMillis(frame.at)} ms`}
         </h3>
         <ViolationText frame={frame} />
       </div>
       {isGuaranteed && <BrokenRules frame={frame} />}
-      {isHere && <Evidence violation={violation} />}
-      {isHere && <p className="safety-explanation">{describeConsequence(frame, isGuaranteed)}</p>}
+      {isAtPlayhead && <Evidence violation={violation} />}
+      {isAtPlayhead && <p className="safety-explanation">{describeConsequence(frame, isGuaranteed)}</p>}
       <span className="panel-actions">
         <FeatureSlot name="violationActions" key={`walk ${epoch} ${frame.events}`} event={frame.events - 1} />
-        {isHere ? (
+        {isAtPlayhead ? (
           <Button small onClick={() => seekToEvent(run, events - 1)}>
             Go back before it
           </Button>
@@ -174,12 +178,12 @@ function ViolationDetails({ frame, events }: ViolationDetailsProps) {
             Forward to it
           </Button>
         )}
-        {isHere && canUndo && (
+        {isAtPlayhead && canUndo && (
           <Button small onClick={() => undoEdit(run)}>
             Undo the last change
           </Button>
         )}
-        {isHere && end === null && (
+        {isAtPlayhead && end === null && (
           <Button small onClick={() => resumePlayback(run)}>
             {isGuaranteed ? 'Go on all the same' : 'Go on'}
           </Button>
@@ -201,17 +205,17 @@ function ViolationText({ frame }: { frame: Frame }) {
   const run = useRun()
   const { violation, end } = frame
   if (violation !== null) {
-    const [what, why] = describeViolation(violation)
+    const [summary, explanation] = describeViolation(violation)
     const breach = findLastBrokenRuleFact(run, frame)
     return (
       <>
-        <p>{what}</p>
+        <p>{summary}</p>
         {breach !== null && (
           <p>
             At {formatMillis(breach.at)} ms, {toPlainText(describeFact(breach.fact))}
           </p>
         )}
-        <p className="safety-explanation">{why}</p>
+        <p className="safety-explanation">{explanation}</p>
       </>
     )
   }

@@ -30,7 +30,7 @@ import '../../errors/failure.css'
 export function ViolationBanner() {
   const run = useRun()
   const frame = useRunState((state) => state.frame)
-  const tour = useTour((now) => now)
+  const tour = useTour((state) => state)
   const canUndo = useRunState((state) => state.undoable.length > 0)
   const replayMismatch = useRunState((state) => state.strayed)
   const presenting = useUiState(isPresenting)
@@ -89,11 +89,13 @@ export function ViolationBanner() {
 function bannerSentences(run: Run, frame: Frame): readonly string[] {
   const { violation, end } = frame
   if (violation !== null) {
-    const [what, why] = describeViolation(violation)
+    const [summary, explanation] = describeViolation(violation)
     const breach = findLastBrokenRuleFact(run, frame)
     return [
-      what,
-      breach === null ? why : `At ${formatMillis(breach.at)} ms, ${toPlainText(describeFact(breach.fact))}`,
+      summary,
+      breach === null
+        ? explanation
+        : `At ${formatMillis(breach.at)} ms, ${toPlainText(describeFact(breach.fact))}`,
     ]
   }
   return end === null || end.fact === null ? [] : [toPlainText(describeFact(end.fact))]
@@ -111,7 +113,7 @@ function ViolationOutlines({ violation, servers }: Pick<Frame, 'violation' | 'se
     sheet.replaceSync(rules)
     document.adoptedStyleSheets.push(sheet)
     return () => {
-      document.adoptedStyleSheets = document.adoptedStyleSheets.filter((one) => one !== sheet)
+      document.adoptedStyleSheets = document.adoptedStyleSheets.filter((adopted) => adopted !== sheet)
     }
   }, [rules])
   return null

@@ -28,7 +28,7 @@ const server = (
   role: Role,
   currentTerm: number,
   configuration: ServerView['members'],
-  more: Partial<ServerView> = {},
+  overrides: Partial<ServerView> = {},
 ): ServerView => ({
   id: serverId(id),
   state: 'up',
@@ -38,7 +38,7 @@ const server = (
   lastTerm: term(1),
   members: configuration,
   leaderState: role === 'leader' ? IDLE_LEADER_STATE : null,
-  ...more,
+  ...overrides,
 })
 
 const first = members(0, [1, 2, 3])
@@ -73,7 +73,7 @@ describe('membership status', () => {
     upTo: logIndex(7),
     due: 0 as Micros,
   }
-  const known = (observer: ServerView) => [
+  const clusterWith = (observer: ServerView) => [
     observer,
     ...[1, 2, 3, 4, 5]
       .filter((id) => id !== observer.id)
@@ -82,7 +82,7 @@ describe('membership status', () => {
   const statuses = (servers: readonly ServerView[]) =>
     [...servers]
       .sort((a, b) => a.id - b.id)
-      .map((one) => Object.values(getMembershipStatus(servers, one)).filter(Boolean).join(' to '))
+      .map((subject) => Object.values(getMembershipStatus(servers, subject)).filter(Boolean).join(' to '))
 
   test.for<[string, ServerView, readonly string[]]>([
     [
@@ -97,13 +97,13 @@ describe('membership status', () => {
       ['voter', 'voter', 'voter', 'outside', 'learner'],
     ],
   ])('%s', ([, observer, expected]) => {
-    expect(statuses(known(observer))).toEqual(expected)
+    expect(statuses(clusterWith(observer))).toEqual(expected)
   })
 
   test('a server counts itself as a member until its removal is committed', () => {
     const removing = { ...members(4, [1, 2]), committed: false }
-    expect(statuses(known(server(1, 'leader', 1, removing)))[2]).toBe('voter to itself')
-    expect(statuses(known(server(1, 'leader', 1, { ...removing, committed: true })))[2]).toBe('outside')
+    expect(statuses(clusterWith(server(1, 'leader', 1, removing)))[2]).toBe('voter to itself')
+    expect(statuses(clusterWith(server(1, 'leader', 1, { ...removing, committed: true })))[2]).toBe('outside')
   })
 
   test('without a leader, a server stays a member if its own later configuration includes it', () => {

@@ -33,29 +33,32 @@ function statusSeenBy(
 }
 
 /**
- * Returns a server's membership status. If it is disputed, `to` names who counts the server as a member, such
- * as "S3" or "itself"; otherwise `to` is empty. Disputes arise when leaders disagree or a removal is
+ * Returns a server's membership status. If it is disputed, `countedBy` names who counts the server as a member, such
+ * as "S3" or "itself"; otherwise `countedBy` is empty. Disputes arise when leaders disagree or a removal is
  * uncommitted.
  */
 export function getMembershipStatus(
   servers: readonly ServerView[],
   server: ServerView,
-): { standing: MembershipStatus; to: string } {
+): { membership: MembershipStatus; countedBy: string } {
   const leaders = listLeaders(servers)
   const source = findConfigurationSource(servers)
-  if (source === null) return { standing: 'voter', to: '' }
+  if (source === null) return { membership: 'voter', countedBy: '' }
   const observers = [source, ...leaders.filter((leader) => leader !== source)]
   const including = observers.filter((observer) => statusSeenBy(observer, server.id) !== 'outside')
   const [first] = including
   const name = ({ id }: ServerView) => (id === server.id ? 'itself' : formatServerName(id))
   if (first !== undefined) {
     const isDisputed = including.length < observers.length
-    return { standing: statusSeenBy(first, server.id), to: isDisputed ? including.map(name).join(', ') : '' }
+    return {
+      membership: statusSeenBy(first, server.id),
+      countedBy: isDisputed ? including.map(name).join(', ') : '',
+    }
   }
   const { index } = server.members
   const isRemoved = observers.some(({ members }) => members.committed && members.index > index)
-  const standing = isRemoved ? 'outside' : statusSeenBy(server, server.id)
-  return { standing, to: standing === 'outside' ? '' : 'itself' }
+  const membership = isRemoved ? 'outside' : statusSeenBy(server, server.id)
+  return { membership, countedBy: membership === 'outside' ? '' : 'itself' }
 }
 
 /**

@@ -28,7 +28,7 @@ const TIMER_FIELDS: ReadonlySet<Key> = new Set([
 /** Shallowly compares servers or peers, ignoring timer fields. Relies on frames reusing unchanged objects. */
 export const areEqualIgnoringTimers = (a: readonly (ServerFrame | PeerFrame)[], b: typeof a): boolean =>
   a === b ||
-  (a.length === b.length && a.every((one, i) => one === b[i] || isEqualIgnoringTimers(one, b[i] ?? {})))
+  (a.length === b.length && a.every((item, i) => item === b[i] || isEqualIgnoringTimers(item, b[i] ?? {})))
 
 function isEqualIgnoringTimers(a: Partial<ServerFrame & PeerFrame>, b: typeof a): boolean {
   let key: Key

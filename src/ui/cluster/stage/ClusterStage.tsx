@@ -53,26 +53,26 @@ interface Props {
   /** Lesson mode: hides the tools, and clicking a server answers a question. */
   readonly isLesson?: boolean
   /** Set if this is one of two stages shown side by side. */
-  readonly beside?: SideBySideStageOptions | null
+  readonly sideBySide?: SideBySideStageOptions | null
 }
 
 /**
  * The main view of the current run: servers, animated messages, status chips and tools. Shows an error with
  * recovery options if rendering or simulation fails.
  */
-export function ClusterStage({ isLesson = false, beside = null }: Props) {
+export function ClusterStage({ isLesson = false, sideBySide = null }: Props) {
   const failure = useRunState(({ status }) => (status.kind === 'failed' ? status.message : null))
   return (
     <>
       <RunErrorBoundary fallback={(error) => <FatalErrorScreen message={getErrorMessage(error)} />}>
-        <StageContent isLesson={isLesson} beside={beside} />
+        <StageContent isLesson={isLesson} sideBySide={sideBySide} />
       </RunErrorBoundary>
       {failure !== null && <FatalErrorScreen message={failure} />}
     </>
   )
 }
 
-function StageContent({ isLesson, beside }: Required<Props>) {
+function StageContent({ isLesson, sideBySide }: Required<Props>) {
   const run = useRun()
   const box = useRef<HTMLDivElement>(null)
   const size = useElementSize(box, {})
@@ -82,45 +82,45 @@ function StageContent({ isLesson, beside }: Required<Props>) {
   const hasEnded = useRunState(({ frame, strayed }) => (frame?.end ?? strayed) !== null)
   const narrow = size.width < NARROW_STAGE_WIDTH_PX
   const [chipsHeight, setChipsHeight] = useState(0)
-  const rows = useRunState((state) => {
+  const chipRows = useRunState((state) => {
     const { frame } = state
     if (frame === null) return 0
-    const isDisputed = describeRequiredMajority(frame.servers) !== ''
+    const hasMajorityChip = describeRequiredMajority(frame.servers) !== ''
     const isBroken = frame.end !== null || frame.safety.broken.length > 0
-    const hasChips = isDisputed || isBroken || frame.cuts.length > 0 || countUnsafeSettings(state) > 0
+    const hasChips = hasMajorityChip || isBroken || frame.cuts.length > 0 || countUnsafeSettings(state) > 0
     // A row of chips is 2.5 em high, including the gap.
     if (presenting)
       return hasChips ? Math.max(1, Math.ceil(chipsHeight / (2.5 * presentationMinFontSize()))) : 0
-    return Number((narrow ? frame.cuts.length > 0 : servers > 7) && isDisputed)
+    return Number((narrow ? frame.cuts.length > 0 : servers > 7) && hasMajorityChip)
   })
   const [toolbarHeight, setToolbarHeight] = useState(0)
-  const isSideBySide = beside !== null
-  const isEditable = beside?.isOpen !== false && canEditRun(run)
+  const isSideBySide = sideBySide !== null
+  const isEditable = sideBySide?.isOpen !== false && canEditRun(run)
   const hidesToolbar = hasEnded || isLesson || isSideBySide || !canEditRun(run)
   // Side by side, a phone has no room for chips, and a presentation needs both rings to be the same size.
   const showsChips = !(isLesson && narrow) && !(isSideBySide && (narrow || presenting))
   const target = useMemo(() => {
     if (presenting)
       return computeStageLayout(servers, size.width, size.height, {
-        ...presentationStageInsets(servers, showsChips ? rows : 0, presentationMinFontSize()),
+        ...presentationStageInsets(servers, showsChips ? chipRows : 0, presentationMinFontSize()),
         toolbarHeight: isSideBySide ? Math.max(MIN_INSET_PX, toolbarHeight) : toolbarHeight,
       })
-    const insets = defaultStageInsets(size.width, rows)
+    const insets = defaultStageInsets(size.width, chipRows)
     // Without a toolbar, the ring can extend almost to the bottom.
-    const bare = { bottom: MIN_INSET_PX, help: 0 }
+    const bare = { bottom: MIN_INSET_PX, hintHeight: 0 }
     // Side by side, only the active tool's controls need space.
     const below = isSideBySide ? { ...bare, toolbarHeight } : hidesToolbar ? bare : { toolbarHeight }
     // Lessons show at most the majority chip, which fits beside S1.
-    const above = isLesson || !showsChips ? { top: MIN_INSET_PX, spare: 0 } : {}
+    const above = isLesson || !showsChips ? { top: MIN_INSET_PX, reclaimableTop: 0 } : {}
     return computeStageLayout(servers, size.width, size.height, { ...insets, ...above, ...below })
-  }, [servers, size, presenting, rows, hidesToolbar, isSideBySide, isLesson, showsChips, toolbarHeight])
+  }, [servers, size, presenting, chipRows, hidesToolbar, isSideBySide, isLesson, showsChips, toolbarHeight])
   const layout = useAnimatedLayout(target, useInitialServerCount())
   return (
     <section
       className={servers > 5 ? 'stage full' : 'stage'}
       ref={box}
-      style={{ '--chip-rows': rows } as CSSProperties}
-      aria-label={beside?.label ?? 'Cluster'}
+      style={{ '--chip-rows': chipRows } as CSSProperties}
+      aria-label={sideBySide?.label ?? 'Cluster'}
       // Receives focus when the focused element is removed.
       tabIndex={-1}
       onPointerDown={(event) => handlePointerDown(run, event, layout)}
@@ -132,9 +132,9 @@ function StageContent({ isLesson, beside }: Required<Props>) {
             layout={layout}
             minFontSize={presenting ? presentationMinFontSize() : MIN_FONT_SIZE_PX}
             isLesson={isLesson}
-            beside={beside}
+            sideBySide={sideBySide}
           />
-          <StageAnimationLayer layout={layout} stageId={beside?.name} />
+          <StageAnimationLayer layout={layout} stageId={sideBySide?.name} />
           {hasSelected && !isLesson && isEditable && (
             <ToastErrorBoundary>
               <ServerToolbar layout={layout} isSideBySide={isSideBySide} />
@@ -162,11 +162,11 @@ const LAYOUT_TRANSITION_MS = 320
 function useInitialServerCount(): number {
   const run = useRun()
   const epoch = useRunState(({ frame }) => frame?.epoch)
-  const now = () => ({ epoch, initial: run.state.getState().scenario.servers })
-  const [known, setKnown] = useState(now)
-  if (known.epoch === epoch) return known.initial
-  const next = now()
-  setKnown(next)
+  const readCurrent = () => ({ epoch, initial: run.state.getState().scenario.servers })
+  const [cached, setCached] = useState(readCurrent)
+  if (cached.epoch === epoch) return cached.initial
+  const next = readCurrent()
+  setCached(next)
   return next.initial
 }
 
@@ -181,7 +181,7 @@ function useAnimatedLayout(target: StageLayout, initial: number): StageLayout {
   const lastInitial = useRef(initial)
   useLayoutEffect(() => {
     const from = last.current
-    const put = (layout: StageLayout) => {
+    const applyLayout = (layout: StageLayout) => {
       last.current = layout
       setShown(layout)
     }
@@ -190,11 +190,11 @@ function useAnimatedLayout(target: StageLayout, initial: number): StageLayout {
       from.width === target.width && from.height === target.height && lastInitial.current === initial
     lastInitial.current = initial
     if (areLayoutsEqual(from, target)) return
-    if (reducedMotion || !isSame) return put(target)
+    if (reducedMotion || !isSame) return applyLayout(target)
     const startedAt = performance.now()
     return run.player.onTick(() => {
       const fraction = Math.min(1, (performance.now() - startedAt) / LAYOUT_TRANSITION_MS)
-      put(
+      applyLayout(
         fraction === 1
           ? target
           : interpolateStageLayout(from, target, fraction * fraction * (3 - 2 * fraction)),
@@ -294,10 +294,11 @@ function Progress() {
   )
 }
 
-function progressText(goal: Position | null, frame: Frame | null): string {
-  if (goal === null || frame === null) return ''
-  if (goal.kind === 'events') return `${formatInteger(frame.events)} of ${formatInteger(goal.events)} events`
-  return `${formatSeconds(frame.time)} of ${formatSeconds(goal.at)} s`
+function progressText(target: Position | null, frame: Frame | null): string {
+  if (target === null || frame === null) return ''
+  if (target.kind === 'events')
+    return `${formatInteger(frame.events)} of ${formatInteger(target.events)} events`
+  return `${formatSeconds(frame.time)} of ${formatSeconds(target.at)} s`
 }
 
 const formatSeconds = (micros: number): string => formatInteger(Math.round(micros / 100_000) / 10)

@@ -31,15 +31,15 @@ export function ClusterStatusChips({ isEditable = true, onHeight }: Props) {
     [onHeight],
   )
   const text = useRunState(({ frame }) => (frame === null ? '' : getStatusChipValues(frame).join('|')))
-  const held = useRunState(({ frame }) => frame?.safety.held ?? SAFETY_PROPERTY_COUNT)
-  const others = useRunState(({ frame }) =>
+  const holdingCount = useRunState(({ frame }) => frame?.safety.held ?? SAFETY_PROPERTY_COUNT)
+  const otherViolations = useRunState(({ frame }) =>
     frame === null ? 0 : frame.safety.broken.length + frame.safety.held - SAFETY_PROPERTY_COUNT,
   )
   const hasEnded = useRunState(({ frame }) => frame !== null && frame.end !== null)
-  const broken = hasEnded || others > 0
-  const name = `${held} of ${SAFETY_PROPERTY_COUNT} safety properties hold`
+  const broken = hasEnded || otherViolations > 0
+  const name = `${holdingCount} of ${SAFETY_PROPERTY_COUNT} safety properties hold`
   // The run halted on a failed invariant before any property was violated.
-  const hasStopped = hasEnded && held === SAFETY_PROPERTY_COUNT && others === 0
+  const hasStopped = hasEnded && holdingCount === SAFETY_PROPERTY_COUNT && otherViolations === 0
   const hasCuts = useRunState(({ frame }) => frame !== null && frame.cuts.length > 0)
   // Outside presentation mode, the header shows the broken rules.
   const presenting = useUiState(isPresenting)
@@ -67,7 +67,7 @@ export function ClusterStatusChips({ isEditable = true, onHeight }: Props) {
           className={`chip safety ${broken ? 'bad' : 'good'}`}
           aria-label={
             broken
-              ? `${hasStopped ? 'Stopped' : name}${others > 0 ? `, ${others} more violated` : ''}: see Safety`
+              ? `${hasStopped ? 'Stopped' : name}${otherViolations > 0 ? `, ${otherViolations} more violated` : ''}: see Safety`
               : name
           }
           onClick={() => showPanel('safety')}
@@ -78,9 +78,9 @@ export function ClusterStatusChips({ isEditable = true, onHeight }: Props) {
               <>
                 Stopped<span className="safety-wide">: see Safety</span>
               </>
-            ) : others === 0 ? (
+            ) : otherViolations === 0 ? (
               <>
-                {held} of {SAFETY_PROPERTY_COUNT}
+                {holdingCount} of {SAFETY_PROPERTY_COUNT}
                 <span className="safety-text">
                   <span className="safety-wide"> safety properties</span> hold
                 </span>
@@ -88,9 +88,11 @@ export function ClusterStatusChips({ isEditable = true, onHeight }: Props) {
             ) : (
               <>
                 <span className="safety-wide">
-                  {held} of {SAFETY_PROPERTY_COUNT} hold, {others} more violated
+                  {holdingCount} of {SAFETY_PROPERTY_COUNT} hold, {otherViolations} more violated
                 </span>
-                <span className="safety-narrow">{SAFETY_PROPERTY_COUNT - held + others} violated</span>
+                <span className="safety-narrow">
+                  {SAFETY_PROPERTY_COUNT - holdingCount + otherViolations} violated
+                </span>
               </>
             )}
           </span>
@@ -144,7 +146,7 @@ function CutLinksChip({ isEditable }: { isEditable: boolean }) {
   )
 }
 
-/** "6 links cut", "1 link cut one way", or "6 links cut, 1 one way". */
+/** Summarizes the cuts: "6 links cut", "1 link cut one way", or "6 links cut, 1 one way". */
 function describeCuts({ cuts }: Frame): string {
   const backwards = new Set(cuts.map(([from, to]) => `${to}>${from}`))
   const oneWay = cuts.filter(([from, to]) => !backwards.has(`${from}>${to}`)).length

@@ -101,7 +101,7 @@ class StageCanvas {
   }
 
   dispose(): void {
-    for (const stop of this.disposers) stop()
+    for (const cleanup of this.disposers) cleanup()
   }
 
   setLayout(layout: StageLayout): void {
@@ -133,7 +133,8 @@ class StageCanvas {
     this.lastInputs = state
     this.lastTime = now
     const scene = isSame ? null : packStageScene(this.run, frame, now)
-    const buffers = scene === null ? [] : [scene.flights, scene.timers, scene.losses].map((it) => it.buffer)
+    const buffers =
+      scene === null ? [] : [scene.flights, scene.timers, scene.losses].map((array) => array.buffer)
     this.renderer.send({ kind: 'show', now, scene }, buffers)
   }
 }

@@ -123,15 +123,15 @@ const chunk = (offset: number, bytes: number): InstallSnapshot => ({
 
 describe('message glyphs', () => {
   const glyphKind = (message: Message) => getMessageGlyphKind({ message } as InFlightMessage)
-  const answer = { ...envelope, requestTerm: term(3), voteGranted: true }
+  const reply = { ...envelope, requestTerm: term(3), voteGranted: true }
 
   test('pre-votes and votes have different glyphs (Thesis §9.6)', () => {
-    const asked = [
-      glyphKind({ ...answer, kind: 'PreVoteReply' }),
-      glyphKind({ ...answer, kind: 'PreVoteReply', voteGranted: false }),
+    const preVoteGlyphs = [
+      glyphKind({ ...reply, kind: 'PreVoteReply' }),
+      glyphKind({ ...reply, kind: 'PreVoteReply', voteGranted: false }),
     ]
-    expect(asked).toEqual(['preAccept', 'preRefuse'])
-    expect(glyphKind({ ...answer, kind: 'RequestVoteReply' })).toBe('accept')
+    expect(preVoteGlyphs).toEqual(['preAccept', 'preRefuse'])
+    expect(glyphKind({ ...reply, kind: 'RequestVoteReply' })).toBe('accept')
     expect(glyphKind({ ...envelope, kind: 'TimeoutNow' })).toBe('timeoutNow')
   })
 
@@ -145,7 +145,7 @@ describe('message glyphs', () => {
 
   test('vote requests and grants use the candidate’s color, but refusals do not (§5.2)', () => {
     const request = { candidateId: s1, lastLogIndex: logIndex(0), lastLogTerm: term(0), transfer: false }
-    const vote: Message = { ...answer, from: s2, to: s1, kind: 'RequestVoteReply' }
+    const vote: Message = { ...reply, from: s2, to: s1, kind: 'RequestVoteReply' }
     expect(candidateOfVoteMessage({ ...envelope, ...request, kind: 'RequestVote' })).toBe(1)
     expect(candidateOfVoteMessage(vote)).toBe(1)
     expect(candidateOfVoteMessage({ ...vote, voteGranted: false })).toBeNull()
@@ -161,7 +161,7 @@ describe('message glyphs', () => {
   })
 
   test('the highest terms of Figure 7 are encoded without wrapping', () => {
-    const entries = [7, 8].map((one) => ({ index: logIndex(1), term: term(one) }) as LogEntry)
+    const entries = [7, 8].map((entryTerm) => ({ index: logIndex(1), term: term(entryTerm) }) as LogEntry)
     const sent = { ...envelope, kind: 'AppendEntries', entries } as unknown as Message
     expect([
       encodeGlyphData(sent) % GLYPH_DATA_RADIX,
@@ -195,7 +195,7 @@ describe('timers', () => {
     durableTerm: term(1),
     held: 0,
   }
-  const server = (more: Partial<ServerFrame>) =>
+  const server = (overrides: Partial<ServerFrame>) =>
     ({
       id: s1,
       state: 'up',
@@ -206,10 +206,10 @@ describe('timers', () => {
       leaderState: null,
       writing: null,
       diskLatency: null,
-      ...more,
+      ...overrides,
     }) as ServerFrame
-  const timersOf = (one: ServerFrame) => {
-    const packed = packServerTimers([one], { ...BASIC_CLUSTER_SETTINGS, diskLatency: micros(20_000) })
+  const timersOf = (frame: ServerFrame) => {
+    const packed = packServerTimers([frame], { ...BASIC_CLUSTER_SETTINGS, diskLatency: micros(20_000) })
     return Array.from({ length: packed.length / PACKED_TIMER_STRIDE }, (_, i) => {
       const [which = 0, , , , from, to] = packed.subarray(
         i * PACKED_TIMER_STRIDE,

@@ -61,7 +61,7 @@ type Check = (claim: string, holds: boolean, verdict: string) => void
 /** Returns the number of samples checked. A run can halt early after a disk has lost data. */
 function checkRun(seed: number, report: Check): number {
   const random = new Random(seed)
-  const run = new Run(randomSetup(seed, random), random)
+  const run = new OracleRun(randomSetup(seed, random), random)
   run.play(random.below(500))
   for (let i = 0; i < SAMPLES_PER_RUN; i++) {
     run.act(randomIntervention(run, seed % 5 === 0))
@@ -75,7 +75,7 @@ function checkRun(seed: number, report: Check): number {
 }
 
 /** Returns the members as the Majority chip shows them. */
-function checkChipsAndStatus(run: Run, check: Check): VoterSets {
+function checkChipsAndStatus(run: OracleRun, check: Check): VoterSets {
   const { world, commits } = run
   const { hosts } = world
   const servers = hosts.map((host) => hostToServerFrame(host, world, [], { first: logIndex(1), columns: 1 }))
@@ -109,19 +109,19 @@ function checkChipsAndStatus(run: Run, check: Check): VoterSets {
   }
 
   const line = describeQuorumLoss(frame) ?? ''
-  check('standstill', (line === '') === isMajority(members, run.runs), line)
+  check('standstill', (line === '') === isMajority(members, run.isRunning), line)
   if (line.includes('every server is down'))
     check(
       'all down',
       hosts.every(({ up }) => !up),
       line,
     )
-  else if (line !== '') check('running count', isCountRight(line, members, run.runs), line)
+  else if (line !== '') check('running count', isCountRight(line, members, run.isRunning), line)
   if (line.startsWith('No leader possible')) check('no leader', !electsAnybody(run), line)
   return members
 }
 
-function checkWinners(run: Run, check: Check): void {
+function checkWinners(run: OracleRun, check: Check): void {
   const { world } = run
   const candidacies = forecastElections(world.setup, world.snapshot())
   const headline = describeElectionWinners(candidacies)
@@ -132,22 +132,22 @@ function checkWinners(run: Run, check: Check): void {
     const host = run.host(id)
     const text = `S${id} ${describeCandidacy(candidacy)}`
     check('headline', idsIn(headline).includes(id) === / wins|leader already/.test(text), text)
-    check('not running', /is down|is paused/.test(text) === !run.runs(id), text)
+    check('not running', /is down|is paused/.test(text) === !run.isRunning(id), text)
     if (/reaches no majority|cannot exchange/.test(text)) check('cut off', !run.reachesMajority(id), text)
     if (text.includes('lacks a committed')) check('lacks', run.lacksCommitted(host), text)
     if (text.includes('cannot win')) check('cannot win', !winsUnopposed(run, id, 900), text)
     if (text.includes('leader already'))
-      check('leads', leads(host) && !(run.isSafe && run.lacksCommitted(host)), text)
+      check('leads', isRunningLeader(host) && !(run.isSafe && run.lacksCommitted(host)), text)
     if (id !== replayed) continue
     if (text.includes(' wins')) check('wins', winsUnopposed(run, id, 4000), text)
     if (text.includes(' loses')) check('loses', !winsUnopposed(run, id, 140), text)
   }
 }
 
-function checkProgress(run: Run, check: Check, members: VoterSets): void {
-  const answer = analyzeProgress(run.moment())
+function checkProgress(run: OracleRun, check: Check, members: VoterSets): void {
+  const answer = analyzeProgress(run.forkPoint())
   const text = textOf(describeProgressAnswer(answer))
-  const hasNew = ({ commits }: Run) =>
+  const hasNew = ({ commits }: OracleRun) =>
     [...commits.values()].flat().some(({ command }) => command.kind === 'Put' && command.key === 'new')
   if (answer.found !== null) check('progress', hasNew(run.replay(answer.found.future)), text)
   if (text.startsWith('Not now')) {
@@ -160,15 +160,15 @@ function checkProgress(run: Run, check: Check, members: VoterSets): void {
   checkExplanation(run, check, members, text, answer.found)
 }
 
-function checkCommit(run: Run, check: Check, members: VoterSets): void {
+function checkCommit(run: OracleRun, check: Check, members: VoterSets): void {
   const entry = randomEntry(run)
   if (entry === undefined) return checkProgress(run, check, members)
-  const answer = findCommitConditions(run.moment(), entry)
+  const answer = findCommitConditions(run.forkPoint(), entry)
   const text = textOf(describeCommitAnswer(answer))
   if (/^(Nothing|It is committed)/.test(text)) {
     check('is committed', run.isCommitted(entry), text)
     const isKnown = run.world.hosts.some(
-      ({ id, server }) => run.runs(id) && server.commitIndex >= entry.index,
+      ({ id, server }) => run.isRunning(id) && server.commitIndex >= entry.index,
     )
     check(
       isKnown ? 'somebody knows' : 'nobody knows',
@@ -189,10 +189,10 @@ function checkCommit(run: Run, check: Check, members: VoterSets): void {
   }
 }
 
-function checkLoss(run: Run, check: Check): void {
+function checkLoss(run: OracleRun, check: Check): void {
   const entry = randomEntry(run)
   if (entry === undefined) return checkWinners(run, check)
-  const answer = analyzeEntryLoss(run.moment(), entry)
+  const answer = analyzeEntryLoss(run.forkPoint(), entry)
   const text = textOf(describeEntryLossAnswer(answer))
   if (text.includes('it is committed')) check('is committed', run.isCommitted(entry), text)
   if (text.includes('Another entry')) check('is replaced', run.isReplaced(entry), text)
@@ -211,18 +211,18 @@ function checkLoss(run: Run, check: Check): void {
  * names.
  */
 function checkExplanation(
-  run: Run,
+  run: OracleRun,
   check: Check,
   members: VoterSets,
   text: string,
   found: Remedy | null,
 ): void {
   const named = (pattern: RegExp) => idsIn(pattern.exec(text)?.[1] ?? '')
-  check('too few up', / up, and /.test(text) === !isMajority(members, run.runs), text)
+  check('too few up', / up, and /.test(text) === !isMajority(members, run.isRunning), text)
   if (text.includes('No server can exchange'))
     check('all cut off', !run.world.ids().some(run.reachesMajority), text)
   for (const id of named(/the leader, (S\d), cannot/))
-    check('leader cut off', leads(run.host(id)) && !run.reachesMajority(id), text)
+    check('leader cut off', isRunningLeader(run.host(id)) && !run.reachesMajority(id), text)
   for (const id of named(/majority\. ([^.]+) can, but/)) check('connected', run.reachesMajority(id), text)
   for (const id of named(/that (S\d) has lost/)) check('lost entries', run.host(id).losses > 0, text)
   for (const id of named(/Messages from (.+?) are waiting/))
@@ -233,14 +233,14 @@ function checkExplanation(
       check('remedy', remedy.includes(act.kind === 'TimeOut' ? 'election' : act.kind.toLowerCase()), text)
 }
 
-function electsAnybody(run: Run): boolean {
+function electsAnybody(run: OracleRun): boolean {
   const future = run.fork()
   future.world.reseed(run.random.below(1_000_000))
-  return future.play(700, () => future.world.hosts.some(leads))
+  return future.play(700, () => future.world.hosts.some(isRunningLeader))
 }
 
 /** Whether a server wins a new term within `ms` while no other election timer runs. */
-function winsUnopposed(run: Run, id: ServerId, ms: number): boolean {
+function winsUnopposed(run: OracleRun, id: ServerId, ms: number): boolean {
   const { role, currentTerm } = run.host(id).server
   return (role === 'candidate' ? [true, false] : [true]).some((timesOut) => {
     const future = run.fork()
@@ -252,13 +252,13 @@ function winsUnopposed(run: Run, id: ServerId, ms: number): boolean {
         host.server.electionDue = NEVER
         updateWakeTime(host, future.world.now)
       }
-      return leads(own) && (role !== 'leader' || own.server.currentTerm > currentTerm)
+      return isRunningLeader(own) && (role !== 'leader' || own.server.currentTerm > currentTerm)
     })
   })
 }
 
 /** Simulates a power outage, after which a random server gets a head start and a command. */
-function attack(run: Run): Run {
+function attack(run: OracleRun): OracleRun {
   const future = run.fork()
   const server = run.random.pick(run.world.ids())
   future.act({ kind: 'Heal' })
@@ -272,7 +272,7 @@ function attack(run: Run): Run {
 }
 
 /** A world, and every entry that any of its servers has committed. */
-class Run {
+class OracleRun {
   readonly world: World
   readonly random: Random
   /** By index. There is more than one entry at an index only after a disk has lost data. */
@@ -289,12 +289,12 @@ class Run {
   }
 
   host = (id: ServerId): Host => this.world.hosts[id - 1] as Host
-  runs = (id: ServerId): boolean => this.host(id).up && !this.host(id).paused
-  moment = (): ForkPoint => new ForkPoint(this.world.setup, this.world.snapshot())
+  isRunning = (id: ServerId): boolean => this.host(id).up && !this.host(id).paused
+  forkPoint = (): ForkPoint => new ForkPoint(this.world.setup, this.world.snapshot())
   isCommitted = ({ index, term }: LogEntry): boolean =>
-    this.commits.get(index)?.some((one) => one.term === term) === true
+    this.commits.get(index)?.some((other) => other.term === term) === true
   isReplaced = ({ index, term }: LogEntry): boolean =>
-    this.commits.get(index)?.some((one) => one.term !== term) === true
+    this.commits.get(index)?.some((other) => other.term !== term) === true
 
   lacksCommitted = ({ server: { log } }: Host): boolean =>
     [...this.commits.values()]
@@ -309,13 +309,13 @@ class Run {
       .server.configurations.slice(-1)
       .flatMap(({ configuration }) => setsOf(configuration))
     return (
-      this.runs(id) &&
-      isMajority(own, (peer) => this.runs(peer) && !network.isCut(id, peer) && !network.isCut(peer, id))
+      this.isRunning(id) &&
+      isMajority(own, (peer) => this.isRunning(peer) && !network.isCut(id, peer) && !network.isCut(peer, id))
     )
   }
 
-  fork(): Run {
-    const copy = new Run(this.world.setup, this.random)
+  fork(): OracleRun {
+    const copy = new OracleRun(this.world.setup, this.random)
     copy.world.restore(this.world)
     copy.commits = new Map(this.commits)
     copy.commitIndexes = [...this.commitIndexes]
@@ -323,7 +323,7 @@ class Run {
   }
 
   /** Plays the future that "Watch it" shows. */
-  replay({ script, until }: FutureScript): Run {
+  replay({ script, until }: FutureScript): OracleRun {
     const future = this.fork()
     future.script.push(...script)
     while (future.world.nextAt() <= until) future.step()
@@ -356,7 +356,8 @@ class Run {
         const entry = log.buffer[index - 1 - log.base] as LogEntry
         const known = this.commits.get(index) ?? []
         // A server with a wiped disk can reuse an index and a term for another command.
-        if (!known.some((one) => isDeepStrictEqual(one, entry))) this.commits.set(index, [...known, entry])
+        if (!known.some((other) => isDeepStrictEqual(other, entry)))
+          this.commits.set(index, [...known, entry])
       }
       this.commitIndexes[id] = commitIndex
     }
@@ -373,8 +374,8 @@ const isMajority = (sets: VoterSets, agrees: (id: ServerId) => boolean) =>
   sets.every((set) => set.filter(agrees).length > set.length / 2)
 const entriesOf = ({ buffer, length, base }: Log) => buffer.slice(0, length - base)
 const has = (log: Log, { index, term }: LogEntry) =>
-  entriesOf(log).some((one) => one.index === index && one.term === term)
-const leads = ({ up, paused, server }: Host) => up && !paused && server.role === 'leader'
+  entriesOf(log).some((other) => other.index === index && other.term === term)
+const isRunningLeader = ({ up, paused, server }: Host) => up && !paused && server.role === 'leader'
 const textOf = ({ answer, reasons }: ExplainedAnswer) => [answer, ...reasons].join(' ')
 
 /** The servers in a text such as `S1–S3, S5`. */
@@ -434,16 +435,16 @@ function randomSetup(seed: number, random: Random): SimulationConfig {
   return { seed, servers: random.pick([1, 2, 3, 3, 3, 3, 4, 5, 5]), settings, initial: null, script: [] }
 }
 
-function randomIntervention({ world, random }: Run, disksLoseData: boolean): Intervention {
+function randomIntervention({ world, random }: OracleRun, disksLoseData: boolean): Intervention {
   const ids = world.ids()
   const other = random.pick(ids)
   const prefer = (fits: (host: Host) => boolean) =>
     world.hosts.some(fits) ? random.pick(world.hosts.filter(fits)).id : other
-  const server = random.pick([prefer(leads), random.pick(ids)])
+  const server = random.pick([prefer(isRunningLeader), random.pick(ids)])
   const newcomer = serverId(Math.min(6, ids.length + 1))
   const put = {
     kind: 'Command',
-    server: prefer(leads),
+    server: prefer(isRunningLeader),
     command: { kind: 'Put', key: 'x', value: '1' },
   } as const
   const restart = { kind: 'Restart', server: prefer(({ up }) => !up) } as const
@@ -475,5 +476,5 @@ function randomIntervention({ world, random }: Run, disksLoseData: boolean): Int
 }
 
 /** Picks an entry near the end of a log, where entries are most often uncommitted. */
-const randomEntry = ({ world, random }: Run): LogEntry | undefined =>
+const randomEntry = ({ world, random }: OracleRun): LogEntry | undefined =>
   random.pick(world.hosts.flatMap(({ server }) => entriesOf(server.log).slice(-2)))

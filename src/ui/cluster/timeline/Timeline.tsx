@@ -86,7 +86,7 @@ function Plot({ onHeight, onServers, children }: PlotProps) {
   const term = useRef<HTMLDivElement>(null)
   const run = useRun()
   const playhead = useRef<HTMLDivElement>(null)
-  const tip = useRef<HTMLDivElement>(null)
+  const tooltip = useRef<HTMLDivElement>(null)
   const { height } = useElementSize(plot, { height: 190 })
   useEffect(() => onHeight(height), [height, onHeight])
 
@@ -96,7 +96,7 @@ function Plot({ onHeight, onServers, children }: PlotProps) {
       canvas: requireElement(canvas.current),
       term: requireElement(term.current),
       playhead: requireElement(playhead.current),
-      tip: requireElement(tip.current),
+      tooltip: requireElement(tooltip.current),
       onServers,
     }
     const controller = new TimelineController(run, elements)
@@ -120,7 +120,7 @@ function Plot({ onHeight, onServers, children }: PlotProps) {
         aria-valuenow={0}
         onKeyDown={(event) => onKey(run, event)}
       />
-      <div className="timeline-tip" ref={tip} hidden aria-hidden="true" />
+      <div className="timeline-tip" ref={tooltip} hidden aria-hidden="true" />
     </div>
   )
 }
@@ -133,8 +133,8 @@ interface LaneNamesProps {
 }
 
 function LaneNames({ height, lanes, presenting }: LaneNamesProps) {
-  const known = useRunState((state) => state.frame?.servers.length ?? state.scenario.servers)
-  const servers = lanes ?? known
+  const currentCount = useRunState((state) => state.frame?.servers.length ?? state.scenario.servers)
+  const servers = lanes ?? currentCount
   const selected = useRunState(({ selection }) => (selection?.kind === 'server' ? selection.server : 0))
   const layout = computeTimelineLayout(height, servers, presenting)
   const isTight = layout.gap < 1.25 * layout.fontSize && servers > 1
@@ -201,7 +201,7 @@ function actionForKey(run: Run, key: string, notableOnly: boolean): (() => void)
 }
 
 function requireElement<T>(element: T | null): T {
-  if (element === null) throw new Error('an element of the timeline is not there')
+  if (element === null) throw new Error('a timeline element is not mounted')
   return element
 }
 

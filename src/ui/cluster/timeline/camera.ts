@@ -22,7 +22,7 @@ const LEFT_PADDING_PX = 12
 export class TimelineCamera {
   /** The time at the left edge, in µs. */
   start = -LEFT_PADDING_PX * 1600
-  perPixel = 1600
+  microsPerPixel = 1600
   width = 1000
   /** Whether the view scrolls to follow the playhead. */
   following = true
@@ -38,15 +38,15 @@ export class TimelineCamera {
   private readonly listeners = new Set<() => void>()
 
   get span(): number {
-    return this.width * this.perPixel
+    return this.width * this.microsPerPixel
   }
 
   xOf(time: number): number {
-    return (time - this.start) / this.perPixel
+    return (time - this.start) / this.microsPerPixel
   }
 
   timeAt(x: number): number {
-    return this.start + x * this.perPixel
+    return this.start + x * this.microsPerPixel
   }
 
   resize(width: number): void {
@@ -64,7 +64,7 @@ export class TimelineCamera {
    */
   pan(pixels: number, latest: number): void {
     const maxStart = Math.max(this.earliest, latest - this.span / 3)
-    const start = Math.max(this.earliest, Math.min(maxStart, this.start + pixels * this.perPixel))
+    const start = Math.max(this.earliest, Math.min(maxStart, this.start + pixels * this.microsPerPixel))
     if (start === this.start) return
     this.start = start
     requestRedraw()
@@ -79,49 +79,54 @@ export class TimelineCamera {
     this.notify()
   }
 
-  canZoom(by: 1 | -1): boolean {
-    return by === 1 ? this.perPixel > MIN_MICROS_PER_PIXEL : this.perPixel < MAX_MICROS_PER_PIXEL
+  canZoom(direction: 1 | -1): boolean {
+    return direction === 1
+      ? this.microsPerPixel > MIN_MICROS_PER_PIXEL
+      : this.microsPerPixel < MAX_MICROS_PER_PIXEL
   }
 
   /** Zooms in by `factor`, keeping the time at `x` fixed. */
   zoom(factor: number, x: number): void {
     const fixed = this.timeAt(x)
-    this.perPixel = Math.min(MAX_MICROS_PER_PIXEL, Math.max(MIN_MICROS_PER_PIXEL, this.perPixel / factor))
-    this.start = Math.max(this.earliest, fixed - x * this.perPixel)
+    this.microsPerPixel = Math.min(
+      MAX_MICROS_PER_PIXEL,
+      Math.max(MIN_MICROS_PER_PIXEL, this.microsPerPixel / factor),
+    )
+    this.start = Math.max(this.earliest, fixed - x * this.microsPerPixel)
     this.notify()
   }
 
   /** Zooms to show the run from its start to a little past time `until`. */
   fit(until: number): void {
     if (!this.isMeasured) this.pendingFit = until
-    const { start, perPixel } = this
-    this.perPixel = Math.min(
+    const { start, microsPerPixel } = this
+    this.microsPerPixel = Math.min(
       MAX_MICROS_PER_PIXEL,
       Math.max(MIN_MICROS_PER_PIXEL, until / (PLAYHEAD_ANCHOR * this.width - LEFT_PADDING_PX)),
     )
     this.start = this.earliest
-    if (this.start !== start || this.perPixel !== perPixel) this.notify()
+    if (this.start !== start || this.microsPerPixel !== microsPerPixel) this.notify()
   }
 
   /** Fits the run up to time `until`, then zooms out whenever the playhead nears the right edge. */
   startAutoFit(until: number): void {
     // Side-by-side timelines both call this. Save the zoom only once.
-    this.savedZoom ??= this.perPixel
+    this.savedZoom ??= this.microsPerPixel
     this.fit(until)
   }
 
   /** Restores the zoom from before `startAutoFit`. */
   stopAutoFit(): void {
-    this.perPixel = this.savedZoom ?? this.perPixel
+    this.microsPerPixel = this.savedZoom ?? this.microsPerPixel
     this.savedZoom = null
     this.start = this.startFor(this.lastNow, PLAYHEAD_ANCHOR)
     this.notify()
   }
 
   /** Zooms one step in (+1) or out (−1), around the playhead if it is visible. */
-  zoomStep(by: 1 | -1): void {
+  zoomStep(direction: 1 | -1): void {
     const x = this.xOf(this.lastNow)
-    this.zoom(ZOOM_STEP ** by, x >= 0 && x <= this.width ? x : this.width / 2)
+    this.zoom(ZOOM_STEP ** direction, x >= 0 && x <= this.width ? x : this.width / 2)
   }
 
   /**
@@ -138,7 +143,11 @@ export class TimelineCamera {
     if (!this.following && !playing && moved !== 0) this.follow(true)
     if (!this.following) return
     const x = this.xOf(now) / this.width
-    if (this.savedZoom !== null && this.start === this.earliest && this.perPixel < MAX_MICROS_PER_PIXEL) {
+    if (
+      this.savedZoom !== null &&
+      this.start === this.earliest &&
+      this.microsPerPixel < MAX_MICROS_PER_PIXEL
+    ) {
       if (x > 1 - EDGE_MARGIN) this.fit(1.5 * now)
       return
     }
@@ -149,11 +158,15 @@ export class TimelineCamera {
     if (!playing && (x > 1 - EDGE_MARGIN || this.xOf(now) < 0)) this.isEasing = true
     if (!playing && !this.isEasing) return
     // Track continuous playback exactly, but ease after a jump.
-    const runs = playing && moved >= 0 && moved < this.span / 8
-    const off = this.start - this.startFor(runs ? before : now, PLAYHEAD_ANCHOR)
-    const left = Math.abs(off) > MAX_EASED_WIDTHS * this.span ? 0 : off * EASING_PER_MS ** elapsed
-    this.isEasing = Math.abs(left) > this.perPixel / 2
-    this.start = Math.max(this.earliest, this.startFor(now, PLAYHEAD_ANCHOR) + (this.isEasing ? left : 0))
+    const isContinuous = playing && moved >= 0 && moved < this.span / 8
+    const offset = this.start - this.startFor(isContinuous ? before : now, PLAYHEAD_ANCHOR)
+    const remainingOffset =
+      Math.abs(offset) > MAX_EASED_WIDTHS * this.span ? 0 : offset * EASING_PER_MS ** elapsed
+    this.isEasing = Math.abs(remainingOffset) > this.microsPerPixel / 2
+    this.start = Math.max(
+      this.earliest,
+      this.startFor(now, PLAYHEAD_ANCHOR) + (this.isEasing ? remainingOffset : 0),
+    )
     if (this.isEasing) requestRedraw()
   }
 
@@ -163,7 +176,7 @@ export class TimelineCamera {
   }
 
   private get earliest(): number {
-    return -LEFT_PADDING_PX * this.perPixel
+    return -LEFT_PADDING_PX * this.microsPerPixel
   }
 
   private startFor(now: number, anchor: number): number {

@@ -53,12 +53,12 @@ const ICON_HIT_RADIUS_PX = 6
 export function findLaneIconAt(
   icons: LaneIconIndex,
   layout: TimelineLayout,
-  { start, perPixel }: Pick<TimelineViewport, 'start' | 'perPixel'>,
+  { start, microsPerPixel }: Pick<TimelineViewport, 'start' | 'microsPerPixel'>,
   x: number,
   y: number,
 ): LaneIcon | null {
-  const time = start + x * perPixel
-  let minDistance = ICON_HIT_RADIUS_PX * perPixel
+  const time = start + x * microsPerPixel
+  let minDistance = ICON_HIT_RADIUS_PX * microsPerPixel
   let best: LaneIcon | null = null
   for (const icon of icons.within(time - minDistance, time + minDistance)) {
     const distance = Math.abs(icon.at - time)
@@ -75,16 +75,16 @@ export function findLaneIconAt(
  * pixels.
  */
 export function showTimelineTooltip(
-  tip: HTMLElement,
+  tooltip: HTMLElement,
   { x, y }: { readonly x: number; readonly y: number },
   text: string,
   width: number,
   height: number,
 ): void {
-  if (tip.textContent !== text) tip.textContent = text
-  const left = x + 14 + tip.offsetWidth > width ? x - tip.offsetWidth - 10 : x + 14
+  if (tooltip.textContent !== text) tooltip.textContent = text
+  const left = x + 14 + tooltip.offsetWidth > width ? x - tooltip.offsetWidth - 10 : x + 14
   const top = Math.max(2, Math.min(y - 26, height - 26))
-  tip.style.transform = `translate3d(${left}px, ${top}px, 0)`
+  tooltip.style.transform = `translate3d(${left}px, ${top}px, 0)`
 }
 
 const LINE_HIT_RADIUS_PX = 5
@@ -98,14 +98,15 @@ export function findMessageLineAt(
   layout: TimelineLayout,
   time: number,
   y: number,
-  perPixel: number,
+  microsPerPixel: number,
 ): number {
   let best = -1
   let minDistance = LINE_HIT_RADIUS_PX
-  const reach = LINE_HIT_RADIUS_PX * perPixel
+  const reach = LINE_HIT_RADIUS_PX * microsPerPixel
   messages.forEachBetween(time - reach, time + reach, (record) => {
     const distance =
-      distanceToMessageLine(computeMessageLine(record, layout), time, y, perPixel) + (record.routine ? 1 : 0)
+      distanceToMessageLine(computeMessageLine(record, layout), time, y, microsPerPixel) +
+      (record.routine ? 1 : 0)
     if (distance > minDistance) return
     minDistance = distance
     best = record.serial

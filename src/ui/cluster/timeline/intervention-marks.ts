@@ -10,13 +10,13 @@ import type { TimelinePalette } from './canvas/palette.ts'
 import type { TimelineLayout, TimelineViewport } from './model/layout.ts'
 
 /**
- * Builds the timeline marks for a script at a zoom of `perPixel` µs per pixel. Simultaneous interventions
+ * Builds the timeline marks for a script at a zoom of `microsPerPixel` µs per pixel. Simultaneous interventions
  * share one mark.
  */
 export function layOutInterventionMarks(
   context: Context2D,
   script: readonly ScriptItem[],
-  perPixel: number,
+  microsPerPixel: number,
   layout: TimelineLayout,
   palette: TimelinePalette,
 ): InterventionMark[] {
@@ -25,14 +25,14 @@ export function layOutInterventionMarks(
   for (const { at, act } of script) byTime.set(at, [...(byTime.get(at) ?? []), act])
   const marks = [...byTime].map(([at, interventions]) => {
     const rank = Math.min(...interventions.map(rankOf))
-    const main = interventions.find((act) => rankOf(act) === rank) as Intervention
+    const main = interventions.find((intervention) => rankOf(intervention) === rank) as Intervention
     const text =
       formatInterventionLabel(main) + (interventions.length > 1 ? ` +${interventions.length - 1}` : '')
     return { at, text, width: context.measureText(text).width, rank, isCommand: rank === COMMAND_RANK }
   })
   const found = assignLabelRows(
     marks.map(({ at, width, rank }) => ({
-      x: at / perPixel,
+      x: at / microsPerPixel,
       width: width + INTERVENTION_LABEL_INSET_PX,
       rank,
     })),
@@ -51,13 +51,13 @@ const rankOf = ({ kind }: Intervention): number =>
 export function findInterventionMarkAt(
   marks: readonly InterventionMark[],
   layout: TimelineLayout,
-  { start, perPixel }: Pick<TimelineViewport, 'start' | 'perPixel'>,
+  { start, microsPerPixel }: Pick<TimelineViewport, 'start' | 'microsPerPixel'>,
   x: number,
   y: number,
 ): InterventionMark | null {
   for (const mark of marks) {
     const baseline = layout.labelRows[mark.row]
-    const from = x - (mark.at - start) / perPixel
+    const from = x - (mark.at - start) / microsPerPixel
     if (baseline === undefined || y > baseline + 3 || y < baseline - layout.fontSize) continue
     if (from >= -3 && from <= mark.width + INTERVENTION_LABEL_INSET_PX + 3) return mark
   }
@@ -81,9 +81,9 @@ const LABEL_GAP_PX = 6
 export function assignLabelRows(labels: readonly LabelExtent[], rows: number): number[] {
   const taken: LabelExtent[][] = Array.from({ length: rows }, () => [])
   const found = labels.map(() => -1)
-  for (const turn of [...new Set(labels.map(({ rank }) => rank))].sort()) {
+  for (const currentRank of [...new Set(labels.map(({ rank }) => rank))].sort()) {
     labels.forEach((label, i) => {
-      if (label.rank === turn) found[i] = claimRow(label, taken)
+      if (label.rank === currentRank) found[i] = claimRow(label, taken)
     })
   }
   return found

@@ -20,7 +20,7 @@ const HIGHLIGHT_WIDTH_PX = { hovered: 2.4, selected: 3.4 } as const
 /** What to draw in one frame. `hovered` and `selected` are message serial numbers, or −1. */
 interface DisplayState extends Pick<TimelineRenderConfig, 'layout' | 'palette' | 'marks' | 'height'> {
   /** The time (µs) up to which the run has been simulated. */
-  readonly known: number
+  readonly simulatedUntil: number
   /** In CSS pixels from the left edge. */
   readonly playhead: number
   readonly hovered: number
@@ -61,15 +61,16 @@ export class TimelineCanvas {
     const changedFrom = this.statuses.update(this.run.records.conditions)
     if (changedFrom < Infinity) this.laneTiles.invalidate(changedFrom, Infinity, true)
     // Icons are frequent and not urgent, so their redraw is throttled.
-    const iconsFrom = this.icons.update(this.run.records.facts) - TILE_OVERHANG_PX * timelineCamera.perPixel
+    const iconsFrom =
+      this.icons.update(this.run.records.facts) - TILE_OVERHANG_PX * timelineCamera.microsPerPixel
     if (iconsFrom < Infinity) this.laneTiles.invalidate(iconsFrom, Infinity)
   }
 
-  show({ known, playhead, hovered, selected, ...appearance }: DisplayState, time: number): void {
-    const { start, perPixel, width } = timelineCamera
-    const isNew = this.configure({ ...appearance, width, ratio: devicePixelRatio, perPixel })
+  show({ simulatedUntil, playhead, hovered, selected, ...appearance }: DisplayState, time: number): void {
+    const { start, microsPerPixel, width } = timelineCamera
+    const isNew = this.configure({ ...appearance, width, ratio: devicePixelRatio, microsPerPixel })
     const drew = this.drawTiles(appearance.layout, time)
-    const end = Math.min(known, start + timelineCamera.span)
+    const end = Math.min(simulatedUntil, start + timelineCamera.span)
     const shown = [start, end, playhead, hovered, selected]
     if (!isNew && !drew && shown.every((value, i) => value === this.shown[i])) return
     this.shown = shown
@@ -77,7 +78,7 @@ export class TimelineCanvas {
       ...this.highlight(hovered, HIGHLIGHT_WIDTH_PX.hovered),
       ...this.highlight(selected, HIGHLIGHT_WIDTH_PX.selected),
     ]
-    this.renderer.send({ kind: 'show', start, known: end, playhead, highlights })
+    this.renderer.send({ kind: 'show', start, simulatedUntil: end, playhead, highlights })
   }
 
   private configure(config: TimelineRenderConfig): boolean {
@@ -85,16 +86,16 @@ export class TimelineCanvas {
     this.config = config
     this.canvas.style.width = `${config.width}px`
     this.canvas.style.height = `${config.height}px`
-    this.messageTiles.clear(config.perPixel)
-    this.laneTiles.clear(config.perPixel)
+    this.messageTiles.clear(config.microsPerPixel)
+    this.laneTiles.clear(config.microsPerPixel)
     this.renderer.send({ kind: 'configure', config })
     return true
   }
 
   private drawTiles(layout: TimelineLayout, time: number): boolean {
-    const { start, perPixel, width } = timelineCamera
+    const { start, microsPerPixel, width } = timelineCamera
     const viewOf = (index: number): TimelineViewport => {
-      return { start: index * TILE_WIDTH_PX * perPixel, perPixel, width: TILE_WIDTH_PX }
+      return { start: index * TILE_WIDTH_PX * microsPerPixel, microsPerPixel, width: TILE_WIDTH_PX }
     }
     const messages = this.messageTiles.takeDue(start, width, time)
     for (const index of messages) {
@@ -104,8 +105,11 @@ export class TimelineCanvas {
     const lanes = this.laneTiles.takeDue(start, width, time)
     for (const index of lanes) {
       const from = viewOf(index).start
-      const to = from + TILE_WIDTH_PX * perPixel
-      const icons = this.icons.within(from - TILE_OVERHANG_PX * perPixel, to + TILE_OVERHANG_PX * perPixel)
+      const to = from + TILE_WIDTH_PX * microsPerPixel
+      const icons = this.icons.within(
+        from - TILE_OVERHANG_PX * microsPerPixel,
+        to + TILE_OVERHANG_PX * microsPerPixel,
+      )
       const slice = { ...this.statuses.within(from, to, layout.servers), icons }
       this.renderer.send({ kind: 'lanes', index, slice })
     }
@@ -125,7 +129,7 @@ const isSameConfig = (a: TimelineRenderConfig, b: TimelineRenderConfig): boolean
   a.width === b.width &&
   a.height === b.height &&
   a.ratio === b.ratio &&
-  a.perPixel === b.perPixel &&
+  a.microsPerPixel === b.microsPerPixel &&
   a.palette === b.palette &&
   a.marks === b.marks &&
   isSameTimelineLayout(a.layout, b.layout)

@@ -27,7 +27,7 @@ export interface TimelineElements {
   readonly term: HTMLElement
   readonly playhead: HTMLElement
   /** The hover tooltip. */
-  readonly tip: HTMLElement
+  readonly tooltip: HTMLElement
   /** Called when the number of lanes changes. */
   onServers(servers: number): void
 }
@@ -89,7 +89,7 @@ export class TimelineController {
   }
 
   dispose(): void {
-    for (const stop of this.disposers) stop()
+    for (const cleanup of this.disposers) cleanup()
     timelineCamera.isScrubbing = false
   }
 
@@ -161,7 +161,7 @@ export class TimelineController {
       this.layout,
       timelineCamera.timeAt(x),
       y,
-      timelineCamera.perPixel,
+      timelineCamera.microsPerPixel,
     )
   }
 
@@ -202,8 +202,8 @@ export class TimelineController {
   private updateHighlights({ flights }: Frame): void {
     const { selection } = this.run.state.getState()
     const { pointer } = this
-    const isFree = pointer !== null && this.iconAt(pointer.x, pointer.y) === null
-    this.hovered = isFree ? this.messageNear(pointer.x, pointer.y) : -1
+    const canHoverMessage = pointer !== null && this.iconAt(pointer.x, pointer.y) === null
+    this.hovered = canHoverMessage ? this.messageNear(pointer.x, pointer.y) : -1
     // Only in-flight messages can be looked up, so keep the previous serial number after delivery.
     if (selection?.kind !== 'message') this.selected = -1
     else
@@ -213,29 +213,41 @@ export class TimelineController {
   private updateMarks(): void {
     const { layout, palette, measureContext } = this
     const { script } = this.run.state.getState().scenario
-    const inputs = [script, timelineCamera.perPixel, layout.labelRows.length, layout.fontSize, palette]
+    const inputs = [script, timelineCamera.microsPerPixel, layout.labelRows.length, layout.fontSize, palette]
     if (inputs.every((value, i) => value === this.markInputs[i])) return
-    this.marks = layOutInterventionMarks(measureContext, script, timelineCamera.perPixel, layout, palette)
+    this.marks = layOutInterventionMarks(
+      measureContext,
+      script,
+      timelineCamera.microsPerPixel,
+      layout,
+      palette,
+    )
     this.markInputs = inputs
   }
 
   private show(now: number, time: number): void {
-    const known = Math.max(this.run.records.knownTo, now)
+    const simulatedUntil = Math.max(this.run.records.knownTo, now)
     const { canvas, palette, layout, height, marks, hovered, selected } = this
-    const { start, perPixel, width } = timelineCamera
+    const { start, microsPerPixel, width } = timelineCamera
     canvas.show(
-      { layout, palette, marks, height, known, playhead: getPlayheadX(now), hovered, selected },
+      { layout, palette, marks, height, simulatedUntil, playhead: getPlayheadX(now), hovered, selected },
       time,
     )
-    this.term.update(canvas.statuses.termStarts, layout, palette, { start, perPixel, width }, { now, known })
+    this.term.update(
+      canvas.statuses.termStarts,
+      layout,
+      palette,
+      { start, microsPerPixel, width },
+      { now, simulatedUntil },
+    )
   }
 
   private updateTooltip(): void {
     const { pointer, height } = this
-    const { tip, plot } = this.elements
+    const { tooltip, plot } = this.elements
     // Even a redundant assignment would trigger a style recalculation.
     const hidden = pointer === null
-    if (tip.hidden !== hidden) tip.hidden = hidden
+    if (tooltip.hidden !== hidden) tooltip.hidden = hidden
     if (pointer === null) return
     const mark = this.markAt(pointer.x, pointer.y)
     const icon = this.iconAt(pointer.x, pointer.y)
@@ -246,7 +258,7 @@ export class TimelineController {
       this.run.records.message(this.hovered),
     )
     plot.style.cursor = this.hovered >= 0 || mark !== null || icon !== null ? 'pointer' : 'default'
-    showTimelineTooltip(tip, pointer, text, timelineCamera.width, height)
+    showTimelineTooltip(tooltip, pointer, text, timelineCamera.width, height)
   }
 
   private markAt(x: number, y: number): InterventionMark | null {
@@ -259,7 +271,7 @@ export class TimelineController {
 }
 
 function requireContext<T>(context: T | null): T {
-  if (context === null) throw new Error('there is nothing to draw with')
+  if (context === null) throw new Error('a 2D canvas context is not available')
   return context
 }
 

@@ -40,8 +40,8 @@ const records = (messages: MessageRecord[], rewrites = 0, evicted = 0) => ({
 })
 
 describe('camera', () => {
-  const at = (start: number, perPixel: number, width: number) =>
-    Object.assign(new TimelineCamera(), { start, perPixel, width })
+  const at = (start: number, microsPerPixel: number, width: number) =>
+    Object.assign(new TimelineCamera(), { start, microsPerPixel, width })
 
   test('xOf and timeAt are inverses', () => {
     const camera = at(5000, 250, 800)
@@ -54,7 +54,7 @@ describe('camera', () => {
     const camera = at(1_000_000, 1600, 1000)
     const time = camera.timeAt(700)
     camera.zoom(1.5, 700)
-    expect(camera.perPixel).toBeCloseTo(1600 / 1.5)
+    expect(camera.microsPerPixel).toBeCloseTo(1600 / 1.5)
     expect(camera.xOf(time)).toBeCloseTo(700)
   })
 
@@ -72,7 +72,7 @@ describe('camera', () => {
     expect(camera.canZoom(1)).toBe(false)
     for (let i = 0; i < 50; i++) camera.zoomStep(-1)
     expect(camera.canZoom(-1)).toBe(false)
-    expect(camera.perPixel).toBeGreaterThan(1600)
+    expect(camera.microsPerPixel).toBeGreaterThan(1600)
   })
 
   test('stays at the start until the playhead reaches 80% of the width, then follows it', () => {
@@ -301,7 +301,8 @@ describe('lane icons', () => {
     ])
     const layout = computeTimelineLayout(190, 5)
     const near = (x: number, server: number, below = 0) =>
-      findLaneIconAt(index, layout, { start: 0, perPixel: 1 }, x, serverLaneY(layout, server) + below)?.kind
+      findLaneIconAt(index, layout, { start: 0, microsPerPixel: 1 }, x, serverLaneY(layout, server) + below)
+        ?.kind
     expect([near(3.4, 2), near(2, 5, 5), near(7, 2), near(12, 2)]).toEqual([
       'storageLost',
       'caughtUp',
@@ -348,7 +349,7 @@ describe('tiles', () => {
 
   test('are stale only where something changed', () => {
     const stale = (from: number, to: number) =>
-      [0, 1, 2, 3].filter((place) => tileOverlapsInterval(place, from, to, 1000))
+      [0, 1, 2, 3].filter((tile) => tileOverlapsInterval(tile, from, to, 1000))
     expect(stale(span + 9000, span + 20_000)).toEqual([1])
     expect(stale(span - 9000, 2 * span + 9000)).toEqual([0, 1, 2])
     expect(stale(span + 1000, span + 2000)).toEqual([0, 1])
@@ -407,8 +408,8 @@ describe('message lines', () => {
     ['InstallSnapshot', 'plain', 'snapshot'],
     ['InstallSnapshotReply', 'accepted', 'accept'],
     ['TimeoutNow', 'plain', 'timeoutNow'],
-  ])('%s, %s, is drawn as %s', ([kind, tone, look]) => {
-    expect(getMessageLineStyle(message(0, 10, { kind, tone }))).toBe(look)
+  ])('%s, %s, is drawn as %s', ([kind, tone, style]) => {
+    expect(getMessageLineStyle(message(0, 10, { kind, tone }))).toBe(style)
   })
 
   test('vote requests and grants have a candidate, but other replies do not', () => {
@@ -470,7 +471,7 @@ test('the presentation layout fits the height and scales its text', () => {
 
 test('auto-fit keeps the whole run visible and restores the zoom afterward', () => {
   const camera = new TimelineCamera()
-  const { perPixel } = camera
+  const { microsPerPixel } = camera
   camera.startAutoFit(900_000)
   for (const now of [0, 900_000, 2_000_000, 5_000_000]) {
     camera.advance(now, 16, true, false)
@@ -478,7 +479,7 @@ test('auto-fit keeps the whole run visible and restores the zoom afterward', () 
     expect(camera.xOf(now)).toBeLessThan(camera.width)
   }
   camera.stopAutoFit()
-  expect(camera.perPixel).toBe(perPixel)
+  expect(camera.microsPerPixel).toBe(microsPerPixel)
   expect(camera.xOf(5_000_000)).toBeLessThan(camera.width)
 })
 
@@ -491,7 +492,7 @@ test('a fit requested before the timeline is measured applies once it is', () =>
 })
 
 test('axis ticks are round and independent of the scroll position', () => {
-  const ticks = computeAxisTicks({ start: 50_000, perPixel: 1000, width: 500 })
+  const ticks = computeAxisTicks({ start: 50_000, microsPerPixel: 1000, width: 500 })
   expect(ticks).toEqual([100_000, 200_000, 300_000, 400_000, 500_000])
-  expect(computeAxisTicks({ start: 99_999.7, perPixel: 1000, width: 500 })[0]).toBe(100_000)
+  expect(computeAxisTicks({ start: 99_999.7, microsPerPixel: 1000, width: 500 })[0]).toBe(100_000)
 })

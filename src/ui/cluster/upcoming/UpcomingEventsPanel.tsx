@@ -98,9 +98,9 @@ interface Props {
 /** A list row for a scheduled event, with a countdown, a description and actions. */
 export const UpcomingEventRow = memo(function UpcomingEventRow({ next, script, selected }: Props) {
   const run = useRun()
-  const ahead = resolveUpcomingEvent(next, script)
-  if (ahead === null) return null
-  const description = formatUpcomingEventLine(ahead).map((part, i) =>
+  const resolved = resolveUpcomingEvent(next, script)
+  if (resolved === null) return null
+  const description = formatUpcomingEventLine(resolved).map((part, i) =>
     part.strong === true ? <b key={i}>{part.text}</b> : part.text,
   )
   const flight = 'flight' in next ? next.flight : null

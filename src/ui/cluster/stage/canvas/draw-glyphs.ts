@@ -81,7 +81,7 @@ const PRE_VOTE_DASHES = [2.4, 4.6]
 /** Draws a check mark or cross on a disc, optionally with a dashed outline. */
 function drawReply(
   context: Context2D,
-  sign: string,
+  symbolColor: string,
   accepted: boolean,
   dashes: number[] | null = null,
 ): void {
@@ -93,7 +93,7 @@ function drawReply(
     context.stroke()
     context.setLineDash([])
   }
-  context.strokeStyle = sign
+  context.strokeStyle = symbolColor
   context.lineWidth = 2
   context.beginPath()
   if (accepted) {
@@ -111,9 +111,9 @@ function drawReply(
 
 /** Prints a term or candidate ID, for monochrome output. */
 function drawNumber(context: Context2D, color: string, number: number, x: number, size: number): void {
-  const fits = number < 10 ? size : 0.7 * size
+  const fontSize = number < 10 ? size : 0.7 * size
   context.fillStyle = color
-  context.font = `650 ${fits}px Inter`
+  context.font = `650 ${fontSize}px Inter`
   context.textAlign = 'center'
   context.textBaseline = 'middle'
   context.fillText(`${number}`, x, 0)

@@ -45,6 +45,7 @@ export const MESSAGE_GLYPH_KINDS = [
   'snapshot',
   'timeoutNow',
 ] as const
+/** The shape with which a message is drawn on the stage. */
 export type MessageGlyphKind = (typeof MESSAGE_GLYPH_KINDS)[number]
 
 /** Returns the shape that represents a message on the stage. */

@@ -40,7 +40,10 @@ export function readStagePalette(element: Element = document.documentElement): S
   }
   const terms = TERM_COLOR_TOKENS.map((name) => color(`--${name}`))
   const trails = Object.fromEntries(
-    [...Object.values(glyphs), ...terms].map((one) => [one, `color-mix(in srgb, ${one} 38%, transparent)`]),
+    [...Object.values(glyphs), ...terms].map((opaque) => [
+      opaque,
+      `color-mix(in srgb, ${opaque} 38%, transparent)`,
+    ]),
   )
   return {
     surface: color('--surface'),

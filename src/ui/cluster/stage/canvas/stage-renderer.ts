@@ -135,26 +135,26 @@ export function drawServerTimers(stage: StageDrawContext, { timers }: PackedStag
   for (let i = 0; i < timers.length; i += PACKED_TIMER_STRIDE) {
     const kind = STAGE_TIMER_KINDS[at(timers, i)] ?? 'election'
     const [from, to] = [at(timers, i + 4), at(timers, i + 5)]
-    const left = Math.max(0, Math.min(1, (to - now) / (to - from)))
-    if (left === 0) continue
-    const place = getNodePosition(layout, at(timers, i + 1))
+    const remaining = Math.max(0, Math.min(1, (to - now) / (to - from)))
+    if (remaining === 0) continue
+    const center = getNodePosition(layout, at(timers, i + 1))
     if (kind === 'write') {
-      drawDiskWrite(stage, place, 1 - left)
+      drawDiskWrite(stage, center, 1 - remaining)
       continue
     }
     context.globalAlpha = at(timers, i + 2) === 1 ? 0.45 : 1
     const term = stageTermColor(palette, at(timers, i + 3))
     const { glyphs, surface } = palette
     context.strokeStyle = { election: term, lease: glyphs.accept, quorum: surface }[kind]
-    const [out, width] = TIMER_ARCS[kind]
+    const [offset, width] = TIMER_ARCS[kind]
     context.lineWidth = width * layout.scale
     context.beginPath()
     context.arc(
-      place.x,
-      place.y,
-      (SERVER_DISC_RADIUS + out) * layout.scale,
+      center.x,
+      center.y,
+      (SERVER_DISC_RADIUS + offset) * layout.scale,
       -Math.PI / 2,
-      -Math.PI / 2 + 2 * Math.PI * left,
+      -Math.PI / 2 + 2 * Math.PI * remaining,
     )
     context.stroke()
   }
@@ -171,14 +171,14 @@ function drawDiskWrite(
   const [left, barY] = [x - DISK_WRITE_BAR_HALF_WIDTH * scale, y + (SERVER_DISC_RADIUS + 27) * scale]
   context.strokeStyle = palette.ink
   context.lineWidth = 2.4 * scale
-  for (const [alpha, share] of [
+  for (const [alpha, fraction] of [
     [0.25, 1],
     [1, done],
   ] as const) {
     context.globalAlpha = alpha
     context.beginPath()
     context.moveTo(left, barY)
-    context.lineTo(left + 2 * DISK_WRITE_BAR_HALF_WIDTH * scale * share, barY)
+    context.lineTo(left + 2 * DISK_WRITE_BAR_HALF_WIDTH * scale * fraction, barY)
     context.stroke()
   }
 }

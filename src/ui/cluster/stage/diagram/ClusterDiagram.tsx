@@ -115,11 +115,11 @@ export function findVoteInOpenElection(
 ): ServerId | null {
   if (role !== 'follower' || state === 'down') return null
   const isOpen = servers.some(
-    (one) =>
-      one.id === votedFor &&
-      one.role === 'candidate' &&
-      one.state !== 'down' &&
-      one.currentTerm === currentTerm,
+    (server) =>
+      server.id === votedFor &&
+      server.role === 'candidate' &&
+      server.state !== 'down' &&
+      server.currentTerm === currentTerm,
   )
   return isOpen ? votedFor : null
 }
@@ -134,7 +134,7 @@ interface LinksProps {
 
 /** Draws a line between each pair of servers: dotted if either has crashed, and with a bar across it if cut. */
 const Links = memo(function Links({ layout, down, cuts }: LinksProps) {
-  const off = new Set(down.split(' ').map(Number))
+  const crashed = new Set(down.split(' ').map(Number))
   const cut = new Set(cuts.split(' '))
   const pairs = layout.servers.flatMap((a, i) =>
     layout.servers.slice(i + 1).map((b, k) => ({ a, b, from: i + 1, to: i + 2 + k })),
@@ -144,7 +144,7 @@ const Links = memo(function Links({ layout, down, cuts }: LinksProps) {
       {pairs.map(({ a, b, from, to }) => {
         const forward = cut.has(`${from}>${to}`)
         const backward = cut.has(`${to}>${from}`)
-        const state = forward && backward ? 'cut' : off.has(from) || off.has(to) ? 'off' : ''
+        const state = forward && backward ? 'cut' : crashed.has(from) || crashed.has(to) ? 'off' : ''
         return (
           <g key={`${from}-${to}`}>
             <line className={`link ${state}`} x1={a.x} y1={a.y} x2={b.x} y2={b.y} />
@@ -246,6 +246,6 @@ function clearanceFromServer(dx: number, dy: number, scale: number): number {
   const bottom = (roleLabelBaseline(size) + 8) * scale
   const side = LABEL_HALF_WIDTH_EM * size * scale
   // A shallow arrow passes above the label box. A steeper one exits through its side or bottom.
-  const beside = Math.abs(dx) * (SERVER_DISC_RADIUS + 11) * scale > dy * side
-  return beside ? disc : Math.max(disc, Math.min(bottom / dy, side / Math.abs(dx)))
+  const passesAboveLabel = Math.abs(dx) * (SERVER_DISC_RADIUS + 11) * scale > dy * side
+  return passesAboveLabel ? disc : Math.max(disc, Math.min(bottom / dy, side / Math.abs(dx)))
 }

@@ -37,11 +37,11 @@ interface Props {
   /** In CSS pixels. */
   readonly minFontSize: number
   readonly isLesson: boolean
-  readonly beside: SideBySideStageOptions | null
+  readonly sideBySide: SideBySideStageOptions | null
 }
 
 /** Connects the cluster diagram to the current run, adding clients, highlights and click handling. */
-export function LiveClusterDiagram({ layout, minFontSize, isLesson, beside }: Props) {
+export function LiveClusterDiagram({ layout, minFontSize, isLesson, sideBySide }: Props) {
   const run = useRun()
   const servers = useRunState(useStableServersSelector())
   const cuts = useRunState(({ frame }) => frame?.cuts)
@@ -50,7 +50,7 @@ export function LiveClusterDiagram({ layout, minFontSize, isLesson, beside }: Pr
   const chosen = useTour((tour) => (isServerQuestion(tour) ? tour.chosen : NO_SERVERS))
   const targets = useHighlightTargets()
   // Side-by-side stages have no caption, so nothing is highlighted.
-  const highlights = beside === null ? targets : NO_TARGETS
+  const highlights = sideBySide === null ? targets : NO_TARGETS
   const source = findConfigurationSource(servers)
   return (
     <ClusterDiagram
@@ -62,14 +62,14 @@ export function LiveClusterDiagram({ layout, minFontSize, isLesson, beside }: Pr
       groups={groups}
       chosen={chosen}
       highlighted={serializeHighlightedServers(highlights)}
-      stageId={beside?.name}
+      stageId={sideBySide?.name}
       onPick={(id) =>
         isLesson || isAwaitingServerAnswer(run) ? chooseTourAnswer(run, id) : applyToolToServer(run, id)
       }
     >
       <HighlightedLinks layout={layout} targets={highlights} />
       <HighlightedMessages layout={layout} targets={highlights} />
-      {beside?.marks(layout)}
+      {sideBySide?.marks(layout)}
       {source?.leaderState?.transfer != null && (
         <LeadershipTransferArrow leader={source} transfer={source.leaderState.transfer} layout={layout} />
       )}

@@ -20,12 +20,12 @@ test.for<[string, Partial<LeaderStateFrame>, typeof writing | null, string[]]>([
     writing,
     ['commands held', '1 read waits', '2 held'],
   ],
-])('%s', ([, more, its, texts]) => {
+])('%s', ([, overrides, pendingWrite, texts]) => {
   expect(
     describePendingWork({
       lastIndex: logIndex(5),
-      leaderState: { ...IDLE_LEADER_STATE, ...more },
-      writing: its,
+      leaderState: { ...IDLE_LEADER_STATE, ...overrides },
+      writing: pendingWrite,
     }),
   ).toEqual(texts)
 })

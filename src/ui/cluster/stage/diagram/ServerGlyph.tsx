@@ -16,9 +16,9 @@ interface Props {
   server: ServerFrame
   position: StagePoint
   scale: number
-  standing: MembershipStatus
+  membership: MembershipStatus
   /** Who counts this server as a member, if that is disputed; otherwise empty. */
-  to: string
+  countedBy: string
   /** The current catch-up round for learners (Thesis §4.2.1). */
   round: number
   selected: boolean
@@ -48,7 +48,7 @@ export const ServerGlyph = memo(function ServerGlyph(props: Props) {
     server,
     position,
     scale,
-    standing,
+    membership,
     selected,
     emphasis,
     vote,
@@ -62,11 +62,11 @@ export const ServerGlyph = memo(function ServerGlyph(props: Props) {
   const { id, state, role, currentTerm } = server
   const color = termColor(currentTerm)
   const { name, term, role: line } = serverLabelMetrics(scale, minFontSize)
-  const leads = role === 'leader' && state !== 'down'
-  const inDisc = state === 'down' ? 'crashed' : `term ${currentTerm}`
+  const isLeader = role === 'leader' && state !== 'down'
+  const discText = state === 'down' ? 'crashed' : `term ${currentTerm}`
   // Omit the text inside the disc if the minimum font size is too large for it.
   const isLabeledBelow = state === 'down' && minFontSize > MIN_FONT_SIZE_PX
-  const hasRoom = !isLabeledBelow && inDisc.length * term.size < 3.1 * SERVER_DISC_RADIUS
+  const hasRoom = !isLabeledBelow && discText.length * term.size < 3.1 * SERVER_DISC_RADIUS
   const onKey = (event: KeyboardEvent) => {
     if (event.key !== 'Enter' && event.key !== ' ') return
     event.preventDefault()
@@ -75,7 +75,7 @@ export const ServerGlyph = memo(function ServerGlyph(props: Props) {
   }
   return (
     <g
-      className={`server ${state} ${leads ? 'leads' : role} ${standing} ${emphasis}`}
+      className={`server ${state} ${isLeader ? 'leads' : role} ${membership} ${emphasis}`}
       transform={formatSvgTransform(position, scale)}
       role="button"
       tabIndex={0}
@@ -92,9 +92,9 @@ export const ServerGlyph = memo(function ServerGlyph(props: Props) {
       <circle
         className="server-disc"
         r={SERVER_DISC_RADIUS}
-        style={leads ? { fill: color, stroke: color } : undefined}
+        style={isLeader ? { fill: color, stroke: color } : undefined}
       />
-      {leads && <Crown color={color} />}
+      {isLeader && <Crown color={color} />}
       {role.endsWith('candidate') && state !== 'down' && (
         <VoteDots votes={votesOf(server)} color={candidateColor(id)} />
       )}
@@ -104,12 +104,12 @@ export const ServerGlyph = memo(function ServerGlyph(props: Props) {
       </text>
       {hasRoom && (
         <text className="server-term" y={term.y} style={{ fontSize: term.size }}>
-          {inDisc}
+          {discText}
         </text>
       )}
       <LogTail server={server} maxEntries={tail} isMonochrome={isMonochrome} />
-      {(standing === 'old' || standing === 'both') && <VoterSetBadge set="old" size={line.size} />}
-      {(standing === 'new' || standing === 'both') && <VoterSetBadge set="new" size={line.size} />}
+      {(membership === 'old' || membership === 'both') && <VoterSetBadge set="old" size={line.size} />}
+      {(membership === 'new' || membership === 'both') && <VoterSetBadge set="new" size={line.size} />}
       <text
         id={roleLabelElementId(id, stageId)}
         className="server-role"
@@ -131,8 +131,8 @@ function arePropsEqual(a: Props, b: Props): boolean {
   return (
     a.position === b.position &&
     a.scale === b.scale &&
-    a.standing === b.standing &&
-    a.to === b.to &&
+    a.membership === b.membership &&
+    a.countedBy === b.countedBy &&
     a.round === b.round &&
     a.selected === b.selected &&
     a.emphasis === b.emphasis &&
@@ -168,26 +168,26 @@ const roleText = (props: Props): string =>
     .join(', ')
 
 /** Lists the server's role and special conditions, most important first. */
-function statusLabels({ server, standing, to, round, vote }: Props): string[] {
+function statusLabels({ server, membership, countedBy, round, vote }: Props): string[] {
   const { state, role } = server
   if (state === 'down') return ['Off', 'disk kept']
   const name = role.charAt(0).toUpperCase() + role.slice(1)
-  const waits = describePendingWork(server)
-  if (state === 'paused') waits.unshift('paused')
-  if (standing === 'learner') return [`Learner, round ${round}`, ...waits]
-  if (standing === 'outside')
-    return role === 'follower' ? ['Not a member', ...waits] : [name, 'not a member', ...waits]
-  if (to === '') return [vote === null ? name : `Vote: ${formatServerName(vote)}`, ...waits]
-  const by = to === 'itself' ? 'by its log' : `for ${to}`
-  return role === 'follower' ? [`Member ${by}`, ...waits] : [name, by, ...waits]
+  const pending = describePendingWork(server)
+  if (state === 'paused') pending.unshift('paused')
+  if (membership === 'learner') return [`Learner, round ${round}`, ...pending]
+  if (membership === 'outside')
+    return role === 'follower' ? ['Not a member', ...pending] : [name, 'not a member', ...pending]
+  if (countedBy === '') return [vote === null ? name : `Vote: ${formatServerName(vote)}`, ...pending]
+  const by = countedBy === 'itself' ? 'by its log' : `for ${countedBy}`
+  return role === 'follower' ? [`Member ${by}`, ...pending] : [name, by, ...pending]
 }
 
 function accessibleLabel(props: Props): string {
-  const { server, standing, vote } = props
+  const { server, membership, vote } = props
   const { id, currentTerm, lastIndex, commitIndex, state } = server
   const log = lastIndex === 0 ? 'empty log' : `log to ${lastIndex}, committed to ${commitIndex}`
   const set =
-    standing in VOTER_SET_LABELS ? `, ${VOTER_SET_LABELS[standing as keyof typeof VOTER_SET_LABELS]}` : ''
+    membership in VOTER_SET_LABELS ? `, ${VOTER_SET_LABELS[membership as keyof typeof VOTER_SET_LABELS]}` : ''
   const roles = statusLabels({ ...props, vote: null })
   const voted = vote === null ? '' : `, voted for ${formatServerName(vote)}`
   return `${formatServerName(id)}, ${state === 'down' ? 'crashed' : roles.join(', ').toLowerCase()}${voted}${set}, term ${currentTerm}, ${log}`
@@ -358,13 +358,13 @@ export function describePendingWork({
   leaderState,
   writing,
 }: Pick<ServerFrame, 'lastIndex' | 'leaderState' | 'writing'>): string[] {
-  const waits: string[] = []
+  const pending: string[] = []
   if (leaderState !== null) {
     const { transfer, reads, batchDue, batchFrom } = leaderState
-    if (transfer !== null) waits.push('commands held')
-    if (reads.length > 0) waits.push(reads.length === 1 ? '1 read waits' : `${reads.length} reads wait`)
-    if (batchDue < Infinity) waits.push(`batch of ${lastIndex - batchFrom + 1}`)
+    if (transfer !== null) pending.push('commands held')
+    if (reads.length > 0) pending.push(reads.length === 1 ? '1 read waits' : `${reads.length} reads wait`)
+    if (batchDue < Infinity) pending.push(`batch of ${lastIndex - batchFrom + 1}`)
   }
-  if (writing !== null && writing.held > 0) waits.push(`${writing.held} held`)
-  return waits
+  if (writing !== null && writing.held > 0) pending.push(`${writing.held} held`)
+  return pending
 }

@@ -8,7 +8,7 @@ import {
 } from './glyph-metrics.ts'
 import { computeStageLayout, defaultStageInsets, pointOnMessagePath } from './stage-layout.ts'
 
-const lesson = { top: 22, bottom: 22, help: 0 }
+const lesson = { top: 22, bottom: 22, hintHeight: 0 }
 const screens = [
   ['a lesson on a phone', 390, 262, lesson],
   ['a lesson on a laptop', 782, 668, lesson],
@@ -22,7 +22,7 @@ describe.for(screens)('on %s', ([, width, height, insets]) => {
     const layout = computeStageLayout(count, width, height, insets)
     const { servers, scale } = layout
     const size = roleLabelFontSize(scale, MIN_FONT_SIZE_PX)
-    const halfWord = 2.05 * size * scale // half the width of “Follower”
+    const halfLabel = 2.05 * size * scale // half the width of “Follower”
     for (const [i, a] of servers.entries())
       for (const [k, b] of servers.entries()) {
         if (k <= i) continue
@@ -30,7 +30,7 @@ describe.for(screens)('on %s', ([, width, height, insets]) => {
         const crossed = servers.filter(({ x, y }) =>
           mark.some(
             (point) =>
-              Math.abs(point.x - x) < halfWord &&
+              Math.abs(point.x - x) < halfLabel &&
               point.y > y + SERVER_DISC_RADIUS * scale &&
               point.y < y + roleLabelBaseline(size) * scale,
           ),
@@ -49,13 +49,13 @@ describe.for(screens)('on %s', ([, width, height, insets]) => {
       const [a, b] = [layout.servers[from - 1], layout.servers[to - 1]]
       if (a === undefined || b === undefined) throw new Error('no such server')
       const [dx, dy] = [b.x - a.x, b.y - a.y]
-      const share = (along: number) => {
+      const fractionAt = (along: number) => {
         const { x, y } = pointOnMessagePath(layout, from, to, along)
         return ((x - a.x) * dx + (y - a.y) * dy) / (dx * dx + dy * dy)
       }
-      expect(share(0.5)).toBeCloseTo(getCutMarkPosition(layout, from, to))
-      const way = Array.from({ length: 21 }, (_, i) => share(i / 20))
-      expect(way).toEqual(way.toSorted((one, other) => one - other))
+      expect(fractionAt(0.5)).toBeCloseTo(getCutMarkPosition(layout, from, to))
+      const fractions = Array.from({ length: 21 }, (_, i) => fractionAt(i / 20))
+      expect(fractions).toEqual(fractions.toSorted((left, right) => left - right))
     }
   })
 })

@@ -23,7 +23,9 @@ const LABEL_HALF_WIDTHS_EM = [4, 2.8, 2.15] as const
  */
 export function placeCutMarks(servers: readonly StagePoint[], scale: number, minFontSize: number): number[] {
   const size = roleLabelFontSize(scale, minFontSize)
-  const boxes = LABEL_HALF_WIDTHS_EM.map((half) => servers.map((place) => labelBox(place, half, size, scale)))
+  const boxes = LABEL_HALF_WIDTHS_EM.map((half) =>
+    servers.map((center) => labelBox(center, half, size, scale)),
+  )
   const placeMark = (a: StagePoint, b: StagePoint) => {
     for (const labels of boxes) {
       const fraction = findClearPosition(a, b, scale, labels)
@@ -80,9 +82,10 @@ function findClearPosition(
   scale: number,
   labels: readonly Box[],
 ): number | null {
-  const free = 1 - 2 * coveredLinkFraction(SERVER_DISC_RADIUS * scale + 6, Math.hypot(b.x - a.x, b.y - a.y))
-  for (let off = 0; off <= MAX_OFFSET * free; off += SEARCH_STEP)
-    for (const fraction of [MIDDLE + off, MIDDLE - off])
+  const visibleFraction =
+    1 - 2 * coveredLinkFraction(SERVER_DISC_RADIUS * scale + 6, Math.hypot(b.x - a.x, b.y - a.y))
+  for (let offset = 0; offset <= MAX_OFFSET * visibleFraction; offset += SEARCH_STEP)
+    for (const fraction of [MIDDLE + offset, MIDDLE - offset])
       if (
         sampleCutMarkPoints(a, b, fraction, scale).every(
           (point) => !labels.some((box) => isInside(point, box)),

@@ -54,10 +54,10 @@ const CHIP_ROW_WIDTH_PX = 440
 export interface StageInsets {
   readonly top: number
   /** The part of `top` that a small ring can reclaim when the status chips fit beside S1. */
-  readonly spare?: number
+  readonly reclaimableTop?: number
   readonly bottom: number
   /** Extra space at the bottom for the active tool's hint. */
-  readonly help?: number
+  readonly hintHeight?: number
   /** The measured height of the toolbar, which overrides a smaller bottom inset. */
   readonly toolbarHeight?: number
   readonly minFontSize?: number
@@ -68,11 +68,11 @@ export interface StageInsets {
  * @param rows Number of additional rows of chips.
  */
 export function defaultStageInsets(width: number, rows = 0): StageInsets {
-  const below = { bottom: width < TOUCH_WIDTH_PX ? 73 : 65, help: 39 }
+  const below = { bottom: width < TOUCH_WIDTH_PX ? 73 : 65, hintHeight: 39 }
   if (width < CHIP_ROW_WIDTH_PX) return { top: 78 + 30 * rows, ...below }
-  if (width < NARROW_STAGE_WIDTH_PX) return { top: 50 + 30 * rows, spare: 20, ...below }
+  if (width < NARROW_STAGE_WIDTH_PX) return { top: 50 + 30 * rows, reclaimableTop: 20, ...below }
   // The chips are left of S1, so extra rows push the ring down only slightly.
-  return { top: 50 + 18 * rows, spare: 20, ...below }
+  return { top: 50 + 18 * rows, reclaimableTop: 20, ...below }
 }
 
 /**
@@ -117,39 +117,43 @@ function placeServers(
   insets: StageInsets,
 ): Omit<StageLayout, 'cutMarks'> {
   const isShallow = height < SHORT_STAGE_HEIGHT_PX
-  const spare = isShallow && count <= 5 ? (insets.spare ?? 0) : 0
-  const top = insets.top - spare
-  const bottom = Math.max(insets.bottom + (isShallow ? 0 : (insets.help ?? 0)), insets.toolbarHeight ?? 0)
-  const free = Math.max(120, height - top - bottom)
+  const reclaimableTop = isShallow && count <= 5 ? (insets.reclaimableTop ?? 0) : 0
+  const top = insets.top - reclaimableTop
+  const bottom = Math.max(
+    insets.bottom + (isShallow ? 0 : (insets.hintHeight ?? 0)),
+    insets.toolbarHeight ?? 0,
+  )
+  const freeHeight = Math.max(120, height - top - bottom)
   const minFontSize = insets.minFontSize ?? MIN_FONT_SIZE_PX
   // Enlarged text needs larger servers and a wider ring.
   const [larger, wider] = minFontSize > MIN_FONT_SIZE_PX ? [1.35, 3] : [1, 1.6]
-  const wanted = larger * (spare > 0 ? 1.1 : count <= 5 ? 1 : count <= 7 ? 0.88 : 0.76)
-  const ring = unitRing(count, free)
+  const preferredScale = larger * (reclaimableTop > 0 ? 1.1 : count <= 5 ? 1 : count <= 7 ? 0.88 : 0.76)
+  const ring = unitRing(count, freeHeight)
   const highest = Math.min(...ring.map(({ y }) => y))
   // An odd-sized ring has no server at the very bottom, so it can use a larger radius.
   const span = count === 1 ? 2 : Math.max(...ring.map(({ y }) => y)) - highest
-  const place = (scale: number): StagePoint[] => {
+  const positionsAtScale = (scale: number): StagePoint[] => {
     const above = (SERVER_DISC_RADIUS + 28) * scale
     const below =
       Math.max(SERVER_DISC_RADIUS + 46, roleLabelBaseline(roleLabelFontSize(scale, minFontSize)) + 6) * scale
-    const ry = Math.max(40, (free - above - below) / span)
+    const ry = Math.max(40, (freeHeight - above - below) / span)
     const rx = Math.min(
       Math.max(60, width / 2 - 84 * scale),
       Math.max(ry * wider, minRadiusX(ring, ry, scale)),
     )
-    const cy = top + above + (count === 1 ? (free - above - below) / 2 : -highest * ry)
+    const cy = top + above + (count === 1 ? (freeHeight - above - below) / 2 : -highest * ry)
     return ring.map(({ x, y }) => ({ x: width / 2 + rx * x, y: cy + ry * y }))
   }
   const tail = width < NARROW_STAGE_WIDTH_PX || minFontSize > MIN_FONT_SIZE_PX ? 7 : count > 7 ? 9 : 12
-  const guess = Math.max(60, Math.min(free / span / 0.96 - 40, (width / 2 - 78) / 1.12, 640))
-  let scale = Math.max(MIN_SCALE, Math.min(2.4, wanted * (0.35 + guess / 320)))
-  while (scale > MIN_SCALE && isCrowded(place(scale), scale, minFontSize, tail))
+  const estimatedRadius = Math.max(60, Math.min(freeHeight / span / 0.96 - 40, (width / 2 - 78) / 1.12, 640))
+  let scale = Math.max(MIN_SCALE, Math.min(2.4, preferredScale * (0.35 + estimatedRadius / 320)))
+  while (scale > MIN_SCALE && isCrowded(positionsAtScale(scale), scale, minFontSize, tail))
     scale = Math.max(MIN_SCALE, scale * 0.96)
   const clientScale = Math.max(minFontSize > MIN_FONT_SIZE_PX ? minFontSize / CLIENT_FONT_SIZE : 0.8, scale)
   // If three servers occupy the bottom corners, move the clients up.
-  const isTaken = count === 3 && (minFontSize > MIN_FONT_SIZE_PX || height < VERY_SHORT_STAGE_HEIGHT_PX)
-  const dock = { x: 34 * clientScale, y: isTaken ? 0.4 * height : height - bottom - 10 * scale }
+  const areCornersOccupied =
+    count === 3 && (minFontSize > MIN_FONT_SIZE_PX || height < VERY_SHORT_STAGE_HEIGHT_PX)
+  const dock = { x: 34 * clientScale, y: areCornersOccupied ? 0.4 * height : height - bottom - 10 * scale }
   // Stack the clients, or put them on opposite sides if a server would be in the way.
   const clients = [
     dock,
@@ -160,7 +164,7 @@ function placeServers(
   return {
     width,
     height,
-    servers: place(scale),
+    servers: positionsAtScale(scale),
     clients,
     clientScale,
     scale,
@@ -177,30 +181,31 @@ function isCrowded(
   tail: number,
 ): boolean {
   const size = roleLabelFontSize(scale, minFontSize)
-  const apart = (SERVER_DISC_RADIUS + Math.max(2.7 * size, 6.5 * tail)) * scale
-  return servers.some((one) =>
+  const minDistanceX = (SERVER_DISC_RADIUS + Math.max(2.7 * size, 6.5 * tail)) * scale
+  return servers.some((upper) =>
     servers.some(({ x, y }) => {
-      const below = y - one.y
+      const below = y - upper.y
       return (
         below > 11 * scale &&
         below < (SERVER_DISC_RADIUS + roleLabelBaseline(size) + 8) * scale &&
-        Math.abs(x - one.x) < apart
+        Math.abs(x - upper.x) < minDistanceX
       )
     }),
   )
 }
 
 /** Returns positions on the unit circle, clockwise from S1 at the top. A single server is centered. */
-function unitRing(count: number, free: number): StagePoint[] {
+function unitRing(count: number, freeHeight: number): StagePoint[] {
   if (count === 1) return [{ x: 0, y: 0 }]
   // On a short stage, flatten a large ring into two rows and rotate a small one, so that no server is
   // directly below another.
-  const isFlat = count > 5 && free < MIN_ROUND_RING_HEIGHT_PX.full
-  const turn = free < MIN_ROUND_RING_HEIGHT_PX.small && (count === 2 || count === 4) ? Math.PI / 2 / count : 0
+  const isFlat = count > 5 && freeHeight < MIN_ROUND_RING_HEIGHT_PX.full
+  const rotation =
+    freeHeight < MIN_ROUND_RING_HEIGHT_PX.small && (count === 2 || count === 4) ? Math.PI / 2 / count : 0
   // Spread the servers at the sides of a large ring to make room for their labels.
   const sideways = count > 6 ? 0.12 : 0
   return Array.from({ length: count }, (_, i) => {
-    const even = turn - Math.PI / 2 + (i * 2 * Math.PI) / count
+    const even = rotation - Math.PI / 2 + (i * 2 * Math.PI) / count
     const angle = even + sideways * Math.sin(2 * even)
     const y = Math.sin(angle)
     return { x: Math.cos(angle), y: isFlat ? Math.sign(y) * Math.sqrt(Math.abs(y)) : y }
@@ -227,8 +232,8 @@ export function interpolateStageLayout(a: StageLayout, b: StageLayout, fraction:
     from === undefined ? to : { x: mix(from.x, to.x), y: mix(from.y, to.y) }
   return {
     ...b,
-    servers: b.servers.map((place, i) => move(a.servers[i], place)),
-    clients: b.clients.map((place, i) => move(a.clients[i], place)),
+    servers: b.servers.map((position, i) => move(a.servers[i], position)),
+    clients: b.clients.map((position, i) => move(a.clients[i], position)),
     scale: mix(a.scale, b.scale),
     radius: mix(a.radius, b.radius),
   }
@@ -262,14 +267,15 @@ export function pointOnMessagePath(
   const dx = b.x - a.x
   const dy = b.y - a.y
   const length = Math.hypot(dx, dy) || 1
-  const bow = PATH_CURVATURE * layout.scale * Math.min(1, length / 160)
-  const cx = (a.x + b.x) / 2 - (dy / length) * bow
-  const cy = (a.y + b.y) / 2 + (dx / length) * bow
+  const curvature = PATH_CURVATURE * layout.scale * Math.min(1, length / 160)
+  const cx = (a.x + b.x) / 2 - (dy / length) * curvature
+  const cy = (a.y + b.y) / 2 + (dx / length) * curvature
   const start = fractionUnderNode(layout, from, length)
   const visible = 1 - start - fractionUnderNode(layout, to, length)
   // Vary the speed so that progress 0.5 lands on the link's cut mark, which may be off center.
-  const off = Math.max(from, to) > 9 ? 0 : (getCutMarkPosition(layout, from, to) - start) / visible - 0.5
-  const t = start + visible * (progress + 4 * off * progress * (1 - progress))
+  const markOffset =
+    Math.max(from, to) > 9 ? 0 : (getCutMarkPosition(layout, from, to) - start) / visible - 0.5
+  const t = start + visible * (progress + 4 * markOffset * progress * (1 - progress))
   const s = 1 - t
   return { x: s * s * a.x + 2 * s * t * cx + t * t * b.x, y: s * s * a.y + 2 * s * t * cy + t * t * b.y }
 }

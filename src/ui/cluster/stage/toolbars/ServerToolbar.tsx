@@ -66,8 +66,8 @@ function useOverlayBounds(bar: RefObject<HTMLElement | null>, id: ServerId | nul
     const measure = () => {
       const { left, top } = stage.getBoundingClientRect()
       const found = [...stage.querySelectorAll('.status-chips .chip, .legend[open] .legend-extensions')].map(
-        (one) => {
-          const box = one.getBoundingClientRect()
+        (element) => {
+          const box = element.getBoundingClientRect()
           return {
             left: box.left - left,
             top: box.top - top,
@@ -82,7 +82,8 @@ function useOverlayBounds(bar: RefObject<HTMLElement | null>, id: ServerId | nul
     const observer = new ResizeObserver(measure)
     // The majority chip is the exception, because its width varies a lot.
     const watch = () => {
-      for (const one of stage.querySelectorAll('.status-chips .majority, .legend')) observer.observe(one)
+      for (const element of stage.querySelectorAll('.status-chips .majority, .legend'))
+        observer.observe(element)
     }
     watch()
     measure()
@@ -91,7 +92,7 @@ function useOverlayBounds(bar: RefObject<HTMLElement | null>, id: ServerId | nul
       watch()
       measure()
     })
-    for (const one of stage.querySelectorAll('.status-chips')) chips.observe(one, { childList: true })
+    for (const element of stage.querySelectorAll('.status-chips')) chips.observe(element, { childList: true })
     return () => {
       observer.disconnect()
       chips.disconnect()

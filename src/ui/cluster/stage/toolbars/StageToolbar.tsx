@@ -55,13 +55,13 @@ export function StageToolbar({ onHeight, hideButtons = false }: Props) {
   useReportHeight(container, onHeight)
   const bar = (
     <div className="tools" role="toolbar" aria-label="Tools">
-      {TOOLS.map(({ tool: each, name, icon: Icon }) => (
+      {TOOLS.map(({ tool: toolId, name, icon: Icon }) => (
         <CommandButton
-          command={`tool.${each}`}
-          key={each}
+          command={`tool.${toolId}`}
+          key={toolId}
           variant="quiet"
           title={name}
-          aria-pressed={tool === each}
+          aria-pressed={tool === toolId}
         >
           <Icon aria-hidden="true" className="tools-icon" />
           <span className="tools-name">{name}</span>
@@ -203,19 +203,19 @@ function MembershipControls() {
 function MembershipForm({ frame, members }: { frame: Frame; members: readonly ServerId[] }) {
   const run = useRun()
   const add = useAddServer(frame.servers.length)
-  const [wanted, setWanted] = useState(members)
-  const [seen, setSeen] = useState(members)
-  if (seen.join() !== members.join()) {
+  const [draft, setDraft] = useState(members)
+  const [previousMembers, setPreviousMembers] = useState(members)
+  if (previousMembers.join() !== members.join()) {
     // Reset the checkboxes when the membership changes.
-    setSeen(members)
-    setWanted(members)
+    setPreviousMembers(members)
+    setDraft(members)
   }
   const next = getNextServerId(frame)
-  const why = whyCannotChangeMembers(wanted, members, frame)
-  const changed = wanted.join() !== members.join()
+  const disabledReason = whyCannotChangeMembers(draft, members, frame)
+  const changed = draft.join() !== members.join()
   const toggle = (id: ServerId) =>
-    setWanted(
-      wanted.includes(id) ? wanted.filter((one) => one !== id) : [...wanted, id].sort((a, b) => a - b),
+    setDraft(
+      draft.includes(id) ? draft.filter((member) => member !== id) : [...draft, id].sort((a, b) => a - b),
     )
   return (
     <fieldset className="members-box">
@@ -233,23 +233,23 @@ function MembershipForm({ frame, members }: { frame: Frame; members: readonly Se
       <span className="members-list">
         {frame.servers.map(({ id }) => (
           <label key={id}>
-            <input type="checkbox" checked={wanted.includes(id)} onChange={() => toggle(id)} />
+            <input type="checkbox" checked={draft.includes(id)} onChange={() => toggle(id)} />
             {formatNodeName(id)}
           </label>
         ))}
       </span>
       <Button
         small
-        variant={changed && why === null ? 'primary' : 'plain'}
-        disabledReason={why}
-        onClick={() => requestMembershipChange(run, wanted, members)}
+        variant={changed && disabledReason === null ? 'primary' : 'plain'}
+        disabledReason={disabledReason}
+        onClick={() => requestMembershipChange(run, draft, members)}
       >
         Change
       </Button>
-      {changed && why !== null && (
+      {changed && disabledReason !== null && (
         <span className="members-why" role="status">
-          {why}{' '}
-          {frame.settings.membership === 'single' && wanted.length > 0 && (
+          {disabledReason}{' '}
+          {frame.settings.membership === 'single' && draft.length > 0 && (
             <button type="button" className="panel-link" onClick={() => openDialog('rules')}>
               Rules
             </button>

@@ -41,9 +41,9 @@ test('on side-by-side phone stages, the toolbar does not cover its server', () =
   const layout = computeStageLayout(5, 390, 232, {
     ...defaultStageInsets(390),
     top: 22,
-    spare: 0,
+    reclaimableTop: 0,
     bottom: 22,
-    help: 0,
+    hintHeight: 0,
   })
   for (const [i, { x, y }] of layout.servers.entries()) {
     const box = serverToolbarBounds(
@@ -61,17 +61,17 @@ test('the toolbar avoids chips and voter set badges', () => {
   const bare = serverToolbarBounds(positionServerToolbar(layout, 9))
   const chip = { ...bare, bottom: bare.top + 10 }
   expect(overlapArea(bare, chip)).toBeGreaterThan(0)
-  const kept = serverToolbarBounds(positionServerToolbar(layout, 9, { hasBadges: true, boxes: [chip] }))
+  const moved = serverToolbarBounds(positionServerToolbar(layout, 9, { hasBadges: true, boxes: [chip] }))
   for (const obstacle of [chip, ...listToolbarObstacles(layout, true)])
-    expect(overlapArea(kept, obstacle)).toBe(0)
+    expect(overlapArea(moved, obstacle)).toBe(0)
 })
 
 test.for(COUNTS)(
   'on a small stage with %i servers, the toolbar stays in bounds and covers little',
   (servers) => {
     const [width, height] = [360, 458]
-    const most = (SERVER_TOOLBAR_SIZE_PX.width * SERVER_TOOLBAR_SIZE_PX.height) / 4
-    for (const covered of coveredBy(servers, width, height)) expect(covered).toBeLessThan(most)
+    const maxCovered = (SERVER_TOOLBAR_SIZE_PX.width * SERVER_TOOLBAR_SIZE_PX.height) / 4
+    for (const covered of coveredBy(servers, width, height)) expect(covered).toBeLessThan(maxCovered)
     const layout = computeStageLayout(servers, width, height, insets)
     for (const [i] of layout.servers.entries()) {
       const { left, top, right, bottom } = serverToolbarBounds(positionServerToolbar(layout, i + 1))

@@ -98,6 +98,7 @@ export const serverToolbarBounds = ({ x, y }: StagePoint): BoundingBox => ({
   bottom: y + SERVER_TOOLBAR_SIZE_PX.height,
 })
 
+/** Returns the area that two boxes share, in square CSS pixels, or 0 if they are disjoint. */
 export function overlapArea(a: BoundingBox, b: BoundingBox): number {
   const width = Math.min(a.right, b.right) - Math.max(a.left, b.left)
   const height = Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top)

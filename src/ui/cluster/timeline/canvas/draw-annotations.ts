@@ -30,18 +30,19 @@ export function drawInterventionMarks(
   marks: readonly InterventionMark[],
   layout: TimelineLayout,
   palette: TimelinePalette,
-  { start, perPixel, width }: TimelineViewport,
+  { start, microsPerPixel, width }: TimelineViewport,
 ): void {
   context.font = interventionLabelFont(layout, palette)
   context.textAlign = 'left'
   context.textBaseline = 'alphabetic'
-  const first = start - LABEL_HALO_PX * perPixel
-  const last = start + (width + LABEL_HALO_PX) * perPixel
+  const first = start - LABEL_HALO_PX * microsPerPixel
+  const last = start + (width + LABEL_HALO_PX) * microsPerPixel
   const inView = marks
     .filter(
-      (mark) => mark.at <= last && mark.at + (INTERVENTION_LABEL_INSET_PX + mark.width) * perPixel >= first,
+      (mark) =>
+        mark.at <= last && mark.at + (INTERVENTION_LABEL_INSET_PX + mark.width) * microsPerPixel >= first,
     )
-    .map((mark) => ({ ...mark, x: (mark.at - start) / perPixel, baseline: layout.labelRows[mark.row] }))
+    .map((mark) => ({ ...mark, x: (mark.at - start) / microsPerPixel, baseline: layout.labelRows[mark.row] }))
   const colorOf = (isCommand: boolean) => (isCommand ? palette['msg-client'] : palette.bad)
   const [labels] = layout.labelRows
   const lanes = labels === undefined ? layout.bandTop : labels - layout.fontSize - 1.5
@@ -72,11 +73,11 @@ const TICK_SPACING_PX = 110
 
 /** Returns round tick times (µs) within the viewport, roughly `spacing` pixels apart. */
 export function computeAxisTicks(
-  { start, perPixel, width }: TimelineViewport,
+  { start, microsPerPixel, width }: TimelineViewport,
   spacing: number = TICK_SPACING_PX,
 ): number[] {
-  const step = Math.max(1, Math.round(tickStep(0, spacing * perPixel, 1)))
-  return range(Math.max(0, Math.ceil(start / step)) * step, start + width * perPixel + 1, step)
+  const step = Math.max(1, Math.round(tickStep(0, spacing * microsPerPixel, 1)))
+  return range(Math.max(0, Math.ceil(start / step)) * step, start + width * microsPerPixel + 1, step)
 }
 
 /** Draws the timeline's ticks and millisecond labels. Does nothing if the layout has no axis. */
@@ -94,11 +95,11 @@ export function drawTimeAxis(
   context.strokeStyle = palette['line-strong']
   context.lineWidth = 1
   const top = layout.bandTop + layout.bandHeight
-  const { start, perPixel, width } = view
+  const { start, microsPerPixel, width } = view
   const spacing = TICK_SPACING_PX * (layout.fontSize / TIMELINE_FONT_SIZE_PX)
-  const wider = { start: start - (spacing / 2) * perPixel, perPixel, width: width + spacing }
+  const wider = { start: start - (spacing / 2) * microsPerPixel, microsPerPixel, width: width + spacing }
   for (const tick of computeAxisTicks(wider, spacing)) {
-    const x = Math.round((tick - start) / perPixel) + 0.5
+    const x = Math.round((tick - start) / microsPerPixel) + 0.5
     context.beginPath()
     context.moveTo(x, top + 2)
     context.lineTo(x, top + 5)

@@ -53,17 +53,17 @@ export function drawMessageLines(
   )
   for (const [i, style] of MESSAGE_LINE_STYLES.entries()) {
     const { color, width, alpha, dash } = STROKES[style]
-    for (const [candidate, own] of byStyle.get(i) ?? []) {
+    for (const [candidate, offsets] of byStyle.get(i) ?? []) {
       // Votes use their candidate's color, which makes split votes visible.
       context.strokeStyle = candidate === 0 ? palette[color] : timelineTermColor(palette, candidate)
       context.lineWidth = width * widthFactor
       context.globalAlpha = alpha
       context.setLineDash([...dash])
-      strokeLines(context, lines, own)
+      strokeLines(context, lines, offsets)
       context.setLineDash([])
       context.globalAlpha = Math.max(alpha, 0.7)
       context.lineWidth = 1.3
-      strokeCrosses(context, lines, own)
+      strokeCrosses(context, lines, offsets)
     }
   }
   context.globalAlpha = 1

@@ -29,7 +29,7 @@ export function fitTermLabel(context: Context2D, term: number, maxWidth: number)
 
 interface Times {
   readonly now: number
-  readonly known: number
+  readonly simulatedUntil: number
 }
 
 /** Keeps a term's label at the timeline's left edge after the start of that term has scrolled out of view. */
@@ -49,11 +49,11 @@ export class StickyTermLabel {
     layout: TimelineLayout,
     palette: TimelinePalette,
     view: TimelineViewport,
-    { now, known }: Times,
+    { now, simulatedUntil }: Times,
   ): void {
     const { element } = this
     const { bandTop, bandHeight } = layout
-    const name = this.labelFor(termStarts, layout, palette, view, known)
+    const name = this.labelFor(termStarts, layout, palette, view, simulatedUntil)
     const dimming = now < view.start ? FUTURE_OVERLAY_OPACITY : 0
     const inputs = [name?.text, name?.term, dimming, palette, bandTop, bandHeight]
     if (inputs.every((value, i) => value === this.lastInputs[i])) return
@@ -74,12 +74,12 @@ export class StickyTermLabel {
     { bandHeight }: TimelineLayout,
     palette: TimelinePalette,
     view: TimelineViewport,
-    known: number,
+    simulatedUntil: number,
   ): { readonly text: string; readonly term: number } | null {
     const i = findIndexAtTime(termStarts, view.start)
     const termStart = termStarts[i]
     if (termStart === undefined || termStart.at >= view.start) return null
-    const end = timeToViewportX(view, Math.min(termStarts[i + 1]?.at ?? Infinity, known)) - 1.5
+    const end = timeToViewportX(view, Math.min(termStarts[i + 1]?.at ?? Infinity, simulatedUntil)) - 1.5
     // Avoids measuring text in most frames.
     if (end > MAX_LABEL_ASPECT_RATIO * bandHeight)
       return { text: fullLabel(termStart.term), term: termStart.term }

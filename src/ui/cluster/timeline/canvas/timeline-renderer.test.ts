@@ -24,7 +24,7 @@ const config: TimelineRenderConfig = {
   width: 2 * TILE_WIDTH_PX,
   height: 200,
   ratio: 1,
-  perPixel: 100,
+  microsPerPixel: 100,
   layout: computeTimelineLayout(200, 5),
   palette: {} as TimelinePalette,
   marks: [],
@@ -38,19 +38,19 @@ test('scrolling and zooming reuse the same tile canvases', () => {
     renderer.receive({
       kind: 'show',
       start: index * TILE_WIDTH_PX * 100,
-      known: 0,
+      simulatedUntil: 0,
       playhead: 0,
       highlights: [],
     })
-    for (const one of [index, index + 1, index + 2])
-      renderer.receive({ kind: 'messages', index: one, lines: new Float32Array() })
+    for (const tile of [index, index + 1, index + 2])
+      renderer.receive({ kind: 'messages', index: tile, lines: new Float32Array() })
   }
   goTo(0)
   goTo(1000)
   const { made } = canvases
   expect(made).toBeGreaterThan(0)
   for (let index = 2000; index < 50_000; index += 1000) goTo(index)
-  renderer.receive({ kind: 'configure', config: { ...config, perPixel: 50 } })
+  renderer.receive({ kind: 'configure', config: { ...config, microsPerPixel: 50 } })
   goTo(1)
   expect(canvases.made).toBe(made)
 })

@@ -22,7 +22,7 @@ export interface TimelineRenderConfig {
   readonly height: number
   /** Device pixels per CSS pixel. */
   readonly ratio: number
-  readonly perPixel: number
+  readonly microsPerPixel: number
   readonly layout: TimelineLayout
   readonly palette: TimelinePalette
   readonly marks: readonly InterventionMark[]
@@ -38,11 +38,11 @@ export type TimelineRenderCommand =
   /** Redraws one layer of a tile. */
   | { readonly kind: 'messages'; readonly index: number; readonly lines: PackedMessageLines }
   | { readonly kind: 'lanes'; readonly index: number; readonly slice: TimelineLaneSlice }
-  /** Shows the viewport that begins at `start`, with lanes clipped at `known` (both in µs). */
+  /** Shows the viewport that begins at `start`, with lanes clipped at `simulatedUntil` (both in µs). */
   | {
       readonly kind: 'show'
       readonly start: number
-      readonly known: number
+      readonly simulatedUntil: number
       /** In CSS pixels from the left edge. */
       readonly playhead: number
       readonly highlights: readonly HighlightedMessageLine[]
@@ -70,7 +70,7 @@ export class TimelineRenderer implements CanvasRenderer<TimelineRenderCommand> {
   private shown: TimelineRenderCommand & { kind: 'show' } = {
     kind: 'show',
     start: 0,
-    known: 0,
+    simulatedUntil: 0,
     playhead: 0,
     highlights: [],
   }
@@ -128,8 +128,8 @@ export class TimelineRenderer implements CanvasRenderer<TimelineRenderCommand> {
     if (context === null) return
     context.clearRect(0, 0, TILE_WIDTH_PX, config.height)
     drawing(context, config, {
-      start: index * TILE_WIDTH_PX * config.perPixel,
-      perPixel: config.perPixel,
+      start: index * TILE_WIDTH_PX * config.microsPerPixel,
+      microsPerPixel: config.microsPerPixel,
       width: TILE_WIDTH_PX,
     })
   }
@@ -152,7 +152,7 @@ export class TimelineRenderer implements CanvasRenderer<TimelineRenderCommand> {
   private recycleTiles(): void {
     const { config, shown } = this
     if (config === null) return
-    const [first, last] = visibleTileRange(shown.start, config.width, config.perPixel)
+    const [first, last] = visibleTileRange(shown.start, config.width, config.microsPerPixel)
     for (const [index, tile] of this.tiles) {
       if (shouldRetainTile(index, first, last)) continue
       this.tiles.delete(index)
@@ -163,21 +163,21 @@ export class TimelineRenderer implements CanvasRenderer<TimelineRenderCommand> {
   paint(): void {
     const { context, config, shown } = this
     if (context === null || config === null) return
-    const { width, height, ratio, perPixel, palette } = config
+    const { width, height, ratio, microsPerPixel, palette } = config
     context.setTransform(1, 0, 0, 1, 0, 0)
     context.clearRect(0, 0, this.surface.width, this.surface.height)
     this.copyLayer(context, 'messages', config)
     context.setTransform(ratio, 0, 0, ratio, 0, 0)
     for (const { t1, y1, t2, y2, width: stroke } of shown.highlights) {
-      const [x1, x2] = [(t1 - shown.start) / perPixel, (t2 - shown.start) / perPixel]
+      const [x1, x2] = [(t1 - shown.start) / microsPerPixel, (t2 - shown.start) / microsPerPixel]
       drawHighlightedLine(context, { x1, y1, x2, y2 }, palette, stroke)
     }
     context.setTransform(1, 0, 0, 1, 0, 0)
     this.copyLayer(context, 'annotations', config)
-    const known = Math.max(0, Math.min(width, (shown.known - shown.start) / perPixel))
+    const simulatedUntil = Math.max(0, Math.min(width, (shown.simulatedUntil - shown.start) / microsPerPixel))
     context.save()
     context.beginPath()
-    context.rect(0, 0, Math.round(known * ratio), Math.round(height * ratio))
+    context.rect(0, 0, Math.round(simulatedUntil * ratio), Math.round(height * ratio))
     context.clip()
     this.copyLayer(context, 'lanes', config)
     context.restore()
@@ -186,9 +186,13 @@ export class TimelineRenderer implements CanvasRenderer<TimelineRenderCommand> {
   }
 
   /** Copies one layer of all visible tiles, snapped to device pixels to keep lines sharp. */
-  private copyLayer(context: Context2D, layer: keyof Tile, { perPixel, ratio }: TimelineRenderConfig): void {
+  private copyLayer(
+    context: Context2D,
+    layer: keyof Tile,
+    { microsPerPixel, ratio }: TimelineRenderConfig,
+  ): void {
     for (const [index, tile] of this.tiles) {
-      const x = Math.round((index * TILE_WIDTH_PX - this.shown.start / perPixel) * ratio)
+      const x = Math.round((index * TILE_WIDTH_PX - this.shown.start / microsPerPixel) * ratio)
       if (x < this.surface.width && x + TILE_WIDTH_PX * ratio > 0) context.drawImage(tile[layer], x, 0)
     }
   }

@@ -1,6 +1,7 @@
 import { countWhile } from '../../../../core/base/count-while.ts'
 import type { FactRecord, ServerStatusChange } from '../../../../core/simulation/records.ts'
 
+/** The kinds of events that get an icon on a server's timeline lane. */
 export type LaneIconKind =
   | 'snapshot'
   | 'configuration'

@@ -38,12 +38,12 @@ function presentationLayout(height: number, servers: number): TimelineLayout {
 }
 
 function defaultLayout(height: number, servers: number): TimelineLayout {
-  const low = height < COMPACT_HEIGHT_PX
+  const isCompact = height < COMPACT_HEIGHT_PX
   const axis = height - 5
-  const bandHeight = low ? 12 : 14
+  const bandHeight = isCompact ? 12 : 14
   const bandTop = axis - 14 - bandHeight
-  const labelRows = low ? [bandTop - 5] : [bandTop - 18, bandTop - 5]
-  const top = low ? 15 : 18
+  const labelRows = isCompact ? [bandTop - 5] : [bandTop - 18, bandTop - 5]
+  const top = isCompact ? 15 : 18
   const bottom = (labelRows[0] ?? bandTop) - 18
   const gap = servers > 1 ? Math.min(MAX_LANE_GAP_PX, (bottom - top) / (servers - 1)) : 0
   // Center the lanes if they do not fill the height.
@@ -68,15 +68,15 @@ export const isSameTimelineLayout = (a: TimelineLayout, b: TimelineLayout): bool
   a.top === b.top && a.gap === b.gap && a.servers === b.servers && a.bandTop === b.bandTop
 
 /**
- * A visible range of the timeline: it begins at `start` µs and spans `width` CSS pixels at `perPixel` µs
+ * A visible range of the timeline: it begins at `start` µs and spans `width` CSS pixels at `microsPerPixel` µs
  * each.
  */
 export interface TimelineViewport {
   readonly start: number
-  readonly perPixel: number
+  readonly microsPerPixel: number
   readonly width: number
 }
 
 /** Converts a simulated time (µs) to CSS pixels from the viewport's left edge. */
-export const timeToViewportX = ({ start, perPixel }: TimelineViewport, time: number): number =>
-  (time - start) / perPixel
+export const timeToViewportX = ({ start, microsPerPixel }: TimelineViewport, time: number): number =>
+  (time - start) / microsPerPixel

@@ -18,6 +18,7 @@ export const MESSAGE_LINE_STYLES = [
   'timeoutNow',
   'refuse',
 ] as const
+/** Selects the color, width and dash pattern of a message's line on the timeline. */
 export type MessageLineStyle = (typeof MESSAGE_LINE_STYLES)[number]
 
 /** Message lines as a flat array of: style index, x1, y1, x2, y2, lost (0 or 1), candidate ID (or 0). */
@@ -37,6 +38,7 @@ const REQUEST_STYLES: Partial<Readonly<Record<MessageKind, MessageLineStyle>>> =
   TimeoutNow: 'timeoutNow',
 }
 
+/** Returns the timeline line style for a message, based on its type and on whether it accepts or refuses. */
 export function getMessageLineStyle({ kind, tone, routine }: MessageRecord): MessageLineStyle {
   if (tone === 'heartbeat') return 'heartbeat'
   if (tone === 'refused') return 'refuse'
@@ -59,22 +61,26 @@ export function candidateOfVoteRecord({ kind, tone, from, to }: MessageRecord): 
 export function packMessageLines(
   messages: MessageIntervalIndex,
   layout: TimelineLayout,
-  { start, perPixel, width }: TimelineViewport,
+  { start, microsPerPixel, width }: TimelineViewport,
 ): PackedMessageLines {
   let end = 0
-  const x = (time: number) => (time - start) / perPixel
-  messages.forEachBetween(start - MARGIN_PX * perPixel, start + (width + MARGIN_PX) * perPixel, (record) => {
-    if (record.routine && perPixel > MAX_HEARTBEAT_MICROS_PER_PIXEL) return
-    const { t1, y1, t2, y2 } = computeMessageLine(record, layout)
-    if (end === scratch.length) scratch = doubled(scratch)
-    scratch[end++] = MESSAGE_LINE_STYLES.indexOf(getMessageLineStyle(record))
-    scratch[end++] = x(t1)
-    scratch[end++] = y1
-    scratch[end++] = x(t2)
-    scratch[end++] = y2
-    scratch[end++] = record.lost ? 1 : 0
-    scratch[end++] = candidateOfVoteRecord(record)
-  })
+  const x = (time: number) => (time - start) / microsPerPixel
+  messages.forEachBetween(
+    start - MARGIN_PX * microsPerPixel,
+    start + (width + MARGIN_PX) * microsPerPixel,
+    (record) => {
+      if (record.routine && microsPerPixel > MAX_HEARTBEAT_MICROS_PER_PIXEL) return
+      const { t1, y1, t2, y2 } = computeMessageLine(record, layout)
+      if (end === scratch.length) scratch = doubled(scratch)
+      scratch[end++] = MESSAGE_LINE_STYLES.indexOf(getMessageLineStyle(record))
+      scratch[end++] = x(t1)
+      scratch[end++] = y1
+      scratch[end++] = x(t2)
+      scratch[end++] = y2
+      scratch[end++] = record.lost ? 1 : 0
+      scratch[end++] = candidateOfVoteRecord(record)
+    },
+  )
   return scratch.slice(0, end)
 }
 
@@ -125,18 +131,18 @@ const stubFraction = ({ gap }: TimelineLayout): number =>
   Math.min(1, CLIENT_STUB_PX / Math.max(gap, CLIENT_STUB_PX))
 
 /**
- * Returns the distance in pixels from the point (`time`, `y`) to a message's line, at `perPixel` µs per
+ * Returns the distance in pixels from the point (`time`, `y`) to a message's line, at `microsPerPixel` µs per
  * pixel.
  */
 export function distanceToMessageLine(
   line: TimelineMessageLine,
   time: number,
   y: number,
-  perPixel: number,
+  microsPerPixel: number,
 ): number {
-  const dx = (line.t2 - line.t1) / perPixel
+  const dx = (line.t2 - line.t1) / microsPerPixel
   const dy = line.y2 - line.y1
-  const px = (time - line.t1) / perPixel
+  const px = (time - line.t1) / microsPerPixel
   const py = y - line.y1
   const length = dx * dx + dy * dy
   const along = length === 0 ? 0 : Math.max(0, Math.min(1, (px * dx + py * dy) / length))

@@ -21,16 +21,21 @@ interface Tile {
 export function visibleTileRange(
   start: number,
   width: number,
-  perPixel: number,
+  microsPerPixel: number,
 ): [first: number, last: number] {
-  const span = TILE_WIDTH_PX * perPixel
-  return [Math.floor(start / span), Math.floor((start + width * perPixel) / span)]
+  const span = TILE_WIDTH_PX * microsPerPixel
+  return [Math.floor(start / span), Math.floor((start + width * microsPerPixel) / span)]
 }
 
 /** Whether content between `from` and `to` (µs) can appear on the tile at `index`. */
-export function tileOverlapsInterval(index: number, from: number, to: number, perPixel: number): boolean {
-  const span = TILE_WIDTH_PX * perPixel
-  const overhang = TILE_OVERHANG_PX * perPixel
+export function tileOverlapsInterval(
+  index: number,
+  from: number,
+  to: number,
+  microsPerPixel: number,
+): boolean {
+  const span = TILE_WIDTH_PX * microsPerPixel
+  const overhang = TILE_OVERHANG_PX * microsPerPixel
   return from - overhang < (index + 1) * span && to + overhang >= index * span
 }
 
@@ -41,20 +46,20 @@ export const shouldRetainTile = (index: number, first: number, last: number): bo
 /** Tracks which timeline tiles the renderer has cached and which of them need redrawing. */
 export class DirtyTileTracker {
   private readonly tiles = new Map<number, Tile>()
-  private perPixel = 1
+  private microsPerPixel = 1
   /** Whether a visible tile is stale but its redraw was throttled. Set by `takeDue`. */
   hasPending = false
 
   /** Discards all tiles, after a change of zoom or appearance. */
-  clear(perPixel: number): void {
-    this.perPixel = perPixel
+  clear(microsPerPixel: number): void {
+    this.microsPerPixel = microsPerPixel
     this.tiles.clear()
   }
 
   /** Marks the tiles between two times (µs) as stale. `immediately` bypasses the redraw throttle. */
   invalidate(from: number, to: number, immediately = false): void {
     for (const [index, tile] of this.tiles) {
-      if (!tileOverlapsInterval(index, from, to, this.perPixel)) continue
+      if (!tileOverlapsInterval(index, from, to, this.microsPerPixel)) continue
       tile.isStale = true
       if (immediately) tile.drawnAt = -Infinity
     }
@@ -62,7 +67,7 @@ export class DirtyTileTracker {
 
   /** Returns the indexes of the visible tiles to draw at wall-clock `time` (ms), and marks them as drawn. */
   takeDue(start: number, width: number, time: number): number[] {
-    const [first, last] = visibleTileRange(start, width, this.perPixel)
+    const [first, last] = visibleTileRange(start, width, this.microsPerPixel)
     for (const index of this.tiles.keys()) if (!shouldRetainTile(index, first, last)) this.tiles.delete(index)
     const due: number[] = []
     this.hasPending = false
