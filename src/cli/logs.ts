@@ -67,13 +67,13 @@ const describeUnknownOption = (message: string): string =>
 const REACHABLE = { possible: true, impossible: false, undecided: null } as const
 
 function formatJson(answer: LogBoardAnalysis, link: string | null): string {
-  const { candidates, fates } = answer.kind === 'impossible' ? { candidates: [], fates: [] } : answer
+  const { candidates, commitStatuses } = answer.kind === 'impossible' ? { candidates: [], fates: [] } : answer
   return JSON.stringify({
     reachable: REACHABLE[answer.kind],
     why: describeLogReachability(answer),
     link,
     electable: candidates.filter(({ wins }) => wins).map(({ server }) => formatNodeName(server)),
-    committed: fates,
+    committed: commitStatuses,
   })
 }
 
@@ -83,7 +83,7 @@ function formatText(board: LogBoardState, answer: LogBoardAnalysis, link: string
     describeLogReachability(answer),
     ...answer.candidates.map((one, s) => {
       const log = (board[s]?.log ?? []).map(
-        (term, i) => `${term}${COMMIT_MARKERS[answer.fates[s]?.[i] ?? 'maybe']}`,
+        (term, i) => `${term}${COMMIT_MARKERS[answer.commitStatuses[s]?.[i] ?? 'maybe']}`,
       )
       return `${formatNodeName(one.server)}  ${log.join(' ').padEnd(24)}  ${describeBoardCandidate(one, board.length)}`
     }),

@@ -71,7 +71,7 @@ export function simulateElection(fork: ForkPoint, server: ServerId): ElectionAns
 export interface CommitAnswer {
   readonly kind: 'commit'
   readonly entry: LogEntryRef
-  readonly fate: 'committed' | 'replaced' | 'open'
+  readonly outcome: 'committed' | 'replaced' | 'open'
   /** True if no Raft rule has been broken so far in this run. */
   readonly rulesIntact: boolean
   /** The running servers whose commitIndex has reached the entry's index. */
@@ -81,7 +81,7 @@ export interface CommitAnswer {
   /** The total number of servers, including non-members. */
   readonly servers: number
   readonly obstacles: readonly CommitObstacle[]
-  readonly leader: { readonly id: ServerId; readonly term: Term; readonly hasIt: boolean } | null
+  readonly leader: { readonly id: ServerId; readonly term: Term; readonly hasEntry: boolean } | null
   /** The smallest remedy that commits the entry, or `null` if none was found. */
   readonly found: Remedy | null
   readonly tried: number
@@ -91,7 +91,7 @@ export interface CommitAnswer {
 export function findCommitConditions(fork: ForkPoint, entry: LogEntryRef): CommitAnswer {
   const { setup, state } = fork
   const { hosts } = state
-  const fate = getEntryOutcome(state, entry)
+  const outcome = getEntryOutcome(state, entry)
   const leader = findLeaderHost(hosts)
   const cluster = summarizeCluster(state)
   const holders = findServersStoringEntry(hosts, entry)
@@ -100,13 +100,13 @@ export function findCommitConditions(fork: ForkPoint, entry: LogEntryRef): Commi
     .map(({ id }): RemedyStep => ({ kind: 'Elect', server: id }))
   const extraSteps: readonly RemedyStep[] = [{ kind: 'Command' }, ...elections]
   const found =
-    fate === 'open'
+    outcome === 'open'
       ? findSmallestRemedy(fork, extraSteps, (future, steps) => tryToCommitEntry(future, steps, entry))
       : null
   return {
     kind: 'commit',
     entry,
-    fate,
+    outcome,
     rulesIntact: !hasBrokenRaftAssumptions({ setup, scriptDone: state.scriptDone }),
     knownBy: getCommitKnowledge(cluster, entry.index).knownBy,
     stored: countQuorum(clusterConfiguration(cluster.servers), state.settings, (id) => holders.includes(id)),
@@ -115,7 +115,7 @@ export function findCommitConditions(fork: ForkPoint, entry: LogEntryRef): Commi
     leader: leader && {
       id: leader.id,
       term: leader.server.currentTerm,
-      hasIt: logHasEntry(leader.server.log, entry),
+      hasEntry: logHasEntry(leader.server.log, entry),
     },
     found,
     tried: fork.tried,
@@ -213,8 +213,12 @@ function watchCommit({ hosts }: World, command: EntryPayload): () => boolean {
   let isCommitted = false
   return () => {
     for (const { id, server } of hosts) {
-      const fresh = entriesBetween(server.log, logIndex((checked[id - 1] ?? 0) + 1), server.commitIndex)
-      isCommitted ||= fresh.some((entry) => isSamePayload(entry.command, command))
+      const newlyCommitted = entriesBetween(
+        server.log,
+        logIndex((checked[id - 1] ?? 0) + 1),
+        server.commitIndex,
+      )
+      isCommitted ||= newlyCommitted.some((entry) => isSamePayload(entry.command, command))
       checked[id - 1] = server.commitIndex
     }
     return isCommitted

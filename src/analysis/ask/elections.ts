@@ -38,7 +38,7 @@ interface ElectionTrial {
    * Why it started no election; `null` if it did. A server in the leader role `leads` if a quorum acknowledged its next
    * heartbeats, and is `unconfirmed` if none did and it won no later term either.
    */
-  readonly instead: 'down' | 'paused' | 'leads' | 'unconfirmed' | 'waits' | null
+  readonly noElectionReason: 'down' | 'paused' | 'leads' | 'unconfirmed' | 'waits' | null
   /** Whether its vote requests were still waiting for its disk when an election timed out. */
   readonly waitedForDisk: boolean
   /** The other servers that voted for it in the deciding election. */
@@ -71,15 +71,15 @@ function tryCandidate(
   { id, state, role }: ServerStatus,
 ): ElectionTrial {
   if (state !== 'up') return abstention(id, state)
-  const trial = playElection(setup, from, id, role !== 'leader')
+  const trial = runElectionTrial(setup, from, id, role !== 'leader')
   if (trial.wins) return trial
-  if (role === 'leader') return { ...trial, instead: 'unconfirmed' }
+  if (role === 'leader') return { ...trial, noElectionReason: 'unconfirmed' }
   // A new election discards the votes that a candidate has already been given.
-  const ongoing = role === 'candidate' ? playElection(setup, from, id, false) : trial
+  const ongoing = role === 'candidate' ? runElectionTrial(setup, from, id, false) : trial
   return ongoing.wins ? ongoing : trial
 }
 
-function playElection(
+function runElectionTrial(
   setup: SimulationConfig,
   from: WorldState,
   id: ServerId,
@@ -94,23 +94,26 @@ function playElection(
   const { currentTerm, lastRpcId } = server
   const hasAcknowledged = (peer: ServerId) =>
     peer === id || (findPeer(server, peer)?.ackedRpc ?? 0) > lastRpcId
-  const ballots = new VoteObserver(host)
-  world.observer = ballots
+  const observer = new VoteObserver(host)
+  world.observer = observer
   const horizon = from.now + MAX_TIMEOUTS * from.settings.electionTimeoutMax + 2 * maxRoundTripMicros(from)
-  for (let events = 0; events < MAX_EVENTS && !ballots.isDecided(world); events++) {
+  for (let events = 0; events < MAX_EVENTS && !observer.isDecided(world); events++) {
     const stillLeads = server.role === 'leader' && server.currentTerm === currentTerm
     if (stillLeads && isQuorum(countQuorum(currentConfiguration(server), world.settings, hasAcknowledged)))
       return { ...abstention(id, 'leads'), wins: true }
     disableOtherElectionTimers(world, id)
     if (world.nextAt() > horizon || !world.advance()) break
   }
-  return ballots.result()
+  return observer.result()
 }
 
-const abstention = (server: ServerId, instead: ElectionForecast['instead']): ElectionTrial => ({
+const abstention = (
+  server: ServerId,
+  noElectionReason: ElectionForecast['noElectionReason'],
+): ElectionTrial => ({
   server,
   wins: false,
-  instead,
+  noElectionReason,
   waitedForDisk: false,
   voters: [],
   refusals: [],
@@ -139,7 +142,7 @@ class VoteObserver implements SimulationObserver {
   private wins = false
   private waits = false
   /** The result of the previous election, in case the current one does not finish in time. */
-  private before: ElectionTrial | null = null
+  private previousResult: ElectionTrial | null = null
 
   constructor(host: Host) {
     this.id = host.id
@@ -186,7 +189,7 @@ class VoteObserver implements SimulationObserver {
     this.waitedForDisk ||= this.host.writing.held.some(
       ({ message }) => message.kind === 'RequestVote' && message.term === this.term,
     )
-    if (this.voters.length + this.refusals.length > 0) this.before = this.result()
+    if (this.voters.length + this.refusals.length > 0) this.previousResult = this.result()
     this.term = term
     this.voters = []
     this.refusals = []
@@ -209,11 +212,12 @@ class VoteObserver implements SimulationObserver {
 
   result(): ElectionTrial {
     const { id: server, wins, waits, waitedForDisk, voters, refusals, term } = this
-    const { before } = this
+    const { previousResult } = this
     // The trial can end in the middle of an election, before all the answers are in.
     const isCutShort =
-      before !== null && voters.length + refusals.length < before.voters.length + before.refusals.length
-    if (!wins && isCutShort && !refusals.some(({ why }) => why.kind === 'LogBehind')) return before
-    return { server, wins, instead: waits ? 'waits' : null, waitedForDisk, voters, refusals, term }
+      previousResult !== null &&
+      voters.length + refusals.length < previousResult.voters.length + previousResult.refusals.length
+    if (!wins && isCutShort && !refusals.some(({ why }) => why.kind === 'LogBehind')) return previousResult
+    return { server, wins, noElectionReason: waits ? 'waits' : null, waitedForDisk, voters, refusals, term }
   }
 }

@@ -63,12 +63,12 @@ export class SimulatedFuture {
     this.world.restore(state)
   }
 
-  intervene(act: Intervention): void {
+  intervene(intervention: Intervention): void {
     const { world, script } = this
     const isImmediate = script.length === this.prefixLength && world.events === this.fork.state.events
     // Round later interventions up to whole milliseconds to keep the script readable.
     const at = isImmediate ? this.fork.at : millis(Math.floor(world.now / 1000) + 1)
-    script.push({ at, skip: at === world.now ? world.eventsNow : 0, act })
+    script.push({ at, skip: at === world.now ? world.eventsNow : 0, act: intervention })
     while (world.scriptDone < script.length && world.advance());
   }
 

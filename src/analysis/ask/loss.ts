@@ -18,7 +18,7 @@ import { baseTimeoutMicros, type ForkPoint, type FutureScript, type SimulatedFut
 export interface EntryLossAnswer {
   readonly kind: 'loss'
   readonly entry: LogEntryRef
-  readonly fate: 'committed' | 'replaced' | 'open'
+  readonly outcome: 'committed' | 'replaced' | 'open'
   /** True if no Raft rule has been broken so far. Only then is a committed entry safe. */
   readonly rulesIntact: boolean
   /** The servers that have the entry on disk. */
@@ -38,9 +38,9 @@ export interface EntryLossAnswer {
 export function analyzeEntryLoss(fork: ForkPoint, entry: LogEntryRef): EntryLossAnswer {
   const { setup, state } = fork
   const { hosts } = state
-  const fate = getEntryOutcome(state, entry)
+  const outcome = getEntryOutcome(state, entry)
   const rulesIntact = !hasBrokenRaftAssumptions({ setup, scriptDone: state.scriptDone })
-  const isDecided = fate === 'replaced' || (fate === 'committed' && rulesIntact)
+  const isDecided = outcome === 'replaced' || (outcome === 'committed' && rulesIntact)
   const found = isDecided ? null : findLoss(fork, entry)
   const holders = findServersStoringEntry(hosts, entry)
   const isEverywhere = holders.length === hosts.length && !isOverwritePending(state, entry)
@@ -48,7 +48,7 @@ export function analyzeEntryLoss(fork: ForkPoint, entry: LogEntryRef): EntryLoss
   return {
     kind: 'loss',
     entry,
-    fate,
+    outcome,
     rulesIntact,
     holders,
     servers: hosts.length,
@@ -77,13 +77,13 @@ function isOverwritePending({ hosts, network }: WorldState, entry: LogEntryRef):
 }
 
 function findLoss(fork: ForkPoint, entry: LogEntryRef): EntryLossAnswer['found'] {
-  for (const one of fork.state.hosts
+  for (const candidate of fork.state.hosts
     .filter(({ server }) => !logHasEntry(server.log, entry))
     .sort(runningFirst)) {
     if (fork.isBudgetExhausted) return null
     const future = fork.createFuture()
-    const term = tryToOverwrite(future, one.id, entry)
-    if (term !== null) return { future: future.toScript(), leader: one.id, term }
+    const term = tryToOverwrite(future, candidate.id, entry)
+    if (term !== null) return { future: future.toScript(), leader: candidate.id, term }
   }
   return null
 }
@@ -124,18 +124,18 @@ function tryToOverwrite(future: SimulatedFuture, winner: ServerId, entry: LogEnt
 function connectVoters(future: SimulatedFuture, candidate: Host): void {
   const { hosts } = future.world
   const leader = findLeaderHost(hosts)
-  const willing = hosts.filter(
+  const possibleVoters = hosts.filter(
     (host) => host === candidate || (host !== leader && !isLogBehind(candidate.server.log, host.server.log)),
   )
   const isUp = ({ up, paused }: Host) => up && !paused
-  const group = willing.filter((host) => host === candidate || isUp(host))
+  const group = possibleVoters.filter((host) => host === candidate || isUp(host))
   const isEnough = () =>
     hasQuorum(currentConfiguration(candidate.server), (id) => group.some((host) => host.id === id))
-  for (const host of willing) if (!isEnough() && !group.includes(host)) group.push(host)
+  for (const host of possibleVoters) if (!isEnough() && !group.includes(host)) group.push(host)
   const ids = group.map(({ id }) => id).sort((a, b) => a - b)
   const others = hosts.filter((host) => !group.includes(host) && host.up)
-  const areApart = others.every((a) => group.every((b) => future.world.network.isCut(a.id, b.id)))
-  if (!areApart) future.intervene({ kind: 'Partition', groups: [ids] })
+  const isPartitioned = others.every((a) => group.every((b) => future.world.network.isCut(a.id, b.id)))
+  if (!isPartitioned) future.intervene({ kind: 'Partition', groups: [ids] })
   else if (hasCutLink(future, group))
     future.intervene(others.length > 0 ? { kind: 'Partition', groups: [ids] } : HEAL)
   for (const { id, up, paused } of group) {

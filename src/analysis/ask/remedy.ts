@@ -95,8 +95,8 @@ function* subsets<T>(all: readonly T[]): Generator<readonly T[]> {
 
 function* subsetsOfSize<T>(all: readonly T[], size: number): Generator<readonly T[]> {
   if (size === 0) return yield []
-  for (const [i, one] of all.entries())
-    for (const rest of subsetsOfSize(all.slice(i + 1), size - 1)) yield [one, ...rest]
+  for (const [i, item] of all.entries())
+    for (const rest of subsetsOfSize(all.slice(i + 1), size - 1)) yield [item, ...rest]
 }
 
 /** Rejects remedies that contradict themselves, or that leave no server with a running quorum. */

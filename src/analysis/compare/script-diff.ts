@@ -24,8 +24,8 @@ export function rescheduleScriptItem(
   item: ScriptItem,
   at: ScriptItem['at'],
 ): readonly ScriptItem[] {
-  const others = script.filter((one) => one !== item)
-  const index = others.findIndex((one) => one.at > at)
+  const others = script.filter((existing) => existing !== item)
+  const index = others.findIndex((existing) => existing.at > at)
   const moved = { ...item, at, skip: 0 }
   return index === -1 ? [...others, moved] : [...others.slice(0, index), moved, ...others.slice(index)]
 }

@@ -101,12 +101,12 @@ function diffLinks(
   a: ComparedClusterState['cuts'],
   b: ComparedClusterState['cuts'],
 ): ClusterStateDiff['links'] {
-  const [here, there] = [new Set(a.map(String)), new Set(b.map(String))]
-  const apart = [
-    ...a.filter((cut) => !there.has(String(cut))),
-    ...b.filter((cut) => !here.has(String(cut))),
+  const [cutsA, cutsB] = [new Set(a.map(String)), new Set(b.map(String))]
+  const differing = [
+    ...a.filter((cut) => !cutsB.has(String(cut))),
+    ...b.filter((cut) => !cutsA.has(String(cut))),
   ].map(([from, to]): readonly [ServerId, ServerId] => (from < to ? [from, to] : [to, from]))
-  return [...new Map(apart.map((link) => [String(link), link])).values()]
+  return [...new Map(differing.map((link) => [String(link), link])).values()]
 }
 
 function diffEntries(
@@ -115,10 +115,10 @@ function diffEntries(
   first: number,
 ): ClusterStateDiff['entries'] {
   if (a === undefined || b === undefined) return []
-  const [there, here] = [entryKeysByIndex(a), entryKeysByIndex(b)]
-  const indexes = [...new Set([...there.keys(), ...here.keys()])].sort((x, y) => x - y)
+  const [keysA, keysB] = [entryKeysByIndex(a), entryKeysByIndex(b)]
+  const indexes = [...new Set([...keysA.keys(), ...keysB.keys()])].sort((x, y) => x - y)
   return indexes
-    .filter((index) => index >= first && there.get(index) !== here.get(index))
+    .filter((index) => index >= first && keysA.get(index) !== keysB.get(index))
     .map((index) => ({ server: a.id, index }))
 }
 
@@ -131,11 +131,11 @@ function subtractMessages(
   others: readonly InFlightMessage[],
 ): readonly MessageId[] {
   const rest = new Map<string, number>()
-  for (const flight of others) rest.set(messageKey(flight), (rest.get(messageKey(flight)) ?? 0) + 1)
-  return these.flatMap((flight) => {
-    const left = rest.get(messageKey(flight)) ?? 0
-    rest.set(messageKey(flight), left - 1)
-    return left > 0 ? [] : [flight.name]
+  for (const inFlight of others) rest.set(messageKey(inFlight), (rest.get(messageKey(inFlight)) ?? 0) + 1)
+  return these.flatMap((inFlight) => {
+    const left = rest.get(messageKey(inFlight)) ?? 0
+    rest.set(messageKey(inFlight), left - 1)
+    return left > 0 ? [] : [inFlight.name]
   })
 }
 

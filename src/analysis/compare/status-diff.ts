@@ -18,12 +18,9 @@ export function findStatusDiffIntervals(
   b: readonly ServerStatusChange[],
   to: Micros,
 ): readonly StatusDiffInterval[] {
-  const all = [
-    ...a.map((condition) => ({ condition, side: 0 })),
-    ...b.map((condition) => ({ condition, side: 1 })),
-  ]
-    .filter(({ condition }) => condition.at <= to)
-    .sort((x, y) => x.condition.at - y.condition.at)
+  const all = [...a.map((change) => ({ change, side: 0 })), ...b.map((change) => ({ change, side: 1 }))]
+    .filter(({ change }) => change.at <= to)
+    .sort((x, y) => x.change.at - y.change.at)
   const latest = [new Map<ServerId, string>(), new Map<ServerId, string>()] as const
   const since = new Map<ServerId, Micros>()
   const found: StatusDiffInterval[] = []
@@ -32,8 +29,8 @@ export function findStatusDiffIntervals(
     since.delete(server)
     if (from !== undefined && from < at) found.push({ server, from, to: at })
   }
-  for (const { condition, side } of all) {
-    const { server, role, term, state, at } = condition
+  for (const { change, side } of all) {
+    const { server, role, term, state, at } = change
     latest[side as 0 | 1].set(server, `${role} ${term} ${state}`)
     if (latest[0].get(server) === latest[1].get(server)) end(server, at)
     else if (!since.has(server)) since.set(server, at)
@@ -86,10 +83,10 @@ export function findLeaderDivergenceTime(
   const times = [...changesA, ...changesB].map(({ at }) => at).sort((x, y) => y - x)
   let until = to
   for (const time of times) {
-    const [one, other] = [changesA, changesB].map(
+    const [leaderA, leaderB] = [changesA, changesB].map(
       (leaderChanges) => leaderChanges.findLast(({ at }) => at <= time)?.leader ?? null,
     )
-    if (one?.server === other?.server && one?.term === other?.term) return until
+    if (leaderA?.server === leaderB?.server && leaderA?.term === leaderB?.term) return until
     until = time
   }
   return null
@@ -107,18 +104,18 @@ function listLeaderChanges(
 ): readonly LeaderChange[] {
   const latest = new Map<ServerId, ServerStatusChange>()
   const leaderChanges: { at: Micros; leader: LeaderAndTerm | null }[] = []
-  for (const condition of statusChanges) {
-    if (condition.at > to) break
-    latest.set(condition.server, condition)
+  for (const change of statusChanges) {
+    if (change.at > to) break
+    latest.set(change.server, change)
     const leader = leaderIn(latest)
     const before = leaderChanges.at(-1)
-    if (before?.at === condition.at) before.leader = leader
+    if (before?.at === change.at) before.leader = leader
     else if (
       before === undefined ||
       before.leader?.term !== leader?.term ||
       before.leader?.server !== leader?.server
     )
-      leaderChanges.push({ at: condition.at, leader })
+      leaderChanges.push({ at: change.at, leader })
   }
   return leaderChanges
 }

@@ -143,7 +143,7 @@ export class LikelihoodEstimator {
         ? [{ a, b, step: Math.abs(a.share - b.share) }]
         : []
     })
-    gaps.sort((one, other) => other.step - one.step)
+    gaps.sort((x, y) => y.step - x.step)
     const room = Math.max(0, MAX_POINTS - points.length)
     for (const { a, b } of gaps.slice(0, Math.min(MAX_BISECTIONS, room)))
       this.add({ events: (a.events + b.events) >> 1, at: a.at })
@@ -195,10 +195,10 @@ export function findTurningPoint(points: readonly LikelihoodPoint[]): Likelihood
     return { before, after, unavoidable: true }
   let best: LikelihoodTurningPoint | null = null
   for (const [i, next] of points.slice(1).entries()) {
-    const here = points[i] as LikelihoodPoint
-    const step = next.share - here.share
+    const current = points[i] as LikelihoodPoint
+    const step = next.share - current.share
     if (step >= (best === null ? MIN_TURNING_STEP : best.after.share - best.before.share))
-      best = { before: here, after: next, unavoidable: false }
+      best = { before: current, after: next, unavoidable: false }
   }
   return best
 }

@@ -105,7 +105,7 @@ export class OutcomeSampler {
 export class LastEventRecorder implements SimulationObserver {
   facts: Fact[] = []
 
-  event(_index: number, _at: Micros, _cause: number, _what: EventTrigger): void {
+  event(_index: number, _at: Micros, _cause: number, _trigger: EventTrigger): void {
     this.facts = []
   }
 
@@ -160,19 +160,19 @@ export function createSamplingPlan(
   const detector = createOutcomeDetector(outcome, world)
   const end = Math.max(until, setup.script.at(-1)?.at ?? 0)
   const horizon = (end + LOOKAHEAD_MICROS[outcome]) as Micros
-  let here: SamplePosition = { events: 0, at: 0 as Micros }
-  let last = here
+  let current: SamplePosition = { events: 0, at: 0 as Micros }
+  let last = current
   let happened: SamplePosition | null = null
   for (let next = world.nextAt(); next <= horizon && happened === null; next = world.nextAt()) {
-    if (detector.occursBy(next)) happened = here
+    if (detector.occursBy(next)) happened = current
     else {
       world.advance()
-      here = { events: world.events, at: world.now }
-      if (detector.afterEvent(world)) happened = here
-      if (next <= end) last = here
+      current = { events: world.events, at: world.now }
+      if (detector.afterEvent(world)) happened = current
+      if (next <= end) last = current
     }
   }
-  if (happened === null && world.halted === null && detector.occursBy(horizon)) happened = here
+  if (happened === null && world.halted === null && detector.occursBy(horizon)) happened = current
   return {
     positions: choosePositions(recorder, happened ?? last),
     happened: happened === null ? null : { ...happened, facts: recorder.facts },
@@ -185,18 +185,18 @@ class DecisionRecorder extends LastEventRecorder {
   readonly times: Micros[] = []
   readonly decisions: SamplePosition[] = []
 
-  override event(index: number, at: Micros, cause: number, what: EventTrigger): void {
-    super.event(index, at, cause, what)
+  override event(index: number, at: Micros, cause: number, trigger: EventTrigger): void {
+    super.event(index, at, cause, trigger)
     this.times.push(at)
-    if (what.kind === 'Act') this.decide()
+    if (trigger.kind === 'Act') this.recordDecision()
   }
 
   override fact(fact: Fact): void {
     super.fact(fact)
-    if (fact.kind === 'BecameLeader' || fact.kind === 'Committed') this.decide()
+    if (fact.kind === 'BecameLeader' || fact.kind === 'Committed') this.recordDecision()
   }
 
-  private decide(): void {
+  private recordDecision(): void {
     const events = this.times.length
     const at = this.times[events - 1]
     if (at !== undefined && this.decisions.at(-1)?.events !== events) this.decisions.push({ events, at })

@@ -33,7 +33,7 @@ interface UndecidedBoardAnalysis extends BoardDetails {
 interface BoardDetails {
   readonly candidates: readonly BoardElectionResult[]
   /** The commit status of every entry, by server and then by log position. `null` where it is unknown. */
-  readonly fates: readonly (readonly (CommitStatus | null)[])[]
+  readonly commitStatuses: readonly (readonly (CommitStatus | null)[])[]
 }
 
 /**
@@ -44,18 +44,18 @@ export function analyzeLogBoard(board: LogBoardState): LogBoardAnalysis {
   const candidates = predictBoardElections(board)
   const found = findBoardHistory(board)
   const history = found === null ? null : simplifyBoardHistory(board, found)
-  const played = history === null ? null : replayBoardHistory(board, history)
-  if (history !== null && played !== null)
+  const replay = history === null ? null : replayBoardHistory(board, history)
+  if (history !== null && replay !== null)
     return {
       kind: 'possible',
       history,
-      replay: minimizeReplayScript(board, played),
+      replay: minimizeReplayScript(board, replay),
       candidates,
-      fates: computeCommitStatuses(board),
+      commitStatuses: computeCommitStatuses(board),
     }
   const why = found === null ? findUnreachableReason(board) : null
   if (why !== null) return { kind: 'impossible', why }
-  return { kind: 'undecided', candidates, fates: board.map(({ log }) => log.map(() => null)) }
+  return { kind: 'undecided', candidates, commitStatuses: board.map(({ log }) => log.map(() => null)) }
 }
 
 /**

@@ -10,8 +10,8 @@ export interface EntryLossPlan {
   readonly winner: ServerId
   readonly voters: readonly ServerId[]
   /** Whether the winner is crashed. `votersMustRestart` is set if it also needs votes from crashed servers. */
-  readonly comesBack: boolean
-  readonly needsOthers: boolean
+  readonly winnerMustRestart: boolean
+  readonly votersMustRestart: boolean
 }
 
 /**
@@ -22,17 +22,27 @@ export function findEntryLossPlan(board: LogBoardState, cell: LogBoardCell): Ent
   const lacks = ({ server, wins }: BoardElectionResult) => wins && !hasEntry(board, server, cell)
   const winner = predictBoardElections(board).find(lacks)
   if (winner !== undefined)
-    return { winner: winner.server, voters: winner.voters, comesBack: false, needsOthers: false }
+    return {
+      winner: winner.server,
+      voters: winner.voters,
+      winnerMustRestart: false,
+      votersMustRestart: false,
+    }
   for (const [s, { up }] of board.entries()) {
-    const back = board.map((one, other) => (other === s ? { ...one, up: true } : one))
-    const one = predictBoardElections(back)[s]
-    if (!up && one !== undefined && lacks(one))
-      return { winner: one.server, voters: one.voters, comesBack: true, needsOthers: false }
+    const restarted = board.map((candidate, other) => (other === s ? { ...candidate, up: true } : candidate))
+    const candidate = predictBoardElections(restarted)[s]
+    if (!up && candidate !== undefined && lacks(candidate))
+      return {
+        winner: candidate.server,
+        voters: candidate.voters,
+        winnerMustRestart: true,
+        votersMustRestart: false,
+      }
   }
-  const last = predictBoardElections(board.map((one) => ({ ...one, up: true }))).find(lacks)
+  const last = predictBoardElections(board.map((candidate) => ({ ...candidate, up: true }))).find(lacks)
   if (last === undefined) return null
-  const comesBack = board[last.server - 1]?.up === false
-  return { winner: last.server, voters: last.voters, comesBack, needsOthers: true }
+  const winnerMustRestart = board[last.server - 1]?.up === false
+  return { winner: last.server, voters: last.voters, winnerMustRestart, votersMustRestart: true }
 }
 
 function hasEntry(board: LogBoardState, server: ServerId, { server: holder, index }: LogBoardCell): boolean {

@@ -74,11 +74,11 @@ export function findBoardHistory(
   board: LogBoardState,
   constraints: HistoryConstraints = {},
 ): BoardHistory | null {
-  const before: readonly PriorLogs[] = board.some(({ votedFor }) => votedFor !== null)
+  const passes: readonly PriorLogs[] = board.some(({ votedFor }) => votedFor !== null)
     ? ['nothing', 'logs', 'lost entries']
     : ['nothing']
-  for (const one of before) {
-    const history = new HistorySearch(board, constraints, one).result()
+  for (const priorLogs of passes) {
+    const history = new HistorySearch(board, constraints, priorLogs).result()
     if (history !== null) return history
   }
   return null
@@ -116,7 +116,7 @@ const EMPTY_PATH: Path = { cost: 0, leaderTerm: null, before: null }
 interface State {
   readonly logs: readonly LogPrefix[]
   /** Servers that must already have been candidate or leader, because they later receive a reply. */
-  readonly asking: readonly ServerId[]
+  readonly awaitingReply: readonly ServerId[]
 }
 
 class HistorySearch {
@@ -149,7 +149,7 @@ class HistorySearch {
 
   result(): BoardHistory | null {
     const history: LeaderTerm[] = []
-    let path = this.findPath({ logs: this.finalLogs, asking: [] }, this.terms.length - 1)
+    let path = this.findPath({ logs: this.finalLogs, awaitingReply: [] }, this.terms.length - 1)
     if (path === null) return null
     for (; path !== null; path = path.before) if (path.leaderTerm !== null) history.push(path.leaderTerm)
     return history.reverse()
@@ -157,11 +157,11 @@ class HistorySearch {
 
   /** Returns the cheapest path from empty logs to `state` using terms up to `this.terms[i]`, or `null`. */
   private findPath(state: State, i: number): Path | null {
-    const { logs, asking } = state
+    const { logs, awaitingReply } = state
     const last = this.terms[i] ?? 0
     // In a term without a leader, any server may have been a candidate.
-    const isAsked = asking.length === 0 || last > (this.terms[i - 1] ?? 0) + 1
-    const rest = isAsked ? [] : asking
+    const mayHaveSentRequests = awaitingReply.length === 0 || last > (this.terms[i - 1] ?? 0) + 1
+    const rest = mayHaveSentRequests ? [] : awaitingReply
     const isEmpty = logs.every((log) => log.index === 0)
     const isBefore = last < (this.committed?.term ?? Infinity)
     if (isEmpty && rest.length === 0 && !this.hasVotes(last) && isBefore) return EMPTY_PATH
@@ -169,7 +169,7 @@ class HistorySearch {
     const key = `${i} ${logs.map(({ id }) => id)} ${rest}`
     const known = this.memo.get(key)
     if (known !== undefined) return known
-    const found = this.search({ logs, asking: rest }, i)
+    const found = this.search({ logs, awaitingReply: rest }, i)
     this.memo.set(key, found)
     return found
   }
@@ -187,16 +187,16 @@ class HistorySearch {
       return null
     let best: Path | null = null
     if (latest < term) {
-      const asking = findServersNeedingReply(this.board, term, logs, null)
-      if (asking !== null) best = this.findPath({ logs, asking }, i - 1)
+      const awaitingReply = findServersNeedingReply(this.board, term, logs, null)
+      if (awaitingReply !== null) best = this.findPath({ logs, awaitingReply }, i - 1)
     } else if (this.commitsForbiddenEntry(logs, term)) return null
     for (let leader = 0; leader < logs.length; leader++) {
       for (const step of this.undo(state, term, leader)) {
         const before = this.findPath(step, i - 1)
         if (before === null) continue
         // Reelecting a leader requires deposing it first, and skipping a term requires a failed election.
-        const again = before.leaderTerm?.leader === step.leaderTerm.leader ? 2 : 0
-        const cost = before.cost + 3 + again + (term - (before.leaderTerm?.term ?? 0) - 1)
+        const reelectionCost = before.leaderTerm?.leader === step.leaderTerm.leader ? 2 : 0
+        const cost = before.cost + 3 + reelectionCost + (term - (before.leaderTerm?.term ?? 0) - 1)
         if (best === null || cost < best.cost) best = { cost, leaderTerm: step.leaderTerm, before }
       }
     }
@@ -205,7 +205,7 @@ class HistorySearch {
 
   /** Yields the states that could have preceded a term led by the server with 0-based index `leader`. */
   private *undo(
-    { logs, asking }: State,
+    { logs, awaitingReply }: State,
     term: Term,
     leader: number,
   ): Generator<State & { leaderTerm: LeaderTerm }> {
@@ -213,14 +213,15 @@ class HistorySearch {
     if (!canBeCandidate(this.board, id, term)) return
     const log = logs[leader] as LogPrefix
     const base = log.before(term)
-    const choices = logs.map((one, s) => {
+    const choices = logs.map((serverLog, s) => {
       if (s === leader) return [base]
-      const isRecipient = one.index > 0 && one.isPrefixOf(log) && (this.maxTerms[s] as number) >= term
-      return isRecipient ? this.choicesFor(s, one, term, asking) : [one]
+      const isRecipient =
+        serverLog.index > 0 && serverLog.isPrefixOf(log) && (this.maxTerms[s] as number) >= term
+      return isRecipient ? this.choicesFor(s, serverLog, term, awaitingReply) : [serverLog]
     })
     for (const before of combinations(choices)) {
       if (this.board.length > MAX_SERVERS_FOR_EXACT_SEARCH && this.tried++ > MAX_ATTEMPTS) return
-      const step = this.stepTo(before, logs, asking, term, id)
+      const step = this.stepTo(before, logs, awaitingReply, term, id)
       if (step !== null) yield step
     }
   }
@@ -228,22 +229,22 @@ class HistorySearch {
   private stepTo(
     before: readonly LogPrefix[],
     logs: readonly LogPrefix[],
-    asking: readonly ServerId[],
+    awaitingReply: readonly ServerId[],
     term: Term,
     id: ServerId,
   ) {
     const log = logs[id - 1] as LogPrefix
     const base = before[id - 1] as LogPrefix
-    const changes = before.some((one, s) => one !== logs[s])
-    if (!changes && asking.length === 0 && boardVotesInTerm(this.board, term).length === 0) return null
-    const lowest = before.map((one, s) =>
-      one === logs[s] || s === id - 1 ? one : one.replacedBy(logs[s] as LogPrefix),
+    const changes = before.some((prior, s) => prior !== logs[s])
+    if (!changes && awaitingReply.length === 0 && boardVotesInTerm(this.board, term).length === 0) return null
+    const lowest = before.map((prior, s) =>
+      prior === logs[s] || s === id - 1 ? prior : prior.replacedBy(logs[s] as LogPrefix),
     )
     if (findServersNeedingReply(this.board, term, before, id, lowest) === null) return null
     const present = this.board.flatMap((_, s) =>
       canHaveVoted(this.board, serverId(s + 1), id, term) ? [serverId(s + 1)] : [],
     )
-    const refusing = present.filter((one) => !isLogEndUpToDate(base, before[one - 1] as LogPrefix))
+    const refusing = present.filter((voter) => !isLogEndUpToDate(base, before[voter - 1] as LogPrefix))
     const votes = present.length - refusing.length
     const needed = Math.floor(before.length / 2) + 1
     if (votes < needed) {
@@ -257,15 +258,15 @@ class HistorySearch {
         })
       return null
     }
-    const voters = present.filter((one) => one !== id && !refusing.includes(one))
-    const recipients = before.flatMap((one, s) =>
-      s === id - 1 || one === logs[s]
+    const voters = present.filter((voter) => voter !== id && !refusing.includes(voter))
+    const recipients = before.flatMap((prior, s) =>
+      s === id - 1 || prior === logs[s]
         ? []
         : [{ server: serverId(s + 1), length: (logs[s] as LogPrefix).index }],
     )
     // Servers whose votes were not needed may have voted for themselves.
     let spare = votes - needed
-    const rest = asking.filter((one) => one !== id && voters.includes(one) && spare-- <= 0)
+    const rest = awaitingReply.filter((voter) => voter !== id && voters.includes(voter) && spare-- <= 0)
     return {
       logs: before,
       asking: rest,
@@ -281,17 +282,18 @@ class HistorySearch {
     server: number,
     log: LogPrefix,
     term: Term,
-    asking: readonly ServerId[],
+    awaitingReply: readonly ServerId[],
   ): readonly LogPrefix[] {
     const { committed, uncommitted } = this
     // A server keeps a committed entry. With votes, it may instead have received the entry later.
     const keeps = committed !== null && committed.term < term && committed.isPrefixOf(log)
     const shortest = keeps ? committed : log.upTo(0)
     const isNamed =
-      asking.length > 0 || boardVotesInTerm(this.board, term).some(({ votedFor }) => votedFor === server + 1)
+      awaitingReply.length > 0 ||
+      boardVotesInTerm(this.board, term).some(({ votedFor }) => votedFor === server + 1)
     if (this.before === 'nothing' || (!isNamed && !this.hasVotes(keeps ? term : term - 1))) return [shortest]
     // A leader never erases entries that match its own.
-    const isOther = (one: LogPrefix) => one === log || !log.isPrefixOf(one)
+    const isOther = (prefix: LogPrefix) => prefix === log || !log.isPrefixOf(prefix)
     const choices = this.finalLogs.map((final) => final.upToTerm(term - 1)).filter(isOther)
     // The longest prefix with which the follower would not have helped commit the entry.
     if (uncommitted !== null) choices.push(uncommitted.upTo(uncommitted.index - 1).upToTerm(term - 1))
@@ -337,7 +339,7 @@ class HistorySearch {
 function* combinations<T>(choices: readonly (readonly T[])[]): Generator<readonly T[]> {
   const [first, ...rest] = choices
   if (first === undefined) return yield []
-  for (const others of combinations(rest)) for (const one of first) yield [one, ...others]
+  for (const others of combinations(rest)) for (const choice of first) yield [choice, ...others]
 }
 
 /** Returns the number of leading entries that two logs, given as lists of terms, have in common. */

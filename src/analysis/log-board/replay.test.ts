@@ -59,9 +59,9 @@ test('replaying a history also reproduces terms, votes and crashed servers', () 
 /** Replays a history of `board`, asserts that the final state is stable, and returns that state. */
 function replayedBoard(board: LogBoardState): LogBoardState {
   const history = findBoardHistory(board)
-  if (history === null) throw new Error('it has no past')
+  if (history === null) throw new Error('the board has no history')
   const replay = replayBoardHistory(board, simplifyBoardHistory(board, history))
-  if (replay === null) throw new Error('it cannot be played')
+  if (replay === null) throw new Error('the history cannot be replayed')
   const { setup, end } = minimizeReplayScript(board, replay)
   const world = new World(setup)
   advanceWorldTo(world, end, null)

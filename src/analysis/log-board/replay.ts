@@ -74,10 +74,11 @@ function planEarlyRequest(
   early: readonly EarlyRequest[],
   { server, to, term }: MissingRequestError,
 ): EarlyRequest | null {
-  if (early.some((one) => one.server === server)) return null
+  if (early.some((request) => request.server === server)) return null
   for (let t = term - 1; t > 0; t--) {
-    const leaderTerm = history.find((one) => one.term === t)
-    const isBusy = (id: ServerId) => id === server || early.some((one) => one.server === id && one.term === t)
+    const leaderTerm = history.find((candidate) => candidate.term === t)
+    const isBusy = (id: ServerId) =>
+      id === server || early.some((request) => request.server === id && request.term === t)
     const votes = leaderTerm?.voters.filter((id) => !isBusy(id)) ?? []
     if (leaderTerm === undefined || leaderTerm.leader === server || (votes.length + 1) * 2 > board.length)
       return { server, to, term: t as Term }
@@ -107,20 +108,23 @@ class ReplayBuilder {
   result(): BoardReplay {
     const { board, history, cluster } = this
     const voted = board.flatMap(({ currentTerm, votedFor }) => (votedFor === null ? [] : [currentTerm ?? 0]))
-    const asked = this.early.map(({ term }) => term)
-    const terms = new Set([...history.map(({ term }) => term), ...voted, ...asked].sort((a, b) => a - b))
+    const requestTerms = this.early.map(({ term }) => term)
+    const terms = new Set(
+      [...history.map(({ term }) => term), ...voted, ...requestTerms].sort((a, b) => a - b),
+    )
     const termEnds: TermEnd[] = []
     for (const term of terms as Set<Term>) {
-      const leaderTerm = history.find((one) => one.term === term)
+      const leaderTerm = history.find((candidate) => candidate.term === term)
       this.loseElections(term, leaderTerm?.leader ?? null)
-      const asking = this.early.filter((one) => one.term === term)
-      for (const one of asking) if (one.server !== leaderTerm?.leader) this.sendEarlyRequest(one)
+      const requests = this.early.filter((request) => request.term === term)
+      for (const request of requests)
+        if (request.server !== leaderTerm?.leader) this.sendEarlyRequest(request)
       if (leaderTerm === undefined) {
         this.learnLeaderlessTerm(term)
         continue
       }
       this.lead(leaderTerm)
-      for (const one of asking) if (one.server === leaderTerm.leader) this.sendEarlyRequest(one)
+      for (const request of requests) if (request.server === leaderTerm.leader) this.sendEarlyRequest(request)
       termEnds.push({ at: cluster.now, leaderTerm })
     }
     for (const [s, { currentTerm, up }] of board.entries()) {
@@ -190,19 +194,20 @@ class ReplayBuilder {
    * later.
    */
   private electorate({ term, leader, voters, recipients }: LeaderTerm): readonly ServerId[] {
-    const isAsking = (id: ServerId) => this.early.some((one) => one.server === id && one.term === term)
+    const sendsEarlyRequest = (id: ServerId) =>
+      this.early.some((request) => request.server === id && request.term === term)
     const all = this.cluster.ids.filter(
-      (id) => id === leader || (canHaveVoted(this.board, id, leader, term) && !isAsking(id)),
+      (id) => id === leader || (canHaveVoted(this.board, id, leader, term) && !sendsEarlyRequest(id)),
     )
-    const taking = all.filter((id) => id === leader || recipients.some(({ server }) => server === id))
+    const receiving = all.filter((id) => id === leader || recipients.some(({ server }) => server === id))
     const next = this.history.find((later) => later.term > term)?.leader
     const needed = boardVotesInTerm(this.board, term).flatMap(({ server, votedFor }) =>
       votedFor === leader ? [server] : [],
     )
     if (next !== undefined) needed.push(next)
-    const votes = taking.filter((id) => id === leader || voters.includes(id))
-    const isEnough = votes.length * 2 > this.board.length && needed.every((id) => taking.includes(id))
-    return isEnough ? taking : all
+    const votes = receiving.filter((id) => id === leader || voters.includes(id))
+    const isEnough = votes.length * 2 > this.board.length && needed.every((id) => receiving.includes(id))
+    return isEnough ? receiving : all
   }
 
   /** Plays the failed candidacies of a term, to reproduce the votes that did not go to its leader. */
@@ -245,30 +250,31 @@ class ReplayBuilder {
    */
   private learnTerm(term: Term, server: ServerId): void {
     const { board, cluster } = this
-    const lasts = cluster.ids.map((id) => cluster.logEnd(id))
-    const refused = findRejectedCandidate(board, term, lasts, server)
-    const isThere = () => cluster.server(server).currentTerm === term
+    const logEnds = cluster.ids.map((id) => cluster.logEnd(id))
+    const refused = findRejectedCandidate(board, term, logEnds, server)
+    const hasReachedTerm = () => cluster.server(server).currentTerm === term
     if (refused !== null) {
       if (cluster.server(refused).currentTerm < term) cluster.startElection(refused, term, [server])
       else {
         cluster.connect([refused, server])
         cluster.intervene({ kind: 'Retry', server: refused, peer: server })
       }
-      return cluster.runUntil(isThere)
+      return cluster.runUntil(hasReachedTerm)
     }
     const others = cluster.ids.filter((id) => id !== server && canBeCandidate(board, id, term))
-    const asked = this.early.find((one) => one.server === server)
-    const other = asked?.to ?? others.find((id) => cluster.server(id).currentTerm === term) ?? others[0]
+    const earlyRequest = this.early.find((request) => request.server === server)
+    const other =
+      earlyRequest?.to ?? others.find((id) => cluster.server(id).currentTerm === term) ?? others[0]
     if (other === undefined) throw new ScriptDivergedError()
     cluster.raiseTerm(other, term)
-    if (asked === undefined && cluster.server(server).currentTerm === term - 1)
+    if (earlyRequest === undefined && cluster.server(server).currentTerm === term - 1)
       throw new MissingRequestError(server, other, term)
-    if (asked === undefined) cluster.startElection(server, (term - 1) as Term, [other])
+    if (earlyRequest === undefined) cluster.startElection(server, (term - 1) as Term, [other])
     else {
       cluster.connect([server, other])
       cluster.release(server, other)
     }
-    cluster.runUntil(isThere)
+    cluster.runUntil(hasReachedTerm)
   }
 }
 
@@ -334,11 +340,13 @@ function* checkpointStates(
 /** Yields the script without item `i`, then variants that merge that item with the next partition or heal. */
 function* shorterScripts(script: readonly ScriptItem[], i: number, servers: number): Generator<ScriptItem[]> {
   yield script.toSpliced(i, 1)
-  const one = groupsAfter((script[i] as ScriptItem).act, servers)
+  const current = groupsAfter((script[i] as ScriptItem).act, servers)
   const next = script.findIndex(({ act }, j) => j > i && groupsAfter(act, servers) !== null)
   const other = next < 0 ? null : groupsAfter((script[next] as ScriptItem).act, servers)
-  if (one === null || other === null) return
-  const both = one.flatMap((group) => other.map((also) => group.filter((id) => also.includes(id))))
+  if (current === null || other === null) return
+  const both = current.flatMap((group) =>
+    other.map((nextGroup) => group.filter((id) => nextGroup.includes(id))),
+  )
   for (const groups of [other, both.filter((group) => group.length > 0)]) {
     const act: Intervention =
       groups.length === 1 ? { kind: 'Heal' } : { kind: 'Partition', groups: groups.slice(0, -1) }
@@ -347,10 +355,10 @@ function* shorterScripts(script: readonly ScriptItem[], i: number, servers: numb
 }
 
 /** Returns the connected groups after a partition or heal, or `null` for any other intervention. */
-function groupsAfter(act: Intervention, servers: number): readonly (readonly ServerId[])[] | null {
+function groupsAfter(intervention: Intervention, servers: number): readonly (readonly ServerId[])[] | null {
   const all = Array.from({ length: servers }, (_, s) => serverId(s + 1))
-  if (act.kind === 'Heal') return [all]
-  if (act.kind !== 'Partition') return null
-  const rest = all.filter((id) => !act.groups.some((group) => group.includes(id)))
-  return rest.length === 0 ? act.groups : [...act.groups, rest]
+  if (intervention.kind === 'Heal') return [all]
+  if (intervention.kind !== 'Partition') return null
+  const rest = all.filter((id) => !intervention.groups.some((group) => group.includes(id)))
+  return rest.length === 0 ? intervention.groups : [...intervention.groups, rest]
 }

@@ -70,9 +70,9 @@ export class ScriptedCluster {
   }
 
   /** Applies an intervention at the next whole millisecond, which keeps the script readable. */
-  intervene(act: Intervention): void {
+  intervene(intervention: Intervention): void {
     const at = millis(Math.floor(this.now / 1000) + 1)
-    this.script.push({ at, skip: 0, act })
+    this.script.push({ at, skip: 0, act: intervention })
     this.runUntil(() => this.world.scriptDone === this.script.length)
   }
 
@@ -95,8 +95,8 @@ export class ScriptedCluster {
     const group = this.ids.filter((id) => together.includes(id))
     if (`${group}` === `${this.connected}`) return
     this.connected = group
-    const areAll = group.length === this.ids.length
-    this.intervene(areAll ? { kind: 'Heal' } : { kind: 'Partition', groups: [group] })
+    const isWholeCluster = group.length === this.ids.length
+    this.intervene(isWholeCluster ? { kind: 'Heal' } : { kind: 'Partition', groups: [group] })
   }
 
   /** Makes `candidate` start an election for `term` whose vote requests reach only `recipients`. */
@@ -120,12 +120,12 @@ export class ScriptedCluster {
 
   /** Holds the most recent message between two servers until `release` is called. */
   delay(from: ServerId, to: ServerId): void {
-    const flight = this.world.network.flights
+    const inFlight = this.world.network.flights
       .all()
       .findLast(({ name }) => name.from === from && name.to === to)
-    if (flight === undefined) throw new ScriptDivergedError()
-    this.intervene({ kind: 'Delay', message: flight.name, by: HOLD_DELAY_MICROS })
-    this.held.push(flight.name)
+    if (inFlight === undefined) throw new ScriptDivergedError()
+    this.intervene({ kind: 'Delay', message: inFlight.name, by: HOLD_DELAY_MICROS })
+    this.held.push(inFlight.name)
   }
 
   /** Like `delay`, but also waits until only held messages are in flight. */
@@ -163,8 +163,8 @@ export class ScriptedCluster {
   }
 
   /** By Log Matching, two logs are equal up to an index if they have the same term there. */
-  isEqualUpTo(length: number, one: ServerId, other: ServerId): boolean {
-    const [a, b] = [this.server(one).log, this.server(other).log]
+  isEqualUpTo(length: number, server: ServerId, other: ServerId): boolean {
+    const [a, b] = [this.server(server).log, this.server(other).log]
     if (Math.min(a.length, b.length) < length) return false
     return termAt(a, logIndex(length)) === termAt(b, logIndex(length))
   }

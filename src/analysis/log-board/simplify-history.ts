@@ -29,20 +29,21 @@ export function simplifyBoardHistory(board: LogBoardState, history: BoardHistory
 
 /** Gives `server` the entire log of the leader of `term`, and drops a later transfer that becomes redundant. */
 function withRecipient(history: BoardHistory, term: Term, server: ServerId): BoardHistory | null {
-  const leaderTerm = history.find((one) => one.term === term)
+  const leaderTerm = history.find((current) => current.term === term)
   if (leaderTerm === undefined || leaderTerm.leader === server) return null
   if (leaderTerm.recipients.some((recipient) => recipient.server === server)) return null
   const next = history.find(
-    (one) =>
-      one.term > term &&
-      (one.leader === server || one.recipients.some((recipient) => recipient.server === server)),
+    (current) =>
+      current.term > term &&
+      (current.leader === server || current.recipients.some((recipient) => recipient.server === server)),
   )
-  return history.map((one) => {
-    if (one === leaderTerm) return { ...one, recipients: [...one.recipients, { server, length: one.to }] }
-    if (one !== next) return one
+  return history.map((current) => {
+    if (current === leaderTerm)
+      return { ...current, recipients: [...current.recipients, { server, length: current.to }] }
+    if (current !== next) return current
     return {
-      ...one,
-      recipients: one.recipients.filter(
+      ...current,
+      recipients: current.recipients.filter(
         (recipient) => recipient.server !== server || recipient.length !== leaderTerm.to,
       ),
     }
@@ -61,7 +62,9 @@ function withLeader(history: BoardHistory, i: number, server: ServerId): BoardHi
     return null
   const others = leaderTerm.recipients.filter((recipient) => recipient.server !== server)
   const recipients = [...others, { server: leaderTerm.leader, length: leaderTerm.to }]
-  return history.map((one) => (one === leaderTerm ? { ...leaderTerm, leader: server, recipients } : one))
+  return history.map((current) =>
+    current === leaderTerm ? { ...leaderTerm, leader: server, recipients } : current,
+  )
 }
 
 /**

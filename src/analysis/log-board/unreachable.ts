@@ -109,7 +109,7 @@ function checkElections(board: LogBoardState): UnreachableBoardReason | null {
 /** Finds the first conflicting vote. Assumes that the logs alone are reachable. */
 function checkVotes(board: LogBoardState): UnreachableBoardReason | null {
   if (board.length > MAX_SERVERS_FOR_EXACT_SEARCH) return null
-  const before = (end: number) => board.map((one, s) => (s < end ? one : { ...one, votedFor: null }))
+  const before = (end: number) => board.map((state, s) => (s < end ? state : { ...state, votedFor: null }))
   const s = board.findIndex((_, s) => findBoardHistory(before(s + 1)) === null)
   const { log, currentTerm: term, votedFor } = board[s] as LogBoardState[number]
   if (term === null || votedFor === null) return null
@@ -122,7 +122,7 @@ function checkVotes(board: LogBoardState): UnreachableBoardReason | null {
 /** Returns a cell on another server that shows `term` had a candidate: an entry of that term, or the server. */
 function findEvidenceOfTerm(board: LogBoardState, term: Term, except: ServerId): LogBoardCell | null {
   const others = board
-    .map((one, s) => ({ ...one, server: serverId(s + 1) }))
+    .map((state, s) => ({ ...state, server: serverId(s + 1) }))
     .filter(({ server }) => server !== except)
   const writer = others.find(({ log }) => log.includes(term))
   if (writer !== undefined) return { server: writer.server, index: writer.log.indexOf(term) + 1 }

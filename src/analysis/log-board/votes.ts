@@ -47,7 +47,7 @@ export function findServersNeedingReply(
   leader: ServerId | null,
   lowest = logEnds,
 ): readonly ServerId[] | null {
-  const asking: ServerId[] = []
+  const awaitingReply: ServerId[] = []
   for (const { server, votedFor } of boardVotesInTerm(board, term)) {
     if (votedFor === server) continue
     if (votedFor !== 'nobody') {
@@ -56,10 +56,10 @@ export function findServersNeedingReply(
     } else if (leader === null && findRejectedCandidate(board, term, logEnds, server) === null) {
       const other = board.some((_, s) => s + 1 !== server && canBeCandidate(board, serverId(s + 1), term))
       if (!other || term === 1) return null
-      asking.push(server)
+      awaitingReply.push(server)
     }
   }
-  return asking
+  return awaitingReply
 }
 
 /** Returns a possible candidate in `term` that `server` would reject for its outdated log, or `null`. */

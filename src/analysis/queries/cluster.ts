@@ -97,7 +97,9 @@ export function findConfigurationSource<T extends ServerLogSummary>(servers: rea
   const best = ranked.find(({ state }) => state !== 'down')
   const isElectable =
     best !== undefined &&
-    hasQuorum(best.members, (id) => servers.some((one) => one.id === id && compareLogRecency(best, one) >= 0))
+    hasQuorum(best.members, (id) =>
+      servers.some((server) => server.id === id && compareLogRecency(best, server) >= 0),
+    )
   return isElectable ? best : (ranked[0] ?? null)
 }
 

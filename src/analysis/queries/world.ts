@@ -92,11 +92,13 @@ export interface LogEntryRef {
 export function getEntryOutcome(world: WorldState, entry: LogEntryRef): 'committed' | 'replaced' | 'open' {
   const { index, term } = entry
   if (world.committed < index) return 'open'
-  const shown = world.hosts.flatMap(({ server: { log, commitIndex } }) =>
+  const loggedTerms = world.hosts.flatMap(({ server: { log, commitIndex } }) =>
     log.base <= index && index <= Math.min(commitIndex, log.length) ? [termAt(log, index)] : [],
   )
   const terms =
-    shown.length > 0 ? shown : [world.committedTerms.findLast((first) => first.index <= index)?.term]
+    loggedTerms.length > 0
+      ? loggedTerms
+      : [world.committedTerms.findLast((first) => first.index <= index)?.term]
   return terms.every((other) => other === term) ? 'committed' : 'replaced'
 }
 

@@ -294,7 +294,7 @@ test('includes the snapshot whose last entry was ignored', () => {
 
 test('the cases above cover every kind of finding', () => {
   const kinds = [...VIOLATIONS.map(([, , , details]) => details), ...IMPOSSIBLE.map(([, what]) => what)]
-  const names = kinds.map((one) => (one as { kind: string }).kind)
+  const names = kinds.map((variant) => (variant as { kind: string }).kind)
   expect([...new Set(names)].sort()).toEqual([...SEARCH_FINDING_KINDS].sort())
 })
 

@@ -71,8 +71,12 @@ function eventsForViolation(records: Records, violation: SafetyViolation): numbe
     }
     case 'LeaderCompleteness': {
       const { index, entryTerm, found } = violation
-      const instead = found === null || found === entryTerm ? [] : appendEvents(records, index, found)
-      return [...commitEvents(records, index, entryTerm), ...instead, ...membershipEvents(records, server)]
+      const replacement = found === null || found === entryTerm ? [] : appendEvents(records, index, found)
+      return [
+        ...commitEvents(records, index, entryTerm),
+        ...replacement,
+        ...membershipEvents(records, server),
+      ]
     }
     case 'CommittedStays':
       return commitEvents(records, violation.index, violation.term)
@@ -87,24 +91,27 @@ function eventsForViolation(records: Records, violation: SafetyViolation): numbe
   }
 }
 
-function eventsForHalt(records: Records, server: ServerId, what: InvariantViolation): number[] {
+function eventsForHalt(records: Records, server: ServerId, violation: InvariantViolation): number[] {
   const latest = (...wanted: readonly FactPredicate[]) =>
     wanted.flatMap((matches) => findLastEvent(records, matches))
-  switch (what.kind) {
+  switch (violation.kind) {
     case 'TwoLeaders':
-      return [...latest(leads(what.other, what.term)), ...bothVotes(records, server, what.other, what.term)]
+      return [
+        ...latest(leads(violation.other, violation.term)),
+        ...bothVotes(records, server, violation.other, violation.term),
+      ]
     case 'LeaderOverwrites':
-      return latest(leads(server, what.term), appends(server, what.index))
+      return latest(leads(server, violation.term), appends(server, violation.index))
     case 'CommitMovesBack':
-      return latest(commits(server, what.from))
+      return latest(commits(server, violation.from))
     case 'VouchesForMore':
-      return latest(leads(server), appends(what.follower, what.vouched))
+      return latest(leads(server), appends(violation.follower, violation.vouched))
     case 'ErasesCommitted':
-      return latest(commits(server, what.index), leads(what.leader))
+      return latest(commits(server, violation.index), leads(violation.leader))
     case 'Contradiction':
       return []
     default:
-      return unreachable(what)
+      return unreachable(violation)
   }
 }
 
@@ -155,7 +162,9 @@ function commitEvents(records: Records, index: LogIndex, term: Term): number[] {
 function appendEvents(records: Records, index: LogIndex, term: Term): number[] {
   for (const { event, fact } of records) {
     if (!isLeaderAppend(fact) || fact.index !== index) continue
-    const election = records.findLast((one) => one.event <= event && leads(fact.server, term)(one.fact))
+    const election = records.findLast(
+      (record) => record.event <= event && leads(fact.server, term)(record.fact),
+    )
     if (election !== undefined) return [election.event, event]
   }
   return []
@@ -245,7 +254,7 @@ const shortens =
     (fact.kind === 'EntriesErased' || fact.kind === 'SnapshotInstalled') && fact.server === server
 
 /** Both votes of a server that voted for two leaders of one term. */
-function bothVotes(records: Records, one: ServerId, other: ServerId, term: Term): number[] {
+function bothVotes(records: Records, leader: ServerId, other: ServerId, term: Term): number[] {
   const votesFor = (candidate: ServerId): Map<ServerId, number> => {
     const found = new Map<ServerId, number>()
     for (const { event, fact } of records) {
@@ -258,9 +267,9 @@ function bothVotes(records: Records, one: ServerId, other: ServerId, term: Term)
     return found
   }
   const theirs = votesFor(other)
-  return [...votesFor(one)].flatMap(([voter, event]) => {
-    const twin = theirs.get(voter)
-    return twin === undefined ? [] : [twin, event]
+  return [...votesFor(leader)].flatMap(([voter, event]) => {
+    const otherVote = theirs.get(voter)
+    return otherVote === undefined ? [] : [otherVote, event]
   })
 }
 
@@ -269,10 +278,10 @@ const MAX_OPERATIONS = 4
 
 /** Returns the responses and writes that a non-linearizable response conflicts with. */
 function operationEvents(records: Records, { operations, source }: LinearizabilityEvidence): number[] {
-  const answers = operations.filter(({ answered }) => answered !== null).slice(-MAX_OPERATIONS)
+  const completed = operations.filter(({ answered }) => answered !== null).slice(-MAX_OPERATIONS)
   const writes = [...operations, ...(source === null ? [] : [source])].filter(isWrite).slice(-MAX_OPERATIONS)
   return [
-    ...answers.flatMap((operation) => responseEvents(records, operation)),
+    ...completed.flatMap((operation) => responseEvents(records, operation)),
     ...writes.flatMap((write) => writeEvents(records, write)),
   ]
 }
@@ -280,15 +289,17 @@ function operationEvents(records: Records, { operations, source }: Linearizabili
 /** Returns the event in which the client received its response, and the election of the server that sent it. */
 function responseEvents(records: Records, { client, answered }: ObservedClientOperation): number[] {
   if (answered === null) return []
-  const given = records.findLast(
-    ({ event, fact }) => event <= answered.event && isAnswer(fact) && fact.client === client,
+  const response = records.findLast(
+    ({ event, fact }) => event <= answered.event && isResponseFact(fact) && fact.client === client,
   )
   const election =
-    given !== undefined && isAnswer(given.fact) ? electionOf(records, given.fact.server, given.event) : []
+    response !== undefined && isResponseFact(response.fact)
+      ? electionOf(records, response.fact.server, response.event)
+      : []
   return [...election, answered.event]
 }
 
-const isAnswer = (fact: Fact): fact is Extract<Fact, { kind: 'CommandAnswered' | 'ReadAnswered' }> =>
+const isResponseFact = (fact: Fact): fact is Extract<Fact, { kind: 'CommandAnswered' | 'ReadAnswered' }> =>
   fact.kind === 'CommandAnswered' || fact.kind === 'ReadAnswered'
 
 const isWrite = ({ command }: ObservedClientOperation): boolean => command.kind !== 'Get'

@@ -71,11 +71,11 @@ function randomizeSettings(
   preferredSettings: readonly Partial<Settings>[],
   { optionalSettings }: SearchStrategy,
 ): Settings {
-  const taken = { ...settings }
+  const result = { ...settings }
   for (const preferred of preferredSettings)
-    if (!isSetByUser(preferred, settings)) Object.assign(taken, preferred)
-  for (const optional of optionalSettings) if (random.chance(25)) Object.assign(taken, optional)
-  return taken
+    if (!isSetByUser(preferred, settings)) Object.assign(result, preferred)
+  for (const optional of optionalSettings) if (random.chance(25)) Object.assign(result, optional)
+  return result
 }
 
 /** The user's settings take precedence, even if they make a counterexample less likely. */
@@ -87,9 +87,9 @@ function chooseMoves(
   { moves, always }: SearchStrategy,
   extraFaults: readonly SearchMoveKind[],
 ): SearchMoveKind[] {
-  const drawn: SearchMoveKind[] = []
+  const pool: SearchMoveKind[] = []
   const add = (kind: SearchMoveKind, times: number) => {
-    for (let i = 0; i < times; i++) drawn.push(kind)
+    for (let i = 0; i < times; i++) pool.push(kind)
   }
   for (const kind in moves) {
     const move = kind as SearchMoveKind
@@ -101,7 +101,7 @@ function chooseMoves(
     if (undo !== undefined) add(undo, moves[undo] ?? times)
   }
   for (const kind of extraFaults) add(kind, EXTRA_FAULT_WEIGHT)
-  return drawn
+  return pool
 }
 
 /** The mix of faults, cluster sizes and settings that the search uses to stress one part of the protocol. */

@@ -16,8 +16,8 @@ test.each([156, 214, 285])(
     const world = new World(setup)
     const answers: number[] = []
     const ignore = () => {}
-    const fact: SimulationObserver['fact'] = (it) => {
-      if (it.kind === 'ClientAnswered' && world.event === finding.event) answers.push(it.server)
+    const fact: SimulationObserver['fact'] = (emitted) => {
+      if (emitted.kind === 'ClientAnswered' && world.event === finding.event) answers.push(emitted.server)
     }
     world.observer = { fact, event: ignore, sent: ignore, ended: ignore, redirected: ignore }
     while (world.events <= finding.event) world.advance()

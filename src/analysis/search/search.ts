@@ -116,7 +116,7 @@ function suspectedBugs({ settings, wanted, extraFaults = [] }: CounterexampleSea
     name !== NO_SESSIONS_VARIANT_ID || wanted?.includes('ExactlyOnce') === true
   return [
     ...bugsEnabledBy(settings).filter(counts),
-    ...SEARCHABLE_BUGS.filter((one) => isEnabledByFaults(one, extraFaults)),
+    ...SEARCHABLE_BUGS.filter((bug) => isEnabledByFaults(bug, extraFaults)),
   ]
 }
 
@@ -138,7 +138,7 @@ function executePlan(plan: SearchRunPlan, random: SearchRandom, filter: Violatio
   const setup: SimulationConfig = { seed, servers, settings, initial: null, script }
   const run = new CheckedSearchRun(setup, filter)
   const { world } = run
-  const act = (intervention: Intervention): boolean => {
+  const intervene = (intervention: Intervention): boolean => {
     script.push({ at: world.now, skip: world.eventsNow, act: intervention })
     return run.advance(1)
   }
@@ -146,7 +146,8 @@ function executePlan(plan: SearchRunPlan, random: SearchRandom, filter: Violatio
   // Start with an election, since little can happen without a leader.
   let move: SearchMoveKind = 'TimeOut'
   while (isRunning && world.events < events) {
-    for (const intervention of interventionsForMove(move, world, random)) isRunning &&= act(intervention)
+    for (const intervention of interventionsForMove(move, world, random))
+      isRunning &&= intervene(intervention)
     if (isRunning && move === 'Wait') isRunning = run.advanceTo(world.now + random.pick(WAIT_MICROS), events)
     isRunning &&= run.advance(random.below(maxGap + 1))
     move = random.pick(moves)

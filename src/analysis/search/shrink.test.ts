@@ -72,15 +72,16 @@ describe('shrinking', () => {
 })
 
 describe('a shrinking pass', () => {
-  const kinds = (one: SimulationConfig) => one.script.map(({ act }) => act.kind)
+  const kinds = (config: SimulationConfig) => config.script.map(({ act }) => act.kind)
 
   it('removes all unnecessary interventions', () => {
-    const needed = run(shrinkByRemovingChunks(setup), (one) => kinds(one).includes('Pause'), setup)
+    const needed = run(shrinkByRemovingChunks(setup), (config) => kinds(config).includes('Pause'), setup)
     expect(kinds(needed)).toEqual(['Pause'])
   })
 
   it('removes two interventions that depend on each other', () => {
-    const together = (one: SimulationConfig) => kinds(one).includes('Pause') === kinds(one).includes('Heal')
+    const together = (config: SimulationConfig) =>
+      kinds(config).includes('Pause') === kinds(config).includes('Heal')
     const pairs = run(shrinkByRemovingPairs(setup), together, setup)
     expect(kinds(pairs)).not.toContain('Pause')
   })
@@ -88,15 +89,15 @@ describe('a shrinking pass', () => {
   it('removes interventions that another seed makes unnecessary', () => {
     const lucky = run(
       shrinkWithOtherSeeds(setup),
-      (one) => one.seed === 4 && kinds(one).includes('Pause'),
+      (config) => config.seed === 4 && kinds(config).includes('Pause'),
       setup,
     )
     expect([lucky.seed, kinds(lucky)]).toEqual([4, ['Pause']])
   })
 
   it('resets irrelevant settings', () => {
-    const one = run(shrinkSettings(setup, settings), (other) => other.settings.maxEntries === 1, setup)
-    expect(one.settings).toEqual({ ...settings, maxEntries: 1 })
+    const config = run(shrinkSettings(setup, settings), (other) => other.settings.maxEntries === 1, setup)
+    expect(config.settings).toEqual({ ...settings, maxEntries: 1 })
   })
 
   it('removes a server and renumbers the rest', () => {

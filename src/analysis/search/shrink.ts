@@ -173,43 +173,66 @@ function withoutServer(item: ScriptItem, removed: number): ScriptItem[] {
 }
 
 /** Renumbers the servers in an intervention. Returns `null` if it depends on the removed server. */
-function renumberIntervention(act: Intervention, removed: number): Intervention | null {
+function renumberIntervention(intervention: Intervention, removed: number): Intervention | null {
   const isRemoved = (server: number) => server === removed
   const remaining = (servers: readonly ServerId[]) =>
     servers.filter((id) => !isRemoved(id)).map((id) => renumber(id, removed))
-  switch (act.kind) {
+  switch (intervention.kind) {
     case 'Partition':
-      return { ...act, groups: act.groups.map(remaining).filter((group) => group.length > 0) }
+      return {
+        ...intervention,
+        groups: intervention.groups.map(remaining).filter((group) => group.length > 0),
+      }
     case 'ChangeMembers': {
-      const changed = { ...act, add: remaining(act.add), remove: remaining(act.remove) }
+      const changed = {
+        ...intervention,
+        add: remaining(intervention.add),
+        remove: remaining(intervention.remove),
+      }
       return changed.add.length + changed.remove.length === 0 ? null : changed
     }
     case 'Drop':
     case 'Delay':
     case 'Duplicate':
     case 'Deliver':
-      if (isRemoved(act.message.from) || isRemoved(act.message.to)) return null
-      return { ...act, message: renumberMessage(act.message, removed) }
+      if (isRemoved(intervention.message.from) || isRemoved(intervention.message.to)) return null
+      return { ...intervention, message: renumberMessage(intervention.message, removed) }
     case 'Cut':
     case 'Mend':
     case 'SetLink':
-      if (isRemoved(act.from) || isRemoved(act.to)) return null
-      return { ...act, from: renumber(act.from, removed), to: renumber(act.to, removed) }
+      if (isRemoved(intervention.from) || isRemoved(intervention.to)) return null
+      return {
+        ...intervention,
+        from: renumber(intervention.from, removed),
+        to: renumber(intervention.to, removed),
+      }
     case 'Transfer':
-      if (isRemoved(act.server) || isRemoved(act.to)) return null
-      return { ...act, server: renumber(act.server, removed), to: renumber(act.to, removed) }
+      if (isRemoved(intervention.server) || isRemoved(intervention.to)) return null
+      return {
+        ...intervention,
+        server: renumber(intervention.server, removed),
+        to: renumber(intervention.to, removed),
+      }
     case 'Command':
-      if (act.server === null) return act
-      return isRemoved(act.server) ? null : { ...act, server: renumber(act.server, removed) }
+      if (intervention.server === null) return intervention
+      return isRemoved(intervention.server)
+        ? null
+        : { ...intervention, server: renumber(intervention.server, removed) }
     case 'Retry':
-      if (isRemoved(act.server) || isRemoved(act.peer)) return null
-      return { ...act, server: renumber(act.server, removed), peer: renumber(act.peer, removed) }
+      if (isRemoved(intervention.server) || isRemoved(intervention.peer)) return null
+      return {
+        ...intervention,
+        server: renumber(intervention.server, removed),
+        peer: renumber(intervention.peer, removed),
+      }
     case 'Heal':
     case 'Change':
     case 'ClientTimeOut':
-      return act
+      return intervention
     default:
-      return isRemoved(act.server) ? null : { ...act, server: renumber(act.server, removed) }
+      return isRemoved(intervention.server)
+        ? null
+        : { ...intervention, server: renumber(intervention.server, removed) }
   }
 }
 
@@ -242,25 +265,29 @@ function* simplifyInterventions(
   }
 }
 
-function simplerThan(act: Intervention): Intervention[] {
-  switch (act.kind) {
+function simplerThan(intervention: Intervention): Intervention[] {
+  switch (intervention.kind) {
     case 'Partition': {
-      const alone = act.groups.find((group) => group.length === 1)
+      const alone = intervention.groups.find((group) => group.length === 1)
       const server: ServerId | undefined = alone?.[0]
       return server === undefined ? [] : [{ kind: 'Isolate', server }]
     }
     case 'ChangeMembers': {
-      const { kind, add, remove } = act
+      const { kind, add, remove } = intervention
       if (add.length + remove.length < 2) return []
-      const fewerAdded = add.map((one) => ({ kind, add: add.filter((id) => id !== one), remove }))
-      const fewerRemoved = remove.map((one) => ({ kind, add, remove: remove.filter((id) => id !== one) }))
+      const fewerAdded = add.map((omitted) => ({ kind, add: add.filter((id) => id !== omitted), remove }))
+      const fewerRemoved = remove.map((omitted) => ({
+        kind,
+        add,
+        remove: remove.filter((id) => id !== omitted),
+      }))
       return [...fewerAdded, ...fewerRemoved]
     }
     case 'Delay':
-      return act.by % 50_000 === 0 ? [{ kind: 'Drop', message: act.message }] : []
+      return intervention.by % 50_000 === 0 ? [{ kind: 'Drop', message: intervention.message }] : []
     case 'Command':
-      if (act.command.key === 'x') return []
-      return [{ ...act, command: { ...act.command, key: 'x' } }]
+      if (intervention.command.key === 'x') return []
+      return [{ ...intervention, command: { ...intervention.command, key: 'x' } }]
     default:
       return []
   }

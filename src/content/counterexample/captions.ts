@@ -60,7 +60,7 @@ export function captionCounterexample<Verdict>(
     const last = captions.get(anchor)
     if (last !== undefined) captions.set(anchor, { ...last, isStep: true })
   }
-  for (const event of history.acts) {
+  for (const event of history.interventionEvents) {
     if (event > finding.event || captions.has(event)) continue
     const happened = replayEvent(history, event)
     if (happened !== null) captions.set(event, captionEvent(happened, history.world.eventsNow, true))

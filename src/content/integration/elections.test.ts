@@ -18,7 +18,7 @@ const winners = (all: ReturnType<typeof at>) => all.filter(({ wins }) => wins).m
 test('Figure 8 (d): a server without the entry on a majority can still win (§5.4.2)', () => {
   const all = at('figure-8-overwritten', 386)
   expect(winners(all)).toEqual([2, 3, 5])
-  expect(all[0]?.instead).toBe('down')
+  expect(all[0]?.noElectionReason).toBe('down')
   const loser = all[3]
   expect(loser?.refusals.map(({ voter, why }) => [voter, why.kind])).toEqual(
     expect.arrayContaining([
@@ -40,5 +40,7 @@ test('Figure 7: a loser hears from every server with a newer log, not only from 
 })
 
 test('the current leader is reported as already leading', () => {
-  expect(at('first-election', 900).filter(({ instead }) => instead === 'leads')).toHaveLength(1)
+  expect(
+    at('first-election', 900).filter(({ noElectionReason }) => noElectionReason === 'leads'),
+  ).toHaveLength(1)
 })

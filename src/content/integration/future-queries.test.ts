@@ -58,7 +58,7 @@ describe('Can this entry still be lost?', () => {
       leader: 3,
       term: 2,
     })
-    expect(analyzeEntryLoss(at('minority-leader', 750), entry(2, 1)).fate).toBe('replaced')
+    expect(analyzeEntryLoss(at('minority-leader', 750), entry(2, 1)).outcome).toBe('replaced')
   })
 
   test('an entry that every server has only in memory is not reported as safe', () => {

@@ -40,7 +40,7 @@ test('Figure 8 (c): an entry is on a majority, but it is not committed', async (
     'loses: S1, S2 and S3 have newer logs',
     'is down, so it cannot ask for votes',
   ])
-  expect(answer.fates.map((log) => log.join(' '))).toEqual([
+  expect(answer.commitStatuses.map((log) => log.join(' '))).toEqual([
     'maybe maybe no no',
     'maybe maybe no',
     'maybe maybe no',

@@ -28,7 +28,7 @@ test.for([
 test('an entry on a majority may be uncommitted if it was replicated in a later term', () => {
   const read = decodeBoardFromUrl('0t1v2.12t3v3.12t3v3')
   const answer = analyzeLogBoard(read.ok ? read.board : [])
-  expect(answer.kind === 'possible' && answer.fates[1]).toEqual(['yes', 'maybe'])
+  expect(answer.kind === 'possible' && answer.commitStatuses[1]).toEqual(['yes', 'maybe'])
 })
 
 test.for([

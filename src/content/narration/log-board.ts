@@ -163,13 +163,13 @@ export function describeEntrySafety(
   if (loss === null) return 'Every server that can win now has it.'
   const has = pluralForm(holders, 'has', 'have')
   const count = `${capitalize(spellOutNumber(holders))} of ${pluralize(servers, 'server')} ${has} it.`
-  const { winner, voters, comesBack, needsOthers } = loss
-  const back = needsOthers
+  const { winner, voters, winnerMustRestart, votersMustRestart } = loss
+  const back = votersMustRestart
     ? 'If all servers come back, '
-    : comesBack
+    : winnerMustRestart
       ? `If ${formatNodeName(winner)} comes back, `
       : ''
-  const subject = comesBack && !needsOthers ? 'it' : formatNodeName(winner)
+  const subject = winnerMustRestart && !votersMustRestart ? 'it' : formatNodeName(winner)
   const votes = voters.length === 0 ? '' : ` with ${formatNodeList(voters)}`
   return `No. ${count} ${back}${subject} can win${votes} and erase it.`
 }

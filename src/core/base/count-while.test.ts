@@ -7,11 +7,11 @@ test('counts the matching prefix with a logarithmic number of calls', () => {
     fc.property(fc.array(fc.integer()), fc.integer(), (numbers, bound) => {
       const sorted = numbers.toSorted((a, b) => a - b)
       let calls = 0
-      const found = countWhile(sorted, (one) => {
+      const found = countWhile(sorted, (value) => {
         calls++
-        return one <= bound
+        return value <= bound
       })
-      expect(found).toBe(sorted.filter((one) => one <= bound).length)
+      expect(found).toBe(sorted.filter((value) => value <= bound).length)
       expect(calls).toBeLessThanOrEqual(Math.ceil(Math.log2(sorted.length + 1)))
     }),
   )

@@ -37,7 +37,7 @@ const FIRST_CLIENT_ID = 11
 export const MAX_MESSAGE_COPIES = 31
 
 /** Whether the ID belongs to a server rather than a client. */
-export const isServer = (address: NodeId): address is ServerId => address <= MAX_SERVERS
+export const isServer = (id: NodeId): id is ServerId => id <= MAX_SERVERS
 
 /**
  * Server names from an imported trace. This is module state because `formatNodeName` has hundreds of callers
@@ -51,10 +51,8 @@ export function setServerNames(names: readonly string[]): void {
 }
 
 /** Returns a node's display name: `S3`, `C1`, or a custom name set by `setServerNames`. */
-export function formatNodeName(address: NodeId): string {
-  return isServer(address)
-    ? (customServerNames[address - 1] ?? `S${address}`)
-    : `C${address - FIRST_CLIENT_ID + 1}`
+export function formatNodeName(id: NodeId): string {
+  return isServer(id) ? (customServerNames[id - 1] ?? `S${id}`) : `C${id - FIRST_CLIENT_ID + 1}`
 }
 
 /** The deadline of a timer that is not running: later than every real timestamp. */

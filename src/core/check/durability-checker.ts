@@ -47,9 +47,10 @@ export class CommitDurabilityChecker {
       if (lacking === null) return
     }
     for (let index = this.committedLog.committed + 1; index <= last; index++) {
-      const there = log.buffer[index - 1 - log.base]
-      const without = there === undefined ? null : findSetLackingMajority(this.counted, there, hosts)
-      if (there !== undefined && without !== null) return this.reportMinority(id, there, without, hosts)
+      const newEntry = log.buffer[index - 1 - log.base]
+      const lackingSet = newEntry === undefined ? null : findSetLackingMajority(this.counted, newEntry, hosts)
+      if (newEntry !== undefined && lackingSet !== null)
+        return this.reportMinority(id, newEntry, lackingSet, hosts)
     }
   }
 
@@ -152,11 +153,11 @@ class DiskLossHistory {
   /** Records a disk failure, given the log before and after it. */
   add(
     server: ServerId,
-    had: ObservedServerState['written'],
+    previous: ObservedServerState['written'],
     log: Parameters<typeof countUnchangedEntries>[0],
   ): void {
-    const kept = countUnchangedEntries(log, had)
-    if (kept < had.length) this.all.push({ server, kept, ...had })
+    const kept = countUnchangedEntries(log, previous)
+    if (kept < previous.length) this.all.push({ server, kept, ...previous })
   }
 
   /** Whether the server's disk lost this entry. */

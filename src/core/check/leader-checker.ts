@@ -61,8 +61,8 @@ export class LeaderChecker {
     { index, term: entryTerm }: LogEntry,
     by: CommitRecord,
   ): void {
-    const there = index <= leader.length ? leader.buffer[index - 1 - leader.base] : undefined
-    const found = there === undefined ? null : there.term
+    const actual = index <= leader.length ? leader.buffer[index - 1 - leader.base] : undefined
+    const found = actual === undefined ? null : actual.term
     const { term } = leader
     const committedIn = by.term
     this.report([leader.server, by.server], {

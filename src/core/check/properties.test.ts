@@ -188,7 +188,7 @@ class BrokenRuleObserver implements SimulationObserver {
 
 /** Formats occurrence counts, as in "3 × a, 1 × b". */
 const tally = (names: readonly string[]): string =>
-  [...new Set(names)].map((name) => `${names.filter((one) => one === name).length} × ${name}`).join(', ')
+  [...new Set(names)].map((name) => `${names.filter((other) => other === name).length} × ${name}`).join(', ')
 
 const MAX_SHRINKS = 300
 
@@ -266,7 +266,7 @@ describe('under random interventions', { timeout: 3_600_000 }, () => {
     const ends = collectOutcomes(unsafeFuzzPlans, (world) => new UnsafeBehaviorObserver(world, reached))
     const summary = `${tally(reached)}; outcomes: ${tally(ends)}`
     for (const behavior of UNSAFE_BEHAVIORS)
-      expect(reached.filter((one) => one === behavior).length, summary).toBeGreaterThan(UNSAFE_RUNS / 30)
+      expect(reached.filter((other) => other === behavior).length, summary).toBeGreaterThan(UNSAFE_RUNS / 30)
     for (const end of ['ElectionSafety', 'StateMachineSafety', 'LeaderCompleteness', 'Impossible'])
       expect(ends, summary).toContain(end)
   })
@@ -294,8 +294,8 @@ function collectOutcomes(
   const ends: string[] = []
   let runs = 0
   forAllPlans(plans, UNSAFE_RUNS, (plan) => {
-    const { world, setup, broken } = runFuzzPlan(plan, { mayBreak: true, trace })
-    if (broken !== null) ends.push(broken.kind)
+    const { world, setup, violation } = runFuzzPlan(plan, { mayBreak: true, trace })
+    if (violation !== null) ends.push(violation.kind)
     if (world.halted !== null) ends.push(world.halted.fact.kind)
     if (runs++ % REPLAY_INTERVAL > 0) return
     const again = new World(setup)

@@ -118,7 +118,9 @@ export class ReferenceSessionTable {
     }
     const firstOpen = Math.max(open.firstOpen, request.firstOpen)
     const isNew = !open.serials.includes(serial)
-    const serials = (isNew ? [...open.serials, serial] : open.serials).filter((one) => one >= firstOpen)
+    const serials = (isNew ? [...open.serials, serial] : open.serials).filter(
+      (applied) => applied >= firstOpen,
+    )
     this.open.set(session, { usedAt: index, firstOpen, serials })
     this.changes.push([[session, open]])
     return isNew

@@ -219,19 +219,19 @@ describe('RunChecker', () => {
   test('repeats the same notes after restoring a checkpoint', () => {
     const world = new World(setupOf(script, settings, 5))
     const checker = new RunChecker(world)
-    const checkpoints = [{ mark: checker.checkpoint(), snapshot: world.snapshot(), from: 0 }]
+    const checkpoints = [{ checkpoint: checker.checkpoint(), snapshot: world.snapshot(), from: 0 }]
     const all: CheckerNote[] = []
     while (world.events < 2000 && world.advance()) {
       expect(checker.afterEvent(world)).toBeNull()
       all.push(...checker.notes)
       if (world.events % 100 === 0)
-        checkpoints.push({ mark: checker.checkpoint(), snapshot: world.snapshot(), from: all.length })
+        checkpoints.push({ checkpoint: checker.checkpoint(), snapshot: world.snapshot(), from: all.length })
     }
     expect(all.length).toBeGreaterThan(0)
-    for (const { mark, snapshot, from } of checkpoints.reverse()) {
+    for (const { checkpoint, snapshot, from } of checkpoints.reverse()) {
       world.restore(snapshot)
-      checker.restore(mark, world)
-      expect(checker.checkpoint()).toEqual(mark)
+      checker.restore(checkpoint, world)
+      expect(checker.checkpoint()).toEqual(checkpoint)
       const again: CheckerNote[] = []
       while (world.events < 2000 && world.advance()) {
         expect(checker.afterEvent(world)).toBeNull()
@@ -268,24 +268,24 @@ function checkWithRestores(seed: number): Set<string> {
   )
   const world = new World({ ...setup, seed })
   const checker = new RunChecker(world)
-  const checkpoints = [{ mark: checker.checkpoint(), snapshot: world.snapshot(), from: 0 }]
+  const checkpoints = [{ checkpoint: checker.checkpoint(), snapshot: world.snapshot(), from: 0 }]
   const found = (isFirst: boolean): string[] => {
     const all: string[] = []
     while (world.events < 4000 && world.advance()) {
       const violation = checker.afterEvent(world)
-      for (const one of violation === null ? checker.notes : [violation, ...checker.notes])
-        all.push(JSON.stringify(one))
+      for (const finding of violation === null ? checker.notes : [violation, ...checker.notes])
+        all.push(JSON.stringify(finding))
       if (isFirst && world.events % 100 === 0)
-        checkpoints.push({ mark: checker.checkpoint(), snapshot: world.snapshot(), from: all.length })
+        checkpoints.push({ checkpoint: checker.checkpoint(), snapshot: world.snapshot(), from: all.length })
     }
     return all
   }
   const all = found(true)
-  for (const { mark, snapshot, from } of checkpoints.reverse()) {
+  for (const { checkpoint, snapshot, from } of checkpoints.reverse()) {
     world.restore(snapshot)
-    checker.restore(mark, world)
-    expect(checker.checkpoint()).toEqual(mark)
+    checker.restore(checkpoint, world)
+    expect(checker.checkpoint()).toEqual(checkpoint)
     expect(found(false)).toEqual(all.slice(from))
   }
-  return new Set(all.map((one) => (JSON.parse(one) as CheckerNote).kind))
+  return new Set(all.map((finding) => (JSON.parse(finding) as CheckerNote).kind))
 }

@@ -352,16 +352,17 @@ describe('SafetyChecker checkpoints', () => {
   it('a restored checker behaves like one that was never rolled back', () => {
     const world = new World({ ...steady, settings: { ...settings, loss: 50_000 } })
     const checker = new SafetyChecker(world)
-    const marks = [{ mark: checker.checkpoint(), snapshot: world.snapshot() }]
+    const checkpoints = [{ checkpoint: checker.checkpoint(), snapshot: world.snapshot() }]
     while (world.events < 3000) {
       world.advance()
       expect(checker.afterEvent(world)).toBeNull()
-      if (world.events % 500 === 0) marks.push({ mark: checker.checkpoint(), snapshot: world.snapshot() })
+      if (world.events % 500 === 0)
+        checkpoints.push({ checkpoint: checker.checkpoint(), snapshot: world.snapshot() })
     }
-    for (const { mark, snapshot } of marks.reverse()) {
+    for (const { checkpoint, snapshot } of checkpoints.reverse()) {
       world.restore(snapshot)
-      checker.restore(mark, world)
-      expect(checker.checkpoint()).toEqual(mark)
+      checker.restore(checkpoint, world)
+      expect(checker.checkpoint()).toEqual(checkpoint)
       const end = snapshot.now + 1_000_000
       while (world.nextAt() < end) {
         world.advance()
@@ -373,7 +374,7 @@ describe('SafetyChecker checkpoints', () => {
 
   it('restoring discards later entries and leaders', () => {
     const { world, checker } = startCluster()
-    const mark = checker.checkpoint()
+    const checkpoint = checker.checkpoint()
     const snapshot = world.snapshot()
     const next = serverOf(world, 'leader').log.length + 1
     for (const value of ['a', 'b', 'c']) {
@@ -386,15 +387,15 @@ describe('SafetyChecker checkpoints', () => {
       setLog(other, entriesOf(leader))
       expect(checker.afterEvent(world)).toBeNull()
       world.restore(snapshot)
-      checker.restore(mark, world)
+      checker.restore(checkpoint, world)
     }
   })
 
   it('restoring throws if the world is at a different position', () => {
     const { world, checker } = startCluster()
-    const mark = checker.checkpoint()
+    const checkpoint = checker.checkpoint()
     world.advance()
-    expect(() => checker.restore(mark, world)).toThrow('the mark was made')
+    expect(() => checker.restore(checkpoint, world)).toThrow('the checkpoint was made')
   })
 })
 

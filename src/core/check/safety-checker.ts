@@ -98,7 +98,7 @@ export class SafetyChecker {
 
   /** Rolls back to a checkpoint. `world` must already be restored to the same position. */
   restore(checkpoint: SafetyCheckpoint, world: CheckableWorld): void {
-    assert(world.events === checkpoint.events, 'the world is where the mark was made')
+    assert(world.events === checkpoint.events, 'the world is where the checkpoint was made')
     this.world = world
     this.entries.restore(checkpoint.entries)
     this.votes.restore(checkpoint.votes)

@@ -337,23 +337,22 @@ const cases: readonly Case[] = [
   },
 ]
 
-describe.each(cases.map((one) => [`${one.rule} (${one.section}): ${one.name}`, one] as const))(
-  '%s',
-  (_, one) => {
-    it('behaves correctly with the rule intact', () => {
-      const bench = one.play({})
-      expect(one.observe(bench)).toEqual(one.expected[0])
-      expect(bench.factsOfKind('RuleBroken')).toEqual([])
-    })
+describe.each(
+  cases.map((testCase) => [`${testCase.rule} (${testCase.section}): ${testCase.name}`, testCase] as const),
+)('%s', (_, testCase) => {
+  it('behaves correctly with the rule intact', () => {
+    const bench = testCase.play({})
+    expect(testCase.observe(bench)).toEqual(testCase.expected[0])
+    expect(bench.factsOfKind('RuleBroken')).toEqual([])
+  })
 
-    it('misbehaves and emits RuleBroken with the rule broken', () => {
-      const bench = one.play({ [one.rule]: true })
-      expect(one.observe(bench)).toEqual(one.expected[1])
-      const { rule: broken, section: rule } = one
-      expect(bench.factsOfKind('RuleBroken')).toEqual([{ kind: 'RuleBroken', server: 1, rule, broken }])
-    })
-  },
-)
+  it('misbehaves and emits RuleBroken with the rule broken', () => {
+    const bench = testCase.play({ [testCase.rule]: true })
+    expect(testCase.observe(bench)).toEqual(testCase.expected[1])
+    const { rule: broken, section: rule } = testCase
+    expect(bench.factsOfKind('RuleBroken')).toEqual([{ kind: 'RuleBroken', server: 1, rule, broken }])
+  })
+})
 
 describe('a broken rule has no effect where it does not apply', () => {
   const all = Object.fromEntries(BREAKABLE_RULES.map((rule) => [rule, true]))
@@ -380,12 +379,12 @@ describe('a broken rule has no effect where it does not apply', () => {
     ['a pre-vote (Thesis §9.6)', preVote({ from: 3, term: 2, log: '1' }), 'PreVoteRefused'],
   ] as const)('refuses %s to a stale log even with voteTwice', (_, request, refused) => {
     const start = { term: 2, votedFor: 2, log: '11' }
-    const told = ({ effects, ...bench }: ServerTestBench) => [effects.length, bench.server.votedFor]
-    const kept = follower(start).receive(request)
+    const summarize = ({ effects, ...bench }: ServerTestBench) => [effects.length, bench.server.votedFor]
+    const intact = follower(start).receive(request)
     const bench = follower({ ...start, settings: { voteTwice: true } }).receive(request)
     expect(bench.factsOfKind('RuleBroken')).toEqual([])
     expect(bench.factsOfKind(refused)).toMatchObject([{ why: { kind: 'LogBehind' } }])
-    expect(told(bench)).toEqual(told(kept))
+    expect(summarize(bench)).toEqual(summarize(intact))
   })
 
   it('a lease granted by a real majority', () => {

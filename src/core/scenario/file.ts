@@ -77,12 +77,12 @@ function withDefaults(fields: Readonly<Record<string, unknown>>): unknown {
 const withSkip = (item: unknown): unknown => (isJsonObject(item) ? { skip: 0, ...item } : item)
 
 /** Adds empty `notes` to tour steps saved before that field existed. Returns any other input unchanged. */
-export const withDefaultStepNotes = (stops: unknown): unknown =>
-  Array.isArray(stops) && stops.some(lacksNotes)
-    ? stops.map((stop) => (lacksNotes(stop) ? { ...stop, notes: '' } : stop))
-    : stops
+export const withDefaultStepNotes = (steps: unknown): unknown =>
+  Array.isArray(steps) && steps.some(lacksNotes)
+    ? steps.map((step) => (lacksNotes(step) ? { ...step, notes: '' } : step))
+    : steps
 
-const lacksNotes = (stop: unknown): stop is object => isJsonObject(stop) && stop['notes'] === undefined
+const lacksNotes = (step: unknown): step is object => isJsonObject(step) && step['notes'] === undefined
 
 const field = (name: string, value: unknown): string => `"${name}": ${oneLine(value)}`
 

@@ -60,7 +60,7 @@ const partialSettingsCodec: Codec<Partial<Settings>> = {
     const settings: Record<string, unknown> = {}
     for (let left = reader.varint(); left > 0; left--) {
       const number = reader.varint()
-      const row = SETTING_DEFINITIONS.find((one) => one.number === number)
+      const row = SETTING_DEFINITIONS.find((definition) => definition.number === number)
       if (row === undefined) throw new DecodeError('newer')
       settings[row.key] = settingCodecs[row.key].read(reader)
     }
@@ -121,7 +121,7 @@ export const commandCodec: Codec<KeyValueCommand> = taggedUnionCodec<KeyValueCom
   CompareAndSet: [4, { key, expected: value, value }],
 })
 
-const address: Codec<NodeId> = {
+const nodeIdCodec: Codec<NodeId> = {
   ...integerCodec(1, 16),
   validate: (id) =>
     Number.isInteger(id) && (id as number) >= 1 && (id as number) <= 16 && id !== 10
@@ -132,8 +132,8 @@ const address: Codec<NodeId> = {
 /** The original encoding of message IDs, which is still read from old links. */
 export const legacyMessageIdCodec: Codec<MessageId> = {
   ...objectCodec<MessageId>({
-    from: address,
-    to: address,
+    from: nodeIdCodec,
+    to: nodeIdCodec,
     n: integerCodec(1, MAX_COUNT),
     copy: integerCodec(0, MAX_MESSAGE_COPIES),
   }),
@@ -146,14 +146,14 @@ export const legacyMessageIdCodec: Codec<MessageId> = {
  */
 export const messageIdCodec: Codec<MessageId> = {
   ...legacyMessageIdCodec,
-  write(to, { from: sender, to: receiver, n, copy }) {
-    to.byte((sender - 1) * 16 + receiver - 1).varint(n * 2 + (copy > 0 ? 1 : 0))
-    if (copy > 0) to.varint(copy)
+  write(writer, { from: sender, to: receiver, n, copy }) {
+    writer.byte((sender - 1) * 16 + receiver - 1).varint(n * 2 + (copy > 0 ? 1 : 0))
+    if (copy > 0) writer.varint(copy)
   },
-  read(from) {
-    const ends = from.byte()
-    const head = from.varint()
-    const copy = head % 2 === 1 ? from.varint() : 0
+  read(reader) {
+    const ends = reader.byte()
+    const head = reader.varint()
+    const copy = head % 2 === 1 ? reader.varint() : 0
     return { from: (ends >> 4) + 1, to: (ends & 15) + 1, n: Math.floor(head / 2), copy }
   },
 }
@@ -197,21 +197,25 @@ const ON_SERVER = ['Crash', 'Restart', 'Pause', 'Resume', 'TimeOut', 'Heartbeat'
 const FIRST_ON_SERVER = 32
 
 type OnServer = Extract<Intervention, { kind: (typeof ON_SERVER)[number] }>
-const isOnServer = (act: Intervention): act is OnServer => ON_SERVER.some((kind) => kind === act.kind)
+const isOnServer = (intervention: Intervention): intervention is OnServer =>
+  ON_SERVER.some((kind) => kind === intervention.kind)
 
 /** Validates and encodes an intervention, using the tags and fields declared in `INTERVENTION_SCHEMAS`. */
 export const interventionCodec: Codec<Intervention> = {
   ...anyKind,
-  write(to, act) {
-    if (!isOnServer(act)) anyKind.write(to, act)
-    else to.varint(FIRST_ON_SERVER + ON_SERVER.indexOf(act.kind) * MAX_SERVERS + act.server - 1)
+  write(writer, intervention) {
+    if (!isOnServer(intervention)) anyKind.write(writer, intervention)
+    else
+      writer.varint(
+        FIRST_ON_SERVER + ON_SERVER.indexOf(intervention.kind) * MAX_SERVERS + intervention.server - 1,
+      )
   },
-  read(from) {
-    const number = from.varint()
+  read(reader) {
+    const number = reader.varint()
     const offset = number - FIRST_ON_SERVER
     const kind = ON_SERVER[Math.floor(offset / MAX_SERVERS)]
     return kind === undefined
-      ? anyKind.readFields(number, from)
+      ? anyKind.readFields(number, reader)
       : { kind, server: (offset % MAX_SERVERS) + 1 }
   },
 }

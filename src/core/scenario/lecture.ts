@@ -62,15 +62,15 @@ const scenario: Codec<Scenario> = {
       ? null
       : createValidationIssue(`cannot be played. ${checked.sentence.replace(/\.$/, '')}`)
   },
-  write(to, value) {
+  write(writer, value) {
     const bytes = encodeScenarioBytes(value, null)
-    to.varint(bytes.length)
-    for (const byte of bytes) to.byte(byte)
+    writer.varint(bytes.length)
+    for (const byte of bytes) writer.byte(byte)
   },
-  read(from) {
-    const length = from.varint()
+  read(reader) {
+    const length = reader.varint()
     const bytes: number[] = []
-    while (bytes.length < length) bytes.push(from.byte())
+    while (bytes.length < length) bytes.push(reader.byte())
     return decodeScenarioBytes(Uint8Array.from(bytes)).scenario
   },
   referencedServers: () => [],
@@ -99,12 +99,12 @@ type LectureValidationResult =
  * Validates untrusted data as a lecture and sanitizes its name. Any error message starts with `errorPrefix`.
  */
 function validateLecture(value: unknown, errorPrefix: string): LectureValidationResult {
-  const found = validateFields(value, LECTURE_FIELD_CODECS, Object.keys(LECTURE_FIELD_CODECS))
-  if (found !== null) {
-    const [field, i, ...rest] = found.path
+  const issue = validateFields(value, LECTURE_FIELD_CODECS, Object.keys(LECTURE_FIELD_CODECS))
+  if (issue !== null) {
+    const [field, i, ...rest] = issue.path
     const isInPart = field === 'parts' && typeof i === 'number'
     const location = isInPart ? `Part ${i + 1}: ` : ''
-    const sentence = formatValidationIssue({ ...found, path: isInPart ? rest : found.path })
+    const sentence = formatValidationIssue({ ...issue, path: isInPart ? rest : issue.path })
     return { ok: false, sentence: `${errorPrefix} ${location}${sentence}` }
   }
   const lecture = value as Lecture
@@ -170,9 +170,9 @@ const LINK_ERRORS: Readonly<Record<FragmentDecodeFailure, string>> = {
 
 /** Encodes a lecture, without its speaker notes, as URL-safe text such as `l1.…`. There is no leading `#`. */
 export async function encodeLectureLink(lecture: Lecture): Promise<string> {
-  const to = new ByteWriter()
-  lectureCodec.write(to, lecture)
-  return (await encodeUrlFragment('l', to.toBytes())).slice(1)
+  const writer = new ByteWriter()
+  lectureCodec.write(writer, lecture)
+  return (await encodeUrlFragment('l', writer.toBytes())).slice(1)
 }
 
 /** Decodes and validates the output of `encodeLectureLink`. Errors are returned, not thrown. */

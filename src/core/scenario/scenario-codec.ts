@@ -89,10 +89,10 @@ export function decodeScenarioBytes(bytes: Uint8Array): { scenario: unknown; sta
   const scenario: Record<string, unknown> = { ...OMITTED_VALUES }
   let stateHash: number | null = null
   while (!reader.atEnd) {
-    const number = reader.varint()
-    const name = FIELD_NAMES.find((one) => FIELD_TAGS[one] === number)
+    const tag = reader.varint()
+    const name = FIELD_NAMES.find((field) => FIELD_TAGS[field] === tag)
     if (name !== undefined) scenario[name] = SCENARIO_FIELD_CODECS[name].read(reader)
-    else if (number === STATE_HASH_TAG) stateHash = reader.uint32()
+    else if (tag === STATE_HASH_TAG) stateHash = reader.uint32()
     else throw new DecodeError('newer')
   }
   return { scenario, stateHash }

@@ -33,11 +33,11 @@ export function findScenarioInconsistency(scenario: Scenario): string | null {
     countScenarioServers(scenario),
   )
   if (selected !== null) return `view.selection: ${selected}.`
-  const pointedAt = checkServersExist(
+  const highlighted = checkServersExist(
     SCENARIO_FIELD_CODECS.stops.referencedServers(stops),
     countScenarioServers(scenario),
   )
-  return pointedAt === null ? null : `stops: ${pointedAt}.`
+  return highlighted === null ? null : `stops: ${highlighted}.`
 }
 
 function checkInitialState(initial: readonly InitialServerState[] | null, servers: number): string | null {
@@ -111,11 +111,12 @@ function checkScript(script: readonly ScriptItem[], servers: number): string | n
   return null
 }
 
-function checkIntervention(act: Intervention, servers: number): string | null {
-  if (act.kind === 'ChangeMembers' && act.add.length + act.remove.length === 0) return 'it changes no members'
-  const named = interventionCodec.referencedServers(act)
-  const twice = named.find((id, i) => named.indexOf(id) !== i)
-  return twice === undefined ? checkServersExist(named, servers) : `it names S${twice} twice`
+function checkIntervention(intervention: Intervention, servers: number): string | null {
+  if (intervention.kind === 'ChangeMembers' && intervention.add.length + intervention.remove.length === 0)
+    return 'it changes no members'
+  const named = interventionCodec.referencedServers(intervention)
+  const duplicate = named.find((id, i) => named.indexOf(id) !== i)
+  return duplicate === undefined ? checkServersExist(named, servers) : `it names S${duplicate} twice`
 }
 
 function checkServersExist(named: readonly number[], servers: number): string | null {

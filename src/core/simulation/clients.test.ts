@@ -62,7 +62,7 @@ describe('a client (§8)', () => {
     const run = new ObservedRun({ settings, script: [scriptItemAt(5, putIntervention('1', 3))] }).until(200)
     expect(run.factsOfKind('ClientToldNoLeader')[0]).toMatchObject({ server: 3 })
     const sent = run.facts.filter(({ fact }) => fact.kind === 'ClientSent')
-    expect(sent.slice(0, 2).map((one) => one.at)).toEqual([5000, 85_000])
+    expect(sent.slice(0, 2).map((record) => record.at)).toEqual([5000, 85_000])
     expect(sent[1]?.fact).toMatchObject({ server: 1, attempt: 2 })
   })
 

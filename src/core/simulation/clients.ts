@@ -153,16 +153,16 @@ export function issueClientCommand(
     const dueAt = (now + settings.clientPatience) as Micros
     replace(client, operation, { ...operation, state: 'no session', dueAt })
     context.fact({ kind: 'ClientNeedsSession', client: client.id, command })
-    askForSession(client, server, context)
+    requestSession(client, server, context)
     return
   }
   transmit(client, operation, server, context)
   context.fact({ kind: 'ClientSent', client: client.id, command, server, attempt: 1 })
 }
 
-function askForSession(client: Client, server: ServerId, context: ClientContext): void {
-  const asks = client.open.some(({ command }) => command.kind === 'OpenSession')
-  if (!asks) issueClientCommand(client, { kind: 'OpenSession' }, server, context)
+function requestSession(client: Client, server: ServerId, context: ClientContext): void {
+  const isRequested = client.open.some(({ command }) => command.kind === 'OpenSession')
+  if (!isRequested) issueClientCommand(client, { kind: 'OpenSession' }, server, context)
 }
 
 /** Thesis §6.3: a session makes a write apply once. A get that bypasses the log writes nothing. */
@@ -249,17 +249,17 @@ function finishAnswered(
 ): void {
   client.leader = server
   const { command, session, issuedAt, floor } = operation
-  if (result.kind === 'SessionExpired') return loseSession(client, operation, server, context)
+  if (result.kind === 'SessionExpired') return onSessionExpired(client, operation, server, context)
   finish(client, { ...operation, state: 'answered', result, dueAt: context.now, cause: context.event })
   const took = (context.now - issuedAt) as Micros
   const stale = command.kind === 'Get' && upTo < floor
   context.fact({ kind: 'ClientAnswered', client: client.id, command, server, result, took, stale })
   if (result.kind === 'Done' && isKeyValueCommand(command)) context.acknowledge(command.key, upTo)
-  if (result.kind === 'SessionOpened' && session === null) takeSession(client, result.session, context)
+  if (result.kind === 'SessionOpened' && session === null) onSessionOpened(client, result.session, context)
 }
 
 /** Thesis §6.3: sends the commands that waited for a session. */
-function takeSession(client: Client, session: LogIndex, context: ClientContext): void {
+function onSessionOpened(client: Client, session: LogIndex, context: ClientContext): void {
   client.session = session
   for (const waiting of client.open.slice()) {
     if (waiting.state !== 'no session') continue
@@ -271,7 +271,7 @@ function takeSession(client: Client, session: LogIndex, context: ClientContext):
 }
 
 /** Thesis §6.3: the command may have taken effect, so it must not be retried. */
-function loseSession(
+function onSessionExpired(
   client: Client,
   operation: ClientOperation,
   server: ServerId,
@@ -336,7 +336,7 @@ export function retryOrGiveUp(client: Client, operation: ClientOperation, contex
   if (waited >= settings.clientPatience) {
     finish(client, { ...operation, state: 'given up', dueAt: now, cause: context.event })
     context.fact({ kind: 'ClientGaveUp', client: client.id, command, waited })
-    if (client.open.some(({ state }) => state === 'no session')) askForSession(client, server, context)
+    if (client.open.some(({ state }) => state === 'no session')) requestSession(client, server, context)
     return
   }
   if (operation.state === 'no session' && needsSession(command, settings)) {

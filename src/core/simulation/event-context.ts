@@ -27,7 +27,7 @@ export interface EventContext {
   send(message: Message): void
   run(host: Host, input: ServerInput): void
   arrive(flight: InFlightMessage): void
-  lose(flight: InFlightMessage, why: MessageLossReason): void
+  lose(flight: InFlightMessage, reason: MessageLossReason): void
 }
 
 /** What triggered a simulation event: a message, a timer, a disk, a client or an intervention (`Act`). */
@@ -43,11 +43,11 @@ export type EventTrigger =
 /** Receives the events, facts and messages of a running `World`, which keeps no record of them itself. */
 export interface SimulationObserver {
   /** Called when an event begins. `cause` is the index of the event that led to it, or -1 if there is none. */
-  event(index: number, at: Micros, cause: number, what: EventTrigger): void
+  event(index: number, at: Micros, cause: number, trigger: EventTrigger): void
   fact(fact: Fact): void
   sent(flight: InFlightMessage): void
   /** Called when a message is delivered or lost. */
-  ended(flight: InFlightMessage, how: 'arrived' | 'lost'): void
+  ended(flight: InFlightMessage, outcome: 'arrived' | 'lost'): void
   /** Called when an intervention may have changed the arrival time or outcome of in-flight messages. */
   redirected(): void
 }

@@ -98,15 +98,18 @@ test('an edit after the end does not change the run', () => {
 
 test('checker notes survive seeking and are discarded with their events', () => {
   const counting = (): HistoryChecker<string, { readonly event: number }> => {
-    const one: { notes: readonly { readonly event: number }[] } & Omit<HistoryChecker<string>, 'notes'> = {
+    const notingChecker: { notes: readonly { readonly event: number }[] } & Omit<
+      HistoryChecker<string>,
+      'notes'
+    > = {
       ...createChecker(),
       notes: [],
       afterEvent(world: World) {
-        one.notes = world.events % 100 === 0 ? [{ event: world.event }] : []
+        notingChecker.notes = world.events % 100 === 0 ? [{ event: world.event }] : []
         return null
       },
     }
-    return one
+    return notingChecker
   }
   const history = new SimulationHistory(createTestConfig({ script: apart }), counting)
   history.seek(950)

@@ -46,7 +46,7 @@ export interface HistoryChecker<Verdict, Note extends EventNote = EventNote> {
   readonly notes?: readonly Note[]
   afterEvent(world: World): Verdict | null
   checkpoint(): unknown
-  restore(mark: unknown, world: World): void
+  restore(checkpoint: unknown, world: World): void
 }
 
 /**
@@ -74,9 +74,9 @@ export class SimulationHistory<Verdict, Note extends EventNote = EventNote> impl
   /** The checker's non-fatal findings, in event order. */
   notes: readonly Note[] = []
   /** The event index of each executed script item. */
-  readonly acts: number[] = []
+  readonly interventionEvents: number[] = []
   recording: RunRecorder
-  private past = copyLatestEvents(INITIAL_LATEST_EVENTS)
+  private latestEvents = copyLatestEvents(INITIAL_LATEST_EVENTS)
   private readonly keyframes: KeyframeStore
   private readonly budget: HistoryBudget
   private readonly checker: HistoryChecker<Verdict, Note>
@@ -105,7 +105,7 @@ export class SimulationHistory<Verdict, Note extends EventNote = EventNote> impl
 
   /** The last event before the cursor, or `null` at the start of the run. */
   get lastEvent(): ExecutedEvent | null {
-    return this.past.lastEvent
+    return this.latestEvents.lastEvent
   }
 
   /** Returns the time of the next event after the cursor, or Infinity if there is none. */
@@ -132,21 +132,21 @@ export class SimulationHistory<Verdict, Note extends EventNote = EventNote> impl
   }
 
   /** Returns the index of the last landmark among the first `events - 1` events, or -1. Moves the cursor. */
-  lastBefore(what: LandmarkKind, events: number): number {
+  lastBefore(kind: LandmarkKind, events: number): number {
     this.seek(Math.max(0, events - 1))
-    return this.past.last[what]
+    return this.latestEvents.last[kind]
   }
 
   /**
    * Returns the index of the first landmark after `events` events, or -1 if the run ends or `shouldYield`
    * interrupts first. Moves the cursor.
    */
-  next(what: LandmarkKind, events: number, shouldYield: () => boolean): number {
+  next(kind: LandmarkKind, events: number, shouldYield: () => boolean): number {
     // Skip to the last keyframe that precedes any such landmark.
-    const { state } = this.keyframes.lastMade(({ past }) => past.last[what] < events)
+    const { state } = this.keyframes.lastFirstPass(({ latestEvents }) => latestEvents.last[kind] < events)
     this.seek(Math.max(events, state.events))
-    this.run(() => this.past.last[what] >= events, shouldYield)
-    const found = this.past.last[what]
+    this.run(() => this.latestEvents.last[kind] >= events, shouldYield)
+    const found = this.latestEvents.last[kind]
     return found < events ? -1 : found
   }
 
@@ -202,11 +202,11 @@ export class SimulationHistory<Verdict, Note extends EventNote = EventNote> impl
     this.world = new World(setup)
     this.world.observer = this
     this.restore(keyframe)
-    this.checker.restore(checker?.mark, this.world)
+    this.checker.restore(checker?.checkpoint, this.world)
     this.keyframes.discardAfter(keyframe)
     this.count = state.events
     this.knownTo = state.now
-    this.acts.length = state.scriptDone
+    this.interventionEvents.length = state.scriptDone
     this.notes = this.notes.filter(({ event }) => event < state.events)
     if (this.end !== null && this.end.event >= state.events) this.end = null
     if (this.recording.end <= state.events) return
@@ -218,21 +218,21 @@ export class SimulationHistory<Verdict, Note extends EventNote = EventNote> impl
 
   event(event: number, at: Micros, cause: number, what: EventTrigger): void {
     this.facts = []
-    this.past.lastEvent = { event, at, cause, what, facts: this.facts }
+    this.latestEvents.lastEvent = { event, at, cause, what, facts: this.facts }
     this.isRecording = event === this.recording.end && !this.isFastForwarding
     if (what.kind !== 'Act') return
-    this.mark('beat', 'act')
-    if (event === this.count) this.acts.push(event)
+    this.markLandmarks('beat', 'act')
+    if (event === this.count) this.interventionEvents.push(event)
   }
 
   fact(fact: Fact): void {
     this.facts.push(fact)
-    const weight = factImportance(fact)
-    const { lastEvent } = this.past
-    if (weight === 'quiet' || lastEvent === null) return
-    if (weight === 'beat') this.mark('beat')
-    if (fact.kind === 'BecameLeader') this.mark('election')
-    if (fact.kind === 'Committed') this.mark('commit')
+    const importance = factImportance(fact)
+    const { lastEvent } = this.latestEvents
+    if (importance === 'quiet' || lastEvent === null) return
+    if (importance === 'beat') this.markLandmarks('beat')
+    if (fact.kind === 'BecameLeader') this.markLandmarks('election')
+    if (fact.kind === 'Committed') this.markLandmarks('commit')
     const { event, at, cause } = lastEvent
     if (this.isRecording) this.recording.facts.push({ event, at, cause, fact })
   }
@@ -241,8 +241,8 @@ export class SimulationHistory<Verdict, Note extends EventNote = EventNote> impl
     if (this.isRecording) this.recording.sent(flight)
   }
 
-  ended(flight: InFlightMessage, how: 'arrived' | 'lost'): void {
-    if (this.isRecording) this.recording.ended(flight, how, this.world)
+  ended(flight: InFlightMessage, outcome: 'arrived' | 'lost'): void {
+    if (this.isRecording) this.recording.ended(flight, outcome, this.world)
   }
 
   redirected(): void {
@@ -275,10 +275,10 @@ export class SimulationHistory<Verdict, Note extends EventNote = EventNote> impl
     return end >= Math.min(this.count, eventCount + after) || (isFull && end > eventCount)
   }
 
-  private mark(...kinds: readonly LandmarkKind[]): void {
-    const { past } = this
-    for (const kind of kinds) past.last[kind] = this.world.event
-    past.notable = past.lastEvent
+  private markLandmarks(...kinds: readonly LandmarkKind[]): void {
+    const { latestEvents } = this
+    for (const kind of kinds) latestEvents.last[kind] = this.world.event
+    latestEvents.notable = latestEvents.lastEvent
   }
 
   /** Whether the cursor is at the end of the run. */
@@ -310,17 +310,17 @@ export class SimulationHistory<Verdict, Note extends EventNote = EventNote> impl
 
   private keyframe(isNew: boolean): Keyframe {
     const checker = isNew ? { mark: this.checker.checkpoint() } : null
-    return { state: this.world.snapshot(), past: copyLatestEvents(this.past), checker }
+    return { state: this.world.snapshot(), latestEvents: copyLatestEvents(this.latestEvents), checker }
   }
 
-  private restore({ state, past }: Keyframe): void {
+  private restore({ state, latestEvents }: Keyframe): void {
     this.world.restore(state)
-    this.past = copyLatestEvents(past)
+    this.latestEvents = copyLatestEvents(latestEvents)
   }
 
   /** Starts a new recording at the cursor, seeded with the facts of the last notable event. */
   private startRecording(): void {
-    const { notable } = this.past
+    const { notable } = this.latestEvents
     this.recording = new RunRecorder(
       this.world,
       notable === null ? [] : toFactRecords(notable),
@@ -334,9 +334,9 @@ export class SimulationHistory<Verdict, Note extends EventNote = EventNote> impl
     let same = 0
     while (same < old.length && same < script.length && isSameScriptItem(old[same], script[same])) same++
     const next = script[same]
-    const turn = next === undefined ? null : ({ kind: 'time', at: next.at, skip: next.skip } as const)
-    return this.keyframes.lastMade(
-      ({ state }) => state.scriptDone <= same && (turn === null || !isPastPosition(state, turn)),
+    const divergence = next === undefined ? null : ({ kind: 'time', at: next.at, skip: next.skip } as const)
+    return this.keyframes.lastFirstPass(
+      ({ state }) => state.scriptDone <= same && (divergence === null || !isPastPosition(state, divergence)),
     )
   }
 }

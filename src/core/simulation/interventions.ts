@@ -182,15 +182,15 @@ function restartWithout(world: EventContext, host: Host, loses: 'vote' | 'disk')
 function crashServer(world: EventContext, host: Host, diskFails = false): void {
   const diskIncomplete = diskFails || host.writing.content !== null
   const waiting = host.inbox
-  const had = lastIndex(host.server.log)
+  const lastInMemory = lastIndex(host.server.log)
   crashHost(host)
   updateWakeTime(host, world.now)
-  const kept = lastIndex(host.disk.log)
-  const unwritten = Math.max(0, had - kept)
+  const lastOnDisk = lastIndex(host.disk.log)
+  const unwritten = Math.max(0, lastInMemory - lastOnDisk)
   world.fact({
     kind: 'ServerCrashed',
     server: host.id,
-    lastIndex: kept,
+    lastIndex: lastOnDisk,
     unwritten,
     ...(diskIncomplete && { diskIncomplete }),
   })
@@ -264,10 +264,10 @@ function executeOnMessage(world: EventContext, intervention: MessageIntervention
     case 'Duplicate': {
       if (flight.copies >= MAX_MESSAGE_COPIES)
         return reportNoEffect(world, { kind: 'EnoughCopies', from, to, most: MAX_MESSAGE_COPIES })
-      const twin = network.duplicate(flight, world.settings, world.now, world.event)
+      const duplicate = network.duplicate(flight, world.settings, world.now, world.event)
       for (const host of world.hosts)
-        host.inbox = host.inbox.map((other) => withUpdatedCopyCount(other, twin))
-      world.observer?.sent(twin)
+        host.inbox = host.inbox.map((other) => withUpdatedCopyCount(other, duplicate))
+      world.observer?.sent(duplicate)
       return world.fact({ kind: 'MessageDuplicated', from, to, message, byHand: true })
     }
     case 'Deliver':

@@ -20,9 +20,9 @@ export const KEYFRAME_BUDGET_BYTES = 5_000_000
 /** A saved simulation state from which the run can be replayed. */
 export interface Keyframe {
   readonly state: WorldState
-  readonly past: LatestEvents
+  readonly latestEvents: LatestEvents
   /** The checker's saved state, or `null` if the keyframe was created during a replay. */
-  readonly checker: { readonly mark: unknown } | null
+  readonly checker: { readonly checkpoint: unknown } | null
 }
 
 /**
@@ -41,11 +41,11 @@ interface SizedKeyframe extends Keyframe {
  * grows. Those from replays are dense, to make stepping back fast, and are evicted oldest first.
  */
 export class KeyframeStore {
-  private made: SizedKeyframe[] = []
-  private remade: SizedKeyframe[] = []
+  private firstPass: SizedKeyframe[] = []
+  private replayed: SizedKeyframe[] = []
   private readonly bookmarks = new Map<KeyframeBookmark, Keyframe>()
-  private madeBytes = 0
-  private remadeBytes = 0
+  private firstPassBytes = 0
+  private replayedBytes = 0
   /** The event count of the most recently added or restored keyframe. */
   private latest = 0
   private readonly maxBytes: number
@@ -59,21 +59,21 @@ export class KeyframeStore {
     const since = world.events - this.latest
     if (since < MIN_EVENTS_BETWEEN_KEYFRAMES || since * MAX_COPIED_MESSAGES_PER_EVENT < world.messages())
       return false
-    const fitting = (this.made.length * this.maxBytes) / this.madeBytes
-    return !isNew || since >= world.events / fitting
+    const capacity = (this.firstPass.length * this.maxBytes) / this.firstPassBytes
+    return !isNew || since >= world.events / capacity
   }
 
   add(keyframe: Keyframe): void {
-    const kept = { ...keyframe, bytes: estimateBytes(keyframe.state, this.latest) }
+    const sized = { ...keyframe, bytes: estimateBytes(keyframe.state, this.latest) }
     this.latest = keyframe.state.events
     if (keyframe.checker === null) {
-      this.remade.push(kept)
-      this.remadeBytes += kept.bytes
-      while (this.remadeBytes > this.maxBytes / 3) this.remadeBytes -= this.remade.shift()?.bytes ?? 0
+      this.replayed.push(sized)
+      this.replayedBytes += sized.bytes
+      while (this.replayedBytes > this.maxBytes / 3) this.replayedBytes -= this.replayed.shift()?.bytes ?? 0
     } else {
-      this.made.push(kept)
-      this.madeBytes += kept.bytes
-      if (this.madeBytes > this.maxBytes) this.thin()
+      this.firstPass.push(sized)
+      this.firstPassBytes += sized.bytes
+      if (this.firstPassBytes > this.maxBytes) this.thin()
     }
   }
 
@@ -85,8 +85,8 @@ export class KeyframeStore {
   /** Returns the latest keyframe at or before a position. */
   lastUpTo(position: RunPosition): Keyframe {
     const isUpTo = ({ state }: Keyframe) => !isPastPosition(state, position)
-    let last = this.lastMade(isUpTo)
-    for (const others of [this.remade, this.bookmarks.values()])
+    let last = this.lastFirstPass(isUpTo)
+    for (const others of [this.replayed, this.bookmarks.values()])
       for (const keyframe of others)
         if (keyframe.state.events > last.state.events && isUpTo(keyframe)) last = keyframe
     this.latest = last.state.events
@@ -97,36 +97,36 @@ export class KeyframeStore {
    * Binary-searches for the last first-pass keyframe that satisfies `predicate`. Falls back to the initial
    * keyframe.
    */
-  lastMade(predicate: (keyframe: Keyframe) => boolean): Keyframe {
-    return this.made[Math.max(1, countWhile(this.made, predicate)) - 1] as Keyframe
+  lastFirstPass(predicate: (keyframe: Keyframe) => boolean): Keyframe {
+    return this.firstPass[Math.max(1, countWhile(this.firstPass, predicate)) - 1] as Keyframe
   }
 
   /** Scans for the last first-pass keyframe that satisfies `predicate`, which need not be monotonic. */
   last(predicate: (keyframe: Keyframe) => boolean): Keyframe | null {
-    return this.made.findLast(predicate) ?? null
+    return this.firstPass.findLast(predicate) ?? null
   }
 
   discardAfter({ state: { events } }: Keyframe): void {
     this.keep((keyframe) => keyframe.state.events <= events)
-    this.remade = this.remade.filter(({ state }) => state.events <= events)
-    this.remadeBytes = totalBytes(this.remade)
+    this.replayed = this.replayed.filter(({ state }) => state.events <= events)
+    this.replayedBytes = totalBytes(this.replayed)
     this.bookmarks.clear()
   }
 
   /** Removes about half of the first-pass keyframes, keeping the initial one and an even spacing. */
   private thin(): void {
-    const apart = (2 * this.latest) / this.made.length
+    const spacing = (2 * this.latest) / this.firstPass.length
     let last = -Infinity
     this.keep(({ state: { events } }) => {
-      if (events - last < apart) return false
+      if (events - last < spacing) return false
       last = events
       return true
     })
   }
 
   private keep(isKept: (keyframe: Keyframe) => boolean): void {
-    this.made = this.made.filter(isKept)
-    this.madeBytes = totalBytes(this.made)
+    this.firstPass = this.firstPass.filter(isKept)
+    this.firstPassBytes = totalBytes(this.firstPass)
   }
 }
 

@@ -27,8 +27,8 @@ function createChecker(): HistoryChecker<string> {
     initialViolation: null,
     afterEvent: (world: World) => (++seen === world.events ? null : `${seen} of ${world.events}`),
     checkpoint: () => seen,
-    restore: (mark: unknown) => {
-      seen = mark as number
+    restore: (checkpoint: unknown) => {
+      seen = checkpoint as number
     },
   }
 }
@@ -77,12 +77,12 @@ describe('a long history', () => {
     },
   )
 
-  test.each([300, 2500, 6000, 6100, 5000, 11_900])('records the window around event %i', (place) => {
+  test.each([300, 2500, 6000, 6100, 5000, 11_900])('records the window around event %i', (position) => {
     const history = long()
-    history.seek(place)
-    expect(history.record(place)).toBe(true)
+    history.seek(position)
+    expect(history.record(position)).toBe(true)
     const { recording } = history
-    const isNear = ({ event }: { readonly event: number }) => event >= place - 20 && event < place + 30
+    const isNear = ({ event }: { readonly event: number }) => event >= position - 20 && event < position + 30
     expect(recording.messages.filter(isNear)).toEqual(
       whole.recording.messages
         .filter(isNear)
@@ -92,8 +92,8 @@ describe('a long history', () => {
     expect(recording.facts.filter(isNear).length).toBeGreaterThan(20)
     // Each server's status is available, however long ago it last changed.
     for (const server of [1, 2, 3]) {
-      const last = (one: typeof whole) =>
-        one.recording.conditions.findLast((it) => it.server === server && it.event < place)
+      const last = (source: typeof whole) =>
+        source.recording.conditions.findLast((change) => change.server === server && change.event < position)
       expect({ ...last(history), at: 0, event: 0 }).toEqual({ ...last(whole), at: 0, event: 0 })
     }
   })
@@ -111,7 +111,7 @@ describe('a long history', () => {
       }
       return found
     }
-    expect(events('act')).toEqual(whole.acts)
+    expect(events('act')).toEqual(whole.interventionEvents)
     for (const what of ['beat', 'election', 'commit', 'act'] as const) {
       const all = events(what)
       for (const from of [EVENTS, 7777, 4000, 900, 1, 0]) {

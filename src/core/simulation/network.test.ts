@@ -61,7 +61,7 @@ describe('loss and duplication', () => {
     const sent = Array.from({ length: 2000 }, (_, i) =>
       network.send(requestVote({ from: 1, to: 2 }), { ...base, duplicate }, millis(i * 50), 0),
     )
-    const twice = sent.filter((one) => one.duplicate !== null)
+    const twice = sent.filter((result) => result.duplicate !== null)
     expect(Math.abs(twice.length - duplicate / 500)).toBeLessThan(duplicate % certain === 0 ? 1 : 60)
     for (const { flight, duplicate: copy } of twice) expect(copy?.name).toEqual({ ...flight.name, copy: 1 })
   })
@@ -100,10 +100,10 @@ describe('randomness is keyed by link and sequence number', () => {
   })
 
   it('another seed gives another run', () => {
-    const [one, two] = [1, 2].map((seed) =>
+    const [result, otherResult] = [1, 2].map((seed) =>
       stream(new Network(seed), 20, 50).map(({ arrivesAt }) => arrivesAt),
     )
-    expect(one).not.toEqual(two)
+    expect(result).not.toEqual(otherResult)
   })
 })
 

@@ -88,8 +88,12 @@ export class Network {
     const copies = randomChance(this.seed, RandomPurpose.Duplicate, link, n, settings.duplicate) ? 1 : 0
     const flight = this.launch({ from, to, n, copy: 0 }, copies, message, now, cause, arrivesAt, lossPlace)
     if (copies === 0) return { flight, duplicate: null }
-    const again = (now + this.latency(RandomPurpose.DuplicateLatency, link, n, settings)) as Micros
-    return { flight, duplicate: this.launch({ from, to, n, copy: 1 }, copies, message, now, cause, again, 0) }
+    const duplicateArrivesAt = (now +
+      this.latency(RandomPurpose.DuplicateLatency, link, n, settings)) as Micros
+    return {
+      flight,
+      duplicate: this.launch({ from, to, n, copy: 1 }, copies, message, now, cause, duplicateArrivesAt, 0),
+    }
   }
 
   /** Schedules immediate delivery of a message that was queued at a paused server. */
@@ -143,17 +147,17 @@ export class Network {
     const { from, to, n } = flight.name
     const copy = flight.copies + 1
     const link = linkIndex(from, to)
-    const more = this.latency(
+    const extraLatency = this.latency(
       RandomPurpose.DuplicateLatency,
       link,
       n * 16 + copy,
       this.linkOverrides[link] ?? base,
     )
-    const arrivesAt = (Math.max(flight.arrivesAt, now) + more) as Micros
+    const arrivesAt = (Math.max(flight.arrivesAt, now) + extraLatency) as Micros
     const legFrom = Math.min(linkProgressAt(flight, now), ARRIVAL_PROGRESS - 1)
-    const twin = { ...flight, name: { from, to, n, copy }, copies: copy, cause }
+    const clone = { ...flight, name: { from, to, n, copy }, copies: copy, cause }
     const ready = {
-      ...twin,
+      ...clone,
       serial: this.serial++,
       seq: this.seq++,
       legAt: now,
@@ -161,10 +165,10 @@ export class Network {
       arrivesAt,
       lossPlace: 0,
     }
-    const made = scheduleArrivalOrLoss(ready, this.isCut(from, to), now)
-    this.flights.rewrite((other) => withUpdatedCopyCount(other, made))
-    this.flights.push(made)
-    return made
+    const scheduled = scheduleArrivalOrLoss(ready, this.isCut(from, to), now)
+    this.flights.rewrite((other) => withUpdatedCopyCount(other, scheduled))
+    this.flights.push(scheduled)
+    return scheduled
   }
 
   private launch(

@@ -120,7 +120,10 @@ export const INITIAL_LATEST_EVENTS: LatestEvents = {
 }
 
 /** Returns a copy of a `LatestEvents` record that can be updated without affecting the original. */
-export const copyLatestEvents = (past: LatestEvents): LatestEvents => ({ ...past, last: { ...past.last } })
+export const copyLatestEvents = (events: LatestEvents): LatestEvents => ({
+  ...events,
+  last: { ...events.last },
+})
 
 /** Converts an event's facts to records, leaving out routine (`quiet`) ones. */
 export function toFactRecords({ event, at, cause, facts }: ExecutedEvent): FactRecord[] {

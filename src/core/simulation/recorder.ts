@@ -37,8 +37,8 @@ export class RunRecorder extends RunRecords {
     this.messages.push(toMessageRecord(flight))
   }
 
-  ended(flight: InFlightMessage, how: 'arrived' | 'lost', { now }: World): void {
-    this.change(flight, messageOutcome(flight, now, how === 'lost'))
+  ended(flight: InFlightMessage, outcome: 'arrived' | 'lost', { now }: World): void {
+    this.change(flight, messageOutcome(flight, now, outcome === 'lost'))
   }
 
   /** Refreshes the outcomes of all undelivered messages after an intervention. */
@@ -58,15 +58,15 @@ export class RunRecorder extends RunRecords {
     this.end = world.events
     this.truncateFrom(this.end)
     this.latest = []
-    for (const condition of this.conditions) this.latest[condition.server] = condition
+    for (const status of this.conditions) this.latest[status.server] = status
     this.redirected(world)
   }
 
   private change({ serial }: InFlightMessage, end: MessageOutcome): void {
-    const place = this.indexOfMessage(serial)
-    const old = this.messages[place]
+    const index = this.indexOfMessage(serial)
+    const old = this.messages[index]
     if (old === undefined || hasSameEnd(old, end)) return
-    this.messages[place] = { ...old, ...end }
+    this.messages[index] = { ...old, ...end }
     this.changed.add(serial)
   }
 
@@ -76,9 +76,9 @@ export class RunRecorder extends RunRecords {
       const { role, currentTerm: term, id: server } = host.server
       const old = this.latest[server]
       if (old !== undefined && old.role === role && old.term === term && old.state === state) continue
-      const condition: ServerStatusChange = { event, at, server, role, term, state }
-      this.conditions.push(condition)
-      this.latest[server] = condition
+      const status: ServerStatusChange = { event, at, server, role, term, state }
+      this.conditions.push(status)
+      this.latest[server] = status
     }
   }
 }

@@ -62,10 +62,11 @@ export class RunRecords {
     evicted.messages += this.evictFrom(this.messages, minRetained).length
     evicted.facts += this.evictFrom(this.facts, minRetained).length
     // Keep each server's last evicted status, since it still applies at the start of the window.
-    const holding = new Map<ServerId, ServerStatusChange>()
-    for (const condition of this.evictFrom(this.conditions, minRetained / MESSAGES_PER_STATUS_CHANGE))
-      holding.set(condition.server, condition)
-    if (holding.size > 0) this.conditions.unshift(...[...holding.values()].sort((a, b) => a.event - b.event))
+    const lastEvicted = new Map<ServerId, ServerStatusChange>()
+    for (const status of this.evictFrom(this.conditions, minRetained / MESSAGES_PER_STATUS_CHANGE))
+      lastEvicted.set(status.server, status)
+    if (lastEvicted.size > 0)
+      this.conditions.unshift(...[...lastEvicted.values()].sort((a, b) => a.event - b.event))
   }
 
   /** Trims a list to `minRetained` items once it reaches twice that size. Returns the removed items. */

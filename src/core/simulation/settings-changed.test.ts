@@ -76,7 +76,8 @@ it('a command that was sent without a session is never sent with one (Thesis §6
   ]
   const run = new ObservedRun({ settings, script }).until(800)
   const sent = run.flights.flatMap(({ message }) => (message.kind === 'ClientRequest' ? [message] : []))
-  const sessionsOf = (one: number) => sent.flatMap(({ serial, session }) => (serial === one ? [session] : []))
+  const sessionsOf = (wanted: number) =>
+    sent.flatMap(({ serial, session }) => (serial === wanted ? [session] : []))
   expect(sessionsOf(2)).toEqual([2])
   expect(sessionsOf(1).length).toBeGreaterThan(1)
   expect(new Set(sessionsOf(1))).toEqual(new Set([null]))

@@ -32,7 +32,7 @@ export function* hashWorldStateIncrementally(world: WorldState): Generator<void,
   for (const host of world.hosts) yield* hashHost(hash, host)
   for (const client of world.clients) hashClient(hash, client)
   const flights = [...world.network.flights.all()].sort((a, b) => a.at - b.at || a.seq - b.seq)
-  yield* hashFlights(hash, flights)
+  yield* hashMessages(hash, flights)
   world.network.hashInto(hash)
   return hash.boolean(world.halted === null).value()
 }
@@ -48,7 +48,7 @@ function* hashHost(hash: Hasher, host: Host): Generator<void> {
   hashExtensionState(hash, host)
   yield* hashLog(hash, server.log)
   for (const key of [...server.store.keys()].sort()) hash.string(key).string(server.store.get(key) ?? '')
-  yield* hashFlights(hash, host.inbox)
+  yield* hashMessages(hash, host.inbox)
 }
 
 /**
@@ -58,7 +58,7 @@ function hashExtensionState(hash: Hasher, { server, writing, disk }: Host): void
   const { snapshot, sessions, transfer, change, reads, incoming, durableIndex, log, compactDue } = server
   const { configurations, currentTerm, durableTerm, quorumDue, batchDue, byTransfer, leaseOver, oldVotes } =
     server
-  const beyond: readonly (readonly [unknown, boolean])[] = [
+  const extensions: readonly (readonly [unknown, boolean])[] = [
     [snapshot?.lastIncludedIndex, snapshot !== null],
     [[...sessions], sessions.size > 0],
     [[transfer, leaseOver, byTransfer], transfer !== null || leaseOver || byTransfer],
@@ -75,7 +75,7 @@ function hashExtensionState(hash: Hasher, { server, writing, disk }: Host): void
     ],
     [oldVotes, oldVotes.length > 0],
   ]
-  for (const [i, [value, isUsed]] of beyond.entries()) {
+  for (const [i, [value, isUsed]] of extensions.entries()) {
     if (!isUsed) continue
     hash.number(i)
     hashValue(hash, value)
@@ -90,7 +90,7 @@ function* hashLog(hash: Hasher, log: Log): Generator<void> {
   }
 }
 
-function* hashFlights(hash: Hasher, flights: readonly InFlightMessage[]): Generator<void> {
+function* hashMessages(hash: Hasher, flights: readonly InFlightMessage[]): Generator<void> {
   // `copies` affects only the ID of the next duplicate, and hashes in existing URLs do not include it.
   for (const [i, { copies, ...flight }] of flights.entries()) {
     hashValue(hash, flight)

@@ -356,11 +356,11 @@ export class World {
   private onDue(due: Micros): void {
     this.begin(due)
     const flight = this.network.flights.peek()
-    if (flight !== undefined && flight.at === due) this.onFlight(flight)
+    if (flight !== undefined && flight.at === due) this.onMessageDue(flight)
     else if (!this.onTimer(due)) this.onClient(due)
   }
 
-  private onFlight(flight: InFlightMessage): void {
+  private onMessageDue(flight: InFlightMessage): void {
     this.network.flights.pop()
     const { cause } = flight
     if (flight.lost !== null) {
@@ -377,8 +377,8 @@ export class World {
       if (host.wakeAt !== due) continue
       if (host.writing.doneAt <= this.now) this.onDisk(host)
       else {
-        const what = { kind: 'Timer', server: host.id } as const
-        this.observer?.event(this.event, this.now, findTimerCause(host, this.now), what)
+        const trigger = { kind: 'Timer', server: host.id } as const
+        this.observer?.event(this.event, this.now, findTimerCause(host, this.now), trigger)
         this.haltOnViolation(() => this.run(host, { kind: 'Tick' }))
       }
       return true
@@ -406,9 +406,9 @@ export class World {
   }
 
   /** Runs `action` and halts the run if it throws an `InvariantViolationError`. */
-  private haltOnViolation(act: () => void): void {
+  private haltOnViolation(action: () => void): void {
     try {
-      act()
+      action()
     } catch (error) {
       if (!(error instanceof InvariantViolationError)) throw error
       this.halt({ kind: 'Impossible', server: error.server.id, rule: 'Fig. 3', what: error.what })

@@ -142,7 +142,7 @@ class FakeUi {
       )
     }
     expect(known.knownTo).toBe(reference.knownTo)
-    expect(known.acts).toEqual(reference.acts)
+    expect(known.interventionEvents).toEqual(reference.interventionEvents)
     expect(known.end).toEqual(reference.end)
     if (frame.end === null) this.checkPosition()
   }

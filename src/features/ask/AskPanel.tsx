@@ -229,7 +229,9 @@ function TextAnswer({ description, answer }: TextAnswerProps) {
 
 function WinnersAnswer({ candidacies }: { candidacies: readonly ElectionForecast[] }) {
   const run = useRun()
-  const tried = candidacies.filter(({ instead }) => instead !== 'down' && instead !== 'paused')
+  const tried = candidacies.filter(
+    ({ noElectionReason }) => noElectionReason !== 'down' && noElectionReason !== 'paused',
+  )
   return (
     <div className="ask-panel-answer" ref={revealQuestion}>
       <p>
@@ -237,7 +239,7 @@ function WinnersAnswer({ candidacies }: { candidacies: readonly ElectionForecast
       </p>
       <ul className="ask-panel-servers">
         {candidacies.map((candidacy) => {
-          const { server, wins, instead } = candidacy
+          const { server, wins, noElectionReason } = candidacy
           const name = formatServerName(server)
           return (
             <li key={server}>
@@ -247,16 +249,17 @@ function WinnersAnswer({ candidacies }: { candidacies: readonly ElectionForecast
               <span>
                 <b>{name}</b> {describeCandidacy(candidacy)}
               </span>
-              {(instead === null || instead === 'waits') && isSlotFilled('comparisonView') && (
-                <Button
-                  small
-                  variant="quiet"
-                  label={`Watch ${name}`}
-                  onClick={() => void compareWithElection(run, server)}
-                >
-                  <Play aria-hidden="true" />
-                </Button>
-              )}
+              {(noElectionReason === null || noElectionReason === 'waits') &&
+                isSlotFilled('comparisonView') && (
+                  <Button
+                    small
+                    variant="quiet"
+                    label={`Watch ${name}`}
+                    onClick={() => void compareWithElection(run, server)}
+                  >
+                    <Play aria-hidden="true" />
+                  </Button>
+                )}
             </li>
           )
         })}

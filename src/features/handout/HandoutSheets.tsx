@@ -156,7 +156,7 @@ function PrintedSolution({ step: { question }, candidacies, whatIfRun }: Handout
             </li>
           ))}
         {candidacies
-          ?.filter(({ instead }) => instead !== 'down')
+          ?.filter(({ noElectionReason }) => noElectionReason !== 'down')
           .map((candidacy) => (
             <li key={candidacy.server}>
               <b>{formatServerName(candidacy.server)}</b> {describeCandidacy(candidacy)}

@@ -150,7 +150,7 @@ interface EntrySafetyProps {
 
 function EntrySafety({ board, cell, answer, loss, onLose }: EntrySafetyProps) {
   const { server, index } = cell
-  const status = answer.fates[server - 1]?.[index - 1] ?? null
+  const status = answer.commitStatuses[server - 1]?.[index - 1] ?? null
   const description = describeEntrySafety(
     status,
     findServersWithEntry(board, cell).length,

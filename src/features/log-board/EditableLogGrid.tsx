@@ -167,5 +167,5 @@ function commitStatusOf(
 ) {
   if (analysis === null || analysis.answer.kind === 'impossible') return null
   if (analysis.board[server - 1]?.log[index - 1] !== term) return null
-  return analysis.answer.fates[server - 1]?.[index - 1] ?? null
+  return analysis.answer.commitStatuses[server - 1]?.[index - 1] ?? null
 }

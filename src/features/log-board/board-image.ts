@@ -48,7 +48,7 @@ export function renderBoardImage(
   const columns = Math.max(1, ...board.map(({ log }) => log.length))
   const colorOf = (term: number) =>
     colored ? (LIGHT_THEME_TERM_COLORS[(term - 1) % LIGHT_THEME_TERM_COLORS.length] as string) : BLACK
-  const statuses = solution === null || solution.kind === 'impossible' ? null : solution.fates
+  const statuses = solution === null || solution.kind === 'impossible' ? null : solution.commitStatuses
   const afterCells = LEFT_PX + columns * CELL_PX + 18
   const rows = board.flatMap(({ log, up }, s) => {
     const y = TOP_PX + s * ROW_PX

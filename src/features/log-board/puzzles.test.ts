@@ -36,7 +36,8 @@ test.for(LOG_PUZZLES)('%s: correct answers are accepted and wrong ones explained
     return
   }
   const cell = findMostInstructiveEntry(analysis)
-  const commitStatus = cell === null ? null : (answer.fates[cell.server - 1]?.[cell.index - 1] ?? null)
+  const commitStatus =
+    cell === null ? null : (answer.commitStatuses[cell.server - 1]?.[cell.index - 1] ?? null)
   const winners = answer.candidates.filter(({ wins }) => wins).map(({ server }) => server)
   const correctGuess = { isReachable: true, winners, commitStatus }
   expect(isPuzzleGuessComplete(correctGuess, cell)).toBe(true)

@@ -74,7 +74,8 @@ export function explainPuzzleMistakes(
       (candidate) =>
         `${formatNodeName(candidate.server)} ${describeBoardCandidate(candidate, board.length)}.`,
     )
-  const actualStatus = cell === null ? null : (answer.fates[cell.server - 1]?.[cell.index - 1] ?? null)
+  const actualStatus =
+    cell === null ? null : (answer.commitStatuses[cell.server - 1]?.[cell.index - 1] ?? null)
   if (cell === null || actualStatus === null || actualStatus === commitStatus) return winnerMistakes
   const loss = losses[cell.server - 1]?.[cell.index - 1] ?? null
   const holders = findServersWithEntry(board, cell).length

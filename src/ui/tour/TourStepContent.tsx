@@ -174,7 +174,7 @@ function ElectionResults() {
       </p>
       <ul className="question-results">
         {candidacies
-          .filter(({ instead }) => instead !== 'down')
+          .filter(({ noElectionReason }) => noElectionReason !== 'down')
           .map((candidacy) => {
             const { server, wins } = candidacy
             const isSurprise = chosen.length > 0 && wins !== chosen.includes(server)

@@ -43,7 +43,7 @@ export function compareWithTermModel(
     reached.set(key, (reached.get(key) ?? new Set()).add(committed))
   }
   const all = enumerateLogs(maxEntries, lastWritten)
-  const wrong: string[] = []
+  const mismatches: string[] = []
   for (const logs of logCombinations(
     until.map((last) => all.filter((log) => Number(log.at(-1) ?? 0) <= last)),
   )) {
@@ -52,9 +52,9 @@ export function compareWithTermModel(
     const expected = expectedCommitStatuses(logs, reached.get(key))
     const board = boardFromLogs(logs, until)
     const found = findBoardHistory(board) === null ? null : computeCommitStatuses(board)
-    if (JSON.stringify(found) !== JSON.stringify(expected)) wrong.push(key)
+    if (JSON.stringify(found) !== JSON.stringify(expected)) mismatches.push(key)
   }
-  return wrong
+  return mismatches
 }
 
 /**
@@ -67,7 +67,7 @@ export function expectedCommitStatuses(
   if (committed === undefined) return null
   return logs.map((log) =>
     Array.from(log, (_, i) => {
-      const times = [...committed].filter((one) => one.startsWith(log.slice(0, i + 1))).length
+      const times = [...committed].filter((prefix) => prefix.startsWith(log.slice(0, i + 1))).length
       return times === 0 ? 'no' : times === committed.size ? 'yes' : 'maybe'
     }),
   )
@@ -102,18 +102,18 @@ function* successors(
   maxEntries: number,
 ): Generator<Reached> {
   const { logs } = state
-  const isThere = until.map((last) => last >= now)
+  const reachesTerm = until.map((last) => last >= now)
   for (const [leader, base] of logs.entries()) {
-    const votes = logs.filter((log, s) => isThere[s] && !isMoreUpToDateLog(log, base)).length
-    if (!isThere[leader] || votes * 2 <= logs.length) continue
+    const votes = logs.filter((log, s) => reachesTerm[s] && !isMoreUpToDateLog(log, base)).length
+    if (!reachesTerm[leader] || votes * 2 <= logs.length) continue
     for (let log = base; log === base || log.length <= maxEntries; log += now) {
       const choices = logs.map((old, s) => {
         if (s === leader) return [log]
-        return isThere[s] ? [old, ...possibleFollowerLogs(old, log)] : [old]
+        return reachesTerm[s] ? [old, ...possibleFollowerLogs(old, log)] : [old]
       })
-      for (const made of logCombinations(choices)) {
-        const committed = committedIn(made, log, now)
-        yield { logs: made, committed: committed || state.committed }
+      for (const nextLogs of logCombinations(choices)) {
+        const committed = committedIn(nextLogs, log, now)
+        yield { logs: nextLogs, committed: committed || state.committed }
       }
     }
   }
@@ -135,7 +135,7 @@ export const possibleFollowerLogs = (old: string, log: string): string[] =>
 /** Returns the longest prefix of the leader's log that ends in its own term and is on a majority (§5.4.2). */
 function committedIn(logs: readonly string[], log: string, now: number): string {
   for (let part = log; part.endsWith(`${now}`); part = part.slice(0, -1))
-    if (logs.filter((one) => one.startsWith(part)).length * 2 > logs.length) return part
+    if (logs.filter((other) => other.startsWith(part)).length * 2 > logs.length) return part
   return ''
 }
 
@@ -143,7 +143,7 @@ function committedIn(logs: readonly string[], log: string, now: number): string 
 export function* logCombinations(choices: readonly (readonly string[])[]): Generator<readonly string[]> {
   const [first, ...rest] = choices
   if (first === undefined) return yield []
-  for (const one of first) for (const others of logCombinations(rest)) yield [one, ...others]
+  for (const log of first) for (const others of logCombinations(rest)) yield [log, ...others]
 }
 
 /** Returns every log of up to `maxEntries` entries whose terms are nondecreasing and at most `lastTerm`. */
@@ -166,14 +166,14 @@ export const boardFromWorld = (world: World): LogBoardState =>
 
 /** Creates a simulation with random crashes, partitions and elections on a lossy network. */
 export function createFaultyWorld(seed: number): World {
-  const pick = (what: number, n: number, low: number, high: number) =>
-    randomIntBetween(seed, RandomPurpose.Search, what, n, low, high)
+  const pick = (stream: number, n: number, low: number, high: number) =>
+    randomIntBetween(seed, RandomPurpose.Search, stream, n, low, high)
   const servers = pick(0, 0, 2, 5)
   const script: ScriptItem[] = []
   for (let i = 0; i < 60; i++) {
     const server = serverId(pick(1, i, 1, servers))
     const other = serverId(pick(2, i, 1, servers))
-    const acts: readonly Intervention[] = [
+    const interventions: readonly Intervention[] = [
       { kind: 'Crash', server },
       { kind: 'Restart', server },
       { kind: 'Restart', server: other },
@@ -182,7 +182,7 @@ export function createFaultyWorld(seed: number): World {
       { kind: 'Partition', groups: [[server, other]] },
       { kind: 'Heal' },
     ]
-    script.push({ at: millis(40 * i), skip: 0, act: acts[pick(3, i, 0, 6)] as Intervention })
+    script.push({ at: millis(40 * i), skip: 0, act: interventions[pick(3, i, 0, 6)] as Intervention })
   }
   const network = { loss: 100_000, reorder: 100_000, clientRate: 15 }
   const settings = { ...BASIC_CLUSTER_SETTINGS, ...network, maxEntries: pick(4, 0, 1, 3) }

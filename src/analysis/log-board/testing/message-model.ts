@@ -42,7 +42,7 @@ interface State {
  * It is slower than the model behind `compareWithTermModel`, but includes votes.
  */
 function* reachableStates(servers: number, maxEntries: number, lastTerm: number): Generator<State> {
-  const each = <T>(one: T) => Array.from({ length: servers }, () => one)
+  const each = <T>(item: T) => Array.from({ length: servers }, () => item)
   const initialServer: ModelServer = {
     log: '',
     currentTerm: 0,
@@ -62,10 +62,10 @@ function* reachableStates(servers: number, maxEntries: number, lastTerm: number)
     yield state
     for (const next of successors(state, maxEntries, lastTerm)) {
       // Messages from terms that every server has left can have no effect.
-      const earliest = Math.min(...next.servers.map((one) => one.currentTerm))
-      const made = { ...next, sent: next.sent.map((one, term) => (term < earliest ? silent : one)) }
-      const key = JSON.stringify(made)
-      if (!known.has(key)) todo.push(made)
+      const earliest = Math.min(...next.servers.map((item) => item.currentTerm))
+      const pruned = { ...next, sent: next.sent.map((item, term) => (term < earliest ? silent : item)) }
+      const key = JSON.stringify(pruned)
+      if (!known.has(key)) todo.push(pruned)
       known.add(key)
     }
   }
@@ -73,55 +73,63 @@ function* reachableStates(servers: number, maxEntries: number, lastTerm: number)
 
 function* successors(state: State, maxEntries: number, lastTerm: number): Generator<State> {
   const { servers } = state
-  for (const [i, one] of servers.entries()) {
-    const now = one.currentTerm
+  for (const [i, node] of servers.entries()) {
+    const now = node.currentTerm
     if (now < lastTerm) {
-      const asks = { ...one, currentTerm: now + 1, votedFor: i, role: 'candidate', hasAsked: true } as const
-      const next = withServer(state, i, asks)
+      const asCandidate = {
+        ...node,
+        currentTerm: now + 1,
+        votedFor: i,
+        role: 'candidate',
+        hasAsked: true,
+      } as const
+      const next = withServer(state, i, asCandidate)
       const { asked, votes } = next.sent[now + 1] as TermMessages
-      yield withSent(next, now + 1, { asked: asked.with(i, one.log), votes: votes.with(i, [i]) })
+      yield withSent(next, now + 1, { asked: asked.with(i, node.log), votes: votes.with(i, [i]) })
     }
     for (const other of servers)
-      if (one.hasAsked && other.currentTerm > now) yield withServer(state, i, inTerm(one, other.currentTerm))
+      if (node.hasAsked && other.currentTerm > now)
+        yield withServer(state, i, inTerm(node, other.currentTerm))
     const { votes, stored } = state.sent[now] as TermMessages
-    if (one.role === 'candidate' && (votes[i] as readonly number[]).length * 2 > servers.length)
-      yield withSent(withServer(state, i, { ...one, role: 'leader' }), now, { leader: i, log: one.log })
-    if (one.role === 'leader' && one.log.length < maxEntries) {
-      const log = `${one.log}${now}`
-      const next = withServer(state, i, { ...one, log })
+    if (node.role === 'candidate' && (votes[i] as readonly number[]).length * 2 > servers.length)
+      yield withSent(withServer(state, i, { ...node, role: 'leader' }), now, { leader: i, log: node.log })
+    if (node.role === 'leader' && node.log.length < maxEntries) {
+      const log = `${node.log}${now}`
+      const next = withServer(state, i, { ...node, log })
       yield withSent(next, now, { log, stored: stored.with(i, log.length) })
     }
   }
   for (const [term, { leader, log, asked, votes, stored }] of state.sent.entries())
     for (const [i, server] of servers.entries()) {
       if (server.currentTerm > term) continue
-      const one = inTerm(server, term)
-      for (const [candidate, its] of asked.entries()) {
-        if (its === null || candidate === i) continue
-        const isGranted = (one.votedFor ?? candidate) === candidate && !isMoreUpToDateLog(one.log, its)
-        if (!isGranted) yield withServer(state, i, one)
+      const node = inTerm(server, term)
+      for (const [candidate, candidateLog] of asked.entries()) {
+        if (candidateLog === null || candidate === i) continue
+        const isGranted =
+          (node.votedFor ?? candidate) === candidate && !isMoreUpToDateLog(node.log, candidateLog)
+        if (!isGranted) yield withServer(state, i, node)
         else {
           const all = [...new Set([...(votes[candidate] as readonly number[]), i])].sort()
-          yield withSent(withServer(state, i, { ...one, votedFor: candidate }), term, {
+          yield withSent(withServer(state, i, { ...node, votedFor: candidate }), term, {
             votes: votes.with(candidate, all),
           })
         }
       }
       if (leader === null || leader === i) continue
-      for (const part of [one.log, ...possibleFollowerLogs(one.log, log)]) {
-        const next = withServer(state, i, { ...one, role: 'follower', log: part })
+      for (const part of [node.log, ...possibleFollowerLogs(node.log, log)]) {
+        const next = withServer(state, i, { ...node, role: 'follower', log: part })
         const length = part.endsWith(`${term}`) ? part.length : 0
         yield withSent(next, term, { stored: stored.with(i, Math.max(length, stored[i] as number)) })
       }
     }
 }
 
-const inTerm = (one: ModelServer, term: number): ModelServer =>
-  one.currentTerm === term ? one : { ...one, currentTerm: term, votedFor: null, role: 'follower' }
+const inTerm = (server: ModelServer, term: number): ModelServer =>
+  server.currentTerm === term ? server : { ...server, currentTerm: term, votedFor: null, role: 'follower' }
 
-const withServer = (state: State, i: number, one: ModelServer): State => ({
+const withServer = (state: State, i: number, server: ModelServer): State => ({
   ...state,
-  servers: state.servers.with(i, one),
+  servers: state.servers.with(i, server),
 })
 
 function withSent(state: State, term: number, change: Partial<TermMessages>): State {
@@ -143,7 +151,7 @@ export function compareWithMessageModel(servers: number, maxEntries: number, las
     const key = boardKey(all.map(toBoardServer))
     reached.set(key, (reached.get(key) ?? new Set()).add(committed))
   }
-  const shown = enumerateLogs(maxEntries, lastTerm).flatMap((log) =>
+  const serverStates = enumerateLogs(maxEntries, lastTerm).flatMap((log) =>
     Array.from({ length: lastTerm + 1 }, (_, currentTerm) => currentTerm)
       .filter((currentTerm) => currentTerm >= Number(log.at(-1) ?? 0))
       .flatMap((currentTerm) =>
@@ -152,9 +160,9 @@ export function compareWithMessageModel(servers: number, maxEntries: number, las
         ),
       ),
   )
-  const wrong: string[] = []
+  const mismatches: string[] = []
   for (let boards: LogBoardState[] = [[]], i = 0; i <= servers; i++) {
-    if (i < servers) boards = boards.flatMap((board) => shown.map((one) => [...board, one]))
+    if (i < servers) boards = boards.flatMap((board) => serverStates.map((server) => [...board, server]))
     else
       for (const board of boards) {
         const key = boardKey(board)
@@ -163,10 +171,10 @@ export function compareWithMessageModel(servers: number, maxEntries: number, las
           reached.get(key),
         )
         const found = findBoardHistory(board) === null ? null : computeCommitStatuses(board)
-        if (JSON.stringify(found) !== JSON.stringify(expected)) wrong.push(key)
+        if (JSON.stringify(found) !== JSON.stringify(expected)) mismatches.push(key)
       }
   }
-  return wrong
+  return mismatches
 }
 
 const toBoardServer = ({

@@ -38,55 +38,60 @@ export function randomWalk(seed: number, servers: number, maxEntries: number, la
   }))
   const sent: Request[] = []
   const votes = new Map<string, Set<number>>()
-  const observeTerm = (one: ModelServer, now: number) => {
-    if (now > one.currentTerm) Object.assign(one, { currentTerm: now, votedFor: null, isLeader: false })
+  const observeTerm = (server: ModelServer, now: number) => {
+    if (now > server.currentTerm) Object.assign(server, { currentTerm: now, votedFor: null, isLeader: false })
   }
   // For each term, the log that each server stored while in that term.
   const stored = new Map<number, (readonly Term[])[]>()
   let committed: readonly Term[] = []
-  const store = (who: number) => {
-    const { log, currentTerm } = all[who] as ModelServer
+  const store = (serverIndex: number) => {
+    const { log, currentTerm } = all[serverIndex] as ModelServer
     if (log.at(-1) !== currentTerm) return
     const parts = stored.get(currentTerm) ?? all.map(() => [])
-    parts[who] = log
+    parts[serverIndex] = log
     stored.set(currentTerm, parts)
     const common = parts.toSorted((a, b) => b.length - a.length)[Math.floor(servers / 2)] ?? []
     if (common.length > committed.length) committed = common
   }
   const deliver = (request: Request, to: number) => {
-    const one = all[to] as ModelServer
+    const server = all[to] as ModelServer
     const sender = all[request.from] as ModelServer
     if (to === request.from) return
-    observeTerm(one, request.term)
-    if (upTo(3) === 0) observeTerm(sender, one.currentTerm)
-    if (one.currentTerm > request.term) return
+    observeTerm(server, request.term)
+    if (upTo(3) === 0) observeTerm(sender, server.currentTerm)
+    if (server.currentTerm > request.term) return
     if (request.kind === 'vote') {
-      if ((one.votedFor ?? request.from) !== request.from || isNewer(one.log, request.log)) return
-      one.votedFor = request.from
+      if ((server.votedFor ?? request.from) !== request.from || isNewer(server.log, request.log)) return
+      server.votedFor = request.from
       const key = `${request.from} ${request.term}`
       const granted = (votes.get(key) ?? new Set([request.from])).add(to)
       votes.set(key, granted)
       if (sender.currentTerm === request.term && granted.size * 2 > servers) sender.isLeader = true
     } else {
       const part = request.log.slice(0, upTo(request.log.length))
-      if (part.some((entry, i) => one.log[i] !== entry)) one.log = part
+      if (part.some((entry, i) => server.log[i] !== entry)) server.log = part
       store(to)
     }
   }
   const steps = 10 + upTo(60)
   for (let i = 0; i < steps; i++) {
-    const who = upTo(servers - 1)
-    const one = all[who] as ModelServer
+    const serverIndex = upTo(servers - 1)
+    const server = all[serverIndex] as ModelServer
     const kind = upTo(9)
     // Crash and restart.
-    if (kind === 9) one.isLeader = false
-    if (one.isLeader && kind < 5) {
-      if (one.log.length < maxEntries && upTo(1) === 0) one.log = [...one.log, term(one.currentTerm)]
-      store(who)
-      sent.push({ kind: 'append', from: who, term: one.currentTerm, log: one.log })
-    } else if (kind < 2 && !one.isLeader && one.currentTerm < lastTerm) {
-      Object.assign(one, { currentTerm: one.currentTerm + 1, votedFor: who, isLeader: servers === 1 })
-      sent.push({ kind: 'vote', from: who, term: one.currentTerm, log: one.log })
+    if (kind === 9) server.isLeader = false
+    if (server.isLeader && kind < 5) {
+      if (server.log.length < maxEntries && upTo(1) === 0)
+        server.log = [...server.log, term(server.currentTerm)]
+      store(serverIndex)
+      sent.push({ kind: 'append', from: serverIndex, term: server.currentTerm, log: server.log })
+    } else if (kind < 2 && !server.isLeader && server.currentTerm < lastTerm) {
+      Object.assign(server, {
+        currentTerm: server.currentTerm + 1,
+        votedFor: serverIndex,
+        isLeader: servers === 1,
+      })
+      sent.push({ kind: 'vote', from: serverIndex, term: server.currentTerm, log: server.log })
     }
     // Favor recent requests.
     const request = sent[sent.length - 1 - (upTo(2) > 0 ? upTo(2) : upTo(Math.max(0, sent.length - 1)))]
@@ -113,13 +118,15 @@ function isNewer(a: readonly Term[], b: readonly Term[]): boolean {
 export function compareWithRandomWalks(seeds: readonly number[]): string[] {
   return seeds.flatMap((seed) => {
     const { board, committed } = randomWalk(seed, serversFor(seed), 8, 6)
-    const answer = analyzeLogBoard(board)
+    const analysis = analyzeLogBoard(board)
     const label = `seed ${seed}, ${boardKey(board)}`
-    if (answer.kind !== 'possible') return [`${label}: ${answer.kind}`]
-    return answer.fates.flatMap((fates, s) =>
-      fates.flatMap((fate, i) => {
+    if (analysis.kind !== 'possible') return [`${label}: ${analysis.kind}`]
+    return analysis.commitStatuses.flatMap((statuses, s) =>
+      statuses.flatMap((status, i) => {
         const isCommitted = commonPrefixLength(board[s]?.log ?? [], committed) > i
-        return fate === (isCommitted ? 'no' : 'yes') ? [`${label}: S${s + 1}, entry ${i + 1}: ${fate}`] : []
+        return status === (isCommitted ? 'no' : 'yes')
+          ? [`${label}: S${s + 1}, entry ${i + 1}: ${status}`]
+          : []
       }),
     )
   })

@@ -21,7 +21,7 @@ const after = 48_200 as Micros
 const loss: EntryLossAnswer = {
   kind: 'loss',
   entry,
-  fate: 'open',
+  outcome: 'open',
   rulesIntact: true,
   holders: ids(1, 2, 3),
   servers: 5,
@@ -31,9 +31,9 @@ const loss: EntryLossAnswer = {
 }
 
 test('calls a committed entry safe, but not one for which the search merely found nothing', () => {
-  expect(text(describeEntryLossAnswer({ ...loss, fate: 'committed' }))).toMatch(/^No, it is committed\./)
+  expect(text(describeEntryLossAnswer({ ...loss, outcome: 'committed' }))).toMatch(/^No, it is committed\./)
   expect(text(describeEntryLossAnswer(loss))).toMatch(/^No such future was found\. .* That is no proof\.$/)
-  expect(text(describeEntryLossAnswer({ ...loss, fate: 'committed', rulesIntact: false }))).toMatch(
+  expect(text(describeEntryLossAnswer({ ...loss, outcome: 'committed', rulesIntact: false }))).toMatch(
     /^No such future/,
   )
   const found = { future, leader: serverId(5), term: term(5) }
@@ -47,13 +47,13 @@ const twoOfFive = { set: 'only', count: 2, needed: 3, size: 5 } as const
 const commit: CommitAnswer = {
   kind: 'commit',
   entry,
-  fate: 'open',
+  outcome: 'open',
   rulesIntact: true,
   knownBy: [],
   stored: twoOfFive,
   obstacles: [],
   servers: 5,
-  leader: { id: serverId(1), term: term(2), hasIt: true },
+  leader: { id: serverId(1), term: term(2), hasEntry: true },
   found: { steps: [], alternatives: [], future, after },
   tried: 1,
 }

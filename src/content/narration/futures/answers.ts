@@ -28,11 +28,11 @@ export interface ExplainedAnswer {
 
 /** Returns the text that answers "Can this entry still be lost?" */
 export function describeEntryLossAnswer(loss: EntryLossAnswer): ExplainedAnswer {
-  const { fate, rulesIntact, holders, servers, isEverywhere, found } = loss
-  if (fate === 'replaced' && !rulesIntact) return REPLACED_UNDER_BROKEN_RULE
-  if (fate === 'replaced')
+  const { outcome, rulesIntact, holders, servers, isEverywhere, found } = loss
+  if (outcome === 'replaced' && !rulesIntact) return REPLACED_UNDER_BROKEN_RULE
+  if (outcome === 'replaced')
     return explained('It is lost already.', ['Another entry is committed in its place.'], '§5.3')
-  if (fate === 'committed' && rulesIntact)
+  if (outcome === 'committed' && rulesIntact)
     return explained(
       'No, it is committed.',
       [
@@ -44,7 +44,7 @@ export function describeEntryLossAnswer(loss: EntryLossAnswer): ExplainedAnswer 
   if (found !== null) {
     const leader = formatNodeName(found.leader)
     const why = `${leader} does not store it and could become leader if conditions change. The others then replace it.`
-    return fate === 'committed'
+    return outcome === 'committed'
       ? explained('Yes, although it is committed.', ['A rule of Raft was broken in this run.', why], null)
       : explained('Yes.', [why], holders.length * 2 > servers ? '§5.4.2' : '§5.3')
   }
@@ -62,7 +62,7 @@ export function describeEntryLossAnswer(loss: EntryLossAnswer): ExplainedAnswer 
       loss.tried === 0
         ? 'Every server has it in its log.'
         : 'Each attempt to have a server without it overwrite it failed.',
-      fate === 'committed' ? 'But a rule of Raft was broken in this run.' : 'That is no proof.',
+      outcome === 'committed' ? 'But a rule of Raft was broken in this run.' : 'That is no proof.',
     ],
     null,
   )
@@ -70,8 +70,8 @@ export function describeEntryLossAnswer(loss: EntryLossAnswer): ExplainedAnswer 
 
 /** Returns the text that answers "What must happen before this entry is committed?" */
 export function describeCommitAnswer(commit: CommitAnswer): ExplainedAnswer {
-  const { fate, rulesIntact, entry, knownBy, stored, servers, obstacles, leader, found } = commit
-  if (fate === 'committed')
+  const { outcome, rulesIntact, entry, knownBy, stored, servers, obstacles, leader, found } = commit
+  if (outcome === 'committed')
     return knownBy.length > 0
       ? explained('Nothing: it is committed.', [], null)
       : explained(
@@ -79,13 +79,13 @@ export function describeCommitAnswer(commit: CommitAnswer): ExplainedAnswer {
           ['A leader that stores it finds out by committing an entry from its own term.'],
           '§5.4.2',
         )
-  if (fate === 'replaced')
+  if (outcome === 'replaced')
     return rulesIntact
       ? explained('It can never be committed.', ['Another entry is committed in its place.'], '§5.3')
       : REPLACED_UNDER_BROKEN_RULE
   const count = `${capitalize(describeQuorumCount(stored, servers))} ${stored.count < 2 ? 'has' : 'have'} it on disk`
   const isOld =
-    leader?.hasIt === true
+    leader?.hasEntry === true
       ? entry.term < leader.term
       : found?.steps.some(({ kind }) => kind === 'Command') === true
   const why = [
@@ -93,7 +93,7 @@ export function describeCommitAnswer(commit: CommitAnswer): ExplainedAnswer {
       ? `${count}: a majority.`
       : `${count}, and a quorum is ${spellOutNumber(stored.needed)}.`,
     ...(isOld ? ['A leader counts only copies of entries of its own term. Older entries follow.'] : []),
-    ...(leader !== null && !leader.hasIt
+    ...(leader !== null && !leader.hasEntry
       ? [`${formatNodeName(leader.id)} leads term ${leader.term} without it.`]
       : []),
     ...obstacles.map(describeObstacle),
@@ -116,7 +116,7 @@ export function describeCommitAnswer(commit: CommitAnswer): ExplainedAnswer {
 /** Says what an entry is waiting for, given that it will commit without any intervention. */
 function describeCommitWait({ entry, stored, leader }: CommitAnswer): string {
   const missing = stored.needed - stored.count
-  if (leader === null || !leader.hasIt) return 'It is waiting for a leader that stores it.'
+  if (leader === null || !leader.hasEntry) return 'It is waiting for a leader that stores it.'
   if (entry.term < leader.term) return 'It is waiting for a leader to commit an entry from its own term.'
   if (missing <= 0) return 'It is waiting for a leader to learn that a quorum stores it.'
   return stored.set === 'only'
@@ -250,9 +250,9 @@ export function formatFutureTitle(answer: EntryLossAnswer | CommitAnswer | Progr
 
 /** Describes the result of one server's simulated election, as in `loses: S2 and S3 have newer logs`. */
 export function describeCandidacy(candidacy: ElectionForecast): string {
-  const { instead, wins, voters, refusals, reachesQuorum, waitedForDisk } = candidacy
-  if (instead === 'unconfirmed') return describeUnconfirmedLeader(candidacy)
-  if (instead !== null) return NO_ELECTION_TEXT[instead]
+  const { noElectionReason, wins, voters, refusals, reachesQuorum, waitedForDisk } = candidacy
+  if (noElectionReason === 'unconfirmed') return describeUnconfirmedLeader(candidacy)
+  if (noElectionReason !== null) return NO_ELECTION_TEXT[noElectionReason]
   if (wins) return voters.length === 0 ? 'wins' : `wins with ${formatSortedServers(voters)}`
   const refused = (kind: VoteRefusal['kind']) => {
     const ids = refusals.filter(({ why }) => why.kind === kind).map(({ voter }) => voter)

@@ -303,12 +303,12 @@ function bruteForce(operations: readonly ObservedClientOperation[]): boolean {
     store: Readonly<Record<string, string>>,
   ): boolean => {
     if (left.every(({ answered }) => answered === null)) return true
-    return left.some((one) => {
-      const rest = left.filter((other) => other !== one)
-      if (rest.some(({ answered }) => answered !== null && answered.place < one.invoked.place)) return false
-      const after = apply(store, one.command)
+    return left.some((item) => {
+      const rest = left.filter((other) => other !== item)
+      if (rest.some(({ answered }) => answered !== null && answered.place < item.invoked.place)) return false
+      const after = apply(store, item.command)
       const fits =
-        one.answered === null || JSON.stringify(one.answered.result) === JSON.stringify(after.result)
+        item.answered === null || JSON.stringify(item.answered.result) === JSON.stringify(after.result)
       return fits && explain(rest, after.store)
     })
   }
@@ -441,19 +441,19 @@ describe('on small histories', { timeout: 3_600_000 }, () => {
       const ofKey = operations.filter(({ command }) => command.key === evidence.key)
       const known = truncateOperationHistory(ofKey, evidence.operation)
       // This is the shortest invalid prefix: without the last response, the history is linearizable.
-      const unanswered = known.map((one) =>
-        one.client === operation.client ? { ...one, answered: null } : one,
+      const unanswered = known.map((item) =>
+        item.client === operation.client ? { ...item, answered: null } : item,
       )
       expect(bruteForce(known)).toBe(false)
       expect(bruteForce(unanswered)).toBe(true)
       const { before, operations: core } = evidence
-      const own = core.map((one) => known.find(({ client }) => client === one.client)!)
+      const own = core.map((item) => known.find(({ client }) => client === item.client)!)
       expect(contradictsByForce(known, own, before.place, before.values)).toBe(true)
       for (const left of own) {
-        const fewer = own.filter((one) => one !== left)
+        const fewer = own.filter((item) => item !== left)
         const contradiction = { core: fewer, place: before.place, values: before.values }
         if (left.client !== operation.client)
-          expect(new ContradictionTester(known).has(contradiction).is).toBe(false)
+          expect(new ContradictionTester(known).test(contradiction).isContradiction).toBe(false)
       }
       expectPossible(unanswered, evidence)
       expect(new Set(online.evidence.possible)).toEqual(new Set(evidence.possible))
@@ -484,9 +484,9 @@ describe('on small histories', { timeout: 3_600_000 }, () => {
     values: LinearizabilityEvidence['before']['values'],
   ): boolean {
     const free = known
-      .filter((one) => !core.includes(one) && (one.answered?.place ?? Infinity) > place)
+      .filter((item) => !core.includes(item) && (item.answered?.place ?? Infinity) > place)
       .filter(({ answered }) => answered === null || answered.result.kind === 'Done')
-      .map((one) => ({ ...one, answered: null }))
+      .map((item) => ({ ...item, answered: null }))
     const key = known[0]?.command.key ?? ''
     const starts = values === 'any' ? ['1', '2', '3', 'another', null] : values
     return starts.every((start) => {
@@ -504,10 +504,10 @@ describe('on small histories', { timeout: 3_600_000 }, () => {
         const checker = new LinearizabilityChecker()
         const straight = new LinearizabilityChecker()
         for (const step of steps.slice(0, cut)) step(checker)
-        const mark = checker.checkpoint()
-        const shifted = toHistory(others).map((one) => ({ ...one, client: clientId(50 + one.client!) }))
+        const checkpoint = checker.checkpoint()
+        const shifted = toHistory(others).map((item) => ({ ...item, client: clientId(50 + item.client!) }))
         play(shifted, checker)
-        checker.restore(mark)
+        checker.restore(checkpoint)
         for (const step of steps.slice(cut)) step(checker)
         for (const step of steps) step(straight)
         expect(checker.verdict()).toEqual(straight.verdict())
@@ -522,21 +522,21 @@ describe('on longer histories', { timeout: 3_600_000 }, () => {
     let wrong = 0
     let unknown = 0
     const rarelyLie = (all: readonly Draft[]) =>
-      all.map((one, i) => (i % 12 === 0 ? one : { ...one, wrongValue: undefined }))
+      all.map((item, i) => (i % 12 === 0 ? item : { ...item, wrongValue: undefined }))
     forAll(
       fc.array(draft, { minLength: 20, maxLength: 60 }).map(rarelyLie),
       (all) => {
-        const spread = all.map((one, i) => {
-          const [from, a, b] = one.times
+        const spread = all.map((item, i) => {
+          const [from, a, b] = item.times
           const start = 60 * i
-          return { ...one, times: [start, start + (a - from), start + (b - from)] as const }
+          return { ...item, times: [start, start + (a - from), start + (b - from)] as const }
         })
         const operations = toHistory(spread)
         const offline = checkLinearizabilityOffline(operations).kind
         const online = play(operations, undefined, ({ client }) => spread[client! - 11]?.lost ?? false)
-        const kept = online.verdict().kind
-        if (offline === 'unknown' || kept === 'unknown') unknown++
-        else expect(kept).toBe(offline)
+        const onlineVerdict = online.verdict().kind
+        if (offline === 'unknown' || onlineVerdict === 'unknown') unknown++
+        else expect(onlineVerdict).toBe(offline)
         if (offline === 'no') wrong++
       },
       RUNS / 20,

@@ -75,7 +75,9 @@ export class LinearizabilityChecker {
     const after = before.answer(id, result, timestamp.place)
     this.set(key, after)
     if (this.evidence !== null || before.verdict.kind !== 'yes' || after.verdict.kind !== 'no') return null
-    const ofKey = this.operations.filter(({ command }) => command.key === key).map((one) => ({ ...one }))
+    const ofKey = this.operations
+      .filter(({ command }) => command.key === key)
+      .map((original) => ({ ...original }))
     const last = ofKey.find(({ answered }) => answered?.place === timestamp.place) as ObservedClientOperation
     this.evidence = buildLinearizabilityEvidence(ofKey, last, after.verdict.possible)
     return this.evidence
@@ -113,7 +115,7 @@ export class LinearizabilityChecker {
 
   /** Rolls back to an earlier checkpoint. */
   restore({ places, operations, answers, open, keys, evidence }: LinearizabilityCheckpoint): void {
-    assert(places <= this.places, 'the mark was made earlier')
+    assert(places <= this.places, 'the checkpoint was made earlier')
     for (const id of this.answers.splice(answers)) (this.operations[id] as MutableOperation).answered = null
     this.operations.length = operations
     this.places = places
@@ -138,10 +140,12 @@ export class LinearizabilityChecker {
   }
 
   private close(client: ClientId | null, serial: number): number {
-    const place = this.open.findIndex((one) => one.client === client && one.serial === serial)
-    const found = this.open[place]
-    assert(found !== undefined, 'what is answered has been asked')
-    this.open.splice(place, 1)
+    const index = this.open.findIndex(
+      (operation) => operation.client === client && operation.serial === serial,
+    )
+    const found = this.open[index]
+    assert(found !== undefined, 'the operation is open')
+    this.open.splice(index, 1)
     return found.id
   }
 }

@@ -66,7 +66,11 @@ export function truncateOperationHistory(
   const end = last.answered?.place ?? Infinity
   return operations
     .filter(({ invoked }) => invoked.place < end)
-    .map((one) => (one.answered !== null && one.answered.place > end ? { ...one, answered: null } : one))
+    .map((candidate) =>
+      candidate.answered !== null && candidate.answered.place > end
+        ? { ...candidate, answered: null }
+        : candidate,
+    )
     .sort((a, b) => a.invoked.place - b.invoked.place)
 }
 
@@ -100,12 +104,12 @@ export class ContradictionTester {
     return this.required.get(operation)?.sets !== undefined
   }
 
-  has(
+  test(
     { core, place, values }: Contradiction,
     maxSteps = MAX_STEPS,
-  ): { readonly is: boolean; readonly steps: number } {
+  ): { readonly isContradiction: boolean; readonly steps: number } {
     const held = new Set(core)
-    const required = core.map((one) => this.required.get(one) as RegisterOperation)
+    const required = core.map((candidate) => this.required.get(candidate) as RegisterOperation)
     const end = required.reduce((latest, { answered }) => Math.max(latest, answered), 0)
     const writes = this.optional.filter(
       ({ operation, step, until }) => until > place && step.invoked < end && !held.has(operation),
@@ -121,7 +125,7 @@ export class ContradictionTester {
       steps.flatMap(({ needs }) => (typeof needs === 'symbol' ? [] : [needs])),
     )
     const result = findLinearization(steps, values === 'any' ? [...named.add(undefined)] : values, maxSteps)
-    return { is: result.kind === 'no', steps: result.steps }
+    return { isContradiction: result.kind === 'no', steps: result.steps }
   }
 }
 
@@ -170,7 +174,7 @@ class EvidenceShrinker {
     let { core } = from
     for (let size = 1 << 9; size >= 1; size >>= 1) {
       for (let i = 0; i < core.length; i += size) {
-        const fewer = core.filter((one, j) => j < i || j >= i + size || one === this.last)
+        const fewer = core.filter((candidate, j) => j < i || j >= i + size || candidate === this.last)
         if (fewer.length === core.length || !this.holds({ core: fewer, place, values })) continue
         core = fewer
         i -= size
@@ -187,33 +191,36 @@ class EvidenceShrinker {
     return this.holds(from) ? from : null
   }
 
-  private findSuffix(values: 'any' | 'known', what: 'writes' | 'all'): Contradiction | null {
+  private findSuffix(values: 'any' | 'known', scope: 'writes' | 'all'): Contradiction | null {
     const { known, last } = this
     const end = known.indexOf(last)
     for (let size = 1; ; size *= 2) {
       const index = Math.max(0, end - size + 1)
       const place = known[index]?.invoked.place ?? 0
-      const there = values === 'any' ? values : this.valuesAt(place)
-      if (there === null) return null
-      const core = this.answeredSince(place, what)
-      if (this.holds({ core, place, values: there })) return { core, place, values: there }
+      const initialValues = values === 'any' ? values : this.valuesAt(place)
+      if (initialValues === null) return null
+      const core = this.answeredSince(place, scope)
+      if (this.holds({ core, place, values: initialValues })) return { core, place, values: initialValues }
       if (index === 0) return null
     }
   }
 
-  private answeredSince(place: number, what: 'writes' | 'all'): ObservedClientOperation[] {
-    return this.known.filter((one) => {
-      if (one.answered === null || one.invoked.place < place) return false
-      return what === 'all' || one === this.last || this.contradictions.isWrite(one)
+  private answeredSince(place: number, scope: 'writes' | 'all'): ObservedClientOperation[] {
+    return this.known.filter((candidate) => {
+      if (candidate.answered === null || candidate.invoked.place < place) return false
+      return scope === 'all' || candidate === this.last || this.contradictions.isWrite(candidate)
     })
   }
 
   private holds(contradiction: Contradiction): boolean {
     if (this.stepsLeft <= 0) return false
-    const { is, steps } = this.contradictions.has(contradiction, Math.min(this.stepsLeft, MAX_STEPS))
+    const { isContradiction, steps } = this.contradictions.test(
+      contradiction,
+      Math.min(this.stepsLeft, MAX_STEPS),
+    )
     // Also charge for scanning the history, which takes time even if the search ends immediately.
     this.stepsLeft -= steps + this.known.length / 10
-    return is
+    return isContradiction
   }
 
   private valuesAt(place: number): readonly RegisterValue[] | null {

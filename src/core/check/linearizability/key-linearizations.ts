@@ -62,25 +62,30 @@ export class KeyLinearizations {
     result: CommandResult | null = null,
   ): KeyLinearizations {
     if (this.verdict.kind !== 'yes') return this
-    const fresh = {
+    const operation = {
       id,
       command,
       invoked,
       effect: getRegisterEffect(command, result),
       foreseen: result !== null,
     }
-    return new KeyLinearizations(this.verdict, [...this.pending, fresh], this.abandoned, this.possibilities)
+    return new KeyLinearizations(
+      this.verdict,
+      [...this.pending, operation],
+      this.abandoned,
+      this.possibilities,
+    )
   }
 
   /** Records that an operation will never be answered. */
   abandon(id: number): KeyLinearizations {
     if (this.verdict.kind !== 'yes') return this
-    const gone = this.pending.find((other) => other.id === id)
+    const operation = this.pending.find((other) => other.id === id)
     const pending = this.pending.filter((other) => other.id !== id)
-    if (gone === undefined) return this
-    const writes = gone.effect.sets !== undefined
+    if (operation === undefined) return this
+    const writes = operation.effect.sets !== undefined
     const abandoned = writes
-      ? [gone, ...this.abandoned].sort((a, b) => b.invoked - a.invoked)
+      ? [operation, ...this.abandoned].sort((a, b) => b.invoked - a.invoked)
       : this.abandoned
     return new KeyLinearizations(
       this.verdict,
@@ -108,9 +113,9 @@ export class KeyLinearizations {
       const all = new ExtensionSearch(pending, abandoned, answered, now)
       return new KeyLinearizations({ kind: 'no', possible: all.possible(this.possibilities) }, [], [], [])
     }
-    const kept = prune(next, left, abandoned)
-    if (kept.length > MAX_POSSIBILITIES) return new KeyLinearizations({ kind: 'unknown' }, [], [], [])
-    return new KeyLinearizations(this.verdict, left, abandoned, kept)
+    const pruned = prune(next, left, abandoned)
+    if (pruned.length > MAX_POSSIBILITIES) return new KeyLinearizations({ kind: 'unknown' }, [], [], [])
+    return new KeyLinearizations(this.verdict, left, abandoned, pruned)
   }
 
   /** A fast path for the common case of no concurrent operations. Returns `null` if it does not apply. */
@@ -143,8 +148,8 @@ function prune(
   const groups = new Map<string, Possibility[]>()
   for (const candidate of candidates) {
     const normalized = normalize(candidate)
-    const owed = candidate.taken.filter((id) => pending.some((other) => other.id === id))
-    const key = JSON.stringify([candidate.state, owed])
+    const appliedPending = candidate.taken.filter((id) => pending.some((other) => other.id === id))
+    const key = JSON.stringify([candidate.state, appliedPending])
     const group = groups.get(key) ?? []
     groups.set(key, group)
     if (group.some((other) => subsumes(other, normalized))) continue
@@ -161,11 +166,13 @@ function createNormalizer(
   abandoned: readonly PendingOperation[],
 ): (candidate: Possibility) => Possibility {
   const readers = pending.filter(isReader)
-  const sought = readers.some(mayFindAnything) ? null : new Set(readers.map(({ effect }) => effect.needs))
+  const neededValues = readers.some(mayFindAnything)
+    ? null
+    : new Set(readers.map(({ effect }) => effect.needs))
   const oldest = pending[0]?.invoked ?? Infinity
   return (candidate) => {
     const held = candidate.held.flatMap(({ value, until }) => {
-      if (sought !== null && !sought.has(value)) return []
+      if (neededValues !== null && !neededValues.has(value)) return []
       const since = latestBefore(until, readers)
       return since === -1 ? [] : [{ value, until: since }]
     })
@@ -269,7 +276,7 @@ class ExtensionSearch {
     return [...new Set(values)].filter((value) => {
       this.tried = 0
       const candidates: Possibility[] = []
-      const effect = getRegisterEffect(command, answerOf(command, value))
+      const effect = getRegisterEffect(command, resultForValue(command, value))
       for (const from of possibilities) this.explain(from, effect, candidates)
       return candidates.length > 0
     })
@@ -383,10 +390,10 @@ class ExtensionSearch {
   ): PendingOperation[] {
     const found = among.filter(({ id, invoked }) => invoked < before && !taken.includes(id))
     return found.filter(
-      (one, i) =>
-        !this.abandoned.has(one.id) ||
+      (operation, i) =>
+        !this.abandoned.has(operation.id) ||
         !found.some(
-          (other, j) => j < i && this.abandoned.has(other.id) && isSameEffect(one.effect, other.effect),
+          (other, j) => j < i && this.abandoned.has(other.id) && isSameEffect(operation.effect, other.effect),
         ),
     )
   }
@@ -422,11 +429,11 @@ function relevantAbandoned(
   pending: readonly PendingOperation[],
 ): PendingOperation[] {
   const isSwap = ({ effect }: PendingOperation) => effect.needs !== undefined
-  let useful = abandoned.filter((one) => !isSwap(one))
+  let useful = abandoned.filter((operation) => !isSwap(operation))
   if (useful.length === abandoned.length || pending.some(mayFindAnything)) return [...abandoned]
   const needed = new Set(pending.map(({ effect }) => effect.needs))
   for (;;) {
-    const more = abandoned.filter((one) => !isSwap(one) || needed.has(one.effect.sets))
+    const more = abandoned.filter((operation) => !isSwap(operation) || needed.has(operation.effect.sets))
     if (more.length === useful.length) return useful
     useful = more
     for (const { effect } of useful) needed.add(effect.needs)
@@ -436,10 +443,10 @@ function relevantAbandoned(
 const isReader = ({ command, effect }: PendingOperation): boolean =>
   effect.sets === undefined || command.kind === 'CompareAndSet'
 
-const mayFindAnything = (one: PendingOperation): boolean => isReader(one) && !one.foreseen
+const mayFindAnything = (operation: PendingOperation): boolean => isReader(operation) && !operation.foreseen
 
 /** Returns the result that a command gets when its key holds `value`. */
-function answerOf(command: KeyValueCommand, value: RegisterValue): CommandResult {
+function resultForValue(command: KeyValueCommand, value: RegisterValue): CommandResult {
   if (command.kind === 'Get') return { kind: 'Found', value }
   if (command.kind !== 'CompareAndSet' || value === command.expected) return { kind: 'Done' }
   return { kind: 'Mismatch', value }

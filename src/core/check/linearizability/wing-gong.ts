@@ -60,14 +60,14 @@ class WingGongSearch<S extends RegisterOperation> {
   private readonly next: Int32Array
   private readonly previous: Int32Array
   private readonly end: number
-  private readonly places: Float64Array
+  private readonly positions: Float64Array
   /** The unanswered writes, in invocation order. */
   private readonly open: readonly number[]
   /**
    * For each unanswered write, the previous one with the same effect. They are interchangeable, so go in
    * order.
    */
-  private readonly twin: Int32Array
+  private readonly previousEquivalent: Int32Array
   private readonly taken: Uint32Array
   private readonly visited = new Map<number, Uint32Array[]>()
   private readonly ids = new Map<InitialRegisterValue, number>()
@@ -85,11 +85,11 @@ class WingGongSearch<S extends RegisterOperation> {
     this.needs = Int32Array.from(operations, need)
     this.sets = Int32Array.from(operations, ({ sets }) => (sets === undefined ? NOTHING : idOf(sets)))
     this.end = 2 * operations.length
-    this.places = Float64Array.from(operations.flatMap(({ invoked, answered }) => [invoked, answered]))
+    this.positions = Float64Array.from(operations.flatMap(({ invoked, answered }) => [invoked, answered]))
     this.next = new Int32Array(this.end + 1).fill(this.end)
     this.previous = new Int32Array(this.end + 1).fill(this.end)
     this.taken = new Uint32Array((operations.length >> 5) + 2)
-    this.twin = new Int32Array(operations.length).fill(-1)
+    this.previousEquivalent = new Int32Array(operations.length).fill(-1)
     this.open = this.link()
   }
 
@@ -100,7 +100,7 @@ class WingGongSearch<S extends RegisterOperation> {
     const answered = all.filter((i) => this.at(i).answered !== Infinity)
     this.remaining = answered.length
     const entries = Uint32Array.from(answered.flatMap((i) => [2 * i, 2 * i + 1]))
-    entries.sort((a, b) => this.placeOf(a) - this.placeOf(b))
+    entries.sort((a, b) => this.positionOf(a) - this.positionOf(b))
     let last = end
     for (const entry of entries) {
       next[last] = entry
@@ -114,7 +114,7 @@ class WingGongSearch<S extends RegisterOperation> {
     const latest = new Map<string, number>()
     for (const i of open) {
       const effect = `${this.needs[i]} ${this.sets[i]}`
-      this.twin[i] = latest.get(effect) ?? -1
+      this.previousEquivalent[i] = latest.get(effect) ?? -1
       latest.set(effect, i)
     }
     return open
@@ -135,7 +135,7 @@ class WingGongSearch<S extends RegisterOperation> {
         const back = this.backtrack()
         if (back === -1) return 'no'
         const wasOpen = this.at(back).answered === Infinity
-        entry = wasOpen ? this.firstAnswer() : (this.next[2 * back] as number)
+        entry = wasOpen ? this.firstResponse() : (this.next[2 * back] as number)
         open = wasOpen ? this.open.indexOf(back) + 1 : 0
       } else if (this.mayTake(candidate) && this.take(candidate, false)) {
         this.takeReads()
@@ -161,21 +161,21 @@ class WingGongSearch<S extends RegisterOperation> {
     return this.operations[operation] as S
   }
 
-  private placeOf(entry: number): number {
-    return this.places[entry] as number
+  private positionOf(entry: number): number {
+    return this.positions[entry] as number
   }
 
   /** Returns the first response in the list. Only operations invoked before it can be linearized next. */
-  private firstAnswer(): number {
+  private firstResponse(): number {
     let entry = this.next[this.end] as number
     while (entry !== this.end && (entry & 1) === 0) entry = this.next[entry] as number
     return entry
   }
 
-  private openAt(position: number, answer: number): number {
+  private openAt(position: number, response: number): number {
     const operation = this.open[position]
-    if (operation === undefined || answer === this.end) return -1
-    return this.at(operation).invoked < this.placeOf(answer) ? operation : -1
+    if (operation === undefined || response === this.end) return -1
+    return this.at(operation).invoked < this.positionOf(response) ? operation : -1
   }
 
   private has(operation: number): boolean {
@@ -187,18 +187,18 @@ class WingGongSearch<S extends RegisterOperation> {
     if (needs !== ANYTHING && needs !== this.state) return false
     if (this.at(operation).answered !== Infinity) return true
     if (this.has(operation)) return false
-    const twin = this.twin[operation] as number
-    return (twin === -1 || this.has(twin)) && this.isNeeded(operation)
+    const equivalent = this.previousEquivalent[operation] as number
+    return (equivalent === -1 || this.has(equivalent)) && this.isNeeded(operation)
   }
 
   /** An optional write is worth taking only if a candidate for the next step needs its value. */
   private isNeeded(operation: number): boolean {
     const value = this.sets[operation]
     if (value === this.state) return false
-    const last = this.firstAnswer()
+    const last = this.firstResponse()
     for (let entry = this.next[this.end] as number; entry !== last; entry = this.next[entry] as number)
       if (this.needs[entry >> 1] === value) return true
-    const before = this.placeOf(last)
+    const before = this.positionOf(last)
     return this.open.some(
       (other) => this.needs[other] === value && !this.has(other) && this.at(other).invoked < before,
     )
@@ -277,12 +277,12 @@ class WingGongSearch<S extends RegisterOperation> {
   private isNew(): boolean {
     const { taken, state } = this
     const hash = this.hash ^ mix(-1 - state)
-    const here = taken.slice()
-    here[here.length - 1] = state
+    const key = taken.slice()
+    key[key.length - 1] = state
     const known = this.visited.get(hash)
-    if (known === undefined) this.visited.set(hash, [here])
-    else if (known.some((other) => other.every((word, i) => word === here[i]))) return false
-    else known.push(here)
+    if (known === undefined) this.visited.set(hash, [key])
+    else if (known.some((other) => other.every((word, i) => word === key[i]))) return false
+    else known.push(key)
     return true
   }
 }

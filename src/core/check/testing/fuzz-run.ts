@@ -50,7 +50,7 @@ export class FuzzRun {
   readonly setup: SimulationConfig
   readonly world: World
   /** The first fatal violation, if any. */
-  broken: SafetyViolation | null = null
+  violation: SafetyViolation | null = null
   private readonly script: ScriptItem[] = []
   private readonly checker: RunChecker
   private readonly mayBreak: boolean
@@ -82,7 +82,7 @@ export class FuzzRun {
 
   private check(): void {
     const { world, checker } = this
-    if (this.broken !== null) return
+    if (this.violation !== null) return
     this.recordViolation(checker.afterEvent(world))
     const { reads } = world.settings
     this.leased ||= reads === 'lease'
@@ -104,7 +104,7 @@ export class FuzzRun {
 
   private recordViolation(violation: SafetyViolation | null): void {
     if (violation !== null && !this.mayBreak) this.fail(violation)
-    this.broken = violation
+    this.violation = violation
   }
 
   /** Whether the run halted because too many messages were in flight, which is not a violation. */
@@ -113,15 +113,15 @@ export class FuzzRun {
   }
 
   /** Appends an intervention to the script at the current position and executes it. */
-  intervene(act: Intervention): void {
+  intervene(intervention: Intervention): void {
     if (this.world.halted !== null) return
-    this.drifted ||= act.kind === 'SetClock' && act.rate !== 1000
-    this.script.push({ at: this.world.now, skip: this.world.eventsNow, act })
+    this.drifted ||= intervention.kind === 'SetClock' && intervention.rate !== 1000
+    this.script.push({ at: this.world.now, skip: this.world.eventsNow, act: intervention })
     this.run(1)
   }
 
-  fail(why: unknown): never {
-    throw new Error(`${JSON.stringify(why)}\nin the run of ${JSON.stringify(this.setup)}`)
+  fail(reason: unknown): never {
+    throw new Error(`${JSON.stringify(reason)}\nin the run of ${JSON.stringify(this.setup)}`)
   }
 }
 
@@ -153,15 +153,15 @@ interface FuzzOptions {
  * @throws Error on a safety violation, unless `mayBreak` is set. The message includes the reproducing script.
  */
 export function runFuzzPlan(plan: FuzzPlan, { mayBreak = false, trace }: FuzzOptions = {}): FuzzRun {
-  const trial = new FuzzRun(plan, mayBreak)
-  if (trace !== undefined) trial.world.observer = trace(trial.world)
+  const run = new FuzzRun(plan, mayBreak)
+  if (trace !== undefined) run.world.observer = trace(run.world)
   for (const move of plan.moves) {
-    trial.run(move.gap)
-    const act = resolveMove(move, trial.world)
-    if (act !== undefined) trial.intervene(act)
+    run.run(move.gap)
+    const intervention = resolveMove(move, run.world)
+    if (intervention !== undefined) run.intervene(intervention)
   }
-  trial.run(plan.after)
-  return trial
+  run.run(plan.after)
+  return run
 }
 
 function resolveMove(

@@ -124,7 +124,7 @@ it('the target of a transfer gets the collected commands at once (Thesis §3.10)
   bench.step({ kind: 'Transfer', to: serverId(2) })
   const first = bench.sent('AppendEntries')
   expect(first).toMatchObject([{ to: 2, entries: [{ index: 1 }] }])
-  bench.clearEffects().receive(...first.map((one) => appendReply(one)))
+  bench.clearEffects().receive(...first.map((rpc) => appendReply(rpc)))
   expect(bench.sent('AppendEntries')).toMatchObject([{ to: 2, entries: [{ index: 2 }] }])
 })
 

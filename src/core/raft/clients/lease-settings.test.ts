@@ -21,7 +21,7 @@ describe('changing lease settings invalidates the lease (Thesis §6.4.1)', () =>
     return bench.change(settings).step({ kind: 'SettingsChanged', was })
   }
   const answers = (bench: ServerTestBench) =>
-    bench.receive(...bench.sent('AppendEntries').map((one) => appendReply(one)))
+    bench.receive(...bench.sent('AppendEntries').map((rpc) => appendReply(rpc)))
   const waysOf = (bench: ServerTestBench) => bench.clearEffects().receive(get()).factsOfKind('ReadAnswered')
 
   it('replies to heartbeats sent before leases were enabled grant no lease', () => {

@@ -22,11 +22,11 @@ export function onReadRequest(
   server: Server,
   { from: client, serial }: ClientRequest,
   key: string,
-  way: 'readIndex' | 'lease' | 'local',
+  mode: 'readIndex' | 'lease' | 'local',
   context: RaftContext,
 ): void {
   const read: PendingRead = { client, serial, key, index: null, after: server.lastRpcId }
-  if (way === 'local') return answerRead(server, read, { kind: 'local' }, context)
+  if (mode === 'local') return answerRead(server, read, { kind: 'local' }, context)
   // A retried get replaces the earlier one: one answer is enough.
   server.reads = server.reads.filter((other) => other.client !== client || other.serial !== serial)
   if (!hasCommittedInCurrentTerm(server) && !breaksRule(server, 'readBeforeOwnEntry', context)) {
@@ -35,7 +35,7 @@ export function onReadRequest(
     context.out.fact({ kind: 'ReadHeld', server: id, rule: 'D 6.4', client, key, term })
     return
   }
-  if (way === 'lease') {
+  if (mode === 'lease') {
     const left = leaseLeft(server, context)
     if (left > 0) {
       if (!hasMajorityLease(server, context)) reportBrokenRule(server, 'countMinority', context)
@@ -115,7 +115,7 @@ const hasMajorityLease = (server: Server, { now, settings }: RaftContext): boole
 export function leaseExpiryTime(server: Server, settings: RaftSettings, now: Micros): Micros {
   if (server.leaseOver) return now
   const { id } = server
-  const sentAt = (one: ServerId) => (one === id ? now : (findPeer(server, one)?.ackedSentAt ?? 0))
+  const sentAt = (voter: ServerId) => (voter === id ? now : (findPeer(server, voter)?.ackedSentAt ?? 0))
   const since = highestQuorumValue(currentConfiguration(server), sentAt, allowedQuorumShortfall(settings))
   return since > 0 ? ((since + settings.electionTimeoutMin) as Micros) : now
 }

@@ -291,11 +291,11 @@ describe('a candidate that is disregarded', () => {
   })
 
   it('still deposes the old leader with its reply, unless PreVote is on', () => {
-    const three = candidate({ id: 3, term: 5, settings })
-    three.receive(appendEntries({ from: 1, to: 3, term: 4 }))
-    expect(three.sent('AppendEntriesReply')).toMatchObject([{ to: 1, term: 5, success: false }])
-    const one = leader({ term: 4, settings }).receive(...three.sent('AppendEntriesReply'))
-    expect(one.server).toMatchObject({ role: 'follower', currentTerm: 5 })
+    const s3 = candidate({ id: 3, term: 5, settings })
+    s3.receive(appendEntries({ from: 1, to: 3, term: 4 }))
+    expect(s3.sent('AppendEntriesReply')).toMatchObject([{ to: 1, term: 5, success: false }])
+    const s1 = leader({ term: 4, settings }).receive(...s3.sent('AppendEntriesReply'))
+    expect(s1.server).toMatchObject({ role: 'follower', currentTerm: 5 })
   })
 })
 
@@ -303,29 +303,29 @@ describe('a one-way partition needs both CheckQuorum and PreVote (Thesis §6.2, 
   const both = { ...settings, preVote: true }
 
   it('a leader that can send but not receive blocks elections until it steps down', () => {
-    const two = follower({ id: 2, term: 4, settings: both })
-    const one = leader({ term: 4, settings: both })
-    const beats = () => one.sent('AppendEntries').filter(({ to }) => to === 2)
+    const s2 = follower({ id: 2, term: 4, settings: both })
+    const s1 = leader({ term: 4, settings: both })
+    const beats = () => s1.sent('AppendEntries').filter(({ to }) => to === 2)
     for (let i = 0; i < 6; i++) {
-      one.clearEffects().wait(50_000)
-      two.wait(50_000).receive(...beats())
+      s1.clearEffects().wait(50_000)
+      s2.wait(50_000).receive(...beats())
     }
-    expect(two.server.role).toBe('follower')
-    expect(one.server).toMatchObject({ role: 'follower', currentTerm: 4 })
-    expect(two.wait(200_000).server.role).toBe('pre-candidate')
+    expect(s2.server.role).toBe('follower')
+    expect(s1.server).toMatchObject({ role: 'follower', currentTerm: 4 })
+    expect(s2.wait(200_000).server.role).toBe('pre-candidate')
   })
 
   it('with PreVote, the former leader does not raise its term', () => {
-    const one = leader({ term: 4, settings: both })
-    for (let i = 0; i < 40; i++) one.wait(50_000)
-    expect(one.server).toMatchObject({ role: 'pre-candidate', currentTerm: 4 })
+    const s1 = leader({ term: 4, settings: both })
+    for (let i = 0; i < 40; i++) s1.wait(50_000)
+    expect(s1.server).toMatchObject({ role: 'pre-candidate', currentTerm: 4 })
   })
 
   it('without PreVote, the former leader keeps raising its term', () => {
-    const one = leader({ term: 4, settings })
-    for (let i = 0; i < 40; i++) one.wait(50_000)
-    expect(one.server.role).toBe('candidate')
-    expect(one.server.currentTerm).toBeGreaterThan(8)
+    const s1 = leader({ term: 4, settings })
+    for (let i = 0; i < 40; i++) s1.wait(50_000)
+    expect(s1.server.role).toBe('candidate')
+    expect(s1.server.currentTerm).toBeGreaterThan(8)
   })
 
   it('an unanswered heartbeat does not count as contact', () => {

@@ -26,12 +26,12 @@ export function checkQuorum(server: Server, context: RaftContext): void {
   const hears = (peer: Peer) => peer.heardAt >= since && isVoter(members, peer.id)
   const heard = server.peers.filter(hears).map((peer) => peer.id)
   const { id, currentTerm: term } = server
-  if (isQuorumReached(server, (one) => one === id || heard.includes(one), context)) {
+  if (isQuorumReached(server, (voter) => voter === id || heard.includes(voter), context)) {
     setQuorumTimer(server, context)
     return
   }
   // `heardAt` is initialized when a peer joins, so leave out peers that have never replied.
-  const answered = heard.filter((one) => (findPeer(server, one)?.ackedRpc ?? 0) > 0)
+  const answered = heard.filter((voter) => (findPeer(server, voter)?.ackedRpc ?? 0) > 0)
   becomeFollower(server, context)
   server.leaderId = null
   const why = { kind: 'NoQuorum', heard: answered } as const

@@ -283,9 +283,9 @@ describe('counting pre-votes', () => {
 describe('disruption by a rejoining server', () => {
   /** S3 was cut off and timed out many times; now it is back, with a log that is behind. */
   const back = (preVote: boolean) => {
-    const three = follower({ id: 3, term: 4, log: '1', settings: { preVote } })
-    for (let i = 0; i < 9; i++) three.wait(200_000)
-    return three
+    const s3 = follower({ id: 3, term: 4, log: '1', settings: { preVote } })
+    for (let i = 0; i < 9; i++) s3.wait(200_000)
+    return s3
   }
 
   it.each([
@@ -296,10 +296,10 @@ describe('disruption by a rejoining server', () => {
   })
 
   it('a rejoining server deposes the leader only without PreVote', () => {
-    const one = leader({ term: 4, log: '13' }).receive(
+    const s1 = leader({ term: 4, log: '13' }).receive(
       ...back(false).clearEffects().wait(200_000).sent('RequestVote').slice(0, 1),
     )
-    expect(one.server).toMatchObject({ role: 'follower', currentTerm: 14 })
+    expect(s1.server).toMatchObject({ role: 'follower', currentTerm: 14 })
     const other = leader({ term: 4, log: '13' }).receive(
       ...back(true).clearEffects().wait(200_000).sent('PreVote').slice(0, 1),
     )

@@ -62,9 +62,9 @@ export function onPreVote(server: Server, request: PreVote, context: RaftContext
   const ballot = decidePreVote(server, request, context)
   const { why } = ballot
   const { id, currentTerm } = server
-  const about = { server: id, rule: 'D 9.6', candidate, term } as const
-  if (why === null) context.out.fact({ kind: 'PreVoteGranted', ...about, ...brokenRulesField(ballot) })
-  else context.out.fact({ kind: 'PreVoteRefused', ...about, why })
+  const common = { server: id, rule: 'D 9.6', candidate, term } as const
+  if (why === null) context.out.fact({ kind: 'PreVoteGranted', ...common, ...brokenRulesField(ballot) })
+  else context.out.fact({ kind: 'PreVoteRefused', ...common, why })
   context.out.send({
     kind: 'PreVoteReply',
     from: id,
@@ -109,7 +109,7 @@ export function onPreVoteReply(server: Server, reply: PreVoteReply, context: Raf
 
 function startElectionOnMajority(server: Server, context: RaftContext): void {
   const { id } = server
-  const agrees = (one: Server['id']) => one === id || findPeer(server, one)?.vote === 'granted'
+  const agrees = (voter: Server['id']) => voter === id || findPeer(server, voter)?.vote === 'granted'
   if (!isQuorumReached(server, agrees, context)) return
   startElection(server, context, hasQuorum(currentConfiguration(server), agrees) ? 'PreVotes' : 'FewPreVotes')
 }

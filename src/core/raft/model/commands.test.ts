@@ -18,7 +18,7 @@ it.each([
     { kind: 'OpenSession', most: 1 },
     { kind: 'OpenSession', most: 2 },
   ],
-] as const)('isSamePayload distinguishes %o from %o', (one, two) => {
-  expect([isSamePayload(one, one), isSamePayload(two, two)]).toEqual([true, true])
-  expect([isSamePayload(one, two), isSamePayload(two, one)]).toEqual([false, false])
+] as const)('isSamePayload distinguishes %o from %o', (a, b) => {
+  expect([isSamePayload(a, a), isSamePayload(b, b)]).toEqual([true, true])
+  expect([isSamePayload(a, b), isSamePayload(b, a)]).toEqual([false, false])
 })

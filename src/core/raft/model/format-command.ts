@@ -80,8 +80,8 @@ export function formatCommandResult(command: ClientCommand, result: CommandResul
 type MembershipRefusalReason = (CommandResult & { kind: 'ChangeRefused' })['why']
 
 /** Returns a lowercase clause that explains why a membership change was refused. */
-export function describeMembershipRefusal(why: MembershipRefusalReason): string {
-  switch (why) {
+export function describeMembershipRefusal(reason: MembershipRefusalReason): string {
+  switch (reason) {
     case 'NotOneAtATime':
       return 'only one server may join or leave at a time'
     case 'NobodyLeft':
@@ -89,6 +89,6 @@ export function describeMembershipRefusal(why: MembershipRefusalReason): string 
     case 'NotCaughtUp':
       return 'the new servers did not catch up'
     default:
-      return unreachable(why)
+      return unreachable(reason)
   }
 }

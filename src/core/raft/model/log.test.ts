@@ -85,9 +85,9 @@ const ofRequest = (other: Partial<RequestId>): LogEntry => {
 describe('copies of a log are independent', () => {
   it('appending does not affect the copy', () => {
     const log = logFromTerms('11')
-    const kept = copyLog(log)
+    const copy = copyLog(log)
     appendToLog(log, entry('2', 3))
-    expect([formatLogTerms(log), formatLogTerms(kept)]).toEqual(['112', '11'])
+    expect([formatLogTerms(log), formatLogTerms(copy)]).toEqual(['112', '11'])
   })
 
   it('both copies can append different entries', () => {
@@ -100,11 +100,11 @@ describe('copies of a log are independent', () => {
 
   it('truncating and appending does not affect the copy', () => {
     const log = logFromTerms('1122')
-    const kept = copyLog(log)
+    const copy = copyLog(log)
     truncateLogFrom(log, logIndex(3))
     appendToLog(log, entry('3', 3))
     appendToLog(log, entry('3', 4))
-    expect([formatLogTerms(log), formatLogTerms(kept)]).toEqual(['1133', '1122'])
+    expect([formatLogTerms(log), formatLogTerms(copy)]).toEqual(['1133', '1122'])
   })
 
   it('copies that append equal entries keep sharing the buffer', () => {
@@ -229,13 +229,13 @@ describe('a log after a snapshot (§7)', () => {
 
   it('compacting, appending and truncating do not affect a copy', () => {
     const log = logFromTerms('1122')
-    const kept = copyLog(log)
+    const copy = copyLog(log)
     compactLogTo(log, logIndex(2))
     appendToLog(log, entry('3', 5))
-    expect([formatLogTerms(log), formatLogTerms(kept), kept.base]).toEqual(['223', '1122', 0])
+    expect([formatLogTerms(log), formatLogTerms(copy), copy.base]).toEqual(['223', '1122', 0])
     truncateLogFrom(log, logIndex(3))
     appendToLog(log, entry('4', 3))
-    expect([formatLogTerms(log), formatLogTerms(kept)]).toEqual(['4', '1122'])
+    expect([formatLogTerms(log), formatLogTerms(copy)]).toEqual(['4', '1122'])
   })
 
   it('compaction does not restore truncated entries', () => {

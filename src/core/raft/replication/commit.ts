@@ -152,7 +152,8 @@ function reportOutcome(
   const { client, serial } = request
   if (skipped !== null)
     out.fact({ kind: 'CommandSkipped', server: id, rule: 'D 6.3', client, index, serial, why: skipped })
-  for (const one of ended) out.fact({ kind: 'SessionEnded', server: id, rule: 'D 6.3', ...one })
+  for (const endedSession of ended)
+    out.fact({ kind: 'SessionEnded', server: id, rule: 'D 6.3', ...endedSession })
   if (command.kind === 'OpenSession')
     out.fact({ kind: 'SessionOpened', server: id, rule: 'D 6.3', client, session: index })
 }

@@ -45,7 +45,7 @@ function createSnapshot(server: Server): Snapshot {
 
 /** The configuration that applied at an index. Later ones in the log may yet be rolled back. */
 function configurationUpTo(server: Server, index: LogIndex): IndexedConfiguration {
-  const found = server.configurations.findLast((one) => one.index <= index)
+  const found = server.configurations.findLast((configuration) => configuration.index <= index)
   assert(found !== undefined, 'the first configuration is older than every entry')
   return found
 }

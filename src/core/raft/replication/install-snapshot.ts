@@ -91,9 +91,9 @@ export function onInstallSnapshot(server: Server, request: InstallSnapshot, cont
     out.fact({ kind: 'SnapshotRefused', server: id, rule: '§7', leader, why })
     return reply(server, request, received, false, context)
   }
-  const has = Math.max(received, offset + bytes)
-  if (has < snapshot.bytes) {
-    server.incoming = { leader, snapshot, received: has }
+  const receivedNow = Math.max(received, offset + bytes)
+  if (receivedNow < snapshot.bytes) {
+    server.incoming = { leader, snapshot, received: receivedNow }
     const total = snapshot.bytes
     out.fact({
       kind: 'ChunkReceived',
@@ -101,13 +101,13 @@ export function onInstallSnapshot(server: Server, request: InstallSnapshot, cont
       rule: '§7',
       leader,
       lastIncludedIndex,
-      received: has,
+      received: receivedNow,
       total,
     })
-    return reply(server, request, has, false, context)
+    return reply(server, request, receivedNow, false, context)
   }
   install(server, request, context)
-  reply(server, request, has, true, context)
+  reply(server, request, receivedNow, true, context)
 }
 
 /**
@@ -193,17 +193,17 @@ function reply(
  */
 export function onInstallSnapshotReply(
   server: Server,
-  answer: InstallSnapshotReply,
+  response: InstallSnapshotReply,
   context: RaftContext,
 ): void {
   const { id } = server
-  const { from: follower, lastIncludedIndex, rpcId, requestTerm, term, done, received } = answer
+  const { from: follower, lastIncludedIndex, rpcId, requestTerm, term, done, received } = response
   const peer = findPeer(server, follower)
   // With `ignoreTermsInReplies`, a reply from a later term counts as contact, but its content is ignored.
   const isCurrent = server.role === 'leader' && requestTerm === server.currentTerm && term >= requestTerm
   if (isCurrent && peer !== undefined) recordRpcReply(peer, rpcId, context)
   const sending = isCurrent && term === requestTerm ? (peer?.sending ?? null) : null
-  if (peer === undefined || sending === null || !isFreshReply(peer, sending, answer)) {
+  if (peer === undefined || sending === null || !isFreshReply(peer, sending, response)) {
     const late = isCurrent && term > requestTerm ? ({ laterTerm: true } as const) : {}
     context.out.fact({ kind: 'SnapshotReplyIgnored', server: id, rule: '§7', follower, ...late })
   } else if (done) onSnapshotStored(server, peer, lastIncludedIndex, context)

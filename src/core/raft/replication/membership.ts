@@ -21,8 +21,8 @@ export function appendConfiguration(
     context,
   )
   activateConfiguration(server, index, members, context)
-  const about = { server: server.id, rule: '§6', index, was, configuration: members } as const
-  context.out.fact({ kind: 'ConfigurationAppended', ...about })
+  const details = { server: server.id, rule: '§6', index, was, configuration: members } as const
+  context.out.fact({ kind: 'ConfigurationAppended', ...details })
   queueSend(server.peers, 'NewCommand')
 }
 
@@ -35,8 +35,8 @@ export function adoptConfiguration(
 ): void {
   const was = currentConfiguration(server)
   activateConfiguration(server, index, members, context)
-  const about = { server: server.id, rule: '§6', index, was, configuration: members } as const
-  context.out.fact({ kind: 'ConfigurationAdopted', ...about })
+  const details = { server: server.id, rule: '§6', index, was, configuration: members } as const
+  context.out.fact({ kind: 'ConfigurationAdopted', ...details })
   if (server.electionDue === NEVER) setElectionTimer(server, context)
 }
 
@@ -57,14 +57,14 @@ export function rollBackConfigurations(server: Server, from: LogIndex, context: 
   server.configurations = server.configurations.filter(({ index }) => index < from)
   syncPeersWithConfiguration(server, context.now)
   const { index, configuration: was } = latest
-  const about = {
+  const details = {
     server: server.id,
     rule: '§6',
     index,
     was,
     configuration: currentConfiguration(server),
   } as const
-  context.out.fact({ kind: 'ConfigurationRolledBack', ...about })
+  context.out.fact({ kind: 'ConfigurationRolledBack', ...details })
 }
 
 /**

@@ -252,13 +252,13 @@ describe('changing the pipeline depth during a term', () => {
     { from: 4, to: 1 },
     { from: 1, to: 4 },
   ])('from $from to $to: both lost and new entries are replicated', ({ from, to }) => {
-    const one = replicating(from)
+    const s1 = replicating(from)
       .receive(...requests(2, 3, 4))
       .clearEffects()
-    const two = follower({ id: 2, term: 4, servers: 2, log: '4' })
-    one.change({ pipeline: to }).receive(...requests(5))
-    exchangeMessages(one, two, 40)
-    expect([two.log, one.server.commitIndex]).toEqual(['44444', 5])
+    const s2 = follower({ id: 2, term: 4, servers: 2, log: '4' })
+    s1.change({ pipeline: to }).receive(...requests(5))
+    exchangeMessages(s1, s2, 40)
+    expect([s2.log, s1.server.commitIndex]).toEqual(['44444', 5])
   })
 })
 
@@ -267,25 +267,25 @@ describe('changing the pipeline depth during a term', () => {
  * delivered copy.
  */
 function exchangeMessages(
-  one: ServerTestBench,
-  two: ServerTestBench,
+  s1: ServerTestBench,
+  s2: ServerTestBench,
   rounds: number,
   deliveryDelays = (): readonly number[] => [0],
 ): void {
   const inFlight: { readonly at: number; readonly arrive: () => void }[] = []
   for (let round = 0; round < rounds; round++) {
-    one.wait(10_000)
-    for (let i = 0; i < 3 && nextServerDeadline(one.server) <= one.now; i++) one.wait(0)
-    for (const request of [...one.sent('AppendEntries'), ...one.sent('InstallSnapshot')])
-      if (request.to === two.server.id)
+    s1.wait(10_000)
+    for (let i = 0; i < 3 && nextServerDeadline(s1.server) <= s1.now; i++) s1.wait(0)
+    for (const request of [...s1.sent('AppendEntries'), ...s1.sent('InstallSnapshot')])
+      if (request.to === s2.server.id)
         for (const late of deliveryDelays())
-          inFlight.push({ at: round + late, arrive: () => two.receive(request) })
-    one.clearEffects()
-    two.wait(0)
-    for (const answer of [...two.sent('AppendEntriesReply'), ...two.sent('InstallSnapshotReply')])
+          inFlight.push({ at: round + late, arrive: () => s2.receive(request) })
+    s1.clearEffects()
+    s2.wait(0)
+    for (const answer of [...s2.sent('AppendEntriesReply'), ...s2.sent('InstallSnapshotReply')])
       for (const late of deliveryDelays())
-        inFlight.push({ at: round + late, arrive: () => one.receive(answer) })
-    two.clearEffects()
+        inFlight.push({ at: round + late, arrive: () => s1.receive(answer) })
+    s2.clearEffects()
     for (const { at, arrive } of inFlight.splice(0)) at <= round ? arrive() : inFlight.push({ at, arrive })
   }
 }
@@ -314,20 +314,20 @@ describe('replication completes despite loss, duplication and reordering (§5.1)
       const next = seededRandom(seed)
       const deliveryDelays = () => (next(3) === 0 ? [] : next(5) === 0 ? [next(9), next(9)] : [next(9)])
       const base = given.snapshotAt > 0 ? 2 : 0
-      const one = leader({ term: 4, log: '1122', base, settings: { ...given, maxEntries: 2 } })
-      const two = follower({ id: 2, term: 4, log: ['', '11', '1133', '3'][seed % 4] ?? '', settings: given })
-      two.server.electionDue = Infinity as typeof two.now
+      const s1 = leader({ term: 4, log: '1122', base, settings: { ...given, maxEntries: 2 } })
+      const s2 = follower({ id: 2, term: 4, log: ['', '11', '1133', '3'][seed % 4] ?? '', settings: given })
+      s2.server.electionDue = Infinity as typeof s2.now
       for (let serial = 1; serial <= 12; serial++) {
-        one.receive(requestFromC1(serial))
-        two.timeout = 1e9
-        exchangeMessages(one, two, next(8), deliveryDelays)
+        s1.receive(requestFromC1(serial))
+        s2.timeout = 1e9
+        exchangeMessages(s1, s2, next(8), deliveryDelays)
       }
       // The network stays as bad as before.
-      exchangeMessages(one, two, 400, deliveryDelays)
-      const { log, commitIndex } = two.server
-      if (log.length !== 16 || commitIndex !== 16 || one.peer(2 as ServerId).matchIndex !== 16)
+      exchangeMessages(s1, s2, 400, deliveryDelays)
+      const { log, commitIndex } = s2.server
+      if (log.length !== 16 || commitIndex !== 16 || s1.peer(2 as ServerId).matchIndex !== 16)
         unfinished.push(seed)
-      else expect(two.server.store).toEqual(one.server.store)
+      else expect(s2.server.store).toEqual(s1.server.store)
     }
     expect(unfinished).toEqual([])
   })
@@ -336,10 +336,10 @@ describe('replication completes despite loss, duplication and reordering (§5.1)
 it('repairs a completely divergent log at any pipeline depth', () => {
   for (const pipeline of [0, 1, 2, 8]) {
     const settings = { pipeline, maxEntries: 2 }
-    const one = leader({ term: 4, log: '1122222', servers: 2, settings }).receive(...requests(1))
-    const two = follower({ id: 2, term: 4, servers: 2, log: '333' })
-    exchangeMessages(one, two, 30)
-    expect([pipeline, two.log, one.server.commitIndex]).toEqual([pipeline, '11222224', logIndex(8)])
+    const s1 = leader({ term: 4, log: '1122222', servers: 2, settings }).receive(...requests(1))
+    const s2 = follower({ id: 2, term: 4, servers: 2, log: '333' })
+    exchangeMessages(s1, s2, 30)
+    expect([pipeline, s2.log, s1.server.commitIndex]).toEqual([pipeline, '11222224', logIndex(8)])
   }
 })
 

@@ -231,18 +231,18 @@ describe('refused AppendEntries requests (§5.3)', () => {
 })
 
 /** The Log Matching Property: logs with the same term at an index are the same up to there (Figure 3). */
-const canCoexist = (one: string, two: string): boolean =>
-  [...one].every((digit, i) => digit !== two[i] || one.slice(0, i) === two.slice(0, i))
+const canCoexist = (s1: string, s2: string): boolean =>
+  [...s1].every((digit, i) => digit !== s2[i] || s1.slice(0, i) === s2.slice(0, i))
 
 /** Exchanges messages until S2 has the leader’s whole log. Returns the number of refusals. */
-function repair(one: ServerTestBench, two: ServerTestBench): number {
+function repair(s1: ServerTestBench, s2: ServerTestBench): number {
   let refusals = 0
-  for (let request = newest(one.wait(50_000)); ; request = newest(one)) {
-    const [reply] = two.clearEffects().receive(request).sent('AppendEntriesReply')
+  for (let request = newest(s1.wait(50_000)); ; request = newest(s1)) {
+    const [reply] = s2.clearEffects().receive(request).sent('AppendEntriesReply')
     if (reply === undefined) throw new Error('no reply')
     if (!reply.success) refusals++
-    one.receive(reply)
-    if (one.peer(2).matchIndex === one.server.log.length) return refusals
+    s1.receive(reply)
+    if (s1.peer(2).matchIndex === s1.server.log.length) return refusals
   }
 }
 
@@ -257,10 +257,10 @@ describe('Figure 7: a new leader repairs every follower’s log (§5.3)', () => 
     { name: 'f', log: '11122233333', byTerm: 2, byOne: 7, after: LEADER },
   ])('($name) $log: $byTerm refusals by terms, $byOne one by one', ({ log, byTerm, byOne, after }) => {
     for (const [backUp, refusals] of [['term', byTerm] as const, ['one', byOne] as const]) {
-      const one = leader({ term: 8, log: LEADER, settings: { backUp } })
-      const two = follower({ id: 2, term: 7, log })
-      expect(repair(one, two)).toBe(refusals)
-      expect(two.log).toBe(after)
+      const s1 = leader({ term: 8, log: LEADER, settings: { backUp } })
+      const s2 = follower({ id: 2, term: 7, log })
+      expect(repair(s1, s2)).toBe(refusals)
+      expect(s2.log).toBe(after)
     }
   })
 
@@ -268,10 +268,10 @@ describe('Figure 7: a new leader repairs every follower’s log (§5.3)', () => 
     { name: 'c', log: '11144556666' },
     { name: 'd', log: '111445566677' },
   ])('($name) loses its extra entries when the leader appends a new one', ({ log }) => {
-    const one = leader({ term: 8, log: LEADER }).receive(requestFromC1())
-    const two = follower({ id: 2, term: 7, log })
-    repair(one, two)
-    expect(two.log).toBe(`${LEADER}8`)
+    const s1 = leader({ term: 8, log: LEADER }).receive(requestFromC1())
+    const s2 = follower({ id: 2, term: 7, log })
+    repair(s1, s2)
+    expect(s2.log).toBe(`${LEADER}8`)
   })
 
   it.each([
@@ -280,10 +280,10 @@ describe('Figure 7: a new leader repairs every follower’s log (§5.3)', () => 
     { mine: '1244', theirs: '1222', from: 5, to: 3, why: 'ToOwnTerm' },
     { mine: '1224', theirs: '1112', from: 5, to: 4, why: 'PastTerm' },
   ])('$theirs against the leader’s $mine: nextIndex $from → $to, $why', ({ mine, theirs, from, to, why }) => {
-    const one = leader({ term: 8, log: mine })
-    const two = follower({ id: 2, term: 7, log: theirs }).receive(newest(one.wait(50_000)))
-    one.receive(...two.sent('AppendEntriesReply'))
-    expect(one.factsOfKind('NextBackedUp')).toMatchObject([{ from, to, why }])
+    const s1 = leader({ term: 8, log: mine })
+    const s2 = follower({ id: 2, term: 7, log: theirs }).receive(newest(s1.wait(50_000)))
+    s1.receive(...s2.sent('AppendEntriesReply'))
+    expect(s1.factsOfKind('NextBackedUp')).toMatchObject([{ from, to, why }])
   })
 
   it('any two logs converge, and backing up by term never takes more refusals than by entry', () => {
@@ -306,10 +306,10 @@ describe('Figure 7: a new leader repairs every follower’s log (§5.3)', () => 
     for (const mine of logs) {
       for (const theirs of logs.filter((other) => canCoexist(mine, other))) {
         const counts = (['term', 'one'] as const).map((backUp) => {
-          const one = leader({ term: 8, log: mine, settings: { backUp } }).receive(requestFromC1())
-          const two = follower({ id: 2, term: 7, log: theirs })
-          const count = repair(one, two)
-          expect([backUp, mine, theirs, two.log]).toEqual([backUp, mine, theirs, `${mine}8`])
+          const s1 = leader({ term: 8, log: mine, settings: { backUp } }).receive(requestFromC1())
+          const s2 = follower({ id: 2, term: 7, log: theirs })
+          const count = repair(s1, s2)
+          expect([backUp, mine, theirs, s2.log]).toEqual([backUp, mine, theirs, `${mine}8`])
           return count
         })
         expect(counts[0]).toBeLessThanOrEqual(counts[1] ?? 0)

@@ -124,8 +124,16 @@ function onRefusal(
   assert(peer.nextIndex < from, 'a refusal always moves nextIndex back')
   const { id: follower, nextIndex } = peer
   const { conflictTerm } = conflict
-  const about = { server: server.id, rule: '§5.3', follower, from, to: nextIndex, why, conflictTerm } as const
-  context.out.fact({ kind: 'NextBackedUp', ...about })
+  const details = {
+    server: server.id,
+    rule: '§5.3',
+    follower,
+    from,
+    to: nextIndex,
+    why,
+    conflictTerm,
+  } as const
+  context.out.fact({ kind: 'NextBackedUp', ...details })
   peer.sendReason = 'AfterRefusal'
 }
 
@@ -137,9 +145,9 @@ function backUp(
   server: Server,
   nextIndex: LogIndex,
   { conflictTerm, conflictIndex }: LogConflictHint,
-  way: 'term' | 'one',
+  strategy: 'term' | 'one',
 ): { to: LogIndex; why: (ReplicationFact & { kind: 'NextBackedUp' })['why'] } {
-  switch (way) {
+  switch (strategy) {
     case 'one':
       return { to: logIndex(nextIndex - 1), why: 'OneByOne' }
     case 'term': {
@@ -151,7 +159,7 @@ function backUp(
       return { to: conflictIndex, why: 'PastTerm' }
     }
     default:
-      return unreachable(way)
+      return unreachable(strategy)
   }
 }
 

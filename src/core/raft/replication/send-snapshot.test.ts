@@ -236,23 +236,21 @@ describe('completing a snapshot transfer (§7)', () => {
 })
 
 /** Exchanges messages between S1 and S2 until their logs match. Throws if they never do. */
-function talk(one: ServerTestBench, two: ServerTestBench): void {
+function exchangeMessages(s1: ServerTestBench, s2: ServerTestBench): void {
   for (let round = 0; round < 200; round++) {
-    const requests = [...one.sent('AppendEntries'), ...one.sent('InstallSnapshot')].filter(
-      ({ to }) => to === 2,
-    )
-    two.clearEffects().receive(...requests)
-    one.clearEffects().receive(...two.sent('AppendEntriesReply'), ...two.sent('InstallSnapshotReply'))
-    if (one.peer(2).matchIndex === one.server.log.length) return
-    if (!one.effects.some((effect) => effect.kind === 'sent')) one.wait(50_000)
+    const requests = [...s1.sent('AppendEntries'), ...s1.sent('InstallSnapshot')].filter(({ to }) => to === 2)
+    s2.clearEffects().receive(...requests)
+    s1.clearEffects().receive(...s2.sent('AppendEntriesReply'), ...s2.sent('InstallSnapshotReply'))
+    if (s1.peer(2).matchIndex === s1.server.log.length) return
+    if (!s1.effects.some((effect) => effect.kind === 'sent')) s1.wait(50_000)
   }
   throw new Error('they never agree')
 }
 
 describe('any two logs converge, wherever they are compacted', () => {
   const logs = ['', '1', '12', '1123', '1222', '22', '3333', '122333', '113']
-  const canCoexist = (one: string, two: string): boolean =>
-    [...one].every((digit, i) => digit !== two[i] || one.slice(0, i) === two.slice(0, i))
+  const canCoexist = (s1: string, s2: string): boolean =>
+    [...s1].every((digit, i) => digit !== s2[i] || s1.slice(0, i) === s2.slice(0, i))
 
   it.each([
     { pipeline: 0, snapshotChunk: 0, backUp: 'term' },
@@ -268,11 +266,11 @@ describe('any two logs converge, wherever they are compacted', () => {
           for (let theirBase = 0; theirBase <= theirs.length; theirBase++) {
             // Entries in a snapshot are committed, so every leader has them.
             if (mine.slice(0, theirBase) !== theirs.slice(0, theirBase)) continue
-            const one = leader({ term: 8, log: mine, base, settings: { ...settings, maxEntries: 2 } })
-            const two = follower({ id: 2, term: 7, log: theirs, base: theirBase })
-            talk(one.receive(requestFromC1()), two)
-            const start = two.server.log.base
-            expect([mine, base, theirs, theirBase, two.log]).toEqual([
+            const s1 = leader({ term: 8, log: mine, base, settings: { ...settings, maxEntries: 2 } })
+            const s2 = follower({ id: 2, term: 7, log: theirs, base: theirBase })
+            exchangeMessages(s1.receive(requestFromC1()), s2)
+            const start = s2.server.log.base
+            expect([mine, base, theirs, theirBase, s2.log]).toEqual([
               mine,
               base,
               theirs,

@@ -27,9 +27,13 @@ export const testConfiguration = (
 })
 
 /** Builds a configuration entry at `index` in term `of`. */
-export const configurationEntry = (index: number, of: number, configured: Configuration): LogEntry => ({
+export const configurationEntry = (
+  index: number,
+  entryTerm: number,
+  configured: Configuration,
+): LogEntry => ({
   index: logIndex(index),
-  term: term(of),
+  term: term(entryTerm),
   command: { kind: 'Configuration', configuration: configured },
   request: null,
 })
@@ -39,12 +43,12 @@ type Append = Parameters<typeof appendEntries>[0]
 /** Builds an AppendEntries with the entries of `log` after `prev`, followed by a configuration entry. */
 export function appendEntriesWithConfiguration(
   configured: Configuration,
-  given: Append & { log: string },
+  options: Append & { log: string },
 ): AppendEntries {
-  const { log, prev = 0, term: of = 2 } = given
-  const request = appendEntries({ ...given, term: of })
+  const { log, prev = 0, term: entryTerm = 2 } = options
+  const request = appendEntries({ ...options, term: entryTerm })
   const before = entriesFromTerms(log.slice(prev), prev + 1)
-  return { ...request, entries: [...before, configurationEntry(log.length + 1, of, configured)] }
+  return { ...request, entries: [...before, configurationEntry(log.length + 1, entryTerm, configured)] }
 }
 
 /**

@@ -251,7 +251,7 @@ interface EnvelopeOptions {
 export function requestVote({
   from = 2,
   to = 1,
-  term: of = 2,
+  term: messageTerm = 2,
   log = '',
 }: EnvelopeOptions & { log?: string }): RequestVote {
   return {
@@ -259,7 +259,7 @@ export function requestVote({
     from: serverId(from),
     to: serverId(to),
     leader: null,
-    term: term(of),
+    term: term(messageTerm),
     candidateId: serverId(from),
     lastLogIndex: logIndex(log.length),
     lastLogTerm: term(lastOf(log)),
@@ -270,13 +270,19 @@ export function requestVote({
 type Vote = EnvelopeOptions & { voteGranted?: boolean; requestTerm?: number }
 
 /** Builds a RequestVoteReply, by default a granted vote from S2 to S1. */
-export function voteReply({ from = 2, to = 1, term: of = 2, voteGranted = true, requestTerm = of }: Vote) {
+export function voteReply({
+  from = 2,
+  to = 1,
+  term: messageTerm = 2,
+  voteGranted = true,
+  requestTerm = messageTerm,
+}: Vote) {
   const reply: RequestVoteReply = {
     kind: 'RequestVoteReply',
     from: serverId(from),
     to: serverId(to),
     leader: null,
-    term: term(of),
+    term: term(messageTerm),
     voteGranted,
     requestTerm: term(requestTerm),
   }
@@ -284,20 +290,24 @@ export function voteReply({ from = 2, to = 1, term: of = 2, voteGranted = true, 
 }
 
 /** Builds a PreVote from a server with the given log. `term` is the proposed election term. */
-export function preVote(given: EnvelopeOptions & { log?: string }): PreVote {
-  const { transfer: _, ...request } = requestVote(given)
+export function preVote(options: EnvelopeOptions & { log?: string }): PreVote {
+  const { transfer: _, ...request } = requestVote(options)
   return { ...request, kind: 'PreVote' }
 }
 
 /** Builds a PreVoteReply. `term` is the voter's current term. */
-export function preVoteReply({ term: of = 1, requestTerm = of + 1, ...rest }: Vote): PreVoteReply {
-  return { ...voteReply({ ...rest, term: of, requestTerm }), kind: 'PreVoteReply' }
+export function preVoteReply({
+  term: messageTerm = 1,
+  requestTerm = messageTerm + 1,
+  ...rest
+}: Vote): PreVoteReply {
+  return { ...voteReply({ ...rest, term: messageTerm, requestTerm }), kind: 'PreVoteReply' }
 }
 
 /** Builds a TimeoutNow, by default from S2 to S1. */
-export function timeoutNow({ from = 2, to = 1, term: of = 1 }: EnvelopeOptions): TimeoutNow {
+export function timeoutNow({ from = 2, to = 1, term: messageTerm = 1 }: EnvelopeOptions): TimeoutNow {
   const leader = serverId(from)
-  return { kind: 'TimeoutNow', from: leader, to: serverId(to), leader, term: term(of) }
+  return { kind: 'TimeoutNow', from: leader, to: serverId(to), leader, term: term(messageTerm) }
 }
 
 type Append = EnvelopeOptions & {
@@ -312,15 +322,15 @@ type Append = EnvelopeOptions & {
  * Builds an AppendEntries with `count` entries of the leader's `log` after index `prev` (by default, all of
  * them).
  */
-export function appendEntries(given: Append): AppendEntries {
-  const { from = 2, to = 1, term: of = 2, log = '', prev = 0, leaderCommit = 0, rpcId = 1 } = given
-  const { count = log.length - prev } = given
+export function appendEntries(options: Append): AppendEntries {
+  const { from = 2, to = 1, term: messageTerm = 2, log = '', prev = 0, leaderCommit = 0, rpcId = 1 } = options
+  const { count = log.length - prev } = options
   return {
     kind: 'AppendEntries',
     from: serverId(from),
     to: serverId(to),
     leader: serverId(from),
-    term: term(of),
+    term: term(messageTerm),
     leaderId: serverId(from),
     prevLogIndex: logIndex(prev),
     prevLogTerm: term(lastOf(log.slice(0, prev))),
@@ -333,14 +343,14 @@ export function appendEntries(given: Append): AppendEntries {
 /** Builds the reply to an AppendEntries. It reports success unless `conflict` is given. */
 export function appendReply(
   request: AppendEntries,
-  { term: of = request.term, conflict = null }: Partial<Unbranded<AppendEntriesReply>> = {},
+  { term: messageTerm = request.term, conflict = null }: Partial<Unbranded<AppendEntriesReply>> = {},
 ): AppendEntriesReply {
   return {
     kind: 'AppendEntriesReply',
     from: request.to,
     to: request.from,
     leader: request.from,
-    term: term(of),
+    term: term(messageTerm),
     success: conflict === null,
     rpcId: request.rpcId,
     requestTerm: request.term,

@@ -21,16 +21,24 @@ interface InstallSnapshotOptions {
 }
 
 /** Builds an InstallSnapshot for a 100-byte snapshot of `log`, by default in a single chunk. */
-export function installSnapshot(given: InstallSnapshotOptions): InstallSnapshot {
-  const { from = 2, to = 1, term: of = 7, log, offset = 0, bytes = 100 - offset, rpcId = 1 } = given
-  const snapshot = snapshotFromTerms(log, given.configuration)
+export function installSnapshot(options: InstallSnapshotOptions): InstallSnapshot {
+  const {
+    from = 2,
+    to = 1,
+    term: messageTerm = 7,
+    log,
+    offset = 0,
+    bytes = 100 - offset,
+    rpcId = 1,
+  } = options
+  const snapshot = snapshotFromTerms(log, options.configuration)
   const { lastIncludedIndex, lastIncludedTerm } = snapshot
   return {
     kind: 'InstallSnapshot',
     from: serverId(from),
     to: serverId(to),
     leader: serverId(from),
-    term: term(of),
+    term: term(messageTerm),
     leaderId: serverId(from),
     lastIncludedIndex,
     lastIncludedTerm,
@@ -47,10 +55,29 @@ export function installSnapshotReply(
   request: InstallSnapshot,
   received = request.offset + request.bytes,
 ): InstallSnapshotReply {
-  const { from: to, to: from, leaderId: leader, term: of, lastIncludedIndex, rpcId, snapshot } = request
+  const {
+    from: to,
+    to: from,
+    leaderId: leader,
+    term: messageTerm,
+    lastIncludedIndex,
+    rpcId,
+    snapshot,
+  } = request
   const done = received === snapshot.bytes
   const kind = 'InstallSnapshotReply'
-  return { kind, from, to, leader, term: of, lastIncludedIndex, received, done, rpcId, requestTerm: of }
+  return {
+    kind,
+    from,
+    to,
+    leader,
+    term: messageTerm,
+    lastIncludedIndex,
+    received,
+    done,
+    rpcId,
+    requestTerm: messageTerm,
+  }
 }
 
 /** Returns the last message of the given kind sent to S2. Throws if there is none. */

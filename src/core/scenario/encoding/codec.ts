@@ -89,9 +89,9 @@ export const arrayCodec = <T>(item: Codec<T>, maxLength: number): Codec<readonly
   validate(value) {
     if (!Array.isArray(value)) return createValidationIssue('must be a list')
     if (value.length > maxLength) return createValidationIssue(`must have at most ${maxLength} items`)
-    for (const [i, one] of value.entries()) {
-      const found = item.validate(one)
-      if (found !== null) return nestIssue(i, found)
+    for (const [i, element] of value.entries()) {
+      const issue = item.validate(element)
+      if (issue !== null) return nestIssue(i, issue)
     }
     return null
   },
@@ -141,8 +141,8 @@ export function validateFields<T>(
   for (const [name, inner] of Object.entries(value)) {
     if (!Object.hasOwn(fields, name))
       return createValidationIssue(`has a field that is not known, ${quoted(name)}`)
-    const found = fields[name as keyof T].validate(inner)
-    if (found !== null) return nestIssue(name, found)
+    const issue = fields[name as keyof T].validate(inner)
+    if (issue !== null) return nestIssue(name, issue)
   }
   return null
 }
@@ -176,20 +176,20 @@ export function taggedUnionCodec<T extends Tagged>(
   kinds: UnionVariantCodecs<T>,
   legacyKinds: Partial<UnionVariantCodecs<T>> = {},
 ): UnionCodec<T> {
-  const listed = (some: object) =>
-    Object.entries(some).map(([kind, [number, fields]]) => ({
+  const listVariants = (codecs: object) =>
+    Object.entries(codecs).map(([kind, [number, fields]]) => ({
       kind,
       number,
       codec: objectCodec<object>(fields),
     }))
-  const [now, before] = [listed(kinds), listed(legacyKinds)]
-  const byKind = new Map(now.map((one) => [one.kind, one]))
-  const byNumber = new Map([...now, ...before].map((one) => [one.number, one]))
-  assert(byNumber.size === now.length + before.length, `no number of a kind of ${typeName} is used twice`)
-  const known = ({ kind }: T) => {
-    const one = byKind.get(kind)
-    assert(one !== undefined, `there is the ${typeName} ${kind}`)
-    return one
+  const [current, legacy] = [listVariants(kinds), listVariants(legacyKinds)]
+  const byKind = new Map(current.map((variant) => [variant.kind, variant]))
+  const byNumber = new Map([...current, ...legacy].map((variant) => [variant.number, variant]))
+  assert(byNumber.size === current.length + legacy.length, `no number of a kind of ${typeName} is used twice`)
+  const variantOf = ({ kind }: T) => {
+    const variant = byKind.get(kind)
+    assert(variant !== undefined, `there is the ${typeName} ${kind}`)
+    return variant
   }
   const readFields = (number: number, reader: ByteReader) => {
     const { kind, codec } = byNumber.get(number) ?? throwNewerVersion()
@@ -201,18 +201,18 @@ export function taggedUnionCodec<T extends Tagged>(
       const { kind, ...fields } = value
       if (typeof kind !== 'string')
         return nestIssue('kind', createValidationIssue(`must name a kind of ${typeName}`))
-      const one = byKind.get(kind)
-      return one === undefined
+      const variant = byKind.get(kind)
+      return variant === undefined
         ? nestIssue('kind', createValidationIssue(`there is no ${typeName} ${quoted(kind)}`))
-        : one.codec.validate(fields)
+        : variant.codec.validate(fields)
     },
     write(writer, value) {
-      const { number, codec } = known(value)
+      const { number, codec } = variantOf(value)
       codec.write(writer.varint(number), value)
     },
     read: (reader) => readFields(reader.varint(), reader),
     readFields,
-    referencedServers: (value) => known(value).codec.referencedServers(value),
+    referencedServers: (value) => variantOf(value).codec.referencedServers(value),
   }
 }
 
@@ -243,10 +243,10 @@ const quoted = (text: string): string => `"${revealInvisibleChars(text.slice(0, 
 export function formatValidationIssue({ path, text }: ValidationIssue): string {
   const [location, rest] = splitLocation(path)
   const field = rest.map((part) => (typeof part === 'number' ? `[${part + 1}]` : `.${part}`)).join('')
-  const about = field.replace(/^\./, '')
+  const fieldPath = field.replace(/^\./, '')
   const colon = text.startsWith('there is') ? ':' : ''
-  if (location === '') return `${about || 'It'}${colon} ${text}.`
-  return `${location}${about === '' ? ' ' : `: ${about}${colon} `}${text}.`
+  if (location === '') return `${fieldPath || 'It'}${colon} ${text}.`
+  return `${location}${fieldPath === '' ? ' ' : `: ${fieldPath}${colon} `}${text}.`
 }
 
 function splitLocation(path: ValidationIssue['path']): [place: string, rest: ValidationIssue['path']] {

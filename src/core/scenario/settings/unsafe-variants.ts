@@ -91,7 +91,7 @@ export function isUnsafeVariantActive(
   clocks: readonly number[],
 ): boolean {
   const keys = Object.keys(unsafeSettings) as SettingKey[]
-  if (keys.some((one) => settings[one] !== unsafeSettings[one])) return false
+  if (keys.some((name) => settings[name] !== unsafeSettings[name])) return false
   return needsClockDrift === undefined || findUnsafeSettingKeys(settings, clocks).includes(key)
 }
 
