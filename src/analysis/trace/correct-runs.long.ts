@@ -1,2 +1,2 @@
-// Registers the tests of this file, which try many more runs here, each time different ones.
+// Runs the imported tests with many more iterations and random seeds.
 import './correct-runs.test.ts'

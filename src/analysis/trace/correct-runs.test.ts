@@ -14,7 +14,7 @@ import type { TraceOutputLine } from './writing/trace-writer.ts'
 
 const LONG = process.env['WHITEWATER_LONG'] === '1'
 const RUNS = LONG ? 5_000 : 20
-/** Each of these runs is judged in eight forms. */
+/** Each of these runs is checked in eight trace variants. */
 const REWRITTEN = LONG ? RUNS : 8
 
 function traceOf(plan: FuzzPlan, whole: boolean): readonly TraceOutputLine[] {
@@ -31,7 +31,7 @@ function traceOf(plan: FuzzPlan, whole: boolean): readonly TraceOutputLine[] {
 
 const options = { numRuns: RUNS, endOnFailure: true, ...(LONG ? {} : { seed: 1 }) }
 
-/** Fails with the first problem, and the lines that lead to it. */
+/** Throws with the first problem and the lines leading up to it. */
 function expectNone(lines: readonly TraceOutputLine[], form = 'as it is'): void {
   const [first] = checkTraceLines(lines).problems
   if (first === undefined) return
@@ -42,11 +42,11 @@ function expectNone(lines: readonly TraceOutputLine[], form = 'as it is'): void 
   )
 }
 
-/** The same trace as other programs would write it, or with less in it. Only one with the whole state in each line can do without some. */
+/** Reformatted or incomplete variants of a trace. They require the full server state on every line. */
 const FORMS: Readonly<Record<string, (lines: Whole, seed: number) => Whole>> = {
   'with 2 % of its lines missing': (lines, seed) => dropRandomLines(lines, 2, seed),
   'with 20 % of its lines missing': (lines, seed) => dropRandomLines(lines, 20, seed),
-  // With other lines missing too, nobody can tell a restart from a mistake.
+  // Not combined with dropped lines, which would make restarts indistinguishable from bugs.
   'without restarts': dropRestartLines,
   'of a lab': toCourseLabFormat,
   'server by server': groupLinesByServer,
@@ -58,8 +58,8 @@ type Whole = readonly TraceOutputLine[]
 
 const PLANS = { 'whatever is done to it': safeFuzzPlans, 'that crashes again and again': crashFuzzPlans }
 
-describe.each(Object.entries(PLANS))('a correct cluster %s has no problem', (_, plans) => {
-  test('in its trace', { timeout: 3_600_000 }, () => {
+describe.each(Object.entries(PLANS))('no false positives for a correct cluster %s', (_, plans) => {
+  test('in the original trace', { timeout: 3_600_000 }, () => {
     let events = 0
     const check = (plan: FuzzPlan) => {
       const lines = traceOf(plan, false)
@@ -70,7 +70,7 @@ describe.each(Object.entries(PLANS))('a correct cluster %s has no problem', (_, 
     expect(events / RUNS).toBeGreaterThan(100)
   })
 
-  test('in any other form of it', { timeout: 3_600_000 }, () => {
+  test('in reformatted and incomplete traces', { timeout: 3_600_000 }, () => {
     let forms = 0
     const check = (plan: FuzzPlan) => {
       const lines = traceOf(plan, true)
@@ -84,7 +84,7 @@ describe.each(Object.entries(PLANS))('a correct cluster %s has no problem', (_, 
   })
 })
 
-/** Runs in which a correct cluster was once blamed, as fast-check finds them again. */
+/** Regression cases for false positives, with their fast-check seeds and paths. */
 const ONCE_BLAMED = [
   ['a server that is removed and comes back', 'as it is', -1391894985, '619'],
   ['a server that comes back to a cluster that restarts', 'without restarts', -482669662, '2017'],
@@ -100,7 +100,7 @@ const ONCE_BLAMED = [
   ['a paused server that refuses stale requests and accepts the next ones', 'as it is', 1224, '1934'],
 ] as const
 
-test.each(ONCE_BLAMED)('%s: no problem', (_, name, seed, path) => {
+test.each(ONCE_BLAMED)('no false positive for %s', (_, name, seed, path) => {
   const isWhole = name !== 'as it is'
   const check = (plan: FuzzPlan) => {
     const lines = traceOf(plan, isWhole)

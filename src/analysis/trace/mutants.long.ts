@@ -1,2 +1,2 @@
-// Tries every mistake here, in many more runs.
+// Runs the imported tests for every mutant, with many more iterations.
 import './mutants.test.ts'

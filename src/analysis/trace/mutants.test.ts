@@ -17,7 +17,7 @@ const SRC = fileURLToPath(new URL('../..', import.meta.url))
 const CACHE = join(SRC, '../node_modules/.cache/whitewater/mutants')
 const LONG = process.env['WHITEWATER_LONG'] === '1'
 
-/** Runs plans with one line of the core replaced. */
+/** Bundles and returns a fuzz runner whose Raft core has the mutation applied. */
 async function runnerWith({ name, file, from, to }: RaftMutant): Promise<typeof runFuzzPlan> {
   const replace = (code: string, id: string) => {
     if (!id.replaceAll('\\', '/').endsWith(`/raft/${file}`)) return null
@@ -37,16 +37,16 @@ async function runnerWith({ name, file, from, to }: RaftMutant): Promise<typeof 
   return (await import(pathToFileURL(path).href)).runFuzzPlan
 }
 
-/** How often a mistake showed in a trace, and how often the first problem was named in the lines of that event. */
+/** Counts the runs in which a bug manifested, and those in which it was reported at the right event. */
 interface Tally {
   readonly name: string
   shown: number
   named: number
-  /** Problems in lines before the first mistake. */
+  /** False positives: problems reported before the bug manifested. */
   early: number
 }
 
-/** Tries plans until so many of them have shown the mistake. */
+/** Runs fuzz plans until the bug has manifested `runs` times, or the sample is exhausted. */
 function tally(name: string, run: typeof runFuzzPlan, broken: Partial<Settings>, runs: number): Tally {
   const result: Tally = { name, shown: 0, named: 0, early: 0 }
   for (const plan of fc.sample(safeFuzzPlans, { numRuns: runs * 10, seed: 7 })) {
@@ -61,10 +61,7 @@ function tally(name: string, run: typeof runFuzzPlan, broken: Partial<Settings>,
   return result
 }
 
-/**
- * The members stay the same, since a trace does not say who they are. Disks are fast: the oracle does not know what a
- * slow one would have saved.
- */
+/** Excludes membership changes, which traces do not record, and slow disks, which the oracle does not model. */
 const LEFT_OUT: readonly string[] = ['Change', 'ChangeMembers', 'SetDisk']
 
 function traceOf(
@@ -83,7 +80,7 @@ function traceOf(
   try {
     run({ ...plan, settings, moves, before: 0, after: 100 }, { mayBreak: true, trace })
   } catch {
-    // Some mistakes make a server fail. The trace ends there.
+    // Some mutants make a server throw, which ends the trace.
   }
   const [oracle] = oracles
   oracle?.end()

@@ -12,7 +12,7 @@ export interface ParsedTraceLine {
   /** For `send` and `recv`: the other server. */
   readonly peer: string | null
   readonly message: TraceMessage | null
-  /** For `recv`: what the handler answered. */
+  /** For `recv`: the handler's reply, if logged on the same line. */
   readonly reply: TraceMessage | null
   /** Pairs a `send` with its `recv`. */
   readonly id: string | null
@@ -27,7 +27,7 @@ export type TraceEventKind = 'start' | 'crash' | 'timeout' | 'send' | 'recv' | '
 /** The server's state after the event. An absent field is unchanged. */
 export interface RecordedServerState {
   readonly term?: number
-  /** `null` for nobody. */
+  /** `null` if the server has not voted. */
   readonly vote?: string | null
   readonly role?: Role
   readonly commit?: number
@@ -37,7 +37,7 @@ export interface RecordedServerState {
 
 /** The log entries on a trace line: either the whole log or a changed suffix. */
 export interface RecordedLog {
-  /** The index of the first of these entries. Those before it are unchanged; `null` if this is all of the log. */
+  /** The index of the first entry, with earlier ones unchanged. `null` if this is the whole log. */
   readonly from: number | null
   readonly entries: readonly RecordedLogEntry[]
 }
@@ -70,7 +70,7 @@ export type TraceMessage =
   | { readonly kind: 'AppendEntriesReply'; readonly term: number; readonly success: boolean }
   | { readonly kind: 'InstallSnapshot'; readonly term: number; readonly last: RecordedEntryId | null }
   | { readonly kind: 'InstallSnapshotReply'; readonly term: number }
-  /** Anything else that servers send each other. */
+  /** A message type that is not checked. */
   | { readonly kind: 'Other'; readonly name: string; readonly term: number | null }
 
 interface Candidacy<Kind extends string> {

@@ -7,7 +7,7 @@ import { logMatchesAt, nodeIndexToServerId } from './recorded-cluster.ts'
 interface Promised {
   readonly index: number
   readonly term: number
-  /** The leader that was told, and its term; `null` for what was on the disk at the start. */
+  /** The leader that received the acknowledgment, or `null` for entries loaded from disk at startup. */
   readonly to: ServerId | null
   readonly in: Term
 }
@@ -20,7 +20,9 @@ interface Promised {
 export class AcknowledgedEntryTracker {
   private readonly last: (Promised | null)[] = []
 
-  /** How much of a log the server must keep, unless a leader has other entries there. */
+  /**
+   * Returns the server's last acknowledged entry, or `null` if there is none or `log` no longer contains it.
+   */
   upTo(node: number, log: TraceServerState['log']): Promised | null {
     const last = this.last[node] ?? null
     return last !== null && logMatchesAt(log, last.index, last.term) ? last : null
@@ -37,15 +39,15 @@ export class AcknowledgedEntryTracker {
     this.last[node] = { index, term: entryTerm, to: nodeIndexToServerId(peer), in: term(request.term) }
   }
 
-  /** Figure 2, "Persistent state": a server starts with everything that it had to write to its disk. */
+  /** Reports an acknowledged entry that did not survive a restart (Raft Figure 2, "Persistent state"). */
   start({ kind, node, after }: TraceEvent): TraceRuleViolation | null {
     const last = this.last[node] ?? null
     const { log } = after
     const end = log.buffer[log.length - 1 - log.base]?.term ?? log.baseTerm
     const disk = { index: log.length, term: end, to: null, in: after.term }
-    // If the line of the restart is missing, this one may have brought entries that are not written yet.
+    // If the restart was not logged, this event may have added entries that are not yet durable.
     this.last[node] = kind === 'start' ? disk : this.upTo(node, log)
-    // In a later term, another leader may have replaced it.
+    // The leader of a later term may legitimately have replaced the entry.
     if (last?.to == null || last.in !== after.term || logMatchesAt(log, last.index, last.term)) return null
     return { kind: 'EntryForgotten', index: logIndex(last.index), term: term(last.term), leader: last.to }
   }

@@ -46,7 +46,7 @@ export function checkLogTruncation(
 ): TraceRuleViolation | null {
   const { before, after, peer } = moment.event
   if (before.log === after.log || request.prev === null) return null
-  // Logs that share their entries differ only in length.
+  // Logs that share a buffer differ only in length.
   if (after.log.buffer === before.log.buffer && after.log.length >= before.log.length) return null
   const reaction = reactionTo(moment, request, before)
   if (reaction === null || findReferenceFact(reaction, 'AppendRefused') !== undefined) return null
@@ -59,13 +59,13 @@ export function checkLogTruncation(
   const { length: expected } = reaction.server.log
   if (length >= expected || length < vouched || !isStartOf(after.log, before.log)) return null
   const kept = acknowledged.upTo(moment.event.node, before.log)
-  // Others may have been lost in a crash, or replaced, in lines that are missing.
+  // An unlogged crash may lose unacknowledged entries, and an unlogged leader may replace older ones.
   if (kept === null || kept.index <= length || (hasGaps && kept.in !== request.term)) return null
   const [first, last] = [logIndex(length + 1), logIndex(expected)]
   return { kind: 'ErasedWithoutConflict', leader: nodeIndexToServerId(peer), first, last }
 }
 
-/** The core's own reaction to the request. */
+/** Runs the built-in Raft on the request, starting from the given state. */
 function reactionTo(
   moment: TraceCheckContext,
   request: Append,
@@ -104,7 +104,7 @@ function missingEntry(
 const entryAt = (log: Log, index: number): LogEntry | undefined =>
   index > log.base && index <= log.length ? log.buffer[index - 1 - log.base] : undefined
 
-/** By Log Matching, the last entry vouches for those before it. */
+/** Whether one log is a prefix of another. By Log Matching, comparing its last entry is enough. */
 const isStartOf = (log: Log, longer: Log): boolean =>
   log.length <= longer.base ||
   log.length === log.base ||

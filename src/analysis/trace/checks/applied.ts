@@ -10,25 +10,25 @@ interface Applied {
   readonly command: string
 }
 
-/** An entry that was applied late or twice. */
+/** An entry that appears to have been applied out of order or twice. */
 interface Suspicion {
   readonly problem: TraceProblem
-  /** Whether there was no time to start again since the entry before. */
+  /** Whether an unlogged restart can be ruled out as the explanation. */
   readonly isSure: boolean
 }
 
 /** Checks that servers apply only committed entries, in log order, and agree on each command (Raft §5.3). */
 export class AppliedEntryChecker {
-  /** The last entry that each server has applied since it started. */
+  /** The highest index that each server has applied since it last started. */
   private readonly last: number[] = []
   private readonly commands = new Map<number, Applied>()
   private readonly suspected: (Suspicion | null)[] = []
   private readonly knowsCommit: boolean
   private readonly hasGaps: boolean
   private readonly tellsRestarts: boolean
-  /** Servers that may have applied an entry twice, or have started again, once. */
+  /** Each server's latest out-of-order apply that an unlogged restart could explain. */
   private readonly doubtful = new Map<number, TraceProblem>()
-  /** The kind of each server's last line. */
+  /** The kind of each server's previous event. */
   private readonly kinds: TraceEvent['kind'][] = []
 
   constructor({ knowsCommit, hasGaps, events }: ParsedTrace, { lostLines }: SendReceivePairing) {
@@ -37,7 +37,7 @@ export class AppliedEntryChecker {
     this.tellsRestarts = events.some(({ kind }) => kind === 'crash')
   }
 
-  /** What this line shows to be a problem: in itself, and in an earlier line of the server. */
+  /** Returns the problems in this event, and any earlier suspected problem that it confirms. */
   judge(event: TraceEvent, restarts: boolean): TraceProblem[] {
     const { kind, node, index, line } = event
     const isAtOnce = this.kinds[node] === 'apply'
@@ -50,14 +50,14 @@ export class AppliedEntryChecker {
     return what === null ? problems : [...problems, { line, server: nodeIndexToServerId(node), what }]
   }
 
-  /** Whether a server applies an entry that it has applied before. */
+  /** Whether the event applies an index that its server has already applied. */
   isAgain(event: TraceEvent | undefined): boolean {
     return event?.kind === 'apply' && event.index !== null && event.index <= (this.last[event.node] ?? 0)
   }
 
   /**
-   * An entry that comes late or twice is a problem if the next one goes on as before. If not, the server has started
-   * again, and that line is missing.
+   * Reports an out-of-order apply only if the next apply resumes the original sequence. Otherwise assumes an
+   * unlogged restart.
    */
   private judgeOrder({ node, line, after }: TraceEvent, at: number, isAtOnce: boolean): TraceProblem | null {
     const last = this.last[node] ?? 0
@@ -67,7 +67,7 @@ export class AppliedEntryChecker {
       this.last[node] = at
       return suspected === null ? null : this.confirm(node, suspected)
     }
-    // A restarted server begins behind its snapshot.
+    // A restarted server reapplies its log from the first entry after its snapshot.
     const isFirst = at === after.log.base + 1
     if (suspected !== null || isFirst || this.hasGaps) this.restart(node, at)
     else {
@@ -82,7 +82,7 @@ export class AppliedEntryChecker {
     return null
   }
 
-  /** In a trace that tells of no restart, one may hide where a line is missing. A mistake shows again. */
+  /** If an unlogged restart could explain the problem, reports it only once it recurs on the same server. */
   private confirm(node: number, { problem, isSure }: Suspicion): TraceProblem | null {
     if (isSure) return problem
     const first = this.doubtful.get(node)

@@ -16,11 +16,11 @@ export function computeCausalOrder(
 interface Queue {
   readonly places: number[]
   next: number
-  /** How far this server's clock is behind, as far as messages show it. */
+  /** How far this server's clock lags, in µs, as inferred from messages received before they were sent. */
   behind: number
 }
 
-/** Takes the earliest event of all servers again and again, but never one whose message was not sent yet. */
+/** Merges the servers' events by timestamp, holding back each receive until its send has been placed. */
 function merge(events: readonly TraceEvent[], senders: Int32Array, order: Int32Array): Int32Array {
   const queues = queuesOf(events)
   const times = new Float64Array(events.length).fill(Number.POSITIVE_INFINITY)

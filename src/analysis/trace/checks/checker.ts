@@ -45,21 +45,21 @@ class TraceChecker {
   private readonly cluster: RecordedCluster
   private readonly pairs: SendReceivePairing
   private readonly answers: RpcReplyChecker
-  /** For each event, the place of the next one of the same server. */
+  /** For each event, the index of the same server's next event, or -1. */
   private readonly following: Int32Array
   private readonly terms = new TermAdoptionChecker()
   private readonly offices: RoleTransitionChecker
   private readonly claims = new RpcArgumentChecker()
   private readonly applied: AppliedEntryChecker
-  /** `null` if votes or entries may be missing in the trace. */
+  /** `null` if the trace may omit votes or entries. */
   private readonly majorities: MajorityChecker | null
   private readonly problems: TraceProblem[] = []
-  /** `null` once a promise is broken, after which the others mean nothing. */
+  /** `null` after the first safety violation, since later ones would be meaningless. */
   private watch: SafetyChecker | null
 
   constructor(read: ParsedTrace) {
     const pairs = pairsIn(read.events)
-    // If only one is missing, its line can be there, but wrong.
+    // A single unmatched message may be a logged but incorrect line rather than a gap.
     const recording = { ...read, hasGaps: read.hasGaps || pairs.lostLines > 1 }
     this.recording = recording
     this.cluster = new RecordedCluster(recording)
@@ -80,7 +80,7 @@ class TraceChecker {
       if (i % PART === PART - 1) yield
     }
     this.problems.push(...this.answers.end())
-    // Some are found only later.
+    // Some problems are detected after the fact, so sort them into causal order.
     const when = new Map(this.problems.map(({ line }) => [line, 0]))
     order.forEach((place, i) => {
       const { line } = events[place] as TraceEvent
@@ -96,7 +96,7 @@ class TraceChecker {
     const { cluster } = this
     cluster.events++
     const restarts = this.isRestart(recorded, this.following[place])
-    // Nobody knows in which state a server was after a restart that has no line.
+    // After an unlogged restart, the server's previous state is unknown.
     const isUnseen = restarts && !recorded.starts
     const event = isUnseen ? { ...recorded, before: recorded.after, starts: true } : recorded
     const moment: TraceCheckContext = { cluster, event, logs: this.recording.logs }
@@ -119,13 +119,13 @@ class TraceChecker {
     this.watchFor(event)
   }
 
-  /** What a message answers, if the line that sent the answer shows it. */
+  /** Returns the request that a received reply belongs to, if the sender logged both on one line. */
   private requestOf(place: number): TraceMessage | null {
     const sender = this.recording.events[this.pairs.senders[place] ?? -1]
     return sender?.kind === 'recv' ? sender.message : null
   }
 
-  /** A restart whose own line is missing shows in what only a restart forgets. What it may forget, `restart` judges. */
+  /** Whether the event follows a restart. Unlogged restarts are inferred from state that has regressed. */
   private isRestart(event: TraceEvent, next: number | undefined): boolean {
     const { node, starts, before, after, message } = event
     if (starts || after.term < before.term || after.log.base < before.log.base) return true
@@ -135,7 +135,7 @@ class TraceChecker {
     if (!isByLeader && after.log.length < before.log.length) return true
     const installs = message?.kind === 'InstallSnapshot' && message.last?.index === after.log.base
     if (after.commit < before.commit) {
-      // A restarted server applies its log anew. It may have lost a snapshot that was not saved.
+      // A restarted server reapplies its log, and may have lost a snapshot that was not yet durable.
       const isAnew =
         after.commit === 0 || after.commit === after.log.base || this.applied.isAgain(events[next ?? -1])
       if (hasGaps || (isAnew && !installs)) return true
@@ -144,7 +144,7 @@ class TraceChecker {
     return after.term === before.term && isOtherVote && this.cluster.mayForgetVote(node, before)
   }
 
-  /** A server may lose in a crash what it has told nobody yet. */
+  /** Shows the safety checker a crash, so that it permits the loss of state that was never sent to a peer. */
   private restart(event: TraceEvent): void {
     const host = this.cluster.hostOf(event.node)
     host.up = false
@@ -164,14 +164,14 @@ class TraceChecker {
     this.watch = null
   }
 
-  /** Figure 2: a server writes its term and its vote to disk before it tells anybody. */
+  /** Marks terms and votes as durable once they appear in a message (Raft Figure 2, "Persistent state"). */
   private notePromises({ kind, node, peer, message, reply, after }: TraceEvent, isUnsent: boolean): void {
     const { cluster, pairs } = this
-    // It starts with what its disk has.
+    // The startup state comes from disk.
     if (kind === 'start') cluster.promise(node, after.term, cluster.voteOf(node, after))
     if (message === null || peer < 0) return
     if (kind === 'send') promise(cluster, node, peer, message)
-    // If its line is missing, only the order of the file can say when it was sent.
+    // Without a send line, only the file order shows when the message was sent.
     if (kind === 'recv' && isUnsent && pairs.isOrderSure) promise(cluster, peer, node, message)
     if (reply !== null) promise(cluster, node, peer, reply)
   }
@@ -181,7 +181,7 @@ class TraceChecker {
   }
 }
 
-/** Which message belongs to which, and what else the trace shows to be missing. */
+/** Pairs sends with receives, and adds other evidence of missing lines to the result. */
 function pairsIn(events: readonly TraceEvent[]): SendReceivePairing {
   const pairs = pairSendsWithReceives(events)
   const lost = countMissingTraceLines(events)
@@ -208,5 +208,5 @@ function promise(cluster: RecordedCluster, from: number, to: number, said: Trace
   else if (kind === 'AppendEntriesReply') cluster.promise(from, term, null)
 }
 
-/** Those that a trace can show. It says nothing about disks and little about clients. */
+/** The additional invariants that a trace can verify. Traces omit disk state and most client activity. */
 const SEEN_IN_TRACES: ReadonlySet<SafetyPropertyId> = new Set(['TermsRise', 'OneVote', 'IndexOrder'])

@@ -39,9 +39,9 @@ export function checkFollowerCommit(
 ): TraceRuleViolation | null {
   const { event } = moment
   const { before, after, peer } = event
-  // It learnt this elsewhere, in lines that the trace may not have.
+  // The commitIndex did not come from this request, and its source may not be logged.
   if (after.term !== request.term || after.role === 'leader') return null
-  // A leader commits also when its own disk has written an entry, for which few programs have a line.
+  // A leader can also commit when its own disk write completes, which few implementations log.
   if (before.role === 'leader') return null
   if (after.commit <= Math.max(before.commit, allowed) || isCommittedElsewhere(moment, after.commit))
     return null
@@ -50,10 +50,10 @@ export function checkFollowerCommit(
   return { kind: 'CommittedTooMuch', leader: nodeIndexToServerId(peer), commitIndex, allowed, leaderCommit }
 }
 
-/** A server may know by other means what is committed. It is right if another one has committed the same entry. */
+/** Whether some server has already committed this entry, which makes committing it safe. */
 function isCommittedElsewhere({ cluster, event }: TraceCheckContext, index: LogIndex): boolean {
   const { log } = event.after
-  if (index <= log.base) return true // a snapshot holds only what is committed
+  if (index <= log.base) return true // Snapshots contain only committed entries.
   const term = log.buffer[index - 1 - log.base]?.term ?? -1
   return cluster.isCommitted(index, term)
 }

@@ -12,7 +12,7 @@ export function checkCommittedEntriesRetained({ before, after }: TraceEvent): Tr
   for (let index: number = commitIndex; index > Math.max(before.log.base, after.log.base); index--) {
     const mine = before.log.buffer[index - 1 - before.log.base]
     const now = index > after.log.length ? undefined : after.log.buffer[index - 1 - after.log.base]
-    // By Log Matching, those before an entry that is the same are the same.
+    // By Log Matching, all earlier entries are identical too.
     if (mine === now) break
     lost = index
   }

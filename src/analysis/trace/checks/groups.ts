@@ -22,12 +22,12 @@ export function groupTraceProblems(problems: readonly TraceProblem[]): TraceProb
   return groups
 }
 
-/** The same mistake is made in the same place of a program, by whichever server. */
+/** Returns a key shared by violations that probably come from the same bug, on any server. */
 function mistakeIn(what: TraceRuleViolation): string {
   if (what.kind === 'PromiseBroken') return what.violation.kind
   return 'fact' in what && 'why' in what.fact ? `${what.kind} ${what.fact.why.kind}` : what.kind
 }
 
-/** What a server did right can still break a promise, if another one was wrong before. */
+/** Whether a correct server can show this violation as a result of another server's bug. */
 const isConsequence = ({ kind }: TraceRuleViolation): boolean =>
   kind === 'PromiseBroken' || kind === 'CommittedErased' || kind === 'AppliedDifferently'

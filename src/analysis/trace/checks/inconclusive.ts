@@ -16,15 +16,15 @@ export function createInconclusivePredicate(
   const { events, tellsChanges, firstDamaged } = recording
   if (!tellsChanges) return () => false
   const ungiven = ungivenAnswers(events, pairs)
-  // A single message without its line can also be a line that is there, but wrong.
+  // A single unmatched message may be a logged but incorrect line rather than a gap.
   const isChangeLost = events.some(isAheadOfState) || countRepliesWithoutRequest(events) + ungiven > 1
-  // What two servers apply is written in the lines themselves.
+  // Applied commands are logged explicitly, so they do not depend on reconstructed state.
   if (isChangeLost) return ({ what }) => what.kind !== 'AppliedDifferently'
   const from = pairs.lostLines + ungiven > 0 || events.some(skipsEntries) ? 0 : firstDamaged
   return ({ line, what }) => line > from && needsLaterState(what)
 }
 
-/** Whether a later term or vote, a longer log or a higher commitIndex would make it right. */
+/** Whether an unlogged advance of the term, vote, log or commitIndex would explain the violation. */
 const needsLaterState = (what: TraceRuleViolation): boolean =>
   what.kind === 'PromiseBroken' ? what.violation.kind === 'IndexOrder' : BEHIND.has(what.kind)
 
@@ -41,7 +41,10 @@ const BEHIND: ReadonlySet<TraceRuleViolation['kind']> = new Set([
   'VoteNotKept',
 ])
 
-/** Whether a server speaks in a term that no line has given it. A pre-vote is about the next term. */
+/**
+ * Whether a server sends a term higher than its reconstructed one. Excludes PreVote, which uses the next
+ * term.
+ */
 function isAheadOfState({ kind, message, reply, after }: TraceEvent): boolean {
   const said = kind === 'send' ? message : reply
   return said !== null && IN_OWN_TERM.has(said.kind) && (said.term ?? 0) > after.term
@@ -54,11 +57,11 @@ const IN_OWN_TERM: ReadonlySet<TraceMessage['kind']> = new Set([
   'AppendEntriesReply',
 ])
 
-/** Whether a log goes on after entries that no line has shown. They are read as a snapshot of unknown term. */
+/** Whether the log skips unlogged entries, which the parser represents as a snapshot of unknown term. */
 const skipsEntries = ({ before, after, starts }: TraceEvent): boolean =>
   !starts && after.log.base > before.log.length && after.log.baseTerm === 0
 
-/** Answers that arrive without a line that gave them, in a trace that writes them into the line of their request. */
+/** Counts received replies with no send, from servers that normally log a reply on its request's line. */
 function ungivenAnswers(events: readonly TraceEvent[], { senders }: SendReceivePairing): number {
   const given = new Set(events.map(({ node, reply }) => `${node} ${reply?.kind}`))
   return events.filter(

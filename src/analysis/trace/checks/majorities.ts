@@ -11,13 +11,16 @@ import { logMatchesAt, nodeIndexToServerId, type RecordedCluster } from './recor
 /** Checks that every election win and every commit is backed by a majority (Raft §5.2, §5.3). */
 export class MajorityChecker {
   private readonly members: InferredMembership
-  /** Who has voted for whom, by term and candidate. */
+  /** The known voters, keyed by term and candidate. */
   private readonly votes = new Map<string, Set<ServerId>>()
   /** The events of each server. */
   private readonly lines: TraceEvent[][] = []
-  /** For each leader, in which line its log reached which length. */
+  /** For each leader, its log length after each change and the line number of that change. */
   private readonly grown: { readonly last: number; readonly line: number }[][] = []
-  /** The line in which a leader last heard from a server that their logs agree: at `leader * servers + server`. */
+  /**
+   * The line of each follower's last successful AppendEntries reply, indexed by `leader * servers +
+   * follower`.
+   */
   private readonly heard: number[] = []
   private readonly isUndisputed: boolean
   private readonly isComplete: boolean
@@ -38,7 +41,7 @@ export class MajorityChecker {
     }
   }
 
-  /** To be called for every event. */
+  /** Must be called for every event, in causal order. */
   judge(moment: TraceCheckContext): TraceRuleViolation | null {
     const { before, after, node, line, kind, peer, message } = moment.event
     this.noteVotes(moment)
@@ -53,10 +56,10 @@ export class MajorityChecker {
     return this.judgeCommit(moment)
   }
 
-  /** A vote shows where it was given and where it arrives. One of the two lines may be missing. */
+  /** Records votes from both the voter's and the candidate's lines, since either may be missing. */
   private noteVotes({ cluster, event }: TraceCheckContext): void {
     const { node, peer, kind, message, after } = event
-    // A vote for the same candidate as in the term before looks like no new one.
+    // Voting for the same candidate as in the previous term leaves votedFor unchanged.
     const mayRepeat =
       kind === 'recv' &&
       message?.kind === 'RequestVote' &&
@@ -78,7 +81,7 @@ export class MajorityChecker {
     if (electorate === null || !this.isUndisputed) return null
     const known = this.votersFor(term, nodeIndexToServerId(event.node)).add(nodeIndexToServerId(event.node))
     const isVoter = (id: ServerId) => known.has(id) || !this.hasNotVoted(id - 1, event, cluster)
-    // The line in which a voter was asked may be missing.
+    // Include known voters whose RequestVote was not logged.
     const servers = [...new Set([...known, ...[...electorate].map(nodeIndexToServerId)])].sort(
       (a, b) => a - b,
     )
@@ -87,7 +90,10 @@ export class MajorityChecker {
     return { kind: 'ElectedByMinority', term, voters, servers: servers.length }
   }
 
-  /** Whether it is sure that a server had not voted for a new leader: its next line shows it. */
+  /**
+   * Whether a server certainly did not vote for the new leader. In an incomplete trace, its next line must
+   * prove it.
+   */
   private hasNotVoted(
     node: number,
     { line, node: leader, after }: TraceEvent,
@@ -114,7 +120,7 @@ export class MajorityChecker {
     const { commit: index, log } = event.after
     const entry = index > log.base ? log.buffer[index - 1 - log.base] : undefined
     if (entry === undefined || index > log.length) return null
-    // Before it has asked the others for votes, it may be a cluster of its own.
+    // Unless the leader asked every server for a vote, its configuration may be smaller.
     const electorate = this.members.electorate(event.after.term, event.node)
     if (electorate?.size !== cluster.ids.length) return null
     const has = (node: number) =>
@@ -127,7 +133,7 @@ export class MajorityChecker {
     return { kind: 'CommittedByMinority', index, holders: ids, servers: cluster.ids.length }
   }
 
-  /** Whether it is sure that a server has not stored an entry yet: its next line shows it, and it is still a member. */
+  /** Whether a server is still a member and, according to its next line, had not yet stored the entry. */
   private lacks(node: number, event: TraceEvent, { index, term }: LogEntry): boolean {
     const next = firstAfter(event.line, this.lines[node] ?? [])
     if (!this.members.isTold(event, node)) return false
@@ -140,7 +146,10 @@ export class MajorityChecker {
     return isNew && (this.isComplete || !this.hasHeard(event.node, node, index))
   }
 
-  /** Whether a leader heard from a server since it has an entry. If lines are missing, that was about this entry. */
+  /**
+   * Whether the leader got a successful reply from the server after appending the entry, which may
+   * acknowledge it.
+   */
   private hasHeard(leader: number, node: number, index: number): boolean {
     const heard = this.heard[leader * this.servers + node] ?? 0
     const added = this.grown[leader]?.find(({ last }) => last >= index)
@@ -148,7 +157,7 @@ export class MajorityChecker {
   }
 }
 
-/** The first of a server's events that is in a later line. */
+/** Returns the first event after `line`, by binary search. */
 function firstAfter(line: number, events: readonly TraceEvent[]): TraceEvent | undefined {
   let low = 0
   let high = events.length
@@ -161,8 +170,8 @@ function firstAfter(line: number, events: readonly TraceEvent[]): TraceEvent | u
 }
 
 /**
- * While members change, majorities of two sets may decide (§6). So many votes can be enough, if they are in both sets: a
- * set of 2n − 1 has a majority of n, and two such sets that share n servers have 3n − 2.
+ * Returns the fewest votes that could win an election. Under joint consensus (Raft §6), n voters can be a
+ * majority of two configurations of 2n − 1 servers each, which have 3n − 2 servers in total.
  */
 const neededOf = (servers: number, { areFixed }: InferredMembership): number =>
   areFixed ? Math.floor(servers / 2) + 1 : Math.ceil((servers + 2) / 3)

@@ -24,7 +24,7 @@ export function inferMembership({ names, events }: ParsedTrace): InferredMembers
   const areSentTo = sendToAll(events, servers)
   const askAll = asked.size > 0 && [...asked.values()].every((peers) => peers.size === servers)
   return {
-    // Of two servers, one may be removed and come back: no message shows it.
+    // With two servers, the traffic does not reveal that one was removed and added again.
     areFixed: servers !== 2 && askAll && startTogether(events, servers) && areSentTo,
     seemToChange: asked.size > 0 && !(askAll && areSentTo),
     electorate: (term, candidate) => asked.get(`${term} ${candidate}`) ?? null,
@@ -32,7 +32,7 @@ export function inferMembership({ names, events }: ParsedTrace): InferredMembers
   }
 }
 
-/** Each candidate and whom it asked, by term and candidate. */
+/** Maps each term and candidate to the servers asked for a vote, including the candidate itself. */
 function askedIn(events: readonly TraceEvent[]): Map<string, Set<number>> {
   const asked = new Map<string, Set<number>>()
   for (const { kind, node, peer, message } of events) {
@@ -44,7 +44,7 @@ function askedIn(events: readonly TraceEvent[]): Map<string, Set<number>> {
   return asked
 }
 
-/** The highest commitIndex that a leader tells another server, by term, leader and server. */
+/** Returns the highest leaderCommit sent, keyed by term, leader and follower. */
 function toldIn(events: readonly TraceEvent[]): Map<string, number> {
   const told = new Map<string, number>()
   for (const { kind, node, peer, message } of events) {
@@ -55,7 +55,7 @@ function toldIn(events: readonly TraceEvent[]): Map<string, number> {
   return told
 }
 
-/** Whether every server was there before the first leader. */
+/** Whether every server started before the first leader was elected. */
 function startTogether(events: readonly TraceEvent[], servers: number): boolean {
   const started = new Map<number, number>()
   let firstLeader = Number.POSITIVE_INFINITY
@@ -66,18 +66,18 @@ function startTogether(events: readonly TraceEvent[], servers: number): boolean 
   return started.size === servers && [...started.values()].every((at) => at < firstLeader)
 }
 
-/** How often a leader may send to one server before it sends to another again. */
+/** A follower counts as removed if it gets no message while another gets more than this many. */
 const MOST_BETWEEN = 12
 
 /**
- * Whether every leader kept sending to all others: it forgets a server that is removed. To one that comes back it sends
- * from the end of its log on, though it has not sent what is before.
+ * Whether every leader replicated to all servers throughout. A removed server stops receiving messages, and
+ * one that rejoins shows up as a jump in prevLogIndex.
  */
 function sendToAll(events: readonly TraceEvent[], servers: number): boolean {
-  /** For each leader: at `a * servers + b`, how many messages b got since the last one to a. */
+  /** For each leader, the messages sent to b since the last one to a, indexed by `a * servers + b`. */
   const since = new Map<number, number[]>()
   const terms = new Map<number, number>()
-  /** Up to where each leader has sent its log: at `leader * servers + peer`. */
+  /** The highest log index sent, indexed by `leader * servers + peer`. */
   const ends: number[] = []
   for (const { kind, node, peer, message, after } of events) {
     if (kind !== 'send' || (message?.kind !== 'AppendEntries' && message?.kind !== 'InstallSnapshot'))
@@ -88,7 +88,7 @@ function sendToAll(events: readonly TraceEvent[], servers: number): boolean {
     }
     const end = ends[node * servers + peer] ?? Infinity
     const from = message.kind === 'AppendEntries' ? (message.prev?.index ?? 0) : 0
-    // A leader that miscounts by one is no change of members.
+    // Do not mistake an off-by-one bug for a membership change.
     if (from > end + 1) return false
     const to = message.kind === 'AppendEntries' ? from + message.entries.length : Infinity
     ends[node * servers + peer] = end === Infinity ? to : Math.max(end, to)

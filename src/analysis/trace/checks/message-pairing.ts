@@ -40,10 +40,10 @@ export function pairSendsWithReceives(events: readonly TraceEvent[]): SendReceiv
     let next = 0
     for (const place of received) {
       next = Math.min(next, sent.length - 1)
-      // The network may have repeated an earlier one.
+      // This may be a network duplicate of an earlier send.
       while (isInOrder && next > 0 && (sent[next] as number) > place) next--
       const sender = sent[next] ?? -1
-      // In a file that is in order, a message without a sender before it has lost that line.
+      // In an ordered file, a receive without an earlier send means that the send line is missing.
       const isKnown = sender >= 0 && (!isInOrder || sender < place)
       if (sent.length <= 1) unique++
       if (!isKnown) {
@@ -59,15 +59,15 @@ export function pairSendsWithReceives(events: readonly TraceEvent[]): SendReceiv
   return { senders, isInOrder, isUndisputed, isOrderSure, isComplete, lostLines: lost, equals }
 }
 
-/** Clocks that differ by more than messages take would show in one of so many. */
+/** Clock skew larger than the message latency would be evident in this many deliveries. */
 const ENOUGH_ARRIVALS = 20
 
-/** With one line missing in fifty, one of so many would be among them in nearly every trace. */
+/** A trace that drops 2% of its lines is likely to reveal a gap within this many verifiable lines. */
 const ENOUGH = 100
 
 /**
- * How many lines change a state and are followed by one of the same server that cannot: it sends or applies something.
- * Without the first line, the second would show a change out of nothing (`ParsedTrace.hasGaps`).
+ * Counts state changes directly followed by a send or apply on the same server. Losing such a line is
+ * detectable, because sends and applies do not change state (see `ParsedTrace.hasGaps`).
  */
 function followedUp(events: readonly TraceEvent[]): number {
   const changed: boolean[] = []
@@ -106,14 +106,16 @@ function isByTime(events: readonly TraceEvent[]): boolean {
   return true
 }
 
-/** Whether messages arrive after they were sent. Only those count that have no equal, and few may be mispaired. */
+/** Whether sends precede their receives. Considers only unique messages, and tolerates 5% mispairing. */
 function isCausal(equals: readonly IdenticalMessageGroup[]): boolean {
   const unique = equals.filter(({ sent, received }) => sent.length === 1 && received.length === 1)
   const { known, early } = arrivalsIn(unique)
   return early <= known / 20
 }
 
-/** How many messages are seen to be sent and to arrive, and how many of them in the wrong order. Of equal ones, the first counts. */
+/**
+ * Counts the groups with both a send and a receive, and those whose first receive precedes their first send.
+ */
 function arrivalsIn(equals: readonly IdenticalMessageGroup[]): {
   readonly known: number
   readonly early: number
@@ -133,7 +135,7 @@ function arrivalsIn(equals: readonly IdenticalMessageGroup[]): {
 const keyOf = (from: number, to: number, message: TraceMessage, id: string | null): string =>
   id === null ? `${from}>${to} ${contentOf(message)}` : `${from}>${to} #${id}`
 
-/** Enough of a message to tell it from others. */
+/** Returns a key made of the fields that distinguish a message. */
 function contentOf(said: TraceMessage): string {
   const { kind, term } = said
   switch (kind) {

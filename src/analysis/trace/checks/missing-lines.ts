@@ -9,7 +9,7 @@ export const countMissingTraceLines = (events: readonly TraceEvent[]): number =>
 
 /** Counts the replies that a server sent without a logged receipt of the request. */
 export function countRepliesWithoutRequest(events: readonly TraceEvent[]): number {
-  /** How many requests each server has not answered yet, by server, asker and kind of answer. */
+  /** The number of pending requests, keyed by receiver, sender and reply kind. */
   const asked = new Map<string, number>()
   let lost = 0
   for (const { kind, node, peer, message, reply } of events) {
@@ -21,14 +21,14 @@ export function countRepliesWithoutRequest(events: readonly TraceEvent[]): numbe
     if (kind !== 'send' || !isReplyMessage(message)) continue
     const key = `${node} ${peer} ${message.kind}`
     const open = asked.get(key)
-    // Some traces have no requests.
+    // An absent key does not count, because some traces never log requests.
     if (open === 0) lost++
     else if (open !== undefined) asked.set(key, open - 1)
   }
   return lost
 }
 
-/** An entry that a server skips was applied. One that it applies later was only out of order. */
+/** Counts gaps in the applied indexes. A gap that is filled later is a reordering, not a missing line. */
 function skippedEntries(events: readonly TraceEvent[]): number {
   const applied: number[] = []
   const skipped = new Set<string>()

@@ -27,16 +27,16 @@ type Of<Kind extends RaftFact['kind']> = Extract<RaftFact, { kind: Kind }>
 export type TraceRuleViolation =
   | { readonly kind: 'VotedAgainstRule'; readonly fact: Of<'VoteRefused'> }
   | { readonly kind: 'AcceptedAgainstRule'; readonly fact: Of<'AppendRefused'> }
-  /** It answered that it has the leader's entries, but lacks this one. */
+  /** The follower acknowledged AppendEntries without storing this entry. */
   | {
       readonly kind: 'EntryMissing'
       readonly leader: ServerId
       readonly index: LogIndex
       readonly term: Term
     }
-  /** It kept entries that follow a conflict. */
+  /** The follower kept entries that follow a conflict. */
   | { readonly kind: 'ConflictKept'; readonly fact: Of<'EntriesErased'> }
-  /** It erased entries that nothing in the request conflicts with. */
+  /** The follower removed entries that did not conflict with the request. */
   | {
       readonly kind: 'ErasedWithoutConflict'
       readonly leader: ServerId
@@ -44,7 +44,7 @@ export type TraceRuleViolation =
       readonly last: LogIndex
     }
   | { readonly kind: 'CommittedErased'; readonly index: LogIndex; readonly commitIndex: LogIndex }
-  /** A follower may know only that entries up to `allowed` are committed. */
+  /** The follower advanced its commitIndex beyond `allowed`. */
   | {
       readonly kind: 'CommittedTooMuch'
       readonly leader: ServerId
@@ -53,7 +53,7 @@ export type TraceRuleViolation =
       readonly leaderCommit: LogIndex
     }
   | { readonly kind: 'CommittedByCounting'; readonly fact: Of<'CommitHeld'> }
-  /** `voters` and `holders` are all servers that voted for it, or have the entry. */
+  /** The server became leader without a majority. `voters` lists all servers that may have voted for it. */
   | {
       readonly kind: 'ElectedByMinority'
       readonly term: Term
@@ -66,7 +66,7 @@ export type TraceRuleViolation =
       readonly holders: readonly ServerId[]
       readonly servers: number
     }
-  /** Its vote was for this candidate, but it keeps another one, or none. */
+  /** The server granted a vote without storing it in votedFor. */
   | {
       readonly kind: 'VoteNotKept'
       readonly candidate: ServerId
@@ -74,7 +74,7 @@ export type TraceRuleViolation =
       readonly votedFor: ServerId | null
     }
   | { readonly kind: 'TermNotRaised'; readonly term: Term }
-  /** It went on as the leader in a term that another server had begun. */
+  /** The leader adopted a higher term without stepping down. */
   | { readonly kind: 'KeptLeading'; readonly was: Term; readonly term: Term }
   | {
       readonly kind: 'AddedForOtherTerm'
@@ -82,9 +82,9 @@ export type TraceRuleViolation =
       readonly entryTerm: Term
       readonly term: Term
     }
-  /** A candidate named another last entry than its own. */
+  /** The last entry in a RequestVote does not match the candidate's log. */
   | { readonly kind: 'ClaimedOtherLog'; readonly to: ServerId; readonly claimed: Last; readonly mine: Last }
-  /** A leader sent an entry, or named the one before, that is not in its log. `mine` is its own entry there. */
+  /** An AppendEntries request contains or follows an entry that is not in the leader's log. */
   | {
       readonly kind: 'SentOtherEntry'
       readonly to: ServerId
@@ -98,7 +98,7 @@ export type TraceRuleViolation =
       readonly leaderCommit: LogIndex
       readonly commitIndex: LogIndex
     }
-  /** It started without an entry that it had told the leader that it stores. */
+  /** The server restarted without an entry that it had acknowledged. */
   | {
       readonly kind: 'EntryForgotten'
       readonly index: LogIndex
@@ -106,7 +106,7 @@ export type TraceRuleViolation =
       readonly leader: ServerId
     }
   | { readonly kind: 'StaleSnapshotInstalled'; readonly fact: Of<'SnapshotIgnored'> }
-  /** It kept entries after the snapshot's last one, which its own log had in another term. */
+  /** The server kept entries after a snapshot whose last entry conflicts with its log. */
   | {
       readonly kind: 'KeptAfterSnapshot'
       readonly leader: ServerId
@@ -115,7 +115,7 @@ export type TraceRuleViolation =
       readonly theirs: Term
     }
   | { readonly kind: 'SnapshotAgainstRule'; readonly fact: Of<'SnapshotRefused'> }
-  /** It installed a snapshot, but took its last entry for one of another term. */
+  /** The server installed a snapshot with the wrong lastIncludedTerm. */
   | {
       readonly kind: 'SnapshotOfOtherTerm'
       readonly leader: ServerId
@@ -123,7 +123,7 @@ export type TraceRuleViolation =
       readonly mine: Term
       readonly theirs: Term
     }
-  /** Its snapshot holds entries that it did not know to be committed. */
+  /** The server's snapshot includes entries beyond its commitIndex. */
   | { readonly kind: 'SnapshotTooLong'; readonly index: LogIndex; readonly commitIndex: LogIndex }
   | { readonly kind: 'HigherTermIgnored'; readonly fact: Of<'TermAdopted'> }
   | { readonly kind: 'AppliedEarly'; readonly index: LogIndex; readonly commitIndex: LogIndex }
@@ -135,5 +135,5 @@ export type TraceRuleViolation =
       readonly other: ServerId
       readonly theirs: string
     }
-  /** A promise of Raft is broken, as the judges of a simulated run see it. */
+  /** The simulator's safety checker found a violation in the reconstructed cluster. */
   | { readonly kind: 'PromiseBroken'; readonly violation: SafetyViolation }

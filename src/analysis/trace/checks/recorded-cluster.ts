@@ -15,9 +15,9 @@ export class RecordedCluster implements CheckableWorld {
   now = 0 as Micros
   events = 0
   private readonly names: readonly string[]
-  /** The term of each entry that some server has taken for committed, by index; 0 if the trace does not show it. */
+  /** The term of each entry that any server has committed, by index, or 0 if the term is unknown. */
   private readonly committed: number[] = [0]
-  /** Whether the trace shows what servers have told others, and when. */
+  /** Whether a term or vote that appears in no message may be treated as not yet durable. */
   private readonly showsTelling: boolean
 
   constructor({ names, events, hasGaps }: ParsedTrace) {
@@ -29,7 +29,7 @@ export class RecordedCluster implements CheckableWorld {
     const first = initialConfiguration(ids)
     this.hosts = ids.map((id) => {
       const host = createHost(id, first, null)
-      // Only what a server has told others must be on its disk (see `promise`).
+      // Keep a write pending, because only state that was sent to a peer is known to be durable.
       host.writing = { ...idleDiskWriteState(), content: { disk: host.disk, logVersion: 0 } }
       return host
     })
@@ -43,12 +43,12 @@ export class RecordedCluster implements CheckableWorld {
     return this.hosts[node] as Host
   }
 
-  /** Shows a server as it was after an event. */
+  /** Updates the event's server to its state after the event. */
   show({ node, after, at }: TraceEvent): void {
     this.now = at as Micros
     const host = this.hostOf(node)
     const { server } = host
-    // A candidate that yields to the term's leader may forget its own vote: it cannot make a second leader.
+    // A candidate that steps down may clear its own vote, since that cannot produce a second leader.
     const yields =
       server.votedFor === server.id && server.currentTerm === after.term && after.vote.to === null
     if (!yields || !host.up) server.votedFor = this.voteOf(node, after)
@@ -61,13 +61,13 @@ export class RecordedCluster implements CheckableWorld {
       this.committed.push(log.buffer[index - 1 - log.base]?.term ?? 0)
   }
 
-  /** Whether some server knew already that an entry is committed. */
+  /** Whether any server has already committed the entry. */
   isCommitted(index: number, term: number): boolean {
     const known = this.committed[index]
     return known === 0 || known === term
   }
 
-  /** The server that has this server's vote in its present term; `null` for nobody, or if the trace does not say. */
+  /** Returns the server's vote in its current term, or `null` if it has none or the vote is unknown. */
   voteOf(node: number, { term, vote: { to, isSure } }: TraceServerState): ServerId | null {
     if (to === null) return null
     const candidate = this.names.indexOf(to)
@@ -77,22 +77,22 @@ export class RecordedCluster implements CheckableWorld {
     return isSure || isTold ? nodeIndexToServerId(candidate) : null
   }
 
-  /** Whether a server may have lost a term in a crash that the trace lacks: it has told nobody of it. */
+  /** Whether an unlogged crash could have erased the term, because the server never sent it to a peer. */
   mayForgetTerm(node: number, term: number): boolean {
     return this.showsTelling && this.hostOf(node).disk.currentTerm < term
   }
 
-  /** The same for its vote. */
+  /** Whether an unlogged crash could have erased the vote, because the server never sent it to a peer. */
   mayForgetVote(node: number, { term }: TraceServerState): boolean {
     const { disk } = this.hostOf(node)
     return this.showsTelling && (disk.currentTerm < term || disk.votedFor === null)
   }
 
-  /** A server has told others of a term, and of its vote in it. No restart may take that back (Figure 2). */
+  /** Records that a server sent its term and vote to a peer, so they must survive restarts (Raft Figure 2). */
   promise(node: number, term: number, votedFor: ServerId | null): void {
     const host = this.hostOf(node)
     const { disk, server } = host
-    // If the clocks differ, its own line can come later.
+    // With clock skew, the line in which the server enters this term may come later.
     if (term < disk.currentTerm || term > server.currentTerm) return
     if (term === disk.currentTerm && (votedFor === null || disk.votedFor === votedFor)) return
     host.disk = { ...emptyPersistentState(), currentTerm: term as Term, votedFor }

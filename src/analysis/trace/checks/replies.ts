@@ -19,7 +19,7 @@ export class RpcReplyChecker {
   private readonly requests = new PendingRequestTracker()
   private readonly acknowledged = new AcknowledgedEntryTracker()
   private readonly unseenVotes = new UnloggedVoteChecker()
-  /** By server and leader, the request that the last answer in a line of its own seems to accept. */
+  /** The request that the last separately logged reply appears to accept, keyed by follower and leader. */
   private readonly accepted = new Map<string, TraceMessage>()
 
   constructor({ names, hasGaps }: ParsedTrace) {
@@ -27,15 +27,15 @@ export class RpcReplyChecker {
     this.hasGaps = hasGaps
   }
 
-  /** `isUnsent`: no line shows where the message was sent. */
+  /** Checks one event. The flag is true if no line records the sending of its message. */
   judge(moment: TraceCheckContext, isUnsent: boolean): TraceProblem[] {
     const { kind, peer, message, line, node, starts, before, after } = moment.event
     const forgotten = starts ? this.acknowledged.start(moment.event) : null
     if (forgotten !== null) return [{ line, server: nodeIndexToServerId(node), what: forgotten }]
-    // A term goes back only in a restart. If its line is missing, nobody knows in which state the server answered.
+    // A term decreases only after a restart, which leaves the state in which the server replied unknown.
     if (message === null || peer < 0 || after.term < before.term) return []
     if (isUnsent && kind === 'recv' && !this.hasGaps) this.unseenVotes.arrive(moment.event, message)
-    // If lines are missing, nobody knows what an answer in a line of its own belongs to.
+    // If lines are missing, a separately logged reply cannot be matched to its request.
     const isJudged = kind === 'send' && !this.hasGaps
     const findings = isJudged ? [this.judgeSent(moment, message), checkVoteRecorded(moment, message)] : []
     if (kind === 'recv') findings.push(...this.judgeReceived(moment, message))
@@ -44,7 +44,7 @@ export class RpcReplyChecker {
     )
   }
 
-  /** What can be said only once all lines are known. */
+  /** Returns the problems that can be determined only at the end of the trace. */
   end(): TraceProblem[] {
     return this.unseenVotes.judge()
   }
@@ -61,7 +61,7 @@ export class RpcReplyChecker {
     const { event } = moment
     const { reply, before, after, early } = event
     const answer = reply ?? (early ? null : this.answerIn(event, message))
-    // With a line missing before this one, only the log after it can be trusted.
+    // The previous line may be missing, so also try the log from after this event.
     const states = after.log === before.log ? [before] : [before, { ...before, log: after.log }]
     if (moment.cluster.mayForgetVote(event.node, before))
       states.push({ ...before, vote: { to: null, isSure: true } })
@@ -78,7 +78,7 @@ export class RpcReplyChecker {
     if (message.kind !== 'AppendEntries') return [finding, checkVoteRecorded(moment, reply)]
     const allowed = this.requests.allowedCommit(event, message)
     if (early) return [finding]
-    // What a server has heard in missing lines, nobody knows.
+    // Missing lines may have carried a higher leaderCommit.
     return this.hasGaps
       ? [finding, erasing]
       : [finding, erasing, checkFollowerCommit(moment, message, allowed)]
@@ -87,7 +87,7 @@ export class RpcReplyChecker {
   private readonly judgeAnswer: RpcReplyCheck = (moment, request, answer, states) => {
     const finding = judgeAnswer(moment, request, answer, states)
     if (finding !== null) return finding
-    // If the line of a request is missing, this answer is to the one before. The next answer makes sure.
+    // A missing request line can cause a mismatch, so record an acknowledgment only after the next reply.
     if (request.kind !== 'AppendEntries') return null
     const { node, peer, after } = moment.event
     const before = this.accepted.get(`${node} ${peer}`)
@@ -103,7 +103,7 @@ export class RpcReplyChecker {
       this.acknowledged.add(event, request)
   }
 
-  /** The answer may have a line of its own, but the state can show already that it is a vote, or new entries. */
+  /** Infers a granted vote or an accepted append from the state change, when the line has no reply. */
   private answerIn({ before, after, peer }: TraceEvent, request: TraceMessage): TraceMessage | null {
     const { term } = after
     if (request.term !== term || before === after) return null
@@ -117,7 +117,7 @@ export class RpcReplyChecker {
   }
 }
 
-/** What is free is no problem: refusing anything, and what an answer says beside yes or no. */
+/** Checks granted votes and accepted appends. Rejecting a request is always safe. */
 function judgeAnswer(
   moment: TraceCheckContext,
   request: TraceMessage,

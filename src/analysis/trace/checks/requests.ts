@@ -7,17 +7,17 @@ import { logMatchesAt } from './recorded-cluster.ts'
 
 type Append = TraceMessage & { kind: 'AppendEntries' }
 
-/** A request whose answer has a line of its own. */
+/** A received request whose reply is logged on a separate line. */
 interface Open {
   readonly request: TraceMessage
   /** The event that received it. */
   readonly event: TraceEvent
 }
 
-/** What a server's leader has told it in one term. */
+/** What a follower has learned from its leader in one term. */
 interface Told {
   readonly term: number
-  /** The logs agree up to here. */
+  /** The highest index at which the two logs are known to match. */
   readonly vouched: number
   readonly leaderCommit: number
 }
@@ -33,14 +33,14 @@ export type RpcReplyCheck = (
   states: readonly TraceServerState[],
 ) => TraceRuleViolation | null
 
-/** The requests of one server to another that have no answer yet. */
+/** The pending requests of one kind from one server to another. */
 interface Queue {
   readonly requests: Open[]
-  /** False once an old one was dropped, or the line of one is missing: then an answer may belong to it. */
+  /** False once a request was evicted or went unlogged, since a reply may then belong to that request. */
   isComplete: boolean
 }
 
-/** With more open requests than this, the trace has no answers, or only some. */
+/** More pending requests than this indicate that the trace omits replies. */
 const MOST_OPEN = 32
 
 /**
@@ -61,8 +61,8 @@ export class PendingRequestTracker {
   }
 
   /**
-   * Pairs an answer with a request in the server's favour. A server that says yes is in the term of the request. If it has
-   * gone on to a later one since, nobody knows in which state it decided.
+   * Matches a reply to a pending request of the same term, and reports a violation only if no request
+   * justifies it. Skips the check if the server has since moved to a later term.
    */
   judgeAnswer(
     moment: TraceCheckContext,
@@ -87,8 +87,8 @@ export class PendingRequestTracker {
   }
 
   /**
-   * Pairs a refusal with a request that had to be refused, if there is one. The others stay open for the answers that say
-   * yes. A stale request is refused with the server's own, later term.
+   * Matches a rejection to a pending request, preferring one that had to be rejected, so that the others
+   * remain for successful replies. The rejection of a stale request carries the server's higher term.
    */
   refuse(
     moment: TraceCheckContext,
@@ -107,7 +107,7 @@ export class PendingRequestTracker {
     if (refused !== undefined) requests.splice(requests.indexOf(refused), 1)
   }
 
-  /** Of the open requests of a term, the one that says least of the log: an answer may be to any of them. */
+  /** Returns the term's pending request with the lowest last index: the least that a reply can acknowledge. */
   least({ node, peer }: TraceEvent, request: Append): Append {
     const { requests = [] } = this.open.get(`${node} ${peer} ${request.kind}Reply`) ?? {}
     let least = request
@@ -121,13 +121,15 @@ export class PendingRequestTracker {
     return least
   }
 
-  /** Figure 2, AppendEntries 5: up to where the server may know that entries are committed. */
+  /**
+   * Returns the highest commitIndex that the leader's requests justify (Raft Figure 2, AppendEntries rule 5).
+   */
   allowedCommit({ node, after }: TraceEvent, request: TraceMessage & { kind: 'AppendEntries' }): LogIndex {
     const { term, prev, entries, leaderCommit } = request
     const known = this.told[node]
     const was = known?.term === term ? known : { term, vouched: 0, leaderCommit: 0 }
     if (known !== undefined && term < known.term) return logIndex(0)
-    // A heartbeat without a place in the log carries only what the leader knows the server to have.
+    // In a heartbeat without prevLogIndex, the leader caps leaderCommit at the follower's matchIndex.
     const last = prev === null ? leaderCommit : prev.index + entries.length
     const agrees = prev === null || logMatchesAt(after.log, last, (entries.at(-1) ?? prev).term)
     const now = {
@@ -143,7 +145,7 @@ export class PendingRequestTracker {
 /** Returns the index of the last entry in an AppendEntries request, or prevLogIndex if it has none. */
 export const lastAppendedIndex = ({ prev, entries }: Append): number => (prev?.index ?? 0) + entries.length
 
-/** Whether a log has grown by something else than what a leader sent. */
+/** Whether the log grew by an entry that is not in the request, which suggests a missing line. */
 function hasOthers({ before, after }: TraceEvent, request: TraceMessage): boolean {
   const last = after.log.buffer.at(-1)
   if (request.kind !== 'AppendEntries' || last === undefined || after.log.length <= before.log.length)

@@ -10,7 +10,9 @@ import { nodeIndexToServerId } from './recorded-cluster.ts'
  * leaders append only entries of their own term (Raft §5.1, §5.2).
  */
 export class RoleTransitionChecker {
-  /** For each server, where it became a candidate without a new term. Asking for votes then is a problem. */
+  /**
+   * Each server's candidacy without a term increment. It is reported only if the server then requests votes.
+   */
   private readonly suspected: (TraceProblem | null)[] = []
   private readonly isComplete: boolean
 
@@ -51,9 +53,9 @@ function judgeLeader(event: TraceEvent, isComplete: boolean): TraceRuleViolation
   if (before === after || starts || after.role !== 'leader') return null
   if (before.role === 'leader' && before.term < after.term) {
     if (kind !== 'recv' || message?.term !== after.term || message.kind === 'RequestVoteReply') return null
-    // A vote for itself shows another election, in lines that are missing.
+    // An unchanged vote for itself suggests an unlogged election.
     if (after.vote.to === before.vote.to) return null
-    // If lines are missing, it may have won another election since, but no request tells it so.
+    // In an incomplete trace, a reply with the higher term may follow an unlogged election win.
     if (!isComplete && isReplyMessage(message)) return null
     return { kind: 'KeptLeading', was: before.term, term: after.term }
   }

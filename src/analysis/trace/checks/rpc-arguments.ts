@@ -9,7 +9,7 @@ import { logMatchesAt, nodeIndexToServerId } from './recorded-cluster.ts'
  * Checks that RequestVote and AppendEntries arguments match the sender's log and commitIndex (Raft Figure 2).
  */
 export class RpcArgumentChecker {
-  /** What is a problem unless the server's next line shows more of its log: few programs write a line for each entry. */
+  /** Mismatches to confirm against each server's next line, since few implementations log every append. */
   private readonly suspected: ({ readonly problem: TraceProblem; readonly message: TraceMessage } | null)[] =
     []
 
@@ -28,7 +28,7 @@ export class RpcArgumentChecker {
   }
 }
 
-/** What a message says about its sender's log that is not so. */
+/** Returns the mismatch between a request's arguments and its sender's state, or `null`. */
 function claimIn(message: TraceMessage, state: TraceServerState, to: number): TraceRuleViolation | null {
   if (message.kind === 'RequestVote' && state.role === 'candidate') return claimOfLog(message.last, state, to)
   if (message.kind === 'AppendEntries' && state.role === 'leader') return claimOfEntries(message, state, to)

@@ -15,7 +15,7 @@ export function splitTraceIntoRuns(events: readonly TraceEvent[]): (readonly Tra
   return [...runs, events.slice(begin)]
 }
 
-/** Where several servers start with nothing, one right after the other. */
+/** Returns the event indexes at which two or more servers in a row start with empty state. */
 function blankStarts(events: readonly TraceEvent[]): number[] {
   const isBlankStart = (event: TraceEvent | undefined) => event?.kind === 'start' && isBlank(event.after)
   return events.flatMap((event, i) =>
@@ -25,7 +25,7 @@ function blankStarts(events: readonly TraceEvent[]): number[] {
 
 const isBlank = ({ term, log }: TraceServerState): boolean => term <= 1 && log.length === 0
 
-/** Whether everything up to the next such place is by servers that have started here. */
+/** Whether all events up to the next run come from the servers that start at this index. */
 function isNewCluster(events: readonly TraceEvent[], start: number): boolean {
   const started = new Set<number>()
   let isStarting = true

@@ -31,7 +31,7 @@ export function checkInstallSnapshot(
     return fact === undefined ? null : { kind: 'SnapshotAgainstRule', fact }
   }
   const kept = acknowledged.upTo(moment.event.node, before.log)
-  // Figure 13, 6: entries that follow the snapshot's last one stay. A leader may already count on them.
+  // Entries after the snapshot must be retained (Raft Figure 13, rule 6), as the leader may rely on them.
   const isLost = kept !== null && kept.in === request.term && kept.index > after.log.length
   if (after.commit < before.commit || after.log.length < before.commit || isLost) {
     const fact = reactionTo(moment, request.term, last, 'SnapshotIgnored')
@@ -55,7 +55,7 @@ export function checkLogCompaction({ before, after, message }: TraceEvent): Trac
   return { kind: 'SnapshotTooLong', index: logIndex(log.base), commitIndex }
 }
 
-/** What the core says to the snapshot. */
+/** Runs the built-in Raft on the snapshot and returns its fact of the given kind, if any. */
 function reactionTo<Kind extends 'SnapshotIgnored' | 'SnapshotRefused'>(
   moment: TraceCheckContext,
   of: number,

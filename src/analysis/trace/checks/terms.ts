@@ -17,10 +17,10 @@ const BINDING: ReadonlySet<TraceMessage['kind']> = new Set([
 
 /** Checks that a server adopts the term of a message with a higher term (Raft §5.1). */
 export class TermAdoptionChecker {
-  /** For each server, what is a problem unless its next line has the higher term. */
+  /** Each server's suspected violation, which is dropped if its next line has the higher term. */
   private readonly suspected: (TraceProblem | null)[] = []
 
-  /** `requestOf` finds what the message answers; `null` if it answers nothing, or nobody knows what. */
+  /** Checks one event. The callback returns the request that a reply belongs to, or `null` if unknown. */
   judge(moment: TraceCheckContext, requestOf: () => TraceMessage | null): TraceProblem | null {
     const { event } = moment
     const { node, kind, before, after } = event
@@ -29,7 +29,7 @@ export class TermAdoptionChecker {
     if (suspected === null || kind === 'start' || kind === 'crash') return null
     const { what } = suspected
     if (what.kind !== 'HigherTermIgnored') return null
-    // An election in that very term began in the one before it.
+    // Starting an election for that term shows that the server had not adopted it.
     const isElection = after.role === 'candidate' && before.role !== 'leader' && before.term < after.term
     return after.term < what.fact.term || (isElection && after.term === what.fact.term) ? suspected : null
   }
@@ -37,7 +37,7 @@ export class TermAdoptionChecker {
   private suspect(moment: TraceCheckContext, requestOf: () => TraceMessage | null): TraceProblem | null {
     const { message, after, line, node } = moment.event
     if (message === null || !BINDING.has(message.kind) || (message.term ?? 0) <= after.term) return null
-    // A server may drop what answers a request of an earlier term.
+    // A server may ignore replies to requests from an earlier term.
     if (isReplyMessage(message) && requestOf()?.term !== after.term) return null
     const fact = adoptionOf(moment, message)
     return fact === null
@@ -46,7 +46,7 @@ export class TermAdoptionChecker {
   }
 }
 
-/** The core adopts the term of any message before it handles it, so any kind will do. */
+/** Returns the built-in Raft's TermAdopted fact. Any message kind works, since terms are checked first. */
 function adoptionOf(moment: TraceCheckContext, message: TraceMessage) {
   const { peer, after }: TraceEvent = moment.event
   const none = logIndex(0)

@@ -10,7 +10,10 @@ import { checkGrantedVote } from './votes.ts'
  * may come later, so these votes are checked at the end of the trace.
  */
 export class UnloggedVoteChecker {
-  /** What each voter would have done wrong with a vote, by term, voter and candidate; `null` where it was right. */
+  /**
+   * The problem that granting each request would be, or `null` if allowed. Keyed by term, voter and
+   * candidate.
+   */
   private readonly asked = new Map<string, (TraceProblem | null)[]>()
   private readonly arrived = new Set<string>()
 

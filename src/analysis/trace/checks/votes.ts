@@ -16,7 +16,7 @@ export function checkVoteRecorded(
     return null
   const { to, isSure } = after.vote
   const votedFor = cluster.voteOf(node, after)
-  // The trace may name it in another way.
+  // An unrecognized name in votedFor may be an alias of the candidate.
   if (!isSure || votedFor === nodeIndexToServerId(peer) || (votedFor === null && to !== null)) return null
   return { kind: 'VoteNotKept', candidate: nodeIndexToServerId(peer), term: after.term, votedFor }
 }

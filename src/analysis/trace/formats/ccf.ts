@@ -97,7 +97,9 @@ class CcfReader implements TraceLineReader {
   }
 }
 
-/** Elections compare only entries up to the last signature, so a log with more after it cannot be compared here. */
+/**
+ * CCF elections compare logs only up to the last signature, so logs that extend beyond it cannot be checked.
+ */
 const isAllCommittable = (about: JsonFieldReader, last: number): boolean =>
   about.number('committableindices') === last
 

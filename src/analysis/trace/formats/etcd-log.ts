@@ -24,12 +24,12 @@ type Groups = Readonly<Record<string, string>>
 // Lines can be megabytes long, so every pattern must fail in linear time: `\b` keeps a search from restarting inside a
 // word, and the `s` flag keeps `.*$` from failing at a stray carriage return.
 
-/** A logger may put a time before it. A dropped message reached no server. */
+/** Allows a prefix such as a timestamp, and excludes dropped messages. */
 const MESSAGE =
   /(?:^|(?<!dropped:)\s)(?<from>\w+)->(?<to>\w+) (?<type>Msg\w+) Term:(?<term>\d+) Log:(?<logTerm>\d+)\/(?<index>\d+)(?<rest>.*)$/s
 const ENTRY = /^(?<term>\d+)\/(?<index>\d+) Entry\w+ ?(?<command>.*)$/s
 const HARD_STATE = /^HardState Term:(?<term>\d+)(?: Vote:(?<vote>\w+))? Commit:(?<commit>\d+)/
-/** Whose messages, or whose new state, the next lines show. */
+/** A heading that names the server to which the following lines belong. */
 const HEADING = /^(?:> (?<node>\w+) (?<what>receiving messages|handling Ready)|process-ready (?<alone>\w+))$/
 const BECAME = /\b(?<node>\w+) became (?<role>[\w-]+) at term (?<term>\d+)$/
 /** A Ready that stores a snapshot. */
@@ -40,17 +40,17 @@ const RESTORED =
   /\b(?<node>\w+) \[commit: (?<commit>\d+), lastindex: \d+, lastterm: \d+\] restored snapshot \[index: (?<index>\d+), term: (?<logTerm>\d+)\]$/
 
 class EtcdLogReader implements TraceLineReader {
-  /** Whose lines these are, under a heading. */
+  /** The server named in the current heading. */
   private node: string | null = null
   private isReceiving = false
-  /** Whether the lines list new entries; the log lists committed ones, too. */
+  /** Whether the current section lists appended entries rather than committed ones. */
   private areNew = false
-  /** What the lines show of each server's log: the entries after `base`, up to `last`. */
+  /** The known range of each server's log: the entries after `base`, up to `last`. */
   private readonly known = new Map<string, { readonly base: number; readonly last: number }>()
-  /** The latest term that each server is known to have reached: few lines show it. */
+  /** Each server's highest known term, which most lines omit. */
   private readonly terms = new Map<string, number>()
 
-  /** A program may write the same lines as JSON. */
+  /** Structured loggers wrap the same text in a JSON `msg` field. */
   readonly json = (object: object): LineParseResult => {
     const message = coerceToString((object as { readonly msg?: unknown }).msg)
     return message === undefined ? null : this.text(message)
@@ -80,7 +80,7 @@ class EtcdLogReader implements TraceLineReader {
 
   private messageIn(groups: Groups): LineParseResult {
     const { from = '', to = '', type = '', rest = '' } = groups
-    // Messages to threads of the same server, and those that stand for a finished write.
+    // Skip local messages: those for storage threads, and self-addressed write acknowledgments.
     if (from === to || /Thread$/.test(from) || /Thread$/.test(to)) return null
     const message: EtcdMessage = {
       type,
@@ -98,7 +98,7 @@ class EtcdLogReader implements TraceLineReader {
     }))
     const node = this.isReceiving ? to : from
     const said = convertEtcdMessage(message, entries)
-    // Without a log of the server there is nothing to compare.
+    // The consistency check is impossible while the server's log is unknown.
     const isKnown = this.known.has(node)
     const about = said.kind === 'AppendEntries' && !isKnown ? { ...said, prev: null } : said
     const event = this.isReceiving ? 'recv' : 'send'
@@ -106,7 +106,7 @@ class EtcdLogReader implements TraceLineReader {
     return { ...recorded(node, event, state), peer: this.isReceiving ? from : to, message: about }
   }
 
-  /** What a message shows about the server that sends it, or has received it. */
+  /** Infers a server's term and role from a message that it sends or receives. */
   private stateBy(node: string, { kind, term }: TraceMessage, event: TraceEventKind): RecordedServerState {
     if (kind.startsWith('PreVote') || term === null || (event === 'recv' && kind === 'RequestVote')) return {}
     const leads = event === 'send' && kind === 'AppendEntries' && term >= (this.terms.get(node) ?? 0)
@@ -115,7 +115,7 @@ class EtcdLogReader implements TraceLineReader {
     return { term: this.reached(node, term), ...(role === undefined ? {} : { role }) }
   }
 
-  /** Messages can leave after their server has moved on to a later term. */
+  /** Updates and returns the server's highest term. A message can be sent after its term has ended. */
   private reached(node: string, term: number): number {
     const latest = Math.max(term, this.terms.get(node) ?? 0)
     this.terms.set(node, latest)
@@ -127,7 +127,7 @@ class EtcdLogReader implements TraceLineReader {
     const vote = groups['vote'] ?? null
     this.terms.set(node, term)
     const log = this.known.get(node)
-    // A commitIndex says little about a log that is not known.
+    // Ignore commitIndex while the log is unknown.
     if (log === undefined) return recorded(node, 'state', { term, vote })
     return recorded(node, 'state', {
       term,
@@ -137,7 +137,7 @@ class EtcdLogReader implements TraceLineReader {
     })
   }
 
-  /** Some entries were not logged. */
+  /** Represents unlogged entries up to `index` as a snapshot of unknown term. */
   private unknownTo(node: string, index: number): RecordedServerState {
     this.known.set(node, { base: index, last: index })
     return { snapshot: { index, term: 0 }, log: { from: null, entries: [] } }

@@ -36,7 +36,7 @@ export function convertEtcdMessage(message: EtcdMessage, entries: readonly Recor
     case 'MsgAppResp':
       return { kind: 'AppendEntriesReply', term, success: !reject }
     default:
-      // Heartbeats and others have no place in the log to compare.
+      // Heartbeats and other types carry no log position to check.
       return { kind: 'Other', name: type, term }
   }
 }

@@ -21,7 +21,7 @@ class EtcdStateReader implements TraceLineReader {
     const node = about?.text('nid')
     if (about === undefined || state === undefined || node === undefined)
       return line.text('tag') === 'trace' || !line.has('level') ? { why: 'It has no state.' } : null
-    // Seconds since 1970, with a fraction.
+    // Unix time in fractional seconds.
     const seconds = line.number('ts')
     return this.read(node, about, state, seconds === undefined ? null : Math.round(seconds * 1e6))
   }
@@ -50,7 +50,7 @@ class EtcdStateReader implements TraceLineReader {
     const event = eventOf(name)
     const isAccepted = event === 'send' && said?.kind === 'AppendEntriesReply' && said.success
     const other = event === 'send' ? sent?.to : sent?.from
-    // A server also sends itself messages, which stand for a finished write.
+    // Self-addressed messages acknowledge completed disk writes.
     const peer = other === undefined || other === node ? null : other
     return {
       node,

@@ -6,7 +6,7 @@ export class JsonFieldReader {
     for (const key in object) this.values.set(plainName(key), (object as Record<string, unknown>)[key])
   }
 
-  /** The first of these fields that is there. `null` means absent. */
+  /** Returns the first non-null value among the named fields, or `undefined`. */
   get(...names: readonly string[]): unknown {
     for (const name of names) {
       const value = this.values.get(name)
@@ -15,12 +15,12 @@ export class JsonFieldReader {
     return undefined
   }
 
-  /** Whether the field is there, if only as `null`. */
+  /** Whether the field exists, even with a value of `null`. */
   has(name: string): boolean {
     return this.values.has(name)
   }
 
-  /** Some encoders write large numbers as text. */
+  /** Also accepts numeric strings, which some encoders use for large numbers. */
   number(...names: readonly string[]): number | undefined {
     return coerceToNumber(this.get(...names))
   }
@@ -29,7 +29,7 @@ export class JsonFieldReader {
     return coerceToString(this.get(...names))
   }
 
-  /** The fields of an object inside this one. */
+  /** Returns a reader for a nested object. */
   inside(...names: readonly string[]): JsonFieldReader | undefined {
     const value = this.get(...names)
     return isNonArrayObject(value) ? new JsonFieldReader(value) : undefined
@@ -43,7 +43,7 @@ function plainName(key: string): string {
   const known = plainNames.get(key)
   if (known !== undefined) return known
   const plain = key.replace(/[^a-zA-Z0-9]/g, '').toLowerCase()
-  // A trace uses few names; one with endless new ones must not fill the memory.
+  // Bound the cache, since a trace may contain any number of distinct keys.
   if (plainNames.size < 1000) plainNames.set(key, plain)
   return plain
 }
@@ -58,5 +58,6 @@ export function coerceToNumber(value: unknown): number | undefined {
 export const coerceToString = (value: unknown): string | undefined =>
   typeof value === 'string' || typeof value === 'number' ? `${value}` : undefined
 
+/** Whether a value is an object other than `null` or an array. */
 export const isNonArrayObject = (value: unknown): value is object =>
   typeof value === 'object' && value !== null && !Array.isArray(value)

@@ -14,10 +14,10 @@ export interface LastLogIndexReport {
  */
 export class LogReconstructor {
   private readonly logs = new Map<string, RecordedLogEntry[]>()
-  /** What the leader of each term has. */
+  /** The leader's log for each term. */
   private readonly leaders = new Map<number, RecordedLogEntry[]>()
 
-  /** What to record of a server's log; `{}` if it is unchanged. */
+  /** Updates a server's log and returns the change, or `{}` if there is none. */
   after({ node, last, term, isLeader }: LastLogIndexReport): {
     log?: RecordedLog
     snapshot?: RecordedEntryId
@@ -27,7 +27,7 @@ export class LogReconstructor {
     this.logs.set(node, log)
     if (isLeader) this.leaders.set(term, log)
     if (known === undefined && last > 0) {
-      // It had a log before the trace began, of which nothing else is known.
+      // Entries that predate the trace are unknown.
       for (let i = 0; i < last; i++) log.push(UNKNOWN)
       return { log: { from: last + 1, entries: [] }, snapshot: { index: last, term: 0 } }
     }
@@ -39,7 +39,7 @@ export class LogReconstructor {
     return { log: { from, entries: log.slice(from - 1) } }
   }
 
-  /** A server has told the leader of a term that their logs agree up to an index. */
+  /** Replaces conflicting entries with the leader's, up to the index that the follower acknowledged. */
   agree(node: string, term: number, upTo: number): { log?: RecordedLog } {
     const log = this.logs.get(node)
     const leader = this.leaders.get(term)
@@ -51,7 +51,7 @@ export class LogReconstructor {
     return { log: { from: first + 1, entries: log.slice(first) } }
   }
 
-  /** The entries that the leader of a term sends. */
+  /** Returns `count` entries after index `prev` from the log of the term's leader. */
   sent(term: number, prev: number, count: number): RecordedLogEntry[] {
     const leader = this.leaders.get(term)
     return Array.from({ length: count }, (_, i) => leader?.[prev + i] ?? entryOf(term))

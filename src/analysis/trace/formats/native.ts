@@ -21,8 +21,8 @@ export const NATIVE_TRACE_FORMAT: TraceFormat = {
 }
 
 /**
- * Some programs count entries from 0, and have −1 where the paper has 0. That shows before there is any entry: in an empty
- * log, or a commitIndex of −1.
+ * Converts log indexes to the paper's 1-based form. A 0-based implementation is detected by an index of −1,
+ * which it logs while its log is still empty.
  */
 class Indexes {
   private first = 1
@@ -32,14 +32,14 @@ class Indexes {
     return index + 1 - this.first
   }
 
-  /** An encoder may leave out a zero, but not both numbers of a place that matters. */
+  /** Treats one missing field as 0, since encoders may omit zeros. Returns `null` if both are missing. */
   place(index: number | undefined, term: number | undefined): RecordedEntryId | null {
     if (index === undefined && term === undefined) return null
     return { index: this.from(index ?? 0), term: Math.max(0, term ?? 0) }
   }
 }
 
-/** Some programs write their roles as numbers. A server starts as a follower, and is a candidate after a timeout. */
+/** Decodes numeric roles, given that a server starts as a follower and is a candidate after a timeout. */
 class Roles {
   private readonly known = new Map<string, Role>()
 
@@ -48,7 +48,7 @@ class Roles {
     if (event === 'start') this.known.set(name, 'follower')
     const isNew = !this.known.has(name)
     if (event === 'timeout' && isNew) this.known.set(name, 'candidate')
-    // Without any start, the first number is that of a follower.
+    // Without a start event, assume that the first number seen means follower.
     else if (isNew) this.known.set(name, this.known.size === 0 ? 'follower' : 'leader')
     return this.known.get(name)
   }
@@ -129,7 +129,7 @@ function logOf(fields: JsonFieldReader): RecordedLog | undefined {
   if (!Array.isArray(log)) return undefined
   const from = fields.number('logfrom') ?? null
   const entries = parseLogEntries(log)
-  // A dummy entry keeps the indexes of some implementations simple.
+  // Some implementations keep a dummy entry at index 0.
   const hasDummy = entries[0]?.term === 0 && (from === null || from === 0)
   return { from: from === 0 ? 1 : from, entries: hasDummy ? entries.slice(1) : entries }
 }
@@ -147,7 +147,7 @@ function parseLogEntries(list: readonly unknown[]): RecordedLogEntry[] {
 
 const withoutCommand: RecordedLogEntry[] = []
 
-/** Most traces have only terms: entries of one term share one object. */
+/** Returns an entry without a command, interned by term because most traces log only terms. */
 function justTerm(term: number): RecordedLogEntry {
   if (!(term >= 0 && term < 10_000 && Number.isInteger(term))) return { term, command: null }
   for (let next = withoutCommand.length; next <= term; next++)
@@ -181,7 +181,7 @@ function typeOf(name: string): string {
   return plain
 }
 
-/** A message of a type with these fields. */
+/** Parses a message from its normalized type name and its fields. */
 function saidOf(type: string, fields: JsonFieldReader | undefined, indexes: Indexes): TraceMessage {
   const given = fields ?? new JsonFieldReader({})
   const term = given.number('term') ?? 0

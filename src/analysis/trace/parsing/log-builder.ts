@@ -17,10 +17,10 @@ import type { RecordedLogEntry, RecordedServerState } from '../parsed-line.ts'
  * memory.
  */
 export class TraceLogBuilder {
-  /** All entries seen, by index; few indexes have entries of more than one term. */
+  /** The interned entries by index. Most indexes have only one. */
   private readonly byIndex: LogEntry[][] = []
 
-  /** The log after a line; the same object if the line does not change it. */
+  /** Applies a line's changes to a log. Returns the same object if nothing changed. */
   after(was: Log, { log: told, snapshot }: RecordedServerState): Log {
     if (told === undefined && snapshot === undefined) return was
     const base = snapshot?.index ?? was.base
@@ -32,8 +32,8 @@ export class TraceLogBuilder {
   }
 
   /**
-   * The entries of `was` up to `last`, after a snapshot that ends at `base`. If some are not known, as after a lost line,
-   * all up to there are taken for a snapshot of unknown term.
+   * Returns the log that the new entries extend, compacted up to `base`. Missing entries up to `last` are
+   * represented as a snapshot of unknown term.
    */
   private startOf(was: Log, base: number, baseTerm: number, last: number): Log {
     const isSameBase = base === was.base && baseTerm === was.baseTerm
@@ -56,7 +56,7 @@ export class TraceLogBuilder {
     const first = Math.max(same, log.base + 1)
     if (first <= log.length) truncateLogFrom(log, logIndex(first))
     for (let index = same; index <= last; index++) {
-      if (index !== log.length + 1) continue // it is in the snapshot
+      if (index !== log.length + 1) continue // Covered by the snapshot.
       appendToLog(log, this.entry(index, entries[index - from] as RecordedLogEntry))
     }
     return log
@@ -69,7 +69,7 @@ export class TraceLogBuilder {
     return entry.command === null || own === this.entry(index, entry)
   }
 
-  /** Whether some server had these commands from an index on. */
+  /** Whether all of these entries, with their commands, were seen before at the indexes starting at `from`. */
   knows(from: number, entries: readonly RecordedLogEntry[]): boolean {
     return entries.every(({ term, command }, i) =>
       this.byIndex[from + i]?.some(
@@ -78,7 +78,7 @@ export class TraceLogBuilder {
     )
   }
 
-  /** The one object for this entry. If a line has only its term, it is the entry that others have in that place. */
+  /** Returns the interned entry. An entry without a command matches any with the same index and term. */
   entry(index: number, { term: of, command }: RecordedLogEntry): LogEntry {
     let known = this.byIndex[index]
     if (known === undefined) {
@@ -92,7 +92,7 @@ export class TraceLogBuilder {
   }
 }
 
-/** The trace's commands mean nothing here, but whether two are the same does. */
+/** Trace commands are opaque and are only compared for equality. */
 const payloadOf = (command: string | null): EntryPayload => ({ kind: 'Recorded', text: command ?? '' })
 
 const mayBe = ({ command: own }: LogEntry, command: string | null): boolean =>

@@ -41,22 +41,22 @@ export class TraceParser {
   private readonly logs = new TraceLogBuilder()
   private readonly habits: TraceLoggingConventions = { tellsVotes: false, repeatsSnapshots: false }
   private readonly servers: ServerStateTracker[] = []
-  /** The servers that have crashed and not started yet. */
+  /** The servers that have crashed and not yet restarted. */
   private readonly down = new Set<number>()
-  /** What each server's last line says. */
+  /** Each server's previous line. */
   private readonly last: ParsedTraceLine[] = []
   private readonly events: TraceEvent[] = []
   private readonly unreadable: UnreadableLine[] = []
-  /** One for each format, until a line shows which one the file has. */
+  /** One reader per format, until the format is detected. */
   private readers: readonly TraceLineReader[] = TRACE_FORMATS.map((format) => format.create())
   private line = 0
   private knowsCommit = false
   private hasGaps = false
   private tellsChanges = false
   private firstDamaged = Infinity
-  /** The time of the line before, for lines without one. */
+  /** The latest timestamp, reused for lines that have none. */
   private at = 0
-  /** The start of a line that is not complete yet. */
+  /** The incomplete last line of the previous chunk. */
   private rest = ''
 
   /** Parses the next chunk, which may end in the middle of a line. */
@@ -116,7 +116,7 @@ export class TraceParser {
     return best
   }
 
-  /** From now on the file has the format of this reader. Log files have other lines, too. */
+  /** Fixes the file's format. For text logs, earlier unrelated lines no longer count as errors. */
   private choose(reader: TraceLineReader): void {
     if (this.readers.length > 1 && reader.text !== undefined) this.unreadable.length = 0
     this.readers = [reader]
@@ -146,7 +146,7 @@ export class TraceParser {
       kind: read.event,
       starts: read.event === 'start' || wasDown,
       at: this.at,
-      // Nobody knows what came before a server's first line, or what it still knew after a crash.
+      // The previous state is unknown at a server's first line and after a crash.
       before: isFirst || wasDown ? after : state,
       after,
       early: read.early === true,
@@ -171,7 +171,7 @@ function readWith(reader: TraceLineReader, content: string | object): LineParseR
   }
 }
 
-/** Until now the servers had their places by when they were named first. */
+/** Returns the sorted server names, and renumbers the events' node indexes in place to match. */
 function inOrder(named: readonly string[], events: readonly Mutable<TraceEvent>[]): string[] {
   const names = [...named].sort((a, b) => Number(a) - Number(b) || (a < b ? -1 : 1))
   const places = named.map((name) => names.indexOf(name))
@@ -186,8 +186,8 @@ function inOrder(named: readonly string[], events: readonly Mutable<TraceEvent>[
 type Mutable<T> = { -readonly [K in keyof T]: T[K] }
 
 /**
- * Neither sending nor applying changes what a line shows. Some formats show a state only then, though, and a program that
- * writes a request down before it handles it shows in the answer what became of it.
+ * Whether the line should leave the state unchanged, as sends and applies do. The exceptions are formats that
+ * log before handling a message, and replies to the request on the previous line.
  */
 const changesNothing = (read: ParsedTraceLine, last: ParsedTraceLine | undefined): boolean =>
   (read.event === 'send' || read.event === 'apply') && !read.early && !answers(read, last)
@@ -195,7 +195,7 @@ const changesNothing = (read: ParsedTraceLine, last: ParsedTraceLine | undefined
 const answers = ({ peer, message }: ParsedTraceLine, last: ParsedTraceLine | undefined): boolean =>
   last?.event === 'recv' && last.peer === peer && message?.kind === `${last.message?.kind}Reply`
 
-/** No log is longer. A damaged line must not make the judges count to the end of one. */
+/** Upper bound on terms and indexes, so that a corrupt line cannot cause an enormous loop. */
 const HIGHEST = 100_000_000
 
 function hasSaneNumbers({ state, message }: ParsedTraceLine): boolean {
@@ -222,7 +222,7 @@ function parse(text: string): object | null {
   }
 }
 
-/** Numbers the servers in the order in which the trace names them. */
+/** Assigns indexes to server names in order of first appearance. */
 class Names {
   readonly all: string[] = []
   private readonly places = new Map<string, number>()

@@ -17,7 +17,7 @@ export class ServerStateTracker {
   private readonly name: string
   private readonly logs: TraceLogBuilder
   private readonly habits: TraceLoggingConventions
-  /** As of the line before. */
+  /** The state after the most recent line. */
   state: TraceServerState = NOTHING_YET
 
   constructor(name: string, logs: TraceLogBuilder, habits: TraceLoggingConventions) {
@@ -26,7 +26,7 @@ export class ServerStateTracker {
     this.habits = habits
   }
 
-  /** The state after the next line. */
+  /** Applies the server's next line and returns the new state. */
   after(line: ParsedTraceLine): TraceServerState {
     const { state: told } = line
     const was = this.state
@@ -42,7 +42,7 @@ export class ServerStateTracker {
     return this.state
   }
 
-  /** Whether a log begins with entry 1. `start` gives the whole state. */
+  /** Whether the line's log starts at index 1 rather than after the current snapshot. */
   private startsAnew({ event, state: { log, snapshot } }: ParsedTraceLine): boolean {
     const { base, baseTerm } = this.state.log
     if (snapshot !== undefined && snapshot.index === base && snapshot.term === baseTerm)
@@ -50,7 +50,7 @@ export class ServerStateTracker {
     if (log === undefined || snapshot !== undefined) return false
     if (event === 'start') return true
     if (base === 0 || log.from !== null) return false
-    // After a restart whose line is missing, the log from before the snapshot can be back. Terms never fall in one log.
+    // An unlogged restart can restore the uncompacted log. A first term below the snapshot's reveals that.
     const follows = (log.entries[0]?.term ?? baseTerm) >= baseTerm
     if (this.habits.repeatsSnapshots || !follows) return true
     return this.logs.knows(1, log.entries) && !this.logs.knows(base + 1, log.entries)
@@ -63,7 +63,7 @@ export class ServerStateTracker {
     if (told !== undefined && told !== null && line.event !== 'start') this.habits.tellsVotes = true
     if (told === undefined) {
       const isGiven = given !== null && now === given.term
-      // A program that tells of votes has not kept this one.
+      // This implementation logs changes to votedFor, so it did not store this vote.
       if (isGiven && this.habits.tellsVotes && was.to === null) return { to: null, isSure: true }
       if (isGiven) return { to: given.to, isSure: true }
       return now === wasTerm ? was : { to: was.to, isSure: false }
@@ -82,7 +82,7 @@ const NOTHING_YET: TraceServerState = {
   log: emptyLog(),
 }
 
-/** The vote that a line itself shows: an answer that grants one, or a candidacy. */
+/** Returns the vote implied by a granted RequestVote or by the server's own candidacy, or `null`. */
 function voteIn(
   { event, peer, message, reply, state }: ParsedTraceLine,
   name: string,
@@ -97,7 +97,7 @@ function voteIn(
   return null
 }
 
-/** A restarted server may have forgotten its commitIndex (Figure 2), or know it from its snapshot. */
+/** commitIndex is volatile (Raft Figure 2), so after a restart it defaults to the snapshot's last index. */
 function commitAfter({ event, state }: ParsedTraceLine, was: TraceServerState): LogIndex {
   if (state.commit !== undefined) return logIndex(state.commit)
   return event === 'start' ? logIndex(state.snapshot?.index ?? 0) : was.commit

@@ -46,7 +46,7 @@ class Telling {
     this.server = nodeIndexToServerId(event.node)
   }
 
-  /** §5.1 */
+  /** Facts about adopting a higher term (Raft §5.1). */
   ofTerm(): readonly RaftFact[] {
     const { before, after, message, peer, kind } = this.event
     if (after.term <= before.term || kind !== 'recv' || message === null || message.term !== after.term)
@@ -69,7 +69,7 @@ class Telling {
     ]
   }
 
-  /** §5.2 */
+  /** Facts about elections and role changes (Raft §5.2). */
   ofRole(): readonly RaftFact[] {
     const { before, after, kind } = this.event
     const { role, term } = after
@@ -94,7 +94,7 @@ class Telling {
     return [{ kind: 'YieldedToLeader', rule: '§5.2', server: this.server, leader, term: after.term }]
   }
 
-  /** What it granted, refused or accepted. */
+  /** Facts about granting, rejecting or accepting a request. */
   ofAnswer(answer: TraceMessage | null): readonly RaftFact[] {
     const { server } = this
     const { peer, after, message, kind } = this.event
@@ -114,7 +114,9 @@ class Telling {
     return [{ kind: 'HeartbeatAccepted', rule: '§5.2', server, leader: other, upTo }]
   }
 
-  /** The reasons of a decision, if the core decides the same. */
+  /**
+   * Returns the built-in Raft's facts of the given kinds for the request, or none if it decides differently.
+   */
   private toldByTheCore(request: TraceMessage | null, kinds: ReadonlySet<Fact['kind']>): readonly RaftFact[] {
     const { replay, server } = this
     const { before, peer } = this.event
@@ -129,7 +131,7 @@ class Telling {
     return (reaction?.facts ?? []).filter(({ kind }) => kinds.has(kind))
   }
 
-  /** §5.3, §7 */
+  /** Facts about log changes and snapshots (Raft §5.3, §7). */
   ofLog(): readonly RaftFact[] {
     const { before, after, message, peer } = this.event
     const { server, replay } = this
@@ -175,7 +177,7 @@ class Telling {
     return [{ kind: 'SnapshotInstalled', rule: '§7', ...loaded }]
   }
 
-  /** §5.3, §5.4.2 */
+  /** Facts about an advance of commitIndex (Raft §5.3, §5.4.2). */
   ofCommit(): readonly RaftFact[] {
     const { before, after } = this.event
     const { server, replay, step } = this
@@ -195,7 +197,7 @@ class Telling {
 }
 
 const GRANTS: ReadonlySet<Fact['kind']> = new Set(['VoteGranted'])
-/** Nothing is said of why it got the vote. */
+/** Marking both vote rules as broken keeps the narration from giving a reason for the vote. */
 const WITHOUT_REASON = ['voteTwice', 'voteWithoutComparing'] as const
 const REFUSALS: ReadonlySet<Fact['kind']> = new Set(['VoteRefused', 'PreVoteRefused', 'AppendRefused'])
 
@@ -204,7 +206,7 @@ const isRefusal = (answer: TraceMessage): boolean =>
 
 const nextTerm = ({ term: now }: TraceServerState) => term(now + 1)
 
-/** The last index up to which two logs are the same. Logs that share an entry share those before it. */
+/** Returns the last index of two logs' common prefix, relying on Log Matching. */
 function lastInCommon(a: Log, b: Log): number {
   let index = Math.min(a.length, b.length)
   while (index > Math.max(a.base, b.base) && a.buffer[index - 1 - a.base] !== b.buffer[index - 1 - b.base])

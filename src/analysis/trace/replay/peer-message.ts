@@ -4,7 +4,7 @@ import type { PeerMessage } from '../../../core/raft/model/messages.ts'
 import type { TraceMessage } from '../parsed-line.ts'
 import type { TraceLogBuilder } from '../parsing/log-builder.ts'
 
-/** What a trace does not tell of any message. */
+/** Defaults for fields that traces never record. */
 const UNKNOWN = { leader: null, rpcId: 0 } as const
 const NOWHERE = { index: 0, term: 0 } as const
 const EMPTY = {

@@ -20,7 +20,7 @@ export interface ReplayMessage {
   readonly after: number
 }
 
-/** Of messages that nobody is seen to send or to receive, only half of the way is shown. It takes so long if no other does. */
+/** The latency in µs to assume if no message has both a send and a receive line. */
 const SHORT = 2000
 
 /** Returns the trace's Raft messages in send order. A missing send or receive time is estimated. */
@@ -78,7 +78,7 @@ function unsentBy({ events, times }: TraceTimeline, step: number, half: number):
   }
 }
 
-/** What an event sends: an answer has no line of its own if it stands beside its request. */
+/** Returns the message that an event sends, which may be a reply logged on its request's line. */
 function saidBy({ kind, peer, message, reply }: TraceEvent): TraceMessage | null {
   if (peer < 0) return null
   return kind === 'send' ? message : reply
@@ -87,10 +87,10 @@ function saidBy({ kind, peer, message, reply }: TraceEvent): TraceMessage | null
 const requestOf = (event: TraceEvent | undefined): TraceMessage | null =>
   event?.kind === 'recv' ? event.message : null
 
-/** Others are in the lines, but not in the language of the page. */
+/** Unknown message types cannot be drawn. */
 const isShown = ({ kind }: TraceMessage): boolean => kind !== 'Other'
 
-/** Half of what most messages take. */
+/** Returns half the median latency in µs. Messages with only one logged end are drawn for half their path. */
 function halfOf(messages: readonly ReplayMessage[]): number {
   const some = messages.filter((_, i) => i % Math.ceil(messages.length / 1000) === 0)
   const times = some.map(({ sentAt, endsAt }) => endsAt - sentAt).sort((a, b) => a - b)

@@ -14,16 +14,16 @@ import { buildTraceTimeline, type TraceTimeline } from './timeline.ts'
 export class TraceReplay {
   readonly recording: ParsedTrace
   readonly timeline: TraceTimeline
-  /** All messages, in the order of sending. */
+  /** All messages, in send order. */
   readonly messages: readonly ReplayMessage[]
   /** Each server's initial role, term and up/down status, followed by every change to them. */
   readonly conditions: readonly ServerStatusChange[]
   readonly ids: readonly ServerId[]
   /** The steps of each server. */
   private readonly steps: readonly (readonly number[])[]
-  /** By the lines of the file: how many steps are over behind each; 0 for a line that is no event. */
+  /** For each line number, the step count through its event, or 0 if the line has no event. */
   private readonly byLine: Int32Array
-  /** Who led each term. */
+  /** The leader of each term. */
   private readonly leaders = new Map<number, ServerId>()
 
   constructor(recording: ParsedTrace) {
@@ -56,7 +56,7 @@ export class TraceReplay {
     return flights[flights.length >> 1] ?? 0
   }
 
-  /** The server that a vote is for; `null` for nobody. */
+  /** Returns the state's votedFor as a server ID, or `null` if it is unset or unrecognized. */
   votedFor({ vote: { to } }: TraceServerState): ServerId | null {
     const node = to === null ? -1 : this.recording.names.indexOf(to)
     return node < 0 ? null : nodeIndexToServerId(node)

@@ -1,4 +1,4 @@
-/** So many letters fit onto a server. */
+/** The number of characters that fit on a server's icon. */
 const ROOM = 5
 
 /**
@@ -21,7 +21,7 @@ function withoutCommon(names: readonly string[]): readonly string[] {
   const [first = ''] = names
   let start = 0
   while (start < first.length && names.every((name) => name[start] === first[start])) start++
-  // A number is not torn apart: 10 and 11 stay what they are.
+  // Do not split a number: 10 and 11 must not become 0 and 1.
   while (start > 0 && /\d/.test(first[start - 1] ?? '')) start--
   return names.map((name) => name.slice(start))
 }

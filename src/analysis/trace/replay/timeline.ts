@@ -16,9 +16,9 @@ export interface TraceTimeline {
   readonly hasClock: boolean
 }
 
-/** Between two runs of the same file. */
+/** The gap in µs between consecutive runs in one file. */
 const PAUSE = 200_000
-/** So much time for each event is the least that a clock shows: below it, the numbers only count something. */
+/** Timestamps that advance by fewer µs per event than this are treated as sequence numbers. */
 const LEAST_PER_EVENT = 10
 const STEP = 1000
 
@@ -51,8 +51,8 @@ export function buildTraceTimeline(recorded: readonly TraceEvent[]): TraceTimeli
 }
 
 /**
- * Equal messages, such as heartbeats, are paired from the last one on: if the network has lost the first ones, the others still
- * take no longer than usual.
+ * Pairs identical messages, such as heartbeats, from last to first, so that early losses do not inflate the
+ * latency of later messages.
  */
 function nearestSenders({ senders, equals, isInOrder }: SendReceivePairing): Int32Array {
   if (!isInOrder) return senders
@@ -69,8 +69,8 @@ function nearestSenders({ senders, equals, isInOrder }: SendReceivePairing): Int
 }
 
 /**
- * Sets the times of a run that begins at `begin`, and returns its end. No message arrives before it was sent, so a clock
- * that says otherwise is behind.
+ * Fills in the times of one run and returns its end time. A server's clock is shifted forward whenever it
+ * would receive a message before it was sent.
  */
 function putTimes(
   events: readonly TraceEvent[],

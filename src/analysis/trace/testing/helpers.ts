@@ -18,7 +18,7 @@ export function checkTraceLines(lines: readonly (string | object)[]): {
   }
 }
 
-/** Writes the trace of a run into `lines`. */
+/** A trace writer for tests that collects its output in `lines`. */
 export class InMemoryTraceWriter extends TraceWriter {
   readonly lines: TraceOutputLine[]
 

@@ -10,7 +10,7 @@ export interface RaftMutant {
   readonly to: string
 }
 
-/** `file: name, from, to` of each. */
+/** The mutations, keyed by source file. */
 const IN: Readonly<Record<string, readonly (readonly [name: string, from: string, to: string])[]>> = {
   'election/ballot.ts': [
     [

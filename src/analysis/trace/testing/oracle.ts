@@ -16,10 +16,10 @@ export interface FirstRuleViolation {
   readonly what: string
 }
 
-/** What a correct server would be in the place of one with a mistake, as long as nothing of it shows. */
+/** The state that a correct server would have in place of the mutated one. */
 interface Right {
   readonly server: Server
-  /** What it has saved, and whether it did so in this step. */
+  /** The persistent state that it would have written. */
   readonly disk: { readonly term: Term; readonly vote: Server['votedFor']; readonly log: Log }
   readonly saves: boolean
 }
@@ -34,7 +34,7 @@ export class MutationTestOracle extends InMemoryTraceWriter {
   private readonly right: Right[] = []
   private outgoing: Message[] = []
   private readonly simulated: World
-  /** Who has voted for whom, by term and candidate. */
+  /** The voters, keyed by term and candidate. */
   private readonly votes = new Map<string, Set<unknown>>()
   /** The terms of all committed entries, by index. */
   private readonly committed: number[] = [0]
@@ -69,7 +69,7 @@ export class MutationTestOracle extends InMemoryTraceWriter {
   }
 
   override end(): void {
-    // A server that gave up in the middle of a step has no state to show.
+    // A server that threw in the middle of a step has no consistent state to log.
     if (this.hasFailed || this.simulated?.halted?.fact.kind === 'Impossible') return
     const from = (this.lines?.length ?? 0) + 1
     super.end()
@@ -91,8 +91,8 @@ export class MutationTestOracle extends InMemoryTraceWriter {
   }
 
   /**
-   * A leader that a majority has voted for is right, even if it does not know that yet. So is a server that takes an entry
-   * for committed, if it is. A trace does not show what a server knew.
+   * Detects a premature but harmless decision: leading with a majority of votes cast, or committing an entry
+   * that is in fact committed. A trace cannot reveal these, because it does not show what the server knew.
    */
   private luckOf({ server }: Host, was: Server, right: Server): 'leads' | 'commits' | null {
     const { hosts } = this.simulated
@@ -100,7 +100,7 @@ export class MutationTestOracle extends InMemoryTraceWriter {
     if (server.role === 'leader' && right.role !== 'leader') {
       const isElected = 2 * ((this.votes.get(`${currentTerm} ${id}`)?.size ?? 0) + 1) > hosts.length
       const goesOn = was.role === 'leader' && was.currentTerm === currentTerm
-      // It need not step down by itself.
+      // Stepping down within a term is optional.
       return (goesOn ? right.currentTerm === currentTerm : isElected) ? 'leads' : null
     }
     if (commitIndex <= right.commitIndex || commitIndex <= log.base || !isSameLog(log, right.log)) return null
@@ -111,7 +111,9 @@ export class MutationTestOracle extends InMemoryTraceWriter {
     return isHeld || this.committed[commitIndex] === entry.term ? 'commits' : null
   }
 
-  /** The correct core's step. `null` if it would not go on: then another server was wrong before. */
+  /**
+   * Runs the step on the correct implementation. Returns `null` if it throws because of an earlier violation.
+   */
   private stepRightly(host: Host, input: ServerInput, sent: Message[]): Right | null {
     const right = this.right[host.id] ?? rightOf(host.server, null)
     const server = copyServer(host.server)
@@ -146,7 +148,7 @@ export class MutationTestOracle extends InMemoryTraceWriter {
   }
 }
 
-/** What to expect from now on. A server may do less than a correct one, which then counts as right. */
+/** Returns the baseline for the next step. Making less progress than a correct server is allowed. */
 function rightOf(now: Server, right: Right | null): Right {
   const server = copyServer(now)
   if (right === null) return { server, disk: diskOf(now), saves: false }
@@ -157,7 +159,7 @@ function rightOf(now: Server, right: Right | null): Right {
 
 const diskOf = ({ currentTerm: term, votedFor: vote, log }: Server) => ({ term, vote, log: copyLog(log) })
 
-/** What a correct server would know about another one, where a mistake has it know more. */
+/** Limits a peer's matchIndex and vote to what a correct server would have recorded. */
 function knownRightly(peer: Peer, right: readonly Peer[]): Peer {
   const known = right.find(({ id }) => id === peer.id)
   if (known === undefined) return peer
@@ -165,7 +167,7 @@ function knownRightly(peer: Peer, right: readonly Peer[]): Peer {
   return { ...peer, matchIndex, vote: peer.vote === 'granted' ? known.vote : peer.vote }
 }
 
-/** What a server did that the correct one would not, if Raft forbids it. */
+/** Returns a label for the first forbidden deviation from the correct server, or `null`. */
 function mistakeIn(
   now: Server,
   was: Server,
@@ -174,11 +176,11 @@ function mistakeIn(
   rightly: readonly Message[],
   input: ServerInput,
 ): string | null {
-  // The term in an answer to a pre-vote binds nobody.
+  // Adopting the term of a PreVote reply is optional.
   const isPreVote = input.kind === 'Message' && input.message.kind === 'PreVoteReply'
   if (isPreVote && now.currentTerm < right.currentTerm && right.role === 'follower') return null
   if (now.role === 'leader' && right.role !== 'leader') return 'leads'
-  // It may start an election at any time.
+  // A server may start an election at any time.
   if (now.currentTerm > right.currentTerm && now.role === 'candidate') return null
   if (now.currentTerm !== right.currentTerm) return `term ${now.currentTerm}, not ${right.currentTerm}`
   const hadVoted =

@@ -1,7 +1,5 @@
-/**
- * Transforms that imitate other implementations' logging. Every input line must contain the full server
- * state.
- */
+// Transforms that imitate other implementations' logging. Every input line must contain the full server
+// state.
 
 import type { TraceOutputLine } from '../writing/trace-writer.ts'
 

@@ -9,7 +9,7 @@ import type { InFlightMessage } from '../../../core/simulation/network.ts'
 import type { World } from '../../../core/simulation/world.ts'
 import { serializeLogEntry, serializeMessageFields } from './message-fields.ts'
 
-/** The state of a server that its lines have shown so far. */
+/** A server's state as of its last written line. */
 interface Written {
   up: boolean
   readonly state: Record<string, unknown>
@@ -29,7 +29,7 @@ export interface TraceOutputLine {
 export class TraceWriter implements SimulationObserver {
   private readonly world: World
   private readonly write: (line: TraceOutputLine) => void
-  /** Whether each line has the whole state, as a simple program writes it. */
+  /** Whether every line contains the full state instead of only the changes. */
   private readonly whole: boolean
   private readonly written: Written[] = []
   private at = 0 as Micros
@@ -50,13 +50,13 @@ export class TraceWriter implements SimulationObserver {
   }
 
   sent({ message, name }: InFlightMessage): void {
-    const isCopy = name.copy > 0 // which the network made
+    const isCopy = name.copy > 0 // Duplicated by the network.
     if (!isCopy && isServer(message.from) && isServer(message.to)) this.sends.push(message)
   }
 
   ended({ message }: InFlightMessage, how: 'arrived' | 'lost'): void {
     if (how === 'lost') return
-    // A server that was paused takes several messages in one event.
+    // A resumed server receives several messages in one event.
     this.end()
     if (isServer(message.to)) this.received = message
   }
@@ -64,7 +64,7 @@ export class TraceWriter implements SimulationObserver {
   fact(_fact: Fact): void {}
   redirected(): void {}
 
-  /** Writes down what the last event did. To be called after the run. */
+  /** Flushes the lines of the most recent event. Must be called after the run. */
   end(): void {
     const { received, sends } = this
     this.received = null
@@ -151,7 +151,7 @@ function logOf(log: Log): object {
   return { ...snap, log: log.buffer.slice(0, log.length - log.base).map(serializeLogEntry) }
 }
 
-/** Only the new entries, if there is nothing else that changed. */
+/** Returns only the appended entries if the log merely grew, and otherwise the whole log. */
 function logSince(log: Log, was: Log): object {
   if (isSameLog(log, was)) return {}
   if (log.buffer !== was.buffer || log.base !== was.base || log.length < was.length) return logOf(log)
