@@ -20,7 +20,7 @@ self.onmessage = (event) => ++requests > 12 ? undefined : handle(event)`
 const violationScript = (fromMicros: number) => `
 const post = self.postMessage.bind(self)
 self.postMessage = (reply) => {
-  const frame = reply.answer
+  const frame = reply.response
   if (frame?.servers !== undefined && frame.time >= ${fromMicros}) {
     const event = frame.events - 1
     const violation = { kind: 'ElectionSafety', event, at: frame.at, servers: [3, 4], term: 1 }
@@ -35,7 +35,7 @@ self.postMessage = (reply) => {
 const mutationScript = (fromMs: number, mutation: string) => `
 const post = self.postMessage.bind(self)
 self.postMessage = (reply) => {
-  const frame = reply.answer
+  const frame = reply.response
   if (frame?.servers !== undefined && frame.time >= ${fromMs * 1000}) { ${mutation} }
   post(reply)
 }`

@@ -17,12 +17,12 @@ const USAGE = `Usage: logs LOG… [--down SERVERS] [--json]
 
 async function main(args: readonly string[]): Promise<void> {
   const { board, json } = readOptions(args)
-  const answer = analyzeLogBoard(board)
+  const analysis = analyzeLogBoard(board)
   const link =
-    answer.kind === 'possible'
-      ? await encodeScenarioLink(buildBoardHistoryScenario(answer.replay), null)
+    analysis.kind === 'possible'
+      ? await encodeScenarioLink(buildBoardHistoryScenario(analysis.replay), null)
       : null
-  printOutput(json ? formatJson(answer, link) : formatText(board, answer, link))
+  printOutput(json ? formatJson(analysis, link) : formatText(board, analysis, link))
 }
 
 function readOptions(args: readonly string[]): { readonly board: LogBoardState; readonly json: boolean } {
@@ -32,13 +32,13 @@ function readOptions(args: readonly string[]): { readonly board: LogBoardState; 
   if (!parsed.ok) throw new UsageError(parsed.sentence)
   const down = values.down.split(/[\s,]+/).filter((word) => word !== '')
   const ids = down.map((word) => Number(word.replace(/^s/i, '')))
-  const wrong = down.find((_, i) => parsed.board[(ids[i] as number) - 1] === undefined)
-  if (wrong !== undefined)
+  const unknownServer = down.find((_, i) => parsed.board[(ids[i] as number) - 1] === undefined)
+  if (unknownServer !== undefined)
     throw new UsageError(
-      `--down names "${wrong}", but there ${parsed.board.length === 1 ? 'is only S1' : `are S1 to S${parsed.board.length}`}.`,
+      `--down names "${unknownServer}", but there ${parsed.board.length === 1 ? 'is only S1' : `are S1 to S${parsed.board.length}`}.`,
     )
   return {
-    board: parsed.board.map((one, s) => (ids.includes(s + 1) ? { ...one, up: false } : one)),
+    board: parsed.board.map((server, s) => (ids.includes(s + 1) ? { ...server, up: false } : server)),
     json: values.json,
   }
 }
@@ -66,26 +66,27 @@ const describeUnknownOption = (message: string): string =>
 
 const REACHABLE = { possible: true, impossible: false, undecided: null } as const
 
-function formatJson(answer: LogBoardAnalysis, link: string | null): string {
-  const { candidates, commitStatuses } = answer.kind === 'impossible' ? { candidates: [], fates: [] } : answer
+function formatJson(analysis: LogBoardAnalysis, link: string | null): string {
+  const { candidates, commitStatuses } =
+    analysis.kind === 'impossible' ? { candidates: [], fates: [] } : analysis
   return JSON.stringify({
-    reachable: REACHABLE[answer.kind],
-    why: describeLogReachability(answer),
+    reachable: REACHABLE[analysis.kind],
+    why: describeLogReachability(analysis),
     link,
     electable: candidates.filter(({ wins }) => wins).map(({ server }) => formatNodeName(server)),
     committed: commitStatuses,
   })
 }
 
-function formatText(board: LogBoardState, answer: LogBoardAnalysis, link: string | null): string {
-  if (answer.kind === 'impossible') return describeLogReachability(answer)
+function formatText(board: LogBoardState, analysis: LogBoardAnalysis, link: string | null): string {
+  if (analysis.kind === 'impossible') return describeLogReachability(analysis)
   return [
-    describeLogReachability(answer),
-    ...answer.candidates.map((one, s) => {
+    describeLogReachability(analysis),
+    ...analysis.candidates.map((candidate, s) => {
       const log = (board[s]?.log ?? []).map(
-        (term, i) => `${term}${COMMIT_MARKERS[answer.commitStatuses[s]?.[i] ?? 'maybe']}`,
+        (term, i) => `${term}${COMMIT_MARKERS[analysis.commitStatuses[s]?.[i] ?? 'maybe']}`,
       )
-      return `${formatNodeName(one.server)}  ${log.join(' ').padEnd(24)}  ${describeBoardCandidate(one, board.length)}`
+      return `${formatNodeName(candidate.server)}  ${log.join(' ').padEnd(24)}  ${describeBoardCandidate(candidate, board.length)}`
     }),
     '! is committed, ? may be',
     ...(link === null ? [] : [link]),

@@ -51,8 +51,8 @@ test.each([
   [['--seconds', 'few'], /^--seconds needs a whole number from 1 to 86400, not "few"\.$/],
   [['--seed', '-1'], /--seed/],
   [['--fast'], /--fast[\s\S]*Usage: search/],
-])('%j is a usage error', (args, words) => {
+])('%j is a usage error', (args, message) => {
   const { status, stdout, stderr } = search(...args)
   expect([status, stdout]).toEqual([2, ''])
-  expect(stderr).toMatch(words)
+  expect(stderr).toMatch(message)
 })

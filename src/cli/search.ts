@@ -39,7 +39,7 @@ const BATCH_SIZE = 50
 const CORRECT_SETTINGS: Settings = { ...DEFAULT_SETTINGS, sessions: true }
 
 interface Options {
-  readonly breakages: readonly SearchableBug[]
+  readonly bugs: readonly SearchableBug[]
   readonly settings: Settings
   readonly wanted: readonly SearchFindingKind[] | null
   readonly seconds: number
@@ -62,36 +62,36 @@ interface ShrinkStats {
 
 async function main(args: readonly string[]): Promise<void> {
   const options = readOptions(args)
-  const { found, effort } = runSearch(options)
+  const { found, stats } = runSearch(options)
   if (found === null) {
-    if (options.json) printOutput(JSON.stringify({ ...effort, found }))
-    else printOutput(`No violation in ${formatStats(effort)}. This does not prove that there is none.`)
+    if (options.json) printOutput(JSON.stringify({ ...stats, found }))
+    else printOutput(`No violation in ${formatStats(stats)}. This does not prove that there is none.`)
     return
   }
   const start = performance.now()
   const minimized = shrinkCounterexample(found, { settings: options.settings })
   const [before, after] = [found.setup.script.length, minimized.setup.script.length]
   const sizes = { before, after, seconds: (performance.now() - start) / 1000 }
-  const [only, ...others] = options.breakages
-  const opened = buildCounterexampleScenario(
+  const [only, ...others] = options.bugs
+  const packaged = buildCounterexampleScenario(
     minimized,
     only !== undefined && others.length === 0 ? only.title : '',
   )
-  const link = await encodeCounterexampleLink(minimized, opened)
+  const link = await encodeCounterexampleLink(minimized, packaged)
   printOutput(
     options.json
-      ? formatJson(minimized, opened, effort, sizes, link)
-      : formatText(minimized, opened, effort, sizes, link),
+      ? formatJson(minimized, packaged, stats, sizes, link)
+      : formatText(minimized, packaged, stats, sizes, link),
   )
 }
 
 function readOptions(args: readonly string[]): Options {
   const values = parseArguments(args)
-  const breakages = values.break.map(parseBreakage)
+  const bugs = values.break.map(parseBugName)
   return {
-    breakages,
-    settings: breakages.length === 0 ? CORRECT_SETTINGS : settingsWithBugs(breakages),
-    wanted: parseProperty(values.property, breakages),
+    bugs,
+    settings: bugs.length === 0 ? CORRECT_SETTINGS : settingsWithBugs(bugs),
+    wanted: parseProperty(values.property, bugs),
     seconds: parseInteger('--seconds', values.seconds, 1, 86_400),
     seed: parseInteger('--seed', values.seed, 0, 4_294_967_295),
     json: values.json,
@@ -113,60 +113,60 @@ function parseArguments(args: readonly string[]) {
   }
 }
 
-function parseBreakage(name: string): SearchableBug {
+function parseBugName(name: string): SearchableBug {
   const found = findBugByName(name)
   if (found !== undefined) return found
-  const known = SEARCHABLE_BUGS.map((one) => one.name).join(', ')
+  const known = SEARCHABLE_BUGS.map((bug) => bug.name).join(', ')
   throw new UsageError(`There is no rule "${name}" to break. There are: ${known}.`)
 }
 
 function parseProperty(
   name: string | undefined,
-  breakages: readonly SearchableBug[],
+  bugs: readonly SearchableBug[],
 ): readonly SearchFindingKind[] | null {
-  if (name === undefined) return expectedViolationKinds(breakages)
+  if (name === undefined) return expectedViolationKinds(bugs)
   if (name === 'any') return null
-  const kind = SEARCH_FINDING_KINDS.find((one) => one === name)
+  const kind = SEARCH_FINDING_KINDS.find((known) => known === name)
   if (kind !== undefined) return [kind]
   throw new UsageError(`There is no property "${name}". There are: any, ${SEARCH_FINDING_KINDS.join(', ')}.`)
 }
 
-function parseInteger(option: string, given: string, min: number, max: number): number {
-  const value = Number(given)
-  if (given.trim() !== '' && Number.isInteger(value) && value >= min && value <= max) return value
-  throw new UsageError(`${option} needs a whole number from ${min} to ${max}, not "${given}".`)
+function parseInteger(option: string, input: string, min: number, max: number): number {
+  const value = Number(input)
+  if (input.trim() !== '' && Number.isInteger(value) && value >= min && value <= max) return value
+  throw new UsageError(`${option} needs a whole number from ${min} to ${max}, not "${input}".`)
 }
 
 /** Searches until it finds a counterexample or reaches the time limit. */
 function runSearch(options: Options): {
   readonly found: Counterexample | null
-  readonly effort: SearchStats
+  readonly stats: SearchStats
 } {
-  const { settings, wanted, seed, breakages } = options
+  const { settings, wanted, seed, bugs } = options
   const search = new CounterexampleSearch({
     settings,
     wanted,
     seed,
-    extraFaults: breakages.flatMap((one) => one.extraFaults),
+    extraFaults: bugs.flatMap((bug) => bug.extraFaults),
   })
   const start = performance.now()
   for (;;) {
     const { found, scenarios, events } = search.step(BATCH_SIZE)
     const seconds = (performance.now() - start) / 1000
-    if (found !== null || seconds >= options.seconds) return { found, effort: { scenarios, events, seconds } }
+    if (found !== null || seconds >= options.seconds) return { found, stats: { scenarios, events, seconds } }
   }
 }
 
 function formatStats({ scenarios, events, seconds }: SearchStats): string {
   const count = (n: number) => Math.round(n).toLocaleString('en')
-  const some = `${count(scenarios)} ${pluralForm(scenarios, 'scenario')}`
-  return `${some}, ${count(events)} events, ${count(scenarios / seconds)} a second, ${seconds.toFixed(1)} s`
+  const scenarioCount = `${count(scenarios)} ${pluralForm(scenarios, 'scenario')}`
+  return `${scenarioCount}, ${count(events)} events, ${count(scenarios / seconds)} a second, ${seconds.toFixed(1)} s`
 }
 
 function formatJson(
   { finding }: Counterexample,
   { scenario, captions }: CounterexampleScenario,
-  effort: SearchStats,
+  stats: SearchStats,
   sizes: ShrinkStats,
   link: string,
 ): string {
@@ -175,23 +175,25 @@ function formatJson(
     at,
     sentences: sentences.map(toPlainText),
   }))
-  return JSON.stringify({ ...effort, sizes, finding, captions: plainCaptions, scenario, link })
+  return JSON.stringify({ ...stats, sizes, finding, captions: plainCaptions, scenario, link })
 }
 
 function formatText(
   minimized: Counterexample,
   { scenario, captions }: CounterexampleScenario,
-  effort: SearchStats,
+  stats: SearchStats,
   { before, after, seconds }: ShrinkStats,
   link: string,
 ): string {
   const time = (at: number) => (at / 1000).toFixed(3).padStart(10)
   return [
-    `Found in ${formatStats(effort)}.`,
+    `Found in ${formatStats(stats)}.`,
     `Shrunk from ${before} interventions to ${after} in ${seconds.toFixed(2)} s.`,
     '',
     scenario.name,
-    ...captions.flatMap(({ at, sentences }) => sentences.map((one) => `${time(at)}  ${toPlainText(one)}`)),
+    ...captions.flatMap(({ at, sentences }) =>
+      sentences.map((sentence) => `${time(at)}  ${toPlainText(sentence)}`),
+    ),
     `${time(minimized.finding.at)}  ${describeFinding(minimized)}`,
     '',
     link,
@@ -200,8 +202,8 @@ function formatText(
 
 function describeFinding({ finding }: Counterexample): string {
   if (finding.violation !== null) return describeViolation(finding.violation).join(' ')
-  const ending = summarizeFinding(finding)
-  return `${ending.charAt(0).toUpperCase()}${ending.slice(1)}.`
+  const summary = summarizeFinding(finding)
+  return `${summary.charAt(0).toUpperCase()}${summary.slice(1)}.`
 }
 
 runCliCommand(USAGE, main)

@@ -28,9 +28,9 @@ function sim(...args: string[]) {
 
 test('a file, a link and a name give the same history', async () => {
   const link = await encodeScenarioLink(DEFAULT_SCENARIO, null)
-  const whole = `https://example.org/raft/${link}`
-  const [first, ...others] = ['fresh', file, link, link.slice(1), whole].map((what) =>
-    sim(what, '--until', '200'),
+  const fullUrl = `https://example.org/raft/${link}`
+  const [first, ...others] = ['fresh', file, link, link.slice(1), fullUrl].map((source) =>
+    sim(source, '--until', '200'),
   )
   expect(first?.status).toBe(0)
   expect(first?.lines[0]).toMatch(/^ {3}151\.564 {2}S3 {2}became a candidate in term 1.*§5\.2$/)
@@ -50,18 +50,18 @@ test('--json prints one object per event and the same hash as the text output', 
 })
 
 test('--all prints more events, and a run lasts at least two seconds by default', () => {
-  const usual = sim('fresh')
+  const byDefault = sim('fresh')
   const all = sim('fresh', '--all')
-  expect(all.lines.length).toBeGreaterThan(usual.lines.length)
-  expect(usual.lines.at(-1)).toMatch(/^ {2}2000\.000/)
+  expect(all.lines.length).toBeGreaterThan(byDefault.lines.length)
+  expect(byDefault.lines.at(-1)).toMatch(/^ {2}2000\.000/)
 })
 
 test('--link prints a link that replays identically, and a hash mismatch prints a warning', async () => {
   const { stdout } = sim(file, '--link')
   expect(stdout).toMatch(/^#w[01]\.[\w-]+\n$/)
   expect(sim(stdout.trim(), '--until', '10').stderr).toBe('')
-  const odd = sim(await encodeScenarioLink(DEFAULT_SCENARIO, 1), '--until', '10')
-  expect([odd.status, odd.stderr]).toEqual([
+  const mismatched = sim(await encodeScenarioLink(DEFAULT_SCENARIO, 1), '--until', '10')
+  expect([mismatched.status, mismatched.stderr]).toEqual([
     0,
     expect.stringMatching(/^This scenario replays differently here/),
   ])
@@ -84,8 +84,8 @@ test.each([
   [['fresh', '--fast'], /--fast/],
   [['#w9.AAAA'], /^This link was made by a newer version/],
   [['#w1.'], /^This link was cut short/],
-])('%j is a usage error', (args, words) => {
+])('%j is a usage error', (args, message) => {
   const { status, stdout, stderr } = sim(...args)
   expect([status, stdout]).toEqual([2, ''])
-  expect(stderr).toMatch(words)
+  expect(stderr).toMatch(message)
 })

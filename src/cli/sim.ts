@@ -69,8 +69,8 @@ interface LoadedScenario {
 }
 
 async function loadScenario(source: string): Promise<LoadedScenario> {
-  const built = SCENARIO_LIBRARY.find(({ id }) => id === source)
-  if (built !== undefined) return { scenario: built.scenario, expectedHash: null }
+  const builtIn = SCENARIO_LIBRARY.find(({ id }) => id === source)
+  if (builtIn !== undefined) return { scenario: builtIn.scenario, expectedHash: null }
   const fragment = /#w.*$/s.exec(source)?.[0] ?? (/^w\d+\./.test(source) ? source : null)
   if (fragment !== null && !existsSync(source)) {
     const decoded = await decodeScenarioLink(fragment)
@@ -96,11 +96,11 @@ function hashAtView(scenario: Scenario): number {
   return hashWorldState(world)
 }
 
-function parseEndTime(given: string | undefined, { view }: Scenario): Micros {
-  if (given === undefined) return Math.max(view.at + 1_000_000, 2_000_000) as Micros
-  const until = Number(given)
-  if (given.trim() === '' || !(until >= 0 && until <= 1_000_000_000))
-    throw new UsageError(`--until needs a time in milliseconds, not "${given}".`)
+function parseEndTime(input: string | undefined, { view }: Scenario): Micros {
+  if (input === undefined) return Math.max(view.at + 1_000_000, 2_000_000) as Micros
+  const until = Number(input)
+  if (input.trim() === '' || !(until >= 0 && until <= 1_000_000_000))
+    throw new UsageError(`--until needs a time in milliseconds, not "${input}".`)
   return Math.round(until * 1000) as Micros
 }
 
@@ -142,12 +142,12 @@ const formatJson = ({ what, facts, ...rest }: RecordedEvent): string =>
   JSON.stringify({ ...rest, ...flattenTrigger(what), facts })
 
 /** Returns the JSON fields for an event's trigger. A message is reduced to its ID, payload and send time. */
-function flattenTrigger(what: EventTrigger): object {
-  if (what.kind === 'Arrival' || what.kind === 'Loss') {
-    const { name, message, sentAt } = what.flight
-    return { kind: what.kind, name, message, sentAt }
+function flattenTrigger(trigger: EventTrigger): object {
+  if (trigger.kind === 'Arrival' || trigger.kind === 'Loss') {
+    const { name, message, sentAt } = trigger.flight
+    return { kind: trigger.kind, name, message, sentAt }
   }
-  return what.kind === 'Act' ? { kind: 'Act', act: what.item.act } : what
+  return trigger.kind === 'Act' ? { kind: 'Act', act: trigger.item.act } : trigger
 }
 
 function formatText({ at, facts }: RecordedEvent, all: boolean): string[] {
@@ -157,8 +157,8 @@ function formatText({ at, facts }: RecordedEvent, all: boolean): string[] {
 }
 
 function formatWithoutSubject(sentence: ReturnType<typeof describeFact>): string {
-  const words = toPlainText({ ...sentence, subject: '', rule: null })
-  return sentence.rule === null ? words : `${words}  ${sentence.rule}`
+  const text = toPlainText({ ...sentence, subject: '', rule: null })
+  return sentence.rule === null ? text : `${text}  ${sentence.rule}`
 }
 
 runCliCommand(USAGE, main)

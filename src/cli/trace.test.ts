@@ -10,9 +10,9 @@ const START = [1, 2, 3].map(
   (node) =>
     `{"t":0,"node":${node},"event":"start","term":1,"vote":null,"role":"follower","commit":0,"log":[1,1]}`,
 )
-const asked = (candidate: number, voter: number) =>
+const voteLine = (candidate: number, voter: number) =>
   `{"t":9,"node":${voter},"event":"recv","peer":${candidate},"type":"RequestVote","msg":{"Term":2,"LastLogIndex":1,"LastLogTerm":1},"reply":{"Term":2,"VoteGranted":true},"term":2,"vote":${candidate}}`
-const leads = (node: number) =>
+const leaderLine = (node: number) =>
   `{"t":10,"node":${node},"event":"state","term":2,"vote":${node},"role":"leader"}`
 
 let folder = ''
@@ -35,7 +35,7 @@ function trace(...args: string[]) {
 }
 
 test('describes a problem, its repetitions and its consequences', () => {
-  const file = write('wrong', ...START, asked(3, 2), 'oops', asked(3, 1), leads(3), leads(1))
+  const file = write('wrong', ...START, voteLine(3, 2), 'oops', voteLine(3, 1), leaderLine(3), leaderLine(1))
   const { status, lines } = trace(file)
   expect(status).toBe(1)
   expect(lines).toEqual([
@@ -57,7 +57,7 @@ test('--json prints an object for each file', () => {
   const { status, lines } = trace(
     '--json',
     write('right', ...START),
-    write('wrong', ...START, asked(3, 2), 'oops'),
+    write('wrong', ...START, voteLine(3, 2), 'oops'),
   )
   expect(status).toBe(1)
   const [right, wrong] = lines.map((line) => JSON.parse(line))
@@ -81,7 +81,7 @@ test('exits with 0 for a correct trace and 2 for an unreadable or missing file',
 })
 
 test('--json prints an empty report for a missing file and still checks the next one', () => {
-  const { status, lines } = trace('--json', join(folder, 'missing'), write('wrong', ...START, asked(3, 2)))
+  const { status, lines } = trace('--json', join(folder, 'missing'), write('wrong', ...START, voteLine(3, 2)))
   expect(lines.map((line) => JSON.parse(line).events)).toEqual([0, 4])
   expect(status).toBe(1)
 })

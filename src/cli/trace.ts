@@ -51,8 +51,8 @@ async function readTraceFile(file: string): Promise<ParsedTrace | null> {
   try {
     for await (const chunk of createReadStream(file, { encoding: 'utf8' })) parser.write(chunk)
   } catch (error) {
-    const why = error instanceof Error ? error.message : error
-    printError(existsSync(file) ? `${file} cannot be read: ${why}` : `There is no file ${file}.`)
+    const reason = error instanceof Error ? error.message : error
+    printError(existsSync(file) ? `${file} cannot be read: ${reason}` : `There is no file ${file}.`)
     return null
   }
   return parser.end()
@@ -81,7 +81,7 @@ const MAX_LISTED_LINES = 10
 
 function formatProblem(problem: ReportedTraceProblem): string[] {
   const { detail, hint, again, then } = problem
-  const some = again.slice(0, MAX_LISTED_LINES).map(formatCount).join(', ')
+  const listed = again.slice(0, MAX_LISTED_LINES).map(formatCount).join(', ')
   const more =
     again.length > MAX_LISTED_LINES ? ` and ${formatCount(again.length - MAX_LISTED_LINES)} more` : ''
   return [
@@ -89,7 +89,7 @@ function formatProblem(problem: ReportedTraceProblem): string[] {
     `  ${detail}`,
     `  ${hint}`,
     ...(again.length > 0
-      ? [`  The same mistake shows again in ${pluralForm(again.length, 'line')} ${some}${more}.`]
+      ? [`  The same mistake shows again in ${pluralForm(again.length, 'line')} ${listed}${more}.`]
       : []),
     ...(then.length > 0 ? ['  It led to this:', ...then.map((other) => `    ${formatHeadline(other)}`)] : []),
   ]

@@ -69,9 +69,9 @@ test.each<[string, SearchFindingKind, readonly RegExp[]]>([
   ['no-sessions', 'ExactlyOnce', [/appended put/, /appended put/, /committed/]],
   ['read-locally', 'Linearizability', [/appended put/, /answer to put/, /answer to get/]],
 ])('the steps for %s violating %s show both conflicting events', (name, kind, descriptions) => {
-  const breakage = findBugByName(name)
-  if (breakage === undefined) throw new Error(`there is no ${name}`)
-  const settings = settingsWithBugs([breakage])
+  const bug = findBugByName(name)
+  if (bug === undefined) throw new Error(`there is no ${name}`)
+  const settings = settingsWithBugs([bug])
   const { found } = new CounterexampleSearch({ settings, wanted: [kind], seed: 1 }).step(400)
   if (found === null) throw new Error('nothing is found')
   const captions = captionCounterexample(
@@ -87,9 +87,9 @@ test.each<[string, SearchFindingKind, readonly RegExp[]]>([
     .map(({ sentences }) => sentences.map(toPlainText).join(' '))
   // Each pattern must match a separate step, in this order.
   let from = 0
-  for (const words of descriptions) {
-    const at = steps.findIndex((step, i) => i >= from && words.test(step))
-    expect(at, `${words} in ${steps.join('\n')}`).toBeGreaterThanOrEqual(0)
+  for (const pattern of descriptions) {
+    const at = steps.findIndex((step, i) => i >= from && pattern.test(step))
+    expect(at, `${pattern} in ${steps.join('\n')}`).toBeGreaterThanOrEqual(0)
     from = at + 1
   }
 })

@@ -33,10 +33,10 @@ export function captionCausalChain<Verdict>(
 ): NarratedEvent[] {
   const chain: NarratedEvent[] = []
   for (let at = event; at >= 0; ) {
-    const happened = replayEvent(history, at)
-    if (happened === null) break
-    chain.push(captionEvent(happened, history.world.eventsNow, happened.what.kind === 'Act'))
-    at = happened.cause
+    const executed = replayEvent(history, at)
+    if (executed === null) break
+    chain.push(captionEvent(executed, history.world.eventsNow, executed.what.kind === 'Act'))
+    at = executed.cause
   }
   history.seek(event + 1)
   return chain.reverse()
@@ -62,8 +62,8 @@ export function captionCounterexample<Verdict>(
   }
   for (const event of history.interventionEvents) {
     if (event > finding.event || captions.has(event)) continue
-    const happened = replayEvent(history, event)
-    if (happened !== null) captions.set(event, captionEvent(happened, history.world.eventsNow, true))
+    const executed = replayEvent(history, event)
+    if (executed !== null) captions.set(event, captionEvent(executed, history.world.eventsNow, true))
   }
   history.seek(finding.event + 1)
   return [...captions.values()]

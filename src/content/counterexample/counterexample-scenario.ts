@@ -94,7 +94,9 @@ export function captionsToTourSteps(captions: readonly NarratedEvent[]): TourSte
     const before = steps.at(-1)?.at === at ? steps.pop() : undefined
     const texts = (notable.length > 0 ? notable : sentences).map(formatStepText)
     const text = joinWithinLimit([...(before === undefined ? [] : [before.text]), ...texts])
-    const all = new Map([...(before?.targets ?? []), ...targets].map((one) => [JSON.stringify(one), one]))
+    const all = new Map(
+      [...(before?.targets ?? []), ...targets].map((target) => [JSON.stringify(target), target]),
+    )
     steps.push({
       at,
       skip,
@@ -110,10 +112,10 @@ export function captionsToTourSteps(captions: readonly NarratedEvent[]): TourSte
 }
 
 /** Uses the beginner-friendly summary if there is one, and the technical wording otherwise. */
-function formatStepText({ summary: [what, why], subject, parts, rule }: EventSentence): string {
+function formatStepText({ summary: [headline, reason], subject, parts, rule }: EventSentence): string {
   const technical = parts.map(({ text, strong }) => (strong === true ? `**${text}**` : text)).join('')
-  const words = what === undefined ? [subject, withPeriod(technical)] : [`**${what}**`, why]
-  return [...words, rule].filter(Boolean).join(' ')
+  const pieces = headline === undefined ? [subject, withPeriod(technical)] : [`**${headline}**`, reason]
+  return [...pieces, rule].filter(Boolean).join(' ')
 }
 
 const withPeriod = (text: string): string => (/[.!?]\**$/.test(text) ? text : `${text}.`)

@@ -32,16 +32,16 @@ import {
   summarizeFinding,
 } from './counterexample-scenario.ts'
 
-function getBreakage(name: string): SearchableBug {
-  const breakage = findBugByName(name)
-  if (breakage === undefined) throw new Error(`there is no ${name}`)
-  return breakage
+function getBug(name: string): SearchableBug {
+  const bug = findBugByName(name)
+  if (bug === undefined) throw new Error(`there is no ${name}`)
+  return bug
 }
 
 function searchFor(name: string, seed: number): { search: CounterexampleSearch; settings: Settings } {
-  const breakage = getBreakage(name)
-  const { symptoms: wanted, extraFaults } = breakage
-  const settings = settingsWithBugs([breakage])
+  const bug = getBug(name)
+  const { symptoms: wanted, extraFaults } = bug
+  const settings = settingsWithBugs([bug])
   return { settings, search: new CounterexampleSearch({ settings, wanted, extraFaults, seed }) }
 }
 
@@ -66,12 +66,12 @@ function replay({ setup, finding }: Counterexample): { kind: string; event: numb
   return null
 }
 
-/** Undoes a breakage by restoring its settings or removing its clock and disk faults. */
+/** Undoes a bug by restoring its settings or removing its clock and disk faults. */
 function withRuleRestored({ name, extraFaults }: SearchableBug, setup: SimulationConfig): SimulationConfig {
-  const isBeyond = ({ act }: ScriptItem) => extraFaults.some((kind) => kind === act.kind)
-  if (extraFaults.length > 0) return { ...setup, script: setup.script.filter((item) => !isBeyond(item)) }
-  const way = UNSAFE_RAFT_VARIANTS.find(({ id }) => id === name)
-  return { ...setup, settings: { ...setup.settings, ...way?.safeSettings } }
+  const isExtraFault = ({ act }: ScriptItem) => extraFaults.some((kind) => kind === act.kind)
+  if (extraFaults.length > 0) return { ...setup, script: setup.script.filter((item) => !isExtraFault(item)) }
+  const variant = UNSAFE_RAFT_VARIANTS.find(({ id }) => id === name)
+  return { ...setup, settings: { ...setup.settings, ...variant?.safeSettings } }
 }
 
 /** Returns the rules named by `RuleBroken` facts up to the violation. */
@@ -85,18 +85,18 @@ function reportedBrokenRules({ setup, finding }: Counterexample): Set<string> {
   return reported
 }
 
-/** Asserts that the breakage causes the violation: it disappears once the rule is restored. */
-function expectBlame(breakage: SearchableBug, minimized: Counterexample): void {
-  const setup = withRuleRestored(breakage, minimized.setup)
+/** Asserts that the bug causes the violation: it disappears once the rule is restored. */
+function expectCausedByBug(bug: SearchableBug, minimized: Counterexample): void {
+  const setup = withRuleRestored(bug, minimized.setup)
   expect(setup).not.toEqual(minimized.setup)
   expect(reproduceViolation(setup, minimized.filter, minimized.finding.event + 200)).toBeNull()
-  const rules = BREAKABLE_RULES.filter((rule) => breakage.settings[rule] === true)
+  const rules = BREAKABLE_RULES.filter((rule) => bug.settings[rule] === true)
   const reported = reportedBrokenRules(minimized)
   for (const rule of rules) expect(reported).toContain(rule)
 }
 
 const CORE_PROPERTIES = ['ElectionSafety', 'LeaderCompleteness', 'StateMachineSafety'] as const
-/** Columns: breakage, scenario limit, acceptable violations, and optionally a seed that is faster than 1. */
+/** Columns: bug, scenario limit, acceptable violations, and optionally a seed that is faster than 1. */
 const CASES: readonly (readonly [string, number, readonly SearchFindingKind[], number?])[] = [
   ['vote-without-comparing', 200, ['LeaderCompleteness']],
   ['vote-twice', 200, ['ElectionSafety']],
@@ -120,7 +120,7 @@ const CASES: readonly (readonly [string, number, readonly SearchFindingKind[], n
   ['faulty-disks', 500, CORE_PROPERTIES],
 ]
 
-describe('the search finds a counterexample for each breakage', { timeout: 120_000 }, () => {
+describe('the search finds a counterexample for each bug', { timeout: 120_000 }, () => {
   test.for(CASES)('%s', async ([name, limit, kinds, seed = 1]) => {
     const { found, settings } = find(name, seed, limit)
     expect(kinds).toContain(found.finding.kind)
@@ -132,8 +132,8 @@ describe('the search finds a counterexample for each breakage', { timeout: 120_0
     expect(kind).toBe(found.finding.kind)
     expect(minimized.setup.script.length).toBeLessThanOrEqual(Math.min(found.setup.script.length, 16))
     expect(replay(minimized)).toEqual({ kind, event })
-    expectBlame(getBreakage(name), minimized)
-    const opened = buildCounterexampleScenario(minimized, getBreakage(name).title)
+    expectCausedByBug(getBug(name), minimized)
+    const opened = buildCounterexampleScenario(minimized, getBug(name).title)
     expect(validateScenario(opened.scenario)).toMatchObject({ ok: true })
     expect(await decodeScenarioLink(await encodeCounterexampleLink(minimized, opened))).toMatchObject({
       ok: true,
@@ -142,11 +142,11 @@ describe('the search finds a counterexample for each breakage', { timeout: 120_0
     expect(opened.captions.at(-1)?.event).toBe(event)
   })
 
-  it('covers every breakage', () => {
-    const ways = UNSAFE_RAFT_VARIANTS.map(({ id }) => id)
-    expect(CASES.map(([name]) => name)).toEqual(expect.arrayContaining([...ways, 'faulty-disks']))
-    expect(SEARCHABLE_BUGS.map(({ name }) => name)).toEqual([...ways, 'faulty-disks'])
-    expect(Object.keys(SEARCH_HINTS_BY_VARIANT).sort()).toEqual([...ways].sort())
+  it('covers every bug', () => {
+    const variantIds = UNSAFE_RAFT_VARIANTS.map(({ id }) => id)
+    expect(CASES.map(([name]) => name)).toEqual(expect.arrayContaining([...variantIds, 'faulty-disks']))
+    expect(SEARCHABLE_BUGS.map(({ name }) => name)).toEqual([...variantIds, 'faulty-disks'])
+    expect(Object.keys(SEARCH_HINTS_BY_VARIANT).sort()).toEqual([...variantIds].sort())
     expect(CASES).toHaveLength(SEARCHABLE_BUGS.length)
   })
 })
@@ -176,10 +176,10 @@ describe('in a cluster without sessions', { timeout: 120_000 }, () => {
     ['read-locally', 3],
     ['read-locally', 4],
   ] as const)('does not blame %s for a duplicate command (seed %i)', ([name, seed]) => {
-    const settings = { ...DEFAULT_SETTINGS, ...getBreakage(name).settings }
+    const settings = { ...DEFAULT_SETTINGS, ...getBug(name).settings }
     const { found } = searchIn(settings, seed).step(20_000)
     if (found === null) throw new Error('nothing is found')
-    expectBlame(getBreakage(name), shrinkCounterexample(found, { settings }))
+    expectCausedByBug(getBug(name), shrinkCounterexample(found, { settings }))
   })
 })
 

@@ -6,7 +6,7 @@ import { World } from '../../core/simulation/world.ts'
 import { SCENARIO_LIBRARY } from '../library/library.ts'
 
 function at(id: string, ms: number) {
-  const scenario = SCENARIO_LIBRARY.find((one) => one.id === id)?.scenario
+  const scenario = SCENARIO_LIBRARY.find((entry) => entry.id === id)?.scenario
   if (scenario === undefined) throw new Error(`the library has no ${id}`)
   const world = new World(scenario)
   advanceWorldTo(world, millis(ms) as Micros, null)

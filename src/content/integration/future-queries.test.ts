@@ -12,7 +12,7 @@ import { SCENARIO_LIBRARY } from '../library/library.ts'
 import { describeEntryLossAnswer } from '../narration/futures/answers.ts'
 
 function scenarioOf(id: string): SimulationConfig {
-  const scenario = SCENARIO_LIBRARY.find((one) => one.id === id)?.scenario
+  const scenario = SCENARIO_LIBRARY.find((example) => example.id === id)?.scenario
   if (scenario === undefined) throw new Error(`the library has no ${id}`)
   return scenario
 }

@@ -16,7 +16,7 @@ import {
 import { SCENARIO_LIBRARY } from '../library/library.ts'
 
 function fromLibrary(id: string) {
-  const entry = SCENARIO_LIBRARY.find((one) => one.id === id)
+  const entry = SCENARIO_LIBRARY.find((example) => example.id === id)
   if (entry === undefined) throw new Error(`no scenario ${id}`)
   return entry.scenario
 }
@@ -25,25 +25,25 @@ const figure8 = fromLibrary('figure-8-overwritten')
 const figure8Broken = { ...figure8, settings: { ...figure8.settings, commitOldTerms: true } }
 
 interface SampledCurve {
-  readonly course: SamplingPlan
+  readonly plan: SamplingPlan
   readonly points: readonly LikelihoodPoint[]
   readonly tried: number
 }
 
 function sampleCurve(setup: typeof figure8, outcome: SampledOutcome): SampledCurve {
-  const course = createSamplingPlan(setup, outcome, setup.view.at)
-  const futures = new OutcomeSampler(setup, outcome, course.horizon)
-  const curve = new LikelihoodEstimator(course)
+  const plan = createSamplingPlan(setup, outcome, setup.view.at)
+  const futures = new OutcomeSampler(setup, outcome, plan.horizon)
+  const curve = new LikelihoodEstimator(plan)
   for (let batch = curve.next(); batch !== null; batch = curve.next())
     curve.addResult(futures.runBatch(batch))
   expect(curve.isDone).toBe(true)
-  return { course, points: curve.points(), tried: curve.tried }
+  return { plan, points: curve.points(), tried: curve.tried }
 }
 
 describe('sampling futures', { timeout: 60_000 }, () => {
   it('finds the event after which Figure 8 with a broken commit rule always loses the entry', () => {
-    const { course, points } = sampleCurve(figure8Broken, 'violation')
-    expect(course.happened?.at).toBe(451_828)
+    const { plan, points } = sampleCurve(figure8Broken, 'violation')
+    expect(plan.happened?.at).toBe(451_828)
     const turn = findTurningPoint(points)
     expect(turn).toMatchObject({ unavoidable: true, before: { events: 75 }, after: { events: 76 } })
     expect(turn?.before.share).toBeLessThan(0.95)
@@ -54,8 +54,8 @@ describe('sampling futures', { timeout: 60_000 }, () => {
   })
 
   it('finds no violation at any point in a correct cluster', () => {
-    const { course, points, tried } = sampleCurve(figure8, 'violation')
-    expect(course.happened).toBeNull()
+    const { plan, points, tried } = sampleCurve(figure8, 'violation')
+    expect(plan.happened).toBeNull()
     expect(points.map(({ hits }) => hits)).toEqual(points.map(() => 0))
     expect(tried).toBe(12 * MAX_SAMPLES_PER_POINT)
     expect(findTurningPoint(points)).toBeNull()
@@ -106,8 +106,8 @@ describe('sampling futures', { timeout: 60_000 }, () => {
       ...figure8,
       ...createTestConfig({ script: [...script, scriptItemAt(1400, { kind: 'Restart', server: 1 })] }),
     }
-    const { course, points } = sampleCurve(setup, 'no leader')
-    expect(course.happened?.at).toBeLessThan(1_400_000)
+    const { plan, points } = sampleCurve(setup, 'no leader')
+    expect(plan.happened?.at).toBeLessThan(1_400_000)
     expect(points[0]?.share).toBe(1)
     const restarted = script.slice(0, 2)
     const { points: others } = sampleCurve({ ...setup, script: restarted }, 'no leader')

@@ -66,8 +66,8 @@ interface NarratedLine {
 function narrateRun(setup: SimulationConfig, until: Micros): NarratedLine[] {
   const world = new World(setup)
   const narration: NarratedLine[] = []
-  const fact = (it: Fact) => {
-    const sentence = describeFact(it)
+  const fact = (recorded: Fact) => {
+    const sentence = describeFact(recorded)
     const text = `${(world.now / 1000).toFixed(3)} ${toPlainText(sentence)}`
     if (sentence.weight !== 'quiet') narration.push({ interventionCount: world.scriptDone, text })
   }
@@ -156,34 +156,34 @@ function parseDirectives(lines: readonly string[]): { script: ScriptItem[]; unti
 }
 
 function parseIntervention([verb = '', ...words]: readonly string[]): Intervention {
-  const [one, two, three] = words
+  const [arg1, arg2, arg3] = words
   switch (verb) {
     case 'crash':
-      return { kind: 'Crash', server: serverOf(one) }
+      return { kind: 'Crash', server: serverOf(arg1) }
     case 'restart':
-      return { kind: 'Restart', server: serverOf(one) }
+      return { kind: 'Restart', server: serverOf(arg1) }
     case 'restart-without':
-      return { kind: 'RestartWithout', server: serverOf(two), loses: one === 'vote' ? 'vote' : 'disk' }
+      return { kind: 'RestartWithout', server: serverOf(arg2), loses: arg1 === 'vote' ? 'vote' : 'disk' }
     case 'transfer':
-      return { kind: 'Transfer', server: serverOf(one), to: serverOf(two) }
+      return { kind: 'Transfer', server: serverOf(arg1), to: serverOf(arg2) }
     case 'disk':
-      return { kind: 'SetDisk', server: serverOf(one), latency: time(two) }
+      return { kind: 'SetDisk', server: serverOf(arg1), latency: time(arg2) }
     case 'clock':
-      return { kind: 'SetClock', server: serverOf(one), rate: Number(two) }
+      return { kind: 'SetClock', server: serverOf(arg1), rate: Number(arg2) }
     case 'members':
       return changeOf(words)
     case 'pause':
-      return { kind: 'Pause', server: serverOf(one) }
+      return { kind: 'Pause', server: serverOf(arg1) }
     case 'resume':
-      return { kind: 'Resume', server: serverOf(one) }
+      return { kind: 'Resume', server: serverOf(arg1) }
     case 'timeout':
-      return { kind: 'TimeOut', server: serverOf(one) }
+      return { kind: 'TimeOut', server: serverOf(arg1) }
     case 'isolate':
-      return { kind: 'Isolate', server: serverOf(one) }
+      return { kind: 'Isolate', server: serverOf(arg1) }
     case 'cut':
-      return { kind: 'Cut', from: serverOf(one), to: serverOf(two) }
+      return { kind: 'Cut', from: serverOf(arg1), to: serverOf(arg2) }
     case 'mend':
-      return { kind: 'Mend', from: serverOf(one), to: serverOf(two) }
+      return { kind: 'Mend', from: serverOf(arg1), to: serverOf(arg2) }
     case 'partition': {
       const groups = words.join(' ').split(' | ')
       return { kind: 'Partition', groups: groups.map((group) => group.split(' ').map(serverOf)) }
@@ -191,13 +191,13 @@ function parseIntervention([verb = '', ...words]: readonly string[]): Interventi
     case 'heal':
       return { kind: 'Heal' }
     case 'set':
-      return { kind: 'Change', settings: readSettings([[one ?? '', two ?? '']]) }
+      return { kind: 'Change', settings: readSettings([[arg1 ?? '', arg2 ?? '']]) }
     case 'drop':
-      return { kind: 'Drop', message: messageOf(one, two) }
+      return { kind: 'Drop', message: messageOf(arg1, arg2) }
     case 'delay':
-      return { kind: 'Delay', message: messageOf(one, two), by: time(three) }
+      return { kind: 'Delay', message: messageOf(arg1, arg2), by: time(arg3) }
     case 'duplicate':
-      return { kind: 'Duplicate', message: messageOf(one, two) }
+      return { kind: 'Duplicate', message: messageOf(arg1, arg2) }
     default:
       return commandOf([verb, ...words])
   }
@@ -205,9 +205,9 @@ function parseIntervention([verb = '', ...words]: readonly string[]): Interventi
 
 /** Parses `+S4 -S2`, which adds S4 and removes S2. */
 function changeOf(words: readonly string[]): Intervention {
-  const those = (sign: string) =>
+  const serversWithSign = (sign: string) =>
     words.filter((word) => word.startsWith(sign)).map((word) => serverOf(word.slice(1)))
-  return { kind: 'ChangeMembers', add: those('+'), remove: those('-') }
+  return { kind: 'ChangeMembers', add: serversWithSign('+'), remove: serversWithSign('-') }
 }
 
 /** Parses `put x 3` or `put x 3 to S4`. */

@@ -54,12 +54,12 @@ const linkValues = Object.fromEntries(
   LINK_SETTING_KEYS.map((key) => [key, settingValues[key] as fc.Arbitrary<unknown>]),
 )
 
-const addresses = (servers: number) =>
+const arbitraryNodeId = (servers: number) =>
   fc.oneof(fc.integer({ min: 1, max: servers }), fc.integer({ min: 11, max: 16 }))
 const arbitraryMessageId = (servers: number) =>
   fc.record({
-    from: addresses(servers),
-    to: addresses(servers),
+    from: arbitraryNodeId(servers),
+    to: arbitraryNodeId(servers),
     n: fc.integer({ min: 1, max: 100_000 }),
     copy: fc.integer({ min: 0, max: 31 }),
   })
@@ -105,7 +105,7 @@ const arbitraryScript = (servers: number) => {
   const item = fc.record({ at: times, skip: fc.oneof(fc.constant(0), fc.nat(40)), act })
   return fc
     .array(item, { maxLength: 40 })
-    .map((items) => items.filter((one) => one.act !== undefined).sort((a, b) => a.at - b.at))
+    .map((items) => items.filter((scriptItem) => scriptItem.act !== undefined).sort((a, b) => a.at - b.at))
 }
 
 /** Generates logs as prefixes of one sequence, so they satisfy the Log Matching Property. */
@@ -122,9 +122,9 @@ const arbitraryDisks = (servers: number) =>
     .chain((log) => {
       const currentTerm = (log.at(-1)?.term ?? 1) + 3
       const votedFor = fc.option(fc.integer({ min: 1, max: servers }))
-      const one = fc.record({ votedFor, length: fc.nat(log.length) })
-      const some = fc.array(one, { minLength: servers, maxLength: servers })
-      return some.map((all) =>
+      const disk = fc.record({ votedFor, length: fc.nat(log.length) })
+      const disks = fc.array(disk, { minLength: servers, maxLength: servers })
+      return disks.map((all) =>
         all.map(({ votedFor: vote, length }) => ({ currentTerm, votedFor: vote, log: log.slice(0, length) })),
       )
     })

@@ -84,8 +84,8 @@ const setups: fc.Arbitrary<SimulationConfig> = fc.integer({ min: 3, max: 7 }).ch
     })
     .map(({ seed, settings, majority, cuts }) => {
       const inOrder = cuts.toSorted((a, b) => a.time - b.time)
-      const script = inOrder.flatMap((one, i) =>
-        cutLinks(one, servers, i === cuts.length - 1 ? majority : []),
+      const script = inOrder.flatMap((round, i) =>
+        cutLinks(round, servers, i === cuts.length - 1 ? majority : []),
       )
       const all = { ...DEFAULT_SETTINGS, ...settings, preVote: true, checkQuorum: true }
       return { seed, servers, settings: all, initial: null, script }

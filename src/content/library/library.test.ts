@@ -33,7 +33,7 @@ function play(scenario: Scenario, until: number): { world: World; facts: readonl
 }
 
 const get = (id: string): Scenario => {
-  const entry = SCENARIO_LIBRARY.find((one) => one.id === id)
+  const entry = SCENARIO_LIBRARY.find((example) => example.id === id)
   if (entry === undefined) throw new Error(`no ${id}`)
   return entry.scenario
 }
@@ -66,9 +66,9 @@ const leaders = (world: World): number[] =>
 function playChecked(scenario: Scenario, until: number) {
   const world = new World(scenario)
   const checker = new RunChecker(world)
-  const told: Fact[] = []
+  const facts: Fact[] = []
   const ignore = () => {}
-  const fact = (it: Fact) => told.push(it)
+  const fact = (recorded: Fact) => facts.push(recorded)
   world.observer = { fact, event: ignore, sent: ignore, ended: ignore, redirected: ignore }
   const notes: CheckerNote[] = []
   let violation = checker.initialViolation
@@ -76,7 +76,7 @@ function playChecked(scenario: Scenario, until: number) {
     violation = checker.afterEvent(world)
     notes.push(...checker.notes)
   }
-  return { world, violation, notes, told }
+  return { world, violation, notes, facts }
 }
 
 describe.each(SCENARIO_LIBRARY.map((entry) => [entry.id, entry] as const))('%s', (_, entry) => {
@@ -104,8 +104,8 @@ describe.each(SCENARIO_LIBRARY.map((entry) => [entry.id, entry] as const))('%s',
   })
 
   it('has no intervention without an effect', () => {
-    const { told } = playChecked(scenario, 3_000_000)
-    expect(told.filter(({ kind }) => kind === 'NothingToDo')).toEqual([])
+    const { facts } = playChecked(scenario, 3_000_000)
+    expect(facts.filter(({ kind }) => kind === 'NothingToDo')).toEqual([])
   })
 
   it('has a name and a description of two or three sentences', () => {
@@ -125,10 +125,10 @@ describe.each(SCENARIO_LIBRARY.map((entry) => [entry.id, entry] as const))('%s',
 
   it('has no settings warnings, except for the settings it demonstrates', () => {
     const about: readonly SettingKey[] = ['sessions', ...(entry.variantGroup?.settings ?? [])]
-    const odd = findSettingsWarnings(scenario.settings).filter(
+    const unexpected = findSettingsWarnings(scenario.settings).filter(
       ({ keys }) => !keys.every((key) => about.includes(key)),
     )
-    expect(odd).toEqual([])
+    expect(unexpected).toEqual([])
   })
 })
 
@@ -156,10 +156,15 @@ describe('variant groups', () => {
       if (first === undefined) throw new Error(`no ${group.baselineId}`)
       expect(first.variantGroup).toEqual(group)
       // Ignore the tour, which differs for every variant.
-      const of = { ...first.scenario, stops: scenario.stops }
-      expect({ ...scenario.settings, ...pick(of.settings, group.settings) }).toEqual(of.settings)
-      expect({ ...scenario, name: of.name }).not.toEqual(of)
-      expect({ ...scenario, name: of.name, settings: of.settings, script: of.script }).toEqual(of)
+      const baseline = { ...first.scenario, stops: scenario.stops }
+      expect({ ...scenario.settings, ...pick(baseline.settings, group.settings) }).toEqual(baseline.settings)
+      expect({ ...scenario, name: baseline.name }).not.toEqual(baseline)
+      expect({
+        ...scenario,
+        name: baseline.name,
+        settings: baseline.settings,
+        script: baseline.script,
+      }).toEqual(baseline)
     },
   )
 })
@@ -187,15 +192,15 @@ test('first-election: S4 wins right after the opening position', () => {
 })
 
 test('split-vote: three candidates split the vote, then a single candidate wins', () => {
-  const stood = factsAfterOpening('split-vote', 200, 'BecameCandidate', 'BecameLeader')
-  expect(stood.map(({ kind, term }) => `${kind} ${term}`)).toEqual([
+  const elections = factsAfterOpening('split-vote', 200, 'BecameCandidate', 'BecameLeader')
+  expect(elections.map(({ kind, term }) => `${kind} ${term}`)).toEqual([
     'BecameCandidate 1',
     'BecameCandidate 1',
     'BecameCandidate 1',
     'BecameCandidate 2',
     'BecameLeader 2',
   ])
-  expect((stood[2]?.at ?? NaN) - (stood[0]?.at ?? 0)).toBeLessThan(2000)
+  expect((elections[2]?.at ?? NaN) - (elections[0]?.at ?? 0)).toBeLessThan(2000)
 })
 
 test('leader-crash: a new leader takes over, and the old one catches up', () => {

@@ -136,7 +136,7 @@ const figure8eScenario = buildScenario({
     atMillis(370, clientRequest(1, putCommand('z', '4'))),
     atMillis(425, HEAL_NETWORK),
     atMillis(430, restartServer(5)),
-  ], // (e) S1 commits both
+  ],
   view: initialViewAt(330, 50),
 })
 

@@ -23,15 +23,15 @@ function formatTour({ id, scenario }: (typeof SCENARIO_LIBRARY)[number]): string
   const world = new World(scenario)
   let last = { at: 0, fact: null as Fact | null }
   const ignore = () => {}
-  const fact = (it: Fact) => {
-    if (describeFact(it).weight === 'beat') last = { at: world.now, fact: it }
+  const fact = (recorded: Fact) => {
+    if (describeFact(recorded).weight === 'beat') last = { at: world.now, fact: recorded }
   }
   world.observer = { fact, event: ignore, sent: ignore, ended: ignore, redirected: ignore }
   const lines = scenario.stops.map(({ at, text }) => {
     while (world.nextAt() <= at && world.advance());
-    const what =
+    const lastEvent =
       last.fact === null ? 'nothing yet' : `${ms(last.at)} ms: ${toPlainText(describeFact(last.fact))}`
-    return `${ms(at).padStart(8)}  ${text}\n${' '.repeat(10)}${what}`
+    return `${ms(at).padStart(8)}  ${text}\n${' '.repeat(10)}${lastEvent}`
   })
   return [id, ...lines].join('\n')
 }

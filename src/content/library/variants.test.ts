@@ -14,11 +14,11 @@ class LibraryRun {
   private readonly all: (Fact & { readonly at: Micros })[] = []
 
   constructor(id: string, until: number) {
-    const entry = SCENARIO_LIBRARY.find((one) => one.id === id)
+    const entry = SCENARIO_LIBRARY.find((example) => example.id === id)
     if (entry === undefined) throw new Error(`no ${id}`)
     const world = new World(entry.scenario)
     const ignore = () => {}
-    const fact = (it: Fact) => this.all.push({ ...it, at: world.now })
+    const fact = (recorded: Fact) => this.all.push({ ...recorded, at: world.now })
     world.observer = { fact, event: ignore, sent: ignore, ended: ignore, redirected: ignore }
     const checker = new SafetyChecker(world)
     let found: SafetyViolation | null = null
@@ -256,13 +256,13 @@ describe('membership (§6, Thesis ch. 4)', () => {
   })
 
   it('CheckQuorum or PreVote stops a removed server from disrupting the cluster', () => {
-    const deaf = play('removed-server-check-quorum', 2499)
-    const refused = deaf.facts('VoteRefused', 200)
+    const checkQuorum = play('removed-server-check-quorum', 2499)
+    const refused = checkQuorum.facts('VoteRefused', 200)
     expect(refused.length).toBeGreaterThan(10)
     expect(refused.every(({ why }) => why.kind === 'HearsLeader')).toBe(true)
-    const asked = play('removed-server-pre-vote', 2499)
-    expect(asked.facts('BecameCandidate', 200)).toEqual([])
-    for (const run of [deaf, asked]) {
+    const preVote = play('removed-server-pre-vote', 2499)
+    expect(preVote.facts('BecameCandidate', 200)).toEqual([])
+    for (const run of [checkQuorum, preVote]) {
       expect(run.facts('TermAdopted', 200)).toEqual([])
       expect(run.leaders).toEqual([1])
     }
@@ -344,13 +344,13 @@ describe('performance (Thesis §10.2)', () => {
   })
 
   it('a pipeline takes fewer round trips', () => {
-    const [stopping, flowing] = [play('pipeline', 600), play('pipeline-open', 600)]
-    for (const run of [stopping, flowing]) {
+    const [sequential, pipelined] = [play('pipeline', 600), play('pipeline-open', 600)]
+    for (const run of [sequential, pipelined]) {
       expect(run.server(1).commitIndex).toBe(6)
       expect(sent(run)).toBe(12)
     }
-    expect(lastCommit(stopping) - lastCommit(flowing)).toBeGreaterThan(millis(100))
-    expect(stopping.facts('PipelineFull').length).toBeGreaterThan(0)
+    expect(lastCommit(sequential) - lastCommit(pipelined)).toBeGreaterThan(millis(100))
+    expect(sequential.facts('PipelineFull').length).toBeGreaterThan(0)
   })
 
   it('parallel writes commit one disk write sooner', () => {

@@ -46,28 +46,28 @@ const failure = (sentence: string): BoardParseResult => ({ ok: false, sentence }
 
 /** Parses one line without its server label. Returns an error message if it is invalid. */
 function parseServer(text: string, servers: number): LogBoardServer | string {
-  const words = text
+  const tokens = text
     .toLowerCase()
     .split(/[\s,()[\]|·]+/)
-    .filter((word) => word !== '' && !/^[-–—]$/.test(word))
+    .filter((token) => token !== '' && !/^[-–—]$/.test(token))
   const log: Term[] = []
   let currentTerm: Term | null = null
   let votedFor: LogBoardServer['votedFor'] = null
   let up = true
-  while (words.length > 0) {
-    const word = words.shift() as string
-    if (word === 'down') up = false
-    else if (word === 'up') up = true
-    else if (word === 'term') {
-      const found = parseTerm(words.shift() ?? '', 0)
+  while (tokens.length > 0) {
+    const token = tokens.shift() as string
+    if (token === 'down') up = false
+    else if (token === 'up') up = true
+    else if (token === 'term') {
+      const found = parseTerm(tokens.shift() ?? '', 0)
       if (typeof found === 'string') return found
       currentTerm = found
-    } else if (word === 'vote') {
-      const found = parseVote(words.shift() ?? '', servers)
+    } else if (token === 'vote') {
+      const found = parseVote(tokens.shift() ?? '', servers)
       if (found === null) return 'after “vote”, name a server, such as S2, or “none”.'
       votedFor = found
     } else {
-      const found = parseTerm(word, 1)
+      const found = parseTerm(token, 1)
       if (typeof found === 'string') return found
       log.push(found)
     }
@@ -80,16 +80,16 @@ function parseServer(text: string, servers: number): LogBoardServer | string {
   return votedFor === 'nobody' ? { log, currentTerm, votedFor: null, up } : 'there are no votes in term 0.'
 }
 
-function parseTerm(word: string, min: number): Term | string {
-  if (!/^\d+$/.test(word)) return `“${word}” is not a term. Terms are numbers, such as 1 1 2.`
-  if (Number(word) < min) return 'terms of entries begin at 1.'
-  if (Number(word) <= MAX_BOARD_TERM) return term(Number(word))
-  return `term ${word} is too high. Put spaces between the terms: ${[...word].slice(0, 6).join(' ')}.`
+function parseTerm(token: string, min: number): Term | string {
+  if (!/^\d+$/.test(token)) return `“${token}” is not a term. Terms are numbers, such as 1 1 2.`
+  if (Number(token) < min) return 'terms of entries begin at 1.'
+  if (Number(token) <= MAX_BOARD_TERM) return term(Number(token))
+  return `term ${token} is too high. Put spaces between the terms: ${[...token].slice(0, 6).join(' ')}.`
 }
 
-function parseVote(word: string, servers: number): ServerId | 'nobody' | null {
-  if (word === 'none' || word === 'nobody') return 'nobody'
-  const id = Number(/^s?(\d+)$/.exec(word)?.[1] ?? 0)
+function parseVote(token: string, servers: number): ServerId | 'nobody' | null {
+  if (token === 'none' || token === 'nobody') return 'nobody'
+  const id = Number(/^s?(\d+)$/.exec(token)?.[1] ?? 0)
   return id >= 1 && id <= servers ? serverId(id) : null
 }
 

@@ -17,20 +17,20 @@ import { buildBoardStartScenario, buildEntryLossScenario } from './scenarios.ts'
 
 const entry = (server: number, index: number) => ({ server: serverId(server), index })
 const down = (board: LogBoardState, ...ids: number[]): LogBoardState =>
-  board.map((one, s) => (ids.includes(s + 1) ? { ...one, up: false } : one))
+  board.map((server, s) => (ids.includes(s + 1) ? { ...server, up: false } : server))
 
 const figure8c = down(boardFromLogs(['1124', '112', '112', '11', '113']), 5)
 
 test('Figure 8 (c): the entry on a majority can be lost, and the engine shows it', () => {
   const loss = findEntryLossPlan(figure8c, entry(1, 3))
-  const answer = analyzeLogBoard(figure8c)
-  if (loss === null || answer.kind !== 'possible') throw new Error('it can be lost')
+  const analysis = analyzeLogBoard(figure8c)
+  if (loss === null || analysis.kind !== 'possible') throw new Error('it can be lost')
   expect(describeEntrySafety('no', 3, 5, loss)).toBe(
     'No. Three of five servers have it. If S5 comes back, it can win with S2, S3 and S4 and erase it.',
   )
   const run = buildEntryLossScenario(
     figure8c,
-    buildBoardStartScenario(figure8c, answer.replay),
+    buildBoardStartScenario(figure8c, analysis.replay),
     loss,
     entry(1, 3),
   )
@@ -64,10 +64,10 @@ test('an entry that can be lost was never committed', () => {
   for (const logs of logCombinations([all, all, all])) {
     const board = boardFromLogs(logs)
     if (findBoardHistory(board) === null) continue
-    for (const [s, fates] of computeCommitStatuses(board).entries())
-      for (const [i, fate] of fates.entries()) {
+    for (const [s, statuses] of computeCommitStatuses(board).entries())
+      for (const [i, status] of statuses.entries()) {
         if (findEntryLossPlan(board, entry(s + 1, i + 1)) === null) continue
-        expect(fate, `${logs}, S${s + 1}, entry ${i + 1}`).toBe('no')
+        expect(status, `${logs}, S${s + 1}, entry ${i + 1}`).toBe('no')
         lost++
       }
   }

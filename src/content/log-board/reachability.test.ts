@@ -20,46 +20,46 @@ import {
 import { parseBoard } from './board-text.ts'
 import { buildBoardHistoryScenario, buildBoardStartScenario } from './scenarios.ts'
 
-function answerTo(text: string): LogBoardAnalysis {
+function analyzeText(text: string): LogBoardAnalysis {
   const parsed = parseBoard(text)
   if (!parsed.ok) throw new Error(parsed.sentence)
   return analyzeLogBoard(parsed.board)
 }
 
-function possible(answer: LogBoardAnalysis): ReachableBoardAnalysis {
-  if (answer.kind !== 'possible') throw new Error(`the logs are ${answer.kind}`)
-  return answer
+function possible(analysis: LogBoardAnalysis): ReachableBoardAnalysis {
+  if (analysis.kind !== 'possible') throw new Error(`the logs are ${analysis.kind}`)
+  return analysis
 }
 
 test('Figure 8 (c): an entry is on a majority, but it is not committed', async () => {
-  const answer = possible(answerTo('1 1 2 4\n1 1 2\n1 1 2\n1 1\n1 1 3 down'))
-  expect(answer.candidates.map((one) => describeBoardCandidate(one, 5))).toEqual([
+  const analysis = possible(analyzeText('1 1 2 4\n1 1 2\n1 1 2\n1 1\n1 1 3 down'))
+  expect(analysis.candidates.map((item) => describeBoardCandidate(item, 5))).toEqual([
     'wins with S2, S3 and S4',
     'wins with S3 and S4',
     'wins with S2 and S4',
     'loses: S1, S2 and S3 have newer logs',
     'is down, so it cannot ask for votes',
   ])
-  expect(answer.commitStatuses.map((log) => log.join(' '))).toEqual([
+  expect(analysis.commitStatuses.map((log) => log.join(' '))).toEqual([
     'maybe maybe no no',
     'maybe maybe no',
     'maybe maybe no',
     'maybe maybe',
     'maybe maybe no',
   ])
-  expect(describeLeaderHistory(answer.history)).toBe('S2 led term 1. S1 led terms 2 and 4. S5 led term 3.')
-  expect(describeRunToLogs(answer)).toContain('The run takes 9 steps: 4 elections and 5 new entries.')
-  expect(buildBoardHistoryScenario(answer.replay).script.length).toBeLessThanOrEqual(15)
-  expect(buildBoardHistoryScenario(answer.replay).stops.map(({ text }) => text)).toEqual([
+  expect(describeLeaderHistory(analysis.history)).toBe('S2 led term 1. S1 led terms 2 and 4. S5 led term 3.')
+  expect(describeRunToLogs(analysis)).toContain('The run takes 9 steps: 4 elections and 5 new entries.')
+  expect(buildBoardHistoryScenario(analysis.replay).script.length).toBeLessThanOrEqual(15)
+  expect(buildBoardHistoryScenario(analysis.replay).stops.map(({ text }) => text)).toEqual([
     '**S2 leads term 1.** It adds entries 1–2. S1, S3, S4 and S5 copy its log.',
     '**S1 leads term 2.** It adds entry 3. S2 copies its log.',
     '**S5 leads term 3.** It adds entry 3.',
     '**S1 leads term 4.** It adds entry 4. S3 copies its log up to entry 3.',
   ])
   const link = await decodeScenarioLink(
-    await encodeScenarioLink(buildBoardHistoryScenario(answer.replay), null),
+    await encodeScenarioLink(buildBoardHistoryScenario(analysis.replay), null),
   )
-  expect(link.ok && link.scenario).toEqual(buildBoardHistoryScenario(answer.replay))
+  expect(link.ok && link.scenario).toEqual(buildBoardHistoryScenario(analysis.replay))
 })
 
 test.each([
@@ -104,9 +104,9 @@ test.each([
   ['1 term 2 vote S2\n1 term 1\n1', 'S1 voted for S2 in term 2, but S2 never reached that term. §5.2'],
   ['1 term 1\n- term 0\n- term 0', 'S1 cannot have won term 1. S2 and S3 never reached that term. §5.2'],
 ])('%j cannot occur: %s', (text, reason) => {
-  const answer = answerTo(text)
-  if (answer.kind !== 'impossible') throw new Error(`the logs are ${answer.kind}`)
-  expect(Object.values(explainUnreachableLogs(answer.why)).filter(Boolean).join(' ')).toBe(reason)
+  const analysis = analyzeText(text)
+  if (analysis.kind !== 'impossible') throw new Error(`the logs are ${analysis.kind}`)
+  expect(Object.values(explainUnreachableLogs(analysis.why)).filter(Boolean).join(' ')).toBe(reason)
 })
 
 test('scenarios built from a board are valid, and the simulator agrees on who can win', () => {
@@ -114,10 +114,10 @@ test('scenarios built from a board are valid, and the simulator agrees on who ca
   let count = 0
   for (const logs of logCombinations([all, all, all, ['', '12'], ['', '1']])) {
     if (count++ % 60 > 0) continue
-    const board: LogBoardState = boardFromLogs(logs).map((one, s) => ({ ...one, up: s !== count % 7 }))
-    const answer = analyzeLogBoard(board)
-    if (answer.kind !== 'possible') continue
-    const { replay, candidates } = answer
+    const board: LogBoardState = boardFromLogs(logs).map((item, s) => ({ ...item, up: s !== count % 7 }))
+    const analysis = analyzeLogBoard(board)
+    if (analysis.kind !== 'possible') continue
+    const { replay, candidates } = analysis
     const start = buildBoardStartScenario(board, replay)
     const run = buildBoardHistoryScenario(replay)
     expect(validateScenario(start)).toEqual({ ok: true, scenario: start })

@@ -4,7 +4,7 @@ import { compareWithMessageModel } from '../../analysis/log-board/testing/messag
 import { compareWithRandomWalks, randomReachableBoard } from '../../analysis/log-board/testing/random-walk.ts'
 import { decodeBoardFromUrl, encodeBoardForUrl } from './board-text.ts'
 
-const answerTo = (encoded: string) => {
+const reachabilityOf = (encoded: string) => {
   const read = decodeBoardFromUrl(encoded)
   if (!read.ok) throw new Error(read.sentence)
   return analyzeLogBoard(read.board).kind
@@ -27,8 +27,8 @@ test.for([
 
 test('an entry on a majority may be uncommitted if it was replicated in a later term', () => {
   const read = decodeBoardFromUrl('0t1v2.12t3v3.12t3v3')
-  const answer = analyzeLogBoard(read.ok ? read.board : [])
-  expect(answer.kind === 'possible' && answer.commitStatuses[1]).toEqual(['yes', 'maybe'])
+  const analysis = analyzeLogBoard(read.ok ? read.board : [])
+  expect(analysis.kind === 'possible' && analysis.commitStatuses[1]).toEqual(['yes', 'maybe'])
 })
 
 test.for([
@@ -39,7 +39,7 @@ test.for([
   [279, '0t2v1.0t1v5.0t1v5.0t2v1.0t2v0', 'S5 was a candidate in term 1, and the reply came from term 2'],
 ] as const)('seed %i, %s, can occur: %s', ([seed, encoded]) => {
   expect(encodeBoardForUrl(randomReachableBoard(seed))).toBe(encoded)
-  expect(answerTo(encoded)).toBe('possible')
+  expect(reachabilityOf(encoded)).toBe('possible')
 })
 
 test.for([
@@ -54,7 +54,7 @@ test.for([
   ['1t5.0', 'two servers can go on to any term'],
   ['1t5', 'and so can a single one, which wins each time'],
 ] as const)('%s can occur: %s', ([encoded]) => {
-  expect(answerTo(encoded)).toBe('possible')
+  expect(reachabilityOf(encoded)).toBe('possible')
 })
 
 test.for([
@@ -63,13 +63,13 @@ test.for([
   ['1t2v2.0t2v2.1', 'S1 refuses a candidate without its entry'],
   ['1t3v0', 'a single server votes for itself'],
 ] as const)('%s cannot occur: %s', ([encoded]) => {
-  expect(answerTo(encoded)).toBe('impossible')
+  expect(reachabilityOf(encoded)).toBe('impossible')
 })
 
 test('an impossible vote highlights the voter and the leader that needed its vote', () => {
   const read = decodeBoardFromUrl('2.0t2v2.0t2v3')
-  const answer = analyzeLogBoard(read.ok ? read.board : [])
-  expect(answer.kind === 'impossible' && answer.why.cells).toEqual([
+  const analysis = analyzeLogBoard(read.ok ? read.board : [])
+  expect(analysis.kind === 'impossible' && analysis.why.cells).toEqual([
     { server: 3, index: 0 },
     { server: 1, index: 1 },
   ])

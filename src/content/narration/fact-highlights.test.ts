@@ -3,13 +3,13 @@ import type { Unbranded } from '../../core/raft/testing/server-test-bench.ts'
 import type { Fact } from '../../core/simulation/facts.ts'
 import { findHighlightTargets, findMostImportantFact } from './fact-highlights.ts'
 
-const of = { server: 3, rule: '§5.2', term: 4 } as const
-const became = { ...of, kind: 'BecameCandidate', again: false, waited: 150_000, why: 'TimedOut' } as const
-const elected = { ...of, kind: 'BecameLeader', voters: [3], servers: 1 } as const
-const noOp = { ...of, kind: 'NoOpAppended', index: 1 } as const
-const voted = { ...of, kind: 'VoteGranted', candidate: 5, again: false } as const
-const applied = { ...of, kind: 'Applied', first: 1, last: 1 } as const
-const broke = { ...of, kind: 'RuleBroken', broken: 'countMinority' } as const
+const base = { server: 3, rule: '§5.2', term: 4 } as const
+const became = { ...base, kind: 'BecameCandidate', again: false, waited: 150_000, why: 'TimedOut' } as const
+const elected = { ...base, kind: 'BecameLeader', voters: [3], servers: 1 } as const
+const noOp = { ...base, kind: 'NoOpAppended', index: 1 } as const
+const voted = { ...base, kind: 'VoteGranted', candidate: 5, again: false } as const
+const applied = { ...base, kind: 'Applied', first: 1, last: 1 } as const
+const broke = { ...base, kind: 'RuleBroken', broken: 'countMinority' } as const
 
 test.for<[string, readonly Unbranded<Fact>[], string | undefined]>([
   ['an election outweighs the no-op that follows', [elected, noOp], 'BecameLeader'],

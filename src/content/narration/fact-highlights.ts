@@ -40,8 +40,8 @@ export const shouldInterruptNarration = (fact: Fact, other: Fact): boolean =>
 
 /** Returns a fact's priority, where 0 is the most important. */
 function rankOf(fact: Fact): number {
-  const weight = factImportance(fact)
-  if (weight !== 'beat') return PRIORITY_ORDER.length + (weight === 'minor' ? 1 : 2)
+  const importance = factImportance(fact)
+  if (importance !== 'beat') return PRIORITY_ORDER.length + (importance === 'minor' ? 1 : 2)
   const index = PRIORITY_ORDER.indexOf(fact.kind)
   return index === -1 ? PRIORITY_ORDER.length : index
 }
@@ -67,9 +67,9 @@ export function findHighlightTargets(fact: Fact): readonly HighlightTarget[] {
       .map((field) => fields[field])
       .filter((id): id is ServerId => typeof id === 'number' && isServer(id as ServerId)),
   )
-  const on = 'storedOn' in fact ? fact.storedOn : [...servers].slice(0, 1)
+  const holders = 'storedOn' in fact ? fact.storedOn : [...servers].slice(0, 1)
   const entries = entriesIn(fields).flatMap((index) =>
-    on.map((server): HighlightTarget => ({ kind: 'entry', server, index })),
+    holders.map((server): HighlightTarget => ({ kind: 'entry', server, index })),
   )
   return [...[...servers].map((server): HighlightTarget => ({ kind: 'server', server })), ...entries]
 }

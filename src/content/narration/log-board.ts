@@ -29,43 +29,47 @@ export interface RuleExplanation {
 }
 
 /** Explains why no correct Raft cluster can produce the logs on a log board. */
-export function explainUnreachableLogs(why: UnreachableBoardReason): RuleExplanation {
-  const [one, other] = why.cells
-  switch (why.kind) {
+export function explainUnreachableLogs(reason: UnreachableBoardReason): RuleExplanation {
+  const [cell, otherCell] = reason.cells
+  switch (reason.kind) {
     case 'TermsFall': {
-      const [before, after] = why.terms
-      const text = `In ${possessive(one.server)} log, term ${after} follows term ${before}. Terms never go down along a log.`
+      const [before, after] = reason.terms
+      const text = `In ${possessive(cell.server)} log, term ${after} follows term ${before}. Terms never go down along a log.`
       return { text, name: null, rule: '§5.3' }
     }
     case 'TermAhead': {
-      const has = `${formatNodeName(one.server)} has an entry of term ${why.term}`
-      const text = `${has}, but it is only in term ${why.currentTerm}. A server reaches a term before it takes entries of it.`
+      const has = `${formatNodeName(cell.server)} has an entry of term ${reason.term}`
+      const text = `${has}, but it is only in term ${reason.currentTerm}. A server reaches a term before it takes entries of it.`
       return { text, name: null, rule: '§5.1' }
     }
     case 'EntriesBefore': {
-      const both = `${formatNodeName(one.server)} and ${formatNodeName(other.server)} both have an entry ${one.index} of term ${why.term}`
+      const both = `${formatNodeName(cell.server)} and ${formatNodeName(otherCell.server)} both have an entry ${cell.index} of term ${reason.term}`
       const text = `${both}. So their logs must be equal up to it, but they differ.`
       return { text, name: 'Log Matching', rule: '§5.3' }
     }
     case 'TwoLeaders': {
-      const places = `at entry ${one.index} on ${formatNodeName(one.server)}, but at entry ${other.index} on ${formatNodeName(other.server)}`
-      const text = `Term ${why.term} begins ${places}. That takes two leaders, and a term has at most one.`
+      const places = `at entry ${cell.index} on ${formatNodeName(cell.server)}, but at entry ${otherCell.index} on ${formatNodeName(otherCell.server)}`
+      const text = `Term ${reason.term} begins ${places}. That takes two leaders, and a term has at most one.`
       return { text, name: 'Election Safety', rule: '§5.2' }
     }
     case 'NoCandidate': {
-      const voted = `${formatNodeName(one.server)} voted for ${formatNodeName(other.server)} in term ${why.term}`
+      const voted = `${formatNodeName(cell.server)} voted for ${formatNodeName(otherCell.server)} in term ${reason.term}`
       const text =
-        why.votedFor === null
-          ? `${voted}, but ${formatNodeName(other.server)} never reached that term.`
-          : `${voted}, but ${formatNodeName(other.server)} did not vote for itself. A candidate does.`
+        reason.votedFor === null
+          ? `${voted}, but ${formatNodeName(otherCell.server)} never reached that term.`
+          : `${voted}, but ${formatNodeName(otherCell.server)} did not vote for itself. A candidate does.`
       return { text, name: null, rule: '§5.2' }
     }
     case 'WrongVote':
-      return explainWrongVote(why)
+      return explainWrongVote(reason)
     case 'NoMajority':
-      return { text: explainNoMajority(why), name: null, rule: why.newer.length > 0 ? '§5.4.1' : '§5.2' }
+      return {
+        text: explainNoMajority(reason),
+        name: null,
+        rule: reason.newer.length > 0 ? '§5.4.1' : '§5.2',
+      }
     default:
-      return unreachable(why)
+      return unreachable(reason)
   }
 }
 
@@ -108,12 +112,12 @@ function explainNoMajority({
 }
 
 /** Lists which server led which terms, as in `S1 led terms 2 and 4. S5 led term 3.` */
-export function describeLeaderHistory(past: BoardHistory): string {
-  if (past.length === 0) return 'Every cluster starts with empty logs.'
-  const leaders = [...new Set(past.map(({ leader }) => leader))]
+export function describeLeaderHistory(history: BoardHistory): string {
+  if (history.length === 0) return 'Every cluster starts with empty logs.'
+  const leaders = [...new Set(history.map(({ leader }) => leader))]
   return leaders
     .map((leader) => {
-      const terms = past.filter((leaderTerm) => leaderTerm.leader === leader).map(({ term }) => `${term}`)
+      const terms = history.filter((leaderTerm) => leaderTerm.leader === leader).map(({ term }) => `${term}`)
       return `${formatNodeName(leader)} led ${pluralForm(terms.length, 'term')} ${formatList(terms)}.`
     })
     .join(' ')
@@ -125,7 +129,7 @@ export function describeLeaderTerm({ leader, term, from, to, recipients }: Leade
   const lengths = [...new Set(recipients.map(({ length }) => length))].sort((a, b) => b - a)
   const copied = lengths.map((length) => {
     const servers = recipients
-      .filter((taker) => taker.length === length)
+      .filter((recipient) => recipient.length === length)
       .map(({ server }) => server)
       .sort((a, b) => a - b)
     const part = length === to ? '' : ` up to entry ${length}`
@@ -154,12 +158,12 @@ export function describeBoardCandidate(
  * store it, and `loss` is an election that would overwrite it, or `null` if there is none.
  */
 export function describeEntrySafety(
-  fate: CommitStatus | null,
+  status: CommitStatus | null,
   holders: number,
   servers: number,
   loss: EntryLossPlan | null,
 ): string {
-  if (fate === 'yes') return 'Yes. It is committed, so every later leader has it.'
+  if (status === 'yes') return 'Yes. It is committed, so every later leader has it.'
   if (loss === null) return 'Every server that can win now has it.'
   const has = pluralForm(holders, 'has', 'have')
   const count = `${capitalize(spellOutNumber(holders))} of ${pluralize(servers, 'server')} ${has} it.`
@@ -188,12 +192,12 @@ export function describeRunToLogs({ history }: ReachableBoardAnalysis): string {
 }
 
 /** States whether a correct cluster can produce a board's logs, followed by how or why not. */
-export function describeLogReachability(answer: LogBoardAnalysis): string {
-  switch (answer.kind) {
+export function describeLogReachability(analysis: LogBoardAnalysis): string {
+  switch (analysis.kind) {
     case 'possible':
-      return `A correct cluster can get here. ${describeRunToLogs(answer)}`
+      return `A correct cluster can get here. ${describeRunToLogs(analysis)}`
     case 'impossible': {
-      const { text, name, rule } = explainUnreachableLogs(answer.why)
+      const { text, name, rule } = explainUnreachableLogs(analysis.why)
       return [
         'A correct cluster cannot get here.',
         text,
@@ -203,6 +207,6 @@ export function describeLogReachability(answer: LogBoardAnalysis): string {
     case 'undecided':
       return 'Not decided. No run that leads here was found, but there may be one.'
     default:
-      return unreachable(answer)
+      return unreachable(analysis)
   }
 }

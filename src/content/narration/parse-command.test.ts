@@ -25,9 +25,9 @@ describe('parseClientCommand', () => {
     ['put 😀😀😀😀😀😀😀😀 1', 'put 😀😀😀😀😀😀😀😀 1'],
     ['put कुंजी ❤️', 'put कुंजी ❤️'],
     ['put می‌خواهم 👩‍👩‍👧', 'put می‌خواهم 👩‍👩‍👧'],
-  ])('parses %s', (text, words) => {
+  ])('parses %s', (text, expected) => {
     const parsed = parseClientCommand(text)
-    expect(parsed.ok && formatClientCommand(parsed.command)).toBe(words)
+    expect(parsed.ok && formatClientCommand(parsed.command)).toBe(expected)
   })
 
   it.each([

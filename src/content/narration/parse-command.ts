@@ -19,28 +19,28 @@ export function parseClientCommand(text: string): CommandParseResult {
     return failure(
       `This command is too long. Keys and values have at most ${MAX_ARGUMENT_LENGTH} characters.`,
     )
-  const [verb = '', ...words] = text.trim().split(/\s+/)
+  const [verb = '', ...args] = text.trim().split(/\s+/)
   switch (verb.toLowerCase()) {
     case '':
       return failure('Type a command, for example put x 3.')
     case 'put':
     case 'set':
-      return parseArguments(words, 2, 'put needs a key and a value: put x 3.', ([key, value]) => ({
+      return parseArguments(args, 2, 'put needs a key and a value: put x 3.', ([key, value]) => ({
         kind: 'Put',
         key,
         value,
       }))
     case 'get':
-      return parseArguments(words, 1, 'get needs one key: get x.', ([key]) => ({ kind: 'Get', key }))
+      return parseArguments(args, 1, 'get needs one key: get x.', ([key]) => ({ kind: 'Get', key }))
     case 'del':
     case 'delete':
-      return parseArguments(words, 1, 'delete needs one key: delete x.', ([key]) => ({
+      return parseArguments(args, 1, 'delete needs one key: delete x.', ([key]) => ({
         kind: 'Delete',
         key,
       }))
     case 'cas':
       return parseArguments(
-        words,
+        args,
         3,
         'cas needs a key, the expected value and the new value: cas x 3 5.',
         ([key, expected, value]) => ({ kind: 'CompareAndSet', key, expected, value }),
@@ -59,19 +59,19 @@ function parseAssignment(text: string, verb: string): CommandParseResult {
 type Arguments = readonly [string, string, string]
 
 function parseArguments(
-  words: readonly string[],
+  args: readonly string[],
   count: number,
   usage: string,
-  make: (words: Arguments) => KeyValueCommand,
+  make: (args: Arguments) => KeyValueCommand,
 ): CommandParseResult {
-  if (words.length !== count) return failure(usage)
-  for (const word of words) {
-    if ([...word].length > MAX_ARGUMENT_LENGTH)
-      return failure(`“${word}” has more than ${MAX_ARGUMENT_LENGTH} characters.`)
-    if (revealInvisibleChars(word) !== word)
-      return failure(`“${revealInvisibleChars(word)}” contains an invisible character.`)
+  if (args.length !== count) return failure(usage)
+  for (const arg of args) {
+    if ([...arg].length > MAX_ARGUMENT_LENGTH)
+      return failure(`“${arg}” has more than ${MAX_ARGUMENT_LENGTH} characters.`)
+    if (revealInvisibleChars(arg) !== arg)
+      return failure(`“${revealInvisibleChars(arg)}” contains an invisible character.`)
   }
-  const [first = '', second = '', third = ''] = words
+  const [first = '', second = '', third = ''] = args
   return { ok: true, command: make([first, second, third]) }
 }
 

@@ -59,8 +59,7 @@ export const pluralForm = (count: number, one: string, other = `${one}s`): strin
   PLURAL_RULES.select(count) === 'one' ? one : other
 
 /** Formats server or client IDs as `S1, S2 and S3`. */
-export const formatNodeList = (addresses: readonly NodeId[]): string =>
-  formatList(addresses.map(formatNodeName))
+export const formatNodeList = (ids: readonly NodeId[]): string => formatList(ids.map(formatNodeName))
 
 /** Formats the sides of a network partition as `S1, S2 | S3, S4`, skipping empty groups. */
 export const formatPartitionGroups = (groups: readonly (readonly NodeId[])[]): string =>
@@ -70,7 +69,7 @@ export const formatPartitionGroups = (groups: readonly (readonly NodeId[])[]): s
     .join(' | ')
 
 /** Returns the possessive form of a server's or client's name, such as `S1’s`. */
-export const possessive = (address: NodeId): string => `${formatNodeName(address)}’s`
+export const possessive = (id: NodeId): string => `${formatNodeName(id)}’s`
 
 /** Formats an inclusive range of log indexes as `entry 5` or `entries 5–7`. */
 export const formatEntryRange = (first: LogIndex, last: LogIndex): string =>

@@ -41,11 +41,11 @@ export function describeUpcomingEvent(event: UpcomingEventInfo): EventSentence {
         ` ${describeInFlightMessage(event.flight)}`,
       )
     case 'Loss': {
-      const why = event.flight.lost === 'Cut' ? 'the link is cut' : 'it is lost on the way'
+      const reason = event.flight.lost === 'Cut' ? 'the link is cut' : 'it is lost on the way'
       return upcomingSentence(
         event.flight.message.to,
         emphasize('will not get'),
-        ` ${describeInFlightMessage(event.flight)}: ${why}`,
+        ` ${describeInFlightMessage(event.flight)}: ${reason}`,
       )
     }
     case 'Election':
@@ -103,8 +103,8 @@ export function describeUpcomingEvent(event: UpcomingEventInfo): EventSentence {
       const { server, state } = event.operation
       if (state === 'backing off')
         return upcomingSentence(event.client, emphasize('will try again'), ': it was told to wait')
-      const what = state === 'no session' ? 'a session' : formatNodeName(server)
-      return upcomingSentence(event.client, emphasize('will stop waiting'), ` for ${what}`)
+      const awaited = state === 'no session' ? 'a session' : formatNodeName(server)
+      return upcomingSentence(event.client, emphasize('will stop waiting'), ` for ${awaited}`)
     }
     case 'ClientCommand':
       return upcomingSentence(event.client, emphasize('will send'), ' its next command')
@@ -121,9 +121,9 @@ export function formatUpcomingEventLine(event: UpcomingEventInfo): readonly Sent
   return subject === '' ? parts : [emphasize(`${subject} `), ...parts]
 }
 
-const upcomingSentence = (who: NodeId | null, ...pieces: readonly SentencePartInput[]): EventSentence => ({
+const upcomingSentence = (node: NodeId | null, ...pieces: readonly SentencePartInput[]): EventSentence => ({
   summary: [],
-  subject: who === null ? '' : formatNodeName(who),
+  subject: node === null ? '' : formatNodeName(node),
   parts: toSentenceParts(pieces),
   rule: null,
   weight: 'minor',

@@ -46,25 +46,25 @@ export interface ServerValueDifference {
 export function describeRunOutcome(outcome: ComparedRunOutcome): readonly [string, string] {
   const { hasDiverged, violations, first, last, leaderlessMicros, lag } = outcome
   if (!hasDiverged) return ['No difference yet.', '']
-  const lead = describeLeadership(outcome)
+  const leadership = describeLeadership(outcome)
   const [violated] = violations
-  if (violated !== undefined) return [`${violated} is violated.`, lead]
+  if (violated !== undefined) return [`${violated} is violated.`, leadership]
   const other = describeMainDifference(outcome)
   if (other === '' && lag !== null) {
-    if (lag.delay === null) return [lead, 'So far, only the timing differs.']
+    if (lag.delay === null) return [leadership, 'So far, only the timing differs.']
     const gap = describeDuration(Math.abs(lag.delay) as Micros)
     const same =
       lag.delay > 0
         ? `The outcome so far is the same, ${gap} later.`
         : `The outcome so far is the same, ${gap} earlier.`
-    return lag.affectsLeader || last === null ? [same, lead] : [lead, same]
+    return lag.affectsLeader || last === null ? [same, leadership] : [leadership, same]
   }
   // If there was no leader before or after, any other difference makes a better headline.
-  if (first === null && last === null) return other === '' ? [lead, ''] : [other, lead]
+  if (first === null && last === null) return other === '' ? [leadership, ''] : [other, leadership]
   // Ignore leaderless periods under 1 ms.
-  if (leaderlessMicros < 1000) return [lead, other]
+  if (leaderlessMicros < 1000) return [leadership, other]
   const time = `no leader for ${Math.round(leaderlessMicros / 1000)} ms.`
-  return [lead, `The cluster ${last === null ? 'has had' : 'had'} ${time}`]
+  return [leadership, `The cluster ${last === null ? 'has had' : 'had'} ${time}`]
 }
 
 /** Describes the most important difference other than leadership, or returns an empty string. */
@@ -96,7 +96,7 @@ function describeEntryCount(here: number, there: number): string {
 /** Describes how two runs differ when `describeRunOutcome` gives the same text for both. */
 export function describeMinorDifference({ servers, entries, messages, links }: ClusterStateDiff): string {
   if (entries.length > 0) return 'The logs differ.'
-  const aspects = new Set<string>(servers.flatMap((one) => one.in))
+  const aspects = new Set<string>(servers.flatMap((server) => server.in))
   if (links.length > 0) aspects.add('links')
   if (messages.flat().length > 0) aspects.add('messages')
   const [, detail] = DETAILS.find(([aspect]) => aspects.has(aspect)) ?? []
@@ -144,11 +144,11 @@ function describeLeadership({
 }
 
 /** Returns a clause such as `S2 brings term 5, so S1 steps down`. */
-function describeLeaderLoss(server: Parameters<typeof formatNodeName>[0], why: Fact | null): string {
+function describeLeaderLoss(server: Parameters<typeof formatNodeName>[0], cause: Fact | null): string {
   const name = formatNodeName(server)
-  switch (why?.kind) {
+  switch (cause?.kind) {
     case 'TermAdopted':
-      return `${formatNodeName(why.from)} brings term ${why.term}, so ${name} steps down`
+      return `${formatNodeName(cause.from)} brings term ${cause.term}, so ${name} steps down`
     case 'SteppedDown':
       return `${name} steps down`
     case 'ServerCrashed':
@@ -178,7 +178,7 @@ const ASPECT_LABELS: Readonly<Record<ServerDiffField, string>> = {
 
 /** Lists the ways in which a server differs between two runs, as in `Differs: term, vote`. */
 export const describeServerDifferences = (aspects: readonly ServerDiffField[]): string =>
-  `Differs: ${aspects.map((one) => ASPECT_LABELS[one]).join(', ')}`
+  `Differs: ${aspects.map((aspect) => ASPECT_LABELS[aspect]).join(', ')}`
 
 /** How a what-if scenario differs from the original: interventions added or left out, and initial settings. */
 export interface WhatIfChangeSet {
@@ -192,12 +192,14 @@ export interface WhatIfChangeSet {
  * interventions.
  */
 export function formatWhatIfQuestion({ added, settings }: WhatIfChangeSet): string {
-  const act = added[0]?.act
+  const intervention = added[0]?.act
   const isFromStart = Object.keys(settings).length > 0
-  if (!isFromStart && act === undefined) return 'What if …?'
-  if (!isFromStart && act !== undefined && act.kind !== 'Change')
-    return `What if ${describeIntervention(act)}?`
-  const text = describeSettingsChange(!isFromStart && act?.kind === 'Change' ? act.settings : settings)
+  if (!isFromStart && intervention === undefined) return 'What if …?'
+  if (!isFromStart && intervention !== undefined && intervention.kind !== 'Change')
+    return `What if ${describeIntervention(intervention)}?`
+  const text = describeSettingsChange(
+    !isFromStart && intervention?.kind === 'Change' ? intervention.settings : settings,
+  )
   // "X is on" reads well only for a singular, one-word setting name such as PreVote.
   return /^\S*[^s\s] (on|off)$/.test(text)
     ? `What if ${text.replace(/ (on|off)$/, ' is $1')}?`

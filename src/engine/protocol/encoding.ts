@@ -27,18 +27,19 @@ type EncodedFrame = Omit<WithInternedIds<Frame, 'flights'>, 'servers' | 'upcomin
   Partial<StableFields> & {
     readonly servers: readonly EncodedServer[]
     readonly upcoming: readonly EncodedUpcomingEvent[]
-    readonly delivery: InternTableUpdate
+    readonly internUpdate: InternTableUpdate
   }
 
 type EncodedResult = Exclude<WorkerResponseMap[keyof WorkerResponseMap], Frame> | EncodedFrame
 
 /** A worker response as sent through `postMessage`, with frames delta-encoded. */
 export type EncodedResponse =
-  | Exclude<ResponseEnvelope, { kind: 'answer' }>
-  | { readonly id: number; readonly kind: 'answer'; readonly answer: EncodedResult }
+  | Exclude<ResponseEnvelope, { kind: 'response' }>
+  | { readonly id: number; readonly kind: 'response'; readonly response: EncodedResult }
 
-const isFrame = (answer: WorkerResponseMap[keyof WorkerResponseMap]): answer is Frame => 'flights' in answer
-const isEncodedFrame = (answer: EncodedResult): answer is EncodedFrame => 'flights' in answer
+const isFrame = (response: WorkerResponseMap[keyof WorkerResponseMap]): response is Frame =>
+  'flights' in response
+const isEncodedFrame = (response: EncodedResult): response is EncodedFrame => 'flights' in response
 
 /**
  * Delta-encodes frames in the worker. Each message, log entry and command is sent once, and server fields
@@ -51,30 +52,34 @@ export class ResponseEncoder {
   private readonly stableFields: Partial<StableFields> = {}
 
   encode(reply: ResponseEnvelope): EncodedResponse {
-    if (reply.kind !== 'answer') return reply
-    const { answer } = reply
-    return { ...reply, answer: isFrame(answer) ? this.encodeFrame(answer) : answer }
+    if (reply.kind !== 'response') return reply
+    const { response } = reply
+    return { ...reply, response: isFrame(response) ? this.encodeFrame(response) : response }
   }
 
   private encodeFrame({ settings, clients, cuts, links, ...frame }: Frame): EncodedFrame {
     const { intern } = this.interner
-    const sentClients = clients.map((it) => ({ ...it, open: it.open.map(intern), done: it.done.map(intern) }))
+    const sentClients = clients.map((client) => ({
+      ...client,
+      open: client.open.map(intern),
+      done: client.done.map(intern),
+    }))
     this.servers = frame.servers.map((_, i) => this.servers[i] ?? {})
     return {
       ...frame,
       ...diffAndUpdate({ settings, clients: sentClients, cuts, links }, this.stableFields),
       flights: frame.flights.map(intern),
-      servers: frame.servers.map((it, i) =>
+      servers: frame.servers.map((server, i) =>
         diffAndUpdate(
-          { ...it, entries: it.entries.map(intern), waiting: it.waiting.map(intern) },
+          { ...server, entries: server.entries.map(intern), waiting: server.waiting.map(intern) },
           this.servers[i] ?? {},
         ),
       ),
-      upcoming: frame.upcoming.map((it) => {
-        if ('flight' in it) return { ...it, flight: intern(it.flight) }
-        return 'operation' in it ? { ...it, operation: intern(it.operation) } : it
+      upcoming: frame.upcoming.map((event) => {
+        if ('flight' in event) return { ...event, flight: intern(event.flight) }
+        return 'operation' in event ? { ...event, operation: intern(event.operation) } : event
       }),
-      delivery: this.interner.flush(),
+      internUpdate: this.interner.flush(),
     }
   }
 }
@@ -83,10 +88,10 @@ export class ResponseEncoder {
  * Returns the fields that differ from `known`, and updates `known` with copies, since the simulation mutates
  * the originals.
  */
-function diffAndUpdate<T extends object>(now: T, known: Partial<T>): Partial<T> {
+function diffAndUpdate<T extends object>(current: T, known: Partial<T>): Partial<T> {
   const changes: Partial<T> = {}
-  for (const key in now) {
-    const value = now[key]
+  for (const key in current) {
+    const value = current[key]
     if (dequal(value, known[key])) continue
     changes[key] = value
     // Each `structuredClone` would leave a buffer behind that the browser frees only minutes later.
@@ -101,26 +106,27 @@ export class ResponseDecoder {
   private last: Frame | null = null
 
   decode(reply: EncodedResponse): ResponseEnvelope {
-    if (reply.kind !== 'answer') return reply
-    const { answer } = reply
-    return { ...reply, answer: isEncodedFrame(answer) ? this.decodeFrame(answer) : answer }
+    if (reply.kind !== 'response') return reply
+    const { response } = reply
+    return { ...reply, response: isEncodedFrame(response) ? this.decodeFrame(response) : response }
   }
 
-  private decodeFrame({ delivery, clients, ...frame }: EncodedFrame): Frame {
+  private decodeFrame({ internUpdate, clients, ...frame }: EncodedFrame): Frame {
     const { last, internTable } = this
     const { get } = internTable
-    internTable.update(delivery)
+    internTable.update(internUpdate)
     // The first frame is sent whole, and so is each new server.
     this.last = {
       ...last,
       ...frame,
       clients:
-        clients?.map((it) => ({ ...it, open: it.open.map(get), done: it.done.map(get) })) ?? last?.clients,
+        clients?.map((client) => ({ ...client, open: client.open.map(get), done: client.done.map(get) })) ??
+        last?.clients,
       flights: frame.flights.map(get),
       servers: frame.servers.map((changes, i) => this.decodeServer(last?.servers[i], changes)),
-      upcoming: frame.upcoming.map((it) => {
-        if ('flight' in it) return { ...it, flight: get(it.flight) }
-        return 'operation' in it ? { ...it, operation: get(it.operation) } : it
+      upcoming: frame.upcoming.map((event) => {
+        if ('flight' in event) return { ...event, flight: get(event.flight) }
+        return 'operation' in event ? { ...event, operation: get(event.operation) } : event
       }),
     } as Frame
     return this.last

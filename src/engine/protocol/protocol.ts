@@ -26,8 +26,8 @@ export type { LandmarkKind as Landmark, RunPosition as Position }
  * `event` is a zero-based index; `events` is the number of events that have been processed.
  */
 export interface FrameSource {
-  /** The state at a position. `have` is the last `RecordDelta.number` that the caller received. */
-  frame(request: { position: RunPosition; window: LogWindow; have: number }): Frame
+  /** The state at a position. `lastDelta` is the last `RecordDelta.number` that the caller received. */
+  frame(request: { position: RunPosition; window: LogWindow; lastDelta: number }): Frame
   /** The position just after the next or previous landmark; `null` if there is none up to `searchedTo`. */
   find(request: { what: LandmarkKind; from: number; direction: 1 | -1 }): {
     events: number | null
@@ -91,14 +91,14 @@ export interface TraceSourceLine {
 /** A worker request with the id that its response will carry. */
 export interface RequestEnvelope {
   readonly id: number
-  readonly question: WorkerRequest
+  readonly request: WorkerRequest
 }
 /** The worker's result or error for the request with the same `id`. */
 export type ResponseEnvelope =
   | {
       readonly id: number
-      readonly kind: 'answer'
-      readonly answer: WorkerResponseMap[keyof WorkerResponseMap]
+      readonly kind: 'response'
+      readonly response: WorkerResponseMap[keyof WorkerResponseMap]
     }
   /** The request is for the other kind of source. The worker remains usable. */
   | { readonly id: number; readonly kind: 'unsupported' }
@@ -377,7 +377,7 @@ export type UpcomingEvent = {
  * run, the worker retains only the latest records or those around the requested position.
  */
 export interface RecordDelta {
-  /** The sequence number. Pass it as `have` in the next frame request. */
+  /** The sequence number. Pass it as `lastDelta` in the next frame request. */
   readonly number: number
   /** Cached records from this event onward must be discarded. */
   readonly from: number

@@ -5,10 +5,10 @@ import type { FrameSource, WorkerRequest } from '../protocol/protocol.ts'
 import { createRequestDispatcher } from './dispatcher.ts'
 import { SimulationSession } from './session.ts'
 
-async function repliesTo(source: FrameSource, ...questions: WorkerRequest[]): Promise<EncodedResponse[]> {
+async function repliesTo(source: FrameSource, ...requests: WorkerRequest[]): Promise<EncodedResponse[]> {
   const replies: EncodedResponse[] = []
   const dispatch = createRequestDispatcher(source, (reply) => replies.push(reply))
-  await Promise.all(questions.map((question, id) => dispatch({ data: { id, question } })))
+  await Promise.all(requests.map((request, id) => dispatch({ data: { id, request } })))
   return replies
 }
 
@@ -19,14 +19,14 @@ test('every request gets one reply, even if its method throws or is missing', as
   expect(await repliesTo(new SimulationSession(), { kind: 'causes', event: 0 }, lines, load)).toEqual([
     { id: 0, kind: 'failure', message: 'no scenario has been loaded' },
     { id: 1, kind: 'unsupported' },
-    { id: 2, kind: 'answer', answer: { epoch: 7 } },
+    { id: 2, kind: 'response', response: { epoch: 7 } },
   ])
 })
 
 test('an asynchronous method does not delay later requests', async () => {
   const source = Object.assign(new SimulationSession(), { lines: () => Promise.resolve({ lines: [] }) })
   expect(await repliesTo(source, lines, load)).toEqual([
-    { id: 1, kind: 'answer', answer: { epoch: 7 } },
-    { id: 0, kind: 'answer', answer: { lines: [] } },
+    { id: 1, kind: 'response', response: { epoch: 7 } },
+    { id: 0, kind: 'response', response: { lines: [] } },
   ])
 })

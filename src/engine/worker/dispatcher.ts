@@ -25,12 +25,12 @@ const call = <Kind extends WorkerRequest['kind']>(
  */
 export function createRequestDispatcher(source: FrameSource, post: (reply: EncodedResponse) => void) {
   const encoder = new ResponseEncoder()
-  return async ({ data: { id, question } }: { data: RequestEnvelope }): Promise<void> => {
+  return async ({ data: { id, request } }: { data: RequestEnvelope }): Promise<void> => {
     try {
-      const result = call(source, question.kind, question)
+      const result = call(source, request.kind, request)
       if (result === undefined) return post({ id, kind: 'unsupported' })
-      const answer = result instanceof Promise ? await result : result
-      post(encoder.encode({ id, kind: 'answer', answer }))
+      const response = result instanceof Promise ? await result : result
+      post(encoder.encode({ id, kind: 'response', response }))
     } catch (error) {
       post({ id, kind: 'failure', message: error instanceof Error ? error.message : String(error) })
     }

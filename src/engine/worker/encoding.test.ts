@@ -13,12 +13,12 @@ describe('encoded frames', () => {
   beforeEach(() => void session.load({ scenario: DEFAULT_SCENARIO, epoch: 1 }))
   const frameAt = (ms: number): ResponseEnvelope => {
     const position = { kind: 'time', at: micros(ms * 1000), skip: null } as const
-    const answer = session.frame({
+    const response = session.frame({
       position,
       window: { first: 'head', columns: 10 },
-      have: 0,
+      lastDelta: 0,
     })
-    return answer.reached ? { id: ms, kind: 'answer', answer } : frameAt(ms)
+    return response.reached ? { id: ms, kind: 'response', response } : frameAt(ms)
   }
 
   test('round-trip when seeking forward and backward', () => {
@@ -28,7 +28,7 @@ describe('encoded frames', () => {
     for (const ms of [0, 171, 172, 173, 180, 181, 172, 171, 400, 2000]) {
       const reply = frameAt(ms)
       expect(decoder.decode(cloneAndFreezeInterned(encoder.encode(reply)))).toEqual(reply)
-      flights += ((reply as { answer: Frame }).answer.flights ?? []).length
+      flights += ((reply as { response: Frame }).response.flights ?? []).length
     }
     expect(flights).toBeGreaterThan(8)
   })
@@ -37,28 +37,29 @@ describe('encoded frames', () => {
     const settings = { ...DEFAULT_SCENARIO.settings, clientRate: 200 }
     session.load({ scenario: { ...DEFAULT_SCENARIO, settings }, epoch: 2 })
     const [encoder, decoder] = [new ResponseEncoder(), new ResponseDecoder()]
-    let kept = 0
-    const crossed = (ms: number) => {
+    let internedCount = 0
+    const transfer = (ms: number) => {
       const sent = cloneAndFreezeInterned(encoder.encode(frameAt(ms)))
-      const { added, dropped } = (sent as { answer: { delivery: InternTableUpdate } }).answer.delivery
-      kept += added.length - dropped.length
-      const { flights, servers, clients } = (decoder.decode(sent) as { answer: Frame }).answer
+      const { added, dropped } = (sent as { response: { internUpdate: InternTableUpdate } }).response
+        .internUpdate
+      internedCount += added.length - dropped.length
+      const { flights, servers, clients } = (decoder.decode(sent) as { response: Frame }).response
       const entries = servers.flatMap((server) => server.entries)
       const commands = clients.flatMap(({ open, done }) => [...open, ...done])
       return { added: added.length, shown: new Set([...flights, ...entries, ...commands]) }
     }
-    const [before, after] = [crossed(400), crossed(405)]
+    const [before, after] = [transfer(400), transfer(405)]
     expect(after.added).toBeGreaterThan(0)
     expect(after.added).toBeLessThan(before.added / 2)
     expect([...after.shown].filter((thing) => !before.shown.has(thing))).toHaveLength(after.added)
-    expect(crossed(3000).shown.size).toBe(kept)
+    expect(transfer(3000).shown.size).toBe(internedCount)
   })
 
   test('preserve the identity of unchanged objects', () => {
     const [encoder, decoder] = [new ResponseEncoder(), new ResponseDecoder()]
     const [before, after] = [1000, 2000].map(
       (ms) =>
-        (decoder.decode(cloneAndFreezeInterned(encoder.encode(frameAt(ms)))) as { answer: Frame }).answer,
+        (decoder.decode(cloneAndFreezeInterned(encoder.encode(frameAt(ms)))) as { response: Frame }).response,
     )
     expect(after?.servers[0]).not.toEqual(before?.servers[0])
     expect(after?.servers[0]?.entries).toHaveLength(1)
@@ -93,13 +94,13 @@ describe('encoded frames', () => {
       reply,
       new ResponseDecoder().decode(cloneAndFreezeInterned(new ResponseEncoder().encode(reply))),
     ]) {
-      const entry = (side as { answer: Frame }).answer.servers[0]?.entries[0] ?? {}
+      const entry = (side as { response: Frame }).response.servers[0]?.entries[0] ?? {}
       expect(() => Object.assign(entry, { term: 9 })).toThrow(TypeError)
     }
   })
 
   test('do not affect other responses', () => {
-    const reply: ResponseEnvelope = { id: 1, kind: 'answer', answer: { epoch: 3 } }
+    const reply: ResponseEnvelope = { id: 1, kind: 'response', response: { epoch: 3 } }
     expect(new ResponseDecoder().decode(new ResponseEncoder().encode(reply))).toEqual(reply)
     const failure: ResponseEnvelope = { id: 2, kind: 'failure', message: 'no' }
     expect(new ResponseDecoder().decode(new ResponseEncoder().encode(failure))).toEqual(failure)

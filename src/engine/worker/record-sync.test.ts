@@ -12,12 +12,12 @@ function longRun() {
     scenario: { ...DEFAULT_SCENARIO, settings: { ...DEFAULT_SCENARIO.settings, clientRate: 20 } },
     epoch: 1,
   })
-  const show = (events: number, have = records.lastDeltaNumber()): Frame => {
+  const show = (events: number, lastDelta = records.lastDeltaNumber()): Frame => {
     const position = { kind: 'events', events } as const
     const frame = session.frame({
       position,
       window: { first: 'head', columns: 10 },
-      have,
+      lastDelta,
     })
     records.applyDelta(frame.recordDelta)
     return frame
@@ -28,9 +28,9 @@ function longRun() {
 
 test('a jump returns the frame first, and the surrounding records on the next request', () => {
   const { show } = longRun()
-  const leap = show(1000)
-  expect([leap.events, leap.reached, leap.recordDelta.unfinished]).toEqual([1000, true, true])
-  expect([leap.recordDelta.messages, leap.recordDelta.facts]).toEqual([[], []])
+  const jump = show(1000)
+  expect([jump.events, jump.reached, jump.recordDelta.unfinished]).toEqual([1000, true, true])
+  expect([jump.recordDelta.messages, jump.recordDelta.facts]).toEqual([[], []])
   const { facts, unfinished } = show(1000).recordDelta
   expect(unfinished).toBe(false)
   expect(facts.filter(({ event }) => Math.abs(event - 1000) < 10).length).toBeGreaterThan(0)

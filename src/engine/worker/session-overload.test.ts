@@ -35,9 +35,9 @@ function createTimeStarvedSession(scenario: Scenario) {
   session.load({ scenario, epoch: 1 })
   const frame = (): Frame => {
     const window = { first: 'head', columns: 10 } as const
-    const answer = session.frame({ position: FAR, window, have: mirror.lastDeltaNumber() })
-    mirror.applyDelta(answer.recordDelta)
-    return answer
+    const response = session.frame({ position: FAR, window, lastDelta: mirror.lastDeltaNumber() })
+    mirror.applyDelta(response.recordDelta)
+    return response
   }
   return { mirror, session, frame }
 }
@@ -45,17 +45,17 @@ function createTimeStarvedSession(scenario: Scenario) {
 test('a frame truncates the in-flight messages but counts them all', () => {
   const { frame } = createTimeStarvedSession(storm)
   const all = new World(storm)
-  for (let answers = 1; ; answers++) {
+  for (let responses = 1; ; responses++) {
     const { flights, flightCount, events, end } = frame()
     // Sorting is slow, so check only some frames.
-    if (end === null && answers % 16 !== 1) continue
+    if (end === null && responses % 16 !== 1) continue
     while (all.events < events) all.advance()
     const sorted = [...all.network.flights.all()].sort((a, b) => a.at - b.at || a.seq - b.seq)
     expect(flightCount).toBe(sorted.length)
     expect(flights.map(({ serial }) => serial)).toEqual(sorted.slice(0, 600).map(({ serial }) => serial))
     if (end === null) continue
     expect(end.fact).toEqual({ kind: 'TooManyMessages', most: 20_000 })
-    expect(answers).toBeGreaterThan(10)
+    expect(responses).toBeGreaterThan(10)
     return
   }
 })
@@ -65,11 +65,11 @@ test('new and changed records arrive in bounded batches', () => {
   const script = [{ at, skip: 0, act: { kind: 'Partition', groups: [[1, 2, 3, 4]] } }]
   const { frame, mirror } = createTimeStarvedSession({ ...storm, script } as unknown as Scenario)
   let maxBatchSize = 0
-  for (let answer = frame(); answer.end === null || answer.recordDelta.unfinished; answer = frame())
+  for (let response = frame(); response.end === null || response.recordDelta.unfinished; response = frame())
     maxBatchSize = Math.max(
       maxBatchSize,
-      answer.recordDelta.messages.length,
-      answer.recordDelta.changed.length,
+      response.recordDelta.messages.length,
+      response.recordDelta.changed.length,
     )
   expect(maxBatchSize).toBe(2000)
   const stopped = mirror.messages.filter(({ sentAt, lost }) => sentAt < at && lost)
@@ -80,13 +80,13 @@ test('hashing resumes across requests, even with frame requests in between', () 
   const { session, frame } = createTimeStarvedSession(storm)
   const world = new World(storm)
   while (world.advance());
-  let answers = 1
-  for (; answers < 10_000; answers++) {
+  let responses = 1
+  for (; responses < 10_000; responses++) {
     const { hash } = session.hash({ position: FAR })
-    if (answers % 7 === 0) frame()
+    if (responses % 7 === 0) frame()
     if (hash === 'later') continue
     expect(hash).toBe(hashWorldState(world))
     break
   }
-  expect(answers).toBeGreaterThan(20_000 / 500)
+  expect(responses).toBeGreaterThan(20_000 / 500)
 })

@@ -32,7 +32,7 @@ class FakeUi {
   readonly records = new RecordCache()
   scenario: Scenario
   frame: Frame
-  private readonly isWhole: boolean
+  private readonly retainsAllRecords: boolean
   private epoch = 0
   private readonly past: Edit[] = []
   private future: Edit[] = []
@@ -40,7 +40,7 @@ class FakeUi {
   /** With a memory budget, only records near the current position are guaranteed to be retained. */
   constructor(scenario: Scenario, budget?: HistoryBudget) {
     this.session = new SimulationSession(undefined, budget)
-    this.isWhole = budget === undefined
+    this.retainsAllRecords = budget === undefined
     this.scenario = scenario
     this.load(scenario)
     this.frame = this.show({ kind: 'time', at: millis(0), skip: null })
@@ -57,9 +57,9 @@ class FakeUi {
 
   /** Requests a frame and applies only its records, as for a superseded seek. */
   pull(position: Position): Frame {
-    const have = this.records.lastDeltaNumber()
+    const lastDelta = this.records.lastDeltaNumber()
     const frame = structuredClone(
-      this.session.frame({ position, window: { first: 'head', columns: 10 }, have }),
+      this.session.frame({ position, window: { first: 'head', columns: 10 }, lastDelta }),
     )
     this.records.applyDelta(frame.recordDelta)
     return frame
@@ -83,7 +83,7 @@ class FakeUi {
     return { kind: 'time', at: time, skip: last === time ? eventsNow : 0 }
   }
 
-  act(act: Intervention): void {
+  intervene(act: Intervention): void {
     const { scenario, frame } = this
     const here = this.here()
     const item = { at: here.at, skip: here.skip ?? 0, act }
@@ -127,7 +127,7 @@ class FakeUi {
     expect(frame.happened).toEqual(reference.lastEvent)
     expect(frame.until).toBe(reference.until())
     reference.seek(known.count)
-    if (this.isWhole) {
+    if (this.retainsAllRecords) {
       for (const column of ['messages', 'conditions', 'facts'] as const)
         expect([column, firstDifference(records[column], reference.recording[column])]).toEqual([
           column,
@@ -158,7 +158,7 @@ class FakeUi {
 
 function firstDifference(mine: readonly unknown[], reference: readonly unknown[]): object | null {
   for (let i = 0; i < Math.max(mine.length, reference.length); i++)
-    if (!isDeepStrictEqual(mine[i], reference[i])) return { at: i, mine: mine[i], straight: reference[i] }
+    if (!isDeepStrictEqual(mine[i], reference[i])) return { at: i, mine: mine[i], reference: reference[i] }
   return null
 }
 
@@ -187,7 +187,7 @@ const randomPosition = (ui: FakeUi, random: SeededTestRandom): Position => {
 const act = (ui: FakeUi, random: SeededTestRandom): void => {
   // A run that has ended accepts no interventions.
   if (ui.frame.end !== null) ui.show(ui.here())
-  else ui.act(pickRandomIntervention(random, ui.frame))
+  else ui.intervene(pickRandomIntervention(random, ui.frame))
 }
 
 /** Repeated entries are picked more often. */
@@ -236,19 +236,19 @@ describe('regressions found by random testing', () => {
   const steady = { ...DEFAULT_SCENARIO, settings: { ...BASIC_CLUSTER_SETTINGS, clientRate: 20 } }
 
   /** Seeks to a time at which a deliverable message to S2 is in flight. */
-  function withMessageToS2(): { page: FakeUi; message: InFlightMessage } {
+  function withMessageToS2(): { ui: FakeUi; message: InFlightMessage } {
     const ui = new FakeUi(steady)
     for (let ms = 1000; ms < 1100; ms++) {
       const { flights } = ui.show({ kind: 'time', at: millis(ms), skip: null })
       const message = flights.find(({ name, lost }) => name.to === S2 && lost === null)
-      if (message !== undefined) return { page: ui, message }
+      if (message !== undefined) return { ui, message }
     }
     throw new Error('nobody writes to S2')
   }
 
   test('an edit preserves record changes that have not been sent yet', () => {
-    const { page: ui, message } = withMessageToS2()
-    ui.act({ kind: 'Crash', server: S2 })
+    const { ui, message } = withMessageToS2()
+    ui.intervene({ kind: 'Crash', server: S2 })
     expect(ui.records.messages[message.serial]?.lost).toBe(false)
     ui.hash({ kind: 'time', at: millis(6000), skip: null })
     ui.rename()
@@ -257,10 +257,10 @@ describe('regressions found by random testing', () => {
   })
 
   test('a message delivered early to a paused server keeps its record after an edit', () => {
-    const { page: ui, message } = withMessageToS2()
-    ui.act({ kind: 'Pause', server: S2 })
+    const { ui, message } = withMessageToS2()
+    ui.intervene({ kind: 'Pause', server: S2 })
     const { time } = ui.frame
-    ui.act({ kind: 'Deliver', message: message.name })
+    ui.intervene({ kind: 'Deliver', message: message.name })
     ui.show({ kind: 'time', at: millis(6000), skip: null })
     expect(ui.records.messages[message.serial]?.endsAt).toBe(time)
     ui.rename()
@@ -279,7 +279,7 @@ test('a long seek responds quickly at first, then uses longer time slices', () =
     const frame = session.frame({
       position: far,
       window: { first: 'head', columns: 10 },
-      have: 0,
+      lastDelta: 0,
     })
     expect(frame).toMatchObject({ reached: false })
     return now - before

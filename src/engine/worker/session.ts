@@ -64,24 +64,24 @@ export class SimulationSession implements SimulationSource {
     return this.history
   }
 
-  frame({ position, window, have }: WorkerRequestParams['frame']): Frame {
+  frame({ position, window, lastDelta }: WorkerRequestParams['frame']): Frame {
     const history = this.requireHistory()
-    const isLate = this.timer(this.isSeeking ? SEEK_TIME_SLICE_MS : TIME_SLICE_MS)
-    const reached = history.goTo(position, isLate)
+    const isOutOfTime = this.timer(this.isSeeking ? SEEK_TIME_SLICE_MS : TIME_SLICE_MS)
+    const reached = history.goTo(position, isOutOfTime)
     const events = history.world.events
     this.isSeeking = !reached
     // Answer a jump immediately. Rebuild the surrounding records only if the user stays nearby.
     const isNearby = Math.abs(events - this.lastEvents) < MAX_NEARBY_EVENTS
     const isRecorded =
-      !reached || history.isRecordedAround(events) || (isNearby && history.record(events, isLate))
+      !reached || history.isRecordedAround(events) || (isNearby && history.record(events, isOutOfTime))
     this.lastEvents = events
     if (history.world.events !== events) history.seek(events)
-    const batch = this.recordSync.next(history.recording, have)
+    const batch = this.recordSync.next(history.recording, lastDelta)
     const { end, changed } = history.recording
     const unfinished = !isRecorded || batch.upTo < end || changed.size > 0
-    const more = { ...batch, knownTo: history.knownTo, unfinished }
+    const recordDelta = { ...batch, knownTo: history.knownTo, unfinished }
     const time = reached && position.kind === 'time' && !history.isOver() ? position.at : history.world.now
-    return buildFrame(history, this.epoch, time, reached, window, more)
+    return buildFrame(history, this.epoch, time, reached, window, recordDelta)
   }
 
   /** Returns a function that reports whether the given time has elapsed. */
@@ -95,13 +95,13 @@ export class SimulationSession implements SimulationSource {
     const steps = this.hashes.get(key) ?? this.beginHash(position)
     if (steps === null) return { hash: 'later' }
     this.hashes.set(key, steps)
-    const isLate = this.timer(TIME_SLICE_MS)
+    const isOutOfTime = this.timer(TIME_SLICE_MS)
     do {
       const step = steps.next()
       if (!step.done) continue
       this.hashes.delete(key)
       return { hash: step.value }
-    } while (!isLate())
+    } while (!isOutOfTime())
     return { hash: 'later' }
   }
 

@@ -30,15 +30,15 @@ function upcoming(world: World): UpcomingEvent[] {
 }
 
 /** Returns the server that handles an event, if any. */
-const whose = (next: UpcomingEvent | undefined): number | null =>
+const handlingServer = (next: UpcomingEvent | undefined): number | null =>
   next === undefined ? null : 'server' in next ? next.server : 'flight' in next ? next.flight.name.to : null
 
 /** Executes one event and returns its trigger. */
 function execute(world: World): EventTrigger {
   let happened: EventTrigger | null = null
   const ignore = () => undefined
-  const event = (_: number, _at: number, _cause: number, what: EventTrigger) => {
-    happened = what
+  const event = (_: number, _at: number, _cause: number, trigger: EventTrigger) => {
+    happened = trigger
   }
   world.observer = { event, fact: ignore, sent: ignore, ended: ignore, redirected: ignore }
   world.advance()
@@ -66,10 +66,10 @@ test('the first upcoming event is the next one executed', () => {
   const world = resumed()
   for (let i = 0; i < 40; i++) {
     const [first] = upcoming(world)
-    const what = execute(world)
+    const trigger = execute(world)
     expect(world.now).toBe(first?.at)
-    if (what.kind === 'Timer') expect(whose(first)).toBe(what.server)
-    else expect(first).toMatchObject({ kind: what.kind, flight: { name: flightOf(what) } })
+    if (trigger.kind === 'Timer') expect(handlingServer(first)).toBe(trigger.server)
+    else expect(first).toMatchObject({ kind: trigger.kind, flight: { name: messageIdOf(trigger) } })
   }
 })
 
@@ -89,18 +89,18 @@ test('predicts the next event with all extensions enabled', () => {
     const next = upcoming(world)
     const [first] = next
     for (const { kind } of next) seen.add(kind)
-    const what = execute(world)
+    const trigger = execute(world)
     expect(world.now).toBe(first?.at)
-    if (what.kind === 'Disk') expect(first).toMatchObject({ kind: 'Written', server: what.server })
-    if (what.kind === 'Timer') expect(whose(first)).toBe(what.server)
+    if (trigger.kind === 'Disk') expect(first).toMatchObject({ kind: 'Written', server: trigger.server })
+    if (trigger.kind === 'Timer') expect(handlingServer(first)).toBe(trigger.server)
   }
-  const office = ['QuorumCheck', 'Batch', 'TransferEnd', 'CatchUpEnd']
-  expect([...seen]).toEqual(expect.arrayContaining(['Written', 'Snapshot', ...office]))
+  const leaderTimers = ['QuorumCheck', 'Batch', 'TransferEnd', 'CatchUpEnd']
+  expect([...seen]).toEqual(expect.arrayContaining(['Written', 'Snapshot', ...leaderTimers]))
 })
 
-function flightOf(what: EventTrigger): object {
-  if (what.kind === 'Arrival' || what.kind === 'Loss') return what.flight.name
-  throw new Error(`${what.kind} is not of a message`)
+function messageIdOf(trigger: EventTrigger): object {
+  if (trigger.kind === 'Arrival' || trigger.kind === 'Loss') return trigger.flight.name
+  throw new Error(`${trigger.kind} is not of a message`)
 }
 
 test.for([

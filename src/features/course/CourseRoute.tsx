@@ -15,7 +15,7 @@ import { startChallenge } from './challenges.ts'
 /** Renders the course overview or a single lesson, depending on the route. */
 export function CourseRoute({ route }: { route: RouteOf<'course' | 'lesson'> }) {
   const run = useRun()
-  if (route.kind === 'lesson') return <LessonPage id={route.id} step={route.stop} />
+  if (route.kind === 'lesson') return <LessonPage id={route.id} step={route.stepNumber} />
   const attempt = (challenge: Challenge) => {
     navigate('#/')
     startChallenge(run, challenge)

@@ -68,11 +68,11 @@ async function loadEmbedContent(fragment: string, { from }: EmbedOptions): Promi
   const content = await loadRouteContent(route)
   if (typeof content === 'string') return content
   if (content.kind !== 'scenario') {
-    const { parts, stop } = content
+    const { parts, stepNumber } = content
     const scenario = parts[0]?.scenes[0]
     return scenario === undefined
       ? NO_SCENARIO
-      : { scenario, lesson: { parts, stepIndex: stop - 1 }, comparison: null }
+      : { scenario, lesson: { parts, stepIndex: stepNumber - 1 }, comparison: null }
   }
   const { scenario, link } = content
   const other = link.comparison && (await loadLinkedScenario(link.comparison))

@@ -32,10 +32,10 @@ export async function loadLinkPreview(fragment: string): Promise<LinkPreview | s
   const content = await loadRouteContent(route)
   if (typeof content === 'string') return content
   if (content.kind === 'scenario') return previewScenario(content.scenario, content.link.source)
-  const { stop, stepCount, start } = content
+  const { stepNumber, stepCount, start } = content
   const summary =
     content.kind === 'lesson' ? describeLesson(content.lesson) : describeLecture(content.lecture)
-  return { ...summary, step: { at: Math.min(stop, stepCount), of: stepCount }, start }
+  return { ...summary, step: { at: Math.min(stepNumber, stepCount), of: stepCount }, start }
 }
 
 const LOG_BOARD_PREVIEW: LinkPreview = {

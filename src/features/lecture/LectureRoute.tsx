@@ -17,7 +17,7 @@ import { LectureListPage } from './LectureListPage.tsx'
 
 /** Renders the lecture list, editor or player, depending on the route. */
 export function LectureRoute({ route }: { route: RouteOf<'lectures' | 'talk'> }) {
-  if (route.kind === 'talk') return <LecturePlayer source={route.of} step={route.stop} />
+  if (route.kind === 'talk') return <LecturePlayer source={route.of} step={route.stepNumber} />
   return route.id === null ? <LectureListPage /> : <LectureEditor key={route.id} id={route.id} />
 }
 

@@ -38,7 +38,7 @@ export const PRESENTATION_COMMANDS: readonly UiCommand[] = [
   },
   { id: 'presentation.back', label: 'Back, also from what you tried', keys: ['PageUp'], group },
   {
-    id: 'presentation.goToStop',
+    id: 'presentation.goToStep',
     label: 'Go to stop 12',
     keys: [...'0123456789'],
     helpKeys: ['12+Enter'],
@@ -82,13 +82,13 @@ export function usePresentationCommands(endAction: TourEndAction | null): string
       { id: 'presentation.next', keys: ['Space'], enabled: () => hasSteps() && !hasLeftTour(), run: next },
       { id: 'presentation.back', keys: ['ArrowLeft'], enabled: hasSteps, run: back },
       {
-        id: 'presentation.goToStop',
+        id: 'presentation.goToStep',
         enabled: hasSteps,
         run: (_, digit = '') => setTyped((before) => (before + digit).replace(/^0+/, '').slice(-2)),
       },
       // When a clicked button has the focus, the command handler sees Enter before the listener above does.
       {
-        id: 'presentation.goToStop',
+        id: 'presentation.goToStep',
         keys: ['Enter'],
         enabled: () => typed !== '',
         run: () => goToStepNumber(run, Number(typed)),

@@ -20,7 +20,7 @@ function frameOf(servers: number, membership: Settings['membership'] = 'single')
 }
 
 /** Returns S1 as leader, with optional overrides. */
-function first(changed: Partial<ServerFrame> = {}): ServerFrame {
+function leaderFrame(changed: Partial<ServerFrame> = {}): ServerFrame {
   const [server] = frameOf(3).servers
   if (server === undefined) throw new Error('there is no S1')
   const none = { change: null, reads: [], leaseUntil: null, quorumDue: Infinity, batchDue: Infinity }
@@ -51,20 +51,25 @@ describe('a membership change', () => {
     [ids(1, 2, 4), 'single', /one server at a time/],
     [ids(1, 2, 4), 'joint', null],
     [ids(4, 5), 'jump', null],
-  ])('to %j, %s', (wanted, membership, why) => {
-    const said = whyCannotChangeMembers(wanted, ids(1, 2, 3), frameOf(5, membership))
-    if (why === null) expect(said).toBeNull()
-    else expect(said).toMatch(why)
+  ])('to %j, %s', (wanted, membership, expected) => {
+    const message = whyCannotChangeMembers(wanted, ids(1, 2, 3), frameOf(5, membership))
+    if (expected === null) expect(message).toBeNull()
+    else expect(message).toMatch(expected)
   })
 
   it('is refused if the servers are already being added', () => {
     const frame = frameOf(5)
     const change = { target: ids(1, 2, 3, 4), learners: ids(4), round: 1, upTo: 0, due: 0 }
-    const { leaderState } = first()
-    const teaching = { ...frame, servers: [first({ leaderState: { ...leaderState, change } as never })] }
-    expect(whyCannotChangeMembers(ids(1, 2, 3, 4), ids(1, 2, 3), teaching)).toBe('S4 is already being added.')
-    expect(whyCannotChangeMembers(ids(1, 2, 3, 5), ids(1, 2, 3), teaching)).toBeNull()
-    expect(whyCannotChangeMembers(ids(1, 2), ids(1, 2, 3), teaching)).toBeNull()
+    const { leaderState } = leaderFrame()
+    const catchingUp = {
+      ...frame,
+      servers: [leaderFrame({ leaderState: { ...leaderState, change } as never })],
+    }
+    expect(whyCannotChangeMembers(ids(1, 2, 3, 4), ids(1, 2, 3), catchingUp)).toBe(
+      'S4 is already being added.',
+    )
+    expect(whyCannotChangeMembers(ids(1, 2, 3, 5), ids(1, 2, 3), catchingUp)).toBeNull()
+    expect(whyCannotChangeMembers(ids(1, 2), ids(1, 2, 3), catchingUp)).toBeNull()
     const command = { kind: 'ChangeMembers', add: ids(4, 5), remove: [] }
     const asking = { ...frame, clients: [{ open: [{ command }] } as never] }
     expect(whyCannotChangeMembers(ids(1, 2, 3, 4, 5), ids(1, 2, 3), asking)).toBe(
@@ -76,20 +81,20 @@ describe('a membership change', () => {
 describe('leadership', () => {
   it('can be transferred to any other voter', () => {
     const members = { index: 0 as never, voters: ids(1, 2), next: ids(2, 4), committed: false }
-    expect(listTransferTargets(first())).toEqual([2, 3])
-    expect(listTransferTargets(first({ members }))).toEqual([2, 4])
+    expect(listTransferTargets(leaderFrame())).toEqual([2, 3])
+    expect(listTransferTargets(leaderFrame({ members }))).toEqual([2, 4])
   })
 
   it('can be transferred only by a running leader with no transfer in progress', () => {
     const transfer = { to: serverId(2), due: 0 as never, told: false }
-    const { leaderState } = first()
-    expect(whyCannotTransferLeadership(first())).toBeNull()
-    expect(whyCannotTransferLeadership(first({ state: 'paused' }))).toBe('S1 is paused.')
-    expect(whyCannotTransferLeadership(first({ role: 'follower', leaderState: null }))).toBe(
+    const { leaderState } = leaderFrame()
+    expect(whyCannotTransferLeadership(leaderFrame())).toBeNull()
+    expect(whyCannotTransferLeadership(leaderFrame({ state: 'paused' }))).toBe('S1 is paused.')
+    expect(whyCannotTransferLeadership(leaderFrame({ role: 'follower', leaderState: null }))).toBe(
       'S1 is not the leader.',
     )
     expect(
-      whyCannotTransferLeadership(first({ leaderState: leaderState && { ...leaderState, transfer } })),
+      whyCannotTransferLeadership(leaderFrame({ leaderState: leaderState && { ...leaderState, transfer } })),
     ).toBe('S1 is already handing over to S2.')
   })
 })

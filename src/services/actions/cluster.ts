@@ -28,9 +28,9 @@ export function whyCannotForceTimeout({ id, state, role }: ServerFrame): string 
 export function triggerElectionTimeout(run: Run, id: number): void {
   const server = serverOf(run, id)
   if (server === undefined) return
-  const why = whyCannotForceTimeout(server)
-  if (why === null) addIntervention(run, { kind: 'TimeOut', server: server.id })
-  else showToast(why)
+  const reason = whyCannotForceTimeout(server)
+  if (reason === null) addIntervention(run, { kind: 'TimeOut', server: server.id })
+  else showToast(reason)
 }
 
 /** Whether all links to and from server `id` are cut. */

@@ -18,10 +18,10 @@ let port: ManualWorkerPort
 stubAnimationFrames()
 
 /** Plays until a frame is requested. */
-function playUntilAsked(): void {
+function playUntilRequest(): void {
   resumePlayback(run)
   for (let i = 0; port.requests.length === 0 && i < 1000; i++) runAnimationFrames()
-  expect(port.requests.map(({ question }) => question.kind)).toEqual(['frame'])
+  expect(port.requests.map(({ request }) => request.kind)).toEqual(['frame'])
 }
 
 async function show(ms: number): Promise<void> {
@@ -80,10 +80,10 @@ describe('editing with a frame request in flight', () => {
     await show(1000)
     await perform(crash(3))
     await show(5000)
-    playUntilAsked()
+    playUntilRequest()
     undoEdit(run)
     // The seek waits for the frame request that is already in flight.
-    expect(port.requests.map(({ question }) => question.kind)).toEqual(['frame', 'load'])
+    expect(port.requests.map(({ request }) => request.kind)).toEqual(['frame', 'load'])
     await port.respond()
     runAnimationFrames(8)
     await port.respondToAll()
@@ -95,7 +95,7 @@ describe('editing with a frame request in flight', () => {
 
   test('another scenario opens at its own position', async () => {
     await show(9000)
-    playUntilAsked()
+    playUntilRequest()
     void run.open(other)
     await port.respond()
     runAnimationFrames(8)
@@ -122,7 +122,7 @@ describe('editing with a frame request in flight', () => {
     await show(1000)
     await perform(crash(3))
     await show(2000)
-    playUntilAsked()
+    playUntilRequest()
     undoEdit(run)
     await port.respondToAll()
     for (let i = 0; i < 30; i++) {
@@ -196,7 +196,7 @@ describe('interventions made faster than frames arrive', () => {
 
 describe('undo and redo', () => {
   /** Adds four interventions, and returns the displayed state before and after each. */
-  async function fourActs() {
+  async function addFourInterventions() {
     const before: object[] = []
     const after: object[] = []
     for (const [ms, intervention] of [
@@ -214,7 +214,7 @@ describe('undo and redo', () => {
   }
 
   test('reproduce every frame in both directions', async () => {
-    const { before, after } = await fourActs()
+    const { before, after } = await addFourInterventions()
     const { scenario } = run.state.getState()
     for (let round = 0; round < 2; round++) {
       for (const seen of before.toReversed()) {
@@ -235,7 +235,7 @@ describe('undo and redo', () => {
   })
 
   test('reach the same frames without waiting for responses', async () => {
-    const { before, after } = await fourActs()
+    const { before, after } = await addFourInterventions()
     for (const _ of before) undoEdit(run)
     await port.respondToAll()
     expect(shown()).toEqual(before[0])
@@ -265,7 +265,7 @@ describe('undo and redo', () => {
   })
 
   test('an intervention in the past replaces later ones, and undo restores them', async () => {
-    await fourActs()
+    await addFourInterventions()
     const old = script()
     await show(800)
     await perform(crash(2))

@@ -61,17 +61,17 @@ const shiftByOneEvent = (items: readonly ScriptItem[], time: Micros): readonly S
  * before it.
  */
 function truncateTourSteps(
-  stops: readonly TourStep[],
+  steps: readonly TourStep[],
   { at, skip }: { at: Micros; skip: number },
 ): readonly TourStep[] {
-  return stops
+  return steps
     .filter((step) => step.at < at || (step.at === at && (step.skip ?? skip) <= skip))
     .map((step) => (step.at === at && step.skip === null ? { ...step, skip } : step))
 }
 
 function notifyReplaced(run: Run, count: number): void {
-  const what = count === 1 ? 'one later intervention' : `${count} later interventions`
-  showUndoToast(run, `Your change replaced ${what}.`)
+  const replaced = count === 1 ? 'one later intervention' : `${count} later interventions`
+  showUndoToast(run, `Your change replaced ${replaced}.`)
 }
 
 const showUndoToast = (run: Run, text: string): void =>
@@ -116,8 +116,8 @@ export function editScenario(
   joins = false,
 ): void {
   const [, patches] = produceWithPatches(run.state.getState().scenario, recipe)
-  const step = { patches, before: toTimePosition(before), after: toTimePosition(after) }
-  commitOperation(run, joins ? { ...step, joins } : step, seekTarget)
+  const change = { patches, before: toTimePosition(before), after: toTimePosition(after) }
+  commitOperation(run, joins ? { ...change, joins } : change, seekTarget)
 }
 
 const toTimePosition = ({ at, skip }: TimePosition): TimePosition => ({ at, skip })
@@ -128,12 +128,13 @@ export const undoEdit = (run: Run): void => commitOperation(run, 'undo')
 export const redoEdit = (run: Run): void => commitOperation(run, 'redo')
 
 /** Applies a change, undo or redo that was made in another run of the same scenario. */
-export const replayEditOperation = (run: Run, step: EditOperation): void => commitOperation(run, step)
+export const replayEditOperation = (run: Run, operation: EditOperation): void =>
+  commitOperation(run, operation)
 
-function commitOperation(run: Run, step: EditOperation, seekTarget?: Position): void {
+function commitOperation(run: Run, operation: EditOperation, seekTarget?: Position): void {
   if (!canEditRun(run)) return
   const edits = run.state.getState()
-  const next = applyEditOperation(edits, step)
+  const next = applyEditOperation(edits, operation)
   if (next === edits) return
   // Load first, so that subscribers can tell that the displayed frame is outdated.
   void run.load(next.scenario, seekTarget ?? { kind: 'time', ...next.positionAfterEdit })

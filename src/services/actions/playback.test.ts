@@ -42,10 +42,10 @@ async function respondToAll(): Promise<void> {
 }
 
 /** Plays until a frame is requested. */
-function playUntilAsked(): void {
+function playUntilRequest(): void {
   resumePlayback(run)
   for (let i = 0; port.requests.length === 0 && i < 1000; i++) runAnimationFrames()
-  expect(port.requests.map(({ question }) => question.kind)).toEqual(['frame'])
+  expect(port.requests.map(({ request }) => request.kind)).toEqual(['frame'])
 }
 
 /** Opens two minutes in, so both the seek and the records take several responses. */
@@ -82,7 +82,7 @@ beforeEach(async () => {
 test('pausing stays at the displayed frame, even with the next one requested', async () => {
   seekToTime(run, millis(300))
   await respondToAll()
-  playUntilAsked()
+  playUntilRequest()
   pausePlayback(run)
   const { now } = run.player
   const { events } = frame()
@@ -98,7 +98,7 @@ describe('the shared position', () => {
   test('is the displayed one, even with a playback request in flight', async () => {
     seekToTime(run, millis(300))
     await respondToAll()
-    playUntilAsked()
+    playUntilRequest()
     pausePlayback(run)
     const shared = getScenarioAfterSeek(run)
     await respondToAll()
@@ -279,7 +279,7 @@ describe('steps made faster than frames arrive', () => {
   test('start from the paused position during playback', async () => {
     seekToTime(run, millis(300))
     await respondToAll()
-    playUntilAsked()
+    playUntilRequest()
     stepByEvent(run, 1)
     expect(run.state.getState().playing).toBe(false)
     await port.respond()

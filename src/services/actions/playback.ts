@@ -91,35 +91,42 @@ const LANDMARK_NAMES: Readonly<Record<Landmark, string>> = {
  */
 export function seekToLandmark(
   run: Run,
-  what: Landmark,
+  landmark: Landmark,
   direction: 1 | -1,
   others: readonly number[] = [],
 ): Promise<void> {
   pausePlayback(run)
   return enqueueStep(run, async (from, isCancelled) => {
-    const response = await run.request({ kind: 'find', what, from, direction }).catch(() => null)
-    if (response === undefined || response === null || isCancelled()) return
+    const response = await run.request({ kind: 'find', what: landmark, from, direction })
+    if (response === null || isCancelled()) return
     const { searchedTo } = response
     const ahead = others.filter((other) => (other - from) * direction > 0)
     const found = response.events === null ? ahead : [response.events, ...ahead]
-    const events = found.length === 0 ? null : direction * Math.min(...found.map((one) => one * direction))
+    const events =
+      found.length === 0 ? null : direction * Math.min(...found.map((count) => count * direction))
     if (events !== null) void run.player.seek({ kind: 'events', events })
-    else if (direction === -1) showToast(`There is no earlier ${LANDMARK_NAMES[what]}.`)
-    else showToast(`No further ${LANDMARK_NAMES[what]} up to ${(searchedTo / 1000).toFixed(0)} ms.`)
+    else if (direction === -1) showToast(`There is no earlier ${LANDMARK_NAMES[landmark]}.`)
+    else showToast(`No further ${LANDMARK_NAMES[landmark]} up to ${(searchedTo / 1000).toFixed(0)} ms.`)
   })
 }
 
 /**
- * Pauses and seeks to the event that gave `server` its log entry at `index`. `what` names the entry in the
+ * Pauses and seeks to the event that gave `server` its log entry at `index`. `entryLabel` names the entry in the
  * toast shown if it was there from the start.
  */
-export function seekToEntryOrigin(run: Run, server: ServerId, index: LogIndex, what: string): Promise<void> {
+export function seekToEntryOrigin(
+  run: Run,
+  server: ServerId,
+  index: LogIndex,
+  entryLabel: string,
+): Promise<void> {
   pausePlayback(run)
   return enqueueStep(run, async (events, isCancelled) => {
     const response = await run.request({ kind: 'origin', events, server, index })
     if (response === null || isCancelled()) return
     void run.player.seek({ kind: 'events', events: response.event + 1 })
-    if (response.event < 0) showToast(`${formatNodeName(server)} had ${what} on its disk from the start.`)
+    if (response.event < 0)
+      showToast(`${formatNodeName(server)} had ${entryLabel} on its disk from the start.`)
   })
 }
 

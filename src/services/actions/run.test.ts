@@ -30,16 +30,16 @@ async function started(): Promise<{ run: Run; port: ManualWorkerPort }> {
 }
 
 test('two runs are independent', async () => {
-  const [one, other] = [await started(), await started()]
-  seekToTime(one.run, millis(250))
-  await one.port.respondToAll()
-  addIntervention(one.run, { kind: 'Crash', server: serverId(2) })
-  await one.port.respondToAll()
-  const states = ({ run }: typeof one) => run.state.getState().frame?.servers.map(({ state }) => state)
-  expect(states(one)).toEqual(['up', 'down', 'up', 'up', 'up'])
-  expect(states(other)).toEqual(['up', 'up', 'up', 'up', 'up'])
-  expect([one.run.player.now, other.run.player.now]).toEqual([250_000, 0])
-  expect(other.run.records.facts).toEqual([])
+  const [first, second] = [await started(), await started()]
+  seekToTime(first.run, millis(250))
+  await first.port.respondToAll()
+  addIntervention(first.run, { kind: 'Crash', server: serverId(2) })
+  await first.port.respondToAll()
+  const states = ({ run }: typeof first) => run.state.getState().frame?.servers.map(({ state }) => state)
+  expect(states(first)).toEqual(['up', 'down', 'up', 'up', 'up'])
+  expect(states(second)).toEqual(['up', 'up', 'up', 'up', 'up'])
+  expect([first.run.player.now, second.run.player.now]).toEqual([250_000, 0])
+  expect(second.run.records.facts).toEqual([])
 })
 
 test('a throwing tick listener is reported, and stops neither the loop nor other listeners', async () => {
@@ -72,7 +72,7 @@ test('a malformed frame fails the run, and a restart restores the position', asy
   await port.respondToAll()
   seekToTime(run, millis(260))
   const { id } = port.requests.pop() ?? { id: 0 }
-  port.onmessage?.({ data: { id, kind: 'answer', answer: { epoch: 1 } } })
+  port.onmessage?.({ data: { id, kind: 'response', response: { epoch: 1 } } })
   await new Promise((resolve) => setTimeout(resolve, 0))
   expect(run.state.getState().status.kind).toBe('failed')
   run.restart()

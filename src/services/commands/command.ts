@@ -10,9 +10,9 @@ export type CommandId =
   | `tool.${'select' | 'crash' | 'timeout' | 'partition' | 'members' | 'command'}`
   | `cluster.${'selectServer' | 'isolate' | 'heal'}`
   | `page.${'undo' | 'redo' | 'cancel' | 'theme'}`
-  | `tour.${'next' | 'back' | 'goToStop'}`
+  | `tour.${'next' | 'back' | 'goToStep'}`
   | `dialog.${NonNullable<DialogId>}`
-  | `presentation.${'toggle' | 'next' | 'back' | 'goToStop' | 'blank'}`
+  | `presentation.${'toggle' | 'next' | 'back' | 'goToStep' | 'blank'}`
 
 /** A user action that buttons, shortcuts, the key help and the speaker window share. */
 export interface UiCommand {

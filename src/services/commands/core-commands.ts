@@ -140,7 +140,7 @@ export const CORE_COMMANDS: readonly UiCommand[] = [
     keys: ['Space', 'Enter', 'ArrowRight', 'Shift+ArrowRight', 'PageDown'],
   },
   { id: 'tour.back', label: 'Previous stop', keys: ['ArrowLeft', 'Shift+ArrowLeft', 'PageUp'] },
-  { id: 'tour.goToStop', label: 'Go to a stop', keys: [...'123456789'] },
+  { id: 'tour.goToStep', label: 'Go to a stop', keys: [...'123456789'] },
 ]
 
 /** Moves to the next (1) or previous (−1) tour step or, if there is none, notable event. */

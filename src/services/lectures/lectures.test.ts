@@ -19,10 +19,10 @@ import {
 const part = (id: string) => ({ kind: 'lesson', id, notes: '' }) as const
 const lecture: Lecture = { name: 'Week 5', about: '', parts: [part('a'), part('b'), part('c')] }
 
-const findSaved = (id: string) => lectureStore.getState().all?.find((one) => one.id === id)
+const findSaved = (id: string) => lectureStore.getState().all?.find((item) => item.id === id)
 const idsIn = (id: string) =>
   findSaved(id)
-    ?.lecture.parts.map((one) => (one.kind === 'own' ? 'own' : one.id))
+    ?.lecture.parts.map((item) => (item.kind === 'own' ? 'own' : item.id))
     .join()
 const undo = () => uiStore.getState().toast?.action?.run()
 /** Simulates a page reload by discarding the in-memory state. */
@@ -95,7 +95,7 @@ async function renameInOtherTab(id: string): Promise<void> {
 const names = () =>
   lectureStore
     .getState()
-    .all?.map((one) => one.lecture.name)
+    .all?.map((item) => item.lecture.name)
     .sort()
 
 test('tabs that take turns edit the same lecture', async () => {

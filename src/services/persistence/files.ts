@@ -72,7 +72,7 @@ export function downloadRunHistory(run: Run, format: keyof typeof HISTORY_EXTENS
  */
 export function listenForFileDrops(
   onDrop: (file: File) => void,
-  onHover: (above: boolean) => void,
+  onHover: (isHovering: boolean) => void,
 ): () => void {
   const holdsFile = ({ dataTransfer }: DragEvent) => dataTransfer?.types.includes('Files') === true
   const over = (event: DragEvent) => {

@@ -36,8 +36,8 @@ export function parseEditJournal(text: string, view: ScenarioViewState): Journal
 
 function applyJournalLine(edits: EditHistory, line: string): EditHistory | null {
   try {
-    const step: unknown = JSON.parse(line)
-    return isEditOperation(step) ? withDefaultNotes(applyEditOperation(edits, step)) : null
+    const operation: unknown = JSON.parse(line)
+    return isEditOperation(operation) ? withDefaultNotes(applyEditOperation(edits, operation)) : null
   } catch {
     return null
   }

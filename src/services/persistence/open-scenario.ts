@@ -72,14 +72,14 @@ function replaceScenario(
   run: Run,
   scenario: Scenario,
   edits: EditHistory | null,
-  as: Pick<SaveState, 'id' | 'link' | 'opened'>,
+  identity: Pick<SaveState, 'id' | 'link' | 'opened'>,
 ): Promise<void> {
   setToast(null)
-  saveOpenScenario(run, as.id !== getOpenScenarioId(run))
-  const saveState = Object.assign(getSaveState(run), as)
+  saveOpenScenario(run, identity.id !== getOpenScenarioId(run))
+  const saveState = Object.assign(getSaveState(run), identity)
   saveState.conflictCopyId = createRandomId()
   saveState.savedJournal = null
-  pushScenarioHistoryEntry(as.id, edits === null ? as.link : null)
+  pushScenarioHistoryEntry(identity.id, edits === null ? identity.link : null)
   return run.open(scenario, edits)
 }
 

@@ -28,7 +28,7 @@ const createRecord = (id: string, journal = 'a'): SavedScenario => ({
   journal,
 })
 
-const save = (one: SavedScenario) => repository.save(one, `${one.id}, other`)
+const save = (record: SavedScenario) => repository.save(record, `${record.id}, other`)
 const names = async () => (await repository.all()).records.map(({ id, journal }) => `${id}: ${journal}`)
 
 /** Writes directly to the database, bypassing the repository. */

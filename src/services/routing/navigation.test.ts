@@ -33,7 +33,7 @@ test('replacing the fragment keeps the scenario, and neither notifies nor aborts
   const { signal } = currentNavigation()
   writeHistoryEntry('replace', 'a', '#/learn/elections')
   replaceFragment('#/learn/elections/2')
-  expect(currentNavigation()).toMatchObject({ route: { stop: 2 }, scenarioId: 'a' })
+  expect(currentNavigation()).toMatchObject({ route: { stepNumber: 2 }, scenarioId: 'a' })
   expect(signal.aborted).toBe(false)
   expect(listener).not.toHaveBeenCalled()
 })
@@ -42,7 +42,7 @@ test('returning to a fragment that was replaced counts as a change', () => {
   navigate('#/learn/elections')
   replaceFragment('#/learn/elections/2')
   navigate('#/learn/elections')
-  expect(listener.mock.lastCall).toMatchObject([{ route: { stop: 1 } }, true])
+  expect(listener.mock.lastCall).toMatchObject([{ route: { stepNumber: 1 } }, true])
 })
 
 test('Back reports the earlier scenario at the same URL', () => {

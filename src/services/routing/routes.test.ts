@@ -6,14 +6,14 @@ test.for([
   ['#/', { kind: 'cluster', link: null }],
   ['#/lectures', { kind: 'lectures', id: null }],
   ['#/lectures/a-1', { kind: 'lectures', id: 'a-1' }],
-  ['#/talk/l1.abc/0', { kind: 'talk', of: 'l1.abc', stop: 1 }],
+  ['#/talk/l1.abc/0', { kind: 'talk', of: 'l1.abc', stepNumber: 1 }],
   ['#/speaker/a-1', { kind: 'speaker', presentationId: 'a-1' }],
   ['#/handout/', { kind: 'handout', of: '#/' }],
   ['#/joinery', { kind: 'cluster', link: null }],
   ['#/learn', { kind: 'course', part: 'lessons' }],
   ['#/learn/challenges', { kind: 'course', part: 'challenges' }],
-  ['#/learn/two-leaders', { kind: 'lesson', id: 'two-leaders', stop: 1 }],
-  ['#/learn/two-leaders/4', { kind: 'lesson', id: 'two-leaders', stop: 4 }],
+  ['#/learn/two-leaders', { kind: 'lesson', id: 'two-leaders', stepNumber: 1 }],
+  ['#/learn/two-leaders/4', { kind: 'lesson', id: 'two-leaders', stepNumber: 4 }],
   ['#/board', { kind: 'board', logs: null }],
   ['#/board/112.11.0d', { kind: 'board', logs: '112.11.0d' }],
   ['#/trace', { kind: 'trace' }],
@@ -26,7 +26,7 @@ test.for([
 
 test.for([
   ['#w1.abc', { kind: 'encoded', fragment: '#w1.abc' }, null],
-  ['#/scenario/leader-crash/3', { kind: 'library', id: 'leader-crash', stop: 3 }, null],
+  ['#/scenario/leader-crash/3', { kind: 'library', id: 'leader-crash', stepNumber: 3 }, null],
   ['#w1.a~w1.b', { kind: 'encoded', fragment: '#w1.a' }, { kind: 'encoded', fragment: '#w1.b' }],
 ] as const)('%s is a scenario link', ([fragment, source, comparison]) => {
   expect(parseRoute(fragment)).toEqual({ kind: 'cluster', link: { fragment, source, comparison } })

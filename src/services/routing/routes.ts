@@ -1,6 +1,6 @@
 /** Where a linked scenario comes from: the built-in library, or the link itself (`#w1.…`). */
 export type ScenarioSource =
-  | { readonly kind: 'library'; readonly id: string; readonly stop: number }
+  | { readonly kind: 'library'; readonly id: string; readonly stepNumber: number }
   | { readonly kind: 'encoded'; readonly fragment: string }
 
 /** A URL fragment that names a scenario, and optionally a second one to compare it with. */
@@ -11,16 +11,16 @@ export interface ScenarioLink {
   readonly comparison: ScenarioSource | null
 }
 
-/** A parsed URL fragment. `stop` is the number of a tour step, starting at 1. */
+/** A parsed URL fragment. `stepNumber` is a 1-based tour step. */
 export type Route =
   /** The simulator. Without a link it shows the user's current scenario. */
   | { readonly kind: 'cluster'; readonly link: ScenarioLink | null }
   | { readonly kind: 'course'; readonly part: 'lessons' | 'challenges' }
-  | { readonly kind: 'lesson'; readonly id: string; readonly stop: number }
+  | { readonly kind: 'lesson'; readonly id: string; readonly stepNumber: number }
   /** The editor of a saved lecture, or the list of lectures if `id` is null. */
   | { readonly kind: 'lectures'; readonly id: string | null }
   /** A lecture being presented. `of` is the id of a saved lecture or the output of `encodeLectureLink`. */
-  | { readonly kind: 'talk'; readonly of: string; readonly stop: number }
+  | { readonly kind: 'talk'; readonly of: string; readonly stepNumber: number }
   | { readonly kind: 'speaker'; readonly presentationId: string }
   /** The log board with encoded logs, or with the default example if `logs` is null. */
   | { readonly kind: 'board'; readonly logs: string | null }
@@ -39,12 +39,12 @@ const ROUTES: readonly (readonly [RegExp, (...groups: (string | undefined)[]) =>
   [/^#\/learn\/challenges(?:\/\d{1,2})?$/, () => ({ kind: 'course', part: 'challenges' })],
   [
     /^#\/learn\/([\w-]+)(?:\/(\d{1,2}))?$/,
-    (id = '', stop) => ({ kind: 'lesson', id, stop: parseStepNumber(stop) }),
+    (id = '', stepNumber) => ({ kind: 'lesson', id, stepNumber: parseStepNumber(stepNumber) }),
   ],
   [/^#\/lectures(?:\/([\w-]+))?$/, (id) => ({ kind: 'lectures', id: id ?? null })],
   [
     /^#\/talk\/([\w.-]+)(?:\/(\d{1,4}))?$/,
-    (of = '', stop) => ({ kind: 'talk', of, stop: parseStepNumber(stop) }),
+    (of = '', stepNumber) => ({ kind: 'talk', of, stepNumber: parseStepNumber(stepNumber) }),
   ],
   [/^#\/speaker\/([\w-]+)$/, (presentationId = '') => ({ kind: 'speaker', presentationId })],
   [/^#\/board(?:\/(.*))?$/, (logs) => ({ kind: 'board', logs: logs || null })],
@@ -87,14 +87,14 @@ export function parseScenarioLink(fragment: string): ScenarioLink {
 function parseSource(fragment: string): ScenarioSource {
   if (!fragment.startsWith(LIBRARY_PREFIX)) return { kind: 'encoded', fragment }
   // Links copied from prose often end in punctuation. The lookahead prevents backtracking on long input.
-  const [, id = '', stop] =
+  const [, id = '', stepNumber] =
     /^([\w-]{1,100})(?![\w-])(?:\/(\d{1,3}))?\W*$/.exec(fragment.slice(LIBRARY_PREFIX.length)) ?? []
-  return { kind: 'library', id, stop: parseStepNumber(stop) }
+  return { kind: 'library', id, stepNumber: parseStepNumber(stepNumber) }
 }
 
 const parseStepNumber = (digits = '1'): number => Math.max(1, Number(digits))
-const withStepNumber = (fragment: string, stop: number): string =>
-  stop === 1 ? fragment : `${fragment}/${stop}`
+const withStepNumber = (fragment: string, stepNumber: number): string =>
+  stepNumber === 1 ? fragment : `${fragment}/${stepNumber}`
 
 /** Encoded scenarios are the only fragments without a leading slash. */
 const nestedFragment = (path = ''): string => (/^w\d/.test(path) ? `#${path}` : `#/${path}`)
@@ -110,11 +110,12 @@ export const BOARD_URL_FRAGMENT = '#/board'
 export const TRACE_URL_FRAGMENT = '#/trace'
 
 /** Returns the URL fragment of a library scenario at a tour step (1-based). */
-export const scenarioUrlFragment = (id: string, stop = 1): string => withStepNumber(LIBRARY_PREFIX + id, stop)
+export const scenarioUrlFragment = (id: string, stepNumber = 1): string =>
+  withStepNumber(LIBRARY_PREFIX + id, stepNumber)
 
 /** Returns the URL fragment of a lesson at a step (1-based). */
-export const lessonUrlFragment = (id: string, stop = 1): string =>
-  withStepNumber(`${COURSE_URL_FRAGMENT}/${id}`, stop)
+export const lessonUrlFragment = (id: string, stepNumber = 1): string =>
+  withStepNumber(`${COURSE_URL_FRAGMENT}/${id}`, stepNumber)
 
 /** Returns the URL fragment of a saved lecture's editor. */
 export const lectureEditorUrlFragment = (id: string): string => `${LECTURES_URL_FRAGMENT}/${id}`
@@ -123,8 +124,8 @@ export const lectureEditorUrlFragment = (id: string): string => `${LECTURES_URL_
  * Returns the URL fragment that plays a saved or encoded lecture from a step (1-based, counted across all
  * parts).
  */
-export const lecturePlaybackUrlFragment = (of: string, stop = 1): string =>
-  withStepNumber(`#/talk/${of}`, stop)
+export const lecturePlaybackUrlFragment = (of: string, stepNumber = 1): string =>
+  withStepNumber(`#/talk/${of}`, stepNumber)
 
 /** Returns the URL fragment of a presentation's speaker window. */
 export const speakerUrlFragment = (presentationId: string): string => `#/speaker/${presentationId}`

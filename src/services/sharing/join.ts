@@ -23,7 +23,7 @@ export interface JoinTarget {
 export async function getJoinTargetForRoute(run: Run): Promise<JoinTarget> {
   const route = currentRoute()
   if (route.kind === 'talk')
-    return { to: await lectureStepFragment(run, route.of, route.stop), original: null }
+    return { to: await lectureStepFragment(run, route.of, route.stepNumber), original: null }
   if (route.kind !== 'cluster') return { to: currentFragment(), original: null }
   return getJoinTargetForRun(run)
 }
@@ -46,11 +46,14 @@ const MAX_LECTURE_FRAGMENT_LENGTH = 400
  * Links to the current step of the lecture, or of just the current part if the lecture is too long for a QR
  * code.
  */
-async function lectureStepFragment(run: Run, of: string, stop: number): Promise<string> {
-  const lecture = await findLecture(of)
-  const whole =
-    typeof lecture === 'string' ? null : lecturePlaybackUrlFragment(await encodeLectureLink(lecture), stop)
-  if (whole !== null && whole.length <= MAX_LECTURE_FRAGMENT_LENGTH) return whole
+async function lectureStepFragment(run: Run, lectureRef: string, stepNumber: number): Promise<string> {
+  const lecture = await findLecture(lectureRef)
+  const lectureFragment =
+    typeof lecture === 'string'
+      ? null
+      : lecturePlaybackUrlFragment(await encodeLectureLink(lecture), stepNumber)
+  if (lectureFragment !== null && lectureFragment.length <= MAX_LECTURE_FRAGMENT_LENGTH)
+    return lectureFragment
   const { entries, index, scenes } = getTourStore(run).getState()
   const entry = entries[index]
   const scenario = entry === undefined ? undefined : scenes[entry.scene]
@@ -59,7 +62,7 @@ async function lectureStepFragment(run: Run, of: string, stop: number): Promise<
   const { at, skip } = entry.step
   if (part.fragment === null)
     return encodeScenarioLink({ ...scenario, view: { ...scenario.view, at, skip } }, null)
-  return `${part.fragment}/${index - entries.findIndex((one) => one.part === part) + 1}`
+  return `${part.fragment}/${index - entries.findIndex((other) => other.part === part) + 1}`
 }
 
 /** Returns the absolute URL to put in a QR code: a landing page that leads to the fragment `to`. */

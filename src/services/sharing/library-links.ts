@@ -6,17 +6,17 @@ import { type ScenarioSource, scenarioUrlFragment } from '../routing/routes.ts'
 /** Loads the scenario that a link names. A damaged link or an unknown id gives `ok: false` and a message. */
 export async function loadLinkedScenario(source: ScenarioSource): Promise<LinkDecodeResult> {
   if (source.kind === 'encoded') return decodeScenarioLink(source.fragment)
-  const { id, stop } = source
+  const { id, stepNumber } = source
   const found = SCENARIO_LIBRARY.find((entry) => entry.id === id)
   if (found === undefined) return { ok: false, problem: 'not a scenario', sentence: NOT_FOUND_MESSAGE }
-  return { ok: true, scenario: openingAtStep(found.scenario, stop), stateHash: null }
+  return { ok: true, scenario: openingAtStep(found.scenario, stepNumber), stateHash: null }
 }
 
 const NOT_FOUND_MESSAGE = 'There is no scenario at this address. It may have been typed or copied wrongly.'
 
-function openingAtStep(scenario: Scenario, stop: number): Scenario {
+function openingAtStep(scenario: Scenario, stepNumber: number): Scenario {
   const { stops, view } = scenario
-  const step = stops[Math.min(stop, stops.length) - 1]
+  const step = stops[Math.min(stepNumber, stops.length) - 1]
   return step === undefined ? scenario : { ...scenario, view: { ...view, at: step.at, skip: step.skip } }
 }
 
@@ -28,7 +28,7 @@ export async function findLibraryUrlFragment(scenario: Scenario): Promise<string
   const { name, stops, view } = scenario
   const found = SCENARIO_LIBRARY.find((entry) => entry.scenario.name === name)
   if (found === undefined || stops.length === 0) return null
-  const links = [found.scenario, scenario].map((one) => encodeScenarioLink({ ...one, view }, null))
+  const links = [found.scenario, scenario].map((version) => encodeScenarioLink({ ...version, view }, null))
   const [original, current] = await Promise.all(links)
   if (original !== current) return null
   return scenarioUrlFragment(

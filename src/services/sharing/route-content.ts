@@ -16,7 +16,7 @@ interface TourContent {
   /** The parts that have at least one step. */
   readonly parts: readonly TourPartWithScenes[]
   /** The 1-based step that the route names. It may exceed `stepCount`. */
-  readonly stop: number
+  readonly stepNumber: number
   readonly stepCount: number
   /** The URL fragment of the first step. */
   readonly start: string
@@ -42,7 +42,14 @@ export async function loadRouteContent(route: Route): Promise<RouteContent | str
     if (lesson === undefined) return 'There is no lesson at this address.'
     const part = lessonToTourPart(lesson)
     const start = lessonUrlFragment(route.id)
-    return { kind: 'lesson', lesson, parts: [part], stop: route.stop, stepCount: countTourSteps(part), start }
+    return {
+      kind: 'lesson',
+      lesson,
+      parts: [part],
+      stepNumber: route.stepNumber,
+      stepCount: countTourSteps(part),
+      start,
+    }
   }
   if (route.kind === 'talk') {
     const lecture = await findLecture(route.of)
@@ -54,7 +61,7 @@ export async function loadRouteContent(route: Route): Promise<RouteContent | str
       kind: 'lecture',
       lecture,
       parts,
-      stop: route.stop,
+      stepNumber: route.stepNumber,
       stepCount,
       start: lecturePlaybackUrlFragment(route.of),
     }

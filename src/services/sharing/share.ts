@@ -61,7 +61,7 @@ export async function copyLinkToClipboard(url: Promise<string>): Promise<boolean
 export async function copyTextToClipboard(text: Promise<string>): Promise<boolean> {
   try {
     // Safari requires the write to start during the click, so pass it the promise.
-    const blob = text.then((it) => new Blob([it], { type: 'text/plain' }))
+    const blob = text.then((value) => new Blob([value], { type: 'text/plain' }))
     await navigator.clipboard.write([new ClipboardItem({ 'text/plain': blob })])
     return true
   } catch {
@@ -118,9 +118,9 @@ export async function openLinkedComparison(link: ScenarioLink | null, signal: Ab
 
 /** Shows a warning if the replayed state does not match the hash in the link. */
 async function checkReplay(run: Run, scenario: Scenario, stateHash: number | null): Promise<void> {
-  const { frame, scenario: present } = run.state.getState()
+  const { frame, scenario: current } = run.state.getState()
   // Skip the check if the user has moved on.
-  if (present !== scenario || frame === null || (frame.end === null && frame.time < scenario.view.at)) return
+  if (current !== scenario || frame === null || (frame.end === null && frame.time < scenario.view.at)) return
   const hash = stateHash === null ? null : await fetchStateHash(run, scenario)
   const warning = describeLinkReplayMismatch(scenario, stateHash, hash)
   if (run.state.getState().scenario === scenario) setReplayMismatchWarning(run, warning)
@@ -145,6 +145,6 @@ export function describeLinkReplayMismatch(
 }
 
 /** Shows the warning that a link replayed differently than for its author; null dismisses it. */
-export function setReplayMismatchWarning(run: Run, strayed: string | null): void {
-  run.state.setState({ strayed })
+export function setReplayMismatchWarning(run: Run, warning: string | null): void {
+  run.state.setState({ strayed: warning })
 }

@@ -16,7 +16,7 @@ export function chooseTourAnswer(run: Run, choice: number): void {
   const isSingleChoice =
     question.kind !== 'winners' && (question.kind !== 'servers' || question.right.length === 1)
   if (isSingleChoice) tour.setState({ chosen: [choice] })
-  else if (chosen.includes(choice)) tour.setState({ chosen: chosen.filter((one) => one !== choice) })
+  else if (chosen.includes(choice)) tour.setState({ chosen: chosen.filter((other) => other !== choice) })
   else tour.setState({ chosen: [...chosen, choice].sort((a, b) => a - b) })
 }
 
@@ -51,9 +51,9 @@ async function revealAnswer(run: Run): Promise<void> {
 export function revealAnswerOrAdvanceTour(run: Run): boolean {
   const tour = getTourStore(run).getState()
   const question = tour.entries[tour.index]?.step.question ?? null
-  const asks =
+  const hasOpenQuestion =
     question !== null && question.kind !== 'do' && !tour.isAnswered && isAtOrSeekingTourStep(run, tour)
-  if (!asks) return stepTour(run, 1)
+  if (!hasOpenQuestion) return stepTour(run, 1)
   void revealAnswer(run)
   return true
 }

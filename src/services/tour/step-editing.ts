@@ -38,10 +38,10 @@ export function addTourStep(run: Run, content: TourStepDraft = { text: '', targe
  * Updates fields of the tour step at `index`. Pass `mergeUndo` while the user is typing, to extend the
  * previous undo entry.
  */
-export function updateTourStep(run: Run, index: number, to: Partial<TourStep>, mergeUndo = false): void {
+export function updateTourStep(run: Run, index: number, changes: Partial<TourStep>, mergeUndo = false): void {
   const step = run.state.getState().scenario.stops[index]
-  if (step === undefined || JSON.stringify({ ...step, ...to }) === JSON.stringify(step)) return
-  const recipe = ({ stops }: { stops: Draft<TourStep>[] }) => void Object.assign(stops[index] ?? {}, to)
+  if (step === undefined || JSON.stringify({ ...step, ...changes }) === JSON.stringify(step)) return
+  const recipe = ({ stops }: { stops: Draft<TourStep>[] }) => void Object.assign(stops[index] ?? {}, changes)
   // Keep the current position, even if the user has left the step.
   editScenario(
     run,
@@ -94,10 +94,12 @@ export function toggleStepHighlight(run: Run, target: HighlightTarget): void {
   const index = getEditableStepIndex(run)
   const targets = run.state.getState().scenario.stops[index]?.targets
   if (targets === undefined) return
-  const left = targets.filter((one) => !isSameTarget(one, target))
-  if (left.length === MAX_HIGHLIGHT_TARGETS)
+  const remaining = targets.filter((other) => !isSameTarget(other, target))
+  if (remaining.length === MAX_HIGHLIGHT_TARGETS)
     return showToast(`A stop points at no more than ${MAX_HIGHLIGHT_TARGETS} things.`, 'bad')
-  updateTourStep(run, index, { targets: left.length < targets.length ? left : [...targets, target] })
+  updateTourStep(run, index, {
+    targets: remaining.length < targets.length ? remaining : [...targets, target],
+  })
 }
 
 /**

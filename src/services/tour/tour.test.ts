@@ -36,7 +36,7 @@ const stepAt = (ms: number, more: Partial<TourStep> = {}): TourStep => ({
   notes: '',
   ...more,
 })
-const story: Scenario = {
+const tourScenario: Scenario = {
   ...DEFAULT_SCENARIO,
   name: 'A story',
   view: { ...DEFAULT_SCENARIO.view, at: millis(100) },
@@ -59,7 +59,7 @@ const tourPosition = () => {
   const tour = getTourStore(run).getState()
   return {
     index: getCurrentTourIndex(run, tour),
-    isAtStop: isAtTourStep(run, tour),
+    isAtStep: isAtTourStep(run, tour),
     now: run.player.now / 1000,
   }
 }
@@ -71,7 +71,7 @@ beforeEach(async () => {
   run.player.start()
   run.start(() => port)
   getTourStore(run)
-  void run.open(story)
+  void run.open(tourScenario)
   await settle()
 })
 
@@ -79,16 +79,16 @@ describe('the tour of a scenario', () => {
   test('starts paused at the first step, titled with the scenario name', () => {
     expect(getTourStore(run).getState()).toMatchObject({ index: 0, isAnimating: false })
     expect(getCurrentTourPart(getTourStore(run).getState()).title).toBe('A story')
-    expect(tourPosition()).toEqual({ index: 0, isAtStop: true, now: 100 })
+    expect(tourPosition()).toEqual({ index: 0, isAtStep: true, now: 100 })
   })
 
   test('plays to the next step and pauses', async () => {
     expect(revealAnswerOrAdvanceTour(run)).toBe(true)
     expect(run.state.getState().playing).toBe(true)
-    expect(tourPosition()).toMatchObject({ index: 1, isAtStop: false })
+    expect(tourPosition()).toMatchObject({ index: 1, isAtStep: false })
     await settle()
     expect(run.state.getState().playing).toBe(false)
-    expect(tourPosition()).toEqual({ index: 1, isAtStop: true, now: 160 })
+    expect(tourPosition()).toEqual({ index: 1, isAtStep: true, now: 160 })
   })
 
   test('is seeking until the frame of the step is displayed', async () => {
@@ -107,37 +107,37 @@ describe('the tour of a scenario', () => {
 
   test('advances from a step that is still loading', async () => {
     void jumpToTourStep(run, 1)
-    expect(tourPosition()).toMatchObject({ index: 1, isAtStop: false })
+    expect(tourPosition()).toMatchObject({ index: 1, isAtStep: false })
     revealAnswerOrAdvanceTour(run)
     await settle()
-    expect(tourPosition()).toEqual({ index: 2, isAtStop: true, now: 400 })
+    expect(tourPosition()).toEqual({ index: 2, isAtStep: true, now: 400 })
   })
 
   test('continues from the current playback position', async () => {
     void run.player.seek({ kind: 'time', at: millis(300), skip: null })
     await settle()
-    expect(tourPosition()).toEqual({ index: 1, isAtStop: false, now: 300 })
+    expect(tourPosition()).toEqual({ index: 1, isAtStep: false, now: 300 })
     stepTour(run, -1)
     await settle()
-    expect(tourPosition()).toEqual({ index: 1, isAtStop: true, now: 160 })
+    expect(tourPosition()).toEqual({ index: 1, isAtStep: true, now: 160 })
     void run.player.seek({ kind: 'time', at: millis(50), skip: null })
     await settle()
     expect([tourPosition().index, stepTour(run, -1)]).toEqual([-1, false])
     stepTour(run, 1)
     await settle()
-    expect(tourPosition()).toEqual({ index: 0, isAtStop: true, now: 100 })
+    expect(tourPosition()).toEqual({ index: 0, isAtStep: true, now: 100 })
   })
 
   test('does not advance past the last step', async () => {
     await Promise.all([jumpToTourStep(run, 2), settle()])
-    expect(tourPosition()).toMatchObject({ index: 2, isAtStop: true })
+    expect(tourPosition()).toMatchObject({ index: 2, isAtStep: true })
     expect(revealAnswerOrAdvanceTour(run)).toBe(false)
   })
 
   test('starts at the preceding step when opened between steps', async () => {
-    void run.open({ ...story, view: { ...story.view, at: millis(170) } })
+    void run.open({ ...tourScenario, view: { ...tourScenario.view, at: millis(170) } })
     await settle()
-    expect(tourPosition()).toEqual({ index: 1, isAtStop: false, now: 170 })
+    expect(tourPosition()).toEqual({ index: 1, isAtStep: false, now: 170 })
   })
 
   test('survives a rename, is truncated by an intervention, and is restored by undo', async () => {
@@ -145,7 +145,7 @@ describe('the tour of a scenario', () => {
     await settle()
     expect(getTourStore(run).getState().index).toBe(0)
     expect(getCurrentTourPart(getTourStore(run).getState()).title).toBe('Mine')
-    expect(tourPosition().isAtStop).toBe(true)
+    expect(tourPosition().isAtStep).toBe(true)
     addIntervention(run, { kind: 'Crash', server: serverId(1) })
     await settle()
     expect(
@@ -153,7 +153,7 @@ describe('the tour of a scenario', () => {
         .getState()
         .entries.map(({ step }) => step.text),
     ).toEqual(['At 100.'])
-    expect(tourPosition().isAtStop).toBe(false)
+    expect(tourPosition().isAtStep).toBe(false)
     undoEdit(run)
     await settle()
     expect(getTourStore(run).getState().entries).toHaveLength(3)
@@ -162,7 +162,7 @@ describe('the tour of a scenario', () => {
   test('ends when it is closed, and when another scenario is opened', async () => {
     leaveTour(run)
     expect(getTourStore(run).getState().index).toBe(-1)
-    void run.open(story)
+    void run.open(tourScenario)
     expect(getTourStore(run).getState().index).toBe(0)
     void run.open(DEFAULT_SCENARIO)
     expect(getTourStore(run).getState().index).toBe(-1)
@@ -172,7 +172,7 @@ describe('the tour of a scenario', () => {
 
 describe('an intervention in present mode', () => {
   const crash = { kind: 'Crash', server: serverId(1) } as const
-  const isTrying = () => isTourSuspended(run, getTourStore(run).getState())
+  const isSuspended = () => isTourSuspended(run, getTourStore(run).getState())
   const isDown = () => run.state.getState().frame?.servers[0]?.state === 'down'
 
   beforeEach(async () => {
@@ -189,7 +189,7 @@ describe('an intervention in present mode', () => {
     expect(isDown()).toBe(true)
     expect(run.player.now).toBeGreaterThan(400_000)
     expect(tourPosition().index).toBe(1)
-    expect([isTrying(), getTourStore(run).getState().entries.length, tourPosition().isAtStop]).toEqual([
+    expect([isSuspended(), getTourStore(run).getState().entries.length, tourPosition().isAtStep]).toEqual([
       true,
       3,
       false,
@@ -208,11 +208,11 @@ describe('an intervention in present mode', () => {
     expect(stepTour(run, 1)).toBe(true)
     await settle()
     expect(run.player.now).toBeGreaterThan(before)
-    expect(isTrying()).toBe(true)
+    expect(isSuspended()).toBe(true)
     expect(stepTour(run, -1)).toBe(true)
     await settle()
-    expect(tourPosition()).toEqual({ index: 1, isAtStop: true, now: 160 })
-    expect([isTrying(), isDown()]).toEqual([false, false])
+    expect(tourPosition()).toEqual({ index: 1, isAtStep: true, now: 160 })
+    expect([isSuspended(), isDown()]).toEqual([false, false])
   })
 
   test('preserves the given answer, and can be redone', async () => {
@@ -223,7 +223,7 @@ describe('an intervention in present mode', () => {
     expect(getTourStore(run).getState()).toMatchObject({ isAnswered: true, chosen: [2] })
     redoEdit(run)
     await settle()
-    expect([isTrying(), isDown()]).toEqual([true, true])
+    expect([isSuspended(), isDown()]).toEqual([true, true])
   })
 
   test('during a transition returns to the previous step', async () => {
@@ -233,20 +233,24 @@ describe('an intervention in present mode', () => {
     await settle()
     stepTour(run, -1)
     await settle()
-    expect(tourPosition()).toEqual({ index: 1, isAtStop: true, now: 160 })
+    expect(tourPosition()).toEqual({ index: 1, isAtStep: true, now: 160 })
   })
 
   test('is reverted by jumping to a step', async () => {
     addIntervention(run, crash)
     await settle()
     await Promise.all([jumpToTourStep(run, 2), settle()])
-    expect(tourPosition()).toEqual({ index: 2, isAtStop: true, now: 400 })
+    expect(tourPosition()).toEqual({ index: 2, isAtStep: true, now: 400 })
     expect(isDown()).toBe(false)
   })
 
   test('in a later scene returns to that scene', async () => {
-    const other = { ...story, script: [{ at: millis(300), skip: 0, act: crash }], stops: [stepAt(500)] }
-    void startTour(run, [{ title: 'Both', notes: '', fragment: null, scenes: [story, other] }], 3)
+    const other = {
+      ...tourScenario,
+      script: [{ at: millis(300), skip: 0, act: crash }],
+      stops: [stepAt(500)],
+    }
+    void startTour(run, [{ title: 'Both', notes: '', fragment: null, scenes: [tourScenario, other] }], 3)
     await settle()
     expect(isDown()).toBe(true)
     addIntervention(run, { kind: 'Restart', server: serverId(1) })
@@ -254,7 +258,7 @@ describe('an intervention in present mode', () => {
     expect(isDown()).toBe(false)
     stepTour(run, -1)
     await settle()
-    expect(tourPosition()).toEqual({ index: 3, isAtStop: true, now: 500 })
+    expect(tourPosition()).toEqual({ index: 3, isAtStep: true, now: 500 })
     expect(isDown()).toBe(true)
   })
 
@@ -263,19 +267,19 @@ describe('an intervention in present mode', () => {
     await settle()
     void run.open(DEFAULT_SCENARIO)
     await settle()
-    expect([isTrying(), getTourStore(run).getState().entries]).toEqual([false, []])
+    expect([isSuspended(), getTourStore(run).getState().entries]).toEqual([false, []])
   })
 })
 
 test('a tour moves forward and backward across scenes', async () => {
   const crash = { at: millis(300), skip: 0, act: { kind: 'Crash', server: serverId(1) } } as const
-  const other = { ...story, script: [crash], stops: [stepAt(500)] }
-  void startTour(run, [{ title: 'Both', notes: '', fragment: null, scenes: [story, other] }], 2)
+  const other = { ...tourScenario, script: [crash], stops: [stepAt(500)] }
+  void startTour(run, [{ title: 'Both', notes: '', fragment: null, scenes: [tourScenario, other] }], 2)
   await settle()
-  expect(tourPosition()).toEqual({ index: 2, isAtStop: true, now: 400 })
+  expect(tourPosition()).toEqual({ index: 2, isAtStep: true, now: 400 })
   stepTour(run, 1)
   await settle()
-  expect(tourPosition()).toEqual({ index: 3, isAtStop: true, now: 500 })
+  expect(tourPosition()).toEqual({ index: 3, isAtStep: true, now: 500 })
   expect(run.state.getState().frame?.servers[0]?.state).toBe('down')
   stepTour(run, -1)
   await settle()
@@ -288,18 +292,18 @@ test('a violation tour steps through the causes in the same run', async () => {
   await settle()
   const { frame, scenario } = run.state.getState()
   const event = frame?.end?.event ?? -1
-  const told = startViolationTour(run, event)
+  const started = startViolationTour(run, event)
   await settle()
-  expect(await told).toBe(true)
+  expect(await started).toBe(true)
   const { entries } = getTourStore(run).getState()
   expect(getCurrentTourPart(getTourStore(run).getState()).title).toBe('How it came about')
   expect(entries.length).toBeGreaterThan(1)
   expect(run.state.getState().scenario).toBe(scenario)
-  expect(tourPosition()).toMatchObject({ index: 0, isAtStop: true })
+  expect(tourPosition()).toMatchObject({ index: 0, isAtStep: true })
   for (const _ of entries.slice(1)) {
     stepTour(run, 1)
     await settle()
   }
-  expect(tourPosition()).toMatchObject({ index: entries.length - 1, isAtStop: true })
+  expect(tourPosition()).toMatchObject({ index: entries.length - 1, isAtStep: true })
   expect(run.state.getState().frame?.events).toBe(event + 1)
 })

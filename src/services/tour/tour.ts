@@ -76,8 +76,8 @@ export const getTourStore = memoizePerRun((run) => {
     // The list of edit operations is replaced whenever a scenario is opened or edited.
     if (steps === before.steps) return
     const { entries, opened, index, isAnimating } = tour.getState()
-    const isOfTour = scenario !== before.scenario && scenario === opened?.scenario
-    if (isOfTour) return
+    const isTourScene = scenario !== before.scenario && scenario === opened?.scenario
+    if (isTourScene) return
     if (opened !== null && isPresenterExperiment(state, before)) {
       // The audience has not seen the next step yet, so fall back to the previous one.
       if (isAnimating)
@@ -109,10 +109,10 @@ function createScenarioTour(scenario: Scenario, minIndex = 0, position: TimePosi
   if (stops.length === 0) return NO_TOUR
   const part = { title: name, notes: '', fragment: null }
   const entries = stops.map((step) => ({ scene: 0, part, step }))
-  const isThere = ({ step }: TourEntry) =>
+  const isAtPosition = ({ step }: TourEntry) =>
     step.at === position.at && (step.skip ?? position.skip) === (position.skip ?? step.skip)
-  const found = entries.findIndex((entry, i) => i >= minIndex && isThere(entry))
-  const first = found === -1 ? entries.findIndex(isThere) : found
+  const found = entries.findIndex((entry, i) => i >= minIndex && isAtPosition(entry))
+  const first = found === -1 ? entries.findIndex(isAtPosition) : found
   const index = first === -1 ? Math.max(0, lastPassedIndex(entries, 0, position.at)) : first
   return { ...NO_TOUR, ...singleScene(scenario), entries, index }
 }
@@ -195,8 +195,9 @@ export function isAtTourStep(run: Run, tour: Tour): boolean {
 export function isAtOrSeekingTourStep(run: Run, tour: Tour): boolean {
   const { seekTarget } = run.player
   const step = tour.entries[tour.index]?.step
-  const isComing = seekTarget?.kind === 'time' && seekTarget.at === step?.at && seekTarget.skip === step.skip
-  return isComing || isAtTourStep(run, tour)
+  const isSeekingStep =
+    seekTarget?.kind === 'time' && seekTarget.at === step?.at && seekTarget.skip === step.skip
+  return isSeekingStep || isAtTourStep(run, tour)
 }
 
 /**
@@ -279,9 +280,9 @@ function isSceneOpen(run: Run, { scene }: TourEntry): boolean {
 
 function openScene(run: Run, { scene }: TourEntry, position: Pick<TourStep, 'at' | 'skip'>): Promise<void> {
   const tour = getTourStore(run)
-  const whole = tour.getState().scenes[scene]
-  if (whole === undefined) return Promise.resolve()
-  const scenario = { ...whole, view: { ...whole.view, ...position } }
+  const source = tour.getState().scenes[scene]
+  if (source === undefined) return Promise.resolve()
+  const scenario = { ...source, view: { ...source.view, ...position } }
   tour.setState({ opened: { scene, scenario } })
   return run.open(scenario)
 }

@@ -10,28 +10,28 @@ import { listViolationFrames, shouldShowViolation } from './violations.ts'
 const run = new Run()
 
 /** Displays a frame, and returns the event counts of the violations shown for it. */
-function broken(events: number, what: 'nothing' | 'end', playing = false, epoch = 1): number[] {
+function showFrame(events: number, what: 'nothing' | 'end', playing = false, epoch = 1): number[] {
   const end = what === 'end' ? ({ violation: null } as Frame['end']) : null
   const frame: Frame = { ...buildInitialFrame(DEFAULT_SCENARIO), epoch, events, end }
   run.state.setState({ frame, playing })
-  return listViolationFrames(run, frame).map((one) => one.events)
+  return listViolationFrames(run, frame).map((shown) => shown.events)
 }
 
 test('a violation stays visible while rewinding, until playback resumes', () => {
-  expect(broken(5, 'nothing')).toEqual([])
-  expect(broken(9, 'end')).toEqual([9])
-  expect(broken(4, 'nothing')).toEqual([9])
-  expect(broken(3, 'end')).toEqual([3, 9])
-  expect(broken(9, 'end')).toEqual([9])
-  expect(broken(12, 'nothing')).toEqual([])
-  expect(broken(8, 'nothing')).toEqual([9])
-  expect(broken(8, 'nothing', true)).toEqual([])
-  expect(broken(7, 'nothing')).toEqual([])
+  expect(showFrame(5, 'nothing')).toEqual([])
+  expect(showFrame(9, 'end')).toEqual([9])
+  expect(showFrame(4, 'nothing')).toEqual([9])
+  expect(showFrame(3, 'end')).toEqual([3, 9])
+  expect(showFrame(9, 'end')).toEqual([9])
+  expect(showFrame(12, 'nothing')).toEqual([])
+  expect(showFrame(8, 'nothing')).toEqual([9])
+  expect(showFrame(8, 'nothing', true)).toEqual([])
+  expect(showFrame(7, 'nothing')).toEqual([])
 })
 
 test('an edit clears the remembered violation', () => {
-  expect(broken(9, 'end', false, 2)).toEqual([9])
-  expect(broken(4, 'nothing', false, 3)).toEqual([])
+  expect(showFrame(9, 'end', false, 2)).toEqual([9])
+  expect(showFrame(4, 'nothing', false, 3)).toEqual([])
 })
 
 test('a violation of an unguaranteed property is hidden until the last tour step', () => {

@@ -95,7 +95,7 @@ const LESSON_COMMANDS = {
   bindings: [
     { id: 'tour.next', run: revealAnswerOrAdvanceTour },
     { id: 'tour.back', run: (run) => stepTour(run, -1) },
-    { id: 'tour.goToStop', run: (run, digit) => void jumpToTourStep(run, Number(digit) - 1) },
+    { id: 'tour.goToStep', run: (run, digit) => void jumpToTourStep(run, Number(digit) - 1) },
   ],
   focusOwnsKey: (event) => isButtonActivationKey(event) || isKeyEventWithin(event, 'input, [role=slider]'),
 } satisfies Parameters<typeof useKeyboardCommands>[0]

@@ -17,11 +17,11 @@ function runToStep({ scenario }: LessonScene, step: TourStep): { world: World; b
   const violations = new Set<string>()
   const advance = world.advance.bind(world)
   world.advance = () => {
-    const isOn = advance()
+    const hasAdvanced = advance()
     const violation = checker.afterEvent(world)
     for (const { kind } of [...(violation === null ? [] : [violation]), ...checker.notes])
       violations.add(kind)
-    return isOn
+    return hasAdvanced
   }
   advanceWorldTo(world, step.at, step.skip)
   return { world, broken: [...violations] }
@@ -69,8 +69,8 @@ function findFalseClaims(
     afterWhatIf: () => claims.afterWhatIf,
   }
   const wrong = (Object.keys(claims) as (keyof StepClaims)[])
-    .map((name) => [name, { said: claims[name], is: facts[name]() }] as const)
-    .filter(([, { said, is }]) => JSON.stringify(said) !== JSON.stringify(is))
+    .map((name) => [name, { claimed: claims[name], actual: facts[name]() }] as const)
+    .filter(([, { claimed, actual }]) => JSON.stringify(claimed) !== JSON.stringify(actual))
   return Object.fromEntries(wrong)
 }
 
@@ -108,49 +108,53 @@ test('every FAQ entry refers to an existing step', () => {
 
 describe.each(COURSE_LESSONS.map((lesson) => [lesson.title, lesson] as const))('%s', (_, { scenes }) => {
   const steps = scenes.flatMap((scene) =>
-    scene.scenario.stops.map((step, i) => ({ scene, stop: step, claims: scene.claims[i] ?? {} })),
+    scene.scenario.stops.map((step, i) => ({ scene, step, claims: scene.claims[i] ?? {} })),
   )
 
   test('has 5 to 9 steps and a question', () => {
     expect(steps.length).toBeGreaterThanOrEqual(5)
     expect(steps.length).toBeLessThanOrEqual(9)
-    expect(steps.some(({ stop: step }) => step.question !== null)).toBe(true)
-    const answers = steps.filter(({ stop: { question } }) => question !== null && question.kind !== 'do')
+    expect(steps.some(({ step }) => step.question !== null)).toBe(true)
+    const answers = steps.filter(({ step: { question } }) => question !== null && question.kind !== 'do')
     expect(steps.length - 1 + answers.length, 'clicks needed to reach the last step').toBeLessThanOrEqual(9)
   })
 
-  test.each(steps.map((one) => [one.stop.text, one] as const))('%s', (_, { scene, stop: step, claims }) => {
-    const { world, broken: violations } = runToStep(scene, step)
-    const before = scene.scenario.stops[scene.scenario.stops.indexOf(step) - 1]
-    expect(step.at, 'comes after the previous step').toBeGreaterThan(before?.at ?? -1)
-    expect(world.halted?.at ?? step.at, 'is reached').toBeGreaterThanOrEqual(step.at)
-    expect(
-      step.targets.filter((target) => !targetExists(target, world)),
-      'highlight targets exist',
-    ).toEqual([])
-    expect(findFalseClaims(claims, world, violations, scene), 'claims hold').toEqual({})
-    const { question } = step
-    if (question?.kind === 'servers') {
-      const isThere = (id: ServerId) => id <= world.hosts.length
-      expect(question.right.every(isThere)).toBe(true)
-    }
-    if (question?.kind === 'what if') {
-      const { act, until } = question
-      const { script } = scene.scenario
-      const isPast = (item: (typeof script)[number]) => item.at <= step.at
-      const other = [
-        ...script.filter(isPast),
-        { at: step.at, skip: 0, act },
-        ...script.filter((item) => !isPast(item)),
-      ]
-      const tried = { ...scene, scenario: { ...scene.scenario, script: other } }
-      const end = runToStep(tried, { ...step, at: until, skip: null })
-      expect(claims.afterWhatIf, 'a what-if question needs claims').toBeDefined()
+  test.each(steps.map((testCase) => [testCase.step.text, testCase] as const))(
+    '%s',
+    (_, { scene, step, claims }) => {
+      const { world, broken: violations } = runToStep(scene, step)
+      const before = scene.scenario.stops[scene.scenario.stops.indexOf(step) - 1]
+      expect(step.at, 'comes after the previous step').toBeGreaterThan(before?.at ?? -1)
+      expect(world.halted?.at ?? step.at, 'is reached').toBeGreaterThanOrEqual(step.at)
       expect(
-        findFalseClaims(claims.afterWhatIf ?? {}, end.world, end.broken, tried),
-        'claims hold in the what-if run',
-      ).toEqual({})
-    }
-    if (question?.kind === 'winners') expect(claims.winners, 'a winners question needs a claim').toBeDefined()
-  })
+        step.targets.filter((target) => !targetExists(target, world)),
+        'highlight targets exist',
+      ).toEqual([])
+      expect(findFalseClaims(claims, world, violations, scene), 'claims hold').toEqual({})
+      const { question } = step
+      if (question?.kind === 'servers') {
+        const exists = (id: ServerId) => id <= world.hosts.length
+        expect(question.right.every(exists)).toBe(true)
+      }
+      if (question?.kind === 'what if') {
+        const { act, until } = question
+        const { script } = scene.scenario
+        const isPast = (item: (typeof script)[number]) => item.at <= step.at
+        const other = [
+          ...script.filter(isPast),
+          { at: step.at, skip: 0, act },
+          ...script.filter((item) => !isPast(item)),
+        ]
+        const tried = { ...scene, scenario: { ...scene.scenario, script: other } }
+        const end = runToStep(tried, { ...step, at: until, skip: null })
+        expect(claims.afterWhatIf, 'a what-if question needs claims').toBeDefined()
+        expect(
+          findFalseClaims(claims.afterWhatIf ?? {}, end.world, end.broken, tried),
+          'claims hold in the what-if run',
+        ).toEqual({})
+      }
+      if (question?.kind === 'winners')
+        expect(claims.winners, 'a winners question needs a claim').toBeDefined()
+    },
+  )
 })

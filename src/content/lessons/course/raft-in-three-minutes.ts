@@ -3,6 +3,7 @@ import { atMillis, clientRequest, crashServer, putCommand } from '../../../core/
 import { highlightEntry, highlightServers } from '../../../core/scenario/tour-step.ts'
 import { actionPrompt, type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '../lesson.ts'
 
+/** The lesson on the basics of Raft: one election, one replicated command and one leader crash. */
 export const raftInThreeMinutesLesson: Lesson = {
   id: 'raft-in-three-minutes',
   title: 'Raft in three minutes',

@@ -34,42 +34,44 @@ const BROKEN_RULE_TEXT: Readonly<Record<BreakableRule, string>> = {
   ignoreTermsInReplies: 'ignores a later term in a reply',
 }
 
-function describeImpossibility(what: InvariantViolation): readonly SentencePartInput[] {
-  switch (what.kind) {
+function describeImpossibility(violation: InvariantViolation): readonly SentencePartInput[] {
+  switch (violation.kind) {
     case 'TwoLeaders':
       return [
-        emphasize(`heard from another leader of term ${what.term}`),
-        `: ${formatNodeName(what.other)} leads it too.`,
+        emphasize(`heard from another leader of term ${violation.term}`),
+        `: ${formatNodeName(violation.other)} leads it too.`,
       ]
     case 'LeaderOverwrites':
       return [
-        emphasize(`would overwrite its own entry ${what.index}`),
-        `, though it leads term ${what.term}.`,
+        emphasize(`would overwrite its own entry ${violation.index}`),
+        `, though it leads term ${violation.term}.`,
       ]
     case 'CommitMovesBack':
       return [
         emphasize('would take back a commit'),
-        `: its commitIndex would go from ${what.from} to ${what.to}.`,
+        `: its commitIndex would go from ${violation.from} to ${violation.to}.`,
       ]
     case 'VouchesForMore':
       return [
-        emphasize(`heard that ${formatNodeName(what.follower)} has its entries up to ${what.vouched}`),
-        `, but its own log ends at entry ${what.lastIndex}.`,
+        emphasize(
+          `heard that ${formatNodeName(violation.follower)} has its entries up to ${violation.vouched}`,
+        ),
+        `, but its own log ends at entry ${violation.lastIndex}.`,
       ]
     case 'ErasesCommitted':
       return [
-        emphasize(`would erase its committed entry ${what.index}`),
-        `, because ${possessive(what.leader)} entry there differs; it has committed up to ${what.commitIndex}.`,
+        emphasize(`would erase its committed entry ${violation.index}`),
+        `, because ${possessive(violation.leader)} entry there differs; it has committed up to ${violation.commitIndex}.`,
       ]
     case 'Contradiction':
-      return [emphasize('could not go on'), `, because this was not true: ${what.assumed}.`]
+      return [emphasize('could not go on'), `, because this was not true: ${violation.assumed}.`]
     default:
-      return unreachable(what)
+      return unreachable(violation)
   }
 }
 
-function describeInvariant(what: InvariantViolation): string {
-  switch (what.kind) {
+function describeInvariant(violation: InvariantViolation): string {
+  switch (violation.kind) {
     case 'TwoLeaders':
       return 'a server has one vote in a term, so a term has at most one leader (Election Safety)'
     case 'LeaderOverwrites':
@@ -83,6 +85,6 @@ function describeInvariant(what: InvariantViolation): string {
     case 'Contradiction':
       return 'it is always true where every rule is kept'
     default:
-      return unreachable(what)
+      return unreachable(violation)
   }
 }

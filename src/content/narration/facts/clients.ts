@@ -152,9 +152,9 @@ export const CLIENT_FACT_FORMATTERS = { ...SERVER_SIDE, ...CLIENT_SIDE }
 
 const describeRetry = (
   { command }: FactOfKind<'ClientToldNoLeader' | 'ClientToldToWait'>,
-  why: string,
+  reason: string,
 ): FactDescription =>
-  factDescription(emphasize(`will retry ${formatClientCommand(command)} later`), `: ${why}`)
+  factDescription(emphasize(`will retry ${formatClientCommand(command)} later`), `: ${reason}`)
 
 function describeAnswer(fact: FactOfKind<'ClientAnswered'>): FactDescription {
   const { server, command, result, took, stale } = fact
@@ -174,15 +174,18 @@ function summarizeAnswer({
   took,
   stale,
 }: FactOfKind<'ClientAnswered'>): readonly string[] {
-  const it = formatNodeName(client)
+  const clientName = formatNodeName(client)
   const after = stale ? 'That value is out of date.' : `It took ${describeDuration(took)}.`
   switch (result.kind) {
     case 'Done':
-      return [`${it} knows that ${formatClientCommand(command)} is done.`, after]
+      return [`${clientName} knows that ${formatClientCommand(command)} is done.`, after]
     case 'ChangeRefused':
-      return [`${it} has its answer: not done.`, `${capitalize(describeMembershipRefusal(result.why))}.`]
+      return [
+        `${clientName} has its answer: not done.`,
+        `${capitalize(describeMembershipRefusal(result.why))}.`,
+      ]
     default:
-      return [`${it} has its answer: ${formatCommandResult(command, result)}.`, after]
+      return [`${clientName} has its answer: ${formatCommandResult(command, result)}.`, after]
   }
 }
 
@@ -234,10 +237,10 @@ function describeReadQuorum({ askedOf }: FactOfKind<'ReadStarted'>): string {
 }
 
 /** Explains why the server answered the read, as a pair of summary text and technical text. */
-function explainRead(way: FactOfKind<'ReadAnswered'>['way']): readonly [string, string] {
-  switch (way.kind) {
+function explainRead(method: FactOfKind<'ReadAnswered'>['way']): readonly [string, string] {
+  switch (method.kind) {
     case 'readIndex': {
-      const { heard, unchecked } = way
+      const { heard, unchecked } = method
       if (heard.length === 0)
         return ['It needs no confirmation.', 'no other server has to confirm that it leads']
       return unchecked === true
@@ -248,10 +251,10 @@ function explainRead(way: FactOfKind<'ReadAnswered'>['way']): readonly [string, 
         : ['Others confirmed that it still leads.', `${formatNodeList(heard)} confirmed that it still leads`]
     }
     case 'lease':
-      return ['Its lease lets it answer alone.', `its lease lasts ${describeDuration(way.left)} more`]
+      return ['Its lease lets it answer alone.', `its lease lasts ${describeDuration(method.left)} more`]
     case 'local':
       return ['It did not check whether it still leads.', 'it did not check whether it still leads']
     default:
-      return unreachable(way)
+      return unreachable(method)
   }
 }

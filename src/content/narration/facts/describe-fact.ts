@@ -60,28 +60,28 @@ function subjectOf(fact: Fact): NodeId | null {
 }
 
 /** Returns a fallback sentence for an event that produced no facts, based on what triggered it. */
-export function describeEventWithoutFacts(what: ExecutedEvent['what']): EventSentence {
+export function describeEventWithoutFacts(trigger: ExecutedEvent['what']): EventSentence {
   const quietSentence = (subject: string, body: FactDescription): EventSentence => ({
     ...body,
     subject,
     rule: null,
     weight: 'quiet',
   })
-  switch (what.kind) {
+  switch (trigger.kind) {
     case 'Client':
       // This is the only client event that produces no fact.
       return quietSentence(
-        formatNodeName(what.client),
+        formatNodeName(trigger.client),
         factDescription(emphasize('sent no new command'), ': too many are still unanswered'),
       )
     case 'Disk':
       return quietSentence(
-        formatNodeName(what.server),
+        formatNodeName(trigger.server),
         factDescription(emphasize('finished writing'), ' to disk'),
       )
     case 'Timer':
       return quietSentence(
-        formatNodeName(what.server),
+        formatNodeName(trigger.server),
         factDescription(emphasize('had nothing to do'), ' when a timer ran out'),
       )
     case 'Arrival':
@@ -89,6 +89,6 @@ export function describeEventWithoutFacts(what: ExecutedEvent['what']): EventSen
     case 'Act':
       return quietSentence('', factDescription(emphasize('Nothing changed')))
     default:
-      return unreachable(what)
+      return unreachable(trigger)
   }
 }

@@ -32,11 +32,11 @@ import {
 export const ELECTION_FACT_FORMATTERS: FactFormatters<ElectionFact['kind']> = {
   BecameCandidate: (fact) => {
     const { server, term, again } = fact
-    const [summary, why] = explainCandidacy(fact)
+    const [summary, reason] = explainCandidacy(fact)
     return descriptionWithSummary(
       [`${formatNodeName(server)} starts ${again ? 'another' : 'an'} election.`, summary],
       emphasize(again ? 'became a candidate again' : 'became a candidate'),
-      ` in term ${term}: ${why}`,
+      ` in term ${term}: ${reason}`,
       fact.heldFor === undefined ? '' : '; its vote requests are waiting for its disk',
     )
   },
@@ -54,11 +54,11 @@ export const ELECTION_FACT_FORMATTERS: FactFormatters<ElectionFact['kind']> = {
         ),
   VoteGranted: describeVoteGrant,
   VoteRefused: (fact) => {
-    const [summary, why] = explainVoteRefusal(fact.why, fact)
+    const [summary, reason] = explainVoteRefusal(fact.why, fact)
     return descriptionWithSummary(
       [`${formatNodeName(fact.server)} does not vote for ${formatNodeName(fact.candidate)}.`, summary],
       emphasize(`refused ${possessive(fact.candidate)} vote request`),
-      `: ${why}`,
+      `: ${reason}`,
       describePendingReply(fact),
     )
   },
@@ -143,14 +143,14 @@ function describeVoteGrant(fact: FactOfKind<'VoteGranted'>): FactDescription {
     )
   const unused = mayHaveVoted ? 'it had no record of a vote' : 'it had not voted yet'
   const isFirst = !broke.includes('voteTwice')
-  const why = [...(isFirst ? [unused] : []), ...explainLogCheck(candidate, broke)]
+  const reasons = [...(isFirst ? [unused] : []), ...explainLogCheck(candidate, broke)]
   return descriptionWithSummary(
     [
       `${formatNodeName(server)} votes for ${formatNodeName(candidate)}.`,
       ...(isFirst ? ['Each server has one vote in a term.'] : []),
     ],
     emphasize(`voted for ${formatNodeName(candidate)} in term ${term}`),
-    why.length === 0 ? '' : `: ${why.join(', and ')}`,
+    reasons.length === 0 ? '' : `: ${reasons.join(', and ')}`,
     describePendingReply(fact),
   )
 }
@@ -160,33 +160,33 @@ const explainLogCheck = (candidate: ServerId, broke: readonly BreakableRule[] = 
   broke.some((rule) => rule !== 'voteTwice') ? [] : [`${possessive(candidate)} log is at least as up to date`]
 
 function explainVoteRefusal(
-  why: VoteRefusal,
+  refusal: VoteRefusal,
   { server, candidate, term }: Pick<FactOfKind<'VoteRefused'>, 'server' | 'candidate' | 'term'>,
 ): Reason {
-  switch (why.kind) {
+  switch (refusal.kind) {
     case 'StaleTerm':
-      return [`Term ${term} is over.`, `term ${term} is stale; the current term is ${why.mine}`]
+      return [`Term ${term} is over.`, `term ${term} is stale; the current term is ${refusal.mine}`]
     case 'HearsLeader': {
-      if (why.leader === server) return ['It is the leader itself.', 'it is the leader itself']
+      if (refusal.leader === server) return ['It is the leader itself.', 'it is the leader itself']
       // With leases, a server that has just restarted must assume that it heard from a leader (Thesis
       // §6.4.1).
       const heard =
-        why.leader === null
+        refusal.leader === null
           ? 'may have just heard from a leader'
-          : `has just heard from leader ${formatNodeName(why.leader)}`
+          : `has just heard from leader ${formatNodeName(refusal.leader)}`
       return [`It ${heard}.`, `it ${heard}`]
     }
     case 'AlreadyVoted': {
-      const whom = why.votedFor === server ? 'itself' : formatNodeName(why.votedFor)
+      const whom = refusal.votedFor === server ? 'itself' : formatNodeName(refusal.votedFor)
       return [`It has already voted for ${whom}.`, `it has already voted for ${whom} in term ${term}`]
     }
     case 'LogBehind':
       return [
         `It has entries that ${formatNodeName(candidate)} lacks.`,
-        explainLogBehind(why, server, candidate),
+        explainLogBehind(refusal, server, candidate),
       ]
     default:
-      return unreachable(why)
+      return unreachable(refusal)
   }
 }
 
@@ -222,24 +222,24 @@ function describeTermChange({
   from,
   message,
 }: FactOfKind<'TermAdopted'>): FactDescription {
-  const why = `: ${possessive(from)} ${describeMessageKind(message)} has a higher term (${term}, not ${was})`
+  const reason = `: ${possessive(from)} ${describeMessageKind(message)} has a higher term (${term}, not ${was})`
   const newer = `A newer term has begun: term ${term}.`
   switch (role) {
     case 'leader':
       return descriptionWithSummary(
         [`${formatNodeName(server)} no longer leads.`, newer],
         emphasize('stepped down'),
-        why,
+        reason,
       )
     case 'candidate':
       return descriptionWithSummary(
         [`${formatNodeName(server)} gives up its election.`, newer],
         emphasize('gave up its election'),
-        why,
+        reason,
       )
     case 'pre-candidate':
     case 'follower':
-      return factDescription(emphasize(`moved to term ${term}`), why)
+      return factDescription(emphasize(`moved to term ${term}`), reason)
     default:
       return unreachable(role)
   }
@@ -257,19 +257,19 @@ export const PRE_VOTE_FACT_FORMATTERS: FactFormatters<(PreVoteFact | Eligibility
       `: ${explainPreVote(fact)}`,
     ),
   PreVoteGranted: ({ candidate, term, broke }) => {
-    const why = ['it hears no leader', ...explainLogCheck(candidate, broke)].join(', and ')
+    const reason = ['it hears no leader', ...explainLogCheck(candidate, broke)].join(', and ')
     return factDescription(
       emphasize(`would vote for ${formatNodeName(candidate)} in term ${term}`),
-      `: ${why}`,
+      `: ${reason}`,
     )
   },
   PreVoteRefused: (fact) => {
-    const [summary, why] = explainVoteRefusal(fact.why, fact)
+    const [summary, reason] = explainVoteRefusal(fact.why, fact)
     const candidate = formatNodeName(fact.candidate)
     return descriptionWithSummary(
       [`${formatNodeName(fact.server)} would not vote for ${candidate}.`, summary],
       emphasize(`refused ${possessive(fact.candidate)} pre-vote`),
-      `: ${why}`,
+      `: ${reason}`,
     )
   },
   PreVoteCounted: (fact) =>
@@ -301,16 +301,16 @@ function explainPreVote({ again, waited, forced }: FactOfKind<'PreVoteStarted'>)
     : `its election timer ran out${formatElapsedSuffix(waited)}`
 }
 
-function explainStepDown(why: FactOfKind<'SteppedDown'>['why']): readonly [string, string] {
-  switch (why.kind) {
+function explainStepDown(reason: FactOfKind<'SteppedDown'>['why']): readonly [string, string] {
+  switch (reason.kind) {
     case 'NoQuorum': {
-      const heard = why.heard.length === 0 ? 'no server' : `only ${formatNodeList(why.heard)}`
+      const heard = reason.heard.length === 0 ? 'no server' : `only ${formatNodeList(reason.heard)}`
       return ['It heard from too few servers.', `it heard from ${heard} within an election timeout`]
     }
     case 'Removed':
       return ['It is no longer a member.', 'the configuration without it is committed']
     default:
-      return unreachable(why)
+      return unreachable(reason)
   }
 }
 

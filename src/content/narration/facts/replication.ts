@@ -51,11 +51,11 @@ export const REPLICATION_FACT_FORMATTERS: FactFormatters<ReplicationFact['kind']
         emphasize(`erased ${erased}`),
         `: ${possessive(leader)} message ends before them`,
       )
-    const why = `: its entry ${first} is of term ${mine}, leader ${possessive(leader)} is of term ${theirs}`
+    const reason = `: its entry ${first} is of term ${mine}, leader ${possessive(leader)} is of term ${theirs}`
     return descriptionWithSummary(
       [summary, 'The leader’s log differs there.'],
       emphasize(`erased ${erased}`),
-      why,
+      reason,
     )
   },
   EntriesAppended: ({ first, last, leader }) =>
@@ -114,18 +114,18 @@ function describeEntriesSent({ to, first, last, why, heldFor }: FactOfKind<'Entr
       emphasize('queued'),
       ` ${formatEntryRange(first, last)} for ${formatNodeName(to)}: the message is waiting for its disk`,
     )
-  const what = ` ${formatEntryRange(first, last)} to ${formatNodeName(to)}`
+  const rangeAndRecipient = ` ${formatEntryRange(first, last)} to ${formatNodeName(to)}`
   switch (why) {
     case 'NewCommand':
-      return factDescription(emphasize('sent'), ` new${what}`)
+      return factDescription(emphasize('sent'), ` new${rangeAndRecipient}`)
     case 'StillBehind':
-      return factDescription(emphasize('sent'), `${what}, whose matchIndex is still behind`)
+      return factDescription(emphasize('sent'), `${rangeAndRecipient}, whose matchIndex is still behind`)
     case 'AfterRefusal':
-      return factDescription(emphasize('sent'), `${what}, trying further back`)
+      return factDescription(emphasize('sent'), `${rangeAndRecipient}, trying further back`)
     case 'AfterSnapshot':
-      return factDescription(emphasize('sent'), `${what}, after the snapshot`)
+      return factDescription(emphasize('sent'), `${rangeAndRecipient}, after the snapshot`)
     case 'Unanswered':
-      return factDescription(emphasize('sent'), `${what} again: no answer yet`)
+      return factDescription(emphasize('sent'), `${rangeAndRecipient} again: no answer yet`)
     default:
       return unreachable(why)
   }
@@ -193,10 +193,10 @@ function explainNextIndex({
 }
 
 function explainIgnoredReply(
-  why: Exclude<FactOfKind<'AppendReplyIgnored'>['why'], 'NothingNew'>,
+  reason: Exclude<FactOfKind<'AppendReplyIgnored'>['why'], 'NothingNew'>,
   server: ServerId,
 ): string {
-  switch (why) {
+  switch (reason) {
     case 'OldTerm':
       return 'it answers a request of an earlier term'
     case 'LaterTerm':
@@ -210,7 +210,7 @@ function explainIgnoredReply(
     case 'SnapshotUnderWay':
       return 'a snapshot transfer has already begun'
     default:
-      return unreachable(why)
+      return unreachable(reason)
   }
 }
 
@@ -251,23 +251,26 @@ function describeCommit(fact: FactOfKind<'Committed'>): FactDescription {
       `: ${formatNodeList(storedOn)} stored entry ${last}, but ${formatNodeList(fact.lostBy)} lost it afterward`,
     )
   const have = `${pluralForm(storedOn.length, 'has', 'have')} ${first === last ? 'it' : `entry ${last}`}`
-  const isOwn = first + earlier <= last
-  const own = isOwn ? `, ${first === last ? 'and it' : 'which'} is of the current term` : ''
+  const isCurrentTerm = first + earlier <= last
+  const own = isCurrentTerm ? `, ${first === last ? 'and it' : 'which'} is of the current term` : ''
   const older = formatEntryRange(first, logIndex(first + earlier - 1))
   const along =
-    earlier === 0 || !isOwn ? '' : `; older ${older} ${pluralForm(earlier, 'comes', 'come')} with it`
+    earlier === 0 || !isCurrentTerm ? '' : `; older ${older} ${pluralForm(earlier, 'comes', 'come')} with it`
   return descriptionWithSummary(
-    [`${capitalize(areCommitted(first, last))}.`, describeCommitSafety(fact, isOwn)],
+    [`${capitalize(areCommitted(first, last))}.`, describeCommitSafety(fact, isCurrentTerm)],
     emphasize(`committed ${committed}`),
     `: ${formatNodeList(storedOn)} ${have}${own}${along}`,
   )
 }
 
 /** Claims that the entries are durable only if the leader followed the commit rules. */
-function describeCommitSafety({ first, last, onMinority }: FactOfKind<'Committed'>, isOwn: boolean): string {
+function describeCommitSafety(
+  { first, last, onMinority }: FactOfKind<'Committed'>,
+  isCurrentTerm: boolean,
+): string {
   const them = first === last ? 'it' : 'them'
   if (onMinority) return `But no majority has ${them}.`
-  return isOwn ? `Raft promises never to lose ${them}.` : 'But counting is unsafe for an old term.'
+  return isCurrentTerm ? `Raft promises never to lose ${them}.` : 'But counting is unsafe for an old term.'
 }
 
 const areCommitted = (first: LogIndex, last: LogIndex): string =>

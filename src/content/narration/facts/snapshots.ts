@@ -85,13 +85,13 @@ function describeSnapshotSent({
   }
 }
 
-function explainSnapshotRefusal(why: FactOfKind<'SnapshotRefused'>['why']): string {
-  switch (why.kind) {
+function explainSnapshotRefusal(refusal: FactOfKind<'SnapshotRefused'>['why']): string {
+  switch (refusal.kind) {
     case 'StaleTerm':
-      return `term ${why.theirs} is stale; the current term is ${why.mine}`
+      return `term ${refusal.theirs} is stale; the current term is ${refusal.mine}`
     case 'ChunkMissing':
-      return `it has only ${why.received} bytes, and this part begins at byte ${why.offset + 1}`
+      return `it has only ${refusal.received} bytes, and this part begins at byte ${refusal.offset + 1}`
     default:
-      return unreachable(why)
+      return unreachable(refusal)
   }
 }

@@ -173,30 +173,30 @@ function describeCrash({
 const describeLogLength = (lastIndex: number): string =>
   lastIndex === 0 ? 'an empty log' : `a log of ${lastIndex} ${pluralForm(lastIndex, 'entry', 'entries')}`
 
-function explainNoEffect(why: NoEffectReason): string {
-  switch (why.kind) {
+function explainNoEffect(reason: NoEffectReason): string {
+  switch (reason.kind) {
     case 'ServerDown':
-      return `${formatNodeName(why.server)} is down`
+      return `${formatNodeName(reason.server)} is down`
     case 'ServerUp':
-      return `${formatNodeName(why.server)} is up`
+      return `${formatNodeName(reason.server)} is up`
     case 'ServerNotPaused':
-      return `${formatNodeName(why.server)} is not paused`
+      return `${formatNodeName(reason.server)} is not paused`
     case 'ServerPaused':
-      return `${formatNodeName(why.server)} is paused`
+      return `${formatNodeName(reason.server)} is paused`
     case 'NotLeader':
-      return `${formatNodeName(why.server)} is not the leader`
+      return `${formatNodeName(reason.server)} is not the leader`
     case 'NothingUnanswered':
-      return `${formatNodeName(why.peer)} has answered all requests from ${formatNodeName(why.server)}`
+      return `${formatNodeName(reason.peer)} has answered all requests from ${formatNodeName(reason.server)}`
     case 'NoSuchServer':
-      return `there is no ${formatNodeName(why.server)}`
+      return `there is no ${formatNodeName(reason.server)}`
     case 'NoSuchMessage':
-      return `that message from ${formatNodeName(why.from)} to ${formatNodeName(why.to)} is not in flight`
+      return `that message from ${formatNodeName(reason.from)} to ${formatNodeName(reason.to)} is not in flight`
     case 'NoSuchCommand':
-      return `${formatNodeName(why.client)} is not waiting for such a command`
+      return `${formatNodeName(reason.client)} is not waiting for such a command`
     case 'EnoughCopies':
-      return `that message from ${formatNodeName(why.from)} to ${formatNodeName(why.to)} already has ${why.most} copies`
+      return `that message from ${formatNodeName(reason.from)} to ${formatNodeName(reason.to)} already has ${reason.most} copies`
     default:
-      return unreachable(why)
+      return unreachable(reason)
   }
 }
 

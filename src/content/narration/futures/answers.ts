@@ -43,10 +43,10 @@ export function describeEntryLossAnswer(loss: EntryLossAnswer): ExplainedAnswer 
     )
   if (found !== null) {
     const leader = formatNodeName(found.leader)
-    const why = `${leader} does not store it and could become leader if conditions change. The others then replace it.`
+    const reason = `${leader} does not store it and could become leader if conditions change. The others then replace it.`
     return outcome === 'committed'
-      ? explained('Yes, although it is committed.', ['A rule of Raft was broken in this run.', why], null)
-      : explained('Yes.', [why], holders.length * 2 > servers ? '§5.4.2' : '§5.3')
+      ? explained('Yes, although it is committed.', ['A rule of Raft was broken in this run.', reason], null)
+      : explained('Yes.', [reason], holders.length * 2 > servers ? '§5.4.2' : '§5.3')
   }
   if (isEverywhere)
     return rulesIntact
@@ -88,7 +88,7 @@ export function describeCommitAnswer(commit: CommitAnswer): ExplainedAnswer {
     leader?.hasEntry === true
       ? entry.term < leader.term
       : found?.steps.some(({ kind }) => kind === 'Command') === true
-  const why = [
+  const reasons = [
     stored.count * 2 > stored.size
       ? `${count}: a majority.`
       : `${count}, and a quorum is ${spellOutNumber(stored.needed)}.`,
@@ -99,16 +99,20 @@ export function describeCommitAnswer(commit: CommitAnswer): ExplainedAnswer {
     ...obstacles.map(describeObstacle),
   ]
   const rule = isOld ? '§5.4.2' : '§5.3'
-  if (found === null) return explained('No future was found in which it is committed.', why, rule)
+  if (found === null) return explained('No future was found in which it is committed.', reasons, rule)
   if (found.steps.length === 0)
     return explained(
       describeCommitWait(commit),
-      [...why, `No help is needed: it is committed after ${describeDuration(found.after)}.`],
+      [...reasons, `No help is needed: it is committed after ${describeDuration(found.after)}.`],
       rule,
     )
   return explained(
     `One way: ${describeRemedy(found.steps)}.`,
-    [`It is then committed after ${describeDuration(found.after)}.`, ...describeAlternatives(found), ...why],
+    [
+      `It is then committed after ${describeDuration(found.after)}.`,
+      ...describeAlternatives(found),
+      ...reasons,
+    ],
     rule,
   )
 }
@@ -133,11 +137,11 @@ export function describeProgressAnswer({
 }: ProgressAnswer): ExplainedAnswer {
   const causes = obstacles.map(describeObstacle)
   if (found?.steps.length === 0) {
-    const how =
+    const outcome =
       leader === null
         ? `A leader is elected, and a new command is committed after ${describeDuration(found.after)}.`
         : `A new command is committed after ${describeDuration(found.after)}.`
-    return explained('Yes.', [how, ...causes], null)
+    return explained('Yes.', [outcome, ...causes], null)
   }
   const remedies =
     found === null
@@ -180,9 +184,9 @@ const describeAlternatives = ({ alternatives }: Remedy): readonly string[] =>
   alternatives.length === 0 ? [] : [`You could instead ${alternatives.map(describeRemedy).join(', or ')}.`]
 
 /** Lists a remedy's steps in the order they were applied: `heal the network and have S2 win an election`. */
-function describeRemedy(help: readonly RemedyStep[]): string {
+function describeRemedy(remedy: readonly RemedyStep[]): string {
   const phase = ({ kind }: RemedyStep) => ['Elect', 'Command'].indexOf(kind)
-  const steps = help.toSorted((a, b) => phase(a) - phase(b)).map(describeStep)
+  const steps = remedy.toSorted((a, b) => phase(a) - phase(b)).map(describeStep)
   return formatList(steps)
 }
 

@@ -69,14 +69,14 @@ export function describeOutcomeProbability(
   outcome: SampledOutcome,
 ): readonly [string, string] {
   const { tried, share } = estimate
-  const many =
+  const subject =
     share === 0
       ? `None of ${tried} futures`
       : share === 1
         ? `All of ${tried} futures`
         : `${formatProbability(share)} of ${tried} futures`
   return [
-    many,
+    subject,
     `${SAMPLED_OUTCOME_TEXT[outcome].predicate} (${formatConfidenceInterval(estimate)}, with 95\u202f% confidence)`,
   ]
 }

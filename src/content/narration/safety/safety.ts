@@ -94,24 +94,24 @@ export const SAFETY_PROPERTY_TEXT: Readonly<Record<SafetyPropertyId, SafetyPrope
 /** Describes a safety violation as a pair of strings: what happened, and why it is harmful. */
 export function describeViolation(violation: SafetyViolation): readonly [string, string] {
   const { servers } = violation
-  const who = serverNameAt(servers, 0)
+  const serverName = serverNameAt(servers, 0)
   const other = serverNameAt(servers, 1)
   switch (violation.kind) {
     case 'ElectionSafety':
       return [
-        `${who} and ${other} both led in term ${violation.term}.`,
+        `${serverName} and ${other} both led in term ${violation.term}.`,
         'Two leaders of one term can commit different entries at the same index.',
       ]
     case 'LeaderAppendOnly':
       return [
-        `${who} led term ${violation.term}, but its own entry ${violation.index} was removed or replaced.`,
+        `${serverName} led term ${violation.term}, but its own entry ${violation.index} was removed or replaced.`,
         'The others copy the leader’s log: they may already have committed the old entry.',
       ]
     case 'LogMatching': {
       const { term, index, differs } = violation
       const how = differs === 'Command' ? 'with different commands' : 'after different entries'
       return [
-        `${who} and ${other} both have an entry ${index} of term ${term}, but ${how}.`,
+        `${serverName} and ${other} both have an entry ${index} of term ${term}, but ${how}.`,
         'AppendEntries compares a single entry: it relies on equal logs before it.',
       ]
     }
@@ -119,21 +119,21 @@ export function describeViolation(violation: SafetyViolation): readonly [string,
       const { term, index, entryTerm, committedIn, found } = violation
       const instead = found === null || found === entryTerm ? '' : ` (it has one of term ${found} there)`
       return [
-        `${who} leads term ${term}, but lacks entry ${index} of term ${entryTerm}${instead}. ${other} counted that entry as committed in term ${committedIn}.`,
+        `${serverName} leads term ${term}, but lacks entry ${index} of term ${entryTerm}${instead}. ${other} counted that entry as committed in term ${committedIn}.`,
         'The others copy the leader’s log, so they will erase the committed entry.',
       ]
     }
     case 'StateMachineSafety': {
       const { index, mine, theirs } = violation
-      const and = who === other ? ', and before it' : ` and ${other}`
+      const and = serverName === other ? ', and before it' : ` and ${other}`
       return [
-        `At index ${index}, ${who} applied an entry of term ${mine}${and} one of term ${theirs}.`,
+        `At index ${index}, ${serverName} applied an entry of term ${mine}${and} one of term ${theirs}.`,
         'From now on, servers can give different answers to the same question.',
       ]
     }
     case 'TermsRise':
       return [
-        `${who} went from term ${violation.was} back to term ${violation.term}.`,
+        `${serverName} went from term ${violation.was} back to term ${violation.term}.`,
         'A server that goes back could vote a second time in the same term.',
       ]
     case 'OneVote': {
@@ -141,26 +141,26 @@ export function describeViolation(violation: SafetyViolation): readonly [string,
       const named = (id: ServerId) => (id === servers[0] ? 'itself' : formatNodeName(id))
       const now = votedFor === null ? 'forgot it' : `then for ${named(votedFor)}`
       return [
-        `${who} voted for ${named(was)} in term ${term} and ${now}.`,
+        `${serverName} voted for ${named(was)} in term ${term} and ${now}.`,
         'A server with two votes in one term can help to elect two leaders.',
       ]
     }
     case 'CommitRises':
       return [
-        `The last entry that ${who} counts as committed or applied went back from ${violation.was} to ${violation.index}.`,
+        `The last entry that ${serverName} counts as committed or applied went back from ${violation.was} to ${violation.index}.`,
         'A committed entry stays committed: a client may already have its answer.',
       ]
     case 'IndexOrder': {
       const { lastApplied, commitIndex, lastLogIndex } = violation
       return [
-        `${who} has applied entries up to ${lastApplied} and committed up to ${commitIndex}. Its log ends at ${lastLogIndex}.`,
+        `${serverName} has applied entries up to ${lastApplied} and committed up to ${commitIndex}. Its log ends at ${lastLogIndex}.`,
         'An entry must be in the log before it is committed, and committed before it is applied.',
       ]
     }
     case 'LogTermsRise': {
       const { index, term, before, currentTerm } = violation
       return [
-        `${who} is in term ${currentTerm}. Its entry ${index} is of term ${term}, after one of term ${before}.`,
+        `${serverName} is in term ${currentTerm}. Its entry ${index} is of term ${term}, after one of term ${before}.`,
         'Leaders add entries only in their own term, and terms only go up.',
       ]
     }
@@ -171,7 +171,7 @@ export function describeViolation(violation: SafetyViolation): readonly [string,
           ? 'keys that do not come from its log'
           : `${formatKeyValue(key, found)}, but its log says ${formatKeyValue(key, expected)}`
       return [
-        `After entry ${index}, ${who} has ${differs}.`,
+        `After entry ${index}, ${serverName} has ${differs}.`,
         'Servers agree only if their data comes from their logs alone.',
       ]
     }
@@ -193,7 +193,7 @@ export function describeViolation(violation: SafetyViolation): readonly [string,
       ]
     }
     case 'Linearizability':
-      return describeLinearizabilityViolation(violation.evidence, who)
+      return describeLinearizabilityViolation(violation.evidence, serverName)
     default:
       return unreachable(violation)
   }
@@ -224,7 +224,7 @@ const formatKeyValue = (key: string, value: string | null): string =>
 /** Returns two sentences about a non-linearizable reply. `who` names the server that sent it. */
 function describeLinearizabilityViolation(
   { key, operation, found, possible, source }: LinearizabilityEvidence,
-  who: string,
+  serverName: string,
 ): [string, string] {
   const { command, answered } = operation
   const given = answered === null ? '' : ` with “${formatCommandResult(command, answered.result)}”`
@@ -233,7 +233,7 @@ function describeLinearizabilityViolation(
       ? 'but no client has written that'
       : describePossibleValues(key, possible)
   return [
-    `${who} answered ${identifyOperation(operation)}${given}, ${was}.`,
+    `${serverName} answered ${identifyOperation(operation)}${given}, ${was}.`,
     'A single server that handles one command at a time could never give this answer.',
   ]
 }
@@ -247,10 +247,10 @@ function describePossibleValues(key: string, possible: readonly RegisterValue[])
 
 /** Returns a noun phrase such as `C1’s get x`. Commands from the initial logs have no client. */
 function identifyOperation({ client, command }: ObservedClientOperation): string {
-  const words = formatClientCommand(command)
+  const commandText = formatClientCommand(command)
   return client === null
-    ? `${words}, there from the start,`
-    : `${formatNodeName(client as NodeId)}’s ${words}`
+    ? `${commandText}, there from the start,`
+    : `${formatNodeName(client as NodeId)}’s ${commandText}`
 }
 
 /** Describes a client operation on one line: `C1’s put x 2: sent at 600.0 ms, answered “done” at 640.0 ms`. */

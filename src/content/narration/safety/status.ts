@@ -43,10 +43,10 @@ export function getSafetyPropertyStatus(
     const promised = violatesGuarantee(broken)
     return { kind: 'broken', at, event, promised, note: promised ? note : NO_SESSIONS_NOTE }
   }
-  const keys = notes.flatMap((it) => (it.kind === 'Untold' ? [it.key] : []))
+  const keys = notes.flatMap((entry) => (entry.kind === 'Untold' ? [entry.key] : []))
   if (id !== 'Linearizability' || keys.length === 0) return { kind: 'holds', note }
-  const which = `Undecided for ${keys.join(', ')}: too many concurrent commands. It holds for all other keys.`
-  return { kind: 'unknown', note: which }
+  const caveat = `Undecided for ${keys.join(', ')}: too many concurrent commands. It holds for all other keys.`
+  return { kind: 'unknown', note: caveat }
 }
 
 const NO_SESSIONS_NOTE = 'Client sessions are off, so a command that is sent again can be applied again.'

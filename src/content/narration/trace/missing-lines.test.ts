@@ -19,32 +19,38 @@ const send = (node: number, peer: number, type: string, msg: TestTraceLine): Tes
   msg,
 })
 const apply = (node: number, index: number): TestTraceLine => ({ node, event: 'apply', index })
-const [one = {}, two = {}, three = {}] = clusterStartLines()
+const [start1 = {}, start2 = {}, start3 = {}] = clusterStartLines()
 
 /** In each case a correct server restarts without logging it. All were found by randomized runs. */
 describe('an unlogged restart may lose', () => {
   test('a vote that was never sent', () => {
-    const asked = requestVoteArgs(2, 0, 0)
-    const voted = receiveLine(3, 2, 'RequestVote', asked, null, { term: 2, vote: 2 })
-    const goesOn = receiveLine(3, 2, 'AppendEntries', appendEntriesArgs(2, [0, 0], []), null, { vote: null })
-    expect(listTraceProblems(one, two, three, send(2, 3, 'RequestVote', asked), voted, goesOn)).toEqual([])
+    const request = requestVoteArgs(2, 0, 0)
+    const voted = receiveLine(3, 2, 'RequestVote', request, null, { term: 2, vote: 2 })
+    const nextLine = receiveLine(3, 2, 'AppendEntries', appendEntriesArgs(2, [0, 0], []), null, {
+      vote: null,
+    })
+    expect(
+      listTraceProblems(start1, start2, start3, send(2, 3, 'RequestVote', request), voted, nextLine),
+    ).toEqual([])
   })
 
   test('a candidacy that was never announced', () => {
-    const stands = { node: 1, event: 'timeout', term: 2, vote: 1, role: 'candidate' }
-    const asked = requestVoteArgs(2, 0, 0)
-    const votes = receiveLine(1, 3, 'RequestVote', asked, successReply(2), { vote: 3, role: 'follower' })
-    expect(listTraceProblems(one, two, three, stands, send(3, 1, 'RequestVote', asked), votes)).toEqual([])
+    const candidacy = { node: 1, event: 'timeout', term: 2, vote: 1, role: 'candidate' }
+    const request = requestVoteArgs(2, 0, 0)
+    const votes = receiveLine(1, 3, 'RequestVote', request, successReply(2), { vote: 3, role: 'follower' })
+    expect(
+      listTraceProblems(start1, start2, start3, candidacy, send(3, 1, 'RequestVote', request), votes),
+    ).toEqual([])
   })
 
   test('a term that was never announced', () => {
-    const asked = requestVoteArgs(7, 0, 0)
-    const heard = receiveLine(3, 1, 'RequestVote', asked, null, { term: 7 })
-    const stands = { node: 3, event: 'timeout', term: 7, vote: 3, role: 'candidate' }
-    const asks = send(3, 1, 'RequestVote', asked)
-    expect(listTraceProblems(one, two, three, send(1, 3, 'RequestVote', asked), heard, stands, asks)).toEqual(
-      [],
-    )
+    const request = requestVoteArgs(7, 0, 0)
+    const heard = receiveLine(3, 1, 'RequestVote', request, null, { term: 7 })
+    const candidacy = { node: 3, event: 'timeout', term: 7, vote: 3, role: 'candidate' }
+    const asks = send(3, 1, 'RequestVote', request)
+    expect(
+      listTraceProblems(start1, start2, start3, send(1, 3, 'RequestVote', request), heard, candidacy, asks),
+    ).toEqual([])
   })
 
   test('an entry that was never acknowledged', () => {
@@ -52,16 +58,16 @@ describe('an unlogged restart may lose', () => {
       term: 2,
       log: [2],
     })
-    const asked = receiveLine(1, 2, 'RequestVote', requestVoteArgs(3, 0, 0), successReply(3), {
+    const request = receiveLine(1, 2, 'RequestVote', requestVoteArgs(3, 0, 0), successReply(3), {
       term: 3,
       vote: 2,
       log: [],
     })
-    expect(listTraceProblems(one, two, three, stored, asked)).toEqual([])
+    expect(listTraceProblems(start1, start2, start3, stored, request)).toEqual([])
   })
 
   test('an entry received after an earlier unlogged restart', () => {
-    const stands = { node: 2, event: 'timeout', term: 2, vote: 2, role: 'candidate' }
+    const candidacy = { node: 2, event: 'timeout', term: 2, vote: 2, role: 'candidate' }
     const follows = { term: 1, vote: null, role: 'follower' }
     const stored = receiveLine(2, 1, 'AppendEntries', appendEntriesArgs(1, [0, 0], [1]), null, {
       ...follows,
@@ -71,7 +77,7 @@ describe('an unlogged restart may lose', () => {
       ...follows,
       log: [],
     })
-    expect(listTraceProblems(one, two, three, stands, stored, heartbeat)).toEqual([])
+    expect(listTraceProblems(start1, start2, start3, candidacy, stored, heartbeat)).toEqual([])
   })
 
   test('the commitIndex, if the log is applied again', () => {
@@ -97,9 +103,9 @@ describe('an unlogged restart may lose', () => {
     const log = [1, 1, 1].map((term, i) => [term, `put x ${i}`])
     const begin = clusterStartLines([]).map((line) => ({ ...line, log }))
     const compacts = { node: 2, event: 'state', commit: 2, snap: [2, 1], log: log.slice(2) }
-    const stands = { node: 2, event: 'timeout', term: 2, vote: 2, role: 'candidate', commit: 0, log }
+    const candidacy = { node: 2, event: 'timeout', term: 2, vote: 2, role: 'candidate', commit: 0, log }
     expect(
-      listTraceProblems(...begin, compacts, stands, send(2, 1, 'RequestVote', requestVoteArgs(2, 3, 1))),
+      listTraceProblems(...begin, compacts, candidacy, send(2, 1, 'RequestVote', requestVoteArgs(2, 3, 1))),
     ).toEqual([])
   })
 
@@ -113,8 +119,8 @@ describe('an unlogged restart may lose', () => {
 
   test('an unsaved snapshot, even if the next line has no snapshot field', () => {
     const compacts = { node: 2, event: 'state', commit: 1, snap: [1, 1], log: [1] }
-    const stands = { node: 2, event: 'timeout', term: 2, vote: 2, role: 'candidate', commit: 0, log: [1] }
-    expect(listTraceProblems(...clusterStartLines([1, 1]), compacts, stands)).toEqual([])
+    const candidacy = { node: 2, event: 'timeout', term: 2, vote: 2, role: 'candidate', commit: 0, log: [1] }
+    expect(listTraceProblems(...clusterStartLines([1, 1]), compacts, candidacy)).toEqual([])
   })
 
   test('the entries applied since the snapshot', () => {
@@ -128,10 +134,19 @@ test('a reply may belong to an earlier request whose line is missing', () => {
   const stored = (last: number, log: number[]) =>
     receiveLine(3, 1, 'AppendEntries', appendEntriesArgs(1, [last, last === 0 ? 0 : 1], [1]), null, { log })
   const answers = { node: 3, event: 'send', peer: 1, type: 'AppendEntriesReply', msg: successReply(1) }
-  const restart = { ...three, log: [1, 1] }
+  const restart = { ...start3, log: [1, 1] }
   // The second of three entries arrived in the missing line, and only two were acknowledged.
   expect(
-    listTraceProblems(one, two, three, stored(0, [1]), stored(2, [1, 1, 1]), answers, answers, restart),
+    listTraceProblems(
+      start1,
+      start2,
+      start3,
+      stored(0, [1]),
+      stored(2, [1, 1, 1]),
+      answers,
+      answers,
+      restart,
+    ),
   ).toEqual([])
 })
 
@@ -147,16 +162,16 @@ test('a reply may belong to an unlogged request if the log grew without explanat
 
 describe('detects a missing line', () => {
   const lost = (...lines: TestTraceLine[]) => {
-    const reading = new TraceParser()
-    for (const [t, line] of [one, two, three, ...lines].entries()) reading.take({ t, ...line })
-    return countMissingTraceLines(reading.end().events)
+    const parser = new TraceParser()
+    for (const [t, line] of [start1, start2, start3, ...lines].entries()) parser.take({ t, ...line })
+    return countMissingTraceLines(parser.end().events)
   }
-  const asked = receiveLine(3, 1, 'AppendEntries', appendEntriesArgs(1, [0, 0], []), null)
+  const request = receiveLine(3, 1, 'AppendEntries', appendEntriesArgs(1, [0, 0], []), null)
   const answers = { node: 3, event: 'send', peer: 1, type: 'AppendEntriesReply', msg: successReply(1) }
 
   test('when a server sends more replies than it received requests', () => {
-    expect(lost(asked, answers, asked, answers)).toBe(0)
-    expect(lost(asked, answers, answers)).toBe(1)
+    expect(lost(request, answers, request, answers)).toBe(0)
+    expect(lost(request, answers, answers)).toBe(1)
   })
 
   test('when a server skips an entry while applying', () => {
@@ -180,12 +195,12 @@ test('a deposed leader may have committed more since its last line', () => {
 
 describe('with clock skew', () => {
   test('a message can seem to arrive before a restart that it was sent after', () => {
-    const stands = { node: 2, event: 'timeout', term: 2, vote: 2, role: 'candidate' }
-    const asked = receiveLine(1, 2, 'RequestVote', requestVoteArgs(2, 0, 0), successReply(2), {
+    const candidacy = { node: 2, event: 'timeout', term: 2, vote: 2, role: 'candidate' }
+    const request = receiveLine(1, 2, 'RequestVote', requestVoteArgs(2, 0, 0), successReply(2), {
       term: 2,
       vote: 2,
     })
-    expect(listTraceProblems(one, two, three, stands, asked, two, stands)).toEqual([])
+    expect(listTraceProblems(start1, start2, start3, candidacy, request, start2, candidacy)).toEqual([])
   })
 
   test('a vote can seem to arrive before it was given', () => {
@@ -197,7 +212,7 @@ describe('with clock skew', () => {
       role: 'leader',
     })
     const refused = receiveLine(2, 1, 'RequestVote', requestVoteArgs(2, 0, 0), null)
-    expect(listTraceProblems(one, two, three, first, refused, heard, two, second)).toEqual([])
+    expect(listTraceProblems(start1, start2, start3, first, refused, heard, start2, second)).toEqual([])
   })
 })
 
@@ -207,14 +222,14 @@ describe('when lines contain only changed fields', () => {
 
   test('a reply in a later term implies that the term change’s line is missing', () => {
     expect(
-      listTraceProblems(one, two, three, heartbeat(successReply(2)), heartbeat(successReply(2))),
+      listTraceProblems(start1, start2, start3, heartbeat(successReply(2)), heartbeat(successReply(2))),
     ).toEqual([])
   })
 
   test('a gap in the log implies a missing line', () => {
     const skips = { node: 1, event: 'propose', logFrom: 3, log: [1] }
-    expect(listTraceProblems(one, two, three, apply(1, 1))).toHaveLength(1)
-    expect(listTraceProblems(one, two, three, apply(1, 1), skips)).toEqual([])
+    expect(listTraceProblems(start1, start2, start3, apply(1, 1))).toHaveLength(1)
+    expect(listTraceProblems(start1, start2, start3, apply(1, 1), skips)).toEqual([])
   })
 
   test('skipped entries do not excuse a second vote', () => {
@@ -222,11 +237,17 @@ describe('when lines contain only changed fields', () => {
     const votes = [1, 3].map((to) =>
       receiveLine(2, to, 'RequestVote', requestVoteArgs(2, 0, 0), successReply(2), { term: 2, vote: to }),
     )
-    expect(listTraceProblems(one, two, three, skips, ...votes)[0]).toMatch(/^6: S2 voted/)
+    expect(listTraceProblems(start1, start2, start3, skips, ...votes)[0]).toMatch(/^6: S2 voted/)
   })
 
   test('a reply in the old term is still a bug', () => {
-    const [first] = listTraceProblems(one, two, three, heartbeat(successReply(1)), heartbeat(successReply(1)))
+    const [first] = listTraceProblems(
+      start1,
+      start2,
+      start3,
+      heartbeat(successReply(1)),
+      heartbeat(successReply(1)),
+    )
     expect(first).toMatch(/^4: S2 stayed in term 1/)
   })
 })
@@ -243,6 +264,6 @@ test('a vote for the same candidate as in the previous term counts, regardless o
   // Use enough elections for the checker to consider the trace complete.
   const elections = Array.from({ length: 30 }, (_, i) => election(i + 2)).flat()
   expect(
-    listTraceProblems(one, two, three, ...elections, { node: 1, event: 'state', role: 'leader' }),
+    listTraceProblems(start1, start2, start3, ...elections, { node: 1, event: 'state', role: 'leader' }),
   ).toEqual([])
 })

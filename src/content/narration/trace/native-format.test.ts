@@ -6,9 +6,9 @@ import { type ParsedTrace, TraceParser } from '../../../analysis/trace/parsing/p
 import { checkAndDescribeTrace } from './testing/trace-builders.ts'
 
 function read(text: string, size = text.length): ParsedTrace {
-  const reading = new TraceParser()
-  for (let at = 0; at < text.length; at += size) reading.write(text.slice(at, at + size))
-  return reading.end()
+  const parser = new TraceParser()
+  for (let at = 0; at < text.length; at += size) parser.write(text.slice(at, at + size))
+  return parser.end()
 }
 
 const START = [1, 2, 3].map(

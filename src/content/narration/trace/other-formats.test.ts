@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { TraceParser } from '../../../analysis/trace/parsing/parser.ts'
 import { checkAndDescribeTrace } from './testing/trace-builders.ts'
 
-const found = (lines: readonly string[]) =>
+const listProblems = (lines: readonly string[]) =>
   checkAndDescribeTrace(lines).map(({ line, sentence, section }) => `${line}: ${sentence} ${section}`)
 const change = (lines: readonly string[], line: number, from: string, to: string) =>
   lines.map((text, i) => (i === line - 1 ? text.replace(from, to) : text))
@@ -37,7 +37,7 @@ describe('the state trace of etcd/raft', () => {
   ]
 
   test('passes unmodified', () => {
-    expect(found(trace)).toEqual([])
+    expect(listProblems(trace)).toEqual([])
   })
 
   test.each([
@@ -51,7 +51,7 @@ describe('the state trace of etcd/raft', () => {
       '13: The last entry that S2 counts as committed or applied went back from 3 to 2. Fig. 2',
     ],
   ])('reports a bug planted in line %i', (at, from, to, sentence) => {
-    expect(found(change(trace, at, from, to))[0]).toBe(sentence)
+    expect(listProblems(change(trace, at, from, to))[0]).toBe(sentence)
   })
 })
 
@@ -75,17 +75,19 @@ describe('the raft_trace of CCF', () => {
   ]
 
   test('passes unmodified', () => {
-    expect(found(trace)).toEqual([])
+    expect(listProblems(trace)).toEqual([])
   })
 
   test('reports an illegal vote at the line where the request arrived', () => {
     const older = change(trace, 6, '"last_committable_idx":2', '"last_committable_idx":1')
-    expect(found(older)).toEqual(['6: S1 voted for S0, though S1’s own log is newer. §5.4.1'])
+    expect(listProblems(older)).toEqual(['6: S1 voted for S0, though S1’s own log is newer. §5.4.1'])
   })
 
   test('reports a second leader and a decreasing commitIndex', () => {
-    expect(found(change(trace, 9, 'Follower', 'Leader'))).toContain('9: S1 and S0 both led in term 2. Fig. 3')
-    expect(found(change(trace, 10, '"commit_idx":2', '"commit_idx":1'))).toEqual([
+    expect(listProblems(change(trace, 9, 'Follower', 'Leader'))).toContain(
+      '9: S1 and S0 both led in term 2. Fig. 3',
+    )
+    expect(listProblems(change(trace, 10, '"commit_idx":2', '"commit_idx":1'))).toEqual([
       '10: The last entry that S1 counts as committed or applied went back from 2 to 1. Fig. 2',
     ])
   })
@@ -120,18 +122,20 @@ describe('the log of etcd/raft', () => {
 
   test('ignores logger prefixes', () => {
     const votes = [1, 3].map((to) => `2->${to} MsgVoteResp Term:2 Log:0/0`)
-    expect(found(votes)).toHaveLength(1)
-    expect(found(votes.map((line) => `2024/01/01 12:00:00 DEBUG: ${line}`))).toEqual(found(votes))
+    expect(listProblems(votes)).toHaveLength(1)
+    expect(listProblems(votes.map((line) => `2024/01/01 12:00:00 DEBUG: ${line}`))).toEqual(
+      listProblems(votes),
+    )
   })
 
   test('has no event for a message that was dropped', () => {
     const dropped = 'dropped: 2->3 MsgVoteResp Term:2 Log:0/0'
-    expect(found(['2->1 MsgVoteResp Term:2 Log:0/0', dropped])).toEqual([])
+    expect(listProblems(['2->1 MsgVoteResp Term:2 Log:0/0', dropped])).toEqual([])
   })
 
   test('ignores unrelated lines', () => {
-    expect(found(trace)).toEqual([])
-    expect(found(['Starting…', ...trace, 'ok'])).toEqual([])
+    expect(listProblems(trace)).toEqual([])
+    expect(listProblems(['Starting…', ...trace, 'ok'])).toEqual([])
   })
 
   test.each([
@@ -144,13 +148,13 @@ describe('the log of etcd/raft', () => {
       '12: The last entry that S2 counts as committed or applied went back from 2 to 1. Fig. 2',
     ],
   ])('reports a bug planted in line %i', (at, from, to, sentence) => {
-    expect(found(change(trace, at, from, to))).toContain(sentence)
+    expect(listProblems(change(trace, at, from, to))).toContain(sentence)
   })
 
   test('is also parsed from JSON logs', () => {
     const json = trace.map((msg) => JSON.stringify({ level: 'info', logger: 'raft', msg }))
-    expect(found(json)).toEqual([])
-    expect(found(change(json, 10, 'follower', 'leader'))).toContain(
+    expect(listProblems(json)).toEqual([])
+    expect(listProblems(change(json, 10, 'follower', 'leader'))).toContain(
       '17: S1 and S2 both led in term 2. Fig. 3',
     )
   })
@@ -160,9 +164,9 @@ describe('a log captured from etcd/raft 3.4 by testing/etcd-partition.go', () =>
   const trace = readFileSync(new URL('testing/etcd-partition.txt', import.meta.url), 'utf8').split('\n')
 
   test('is parsed without errors', () => {
-    const reading = new TraceParser()
-    for (const line of trace) reading.take(line)
-    const { names, events, unreadable } = reading.end()
+    const parser = new TraceParser()
+    for (const line of trace) parser.take(line)
+    const { names, events, unreadable } = parser.end()
     expect({ names, unreadable }).toEqual({ names: ['1', '2', '3'], unreadable: [] })
     expect(events.length).toBeGreaterThan(50)
   })
@@ -177,6 +181,6 @@ describe('a log captured from etcd/raft 3.4 by testing/etcd-partition.go', () =>
     [174, 'Log:2/4', 'Log:1/3', 'S3 voted for S2, though S3’s own log is newer.'],
     [234, 'became follower', 'became leader', 'S1 and S2 both led in term 3.'],
   ])('shows a bug planted in line %i', (at, from, to, sentence) => {
-    expect(found(change(trace, at, from, to))).toContainEqual(expect.stringContaining(sentence))
+    expect(listProblems(change(trace, at, from, to))).toContainEqual(expect.stringContaining(sentence))
   })
 })

@@ -49,223 +49,223 @@ export function describeTraceProblem(
 
 /** Illegal votes and appends have a separate hint for each check that the server skipped. */
 function hintKeyFor(
-  what: Exclude<TraceRuleViolation, { kind: 'PromiseBroken' }>,
+  finding: Exclude<TraceRuleViolation, { kind: 'PromiseBroken' }>,
 ): keyof typeof DEBUGGING_HINTS {
-  const { kind } = what
-  return kind === 'VotedAgainstRule' || kind === 'AcceptedAgainstRule' ? what.fact.why.kind : kind
+  const { kind } = finding
+  return kind === 'VotedAgainstRule' || kind === 'AcceptedAgainstRule' ? finding.fact.why.kind : kind
 }
 
 type FindingText = readonly [sentence: string, detail: string, section: string]
 
-function describeFinding(who: string, server: ServerId, what: TraceRuleViolation): FindingText {
-  switch (what.kind) {
+function describeFinding(serverName: string, server: ServerId, finding: TraceRuleViolation): FindingText {
+  switch (finding.kind) {
     case 'VotedAgainstRule': {
-      const { candidate, term, why, rule } = what.fact
-      return [...describeIllegalVote(who, formatNodeName(candidate), term, why), rule]
+      const { candidate, term, why, rule } = finding.fact
+      return [...describeIllegalVote(serverName, formatNodeName(candidate), term, why), rule]
     }
     case 'AcceptedAgainstRule': {
-      const { leader, why, rule } = what.fact
-      return [...describeIllegalAppend(who, formatNodeName(leader), why), rule]
+      const { leader, why, rule } = finding.fact
+      return [...describeIllegalAppend(serverName, formatNodeName(leader), why), rule]
     }
     case 'EntryMissing': {
-      const { leader, index, term } = what
+      const { leader, index, term } = finding
       return [
-        `${who} told ${formatNodeName(leader)} that it has entry ${index}, but its log lacks it.`,
-        `${formatNodeName(leader)} sent an entry ${index} of term ${term}. It will count ${who} as a server that stores it.`,
+        `${serverName} told ${formatNodeName(leader)} that it has entry ${index}, but its log lacks it.`,
+        `${formatNodeName(leader)} sent an entry ${index} of term ${term}. It will count ${serverName} as a server that stores it.`,
         '§5.3',
       ]
     }
     case 'ConflictKept': {
-      const { first, last, mine, theirs, leader } = what.fact
+      const { first, last, mine, theirs, leader } = finding.fact
       return [
-        `${who} replaced entry ${first}, but kept the entries after it.`,
+        `${serverName} replaced entry ${first}, but kept the entries after it.`,
         `Its entry ${first} was of term ${mine}; ${possessive(leader)} is of term ${theirs}. So all up to ${last} had to go.`,
         '§5.3',
       ]
     }
     case 'ErasedWithoutConflict': {
-      const { leader, first, last } = what
+      const { leader, first, last } = finding
       return [
-        `${who} erased ${formatEntryRange(first, last)}, though nothing from ${formatNodeName(leader)} conflicts with ${first === last ? 'it' : 'them'}.`,
+        `${serverName} erased ${formatEntryRange(first, last)}, though nothing from ${formatNodeName(leader)} conflicts with ${first === last ? 'it' : 'them'}.`,
         'A late or repeated AppendEntries is shorter than the log. The leader may already count on the rest.',
         '§5.3',
       ]
     }
     case 'CommittedErased':
       return [
-        `${who} lost entry ${what.index}, which it had counted as committed.`,
-        `Its commitIndex was ${what.commitIndex}. Committed entries never change.`,
+        `${serverName} lost entry ${finding.index}, which it had counted as committed.`,
+        `Its commitIndex was ${finding.commitIndex}. Committed entries never change.`,
         '§5.3',
       ]
     case 'CommittedTooMuch': {
-      const { leader, commitIndex, allowed, leaderCommit } = what
+      const { leader, commitIndex, allowed, leaderCommit } = finding
       return [
-        `${who} set its commitIndex to ${commitIndex}, but may know only of ${allowed}.`,
+        `${serverName} set its commitIndex to ${commitIndex}, but may know only of ${allowed}.`,
         `${formatNodeName(leader)} has committed up to ${leaderCommit}, and the logs are known to agree up to ${allowed}.`,
         '§5.3',
       ]
     }
     case 'CommittedByCounting': {
-      const { index, entryTerm, term, rule } = what.fact
+      const { index, entryTerm, term, rule } = finding.fact
       return [
-        `${who} committed entry ${index} of term ${entryTerm} by counting, though it leads term ${term}.`,
+        `${serverName} committed entry ${index} of term ${entryTerm} by counting, though it leads term ${term}.`,
         'A majority may store an entry of an earlier term, and a later leader can still erase it (Figure 8).',
         rule,
       ]
     }
     case 'ElectedByMinority': {
-      const { term, voters, servers } = what
+      const { term, voters, servers } = finding
       return [
-        `${who} became leader of term ${term} without a majority.`,
+        `${serverName} became leader of term ${term} without a majority.`,
         `Of ${spellOutNumber(servers)} servers, only ${namesOf(voters)} voted for it in that term.`,
         '§5.2',
       ]
     }
     case 'CommittedByMinority': {
-      const { index, holders, servers } = what
+      const { index, holders, servers } = finding
       return [
-        `${who} committed entry ${index}, though no majority stores it.`,
+        `${serverName} committed entry ${index}, though no majority stores it.`,
         `Of ${spellOutNumber(servers)} servers, only ${namesOf(holders)} ${pluralForm(holders.length, 'has', 'have')} the entry.`,
         '§5.3',
       ]
     }
     case 'VoteNotKept': {
-      const { candidate, term, votedFor } = what
+      const { candidate, term, votedFor } = finding
       const kept =
         votedFor === null ? 'for nobody' : `for ${votedFor === server ? 'itself' : formatNodeName(votedFor)}`
       return [
-        `${who} voted for ${formatNodeName(candidate)} in term ${term}, but did not keep that vote.`,
+        `${serverName} voted for ${formatNodeName(candidate)} in term ${term}, but did not keep that vote.`,
         `Its state has a vote ${kept}, so it can vote once more in the same term.`,
         '§5.2',
       ]
     }
     case 'TermNotRaised':
       return [
-        `${who} started an election in term ${what.term}, in which it was a follower.`,
+        `${serverName} started an election in term ${finding.term}, in which it was a follower.`,
         'Each election needs a new term. If not, one term can get two leaders.',
         '§5.2',
       ]
     case 'KeptLeading':
       return [
-        `${who} stayed leader when it went from term ${what.was} to term ${what.term}.`,
-        `A leader leads only the term that it was elected in. No server voted for ${who} in term ${what.term}.`,
+        `${serverName} stayed leader when it went from term ${finding.was} to term ${finding.term}.`,
+        `A leader leads only the term that it was elected in. No server voted for ${serverName} in term ${finding.term}.`,
         '§5.1',
       ]
     case 'AddedForOtherTerm':
       return [
-        `${who} added entry ${what.index} with term ${what.entryTerm}, though it leads term ${what.term}.`,
+        `${serverName} added entry ${finding.index} with term ${finding.entryTerm}, though it leads term ${finding.term}.`,
         'An entry has the term of the leader that added it. Logs are compared by these terms.',
         '§5.3',
       ]
     case 'ClaimedOtherLog': {
-      const { to, claimed, mine } = what
+      const { to, claimed, mine } = finding
       return [
-        `${who} told ${formatNodeName(to)} that its log ends with ${formatLastEntry(claimed)}, but it ends with ${formatLastEntry(mine)}.`,
+        `${serverName} told ${formatNodeName(to)} that its log ends with ${formatLastEntry(claimed)}, but it ends with ${formatLastEntry(mine)}.`,
         'Servers vote by what a candidate says here, so a wrong leader can win.',
         '§5.4.1',
       ]
     }
     case 'SentOtherEntry': {
-      const { to, index, mine, theirs } = what
+      const { to, index, mine, theirs } = finding
       const own = mine === null ? `has no entry ${index}` : `has one of term ${mine} there`
       return [
-        `${who} sent ${formatNodeName(to)} an entry ${index} of term ${theirs} that is not in its own log.`,
-        `${who} ${own}. A leader sends its own entries, and names the one before them.`,
+        `${serverName} sent ${formatNodeName(to)} an entry ${index} of term ${theirs} that is not in its own log.`,
+        `${serverName} ${own}. A leader sends its own entries, and names the one before them.`,
         '§5.3',
       ]
     }
     case 'AnnouncedTooMuch': {
-      const { to, leaderCommit, commitIndex } = what
+      const { to, leaderCommit, commitIndex } = finding
       return [
-        `${who} told ${formatNodeName(to)} that entry ${leaderCommit} is committed, though it knows only of ${commitIndex}.`,
+        `${serverName} told ${formatNodeName(to)} that entry ${leaderCommit} is committed, though it knows only of ${commitIndex}.`,
         `${formatNodeName(to)} may apply entries that a later leader replaces.`,
         '§5.3',
       ]
     }
     case 'EntryForgotten': {
-      const { index, term, leader } = what
+      const { index, term, leader } = finding
       return [
-        `${who} had told ${formatNodeName(leader)} that it has entry ${index}, and lost it in a restart.`,
+        `${serverName} had told ${formatNodeName(leader)} that it has entry ${index}, and lost it in a restart.`,
         `The entry was of term ${term}. ${formatNodeName(leader)} may already count on it.`,
         'Fig. 2',
       ]
     }
     case 'StaleSnapshotInstalled': {
-      const { lastIncludedIndex, commitIndex, leader, rule } = what.fact
+      const { lastIncludedIndex, commitIndex, leader, rule } = finding.fact
       return [
-        `${who} installed a snapshot that is older than its own state.`,
-        `${possessive(leader)} snapshot ends at entry ${lastIncludedIndex}, but ${who} had committed up to ${commitIndex}.`,
+        `${serverName} installed a snapshot that is older than its own state.`,
+        `${possessive(leader)} snapshot ends at entry ${lastIncludedIndex}, but ${serverName} had committed up to ${commitIndex}.`,
         rule,
       ]
     }
     case 'KeptAfterSnapshot': {
-      const { leader, index, mine, theirs } = what
+      const { leader, index, mine, theirs } = finding
       return [
-        `${who} kept the entries after ${possessive(leader)} snapshot, though its log differs there.`,
+        `${serverName} kept the entries after ${possessive(leader)} snapshot, though its log differs there.`,
         `The snapshot ends with entry ${index} of term ${theirs}; ${possessive(server)} entry ${index} was of term ${mine}.`,
         '§7',
       ]
     }
     case 'SnapshotAgainstRule': {
-      const { leader, why, rule } = what.fact
+      const { leader, why, rule } = finding.fact
       const terms = why.kind === 'StaleTerm' ? why : null
       return [
-        `${who} installed a snapshot from ${formatNodeName(leader)}, whose term was over.`,
-        `${formatNodeName(leader)} sent it in term ${terms?.theirs}, but ${who} was in term ${terms?.mine} already.`,
+        `${serverName} installed a snapshot from ${formatNodeName(leader)}, whose term was over.`,
+        `${formatNodeName(leader)} sent it in term ${terms?.theirs}, but ${serverName} was in term ${terms?.mine} already.`,
         rule,
       ]
     }
     case 'SnapshotOfOtherTerm': {
-      const { leader, index, mine, theirs } = what
+      const { leader, index, mine, theirs } = finding
       return [
-        `${who} installed ${possessive(leader)} snapshot, but took its last entry for one of term ${mine}.`,
+        `${serverName} installed ${possessive(leader)} snapshot, but took its last entry for one of term ${mine}.`,
         `Entry ${index} is of term ${theirs}. Servers compare this term when they vote, and before they add entries.`,
         '§7',
       ]
     }
     case 'SnapshotTooLong':
       return [
-        `${who} took a snapshot up to entry ${what.index}, which was not committed yet.`,
-        `Its commitIndex was ${what.commitIndex}. A new leader can still replace entry ${what.index}.`,
+        `${serverName} took a snapshot up to entry ${finding.index}, which was not committed yet.`,
+        `Its commitIndex was ${finding.commitIndex}. A new leader can still replace entry ${finding.index}.`,
         '§7',
       ]
     case 'HigherTermIgnored': {
-      const { from, message, was, term, role, rule } = what.fact
+      const { from, message, was, term, role, rule } = finding.fact
       const stays = role === 'follower' ? 'stayed' : `stayed ${role}`
       return [
-        `${who} ${stays} in term ${was}, though ${possessive(from)} ${describeMessageKind(message)} has term ${term}.`,
+        `${serverName} ${stays} in term ${was}, though ${possessive(from)} ${describeMessageKind(message)} has term ${term}.`,
         'A server that hears of a higher term adopts it and becomes a follower.',
         rule,
       ]
     }
     case 'AppliedEarly':
       return [
-        `${who} applied entry ${what.index} before it was committed.`,
-        `Its commitIndex was ${what.commitIndex}. A new leader can still replace entry ${what.index}.`,
+        `${serverName} applied entry ${finding.index} before it was committed.`,
+        `Its commitIndex was ${finding.commitIndex}. A new leader can still replace entry ${finding.index}.`,
         '§5.3',
       ]
     case 'AppliedOutOfOrder':
       return [
-        what.index === what.before
-          ? `${who} applied entry ${what.index} twice.`
-          : `${who} applied entry ${what.index} after entry ${what.before}.`,
+        finding.index === finding.before
+          ? `${serverName} applied entry ${finding.index} twice.`
+          : `${serverName} applied entry ${finding.index} after entry ${finding.before}.`,
         'Servers stay equal only if each applies every entry once, in the order of the log.',
         'Fig. 2',
       ]
     case 'AppliedDifferently': {
-      const { index, mine, other, theirs } = what
+      const { index, mine, other, theirs } = finding
       return [
-        `${who} and ${formatNodeName(other)} applied different commands as entry ${index}.`,
-        `${who} applied “${truncate(mine)}”, ${formatNodeName(other)} “${truncate(theirs)}”.`,
+        `${serverName} and ${formatNodeName(other)} applied different commands as entry ${index}.`,
+        `${serverName} applied “${truncate(mine)}”, ${formatNodeName(other)} “${truncate(theirs)}”.`,
         'Fig. 3',
       ]
     }
     case 'PromiseBroken': {
-      const { violation } = what
+      const { violation } = finding
       return [...describeViolation(violation), SAFETY_PROPERTY_TEXT[violation.kind].section]
     }
     default:
-      return unreachable(what)
+      return unreachable(finding)
   }
 }
 
@@ -275,59 +275,63 @@ const formatLastEntry = ({ index, term }: { readonly index: number; readonly ter
 type SentenceAndDetail = readonly [sentence: string, detail: string]
 
 function describeIllegalVote(
-  who: string,
+  serverName: string,
   candidate: string,
   term: number,
-  why: VoteRefusal,
+  refusal: VoteRefusal,
 ): SentenceAndDetail {
-  switch (why.kind) {
+  switch (refusal.kind) {
     case 'LogBehind': {
-      const { mine, theirs } = why
-      const own = `${who}’s log ends with entry ${mine.index} of term ${mine.term}`
+      const { mine, theirs } = refusal
+      const own = `${serverName}’s log ends with entry ${mine.index} of term ${mine.term}`
       const other = theirs.index === 0 ? 'is empty' : `ends with entry ${theirs.index} of term ${theirs.term}`
       return [
-        `${who} voted for ${candidate}, though ${who}’s own log is newer.`,
+        `${serverName} voted for ${candidate}, though ${serverName}’s own log is newer.`,
         `${own}; ${candidate}’s ${other}.`,
       ]
     }
     case 'AlreadyVoted': {
-      const first = formatNodeName(why.votedFor)
+      const first = formatNodeName(refusal.votedFor)
       return [
-        `${who} voted for ${candidate} in term ${term}, though it had voted for ${first === who ? 'itself' : first}.`,
+        `${serverName} voted for ${candidate} in term ${term}, though it had voted for ${first === serverName ? 'itself' : first}.`,
         'With two votes of one server, a term can get two leaders.',
       ]
     }
     case 'StaleTerm':
       return [
-        `${who} voted for ${candidate} in term ${term}, which was over.`,
-        `${who} was in term ${why.mine} already.`,
+        `${serverName} voted for ${candidate} in term ${term}, which was over.`,
+        `${serverName} was in term ${refusal.mine} already.`,
       ]
     case 'HearsLeader':
-      return [`${who} voted for ${candidate}, though it heard from a leader.`, '']
+      return [`${serverName} voted for ${candidate}, though it heard from a leader.`, '']
     default:
-      return unreachable(why)
+      return unreachable(refusal)
   }
 }
 
-function describeIllegalAppend(who: string, leader: string, why: AppendRefusal): SentenceAndDetail {
-  switch (why.kind) {
+function describeIllegalAppend(
+  serverName: string,
+  leader: string,
+  refusal: AppendRefusal,
+): SentenceAndDetail {
+  switch (refusal.kind) {
     case 'StaleTerm':
       return [
-        `${who} accepted entries from ${leader}, whose term was over.`,
-        `${leader} sent them in term ${why.theirs}, but ${who} was in term ${why.mine} already.`,
+        `${serverName} accepted entries from ${leader}, whose term was over.`,
+        `${leader} sent them in term ${refusal.theirs}, but ${serverName} was in term ${refusal.mine} already.`,
       ]
     case 'LogTooShort':
       return [
-        `${who} accepted an AppendEntries from ${leader}, though it lacks the entry before the new ones.`,
-        `prevLogIndex is ${why.prevLogIndex}, but ${who}’s log ends at ${why.lastLogIndex}.`,
+        `${serverName} accepted an AppendEntries from ${leader}, though it lacks the entry before the new ones.`,
+        `prevLogIndex is ${refusal.prevLogIndex}, but ${serverName}’s log ends at ${refusal.lastLogIndex}.`,
       ]
     case 'TermDiffers':
       return [
-        `${who} accepted an AppendEntries from ${leader}, though their logs differ before the new entries.`,
-        `${who}’s entry ${why.index} is of term ${why.mine}; ${leader} has one of term ${why.theirs} there.`,
+        `${serverName} accepted an AppendEntries from ${leader}, though their logs differ before the new entries.`,
+        `${serverName}’s entry ${refusal.index} is of term ${refusal.mine}; ${leader} has one of term ${refusal.theirs} there.`,
       ]
     default:
-      return unreachable(why)
+      return unreachable(refusal)
   }
 }
 
@@ -346,5 +350,5 @@ function substituteServerNames(text: string, names: readonly string[]): string {
   const replacements = new Map(
     names.map((name, i) => [formatNodeName((i + 1) as NodeId), formatTraceServerName(name)]),
   )
-  return text.replace(/\b[SC]\d+\b/g, (address) => replacements.get(address) ?? address)
+  return text.replace(/\b[SC]\d+\b/g, (match) => replacements.get(match) ?? match)
 }

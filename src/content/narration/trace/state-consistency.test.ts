@@ -17,7 +17,7 @@ const send = (node: number, peer: number, type: string, msg: TestTraceLine): Tes
   type,
   msg,
 })
-const goesOn = (node: number): TestTraceLine => ({ node, event: 'state' })
+const stateLine = (node: number): TestTraceLine => ({ node, event: 'state' })
 
 describe('reports messages and state that are inconsistent within one server', () => {
   test('a vote that is granted but not recorded', () => {
@@ -38,24 +38,24 @@ describe('reports messages and state that are inconsistent within one server', (
     const heard = receiveLine(3, 1, 'AppendEntries', appendEntriesArgs(2, [0, 0], []), successReply(2), {
       term: 2,
     })
-    const stands = { node: 3, event: 'timeout', role: 'candidate', vote: 3 }
+    const candidacy = { node: 3, event: 'timeout', role: 'candidate', vote: 3 }
     expect(
       listTraceProblems(
         ...clusterStartLines(),
         heard,
-        stands,
+        candidacy,
         send(3, 1, 'RequestVote', requestVoteArgs(2, 0, 0)),
       ),
     ).toEqual(['5: S3 started an election in term 2, in which it was a follower. §5.2'])
   })
 
   test('a leader that stays leader in a later term', () => {
-    const asked = receiveLine(1, 3, 'RequestVote', requestVoteArgs(3, 0, 0), successReply(3), {
+    const request = receiveLine(1, 3, 'RequestVote', requestVoteArgs(3, 0, 0), successReply(3), {
       term: 3,
       vote: 3,
       role: 'leader',
     })
-    expect(listTraceProblems(...clusterStartLines(), ...becomeLeaderLines(1, 2), asked)[0]).toBe(
+    expect(listTraceProblems(...clusterStartLines(), ...becomeLeaderLines(1, 2), request)[0]).toBe(
       '6: S1 stayed leader when it went from term 2 to term 3. §5.1',
     )
   })
@@ -68,11 +68,11 @@ describe('reports messages and state that are inconsistent within one server', (
   })
 
   test('a candidate that claims a longer log', () => {
-    const [stands = {}] = becomeLeaderLines(3, 2)
+    const [candidacy = {}] = becomeLeaderLines(3, 2)
     expect(
       listTraceProblems(
         ...clusterStartLines([1]),
-        stands,
+        candidacy,
         send(3, 1, 'RequestVote', requestVoteArgs(2, 2, 1)),
       ),
     ).toEqual([
@@ -83,16 +83,16 @@ describe('reports messages and state that are inconsistent within one server', (
   test('a leader that sends an entry at the wrong index', () => {
     const [first = {}, second = {}] = becomeLeaderLines(1, 2, { log: [1, 2] })
     const sent = send(1, 3, 'AppendEntries', appendEntriesArgs(2, [0, 0], [2]))
-    expect(listTraceProblems(...clusterStartLines([1]), first, second, sent, goesOn(1))).toEqual([
+    expect(listTraceProblems(...clusterStartLines([1]), first, second, sent, stateLine(1))).toEqual([
       '6: S1 sent S3 an entry 1 of term 2 that is not in its own log. §5.3',
     ])
   })
 
   test('a leader that announces more than it has committed', () => {
     const sent = send(1, 3, 'AppendEntries', appendEntriesArgs(2, [1, 1], [], 1))
-    expect(listTraceProblems(...clusterStartLines([1]), ...becomeLeaderLines(1, 2), sent, goesOn(1))).toEqual(
-      ['6: S1 told S3 that entry 1 is committed, though it knows only of 0. §5.3'],
-    )
+    expect(
+      listTraceProblems(...clusterStartLines([1]), ...becomeLeaderLines(1, 2), sent, stateLine(1)),
+    ).toEqual(['6: S1 told S3 that entry 1 is committed, though it knows only of 0. §5.3'])
   })
 
   test('an acknowledged entry that is lost in a restart', () => {

@@ -12,11 +12,11 @@ import {
 
 describe('reports common student bugs at the offending line', () => {
   test('a vote for an older log', () => {
-    const asked = receiveLine(2, 3, 'RequestVote', requestVoteArgs(2, 1, 1), successReply(2), {
+    const request = receiveLine(2, 3, 'RequestVote', requestVoteArgs(2, 1, 1), successReply(2), {
       term: 2,
       vote: 3,
     })
-    expect(listTraceProblems(...clusterStartLines([1, 1]), asked)).toEqual([
+    expect(listTraceProblems(...clusterStartLines([1, 1]), request)).toEqual([
       '4: S2 voted for S3, though S2’s own log is newer. §5.4.1',
     ])
   })
@@ -103,9 +103,9 @@ describe('reports common student bugs at the offending line', () => {
       term: 5,
     })
     const ignored = receiveLine(1, 2, 'AppendEntriesReply', rejectionReply(5), null)
-    const goesOn = { node: 1, event: 'propose', index: 1, command: 'x', log: [2] }
+    const nextLine = { node: 1, event: 'propose', index: 1, command: 'x', log: [2] }
     expect(
-      listTraceProblems(...clusterStartLines(), ...becomeLeaderLines(1, 2), refused, ignored, goesOn),
+      listTraceProblems(...clusterStartLines(), ...becomeLeaderLines(1, 2), refused, ignored, nextLine),
     ).toEqual(['7: S1 stayed leader in term 2, though S2’s AppendEntries reply has term 5. §5.1'])
   })
 
@@ -219,13 +219,13 @@ describe('reports common student bugs at the offending line', () => {
       [1, 2, 3]
         .filter((peer) => peer !== node)
         .map((peer) => ({ node, event: 'send', peer, type: 'RequestVote', msg: requestVoteArgs(term, 0, 0) }))
-    const [stands = {}, wins = {}] = becomeLeaderLines(1, 2)
+    const [candidacy = {}, wins = {}] = becomeLeaderLines(1, 2)
     const voted = receiveLine(2, 1, 'RequestVote', requestVoteArgs(2, 0, 0), successReply(2), {
       term: 2,
       vote: 1,
     })
     const unaware = [2, 3].map((node) => ({ node, event: 'state' }))
-    expect(listTraceProblems(...clusterStartLines(), stands, ...asks(1, 2), wins, ...unaware)).toEqual([
+    expect(listTraceProblems(...clusterStartLines(), candidacy, ...asks(1, 2), wins, ...unaware)).toEqual([
       '7: S1 became leader of term 2 without a majority. §5.2',
     ])
     const commits = { node: 1, event: 'state', log: [2], commit: 1 }
@@ -238,7 +238,7 @@ describe('reports common student bugs at the offending line', () => {
       ]
     })
     expect(
-      listTraceProblems(...clusterStartLines(), stands, ...asks(1, 2), voted, wins, commits, ...late),
+      listTraceProblems(...clusterStartLines(), candidacy, ...asks(1, 2), voted, wins, commits, ...late),
     ).toEqual(['9: S1 committed entry 1, though no majority stores it. §5.3'])
   })
 
@@ -318,19 +318,21 @@ describe('accepts behavior that Raft allows', () => {
   })
 
   test('omitting the restart line', () => {
-    const stands = { node: 3, event: 'timeout', term: 2, vote: 3, role: 'candidate' }
+    const candidacy = { node: 3, event: 'timeout', term: 2, vote: 3, role: 'candidate' }
     const votes = receiveLine(3, 1, 'RequestVote', requestVoteArgs(2, 0, 0), successReply(2), {
       term: 2,
       vote: 1,
       role: 'follower',
     })
-    expect(listTraceProblems(...clusterStartLines(), stands, { node: 3, event: 'crash' }, votes)).toEqual([])
+    expect(listTraceProblems(...clusterStartLines(), candidacy, { node: 3, event: 'crash' }, votes)).toEqual(
+      [],
+    )
   })
 
   test('omitting both the crash and the restart line', () => {
-    const stands = { node: 3, event: 'timeout', term: 2, vote: 3, role: 'candidate' }
-    const goesOn = { node: 3, event: 'state', term: 1, vote: null, role: 'follower' }
-    expect(listTraceProblems(...clusterStartLines(), stands, goesOn)).toEqual([])
+    const candidacy = { node: 3, event: 'timeout', term: 2, vote: 3, role: 'candidate' }
+    const nextLine = { node: 3, event: 'state', term: 1, vote: null, role: 'follower' }
+    expect(listTraceProblems(...clusterStartLines(), candidacy, nextLine)).toEqual([])
   })
 
   test('appending another run to the same file', () => {
@@ -342,9 +344,9 @@ describe('accepts behavior that Raft allows', () => {
     const fewer = [...clusterStartLines([], 0).slice(0, 2), ...becomeLeaderLines(2, 1)]
     expect(listTraceProblems(...run, ...run, ...fewer, ...run)).toEqual([])
     // S3 continues, so this is the same run and the other servers have lost their state.
-    const asked = { node: 1, event: 'send', peer: 3, type: 'RequestVote', msg: requestVoteArgs(2, 0, 0) }
+    const request = { node: 1, event: 'send', peer: 3, type: 'RequestVote', msg: requestVoteArgs(2, 0, 0) }
     const third = { node: 3, event: 'state', term: 2 }
-    expect(listTraceProblems(...run, asked, ...clusterStartLines([], 0).slice(0, 2), third)).toContain(
+    expect(listTraceProblems(...run, request, ...clusterStartLines([], 0).slice(0, 2), third)).toContain(
       '8: S1 went from term 2 back to term 0. §5.1',
     )
   })

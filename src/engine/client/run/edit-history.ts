@@ -57,36 +57,36 @@ export const createEditHistory = (scenario: Scenario): EditHistory => ({
  * Returns the edit history after a change, undo or redo, or `edits` itself if there is nothing to undo or
  * redo. Deterministic, so replaying a journal rebuilds the whole history.
  */
-export function applyEditOperation(edits: EditHistory, step: EditOperation): EditHistory {
+export function applyEditOperation(edits: EditHistory, operation: EditOperation): EditHistory {
   const { scenario, undoable, redoable, abandoned } = edits
-  const steps = [...edits.steps, step]
-  if (step === 'undo') {
+  const steps = [...edits.steps, operation]
+  if (operation === 'undo') {
     const last = undoable.at(-1)
     if (last === undefined) return edits
-    const left = { ...last, scenario }
+    const outgoing = { ...last, scenario }
     return {
       scenario: last.scenario,
       steps,
       positionAfterEdit: last.before,
       undoable: undoable.slice(0, -1),
-      redoable: [...redoable, left],
+      redoable: [...redoable, outgoing],
       abandoned,
     }
   }
-  if (step === 'redo') {
+  if (operation === 'redo') {
     const next = redoable.at(-1)
     if (next === undefined) return edits
-    const left = { ...next, scenario }
+    const outgoing = { ...next, scenario }
     return {
       scenario: next.scenario,
       steps,
       positionAfterEdit: next.after,
-      undoable: [...undoable, left],
+      undoable: [...undoable, outgoing],
       redoable: redoable.slice(0, -1),
       abandoned,
     }
   }
-  const { patches, before, after, joins } = step
+  const { patches, before, after, joins } = operation
   const joined = joins === true && redoable.length === 0 ? undoable.at(-1) : undefined
   return {
     scenario: applyPatches(scenario, patches),

@@ -213,16 +213,17 @@ export class Player {
     return { kind: 'time', at, skip: frame.at === at ? frame.eventsNow : null }
   }
 
-  private tick(elapsed: number): void {
+  private tick(elapsedMs: number): void {
     const { playing, slowdown, frame } = this.state.getState()
     if (frame === null) return
     if (playing && this.externalClock === null) requestRedraw()
     if (this.externalClock !== null) this.syncToClock(frame, this.externalClock)
     else if (playing && frame.epoch === this.epoch && this.seekTarget === null) {
-      if (this.animatedSeek === null) this.advance(frame, (elapsed * 1000) / slowdown)
-      else this.advanceAnimatedSeek(frame, elapsed, this.animatedSeek)
+      if (this.animatedSeek === null) this.advance(frame, (elapsedMs * 1000) / slowdown)
+      else this.advanceAnimatedSeek(frame, elapsedMs, this.animatedSeek)
     }
-    for (const listener of this.listeners) this.draw(listener, this.state.getState().frame ?? frame, elapsed)
+    for (const listener of this.listeners)
+      this.draw(listener, this.state.getState().frame ?? frame, elapsedMs)
   }
 
   private syncToClock({ epoch, at, until, end }: Frame, clock: ExternalClock): void {
@@ -240,19 +241,19 @@ export class Player {
 
   private advanceAnimatedSeek(
     frame: Frame,
-    elapsed: number,
+    elapsedMs: number,
     { position, speed, resolve }: AnimatedSeek,
   ): void {
-    const by = elapsed * speed
-    if (this.now + by < position.at && (frame.end === null || this.canPlayPastEnd()))
-      return this.advance(frame, by)
+    const deltaMicros = elapsedMs * speed
+    if (this.now + deltaMicros < position.at && (frame.end === null || this.canPlayPastEnd()))
+      return this.advance(frame, deltaMicros)
     this.animatedSeek = null
     this.state.setState({ playing: false })
     void this.requestPosition(position).then(resolve)
   }
 
-  private advance(frame: Frame, by: number): void {
-    const goal = this.now + by
+  private advance(frame: Frame, deltaMicros: number): void {
+    const goal = this.now + deltaMicros
     if (frame.end !== null && !this.canPlayPastEnd()) {
       this.state.setState({ playing: false })
     } else if (goal < frame.until) {
@@ -288,7 +289,7 @@ export class Player {
       if (this.client === client) this.notifySettled()
     }
     client
-      .request({ kind: 'frame', position, window, have: this.records.lastDeltaNumber() })
+      .request({ kind: 'frame', position, window, lastDelta: this.records.lastDeltaNumber() })
       .then(onResponse, onFailure)
       .catch((error) => {
         // A malformed frame would silently stall playback, so treat it as a worker failure.
@@ -307,23 +308,23 @@ export class Player {
     // Skip intermediate frames while catching up with the external clock.
     if (this.externalClock !== null && !frame.reached) return
     if (requested !== null && requested === this.playbackTarget && requested !== this.seekTarget) return
-    const stop =
+    const pauseAt =
       requested === this.playbackTarget && requested === this.seekTarget && requested !== null
         ? this.findViolationStop(frame)
         : null
-    if (stop !== null) {
+    if (pauseAt !== null) {
       this.playbackTarget = null
       this.state.setState({ playing: false })
-      if (stop < frame.events || frame.time > frame.at) {
-        this.seekTarget = { kind: 'events', events: stop }
+      if (pauseAt < frame.events || frame.time > frame.at) {
+        this.seekTarget = { kind: 'events', events: pauseAt }
         return
       }
     }
     // A refresh must not reset the clock, which may have advanced since the request.
-    if (requested !== null) this.now = stop === null ? this.timeAt(frame, requested) : frame.at
+    if (requested !== null) this.now = pauseAt === null ? this.timeAt(frame, requested) : frame.at
     this.state.setState({ frame, status: { kind: 'ready' } })
     // Long seeks and large record sets take several responses. Partial results are shown meanwhile.
-    if (requested === this.seekTarget && (frame.reached || stop !== null)) this.seekTarget = null
+    if (requested === this.seekTarget && (frame.reached || pauseAt !== null)) this.seekTarget = null
     if (frame.recordDelta.unfinished) this.stale = true
   }
 

@@ -14,12 +14,12 @@ export class RecordCache extends RunRecords {
   /** Incremented when existing records are changed or removed, which invalidates anything cached from them. */
   rewrites = 0
   /** The sequence number of the last delta applied. */
-  private number = 0
+  private deltaNumber = 0
   /** The first event whose records may be missing. */
   private upTo = 0
 
   lastDeltaNumber(): number {
-    return this.number
+    return this.deltaNumber
   }
 
   applyDelta(delta: RecordDelta): void {
@@ -34,7 +34,7 @@ export class RecordCache extends RunRecords {
       if (index >= 0) this.messages[index] = record
     }
     this.evictOldest()
-    this.number = delta.number
+    this.deltaNumber = delta.number
     this.upTo = delta.upTo
     this.knownTo = delta.knownTo
     this.version++

@@ -5,9 +5,9 @@ const reported = new Set<string>()
  * with the same stack trace are ignored.
  */
 export function reportErrorOnce(error: unknown): void {
-  const what = error instanceof Error ? (error.stack ?? error.message) : String(error)
-  if (reported.has(what)) return
-  reported.add(what)
+  const key = error instanceof Error ? (error.stack ?? error.message) : String(error)
+  if (reported.has(key)) return
+  reported.add(key)
   queueMicrotask(() => {
     throw error
   })

@@ -59,8 +59,8 @@ export class Run {
   restart(): void {
     const { frame, scenario, restarts } = this.state.getState()
     // The displayed frame may predate the last edit.
-    const isPresent = frame !== null && this.isCurrentFrame(frame)
-    const position = isPresent
+    const isCurrent = frame !== null && this.isCurrentFrame(frame)
+    const position = isCurrent
       ? this.player.currentPosition(frame)
       : (this.player.seekTarget ?? toSeekPosition(scenario.view))
     // Keep only the scenario and its edits: any other state may have caused the failure.
@@ -121,9 +121,9 @@ export class Run {
    */
   afterLastEdit(callback: () => void): void {
     const { openCount } = this
-    const stop = this.state.subscribe(({ frame }) => {
+    const unsubscribe = this.state.subscribe(({ frame }) => {
       if (frame === null || !this.isCurrentFrame(frame)) return
-      stop()
+      unsubscribe()
       queueMicrotask(() => {
         if (this.openCount === openCount) callback()
       })
@@ -147,7 +147,7 @@ export class Run {
         kind: 'frame',
         position,
         window,
-        have: this.records.lastDeltaNumber(),
+        lastDelta: this.records.lastDeltaNumber(),
       })
       if (frame === null || !this.isCurrentFrame(frame)) return null
       this.records.applyDelta(frame.recordDelta)
@@ -182,11 +182,11 @@ export const toSeekPosition = ({ at, skip }: ScenarioViewState): Position => ({ 
  * lifetime.
  */
 export function memoizePerRun<T>(make: (run: Run) => T): (run: Run) => T {
-  const cache = new WeakMap<Run, { readonly it: T }>()
+  const cache = new WeakMap<Run, { readonly value: T }>()
   return (run) => {
-    const found = cache.get(run) ?? { it: make(run) }
+    const found = cache.get(run) ?? { value: make(run) }
     cache.set(run, found)
-    return found.it
+    return found.value
   }
 }
 
@@ -197,6 +197,6 @@ export type CausalChain = WorkerResponseMap['causes']['links']
  * Asks the worker what led to the violation at event index `event`. Resolves to `null` if the request fails.
  */
 export async function fetchCausalChain(run: Run, event: number): Promise<CausalChain | null> {
-  const response = await run.request({ kind: 'causes', event }).catch(() => null)
+  const response = await run.request({ kind: 'causes', event })
   return response?.links ?? null
 }

@@ -23,13 +23,13 @@ const shown = () => getThrottledRunStores(run).throttled.getState().frame?.event
 
 test('passes on about ten frames a second, including the last', () => {
   let changes = 0
-  const stop = getThrottledRunStores(run).throttled.subscribe(() => changes++)
+  const unsubscribe = getThrottledRunStores(run).throttled.subscribe(() => changes++)
   for (let i = 1; i <= 60; i++) {
     run.state.setState({ frame: frameOf(i), status: { kind: 'ready' } })
     vi.advanceTimersByTime(1000 / 60)
   }
   vi.advanceTimersByTime(200)
-  stop()
+  unsubscribe()
   expect(changes).toBeGreaterThanOrEqual(9)
   expect(changes).toBeLessThanOrEqual(12)
   expect(shown()).toBe(60)
@@ -37,13 +37,13 @@ test('passes on about ten frames a second, including the last', () => {
 
 test('slows to two updates a second when facts come too fast to read', () => {
   const times: number[] = []
-  const stop = getThrottledRunStores(run).throttled.subscribe(() => times.push(performance.now()))
+  const unsubscribe = getThrottledRunStores(run).throttled.subscribe(() => times.push(performance.now()))
   for (let i = 1; i <= 180; i++) {
     run.records.facts.push({ event: i } as FactRecord)
     run.state.setState({ frame: frameOf(i + 1), status: { kind: 'ready' } })
     vi.advanceTimersByTime(1000 / 60)
   }
-  stop()
+  unsubscribe()
   run.records.facts.length = 0
   const gaps = times.slice(3).map((time, i) => time - (times[i + 2] ?? 0))
   expect(Math.min(...gaps)).toBeGreaterThan(400)
@@ -51,24 +51,24 @@ test('slows to two updates a second when facts come too fast to read', () => {
 })
 
 test.each([
-  { flightCount: 100, playing: true, least: 60, most: 60 },
-  { flightCount: 200, playing: false, least: 60, most: 60 },
-  { flightCount: 200, playing: true, least: 7, most: 12 },
+  { flightCount: 100, playing: true, min: 60, max: 60 },
+  { flightCount: 200, playing: false, min: 60, max: 60 },
+  { flightCount: 200, playing: true, min: 7, max: 12 },
 ])(
-  'the live store passes on at most $most of 60 frames with $flightCount messages (playing: $playing)',
-  (it) => {
-    const { flightCount, playing, least, most } = it
+  'the live store passes on at most $max of 60 frames with $flightCount messages (playing: $playing)',
+  (testCase) => {
+    const { flightCount, playing, min, max } = testCase
     const { live } = getThrottledRunStores(run)
     run.state.setState({ playing })
     let changes = 0
-    const stop = live.subscribe(() => changes++)
+    const unsubscribe = live.subscribe(() => changes++)
     for (let i = 1; i <= 60; i++) {
       run.state.setState({ frame: { ...frameOf(i), flightCount } })
       vi.advanceTimersByTime(1000 / 60)
     }
-    stop()
-    expect(changes).toBeGreaterThanOrEqual(least)
-    expect(changes).toBeLessThanOrEqual(most)
+    unsubscribe()
+    expect(changes).toBeGreaterThanOrEqual(min)
+    expect(changes).toBeLessThanOrEqual(max)
     run.state.setState({ playing: false })
     expect(live.getState().frame?.events).toBe(60)
   },
@@ -78,9 +78,9 @@ test('lag stays bounded with several runs', () => {
   const runs = Array.from({ length: 4 }, () => new Run())
   let lag = 0
   for (let i = 1; i <= 120; i++) {
-    for (const one of runs) {
-      one.state.setState({ frame: { ...frameOf(i), flightCount: 200 } })
-      lag = Math.max(lag, i - (getThrottledRunStores(one).live.getState().frame?.events ?? 0))
+    for (const eachRun of runs) {
+      eachRun.state.setState({ frame: { ...frameOf(i), flightCount: 200 } })
+      lag = Math.max(lag, i - (getThrottledRunStores(eachRun).live.getState().frame?.events ?? 0))
     }
     vi.advanceTimersByTime(1000 / 60)
   }
@@ -91,12 +91,12 @@ test('a long seek passes on few frames, and its final frame immediately', () => 
   const { live, throttled } = getThrottledRunStores(run)
   run.state.setState({ playing: false })
   let changes = 0
-  const stop = throttled.subscribe(() => changes++)
+  const unsubscribe = throttled.subscribe(() => changes++)
   for (let i = 1; i <= 300; i++) {
     run.state.setState({ frame: { ...frameOf(i), reached: false } })
     vi.advanceTimersByTime(1000 / 60)
   }
-  stop()
+  unsubscribe()
   expect(changes).toBeGreaterThanOrEqual(2)
   expect(changes).toBeLessThanOrEqual(3)
   run.state.setState({ frame: { ...frameOf(301), reached: true } })

@@ -26,11 +26,11 @@ export const getThrottledRunStores = memoizePerRun(({ state, records }) => {
   const isCrowded = () => state.getState().playing && factsPerSecond > MAX_READABLE_FACTS_PER_SECOND
   const isOverloaded = ({ playing, frame }: RunState) =>
     playing && (factsPerSecond > MAX_LIVE_FACTS_PER_SECOND || (frame?.flightCount ?? 0) > MAX_LIVE_MESSAGES)
-  const textInterval = (now: RunState) =>
-    isSeeking(now) ? SEEK_THROTTLE_MS : isCrowded() ? CROWDED_THROTTLE_MS : THROTTLE_MS
+  const textInterval = (current: RunState) =>
+    isSeeking(current) ? SEEK_THROTTLE_MS : isCrowded() ? CROWDED_THROTTLE_MS : THROTTLE_MS
   return {
     /** For graphics: every frame, except under heavy load. */
-    live: throttleFrames(state, (now) => (isSeeking(now) || isOverloaded(now) ? THROTTLE_MS : 0)),
+    live: throttleFrames(state, (current) => (isSeeking(current) || isOverloaded(current) ? THROTTLE_MS : 0)),
     /** For text: at most ten frames a second. */
     throttled: throttleFrames(state, textInterval, measureFactRate),
     /** Whether playback produces facts faster than they can be read. */
@@ -58,9 +58,9 @@ function throttleFrames(
     lastAt = performance.now()
     flush()
   }
-  source.subscribe((now, before) => {
-    if ((isSeeking(before) && !isSeeking(now)) || !differsOnlyInFrame(now, before)) return flush()
-    const waitMs = lastAt + intervalMs(now) - performance.now()
+  source.subscribe((current, before) => {
+    if ((isSeeking(before) && !isSeeking(current)) || !differsOnlyInFrame(current, before)) return flush()
+    const waitMs = lastAt + intervalMs(current) - performance.now()
     if (waitMs > 0) timer ??= setTimeout(endInterval, waitMs)
     else {
       clearTimeout(timer)

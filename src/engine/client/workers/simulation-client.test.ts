@@ -7,12 +7,12 @@ class SilentPort implements FrameSourcePort {
   onmessage: FrameSourcePort['onmessage'] = null
   onerror: FrameSourcePort['onerror'] = null
   readonly requests: RequestEnvelope[] = []
-  postMessage(ask: RequestEnvelope): void {
-    this.requests.push(ask)
+  postMessage(request: RequestEnvelope): void {
+    this.requests.push(request)
   }
   terminate(): void {}
   respond(id: number): void {
-    this.onmessage?.({ data: { id, kind: 'answer', answer: { epoch: 1 } } })
+    this.onmessage?.({ data: { id, kind: 'response', response: { epoch: 1 } } })
   }
 }
 
@@ -62,11 +62,11 @@ test('each response resets the timeout', () => {
 })
 
 test('a late response clears the failure', async () => {
-  const answer = sendRequest()
+  const response = sendRequest()
   wait(11)
   port.respond(1)
   expect(failures).toEqual([FAILED, null])
-  expect(await answer).toEqual({ epoch: 1 })
+  expect(await response).toEqual({ epoch: 1 })
 })
 
 test('a failure rejects pending and later requests, and is reported once', async () => {
@@ -87,8 +87,8 @@ test('stopping rejects pending requests without reporting a failure', async () =
   expect(failures).toEqual([])
 })
 
-const EMPTY = { flights: [], servers: [], upcoming: [], delivery: { added: [], dropped: [] } }
-const frameReply = (fields: object) => ({ id: 1, kind: 'answer', answer: { ...EMPTY, ...fields } })
+const EMPTY = { flights: [], servers: [], upcoming: [], internUpdate: { added: [], dropped: [] } }
+const frameReply = (fields: object) => ({ id: 1, kind: 'response', response: { ...EMPTY, ...fields } })
 
 test.for([
   ['an empty reply', null],

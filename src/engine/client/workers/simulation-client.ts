@@ -7,7 +7,7 @@ import type {
 } from '../../protocol/protocol.ts'
 import { openWorkerPort, type WorkerPort } from './worker-port.ts'
 
-type PendingRequest = { resolve: (answer: never) => void; reject: (error: Error) => void }
+type PendingRequest = { resolve: (response: never) => void; reject: (error: Error) => void }
 
 /** Only time during which the page is visible counts. */
 const RESPONSE_TIMEOUT_MS = 10_000
@@ -36,7 +36,7 @@ export class SimulationClient {
       this.resetWatchdog()
       const settle = this.pending.get(data.id)
       this.pending.delete(data.id)
-      if (data.kind === 'answer') return settle?.resolve(data.answer as never)
+      if (data.kind === 'response') return settle?.resolve(data.response as never)
       if (data.kind === 'unsupported') return settle?.reject(new Error('unsupported request'))
       settle?.reject(new Error(data.message))
       this.fail(data.message)
@@ -45,13 +45,13 @@ export class SimulationClient {
   }
 
   request<Kind extends WorkerRequest['kind']>(
-    question: WorkerRequest & { kind: Kind },
+    request: WorkerRequest & { kind: Kind },
   ): Promise<WorkerResponseMap[Kind]> {
     if (this.failure !== null) return Promise.reject(new Error(this.failure))
     const id = ++this.lastId
     return new Promise((resolve, reject) => {
       this.pending.set(id, { resolve: resolve as PendingRequest['resolve'], reject })
-      this.port.postMessage({ id, question })
+      this.port.postMessage({ id, request })
     })
   }
 
@@ -78,8 +78,8 @@ export class SimulationClient {
     this.onFailure(message)
   }
 
-  private rejectPending(why: string): void {
-    for (const { reject } of this.pending.values()) reject(new Error(why))
+  private rejectPending(reason: string): void {
+    for (const { reject } of this.pending.values()) reject(new Error(reason))
     this.pending.clear()
   }
 

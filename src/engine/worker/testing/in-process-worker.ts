@@ -12,7 +12,8 @@ import { SimulationSession } from '../session.ts'
 export function cloneAndFreezeInterned(reply: EncodedResponse): EncodedResponse {
   const copy = structuredClone(reply)
   for (const side of [reply, copy])
-    if (side.kind === 'answer' && 'delivery' in side.answer) freeze(side.answer.delivery.added, true)
+    if (side.kind === 'response' && 'internUpdate' in side.response)
+      freeze(side.response.internUpdate.added, true)
   return copy
 }
 
@@ -49,7 +50,7 @@ export class ManualWorkerPort {
     void this.dispatch({ data: this.requests.shift() as RequestEnvelope })
     const reply = this.decoder.decode(cloneAndFreezeInterned(this.replies.shift() as EncodedResponse))
     if (reply.kind === 'failure') throw new Error(reply.message)
-    if (reply.kind === 'answer') this.lastResponse = reply.answer
+    if (reply.kind === 'response') this.lastResponse = reply.response
     this.onmessage?.({ data: reply })
     await new Promise((resolve) => setTimeout(resolve, 0))
   }
@@ -65,5 +66,5 @@ export function buildInitialFrame(scenario: Scenario): Frame {
   const session = new SimulationSession()
   session.load({ scenario, epoch: 1 })
   const position = { kind: 'events', events: 0 } as const
-  return session.frame({ position, window: { first: 'head', columns: 12 }, have: 0 })
+  return session.frame({ position, window: { first: 'head', columns: 12 }, lastDelta: 0 })
 }

@@ -44,7 +44,7 @@ test('the causes of a problem are derived from the trace', () => {
 
 const window = { first: logIndex(1), columns: 5 }
 const frameAfter = (events: number) =>
-  session.frame({ position: { kind: 'events', events }, window, have: 0 })
+  session.frame({ position: { kind: 'events', events }, window, lastDelta: 0 })
 
 test('finds elections and commits in both directions', () => {
   const find = (what: 'election' | 'commit', from: number, direction: 1 | -1) =>

@@ -110,7 +110,7 @@ export class TraceReplaySession implements RecordedSource {
     return { lines }
   }
 
-  frame({ position, window, have }: WorkerRequestParams['frame']): Frame {
+  frame({ position, window, lastDelta }: WorkerRequestParams['frame']): Frame {
     const { replay } = this
     const { times } = replay.timeline
     const events = this.stepsAt(position)
@@ -120,7 +120,7 @@ export class TraceReplaySession implements RecordedSource {
     if (!this.records.isNear(events)) this.records = new ReplayRecordWindow(replay, events)
     const deadline = this.clock() + TIME_BUDGET_MS
     const isFilled = this.records.fillAround(events, () => this.clock() >= deadline)
-    const delta = this.sync.next(this.records, have)
+    const delta = this.sync.next(this.records, lastDelta)
     const { flights, until } = this.flights.at(events, time)
     const first = firstVisibleIndex(replay, events, window)
     const next = events < times.length ? replay.timeOf(events) : Number.POSITIVE_INFINITY

@@ -3,10 +3,11 @@ import { staleReadExamples } from '../../../library/clients.ts'
 import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '../../lesson.ts'
 
 const sceneOf = (id: string) => {
-  const found = staleReadExamples.find((one) => one.id === id)?.scenario
+  const found = staleReadExamples.find((example) => example.id === id)?.scenario
   return { seed: 13, settings: found?.settings ?? {}, script: found?.script ?? [] }
 }
 
+/** The lesson on stale reads, and how ReadIndex and leases prevent them (Thesis §6.4). */
 export const staleReadLesson: Lesson = {
   id: 'may-the-leader-answer-alone',
   title: 'May the leader answer alone?',

@@ -21,6 +21,7 @@ const lostAnswer = (n: number, ms: number) => ({
   ],
 })
 
+/** The lesson on how client sessions keep a retried command from being applied twice (Raft §8). */
 export const duplicateCommandLesson: Lesson = {
   id: 'carried-out-twice',
   title: 'Was my command carried out twice?',

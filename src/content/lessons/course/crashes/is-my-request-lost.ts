@@ -17,6 +17,7 @@ import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion, whatIfQue
 const cluster = { seed: 12, settings: DEFAULT_SCENARIO.settings }
 const upToPut = [atMillis(10, expireElectionTimer(1)), atMillis(100, clientRequest(1, putCommand('x', '5')))]
 
+/** The lesson on what happens to a client request when the leader crashes before or after committing it. */
 export const isMyRequestLostLesson: Lesson = {
   id: 'is-my-request-lost',
   title: 'The leader crashed: is my request lost?',

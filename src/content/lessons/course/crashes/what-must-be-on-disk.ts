@@ -21,6 +21,7 @@ const before = [
 ]
 const after = [atMillis(80, expireElectionTimer(2)), atMillis(200, HEAL_NETWORK)]
 
+/** The lesson on which server state must survive a crash (Raft Figure 2). */
 export const whatMustBeOnDiskLesson: Lesson = {
   id: 'what-must-be-on-disk',
   title: 'What must be on disk?',

@@ -9,6 +9,7 @@ import {
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
 import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '../../lesson.ts'
 
+/** The lesson on why a cluster is unavailable while a majority of its servers is down. */
 export const moreThanHalfDownLesson: Lesson = {
   id: 'more-than-half-down',
   title: 'What if more than half are down?',

@@ -19,6 +19,7 @@ const cluster = {
   ],
 }
 
+/** The lesson on how a rejoining server deposes the leader, and how PreVote prevents that (Thesis §9.6). */
 export const returningServerLesson: Lesson = {
   id: 'returning-server',
   title: 'Why does a returning server disturb?',

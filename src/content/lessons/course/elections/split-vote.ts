@@ -8,6 +8,7 @@ import {
   pickServersQuestion,
 } from '../../lesson.ts'
 
+/** The lesson on how randomized election timeouts resolve split votes (Raft §5.2). */
 export const splitVoteLesson: Lesson = {
   id: 'two-ask-at-once',
   title: 'What if two servers ask at once?',

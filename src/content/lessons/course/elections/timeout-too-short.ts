@@ -7,6 +7,7 @@ import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '..
 const SHORT_TIMEOUTS = { electionTimeoutMin: millis(15), electionTimeoutMax: millis(30) }
 const DEFAULT_TIMEOUTS = { electionTimeoutMin: millis(150), electionTimeoutMax: millis(300) }
 
+/** The lesson on why the election timeout must be much longer than a round trip (Raft §5.6). */
 export const timeoutTooShortLesson: Lesson = {
   id: 'timeout-too-short',
   title: 'What if the timeout is too short?',

@@ -10,6 +10,7 @@ import {
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
 import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '../../lesson.ts'
 
+/** The lesson on how a partition can produce two leaders, but never in the same term. */
 export const twoLeadersLesson: Lesson = {
   id: 'two-leaders',
   title: 'Can there be two leaders?',

@@ -8,6 +8,7 @@ import {
   pickServersQuestion,
 } from '../../lesson.ts'
 
+/** The lesson on the basics of leader election: timeouts, votes and terms (Raft §5.2). */
 export const whoDecidesWhoLeadsLesson: Lesson = {
   id: 'who-decides-who-leads',
   title: 'Who decides who leads?',

@@ -4,6 +4,7 @@ import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '..
 
 const { seed, servers: size, initial } = figure7Scenario
 
+/** The lesson on the invariants of Raft logs, including the Log Matching Property (Raft §5.3). */
 export const couldTheseLogsOccurLesson: Lesson = {
   id: 'could-these-logs-occur',
   title: 'Could these logs occur?',

@@ -10,6 +10,7 @@ import {
 
 const { seed, servers: size, initial, script } = figure7Scenario
 
+/** The lesson on why only a candidate with an up-to-date log can win an election (Raft §5.4.1). */
 export const electionRestrictionLesson: Lesson = {
   id: 'which-can-win',
   title: 'Which of these servers can win?',

@@ -17,6 +17,7 @@ import {
   multipleChoiceQuestion,
 } from '../../lesson.ts'
 
+/** The lesson on why an entry from an earlier term can be lost even if a majority stores it (Raft Figure 8). */
 export const isAMajorityEnoughLesson: Lesson = {
   id: 'is-a-majority-enough',
   title: 'Is a majority enough?',

@@ -19,6 +19,7 @@ const delayCopy = (copy: number, ms: number): Intervention => ({
   by: millis(ms),
 })
 
+/** The lesson on how followers handle delayed and duplicated AppendEntries requests. */
 export const lateMessageLesson: Lesson = {
   id: 'late-message',
   title: 'What does a late message do?',

@@ -20,6 +20,7 @@ const cluster = {
   ],
 }
 
+/** The lesson on why a new leader appends a no-op entry (Raft §8). */
 export const noOpEntryLesson: Lesson = {
   id: 'empty-entry',
   title: 'Why does a new leader write an empty entry?',

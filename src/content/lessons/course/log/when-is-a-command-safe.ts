@@ -14,6 +14,7 @@ import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '..
 const cluster = { seed: 4, settings: LONG_CLIENT_TIMEOUTS }
 const upToPut = [atMillis(10, expireElectionTimer(1)), atMillis(120, clientRequest(1, putCommand('x', '5')))]
 
+/** The lesson on the difference between stored, committed and applied entries (Raft §5.3). */
 export const whenIsACommandSafeLesson: Lesson = {
   id: 'when-is-a-command-safe',
   title: 'When is a command safe?',

@@ -4,6 +4,7 @@ import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '..
 
 const { seed, servers: size, initial, script } = figure7Scenario
 
+/** The lesson on how a leader repairs divergent follower logs (Raft §5.3). */
 export const whoseLogIsRightLesson: Lesson = {
   id: 'whose-log-is-right',
   title: 'Whose log is right after a crash?',

@@ -31,6 +31,7 @@ const cluster = {
 }
 const settings = { ...LONG_CLIENT_TIMEOUTS, noOp: true, preVote: true }
 
+/** The lesson on why changing several members at once requires joint consensus (Raft §6). */
 export const jointConsensusLesson: Lesson = {
   id: 'not-all-at-once',
   title: 'Why not switch servers all at once?',

@@ -4,6 +4,7 @@ import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '..
 
 const { settings, script } = removeLeaderExample.scenario
 
+/** The lesson on how a leader removes itself from the cluster (Thesis §4.2.2). */
 export const leaderRemovesItselfLesson: Lesson = {
   id: 'leader-removes-itself',
   title: 'Can a leader remove itself?',

@@ -10,6 +10,7 @@ import {
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
 import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '../../lesson.ts'
 
+/** The lesson on log compaction and InstallSnapshot (Raft §7). */
 export const logTooLongLesson: Lesson = {
   id: 'log-too-long',
   title: 'What if the log gets too long?',

@@ -3,7 +3,7 @@ import { addServerExamples } from '../../../library/membership.ts'
 import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '../../lesson.ts'
 
 const sceneOf = (id: string) => {
-  const found = addServerExamples.find((one) => one.id === id)?.scenario
+  const found = addServerExamples.find((example) => example.id === id)?.scenario
   return {
     seed: 3,
     servers: 3,
@@ -13,6 +13,7 @@ const sceneOf = (id: string) => {
   }
 }
 
+/** The lesson on why a new server catches up before it becomes a voter (Thesis §4.2.1). */
 export const newEmptyServerLesson: Lesson = {
   id: 'new-empty-server',
   title: 'Does a new, empty server hold the others up?',

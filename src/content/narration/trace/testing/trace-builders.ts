@@ -33,11 +33,13 @@ export const receiveLine = (
   reply,
   ...after,
 })
+/** Returns the `msg` field of a RequestVote trace line. */
 export const requestVoteArgs = (Term: number, LastLogIndex: number, LastLogTerm: number) => ({
   Term,
   LastLogIndex,
   LastLogTerm,
 })
+/** Returns the `msg` field of an AppendEntries trace line. `prev` is `[index, term]`; `Entries` lists terms. */
 export const appendEntriesArgs = (
   Term: number,
   prev: readonly [number, number],
@@ -50,7 +52,9 @@ export const appendEntriesArgs = (
   Entries: Entries.map((term) => ({ Term: term })),
   LeaderCommit,
 })
+/** Returns a reply that grants a vote or accepts entries. */
 export const successReply = (Term: number) => ({ Term, VoteGranted: true, Success: true })
+/** Returns a reply that refuses a vote or rejects entries. */
 export const rejectionReply = (Term: number) => ({ Term, VoteGranted: false, Success: false })
 /** Returns two lines in which `node` becomes a candidate and then the leader of `term`. */
 export const becomeLeaderLines = (node: number, term: number, more: TestTraceLine = {}): TestTraceLine[] => [
