@@ -115,8 +115,13 @@ function useZoomToLatency(latencyMicros: number): void {
   }, [latencyMicros])
 }
 
-const TRACE_STAGE = { name: 'own', label: 'Cluster, your Raft', isOpen: false, marks: () => null }
-const REFERENCE_STAGE = { name: 'other', label: 'Cluster, a correct Raft', isOpen: false, marks: () => null }
+const TRACE_STAGE = { name: 'own', label: 'Cluster, your Raft', isEditable: false, marks: () => null }
+const REFERENCE_STAGE = {
+  name: 'other',
+  label: 'Cluster, a correct Raft',
+  isEditable: false,
+  marks: () => null,
+}
 
 /** Shows the trace next to the built-in Raft under the same faults and commands. */
 function ReferenceComparison({ referenceRun, mainRun }: { referenceRun: Run; mainRun: Run }) {

@@ -36,7 +36,7 @@ export function ComparisonPane({
     () => ({
       name: isVariant ? 'other' : 'own',
       label: `Cluster, ${name.toLowerCase()}`,
-      isOpen: isVariant,
+      isEditable: isVariant,
       marks,
     }),
     [isVariant, marks, name],

@@ -16,7 +16,7 @@ export interface LogRowProps {
   readonly peer: PeerFrame | null
   /** Whether pipelining is on, so that probing differs from replicating (Thesis §10.2.2). */
   readonly isPipelined: boolean
-  /** Column width in CSS pixels. `rowHeight` is the row height. */
+  /** In CSS pixels, as is `rowHeight`. */
   readonly columnWidth: number
   readonly rowHeight: number
   /** Puts the command beside the term, for cells too short for two lines. */
@@ -118,7 +118,7 @@ const isScrolledPast = ({
   server: { lastIndex },
   columnWidth,
   left,
-}: Pick<LogRowProps, 'server' | 'column' | 'left'>): boolean =>
+}: Pick<LogRowProps, 'server' | 'columnWidth' | 'left'>): boolean =>
   lastIndex > 0 && lastIndex * columnWidth <= left
 
 /** Whether the row has content that sticks to the viewport's left edge. */

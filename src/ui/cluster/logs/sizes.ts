@@ -1,6 +1,5 @@
 /** Dimensions of the log matrix, in CSS pixels. */
 export interface LogMatrixSizes {
-  /** The width of one entry's column. */
   readonly columnWidth: number
   /** The width of the server name column. */
   readonly nameWidth: number

@@ -95,7 +95,7 @@ function StageContent({ isLesson, sideBySide }: Required<Props>) {
   })
   const [toolbarHeight, setToolbarHeight] = useState(0)
   const isSideBySide = sideBySide !== null
-  const isEditable = sideBySide?.isOpen !== false && canEditRun(run)
+  const isEditable = sideBySide?.isEditable !== false && canEditRun(run)
   const hidesToolbar = hasEnded || isLesson || isSideBySide || !canEditRun(run)
   // Side by side, a phone has no room for chips, and a presentation needs both rings to be the same size.
   const showsChips = !(isLesson && narrow) && !(isSideBySide && (narrow || presenting))

@@ -27,7 +27,7 @@ export interface SideBySideStageOptions {
   readonly name: string
   readonly label: string
   /** Whether the user can intervene in this run. */
-  readonly isOpen: boolean
+  readonly isEditable: boolean
   /** Renders SVG content over the servers. */
   readonly marks: (layout: StageLayout) => ReactNode
 }
