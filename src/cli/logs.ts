@@ -68,7 +68,7 @@ const REACHABLE = { possible: true, impossible: false, undecided: null } as cons
 
 function formatJson(analysis: LogBoardAnalysis, link: string | null): string {
   const { candidates, commitStatuses } =
-    analysis.kind === 'impossible' ? { candidates: [], fates: [] } : analysis
+    analysis.kind === 'impossible' ? { candidates: [], commitStatuses: [] } : analysis
   return JSON.stringify({
     reachable: REACHABLE[analysis.kind],
     why: describeLogReachability(analysis),

@@ -29,7 +29,9 @@ export function compareRunsUntil(a: SimulationConfig, b: SimulationConfig, until
   for (const at of times) {
     const [some, others] = [factsA.get(at) ?? [], factsB.get(at) ?? []]
     const differing = [...subtractFacts(some, others), ...subtractFacts(others, some)]
-    if (found.length === 0 ? differing.length > 0 : differing.some((fact) => factImportance(fact) === 'beat'))
+    if (
+      found.length === 0 ? differing.length > 0 : differing.some((fact) => factImportance(fact) === 'notable')
+    )
       found.push(at)
   }
   return { times: found, lags: findLags(first.milestones, second.milestones) }

@@ -120,4 +120,4 @@ function countLeaders({ hosts }: World): number {
 const HARMLESS_KINDS: readonly CheckerNote['kind'][] = ['TermsRise', 'OneVote', 'IndexOrder']
 
 const isHarmful = (note: CheckerNote): boolean =>
-  note.kind !== 'Untold' && !HARMLESS_KINDS.includes(note.kind) && violatesGuarantee(note)
+  note.kind !== 'UndecidedKey' && !HARMLESS_KINDS.includes(note.kind) && violatesGuarantee(note)

@@ -269,7 +269,7 @@ class HistorySearch {
     const rest = awaitingReply.filter((voter) => voter !== id && voters.includes(voter) && spare-- <= 0)
     return {
       logs: before,
-      asking: rest,
+      awaitingReply: rest,
       leaderTerm: { term, leader: id, from: base.index, to: log.index, voters, recipients },
     }
   }

@@ -126,7 +126,7 @@ export class CheckedSearchRun {
   private recordNotes(notes: readonly CheckerNote[]): void {
     const { kinds, continueAfterDuplicate } = this.filter
     for (const note of notes) {
-      if (note.kind === 'Untold') continue
+      if (note.kind === 'UndecidedKey') continue
       if (kinds !== null || violatesGuarantee(note)) this.record({ ...note, violation: note })
       if (!violatesGuarantee(note)) this.isOver ||= !continueAfterDuplicate
     }

@@ -86,7 +86,7 @@ export function captionEvent(
   isIntervention: boolean,
 ): NarratedEvent {
   const sentences = facts.map((fact) =>
-    isReadAnswer(fact) ? { ...describeFact(fact), weight: 'beat' as const } : describeFact(fact),
+    isReadAnswer(fact) ? { ...describeFact(fact), weight: 'notable' as const } : describeFact(fact),
   )
   const nonRoutine = sentences.filter(({ weight }) => weight !== 'quiet')
   const isStep = isIntervention || facts.some(isTurningPoint)
@@ -95,7 +95,7 @@ export function captionEvent(
     at,
     skip,
     sentences: nonRoutine.length > 0 ? nonRoutine : sentences.slice(0, 1),
-    targets: facts.filter((fact) => factImportance(fact) === 'beat').flatMap(findHighlightTargets),
+    targets: facts.filter((fact) => factImportance(fact) === 'notable').flatMap(findHighlightTargets),
     isStep,
   }
 }
@@ -115,4 +115,4 @@ const INTERMEDIATE_FACTS: ReadonlySet<Fact['kind']> = new Set<Fact['kind']>([
 const isReadAnswer = ({ kind }: Fact): boolean => kind === 'ReadAnswered'
 
 const isTurningPoint = (fact: Fact): boolean =>
-  isReadAnswer(fact) || (factImportance(fact) === 'beat' && !INTERMEDIATE_FACTS.has(fact.kind))
+  isReadAnswer(fact) || (factImportance(fact) === 'notable' && !INTERMEDIATE_FACTS.has(fact.kind))

@@ -90,7 +90,7 @@ export function captionsToTourSteps(captions: readonly NarratedEvent[]): TourSte
   const steps: TourStep[] = []
   for (const { at, skip, sentences, targets, isStep } of captions) {
     if (!isStep) continue
-    const notable = sentences.filter(({ weight }) => weight === 'beat')
+    const notable = sentences.filter(({ weight }) => weight === 'notable')
     const before = steps.at(-1)?.at === at ? steps.pop() : undefined
     const texts = (notable.length > 0 ? notable : sentences).map(formatStepText)
     const text = joinWithinLimit([...(before === undefined ? [] : [before.text]), ...texts])

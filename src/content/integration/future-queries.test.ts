@@ -38,7 +38,7 @@ describe('Can this entry still be lost?', () => {
   test('Figure 8 (c): an entry of an old term can, though it is on a majority (§5.4.2)', () => {
     const fork = at('figure-8', 350)
     const answer = analyzeEntryLoss(fork, entry(2, 2))
-    expect(answer).toMatchObject({ fate: 'open', rulesIntact: true, holders: [1, 2, 3] })
+    expect(answer).toMatchObject({ outcome: 'open', rulesIntact: true, holders: [1, 2, 3] })
     expect(answer.found).toMatchObject({ leader: 5, term: 5 })
     const future = answer.found?.future
     expect(future !== undefined && getEntryOutcome(replayFuture(fork, future), entry(2, 2))).toBe('replaced')
@@ -47,7 +47,7 @@ describe('Can this entry still be lost?', () => {
   test('once an entry of the leader’s own term is committed, both are safe', () => {
     for (const name of [entry(2, 2), entry(3, 4)])
       expect(analyzeEntryLoss(at('figure-8', 420), name)).toMatchObject({
-        fate: 'committed',
+        outcome: 'committed',
         found: null,
         tried: 0,
       })
@@ -70,7 +70,7 @@ describe('Can this entry still be lost?', () => {
     expect(isEverywhere()).toBe(true)
     const fork = new ForkPoint(setup, world.snapshot())
     const answer = analyzeEntryLoss(fork, entry(1, world.hosts[0]?.server.currentTerm ?? 0))
-    expect(answer).toMatchObject({ fate: 'open', holders: [4], found: null })
+    expect(answer).toMatchObject({ outcome: 'open', holders: [4], found: null })
     expect(describeEntryLossAnswer(answer).answer).toBe('No such future was found.')
   })
 
@@ -97,7 +97,7 @@ describe('What must happen before this is committed?', () => {
 
   test('for a leader in the minority, healing the network works', () => {
     const answer = findCommitConditions(at('minority-leader', 300), entry(2, 1))
-    expect(answer).toMatchObject({ stored: { count: 2, needed: 3 }, leader: { id: 1, hasIt: true } })
+    expect(answer).toMatchObject({ stored: { count: 2, needed: 3 }, leader: { id: 1, hasEntry: true } })
     expect(answer.found?.steps).toEqual([{ kind: 'Heal' }])
   })
 })

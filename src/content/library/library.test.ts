@@ -87,7 +87,7 @@ describe.each(SCENARIO_LIBRARY.map((entry) => [entry.id, entry] as const))('%s',
     expect(world.events).toBeLessThan(20_000)
     expect(world.halted).toBeNull()
     expect(violation !== null || notes.length > 0).toBe(violatesSafety)
-    expect(notes.map(({ kind }) => kind)).not.toContain('Untold')
+    expect(notes.map(({ kind }) => kind)).not.toContain('UndecidedKey')
     if (violation === null) expect(leaders(world).length).toBe(1)
   })
 

@@ -24,7 +24,7 @@ function formatTour({ id, scenario }: (typeof SCENARIO_LIBRARY)[number]): string
   let last = { at: 0, fact: null as Fact | null }
   const ignore = () => {}
   const fact = (recorded: Fact) => {
-    if (describeFact(recorded).weight === 'beat') last = { at: world.now, fact: recorded }
+    if (describeFact(recorded).weight === 'notable') last = { at: world.now, fact: recorded }
   }
   world.observer = { fact, event: ignore, sent: ignore, ended: ignore, redirected: ignore }
   const lines = scenario.stops.map(({ at, text }) => {

@@ -41,7 +41,7 @@ export const shouldInterruptNarration = (fact: Fact, other: Fact): boolean =>
 /** Returns a fact's priority, where 0 is the most important. */
 function rankOf(fact: Fact): number {
   const importance = factImportance(fact)
-  if (importance !== 'beat') return PRIORITY_ORDER.length + (importance === 'minor' ? 1 : 2)
+  if (importance !== 'notable') return PRIORITY_ORDER.length + (importance === 'minor' ? 1 : 2)
   const index = PRIORITY_ORDER.indexOf(fact.kind)
   return index === -1 ? PRIORITY_ORDER.length : index
 }

@@ -135,7 +135,7 @@ export const violatesGuarantee = (details: SafetyViolationDetails): boolean =>
 
 /** Reports that the linearizability check for `key` exceeded its budget and is undecided from this event on. */
 interface UndecidedKeyNote {
-  readonly kind: 'Untold'
+  readonly kind: 'UndecidedKey'
   readonly at: Micros
   readonly event: number
   readonly key: string

@@ -147,7 +147,7 @@ class ClientChecker {
     if (evidence !== null) return [{ kind: 'Linearizability', at, event, servers: [server], evidence }]
     if (this.checker.isDecidable(key) || this.undecidedKeys.includes(key)) return []
     this.undecidedKeys = [...this.undecidedKeys, key]
-    return [{ kind: 'Untold', at, event, key }]
+    return [{ kind: 'UndecidedKey', at, event, key }]
   }
 
   private stillUndecided(): readonly string[] {

@@ -51,7 +51,7 @@ test('seeking stops at the end of the run', () => {
   expect(history.world.advance()).toBe(false)
   expect(history.goTo(FAR)).toBe(true)
   expect(history.world.events).toBe(end.event + 1)
-  for (const what of ['beat', 'election', 'commit', 'act'] as const)
+  for (const what of ['notable', 'election', 'commit', 'act'] as const)
     expect(history.next(what, end.event + 1, () => false)).toBe(-1)
   expect(history.recording.facts.filter(({ fact }) => fact.kind === 'Impossible')).toHaveLength(1)
 })

@@ -173,9 +173,9 @@ export class SimulationHistory<Verdict, Note extends EventNote = EventNote> impl
    */
   record(eventCount: number, shouldYield = never): boolean {
     if (this.isRecordedAround(eventCount)) return true
-    if (this.world.events === eventCount) this.keyframes.bookmark('shown', this.keyframe(false))
+    if (this.world.events === eventCount) this.keyframes.bookmark('displayed', this.keyframe(false))
     const isDone = this.recordAround(eventCount, shouldYield)
-    if (!isDone) this.keyframes.bookmark('work', this.keyframe(false))
+    if (!isDone) this.keyframes.bookmark('recorder', this.keyframe(false))
     return isDone
   }
 
@@ -221,7 +221,7 @@ export class SimulationHistory<Verdict, Note extends EventNote = EventNote> impl
     this.latestEvents.lastEvent = { event, at, cause, what, facts: this.facts }
     this.isRecording = event === this.recording.end && !this.isFastForwarding
     if (what.kind !== 'Act') return
-    this.markLandmarks('beat', 'act')
+    this.markLandmarks('notable', 'act')
     if (event === this.count) this.interventionEvents.push(event)
   }
 
@@ -230,7 +230,7 @@ export class SimulationHistory<Verdict, Note extends EventNote = EventNote> impl
     const importance = factImportance(fact)
     const { lastEvent } = this.latestEvents
     if (importance === 'quiet' || lastEvent === null) return
-    if (importance === 'beat') this.markLandmarks('beat')
+    if (importance === 'notable') this.markLandmarks('notable')
     if (fact.kind === 'BecameLeader') this.markLandmarks('election')
     if (fact.kind === 'Committed') this.markLandmarks('commit')
     const { event, at, cause } = lastEvent

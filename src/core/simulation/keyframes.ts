@@ -29,7 +29,7 @@ export interface Keyframe {
  * Names the two keyframes that are pinned while recording in slices: the displayed position and the
  * recorder's.
  */
-export type KeyframeBookmark = 'shown' | 'work'
+export type KeyframeBookmark = 'displayed' | 'recorder'
 
 interface SizedKeyframe extends Keyframe {
   /** Estimated memory that is not shared with earlier keyframes. */

@@ -57,11 +57,14 @@ describe('a long history', () => {
       expect(length).toBeGreaterThanOrEqual(BUDGET.records)
       expect(length).toBeLessThan(most + 10)
     }
-    const { made, remade } = history['keyframes'] as unknown as Record<'made' | 'remade', unknown[]>
-    expect(made.length).toBeGreaterThan(10)
-    expect(made.length).toBeLessThan(EVENTS / 256 / 1.5)
+    const { firstPass, replayed } = history['keyframes'] as unknown as Record<
+      'firstPass' | 'replayed',
+      unknown[]
+    >
+    expect(firstPass.length).toBeGreaterThan(10)
+    expect(firstPass.length).toBeLessThan(EVENTS / 256 / 1.5)
     for (let events = EVENTS; events > 0; events -= 50) history.seek(events)
-    expect(remade.length).toBeLessThan(20)
+    expect(replayed.length).toBeLessThan(20)
   })
 
   test.each([0, 1, 700, 4321, 4320, 11_999, 8000, 12_000])(
@@ -112,7 +115,7 @@ describe('a long history', () => {
       return found
     }
     expect(events('act')).toEqual(whole.interventionEvents)
-    for (const what of ['beat', 'election', 'commit', 'act'] as const) {
+    for (const what of ['notable', 'election', 'commit', 'act'] as const) {
       const all = events(what)
       for (const from of [EVENTS, 7777, 4000, 900, 1, 0]) {
         expect(history.lastBefore(what, from)).toBe(all.findLast((event) => event < from - 1) ?? -1)

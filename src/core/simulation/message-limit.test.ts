@@ -77,7 +77,7 @@ describe('a run with too many in-flight messages', () => {
       records: MIN_RETAINED_RECORDS,
     })
     history.goTo(FAR)
-    const keyframes: readonly Keyframe[] = history['keyframes']['made']
+    const keyframes: readonly Keyframe[] = history['keyframes']['firstPass']
     expect(keyframes.length).toBeGreaterThan(5)
     let held = 0
     for (const { state } of keyframes) held += state.network.flights.size

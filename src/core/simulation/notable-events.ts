@@ -7,7 +7,7 @@ import type { FactRecord } from './records.ts'
  * How prominently a fact is shown. Stepping stops at `notable` facts, `minor` ones appear only in the event
  * log, and `quiet` ones are routine traffic that is not recorded.
  */
-export type FactImportance = 'beat' | 'minor' | 'quiet'
+export type FactImportance = 'notable' | 'minor' | 'quiet'
 
 /** Fact kinds that are always minor, regardless of their fields. */
 const MINOR: ReadonlySet<Fact['kind']> = new Set<Fact['kind']>([
@@ -67,28 +67,28 @@ export function factImportance(fact: Fact): FactImportance {
   if (QUIET.has(fact.kind)) return 'quiet'
   switch (fact.kind) {
     case 'VoteGranted':
-      return fact.again ? 'quiet' : 'beat'
+      return fact.again ? 'quiet' : 'notable'
     case 'TermAdopted':
-      return fact.role === 'leader' || fact.role === 'candidate' ? 'beat' : 'minor'
+      return fact.role === 'leader' || fact.role === 'candidate' ? 'notable' : 'minor'
     case 'EntriesSent':
       return fact.why === 'Unanswered' ? 'quiet' : 'minor'
     case 'SnapshotSent':
       if (fact.why === 'Unanswered') return 'quiet'
-      return fact.why === 'NextChunk' ? 'minor' : 'beat'
+      return fact.why === 'NextChunk' ? 'minor' : 'notable'
     case 'MessageDuplicated':
-      return fact.byHand ? 'beat' : 'minor'
+      return fact.byHand ? 'notable' : 'minor'
     case 'MessageLost':
-      if (fact.why === 'Dropped') return 'beat'
+      if (fact.why === 'Dropped') return 'notable'
       return fact.why === 'Cut' || fact.why === 'ServerDown' ? 'quiet' : 'minor'
     default:
-      return 'beat'
+      return 'notable'
   }
 }
 
 /**
  * A kind of event that playback can jump to: any notable event, an election win, a commit or an intervention.
  */
-export type LandmarkKind = 'beat' | 'election' | 'commit' | 'act'
+export type LandmarkKind = 'notable' | 'election' | 'commit' | 'act'
 
 /**
  * One simulation event, with its index, time, trigger and facts. `cause` is the index of the event that led
@@ -116,7 +116,7 @@ export interface LatestEvents {
 export const INITIAL_LATEST_EVENTS: LatestEvents = {
   lastEvent: null,
   notable: null,
-  last: { beat: -1, election: -1, commit: -1, act: -1 },
+  last: { notable: -1, election: -1, commit: -1, act: -1 },
 }
 
 /** Returns a copy of a `LatestEvents` record that can be updated without affecting the original. */

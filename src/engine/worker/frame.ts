@@ -98,7 +98,7 @@ function buildSafetyFrame({ notes, end, world }: CheckedHistory): SafetyFrame {
   const last = end !== null && end.event < world.events ? end.verdict : null
   const all: readonly CheckerNote[] = last === null ? past : [...past, last]
   const violations = all.filter(
-    (note): note is SafetyViolation => note.kind !== 'Untold' && violatesGuarantee(note),
+    (note): note is SafetyViolation => note.kind !== 'UndecidedKey' && violatesGuarantee(note),
   )
   const broken = violations.map(({ kind }) => kind)
   const stops = violations.map(({ event }) => event)
@@ -110,7 +110,7 @@ function buildSafetyFrame({ notes, end, world }: CheckedHistory): SafetyFrame {
 /** Returns the most serious violation detected at event index `event`, or `null` if there is none. */
 export function findViolationAtEvent({ notes, end }: CheckedHistory, event: number): SafetyViolation | null {
   if (end !== null && end.event === event && end.verdict !== null) return end.verdict
-  const here = notes.flatMap((note) => (note.event === event && note.kind !== 'Untold' ? [note] : []))
+  const here = notes.flatMap((note) => (note.event === event && note.kind !== 'UndecidedKey' ? [note] : []))
   return here.find(violatesGuarantee) ?? here[0] ?? null
 }
 

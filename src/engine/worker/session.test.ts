@@ -207,7 +207,7 @@ const ACTIONS: readonly ((ui: FakeUi, random: SeededTestRandom) => void)[] = [
   (ui, random) => ui.show({ kind: 'events', events: Math.max(0, ui.frame.events + random.below(5) - 2) }),
   (ui, random) => {
     const direction = random.pick([1, -1] as const)
-    const what = direction === 1 ? 'beat' : random.pick(['beat', 'election', 'commit', 'act'] as const)
+    const what = direction === 1 ? 'notable' : random.pick(['notable', 'election', 'commit', 'act'] as const)
     const { events } = ui.session.find({ what, from: ui.frame.events, direction })
     // Sometimes ignore the result. Either branch syncs the records.
     if (events !== null && random.below(2) === 0) ui.show({ kind: 'events', events })

@@ -111,5 +111,5 @@ function advance(run: Run, endAction: TourEndAction | null): void {
   if (revealAnswerOrAdvanceTour(run)) return
   if (!tour.isOver && isAtTourStep(run, tour)) finishTour(run)
   else if (tour.isOver && endAction !== null) endAction.onSelect()
-  else void seekToLandmark(run, 'beat', 1)
+  else void seekToLandmark(run, 'notable', 1)
 }

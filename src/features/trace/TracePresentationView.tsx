@@ -29,7 +29,7 @@ export function TracePresentationView() {
   const isIdle = useIsPointerIdle()
   const box = useRef<HTMLDivElement>(null)
   useShrinkTextToFit(box)
-  const go = (direction: 1 | -1) => void seekToLandmark(run, 'beat', direction, problemPositions)
+  const go = (direction: 1 | -1) => void seekToLandmark(run, 'notable', direction, problemPositions)
   useKeyboardCommands({
     bindings: createPresenterBindings(
       () => go(1),

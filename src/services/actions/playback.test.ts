@@ -225,22 +225,22 @@ describe('steps made faster than frames arrive', () => {
 
   test('accumulate when moving between notable events', async () => {
     seekToStart(run)
-    void seekToLandmark(run, 'beat', 1)
+    void seekToLandmark(run, 'notable', 1)
     await respondToAll()
     const first = frame().events
-    void seekToLandmark(run, 'beat', 1)
-    void seekToLandmark(run, 'beat', 1)
+    void seekToLandmark(run, 'notable', 1)
+    void seekToLandmark(run, 'notable', 1)
     await respondToAll()
     const third = frame().events
     expect(third).toBeGreaterThan(first)
     seekToEvent(run, 200)
     await respondToAll()
     seekToStart(run)
-    for (let i = 0; i < 3; i++) void seekToLandmark(run, 'beat', 1)
+    for (let i = 0; i < 3; i++) void seekToLandmark(run, 'notable', 1)
     await respondToAll()
     expect(frame().events).toBe(third)
-    void seekToLandmark(run, 'beat', -1)
-    void seekToLandmark(run, 'beat', -1)
+    void seekToLandmark(run, 'notable', -1)
+    void seekToLandmark(run, 'notable', -1)
     await respondToAll()
     expect(frame().events).toBe(first)
   })
@@ -289,7 +289,7 @@ describe('steps made faster than frames arrive', () => {
   })
 
   test('still work after a worker failure', async () => {
-    void seekToLandmark(run, 'beat', 1)
+    void seekToLandmark(run, 'notable', 1)
     await flushTasks()
     port.onerror?.({ message: 'injected error' })
     run.restart()

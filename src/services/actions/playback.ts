@@ -79,7 +79,7 @@ export function stepByTime(run: Run, by: number): void {
 }
 
 const LANDMARK_NAMES: Readonly<Record<Landmark, string>> = {
-  beat: 'event worth a stop',
+  notable: 'event worth a stop',
   election: 'election',
   commit: 'commit',
   act: 'intervention',

@@ -146,7 +146,7 @@ export const CORE_COMMANDS: readonly UiCommand[] = [
 /** Moves to the next (1) or previous (−1) tour step or, if there is none, notable event. */
 export function stepMainEvent(run: Run, direction: 1 | -1): void {
   const moved = direction === 1 ? revealAnswerOrAdvanceTour(run) : stepTour(run, -1)
-  if (!moved) void seekToLandmark(run, 'beat', direction)
+  if (!moved) void seekToLandmark(run, 'notable', direction)
 }
 
 /** Whether Escape has a tool or a selection to close before it may leave the view. */

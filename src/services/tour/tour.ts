@@ -219,7 +219,7 @@ export function stepTour(run: Run, by: 1 | -1): boolean {
   const tour = getTourStore(run).getState()
   // While suspended, Next goes to the next notable event and Back resumes the tour.
   if (isTourSuspended(run, tour)) {
-    void (by === 1 ? seekToLandmark(run, 'beat', 1) : returnToTourStep(run))
+    void (by === 1 ? seekToLandmark(run, 'notable', 1) : returnToTourStep(run))
     return true
   }
   // Pressing Next during a transition skips to its end.

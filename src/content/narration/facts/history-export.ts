@@ -37,7 +37,7 @@ export function formatHistoryAsMermaid(
     // Keep notes short by using only the emphasized text, without the explanation.
     const strong = parts.filter((part) => part.strong === true)
     const text = (strong.length > 0 ? strong : parts).map((part) => part.text).join(' ')
-    return weight === 'beat' && subject !== ''
+    return weight === 'notable' && subject !== ''
       ? [{ event, text: `Note over ${subject}: ${escapeMermaid(text)}` }]
       : []
   })

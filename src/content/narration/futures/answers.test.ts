@@ -74,7 +74,7 @@ test('states what must happen before explaining why', () => {
   const old = {
     ...commit,
     stored: { ...twoOfFive, count: 3 },
-    leader: { id: serverId(1), term: term(4), hasIt: true },
+    leader: { id: serverId(1), term: term(4), hasEntry: true },
   }
   expect(
     text(

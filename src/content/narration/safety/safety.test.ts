@@ -166,7 +166,7 @@ test('derives each safety property’s status from the checker’s results', () 
     event: 1,
   })
   expect(getSafetyPropertyStatus('ExactlyOnce', { ...nothing, notes })).toMatchObject({ kind: 'holds' })
-  const untold = [{ kind: 'Untold' as const, at: where.at, event: 3, key: 'y' }]
+  const untold = [{ kind: 'UndecidedKey' as const, at: where.at, event: 3, key: 'y' }]
   expect(getSafetyPropertyStatus('Linearizability', { ...nothing, notes: untold })).toMatchObject({
     kind: 'unknown',
   })

@@ -43,7 +43,7 @@ export function getSafetyPropertyStatus(
     const promised = violatesGuarantee(broken)
     return { kind: 'broken', at, event, promised, note: promised ? note : NO_SESSIONS_NOTE }
   }
-  const keys = notes.flatMap((entry) => (entry.kind === 'Untold' ? [entry.key] : []))
+  const keys = notes.flatMap((entry) => (entry.kind === 'UndecidedKey' ? [entry.key] : []))
   if (id !== 'Linearizability' || keys.length === 0) return { kind: 'holds', note }
   const caveat = `Undecided for ${keys.join(', ')}: too many concurrent commands. It holds for all other keys.`
   return { kind: 'unknown', note: caveat }

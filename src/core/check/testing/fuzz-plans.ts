@@ -7,7 +7,7 @@ import { DEFAULT_SETTINGS, type Settings } from '../../simulation/settings.ts'
 import { ALL_INTERVENTION_KINDS } from '../../simulation/testing/observed-run.ts'
 import type { FuzzMove, FuzzPlan } from './fuzz-run.ts'
 
-const between = (min: number, max: number) => fc.integer({ min: min, max: max })
+const between = (min: number, max: number) => fc.integer({ min, max })
 const time = (min: number, max: number) => between(min, max) as fc.Arbitrary<Micros>
 const links = (latency: number, chance: fc.Arbitrary<number>) => ({
   latencyMin: time(0, latency),

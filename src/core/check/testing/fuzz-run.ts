@@ -99,7 +99,7 @@ export class FuzzRun {
       this.mayBeNonLinearizable = true
       return !note.promised
     }
-    return note.kind === 'Untold' || (note.kind === 'Linearizability' && this.mayBeNonLinearizable)
+    return note.kind === 'UndecidedKey' || (note.kind === 'Linearizability' && this.mayBeNonLinearizable)
   }
 
   private recordViolation(violation: SafetyViolation | null): void {

@@ -75,10 +75,10 @@ describe('command batching (Thesis §10.2.2)', () => {
 
   it('a heartbeat reply does not flush the open batch', () => {
     const bench = establishedLeader({ settings }).step({ kind: 'Heartbeat' })
-    const beats = bench.sent('AppendEntries')
-    expect(beats).toHaveLength(2)
+    const heartbeats = bench.sent('AppendEntries')
+    expect(heartbeats).toHaveLength(2)
     bench.receive(...requests(1)).clearEffects()
-    bench.receive(...beats.map((beat) => appendReply(beat)))
+    bench.receive(...heartbeats.map((rpc) => appendReply(rpc)))
     expect(bench.sent('AppendEntries')).toEqual([])
     bench.wait(20_000)
     expect(bench.factsOfKind('BatchSent')).toHaveLength(1)

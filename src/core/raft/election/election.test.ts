@@ -54,7 +54,7 @@ describe('starting an election (§5.2)', () => {
     bench.step({ kind: 'ElectionTimeout' })
     expect(bench.server).toMatchObject({ role: 'leader', currentTerm: 4 })
     expect(bench.effects).toMatchObject([
-      { kind: 'told', fact: { kind: 'LeaderHasNoElectionTimer', term: 4 } },
+      { kind: 'emitted', fact: { kind: 'LeaderHasNoElectionTimer', term: 4 } },
     ])
   })
 

@@ -31,7 +31,7 @@ describe('a new leader’s no-op entry (§8, Thesis §6.4)', () => {
     const bench = elected({ log: '13' })
     const carried = { term: 4, prevLogIndex: 2, entries: [{ command: { kind: 'NoOp' } }] }
     expect(bench.sent('AppendEntries')).toMatchObject([2, 3].map((to) => ({ to, ...carried })))
-    expect(bench.effects.find(({ kind }) => kind !== 'told')).toMatchObject({ kind: 'stored', log: '134' })
+    expect(bench.effects.find(({ kind }) => kind !== 'emitted')).toMatchObject({ kind: 'stored', log: '134' })
   })
 
   it('commits the entries from earlier terms along with it (§5.4.2)', () => {

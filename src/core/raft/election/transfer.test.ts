@@ -172,7 +172,7 @@ describe('the target starts an election at once (Thesis §3.10)', () => {
     expect(bench.sent('PreVote')).toEqual([])
     expect(bench.sent('RequestVote')).toMatchObject([2, 3].map((to) => ({ to, term: 5, transfer: true })))
     expect(bench.factsOfKind('TimeoutNowTaken')).toMatchObject([{ leader: 2 }])
-    expect(bench.effects.find(({ kind }) => kind !== 'told')).toMatchObject({ kind: 'stored', term: 5 })
+    expect(bench.effects.find(({ kind }) => kind !== 'emitted')).toMatchObject({ kind: 'stored', term: 5 })
   })
 
   it('wins even though the voters have an active leader', () => {

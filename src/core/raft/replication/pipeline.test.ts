@@ -228,8 +228,10 @@ describe('retransmission (Thesis §10.2.2)', () => {
       bench.wait(10_000)
       if (nextServerDeadline(bench.server) <= bench.now) bench.wait(0)
       if (withEntries(bench).length > 0) break
-      const beats = bench.sent('AppendEntries').filter(({ prevLogIndex }) => prevLogIndex < (known ? 2 : 1))
-      bench.clearEffects().receive(...beats.map((beat) => appendReply(beat)))
+      const heartbeats = bench
+        .sent('AppendEntries')
+        .filter(({ prevLogIndex }) => prevLogIndex < (known ? 2 : 1))
+      bench.clearEffects().receive(...heartbeats.map((rpc) => appendReply(rpc)))
     }
     expect(sentRanges(bench)[0]).toEqual(lost[0])
   })

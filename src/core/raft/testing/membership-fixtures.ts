@@ -26,7 +26,7 @@ export const testConfiguration = (
   next: next?.map(serverId) ?? null,
 })
 
-/** Builds a configuration entry at `index` in term `of`. */
+/** Builds a configuration entry at `index` in term `entryTerm`. */
 export const configurationEntry = (
   index: number,
   entryTerm: number,

@@ -39,7 +39,7 @@ export type Unbranded<T> = T extends number
 /** A side effect of the server under test: a sent message, an emitted fact or a disk write. */
 export type RecordedEffect =
   | { readonly kind: 'sent'; readonly message: Message }
-  | { readonly kind: 'told'; readonly fact: RaftFact }
+  | { readonly kind: 'emitted'; readonly fact: RaftFact }
   | { readonly kind: 'stored'; readonly term: number; readonly votedFor: number | null; readonly log: string }
 
 /**
@@ -132,7 +132,7 @@ export class ServerTestBench {
   /** Returns the facts of the given kind emitted since the last `clearEffects`. */
   factsOfKind<Kind extends RaftFact['kind']>(kind: Kind): (RaftFact & { kind: Kind })[] {
     return this.effects.flatMap((effect) =>
-      effect.kind === 'told' && isOf(effect.fact, kind) ? [effect.fact] : [],
+      effect.kind === 'emitted' && isOf(effect.fact, kind) ? [effect.fact] : [],
     )
   }
 
@@ -153,7 +153,7 @@ export class ServerTestBench {
       settings,
       out: {
         send: (message) => this.effects.push({ kind: 'sent', message }),
-        fact: (fact) => this.effects.push({ kind: 'told', fact }),
+        fact: (fact) => this.effects.push({ kind: 'emitted', fact }),
         persist: (server) => {
           const { currentTerm, votedFor, log } = server
           if (!this.slowDisk) {

@@ -187,8 +187,8 @@ export class TraceReplaySession implements RecordedSource {
   private isLandmark(what: Landmark, step: number): boolean {
     const facts = deriveReplayFacts(this.replay, step)
     switch (what) {
-      case 'beat':
-        return facts.some((fact) => factImportance(fact) === 'beat')
+      case 'notable':
+        return facts.some((fact) => factImportance(fact) === 'notable')
       case 'election':
         return facts.some(({ kind }) => kind === 'BecameLeader')
       case 'commit':

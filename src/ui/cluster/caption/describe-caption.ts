@@ -282,4 +282,4 @@ export function findCaptionFact(
 }
 
 const isNotable = (record: FactRecord | undefined): boolean =>
-  record !== undefined && factImportance(record.fact) === 'beat'
+  record !== undefined && factImportance(record.fact) === 'notable'

@@ -36,6 +36,6 @@ export function ScreenReaderAnnouncer() {
 
 function announcementFor({ happened }: Frame, playing: boolean): string {
   const sentences = (happened?.facts ?? []).map(describeFactCached)
-  const notable = sentences.filter(({ weight }) => weight === 'beat')
+  const notable = sentences.filter(({ weight }) => weight === 'notable')
   return (notable.length > 0 || playing ? notable : sentences.slice(0, 1)).map(toPlainText).join(' ')
 }

@@ -67,7 +67,7 @@ export function buildEventListWindow(
 ): EventListWindow {
   const currentEvent = frame.events - 1
   const passesFilter = ({ fact }: FactRecord): boolean =>
-    filter === 'all' || describeFactCached(fact).weight === 'beat'
+    filter === 'all' || describeFactCached(fact).weight === 'notable'
   const end = from === null ? upTo : Math.min(upTo, from + MAX_PINNED_FACTS)
   const past: EventListRow[] = []
   let first = end

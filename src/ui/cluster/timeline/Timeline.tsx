@@ -183,10 +183,10 @@ function actionForKey(run: Run, key: string, notableOnly: boolean): (() => void)
   switch (key) {
     case 'ArrowLeft':
     case 'ArrowDown':
-      return () => (notableOnly ? void seekToLandmark(run, 'beat', -1) : stepByEvent(run, -1))
+      return () => (notableOnly ? void seekToLandmark(run, 'notable', -1) : stepByEvent(run, -1))
     case 'ArrowRight':
     case 'ArrowUp':
-      return () => (notableOnly ? void seekToLandmark(run, 'beat', 1) : stepByEvent(run, 1))
+      return () => (notableOnly ? void seekToLandmark(run, 'notable', 1) : stepByEvent(run, 1))
     case 'PageUp':
       return () => stepByTime(run, PAGE_STEP_MICROS)
     case 'PageDown':
@@ -225,7 +225,7 @@ function ViolationMarkers({ height, lanes, presenting }: ViolationMarkersProps) 
   return (
     <div className="violation-marks" ref={box}>
       {notes.map((note) => {
-        if (note.kind === 'Untold') return null
+        if (note.kind === 'UndecidedKey') return null
         const { name } = SAFETY_PROPERTY_TEXT[note.kind]
         return (
           <button
