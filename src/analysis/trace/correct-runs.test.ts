@@ -56,7 +56,7 @@ const FORMS: Readonly<Record<string, (lines: Whole, seed: number) => Whole>> = {
 }
 type Whole = readonly TraceOutputLine[]
 
-const PLANS = { 'whatever is done to it': safeFuzzPlans, 'that crashes again and again': crashFuzzPlans }
+const PLANS = { 'under random faults': safeFuzzPlans, 'under repeated crashes': crashFuzzPlans }
 
 describe.each(Object.entries(PLANS))('no false positives for a correct cluster %s', (_, plans) => {
   test('in the original trace', { timeout: 3_600_000 }, () => {

@@ -48,7 +48,7 @@ const LOG_BOARD_PREVIEW: LinkPreview = {
 
 const describeLesson = ({ title, chapter, description, thumbnail }: Lesson) => ({
   title,
-  about:
+  paragraphs:
     chapter === null
       ? [description]
       : [RAFT_INTRODUCTION, 'This lesson answers one question about it, step by step.'],
@@ -57,7 +57,7 @@ const describeLesson = ({ title, chapter, description, thumbnail }: Lesson) => (
 
 const describeLecture = (lecture: Lecture) => ({
   title: lectureTitle(lecture),
-  about: [lecture.about || RAFT_INTRODUCTION, 'Follow the lecture here, and try everything yourself.'],
+  paragraphs: [lecture.about || RAFT_INTRODUCTION, 'Follow the lecture here, and try everything yourself.'],
   thumbnail: 'L1 f1 f1 f1 f1',
 })
 

@@ -54,9 +54,9 @@ export function LikelihoodPanel() {
           value={outcome}
           onChange={({ target }) => setLikelihoodOutcome(run, target.value as SampledOutcome)}
         >
-          {OUTCOMES.map((one) => (
-            <option key={one} value={one}>
-              {SAMPLED_OUTCOME_TEXT[one].label}
+          {OUTCOMES.map((choice) => (
+            <option key={choice} value={choice}>
+              {SAMPLED_OUTCOME_TEXT[choice].label}
             </option>
           ))}
         </select>

@@ -29,7 +29,7 @@ const stubSession = {
     const at = (events: number) => (events * 10_000) as Micros
     const happened = { events: 50, at: at(50), facts: [] }
     const positions = [0, 10, 20, 30, 40].map((events) => ({ events, at: at(events) }))
-    if (job.kind === 'begin') return { kind: 'plan', plan: { positions, happened, horizon: at(150) } }
+    if (job.kind === 'load') return { kind: 'plan', plan: { positions, happened, horizon: at(150) } }
     const { events, count } = job.batch
     return {
       kind: 'result',
@@ -161,7 +161,7 @@ test('changing the outcome restarts the estimate', () => {
   runToCompletion()
   setLikelihoodOutcome(run, 'violation')
   expect(state()).toMatchObject({ outcome: 'violation', phase: 'running', points: [] })
-  expect(ports[2]?.requests[0]).toMatchObject({ kind: 'begin', outcome: 'violation' })
+  expect(ports[2]?.requests[0]).toMatchObject({ kind: 'load', outcome: 'violation' })
   clearLikelihoodEstimate(run)
   setLikelihoodOutcome(run, 'no leader')
   expect(state().phase).toBe('none')

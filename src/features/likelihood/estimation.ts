@@ -94,7 +94,7 @@ class Estimation {
           notifyChunkLoadError,
         ),
       size: workerPoolSize(),
-      job: () => ({ kind: 'begin', setup: config, outcome, until }),
+      job: () => ({ kind: 'load', setup: config, outcome, until }),
       onReport: (response, worker) => this.handleResponse(response, worker),
       onFail: (message, worker, workersLeft) => this.handleFailure(message, worker, workersLeft),
     })
@@ -157,7 +157,7 @@ class Estimation {
       if (batch === null) return
       this.idle.delete(worker)
       this.assigned.set(worker, batch)
-      this.pool.post(worker, { kind: 'try', batch })
+      this.pool.post(worker, { kind: 'sample', batch })
     }
   }
 

@@ -24,29 +24,29 @@ interface Props {
   /** The entry whose safety is explained. */
   readonly cell: LogBoardCell | null
   readonly onOpen: (run: Scenario) => void
-  readonly onLose: (start: Scenario, loss: EntryLossPlan, cell: LogBoardCell) => void
+  readonly onShowLoss: (start: Scenario, loss: EntryLossPlan, cell: LogBoardCell) => void
 }
 
 /** Shows whether the logs are reachable, who can win an election, and whether the selected entry is safe. */
-export function BoardAnalysisPanel({ analysis, isStale, cell, onOpen, onLose }: Props) {
+export function BoardAnalysisPanel({ analysis, isStale, cell, onOpen, onShowLoss }: Props) {
   if (analysis === null) return <p className="board-loading">Looking at the logs…</p>
-  const { board, answer, losses } = analysis
+  const { board, result, losses } = analysis
   // A newly added entry is not in the analysis yet.
   const isAnalyzed = cell !== null && board[cell.server - 1]?.log[cell.index - 1] !== undefined
   const activeCell = isAnalyzed ? cell : findMostInstructiveEntry(analysis)
   return (
     <div className="board-results" data-stale={isStale || undefined} aria-busy={isStale}>
-      <ReachabilitySection board={board} answer={answer} onOpen={onOpen} />
-      {answer.kind !== 'impossible' && (
+      <ReachabilitySection board={board} result={result} onOpen={onOpen} />
+      {result.kind !== 'impossible' && (
         <>
-          <Candidates candidates={answer.candidates} />
+          <Candidates candidates={result.candidates} />
           {activeCell !== null && (
             <EntrySafety
               board={board}
               cell={activeCell}
-              answer={answer}
+              result={result}
               loss={losses[activeCell.server - 1]?.[activeCell.index - 1] ?? null}
-              onLose={onLose}
+              onShowLoss={onShowLoss}
             />
           )}
         </>
@@ -57,24 +57,24 @@ export function BoardAnalysisPanel({ analysis, isStale, cell, onOpen, onLose }: 
 
 function ReachabilitySection({
   board,
-  answer,
+  result,
   onOpen,
 }: {
   board: LogBoardState
-  answer: LogBoardAnalysis
+  result: LogBoardAnalysis
   onOpen: Props['onOpen']
 }) {
   return (
     <section>
       <div aria-live="polite">
-        <Verdict answer={answer} />
+        <Verdict result={result} />
       </div>
-      {answer.kind === 'possible' && (
+      {result.kind === 'possible' && (
         <div className="board-actions">
-          <Button onClick={() => onOpen(withBoardHistoryTour(buildBoardHistoryScenario(answer.replay)))}>
+          <Button onClick={() => onOpen(withBoardHistoryTour(buildBoardHistoryScenario(result.replay)))}>
             <Play aria-hidden="true" /> Watch how
           </Button>
-          <Button variant="quiet" onClick={() => onOpen(buildBoardStartScenario(board, answer.replay))}>
+          <Button variant="quiet" onClick={() => onOpen(buildBoardStartScenario(board, result.replay))}>
             Play on from here
           </Button>
         </div>
@@ -83,17 +83,17 @@ function ReachabilitySection({
   )
 }
 
-function Verdict({ answer }: { answer: LogBoardAnalysis }) {
-  if (answer.kind === 'possible')
+function Verdict({ result }: { result: LogBoardAnalysis }) {
+  if (result.kind === 'possible')
     return (
       <>
         <h2>
           <Check className="good" aria-hidden="true" /> A correct cluster can get here
         </h2>
-        <p>{describeRunToLogs(answer)}</p>
+        <p>{describeRunToLogs(result)}</p>
       </>
     )
-  if (answer.kind === 'undecided')
+  if (result.kind === 'undecided')
     return (
       <>
         <h2>
@@ -102,7 +102,7 @@ function Verdict({ answer }: { answer: LogBoardAnalysis }) {
         <p>No run that leads here was found, but there may be one.</p>
       </>
     )
-  const { text, name, rule } = explainUnreachableLogs(answer.why)
+  const { text, name, rule } = explainUnreachableLogs(result.why)
   return (
     <>
       <h2>
@@ -143,14 +143,14 @@ function Candidates({ candidates }: { candidates: readonly BoardElectionResult[]
 interface EntrySafetyProps {
   readonly board: LogBoardState
   readonly cell: LogBoardCell
-  readonly answer: Exclude<LogBoardAnalysis, { kind: 'impossible' }>
+  readonly result: Exclude<LogBoardAnalysis, { kind: 'impossible' }>
   readonly loss: EntryLossPlan | null
-  readonly onLose: Props['onLose']
+  readonly onShowLoss: Props['onShowLoss']
 }
 
-function EntrySafety({ board, cell, answer, loss, onLose }: EntrySafetyProps) {
+function EntrySafety({ board, cell, result, loss, onShowLoss }: EntrySafetyProps) {
   const { server, index } = cell
-  const status = answer.commitStatuses[server - 1]?.[index - 1] ?? null
+  const status = result.commitStatuses[server - 1]?.[index - 1] ?? null
   const description = describeEntrySafety(
     status,
     findServersWithEntry(board, cell).length,
@@ -166,9 +166,9 @@ function EntrySafety({ board, cell, answer, loss, onLose }: EntrySafetyProps) {
       <p>
         {verdict !== undefined && <b>{verdict}</b>} <GlossaryText text={rest} />
       </p>
-      {loss !== null && answer.kind === 'possible' && (
+      {loss !== null && result.kind === 'possible' && (
         <div className="board-actions">
-          <Button onClick={() => onLose(buildBoardStartScenario(board, answer.replay), loss, cell)}>
+          <Button onClick={() => onShowLoss(buildBoardStartScenario(board, result.replay), loss, cell)}>
             <Play aria-hidden="true" /> Watch it get lost
           </Button>
         </div>

@@ -17,7 +17,7 @@ export function BoardImageExport({ analysis }: { analysis: AnalyzedBoard | null 
   const image =
     font === null || analysis === null
       ? null
-      : renderBoardImage(analysis.board, { colored, solution: solved ? analysis.answer : null, font })
+      : renderBoardImage(analysis.board, { colored, solution: solved ? analysis.result : null, font })
   const save = async (saveAs: typeof saveAsPng) => {
     if (image === null) return
     await saveAs(image).catch(() => showToast('The picture could not be made. Try SVG instead.', 'bad'))

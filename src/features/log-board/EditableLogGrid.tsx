@@ -24,7 +24,7 @@ const COMMIT_STATUS_LABELS = {
 export function EditableLogGrid({ board, analysis, selected, onSelect, onChange }: Props) {
   const grid = useRef<HTMLTableElement>(null)
   const columns = Math.max(0, ...board.map(({ log }) => log.length)) + 1
-  const impossible = analysis?.board === board && analysis.answer.kind === 'impossible'
+  const impossible = analysis?.board === board && analysis.result.kind === 'impossible'
   useEffect(() => {
     // If the focus is in the grid, it follows the selection.
     if (selected === null || !document.activeElement?.matches('[data-cell]')) return
@@ -155,8 +155,8 @@ function cellAt(target: EventTarget): LogBoardCell | null {
 
 /** Returns the cells that prove the logs unreachable. Index 0 stands for the server itself. */
 function conflictingCells(board: LogBoardState, analysis: AnalyzedBoard | null): readonly LogBoardCell[] {
-  if (analysis?.board !== board || analysis.answer.kind !== 'impossible') return []
-  return analysis.answer.why.cells
+  if (analysis?.board !== board || analysis.result.kind !== 'impossible') return []
+  return analysis.result.why.cells
 }
 
 /** Returns an entry's commit status. A stale analysis is still used if the entry's term has not changed. */
@@ -165,7 +165,7 @@ function commitStatusOf(
   { server, index }: LogBoardCell,
   term: number | null,
 ) {
-  if (analysis === null || analysis.answer.kind === 'impossible') return null
+  if (analysis === null || analysis.result.kind === 'impossible') return null
   if (analysis.board[server - 1]?.log[index - 1] !== term) return null
-  return analysis.answer.commitStatuses[server - 1]?.[index - 1] ?? null
+  return analysis.result.commitStatuses[server - 1]?.[index - 1] ?? null
 }

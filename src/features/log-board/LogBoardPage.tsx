@@ -55,7 +55,7 @@ function EditableBoard({ route }: { route: RouteOf<'board'> }) {
   // Until the user selects an entry, default to the most instructive one.
   const activeCell =
     selected ??
-    (analysis === null || analysis.answer.kind === 'impossible' ? null : findMostInstructiveEntry(analysis))
+    (analysis === null || analysis.result.kind === 'impossible' ? null : findMostInstructiveEntry(analysis))
   const presenting = useUiState(isPresenting)
   useKeyboardCommands({
     only: ['presentation.toggle'],
@@ -132,7 +132,7 @@ function EditableBoard({ route }: { route: RouteOf<'board'> }) {
             isStale={analysis?.board !== board}
             cell={activeCell}
             onOpen={open}
-            onLose={requestLoss}
+            onShowLoss={requestLoss}
           />
         </aside>
         <div className="board-more">

@@ -130,7 +130,7 @@ function Questions({ logs, board: first, number }: { logs: string; board: LogBoa
             isStale={false}
             cell={cell}
             onOpen={open}
-            onLose={requestLoss}
+            onShowLoss={requestLoss}
           />
         )}
       </aside>
@@ -145,7 +145,7 @@ const focusOn = (heading: HTMLElement | null) => heading?.focus()
  * Picks the entry to ask about. Unreachable logs get one too, so that the form does not give away the answer.
  */
 function questionCell(analysis: AnalyzedBoard): LogBoardCell | null {
-  const found = analysis.answer.kind === 'impossible' ? null : findMostInstructiveEntry(analysis)
+  const found = analysis.result.kind === 'impossible' ? null : findMostInstructiveEntry(analysis)
   return (
     found ??
     (analysis.board[0]?.log.length ? { server: serverId(1), index: analysis.board[0].log.length } : null)

@@ -15,7 +15,7 @@ function analyzeEncodedLogs(encodedLogs: string) {
   const losses = board.map(({ log }, s) =>
     log.map((_, i) => findEntryLossPlan(board, { server: serverId(s + 1), index: i + 1 })),
   )
-  return { board, answer: analyzeLogBoard(board), losses }
+  return { board, result: analyzeLogBoard(board), losses }
 }
 
 test.for([
@@ -36,22 +36,22 @@ test('a server holds an entry only if all preceding entries match', () => {
 test.for(LOG_BOARD_EXAMPLES)(
   '$name is either unreachable or has a tour that ends at its logs',
   ({ name, logs }) => {
-    const { answer } = analyzeEncodedLogs(logs)
-    expect(answer.kind).toBe(name === 'Impossible logs' ? 'impossible' : 'possible')
-    if (answer.kind !== 'possible') return
-    const withTour = withBoardHistoryTour(buildBoardHistoryScenario(answer.replay))
+    const { result } = analyzeEncodedLogs(logs)
+    expect(result.kind).toBe(name === 'Impossible logs' ? 'impossible' : 'possible')
+    if (result.kind !== 'possible') return
+    const withTour = withBoardHistoryTour(buildBoardHistoryScenario(result.replay))
     expect(validateScenario(withTour)).toEqual({ ok: true, scenario: withTour })
     expect(withTour.view.at).toBe(0)
     expect(withTour.stops.at(-1)?.text).toContain('These are your logs')
-    expect(withTour.stops.at(-1)?.at).toBe(buildBoardHistoryScenario(answer.replay).view.at)
+    expect(withTour.stops.at(-1)?.at).toBe(buildBoardHistoryScenario(result.replay).view.at)
     const times = withTour.stops.map(({ at }) => at)
     expect(times).toEqual([...new Set(times)].sort((a, b) => a - b))
   },
 )
 
 test('empty logs give a tour with one step', () => {
-  const { answer } = analyzeEncodedLogs('0.0.0')
+  const { result } = analyzeEncodedLogs('0.0.0')
   expect(
-    answer.kind === 'possible' && withBoardHistoryTour(buildBoardHistoryScenario(answer.replay)).stops,
+    result.kind === 'possible' && withBoardHistoryTour(buildBoardHistoryScenario(result.replay)).stops,
   ).toHaveLength(1)
 })

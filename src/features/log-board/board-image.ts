@@ -85,7 +85,7 @@ export function renderBoardImage(
         LEFT_PX + columns * CELL_PX,
         statuses === null ? 0 : 440,
         ...annotated.map(
-          (result) => afterCells + estimateTextWidth(describeBoardCandidate(result, board.length)),
+          (election) => afterCells + estimateTextWidth(describeBoardCandidate(election, board.length)),
         ),
         ...verdictLines.map((line) => MARGIN_PX + estimateTextWidth(line)),
       ),
@@ -136,10 +136,10 @@ function renderLegend(y: number): string[] {
   ]
 }
 
-function describeReachability(answer: LogBoardAnalysis): string[] {
-  if (answer.kind === 'possible') return ['A correct cluster can get here.']
-  if (answer.kind === 'undecided') return ['Whether a correct cluster can get here is not decided.']
-  const { text: reason, rule } = explainUnreachableLogs(answer.why)
+function describeReachability(result: LogBoardAnalysis): string[] {
+  if (result.kind === 'possible') return ['A correct cluster can get here.']
+  if (result.kind === 'undecided') return ['Whether a correct cluster can get here is not decided.']
+  const { text: reason, rule } = explainUnreachableLogs(result.why)
   // One sentence per line.
   return ['A correct cluster cannot get here.', ...reason.split(/(?<=\.) /), rule]
 }

@@ -147,9 +147,9 @@ export function TermAndVoteEditor({
               }
             >
               <option value="">any term</option>
-              {terms.map((one) => (
-                <option key={one} value={one}>
-                  term {one}
+              {terms.map((choice) => (
+                <option key={choice} value={choice}>
+                  term {choice}
                 </option>
               ))}
             </select>

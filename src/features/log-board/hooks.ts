@@ -16,25 +16,27 @@ import { BoardWorkerClient } from './worker-client.ts'
 /**
  * Analyzes `board` in a worker. Returns the latest `analysis`, which is `null` at first and lags briefly
  * behind edits, and `requestLoss`, which builds a scenario in which an entry is lost and passes it to
- * `onLost`.
+ * `onLossScenario`.
  */
-export function useBoardAnalysis(board: LogBoardState, onLost: (run: Scenario) => void) {
+export function useBoardAnalysis(board: LogBoardState, onLossScenario: (run: Scenario) => void) {
   const [analysis, setAnalysis] = useState<AnalyzedBoard | null>(null)
   const client = useRef<BoardWorkerClient | null>(null)
-  const onLostRef = useRef(onLost)
-  onLostRef.current = onLost
+  const onLossScenarioRef = useRef(onLossScenario)
+  onLossScenarioRef.current = onLossScenario
   useEffect(() => {
     const opened = new BoardWorkerClient({
       onResponse: (response, { board }) =>
-        response.kind === 'lost' ? onLostRef.current(response.run) : setAnalysis({ ...response, board }),
+        response.kind === 'lossScenario'
+          ? onLossScenarioRef.current(response.run)
+          : setAnalysis({ ...response, board }),
       onFail: notifyChunkLoadError,
     })
     client.current = opened
     return () => opened.close()
   }, [])
-  useEffect(() => client.current?.request({ kind: 'answer', board }), [board])
+  useEffect(() => client.current?.request({ kind: 'analysis', board }), [board])
   const requestLoss = (start: Scenario, loss: EntryLossPlan, cell: LogBoardCell) =>
-    client.current?.request({ kind: 'lose', board, start, loss, cell })
+    client.current?.request({ kind: 'lossScenario', board, start, loss, cell })
   return { analysis, requestLoss }
 }
 

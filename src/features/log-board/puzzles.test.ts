@@ -14,7 +14,7 @@ function analyzeEncodedLogs(logs: string) {
   const losses = board.map(({ log }, s) =>
     log.map((_, i) => findEntryLossPlan(board, { server: serverId(s + 1), index: i + 1 })),
   )
-  return { board, answer: analyzeLogBoard(board), losses }
+  return { board, result: analyzeLogBoard(board), losses }
 }
 
 test("the puzzles match the generator's output and are sorted by difficulty", () => {
@@ -26,9 +26,9 @@ test("the puzzles match the generator's output and are sorted by difficulty", ()
 
 test.for(LOG_PUZZLES)('%s: correct answers are accepted and wrong ones explained', (logs) => {
   const analysis = analyzeEncodedLogs(logs)
-  const { answer } = analysis
-  if (answer.kind === 'undecided') throw new Error('it is not decided')
-  if (answer.kind === 'impossible') {
+  const { result } = analysis
+  if (result.kind === 'undecided') throw new Error('it is not decided')
+  if (result.kind === 'impossible') {
     expect(explainPuzzleMistakes({ ...EMPTY_PUZZLE_GUESS, isReachable: false }, analysis, null)).toEqual([])
     expect(explainPuzzleMistakes({ ...EMPTY_PUZZLE_GUESS, isReachable: true }, analysis, null)).toHaveLength(
       1,
@@ -37,8 +37,8 @@ test.for(LOG_PUZZLES)('%s: correct answers are accepted and wrong ones explained
   }
   const cell = findMostInstructiveEntry(analysis)
   const commitStatus =
-    cell === null ? null : (answer.commitStatuses[cell.server - 1]?.[cell.index - 1] ?? null)
-  const winners = answer.candidates.filter(({ wins }) => wins).map(({ server }) => server)
+    cell === null ? null : (result.commitStatuses[cell.server - 1]?.[cell.index - 1] ?? null)
+  const winners = result.candidates.filter(({ wins }) => wins).map(({ server }) => server)
   const correctGuess = { isReachable: true, winners, commitStatus }
   expect(isPuzzleGuessComplete(correctGuess, cell)).toBe(true)
   expect(explainPuzzleMistakes(correctGuess, analysis, cell)).toEqual([])

@@ -63,19 +63,19 @@ export function explainPuzzleMistakes(
   analysis: AnalyzedBoard,
   cell: LogBoardCell | null,
 ): string[] {
-  const { answer, board, losses } = analysis
-  if (answer.kind === 'impossible')
-    return isReachable ? [`These logs cannot occur. ${explainUnreachableLogs(answer.why).text}`] : []
-  if (answer.kind === 'undecided') return []
-  if (isReachable === false) return [`These logs can occur. ${describeLeaderHistory(answer.history)}`]
-  const winnerMistakes = answer.candidates
+  const { result, board, losses } = analysis
+  if (result.kind === 'impossible')
+    return isReachable ? [`These logs cannot occur. ${explainUnreachableLogs(result.why).text}`] : []
+  if (result.kind === 'undecided') return []
+  if (isReachable === false) return [`These logs can occur. ${describeLeaderHistory(result.history)}`]
+  const winnerMistakes = result.candidates
     .filter(({ server, wins }) => wins !== winners.includes(server))
     .map(
       (candidate) =>
         `${formatNodeName(candidate.server)} ${describeBoardCandidate(candidate, board.length)}.`,
     )
   const actualStatus =
-    cell === null ? null : (answer.commitStatuses[cell.server - 1]?.[cell.index - 1] ?? null)
+    cell === null ? null : (result.commitStatuses[cell.server - 1]?.[cell.index - 1] ?? null)
   if (cell === null || actualStatus === null || actualStatus === commitStatus) return winnerMistakes
   const loss = losses[cell.server - 1]?.[cell.index - 1] ?? null
   const holders = findServersWithEntry(board, cell).length

@@ -10,7 +10,7 @@ import {
 } from './setting-scale.ts'
 
 interface Props {
-  readonly row: NumericSettingDefinition
+  readonly definition: NumericSettingDefinition
   readonly descriptionId: string
   readonly value: number
   readonly disabled: boolean
@@ -22,8 +22,8 @@ interface Props {
 
 /** Edits a numeric setting with a slider for round values and a text field for exact ones. */
 export function NumberSettingInput(props: Props) {
-  const { row, value, disabled, onDraft, onCommit } = props
-  const values = useMemo(() => listSliderValues(row), [row])
+  const { definition, value, disabled, onDraft, onCommit } = props
+  const values = useMemo(() => listSliderValues(definition), [definition])
   const commit = () => onCommit(value)
   return (
     <div className="setting-number">
@@ -33,9 +33,9 @@ export function NumberSettingInput(props: Props) {
         max={values.length - 1}
         value={nearestSliderIndex(values, value)}
         disabled={disabled}
-        aria-label={row.label}
+        aria-label={definition.label}
         aria-describedby={props.descriptionId}
-        aria-valuetext={formatSettingWithUnit(row, value)}
+        aria-valuetext={formatSettingWithUnit(definition, value)}
         onChange={({ currentTarget }) => onDraft(values[Number(currentTarget.value)] ?? value)}
         onPointerUp={commit}
         onPointerCancel={commit}
@@ -43,18 +43,18 @@ export function NumberSettingInput(props: Props) {
         onKeyDown={({ key }) => key === 'Enter' && commit()}
       />
       <NumberField {...props} />
-      <span className="setting-unit">{row.unit}</span>
+      <span className="setting-unit">{definition.unit}</span>
     </div>
   )
 }
 
-function NumberField({ row, descriptionId, value, disabled, onDraft, onCommit }: Props) {
+function NumberField({ definition, descriptionId, value, disabled, onDraft, onCommit }: Props) {
   /** The uncommitted input, or `null` when not editing. */
   const [text, setText] = useState<string | null>(null)
-  const isInvalid = text !== null && parseSettingInput(row, text) === null
+  const isInvalid = text !== null && parseSettingInput(definition, text) === null
   const draft = (next: string) => {
     setText(next)
-    const found = parseSettingInput(row, next)
+    const found = parseSettingInput(definition, next)
     if (found !== null) onDraft(found)
   }
   const commit = () => {
@@ -65,7 +65,9 @@ function NumberField({ row, descriptionId, value, disabled, onDraft, onCommit }:
     if (event.key === 'Enter') commit()
     if (event.key !== 'ArrowUp' && event.key !== 'ArrowDown') return
     event.preventDefault()
-    draft(formatSettingNumber(row, stepSettingValue(row, value, event.key === 'ArrowUp' ? 1 : -1)))
+    draft(
+      formatSettingNumber(definition, stepSettingValue(definition, value, event.key === 'ArrowUp' ? 1 : -1)),
+    )
   }
   return (
     <>
@@ -73,9 +75,9 @@ function NumberField({ row, descriptionId, value, disabled, onDraft, onCommit }:
         className="field"
         inputMode="decimal"
         autoComplete="off"
-        value={text ?? formatSettingNumber(row, value)}
+        value={text ?? formatSettingNumber(definition, value)}
         disabled={disabled}
-        aria-label={row.label}
+        aria-label={definition.label}
         aria-describedby={descriptionId}
         aria-invalid={isInvalid}
         onChange={({ currentTarget }) => draft(currentTarget.value)}
@@ -84,7 +86,8 @@ function NumberField({ row, descriptionId, value, disabled, onDraft, onCommit }:
       />
       {isInvalid && (
         <p className="setting-error" role="alert">
-          From {formatSettingWithUnit(row, row.min)} to {formatSettingWithUnit(row, row.max)}.
+          From {formatSettingWithUnit(definition, definition.min)} to{' '}
+          {formatSettingWithUnit(definition, definition.max)}.
         </p>
       )}
     </>

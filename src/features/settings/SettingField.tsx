@@ -12,7 +12,7 @@ import { NumberSettingInput } from './NumberSettingInput.tsx'
 import { formatSettingWithUnit } from './setting-scale.ts'
 
 interface Props {
-  readonly row: SettingDefinition
+  readonly definition: SettingDefinition
   readonly value: Settings[keyof Settings]
   readonly defaultValue: Settings[keyof Settings]
   readonly disabled: boolean
@@ -29,42 +29,48 @@ interface Props {
 
 /** Renders one setting with its label, input, description, reset button and warnings. */
 export const SettingField = memo(function SettingField(props: Props) {
-  const { row, value, defaultValue, disabled, unsafe, warned, warning, onDraft, onCommit } = props
+  const { definition, value, defaultValue, disabled, unsafe, warned, warning, onDraft, onCommit } = props
   const id = useId()
-  const reset = () => onCommit({ [row.key]: defaultValue })
+  const reset = () => onCommit({ [definition.key]: defaultValue })
   return (
     <div className={`setting${warned ? ' warned' : ''}${unsafe ? ' unsafe' : ''}`}>
       <div className="setting-name">
-        <span id={id}>{row.label}</span>
+        <span id={id}>{definition.label}</span>
         {unsafe && <span className="setting-unsafe">unsafe</span>}
         {warned && !unsafe && <TriangleAlert aria-label="see the warning" />}
         {value !== defaultValue && (
           <Button small variant="quiet" className="setting-reset" disabled={disabled} onClick={reset}>
-            <RotateCcw aria-hidden="true" /> Default: {formatDefault(row, defaultValue)}
+            <RotateCcw aria-hidden="true" /> Default: {formatDefault(definition, defaultValue)}
           </Button>
         )}
-        {row.kind === 'switch' && (
+        {definition.kind === 'switch' && (
           <OnOffSwitch
             labelId={id}
             value={value === true}
             disabled={disabled}
-            onCommit={(on) => onCommit({ [row.key]: on })}
+            onCommit={(on) => onCommit({ [definition.key]: on })}
           />
         )}
       </div>
-      {row.kind === 'switch' ? null : row.kind === 'choice' ? (
-        <Choice row={row} labelId={id} value={value as string} disabled={disabled} onCommit={onCommit} />
+      {definition.kind === 'switch' ? null : definition.kind === 'choice' ? (
+        <Choice
+          definition={definition}
+          labelId={id}
+          value={value as string}
+          disabled={disabled}
+          onCommit={onCommit}
+        />
       ) : (
         <NumberSettingInput
-          row={row}
+          definition={definition}
           descriptionId={`${id}-about`}
           value={value as number}
           disabled={disabled}
-          onDraft={(next) => onDraft({ [row.key]: next })}
-          onCommit={(next) => onCommit({ [row.key]: next })}
+          onDraft={(next) => onDraft({ [definition.key]: next })}
+          onCommit={(next) => onCommit({ [definition.key]: next })}
         />
       )}
-      <SettingDescription id={`${id}-about`} about={row.about} rule={row.rule} />
+      <SettingDescription id={`${id}-about`} about={definition.about} rule={definition.rule} />
       {warning.split('\n').map(
         (sentence) =>
           sentence !== '' && (
@@ -100,31 +106,31 @@ function SettingDescription({
   )
 }
 
-function formatDefault(row: SettingDefinition, defaultValue: Settings[keyof Settings]): string {
-  if (row.kind === 'switch') return defaultValue === true ? 'on' : 'off'
-  if (row.kind !== 'choice') return formatSettingWithUnit(row, defaultValue as number)
-  return row.choices.find(({ value }) => value === defaultValue)?.label ?? ''
+function formatDefault(definition: SettingDefinition, defaultValue: Settings[keyof Settings]): string {
+  if (definition.kind === 'switch') return defaultValue === true ? 'on' : 'off'
+  if (definition.kind !== 'choice') return formatSettingWithUnit(definition, defaultValue as number)
+  return definition.choices.find(({ value }) => value === defaultValue)?.label ?? ''
 }
 
 interface ChoiceProps {
-  readonly row: Extract<SettingDefinition, { kind: 'choice' }>
+  readonly definition: Extract<SettingDefinition, { kind: 'choice' }>
   readonly labelId: string
   readonly value: string
   readonly disabled: boolean
   readonly onCommit: (settings: Partial<Settings>) => void
 }
 
-function Choice({ row, labelId, value, disabled, onCommit }: ChoiceProps) {
+function Choice({ definition, labelId, value, disabled, onCommit }: ChoiceProps) {
   return (
     <div className="segments setting-choice" role="radiogroup" aria-labelledby={labelId}>
-      {row.choices.map((choice) => (
+      {definition.choices.map((choice) => (
         <label key={choice.value}>
           <input
             type="radio"
-            name={row.key}
+            name={definition.key}
             checked={choice.value === value}
             disabled={disabled}
-            onChange={() => onCommit({ [row.key]: choice.value })}
+            onChange={() => onCommit({ [definition.key]: choice.value })}
           />
           <span>{choice.label}</span>
         </label>

@@ -23,7 +23,7 @@ import './settings-dialog.css'
 export function SettingsDialog() {
   return (
     <SettingsSheet
-      which="settings"
+      sheetId="settings"
       groups={ENVIRONMENT_SETTING_SECTIONS}
       noWarningsText="With these settings, a leader can keep its role."
     />
@@ -34,7 +34,7 @@ export function SettingsDialog() {
 export function RulesDialog() {
   return (
     <SettingsSheet
-      which="rules"
+      sheetId="rules"
       groups={RAFT_RULE_SECTIONS}
       noWarningsText="No setting here breaks Raft’s promises."
     />
@@ -42,7 +42,7 @@ export function RulesDialog() {
 }
 
 interface Props {
-  readonly which: Sheet
+  readonly sheetId: Sheet
   readonly groups: readonly SettingsSection[]
   readonly noWarningsText: string
 }
@@ -53,13 +53,13 @@ const BREAKABLE_GROUP = 'Rules you can break'
 const BREAKABLE_GROUP_HELP =
   'Unsafe: each switch breaks one rule, to show why Raft needs it. “On” means broken.'
 
-const SHEETS: readonly { readonly which: Sheet; readonly title: string }[] = [
-  { which: 'rules', title: 'Rules' },
-  { which: 'settings', title: 'Network and timing' },
+const SHEETS: readonly { readonly sheetId: Sheet; readonly title: string }[] = [
+  { sheetId: 'rules', title: 'Rules' },
+  { sheetId: 'settings', title: 'Network and timing' },
 ]
 
 /** Shows the cluster settings at the playhead. A change is recorded as an intervention at that time. */
-function SettingsSheet({ which, groups, noWarningsText }: Props) {
+function SettingsSheet({ sheetId, groups, noWarningsText }: Props) {
   const { settings, draft, commit, disabled } = useDraftSettings()
   const clocks = useRunState(({ frame }) => frame?.servers.map(({ clockRate }) => clockRate).join() ?? '')
   const keys = useMemo(() => groups.flatMap(({ rows }) => rows.map(({ key }) => key)), [groups])
@@ -73,7 +73,7 @@ function SettingsSheet({ which, groups, noWarningsText }: Props) {
   const differing = keys.filter((key) => settings[key] !== DEFAULT_SCENARIO_SETTINGS[key]).length
   return (
     <DialogFrame
-      title={SHEETS.find((sheet) => sheet.which === which)?.title ?? ''}
+      title={SHEETS.find((sheet) => sheet.sheetId === sheetId)?.title ?? ''}
       description="A change takes effect at the moment on the screen, and can be undone."
       shape="side"
       footer={
@@ -83,11 +83,11 @@ function SettingsSheet({ which, groups, noWarningsText }: Props) {
           canReset={!disabled && differing > 0}
           onReset={reset}
         >
-          {which === 'rules' && unsafe.length > 0 && <FeatureSlot name="safetyActions" />}
+          {sheetId === 'rules' && unsafe.length > 0 && <FeatureSlot name="safetyActions" />}
         </SheetFooter>
       }
     >
-      <SheetTabs which={which} />
+      <SheetTabs sheetId={sheetId} />
       {disabled && (
         <p className="settings-fixed">The run has ended. Go back to an earlier moment to change settings.</p>
       )}
@@ -97,16 +97,16 @@ function SettingsSheet({ which, groups, noWarningsText }: Props) {
           <h3>{name}</h3>
           {name === BREAKABLE_GROUP && <p className="settings-unsafe">{BREAKABLE_GROUP_HELP}</p>}
           {name === BREAKABLE_GROUP && unsafe.length === 0 && <FeatureSlot name="safetyActions" />}
-          {rows.map((row) => (
+          {rows.map((definition) => (
             <SettingField
-              key={row.key}
-              row={row}
-              value={settings[row.key]}
-              defaultValue={DEFAULT_SCENARIO_SETTINGS[row.key]}
+              key={definition.key}
+              definition={definition}
+              value={settings[definition.key]}
+              defaultValue={DEFAULT_SCENARIO_SETTINGS[definition.key]}
               disabled={disabled}
-              unsafe={unsafe.includes(row.key)}
-              warned={warnings.some((warning) => warning.keys.includes(row.key))}
-              warning={warningTextFor(row.key, warnings)}
+              unsafe={unsafe.includes(definition.key)}
+              warned={warnings.some((warning) => warning.keys.includes(definition.key))}
+              warning={warningTextFor(definition.key, warnings)}
               onDraft={draft}
               onCommit={commit}
             />
@@ -140,14 +140,14 @@ function ScrollToFirstUnsafe() {
 }
 
 /** Switches between the rules dialog and the settings dialog. */
-function SheetTabs({ which }: { which: Sheet }) {
+function SheetTabs({ sheetId }: { sheetId: Sheet }) {
   return (
     <nav className="segments settings-tabs" aria-label="Settings">
-      {SHEETS.map(({ which: each, title }) => (
+      {SHEETS.map(({ sheetId: each, title }) => (
         <button
           key={each}
           type="button"
-          aria-current={each === which ? 'page' : undefined}
+          aria-current={each === sheetId ? 'page' : undefined}
           onClick={() => openDialog(each)}
         >
           {title}

@@ -11,20 +11,21 @@ import {
   stepSettingValue,
 } from './setting-scale.ts'
 
-const isNumber = (row: (typeof SETTING_DEFINITIONS)[number]): row is NumericSettingDefinition =>
-  row.kind !== 'choice' && row.kind !== 'switch'
+const isNumber = (definition: (typeof SETTING_DEFINITIONS)[number]): definition is NumericSettingDefinition =>
+  definition.kind !== 'choice' && definition.kind !== 'switch'
 const rows = SETTING_DEFINITIONS.filter(isNumber)
 const latency = getSettingDefinition('latencyMin') as NumericSettingDefinition
 const loss = getSettingDefinition('loss') as NumericSettingDefinition
 
-test.for(rows.map((row) => [row.key, row] as const))(
+test.for(rows.map((definition) => [definition.key, definition] as const))(
   'the slider for %s covers its whole range and includes the default',
-  ([key, row]) => {
-    const all = listSliderValues(row)
-    expect([all[0], all.at(-1)]).toEqual([row.min, row.max])
+  ([key, definition]) => {
+    const all = listSliderValues(definition)
+    expect([all[0], all.at(-1)]).toEqual([definition.min, definition.max])
     expect(all).toEqual([...new Set(all)].toSorted((a, b) => a - b))
     expect(all).toContain(DEFAULT_SCENARIO.settings[key as keyof typeof DEFAULT_SCENARIO.settings])
-    for (const value of all) expect(parseSettingInput(row, formatSettingNumber(row, value))).toBe(value)
+    for (const value of all)
+      expect(parseSettingInput(definition, formatSettingNumber(definition, value))).toBe(value)
   },
 )
 

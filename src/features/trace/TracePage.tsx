@@ -34,7 +34,7 @@ export function TracePage() {
     <CourseLayout activeTab={PAGE_TITLE} title={PAGE_TITLE}>
       <div className="trace">
         {check.kind === 'running' ? (
-          <Progress name={check.name} share={check.share} />
+          <Progress name={check.name} fractionRead={check.fractionRead} />
         ) : (
           <TracePicker isFirst={check.kind === 'none'} />
         )}
@@ -56,11 +56,11 @@ export function TracePage() {
   )
 }
 
-function Progress({ name, share }: { name: string; share: number }) {
+function Progress({ name, fractionRead }: { name: string; fractionRead: number }) {
   return (
     <section className="trace-open" aria-label="Progress">
-      <p>{share < 1 ? `Reading ${name}` : `Comparing ${name} with the rules of Raft`}</p>
-      <progress aria-label="Read" {...(share < 1 ? { value: share } : {})} />
+      <p>{fractionRead < 1 ? `Reading ${name}` : `Comparing ${name} with the rules of Raft`}</p>
+      <progress aria-label="Read" {...(fractionRead < 1 ? { value: fractionRead } : {})} />
       <Button onClick={closeTrace}>Stop</Button>
     </section>
   )

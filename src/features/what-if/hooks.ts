@@ -99,7 +99,7 @@ export function useScenarioDiff(): DiffDescription {
     return {
       question: formatWhatIfQuestion(change),
       text: describeWhatIfChanges(change),
-      originalText: describeOriginalSettings(change.were),
+      originalText: describeOriginalSettings(change.originalSettings),
       interventions: change.added,
     }
   }, [originalScenario, variantScenario])
@@ -115,7 +115,7 @@ interface ScenarioDiff {
   /** The variant's values for the initial settings that differ. */
   readonly settings: Partial<Settings>
   /** The original's values for the same settings. */
-  readonly were: Partial<Settings>
+  readonly originalSettings: Partial<Settings>
 }
 
 /** Returns the script items and initial settings in which two scenarios differ. */
@@ -123,5 +123,5 @@ const diffScenarios = (original: Scenario, variant: Scenario): ScenarioDiff => (
   added: subtractScript(variant, original),
   left: subtractScript(original, variant),
   settings: diffSettings(original.settings, variant.settings),
-  were: diffSettings(variant.settings, original.settings),
+  originalSettings: diffSettings(variant.settings, original.settings),
 })

@@ -151,7 +151,7 @@ export class ImageRenderer {
     const [servers = '', roles = ''] = this.serializeLayers()
     const moving = recordCanvasAsSvg((context) => {
       const target = {
-        context: context,
+        context,
         palette: readStagePalette(this.container),
         sprites: null,
         layout,

@@ -6,8 +6,8 @@ import { LikelihoodWorkerSession } from './session.ts'
 test('two sessions give identical responses to the same requests', () => {
   const setup = createTestConfig({ settings: { noOp: true }, script: ELECT_S1_SCRIPT })
   const responses = [new LikelihoodWorkerSession(), new LikelihoodWorkerSession()].map((session) => [
-    session.handle({ kind: 'begin', setup, outcome: 'two leaders', until: 300_000 as Micros }),
-    session.handle({ kind: 'try', batch: { events: 5, first: 10, count: 7 } }),
+    session.handle({ kind: 'load', setup, outcome: 'two leaders', until: 300_000 as Micros }),
+    session.handle({ kind: 'sample', batch: { events: 5, first: 10, count: 7 } }),
   ])
   expect(responses[0]).toMatchObject([
     { kind: 'plan', plan: { happened: null, horizon: 1_300_000 } },
@@ -17,6 +17,6 @@ test('two sessions give identical responses to the same requests', () => {
 })
 
 test('running trials before a scenario is loaded throws', () => {
-  const job = { kind: 'try', batch: { events: 0, first: 0, count: 1 } } as const
+  const job = { kind: 'sample', batch: { events: 0, first: 0, count: 1 } } as const
   expect(() => new LikelihoodWorkerSession().handle(job)).toThrow('a scenario is loaded before trials run')
 })

@@ -10,35 +10,35 @@ import { assert, unreachable } from '../../../core/base/assert.ts'
 import type { Micros } from '../../../core/base/ids.ts'
 import type { SimulationConfig } from '../../../core/simulation/script.ts'
 
-/** A request to a likelihood worker: `begin` loads a scenario, and `try` runs a batch of trials. */
+/** A request to a likelihood worker: `load` loads a scenario, and `sample` runs a batch of trials. */
 export type LikelihoodWorkerRequest =
   /** Sample points are chosen from the history up to `until`. */
   | {
-      readonly kind: 'begin'
+      readonly kind: 'load'
       readonly setup: SimulationConfig
       readonly outcome: SampledOutcome
       readonly until: Micros
     }
-  | { readonly kind: 'try'; readonly batch: SampleBatch }
+  | { readonly kind: 'sample'; readonly batch: SampleBatch }
 
-/** A likelihood worker's response: the sample points for `begin`, or the number of hits for `try`. */
+/** A likelihood worker's response: the sample points for `load`, or the number of hits for `sample`. */
 export type LikelihoodWorkerResponse =
   | { readonly kind: 'plan'; readonly plan: SamplingPlan }
   | { readonly kind: 'result'; readonly result: SampleBatchResult }
 
-/** Handles the requests of one likelihood worker. Throws if `try` arrives before `begin`. */
+/** Handles the requests of one likelihood worker. Throws if `sample` arrives before `load`. */
 export class LikelihoodWorkerSession {
   private sampler: OutcomeSampler | null = null
 
   handle(job: LikelihoodWorkerRequest): LikelihoodWorkerResponse {
     switch (job.kind) {
-      case 'begin': {
+      case 'load': {
         const { setup, outcome, until } = job
         const plan = createSamplingPlan(setup, outcome, until)
         this.sampler = new OutcomeSampler(setup, outcome, plan.horizon)
         return { kind: 'plan', plan }
       }
-      case 'try':
+      case 'sample':
         assert(this.sampler !== null, 'a scenario is loaded before trials run')
         return { kind: 'result', result: this.sampler.runBatch(job.batch) }
       default:

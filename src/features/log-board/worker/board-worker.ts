@@ -11,10 +11,13 @@ self.onmessage = ({ data }: MessageEvent<BoardWorkerRequest>) => self.postMessag
 function handleRequest(request: BoardWorkerRequest): BoardWorkerResponse {
   const { board } = request
   switch (request.kind) {
-    case 'answer':
-      return { kind: 'answer', answer: analyzeLogBoard(board), losses: findAllLosses(board) }
-    case 'lose':
-      return { kind: 'lost', run: buildEntryLossScenario(board, request.start, request.loss, request.cell) }
+    case 'analysis':
+      return { kind: 'analysis', result: analyzeLogBoard(board), losses: findAllLosses(board) }
+    case 'lossScenario':
+      return {
+        kind: 'lossScenario',
+        run: buildEntryLossScenario(board, request.start, request.loss, request.cell),
+      }
     default:
       return unreachable(request)
   }

@@ -5,10 +5,10 @@ import type { Scenario } from '../../../core/scenario/scenario.ts'
 
 /** A request to the log board's worker: analyze a board, or demonstrate how an entry can be lost. */
 export type BoardWorkerRequest =
-  | { readonly kind: 'answer'; readonly board: LogBoardState }
+  | { readonly kind: 'analysis'; readonly board: LogBoardState }
   /** Extends `start`, a scenario that begins with the board's logs, so that the entry at `cell` is lost. */
   | {
-      readonly kind: 'lose'
+      readonly kind: 'lossScenario'
       readonly board: LogBoardState
       readonly start: Scenario
       readonly loss: EntryLossPlan
@@ -17,11 +17,12 @@ export type BoardWorkerRequest =
 
 /** The log board worker's response: an analysis, or a scenario in which the requested entry is lost. */
 export type BoardWorkerResponse =
-  ({ readonly kind: 'answer' } & BoardAnalysisResult) | { readonly kind: 'lost'; readonly run: Scenario }
+  | ({ readonly kind: 'analysis' } & BoardAnalysisResult)
+  | { readonly kind: 'lossScenario'; readonly run: Scenario }
 
 /** Everything that the worker computes about one log board. */
 interface BoardAnalysisResult {
-  readonly answer: LogBoardAnalysis
+  readonly result: LogBoardAnalysis
   /** How each entry can be lost, indexed by `[server - 1][index - 1]`, or `null` if it currently cannot be. */
   readonly losses: readonly (readonly (EntryLossPlan | null)[])[]
 }

@@ -16,8 +16,8 @@ const result = { problems: [], events: 7 } as unknown as TraceCheckResult
 
 test('a check reports progress, then its result, and terminates its worker', () => {
   startTraceCheck('a.ndjson', { kind: 'example' })
-  workers[0]?.respond({ kind: 'progress', share: 0.5 })
-  expect(currentCheck()).toEqual({ kind: 'running', name: 'a.ndjson', share: 0.5 })
+  workers[0]?.respond({ kind: 'progress', fractionRead: 0.5 })
+  expect(currentCheck()).toEqual({ kind: 'running', name: 'a.ndjson', fractionRead: 0.5 })
   workers[0]?.respond({ kind: 'checked', result })
   expect(currentCheck()).toEqual({ kind: 'open', name: 'a.ndjson', playback: null, result })
   expect(workers[0]?.isTerminated).toBe(true)
@@ -50,7 +50,7 @@ test('responses to a canceled or superseded check are ignored', () => {
   startTraceCheck('b', { kind: 'example' })
   startTraceCheck('c', { kind: 'example' })
   workers[1]?.respond({ kind: 'checked', result })
-  expect(currentCheck()).toEqual({ kind: 'running', name: 'c', share: 0 })
+  expect(currentCheck()).toEqual({ kind: 'running', name: 'c', fractionRead: 0 })
   expect(workers.map(({ isTerminated }) => isTerminated)).toEqual([true, true, false])
 })
 

@@ -17,8 +17,8 @@ import { stopReferenceRun } from './reference-run.ts'
 /** The loading and checking state of the most recently opened trace. */
 type TraceCheckState =
   | { readonly kind: 'none' }
-  /** `share` is the fraction of the file parsed so far, from 0 to 1. */
-  | { readonly kind: 'running'; readonly name: string; readonly share: number }
+  /** `fractionRead` is the fraction of the file parsed so far, from 0 to 1. */
+  | { readonly kind: 'running'; readonly name: string; readonly fractionRead: number }
   | LoadedTrace
   | { readonly kind: 'failed'; readonly name: string }
 
@@ -53,7 +53,7 @@ export function startTraceCheck(name: string, request: TraceWorkerRequest): void
   worker = port
   // Playback has a channel of its own, which speaks the same protocol as a simulation worker.
   const playback = new MessageChannel()
-  setCheck({ kind: 'running', name, share: 0 })
+  setCheck({ kind: 'running', name, fractionRead: 0 })
   port.onmessage = ({ data }) => handleResponse(name, playback.port1, data)
   port.onerror = () => fail(name)
   // In WebKit, the workers of a page opened from disk cannot read any Blob, so the page reads it for them.
@@ -69,7 +69,7 @@ function handleResponse(name: string, playbackPort: MessagePort, response: Trace
   const { check } = traceCheckStore.getState()
   switch (response.kind) {
     case 'progress':
-      return setCheck({ kind: 'running', name, share: response.share })
+      return setCheck({ kind: 'running', name, fractionRead: response.fractionRead })
     case 'parsed': {
       openPanel('trace')
       const { metadata } = response

@@ -11,8 +11,8 @@ export type TraceWorkerRequest =
 
 /** A progress update or result from the trace worker. */
 export type TraceWorkerResponse =
-  /** `share` is the fraction of the file parsed so far, from 0 to 1. */
-  | { readonly kind: 'progress'; readonly share: number }
+  /** `fractionRead` is the fraction of the file parsed so far, from 0 to 1. */
+  | { readonly kind: 'progress'; readonly fractionRead: number }
   /** Parsing is done and playback can start while the check runs. */
   | { readonly kind: 'parsed'; readonly metadata: TraceMetadata }
   | { readonly kind: 'checked'; readonly result: TraceCheckResult }

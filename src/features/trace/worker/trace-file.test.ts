@@ -8,7 +8,7 @@ const START_POSITION = { events: 0, at: 0 as Micros }
 
 async function checkFile(
   file: Blob | ArrayBuffer,
-  onProgress: (share: number) => void,
+  onProgress: (fractionRead: number) => void,
 ): Promise<TraceCheckResult> {
   const lines = new LineIndexedFile(file)
   const recording = await parseTraceFile(lines, onProgress)
@@ -36,16 +36,17 @@ test('line numbers and texts are correct across chunk boundaries', async () => {
   // Three-byte characters make a chunk end in the middle of one.
   const note = `${JSON.stringify({ t: 0, node: 1, event: 'state', note: '←'.repeat(1000) })}\n`
   const before = 700
-  const shares: number[] = []
-  const { problems, texts, events } = await checkFile(new Blob([note.repeat(before), example]), (share) =>
-    shares.push(share),
+  const fractions: number[] = []
+  const { problems, texts, events } = await checkFile(
+    new Blob([note.repeat(before), example]),
+    (fractionRead) => fractions.push(fractionRead),
   )
   const { problems: known, events: knownEvents } = await checkFile(new Blob([example]), () => undefined)
   expect(problems[0]?.line).toBe((known[0]?.line ?? 0) + before)
   expect(texts.get(problems[0]?.line ?? 0)).toBe(example.split('\n')[(known[0]?.line ?? 0) - 1])
   expect(events).toBe(knownEvents + before)
-  expect(shares.length).toBeGreaterThan(2)
-  expect(shares.at(-1)).toBe(1)
+  expect(fractions.length).toBeGreaterThan(2)
+  expect(fractions.at(-1)).toBe(1)
 })
 
 test('the list of unreadable lines is capped, but all are counted', async () => {

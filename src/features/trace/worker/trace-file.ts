@@ -17,12 +17,12 @@ const TIME_SLICE_MS = 30
 /** Parses a trace file in chunks, calling `onProgress` with the fraction read (0 to 1). */
 export async function parseTraceFile(
   lines: LineIndexedFile,
-  onProgress: (share: number) => void,
+  onProgress: (fractionRead: number) => void,
 ): Promise<ParsedTrace> {
   const parser = new TraceParser()
-  for await (const { text, share } of lines.chunks()) {
+  for await (const { text, fractionRead } of lines.chunks()) {
     parser.write(text)
-    onProgress(share)
+    onProgress(fractionRead)
   }
   return parser.end()
 }
@@ -95,7 +95,7 @@ export class LineIndexedFile {
   }
 
   /** Yields the text in chunks, with the fraction read so far, and builds the line index. */
-  async *chunks(): AsyncGenerator<{ readonly text: string; readonly share: number }> {
+  async *chunks(): AsyncGenerator<{ readonly text: string; readonly fractionRead: number }> {
     const decoder = new TextDecoder()
     const read = (start: number) => this.bytes(start, start + CHUNK_BYTES)
     let nextChunk = read(0)
@@ -107,7 +107,7 @@ export class LineIndexedFile {
       for (let at = bytes.indexOf(NEWLINE); at >= 0; at = bytes.indexOf(NEWLINE, at + 1))
         this.starts.push(start + at + 1)
       // A chunk can end inside a multibyte character.
-      yield { text: decoder.decode(bytes, { stream: end < this.size }), share: end / this.size }
+      yield { text: decoder.decode(bytes, { stream: end < this.size }), fractionRead: end / this.size }
     }
   }
 

@@ -15,7 +15,9 @@ self.onmessage = async ({ data: job, ports: [port] }: MessageEvent<TraceWorkerRe
     const lines = new LineIndexedFile(
       job.kind === 'file' ? job.file : new TextEncoder().encode(generateExampleTrace()).buffer,
     )
-    const recording = await parseTraceFile(lines, (share) => respond({ kind: 'progress', share }))
+    const recording = await parseTraceFile(lines, (fractionRead) =>
+      respond({ kind: 'progress', fractionRead }),
+    )
     const { names, events } = recording
     // Larger clusters are still checked, but do not fit on the stage.
     const canPlay = events.length > 0 && names.length <= MAX_SERVERS
