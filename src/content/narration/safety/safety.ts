@@ -221,7 +221,7 @@ const serverNameAt = (servers: readonly ServerId[], i: number): string => {
 const formatKeyValue = (key: string, value: string | null): string =>
   value === null ? `no ${key}` : `${key} = ${value}`
 
-/** Returns two sentences about a non-linearizable reply. `who` names the server that sent it. */
+/** Returns two sentences about a non-linearizable reply. `serverName` is the server that sent it. */
 function describeLinearizabilityViolation(
   { key, operation, found, possible, source }: LinearizabilityEvidence,
   serverName: string,
