@@ -309,7 +309,7 @@ export class SimulationHistory<Verdict, Note extends EventNote = EventNote> impl
   }
 
   private keyframe(isNew: boolean): Keyframe {
-    const checker = isNew ? { mark: this.checker.checkpoint() } : null
+    const checker = isNew ? { checkpoint: this.checker.checkpoint() } : null
     return { state: this.world.snapshot(), latestEvents: copyLatestEvents(this.latestEvents), checker }
   }
 
