@@ -30,11 +30,13 @@ interface Site {
 
 const test = base.extend<{ host: keyof typeof HOSTS; site: Site }>({
   host: ['GitHub Pages', { option: true }],
-  site: async ({ host }, use, info) => {
+  site: async ({ host, context }, use, info) => {
     const folder = info.outputPath('site')
     await deploy(folder, 'v1')
     const running = await HOSTS[host](folder)
     await use({ folder, ...running })
+    // A page that is still loading would log a refused connection.
+    await Promise.all(context.pages().map((page) => page.close()))
     await running.close()
     await rm(folder, { recursive: true })
   },

@@ -63,6 +63,8 @@ function collectErrors(context: BrowserContext): string[] {
   context.on('console', (message) => {
     // Caused by `serviceWorkers: 'block'` in playwright.config.ts.
     if (message.text() === 'Service Worker registration blocked by Playwright') return
+    // A performance hint that appears whenever a page takes a few seconds to use a font.
+    if (message.text().includes('.woff2 was preloaded using link preload but not used')) return
     if (['error', 'warning', 'assert'].includes(message.type()))
       errors.push(`${message.type()}: ${message.text()}`)
   })
