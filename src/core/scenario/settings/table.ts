@@ -435,7 +435,7 @@ export const SETTING_DEFINITIONS: readonly SettingDefinition[] = [
     step: 1,
     label: 'Pipelining',
     group: 'Performance',
-    about: 'How many unanswered AppendEntries may be in flight to one follower; 0 means no limit.',
+    about: 'How many unanswered AppendEntries may be in flight to one follower; 0 turns pipelining off.',
     rule: 'D 10.2.2',
   },
   {
