@@ -42,7 +42,7 @@ function SimulatorLayout() {
       <PanelErrorBoundary name="The title bar">
         <SimulatorHeader />
       </PanelErrorBoundary>
-      <main className="app-main">
+      <main className="app-main" data-side-dialog-container>
         <div className="app-stage">
           <ClusterStage />
           {hasEnded && (

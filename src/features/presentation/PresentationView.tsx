@@ -54,7 +54,7 @@ export function PresentationView({ endAction }: { endAction: TourEndAction | nul
       data-logs={shows === '' || shows.includes('logs') || isSuspended}
       data-time={hasTimeline}
     >
-      <main className="presentation-main">
+      <main className="presentation-main" data-side-dialog-container>
         <div className="presentation-stage">
           <ClusterStage />
         </div>

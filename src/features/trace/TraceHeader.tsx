@@ -20,6 +20,7 @@ export function TraceHeader() {
   const currentProblem = useCurrentTraceProblem()
   const [first] = useTraceProblems()
   const save = async (problem: LocatedTraceProblem) => {
+    // Loaded on demand, because it includes React's server renderer.
     const { downloadTraceReport } = await import('./report/html-report.tsx')
     await downloadTraceReport(run, trace, problem)
   }

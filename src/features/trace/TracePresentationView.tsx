@@ -38,7 +38,7 @@ export function TracePresentationView() {
   })
   return (
     <div className="presentation" data-idle={isIdle} data-logs data-violation={problem !== null || undefined}>
-      <main className="presentation-main">
+      <main className="presentation-main" data-side-dialog-container>
         <div className="presentation-stage">
           <ClusterStage />
         </div>

@@ -73,7 +73,7 @@ function WorkspaceLayout({ mainRun }: { mainRun: Run }) {
   return (
     <div className="app trace-workspace" data-checking={isChecking || undefined}>
       <TraceHeader />
-      <main className="app-main">
+      <main className="app-main" data-side-dialog-container>
         <div className="app-stage">
           {referenceRun === null ? (
             <ClusterStage />

@@ -54,7 +54,7 @@ function ComparisonLayout({ onExplore }: Pick<Props, 'onExplore'>) {
   return (
     <div className={presenting ? 'what-if presenting presentation' : 'what-if'}>
       <ComparisonHeader />
-      <main className="what-if-sides">
+      <main className="what-if-sides" data-side-dialog-container>
         <ComparisonPane side={0} onExplore={onExplore} />
         <RunContext value={comparison.variant}>
           <ComparisonPane side={1} onExplore={onExplore} />

@@ -20,7 +20,7 @@ interface Props {
 }
 
 /** Matches the main area of each layout, into which `side` dialogs are portaled. */
-const SIDE_CONTAINER_SELECTOR = '.app-main, .what-if-sides, .presentation-main, .speaker'
+const SIDE_CONTAINER_SELECTOR = '[data-side-dialog-container]'
 
 /**
  * The shared dialog shell: title, close button, scrolling body and optional footer. It is open while mounted.

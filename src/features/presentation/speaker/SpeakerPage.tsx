@@ -53,7 +53,7 @@ export function SpeakerPage({ presentationId }: { presentationId: string }) {
   if (status === null) return <Disconnected />
   return (
     <RunContext value={run}>
-      <div className="speaker">
+      <div className="speaker" data-side-dialog-container>
         <main className="speaker-stage">
           <ClusterStage />
         </main>
