@@ -109,7 +109,7 @@ const RAFT_IN_45_MINUTES: Lecture = {
     lessonPart('raft-in-three-minutes', 'Ask first: who has lost data because one machine died?'),
     lessonPart('who-decides-who-leads'),
     lessonPart('two-ask-at-once'),
-    lessonPart('two-leaders', 'Let the hall vote by raised hands before you show the answer.'),
+    lessonPart('two-leaders', 'Ask the audience for a show of hands before you show the answer.'),
     lessonPart('when-is-a-command-safe'),
     lessonPart('which-can-win', 'Give two minutes to neighbours to agree on an answer.'),
     lessonPart('whose-log-is-right'),

@@ -96,7 +96,7 @@ export function LikelihoodPanel() {
         </>
       )}
       <p className="safety-explanation">
-        From moments along its history the scenario goes on a few hundred times, each time with other luck:
+        From moments along its history the scenario goes on a few hundred times, each time with another seed:
         what has been drawn by then stays, such as timers that run and messages on their way; all later chance
         is drawn anew. The scenario’s own interventions stay.
       </p>

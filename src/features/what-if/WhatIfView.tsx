@@ -136,7 +136,7 @@ function ComparisonFooter() {
         <SimulationClock run={comparison.original} />
       </div>
       <p className="what-if-note">
-        One clock and the same luck on both sides: what differs comes from the change.
+        Both runs share a clock and a random seed, so only your change sets them apart.
       </p>
       <DifferenceButtons />
     </section>
