@@ -5,6 +5,7 @@ import { CommandButton } from '../../ui/components/CommandButton.tsx'
 import { formatCount } from '../../ui/components/format.ts'
 import { ToastRegion } from '../../ui/components/ToastRegion.tsx'
 import { useRun } from '../../ui/hooks/run-context.ts'
+import { downloadTraceReport } from './report/html-report.tsx'
 import { startReferenceRun } from './state/reference-run.ts'
 import { closeTrace } from './state/trace-check.ts'
 import type { LocatedTraceProblem } from './worker/protocol.ts'
@@ -20,8 +21,6 @@ export function TraceHeader() {
   const currentProblem = useCurrentTraceProblem()
   const [first] = useTraceProblems()
   const save = async (problem: LocatedTraceProblem) => {
-    // Loaded on demand, because it includes React's server renderer.
-    const { downloadTraceReport } = await import('./report/html-report.tsx')
     await downloadTraceReport(run, trace, problem)
   }
   const { input, choose } = useTraceFilePicker()
