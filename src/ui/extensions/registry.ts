@@ -63,10 +63,10 @@ export interface PanelDefinition {
 
 /** An operation on one server, shown on the stage and in the inspector. */
 export interface ServerAction {
-  /** Unique among the actions of a server. */
+  /** The action's identifier, unique among a server's actions. */
   readonly kind: string
   readonly label: string
-  /** Used where the context does not name the server. Defaults to the label followed by the server's name. */
+  /** The label for places that do not name the server. Defaults to `label` followed by the server's name. */
   readonly fullLabel?: string
   readonly icon: LucideIcon
   /** The key that applies the action to the selected server. */

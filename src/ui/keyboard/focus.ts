@@ -7,7 +7,7 @@ interface FocusRecord {
   readonly name: string
 }
 
-/** Long enough to reach back to before a dialog was opened. */
+/** The number of previously focused elements to remember. */
 const MAX_HISTORY_LENGTH = 50
 
 const FALLBACK_SELECTOR = '.stage'

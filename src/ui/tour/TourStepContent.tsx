@@ -102,7 +102,7 @@ function Reply({ text }: { text: string }) {
   )
 }
 
-/** On a small screen, the reply may appear below the visible area. */
+/** Scrolls the feedback on an answer into view. */
 const revealReply = (element: Element | null) => element?.scrollIntoView({ block: 'nearest' })
 
 /** Joins the explanations of the chosen option and the correct one, omitting a duplicate. */

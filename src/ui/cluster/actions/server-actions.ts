@@ -205,13 +205,13 @@ export function listServerLinks({ servers, cuts }: Frame, id: ServerId) {
     .map(({ from, to }) => ({ from, to, isCut: cuts.some((cut) => cut[0] === from && cut[1] === to) }))
 }
 
-/** `null` means the cluster-wide disk latency. */
+/** The disk latencies offered for a server, in µs. `null` selects the cluster-wide latency. */
 const DISK_LATENCY_CHOICES: readonly (Micros | null)[] = [
   null,
   ...[0, 2, 5, 10, 20, 50, 100, 200].map(millis),
 ]
 
-/** In thousandths of real speed. */
+/** The clock speeds offered for a server, where 1000 is normal speed. */
 const CLOCK_RATE_CHOICES: readonly number[] = [500, 800, 1000, 1200, 2000]
 
 /** Appends the current value if it is not a standard choice, since a scenario can set any value. */

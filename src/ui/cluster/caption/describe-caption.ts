@@ -98,7 +98,7 @@ function stillHolds(fact: Fact, frame: Frame): boolean | null {
   }
 }
 
-/** `stillHolds` for a fact about a running server. */
+/** Whether a fact about a running server is still true in `frame`, or `null` if unknown. */
 function holdsForServer(fact: Fact, server: ServerFrame, frame: Frame): boolean | null {
   const { id, role, currentTerm, lastIndex, members, leaderState } = server
   const isSameTerm = 'term' in fact && fact.term === currentTerm

@@ -7,7 +7,7 @@ import { useRun } from '../../hooks/run-context.ts'
 import '../../components/controls.css'
 import './clients.css'
 
-/** Shared by all command boxes, oldest first. */
+/** Previously sent commands, oldest first. Shared by all command boxes. */
 const commandHistory: string[] = []
 const MAX_HISTORY_LENGTH = 50
 

@@ -3,7 +3,7 @@ import { type RefObject, useCallback, useLayoutEffect, useRef, useState } from '
 /** Space below the current event, for the rows that follow it. */
 const SPACE_BELOW_PX = 104
 const MIN_ROW_HEIGHT_PX = 29
-/** Scroll positions are subject to subpixel rounding. */
+/** The tolerance for comparing scroll positions, which browsers round. */
 const SCROLL_TOLERANCE_PX = 6
 /**
  * A scroll this soon after an input event is attributed to the user, rather than to rows being added or

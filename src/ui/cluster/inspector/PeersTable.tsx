@@ -56,7 +56,7 @@ export function PeersTable({ server, settings }: Props) {
   )
 }
 
-/** Omits the columns for features that are disabled. */
+/** Returns the columns of a leader's peer table, omitting those of disabled features. */
 function leaderColumns({ lastIndex, peers, state }: ServerFrame, settings: Settings): Column[] {
   const isRunning = state === 'up'
   const columns: Column[] = [

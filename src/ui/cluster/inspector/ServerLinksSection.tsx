@@ -93,7 +93,10 @@ interface LinkFormProps {
 
 type Key = keyof LinkSettings
 
-/** `scale` converts display units (ms, percent) to stored units (µs, parts per million). */
+/**
+ * The link form's inputs. `scale` converts display units (ms, percent) to stored units (µs, parts per
+ * million).
+ */
 const FIELDS: readonly { key: Key; label: string; unit: string; scale: number; min: number; max: number }[] =
   [
     { key: 'latencyMin', label: 'Shortest latency', unit: 'ms', scale: 1000, min: 0.1, max: 60_000 },

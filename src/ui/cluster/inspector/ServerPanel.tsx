@@ -70,7 +70,7 @@ function Inspector({ frame, server }: { frame: Frame; server: ServerFrame }) {
   )
 }
 
-/** Shown if the server is involved in a violation at the current event. */
+/** A warning that the server is involved in the current safety violation. Renders nothing otherwise. */
 function ViolationNote({ violation, server }: { violation: Frame['violation']; server: number }) {
   if (violation === null || !serversInViolation(violation).includes(server)) return null
   const indexes = logIndexesInViolation(violation)
@@ -142,7 +142,7 @@ function ServerPicker({ frame }: { frame: Frame }) {
   )
 }
 
-/** These actions have their own sections in the panel. */
+/** The server actions that get no button, because they have their own sections in the panel. */
 const OMITTED_ACTIONS: readonly ServerAction['kind'][] = ['command', 'links']
 
 function ActionButtons({ frame, server }: { frame: Frame; server: ServerFrame }) {

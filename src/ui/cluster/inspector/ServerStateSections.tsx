@@ -273,7 +273,7 @@ export function LeaderStateSection({ server }: { server: ServerFrame }) {
   )
 }
 
-/** Joint consensus requires a majority of both sets (Raft §6). */
+/** Describes the quorum that a server needs: one majority, or two in joint consensus (Raft §6). */
 const describeQuorum = ({ members }: ServerFrame): string =>
   members.next === null ? 'a majority' : 'a majority of C-old and one of C-new'
 

@@ -16,7 +16,7 @@ export interface LogRowProps {
   readonly peer: PeerFrame | null
   /** Whether pipelining is on, so that probing differs from replicating (Thesis §10.2.2). */
   readonly isPipelined: boolean
-  /** In CSS pixels, as is `rowHeight`. */
+  /** The width of a log column, in CSS pixels. */
   readonly columnWidth: number
   readonly rowHeight: number
   /** Puts the command beside the term, for cells too short for two lines. */

@@ -29,11 +29,11 @@ const LARGE = {
 export const PRESENTATION_LOG_COLUMNS = 6
 
 interface SizeOptions {
-  /** Presentation mode. */
+  /** Whether to use the larger sizes of presentation mode. */
   readonly large: boolean
   /** Cells show only their term. */
   readonly terms?: boolean
-  /** The window is short. */
+  /** Whether to use shorter rows to fit a short browser window. */
   readonly isShortWindow?: boolean
 }
 
@@ -75,9 +75,11 @@ function largeSizes(width: number, servers: number, terms: boolean): LogMatrixSi
   }
 }
 
-/** The 12 columns of Figure 7, plus a free one. */
+/**
+ * The minimum column count when cells show only terms. Fits Figure 7 of the Raft paper plus an empty column.
+ */
 const TERMS_ONLY_COLUMNS = 13
-/** Shorter rows leave room for the lesson text on a phone. */
+/** The rows' total height and each row's height limits in a lesson on a phone, in CSS pixels. */
 const PHONE_ROWS = { height: 140, min: 24, max: 28 } as const
 
 /**

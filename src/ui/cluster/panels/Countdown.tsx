@@ -38,13 +38,13 @@ function LiveDuration({ at, sign }: Props & { readonly sign: 1 | -1 }) {
 
 type Write = (now: number) => void
 
-/** Updating on every animation frame would be costly and unreadable. */
+/** The minimum wall-clock time between text updates during playback. */
 const UPDATE_INTERVAL_MS = 50
 /** Playback faster than this slowdown uses the longer interval. */
 const FAST_SLOWDOWN = 50
 const FAST_UPDATE_INTERVAL_MS = 200
 
-/** All counters of a run update in the same tick. */
+/** Returns the set of callbacks that update a run's countdowns. All are called in the same tick. */
 const writersOf = memoizePerRun((run) => {
   const writers = new Set<Write>()
   let writtenAt = 0

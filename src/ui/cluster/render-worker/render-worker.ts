@@ -6,7 +6,7 @@ import type { CanvasRenderer, RenderWorkerMessage } from '../../canvas/renderer.
 import { StageRenderer } from '../stage/canvas/stage-renderer.ts'
 import { TimelineRenderer } from '../timeline/canvas/timeline-renderer.ts'
 
-/** After this, text is drawn in a fallback font. */
+/** How long to wait for the UI font before drawing text in a fallback font. */
 const FONT_TIMEOUT_MS = 3000
 
 const renderers = new Map<number, CanvasRenderer<never>>()
@@ -59,7 +59,9 @@ function renderDirty(): void {
   for (const renderer of pending) renderer.paint()
 }
 
-/** Workers do not inherit the page's fonts. Resolves even if loading fails or times out. */
+/**
+ * Loads a font into the worker, which does not inherit the page's fonts. Resolves even on failure or timeout.
+ */
 async function loadFont(family: string, source: string, weight: string): Promise<void> {
   const { fonts } = self as unknown as { fonts: FontFaceSet }
   const font = new FontFace(family, `url("${source}")`, { weight })

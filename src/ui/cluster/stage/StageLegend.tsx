@@ -54,7 +54,7 @@ function PresentationLegend() {
 /** Extensions whose symbols appear on servers rather than on messages. */
 const SERVER_STATE_EXTENSIONS: readonly string[] = ['lease', 'checkQuorum', 'disk']
 
-/** Starts collapsed in narrow windows. */
+/** The collapsible legend of the stage's symbols. Starts collapsed in narrow windows. */
 function FullLegend() {
   const extensions = useRunState(({ frame }) => (frame === null ? '' : activeExtensions(frame).join()))
   const isOpen = useSyncExternalStore(onResize, isWideWindow, isWideWindow)

@@ -1,6 +1,6 @@
 import { requestRedraw } from '../../../engine/client/run/frame-loop.ts'
 
-/** Zoom ranges from single events to about 30 seconds across a desktop screen. */
+/** The timeline's scale when fully zoomed in, in simulated µs per CSS pixel. */
 const MIN_MICROS_PER_PIXEL = 10
 const MAX_MICROS_PER_PIXEL = 20_000
 const ZOOM_STEP = 1.5

@@ -21,7 +21,7 @@ const ICON_DESCRIPTIONS: Readonly<Record<LaneIconKind, string>> = {
   stale: 'gave a stale answer',
 }
 
-/** An imported trace may record only the send or only the arrival of a message. */
+/** Tooltip suffixes for messages whose send or arrival is missing from an imported trace. */
 const UNSEEN_SUFFIXES = {
   sending: ', no line shows that it was sent',
   arrival: ', no line shows that it arrived',

@@ -21,7 +21,7 @@ const HIGHLIGHT_WIDTH_PX = { hovered: 2.4, selected: 3.4 } as const
 interface DisplayState extends Pick<TimelineRenderConfig, 'layout' | 'palette' | 'marks' | 'height'> {
   /** The time (µs) up to which the run has been simulated. */
   readonly simulatedUntil: number
-  /** In CSS pixels from the left edge. */
+  /** The playhead's position, in CSS pixels from the left edge. */
   readonly playhead: number
   readonly hovered: number
   readonly selected: number

@@ -23,7 +23,7 @@ export function MessageIcon({ flight }: { flight: InFlightMessage }) {
   )
 }
 
-/** Votes use their candidate's color. */
+/** Returns the CSS variables that draw a vote icon in its candidate's color. */
 const voteColors = (color: string) => ({ '--msg-vote': color, '--msg-accept': color }) as React.CSSProperties
 
 const STROKE = { fill: 'none', stroke: 'var(--surface)', strokeWidth: 1.6, strokeLinecap: 'round' } as const
@@ -38,7 +38,7 @@ const DIAMOND = {
   stroke: 'var(--msg-vote)',
   strokeWidth: 1.8,
 } as const
-/** Marks pre-votes. */
+/** The dashed stroke of pre-vote icons. */
 const DASHED = { strokeDasharray: '2.2 2' } as const
 const TICK = 'M-2.7.2-.9 2.1 2.9-2.2'
 const CROSS = 'M-2.3-2.3 2.3 2.3M2.3-2.3-2.3 2.3'

@@ -60,6 +60,9 @@ export function isSameUpcomingEvent(a: UpcomingEvent, b: UpcomingEvent): boolean
   return a.kind !== 'ClientWait' || b.kind !== 'ClientWait' || a.operation.cause === b.operation.cause
 }
 
-/** Serial numbers are not enough: after an edit, a different message can have the same one. */
+/**
+ * Whether two messages have the same serial number, timing, cause and outcome. An edit can reassign serial
+ * numbers.
+ */
 const isSameDelivery = (a: InFlightMessage, b: InFlightMessage): boolean =>
   a.serial === b.serial && a.at === b.at && a.legAt === b.legAt && a.cause === b.cause && a.lost === b.lost

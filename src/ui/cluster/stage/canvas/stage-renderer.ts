@@ -116,7 +116,7 @@ export interface StageDrawContext {
 
 const TRAIL_FRACTION = 0.2
 
-/** Message glyphs shrink less than servers on a small stage. */
+/** Returns the scale factor for message glyphs, which shrink less than servers on a small stage. */
 const messageGlyphScale = (layout: StageLayout): number => Math.max(0.8, layout.scale)
 
 /** Reads an index that is known to be in range. */

@@ -62,7 +62,7 @@ export function ClientGlyphs({ layout, clients }: { layout: StageLayout; clients
 export const serializeClientStatuses = (run: Run, clients: readonly ClientFrame[]): string =>
   clients.map((client) => serializeStatus(run, client)).join()
 
-/** Empty until the client has sent a command. */
+/** Encodes a client's pending command count and stale-read flag. Empty until the client has sent a command. */
 function serializeStatus(run: Run, { id, open, done }: ClientFrame): string {
   const last = done.at(-1)
   if (last === undefined) return open.length > 0 ? `${open.length}` : ''

@@ -18,7 +18,7 @@ import { CROWN_SVG_PATH, ServerGlyph } from './ServerGlyph.tsx'
 
 interface Props {
   layout: StageLayout
-  /** In CSS pixels. */
+  /** The smallest font size for labels, in CSS pixels. */
   minFontSize: number
   servers: Frame['servers']
   cuts: Frame['cuts']

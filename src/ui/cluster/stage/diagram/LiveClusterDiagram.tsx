@@ -34,7 +34,7 @@ export interface SideBySideStageOptions {
 
 interface Props {
   readonly layout: StageLayout
-  /** In CSS pixels. */
+  /** The smallest font size for labels, in CSS pixels. */
   readonly minFontSize: number
   readonly isLesson: boolean
   readonly sideBySide: SideBySideStageOptions | null

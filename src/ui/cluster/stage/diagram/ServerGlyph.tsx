@@ -30,7 +30,7 @@ interface Props {
   group: string | null
   /** Maximum number of log entries to show. */
   tail: number
-  /** In CSS pixels. */
+  /** The smallest font size for labels, in CSS pixels. */
   minFontSize: number
   /** Keeps element IDs unique when a page has several stages. */
   stageId?: string | undefined
@@ -153,7 +153,10 @@ function signature(server: ServerFrame): string {
   return `${id} ${state} ${role} ${currentTerm} ${commitIndex} ${lastIndex} ${tail.join()} ${votes} ${base} ${disk} ${describePendingWork(server).join()} ${members.index}`
 }
 
-/** Leaders use their term's color. Candidates and their voters use the candidate's color. */
+/**
+ * Returns the role label's color: the term's for a leader, the candidate's for a candidate or its voter, else
+ * undefined.
+ */
 function roleColor({ server: { id, state, role, currentTerm }, vote }: Props): string | undefined {
   if (state === 'down') return undefined
   if (role === 'leader') return termColor(currentTerm)

@@ -69,8 +69,8 @@ const labelBox = ({ x, y }: StagePoint, half: number, size: number, scale: numbe
 
 const MIDDLE = 0.5
 /**
- * As a fraction of the visible link. Farther from the middle, messages would move much faster on one side of
- * the mark.
+ * The maximum distance of a cut mark from its link's middle, as a fraction of the visible link. Keeps message
+ * speeds similar on both sides.
  */
 const MAX_OFFSET = 0.22
 const SEARCH_STEP = 0.01

@@ -13,7 +13,7 @@ interface Stroke {
   readonly color: keyof TimelinePalette
   readonly width: number
   readonly alpha: number
-  /** Distinguishes refusals, votes and pre-votes without relying on color. */
+  /** The canvas dash pattern, which distinguishes message types without relying on color. */
   readonly dash: readonly number[]
 }
 
@@ -76,7 +76,7 @@ interface Segment {
   readonly y2: number
 }
 
-/** `starts` holds offsets into `lines`, which avoids allocating an object per line. */
+/** Strokes the packed message lines that begin at the array offsets in `starts`. */
 function strokeLines(context: Context2D, lines: PackedMessageLines, starts: readonly number[]): void {
   context.beginPath()
   for (const i of starts) {

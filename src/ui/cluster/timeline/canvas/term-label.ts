@@ -36,7 +36,7 @@ interface Times {
 export class StickyTermLabel {
   private readonly element: HTMLElement
   private readonly measureContext: Context2D
-  /** Used to skip redundant DOM updates. */
+  /** The values last rendered, used to skip redundant DOM updates. */
   private lastInputs: readonly unknown[] = []
 
   constructor(element: HTMLElement, measureContext: Context2D) {

@@ -43,7 +43,7 @@ export type TimelineRenderCommand =
       readonly kind: 'show'
       readonly start: number
       readonly simulatedUntil: number
-      /** In CSS pixels from the left edge. */
+      /** The playhead's position, in CSS pixels from the left edge. */
       readonly playhead: number
       readonly highlights: readonly HighlightedMessageLine[]
     }

@@ -84,7 +84,7 @@ export function packMessageLines(
   return scratch.slice(0, end)
 }
 
-/** Reused between calls to reduce garbage collection. */
+/** The working buffer of `packMessageLines`, reused to reduce garbage collection. */
 let scratch: PackedMessageLines = new Float32Array(64 * PACKED_LINE_STRIDE)
 
 function doubled(lines: PackedMessageLines): PackedMessageLines {
