@@ -22,7 +22,7 @@ import { CommandButton } from '../../ui/components/CommandButton.tsx'
 import { DialogFrame } from '../../ui/components/DialogFrame.tsx'
 import { formatServerName } from '../../ui/components/format.ts'
 import { PaperSectionLink } from '../../ui/components/rich-text.tsx'
-import { isSlotFilled } from '../../ui/extensions/registry.ts'
+import { isFeatureSlotFilled } from '../../ui/extensions/registry.ts'
 import { useRun, useThrottledRunState } from '../../ui/hooks/run-context.ts'
 import {
   type AskAnswer,
@@ -214,7 +214,7 @@ function TextAnswer({ description, answer }: TextAnswerProps) {
       </p>
       {tried > 0 && (
         <p className="ask-panel-footer">
-          {found !== null && isSlotFilled('comparisonView') && (
+          {found !== null && isFeatureSlotFilled('comparisonView') && (
             <Button small onClick={() => compareWithFuture(run, found.future, formatFutureTitle(answer))}>
               <Play aria-hidden="true" />
               Watch it
@@ -250,7 +250,7 @@ function WinnersAnswer({ candidacies }: { candidacies: readonly ElectionForecast
                 <b>{name}</b> {describeCandidacy(candidacy)}
               </span>
               {(noElectionReason === null || noElectionReason === 'waits') &&
-                isSlotFilled('comparisonView') && (
+                isFeatureSlotFilled('comparisonView') && (
                   <Button
                     small
                     variant="quiet"

@@ -5,7 +5,7 @@ import { LogMatrix } from '../../ui/cluster/logs/LogMatrix.tsx'
 import { ClusterStage } from '../../ui/cluster/stage/ClusterStage.tsx'
 import { CommandButton } from '../../ui/components/CommandButton.tsx'
 import { PanelErrorBoundary } from '../../ui/errors/boundaries.tsx'
-import { FeatureSlot, isSlotFilled } from '../../ui/extensions/registry.ts'
+import { FeatureSlot, isFeatureSlotFilled } from '../../ui/extensions/registry.ts'
 import { useRunState } from '../../ui/hooks/run-context.ts'
 import { useIsAtTourStep, useTour } from '../../ui/hooks/use-tour.ts'
 import { TourNavigation } from '../../ui/tour/TourNavigation.tsx'
@@ -25,7 +25,7 @@ interface Props {
  */
 export function EmbeddedPlayer({ content, options, fullAppUrl }: Props) {
   const hasTour = useTour((tour) => tour.entries.length > 0)
-  if (content.comparison !== null && isSlotFilled('comparisonView'))
+  if (content.comparison !== null && isFeatureSlotFilled('comparisonView'))
     return (
       <div className="embed-comparison">
         <FeatureSlot name="comparisonView" whatIf={content.comparison} onExplore={null} />

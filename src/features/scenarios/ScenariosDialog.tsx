@@ -14,7 +14,7 @@ import { BOARD_URL_FRAGMENT } from '../../services/routing/routes.ts'
 import { closeDialog, startComparison } from '../../services/ui-state/ui-store.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { DialogFrame } from '../../ui/components/DialogFrame.tsx'
-import { isSlotFilled } from '../../ui/extensions/registry.ts'
+import { isFeatureSlotFilled } from '../../ui/extensions/registry.ts'
 import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
 import { useFilePicker } from '../../ui/hooks/use-file-picker.ts'
 import { ClusterSizeIcon, NewClusterForm } from './NewClusterForm.tsx'
@@ -79,7 +79,8 @@ function LibraryCard({ entry }: { entry: LibraryEntry }) {
     entry.variantGroup === null || entry.variantGroup.baselineId === entry.id
       ? undefined
       : findLibraryEntry(entry.variantGroup.baselineId)
-  if (baseline === undefined || !isSlotFilled('comparisonView')) return <OpenScenarioButton entry={entry} />
+  if (baseline === undefined || !isFeatureSlotFilled('comparisonView'))
+    return <OpenScenarioButton entry={entry} />
   const compare = () => {
     closeDialog()
     void openScenario(run, baseline.scenario)

@@ -16,7 +16,7 @@ import { TOUR_QUESTION_TEMPLATES, updateTourStep } from '../../services/tour/ste
 import { listPossibleServerInterventions } from '../../ui/cluster/actions/server-actions.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { formatDurationMs, formatServerName } from '../../ui/components/format.ts'
-import { isSlotFilled } from '../../ui/extensions/registry.ts'
+import { isFeatureSlotFilled } from '../../ui/extensions/registry.ts'
 import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
 import { AutosaveTextField } from './AutosaveTextField.tsx'
 
@@ -60,7 +60,7 @@ export function StepQuestionEditor({ index, step: { at, question } }: { index: n
             {name}
           </option>
         ))}
-        {isSlotFilled('comparisonView') && <option value={WHAT_IF}>What if …?</option>}
+        {isFeatureSlotFilled('comparisonView') && <option value={WHAT_IF}>What if …?</option>}
         {question?.kind === 'do' && <option value="do">Something to do</option>}
       </select>
       {question !== null && (

@@ -1,7 +1,7 @@
 import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { afterEach, expect, test } from 'vitest'
-import { FeatureSlot, isSlotFilled, registerFeatures } from './registry.ts'
+import { FeatureSlot, isFeatureSlotFilled, registerFeatures } from './registry.ts'
 
 const render = () =>
   renderToStaticMarkup(createElement(FeatureSlot<'violationActions'>, { name: 'violationActions', event: 7 }))
@@ -15,11 +15,11 @@ test('a slot passes its props to each of its components, in registration order',
     { slots: { violationActions: ({ event }) => createElement('i', null, event) } },
   ])
   expect(render()).toBe('<b>7</b><i>7</i>')
-  expect(isSlotFilled('violationActions')).toBe(true)
+  expect(isFeatureSlotFilled('violationActions')).toBe(true)
 })
 
 test('a slot that no feature fills renders nothing', () => {
   registerFeatures([{ slots: { tourToolbar: () => 'elsewhere' } }])
   expect(render()).toBe('')
-  expect(isSlotFilled('violationActions')).toBe(false)
+  expect(isFeatureSlotFilled('violationActions')).toBe(false)
 })

@@ -96,7 +96,7 @@ export function registerFeatures(all: readonly Feature[]): void {
 export const registeredFeatures = (): readonly Feature[] => features
 
 /** Whether any feature fills a slot. Use it to hide controls that would open an empty view. */
-export const isSlotFilled = (name: keyof FeatureSlotProps): boolean =>
+export const isFeatureSlotFilled = (name: keyof FeatureSlotProps): boolean =>
   features.some(({ slots }) => slots?.[name] !== undefined)
 
 /** Renders every component registered for the slot `name` with the given props, without a wrapper element. */

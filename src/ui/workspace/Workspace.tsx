@@ -12,7 +12,7 @@ import { ToastErrorBoundary } from '../errors/boundaries.tsx'
 import {
   FeatureSlot,
   type FeatureSlotProps,
-  isSlotFilled,
+  isFeatureSlotFilled,
   registeredFeatures,
 } from '../extensions/registry.ts'
 import { useRun } from '../hooks/run-context.ts'
@@ -26,7 +26,7 @@ export function WorkspaceModeSwitch({ endAction, onExplore, children }: PropsWit
   const presenting = useUiState(isPresenting)
   useEffect(() => {
     // A link can request a comparison even if no feature displays it.
-    if (comparison !== null && !isSlotFilled('comparisonView')) endComparison()
+    if (comparison !== null && !isFeatureSlotFilled('comparisonView')) endComparison()
   }, [comparison])
   if (comparison !== null)
     return (

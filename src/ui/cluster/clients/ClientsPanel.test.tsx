@@ -4,7 +4,7 @@ import { clientId, logIndex, micros, serverId } from '../../../core/base/ids.ts'
 import type { ClientOperation } from '../../../core/simulation/clients.ts'
 import { Run } from '../../../engine/client/run/run.ts'
 import { RunContext } from '../../hooks/run-context.ts'
-import { OperationRow } from './ClientsPanel.tsx'
+import { ClientOperationRow } from './ClientsPanel.tsx'
 
 const operation: ClientOperation = {
   serial: 1,
@@ -24,7 +24,7 @@ const operation: ClientOperation = {
 
 /** Renders a row as plain text, without its button labels. */
 function textOf(changes: Partial<ClientOperation>): string {
-  const row = <OperationRow client={clientId(11)} operation={{ ...operation, ...changes }} />
+  const row = <ClientOperationRow client={clientId(11)} operation={{ ...operation, ...changes }} />
   const markup = renderToStaticMarkup(<RunContext value={new Run()}>{row}</RunContext>)
   return markup.replace(/<button.*?<\/button>/g, '').replace(/<[^>]*>/g, '')
 }

@@ -89,13 +89,13 @@ function OperationList({ client, emptyText }: { client: ClientFrame; emptyText: 
   return (
     <ol className="clients-operations" aria-label={`Commands of ${formatNodeName(client.id)}`}>
       {open.map((operation) => (
-        <OperationRow key={operation.serial} client={client.id} operation={operation} />
+        <ClientOperationRow key={operation.serial} client={client.id} operation={operation} />
       ))}
       {done
         .slice(-MAX_FINISHED_SHOWN)
         .reverse()
         .map((operation) => (
-          <OperationRow key={operation.serial} client={client.id} operation={operation} />
+          <ClientOperationRow key={operation.serial} client={client.id} operation={operation} />
         ))}
     </ol>
   )
@@ -107,7 +107,7 @@ interface OperationRowProps {
 }
 
 /** A client command with its status or result. */
-export const OperationRow = memo(function OperationRow({ client, operation }: OperationRowProps) {
+export const ClientOperationRow = memo(function OperationRow({ client, operation }: OperationRowProps) {
   const run = useRun()
   const { command, state, serial, cause } = operation
   const open = state === 'waiting' || state === 'backing off'

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { createTestConfig, ELECT_S1_SCRIPT } from '../../../../core/simulation/testing/observed-run.ts'
 import { World } from '../../../../core/simulation/world.ts'
 import { computeStageLayout, defaultStageInsets, pointOnMessagePath } from '../layout/stage-layout.ts'
-import { findMessageAtPoint, messageProgressFraction, quantizeProgress } from './message-glyphs.ts'
+import { findMessageAtPoint, messageProgressFraction, quantizeMessageProgress } from './message-glyphs.ts'
 
 test('with reduced motion, a message is picked where it is drawn', () => {
   const world = new World(createTestConfig({ script: ELECT_S1_SCRIPT }))
@@ -15,7 +15,7 @@ test('with reduced motion, a message is picked where it is drawn', () => {
       layout,
       flight.message.from,
       flight.message.to,
-      quantizeProgress(messageProgressFraction(flight, now)),
+      quantizeMessageProgress(messageProgressFraction(flight, now)),
     )
     expect(findMessageAtPoint(flights, layout, now, x, y, 1, true)).toBe(flight)
   }

@@ -28,7 +28,7 @@ export function interpolateMessageProgress(
 }
 
 /** Snaps a message's progress (0 to 1) to one of four positions, for users who prefer reduced motion. */
-export const quantizeProgress = (progress: number): number =>
+export const quantizeMessageProgress = (progress: number): number =>
   Math.min(0.95, Math.floor(progress * 4) / 4 + 0.125)
 
 /** The shapes that represent messages on the stage. Several message types can share one. */
@@ -122,7 +122,7 @@ export function findMessageAtPoint(
       layout,
       flight.message.from,
       flight.message.to,
-      reducedMotion ? quantizeProgress(progress) : progress,
+      reducedMotion ? quantizeMessageProgress(progress) : progress,
     )
     return Math.hypot(at.x - x, at.y - y)
   }

@@ -12,7 +12,7 @@ import {
   interpolateMessageProgress,
   MESSAGE_GLYPH_KINDS,
   type MessageGlyphKind,
-  quantizeProgress,
+  quantizeMessageProgress,
 } from './message-glyphs.ts'
 import {
   PACKED_LOSS_STRIDE,
@@ -203,7 +203,7 @@ export function drawInFlightMessages(
       stage.layout,
       from,
       to,
-      stage.reducedMotion ? quantizeProgress(progress) : progress,
+      stage.reducedMotion ? quantizeMessageProgress(progress) : progress,
     )
     if (stage.trails)
       drawTrail(

@@ -16,7 +16,7 @@ import { useTour } from '../../../hooks/use-tour.ts'
 import { serializeHighlightedServers, useHighlightTargets } from '../../caption/highlights.ts'
 import { isSameMessageId } from '../../selectors/messages.ts'
 import { useStableServersSelector } from '../../selectors/stable-servers.ts'
-import { messageProgressFraction, quantizeProgress } from '../canvas/message-glyphs.ts'
+import { messageProgressFraction, quantizeMessageProgress } from '../canvas/message-glyphs.ts'
 import { pointOnMessagePath, type StageLayout } from '../layout/stage-layout.ts'
 import { LiveClientGlyphs } from './ClientGlyphs.tsx'
 import { ClusterDiagram, LeadershipTransferArrow } from './ClusterDiagram.tsx'
@@ -146,7 +146,12 @@ function HighlightedMessages({
     .map((flight) => {
       const { from, to } = flight.message
       const along = messageProgressFraction(flight, run.player.now)
-      const { x, y } = pointOnMessagePath(layout, from, to, reducedMotion ? quantizeProgress(along) : along)
+      const { x, y } = pointOnMessagePath(
+        layout,
+        from,
+        to,
+        reducedMotion ? quantizeMessageProgress(along) : along,
+      )
       return (
         <circle
           key={Object.values(flight.name).join()}

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { clientId, logIndex, micros, serverId, term } from '../../../../core/base/ids.ts'
 import type { LeaderStateFrame } from '../../../../engine/protocol/protocol.ts'
 import { IDLE_LEADER_STATE } from '../../testing/fixtures.ts'
-import { describePendingWork } from './ServerGlyph.tsx'
+import { listServerBacklogLabels } from './ServerGlyph.tsx'
 
 const read = { client: clientId(11), serial: 1, key: 'x', index: null }
 const transfer = { to: serverId(2), due: micros(90), told: false }
@@ -22,7 +22,7 @@ test.for<[string, Partial<LeaderStateFrame>, typeof writing | null, string[]]>([
   ],
 ])('%s', ([, overrides, pendingWrite, texts]) => {
   expect(
-    describePendingWork({
+    listServerBacklogLabels({
       lastIndex: logIndex(5),
       leaderState: { ...IDLE_LEADER_STATE, ...overrides },
       writing: pendingWrite,

@@ -150,7 +150,7 @@ function signature(server: ServerFrame): string {
   const votes = role === 'follower' || role === 'leader' ? '' : peers.map((peer) => peer.vote).join()
   const disk = writing === null ? '' : `${writing.durableIndex} ${writing.durableTerm}`
   const base = snapshot?.lastIncludedIndex
-  return `${id} ${state} ${role} ${currentTerm} ${commitIndex} ${lastIndex} ${tail.join()} ${votes} ${base} ${disk} ${describePendingWork(server).join()} ${members.index}`
+  return `${id} ${state} ${role} ${currentTerm} ${commitIndex} ${lastIndex} ${tail.join()} ${votes} ${base} ${disk} ${listServerBacklogLabels(server).join()} ${members.index}`
 }
 
 /**
@@ -175,7 +175,7 @@ function statusLabels({ server, membership, countedBy, round, vote }: Props): st
   const { state, role } = server
   if (state === 'down') return ['Off', 'disk kept']
   const name = role.charAt(0).toUpperCase() + role.slice(1)
-  const pending = describePendingWork(server)
+  const pending = listServerBacklogLabels(server)
   if (state === 'paused') pending.unshift('paused')
   if (membership === 'learner') return [`Learner, round ${round}`, ...pending]
   if (membership === 'outside')
@@ -356,7 +356,7 @@ function GroupBadge({ letter }: { letter: string }) {
  * Returns short labels for the work waiting at a server, most important first: commands, reads, a batch,
  * outgoing messages.
  */
-export function describePendingWork({
+export function listServerBacklogLabels({
   lastIndex,
   leaderState,
   writing,
