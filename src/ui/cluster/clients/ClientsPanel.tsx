@@ -107,7 +107,7 @@ interface OperationRowProps {
 }
 
 /** A client command with its status or result. */
-export const ClientOperationRow = memo(function OperationRow({ client, operation }: OperationRowProps) {
+export const ClientOperationRow = memo(function ClientOperationRow({ client, operation }: OperationRowProps) {
   const run = useRun()
   const { command, state, serial, cause } = operation
   const open = state === 'waiting' || state === 'backing off'
