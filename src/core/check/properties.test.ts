@@ -235,7 +235,7 @@ describe('under random interventions', { timeout: 3_600_000 }, () => {
   it.each(LIVENESS_CONDITIONS.filter(({ withhold }) => withhold !== null))(
     'nothing is committed without $name',
     (need) => {
-      const lacking: (string | null)[] = []
+      let checked = 0
       forAllPlans(safeFuzzPlans, RUNS / 50, (plan) => {
         const trial = runFuzzPlan(plan)
         const { world } = trial
@@ -245,10 +245,14 @@ describe('under random interventions', { timeout: 3_600_000 }, () => {
         const isAlone = world.hosts.some(({ server }) =>
           hasQuorum(currentConfiguration(server), (id) => id === server.id),
         )
-        if (!isAlone && !trial.hitMessageLimit()) lacking.push(ensureLive(trial))
+        if (isAlone || trial.hitMessageLimit()) return
+        const name = ensureLive(trial)
+        // Constant elections can reach the message limit, which halts the run without a result.
+        if (trial.hitMessageLimit()) return
+        expect(name).toBe(need.name)
+        checked++
       })
-      expect(lacking.length).toBeGreaterThan(RUNS / 100)
-      expect(new Set(lacking)).toEqual(new Set([need.name]))
+      expect(checked).toBeGreaterThan(RUNS / 100)
     },
   )
 
