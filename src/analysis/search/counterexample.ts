@@ -132,7 +132,7 @@ export class CheckedSearchRun {
     }
   }
 
-  /** Only a failed invariant is a finding. Hitting the message limit is not. */
+  /** Records a halt caused by a failed invariant. Reaching the message limit is not a finding. */
   private recordHalt({ at, event, fact }: RunHalt): void {
     if (fact.kind !== 'Impossible') return
     const { server, what } = fact

@@ -16,7 +16,7 @@ export interface ParsedTraceLine {
   readonly reply: TraceMessage | null
   /** Pairs a `send` with its `recv`. */
   readonly id: string | null
-  /** For `apply` and `propose`. */
+  /** The log index of an `apply` or `propose` event, or `null`. */
   readonly index: number | null
   readonly command: string | null
 }

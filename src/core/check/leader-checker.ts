@@ -120,7 +120,7 @@ interface ElectedLeader {
 /** Every leader elected during a run. */
 class LeaderHistory {
   private readonly byTerm = new Map<Term, ElectedLeader>()
-  /** In election order, which may differ from term order. */
+  /** The elected leaders in election order, which may differ from term order. */
   private readonly inOrder: ElectedLeader[] = []
   /** `latest[n]` is the highest term among the first n leaders. */
   private readonly latest: number[] = [0]

@@ -334,7 +334,7 @@ class LogEntryHistory {
  * because a leaderless run accumulates many votes.
  */
 class VoteHistory {
-  /** In the order in which the votes were cast. */
+  /** The voter of each recorded vote, in the order the votes were cast. */
   private readonly voters: number[] = []
   private readonly terms: Term[] = []
   private readonly votes: ServerId[] = []

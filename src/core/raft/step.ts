@@ -203,7 +203,7 @@ function onLeaderTick(server: Server, context: RaftContext): void {
   if (server.change !== null && server.change.due <= now) abandonMembershipChange(server, context)
 }
 
-/** §5.1: a server repeats an RPC that was not answered in time. */
+/** Resends an RPC that `peer` did not answer in time (§5.1). */
 function retry(server: Server, peer: Peer, context: RaftContext): void {
   const { id: to } = peer
   const { id, currentTerm: term } = server

@@ -271,6 +271,6 @@ function WinnersAnswer({ candidacies }: { candidacies: readonly ElectionForecast
   )
 }
 
-/** In a short panel, the answer may appear below the visible area. */
+/** Scrolls a question into view, since a short panel may hide its answer. */
 const revealQuestion = (element: Element | null) =>
   element?.closest('.ask-panel-question')?.scrollIntoView({ block: 'nearest' })

@@ -11,7 +11,7 @@ declare module 'gifenc' {
       height: number,
       options: {
         palette: Palette
-        /** In milliseconds. */
+        /** How long the frame is shown, in milliseconds. */
         delay: number
         transparent?: boolean
         transparentIndex?: number

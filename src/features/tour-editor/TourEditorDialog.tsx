@@ -51,7 +51,7 @@ export function TourEditorDialog() {
   )
 }
 
-/** Lets the dialog preserve the focus that `applyPendingFocus` has already set. */
+/** Returns the focused element if it is in the step list, so that the dialog keeps it; otherwise `null`. */
 const focusedElementInList = (): HTMLElement | null => {
   const focused = document.activeElement
   return focused instanceof HTMLElement && focused.closest('.step-list') !== null ? focused : null

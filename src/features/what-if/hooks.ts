@@ -79,7 +79,7 @@ export function useOutcomeDescription(side: 0 | 1): readonly [string, string] {
 }
 
 interface DiffDescription {
-  /** For example, "What if S1 crashes?" */
+  /** The change phrased as a question, such as "What if S1 crashes?" */
   readonly question: string
   /** For example, "S1 crashes at 300.0 ms". Empty if nothing has changed. */
   readonly text: string

@@ -49,7 +49,7 @@ const MAX_UNDO_STEPS = 100
 /** Typing in one field is a single undo step until it pauses for this long. */
 const TYPING_PAUSE_MS = 2000
 
-/** This page's entry in version vectors. */
+/** A random ID that identifies this tab's writes in a lecture's version vector. */
 const writerId = createRandomId()
 /** Lectures with edits that storage has not confirmed, each with the id that it takes in a conflict. */
 const unconfirmed = new Map<string, string>()

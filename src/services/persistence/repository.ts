@@ -4,7 +4,7 @@ import { createRandomId } from './random.ts'
 
 interface StoredRecord {
   readonly id: string
-  /** In ms since 1970. */
+  /** When the record was saved, in ms since the Unix epoch. */
   readonly savedAt: number
 }
 

@@ -5,7 +5,7 @@ export type ScenarioSource =
 
 /** A URL fragment that names a scenario, and optionally a second one to compare it with. */
 export interface ScenarioLink {
-  /** The whole fragment. A saved scenario records it as its origin. */
+  /** The full URL hash, which is saved with a scenario to identify the link it came from. */
   readonly fragment: string
   readonly source: ScenarioSource
   readonly comparison: ScenarioSource | null

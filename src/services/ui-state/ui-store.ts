@@ -33,7 +33,7 @@ export interface ComparisonOptions {
   readonly until?: Micros
   /** The second run's state from before a reload. */
   readonly before?: {
-    /** Its initial scenario, as a single-line file. */
+    /** The second run's initial scenario, serialized as one line of JSON. */
     readonly opened: string
     readonly edits: EditHistory
     /** Where the comparison started. */

@@ -20,7 +20,7 @@ export class JsonFieldReader {
     return this.values.has(name)
   }
 
-  /** Also accepts numeric strings, which some encoders use for large numbers. */
+  /** Reads a numeric field. Accepts numeric strings, which some encoders use for large numbers. */
   number(...names: readonly string[]): number | undefined {
     return coerceToNumber(this.get(...names))
   }

@@ -10,7 +10,7 @@ import { ServerStateTracker, type TraceLoggingConventions } from './server-state
 export interface ParsedTrace {
   /** The server names used in the trace, sorted numerically where possible and otherwise alphabetically. */
   readonly names: readonly string[]
-  /** In file order. */
+  /** The parsed events, in file order. */
   readonly events: readonly TraceEvent[]
   readonly unreadable: readonly UnreadableLine[]
   readonly logs: TraceLogBuilder

@@ -38,7 +38,7 @@ interface MutableOperation extends Omit<ObservedClientOperation, 'answered'> {
  */
 export class LinearizabilityChecker {
   private places = 0
-  /** In invocation order. An operation's ID is its index here. */
+  /** The client operations in invocation order. An operation's ID is its index here. */
   private readonly operations: MutableOperation[] = []
   /** The IDs of the answered operations, in response order. */
   private readonly answers: number[] = []

@@ -41,7 +41,7 @@ export function startElection(server: Server, context: RaftContext, why: Candida
   becomeLeaderOnMajority(server, context)
 }
 
-/** §5.2: a vote counts for one term, so each election starts without any. */
+/** Resets the vote tally (§5.2). The previous election's voters, `old`, count only under `keepOldVotes`. */
 function startCount(server: Server, old: readonly ServerId[], context: RaftContext): void {
   resetPeers(server)
   server.oldVotes = NO_VOTES

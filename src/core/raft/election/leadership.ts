@@ -31,7 +31,7 @@ export function becomeLeader(server: Server, context: RaftContext): void {
   queueSend(server.peers, 'Heartbeat')
 }
 
-/** §8: with an entry of its own term, the leader learns what is committed without waiting for a client. */
+/** Appends a no-op, so that a new leader learns what is committed without waiting for a client (§8). */
 function appendNoOp(server: Server, context: RaftContext): void {
   const { index, term } = appendOwnEntry(server, { kind: 'NoOp' }, null, context)
   context.out.fact({ kind: 'NoOpAppended', server: server.id, rule: '§8', index, term })

@@ -44,7 +44,7 @@ function sendHeartbeats(server: Server, to: readonly Peer[], context: RaftContex
 const isTooFarBehind = ({ log }: Server, { mode, nextIndex }: Peer): boolean =>
   mode !== 'snapshot' && nextIndex <= log.base
 
-/** §5.3: sends a follower the entries from its nextIndex on, as many as are allowed. */
+/** Sends a follower the entries from its nextIndex onward, up to the batch limit (§5.3). */
 function sendEntries(
   server: Server,
   peer: Peer,

@@ -29,7 +29,7 @@ export const getThrottledRunStores = memoizePerRun(({ state, records }) => {
   const textInterval = (current: RunState) =>
     isSeeking(current) ? SEEK_THROTTLE_MS : isCrowded() ? CROWDED_THROTTLE_MS : THROTTLE_MS
   return {
-    /** For graphics: every frame, except under heavy load. */
+    /** The store for graphics, which is updated on every frame except under heavy load. */
     live: throttleFrames(state, (current) => (isSeeking(current) || isOverloaded(current) ? THROTTLE_MS : 0)),
     /** For text: at most ten frames a second. */
     throttled: throttleFrames(state, textInterval, measureFactRate),

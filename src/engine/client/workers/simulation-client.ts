@@ -9,7 +9,7 @@ import { openWorkerPort, type WorkerPort } from './worker-port.ts'
 
 type PendingRequest = { resolve: (response: never) => void; reject: (error: Error) => void }
 
-/** Only time during which the page is visible counts. */
+/** How long the worker may take to respond. Only time during which the page is visible counts. */
 const RESPONSE_TIMEOUT_MS = 10_000
 
 /**

@@ -56,7 +56,7 @@ export function splitAroundJsonField(text: string, field: string | null): readon
   return [text.slice(0, found.index), found[0], text.slice(end)]
 }
 
-/** One bug can recur on thousands of lines. */
+/** How many line numbers are listed for a problem, which can recur on thousands of lines. */
 const MAX_LISTED_LINES = 8
 
 /** Formats line numbers as "58, 59 and 61". Long lists are truncated with "and N more". */

@@ -26,7 +26,7 @@ interface Props {
   emphasis: 'plain' | 'highlighted' | 'dimmed'
   /** The candidate that it voted for, while that election is undecided. */
   vote: ServerId | null
-  /** Its group's letter while the user builds a partition. */
+  /** The letter of the server's group while the user builds a partition, otherwise `null`. */
   group: string | null
   /** Maximum number of log entries to show. */
   tail: number

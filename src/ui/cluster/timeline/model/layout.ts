@@ -26,7 +26,7 @@ export function computeTimelineLayout(height: number, servers: number, presentin
   return presenting ? presentationLayout(height, servers) : defaultLayout(height, servers)
 }
 
-/** Only the lanes and the term band, with large text. */
+/** Lays out the timeline for present mode: only the lanes and the term band, with large text. */
 function presentationLayout(height: number, servers: number): TimelineLayout {
   const fontSize = (20 * height) / PRESENTATION_BASE_HEIGHT_PX
   const bandHeight = 1.2 * fontSize
