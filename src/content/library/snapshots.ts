@@ -4,7 +4,7 @@ import {
   expireElectionTimer,
   initialViewAt,
   restartServer,
-  settingsChange,
+  settingsIntervention,
 } from '../../core/scenario/script-builders.ts'
 import { highlightEntry } from '../../core/scenario/tour-step.ts'
 import { defineLibraryVariants } from './entry.ts'
@@ -19,7 +19,7 @@ export const snapshotExamples = defineLibraryVariants(
     script: [
       atMillis(10, expireElectionTimer(1)),
       atMillis(150, crashServer(3)),
-      atMillis(1000, settingsChange({ clientRate: 0 })),
+      atMillis(1000, settingsIntervention({ clientRate: 0 })),
       atMillis(1100, restartServer(3)),
     ],
     view: initialViewAt(1095, 50, 3),

@@ -39,7 +39,7 @@ export function toPlainText({
 export type SentencePartInput = string | SentencePart
 
 /** Creates a sentence part that is rendered in bold. */
-export const emphasize = (text: string): SentencePart => ({ text, strong: true })
+export const boldText = (text: string): SentencePart => ({ text, strong: true })
 
 /** Converts strings to sentence parts and drops empty parts. */
 export const toSentenceParts = (pieces: readonly SentencePartInput[]): readonly SentencePart[] =>

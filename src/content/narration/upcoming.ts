@@ -6,8 +6,8 @@ import type { Intervention } from '../../core/simulation/script.ts'
 import { describeIntervention } from './interventions.ts'
 import { summarizeMessage } from './messages.ts'
 import {
+  boldText,
   type EventSentence,
-  emphasize,
   formatNodeList,
   pluralForm,
   possessive,
@@ -37,79 +37,79 @@ export function describeUpcomingEvent(event: UpcomingEventInfo): EventSentence {
     case 'Arrival':
       return upcomingSentence(
         event.flight.message.to,
-        emphasize('will get'),
+        boldText('will get'),
         ` ${describeInFlightMessage(event.flight)}`,
       )
     case 'Loss': {
       const reason = event.flight.lost === 'Cut' ? 'the link is cut' : 'it is lost on the way'
       return upcomingSentence(
         event.flight.message.to,
-        emphasize('will not get'),
+        boldText('will not get'),
         ` ${describeInFlightMessage(event.flight)}: ${reason}`,
       )
     }
     case 'Election':
-      return upcomingSentence(event.server, emphasize('will time out'), ', unless it hears from a leader')
+      return upcomingSentence(event.server, boldText('will time out'), ', unless it hears from a leader')
     case 'Heartbeat':
       if (event.mayWaitForDisk)
         return upcomingSentence(
           event.server,
-          emphasize('will prepare heartbeats'),
+          boldText('will prepare heartbeats'),
           ` for ${formatNodeList(event.to)}, which may wait for its disk`,
         )
       return upcomingSentence(
         event.server,
-        emphasize('will send heartbeats'),
+        boldText('will send heartbeats'),
         ` to ${formatNodeList(event.to)}`,
       )
     case 'Retry':
       if (event.mayWaitForDisk)
         return upcomingSentence(
           event.server,
-          emphasize('will prepare a retry'),
+          boldText('will prepare a retry'),
           ` for ${formatNodeName(event.peer)}, which may wait for its disk`,
         )
       return upcomingSentence(
         event.server,
-        emphasize('will send again'),
+        boldText('will send again'),
         ` to ${formatNodeName(event.peer)}: no answer yet`,
       )
     case 'Written':
-      return upcomingSentence(event.server, emphasize('will finish writing'), ' to disk')
+      return upcomingSentence(event.server, boldText('will finish writing'), ' to disk')
     case 'Snapshot':
-      return upcomingSentence(event.server, emphasize('will take a snapshot'), ': its log is long enough')
+      return upcomingSentence(event.server, boldText('will take a snapshot'), ': its log is long enough')
     case 'QuorumCheck':
-      return upcomingSentence(event.server, emphasize('will check'), ' whether a majority still answers')
+      return upcomingSentence(event.server, boldText('will check'), ' whether a majority still answers')
     case 'Batch':
       if (event.mayWaitForDisk)
         return upcomingSentence(
           event.server,
-          emphasize('will prepare a batch'),
+          boldText('will prepare a batch'),
           ' of commands, which may wait for its disk',
         )
-      return upcomingSentence(event.server, emphasize('will send'), ' the commands it has collected')
+      return upcomingSentence(event.server, boldText('will send'), ' the commands it has collected')
     case 'TransferEnd':
       return upcomingSentence(
         event.server,
-        emphasize('will abandon the transfer'),
+        boldText('will abandon the transfer'),
         `, unless ${formatNodeName(event.to)} takes over`,
       )
     case 'CatchUpEnd': {
       const { server, learners } = event
       const unless = `, unless ${formatNodeList(learners)} ${pluralForm(learners.length, 'catches', 'catch')} up`
-      return upcomingSentence(server, emphasize(`will give up adding ${formatNodeList(learners)}`), unless)
+      return upcomingSentence(server, boldText(`will give up adding ${formatNodeList(learners)}`), unless)
     }
     case 'ClientWait': {
       const { server, state } = event.operation
       if (state === 'backing off')
-        return upcomingSentence(event.client, emphasize('will try again'), ': it was told to wait')
+        return upcomingSentence(event.client, boldText('will try again'), ': it was told to wait')
       const awaited = state === 'no session' ? 'a session' : formatNodeName(server)
-      return upcomingSentence(event.client, emphasize('will stop waiting'), ` for ${awaited}`)
+      return upcomingSentence(event.client, boldText('will stop waiting'), ` for ${awaited}`)
     }
     case 'ClientCommand':
-      return upcomingSentence(event.client, emphasize('will send'), ' its next command')
+      return upcomingSentence(event.client, boldText('will send'), ' its next command')
     case 'Act':
-      return upcomingSentence(null, 'Script: ', emphasize(describeIntervention(event.act)))
+      return upcomingSentence(null, 'Script: ', boldText(describeIntervention(event.act)))
     default:
       return unreachable(event)
   }
@@ -118,7 +118,7 @@ export function describeUpcomingEvent(event: UpcomingEventInfo): EventSentence {
 /** Describes a scheduled event as a flat list of sentence parts that starts with the subject. */
 export function formatUpcomingEventLine(event: UpcomingEventInfo): readonly SentencePart[] {
   const { subject, parts } = describeUpcomingEvent(event)
-  return subject === '' ? parts : [emphasize(`${subject} `), ...parts]
+  return subject === '' ? parts : [boldText(`${subject} `), ...parts]
 }
 
 const upcomingSentence = (node: NodeId | null, ...pieces: readonly SentencePartInput[]): EventSentence => ({

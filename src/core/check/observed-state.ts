@@ -72,7 +72,7 @@ export const getDurableState = ({ server, disk, writing }: Host): PersistentStat
   writing.content === null ? server : disk
 
 /** Copies a host's current state into `seen`. */
-export function updateObservedState(seen: ObservedServerState, host: Host): void {
+export function captureServerState(seen: ObservedServerState, host: Host): void {
   const { server, up, losses, disk } = host
   const durable = getDurableState(host)
   seen.up = up

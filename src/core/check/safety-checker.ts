@@ -9,13 +9,13 @@ import { CommitDurabilityChecker } from './durability-checker.ts'
 import { LeaderChecker } from './leader-checker.ts'
 import {
   areEntriesEqual,
+  captureServerState,
   countUnchangedEntries,
   createObservedState,
   getDurableState,
   haveSameEntryContent,
   matchesObservedState,
   type ObservedServerState,
-  updateObservedState,
 } from './observed-state.ts'
 import {
   NON_FATAL_PROPERTIES,
@@ -110,7 +110,7 @@ export class SafetyChecker {
       if (event >= checkpoint.events) this.firstViolatedAt.delete(key)
     this.seen = world.hosts.map((host) => {
       const seen = createObservedState()
-      updateObservedState(seen, host)
+      captureServerState(seen, host)
       seen.configurations = configurationsIn(host.server)
       return seen
     })
@@ -131,7 +131,7 @@ export class SafetyChecker {
       }
       if (matchesObservedState(host, seen)) continue
       this.checkHost(host, seen)
-      updateObservedState(seen, host)
+      captureServerState(seen, host)
     }
     return this.found
   }

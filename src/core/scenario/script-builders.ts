@@ -75,7 +75,10 @@ export const setClockRate = (server: number, rate: number): Intervention => ({
 })
 
 /** Builds an intervention that changes the given settings during a run. */
-export const settingsChange = (settings: Partial<Settings>): Intervention => ({ kind: 'Change', settings })
+export const settingsIntervention = (settings: Partial<Settings>): Intervention => ({
+  kind: 'Change',
+  settings,
+})
 
 /** Builds an intervention that drops the nth message (counting from 1) sent from one node to another. */
 export const dropNthMessage = (from: number, to: NodeId | number, n: number): Intervention => ({

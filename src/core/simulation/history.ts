@@ -12,7 +12,7 @@ import {
   type LandmarkKind,
   toFactRecords,
 } from './notable-events.ts'
-import { hasReachedPosition, isPastPosition, type RunPosition } from './position.ts'
+import { hasPassedPosition, hasReachedPosition, type RunPosition } from './position.ts'
 import { RunRecorder } from './recorder.ts'
 import { MIN_RETAINED_RECORDS } from './records.ts'
 import type { ScriptItem, SimulationConfig } from './script.ts'
@@ -119,7 +119,7 @@ export class SimulationHistory<Verdict, Note extends EventNote = EventNote> impl
    */
   goTo(position: RunPosition, shouldYield = never): boolean {
     const keyframe = this.keyframes.lastUpTo(position)
-    if (isPastPosition(this.world, position) || keyframe.state.events > this.world.events)
+    if (hasPassedPosition(this.world, position) || keyframe.state.events > this.world.events)
       this.restore(keyframe)
     this.isFastForwarding = this.isFar(position)
     return this.run(() => hasReachedPosition(this.world, position), shouldYield)
@@ -336,7 +336,8 @@ export class SimulationHistory<Verdict, Note extends EventNote = EventNote> impl
     const next = script[same]
     const divergence = next === undefined ? null : ({ kind: 'time', at: next.at, skip: next.skip } as const)
     return this.keyframes.lastFirstPass(
-      ({ state }) => state.scriptDone <= same && (divergence === null || !isPastPosition(state, divergence)),
+      ({ state }) =>
+        state.scriptDone <= same && (divergence === null || !hasPassedPosition(state, divergence)),
     )
   }
 }

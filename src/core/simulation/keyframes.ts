@@ -1,7 +1,7 @@
 import { countWhile } from '../base/count-while.ts'
 import type { InFlightMessage } from './network.ts'
 import type { LatestEvents } from './notable-events.ts'
-import { isPastPosition, type RunPosition } from './position.ts'
+import { hasPassedPosition, type RunPosition } from './position.ts'
 import type { World } from './world.ts'
 import type { WorldState } from './world-state.ts'
 
@@ -84,7 +84,7 @@ export class KeyframeStore {
 
   /** Returns the latest keyframe at or before a position. */
   lastUpTo(position: RunPosition): Keyframe {
-    const isUpTo = ({ state }: Keyframe) => !isPastPosition(state, position)
+    const isUpTo = ({ state }: Keyframe) => !hasPassedPosition(state, position)
     let last = this.lastFirstPass(isUpTo)
     for (const others of [this.replayed, this.bookmarks.values()])
       for (const keyframe of others)

@@ -11,7 +11,7 @@ export type RunPosition =
   | { readonly kind: 'time'; readonly at: Micros; readonly skip: number | null }
 
 /** Whether the world has already executed an event that comes after `position`. */
-export function isPastPosition(
+export function hasPassedPosition(
   { now, events, eventsNow }: Pick<WorldState, 'now' | 'events' | 'eventsNow'>,
   position: RunPosition,
 ): boolean {

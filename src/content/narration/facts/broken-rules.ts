@@ -6,12 +6,12 @@ import type {
   RuleBrokenFact,
 } from '../../../core/raft/model/facts.ts'
 import type { BreakableRule } from '../../../core/raft/model/settings.ts'
-import { emphasize, possessive, type SentencePartInput } from '../sentence.ts'
+import { boldText, possessive, type SentencePartInput } from '../sentence.ts'
 import { type FactFormatters, factDescription } from './fact-description.ts'
 
 /** Formatters for deliberately broken rules and the invariant violations they lead to (Raft Figure 3). */
 export const BROKEN_RULE_FORMATTERS: FactFormatters<(RuleBrokenFact | InvariantViolationFact)['kind']> = {
-  RuleBroken: ({ broken }) => factDescription('breaks a rule: it ', emphasize(BROKEN_RULE_TEXT[broken])),
+  RuleBroken: ({ broken }) => factDescription('breaks a rule: it ', boldText(BROKEN_RULE_TEXT[broken])),
   Impossible: ({ what }) =>
     factDescription(...describeImpossibility(what), ` Raft rules this out: ${describeInvariant(what)}.`),
 }
@@ -38,33 +38,33 @@ function describeImpossibility(violation: InvariantViolation): readonly Sentence
   switch (violation.kind) {
     case 'TwoLeaders':
       return [
-        emphasize(`heard from another leader of term ${violation.term}`),
+        boldText(`heard from another leader of term ${violation.term}`),
         `: ${formatNodeName(violation.other)} leads it too.`,
       ]
     case 'LeaderOverwrites':
       return [
-        emphasize(`would overwrite its own entry ${violation.index}`),
+        boldText(`would overwrite its own entry ${violation.index}`),
         `, though it leads term ${violation.term}.`,
       ]
     case 'CommitMovesBack':
       return [
-        emphasize('would take back a commit'),
+        boldText('would take back a commit'),
         `: its commitIndex would go from ${violation.from} to ${violation.to}.`,
       ]
     case 'VouchesForMore':
       return [
-        emphasize(
+        boldText(
           `heard that ${formatNodeName(violation.follower)} has its entries up to ${violation.vouched}`,
         ),
         `, but its own log ends at entry ${violation.lastIndex}.`,
       ]
     case 'ErasesCommitted':
       return [
-        emphasize(`would erase its committed entry ${violation.index}`),
+        boldText(`would erase its committed entry ${violation.index}`),
         `, because ${possessive(violation.leader)} entry there differs; it has committed up to ${violation.commitIndex}.`,
       ]
     case 'Contradiction':
-      return [emphasize('could not go on'), `, because this was not true: ${violation.assumed}.`]
+      return [boldText('could not go on'), `, because this was not true: ${violation.assumed}.`]
     default:
       return unreachable(violation)
   }

@@ -7,14 +7,7 @@ import {
   formatCommandResult,
 } from '../../../core/raft/model/format-command.ts'
 import type { ClientSideFact } from '../../../core/simulation/facts.ts'
-import {
-  capitalize,
-  describeDuration,
-  emphasize,
-  formatNodeList,
-  pluralize,
-  possessive,
-} from '../sentence.ts'
+import { boldText, capitalize, describeDuration, formatNodeList, pluralize, possessive } from '../sentence.ts'
 import {
   descriptionWithSummary,
   type FactDescription,
@@ -30,7 +23,7 @@ const SERVER_SIDE: FactFormatters<ClientFact['kind']> = {
         `${formatNodeName(server)} adds ${formatClientCommand(command)} to its log.`,
         'It is not committed yet.',
       ],
-      emphasize(`appended ${formatClientCommand(command)}`),
+      boldText(`appended ${formatClientCommand(command)}`),
       ` as entry ${index} of term ${term}, for ${formatNodeName(client)}`,
     ),
   CommandRedirected: ({ server, client, leader }) =>
@@ -40,7 +33,7 @@ const SERVER_SIDE: FactFormatters<ClientFact['kind']> = {
             `${formatNodeName(server)} sends ${formatNodeName(client)} away.`,
             'It does not lead, and knows of no leader.',
           ],
-          emphasize(`turned ${formatNodeName(client)} away`),
+          boldText(`turned ${formatNodeName(client)} away`),
           ': it does not lead, and knows of no leader',
         )
       : descriptionWithSummary(
@@ -48,18 +41,18 @@ const SERVER_SIDE: FactFormatters<ClientFact['kind']> = {
             `${formatNodeName(server)} sends ${formatNodeName(client)} to ${formatNodeName(leader)}.`,
             'Only the leader takes commands.',
           ],
-          emphasize(`redirected ${formatNodeName(client)} to ${formatNodeName(leader)}`),
+          boldText(`redirected ${formatNodeName(client)} to ${formatNodeName(leader)}`),
           ': only the leader takes commands',
         ),
   CommandAnswered: ({ client, index, command, result, skipped }) =>
     factDescription(
-      emphasize(`answered ${possessive(client)} ${formatClientCommand(command)}`),
+      boldText(`answered ${possessive(client)} ${formatClientCommand(command)}`),
       `: ${formatCommandResult(command, result)}`,
       skipped === null ? `; entry ${index} is applied` : '',
     ),
   CommandHeldOff: ({ client, to }) =>
     factDescription(
-      emphasize(`asked ${formatNodeName(client)} to retry`),
+      boldText(`asked ${formatNodeName(client)} to retry`),
       `: leadership is moving to ${formatNodeName(to)}`,
     ),
   CommandSkipped: ({ server, client, index, serial, why }) => {
@@ -75,19 +68,19 @@ const SERVER_SIDE: FactFormatters<ClientFact['kind']> = {
           ]
     return descriptionWithSummary(
       [`${formatNodeName(server)} skips entry ${index}.`, summary],
-      emphasize(`did not apply entry ${index}`),
+      boldText(`did not apply entry ${index}`),
       `: ${technical}`,
     )
   },
   SessionOpened: ({ client, session }) =>
-    factDescription(emphasize(`opened a session for ${formatNodeName(client)}`), ` with entry ${session}`),
+    factDescription(boldText(`opened a session for ${formatNodeName(client)}`), ` with entry ${session}`),
   SessionEnded: ({ server, client, session }) =>
     descriptionWithSummary(
       [
         `${formatNodeName(server)} ends ${possessive(client)} session.`,
         'It was unused for the longest time.',
       ],
-      emphasize(`ended ${possessive(client)} session ${session}`),
+      boldText(`ended ${possessive(client)} session ${session}`),
       ': it was unused for the longest time',
     ),
 }
@@ -95,25 +88,25 @@ const SERVER_SIDE: FactFormatters<ClientFact['kind']> = {
 const CLIENT_SIDE: FactFormatters<ClientSideFact['kind']> = {
   ClientSent: ({ command, server, attempt }) =>
     factDescription(
-      emphasize(`sent ${formatClientCommand(command)}`),
+      boldText(`sent ${formatClientCommand(command)}`),
       ` to ${formatNodeName(server)}`,
       attempt > 1 ? ` (attempt ${attempt})` : '',
     ),
   ClientSentOn: ({ command, server, leader }) =>
     factDescription(
-      emphasize(`sent ${formatClientCommand(command)} to ${formatNodeName(leader)}`),
+      boldText(`sent ${formatClientCommand(command)} to ${formatNodeName(leader)}`),
       `: ${formatNodeName(server)} said that ${formatNodeName(leader)} leads`,
     ),
   ClientIgnoredRedirect: ({ command, leader, next }) =>
     factDescription(
-      emphasize(`sent ${formatClientCommand(command)} to ${formatNodeName(next)}`),
+      boldText(`sent ${formatClientCommand(command)} to ${formatNodeName(next)}`),
       `: it was redirected to ${formatNodeName(leader)}, which it had already tried twice`,
     ),
   ClientToldNoLeader: (fact) => describeRetry(fact, `${formatNodeName(fact.server)} knows of no leader`),
   ClientToldToWait: (fact) => describeRetry(fact, `${formatNodeName(fact.server)} cannot take it now`),
   ClientNeedsSession: ({ command }) =>
     factDescription(
-      emphasize(`cannot send ${formatClientCommand(command)} yet`),
+      boldText(`cannot send ${formatClientCommand(command)} yet`),
       ': it needs a session first',
     ),
   ClientLostSession: ({ client, command }) =>
@@ -122,7 +115,7 @@ const CLIENT_SIDE: FactFormatters<ClientSideFact['kind']> = {
         `${formatNodeName(client)} gives up ${formatClientCommand(command)}.`,
         'It cannot know whether it took effect.',
       ],
-      emphasize(`gave up ${formatClientCommand(command)}`),
+      boldText(`gave up ${formatClientCommand(command)}`),
       ': its session is over, so it cannot know whether it took effect',
     ),
   ClientTimedOut: ({ client, server, command, waited }) =>
@@ -131,7 +124,7 @@ const CLIENT_SIDE: FactFormatters<ClientSideFact['kind']> = {
         `${formatNodeName(client)} stops waiting for ${formatNodeName(server)}.`,
         'It sends its command again.',
       ],
-      emphasize(`stopped waiting for ${formatNodeName(server)}`),
+      boldText(`stopped waiting for ${formatNodeName(server)}`),
       `: no answer to ${formatClientCommand(command)} within ${describeDuration(waited)}`,
     ),
   ClientGaveUp: ({ client, command, waited }) =>
@@ -140,7 +133,7 @@ const CLIENT_SIDE: FactFormatters<ClientSideFact['kind']> = {
         `${formatNodeName(client)} gives up ${formatClientCommand(command)}.`,
         'It does not know the outcome.',
       ],
-      emphasize(`gave up ${formatClientCommand(command)}`),
+      boldText(`gave up ${formatClientCommand(command)}`),
       `: no result after ${describeDuration(waited)}; it cannot know whether the command takes effect`,
     ),
   ClientAnswered: describeAnswer,
@@ -154,14 +147,14 @@ const describeRetry = (
   { command }: FactOfKind<'ClientToldNoLeader' | 'ClientToldToWait'>,
   reason: string,
 ): FactDescription =>
-  factDescription(emphasize(`will retry ${formatClientCommand(command)} later`), `: ${reason}`)
+  factDescription(boldText(`will retry ${formatClientCommand(command)} later`), `: ${reason}`)
 
 function describeAnswer(fact: FactOfKind<'ClientAnswered'>): FactDescription {
   const { server, command, result, took, stale } = fact
   const answer = formatCommandResult(command, result)
   return descriptionWithSummary(
     summarizeAnswer(fact),
-    emphasize(`got ${possessive(server)} answer to ${formatClientCommand(command)}`),
+    boldText(`got ${possessive(server)} answer to ${formatClientCommand(command)}`),
     `: ${answer}, after ${describeDuration(took)}`,
     stale ? '. Stale: a later write had been confirmed before it asked' : '',
   )
@@ -193,7 +186,7 @@ function summarizeAnswer({
 export const READ_FACT_FORMATTERS: FactFormatters<ReadFact['kind']> = {
   ReadStarted: (fact) =>
     factDescription(
-      emphasize(`keeps ${possessive(fact.client)} get ${fact.key} waiting`),
+      boldText(`keeps ${possessive(fact.client)} get ${fact.key} waiting`),
       `: ${describeReadQuorum(fact)} must confirm that it still leads (readIndex ${fact.index})`,
     ),
   ReadHeld: ({ server, client, key, term }) =>
@@ -202,12 +195,12 @@ export const READ_FACT_FORMATTERS: FactFormatters<ReadFact['kind']> = {
         `${formatNodeName(server)} cannot answer ${formatNodeName(client)} yet.`,
         'It does not know what is committed.',
       ],
-      emphasize(`keeps ${possessive(client)} get ${key} waiting`),
+      boldText(`keeps ${possessive(client)} get ${key} waiting`),
       `: no entry of its own term ${term} is committed yet`,
     ),
   LeaseOver: ({ client, key }) =>
     factDescription(
-      emphasize('has no lease now'),
+      boldText('has no lease now'),
       `: for ${possessive(client)} get ${key}, the others must first confirm that it leads`,
     ),
   ReadAnswered: ({ server, client, key, value, index, way }) => {
@@ -215,12 +208,12 @@ export const READ_FACT_FORMATTERS: FactFormatters<ReadFact['kind']> = {
     const [summary, technical] = explainRead(way)
     return descriptionWithSummary(
       [`${formatNodeName(server)} answers ${formatNodeName(client)}: ${found}.`, summary],
-      emphasize(`answered ${formatNodeName(client)}: ${found}`),
+      boldText(`answered ${formatNodeName(client)}: ${found}`),
       `, as of entry ${index}; ${technical}`,
     )
   },
   ReadsDropped: ({ count }) =>
-    factDescription(emphasize(`turned ${pluralize(count, 'read')} away`), ': it no longer leads'),
+    factDescription(boldText(`turned ${pluralize(count, 'read')} away`), ': it no longer leads'),
 }
 
 function describeReadQuorum({ askedOf }: FactOfKind<'ReadStarted'>): string {

@@ -3,7 +3,7 @@ import { formatNodeName, type NodeId } from '../../../core/base/ids.ts'
 import type { Fact, FactKind } from '../../../core/simulation/facts.ts'
 import type { ExecutedEvent } from '../../../core/simulation/notable-events.ts'
 import { factImportance } from '../../../core/simulation/notable-events.ts'
-import { type EventSentence, emphasize } from '../sentence.ts'
+import { boldText, type EventSentence } from '../sentence.ts'
 import { BROKEN_RULE_FORMATTERS } from './broken-rules.ts'
 import { CLIENT_FACT_FORMATTERS, READ_FACT_FORMATTERS } from './clients.ts'
 import {
@@ -72,22 +72,22 @@ export function describeEventWithoutFacts(trigger: ExecutedEvent['what']): Event
       // This is the only client event that produces no fact.
       return quietSentence(
         formatNodeName(trigger.client),
-        factDescription(emphasize('sent no new command'), ': too many are still unanswered'),
+        factDescription(boldText('sent no new command'), ': too many are still unanswered'),
       )
     case 'Disk':
       return quietSentence(
         formatNodeName(trigger.server),
-        factDescription(emphasize('finished writing'), ' to disk'),
+        factDescription(boldText('finished writing'), ' to disk'),
       )
     case 'Timer':
       return quietSentence(
         formatNodeName(trigger.server),
-        factDescription(emphasize('had nothing to do'), ' when a timer ran out'),
+        factDescription(boldText('had nothing to do'), ' when a timer ran out'),
       )
     case 'Arrival':
     case 'Loss':
     case 'Act':
-      return quietSentence('', factDescription(emphasize('Nothing changed')))
+      return quietSentence('', factDescription(boldText('Nothing changed')))
     default:
       return unreachable(trigger)
   }

@@ -11,9 +11,9 @@ import type { TransferFact } from '../../../core/raft/model/membership-facts.ts'
 import type { BreakableRule } from '../../../core/raft/model/settings.ts'
 import { describeMessageKind } from '../messages.ts'
 import {
+  boldText,
   capitalize,
   describeDuration,
-  emphasize,
   formatElapsedSuffix,
   formatNodeList,
   possessive,
@@ -35,7 +35,7 @@ export const ELECTION_FACT_FORMATTERS: FactFormatters<ElectionFact['kind']> = {
     const [summary, reason] = explainCandidacy(fact)
     return descriptionWithSummary(
       [`${formatNodeName(server)} starts ${again ? 'another' : 'an'} election.`, summary],
-      emphasize(again ? 'became a candidate again' : 'became a candidate'),
+      boldText(again ? 'became a candidate again' : 'became a candidate'),
       ` in term ${term}: ${reason}`,
       fact.heldFor === undefined ? '' : '; its vote requests are waiting for its disk',
     )
@@ -43,7 +43,7 @@ export const ELECTION_FACT_FORMATTERS: FactFormatters<ElectionFact['kind']> = {
   LeaderHasNoElectionTimer: ({ server, term }) =>
     descriptionWithSummary(
       [`${formatNodeName(server)} cannot time out.`, 'It is the leader.'],
-      emphasize('has no election timer'),
+      boldText('has no election timer'),
       `: it leads term ${term}`,
     ),
   VoteRetried: ({ to, rule, heldFor }) =>
@@ -57,7 +57,7 @@ export const ELECTION_FACT_FORMATTERS: FactFormatters<ElectionFact['kind']> = {
     const [summary, reason] = explainVoteRefusal(fact.why, fact)
     return descriptionWithSummary(
       [`${formatNodeName(fact.server)} does not vote for ${formatNodeName(fact.candidate)}.`, summary],
-      emphasize(`refused ${possessive(fact.candidate)} vote request`),
+      boldText(`refused ${possessive(fact.candidate)} vote request`),
       `: ${reason}`,
       describePendingReply(fact),
     )
@@ -78,12 +78,12 @@ export const ELECTION_FACT_FORMATTERS: FactFormatters<ElectionFact['kind']> = {
     if (rule === 'D 9.6')
       return descriptionWithSummary(
         [`${formatNodeName(server)} no longer wants to lead.`, `${formatNodeName(leader)} leads already.`],
-        emphasize('abandoned its pre-vote'),
+        boldText('abandoned its pre-vote'),
         `: ${formatNodeName(leader)} leads term ${term}`,
       )
     return descriptionWithSummary(
       [`${formatNodeName(server)} gives up its election.`, `${formatNodeName(leader)} has won term ${term}.`],
-      emphasize('became a follower again'),
+      boldText('became a follower again'),
       `: ${formatNodeName(leader)} was elected leader of term ${term}`,
     )
   },
@@ -91,7 +91,7 @@ export const ELECTION_FACT_FORMATTERS: FactFormatters<ElectionFact['kind']> = {
 
 function describeNewLeader({ server, term, voters, servers }: FactOfKind<'BecameLeader'>): FactDescription {
   const leads = `${formatNodeName(server)} leads now.`
-  const elected = emphasize(`was elected leader of term ${term}`)
+  const elected = boldText(`was elected leader of term ${term}`)
   // An imported trace may not record the votes.
   if (voters.length === 0) return descriptionWithSummary([leads], elected)
   const others = voters.filter((voter) => voter !== server)
@@ -149,7 +149,7 @@ function describeVoteGrant(fact: FactOfKind<'VoteGranted'>): FactDescription {
       `${formatNodeName(server)} votes for ${formatNodeName(candidate)}.`,
       ...(isFirst ? ['Each server has one vote in a term.'] : []),
     ],
-    emphasize(`voted for ${formatNodeName(candidate)} in term ${term}`),
+    boldText(`voted for ${formatNodeName(candidate)} in term ${term}`),
     reasons.length === 0 ? '' : `: ${reasons.join(', and ')}`,
     describePendingReply(fact),
   )
@@ -228,18 +228,18 @@ function describeTermChange({
     case 'leader':
       return descriptionWithSummary(
         [`${formatNodeName(server)} no longer leads.`, newer],
-        emphasize('stepped down'),
+        boldText('stepped down'),
         reason,
       )
     case 'candidate':
       return descriptionWithSummary(
         [`${formatNodeName(server)} gives up its election.`, newer],
-        emphasize('gave up its election'),
+        boldText('gave up its election'),
         reason,
       )
     case 'pre-candidate':
     case 'follower':
-      return factDescription(emphasize(`moved to term ${term}`), reason)
+      return factDescription(boldText(`moved to term ${term}`), reason)
     default:
       return unreachable(role)
   }
@@ -253,13 +253,13 @@ export const PRE_VOTE_FACT_FORMATTERS: FactFormatters<(PreVoteFact | Eligibility
   PreVoteStarted: (fact) =>
     descriptionWithSummary(
       [`${formatNodeName(fact.server)} asks whether it could win.`, 'Its term stays the same.'],
-      emphasize(`started ${fact.again ? 'another' : 'a'} pre-vote for term ${fact.term}`),
+      boldText(`started ${fact.again ? 'another' : 'a'} pre-vote for term ${fact.term}`),
       `: ${explainPreVote(fact)}`,
     ),
   PreVoteGranted: ({ candidate, term, broke }) => {
     const reason = ['it hears no leader', ...explainLogCheck(candidate, broke)].join(', and ')
     return factDescription(
-      emphasize(`would vote for ${formatNodeName(candidate)} in term ${term}`),
+      boldText(`would vote for ${formatNodeName(candidate)} in term ${term}`),
       `: ${reason}`,
     )
   },
@@ -268,7 +268,7 @@ export const PRE_VOTE_FACT_FORMATTERS: FactFormatters<(PreVoteFact | Eligibility
     const candidate = formatNodeName(fact.candidate)
     return descriptionWithSummary(
       [`${formatNodeName(fact.server)} would not vote for ${candidate}.`, summary],
-      emphasize(`refused ${possessive(fact.candidate)} pre-vote`),
+      boldText(`refused ${possessive(fact.candidate)} pre-vote`),
       `: ${reason}`,
     )
   },
@@ -280,12 +280,12 @@ export const PRE_VOTE_FACT_FORMATTERS: FactFormatters<(PreVoteFact | Eligibility
     const [summary, technical] = explainStepDown(why)
     return descriptionWithSummary(
       [`${formatNodeName(server)} no longer leads.`, summary],
-      emphasize('stepped down'),
+      boldText('stepped down'),
       `: ${technical}`,
     )
   },
   NotStanding: ({ why }) =>
-    factDescription(emphasize('does not start an election'), `: ${NO_ELECTION_REASONS[why]}`),
+    factDescription(boldText('does not start an election'), `: ${NO_ELECTION_REASONS[why]}`),
 }
 
 const NO_ELECTION_REASONS: Readonly<Record<FactOfKind<'NotStanding'>['why'], string>> = {
@@ -319,7 +319,7 @@ export const LEADERSHIP_TRANSFER_FORMATTERS: FactFormatters<TransferFact['kind']
   TransferStarted: ({ server, to, behind }) =>
     descriptionWithSummary(
       [`${formatNodeName(server)} hands leadership over to ${formatNodeName(to)}.`, 'Commands have to wait.'],
-      emphasize(`started to hand leadership over to ${formatNodeName(to)}`),
+      boldText(`started to hand leadership over to ${formatNodeName(to)}`),
       ', and takes no commands until then',
       behind ? `; ${formatNodeName(to)} must acknowledge the rest of the log first` : '',
     ),
@@ -329,7 +329,7 @@ export const LEADERSHIP_TRANSFER_FORMATTERS: FactFormatters<TransferFact['kind']
         `${formatNodeName(fact.server)} does not hand leadership over.`,
         `${capitalize(explainTransferRefusal(fact))}.`,
       ],
-      emphasize(
+      boldText(
         `did not hand leadership over to ${fact.to === fact.server ? 'itself' : formatNodeName(fact.to)}`,
       ),
       `: ${explainTransferRefusal(fact)}`,
@@ -340,13 +340,13 @@ export const LEADERSHIP_TRANSFER_FORMATTERS: FactFormatters<TransferFact['kind']
         `${formatNodeName(server)} tells ${formatNodeName(to)} to start an election.`,
         `${formatNodeName(to)} acknowledged the whole log.`,
       ],
-      emphasize(`told ${formatNodeName(to)} to start an election`),
+      boldText(`told ${formatNodeName(to)} to start an election`),
       `: ${formatNodeName(to)} has acknowledged the whole log`,
     ),
   TimeoutNowTaken: ({ server, leader }) =>
     descriptionWithSummary(
       [`${formatNodeName(server)} does not wait for a timeout.`, 'The leader asked it to take over.'],
-      emphasize('did not wait for its election timer'),
+      boldText('did not wait for its election timer'),
       `: leader ${formatNodeName(leader)} told it to start an election`,
     ),
   TimeoutNowIgnored: ({ leader, why }) =>
@@ -354,7 +354,7 @@ export const LEADERSHIP_TRANSFER_FORMATTERS: FactFormatters<TransferFact['kind']
   TransferAbandoned: ({ server, to }) =>
     descriptionWithSummary(
       [`${formatNodeName(server)} stays leader.`, `It did not see ${formatNodeName(to)} take over in time.`],
-      emphasize('abandoned the transfer'),
+      boldText('abandoned the transfer'),
       `, and takes commands again: it did not see ${formatNodeName(to)} take over within an election timeout`,
     ),
 }

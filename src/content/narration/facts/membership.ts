@@ -2,14 +2,7 @@ import { formatNodeName, type ServerId } from '../../../core/base/ids.ts'
 import type { Configuration } from '../../../core/raft/model/configuration.ts'
 import { describeMembershipRefusal } from '../../../core/raft/model/format-command.ts'
 import type { MembershipFact } from '../../../core/raft/model/membership-facts.ts'
-import {
-  capitalize,
-  describeDuration,
-  emphasize,
-  formatNodeList,
-  pluralForm,
-  pluralize,
-} from '../sentence.ts'
+import { boldText, capitalize, describeDuration, formatNodeList, pluralForm, pluralize } from '../sentence.ts'
 import type { FactOfKind } from './fact-description.ts'
 import {
   descriptionWithSummary,
@@ -28,37 +21,37 @@ export const MEMBERSHIP_FACT_FORMATTERS: FactFormatters<MembershipFact['kind']> 
         `${formatNodeName(server)} again ${summarizeMembers(configuration)}.`,
         'The change is gone from its log.',
       ],
-      emphasize(`again ${describeMembers(configuration, server)}`),
+      boldText(`again ${describeMembers(configuration, server)}`),
       `: entry ${index} is no longer in its log`,
     ),
   ChangeHeld: ({ server, why }) => {
     const [summary, technical] = POSTPONED_CHANGE_REASONS[why]
     return descriptionWithSummary(
       [`${formatNodeName(server)} postpones the change.`, summary],
-      emphasize('postponed the membership change'),
+      boldText('postponed the membership change'),
       `: ${technical}`,
     )
   },
   ChangeRefused: ({ server, why }) =>
     descriptionWithSummary(
       [`${formatNodeName(server)} refuses the change.`, `${capitalize(describeMembershipRefusal(why))}.`],
-      emphasize('refused the membership change'),
+      boldText('refused the membership change'),
       `: ${describeMembershipRefusal(why)}`,
     ),
   ChangeNeedless: () =>
-    factDescription(emphasize('made no change'), ': the cluster already has these members'),
+    factDescription(boldText('made no change'), ': the cluster already has these members'),
   CatchUpStarted: ({ server, learners, upTo }) =>
     descriptionWithSummary(
       [
         `${formatNodeName(server)} lets ${formatNodeList(learners)} catch up first.`,
         `Until then, ${pluralForm(learners.length, 'it has', 'they have')} no vote.`,
       ],
-      emphasize(`helps ${formatNodeList(learners)} catch up`),
+      boldText(`helps ${formatNodeList(learners)} catch up`),
       `: ${formatNodeList(learners)} must have the log up to entry ${upTo} first`,
     ),
   CatchUpRoundDone: ({ learners, round, took, fast }) =>
     factDescription(
-      emphasize(`helped ${formatNodeList(learners)} catch up`),
+      boldText(`helped ${formatNodeList(learners)} catch up`),
       `: round ${round} took ${describeDuration(took)}, ${fast ? 'fast enough to join' : 'too slow to join'}`,
     ),
   CatchUpGivenUp: ({ server, learners, rounds }) =>
@@ -67,7 +60,7 @@ export const MEMBERSHIP_FACT_FORMATTERS: FactFormatters<MembershipFact['kind']> 
         `${formatNodeName(server)} gives up adding ${formatNodeList(learners)}.`,
         'Catching up took too long.',
       ],
-      emphasize(`gave up adding ${formatNodeList(learners)}`),
+      boldText(`gave up adding ${formatNodeList(learners)}`),
       `: catching up was not confirmed in time, after ${pluralize(rounds, 'round')}`,
     ),
 }
@@ -82,7 +75,7 @@ function describeNewConfiguration({
       `${formatNodeName(server)} now ${summarizeMembers(configuration)}.`,
       configuration.next === null ? 'The change counts at once.' : 'Old and new members both decide.',
     ],
-    emphasize(`now ${describeMembers(configuration, server)}`),
+    boldText(`now ${describeMembers(configuration, server)}`),
     `: entry ${index} is in its log`,
   )
 }

@@ -7,8 +7,8 @@ import type {
 } from '../../../core/raft/model/replication-facts.ts'
 import type { Fact } from '../../../core/simulation/facts.ts'
 import {
+  boldText,
   capitalize,
-  emphasize,
   formatEntryRange,
   formatNodeList,
   pluralForm,
@@ -28,13 +28,13 @@ export const REPLICATION_FACT_FORMATTERS: FactFormatters<ReplicationFact['kind']
   NoOpAppended: ({ server, index }) =>
     descriptionWithSummary(
       [`${formatNodeName(server)} adds an empty entry.`, 'It helps to commit older ones.'],
-      emphasize(`appended a no-op as entry ${index}`),
+      boldText(`appended a no-op as entry ${index}`),
       ': once it is committed, so is everything before it',
     ),
   EntryAdded: ({ server, index, term, text }) =>
     descriptionWithSummary(
       [`${formatNodeName(server)} adds ${text || 'an entry'} to its log.`, 'It is not committed yet.'],
-      emphasize(`appended ${text === '' ? `entry ${index}` : `${text} as entry ${index}`}`),
+      boldText(`appended ${text === '' ? `entry ${index}` : `${text} as entry ${index}`}`),
       ` of term ${term}`,
     ),
   HeartbeatsSent: describeHeartbeats,
@@ -48,19 +48,19 @@ export const REPLICATION_FACT_FORMATTERS: FactFormatters<ReplicationFact['kind']
     if (theirs === null)
       return descriptionWithSummary(
         [summary, `${possessive(leader)} message ends before them.`],
-        emphasize(`erased ${erased}`),
+        boldText(`erased ${erased}`),
         `: ${possessive(leader)} message ends before them`,
       )
     const reason = `: its entry ${first} is of term ${mine}, leader ${possessive(leader)} is of term ${theirs}`
     return descriptionWithSummary(
       [summary, 'The leader’s log differs there.'],
-      emphasize(`erased ${erased}`),
+      boldText(`erased ${erased}`),
       reason,
     )
   },
   EntriesAppended: ({ first, last, leader }) =>
     factDescription(
-      emphasize(`appended ${formatEntryRange(first, last)}`),
+      boldText(`appended ${formatEntryRange(first, last)}`),
       ` from leader ${formatNodeName(leader)}`,
     ),
   EntriesKnown: ({ leader, first, last, erasedRest }) =>
@@ -73,13 +73,13 @@ export const REPLICATION_FACT_FORMATTERS: FactFormatters<ReplicationFact['kind']
       lostBy === undefined
         ? `knows that ${formatNodeName(follower)} has all entries up to ${to}: matchIndex `
         : `got ${possessive(follower)} acknowledgement of entry ${to}, which ${formatNodeName(follower)} has since lost: matchIndex `,
-      emphasize(`${from} → ${to}`),
+      boldText(`${from} → ${to}`),
     ),
   NextBackedUp: (fact) =>
     descriptionWithSummary(
       [`${formatNodeName(fact.server)} tries further back.`, 'It looks for where both logs agree.'],
       `moved ${possessive(fact.follower)} nextIndex back `,
-      emphasize(`${fact.from} → ${fact.to}`),
+      boldText(`${fact.from} → ${fact.to}`),
       `, ${explainNextIndex(fact)}`,
     ),
   AppendReplyIgnored: ({ server, follower, success, why, staleMatchIndex }) => {
@@ -111,21 +111,21 @@ function describeHeartbeats({ to, behind, heldFor }: FactOfKind<'HeartbeatsSent'
 function describeEntriesSent({ to, first, last, why, heldFor }: FactOfKind<'EntriesSent'>): FactDescription {
   if (heldFor !== undefined)
     return factDescription(
-      emphasize('queued'),
+      boldText('queued'),
       ` ${formatEntryRange(first, last)} for ${formatNodeName(to)}: the message is waiting for its disk`,
     )
   const rangeAndRecipient = ` ${formatEntryRange(first, last)} to ${formatNodeName(to)}`
   switch (why) {
     case 'NewCommand':
-      return factDescription(emphasize('sent'), ` new${rangeAndRecipient}`)
+      return factDescription(boldText('sent'), ` new${rangeAndRecipient}`)
     case 'StillBehind':
-      return factDescription(emphasize('sent'), `${rangeAndRecipient}, whose matchIndex is still behind`)
+      return factDescription(boldText('sent'), `${rangeAndRecipient}, whose matchIndex is still behind`)
     case 'AfterRefusal':
-      return factDescription(emphasize('sent'), `${rangeAndRecipient}, trying further back`)
+      return factDescription(boldText('sent'), `${rangeAndRecipient}, trying further back`)
     case 'AfterSnapshot':
-      return factDescription(emphasize('sent'), `${rangeAndRecipient}, after the snapshot`)
+      return factDescription(boldText('sent'), `${rangeAndRecipient}, after the snapshot`)
     case 'Unanswered':
-      return factDescription(emphasize('sent'), `${rangeAndRecipient} again: no answer yet`)
+      return factDescription(boldText('sent'), `${rangeAndRecipient} again: no answer yet`)
     default:
       return unreachable(why)
   }
@@ -137,7 +137,7 @@ function describeAppendRefusal(fact: FactOfKind<'AppendRefused'>): FactDescripti
   if (staleMatchIndex !== undefined && why.kind !== 'StaleTerm')
     return descriptionWithSummary(
       [`${theirs} still counts entries that ${mine} lost.`, 'A new election would end that.'],
-      emphasize(`refused ${possessive(leader)} AppendEntries`),
+      boldText(`refused ${possessive(leader)} AppendEntries`),
       `: ${possessive(leader)} matchIndex for it is still ${staleMatchIndex}, so ${theirs} does not resend the lost entries; a new election resets matchIndex`,
       describePendingReply(fact),
     )
@@ -145,14 +145,14 @@ function describeAppendRefusal(fact: FactOfKind<'AppendRefused'>): FactDescripti
     case 'StaleTerm':
       return descriptionWithSummary(
         [`${mine} refuses ${possessive(leader)} message.`, `${possessive(leader)} term is over.`],
-        emphasize(`refused ${possessive(leader)} AppendEntries`),
+        boldText(`refused ${possessive(leader)} AppendEntries`),
         `: term ${why.theirs} is stale; the current term is ${why.mine}`,
         describePendingReply(fact),
       )
     case 'LogTooShort':
       return descriptionWithSummary(
         [`${mine} lacks earlier entries.`, 'It needs those before it can accept more.'],
-        emphasize('refused'),
+        boldText('refused'),
         ` entries after ${why.prevLogIndex}: its log ends at entry ${why.lastLogIndex}`,
         describePendingReply(fact),
       )
@@ -162,7 +162,7 @@ function describeAppendRefusal(fact: FactOfKind<'AppendRefused'>): FactDescripti
           `${possessive(server)} log differs from ${possessive(leader)}.`,
           `${theirs} has to look further back.`,
         ],
-        emphasize('refused'),
+        boldText('refused'),
         ` entries after ${why.index}: its own entry ${why.index} is of term ${why.mine}, not ${why.theirs}`,
         describePendingReply(fact),
       )
@@ -222,7 +222,7 @@ export const COMMIT_FACT_FORMATTERS: FactFormatters<CommitFact['kind']> = {
     if (alreadyCommitted)
       return descriptionWithSummary(
         [`Entry ${index} is committed.`, `${formatNodeName(server)} does not know that yet.`],
-        emphasize(`could not tell that entry ${index} is committed`),
+        boldText(`could not tell that entry ${index} is committed`),
         `: it is from term ${entryTerm}, and a leader counts replicas only for entries from its own term (${term})`,
       )
     return descriptionWithSummary(
@@ -232,12 +232,12 @@ export const COMMIT_FACT_FORMATTERS: FactFormatters<CommitFact['kind']> = {
           : `A majority has entry ${index}.`,
         'It is of an old term, so it must wait.',
       ],
-      emphasize(`cannot commit entry ${index} yet`),
+      boldText(`cannot commit entry ${index} yet`),
       `: ${describeReplicas(fact)}, but it is of term ${entryTerm}, not of the current term ${term}`,
     )
   },
   CommitLearned: ({ first, last, leader }) =>
-    factDescription(`learned from ${formatNodeName(leader)} that `, emphasize(areCommitted(first, last))),
+    factDescription(`learned from ${formatNodeName(leader)} that `, boldText(areCommitted(first, last))),
   Applied: ({ first, last }) => factDescription(`applied ${formatEntryRange(first, last)} to its store`),
 }
 
@@ -247,7 +247,7 @@ function describeCommit(fact: FactOfKind<'Committed'>): FactDescription {
   if (fact.lostBy !== undefined)
     return descriptionWithSummary(
       [`${formatNodeName(fact.server)} commits ${committed}.`, 'It counted a copy that was lost.'],
-      emphasize(`committed ${committed}`),
+      boldText(`committed ${committed}`),
       `: ${formatNodeList(storedOn)} stored entry ${last}, but ${formatNodeList(fact.lostBy)} lost it afterward`,
     )
   const have = `${pluralForm(storedOn.length, 'has', 'have')} ${first === last ? 'it' : `entry ${last}`}`
@@ -258,7 +258,7 @@ function describeCommit(fact: FactOfKind<'Committed'>): FactDescription {
     earlier === 0 || !isCurrentTerm ? '' : `; older ${older} ${pluralForm(earlier, 'comes', 'come')} with it`
   return descriptionWithSummary(
     [`${capitalize(areCommitted(first, last))}.`, describeCommitSafety(fact, isCurrentTerm)],
-    emphasize(`committed ${committed}`),
+    boldText(`committed ${committed}`),
     `: ${formatNodeList(storedOn)} ${have}${own}${along}`,
   )
 }
@@ -292,9 +292,9 @@ function describeReplicas({ storedBy, lostBy }: FactOfKind<'CommitHeld'>): strin
 
 /** Formatters for batching, pipelining and disk writes (Thesis §10.2). */
 export const PERFORMANCE_FACT_FORMATTERS: FactFormatters<PerformanceFact['kind']> = {
-  BatchStarted: () => factDescription(emphasize('waits for more commands'), ', to send them together'),
+  BatchStarted: () => factDescription(boldText('waits for more commands'), ', to send them together'),
   BatchSent: ({ first, last }) =>
-    factDescription(emphasize('finished collecting a batch'), `: ${formatEntryRange(first, last)}`),
+    factDescription(boldText('finished collecting a batch'), `: ${formatEntryRange(first, last)}`),
   PipelineFull: ({ to, inFlight }) =>
     factDescription(
       `paused sending to ${formatNodeName(to)}: ${inFlight} ${pluralForm(inFlight, 'message is', 'messages are')} unanswered`,
@@ -302,12 +302,12 @@ export const PERFORMANCE_FACT_FORMATTERS: FactFormatters<PerformanceFact['kind']
   ModeChanged: ({ follower, mode, why }) =>
     factDescription(
       mode === 'probe'
-        ? emphasize(`no longer sends ahead to ${formatNodeName(follower)}`)
-        : emphasize(`sends ahead to ${formatNodeName(follower)}`),
+        ? boldText(`no longer sends ahead to ${formatNodeName(follower)}`)
+        : boldText(`sends ahead to ${formatNodeName(follower)}`),
       `: ${MODE_CHANGE_REASONS[why]}`,
     ),
   WriteDone: ({ upTo }) =>
-    factDescription(emphasize('finished writing'), `: its log is on disk up to entry ${upTo}`),
+    factDescription(boldText('finished writing'), `: its log is on disk up to entry ${upTo}`),
 }
 
 const MODE_CHANGE_REASONS: Readonly<Record<Extract<Fact, { kind: 'ModeChanged' }>['why'], string>> = {

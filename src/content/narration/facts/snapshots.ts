@@ -1,7 +1,7 @@
 import { unreachable } from '../../../core/base/assert.ts'
 import { formatNodeName } from '../../../core/base/ids.ts'
 import type { SnapshotFact } from '../../../core/raft/model/replication-facts.ts'
-import { emphasize, formatEntryRange, possessive } from '../sentence.ts'
+import { boldText, formatEntryRange, possessive } from '../sentence.ts'
 import type { FactOfKind } from './fact-description.ts'
 import {
   describePendingReply,
@@ -16,7 +16,7 @@ export const SNAPSHOT_FACT_FORMATTERS: FactFormatters<SnapshotFact['kind']> = {
   SnapshotTaken: ({ server, first, last, bytes }) =>
     descriptionWithSummary(
       [`${formatNodeName(server)} saves its data as a snapshot.`, 'Its log gets shorter.'],
-      emphasize(`took a snapshot up to entry ${last}`),
+      boldText(`took a snapshot up to entry ${last}`),
       `: its ${bytes} bytes replace ${formatEntryRange(first, last)}`,
     ),
   SnapshotSent: describeSnapshotSent,
@@ -24,14 +24,14 @@ export const SNAPSHOT_FACT_FORMATTERS: FactFormatters<SnapshotFact['kind']> = {
     factDescription(`has ${received} of the ${total} bytes of ${possessive(leader)} snapshot`),
   SnapshotRefused: (fact) =>
     factDescription(
-      emphasize(`refused ${possessive(fact.leader)} snapshot`),
+      boldText(`refused ${possessive(fact.leader)} snapshot`),
       `: ${explainSnapshotRefusal(fact.why)}`,
       describePendingReply(fact),
     ),
   SnapshotIgnored: ({ server, leader, lastIncludedIndex, commitIndex }) =>
     descriptionWithSummary(
       [`${formatNodeName(server)} ignores an old snapshot.`, 'It already has everything in it.'],
-      emphasize(`ignored ${possessive(leader)} snapshot up to entry ${lastIncludedIndex}`),
+      boldText(`ignored ${possessive(leader)} snapshot up to entry ${lastIncludedIndex}`),
       `: it has already committed everything up to entry ${commitIndex}`,
     ),
   SnapshotInstalled: ({ server, leader, lastIncludedIndex, kept, dropped }) =>
@@ -40,7 +40,7 @@ export const SNAPSHOT_FACT_FORMATTERS: FactFormatters<SnapshotFact['kind']> = {
         `${formatNodeName(server)} loads ${possessive(leader)} snapshot.`,
         `It now has the data up to entry ${lastIncludedIndex}.`,
       ],
-      emphasize(`installed ${possessive(leader)} snapshot up to entry ${lastIncludedIndex}`),
+      boldText(`installed ${possessive(leader)} snapshot up to entry ${lastIncludedIndex}`),
       dropped > 0 ? ', in place of its own log' : kept > 0 ? ', and kept the entries after it' : '',
     ),
   SnapshotAcknowledged: ({ follower, lastIncludedIndex }) =>
@@ -63,7 +63,7 @@ function describeSnapshotSent({
   why,
 }: FactOfKind<'SnapshotSent'>): FactDescription {
   const part = bytes === total ? '' : ` (bytes ${offset + 1} to ${offset + bytes} of ${total})`
-  const sent = emphasize(`sent ${formatNodeName(to)} its snapshot up to entry ${lastIncludedIndex}`)
+  const sent = boldText(`sent ${formatNodeName(to)} its snapshot up to entry ${lastIncludedIndex}`)
   switch (why) {
     case 'TooFarBehind': {
       const lacks = `no longer has the entry at ${possessive(to)} nextIndex`
@@ -77,7 +77,7 @@ function describeSnapshotSent({
       )
     }
     case 'NextChunk':
-      return factDescription(emphasize(`sent ${formatNodeName(to)} the next part of its snapshot`), part)
+      return factDescription(boldText(`sent ${formatNodeName(to)} the next part of its snapshot`), part)
     case 'Unanswered':
       return factDescription(sent, `${part} again: no answer yet`)
     default:

@@ -10,9 +10,9 @@ import type {
 } from '../../../core/simulation/facts.ts'
 import { describeMessageKind } from '../messages.ts'
 import {
+  boldText,
   capitalize,
   describeDuration,
-  emphasize,
   formatPartitionGroups,
   pluralForm,
   pluralize,
@@ -38,20 +38,20 @@ type ServersAndLinks = Exclude<WorldFact, MessageFact | ClientSideFact>
 const FAULT_FORMATTERS: FactFormatters<Exclude<ServersAndLinks, SettingsFact>['kind']> = {
   ServerCrashed: describeCrash,
   MessagesReleased: ({ count }) =>
-    factDescription(emphasize(`sent ${pluralize(count, 'message')}`), ' that had been waiting for its disk'),
+    factDescription(boldText(`sent ${pluralize(count, 'message')}`), ' that had been waiting for its disk'),
   ServerRestarted: ({ server, lastIndex }) =>
     descriptionWithSummary(
       [
         `${formatNodeName(server)} is back, as a follower.`,
         lastIndex === 0 ? 'Its log is empty.' : 'It still has its log.',
       ],
-      emphasize('restarted'),
+      boldText('restarted'),
       ` as a follower, with ${describeLogLength(lastIndex)} from disk`,
     ),
   ServerPaused: ({ server }) =>
     descriptionWithSummary(
       [`${formatNodeName(server)} is paused.`, 'Messages to it wait until it runs again.'],
-      emphasize('paused'),
+      boldText('paused'),
       ': messages to it wait until it resumes',
     ),
   ServerResumed: ({ server, waiting }) => {
@@ -59,7 +59,7 @@ const FAULT_FORMATTERS: FactFormatters<Exclude<ServersAndLinks, SettingsFact>['k
     const waited = `${pluralize(waiting, 'message')} ${were} waiting for it`
     return descriptionWithSummary(
       [`${formatNodeName(server)} is running again.`, `${capitalize(waited)}.`],
-      emphasize('resumed'),
+      boldText('resumed'),
       `: ${waited}`,
     )
   },
@@ -69,45 +69,45 @@ const FAULT_FORMATTERS: FactFormatters<Exclude<ServersAndLinks, SettingsFact>['k
       sides > 1
         ? ['The network is split.', 'Servers can only reach their own side.']
         : ['All servers can reach each other.'],
-      emphasize('Partition'),
+      boldText('Partition'),
       `: ${formatPartitionGroups(groups)}`,
     )
   },
   Isolated: ({ server }) =>
     descriptionWithSummary(
       [`${formatNodeName(server)} is cut off.`, 'It cannot reach the other servers.'],
-      emphasize('was cut off'),
+      boldText('was cut off'),
       ' from all other servers',
     ),
   LinkCut: ({ from, to }) =>
     descriptionWithSummary(
       [`Messages from ${formatNodeName(from)} no longer reach ${formatNodeName(to)}.`],
-      emphasize('Link cut'),
+      boldText('Link cut'),
       ` from ${formatNodeName(from)} to ${formatNodeName(to)}`,
     ),
   LinkMended: ({ from, to }) =>
     descriptionWithSummary(
       [`Messages from ${formatNodeName(from)} can reach ${formatNodeName(to)} again.`],
-      emphasize('Link repaired'),
+      boldText('Link repaired'),
       ` from ${formatNodeName(from)} to ${formatNodeName(to)}`,
     ),
   Healed: () =>
     descriptionWithSummary(
       ['All servers can reach each other again.'],
-      emphasize('Network healed'),
+      boldText('Network healed'),
       ': no link is cut',
     ),
-  NothingToDo: ({ why }) => factDescription(emphasize('Nothing to do'), `: ${explainNoEffect(why)}`),
+  NothingToDo: ({ why }) => factDescription(boldText('Nothing to do'), `: ${explainNoEffect(why)}`),
   TooManyMessages: ({ most }) =>
     descriptionWithSummary(
       ['The run stops here.', 'Too many messages are in flight.'],
-      emphasize(`More than ${most.toLocaleString('en')} messages are in flight`),
+      boldText(`More than ${most.toLocaleString('en')} messages are in flight`),
       '. Slower timers, shorter latencies or less duplication keep them few',
     ),
   TooLong: ({ what, most }) =>
     descriptionWithSummary(
       ['The run stops here.', 'It has become too long to remember.'],
-      emphasize(`${most.toLocaleString('en')} ${what}`),
+      boldText(`${most.toLocaleString('en')} ${what}`),
       ' are the most that a run can have',
     ),
 }
@@ -119,23 +119,23 @@ const SETTINGS_FORMATTERS: FactFormatters<SettingsFact['kind']> = {
         `${possessive(server)} disk lost ${what === 'vote' ? 'its vote' : 'everything'}.`,
         'Raft assumes this never happens.',
       ],
-      emphasize(`lost ${what === 'vote' ? 'its vote' : 'everything on its disk'}`),
+      boldText(`lost ${what === 'vote' ? 'its vote' : 'everything on its disk'}`),
       ': Raft assumes that this never happens',
     ),
   ServerAdded: ({ server }) =>
     descriptionWithSummary(
       [`${formatNodeName(server)} is new.`, 'Its log is empty, and it is not a member yet.'],
-      emphasize('started'),
+      boldText('started'),
       ': its log is empty, and it is not a member yet',
     ),
   DiskChanged: ({ latency }) =>
-    factDescription(emphasize(`now has a disk that ${describeDiskLatency(latency)}`)),
-  ClockChanged: ({ rate }) => factDescription(emphasize(`now has a clock at ${formatClockRate(rate)} speed`)),
+    factDescription(boldText(`now has a disk that ${describeDiskLatency(latency)}`)),
+  ClockChanged: ({ rate }) => factDescription(boldText(`now has a clock at ${formatClockRate(rate)} speed`)),
   SettingsChanged: ({ settings }) =>
-    factDescription(emphasize('Settings changed'), `: ${describeSettingsChange(settings)}`),
+    factDescription(boldText('Settings changed'), `: ${describeSettingsChange(settings)}`),
   LinkChanged: ({ from, to, settings }) =>
     factDescription(
-      emphasize(`Link from ${formatNodeName(from)} to ${formatNodeName(to)} changed`),
+      boldText(`Link from ${formatNodeName(from)} to ${formatNodeName(to)} changed`),
       `: ${describeLinkSettings(settings)}`,
     ),
 }
@@ -152,18 +152,18 @@ function describeCrash({
   const kept = `: currentTerm, votedFor and ${describeLogLength(lastIndex)} stay on disk`
   const summary = `${formatNodeName(server)} has crashed.`
   if (unwritten === null || (unwritten === 0 && diskIncomplete))
-    return descriptionWithSummary([summary], emphasize('crashed'))
+    return descriptionWithSummary([summary], boldText('crashed'))
   if (unwritten === 0)
     return descriptionWithSummary(
       [summary, 'Its log, term and vote stay on disk.'],
-      emphasize('crashed'),
+      boldText('crashed'),
       kept,
     )
   const lost = `${unwritten === 1 ? 'one entry' : `${spellOutNumber(unwritten)} entries`} ${pluralForm(unwritten, 'was', 'were')} not on disk yet`
   return {
     ...descriptionWithSummary(
       [summary, `${capitalize(lost)} and ${pluralForm(unwritten, 'is', 'are')} lost.`],
-      emphasize('crashed'),
+      boldText('crashed'),
       `: ${lost}`,
     ),
     rule: 'D 10.2.1',
@@ -203,15 +203,15 @@ function explainNoEffect(reason: NoEffectReason): string {
 /** Formatters for what the network does to a message: loss, delay, duplication and early delivery. */
 export const MESSAGE_FACT_FORMATTERS: FactFormatters<MessageFact['kind']> = {
   MessageLost: describeMessageLoss,
-  MessageHeld: (fact) => factDescription(emphasize('Waiting'), `: ${identifyMessage(fact)}, which is paused`),
+  MessageHeld: (fact) => factDescription(boldText('Waiting'), `: ${identifyMessage(fact)}, which is paused`),
   MessageDelayed: (fact) =>
     descriptionWithSummary(
       [`${identifyMessage(fact)} was delayed.`],
-      emphasize('Delayed'),
+      boldText('Delayed'),
       `: ${identifyMessage(fact)}, by ${describeDuration(fact.by)}`,
     ),
-  MessageDuplicated: (fact) => factDescription(emphasize('Duplicated'), `: ${identifyMessage(fact)}`),
-  MessageHurried: (fact) => factDescription(emphasize('Delivered at once'), `: ${identifyMessage(fact)}`),
+  MessageDuplicated: (fact) => factDescription(boldText('Duplicated'), `: ${identifyMessage(fact)}`),
+  MessageHurried: (fact) => factDescription(boldText('Delivered at once'), `: ${identifyMessage(fact)}`),
 }
 
 /** Returns a noun phrase such as `S1’s vote request to S4`. */
@@ -223,15 +223,15 @@ function describeMessageLoss(fact: Extract<Fact, { kind: 'MessageLost' }>): Fact
   const to = formatNodeName(fact.to)
   switch (fact.why) {
     case 'Loss':
-      return factDescription(emphasize('Lost'), `: ${message}, on the way`)
+      return factDescription(boldText('Lost'), `: ${message}, on the way`)
     case 'Cut':
-      return factDescription(emphasize('Lost'), `: ${message}, because the link is cut`)
+      return factDescription(boldText('Lost'), `: ${message}, because the link is cut`)
     case 'ServerDown':
-      return factDescription(emphasize('Lost'), `: ${message}, because ${to} is down`)
+      return factDescription(boldText('Lost'), `: ${message}, because ${to} is down`)
     case 'ServerCrashed':
-      return factDescription(emphasize('Lost'), `: ${message}, because ${to} crashed before reading it`)
+      return factDescription(boldText('Lost'), `: ${message}, because ${to} crashed before reading it`)
     case 'Dropped':
-      return descriptionWithSummary([`${message} was dropped.`], emphasize('Dropped'), `: ${message}`)
+      return descriptionWithSummary([`${message} was dropped.`], boldText('Dropped'), `: ${message}`)
     default:
       return unreachable(fact.why)
   }
