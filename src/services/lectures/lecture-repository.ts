@@ -1,7 +1,7 @@
 import { type Lecture, parseLectureFile, serializeLecture } from '../../core/scenario/lecture.ts'
 import { DocumentRepository } from '../persistence/repository.ts'
 
-/** For each page load that edited a lecture, a number that grows with each of its edits. */
+/** Maps each page load that edited a lecture to a number that increases with every edit. */
 type VersionVector = Readonly<Record<string, number>>
 
 /** A lecture saved in this browser, with its version and undo history. */

@@ -22,7 +22,7 @@ export type Route =
   /** A lecture being presented. `of` is the id of a saved lecture or the output of `encodeLectureLink`. */
   | { readonly kind: 'talk'; readonly of: string; readonly stepNumber: number }
   | { readonly kind: 'speaker'; readonly presentationId: string }
-  /** The log board with encoded logs, or with the default example if `logs` is null. */
+  /** The page for editing Raft logs. `logs` holds the encoded logs; null opens the default example. */
   | { readonly kind: 'board'; readonly logs: string | null }
   | { readonly kind: 'trace' }
   /** The landing page of a QR code that leads to the fragment `to`. */
@@ -104,7 +104,7 @@ const nestedPath = (fragment: string): string => fragment.replace(/^#\/?/, '')
 export const COURSE_URL_FRAGMENT = '#/learn'
 /** The URL fragment of the list of lectures. */
 export const LECTURES_URL_FRAGMENT = '#/lectures'
-/** The URL fragment of the log board. */
+/** The URL fragment of the log board, the page for editing Raft logs by hand. */
 export const BOARD_URL_FRAGMENT = '#/board'
 /** The URL fragment of the trace checker. */
 export const TRACE_URL_FRAGMENT = '#/trace'

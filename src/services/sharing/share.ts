@@ -69,7 +69,7 @@ export async function copyTextToClipboard(text: Promise<string>): Promise<boolea
   }
 }
 
-/** A fallback for insecure origins and denied clipboard permissions. */
+/** Copies `text` by selecting it, for when the Clipboard API fails. Returns true on success. */
 function copyBySelection(text: string): boolean {
   const field = document.createElement('textarea')
   field.value = text

@@ -15,7 +15,10 @@ import { isPresenting } from '../ui-state/ui-store.ts'
 export interface Tour {
   readonly scenes: readonly Scenario[]
   readonly entries: readonly TourEntry[]
-  /** The loaded scene. `scenario` is compared by identity with the run's to detect edits. */
+  /**
+   * The loaded scene's index and scenario, or null if none is loaded. `scenario` is compared by
+   * identity with the run's scenario to detect edits.
+   */
   readonly opened: { readonly scene: number; readonly scenario: Scenario } | null
   /** The index of the current or approaching entry; −1 if no tour is active. */
   readonly index: number

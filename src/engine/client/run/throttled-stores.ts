@@ -31,7 +31,7 @@ export const getThrottledRunStores = memoizePerRun(({ state, records }) => {
   return {
     /** The store for graphics, which is updated on every frame except under heavy load. */
     live: throttleFrames(state, (current) => (isSeeking(current) || isOverloaded(current) ? THROTTLE_MS : 0)),
-    /** For text: at most ten frames a second. */
+    /** The run state limited to ten frames per second, for views that display text. */
     throttled: throttleFrames(state, textInterval, measureFactRate),
     /** Whether playback produces facts faster than they can be read. */
     isCrowded,
