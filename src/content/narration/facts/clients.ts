@@ -182,8 +182,8 @@ function summarizeAnswer({
   }
 }
 
-/** Formatters for reads that bypass the log (Thesis §6.4). */
-export const READ_FACT_FORMATTERS: FactFormatters<ReadFact['kind']> = {
+/** Functions that describe, by fact kind, client reads that bypass the log (Thesis §6.4). */
+export const CLIENT_READ_FACT_FORMATTERS: FactFormatters<ReadFact['kind']> = {
   ReadStarted: (fact) =>
     factDescription(
       boldText(`keeps ${possessive(fact.client)} get ${fact.key} waiting`),

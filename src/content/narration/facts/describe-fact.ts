@@ -5,7 +5,7 @@ import type { ExecutedEvent } from '../../../core/simulation/notable-events.ts'
 import { factImportance } from '../../../core/simulation/notable-events.ts'
 import { boldText, type EventSentence } from '../sentence.ts'
 import { BROKEN_RULE_FORMATTERS } from './broken-rules.ts'
-import { CLIENT_FACT_FORMATTERS, READ_FACT_FORMATTERS } from './clients.ts'
+import { CLIENT_FACT_FORMATTERS, CLIENT_READ_FACT_FORMATTERS } from './clients.ts'
 import {
   ELECTION_FACT_FORMATTERS,
   LEADERSHIP_TRANSFER_FORMATTERS,
@@ -28,7 +28,7 @@ const FORMATTERS: FactFormatters<FactKind> = {
   ...REPLICATION_FACT_FORMATTERS,
   ...COMMIT_FACT_FORMATTERS,
   ...CLIENT_FACT_FORMATTERS,
-  ...READ_FACT_FORMATTERS,
+  ...CLIENT_READ_FACT_FORMATTERS,
   ...MEMBERSHIP_FACT_FORMATTERS,
   ...LEADERSHIP_TRANSFER_FORMATTERS,
   ...SNAPSHOT_FACT_FORMATTERS,
