@@ -13,7 +13,7 @@ import { useFullscreenWhilePresenting } from './fullscreen.ts'
 import { openUserFile } from './open-file.ts'
 import { SimulatorPage } from './SimulatorPage.tsx'
 
-/** The application inside its context provider and top-level error boundary. */
+/** The root component: renders the current page inside the `Run` context and the top-level error boundary. */
 export const App = ({ run }: { readonly run: Run }) => (
   <StrictMode>
     <RunContext value={run}>
@@ -27,7 +27,9 @@ export const App = ({ run }: { readonly run: Run }) => (
   </StrictMode>
 )
 
-/** The open dialog or present mode may have caused the error, so neither should survive a restart. */
+/**
+ * Closes the open dialog and leaves presentation mode after a fatal error, since either may have caused it.
+ */
 function resetUiMode(): void {
   closeDialog()
   stopPresenting()
@@ -83,8 +85,8 @@ function AppRouter() {
 }
 
 /**
- * `key` changes with each navigation, so that a link to another step of the open lesson or lecture restarts
- * it there.
+ * Renders any page but the simulator. `key` changes with each navigation, so that a link to another step of
+ * the open lesson or lecture remounts the page.
  */
 function renderLazyPage(route: Exclude<Route, { kind: 'cluster' }>, key: number): ReactElement {
   switch (route.kind) {

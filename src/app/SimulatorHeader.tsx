@@ -77,13 +77,13 @@ export function SimulatorHeader() {
   )
 }
 
-/** Opens the Rules dialog at the first broken rule, or scrolls there if it is already open. */
+/** Opens the Rules dialog, scrolled to the first Raft rule that the user has deliberately broken. */
 function showBrokenRules(): void {
   openDialog('rules')
   document.querySelector('.breakable .setting.unsafe')?.scrollIntoView({ block: 'center' })
 }
 
-/** Lists the Raft rules that the settings break, and opens the Rules dialog on click. */
+/** A header button that lists the Raft rules broken by the current settings, and opens the Rules dialog. */
 function BrokenRulesBadge() {
   const names = useRunState(describeActiveUnsafeVariants).split('\n')
   const count = names.length === 1 ? '1 rule broken' : `${names.length} rules broken`

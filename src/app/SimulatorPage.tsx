@@ -19,7 +19,9 @@ import { SimulatorHeader } from './SimulatorHeader.tsx'
 import '../ui/workspace/app.css'
 import './forced-colors.css'
 
-/** The main page: the user's own simulation, in normal, comparison or present mode. */
+/**
+ * The main page. Shows the open simulation in the normal layout, a what-if comparison or presentation mode.
+ */
 export function SimulatorPage() {
   const endAction = useTourEndAction()
   useFocusRecovery()
@@ -31,7 +33,7 @@ export function SimulatorPage() {
   )
 }
 
-/** Normal-mode layout: the stage and side panel above the playback bar and timeline. */
+/** The default layout: the cluster diagram and side panel above the playback bar and timeline. */
 function SimulatorLayout() {
   const hasTour = useTour((tour) => tour.entries.length > 0)
   const hasEnded = useRunState(({ frame, strayed }) => (frame?.end ?? frame?.violation ?? strayed) !== null)

@@ -12,7 +12,10 @@ import { tourEditorFeature } from '../features/tour-editor/feature.ts'
 import { whatIfFeature } from '../features/what-if/feature.ts'
 import type { Feature } from '../ui/extensions/registry.ts'
 
-/** The features that extend the shared UI. Where several fill the same slot, they appear in this order. */
+/**
+ * The feature modules registered at startup. Components that they add to the same UI slot appear in this
+ * order.
+ */
 export const FEATURES: readonly Feature[] = [
   tourEditorFeature,
   whatIfFeature,

@@ -1,11 +1,12 @@
 import { useEffect } from 'react'
 import { isPresenting, useUiState } from '../services/ui-state/ui-store.ts'
 
-/** Full screen ends within this time of the Escape key that ended it, including the window's animation. */
+/** The longest expected delay between pressing Escape and the browser leaving full screen. */
 const FULLSCREEN_EXIT_MS = 1000
 
 /**
- * Keeps the page in full screen during present mode. Does nothing without the Fullscreen API, as on iPhones.
+ * Keeps the page in full screen during presentation mode. Does nothing without the Fullscreen API, as on
+ * iPhones.
  */
 export function useFullscreenWhilePresenting(): void {
   const presenting = useUiState(isPresenting)
@@ -27,7 +28,7 @@ export function useFullscreenWhilePresenting(): void {
       }
     }
     // Without Keyboard Lock, Escape leaves full screen and may never reach the page. Forward it, so that it closes
-    // only the topmost thing. If present mode continues, the next key or click fills the screen again.
+    // only the topmost dialog or overlay. If the presentation continues, the next key or click restores full screen.
     const onChange = () => {
       if (document.fullscreenElement) return
       needsGesture = true

@@ -2,7 +2,9 @@ import { currentRoute } from '../services/routing/navigation.ts'
 import { reloadPage } from '../services/ui-state/reload.ts'
 import { isPresenting, showToast, uiStore } from '../services/ui-state/ui-store.ts'
 
-/** Keeps precaching from competing with the initial page load. */
+/**
+ * The delay before the service worker is registered, so that its downloads do not slow the initial page load.
+ */
 const REGISTRATION_DELAY_MS = 4000
 
 /**
@@ -37,7 +39,7 @@ function offerUpdate(): void {
   showToast('There is a new version of this page.', 'plain', { label: 'Use it now', run: reloadPage })
 }
 
-/** Runs `callback` now, or as soon as present mode ends. */
+/** Runs `callback` immediately or, in presentation mode, once the presentation ends. */
 function whenNotPresenting(callback: () => void): void {
   if (!isPresenting()) return callback()
   const unsubscribe = uiStore.subscribe(() => {

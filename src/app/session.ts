@@ -39,7 +39,7 @@ import { safeLocalStorage } from '../services/storage/safe-storage.ts'
 import { isPresenting, setToast, showToast, startPresenting, uiStore } from '../services/ui-state/ui-store.ts'
 import { restoreFeatureSession } from '../ui/extensions/registry.ts'
 
-/** How long startup waits for a saved scenario before it continues without it. */
+/** How long startup waits for browser storage to return a saved scenario. */
 const STARTUP_TIMEOUT_MS = 1000
 
 /**
@@ -90,7 +90,7 @@ function watchProgress(): void {
   })
 }
 
-/** Restores the comparison that was open before a reload, or else opens the one in the link. */
+/** Reopens the what-if comparison from before a page reload, or else opens the one in the URL, if any. */
 async function restoreComparison(): Promise<void> {
   const { route, signal } = currentNavigation()
   if (route.kind !== 'cluster') return
@@ -111,7 +111,9 @@ async function openInitialScenario(run: Run, { route, scenarioId, signal }: Rout
   }
 }
 
-/** Opens the right scenario after Back, Forward or a link pasted into the address bar. */
+/**
+ * Opens the scenario that belongs to the new URL after Back, Forward or a link pasted into the address bar.
+ */
 async function handleNavigation(run: Run, { route, scenarioId, signal }: RouteNavigation): Promise<void> {
   if (scenarioId === getOpenScenarioId(run)) return
   if (scenarioId !== null && (await restoreHistoryEntry(run, scenarioId, signal))) return
@@ -120,7 +122,10 @@ async function handleNavigation(run: Run, { route, scenarioId, signal }: RouteNa
   if (!signal.aborted) replaceScenarioHistoryEntry(getOpenScenarioId(run), currentFragment())
 }
 
-/** Restores the scenario of a history entry. Resolves to false if the caller should open something else instead. */
+/**
+ * Reopens the saved scenario `id` of a browser history entry. Resolves to false if the caller needs a
+ * fallback.
+ */
 async function restoreHistoryEntry(run: Run, id: string, signal: AbortSignal): Promise<boolean> {
   const sessionCopy = loadTabScenario(id)
   // The session's copy may be stale after a browser crash or an edit in another tab.
@@ -136,7 +141,10 @@ async function restoreHistoryEntry(run: Run, id: string, signal: AbortSignal): P
   return signal.aborted || (latest !== null && openSavedScenario(run, latest))
 }
 
-/** A link takes priority over the scenario in progress, unless that is an edited copy of the same link. */
+/**
+ * Opens the scenario in `link`. Resumes the last edited scenario instead if that is a copy of the same link,
+ * or if there is no valid link.
+ */
 async function openLinkOrResume(run: Run, link: ScenarioLink | null, signal: AbortSignal): Promise<void> {
   const lookup = migrateLegacyScenarios(safeLocalStorage, scenarioRepository).then(() =>
     scenarioRepository.inProgress(),
@@ -193,8 +201,8 @@ function resume(run: Run, saved: SavedScenario, link: ScenarioLink | null): void
 }
 
 /**
- * Reads the position at which the page was closed. It is in localStorage, because only synchronous writes
- * finish during unload.
+ * Returns the playback position saved when the page last closed, or `null`. Uses localStorage, because only
+ * synchronous writes finish during unload.
  */
 function readLastPosition(): {
   readonly id: unknown

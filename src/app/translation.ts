@@ -3,22 +3,31 @@
 // This module records each element's children as they were before translation, and puts them back just before React
 // changes one of them. The translator then sees new text and translates it again.
 
-/** An element's content before it was translated. */
+/** An element's content before the browser's page translator changed it. */
 interface Original {
   readonly children: Node[]
-  /** Earlier values of text nodes that the translator rewrote, for example by merging neighbors. */
+  /** The original text of each text node that the browser's page translator rewrote. */
   readonly texts: Map<CharacterData, string>
 }
 
 const originals = new WeakMap<Node, Original>()
 const originalParents = new WeakMap<Node, Node>()
-/** Nodes that the page itself has moved or removed since the last batch of mutation records. */
+/**
+ * Nodes that React, rather than the page translator, moved or removed since the last batch of mutation
+ * records.
+ */
 let movedByPage = new WeakSet<Node>()
-/** True from when a translator that shares our prototypes inserts a `<font>` until its changes are recorded. */
+/**
+ * Whether a page translator is changing the DOM. Set when it inserts a `<font>` through the patched DOM
+ * methods, and cleared by `recordOriginals`.
+ */
 let isTranslating = false
 let observer: MutationObserver | undefined
 
-/** Keeps every React root working and current while the browser translates the page. Call once, before rendering. */
+/**
+ * Patches DOM methods so that React keeps working when the browser translates the page. Call once, before
+ * rendering.
+ */
 export function supportPageTranslation(): void {
   observer = new MutationObserver(recordOriginals)
   observer.observe(document.body, { subtree: true, childList: true, characterDataOldValue: true })
@@ -52,7 +61,7 @@ export function supportPageTranslation(): void {
   }
 }
 
-/** React marks the nodes that it holds on to. It does not hold on to an element's only text child. */
+/** Whether React keeps a reference to `node`. False for a text node that is an element's only child. */
 const isReactNode = (node: Node): boolean => Object.keys(node).some((key) => key.startsWith('__reactFiber$'))
 
 function beforeChildChange(parent: Node, child: Node): void {
@@ -66,7 +75,10 @@ function flushRecords(): void {
   recordOriginals(observer?.takeRecords() ?? [])
 }
 
-/** Finds the elements from which someone else removed React's text, and replays their mutations backward. */
+/**
+ * Saves the pre-translation children of each element that the page translator changed, by reading `records`
+ * backward.
+ */
 function recordOriginals(records: readonly MutationRecord[]): void {
   const found = new Map<Node, Original>()
   for (const { target, removedNodes } of records)
@@ -96,7 +108,9 @@ function recordOriginals(records: readonly MutationRecord[]): void {
   }
 }
 
-/** Restores a node's children, and as many of its ancestors as it takes for the node itself to be shown. */
+/**
+ * Undoes the translation of `node`'s children, and of its ancestors' until `node` is back in the document.
+ */
 function restoreAround(node: Node): void {
   restoreChildren(node)
   if (node.isConnected && !(node instanceof Text)) return
@@ -119,6 +133,6 @@ function restoreChildren(parent: Node): void {
     if (current === undefined) parent.append(child)
     else if (current !== child) current.before(child)
   }
-  // These mutations are not a translator's.
+  // Discard the mutations made above, so that they are not mistaken for a translator's.
   observer?.takeRecords()
 }

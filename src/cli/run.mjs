@@ -9,6 +9,7 @@ const ROOT = fileURLToPath(new URL('../..', import.meta.url))
 const CACHE = join(ROOT, 'node_modules/.cache/whitewater')
 
 /**
+ * Bundles `src/NAME.ts` and its imports into one file in the cache folder.
  * @param {string} name such as `cli/sim`
  * @returns {Promise<string>} the bundle's path
  */

@@ -35,7 +35,10 @@ const USAGE = `Usage: search [--break NAME]… [--property NAME] [--seconds N] [
 /** Number of scenarios to try between checks of the time limit. */
 const BATCH_SIZE = 50
 
-/** Enables sessions, because without them even correct Raft can apply a command twice (Thesis §6.3). */
+/**
+ * The settings when no rule is broken. Sessions are on, or even correct Raft could apply a command twice
+ * (Thesis §6.3).
+ */
 const CORRECT_SETTINGS: Settings = { ...DEFAULT_SETTINGS, sessions: true }
 
 interface Options {

@@ -8,7 +8,10 @@ const USAGE = `Usage: whitewater TOOL …
   logs    says whether logs can occur, and who could win with them
 whitewater TOOL --help says more.`
 
-/** Importing a subcommand runs it. Each one reads `process.argv` itself. */
+/**
+ * A loader for each subcommand, by name. Importing the module runs the subcommand, which reads
+ * `process.argv`.
+ */
 const COMMANDS: Readonly<Record<string, () => Promise<unknown>>> = {
   sim: () => import('./sim.ts'),
   search: () => import('./search.ts'),

@@ -37,7 +37,7 @@ export type ClusterQuestion =
 /** The answer to a `ClusterQuestion`. It has the same `kind` as the question. */
 export type ClusterAnswer = ElectionAnswer | EntryLossAnswer | CommitAnswer | ProgressAnswer
 
-/** Answers a question by simulating possible futures from `fork`. The original run is not affected. */
+/** Answers a question about the cluster by simulating possible continuations of the saved state `fork`. */
 export function answerClusterQuestion(fork: ForkPoint, question: ClusterQuestion): ClusterAnswer {
   switch (question.kind) {
     case 'election':
@@ -60,7 +60,7 @@ interface ElectionAnswer {
   readonly future: FutureScript
 }
 
-/** Forces `server` to start an election in a future of `fork`, and reports whether it wins. */
+/** Simulates `server` starting an election from the saved state `fork`, and reports whether it wins. */
 export function simulateElection(fork: ForkPoint, server: ServerId): ElectionAnswer {
   const future = fork.createFuture()
   const wins = future.elect(server)
@@ -82,7 +82,7 @@ export interface CommitAnswer {
   readonly servers: number
   readonly obstacles: readonly CommitObstacle[]
   readonly leader: { readonly id: ServerId; readonly term: Term; readonly hasEntry: boolean } | null
-  /** The smallest remedy that commits the entry, or `null` if none was found. */
+  /** The fewest actions found that get the entry committed, or `null` if none were found or needed. */
   readonly found: Remedy | null
   readonly tried: number
 }
@@ -151,12 +151,12 @@ export interface ProgressAnswer {
   readonly isRuledOut: boolean
   readonly obstacles: readonly CommitObstacle[]
   readonly leader: ServerId | null
-  /** The smallest remedy, which has no steps if the cluster commits on its own. `null` if none was found. */
+  /** The fewest actions found that let a command commit (possibly zero), or `null` if the search failed. */
   readonly found: Remedy | null
   readonly tried: number
 }
 
-/** Sends a new command, first to the cluster as it is and then with remedies, until one is committed. */
+/** Tests whether a new command would commit. If not, searches for actions, such as restarts, that let it. */
 export function analyzeProgress(fork: ForkPoint): ProgressAnswer {
   const cluster = summarizeCluster(fork.state)
   const past = fork.setup.script.slice(0, fork.state.scriptDone)
@@ -185,7 +185,7 @@ export function analyzeProgress(fork: ForkPoint): ProgressAnswer {
 
 const PROBE_KEY = 'new'
 
-/** A leader without a quorum may be replaced, so the command is sent to up to this many successive leaders. */
+/** The maximum number of successive leaders that the test command is sent to before giving up. */
 const MAX_LEADERS = 4
 
 function tryToCommitCommand(future: SimulatedFuture, value: string): boolean {

@@ -23,10 +23,7 @@ export interface ElectionForecast extends ElectionTrial {
   /** Whether the server can currently exchange messages with a quorum. */
   readonly reachesQuorum: boolean
   readonly lacksCommitted: boolean
-  /**
-   * True if it is proven that this server cannot be the next winner. Losing the simulated election is no
-   * proof.
-   */
+  /** Whether this server provably cannot win the next election, which `wins: false` alone does not show. */
   readonly isRuledOut: boolean
 }
 
@@ -35,20 +32,20 @@ interface ElectionTrial {
   readonly server: ServerId
   readonly wins: boolean
   /**
-   * Why it started no election; `null` if it did. A server in the leader role `leads` if a quorum acknowledged its next
-   * heartbeats, and is `unconfirmed` if none did and it won no later term either.
+   * Why the server started no election, or `null` if it started one. `leads`: it is leader, and a quorum
+   * acknowledged its heartbeats. `unconfirmed`: it is leader, but no quorum did. `waits`: it declined to run.
    */
   readonly noElectionReason: 'down' | 'paused' | 'leads' | 'unconfirmed' | 'waits' | null
-  /** Whether its vote requests were still waiting for its disk when an election timed out. */
+  /** Whether an election timed out while the candidate's vote requests were waiting for a disk write. */
   readonly waitedForDisk: boolean
-  /** The other servers that voted for it in the deciding election. */
+  /** The other servers that voted for the candidate in `term`. */
   readonly voters: readonly ServerId[]
   readonly refusals: readonly { readonly voter: ServerId; readonly why: VoteRefusal }[]
-  /** The term of the deciding election, or `null` if there was none. */
+  /** The term of the election that this result describes, or `null` if the server started none. */
   readonly term: Term | null
 }
 
-/** The first attempt can fail because the others have already voted in that term, so allow several. */
+/** The simulated election's time limit, in election timeouts. A candidate may need several terms to win. */
 const MAX_TIMEOUTS = 6
 const MAX_EVENTS = 5_000
 
@@ -120,9 +117,7 @@ const abstention = (
   term: null,
 })
 
-/**
- * Stops the other servers' timers, to test whether this server can win rather than whether it is the fastest.
- */
+/** Stops the election timers of all running servers except `id`, so that `id` has no rival candidate. */
 function disableOtherElectionTimers(world: World, id: ServerId): void {
   for (const host of world.hosts) {
     if (host.id === id || !host.up || host.paused || host.server.electionDue === NEVER) continue

@@ -4,27 +4,27 @@ import { World } from '../../core/simulation/world.ts'
 import type { WorldState } from '../../core/simulation/world-state.ts'
 import { isLeaderHost, listLinkOverrides } from '../queries/world.ts'
 
-/** The interventions that reproduce a simulated future from its fork point, and the time at which it ends. */
+/** The interventions that reproduce one simulated continuation of a run, and the time at which it ends. */
 export interface FutureScript {
   readonly script: readonly ScriptItem[]
   readonly until: Micros
 }
 
-/** The event budget shared by all futures of one question. It keeps the response time under a second. */
+/** The maximum number of events simulated to answer one question. Keeps the response time under a second. */
 const MAX_EVENTS = 20_000
 
 /**
- * A simulation state from which alternative futures are explored. They use the run's seed and ignore the rest
- * of its script.
+ * A saved simulation state from which what-if continuations ("futures") are simulated. Each future uses the
+ * run's seed and ignores the rest of the run's script.
  */
 export class ForkPoint {
   readonly setup: SimulationConfig
   readonly state: WorldState
   /** The playback time, which may be later than the last event. */
   readonly at: Micros
-  /** The number of futures created so far. */
+  /** The number of `createFuture` calls so far. */
   tried = 0
-  /** The remaining event budget, shared by all futures. */
+  /** How many more events may be simulated, in total, by all continuations of this state. */
   eventsLeft = MAX_EVENTS
 
   constructor(setup: SimulationConfig, state: WorldState, at: Micros = state.now) {
@@ -117,6 +117,6 @@ export function maxRoundTripMicros(world: WorldState): number {
   return 2 * (Math.max(...links.map(({ latencyMax }) => latencyMax)) + Math.max(...disks))
 }
 
-/** Returns the longer of the maximum election timeout and a round trip. Futures wait for multiples of this. */
+/** Returns the unit for what-if time limits: the larger of the maximum election timeout and round trip. */
 export const baseTimeoutMicros = (world: WorldState): number =>
   Math.max(world.settings.electionTimeoutMax, maxRoundTripMicros(world))

@@ -27,14 +27,14 @@ export interface EntryLossAnswer {
   /** True if every server stores the entry and no pending message or disk write can overwrite it. */
   readonly isEverywhere: boolean
   /**
-   * A future in which the entry is lost, and its leader. `null` if none was found, which does not prove
-   * safety.
+   * A simulated continuation that overwrites the entry, with the leader that does so. `null` if none was
+   * found, which does not prove that the entry is safe.
    */
   readonly found: { readonly future: FutureScript; readonly leader: ServerId; readonly term: Term } | null
   readonly tried: number
 }
 
-/** Searches for a future in which a server without the entry becomes leader and overwrites it. */
+/** Searches for a continuation of the run in which a server without `entry` is elected and overwrites it. */
 export function analyzeEntryLoss(fork: ForkPoint, entry: LogEntryRef): EntryLossAnswer {
   const { setup, state } = fork
   const { hosts } = state
@@ -58,7 +58,7 @@ export function analyzeEntryLoss(fork: ForkPoint, entry: LogEntryRef): EntryLoss
   }
 }
 
-/** A delayed AppendEntries from a leader that lacked the entry can still erase it (§5.3). */
+/** Whether an undelivered AppendEntries or an unfinished disk write could still erase `entry` (§5.3). */
 function isOverwritePending({ hosts, network }: WorldState, entry: LogEntryRef): boolean {
   if (hosts.some(({ writing: { content } }) => content !== null && !logHasEntry(content.disk.log, entry)))
     return true
@@ -88,10 +88,10 @@ function findLoss(fork: ForkPoint, entry: LogEntryRef): EntryLossAnswer['found']
   return null
 }
 
-/** Sorts running servers first, because a future with fewer restarts is more plausible. */
+/** A comparator that sorts running servers before crashed and paused ones. */
 const runningFirst = (a: Host, b: Host): number => Number(b.up && !b.paused) - Number(a.up && !a.paused)
 
-/** Returns the term in which `winner` leads, or `null` if the entry survives. */
+/** Tries to make `winner` leader and have it overwrite `entry`. Returns its term, or `null` on failure. */
 function tryToOverwrite(future: SimulatedFuture, winner: ServerId, entry: LogEntryRef): Term | null {
   const { world } = future
   const { hosts } = world
@@ -120,7 +120,7 @@ function tryToOverwrite(future: SimulatedFuture, winner: ServerId, entry: LogEnt
   return term
 }
 
-/** Connects the candidate to the servers that would vote for it, and cuts off the leader and newer logs. */
+/** Partitions `candidate` with its potential voters, restarting or resuming enough for a quorum. */
 function connectVoters(future: SimulatedFuture, candidate: Host): void {
   const { hosts } = future.world
   const leader = findLeaderHost(hosts)

@@ -18,26 +18,26 @@ export type RemedyStep =
   | { readonly kind: 'Command' }
 
 /**
- * The smallest set of actions found to make the cluster commit, and the future that demonstrates it. The
+ * The smallest set of actions found that makes the cluster commit, with a script that demonstrates it. The
  * actions are sufficient, but not proven to be necessary.
  */
 export interface Remedy {
   readonly steps: readonly RemedyStep[]
-  /** Other successful remedies with the same number of steps. */
+  /** Other sets of actions, of the same size as `steps`, that also lead to a commit. */
   readonly alternatives: readonly (readonly RemedyStep[])[]
   readonly future: FutureScript
-  /** The time from the fork point until the commit. */
+  /** The simulated time from the moment the question was asked until the commit. */
   readonly after: Micros
 }
 
-/** The maximum number of futures simulated for one question. */
+/** The maximum number of action sets that `findSmallestRemedy` simulates. */
 const MAX_FUTURES = 60
 const MAX_ALTERNATIVES = 2
 
 /**
- * Tries sets of remedy steps in order of size, starting with no steps, until `succeeds` returns true. Returns
- * `null` if none works within the budget. `extraSteps` are added to the standard candidates; `succeeds` must
- * apply any `Elect` and `Command` steps itself.
+ * Returns the smallest set of actions (restart, resume, heal, depose the leader, or one of `extraSteps`) for
+ * which `succeeds` returns true, or `null` if none is found within the budget. `succeeds` must apply any
+ * `Elect` and `Command` steps itself.
  */
 export function findSmallestRemedy(
   fork: ForkPoint,
@@ -99,7 +99,7 @@ function* subsetsOfSize<T>(all: readonly T[], size: number): Generator<readonly 
     for (const rest of subsetsOfSize(all.slice(i + 1), size - 1)) yield [item, ...rest]
 }
 
-/** Rejects remedies that contradict themselves, or that leave no server with a running quorum. */
+/** Whether `steps` are consistent with each other and leave a quorum of servers running. */
 function isWorthTrying({ servers, settings }: ClusterSummary, steps: readonly RemedyStep[]): boolean {
   const has = (kind: RemedyStep['kind'], id: ServerId) =>
     steps.some((step) => step.kind === kind && 'server' in step && step.server === id)

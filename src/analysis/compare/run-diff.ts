@@ -13,14 +13,11 @@ const MAX_EVENTS = 100_000
 export interface RunDifferences {
   /** The time of the first difference, followed by each time at which only one run has a notable event. */
   readonly times: readonly Micros[]
-  /** The differences that are only a matter of timing. */
+  /** The intervals in which the runs differ only because one is slightly ahead of the other. */
   readonly lags: readonly TimingLag[]
 }
 
-/**
- * Simulates two configurations up to `until` and compares them. Random draws are keyed by purpose, so a
- * change in one run does not shift unrelated draws.
- */
+/** Simulates runs `a` and `b` up to time `until`, and returns the times at which they differ. */
 export function compareRunsUntil(a: SimulationConfig, b: SimulationConfig, until: Micros): RunDifferences {
   const [first, second] = [recordRun(a, until), recordRun(b, until)]
   const [factsA, factsB] = [first.facts, second.facts]
@@ -37,7 +34,7 @@ export function compareRunsUntil(a: SimulationConfig, b: SimulationConfig, until
   return { times: found, lags: findLags(first.milestones, second.milestones) }
 }
 
-/** Simulates a run and returns its milestones and its facts, grouped by time. */
+/** Simulates a run. Returns its facts, grouped by time, and the value changes of each `ComparedMetric`. */
 function recordRun(
   setup: SimulationConfig,
   until: Micros,
@@ -70,13 +67,13 @@ function subtractFacts(facts: readonly Fact[], others: readonly Fact[]): readonl
   return facts.filter((fact) => !known.has(JSON.stringify(fact)))
 }
 
-/** A longer delay is reported as a different outcome. This is the default heartbeat interval. */
+/** The longest delay between two runs that counts as mere timing. Equals the default heartbeat interval. */
 const MAX_LAG_MICROS = millis(50)
 
 /** A quantity tracked when comparing two runs: the committed entries, or a server's term, leadership or log. */
 export type ComparedMetric = 'committed' | `${'term' | 'leads' | 'log'} ${ServerId}`
 
-/** During `[from, to)`, one run shows a value of `measure` that the other reaches shortly afterward. */
+/** An interval `[from, to)` in which two runs differ in `measure` only because one is slightly ahead. */
 export interface TimingLag {
   readonly measure: ComparedMetric
   readonly from: Micros
@@ -85,12 +82,12 @@ export interface TimingLag {
   readonly delay: number
 }
 
-/** Records when each measure of a run takes each of its values. */
+/** Records when each `ComparedMetric` of a run changes, and to which value. */
 class Milestones {
   readonly changes = new Map<ComparedMetric, { readonly at: Micros; readonly value: string }[]>()
   private readonly positions = new Map<ComparedMetric, { index: number; term: number }>()
 
-  /** Call at the start and after every event, with the servers that may have changed. */
+  /** Records any changed metrics of `servers`. Call it at the start of the run and after every event. */
   observe({ now, hosts, committed }: World, servers: ReadonlySet<ServerId>): void {
     for (const host of hosts) {
       const { id, log, currentTerm, commitIndex } = host.server
@@ -103,7 +100,7 @@ class Milestones {
     }
   }
 
-  /** Entries that arrive together in one run may arrive one by one in the other, so each is a milestone. */
+  /** Records one change per new entry up to `last`, so runs that batch entries differently still match. */
   private recordEntries(measure: ComparedMetric, at: Micros, log: Log, last: LogIndex): void {
     if (last <= log.base) return
     const before = this.positions.get(measure) ?? { index: 0, term: 0 }

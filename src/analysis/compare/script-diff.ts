@@ -15,7 +15,7 @@ export function subtractScript(
   })
 }
 
-/** Ignores `skip`, which shifts when another intervention is added at the same microsecond. */
+/** Returns an equality key for a script item. Omits `skip`, which shifts when other items are added. */
 const comparisonKey = ({ at, act }: ScriptItem): string => JSON.stringify([at, act])
 
 /** Returns a copy of `script` with `item` moved to time `at`, keeping the script sorted by time. */

@@ -14,7 +14,7 @@ interface ComparedServer {
   readonly lastApplied: LogIndex
   readonly electionDue: number
   readonly clockRate: number
-  /** `null` if the server uses the cluster-wide disk latency. */
+  /** The server's own disk latency in µs, or `null` if it uses the cluster-wide setting. */
   readonly diskLatency: number | null
   readonly members: { readonly voters: readonly ServerId[]; readonly next: readonly ServerId[] | null }
   readonly snapshot: { readonly lastIncludedIndex: LogIndex } | null
@@ -139,6 +139,6 @@ function subtractMessages(
   })
 }
 
-/** Ignores sequence numbers, which only reflect how many messages were sent earlier. */
+/** Returns an equality key for a message's content and timing. Omits `rpcId`, which is only a counter. */
 const messageKey = ({ sentAt, at, lost, message }: InFlightMessage): string =>
   JSON.stringify([sentAt, at, lost !== null, { ...message, rpcId: 0 }])

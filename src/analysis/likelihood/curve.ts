@@ -2,29 +2,32 @@ import type { Micros } from '../../core/base/ids.ts'
 import type { Fact } from '../../core/simulation/facts.ts'
 import type { SampleBatch, SampleBatchResult, SamplePosition, SamplingPlan } from './sampling.ts'
 
-/** The estimated probability of an outcome at one position in a run: `hits` out of `tried` sampled futures. */
+/**
+ * The estimated probability of an outcome at one position in a run: `hits` out of `tried` random
+ * continuations.
+ */
 export interface LikelihoodPoint {
   readonly events: number
   readonly at: Micros
-  /** The facts of the event just before this position. */
+  /** The records of what happened in the last event before this point of the curve. */
   readonly facts: readonly Fact[]
   readonly tried: number
   readonly hits: number
-  /** The fraction of futures that reached the outcome, from 0 to 1. */
+  /** The estimated probability of the outcome, from 0 to 1. */
   readonly share: number
   /** True if the outcome has already occurred, so no sampling is needed. */
   readonly certain: boolean
 }
 
-/** The total number of samples per point at the end of each round. */
+/** How many samples each point of the probability curve has after each round of refinement. */
 const SAMPLES_BY_ROUND = [40, 120, 300] as const
-/** The number of futures sampled for each point of a finished likelihood curve. */
+/** The number of random continuations simulated for each point of a finished probability curve. */
 export const MAX_SAMPLES_PER_POINT = SAMPLES_BY_ROUND[2]
 const BATCH_SIZE = 10
 const MAX_POINTS = 48
-/** The maximum number of gaps bisected in one pass. */
+/** The maximum number of points added to the probability curve in one refinement pass. */
 const MAX_BISECTIONS = 4
-/** The smallest probability difference between adjacent points that is worth locating. */
+/** The smallest jump in probability between adjacent points of the curve that counts as significant. */
 const MIN_SIGNIFICANT_STEP = 0.05
 /** The number of standard deviations at which a difference counts as significant. */
 const MIN_Z_SCORE = 2.5
@@ -58,7 +61,7 @@ export class LikelihoodEstimator {
     return known.sort((a, b) => a.events - b.events)
   }
 
-  /** The total number of futures sampled. */
+  /** The total number of random continuations simulated so far. */
   get tried(): number {
     return this.futures
   }
@@ -134,7 +137,7 @@ export class LikelihoodEstimator {
     this.queue.sort((a, b) => a.first - b.first)
   }
 
-  /** Adds a point in the middle of each of the largest significant jumps. */
+  /** Adds a point midway between the adjacent points whose probabilities differ most. */
   private bisectGaps(): void {
     const points = this.points()
     const gaps = points.slice(1).flatMap((b, i) => {
@@ -176,7 +179,7 @@ function varianceOf({ tried, hits, certain }: LikelihoodPoint): number {
 export interface LikelihoodTurningPoint {
   readonly before: LikelihoodPoint
   readonly after: LikelihoodPoint
-  /** True if at least 99% of the sampled futures reach the outcome from `after` onward. */
+  /** True if the outcome's estimated probability is at least 99% at `after` and at every later point. */
   readonly unavoidable: boolean
 }
 

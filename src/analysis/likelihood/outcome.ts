@@ -4,7 +4,7 @@ import { RunChecker, type RunCheckerCheckpoint } from '../../core/check/run-chec
 import type { World } from '../../core/simulation/world.ts'
 import { isLeaderHost } from '../queries/world.ts'
 
-/** An outcome of a run whose probability can be estimated by sampling futures. */
+/** An outcome whose probability can be estimated by simulating random continuations of a run. */
 export type SampledOutcome = 'violation' | 'two leaders' | 'no leader'
 
 /** How long the cluster must lack a leader for the `no leader` outcome. */
@@ -14,7 +14,7 @@ const MIN_LEADERLESS_MICROS = 1_000_000
  * Detects whether a run has reached an outcome. Use `checkpoint` and `restore` together with world snapshots.
  */
 export interface OutcomeDetector {
-  /** Call after every event. Returns true if the outcome has occurred. */
+  /** Returns whether the outcome has occurred. Must be called after every event. */
   afterEvent(world: World): boolean
   /** Whether the outcome occurs by time `at` (µs) if there are no events until then. */
   occursBy(at: number): boolean
@@ -109,14 +109,14 @@ class NoLeaderDetector implements OutcomeDetector {
   }
 }
 
-/** Counts running leaders only. */
+/** Counts the servers in the leader role that are neither crashed nor paused. */
 function countLeaders({ hosts }: World): number {
   let count = 0
   for (const host of hosts) if (isLeaderHost(host)) count++
   return count
 }
 
-/** These violations, such as a double vote, count only once they lead to a harmful one. */
+/** The violations, such as a double vote, that do no harm alone and that `ViolationDetector` ignores. */
 const HARMLESS_KINDS: readonly CheckerNote['kind'][] = ['TermsRise', 'OneVote', 'IndexOrder']
 
 const isHarmful = (note: CheckerNote): boolean =>

@@ -7,24 +7,24 @@ import { World } from '../../core/simulation/world.ts'
 import type { WorldState } from '../../core/simulation/world-state.ts'
 import { createOutcomeDetector, type OutcomeDetector, type SampledOutcome } from './outcome.ts'
 
-/** A unit of sampling work: `count` futures, numbered from `first`, that branch off after `events` events. */
+/** A job to simulate `count` random continuations of a run, numbered from `first`, after `events` events. */
 export interface SampleBatch {
   readonly events: number
   readonly first: number
   readonly count: number
 }
 
-/** How many futures in a `SampleBatch` reached the outcome. */
+/** How many of the random continuations in a `SampleBatch` reached the outcome. */
 export interface SampleBatchResult {
   readonly batch: SampleBatch
-  /** The time at which the futures branch off. */
+  /** The time at which the sampled continuations branch off from the original run. */
   readonly at: Micros
-  /** The facts of the last event before they branch off. */
+  /** The records of what happened in the last event before the samples branch off from the original run. */
   readonly facts: readonly Fact[]
   readonly hits: number
 }
 
-/** A saved state from which many futures can be started. */
+/** A saved simulation and detector state from which random continuations are started. */
 interface StartState {
   readonly world: World
   readonly detector: OutcomeDetector
@@ -37,13 +37,13 @@ interface StartState {
 const MAX_CACHED_STARTS = 48
 
 /**
- * Samples futures of a scenario by running the rest of its script with different seeds. Running timers and
- * in-flight messages are preserved; only later random draws change.
+ * Counts how often an outcome occurs when the rest of a scenario is rerun with different seeds. Running
+ * timers and in-flight messages are preserved; only later random draws change.
  */
 export class OutcomeSampler {
   private readonly setup: SimulationConfig
   private readonly outcome: SampledOutcome
-  /** The time up to which each future is simulated. */
+  /** The time up to which each random continuation is simulated. */
   private readonly horizon: Micros
   private readonly starts = new Map<number, StartState>()
 
@@ -61,7 +61,7 @@ export class OutcomeSampler {
     return { batch, at: start.snapshot.now, facts: start.facts, hits }
   }
 
-  /** Simulates future number `n` from a start state and returns whether it reaches the outcome. */
+  /** Simulates the `n`th random continuation of a start state, and returns whether it reaches the outcome. */
   private reachesOutcome({ world, detector, snapshot, checkpoint }: StartState, n: number): boolean {
     const { horizon } = this
     world.restore(snapshot)
@@ -118,27 +118,24 @@ export class LastEventRecorder implements SimulationObserver {
   redirected(): void {}
 }
 
-/**
- * A position in a run from which futures are sampled: the number of events executed, and the time of the
- * last.
- */
+/** A position in a run at which a probability is estimated: the event count and the time. */
 export interface SamplePosition {
   readonly events: number
   readonly at: Micros
 }
 
-/** The positions in a run from which to sample futures, and how far to simulate them. */
+/** The positions at which to estimate an outcome's probability, and how far to simulate each sample. */
 export interface SamplingPlan {
-  /** The initial positions, in order: the start, the end, and decisive events in between. */
+  /** The positions to sample first, in order, spread roughly evenly from the start of the run to its end. */
   readonly positions: readonly SamplePosition[]
-  /** Where the outcome occurred in the original run, or `null` if it did not. From there on it is certain. */
+  /** The position at which the outcome occurred in the original run, or `null` if it never did. */
   readonly happened: (SamplePosition & { readonly facts: readonly Fact[] }) | null
-  /** The time up to which each future is simulated. */
+  /** The time up to which each random continuation is simulated. */
   readonly horizon: Micros
 }
 
 const INITIAL_POSITIONS = 12
-/** How far past the end of the original run each future is simulated. */
+/** For each outcome, how far past the end of the original run a sample is simulated. */
 const LOOKAHEAD_MICROS: Readonly<Record<SampledOutcome, number>> = {
   violation: 1_000_000,
   'two leaders': 1_000_000,
@@ -203,7 +200,7 @@ class DecisionRecorder extends LastEventRecorder {
   }
 }
 
-/** Spreads positions evenly over the run, snapping each to a nearby decisive event if there is one. */
+/** Evenly spaces positions up to `last`, each snapped to a nearby intervention, election win or commit. */
 function choosePositions({ times, decisions }: DecisionRecorder, last: SamplePosition): SamplePosition[] {
   const chosen = new Map<number, SamplePosition>([[0, { events: 0, at: 0 as Micros }]])
   const spacing = last.at / (INITIAL_POSITIONS - 1)

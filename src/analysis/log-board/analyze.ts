@@ -25,7 +25,7 @@ interface UnreachableBoardAnalysis {
   readonly why: UnreachableBoardReason
 }
 
-/** No history was found, but one may exist: the search is incomplete for more than five servers. */
+/** The result when the search neither finds a way to reach the logs nor rules one out. */
 interface UndecidedBoardAnalysis extends BoardDetails {
   readonly kind: 'undecided'
 }
@@ -37,8 +37,8 @@ interface BoardDetails {
 }
 
 /**
- * Determines whether a correct cluster can reach the board's logs. If so, also finds which servers can be
- * elected and which entries are committed.
+ * Determines whether a correct cluster can reach the user-entered logs in `board`. If so, also finds which
+ * servers can be elected and which entries are committed.
  */
 export function analyzeLogBoard(board: LogBoardState): LogBoardAnalysis {
   const candidates = predictBoardElections(board)
@@ -59,17 +59,17 @@ export function analyzeLogBoard(board: LogBoardState): LogBoardAnalysis {
 }
 
 /**
- * Whether an entry is committed in all (`yes`), some (`maybe`) or none (`no`) of the histories that lead to a
- * board.
+ * Whether an entry is committed in all (`yes`), some (`maybe`) or none (`no`) of the Raft executions that
+ * produce a given set of logs.
  */
 export type CommitStatus = 'yes' | 'maybe' | 'no'
 
-/** `null` when the cluster is too large for a failed search to prove anything. */
+/** An entry's commit status, or `null` if the cluster is too large for the search to determine it. */
 type StatusOrUnknown = CommitStatus | null
 
 /**
- * Returns the commit status of every entry on a reachable board, by server and then by log position. A
- * committed entry stays on a majority, so only the prefix that a majority shares needs to be searched.
+ * Returns the commit status of every entry, by server and then by log position. A correct cluster must be
+ * able to reach the logs in `board`.
  */
 export function computeCommitStatuses(board: LogBoardState): readonly (readonly StatusOrUnknown[])[] {
   const common = findMajorityPrefix(board)

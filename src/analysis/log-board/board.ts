@@ -1,6 +1,6 @@
 import { type ServerId, serverId, type Term } from '../../core/base/ids.ts'
 
-/** One server on the log board. A `null` field is unspecified and may have any value. */
+/** The state that the user entered for one server in the log editor. A `null` field may have any value. */
 export interface LogBoardServer {
   /** The term of each log entry. */
   readonly log: readonly Term[]
@@ -10,12 +10,10 @@ export interface LogBoardServer {
   readonly up: boolean
 }
 
-/**
- * The input to the log board: the log, term and vote that the user entered for each server, starting with S1.
- */
+/** The contents of the log editor ("board"): the log, term and vote entered for each server, S1 first. */
 export type LogBoardState = readonly LogBoardServer[]
 
-/** The position of one entry on the log board. */
+/** Identifies one entry in the log editor by server and log index. */
 export interface LogBoardCell {
   readonly server: ServerId
   /** The 1-based log index. */
@@ -41,12 +39,12 @@ export const getLogEnd = (log: readonly Term[], length = log.length): LogEndPosi
   index: length,
 })
 
-/** The result that a server on the log board would get if it started an election in a new term. */
+/** The result a server would get if it started an election in a new term, given the user-entered logs. */
 export interface BoardElectionResult {
   readonly server: ServerId
   readonly up: boolean
   readonly wins: boolean
-  /** The other running servers that would vote for it. Those in `newer` refuse because their logs are newer. */
+  /** The other running servers that would vote for `server`. Those in `newer` have newer logs and refuse. */
   readonly voters: readonly ServerId[]
   readonly newer: readonly ServerId[]
 }

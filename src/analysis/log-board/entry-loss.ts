@@ -5,7 +5,7 @@ import { type BoardElectionResult, predictBoardElections } from './board.ts'
 import { commonPrefixLength } from './history.ts'
 import { ScriptedCluster } from './scripted-cluster.ts'
 
-/** An election that would overwrite an entry on the log board, because its winner lacks that entry. */
+/** A possible election whose winner lacks a given log entry and would therefore overwrite it. */
 export interface EntryLossPlan {
   readonly winner: ServerId
   readonly voters: readonly ServerId[]

@@ -15,10 +15,10 @@ export interface LeaderTerm {
   readonly recipients: readonly { readonly server: ServerId; readonly length: number }[]
 }
 
-/** The terms that lead from empty logs to the logs on a board, oldest first. */
+/** A sequence of leader terms, oldest first, that turns empty logs into the logs that the user entered. */
 export type BoardHistory = readonly LeaderTerm[]
 
-/** Identifies an entry by a server that stores it (0-based) and the length of the prefix that it ends. */
+/** Identifies a log entry: `server` is the 0-based position of a server with it, `length` its log index. */
 interface EntryLocation {
   readonly server: number
   readonly length: number
@@ -35,7 +35,7 @@ interface HistoryConstraints {
   readonly uncommitted?: EntryLocation
 }
 
-/** An election that the logs on a board require, but in which the leader could not have won a majority. */
+/** An election that must have happened to produce the given logs, but that `leader` could not have won. */
 export interface ElectionObstacle {
   readonly term: Term
   readonly leader: ServerId
@@ -48,7 +48,7 @@ export interface ElectionObstacle {
 }
 
 /**
- * Finds a history in which a correct cluster reaches the board, or returns `null`. The search runs backward
+ * Finds a sequence of terms that produces the logs in `board`, or returns `null`. The search runs backward
  * from the last term to empty logs.
  *
  * An event never affects an earlier term, so a history can be described term by term: a leader elected by a
@@ -85,11 +85,15 @@ export function findBoardHistory(
 }
 
 /**
- * Which logs a follower may have had before receiving a leader's log, from the cheapest search to the widest.
+ * What the search assumes a follower stored before a leader overwrote its log: nothing, a prefix of one of
+ * the final logs, or also entries that no longer exist anywhere. Each option widens the search.
  */
 type PriorLogs = 'nothing' | 'logs' | 'lost entries'
 
-/** Returns the election that makes the board's logs unreachable, ignoring votes, or `null` if there is none. */
+/**
+ * Returns an election that the logs in `board` require but that could not be won, or `null`. Ignores
+ * `votedFor`.
+ */
 export function findElectionObstacle(board: LogBoardState): ElectionObstacle | null {
   const search = new HistorySearch(
     board.map((server) => ({ ...server, votedFor: null })),
@@ -99,9 +103,9 @@ export function findElectionObstacle(board: LogBoardState): ElectionObstacle | n
   return search.result() === null ? search.obstacle : null
 }
 
-/** The largest cluster for which a failed `findBoardHistory` proves that the board is unreachable. */
+/** The largest cluster for which a failed `findBoardHistory` proves that Raft cannot produce the logs. */
 export const MAX_SERVERS_FOR_EXACT_SEARCH = 5
-/** For larger clusters, the search gives up after this many backward steps. */
+/** The step limit of the history search for clusters larger than `MAX_SERVERS_FOR_EXACT_SEARCH`. */
 const MAX_ATTEMPTS = 20_000
 
 /** A history as a linked list, last term first. `cost` estimates how many interventions it takes to replay. */
@@ -115,7 +119,7 @@ const EMPTY_PATH: Path = { cost: 0, leaderTerm: null, before: null }
 /** The cluster at the end of a term. */
 interface State {
   readonly logs: readonly LogPrefix[]
-  /** Servers that must already have been candidate or leader, because they later receive a reply. */
+  /** The servers that must have sent a request by now, because they later learn a new term from its reply. */
   readonly awaitingReply: readonly ServerId[]
 }
 
@@ -174,7 +178,7 @@ class HistorySearch {
     return found
   }
 
-  /** Whether the board specifies a vote in `term` or earlier. */
+  /** Whether the user specified any server's vote in `term` or earlier. */
   private hasVotes(term: number): boolean {
     return this.board.some(({ votedFor }, s) => votedFor !== null && (this.maxTerms[s] as number) <= term)
   }
@@ -276,7 +280,7 @@ class HistorySearch {
 
   /**
    * Returns the logs that a follower may have had before it received `log`. An empty log usually suffices,
-   * but the votes on the board may require the follower to have been a candidate with a nonempty log.
+   * but the user-entered votes may require the follower to have been a candidate with a nonempty log.
    */
   private choicesFor(
     server: number,
@@ -312,7 +316,10 @@ class HistorySearch {
     )
   }
 
-  /** Keeps the best explanation: the obstacle with the earliest term, then with the fewest refusing servers. */
+  /**
+   * Stores `found` as the election to report if it has the earliest term so far. Ties go to fewer refused
+   * votes.
+   */
   private noteObstacle(found: ElectionObstacle): void {
     const { obstacle } = this
     const isBetter =
@@ -350,8 +357,8 @@ export function commonPrefixLength(a: readonly Term[], b: readonly Term[]): numb
 }
 
 /**
- * Returns the terms on the board and enough terms after each. A leader that appends nothing matters only if
- * it supplies a follower's entire log, so at most one such term per server is needed in a row.
+ * Returns the terms to search: those in `logs` and `until`, plus one per server after each and after 0.
+ * That suffices, because a leader that appends nothing matters only if it supplies a follower's entire log.
  */
 function relevantTerms(logs: readonly (readonly Term[])[], until: readonly number[]): number[] {
   const marks = [0, ...logs.flat(), ...until.filter((term) => term < Infinity)]
@@ -409,10 +416,7 @@ class LogPrefix implements LogEndPosition {
     return this.prefixes.some((part) => part.term === term)
   }
 
-  /**
-   * Returns the result of overwriting the first entry that conflicts with `log`, if that is less up-to-date
-   * than this prefix. Otherwise returns this prefix.
-   */
+  /** Returns the least up-to-date state of this log while a leader overwrites it with `log`. */
   replacedBy(log: LogPrefix): LogPrefix {
     let shared = 0
     while (this.prefixes[shared + 1] !== undefined && this.prefixes[shared + 1] === log.prefixes[shared + 1])

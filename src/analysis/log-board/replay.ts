@@ -19,7 +19,7 @@ interface TermEnd {
   readonly leaderTerm: LeaderTerm
 }
 
-/** A simulated run that starts with empty logs and ends in the state shown on a log board. */
+/** A simulated run that starts with empty logs and ends with the user-entered logs, terms and votes. */
 export interface BoardReplay {
   readonly setup: SimulationConfig
   /** The time of the last event. */
@@ -30,8 +30,8 @@ export interface BoardReplay {
 }
 
 /**
- * Drives the simulator through `history` and records the interventions needed. Returns `null` if the run
- * cannot reproduce the votes on the board.
+ * Builds a simulated run that plays out the elections and replication in `history`. Returns `null` if the run
+ * cannot reproduce the votes in `board`.
  */
 export function replayBoardHistory(board: LogBoardState, history: BoardHistory): BoardReplay | null {
   const early: EarlyRequest[] = []
@@ -47,7 +47,7 @@ export function replayBoardHistory(board: LogBoardState, history: BoardHistory):
     }
 }
 
-/** A request that is delayed so that its reply later tells the sender of a new term without making it vote. */
+/** A request held in the network so its sender later learns a new term from the reply, without voting. */
 interface EarlyRequest {
   readonly server: ServerId
   readonly to: ServerId
@@ -67,7 +67,10 @@ class MissingRequestError extends ScriptDivergedError {
   }
 }
 
-/** Schedules the missing request in the last term in which the server led or its vote was not needed. */
+/**
+ * Plans the request that a `MissingRequestError` calls for, in the latest earlier term in which `server` led
+ * or its vote was not needed. Returns `null` if there is no such term, or a request is already planned.
+ */
 function planEarlyRequest(
   board: LogBoardState,
   history: BoardHistory,
@@ -244,10 +247,7 @@ class ReplayBuilder {
       if (votedFor === 'nobody') this.learnTerm(term, server)
   }
 
-  /**
-   * Moves a server to `term` without a vote: it rejects a candidate, or a server in that term rejects its
-   * request.
-   */
+  /** Brings `server` to `term` without voting, by having it reject a candidate or receive a reply. */
   private learnTerm(term: Term, server: ServerId): void {
     const { board, cluster } = this
     const logEnds = cluster.ids.map((id) => cluster.logEnd(id))
@@ -278,15 +278,15 @@ class ReplayBuilder {
   }
 }
 
-/** Longer scripts are left as they are, because each attempt replays the whole run. */
+/** The longest script that `minimizeReplayScript` tries to shorten. Each attempt reruns the simulation. */
 const MAX_MINIMIZED_SCRIPT_LENGTH = 30
 
-/** Long enough for all in-flight messages to arrive. */
+/** How long to simulate past the end of a replay, so that all in-flight messages arrive. */
 const SETTLE_MICROS = 1_000_000
 
 /**
  * Shortens a replay's script by removing interventions and merging partitions, as long as every term ends
- * with the same logs and the run still ends in the board's state.
+ * with the same logs and the final state still matches `board`.
  */
 export function minimizeReplayScript(board: LogBoardState, replay: BoardReplay): BoardReplay {
   if (replay.setup.script.length > MAX_MINIMIZED_SCRIPT_LENGTH) return replay

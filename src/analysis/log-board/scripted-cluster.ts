@@ -13,7 +13,7 @@ import { BASIC_CLUSTER_SETTINGS, type Settings } from '../../core/simulation/set
 import { World } from '../../core/simulation/world.ts'
 import type { LogEndPosition } from './board.ts'
 
-/** Timers are too long to fire and latency is constant, so only the script drives the run. */
+/** Settings under which only the script drives a run: timeouts never fire, and latency is constant. */
 const SCRIPTED_SETTINGS: Settings = {
   ...BASIC_CLUSTER_SETTINGS,
   electionTimeoutMin: millis(40_000),
@@ -25,10 +25,10 @@ const SCRIPTED_SETTINGS: Settings = {
   latencyMax: millis(10),
 }
 
-/** Longer than any reply takes. */
+/** How long `runUntil` waits for its condition before throwing. Longer than any RPC takes. */
 const WAIT_TIMEOUT_MICROS = millis(2000)
 
-/** Longer than any run takes. */
+/** The delay that keeps a message in flight until it is released. Longer than any scripted run. */
 const HOLD_DELAY_MICROS = millis(20_000)
 
 /** Thrown when a `ScriptedCluster` does not reach the state that its caller is waiting for. */
@@ -82,7 +82,7 @@ export class ScriptedCluster {
       if (this.world.nextAt() > deadline || !this.world.advance()) throw new ScriptDivergedError()
   }
 
-  /** Partitions the given servers from the rest, which stay silent because they have no leader. */
+  /** Partitions the servers in `together` from the rest. Drains the network before restoring any link. */
   connect(together: readonly ServerId[]): void {
     // Drain the network first, because restoring a link would let its blocked messages through.
     if (!together.every((id) => this.connected.includes(id)))
@@ -162,7 +162,7 @@ export class ScriptedCluster {
     return host.server
   }
 
-  /** By Log Matching, two logs are equal up to an index if they have the same term there. */
+  /** Whether two servers' logs share their first `length` entries, assuming Log Matching holds. */
   isEqualUpTo(length: number, server: ServerId, other: ServerId): boolean {
     const [a, b] = [this.server(server).log, this.server(other).log]
     if (Math.min(a.length, b.length) < length) return false

@@ -27,7 +27,10 @@ export function simplifyBoardHistory(board: LogBoardState, history: BoardHistory
   return best
 }
 
-/** Gives `server` the entire log of the leader of `term`, and drops a later transfer that becomes redundant. */
+/**
+ * Returns `history` with `server` receiving the leader's entire log in `term`, or `null` if it already leads
+ * or receives entries in that term.
+ */
 function withRecipient(history: BoardHistory, term: Term, server: ServerId): BoardHistory | null {
   const leaderTerm = history.find((current) => current.term === term)
   if (leaderTerm === undefined || leaderTerm.leader === server) return null
@@ -68,7 +71,8 @@ function withLeader(history: BoardHistory, i: number, server: ServerId): BoardHi
 }
 
 /**
- * Recomputes the voters of a history. Returns `null` if it breaks a rule or does not end in the board's logs.
+ * Returns `history` with its voters recomputed, or `null` if it breaks a Raft rule or its final logs differ
+ * from `board`.
  */
 function revalidate(board: LogBoardState, history: BoardHistory | null): BoardHistory | null {
   if (history === null) return null

@@ -4,16 +4,16 @@ import type { ElectionObstacle } from './history.ts'
 import { findBoardHistory, findElectionObstacle, MAX_SERVERS_FOR_EXACT_SEARCH } from './history.ts'
 import { canBeCandidate } from './votes.ts'
 
-/** Why no correct cluster can reach the logs on a board, with the two cells that show the conflict. */
+/** Why no correct cluster can reach the user-entered logs. `cells` are the entries or servers in conflict. */
 export type UnreachableBoardReason = { readonly cells: readonly [LogBoardCell, LogBoardCell] } & (
   | { readonly kind: 'TermsFall'; readonly terms: readonly [Term, Term] }
   /** An entry's term exceeds its server's currentTerm. A cell with index 0 refers to the server itself. */
   | { readonly kind: 'TermAhead'; readonly term: Term; readonly currentTerm: Term }
-  /** Log Matching: the cells have the same index and term but different preceding entries. */
+  /** Log Matching is violated: two entries have the same index and term but different preceding entries. */
   | { readonly kind: 'EntriesBefore'; readonly term: Term }
   /** Election Safety: a term starts at different indexes in two logs, so it must have had two leaders. */
   | { readonly kind: 'TwoLeaders'; readonly term: Term }
-  /** The first server voted for the second, which voted for someone else or never reached the term. */
+  /** A vote went to a server that was not a candidate: it did not vote for itself or never reached `term`. */
   | { readonly kind: 'NoCandidate'; readonly term: Term; readonly votedFor: ServerId | 'nobody' | null }
   /** The server's vote is inconsistent with the logs and the votes of the lower-numbered servers. */
   | {
@@ -23,13 +23,13 @@ export type UnreachableBoardReason = { readonly cells: readonly [LogBoardCell, L
       /** Whether the server has entries, which could have made it reject a candidate. */
       readonly hasEntries: boolean
     }
-  /** The leader that wrote the first cell could not have been elected. The second cell shows one reason. */
+  /** The leader that wrote `cells[0]` could not have been elected. `cells[1]` marks a missing voter. */
   | ({ readonly kind: 'NoMajority' } & ElectionObstacle)
 )
 
 /**
- * Explains why `findBoardHistory` found no history for a board. Returns `null` if no reason can be proven
- * because the cluster is too large for an exact search.
+ * Explains why no correct cluster can reach the logs in `board`. Call it after `findBoardHistory` has failed.
+ * Returns `null` if the cluster is too large to prove a reason.
  */
 export function findUnreachableReason(board: LogBoardState): UnreachableBoardReason | null {
   return (
@@ -56,7 +56,7 @@ function checkEachLog(board: LogBoardState): UnreachableBoardReason | null {
   return null
 }
 
-/** A term has one leader, so the term's entries must extend the same prefix in every log. */
+/** Finds two logs whose entries of one term follow different prefixes, which one leader cannot produce. */
 function checkLogPairs(board: LogBoardState): UnreachableBoardReason | null {
   for (const [s, { log }] of board.entries())
     for (const [t, { log: other }] of board.slice(0, s).entries())
@@ -106,7 +106,7 @@ function checkElections(board: LogBoardState): UnreachableBoardReason | null {
   return { kind: 'NoMajority', cells: [{ server: leader, index: from + 1 }, other], ...obstacle }
 }
 
-/** Finds the first conflicting vote. Assumes that the logs alone are reachable. */
+/** Finds the first server whose vote no Raft execution can explain. The logs alone must be reachable. */
 function checkVotes(board: LogBoardState): UnreachableBoardReason | null {
   if (board.length > MAX_SERVERS_FOR_EXACT_SEARCH) return null
   const before = (end: number) => board.map((state, s) => (s < end ? state : { ...state, votedFor: null }))
@@ -119,7 +119,10 @@ function checkVotes(board: LogBoardState): UnreachableBoardReason | null {
   return { kind: 'WrongVote', cells: [mine, theirs ?? mine], term, votedFor, hasEntries: log.length > 0 }
 }
 
-/** Returns a cell on another server that shows `term` had a candidate: an entry of that term, or the server. */
+/**
+ * Picks what to highlight as evidence of an election in `term`: an entry of that term on a server other than
+ * `except`, or else such a server itself (index 0).
+ */
 function findEvidenceOfTerm(board: LogBoardState, term: Term, except: ServerId): LogBoardCell | null {
   const others = board
     .map((state, s) => ({ ...state, server: serverId(s + 1) }))

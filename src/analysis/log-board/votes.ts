@@ -6,14 +6,14 @@ interface Vote {
   readonly votedFor: ServerId | 'nobody'
 }
 
-/** Returns the votes that the board specifies for servers whose currentTerm is `term`. */
+/** Returns the user-entered votes of the servers whose currentTerm is `term`. */
 export function boardVotesInTerm(board: LogBoardState, term: Term): readonly Vote[] {
   return board.flatMap(({ currentTerm, votedFor }, s) =>
     currentTerm === term && votedFor !== null ? [{ server: serverId(s + 1), votedFor }] : [],
   )
 }
 
-/** Whether the board is consistent with `server` having voted for `candidate` in `term`. */
+/** Whether the terms and votes in `board` allow `server` to have voted for `candidate` in `term`. */
 export function canHaveVoted(
   board: LogBoardState,
   server: ServerId,
@@ -28,17 +28,17 @@ export function canHaveVoted(
   return currentTerm === term && (votedFor === null || votedFor === candidate)
 }
 
-/** Whether the board is consistent with `server` having been a candidate, and voted for itself, in `term`. */
+/** Whether the terms and votes in `board` allow `server` to have been a candidate in `term`. */
 export const canBeCandidate = (board: LogBoardState, server: ServerId, term: Term): boolean =>
   canHaveVoted(board, server, server, term)
 
 /**
- * Checks the board's votes in `term` against the logs at the start of that term, and returns `null` if they
- * conflict. Otherwise returns the non-voting servers that can only have learned the term from the reply to an
- * older request, because there was no leader and no candidate for them to reject.
- *
- * A server can vote late, after the leader has replaced its log with an older one, so `lowest` gives the
- * least up-to-date log that each server had during the term.
+ * Returns the servers that reached `term` without voting and can only have learned of it from an RPC reply,
+ * because it had no leader and no candidate for them to reject. Returns `null` if the term's votes are
+ * impossible.
+ * @param logEnds Each server's last entry at the start of the term.
+ * @param lowest Each server's least up-to-date log during the term. A server can vote after its log is
+ * overwritten.
  */
 export function findServersNeedingReply(
   board: LogBoardState,

@@ -44,7 +44,7 @@ export interface ServerSummary extends ServerLogSummary {
  * queries.
  */
 export interface ClusterSummary {
-  /** Ordered by id, starting at S1. Includes servers that are not members. */
+  /** All servers, including non-members, ordered by id starting at S1. */
   readonly servers: readonly ServerSummary[]
   /** The highest commitIndex that any server has ever had. */
   readonly committed: LogIndex
@@ -55,7 +55,7 @@ export interface ClusterSummary {
     readonly to: ServerId
     readonly settings: LinkSettings
   }[]
-  /** Messages in flight; incomplete if there are fewer than `flightCount`. */
+  /** The messages in flight. The list may be truncated; `flightCount` is the total. */
   readonly flights: readonly InFlightMessage[]
   readonly flightCount: number
   readonly settings: Settings
@@ -84,9 +84,10 @@ export const compareLogRecency = (a: ServerLogSummary, b: ServerLogSummary): num
   a.lastTerm - b.lastTerm || a.lastIndex - b.lastIndex
 
 /**
- * The server whose configuration counts as the cluster's, or `null` if no server has one. Its log has every committed
- * configuration (§5.4.3): it is the latest leader, unless a later term has produced entries, and otherwise the server
- * with the most up-to-date log. Crashed servers count only if the best remaining log could not win an election.
+ * Returns the server whose membership configuration best represents the cluster, or `null` if none has one.
+ * That is the latest leader or, if there is none or a later term has produced entries, the server with the
+ * most up-to-date log (§5.4.3). Crashed servers are considered only if the best of the others could not be
+ * elected.
  */
 export function findConfigurationSource<T extends ServerLogSummary>(servers: readonly T[]): T | null {
   const [leader] = listLeaders(servers)
@@ -147,7 +148,7 @@ export function countQuorum(
 /** Whether the count is enough to win an election or to commit. */
 export const isQuorum = ({ count, needed }: QuorumCount): boolean => count >= needed
 
-/** Loss rates are in parts per million. */
+/** The loss rate of a link that drops every message, in parts per million. */
 const TOTAL_LOSS_PPM = 1_000_000
 
 const isRunning = ({ servers }: ClusterSummary, id: ServerId): boolean => servers[id - 1]?.state === 'up'
@@ -181,8 +182,8 @@ const followersWithLostEntries = (
   })
 
 /**
- * Whether it is proven that `candidate` is not the next server to win an election, as long as nobody intervenes.
- * `false` proves nothing: only playing the election shows that a server can win.
+ * Whether `candidate` provably cannot win the next election without an intervention. `false` does not mean
+ * that it can win.
  */
 export function isElectionRuledOut(cluster: ClusterSummary, candidate: ServerSummary): boolean {
   const { servers, settings, flights } = cluster
@@ -227,14 +228,14 @@ const carriesConfiguration = (message: Message): boolean =>
   (message.kind === 'AppendEntries' &&
     message.entries.some(({ command }) => command.kind === 'Configuration'))
 
-/** How many members are running, if that is less than a quorum; otherwise `null`. */
+/** Returns the counts of running and needed members if too few are running for a quorum; otherwise `null`. */
 export function findQuorumShortage(cluster: ClusterSummary): QuorumCount | null {
   const { servers, settings } = cluster
   const running = countQuorum(clusterConfiguration(servers), settings, (id) => isRunning(cluster, id))
   return running.size === 0 || isQuorum(running) ? null : running
 }
 
-/** Whether it is proven that no running server leads and that none will, as long as nobody intervenes. */
+/** Whether the cluster has no running leader and provably cannot elect one without an intervention. */
 export const isLeaderRuledOut = (cluster: ClusterSummary): boolean =>
   cluster.servers.every((server) => isElectionRuledOut(cluster, server))
 
@@ -244,7 +245,7 @@ export type CommitObstacle =
   | { readonly kind: 'TooFewRunning'; readonly running: QuorumCount; readonly servers: number }
   /** Enough members are running, but no server can exchange messages with a quorum. */
   | { readonly kind: 'NoConnectedQuorum' }
-  /** The leader cannot reach a quorum. `followers` can, but they still receive its messages and follow it. */
+  /** The leader cannot reach a quorum. `followers` can, but still hear from it and follow it. */
   | { readonly kind: 'LeaderCutOff'; readonly leader: ServerId; readonly followers: readonly ServerId[] }
   /** The leader's matchIndex counts entries that the follower no longer has. */
   | { readonly kind: 'LostEntries'; readonly leader: ServerId; readonly follower: ServerId }

@@ -51,7 +51,7 @@ const TWO_LEADERS: readonly SearchFindingKind[] = ['ElectionSafety']
 const LOST_ENTRY: readonly SearchFindingKind[] = ['LeaderCompleteness', 'StateMachineSafety']
 const TWO_LEADERS_OR_LOST_ENTRY: readonly SearchFindingKind[] = [...TWO_LEADERS, ...LOST_ENTRY]
 const WRONG_RESPONSE: readonly SearchFindingKind[] = ['Linearizability']
-/** Without sessions, a duplicated write can break linearizability even if every rule is followed (§8). */
+/** Settings that enable client sessions, so that a duplicated write cannot break linearizability (§8). */
 const SESSIONS: Partial<Settings> = { sessions: true }
 
 /**
@@ -60,7 +60,7 @@ const SESSIONS: Partial<Settings> = { sessions: true }
  */
 export const NO_SESSIONS_VARIANT_ID = 'no-sessions'
 
-/** Search hints by `UnsafeRaftVariant.id`. A variant that is not listed gets the `commitment` focus. */
+/** How to search for a counterexample to each unsafe Raft variant, keyed by `UnsafeRaftVariant.id`. */
 export const SEARCH_HINTS_BY_VARIANT: Readonly<Record<string, SearchHints>> = {
   'vote-without-comparing': hints('commitment'),
   'vote-twice': hints('votes', TWO_LEADERS),
@@ -128,7 +128,7 @@ export const findBugByName = (name: string): SearchableBug | undefined =>
 const bugsNamed = (names: readonly string[]): SearchableBug[] =>
   SEARCHABLE_BUGS.filter(({ name }) => names.includes(name))
 
-/** Returns the bugs that these settings enable without clock drift, including "no client sessions". */
+/** Returns the deliberate Raft bugs that `settings` enable without clock drift, including "no sessions". */
 export const bugsEnabledBy = (settings: Settings): SearchableBug[] =>
   bugsNamed(
     UNSAFE_RAFT_VARIANTS.filter((variant) => isUnsafeVariantActive(variant, settings, [])).map(
@@ -137,8 +137,8 @@ export const bugsEnabledBy = (settings: Settings): SearchableBug[] =>
   )
 
 /**
- * Returns the active bugs, except "no client sessions". `clocks` are the servers' clock rates (1000 is
- * normal).
+ * Returns the deliberate Raft bugs in effect with these settings and server clock rates (1000 is normal
+ * speed). Disabled client sessions do not count as one.
  */
 export const listActiveBugs = (settings: Settings, clocks: readonly number[]): SearchableBug[] =>
   bugsNamed(listActiveUnsafeVariants(settings, clocks).map(({ id }) => id))

@@ -122,8 +122,8 @@ function findLastEvent(records: Records, matches: FactPredicate): number[] {
 }
 
 /**
- * Returns the last event that broke a rule. For an ignored snapshot boundary, also returns the snapshot's
- * event.
+ * Returns the last event in which a server broke a Raft rule. If the rule was broken by
+ * `ignoreSnapshotBoundary`, also returns the event that created that server's snapshot.
  */
 function brokenRuleEvents(records: Records): number[] {
   const record = records.findLast(({ fact }) => fact.kind === 'RuleBroken')
@@ -135,7 +135,8 @@ function brokenRuleEvents(records: Records): number[] {
 }
 
 /**
- * Returns the election, append and adoption behind a server's current configuration, if it has ever changed.
+ * Returns the events behind `server`'s latest membership change: the leader's election, its append of the
+ * configuration entry, and `server` adopting that entry. Empty if the membership never changed.
  */
 function membershipEvents(records: Records, server: ServerId): number[] {
   const record = records.findLast(({ fact }) => changesMembers(server)(fact))
@@ -196,7 +197,7 @@ const enters =
     fact.server === server &&
     fact.term === term
 
-/** A candidate's vote for itself is implied by its `BecameCandidate` fact. */
+/** Matches the fact that `voter` voted for `candidate` in `term`. A candidacy counts as a self-vote. */
 const votes =
   (voter: ServerId, candidate: ServerId, term: Term): FactPredicate =>
   (fact) =>
@@ -253,7 +254,7 @@ const shortens =
   (fact) =>
     (fact.kind === 'EntriesErased' || fact.kind === 'SnapshotInstalled') && fact.server === server
 
-/** Both votes of a server that voted for two leaders of one term. */
+/** Returns the two vote events of every server that voted for both `leader` and `other` in `term`. */
 function bothVotes(records: Records, leader: ServerId, other: ServerId, term: Term): number[] {
   const votesFor = (candidate: ServerId): Map<ServerId, number> => {
     const found = new Map<ServerId, number>()

@@ -42,7 +42,7 @@ export const SEARCH_FINDING_KINDS = Object.keys({
 
 /** Selects which violations count as a counterexample. */
 export interface ViolationFilter {
-  /** `null` accepts a violation of any property that the settings guarantee. */
+  /** The kinds of violation to accept, or `null` for any property that the settings guarantee. */
   readonly kinds: ReadonlySet<SearchFindingKind> | null
   /**
    * Whether to keep checking after a command without a session has been applied twice (§8). False when
@@ -65,7 +65,7 @@ export interface SearchFinding {
 export interface Counterexample {
   readonly setup: SimulationConfig
   readonly finding: SearchFinding
-  /** Matches this kind of violation when the run is repeated or shrunk. */
+  /** The filter that recognizes the same kind of violation when the run is repeated or shrunk. */
   readonly filter: ViolationFilter
 }
 

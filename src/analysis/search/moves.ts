@@ -9,8 +9,9 @@ import type { World } from '../../core/simulation/world.ts'
 import { isLeaderHost } from '../queries/world.ts'
 
 /**
- * An action that the counterexample search can apply to a cluster. Most match an intervention. `Get` sends a
- * read, `Bounce` crashes and immediately restarts a server, and `Wait` lets timers expire.
+ * A kind of action ("move") that the counterexample search can apply to a cluster. Most match an
+ * intervention. `Get` sends a read, `Bounce` crashes and immediately restarts a server, and `Wait` lets
+ * timers expire.
  */
 export type SearchMoveKind =
   OneServerKind | LinksKind | ClientsKind | MessageKind | 'RestartWithout' | 'SetClock' | 'Bounce' | 'Wait'
@@ -21,8 +22,8 @@ type ClientsKind = 'Command' | 'Get' | 'ChangeMembers' | 'ClientTimeOut' | 'Tran
 type MessageKind = 'Drop' | 'Delay' | 'Duplicate' | 'Deliver'
 
 /**
- * Turns a move into interventions on random targets, favoring leaders. Returns none if the move does not
- * apply.
+ * Returns the interventions that perform a search action of this `kind` on a random target, favoring leaders.
+ * Empty if there is no suitable target.
  */
 export function interventionsForMove(
   kind: SearchMoveKind,

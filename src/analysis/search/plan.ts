@@ -17,14 +17,14 @@ export interface SearchRunPlan {
   readonly seed: number
   readonly servers: number
   readonly settings: Settings
-  /** The pool from which moves are picked. Each move is repeated according to its weight. */
+  /** The actions, such as crashes and commands, that the run picks from. Repetition acts as a weight. */
   readonly moves: readonly SearchMoveKind[]
-  /** The maximum number of events between two moves. */
+  /** The maximum number of simulation events between two injected actions. */
   readonly maxGap: number
   readonly events: number
 }
 
-/** A run that uses a fault also gets the move that recovers from it. */
+/** Maps each fault to the action that undoes it. A search run that enables the fault enables both. */
 const RECOVERY_BY_FAULT: Readonly<Partial<Record<SearchMoveKind, SearchMoveKind>>> = {
   Crash: 'Restart',
   Pause: 'Resume',
@@ -78,7 +78,7 @@ function randomizeSettings(
   return result
 }
 
-/** The user's settings take precedence, even if they make a counterexample less likely. */
+/** Whether the user has changed any of the settings named in `preferred` from its default. */
 const isSetByUser = (preferred: Partial<Settings>, settings: Settings): boolean =>
   (Object.keys(preferred) as (keyof Settings)[]).some((key) => settings[key] !== DEFAULT_SETTINGS[key])
 
@@ -106,9 +106,9 @@ function chooseMoves(
 
 /** The mix of faults, cluster sizes and settings that the search uses to stress one part of the protocol. */
 interface SearchStrategy {
-  /** The relative weight of each move. Each run uses a random subset. */
+  /** The relative weight of each kind of injected action. Each search run enables a random subset. */
   readonly moves: Readonly<Partial<Record<SearchMoveKind, number>>>
-  /** Moves that every run uses. */
+  /** The kinds of injected action that are enabled in every search run. */
   readonly always: readonly SearchMoveKind[]
   readonly servers: readonly number[]
   /** Safe settings that may help expose a bug. Each run uses a random subset. */
@@ -275,7 +275,7 @@ const SEARCH_STRATEGIES: Readonly<Record<SearchFocus, SearchStrategy>> = {
   },
 }
 
-/** Where to search for each kind of violation when no rule is broken. Unlisted kinds use every focus. */
+/** The protocol areas to stress for each kind of violation when no bug is enabled. The default is all. */
 export const SEARCH_FOCUSES_BY_VIOLATION: Readonly<
   Partial<Record<SearchFindingKind, readonly SearchFocus[]>>
 > = {

@@ -24,9 +24,9 @@ interface CounterexampleSearchOptions {
   readonly settings: Settings
   /** The violations to look for, or `null` for any property that the settings guarantee. */
   readonly wanted: readonly SearchFindingKind[] | null
-  /** The same seed generates the same scenarios. */
+  /** The seed from which the search generates its scenarios. */
   readonly seed: number
-  /** Tries scenarios `first`, `first + stride` and so on, so that several workers can share a search. */
+  /** The number of the first scenario to try. Later ones are `stride` apart, to split up the work. */
   readonly first?: number
   readonly stride?: number
   /** Faults outside Raft's failure model that runs may inject. */
@@ -75,7 +75,9 @@ export class CounterexampleSearch {
   }
 }
 
-/** Not guaranteed without sessions, because a retried command looks like a new one (§8). */
+/**
+ * The properties that hold only with client sessions, without which a retry looks like a new command (§8).
+ */
 const REQUIRES_SESSIONS: readonly SearchFindingKind[] = ['ExactlyOnce', 'Linearizability']
 
 function createFilter(options: CounterexampleSearchOptions): ViolationFilter {
@@ -93,7 +95,7 @@ const duplicatesWouldMislead = (
 ): boolean =>
   wanted.includes('Linearizability') && !wanted.includes('ExactlyOnce') && suspectedBugs(options).length > 0
 
-/** Targets the enabled bugs, or if there are none, the likely sources of the wanted violations. */
+/** Returns the protocol areas to stress, based on the enabled bugs or else on the wanted violations. */
 function targetsOf(options: CounterexampleSearchOptions): SearchTarget[] {
   const { wanted, extraFaults = [] } = options
   const bugs = suspectedBugs(options)
@@ -123,7 +125,7 @@ function suspectedBugs({ settings, wanted, extraFaults = [] }: CounterexampleSea
 const isEnabledByFaults = (bug: SearchableBug, allowed: readonly SearchMoveKind[]): boolean =>
   bug.extraFaults.some((move) => allowed.includes(move))
 
-/** Durations of the `Wait` move, on the order of an election timeout. */
+/** The durations that the search's `Wait` action picks from, on the order of an election timeout. */
 const WAIT_MICROS = [50_000, 100_000, 200_000]
 
 interface PlanResult {

@@ -4,21 +4,21 @@ import type { Settings } from '../../core/simulation/settings.ts'
 import { type Counterexample, reproduceViolation } from './counterexample.ts'
 
 /**
- * Yields simpler candidates. Each `yield` evaluates to the accepted candidate, or `null` if the violation is
- * gone.
+ * A shrinking strategy: a generator of simpler variants of `setup`. Each `yield` evaluates to the variant if
+ * it still causes the violation, or to `null` if not.
  */
 type Pass = (setup: SimulationConfig) => Generator<SimulationConfig, void, SimulationConfig | null>
 
 interface ShrinkOptions {
   /** The baseline to which irrelevant settings are reset. */
   readonly settings: Settings
-  /** The maximum number of candidates to simulate. */
+  /** The maximum number of simplified scenarios to simulate. */
   readonly maxRuns?: number
 }
 
 const MAX_RUNS = 3000
 const MAX_ROUNDS = 5
-/** How many more events a candidate may take, for example to wait for a timeout that is no longer forced. */
+/** How many events later than before a simplified scenario may reach the violation and still be accepted. */
 const EXTRA_EVENTS = 100
 
 /**
@@ -91,7 +91,7 @@ export function* shrinkByRemovingChunks(
   }
 }
 
-/** Trying all pairs is quadratic, so longer scripts are skipped. */
+/** The longest script for which `shrinkByRemovingPairs` runs, since its cost is quadratic. */
 const MAX_SCRIPT_LENGTH_FOR_PAIRS = 24
 
 /** A shrinking pass that removes two interventions at once, such as a crash and its restart. */
@@ -295,7 +295,7 @@ function simplerThan(intervention: Intervention): Intervention[] {
 
 /** The granularities to which times are rounded, coarsest first. */
 const ROUNDING_MICROS = [10_000, 5_000, 1_000]
-/** Gaps up to this length are not shortened. */
+/** The longest idle time between interventions that `shortenGaps` leaves unchanged. */
 const SHORT_GAP_MICROS = 20_000
 
 /** A shrinking pass that reduces the idle time between interventions. */

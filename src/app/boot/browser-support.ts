@@ -1,6 +1,6 @@
 // This file also runs in browsers that cannot parse the application, so it uses only long-established DOM APIs.
 
-/** If the browser is older than the README requires, replaces the page with a message and returns true. */
+/** Returns true, and replaces the page with an error message, if the browser is too old to run the app. */
 export function rejectOldBrowser(): boolean {
   if (isSupported()) return false
   const notice = document.createElement('div')
@@ -15,7 +15,7 @@ export function rejectOldBrowser(): boolean {
   return true
 }
 
-/** Tests the most recent feature that the page requires of each engine. */
+/** Whether the browser can run the app, judged by the required features that each browser added last. */
 function isSupported(): boolean {
   return (
     typeof DecompressionStream === 'function' && // Safari 16.4

@@ -1,7 +1,7 @@
 import { reloadPage } from '../../services/ui-state/reload.ts'
 import { rejectOldBrowser } from './browser-support.ts'
 
-/** Offers a reload when the application fails to load. Uses plain DOM because React may be what is missing. */
+/** Shows a load error with a Reload button. Uses plain DOM, because React itself may have failed to load. */
 export function showAppLoadError(): void {
   if (rejectOldBrowser()) return
   const notice = Object.assign(document.createElement('div'), { className: 'failure', role: 'alert' })

@@ -11,8 +11,8 @@ import { useRun } from '../../ui/hooks/run-context.ts'
 import { useReturnAction } from './end-actions.ts'
 
 /**
- * The bar below the stage. Describes the latest event, next to the active challenge, a return button or the
- * welcome prompt.
+ * The bar below the cluster diagram that describes the latest event. It also holds the active challenge, a
+ * Back button or the welcome prompt.
  */
 export function CaptionBar() {
   const back = useReturnAction()

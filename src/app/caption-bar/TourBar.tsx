@@ -14,8 +14,8 @@ import { useReturnAction, useTourEndAction } from './end-actions.ts'
 import './tour-bar.css'
 
 /**
- * Replaces the caption bar during a scenario's tour. Shows the current step (or the latest event between
- * steps) and the navigation.
+ * The bar shown during a guided tour: the current step's text (or the latest event, between steps) and the
+ * navigation buttons.
  */
 export function TourBar() {
   const run = useRun()

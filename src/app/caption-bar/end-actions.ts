@@ -8,8 +8,8 @@ import type { TourEndAction } from '../../ui/tour/TourNavigation.tsx'
 import { returnPageStore } from '../../ui/tour/use-open-in-simulator.ts'
 
 /**
- * Returns what to offer after a tour's last step: the next library scenario, else a return to the previous
- * page, else `null`.
+ * Returns the button action for the end of a guided tour: open the next library scenario or, failing that, go
+ * back to the previous page. `null` if neither applies.
  */
 export function useTourEndAction(): TourEndAction | null {
   const run = useRun()
@@ -23,8 +23,8 @@ export function useTourEndAction(): TourEndAction | null {
 }
 
 /**
- * Returns an action that goes back to the lesson or log board from which the scenario was opened, or `null`
- * if there is none.
+ * Returns an action that goes back to the lesson or log editor page that opened the scenario, or `null` if
+ * neither did.
  */
 export function useReturnAction(): TourEndAction | null {
   const from = useStore(returnPageStore, (state) => state.from)

@@ -18,7 +18,10 @@ registerRoute(
   async ({ request }) => (await caches.match(request, { ignoreVary: true })) ?? fetch(request),
 )
 
-/** The tab that accepted this update. It is about to reload, so it needs no old files. */
+/**
+ * The ID of the tab in which the user accepted the update. That tab is about to reload, so it needs no old
+ * files.
+ */
 let reloadingClientId: string | null = null
 
 self.addEventListener('install', (event) => event.waitUntil(install(event)))
@@ -38,7 +41,7 @@ async function install(event: ExtendableEvent): Promise<void> {
 }
 
 async function activate(event: ExtendableEvent): Promise<void> {
-  // This lets the first visit continue offline.
+  // Take control of open tabs, so that even a first visit keeps working offline.
   await self.clients.claim()
   const tabs = await self.clients.matchAll({ type: 'window' })
   // Old files stay until an update finds no tab that could still need them.
@@ -48,7 +51,10 @@ async function activate(event: ExtendableEvent): Promise<void> {
   for (const { name } of await legacyCaches()) await caches.delete(name)
 }
 
-/** Returns this deployment's caches from before Workbox. Only the page in them shows whose they are. */
+/**
+ * Returns the caches left by this deployment's pre-Workbox service worker, recognized by their copy of its
+ * root page.
+ */
 async function legacyCaches(): Promise<{ name: string; page: Response }[]> {
   const found = []
   for (const name of await caches.keys()) {

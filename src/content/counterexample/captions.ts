@@ -14,10 +14,10 @@ import type { EventSentence } from '../narration/sentence.ts'
 export interface NarratedEvent {
   readonly event: number
   readonly at: Micros
-  /** How many events with timestamp `at` have run, including this one. */
+  /** The event's 1-based position among the events that share the timestamp `at`. */
   readonly skip: number
   readonly sentences: readonly EventSentence[]
-  /** The servers and log entries to highlight, taken from the event's notable facts. */
+  /** The servers and log entries to highlight while the event's caption is shown. */
   readonly targets: readonly HighlightTarget[]
   /** Whether the event is important enough to become a tour step. */
   readonly isStep: boolean
@@ -77,8 +77,8 @@ function replayEvent<Verdict>(history: SimulationHistory<Verdict>, event: number
 }
 
 /**
- * Builds the caption for one event. Routine facts are omitted, unless the event has no others. An
- * intervention always counts as a tour step.
+ * Builds the caption for one simulation event, leaving out routine details such as heartbeats unless nothing
+ * else happened. `skip` is the event's 1-based position among those with the same timestamp.
  */
 export function captionEvent(
   { event, at, facts }: Pick<ExecutedEvent, 'event' | 'at' | 'facts'>,
@@ -111,7 +111,10 @@ const INTERMEDIATE_FACTS: ReadonlySet<Fact['kind']> = new Set<Fact['kind']>([
   'CommandRedirected',
 ])
 
-/** Answering a read is normally a minor fact, but it is the key step in a stale read (Thesis §6.4). */
+/**
+ * Whether a fact records an answered client read: normally minor, but the key step in a stale read (Thesis
+ * §6.4).
+ */
 const isReadAnswer = ({ kind }: Fact): boolean => kind === 'ReadAnswered'
 
 const isTurningPoint = (fact: Fact): boolean =>

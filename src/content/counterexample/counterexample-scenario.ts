@@ -20,7 +20,7 @@ import { captionCounterexample, type NarratedEvent } from './captions.ts'
 /** A counterexample packaged as an ordinary scenario, with a tour that leads up to the violation. */
 export interface CounterexampleScenario {
   readonly scenario: Scenario
-  /** Captions for the full causal chain, including events that are not tour steps. */
+  /** Captions for all events that led to the violation, including those that are not tour steps. */
   readonly captions: readonly NarratedEvent[]
 }
 
@@ -71,7 +71,7 @@ function replayToViolation({ setup, finding }: Counterexample): World {
   return world
 }
 
-/** The search has already checked the run, so the replay needs no checker. */
+/** A safety checker that does nothing, for replaying a run that has already been checked. */
 const NULL_CHECKER = {
   initialViolation: null,
   afterEvent: () => null,
@@ -111,7 +111,10 @@ export function captionsToTourSteps(captions: readonly NarratedEvent[]): TourSte
   return steps.slice(-MAX_TOUR_STEPS + 1)
 }
 
-/** Uses the beginner-friendly summary if there is one, and the technical wording otherwise. */
+/**
+ * Returns an event's text for a tour step: its beginner-friendly summary or, without one, its technical
+ * sentence.
+ */
 function formatStepText({ summary: [headline, reason], subject, parts, rule }: EventSentence): string {
   const technical = parts.map(({ text, strong }) => (strong === true ? `**${text}**` : text)).join('')
   const pieces = headline === undefined ? [subject, withPeriod(technical)] : [`**${headline}**`, reason]
@@ -120,7 +123,7 @@ function formatStepText({ summary: [headline, reason], subject, parts, rule }: E
 
 const withPeriod = (text: string): string => (/[.!?]\**$/.test(text) ? text : `${text}.`)
 
-/** Joins as many leading sentences as fit in a tour step. */
+/** Joins `sentences`, dropping them from the end until the text fits in `MAX_STEP_TEXT_LENGTH`. */
 function joinWithinLimit(sentences: readonly string[]): string {
   const text = sentences.join(' ')
   return text.length <= MAX_STEP_TEXT_LENGTH ? text : joinWithinLimit(sentences.slice(0, -1))

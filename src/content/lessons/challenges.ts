@@ -5,11 +5,11 @@ import { LONG_CLIENT_TIMEOUTS } from '../../core/scenario/script-builders.ts'
 
 /** An exercise in which the user has to steer the cluster into a goal state. */
 export interface Challenge {
-  /** Must never change: saved progress and the goal checks refer to it. */
+  /** The challenge's unique ID. Must never change: saved progress and the goal checks refer to it. */
   readonly id: string
   readonly title: string
   readonly task: string
-  /** Revealed one at a time, on request. */
+  /** Hints for solving the challenge, revealed one at a time on request. */
   readonly hints: readonly string[]
   /** The starting scenario. */
   readonly scenario: Scenario

@@ -9,29 +9,32 @@ export const LESSON_CHAPTERS = ['Elections', 'The log', 'Crashes', 'Clients and 
 
 /** A guided lesson: one or more scenarios with narrated steps and quiz questions. */
 export interface Lesson {
-  /** Must never change: URLs and saved progress refer to it. */
+  /** The lesson's unique ID. Must never change: URLs and saved progress refer to it. */
   readonly id: string
-  /** Usually phrased as a common question about Raft. */
+  /** The lesson's heading, usually a common question about Raft. */
   readonly title: string
   /** A short subtitle for the lesson list. */
   readonly description: string
-  /** `null` for the introductory lesson. */
+  /** The course chapter that lists the lesson; `null` for the introductory lesson. */
   readonly chapter: (typeof LESSON_CHAPTERS)[number] | null
   readonly minutes: number
   /**
-   * The cluster drawn on the lesson's card, in the thumbnail notation: one token per server, as in `L1 f1 x`.
+   * The cluster drawn on the lesson's card, one token per server: `L1 f1 x` is a leader, a follower and a
+   * crashed server.
    */
   readonly thumbnail: string
   /** The mistaken belief that the lesson corrects. */
   readonly misconception: string
-  /** Played in order. Later scenes usually repeat the first with one thing changed. */
+  /** The lesson's scenarios, in playing order. Later ones usually repeat the first with one thing changed. */
   readonly scenes: readonly LessonScene[]
 }
 
 /** One scenario within a lesson. Its tour holds the lesson's steps. */
 export interface LessonScene {
   readonly scenario: Scenario
-  /** The claims of each tour step, in the same order as `scenario.stops`. */
+  /**
+   * The expected cluster state at each tour step, checked by tests. In the same order as `scenario.stops`.
+   */
   readonly claims: readonly StepClaims[]
 }
 
@@ -40,13 +43,13 @@ export interface LessonScene {
  * simulation. Servers are numeric IDs, and a log is a string of its entries' terms, such as `'112'`.
  */
 export interface StepClaims {
-  /** Every running server in the leader role, including stale leaders. */
+  /** The IDs of all running servers in the leader role, including stale leaders. */
   readonly leaders?: readonly number[]
   readonly terms?: Readonly<Record<number, number>>
   readonly down?: readonly number[]
   /** The highest committed log index. */
   readonly committed?: number
-  /** The servers (`on`) that store the entry with this index and term. */
+  /** A log entry's index and term, and the IDs of the servers (`on`) expected to store it. */
   readonly stored?: { readonly index: number; readonly term: number; readonly on: readonly number[] }
   readonly logs?: Readonly<Record<number, string>>
   /** The servers that could win an election at this step. */
@@ -55,7 +58,7 @@ export interface StepClaims {
   readonly data?: readonly (readonly [server: number, key: string, value: string | null])[]
   /** The safety properties violated so far. */
   readonly violations?: readonly string[]
-  /** Claims about the end of the alternative run, if the step asks a what-if question. */
+  /** The expected state at the end of the alternative run, if the step asks a what-if question. */
   readonly afterWhatIf?: StepClaims
 }
 
@@ -66,7 +69,7 @@ interface StepOptions {
   readonly claims?: StepClaims
 }
 
-/** A tour step together with the testable claims that its text makes. */
+/** One step of a lesson, with the cluster state that tests expect at that step. */
 export interface LessonStep {
   readonly step: TourStep
   readonly claims: StepClaims
@@ -86,7 +89,9 @@ export const lessonStep = (ms: number, text: string, options: StepOptions = {}):
   claims: options.claims ?? {},
 })
 
-/** Creates a scene that starts at time 0 and has `steps` as its tour. */
+/**
+ * Creates one scenario of a lesson from `definition`. It opens at time 0 and guides the user through `steps`.
+ */
 export const lessonScene = (
   definition: Omit<ScenarioOptions, 'name' | 'view'>,
   ...steps: readonly LessonStep[]
@@ -132,7 +137,8 @@ export const electionWinnersQuestion = (text: string, reply = ''): TourQuestion 
 })
 
 /**
- * Creates a question that is answered by comparing the run with and without `act`, up to time `until` in ms.
+ * Creates a "What if …?" question, answered by simulating with and without the intervention `act` up to
+ * `until` ms.
  */
 export const whatIfQuestion = (text: string, act: Intervention, until: number, reply = ''): TourQuestion => ({
   kind: 'what if',

@@ -18,7 +18,9 @@ import { defineLibraryVariants } from './entry.ts'
 const CHAPTER = 'Clients and reads'
 const C1 = clientId(11)
 
-/** Drops S1's nth reply to C1, so C1 retries its put after a newer write has been applied. */
+/**
+ * Returns a script that drops server S1's nth reply to client C1, so C1 retries its put after a newer write.
+ */
 const lostReplyScript = (n: number) => [
   atMillis(10, expireElectionTimer(1)),
   atMillis(60, clientRequest(1, putCommand('x', '0'))),
@@ -29,7 +31,10 @@ const lostReplyScript = (n: number) => [
   atMillis(700, clientRequest(1, getCommand('x'))),
 ]
 
-/** A retried command, applied twice without sessions and once with them (Raft §8, Thesis §6.3). */
+/**
+ * Example scenarios in which a retried command is applied twice without client sessions, and once with them
+ * (Raft §8, Thesis §6.3).
+ */
 export const clientSessionExamples = defineLibraryVariants(
   CHAPTER,
   { seed: 12, servers: 3, view: initialViewAt(240, 50, 1) },
@@ -74,7 +79,7 @@ export const clientSessionExamples = defineLibraryVariants(
   },
 )
 
-/** Isolates leader S1 so that it does not learn that S2 has taken over. Clients can still reach both. */
+/** Returns a script that isolates leader S1, elects S2, and then sends a read to the deposed S1. */
 const deposedLeaderScript = (...more: readonly ScriptItem[]) => [
   atMillis(160, expireElectionTimer(1)),
   atMillis(230, clientRequest(1, putCommand('x', '1'))),
@@ -86,7 +91,10 @@ const deposedLeaderScript = (...more: readonly ScriptItem[]) => [
   atMillis(1000, HEAL_NETWORK),
 ]
 
-/** A read sent to a deposed leader, using local reads, ReadIndex and leases (Thesis §6.4). */
+/**
+ * Example scenarios in which a deposed leader gets a read, under local reads, ReadIndex and leases (Thesis
+ * §6.4).
+ */
 export const staleReadExamples = defineLibraryVariants(
   CHAPTER,
   { seed: 13, settings: { noOp: true }, script: deposedLeaderScript(), view: initialViewAt(685, 50, 1) },

@@ -19,7 +19,7 @@ const firstElectionScenario = buildScenario({
   view: initialViewAt(165, 100),
 })
 
-/** The first server to time out becomes a candidate and wins a majority of votes (Raft §5.2). */
+/** Example scenario: the first server to time out becomes a candidate and wins the election (Raft §5.2). */
 export const firstElectionExample = toLibraryEntry('Leader election', firstElectionScenario, {
   id: 'first-election',
   title: 'The first election',
@@ -59,7 +59,7 @@ export const splitVoteScenario = buildScenario({
   view: initialViewAt(148, 100),
 })
 
-/** Randomized election timeouts resolve a split vote (Raft §5.2). */
+/** Example scenario: randomized election timeouts resolve a split vote (Raft §5.2). */
 export const splitVoteExample = toLibraryEntry('Leader election', splitVoteScenario, {
   id: 'split-vote',
   title: 'A split vote',
@@ -92,7 +92,7 @@ const leaderCrashScenario = buildScenario({
   view: initialViewAt(245, 50),
 })
 
-/** Followers detect a crashed leader by its missing heartbeats and elect a new one (Raft §5.2). */
+/** Example scenario: followers miss a crashed leader's heartbeats and elect a new leader (Raft §5.2). */
 export const leaderCrashExample = toLibraryEntry('Leader election', leaderCrashScenario, {
   id: 'leader-crash',
   title: 'The leader crashes',
@@ -108,7 +108,7 @@ export const leaderCrashExample = toLibraryEntry('Leader election', leaderCrashS
   ],
 })
 
-/** Shutting down a leader, without and with a leadership transfer first (Thesis §3.10). */
+/** Example scenarios that shut down a leader, without and with a leadership transfer (Thesis §3.10). */
 export const leadershipTransferExamples = defineLibraryVariants(
   'Handing over leadership',
   { seed: 16, view: initialViewAt(295, 50, 1) },

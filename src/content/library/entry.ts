@@ -25,13 +25,13 @@ export type LibraryChapter = (typeof LIBRARY_CHAPTERS)[number]
 
 /** A built-in example scenario, with the metadata that the library lists. */
 export interface LibraryEntry {
-  /** Must never change: URLs and the CLI refer to it. */
+  /** The example scenario's unique ID. Must never change: URLs and the CLI refer to it. */
   readonly id: string
   readonly title: string
   /** Two or three sentences on what the scenario demonstrates. */
   readonly description: string
   readonly chapter: LibraryChapter
-  /** The group of variants that this scenario belongs to; `null` if it stands alone. */
+  /** The group of related examples that this one is compared with; `null` if it stands alone. */
   readonly variantGroup: VariantGroup | null
   /** Whether the scenario deliberately violates a safety property. */
   readonly violatesSafety: boolean
@@ -40,7 +40,7 @@ export interface LibraryEntry {
 
 /** Library scenarios that are meant to be compared, such as a problem and its fix. */
 interface VariantGroup {
-  /** The ID of the group's first entry. */
+  /** The ID of the group's first example scenario, which the others are compared with. */
   readonly baselineId: string
   /** The settings that differ between the variants. Empty if only their scripts differ. */
   readonly settings: readonly SettingKey[]
@@ -51,14 +51,19 @@ interface EntryInfo extends TourDefinition {
   readonly title: string
 }
 
-/** An entry's text, plus the settings and script that override the base scenario. */
+/**
+ * One variation of an example scenario: its text, plus the settings and script that override the shared base.
+ */
 interface Variant extends EntryInfo {
   readonly settings?: Partial<Settings>
   readonly script?: ScenarioOptions['script']
   readonly violatesSafety?: true
 }
 
-/** Creates a group of library entries from one base scenario. The first variant is the group's baseline. */
+/**
+ * Creates one example scenario per variant by overriding `base`, and groups them for comparison with the
+ * first.
+ */
 export function defineLibraryVariants(
   chapter: LibraryChapter,
   base: Omit<ScenarioOptions, 'name'>,
@@ -69,7 +74,7 @@ export function defineLibraryVariants(
   return all.map((variant) => ({ ...defineLibraryEntry(chapter, base, variant), variantGroup }))
 }
 
-/** Creates a library entry by applying a variant's overrides and tour to a base scenario definition. */
+/** Creates an example scenario for the library from `base` and the text, settings and script in `variant`. */
 export function defineLibraryEntry(
   chapter: LibraryChapter,
   base: Omit<ScenarioOptions, 'name'>,
@@ -100,12 +105,12 @@ export function toLibraryEntry(chapter: LibraryChapter, scenario: Scenario, info
 
 /** The text of a library scenario's tour. To look up event times, run `npm run sim -- ID`. */
 interface TourDefinition {
-  /** Shown in the library and at the start of the first step. */
+  /** A summary of the scenario, shown in the library list and in the tour's first step. */
   readonly description: string
-  /** The sentence that ends the first step, telling the user where to look. */
+  /** A sentence that tells the user where to look, shown at the end of the tour's first step. */
   readonly watchFor: string
   readonly targets?: readonly Targets[]
-  /** The steps after the first, in time order. */
+  /** The tour steps that follow the introduction, in time order. */
   readonly steps: readonly StepDefinition[]
 }
 

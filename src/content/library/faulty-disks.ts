@@ -16,7 +16,7 @@ import { defineLibraryVariants } from './entry.ts'
 
 const CHAPTER = 'Faulty disks'
 
-/** S3 votes for S1 in term 1. After `fault`, S2 starts an election in the same term. */
+/** Returns a script in which S3 votes for S1, `fault` occurs, and S2 starts an election in the same term. */
 const twoCandidates = (...fault: Parameters<typeof atMillis>[1][]) => [
   atMillis(5, partitionNetwork([1, 3], [2])),
   atMillis(10, expireElectionTimer(1)),
@@ -26,7 +26,10 @@ const twoCandidates = (...fault: Parameters<typeof atMillis>[1][]) => [
   atMillis(200, HEAL_NETWORK),
 ]
 
-/** A voter restarts with and without its persisted vote. Losing it elects two leaders (Raft §5.2). */
+/**
+ * Example scenarios in which a server restarts with and without its vote. A lost vote allows two leaders
+ * (Raft §5.2).
+ */
 export const lostVoteExamples = defineLibraryVariants(
   CHAPTER,
   { seed: 18, servers: 3, view: initialViewAt(72, 50, 3) },
@@ -62,7 +65,7 @@ export const lostVoteExamples = defineLibraryVariants(
   },
 )
 
-/** Commits an entry on S1 and S3 only, then isolates S1 and applies `fault`. */
+/** Returns a script that commits an entry on S1 and S3 only, then isolates S1 and applies `fault`. */
 const onTwoOfThree = (...fault: Parameters<typeof atMillis>[1][]) => [
   atMillis(10, expireElectionTimer(1)),
   atMillis(80, partitionNetwork([1, 3], [2])),
@@ -72,7 +75,10 @@ const onTwoOfThree = (...fault: Parameters<typeof atMillis>[1][]) => [
   atMillis(900, HEAL_NETWORK),
 ]
 
-/** A follower restarts with and without its log. Losing it loses a committed entry (Raft §5.4.1). */
+/**
+ * Example scenarios in which a follower restarts with its log, or without it so that a committed entry is
+ * lost (Raft §5.4.1).
+ */
 export const lostDiskExamples = defineLibraryVariants(
   CHAPTER,
   { seed: 19, servers: 3, settings: LONG_CLIENT_TIMEOUTS, view: initialViewAt(202, 50, 3) },

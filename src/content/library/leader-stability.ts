@@ -13,7 +13,10 @@ import {
 import { highlightEntry, highlightMessage } from '../../core/scenario/tour-step.ts'
 import { defineLibraryVariants } from './entry.ts'
 
-/** An isolated server rejoins. Without PreVote, its higher term deposes a healthy leader (Thesis §9.6). */
+/**
+ * Example scenarios in which an isolated server rejoins and, without PreVote, deposes the leader (Thesis
+ * §9.6).
+ */
 export const preVoteExamples = defineLibraryVariants(
   'Avoiding needless elections',
   {
@@ -67,7 +70,7 @@ export const preVoteExamples = defineLibraryVariants(
   },
 )
 
-/** An isolated leader, without and with CheckQuorum (Thesis §6.2). */
+/** Example scenarios that isolate the leader, without and with CheckQuorum (Thesis §6.2). */
 export const checkQuorumExamples = defineLibraryVariants(
   'Avoiding needless elections',
   {
@@ -117,8 +120,8 @@ export const checkQuorumExamples = defineLibraryVariants(
 )
 
 /**
- * A leader that can send but not receive. Clean recovery needs both PreVote and CheckQuorum (Thesis §6.2,
- * §9.6).
+ * Example scenarios in which the leader can send but not receive. Clean recovery needs both PreVote and
+ * CheckQuorum (Thesis §6.2, §9.6).
  */
 export const oneWayCutExamples = defineLibraryVariants(
   'Avoiding needless elections',

@@ -19,7 +19,10 @@ import { defineLibraryEntry, defineLibraryVariants } from './entry.ts'
 
 const CHAPTER = 'Membership changes'
 
-/** Adding an empty fourth server while one of three is down, without and with catch-up (Thesis §4.2.1). */
+/**
+ * Example scenarios that add an empty server while another is down, without and with catch-up (Thesis
+ * §4.2.1).
+ */
 export const addServerExamples = defineLibraryVariants(
   CHAPTER,
   {
@@ -67,7 +70,7 @@ export const addServerExamples = defineLibraryVariants(
   },
 )
 
-/** A leader commits a configuration that excludes itself, then steps down (Raft §6, Thesis §4.2.2). */
+/** Example scenario: a leader commits its own removal, then steps down (Raft §6, Thesis §4.2.2). */
 export const removeLeaderExample = defineLibraryEntry(
   CHAPTER,
   {
@@ -99,7 +102,7 @@ export const removeLeaderExample = defineLibraryEntry(
   },
 )
 
-/** Replacing two of three servers at once, which only joint consensus allows (Raft §6). */
+/** Example scenarios that replace two servers at once, which is refused without joint consensus (Raft §6). */
 export const jointConsensusExamples = defineLibraryVariants(
   CHAPTER,
   {
@@ -149,7 +152,10 @@ export const jointConsensusExamples = defineLibraryVariants(
   },
 )
 
-/** A partition during a membership change, without and with joint consensus (Raft §6, Figure 10). */
+/**
+ * Example scenarios of a partition during a membership change, without and with joint consensus (Raft Figure
+ * 10).
+ */
 export const disjointMajoritiesExamples = defineLibraryVariants(
   CHAPTER,
   {
@@ -204,8 +210,8 @@ export const disjointMajoritiesExamples = defineLibraryVariants(
 )
 
 /**
- * The bug in single-server membership changes (Thesis §4.1) that Diego Ongaro reported in July 2015, and its
- * fix. Competing changes by different leaders can produce majorities that do not overlap.
+ * Example scenarios of the single-server membership change bug that Diego Ongaro reported in July 2015, and
+ * its fix (Thesis §4.1). Competing changes by different leaders can produce disjoint majorities.
  */
 export const singleServerChangeBugExamples = defineLibraryVariants(
   CHAPTER,
@@ -272,7 +278,10 @@ export const singleServerChangeBugExamples = defineLibraryVariants(
   },
 )
 
-/** A removed server keeps starting elections, unless CheckQuorum or PreVote is on (Thesis §4.2.3). */
+/**
+ * Example scenarios in which a removed server deposes leaders, unless CheckQuorum or PreVote is on (Thesis
+ * §4.2.3).
+ */
 export const removedServerExamples = defineLibraryVariants(
   CHAPTER,
   {

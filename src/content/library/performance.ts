@@ -13,11 +13,11 @@ import { highlightEntry, highlightMessage } from '../../core/scenario/tour-step.
 import { defineLibraryEntry, defineLibraryVariants } from './entry.ts'
 
 const CHAPTER = 'Performance'
-/** Six commands, two milliseconds apart. */
+/** Returns a script that sends six client commands to S1, 2 ms apart, after time `start` (ms). */
 const burst = (start: number) =>
   [1, 2, 3, 4, 5, 6].map((i) => atMillis(start + 2 * i, clientRequest(1, putCommand('x', String(i)))))
 
-/** A burst of commands, without and with batching (Thesis §10.2.2). */
+/** Example scenarios that send a burst of commands, without and with batching (Thesis §10.2.2). */
 export const batchingExamples = defineLibraryVariants(
   CHAPTER,
   {
@@ -52,7 +52,7 @@ export const batchingExamples = defineLibraryVariants(
   },
 )
 
-/** A burst of commands with one or with several AppendEntries in flight per follower (Thesis §10.2.2). */
+/** Example scenarios that send a burst of commands, without and with pipelining (Thesis §10.2.2). */
 export const pipeliningExamples = defineLibraryVariants(
   CHAPTER,
   {
@@ -93,7 +93,9 @@ export const pipeliningExamples = defineLibraryVariants(
   },
 )
 
-/** The leader writes to its disk either before replicating or in parallel with it (Thesis §10.2.1). */
+/**
+ * Example scenarios in which the leader writes to disk either before or while replicating (Thesis §10.2.1).
+ */
 export const parallelWriteExamples = defineLibraryVariants(
   CHAPTER,
   {
@@ -142,7 +144,10 @@ export const parallelWriteExamples = defineLibraryVariants(
   },
 )
 
-/** The leader crashes before writing an entry that a majority of followers already store (Thesis §10.2.1). */
+/**
+ * Example scenario: the leader crashes before an already committed entry reaches its own disk (Thesis
+ * §10.2.1).
+ */
 export const crashBeforeWriteExample = defineLibraryEntry(
   CHAPTER,
   {

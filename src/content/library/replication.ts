@@ -33,7 +33,7 @@ const minorityLeaderScenario = buildScenario({
   view: initialViewAt(690, 50),
 })
 
-/** A leader in a minority partition accepts commands but cannot commit them (Raft §5.3). */
+/** Example scenario: a leader in a minority partition accepts commands but cannot commit them (Raft §5.3). */
 export const minorityLeaderExample = toLibraryEntry('Log replication', minorityLeaderScenario, {
   id: 'minority-leader',
   title: 'A leader in the minority',
@@ -53,7 +53,7 @@ export const minorityLeaderExample = toLibraryEntry('Log replication', minorityL
   ],
 })
 
-/** Figure 7 of the Raft paper: S1 is about to lead term 8, and S2 to S7 are followers (a) to (f). */
+/** The scenario for Raft Figure 7: S1 is about to lead term 8, and S2 to S7 are followers (a) to (f). */
 export const figure7Scenario = buildScenario({
   name: 'Figure 7: six logs are repaired',
   seed: 7,
@@ -71,7 +71,7 @@ export const figure7Scenario = buildScenario({
   view: initialViewAt(30, 50),
 })
 
-/** A new leader repairs the six divergent follower logs of Figure 7 (Raft §5.3). */
+/** Example scenario: a new leader repairs the six divergent follower logs of Figure 7 (Raft §5.3). */
 export const logRepairExample = toLibraryEntry('Log replication', figure7Scenario, {
   id: 'figure-7',
   title: 'Log repair (Figure 7)',
@@ -127,7 +127,7 @@ export const figure8Cluster = {
   settings: LONG_CLIENT_TIMEOUTS,
 }
 
-/** Figure 8 (e): S1 commits the old entry by replicating an entry from its own term. */
+/** The scenario for Raft Figure 8 (e): S1 commits an old entry by replicating one from its own term. */
 const figure8eScenario = buildScenario({
   ...figure8Cluster,
   name: 'Figure 8: on a majority, but not committed',
@@ -140,7 +140,7 @@ const figure8eScenario = buildScenario({
   view: initialViewAt(330, 50),
 })
 
-/** Figure 8 (d): S5 overwrites the old entry even though a majority stored it. */
+/** The scenario for Raft Figure 8 (d): S5 overwrites an old entry even though a majority stored it. */
 export const figure8dScenario = buildScenario({
   ...figure8Cluster,
   name: 'Figure 8: on a majority, but still erased',
@@ -159,7 +159,7 @@ export const figure8dScenario = buildScenario({
   view: initialViewAt(475, 50),
 })
 
-/** An entry from an old term is committed only along with one from the current term (Raft §5.4.2). */
+/** Example scenario: an old-term entry commits only along with one from the current term (Raft §5.4.2). */
 export const figure8CommittedExample = toLibraryEntry('Log replication', figure8eScenario, {
   id: 'figure-8',
   title: 'An old entry on a majority (Figure 8)',
@@ -186,7 +186,7 @@ export const figure8CommittedExample = toLibraryEntry('Log replication', figure8
   ],
 })
 
-/** An entry from an old term is overwritten despite being on a majority (Raft §5.4.2). */
+/** Example scenario: an old-term entry is overwritten although a majority stores it (Raft §5.4.2). */
 export const figure8OverwrittenExample = toLibraryEntry('Log replication', figure8dScenario, {
   id: 'figure-8-overwritten',
   title: 'Why counting is not enough (Figure 8 d)',
@@ -209,7 +209,10 @@ export const figure8OverwrittenExample = toLibraryEntry('Log replication', figur
   ],
 })
 
-/** A new leader inherits an entry from an earlier term, without and with a no-op to commit it (Raft §8). */
+/**
+ * Example scenarios in which a new leader inherits an old-term entry, without and with a no-op to commit it
+ * (Raft §8).
+ */
 export const noOpEntryExamples = defineLibraryVariants(
   'Log replication',
   {
@@ -274,7 +277,7 @@ const lossyNetworkScenario = buildScenario({
   view: initialViewAt(285, 50),
 })
 
-/** Logs converge despite lost, duplicated and reordered messages (Raft §5.1, §5.3). */
+/** Example scenario: logs converge despite lost, duplicated and reordered messages (Raft §5.1, §5.3). */
 export const lossyNetworkExample = toLibraryEntry('Unreliable networks', lossyNetworkScenario, {
   id: 'lossy-network',
   title: 'A lossy network',

@@ -9,7 +9,9 @@ import {
 import { highlightEntry } from '../../core/scenario/tour-step.ts'
 import { defineLibraryVariants } from './entry.ts'
 
-/** A follower catches up after a long outage, from the log, a snapshot or a chunked snapshot (Raft §7). */
+/**
+ * Example scenarios in which a follower catches up from the log, a snapshot or a chunked snapshot (Raft §7).
+ */
 export const snapshotExamples = defineLibraryVariants(
   'Log compaction',
   {

@@ -1,16 +1,16 @@
 import type { LogBoardServer, LogBoardState } from '../../analysis/log-board/board.ts'
 import { MAX_SERVERS, type ServerId, serverId, type Term, term } from '../../core/base/ids.ts'
 
-/** Maximum number of entries per server on the log board. */
+/** The maximum number of entries in each server's log in the log editor. */
 export const MAX_BOARD_LOG_ENTRIES = 30
-/** Highest term that the log board accepts. */
+/** The highest Raft term that the user can enter in the log editor. */
 export const MAX_BOARD_TERM = 99
 /**
- * Maximum input length in characters. The largest board needs about 1,000, which leaves room for any spacing.
+ * The maximum length of typed or URL-encoded logs, in characters. The largest valid input needs about 1,000.
  */
 const MAX_BOARD_TEXT_LENGTH = 10_000
 
-/** A parsed log board, or a user-facing error message in `sentence`. */
+/** The result of parsing user-entered server logs: the logs, or a user-facing error message in `sentence`. */
 export type BoardParseResult =
   { readonly ok: true; readonly board: LogBoardState } | { readonly ok: false; readonly sentence: string }
 
@@ -44,7 +44,10 @@ export function parseBoard(text: string): BoardParseResult {
 
 const failure = (sentence: string): BoardParseResult => ({ ok: false, sentence })
 
-/** Parses one line without its server label. Returns an error message if it is invalid. */
+/**
+ * Parses one server's log, term, vote and status, such as `1 1 2 term 4 down`. Returns an error message if
+ * invalid.
+ */
 function parseServer(text: string, servers: number): LogBoardServer | string {
   const tokens = text
     .toLowerCase()
@@ -93,7 +96,7 @@ function parseVote(token: string, servers: number): ServerId | 'nobody' | null {
   return id >= 1 && id <= servers ? serverId(id) : null
 }
 
-/** Formats a log board as text that `parseBoard` accepts, with one line per server. */
+/** Formats the log editor's server logs as editable text, one line per server: `S1: 1 1 2 term 4`. */
 export function formatBoard(board: LogBoardState): string {
   return board
     .map(({ log, currentTerm, votedFor, up }, s) => {
@@ -110,9 +113,9 @@ export function formatBoard(board: LogBoardState): string {
 }
 
 /**
- * Encodes a log board compactly for a URL. `1124.112.0.113d` is four logs, with S3's empty and S4 down. A log
- * may be followed by the server's term and vote (`113t4v2`; `v0` means no vote). If any term exceeds 9, every
- * term in that log is prefixed with a dash (`-9-10-11`).
+ * Encodes the log editor's server logs for a URL. `1124.112.0.113d` is four logs, with S3's empty and S4
+ * down. A log may be followed by the server's term and vote (`113t4v2`; `v0` means no vote). If any term
+ * exceeds 9, every term in that log is prefixed with a dash (`-9-10-11`).
  */
 export function encodeBoardForUrl(board: LogBoardState): string {
   return board
@@ -128,7 +131,10 @@ export function encodeBoardForUrl(board: LogBoardState): string {
     .join('.')
 }
 
-/** Parses the output of `encodeBoardForUrl`. Returns a user-facing error message for invalid input. */
+/**
+ * Parses server logs from their URL form, such as `1124.112.0`. Returns a user-facing error message if
+ * invalid.
+ */
 export function decodeBoardFromUrl(encoded: string): BoardParseResult {
   if (encoded.length > MAX_BOARD_TEXT_LENGTH)
     return { ok: false, sentence: 'The address of these logs is too long.' }

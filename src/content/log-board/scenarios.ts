@@ -11,7 +11,10 @@ import {
 import type { TourStep } from '../../core/scenario/tour-step.ts'
 import { describeLeaderTerm } from '../narration/log-board.ts'
 
-/** Builds the scenario that leads from empty logs to a board's logs. It opens at its end and has one tour step per leader. */
+/**
+ * Builds a scenario that shows how an empty cluster reaches the user-entered logs. It opens at the final
+ * state and has one tour step per elected leader.
+ */
 export function buildBoardHistoryScenario({ setup, end, termEnds }: BoardReplay): Scenario {
   const view = { at: end, skip: null, selection: null, slowdown: slowdownForDuration(end) }
   const stops = termEnds.map(
@@ -31,7 +34,10 @@ export function buildBoardHistoryScenario({ setup, end, termEnds }: BoardReplay)
   return { ...setup, engine: ENGINE_VERSION, name: 'How these logs came about', view, stops }
 }
 
-/** Builds a scenario that starts with a board's logs. Servers marked as down crash at time 0. */
+/**
+ * Builds a scenario that starts from the user-entered logs in `board`. Servers marked as down crash at time
+ * 0.
+ */
 export function buildBoardStartScenario(board: LogBoardState, { disks }: BoardReplay): Scenario {
   const script = board.flatMap(({ up }, s) =>
     up ? [] : [{ at: micros(0), skip: 0, act: { kind: 'Crash', server: serverId(s + 1) } as const }],
@@ -39,7 +45,10 @@ export function buildBoardStartScenario(board: LogBoardState, { disks }: BoardRe
   return { ...DEFAULT_SCENARIO, name: 'From these logs on', servers: board.length, initial: disks, script }
 }
 
-/** Builds a scenario that begins with the disks of `start` and overwrites the entry at `cell` on every server. */
+/**
+ * Builds a scenario that shows how the log entry at `cell` gets overwritten, from the initial logs of
+ * `start`.
+ */
 export function buildEntryLossScenario(
   board: LogBoardState,
   start: Scenario,

@@ -3,7 +3,7 @@ import type { HighlightTarget } from '../../core/scenario/tour-step.ts'
 import type { Fact } from '../../core/simulation/facts.ts'
 import { factImportance } from '../../core/simulation/notable-events.ts'
 
-/** Among notable facts, these kinds take precedence, in this order. */
+/** The kinds of fact to prefer, most important first, when only one notable fact can be shown. */
 const PRIORITY_ORDER: readonly Fact['kind'][] = [
   'Impossible',
   'RuleBroken',
@@ -49,13 +49,13 @@ function rankOf(fact: Fact): number {
 /** Fact fields that may hold a server ID. */
 const SERVER_FIELDS = ['server', 'candidate', 'voter', 'leader', 'follower'] as const
 
-/** Kinds whose `from` and `to` are log indexes rather than node IDs. Omitting one is a compile error. */
+/** The fact kinds whose `from` and `to` fields are log indexes rather than node IDs. */
 const INDEX_CHANGE_KINDS: Record<Extract<Fact, { from: LogIndex } | { to: LogIndex }>['kind'], true> = {
   MatchAdvanced: true,
   NextBackedUp: true,
 }
 
-/** For a longer range of entries, only this many at the end are highlighted. */
+/** The most log entries to highlight per server. A longer range is cut to its last entries. */
 const MAX_HIGHLIGHTED_ENTRIES = 12
 
 /** Returns the servers and log entries that a fact refers to, so the UI can highlight them. */

@@ -1,4 +1,4 @@
-/** A Raft term and its definition. */
+/** A word from Raft's vocabulary and its definition. */
 export interface GlossaryEntry {
   readonly word: string
   /**
@@ -6,11 +6,11 @@ export interface GlossaryEntry {
    * paper.
    */
   readonly forms: readonly string[]
-  /** One sentence for a reader who has never heard of Raft. */
+  /** A one-sentence definition for a reader who has never heard of Raft. */
   readonly definition: string
 }
 
-/** Definitions of Raft terms, in the order a beginner encounters them. */
+/** Definitions of Raft's vocabulary, in the order a beginner encounters the words. */
 export const GLOSSARY: readonly GlossaryEntry[] = [
   {
     word: 'leader',

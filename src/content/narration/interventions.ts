@@ -94,7 +94,9 @@ function messageTexts({ from, to }: MessageId, done: string): InterventionTexts 
   return [`${link} ${done}`, `a message ${link} is ${done}`]
 }
 
-/** Returns the name and value of a single changed setting if they fit, and `Settings` otherwise. */
+/**
+ * Returns the timeline label of a settings change: `PreVote on` for one short change, otherwise `Settings`.
+ */
 function settingsLabel(settings: Partial<Settings>): string {
   const text = describeSettingsChange(settings)
   return Object.keys(settings).length === 1 && text.length <= MAX_LABEL_LENGTH ? text : 'Settings'

@@ -28,7 +28,7 @@ export interface RuleExplanation {
   readonly rule: PaperSection
 }
 
-/** Explains why no correct Raft cluster can produce the logs on a log board. */
+/** Explains why no correct Raft cluster can produce the logs that the user entered. */
 export function explainUnreachableLogs(reason: UnreachableBoardReason): RuleExplanation {
   const [cell, otherCell] = reason.cells
   switch (reason.kind) {
@@ -139,7 +139,7 @@ export function describeLeaderTerm({ leader, term, from, to, recipients }: Leade
 }
 
 /**
- * Describes how a server on the log board would do in an election, as in `wins with S2 and S3`. `servers` is
+ * Describes a server's election result given the user-entered logs, as in `wins with S2 and S3`. `servers` is
  * the cluster size.
  */
 export function describeBoardCandidate(
@@ -154,8 +154,9 @@ export function describeBoardCandidate(
 }
 
 /**
- * Answers whether an entry on the log board is safe from being overwritten. `holders` of `servers` servers
- * store it, and `loss` is an election that would overwrite it, or `null` if there is none.
+ * Returns text on whether an entry in the user-entered logs is safe from being overwritten. `holders` counts
+ * the servers that store it, `servers` is the cluster size, and `loss` is an election that would overwrite
+ * it, if any.
  */
 export function describeEntrySafety(
   status: CommitStatus | null,
@@ -181,7 +182,9 @@ export function describeEntrySafety(
 const describeTooFewUp = (up: number, servers: number): string =>
   `only ${spellOutNumber(up)} of ${spellOutNumber(servers)} servers ${pluralForm(up, 'is', 'are')} up`
 
-/** Summarizes the run that produces a board's logs: its leaders, and the number of elections and entries. */
+/**
+ * Summarizes a run that produces the user-entered logs: its leaders, and the number of elections and entries.
+ */
 export function describeRunToLogs({ history }: ReachableBoardAnalysis): string {
   if (history.length === 0) return describeLeaderHistory(history)
   const written = history.reduce((sum, { from, to }) => sum + to - from, 0)
@@ -191,7 +194,7 @@ export function describeRunToLogs({ history }: ReachableBoardAnalysis): string {
   return `${describeLeaderHistory(history)} The run takes ${steps} ${pluralForm(steps, 'step')}: ${elections}${entries}.`
 }
 
-/** States whether a correct cluster can produce a board's logs, followed by how or why not. */
+/** Returns text on whether a correct Raft cluster can produce the user-entered logs, and how or why not. */
 export function describeLogReachability(analysis: LogBoardAnalysis): string {
   switch (analysis.kind) {
     case 'possible':

@@ -41,7 +41,7 @@ export const formatMessageTitle = (kind: MessageKind): string => TITLES[kind]
 /** A short description of a message, such as `Vote` (label) followed by ` for term 3` (detail). */
 export interface MessageSynopsis {
   readonly label: string
-  /** Appended directly to the label, so it starts with a space or colon. May be empty. */
+  /** The text after the label, such as ` for term 3`. Starts with a space or colon, or is empty. */
   readonly detail: string
 }
 

@@ -6,7 +6,9 @@ export type CommandParseResult =
   { readonly ok: true; readonly command: KeyValueCommand } | { readonly ok: false; readonly sentence: string }
 
 const MAX_ARGUMENT_LENGTH = 16
-/** Checked first, because matching `ASSIGNMENT` takes quadratic time and error messages quote the input. */
+/**
+ * The maximum length of a typed command, in characters. Bounds the quadratic time of the `ASSIGNMENT` regex.
+ */
 const MAX_COMMAND_LENGTH = 1000
 const ASSIGNMENT = /^([^=←\s]+?)\s*(?:=|<-|←)\s*(\S+)$/u
 

@@ -21,8 +21,8 @@ export function describeQuorumLoss(cluster: ClusterSummary): string | null {
 }
 
 /**
- * Returns a clause such as `two of five servers are up, and three are needed`. `servers` includes
- * non-members.
+ * Returns a clause such as `two of five servers are up, and three are needed`. `servers` is the total number
+ * of servers, including non-members.
  */
 export function describeQuorumShortage(running: QuorumCount, servers: number): string {
   const { count, needed } = running
@@ -30,8 +30,8 @@ export function describeQuorumShortage(running: QuorumCount, servers: number): s
 }
 
 /**
- * Returns a phrase such as `two of five servers` or `one of three new members`. `servers` includes
- * non-members.
+ * Returns a phrase such as `two of five servers` or `one of three new members`. `servers` is the total number
+ * of servers, including non-members.
  */
 export function describeQuorumCount({ set, count, size }: QuorumCount, servers: number): string {
   const noun = set !== 'only' ? `${set} member` : size === servers ? 'server' : 'member'

@@ -10,13 +10,16 @@ export interface SentencePart {
 /** The narration of something that happens in a run: a beginner-friendly summary and a technical sentence. */
 export interface EventSentence {
   /**
-   * One or two short, complete statements: `S3 leads now.`, `Three of five servers voted for it.` Empty if
+   * A beginner-friendly description of the event in one or two sentences, such as `S3 leads now.` Empty if
    * the technical sentence is simple enough.
    */
   readonly summary: readonly string[]
   /** The subject of the technical sentence, such as `S3` or `C1`. Empty for network and cluster-wide events. */
   readonly subject: string
-  /** The rest of the technical sentence: `was elected leader of term 1`, ` with votes from S1 and S5`. */
+  /**
+   * The text spans that follow the subject, such as `was elected leader of term 1`, ` with votes from S1 and
+   * S5`.
+   */
   readonly parts: readonly SentencePart[]
   /** The paper section to cite, such as `§5.2`; `null` if none applies. */
   readonly rule: string | null
@@ -24,7 +27,9 @@ export interface EventSentence {
   readonly weight: FactImportance
 }
 
-/** Renders the technical sentence and its citation as one line without markup: `S1 stepped down: …. §5.1` */
+/**
+ * Formats an event's description and paper citation as one line without markup: `S1 stepped down: …. §5.1`
+ */
 export function toPlainText({
   subject,
   parts,
@@ -54,7 +59,7 @@ const PLURAL_RULES = new Intl.PluralRules('en')
 /** Joins items as `a, b and c`. Returns an empty string for no items. */
 export const formatList = (items: readonly string[]): string => LIST_FORMAT.format(items)
 
-/** Returns the form that agrees with `count`, without the number. `other` defaults to `one` followed by "s". */
+/** Returns the singular `one` if `count` is 1, and otherwise the plural `other`. */
 export const pluralForm = (count: number, one: string, other = `${one}s`): string =>
   PLURAL_RULES.select(count) === 'one' ? one : other
 

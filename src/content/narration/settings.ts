@@ -8,7 +8,7 @@ type Name = keyof Settings
 
 type SwitchName = { [K in Name]: Settings[K] extends boolean ? K : never }[Name]
 
-/** Display names of the settings. Breakable rules derive theirs from their keys. */
+/** The display name of each setting, except the switches that break a Raft rule. */
 const SETTING_NAMES: Readonly<Record<Exclude<Name, BreakableRule>, string>> = {
   electionTimeoutMin: 'shortest election timeout',
   electionTimeoutMax: 'longest election timeout',
@@ -44,12 +44,15 @@ const SETTING_NAMES: Readonly<Record<Exclude<Name, BreakableRule>, string>> = {
 
 const isNamed = (name: Name): name is keyof typeof SETTING_NAMES => Object.hasOwn(SETTING_NAMES, name)
 
-/** Falls back to splitting the key into words, as in `vote without comparing`. */
+/**
+ * Returns a setting's display name or, if it has none, its key split into words: `vote without comparing`.
+ */
 const formatSettingName = (name: Name): string =>
   isNamed(name) ? SETTING_NAMES[name] : name.replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`)
 
 /**
- * Lists settings with their values, as in `loss 5 %, heartbeat interval 50.0 ms`. Returns `nothing` for none.
+ * Lists settings with their values, as in `loss 5 %, heartbeat interval 50.0 ms`. An empty object gives
+ * "nothing".
  */
 export function describeSettingsChange(settings: Partial<Settings>): string {
   const names = (Object.keys(settings) as Name[]).filter((name) => settings[name] !== undefined)
@@ -57,7 +60,7 @@ export function describeSettingsChange(settings: Partial<Settings>): string {
   return names.map((name) => `${formatSettingName(name)} ${formatValue(name, settings)}`).join(', ')
 }
 
-/** Describes a network link's setting overrides. `null` means that they were removed. */
+/** Describes a network link's own settings or, for `null`, says that it uses the cluster's settings again. */
 export function describeLinkSettings(settings: LinkSettings | null): string {
   return settings === null ? 'it has the cluster’s settings again' : describeSettingsChange(settings)
 }
@@ -118,7 +121,7 @@ const READ_MODE_TEXT: Readonly<Record<Settings['reads'], string>> = {
   local: 'without a check',
 }
 
-/** Returns a verb phrase such as `takes 20.0 ms to write`. `null` means the cluster-wide disk latency. */
+/** Describes a disk's speed, as in `takes 20.0 ms to write`. Pass `null` for the cluster-wide default. */
 export function describeDiskLatency(latency: Micros | null): string {
   if (latency === null) return 'is as fast as the settings say'
   return latency === 0 ? 'writes at once' : `takes ${describeDuration(latency)} to write`

@@ -11,23 +11,31 @@ import { describeSettingsChange } from './settings.ts'
 /** What has happened in one run of a what-if comparison since it diverged from the other run. */
 export interface ComparedRunOutcome extends LeadershipSummary {
   readonly hasDiverged: boolean
-  /** The fact that ended the original leader's leadership; `null` if none was recorded. */
+  /**
+   * The recorded reason that the original leader stopped leading, such as a crash; `null` if there is none.
+   */
   readonly leaderLossCause: Fact | null
   /** Whether the original leader still believes that it is the leader. */
   readonly isOldLeaderUnaware: boolean
   /** The number of committed entries in this run and in the other run. */
   readonly committed: readonly [here: number, there: number]
-  /** A deposed leader that has stepped down in only one of the runs. */
+  /**
+   * A deposed leader that has stepped down in only one of the two compared runs. `knows` is true if it did in
+   * this run.
+   */
   readonly deposed: { readonly server: ServerId; readonly knows: boolean } | null
-  /** The server whose term differs most between the runs. */
+  /** The server whose term differs most between the two compared runs, with its term in each. */
   readonly term: ServerValueDifference | null
-  /** A server whose status differs between the runs, with its status in this one. */
+  /** A server whose status differs between the two compared runs, with its status in this run. */
   readonly state: { readonly server: ServerId; readonly is: 'up' | 'down' | 'paused' | 'missing' } | null
-  /** The server whose log length differs most between the runs. */
+  /** The server whose log length differs most between the two compared runs, with its length in each. */
   readonly log: ServerValueDifference | null
-  /** Set while one run is about to catch up with the other. */
+  /** The timing gap while one compared run is about to catch up with the other; otherwise `null`. */
   readonly lag: {
-    /** The delay of an election or commit in µs, positive if this run is behind; `null` if only a term or log lags. */
+    /**
+     * How much later this run reaches the same election or commit than the other, in µs (negative if
+     * earlier). `null` if only a term or log is behind.
+     */
     readonly delay: number | null
     readonly affectsLeader: boolean
   } | null
@@ -67,7 +75,10 @@ export function describeRunOutcome(outcome: ComparedRunOutcome): readonly [strin
   return [leadership, `The cluster ${last === null ? 'has had' : 'had'} ${time}`]
 }
 
-/** Describes the most important difference other than leadership, or returns an empty string. */
+/**
+ * Returns a sentence on the main difference between two compared runs, apart from who leads. Empty if there
+ * is none.
+ */
 function describeMainDifference({
   committed: [here, there],
   deposed,
@@ -87,13 +98,16 @@ function describeMainDifference({
   return log === null ? '' : `${formatNodeName(log.server)} has ${describeEntryCount(log.here, log.there)}.`
 }
 
-/** Formats an entry count, prefixed with "only" if it is at least 10% below the other run's. */
+/** Formats the count `here` as `three entries`, prefixed with "only" if it is at least 10% below `there`. */
 function describeEntryCount(here: number, there: number): string {
   const count = here === 1 ? 'one entry' : `${spellOutNumber(here)} entries`
   return here > 0 && here <= 0.9 * there ? `only ${count}` : count
 }
 
-/** Describes how two runs differ when `describeRunOutcome` gives the same text for both. */
+/**
+ * Returns a sentence on a small difference between two compared runs, for use when their summaries are
+ * identical.
+ */
 export function describeMinorDifference({ servers, entries, messages, links }: ClusterStateDiff): string {
   if (entries.length > 0) return 'The logs differ.'
   const aspects = new Set<string>(servers.flatMap((server) => server.in))
@@ -103,7 +117,7 @@ export function describeMinorDifference({ servers, entries, messages, links }: C
   return detail === undefined ? 'Now both sides are the same.' : `Only details differ, such as ${detail}.`
 }
 
-/** Ordered from most to least significant. */
+/** A display phrase for each minor way in which two compared runs can differ, most significant first. */
 const DETAILS: readonly (readonly [ServerDiffField | 'links' | 'messages', string])[] = [
   ['links', 'cut links'],
   ['members', 'the members'],
@@ -143,7 +157,7 @@ function describeLeadership({
   return `${describeLeaderLoss(first.server, leaderLossCause)}, and ${name} leads in term ${last.term}.`
 }
 
-/** Returns a clause such as `S2 brings term 5, so S1 steps down`. */
+/** Explains why `server` stopped leading, as in `S2 brings term 5, so S1 steps down`. */
 function describeLeaderLoss(server: Parameters<typeof formatNodeName>[0], cause: Fact | null): string {
   const name = formatNodeName(server)
   switch (cause?.kind) {
@@ -207,12 +221,16 @@ export function formatWhatIfQuestion({ added, settings }: WhatIfChangeSet): stri
 }
 
 /**
- * Lists the original values of the settings that a what-if changed (`PreVote off`). Empty if there are none.
+ * Lists the original values of the settings changed in a what-if comparison, such as `PreVote off`. May be
+ * empty.
  */
 export const describeOriginalSettings = (original: Partial<Settings>): string =>
   Object.keys(original).length === 0 ? '' : describeSettingsChange(original)
 
-/** Lists a what-if's changes, as in `S1 crashes at 300.0 ms`. More than two are summarized as `3 changes`. */
+/**
+ * Lists how a what-if scenario differs from the original: `S1 crashes at 300.0 ms`, or `3 changes` if more
+ * than two.
+ */
 export function describeWhatIfChanges({ added, left, settings }: WhatIfChangeSet): string {
   const all = [
     ...(Object.keys(settings).length === 0 ? [] : [`${describeSettingsChange(settings)}, from the start`]),

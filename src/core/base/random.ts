@@ -3,7 +3,9 @@
  * output of a shared generator, so editing a scenario does not shift unrelated random values.
  */
 
-/** Separates the random sequences by use. Shared URLs depend on these numbers, so they must never change. */
+/**
+ * IDs that give each use of randomness its own sequence. Shared URLs depend on them, so never change them.
+ */
 export const RandomPurpose = {
   ElectionTimeout: 1,
   Latency: 2,
@@ -18,7 +20,7 @@ export const RandomPurpose = {
   ClientLatency: 11,
   /** Choices made by the counterexample search, outside the simulation itself. */
   Search: 13,
-  /** Seeds for alternative continuations of a run. */
+  /** Generating the seeds with which a simulation is continued several times to compare outcomes. */
   Future: 14,
 } as const
 /** Identifies what a random number is used for, such as message latency or an election timeout. */
@@ -37,8 +39,8 @@ export function randomUint32(seed: number, purpose: RandomPurpose, stream: numbe
 }
 
 /**
- * Returns a pseudorandom integer from `low` to `high` inclusive, keyed like `randomUint32`. The result is the
- * same in every JavaScript engine.
+ * Returns a pseudorandom integer from `low` to `high` inclusive. The same arguments give the same result in
+ * every JavaScript engine; see `randomUint32` for the first four.
  */
 export function randomIntBetween(
   seed: number,
@@ -54,7 +56,10 @@ export function randomIntBetween(
   return low + (drawn - Math.floor(drawn / count) * count)
 }
 
-/** Returns true with a probability of `partsPerMillion` / 1,000,000, keyed like `randomUint32`. */
+/**
+ * Returns true with a probability of `partsPerMillion` / 1,000,000. See `randomUint32` for the other
+ * arguments.
+ */
 export function randomChance(
   seed: number,
   purpose: RandomPurpose,

@@ -1,8 +1,8 @@
 /** Control characters, lone surrogates, line separators and bidirectional controls. */
 const CONTROLS = /[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\p{Bidi_Control}]/gu
 /**
- * `CONTROLS` plus invisible characters. Default-ignorable code points (`DI`) are allowed after a non-ASCII
- * character, because emoji sequences and Persian text need them.
+ * Matches control and invisible characters. Default-ignorable code points (`DI`) are allowed after a
+ * non-ASCII character, because emoji sequences and Persian text need them.
  */
 const INVISIBLE = /[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\p{Bidi_Control}\u2800]|(?<!\P{ASCII})\p{DI}/gu
 const BLANK = /^[\s\p{DI}\u2800]*$/u

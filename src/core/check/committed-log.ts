@@ -20,7 +20,9 @@ export interface CommitRecord {
 export interface CommittedLogSlot {
   readonly entry: LogEntry
   readonly server: ServerId
-  /** `null` if the entry has been applied but not committed. */
+  /**
+   * Which server committed the entry and in which term, or `null` if it was applied without being committed.
+   */
   committed: CommitRecord | null
 }
 
@@ -37,13 +39,16 @@ export interface CommittedLogCheckpoint {
  */
 export class CommittedLog {
   readonly store = new ReferenceKeyValueStore()
-  /** May have holes, because an imported trace need not show every entry. */
+  /**
+   * The committed or applied entries, at log index − 1. May have holes, since an imported trace can omit
+   * entries.
+   */
   private readonly slots: (CommittedLogSlot | undefined)[] = []
   private readonly applications = new AppliedCommands()
   /** The indexes of the configuration entries. */
   private readonly configurations: number[] = []
   private lastCommitted = 0
-  /** The undo log for `commit`. */
+  /** The value that each call to `commit` overwrote, so that `restore` can undo the call. */
   private readonly changes: { readonly slot: CommittedLogSlot; readonly was: CommitRecord | null }[] = []
 
   /** The highest index that any server has committed. */
@@ -57,8 +62,8 @@ export class CommittedLog {
   }
 
   /**
-   * Records and applies an entry. If its command is applied a second time, returns the first index, else
-   * `null`.
+   * Records an entry and applies it to `store`. Returns the index where the same client write was applied
+   * before, or `null`.
    */
   add(slot: CommittedLogSlot): LogIndex | null {
     const { entry } = slot
@@ -117,7 +122,7 @@ export function isCommittedBeforeTerm(committed: CommitRecord | null, term: Term
 
 /** Tracks the log index at which each client write was first applied, to detect duplicates (§8). */
 class AppliedCommands {
-  /** Keyed by client, then by the command's serial number. */
+  /** The log index at which each write was first applied, keyed by client and then by serial number. */
   private readonly first = new Map<ClientId, Map<number, LogIndex>>()
 
   /** Records an applied entry. Returns the index at which its command was applied before, or `null`. */

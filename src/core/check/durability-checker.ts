@@ -8,7 +8,7 @@ import type { ViolationReporter } from './properties.ts'
 
 /** Checks that committed entries are on a majority of disks and stay there (§5.3, §5.4.2). */
 export class CommitDurabilityChecker {
-  /** The configuration under which the latest commit was counted. */
+  /** The voters against which the latest commit's majority was checked. */
   counted: VoterSets
   readonly losses = new DiskLossHistory()
   private readonly committedLog: CommittedLog
@@ -23,9 +23,10 @@ export class CommitDurabilityChecker {
   }
 
   /**
-   * Checks that newly committed entries are on a majority. `configurations` holds the indexes of the
-   * configuration entries in the server's log, and `before` is the one in effect before this event. Any of
-   * them from `before` on is accepted, since one event can both commit entries and start a membership change.
+   * Checks that the entries that a server has just committed are on a majority of disks. One event can both
+   * commit and change membership, so a majority of any configuration in effect during the event is enough.
+   * @param configurations The indexes of the configuration entries in the server's log.
+   * @param before The index of the configuration in effect before the event.
    */
   checkCommitted(
     { id, log, commitIndex }: Server,

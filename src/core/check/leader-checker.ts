@@ -23,7 +23,7 @@ export class LeaderChecker {
   }
 
   /**
-   * Checks a server if it is a leader. `unchanged` is the length of the log prefix that the event left
+   * Checks the three leader properties if `server` is a leader. The event left its first `unchanged` entries
    * intact.
    */
   check(server: Server, seen: ObservedServerState, unchanged: number): void {
@@ -44,7 +44,9 @@ export class LeaderChecker {
     this.checkNewLeader(leader)
   }
 
-  /** By Log Matching, a leader that has the last committed entry also has all earlier ones. */
+  /**
+   * Checks Leader Completeness for a new leader. By Log Matching, having the last committed entry is enough.
+   */
   private checkNewLeader(leader: ElectedLeader): void {
     const last = this.committedLog.lastCommittedBefore(leader.term)
     const slot = this.committedLog.at(last)
@@ -76,8 +78,8 @@ export class LeaderChecker {
   }
 
   /**
-   * Records commits after index `known` by a quorum of `counted`, and checks that leaders of later terms have
-   * them.
+   * Records the server's commits after index `known`, and checks that leaders of later terms have those
+   * entries. `counted` is the configuration whose majority committed them.
    */
   checkCommitted({ id, currentTerm, commitIndex, log }: Server, known: number, counted: VoterSets): void {
     const last = Math.min(log.length, commitIndex)
@@ -113,7 +115,7 @@ interface ElectedLeader {
   readonly server: ServerId
   readonly buffer: readonly LogEntry[]
   readonly length: number
-  /** The number of entries compacted into its snapshot. */
+  /** The number of entries compacted into the leader's snapshot. */
   readonly base: number
 }
 

@@ -21,7 +21,7 @@ export interface ObservedServerState {
   written: { buffer: readonly LogEntry[]; base: number; length: number }
   /** The number of disk failures so far. */
   losses: number
-  /** Compared by identity to detect a completed write. */
+  /** The host's disk contents when last checked. Compared by identity to detect a completed write. */
   disk: PersistentState | null
   durableTerm: Term
   durableVote: ServerId | null
@@ -148,7 +148,10 @@ export function haveSameEntryContent(a: LogEntry, b: LogEntry): boolean {
   )
 }
 
-/** Deliberately duplicates the comparison in core/raft, so that a bug there cannot hide from the checker. */
+/**
+ * Whether two entry payloads are equal. Independent of core/raft, so that a bug there cannot hide from the
+ * checker.
+ */
 function samePayload(a: EntryPayload, b: EntryPayload): boolean {
   if (a === b) return true
   if (a.kind === 'NoOp') return b.kind === 'NoOp'

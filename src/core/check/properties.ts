@@ -100,8 +100,8 @@ export type SafetyViolationDetails =
       readonly found: string | null
     }
   /**
-   * Among `voters`, only `holders` have a committed entry on disk. `outside` is true if a disk failure is the
-   * cause.
+   * A committed entry is on the disks of only `holders`, not a majority of `voters`. `outside` is true if the
+   * cause is a disk failure, which is outside Raft's failure model.
    */
   | {
       readonly kind: 'CommittedStays'
@@ -129,7 +129,10 @@ export type SafetyViolationDetails =
 /** A callback that reports a violation in the current event. The offending server comes first. */
 export type ViolationReporter = (servers: readonly ServerId[], details: SafetyViolationDetails) => void
 
-/** False for a duplicate command without a session, which Raft allows (§8). True for every other violation. */
+/**
+ * Whether a violation breaks a guarantee of Raft. All do, except a command applied twice without a session
+ * (§8).
+ */
 export const violatesGuarantee = (details: SafetyViolationDetails): boolean =>
   details.kind !== 'ExactlyOnce' || details.promised
 

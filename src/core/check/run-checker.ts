@@ -29,7 +29,7 @@ export class RunChecker {
     this.initialViolation = this.servers.initialViolation
   }
 
-  /** Call after every event. Returns the event's first fatal violation, or `null`, and updates `notes`. */
+  /** Checks the event just executed and updates `notes`. Returns the first fatal violation, or `null`. */
   afterEvent(world: World): SafetyViolation | null {
     const violation = this.servers.afterEvent(world)
     const { notes } = this.servers
@@ -38,7 +38,7 @@ export class RunChecker {
     return violation
   }
 
-  /** Take a checkpoint together with each snapshot of the world. */
+  /** Saves the checker's state for `restore`. Call it whenever the world is snapshotted. */
   checkpoint(): RunCheckerCheckpoint {
     return { servers: this.servers.checkpoint(), clients: this.clients.checkpoint() }
   }
@@ -60,7 +60,7 @@ interface ObservedClient {
 
 /** Feeds the simulated clients' requests and responses to a `LinearizabilityChecker`. */
 class ClientChecker {
-  /** Keys already reported as undecided. */
+  /** The store keys already reported as too expensive to check for linearizability. */
   private undecidedKeys: readonly string[] = []
   private readonly checker = new LinearizabilityChecker()
   private seen: readonly ObservedClient[]
@@ -70,7 +70,10 @@ class ClientChecker {
     this.recordInitialLogs(world)
   }
 
-  /** Call after every event. Returns any new violations and newly undecided keys. */
+  /**
+   * Checks the client activity of the event just executed. Returns new violations and keys too expensive to
+   * check.
+   */
   afterEvent(world: World): readonly CheckerNote[] {
     let notes = NONE
     for (let i = 0; i < world.clients.length; i++) {
@@ -97,7 +100,9 @@ class ClientChecker {
     }))
   }
 
-  /** Treats commands in the initial logs as abandoned operations, which may or may not take effect. */
+  /**
+   * Records the commands in the initial logs as never-answered operations, which may or may not take effect.
+   */
   private recordInitialLogs({ setup: { initial }, now }: World): void {
     const known = new Set<string>()
     let serial = 0
@@ -157,6 +162,8 @@ class ClientChecker {
 
 const NONE: readonly CheckerNote[] = []
 
-/** This is a hot path and `done` is usually empty, so it avoids a slow out-of-bounds read. */
+/**
+ * Returns the serial number of the client's last finished operation, or 0. Avoids a slow out-of-bounds read.
+ */
 const lastDoneOf = ({ done }: Client): number =>
   done.length === 0 ? 0 : (done[done.length - 1] as ClientOperation).serial

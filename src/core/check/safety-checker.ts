@@ -76,14 +76,14 @@ export class SafetyChecker {
     this.initialViolation = this.checkAllHosts(world)
   }
 
-  /** Call after every event. Returns the event's first fatal violation, or `null`, and updates `notes`. */
+  /** Checks the event just executed and updates `notes`. Returns the first fatal violation, or `null`. */
   afterEvent(world: CheckableWorld): SafetyViolation | null {
     const found = this.checkAllHosts(world)
     if (this.initialViolation !== null && world.events === this.firstEvents + 1) return this.initialViolation
     return found
   }
 
-  /** Take a checkpoint together with each snapshot of the world. */
+  /** Saves the checker's state for `restore`. Call it whenever the world is snapshotted. */
   checkpoint(): SafetyCheckpoint {
     const { entries, votes, leaders, committedLog, durability } = this
     return {
@@ -155,7 +155,10 @@ export class SafetyChecker {
     if (server.lastApplied > seen.lastApplied) this.stores.check(server, seen.lastApplied)
   }
 
-  /** Keeps only the first fatal violation of an event, since later ones may just be its consequences. */
+  /**
+   * Records a violation. Keeps only the first fatal one per event and the first non-fatal one of each kind
+   * per run.
+   */
   private report(servers: readonly ServerId[], details: SafetyViolationDetails): void {
     const { now, event } = this.world
     if (!NON_FATAL_PROPERTIES.includes(details.kind)) {
@@ -169,7 +172,10 @@ export class SafetyChecker {
     }
   }
 
-  /** The term and the vote must survive a crash once they have been written to disk (§5.1, §5.2). */
+  /**
+   * Checks that a server's term never decreases and its vote in a term never changes (§5.1, §5.2). A crash
+   * may lose only what had not reached the disk.
+   */
   private checkTermAndVote(host: Host, seen: ObservedServerState): void {
     const { server, up } = host
     const { id, currentTerm, votedFor } = server
@@ -240,7 +246,7 @@ export class SafetyChecker {
     }
   }
 
-  /** A snapshot must end with the entry that was committed at its last index (§7). */
+  /** Checks that a server's snapshot has the term of the entry that was committed at its last index (§7). */
   private checkSnapshotBoundary({ id, snapshot }: Server): void {
     if (snapshot === null) return
     const { lastIncludedIndex: index, lastIncludedTerm: mine } = snapshot
@@ -260,7 +266,7 @@ function configurationsIn({ log }: Server): number[] {
   return found
 }
 
-/** Non-fatal violations with the same key are reported only once. */
+/** Returns the key that identifies repeats of a non-fatal violation, so that it is reported only once. */
 function deduplicationKey(details: SafetyViolationDetails): string {
   switch (details.kind) {
     case 'ExactlyOnce':
@@ -376,5 +382,7 @@ class VoteHistory {
   }
 }
 
-/** A server counts as a new voter after a disk failure, so lost votes are not held against it. */
+/**
+ * Returns a host's key in `VoteHistory`. It changes with each disk failure, so that erased votes are ignored.
+ */
 const voterKey = ({ id, losses }: Host): number => 16 * losses + id

@@ -44,7 +44,10 @@ export class StoreChecker {
     this.report([server], { kind: 'ExactlyOnce', promised: session !== null, client, command, first, index })
   }
 
-  /** Reports a wrong value for `key`, and returns whether the value is correct. */
+  /**
+   * Returns whether the server's store has the expected value for `key` at `index`, and reports a violation
+   * if not.
+   */
   private checkKey({ id, store }: Server, key: string, index: LogIndex): boolean {
     const expected = this.committedLog.store.valueAt(key, index)
     const found = store.get(key) ?? null

@@ -52,13 +52,13 @@ export type ServerInput =
   | { readonly kind: 'Tick' }
   /** A disk write has finished. */
   | ({ readonly kind: 'Written' } & CompletedWrite)
-  /** The user fires a timer early. */
+  /** The user forces the election timer to expire now. */
   | { readonly kind: 'ElectionTimeout' }
   | { readonly kind: 'Heartbeat' }
   | { readonly kind: 'Retry'; readonly peer: ServerId }
   /** The user requests a leadership transfer (Thesis §3.10). */
   | { readonly kind: 'Transfer'; readonly to: ServerId }
-  /** The settings in the context have changed. */
+  /** The Raft settings have changed. `was` holds the previous values. */
   | { readonly kind: 'SettingsChanged'; readonly was: RaftSettings }
 
 /**
@@ -119,7 +119,7 @@ function handle(server: Server, input: ServerInput, context: RaftContext): void 
 }
 
 function onStart(server: Server, context: RaftContext): void {
-  // It may have extended a leader's lease just before it went down, so it acts as if it had (Thesis §6.4.1).
+  // Assume that this server extended a leader's lease just before it went down (Thesis §6.4.1).
   if (context.settings.reads === 'lease') server.heardAt = context.now
   setElectionTimer(server, context)
 }
@@ -178,7 +178,10 @@ function onTick(server: Server, context: RaftContext): void {
   }
 }
 
-/** §5.2; Figure 2, "If election timeout elapses": a follower or a candidate starts an election. */
+/**
+ * Starts an election or pre-vote if the server is eligible (§5.2; Figure 2). `forced` means the user fired
+ * the timer.
+ */
 function onElectionTimeout(server: Server, context: RaftContext, forced: boolean): void {
   const { id, currentTerm: term } = server
   const why = findIneligibilityReason(server)
@@ -228,8 +231,8 @@ function retry(server: Server, peer: Peer, context: RaftContext): void {
 }
 
 /**
- * Describes a finished disk write: the persisted term and vote, and the log through `upTo` as of
- * `logVersion`.
+ * A finished disk write: the term and last log index that it persisted, and `Server.logVersion` when it
+ * began.
  */
 export interface CompletedWrite {
   readonly term: Term

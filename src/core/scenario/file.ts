@@ -3,7 +3,7 @@ import { ENGINE_VERSION, SCENARIO_FORMAT_DEFAULTS, type Scenario } from './scena
 import { diffSettings } from './settings/definition.ts'
 import { type ScenarioValidationResult, validateScenario } from './validate.ts'
 
-/** Increment when older versions of the app can no longer read new files. */
+/** The scenario file format's version. Increment it when older versions of the app cannot read new files. */
 const FILE_VERSION = 1
 /**
  * The size limit for scenario and lecture files, in bytes or characters. Every valid scenario is well below
@@ -12,7 +12,7 @@ const FILE_VERSION = 1
 export const MAX_SCENARIO_FILE_LENGTH = 4_000_000
 
 /**
- * Formats a scenario as a JSON file with one line per intervention. Settings at their §5 defaults are
+ * Formats a scenario as a JSON file with one line per intervention. Settings with basic Raft's values are
  * omitted.
  */
 export function serializeScenario(scenario: Scenario): string {

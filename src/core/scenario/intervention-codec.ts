@@ -69,7 +69,10 @@ const partialSettingsCodec: Codec<Partial<Settings>> = {
   referencedServers: () => [],
 }
 
-/** Validates a complete `Settings` object and encodes only the values that differ from the §5 defaults. */
+/**
+ * Validates a complete `Settings` object and encodes only the values that differ from
+ * `BASIC_CLUSTER_SETTINGS`.
+ */
 export const settingsCodec: Codec<Settings> = {
   validate: (value) => validateFields(value, settingCodecs, Object.keys(settingCodecs)),
   write: (writer, settings) =>
@@ -104,7 +107,7 @@ export const serverIdCodec: Codec<ServerId> = {
   referencedServers: (id) => [id],
 }
 
-/** Counts code points rather than UTF-16 units, so that a simple emoji is one character. */
+/** Whether a key or value has no invisible characters and at most `MAX_WORD_LENGTH` code points. */
 const isWord = (value: string): boolean =>
   [...value].length <= MAX_WORD_LENGTH && revealInvisibleChars(value) === value
 const key = stringCodec(
@@ -129,7 +132,7 @@ const nodeIdCodec: Codec<NodeId> = {
       : createValidationIssue('must be a server, 1 to 9, or a client, 11 to 16'),
 }
 
-/** The original encoding of message IDs, which is still read from old links. */
+/** The original encoding of message IDs, which is still read from old share URLs. */
 export const legacyMessageIdCodec: Codec<MessageId> = {
   ...objectCodec<MessageId>({
     from: nodeIdCodec,
@@ -190,8 +193,8 @@ const anyKind = taggedUnionCodec<Intervention>('intervention', kinds, {
 })
 
 /**
- * These kinds pack the kind and the server into one tag, starting at 32. Their regular tags appear only in
- * old links.
+ * The intervention kinds that are encoded together with their server ID as one tag, from 32 up. Their regular
+ * tags appear only in old share URLs.
  */
 const ON_SERVER = ['Crash', 'Restart', 'Pause', 'Resume', 'TimeOut', 'Heartbeat', 'Isolate'] as const
 const FIRST_ON_SERVER = 32

@@ -47,7 +47,7 @@ const visibleText = (maxLength: number) =>
     `must be a text of at most ${maxLength} visible characters`,
   )
 
-/** Speaker notes are private, so they are stored in files but never in links. */
+/** The codec for speaker notes. It validates them but writes nothing, to keep them out of share URLs. */
 const notes: Codec<string> = {
   ...visibleText(MAX_LECTURE_NOTES_LENGTH),
   write: () => undefined,
@@ -117,7 +117,7 @@ const VERSION_FIELD = 'whitewaterLecture'
 /** Whether a file's text starts like a lecture file. Does not validate it. */
 export const isLectureFile = (text: string): boolean => text.slice(0, 200).includes(`"${VERSION_FIELD}"`)
 
-/** Increment when older versions of the app can no longer read new files. */
+/** The lecture file format's version. Increment it when older versions of the app cannot read new files. */
 const FILE_VERSION = 1
 
 /** Formats a lecture as a JSON file, including the speaker notes. */
@@ -150,7 +150,10 @@ export function parseLectureFile(text: string): LectureValidationResult {
   return validateLecture({ ...lecture, parts }, 'This file cannot be read as a lecture.')
 }
 
-/** Fills in a part's defaults. An invalid scenario is left unchanged for `validateLecture` to report. */
+/**
+ * Fills in the omitted fields of a parsed lecture part. An invalid scenario is left for `validateLecture` to
+ * report.
+ */
 function readPart(part: unknown): unknown {
   if (!isJsonObject(part)) return part
   const read = part['kind'] === 'own' ? scenarioFromJson(part['scenario']) : null

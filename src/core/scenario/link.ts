@@ -10,7 +10,10 @@ export const MAX_SHARE_URL_LENGTH = 1900
 
 type LinkProblem = 'cut short' | 'newer version' | 'not a scenario'
 
-/** The scenario and expected state hash decoded from a link, or a user-facing error message in `sentence`. */
+/**
+ * The scenario and expected state hash decoded from a share URL, or a user-facing error message in
+ * `sentence`.
+ */
 export type LinkDecodeResult =
   | { readonly ok: true; readonly scenario: Scenario; readonly stateHash: number | null }
   | { readonly ok: false; readonly problem: LinkProblem; readonly sentence: string }

@@ -45,8 +45,8 @@ import {
 } from './tour-step.ts'
 
 /**
- * A scenario is encoded as tagged fields in any order, omitting those with default values. Give a new field a
- * new tag, and never change an existing tag or default.
+ * The numeric tag that precedes each scenario field in a share URL. Fields with default values are omitted.
+ * Give a new field a new tag, and never change an existing tag or default.
  */
 const FIELD_TAGS: { readonly [Name in keyof Scenario]: number } = {
   engine: 1,
@@ -62,11 +62,13 @@ const FIELD_TAGS: { readonly [Name in keyof Scenario]: number } = {
 const STATE_HASH_TAG = 9
 const FIELD_NAMES = Object.keys(FIELD_TAGS) as (keyof Scenario)[]
 
-/** Links without an engine version were created by version 1. */
+/**
+ * The values assumed for fields that a share URL omits. URLs without an engine version come from version 1.
+ */
 const OMITTED_VALUES: Partial<Scenario> = { engine: 1, ...SCENARIO_FORMAT_DEFAULTS }
 
 /**
- * Encodes a scenario in the binary link format. `stateHash` is the world's hash at `scenario.view`, or
+ * Encodes a scenario as the bytes of a share URL. `stateHash` is the world's hash at `scenario.view`, or
  * `null`.
  */
 export function encodeScenarioBytes(scenario: Scenario, stateHash: number | null): Uint8Array<ArrayBuffer> {
@@ -81,7 +83,7 @@ export function encodeScenarioBytes(scenario: Scenario, stateHash: number | null
 }
 
 /**
- * Decodes the binary link format. The caller must still validate the scenario.
+ * Reverses `encodeScenarioBytes`. The caller must still validate the scenario.
  * @throws DecodeError if the bytes are malformed or come from a newer version.
  */
 export function decodeScenarioBytes(bytes: Uint8Array): { scenario: unknown; stateHash: number | null } {
@@ -98,7 +100,9 @@ export function decodeScenarioBytes(bytes: Uint8Array): { scenario: unknown; sta
   return { scenario, stateHash }
 }
 
-/** Accepts printable text and line breaks, but no invisible or bidirectional control characters. */
+/**
+ * Creates a codec for text that may have line breaks, but no invisible or bidirectional control characters.
+ */
 const visibleText = (maxLength: number) =>
   stringCodec(
     (value) =>
@@ -108,7 +112,8 @@ const visibleText = (maxLength: number) =>
 const stepText = visibleText(MAX_STEP_TEXT_LENGTH)
 
 /**
- * Speaker notes are private, so they take no bytes in a link. Encoding them would also break existing links.
+ * The codec for speaker notes. It writes nothing: notes are private, and adding them would break existing
+ * URLs.
  */
 const notes: Codec<string> = { ...visibleText(MAX_STEP_NOTES_LENGTH), write: () => {}, read: () => '' }
 
@@ -185,7 +190,10 @@ const logs = arrayCodec(
   MAX_SERVERS,
 )
 
-/** Times are delta-encoded. The low bit of each delta indicates whether a nonzero `skip` follows. */
+/**
+ * The codec for a scenario's script. Times are delta-encoded; each delta's low bit says whether `skip`
+ * follows.
+ */
 const script: Codec<readonly ScriptItem[]> = {
   ...arrayCodec(
     objectCodec<ScriptItem>({ at: timestampCodec, skip: countCodec, act: interventionCodec }),

@@ -32,10 +32,12 @@ export type ScenarioSelection =
 /** The playback position, selection and speed with which a scenario opens. */
 export interface ScenarioViewState {
   readonly at: Micros
-  /** How many of the events at exactly `at` have been executed, or `null` for all of them. */
+  /**
+   * How many of the simulation events scheduled for exactly time `at` have run, or `null` for all of them.
+   */
   readonly skip: number | null
   readonly selection: ScenarioSelection | null
-  /** Simulated time runs at 1/slowdown of real time. `null` keeps the current speed. */
+  /** The playback speed as a divisor: 10 is a tenth of real time. `null` keeps the current speed. */
   readonly slowdown: number | null
 }
 

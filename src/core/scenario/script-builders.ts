@@ -29,7 +29,7 @@ export const restartServer = on('Restart')
 export const expireElectionTimer = on('TimeOut')
 /** Builds an intervention that cuts a server off from all other servers. */
 export const isolateServer = on('Isolate')
-/** The intervention that restores all cut links. */
+/** The intervention that restores all cut network links. */
 export const HEAL_NETWORK: Intervention = { kind: 'Heal' }
 
 /** Builds an intervention that restarts a server without its vote, or with an empty disk. */
@@ -140,8 +140,7 @@ export const initialViewAt = (time: number, slowdown: number, server?: number): 
 })
 
 /**
- * The input to `buildScenario`. Omitted fields default to five servers, §5 settings, empty logs and no
- * script.
+ * The input to `buildScenario`. Omitted fields default to five servers, basic Raft, empty logs and no script.
  */
 export interface ScenarioOptions {
   readonly name: string

@@ -20,7 +20,7 @@ export type HighlightTarget =
   | { readonly kind: 'link'; readonly from: ServerId; readonly to: ServerId }
   | { readonly kind: 'message'; readonly message: MessageId }
 
-/** A panel that a tour step can show next to the stage. */
+/** A panel that a tour step can show next to the cluster diagram. */
 export type TourPanelId = 'logs' | 'timeline' | 'clients'
 
 /** A question or task that a tour step gives the user. `reply` is the feedback shown after the answer. */
@@ -41,7 +41,9 @@ export type TourQuestion =
   /** Asks which servers can win an election now. The answer is computed by simulating each election. */
   | { readonly kind: 'winners'; readonly text: string; readonly reply: string }
   | { readonly kind: 'number'; readonly text: string; readonly right: number; readonly reply: string }
-  /** Asks what an intervention would change. A second run shows the answer side by side, up to `until`. */
+  /**
+   * Asks what the intervention `act` would change. The answer is simulated side by side, up to time `until`.
+   */
   | {
       readonly kind: 'what if'
       readonly text: string
@@ -65,14 +67,16 @@ export type TourQuestion =
  */
 export interface TourStep {
   readonly at: Micros
-  /** How many of the events at exactly `at` have been executed, or `null` for all of them. */
+  /**
+   * How many of the simulation events scheduled for exactly time `at` have run, or `null` for all of them.
+   */
   readonly skip: number | null
-  /** Plain text in which `**double asterisks**` mark bold. */
+  /** The explanation shown at this tour step, as plain text in which `**double asterisks**` mark bold. */
   readonly text: string
   readonly targets: readonly HighlightTarget[]
   readonly shows: readonly TourPanelId[]
   readonly question: TourQuestion | null
-  /** Speaker notes. They are stored in files but not in links. */
+  /** Speaker notes. They are stored in files but not in share URLs. */
   readonly notes: string
 }
 

@@ -51,7 +51,10 @@ function checkInitialState(initial: readonly InitialServerState[] | null, server
   return checkLatestTerm(initial) ?? checkLogMatching(initial)
 }
 
-/** A term with an entry had a leader, so a majority must have reached that term (§5.2). */
+/**
+ * Returns an error message unless a majority has reached the highest term in any initial log, as electing
+ * that term's leader required (§5.2).
+ */
 function checkLatestTerm(initial: readonly InitialServerState[]): string | null {
   const latest = Math.max(0, ...initial.flatMap(({ log }) => log.map(({ term }) => term)))
   const reached = initial.filter(({ currentTerm }) => currentTerm >= latest).length
@@ -78,8 +81,8 @@ function checkInitialServer(
 }
 
 /**
- * The Log Matching Property (§5.3): if two logs have an entry with the same index and term, they are the same up to that
- * entry. By induction it is enough to compare each entry and the term before it.
+ * Returns an error message if the initial logs violate the Log Matching Property (§5.3), otherwise `null`. By
+ * induction it is enough to compare each entry and the term before it.
  */
 function checkLogMatching(initial: readonly InitialServerState[]): string | null {
   const seen = new Map<string, { readonly entry: string; readonly server: number }>()

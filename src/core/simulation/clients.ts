@@ -24,13 +24,19 @@ export const MANUAL_CLIENT_ID = clientId(11)
 /** Client C2, which sends random commands at the rate set by `clientRate`. */
 export const WORKLOAD_CLIENT_ID = clientId(12)
 
-/** The workload client pauses while this many of its commands are unanswered. */
+/** The maximum number of unanswered commands that the automatic workload client may have. */
 const MAX_OPEN_OPERATIONS = 10
 /** Number of finished operations that each client retains for display. */
 const MAX_FINISHED_OPERATIONS = 12
-/** Attempts at one server before all others are tried. The second allows for a lost message. */
+/**
+ * How often a client tries one server before it must try all the others. Two attempts allow for a lost
+ * message.
+ */
 const MAX_ATTEMPTS_PER_ROUND = 2
-/** For this many client timeouts, "try again later" from a leader does not count as a failed attempt. */
+/**
+ * How long a client keeps retrying a busy leader without counting the attempts, in multiples of
+ * `clientTimeout`.
+ */
 const BUSY_LEADER_GRACE_TIMEOUTS = 4
 
 /** The state of one client command, from its first attempt to its result. Immutable. */
@@ -48,11 +54,11 @@ export interface ClientOperation {
   readonly attempt: number
   readonly sentAt: Micros
   readonly server: ServerId
-  /** The target of each attempt in the current round; see `nextServer`. */
+  /** The server contacted by each attempt. Cleared once all servers have been tried; see `nextServer`. */
   readonly tried: readonly ServerId[]
   /**
-   * `waiting` and `backing off` lead to a retry at `dueAt`. `no session` waits for a session to open
-   * (Thesis §6.3). The other states are final.
+   * The operation's progress. `waiting` and `backing off` lead to a retry at `dueAt`, `no session` waits for
+   * a session to open (Thesis §6.3), and the other states are final.
    */
   readonly state: 'waiting' | 'backing off' | 'no session' | 'answered' | 'given up'
   readonly dueAt: Micros
@@ -64,9 +70,9 @@ export interface ClientOperation {
 /** The state of a simulated client, which finds the leader and retries its commands (§8). */
 export interface Client {
   readonly id: ClientId
-  /** The server that it believes to be the leader. */
+  /** The server that the client believes to be the leader, or `null` if it knows none. */
   leader: ServerId | null
-  /** Its open session (Thesis §6.3). */
+  /** The client's session ID, which is the log index of the entry that opened it (Thesis §6.3), or `null`. */
   session: LogIndex | null
   lastSerial: number
   open: ClientOperation[]
@@ -165,7 +171,7 @@ function requestSession(client: Client, server: ServerId, context: ClientContext
   if (!isRequested) issueClientCommand(client, { kind: 'OpenSession' }, server, context)
 }
 
-/** Thesis §6.3: a session makes a write apply once. A get that bypasses the log writes nothing. */
+/** Whether a command needs a client session (Thesis §6.3). A Get that bypasses the log does not. */
 const needsSession = (command: ClientCommand, { sessions, reads }: Settings): boolean =>
   sessions && isKeyValueCommand(command) && (command.kind !== 'Get' || reads === 'log')
 
@@ -258,7 +264,7 @@ function finishAnswered(
   if (result.kind === 'SessionOpened' && session === null) onSessionOpened(client, result.session, context)
 }
 
-/** Thesis §6.3: sends the commands that waited for a session. */
+/** Stores the client's new session and sends the commands that were waiting for it (Thesis §6.3). */
 function onSessionOpened(client: Client, session: LogIndex, context: ClientContext): void {
   client.session = session
   for (const waiting of client.open.slice()) {
@@ -270,7 +276,7 @@ function onSessionOpened(client: Client, session: LogIndex, context: ClientConte
   }
 }
 
-/** Thesis §6.3: the command may have taken effect, so it must not be retried. */
+/** Gives up on an operation whose session has expired, since a retry could apply it twice (Thesis §6.3). */
 function onSessionExpired(
   client: Client,
   operation: ClientOperation,

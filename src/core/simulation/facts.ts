@@ -7,8 +7,7 @@ import type { LinkSettings, Settings } from './settings.ts'
 /** Facts reported by the simulator rather than by a Raft server: faults, network events and client activity. */
 export type WorldFact =
   /**
-   * `unwritten` counts the entries lost from memory. It is `null` in imported traces, which do not record
-   * disks.
+   * A server crashed and lost `unwritten` log entries that were not yet on disk (`null` in imported traces).
    */
   | {
       readonly kind: 'ServerCrashed'
@@ -16,17 +15,17 @@ export type WorldFact =
       readonly lastIndex: LogIndex
       readonly unwritten: number | null
       /**
-       * The disk may not have the server's latest term, vote and log: a write was in progress, or the disk
-       * fails.
+       * Set if the disk may lack the server's latest term, vote or log, due to an unfinished write or a disk
+       * failure.
        */
       readonly diskIncomplete?: true
     }
-  /** A write has finished, and `count` messages that were waiting for it leave. */
+  /** A disk write finished, and the `count` messages that were waiting for it were sent. */
   | { readonly kind: 'MessagesReleased'; readonly server: ServerId; readonly count: number }
   | { readonly kind: 'ServerRestarted'; readonly server: ServerId; readonly lastIndex: LogIndex }
   | { readonly kind: 'ServerPaused'; readonly server: ServerId }
   | { readonly kind: 'ServerResumed'; readonly server: ServerId; readonly waiting: number }
-  /** Every server is in one of the groups. */
+  /** The network was split into `groups`, which together contain every server. */
   | { readonly kind: 'Partitioned'; readonly groups: readonly (readonly ServerId[])[] }
   | { readonly kind: 'Isolated'; readonly server: ServerId }
   | { readonly kind: 'LinkCut'; readonly from: ServerId; readonly to: ServerId }
@@ -104,7 +103,10 @@ export type ClientSideFact =
 type ClientCommandFact =
   | { readonly kind: 'ClientSent'; readonly server: ServerId; readonly attempt: number }
   | { readonly kind: 'ClientSentOn'; readonly server: ServerId; readonly leader: ServerId }
-  /** `server` named `leader`, which the client has already tried twice. It tries `next` instead. */
+  /**
+   * `server` redirected the client to `leader`, which the client has already tried twice, so it tries `next`
+   * instead.
+   */
   | {
       readonly kind: 'ClientIgnoredRedirect'
       readonly server: ServerId
@@ -129,17 +131,22 @@ type ClientCommandFact =
       readonly stale: boolean
     }
 
-/** What the simulator knows about a server's fact and the server does not. Absent from recorded traces. */
+/**
+ * Extra fields that the simulator adds to a server's fact, with information the server lacks. Absent from
+ * traces.
+ */
 export interface FactAnnotations {
-  /** The messages to these servers have not left: they are waiting for the sender's disk. Never empty. */
+  /** The recipients whose messages are held until the sender's disk write finishes. Never empty. */
   readonly heldFor?: readonly ServerId[]
-  /** The leader's matchIndex for the follower, if it counts entries that the follower has lost. */
+  /**
+   * The leader's matchIndex for the follower. Set only if it covers entries that the follower has since lost.
+   */
   readonly staleMatchIndex?: LogIndex
-  /** These servers acknowledged the entry but no longer have it. Never empty. */
+  /** The servers that acknowledged the log entry but have since lost it. Never empty. */
   readonly lostBy?: readonly ServerId[]
-  /** Another leader has committed the entry. */
+  /** Set if the entry that this leader cannot commit yet was already committed by another leader. */
   readonly alreadyCommitted?: true
-  /** The server may have forgotten an earlier vote in this term. */
+  /** Set if the server that grants a vote may have forgotten an earlier vote in the same term. */
   readonly mayHaveVoted?: true
 }
 

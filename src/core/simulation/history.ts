@@ -26,7 +26,7 @@ export interface HistoryBudget {
   readonly records: number
 }
 
-/** A seek that jumps further ahead than this does not record the events that it passes. */
+/** The longest forward seek, in simulated time, that still records the messages and facts along the way. */
 const MAX_RECORDED_SEEK_MICROS = 60_000_000
 const never = () => false
 
@@ -82,7 +82,7 @@ export class SimulationHistory<Verdict, Note extends EventNote = EventNote> impl
   private readonly checker: HistoryChecker<Verdict, Note>
   private facts: Fact[] = []
   private isRecording = true
-  /** Suppresses recording during a long seek. */
+  /** Whether a long seek is in progress, during which messages and facts are not recorded. */
   private isFastForwarding = false
 
   constructor(
@@ -131,15 +131,18 @@ export class SimulationHistory<Verdict, Note extends EventNote = EventNote> impl
     return this.world.events
   }
 
-  /** Returns the index of the last landmark among the first `events - 1` events, or -1. Moves the cursor. */
+  /**
+   * Returns the index of the last event of `kind` among the first `events - 1` events, or -1. Changes the
+   * seek position.
+   */
   lastBefore(kind: LandmarkKind, events: number): number {
     this.seek(Math.max(0, events - 1))
     return this.latestEvents.last[kind]
   }
 
   /**
-   * Returns the index of the first landmark after `events` events, or -1 if the run ends or `shouldYield`
-   * interrupts first. Moves the cursor.
+   * Returns the index of the next event of `kind` after the first `events` events, or -1 if the run ends or
+   * `shouldYield` interrupts first. Changes the seek position.
    */
   next(kind: LandmarkKind, events: number, shouldYield: () => boolean): number {
     // Skip to the last keyframe that precedes any such landmark.
@@ -162,14 +165,16 @@ export class SimulationHistory<Verdict, Note extends EventNote = EventNote> impl
     return this.world.event
   }
 
-  /** Whether the recording covers the window around the given event count. */
+  /**
+   * Whether messages and facts have been recorded for enough events before and after position `eventCount`.
+   */
   isRecordedAround(eventCount: number): boolean {
     return this.isNearRecord(eventCount) && this.isRecordedThrough(eventCount, this.budget.records / 10)
   }
 
   /**
-   * Records the window around the given event count. Returns false if `shouldYield` interrupted it. Moves the
-   * cursor.
+   * Replays the events around position `eventCount` to record their messages and facts. Returns false if
+   * `shouldYield` interrupted the replay. Changes the seek position.
    */
   record(eventCount: number, shouldYield = never): boolean {
     if (this.isRecordedAround(eventCount)) return true
@@ -263,7 +268,10 @@ export class SimulationHistory<Verdict, Note extends EventNote = EventNote> impl
       : position.events - events > this.budget.records
   }
 
-  /** Whether extending the current recording is enough to cover the given event count. */
+  /**
+   * Whether position `eventCount` is close enough to the recorded events to extend the recording instead of
+   * restarting it.
+   */
   private isNearRecord(eventCount: number): boolean {
     const { records } = this.budget
     const { complete, end } = this.recording

@@ -22,14 +22,14 @@ import type { Settings } from './settings.ts'
 export interface DiskWriteState {
   /** The state being written and its log version, or `null` when the disk is idle. */
   content: { readonly disk: PersistentState; readonly logVersion: number } | null
-  /** When the write is done; NEVER when idle. */
+  /** When the current disk write finishes, or `NEVER` if the disk is idle. */
   doneAt: Micros
   /** The number of write requests so far. The current write includes the first `covers` of them. */
   asked: number
   covers: number
   /** Outgoing messages, each waiting for write request number `needs` to complete. */
   held: readonly { readonly message: Message; readonly needs: number }[]
-  /** Overrides the cluster's `diskLatency` setting, unless `null`. */
+  /** How long a write to this disk takes, or `null` to use the cluster's `diskLatency` setting. */
   latency: Micros | null
   /** The index of the event that started the write. */
   cause: number
@@ -49,7 +49,10 @@ export const idleDiskWriteState = (latency: Micros | null = null): DiskWriteStat
 /** The simulated machine that a server runs on, with its process state, disk and clock. */
 export interface Host {
   readonly id: ServerId
-  /** The running process; while it is down, the state it will start with. */
+  /**
+   * The Raft server's in-memory state. While the host is down, this is the state that the server will restart
+   * with.
+   */
   server: Server
   /** The bootstrap configuration, used until the log or a snapshot contains one. */
   readonly first: IndexedConfiguration
@@ -60,7 +63,7 @@ export interface Host {
   up: boolean
   /** Whether the process is frozen. Its timers do not fire, and incoming messages queue in `inbox`. */
   paused: boolean
-  /** Messages that arrived while it was paused, in order. */
+  /** The messages that arrived while the server was paused, in arrival order. */
   inbox: InFlightMessage[]
   clock: HostClock
   /** The number of random election timeouts drawn so far, across restarts. */
@@ -68,8 +71,8 @@ export interface Host {
   /** The simulation time of the next timer or disk completion. `NEVER` while the server is down or paused. */
   wakeAt: Micros
   /**
-   * The index of the event that set the election timer. `sendCauses` has the last sending event per recipient
-   * ID.
+   * The index of the event that set the election timer. `sendCauses[id]` is the last event that sent to node
+   * `id`.
    */
   electionCause: number
   sendCauses: number[]

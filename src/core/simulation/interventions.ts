@@ -197,7 +197,7 @@ function crashServer(world: EventContext, host: Host, diskFails = false): void {
   for (const flight of waiting) world.lose(flight, 'ServerCrashed')
 }
 
-/** The server first handles the messages that waited, in order, and then the timers that have run out. */
+/** Unpauses a server. It first handles its queued messages, in order, and then its expired timers. */
 function resume(world: EventContext, host: Host): void {
   const waiting = host.inbox
   host.inbox = []

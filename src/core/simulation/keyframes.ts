@@ -7,13 +7,13 @@ import type { WorldState } from './world-state.ts'
 
 const MIN_EVENTS_BETWEEN_KEYFRAMES = 256
 /**
- * Each keyframe copies the list of in-flight messages, so keyframes are spaced further apart when there are
- * many.
+ * Limits the cost of copying messages into keyframes: with N undelivered messages, keyframes are at least N /
+ * this many events apart.
  */
 const MAX_COPIED_MESSAGES_PER_EVENT = 16
 /**
- * Approximate memory limit for keyframes from the first simulation pass. Those from replays get another
- * third.
+ * Approximate memory limit for keyframes saved as events are first simulated. Replays may use a third as much
+ * again.
  */
 export const KEYFRAME_BUDGET_BYTES = 5_000_000
 
@@ -26,8 +26,8 @@ export interface Keyframe {
 }
 
 /**
- * Names the two keyframes that are pinned while recording in slices: the displayed position and the
- * recorder's.
+ * Names a keyframe that is exempt from eviction: the position on screen, or where interrupted recording will
+ * resume.
  */
 export type KeyframeBookmark = 'displayed' | 'recorder'
 
@@ -37,8 +37,9 @@ interface SizedKeyframe extends Keyframe {
 }
 
 /**
- * Stores keyframes within a memory budget. Those from the first pass are evenly spaced and thinned as the run
- * grows. Those from replays are dense, to make stepping back fast, and are evicted oldest first.
+ * Stores keyframes within a memory budget. Those saved as events are first simulated (the first pass) are
+ * evenly spaced and thinned as the run grows. Those from replays are dense, to make stepping back fast, and
+ * are evicted oldest first.
  */
 export class KeyframeStore {
   private firstPass: SizedKeyframe[] = []
@@ -133,7 +134,10 @@ export class KeyframeStore {
 const totalBytes = (keyframes: readonly SizedKeyframe[]): number =>
   keyframes.reduce((all, { bytes }) => all + bytes, 0)
 
-/** Estimates a keyframe's size. Uncompacted logs and messages sent before event `before` count as shared. */
+/**
+ * Estimates a keyframe's size in bytes, excluding data shared with earlier keyframes: uncompacted logs, and
+ * messages sent before event `before`.
+ */
 function estimateBytes({ hosts, network, acked }: WorldState, before: number): number {
   const isNew = ({ cause }: InFlightMessage) => cause >= before
   const flights = [...network.flights.all(), ...hosts.flatMap(({ inbox }) => inbox)]

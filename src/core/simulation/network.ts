@@ -23,15 +23,18 @@ export interface SendResult {
  * link.
  */
 export class Network {
-  /** Messages in flight, the earliest event first. */
+  /** The messages in flight, ordered by the time at which each arrives or is lost. */
   readonly flights: MinHeap<InFlightMessage>
   private seed: number
   /** How many messages each link has carried. */
   private readonly sent: Uint32Array
-  /** When the last message of each link arrives; the next must not overtake it. */
+  /** For each link, the arrival time of its latest in-order message, which the next one must not overtake. */
   private readonly lastArrival: Float64Array
   private readonly cuts: Uint8Array
-  /** Per-link settings, or `null` where the cluster's apply. Shared between copies, so never mutated. */
+  /**
+   * Each link's own settings, or `null` to use the cluster's. Shared between copies of the network, so never
+   * mutated.
+   */
   private linkOverrides: readonly (LinkSettings | null)[]
   private seq = 0
   private serial = 0
@@ -134,7 +137,7 @@ export class Network {
     this.flights.rewrite((other) => (other === flight ? null : other))
   }
 
-  /** Postpones a message's arrival. It continues from its current progress at a lower speed. */
+  /** Postpones a message's arrival by `by`. The message travels the rest of its link at a lower speed. */
   delay(flight: InFlightMessage, by: Micros, now: Micros): void {
     const legFrom = Math.min(linkProgressAt(flight, now), ARRIVAL_PROGRESS - 1)
     const arrivesAt = (flight.arrivesAt + by) as Micros
@@ -247,13 +250,16 @@ export interface InFlightMessage extends TimedItem {
   readonly legAt: Micros
   readonly legFrom: number
   readonly arrivesAt: Micros
-  /** The progress at which random loss drops the message, or 0 if it does not. */
+  /** Where along the link the message is randomly lost, in millionths of the distance, or 0 if it is not. */
   readonly lossPlace: number
   /** Why the message is lost at time `at`, or `null` if it arrives. */
   readonly lost: 'Loss' | 'Cut' | null
 }
 
-/** Returns when a message reaches the given progress, which it must not have passed yet. */
+/**
+ * Returns when a message will have traveled `progress` millionths of its link. It must not be past that
+ * point.
+ */
 export function timeAtLinkProgress(flight: InFlightMessage, progress: number): Micros {
   const { legAt, legFrom, arrivesAt } = flight
   if (progress >= ARRIVAL_PROGRESS) return arrivesAt
@@ -269,8 +275,8 @@ export function linkProgressAt(flight: InFlightMessage, now: Micros): number {
 }
 
 /**
- * Returns the message with `at` and `lost` set to its next event. A cut link drops only messages that are not
- * yet halfway.
+ * Returns the message updated with when it will arrive or be lost (`at`) and the reason for a loss (`lost`).
+ * A cut link drops only messages that are not yet halfway.
  */
 export function scheduleArrivalOrLoss(flight: InFlightMessage, cut: boolean, now: Micros): InFlightMessage {
   const cutAt =
@@ -283,13 +289,16 @@ export function scheduleArrivalOrLoss(flight: InFlightMessage, cut: boolean, now
   return withNextEvent(flight, flight.arrivesAt, null)
 }
 
-/** Reuses the object if nothing changed, so that keyframes can keep sharing it. */
+/**
+ * Returns the message with `at` and `lost` set. Reuses an unchanged object, so that keyframes can share it.
+ */
 function withNextEvent(flight: InFlightMessage, at: Micros, lost: InFlightMessage['lost']): InFlightMessage {
   return flight.at === at && flight.lost === lost ? flight : { ...flight, at, lost }
 }
 
 /**
- * Returns `flight` with the duplicate count of `copy` if both are the same message, and otherwise unchanged.
+ * Returns `flight` with its `copies` count taken from `copy` if both stem from the same send, otherwise
+ * unchanged.
  */
 export function withUpdatedCopyCount(flight: InFlightMessage, copy: InFlightMessage): InFlightMessage {
   const { from, to, n } = copy.name

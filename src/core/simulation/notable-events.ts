@@ -102,7 +102,7 @@ export interface ExecutedEvent {
   readonly facts: readonly Fact[]
 }
 
-/** The most recent events as of some position in a run. Each keyframe stores a copy. */
+/** The last event, and the last one of each kind that playback can jump to, at some position in a run. */
 export interface LatestEvents {
   /** The last event; `null` at the start. */
   lastEvent: ExecutedEvent | null

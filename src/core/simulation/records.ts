@@ -10,7 +10,9 @@ import { ARRIVAL_PROGRESS, type InFlightMessage, linkProgressAt } from './networ
  * size.
  */
 export const MIN_RETAINED_RECORDS = 20_000
-/** Status changes are rare, so their retention limit is lower by this factor. */
+/**
+ * How many message records are retained for each retained server status change, since those are much rarer.
+ */
 const MESSAGES_PER_STATUS_CHANGE = 8
 
 /** A sliding window of a run's messages, facts and server status changes, each in event order. */
@@ -19,7 +21,9 @@ export class RunRecords {
   readonly facts: FactRecord[] = []
   /** The initial status of every server, followed by each change. */
   readonly conditions: ServerStatusChange[] = []
-  /** The index of the first event from which no record is missing. */
+  /**
+   * The index of the event from which the records are complete. Earlier ones were evicted or never recorded.
+   */
   complete = 0
   /** The number of records that have been evicted. */
   readonly evicted = { messages: 0, facts: 0 }
@@ -97,7 +101,7 @@ export interface MessageRecord extends MessageOutcome {
   readonly sentAt: Micros
   /** The index of the event that sent the message. */
   readonly event: number
-  /** For imported traces, the end of the transmission that was not logged. Only the other half is drawn. */
+  /** Whether an imported trace lacks the message's sending or its arrival. Only the logged half is drawn. */
   readonly unseen?: 'sending' | 'arrival'
 }
 

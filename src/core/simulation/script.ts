@@ -16,7 +16,7 @@ export interface MessageId {
 /** Maps the field type names used in `INTERVENTION_SCHEMAS` to their value types. */
 export interface InterventionFieldTypes {
   readonly server: ServerId
-  /** `null` lets the client choose the server. */
+  /** The server that receives a client command, or `null` to let the client choose. */
   readonly anyServer: ServerId | null
   readonly servers: readonly ServerId[]
   readonly groups: readonly (readonly ServerId[])[]
@@ -28,11 +28,11 @@ export interface InterventionFieldTypes {
   readonly time: Micros
   /** Clock speed in thousandths: 1000 is normal speed. */
   readonly clockRate: number
-  /** `null` restores the cluster-wide disk latency. */
+  /** How long one server's disk writes take, or `null` to restore the cluster-wide latency. */
   readonly diskLatency: Micros | null
   readonly storage: 'vote' | 'disk'
   readonly settings: Partial<Settings>
-  /** `null` restores the cluster-wide network settings. */
+  /** The network settings of one link, or `null` to restore the cluster-wide ones. */
   readonly linkSettings: LinkSettings | null
 }
 
@@ -49,11 +49,11 @@ export const INTERVENTION_SCHEMAS = {
   Resume: [4, { server: 'server' }],
   /** Fires the server's election timer. */
   TimeOut: [5, { server: 'server' }],
-  /** The leader sends its heartbeats now. */
+  /** Makes the leader send its heartbeats immediately. */
   Heartbeat: [6, { server: 'server' }],
-  /** The server repeats an unanswered RPC now. */
+  /** Makes the server resend its unanswered RPC to `peer` immediately. */
   Retry: [7, { server: 'server', peer: 'server' }],
-  /** The leader hands leadership over (Thesis §3.10). */
+  /** Makes the leader transfer leadership to server `to` (Thesis §3.10). */
   Transfer: [27, { server: 'server', to: 'server' }],
   SetClock: [8, { server: 'server', rate: 'clockRate' }],
   SetDisk: [28, { server: 'server', latency: 'diskLatency' }],
@@ -67,14 +67,14 @@ export const INTERVENTION_SCHEMAS = {
   Mend: [12, { from: 'server', to: 'server' }],
   /** Restores every cut link. */
   Heal: [13, {}],
-  /** A client sends a command. */
+  /** Makes client C1 send a key-value command. */
   Command: [14, { server: 'anyServer', command: 'command' }],
-  /** A client stops waiting for an answer now. */
+  /** Times out a client's pending command immediately, so that the client retries or gives up. */
   ClientTimeOut: [19, { client: 'client', serial: 'serial' }],
   Drop: [22, { message: 'message' }],
   Delay: [23, { message: 'message', by: 'time' }],
   Duplicate: [24, { message: 'message' }],
-  /** The message arrives now. */
+  /** Delivers an in-flight message immediately. */
   Deliver: [25, { message: 'message' }],
   /** Changes settings of the whole cluster. */
   Change: [20, { settings: 'settings' }],

@@ -73,7 +73,10 @@ function annotateFact(fact: RaftFact, world: EventContext): Fact {
 
 const NOBODY: readonly ServerId[] = []
 
-/** Returns the recipients of the fact's messages that `holdUntilPersisted` is holding back. */
+/**
+ * Returns the recipients of those messages reported by `fact` that are still waiting for the sender's disk
+ * write.
+ */
 function heldRecipients(
   fact: RaftFact,
   { writing, server }: Host,
@@ -139,8 +142,8 @@ function correctBelief(
 }
 
 /**
- * matchIndex never decreases within a term (Figure 2), so a leader does not resend entries that a follower
- * has lost.
+ * Returns an annotation if the leader's matchIndex covers entries that the follower has lost, else `null`.
+ * The leader will not resend them, because matchIndex never decreases within a term (Figure 2).
  */
 function staleMatchIndex(leader: Server | undefined, follower: Server | undefined): FactAnnotations | null {
   if (leader?.role !== 'leader' || follower === undefined || follower.currentTerm > leader.currentTerm)

@@ -124,7 +124,10 @@ function hashValue(hash: Hasher, value: unknown): void {
   }
 }
 
-/** Fields that follow from the rest of the run. They are excluded so that hashes in older URLs remain valid. */
+/**
+ * Names of fields left out of the state hash, to keep older URLs valid. The rest of the run determines their
+ * values.
+ */
 const DERIVED_FIELDS = new Set([
   'heardAt',
   'sendReason',
@@ -135,7 +138,9 @@ const DERIVED_FIELDS = new Set([
   'floor',
   'tried',
 ])
-/** Fields that are excluded while they have these default values, so that hashes in older URLs remain valid. */
+/**
+ * Fields left out of the state hash while they have these default values, to keep hashes in older URLs valid.
+ */
 const UNHASHED_DEFAULTS: ReadonlyMap<string, unknown> = new Map<string, unknown>([
   ['mode', 'probe'],
   ['sending', null],

@@ -12,7 +12,10 @@ export interface WorldState {
   readonly events: number
   readonly eventsNow: number
   readonly committed: LogIndex
-  /** The first committed entry of each term, in log order. Snapshots erase this from the logs. */
+  /**
+   * The first committed entry of each term, in log order. Kept here because compaction removes entries from
+   * the logs.
+   */
   readonly committedTerms: readonly { readonly index: LogIndex; readonly term: Term }[]
   readonly scriptDone: number
   readonly entries: number
@@ -37,8 +40,8 @@ export interface RunLimits {
 }
 
 /**
- * The default limits let an idle cluster reach the maximum scenario time, which takes about 180 million
- * events.
+ * The default limits on a run's size. An idle cluster needs about 180 million events to reach the maximum
+ * scenario time.
  */
 export const DEFAULT_RUN_LIMITS: RunLimits = {
   events: 250_000_000,

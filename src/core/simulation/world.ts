@@ -48,9 +48,7 @@ import type { Settings } from './settings.ts'
 import type { WorldState } from './world-state.ts'
 import { DEFAULT_RUN_LIMITS, findExceededRunLimit, type RunLimits } from './world-state.ts'
 
-/**
- * The run halts above this limit, since settings that send faster than messages arrive would exhaust memory.
- */
+/** The number of undelivered messages above which the run halts, so that a flood cannot exhaust memory. */
 const MAX_IN_FLIGHT_MESSAGES = 20_000
 
 /**
@@ -81,7 +79,10 @@ export class World {
   committedTerms: WorldState['committedTerms'] = []
   /** The number of script items executed so far. */
   scriptDone = 0
-  /** How many entries leaders have appended, and how many terms have begun. */
+  /**
+   * The number of log entries that leaders have appended in this run. `terms` counts the terms that have
+   * begun.
+   */
   entries = 0
   terms = 0
   /** The random seed. It comes from `setup` until `reseed` is called. */
@@ -268,7 +269,8 @@ export class World {
   }
 
   /**
-   * Changes all random draws from now on. Running timers, messages in flight and the script stay as they are.
+   * Sets the seed for all future random draws. Running timers, messages in flight and the script are
+   * unaffected.
    */
   reseed(seed: number): void {
     this.seed = seed
@@ -333,7 +335,10 @@ export class World {
     return due
   }
 
-  /** An intervention comes after `skip` events of its microsecond, or after all of them if there are fewer. */
+  /**
+   * Whether a script item runs before the next other event, at time `due`. On a tie, `item.skip` events run
+   * first.
+   */
   private isInterventionDue(item: ScriptItem, due: Micros): boolean {
     if (item.at < due) return true
     if (item.at > due) return false
@@ -386,7 +391,10 @@ export class World {
     return false
   }
 
-  /** A write is done: messages that waited for it leave, and the server learns what is on disk. */
+  /**
+   * Completes a disk write: sends the messages that were waiting for it and tells the server what is now
+   * durable.
+   */
   private onDisk(host: Host): void {
     this.observer?.event(this.event, this.now, host.writing.cause, { kind: 'Disk', server: host.id })
     const { released, written } = finishDiskWrite(host, this.settings, this.now, this.event)

@@ -22,46 +22,55 @@ import type { LinkSettings, Settings } from '../../core/simulation/settings.ts'
 export type { LandmarkKind as Landmark, RunPosition as Position }
 
 /**
- * What playback needs from a history, simulated or recorded. It runs in a worker, and each method is one kind of request.
- * `event` is a zero-based index; `events` is the number of events that have been processed.
+ * The worker API for playing back a simulation or a recorded trace. Each method is one kind of request.
+ * `event` is a zero-based event index; `events` is a count of processed events.
  */
 export interface FrameSource {
-  /** The state at a position. `lastDelta` is the last `RecordDelta.number` that the caller received. */
+  /** Returns the cluster's state at `position`. `lastDelta` is the last `RecordDelta.number` received. */
   frame(request: { position: RunPosition; window: LogWindow; lastDelta: number }): Frame
-  /** The position just after the next or previous landmark; `null` if there is none up to `searchedTo`. */
+  /**
+   * Finds the next or previous event of kind `what`. Returns the event count just after it, or `null` if
+   * there is none up to time `searchedTo`.
+   */
   find(request: { what: LandmarkKind; from: number; direction: 1 | -1 }): {
     events: number | null
     searchedTo: Micros
   }
-  /** The event that gave a server the entry it has at `index` after `events` events; −1 if it had it from the start. */
+  /**
+   * Returns the index of the event in which `server` got its log entry at `index`, looking back from event
+   * count `events`. Returns −1 for an entry of the initial state.
+   */
   origin(request: { events: number; server: ServerId; index: LogIndex }): { event: number }
-  /** The causal chain of the violation in an event, oldest first; empty if it is unknown. */
+  /** Returns the events that led to the violation at `event`, oldest first, as captions and as tour steps. */
   causes(request: { event: number }): { links: readonly NarratedEvent[]; stops: readonly TourStep[] }
 }
 
-/** A history that is computed from a scenario, so it can be edited and forked. `load` must be the first request. */
+/** The worker API for a simulated run, adding edits and what-if queries. `load` must be the first request. */
 export interface SimulationSource extends FrameSource {
-  /** Replaces the scenario, reusing the unchanged part of the history. Later frames carry `epoch`. */
+  /** Replaces the scenario, reusing unchanged history. Later frames carry the revision number `epoch`. */
   load(request: { scenario: Scenario; epoch: number }): { epoch: number }
-  /** The state hash at a position. On `later`, repeat the request to continue the computation. */
+  /**
+   * Returns the hash of the simulation state at `position`, or `later` if the request must be repeated to
+   * finish.
+   */
   hash(request: { position: RunPosition }): { hash: number | 'later' }
-  /** Who could win an election at a position: each server starts one in a fork of its own. */
+  /** Predicts, for each server, whether it would win an election started at `position`. */
   winners(request: { position: RunPosition }): { candidacies: readonly ElectionForecast[] }
-  /** Answers a question by simulating forks of a position. */
+  /** Answers a question about the cluster by simulating possible continuations from `position`. */
   futures(request: { position: RunPosition; asked: ClusterQuestion }): ClusterAnswer
-  /** Where this history differs from that of another setup, up to a time. */
+  /** Returns the times, up to `until`, at which the loaded run differs from a run of `from`. */
   differences(request: { from: SimulationConfig; until: Micros }): RunDifferences
 }
 
-/** A history that another program wrote to a file. */
+/** The worker API for a trace file recorded by another Raft implementation. */
 export interface RecordedSource extends FrameSource {
-  /** The line of the last processed event, with `around` lines on either side. */
+  /** Returns the trace file's line for event `events` (1-based), with `around` lines on either side. */
   lines(request: { events: number; around: number }): Promise<{ lines: readonly TraceSourceLine[] }>
-  /** The same faults and commands as a scenario, or `null` if impossible. `isWhole` is false if it was truncated. */
+  /** Converts the trace's faults and commands to a scenario if possible. `isWhole` is false if truncated. */
   scenario(request: object): { scenario: Scenario | null; isWhole: boolean; changesMembers: boolean }
 }
 
-/** The epoch of all frames of a recording, which is never edited. */
+/** The revision number (`Frame.epoch`) of a recorded trace, which cannot be edited. */
 export const RECORDED_EPOCH = 0
 
 type Methods = SimulationSource & RecordedSource
@@ -100,7 +109,7 @@ export type ResponseEnvelope =
       readonly kind: 'response'
       readonly response: WorkerResponseMap[keyof WorkerResponseMap]
     }
-  /** The request is for the other kind of source. The worker remains usable. */
+  /** The worker does not implement this request, such as `load` for a recorded trace. It remains usable. */
   | { readonly id: number; readonly kind: 'unsupported' }
   /** The worker threw an exception. `message` is shown to the user. */
   | { readonly id: number; readonly kind: 'failure'; readonly message: string }
@@ -123,15 +132,15 @@ export interface Frame {
   readonly time: Micros
   /** Whether this is the requested position or the end of the run. If false, repeat the request to continue. */
   readonly reached: boolean
-  /** Nothing changes before this time; Infinity if nothing ever does. */
+  /** The time of the next event, up to which this frame stays valid; Infinity if there is none. */
   readonly until: Micros
-  /** The number of events processed at exactly `at`. */
+  /** How many of the processed events have the same timestamp as the last one, including it. */
   readonly eventsNow: number
   /** The highest commitIndex that any server has had. */
   readonly committed: LogIndex
   /** The time of the last event. */
   readonly at: Micros
-  /** The number of script items applied. */
+  /** The number of scripted interventions applied so far. */
   readonly scriptDone: number
   readonly servers: readonly ServerFrame[]
   /** In-flight messages, ordered by time of arrival or loss. Truncated if there are very many. */
@@ -144,10 +153,10 @@ export interface Frame {
   readonly clients: readonly ClientFrame[]
   readonly settings: Settings
   readonly firstLogIndex: LogIndex
-  /** The last event. A recording does not say `what` triggered it. */
+  /** The last processed event, or `null`. Its trigger, `what`, is missing in recorded traces. */
   readonly happened: (Omit<ExecutedEvent, 'what'> & Partial<ExecutedEvent>) | null
   readonly upcoming: readonly UpcomingEvent[]
-  /** Set if the run cannot continue past this frame. */
+  /** When and why the run ended, or `null` if it can continue past this frame. */
   readonly end: EndFrame | null
   /** The violation first detected in the last event, if any. */
   readonly violation: SafetyViolation | null
@@ -157,7 +166,7 @@ export interface Frame {
 
 /** The results of the safety checks up to a frame. */
 export interface SafetyFrame {
-  /** How many of Figure 3's properties hold. */
+  /** How many of the five safety properties in Figure 3 of the Raft paper have not been violated. */
   readonly held: number
   /** Violations and inconclusive checks, in event order. */
   readonly notes: readonly CheckerNote[]
@@ -198,7 +207,7 @@ export interface ServerFrame {
   readonly lastApplied: LogIndex
   readonly lastIndex: LogIndex
   readonly lastTerm: Term
-  /** Infinity if the election timer is not running. */
+  /** When the election timer fires; Infinity if it is not running. */
   readonly electionDue: Micros
   readonly electionSetAt: Micros
   readonly clockRate: number
@@ -206,7 +215,7 @@ export interface ServerFrame {
   readonly store: readonly (readonly [string, string])[]
   /** The entries in the requested `LogWindow`. */
   readonly entries: readonly LogEntry[]
-  /** The terms of the last few entries, for the miniature log on the stage. */
+  /** The terms of the last few entries, for the miniature log drawn under the server. */
   readonly tail: readonly Term[]
   /** The first entry that an in-flight AppendEntries will delete, if any. */
   readonly pendingTruncationIndex: LogIndex | null
@@ -226,15 +235,15 @@ export interface ServerFrame {
   /** Client sessions, oldest first (Thesis §6.3). */
   readonly sessions: readonly SessionFrame[]
   /**
-   * When it last heard from a leader. It may refuse votes for an election timeout after that (Thesis §4.2.3,
-   * §9.6).
+   * When the server last heard from a leader. It may refuse votes for an election timeout afterward (Thesis
+   * §4.2.3, §9.6).
    */
   readonly heardAt: Micros
-  /** Overrides the cluster's disk latency unless `null`. */
+  /** The server's own disk latency, or `null` if it uses the cluster-wide setting. */
   readonly diskLatency: Micros | null
   /** The disk write in progress; `null` if all state is durable (Thesis §10.2.1). */
   readonly writing: DiskWriteFrame | null
-  /** `null` unless the server is a leader. */
+  /** The leader-only state, such as pending reads; `null` unless the server is a leader. */
   readonly leaderState: LeaderStateFrame | null
 }
 
@@ -326,15 +335,15 @@ export interface PeerFrame {
   readonly mode: 'probe' | 'replicate' | 'snapshot'
   /** The number of pipelined AppendEntries that are unacknowledged. */
   readonly inFlight: number
-  /** When the leader last heard from it in this term; −1 if never. */
+  /** When the leader last heard from this peer in the current term; −1 if never. */
   readonly heardAt: Micros
   /** The progress of the snapshot being sent to this peer. */
   readonly sending: { readonly offset: number; readonly bytes: number } | null
 }
 
 /**
- * A client in a frame: the server it believes is leader, its pending and completed operations, and when it
- * sends its next command.
+ * The display state of one client: the server it believes is leader, its pending and completed operations,
+ * and when it sends its next command.
  */
 export interface ClientFrame {
   readonly id: ClientId
@@ -379,9 +388,9 @@ export type UpcomingEvent = {
 export interface RecordDelta {
   /** The sequence number. Pass it as `lastDelta` in the next frame request. */
   readonly number: number
-  /** Cached records from this event onward must be discarded. */
+  /** The event index from which this update replaces the receiver's cached records. */
   readonly from: number
-  /** After this delta, the cache is complete up to this event (exclusive). */
+  /** The event index (exclusive) up to which the receiver has all records once it applies this update. */
   readonly upTo: number
   readonly messages: readonly MessageRecord[]
   /** Previously sent messages whose outcome has changed. */
@@ -390,6 +399,6 @@ export interface RecordDelta {
   readonly facts: readonly FactRecord[]
   /** How far the run has been simulated. */
   readonly knownTo: Micros
-  /** There is more to fetch. */
+  /** Whether the worker has more records to send, which another frame request will fetch. */
   readonly unfinished: boolean
 }

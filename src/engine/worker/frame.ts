@@ -35,7 +35,7 @@ import { listUpcomingEvents } from './upcoming.ts'
 
 const MAX_MESSAGES_PER_FRAME = 600
 
-/** Builds the frame for the history's current position. */
+/** Builds the `Frame`, the data the UI draws, for the simulation state at `history`'s current position. */
 export function buildFrame(
   history: CheckedHistory,
   epoch: number,
@@ -232,7 +232,7 @@ function changeFrame({ target, learners, round, upTo, due }: PendingMembershipCh
   return { target, learners, round, upTo, due: toGlobalTime(clock, due) }
 }
 
-/** Returns the terms of the last few entries of `log`, oldest first, for the miniature log on the stage. */
+/** Returns the terms of the last few entries of `log`, oldest first, for the miniature log under a server. */
 export function getLogTailTerms(log: Log): Term[] {
   const tail: Term[] = []
   for (let i = Math.max(log.base, log.length - LOG_TAIL_LENGTH) + 1; i <= log.length; i++)

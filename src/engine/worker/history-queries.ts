@@ -43,6 +43,6 @@ export function findEntryOriginEvent(
   return history.since(events, (hosts) => hasEntry(hosts[server - 1]?.server.log, index, term))
 }
 
-/** Compacted entries count as present. */
+/** Whether `log` has an entry with this index and term. A compacted index counts as a match. */
 const hasEntry = (log: Log | undefined, index: LogIndex, term: Term): boolean =>
   log !== undefined && index <= log.length && (index < log.base || termAt(log, index) === term)

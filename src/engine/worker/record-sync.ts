@@ -2,7 +2,7 @@ import { countWhile } from '../../core/base/count-while.ts'
 import type { MessageRecord, RunRecords } from '../../core/simulation/records.ts'
 import type { RecordDelta } from '../protocol/protocol.ts'
 
-/** A soft limit that keeps each response from blocking the main thread. */
+/** The approximate maximum number of records of each type per response, to keep the UI responsive. */
 const RECORDS_PER_BATCH = 2000
 
 type RecordBatch = Pick<
@@ -27,7 +27,7 @@ export class RecordSync {
   private upTo = 0
   private recording: RecordSource | null = null
 
-  /** Returns the next batch. Starts over unless `acknowledged` is the number of the previous one. */
+  /** Returns the next batch of records. Starts over unless `acknowledged` is the previous batch's number. */
   next(recording: RecordSource, acknowledged: number): RecordBatch {
     const { messages, facts, conditions, complete, end } = recording
     const isContinuation =

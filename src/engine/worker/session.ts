@@ -15,11 +15,11 @@ import { RecordSync } from './record-sync.ts'
 
 /** The real time spent on a request before a partial result is returned. */
 const TIME_SLICE_MS = 15
-/** Longer during a long seek, because every response causes a render. */
+/** The real time spent on each follow-up request of a long seek. A larger value means fewer renders. */
 const SEEK_TIME_SLICE_MS = 60
-/** Consecutive frames closer than this count as playback rather than a jump. */
+/** The distance, in events, below which consecutive frame requests count as playback rather than a jump. */
 const MAX_NEARBY_EVENTS = 100
-/** The time limit for finding the next landmark. */
+/** The real time that a `find` request may spend simulating ahead for a matching event. */
 const SEARCH_TIME_SLICE_MS = 50
 
 /**
@@ -37,7 +37,7 @@ export class SimulationSession implements SimulationSource {
   private lastEvents = 0
   /** Hash computations in progress, keyed by position. */
   private readonly hashes = new Map<string, Generator<void, number>>()
-  /** Real time in ms. It affects how much work a request does, never the results. */
+  /** Returns the real time in ms. It affects how much work a request does, never the results. */
   private readonly clock: () => number
   private readonly budget: HistoryBudget | undefined
 

@@ -37,7 +37,7 @@ export function listUpcomingEvents(world: World, flights: readonly InFlightMessa
   return pending.sort((a, b) => a.at - b.at).slice(0, MAX_UPCOMING_EVENTS)
 }
 
-/** Predicts `holdForDisk` from the writes requested so far. What a message carries is only decided when its timer fires. */
+/** Whether the messages sent when `timer` fires may have to wait for a pending disk write. */
 function mayWaitForDisk(timer: UpcomingEvent, { server, writing }: Host, { settings }: World): boolean {
   if (timer.kind !== 'Heartbeat' && timer.kind !== 'Retry' && timer.kind !== 'Batch') return false
   const queuedWrite = writing.asked > writing.covers ? (writing.latency ?? settings.diskLatency) : 0

@@ -160,7 +160,7 @@ const storesEntry = ({ entries }: ServerFrame, item: LogEntryRef): boolean =>
 const isSameEntry = (a: LogEntryRef, b: LogEntryRef | null): boolean =>
   a.index === b?.index && a.term === b.term
 
-/** The Ask panel in a dialog, with larger text in present mode. */
+/** Dialog with questions about the current cluster state, such as who can win an election. */
 export function AskDialog() {
   const presenting = useUiState(isPresenting)
   return (
@@ -172,17 +172,14 @@ export function AskDialog() {
   )
 }
 
-/** Toolbar button that opens the Ask dialog in lessons and present mode, which have no side panel. */
+/** Toolbar button that opens the cluster questions dialog on pages that have no side panel. */
 export const AskButton = () => (
   <CommandButton command="dialog.ask" variant="quiet" iconOnly>
     <MessageCircleQuestion aria-hidden="true" />
   </CommandButton>
 )
 
-/**
- * Shows an answer in the Ask panel, with the number of simulated futures and a button to watch one. `null`
- * shows a loading message.
- */
+/** Shows the answer to a question about the cluster, or a loading message while `answer` is `null`. */
 function AskAnswerView({ answer }: { answer: AskAnswer | null }) {
   switch (answer?.kind) {
     case 'winners':
@@ -271,6 +268,6 @@ function WinnersAnswer({ candidacies }: { candidacies: readonly ElectionForecast
   )
 }
 
-/** Scrolls a question into view, since a short panel may hide its answer. */
+/** Scrolls the question that contains `element` into view, so that its answer is visible. */
 const revealQuestion = (element: Element | null) =>
   element?.closest('.ask-panel-question')?.scrollIntoView({ block: 'nearest' })

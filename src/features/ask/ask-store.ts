@@ -11,23 +11,23 @@ import { pausePlayback } from '../../services/actions/playback.ts'
 import { activeComparison, isPresenting, startComparison, uiStore } from '../../services/ui-state/ui-store.ts'
 
 /**
- * The questions in the Ask panel. `winners` and `progress` concern the cluster; `loss` and `commit` concern
- * one log entry.
+ * A question that the user can ask: who can win an election (`winners`), whether the cluster can make
+ * `progress`, whether an entry can be lost (`loss`), or what it takes to `commit` an entry.
  */
 export type AskTopic = 'winners' | 'progress' | 'loss' | 'commit'
 
-/** The simulation worker's answer to a question in the Ask panel. */
+/** The answer to a user's question about the cluster, such as whether a log entry can still be lost. */
 export type AskAnswer =
   ClusterAnswer | { readonly kind: 'winners'; readonly candidacies: readonly ElectionForecast[] }
 
-/** The Ask panel's open question and its answer. */
+/** The cluster question that the user has expanded, and its answer. */
 interface AskPanelState {
   readonly topic: AskTopic | null
   /** The selected log entry, or `null` until the user selects one. */
   readonly entry: LogEntryRef | null
-  /** `null` while the answer is being computed. */
+  /** The answer to the expanded question, or `null` until it has been computed. */
   readonly answer: AskAnswer | null
-  /** The answer applies to this scenario after `events` events. */
+  /** The scenario for which the answer was computed, at the position after `events` events. */
   readonly scenario: Scenario | null
   readonly events: number
   /** Incremented for each question, so that an answer to an earlier one can be discarded. */
@@ -43,15 +43,17 @@ const INITIAL_STATE: AskPanelState = {
   requestId: 0,
 }
 
-/** Returns the Ask panel's store for a run. */
+/** Returns a run's store for the cluster questions panel: the expanded question and its answer. */
 export const getAskPanelStore = memoizePerRun(() => createSafeStore<AskPanelState>(INITIAL_STATE))
 
-/** Whether the Ask panel is visible, in which case clicking a log entry selects it. */
+/** Whether the side panel currently shows the questions about the cluster (the "Ask" tab). */
 export const isAskPanelVisible = (): boolean => {
   return uiStore.getState().panel === 'ask' && !isPresenting() && activeComparison() === null
 }
 
-/** Selects the log entry to ask about. If a question about an entry is open, answers it again for this one. */
+/**
+ * Selects the log entry that the user's questions refer to, and recomputes any open answer about an entry.
+ */
 export function selectEntryToAskAbout(run: Run, { index, term }: LogEntryRef): void {
   const entry = { index, term }
   const store = getAskPanelStore(run)
@@ -60,13 +62,13 @@ export function selectEntryToAskAbout(run: Run, { index, term }: LogEntryRef): v
   if (topic === 'loss' || topic === 'commit') void askAboutCurrentState(run, topic, entry)
 }
 
-/** Collapses the open question in the Ask panel and discards its answer. */
+/** Collapses the expanded cluster question and discards its answer. */
 export const closeAskAnswer = (run: Run): void =>
   getAskPanelStore(run).setState({ topic: null, answer: null })
 
 /**
- * Pauses playback, computes the answer for the current position and stores it, unless another question was
- * asked meanwhile.
+ * Pauses playback and answers the question `topic` for the current cluster state. Stores the answer unless a
+ * newer question has been asked.
  */
 export async function askAboutCurrentState(
   run: Run,
@@ -103,7 +105,7 @@ async function computeAnswer(
 const queryFutures = (run: Run, asked: ClusterQuestion): Promise<ClusterAnswer | null> =>
   run.request({ kind: 'futures', position: toSeekPosition(getViewStateToSave(run)), asked })
 
-/** Plays a simulated future side by side with the current run. */
+/** Opens a side-by-side comparison of the run with a copy that follows `script` from the current position. */
 export function compareWithFuture(run: Run, { script, until }: FutureScript, title: string): void {
   const { scenario, frame } = run.state.getState()
   if (frame === null) return
@@ -112,7 +114,7 @@ export function compareWithFuture(run: Run, { script, until }: FutureScript, tit
   startComparison({ scenario: future, title, until })
 }
 
-/** Plays a future in which `server` starts an election, side by side with the current run. */
+/** Opens a side-by-side comparison of the run with a copy in which `server` starts an election. */
 export async function compareWithElection(run: Run, server: ServerId): Promise<void> {
   const answer = await queryFutures(run, { kind: 'election', server })
   if (answer?.kind === 'election')

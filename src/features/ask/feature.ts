@@ -3,7 +3,9 @@ import type { Feature } from '../../ui/extensions/registry.ts'
 import { AskButton, AskDialog, AskPanel } from './AskPanel.tsx'
 import { isAskPanelVisible, selectEntryToAskAbout } from './ask-store.ts'
 
-/** Answers questions about the current state by simulating possible futures. */
+/**
+ * Registers the panel and dialog that answer questions about the cluster, such as who can win an election.
+ */
 export const askFeature: Feature = {
   commands: [createDialogCommand('ask', 'Ask about this moment')],
   dialogs: { ask: AskDialog },

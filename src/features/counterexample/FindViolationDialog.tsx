@@ -24,10 +24,7 @@ const ALL_PROPERTIES = Object.keys(SAFETY_PROPERTY_TEXT) as SafetyPropertyId[]
 const FIGURE_3_PROPERTIES = ALL_PROPERTIES.filter((id) => SAFETY_PROPERTY_TEXT[id].section === 'Fig. 3')
 const OTHER_PROPERTIES = ALL_PROPERTIES.filter((id) => !FIGURE_3_PROPERTIES.includes(id))
 
-/**
- * Dialog that searches for a scenario that violates a safety property under the current settings, and opens
- * it.
- */
+/** Dialog that searches for a safety violation under the current settings and opens the scenario found. */
 export function FindViolationDialog() {
   const run = useRun()
   const [target, setTarget] = useState<ViolationSearchTarget>('best')
@@ -89,7 +86,7 @@ export function FindViolationDialog() {
 const dependsOnSessions = (target: ViolationSearchTarget): boolean =>
   target === 'ExactlyOnce' || target === 'Linearizability'
 
-/** In a long list of broken rules, those after this many are summarized in one line. */
+/** How many broken Raft rules a long list shows before "and N more". */
 const MAX_LISTED_RULES = 4
 
 function BrokenRuleList({ names }: { names: string }) {
@@ -172,7 +169,7 @@ function SearchStatus({ anyBroken, isBest }: { anyBroken: boolean; isBest: boole
   )
 }
 
-/** Names the safety properties that the broken rules are expected to violate. */
+/** Shows which safety properties the search is trying to violate. */
 function TargetProperties({ kind, targets }: ViolationSearchState) {
   if (kind === 'idle' || targets === null) return null
   const names = targets.map((target) =>

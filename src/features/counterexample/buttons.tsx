@@ -5,7 +5,7 @@ import { Button } from '../../ui/components/Button.tsx'
 import { CommandButton } from '../../ui/components/CommandButton.tsx'
 import { useRun } from '../../ui/hooks/run-context.ts'
 
-/** Opens the "Find a violation" dialog. */
+/** Button that opens the dialog for searching for a safety violation. */
 export function FindViolationButton() {
   return (
     <CommandButton command="dialog.find" small>
@@ -14,7 +14,7 @@ export function FindViolationButton() {
   )
 }
 
-/** Starts a step-by-step explanation of the violation at the event with index `event`. */
+/** Button that starts a guided explanation of the safety violation at event index `event`. */
 export function ExplainViolationButton({ event }: { event: number }) {
   const run = useRun()
   const [isUnavailable, setUnavailable] = useState(false)

@@ -3,7 +3,7 @@ import type { Feature } from '../../ui/extensions/registry.ts'
 import { ExplainViolationButton, FindViolationButton } from './buttons.tsx'
 import { FindViolationDialog } from './FindViolationDialog.tsx'
 
-/** Searches for a run that violates a safety property, and explains it. */
+/** Registers the dialog and buttons that search for a safety violation and explain it. */
 export const counterexampleFeature: Feature = {
   commands: [createDialogCommand('find', 'Find a violation', { key: 'f', order: 20 })],
   dialogs: { find: FindViolationDialog },

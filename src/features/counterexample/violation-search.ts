@@ -17,8 +17,8 @@ import { closeDialog, notifyChunkLoadError } from '../../services/ui-state/ui-st
 import type { SearchWorkerReport, SearchWorkerRequest } from './worker/search-messages.ts'
 
 /**
- * What to search for: one kind of violation, the clearest effect of the broken rules (`best`), or any
- * violation (`any`).
+ * What a counterexample search looks for: one kind of violation, the kinds that the enabled Raft bugs are
+ * known to cause (`best`), or all kinds (`any`).
  */
 export type ViolationSearchTarget = SearchFindingKind | 'best' | 'any'
 
@@ -41,7 +41,7 @@ interface SearchInput {
   readonly servers: number
   readonly settings: Settings
   readonly clocks: readonly number[]
-  /** The names of the broken rules, one per line. Empty if there are none. */
+  /** The names of the Raft rules that the user has deliberately broken, one per line. */
   readonly broken: string
 }
 
@@ -69,14 +69,14 @@ const IDLE: ViolationSearchState = {
   workerError: null,
 }
 
-/** Chosen because it quickly finds a small counterexample for Figure 8 of the paper. */
+/** Seed of the first search. This value quickly finds a small counterexample for Raft Figure 8. */
 const FIRST_SEED = 6
 
-/** Per-run search state: the store, the active coordinator and the next seed. */
+/** Returns a run's counterexample search state: its store, the active coordinator and the next seed. */
 const getSearchSession = memoizePerRun(() => ({
   state: createStore<ViolationSearchState>()(() => IDLE),
   coordinator: null as SearchCoordinator | null,
-  /** Incremented for each search, so the first is reproducible and later ones try new scenarios. */
+  /** Seed of the next search. Incremented each time, so that searching again tries new scenarios. */
   seed: FIRST_SEED,
 }))
 
@@ -101,7 +101,7 @@ class SearchCoordinator {
   private readonly pool: WorkerPool<SearchWorkerRequest>
   private readonly statsByWorker = new Map<number, { scenarios: number; events: number }>()
   private readonly activeWorkers = new Set<number>()
-  /** Totals of the stopped searches that this one continues. */
+  /** Totals carried over from earlier searches when the user resumes after stopping. */
   private readonly previousStats: ViolationSearchStats
   private candidates: Candidate[] = []
   private winner: Candidate | null = null
@@ -199,7 +199,7 @@ class SearchCoordinator {
     this.markIdle(workerIndex)
   }
 
-  /** Starts shrinking the best candidate once no worker can still find one with a lower index. */
+  /** Starts shrinking the counterexample with the lowest scenario index, once all workers have finished. */
   private pickWinner(): void {
     const best = this.best()
     if (best === undefined) {

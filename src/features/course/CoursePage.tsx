@@ -144,7 +144,9 @@ function Chapter({ name, lessons, done }: ChapterProps) {
   )
 }
 
-/** Lists the questions that contain every word of the query, each linked to the lesson step that answers it. */
+/**
+ * Lists the FAQ entries that contain every word of `query`, each linked to the lesson step that answers it.
+ */
 function SearchResults({ query }: { query: string }) {
   const searchTerms = query.toLowerCase().split(/\s+/).filter(Boolean)
   const found = RAFT_FAQ.filter(({ text, lesson }) => {

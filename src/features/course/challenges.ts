@@ -25,8 +25,8 @@ interface ChallengeAttempt {
 const NO_ATTEMPT: ChallengeAttempt = { challenge: null, isSolved: false, hints: 0 }
 
 /**
- * Returns a run's challenge store, which checks the goal after every state change and records a solved
- * challenge.
+ * Returns the store for a run's active challenge (a course exercise). The store watches the run and marks the
+ * challenge solved when its goal is met.
  */
 export const getChallengeStore = memoizePerRun((run) => {
   const attempt = createStore<ChallengeAttempt>()(() => NO_ATTEMPT)

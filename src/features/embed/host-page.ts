@@ -54,7 +54,7 @@ const isHostCommand = (data: unknown): data is HostCommand =>
 /** Posts a message to the embedding page. docs/embed.md lists the message types. */
 type PostToHost = (type: string, payload?: Readonly<Record<string, unknown>>) => void
 
-/** After a long seek, only this many of the most recent events are posted. */
+/** The maximum number of events posted to the embedding page per update. Older ones are skipped. */
 const MAX_POSTED_EVENTS = 200
 
 /**

@@ -1,10 +1,10 @@
 /** Appearance and behavior of an embedded player, set in the query string of its iframe. */
 export interface EmbedOptions {
-  /** `null` follows the system theme. */
+  /** The color theme, or `null` to follow the system's. */
   readonly theme: 'light' | 'dark' | null
   readonly hasControls: boolean
   readonly hasLogs: boolean
-  /** Starts playback when the iframe first becomes visible. */
+  /** Whether playback starts when the iframe first becomes visible. */
   readonly autoplay: boolean
   /** Start and end of playback in simulated milliseconds. `null` means no limit. */
   readonly from: number | null

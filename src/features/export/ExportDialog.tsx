@@ -46,7 +46,7 @@ interface ExportOptions {
   readonly scale: (typeof SCALES)[number]
 }
 
-/** Remembered between openings of the dialog, so that a series of exports looks consistent. */
+/** The most recently chosen export options, restored when the dialog reopens. */
 let lastOptions: ExportOptions = { sections: ['stage', 'logs'], theme: 'light', format: 'svg', scale: 2 }
 
 const MAX_LOG_COLUMNS = 24

@@ -15,8 +15,8 @@ const DEFAULT_VIDEO_SECONDS = 8
 const MAX_VIDEO_SECONDS = 180
 
 /**
- * Returns a video range that ends at `now` (µs) and starts no earlier than the previous tour step. If that
- * would be very short, the range starts at `now` instead.
+ * Returns the time range first suggested for a video export: a short stretch that ends at `now` (µs), or
+ * starts there if the run or the tour step has only just begun.
  */
 export function getDefaultVideoRange(run: Run, now: number): VideoRange {
   const { scenario, slowdown } = run.state.getState()

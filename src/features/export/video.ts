@@ -15,7 +15,7 @@ export interface VideoExportOptions {
   /** Start and end in simulated µs. */
   readonly from: number
   readonly to: number
-  /** Simulated time runs at 1/slowdown of real time. */
+  /** Seconds of video per second of simulated time. */
   readonly slowdown: number
   readonly sections: readonly ImageSection[]
   readonly theme: ImageTheme
@@ -24,7 +24,7 @@ export interface VideoExportOptions {
 
 /** Output width in pixels. GIFs are narrower because they compress much worse. */
 const OUTPUT_WIDTH_PX = { video: 1440, gif: 900 } as const
-/** How long the last frame is held. */
+/** How long the last frame stays on screen at the end of a video. */
 const FINAL_HOLD_SECONDS = 1
 
 /** Returns a video's duration in seconds, including the hold on its last frame. */
@@ -38,7 +38,7 @@ export const getVideoDurationSeconds = ({
 interface RenderJob {
   /** The maximum number of log entries to show per server. */
   readonly columns: number
-  /** Each frame is drawn here before it is encoded. */
+  /** The canvas on which each video frame is drawn before it is encoded. */
   readonly canvas: HTMLCanvasElement
   readonly signal: AbortSignal
   /** Called after each frame with the completed fraction, from 0 to 1. */
@@ -145,7 +145,7 @@ async function createVideoEncoder(canvas: HTMLCanvasElement): Promise<VideoFileE
   }
 }
 
-/** One of a GIF's 256 palette entries is reserved for transparency. */
+/** Colors per GIF frame: 256 palette entries minus one for transparency. */
 const MAX_GIF_COLORS = 255
 
 async function createGifEncoder(canvas: HTMLCanvasElement): Promise<VideoFileEncoder> {

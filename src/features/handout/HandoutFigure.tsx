@@ -12,7 +12,7 @@ import { RunContext, useRun } from '../../ui/hooks/run-context.ts'
 interface Props {
   readonly frozenRun: Run
   readonly hasLogs: boolean
-  /** Rendered below the logs. */
+  /** Extra content to show below the logs. */
   readonly children?: ReactNode
 }
 
@@ -46,7 +46,7 @@ export function HandoutFigure({ frozenRun, hasLogs, children }: Props) {
   )
 }
 
-/** Size and insets in CSS pixels (96 per printed inch). */
+/** Size and insets of the printed cluster diagram, in CSS pixels (96 per inch). */
 const STAGE_BOX = { width: 320, height: 226, insets: { top: 2, bottom: 10 } }
 /** Canvas pixels per CSS pixel, high enough for print. */
 const PRINT_PIXEL_RATIO = 4

@@ -38,8 +38,8 @@ export function HandoutPage({ fragment }: { fragment: string }) {
 }
 
 /**
- * Returns the handout, an error message, or `null` while loading. It appears all at once, so that it cannot
- * be printed incomplete.
+ * Builds the printable handout for a URL fragment. Returns `null` while loading and an error message on
+ * failure.
  */
 function useHandout(fragment: string): Handout | string | null {
   const mainRun = useRun()

@@ -12,7 +12,7 @@ import type { HandoutStep } from './handout-content.ts'
 /** The content of a printable handout, with one part per lesson or scenario. */
 export interface Handout {
   readonly parts: readonly { readonly title: string; readonly steps: readonly HandoutStep[] }[]
-  /** URL fragment of the interactive version. */
+  /** URL fragment of the lesson, lecture or scenario that the handout was made from. */
   readonly fragment: string
 }
 
@@ -81,7 +81,7 @@ function PrintedStep({ number, step, frozenRun, hasLogs }: HandoutStep & { numbe
   )
 }
 
-/** A QR code for the interactive version. Omitted for local files and links too long to scan reliably. */
+/** A QR code that opens the handout's content in the app. Omitted for `file:` URLs and overly long links. */
 function HandoutQrCode({ to }: { to: string }) {
   const code = location.protocol === 'file:' ? null : createQrCode(buildJoinUrl(to))
   if (code === null || !isScannableWhenProjected(code)) return null
@@ -189,9 +189,7 @@ const formatServers = (servers: readonly number[]): string =>
 
 type ChoiceQuestion = Extract<TourQuestion, { readonly kind: 'choice' }>
 
-/**
- * Returns the explanation of the correct answer. If there is no correct option, all options share one reply.
- */
+/** Returns the text that explains a quiz question's correct answer, or an empty string if there is none. */
 const getExplanation = (question: TourQuestion): string =>
   question.kind === 'choice'
     ? (question.options[question.right ?? 0]?.reply ?? '')
@@ -199,7 +197,7 @@ const getExplanation = (question: TourQuestion): string =>
       ? question.reply
       : ''
 
-/** Groups the wrong options by their explanation. */
+/** Groups the wrong options of a multiple-choice question by their feedback text. */
 function groupWrongOptions({
   options,
   right,

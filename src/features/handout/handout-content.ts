@@ -13,13 +13,13 @@ import { getTourStepPosition, type TourPartWithScenes } from '../../services/tou
 /** The tour from which a handout is built. */
 interface HandoutSource {
   readonly parts: readonly TourPartWithScenes[]
-  /** URL fragment of the interactive version. */
+  /** URL fragment that opens the tour in the app. */
   readonly fragment: string
 }
 
 /**
- * Loads the tour at a URL fragment, or resolves to an error message. The plain simulator route refers to the
- * scenario in `mainRun`.
+ * Loads the tour to print for a URL fragment, or resolves to an error message. A simulator URL without a
+ * scenario link uses the scenario open in `mainRun`.
  */
 export async function loadHandoutSource(fragment: string, mainRun: Run): Promise<HandoutSource | string> {
   const route = parseRoute(fragment)
@@ -51,9 +51,9 @@ export interface HandoutStep {
   /** A run frozen at this step, for components that read from `RunContext`. */
   readonly frozenRun: Run
   readonly hasLogs: boolean
-  /** Each server's election outcome for a `winners` question, otherwise `null`. */
+  /** Each server's predicted election result if the step asks who can win, otherwise `null`. */
   readonly candidacies: readonly ElectionForecast[] | null
-  /** The frozen outcome of a `what if` question's intervention, otherwise `null`. */
+  /** A read-only run showing the outcome of the step's "what if" question, or `null` if it has none. */
   readonly whatIfRun: Run | null
 }
 

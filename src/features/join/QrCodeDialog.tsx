@@ -15,9 +15,9 @@ import { useRun } from '../../ui/hooks/run-context.ts'
 import { type LinkPreview, useLinkPreview } from './link-preview.ts'
 import './qr-code-dialog.css'
 
-/** Longer URLs are not shown as text, because nobody would type them. */
+/** Length of the longest URL that is also shown as text with its QR code. */
 const MAX_DISPLAYED_URL_LENGTH = 100
-/** Presentation remotes have no Escape key, so their navigation keys also close the dialog. */
+/** Extra keys that close the QR code dialog, including those of presentation remotes, which lack Escape. */
 const CLOSE_KEYS = /^(q|Page(Up|Down)|Arrow(Left|Right))$/i
 
 const close = () => closeDialog()
@@ -141,7 +141,7 @@ function QrCodeFigure({ code: { path, width }, url }: { code: QrCode; url: strin
 interface DenseCodeWarningProps {
   /** The link's length in characters. */
   readonly length: number
-  /** Shows the QR code of the unedited scenario. `null` if there is none. */
+  /** Switches to the QR code of the scenario before the user's edits. `null` if no such link exists. */
   readonly onShowOriginal: (() => void) | null
   /** Shows the dense QR code anyway. `null` if the link exceeds a QR code's capacity. */
   readonly onShowAnyway: (() => void) | null

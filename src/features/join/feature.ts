@@ -2,7 +2,7 @@ import { createDialogCommand } from '../../services/commands/command.ts'
 import type { Feature } from '../../ui/extensions/registry.ts'
 import { QrCodeButton, QrCodeDialog } from './QrCodeDialog.tsx'
 
-/** Shows a QR code that lets an audience open the current page. */
+/** Registers the dialog and button for a QR code that lets an audience open the current page. */
 export const joinFeature: Feature = {
   commands: [createDialogCommand('join', 'Show a QR code of this moment', { key: 'q', order: 40 })],
   dialogs: { join: QrCodeDialog },

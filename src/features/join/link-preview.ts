@@ -12,7 +12,7 @@ export interface LinkPreview {
   readonly title: string
   /** One or two introductory paragraphs. */
   readonly paragraphs: readonly string[]
-  /** The thumbnail, in the notation of `ClusterThumbnail`. */
+  /** Each server's role and term for `ClusterThumbnail` to draw, for example "L2 f2 f1". */
   readonly thumbnail: string
   /** The linked step (1-based) and the step count, or `null` if there is no tour. */
   readonly step: { readonly at: number; readonly of: number } | null

@@ -112,7 +112,7 @@ export function LectureEditor({ id }: { id: string }) {
 
 const never = () => false
 
-/** The shortcuts also apply in text fields, whose edits are part of the same history. */
+/** Undo and redo buttons for a lecture. Also binds their shortcuts, which work inside text fields too. */
 function HistoryButtons({ saved: { id, undo, redo } }: { saved: SavedLecture }) {
   useKeyboardCommands({
     only: [],
@@ -186,7 +186,7 @@ interface PartRowProps {
   readonly partCount: number
 }
 
-/** One part in the lecture editor, with its speaker notes and buttons to move or remove it. */
+/** The editor row for one lesson or scenario of a lecture, with speaker notes and move and remove buttons. */
 function PartRow({ lectureId, index, part, partCount }: PartRowProps) {
   const [isEditingNotes, setEditingNotes] = useState(false)
   const field = useId()

@@ -63,7 +63,7 @@ export function LectureListPage() {
 function LectureRow({ saved, isDeleted }: { saved: SavedLecture; isDeleted: boolean }) {
   const { id, lecture } = saved
   const title = lectureTitle(lecture)
-  // Undo and Delete share a key, so that the keyboard focus stays on the button.
+  // Undo and Delete share a React key, so that the keyboard focus stays on the button.
   if (isDeleted) {
     return (
       <li>

@@ -10,7 +10,7 @@ import { startPresenting } from '../../services/ui-state/ui-store.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { formatCount } from '../../ui/components/format.ts'
 
-/** Starts a lecture in present mode at its first step. Disabled if the lecture is empty. */
+/** Button that starts presenting a lecture from its first step. Disabled if the lecture is empty. */
 export function PresentLectureButton({ id, lecture }: { id: string; lecture: Lecture }) {
   const isEmpty = resolveLectureParts(lecture).every((part) => countTourSteps(part) === 0)
   const present = () => {
@@ -28,7 +28,7 @@ export function PresentLectureButton({ id, lecture }: { id: string; lecture: Lec
   )
 }
 
-/** Explains why saved lectures may be missing, and offers unreadable ones as a file. */
+/** Warns if browser storage is unresponsive or holds unreadable lectures, and offers to download those. */
 export function LectureStorageStatus() {
   const { isPartial, unreadable } = useStore(lectureStore)
   if (isPartial)

@@ -5,7 +5,7 @@ import { lectureEditorUrlFragment } from '../../services/routing/routes.ts'
 import { showToast } from '../../services/ui-state/ui-store.ts'
 
 /**
- * Saves the lecture in a file's text and opens it in the editor. If the file is invalid, shows a toast and
+ * Parses a lecture file, saves the lecture and opens its editor. If the file is invalid, shows a toast and
  * returns false.
  */
 export function importLectureFile(text: string): boolean {

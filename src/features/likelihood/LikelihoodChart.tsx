@@ -125,7 +125,7 @@ function indexAfterKey(key: string, at: number, count: number): number | null {
 
 /** Space to the left of a point that is scrolled into view, as a fraction of the plot's width. */
 const SCROLL_MARGIN_RATIO = 0.3
-/** A marker closer than this to the right edge has its label on the left. */
+/** Space needed for a marker's label. With less room on the right, the label moves to the left. */
 const LABEL_WIDTH_PX = 110
 
 interface Sample {
@@ -215,7 +215,7 @@ class CurveRenderer {
     this.plot.querySelector(selector)?.setAttribute('d', path ?? '')
   }
 
-  /** Once the outcome has occurred, extends the curve at 100% to the end of the simulated history. */
+  /** Returns the points to plot, extended at 100% to the end of the history if the outcome has occurred. */
   private extendedSamples(): readonly Sample[] {
     const last = this.samples.at(-1)
     if (last === undefined || last.low < 1 || this.run.records.knownTo <= last.at) return this.samples

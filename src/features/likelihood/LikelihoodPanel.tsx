@@ -27,7 +27,7 @@ import {
 import './likelihood-panel.css'
 
 const OUTCOMES = Object.keys(SAMPLED_OUTCOME_TEXT) as SampledOutcome[]
-/** How long the playhead must stay in place before its position is sampled. */
+/** How long the playhead must rest before the probability at its position is estimated. */
 const SAMPLE_DEBOUNCE_MS = 250
 
 /**
@@ -127,7 +127,7 @@ function EstimationProgress() {
   )
 }
 
-/** Adds a sample point wherever the user pauses. */
+/** Requests a probability estimate at the playhead whenever playback is paused. */
 function useSampleAtPlayhead(): void {
   const run = useRun()
   const events = useThrottledRunState(({ frame, playing }) =>
@@ -143,7 +143,7 @@ function useSampleAtPlayhead(): void {
   }, [events, at, isWithin, phase, run])
 }
 
-/** Describes the estimate at the playhead, or at the last sampled point before it. */
+/** Shows the outcome's estimated probability at the playhead, or at the last sampled point before it. */
 function CurrentEstimate() {
   const events = useThrottledRunState(({ frame }) => frame?.events ?? 0)
   const time = useThrottledRunState(({ frame }) => frame?.time ?? 0)
@@ -208,14 +208,14 @@ function TurningPointSummary() {
   )
 }
 
-/** Describes the notable facts, or the first fact if all are routine. */
+/** Returns a sentence for each non-routine fact, or only for the first fact if all are routine. */
 function describeNotableFacts(facts: readonly Fact[]): readonly EventSentence[] {
   const sentences = facts.map(describeFact)
   const notable = sentences.filter(({ weight }) => weight !== 'quiet')
   return notable.length > 0 ? notable : sentences.slice(0, 1)
 }
 
-/** Lists the points of the curve as an accessible table. */
+/** Lists the points of the probability curve as an accessible table. */
 function EstimateTable() {
   const run = useRun()
   const points = useLikelihoodState((state) => state.points)

@@ -21,7 +21,7 @@ import type { LikelihoodWorkerRequest, LikelihoodWorkerResponse } from './worker
 /** Progress and results of a Monte Carlo estimate of an outcome's probability at several points of a run. */
 export interface LikelihoodState {
   readonly outcome: SampledOutcome
-  /** `outdated` means that the results were discarded because the scenario was edited. */
+  /** The estimate's status. `outdated` means that a scenario edit discarded the results. */
   readonly phase: 'none' | 'running' | 'stopped' | 'done' | 'failed' | 'outdated'
   readonly points: readonly LikelihoodPoint[]
   readonly turningPoint: LikelihoodTurningPoint | null
@@ -43,7 +43,7 @@ const NO_RESULTS = {
   failure: null,
 } as const
 
-/** Holds a run's store and current estimation, and discards the results when the scenario changes. */
+/** Owns a run's probability estimate and its store, and discards the results when the scenario changes. */
 class LikelihoodController {
   readonly state = createStore<LikelihoodState>()(() => ({
     outcome: 'violation',
@@ -62,14 +62,16 @@ class LikelihoodController {
 
 const controllerOf = memoizePerRun((run) => new LikelihoodController(run))
 
-/** Returns the store that holds the likelihood estimate for `run`, creating it on first use. */
+/** Returns the store with the progress and results of a run's Monte Carlo probability estimate. */
 export const getLikelihoodStore = (run: Run) => controllerOf(run).state
 
-/** At least this much of the run is sampled, even if playback has not reached it yet. */
+/** The minimum span of simulated time to estimate probabilities for, even if playback has covered less. */
 const MIN_HISTORY_MICROS = 1_000_000
 const PUBLISH_INTERVAL_MS = 100
 
-/** One estimation: distributes batches of trials over a worker pool and publishes the results to the store. */
+/**
+ * A Monte Carlo job that spreads batches of trials over a worker pool and writes the results to the store.
+ */
 class Estimation {
   private readonly setup: Scenario
   private readonly store: ReturnType<typeof getLikelihoodStore>
@@ -189,7 +191,7 @@ export function startLikelihoodEstimate(run: Run): void {
   controller.estimation = new Estimation(run, scenario, getLikelihoodStore(run).getState().outcome)
 }
 
-/** Stops the workers and keeps the partial results. */
+/** Stops a running probability estimate and keeps its partial results. */
 export function stopLikelihoodEstimate(run: Run): void {
   const { estimation } = controllerOf(run)
   estimation?.publish()
@@ -200,7 +202,7 @@ export function stopLikelihoodEstimate(run: Run): void {
   else getLikelihoodStore(run).setState({ phase: 'stopped' })
 }
 
-/** Stops the workers, discards the results and hides the curve. */
+/** Stops the probability estimate, discards its results and hides its chart. */
 export function clearLikelihoodEstimate(run: Run, phase: 'none' | 'outdated' = 'none'): void {
   const controller = controllerOf(run)
   controller.estimation?.stop()
@@ -209,7 +211,10 @@ export function clearLikelihoodEstimate(run: Run, phase: 'none' | 'outdated' = '
   run.state.setState({ showsProbabilityCurve: false })
 }
 
-/** Selects the outcome to estimate. A running or finished estimate restarts; any other is discarded. */
+/**
+ * Selects the outcome whose probability is estimated. Discards earlier results, and restarts an estimate that
+ * was running or complete.
+ */
 export function setLikelihoodOutcome(run: Run, outcome: SampledOutcome): void {
   const { phase } = getLikelihoodStore(run).getState()
   getLikelihoodStore(run).setState({ outcome })
@@ -217,13 +222,13 @@ export function setLikelihoodOutcome(run: Run, outcome: SampledOutcome): void {
   else if (phase !== 'none') clearLikelihoodEstimate(run)
 }
 
-/** Adds a sample point to a running or finished estimate. Does nothing in other phases. */
+/** Requests the outcome's probability at one more position. Ignored unless an estimate is running or done. */
 export function estimateLikelihoodAt(run: Run, position: SamplePosition): void {
   const { phase } = getLikelihoodStore(run).getState()
   if (phase === 'running' || phase === 'done') controllerOf(run).estimation?.sampleAt(position)
 }
 
-/** Subscribes to a slice of the current run's likelihood estimate. */
+/** Subscribes to the selected part of the current run's probability estimate. */
 export function useLikelihoodState<T>(selector: (state: LikelihoodState) => T): T {
   return useStore(getLikelihoodStore(useRun()), selector)
 }

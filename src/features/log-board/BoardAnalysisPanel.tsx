@@ -17,17 +17,19 @@ import { findMostInstructiveEntry, findServersWithEntry, withBoardHistoryTour } 
 import type { AnalyzedBoard } from './worker/protocol.ts'
 
 interface Props {
-  /** `null` until the worker first responds. */
+  /** The latest analysis of the logs, or `null` until the first one arrives. */
   readonly analysis: AnalyzedBoard | null
   /** Whether the analysis predates the latest edit. */
   readonly isStale: boolean
-  /** The entry whose safety is explained. */
+  /** The selected log entry. The panel explains whether it can still be lost. */
   readonly cell: LogBoardCell | null
   readonly onOpen: (run: Scenario) => void
   readonly onShowLoss: (start: Scenario, loss: EntryLossPlan, cell: LogBoardCell) => void
 }
 
-/** Shows whether the logs are reachable, who can win an election, and whether the selected entry is safe. */
+/**
+ * Shows whether Raft can produce the user's logs, who can win an election, and whether an entry can be lost.
+ */
 export function BoardAnalysisPanel({ analysis, isStale, cell, onOpen, onShowLoss }: Props) {
   if (analysis === null) return <p className="board-loading">Looking at the logs…</p>
   const { board, result, losses } = analysis

@@ -6,7 +6,7 @@ import FONT from '../../ui/fonts/inter.woff2?url'
 import { type BoardImage, renderBoardImage } from './board-image.ts'
 import type { AnalyzedBoard } from './worker/protocol.ts'
 
-/** Previews the logs as an image, with or without the answers, and downloads it as SVG or PNG. */
+/** Previews the user's logs as an image, optionally with their analysis, and saves it as SVG or PNG. */
 export function BoardImageExport({ analysis }: { analysis: AnalyzedBoard | null }) {
   const [font, setFont] = useState<string | null>(null)
   const [colored, setColored] = useState(true)
@@ -48,7 +48,7 @@ async function loadFontAsBase64(): Promise<string> {
 
 const saveAsSvg = ({ svg }: BoardImage): void => downloadFile('logs.svg', svg, 'image/svg+xml')
 
-/** Gives enough resolution for printing. */
+/** PNG pixels per SVG unit, high enough for printing. */
 const PNG_SCALE = 3
 
 async function saveAsPng({ svg, width, height }: BoardImage): Promise<void> {

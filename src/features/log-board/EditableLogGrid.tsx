@@ -20,7 +20,7 @@ const COMMIT_STATUS_LABELS = {
   no: 'not committed',
 } as const
 
-/** An editable table with a row per server and a cell per log entry. Each row ends with a cell that appends. */
+/** An editable table with a row per server and a cell per log entry, plus a button to append an entry. */
 export function EditableLogGrid({ board, analysis, selected, onSelect, onChange }: Props) {
   const grid = useRef<HTMLTableElement>(null)
   const columns = Math.max(0, ...board.map(({ log }) => log.length)) + 1
@@ -153,7 +153,7 @@ function cellAt(target: EventTarget): LogBoardCell | null {
   return server === undefined || index === undefined ? null : { server: serverId(server), index }
 }
 
-/** Returns the cells that prove the logs unreachable. Index 0 stands for the server itself. */
+/** Returns the entries that prove Raft cannot produce these logs. Index 0 marks a server, not an entry. */
 function conflictingCells(board: LogBoardState, analysis: AnalyzedBoard | null): readonly LogBoardCell[] {
   if (analysis?.board !== board || analysis.result.kind !== 'impossible') return []
   return analysis.result.why.cells

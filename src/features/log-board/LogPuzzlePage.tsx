@@ -27,7 +27,9 @@ import {
 } from './puzzles.ts'
 import type { AnalyzedBoard } from './worker/protocol.ts'
 
-/** A quiz about `logs`, given in their URL encoding. The analysis stays hidden until the user has answered. */
+/**
+ * Quiz page about a set of server logs, URL-encoded in `logs`. Reveals the solution once the user answers.
+ */
 export function LogPuzzlePage({ logs }: { logs: string }) {
   const number = LOG_PUZZLES.indexOf(logs) + 1
   const title = number === 0 ? 'A puzzle' : `Puzzle ${number} of ${LOG_PUZZLES.length}`
@@ -138,11 +140,12 @@ function Questions({ logs, board: first, number }: { logs: string; board: LogBoa
   )
 }
 
-/** Moves the focus to the result: the clicked button is gone, and on a phone the result may be off screen. */
+/** Ref callback that focuses the quiz result's heading, which also scrolls it into view. */
 const focusOn = (heading: HTMLElement | null) => heading?.focus()
 
 /**
- * Picks the entry to ask about. Unreachable logs get one too, so that the form does not give away the answer.
+ * Picks the log entry that the quiz asks about. Picks one even for impossible logs, because omitting the
+ * question would reveal that they are impossible.
  */
 function questionCell(analysis: AnalyzedBoard): LogBoardCell | null {
   const found = analysis.result.kind === 'impossible' ? null : findMostInstructiveEntry(analysis)

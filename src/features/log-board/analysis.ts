@@ -31,7 +31,9 @@ export function findMostInstructiveEntry({ board, losses }: AnalyzedBoard): LogB
 const START = { at: 0 as Micros, skip: 0 }
 const STEP_DEFAULTS = { targets: [], shows: ['logs'], question: null, notes: '' } as const
 
-/** Rewinds a scenario that produces the board's logs, and adds tour steps at its start and at those logs. */
+/**
+ * Takes a scenario that ends in the user's logs and returns it rewound, with opening and closing tour steps.
+ */
 export function withBoardHistoryTour(scenario: Scenario): Scenario {
   const first: TourStep = {
     ...START,

@@ -6,7 +6,7 @@ import { formatNodeName, serverId } from '../../core/base/ids.ts'
 interface BoardImageOptions {
   /** Whether to color entries by term. Otherwise the image is black on white. */
   readonly colored: boolean
-  /** The answers to include, or `null` to draw only the logs. */
+  /** The analysis with which to annotate the logs, or `null` to draw only the logs. */
   readonly solution: LogBoardAnalysis | null
   /** A base64-encoded WOFF2 font, embedded so that the image looks the same everywhere. */
   readonly font: string
@@ -30,7 +30,7 @@ const LEFT_PX = 96
 const TOP_PX = 44
 const MARGIN_PX = 20
 
-/** A standalone SVG document and its size in pixels. */
+/** An exported picture of the servers' logs: a standalone SVG document and its size in pixels. */
 export interface BoardImage {
   readonly svg: string
   readonly width: number
@@ -105,7 +105,7 @@ export function renderBoardImage(
   return { svg, width, height }
 }
 
-/** Committed entries are filled, possibly committed ones half filled, and uncommitted ones dashed. */
+/** Returns the SVG for a log entry: filled if committed, half filled if possibly committed, dashed if not. */
 function renderCell(x: number, y: number, term: number, color: string, status: CommitStatus | null): string {
   const box = `x="${x + 1.5}" y="${y + 1.5}" width="${CELL_PX - 3}" height="${CELL_PX - 3}"`
   const [left, top, right, bottom] = [x + 1.5, y + 1.5, x + CELL_PX - 1.5, y + CELL_PX - 1.5]
@@ -147,5 +147,5 @@ function describeReachability(result: LogBoardAnalysis): string[] {
 const renderText = (x: number, y: number, text: string, attributes: string): string =>
   `<text x="${x}" y="${y}" ${attributes}>${text.replaceAll('&', '&amp;').replaceAll('<', '&lt;')}</text>`
 
-/** Returns a generous estimate, in pixels, for a 14 px font. */
+/** Returns a generous estimate of the pixel width of `text` in a 14 px font. */
 const estimateTextWidth = (text: string): number => text.length * 7.4

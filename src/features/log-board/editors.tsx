@@ -60,10 +60,7 @@ export function LogEntryToolbar({ board, cell, onChange }: Props) {
   )
 }
 
-/**
- * Returns the terms to offer: 1 to the highest term plus one, or a window around `term` if there are too
- * many.
- */
+/** Returns the terms that the user can pick for an entry: at most `MAX_TERM_CHOICES` values around `term`. */
 function termChoices(board: LogBoardState, term: number): readonly number[] {
   const latest = Math.min(
     MAX_BOARD_TERM,
@@ -76,7 +73,7 @@ function termChoices(board: LogBoardState, term: number): readonly number[] {
 
 interface TextDraft {
   readonly text: string
-  /** The draft is stale once the current board is no longer this one. */
+  /** The logs that this draft text belongs to. The draft is ignored once they are edited elsewhere. */
   readonly board: LogBoardState
   readonly problem: string | null
 }

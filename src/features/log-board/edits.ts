@@ -2,7 +2,7 @@ import type { LogBoardCell, LogBoardServer, LogBoardState } from '../../analysis
 import { MAX_BOARD_LOG_ENTRIES, MAX_BOARD_TERM } from '../../content/log-board/board-text.ts'
 import { type ServerId, serverId, type Term, term } from '../../core/base/ids.ts'
 
-// Immutable edits of a log board, and their keyboard bindings.
+// Immutable edits of the logs in the log editor, and their keyboard bindings.
 
 const EMPTY_SERVER: LogBoardServer = { log: [], currentTerm: null, votedFor: null, up: true }
 
@@ -13,8 +13,8 @@ const withServer = (
 ): LogBoardState => board.map((state, s) => (s === server - 1 ? change(state) : state))
 
 /**
- * Sets an entry's term, or appends an entry if the cell follows the log's end. Returns `board` if out of
- * range.
+ * Returns the logs with one entry's term set, appending the entry if `index` is just past the log's end.
+ * Returns them unchanged if the term or index is out of range.
  */
 export function withEntryTerm(
   board: LogBoardState,
@@ -31,7 +31,9 @@ export function withEntryTerm(
   })
 }
 
-/** Removes a log entry. A cell beyond the end of the log removes the last entry. */
+/**
+ * Returns the logs without the given entry, or without the server's last entry if `index` is past the end.
+ */
 export const withoutLogEntry = (board: LogBoardState, { server, index }: LogBoardCell): LogBoardState =>
   withServer(board, server, (state) => ({
     ...state,
@@ -42,11 +44,13 @@ export const withoutLogEntry = (board: LogBoardState, { server, index }: LogBoar
 export const defaultNewEntryTerm = (board: LogBoardState, server: ServerId): Term =>
   board[server - 1]?.log.at(-1) ?? term(1)
 
-/** Returns a copy of the log board with `server` marked as running or crashed. */
+/** Returns a copy of the log editor's state with `server` marked as running or crashed. */
 export const withServerUp = (board: LogBoardState, server: ServerId, up: boolean): LogBoardState =>
   withServer(board, server, (state) => ({ ...state, up }))
 
-/** Sets a server's currentTerm. A term of `null` (unspecified) or 0 also clears its vote. */
+/**
+ * Returns a copy of the log editor's state with a server's currentTerm set. `null` or 0 also clears its vote.
+ */
 export const withCurrentTerm = (
   board: LogBoardState,
   server: ServerId,
@@ -58,7 +62,7 @@ export const withCurrentTerm = (
     votedFor: currentTerm === null || currentTerm === 0 ? null : state.votedFor,
   }))
 
-/** Returns a copy of the log board with a server's votedFor set. `null` leaves the vote unspecified. */
+/** Returns a copy of the log editor's state with a server's votedFor set. `null` means unspecified. */
 export const withVotedFor = (
   board: LogBoardState,
   server: ServerId,
@@ -75,7 +79,8 @@ export function withServerCount(board: LogBoardState, servers: number): LogBoard
 }
 
 /**
- * Returns the board and the selected cell after `key` is pressed on `cell`, or `null` if the key is unbound.
+ * Returns the logs and the selection after `key` is pressed on a log grid cell, or `null` if the key is
+ * ignored.
  */
 export function applyLogGridKey(
   key: string,

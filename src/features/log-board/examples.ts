@@ -19,5 +19,5 @@ export const LOG_BOARD_EXAMPLES = [
   { name: 'Impossible logs', about: 'Two entries that cannot both exist.', logs: '1122.1222.11.1.1' },
 ] as const
 
-/** The encoded logs that the log board shows if its URL has no valid ones. */
+/** The URL-encoded logs that the log editor shows by default. */
 export const DEFAULT_BOARD_LOGS = LOG_BOARD_EXAMPLES[0].logs

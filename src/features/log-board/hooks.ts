@@ -14,9 +14,8 @@ import type { AnalyzedBoard } from './worker/protocol.ts'
 import { BoardWorkerClient } from './worker-client.ts'
 
 /**
- * Analyzes `board` in a worker. Returns the latest `analysis`, which is `null` at first and lags briefly
- * behind edits, and `requestLoss`, which builds a scenario in which an entry is lost and passes it to
- * `onLossScenario`.
+ * Analyzes the user's logs in a worker. Returns the latest `analysis` (`null` at first) and `requestLoss`,
+ * which builds a scenario that loses a given entry and passes that scenario to `onLossScenario`.
  */
 export function useBoardAnalysis(board: LogBoardState, onLossScenario: (run: Scenario) => void) {
   const [analysis, setAnalysis] = useState<AnalyzedBoard | null>(null)
@@ -40,9 +39,7 @@ export function useBoardAnalysis(board: LogBoardState, onLossScenario: (run: Sce
   return { analysis, requestLoss }
 }
 
-/**
- * Returns a function that opens a scenario in the workspace: paused if it has a tour, and playing otherwise.
- */
+/** Returns a function that opens a scenario in the simulator and starts playback unless it has a tour. */
 export function useOpenInWorkspace(): (scenario: Scenario) => void {
   const run = useRun()
   const openInSimulator = useOpenInSimulator()
@@ -56,14 +53,14 @@ interface State {
   readonly route: Route
   readonly board: LogBoardState
   readonly selected: LogBoardCell | null
-  /** Earlier boards, most recent last. */
+  /** Earlier versions of the logs, most recent last. */
   readonly undoStack: readonly LogBoardState[]
 }
 
-/** Receives an edited board and the cell to select. Omit `selected` to keep the selection. */
+/** Callback that receives the edited logs and the entry to select. Omit `selected` to keep the selection. */
 export type BoardChangeHandler = (board: LogBoardState, selected?: LogBoardCell | null) => void
 
-/** Holds the edited board, its selection and its undo stack, and mirrors the board in the URL fragment. */
+/** Holds the log editor's state (logs, selected entry and undo stack) and mirrors the logs in the URL. */
 export function useBoardEditor(route: RouteOf<'board'>) {
   const [state, setState] = useState<State>(() => initialState(route))
   if (state.route !== route) setState(initialState(route))
@@ -104,7 +101,7 @@ function findParseError(logs: string | null): string | null {
   return decoded === null || decoded.ok ? null : decoded.sentence
 }
 
-/** Replaces the board with logs that are pasted anywhere outside a text field. */
+/** Parses text pasted outside any text field as server logs and passes them to `change`. */
 export function usePasteLogs(change: BoardChangeHandler): void {
   useEffect(() => {
     const onPaste = (event: ClipboardEvent) => {

@@ -35,7 +35,7 @@ export const LOG_PUZZLES: readonly string[] = [
   '24.35d.336',
 ]
 
-/** Marks a log board route as a puzzle, as in `#/board/ask/112.11.1`. */
+/** URL path segment that opens logs as a quiz instead of in the editor, as in `#/board/ask/112.11.1`. */
 export const PUZZLE_ROUTE_PREFIX = 'ask/'
 
 /** Returns the ID under which a solved puzzle is saved in the user's progress. */
@@ -51,7 +51,9 @@ export interface PuzzleGuess {
 /** The initial state of a log puzzle's form, with no question answered. */
 export const EMPTY_PUZZLE_GUESS: PuzzleGuess = { isReachable: null, winners: [], commitStatus: null }
 
-/** Whether all required questions are answered. Declaring the logs unreachable needs no further answers. */
+/**
+ * Whether the user has answered all required puzzle questions. "These logs are impossible" suffices alone.
+ */
 export const isPuzzleGuessComplete = (
   { isReachable, commitStatus }: PuzzleGuess,
   cell: LogBoardCell | null,

@@ -1,7 +1,7 @@
 import { openWorkerPort, type WorkerPort } from '../../engine/client/workers/worker-port.ts'
 import type { BoardWorkerRequest, BoardWorkerResponse } from './worker/protocol.ts'
 
-/** A request that has run this long is abandoned as soon as a newer one is queued. */
+/** How long a worker request may run before it is aborted in favor of a newer, queued one. */
 const SUPERSEDE_AFTER_MS = 1000
 
 type BoardPort = WorkerPort<BoardWorkerRequest, BoardWorkerResponse>
@@ -11,10 +11,7 @@ interface Options {
   readonly onFail: () => void
 }
 
-/**
- * Sends requests to the log board's worker one at a time. While the worker is busy, only the latest is
- * queued.
- */
+/** Sends requests to the log analysis worker one at a time, queuing only the latest while it is busy. */
 export class BoardWorkerClient {
   private readonly options: Options
   private worker: BoardPort

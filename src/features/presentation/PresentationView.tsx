@@ -86,19 +86,20 @@ export function PresentationView({ endAction }: { endAction: TourEndAction | nul
 }
 
 /**
- * Returns the panels that the current step shows, separated by spaces, or 'nothing'. Returns '' if the tour
- * does not specify panels, in which case the logs are shown. Lessons, recognized by their unnamed scenes,
- * always specify them.
+ * Returns the space-separated IDs of the panels that the current tour step shows, or 'nothing' if it shows
+ * none.
+ * Returns '' if the tour leaves the panels at their default, which shows the logs.
  */
 function visiblePanels({ entries, scenes, index }: Tour): string {
   const current = entries[index]
+  // Only lessons have unnamed scenes, and they always specify their panels.
   const isLesson = current !== undefined && scenes[current.scene]?.name === ''
   const isSpecified =
     isLesson || entries.some(({ part, step }) => part === current?.part && step.shows.length > 0)
   return isSpecified ? current?.step.shows.join(' ') || 'nothing' : ''
 }
 
-/** Shows the current step's text and question in large type or, between steps, the latest event. */
+/** Shows the current tour step's text and question in large type or, between steps, the latest event. */
 function PresentationCaption({ endAction }: { endAction: TourEndAction | null }) {
   const hasEnded = useRunState(({ frame, strayed }) => (frame?.end ?? frame?.violation ?? strayed) !== null)
   const hasSteps = useTour(({ entries }) => entries.length > 0)
@@ -153,7 +154,7 @@ function StepCaption() {
   )
 }
 
-/** Shown while the presenter has left the tour to experiment. */
+/** The caption shown while the presenter has left the tour to experiment, with a button to return. */
 function DetourCaption() {
   const run = useRun()
   return (
@@ -183,11 +184,11 @@ const CaptionButton = ({ onClick, children }: { onClick: () => void; children: R
 )
 
 interface FooterProps {
-  /** The digits typed so far for "go to step". */
+  /** The digits that the presenter has typed so far to jump to a tour step by number. */
   readonly typedStep: string
 }
 
-/** Shows the term strip, the presenter's controls and the position in the lecture. */
+/** Shows a seek bar of the Raft terms, the presenter's buttons, the title and the tour step number. */
 function PresentationFooter({ typedStep }: FooterProps) {
   const name = useRunState(({ scenario }) => scenario.name)
   const title = useTour((tour) => getCurrentTourPart(tour).title) || formatScenarioTitle(name)

@@ -19,7 +19,7 @@ import type { TourEndAction } from '../../ui/tour/TourNavigation.tsx'
 
 const group = 'Present mode'
 
-/** The commands of presentation mode. Each presentable view supplies handlers for those without `run`. */
+/** The keyboard commands of presentation mode. For those without `run`, the active view binds a handler. */
 export const PRESENTATION_COMMANDS: readonly UiCommand[] = [
   {
     id: 'presentation.toggle',
@@ -49,7 +49,9 @@ export const PRESENTATION_COMMANDS: readonly UiCommand[] = [
 
 const STEP_NUMBER_TIMEOUT_MS = 4000
 
-/** Binds the commands for presenting a simulation. Returns the digits of the step number typed so far. */
+/**
+ * Binds the keyboard commands of presentation mode. Returns the digits typed so far to jump to a tour step.
+ */
 export function usePresentationCommands(endAction: TourEndAction | null): string {
   const run = useRun()
   const [typed, setTyped] = useState('')
@@ -105,7 +107,9 @@ function goToStepNumber(run: Run, stepNumber: number): void {
   else void jumpToTourStep(run, stepNumber - 1)
 }
 
-/** Moves to the next step or notable event. At the end, finishes the tour and then runs `endAction`. */
+/**
+ * Handles "Next": moves to the next tour step or notable event. After the tour has ended, runs `endAction`.
+ */
 function advance(run: Run, endAction: TourEndAction | null): void {
   const tour = getTourStore(run).getState()
   if (revealAnswerOrAdvanceTour(run)) return

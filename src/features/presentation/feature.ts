@@ -3,7 +3,7 @@ import { PRESENTATION_COMMANDS } from './commands.ts'
 import { PresentationView } from './PresentationView.tsx'
 import { SpeakerWindowConnection } from './speaker/connection.ts'
 
-/** Presentation mode and its connection to the speaker window. */
+/** Registers presentation mode (the projector view) and its remote control from the speaker-notes window. */
 export const presentationFeature: Feature = {
   commands: PRESENTATION_COMMANDS,
   slots: { presentationView: PresentationView, remoteControl: SpeakerWindowConnection },

@@ -65,7 +65,7 @@ export function NewClusterForm({ onStart }: { onStart: (scenario: Scenario) => v
   )
 }
 
-/** An icon with one dot per server, arranged in a circle as on the stage. */
+/** An icon with one dot per server, arranged in a circle. */
 export function ClusterSizeIcon({ servers }: { servers: number }) {
   const angles = Array.from({ length: servers }, (_, i) => (i / servers - 0.25) * 2 * Math.PI)
   const radius = servers === 1 ? 0 : 9

@@ -93,7 +93,9 @@ function SavedScenarioRow({ saved }: { saved: SavedScenario }) {
   )
 }
 
-/** Offers a download of records that are corrupt or from a newer version. They are never deleted. */
+/**
+ * Offers to download saved scenarios that cannot be read because they are corrupt or from a newer version.
+ */
 function UnreadableRow({ unreadable }: { unreadable: readonly UnreadableRecord[] }) {
   return (
     <div className="saved-unreadable">

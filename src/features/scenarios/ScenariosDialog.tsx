@@ -21,7 +21,7 @@ import { ClusterSizeIcon, NewClusterForm } from './NewClusterForm.tsx'
 import { SavedScenarioList, UndoneVersionList } from './SavedScenarioList.tsx'
 import './scenarios-dialog.css'
 
-/** Opens a scenario and plays it, unless it has a tour, which starts paused. */
+/** Closes the dialog and opens `scenario`. Playback starts at once unless the scenario has a tour. */
 function openAndClose(run: Run, scenario: Scenario): void {
   closeDialog()
   void openScenario(run, scenario)
@@ -130,7 +130,7 @@ function CurrentScenarioSection() {
   const pickFile = useFilePicker(closeDialog)
   const id = useId()
   const name = useRunState(({ scenario }) => scenario.name)
-  /** The uncommitted name, or `null` if it is not being edited. */
+  /** The scenario name being typed, or `null` when not editing. */
   const [text, setText] = useState<string | null>(null)
   const commit = () => {
     if (text !== null) renameScenario(run, sanitizeNameInput(text))

@@ -2,7 +2,7 @@ import { createDialogCommand } from '../../services/commands/command.ts'
 import type { Feature } from '../../ui/extensions/registry.ts'
 import { ScenariosDialog } from './ScenariosDialog.tsx'
 
-/** Opens library scenarios, files and saved scenarios. */
+/** Registers the dialog that opens a scenario from the built-in library, a file or browser storage. */
 export const scenariosFeature: Feature = {
   commands: [createDialogCommand('scenarios', 'Open a scenario')],
   dialogs: { scenarios: ScenariosDialog },

@@ -14,9 +14,9 @@ interface Props {
   readonly descriptionId: string
   readonly value: number
   readonly disabled: boolean
-  /** Called continuously while the user drags or types. */
+  /** Called with each intermediate value while the user drags the slider or types. */
   readonly onDraft: (value: number) => void
-  /** Called when the user finishes dragging or typing. */
+  /** Called with the final value when the user finishes dragging the slider or typing. */
   readonly onCommit: (value: number) => void
 }
 
@@ -49,7 +49,7 @@ export function NumberSettingInput(props: Props) {
 }
 
 function NumberField({ definition, descriptionId, value, disabled, onDraft, onCommit }: Props) {
-  /** The uncommitted input, or `null` when not editing. */
+  /** The text being typed, or `null` when not editing. */
   const [text, setText] = useState<string | null>(null)
   const isInvalid = text !== null && parseSettingInput(definition, text) === null
   const draft = (next: string) => {

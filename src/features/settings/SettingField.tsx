@@ -16,13 +16,13 @@ interface Props {
   readonly value: Settings[keyof Settings]
   readonly defaultValue: Settings[keyof Settings]
   readonly disabled: boolean
-  /** Whether the current value can cause a safety violation. */
+  /** Whether the setting's current value can cause a Raft safety violation. */
   readonly unsafe: boolean
   /** Whether any warning involves this setting. */
   readonly warned: boolean
   /** The warnings to display below this field, separated by newlines. */
   readonly warning: string
-  /** Called continuously while the user drags or types. */
+  /** Called with each intermediate value while the user drags the slider or types. */
   readonly onDraft: (settings: Partial<Settings>) => void
   readonly onCommit: (settings: Partial<Settings>) => void
 }
@@ -148,10 +148,7 @@ interface UnsafeOptionFieldsProps {
   readonly onCommit: (settings: Partial<Settings>) => void
 }
 
-/**
- * Shows unsafe values of ordinary settings as extra switches, so that the list of breakable rules is
- * complete.
- */
+/** Renders a row, usually with an on/off switch, for each ordinary setting that has an unsafe value. */
 export function UnsafeOptionFields({
   settings,
   clocks,

@@ -58,7 +58,7 @@ const SHEETS: readonly { readonly sheetId: Sheet; readonly title: string }[] = [
   { sheetId: 'settings', title: 'Network and timing' },
 ]
 
-/** Shows the cluster settings at the playhead. A change is recorded as an intervention at that time. */
+/** Side dialog that edits the settings in `groups`. A change takes effect at the current playback time. */
 function SettingsSheet({ sheetId, groups, noWarningsText }: Props) {
   const { settings, draft, commit, disabled } = useDraftSettings()
   const clocks = useRunState(({ frame }) => frame?.servers.map(({ clockRate }) => clockRate).join() ?? '')
@@ -128,7 +128,7 @@ function SettingsSheet({ sheetId, groups, noWarningsText }: Props) {
 
 const classOf = (name: string) => (name === BREAKABLE_GROUP ? 'settings-group breakable' : 'settings-group')
 
-/** Scrolls to the first broken rule once the sheet has been laid out. */
+/** Renders nothing. On mount, scrolls the dialog to the first setting that breaks a Raft safety rule. */
 function ScrollToFirstUnsafe() {
   useEffect(() => {
     const frameId = requestAnimationFrame(() =>
@@ -158,8 +158,8 @@ function SheetTabs({ sheetId }: { sheetId: Sheet }) {
 }
 
 /**
- * Returns the settings at the playhead overlaid with uncommitted input, and functions to draft and commit
- * changes.
+ * Returns the current settings, including values still being edited.
+ * `draft` previews a change in the form, and `commit` applies it to the simulation.
  */
 function useDraftSettings() {
   const run = useRun()
@@ -192,8 +192,8 @@ const SETTING_ORDER = [...ENVIRONMENT_SETTING_SECTIONS, ...RAFT_RULE_SECTIONS].f
 )
 
 /**
- * Returns the setting below which a warning appears. It is the last one involved, so that the warning never
- * shifts a slider during a drag.
+ * Returns the setting below which a warning appears: the lowest in the dialog of those it involves, so that
+ * the warning never shifts a slider during a drag.
  */
 const anchorSettingOf = ({ keys }: SettingsWarning): keyof Settings =>
   SETTING_ORDER.findLast((key) => keys.includes(key)) ?? 'electionTimeoutMin'

@@ -2,7 +2,7 @@ import { createDialogCommand } from '../../services/commands/command.ts'
 import type { Feature } from '../../ui/extensions/registry.ts'
 import { RulesDialog, SettingsDialog } from './SettingsDialog.tsx'
 
-/** Edits the simulation settings and the Raft rules. */
+/** Registers the dialogs that edit the simulation settings and the Raft rules. */
 export const settingsFeature: Feature = {
   commands: [
     createDialogCommand('settings', 'Open the settings'),

@@ -4,7 +4,7 @@ import type { SettingDefinition } from '../../core/scenario/settings/definition.
 /** The definition of a setting whose value is a duration, a probability or a count. */
 export type NumericSettingDefinition = Exclude<SettingDefinition, { kind: 'choice' | 'switch' }>
 
-/** Stored units per displayed unit: µs per ms, and parts per million per percent. */
+/** Divisors that convert a stored value to its display unit: µs to ms, and parts per million to percent. */
 const SCALES = { time: 1000, chance: 10_000, count: 1 } as const
 
 /** Formats a stored value in the setting's display unit, without a suffix: 1500 µs becomes "1.5". */
@@ -27,7 +27,7 @@ export function parseSettingInput(setting: NumericSettingDefinition, text: strin
 export const stepSettingValue = (setting: NumericSettingDefinition, value: number, by: 1 | -1): number =>
   Math.max(setting.min, Math.min(setting.max, value + by * setting.step))
 
-/** Ten round numbers per decade. */
+/** The factors by which each power of ten is multiplied to get a slider's round values. */
 const ROUND_MULTIPLIERS = [1, 1.2, 1.5, 2, 2.5, 3, 4, 5, 6, 8]
 
 /**

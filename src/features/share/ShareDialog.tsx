@@ -127,9 +127,10 @@ function LongLinkWarning({ link }: { link: ShareLink }) {
   )
 }
 
-/** Summarizes what the link contains. It need not subscribe, because playback is paused. */
+/** Shows what the share link contains: the scenario, playback time, speed and selection. */
 function LinkSummary() {
   const run = useRun()
+  // No subscription is needed, because the dialog pauses playback.
   const { scenario, selection, slowdown } = run.state.getState()
   const { servers, script } = scenario
   return (
@@ -220,6 +221,8 @@ function EmbedPreview({ url }: { url: string }) {
   )
 }
 
-/** The URL needs no attribute escaping, because the browser has already percent-encoded it. */
+/**
+ * Returns the HTML that embeds the scenario at `url` in another page. `url` must already be percent-encoded.
+ */
 const buildEmbedSnippet = (url: string): string =>
   `<script src="${new URL('raft-scenario.js', url)}"></script>\n<raft-scenario src="${url}"></raft-scenario>`

@@ -5,11 +5,11 @@ interface Props {
   readonly label: string
   readonly value: string
   readonly maxLength: number
-  /** The height of the textarea. Omit it for a single-line input. */
+  /** The height of the textarea in lines of text. Omit it for a single-line input. */
   readonly rows?: number
   readonly help?: string
   readonly placeholder?: string
-  /** `coalesce` is true after the first save of an edit, so that all its saves form one undo step. */
+  /** Called to save the text. `coalesce` is true if this save should join the previous one's undo step. */
   readonly onSave: (text: string, coalesce: boolean) => void
 }
 

@@ -29,7 +29,7 @@ const KINDS: readonly { readonly kind: Kind; readonly name: string }[] = [
   { kind: 'number', name: 'Say a number' },
 ]
 
-/** Not in `KINDS`, because its default question depends on the current cluster state. */
+/** The kind of a "What if …?" question. It is not in `KINDS` because it has no fixed template. */
 const WHAT_IF = 'what if'
 
 type QuestionChangeHandler = (question: TourQuestion, coalesce?: boolean) => void
@@ -198,7 +198,7 @@ interface WhatIfFieldsProps {
   readonly change: (question: TourQuestion) => void
 }
 
-/** Edits a what-if question: the intervention in the second run, and how long the comparison plays. */
+/** Form fields for a what-if question: the intervention to try, and how long to play the comparison. */
 function WhatIfFields({ at, question, change }: WhatIfFieldsProps) {
   const { act, until } = question
   const groupsJson = useRunState(({ frame }) =>
@@ -263,8 +263,8 @@ function WhatIfFields({ at, question, change }: WhatIfFieldsProps) {
 }
 
 /**
- * Returns "What if the leader crashes?", using the first server if there is no leader, or `null` without
- * servers.
+ * Returns a tour question that asks what happens if the leader (or else the first server) crashes.
+ * Returns `null` if there are no servers.
  */
 function defaultWhatIfQuestion(run: Run, at: Micros): WhatIfStepQuestion | null {
   const servers = run.state.getState().frame?.servers ?? []
@@ -287,7 +287,7 @@ interface InterventionGroup {
   readonly options: readonly (readonly [string, Intervention])[]
 }
 
-/** Lists the interventions available in a frame, grouped for a select menu. */
+/** Lists the interventions (crashes, message drops, etc.) possible in a frame, grouped for a select menu. */
 function listInterventions({ servers, flights, cuts }: Frame): readonly InterventionGroup[] {
   const messages = flights.map(
     ({ name, message: { kind, from, to } }): InterventionGroup['options'][number] => [

@@ -51,7 +51,7 @@ export function TourEditorDialog() {
   )
 }
 
-/** Returns the focused element if it is in the step list, so that the dialog keeps it; otherwise `null`. */
+/** Returns the focused element if it is inside the list of tour steps, or `null` otherwise. */
 const focusedElementInList = (): HTMLElement | null => {
   const focused = document.activeElement
   return focused instanceof HTMLElement && focused.closest('.step-list') !== null ? focused : null
@@ -77,7 +77,7 @@ export function AddTourStepButton() {
   )
 }
 
-/** Prefills a new step's text and targets from the current caption. */
+/** Returns the default text and highlights for a new tour step, taken from the current event's caption. */
 function initialStepContent(run: Run): TourStepDraft {
   const { record, text } = getCaptionStore(run).getState()
   if (record === null || text === null) return { text: '', targets: [] }

@@ -68,7 +68,7 @@ const OPTIONAL_PANELS: readonly { readonly panel: TourPanelId; readonly name: st
   { panel: 'timeline', name: 'Timeline' },
 ]
 
-/** Selects the panels that the step shows in presentation mode. */
+/** Checkboxes for the panels (logs, timeline) that a tour step shows in presentation mode. */
 function VisiblePanelsField({ index, shows }: { index: number; shows: TourStep['shows'] }) {
   const run = useRun()
   return (
@@ -92,7 +92,7 @@ function VisiblePanelsField({ index, shows }: { index: number; shows: TourStep['
   )
 }
 
-/** Buttons that reorder the step, move it to the playhead or delete it. */
+/** Buttons that reorder a tour step, move it to the current playback time or delete it. */
 function StepActions({ index, count }: { index: number; count: number }) {
   const run = useRun()
   const isAtStep = useIsAtTourStep()
@@ -125,7 +125,7 @@ function StepActions({ index, count }: { index: number; count: number }) {
   )
 }
 
-/** Edits what a step highlights. Targets are clicked on the stage or in the logs, or chosen from a list. */
+/** Form field for the servers, links, messages and log entries that a tour step highlights. */
 function StepTargetsField({ step }: { step: TourStep }) {
   const run = useRun()
   const servers = useRunState(({ frame }) => frame?.servers.length ?? 0)
@@ -191,7 +191,7 @@ function listServerAndLinkTargets(servers: number): readonly HighlightTarget[] {
   ]
 }
 
-/** Returns the first line of a step's text, or of its question if it has no text. */
+/** Returns the first line of a tour step's text, or of its question if it has no text. */
 export function formatTourStepLabel({ text, question }: TourStep): string {
   const label = text.replaceAll('**', '').trim() || question?.text || 'No words yet'
   return label.split('\n', 1)[0] ?? label
@@ -216,12 +216,14 @@ const endpointName = (id: number): string => (id <= 9 ? formatServerName(id) : `
 
 let pendingFocus: 'text' | 'targets' | null = null
 
-/** Makes the step editor's next render focus its text field ('text') or its target button ('targets'). */
+/** Asks the tour step editor to focus its text field or its highlight picker after its next render. */
 export function requestStepEditorFocus(next: 'text' | 'targets'): void {
   pendingFocus = next
 }
 
-/** Applies the requested focus. The text is also selected, so that typing replaces it. */
+/**
+ * Focuses the control named by `requestStepEditorFocus`, if any. In the text field, also selects the text.
+ */
 function applyPendingFocus(): void {
   if (pendingFocus === null) return
   const text = document.querySelector<HTMLTextAreaElement>('.step-editor textarea')

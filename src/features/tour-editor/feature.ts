@@ -2,7 +2,7 @@ import { createDialogCommand } from '../../services/commands/command.ts'
 import type { Feature } from '../../ui/extensions/registry.ts'
 import { AddTourStepButton, TourEditorDialog } from './TourEditorDialog.tsx'
 
-/** Edits the steps and questions of a guided tour. */
+/** Registers the editor for the steps and questions of a guided tour. */
 export const tourEditorFeature: Feature = {
   commands: [createDialogCommand('stops', 'Write the story')],
   dialogs: { stops: TourEditorDialog },

@@ -9,7 +9,7 @@ export interface MarkdownSection {
   readonly parts: readonly MarkdownBlock[]
 }
 
-/** Either rendered HTML or the source text of a code block. */
+/** One part of a Markdown section: either rendered HTML or the source text of a code block. */
 export type MarkdownBlock = { readonly html: string } | { readonly code: string }
 
 /** Renders a Markdown section, with a copy button on each code block. */

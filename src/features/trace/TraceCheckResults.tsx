@@ -70,7 +70,7 @@ const NoProblem = () => (
 interface ProblemCardProps {
   readonly problem: ReportedTraceProblem
   readonly texts: ReadonlyMap<number, string>
-  /** The first problem is displayed larger. */
+  /** Whether this is the trace's earliest problem, which is displayed larger. */
   readonly isFirst: boolean
 }
 

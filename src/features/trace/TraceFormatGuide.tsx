@@ -5,7 +5,7 @@ import { Button } from '../../ui/components/Button.tsx'
 import { DocSectionBody } from './DocSectionBody.tsx'
 
 const [INTRODUCTION, CALLS, ...LANGUAGES] = guide
-/** Skips the introduction, which the page already covers. */
+/** The sections of the trace format documentation, without its introduction. */
 const FORMAT_SECTIONS = format.slice(1)
 
 /** Explains how to make a Raft implementation write a trace, with sample code in several languages. */

@@ -92,7 +92,7 @@ const MAX_CONSEQUENCES = 5
 
 interface ProblemDetailsProps {
   readonly problem: LocatedTraceProblem
-  /** The number of events up to the playhead. */
+  /** The playback position, as the number of trace events played so far. */
   readonly events: number
 }
 
@@ -123,7 +123,7 @@ function ProblemDetails({ problem, events }: ProblemDetailsProps) {
   )
 }
 
-/** Lists findings by line number. Clicking one seeks to its event. */
+/** Lists the trace checker's findings with their line numbers. Clicking one seeks to its event. */
 function LineList({ lines }: { lines: readonly LocatedTraceLine[] }) {
   const run = useRun()
   return (
@@ -139,7 +139,7 @@ function LineList({ lines }: { lines: readonly LocatedTraceLine[] }) {
   )
 }
 
-/** Summarizes the whole check: the other problems, inconclusive findings and unreadable lines. */
+/** Shows a trace's problems other than `shownProblem`, its inconclusive findings and its unreadable lines. */
 function CheckSummary({ shownProblem }: { shownProblem: LocatedTraceProblem | null }) {
   const { result } = useTrace()
   if (result === null) return null

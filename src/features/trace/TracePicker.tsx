@@ -36,8 +36,8 @@ export function TracePicker({ isFirst }: { isFirst: boolean }) {
 }
 
 /**
- * Returns a hidden file `input`, which the caller must render, and `choose`, which prompts for a trace to
- * check.
+ * Returns a hidden file `input` for the caller to render, and `choose`, which opens the file dialog.
+ * The chosen file is loaded and checked as a trace.
  */
 export function useTraceFilePicker(): { readonly input: ReactNode; readonly choose: () => void } {
   const ref = useRef<HTMLInputElement>(null)
@@ -65,7 +65,7 @@ function checkText(text: string): void {
   else startTraceCheck(PASTED_TRACE_NAME, { kind: 'file', file: new Blob([text]) })
 }
 
-/** Checks the clipboard's text as a trace, or shows a toast if the browser denies access. */
+/** Loads and checks the trace on the clipboard, or shows a toast if the browser denies access. */
 async function checkClipboard(): Promise<void> {
   const text = await navigator.clipboard?.readText?.().catch(() => null)
   if (text === undefined || text === null)
@@ -73,7 +73,7 @@ async function checkClipboard(): Promise<void> {
   else checkText(text)
 }
 
-/** Checks text or a file that is pasted anywhere on the page. */
+/** Listens for text or a file pasted anywhere on the page, and loads and checks it as a trace. */
 export function usePasteTrace(): void {
   useEffect(() => {
     const onPaste = ({ clipboardData }: ClipboardEvent) => {

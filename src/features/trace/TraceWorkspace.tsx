@@ -31,7 +31,7 @@ const PANELS: SidePanelTabs = [
   SAFETY_PANEL,
 ]
 
-/** Plays back a trace with the regular stage and timeline, next to the trace's source lines. */
+/** Plays back a recorded trace in the cluster diagram and timeline, next to the lines of the trace file. */
 export function TraceWorkspace({ trace }: { trace: PlayableTrace }) {
   const mainRun = useRun()
   const { run, metadata } = trace.playback
@@ -55,7 +55,7 @@ export function TraceWorkspace({ trace }: { trace: PlayableTrace }) {
   )
 }
 
-/** Switches between the workspace and presentation mode. */
+/** Renders the trace in presentation mode if that is on, and in the normal layout otherwise. */
 function ActiveView({ mainRun }: { mainRun: Run }) {
   const presenting = useUiState(isPresenting)
   if (!presenting) return <WorkspaceLayout mainRun={mainRun} />
@@ -100,7 +100,7 @@ function WorkspaceLayout({ mainRun }: { mainRun: Run }) {
   )
 }
 
-/** The width of a typical message on the timeline. */
+/** The initial width on the timeline of a message with the trace's median latency. */
 const MESSAGE_WIDTH_PX = 12
 
 /** Zooms the timeline so that a typical message is `MESSAGE_WIDTH_PX` wide. Restores the zoom on unmount. */
@@ -123,7 +123,9 @@ const REFERENCE_STAGE = {
   marks: () => null,
 }
 
-/** Shows the trace next to the built-in Raft under the same faults and commands. */
+/**
+ * Shows the recorded cluster beside a simulation of correct Raft with the same faults and client commands.
+ */
 function ReferenceComparison({ referenceRun, mainRun }: { referenceRun: Run; mainRun: Run }) {
   useEffect(() => {
     referenceRun.player.start()

@@ -55,7 +55,7 @@ function showInPanel(selector: string): void {
   )
 }
 
-/** States which Raft rule the current event violates, with the values that prove it. */
+/** A caption that states which Raft rule the current trace event violates, with the offending values. */
 export function TraceProblemCaption({ problem }: { problem: LocatedTraceProblem }) {
   const at = useThrottledRunState(({ frame }) => frame?.at ?? 0)
   const { sentence, section, detail } = problem

@@ -3,7 +3,7 @@ import { useThrottledRunState } from '../../ui/hooks/run-context.ts'
 import type { LoadedTrace } from './state/trace-check.ts'
 import type { LocatedTraceProblem } from './worker/protocol.ts'
 
-/** A loaded trace that has a run for playback. */
+/** A loaded trace that can be played back, meaning that its `playback` is not `null`. */
 export type PlayableTrace = LoadedTrace & { readonly playback: NonNullable<LoadedTrace['playback']> }
 
 /** Provides the trace that is being played back. */
@@ -25,7 +25,7 @@ const NO_PROBLEMS: readonly LocatedTraceProblem[] = []
 export const useTraceProblems = (): readonly LocatedTraceProblem[] =>
   useTrace().result?.problems ?? NO_PROBLEMS
 
-/** Returns the problem found at the current event, or `null` if there is none. */
+/** Returns the Raft rule violation at the current trace event, or `null` if there is none. */
 export function useCurrentTraceProblem(): LocatedTraceProblem | null {
   const problems = useTraceProblems()
   const events = useThrottledRunState(({ frame }) => frame?.events ?? 0)

@@ -15,9 +15,7 @@ import { StageDifferenceMarkers } from './StageDifferenceMarkers.tsx'
 import { keepOriginalScenario, keepWhatIfScenario } from './state/actions.ts'
 import { InterventionDragHandles, TimelineDifferenceMarkers } from './timeline-overlays.tsx'
 
-/**
- * Shows the stage, timeline and outcome of one compared run. Side 0 is the original, and side 1 the variant.
- */
+/** Shows the cluster, timeline and outcome of the original run (`side` 0) or the what-if run (`side` 1). */
 export function ComparisonPane({
   side,
   onExplore,
@@ -87,7 +85,9 @@ export function ComparisonPane({
   )
 }
 
-/** The caption for each side until the user makes a change. */
+/**
+ * The `[headline, detail]` captions of the original and what-if panes, shown until the user makes a change.
+ */
 const PLACEHOLDERS = [
   ['This side stays as it is.', ''],
   ['Try something here.', 'Click a server, a message, or a tool above.'],
@@ -104,7 +104,7 @@ function OutcomeCaption({ side }: { side: 0 | 1 }) {
   )
 }
 
-/** Buttons for undo and for cluster-wide interventions in the variant run. */
+/** Buttons that change the what-if run: undo, partition, client command, membership, network and rules. */
 function InterventionToolbar() {
   const canUndo = useRunState(({ undoable }) => undoable.length > 0)
   return (

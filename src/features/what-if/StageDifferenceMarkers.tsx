@@ -17,7 +17,7 @@ interface Props {
   readonly side: 0 | 1
 }
 
-/** Marks the servers, log entries, messages and links on the stage that differ from the other run. */
+/** Marks the servers, log entries, messages and links that differ between the original and what-if runs. */
 export function StageDifferenceMarkers({ layout, side }: Props) {
   const difference = useRunDifferences(({ now }) => now)
   return (
@@ -34,7 +34,7 @@ export function StageDifferenceMarkers({ layout, side }: Props) {
   )
 }
 
-/** A ≠ sign next to a server, with a tooltip that lists the differences. */
+/** A ≠ sign next to a server, with a tooltip that lists how it differs between the two compared runs. */
 function ServerMark({
   id,
   aspects,
@@ -55,7 +55,7 @@ function ServerMark({
   )
 }
 
-/** The distance between a link's cut mark and its ≠ sign. */
+/** How far a network link's ≠ sign is drawn from the icon that marks the link as cut. */
 const LINK_MARK_OFFSET_PX = 21
 
 function LinkMark({ from, to, layout }: { from: number; to: number; layout: StageLayout }) {
@@ -83,7 +83,7 @@ const NotEqualSign = ({ title }: { title: string }) => (
   </g>
 )
 
-/** Underlines the log entries that are missing or different in the other run. */
+/** Underlines the log entries that differ between the two compared runs. */
 function EntryMarks({ layout, entries }: { layout: StageLayout; entries: ClusterStateDiff['entries'] }) {
   const servers = useRunState(({ frame }) => frame?.servers)
   return servers?.map(({ id, tail, lastIndex, snapshot }) => {
@@ -106,7 +106,9 @@ function EntryMarks({ layout, entries }: { layout: StageLayout; entries: Cluster
   })
 }
 
-/** While paused, circles the messages that are in flight only in this run. */
+/**
+ * While playback is paused, circles the messages that are in flight in this compared run but not the other.
+ */
 function MessageMarks({ layout, names }: { layout: StageLayout; names: ClusterStateDiff['messages'][0] }) {
   const run = useRun()
   const flights = useRunState(({ frame, playing }) => (playing ? null : frame?.flights))

@@ -34,7 +34,7 @@ import './what-if.css'
 
 type Props = FeatureSlotProps['comparisonView']
 
-/** Shows the current run next to a variant that the user can change, both on the same clock. */
+/** Shows the current simulation beside a copy that the user can change, and plays both in sync. */
 export function WhatIfView({ whatIf, onExplore }: Props) {
   const comparison = useStartRunComparison(whatIf)
   // An effect starts the comparison, so this placeholder is replaced almost immediately.
@@ -101,7 +101,7 @@ function ComparisonHeader() {
   )
 }
 
-/** The playback controls shared by both runs. */
+/** The playback controls shared by the original and what-if runs. */
 function ComparisonFooter() {
   const comparison = useRunComparison()
   const { original } = comparison
@@ -143,7 +143,7 @@ function ComparisonFooter() {
   )
 }
 
-/** Buttons that seek to the first and the next difference. */
+/** Buttons that seek to the first and the next difference between the two compared runs. */
 function DifferenceButtons() {
   const comparison = useRunComparison()
   const times = useRunDifferences((differences) => differences.times)
@@ -170,7 +170,9 @@ function DifferenceButtons() {
   )
 }
 
-/** Sends playback commands to the original run, which owns the shared clock. All others act on the variant. */
+/**
+ * Returns the what-if view's command bindings. Playback commands go to the original run, which drives both.
+ */
 const comparisonBindings = (comparison: RunComparison): CommandBinding[] => [
   ...createPresenterBindings(
     () => goToNextDifference(comparison),
@@ -189,7 +191,7 @@ const comparisonBindings = (comparison: RunComparison): CommandBinding[] => [
   },
 ]
 
-/** If no later difference is known, toggles playback, which finds more. */
+/** Seeks to the next difference between the two runs or, if none has been found yet, toggles playback. */
 function goToNextDifference(comparison: RunComparison): void {
   const next = comparison.differences.getState().times.find((at) => at > comparison.original.player.now)
   if (next === undefined) togglePlayback(comparison.original)

@@ -14,7 +14,9 @@ import { Button } from '../../ui/components/Button.tsx'
 import type { FeatureSlotProps, ServerAction } from '../../ui/extensions/registry.ts'
 import { useRun } from '../../ui/hooks/run-context.ts'
 
-/** Starts a comparison and applies `act` to the second run. Without `act`, the user makes the first change. */
+/**
+ * Opens a copy of `run` beside it for comparison, and applies the intervention `act`, if any, to the copy.
+ */
 function tryWhatIf(run: Run, act?: Intervention): void {
   const plays = run.state.getState().playing || isPresenting()
   // Hold the current time until the second run has started.
@@ -22,7 +24,7 @@ function tryWhatIf(run: Run, act?: Intervention): void {
   startComparison(act === undefined ? {} : { act, plays })
 }
 
-/** Starts a comparison from a lesson or from present mode. */
+/** The icon button that starts a side-by-side what-if comparison from a lesson or from presentation mode. */
 export function WhatIfButton() {
   const run = useRun()
   return (
@@ -32,7 +34,7 @@ export function WhatIfButton() {
   )
 }
 
-/** Starts a comparison from the playback bar. */
+/** The button in the playback bar that starts a side-by-side what-if comparison. */
 export function WhatIfPlaybackButton() {
   const run = useRun()
   return (
@@ -48,7 +50,7 @@ export function WhatIfPlaybackButton() {
   )
 }
 
-/** Starts a comparison in which `message` is dropped. Hidden during a comparison. */
+/** A button that compares the run with a copy in which `message` is dropped. Hidden during a comparison. */
 export function WhatIfMessageLostButton({ message, compact }: FeatureSlotProps['messageActions']) {
   const run = useRun()
   if (useUiState(activeComparison) !== null) return null
@@ -65,7 +67,7 @@ export function WhatIfMessageLostButton({ message, compact }: FeatureSlotProps['
   )
 }
 
-/** Returns the submenu of faults to try on `server`, or nothing during a comparison. */
+/** Returns the "What if it …" submenu of faults to try on `server`, or an empty list during a comparison. */
 export function whatIfServerActions(run: Run, server: ServerFrame): readonly ServerAction[] {
   if (activeComparison() !== null) return []
   const onSelect = listPossibleServerInterventions(server).map(([label, act]) => ({

@@ -8,7 +8,7 @@ import {
 import { restoreComparison } from './state/persistence.ts'
 import { WhatIfView } from './WhatIfView.tsx'
 
-/** Runs a variation of the scenario beside the original, on the same clock. */
+/** Registers the what-if view, which plays a modified copy of the scenario beside the original. */
 export const whatIfFeature: Feature = {
   slots: {
     comparisonView: WhatIfView,

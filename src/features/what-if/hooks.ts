@@ -23,7 +23,7 @@ import { autosaveComparison } from './state/persistence.ts'
 export const RunComparisonContext = createContext<RunComparison | null>(null)
 
 /**
- * Returns the active comparison.
+ * Returns the active what-if comparison: the original run and its modified copy.
  * @throws Error outside a `RunComparisonContext` provider.
  */
 export function useRunComparison(): RunComparison {
@@ -37,14 +37,18 @@ export function useRunDifferences<T>(selector: (differences: DifferenceState) =>
   return useStore(useRunComparison().differences, selector)
 }
 
-/** Returns the result of `selector`, reevaluated at a throttled rate whenever either run changes. */
+/**
+ * Returns the result of `selector`, reevaluated at a throttled rate when the original or what-if run changes.
+ */
 export function useBothRunsSelector(selector: () => string): string {
   const { original, variant } = useRunComparison()
   useStore(getThrottledRunStores(original).throttled, selector)
   return useStore(getThrottledRunStores(variant).throttled, selector)
 }
 
-/** Runs a comparison for as long as the component is mounted. Returns `null` until it has started. */
+/**
+ * Starts a what-if comparison on mount and closes it on unmount. Returns it, or `null` until it has started.
+ */
 export function useStartRunComparison(whatIf: ComparisonOptions): RunComparison | null {
   const original = useRun()
   const [comparison, setComparison] = useState<RunComparison | null>(null)
@@ -61,7 +65,7 @@ export function useStartRunComparison(whatIf: ComparisonOptions): RunComparison 
   return comparison
 }
 
-/** Returns `[headline, detail]` for the outcome of one run up to the playhead. */
+/** Returns `[headline, detail]` on what has happened so far in the original (0) or what-if (1) run. */
 export function useOutcomeDescription(side: 0 | 1): readonly [string, string] {
   const { original, variant } = useRunComparison()
   const lags = useRunDifferences((differences) => differences.lags)
@@ -81,15 +85,17 @@ export function useOutcomeDescription(side: 0 | 1): readonly [string, string] {
 interface DiffDescription {
   /** The change phrased as a question, such as "What if S1 crashes?" */
   readonly question: string
-  /** For example, "S1 crashes at 300.0 ms". Empty if nothing has changed. */
+  /** The what-if change as a statement, such as "S1 crashes at 300.0 ms". Empty if nothing has changed. */
   readonly text: string
   /** The original values of the changed settings, such as "PreVote off". */
   readonly originalText: string
-  /** The script items that only the variant has. */
+  /** The interventions that the what-if scenario adds to the original. */
   readonly interventions: readonly ScriptItem[]
 }
 
-/** Describes how the variant scenario differs from the original. */
+/**
+ * Returns display text for how the what-if scenario differs from the original, and the added interventions.
+ */
 export function useScenarioDiff(): DiffDescription {
   const { original, variant } = useRunComparison()
   const originalScenario = useStore(original.state, ({ scenario }) => scenario)
@@ -105,16 +111,13 @@ export function useScenarioDiff(): DiffDescription {
   }, [originalScenario, variantScenario])
 }
 
-/**
- * How a variant scenario differs from the original. `added` and `left` are the added and removed script
- * items.
- */
+/** How a what-if scenario differs from the original. `left` holds the script items that it removes. */
 interface ScenarioDiff {
   readonly added: readonly ScriptItem[]
   readonly left: readonly ScriptItem[]
-  /** The variant's values for the initial settings that differ. */
+  /** The initial settings that differ between the two scenarios, with their what-if values. */
   readonly settings: Partial<Settings>
-  /** The original's values for the same settings. */
+  /** The initial settings that differ between the two scenarios, with their original values. */
   readonly originalSettings: Partial<Settings>
 }
 

@@ -16,7 +16,7 @@ import { useBothRunsSelector, useRunComparison, useScenarioDiff } from './hooks.
 import { rescheduleIntervention } from './state/actions.ts'
 import type { RunComparison } from './state/comparison.ts'
 
-/** Intervals narrower than this get no ≠ sign. */
+/** The width that a ≠ sign needs on the timeline. Narrower difference markers omit the sign. */
 const SIGN_WIDTH_PX = 13
 
 /** Underlines each server's timeline lane wherever its status differs between the two runs. */
@@ -128,8 +128,8 @@ function Handle({ item }: { item: ScriptItem }) {
 }
 
 /**
- * Calls `onDrag` with the pointer's x offset in the parent element. `coalesce` is false on a drag's first
- * move.
+ * While `handle` is dragged, calls `onDrag` with the pointer's x offset (px) in the parent element.
+ * `coalesce` is true after the first move, so that a whole drag can form one undo step.
  */
 function useDrag(
   handle: RefObject<HTMLElement | null>,

@@ -82,7 +82,7 @@ export function diffMembership(
   }
 }
 
-/** Servers that are catching up, or named in a pending request to add them. */
+/** Lists the servers being added to the cluster: learners, and those in a pending membership request. */
 const listJoiningServers = ({ servers, clients }: Frame): readonly ServerId[] => [
   ...servers.flatMap(({ leaderState }) => leaderState?.change?.learners ?? []),
   ...clients.flatMap(({ open }) =>

@@ -13,7 +13,7 @@ import type { Run } from '../../engine/client/run/run.ts'
 import type { Position } from '../../engine/protocol/protocol.ts'
 import { isPresenting, showToast } from '../ui-state/ui-store.ts'
 
-/** Whether a run accepts edits. A recorded trace does not: every action in this module ignores it. */
+/** Whether a run's scenario can be edited. False for a recorded trace, which is read-only. */
 export const canEditRun = (run: Run): boolean => !run.isRecorded
 
 /**
@@ -52,13 +52,13 @@ export function addIntervention(run: Run, intervention: Intervention): void {
     showUndoToast(run, 'Your change ended the story here.')
 }
 
-/** Makes room for one inserted event at `time`. */
+/** Moves the script items at `time` one event later, to make room for an inserted intervention. */
 const shiftByOneEvent = (items: readonly ScriptItem[], time: Micros): readonly ScriptItem[] =>
   items.map((item) => (item.at === time ? { ...item, skip: item.skip + 1 } : item))
 
 /**
- * Drops the steps after an intervention, which no longer apply. A step at the same position is pinned to just
- * before it.
+ * Drops the tour steps that come after a new intervention at the given position. A step at the same position
+ * is kept, and shows the state just before the intervention.
  */
 function truncateTourSteps(
   steps: readonly TourStep[],
@@ -90,7 +90,7 @@ export function renameScenario(run: Run, name: string): void {
   editScenario(run, here, here, recipe, run.player.seekTarget ?? here)
 }
 
-/** Restores a scenario version from `listAbandonedVersions`, as an undoable edit. */
+/** Restores a scenario version that later edits replaced (see `listAbandonedVersions`). Undoable. */
 export function restoreAbandonedVersion(run: Run, version: UndoEntry): void {
   const { frame } = run.state.getState()
   if (frame === null) return
@@ -103,9 +103,11 @@ export function restoreAbandonedVersion(run: Run, version: UndoEntry): void {
 }
 
 /**
- * Applies an Immer `recipe` to the run's scenario as an undoable edit, then seeks to `seekTarget` (by default
- * `after`). Undo returns to `before`, and redo to `after`. With `joins`, it shares the previous edit's undo
- * entry.
+ * Applies an Immer `recipe` to the run's scenario, as an undoable edit.
+ * @param before The playback position that undo returns to.
+ * @param after The playback position that redo returns to.
+ * @param seekTarget The position to show now. Defaults to `after`.
+ * @param joins Whether to merge this edit into the previous undo entry.
  */
 export function editScenario(
   run: Run,

@@ -86,8 +86,9 @@ const LANDMARK_NAMES: Readonly<Record<Landmark, string>> = {
 }
 
 /**
- * Pauses and seeks to the next (1) or previous (−1) election, commit, intervention or notable event. `others`
- * lists additional event counts to stop at. Shows a toast if there is nothing to seek to.
+ * Pauses and seeks to the next (1) or previous (−1) election, commit, intervention or notable event. Shows a
+ * toast if there is none.
+ * @param others Extra candidate positions, as event counts. The nearest candidate wins.
  */
 export function seekToLandmark(
   run: Run,
@@ -111,8 +112,8 @@ export function seekToLandmark(
 }
 
 /**
- * Pauses and seeks to the event that gave `server` its log entry at `index`. `entryLabel` names the entry in the
- * toast shown if it was there from the start.
+ * Pauses and seeks to the event that gave `server` its log entry at `index`. If the entry was in the initial
+ * log, a toast says so, calling the entry `entryLabel`.
  */
 export function seekToEntryOrigin(
   run: Run,
@@ -141,10 +142,10 @@ export function seekToEnd(run: Run, knownTo: number): void {
   seekToTime(run, knownTo)
 }
 
-/** Whether a seek or an edit has superseded a queued step. */
+/** Returns whether a queued relative seek has been cancelled by a later absolute seek or edit. */
 type IsCancelled = () => boolean
 
-/** The tail of a run's queue of relative steps, and a count of absolute seeks. */
+/** Returns a run's queue of relative seeks. Incrementing `seekCount` cancels those already queued. */
 const getStepQueue = memoizePerRun(() => ({ last: Promise.resolve(), seekCount: 0 }))
 
 function cancelQueuedSteps(run: Run): void {
@@ -152,8 +153,8 @@ function cancelQueuedSteps(run: Run): void {
 }
 
 /**
- * Queues a relative move, so that rapid key presses add up even before their frames arrive. `step` receives
- * the event count at the target of the previous move.
+ * Queues a relative seek, such as "next event", so that rapid key presses add up. `step` performs the seek,
+ * and receives the event count at which the previous one ends.
  */
 function enqueueStep(run: Run, step: (events: number, isCancelled: IsCancelled) => unknown): Promise<void> {
   const queue = getStepQueue(run)

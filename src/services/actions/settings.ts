@@ -60,8 +60,8 @@ const BREAKABLE_RULE_SETTINGS = RAFT_RULE_SECTIONS.flatMap(({ name, rows }) =>
 )
 
 /**
- * The unsafe Raft variants that are enabled by a value of a regular setting, rather than by their own switch
- * under "Rules you can break".
+ * The unsafe Raft variants that have no switch in the "Rules you can break" dialog section, because they are
+ * enabled by giving an ordinary setting an unsafe value.
  */
 export const UNSAFE_VALUES_OF_REGULAR_SETTINGS: readonly UnsafeRaftVariant[] = UNSAFE_RAFT_VARIANTS.filter(
   (variant) => !BREAKABLE_RULE_SETTINGS.some(({ key }) => key === variant.key),

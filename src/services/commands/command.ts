@@ -3,7 +3,7 @@ import { canEditRun } from '../actions/edit.ts'
 import { type DialogId, isPresenting, openDialog, toggleBlankScreen } from '../ui-state/ui-store.ts'
 import type { Shortcut } from './keys.ts'
 
-/** Identifies a row of the command table. Features supply the `dialog.` and `presentation.` rows. */
+/** The ID of a UI command. Feature modules register the `dialog.*` and `presentation.*` commands. */
 export type CommandId =
   | `time.${'play' | 'nextEvent' | 'previousEvent' | 'nextMainEvent' | 'previousMainEvent'}`
   | `time.${'slower' | 'faster' | 'start' | 'end'}`
@@ -14,36 +14,39 @@ export type CommandId =
   | `dialog.${NonNullable<DialogId>}`
   | `presentation.${'toggle' | 'next' | 'back' | 'goToStep' | 'blank'}`
 
-/** A user action that buttons, shortcuts, the key help and the speaker window share. */
+/** A user action, such as play or undo, defined once for its buttons, shortcuts and help entry. */
 export interface UiCommand {
   readonly id: CommandId
   readonly label: string
-  /** Buttons show the first one. */
+  /** The command's keyboard shortcuts. Buttons display the first one. */
   readonly keys?: readonly Shortcut[]
-  /** Its section in the key help. Without one it is not listed. */
+  /** The command's section in the keyboard help dialog. If omitted, the command is not listed. */
   readonly group?: 'Time' | 'Servers' | 'Stage' | 'Page' | 'Present mode'
-  /** Sorts the key help, ascending. Defaults to 0; ties keep the table's order. */
+  /** The command's ascending sort key in the keyboard help dialog. Defaults to 0. */
   readonly order?: number
-  /** Shown in the key help instead of `keys`. */
+  /** The shortcuts to list in the keyboard help dialog, if they differ from `keys`. */
   readonly helpKeys?: readonly Shortcut[]
-  /** Defaults to true. */
+  /** Whether the command can run now. If omitted, the command is always enabled. */
   readonly enabled?: (run: Run) => boolean
-  /** `shortcut` is set if a key triggered it. Without `run`, a command works only in views that bind it. */
+  /**
+   * Performs the command. `shortcut` is the key that triggered it, if any. If omitted, the command works only
+   * in views that supply a `CommandBinding` for it.
+   */
   readonly run?: (run: Run, shortcut?: Shortcut) => void
 }
 
-/** A view's own implementation of a command. It inherits the command's keys, but not its `enabled`. */
+/** A view's override of a UI command's handler. Inherits the command's `keys`, but not `enabled`. */
 export type CommandBinding = Pick<UiCommand, 'id' | 'keys' | 'enabled'> & Required<Pick<UiCommand, 'run'>>
 
-/** How a view adapts the command table. */
+/** A view's changes to the global UI commands: which it overrides, and which keep their shortcuts. */
 export interface CommandScope {
-  /** Tried in order, before the table. A binding for a command that is not in the table is ignored. */
+  /** The view's own command handlers, tried in order before the defaults. Unknown IDs are ignored. */
   readonly bindings?: readonly CommandBinding[]
-  /** Besides the bindings, only these commands keep their shortcuts. Defaults to all. */
+  /** The commands whose default shortcuts stay active; all if omitted. Does not affect `bindings`. */
   readonly only?: readonly CommandId[]
 }
 
-/** Returns the commands that a view implements, in order of precedence. An id can occur more than once. */
+/** Lists the UI commands available in a view: its overrides first, then the defaults. IDs can repeat. */
 export function resolveCommands(
   table: readonly UiCommand[],
   { bindings = [], only }: CommandScope,
@@ -71,7 +74,7 @@ export const createDialogCommand = (
   run: () => openDialog(dialog),
 })
 
-/** Connects a view to a presentation remote and to the speaker window while in present mode. */
+/** Returns a view's handlers for the next, back and blank-screen commands of presentation mode. */
 export function createPresenterBindings(next: () => void, back: () => void): CommandBinding[] {
   const enabled = () => isPresenting()
   return [

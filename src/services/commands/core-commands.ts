@@ -26,7 +26,7 @@ import type { UiCommand } from './command.ts'
 const inGroup = (group: NonNullable<UiCommand['group']>, commands: readonly UiCommand[]): UiCommand[] =>
   commands.map((command) => ({ ...command, group }))
 
-/** The rows of the command table that belong to no feature. */
+/** The built-in UI commands, such as play, crash and undo. Feature modules register the others. */
 export const CORE_COMMANDS: readonly UiCommand[] = [
   ...inGroup('Time', [
     { id: 'time.play', label: 'Play or pause', keys: ['Space'], run: togglePlayback },
@@ -149,7 +149,7 @@ export function stepMainEvent(run: Run, direction: 1 | -1): void {
   if (!moved) void seekToLandmark(run, 'notable', direction)
 }
 
-/** Whether Escape has a tool or a selection to close before it may leave the view. */
+/** Whether anything is selected, or a tool other than `select` is active. Escape clears these first. */
 export function hasToolOrSelection(run: Run): boolean {
   const { tool, selection } = run.state.getState()
   return tool !== 'select' || selection !== null

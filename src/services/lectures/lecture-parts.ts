@@ -12,7 +12,7 @@ export interface ResolvedLecturePart extends TourPartWithScenes {
   readonly minutes: number
 }
 
-/** A lesson takes longer with an audience than in self-study. */
+/** How many times longer a lesson takes with an audience than in self-study. */
 const PRESENTATION_TIME_FACTOR = 1.5
 const MINUTES_PER_STEP = 0.8
 

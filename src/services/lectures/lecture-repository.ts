@@ -1,22 +1,22 @@
 import { type Lecture, parseLectureFile, serializeLecture } from '../../core/scenario/lecture.ts'
 import { DocumentRepository } from '../persistence/repository.ts'
 
-/** Maps each page load that edited a lecture to a number that increases with every edit. */
+/** A lecture's version vector: maps the ID of each tab that edited it to the time of its last edit. */
 type VersionVector = Readonly<Record<string, number>>
 
 /** A lecture saved in this browser, with its version and undo history. */
 export interface SavedLecture {
   readonly id: string
-  /** When it was last changed, in ms since 1970. */
+  /** When the lecture was last changed, in ms since the Unix epoch. */
   readonly savedAt: number
   readonly lecture: Lecture
   readonly version: VersionVector
-  /** Stacks, with the next step last. */
+  /** The stack of patches that undo past edits. The last patch is applied first. */
   readonly undo: readonly LecturePatch[]
   readonly redo: readonly LecturePatch[]
 }
 
-/** A lecture as it is stored. Earlier versions of the program wrote none of the optional fields. */
+/** A lecture as stored in IndexedDB. Records from older app versions lack the optional fields. */
 export interface LectureRecord {
   readonly id: string
   readonly savedAt: number
@@ -47,7 +47,7 @@ export function fromLectureRecord(record: LectureRecord): SavedLecture | null {
   }
 }
 
-/** Whether `version` has seen every edit that `other` has. */
+/** Whether the version vector `version` includes every edit in `other`. */
 export const includesVersion = (version: VersionVector, other: VersionVector): boolean =>
   Object.entries(other).every(([writer, count]) => (version[writer] ?? 0) >= count)
 
@@ -70,11 +70,14 @@ export const lectureRepository = new DocumentRepository('whitewater-lectures', {
   supersedes: (record, other) => includesVersion(versionOf(record), versionOf(other)),
 })
 
-/** One undo or redo step: replaces `count` parts at `start` with those in `file`, and takes its name and description. */
+/**
+ * One undo or redo step for a lecture. Replaces `count` parts from index `start` with the parts in `file`,
+ * and copies the name and description from `file`.
+ */
 export interface LecturePatch {
   readonly start: number
   readonly count: number
-  /** A lecture file, so that a stored patch is validated like any other input. */
+  /** The replacement parts, name and description, in the lecture file format so they can be validated. */
   readonly file: string
 }
 
@@ -97,7 +100,7 @@ export function applyLecturePatch(lecture: Lecture, { start, count, file }: Lect
     : null
 }
 
-/** Reads a stored stack of patches. A missing or damaged one is empty. */
+/** Validates a stored undo or redo stack. Returns an empty stack if `value` is missing or malformed. */
 function parseLecturePatches(value: unknown): readonly LecturePatch[] {
   const isPatch = (patch: Partial<LecturePatch> | null) =>
     typeof patch?.file === 'string' && Number.isInteger(patch.start) && Number.isInteger(patch.count)

@@ -30,10 +30,10 @@ import {
 interface LecturesState {
   /** The saved lectures; `null` until loaded. */
   readonly all: readonly SavedLecture[] | null
-  /** Deleted since the page was loaded. Each can be restored. */
+  /** The lectures deleted since the page was loaded, kept so that they can be restored. */
   readonly deleted: readonly SavedLecture[]
   readonly unreadable: readonly UnreadableRecord[]
-  /** Storage has not responded yet, so `all` may be incomplete. */
+  /** Whether the lecture list may be incomplete because storage has not responded yet. */
   readonly isPartial: boolean
 }
 
@@ -46,12 +46,12 @@ export const lectureStore = createSafeStore<LecturesState>({
 })
 
 const MAX_UNDO_STEPS = 100
-/** Typing in one field is a single undo step until it pauses for this long. */
+/** The pause in typing after which further edits to a text field start a new undo step. */
 const TYPING_PAUSE_MS = 2000
 
 /** A random ID that identifies this tab's writes in a lecture's version vector. */
 const writerId = createRandomId()
-/** Lectures with edits that storage has not confirmed, each with the id that it takes in a conflict. */
+/** Maps the ID of each lecture with an unfinished save to the ID for its copy if the save conflicts. */
 const unconfirmed = new Map<string, string>()
 let lastEdit: { readonly result: SavedLecture; readonly field: string | null } | null = null
 
@@ -63,7 +63,9 @@ export async function loadSavedLectures(): Promise<void> {
   mergeStored(await lectureRepository.all(mergeStored))
 }
 
-/** Reads the lectures now and whenever another tab may have changed them. Returns a function that stops this. */
+/**
+ * Loads the saved lectures now and whenever another tab may have changed them. Returns a cleanup function.
+ */
 export function watchLectures(): () => void {
   const listening = new AbortController()
   const { signal } = listening
@@ -75,7 +77,10 @@ export function watchLectures(): () => void {
   return () => listening.abort()
 }
 
-/** A lecture that is open here stays open if another tab deletes it, and the next edit saves it again. */
+/**
+ * Merges stored lectures into `lectureStore`. Keeps unsaved edits, and keeps the lecture open in the editor
+ * even if another tab has deleted it.
+ */
 function mergeStored({ records, unreadable, isPartial }: RepositoryContents<LectureRecord>): void {
   const { all, deleted } = lectureStore.getState()
   const isRetained = ({ id }: SavedLecture) =>
@@ -100,7 +105,7 @@ export function addLecture(lecture: Lecture): string {
   return saveVersion({ id: createRandomId(), savedAt: 0, lecture, version: {}, undo: [], redo: [] }).id
 }
 
-/** Applies and saves an undoable change. Quick successive changes to the same text `field` are undone together. */
+/** Edits and saves a lecture. Quick successive edits to the same text `field` form one undo step. */
 export function updateLecture(id: string, change: Partial<Lecture>, field: string | null = null): void {
   const entry = lectureById(id)
   if (entry === undefined) return
@@ -124,7 +129,7 @@ export function undoOrRedoLecture(id: string, direction: 'undo' | 'redo'): void 
   const lecture = applyLecturePatch(entry.lecture, patch)
   if (lecture === null) return showToast('This step of the lecture’s history is damaged.', 'bad')
   const opposite = direction === 'undo' ? 'redo' : 'undo'
-  // An offer to put a part back may no longer apply.
+  // Dismiss any "Put it back" toast, whose action may no longer apply.
   if (uiStore.getState().toast?.tone === 'plain') setToast(null)
   saveVersion({
     ...entry,
@@ -134,7 +139,7 @@ export function undoOrRedoLecture(id: string, direction: 'undo' | 'redo'): void 
   })
 }
 
-/** Characters of the file size limit reserved for notes that are added later. */
+/** The number of characters of a lecture's file size limit that are reserved for speaker notes. */
 const RESERVED_TEXT_LENGTH = 2 * MAX_LECTURE_PARTS * MAX_LECTURE_NOTES_LENGTH
 
 /** Replaces the lecture part at `index`, or removes it if `part` is `null`. Undoable. */
@@ -182,7 +187,7 @@ export function removeLecture({ id }: SavedLecture): void {
   })
 }
 
-/** Restores a deleted lecture, including any edits from other tabs that this one had not seen. */
+/** Restores a deleted lecture, including any edits that other tabs made before the deletion. */
 export async function restoreLecture(entry: SavedLecture): Promise<void> {
   const { id } = entry
   lectureStore.setState(({ all, deleted }) => ({
@@ -208,7 +213,7 @@ const watchSave = createSaveWatcher(lectureRepository, (id) => {
   if (entry !== undefined) downloadLecture(entry.lecture)
 })
 
-/** Shows and saves `edited` as a new version, and returns that version. */
+/** Gives an edited lecture a new version, updates the store and starts saving. Returns the new entry. */
 function saveVersion(edited: SavedLecture): SavedLecture {
   const { id, version } = edited
   const savedAt = Math.max(Date.now(), edited.savedAt + 1)

@@ -17,7 +17,7 @@ export class IndexedDbStore {
   private readonly name: string
   private connection: Promise<IDBPDatabase> | null = null
   private readonly running = new Set<Abortable>()
-  /** Set while the page is in the back/forward cache; resolves when it is restored. */
+  /** Resolves when the page is restored from the back/forward cache; `null` while it is not cached. */
   private suspension: Promise<unknown> | null = null
 
   constructor(name: string) {
@@ -26,9 +26,9 @@ export class IndexedDbStore {
   }
 
   /**
-   * Runs `body` in one transaction and resolves to its result after the commit. `body` may run more than once, and must
-   * await only requests to `store`. Rejects if storage is absent, forbidden or full. If storage hangs, so does this: use
-   * `withTimeout` wherever the user is waiting.
+   * Runs `body` in one transaction and resolves to its result after the commit. `body` may run more than
+   * once, and must await only requests to `store`. Rejects if storage is absent, forbidden or full. Has no
+   * timeout: use `withTimeout` wherever the user is waiting.
    */
   async transact<M extends Mode, T>(mode: M, body: (store: ObjectStore<M>) => Promise<T>): Promise<T> {
     await this.suspension
@@ -89,7 +89,7 @@ function abort(transaction: Abortable): void {
   }
 }
 
-/** Storage that takes longer than this is reported as not responding. The request itself stays open. */
+/** How long to wait for browser storage before reporting it unresponsive. The request is not cancelled. */
 export const STORAGE_TIMEOUT_MS = 3000
 
 /** Settles like `promise`, or resolves to `onTimeout()` if that takes more than `ms`. Does not cancel `promise`. */

@@ -12,7 +12,7 @@ import { toScenarioFileName } from './names.ts'
 import type { UnreadableRecord } from './repository.ts'
 import { serializeScenarioCompact } from './scenario-repository.ts'
 
-/** Downloads the run's scenario without waiting for the worker, so that it also works after a crash. */
+/** Downloads the run's scenario as a file. Works even if the simulation worker has crashed. */
 export function downloadRecoveryFile(run: Run): void {
   const scenario = getCurrentScenario(run)
   downloadFile(toScenarioFileName(scenario.name), serializeScenarioCompact(scenario))

@@ -49,7 +49,10 @@ function withDefaultNotes(edits: EditHistory): EditHistory {
   return stops === scenario.stops ? edits : { ...edits, scenario: { ...scenario, stops } }
 }
 
-/** Skips a version that the next one only appends to, since validating the longer script covers it. */
+/**
+ * Returns the first validation failure among successive versions of a scenario, or `null`. Skips a version if
+ * the next one only extends its script.
+ */
 function findFirstInvalid(
   scenarios: readonly Scenario[],
 ): Extract<ScenarioValidationResult, { ok: false }> | null {

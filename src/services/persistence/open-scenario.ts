@@ -32,10 +32,10 @@ interface SaveState {
   /** The id to save under if another tab has made conflicting edits. */
   conflictCopyId: string
   link: string | null
-  /** The scenario before any edit: the first line of its journal. */
+  /** The scenario as it was opened, before any edit, serialized as one line of JSON. */
   opened: string
   savedAt: number
-  /** The journal at the last save; `null` before the first. */
+  /** The serialized edit history at the last save, or `null` if nothing has been saved yet. */
   savedJournal: string | null
 }
 
@@ -163,7 +163,10 @@ async function downloadSavedScenario(id: string): Promise<void> {
   if (read?.ok === true) downloadScenario(read.edits.scenario)
 }
 
-/** All saved scenarios except the open one. If storage is slow, the list is partial and `onLate` gets the full one. */
+/**
+ * Lists the saved scenarios except the open one. If storage is slow, resolves to a partial list and later
+ * passes the full one to `onLate`.
+ */
 export async function listOtherSavedScenarios(
   run: Run,
   onLate?: (contents: RepositoryContents<SavedScenario>) => void,

@@ -8,7 +8,7 @@ interface StoredRecord {
   readonly savedAt: number
 }
 
-/** What a repository needs to know about its kind of record. */
+/** The functions that a repository uses to validate its records and compare their versions. */
 interface Schema<T> {
   readonly isValid: (value: unknown) => value is T
   /** Whether `record` contains every edit of `other`, so that it can replace it. True for equal records. */
@@ -21,20 +21,20 @@ export interface UnreadableRecord {
   readonly entry?: unknown
 }
 
-/** Everything in a repository. */
+/** The result of listing a document repository: its valid records and its unreadable ones. */
 export interface RepositoryContents<T> {
-  /** Most recently saved first. */
+  /** The valid records, most recently saved first. */
   readonly records: readonly T[]
   readonly unreadable: readonly UnreadableRecord[]
-  /** The database has not responded yet, so only uncommitted records are listed. */
+  /** Whether IndexedDB timed out, so that only the records still waiting to be written are listed. */
   readonly isPartial: boolean
 }
 
-/** The outcome of a save. */
+/** The outcome of saving a document: the ID it was stored under, and any storage error. */
 export interface SaveResult {
-  /** Differs from the record's id if it conflicted with another tab's edits and was saved as a copy. */
+  /** The ID that the record was saved under. After a conflict with another tab, the ID of a new copy. */
   readonly id: string
-  /** Why the database rejected it; `null` on success. */
+  /** Why the database rejected the save, or `null` on success. */
   readonly problem: 'full' | 'forbidden' | null
 }
 
@@ -44,7 +44,7 @@ interface PendingWrite<T> {
   readonly copyId: string
 }
 
-/** How long a lookup waits for the database when the write-ahead log already has an answer. */
+/** How long a lookup waits for IndexedDB before using the record found in the write-ahead log. */
 const LOOKUP_TIMEOUT_MS = 500
 
 /**
@@ -60,7 +60,7 @@ export class DocumentRepository<T extends StoredRecord> {
   private readonly log = createSafeStorage(() => localStorage)
   private readonly prefix: string
   private readonly ownPrefix: string
-  /** The versions that `remove` deleted, by id. */
+  /** The records deleted by `remove`, by ID, kept so that `restore` can bring them back. */
   private readonly removed = new Map<string, { pending: PendingWrite<T>[]; stored: Promise<unknown> }>()
 
   constructor(name: string, schema: Schema<T>) {
@@ -81,8 +81,8 @@ export class DocumentRepository<T extends StoredRecord> {
   }
 
   /**
-   * Saves `record`, under `copyId` if it conflicts with the stored version. Stays pending while the database hangs.
-   * Pass `hasEdits: false` to skip the write-ahead log for an update that may be lost.
+   * Saves `record`, under `copyId` if it conflicts with the stored version. Has no timeout. Pass `hasEdits:
+   * false` to skip the write-ahead log when losing the update would be harmless.
    */
   save(record: T, copyId: string, { hasEdits = true } = {}): Promise<SaveResult> {
     const key = this.ownPrefix + record.id
@@ -103,7 +103,10 @@ export class DocumentRepository<T extends StoredRecord> {
     })
   }
 
-  /** The record with this id, or `null`. Stays pending while the database hangs, unless the log has it. */
+  /**
+   * Resolves to the record with this ID, or `null`. If IndexedDB hangs, uses the write-ahead log's copy, or
+   * keeps waiting if there is none.
+   */
   find(id: string): Promise<T | null> {
     return this.lookUp(
       () => this.database.transact('readonly', (store) => store.get(id)),
@@ -111,7 +114,7 @@ export class DocumentRepository<T extends StoredRecord> {
     )
   }
 
-  /** The most recently saved record, or `null`. Waits like `find`. */
+  /** Resolves to the most recently saved record, or `null` if there is none. */
   latest(): Promise<T | null> {
     const read = () =>
       this.database.transact('readonly', async (store) => {
@@ -145,7 +148,7 @@ export class DocumentRepository<T extends StoredRecord> {
     }
   }
 
-  /** Restores what `remove` actually deleted, which may be newer than what this tab had read. */
+  /** Undoes `remove`, restoring the record as it was when deleted, including other tabs' edits. */
   async restore(id: string): Promise<SaveResult> {
     const { pending = [], stored } = this.removed.get(id) ?? {}
     this.removed.delete(id)
@@ -156,7 +159,7 @@ export class DocumentRepository<T extends StoredRecord> {
     return (await Promise.all(saves))[0] ?? { id, problem: null }
   }
 
-  /** Stores an unreadable entry as it is. False if the database rejects it. */
+  /** Stores a record that failed validation, for manual recovery. Resolves to whether the write succeeded. */
   storeUnreadable(entry: UnreadableRecord): Promise<boolean> {
     return this.database
       .transact('readwrite', (store) => store.put(entry))
@@ -166,7 +169,7 @@ export class DocumentRepository<T extends StoredRecord> {
       )
   }
 
-  /** Idempotent, because several tabs may replay the same write. */
+  /** Writes `record` to IndexedDB, under `copyId` on a conflict. Idempotent, so any tab may replay it. */
   private async commit(record: T, copyId: string): Promise<SaveResult> {
     const { isValid, supersedes } = this.schema
     try {
@@ -217,7 +220,7 @@ export class DocumentRepository<T extends StoredRecord> {
     return { records: [...records.values()].sort((a, b) => b.savedAt - a.savedAt), unreadable }
   }
 
-  /** Transactions run in order, so a read that follows sees these writes. */
+  /** Starts committing the write-ahead log to IndexedDB. Any read started afterward sees those writes. */
   private replayLog(): void {
     for (const { record, copyId } of this.pending()) void this.commit(record, copyId)
   }

@@ -9,8 +9,8 @@ const WARNINGS = {
 }
 
 /**
- * Returns a function that watches saves to `repository`. When one fails or hangs, it offers a file instead (once per
- * document, until a save succeeds), and has the browser ask before the page is closed with unsaved edits.
+ * Returns a function that awaits a save to `repository`. If the save fails or hangs, a toast offers to
+ * download the document (once, until a save succeeds), and closing the page requires confirmation.
  */
 export function createSaveWatcher(
   repository: { readonly hasUnsaved: boolean },
@@ -35,7 +35,7 @@ export function createSaveWatcher(
   }
 }
 
-/** Passes on the result of `DocumentRepository.remove`, and warns if the deletion fails or hangs. */
+/** Awaits the deletion of a document and returns its result. Shows a toast if it fails or hangs. */
 export async function warnIfDeletionFails(deleting: Promise<boolean>): Promise<boolean> {
   await withTimeout(deleting, STORAGE_TIMEOUT_MS, () =>
     showToast('This browser’s storage is not responding, so what you deleted may still be saved.', 'bad'),

@@ -12,17 +12,17 @@ export interface SavedScenario {
   readonly id: string
   readonly name: string
   readonly servers: number
-  /** The number of interventions. */
+  /** The number of interventions in the scenario's script. */
   readonly acts: number
-  /** When it was last saved, in ms since 1970. */
+  /** When the scenario was last saved, in ms since the Unix epoch. */
   readonly savedAt: number
-  /** The URL fragment it was opened from, if any. */
+  /** The URL fragment that the scenario was opened from, if any. */
   readonly link: string | null
-  /** The user switched to another scenario, so the next visit does not resume this one. */
+  /** Whether the user switched to another scenario. If so, the next visit does not reopen this one. */
   readonly left: boolean
   /** The position, selection and speed to restore. */
   readonly view: ScenarioViewState
-  /** See `serializeEditJournal`. */
+  /** The original scenario and its edit history, as JSON lines (see `serializeEditJournal`). */
   readonly journal: string
 }
 

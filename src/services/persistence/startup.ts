@@ -65,7 +65,7 @@ function parseEntries(text: string): readonly unknown[] {
   }
 }
 
-/** A legacy entry holds a scenario file, which is also a valid journal with no edits. */
+/** Converts an old localStorage entry to an unvalidated `SavedScenario`, or `null` if parsing fails. */
 function convertLegacyEntry(entry: unknown, left: boolean): unknown {
   const { file, ...rest } = (entry ?? {}) as Record<string, unknown>
   try {

@@ -9,7 +9,7 @@ import { getScenarioLink } from '../routing/routes.ts'
 import { createSafeStorage } from '../storage/safe-storage.ts'
 import { isSavedScenario, type SavedScenario } from './scenario-repository.ts'
 
-/** The scenario, edited or not, at an entry of this tab's browser history. It is stored for Back and reload. */
+/** A scenario and its playback state, kept in sessionStorage so that Back or a reload can restore them. */
 export interface TabScenario extends SavedScenario {
   readonly edited: boolean
   readonly playing: boolean
@@ -23,7 +23,7 @@ const PRESENTING_KEY = `${PREFIX}presenting`
 /** The sessionStorage key for the second run of a what-if comparison. */
 export const COMPARISON_STORAGE_KEY = `${PREFIX}beside`
 
-/** The scenarios that have had a history entry since the page loaded. */
+/** The IDs of the scenarios that have had a browser history entry since the page loaded. */
 const idsInHistory = new Set<string>()
 
 /**
@@ -50,11 +50,11 @@ export function pushScenarioHistoryEntry(id: string, fragment: string | null): v
   else writeHistoryEntry('push', id, fragment ?? currentPageFragment())
 }
 
-/** Returns the current fragment if it names a page, or an empty string if it is a scenario link. */
+/** Returns the current URL fragment, or an empty string if the fragment is a link to a scenario. */
 export const currentPageFragment = (): string =>
   getScenarioLink(currentRoute()) === null ? currentFragment() : ''
 
-/** Saves a scenario to sessionStorage, if Back or a reload can lead to it. */
+/** Saves a scenario to sessionStorage for Back and reload, unless it has no browser history entry. */
 export function saveTabScenario(scenario: TabScenario): void {
   if (idsInHistory.has(scenario.id)) safeSessionStorage.set(PREFIX + scenario.id, JSON.stringify(scenario))
 }
@@ -72,7 +72,7 @@ export function loadTabScenario(id: string): TabScenario | null {
 /** Removes a scenario from sessionStorage, so that Back cannot restore it. */
 export const removeTabScenario = (id: string): void => safeSessionStorage.remove(PREFIX + id)
 
-/** Makes present mode survive a reload, which many presentation remotes can trigger with one button. */
+/** Records in sessionStorage whether presentation mode is on, so that the mode survives a reload. */
 export function savePresentingFlag(presenting: boolean): void {
   if (presenting) safeSessionStorage.set(PRESENTING_KEY, 'yes')
   else safeSessionStorage.remove(PRESENTING_KEY)

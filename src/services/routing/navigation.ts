@@ -1,10 +1,10 @@
 // The only module that reads or writes the URL fragment and the session history.
 import { parseRoute, type Route } from './routes.ts'
 
-/** An arrival at a history entry: by loading the page, following a link, editing the URL, or Back and Forward. */
+/** One browser navigation: a page load, a followed link, an edited URL, or Back or Forward. */
 export interface RouteNavigation {
   readonly route: Route
-  /** The scenario that was open at this entry, or null if the entry is new. */
+  /** The ID of the scenario recorded in the browser history entry, or null if the entry is new. */
   readonly scenarioId: string | null
   /** Aborted by the next navigation and by `cancelNavigation`. Check it after every `await`. */
   readonly signal: AbortSignal
@@ -28,7 +28,7 @@ export function getHistoryEntryScenarioId(): string | null {
   return typeof id === 'string' ? id : null
 }
 
-/** Describes the current history entry. Its signal is not yet aborted. */
+/** Returns the route, scenario ID and abort signal of the current browser history entry. */
 export const currentNavigation = (): RouteNavigation => ({
   route: currentRoute(),
   scenarioId: getHistoryEntryScenarioId(),
@@ -78,7 +78,7 @@ export function replaceFragment(fragment: string): void {
   lastFragment = currentFragment()
 }
 
-/** Records the open scenario in a new or the current history entry. This is not a navigation. */
+/** Pushes or replaces a browser history entry for a scenario, without notifying navigation listeners. */
 export function writeHistoryEntry(mode: 'push' | 'replace', scenarioId: string, fragment: string): void {
   history[`${mode}State`]({ whitewater: scenarioId }, '', location.pathname + location.search + fragment)
   lastFragment = currentFragment()

@@ -27,13 +27,13 @@ export type Route =
   | { readonly kind: 'trace' }
   /** The landing page of a QR code that leads to the fragment `to`. */
   | { readonly kind: 'join'; readonly to: string }
-  /** The printable version of the fragment `of`. */
+  /** A printable handout of the lesson, lecture or scenario at the URL fragment `of`. */
   | { readonly kind: 'handout'; readonly of: string }
 
-/** The routes of the given kinds. */
+/** Narrows the `Route` union to the given kinds. */
 export type RouteOf<Kind extends Route['kind']> = Extract<Route, { kind: Kind }>
 
-/** The first matching pattern wins, and its capture groups are passed to the function. */
+/** URL fragment patterns, each with a function from its capture groups to a route. The first match wins. */
 const ROUTES: readonly (readonly [RegExp, (...groups: (string | undefined)[]) => Route])[] = [
   [/^#\/learn$/, () => ({ kind: 'course', part: 'lessons' })],
   [/^#\/learn\/challenges(?:\/\d{1,2})?$/, () => ({ kind: 'course', part: 'challenges' })],
@@ -96,7 +96,7 @@ const parseStepNumber = (digits = '1'): number => Math.max(1, Number(digits))
 const withStepNumber = (fragment: string, stepNumber: number): string =>
   stepNumber === 1 ? fragment : `${fragment}/${stepNumber}`
 
-/** Encoded scenarios are the only fragments without a leading slash. */
+/** Converts the path after `#/join/` or `#/handout/` to a URL fragment. Encoded scenarios get no slash. */
 const nestedFragment = (path = ''): string => (/^w\d/.test(path) ? `#${path}` : `#/${path}`)
 const nestedPath = (fragment: string): string => fragment.replace(/^#\/?/, '')
 

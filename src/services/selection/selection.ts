@@ -14,7 +14,7 @@ export function getSelectedServerId(run: Run): ServerId | null {
   return selection?.kind === 'server' ? selection.server : null
 }
 
-/** Replaces the selection without opening its panel; null clears it. */
+/** Selects a server or message without opening its side panel; `null` clears the selection. */
 export function setSelection(run: Run, selection: ScenarioSelection | null): void {
   run.state.setState({ selection })
 }
@@ -25,8 +25,8 @@ export function selectServer(run: Run, id: number | null): void {
 }
 
 /**
- * Selects a server or message and opens its panel. With the `point` tool, toggles its highlight in the
- * current tour step instead.
+ * Selects a server or message and opens its side panel. If the tour editor's `point` tool is active, instead
+ * toggles whether the current tour step highlights that server or message.
  */
 export function selectAndInspect(run: Run, selection: ScenarioSelection): void {
   if (run.state.getState().tool === 'point') return toggleStepHighlight(run, selection)
@@ -35,8 +35,8 @@ export function selectAndInspect(run: Run, selection: ScenarioSelection): void {
 }
 
 /**
- * Activates a tool, or deactivates it if it is already active. If a server is selected, `crash` and `timeout`
- * apply to it immediately instead.
+ * Activates or deactivates a pointer tool of the cluster diagram. If a server is selected, the `crash` and
+ * `timeout` tools are applied to that server immediately instead.
  */
 export function toggleStageTool(run: Run, tool: StageTool): void {
   const { frame, tool: current } = run.state.getState()

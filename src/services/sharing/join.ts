@@ -13,8 +13,8 @@ export interface JoinTarget {
   /** The URL fragment of a lesson step, a library scenario or an encoded scenario. */
   readonly to: string
   /**
-   * The fragment of the library scenario that this one was derived from; `null` if there is none or `to` is
-   * already short.
+   * The URL fragment of the unedited library scenario, as a shorter alternative to `to`. `null` if there is
+   * none or `to` is already short.
    */
   readonly original: string | null
 }
@@ -39,12 +39,12 @@ export async function getJoinTargetForRun(run: Run): Promise<JoinTarget> {
   return { to: await encodeScenarioLink(scenario, null), original: findOriginalLibraryUrlFragment(scenario) }
 }
 
-/** A longer fragment makes the QR code too dense to scan from the back of a room. */
+/** The maximum length of a lecture's URL fragment in a QR code that must scan from across a room. */
 const MAX_LECTURE_FRAGMENT_LENGTH = 400
 
 /**
- * Links to the current step of the lecture, or of just the current part if the lecture is too long for a QR
- * code.
+ * Returns the URL fragment of a lecture's current step. If the encoded lecture is too long for a QR code, the
+ * fragment opens only the current lesson or scenario.
  */
 async function lectureStepFragment(run: Run, lectureRef: string, stepNumber: number): Promise<string> {
   const lecture = await findLecture(lectureRef)

@@ -40,10 +40,7 @@ export async function findLibraryUrlFragment(scenario: Scenario): Promise<string
   )
 }
 
-/**
- * Returns the URL fragment of the library scenario with the same name as this possibly modified one, or
- * `null` if there is none.
- */
+/** Returns the URL fragment of the built-in scenario with the same name, or `null` if there is none. */
 export function findOriginalLibraryUrlFragment({ name }: Scenario): string | null {
   const found = SCENARIO_LIBRARY.find((entry) => entry.scenario.name === name)
   return found === undefined ? null : scenarioUrlFragment(found.id)

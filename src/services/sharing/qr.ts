@@ -3,16 +3,16 @@ import { encode } from 'uqr'
 /** A QR code as SVG path data, in which each module (square) is one unit wide. */
 export interface QrCode {
   readonly path: string
-  /** The width in modules, including the quiet zone. */
+  /** The QR code's width in modules (squares), including the blank margin. */
   readonly width: number
 }
 
 const MARGIN = 4
-/** The capacity of the largest QR code. */
+/** The capacity of the largest QR code, in ASCII characters. */
 const MAX_TEXT_LENGTH = 2953
 /**
- * From eight screen heights away, a phone camera at 2× zoom sees the code at about 300 pixels, and needs
- * three per module. This width holds 644 characters.
+ * The width, in modules, of the largest QR code that can be scanned across a room (644 characters). From
+ * eight screen heights away, a phone at 2× zoom sees about 300 pixels, and needs three per module.
  */
 const MAX_PROJECTED_WIDTH = 85 + 2 * MARGIN
 
@@ -32,7 +32,7 @@ export function createQrCode(text: string): QrCode | null {
   return { path: rows.flat().join(''), width: size }
 }
 
-/** Merges adjacent dark modules, so that they render without seams. */
+/** Returns the spans of adjacent dark squares in a QR code row, so that each is drawn without seams. */
 function findDarkRuns(row: readonly boolean[]): [start: number, length: number][] {
   const found: [number, number][] = []
   row.forEach((isDark, x) => {

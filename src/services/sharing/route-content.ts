@@ -13,7 +13,7 @@ import type { TourPartWithScenes } from '../tour/tour.ts'
 import { loadLinkedScenario } from './library-links.ts'
 
 interface TourContent {
-  /** The parts that have at least one step. */
+  /** The sections of the lesson or lecture, omitting those without tour steps. */
   readonly parts: readonly TourPartWithScenes[]
   /** The 1-based step that the route names. It may exceed `stepCount`. */
   readonly stepNumber: number
@@ -28,12 +28,12 @@ export type RouteContent =
   | ({ readonly kind: 'lecture'; readonly lecture: Lecture } & TourContent)
   | { readonly kind: 'scenario'; readonly scenario: Scenario; readonly link: ScenarioLink }
 
-/** Loaded on demand, because it includes every lesson and library scenario. */
+/** Imports the lecture-parts module on demand, because it bundles every lesson and library scenario. */
 const importLectureParts = () => import('../lectures/lecture-parts.ts')
 
 /**
- * Loads what a route names without opening it. Resolves to an error message for the user if it names nothing, or
- * something unknown or damaged. Rejects if the lessons cannot be downloaded.
+ * Loads the lesson, lecture or scenario for a route, without opening it. Resolves to an error message for the
+ * user if the content is missing or damaged. Rejects if the lessons cannot be downloaded.
  */
 export async function loadRouteContent(route: Route): Promise<RouteContent | string> {
   if (route.kind === 'lesson') {

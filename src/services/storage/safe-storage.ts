@@ -1,7 +1,7 @@
 /** A string key-value store over Web Storage whose methods never throw. */
 export interface SafeStorage {
   get(key: string): string | null
-  /** Returns false if the value could only be kept in memory. */
+  /** Stores `value` under `key`. Returns false if it could only be kept in memory. */
   set(key: string, value: string): boolean
   remove(key: string): void
   keys(): string[]
@@ -34,7 +34,7 @@ export function createSafeStorage(
   }
 }
 
-/** Merely accessing `localStorage` throws if it is blocked. */
+/** Returns `use()`, or `otherwise` if it throws, as any access to blocked storage does. */
 function attempt<T>(use: () => T, otherwise: T): T {
   try {
     return use()

@@ -27,8 +27,8 @@ export function clearTourAnswer(run: Run): void {
 }
 
 /**
- * Reveals the answer. A `winners` question simulates the elections first, and a `what if` question starts a
- * comparison.
+ * Reveals the answer to the current tour question. A `winners` question first simulates an election for each
+ * server; a `what if` question opens a side-by-side comparison.
  */
 async function revealAnswer(run: Run): Promise<void> {
   const tour = getTourStore(run)

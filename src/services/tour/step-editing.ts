@@ -131,7 +131,8 @@ export const TOUR_QUESTION_TEMPLATES: Readonly<
 }
 
 /**
- * Uses an explicit `skip`, so that the position stays put if an intervention is later added at the same time.
+ * Returns the playback position: the time, and how many events at that time have already run. The explicit
+ * count keeps a tour step in place if an intervention is later added at the same time.
  */
 function currentPosition({ player, state }: Run): { readonly at: Micros; readonly skip: number } {
   const { frame } = state.getState()

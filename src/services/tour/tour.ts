@@ -16,26 +16,26 @@ export interface Tour {
   readonly scenes: readonly Scenario[]
   readonly entries: readonly TourEntry[]
   /**
-   * The loaded scene's index and scenario, or null if none is loaded. `scenario` is compared by
-   * identity with the run's scenario to detect edits.
+   * The loaded scenario and its index in `scenes`, or null if none is loaded. If the run holds a different
+   * scenario object, the user has edited it.
    */
   readonly opened: { readonly scene: number; readonly scenario: Scenario } | null
-  /** The index of the current or approaching entry; −1 if no tour is active. */
+  /** The index in `entries` of the step being shown or played toward; −1 if no tour is active. */
   readonly index: number
   readonly isAnimating: boolean
-  /** The tour has jumped to a step whose frame is not displayed yet. */
+  /** Whether the tour has jumped to a step whose frame is not displayed yet. */
   readonly isSeeking: boolean
   /** The user's answer at this step: server ids, an option index or a number. */
   readonly chosen: readonly number[]
-  /** The answer has been shown. */
+  /** Whether the answer to the current step's question has been revealed. */
   readonly isAnswered: boolean
-  /** The simulated election results for a `winners` question; `null` until revealed. */
+  /** Each server's simulated election result for a "who can win?" question; `null` until revealed. */
   readonly candidacies: readonly ElectionForecast[] | null
-  /** The user has advanced past the last step. */
+  /** Whether the user has advanced past the tour's last step. */
   readonly isOver: boolean
 }
 
-/** A step, with the scene index and the tour part that it belongs to. */
+/** A tour step, with the index of its scenario in `Tour.scenes` and the tour section that contains it. */
 interface TourEntry {
   readonly scene: number
   readonly part: TourPart
@@ -69,8 +69,8 @@ const NO_TOUR: Tour = {
 }
 
 /**
- * Returns the tour store of a run. Opening a scenario starts its tour, and an edit that removes all steps
- * ends it. In present mode, an edit suspends the tour and starts playback instead.
+ * Returns the store that holds a run's tour state. The store follows the run: opening a scenario starts its
+ * tour, deleting every step ends the tour, and an edit while presenting suspends the tour.
  */
 export const getTourStore = memoizePerRun((run) => {
   const tour = createStore<Tour>()(() => createScenarioTour(run.state.getState().scenario))
@@ -104,8 +104,8 @@ export const getTourStore = memoizePerRun((run) => {
 const singleScene = (scenario: Scenario) => ({ scenes: [scenario], opened: { scene: 0, scenario } })
 
 /**
- * Creates a scenario's own tour, at the step for `position`. If several match, prefers the first from
- * `minIndex` on.
+ * Builds the tour state for a scenario's steps, starting at the step at or before `position`. If several
+ * steps share that position, prefers the first whose index is at least `minIndex`.
  */
 function createScenarioTour(scenario: Scenario, minIndex = 0, position: TimePosition = scenario.view): Tour {
   const { name, stops } = scenario
@@ -290,7 +290,10 @@ function openScene(run: Run, { scene }: TourEntry, position: Pick<TourStep, 'at'
   return run.open(scenario)
 }
 
-/** Opens another scene at the current time, or just before the two histories diverge if that is earlier. */
+/**
+ * Opens the scenario of a tour entry at the current playback time or, if earlier, just before it diverges
+ * from the open scenario.
+ */
 function transitionToScene(run: Run, entry: TourEntry): Promise<void> {
   const { scenario } = run.state.getState()
   const next = getTourStore(run).getState().scenes[entry.scene] ?? scenario
@@ -338,7 +341,7 @@ export const finishTour = (run: Run): void => getTourStore(run).setState({ isOve
 const isPresenterExperiment = (state: RunState, before: RunState): boolean =>
   isPresenting() && isEdit(state, before)
 
-/** Distinguishes editing a scenario from opening another one. */
+/** Whether a run state change was an edit, undo or redo, rather than the opening of another scenario. */
 const isEdit = ({ undoable, redoable }: RunState, before: RunState): boolean =>
   [undoable, redoable].some((edits) => edits.at(-1)?.scenario === before.scenario)
 

@@ -9,18 +9,15 @@ export const isGuaranteeViolatedAt = ({ end, safety, events }: Frame): boolean =
   end !== null || safety.stops.includes(events - 1)
 
 /**
- * Whether `frame` has a violation or run end to show. Violations of properties that are not guaranteed are
- * hidden before a tour's last step, where they would distract.
+ * Whether the UI should report a safety violation or halt in `frame`. A violation that the settings permit,
+ * such as a stale read, is hidden until the tour's last step.
  */
 export function shouldShowViolation(frame: Frame, { entries }: Pick<Tour, 'entries'>): boolean {
   if (frame.violation === null && frame.end === null) return false
   return isGuaranteeViolatedAt(frame) || frame.time >= (entries.at(-1)?.step.at ?? 0)
 }
 
-/**
- * Returns the latest `RuleBroken` fact before a frame, which records an unsafe setting taking effect, or
- * `null` if there is none.
- */
+/** Returns the latest record, up to the given frame, of an unsafe setting breaking a Raft rule, or `null`. */
 export const findLastBrokenRuleFact = (run: Run, { events }: Frame): FactRecord | null =>
   run.records.facts.findLast(({ event, fact }) => event < events && fact.kind === 'RuleBroken') ?? null
 
@@ -43,8 +40,8 @@ const isBefore = (frame: Frame, last: Frame | null): last is Frame =>
   last !== null && last.epoch === frame.epoch && frame.events < last.events
 
 /**
- * Returns the frames whose violations should be shown: `frame` itself if it has one, and a later one that the
- * user has rewound from.
+ * Returns up to two frames whose safety violations should be shown: `frame`, if it has one, and a later frame
+ * with a violation that the user saw before seeking backward.
  */
 export function listViolationFrames(run: Run, frame: Frame): readonly Frame[] {
   const { frame: last } = getLastViolation(run)

@@ -29,7 +29,7 @@ export function installGlobalErrorHandlers(run: Run): void {
   addEventListener('unhandledrejection', ({ reason }) => notifyIfOwnError(run, reason))
 }
 
-/** Ignores errors from the browser and its extensions. */
+/** Shows an error toast if `error` came from this app's code, not from the browser or an extension. */
 function notifyIfOwnError(run: Run, error: unknown): void {
   const baseUrl = new URL('.', document.baseURI).href
   if (error instanceof Error && error.stack?.includes(baseUrl)) notifyUnexpectedError(run, error)

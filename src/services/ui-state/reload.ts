@@ -1,10 +1,7 @@
-/** A browser postpones activation while the old service worker still has requests in flight. */
+/** How long to wait for an updated service worker to activate before reloading anyway. */
 const ACTIVATION_TIMEOUT_MS = 10_000
 
-/**
- * Reloads this tab, and no other, into the newest installed version. A plain reload would leave an updated service
- * worker waiting and bring back the same version.
- */
+/** Activates any waiting service worker update, then reloads this tab to run the newest app version. */
 export function reloadPage(): void {
   const reload = () => location.reload()
   // It rejects where service workers are unavailable, as in a sandboxed frame or a file on disk.

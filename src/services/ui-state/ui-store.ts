@@ -19,36 +19,36 @@ export type SidePanelId = 'trace' | 'happened' | 'next' | 'ask' | 'server' | 'me
 export type DialogId =
   'ask' | 'scenarios' | 'settings' | 'rules' | 'share' | 'picture' | 'join' | 'keys' | 'find' | 'stops' | null
 
-/** Describes a second run, shown beside the main run on the same clock. */
+/** The options for a comparison, in which a second simulation plays in sync beside the main one. */
 export interface ComparisonOptions {
-  /** Applied to the second run at the current time. */
+  /** An intervention to apply only to the comparison's second run, at the current playback time. */
   readonly act?: Intervention
-  /** The second run's scenario. Defaults to the main run's. */
+  /** The scenario of the comparison's second run. Defaults to the main run's scenario. */
   readonly scenario?: Scenario
-  /** Defaults to a description of the difference. */
+  /** The comparison's title. Defaults to a description of how the two runs differ. */
   readonly title?: string
-  /** Starts playback immediately. */
+  /** Whether playback starts as soon as the comparison opens. */
   readonly plays?: boolean
-  /** Plays to this time, then pauses. */
+  /** The simulated time to which the comparison plays before pausing. */
   readonly until?: Micros
-  /** The second run's state from before a reload. */
+  /** The saved state of the comparison's second run, to restore after a page reload. */
   readonly before?: {
     /** The second run's initial scenario, serialized as one line of JSON. */
     readonly opened: string
     readonly edits: EditHistory
-    /** Where the comparison started. */
+    /** The playback position and view at which the comparison started. */
     readonly begun: ScenarioViewState
   }
 }
 
-/** How the current route is displayed. Every combination of the two fields is valid. */
+/** The page's display mode: whether it is presenting and, independently, whether it compares two runs. */
 interface UiMode {
-  /** `blank` is a presentation whose screen is temporarily black. */
+  /** Whether presentation mode is off (`normal`), on, or on with the screen blacked out (`blank`). */
   readonly display: 'normal' | 'presenting' | 'blank'
   readonly comparison: ComparisonOptions | null
 }
 
-/** UI state that is independent of any run. Invariant: `mode` allows `dialog`. */
+/** The UI state shared by all runs: display mode, side panel tab, open dialog and toast. */
 export interface UiState {
   readonly mode: UiMode
   readonly panel: SidePanelId
@@ -81,7 +81,7 @@ export const isScreenBlank = ({ mode } = uiStore.getState()): boolean => mode.di
  */
 export const activeComparison = ({ mode } = uiStore.getState()): ComparisonOptions | null => mode.comparison
 
-/** All other dialogs would replace, share or edit the main scenario, which a comparison holds fixed. */
+/** The dialogs allowed while two runs are compared. The others would change or share the main scenario. */
 const COMPARISON_DIALOGS: readonly DialogId[] = [null, 'settings', 'rules', 'picture', 'keys']
 
 const allowsDialog = ({ comparison }: UiMode, dialog: DialogId): boolean =>
@@ -107,13 +107,13 @@ export function toggleBlankScreen(): void {
   if (isPresenting()) changeMode({ display: isScreenBlank() ? 'presenting' : 'blank' })
 }
 
-/** Shows a second run, and closes any dialog that a comparison does not allow. */
+/** Opens a side-by-side comparison of two runs, and closes any dialog that is unavailable during it. */
 export const startComparison = (comparison: ComparisonOptions): void => changeMode({ comparison })
 
 /** Closes the side-by-side comparison and returns to a single run. */
 export const endComparison = (): void => changeMode({ comparison: null })
 
-/** Replaces the open dialog. If the mode does not allow the new one, a toast explains why. */
+/** Opens a dialog in place of the current one. Shows a toast instead if an active comparison forbids it. */
 export function openDialog(dialog: DialogId): void {
   if (allowsDialog(store.getState().mode, dialog)) store.setState({ dialog })
   else showToast('First keep one of the two, or close them.')

@@ -31,13 +31,13 @@ const USAGE = `Usage: npm run bench -- [SECTION…] [--baseline FOLDER]
 Exits with status 1 if a budget is missed. Relative budgets are checked only with a baseline.`
 
 const EVENT_COUNT = 1_000_000
-/** Five servers and a client that sends 20 commands per second. */
+/** The normal-load benchmark scenario: five servers and a client that sends 20 commands per second. */
 const STEADY: Scenario = {
   ...DEFAULT_SCENARIO,
   seed: 7,
   settings: { ...BASIC_CLUSTER_SETTINGS, clientRate: 20 },
 }
-/** Nine servers with about 200 messages in flight. */
+/** The heavy-load benchmark scenario: nine servers with about 200 messages in flight. */
 const CROWDED: Scenario = {
   ...STEADY,
   servers: 9,
@@ -55,7 +55,7 @@ const CROWDED: Scenario = {
 
 interface Checkout {
   readonly folder: string
-  /** Where its `dist` folder is served. */
+  /** The URL at which the checkout's `dist` folder is served. */
   readonly url: string
   close(): Promise<void>
 }
@@ -198,7 +198,10 @@ async function serve(folder: string): Promise<Checkout> {
   return { folder, url: server.resolvedUrls?.local[0] ?? '', close: () => server.close() }
 }
 
-/** Returns each checkout's median. They take turns, so that a change in the machine's load affects both alike. */
+/**
+ * Measures each checkout `rounds` times and returns the medians. Alternates between them to even out machine
+ * load.
+ */
 async function alternate(
   rounds: number,
   measure: (checkout: Checkout) => Promise<number>,

@@ -7,7 +7,7 @@ const WARM_UP_MS = 1000
 const SAMPLE_MS = 4000
 const MEMORY_SECONDS = 45
 
-/** Runs `measure` in a new browser profile, and closes it afterwards. */
+/** Runs `measure` on a page in a new browser profile, then closes the page. */
 export async function withFreshPage<T>(browser: Browser, measure: (page: Page) => Promise<T>): Promise<T> {
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, serviceWorkers: 'block' })
   try {
@@ -70,7 +70,10 @@ export async function measureFrameRate(page: Page, throttling: number): Promise<
   }, SAMPLE_MS)
 }
 
-/** Animation frames that the page and its workers request in a second. Headless tabs never hide, so that is emulated. */
+/**
+ * Pauses playback or emulates a hidden tab, then counts the animation frames requested in one second, workers
+ * included.
+ */
 export async function countIdleFrameRequests(page: Page, state: 'paused' | 'hidden'): Promise<number> {
   if (state === 'paused') await page.getByRole('button', { name: 'Pause', exact: true }).click()
   else await page.evaluate(() => void Object.defineProperty(document, 'hidden', { value: true }))

@@ -7,7 +7,7 @@ import { Blob, Face, Font, Variation } from 'harfbuzzjs'
 
 const CHARACTERS = `${Array.from({ length: 94 }, (_, i) => String.fromCharCode(33 + i)).join('')}←→↑↓§✓✗–—‘’“”×·…▲●≥≤≠µ±∞−`
 
-/** Other weights use the nearest of these faces. */
+/** The font faces whose outlines are extracted. Text in any other weight uses the nearest one. */
 const FACES = [
   { name: 'Inter 500', files: ['inter'], weight: 500 },
   { name: 'Inter 650', files: ['inter'], weight: 650 },
@@ -15,7 +15,7 @@ const FACES = [
   { name: 'JetBrains Mono 700', files: ['jetbrains-mono', 'jetbrains-mono-arrows'], weight: 700 },
 ]
 
-/** Precise enough for print after rounding to integers. */
+/** The coordinate scale of the glyph outlines, fine enough for print after rounding to integers. */
 const UNITS_PER_EM = 1000
 
 const fonts = new URL('../../ui/fonts/', import.meta.url)

@@ -24,7 +24,10 @@ for (const edge of imports) {
 checkWorkers()
 checkCycles()
 
-/** WebKit evaluates a worker's entry file again when a chunk imports it, so a worker must be a single file. */
+/**
+ * Reports dynamic imports in worker code. A worker must be one file: WebKit reruns its entry when a chunk
+ * imports it.
+ */
 function checkWorkers() {
   const reachable = new Set(files.filter((path) => WORKER_CODE.test(path)))
   for (const file of reachable)
@@ -55,8 +58,9 @@ function checkCycles() {
 }
 
 /**
- * Returns the node that stands for `file` in an import to or from `other`. Within one folder it is the file itself.
- * Otherwise it is a child of their closest common folder `a`: the subfolder `a/b`, or `a/*` for the files of `a`.
+ * Returns the dependency graph node for `file` in an import to or from `other`. If both are in one folder,
+ * that is the file itself. Otherwise, with `a` as their closest common folder, it is the subfolder `a/b` that
+ * contains `file`, or `a/*` if `file` is directly in `a`.
  * @param {string} file
  * @param {string} other
  */
@@ -67,7 +71,10 @@ function graphNode(file, other) {
   return parts.slice(0, depth + 1).join('/')
 }
 
-/** @param {string} from */
+/**
+ * Returns the imports and named re-exports of a source file.
+ * @param {string} from The file's path, relative to `src`.
+ */
 function parseImports(from) {
   /** @type {Import[]} */
   const found = []
@@ -87,6 +94,7 @@ function parseImports(from) {
 }
 
 /**
+ * Prints a broken import rule with the offending imports, and sets a failing exit code.
  * @param {string} problem
  * @param {Import[]} edges
  */

@@ -13,7 +13,7 @@ export interface CanvasRendererHandle<Command> {
 let startWorker: (() => RenderWorkerPort) | null = null
 let port: RenderWorkerPort | null = null
 let lastId = 0
-/** Incremented when the worker fails, because the canvases transferred to it are lost. */
+/** The number of render worker failures. Each one invalidates the canvases transferred to the worker. */
 let generation = 0
 const listeners = new Set<() => void>()
 

@@ -16,7 +16,7 @@ export interface ButtonProps extends Omit<ComponentProps<'button'>, 'type'> {
   hotkey?: string | undefined
   /** Disables the button and explains why, in its tooltip and in a toast on click. */
   disabledReason?: string | null
-  /** Ignores the second click of a double-click. For buttons that remove something, or take the place of one that did. */
+  /** Ignores the second click of a double-click, so that it cannot delete a second item or undo the first. */
   singleClick?: boolean
   children: ReactNode
 }

@@ -5,12 +5,12 @@ import { Button, type ButtonProps } from './Button.tsx'
 
 interface Props extends Omit<ButtonProps, 'onClick' | 'hotkey'> {
   readonly command: CommandId
-  /** For a button without text: names it after the command. Pass `label` instead for a different name. */
+  /** Makes the button icon-only, with the command's label as its accessible name unless `label` is set. */
   readonly iconOnly?: boolean
   readonly hideShortcut?: boolean
 }
 
-/** A button whose action, shortcut and enabled state come from the command table. Hidden if the command is not there. */
+/** A button that runs a UI command and shows its shortcut. Renders nothing for an unregistered command. */
 export function CommandButton({ command: id, iconOnly, hideShortcut, ...props }: Props) {
   const run = useRun()
   const command = findUiCommand(id)

@@ -10,16 +10,16 @@ interface Props {
   readonly title: string
   /** One sentence under the title. */
   readonly description?: string
-  /** `small` and `wide` are modal. `side` is a non-modal drawer that leaves the stage usable. */
+  /** The dialog's layout: a `small` or `wide` modal, or a non-modal drawer at the `side`. */
   readonly shape: 'small' | 'wide' | 'side'
-  /** Stays visible below the scrolling content. */
+  /** Content that stays visible below the dialog's scrolling body. */
   readonly footer?: ReactNode
   /** Returns the element to focus on opening. Defaults to the dialog itself. */
   readonly initialFocus?: () => HTMLElement | null
   readonly children: ReactNode
 }
 
-/** Matches the main area of each layout, into which `side` dialogs are portaled. */
+/** The CSS selector of the element that side drawer dialogs are rendered into. */
 const SIDE_CONTAINER_SELECTOR = '[data-side-dialog-container]'
 
 /**

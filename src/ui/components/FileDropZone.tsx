@@ -3,7 +3,7 @@ import { listenForFileDrops } from '../../services/persistence/files.ts'
 import './drop-zone.css'
 
 interface Props {
-  /** Shown while a file is dragged over the page. */
+  /** The message shown while a file is dragged over the page. */
   readonly text: string
   readonly onFile: (file: File) => void
 }

@@ -5,7 +5,7 @@ import { type ReactNode, useLayoutEffect, useRef } from 'react'
 export interface TabDefinition<Id extends string> {
   readonly id: Id
   readonly label: string
-  /** Replaces the label where space is tight. */
+  /** A shorter tab label for narrow layouts. */
   readonly short?: string
   /** Adds a warning badge with this text as its tooltip. */
   readonly warning?: string | undefined

@@ -6,7 +6,7 @@ export function smoothScrollIntoView(element: Element | null, block: ScrollLogic
   element?.scrollIntoView({ block, behavior: prefersReducedMotion ? 'instant' : 'smooth' })
 }
 
-/** Sets an element's text outside React. Reuses its text node, which is cheaper, unless a translator replaced it. */
+/** Sets an element's text outside React. For speed, reuses the text node if it is the only child. */
 export function setElementText(element: Element, text: string): void {
   const node = element.firstChild
   if (node instanceof Text && node === element.lastChild) node.data = text

@@ -40,7 +40,7 @@ export function linkGlossaryTerms(text: string, seen: Set<GlossaryEntry>): React
   })
 }
 
-/** A glossary term and its definition card. The Popover API would do this, but it needs Safari 17. */
+/** A glossary term that shows its definition on click. Avoids the Popover API, which needs Safari 17. */
 function GlossaryButton({ entry, children }: { entry: GlossaryEntry; children: string }) {
   const id = useId()
   const button = useRef<HTMLButtonElement>(null)
@@ -92,7 +92,7 @@ interface PaperSectionLinkProps {
   /** The citation as displayed, for example `§5.4.2`. */
   readonly rule: string
   readonly className?: string
-  /** Pass -1 inside a list that manages keyboard focus by row. */
+  /** The link's tab index. Pass -1 inside a list that manages keyboard focus by row. */
   readonly tabIndex?: number
 }
 

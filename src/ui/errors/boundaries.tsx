@@ -26,7 +26,7 @@ export function RunErrorBoundary({ children, fallback, onError }: RunErrorBounda
 }
 
 interface PanelErrorBoundaryProps {
-  /** The panel's name as it starts the error message, for example "The timeline". */
+  /** The panel's name, used as the subject of the error message, for example "The timeline". */
   readonly name: string
   readonly children: ReactNode
 }

@@ -28,7 +28,7 @@ export function getShortcutHint(id: CommandId): string | undefined {
 
 let activeScope: CommandScope = {}
 
-/** Applies a view's scope until the returned function is called or another view applies its own. */
+/** Activates a view's command overrides in place of the previous view's. Returns a cleanup function. */
 export function activateCommandScope(scope: CommandScope): () => void {
   activeScope = scope
   return () => {
@@ -36,12 +36,12 @@ export function activateCommandScope(scope: CommandScope): () => void {
   }
 }
 
-/** Runs a command as the current view implements it. Does nothing if it is disabled or unavailable there. */
+/** Runs a UI command, preferring the current view's override. Does nothing if the command is disabled. */
 export function executeCommand(run: Run, id: CommandId): void {
   runFirstEnabled(run, (command) => command.id === id)
 }
 
-/** Runs a shortcut's command. Returns whether the current view has one, even if it is disabled right now. */
+/** Runs the UI command bound to `shortcut`, if enabled. Returns whether any command is bound to it. */
 export function executeShortcut(run: Run, shortcut: Shortcut): boolean {
   if (isSingleKeyShortcut(shortcut) && !preferencesStore.getState().singleKeys) return false
   return runFirstEnabled(run, ({ keys = [] }) => keys.includes(shortcut), shortcut)

@@ -12,9 +12,9 @@ import type { Frame, ServerFrame } from '../../engine/protocol/protocol.ts'
 import type { UiCommand } from '../../services/commands/command.ts'
 import type { ComparisonOptions, DialogId, SidePanelId } from '../../services/ui-state/ui-store.ts'
 
-/** What one feature adds to the shared UI. */
+/** The commands, dialogs, panels and hooks that one feature module plugs into the shared UI. */
 export interface Feature {
-  /** Rows for the command table. Their buttons, shortcuts and help exist only while the feature is registered. */
+  /** The UI commands that the feature adds, with their labels and keyboard shortcuts. */
   readonly commands?: readonly UiCommand[]
   readonly dialogs?: { readonly [Id in NonNullable<DialogId>]?: ComponentType }
   /** Extra tabs in the side panel of a simulation. */
@@ -24,31 +24,31 @@ export interface Feature {
   readonly serverActions?: (run: Run, server: ServerFrame) => readonly ServerAction[]
   /** Handles a click on a log entry. Returns true to prevent the default, which seeks to where it was appended. */
   readonly onLogEntryClick?: (run: Run, entry: LogEntryRef) => boolean
-  /** Reopens what was open at this URL before a reload, once its run is loaded. Returns whether there was anything. */
+  /** Restores the feature's view after a page reload. Returns whether there was anything to restore. */
   readonly restoreSession?: () => boolean
 }
 
-/** The places where features can render, each with the props that it passes. `object` means no props. */
+/** Maps each slot (a place in the UI where features can render) to its props. `object` means no props. */
 export interface FeatureSlotProps {
-  /** Replaces the workspace while two runs are compared. A lesson passes `onExplore` to open a result for editing. */
+  /** Slot for the full-page comparison of two runs. `onExplore` opens a scenario in the main simulator. */
   comparisonView: { whatIf: ComparisonOptions; onExplore: ((scenario: Scenario) => void) | null }
-  /** Replaces the workspace in present mode. `endAction` is offered after the tour's last step. */
+  /** Slot for the full-page presentation view. `endAction` is the button shown after the last tour step. */
   presentationView: { endAction: { readonly label: string; readonly onSelect: () => void } | null }
-  /** Mounted by another view in present mode so that a remote control can drive it. */
+  /** Slot for the component that lets a presenter control the current view remotely. */
   remoteControl: object
-  /** Icon buttons in the header of a lesson and the footer of present mode. */
+  /** Slot for icon buttons in the header of a lesson and the footer of presentation mode. */
   tourToolbar: object
-  /** Buttons in the playback bar of a simulation. */
+  /** Slot for extra buttons in the playback bar. */
   playbackToolbar: object
-  /** Directly above the timeline while `RunState.showsProbabilityCurve` is set. */
+  /** Slot directly above the timeline, rendered while `RunState.showsProbabilityCurve` is set. */
   aboveTimeline: { presenting: boolean }
-  /** Buttons for a message in flight: icons on the stage (`compact`), labeled in the inspector. */
+  /** Slot for buttons that act on an in-flight message. `compact` asks for icons without labels. */
   messageActions: { message: Frame['flights'][number]['name']; compact: boolean }
-  /** Buttons next to the safety properties and the rules that can break them. */
+  /** Slot for buttons beside the lists of safety properties and of unsafe Raft settings. */
   safetyActions: object
-  /** The end of the safety panel of a simulation. */
+  /** Slot for content at the bottom of the safety panel. */
   safetyPanelFooter: object
-  /** Buttons below a safety violation. `event` is the index of the event that caused it. */
+  /** Slot for buttons below a safety violation. `event` is the index of the event that caused it. */
   violationActions: { event: number }
 }
 
@@ -56,7 +56,7 @@ export interface FeatureSlotProps {
 export interface PanelDefinition {
   readonly id: SidePanelId
   readonly label: string
-  /** Replaces the label where space is tight. */
+  /** A shorter tab label for narrow layouts. */
   readonly short?: string
   readonly Body: ComponentType
 }
@@ -66,7 +66,7 @@ export interface ServerAction {
   /** The action's identifier, unique among a server's actions. */
   readonly kind: string
   readonly label: string
-  /** The label for places that do not name the server. Defaults to `label` followed by the server's name. */
+  /** A self-contained label, such as "Send a command to S1". Defaults to `label` plus the server's name. */
   readonly fullLabel?: string
   readonly icon: LucideIcon
   /** The key that applies the action to the selected server. */
@@ -95,7 +95,7 @@ export function registerFeatures(all: readonly Feature[]): void {
 /** Returns the features in registration order, which is also their display order. */
 export const registeredFeatures = (): readonly Feature[] => features
 
-/** Whether any feature fills a slot. Use it to hide controls that would open an empty view. */
+/** Whether any feature has registered a component for the UI slot `name`. */
 export const isFeatureSlotFilled = (name: keyof FeatureSlotProps): boolean =>
   features.some(({ slots }) => slots?.[name] !== undefined)
 
@@ -110,5 +110,5 @@ export function FeatureSlot<Name extends keyof FeatureSlotProps>(
   return createElement(Fragment, null, ...children)
 }
 
-/** Calls the features' `restoreSession` until one succeeds. Returns whether one did. */
+/** Lets features reopen their views after a page reload, until one does. Returns whether one did. */
 export const restoreFeatureSession = (): boolean => features.some((feature) => feature.restoreSession?.())

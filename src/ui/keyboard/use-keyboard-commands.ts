@@ -10,7 +10,9 @@ import { wasFocusedByPointer } from './focus.ts'
 interface Options extends CommandScope {
   /** The run that shortcuts act on. Defaults to the one in context. */
   readonly target?: Run
-  /** Replaces the default rules for which keys the focused element keeps. Must be a stable function. */
+  /**
+   * Overrides the test for key presses that go to the focused element, not to shortcuts. Must be memoized.
+   */
   readonly focusOwnsKey?: (event: KeyboardEvent) => boolean
 }
 
@@ -29,7 +31,7 @@ export function useKeyboardCommands({ target, focusOwnsKey, ...scope }: Options 
       if (!event.defaultPrevented && !isModalOpen() && !(focusOwnsKey ?? controlOwnsKey)(event))
         dispatch(event)
     }
-    // As in a media player, a clicked button leaves Space and Enter to the page. One reached by Tab keeps them.
+    // Space and Enter stay shortcuts on a button focused by a click, but activate one focused by Tab.
     const onKeyAfterClick = (event: KeyboardEvent) => {
       if (!isButtonActivationKey(event) || !wasFocusedByPointer() || isModalOpen() || isScreenBlank()) return
       event.stopPropagation()

@@ -8,7 +8,7 @@ import { termColor } from '../components/format.ts'
 import { useRun, useThrottledRunState } from '../hooks/run-context.ts'
 import { useTour } from '../hooks/use-tour.ts'
 
-/** The strip's initial duration for a run without a tour. */
+/** The simulated time that the seek bar initially spans if the run has no tour. */
 const DEFAULT_DURATION_MICROS = 300_000
 
 /** The compact seek bar of present mode. Shows each term up to the playhead as a colored segment. */
@@ -69,7 +69,7 @@ export function TermSeekBar() {
 /** Returns the time of the tour's latest step in µs, or 0 if there is no tour. */
 const lastStepTime = ({ entries }: Tour): number => Math.max(0, ...entries.map(({ step }) => step.at))
 
-/** Grows the duration by factors of 1.5 until it includes `now`, so that the strip rarely rescales. */
+/** Returns the seek bar's time span in µs: `planned`, multiplied by 1.5 until it reaches `now`. */
 function growDuration(planned: number, now: number): number {
   let until = planned
   while (until < now) until *= 1.5

@@ -42,7 +42,7 @@ import './lesson.css'
 interface Props {
   /** The tour's parts in order. Must be memoized, because a new array restarts the tour. */
   readonly parts: readonly TourPartWithScenes[]
-  /** The step to start at. This and the step passed to `onStepChange` are 1-based. */
+  /** The 1-based tour step to start at. `onStepChange` uses the same numbering. */
   readonly initialStep: number
   readonly onStepChange: (step: number, isLast: boolean) => void
   /** The label and URL fragment of the header's back button. */

@@ -4,7 +4,7 @@ import { openScenario } from '../../services/persistence/open-scenario.ts'
 import { currentFragment, navigate } from '../../services/routing/navigation.ts'
 import { useRun } from '../hooks/run-context.ts'
 
-/** The fragment of the page that the user left to explore a scenario, or null if there is none to return to. */
+/** Holds the URL fragment of the page, such as a lesson, from which the user opened the simulator, if any. */
 export const returnPageStore = createStore<{ readonly from: string | null }>()(() => ({ from: null }))
 
 /**

@@ -39,7 +39,7 @@ const simulationPanels = (): SidePanelTabs => [
   SAFETY_PANEL,
 ]
 
-/** The column beside the stage: the logs above tabbed `panels`, which default to those of a simulation. */
+/** The column beside the cluster diagram, with the servers' logs on top and tabbed `panels` below. */
 export const SidePanel = ({ panels = simulationPanels() }: { panels?: SidePanelTabs }) => (
   <aside className="app-side" aria-label="Logs and details">
     <PanelErrorBoundary name="The log view">

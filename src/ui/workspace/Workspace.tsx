@@ -20,7 +20,7 @@ import { FileOpenerContext } from '../hooks/use-file-picker.ts'
 
 type Props = FeatureSlotProps['presentationView'] & Pick<FeatureSlotProps['comparisonView'], 'onExplore'>
 
-/** Shows the view that a feature registered for the current mode, or `children` in normal mode. */
+/** Renders the comparison view or the presentation view if either is active, and `children` otherwise. */
 export function WorkspaceModeSwitch({ endAction, onExplore, children }: PropsWithChildren<Props>) {
   const comparison = useUiState(activeComparison)
   const presenting = useUiState(isPresenting)

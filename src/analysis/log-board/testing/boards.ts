@@ -7,10 +7,7 @@ import { type CommitStatus, computeCommitStatuses } from '../analyze.ts'
 import type { LogBoardState } from '../board.ts'
 import { findBoardHistory } from '../history.ts'
 
-/**
- * Builds a board from logs written as one digit per term, such as `112`. Omitted current terms are
- * unspecified.
- */
+/** Builds a `LogBoardState` from one string per log, where each digit is an entry's term, such as `112`. */
 export const boardFromLogs = (
   logs: readonly string[],
   currentTerms: readonly (number | null)[] = [],
@@ -29,8 +26,9 @@ interface Reached {
 }
 
 /**
- * Compares `findBoardHistory` with an exhaustive term-by-term model on every board of the given size, and
- * returns the boards on which they disagree. `until` lists each server's last term, in ascending order.
+ * Checks `findBoardHistory` against an exhaustive term-by-term model of Raft, for every combination of logs
+ * of the given size. Returns the combinations on which they disagree. `until` lists each server's last term,
+ * ascending.
  */
 export function compareWithTermModel(
   until: readonly number[],
@@ -58,7 +56,8 @@ export function compareWithTermModel(
 }
 
 /**
- * Derives each entry's status from the committed prefixes of all histories. Returns `null` if there are none.
+ * Returns each entry's commit status, given the `committed` prefix of every execution that produces `logs`.
+ * Returns `null` if no execution does.
  */
 export function expectedCommitStatuses(
   logs: readonly string[],
@@ -155,7 +154,7 @@ export function enumerateLogs(maxEntries: number, lastTerm: number): string[] {
   return all
 }
 
-/** Builds a board from the persistent state of a simulation's servers. */
+/** Returns the logs, terms and votes on a simulation's disks as a `LogBoardState`. */
 export const boardFromWorld = (world: World): LogBoardState =>
   world.hosts.map(({ disk: { log, currentTerm, votedFor }, up }) => ({
     log: log.buffer.slice(0, log.length).map((entry) => entry.term),
@@ -189,6 +188,6 @@ export function createFaultyWorld(seed: number): World {
   return new World({ seed, servers, settings, initial: null, script })
 }
 
-/** A string that is equal for equal boards, for use as a map key and in failure messages. */
+/** Serializes a `LogBoardState` for use as a map key and in failure messages. */
 export const boardKey = (board: LogBoardState): string =>
   JSON.stringify(board.map(({ log, currentTerm, votedFor, up }) => [log, currentTerm, votedFor, up]))

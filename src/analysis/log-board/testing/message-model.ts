@@ -27,7 +27,7 @@ interface TermMessages {
   /** For each server, its log when it requested votes, or `null` if it was not a candidate. */
   readonly asked: readonly (string | null)[]
   readonly votes: readonly (readonly number[])[]
-  /** For each server, the highest index of this term that it stored while in this term. */
+  /** For each server, the index of the last entry from this term stored before leaving the term, or 0. */
   readonly stored: readonly number[]
 }
 
@@ -142,8 +142,8 @@ function withSent(state: State, term: number, change: Partial<TermMessages>): St
 }
 
 /**
- * Compares `findBoardHistory` with an exhaustive message-level model on every board of the given size that
- * specifies all terms and votes. Returns the keys of the boards on which they disagree.
+ * Checks `findBoardHistory` against an exhaustive message-level model of Raft, for every combination of logs,
+ * terms and votes of the given size. Returns the combinations on which they disagree.
  */
 export function compareWithMessageModel(servers: number, maxEntries: number, lastTerm: number): string[] {
   const reached = new Map<string, Set<string>>()

@@ -111,10 +111,7 @@ function isNewer(a: readonly Term[], b: readonly Term[]): boolean {
   return x > y || (x === y && a.length > b.length)
 }
 
-/**
- * Analyzes the result of one random walk per seed. Returns a message for each verdict that contradicts its
- * walk.
- */
+/** Checks `analyzeLogBoard` against one random Raft execution per seed. Returns the mismatches. */
 export function compareWithRandomWalks(seeds: readonly number[]): string[] {
   return seeds.flatMap((seed) => {
     const { board, committed } = randomWalk(seed, serversFor(seed), 8, 6)
@@ -134,6 +131,6 @@ export function compareWithRandomWalks(seeds: readonly number[]): string[] {
 
 const serversFor = (seed: number): number => 2 + (seed % 4)
 
-/** Returns the board that a random walk of two to five servers reaches with this seed. */
+/** Returns the final logs, terms and votes of a random Raft execution with two to five servers. */
 export const randomReachableBoard = (seed: number): LogBoardState =>
   randomWalk(seed, serversFor(seed), 8, 6).board

@@ -16,7 +16,7 @@ export const BROKEN_RULE_FORMATTERS: FactFormatters<(RuleBrokenFact | InvariantV
     factDescription(...describeImpossibility(what), ` Raft rules this out: ${describeInvariant(what)}.`),
 }
 
-/** Each phrase completes the sentence "S1 breaks a rule: it …". */
+/** A phrase for each Raft rule that can be deliberately broken, completing "S1 breaks a rule: it …". */
 const BROKEN_RULE_TEXT: Readonly<Record<BreakableRule, string>> = {
   voteWithoutComparing: 'votes for a server with an older log',
   voteTwice: 'votes a second time in this term',

@@ -182,7 +182,7 @@ function summarizeAnswer({
   }
 }
 
-/** Functions that describe, by fact kind, client reads that bypass the log (Thesis §6.4). */
+/** Text formatters for client reads that bypass the log: ReadIndex, lease and local reads (Thesis §6.4). */
 export const CLIENT_READ_FACT_FORMATTERS: FactFormatters<ReadFact['kind']> = {
   ReadStarted: (fact) =>
     factDescription(

@@ -21,7 +21,7 @@ import {
 import { SNAPSHOT_FACT_FORMATTERS } from './snapshots.ts'
 import { MESSAGE_FACT_FORMATTERS, WORLD_FACT_FORMATTERS } from './world.ts'
 
-/** The type annotation makes a fact kind without a formatter a compile error. */
+/** Maps every kind of fact to the function that describes it in English. */
 const FORMATTERS: FactFormatters<FactKind> = {
   ...ELECTION_FACT_FORMATTERS,
   ...PRE_VOTE_FACT_FORMATTERS,
@@ -59,7 +59,7 @@ function subjectOf(fact: Fact): NodeId | null {
   return 'server' in fact ? fact.server : null
 }
 
-/** Returns a fallback sentence for an event that produced no facts, based on what triggered it. */
+/** Returns a sentence for a simulation event that recorded nothing, such as `S1 finished writing to disk`. */
 export function describeEventWithoutFacts(trigger: ExecutedEvent['what']): EventSentence {
   const quietSentence = (subject: string, body: FactDescription): EventSentence => ({
     ...body,

@@ -109,7 +109,7 @@ function describeNewLeader({ server, term, voters, servers }: FactOfKind<'Became
   )
 }
 
-/** The same reason worded twice: for the beginner-friendly summary and for the technical text. */
+/** An explanation in two wordings: the first for beginners, the second technical. */
 type Reason = readonly [string, string]
 
 function explainCandidacy({ why, term, again, waited }: FactOfKind<'BecameCandidate'>): Reason {
@@ -190,7 +190,10 @@ function explainVoteRefusal(
   }
 }
 
-/** Logs are compared by last term first, then by length (§5.4.1). */
+/**
+ * Explains why the candidate's log is less up to date than the voter's: by last term, or else by length
+ * (§5.4.1).
+ */
 function explainLogBehind(
   { mine, theirs }: VoteRefusal & { kind: 'LogBehind' },
   server: ServerId,
@@ -246,8 +249,8 @@ function describeTermChange({
 }
 
 /**
- * Formatters for PreVote (Thesis §9.6), and for servers that step down or decline to run (Thesis §6.2, Raft
- * §6).
+ * Formatters for PreVote (Thesis §9.6), and for servers that step down or do not start an election (Thesis
+ * §6.2, Raft §6).
  */
 export const PRE_VOTE_FACT_FORMATTERS: FactFormatters<(PreVoteFact | EligibilityFact)['kind']> = {
   PreVoteStarted: (fact) =>

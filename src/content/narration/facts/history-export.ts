@@ -18,7 +18,7 @@ export const formatHistoryAsJson = (facts: readonly FactRecord[]): string =>
     2,
   )}\n`
 
-/** A sequence diagram with more arrows and notes than this is unreadable. */
+/** The maximum number of arrows and notes in an exported sequence diagram, to keep it readable. */
 const MAX_DIAGRAM_LINES = 300
 
 /**

@@ -80,7 +80,10 @@ function describeNewConfiguration({
   )
 }
 
-/** A joint configuration needs a majority of both the old and the new voters (§6). */
+/**
+ * Returns a phrase for a configuration: `counts three members`, or `needs two majorities` if it is joint
+ * (§6).
+ */
 function summarizeMembers({ voters, next }: Configuration): string {
   if (next !== null) return 'needs two majorities'
   return voters.length === 0 ? 'belongs to no cluster' : `counts ${pluralize(voters.length, 'member')}`
@@ -96,7 +99,7 @@ function describeMembers({ voters, next }: Configuration, server: ServerId): str
   return `counts ${formatNodeList(voters)} as members`
 }
 
-/** Each value is a pair of summary text and technical text. */
+/** The beginner-friendly and the technical wording of each reason for postponing a membership change. */
 const POSTPONED_CHANGE_REASONS: Readonly<Record<FactOfKind<'ChangeHeld'>['why'], readonly [string, string]>> =
   {
     AnotherChange: ['It has not seen the previous one commit.', 'it has not seen the previous one commit'],

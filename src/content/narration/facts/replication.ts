@@ -263,7 +263,10 @@ function describeCommit(fact: FactOfKind<'Committed'>): FactDescription {
   )
 }
 
-/** Claims that the entries are durable only if the leader followed the commit rules. */
+/**
+ * Returns a sentence saying that the committed entries are safe or, if the leader broke a commit rule, why
+ * they are not.
+ */
 function describeCommitSafety(
   { first, last, onMinority }: FactOfKind<'Committed'>,
   isCurrentTerm: boolean,

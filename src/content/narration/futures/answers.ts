@@ -117,7 +117,10 @@ export function describeCommitAnswer(commit: CommitAnswer): ExplainedAnswer {
   )
 }
 
-/** Says what an entry is waiting for, given that it will commit without any intervention. */
+/**
+ * Returns a sentence on what an uncommitted entry is waiting for, assuming that it will commit without the
+ * user's help.
+ */
 function describeCommitWait({ entry, stored, leader }: CommitAnswer): string {
   const missing = stored.needed - stored.count
   if (leader === null || !leader.hasEntry) return 'It is waiting for a leader that stores it.'
@@ -183,7 +186,9 @@ function describeObstacle(obstacle: CommitObstacle): string {
 const describeAlternatives = ({ alternatives }: Remedy): readonly string[] =>
   alternatives.length === 0 ? [] : [`You could instead ${alternatives.map(describeRemedy).join(', or ')}.`]
 
-/** Lists a remedy's steps in the order they were applied: `heal the network and have S2 win an election`. */
+/**
+ * Lists, in order, the actions that let the cluster commit: `heal the network and have S2 win an election`.
+ */
 function describeRemedy(remedy: readonly RemedyStep[]): string {
   const phase = ({ kind }: RemedyStep) => ['Elect', 'Command'].indexOf(kind)
   const steps = remedy.toSorted((a, b) => phase(a) - phase(b)).map(describeStep)
@@ -211,7 +216,10 @@ function describeStep(step: RemedyStep): string {
   }
 }
 
-/** With a rule broken, committing one entry does not rule out another at the same index. */
+/**
+ * The answer shown when another entry was committed at the queried index, but a broken Raft rule could undo
+ * that.
+ */
 const REPLACED_UNDER_BROKEN_RULE: ExplainedAnswer = {
   answer: 'Another entry was committed at its index.',
   reasons: ['A rule of Raft was broken in this run, so that may not be final.'],
@@ -303,7 +311,7 @@ const REFUSAL_TEXT: Readonly<Record<VoteRefusal['kind'], readonly [string, strin
 const formatSortedServers = (ids: readonly ServerId[]): string =>
   formatNodeList([...ids].sort((a, b) => a - b))
 
-/** A heading that counts the winners: `Two can win`. It says that none can win only if that is proven. */
+/** Returns a heading such as `Two can win` that counts the servers able to win an election. */
 export function formatWinnersHeading(
   candidacies: readonly Pick<ElectionForecast, 'wins' | 'isRuledOut'>[],
 ): string {

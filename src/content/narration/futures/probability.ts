@@ -1,15 +1,15 @@
 import type { SampledOutcome } from '../../../analysis/likelihood/outcome.ts'
 
 interface OutcomeText {
-  /** The option label in the outcome picker. */
+  /** The outcome's name in the menu where the user chooses which probability to estimate. */
   readonly label: string
-  /** Explains what counts as this outcome. */
+  /** The outcome's definition, as shown to the user. */
   readonly description: string
-  /** Completes the sentence "35 % of 300 futures …". */
+  /** The verb phrase that follows the percentage in the result, such as `end in a violation`. */
   readonly predicate: string
 }
 
-/** Display text for each outcome whose probability can be estimated by sampling random futures. */
+/** Display text for each outcome whose probability is estimated from random continuations of a run. */
 export const SAMPLED_OUTCOME_TEXT: Readonly<Record<SampledOutcome, OutcomeText>> = {
   violation: {
     label: 'a violation',
@@ -44,7 +44,7 @@ export function formatProbability(share: number): string {
 interface Estimate {
   readonly tried: number
   readonly share: number
-  /** `low` and `high` bound the 95% confidence interval of `share`. */
+  /** The lower bound of the estimated probability's 95% confidence interval, from 0 to 1. */
   readonly low: number
   readonly high: number
 }
@@ -61,8 +61,8 @@ const ceilPercent = (share: number): string => `${Math.ceil(100 * share)}\u202f%
 const floorPercent = (share: number): string => `${Math.floor(100 * share)}\u202f%`
 
 /**
- * Describes how often an outcome occurred in sampled futures. Returns two halves of a sentence, such as `87 %
- * of 300 futures` and `end in a violation (83–90 %, with 95 % confidence)`.
+ * Describes how often `outcome` occurred in random continuations of a run. Returns two halves of a sentence,
+ * such as `87 % of 300 futures` and `end in a violation (83–90 %, with 95 % confidence)`.
  */
 export function describeOutcomeProbability(
   estimate: Estimate,

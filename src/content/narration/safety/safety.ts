@@ -245,7 +245,7 @@ function describePossibleValues(key: string, possible: readonly RegisterValue[])
   return `but ${key} can only have been ${values.join(' or ')}${more} at that time`
 }
 
-/** Returns a noun phrase such as `C1’s get x`. Commands from the initial logs have no client. */
+/** Names a client operation for use in a sentence, such as `C1’s get x`. */
 function identifyOperation({ client, command }: ObservedClientOperation): string {
   const commandText = formatClientCommand(command)
   return client === null

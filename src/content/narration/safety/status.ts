@@ -15,7 +15,7 @@ export type SafetyPropertyStatus = { readonly note: string | null } & (
       readonly kind: 'broken'
       readonly at: Micros
       readonly event: number
-      /** False if Raft does not guarantee the property under the current settings. */
+      /** Whether Raft guarantees the violated property under the current settings. */
       readonly promised: boolean
     }
   | { readonly kind: 'unknown' }
@@ -52,8 +52,8 @@ export function getSafetyPropertyStatus(
 const NO_SESSIONS_NOTE = 'Client sessions are off, so a command that is sent again can be applied again.'
 
 /**
- * Explains how the checker treats disk data loss, which Raft assumes never happens. `null` if irrelevant to
- * `id`.
+ * Returns a note on how data loss on the `faulty` servers' disks affects safety property `id`, or `null` if
+ * none applies.
  */
 function describeDiskFaultCaveat(id: SafetyPropertyId, faulty: readonly ServerId[]): string | null {
   const disks =

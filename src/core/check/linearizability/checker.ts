@@ -21,7 +21,7 @@ type LinearizabilityVerdict =
   /** The listed keys exceeded the search budget. All other keys are linearizable. */
   | { readonly kind: 'unknown'; readonly keys: readonly string[] }
 
-/** An operation that is neither answered nor abandoned. */
+/** A client operation that has been invoked and is still waiting for its response. */
 interface OpenOperation {
   readonly client: ClientId | null
   readonly serial: number
@@ -43,7 +43,7 @@ export class LinearizabilityChecker {
   /** The IDs of the answered operations, in response order. */
   private readonly answers: number[] = []
   private open: OpenOperation[] = []
-  /** Shared with checkpoints and copied on write. */
+  /** The possible linearizations of each key. The map is shared with checkpoints and copied on write. */
   private keys = new Map<string, KeyLinearizations>()
   private areKeysShared = false
   private evidence: LinearizabilityEvidence | null = null
@@ -96,7 +96,10 @@ export class LinearizabilityChecker {
     return keys.length > 0 ? { kind: 'unknown', keys } : { kind: 'yes' }
   }
 
-  /** False once the check of this key has exceeded its search budget. */
+  /**
+   * Whether the linearizability of `key` can still be decided: false once its search budget has been
+   * exceeded.
+   */
   isDecidable(key: string): boolean {
     return this.statesOf(key).verdict.kind !== 'unknown'
   }

@@ -19,7 +19,7 @@ export interface OperationTimestamp {
  * time, or never.
  */
 export interface ObservedClientOperation {
-  /** `null` for commands in the initial logs, which have no client. */
+  /** The client that sent the command, or `null` for a command in the scenario's initial logs. */
   readonly client: ClientId | null
   readonly serial: number
   readonly command: KeyValueCommand
@@ -27,7 +27,9 @@ export interface ObservedClientOperation {
   readonly answered: (OperationTimestamp & { readonly result: CommandResult }) | null
 }
 
-/** A sentinel that no key ever holds. It is the precondition of a response that no state can explain. */
+/**
+ * A value that no key ever holds. Used as `RegisterEffect.needs` when a response is invalid for every value.
+ */
 export const IMPOSSIBLE_REGISTER_VALUE = Symbol('impossible')
 
 /**

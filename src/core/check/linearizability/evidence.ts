@@ -12,11 +12,14 @@ export interface LinearizabilityEvidence {
   readonly key: string
   /** The first get or compare-and-set whose response no valid order explains. */
   readonly operation: ObservedClientOperation
-  /** The value that the response reported. */
+  /** The key's value according to the response to `operation`. */
   readonly found: RegisterValue
   /** The values that the key could have held during the operation. Empty if they were not computed. */
   readonly possible: readonly RegisterValue[]
-  /** The last write of `found` invoked before the response, or `null` if there was none. */
+  /**
+   * The last operation invoked before the invalid response that writes the value `found`, or `null` if none
+   * does.
+   */
   readonly source: ObservedClientOperation | null
   /**
    * The conflicting operations, including `operation`, in invocation order. They conflict whether or not any
@@ -27,7 +30,9 @@ export interface LinearizabilityEvidence {
   readonly before: { readonly place: number; readonly values: readonly RegisterValue[] | 'any' }
 }
 
-/** The step budgets for one linearization search and for the whole shrinking process. */
+/**
+ * The maximum number of steps in one linearization search. `MAX_TOTAL_STEPS` limits all searches together.
+ */
 const MAX_STEPS = 20_000
 const MAX_TOTAL_STEPS = 100_000
 
@@ -134,7 +139,7 @@ function stepOf({ command, invoked, answered }: ObservedClientOperation): Regist
   return { ...effect, invoked: invoked.place, answered: answered?.place ?? Infinity }
 }
 
-/** An optional write matters only if another operation needs its value, directly or transitively. */
+/** Returns the `writes` whose value a `required` operation needs, directly or through other writes. */
 function relevantWrites(
   required: readonly RegisterOperation[],
   writes: readonly RegisterOperation[],
@@ -162,8 +167,8 @@ class EvidenceShrinker {
   }
 
   /**
-   * Finds a short conflicting suffix, preferably without other reads, then removes unneeded operations from
-   * it.
+   * Returns a small non-linearizable set of operations: finds a short conflicting suffix of the history, then
+   * trims it.
    */
   run(): Contradiction {
     const from = this.unwritten() ??
@@ -185,7 +190,10 @@ class EvidenceShrinker {
     return { core, place: Math.min(...core.map(({ invoked }) => invoked.place)), values }
   }
 
-  /** A read of a value that was never written is a contradiction on its own. */
+  /**
+   * Returns a one-operation contradiction if the failing operation read a value that was never written, else
+   * `null`.
+   */
   private unwritten(): Contradiction | null {
     const from = { core: [this.last], place: 0, values: [null] }
     return this.holds(from) ? from : null
@@ -229,9 +237,9 @@ class EvidenceShrinker {
 }
 
 /**
- * Replays one key's operations up to position `place`. Returns the remaining linearizations and the first
- * operation that has none, if any. With `lookahead`, results are supplied at invocation, which prunes the
- * search.
+ * Checks one key's history up to position `place`. Returns the linearizations that are still possible and the
+ * first operation with an invalid response, if any. `lookahead` prunes the search by using each result from
+ * invocation on.
  */
 export function replayKeyOperations(
   operations: readonly ObservedClientOperation[],

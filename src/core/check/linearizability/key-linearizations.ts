@@ -7,7 +7,9 @@ import {
 } from './client-operation.ts'
 
 const START: Possibility = { state: null, taken: [], held: [], overwrittenAt: -1 }
-/** With more possibilities than this, the verdict becomes `unknown`. */
+/**
+ * The maximum number of candidate linearizations tracked per key. Above it, the verdict becomes `unknown`.
+ */
 const MAX_POSSIBILITIES = 200
 /** Whether a key's history is linearizable so far. */
 type KeyVerdict =
@@ -27,7 +29,10 @@ type KeyVerdict =
 export class KeyLinearizations {
   readonly verdict: KeyVerdict
   private readonly pending: readonly PendingOperation[]
-  /** Writes that will never be answered. Newest first, so that the more flexible older ones are used last. */
+  /**
+   * Writes that will never be answered, newest first. Older ones fit more positions, so they are saved for
+   * last.
+   */
   private readonly abandoned: readonly PendingOperation[]
   private readonly possibilities: readonly Possibility[]
 
@@ -46,15 +51,17 @@ export class KeyLinearizations {
   static readonly start = new KeyLinearizations({ kind: 'yes' }, [], [], [START])
 
   /**
-   * Returns the key's possible values if pending operations took effect only where required, or `null` if
-   * unknown.
+   * Returns the key's current value in each candidate linearization, or `null` unless the verdict is `yes`.
    */
   values(): readonly RegisterValue[] | null {
     if (this.verdict.kind !== 'yes') return null
     return [...new Set(this.possibilities.map(({ state }) => state))]
   }
 
-  /** Adds a pending operation. Passing its future `result` reduces the number of possibilities to track. */
+  /**
+   * Returns a copy with a newly invoked operation. Passing its eventual `result`, if known, narrows the
+   * search.
+   */
   invoke(
     id: number,
     command: KeyValueCommand,
@@ -77,7 +84,7 @@ export class KeyLinearizations {
     )
   }
 
-  /** Records that an operation will never be answered. */
+  /** Returns a copy in which operation `id` will never be answered, though it may still take effect. */
   abandon(id: number): KeyLinearizations {
     if (this.verdict.kind !== 'yes') return this
     const operation = this.pending.find((other) => other.id === id)
@@ -118,7 +125,10 @@ export class KeyLinearizations {
     return new KeyLinearizations(this.verdict, left, abandoned, pruned)
   }
 
-  /** A fast path for the common case of no concurrent operations. Returns `null` if it does not apply. */
+  /**
+   * The fast path of `answer` for an operation that overlaps no other. Returns `null` if the full search is
+   * needed.
+   */
   private answerWithoutConcurrency(
     { invoked }: PendingOperation,
     { needs, sets }: RegisterEffect,
@@ -136,7 +146,9 @@ export class KeyLinearizations {
   }
 }
 
-/** Normalizes the possibilities and removes those that another one subsumes. */
+/**
+ * Normalizes candidate linearizations and drops each one that allows no more future responses than another.
+ */
 function prune(
   candidates: readonly Possibility[],
   pending: readonly PendingOperation[],
@@ -160,7 +172,10 @@ function prune(
   return [...groups.values()].flat()
 }
 
-/** Returns a function that strips the details that no pending or abandoned operation can observe. */
+/**
+ * Returns a function that strips from a candidate linearization the details that no unanswered operation can
+ * observe.
+ */
 function createNormalizer(
   pending: readonly PendingOperation[],
   abandoned: readonly PendingOperation[],
@@ -184,7 +199,7 @@ function createNormalizer(
   }
 }
 
-/** Rounds `place` down to just after the preceding invocation, or to −1 if there is none. */
+/** Returns the history position just after the last invocation before `place`, or −1 if there is none. */
 function latestBefore(place: number, operations: readonly PendingOperation[]): number {
   let latest = -1
   for (const { invoked } of operations) if (invoked < place && invoked + 0.5 > latest) latest = invoked + 0.5
@@ -205,11 +220,11 @@ interface PendingOperation {
   readonly command: KeyValueCommand
   readonly invoked: number
   readonly effect: RegisterEffect
-  /** Whether `effect` is based on a response that was supplied in advance. */
+  /** Whether the operation's actual result is already known and reflected in `effect`. */
   readonly foreseen: boolean
 }
 
-/** A value that the key held up to position `until`. */
+/** An earlier value of the key, and the position in the operation history at which it was replaced. */
 interface PastValue {
   readonly value: RegisterValue
   readonly until: number
@@ -222,15 +237,18 @@ interface Possibility {
   readonly taken: readonly number[]
   /** The earlier values that pending reads may have observed. */
   readonly held: readonly PastValue[]
-  /** When a put or delete last took effect. Any write pending then may have taken effect just before it. */
+  /**
+   * The history position of the last put or delete, or −1. A write pending then can be ordered just before
+   * it.
+   */
   readonly overwrittenAt: number
 }
 
-/** The search budget for one response. */
+/** The maximum number of search steps spent on one response before the key's verdict becomes `unknown`. */
 const MAX_ATTEMPTS = 3000
 
 /**
- * Extends a `Possibility` in every way that explains a new response. A "swap" is a successful
+ * Finds every way to extend a candidate linearization to fit a new response. A "swap" is a successful
  * compare-and-set.
  */
 class ExtensionSearch {
@@ -324,7 +342,10 @@ class ExtensionSearch {
     }
   }
 
-  /** Returns every extension of `from` in which the key now holds `value`. */
+  /**
+   * Returns every way to extend the linearization `from` with unanswered writes so that the key now holds
+   * `value`.
+   */
   private pathsTo(from: Possibility, value: RegisterValue): Possibility[] {
     const candidates: Possibility[] = []
     for (const candidate of this.expandSwaps(from, this.now)) {
@@ -338,8 +359,8 @@ class ExtensionSearch {
   }
 
   /**
-   * Places a pending write just before the last overwrite, if the answered operation was pending at that
-   * time.
+   * Returns variants of `from` in which an unanswered write that may lead to `value` ran just before the last
+   * put or delete. Empty if the answered operation began later, and so cannot have seen that write.
    */
   private hiddenWrites(from: Possibility, value: RegisterValue): Possibility[] {
     if (this.answered.invoked > from.overwrittenAt) return []
@@ -358,8 +379,8 @@ class ExtensionSearch {
   }
 
   /**
-   * Returns `from` and everything reachable from it by chaining compare-and-sets at position `at`. Plain
-   * writes before them are skipped, because they can be placed retroactively.
+   * Returns the linearization `from` and its extensions by every chain of unanswered compare-and-sets that
+   * can succeed at history position `at`. Puts and deletes are not tried, because they can be inserted later.
    */
   private expandSwaps(from: Possibility, at: number): Possibility[] {
     if (this.swaps.length === 0) return [from]
@@ -380,8 +401,8 @@ class ExtensionSearch {
   }
 
   /**
-   * Returns the unused operations invoked before `before`. Among equivalent abandoned ones, keeps only the
-   * newest.
+   * Returns the operations invoked before position `before` that have not taken effect yet. Of abandoned
+   * operations with the same effect, only the newest is kept.
    */
   private available(
     among: readonly PendingOperation[],
@@ -415,7 +436,10 @@ class ExtensionSearch {
   }
 }
 
-/** Records the candidate's value as visible just before the last overwrite, and restores the current value. */
+/**
+ * Returns `candidate` after the last put or delete has replaced its value with `state`, keeping the old value
+ * in `held`.
+ */
 function overwritten(candidate: Possibility, { state, overwrittenAt }: Possibility): Possibility {
   return { ...withPastValue(candidate, candidate.state, overwrittenAt), state }
 }

@@ -3,7 +3,10 @@ import { IMPOSSIBLE_REGISTER_VALUE, type RegisterEffect, type RegisterValue } fr
 /** An operation on one key, reduced to its effect and the positions of its invocation and response. */
 export interface RegisterOperation extends RegisterEffect {
   readonly invoked: number
-  /** `Infinity` if the operation is unanswered, in which case a linearization may omit it. */
+  /**
+   * The position of the response in the history. `Infinity` if there is none; a linearization may then omit
+   * the operation.
+   */
   readonly answered: number
 }
 
@@ -43,7 +46,10 @@ const NO_STATE = -2
 interface Choice {
   readonly operation: number
   readonly state: number
-  /** True if the choice is always safe, so backtracking tries no alternative. */
+  /**
+   * Whether the operation is a read that was linearized greedily, so that backtracking need try no
+   * alternative.
+   */
   readonly forced: boolean
 }
 
@@ -54,8 +60,8 @@ class WingGongSearch<S extends RegisterOperation> {
   private readonly needs: Int32Array
   private readonly sets: Int32Array
   /**
-   * A doubly linked list in which operation `i` has invocation `2i` and response `2i + 1`. `end` is the
-   * sentinel.
+   * The forward pointers of a linked list of history events. Operation `i` has invocation `2i` and response
+   * `2i + 1`.
    */
   private readonly next: Int32Array
   private readonly previous: Int32Array
@@ -64,8 +70,8 @@ class WingGongSearch<S extends RegisterOperation> {
   /** The unanswered writes, in invocation order. */
   private readonly open: readonly number[]
   /**
-   * For each unanswered write, the previous one with the same effect. They are interchangeable, so go in
-   * order.
+   * For each unanswered write, the previous one with the same effect, or −1. Such writes are tried only in
+   * that order.
    */
   private readonly previousEquivalent: Int32Array
   private readonly taken: Uint32Array
@@ -120,7 +126,10 @@ class WingGongSearch<S extends RegisterOperation> {
     return open
   }
 
-  /** Searches from one initial value. After a `no`, it can be called again and reuses the visited set. */
+  /**
+   * Searches for a linearization in which the key starts as `start`. After a `no`, it can be rerun with
+   * another value.
+   */
   run(start: InitialRegisterValue): LinearizationResult<S>['kind'] {
     const { end } = this
     this.state = this.idOf(start)
@@ -191,7 +200,9 @@ class WingGongSearch<S extends RegisterOperation> {
     return (equivalent === -1 || this.has(equivalent)) && this.isNeeded(operation)
   }
 
-  /** An optional write is worth taking only if a candidate for the next step needs its value. */
+  /**
+   * Whether an unanswered write sets a new value that one of the operations that could come next requires.
+   */
   private isNeeded(operation: number): boolean {
     const value = this.sets[operation]
     if (value === this.state) return false
@@ -204,7 +215,9 @@ class WingGongSearch<S extends RegisterOperation> {
     )
   }
 
-  /** Greedily takes every read that matches the current value, since postponing one never helps. */
+  /**
+   * Linearizes every eligible read that returned the key's current value, since postponing one never helps.
+   */
   private takeReads(): void {
     let entry = this.next[this.end] as number
     while (entry !== this.end && (entry & 1) === 0) {
@@ -219,7 +232,10 @@ class WingGongSearch<S extends RegisterOperation> {
     }
   }
 
-  /** Linearizes an operation next. Returns false, changing nothing, if that state has already been visited. */
+  /**
+   * Appends an operation to the linearization. Returns false, changing nothing, if the result was already
+   * explored.
+   */
   private take(operation: number, forced: boolean): boolean {
     this.steps++
     const { state } = this
@@ -240,7 +256,10 @@ class WingGongSearch<S extends RegisterOperation> {
     return true
   }
 
-  /** Undoes choices through the last unforced one and returns its operation, or −1 if there is none. */
+  /**
+   * Backtracks to before the last choice that has alternatives. Returns the operation chosen there, or −1 if
+   * none.
+   */
   private backtrack(): number {
     for (let choice = this.chosen.pop(); choice !== undefined; choice = this.chosen.pop()) {
       const { operation } = choice

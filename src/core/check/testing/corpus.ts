@@ -103,7 +103,7 @@ const leadershipTransfers: readonly ScriptItem[] = [...Array(12).keys()].flatMap
   at(500 + 300 * i, { kind: 'Transfer', server: serverId((i % 5) + 1), to: serverId(((i + 2) % 5) + 1) }),
 ])
 
-/** One run for each extension beyond §5. */
+/** Named simulations that exercise each extension to basic Raft (§5), such as PreVote and snapshots. */
 const FEATURES: Readonly<Record<string, SimulationConfig>> = {
   'no-op': setup(21, 5, { noOp: true, clientRate: 10 }, crashAndRestartEach),
   PreVote: setup(22, 5, { preVote: true, clientRate: 10 }, cutOffInTurn),

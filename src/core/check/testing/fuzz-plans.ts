@@ -24,7 +24,7 @@ const large = fc.oneof(small, between(0, 1_000_000))
 const goodLinks = links(40_000, small)
 const badLinks = links(2_000_000, large)
 
-/** Every combination of the extensions beyond §5, with no rule broken. */
+/** Generators for the settings of every extension to basic Raft (§5), with no Raft rule broken. */
 const features = {
   ...(Object.fromEntries(BREAKABLE_RULES.map((rule) => [rule, fc.constant(false)])) as RuleArbitraries),
   noOp: fc.boolean(),
@@ -44,7 +44,7 @@ const features = {
   diskLatency: fc.oneof(fc.constant(0 as Micros), time(1, 30_000)),
 }
 
-/** Settings that a user might choose. */
+/** Generators for settings in the ranges that a user might plausibly choose. */
 const realistic = {
   ...features,
   electionTimeoutMin: time(100_000, 200_000),
@@ -60,7 +60,7 @@ const realistic = {
   clientPatience: time(500_000, 10_000_000),
 }
 
-/** Extreme settings, such as those that cause endless elections or floods of heartbeats. */
+/** Generators for extreme settings, such as those that cause endless elections or floods of heartbeats. */
 const adversarial = {
   ...realistic,
   electionTimeoutMin: time(1, 300_000),
@@ -74,13 +74,13 @@ const adversarial = {
   clientPatience: time(1, 10_000_000),
 }
 
-/** Membership settings that include the unsafe variants. */
+/** Generators for the membership change settings, including the unsafe variants. */
 const unsafe = {
   membership: fc.constantFrom('single' as const, 'joint' as const, 'jump' as const, 'jump' as const),
   changeAfterOwnEntry: fc.boolean(),
 }
 
-/** The unsafe membership settings, plus a one-in-six chance of breaking each rule. */
+/** Generators for settings that allow unsafe membership changes and break each Raft rule one time in six. */
 const broken = {
   ...unsafe,
   ...(Object.fromEntries(

@@ -16,8 +16,8 @@ import type { CheckerNote, SafetyViolation } from '../properties.ts'
 import { RunChecker } from '../run-checker.ts'
 
 /**
- * An intervention to apply after `gap` more events. The random numbers `a`, `b` and `c` pick its targets
- * then.
+ * One step of a fuzz plan: run `gap` events, then apply an intervention whose targets the random `a`, `b` and
+ * `c` select.
  */
 export interface FuzzMove {
   readonly gap: number
@@ -38,7 +38,7 @@ export interface FuzzPlan {
   /** The length, in events, of a preliminary run that produces the initial disks. 0 starts with empty disks. */
   readonly before: number
   readonly moves: readonly FuzzMove[]
-  /** How many events to run after the last move. */
+  /** How many events to run after the last intervention. */
   readonly after: number
 }
 
@@ -59,7 +59,7 @@ export class FuzzRun {
   private leased = false
   private drifted = false
 
-  /** With `mayBreak`, violations are recorded instead of thrown, and only an exception fails the run. */
+  /** Sets up the plan's cluster. With `mayBreak`, safety violations are recorded instead of thrown. */
   constructor({ seed, servers, settings, before }: FuzzPlan, mayBreak = false) {
     this.mayBreak = mayBreak
     const initial = before === 0 ? null : disksAfter(before, { seed: seed ^ 1, servers, settings })
@@ -91,8 +91,9 @@ export class FuzzRun {
   }
 
   /**
-   * Whether a note is expected. Linearizability is not guaranteed after a duplicate command without a session
-   * (§8), with local reads (Thesis §6.4), or with leases and drifting clocks (Thesis §6.4.1).
+   * Whether a checker finding is acceptable in this run. Linearizability is not guaranteed after a duplicate
+   * command without a session (§8), with local reads (Thesis §6.4), or with leases and drifting clocks
+   * (Thesis §6.4.1).
    */
   private isExcused(note: CheckerNote): boolean {
     if (note.kind === 'ExactlyOnce') {
@@ -206,7 +207,10 @@ function groupsOf({ hosts }: World, a: number): ServerId[][] {
   return groups
 }
 
-/** Picks a server to which the intervention applies. If it applies to all, picks a leader half the time. */
+/**
+ * Picks a target using the random number `a`. Prefers a crashed server for Restart, a paused one for Resume,
+ * and otherwise a leader half the time.
+ */
 function pick(world: World, kind: Intervention['kind'], a: number): ServerId {
   const fit = world.hosts.filter(({ up, paused, server }) => {
     if (kind === 'Restart') return !up

@@ -17,7 +17,10 @@ import {
 import { hasCommittedInCurrentTerm } from '../replication/commit.ts'
 import { appendConfiguration, finishConfigurationChange } from '../replication/membership.ts'
 
-/** Thesis §4.2.1: after this many slow rounds, the leader abandons the change. */
+/**
+ * How many replication rounds new servers get to catch up before the leader gives up adding them (Thesis
+ * §4.2.1).
+ */
 const MAX_CATCH_UP_ROUNDS = 10
 
 /** Handles a client's request to add or remove servers (§6, Thesis §4.1). The server must be the leader. */
@@ -49,7 +52,7 @@ export function onMembershipChangeRequest(
   } else changeTo(server, { request: requestId, target, way: context.settings.membership }, context)
 }
 
-/** Returns why the client has to retry the change later, or `null` if it can start now. */
+/** Returns why the client has to retry a membership change later, or `null` if the change can start now. */
 function reasonToHold(server: Server, { settings }: RaftContext): 'AnotherChange' | 'NoOwnEntry' | null {
   const latest = server.configurations[server.configurations.length - 1]
   const open = server.change !== null || (latest !== undefined && latest.index > server.commitIndex)
@@ -57,7 +60,7 @@ function reasonToHold(server: Server, { settings }: RaftContext): 'AnotherChange
   return settings.changeAfterOwnEntry && !hasCommittedInCurrentTerm(server) ? 'NoOwnEntry' : null
 }
 
-/** Returns why the change is invalid, or `null` if it is valid. */
+/** Returns why a membership change to the voters `target` is invalid, or `null` if it is valid. */
 function reasonToRefuse(
   target: readonly ServerId[],
   differences: number,
@@ -85,8 +88,8 @@ function replyToClient(
 }
 
 /**
- * Thesis §4.2.1: a voter with an empty log could stop all commits, so a new server gets the log before it
- * gets a vote.
+ * Starts replicating the log to joining servers as non-voting learners, because a voter with an empty log
+ * could stall commits (Thesis §4.2.1).
  */
 function startCatchUp(
   server: Server,
@@ -127,8 +130,8 @@ export function continueMembershipChange(server: Server, context: RaftContext): 
 }
 
 /**
- * A catch-up round ends when the learners have every entry that existed at its start. They become voters
- * after a round that is shorter than the minimum election timeout (Thesis §4.2.1).
+ * Ends the current catch-up round once the learners have every entry that existed at its start. Makes them
+ * voters if the round was shorter than the minimum election timeout (Thesis §4.2.1).
  */
 function continueCatchUp(server: Server, context: RaftContext): void {
   const { change } = server
@@ -151,13 +154,18 @@ function continueCatchUp(server: Server, context: RaftContext): void {
   }
 }
 
-/** A learner that has never answered may be down, even if there is nothing to send it. */
+/**
+ * Whether learner `id` has the log through index `upTo` and has replied at least once, which shows that it is
+ * up.
+ */
 function isCaughtUp(server: Server, id: ServerId, upTo: number): boolean {
   const peer = findPeer(server, id)
   return peer !== undefined && peer.ackedRpc > 0 && peer.matchIndex >= upTo
 }
 
-/** Aborts the pending change and notifies the client when the new servers fail to catch up (Thesis §4.2.1). */
+/**
+ * Aborts a membership change whose new servers failed to catch up, and notifies the client (Thesis §4.2.1).
+ */
 export function abandonMembershipChange(server: Server, context: RaftContext): void {
   const { change } = server
   if (change === null) return

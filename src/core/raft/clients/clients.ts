@@ -33,7 +33,9 @@ function redirect(server: Server, request: ClientRequest, context: RaftContext):
   rejectClientRequest(server, { client, serial }, leader, context)
 }
 
-/** Thesis §3.10: new commands would delay the transfer of leadership. The client asks again. */
+/**
+ * Tells a client to retry, because a new command would delay the ongoing leadership transfer (Thesis §3.10).
+ */
 function rejectDuringTransfer(
   server: Server,
   request: ClientRequest,
@@ -60,7 +62,7 @@ function appendCommand(
   else if (server.batchDue === NEVER) startBatch(server, context)
 }
 
-/** Thesis §10.2.2: the leader waits for more commands, to send them together. */
+/** Starts the timer during which the leader collects commands to replicate as one batch (Thesis §10.2.2). */
 function startBatch(server: Server, { now, settings, out }: RaftContext): void {
   server.batchDue = (now + settings.batchDelay) as Micros
   server.batchFrom = lastIndex(server.log)

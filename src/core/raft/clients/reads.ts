@@ -46,7 +46,10 @@ export function onReadRequest(
   server.reads = [...server.reads, startRead(server, read, context)]
 }
 
-/** Thesis §6.4, steps 2 and 3: notes the readIndex, and asks the followers whether this server still leads. */
+/**
+ * Queues heartbeats to confirm leadership, and returns `read` with its readIndex set (Thesis §6.4, steps 2
+ * and 3).
+ */
 function startRead(server: Server, read: PendingRead, { out, settings }: RaftContext): PendingRead {
   const { commitIndex: index, lastRpcId: after } = server
   const { client, key } = read
@@ -56,7 +59,10 @@ function startRead(server: Server, read: PendingRead, { out, settings }: RaftCon
   return { ...read, index, after }
 }
 
-/** Returns the `askedOf` field of a ReadStarted fact, or `{}` for a simple majority. */
+/**
+ * Returns the kind of quorum that must confirm a read, as a field of the ReadStarted fact; `{}` for a simple
+ * majority.
+ */
 function askedOf(server: Server, { countMinority }: RaftSettings): { readonly askedOf?: NonstandardQuorum } {
   const { voters, next } = currentConfiguration(server)
   if (countMinority && voters.length > 1) return { askedOf: 'Minority' }
@@ -64,8 +70,8 @@ function askedOf(server: Server, { countMinority }: RaftSettings): { readonly as
 }
 
 /**
- * Starts held reads once the leader has committed an entry in its term, and answers each read for which a
- * majority has since confirmed its leadership (Thesis §6.4, steps 1, 4 and 5).
+ * Starts the reads that were waiting for the leader's first commit in its term, and answers each read for
+ * which a majority has confirmed leadership (Thesis §6.4, steps 1, 4 and 5).
  */
 export function answerPendingReads(server: Server, context: RaftContext): void {
   if (server.reads.length === 0) return
@@ -82,7 +88,10 @@ export function answerPendingReads(server: Server, context: RaftContext): void {
   }
 }
 
-/** All committed entries are applied, so the state machine includes everything up to the readIndex. */
+/**
+ * Sends the client the key's current value. The state machine has already applied the log through the
+ * readIndex.
+ */
 function answerRead(
   server: Server,
   { client, serial, key }: PendingRead,
@@ -104,7 +113,10 @@ function answerRead(
 const leaseLeft = (server: Server, { now, settings }: RaftContext): Micros =>
   Math.max(0, leaseExpiryTime(server, settings, now) - now) as Micros
 
-/** Whether the lease would hold without `countMinority`. */
+/**
+ * Whether a true majority backs the leader's read lease, even if the `countMinority` bug accepts fewer
+ * servers.
+ */
 const hasMajorityLease = (server: Server, { now, settings }: RaftContext): boolean =>
   leaseExpiryTime(server, { ...settings, countMinority: false }, now) > now
 

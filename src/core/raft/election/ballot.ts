@@ -37,7 +37,10 @@ export function decideVote(
   return { why: null, broke }
 }
 
-/** §5.4.1: the log with the later last term is more up-to-date; if the terms are equal, the longer log is. */
+/**
+ * Refuses the vote if the candidate's log is less up-to-date than this server's, by last term and then length
+ * (§5.4.1).
+ */
 function compareLogs(
   server: Server,
   request: RequestVote | PreVote,
@@ -54,6 +57,8 @@ function compareLogs(
   return refuseVote({ kind: 'LogBehind', mine, theirs })
 }
 
-/** Returns the optional `broke` field to spread into a vote fact, or `{}` if no rule was broken. */
+/**
+ * Returns `{ broke }` with the Raft rules that a vote violated, or `{}` if none, for spreading into a fact.
+ */
 export const brokenRulesField = ({ broke }: VoteDecision): { readonly broke?: readonly BreakableRule[] } =>
   broke.length === 0 ? {} : { broke }

@@ -14,8 +14,8 @@ export function setQuorumTimer(server: Server, context: RaftContext): void {
 }
 
 /**
- * Thesis §6.2: a leader steps down if no majority has answered for an election timeout. Learners do not
- * count.
+ * Makes the leader step down unless a majority of voters replied within the minimum election timeout (Thesis
+ * §6.2).
  */
 export function checkQuorum(server: Server, context: RaftContext): void {
   const { settings, now, out } = context

@@ -105,8 +105,8 @@ export function onRequestVote(server: Server, request: RequestVote, context: Raf
 }
 
 /**
- * Granting a vote resets the election timer (Figure 2, "Followers"). Repeating the reply must not: a
- * candidate that receives no replies keeps retrying, which would stop its voters from ever timing out.
+ * Persists a vote for `candidate` and resets the election timer (Figure 2, "Followers"). Do not call it for a
+ * repeated request, or a retrying candidate would keep its voters from ever timing out.
  */
 function grantVote(server: Server, candidate: ServerId, context: RaftContext): void {
   server.votedFor = candidate
@@ -167,7 +167,9 @@ function reasonToIgnore(
   return peer?.vote === 'granted' || (peer?.vote === 'refused' && !reply.voteGranted) ? 'CountedBefore' : null
 }
 
-/** Whether a server voted for this candidate. Its own vote counts once it is on its disk. */
+/**
+ * Whether server `id` voted for the candidate `server`. The candidate's own vote counts only once persisted.
+ */
 function hasGrantedVote(server: Server, id: ServerId): boolean {
   if (id !== server.id) return findPeer(server, id)?.vote === 'granted'
   return server.role !== 'candidate' || server.durableTerm === server.currentTerm

@@ -76,7 +76,7 @@ export function onPreVote(server: Server, request: PreVote, context: RaftContext
   })
 }
 
-/** How this server would answer a RequestVote of that term. */
+/** Decides whether the server would vote for the sender of a PreVote in the proposed term. */
 function decidePreVote(server: Server, request: PreVote, context: RaftContext): VoteDecision {
   const { currentTerm, votedFor, leaderId } = server
   if (request.term < currentTerm) return refuseVote({ kind: 'StaleTerm', mine: currentTerm })

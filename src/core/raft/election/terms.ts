@@ -73,7 +73,7 @@ export function acknowledgeLeader(
   setElectionTimer(server, context)
 }
 
-/** Applies the `forgetTerm` and `forgetVote` bugs on restart. A correct server keeps both values (Figure 2). */
+/** Clears a restarted server's term or vote if the injected bug `forgetTerm` or `forgetVote` is enabled. */
 export function restoreTermAndVote(server: Server, context: RaftContext): void {
   if (server.currentTerm > 0 && breaksRule(server, 'forgetTerm', context)) {
     server.currentTerm = term(0)
@@ -107,7 +107,7 @@ export function findIneligibilityReason(
   return isVotingMember(server) || latest.index > server.commitIndex ? null : 'NotAMember'
 }
 
-/** Sends a reply without a result, which tells the client to retry, with `leader` if it is known (§8). */
+/** Tells a client to retry its request. `leader` is the server to try next, or `null` if unknown (§8). */
 export function rejectClientRequest(
   { id }: Server,
   { client: to, serial }: { readonly client: ClientId; readonly serial: number },

@@ -5,7 +5,7 @@ import type { PaperSection } from './facts.ts'
 import { currentConfiguration, type Server } from './server.ts'
 import type { BreakableRule, RaftSettings } from './settings.ts'
 
-/** Maps each breakable rule to the section of the Raft paper or thesis that states it. */
+/** Maps each bug injection flag to the section of the Raft paper or thesis that the bug violates. */
 export const SECTION_BY_BREAKABLE_RULE: Readonly<Record<BreakableRule, PaperSection>> = {
   voteWithoutComparing: '§5.4.1',
   voteTwice: '§5.2',
@@ -24,8 +24,8 @@ export const SECTION_BY_BREAKABLE_RULE: Readonly<Record<BreakableRule, PaperSect
 }
 
 /**
- * Returns whether the settings break the given rule, and emits a RuleBroken fact if so. Because of that side
- * effect, call it last in a condition, once the rule is known to affect the outcome.
+ * Returns whether the injected bug `broken` is enabled, and emits a RuleBroken fact if so. Because of that
+ * side effect, call it last in a condition, once the bug is known to affect the outcome.
  */
 export function breaksRule(server: Server, broken: BreakableRule, context: RaftContext): boolean {
   if (!context.settings[broken]) return false
@@ -33,7 +33,7 @@ export function breaksRule(server: Server, broken: BreakableRule, context: RaftC
   return true
 }
 
-/** Emits a RuleBroken fact that cites the section stating the rule. */
+/** Emits a RuleBroken fact, which records that the injected bug `broken` changed the server's behavior. */
 export function reportBrokenRule(server: Server, broken: BreakableRule, { out }: RaftContext): void {
   out.fact({ kind: 'RuleBroken', server: server.id, rule: SECTION_BY_BREAKABLE_RULE[broken], broken })
 }

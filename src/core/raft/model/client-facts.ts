@@ -17,7 +17,7 @@ export type ClientFact =
       readonly leader: ServerId | null
       readonly command: ClientCommand
     }
-  /** The leader takes no commands during a transfer of leadership (Thesis §3.10). */
+  /** The leader rejected a command because it is transferring leadership to server `to` (Thesis §3.10). */
   | {
       readonly kind: 'CommandHeldOff'
       readonly client: ClientId
@@ -62,7 +62,8 @@ export type ReadFact =
       readonly key: string
       readonly value: string | null
       readonly index: LogIndex
-      readonly way: /** `unchecked` is set if replies from a later term could count as confirmations, in violation of §5.1. */
+      /** How the read was served. `unchecked` is set under the `ignoreTermsInReplies` bug. */
+      readonly way:
         | { readonly kind: 'readIndex'; readonly heard: readonly ServerId[]; readonly unchecked?: true }
         | { readonly kind: 'lease'; readonly left: Micros }
         | { readonly kind: 'local' }

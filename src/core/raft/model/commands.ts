@@ -43,11 +43,17 @@ export type EntryPayload =
   | KeyValueCommand
   /** A new leader's first entry. Committing it also commits all earlier entries (§8). */
   | { readonly kind: 'NoOp' }
-  /** Opens a client's session. If there are more than `most`, the least recently used one ends (Thesis §6.3). */
+  /**
+   * Opens a client session, evicting the least recently used ones so that at most `most` are open (Thesis
+   * §6.3).
+   */
   | { readonly kind: 'OpenSession'; readonly most: number }
   /** The cluster's configuration from this entry on (§6). */
   | { readonly kind: 'Configuration'; readonly configuration: Configuration }
-  /** An entry from an imported trace. `text` is empty if the trace records only terms. */
+  /**
+   * A log entry imported from a recorded trace. `text` is its label, or empty if the trace records only
+   * terms.
+   */
   | { readonly kind: 'Recorded'; readonly text: string }
 
 /** The result that is returned to the client. `value` is `null` if the key does not exist. */
@@ -56,7 +62,9 @@ export type CommandResult =
   | { readonly kind: 'Found'; readonly value: string | null }
   | { readonly kind: 'Mismatch'; readonly value: string | null }
   | { readonly kind: 'SessionOpened'; readonly session: LogIndex }
-  /** The session is unknown, so an earlier attempt may have taken effect or not (Thesis §6.3). */
+  /**
+   * The client's session has expired, so it is unknown whether an earlier attempt took effect (Thesis §6.3).
+   */
   | { readonly kind: 'SessionExpired' }
   | { readonly kind: 'ChangeRefused'; readonly why: 'NotOneAtATime' | 'NobodyLeft' | 'NotCaughtUp' }
 

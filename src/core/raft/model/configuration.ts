@@ -4,7 +4,9 @@ import type { LogIndex, ServerId } from '../../base/ids.ts'
  * An immutable set of voting servers (§6). Joint consensus needs separate majorities of `voters` and `next`.
  */
 export interface Configuration {
-  /** Sorted by ID. Empty if the server does not know the cluster's members yet. */
+  /**
+   * The voting servers (C-old during joint consensus), sorted by ID. Empty if the members are not known yet.
+   */
   readonly voters: readonly ServerId[]
   /** The new voters (C-new) during joint consensus, otherwise `null`. */
   readonly next: readonly ServerId[] | null

@@ -9,7 +9,8 @@ export interface RaftEffects {
   /** Hands a message to the network, which may lose, delay, duplicate or reorder it. */
   send(message: Message): void
   /**
-   * Writes currentTerm, votedFor, log and snapshot to disk, before any message sent after this leaves (§5.1).
+   * Writes currentTerm, votedFor, log and snapshot to disk. Messages that depend on the write wait for it
+   * (§5.1).
    */
   persist(server: Server): void
   fact(fact: RaftFact): void

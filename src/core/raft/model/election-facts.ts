@@ -28,7 +28,7 @@ export type ElectionFact =
       readonly candidate: ServerId
       readonly term: Term
       readonly again: boolean
-      /** The rules that this vote broke. */
+      /** The Raft rules that injected bugs made the server violate in granting the vote. Absent if none. */
       readonly broke?: readonly BreakableRule[]
     }
   | {
@@ -38,7 +38,7 @@ export type ElectionFact =
       readonly why: VoteRefusal
     }
   | ({ readonly kind: 'VoteCounted'; readonly voter: ServerId; readonly term: Term } & VoteTally)
-  /** A candidate's own vote counts once it is on its disk. */
+  /** The candidate's vote for itself has reached its disk and now counts. */
   | ({ readonly kind: 'OwnVoteWritten'; readonly term: Term } & VoteTally)
   | { readonly kind: 'VoteDenied'; readonly voter: ServerId; readonly term: Term }
   | {
@@ -92,7 +92,9 @@ export type PreVoteFact =
       readonly kind: 'PreVoteGranted'
       readonly candidate: ServerId
       readonly term: Term
-      /** The rules that such a vote would break. */
+      /**
+       * The Raft rules that injected bugs made the server violate in granting the pre-vote. Absent if none.
+       */
       readonly broke?: readonly BreakableRule[]
     }
   | {
@@ -117,10 +119,7 @@ export type EligibilityFact =
 
 /** Why a server refused a vote or pre-vote. `mine` is the voter's value and `theirs` the candidate's. */
 export type VoteRefusal =
-  /**
-   * It heard from a leader recently (Thesis §4.2.3, Thesis §9.6); `leader` is `null` if it no longer knows
-   * which.
-   */
+  /** The voter heard from a leader recently (Thesis §4.2.3, Thesis §9.6). `leader` is `null` if unknown. */
   | { readonly kind: 'HearsLeader'; readonly leader: ServerId | null }
   | { readonly kind: 'StaleTerm'; readonly mine: Term }
   | { readonly kind: 'AlreadyVoted'; readonly votedFor: ServerId }

@@ -50,10 +50,7 @@ export type RaftFact = { readonly server: ServerId; readonly rule: PaperSection 
   | InvariantViolationFact
 )
 
-/**
- * Reports that a deliberately broken rule changed the server's behavior. The following facts describe the
- * effect.
- */
+/** Reports that an injected bug changed the server's behavior. The facts emitted next describe the effect. */
 export type RuleBrokenFact = { readonly kind: 'RuleBroken'; readonly broken: BreakableRule }
 
 /** Reports a state that correct Raft rules out. The run halts at the event that caused it. */

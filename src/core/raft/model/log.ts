@@ -5,7 +5,7 @@ import { type EntryPayload, isSamePayload, type RequestId } from './commands.ts'
 /** An immutable log entry (§5.3), shared between servers, messages and keyframes. */
 export interface LogEntry {
   readonly index: LogIndex
-  /** The term in which a leader received it. */
+  /** The term in which a leader created the entry. */
   readonly term: Term
   readonly command: EntryPayload
   /** The client request that created the entry, or `null` if there was none. */
@@ -84,7 +84,9 @@ export function appendToLog(log: Log, entry: LogEntry): void {
   log.length++
 }
 
-/** Replaying a run appends equal entries again. Detecting that avoids copying the shared array. */
+/**
+ * Compares two entries at the same index by value, so that a replayed append need not copy the shared array.
+ */
 function isSameEntry(a: LogEntry, b: LogEntry): boolean {
   if (a === b) return true
   if (a.term !== b.term || !isSameRequest(a.request, b.request)) return false

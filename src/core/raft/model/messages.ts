@@ -35,11 +35,11 @@ export interface RequestVote extends PeerEnvelope {
 export interface RequestVoteReply extends PeerEnvelope {
   readonly kind: 'RequestVoteReply'
   readonly voteGranted: boolean
-  /** The term of the request, and so the election that the vote is for. */
+  /** The term of the RequestVote being answered, which identifies the election. */
   readonly requestTerm: Term
 }
 
-/** Thesis §9.6: asks whether the receiver would grant a RequestVote. `term` is the term of that election. */
+/** A request that asks whether the receiver would grant a vote in the proposed `term` (Thesis §9.6). */
 export interface PreVote extends PeerEnvelope {
   readonly kind: 'PreVote'
   readonly candidateId: ServerId
@@ -64,7 +64,7 @@ export interface AppendEntries extends PeerEnvelope {
   readonly prevLogTerm: Term
   readonly entries: readonly LogEntry[]
   readonly leaderCommit: LogIndex
-  /** Pairs the reply with its request. Starts at 1 in each term. */
+  /** The request's sequence number, which the reply echoes. Starts at 1 in each term. */
   readonly rpcId: number
 }
 
@@ -74,14 +74,14 @@ export interface AppendEntries extends PeerEnvelope {
 export interface AppendEntriesReply extends PeerEnvelope {
   readonly kind: 'AppendEntriesReply'
   readonly success: boolean
-  /** The request's rpcId. */
+  /** The sequence number of the AppendEntries being answered. */
   readonly rpcId: number
   readonly requestTerm: Term
   /** The request's prevLogIndex. */
   readonly prevLogIndex: LogIndex
-  /** If the request was accepted, the logs agree up to here: its prevLogIndex + its number of entries. */
+  /** The request's prevLogIndex plus its number of entries. On success, the logs match through this index. */
   readonly lastVouchedIndex: LogIndex
-  /** If the consistency check failed (§5.3): where the leader should try next. */
+  /** A hint for lowering nextIndex if the consistency check failed (§5.3), otherwise `null`. */
   readonly conflict: LogConflictHint | null
 }
 
@@ -92,7 +92,7 @@ export interface AppendEntriesReply extends PeerEnvelope {
 export interface LogConflictHint {
   /** The term of the conflicting entry; `null` if the log is too short to have one. */
   readonly conflictTerm: Term | null
-  /** The first entry of that term in the follower's log; if the log is too short, its last index + 1. */
+  /** The follower's first index with `conflictTerm`, or its last index + 1 if its log is too short. */
   readonly conflictIndex: LogIndex
 }
 
@@ -107,7 +107,10 @@ export interface InstallSnapshot extends PeerEnvelope {
   /** The size of this chunk in bytes. */
   readonly bytes: number
   readonly done: boolean
-  /** Stands in for the chunk's data. The receiver uses it only after all chunks have arrived. */
+  /**
+   * The whole snapshot, carried instead of real chunk data. The receiver installs it only after the last
+   * chunk.
+   */
   readonly snapshot: Snapshot
   readonly rpcId: number
 }
@@ -124,7 +127,7 @@ export interface InstallSnapshotReply extends PeerEnvelope {
   readonly requestTerm: Term
 }
 
-/** Thesis §3.10: the leader tells a server that has its whole log to start an election at once. */
+/** The message with which a leader tells its chosen successor to start an election at once (Thesis §3.10). */
 export interface TimeoutNow extends PeerEnvelope {
   readonly kind: 'TimeoutNow'
 }

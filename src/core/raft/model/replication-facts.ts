@@ -25,7 +25,7 @@ export type ReplicationFact =
       readonly first: LogIndex
       readonly last: LogIndex
       readonly mine: Term
-      /** `null` if the leader sent no entry for that index. */
+      /** The term of the leader's entry at the first erased index, or `null` if the leader sent none. */
       readonly theirs: Term | null
     }
   | {
@@ -39,7 +39,7 @@ export type ReplicationFact =
       readonly leader: ServerId
       readonly first: LogIndex
       readonly last: LogIndex
-      /** The entries after them were erased, against §5.3. */
+      /** Set if the `truncateAlways` bug erased the follower's entries after index `last`, violating §5.3. */
       readonly erasedRest?: true
     }
   | {
@@ -72,10 +72,12 @@ export type ReplicationFact =
 
 /** Facts about batching, pipelining and parallel disk writes (Thesis §10.2). */
 export type PerformanceFact =
-  /** The leader collects commands, to send them together (Thesis §10.2.2). */
+  /** The leader began collecting commands, to replicate them together at time `due` (Thesis §10.2.2). */
   | { readonly kind: 'BatchStarted'; readonly due: Micros }
   | { readonly kind: 'BatchSent'; readonly first: LogIndex; readonly last: LogIndex }
-  /** The limit of AppendEntries in flight to this follower is reached (Thesis §10.2.2). */
+  /**
+   * The leader postponed sending entries because follower `to` has too many unanswered RPCs (Thesis §10.2.2).
+   */
   | { readonly kind: 'PipelineFull'; readonly to: ServerId; readonly inFlight: number }
   | {
       readonly kind: 'ModeChanged'
@@ -105,9 +107,9 @@ export type CommitFact =
       readonly first: LogIndex
       readonly last: LogIndex
       readonly storedOn: readonly ServerId[]
-      /** How many of these entries are of earlier terms. */
+      /** How many of the newly committed entries are from terms before the leader's. */
       readonly earlier: number
-      /** Fewer than a majority store the last one, against §5.2. */
+      /** Set if the `countMinority` bug committed an entry that no majority stores, violating §5.2. */
       readonly onMinority?: true
     }
   | {
@@ -167,10 +169,7 @@ export type SnapshotFact =
       readonly leader: ServerId
       readonly lastIncludedIndex: LogIndex
       readonly lastIncludedTerm: Term
-      /**
-       * The number of log entries retained after the snapshot. `dropped` counts those discarded with a
-       * mismatched log.
-       */
+      /** The number of log entries after the installed snapshot that the follower kept. */
       readonly kept: number
       readonly dropped: number
     }
@@ -179,5 +178,8 @@ export type SnapshotFact =
       readonly follower: ServerId
       readonly lastIncludedIndex: LogIndex
     }
-  /** `laterTerm`: the reply had a later term, which this server ignored, against §5.1. */
+  /**
+   * An InstallSnapshot reply was ignored. `laterTerm` is set if its higher term was not adopted, violating
+   * §5.1.
+   */
   | { readonly kind: 'SnapshotReplyIgnored'; readonly follower: ServerId; readonly laterTerm?: true }

@@ -62,7 +62,10 @@ export interface Server extends PersistentState {
   heardAt: Micros
   /** Whether the current election was triggered by a leadership transfer (Thesis §3.10). */
   byTransfer: boolean
-  /** Votes from the previous election, carried through a pre-vote by the `keepOldVotes` bug. */
+  /**
+   * The previous election's voters, kept during a pre-vote so that the injected bug `keepOldVotes` can
+   * recount them.
+   */
   oldVotes: readonly ServerId[]
 
   /** The last log index on disk. A leader counts its own copy only up to this index (Thesis §10.2.1). */
@@ -79,11 +82,13 @@ export interface Server extends PersistentState {
   // Leaders only.
   /** The ID of the last RPC sent in this term. */
   lastRpcId: number
-  /** The last entry that a majority stores but this leader must not commit by counting (§5.4.2). */
+  /**
+   * The last index reported as stored on a majority but not committable, being from an earlier term (§5.4.2).
+   */
   heldBack: LogIndex
   /** When the leader next checks that a majority is still responding (Thesis §6.2). */
   quorumDue: Micros
-  /** Disables the read lease for the rest of the term, because a TimeoutNow may be in flight (Thesis §6.4.1). */
+  /** Whether a leadership transfer has disabled lease reads for the rest of the term (Thesis §6.4.1). */
   leaseOver: boolean
   /** When the open batch of commands is sent, or `NEVER`. `batchFrom` is the index of its first entry. */
   batchDue: Micros
@@ -99,13 +104,16 @@ export interface Server extends PersistentState {
 /** What a leader or a candidate knows about another server. */
 export interface Peer {
   readonly id: ServerId
-  /** Index of the next log entry to send to it (leaders). */
+  /** The index of the next log entry that the leader will send to this peer. */
   nextIndex: LogIndex
-  /** Highest entry known to be replicated on it (leaders). */
+  /** The highest log index that the leader knows to be replicated on this peer. */
   matchIndex: LogIndex
-  /** The peer's response in the current election (candidates). */
+  /** The peer's response to this server's current request for a vote or pre-vote. */
   vote: 'awaited' | 'granted' | 'refused'
-  /** Why a message to this peer is queued for the end of the current step. `null` between steps. */
+  /**
+   * Why an AppendEntries to this peer is queued, or `null` if none is. `stepServer` sends it before
+   * returning.
+   */
   sendReason: SendReason | null
   /** The rpcId of the newest unanswered AppendEntries with entries; 0 if there is none. */
   unanswered: number
@@ -114,18 +122,20 @@ export interface Peer {
   /** When to repeat the unanswered RPC. */
   retryDue: Micros
   /**
-   * `probe` searches for the last matching entry, `replicate` pipelines entries, and `snapshot` sends a
-   * snapshot.
+   * How the leader updates this peer: `probe` searches for the last matching entry, `replicate` pipelines
+   * entries, and `snapshot` sends a snapshot.
    */
   mode: 'probe' | 'replicate' | 'snapshot'
   /** Unanswered RPCs, oldest first. Tracked only for pipelining and lease reads. */
   inFlight: readonly InFlightRpc[]
-  /** When the leader last heard from it in this term. */
+  /** When the leader last heard from this peer in the current term. */
   heardAt: Micros
   /** The highest RPC ID that the peer has answered in this term. `ackedSentAt` is when that RPC was sent. */
   ackedRpc: number
   ackedSentAt: Micros
-  /** The snapshot that the leader is sending it, and how many bytes of it have arrived. */
+  /**
+   * The snapshot being sent to this peer and the number of bytes acknowledged, or `null` if there is none.
+   */
   sending: { readonly snapshot: Snapshot; readonly offset: number } | null
 }
 
@@ -144,14 +154,14 @@ export interface InFlightRpc {
 export interface PendingMembershipChange {
   readonly request: RequestId
   readonly way: RaftSettings['membership']
-  /** The voters after the change. */
+  /** The voters after the membership change. */
   readonly target: readonly ServerId[]
   readonly learners: readonly ServerId[]
   readonly round: number
-  /** The round ends when all learners have the log up to here. */
+  /** The log index that all learners must reach to finish the current catch-up round. */
   readonly upTo: LogIndex
   readonly startedAt: Micros
-  /** When the leader abandons the change. */
+  /** The deadline at which the leader abandons the membership change. */
   readonly due: Micros
 }
 
@@ -160,9 +170,12 @@ export interface PendingRead {
   readonly client: ClientId
   readonly serial: number
   readonly key: string
-  /** readIndex; `null` until the leader has committed an entry of its own term. */
+  /**
+   * The readIndex: commitIndex when the read started. `null` until the leader has committed an entry in its
+   * term.
+   */
   readonly index: LogIndex | null
-  /** Only replies to RPCs with a higher ID than this confirm leadership for the read. */
+  /** The ID of the last RPC sent before the read started. Only replies to later RPCs confirm leadership. */
   readonly after: number
 }
 
@@ -228,7 +241,7 @@ export function startServer(id: ServerId, first: IndexedConfiguration, disk: Per
 
 const LONG_AGO = -1e12 as Micros
 const NO_READS: readonly PendingRead[] = []
-/** The shared empty value of `Server.oldVotes`. */
+/** An empty list of voters, shared to avoid allocations. */
 export const NO_VOTES: readonly ServerId[] = []
 
 /** Restores the state machine from a snapshot and sets commitIndex and lastApplied to its last index. */
@@ -271,7 +284,10 @@ export function syncPeersWithConfiguration(server: Server, now: Micros, last = l
   server.peers = [...ids].sort((a, b) => a - b).map((id) => findPeer(server, id) ?? newPeer(id, last, now))
 }
 
-/** Figure 2, "Volatile state on leaders": nextIndex starts at the leader's last log index + 1. */
+/**
+ * Creates the initial state kept about a peer, with nextIndex = `last` + 1 (Figure 2, "Volatile state on
+ * leaders").
+ */
 function newPeer(id: ServerId, last: LogIndex, heardAt: Micros): Peer {
   return {
     id,
@@ -291,10 +307,10 @@ function newPeer(id: ServerId, last: LogIndex, heardAt: Micros): Peer {
   }
 }
 
-/** The shared empty value of `Peer.inFlight`. */
+/** An empty list of unanswered RPCs, shared to avoid allocations. */
 export const NO_IN_FLIGHT_RPCS: readonly InFlightRpc[] = []
 
-/** Queues an AppendEntries for each peer, to be sent at the end of the current step. */
+/** Queues an AppendEntries for each peer, to be sent at the end of the current `stepServer` call. */
 export function queueSend(peers: readonly Peer[], reason: SendReason): void {
   for (const peer of peers) peer.sendReason = reason
 }

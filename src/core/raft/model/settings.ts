@@ -6,43 +6,48 @@ import { micros, millis } from '../../base/ids.ts'
  * to find where it applies.
  */
 export interface BreakableRules {
-  /** Servers vote without comparing logs (against §5.4.1). */
+  /** Injected bug: servers vote without comparing logs (violates §5.4.1). */
   readonly voteWithoutComparing: boolean
-  /** Servers vote for every candidate that asks, several in a term (against §5.2). */
+  /** Injected bug: servers vote for several candidates in one term (violates §5.2). */
   readonly voteTwice: boolean
-  /** A restarted server has forgotten its vote (against Figure 2). */
+  /** Injected bug: a server loses votedFor when it restarts (violates Figure 2). */
   readonly forgetVote: boolean
-  /** A restarted server has forgotten its term, and starts at 0 (against §5.1). */
+  /** Injected bug: a server restarts in term 0 (violates §5.1). */
   readonly forgetTerm: boolean
   /**
-   * Leaders commit entries of earlier terms by counting the servers that store them (against §5.4.2; Figure
-   * 8).
+   * Injected bug: leaders commit entries of earlier terms by counting replicas (violates §5.4.2; Figure 8).
    */
   readonly commitOldTerms: boolean
   /**
-   * Followers erase everything after the entries of an AppendEntries, even without a conflict (against §5.3).
+   * Injected bug: followers truncate their log after every AppendEntries, even without a conflict (violates
+   * §5.3).
    */
   readonly truncateAlways: boolean
-  /** Followers append entries although the one before them has another term (against §5.3). */
+  /** Injected bug: followers append entries even if prevLogTerm does not match (violates §5.3). */
   readonly skipConsistencyCheck: boolean
-  /** One server fewer than a majority is enough, in elections, for commits and for reads (against §5.2). */
+  /**
+   * Injected bug: one server short of a majority is a quorum for elections, commits and reads (violates
+   * §5.2).
+   */
   readonly countMinority: boolean
-  /** Servers apply entries before they are committed, and leaders answer then (against §5.3). */
+  /**
+   * Injected bug: entries are applied, and clients answered, before the entries are committed (violates
+   * §5.3).
+   */
   readonly applyUncommitted: boolean
-  /** Reads do not wait until the leader has committed an entry of its own term (against Thesis §6.4). */
+  /** Injected bug: a leader serves reads before committing an entry in its term (violates Thesis §6.4). */
   readonly readBeforeOwnEntry: boolean
   /**
-   * Servers never compare the last entry of a snapshot: not in votes, consistency checks or installs (against
-   * §7).
+   * Injected bug: votes, consistency checks and snapshot installs skip comparing a snapshot's last entry
+   * (violates §7).
    */
   readonly ignoreSnapshotBoundary: boolean
-  /** Followers install a snapshot even if it is older than their state (against §7). */
+  /** Injected bug: followers install a snapshot even if it is older than their state (violates §7). */
   readonly acceptStaleSnapshot: boolean
-  /** Candidates also count the votes of their last election (against §5.2). */
+  /** Injected bug: candidates also count the votes from their previous election (violates §5.2). */
   readonly keepOldVotes: boolean
   /**
-   * Servers ignore higher terms in replies, but count the replies for reads, leases and CheckQuorum (against
-   * §5.1).
+   * Injected bug: a reply's higher term is ignored, and the reply still confirms leadership (violates §5.1).
    */
   readonly ignoreTermsInReplies: boolean
 }
@@ -71,27 +76,27 @@ export const BREAKABLE_RULES = Object.keys(NO_BROKEN_RULES) as readonly Breakabl
 
 /** Adjustable protocol settings. Durations are measured on each server's local clock. */
 export interface RaftSettings extends BreakableRules {
-  /** Each time the election timer is set, it gets a random timeout from this range (§5.2). */
+  /** The lower bound of the randomized election timeout (§5.2). */
   readonly electionTimeoutMin: Micros
   readonly electionTimeoutMax: Micros
   /** How long a leader may send nothing to a follower before a heartbeat is due (§5.2). */
   readonly heartbeatInterval: Micros
-  /** An RPC without an answer is repeated after this time (§5.1). */
+  /** How long a server waits for a reply before resending an RPC (§5.1). */
   readonly rpcTimeout: Micros
   /** Maximum number of entries per AppendEntries. */
   readonly maxEntries: number
   /** How far nextIndex moves back after a refusal (§5.3): by a whole term, or by one entry. */
   readonly backUp: 'term' | 'one'
-  /** A new leader appends an empty entry (§8). */
+  /** Whether a new leader appends a no-op entry (§8). */
   readonly noOp: boolean
-  /** Before a server raises its term, it asks whether it could win the election (Thesis §9.6). */
+  /** Whether a server checks that it could win an election before raising its term (Thesis §9.6). */
   readonly preVote: boolean
   /**
-   * A leader steps down if no majority answers (Thesis §6.2). Servers that hear a leader refuse votes
-   * (Thesis §4.2.3).
+   * Whether a leader steps down when no majority replies (Thesis §6.2), and servers in contact with a leader
+   * refuse votes (Thesis §4.2.3).
    */
   readonly checkQuorum: boolean
-  /** A server takes a snapshot when its log has this many applied entries (§7); 0 for never. */
+  /** The number of applied entries in the log that triggers a snapshot (§7). 0 disables snapshots. */
   readonly snapshotAt: number
   /** Maximum number of bytes per InstallSnapshot (§7). 0 sends the whole snapshot at once. */
   readonly snapshotChunk: number
@@ -101,13 +106,13 @@ export interface RaftSettings extends BreakableRules {
    */
   readonly membership: 'single' | 'joint' | 'jump'
   /**
-   * A leader changes members only after it has committed an entry of its own term. Without this, it is
-   * unsafe.
+   * Whether a leader must commit an entry in its term before changing membership. Single-server changes need
+   * this for safety.
    */
   readonly changeAfterOwnEntry: boolean
-  /** New servers receive the log before they get a vote (Thesis §4.2.1). */
+  /** Whether joining servers receive the log before they become voters (Thesis §4.2.1). */
   readonly catchUp: boolean
-  /** Clients open sessions, so that a retried command is applied once (§8, Thesis §6.3). */
+  /** Whether clients open sessions, so that a retried command is applied only once (§8, Thesis §6.3). */
   readonly sessions: boolean
   /** Maximum number of open sessions. Opening another evicts the least recently used one (Thesis §6.3). */
   readonly mostSessions: number
@@ -122,7 +127,7 @@ export interface RaftSettings extends BreakableRules {
    * Maximum number of non-empty AppendEntries in flight per follower (Thesis §10.2.2). 0 disables pipelining.
    */
   readonly pipeline: number
-  /** A leader sends entries while it is still writing them to its own disk (Thesis §10.2.1). */
+  /** Whether a leader sends entries while it is still writing them to its own disk (Thesis §10.2.1). */
   readonly parallelWrite: boolean
 }
 

@@ -33,9 +33,9 @@ interface EndedSession {
 export interface ApplyOutcome {
   /** The result for the client, or `null` if no reply is needed. */
   readonly result: CommandResult | null
-  /** Why the command changed nothing: it was applied before, or its session has ended. */
+  /** Why the command was skipped (a duplicate, or an expired session), or `null` if it was not. */
   readonly skipped: 'Repeated' | 'SessionExpired' | null
-  /** The sessions that ended to make room for a new one. */
+  /** The client sessions that were evicted to make room for a new one. */
   readonly ended: readonly EndedSession[]
 }
 
@@ -74,7 +74,10 @@ const EXPIRED: ApplyOutcome = {
   ended: NO_SESSIONS,
 }
 
-/** Thesis §6.3: the limit is part of the entry, so every server ends the same session at the same entry. */
+/**
+ * Opens a client session, evicting the least recently used ones to stay within `maxSessions`. The limit comes
+ * from the log entry, so all servers evict the same sessions (Thesis §6.3).
+ */
 function openSession(
   { sessions }: StateMachine,
   { index, request }: LogEntry,
@@ -82,7 +85,7 @@ function openSession(
 ): ApplyOutcome {
   if (request === null) return NO_EFFECT
   const ended: EndedSession[] = []
-  // The limit may have been higher when the others were opened.
+  // Several evictions are needed if the session limit has been lowered.
   while (sessions.size > 0 && sessions.size >= maxSessions) {
     const oldest = leastRecentlyUsed(sessions)
     ended.push(oldest)
@@ -135,9 +138,9 @@ export interface Snapshot {
   readonly lastIncludedTerm: Term
   readonly store: ReadonlyMap<string, string>
   readonly sessions: ReadonlyMap<LogIndex, ClientSession>
-  /** The latest configuration among the entries it replaces. */
+  /** The cluster configuration as of the snapshot's last entry. */
   readonly configuration: IndexedConfiguration
-  /** The simulated size in bytes. */
+  /** The snapshot's simulated size in bytes. */
   readonly bytes: number
 }
 

@@ -33,8 +33,8 @@ export function onAppendEntries(server: Server, request: AppendEntries, context:
 }
 
 /**
- * The consistency check (§5.3; Figure 2, AppendEntries step 2). Returns `null` if the log contains the entry
- * that precedes the new ones. Entries in a snapshot are committed, so they always match (§7).
+ * Returns why a request fails the log consistency check, or `null` if it passes (§5.3; Figure 2,
+ * AppendEntries step 2). Entries in a snapshot are committed, so they always match (§7).
  */
 function findInconsistency(
   server: Server,
@@ -65,8 +65,8 @@ function conflictOf(server: Server, why: AppendRefusal): LogConflictHint | null 
 }
 
 /**
- * Figure 2, AppendEntries 3 and 4: only a conflict of terms erases entries. A late or duplicate request
- * agrees with the log, so it must erase nothing (§5.3).
+ * Appends the request's new entries, first erasing any that conflict (Figure 2, AppendEntries steps 3 and 4).
+ * A late or duplicate request matches the log, so it must erase nothing (§5.3).
  */
 function storeEntries(server: Server, request: AppendEntries, vouched: LogIndex, context: RaftContext): void {
   const { out } = context
@@ -107,7 +107,7 @@ function countKnownEntries({ log }: Server, { entries }: AppendEntries): number 
 }
 
 /**
- * Implements the `truncateAlways` bug: erases the entries after a matching request. Returns whether any were
+ * Erases the entries after index `vouched` if the `truncateAlways` bug is enabled. Returns whether any were
  * erased.
  */
 function eraseRest(server: Server, request: AppendEntries, vouched: LogIndex, context: RaftContext): boolean {

@@ -43,14 +43,14 @@ function createSnapshot(server: Server): Snapshot {
   }
 }
 
-/** The configuration that applied at an index. Later ones in the log may yet be rolled back. */
+/** Returns the cluster configuration in effect at log index `index`. */
 function configurationUpTo(server: Server, index: LogIndex): IndexedConfiguration {
   const found = server.configurations.findLast((configuration) => configuration.index <= index)
   assert(found !== undefined, 'the first configuration is older than every entry')
   return found
 }
 
-/** The simulated size: a header, one byte per character, and 8 bytes per number. */
+/** Returns a snapshot's simulated size in bytes: a header, one byte per character, and 8 bytes per number. */
 function snapshotBytes(store: KeyValueStore, sessions: ReadonlyMap<LogIndex, ClientSession>): number {
   let bytes = 32
   for (const [key, value] of store) bytes += 2 + key.length + value.length

@@ -123,7 +123,7 @@ function bytesReceived({ incoming }: Server, request: InstallSnapshot): number {
   return isSame ? received : 0
 }
 
-/** Figure 13, 6: whether the log has the last entry of the snapshot. */
+/** Whether the server's log contains the snapshot's last included entry (Figure 13, step 6). */
 function hasLastIncluded(
   server: Server,
   { lastIncludedIndex, lastIncludedTerm }: Snapshot,
@@ -136,8 +136,8 @@ function hasLastIncluded(
 }
 
 /**
- * Figure 13, steps 5 to 8: keeps the entries after the snapshot if the log matches it, and otherwise discards
- * the log.
+ * Installs a fully received snapshot. Later log entries are kept only if the log matches it (Figure 13, steps
+ * 5 to 8).
  */
 function install(
   server: Server,
@@ -213,7 +213,9 @@ export function onInstallSnapshotReply(
   }
 }
 
-/** An answer to an earlier RPC counts only if it confirms more bytes. The latest answer always counts. */
+/**
+ * Whether a reply is about the snapshot being sent, and either reports progress or answers the latest RPC.
+ */
 function isFreshReply(
   { unanswered }: Peer,
   { snapshot, offset }: NonNullable<Peer['sending']>,

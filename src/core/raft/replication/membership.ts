@@ -68,8 +68,8 @@ export function rollBackConfigurations(server: Server, from: LogIndex, context: 
 }
 
 /**
- * Continues a change once its configuration is committed (§6): appends C-new after C-old,new, or steps down
- * if this leader was removed.
+ * Continues a membership change once its entry is committed (§6): appends C-new after C-old,new, or steps
+ * down if this leader was removed.
  */
 export function finishConfigurationChange(server: Server, context: RaftContext): void {
   const latest = server.configurations[server.configurations.length - 1]

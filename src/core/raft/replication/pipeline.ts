@@ -24,8 +24,8 @@ export function hasPipelineCapacity(peer: Peer, { settings: { pipeline } }: Raft
 }
 
 /**
- * Adds the latest RPC to `peer.inFlight` if pipelining or leases need it. `last` is its last entry's index,
- * or 0.
+ * Records the RPC just sent in `peer.inFlight`, if pipelining or leases are on. `last` is the index of the
+ * RPC's last entry, or 0.
  */
 export function trackSentRpc(
   server: Server,
@@ -52,7 +52,10 @@ export function recordRpcReply(peer: Peer, rpcId: number, { now }: RaftContext):
     peer.inFlight = peer.inFlight.filter((sent) => sent.last > 0 || sent.rpcId > rpcId)
 }
 
-/** Releases the in-flight RPCs acknowledged through index `vouched`, and ends probing once the logs match. */
+/**
+ * Stops tracking the RPCs that a follower acknowledged through index `vouched`, and starts pipelining once
+ * the logs match.
+ */
 export function advancePipeline(server: Server, peer: Peer, vouched: LogIndex, context: RaftContext): void {
   const waiting = peer.inFlight.length
   if (waiting > 0) peer.inFlight = peer.inFlight.filter(({ last }) => last === 0 || last > vouched)
@@ -69,7 +72,10 @@ export function advancePipeline(server: Server, peer: Peer, vouched: LogIndex, c
 export const hasUnacknowledgedData = ({ mode, inFlight }: Peer, vouched: LogIndex): boolean =>
   mode === 'snapshot' || inFlight.some(({ last }) => last > vouched)
 
-/** Returns to probing from the last known match, because pipelined entries may have been lost or refused. */
+/**
+ * Forgets a follower's in-flight RPCs, which may be lost. If it was pipelining, returns to probing at
+ * matchIndex + 1.
+ */
 export function resetPipeline(server: Server, peer: Peer, why: ModeChangeReason, context: RaftContext): void {
   if (peer.mode === 'replicate') {
     peer.nextIndex = logIndex(peer.matchIndex + 1)
@@ -78,7 +84,7 @@ export function resetPipeline(server: Server, peer: Peer, why: ModeChangeReason,
   clearInFlightRpcs(peer)
 }
 
-/** Returns a follower to probe mode after pipelining has been disabled. */
+/** Switches a follower out of pipelined replication after the `pipeline` setting has been turned off. */
 export function stopPipelining(server: Server, peer: Peer, context: RaftContext): void {
   if (peer.mode === 'replicate') resetPipeline(server, peer, 'TurnedOff', context)
 }

@@ -63,8 +63,8 @@ function stopWaiting(peer: Peer): void {
 }
 
 /**
- * Figure 2, "If successful: update nextIndex and matchIndex for follower". matchIndex comes from the request,
- * not from the length of the follower's log, and never decreases.
+ * Handles a successful AppendEntries reply: raises matchIndex to `vouched`, the last index that the request
+ * covered, and queues any remaining entries (Figure 2, "Leaders").
  */
 function onSuccess(server: Server, peer: Peer, vouched: LogIndex, context: RaftContext): void {
   const { id: follower, matchIndex: from } = peer
@@ -109,7 +109,10 @@ export function endSnapshotTransfer(peer: Peer): void {
 const awaitsBatch = ({ batchDue, batchFrom, transfer }: Server, { nextIndex }: Peer): boolean =>
   batchDue !== NEVER && nextIndex >= batchFrom && transfer === null
 
-/** Figure 2, "If AppendEntries fails because of log inconsistency: decrement nextIndex and retry". */
+/**
+ * Handles a failed consistency check: lowers the follower's nextIndex and queues a retry (Figure 2,
+ * "Leaders").
+ */
 function onRefusal(
   server: Server,
   peer: Peer,
@@ -138,8 +141,8 @@ function onRefusal(
 }
 
 /**
- * §5.3, last paragraphs: if the leader has entries of the conflicting term, the logs may agree up to the last of
- * them. If it has none, it skips all of the follower's entries of that term.
+ * Returns the nextIndex to try after a failed consistency check, and why. The `term` strategy resumes after
+ * the leader's last entry of the conflicting term, or skips that term if the leader has none (end of §5.3).
  */
 function backUp(
   server: Server,

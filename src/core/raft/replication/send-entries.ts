@@ -24,8 +24,8 @@ export function sendToFollowers(server: Server, context: RaftContext): void {
 }
 
 /**
- * §5.2: a heartbeat keeps a follower from starting an election. It also carries entries that the follower
- * lacks.
+ * Sends a heartbeat to each follower in `to`, with any entries or snapshot that the follower needs next
+ * (§5.2).
  */
 function sendHeartbeats(server: Server, to: readonly Peer[], context: RaftContext): void {
   const behind: ServerId[] = []
@@ -72,7 +72,9 @@ function sendEntries(
   )
 }
 
-/** Figure 2, "AppendEntries RPC", from the sender's side. Returns the index of the last entry it carries. */
+/**
+ * Sends one AppendEntries starting at the peer's nextIndex (Figure 2). Returns the last index that it covers.
+ */
 function sendAppendEntries(server: Server, peer: Peer, context: RaftContext): LogIndex {
   const prevLogIndex = logIndex(peer.nextIndex - 1)
   const to = logIndex(prevLogIndex + context.settings.maxEntries)

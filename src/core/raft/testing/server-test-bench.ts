@@ -210,8 +210,8 @@ export function logFromTerms(terms: string): Log {
 }
 
 /**
- * Builds one entry per digit of `terms`, starting at index `from`. Equal index and term give an equal
- * command.
+ * Builds log entries from index `from` on, one per term digit in `terms`. Each command depends only on index
+ * and term.
  */
 export function entriesFromTerms(terms: string, from = 1): LogEntry[] {
   return [...terms].map((digit, i) => {
@@ -238,7 +238,7 @@ export const formatLogTerms = (log: Log): string =>
     .map((entry) => entry.term)
     .join('')
 
-/** The last term of a log written as terms; 0 if it is empty. */
+/** Returns the last term in a string of term digits such as `'1123'`, or 0 if it is empty. */
 const lastOf = (terms: string): number => Number(terms.at(-1) ?? 0)
 
 interface EnvelopeOptions {

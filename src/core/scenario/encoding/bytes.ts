@@ -1,4 +1,4 @@
-/** Thrown when binary link data cannot be decoded. */
+/** Thrown when the binary data in a share URL cannot be decoded. */
 export class DecodeError extends Error {
   /** `newer` if a later version of the app may have written the data, and `broken` if it is malformed. */
   readonly reason: 'newer' | 'broken'
@@ -9,7 +9,10 @@ export class DecodeError extends Error {
   }
 }
 
-/** Builds the binary data of a link. Varints are unsigned LEB128, and fixed-size integers are little-endian. */
+/**
+ * Builds the binary data of a share URL. Varints are unsigned LEB128, and fixed-size integers are
+ * little-endian.
+ */
 export class ByteWriter {
   private readonly bytes: number[] = []
 

@@ -2,7 +2,7 @@ import { assert } from '../../base/assert.ts'
 import { revealInvisibleChars } from '../../base/visible.ts'
 import { type ByteReader, type ByteWriter, DecodeError } from './bytes.ts'
 
-/** Validates values of type `T` and converts them to and from the binary link format. */
+/** Validates values of type `T` and converts them to and from the binary format of share URLs. */
 export interface Codec<T> {
   /** Returns the first problem in an untrusted value, or `null` if it is a valid `T`. */
   validate(value: unknown): ValidationIssue | null
@@ -52,7 +52,9 @@ export const stringCodec = (isValid: (value: string) => boolean, rule: string): 
   referencedServers: () => [],
 })
 
-/** Creates a codec for one of a fixed list of strings. Links store the index, so never reorder `options`. */
+/**
+ * Creates a codec for one of a fixed list of strings. Share URLs store the index, so never reorder `options`.
+ */
 export const enumCodec = <T extends string>(options: readonly T[]): Codec<T> => ({
   validate: (value) =>
     options.some((option) => option === value)
@@ -111,7 +113,7 @@ export const arrayCodec = <T>(item: Codec<T>, maxLength: number): Codec<readonly
 export type FieldCodecs<T> = { readonly [Name in keyof T]: Codec<T[Name]> }
 
 /**
- * Creates a codec for objects with exactly these fields. Links store them in order, so never reorder
+ * Creates a codec for objects with exactly these fields. Share URLs store them in order, so never reorder
  * `fields`.
  */
 export function objectCodec<T extends object>(fields: FieldCodecs<T>): Codec<T> {
@@ -155,8 +157,7 @@ type Tagged = { readonly kind: string }
 type OfKind<T extends Tagged, Kind> = Omit<Extract<T, { readonly kind: Kind }>, 'kind'>
 
 /**
- * The numeric tag and field codecs of each variant of a union. Tags are stored in links and must never be
- * reused.
+ * The numeric tag and field codecs of each variant of a union. Share URLs store the tags, so never reuse one.
  */
 export type UnionVariantCodecs<T extends Tagged> = {
   readonly [Kind in T['kind']]: readonly [number: number, fields: FieldCodecs<OfKind<T, Kind>>]
@@ -216,7 +217,7 @@ export function taggedUnionCodec<T extends Tagged>(
   }
 }
 
-/** An unknown tag must have been written by a later version. */
+/** Throws the `DecodeError` for an unknown tag, which a newer version of the app must have written. */
 function throwNewerVersion(): never {
   throw new DecodeError('newer')
 }
@@ -227,7 +228,7 @@ interface ValidationIssue {
   readonly text: string
 }
 
-/** Creates an issue about the validated value itself, so its path is empty. */
+/** Creates a validation error for a value as a whole, rather than for one of its fields. */
 export const createValidationIssue = (text: string): ValidationIssue => ({ path: [], text })
 
 /** Prepends a field name or array index to an issue's path. */

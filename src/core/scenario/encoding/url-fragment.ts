@@ -26,7 +26,7 @@ function formatFragment(prefix: string, compression: number, body: Uint8Array): 
   return `#${prefix}${compression}.${toBase64url(writer.toBytes())}`
 }
 
-/** Covers the compression flag too, so that a corrupt flag is detected. */
+/** Returns the CRC-32 of the compression flag followed by the body. */
 const checksum = (compression: number, body: Uint8Array): number =>
   crc32(body, crc32(Uint8Array.of(compression)))
 
@@ -49,7 +49,10 @@ export async function decodeUrlFragment(
   return (await inflate(body, MAX_PAYLOAD_BYTES)) ?? 'damaged'
 }
 
-/** Decodes the body and verifies its length and checksum. */
+/**
+ * Returns the body of a URL fragment's base64url `text` after verifying its length and checksum, or why that
+ * failed.
+ */
 function readBody(compression: number, text: string): Uint8Array | FragmentDecodeFailure {
   const decoded = fromBase64url(text)
   if (decoded === null) return 'damaged'
@@ -147,7 +150,10 @@ export const deflate = (bytes: Uint8Array): Promise<Uint8Array | null> =>
 export const inflate = (bytes: Uint8Array, maxBytes: number): Promise<Uint8Array | null> =>
   pipeThrough(new DecompressionStream('deflate-raw'), bytes, maxBytes)
 
-/** Stops after `maxBytes` of output to guard against decompression bombs. */
+/**
+ * Runs `bytes` through `stream`. Resolves to `null` on an error or beyond `maxBytes` of output (a
+ * decompression bomb).
+ */
 async function pipeThrough(
   stream: Transform,
   bytes: Uint8Array,

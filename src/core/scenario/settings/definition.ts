@@ -20,7 +20,7 @@ export type SettingGroup =
 type KeyOf<Value> = { [Key in SettingKey]: Settings[Key] extends Value ? Key : never }[SettingKey]
 
 interface BaseDefinition {
-  /** The setting's tag in links. Never change or reuse it. */
+  /** The number that identifies the setting in share URLs. Never change or reuse it. */
   readonly number: number
   readonly label: string
   readonly unit: string
@@ -40,12 +40,12 @@ interface NumericDefinition extends BaseDefinition {
   readonly step: number
 }
 
-/** Describes one simulation setting: its label, type, valid range and tag in links. */
+/** Describes one simulation setting: its label, type, valid range and numeric ID in share URLs. */
 export type SettingDefinition =
-  /** Stored in microseconds and displayed in milliseconds. */
+  /** A duration setting, stored in microseconds and displayed in milliseconds. */
   | (NumericDefinition & { readonly key: KeyOf<number>; readonly kind: 'time' })
   | (NumericDefinition & { readonly key: KeyOf<number>; readonly kind: 'count' })
-  /** Stored in parts per million and displayed as a percentage. */
+  /** A probability setting, stored in parts per million and displayed as a percentage. */
   | (NumericDefinition & { readonly key: KeyOf<number>; readonly kind: 'chance' })
   | SwitchSettingDefinition
   | ChoiceSettingDefinition
@@ -59,7 +59,7 @@ export interface SwitchSettingDefinition extends BaseDefinition {
 interface ChoiceSettingDefinition extends BaseDefinition {
   readonly key: KeyOf<string>
   readonly kind: 'choice'
-  /** Links store the index of a choice, so never reorder these. */
+  /** The setting's allowed values. Share URLs store the index, so never reorder them. */
   readonly choices: readonly { readonly value: string; readonly label: string }[]
 }
 

@@ -8,22 +8,25 @@ import { BREAKABLE_RULE_SETTINGS } from './table.ts'
 export interface UnsafeRaftVariant {
   /** The identifier used on the command line. Never change it. */
   readonly id: string
-  /** The setting that controls the variant. */
+  /** The setting that controls this unsafe Raft variant. */
   readonly key: SettingKey
   readonly label: string
-  /** A one-line description of what goes wrong. */
+  /** A one-line description, for the user, of what goes wrong in this unsafe Raft variant. */
   readonly about: string
   /** The section of the paper or thesis that forbids the variant or covers the affected feature. */
   readonly rule: PaperSection
-  /** The settings that enable the variant. */
+  /** The setting values that turn the unsafe behavior on. */
   readonly unsafeSettings: Partial<Settings>
-  /** The settings that disable it. */
+  /** The setting values that turn the unsafe behavior off. */
   readonly safeSettings: Partial<Settings>
   /** Set if the variant is unsafe only when the servers' clocks run at different rates. */
   readonly needsClockDrift?: true
 }
 
-/** Variants that are unsafe values of ordinary settings, rather than dedicated switches. */
+/**
+ * The unsafe Raft variants that come from membership, read and session settings rather than bug injection
+ * flags.
+ */
 const UNSAFE_EXTENSIONS: readonly UnsafeRaftVariant[] = [
   {
     id: 'jump-between-configurations',
@@ -84,7 +87,9 @@ export const UNSAFE_RAFT_VARIANTS: readonly UnsafeRaftVariant[] = [
   ...UNSAFE_EXTENSIONS,
 ]
 
-/** Whether the settings enable a variant. `clocks` are the servers' clock rates (1000 is normal). */
+/**
+ * Whether the settings enable an unsafe Raft variant. `clocks` are the servers' clock rates (1000 is normal).
+ */
 export function isUnsafeVariantActive(
   { key, unsafeSettings, needsClockDrift }: UnsafeRaftVariant,
   settings: Settings,

@@ -35,7 +35,10 @@ function rangeWarnings(settings: Settings): SettingsWarning[] {
   return found
 }
 
-/** A stable leader requires broadcastTime ≪ electionTimeout (§5.6). */
+/**
+ * Returns warnings about timings that prevent a stable leader, which needs broadcastTime ≪ electionTimeout
+ * (§5.6).
+ */
 function electionWarnings(settings: Settings): SettingsWarning[] {
   const { electionTimeoutMin: shortest, heartbeatInterval: heartbeat } = settings
   const longest = Math.max(shortest, settings.electionTimeoutMax)
@@ -128,7 +131,7 @@ export interface SettingsWarning {
   readonly unsafe?: true
 }
 
-/** For each breakable rule, what can go wrong and how to trigger it. */
+/** The warning for each injected bug: what can go wrong and how to trigger it. */
 const BROKEN_RULE_TEXT: Readonly<Record<BreakableRule, string>> = {
   voteWithoutComparing:
     'Leader Completeness can break. Let a server miss a committed entry, then make it start an election.',
@@ -177,7 +180,9 @@ function unsafeWarnings(settings: Settings, clocks: readonly number[]): Settings
   })
 }
 
-/** Returns a sentence to append if other settings keep a broken rule from having any effect. */
+/**
+ * Returns a sentence saying that other settings keep the injected bug `key` from having any effect, or ''.
+ */
 function noEffectNote(key: keyof Settings, { reads, snapshotAt }: Settings): string {
   const isOfReads = key === 'readBeforeOwnEntry' || key === 'ignoreTermsInReplies'
   if (isOfReads && reads !== 'readIndex' && reads !== 'lease')
@@ -191,7 +196,7 @@ function leaseSentence(clocks: readonly number[]): string {
   return `Clocks run at ${slowest / 10} % to ${fastest / 10} % of normal speed. On a slow clock, a lease lasts too long, so a deposed leader can return old values.`
 }
 
-/** Warns about extensions beyond §5 that work poorly with the other settings. */
+/** Returns warnings about risky membership, snapshot, client and disk settings. */
 function extensionWarnings(settings: Settings): SettingsWarning[] {
   return [
     ...memberWarnings(settings),

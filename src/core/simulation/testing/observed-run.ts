@@ -121,7 +121,10 @@ export class ObservedRun implements SimulationObserver {
     return host
   }
 
-  /** How and when the nth message (counted from 1) from one server to another ended. */
+  /**
+   * Returns whether and when the `n`th message (1-based) on a link arrived or was lost; `undefined` if
+   * neither yet.
+   */
   end(from: number, to: number, n: number, copy = 0) {
     return this.ends.find(({ flight: { name } }) => {
       return name.from === from && name.to === to && name.n === n && name.copy === copy

@@ -9,13 +9,13 @@ enablePatches()
  */
 export type TimePosition = Pick<ScenarioViewState, 'at' | 'skip'>
 
-/** A change to a scenario, an undo or a redo. The sequence of operations since it was opened is its journal. */
+/** One step in a scenario's edit history: a change, an undo or a redo. */
 export type EditOperation = ScenarioChange | 'undo' | 'redo'
 
 /** One undoable change to a scenario, as Immer patches. */
 export interface ScenarioChange {
   readonly patches: readonly Patch[]
-  /** The positions to show after undoing and after applying the change. */
+  /** The playback position to show after undoing the change. `after` is shown after applying it. */
   readonly before: TimePosition
   readonly after: TimePosition
   /** Merges this change with the previous one into a single undo entry, as while typing. */
@@ -55,7 +55,7 @@ export const createEditHistory = (scenario: Scenario): EditHistory => ({
 
 /**
  * Returns the edit history after a change, undo or redo, or `edits` itself if there is nothing to undo or
- * redo. Deterministic, so replaying a journal rebuilds the whole history.
+ * redo. Deterministic, so replaying the saved operations rebuilds the whole history.
  */
 export function applyEditOperation(edits: EditHistory, operation: EditOperation): EditHistory {
   const { scenario, undoable, redoable, abandoned } = edits

@@ -1,8 +1,8 @@
 import { reportErrorOnce } from './report-error.ts'
 
-/** Caps the time step, so that playback does not jump ahead after a stall. */
+/** The cap on an animation frame's elapsed time, so that playback does not jump after a stall. */
 const MAX_STEP_MS = 100
-/** The time step of the first frame after an idle period. */
+/** The elapsed time assumed for the first animation frame after an idle period. */
 const FIRST_STEP_MS = 16
 
 const callbacks = new Set<(elapsedMs: number) => void>()
@@ -14,8 +14,9 @@ let previousTime: number | null = null
 export const isPageHidden = (): boolean => globalThis.document?.hidden === true
 
 /**
- * Calls `callback` in every requested frame, with the real time since the previous one. All runs share this loop,
- * because runs shown side by side share a clock and a timeline camera. Returns a function that unsubscribes.
+ * Calls `callback` in every animation frame requested by `requestRedraw`, with the real time since the
+ * previous one. All runs share this loop, so side-by-side runs stay in sync. Returns a function that
+ * unsubscribes.
  */
 export function onAnimationFrame(callback: (elapsedMs: number) => void): () => void {
   callbacks.add(callback)
@@ -35,7 +36,7 @@ export function requestRedraw(): void {
   requestAnimationFrame(runFrame)
 }
 
-/** Whether frames are running back to back, as during playback. */
+/** Whether animation frames are being drawn continuously, as during playback. */
 export const isAnimating = (): boolean => previousTime !== null
 
 function runFrame(time: number): void {

@@ -23,7 +23,7 @@ interface AnimatedSeek {
 /** A clock that drives a `Player` from outside, to keep two side-by-side runs in sync. */
 export interface ExternalClock {
   getTime(): { readonly now: number; readonly skip: number | null }
-  /** Handles a seek that was requested on the driven player. */
+  /** Called in place of the player's own seek while the player follows this clock. */
   seek(position: Position): Promise<void>
 }
 
@@ -48,13 +48,13 @@ export class Player {
   private client: SimulationClient | null = null
   private epoch = 0
   private busy = false
-  /** The current frame must be fetched again, because the log window changed or records are missing. */
+  /** Whether the current frame must be refetched, because the log window changed or records are missing. */
   private stale = false
   /** The last position requested by playback, as opposed to a seek. */
   private playbackTarget: Position | null = null
   private animatedSeek: AnimatedSeek | null = null
   private window: LogWindow = { first: 'head', columns: 10 }
-  /** The request in flight belongs to a seek that was cancelled. */
+  /** Whether the pending frame request belongs to a cancelled seek, so its result must not be displayed. */
   private isCancelled = false
   private stopLoop: (() => void) | null = null
   private readonly listeners = new Set<TickListener>()
@@ -69,7 +69,7 @@ export class Player {
     })
   }
 
-  /** Attaches a worker client. Only frames of `epoch` are displayed from now on. */
+  /** Attaches a worker client. From now on, only frames of the scenario revision `epoch` are displayed. */
   connect(client: SimulationClient, epoch: number): void {
     // A request to a replaced worker will never complete.
     if (client !== this.client) this.busy = false
@@ -77,7 +77,7 @@ export class Player {
     this.epoch = epoch
   }
 
-  /** Joins the frame loop and starts the worker watchdog. */
+  /** Subscribes to animation frames and starts the timer that detects an unresponsive worker. */
   start(): void {
     this.stopLoop?.()
     const unsubscribe = onAnimationFrame((elapsedMs) => this.tick(elapsedMs))
@@ -108,7 +108,7 @@ export class Player {
     return () => this.listeners.delete(listener)
   }
 
-  /** Isolates listeners from each other's exceptions. */
+  /** Calls one tick listener and reports any exception, so that the other listeners still run. */
   private draw(listener: TickListener, frame: Frame, elapsedMs: number): void {
     try {
       if (listener(this.now, frame, elapsedMs) === 'done') this.listeners.delete(listener)
@@ -185,7 +185,7 @@ export class Player {
     this.pump()
   }
 
-  /** Pausing stays at the displayed time, even if playback has already requested the next frame. */
+  /** Abandons the frame that playback last requested, so that pausing stays at the displayed time. */
   private cancelPlaybackRequest(): void {
     if (this.seekTarget === this.playbackTarget) {
       this.seekTarget = null
@@ -207,7 +207,7 @@ export class Player {
     this.pump()
   }
 
-  /** Returns the displayed position, given the displayed frame. */
+  /** Returns the current playback time as a position for `seek`. `frame` is the displayed frame. */
   currentPosition(frame: Frame): Extract<Position, { kind: 'time' }> {
     const at = Math.floor(this.now) as Micros
     return { kind: 'time', at, skip: frame.at === at ? frame.eventsNow : null }
@@ -328,7 +328,7 @@ export class Player {
     if (frame.recordDelta.unfinished) this.stale = true
   }
 
-  /** Clamps the time to the end of the run, unless playback may continue past it. */
+  /** Returns the time to display in µs: the frame's, or the requested time if playback may pass the end. */
   private timeAt({ time, end }: Frame, requested: Position): number {
     return end !== null && requested.kind === 'time' && this.canPlayPastEnd()
       ? Math.max(time, requested.at)

@@ -13,9 +13,9 @@ export class RecordCache extends RunRecords {
   version = 0
   /** Incremented when existing records are changed or removed, which invalidates anything cached from them. */
   rewrites = 0
-  /** The sequence number of the last delta applied. */
+  /** The sequence number of the last `RecordDelta` received from the worker. */
   private deltaNumber = 0
-  /** The first event whose records may be missing. */
+  /** The index of the first event whose records may not have arrived from the worker yet. */
   private upTo = 0
 
   lastDeltaNumber(): number {
@@ -40,7 +40,7 @@ export class RecordCache extends RunRecords {
     this.version++
   }
 
-  /** Whether facts from the first `events` events have yet to arrive. */
+  /** Whether the worker has yet to send some facts from the run's first `events` events. */
   lacksFactsUpTo(events: number): boolean {
     return this.upTo < events
   }

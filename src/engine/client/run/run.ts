@@ -28,15 +28,15 @@ export class Run {
   readonly records = new RecordCache()
   readonly player: Player
   /**
-   * If set, a new intervention keeps the later ones, so that two compared runs differ only in that
-   * intervention.
+   * Whether adding an intervention keeps the later ones in the script instead of discarding them. Used when
+   * comparing runs.
    */
   keepsLaterInterventions = false
   /** Whether this is a read-only trace recorded by another program. */
   readonly isRecorded: boolean
   private client: SimulationClient | null = null
   private makePort: (() => FrameSourcePort) | null = null
-  /** Incremented on every load or edit, to recognize outdated frames. */
+  /** The scenario's revision number, incremented on every load or edit to recognize outdated frames. */
   private epoch = 0
   /** Incremented when a scenario is opened, to cancel deferred edits to the previous one. */
   private openCount = 0

@@ -6,7 +6,7 @@ import { createEditHistory, type EditHistory } from './edit-history.ts'
 type RunStatus =
   | { readonly kind: 'starting' }
   | { readonly kind: 'ready' }
-  /** The scenario is intact, and `Run.restart` can recover. */
+  /** The worker crashed or stopped responding. The scenario is intact, and `Run.restart` can recover. */
   | { readonly kind: 'failed'; readonly message: string }
 
 /**
@@ -32,9 +32,9 @@ export interface RunState extends EditHistory {
   readonly slowdown: number
   readonly selection: ScenarioSelection | null
   readonly tool: StageTool
-  /** The draft of the partition tool: each server's group, indexed by id − 1. */
+  /** The partition that the user is drafting: each server's group number, indexed by id − 1. */
   readonly groups: readonly number[]
-  /** The warning shown when a link replays differently than it did for its author. */
+  /** The warning to show if a shared scenario URL replays differently than for its author, or `null`. */
   readonly strayed: string | null
   /** Whether the probability curve is shown above the timeline. */
   readonly showsProbabilityCurve: boolean

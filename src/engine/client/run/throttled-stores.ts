@@ -3,11 +3,11 @@ import { memoizePerRun } from './run.ts'
 import type { RunState } from './state.ts'
 
 const THROTTLE_MS = 100
-/** Text updates less often when it changes too fast to read, and during a long seek. */
+/** The interval between text updates while playback produces events too fast to read. */
 const CROWDED_THROTTLE_MS = 500
 const SEEK_THROTTLE_MS = 2000
 const MAX_READABLE_FACTS_PER_SECOND = 8
-/** Above either limit, single events cannot be told apart, so the live state is throttled too. */
+/** The rate of simulation facts per real second above which graphics updates are throttled. */
 const MAX_LIVE_FACTS_PER_SECOND = 120
 const MAX_LIVE_MESSAGES = 100
 
@@ -38,7 +38,10 @@ export const getThrottledRunStores = memoizePerRun(({ state, records }) => {
   }
 })
 
-/** Mirrors `source`, passing on at most one new frame per interval, and always the last. Other changes pass at once. */
+/**
+ * Returns a copy of the `source` store in which `frame` updates at most once per interval, always ending on
+ * the latest value. Changes to other fields are copied immediately.
+ */
 function throttleFrames(
   source: StoreApi<RunState>,
   intervalMs: (state: RunState) => number,
@@ -70,10 +73,10 @@ function throttleFrames(
   return mirror
 }
 
-/** During playback, an unreached frame only means that the simulation is slow. */
+/** Whether playback is paused and the worker is still simulating toward the requested position. */
 const isSeeking = ({ frame, playing }: RunState): boolean => frame?.reached === false && !playing
 
-/** The player replaces `status` with each frame, so only its kind is compared. */
+/** Whether two run states are equal apart from `frame`. `status` is compared by kind only. */
 function differsOnlyInFrame(a: RunState, b: RunState): boolean {
   if (a.status.kind !== b.status.kind || (a.frame === null) !== (b.frame === null)) return false
   const keys = Object.keys(a) as (keyof RunState)[]

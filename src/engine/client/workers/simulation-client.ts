@@ -27,7 +27,8 @@ export class SimulationClient {
   private silentMs = 0
 
   /**
-   * `onFailure` receives the reason for a failure, or `null` when a worker that timed out responds after all.
+   * Wraps `port`. `onFailure` receives the reason for a failure, or `null` if a timed-out worker responds
+   * after all.
    */
   constructor(port: FrameSourcePort, onFailure: (message: string | null) => void) {
     this.port = port
@@ -90,7 +91,7 @@ export class SimulationClient {
   }
 }
 
-/** A port to a simulation or a recorded trace, with frames already decoded. */
+/** A connection to a worker that serves a simulation or a recorded trace. Its responses are decoded. */
 export type FrameSourcePort = WorkerPort<RequestEnvelope, ResponseEnvelope>
 
 /** Starts a worker that simulates one scenario at a time. */

@@ -3,14 +3,14 @@ import type { WorkerPort } from './worker-port.ts'
 interface WorkerPoolOptions<Job, Report> {
   readonly startWorker: () => WorkerPort<Job, Report>
   readonly size: number
-  /** The first job of each worker. Indexes start at 0. */
+  /** Returns the first job for worker number `index` (0-based) in a pool of `size` workers. */
   readonly job: (index: number, size: number) => Job
   readonly onReport: (report: Report, index: number) => void
   /** Called once per failed worker with a sentence for the user, possibly before `startWorkerPool` returns. */
   readonly onFail: (message: string, index: number, remaining: number) => void
 }
 
-/** Workers that share one task. */
+/** A handle to a group of Web Workers that run parts of one task in parallel. */
 export interface WorkerPool<Job> {
   /** Sends a job to one worker. Does nothing if that worker has failed. */
   post(index: number, job: Job): void

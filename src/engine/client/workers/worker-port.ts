@@ -2,7 +2,7 @@
 export interface WorkerPort<Request, Response> {
   postMessage(request: Request, transfer?: Transferable[]): void
   onmessage: ((event: { data: Response }) => void) | null
-  /** `message` is empty if the browser gives no reason, as when the script is missing. */
+  /** Called when the worker fails. `message` is empty if the browser gives no reason. */
   onerror: ((event: { message: string }) => void) | null
   /** Stops the worker. Neither handler is called afterwards, even for messages already queued. */
   terminate(): void

@@ -6,8 +6,8 @@ import { createRequestDispatcher } from '../dispatcher.ts'
 import { SimulationSession } from '../session.ts'
 
 /**
- * Copies a reply as `postMessage` would, and freezes its interned objects on both sides. They are sent only once, so
- * a later mutation would silently show stale data; frozen, it throws.
+ * Clones a reply as `postMessage` would, and freezes the interned objects in both the original and the clone.
+ * Those objects are sent only once, so freezing turns a mutation that the UI would miss into an exception.
  */
 export function cloneAndFreezeInterned(reply: EncodedResponse): EncodedResponse {
   const copy = structuredClone(reply)

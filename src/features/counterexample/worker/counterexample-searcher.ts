@@ -42,7 +42,7 @@ export class CounterexampleSearcher {
     else this.beginShrinking()
   }
 
-  /** Runs one time slice. Returns false if there is nothing left to do until the next request. */
+  /** Searches or shrinks for about `SLICE_MS`. Returns whether there is more work to do. */
   runSlice(): boolean {
     if (this.shrinking !== null) return this.shrinkSlice(this.shrinking)
     const { search, task, isSearchDone } = this

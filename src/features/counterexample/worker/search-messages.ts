@@ -9,10 +9,7 @@ export type SearchWorkerRequest =
       readonly settings: Settings
       /** Each server's clock rate, where 1000 is normal speed. */
       readonly clocks: readonly number[]
-      /**
-       * `best` searches for the clearest effect of the broken rules. `any` also accepts the breach of a rule
-       * itself.
-       */
+      /** The kind of violation to find. `best` means those that the enabled Raft bugs are known to cause. */
       readonly wanted: SearchFindingKind | 'best' | 'any'
       readonly seed: number
       /** This worker tries the scenarios with index `first`, `first + stride`, and so on. */
@@ -32,11 +29,11 @@ export type SearchWorkerReport =
   | { readonly kind: 'started'; readonly targets: readonly SearchFindingKind[] | null }
   | { readonly kind: 'progress'; readonly scenarios: number; readonly events: number }
   | { readonly kind: 'found'; readonly scenario: number; readonly size: number }
-  /** The worker reached the `upTo` limit without finding a violation. */
+  /** The worker found no violation below the scenario index given in the `upTo` request. */
   | { readonly kind: 'done' }
   /** Shrinking progress. `size` is the number of interventions left. */
   | { readonly kind: 'shrinking'; readonly size: number }
-  /** The final result. `link` is its URL fragment including `#`, or `null` if encoding failed. */
+  /** The minimized counterexample. `link` is its URL fragment including `#`, or `null` if encoding failed. */
   | {
       readonly kind: 'shrunk'
       readonly found: CounterexampleScenario

@@ -3,7 +3,7 @@ const SCRIPT_URL = new URL(
   document.currentScript instanceof HTMLScriptElement ? document.currentScript.src : location.href,
 )
 
-/** Matches hidden reveal.js slides, including those in vertical stacks. */
+/** CSS selector for the reveal.js slides that are not currently shown, including nested ones. */
 const HIDDEN_SLIDE = ['.slides > section', '.slides > section > section']
   .map((slide) => `.reveal ${slide}:not(.present)`)
   .join()
@@ -106,7 +106,9 @@ class RaftScenario extends HTMLElement {
     this.frame?.contentWindow?.postMessage({ ...payload, whitewater: type }, SCRIPT_URL.origin)
   }
 
-  /** reveal.js notifies iframes of slide changes, but not if their slide is already visible when they load. */
+  /**
+   * Sends `slide:start` to the iframe if its slide is already showing, a case that reveal.js does not report.
+   */
   private notifyIfSlideVisible(): void {
     if (this.closest(HIDDEN_SLIDE) === null)
       this.frame?.contentWindow?.postMessage('slide:start', SCRIPT_URL.origin)

@@ -45,17 +45,15 @@ export interface ImageSourceState {
   readonly frame: Frame
   /** Simulated time in µs. */
   readonly now: number
-  /**
-   * Playback runs at 1/slowdown of real speed. Determines how long the animation of a dropped message lasts.
-   */
+  /** Real time per unit of simulated time. Sets the duration of the dropped-message animation. */
   readonly slowdown?: number
 }
 
 const MARGIN_PX = 16
-/** Width of a section that has its row to itself. */
+/** Width of the cluster diagram, logs or timeline when nothing is placed beside it. */
 const FULL_WIDTH_PX = 904
 const STAGE_HEIGHT_PX = 560
-/** The stage's size and the logs' maximum width when they share a row. */
+/** The cluster diagram's size and the logs' maximum width when the two are side by side. */
 const SIDE_BY_SIDE_PX = { width: 640, height: 460, logs: 670 }
 const INSETS = { top: 14, bottom: 14 }
 
@@ -208,7 +206,7 @@ export function layOutImage(sections: readonly ImageSection[], frame: Frame): Im
 interface StageImageProps {
   readonly frame: Frame
   readonly layout: StageLayout
-  /** The clients' state, serialized as the stage's client markers expect it. */
+  /** The clients' statuses, as encoded by `serializeClientStatuses`. */
   readonly clients: string
   readonly isBlack: boolean
 }

@@ -25,15 +25,15 @@ const NAME_WIDTH_PX = 46
 /** Padding at each end of the time axis, as a fraction of the visible duration. */
 const PADDING_RATIO = 0.02
 const MIN_DURATION_MICROS = 100_000
-/** Minimum distance between a tick label and either edge. */
+/** Minimum distance between a tick label and either end of the time axis. */
 const AXIS_INSET_PX = 65
 
 /** Returns the height in pixels of an exported timeline with one lane per server. */
 export const getTimelineImageHeight = (servers: number): number => Math.max(150, 96 + 24 * servers)
 
 /**
- * Returns a viewport `width` pixels wide that ends at `now` (µs). It starts where the on-screen timeline
- * does, or has the same duration if `now` is scrolled out of view.
+ * Returns the viewport for an exported timeline that is `width` pixels wide and ends at `now` (µs). Uses the
+ * on-screen timeline's start time, or its duration if `now` is out of view.
  */
 export function timelineViewportEndingAt(now: number, width: number): TimelineViewport {
   const { start, span } = timelineCamera

@@ -1,7 +1,7 @@
 import { formatSvgNumber, svgPaintAttributes } from './attributes.ts'
 import { escapeXml, renderTextAsSvg } from './text.ts'
 
-/** Attributes copied from the element. Appearance comes from its computed style instead. */
+/** The SVG position and shape attributes that are copied when an element is serialized. */
 const GEOMETRY_ATTRIBUTES = ['x', 'y', 'width', 'height', 'rx', 'r', 'cx', 'cy', 'x1', 'y1', 'x2', 'y2', 'd']
 
 /**

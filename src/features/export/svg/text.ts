@@ -43,7 +43,7 @@ export function renderTextAsSvg({
     : `${haloPath}<path ${transform} d="${outline.path}"${svgPaintAttributes('fill', fill, alpha)}/>`
 }
 
-/** Fallback for glyphs that our fonts lack. Relies on the fonts of the SVG viewer. */
+/** Returns a plain SVG `<text>` element, the fallback for characters that have no bundled outline. */
 function renderTextElement({
   text,
   x,

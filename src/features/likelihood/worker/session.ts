@@ -10,9 +10,9 @@ import { assert, unreachable } from '../../../core/base/assert.ts'
 import type { Micros } from '../../../core/base/ids.ts'
 import type { SimulationConfig } from '../../../core/simulation/script.ts'
 
-/** A request to a likelihood worker: `load` loads a scenario, and `sample` runs a batch of trials. */
+/** A request to a Monte Carlo worker: `load` loads a scenario, and `sample` runs a batch of trials. */
 export type LikelihoodWorkerRequest =
-  /** Sample points are chosen from the history up to `until`. */
+  /** Loads a scenario and chooses the positions, up to time `until`, from which trials will start. */
   | {
       readonly kind: 'load'
       readonly setup: SimulationConfig
@@ -21,12 +21,12 @@ export type LikelihoodWorkerRequest =
     }
   | { readonly kind: 'sample'; readonly batch: SampleBatch }
 
-/** A likelihood worker's response: the sample points for `load`, or the number of hits for `sample`. */
+/** A Monte Carlo worker's response: the positions to sample (`plan`) or a batch's results (`result`). */
 export type LikelihoodWorkerResponse =
   | { readonly kind: 'plan'; readonly plan: SamplingPlan }
   | { readonly kind: 'result'; readonly result: SampleBatchResult }
 
-/** Handles the requests of one likelihood worker. Throws if `sample` arrives before `load`. */
+/** Handles the requests of one Monte Carlo worker. Throws if `sample` arrives before `load`. */
 export class LikelihoodWorkerSession {
   private sampler: OutcomeSampler | null = null
 

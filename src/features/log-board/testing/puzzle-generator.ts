@@ -27,8 +27,8 @@ interface Difficulty {
 }
 
 /**
- * Generates the log board's puzzles in their URL encoding, easiest first. Candidates come from random cluster
- * histories, some with mutated logs, and are picked to cover the range of difficulty evenly.
+ * Generates the URL-encoded logs for the log puzzles, easiest first and evenly spread in difficulty. The logs
+ * come from random cluster histories, some of them mutated.
  */
 export function generateLogPuzzles(): string[] {
   const found = new Map<string, Difficulty>()

@@ -3,10 +3,10 @@ import type { LogBoardCell, LogBoardState } from '../../../analysis/log-board/bo
 import type { EntryLossPlan } from '../../../analysis/log-board/entry-loss.ts'
 import type { Scenario } from '../../../core/scenario/scenario.ts'
 
-/** A request to the log board's worker: analyze a board, or demonstrate how an entry can be lost. */
+/** A request to the log analysis worker: analyze a set of logs, or build a scenario that loses an entry. */
 export type BoardWorkerRequest =
   | { readonly kind: 'analysis'; readonly board: LogBoardState }
-  /** Extends `start`, a scenario that begins with the board's logs, so that the entry at `cell` is lost. */
+  /** Requests a continuation of the scenario `start` in which the log entry at `cell` is lost. */
   | {
       readonly kind: 'lossScenario'
       readonly board: LogBoardState
@@ -15,19 +15,19 @@ export type BoardWorkerRequest =
       readonly cell: LogBoardCell
     }
 
-/** The log board worker's response: an analysis, or a scenario in which the requested entry is lost. */
+/** The log analysis worker's response: an analysis, or a scenario in which the requested entry is lost. */
 export type BoardWorkerResponse =
   | ({ readonly kind: 'analysis' } & BoardAnalysisResult)
   | { readonly kind: 'lossScenario'; readonly run: Scenario }
 
-/** Everything that the worker computes about one log board. */
+/** The analysis of a set of server logs, including how each entry could be lost. */
 interface BoardAnalysisResult {
   readonly result: LogBoardAnalysis
   /** How each entry can be lost, indexed by `[server - 1][index - 1]`, or `null` if it currently cannot be. */
   readonly losses: readonly (readonly (EntryLossPlan | null)[])[]
 }
 
-/** A log board together with the worker's analysis of it. */
+/** The server logs that the user entered, together with their analysis. */
 export interface AnalyzedBoard extends BoardAnalysisResult {
   readonly board: LogBoardState
 }

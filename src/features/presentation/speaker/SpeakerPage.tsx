@@ -19,7 +19,7 @@ import {
 } from './channel.ts'
 import './speaker.css'
 
-/** The audience window counts as closed after this long without a status message. */
+/** How long the speaker window waits for a status message before it treats the presentation as closed. */
 const DISCONNECT_TIMEOUT_MS = 4000
 
 /**
@@ -76,7 +76,7 @@ const Disconnected = () => (
   </main>
 )
 
-/** Shows the private notes, the current step's text and a preview of the next step. */
+/** Shows the presenter's private notes and the text of the current and next tour steps. */
 const SpeakerNotes = ({
   status: { title, notes, text, question, next, isSuspended },
 }: {
@@ -130,7 +130,7 @@ function SpeakerClock() {
   )
 }
 
-/** Remote controls for the audience window. */
+/** Buttons and keys with which the speaker window controls the presentation in the audience window. */
 function SpeakerControls({
   status,
   send,
@@ -215,6 +215,6 @@ function applyStatus(run: Run, { scenario, position }: PresentationStatus): void
   void run.open({ ...scenario, view: { ...scenario.view, at, skip, selection: null } })
 }
 
-/** Serializes the fields that determine a run's history, which excludes the tour and the view. */
+/** Returns a string that is equal for scenarios with the same simulation inputs, ignoring tour and view. */
 const historyKey = ({ seed, servers, settings, initial, script }: Scenario): string =>
   JSON.stringify([seed, servers, settings, initial, script])

@@ -3,29 +3,31 @@ import type { EditOperation } from '../../../engine/client/run/edit-history.ts'
 import type { Position } from '../../../engine/protocol/protocol.ts'
 import type { CommandId } from '../../../services/commands/command.ts'
 
-/** The state that the audience window sends to the speaker window. */
+/**
+ * The presentation's current state, sent from the audience (projector) window to the speaker-notes window.
+ */
 export interface PresentationStatus {
-  /** `null` if unchanged since the previous message. */
+  /** The scenario being presented, or `null` if it is unchanged since the previous message. */
   readonly scenario: Scenario | null
   readonly position: Position & { readonly kind: 'time' }
   /** The title of the current lecture section. */
   readonly title: string
-  /** The current step number, starting at 1. */
+  /** The number of the current tour step, starting at 1. */
   readonly stepNumber: number
   readonly stepCount: number
-  /** The text of the current step. */
+  /** The text of the current tour step. */
   readonly text: string
   readonly question: string
   readonly isAnswered: boolean
   readonly notes: string
-  /** The text of the next step, or '' at the last step. */
+  /** The next tour step's text, or its section's title if it starts a section. Empty at the last step. */
   readonly next: string
   /** Whether the presenter has left the tour to experiment. */
   readonly isSuspended: boolean
   readonly isBlank: boolean
 }
 
-/** Sent when the audience window connects. An open speaker window replies with `hello`. */
+/** The message that the audience window sends on connecting. An open speaker window replies with `hello`. */
 type Ping = 'ping'
 
 /** A message from the speaker window to the audience window. */

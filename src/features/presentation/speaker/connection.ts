@@ -15,7 +15,7 @@ import { executeCommand } from '../../../ui/extensions/command-table.ts'
 import { useRun } from '../../../ui/hooks/run-context.ts'
 import { openSpeakerChannel, type PresentationStatus } from './channel.ts'
 
-/** Lets the speaker window control the current run. Returns whether one has connected. */
+/** Lets the speaker-notes window control the current run. Returns whether that window has connected. */
 export function useSpeakerConnection(): boolean {
   const run = useRun()
   const [hasSpeaker, setHasSpeaker] = useState(false)
@@ -23,13 +23,15 @@ export function useSpeakerConnection(): boolean {
   return hasSpeaker
 }
 
-/** Connects another feature's view to the speaker window while it is mounted. */
+/** Renders nothing. While mounted, lets the speaker-notes window control the current run. */
 export function SpeakerWindowConnection(): null {
   useSpeakerConnection()
   return null
 }
 
-/** Session storage keeps the presentation ID across reloads, so that the speaker window can reconnect. */
+/**
+ * Session storage for the presentation ID, which must survive reloads for the speaker window to reconnect.
+ */
 const tabStorage = createSafeStorage(() => sessionStorage)
 const PRESENTATION_ID_KEY = 'whitewater.hall'
 
@@ -47,7 +49,7 @@ export const openSpeakerWindow = (): boolean =>
     'popup,width=1180,height=760',
   ) !== null
 
-/** The status is sent when a poll finds it changed, and at least once per heartbeat interval. */
+/** How often to check for a changed presentation status to send to the speaker window. */
 const POLL_INTERVAL_MS = 100
 const HEARTBEAT_INTERVAL_MS = 1000
 

@@ -56,7 +56,7 @@ export function splitAroundJsonField(text: string, field: string | null): readon
   return [text.slice(0, found.index), found[0], text.slice(end)]
 }
 
-/** How many line numbers are listed for a problem, which can recur on thousands of lines. */
+/** The maximum number of line numbers listed for a problem that recurs in a trace. */
 const MAX_LISTED_LINES = 8
 
 /** Formats line numbers as "58, 59 and 61". Long lists are truncated with "and N more". */

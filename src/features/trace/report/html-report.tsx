@@ -31,7 +31,10 @@ export async function downloadTraceReport(
   showToast(`Saved as ${name}`)
 }
 
-/** Seeks to the problem first, because message records are loaded only around the playhead. */
+/**
+ * Gathers the causes, server states and messages for a report on `problem`. Returns `null` on failure.
+ * Also pauses and seeks to the problem, because messages are loaded only around the playback position.
+ */
 async function collectReportData(
   run: Run,
   { name, result }: LoadedTrace,
@@ -52,7 +55,7 @@ async function collectReportData(
   return { name, result, problem, steps, servers: frame.servers, messages: run.records.messages }
 }
 
-/** Renders through React, which escapes the untrusted text from the trace. */
+/** Returns the report as a complete HTML document. React escapes the untrusted text from the trace. */
 function renderReportHtml(data: ReportData): string {
   const box = document.createElement('div')
   const root = createRoot(box)
@@ -67,7 +70,7 @@ function renderReportHtml(data: ReportData): string {
   return page.join('\n')
 }
 
-/** Explains one problem to a reader who has neither the trace nor Whitewater. */
+/** The body of the downloadable HTML report: one problem in a trace, with its causes and consequences. */
 function Report({ data }: { data: ReportData }) {
   const { name, result, problem, steps, servers } = data
   const { line, sentence, detail, hint, section, field, consequences } = problem
@@ -175,10 +178,12 @@ const DIAGRAM_WIDTH_PX = 900
 const LABEL_WIDTH_PX = 60
 const LANE_HEIGHT_PX = 64
 const MARGIN_PX = 30
-/** Above this many messages, heartbeats are omitted and only the latest messages are drawn. */
+/**
+ * The most messages in the sequence diagram. If there are more, heartbeats and then the oldest are omitted.
+ */
 const MAX_ARROWS = 40
 
-/** Draws the steps and messages on one lane per server, with time running from left to right. */
+/** Draws the events and messages that led to a problem, with one horizontal time axis per server. */
 function SequenceDiagram({ data: { steps, servers, messages, problem } }: { data: ReportData }) {
   const from = steps[0]?.at ?? problem.at
   const to = Math.max(problem.at, from + 1)
@@ -227,7 +232,9 @@ interface ArrowProps {
   readonly yOf: (server: number) => number
 }
 
-/** Draws a message, or only its known half if the trace lacks its send or receive line. */
+/**
+ * Draws a message in the sequence diagram. Only half is drawn if the trace lacks its send or receive event.
+ */
 function Arrow({ message, xOf, yOf }: ArrowProps) {
   const { from, to, sentAt, endsAt, kind, unseen } = message
   const half = (yOf(from) + yOf(to)) / 2

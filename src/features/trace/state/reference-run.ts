@@ -5,14 +5,14 @@ import { sanitizeNameInput } from '../../../services/persistence/names.ts'
 import { showToast } from '../../../services/ui-state/ui-store.ts'
 
 /**
- * Holds the reference run, if open: the built-in Raft facing the trace's faults and commands on the same
- * clock.
+ * Holds the simulation of correct Raft that is shown beside a trace for comparison, or `null` if none is
+ * open.
  */
 export const referenceRunStore = createSafeStore<{ readonly run: Run | null }>({ run: null })
 
 /**
- * Converts the trace to a scenario and simulates it in sync with `recorded`. Reports any limitations in a
- * toast.
+ * Starts a simulation of correct Raft with the faults and client commands of the trace in `recorded`, and
+ * plays both in sync. Shows a toast if the trace cannot be fully converted.
  */
 export async function startReferenceRun(recorded: Run): Promise<void> {
   const response = await recorded.request({ kind: 'scenario' })

@@ -17,18 +17,18 @@ import { stopReferenceRun } from './reference-run.ts'
 /** The loading and checking state of the most recently opened trace. */
 type TraceCheckState =
   | { readonly kind: 'none' }
-  /** `fractionRead` is the fraction of the file parsed so far, from 0 to 1. */
+  /** The trace file is being loaded. `fractionRead` is the fraction parsed so far, from 0 to 1. */
   | { readonly kind: 'running'; readonly name: string; readonly fractionRead: number }
   | LoadedTrace
   | { readonly kind: 'failed'; readonly name: string }
 
-/** A trace that has been parsed. Its check may still be running. */
+/** A parsed trace file, with the result of checking it against Raft's rules once that is available. */
 export interface LoadedTrace {
   readonly kind: 'open'
   readonly name: string
-  /** `null` if the trace has no events, or too many servers to draw. */
+  /** The run that plays the trace back, or `null` if the trace has no events or too many servers to draw. */
   readonly playback: { readonly run: Run; readonly metadata: TraceMetadata } | null
-  /** `null` while the check is running. */
+  /** The result of checking the trace against Raft's rules, or `null` while the check is running. */
   readonly result: TraceCheckResult | null
 }
 
@@ -115,7 +115,10 @@ export function closeTrace(): void {
   setCheck({ kind: 'none' })
 }
 
-/** The playback speed is chosen so that a typical message is visible for at least this much wall-clock time. */
+/**
+ * The least wall-clock time that a typical message should stay on screen. Sets a trace's initial playback
+ * speed.
+ */
 const MIN_VISIBLE_LATENCY_MICROS = 250_000
 
 /** Creates a paused run that plays back a trace from `engine`. */

@@ -7,8 +7,8 @@ import { captionEvent, type NarratedEvent } from '../../../content/counterexampl
 const MAX_CRASHES = 6
 
 /**
- * Returns captions, oldest first, that explain a trace event: its causal chain, the chain behind its server's
- * last log or vote change, and recent crashes.
+ * Returns captions for the events that led to trace event number `event`, oldest first.
+ * They cover its causes, the causes of its server's last log or vote change, and recent crashes.
  */
 export function describeTraceEventCauses(replay: TraceReplay, event: number): NarratedEvent[] {
   const anchors = [event, lastChangeBefore(replay, event)]
@@ -34,7 +34,7 @@ function chainTo(replay: TraceReplay, event: number): number[] {
   return chain
 }
 
-/** Returns the step that directly caused `step`, or -1 if the trace shows none. */
+/** Returns the index of the trace event that directly caused the one at index `step`, or -1 if unknown. */
 function causeOf(replay: TraceReplay, step: number): number {
   const { events, senders } = replay.timeline
   const { kind, message, node, peer, after } = events[step] as TraceEvent
@@ -52,7 +52,9 @@ function causeOf(replay: TraceReplay, step: number): number {
   )
 }
 
-/** Returns the last step before `event` that changed the same server's log or vote, or -1. */
+/**
+ * Returns the index of the last trace event before `event` that changed the same server's log or vote, or -1.
+ */
 function lastChangeBefore(replay: TraceReplay, event: number): number {
   const { node } = replay.timeline.events[event] as TraceEvent
   return replay.lastStep(node, event, ({ before, after }) => {

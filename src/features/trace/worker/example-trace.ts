@@ -14,7 +14,10 @@ import {
 import { advanceWorldTo } from '../../../core/simulation/position.ts'
 import { World } from '../../../core/simulation/world.ts'
 
-/** S3 misses an entry but is still elected, because voters do not compare logs. */
+/**
+ * The scenario behind the example trace: S3 lacks an entry but is elected, because voters do not compare
+ * logs.
+ */
 const FAULTY_SCENARIO = buildScenario({
   name: 'Votes without comparing logs',
   seed: 3,

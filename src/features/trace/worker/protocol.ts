@@ -5,13 +5,16 @@ import type {
 } from '../../../content/narration/trace/report.ts'
 import type { Micros, ServerId } from '../../../core/base/ids.ts'
 
-/** Tells the trace worker what to check. A MessagePort for playback requests is transferred with it. */
+/**
+ * Tells the trace worker to check a file or the built-in example. Sent with a MessagePort for playback
+ * requests.
+ */
 export type TraceWorkerRequest =
   { readonly kind: 'file'; readonly file: Blob | ArrayBuffer } | { readonly kind: 'example' }
 
 /** A progress update or result from the trace worker. */
 export type TraceWorkerResponse =
-  /** `fractionRead` is the fraction of the file parsed so far, from 0 to 1. */
+  /** Parsing is in progress. `fractionRead` is the fraction of the file parsed so far, from 0 to 1. */
   | { readonly kind: 'progress'; readonly fractionRead: number }
   /** Parsing is done and playback can start while the check runs. */
   | { readonly kind: 'parsed'; readonly metadata: TraceMetadata }
@@ -33,23 +36,25 @@ export interface TraceMetadata {
 /** The checker's report, extended with the playback positions and line texts that the UI needs. */
 export interface TraceCheckResult extends Omit<TraceReport, 'problems'> {
   readonly problems: readonly LocatedTraceProblem[]
-  /** The total number of unreadable lines. The `unreadable` list may be truncated. */
+  /** The total number of trace lines that could not be parsed, which may exceed `unreadable.length`. */
   readonly unreadableLines: number
-  /** Text by line number, for the lines around each problem and its first consequences. */
+  /** The text of the trace lines around each problem and its first few consequences, keyed by line number. */
   readonly texts: ReadonlyMap<number, string>
 }
 
-/** A reported problem together with its playback position and the offending server. */
+/** A Raft rule violation found in a trace, with its playback position and the offending server. */
 export interface LocatedTraceProblem extends ReportedTraceProblem {
-  /** The number of events up to and including the offending one. */
+  /** The problem's playback position: the number of trace events up to and including the offending one. */
   readonly events: number
   readonly at: Micros
   readonly server: ServerId
-  /** The items of `then`, with their playback positions. */
+  /** The later violations that this problem led to, with their playback positions. */
   readonly consequences: readonly LocatedTraceLine[]
 }
 
-/** A finding about one trace line. `events` counts the events up to and including that line. */
+/**
+ * The summary of a problem in one trace line, plus `events`: the event count up to and including that line.
+ */
 export interface LocatedTraceLine extends TraceProblemSummary {
   readonly events: number
 }

@@ -16,12 +16,14 @@ import {
 } from '../../../core/simulation/records.ts'
 import type { RecordSource } from '../../../engine/worker/record-sync.ts'
 
-/** How far the window extends before the requested position. */
+/** How many trace events before the playback position to build records for. */
 const EVENTS_BEFORE = 3000
-/** Any more, and the records at the position itself could be evicted. */
+/**
+ * How many trace events past the playback position to build records for. More could evict the current ones.
+ */
 const EVENTS_AFTER = MIN_RETAINED_RECORDS / 2
 
-/** The fact and message records of a replayed trace, built incrementally for a window around the playhead. */
+/** The fact and message records for the trace events near the playback position, built incrementally. */
 export class ReplayRecordWindow extends RunRecords implements RecordSource {
   readonly changed = new Set<number>()
   end: number
@@ -40,7 +42,7 @@ export class ReplayRecordWindow extends RunRecords implements RecordSource {
       if ((replay.messages[i]?.arrived ?? 0) >= this.end) this.writeMessage(i)
   }
 
-  /** Whether this window covers `position` (an event count) or can be extended to cover it. */
+  /** Whether these records cover `position` (an event count) or can be extended to cover it. */
   isNear(position: number): boolean {
     return (
       position <= this.end + EVENTS_AFTER &&
@@ -48,7 +50,9 @@ export class ReplayRecordWindow extends RunRecords implements RecordSource {
     )
   }
 
-  /** Extends the window past `position`. Returns false if the deadline passed first. */
+  /**
+   * Builds records up to and somewhat past `position` (an event count). Returns false if time ran out first.
+   */
   fillAround(position: number, isPastDeadline: () => boolean): boolean {
     const { replay } = this
     const goal = Math.min(replay.length, position + EVENTS_AFTER / 2)
@@ -75,7 +79,9 @@ export class ReplayRecordWindow extends RunRecords implements RecordSource {
   }
 }
 
-/** The record's cause is the event that sent the received message, or -1. */
+/**
+ * Wraps `fact` in a record for trace event `event`. `cause` is the send event of a received message, else -1.
+ */
 const toFactRecord = (replay: TraceReplay, event: number, fact: FactRecord['fact']): FactRecord => ({
   event,
   at: replay.timeOf(event),
@@ -88,7 +94,10 @@ const BLOCK_SIZE = 64
 /** Looks up which messages of a replayed trace are in flight at a given position. */
 export class InFlightMessageIndex {
   private readonly replay: TraceReplay
-  /** The latest end time in each block of messages, used to skip whole blocks. */
+  /**
+   * For each block of `BLOCK_SIZE` messages, the last time (µs) one is in flight. Lets lookups skip whole
+   * blocks.
+   */
   private readonly ends: number[] = []
   /** The previous lookup's messages by serial number, reused to keep object identity stable. */
   private cache = new Map<number, InFlightMessage>()
@@ -102,8 +111,8 @@ export class InFlightMessageIndex {
   }
 
   /**
-   * Returns the messages in flight after `eventCount` events at `time` (µs), sorted by end time. `until` is
-   * when that set next changes without an event.
+   * Returns the messages in flight at `time` (µs) after `eventCount` events, sorted by end time.
+   * `until` is the next time (µs) at which a message appears or disappears other than through a trace event.
    */
   at(
     eventCount: number,
@@ -131,7 +140,10 @@ export class InFlightMessageIndex {
   }
 }
 
-/** Returns `null` for message types that the simulator does not support. */
+/**
+ * Converts trace message number `serial` to the simulator's format. Returns `null` if its type is
+ * unsupported.
+ */
 function toInFlightMessage(replay: TraceReplay, serial: number): InFlightMessage | null {
   const { from, to, said, request, sent, arrived, sentAt, endsAt, after } = replay.messages[
     serial

@@ -38,7 +38,7 @@ import { InFlightMessageIndex, ReplayRecordWindow } from './replay-records.ts'
 import type { LineIndexedFile } from './trace-file.ts'
 import { convertTraceToScenario } from './trace-to-scenario.ts'
 
-/** The wall-clock time that one frame request may spend on building records. */
+/** The wall-clock time that one frame request may spend on converting trace events to timeline records. */
 const TIME_BUDGET_MS = 15
 const MAX_MESSAGES_PER_FRAME = 600
 
@@ -50,7 +50,7 @@ export class TraceReplaySession implements RecordedSource {
   private readonly clock: () => number
   private records: ReplayRecordWindow
   private readonly file: LineIndexedFile
-  /** Safety violations in event order. Empty until the check finishes. */
+  /** The trace's safety violations in event order. Empty until `setProblems` is called. */
   private violations: readonly SafetyViolation[] = []
 
   constructor(replay: TraceReplay, file: LineIndexedFile, clock = () => performance.now()) {
@@ -76,7 +76,7 @@ export class TraceReplaySession implements RecordedSource {
     return { events, at: this.replay.timeOf(events - 1) }
   }
 
-  /** Adds the checker's safety violations to later frames. */
+  /** Stores the safety violations among `problems`, so that frames built from now on include them. */
   setProblems(problems: readonly TraceProblem[]): void {
     this.violations = problems.flatMap(({ line, what }) => {
       if (what.kind !== 'PromiseBroken') return []
@@ -215,7 +215,7 @@ export class TraceReplaySession implements RecordedSource {
 const NONE: readonly never[] = []
 const ZERO = 0 as Micros
 
-/** Returns the log index of the leftmost visible column. */
+/** Returns the log index of the leftmost column in the log view. */
 function firstVisibleIndex(replay: TraceReplay, eventCount: number, { first, columns }: LogWindow): LogIndex {
   if (first !== 'head') return first
   const lengths = replay.ids.map((_, node) => replay.serverAt(node, eventCount)?.state.log.length ?? 0)
@@ -223,7 +223,8 @@ function firstVisibleIndex(replay: TraceReplay, eventCount: number, { first, col
 }
 
 /**
- * Builds a server's frame from the trace. Unrecorded state, such as timers and disks, gets neutral defaults.
+ * Builds a server's display state after `eventCount` trace events.
+ * Fields that traces do not record, such as timers and disks, get neutral defaults.
  */
 function buildRecordedServerFrame(
   replay: TraceReplay,

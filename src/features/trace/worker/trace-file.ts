@@ -6,9 +6,9 @@ import { shortenServerNames } from '../../../analysis/trace/replay/server-names.
 import { buildTraceReport, type TraceReport } from '../../../content/narration/trace/report.ts'
 import type { LocatedTraceProblem, TraceCheckResult } from './protocol.ts'
 
-/** Lines shown before and after each problem. */
+/** The number of trace lines shown before and after a line that has a problem. */
 const CONTEXT_LINES = 2
-/** Line texts are loaded for at most this many consequences per problem. */
+/** For each problem, the maximum number of follow-on violations that get an excerpt of the trace. */
 const MAX_CONSEQUENCES = 10
 const MAX_UNREADABLE_LINES = 100
 /** How long the checker runs before it yields to the event loop. */
@@ -78,7 +78,7 @@ function linesToShow({ problems }: TraceReport): number[] {
 }
 
 const CHUNK_BYTES = 1_000_000
-/** A line can contain an entire log, so it is truncated for display. */
+/** The number of characters to which a trace line is truncated for display. */
 const MAX_LINE_LENGTH = 2000
 const NEWLINE = 10
 

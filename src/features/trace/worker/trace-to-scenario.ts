@@ -11,7 +11,7 @@ import type { Settings } from '../../../core/simulation/settings.ts'
 
 interface TraceConversionResult {
   readonly scenario: Scenario
-  /** False if the script was truncated to the maximum length. */
+  /** Whether the scenario covers the whole trace. False if its script was cut off at `MAX_SCRIPT_LENGTH`. */
   readonly isWhole: boolean
   /** Whether membership appears to change in the trace. In the scenario, all servers are always members. */
   readonly changesMembers: boolean
@@ -71,8 +71,8 @@ function interventionsFor(replay: TraceReplay, event: TraceEvent, step: number):
 }
 
 /**
- * Converts a start event to a restart, preceded by a crash if none was logged. The first start yields
- * nothing.
+ * Converts a server's start event to a Restart, preceded by a Crash if the trace logged none.
+ * Returns an empty list for the server's first start.
  */
 function restartInterventions(replay: TraceReplay, node: number, step: number): Intervention[] {
   const { event, isOver } = replay.lastOf(node, step)
@@ -82,14 +82,16 @@ function restartInterventions(replay: TraceReplay, node: number, step: number): 
   return event?.kind === 'crash' ? [restart] : [{ kind: 'Crash', server }, restart]
 }
 
-/** Maps an opaque command to a Put. Commands of the form `x←3` or `x=3` keep their key and value. */
+/** Converts a trace's client command text to a Put. Text such as `x←3` or `x=3` keeps its key and value. */
 function commandOf(text: string, step: number): KeyValueCommand {
   const [, key, set] = /^([\w-]{1,16})\s*(?:←|=)\s*([\w-]{1,16})$/.exec(text) ?? []
   if (key !== undefined && set !== undefined) return { kind: 'Put', key, value: set }
   return { kind: 'Put', key: 'x', value: /^[\w-]{1,16}$/.test(text) ? text : String(step) }
 }
 
-/** Cuts a link at its first lost message and restores it at the next delivered one. */
+/**
+ * Returns script items that cut a network link when it loses a message, and restore it at the next delivery.
+ */
 function inferLinkCuts(replay: TraceReplay): ScriptItem[] {
   const { messages } = replay
   const arriving = new Set(messages.filter(({ arrived }) => arrived >= 0).map(({ said }) => said.kind))
@@ -112,11 +114,14 @@ function inferLinkCuts(replay: TraceReplay): ScriptItem[] {
   return items
 }
 
-/** A message to a crashed server is no evidence of a cut link. */
+/** Whether a message's recipient was down when the message was sent. */
 const isDown = (replay: TraceReplay, { to, sent }: ReplayMessage): boolean =>
   replay.serverAt(to, sent)?.isUp === false
 
-/** Matches the trace's latency, and makes election timeouts long enough that the scripted ones fire first. */
+/**
+ * Returns latency and timeout settings that fit the trace.
+ * Election timeouts are long, so that the elections copied from the trace start before any timer expires.
+ */
 function inferTimingSettings(replay: TraceReplay): Partial<Settings> {
   const defaults = DEFAULT_SCENARIO.settings
   const latency = replay.medianLatency || defaults.latencyMin

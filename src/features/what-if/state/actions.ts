@@ -10,7 +10,7 @@ import { setSelection } from '../../../services/selection/selection.ts'
 import { endComparison, showToast } from '../../../services/ui-state/ui-store.ts'
 import type { RunComparison } from './comparison.ts'
 
-/** Ends the comparison and restores the position and selection from when it started. */
+/** Ends the what-if comparison and restores the playback position and selection from when it started. */
 export function cancelComparison({ original, begun }: RunComparison): void {
   pausePlayback(original)
   setSelection(original, begun.selection)
@@ -18,10 +18,10 @@ export function cancelComparison({ original, begun }: RunComparison): void {
   void original.player.seek(toSeekPosition(begun))
 }
 
-/** Ends the comparison, keeping the original scenario and the current position. */
+/** Ends the what-if comparison and discards its changes, staying at the current playback position. */
 export const keepOriginalScenario = (): void => endComparison()
 
-/** Ends the comparison and replaces the original scenario with the variant, as one undoable edit. */
+/** Ends the comparison and replaces the original scenario with the what-if scenario, as one undoable edit. */
 export function keepWhatIfScenario({ original, variant }: RunComparison): void {
   const { frame } = original.state.getState()
   const { frame: variantFrame, scenario } = variant.state.getState()

@@ -20,16 +20,16 @@ export interface RunComparison {
   readonly original: Run
   readonly variant: Run
   readonly differences: StoreApi<DifferenceState>
-  /** The position and selection when the comparison started. */
+  /** The playback position and selection when the comparison started, restored if it is canceled. */
   readonly begun: ScenarioViewState
-  /** The variant's scenario before any edits, serialized on one line. */
+  /** The what-if run's scenario before any edits, serialized on one line. */
   readonly opened: string
   close(): void
 }
 
 /**
- * Starts a variant run that follows the clock of `original`, and applies the what-if change. The caller must
- * close it.
+ * Starts a second run with the change in `whatIf`, playing in sync with `original`.
+ * The caller must close the returned comparison.
  */
 export function startRunComparison(
   original: Run,
@@ -143,7 +143,7 @@ function syncState(from: Run, to: Run): () => void {
   })
 }
 
-/** Pauses the shared clock when the variant violates a safety property. */
+/** Pauses playback whenever `variant` violates a safety property. Returns an unsubscribe function. */
 const pauseOnViolation = (original: Run, variant: Run): (() => void) =>
   variant.state.subscribe(({ frame, playing }, before) => {
     const previousViolations = before.frame?.safety.stops.length ?? 0
@@ -164,17 +164,17 @@ const endOnEdit = (original: Run): (() => void) =>
 
 /** The differences found so far between two runs. */
 export interface DifferenceState extends RunDifferences {
-  /** The differences at the playhead. */
+  /** How the two runs' cluster states differ at the current playback position. */
   readonly now: ClusterStateDiff
-  /** The simulated time (µs) up to which the runs have been compared, or -1 before the first search. */
+  /** The simulated time (µs) up to which the two runs have been compared, or -1 if they have not been yet. */
   readonly until: number
 }
 
 const NO_DIFFERENCE: ClusterStateDiff = { servers: [], entries: [], messages: [[], []], links: [] }
 
-/** How far beyond the playhead to search for differences. */
+/** How much simulated time past the playback position to search for differences between the two runs. */
 const LOOKAHEAD_MICROS = 2_000_000
-/** Limits how often the search reruns, for example while an intervention is dragged. */
+/** How often to check whether the search for differences between the two runs needs to be repeated. */
 const SEARCH_INTERVAL_MS = 150
 
 /** Continuously compares two runs. Returns a store with the results, and a function that stops comparing. */

@@ -33,8 +33,9 @@ export function describeComparisonOutcomes(
 }
 
 /**
- * Describes in one or two sentences what happened in `run` since it diverged from `other`. `lags` are the
- * current timing offsets, positive where `run` is behind. They do not count as differences.
+ * Returns `[headline, detail]` on what happened in `run` since it diverged from `other`.
+ * `lags` lists changes that occur in both runs at different times; a positive delay means that `run` is
+ * later.
  */
 function outcomeOf(
   run: Run,
@@ -73,7 +74,10 @@ const NO_DIFFERENCES = {
   lag: null,
 } as const
 
-/** The largest difference in each measure, ignoring measures in which one run merely lags. */
+/**
+ * Summarizes how two runs' frames differ in commits, leaders, terms, server status and log length.
+ * A difference that `lags` explains as a mere delay is left out of those fields.
+ */
 function differencesBetween(
   ownFrame: Frame,
   otherFrame: Frame,
@@ -116,7 +120,8 @@ const termLedBy = (server: ServerFrame | undefined): number | null =>
   server !== undefined && isRunningLeader(server) ? server.currentTerm : null
 
 /**
- * If both runs have the same latest leader, finds a deposed leader that has stepped down in only one of them.
+ * Returns the superseded leader that has stepped down in only one of two runs.
+ * Returns `null` if there is none, or if the runs' newest leaders differ.
  */
 function deposedLeaderDifference(ownFrame: Frame, otherFrame: Frame): ComparedRunOutcome['deposed'] {
   const [[latest, stale], [other, otherStale]] = [
@@ -145,7 +150,9 @@ function largestDifference(
   return found === undefined || distance(found) === 0 ? null : found
 }
 
-/** Returns the fact that ended a server's leadership between `from` and `to`, or `null`. */
+/**
+ * Returns the crash, pause or step-down that ended `server`'s leadership between two times (µs), or `null`.
+ */
 function findLeadershipLoss({ records }: Run, server: number, from: number, to: number): Fact | null {
   const found = records.facts.find(({ at, fact }) => {
     if (at < from || at > to || !('server' in fact) || fact.server !== server) return false

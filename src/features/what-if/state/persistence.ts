@@ -33,7 +33,7 @@ interface SavedComparison {
   readonly title?: string | undefined
 }
 
-/** Identifies the open scenario and route. A lesson's route includes its step. */
+/** Returns a key for the open scenario and route, so that a saved comparison is restored only there. */
 const currentLocationKey = (): string => `${getHistoryEntryScenarioId()} ${currentPageFragment()}`
 
 /**
@@ -71,14 +71,16 @@ export function autosaveComparison(
   }
 }
 
-/** Removes the comparison from session storage and from the URL. */
+/** Removes the saved what-if comparison from session storage and from the URL. */
 function clearSavedComparison(): void {
   safeSessionStorage.remove(COMPARISON_STORAGE_KEY)
   const [original = '', other] = currentFragment().split(COMPARISON_SEPARATOR)
   if (other !== undefined) replaceFragment(original)
 }
 
-/** Reopens the comparison that was saved for this scenario and route. Returns false if there is none. */
+/**
+ * Reopens the what-if comparison saved for the current scenario and route. Returns false if there is none.
+ */
 export function restoreComparison(): boolean {
   const saved = readSavedComparison()
   if (saved === null) return false
@@ -99,7 +101,7 @@ function readSavedComparison(): SavedComparison | null {
   }
 }
 
-/** Copies a link that opens both runs at the playhead. If copying fails, puts the link in the address bar. */
+/** Copies a link to the comparison at the current playback time. On failure, puts it in the address bar. */
 export async function copyComparisonLink(comparison: RunComparison): Promise<void> {
   const url = createComparisonLink(comparison)
   if (await copyTextToClipboard(url)) return showToast('Link to both copied')

@@ -19,19 +19,19 @@ import type { Frame, ServerFrame } from '../../../engine/protocol/protocol.ts'
 
 /** The text of the caption below the stage. */
 export interface CaptionText {
-  /** A sentence about the current frame, or about the past if it begins with "Earlier:". */
+  /** The caption's main sentence. Starts with "Earlier:" if it may no longer be true. */
   readonly headline: string
-  /** A second sentence about the current frame. May be empty. */
+  /** The sentence that follows the headline and elaborates on it. May be empty. */
   readonly detail: string
-  /** The timestamped event in Raft terminology. It may no longer hold in the current frame. */
+  /** The caption's technical line: the event's time and its description in Raft terminology. */
   readonly event: string
-  /** The section of the paper or thesis. */
+  /** The relevant section of the Raft paper or thesis, such as `§5.2`, if any. */
   readonly rule: string | null
 }
 
 /**
- * Describes a recorded fact as seen from `frame`, which must not be earlier than the fact. A caption stays on screen
- * while the cluster moves on, so its claims are checked again: they are updated, or the caption is marked as past.
+ * Returns the caption text for a fact recorded at or before `frame`. If the cluster has changed since, the
+ * text is updated to match `frame` or prefixed with "Earlier:".
  */
 export function describeCaption({ fact, at, event: number }: FactRecord, frame: Frame): CaptionText {
   const { summary: sentences, subject, parts, rule } = describeFact(fact)
@@ -211,7 +211,7 @@ function rejectionHolds(
   )
 }
 
-/** Returns a detail sentence updated for `frame`, or `null` to use the fact's original one. */
+/** Returns the second sentence of a fact's caption, updated for `frame`, or `null` to keep the original. */
 function currentDetail(fact: Fact, frame: Frame): string | null {
   switch (fact.kind) {
     case 'CommandAppended':
@@ -261,9 +261,9 @@ function describeReplication(entry: { server: ServerId; index: LogIndex; term: T
 }
 
 /**
- * Picks the fact to caption once `events` events have run: the most important fact of the latest notable
- * event. Earlier events, from number `since` on, are also considered. Returns `null` if nothing notable has
- * happened.
+ * Returns the fact to show in the caption after the first `events` events: the most important fact of the
+ * latest notable event, or `null` if there is none.
+ * @param since Widens the choice to the facts of all events from this index on.
  */
 export function findCaptionFact(
   records: Pick<RecordCache, 'facts' | 'factsUpTo'>,

@@ -143,7 +143,7 @@ export const ClientOperationRow = memo(function ClientOperationRow({ client, ope
   )
 }, arePropsEqual)
 
-/** Compares by value, because every frame carries a new copy of the operation. */
+/** Whether two client operation rows render the same. Compares by value, as each frame has new objects. */
 function arePropsEqual(a: OperationRowProps, b: OperationRowProps): boolean {
   const [old, now] = [a.operation, b.operation]
   return (

@@ -17,7 +17,7 @@ interface Props {
   /** The input's accessible name. */
   readonly name: string
   readonly submitLabel?: string
-  /** Called on Escape. Passing it also focuses the input on mount. */
+  /** Called when Escape is pressed. If provided, the input is also focused on mount. */
   readonly onEscape?: () => void
   /** The input's element ID. */
   readonly id?: string

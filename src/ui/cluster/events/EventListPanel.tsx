@@ -32,9 +32,9 @@ import './event-list.css'
 
 /** Number of scheduled events shown after the last recorded one. */
 const PREVIEW_ROW_COUNT = 3
-/** Number of facts that "Show earlier" adds. */
+/** The number of older facts that each click on "Show earlier" adds to the event list. */
 const PAGE_SIZE = 40
-/** At this slowdown or more, playback also shows routine facts and scheduled events. */
+/** The minimum slowdown factor at which the list shows routine facts and scheduled events while playing. */
 const READABLE_SLOWDOWN = 50
 
 /** Side panel that lists past events as sentences, marks the current one, and previews those that follow. */

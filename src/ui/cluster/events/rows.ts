@@ -27,24 +27,24 @@ const PAST_ROWS = 40
 const FUTURE_ROWS = 8
 /** Number of past rows in the event list when events arrive too fast to read: just enough to fill the panel. */
 export const PAST_ROWS_UNDER_LOAD = 14
-/** The list starts at a multiple of this fact index, so that rows do not shift with every new fact. */
+/** The event list's first fact index is rounded down to a multiple of this, so that rows rarely shift. */
 const START_ALIGNMENT = 20
-/** Limits the search for facts that pass the filter. */
+/** The maximum number of facts scanned in each direction for rows that pass the event list's filter. */
 const MAX_FACTS_SCANNED = 1000
 
-/** Limits the list's length while the user has scrolled away from the current event. */
+/** The maximum number of past facts listed while the user has scrolled away from the current event. */
 const MAX_PINNED_FACTS = 240
 
 /** The slice of the event list that is rendered. */
 export interface EventListWindow {
   readonly rows: readonly EventListRow[]
-  /** Index of the fact at which the window starts. */
+  /** The index, among the recorded facts, at which the rendered rows start. */
   readonly first: number
-  /** Whether earlier facts exist. */
+  /** Whether there are facts before the first rendered row. */
   readonly hasEarlier: boolean
   /** Whether the facts just before the current event are still loading. */
   readonly hasGap: boolean
-  /** Whether the window ends before the current event. */
+  /** Whether the rendered rows end before the current event. */
   readonly isTruncated: boolean
 }
 

@@ -65,7 +65,9 @@ function findMessage({ flights, servers }: Frame, name: MessageId): InFlightMess
   return [...flights, ...waiting].find((flight) => isSameMessageId(flight.name, name)) ?? null
 }
 
-/** Remembers the selected message, so that its contents stay visible after delivery. */
+/**
+ * Returns the message with ID `name` as last seen in flight, even after delivery, or `null` if never seen.
+ */
 function useLastKnown(frame: Frame | null, name: MessageId | null): InFlightMessage | null {
   const last = useRef<InFlightMessage | null>(null)
   const [lastKnown, setKnown] = useState<InFlightMessage | null>(null)

@@ -101,10 +101,7 @@ const VOTE_LABELS = { awaited: '… awaited', granted: '✓ granted', refused: '
 export const formatReplicationMode = ({ mode, sending }: Pick<PeerFrame, 'mode' | 'sending'>): string =>
   sending === null ? mode : `${mode} ${sending.offset} of ${sending.bytes} B`
 
-/**
- * Formats a candidate's votes, such as `2 of the 3 it needs, its own included`. In joint consensus, it counts
- * each set.
- */
+/** Formats a candidate's vote count, such as `2 of the 3 it needs`. Joint consensus has one per voter set. */
 export function formatVoteTally({
   id,
   peers,

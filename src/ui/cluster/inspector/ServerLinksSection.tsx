@@ -53,7 +53,7 @@ interface LinkRowProps {
   readonly from: ServerId
   readonly to: ServerId
   readonly cut: boolean
-  /** This link's overrides, or `null` if it uses the cluster's settings. */
+  /** This link's own latency and fault settings, or `null` if it uses the cluster's. */
   readonly overrides: LinkSettings | null
   readonly cluster: LinkSettings
   readonly open: boolean

@@ -187,7 +187,7 @@ function ActionControl({ action }: { action: ServerAction }) {
   )
 }
 
-/** Renders a dropdown if one choice is currently selected, otherwise a button per choice. */
+/** Renders an action's options: as a dropdown if one is selected, otherwise as one button each. */
 function Choices({
   label,
   choices,

@@ -313,8 +313,7 @@ const Deadline = ({ at, server: { state } }: { at: Micros; server: ServerFrame }
   state === 'up' ? <Countdown at={at} /> : 'stopped'
 
 /**
- * Time since the server heard from a leader. It rejects candidates for one election timeout afterward (Thesis
- * §4.2.3, §9.6).
+ * Shows the time since the server last heard from a leader, if that affects its voting (Thesis §4.2.3, §9.6).
  */
 function LeaderHeardField({ frame, server }: { frame: Frame; server: ServerFrame }) {
   const { preVote, checkQuorum, reads } = frame.settings

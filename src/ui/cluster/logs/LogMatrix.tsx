@@ -35,9 +35,9 @@ import './large.css'
 import './single-line.css'
 
 interface Props {
-  /** Scales the matrix up for presentation mode. */
+  /** Whether to enlarge the log table for presentation mode. */
   readonly large?: boolean
-  /** Simplified for lessons: fits the whole log and hides the commitIndex, nextIndex and matchIndex markers. */
+  /** Whether to simplify the log table for lessons: no scrolling and no index markers. */
   readonly plain?: boolean
 }
 
@@ -89,7 +89,7 @@ function MarkerLegend({ isPipelined }: { isPipelined: boolean }) {
   )
 }
 
-/** Makes the table a focusable ARIA grid. */
+/** Returns the attributes that make a table a focusable ARIA grid. `active` is the focused cell's DOM ID. */
 const gridAttributes = (active: string | undefined) =>
   ({ role: 'grid', tabIndex: 0, 'aria-activedescendant': active }) as const
 
@@ -234,7 +234,7 @@ function Matrix({ large, plain }: Required<Props>) {
   )
 }
 
-/** A scrollable table grows by this many columns at a time, because each resize triggers layout. */
+/** The number of columns by which the log table widens at a time, to avoid a reflow for each new entry. */
 const COLUMN_GROWTH_STEP = 64
 
 /** Reserves the scrollbar's space while the whole log fits. */
@@ -271,11 +271,11 @@ const IndexHeader = memo(function IndexHeader({ first, columns, columnWidth, las
 interface RowHeaderProps {
   readonly id: ServerFrame['id']
   readonly state: ServerFrame['state']
-  /** The server's term if it is the latest leader, otherwise 0. */
+  /** The server's term if it is the leader with the highest term, otherwise 0. */
   readonly term: number
   readonly membership: MembershipStatus
   readonly isSelected: boolean
-  /** Omits nextIndex and matchIndex from the label. */
+  /** Whether to omit nextIndex and matchIndex from the row's tooltip and accessible name. */
   readonly plain: boolean
 }
 
@@ -339,7 +339,7 @@ const findPeer = (leader: ServerFrame | null, id: ServerFrame['id']): PeerFrame 
 interface ScrollbarProps {
   readonly scroll: LogScrollState
   readonly visibleFraction: number
-  /** Track width in CSS pixels. */
+  /** The width of the scrollbar's track, in CSS pixels. */
   readonly width: number
   /** Fraction of the log that the latest snapshot covers. */
   readonly compacted: number

@@ -14,12 +14,12 @@ export interface LogRowProps {
   readonly server: ServerFrame
   /** The leader's replication state for this server; `null` hides the nextIndex and matchIndex markers. */
   readonly peer: PeerFrame | null
-  /** Whether pipelining is on, so that probing differs from replicating (Thesis §10.2.2). */
+  /** Whether AppendEntries pipelining is on (Thesis §10.2.2). */
   readonly isPipelined: boolean
   /** The width of a log column, in CSS pixels. */
   readonly columnWidth: number
   readonly rowHeight: number
-  /** Puts the command beside the term, for cells too short for two lines. */
+  /** Whether each log cell shows its command beside the term instead of below it. */
   readonly isSingleLine: boolean
   /** Scroll offset in CSS pixels, rounded down to a whole column. */
   readonly left: number
@@ -88,7 +88,7 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
   )
 }, arePropsEqual)
 
-/** Compares only the state that the row displays. */
+/** Whether two sets of props render the same log row. Ignores server state that the row does not display. */
 function arePropsEqual(a: LogRowProps, b: LogRowProps): boolean {
   return (
     a.columnWidth === b.columnWidth &&
@@ -141,19 +141,19 @@ const payloadText = (payload: EntryPayload): string =>
     ? formatCompactConfiguration(payload.configuration)
     : formatEntryPayload(payload)
 
-/** Label prefixes for entries that are not client commands. */
+/** The text that precedes the payload in a log cell's tooltip, for entries that are not client commands. */
 const PAYLOAD_PREFIXES: Partial<Readonly<Record<EntryPayload['kind'], string>>> = {
   NoOp: '',
   OpenSession: 'opens a ',
   Configuration: 'members ',
 }
 
-/** Commands up to this length always fit in a cell. */
+/** The longest command, in characters, that always fits in a log cell. */
 const MAX_UNCLIPPED_CHARS = 3
-/** Characters that fit when a configuration is shown below or beside the term. */
+/** The most characters of a cluster configuration that fit in a log cell, below or beside the term. */
 const MAX_CONFIGURATION_CHARS = { below: 7, beside: 6 } as const
 
-/** Shortens a configuration that does not fit. The cell's tooltip has the full text. */
+/** Replaces a cluster configuration's text with "joint" or "members" if it is too long for a log cell. */
 function abbreviateConfiguration(text: string, isSingleLine: boolean): string {
   if (text.length <= MAX_CONFIGURATION_CHARS[isSingleLine ? 'beside' : 'below']) return text
   if (text.includes('+')) return 'joint'
@@ -227,7 +227,7 @@ const IndexMarker = memo(function IndexMarker({
 
 interface SnapshotCellsProps {
   readonly server: ServerFrame
-  /** The column width and the scroll offset, in CSS pixels. */
+  /** The width of a log column, in CSS pixels. */
   readonly columnWidth: number
   readonly left: number
   /** Number of visible columns. */
@@ -236,7 +236,7 @@ interface SnapshotCellsProps {
   readonly active: number | null
 }
 
-/** The server's snapshot and the progress of any incoming snapshot (Raft §7). */
+/** Renders a server's snapshot in its log row, and the progress of any incoming snapshot (Raft §7). */
 function SnapshotCells(props: SnapshotCellsProps) {
   const { server, columnWidth, left } = props
   const { snapshot, incoming, lastIndex } = server
@@ -262,10 +262,10 @@ function SnapshotCells(props: SnapshotCellsProps) {
   )
 }
 
-/** A snapshot can span very many columns, so only this many are drawn left of the viewport. */
+/** The most columns of a snapshot's cell that are rendered to the left of the viewport. */
 const SNAPSHOT_OVERSCAN_COLUMNS = 6
 
-/** A block that spans the compacted entries. Its last column looks like the last included entry. */
+/** Renders a snapshot as one wide cell that spans the compacted log entries. */
 function SnapshotCell({
   server,
   snapshot,

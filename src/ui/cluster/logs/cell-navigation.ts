@@ -72,8 +72,8 @@ export function findClickedLogCell(event: MouseEvent): LogCellPosition | null {
 }
 
 /**
- * Handles a click or Enter on a log cell by seeking to when the server got the entry. The pointing tool and
- * features' click handlers take precedence.
+ * Handles a click or Enter on a log cell by seeking to when the server got the entry, unless the tour
+ * editor's highlight tool or a feature's `onLogEntryClick` handles the click.
  */
 export function activateLogCell(
   run: Run,

@@ -11,10 +11,12 @@ export interface LogMatrixSizes {
 }
 
 const NARROW_WIDTH_PX = 460
-/** The total height that rows share, and the limits on each row's height. */
+/** The height available to all log rows together, and the limits on each row's height, in CSS pixels. */
 const ROWS = { height: 252, min: 28, max: 39 } as const
 const SHORT_SCREEN_ROWS = { height: 200, min: 24, max: 33 } as const
-/** Base sizes for presentation mode, which fits six commands per row or the terms of Figure 7. */
+/**
+ * Sizing parameters of the log matrix in presentation mode. A row fits six commands or 13 term-only cells.
+ */
 const LARGE = {
   width: 296,
   columnWidth: 38,
@@ -31,7 +33,7 @@ export const PRESENTATION_LOG_COLUMNS = 6
 interface SizeOptions {
   /** Whether to use the larger sizes of presentation mode. */
   readonly large: boolean
-  /** Cells show only their term. */
+  /** Whether log cells show only the entry's term, without its command. */
   readonly terms?: boolean
   /** Whether to use shorter rows to fit a short browser window. */
   readonly isShortWindow?: boolean

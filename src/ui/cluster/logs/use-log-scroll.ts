@@ -1,8 +1,8 @@
 import { type RefObject, useEffect, useLayoutEffect, useRef, useState } from 'react'
 
-/** Auto-scrolling by more columns than this jumps instead of animating. */
+/** The longest automatic scroll of the logs that is animated, in columns. Longer scrolls jump. */
 const MAX_ANIMATED_COLUMNS = 3
-/** A log that grows more often than this jumps, because constant animation would be unreadable. */
+/** The time that must pass after a scroll before the next one is animated. More frequent scrolls jump. */
 const MIN_ANIMATION_GAP_MS = 250
 
 /**
@@ -49,7 +49,7 @@ export function useLogScroll(
   return scroll
 }
 
-/** A drag shorter than this is a click. */
+/** The distance that a pressed pointer must move to count as a drag instead of a click. */
 const DRAG_THRESHOLD_PX = 4
 
 /** The horizontal scroll position of the log matrix, in CSS pixels. */

@@ -40,7 +40,7 @@ type Write = (now: number) => void
 
 /** The minimum wall-clock time between text updates during playback. */
 const UPDATE_INTERVAL_MS = 50
-/** Playback faster than this slowdown uses the longer interval. */
+/** The slowdown factor below which playback counts as fast, and countdowns update less often. */
 const FAST_SLOWDOWN = 50
 const FAST_UPDATE_INTERVAL_MS = 200
 

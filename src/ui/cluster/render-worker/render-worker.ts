@@ -11,7 +11,7 @@ const FONT_TIMEOUT_MS = 3000
 
 const renderers = new Map<number, CanvasRenderer<never>>()
 const dirty = new Set<CanvasRenderer<never>>()
-/** IDs of renderers that draw text. They wait for the font, because browsers cache a fallback match. */
+/** The IDs of renderers that draw text. Their messages wait for the font, or the fallback would be cached. */
 const needsFont = new Set<number>()
 let fontLoaded = Promise.resolve()
 

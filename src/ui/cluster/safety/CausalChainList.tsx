@@ -8,7 +8,7 @@ import { useRun } from '../../hooks/run-context.ts'
 
 interface Props {
   readonly event: number
-  /** Event count at the playhead. */
+  /** The number of events that have run at the current playback position. */
   readonly events: number
 }
 
@@ -57,7 +57,7 @@ export function CausalChainList({ event, events }: Props) {
   )
 }
 
-/** Returns the index of the last link at or before the playhead, or −1 if there is none. */
+/** Returns the index of the last event in a causal chain that playback has reached, or −1 if none. */
 const currentLinkIndex = (links: CausalChain, events: number): number =>
   links.findLastIndex(({ event }) => event < events)
 

@@ -141,7 +141,7 @@ function PropertyRow({ id, state }: { id: SafetyPropertyId; state: SafetyPropert
 interface ViolationDetailsProps {
   /** The frame in which the violation occurred. */
   readonly frame: Frame
-  /** Event count at the playhead. Less than `frame.events` while the user steps through the causes. */
+  /** The number of events run at the playback position, which may be earlier than the violation. */
   readonly events: number
 }
 

@@ -33,9 +33,8 @@ function statusSeenBy(
 }
 
 /**
- * Returns a server's membership status. If it is disputed, `countedBy` names who counts the server as a member, such
- * as "S3" or "itself"; otherwise `countedBy` is empty. Disputes arise when leaders disagree or a removal is
- * uncommitted.
+ * Returns a server's membership status. If servers disagree (rival leaders, or an uncommitted removal),
+ * `countedBy` names those that count it as a member, such as "S3" or "itself". Otherwise it is empty.
  */
 export function getMembershipStatus(
   servers: readonly ServerView[],

@@ -50,9 +50,11 @@ import './stage.css'
 import './seek-progress.css'
 
 interface Props {
-  /** Lesson mode: hides the tools, and clicking a server answers a question. */
+  /**
+   * Whether the stage is in a lesson, where tools are hidden and clicking a server answers a quiz question.
+   */
   readonly isLesson?: boolean
-  /** Set if this is one of two stages shown side by side. */
+  /** Options for a stage shown beside another for comparison; `null` for a single stage. */
   readonly sideBySide?: SideBySideStageOptions | null
 }
 
@@ -150,7 +152,7 @@ function StageContent({ isLesson, sideBySide }: Required<Props>) {
   )
 }
 
-/** Margin above or below the servers when there are no chips or tools. */
+/** The margin above or below the servers when no status chips or toolbar are shown there. */
 const MIN_INSET_PX = 22
 
 const LAYOUT_TRANSITION_MS = 320
@@ -171,8 +173,8 @@ function useInitialServerCount(): number {
 }
 
 /**
- * Animates toward the `target` layout. Jumps instead if the stage was resized or the initial server count
- * changed.
+ * Returns the layout to draw while animating toward `target`. Skips the animation if the stage's size or the
+ * `initial` server count changed.
  */
 function useAnimatedLayout(target: StageLayout, initial: number): StageLayout {
   const run = useRun()
@@ -257,7 +259,7 @@ function handlePointerMove(run: Run, event: PointerEvent<HTMLElement>, layout: S
     kind === undefined ? '' : `${formatMessageTitle(kind)}, ${name(from)} to ${name(to)}`
 }
 
-/** Seeks that finish sooner show no progress overlay. */
+/** How long a seek must take before its progress overlay appears. */
 const PROGRESS_DELAY_MS = 300
 
 /** Shows the progress of a long seek, with a button to stop it. */

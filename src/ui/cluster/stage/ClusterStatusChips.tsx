@@ -16,7 +16,7 @@ export const SAFETY_PROPERTY_COUNT = 5
 
 interface Props {
   readonly isEditable?: boolean
-  /** Receives the height of the chips in CSS pixels. It is 0 outside presentation mode. */
+  /** Called with the status chips' height in CSS pixels, which is 0 outside presentation mode. */
   readonly onHeight: (height: number) => void
 }
 
@@ -109,7 +109,7 @@ export function ClusterStatusChips({ isEditable = true, onHeight }: Props) {
   )
 }
 
-/** The values of the Term, Leader, Committed and Majority chips. */
+/** Returns the values for the status chips: highest term, leaders, commit index and required majority. */
 export function getStatusChipValues({
   servers,
   committed,
@@ -118,10 +118,7 @@ export function getStatusChipValues({
   return [term, formatLeaders(servers, term), committed, describeRequiredMajority(servers)]
 }
 
-/**
- * Lists the leaders, highest term first. One whose term is below `term` is annotated, as in `S5, S1 (term
- * 1)`.
- */
+/** Formats the leaders' names, highest term first, noting any term below `term`: `S5, S1 (term 1)`. */
 export function formatLeaders(servers: readonly ServerStatus[], term: number): string {
   const texts = listLeaders(servers).map(
     ({ id, currentTerm }) => formatServerName(id) + (currentTerm < term ? ` (term ${currentTerm})` : ''),
@@ -158,7 +155,7 @@ function describeCuts({ cuts }: Frame): string {
 
 const MAX_RULE_NAMES = 2
 
-/** Lists the deliberately broken rules in presentation mode, where the header is hidden. */
+/** A warning chip, shown in presentation mode, that names the unsafe Raft variants that are enabled. */
 function BrokenRulesChip() {
   const names = useRunState(describeActiveUnsafeVariants).split('\n')
   const isMany = names.length > MAX_RULE_NAMES

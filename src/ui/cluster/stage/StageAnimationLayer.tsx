@@ -23,7 +23,7 @@ import { formatSvgTransform, type StageLayout } from './layout/stage-layout.ts'
 
 interface Props {
   readonly layout: StageLayout
-  /** Keeps element IDs unique when a page has several stages. */
+  /** A prefix that keeps DOM IDs unique when a page has several cluster diagrams. */
   readonly stageId?: string | undefined
 }
 
@@ -80,7 +80,7 @@ class StageCanvas {
   private readonly reducedMotion = reducedMotionQuery()
   private readonly disposers: (() => void)[]
   private layout: StageLayout | null = null
-  /** The inputs of the last scene sent, to avoid repacking an unchanged one. */
+  /** The inputs of the scene last sent to the renderer, used to skip resending an unchanged scene. */
   private lastInputs: readonly unknown[] = []
   private lastTime = Number.NaN
 

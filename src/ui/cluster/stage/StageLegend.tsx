@@ -51,7 +51,7 @@ function PresentationLegend() {
   )
 }
 
-/** Extensions whose symbols appear on servers rather than on messages. */
+/** The Raft extensions whose legend symbols are drawn on servers rather than as messages. */
 const SERVER_STATE_EXTENSIONS: readonly string[] = ['lease', 'checkQuorum', 'disk']
 
 /** The collapsible legend of the stage's symbols. Starts collapsed in narrow windows. */
@@ -89,10 +89,10 @@ const renderItem = ({ name, icon }: LegendItem) => (
 
 const isWideWindow = (): boolean => (globalThis.innerWidth ?? Infinity) >= 1280
 
-/** How long an item stays in the legend after its last message is gone, to prevent flicker. */
+/** How long a message type stays in the legend after its last message is gone, to prevent flicker. */
 const LINGER_MS = 2500
 
-/** Tracks the comma-separated legend names of the messages that are, or recently were, on the stage. */
+/** Returns a run's store of legend labels (comma-separated) for the messages now or recently in flight. */
 const getVisibleItemsStore = memoizePerRun((run) => {
   const { throttled } = getThrottledRunStores(run)
   const store = createSafeStore({ names: '' })

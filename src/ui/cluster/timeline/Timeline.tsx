@@ -127,7 +127,7 @@ function Plot({ onHeight, onServers, children }: PlotProps) {
 
 interface LaneNamesProps {
   readonly height: number
-  /** Lane count, including servers that join later; `null` until known. */
+  /** The number of timeline lanes: one per server, including servers that join later. `null` until known. */
   readonly lanes: number | null
   readonly presenting: boolean
 }
@@ -207,7 +207,7 @@ function requireElement<T>(element: T | null): T {
 
 interface ViolationMarkersProps {
   readonly height: number
-  /** Lane count, including servers that join later; `null` until known. */
+  /** The number of timeline lanes: one per server, including servers that join later. `null` until known. */
   readonly lanes: number | null
   readonly presenting: boolean
 }

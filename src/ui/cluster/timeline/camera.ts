@@ -4,13 +4,13 @@ import { requestRedraw } from '../../../engine/client/run/frame-loop.ts'
 const MIN_MICROS_PER_PIXEL = 10
 const MAX_MICROS_PER_PIXEL = 20_000
 const ZOOM_STEP = 1.5
-/** The playhead's position while it is followed, as a fraction of the width. */
+/** Where auto-scrolling keeps the playhead, as a fraction of the timeline's width. */
 const PLAYHEAD_ANCHOR = 0.8
-/** The view moves once a paused playhead is within this fraction of the width from the right edge. */
+/** How close the playhead may get to the right edge before the view adjusts, as a fraction of the width. */
 const EDGE_MARGIN = 0.04
-/** The fraction of the distance to the target that remains after each millisecond. */
+/** The fraction of an animated scroll's distance that remains after each millisecond. */
 const EASING_PER_MS = 0.992
-/** Moves longer than this many viewport widths jump instead of easing. */
+/** The longest scroll that is animated, in viewport widths. Longer scrolls jump. */
 const MAX_EASED_WIDTHS = 1.5
 /** Space before time zero, so that the playhead is visible and draggable there. */
 const LEFT_PADDING_PX = 12
@@ -26,12 +26,14 @@ export class TimelineCamera {
   width = 1000
   /** Whether the view scrolls to follow the playhead. */
   following = true
-  /** Suspends following while the user drags the playhead. */
+  /** Whether the user is dragging the playhead, which suspends auto-scrolling. */
   isScrubbing = false
-  /** The zoom to restore when auto-fit ends; `null` outside auto-fit. */
+  /** The zoom (µs per pixel) that `stopAutoFit` restores; `null` while auto-fit is off. */
   private savedZoom: number | null = null
   private isMeasured = false
-  /** A `fit` requested before the width was known, since a scenario can load before the timeline mounts. */
+  /**
+   * The end time (µs) passed to `fit` before the timeline's width was known, to apply once it is measured.
+   */
   private pendingFit: number | null = null
   private lastNow = 0
   private isEasing = false
@@ -59,8 +61,8 @@ export class TimelineCamera {
   }
 
   /**
-   * Pans by `pixels`, keeping time `latest` from scrolling off to the left. Stops following unless the user
-   * is scrubbing.
+   * Scrolls by `pixels`, but not past time `latest` (µs). Ends auto-scrolling unless the playhead is being
+   * dragged.
    */
   pan(pixels: number, latest: number): void {
     const maxStart = Math.max(this.earliest, latest - this.span / 3)
@@ -130,9 +132,9 @@ export class TimelineCamera {
   }
 
   /**
-   * Updates the view for an animation frame, `elapsed` wall-clock ms after the last. During playback it eases
-   * the playhead to its anchor; while paused it only keeps it visible. With reduced motion it scrolls a page
-   * at a time.
+   * Scrolls the view to follow the playhead at `now` (µs), `elapsed` wall-clock ms after the previous call.
+   * Playback holds the playhead at `PLAYHEAD_ANCHOR`; when paused or with reduced motion, it is only kept
+   * visible.
    */
   advance(now: number, elapsed: number, playing: boolean, reducedMotion: boolean): void {
     const moved = now - this.lastNow

@@ -10,10 +10,10 @@ export interface TimelineGestureHandlers {
   zoom(factor: number, x: number): void
 }
 
-/** A drag shorter than this is a click. */
+/** The distance that a pressed pointer must move to count as a drag instead of a click. */
 const DRAG_THRESHOLD_PX = 4
 const WHEEL_ZOOM = 0.008
-/** Limits the zoom per mouse wheel notch. Touchpad pinches send smaller deltas. */
+/** The cap on a wheel event's delta when zooming, so that one mouse wheel notch does not zoom too far. */
 const MAX_WHEEL_DELTA_PX = 50
 /** Pixels per line, for wheel events in `DOM_DELTA_LINE` mode. */
 const WHEEL_LINE_PX = 16

@@ -91,7 +91,7 @@ const LINE_HIT_RADIUS_PX = 5
 
 /**
  * Returns the serial number of the message whose line is nearest to (`time`, `y`), or −1 if none is close.
- * Heartbeat traffic loses ties.
+ * Prefers other messages to heartbeats and their replies.
  */
 export function findMessageLineAt(
   messages: MessageIntervalIndex,

@@ -43,7 +43,9 @@ export function layOutInterventionMarks(
 
 const COMMAND_RANK = 2
 
-/** Label priority: storage loss first, client commands last. */
+/**
+ * Returns the placement priority of an intervention's label, from 0 (storage loss, first) to 2 (commands).
+ */
 const rankOf = ({ kind }: Intervention): number =>
   kind === 'RestartWithout' ? 0 : kind === 'Command' ? COMMAND_RANK : 1
 
@@ -68,7 +70,7 @@ export function findInterventionMarkAt(
 export interface LabelExtent {
   readonly x: number
   readonly width: number
-  /** Lower ranks are placed first. */
+  /** The label's priority. Labels with lower ranks are placed first. */
   readonly rank: number
 }
 

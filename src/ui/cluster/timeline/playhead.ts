@@ -1,7 +1,7 @@
 import type { Run } from '../../../engine/client/run/run.ts'
 import { timelineCamera } from './camera.ts'
 
-/** The playhead is fully hidden this far beyond an edge. */
+/** The distance beyond the timeline's edge at which the playhead is fully hidden. */
 const OFFSCREEN_MARGIN_PX = 14
 const ARIA_UPDATE_INTERVAL_MS = 500
 

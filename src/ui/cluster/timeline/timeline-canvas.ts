@@ -41,7 +41,9 @@ export class TimelineCanvas {
   private readonly messageTiles = new DirtyTileTracker()
   private readonly laneTiles = new DirtyTileTracker()
   private config: TimelineRenderConfig | null = null
-  /** The values last sent, to skip redundant draws. */
+  /**
+   * The time range, playhead position and highlights last sent to the renderer, used to skip redundant draws.
+   */
   private shown: readonly number[] = []
 
   constructor(run: Run, host: HTMLElement) {

@@ -32,7 +32,7 @@ export interface TimelineElements {
   onServers(servers: number): void
 }
 
-/** Dragging the playhead this close to an edge pans the view. */
+/** The distance from the timeline's edge within which dragging the playhead scrolls the view. */
 const AUTO_PAN_MARGIN_PX = 28
 
 /**
@@ -275,9 +275,9 @@ function requireContext<T>(context: T | null): T {
   return context
 }
 
-/** A longer frame counts as late, unless the display's refresh interval is that long. */
+/** The gap between animation frames above which a frame counts as late. Slow displays get a higher limit. */
 const LATE_FRAME_MS = 25
-/** Three late frames within this time start the throttling. */
+/** The period within which three late animation frames trigger throttling of the timeline. */
 const DETECTION_WINDOW_MS = 2000
 const THROTTLE_DURATION_MS = 10_000
 const THROTTLED_INTERVAL_MS = 50
@@ -289,7 +289,7 @@ const THROTTLED_INTERVAL_MS = 50
 export class AdaptiveFrameThrottle {
   private last = -Infinity
   private shortest = Infinity
-  /** Timestamps of the last two late frames. */
+  /** The timestamps (ms) of the last two animation frames that came late. */
   private lateAt: readonly [number, number] = [-Infinity, -Infinity]
   private until = -Infinity
 

@@ -128,7 +128,7 @@ export const UpcomingEventRow = memo(function UpcomingEventRow({ next, script, s
   )
 }, arePropsEqual)
 
-/** Compares by value, because every frame carries new event objects. */
+/** Whether two upcoming event rows render the same. Compares by value, as each frame has new objects. */
 function arePropsEqual(a: Props, b: Props): boolean {
   return a.selected === b.selected && a.script === b.script && isSameUpcomingEvent(a.next, b.next)
 }

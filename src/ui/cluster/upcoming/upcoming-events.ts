@@ -5,8 +5,8 @@ import type { ScriptItem } from '../../../core/simulation/script.ts'
 import type { UpcomingEvent } from '../../../engine/protocol/protocol.ts'
 
 /**
- * Replaces a scheduled intervention's script index with the intervention itself; other events pass through.
- * Returns `null` if an edit just removed that script item.
+ * Returns a scheduled event ready for display, looking up its intervention in `script` if it has one. Returns
+ * `null` if an edit has just removed that intervention.
  */
 export function resolveUpcomingEvent(
   next: UpcomingEvent,
@@ -61,8 +61,8 @@ export function isSameUpcomingEvent(a: UpcomingEvent, b: UpcomingEvent): boolean
 }
 
 /**
- * Whether two messages have the same serial number, timing, cause and outcome. An edit can reassign serial
- * numbers.
+ * Whether two in-flight messages have the same serial number, timing, cause and outcome. The serial number
+ * alone is not enough, because editing the scenario can reassign it.
  */
 const isSameDelivery = (a: InFlightMessage, b: InFlightMessage): boolean =>
   a.serial === b.serial && a.at === b.at && a.legAt === b.legAt && a.cause === b.cause && a.lost === b.lost

@@ -9,7 +9,10 @@ import {
 import { highlightEntry } from '../../../../core/scenario/tour-step.ts'
 import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '../../lesson.ts'
 
-/** Drops S1's nth reply to C1 at time `ms`, so C1 retries x←1. */
+/**
+ * Returns scenario options that drop server S1's nth reply to client C1 at time `ms`, so C1 retries its
+ * write.
+ */
 const lostAnswer = (n: number, ms: number) => ({
   seed: 12,
   servers: 3,

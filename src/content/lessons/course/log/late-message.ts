@@ -10,7 +10,7 @@ import { highlightEntry, highlightServers } from '../../../../core/scenario/tour
 import type { Intervention } from '../../../../core/simulation/script.ts'
 import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '../../lesson.ts'
 
-/** The AppendEntries that carries entry 1 from S1 to S2. */
+/** The message ID of the AppendEntries request that carries entry 1 from S1 to S2. */
 const first = { from: 1, to: 2, n: 4, copy: 0 }
 const duplicateFirst: Intervention = { kind: 'Duplicate', message: first }
 const delayCopy = (copy: number, ms: number): Intervention => ({

@@ -9,7 +9,7 @@ import { findLinearization, type RegisterOperation } from '../wing-gong.ts'
 
 /** Whether a complete client history is linearizable, with a valid order or the evidence against one. */
 export type LinearizabilityResult =
-  /** `orders` has a valid order for each key on which the search finished. */
+  /** The history is linearizable. `orders` has a valid order for each key on which the search finished. */
   | { readonly kind: 'yes'; readonly orders: ReadonlyMap<string, readonly ObservedClientOperation[]> }
   | { readonly kind: 'no'; readonly evidence: LinearizabilityEvidence }
   /** The search gave up after `steps` steps. */

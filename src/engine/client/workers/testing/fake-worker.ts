@@ -26,7 +26,7 @@ export class FakeWorker<Request = unknown, Response = unknown> {
     this.onerror?.({ message, filename: 'worker.js' })
   }
 
-  /** Reports that the script could not be downloaded. */
+  /** Fires the error event that a browser sends when the worker's script cannot be downloaded. */
   failToLoad(): void {
     this.onerror?.({})
   }

@@ -109,7 +109,7 @@ function drawReply(
   context.stroke()
 }
 
-/** Prints a term or candidate ID, for monochrome output. */
+/** Draws a term or candidate ID on a message glyph, for monochrome output where color cannot show it. */
 function drawNumber(context: Context2D, color: string, number: number, x: number, size: number): void {
   const fontSize = number < 10 ? size : 0.7 * size
   context.fillStyle = color
@@ -158,7 +158,7 @@ function drawCapsule(context: Context2D, palette: StagePalette, data: number): v
   context.stroke()
 }
 
-/** Draws a stack of layers that fills from the bottom as chunks are sent. */
+/** Draws the InstallSnapshot glyph: a stack of bars that fills from the bottom as chunks are sent. */
 function drawSnapshotBlock(context: Context2D, palette: StagePalette, fill: number): void {
   context.lineWidth = 2
   context.beginPath()
@@ -200,7 +200,7 @@ const CROWN_POINTS = [
 
 interface Sprite {
   readonly image: AnyCanvas
-  /** Half its width and height, in device pixels. */
+  /** Half the side length of the square image, in device pixels. */
   readonly half: number
 }
 
@@ -211,7 +211,7 @@ export class GlyphSpriteCache {
   private readonly scale: number
   private readonly ratio: number
 
-  /** `scale` is CSS pixels per glyph unit; `ratio` is device pixels per CSS pixel. */
+  /** Creates an empty cache for glyphs magnified by `scale`, at `ratio` device pixels per CSS pixel. */
   constructor(palette: StagePalette, scale: number, ratio: number) {
     this.palette = palette
     this.scale = scale

@@ -97,7 +97,7 @@ export function findRecentlyLostMessages(
 }
 
 const MAX_BURSTS = 40
-/** Bounds the backward search. A message lost after longer than this in flight may not be animated. */
+/** The longest flight time that the search for recently lost messages allows for. */
 const MAX_TRANSIT_MICROS = 1_000_000
 
 const lastSentBy = (messages: readonly MessageRecord[], now: number): number =>
@@ -135,8 +135,8 @@ export const MAX_GLYPH_ENTRIES = 6
 /** Number of progress bars in an InstallSnapshot glyph. */
 export const SNAPSHOT_GLYPH_LAYERS = 4
 /**
- * The base in which `encodeGlyphData` packs terms. Terms wrap at a multiple of the palette size; digit 0
- * means none.
+ * The base in which `encodeGlyphData` packs terms, one per digit. Chosen so that a term too large for a digit
+ * keeps its color when it wraps around.
  */
 export const GLYPH_DATA_RADIX = 15 * TERM_COLOR_TOKENS.length + 1
 

@@ -5,7 +5,7 @@ import type { MessageGlyphKind } from './message-glyphs.ts'
 export interface StagePalette {
   readonly surface: string
   readonly accent: string
-  /** The timer color in term 0. */
+  /** The neutral color used for term 0. */
   readonly edge: string
   readonly bad: string
   /** The color of the disk write bar. */

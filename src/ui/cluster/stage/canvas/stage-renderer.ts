@@ -36,7 +36,7 @@ export type StageRenderCommand =
   /** Sets the simulated time in µs. A `null` scene keeps the previous one. */
   | { readonly kind: 'show'; readonly now: number; readonly scene: PackedStageScene | null }
 
-/** With more messages than this, trails clutter the stage and dominate the frame time. */
+/** The most in-flight messages for which motion trails are drawn. More would be cluttered and slow. */
 const MAX_MESSAGES_WITH_TRAILS = 80
 
 /**
@@ -103,14 +103,14 @@ export class StageRenderer implements CanvasRenderer<StageRenderCommand> {
 export interface StageDrawContext {
   readonly context: Context2D
   readonly palette: StagePalette
-  /** `null` draws glyphs as paths instead of cached bitmaps, for resolution-independent output. */
+  /** The cached bitmaps of message glyphs, or `null` to draw the glyphs as vector paths. */
   readonly sprites: GlyphSpriteCache | null
   readonly layout: StageLayout
   /** Device pixels per CSS pixel. */
   readonly ratio: number
   /** Whether to draw a trail behind each message. */
   readonly trails: boolean
-  /** Moves messages in four steps instead of continuously. */
+  /** Whether messages jump between four positions instead of moving continuously. */
   readonly reducedMotion: boolean
 }
 
@@ -119,10 +119,10 @@ const TRAIL_FRACTION = 0.2
 /** Returns the scale factor for message glyphs, which shrink less than servers on a small stage. */
 const messageGlyphScale = (layout: StageLayout): number => Math.max(0.8, layout.scale)
 
-/** Reads an index that is known to be in range. */
+/** Returns `list[i]` for an index that is known to be in range. */
 const at = (list: Float64Array, i: number): number => list[i] ?? 0
 
-/** Each timer arc's offset from the disc's edge and its line width, in glyph units. */
+/** Each timer arc's [offset from the edge of the server's circle, line width], in CSS pixels at scale 1. */
 const TIMER_ARCS = { election: [0, 6], lease: [5.2, 3.6], quorum: [-5.5, 2.6] } as const
 
 /**
@@ -161,7 +161,7 @@ export function drawServerTimers(stage: StageDrawContext, { timers }: PackedStag
   context.globalAlpha = 1
 }
 
-/** Draws a progress bar below the server's log. `done` ranges from 0 to 1. */
+/** Draws a disk write's progress bar below the server's log. `done` ranges from 0 to 1. */
 function drawDiskWrite(
   { context, palette, layout }: StageDrawContext,
   { x, y }: StagePoint,

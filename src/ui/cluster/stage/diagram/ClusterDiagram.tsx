@@ -29,7 +29,7 @@ interface Props {
   chosen?: readonly number[]
   /** Space-separated IDs of the servers to highlight. The others are dimmed. */
   highlighted?: string
-  /** Keeps element IDs unique when a page has several stages. */
+  /** A prefix that keeps DOM IDs unique when a page has several cluster diagrams. */
   stageId?: string | undefined
   /** Prints term numbers in the log cells, for output without color. */
   isMonochrome?: boolean
@@ -128,7 +128,7 @@ interface LinksProps {
   layout: StageLayout
   /** Space-separated IDs of crashed servers. */
   down: string
-  /** Directed cuts, as `from>to` joined by spaces. */
+  /** The cut link directions, as space-separated server ID pairs such as `1>2 2>1`. */
   cuts: string
 }
 
@@ -165,7 +165,7 @@ const Links = memo(function Links({ layout, down, cuts }: LinksProps) {
   )
 })
 
-/** A bar across a cut link. For a one-way cut, it blocks only that direction's side and has an arrowhead. */
+/** Draws a bar across a cut link. A one-way cut gets a bar on one side only, with an arrowhead. */
 function CutMark({
   a,
   b,
@@ -232,7 +232,7 @@ export function LeadershipTransferArrow({ leader, transfer, layout }: TransferAr
 }
 
 const ARROWHEAD_PX = 9
-/** Half the width of "Leader, commands held". */
+/** Half the width of a server's role label during a leadership transfer. */
 const LABEL_HALF_WIDTH_EM = 5.6
 
 /**

@@ -23,7 +23,7 @@ import { ClusterDiagram, LeadershipTransferArrow } from './ClusterDiagram.tsx'
 
 /** Configures a stage that is shown next to another for comparison. */
 export interface SideBySideStageOptions {
-  /** A unique prefix for element IDs. `label` is the accessible name. */
+  /** A unique prefix for the DOM IDs in this stage. */
   readonly name: string
   readonly label: string
   /** Whether the user can intervene in this run. */

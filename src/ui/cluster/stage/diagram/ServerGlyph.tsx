@@ -17,14 +17,16 @@ interface Props {
   position: StagePoint
   scale: number
   membership: MembershipStatus
-  /** Who counts this server as a member, if that is disputed; otherwise empty. */
+  /**
+   * Names the servers whose configuration includes this one, when servers disagree about that; else empty.
+   */
   countedBy: string
   /** The current catch-up round for learners (Thesis §4.2.1). */
   round: number
   selected: boolean
   /** Whether this server is highlighted, or dimmed because another one is. */
   emphasis: 'plain' | 'highlighted' | 'dimmed'
-  /** The candidate that it voted for, while that election is undecided. */
+  /** The candidate that this server voted for, or `null` unless that election is still undecided. */
   vote: ServerId | null
   /** The letter of the server's group while the user builds a partition, otherwise `null`. */
   group: string | null
@@ -32,7 +34,7 @@ interface Props {
   tail: number
   /** The smallest font size for labels, in CSS pixels. */
   minFontSize: number
-  /** Keeps element IDs unique when a page has several stages. */
+  /** A prefix that keeps DOM IDs unique when a page has several cluster diagrams. */
   stageId?: string | undefined
   /** Prints term numbers in the log cells, for output without color. */
   isMonochrome: boolean
@@ -126,7 +128,7 @@ export const ServerGlyph = memo(function ServerGlyph(props: Props) {
 /** Returns the DOM ID of a server's role label, for reference from an SVG `<use>` element. */
 export const roleLabelElementId = (server: number, stageId = 'role'): string => `${stageId}-${server}`
 
-/** Compares only the displayed state, because every frame has new server objects. */
+/** Whether two sets of props draw the same server glyph. Ignores server state that is not displayed. */
 function arePropsEqual(a: Props, b: Props): boolean {
   return (
     a.position === b.position &&
@@ -154,8 +156,8 @@ function signature(server: ServerFrame): string {
 }
 
 /**
- * Returns the role label's color: the term's for a leader, the candidate's for a candidate or its voter, else
- * undefined.
+ * Returns the color of a server's role label. A leader uses its term's color; a candidate and its voters use
+ * the candidate's color. Undefined for other servers.
  */
 function roleColor({ server: { id, state, role, currentTerm }, vote }: Props): string | undefined {
   if (state === 'down') return undefined
@@ -164,7 +166,7 @@ function roleColor({ server: { id, state, role, currentTerm }, vote }: Props): s
   return vote === null ? undefined : candidateColor(vote)
 }
 
-/** Shows the two most important status labels, or only one with enlarged text. */
+/** Returns the label below a server: its two most important statuses, or only one if the text is enlarged. */
 const roleText = (props: Props): string =>
   statusLabels(props)
     .slice(0, props.minFontSize > MIN_FONT_SIZE_PX ? 1 : 2)
@@ -230,7 +232,7 @@ function VoterSetBadge({ set, size }: { set: 'old' | 'new'; size: number }) {
   )
 }
 
-/** A candidate's vote for itself, which counts only once it is on disk. `null` for a non-voter. */
+/** Returns the status of a candidate's vote for itself: `awaited` until on disk, `null` for a non-voter. */
 const ownVote = ({ id, members, writing, currentTerm, role }: ServerFrame): PeerFrame['vote'] | null => {
   if (!members.voters.includes(id) && members.next?.includes(id) !== true) return null
   return role === 'candidate' && writing !== null && writing.durableTerm < currentTerm ? 'awaited' : 'granted'

@@ -2,7 +2,7 @@
 
 import { roleLabelBaseline, roleLabelFontSize, SERVER_DISC_RADIUS, type StagePoint } from './glyph-metrics.ts'
 
-/** Returns the scale for cut marks, which shrink less than servers on a small stage. */
+/** Returns the scale factor for the bars drawn across cut links: the stage's `scale`, but at least 0.7. */
 export const cutMarkScale = (scale: number): number => Math.max(0.7, scale)
 
 /**
@@ -12,14 +12,12 @@ export const cutMarkScale = (scale: number): number => Math.max(0.7, scale)
 export const cutMarkHalfLength = (a: StagePoint, b: StagePoint): number =>
   15 * Math.max(0.6, Math.min(1, Math.hypot(b.x - a.x, b.y - a.y) / 160))
 
-/**
- * Half the widths of “Off, disk kept”, “Candidate” and “Follower”. Placement tries to clear the widest first.
- */
+/** Half the widths of typical server labels, widest first, used to keep cut-link bars clear of the labels. */
 const LABEL_HALF_WIDTHS_EM = [4, 2.8, 2.15] as const
 
 /**
- * Chooses a position (0 to 1) for each link's cut mark that avoids the server labels, in the order of
- * `StageLayout.cutMarks`.
+ * Returns where (0 to 1) along each link to draw the bar that marks it as cut, avoiding the server labels.
+ * The order is that of `StageLayout.cutMarks`.
  */
 export function placeCutMarks(servers: readonly StagePoint[], scale: number, minFontSize: number): number[] {
   const size = roleLabelFontSize(scale, minFontSize)
@@ -41,7 +39,7 @@ interface CutMarkLayout {
   readonly cutMarks: readonly number[]
 }
 
-/** Returns the position of a link's cut mark, from 0 at server `from` to 1 at server `to`. */
+/** Returns where the bar across a cut link is drawn, from 0 at server `from` to 1 at server `to`. */
 export function getCutMarkPosition({ cutMarks, servers }: CutMarkLayout, from: number, to: number): number {
   const [low, high] = from < to ? [from, to] : [to, from]
   const before = ((low - 1) * (2 * servers.length - low)) / 2
@@ -68,14 +66,13 @@ const labelBox = ({ x, y }: StagePoint, half: number, size: number, scale: numbe
 })
 
 const MIDDLE = 0.5
-/**
- * The maximum distance of a cut mark from its link's middle, as a fraction of the visible link. Keeps message
- * speeds similar on both sides.
- */
+/** How far the bar across a cut link may be from the link's middle, as a fraction of its visible length. */
 const MAX_OFFSET = 0.22
 const SEARCH_STEP = 0.01
 
-/** Returns the position closest to the link's middle that overlaps no label, or `null` if there is none. */
+/**
+ * Returns the most central position (0 to 1) on link `a`–`b` where a crossbar overlaps no label, or `null`.
+ */
 function findClearPosition(
   a: StagePoint,
   b: StagePoint,
@@ -95,7 +92,7 @@ function findClearPosition(
   return null
 }
 
-/** Returns five points along a cut mark, for overlap tests. */
+/** Returns five points along the bar drawn across a cut link, for overlap tests. */
 export function sampleCutMarkPoints(
   a: StagePoint,
   b: StagePoint,

@@ -15,45 +15,47 @@ export interface StageLayout {
   readonly servers: readonly StagePoint[]
   /** The centers of clients C1 and C2. */
   readonly clients: readonly StagePoint[]
-  /** The scale for clients, which shrink less than servers. */
+  /** The scale factor for client boxes, which shrink less than servers on a small stage. */
   readonly clientScale: number
-  /** CSS pixels per glyph unit. Servers and messages are designed in glyph units. */
+  /** The scale factor at which servers are drawn; 1 is their natural size. */
   readonly scale: number
   /** The radius of a server's disc. */
   readonly radius: number
   /** Number of log entries that fit below each server. */
   readonly tail: number
-  /** The position (0 to 1) of each link's cut mark, in the order S1–S2, S1–S3, …, S2–S3, … */
+  /** Where (0 to 1) along each link a bar is drawn if the link is cut. Order: S1–S2, S1–S3, …, S2–S3, … */
   readonly cutMarks: readonly number[]
 }
 
-/** Offset of a message path's Bézier control point from the straight link, in glyph units. */
+/** Offset of a message path's Bézier control point from the straight link, in CSS pixels at scale 1. */
 const PATH_CURVATURE = 26
 
-/** The height that a round ring needs: `full` for more than five servers, otherwise `small`. */
+/**
+ * The height below which the ring of servers is flattened (`full`: over five servers) or rotated (`small`).
+ */
 const MIN_ROUND_RING_HEIGHT_PX = { full: 290, small: 210 } as const
 
-/** Stages narrower than this use the phone layout, because a second row of status chips would overlap S1. */
+/** The stage width below which the phone layout is used. */
 export const NARROW_STAGE_WIDTH_PX = 560
-/** Below this width, the toolbar has larger buttons for touch. */
+/** The stage width below which the toolbar has larger buttons for touch. */
 const TOUCH_WIDTH_PX = 640
 
-/** Font size of client names in presentation mode, in glyph units. Must match the stylesheet. */
+/** Font size of client names in presentation mode, in CSS pixels at scale 1. Must match the stylesheet. */
 const CLIENT_FONT_SIZE = 19.5
 
 const MIN_SCALE = 0.54
 
-/** Below this height, no space is reserved for hints that are not currently shown. */
+/** The stage height below which no space is reserved in advance for a tool's help text. */
 const SHORT_STAGE_HEIGHT_PX = 400
-/** Below this height, clients in the bottom corners would cover server labels. */
+/** The stage height below which clients in the bottom corners would cover server labels. */
 const VERY_SHORT_STAGE_HEIGHT_PX = 260
-/** From this width up, the status chips fit in one row, or in two rows beside S1. */
+/** The minimum stage width at which the status chips fit in one row, or in two rows beside the top server. */
 const CHIP_ROW_WIDTH_PX = 440
 
 /** The space to keep clear above and below the ring of servers, in CSS pixels. */
 export interface StageInsets {
   readonly top: number
-  /** The part of `top` that a small ring can reclaim when the status chips fit beside S1. */
+  /** How much the top margin shrinks on a short stage with at most five servers, in CSS pixels. */
   readonly reclaimableTop?: number
   readonly bottom: number
   /** Extra space at the bottom for the active tool's hint. */

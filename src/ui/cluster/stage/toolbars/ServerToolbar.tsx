@@ -202,7 +202,7 @@ function ActionItem({ action: { kind, label, disabledReason, onSelect } }: { act
   )
 }
 
-/** Independent toggles. The menu stays open after a click. */
+/** Renders an action's options as menu checkboxes. The menu stays open after a click. */
 const CheckboxItems = ({ choices }: { choices: readonly ServerActionChoice[] }) =>
   choices.map(({ label, checked, onSelect }) => (
     <Menu.CheckboxItem

@@ -40,7 +40,7 @@ const TOOLS: readonly { tool: Exclude<StageTool, 'point'>; name: string; icon: t
 
 interface Props {
   readonly onHeight: (height: number) => void
-  /** Shows only the active tool's controls, for views that select tools elsewhere. */
+  /** Whether to hide the tool buttons and show only the active tool's controls. */
   readonly hideButtons?: boolean
 }
 
@@ -122,7 +122,7 @@ const TOOL_CONTENT: Readonly<Record<Exclude<StageTool, 'select'>, ReactNode>> = 
   members: <MembershipControls />,
 }
 
-/** Sends a command to the selected server, or else to the one that the client believes is the leader. */
+/** An input that sends a client command to the selected server, or else to the presumed leader. */
 function ClientCommand() {
   const run = useRun()
   const server = useRunState(({ selection }) => (selection?.kind === 'server' ? selection.server : null))

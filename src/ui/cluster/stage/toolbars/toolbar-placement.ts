@@ -17,7 +17,7 @@ export interface BoundingBox {
 
 /** The size of the six-button server toolbar. Must match server-toolbar.css. */
 export const SERVER_TOOLBAR_SIZE_PX = { width: 205, height: 36 } as const
-/** Space reserved for the status chips. */
+/** The height reserved for the status chips at the top of a wide or narrow stage. */
 const TOP_INSET_PX = { wide: 46, narrow: 40 } as const
 const BOTTOM_INSET_PX = 66
 const EDGE_MARGIN_PX = 4
@@ -30,7 +30,9 @@ export interface ToolbarPlacementOptions {
   /** Whether servers have joint consensus badges on their sides. */
   readonly hasBadges: boolean
   readonly boxes: readonly BoundingBox[]
-  /** Side-by-side stages have no main toolbar and, on phones, no status chips. */
+  /**
+   * Whether the stage is one of two side by side, which have no main toolbar and, on phones, no status chips.
+   */
   readonly isSideBySide?: boolean
 }
 const DEFAULT_OPTIONS: ToolbarPlacementOptions = { hasBadges: false, boxes: [] }

@@ -9,7 +9,7 @@ export interface InterventionMark {
   readonly at: number
   readonly text: string
   readonly width: number
-  /** Whether all of its interventions are client commands. */
+  /** Whether all interventions that this timeline mark stands for are client commands. */
   readonly isCommand: boolean
   /** The label's row, or −1 if the label does not fit. */
   readonly row: number
@@ -68,7 +68,7 @@ export function drawInterventionMarks(
   }
 }
 
-/** The preferred tick spacing at the default font size. */
+/** The preferred distance between ticks on the time axis, at the default font size. */
 const TICK_SPACING_PX = 110
 
 /** Returns round tick times (µs) within the viewport, roughly `spacing` pixels apart. */

@@ -78,7 +78,7 @@ function drawStatusSegment(
   if (state === 'paused') drawPaused(context, x1, x2, y, palette)
 }
 
-/** Draws a rounded bar, which shrinks to a dot for a brief leadership. */
+/** Draws a period of leadership on a server's timeline lane as a rounded bar from `x1` to `x2`. */
 function drawLeader(
   context: Context2D,
   x1: number,
@@ -95,7 +95,7 @@ function drawLeader(
   context.globalAlpha = 1
 }
 
-/** Draws a double line that starts with a pause symbol. */
+/** Draws a period in which a server was paused, as a double line that starts with a pause symbol. */
 function drawPaused(context: Context2D, x1: number, x2: number, y: number, palette: TimelinePalette): void {
   drawHorizontalLine(context, x1, x2, y - 2, palette.warn, 1)
   drawHorizontalLine(context, x1, x2, y + 2, palette.warn, 1)

@@ -31,11 +31,11 @@ const STROKES: Readonly<Record<MessageLineStyle, Stroke>> = {
   refuse: { color: 'msg-refuse', width: 1.7, alpha: 0.95, dash: [3, 2.5] },
 }
 
-/** Field offsets within a packed line. */
+/** The offset of each field within one line's record in `PackedMessageLines`. */
 const [STYLE, X1, Y1, X2, Y2, LOST, CANDIDATE] = [0, 1, 2, 3, 4, 5, 6]
 
 const CROSS_RADIUS_PX = 3
-/** Lines are thinner when lanes are closer than this. */
+/** The spacing between server lanes below which message lines are drawn thinner. */
 const TIGHT_LANE_GAP_PX = 15
 
 /** Draws messages as lines between the timeline's lanes. A lost message ends in a cross. */

@@ -12,7 +12,7 @@ export const TERM_LABEL_INSET_PX = 7
 export const termLabelFont = (bandHeight: number, palette: TimelinePalette): string =>
   `650 ${bandHeight - 3.5}px ${palette['font-ui']}`
 
-/** No label is wider than this multiple of the band's height. */
+/** An upper bound on a term label's width, as a multiple of the height of the band that contains it. */
 const MAX_LABEL_ASPECT_RATIO = 16
 
 const fullLabel = (term: number): string => (term === 0 ? 'no term yet' : `term ${term}`)

@@ -35,7 +35,7 @@ export type HighlightedMessageLine = TimelineMessageLine & { readonly width: num
 export type TimelineRenderCommand =
   /** Replaces the configuration and discards all tiles. */
   | { readonly kind: 'configure'; readonly config: TimelineRenderConfig }
-  /** Redraws one layer of a tile. */
+  /** Redraws the message lines of the timeline tile at `index`. */
   | { readonly kind: 'messages'; readonly index: number; readonly lines: PackedMessageLines }
   | { readonly kind: 'lanes'; readonly index: number; readonly slice: TimelineLaneSlice }
   /** Shows the viewport that begins at `start`, with lanes clipped at `simulatedUntil` (both in µs). */
@@ -116,7 +116,7 @@ export class TimelineRenderer implements CanvasRenderer<TimelineRenderCommand> {
     surface.height = Math.round(config.height * config.ratio)
   }
 
-  /** Clears and redraws one layer of a tile, in CSS pixels. */
+  /** Clears one layer of the tile at `index` and repaints it by calling `drawing`. */
   private draw(
     index: number,
     layer: keyof Tile,
@@ -185,7 +185,7 @@ export class TimelineRenderer implements CanvasRenderer<TimelineRenderCommand> {
     drawPlayhead(context, shown.playhead, width, config.layout, palette)
   }
 
-  /** Copies one layer of all visible tiles, snapped to device pixels to keep lines sharp. */
+  /** Draws one layer of every visible tile onto `context`, snapped to device pixels to keep lines sharp. */
   private copyLayer(
     context: Context2D,
     layer: keyof Tile,

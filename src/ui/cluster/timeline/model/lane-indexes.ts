@@ -132,7 +132,7 @@ function iconKindOf({ fact }: FactRecord): LaneIconKind | null {
 }
 
 /**
- * Returns the servers whose lanes get the icon. For catch-up, these are the learners rather than the leader.
+ * Returns the servers whose timeline lanes show a fact's icon: its learners if it has any, else its server.
  */
 function lanesOf({ fact }: FactRecord): readonly number[] {
   if ('learners' in fact) return fact.learners

@@ -14,9 +14,9 @@ export interface TimelineLayout {
 }
 
 const MAX_LANE_GAP_PX = 30
-/** Below this height, there is only one row of labels. */
+/** The timeline height below which intervention labels get one row instead of two. */
 const COMPACT_HEIGHT_PX = 170
-/** The minimum height in presentation mode. Must match Timeline.css. */
+/** The timeline's minimum height in presentation mode. Must match Timeline.css. */
 const PRESENTATION_BASE_HEIGHT_PX = 150
 /** The font size of timeline labels, outside presentation mode. */
 export const TIMELINE_FONT_SIZE_PX = 10.5
@@ -26,7 +26,7 @@ export function computeTimelineLayout(height: number, servers: number, presentin
   return presenting ? presentationLayout(height, servers) : defaultLayout(height, servers)
 }
 
-/** Lays out the timeline for present mode: only the lanes and the term band, with large text. */
+/** Lays out the timeline for presentation mode: only the lanes and the term band, with large text. */
 function presentationLayout(height: number, servers: number): TimelineLayout {
   const fontSize = (20 * height) / PRESENTATION_BASE_HEIGHT_PX
   const bandHeight = 1.2 * fontSize

@@ -3,7 +3,7 @@ import type { MessageRecord } from '../../../../core/simulation/records.ts'
 
 const BLOCK_SIZE = 64
 
-/** Message records in send order, with counters that reveal rewrites and the eviction of old records. */
+/** A run's message records in send order, with counters that grow when records are replaced or evicted. */
 export interface MessageRecordSource {
   readonly messages: readonly MessageRecord[]
   readonly rewrites: number
@@ -17,7 +17,7 @@ export interface MessageRecordSource {
 export class MessageIntervalIndex {
   /** The records as of the last update. Changes are detected by object identity. */
   private readonly seen: MessageRecord[] = []
-  /** The latest end time in each block of messages. */
+  /** For each block of `BLOCK_SIZE` messages, the latest time (µs) at which one arrives or is lost. */
   private readonly ends: number[] = []
   private rewrites = 0
   private evicted = 0

@@ -26,9 +26,9 @@ export type PackedMessageLines = Float32Array<ArrayBuffer>
 /** Numbers per line in `PackedMessageLines`. */
 export const PACKED_LINE_STRIDE = 7
 
-/** Zoomed out further than this, heartbeats would merge into a solid block and are omitted. */
+/** The timeline scale beyond which heartbeats are omitted, because they would merge into a solid block. */
 const MAX_HEARTBEAT_MICROS_PER_PIXEL = 7000
-/** How far a line's stroke or cross can extend beyond its time range. */
+/** How far a message's line, or the cross that marks its loss, can extend beyond its time range. */
 const MARGIN_PX = 5
 
 const REQUEST_STYLES: Partial<Readonly<Record<MessageKind, MessageLineStyle>>> = {
@@ -104,7 +104,7 @@ export interface TimelineMessageLine {
 }
 
 const PARTS_PER_MILLION = 1_000_000
-/** Clients have no lane, so their messages are drawn as stubs of this height above the server's lane. */
+/** The height of the short line drawn above a server's lane for a client message. Clients have no lane. */
 const CLIENT_STUB_PX = 10
 
 /** Returns a message's line from the sender's lane to the receiver's, or to the point where it was lost. */
@@ -126,7 +126,9 @@ export function computeMessageLine(record: MessageRecord, layout: TimelineLayout
   return { t1: sentAt, y1: y1 + begin, t2, y2: y1 + (dy * place) / PARTS_PER_MILLION }
 }
 
-/** The fraction of a client message's duration that its stub covers, so that its slope matches other lines. */
+/**
+ * Returns the fraction of a client message's flight time to draw, so its short line slopes like the others.
+ */
 const stubFraction = ({ gap }: TimelineLayout): number =>
   Math.min(1, CLIENT_STUB_PX / Math.max(gap, CLIENT_STUB_PX))
 
