@@ -1,6 +1,6 @@
 import type { CDPSession, Page } from '@playwright/test'
 import { RandomPurpose, randomUint32 } from '../../src/core/base/random.ts'
-import { CORE_COMMANDS } from '../../src/services/commands/core-commands.ts'
+import { BUILT_IN_UI_COMMANDS } from '../../src/services/commands/core-commands.ts'
 
 interface Point {
   readonly x: number
@@ -101,7 +101,7 @@ export class MonkeyTester {
   private async pressKey(): Promise<void> {
     // Features import style sheets, so their commands cannot be loaded here.
     const featureKeys = [...'rfpqs?'].map((key) => [key])
-    const coreKeys = CORE_COMMANDS.flatMap(({ keys, run }) => (keys && run ? [keys] : []))
+    const coreKeys = BUILT_IN_UI_COMMANDS.flatMap(({ keys, run }) => (keys && run ? [keys] : []))
     const name = this.pick(this.pick([...coreKeys, ...featureKeys]))
     const times = this.pick([1, 1, 1, 2, 8])
     this.log(`press ${name} ${times} times`)

@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url'
 import { computeCorpusHashes } from '../../src/core/check/testing/corpus.ts'
-import { EXPECTED_HASHES } from '../../src/core/check/testing/expected-hashes.ts'
+import { EXPECTED_CORPUS_STATE_HASHES } from '../../src/core/check/testing/expected-hashes.ts'
 import { bundleClassicScript } from '../../src/tooling/vite/script-plugins.ts'
 import { expect, test } from '../support/test.ts'
 
@@ -18,7 +18,7 @@ test('history hashes from a browser worker match Node and the recorded values', 
       }),
     script,
   )
-  expect(Object.keys(EXPECTED_HASHES).length).toBeGreaterThan(8)
+  expect(Object.keys(EXPECTED_CORPUS_STATE_HASHES).length).toBeGreaterThan(8)
   expect(hashes).toEqual(computeCorpusHashes())
-  expect(hashes).toEqual(EXPECTED_HASHES)
+  expect(hashes).toEqual(EXPECTED_CORPUS_STATE_HASHES)
 })

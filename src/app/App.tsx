@@ -38,8 +38,8 @@ function resetUiMode(): void {
 const CourseRoute = lazy(() =>
   import('../features/course/CourseRoute.tsx').then((module) => ({ default: module.CourseRoute })),
 )
-const JoinPage = lazy(() =>
-  import('../features/join/JoinPage.tsx').then((module) => ({ default: module.JoinPage })),
+const QrCodeLandingPage = lazy(() =>
+  import('../features/join/QrCodeLandingPage.tsx').then((module) => ({ default: module.QrCodeLandingPage })),
 )
 const LogBoardPage = lazy(() =>
   import('../features/log-board/LogBoardPage.tsx').then((module) => ({ default: module.LogBoardPage })),
@@ -53,9 +53,9 @@ const LectureRoute = lazy(() =>
 const HandoutPage = lazy(() =>
   import('../features/handout/HandoutPage.tsx').then((module) => ({ default: module.HandoutPage })),
 )
-const SpeakerPage = lazy(() =>
-  import('../features/presentation/speaker/SpeakerPage.tsx').then((module) => ({
-    default: module.SpeakerPage,
+const SpeakerNotesPage = lazy(() =>
+  import('../features/presentation/speaker/SpeakerNotesPage.tsx').then((module) => ({
+    default: module.SpeakerNotesPage,
   })),
 )
 
@@ -97,7 +97,7 @@ function renderLazyPage(route: Exclude<Route, { kind: 'cluster' }>, key: number)
     case 'talk':
       return <LectureRoute key={key} route={route} />
     case 'speaker':
-      return <SpeakerPage key={key} presentationId={route.presentationId} />
+      return <SpeakerNotesPage key={key} presentationId={route.presentationId} />
     case 'board':
       return (
         <>
@@ -108,7 +108,7 @@ function renderLazyPage(route: Exclude<Route, { kind: 'cluster' }>, key: number)
     case 'trace':
       return <TracePage />
     case 'join':
-      return <JoinPage to={route.to} />
+      return <QrCodeLandingPage to={route.to} />
     case 'handout':
       return <HandoutPage key={route.of} fragment={route.of} />
   }

@@ -11,7 +11,7 @@ import { useTour } from '../ui/hooks/use-tour.ts'
 import { useFocusRecovery } from '../ui/keyboard/focus.ts'
 import { useKeyboardCommands } from '../ui/keyboard/use-keyboard-commands.ts'
 import { SidePanel } from '../ui/workspace/SidePanel.tsx'
-import { WorkspaceModeSwitch, WorkspaceOverlays } from '../ui/workspace/Workspace.tsx'
+import { DialogAndFileDropOverlays, DisplayModeRouter } from '../ui/workspace/Workspace.tsx'
 import { CaptionBar } from './caption-bar/CaptionBar.tsx'
 import { useTourEndAction } from './caption-bar/end-actions.ts'
 import { TourBar } from './caption-bar/TourBar.tsx'
@@ -27,9 +27,9 @@ export function SimulatorPage() {
   useFocusRecovery()
   useScenarioTitle()
   return (
-    <WorkspaceModeSwitch endAction={endAction} onExplore={null}>
+    <DisplayModeRouter endAction={endAction} onExplore={null}>
       <SimulatorLayout />
-    </WorkspaceModeSwitch>
+    </DisplayModeRouter>
   )
 }
 
@@ -77,7 +77,7 @@ function SimulatorLayout() {
           <Timeline />
         </PanelErrorBoundary>
       </footer>
-      <WorkspaceOverlays />
+      <DialogAndFileDropOverlays />
     </div>
   )
 }

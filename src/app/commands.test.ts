@@ -1,31 +1,31 @@
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { DEFAULT_SCENARIO } from '../core/scenario/scenario.ts'
 import { Run } from '../engine/client/run/run.ts'
-import { resolveCommands } from '../services/commands/command.ts'
+import { resolveUiCommandsForView } from '../services/commands/command.ts'
 import { shortcutFromKeyEvent } from '../services/commands/keys.ts'
 import { preferencesStore } from '../services/ui-state/preferences.ts'
 import { closeDialog, uiStore } from '../services/ui-state/ui-store.ts'
 import {
-  activateCommandScope,
-  executeCommand,
+  activateViewCommandOverrides,
   executeShortcut,
+  executeUiCommand,
   listUiCommands,
 } from '../ui/extensions/command-table.ts'
 import { registerFeatures } from '../ui/extensions/registry.ts'
-import { FEATURES } from './features.ts'
+import { APP_FEATURE_MODULES } from './features.ts'
 
 let run: Run
 
 beforeEach(() => {
   run = new Run()
-  registerFeatures(FEATURES)
+  registerFeatures(APP_FEATURE_MODULES)
   preferencesStore.setState({ singleKeys: true })
   closeDialog()
 })
 
 test('ids and default shortcuts are unique', () => {
   const ids = listUiCommands().map(({ id }) => id)
-  const shortcuts = resolveCommands(listUiCommands(), {}).flatMap(({ keys = [] }) => keys)
+  const shortcuts = resolveUiCommandsForView(listUiCommands(), {}).flatMap(({ keys = [] }) => keys)
   expect(ids).toEqual([...new Set(ids)])
   expect(shortcuts).toEqual([...new Set(shortcuts)])
 })
@@ -46,15 +46,17 @@ test('a shortcut disappears with its feature, even if a view binds it', () => {
   executeShortcut(run, 'r')
   expect(uiStore.getState().dialog).toBe('rules')
   registerFeatures([])
-  onTestFinished(activateCommandScope({ bindings: [{ id: 'dialog.rules', keys: ['r'], run: vi.fn() }] }))
+  onTestFinished(
+    activateViewCommandOverrides({ bindings: [{ id: 'dialog.rules', keys: ['r'], run: vi.fn() }] }),
+  )
   expect(executeShortcut(run, 'r')).toBe(false)
 })
 
 test('a binding replaces a command for keys and buttons while it is enabled', () => {
   const binding = { id: 'tool.crash', enabled: vi.fn(() => true), run: vi.fn() } as const
-  onTestFinished(activateCommandScope({ bindings: [binding] }))
+  onTestFinished(activateViewCommandOverrides({ bindings: [binding] }))
   executeShortcut(run, 'x')
-  executeCommand(run, 'tool.crash')
+  executeUiCommand(run, 'tool.crash')
   expect(binding.run).toHaveBeenCalledTimes(2)
   expect(run.state.getState().tool).toBe('select')
   binding.enabled.mockReturnValue(false)
@@ -63,12 +65,12 @@ test('a binding replaces a command for keys and buttons while it is enabled', ()
 })
 
 test.for([
-  ['a view', () => onTestFinished(activateCommandScope({ only: ['page.cancel'] }))],
+  ['a view', () => onTestFinished(activateViewCommandOverrides({ only: ['page.cancel'] }))],
   ['the user', () => preferencesStore.setState({ singleKeys: false })],
 ] as const)('a button still works after %s turns its shortcut off', ([, turnOff]) => {
   turnOff()
   expect(executeShortcut(run, 'x')).toBe(false)
-  executeCommand(run, 'tool.crash')
+  executeUiCommand(run, 'tool.crash')
   expect(run.state.getState().tool).toBe('crash')
   executeShortcut(run, 'Escape')
   expect(run.state.getState().tool).toBe('select')

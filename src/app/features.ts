@@ -1,9 +1,9 @@
-import { askFeature } from '../features/ask/feature.ts'
+import { clusterQuestionsFeature } from '../features/ask/feature.ts'
 import { counterexampleFeature } from '../features/counterexample/feature.ts'
 import { exportFeature } from '../features/export/feature.ts'
 import { helpFeature } from '../features/help/feature.ts'
-import { joinFeature } from '../features/join/feature.ts'
-import { likelihoodFeature } from '../features/likelihood/feature.ts'
+import { qrCodeFeature } from '../features/join/feature.ts'
+import { outcomeProbabilityFeature } from '../features/likelihood/feature.ts'
 import { presentationFeature } from '../features/presentation/feature.ts'
 import { scenariosFeature } from '../features/scenarios/feature.ts'
 import { settingsFeature } from '../features/settings/feature.ts'
@@ -16,13 +16,13 @@ import type { Feature } from '../ui/extensions/registry.ts'
  * The feature modules registered at startup. Components that they add to the same UI slot appear in this
  * order.
  */
-export const FEATURES: readonly Feature[] = [
+export const APP_FEATURE_MODULES: readonly Feature[] = [
   tourEditorFeature,
   whatIfFeature,
-  askFeature,
-  joinFeature,
+  clusterQuestionsFeature,
+  qrCodeFeature,
   counterexampleFeature,
-  likelihoodFeature,
+  outcomeProbabilityFeature,
   presentationFeature,
   scenariosFeature,
   settingsFeature,

@@ -3,17 +3,17 @@ import { beforeAll, beforeEach, expect, test, vi } from 'vitest'
 import { DEFAULT_SCENARIO } from '../core/scenario/scenario.ts'
 import { Run } from '../engine/client/run/run.ts'
 import { openScenario } from '../services/persistence/open-scenario.ts'
-import { currentFragment, navigate } from '../services/routing/navigation.ts'
-import { stubHistory } from '../services/routing/testing/fake-history.ts'
+import { currentUrlFragment, navigate } from '../services/routing/navigation.ts'
+import { stubBrowserHistory } from '../services/routing/testing/fake-history.ts'
 import { loadLinkedScenario } from '../services/sharing/library-links.ts'
-import { startSession } from './session.ts'
+import { startScenarioSession } from './session.ts'
 
 vi.mock('../services/sharing/library-links.ts')
 vi.stubGlobal('document', new EventTarget())
 vi.stubGlobal('requestAnimationFrame', () => undefined)
 
 const run = new Run()
-const shown = () => [run.state.getState().scenario.name, currentFragment()]
+const shown = () => [run.state.getState().scenario.name, currentUrlFragment()]
 
 /** Navigates to a link, and returns a function that lets it finish loading. */
 function followSlowLink(name: string): () => Promise<void> {
@@ -31,8 +31,8 @@ function followSlowLink(name: string): () => Promise<void> {
 }
 
 beforeAll(() => {
-  stubHistory()
-  return startSession(run)
+  stubBrowserHistory()
+  return startScenarioSession(run)
 })
 beforeEach(() => followSlowLink('initial')())
 

@@ -10,13 +10,13 @@ import { startRenderWorker } from '../ui/cluster/render-worker/start-render-work
 import { registerFeatures } from '../ui/extensions/registry.ts'
 import { App } from './App.tsx'
 import { enableOfflineSupport } from './offline.ts'
-import { startSession } from './session.ts'
+import { startScenarioSession } from './session.ts'
 import { supportPageTranslation } from './translation.ts'
 import './tokens.css'
 // Last, so that the style sheets of features override those of the shared UI.
-import { FEATURES } from './features.ts'
+import { APP_FEATURE_MODULES } from './features.ts'
 
-registerFeatures(FEATURES)
+registerFeatures(APP_FEATURE_MODULES)
 
 /**
  * Renders the application. `initialWorker` is the simulation worker that was started while this module was
@@ -30,7 +30,7 @@ export function mountApp(initialWorker: FrameSourcePort): void {
   const run = new Run()
   installGlobalErrorHandlers(run)
   addEventListener('vite:preloadError', notifyChunkLoadError)
-  const sessionStarted = startSession(run).catch(reportErrorOnce)
+  const sessionStarted = startScenarioSession(run).catch(reportErrorOnce)
   createRoot(root).render(<App run={run} />)
   enableOfflineSupport()
   const workers = [initialWorker]

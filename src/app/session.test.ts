@@ -11,7 +11,7 @@ import {
   addIntervention,
   redoEdit,
   renameScenario,
-  restoreAbandonedVersion,
+  restoreScenarioVersion,
   undoEdit,
 } from '../services/actions/edit.ts'
 import { seekToTime } from '../services/actions/playback.ts'
@@ -27,7 +27,7 @@ import { migrateLegacyScenarios } from '../services/persistence/startup.ts'
 import { loadTabScenario } from '../services/persistence/tab-state.ts'
 import { createSafeStorage, safeLocalStorage } from '../services/storage/safe-storage.ts'
 import { uiStore } from '../services/ui-state/ui-store.ts'
-import { startSession } from './session.ts'
+import { startScenarioSession } from './session.ts'
 
 let run = new Run()
 let port: ManualWorkerPort
@@ -74,7 +74,7 @@ async function loadPage(loadKind: 'reload' | 'new'): Promise<void> {
   if (loadKind === 'new') fakeHistory.state = null
   run = new Run()
   run.state.setState({ playing: false })
-  await startSession(run)
+  await startScenarioSession(run)
   run.start(() => {
     port = new ManualWorkerPort()
     return port
@@ -138,7 +138,7 @@ test('an abandoned redo branch can be restored after a reload', async () => {
   await loadPage('reload')
   const [version, ...others] = listAbandonedVersions(run.state.getState())
   expect([version?.scenario.script.length, others]).toEqual([2, []])
-  if (version !== undefined) restoreAbandonedVersion(run, version)
+  if (version !== undefined) restoreScenarioVersion(run, version)
   expect([script(), listAbandonedVersions(run.state.getState())]).toEqual([[1, 2], []])
   undoEdit(run)
   expect(script()).toEqual([3])

@@ -15,7 +15,7 @@ import {
   scenarioRepository,
 } from '../services/persistence/scenario-repository.ts'
 import {
-  IN_PROGRESS_STORAGE_KEY,
+  LAST_SCENARIO_STORAGE_KEY,
   migrateLegacyScenarios,
   shouldOpenDefaultScenario,
 } from '../services/persistence/startup.ts'
@@ -23,13 +23,13 @@ import {
   loadTabScenario,
   replaceScenarioHistoryEntry,
   savePresentingFlag,
-  wasPresenting,
+  wasPresentingBeforeReload,
 } from '../services/persistence/tab-state.ts'
 import {
   cancelNavigation,
-  currentFragment,
   currentNavigation,
   currentRoute,
+  currentUrlFragment,
   onNavigation,
   type RouteNavigation,
 } from '../services/routing/navigation.ts'
@@ -37,7 +37,7 @@ import { getScenarioLink, type ScenarioLink } from '../services/routing/routes.t
 import { openLinkedComparison, openScenarioLink } from '../services/sharing/share.ts'
 import { safeLocalStorage } from '../services/storage/safe-storage.ts'
 import { isPresenting, setToast, showToast, startPresenting, uiStore } from '../services/ui-state/ui-store.ts'
-import { restoreFeatureSession } from '../ui/extensions/registry.ts'
+import { restoreFeatureViewAfterReload } from '../ui/extensions/registry.ts'
 
 /** How long startup waits for browser storage to return a saved scenario. */
 const STARTUP_TIMEOUT_MS = 1000
@@ -47,11 +47,11 @@ const STARTUP_TIMEOUT_MS = 1000
  * the scenario from before a reload, the one in the URL, or the one last edited. Call once, before or after
  * `run.start()`.
  */
-export async function startSession(run: Run): Promise<void> {
+export async function startScenarioSession(run: Run): Promise<void> {
   const navigation = currentNavigation()
   const isFresh = shouldOpenDefaultScenario()
-  if (isFresh) replaceScenarioHistoryEntry(getOpenScenarioId(run), currentFragment())
-  if (wasPresenting()) startPresenting()
+  if (isFresh) replaceScenarioHistoryEntry(getOpenScenarioId(run), currentUrlFragment())
+  if (wasPresentingBeforeReload()) startPresenting()
   enableAutosave(run)
   watchProgress()
   onNavigation((next) => void handleNavigation(run, next))
@@ -91,23 +91,23 @@ function watchProgress(): void {
 }
 
 /** Reopens the what-if comparison from before a page reload, or else opens the one in the URL, if any. */
-async function restoreComparison(): Promise<void> {
+async function restoreSavedRunComparison(): Promise<void> {
   const { route, signal } = currentNavigation()
   if (route.kind !== 'cluster') return
-  if (restoreFeatureSession()) return
+  if (restoreFeatureViewAfterReload()) return
   await openLinkedComparison(route.link, signal)
 }
 
 async function openInitialScenario(run: Run, { route, scenarioId, signal }: RouteNavigation): Promise<void> {
   try {
     if (scenarioId !== null && (await restoreHistoryEntry(run, scenarioId, signal)))
-      return await restoreComparison()
+      return await restoreSavedRunComparison()
     await openLinkOrResume(run, getScenarioLink(route), signal)
   } catch {
     showToast('The page could not open what was here before. Look for it under Scenarios.', 'bad')
   } finally {
     if (scenarioId === null && !signal.aborted)
-      replaceScenarioHistoryEntry(getOpenScenarioId(run), currentFragment())
+      replaceScenarioHistoryEntry(getOpenScenarioId(run), currentUrlFragment())
   }
 }
 
@@ -119,7 +119,7 @@ async function handleNavigation(run: Run, { route, scenarioId, signal }: RouteNa
   if (scenarioId !== null && (await restoreHistoryEntry(run, scenarioId, signal))) return
   const link = getScenarioLink(route)
   if (link !== null && (await openScenarioLink(run, link, signal))) return
-  if (!signal.aborted) replaceScenarioHistoryEntry(getOpenScenarioId(run), currentFragment())
+  if (!signal.aborted) replaceScenarioHistoryEntry(getOpenScenarioId(run), currentUrlFragment())
 }
 
 /**
@@ -162,7 +162,7 @@ async function openLinkOrResume(run: Run, link: ScenarioLink | null, signal: Abo
     else resume(run, found, link)
   }
   if (saved !== undefined) return onFound(saved)
-  const isExpected = currentFragment() === '' && safeLocalStorage.get(IN_PROGRESS_STORAGE_KEY) !== null
+  const isExpected = currentUrlFragment() === '' && safeLocalStorage.get(LAST_SCENARIO_STORAGE_KEY) !== null
   if (isExpected)
     void withTimeout(
       lookup,
@@ -210,7 +210,7 @@ function readLastPosition(): {
   readonly view: ScenarioViewState
 } | null {
   try {
-    return JSON.parse(safeLocalStorage.get(IN_PROGRESS_STORAGE_KEY) ?? 'null')
+    return JSON.parse(safeLocalStorage.get(LAST_SCENARIO_STORAGE_KEY) ?? 'null')
   } catch {
     return null
   }

@@ -3,9 +3,9 @@
 import { type ParseArgsConfig, parseArgs } from 'node:util'
 import { analyzeLogBoard, type LogBoardAnalysis } from '../analysis/log-board/analyze.ts'
 import type { LogBoardState } from '../analysis/log-board/board.ts'
-import { parseBoard } from '../content/log-board/board-text.ts'
-import { buildBoardHistoryScenario } from '../content/log-board/scenarios.ts'
-import { describeBoardCandidate, describeLogReachability } from '../content/narration/log-board.ts'
+import { parseClusterLogs } from '../content/log-board/board-text.ts'
+import { buildScenarioProducingLogs } from '../content/log-board/scenarios.ts'
+import { describeElectionResultFromLogs, describeLogReachability } from '../content/narration/log-board.ts'
 import { formatNodeName } from '../core/base/ids.ts'
 import { encodeScenarioLink } from '../core/scenario/link.ts'
 import { printOutput, runCliCommand, UsageError } from './command.ts'
@@ -20,7 +20,7 @@ async function main(args: readonly string[]): Promise<void> {
   const analysis = analyzeLogBoard(board)
   const link =
     analysis.kind === 'possible'
-      ? await encodeScenarioLink(buildBoardHistoryScenario(analysis.replay), null)
+      ? await encodeScenarioLink(buildScenarioProducingLogs(analysis.replay), null)
       : null
   printOutput(json ? formatJson(analysis, link) : formatText(board, analysis, link))
 }
@@ -28,7 +28,7 @@ async function main(args: readonly string[]): Promise<void> {
 function readOptions(args: readonly string[]): { readonly board: LogBoardState; readonly json: boolean } {
   const { values, positionals } = parseArguments(args)
   if (positionals.length === 0) throw new UsageError(USAGE)
-  const parsed = parseBoard(positionals.join('\n'))
+  const parsed = parseClusterLogs(positionals.join('\n'))
   if (!parsed.ok) throw new UsageError(parsed.sentence)
   const down = values.down.split(/[\s,]+/).filter((word) => word !== '')
   const ids = down.map((word) => Number(word.replace(/^s/i, '')))
@@ -86,7 +86,7 @@ function formatText(board: LogBoardState, analysis: LogBoardAnalysis, link: stri
       const log = (board[s]?.log ?? []).map(
         (term, i) => `${term}${COMMIT_MARKERS[analysis.commitStatuses[s]?.[i] ?? 'maybe']}`,
       )
-      return `${formatNodeName(candidate.server)}  ${log.join(' ').padEnd(24)}  ${describeBoardCandidate(candidate, board.length)}`
+      return `${formatNodeName(candidate.server)}  ${log.join(' ').padEnd(24)}  ${describeElectionResultFromLogs(candidate, board.length)}`
     }),
     '! is committed, ? may be',
     ...(link === null ? [] : [link]),

@@ -4,19 +4,19 @@ import { type ParseArgsConfig, parseArgs } from 'node:util'
 import {
   expectedViolationKinds,
   findBugByName,
-  SEARCHABLE_BUGS,
-  type SearchableBug,
+  INJECTABLE_RAFT_BUGS,
+  type InjectableRaftBug,
   settingsWithBugs,
 } from '../analysis/search/bugs.ts'
-import type { Counterexample, SearchFindingKind } from '../analysis/search/counterexample.ts'
-import { SEARCH_FINDING_KINDS } from '../analysis/search/counterexample.ts'
+import type { Counterexample, FoundViolationKind } from '../analysis/search/counterexample.ts'
+import { FOUND_VIOLATION_KINDS } from '../analysis/search/counterexample.ts'
 import { CounterexampleSearch } from '../analysis/search/search.ts'
 import { shrinkCounterexample } from '../analysis/search/shrink.ts'
 import {
   buildCounterexampleScenario,
   type CounterexampleScenario,
   encodeCounterexampleLink,
-  summarizeFinding,
+  summarizeFoundViolation,
 } from '../content/counterexample/counterexample-scenario.ts'
 import { describeViolation } from '../content/narration/safety/safety.ts'
 import { pluralForm, toPlainText } from '../content/narration/sentence.ts'
@@ -25,9 +25,9 @@ import { printOutput, runCliCommand, UsageError } from './command.ts'
 
 const USAGE = `Usage: search [--break NAME]… [--property NAME] [--seconds N] [--seed N] [--json]
   --break     a rule to break, as many as you like; without it, the cluster is correct:
-              ${SEARCHABLE_BUGS.map(({ name }) => name).join(', ')}
+              ${INJECTABLE_RAFT_BUGS.map(({ name }) => name).join(', ')}
   --property  what must go wrong; by default, what shows the broken rule best:
-              any, ${SEARCH_FINDING_KINDS.join(', ')}
+              any, ${FOUND_VIOLATION_KINDS.join(', ')}
   --seconds   how long to search; 10 by default
   --seed      which scenarios to try; 1 by default
   --json      print one JSON object`
@@ -42,9 +42,9 @@ const BATCH_SIZE = 50
 const CORRECT_SETTINGS: Settings = { ...DEFAULT_SETTINGS, sessions: true }
 
 interface Options {
-  readonly bugs: readonly SearchableBug[]
+  readonly bugs: readonly InjectableRaftBug[]
   readonly settings: Settings
-  readonly wanted: readonly SearchFindingKind[] | null
+  readonly wanted: readonly FoundViolationKind[] | null
   readonly seconds: number
   readonly seed: number
   readonly json: boolean
@@ -116,22 +116,22 @@ function parseArguments(args: readonly string[]) {
   }
 }
 
-function parseBugName(name: string): SearchableBug {
+function parseBugName(name: string): InjectableRaftBug {
   const found = findBugByName(name)
   if (found !== undefined) return found
-  const known = SEARCHABLE_BUGS.map((bug) => bug.name).join(', ')
+  const known = INJECTABLE_RAFT_BUGS.map((bug) => bug.name).join(', ')
   throw new UsageError(`There is no rule "${name}" to break. There are: ${known}.`)
 }
 
 function parseProperty(
   name: string | undefined,
-  bugs: readonly SearchableBug[],
-): readonly SearchFindingKind[] | null {
+  bugs: readonly InjectableRaftBug[],
+): readonly FoundViolationKind[] | null {
   if (name === undefined) return expectedViolationKinds(bugs)
   if (name === 'any') return null
-  const kind = SEARCH_FINDING_KINDS.find((known) => known === name)
+  const kind = FOUND_VIOLATION_KINDS.find((known) => known === name)
   if (kind !== undefined) return [kind]
-  throw new UsageError(`There is no property "${name}". There are: any, ${SEARCH_FINDING_KINDS.join(', ')}.`)
+  throw new UsageError(`There is no property "${name}". There are: any, ${FOUND_VIOLATION_KINDS.join(', ')}.`)
 }
 
 function parseInteger(option: string, input: string, min: number, max: number): number {
@@ -205,7 +205,7 @@ function formatText(
 
 function describeFinding({ finding }: Counterexample): string {
   if (finding.violation !== null) return describeViolation(finding.violation).join(' ')
-  const summary = summarizeFinding(finding)
+  const summary = summarizeFoundViolation(finding)
   return `${summary.charAt(0).toUpperCase()}${summary.slice(1)}.`
 }
 

@@ -23,9 +23,14 @@ import {
   logHasEntry,
   summarizeCluster,
 } from '../queries/world.ts'
-import { baseTimeoutMicros, type ForkPoint, type FutureScript, type SimulatedFuture } from './future.ts'
-import { analyzeEntryLoss, type EntryLossAnswer } from './loss.ts'
-import { findSmallestRemedy, type Remedy, type RemedyStep } from './remedy.ts'
+import {
+  baseTimeoutMicros,
+  type FutureScript,
+  type SimulatedFuture,
+  type SimulationForkPoint,
+} from './future.ts'
+import { analyzeEntryLoss, type EntryLossAnalysis } from './loss.ts'
+import { type CommitRecoveryPlan, type CommitRecoveryStep, findSmallestRecoveryPlan } from './remedy.ts'
 
 /** A question that the user can ask about the cluster's current state, such as "Can this entry be lost?" */
 export type ClusterQuestion =
@@ -35,10 +40,14 @@ export type ClusterQuestion =
   | { readonly kind: 'progress' }
 
 /** The answer to a `ClusterQuestion`. It has the same `kind` as the question. */
-export type ClusterAnswer = ElectionAnswer | EntryLossAnswer | CommitAnswer | ProgressAnswer
+export type ClusterQuestionAnswer =
+  ElectionAnswer | EntryLossAnalysis | EntryCommitAnalysis | ClusterProgressAnalysis
 
 /** Answers a question about the cluster by simulating possible continuations of the saved state `fork`. */
-export function answerClusterQuestion(fork: ForkPoint, question: ClusterQuestion): ClusterAnswer {
+export function answerClusterQuestion(
+  fork: SimulationForkPoint,
+  question: ClusterQuestion,
+): ClusterQuestionAnswer {
   switch (question.kind) {
     case 'election':
       return simulateElection(fork, question.server)
@@ -47,7 +56,7 @@ export function answerClusterQuestion(fork: ForkPoint, question: ClusterQuestion
     case 'commit':
       return findCommitConditions(fork, question.entry)
     case 'progress':
-      return analyzeProgress(fork)
+      return analyzeClusterProgress(fork)
     default:
       return unreachable(question)
   }
@@ -61,14 +70,14 @@ interface ElectionAnswer {
 }
 
 /** Simulates `server` starting an election from the saved state `fork`, and reports whether it wins. */
-export function simulateElection(fork: ForkPoint, server: ServerId): ElectionAnswer {
+export function simulateElection(fork: SimulationForkPoint, server: ServerId): ElectionAnswer {
   const future = fork.createFuture()
   const wins = future.elect(server)
   return { kind: 'election', wins, future: future.toScript() }
 }
 
 /** The answer to "What must happen before this entry is committed?" */
-export interface CommitAnswer {
+export interface EntryCommitAnalysis {
   readonly kind: 'commit'
   readonly entry: LogEntryRef
   readonly outcome: 'committed' | 'replaced' | 'open'
@@ -83,12 +92,12 @@ export interface CommitAnswer {
   readonly obstacles: readonly CommitObstacle[]
   readonly leader: { readonly id: ServerId; readonly term: Term; readonly hasEntry: boolean } | null
   /** The fewest actions found that get the entry committed, or `null` if none were found or needed. */
-  readonly found: Remedy | null
+  readonly found: CommitRecoveryPlan | null
   readonly tried: number
 }
 
 /** Reports how far an entry is replicated, and searches for the fewest actions that get it committed. */
-export function findCommitConditions(fork: ForkPoint, entry: LogEntryRef): CommitAnswer {
+export function findCommitConditions(fork: SimulationForkPoint, entry: LogEntryRef): EntryCommitAnalysis {
   const { setup, state } = fork
   const { hosts } = state
   const outcome = getEntryOutcome(state, entry)
@@ -97,11 +106,11 @@ export function findCommitConditions(fork: ForkPoint, entry: LogEntryRef): Commi
   const holders = findServersStoringEntry(hosts, entry)
   const elections = hosts
     .filter((host) => host.server.role !== 'leader' && logHasEntry(host.server.log, entry))
-    .map(({ id }): RemedyStep => ({ kind: 'Elect', server: id }))
-  const extraSteps: readonly RemedyStep[] = [{ kind: 'Command' }, ...elections]
+    .map(({ id }): CommitRecoveryStep => ({ kind: 'Elect', server: id }))
+  const extraSteps: readonly CommitRecoveryStep[] = [{ kind: 'Command' }, ...elections]
   const found =
     outcome === 'open'
-      ? findSmallestRemedy(fork, extraSteps, (future, steps) => tryToCommitEntry(future, steps, entry))
+      ? findSmallestRecoveryPlan(fork, extraSteps, (future, steps) => tryToCommitEntry(future, steps, entry))
       : null
   return {
     kind: 'commit',
@@ -124,7 +133,7 @@ export function findCommitConditions(fork: ForkPoint, entry: LogEntryRef): Commi
 
 function tryToCommitEntry(
   future: SimulatedFuture,
-  steps: readonly RemedyStep[],
+  steps: readonly CommitRecoveryStep[],
   entry: LogEntryRef,
 ): boolean {
   const timeout = 4 * baseTimeoutMicros(future.world)
@@ -145,19 +154,19 @@ function tryToCommitEntry(
 }
 
 /** The answer to "Would a command sent now be committed?" */
-export interface ProgressAnswer {
+export interface ClusterProgressAnalysis {
   readonly kind: 'progress'
   /** True if it is proven that no new command can be committed without an intervention. */
   readonly isRuledOut: boolean
   readonly obstacles: readonly CommitObstacle[]
   readonly leader: ServerId | null
   /** The fewest actions found that let a command commit (possibly zero), or `null` if the search failed. */
-  readonly found: Remedy | null
+  readonly found: CommitRecoveryPlan | null
   readonly tried: number
 }
 
 /** Tests whether a new command would commit. If not, searches for actions, such as restarts, that let it. */
-export function analyzeProgress(fork: ForkPoint): ProgressAnswer {
+export function analyzeClusterProgress(fork: SimulationForkPoint): ClusterProgressAnalysis {
   const cluster = summarizeCluster(fork.state)
   const past = fork.setup.script.slice(0, fork.state.scriptDone)
   // A membership change in progress could shrink the quorum.
@@ -172,7 +181,7 @@ export function analyzeProgress(fork: ForkPoint): ProgressAnswer {
   )
   let unused = 1
   while (values.has(`${unused}`)) unused++
-  const found = findSmallestRemedy(fork, [], (future) => tryToCommitCommand(future, `${unused}`))
+  const found = findSmallestRecoveryPlan(fork, [], (future) => tryToCommitCommand(future, `${unused}`))
   return {
     kind: 'progress',
     isRuledOut: isLeaderRuledOut(cluster) || (hasFixedMembers && isDisconnected),

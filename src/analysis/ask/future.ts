@@ -17,7 +17,7 @@ const MAX_EVENTS = 20_000
  * A saved simulation state from which what-if continuations ("futures") are simulated. Each future uses the
  * run's seed and ignores the rest of the run's script.
  */
-export class ForkPoint {
+export class SimulationForkPoint {
   readonly setup: SimulationConfig
   readonly state: WorldState
   /** The playback time, which may be later than the last event. */
@@ -44,16 +44,16 @@ export class ForkPoint {
 }
 
 /**
- * A copy of the simulation that continues from a `ForkPoint`. Its script is built while it runs, so each
+ * A copy of the simulation that continues from a `SimulationForkPoint`. Its script is built while it runs, so each
  * intervention can wait for the effect of the previous one.
  */
 export class SimulatedFuture {
   readonly world: World
-  private readonly fork: ForkPoint
+  private readonly fork: SimulationForkPoint
   private readonly prefixLength: number
   private readonly script: ScriptItem[]
 
-  constructor(fork: ForkPoint) {
+  constructor(fork: SimulationForkPoint) {
     const { setup, state } = fork
     this.fork = fork
     this.prefixLength = state.scriptDone

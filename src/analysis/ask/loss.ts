@@ -12,10 +12,15 @@ import {
   type LogEntryRef,
   logHasEntry,
 } from '../queries/world.ts'
-import { baseTimeoutMicros, type ForkPoint, type FutureScript, type SimulatedFuture } from './future.ts'
+import {
+  baseTimeoutMicros,
+  type FutureScript,
+  type SimulatedFuture,
+  type SimulationForkPoint,
+} from './future.ts'
 
 /** The answer to "Can this entry still be lost?" An entry is lost when another is committed at its index. */
-export interface EntryLossAnswer {
+export interface EntryLossAnalysis {
   readonly kind: 'loss'
   readonly entry: LogEntryRef
   readonly outcome: 'committed' | 'replaced' | 'open'
@@ -35,7 +40,7 @@ export interface EntryLossAnswer {
 }
 
 /** Searches for a continuation of the run in which a server without `entry` is elected and overwrites it. */
-export function analyzeEntryLoss(fork: ForkPoint, entry: LogEntryRef): EntryLossAnswer {
+export function analyzeEntryLoss(fork: SimulationForkPoint, entry: LogEntryRef): EntryLossAnalysis {
   const { setup, state } = fork
   const { hosts } = state
   const outcome = getEntryOutcome(state, entry)
@@ -76,7 +81,7 @@ function isOverwritePending({ hosts, network }: WorldState, entry: LogEntryRef):
   })
 }
 
-function findLoss(fork: ForkPoint, entry: LogEntryRef): EntryLossAnswer['found'] {
+function findLoss(fork: SimulationForkPoint, entry: LogEntryRef): EntryLossAnalysis['found'] {
   for (const candidate of fork.state.hosts
     .filter(({ server }) => !logHasEntry(server.log, entry))
     .sort(runningFirst)) {

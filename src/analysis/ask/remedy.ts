@@ -2,10 +2,10 @@ import type { Micros, ServerId } from '../../core/base/ids.ts'
 import type { Host } from '../../core/simulation/host.ts'
 import { type ClusterSummary, countQuorum, currentLeader, isQuorum } from '../queries/cluster.ts'
 import { summarizeCluster } from '../queries/world.ts'
-import type { ForkPoint, FutureScript, SimulatedFuture } from './future.ts'
+import type { FutureScript, SimulatedFuture, SimulationForkPoint } from './future.ts'
 
 /** One action that may help a stalled cluster commit, such as restarting a server or healing the network. */
-export type RemedyStep =
+export type CommitRecoveryStep =
   | { readonly kind: 'Restart'; readonly server: ServerId }
   | { readonly kind: 'Resume'; readonly server: ServerId }
   | { readonly kind: 'Heal' }
@@ -21,16 +21,16 @@ export type RemedyStep =
  * The smallest set of actions found that makes the cluster commit, with a script that demonstrates it. The
  * actions are sufficient, but not proven to be necessary.
  */
-export interface Remedy {
-  readonly steps: readonly RemedyStep[]
+export interface CommitRecoveryPlan {
+  readonly steps: readonly CommitRecoveryStep[]
   /** Other sets of actions, of the same size as `steps`, that also lead to a commit. */
-  readonly alternatives: readonly (readonly RemedyStep[])[]
+  readonly alternatives: readonly (readonly CommitRecoveryStep[])[]
   readonly future: FutureScript
   /** The simulated time from the moment the question was asked until the commit. */
   readonly after: Micros
 }
 
-/** The maximum number of action sets that `findSmallestRemedy` simulates. */
+/** The maximum number of action sets that `findSmallestRecoveryPlan` simulates. */
 const MAX_FUTURES = 60
 const MAX_ALTERNATIVES = 2
 
@@ -39,20 +39,24 @@ const MAX_ALTERNATIVES = 2
  * which `succeeds` returns true, or `null` if none is found within the budget. `succeeds` must apply any
  * `Elect` and `Command` steps itself.
  */
-export function findSmallestRemedy(
-  fork: ForkPoint,
-  extraSteps: readonly RemedyStep[],
-  succeeds: (future: SimulatedFuture, steps: readonly RemedyStep[]) => boolean,
-): Remedy | null {
+export function findSmallestRecoveryPlan(
+  fork: SimulationForkPoint,
+  extraSteps: readonly CommitRecoveryStep[],
+  succeeds: (future: SimulatedFuture, steps: readonly CommitRecoveryStep[]) => boolean,
+): CommitRecoveryPlan | null {
   const { hosts } = fork.state
   const triedBefore = fork.tried
-  const alternatives: (readonly RemedyStep[])[] = []
-  let smallest: Omit<Remedy, 'alternatives'> | null = null
+  const alternatives: (readonly CommitRecoveryStep[])[] = []
+  let smallest: Omit<CommitRecoveryPlan, 'alternatives'> | null = null
   const cluster = summarizeCluster(fork.state)
   const leader = currentLeader(cluster.servers)
   const depose =
     leader === null ? [] : (['Crash', 'Reboot'] as const).map((kind) => ({ kind, server: leader.id }))
-  for (const steps of subsets<RemedyStep>([...recoverySteps(fork, hosts), ...extraSteps, ...depose])) {
+  for (const steps of subsets<CommitRecoveryStep>([
+    ...recoverySteps(fork, hosts),
+    ...extraSteps,
+    ...depose,
+  ])) {
     if (
       smallest !== null &&
       (steps.length > smallest.steps.length || alternatives.length === MAX_ALTERNATIVES)
@@ -78,7 +82,7 @@ export function findSmallestRemedy(
   return smallest && { ...smallest, alternatives }
 }
 
-function recoverySteps(fork: ForkPoint, hosts: readonly Host[]): RemedyStep[] {
+function recoverySteps(fork: SimulationForkPoint, hosts: readonly Host[]): CommitRecoveryStep[] {
   const { network } = fork.state
   const cut = hosts.some((a) => hosts.some((b) => network.isCut(a.id, b.id)))
   return [
@@ -100,8 +104,8 @@ function* subsetsOfSize<T>(all: readonly T[], size: number): Generator<readonly 
 }
 
 /** Whether `steps` are consistent with each other and leave a quorum of servers running. */
-function isWorthTrying({ servers, settings }: ClusterSummary, steps: readonly RemedyStep[]): boolean {
-  const has = (kind: RemedyStep['kind'], id: ServerId) =>
+function isWorthTrying({ servers, settings }: ClusterSummary, steps: readonly CommitRecoveryStep[]): boolean {
+  const has = (kind: CommitRecoveryStep['kind'], id: ServerId) =>
     steps.some((step) => step.kind === kind && 'server' in step && step.server === id)
   const runs = (id: ServerId) =>
     servers[id - 1]?.state === 'up' ? !has('Crash', id) : has('Restart', id) || has('Resume', id)

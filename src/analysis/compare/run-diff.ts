@@ -38,7 +38,7 @@ export function compareRunsUntil(a: SimulationConfig, b: SimulationConfig, until
 function recordRun(
   setup: SimulationConfig,
   until: Micros,
-): { facts: ReadonlyMap<Micros, readonly Fact[]>; milestones: Milestones } {
+): { facts: ReadonlyMap<Micros, readonly Fact[]>; milestones: MetricChangeRecorder } {
   const world = new World(setup)
   const facts = new Map<Micros, Fact[]>()
   const active = new Set(world.hosts.map(({ id }) => id))
@@ -54,7 +54,7 @@ function recordRun(
     ended: () => undefined,
     redirected: () => undefined,
   }
-  const milestones = new Milestones()
+  const milestones = new MetricChangeRecorder()
   do {
     milestones.observe(world, active)
     active.clear()
@@ -83,7 +83,7 @@ export interface TimingLag {
 }
 
 /** Records when each `ComparedMetric` of a run changes, and to which value. */
-class Milestones {
+class MetricChangeRecorder {
   readonly changes = new Map<ComparedMetric, { readonly at: Micros; readonly value: string }[]>()
   private readonly positions = new Map<ComparedMetric, { index: number; term: number }>()
 
@@ -121,14 +121,14 @@ class Milestones {
 }
 
 /** Returns the intervals in which two runs differ in a measure only because one is at most 50 ms ahead. */
-function findLags(first: Milestones, second: Milestones): TimingLag[] {
+function findLags(first: MetricChangeRecorder, second: MetricChangeRecorder): TimingLag[] {
   return [
     ...findLagsBehind(first, second),
     ...Array.from(findLagsBehind(second, first), (lag) => ({ ...lag, delay: -lag.delay })),
   ]
 }
 
-function* findLagsBehind(ahead: Milestones, behind: Milestones): Generator<TimingLag> {
+function* findLagsBehind(ahead: MetricChangeRecorder, behind: MetricChangeRecorder): Generator<TimingLag> {
   for (const [measure, changes] of ahead.changes) {
     const others = behind.changes.get(measure) ?? []
     let start = 0

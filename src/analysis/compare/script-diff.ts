@@ -3,7 +3,7 @@ import type { ScriptItem, SimulationConfig } from '../../core/simulation/script.
 /**
  * Returns the script items of the first run that have no equal in `other`. Duplicates are matched one to one.
  */
-export function subtractScript(
+export function findUnmatchedScriptItems(
   { script }: Pick<SimulationConfig, 'script'>,
   other: Pick<SimulationConfig, 'script'>,
 ): readonly ScriptItem[] {

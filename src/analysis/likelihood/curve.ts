@@ -46,7 +46,7 @@ export class LikelihoodEstimator {
   private firstPassDone = false
   private futures = 0
 
-  constructor({ positions, happened }: SamplingPlan) {
+  constructor({ positions, outcomePosition: happened }: SamplingPlan) {
     this.happened = happened
     for (const position of positions) if (this.isOpen(position)) this.add(position)
     if (happened !== null)
@@ -191,7 +191,9 @@ const UNAVOIDABLE_SHARE = 0.99
  * Finds where the outcome became unavoidable, or else where its probability rose the most. Returns `null` if
  * there is no notable rise. `points` must be in event order.
  */
-export function findTurningPoint(points: readonly LikelihoodPoint[]): LikelihoodTurningPoint | null {
+export function findLikelihoodTurningPoint(
+  points: readonly LikelihoodPoint[],
+): LikelihoodTurningPoint | null {
   const last = points.findLastIndex(({ share }) => share < UNAVOIDABLE_SHARE)
   const [before, after] = [points[last], points[last + 1]]
   if (before !== undefined && after !== undefined && isSignificantStep(before, after))

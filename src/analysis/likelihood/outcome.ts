@@ -1,5 +1,5 @@
 import { unreachable } from '../../core/base/assert.ts'
-import { type CheckerNote, violatesGuarantee } from '../../core/check/properties.ts'
+import { type NonFatalCheckerFinding, violatesRaftGuarantee } from '../../core/check/properties.ts'
 import { RunChecker, type RunCheckerCheckpoint } from '../../core/check/run-checker.ts'
 import type { World } from '../../core/simulation/world.ts'
 import { isLeaderHost } from '../queries/world.ts'
@@ -117,7 +117,7 @@ function countLeaders({ hosts }: World): number {
 }
 
 /** The violations, such as a double vote, that do no harm alone and that `ViolationDetector` ignores. */
-const HARMLESS_KINDS: readonly CheckerNote['kind'][] = ['TermsRise', 'OneVote', 'IndexOrder']
+const HARMLESS_KINDS: readonly NonFatalCheckerFinding['kind'][] = ['TermsRise', 'OneVote', 'IndexOrder']
 
-const isHarmful = (note: CheckerNote): boolean =>
-  note.kind !== 'UndecidedKey' && !HARMLESS_KINDS.includes(note.kind) && violatesGuarantee(note)
+const isHarmful = (note: NonFatalCheckerFinding): boolean =>
+  note.kind !== 'UndecidedKey' && !HARMLESS_KINDS.includes(note.kind) && violatesRaftGuarantee(note)

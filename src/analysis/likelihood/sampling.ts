@@ -129,7 +129,7 @@ export interface SamplingPlan {
   /** The positions to sample first, in order, spread roughly evenly from the start of the run to its end. */
   readonly positions: readonly SamplePosition[]
   /** The position at which the outcome occurred in the original run, or `null` if it never did. */
-  readonly happened: (SamplePosition & { readonly facts: readonly Fact[] }) | null
+  readonly outcomePosition: (SamplePosition & { readonly facts: readonly Fact[] }) | null
   /** The time up to which each random continuation is simulated. */
   readonly horizon: Micros
 }
@@ -172,7 +172,7 @@ export function createSamplingPlan(
   if (happened === null && world.halted === null && detector.occursBy(horizon)) happened = current
   return {
     positions: choosePositions(recorder, happened ?? last),
-    happened: happened === null ? null : { ...happened, facts: recorder.facts },
+    outcomePosition: happened === null ? null : { ...happened, facts: recorder.facts },
     horizon,
   }
 }

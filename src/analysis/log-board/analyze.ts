@@ -1,37 +1,37 @@
-import { type BoardElectionResult, type LogBoardState, predictBoardElections } from './board.ts'
+import { type LogBasedElectionResult, type LogBoardState, predictElectionsFromLogs } from './board.ts'
 import {
-  type BoardHistory,
   commonPrefixLength,
-  findBoardHistory,
+  findHistoryProducingLogs,
+  type LeaderTermHistory,
   MAX_SERVERS_FOR_EXACT_SEARCH,
 } from './history.ts'
-import { type BoardReplay, minimizeReplayScript, replayBoardHistory } from './replay.ts'
-import { simplifyBoardHistory } from './simplify-history.ts'
-import { findUnreachableReason, type UnreachableBoardReason } from './unreachable.ts'
+import { minimizeReplayScript, replayTermHistory, type TermHistoryReplay } from './replay.ts'
+import { simplifyTermHistory } from './simplify-history.ts'
+import { findUnreachableLogsReason, type UnreachableLogsReason } from './unreachable.ts'
 
 /** Whether a correct Raft cluster can reach a set of logs, with an example run or the reason it cannot. */
-export type LogBoardAnalysis = ReachableBoardAnalysis | UnreachableBoardAnalysis | UndecidedBoardAnalysis
+export type LogBoardAnalysis = ReachableLogsAnalysis | UnreachableLogsAnalysis | UndecidedLogsAnalysis
 
 /** The analysis of logs that a correct cluster can reach, including a history that produces them. */
-export interface ReachableBoardAnalysis extends BoardDetails {
+export interface ReachableLogsAnalysis extends BoardDetails {
   readonly kind: 'possible'
-  readonly history: BoardHistory
+  readonly history: LeaderTermHistory
   /** A simulated run from empty logs to these logs. */
-  readonly replay: BoardReplay
+  readonly replay: TermHistoryReplay
 }
 
-interface UnreachableBoardAnalysis {
+interface UnreachableLogsAnalysis {
   readonly kind: 'impossible'
-  readonly why: UnreachableBoardReason
+  readonly why: UnreachableLogsReason
 }
 
 /** The result when the search neither finds a way to reach the logs nor rules one out. */
-interface UndecidedBoardAnalysis extends BoardDetails {
+interface UndecidedLogsAnalysis extends BoardDetails {
   readonly kind: 'undecided'
 }
 
 interface BoardDetails {
-  readonly candidates: readonly BoardElectionResult[]
+  readonly candidates: readonly LogBasedElectionResult[]
   /** The commit status of every entry, by server and then by log position. `null` where it is unknown. */
   readonly commitStatuses: readonly (readonly (CommitStatus | null)[])[]
 }
@@ -41,10 +41,10 @@ interface BoardDetails {
  * servers can be elected and which entries are committed.
  */
 export function analyzeLogBoard(board: LogBoardState): LogBoardAnalysis {
-  const candidates = predictBoardElections(board)
-  const found = findBoardHistory(board)
-  const history = found === null ? null : simplifyBoardHistory(board, found)
-  const replay = history === null ? null : replayBoardHistory(board, history)
+  const candidates = predictElectionsFromLogs(board)
+  const found = findHistoryProducingLogs(board)
+  const history = found === null ? null : simplifyTermHistory(board, found)
+  const replay = history === null ? null : replayTermHistory(board, history)
   if (history !== null && replay !== null)
     return {
       kind: 'possible',
@@ -53,7 +53,7 @@ export function analyzeLogBoard(board: LogBoardState): LogBoardAnalysis {
       candidates,
       commitStatuses: computeCommitStatuses(board),
     }
-  const why = found === null ? findUnreachableReason(board) : null
+  const why = found === null ? findUnreachableLogsReason(board) : null
   if (why !== null) return { kind: 'impossible', why }
   return { kind: 'undecided', candidates, commitStatuses: board.map(({ log }) => log.map(() => null)) }
 }
@@ -103,8 +103,8 @@ function statusesOfPrefix(board: LogBoardState, { server, log }: MajorityPrefix)
   let mayBeCommitted = false
   for (let length = log.length; length > 0; length--) {
     const entry = { server, length }
-    mayBeCommitted ||= findBoardHistory(board, { committed: entry }) !== null
-    const mustBeCommitted = mayBeCommitted && findBoardHistory(board, { uncommitted: entry }) === null
+    mayBeCommitted ||= findHistoryProducingLogs(board, { committed: entry }) !== null
+    const mustBeCommitted = mayBeCommitted && findHistoryProducingLogs(board, { uncommitted: entry }) === null
     if (mayBeCommitted && !mustBeCommitted) statuses[length - 1] = 'maybe'
     else statuses[length - 1] = isExact ? (mayBeCommitted ? 'yes' : 'no') : null
   }

@@ -40,7 +40,7 @@ export const getLogEnd = (log: readonly Term[], length = log.length): LogEndPosi
 })
 
 /** The result a server would get if it started an election in a new term, given the user-entered logs. */
-export interface BoardElectionResult {
+export interface LogBasedElectionResult {
   readonly server: ServerId
   readonly up: boolean
   readonly wins: boolean
@@ -53,7 +53,7 @@ export interface BoardElectionResult {
  * Returns, for each server, whether it would win an election now. A candidate needs a majority of all servers
  * (§5.2), and a voter rejects a log that is less up-to-date than its own (§5.4.1).
  */
-export function predictBoardElections(board: LogBoardState): readonly BoardElectionResult[] {
+export function predictElectionsFromLogs(board: LogBoardState): readonly LogBasedElectionResult[] {
   return board.map(({ log, up }, candidate) => {
     const others = board.flatMap((other, s) =>
       other.up && s !== candidate ? [{ id: serverId(s + 1), last: getLogEnd(other.log) }] : [],

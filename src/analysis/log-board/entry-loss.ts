@@ -1,7 +1,7 @@
 import { type Micros, type ServerId, serverId, type Term } from '../../core/base/ids.ts'
 import type { SimulationConfig } from '../../core/simulation/script.ts'
 import type { LogBoardCell, LogBoardState } from './board.ts'
-import { type BoardElectionResult, predictBoardElections } from './board.ts'
+import { type LogBasedElectionResult, predictElectionsFromLogs } from './board.ts'
 import { commonPrefixLength } from './history.ts'
 import { ScriptedCluster } from './scripted-cluster.ts'
 
@@ -19,8 +19,8 @@ export interface EntryLossPlan {
  * `null` if there is none, although an uncommitted entry could still be lost later.
  */
 export function findEntryLossPlan(board: LogBoardState, cell: LogBoardCell): EntryLossPlan | null {
-  const lacks = ({ server, wins }: BoardElectionResult) => wins && !hasEntry(board, server, cell)
-  const winner = predictBoardElections(board).find(lacks)
+  const lacks = ({ server, wins }: LogBasedElectionResult) => wins && !hasEntry(board, server, cell)
+  const winner = predictElectionsFromLogs(board).find(lacks)
   if (winner !== undefined)
     return {
       winner: winner.server,
@@ -30,7 +30,7 @@ export function findEntryLossPlan(board: LogBoardState, cell: LogBoardCell): Ent
     }
   for (const [s, { up }] of board.entries()) {
     const restarted = board.map((candidate, other) => (other === s ? { ...candidate, up: true } : candidate))
-    const candidate = predictBoardElections(restarted)[s]
+    const candidate = predictElectionsFromLogs(restarted)[s]
     if (!up && candidate !== undefined && lacks(candidate))
       return {
         winner: candidate.server,
@@ -39,7 +39,7 @@ export function findEntryLossPlan(board: LogBoardState, cell: LogBoardCell): Ent
         votersMustRestart: false,
       }
   }
-  const last = predictBoardElections(board.map((candidate) => ({ ...candidate, up: true }))).find(lacks)
+  const last = predictElectionsFromLogs(board.map((candidate) => ({ ...candidate, up: true }))).find(lacks)
   if (last === undefined) return null
   const winnerMustRestart = board[last.server - 1]?.up === false
   return { winner: last.server, voters: last.voters, winnerMustRestart, votersMustRestart: true }

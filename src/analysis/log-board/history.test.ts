@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
-import { findBoardHistory } from './history.ts'
+import { findHistoryProducingLogs } from './history.ts'
 import { boardFromLogs, compareWithTermModel } from './testing/boards.ts'
 
 const isReachable = (logs: readonly string[], currentTerms?: readonly number[]) =>
-  findBoardHistory(boardFromLogs(logs, currentTerms)) !== null
+  findHistoryProducingLogs(boardFromLogs(logs, currentTerms)) !== null
 
 describe('the history search matches an exhaustive search on reachability and commit status', () => {
   // More than two terms after the last entry would not change the result.

@@ -1,6 +1,11 @@
 import { type ServerId, serverId, type Term } from '../../core/base/ids.ts'
 import { isLogEndUpToDate, type LogBoardState, type LogEndPosition } from './board.ts'
-import { boardVotesInTerm, canBeCandidate, canHaveVoted, findServersNeedingReply } from './votes.ts'
+import {
+  canBeCandidate,
+  canHaveVoted,
+  findServersLearningTermFromReply,
+  listSpecifiedVotesInTerm,
+} from './votes.ts'
 
 /** One term in a reconstructed history: its leader, its voters, and how it changed the logs. */
 export interface LeaderTerm {
@@ -16,7 +21,7 @@ export interface LeaderTerm {
 }
 
 /** A sequence of leader terms, oldest first, that turns empty logs into the logs that the user entered. */
-export type BoardHistory = readonly LeaderTerm[]
+export type LeaderTermHistory = readonly LeaderTerm[]
 
 /** Identifies a log entry: `server` is the 0-based position of a server with it, `length` its log index. */
 interface EntryLocation {
@@ -36,7 +41,7 @@ interface HistoryConstraints {
 }
 
 /** An election that must have happened to produce the given logs, but that `leader` could not have won. */
-export interface ElectionObstacle {
+export interface UnwinnableElection {
   readonly term: Term
   readonly leader: ServerId
   /** The leader's log length at the time of the election. */
@@ -70,10 +75,10 @@ export interface ElectionObstacle {
  * up-to-date as the voter's. With votes, followers may therefore also have had prefixes of other logs
  * (`choicesFor`). Random walks check that this suffices (`testing/random-walk.ts`).
  */
-export function findBoardHistory(
+export function findHistoryProducingLogs(
   board: LogBoardState,
   constraints: HistoryConstraints = {},
-): BoardHistory | null {
+): LeaderTermHistory | null {
   const passes: readonly PriorLogs[] = board.some(({ votedFor }) => votedFor !== null)
     ? ['nothing', 'logs', 'lost entries']
     : ['nothing']
@@ -94,7 +99,7 @@ type PriorLogs = 'nothing' | 'logs' | 'lost entries'
  * Returns an election that the logs in `board` require but that could not be won, or `null`. Ignores
  * `votedFor`.
  */
-export function findElectionObstacle(board: LogBoardState): ElectionObstacle | null {
+export function findUnwinnableElection(board: LogBoardState): UnwinnableElection | null {
   const search = new HistorySearch(
     board.map((server) => ({ ...server, votedFor: null })),
     {},
@@ -103,7 +108,7 @@ export function findElectionObstacle(board: LogBoardState): ElectionObstacle | n
   return search.result() === null ? search.obstacle : null
 }
 
-/** The largest cluster for which a failed `findBoardHistory` proves that Raft cannot produce the logs. */
+/** The largest cluster for which a failed `findHistoryProducingLogs` proves that Raft cannot produce the logs. */
 export const MAX_SERVERS_FOR_EXACT_SEARCH = 5
 /** The step limit of the history search for clusters larger than `MAX_SERVERS_FOR_EXACT_SEARCH`. */
 const MAX_ATTEMPTS = 20_000
@@ -124,7 +129,7 @@ interface State {
 }
 
 class HistorySearch {
-  obstacle: ElectionObstacle | null = null
+  obstacle: UnwinnableElection | null = null
   private readonly board: LogBoardState
   private readonly committed: LogPrefix | null
   private readonly uncommitted: LogPrefix | null
@@ -151,7 +156,7 @@ class HistorySearch {
     )
   }
 
-  result(): BoardHistory | null {
+  result(): LeaderTermHistory | null {
     const history: LeaderTerm[] = []
     let path = this.findPath({ logs: this.finalLogs, awaitingReply: [] }, this.terms.length - 1)
     if (path === null) return null
@@ -191,7 +196,7 @@ class HistorySearch {
       return null
     let best: Path | null = null
     if (latest < term) {
-      const awaitingReply = findServersNeedingReply(this.board, term, logs, null)
+      const awaitingReply = findServersLearningTermFromReply(this.board, term, logs, null)
       if (awaitingReply !== null) best = this.findPath({ logs, awaitingReply }, i - 1)
     } else if (this.commitsForbiddenEntry(logs, term)) return null
     for (let leader = 0; leader < logs.length; leader++) {
@@ -240,11 +245,12 @@ class HistorySearch {
     const log = logs[id - 1] as LogPrefix
     const base = before[id - 1] as LogPrefix
     const changes = before.some((prior, s) => prior !== logs[s])
-    if (!changes && awaitingReply.length === 0 && boardVotesInTerm(this.board, term).length === 0) return null
+    if (!changes && awaitingReply.length === 0 && listSpecifiedVotesInTerm(this.board, term).length === 0)
+      return null
     const lowest = before.map((prior, s) =>
       prior === logs[s] || s === id - 1 ? prior : prior.replacedBy(logs[s] as LogPrefix),
     )
-    if (findServersNeedingReply(this.board, term, before, id, lowest) === null) return null
+    if (findServersLearningTermFromReply(this.board, term, before, id, lowest) === null) return null
     const present = this.board.flatMap((_, s) =>
       canHaveVoted(this.board, serverId(s + 1), id, term) ? [serverId(s + 1)] : [],
     )
@@ -294,7 +300,7 @@ class HistorySearch {
     const shortest = keeps ? committed : log.upTo(0)
     const isNamed =
       awaitingReply.length > 0 ||
-      boardVotesInTerm(this.board, term).some(({ votedFor }) => votedFor === server + 1)
+      listSpecifiedVotesInTerm(this.board, term).some(({ votedFor }) => votedFor === server + 1)
     if (this.before === 'nothing' || (!isNamed && !this.hasVotes(keeps ? term : term - 1))) return [shortest]
     // A leader never erases entries that match its own.
     const isOther = (prefix: LogPrefix) => prefix === log || !log.isPrefixOf(prefix)
@@ -320,7 +326,7 @@ class HistorySearch {
    * Stores `found` as the election to report if it has the earliest term so far. Ties go to fewer refused
    * votes.
    */
-  private noteObstacle(found: ElectionObstacle): void {
+  private noteObstacle(found: UnwinnableElection): void {
     const { obstacle } = this
     const isBetter =
       obstacle === null ||

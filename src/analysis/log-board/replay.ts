@@ -9,9 +9,9 @@ import type {
 } from '../../core/simulation/script.ts'
 import { World } from '../../core/simulation/world.ts'
 import type { LogBoardState } from './board.ts'
-import type { BoardHistory, LeaderTerm } from './history.ts'
+import type { LeaderTerm, LeaderTermHistory } from './history.ts'
 import { captureDiskStates, ScriptDivergedError, ScriptedCluster } from './scripted-cluster.ts'
-import { boardVotesInTerm, canBeCandidate, canHaveVoted, findRejectedCandidate } from './votes.ts'
+import { canBeCandidate, canHaveVoted, findRejectedCandidate, listSpecifiedVotesInTerm } from './votes.ts'
 
 /** The simulated time at which a leader's term ends in a replay. */
 interface TermEnd {
@@ -20,7 +20,7 @@ interface TermEnd {
 }
 
 /** A simulated run that starts with empty logs and ends with the user-entered logs, terms and votes. */
-export interface BoardReplay {
+export interface TermHistoryReplay {
   readonly setup: SimulationConfig
   /** The time of the last event. */
   readonly end: Micros
@@ -33,7 +33,10 @@ export interface BoardReplay {
  * Builds a simulated run that plays out the elections and replication in `history`. Returns `null` if the run
  * cannot reproduce the votes in `board`.
  */
-export function replayBoardHistory(board: LogBoardState, history: BoardHistory): BoardReplay | null {
+export function replayTermHistory(
+  board: LogBoardState,
+  history: LeaderTermHistory,
+): TermHistoryReplay | null {
   const early: EarlyRequest[] = []
   for (;;)
     try {
@@ -73,7 +76,7 @@ class MissingRequestError extends ScriptDivergedError {
  */
 function planEarlyRequest(
   board: LogBoardState,
-  history: BoardHistory,
+  history: LeaderTermHistory,
   early: readonly EarlyRequest[],
   { server, to, term }: MissingRequestError,
 ): EarlyRequest | null {
@@ -90,25 +93,25 @@ function planEarlyRequest(
 }
 
 /** Whether some follower must receive only part of the log that its leader was elected with. */
-const needsSmallSteps = (history: BoardHistory): boolean =>
+const needsSmallSteps = (history: LeaderTermHistory): boolean =>
   history.some(({ from, recipients }) => recipients.some(({ length }) => length < from))
 
 type Recipient = LeaderTerm['recipients'][number]
 
 class ReplayBuilder {
   private readonly board: LogBoardState
-  private readonly history: BoardHistory
+  private readonly history: LeaderTermHistory
   private readonly early: readonly EarlyRequest[]
   private readonly cluster: ScriptedCluster
 
-  constructor(board: LogBoardState, history: BoardHistory, early: readonly EarlyRequest[]) {
+  constructor(board: LogBoardState, history: LeaderTermHistory, early: readonly EarlyRequest[]) {
     this.board = board
     this.history = history
     this.early = early
     this.cluster = new ScriptedCluster(board.length, needsSmallSteps(history) ? { maxEntries: 1 } : {})
   }
 
-  result(): BoardReplay {
+  result(): TermHistoryReplay {
     const { board, history, cluster } = this
     const voted = board.flatMap(({ currentTerm, votedFor }) => (votedFor === null ? [] : [currentTerm ?? 0]))
     const requestTerms = this.early.map(({ term }) => term)
@@ -148,13 +151,13 @@ class ReplayBuilder {
     const { cluster } = this
     const { term, leader, recipients } = leaderTerm
     // These servers would reject the leader now. They vote for it once its older log has replaced theirs.
-    const late = boardVotesInTerm(this.board, term).flatMap(({ server, votedFor }) =>
+    const late = listSpecifiedVotesInTerm(this.board, term).flatMap(({ server, votedFor }) =>
       votedFor === leader && server !== leader && !leaderTerm.voters.includes(server) ? [server] : [],
     )
     cluster.startElection(leader, term, [...this.electorate(leaderTerm), ...late])
     for (const voter of late) cluster.delay(leader, voter)
     cluster.runUntil(() => cluster.server(leader).role === 'leader')
-    const silent = boardVotesInTerm(this.board, term).filter(({ votedFor }) => votedFor === 'nobody')
+    const silent = listSpecifiedVotesInTerm(this.board, term).filter(({ votedFor }) => votedFor === 'nobody')
     if (silent.length > 0) {
       cluster.connectNow([
         leader,
@@ -204,7 +207,7 @@ class ReplayBuilder {
     )
     const receiving = all.filter((id) => id === leader || recipients.some(({ server }) => server === id))
     const next = this.history.find((later) => later.term > term)?.leader
-    const needed = boardVotesInTerm(this.board, term).flatMap(({ server, votedFor }) =>
+    const needed = listSpecifiedVotesInTerm(this.board, term).flatMap(({ server, votedFor }) =>
       votedFor === leader ? [server] : [],
     )
     if (next !== undefined) needed.push(next)
@@ -216,7 +219,7 @@ class ReplayBuilder {
   /** Plays the failed candidacies of a term, to reproduce the votes that did not go to its leader. */
   private loseElections(term: Term, leader: ServerId | null): void {
     const { board, cluster } = this
-    const votes = boardVotesInTerm(board, term)
+    const votes = listSpecifiedVotesInTerm(board, term)
     for (const candidate of new Set(votes.map(({ votedFor }) => votedFor))) {
       if (candidate === 'nobody' || candidate === leader) continue
       const voters = votes.flatMap(({ server, votedFor }) =>
@@ -243,7 +246,7 @@ class ReplayBuilder {
   }
 
   private learnLeaderlessTerm(term: Term): void {
-    for (const { server, votedFor } of boardVotesInTerm(this.board, term))
+    for (const { server, votedFor } of listSpecifiedVotesInTerm(this.board, term))
       if (votedFor === 'nobody') this.learnTerm(term, server)
   }
 
@@ -288,7 +291,7 @@ const SETTLE_MICROS = 1_000_000
  * Shortens a replay's script by removing interventions and merging partitions, as long as every term ends
  * with the same logs and the final state still matches `board`.
  */
-export function minimizeReplayScript(board: LogBoardState, replay: BoardReplay): BoardReplay {
+export function minimizeReplayScript(board: LogBoardState, replay: TermHistoryReplay): TermHistoryReplay {
   if (replay.setup.script.length > MAX_MINIMIZED_SCRIPT_LENGTH) return replay
   const expected = [...checkpointStates(replay, replay.setup.script, board)]
   const isSame = (script: readonly ScriptItem[]) => {
@@ -314,7 +317,7 @@ export function minimizeReplayScript(board: LogBoardState, replay: BoardReplay):
  * Yields the serialized state at the end of each term, at the end of the run, and after the network settles.
  */
 function* checkpointStates(
-  { setup, end, termEnds }: BoardReplay,
+  { setup, end, termEnds }: TermHistoryReplay,
   script: readonly ScriptItem[],
   board: LogBoardState,
 ): Generator<string> {

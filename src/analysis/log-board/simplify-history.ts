@@ -1,13 +1,13 @@
 import { type ServerId, serverId, type Term } from '../../core/base/ids.ts'
 import { getLogEnd, isLogEndUpToDate, type LogBoardState } from './board.ts'
-import type { BoardHistory, LeaderTerm } from './history.ts'
+import type { LeaderTerm, LeaderTermHistory } from './history.ts'
 
 /**
  * Returns an equivalent history that takes fewer interventions to replay. The backward search replicates
  * entries as late as possible, which requires many partitions, so this replicates them as early as possible.
  * It also swaps a leader with an up-to-date follower where that avoids reelecting the same server.
  */
-export function simplifyBoardHistory(board: LogBoardState, history: BoardHistory): BoardHistory {
+export function simplifyTermHistory(board: LogBoardState, history: LeaderTermHistory): LeaderTermHistory {
   // The rewrites below do not preserve votes.
   if (board.some(({ votedFor }) => votedFor !== null)) return history
   let best = history
@@ -31,7 +31,7 @@ export function simplifyBoardHistory(board: LogBoardState, history: BoardHistory
  * Returns `history` with `server` receiving the leader's entire log in `term`, or `null` if it already leads
  * or receives entries in that term.
  */
-function withRecipient(history: BoardHistory, term: Term, server: ServerId): BoardHistory | null {
+function withRecipient(history: LeaderTermHistory, term: Term, server: ServerId): LeaderTermHistory | null {
   const leaderTerm = history.find((current) => current.term === term)
   if (leaderTerm === undefined || leaderTerm.leader === server) return null
   if (leaderTerm.recipients.some((recipient) => recipient.server === server)) return null
@@ -54,7 +54,7 @@ function withRecipient(history: BoardHistory, term: Term, server: ServerId): Boa
 }
 
 /** Swaps the leader of `history[i]` with a follower that receives its entire log. */
-function withLeader(history: BoardHistory, i: number, server: ServerId): BoardHistory | null {
+function withLeader(history: LeaderTermHistory, i: number, server: ServerId): LeaderTermHistory | null {
   const leaderTerm = history[i] as LeaderTerm
   if (history[i + 1]?.leader === server || history[i - 1]?.leader === server) return null
   if (
@@ -74,7 +74,7 @@ function withLeader(history: BoardHistory, i: number, server: ServerId): BoardHi
  * Returns `history` with its voters recomputed, or `null` if it breaks a Raft rule or its final logs differ
  * from `board`.
  */
-function revalidate(board: LogBoardState, history: BoardHistory | null): BoardHistory | null {
+function revalidate(board: LogBoardState, history: LeaderTermHistory | null): LeaderTermHistory | null {
   if (history === null) return null
   let logs: readonly (readonly Term[])[] = board.map(() => [])
   const checked: LeaderTerm[] = []

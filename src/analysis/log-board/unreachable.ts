@@ -1,11 +1,11 @@
 import { type ServerId, serverId, type Term } from '../../core/base/ids.ts'
 import type { LogBoardCell, LogBoardState } from './board.ts'
-import type { ElectionObstacle } from './history.ts'
-import { findBoardHistory, findElectionObstacle, MAX_SERVERS_FOR_EXACT_SEARCH } from './history.ts'
+import type { UnwinnableElection } from './history.ts'
+import { findHistoryProducingLogs, findUnwinnableElection, MAX_SERVERS_FOR_EXACT_SEARCH } from './history.ts'
 import { canBeCandidate } from './votes.ts'
 
 /** Why no correct cluster can reach the user-entered logs. `cells` are the entries or servers in conflict. */
-export type UnreachableBoardReason = { readonly cells: readonly [LogBoardCell, LogBoardCell] } & (
+export type UnreachableLogsReason = { readonly cells: readonly [LogBoardCell, LogBoardCell] } & (
   | { readonly kind: 'TermsFall'; readonly terms: readonly [Term, Term] }
   /** An entry's term exceeds its server's currentTerm. A cell with index 0 refers to the server itself. */
   | { readonly kind: 'TermAhead'; readonly term: Term; readonly currentTerm: Term }
@@ -24,14 +24,14 @@ export type UnreachableBoardReason = { readonly cells: readonly [LogBoardCell, L
       readonly hasEntries: boolean
     }
   /** The leader that wrote `cells[0]` could not have been elected. `cells[1]` marks a missing voter. */
-  | ({ readonly kind: 'NoMajority' } & ElectionObstacle)
+  | ({ readonly kind: 'NoMajority' } & UnwinnableElection)
 )
 
 /**
- * Explains why no correct cluster can reach the logs in `board`. Call it after `findBoardHistory` has failed.
+ * Explains why no correct cluster can reach the logs in `board`. Call it after `findHistoryProducingLogs` has failed.
  * Returns `null` if the cluster is too large to prove a reason.
  */
-export function findUnreachableReason(board: LogBoardState): UnreachableBoardReason | null {
+export function findUnreachableLogsReason(board: LogBoardState): UnreachableLogsReason | null {
   return (
     checkEachLog(board) ??
     checkLogPairs(board) ??
@@ -41,7 +41,7 @@ export function findUnreachableReason(board: LogBoardState): UnreachableBoardRea
   )
 }
 
-function checkEachLog(board: LogBoardState): UnreachableBoardReason | null {
+function checkEachLog(board: LogBoardState): UnreachableLogsReason | null {
   for (const [s, { log, currentTerm }] of board.entries()) {
     const server = serverId(s + 1)
     for (const [i, term] of log.entries()) {
@@ -57,7 +57,7 @@ function checkEachLog(board: LogBoardState): UnreachableBoardReason | null {
 }
 
 /** Finds two logs whose entries of one term follow different prefixes, which one leader cannot produce. */
-function checkLogPairs(board: LogBoardState): UnreachableBoardReason | null {
+function checkLogPairs(board: LogBoardState): UnreachableLogsReason | null {
   for (const [s, { log }] of board.entries())
     for (const [t, { log: other }] of board.slice(0, s).entries())
       for (const [i, term] of log.entries()) {
@@ -74,7 +74,7 @@ function checkLogPairs(board: LogBoardState): UnreachableBoardReason | null {
   return null
 }
 
-function checkCandidates(board: LogBoardState): UnreachableBoardReason | null {
+function checkCandidates(board: LogBoardState): UnreachableLogsReason | null {
   for (const [s, { currentTerm: term, votedFor }] of board.entries()) {
     if (term === null || votedFor === null || votedFor === 'nobody' || canBeCandidate(board, votedFor, term))
       continue
@@ -93,9 +93,9 @@ function checkCandidates(board: LogBoardState): UnreachableBoardReason | null {
   return null
 }
 
-function checkElections(board: LogBoardState): UnreachableBoardReason | null {
+function checkElections(board: LogBoardState): UnreachableLogsReason | null {
   if (board.length > MAX_SERVERS_FOR_EXACT_SEARCH) return null
-  const obstacle = findElectionObstacle(board)
+  const obstacle = findUnwinnableElection(board)
   if (obstacle === null) return null
   const { leader, from, newer, absent } = obstacle
   const [first] = newer
@@ -107,10 +107,10 @@ function checkElections(board: LogBoardState): UnreachableBoardReason | null {
 }
 
 /** Finds the first server whose vote no Raft execution can explain. The logs alone must be reachable. */
-function checkVotes(board: LogBoardState): UnreachableBoardReason | null {
+function checkVotes(board: LogBoardState): UnreachableLogsReason | null {
   if (board.length > MAX_SERVERS_FOR_EXACT_SEARCH) return null
   const before = (end: number) => board.map((state, s) => (s < end ? state : { ...state, votedFor: null }))
-  const s = board.findIndex((_, s) => findBoardHistory(before(s + 1)) === null)
+  const s = board.findIndex((_, s) => findHistoryProducingLogs(before(s + 1)) === null)
   const { log, currentTerm: term, votedFor } = board[s] as LogBoardState[number]
   if (term === null || votedFor === null) return null
   const mine = { server: serverId(s + 1), index: 0 }

@@ -7,7 +7,7 @@ interface Vote {
 }
 
 /** Returns the user-entered votes of the servers whose currentTerm is `term`. */
-export function boardVotesInTerm(board: LogBoardState, term: Term): readonly Vote[] {
+export function listSpecifiedVotesInTerm(board: LogBoardState, term: Term): readonly Vote[] {
   return board.flatMap(({ currentTerm, votedFor }, s) =>
     currentTerm === term && votedFor !== null ? [{ server: serverId(s + 1), votedFor }] : [],
   )
@@ -22,7 +22,7 @@ export function canHaveVoted(
 ): boolean {
   const { currentTerm, votedFor } = board[server - 1] as LogBoardState[number]
   // A server that received a vote was a candidate, so it voted for itself.
-  if (server !== candidate && boardVotesInTerm(board, term).some((vote) => vote.votedFor === server))
+  if (server !== candidate && listSpecifiedVotesInTerm(board, term).some((vote) => vote.votedFor === server))
     return false
   if (currentTerm === null || currentTerm > term) return true
   return currentTerm === term && (votedFor === null || votedFor === candidate)
@@ -40,7 +40,7 @@ export const canBeCandidate = (board: LogBoardState, server: ServerId, term: Ter
  * @param lowest Each server's least up-to-date log during the term. A server can vote after its log is
  * overwritten.
  */
-export function findServersNeedingReply(
+export function findServersLearningTermFromReply(
   board: LogBoardState,
   term: Term,
   logEnds: readonly LogEndPosition[],
@@ -48,7 +48,7 @@ export function findServersNeedingReply(
   lowest = logEnds,
 ): readonly ServerId[] | null {
   const awaitingReply: ServerId[] = []
-  for (const { server, votedFor } of boardVotesInTerm(board, term)) {
+  for (const { server, votedFor } of listSpecifiedVotesInTerm(board, term)) {
     if (votedFor === server) continue
     if (votedFor !== 'nobody') {
       if (!canBeCandidate(board, votedFor, term)) return null

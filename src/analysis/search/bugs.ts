@@ -4,28 +4,28 @@ import {
   UNSAFE_RAFT_VARIANTS,
 } from '../../core/scenario/settings/unsafe-variants.ts'
 import { DEFAULT_SETTINGS, type Settings } from '../../core/simulation/settings.ts'
-import type { SearchFindingKind } from './counterexample.ts'
-import type { SearchMoveKind } from './moves.ts'
-import { FAST_NETWORK_SETTINGS, type SearchFocus } from './plan.ts'
+import type { FoundViolationKind } from './counterexample.ts'
+import type { InjectedActionKind } from './moves.ts'
+import { FAST_NETWORK_SETTINGS, type ProtocolArea } from './plan.ts'
 
 /** Steers the counterexample search toward the consequences of one bug. */
 interface SearchHints {
-  readonly focus: SearchFocus
+  readonly focus: ProtocolArea
   /**
    * The violations that demonstrate real harm, rather than just the broken rule. `null` accepts any
    * violation.
    */
-  readonly symptoms: readonly SearchFindingKind[] | null
+  readonly symptoms: readonly FoundViolationKind[] | null
   /** Safe settings that make the bug more likely to show. Most runs use them. */
   readonly preferredSettings: readonly Partial<Settings>[]
   /** Settings that rule out other causes of the same symptoms. */
   readonly requiredSettings: Partial<Settings>
   /** Faults outside Raft's failure model that are needed to trigger the bug. */
-  readonly extraFaults: readonly SearchMoveKind[]
+  readonly extraFaults: readonly InjectedActionKind[]
 }
 
 /** A deliberate way to break Raft, with hints on how to search for a counterexample. */
-export interface SearchableBug extends SearchHints {
+export interface InjectableRaftBug extends SearchHints {
   /** The identifier used on the command line. */
   readonly name: string
   /** A short label for display. */
@@ -35,7 +35,7 @@ export interface SearchableBug extends SearchHints {
 }
 
 const hints = (
-  focus: SearchFocus,
+  focus: ProtocolArea,
   symptoms: SearchHints['symptoms'] = null,
   more: Partial<SearchHints> = {},
 ): SearchHints => ({
@@ -47,10 +47,10 @@ const hints = (
   ...more,
 })
 
-const TWO_LEADERS: readonly SearchFindingKind[] = ['ElectionSafety']
-const LOST_ENTRY: readonly SearchFindingKind[] = ['LeaderCompleteness', 'StateMachineSafety']
-const TWO_LEADERS_OR_LOST_ENTRY: readonly SearchFindingKind[] = [...TWO_LEADERS, ...LOST_ENTRY]
-const WRONG_RESPONSE: readonly SearchFindingKind[] = ['Linearizability']
+const TWO_LEADERS: readonly FoundViolationKind[] = ['ElectionSafety']
+const LOST_ENTRY: readonly FoundViolationKind[] = ['LeaderCompleteness', 'StateMachineSafety']
+const TWO_LEADERS_OR_LOST_ENTRY: readonly FoundViolationKind[] = [...TWO_LEADERS, ...LOST_ENTRY]
+const WRONG_RESPONSE: readonly FoundViolationKind[] = ['Linearizability']
 /** Settings that enable client sessions, so that a duplicated write cannot break linearizability (§8). */
 const SESSIONS: Partial<Settings> = { sessions: true }
 
@@ -93,7 +93,7 @@ export const SEARCH_HINTS_BY_VARIANT: Readonly<Record<string, SearchHints>> = {
   [NO_SESSIONS_VARIANT_ID]: hints('retries', ['ExactlyOnce', ...WRONG_RESPONSE]),
 }
 
-const FAULTY_DISKS: SearchableBug = {
+const FAULTY_DISKS: InjectableRaftBug = {
   name: 'faulty-disks',
   title: 'Disks that forget',
   settings: {},
@@ -101,9 +101,9 @@ const FAULTY_DISKS: SearchableBug = {
 }
 
 /** Every bug that the counterexample search can target: the unsafe Raft variants, plus disks that lose data. */
-export const SEARCHABLE_BUGS: readonly SearchableBug[] = [
+export const INJECTABLE_RAFT_BUGS: readonly InjectableRaftBug[] = [
   ...UNSAFE_RAFT_VARIANTS.map(
-    ({ id, label, unsafeSettings }): SearchableBug => ({
+    ({ id, label, unsafeSettings }): InjectableRaftBug => ({
       name: id,
       title: label,
       settings: unsafeSettings,
@@ -113,7 +113,7 @@ export const SEARCHABLE_BUGS: readonly SearchableBug[] = [
   FAULTY_DISKS,
 ]
 
-const FIGURE_3: readonly SearchFindingKind[] = [
+const FIGURE_3: readonly FoundViolationKind[] = [
   'ElectionSafety',
   'LeaderAppendOnly',
   'LogMatching',
@@ -122,14 +122,14 @@ const FIGURE_3: readonly SearchFindingKind[] = [
 ]
 
 /** Looks up a bug by its command-line name, such as `vote-twice`. Returns `undefined` if there is none. */
-export const findBugByName = (name: string): SearchableBug | undefined =>
-  SEARCHABLE_BUGS.find((bug) => bug.name === name)
+export const findBugByName = (name: string): InjectableRaftBug | undefined =>
+  INJECTABLE_RAFT_BUGS.find((bug) => bug.name === name)
 
-const bugsNamed = (names: readonly string[]): SearchableBug[] =>
-  SEARCHABLE_BUGS.filter(({ name }) => names.includes(name))
+const bugsNamed = (names: readonly string[]): InjectableRaftBug[] =>
+  INJECTABLE_RAFT_BUGS.filter(({ name }) => names.includes(name))
 
 /** Returns the deliberate Raft bugs that `settings` enable without clock drift, including "no sessions". */
-export const bugsEnabledBy = (settings: Settings): SearchableBug[] =>
+export const bugsEnabledBy = (settings: Settings): InjectableRaftBug[] =>
   bugsNamed(
     UNSAFE_RAFT_VARIANTS.filter((variant) => isUnsafeVariantActive(variant, settings, [])).map(
       ({ id }) => id,
@@ -140,11 +140,11 @@ export const bugsEnabledBy = (settings: Settings): SearchableBug[] =>
  * Returns the deliberate Raft bugs in effect with these settings and server clock rates (1000 is normal
  * speed). Disabled client sessions do not count as one.
  */
-export const listActiveBugs = (settings: Settings, clocks: readonly number[]): SearchableBug[] =>
+export const listActiveBugs = (settings: Settings, clocks: readonly number[]): InjectableRaftBug[] =>
   bugsNamed(listActiveUnsafeVariants(settings, clocks).map(({ id }) => id))
 
 /** Returns the default settings with exactly these bugs, and the settings they require, enabled. */
-export const settingsWithBugs = (bugs: readonly SearchableBug[]): Settings =>
+export const settingsWithBugs = (bugs: readonly InjectableRaftBug[]): Settings =>
   Object.assign(
     { ...DEFAULT_SETTINGS },
     ...bugs.map(({ requiredSettings }) => requiredSettings),
@@ -152,7 +152,9 @@ export const settingsWithBugs = (bugs: readonly SearchableBug[]): Settings =>
   ) as Settings
 
 /** Returns the kinds of violation that best demonstrate these bugs, or `null` if any violation does. */
-export function expectedViolationKinds(bugs: readonly SearchableBug[]): readonly SearchFindingKind[] | null {
+export function expectedViolationKinds(
+  bugs: readonly InjectableRaftBug[],
+): readonly FoundViolationKind[] | null {
   const [only, ...others] = bugs
   if (only === undefined || others.length === 0) return only?.symptoms ?? null
   // With several bugs, accepting any violation would usually find a broken rule instead of its consequence.

@@ -7,8 +7,8 @@ import type { Unbranded } from '../../core/raft/testing/server-test-bench.ts'
 import type { Fact } from '../../core/simulation/facts.ts'
 import type { FactRecord } from '../../core/simulation/records.ts'
 import { findConflictingEvents } from './conflicting-events.ts'
-import type { SearchFinding } from './counterexample.ts'
-import { SEARCH_FINDING_KINDS } from './counterexample.ts'
+import type { FoundViolation } from './counterexample.ts'
+import { FOUND_VIOLATION_KINDS } from './counterexample.ts'
 
 type PartialFact = { readonly kind: Fact['kind'] } & Readonly<Record<string, unknown>>
 
@@ -24,7 +24,7 @@ function relatedEvents(
   const event = facts.length
   const common = { at: micros(event), event, servers: servers.map(serverId) }
   const violation = { ...common, ...details } as unknown as SafetyViolation
-  const finding: SearchFinding = { ...common, kind: violation.kind, violation }
+  const finding: FoundViolation = { ...common, kind: violation.kind, violation }
   return findConflictingEvents(recordsOf([...facts, { kind: 'Applied', server: servers[0] }]), finding).sort()
 }
 
@@ -36,7 +36,7 @@ function relatedEventsOfHalt(facts: readonly PartialFact[], what: Unbranded<Inva
     ...common,
     kind: what.kind,
     violation: null,
-  } as SearchFinding).sort()
+  } as FoundViolation).sort()
 }
 
 const led = (server: number, term: number): PartialFact => ({ kind: 'BecameLeader', server, term })
@@ -295,7 +295,7 @@ test('includes the snapshot whose last entry was ignored', () => {
 test('the cases above cover every kind of finding', () => {
   const kinds = [...VIOLATIONS.map(([, , , details]) => details), ...IMPOSSIBLE.map(([, what]) => what)]
   const names = kinds.map((variant) => (variant as { kind: string }).kind)
-  expect([...new Set(names)].sort()).toEqual([...SEARCH_FINDING_KINDS].sort())
+  expect([...new Set(names)].sort()).toEqual([...FOUND_VIOLATION_KINDS].sort())
 })
 
 test('includes the last broken rule, and no events after the finding', () => {

@@ -7,7 +7,7 @@ import { isKeyValueCommand, isSamePayload } from '../../core/raft/model/commands
 import type { InvariantViolation } from '../../core/raft/model/facts.ts'
 import type { Fact } from '../../core/simulation/facts.ts'
 import type { FactRecord } from '../../core/simulation/records.ts'
-import type { SearchFinding } from './counterexample.ts'
+import type { FoundViolation } from './counterexample.ts'
 
 type FactPredicate = (fact: Fact) => boolean
 type Records = readonly FactRecord[]
@@ -17,13 +17,13 @@ type Records = readonly FactRecord[]
  * election or the commit of a lost entry. These are usually not among the violation's causes, but are needed
  * to explain it. `all` must contain the run's facts up to and including the violation.
  */
-export function findConflictingEvents(all: Records, finding: SearchFinding): number[] {
+export function findConflictingEvents(all: Records, finding: FoundViolation): number[] {
   const records = all.filter(({ event }) => event <= finding.event)
   const events = [...eventsForFinding(records, finding), ...brokenRuleEvents(records)]
   return [...new Set(events)].filter((event) => event < finding.event)
 }
 
-function eventsForFinding(records: Records, { servers, violation }: SearchFinding): number[] {
+function eventsForFinding(records: Records, { servers, violation }: FoundViolation): number[] {
   if (violation !== null) return eventsForViolation(records, violation)
   const found = records.findLast(({ fact }) => fact.kind === 'Impossible')?.fact
   const [server] = servers

@@ -1,9 +1,9 @@
 import type { Micros, ServerId } from '../../core/base/ids.ts'
 import {
-  type CheckerNote,
+  type NonFatalCheckerFinding,
   type SafetyPropertyId,
   type SafetyViolation,
-  violatesGuarantee,
+  violatesRaftGuarantee,
 } from '../../core/check/properties.ts'
 import { RunChecker } from '../../core/check/run-checker.ts'
 import type { InvariantViolation } from '../../core/raft/model/facts.ts'
@@ -14,10 +14,10 @@ import { World } from '../../core/simulation/world.ts'
 /**
  * What the counterexample search can find: a violated safety property, or a failed invariant inside a server.
  */
-export type SearchFindingKind = SafetyPropertyId | InvariantViolation['kind']
+export type FoundViolationKind = SafetyPropertyId | InvariantViolation['kind']
 
-/** Every `SearchFindingKind`. Written as a record so that a missing kind does not compile. */
-export const SEARCH_FINDING_KINDS = Object.keys({
+/** Every `FoundViolationKind`. Written as a record so that a missing kind does not compile. */
+export const FOUND_VIOLATION_KINDS = Object.keys({
   ElectionSafety: true,
   LeaderAppendOnly: true,
   LogMatching: true,
@@ -38,12 +38,12 @@ export const SEARCH_FINDING_KINDS = Object.keys({
   ErasesCommitted: true,
   Contradiction: true,
   Linearizability: true,
-} satisfies Record<SearchFindingKind, true>) as SearchFindingKind[]
+} satisfies Record<FoundViolationKind, true>) as FoundViolationKind[]
 
 /** Selects which violations count as a counterexample. */
 export interface ViolationFilter {
   /** The kinds of violation to accept, or `null` for any property that the settings guarantee. */
-  readonly kinds: ReadonlySet<SearchFindingKind> | null
+  readonly kinds: ReadonlySet<FoundViolationKind> | null
   /**
    * Whether to keep checking after a command without a session has been applied twice (§8). False when
    * testing a broken rule, because later client errors could not be attributed to that rule.
@@ -52,8 +52,8 @@ export interface ViolationFilter {
 }
 
 /** The violation that a search found: its kind, when it occurred, and the servers involved. */
-export interface SearchFinding {
-  readonly kind: SearchFindingKind
+export interface FoundViolation {
+  readonly kind: FoundViolationKind
   readonly at: Micros
   readonly event: number
   readonly servers: readonly ServerId[]
@@ -64,21 +64,21 @@ export interface SearchFinding {
 /** A simulation configuration that leads to a violation, together with that violation. */
 export interface Counterexample {
   readonly setup: SimulationConfig
-  readonly finding: SearchFinding
+  readonly finding: FoundViolation
   /** The filter that recognizes the same kind of violation when the run is repeated or shrunk. */
   readonly filter: ViolationFilter
 }
 
 /** Returns a filter that accepts only violations of the given kind. */
 export const violationFilterFor = (
-  kind: SearchFindingKind,
+  kind: FoundViolationKind,
   continueAfterDuplicate = true,
 ): ViolationFilter => ({ kinds: new Set([kind]), continueAfterDuplicate })
 
 /** A simulation that is checked after every event and stops at the first violation that matches a filter. */
-export class CheckedSearchRun {
+export class SafetyCheckedSimulation {
   readonly world: World
-  finding: SearchFinding | null = null
+  finding: FoundViolation | null = null
   private isOver = false
   private readonly checker: RunChecker
   private readonly filter: ViolationFilter
@@ -118,17 +118,17 @@ export class CheckedSearchRun {
     if (checker.notes.length > 0) this.recordNotes(checker.notes)
   }
 
-  private record({ kind, at, event, servers, violation }: SearchFinding): void {
+  private record({ kind, at, event, servers, violation }: FoundViolation): void {
     if (this.finding !== null || this.filter.kinds?.has(kind) === false) return
     this.finding = { kind, at, event, servers, violation }
   }
 
-  private recordNotes(notes: readonly CheckerNote[]): void {
+  private recordNotes(notes: readonly NonFatalCheckerFinding[]): void {
     const { kinds, continueAfterDuplicate } = this.filter
     for (const note of notes) {
       if (note.kind === 'UndecidedKey') continue
-      if (kinds !== null || violatesGuarantee(note)) this.record({ ...note, violation: note })
-      if (!violatesGuarantee(note)) this.isOver ||= !continueAfterDuplicate
+      if (kinds !== null || violatesRaftGuarantee(note)) this.record({ ...note, violation: note })
+      if (!violatesRaftGuarantee(note)) this.isOver ||= !continueAfterDuplicate
     }
   }
 
@@ -149,7 +149,7 @@ export function reproduceViolation(
   filter: ViolationFilter,
   maxEvents: number,
 ): Counterexample | null {
-  const run = new CheckedSearchRun(setup, filter)
+  const run = new SafetyCheckedSimulation(setup, filter)
   run.advance(maxEvents)
   const { finding, world } = run
   if (finding === null) return null

@@ -13,7 +13,7 @@ import { isLeaderHost } from '../queries/world.ts'
  * intervention. `Get` sends a read, `Bounce` crashes and immediately restarts a server, and `Wait` lets
  * timers expire.
  */
-export type SearchMoveKind =
+export type InjectedActionKind =
   OneServerKind | LinksKind | ClientsKind | MessageKind | 'RestartWithout' | 'SetClock' | 'Bounce' | 'Wait'
 
 type OneServerKind = 'TimeOut' | 'Crash' | 'Restart' | 'Pause' | 'Resume' | 'Isolate'
@@ -25,10 +25,10 @@ type MessageKind = 'Drop' | 'Delay' | 'Duplicate' | 'Deliver'
  * Returns the interventions that perform a search action of this `kind` on a random target, favoring leaders.
  * Empty if there is no suitable target.
  */
-export function interventionsForMove(
-  kind: SearchMoveKind,
+export function pickInterventionsForAction(
+  kind: InjectedActionKind,
   world: World,
-  random: SearchRandom,
+  random: CounterexampleSearchRng,
 ): readonly Intervention[] {
   switch (kind) {
     case 'TimeOut':
@@ -103,7 +103,11 @@ const isDown = ({ up }: Host): boolean => !up
 const isPaused = ({ paused }: Host): boolean => paused
 
 /** Returns a random server that satisfies `fits`, or `null` if there is none. */
-function pick({ hosts }: World, random: SearchRandom, fits: (host: Host) => boolean): ServerId | null {
+function pick(
+  { hosts }: World,
+  random: CounterexampleSearchRng,
+  fits: (host: Host) => boolean,
+): ServerId | null {
   const first = random.below(hosts.length)
   for (let i = 0; i < hosts.length; i++) {
     const host = hosts[(first + i) % hosts.length] as Host
@@ -113,12 +117,12 @@ function pick({ hosts }: World, random: SearchRandom, fits: (host: Host) => bool
 }
 
 /** Picks a running server, favoring leaders (including stale ones) because faults there matter most. */
-function leaderOrOther(world: World, random: SearchRandom): ServerId | null {
+function leaderOrOther(world: World, random: CounterexampleSearchRng): ServerId | null {
   const leader = random.chance(60) ? pick(world, random, isLeaderHost) : null
   return leader ?? pick(world, random, isRunning)
 }
 
-function onLinks(kind: LinksKind, world: World, random: SearchRandom): readonly Intervention[] {
+function onLinks(kind: LinksKind, world: World, random: CounterexampleSearchRng): readonly Intervention[] {
   const { hosts, network } = world
   switch (kind) {
     case 'Heal':
@@ -144,7 +148,7 @@ function onLinks(kind: LinksKind, world: World, random: SearchRandom): readonly 
 /**
  * Returns one side of a partition as a bit mask. Avoids single-server groups, which `Isolate` already covers.
  */
-function randomPartitionMask(servers: number, random: SearchRandom): number {
+function randomPartitionMask(servers: number, random: CounterexampleSearchRng): number {
   const minSize = servers > 3 ? 2 : 1
   for (;;) {
     const mask = random.below(2 ** servers)
@@ -159,7 +163,11 @@ function isAnythingCut({ hosts, network }: World): boolean {
   return false
 }
 
-function onClients(kind: ClientsKind, world: World, random: SearchRandom): readonly Intervention[] {
+function onClients(
+  kind: ClientsKind,
+  world: World,
+  random: CounterexampleSearchRng,
+): readonly Intervention[] {
   switch (kind) {
     case 'Command':
     case 'Get': {
@@ -191,7 +199,10 @@ function onClients(kind: ClientsKind, world: World, random: SearchRandom): reado
 }
 
 /** Adds or removes one server, or sometimes several if the membership mode allows it. */
-function randomMembershipChange({ hosts, settings }: World, random: SearchRandom): readonly Intervention[] {
+function randomMembershipChange(
+  { hosts, settings }: World,
+  random: CounterexampleSearchRng,
+): readonly Intervention[] {
   const several = settings.membership !== 'single' && random.chance(50) ? 2 : 1
   const add: ServerId[] = []
   const remove: ServerId[] = []
@@ -204,7 +215,11 @@ function randomMembershipChange({ hosts, settings }: World, random: SearchRandom
   return [{ kind: 'ChangeMembers', add, remove }]
 }
 
-function onMessage(kind: MessageKind, { network }: World, random: SearchRandom): readonly Intervention[] {
+function onMessage(
+  kind: MessageKind,
+  { network }: World,
+  random: CounterexampleSearchRng,
+): readonly Intervention[] {
   const flights = network.flights.all()
   if (flights.length === 0) return NOTHING
   const { name: message, copies } = pickMessage(flights, random)
@@ -219,7 +234,7 @@ function onMessage(kind: MessageKind, { network }: World, random: SearchRandom):
 }
 
 /** Picks a random in-flight message, favoring client requests because they are rare. */
-function pickMessage(flights: readonly InFlightMessage[], random: SearchRandom): InFlightMessage {
+function pickMessage(flights: readonly InFlightMessage[], random: CounterexampleSearchRng): InFlightMessage {
   const first = random.below(flights.length)
   const requests = random.chance(35)
   for (let i = 0; requests && i < flights.length; i++) {
@@ -230,7 +245,7 @@ function pickMessage(flights: readonly InFlightMessage[], random: SearchRandom):
 }
 
 /** Deterministic random numbers for one run of a search, keyed by the search's seed and the run's number. */
-export class SearchRandom {
+export class CounterexampleSearchRng {
   private readonly seed: number
   private readonly run: number
   private n = 0

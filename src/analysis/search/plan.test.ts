@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest'
 import { DEFAULT_SETTINGS, type Settings } from '../../core/simulation/settings.ts'
-import { SearchRandom } from './moves.ts'
-import { FAST_NETWORK_SETTINGS, planSearchRun, type SearchTarget } from './plan.ts'
+import { CounterexampleSearchRng } from './moves.ts'
+import { type CounterexampleSearchTarget, FAST_NETWORK_SETTINGS, planSearchRun } from './plan.ts'
 
 /** Returns the values that a setting takes across 100 random plans. */
 function valuesOf<Key extends keyof Settings>(
   key: Key,
   chosen: Partial<Settings>,
-  preferredSettings: SearchTarget['preferredSettings'],
+  preferredSettings: CounterexampleSearchTarget['preferredSettings'],
 ): Set<Settings[Key]> {
   const plans = Array.from({ length: 100 }, (_, i) =>
-    planSearchRun(new SearchRandom(1, i), { ...DEFAULT_SETTINGS, ...chosen }, [
+    planSearchRun(new CounterexampleSearchRng(1, i), { ...DEFAULT_SETTINGS, ...chosen }, [
       { focus: 'retries', preferredSettings, extraFaults: [] },
     ]),
   )

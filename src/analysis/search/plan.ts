@@ -1,15 +1,15 @@
 import { millis } from '../../core/base/ids.ts'
 import { DEFAULT_SETTINGS, type Settings } from '../../core/simulation/settings.ts'
-import type { SearchFindingKind } from './counterexample.ts'
-import type { SearchMoveKind, SearchRandom } from './moves.ts'
+import type { FoundViolationKind } from './counterexample.ts'
+import type { CounterexampleSearchRng, InjectedActionKind } from './moves.ts'
 
 /** The part of the protocol that a search run stresses, and the settings and faults that it adds. */
-export interface SearchTarget {
-  readonly focus: SearchFocus
+export interface CounterexampleSearchTarget {
+  readonly focus: ProtocolArea
   /** Settings that most runs use, unless the user has changed them. */
   readonly preferredSettings: readonly Partial<Settings>[]
   /** Faults outside Raft's failure model that the run may inject. */
-  readonly extraFaults: readonly SearchMoveKind[]
+  readonly extraFaults: readonly InjectedActionKind[]
 }
 
 /** The randomly chosen parameters of one run of the counterexample search. */
@@ -18,14 +18,14 @@ export interface SearchRunPlan {
   readonly servers: number
   readonly settings: Settings
   /** The actions, such as crashes and commands, that the run picks from. Repetition acts as a weight. */
-  readonly moves: readonly SearchMoveKind[]
+  readonly moves: readonly InjectedActionKind[]
   /** The maximum number of simulation events between two injected actions. */
   readonly maxGap: number
   readonly events: number
 }
 
 /** Maps each fault to the action that undoes it. A search run that enables the fault enables both. */
-const RECOVERY_BY_FAULT: Readonly<Partial<Record<SearchMoveKind, SearchMoveKind>>> = {
+const RECOVERY_BY_FAULT: Readonly<Partial<Record<InjectedActionKind, InjectedActionKind>>> = {
   Crash: 'Restart',
   Pause: 'Resume',
   Isolate: 'Heal',
@@ -42,9 +42,9 @@ const MAX_GAPS = [3, 6, 10, 10, 16]
  * fault always masks another (Groce et al. 2012, "Swarm Testing").
  */
 export function planSearchRun(
-  random: SearchRandom,
+  random: CounterexampleSearchRng,
   settings: Settings,
-  targets: readonly SearchTarget[],
+  targets: readonly CounterexampleSearchTarget[],
 ): SearchRunPlan {
   const seed = random.uint32()
   const { focus, preferredSettings, extraFaults } = random.pick(targets)
@@ -66,7 +66,7 @@ export function planSearchRun(
 }
 
 function randomizeSettings(
-  random: SearchRandom,
+  random: CounterexampleSearchRng,
   settings: Settings,
   preferredSettings: readonly Partial<Settings>[],
   { optionalSettings }: SearchStrategy,
@@ -83,16 +83,16 @@ const isSetByUser = (preferred: Partial<Settings>, settings: Settings): boolean 
   (Object.keys(preferred) as (keyof Settings)[]).some((key) => settings[key] !== DEFAULT_SETTINGS[key])
 
 function chooseMoves(
-  random: SearchRandom,
+  random: CounterexampleSearchRng,
   { moves, always }: SearchStrategy,
-  extraFaults: readonly SearchMoveKind[],
-): SearchMoveKind[] {
-  const pool: SearchMoveKind[] = []
-  const add = (kind: SearchMoveKind, times: number) => {
+  extraFaults: readonly InjectedActionKind[],
+): InjectedActionKind[] {
+  const pool: InjectedActionKind[] = []
+  const add = (kind: InjectedActionKind, times: number) => {
     for (let i = 0; i < times; i++) pool.push(kind)
   }
   for (const kind in moves) {
-    const move = kind as SearchMoveKind
+    const move = kind as InjectedActionKind
     const times = moves[move] ?? 0
     if (RECOVERY_MOVES.has(move)) continue
     if (!always.includes(move) && random.chance(45)) continue
@@ -107,9 +107,9 @@ function chooseMoves(
 /** The mix of faults, cluster sizes and settings that the search uses to stress one part of the protocol. */
 interface SearchStrategy {
   /** The relative weight of each kind of injected action. Each search run enables a random subset. */
-  readonly moves: Readonly<Partial<Record<SearchMoveKind, number>>>
+  readonly moves: Readonly<Partial<Record<InjectedActionKind, number>>>
   /** The kinds of injected action that are enabled in every search run. */
-  readonly always: readonly SearchMoveKind[]
+  readonly always: readonly InjectedActionKind[]
   readonly servers: readonly number[]
   /** Safe settings that may help expose a bug. Each run uses a random subset. */
   readonly optionalSettings: readonly Partial<Settings>[]
@@ -118,7 +118,7 @@ interface SearchStrategy {
 }
 
 /** The part of the protocol that a search run concentrates on. */
-export type SearchFocus =
+export type ProtocolArea =
   'votes' | 'commitment' | 'replication' | 'members' | 'reads' | 'retries' | 'snapshots'
 
 const NOISE: readonly Partial<Settings>[] = [
@@ -134,7 +134,7 @@ const SHORT_CLIENT_TIMEOUTS: Partial<Settings> = { clientTimeout: millis(40), cl
 /** Latencies of 1 to 5 ms, so that many round trips fit into one timeout. */
 export const FAST_NETWORK_SETTINGS: Partial<Settings> = { latencyMin: millis(1), latencyMax: millis(5) }
 
-const SEARCH_STRATEGIES: Readonly<Record<SearchFocus, SearchStrategy>> = {
+const SEARCH_STRATEGIES: Readonly<Record<ProtocolArea, SearchStrategy>> = {
   votes: {
     moves: {
       TimeOut: 10,
@@ -276,8 +276,8 @@ const SEARCH_STRATEGIES: Readonly<Record<SearchFocus, SearchStrategy>> = {
 }
 
 /** The protocol areas to stress for each kind of violation when no bug is enabled. The default is all. */
-export const SEARCH_FOCUSES_BY_VIOLATION: Readonly<
-  Partial<Record<SearchFindingKind, readonly SearchFocus[]>>
+export const PROTOCOL_AREAS_BY_VIOLATION: Readonly<
+  Partial<Record<FoundViolationKind, readonly ProtocolArea[]>>
 > = {
   ElectionSafety: ['votes', 'members'],
   TwoLeaders: ['votes', 'members'],
@@ -292,4 +292,4 @@ export const SEARCH_FOCUSES_BY_VIOLATION: Readonly<
 }
 
 /** Every part of the protocol that the counterexample search has a strategy for. */
-export const ALL_SEARCH_FOCUSES = Object.keys(SEARCH_STRATEGIES) as SearchFocus[]
+export const ALL_PROTOCOL_AREAS = Object.keys(SEARCH_STRATEGIES) as ProtocolArea[]

@@ -1,21 +1,26 @@
 import type { Intervention, ScriptItem, SimulationConfig } from '../../core/simulation/script.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
-import { bugsEnabledBy, NO_SESSIONS_VARIANT_ID, SEARCHABLE_BUGS, type SearchableBug } from './bugs.ts'
 import {
-  CheckedSearchRun,
+  bugsEnabledBy,
+  INJECTABLE_RAFT_BUGS,
+  type InjectableRaftBug,
+  NO_SESSIONS_VARIANT_ID,
+} from './bugs.ts'
+import {
   type Counterexample,
-  SEARCH_FINDING_KINDS,
-  type SearchFindingKind,
+  FOUND_VIOLATION_KINDS,
+  type FoundViolationKind,
+  SafetyCheckedSimulation,
   type ViolationFilter,
   violationFilterFor,
 } from './counterexample.ts'
-import { interventionsForMove, type SearchMoveKind, SearchRandom } from './moves.ts'
+import { CounterexampleSearchRng, type InjectedActionKind, pickInterventionsForAction } from './moves.ts'
 import {
-  ALL_SEARCH_FOCUSES,
+  ALL_PROTOCOL_AREAS,
+  type CounterexampleSearchTarget,
+  PROTOCOL_AREAS_BY_VIOLATION,
   planSearchRun,
-  SEARCH_FOCUSES_BY_VIOLATION,
   type SearchRunPlan,
-  type SearchTarget,
 } from './plan.ts'
 
 /** What a `CounterexampleSearch` looks for, and in which cluster. */
@@ -23,14 +28,14 @@ interface CounterexampleSearchOptions {
   /** The cluster's settings, including any broken rules. Each run may also vary safe settings. */
   readonly settings: Settings
   /** The violations to look for, or `null` for any property that the settings guarantee. */
-  readonly wanted: readonly SearchFindingKind[] | null
+  readonly wanted: readonly FoundViolationKind[] | null
   /** The seed from which the search generates its scenarios. */
   readonly seed: number
   /** The number of the first scenario to try. Later ones are `stride` apart, to split up the work. */
   readonly first?: number
   readonly stride?: number
   /** Faults outside Raft's failure model that runs may inject. */
-  readonly extraFaults?: readonly SearchMoveKind[]
+  readonly extraFaults?: readonly InjectedActionKind[]
 }
 
 /** The number of scenarios and events simulated so far, and the counterexample if one was found. */
@@ -44,7 +49,7 @@ interface CounterexampleSearchProgress {
 export class CounterexampleSearch {
   private readonly options: CounterexampleSearchOptions
   private readonly filter: ViolationFilter
-  private readonly targets: readonly SearchTarget[]
+  private readonly targets: readonly CounterexampleSearchTarget[]
   private scenarios = 0
   private events = 0
   private found: Counterexample | null = null
@@ -59,7 +64,7 @@ export class CounterexampleSearch {
   step(maxScenarios: number): CounterexampleSearchProgress {
     const { seed, settings, first = 0, stride = 1 } = this.options
     for (let i = 0; i < maxScenarios && this.found === null; i++) {
-      const random = new SearchRandom(seed, first + this.scenarios * stride)
+      const random = new CounterexampleSearchRng(seed, first + this.scenarios * stride)
       const plan = planSearchRun(random, settings, this.targets)
       const { events, counterexample } = executePlan(plan, random, this.filter)
       this.scenarios++
@@ -78,25 +83,25 @@ export class CounterexampleSearch {
 /**
  * The properties that hold only with client sessions, without which a retry looks like a new command (§8).
  */
-const REQUIRES_SESSIONS: readonly SearchFindingKind[] = ['ExactlyOnce', 'Linearizability']
+const REQUIRES_SESSIONS: readonly FoundViolationKind[] = ['ExactlyOnce', 'Linearizability']
 
 function createFilter(options: CounterexampleSearchOptions): ViolationFilter {
   const { wanted, settings } = options
   if (wanted !== null)
     return { kinds: new Set(wanted), continueAfterDuplicate: !duplicatesWouldMislead(options, wanted) }
-  const guaranteed = SEARCH_FINDING_KINDS.filter((kind) => !REQUIRES_SESSIONS.includes(kind))
+  const guaranteed = FOUND_VIOLATION_KINDS.filter((kind) => !REQUIRES_SESSIONS.includes(kind))
   return { kinds: settings.sessions ? null : new Set(guaranteed), continueAfterDuplicate: true }
 }
 
 /** Whether a command applied twice could be mistaken for a symptom of the bugs under test. */
 const duplicatesWouldMislead = (
   options: CounterexampleSearchOptions,
-  wanted: readonly SearchFindingKind[],
+  wanted: readonly FoundViolationKind[],
 ): boolean =>
   wanted.includes('Linearizability') && !wanted.includes('ExactlyOnce') && suspectedBugs(options).length > 0
 
 /** Returns the protocol areas to stress, based on the enabled bugs or else on the wanted violations. */
-function targetsOf(options: CounterexampleSearchOptions): SearchTarget[] {
+function targetsOf(options: CounterexampleSearchOptions): CounterexampleSearchTarget[] {
   const { wanted, extraFaults = [] } = options
   const bugs = suspectedBugs(options)
   if (bugs.length > 0)
@@ -107,22 +112,26 @@ function targetsOf(options: CounterexampleSearchOptions): SearchTarget[] {
     }))
   const focuses =
     wanted === null
-      ? ALL_SEARCH_FOCUSES
-      : wanted.flatMap((kind) => SEARCH_FOCUSES_BY_VIOLATION[kind] ?? ALL_SEARCH_FOCUSES)
+      ? ALL_PROTOCOL_AREAS
+      : wanted.flatMap((kind) => PROTOCOL_AREAS_BY_VIOLATION[kind] ?? ALL_PROTOCOL_AREAS)
   return [...new Set(focuses)].map((focus) => ({ focus, preferredSettings: [], extraFaults }))
 }
 
 /** Returns the enabled bugs that could cause the wanted violations. */
-function suspectedBugs({ settings, wanted, extraFaults = [] }: CounterexampleSearchOptions): SearchableBug[] {
-  const counts = ({ name }: SearchableBug) =>
+function suspectedBugs({
+  settings,
+  wanted,
+  extraFaults = [],
+}: CounterexampleSearchOptions): InjectableRaftBug[] {
+  const counts = ({ name }: InjectableRaftBug) =>
     name !== NO_SESSIONS_VARIANT_ID || wanted?.includes('ExactlyOnce') === true
   return [
     ...bugsEnabledBy(settings).filter(counts),
-    ...SEARCHABLE_BUGS.filter((bug) => isEnabledByFaults(bug, extraFaults)),
+    ...INJECTABLE_RAFT_BUGS.filter((bug) => isEnabledByFaults(bug, extraFaults)),
   ]
 }
 
-const isEnabledByFaults = (bug: SearchableBug, allowed: readonly SearchMoveKind[]): boolean =>
+const isEnabledByFaults = (bug: InjectableRaftBug, allowed: readonly InjectedActionKind[]): boolean =>
   bug.extraFaults.some((move) => allowed.includes(move))
 
 /** The durations that the search's `Wait` action picks from, on the order of an election timeout. */
@@ -134,11 +143,15 @@ interface PlanResult {
 }
 
 /** Runs a plan, choosing each intervention from the current state and recording it in a replayable script. */
-function executePlan(plan: SearchRunPlan, random: SearchRandom, filter: ViolationFilter): PlanResult {
+function executePlan(
+  plan: SearchRunPlan,
+  random: CounterexampleSearchRng,
+  filter: ViolationFilter,
+): PlanResult {
   const { seed, servers, settings, moves, maxGap, events } = plan
   const script: ScriptItem[] = []
   const setup: SimulationConfig = { seed, servers, settings, initial: null, script }
-  const run = new CheckedSearchRun(setup, filter)
+  const run = new SafetyCheckedSimulation(setup, filter)
   const { world } = run
   const intervene = (intervention: Intervention): boolean => {
     script.push({ at: world.now, skip: world.eventsNow, act: intervention })
@@ -146,9 +159,9 @@ function executePlan(plan: SearchRunPlan, random: SearchRandom, filter: Violatio
   }
   let isRunning = true
   // Start with an election, since little can happen without a leader.
-  let move: SearchMoveKind = 'TimeOut'
+  let move: InjectedActionKind = 'TimeOut'
   while (isRunning && world.events < events) {
-    for (const intervention of interventionsForMove(move, world, random))
+    for (const intervention of pickInterventionsForAction(move, world, random))
       isRunning &&= intervene(intervention)
     if (isRunning && move === 'Wait') isRunning = run.advanceTo(world.now + random.pick(WAIT_MICROS), events)
     isRunning &&= run.advance(random.below(maxGap + 1))

@@ -8,14 +8,14 @@ import { lessonUrlFragment } from '../../services/routing/routes.ts'
 import { EventCaption } from '../../ui/cluster/caption/EventCaption.tsx'
 import { Button } from '../../ui/components/Button.tsx'
 import { useRun } from '../../ui/hooks/run-context.ts'
-import { useReturnAction } from './end-actions.ts'
+import { useBackToPreviousPageAction } from './end-actions.ts'
 
 /**
  * The bar below the cluster diagram that describes the latest event. It also holds the active challenge, a
  * Back button or the welcome prompt.
  */
 export function CaptionBar() {
-  const back = useReturnAction()
+  const back = useBackToPreviousPageAction()
   const hasChallenge = useStore(getChallengeStore(useRun()), (attempt) => attempt.challenge !== null)
   return (
     <section className="live-caption" aria-label="Now">

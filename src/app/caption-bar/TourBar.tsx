@@ -10,7 +10,7 @@ import { useRun } from '../../ui/hooks/run-context.ts'
 import { useIsAtTourStep, useTour } from '../../ui/hooks/use-tour.ts'
 import { TourNavigation } from '../../ui/tour/TourNavigation.tsx'
 import { TourStepContent } from '../../ui/tour/TourStepContent.tsx'
-import { useReturnAction, useTourEndAction } from './end-actions.ts'
+import { useBackToPreviousPageAction, useTourEndAction } from './end-actions.ts'
 import './tour-bar.css'
 
 /**
@@ -24,7 +24,7 @@ export function TourBar() {
   const title = useTour((tour) => getCurrentTourPart(tour).title)
   const isFirst = useTour((tour) => tour.index === 0)
   const isAtStep = useIsAtTourStep()
-  const back = useReturnAction()
+  const back = useBackToPreviousPageAction()
   useEffect(() => {
     // Do not move the focus or the timeline while the user is editing the tour.
     const { steps, scenario } = run.state.getState()

@@ -5,7 +5,7 @@ import { navigate } from '../../services/routing/navigation.ts'
 import { parseRoute } from '../../services/routing/routes.ts'
 import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
 import type { TourEndAction } from '../../ui/tour/TourNavigation.tsx'
-import { returnPageStore } from '../../ui/tour/use-open-in-simulator.ts'
+import { simulatorBackLinkStore } from '../../ui/tour/use-open-in-simulator.ts'
 
 /**
  * Returns the button action for the end of a guided tour: open the next library scenario or, failing that, go
@@ -13,7 +13,7 @@ import { returnPageStore } from '../../ui/tour/use-open-in-simulator.ts'
  */
 export function useTourEndAction(): TourEndAction | null {
   const run = useRun()
-  const back = useReturnAction()
+  const back = useBackToPreviousPageAction()
   // An edited scenario is no longer part of the library's sequence.
   const next = useRunState(({ scenario, undoable }) =>
     undoable.length > 0 ? null : findNextLibraryEntry(scenario.name),
@@ -26,11 +26,11 @@ export function useTourEndAction(): TourEndAction | null {
  * Returns an action that goes back to the lesson or log editor page that opened the scenario, or `null` if
  * neither did.
  */
-export function useReturnAction(): TourEndAction | null {
-  const from = useStore(returnPageStore, (state) => state.from)
+export function useBackToPreviousPageAction(): TourEndAction | null {
+  const from = useStore(simulatorBackLinkStore, (state) => state.from)
   if (from === null) return null
   const onSelect = () => {
-    returnPageStore.setState({ from: null })
+    simulatorBackLinkStore.setState({ from: null })
     navigate(from)
   }
   return { label: parseRoute(from).kind === 'board' ? 'Back to the logs' : 'Back to the lesson', onSelect }

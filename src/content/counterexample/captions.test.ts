@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { findBugByName, settingsWithBugs } from '../../analysis/search/bugs.ts'
-import type { SearchFindingKind } from '../../analysis/search/counterexample.ts'
+import type { FoundViolationKind } from '../../analysis/search/counterexample.ts'
 import { CounterexampleSearch } from '../../analysis/search/search.ts'
 import { millis, serverId } from '../../core/base/ids.ts'
 import { SafetyChecker } from '../../core/check/safety-checker.ts'
@@ -53,7 +53,7 @@ const NULL_CHECKER = {
   restore: () => {},
 }
 
-test.each<[string, SearchFindingKind, readonly RegExp[]]>([
+test.each<[string, FoundViolationKind, readonly RegExp[]]>([
   ['vote-twice', 'ElectionSafety', [/votes a second time/, /was elected leader/, /was elected leader/]],
   ['vote-twice', 'OneVote', [/became a candidate|voted for/, /votes a second time/]],
   ['forget-term', 'TermsRise', [/moved to term|became a candidate/, /has forgotten its term/]],

@@ -1,5 +1,5 @@
 import { findConflictingEvents } from '../../analysis/search/conflicting-events.ts'
-import type { SearchFinding } from '../../analysis/search/counterexample.ts'
+import type { FoundViolation } from '../../analysis/search/counterexample.ts'
 import type { Micros } from '../../core/base/ids.ts'
 import type { HighlightTarget } from '../../core/scenario/tour-step.ts'
 import type { Fact } from '../../core/simulation/facts.ts'
@@ -49,7 +49,7 @@ export function captionCausalChain<Verdict>(
  */
 export function captionCounterexample<Verdict>(
   history: SimulationHistory<Verdict>,
-  finding: SearchFinding,
+  finding: FoundViolation,
 ): NarratedEvent[] {
   history.seek(finding.event + 1)
   history.record(finding.event)

@@ -1,7 +1,7 @@
 import type {
   Counterexample,
-  SearchFinding,
-  SearchFindingKind,
+  FoundViolation,
+  FoundViolationKind,
 } from '../../analysis/search/counterexample.ts'
 import { encodeScenarioLink } from '../../core/scenario/link.ts'
 import { ENGINE_VERSION, type Scenario, slowdownForDuration } from '../../core/scenario/scenario.ts'
@@ -42,7 +42,7 @@ export function buildCounterexampleScenario(
     slowdown: slowdownForDuration(at),
   }
   const { seed, servers: size, settings, initial, script } = setup
-  const name = formatCounterexampleName(title, summarizeFinding(finding))
+  const name = formatCounterexampleName(title, summarizeFoundViolation(finding))
   const captions = captionCounterexample(new SimulationHistory(setup, () => NULL_CHECKER), finding)
   const stops = captionsToTourSteps(captions)
   const scenario = {
@@ -129,7 +129,7 @@ function joinWithinLimit(sentences: readonly string[]): string {
   return text.length <= MAX_STEP_TEXT_LENGTH ? text : joinWithinLimit(sentences.slice(0, -1))
 }
 
-const FINDING_SUMMARIES: Readonly<Record<SearchFindingKind, string>> = {
+const FINDING_SUMMARIES: Readonly<Record<FoundViolationKind, string>> = {
   ElectionSafety: 'two leaders in one term',
   LeaderAppendOnly: 'a leader loses its own entry',
   LogMatching: 'logs that do not match',
@@ -153,7 +153,7 @@ const FINDING_SUMMARIES: Readonly<Record<SearchFindingKind, string>> = {
 }
 
 /** Returns a short lowercase phrase for a violation, such as `two leaders in one term`. */
-export function summarizeFinding({ kind, violation }: SearchFinding): string {
+export function summarizeFoundViolation({ kind, violation }: FoundViolation): string {
   if (violation?.kind === 'IndexOrder' && violation.commitIndex > violation.lastLogIndex)
     return 'a committed entry is lost'
   return FINDING_SUMMARIES[kind]

@@ -2,16 +2,16 @@ import { describe, expect, it, test } from 'vitest'
 import { LastEventRecorder } from '../../analysis/likelihood/sampling.ts'
 import {
   findBugByName,
+  INJECTABLE_RAFT_BUGS,
+  type InjectableRaftBug,
   SEARCH_HINTS_BY_VARIANT,
-  SEARCHABLE_BUGS,
-  type SearchableBug,
   settingsWithBugs,
 } from '../../analysis/search/bugs.ts'
 import {
   type Counterexample,
+  FOUND_VIOLATION_KINDS,
+  type FoundViolationKind,
   reproduceViolation,
-  SEARCH_FINDING_KINDS,
-  type SearchFindingKind,
   violationFilterFor,
 } from '../../analysis/search/counterexample.ts'
 import { CounterexampleSearch } from '../../analysis/search/search.ts'
@@ -29,10 +29,10 @@ import {
   buildCounterexampleScenario,
   encodeCounterexampleLink,
   formatCounterexampleName,
-  summarizeFinding,
+  summarizeFoundViolation,
 } from './counterexample-scenario.ts'
 
-function getBug(name: string): SearchableBug {
+function getBug(name: string): InjectableRaftBug {
   const bug = findBugByName(name)
   if (bug === undefined) throw new Error(`there is no ${name}`)
   return bug
@@ -67,7 +67,10 @@ function replay({ setup, finding }: Counterexample): { kind: string; event: numb
 }
 
 /** Undoes a bug by restoring its settings or removing its clock and disk faults. */
-function withRuleRestored({ name, extraFaults }: SearchableBug, setup: SimulationConfig): SimulationConfig {
+function withRuleRestored(
+  { name, extraFaults }: InjectableRaftBug,
+  setup: SimulationConfig,
+): SimulationConfig {
   const isExtraFault = ({ act }: ScriptItem) => extraFaults.some((kind) => kind === act.kind)
   if (extraFaults.length > 0) return { ...setup, script: setup.script.filter((item) => !isExtraFault(item)) }
   const variant = UNSAFE_RAFT_VARIANTS.find(({ id }) => id === name)
@@ -86,7 +89,7 @@ function reportedBrokenRules({ setup, finding }: Counterexample): Set<string> {
 }
 
 /** Asserts that the bug causes the violation: it disappears once the rule is restored. */
-function expectCausedByBug(bug: SearchableBug, minimized: Counterexample): void {
+function expectCausedByBug(bug: InjectableRaftBug, minimized: Counterexample): void {
   const setup = withRuleRestored(bug, minimized.setup)
   expect(setup).not.toEqual(minimized.setup)
   expect(reproduceViolation(setup, minimized.filter, minimized.finding.event + 200)).toBeNull()
@@ -97,7 +100,7 @@ function expectCausedByBug(bug: SearchableBug, minimized: Counterexample): void 
 
 const CORE_PROPERTIES = ['ElectionSafety', 'LeaderCompleteness', 'StateMachineSafety'] as const
 /** Columns: bug, scenario limit, acceptable violations, and optionally a seed that is faster than 1. */
-const CASES: readonly (readonly [string, number, readonly SearchFindingKind[], number?])[] = [
+const CASES: readonly (readonly [string, number, readonly FoundViolationKind[], number?])[] = [
   ['vote-without-comparing', 200, ['LeaderCompleteness']],
   ['vote-twice', 200, ['ElectionSafety']],
   ['forget-vote', 3000, ['ElectionSafety'], 8],
@@ -145,9 +148,9 @@ describe('the search finds a counterexample for each bug', { timeout: 120_000 },
   it('covers every bug', () => {
     const variantIds = UNSAFE_RAFT_VARIANTS.map(({ id }) => id)
     expect(CASES.map(([name]) => name)).toEqual(expect.arrayContaining([...variantIds, 'faulty-disks']))
-    expect(SEARCHABLE_BUGS.map(({ name }) => name)).toEqual([...variantIds, 'faulty-disks'])
+    expect(INJECTABLE_RAFT_BUGS.map(({ name }) => name)).toEqual([...variantIds, 'faulty-disks'])
     expect(Object.keys(SEARCH_HINTS_BY_VARIANT).sort()).toEqual([...variantIds].sort())
-    expect(CASES).toHaveLength(SEARCHABLE_BUGS.length)
+    expect(CASES).toHaveLength(INJECTABLE_RAFT_BUGS.length)
   })
 })
 
@@ -228,24 +231,24 @@ describe('a search', { timeout: 60_000 }, () => {
 
   it('looks only for the requested properties', () => {
     const settings = { ...DEFAULT_SETTINGS, forgetVote: true }
-    const kindFor = (wanted: readonly SearchFindingKind[] | null) =>
+    const kindFor = (wanted: readonly FoundViolationKind[] | null) =>
       new CounterexampleSearch({ settings, wanted, seed: 2 }).step(3000).found?.finding.kind
     expect(kindFor(null)).toBe('OneVote')
     expect(kindFor(['ElectionSafety'])).toBe('ElectionSafety')
   })
 
   it('reports duplicate commands without sessions only on request (§8)', () => {
-    const find = (wanted: readonly SearchFindingKind[] | null) =>
+    const find = (wanted: readonly FoundViolationKind[] | null) =>
       new CounterexampleSearch({ settings: DEFAULT_SETTINGS, wanted, seed: 1 }).step(600).found?.finding.kind
     expect(find(null)).toBeUndefined()
     expect(find(['ExactlyOnce'])).toBe('ExactlyOnce')
   })
 
   it('keeps every scenario name within the length limit', () => {
-    for (const { title } of SEARCHABLE_BUGS) {
-      for (const kind of SEARCH_FINDING_KINDS) {
+    for (const { title } of INJECTABLE_RAFT_BUGS) {
+      for (const kind of FOUND_VIOLATION_KINDS) {
         const finding = { kind, at: 0, event: 0, servers: [], violation: null } as never
-        expect(formatCounterexampleName(title, summarizeFinding(finding)).length).toBeLessThanOrEqual(
+        expect(formatCounterexampleName(title, summarizeFoundViolation(finding)).length).toBeLessThanOrEqual(
           MAX_SCENARIO_NAME_LENGTH,
         )
       }

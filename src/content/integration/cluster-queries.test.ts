@@ -1,39 +1,40 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { analyzeProgress, findCommitConditions } from '../../analysis/ask/ask.ts'
+import { analyzeClusterProgress, findCommitConditions } from '../../analysis/ask/ask.ts'
 import { forecastElections } from '../../analysis/ask/elections.ts'
-import { ForkPoint } from '../../analysis/ask/future.ts'
+import { SimulationForkPoint } from '../../analysis/ask/future.ts'
 import { clusterConfiguration } from '../../analysis/queries/cluster.ts'
 import { summarizeCluster } from '../../analysis/queries/world.ts'
 import { logIndex, millis, serverId, term } from '../../core/base/ids.ts'
 import { parseScenarioFile } from '../../core/scenario/file.ts'
-import { atMillis, crashServer } from '../../core/scenario/script-builders.ts'
+import { crashServer, scheduleAtMs } from '../../core/scenario/script-builders.ts'
 import { advanceWorldTo } from '../../core/simulation/position.ts'
 import type { ScriptItem } from '../../core/simulation/script.ts'
 import { World } from '../../core/simulation/world.ts'
 import {
   describeCandidacy,
-  describeCommitAnswer,
   describeElectionWinners,
-  describeProgressAnswer,
   type ExplainedAnswer,
+  explainHowEntryCanCommit,
+  explainWhetherClusterCanProgress,
 } from '../narration/futures/answers.ts'
 import { describeQuorumLoss } from '../narration/quorum.ts'
 
-function open(name: string, ms: number, ...more: ScriptItem[]): ForkPoint {
+function open(name: string, ms: number, ...more: ScriptItem[]): SimulationForkPoint {
   const file = parseScenarioFile(
     readFileSync(new URL(`testing/scenarios/${name}.json`, import.meta.url), 'utf8'),
   )
   if (!file.ok) throw new Error(file.sentence)
   const world = new World({ ...file.scenario, script: [...file.scenario.script, ...more] })
   advanceWorldTo(world, millis(ms), null)
-  return new ForkPoint(world.setup, world.snapshot(), millis(ms))
+  return new SimulationForkPoint(world.setup, world.snapshot(), millis(ms))
 }
 
 const text = ({ answer, reasons }: ExplainedAnswer) => [answer, ...reasons].join(' ')
-const askProgress = (fork: ForkPoint) => text(describeProgressAnswer(analyzeProgress(fork)))
-const askCommit = (fork: ForkPoint, index: number) =>
-  text(describeCommitAnswer(findCommitConditions(fork, { index: logIndex(index), term: term(1) })))
+const askProgress = (fork: SimulationForkPoint) =>
+  text(explainWhetherClusterCanProgress(analyzeClusterProgress(fork)))
+const askCommit = (fork: SimulationForkPoint, index: number) =>
+  text(explainHowEntryCanCommit(findCommitConditions(fork, { index: logIndex(index), term: term(1) })))
 
 test('a deposed leader cannot win', () => {
   const { setup, state } = open('deposed-leader', 1000)
@@ -45,7 +46,7 @@ test('a deposed leader cannot win', () => {
 })
 
 test('a deposed leader’s entry is still lost after the others have compacted its index', () => {
-  const put = atMillis(200, {
+  const put = scheduleAtMs(200, {
     kind: 'Command',
     server: serverId(1),
     command: { kind: 'Put', key: 'x', value: '1' },
@@ -54,7 +55,7 @@ test('a deposed leader’s entry is still lost after the others have compacted i
     'deposed-leader',
     3000,
     put,
-    atMillis(900, { kind: 'Change', settings: { snapshotAt: 2, clientRate: 20 } }),
+    scheduleAtMs(900, { kind: 'Change', settings: { snapshotAt: 2, clientRate: 20 } }),
   )
   expect(fork.state.hosts[1]?.server.log.base).toBeGreaterThan(2)
   expect(askCommit(fork, 2)).toMatch(/^It can never be committed/)
@@ -70,7 +71,7 @@ test('the members are not read from a removed server', () => {
     crashServer(5),
     { kind: 'Restart', server: serverId(1) } as const,
   ]
-  const { state } = open('rolling-replacement', 6000, ...outage.map((act) => atMillis(5000, act)))
+  const { state } = open('rolling-replacement', 6000, ...outage.map((act) => scheduleAtMs(5000, act)))
   expect(describeQuorumLoss(summarizeCluster(state))).toBe(
     'No leader possible: none of three members is up, and two are needed.',
   )
@@ -94,7 +95,7 @@ test('a wiped follower stays behind until the next election', () => {
   expect(askProgress(open('wiped-follower', 2000))).toMatch(
     /^Yes.*matchIndex still counts entries that S3 has lost/,
   )
-  expect(askProgress(open('wiped-follower', 2000, atMillis(1000, crashServer(2))))).toMatch(
+  expect(askProgress(open('wiped-follower', 2000, scheduleAtMs(1000, crashServer(2))))).toMatch(
     /stalled.*matchIndex.*crash and restart S1/,
   )
 })

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { compareRunsUntil } from '../../analysis/compare/run-diff.ts'
-import { rescheduleScriptItem, subtractScript } from '../../analysis/compare/script-diff.ts'
+import { findUnmatchedScriptItems, rescheduleScriptItem } from '../../analysis/compare/script-diff.ts'
 import { type ComparedClusterState, diffClusterStates } from '../../analysis/compare/state-diff.ts'
 import {
   findLeaderDivergenceTime,
@@ -136,8 +136,8 @@ describe('script changes', () => {
   test('are the interventions that only one script contains', () => {
     const added = crash(3, 200)
     const other = { script: [script[0] as ScriptItem, added, { ...(script[1] as ScriptItem), skip: 4 }] }
-    expect(subtractScript(other, { script })).toEqual([added])
-    expect(subtractScript({ script }, other)).toEqual([])
+    expect(findUnmatchedScriptItems(other, { script })).toEqual([added])
+    expect(findUnmatchedScriptItems({ script }, other)).toEqual([])
   })
 
   test('can be moved past other interventions', () => {

@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest'
-import { analyzeProgress, findCommitConditions, simulateElection } from '../../analysis/ask/ask.ts'
-import { ForkPoint, type FutureScript } from '../../analysis/ask/future.ts'
+import { analyzeClusterProgress, findCommitConditions, simulateElection } from '../../analysis/ask/ask.ts'
+import { type FutureScript, SimulationForkPoint } from '../../analysis/ask/future.ts'
 import { analyzeEntryLoss } from '../../analysis/ask/loss.ts'
 import { getEntryOutcome } from '../../analysis/queries/world.ts'
 import { logIndex, type Micros, millis, serverId, term } from '../../core/base/ids.ts'
-import { crashServer, atMillis as line } from '../../core/scenario/script-builders.ts'
+import { crashServer, scheduleAtMs as line } from '../../core/scenario/script-builders.ts'
 import { advanceWorldTo } from '../../core/simulation/position.ts'
 import type { SimulationConfig } from '../../core/simulation/script.ts'
 import { World } from '../../core/simulation/world.ts'
 import { SCENARIO_LIBRARY } from '../library/library.ts'
-import { describeEntryLossAnswer } from '../narration/futures/answers.ts'
+import { explainWhetherEntryCanBeLost } from '../narration/futures/answers.ts'
 
 function scenarioOf(id: string): SimulationConfig {
   const scenario = SCENARIO_LIBRARY.find((example) => example.id === id)?.scenario
@@ -17,18 +17,18 @@ function scenarioOf(id: string): SimulationConfig {
   return scenario
 }
 
-function forkAt(setup: SimulationConfig, ms: number): ForkPoint {
+function forkAt(setup: SimulationConfig, ms: number): SimulationForkPoint {
   const world = new World(setup)
   const at = millis(ms) as Micros
   advanceWorldTo(world, at, null)
-  return new ForkPoint(setup, world.snapshot(), at)
+  return new SimulationForkPoint(setup, world.snapshot(), at)
 }
 
 const at = (id: string, ms: number) => forkAt(scenarioOf(id), ms)
 const entry = (index: number, inTerm: number) => ({ index: logIndex(index), term: term(inTerm) })
 
 /** Replays a future from time 0 as a complete scenario, as the app does. */
-function replayFuture({ setup, state }: ForkPoint, { script, until }: FutureScript): World {
+function replayFuture({ setup, state }: SimulationForkPoint, { script, until }: FutureScript): World {
   const world = new World({ ...setup, script: [...setup.script.slice(0, state.scriptDone), ...script] })
   advanceWorldTo(world, until, null)
   return world
@@ -68,10 +68,10 @@ describe('Can this entry still be lost?', () => {
     const isEverywhere = () => world.hosts.every(({ server }) => server.log.length === 1)
     while (!isEverywhere() && world.now < millis(5000) && world.advance());
     expect(isEverywhere()).toBe(true)
-    const fork = new ForkPoint(setup, world.snapshot())
+    const fork = new SimulationForkPoint(setup, world.snapshot())
     const answer = analyzeEntryLoss(fork, entry(1, world.hosts[0]?.server.currentTerm ?? 0))
     expect(answer).toMatchObject({ outcome: 'open', holders: [4], found: null })
-    expect(describeEntryLossAnswer(answer).answer).toBe('No such future was found.')
+    expect(explainWhetherEntryCanBeLost(answer).answer).toBe('No such future was found.')
   })
 
   test('a committed entry is not guaranteed to survive when a rule is broken', () => {
@@ -104,14 +104,14 @@ describe('What must happen before this is committed?', () => {
 
 describe('Can the cluster still make progress?', () => {
   test('it can without help when there is a leader and a majority', () => {
-    expect(analyzeProgress(at('first-election', 900)).found?.steps).toEqual([])
+    expect(analyzeClusterProgress(at('first-election', 900)).found?.steps).toEqual([])
   })
 
   test('with two of five servers up it cannot: one more must restart', () => {
     const base = scenarioOf('first-election')
     const setup = { ...base, script: [1, 2, 3].map((server) => line(800, crashServer(server))) }
     const fork = forkAt(setup, 1500)
-    const answer = analyzeProgress(fork)
+    const answer = analyzeClusterProgress(fork)
     expect(answer).toMatchObject({
       isRuledOut: true,
       obstacles: [{ running: { count: 2, needed: 3, size: 5 } }],

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import {
-  findTurningPoint,
+  findLikelihoodTurningPoint,
   LikelihoodEstimator,
   type LikelihoodPoint,
   MAX_SAMPLES_PER_POINT,
@@ -43,8 +43,8 @@ function sampleCurve(setup: typeof figure8, outcome: SampledOutcome): SampledCur
 describe('sampling futures', { timeout: 60_000 }, () => {
   it('finds the event after which Figure 8 with a broken commit rule always loses the entry', () => {
     const { plan, points } = sampleCurve(figure8Broken, 'violation')
-    expect(plan.happened?.at).toBe(451_828)
-    const turn = findTurningPoint(points)
+    expect(plan.outcomePosition?.at).toBe(451_828)
+    const turn = findLikelihoodTurningPoint(points)
     expect(turn).toMatchObject({ unavoidable: true, before: { events: 75 }, after: { events: 76 } })
     expect(turn?.before.share).toBeLessThan(0.95)
     expect(points[0]?.share).toBeGreaterThan(0.8)
@@ -55,10 +55,10 @@ describe('sampling futures', { timeout: 60_000 }, () => {
 
   it('finds no violation at any point in a correct cluster', () => {
     const { plan, points, tried } = sampleCurve(figure8, 'violation')
-    expect(plan.happened).toBeNull()
+    expect(plan.outcomePosition).toBeNull()
     expect(points.map(({ hits }) => hits)).toEqual(points.map(() => 0))
     expect(tried).toBe(12 * MAX_SAMPLES_PER_POINT)
-    expect(findTurningPoint(points)).toBeNull()
+    expect(findLikelihoodTurningPoint(points)).toBeNull()
   })
 
   it('does not mistake sampling noise near 100% for a turning point', () => {
@@ -71,15 +71,17 @@ describe('sampling futures', { timeout: 60_000 }, () => {
       share: hits / MAX_SAMPLES_PER_POINT,
       certain: false,
     })
-    expect(findTurningPoint([point(0, 291), point(10, 294), point(20, 296), point(30, 300)])).toBeNull()
-    expect(findTurningPoint([point(0, 150), point(10, 295), point(20, 300)])).toMatchObject({
+    expect(
+      findLikelihoodTurningPoint([point(0, 291), point(10, 294), point(20, 296), point(30, 300)]),
+    ).toBeNull()
+    expect(findLikelihoodTurningPoint([point(0, 150), point(10, 295), point(20, 300)])).toMatchObject({
       after: { events: 10 },
     })
   })
 
   it('narrows the turning point of a stale read down to one event', () => {
     const { points, tried } = sampleCurve(fromLibrary('stale-read'), 'violation')
-    const turn = findTurningPoint(points)
+    const turn = findLikelihoodTurningPoint(points)
     expect(turn).toMatchObject({ unavoidable: true, after: { events: 50, at: 363_188 } })
     expect(turn?.before.events).toBe(49)
     expect(turn?.before.share).toBeLessThan(0.95)
@@ -89,7 +91,7 @@ describe('sampling futures', { timeout: 60_000 }, () => {
 
   it('finds that two leaders are unavoidable from just before a partition', () => {
     const { points } = sampleCurve(fromLibrary('minority-leader'), 'two leaders')
-    expect(findTurningPoint(points)).toMatchObject({
+    expect(findLikelihoodTurningPoint(points)).toMatchObject({
       unavoidable: true,
       before: { events: 41 },
       after: { events: 42 },
@@ -107,7 +109,7 @@ describe('sampling futures', { timeout: 60_000 }, () => {
       ...createTestConfig({ script: [...script, scriptItemAt(1400, { kind: 'Restart', server: 1 })] }),
     }
     const { plan, points } = sampleCurve(setup, 'no leader')
-    expect(plan.happened?.at).toBeLessThan(1_400_000)
+    expect(plan.outcomePosition?.at).toBeLessThan(1_400_000)
     expect(points[0]?.share).toBe(1)
     const restarted = script.slice(0, 2)
     const { points: others } = sampleCurve({ ...setup, script: restarted }, 'no leader')
@@ -129,6 +131,6 @@ describe('sampling futures', { timeout: 60_000 }, () => {
   it('does not count a duplicate command as a violation when sessions are off', () => {
     const lostReply = fromLibrary('lost-reply')
     // The command is applied twice in event 73, but the first non-linearizable reply comes in event 102.
-    expect(createSamplingPlan(lostReply, 'violation', lostReply.view.at).happened?.events).toBe(103)
+    expect(createSamplingPlan(lostReply, 'violation', lostReply.view.at).outcomePosition?.events).toBe(103)
   })
 })

@@ -16,7 +16,7 @@ import {
 import { ENGINE_VERSION, type Scenario } from '../../core/scenario/scenario.ts'
 import { encodeScenarioBytes } from '../../core/scenario/scenario-codec.ts'
 import type { SettingDefinition } from '../../core/scenario/settings/definition.ts'
-import { LINK_SETTING_KEYS, SETTING_DEFINITIONS } from '../../core/scenario/settings/table.ts'
+import { NETWORK_LINK_SETTING_KEYS, SETTING_DEFINITIONS } from '../../core/scenario/settings/table.ts'
 import { validateScenario } from '../../core/scenario/validate.ts'
 import type { Intervention } from '../../core/simulation/script.ts'
 import { BASIC_CLUSTER_SETTINGS } from '../../core/simulation/settings.ts'
@@ -51,7 +51,7 @@ const settingValue = (row: SettingDefinition): fc.Arbitrary<unknown> =>
       : fc.integer({ min: row.min, max: row.max })
 const settingValues = Object.fromEntries(SETTING_DEFINITIONS.map((row) => [row.key, settingValue(row)]))
 const linkValues = Object.fromEntries(
-  LINK_SETTING_KEYS.map((key) => [key, settingValues[key] as fc.Arbitrary<unknown>]),
+  NETWORK_LINK_SETTING_KEYS.map((key) => [key, settingValues[key] as fc.Arbitrary<unknown>]),
 )
 
 const arbitraryNodeId = (servers: number) =>

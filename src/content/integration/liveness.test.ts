@@ -7,7 +7,7 @@ import { hasCommittedInCurrentTerm } from '../../core/raft/replication/commit.ts
 import type { ScriptItem, SimulationConfig } from '../../core/simulation/script.ts'
 import { DEFAULT_SETTINGS, type Settings } from '../../core/simulation/settings.ts'
 import { World } from '../../core/simulation/world.ts'
-import { oneWayCutExamples } from '../library/leader-stability.ts'
+import { asymmetricPartitionExamples } from '../library/leader-stability.ts'
 
 const LONG = process.env['WHITEWATER_LONG'] === '1'
 const RUNS = LONG ? 20_000 : 150
@@ -100,7 +100,7 @@ describe('a stable leader is elected within the deadline', { timeout: 3_600_000 
   it.each([18, 30, 36, 45, 77, 142, 151, 175])(
     'with CheckQuorum alone, although S1 keeps requesting votes it cannot receive (seed %i)',
     (seed) => {
-      const entry = oneWayCutExamples.find(({ id }) => id === 'one-way-cut-check-quorum')
+      const entry = asymmetricPartitionExamples.find(({ id }) => id === 'one-way-cut-check-quorum')
       if (entry === undefined) throw new Error('it is in the library')
       const { scenario } = entry
       const script = scenario.script.filter(({ act }) => act.kind !== 'Heal')

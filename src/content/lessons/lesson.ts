@@ -35,14 +35,14 @@ export interface LessonScene {
   /**
    * The expected cluster state at each tour step, checked by tests. In the same order as `scenario.stops`.
    */
-  readonly claims: readonly StepClaims[]
+  readonly claims: readonly LessonStepAssertions[]
 }
 
 /**
  * What a lesson step's text asserts about the cluster, in a form that course.test.ts verifies against the
  * simulation. Servers are numeric IDs, and a log is a string of its entries' terms, such as `'112'`.
  */
-export interface StepClaims {
+export interface LessonStepAssertions {
   /** The IDs of all running servers in the leader role, including stale leaders. */
   readonly leaders?: readonly number[]
   readonly terms?: Readonly<Record<number, number>>
@@ -59,20 +59,20 @@ export interface StepClaims {
   /** The safety properties violated so far. */
   readonly violations?: readonly string[]
   /** The expected state at the end of the alternative run, if the step asks a what-if question. */
-  readonly afterWhatIf?: StepClaims
+  readonly afterWhatIf?: LessonStepAssertions
 }
 
 interface StepOptions {
   readonly targets?: readonly HighlightTarget[]
   readonly shows?: readonly TourPanelId[]
   readonly question?: TourQuestion
-  readonly claims?: StepClaims
+  readonly claims?: LessonStepAssertions
 }
 
 /** One step of a lesson, with the cluster state that tests expect at that step. */
 export interface LessonStep {
   readonly step: TourStep
-  readonly claims: StepClaims
+  readonly claims: LessonStepAssertions
 }
 
 /** Creates a lesson step that pauses at `ms` milliseconds of simulated time and shows `text`. */
@@ -152,7 +152,7 @@ export const whatIfQuestion = (text: string, act: Intervention, until: number, r
  * Creates a prompt for the user to press `button` or click `server`. The click only advances the lesson, so
  * the scene's script must perform the action right after this step.
  */
-export const actionPrompt = (text: string, button: string, server?: number): TourQuestion => ({
+export const lessonActionPrompt = (text: string, button: string, server?: number): TourQuestion => ({
   kind: 'do',
   text,
   button,

@@ -1,6 +1,5 @@
 import { clientId } from '../../core/base/ids.ts'
 import {
-  atMillis,
   clientRequest,
   dropNthMessage,
   expireElectionTimer,
@@ -9,11 +8,12 @@ import {
   initialViewAt,
   isolateServer,
   putCommand,
+  scheduleAtMs,
   setClockRate,
 } from '../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightMessage } from '../../core/scenario/tour-step.ts'
 import type { ScriptItem } from '../../core/simulation/script.ts'
-import { defineLibraryVariants } from './entry.ts'
+import { defineExampleScenarioVariants } from './entry.ts'
 
 const CHAPTER = 'Clients and reads'
 const C1 = clientId(11)
@@ -22,20 +22,20 @@ const C1 = clientId(11)
  * Returns a script that drops server S1's nth reply to client C1, so C1 retries its put after a newer write.
  */
 const lostReplyScript = (n: number) => [
-  atMillis(10, expireElectionTimer(1)),
-  atMillis(60, clientRequest(1, putCommand('x', '0'))),
-  atMillis(200, clientRequest(1, putCommand('x', '1'))),
-  atMillis(250, dropNthMessage(1, C1, n)),
-  atMillis(290, clientRequest(1, getCommand('x'))),
-  atMillis(360, clientRequest(1, putCommand('x', '2'))),
-  atMillis(700, clientRequest(1, getCommand('x'))),
+  scheduleAtMs(10, expireElectionTimer(1)),
+  scheduleAtMs(60, clientRequest(1, putCommand('x', '0'))),
+  scheduleAtMs(200, clientRequest(1, putCommand('x', '1'))),
+  scheduleAtMs(250, dropNthMessage(1, C1, n)),
+  scheduleAtMs(290, clientRequest(1, getCommand('x'))),
+  scheduleAtMs(360, clientRequest(1, putCommand('x', '2'))),
+  scheduleAtMs(700, clientRequest(1, getCommand('x'))),
 ]
 
 /**
  * Example scenarios in which a retried command is applied twice without client sessions, and once with them
  * (Raft §8, Thesis §6.3).
  */
-export const clientSessionExamples = defineLibraryVariants(
+export const clientSessionExamples = defineExampleScenarioVariants(
   CHAPTER,
   { seed: 12, servers: 3, view: initialViewAt(240, 50, 1) },
   {
@@ -81,21 +81,21 @@ export const clientSessionExamples = defineLibraryVariants(
 
 /** Returns a script that isolates leader S1, elects S2, and then sends a read to the deposed S1. */
 const deposedLeaderScript = (...more: readonly ScriptItem[]) => [
-  atMillis(160, expireElectionTimer(1)),
-  atMillis(230, clientRequest(1, putCommand('x', '1'))),
+  scheduleAtMs(160, expireElectionTimer(1)),
+  scheduleAtMs(230, clientRequest(1, putCommand('x', '1'))),
   ...more,
-  atMillis(400, isolateServer(1)),
-  atMillis(560, expireElectionTimer(2)),
-  atMillis(600, clientRequest(2, putCommand('x', '2'))),
-  atMillis(690, clientRequest(1, getCommand('x'))),
-  atMillis(1000, HEAL_NETWORK),
+  scheduleAtMs(400, isolateServer(1)),
+  scheduleAtMs(560, expireElectionTimer(2)),
+  scheduleAtMs(600, clientRequest(2, putCommand('x', '2'))),
+  scheduleAtMs(690, clientRequest(1, getCommand('x'))),
+  scheduleAtMs(1000, HEAL_NETWORK),
 ]
 
 /**
  * Example scenarios in which a deposed leader gets a read, under local reads, ReadIndex and leases (Thesis
  * §6.4).
  */
-export const staleReadExamples = defineLibraryVariants(
+export const staleReadExamples = defineExampleScenarioVariants(
   CHAPTER,
   { seed: 13, settings: { noOp: true }, script: deposedLeaderScript(), view: initialViewAt(685, 50, 1) },
   {
@@ -155,6 +155,6 @@ export const staleReadExamples = defineLibraryVariants(
     ],
     violatesSafety: true,
     settings: { reads: 'lease' },
-    script: deposedLeaderScript(atMillis(395, setClockRate(1, 250))),
+    script: deposedLeaderScript(scheduleAtMs(395, setClockRate(1, 250))),
   },
 )

@@ -1,6 +1,5 @@
 import { millis } from '../../core/base/ids.ts'
 import {
-  atMillis,
   buildScenario,
   clientRequest,
   crashServer,
@@ -9,9 +8,10 @@ import {
   initialViewAt,
   putCommand,
   restartServer,
+  scheduleAtMs,
 } from '../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightMessage } from '../../core/scenario/tour-step.ts'
-import { defineLibraryVariants, toLibraryEntry } from './entry.ts'
+import { defineExampleScenarioVariants, toLibraryEntry } from './entry.ts'
 
 const firstElectionScenario = buildScenario({
   name: 'The first election',
@@ -83,11 +83,11 @@ const leaderCrashScenario = buildScenario({
   name: 'The leader crashes',
   seed: 12,
   script: [
-    atMillis(10, expireElectionTimer(3)),
-    atMillis(80, clientRequest(3, putCommand('x', '1'))),
-    atMillis(250, crashServer(3)),
-    atMillis(700, restartServer(3)),
-    atMillis(800, { kind: 'Command', server: null, command: putCommand('x', '2') }),
+    scheduleAtMs(10, expireElectionTimer(3)),
+    scheduleAtMs(80, clientRequest(3, putCommand('x', '1'))),
+    scheduleAtMs(250, crashServer(3)),
+    scheduleAtMs(700, restartServer(3)),
+    scheduleAtMs(800, { kind: 'Command', server: null, command: putCommand('x', '2') }),
   ],
   view: initialViewAt(245, 50),
 })
@@ -109,7 +109,7 @@ export const leaderCrashExample = toLibraryEntry('Leader election', leaderCrashS
 })
 
 /** Example scenarios that shut down a leader, without and with a leadership transfer (Thesis §3.10). */
-export const leadershipTransferExamples = defineLibraryVariants(
+export const leadershipTransferExamples = defineExampleScenarioVariants(
   'Handing over leadership',
   { seed: 16, view: initialViewAt(295, 50, 1) },
   {
@@ -123,9 +123,9 @@ export const leadershipTransferExamples = defineLibraryVariants(
       [601, 'S4 leads. For 200 ms, there was no leader. §5.2'],
     ],
     script: [
-      atMillis(10, expireElectionTimer(1)),
-      atMillis(100, clientRequest(1, putCommand('x', '1'))),
-      atMillis(400, crashServer(1)),
+      scheduleAtMs(10, expireElectionTimer(1)),
+      scheduleAtMs(100, clientRequest(1, putCommand('x', '1'))),
+      scheduleAtMs(400, crashServer(1)),
     ],
   },
   {
@@ -140,10 +140,10 @@ export const leadershipTransferExamples = defineLibraryVariants(
       [401, 'S1 is switched off, and S3 still leads. D 3.10'],
     ],
     script: [
-      atMillis(10, expireElectionTimer(1)),
-      atMillis(100, clientRequest(1, putCommand('x', '1'))),
-      atMillis(300, handOver(1, 3)),
-      atMillis(400, crashServer(1)),
+      scheduleAtMs(10, expireElectionTimer(1)),
+      scheduleAtMs(100, clientRequest(1, putCommand('x', '1'))),
+      scheduleAtMs(300, handOver(1, 3)),
+      scheduleAtMs(400, crashServer(1)),
     ],
   },
 )

@@ -64,7 +64,7 @@ interface Variant extends EntryInfo {
  * Creates one example scenario per variant by overriding `base`, and groups them for comparison with the
  * first.
  */
-export function defineLibraryVariants(
+export function defineExampleScenarioVariants(
   chapter: LibraryChapter,
   base: Omit<ScenarioOptions, 'name'>,
   ...all: readonly [Variant, Variant, ...Variant[]]

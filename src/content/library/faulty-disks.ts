@@ -1,5 +1,4 @@
 import {
-  atMillis,
   clientRequest,
   crashServer,
   expireElectionTimer,
@@ -10,27 +9,28 @@ import {
   putCommand,
   restartServer,
   restartWithDataLoss,
+  scheduleAtMs,
 } from '../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightMessage } from '../../core/scenario/tour-step.ts'
-import { defineLibraryVariants } from './entry.ts'
+import { defineExampleScenarioVariants } from './entry.ts'
 
 const CHAPTER = 'Faulty disks'
 
 /** Returns a script in which S3 votes for S1, `fault` occurs, and S2 starts an election in the same term. */
-const twoCandidates = (...fault: Parameters<typeof atMillis>[1][]) => [
-  atMillis(5, partitionNetwork([1, 3], [2])),
-  atMillis(10, expireElectionTimer(1)),
-  atMillis(70, partitionNetwork([2, 3], [1])),
-  ...fault.map((act, i) => atMillis(75 + i, act)),
-  atMillis(80, expireElectionTimer(2)),
-  atMillis(200, HEAL_NETWORK),
+const twoCandidates = (...fault: Parameters<typeof scheduleAtMs>[1][]) => [
+  scheduleAtMs(5, partitionNetwork([1, 3], [2])),
+  scheduleAtMs(10, expireElectionTimer(1)),
+  scheduleAtMs(70, partitionNetwork([2, 3], [1])),
+  ...fault.map((act, i) => scheduleAtMs(75 + i, act)),
+  scheduleAtMs(80, expireElectionTimer(2)),
+  scheduleAtMs(200, HEAL_NETWORK),
 ]
 
 /**
  * Example scenarios in which a server restarts with and without its vote. A lost vote allows two leaders
  * (Raft §5.2).
  */
-export const lostVoteExamples = defineLibraryVariants(
+export const lostVoteExamples = defineExampleScenarioVariants(
   CHAPTER,
   { seed: 18, servers: 3, view: initialViewAt(72, 50, 3) },
   {
@@ -66,20 +66,20 @@ export const lostVoteExamples = defineLibraryVariants(
 )
 
 /** Returns a script that commits an entry on S1 and S3 only, then isolates S1 and applies `fault`. */
-const onTwoOfThree = (...fault: Parameters<typeof atMillis>[1][]) => [
-  atMillis(10, expireElectionTimer(1)),
-  atMillis(80, partitionNetwork([1, 3], [2])),
-  atMillis(90, clientRequest(1, putCommand('x', '1'))),
-  atMillis(200, partitionNetwork([2, 3], [1])),
-  ...fault.map((act, i) => atMillis(205 + i, act)),
-  atMillis(900, HEAL_NETWORK),
+const onTwoOfThree = (...fault: Parameters<typeof scheduleAtMs>[1][]) => [
+  scheduleAtMs(10, expireElectionTimer(1)),
+  scheduleAtMs(80, partitionNetwork([1, 3], [2])),
+  scheduleAtMs(90, clientRequest(1, putCommand('x', '1'))),
+  scheduleAtMs(200, partitionNetwork([2, 3], [1])),
+  ...fault.map((act, i) => scheduleAtMs(205 + i, act)),
+  scheduleAtMs(900, HEAL_NETWORK),
 ]
 
 /**
  * Example scenarios in which a follower restarts with its log, or without it so that a committed entry is
  * lost (Raft §5.4.1).
  */
-export const lostDiskExamples = defineLibraryVariants(
+export const lostDiskExamples = defineExampleScenarioVariants(
   CHAPTER,
   { seed: 19, servers: 3, settings: LONG_CLIENT_TIMEOUTS, view: initialViewAt(202, 50, 3) },
   {

@@ -1,6 +1,5 @@
 import { millis } from '../../core/base/ids.ts'
 import {
-  atMillis,
   clientRequest,
   cutLink,
   expireElectionTimer,
@@ -9,23 +8,24 @@ import {
   isolateServer,
   LONG_CLIENT_TIMEOUTS,
   putCommand,
+  scheduleAtMs,
 } from '../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightMessage } from '../../core/scenario/tour-step.ts'
-import { defineLibraryVariants } from './entry.ts'
+import { defineExampleScenarioVariants } from './entry.ts'
 
 /**
  * Example scenarios in which an isolated server rejoins and, without PreVote, deposes the leader (Thesis
  * §9.6).
  */
-export const preVoteExamples = defineLibraryVariants(
+export const preVoteExamples = defineExampleScenarioVariants(
   'Avoiding needless elections',
   {
     seed: 17,
     script: [
-      atMillis(10, expireElectionTimer(1)),
-      atMillis(200, isolateServer(2)),
-      atMillis(300, clientRequest(1, putCommand('x', '1'))),
-      atMillis(980, HEAL_NETWORK),
+      scheduleAtMs(10, expireElectionTimer(1)),
+      scheduleAtMs(200, isolateServer(2)),
+      scheduleAtMs(300, clientRequest(1, putCommand('x', '1'))),
+      scheduleAtMs(980, HEAL_NETWORK),
     ],
     view: initialViewAt(975, 50, 2),
   },
@@ -71,16 +71,16 @@ export const preVoteExamples = defineLibraryVariants(
 )
 
 /** Example scenarios that isolate the leader, without and with CheckQuorum (Thesis §6.2). */
-export const checkQuorumExamples = defineLibraryVariants(
+export const checkQuorumExamples = defineExampleScenarioVariants(
   'Avoiding needless elections',
   {
     seed: 4,
     settings: { clientTimeout: millis(1200), preVote: true },
     script: [
-      atMillis(10, expireElectionTimer(1)),
-      atMillis(300, isolateServer(1)),
-      atMillis(700, clientRequest(1, putCommand('x', '1'))),
-      atMillis(2400, HEAL_NETWORK),
+      scheduleAtMs(10, expireElectionTimer(1)),
+      scheduleAtMs(300, isolateServer(1)),
+      scheduleAtMs(700, clientRequest(1, putCommand('x', '1'))),
+      scheduleAtMs(2400, HEAL_NETWORK),
     ],
     view: initialViewAt(690, 50, 1),
   },
@@ -123,16 +123,16 @@ export const checkQuorumExamples = defineLibraryVariants(
  * Example scenarios in which the leader can send but not receive. Clean recovery needs both PreVote and
  * CheckQuorum (Thesis §6.2, §9.6).
  */
-export const oneWayCutExamples = defineLibraryVariants(
+export const asymmetricPartitionExamples = defineExampleScenarioVariants(
   'Avoiding needless elections',
   {
     seed: 4,
     settings: LONG_CLIENT_TIMEOUTS,
     script: [
-      atMillis(10, expireElectionTimer(1)),
-      ...[2, 3, 4, 5].map((from) => atMillis(300, cutLink(from, 1))),
-      atMillis(700, clientRequest(2, putCommand('x', '1'))),
-      atMillis(1800, HEAL_NETWORK),
+      scheduleAtMs(10, expireElectionTimer(1)),
+      ...[2, 3, 4, 5].map((from) => scheduleAtMs(300, cutLink(from, 1))),
+      scheduleAtMs(700, clientRequest(2, putCommand('x', '1'))),
+      scheduleAtMs(1800, HEAL_NETWORK),
     ],
     view: initialViewAt(295, 50, 1),
   },

@@ -1,6 +1,6 @@
 import { describe, expect, it, test } from 'vitest'
 import { type Micros, micros } from '../../core/base/ids.ts'
-import type { CheckerNote } from '../../core/check/properties.ts'
+import type { NonFatalCheckerFinding } from '../../core/check/properties.ts'
 import { RunChecker } from '../../core/check/run-checker.ts'
 import { lastTerm } from '../../core/raft/model/log.ts'
 import { encodeScenarioLink } from '../../core/scenario/link.ts'
@@ -70,7 +70,7 @@ function playChecked(scenario: Scenario, until: number) {
   const ignore = () => {}
   const fact = (recorded: Fact) => facts.push(recorded)
   world.observer = { fact, event: ignore, sent: ignore, ended: ignore, redirected: ignore }
-  const notes: CheckerNote[] = []
+  const notes: NonFatalCheckerFinding[] = []
   let violation = checker.initialViolation
   while (violation === null && world.nextAt() <= until && world.events < 20_000 && world.advance()) {
     violation = checker.afterEvent(world)

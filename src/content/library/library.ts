@@ -8,7 +8,7 @@ import {
 } from './elections.ts'
 import type { LibraryEntry } from './entry.ts'
 import { lostDiskExamples, lostVoteExamples } from './faulty-disks.ts'
-import { checkQuorumExamples, oneWayCutExamples, preVoteExamples } from './leader-stability.ts'
+import { asymmetricPartitionExamples, checkQuorumExamples, preVoteExamples } from './leader-stability.ts'
 import {
   addServerExamples,
   disjointMajoritiesExamples,
@@ -57,7 +57,7 @@ export const SCENARIO_LIBRARY: readonly LibraryEntry[] = [
   lossyNetworkExample,
   ...preVoteExamples,
   ...checkQuorumExamples,
-  ...oneWayCutExamples,
+  ...asymmetricPartitionExamples,
   ...snapshotExamples,
   ...addServerExamples,
   removeLeaderExample,

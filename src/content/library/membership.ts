@@ -1,6 +1,5 @@
 import { millis } from '../../core/base/ids.ts'
 import {
-  atMillis,
   clientRequest,
   crashServer,
   expireElectionTimer,
@@ -13,9 +12,10 @@ import {
   partitionNetwork,
   putCommand,
   restartServer,
+  scheduleAtMs,
 } from '../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightMessage } from '../../core/scenario/tour-step.ts'
-import { defineLibraryEntry, defineLibraryVariants } from './entry.ts'
+import { defineExampleScenarioVariants, defineLibraryEntry } from './entry.ts'
 
 const CHAPTER = 'Membership changes'
 
@@ -23,7 +23,7 @@ const CHAPTER = 'Membership changes'
  * Example scenarios that add an empty server while another is down, without and with catch-up (Thesis
  * §4.2.1).
  */
-export const addServerExamples = defineLibraryVariants(
+export const addServerExamples = defineExampleScenarioVariants(
   CHAPTER,
   {
     seed: 3,
@@ -31,10 +31,10 @@ export const addServerExamples = defineLibraryVariants(
     initial: [1, 2, 3].map(() => initialDiskState(1, 1, '111111111111')),
     settings: { ...LONG_CLIENT_TIMEOUTS, noOp: true, maxEntries: 1 },
     script: [
-      atMillis(10, expireElectionTimer(1)),
-      atMillis(150, crashServer(3)),
-      atMillis(200, membershipChange([4], [])),
-      atMillis(260, clientRequest(1, putCommand('z', '1'))),
+      scheduleAtMs(10, expireElectionTimer(1)),
+      scheduleAtMs(150, crashServer(3)),
+      scheduleAtMs(200, membershipChange([4], [])),
+      scheduleAtMs(260, clientRequest(1, putCommand('z', '1'))),
     ],
     view: initialViewAt(195, 50, 4),
   },
@@ -77,10 +77,10 @@ export const removeLeaderExample = defineLibraryEntry(
     seed: 6,
     settings: { noOp: true },
     script: [
-      atMillis(10, expireElectionTimer(1)),
-      atMillis(60, clientRequest(1, putCommand('x', '0'))),
-      atMillis(200, membershipChange([], [1])),
-      atMillis(700, { kind: 'Command', server: null, command: putCommand('x', '1') }),
+      scheduleAtMs(10, expireElectionTimer(1)),
+      scheduleAtMs(60, clientRequest(1, putCommand('x', '0'))),
+      scheduleAtMs(200, membershipChange([], [1])),
+      scheduleAtMs(700, { kind: 'Command', server: null, command: putCommand('x', '1') }),
     ],
     view: initialViewAt(195, 50, 1),
   },
@@ -103,17 +103,17 @@ export const removeLeaderExample = defineLibraryEntry(
 )
 
 /** Example scenarios that replace two servers at once, which is refused without joint consensus (Raft §6). */
-export const jointConsensusExamples = defineLibraryVariants(
+export const jointConsensusExamples = defineExampleScenarioVariants(
   CHAPTER,
   {
     seed: 8,
     servers: 3,
     settings: { noOp: true, preVote: true },
     script: [
-      atMillis(10, expireElectionTimer(1)),
-      atMillis(60, clientRequest(1, putCommand('x', '0'))),
-      atMillis(200, membershipChange([4, 5], [2, 3])),
-      atMillis(600, { kind: 'Command', server: null, command: putCommand('x', '1') }),
+      scheduleAtMs(10, expireElectionTimer(1)),
+      scheduleAtMs(60, clientRequest(1, putCommand('x', '0'))),
+      scheduleAtMs(200, membershipChange([4, 5], [2, 3])),
+      scheduleAtMs(600, { kind: 'Command', server: null, command: putCommand('x', '1') }),
     ],
     view: initialViewAt(195, 50, 1),
   },
@@ -156,19 +156,19 @@ export const jointConsensusExamples = defineLibraryVariants(
  * Example scenarios of a partition during a membership change, without and with joint consensus (Raft Figure
  * 10).
  */
-export const disjointMajoritiesExamples = defineLibraryVariants(
+export const disjointMajoritiesExamples = defineExampleScenarioVariants(
   CHAPTER,
   {
     seed: 8,
     servers: 3,
     settings: { ...LONG_CLIENT_TIMEOUTS, noOp: true, preVote: true },
     script: [
-      atMillis(10, expireElectionTimer(1)),
-      atMillis(60, clientRequest(1, putCommand('x', '0'))),
-      atMillis(200, membershipChange([4, 5], [2, 3])),
-      atMillis(205, partitionNetwork([1, 4, 5], [2, 3])),
-      atMillis(700, clientRequest(2, putCommand('x', '1'))),
-      atMillis(1200, HEAL_NETWORK),
+      scheduleAtMs(10, expireElectionTimer(1)),
+      scheduleAtMs(60, clientRequest(1, putCommand('x', '0'))),
+      scheduleAtMs(200, membershipChange([4, 5], [2, 3])),
+      scheduleAtMs(205, partitionNetwork([1, 4, 5], [2, 3])),
+      scheduleAtMs(700, clientRequest(2, putCommand('x', '1'))),
+      scheduleAtMs(1200, HEAL_NETWORK),
     ],
     view: initialViewAt(200, 50, 1),
   },
@@ -213,27 +213,27 @@ export const disjointMajoritiesExamples = defineLibraryVariants(
  * Example scenarios of the single-server membership change bug that Diego Ongaro reported in July 2015, and
  * its fix (Thesis §4.1). Competing changes by different leaders can produce disjoint majorities.
  */
-export const singleServerChangeBugExamples = defineLibraryVariants(
+export const singleServerChangeBugExamples = defineExampleScenarioVariants(
   CHAPTER,
   {
     seed: 9,
     servers: 4,
     settings: { ...LONG_CLIENT_TIMEOUTS, electionTimeoutMin: millis(1500), electionTimeoutMax: millis(2500) },
     script: [
-      atMillis(10, expireElectionTimer(1)),
-      atMillis(60, clientRequest(1, putCommand('x', '1'))),
-      atMillis(200, membershipChange([5], [])), // S1 adds S5: only these two know
-      atMillis(201, partitionNetwork([1, 5], [2, 3, 4])),
-      atMillis(320, crashServer(1)),
-      atMillis(330, expireElectionTimer(2)), // S2 leads term 2 and removes S1: only S2 and S3 know, two of the three that remain
-      atMillis(375, partitionNetwork([1, 4, 5], [2, 3])),
-      atMillis(380, membershipChange([], [1])),
-      atMillis(385, forceClientTimeout(3)),
-      atMillis(480, restartServer(1)), // S1 leads term 3 with S4 and S5, three of its five
-      atMillis(485, expireElectionTimer(1)),
-      atMillis(520, expireElectionTimer(1)),
-      atMillis(700, HEAL_NETWORK),
-      atMillis(800, clientRequest(1, putCommand('y', '2'))),
+      scheduleAtMs(10, expireElectionTimer(1)),
+      scheduleAtMs(60, clientRequest(1, putCommand('x', '1'))),
+      scheduleAtMs(200, membershipChange([5], [])), // S1 adds S5: only these two know
+      scheduleAtMs(201, partitionNetwork([1, 5], [2, 3, 4])),
+      scheduleAtMs(320, crashServer(1)),
+      scheduleAtMs(330, expireElectionTimer(2)), // S2 leads term 2 and removes S1: only S2 and S3 know, two of the three that remain
+      scheduleAtMs(375, partitionNetwork([1, 4, 5], [2, 3])),
+      scheduleAtMs(380, membershipChange([], [1])),
+      scheduleAtMs(385, forceClientTimeout(3)),
+      scheduleAtMs(480, restartServer(1)), // S1 leads term 3 with S4 and S5, three of its five
+      scheduleAtMs(485, expireElectionTimer(1)),
+      scheduleAtMs(520, expireElectionTimer(1)),
+      scheduleAtMs(700, HEAL_NETWORK),
+      scheduleAtMs(800, clientRequest(1, putCommand('y', '2'))),
     ],
     view: initialViewAt(195, 50, 1),
   },
@@ -282,16 +282,16 @@ export const singleServerChangeBugExamples = defineLibraryVariants(
  * Example scenarios in which a removed server deposes leaders, unless CheckQuorum or PreVote is on (Thesis
  * §4.2.3).
  */
-export const removedServerExamples = defineLibraryVariants(
+export const removedServerExamples = defineExampleScenarioVariants(
   CHAPTER,
   {
     seed: 10,
     settings: { noOp: true },
     script: [
-      atMillis(10, expireElectionTimer(1)),
-      atMillis(60, clientRequest(1, putCommand('x', '0'))),
-      atMillis(200, membershipChange([], [5])),
-      atMillis(2500, crashServer(5)),
+      scheduleAtMs(10, expireElectionTimer(1)),
+      scheduleAtMs(60, clientRequest(1, putCommand('x', '0'))),
+      scheduleAtMs(200, membershipChange([], [5])),
+      scheduleAtMs(2500, crashServer(5)),
     ],
     view: initialViewAt(395, 50, 5),
   },

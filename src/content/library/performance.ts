@@ -1,29 +1,29 @@
 import { millis } from '../../core/base/ids.ts'
 import {
-  atMillis,
   clientRequest,
   crashServer,
   expireElectionTimer,
   initialViewAt,
   putCommand,
   restartServer,
+  scheduleAtMs,
   setDiskLatency,
 } from '../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightMessage } from '../../core/scenario/tour-step.ts'
-import { defineLibraryEntry, defineLibraryVariants } from './entry.ts'
+import { defineExampleScenarioVariants, defineLibraryEntry } from './entry.ts'
 
 const CHAPTER = 'Performance'
 /** Returns a script that sends six client commands to S1, 2 ms apart, after time `start` (ms). */
 const burst = (start: number) =>
-  [1, 2, 3, 4, 5, 6].map((i) => atMillis(start + 2 * i, clientRequest(1, putCommand('x', String(i)))))
+  [1, 2, 3, 4, 5, 6].map((i) => scheduleAtMs(start + 2 * i, clientRequest(1, putCommand('x', String(i)))))
 
 /** Example scenarios that send a burst of commands, without and with batching (Thesis §10.2.2). */
-export const batchingExamples = defineLibraryVariants(
+export const batchingExamples = defineExampleScenarioVariants(
   CHAPTER,
   {
     seed: 14,
     settings: { heartbeatInterval: millis(100) },
-    script: [atMillis(10, expireElectionTimer(1)), ...burst(170)],
+    script: [scheduleAtMs(10, expireElectionTimer(1)), ...burst(170)],
     view: initialViewAt(178, 50, 1),
   },
   {
@@ -53,13 +53,13 @@ export const batchingExamples = defineLibraryVariants(
 )
 
 /** Example scenarios that send a burst of commands, without and with pipelining (Thesis §10.2.2). */
-export const pipeliningExamples = defineLibraryVariants(
+export const pipeliningExamples = defineExampleScenarioVariants(
   CHAPTER,
   {
     seed: 15,
     servers: 3,
     settings: { maxEntries: 1 },
-    script: [atMillis(10, expireElectionTimer(1)), ...burst(198)],
+    script: [scheduleAtMs(10, expireElectionTimer(1)), ...burst(198)],
     view: initialViewAt(205, 50, 1),
   },
   {
@@ -96,13 +96,16 @@ export const pipeliningExamples = defineLibraryVariants(
 /**
  * Example scenarios in which the leader writes to disk either before or while replicating (Thesis §10.2.1).
  */
-export const parallelWriteExamples = defineLibraryVariants(
+export const parallelWriteExamples = defineExampleScenarioVariants(
   CHAPTER,
   {
     seed: 16,
     servers: 3,
     settings: { diskLatency: millis(30) },
-    script: [atMillis(10, expireElectionTimer(1)), atMillis(300, clientRequest(1, putCommand('x', '1')))],
+    script: [
+      scheduleAtMs(10, expireElectionTimer(1)),
+      scheduleAtMs(300, clientRequest(1, putCommand('x', '1'))),
+    ],
     view: initialViewAt(305, 50, 1),
   },
   {
@@ -154,11 +157,11 @@ export const crashBeforeWriteExample = defineLibraryEntry(
     seed: 17,
     settings: { parallelWrite: true, diskLatency: millis(10) },
     script: [
-      atMillis(10, expireElectionTimer(1)),
-      atMillis(100, setDiskLatency(1, 400)),
-      atMillis(200, clientRequest(1, putCommand('x', '1'))),
-      atMillis(300, crashServer(1)),
-      atMillis(800, restartServer(1)),
+      scheduleAtMs(10, expireElectionTimer(1)),
+      scheduleAtMs(100, setDiskLatency(1, 400)),
+      scheduleAtMs(200, clientRequest(1, putCommand('x', '1'))),
+      scheduleAtMs(300, crashServer(1)),
+      scheduleAtMs(800, restartServer(1)),
     ],
     view: initialViewAt(205, 50, 1),
   },

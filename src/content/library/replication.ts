@@ -1,5 +1,4 @@
 import {
-  atMillis,
   buildScenario,
   clientRequest,
   crashServer,
@@ -12,23 +11,24 @@ import {
   partitionNetwork,
   putCommand,
   restartServer,
+  scheduleAtMs,
 } from '../../core/scenario/script-builders.ts'
 import { highlightEntry } from '../../core/scenario/tour-step.ts'
 import type { ScriptItem } from '../../core/simulation/script.ts'
-import { defineLibraryVariants, toLibraryEntry } from './entry.ts'
+import { defineExampleScenarioVariants, toLibraryEntry } from './entry.ts'
 
 const minorityLeaderScenario = buildScenario({
   name: 'A leader in the minority',
   seed: 3,
   settings: LONG_CLIENT_TIMEOUTS,
   script: [
-    atMillis(10, expireElectionTimer(1)),
-    atMillis(60, clientRequest(1, putCommand('x', '1'))),
-    atMillis(200, partitionNetwork([1, 2], [3, 4, 5])),
-    atMillis(220, clientRequest(1, putCommand('x', '2'))),
-    atMillis(260, clientRequest(1, putCommand('y', '2'))),
-    atMillis(520, clientRequest(3, putCommand('x', '3'))),
-    atMillis(700, HEAL_NETWORK),
+    scheduleAtMs(10, expireElectionTimer(1)),
+    scheduleAtMs(60, clientRequest(1, putCommand('x', '1'))),
+    scheduleAtMs(200, partitionNetwork([1, 2], [3, 4, 5])),
+    scheduleAtMs(220, clientRequest(1, putCommand('x', '2'))),
+    scheduleAtMs(260, clientRequest(1, putCommand('y', '2'))),
+    scheduleAtMs(520, clientRequest(3, putCommand('x', '3'))),
+    scheduleAtMs(700, HEAL_NETWORK),
   ],
   view: initialViewAt(690, 50),
 })
@@ -67,7 +67,10 @@ export const figure7Scenario = buildScenario({
     initialDiskState(4, 6, '1114444'), // (e) led term 4 and has both extra and missing entries
     initialDiskState(3, 7, '11122233333'), // (f) led terms 2 and 3 and heard nothing since
   ],
-  script: [atMillis(10, expireElectionTimer(1)), atMillis(130, clientRequest(1, putCommand('x', '8')))],
+  script: [
+    scheduleAtMs(10, expireElectionTimer(1)),
+    scheduleAtMs(130, clientRequest(1, putCommand('x', '8'))),
+  ],
   view: initialViewAt(30, 50),
 })
 
@@ -104,20 +107,20 @@ export const logRepairExample = toLibraryEntry('Log replication', figure7Scenari
  * S4 have already voted in term 3.
  */
 export const figure8ScriptPrefix: readonly ScriptItem[] = [
-  atMillis(10, expireElectionTimer(1)), // (a) S1 leads term 2 and replicates index 2 to S2 only
-  atMillis(70, partitionNetwork([1, 2], [3, 4, 5])),
-  atMillis(75, clientRequest(1, putCommand('y', '2'))),
-  atMillis(115, crashServer(1)), // (b) S5 leads term 3 with the votes of S3 and S4, and takes another entry at index 2
-  atMillis(120, HEAL_NETWORK),
-  atMillis(125, expireElectionTimer(5)),
-  atMillis(164, isolateServer(5)),
-  atMillis(170, clientRequest(5, putCommand('y', '3'))),
-  atMillis(200, crashServer(5)), // (c) S1 is back, leads term 4, and replicates its old entry to S3: it is on a majority
-  atMillis(205, HEAL_NETWORK),
-  atMillis(210, restartServer(1)),
-  atMillis(215, expireElectionTimer(1)),
-  atMillis(260, expireElectionTimer(1)),
-  atMillis(292, partitionNetwork([1, 2, 3], [4, 5])),
+  scheduleAtMs(10, expireElectionTimer(1)), // (a) S1 leads term 2 and replicates index 2 to S2 only
+  scheduleAtMs(70, partitionNetwork([1, 2], [3, 4, 5])),
+  scheduleAtMs(75, clientRequest(1, putCommand('y', '2'))),
+  scheduleAtMs(115, crashServer(1)), // (b) S5 leads term 3 with the votes of S3 and S4, and takes another entry at index 2
+  scheduleAtMs(120, HEAL_NETWORK),
+  scheduleAtMs(125, expireElectionTimer(5)),
+  scheduleAtMs(164, isolateServer(5)),
+  scheduleAtMs(170, clientRequest(5, putCommand('y', '3'))),
+  scheduleAtMs(200, crashServer(5)), // (c) S1 is back, leads term 4, and replicates its old entry to S3: it is on a majority
+  scheduleAtMs(205, HEAL_NETWORK),
+  scheduleAtMs(210, restartServer(1)),
+  scheduleAtMs(215, expireElectionTimer(1)),
+  scheduleAtMs(260, expireElectionTimer(1)),
+  scheduleAtMs(292, partitionNetwork([1, 2, 3], [4, 5])),
 ]
 
 /** The seed, initial logs and settings shared by all Figure 8 scenarios. */
@@ -133,9 +136,9 @@ const figure8eScenario = buildScenario({
   name: 'Figure 8: on a majority, but not committed',
   script: [
     ...figure8ScriptPrefix,
-    atMillis(370, clientRequest(1, putCommand('z', '4'))),
-    atMillis(425, HEAL_NETWORK),
-    atMillis(430, restartServer(5)),
+    scheduleAtMs(370, clientRequest(1, putCommand('z', '4'))),
+    scheduleAtMs(425, HEAL_NETWORK),
+    scheduleAtMs(430, restartServer(5)),
   ],
   view: initialViewAt(330, 50),
 })
@@ -146,15 +149,15 @@ export const figure8dScenario = buildScenario({
   name: 'Figure 8: on a majority, but still erased',
   script: [
     ...figure8ScriptPrefix,
-    atMillis(352, isolateServer(1)),
-    atMillis(353, clientRequest(1, putCommand('z', '4'))),
-    atMillis(380, crashServer(1)), // (d) S5 leads again and overwrites the entry of term 2 on the others
-    atMillis(382, HEAL_NETWORK),
-    atMillis(385, restartServer(5)),
-    atMillis(387, expireElectionTimer(5)),
-    atMillis(425, expireElectionTimer(5)),
-    atMillis(490, restartServer(1)),
-    atMillis(560, clientRequest(5, putCommand('z', '5'))),
+    scheduleAtMs(352, isolateServer(1)),
+    scheduleAtMs(353, clientRequest(1, putCommand('z', '4'))),
+    scheduleAtMs(380, crashServer(1)), // (d) S5 leads again and overwrites the entry of term 2 on the others
+    scheduleAtMs(382, HEAL_NETWORK),
+    scheduleAtMs(385, restartServer(5)),
+    scheduleAtMs(387, expireElectionTimer(5)),
+    scheduleAtMs(425, expireElectionTimer(5)),
+    scheduleAtMs(490, restartServer(1)),
+    scheduleAtMs(560, clientRequest(5, putCommand('z', '5'))),
   ],
   view: initialViewAt(475, 50),
 })
@@ -213,17 +216,17 @@ export const figure8OverwrittenExample = toLibraryEntry('Log replication', figur
  * Example scenarios in which a new leader inherits an old-term entry, without and with a no-op to commit it
  * (Raft §8).
  */
-export const noOpEntryExamples = defineLibraryVariants(
+export const noOpEntryExamples = defineExampleScenarioVariants(
   'Log replication',
   {
     seed: 2,
     settings: LONG_CLIENT_TIMEOUTS,
     script: [
-      atMillis(10, expireElectionTimer(1)),
-      atMillis(80, clientRequest(1, putCommand('x', '1'))),
-      atMillis(130, crashServer(1)),
-      atMillis(280, expireElectionTimer(2)),
-      atMillis(1100, clientRequest(2, putCommand('y', '2'))),
+      scheduleAtMs(10, expireElectionTimer(1)),
+      scheduleAtMs(80, clientRequest(1, putCommand('x', '1'))),
+      scheduleAtMs(130, crashServer(1)),
+      scheduleAtMs(280, expireElectionTimer(2)),
+      scheduleAtMs(1100, clientRequest(2, putCommand('y', '2'))),
     ],
     view: initialViewAt(300, 50, 2),
   },

@@ -1,28 +1,28 @@
 import {
-  atMillis,
   crashServer,
   expireElectionTimer,
   initialViewAt,
   restartServer,
+  scheduleAtMs,
   settingsIntervention,
 } from '../../core/scenario/script-builders.ts'
 import { highlightEntry } from '../../core/scenario/tour-step.ts'
-import { defineLibraryVariants } from './entry.ts'
+import { defineExampleScenarioVariants } from './entry.ts'
 
 /**
  * Example scenarios in which a follower catches up from the log, a snapshot or a chunked snapshot (Raft §7).
  */
-export const snapshotExamples = defineLibraryVariants(
+export const snapshotExamples = defineExampleScenarioVariants(
   'Log compaction',
   {
     seed: 5,
     servers: 3,
     settings: { maxEntries: 4, clientRate: 15 },
     script: [
-      atMillis(10, expireElectionTimer(1)),
-      atMillis(150, crashServer(3)),
-      atMillis(1000, settingsIntervention({ clientRate: 0 })),
-      atMillis(1100, restartServer(3)),
+      scheduleAtMs(10, expireElectionTimer(1)),
+      scheduleAtMs(150, crashServer(3)),
+      scheduleAtMs(1000, settingsIntervention({ clientRate: 0 })),
+      scheduleAtMs(1100, restartServer(3)),
     ],
     view: initialViewAt(1095, 50, 3),
   },

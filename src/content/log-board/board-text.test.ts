@@ -1,6 +1,11 @@
 import { expect, test } from 'vitest'
 import { boardFromLogs } from '../../analysis/log-board/testing/boards.ts'
-import { decodeBoardFromUrl, encodeBoardForUrl, formatBoard, parseBoard } from './board-text.ts'
+import {
+  decodeClusterLogsFromUrl,
+  encodeClusterLogsForUrl,
+  formatClusterLogs,
+  parseClusterLogs,
+} from './board-text.ts'
 
 test.each([
   '1 1 2\n1 1\n-',
@@ -10,12 +15,12 @@ test.each([
   '(1) (1) (2); 1 1; -',
   '1 | 1 | 2\r\n1 | 1\r\n-\r\n',
 ])('%j', (text) => {
-  expect(parseBoard(text)).toEqual({ ok: true, board: boardFromLogs(['112', '11', '']) })
+  expect(parseClusterLogs(text)).toEqual({ ok: true, board: boardFromLogs(['112', '11', '']) })
 })
 
 test('parses current terms, votes and crashed servers', () => {
   const text = 'S1: 1 1 term 3 vote S2\nS2: 1 term 3 vote none down\nS3: - down'
-  const parsed = parseBoard(text)
+  const parsed = parseClusterLogs(text)
   expect(parsed).toEqual({
     ok: true,
     board: [
@@ -24,7 +29,7 @@ test('parses current terms, votes and crashed servers', () => {
       { log: [], currentTerm: null, votedFor: null, up: false },
     ],
   })
-  expect(parsed.ok && formatBoard(parsed.board)).toBe(text)
+  expect(parsed.ok && formatClusterLogs(parsed.board)).toBe(text)
 })
 
 test.each([
@@ -40,11 +45,11 @@ test.each([
   ['- term 0 vote S1', 'S1: there are no votes in term 0.'],
   ['1 term 1 vote S4', 'S1: after “vote”, name a server, such as S2, or “none”.'],
 ])('rejects %j', (text, sentence) => {
-  expect(parseBoard(text)).toEqual({ ok: false, sentence })
+  expect(parseClusterLogs(text)).toEqual({ ok: false, sentence })
 })
 
 test('oversized text is rejected by its length, before it is parsed', () => {
-  expect(parseBoard('1 '.repeat(200_000))).toEqual({
+  expect(parseClusterLogs('1 '.repeat(200_000))).toEqual({
     ok: false,
     sentence: expect.stringMatching(/^This text is too long/),
   })
@@ -55,10 +60,10 @@ test.for([
   ['0.0.0', 'S1: -\nS2: -\nS3: -'],
   ['-9-10-11.9.0t12v0.0t12v2d', 'S1: 9 10 11\nS2: 9\nS3: - term 12 vote none\nS4: - term 12 vote S2 down'],
 ] as const)('%s round-trips', ([encoded, text]) => {
-  const read = decodeBoardFromUrl(encoded)
-  expect(read.ok && formatBoard(read.board)).toBe(text)
-  const typed = parseBoard(text)
-  expect(typed.ok && encodeBoardForUrl(typed.board)).toBe(encoded)
+  const read = decodeClusterLogsFromUrl(encoded)
+  expect(read.ok && formatClusterLogs(read.board)).toBe(text)
+  const typed = parseClusterLogs(text)
+  expect(typed.ok && encodeClusterLogsForUrl(typed.board)).toBe(encoded)
 })
 
 test.for([
@@ -66,11 +71,11 @@ test.for([
   ['', 'The address of these logs is not complete.'],
   ['1.1.1.1.1.1.1.1.1.1', 'There are 10 logs, but a cluster has at most 9 servers.'],
 ] as const)('%s: %s', ([encoded, sentence]) => {
-  expect(decodeBoardFromUrl(encoded)).toEqual({ ok: false, sentence })
+  expect(decodeClusterLogsFromUrl(encoded)).toEqual({ ok: false, sentence })
 })
 
 test('oversized input is rejected by its length, before it is parsed', () => {
-  expect(decodeBoardFromUrl('1'.repeat(200_000))).toEqual({
+  expect(decodeClusterLogsFromUrl('1'.repeat(200_000))).toEqual({
     ok: false,
     sentence: 'The address of these logs is too long.',
   })

@@ -2,16 +2,16 @@ import type { LogBoardServer, LogBoardState } from '../../analysis/log-board/boa
 import { MAX_SERVERS, type ServerId, serverId, type Term, term } from '../../core/base/ids.ts'
 
 /** The maximum number of entries in each server's log in the log editor. */
-export const MAX_BOARD_LOG_ENTRIES = 30
+export const MAX_LOG_BOARD_ENTRIES = 30
 /** The highest Raft term that the user can enter in the log editor. */
-export const MAX_BOARD_TERM = 99
+export const MAX_LOG_BOARD_TERM = 99
 /**
  * The maximum length of typed or URL-encoded logs, in characters. The largest valid input needs about 1,000.
  */
 const MAX_BOARD_TEXT_LENGTH = 10_000
 
 /** The result of parsing user-entered server logs: the logs, or a user-facing error message in `sentence`. */
-export type BoardParseResult =
+export type ClusterLogsParseResult =
   { readonly ok: true; readonly board: LogBoardState } | { readonly ok: false; readonly sentence: string }
 
 /**
@@ -19,10 +19,10 @@ export type BoardParseResult =
  * entries may be followed by `term 4`, `vote S2`, `vote none` and `down`. Returns a user-facing error message
  * for invalid input.
  */
-export function parseBoard(text: string): BoardParseResult {
+export function parseClusterLogs(text: string): ClusterLogsParseResult {
   if (text.length > MAX_BOARD_TEXT_LENGTH)
     return failure(
-      `This text is too long. The board holds at most ${MAX_SERVERS} logs of ${MAX_BOARD_LOG_ENTRIES} entries each.`,
+      `This text is too long. The board holds at most ${MAX_SERVERS} logs of ${MAX_LOG_BOARD_ENTRIES} entries each.`,
     )
   const lines = text.split(/[\r\n;]+/).filter((line) => line.trim() !== '')
   if (lines.length === 0) return failure('Type the logs, one line for each server, such as 1 1 2.')
@@ -42,7 +42,7 @@ export function parseBoard(text: string): BoardParseResult {
   return { ok: true, board: servers.filter((server) => server !== undefined) }
 }
 
-const failure = (sentence: string): BoardParseResult => ({ ok: false, sentence })
+const failure = (sentence: string): ClusterLogsParseResult => ({ ok: false, sentence })
 
 /**
  * Parses one server's log, term, vote and status, such as `1 1 2 term 4 down`. Returns an error message if
@@ -75,8 +75,8 @@ function parseServer(text: string, servers: number): LogBoardServer | string {
       log.push(found)
     }
   }
-  if (log.length > MAX_BOARD_LOG_ENTRIES)
-    return `the log has ${log.length} entries. At most ${MAX_BOARD_LOG_ENTRIES} fit.`
+  if (log.length > MAX_LOG_BOARD_ENTRIES)
+    return `the log has ${log.length} entries. At most ${MAX_LOG_BOARD_ENTRIES} fit.`
   if (votedFor !== null && currentTerm === null)
     return 'a vote belongs to a term. Add the term too, such as “term 4”.'
   if (currentTerm !== 0 || votedFor === null) return { log, currentTerm, votedFor, up }
@@ -86,7 +86,7 @@ function parseServer(text: string, servers: number): LogBoardServer | string {
 function parseTerm(token: string, min: number): Term | string {
   if (!/^\d+$/.test(token)) return `“${token}” is not a term. Terms are numbers, such as 1 1 2.`
   if (Number(token) < min) return 'terms of entries begin at 1.'
-  if (Number(token) <= MAX_BOARD_TERM) return term(Number(token))
+  if (Number(token) <= MAX_LOG_BOARD_TERM) return term(Number(token))
   return `term ${token} is too high. Put spaces between the terms: ${[...token].slice(0, 6).join(' ')}.`
 }
 
@@ -97,7 +97,7 @@ function parseVote(token: string, servers: number): ServerId | 'nobody' | null {
 }
 
 /** Formats the log editor's server logs as editable text, one line per server: `S1: 1 1 2 term 4`. */
-export function formatBoard(board: LogBoardState): string {
+export function formatClusterLogs(board: LogBoardState): string {
   return board
     .map(({ log, currentTerm, votedFor, up }, s) => {
       const vote = votedFor === 'nobody' ? 'none' : `S${votedFor}`
@@ -117,7 +117,7 @@ export function formatBoard(board: LogBoardState): string {
  * down. A log may be followed by the server's term and vote (`113t4v2`; `v0` means no vote). If any term
  * exceeds 9, every term in that log is prefixed with a dash (`-9-10-11`).
  */
-export function encodeBoardForUrl(board: LogBoardState): string {
+export function encodeClusterLogsForUrl(board: LogBoardState): string {
   return board
     .map(({ log, currentTerm, votedFor, up }) => {
       const terms = log.some((term) => term > 9) ? log.map((term) => `-${term}`).join('') : log.join('')
@@ -135,7 +135,7 @@ export function encodeBoardForUrl(board: LogBoardState): string {
  * Parses server logs from their URL form, such as `1124.112.0`. Returns a user-facing error message if
  * invalid.
  */
-export function decodeBoardFromUrl(encoded: string): BoardParseResult {
+export function decodeClusterLogsFromUrl(encoded: string): ClusterLogsParseResult {
   if (encoded.length > MAX_BOARD_TEXT_LENGTH)
     return { ok: false, sentence: 'The address of these logs is too long.' }
   const lines = encoded.split('.').map((part) => {
@@ -149,5 +149,5 @@ export function decodeBoardFromUrl(encoded: string): BoardParseResult {
     ].join(' ')
   })
   if (lines.includes(null)) return { ok: false, sentence: 'The address of these logs is not complete.' }
-  return parseBoard(lines.join('\n'))
+  return parseClusterLogs(lines.join('\n'))
 }

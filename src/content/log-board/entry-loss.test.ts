@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { analyzeLogBoard, computeCommitStatuses } from '../../analysis/log-board/analyze.ts'
 import type { LogBoardState } from '../../analysis/log-board/board.ts'
 import { findEntryLossPlan } from '../../analysis/log-board/entry-loss.ts'
-import { findBoardHistory } from '../../analysis/log-board/history.ts'
+import { findHistoryProducingLogs } from '../../analysis/log-board/history.ts'
 import {
   boardFromLogs,
   boardFromWorld,
@@ -13,7 +13,7 @@ import { serverId } from '../../core/base/ids.ts'
 import { validateScenario } from '../../core/scenario/validate.ts'
 import { World } from '../../core/simulation/world.ts'
 import { describeEntrySafety } from '../narration/log-board.ts'
-import { buildBoardStartScenario, buildEntryLossScenario } from './scenarios.ts'
+import { buildEntryLossScenario, buildScenarioStartingFromLogs } from './scenarios.ts'
 
 const entry = (server: number, index: number) => ({ server: serverId(server), index })
 const down = (board: LogBoardState, ...ids: number[]): LogBoardState =>
@@ -30,7 +30,7 @@ test('Figure 8 (c): the entry on a majority can be lost, and the engine shows it
   )
   const run = buildEntryLossScenario(
     figure8c,
-    buildBoardStartScenario(figure8c, analysis.replay),
+    buildScenarioStartingFromLogs(figure8c, analysis.replay),
     loss,
     entry(1, 3),
   )
@@ -63,7 +63,7 @@ test('an entry that can be lost was never committed', () => {
   let lost = 0
   for (const logs of logCombinations([all, all, all])) {
     const board = boardFromLogs(logs)
-    if (findBoardHistory(board) === null) continue
+    if (findHistoryProducingLogs(board) === null) continue
     for (const [s, statuses] of computeCommitStatuses(board).entries())
       for (const [i, status] of statuses.entries()) {
         if (findEntryLossPlan(board, entry(s + 1, i + 1)) === null) continue

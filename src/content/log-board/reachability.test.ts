@@ -3,7 +3,7 @@ import { forecastElections } from '../../analysis/ask/elections.ts'
 import {
   analyzeLogBoard,
   type LogBoardAnalysis,
-  type ReachableBoardAnalysis,
+  type ReachableLogsAnalysis,
 } from '../../analysis/log-board/analyze.ts'
 import type { LogBoardState } from '../../analysis/log-board/board.ts'
 import { boardFromLogs, enumerateLogs, logCombinations } from '../../analysis/log-board/testing/boards.ts'
@@ -12,28 +12,28 @@ import { validateScenario } from '../../core/scenario/validate.ts'
 import { advanceWorldTo } from '../../core/simulation/position.ts'
 import { World } from '../../core/simulation/world.ts'
 import {
-  describeBoardCandidate,
+  describeElectionResultFromLogs,
+  describeHowLogsWereReached,
   describeLeaderHistory,
-  describeRunToLogs,
   explainUnreachableLogs,
 } from '../narration/log-board.ts'
-import { parseBoard } from './board-text.ts'
-import { buildBoardHistoryScenario, buildBoardStartScenario } from './scenarios.ts'
+import { parseClusterLogs } from './board-text.ts'
+import { buildScenarioProducingLogs, buildScenarioStartingFromLogs } from './scenarios.ts'
 
 function analyzeText(text: string): LogBoardAnalysis {
-  const parsed = parseBoard(text)
+  const parsed = parseClusterLogs(text)
   if (!parsed.ok) throw new Error(parsed.sentence)
   return analyzeLogBoard(parsed.board)
 }
 
-function possible(analysis: LogBoardAnalysis): ReachableBoardAnalysis {
+function possible(analysis: LogBoardAnalysis): ReachableLogsAnalysis {
   if (analysis.kind !== 'possible') throw new Error(`the logs are ${analysis.kind}`)
   return analysis
 }
 
 test('Figure 8 (c): an entry is on a majority, but it is not committed', async () => {
   const analysis = possible(analyzeText('1 1 2 4\n1 1 2\n1 1 2\n1 1\n1 1 3 down'))
-  expect(analysis.candidates.map((item) => describeBoardCandidate(item, 5))).toEqual([
+  expect(analysis.candidates.map((item) => describeElectionResultFromLogs(item, 5))).toEqual([
     'wins with S2, S3 and S4',
     'wins with S3 and S4',
     'wins with S2 and S4',
@@ -48,18 +48,20 @@ test('Figure 8 (c): an entry is on a majority, but it is not committed', async (
     'maybe maybe no',
   ])
   expect(describeLeaderHistory(analysis.history)).toBe('S2 led term 1. S1 led terms 2 and 4. S5 led term 3.')
-  expect(describeRunToLogs(analysis)).toContain('The run takes 9 steps: 4 elections and 5 new entries.')
-  expect(buildBoardHistoryScenario(analysis.replay).script.length).toBeLessThanOrEqual(15)
-  expect(buildBoardHistoryScenario(analysis.replay).stops.map(({ text }) => text)).toEqual([
+  expect(describeHowLogsWereReached(analysis)).toContain(
+    'The run takes 9 steps: 4 elections and 5 new entries.',
+  )
+  expect(buildScenarioProducingLogs(analysis.replay).script.length).toBeLessThanOrEqual(15)
+  expect(buildScenarioProducingLogs(analysis.replay).stops.map(({ text }) => text)).toEqual([
     '**S2 leads term 1.** It adds entries 1–2. S1, S3, S4 and S5 copy its log.',
     '**S1 leads term 2.** It adds entry 3. S2 copies its log.',
     '**S5 leads term 3.** It adds entry 3.',
     '**S1 leads term 4.** It adds entry 4. S3 copies its log up to entry 3.',
   ])
   const link = await decodeScenarioLink(
-    await encodeScenarioLink(buildBoardHistoryScenario(analysis.replay), null),
+    await encodeScenarioLink(buildScenarioProducingLogs(analysis.replay), null),
   )
-  expect(link.ok && link.scenario).toEqual(buildBoardHistoryScenario(analysis.replay))
+  expect(link.ok && link.scenario).toEqual(buildScenarioProducingLogs(analysis.replay))
 })
 
 test.each([
@@ -118,8 +120,8 @@ test('scenarios built from a board are valid, and the simulator agrees on who ca
     const analysis = analyzeLogBoard(board)
     if (analysis.kind !== 'possible') continue
     const { replay, candidates } = analysis
-    const start = buildBoardStartScenario(board, replay)
-    const run = buildBoardHistoryScenario(replay)
+    const start = buildScenarioStartingFromLogs(board, replay)
+    const run = buildScenarioProducingLogs(replay)
     expect(validateScenario(start)).toEqual({ ok: true, scenario: start })
     expect(validateScenario(run)).toEqual({ ok: true, scenario: run })
     const world = new World(start)

@@ -1,6 +1,6 @@
 import type { LogBoardCell, LogBoardState } from '../../analysis/log-board/board.ts'
 import { type EntryLossPlan, simulateEntryLoss } from '../../analysis/log-board/entry-loss.ts'
-import type { BoardReplay } from '../../analysis/log-board/replay.ts'
+import type { TermHistoryReplay } from '../../analysis/log-board/replay.ts'
 import { micros, serverId } from '../../core/base/ids.ts'
 import {
   DEFAULT_SCENARIO,
@@ -15,7 +15,7 @@ import { describeLeaderTerm } from '../narration/log-board.ts'
  * Builds a scenario that shows how an empty cluster reaches the user-entered logs. It opens at the final
  * state and has one tour step per elected leader.
  */
-export function buildBoardHistoryScenario({ setup, end, termEnds }: BoardReplay): Scenario {
+export function buildScenarioProducingLogs({ setup, end, termEnds }: TermHistoryReplay): Scenario {
   const view = { at: end, skip: null, selection: null, slowdown: slowdownForDuration(end) }
   const stops = termEnds.map(
     ({ at, leaderTerm }): TourStep => ({
@@ -38,7 +38,7 @@ export function buildBoardHistoryScenario({ setup, end, termEnds }: BoardReplay)
  * Builds a scenario that starts from the user-entered logs in `board`. Servers marked as down crash at time
  * 0.
  */
-export function buildBoardStartScenario(board: LogBoardState, { disks }: BoardReplay): Scenario {
+export function buildScenarioStartingFromLogs(board: LogBoardState, { disks }: TermHistoryReplay): Scenario {
   const script = board.flatMap(({ up }, s) =>
     up ? [] : [{ at: micros(0), skip: 0, act: { kind: 'Crash', server: serverId(s + 1) } as const }],
   )

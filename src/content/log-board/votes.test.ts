@@ -2,10 +2,10 @@ import { expect, test } from 'vitest'
 import { analyzeLogBoard } from '../../analysis/log-board/analyze.ts'
 import { compareWithMessageModel } from '../../analysis/log-board/testing/message-model.ts'
 import { compareWithRandomWalks, randomReachableBoard } from '../../analysis/log-board/testing/random-walk.ts'
-import { decodeBoardFromUrl, encodeBoardForUrl } from './board-text.ts'
+import { decodeClusterLogsFromUrl, encodeClusterLogsForUrl } from './board-text.ts'
 
 const reachabilityOf = (encoded: string) => {
-  const read = decodeBoardFromUrl(encoded)
+  const read = decodeClusterLogsFromUrl(encoded)
   if (!read.ok) throw new Error(read.sentence)
   return analyzeLogBoard(read.board).kind
 }
@@ -26,7 +26,7 @@ test.for([
 )
 
 test('an entry on a majority may be uncommitted if it was replicated in a later term', () => {
-  const read = decodeBoardFromUrl('0t1v2.12t3v3.12t3v3')
+  const read = decodeClusterLogsFromUrl('0t1v2.12t3v3.12t3v3')
   const analysis = analyzeLogBoard(read.ok ? read.board : [])
   expect(analysis.kind === 'possible' && analysis.commitStatuses[1]).toEqual(['yes', 'maybe'])
 })
@@ -38,7 +38,7 @@ test.for([
   [23, '0t3v2.0t4v0.0t4v3.0t3v2.0t4v5', 'S2 heard of term 4 in reply to its own request'],
   [279, '0t2v1.0t1v5.0t1v5.0t2v1.0t2v0', 'S5 was a candidate in term 1, and the reply came from term 2'],
 ] as const)('seed %i, %s, can occur: %s', ([seed, encoded]) => {
-  expect(encodeBoardForUrl(randomReachableBoard(seed))).toBe(encoded)
+  expect(encodeClusterLogsForUrl(randomReachableBoard(seed))).toBe(encoded)
   expect(reachabilityOf(encoded)).toBe('possible')
 })
 
@@ -67,7 +67,7 @@ test.for([
 })
 
 test('an impossible vote highlights the voter and the leader that needed its vote', () => {
-  const read = decodeBoardFromUrl('2.0t2v2.0t2v3')
+  const read = decodeClusterLogsFromUrl('2.0t2v2.0t2v3')
   const analysis = analyzeLogBoard(read.ok ? read.board : [])
   expect(analysis.kind === 'impossible' && analysis.why.cells).toEqual([
     { server: 3, index: 0 },

@@ -1,12 +1,12 @@
 import type {
   CommitStatus,
   LogBoardAnalysis,
-  ReachableBoardAnalysis,
+  ReachableLogsAnalysis,
 } from '../../analysis/log-board/analyze.ts'
-import type { BoardElectionResult } from '../../analysis/log-board/board.ts'
+import type { LogBasedElectionResult } from '../../analysis/log-board/board.ts'
 import type { EntryLossPlan } from '../../analysis/log-board/entry-loss.ts'
-import type { BoardHistory, LeaderTerm } from '../../analysis/log-board/history.ts'
-import type { UnreachableBoardReason } from '../../analysis/log-board/unreachable.ts'
+import type { LeaderTerm, LeaderTermHistory } from '../../analysis/log-board/history.ts'
+import type { UnreachableLogsReason } from '../../analysis/log-board/unreachable.ts'
 import { unreachable } from '../../core/base/assert.ts'
 import { formatNodeName, logIndex } from '../../core/base/ids.ts'
 import type { PaperSection } from '../../core/raft/model/facts.ts'
@@ -29,7 +29,7 @@ export interface RuleExplanation {
 }
 
 /** Explains why no correct Raft cluster can produce the logs that the user entered. */
-export function explainUnreachableLogs(reason: UnreachableBoardReason): RuleExplanation {
+export function explainUnreachableLogs(reason: UnreachableLogsReason): RuleExplanation {
   const [cell, otherCell] = reason.cells
   switch (reason.kind) {
     case 'TermsFall': {
@@ -78,7 +78,7 @@ function explainWrongVote({
   term,
   votedFor,
   hasEntries,
-}: UnreachableBoardReason & { kind: 'WrongVote' }): RuleExplanation {
+}: UnreachableLogsReason & { kind: 'WrongVote' }): RuleExplanation {
   const name = formatNodeName(server)
   if (votedFor === 'nobody')
     return {
@@ -100,7 +100,7 @@ function explainNoMajority({
   from,
   newer,
   absent,
-}: UnreachableBoardReason & { kind: 'NoMajority' }): string {
+}: UnreachableLogsReason & { kind: 'NoMajority' }): string {
   const log = from === 0 ? 'Its log was empty then' : `Its log ended at entry ${from} then`
   const servers = newer.map(({ server }) => server)
   const refused = `${log}, and ${formatNodeList(servers)} had ${pluralForm(servers.length, 'a newer log', 'newer logs')}.`
@@ -112,7 +112,7 @@ function explainNoMajority({
 }
 
 /** Lists which server led which terms, as in `S1 led terms 2 and 4. S5 led term 3.` */
-export function describeLeaderHistory(history: BoardHistory): string {
+export function describeLeaderHistory(history: LeaderTermHistory): string {
   if (history.length === 0) return 'Every cluster starts with empty logs.'
   const leaders = [...new Set(history.map(({ leader }) => leader))]
   return leaders
@@ -142,8 +142,8 @@ export function describeLeaderTerm({ leader, term, from, to, recipients }: Leade
  * Describes a server's election result given the user-entered logs, as in `wins with S2 and S3`. `servers` is
  * the cluster size.
  */
-export function describeBoardCandidate(
-  { up, wins, voters, newer }: BoardElectionResult,
+export function describeElectionResultFromLogs(
+  { up, wins, voters, newer }: LogBasedElectionResult,
   servers: number,
 ): string {
   if (!up) return 'is down, so it cannot ask for votes'
@@ -185,7 +185,7 @@ const describeTooFewUp = (up: number, servers: number): string =>
 /**
  * Summarizes a run that produces the user-entered logs: its leaders, and the number of elections and entries.
  */
-export function describeRunToLogs({ history }: ReachableBoardAnalysis): string {
+export function describeHowLogsWereReached({ history }: ReachableLogsAnalysis): string {
   if (history.length === 0) return describeLeaderHistory(history)
   const written = history.reduce((sum, { from, to }) => sum + to - from, 0)
   const steps = history.length + written
@@ -198,7 +198,7 @@ export function describeRunToLogs({ history }: ReachableBoardAnalysis): string {
 export function describeLogReachability(analysis: LogBoardAnalysis): string {
   switch (analysis.kind) {
     case 'possible':
-      return `A correct cluster can get here. ${describeRunToLogs(analysis)}`
+      return `A correct cluster can get here. ${describeHowLogsWereReached(analysis)}`
     case 'impossible': {
       const { text, name, rule } = explainUnreachableLogs(analysis.why)
       return [

@@ -4,7 +4,7 @@ import { millis, serverId, term } from '../../core/base/ids.ts'
 import type { Fact } from '../../core/simulation/facts.ts'
 import {
   type ComparedRunOutcome,
-  describeMinorDifference,
+  describeMinorRunDifference,
   describeRunOutcome,
   describeWhatIfChanges,
   formatWhatIfQuestion,
@@ -82,11 +82,11 @@ test.for<readonly [string, Partial<ComparedRunOutcome>]>([
 
 test('falls back to the most significant minor difference', () => {
   const same: ClusterStateDiff = { servers: [], entries: [], messages: [[], []], links: [] }
-  expect(describeMinorDifference(same)).toBe('Now both sides are the same.')
-  expect(describeMinorDifference({ ...same, servers: [{ server: S1, in: ['timer', 'vote'] }] })).toBe(
+  expect(describeMinorRunDifference(same)).toBe('Now both sides are the same.')
+  expect(describeMinorRunDifference({ ...same, servers: [{ server: S1, in: ['timer', 'vote'] }] })).toBe(
     'Only details differ, such as votes.',
   )
-  expect(describeMinorDifference({ ...same, links: [[S1, S2]] })).toBe(
+  expect(describeMinorRunDifference({ ...same, links: [[S1, S2]] })).toBe(
     'Only details differ, such as cut links.',
   )
 })

@@ -108,7 +108,7 @@ function describeEntryCount(here: number, there: number): string {
  * Returns a sentence on a small difference between two compared runs, for use when their summaries are
  * identical.
  */
-export function describeMinorDifference({ servers, entries, messages, links }: ClusterStateDiff): string {
+export function describeMinorRunDifference({ servers, entries, messages, links }: ClusterStateDiff): string {
   if (entries.length > 0) return 'The logs differ.'
   const aspects = new Set<string>(servers.flatMap((server) => server.in))
   if (links.length > 0) aspects.add('links')

@@ -1,13 +1,13 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { countWhile } from './count-while.ts'
+import { countLeadingMatches } from './count-while.ts'
 
 test('counts the matching prefix with a logarithmic number of calls', () => {
   fc.assert(
     fc.property(fc.array(fc.integer()), fc.integer(), (numbers, bound) => {
       const sorted = numbers.toSorted((a, b) => a - b)
       let calls = 0
-      const found = countWhile(sorted, (value) => {
+      const found = countLeadingMatches(sorted, (value) => {
         calls++
         return value <= bound
       })

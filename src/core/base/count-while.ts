@@ -2,7 +2,7 @@
  * Counts the leading items that satisfy `predicate`, using binary search. All matching items must come before
  * all other items.
  */
-export function countWhile<T>(list: readonly T[], predicate: (item: T) => boolean): number {
+export function countLeadingMatches<T>(list: readonly T[], predicate: (item: T) => boolean): number {
   let low = 0
   let high = list.length
   while (low < high) {

@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest'
-import { MinHeap, type TimedItem } from './heap.ts'
+import { MinHeap, type ScheduledHeapItem } from './heap.ts'
 import { RandomPurpose, randomIntBetween } from './random.ts'
 
-const some = (count: number, seed: number): TimedItem[] =>
+const some = (count: number, seed: number): ScheduledHeapItem[] =>
   Array.from({ length: count }, (_, seq) => ({
     at: randomIntBetween(seed, RandomPurpose.Latency, 1, seq, 0, count / 3),
     seq,
   }))
 
-const byTime = (a: TimedItem, b: TimedItem) => a.at - b.at || a.seq - b.seq
+const byTime = (a: ScheduledHeapItem, b: ScheduledHeapItem) => a.at - b.at || a.seq - b.seq
 
-function drain(heap: MinHeap<TimedItem>): TimedItem[] {
-  const out: TimedItem[] = []
+function drain(heap: MinHeap<ScheduledHeapItem>): ScheduledHeapItem[] {
+  const out: ScheduledHeapItem[] = []
   for (let item = heap.pop(); item !== undefined; item = heap.pop()) out.push(item)
   return out
 }
@@ -20,15 +20,15 @@ describe('MinHeap', () => {
   it.each([0, 1, 2, 3, 10, 100, 1000])('pops %i items ordered by time, then by seq', (count) => {
     for (let seed = 1; seed <= 10; seed++) {
       const items = some(count, seed)
-      const heap = new MinHeap<TimedItem>()
+      const heap = new MinHeap<ScheduledHeapItem>()
       for (const item of items) heap.push(item)
       expect(drain(heap)).toEqual(items.sort(byTime))
     }
   })
 
   it('stays ordered under interleaved pushes and pops', () => {
-    const heap = new MinHeap<TimedItem>()
-    let kept: TimedItem[] = []
+    const heap = new MinHeap<ScheduledHeapItem>()
+    let kept: ScheduledHeapItem[] = []
     for (const item of some(500, 7)) {
       heap.push(item)
       kept = [...kept, item].sort(byTime)
@@ -39,7 +39,7 @@ describe('MinHeap', () => {
   })
 
   it('stays ordered after rewrite changes and removes items', () => {
-    const heap = new MinHeap<TimedItem>()
+    const heap = new MinHeap<ScheduledHeapItem>()
     for (const item of some(100, 3)) heap.push(item)
     heap.rewrite((item) => (item.seq % 2 === 0 ? { ...item, at: 100 - item.at } : null))
     const all = drain(heap)
@@ -48,7 +48,7 @@ describe('MinHeap', () => {
   })
 
   it.each([0, 1, 7, 99, 100, 200])('returns the %i earliest items without removing them', (count) => {
-    const heap = new MinHeap<TimedItem>()
+    const heap = new MinHeap<ScheduledHeapItem>()
     const items = some(100, 3)
     for (const item of items) heap.push(item)
     expect(heap.first(count)).toEqual([...items].sort(byTime).slice(0, count))
@@ -56,7 +56,7 @@ describe('MinHeap', () => {
   })
 
   it('is independent of its copy', () => {
-    const heap = new MinHeap<TimedItem>()
+    const heap = new MinHeap<ScheduledHeapItem>()
     for (const item of some(10, 3)) heap.push(item)
     const copy = heap.copy()
     drain(heap)

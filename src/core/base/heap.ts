@@ -1,11 +1,11 @@
 /** An item scheduled for time `at`. The sequence number `seq` breaks ties, so the order is deterministic. */
-export interface TimedItem {
+export interface ScheduledHeapItem {
   readonly at: number
   readonly seq: number
 }
 
 /** A binary min-heap ordered by `at`, then by `seq`. */
-export class MinHeap<T extends TimedItem> {
+export class MinHeap<T extends ScheduledHeapItem> {
   private items: T[]
 
   constructor(items: T[] = []) {
@@ -89,6 +89,6 @@ export class MinHeap<T extends TimedItem> {
   }
 }
 
-function isEarlier(a: TimedItem, b: TimedItem): boolean {
+function isEarlier(a: ScheduledHeapItem, b: ScheduledHeapItem): boolean {
   return a.at < b.at || (a.at === b.at && a.seq < b.seq)
 }

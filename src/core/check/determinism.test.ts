@@ -7,12 +7,12 @@ import {
   computeCheckpointHashes,
   computeCorpusHashes,
   DETERMINISM_CORPUS,
-  HASH_CHECKPOINTS,
+  STATE_HASH_EVENT_COUNTS,
 } from './testing/corpus.ts'
-import { EXPECTED_HASHES } from './testing/expected-hashes.ts'
+import { EXPECTED_CORPUS_STATE_HASHES } from './testing/expected-hashes.ts'
 
 const corpus = Object.entries(DETERMINISM_CORPUS)
-const END = HASH_CHECKPOINTS.at(-1) as number
+const END = STATE_HASH_EVENT_COUNTS.at(-1) as number
 /** The number of events between state hashes, and between keyframes. */
 const HASH_INTERVAL = 500
 
@@ -35,20 +35,20 @@ function straightHashes(setup: SimulationConfig): Map<number, number> {
 
 describe('a simulation', () => {
   it('matches the recorded state hashes', () => {
-    // If the change is intentional, increment ENGINE_VERSION and regenerate EXPECTED_HASHES.
-    expect(computeCorpusHashes()).toEqual(EXPECTED_HASHES)
+    // If the change is intentional, increment ENGINE_VERSION and regenerate EXPECTED_CORPUS_STATE_HASHES.
+    expect(computeCorpusHashes()).toEqual(EXPECTED_CORPUS_STATE_HASHES)
   })
 
   it.each(corpus)('is deterministic: %s', (name, setup) => {
     const first = straightHashes(setup)
     expect(first.size).toBe(END / HASH_INTERVAL)
     expect(hashesAlong(new World(setup))).toEqual(first)
-    expect(first.get(END)).toBe(EXPECTED_HASHES[name]?.at(-1))
+    expect(first.get(END)).toBe(EXPECTED_CORPUS_STATE_HASHES[name]?.at(-1))
   })
 
   it.each(corpus)('has the same history after a JSON round trip: %s', (name, setup) => {
     const copy = JSON.parse(JSON.stringify(setup)) as SimulationConfig
-    expect(computeCheckpointHashes(copy)).toEqual(EXPECTED_HASHES[name])
+    expect(computeCheckpointHashes(copy)).toEqual(EXPECTED_CORPUS_STATE_HASHES[name])
   })
 
   it.each(corpus)('has the same history from every keyframe: %s', (_, setup) => {

@@ -133,7 +133,7 @@ export type ViolationReporter = (servers: readonly ServerId[], details: SafetyVi
  * Whether a violation breaks a guarantee of Raft. All do, except a command applied twice without a session
  * (§8).
  */
-export const violatesGuarantee = (details: SafetyViolationDetails): boolean =>
+export const violatesRaftGuarantee = (details: SafetyViolationDetails): boolean =>
   details.kind !== 'ExactlyOnce' || details.promised
 
 /** Reports that the linearizability check for `key` exceeded its budget and is undecided from this event on. */
@@ -145,4 +145,4 @@ interface UndecidedKeyNote {
 }
 
 /** A checker result that does not stop the run: a non-fatal violation, or a key that could not be checked. */
-export type CheckerNote = SafetyViolation | UndecidedKeyNote
+export type NonFatalCheckerFinding = SafetyViolation | UndecidedKeyNote

@@ -5,7 +5,7 @@ import type { Host } from '../simulation/host.ts'
 import type { InitialServerState, Intervention, ScriptItem, SimulationConfig } from '../simulation/script.ts'
 import { BASIC_CLUSTER_SETTINGS, type Settings } from '../simulation/settings.ts'
 import { World } from '../simulation/world.ts'
-import type { CheckerNote, SafetyViolation } from './properties.ts'
+import type { NonFatalCheckerFinding, SafetyViolation } from './properties.ts'
 import { RunChecker } from './run-checker.ts'
 
 const at = (ms: number, act: Intervention): ScriptItem => ({ at: millis(ms), skip: 0, act })
@@ -36,10 +36,10 @@ const setupOf = (
 function checkRun(
   setup: SimulationConfig,
   until = millis(2000),
-): { notes: CheckerNote[]; end: SafetyViolation | null; world: World } {
+): { notes: NonFatalCheckerFinding[]; end: SafetyViolation | null; world: World } {
   const world = new World(setup)
   const checker = new RunChecker(world)
-  const notes: CheckerNote[] = []
+  const notes: NonFatalCheckerFinding[] = []
   let end: SafetyViolation | null = null
   while (end === null && world.nextAt() <= until && world.advance()) {
     end = checker.afterEvent(world)
@@ -89,7 +89,7 @@ describe('exactly-once application (§8)', () => {
   test('reports a server that reapplies a command despite its session', () => {
     const world = new World(setupOf(lostAnswer(2, 205), { sessions: true }))
     const checker = new RunChecker(world)
-    const notes: CheckerNote[] = []
+    const notes: NonFatalCheckerFinding[] = []
     let end: SafetyViolation | null = null
     while (end === null && world.nextAt() <= millis(2000) && world.advance()) {
       const { server } = world.hosts[0] as Host
@@ -220,7 +220,7 @@ describe('RunChecker', () => {
     const world = new World(setupOf(script, settings, 5))
     const checker = new RunChecker(world)
     const checkpoints = [{ checkpoint: checker.checkpoint(), snapshot: world.snapshot(), from: 0 }]
-    const all: CheckerNote[] = []
+    const all: NonFatalCheckerFinding[] = []
     while (world.events < 2000 && world.advance()) {
       expect(checker.afterEvent(world)).toBeNull()
       all.push(...checker.notes)
@@ -232,7 +232,7 @@ describe('RunChecker', () => {
       world.restore(snapshot)
       checker.restore(checkpoint, world)
       expect(checker.checkpoint()).toEqual(checkpoint)
-      const again: CheckerNote[] = []
+      const again: NonFatalCheckerFinding[] = []
       while (world.events < 2000 && world.advance()) {
         expect(checker.afterEvent(world)).toBeNull()
         again.push(...checker.notes)
@@ -287,5 +287,5 @@ function checkWithRestores(seed: number): Set<string> {
     expect(checker.checkpoint()).toEqual(checkpoint)
     expect(found(false)).toEqual(all.slice(from))
   }
-  return new Set(all.map((finding) => (JSON.parse(finding) as CheckerNote).kind))
+  return new Set(all.map((finding) => (JSON.parse(finding) as NonFatalCheckerFinding).kind))
 }

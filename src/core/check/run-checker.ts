@@ -2,7 +2,7 @@ import { isKeyValueCommand, type KeyValueCommand } from '../raft/model/commands.
 import type { Client, ClientOperation } from '../simulation/clients.ts'
 import type { World } from '../simulation/world.ts'
 import { LinearizabilityChecker, type LinearizabilityCheckpoint } from './linearizability/checker.ts'
-import type { CheckerNote, SafetyViolation } from './properties.ts'
+import type { NonFatalCheckerFinding, SafetyViolation } from './properties.ts'
 import { SafetyChecker, type SafetyCheckpoint } from './safety-checker.ts'
 
 /** A saved position of a `RunChecker`, to be passed to its `restore` method. */
@@ -19,7 +19,7 @@ export class RunChecker {
   /** A violation in the initial state, or `null`. */
   readonly initialViolation: SafetyViolation | null
   /** The non-fatal findings of the last event. */
-  notes: readonly CheckerNote[] = []
+  notes: readonly NonFatalCheckerFinding[] = []
   private readonly servers: SafetyChecker
   private readonly clients: ClientChecker
 
@@ -74,7 +74,7 @@ class ClientChecker {
    * Checks the client activity of the event just executed. Returns new violations and keys too expensive to
    * check.
    */
-  afterEvent(world: World): readonly CheckerNote[] {
+  afterEvent(world: World): readonly NonFatalCheckerFinding[] {
     let notes = NONE
     for (let i = 0; i < world.clients.length; i++) {
       const client = world.clients[i] as Client
@@ -123,11 +123,11 @@ class ClientChecker {
     seen.lastSerial = client.lastSerial
   }
 
-  private recordCompletions(client: Client, seen: ObservedClient, world: World): CheckerNote[] {
+  private recordCompletions(client: Client, seen: ObservedClient, world: World): NonFatalCheckerFinding[] {
     const { done } = client
     const from = done.findLastIndex(({ serial }) => serial === seen.lastDone) + 1
     seen.lastDone = lastDoneOf(client)
-    const notes: CheckerNote[] = []
+    const notes: NonFatalCheckerFinding[] = []
     for (let i = from; i < done.length; i++) {
       const operation = done[i] as ClientOperation
       const { serial, command, result, state } = operation
@@ -143,7 +143,7 @@ class ClientChecker {
     operation: ClientOperation,
     { key }: KeyValueCommand,
     { event, now: at }: World,
-  ): CheckerNote[] {
+  ): NonFatalCheckerFinding[] {
     const { serial, result } = operation
     if (result === null) return []
     // The client records the responding server as leader (§8), while `operation.server` may be a later retry.
@@ -160,7 +160,7 @@ class ClientChecker {
   }
 }
 
-const NONE: readonly CheckerNote[] = []
+const NONE: readonly NonFatalCheckerFinding[] = []
 
 /**
  * Returns the serial number of the client's last finished operation, or 0. Avoids a slow out-of-bounds read.

@@ -23,7 +23,7 @@ import {
   type SafetyViolationDetails,
   type ViolationReporter,
 } from './properties.ts'
-import { StoreChecker } from './store-checker.ts'
+import { KeyValueStoreChecker } from './store-checker.ts'
 
 /** The part of a `World` that `SafetyChecker` reads. An imported trace can provide it too. */
 export interface CheckableWorld extends Readonly<Pick<World, 'now' | 'event' | 'events'>> {
@@ -55,7 +55,7 @@ export class SafetyChecker {
   private readonly committedLog = new CommittedLog()
   private readonly leaders: LeaderChecker
   private readonly durability: CommitDurabilityChecker
-  private readonly stores: StoreChecker
+  private readonly stores: KeyValueStoreChecker
   private seen: ObservedServerState[]
   private world: CheckableWorld
   private found: SafetyViolation | null = null
@@ -70,7 +70,7 @@ export class SafetyChecker {
     const report: ViolationReporter = (servers, details) => this.report(servers, details)
     this.leaders = new LeaderChecker(this.committedLog, report)
     this.durability = new CommitDurabilityChecker(this.committedLog, { voters, next: null }, report)
-    this.stores = new StoreChecker(this.committedLog, report)
+    this.stores = new KeyValueStoreChecker(this.committedLog, report)
     this.firstEvents = world.events
     this.seen = world.hosts.map(createObservedState)
     this.initialViolation = this.checkAllHosts(world)

@@ -10,7 +10,7 @@ import { valueAfterCommand } from './reference-store.ts'
  * Checks that each server's key-value store reflects exactly its applied entries (§5.3), each applied once
  * (§8).
  */
-export class StoreChecker {
+export class KeyValueStoreChecker {
   private readonly committedLog: CommittedLog
   private readonly report: ViolationReporter
 

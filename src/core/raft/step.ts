@@ -19,8 +19,8 @@ import {
 import { onPreVote, onPreVoteReply, sendPreVote, startPreVote } from './election/pre-vote.ts'
 import {
   adoptHigherTerm,
-  findIneligibilityReason,
-  restoreTermAndVote,
+  applyRestartBugs,
+  findElectionIneligibility,
   setElectionTimer,
 } from './election/terms.ts'
 import {
@@ -31,7 +31,7 @@ import {
 } from './election/transfer.ts'
 import type { RaftContext } from './model/effects.ts'
 import type { PeerMessage, ServerMessage } from './model/messages.ts'
-import { findPeer, type Peer, queueSend, type Server } from './model/server.ts'
+import { findPeer, type Peer, queueAppendEntries, type Server } from './model/server.ts'
 import type { RaftSettings } from './model/settings.ts'
 import { onAppendEntries } from './replication/append-entries.ts'
 import { advanceCommitIndex, applyCommitted } from './replication/commit.ts'
@@ -51,7 +51,7 @@ export type ServerInput =
   /** At least one of the server's timers is due. */
   | { readonly kind: 'Tick' }
   /** A disk write has finished. */
-  | ({ readonly kind: 'Written' } & CompletedWrite)
+  | ({ readonly kind: 'Written' } & CompletedDiskWrite)
   /** The user forces the election timer to expire now. */
   | { readonly kind: 'ElectionTimeout' }
   | { readonly kind: 'Heartbeat' }
@@ -91,7 +91,7 @@ function handle(server: Server, input: ServerInput, context: RaftContext): void 
     case 'Started':
       return onStart(server, context)
     case 'Restarted':
-      restoreTermAndVote(server, context)
+      applyRestartBugs(server, context)
       return onStart(server, context)
     case 'Message':
       return onMessage(server, input.message, context)
@@ -102,7 +102,7 @@ function handle(server: Server, input: ServerInput, context: RaftContext): void 
     case 'ElectionTimeout':
       return onElectionTimeout(server, context, true)
     case 'Heartbeat':
-      if (server.role === 'leader') queueSend(server.peers, 'Heartbeat')
+      if (server.role === 'leader') queueAppendEntries(server.peers, 'Heartbeat')
       return
     case 'Retry': {
       const peer = findPeer(server, input.peer)
@@ -184,7 +184,7 @@ function onTick(server: Server, context: RaftContext): void {
  */
 function onElectionTimeout(server: Server, context: RaftContext, forced: boolean): void {
   const { id, currentTerm: term } = server
-  const why = findIneligibilityReason(server)
+  const why = findElectionIneligibility(server)
   if (server.role === 'leader') {
     context.out.fact({ kind: 'LeaderHasNoElectionTimer', server: id, rule: '§5.2', term })
   } else if (why !== null) {
@@ -234,7 +234,7 @@ function retry(server: Server, peer: Peer, context: RaftContext): void {
  * A finished disk write: the term and last log index that it persisted, and `Server.logVersion` when it
  * began.
  */
-export interface CompletedWrite {
+export interface CompletedDiskWrite {
   readonly term: Term
   readonly upTo: LogIndex
   readonly logVersion: number
@@ -244,7 +244,11 @@ export interface CompletedWrite {
  * Records a finished disk write. A server counts its own vote and entries only once they are durable
  * (Thesis §10.2.1).
  */
-function onWriteDone(server: Server, { term, upTo, logVersion }: CompletedWrite, context: RaftContext): void {
+function onWriteDone(
+  server: Server,
+  { term, upTo, logVersion }: CompletedDiskWrite,
+  context: RaftContext,
+): void {
   if (term > server.durableTerm) {
     server.durableTerm = term
     countOwnVote(server, context)

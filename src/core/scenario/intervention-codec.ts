@@ -35,7 +35,7 @@ import {
   validateFields,
 } from './encoding/codec.ts'
 import { diffSettings, type SettingDefinition } from './settings/definition.ts'
-import { LINK_SETTING_KEYS, SETTING_DEFINITIONS } from './settings/table.ts'
+import { NETWORK_LINK_SETTING_KEYS, SETTING_DEFINITIONS } from './settings/table.ts'
 
 const settingCodecs = Object.fromEntries(
   SETTING_DEFINITIONS.map((row) => [row.key, codecForSetting(row)]),
@@ -85,13 +85,13 @@ export const settingsCodec: Codec<Settings> = {
 }
 
 const linkSettingCodecs = Object.fromEntries(
-  LINK_SETTING_KEYS.map((key) => [key, settingCodecs[key]]),
+  NETWORK_LINK_SETTING_KEYS.map((key) => [key, settingCodecs[key]]),
 ) as FieldCodecs<LinkSettings>
 
 /** Encodes the network settings that override the defaults for one server-to-server link. */
 const linkSettingsCodec: Codec<LinkSettings> = {
   ...(partialSettingsCodec as Codec<LinkSettings>),
-  validate: (value) => validateFields(value, linkSettingCodecs, LINK_SETTING_KEYS),
+  validate: (value) => validateFields(value, linkSettingCodecs, NETWORK_LINK_SETTING_KEYS),
 }
 
 const MAX_COUNT = 1_000_000_000
@@ -196,12 +196,20 @@ const anyKind = taggedUnionCodec<Intervention>('intervention', kinds, {
  * The intervention kinds that are encoded together with their server ID as one tag, from 32 up. Their regular
  * tags appear only in old share URLs.
  */
-const ON_SERVER = ['Crash', 'Restart', 'Pause', 'Resume', 'TimeOut', 'Heartbeat', 'Isolate'] as const
+const SINGLE_SERVER_KINDS = [
+  'Crash',
+  'Restart',
+  'Pause',
+  'Resume',
+  'TimeOut',
+  'Heartbeat',
+  'Isolate',
+] as const
 const FIRST_ON_SERVER = 32
 
-type OnServer = Extract<Intervention, { kind: (typeof ON_SERVER)[number] }>
+type OnServer = Extract<Intervention, { kind: (typeof SINGLE_SERVER_KINDS)[number] }>
 const isOnServer = (intervention: Intervention): intervention is OnServer =>
-  ON_SERVER.some((kind) => kind === intervention.kind)
+  SINGLE_SERVER_KINDS.some((kind) => kind === intervention.kind)
 
 /** Validates and encodes an intervention, using the tags and fields declared in `INTERVENTION_SCHEMAS`. */
 export const interventionCodec: Codec<Intervention> = {
@@ -210,13 +218,16 @@ export const interventionCodec: Codec<Intervention> = {
     if (!isOnServer(intervention)) anyKind.write(writer, intervention)
     else
       writer.varint(
-        FIRST_ON_SERVER + ON_SERVER.indexOf(intervention.kind) * MAX_SERVERS + intervention.server - 1,
+        FIRST_ON_SERVER +
+          SINGLE_SERVER_KINDS.indexOf(intervention.kind) * MAX_SERVERS +
+          intervention.server -
+          1,
       )
   },
   read(reader) {
     const number = reader.varint()
     const offset = number - FIRST_ON_SERVER
-    const kind = ON_SERVER[Math.floor(offset / MAX_SERVERS)]
+    const kind = SINGLE_SERVER_KINDS[Math.floor(offset / MAX_SERVERS)]
     return kind === undefined
       ? anyKind.readFields(number, reader)
       : { kind, server: (offset % MAX_SERVERS) + 1 }

@@ -14,7 +14,7 @@ type LinkProblem = 'cut short' | 'newer version' | 'not a scenario'
  * The scenario and expected state hash decoded from a share URL, or a user-facing error message in
  * `sentence`.
  */
-export type LinkDecodeResult =
+export type ScenarioLinkDecodeResult =
   | { readonly ok: true; readonly scenario: Scenario; readonly stateHash: number | null }
   | { readonly ok: false; readonly problem: LinkProblem; readonly sentence: string }
 
@@ -29,14 +29,14 @@ export const encodeScenarioLink = (scenario: Scenario, stateHash: number | null)
   encodeUrlFragment('w', encodeScenarioBytes(scenario, stateHash))
 
 /** Decodes and validates a fragment from `encodeScenarioLink`. Errors are returned, not thrown. */
-export async function decodeScenarioLink(fragment: string): Promise<LinkDecodeResult> {
+export async function decodeScenarioLink(fragment: string): Promise<ScenarioLinkDecodeResult> {
   const payload = await decodeUrlFragment('w', fragment)
   if (payload === 'too long') return failure('not a scenario', 'It is too long.')
   if (payload === 'damaged') return failure('not a scenario')
   return typeof payload === 'string' ? failure(payload) : decodePayload(payload)
 }
 
-function decodePayload(payload: Uint8Array): LinkDecodeResult {
+function decodePayload(payload: Uint8Array): ScenarioLinkDecodeResult {
   try {
     const { scenario, stateHash } = decodeScenarioBytes(payload)
     const checked = validateScenario(scenario)
@@ -54,7 +54,7 @@ const LINK_ERRORS: Readonly<Record<LinkProblem, string>> = {
   'not a scenario': 'This link does not hold a scenario.',
 }
 
-const failure = (problem: LinkProblem, detail?: string): LinkDecodeResult => ({
+const failure = (problem: LinkProblem, detail?: string): ScenarioLinkDecodeResult => ({
   ok: false,
   problem,
   sentence: detail === undefined ? LINK_ERRORS[problem] : `${LINK_ERRORS[problem]} ${detail}`,

@@ -13,7 +13,11 @@ import {
 } from './scenario.ts'
 
 /** Builds a script item that applies an intervention `time` milliseconds into the run. */
-export const atMillis = (time: number, act: Intervention): ScriptItem => ({ at: millis(time), skip: 0, act })
+export const scheduleAtMs = (time: number, act: Intervention): ScriptItem => ({
+  at: millis(time),
+  skip: 0,
+  act,
+})
 
 type OnOneServer = Extract<Intervention, { kind: 'Crash' | 'Restart' | 'TimeOut' | 'Isolate' }>['kind']
 

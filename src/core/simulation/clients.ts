@@ -325,7 +325,7 @@ function backOff(
 /** Runs the client's due retries and issues the next workload command if it is due. */
 export function onClientTick(client: Client, context: ClientContext): void {
   for (const operation of client.open.slice()) {
-    if (operation.dueAt <= context.now) retryOrGiveUp(client, operation, context)
+    if (operation.dueAt <= context.now) retryOrAbandonClientOperation(client, operation, context)
   }
   if (client.nextAt > context.now) return
   client.nextAt = (context.now + commandInterval(context)) as Micros
@@ -335,7 +335,11 @@ export function onClientTick(client: Client, context: ClientContext): void {
 }
 
 /** Retries an operation, usually with another server (§8), or abandons it once `clientPatience` has elapsed. */
-export function retryOrGiveUp(client: Client, operation: ClientOperation, context: ClientContext): void {
+export function retryOrAbandonClientOperation(
+  client: Client,
+  operation: ClientOperation,
+  context: ClientContext,
+): void {
   const { now, settings } = context
   const { command, server } = operation
   const waited = (now - operation.issuedAt) as Micros

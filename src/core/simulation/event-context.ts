@@ -9,7 +9,7 @@ import type { ScriptItem } from './script.ts'
 import type { Settings } from './settings.ts'
 
 /** The part of `World` that code may use while it handles an event. It cannot advance or rewind time. */
-export interface EventContext {
+export interface SimulationEventContext {
   readonly now: Micros
   readonly event: number
   readonly seed: number

@@ -31,11 +31,11 @@ export type WorldFact =
   | { readonly kind: 'LinkCut'; readonly from: ServerId; readonly to: ServerId }
   | { readonly kind: 'LinkMended'; readonly from: ServerId; readonly to: ServerId }
   | { readonly kind: 'Healed' }
-  | SettingsFact
+  | EnvironmentChangeFact
   | MessageFact
   | ClientSideFact
   /** An intervention had no effect, for example because an earlier part of the script was edited. */
-  | { readonly kind: 'NothingToDo'; readonly why: NoEffectReason }
+  | { readonly kind: 'NothingToDo'; readonly why: InterventionNoEffectReason }
   /** The run halted because more than `most` messages were in flight. */
   | { readonly kind: 'TooManyMessages'; readonly most: number }
   /** The run halted because the counter named by `what` reached its limit, `most`. */
@@ -46,7 +46,7 @@ export type WorldFact =
     }
 
 /** Facts about changes to the environment: settings, links, clocks, disks and added servers. */
-export type SettingsFact =
+export type EnvironmentChangeFact =
   /** The server lost persisted state, which Raft assumes never happens. */
   | { readonly kind: 'StorageLost'; readonly server: ServerId; readonly what: 'vote' | 'disk' }
   /** A new server starts, empty and outside the configuration. */
@@ -62,7 +62,7 @@ export type SettingsFact =
     }
 
 /** Why an intervention had no effect, such as crashing a server that is already down. */
-export type NoEffectReason =
+export type InterventionNoEffectReason =
   | { readonly kind: 'ServerDown'; readonly server: ServerId }
   | { readonly kind: 'ServerUp'; readonly server: ServerId }
   | { readonly kind: 'ServerNotPaused'; readonly server: ServerId }

@@ -9,7 +9,7 @@ import {
   type ExecutedEvent,
   factImportance,
   INITIAL_LATEST_EVENTS,
-  type LandmarkKind,
+  type SeekableEventKind,
   toFactRecords,
 } from './notable-events.ts'
 import { hasPassedPosition, hasReachedPosition, type RunPosition } from './position.ts'
@@ -19,7 +19,7 @@ import type { ScriptItem, SimulationConfig } from './script.ts'
 import { World } from './world.ts'
 
 /** Memory limits for a `SimulationHistory`. */
-export interface HistoryBudget {
+export interface HistoryMemoryLimits {
   /** Approximate total size of the keyframes, in bytes. */
   readonly keyframes: number
   /** Minimum number of message records, and of fact records, to retain. */
@@ -31,7 +31,7 @@ const MAX_RECORDED_SEEK_MICROS = 60_000_000
 const never = () => false
 
 /** The base type of non-fatal findings that a checker attaches to an event. */
-export interface EventNote {
+export interface CheckerFindingBase {
   readonly event: number
 }
 
@@ -39,7 +39,7 @@ export interface EventNote {
  * Checks the world after each newly simulated event. A non-null verdict from `afterEvent` ends the run.
  * `checkpoint` and `restore` save and restore the checker's state when the script is edited.
  */
-export interface HistoryChecker<Verdict, Note extends EventNote = EventNote> {
+export interface HistoryChecker<Verdict, Note extends CheckerFindingBase = CheckerFindingBase> {
   /** A violation in the initial state, or `null` if there is none. */
   readonly initialViolation: Verdict | null
   /** Non-fatal findings about the last checked event. */
@@ -64,7 +64,9 @@ export interface HistoryEnd<Verdict> {
  * A seekable simulation of one scenario. To bound memory, it stores keyframes and replays from the nearest
  * one, and keeps detailed records only for a window of events.
  */
-export class SimulationHistory<Verdict, Note extends EventNote = EventNote> implements SimulationObserver {
+export class SimulationHistory<Verdict, Note extends CheckerFindingBase = CheckerFindingBase>
+  implements SimulationObserver
+{
   /** The world at the cursor, which is the current seek position. */
   world: World
   /** The number of events simulated so far. `knownTo` is the time of the last one. */
@@ -78,7 +80,7 @@ export class SimulationHistory<Verdict, Note extends EventNote = EventNote> impl
   recording: RunRecorder
   private latestEvents = copyLatestEvents(INITIAL_LATEST_EVENTS)
   private readonly keyframes: KeyframeStore
-  private readonly budget: HistoryBudget
+  private readonly budget: HistoryMemoryLimits
   private readonly checker: HistoryChecker<Verdict, Note>
   private facts: Fact[] = []
   private isRecording = true
@@ -88,7 +90,7 @@ export class SimulationHistory<Verdict, Note extends EventNote = EventNote> impl
   constructor(
     setup: SimulationConfig,
     checker: (world: World) => HistoryChecker<Verdict, Note>,
-    budget: HistoryBudget = { keyframes: KEYFRAME_BUDGET_BYTES, records: MIN_RETAINED_RECORDS },
+    budget: HistoryMemoryLimits = { keyframes: KEYFRAME_BUDGET_BYTES, records: MIN_RETAINED_RECORDS },
   ) {
     this.budget = budget
     this.keyframes = new KeyframeStore(budget.keyframes)
@@ -135,7 +137,7 @@ export class SimulationHistory<Verdict, Note extends EventNote = EventNote> impl
    * Returns the index of the last event of `kind` among the first `events - 1` events, or -1. Changes the
    * seek position.
    */
-  lastBefore(kind: LandmarkKind, events: number): number {
+  lastBefore(kind: SeekableEventKind, events: number): number {
     this.seek(Math.max(0, events - 1))
     return this.latestEvents.last[kind]
   }
@@ -144,7 +146,7 @@ export class SimulationHistory<Verdict, Note extends EventNote = EventNote> impl
    * Returns the index of the next event of `kind` after the first `events` events, or -1 if the run ends or
    * `shouldYield` interrupts first. Changes the seek position.
    */
-  next(kind: LandmarkKind, events: number, shouldYield: () => boolean): number {
+  next(kind: SeekableEventKind, events: number, shouldYield: () => boolean): number {
     // Skip to the last keyframe that precedes any such landmark.
     const { state } = this.keyframes.lastFirstPass(({ latestEvents }) => latestEvents.last[kind] < events)
     this.seek(Math.max(events, state.events))
@@ -283,7 +285,7 @@ export class SimulationHistory<Verdict, Note extends EventNote = EventNote> impl
     return end >= Math.min(this.count, eventCount + after) || (isFull && end > eventCount)
   }
 
-  private markLandmarks(...kinds: readonly LandmarkKind[]): void {
+  private markLandmarks(...kinds: readonly SeekableEventKind[]): void {
     const { latestEvents } = this
     for (const kind of kinds) latestEvents.last[kind] = this.world.event
     latestEvents.notable = latestEvents.lastEvent

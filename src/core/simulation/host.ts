@@ -10,7 +10,7 @@ import {
   type Server,
   startServer,
 } from '../raft/model/server.ts'
-import type { CompletedWrite } from '../raft/step.ts'
+import type { CompletedDiskWrite } from '../raft/step.ts'
 import type { InFlightMessage } from './network.ts'
 import type { InitialServerState } from './script.ts'
 import type { Settings } from './settings.ts'
@@ -139,7 +139,7 @@ export function crashHost(host: Host): void {
 }
 
 /** Simulates a storage fault on a crashed host by erasing its vote or its whole disk. */
-export function loseStorage(host: Host, loses: 'vote' | 'disk'): void {
+export function eraseHostStorage(host: Host, loses: 'vote' | 'disk'): void {
   host.losses++
   if (loses === 'disk') host.disk = emptyPersistentState()
   else host.disk.votedFor = null
@@ -213,7 +213,7 @@ export function finishDiskWrite(
   settings: Settings,
   now: Micros,
   cause: number,
-): { readonly released: readonly Message[]; readonly written: CompletedWrite | null } {
+): { readonly released: readonly Message[]; readonly written: CompletedDiskWrite | null } {
   const { writing, server } = host
   const { content, covers, held } = writing
   if (content === null) return { released: [], written: null }

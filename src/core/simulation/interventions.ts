@@ -5,18 +5,18 @@ import {
   issueClientCommand,
   MANUAL_CLIENT_ID,
   rescheduleWorkload,
-  retryOrGiveUp,
+  retryOrAbandonClientOperation,
   WORKLOAD_CLIENT_ID,
 } from './clients.ts'
-import type { EventContext } from './event-context.ts'
-import type { NoEffectReason } from './facts.ts'
-import { crashHost, type Host, loseStorage, updateWakeTime, withClockRate } from './host.ts'
-import { type InFlightMessage, withUpdatedCopyCount } from './network.ts'
+import type { SimulationEventContext } from './event-context.ts'
+import type { InterventionNoEffectReason } from './facts.ts'
+import { crashHost, eraseHostStorage, type Host, updateWakeTime, withClockRate } from './host.ts'
+import { type InFlightMessage, withMessageDuplicateCount } from './network.ts'
 import type { Intervention, MessageId } from './script.ts'
 import type { Settings } from './settings.ts'
 
 /** Applies an intervention to the world. If it cannot have any effect, emits a NothingToDo fact instead. */
-export function executeIntervention(world: EventContext, intervention: Intervention): void {
+export function executeIntervention(world: SimulationEventContext, intervention: Intervention): void {
   switch (intervention.kind) {
     case 'Crash':
     case 'Restart':
@@ -67,7 +67,7 @@ export function executeIntervention(world: EventContext, intervention: Intervent
       const operation = client.open.find((open) => open.serial === intervention.serial)
       if (operation === undefined)
         reportNoEffect(world, { kind: 'NoSuchCommand', client: intervention.client })
-      else retryOrGiveUp(client, operation, world.forClient())
+      else retryOrAbandonClientOperation(client, operation, world.forClient())
       return
     }
     case 'Change':
@@ -88,7 +88,7 @@ export function executeIntervention(world: EventContext, intervention: Intervent
 }
 
 /** Updates the settings and notifies every server that is up, including paused ones. */
-function changeSettings(world: EventContext, settings: Partial<Settings>): void {
+function changeSettings(world: SimulationEventContext, settings: Partial<Settings>): void {
   const was = world.settings
   world.settings = { ...was, ...settings }
   if (settings.clientRate !== undefined)
@@ -102,7 +102,7 @@ type ServerIntervention = Exclude<
   { kind: 'Isolate' | 'Command' }
 >
 
-function executeOnServer(world: EventContext, host: Host, intervention: ServerIntervention): void {
+function executeOnServer(world: SimulationEventContext, host: Host, intervention: ServerIntervention): void {
   const { id: server } = host
   const obstacle = findNoEffectReason(intervention, host)
   if (obstacle !== null) return reportNoEffect(world, obstacle)
@@ -142,7 +142,7 @@ function executeOnServer(world: EventContext, host: Host, intervention: ServerIn
 }
 
 /** Returns why the intervention cannot apply to the host, or `null` if it can. */
-function findNoEffectReason(intervention: ServerIntervention, host: Host): NoEffectReason | null {
+function findNoEffectReason(intervention: ServerIntervention, host: Host): InterventionNoEffectReason | null {
   const { id: server, up, paused } = host
   if (
     intervention.kind === 'SetClock' ||
@@ -169,17 +169,17 @@ function findNoEffectReason(intervention: ServerIntervention, host: Host): NoEff
 }
 
 /** Restarts a server after erasing some persistent state, which breaks Raft's assumption of stable storage. */
-function restartWithout(world: EventContext, host: Host, loses: 'vote' | 'disk'): void {
+function restartWithout(world: SimulationEventContext, host: Host, loses: 'vote' | 'disk'): void {
   const { id: server } = host
   if (host.up) crashServer(world, host, true)
-  loseStorage(host, loses)
+  eraseHostStorage(host, loses)
   host.up = true
   world.fact({ kind: 'StorageLost', server, what: loses })
   world.fact({ kind: 'ServerRestarted', server, lastIndex: lastIndex(host.disk.log) })
   world.run(host, { kind: 'Restarted' })
 }
 
-function crashServer(world: EventContext, host: Host, diskFails = false): void {
+function crashServer(world: SimulationEventContext, host: Host, diskFails = false): void {
   const diskIncomplete = diskFails || host.writing.content !== null
   const waiting = host.inbox
   const lastInMemory = lastIndex(host.server.log)
@@ -198,7 +198,7 @@ function crashServer(world: EventContext, host: Host, diskFails = false): void {
 }
 
 /** Unpauses a server. It first handles its queued messages, in order, and then its expired timers. */
-function resume(world: EventContext, host: Host): void {
+function resume(world: SimulationEventContext, host: Host): void {
   const waiting = host.inbox
   host.inbox = []
   host.paused = false
@@ -209,7 +209,7 @@ function resume(world: EventContext, host: Host): void {
 
 type LinkIntervention = Extract<Intervention, { kind: 'Partition' | 'Isolate' | 'Cut' | 'Mend' | 'Heal' }>
 
-function executeOnLinks(world: EventContext, intervention: LinkIntervention): void {
+function executeOnLinks(world: SimulationEventContext, intervention: LinkIntervention): void {
   const { network } = world
   const isCutNow = (from: NodeId, to: NodeId) => network.isCut(from, to)
   const setCuts = (isCut: (from: NodeId, to: NodeId) => boolean) => {
@@ -248,7 +248,7 @@ const groupOf = (groups: readonly (readonly ServerId[])[], server: NodeId): numb
 
 type MessageIntervention = Extract<Intervention, { kind: 'Drop' | 'Delay' | 'Duplicate' | 'Deliver' }>
 
-function executeOnMessage(world: EventContext, intervention: MessageIntervention): void {
+function executeOnMessage(world: SimulationEventContext, intervention: MessageIntervention): void {
   const { network } = world
   const flight = network.find(intervention.message)
   if (flight === undefined) return reportNoEffect(world, noSuchMessage(intervention.message))
@@ -266,7 +266,7 @@ function executeOnMessage(world: EventContext, intervention: MessageIntervention
         return reportNoEffect(world, { kind: 'EnoughCopies', from, to, most: MAX_MESSAGE_COPIES })
       const duplicate = network.duplicate(flight, world.settings, world.now, world.event)
       for (const host of world.hosts)
-        host.inbox = host.inbox.map((other) => withUpdatedCopyCount(other, duplicate))
+        host.inbox = host.inbox.map((other) => withMessageDuplicateCount(other, duplicate))
       world.observer?.sent(duplicate)
       return world.fact({ kind: 'MessageDuplicated', from, to, message, byHand: true })
     }
@@ -277,7 +277,7 @@ function executeOnMessage(world: EventContext, intervention: MessageIntervention
   }
 }
 
-function deliverNow(world: EventContext, flight: InFlightMessage): void {
+function deliverNow(world: SimulationEventContext, flight: InFlightMessage): void {
   const { from, to, kind: message } = flight.message
   world.network.remove(flight)
   world.fact({ kind: 'MessageHurried', from, to, message })
@@ -286,12 +286,12 @@ function deliverNow(world: EventContext, flight: InFlightMessage): void {
   world.observer?.redirected()
 }
 
-const noSuchMessage = ({ from, to }: MessageId): NoEffectReason => ({
+const noSuchMessage = ({ from, to }: MessageId): InterventionNoEffectReason => ({
   kind: 'NoSuchMessage',
   from: from as NodeId,
   to: to as NodeId,
 })
 
-function reportNoEffect(world: EventContext, why: NoEffectReason): void {
+function reportNoEffect(world: SimulationEventContext, why: InterventionNoEffectReason): void {
   world.fact({ kind: 'NothingToDo', why })
 }

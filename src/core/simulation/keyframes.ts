@@ -1,4 +1,4 @@
-import { countWhile } from '../base/count-while.ts'
+import { countLeadingMatches } from '../base/count-while.ts'
 import type { InFlightMessage } from './network.ts'
 import type { LatestEvents } from './notable-events.ts'
 import { hasPassedPosition, type RunPosition } from './position.ts'
@@ -29,7 +29,7 @@ export interface Keyframe {
  * Names a keyframe that is exempt from eviction: the position on screen, or where interrupted recording will
  * resume.
  */
-export type KeyframeBookmark = 'displayed' | 'recorder'
+export type PinnedKeyframeName = 'displayed' | 'recorder'
 
 interface SizedKeyframe extends Keyframe {
   /** Estimated memory that is not shared with earlier keyframes. */
@@ -44,7 +44,7 @@ interface SizedKeyframe extends Keyframe {
 export class KeyframeStore {
   private firstPass: SizedKeyframe[] = []
   private replayed: SizedKeyframe[] = []
-  private readonly bookmarks = new Map<KeyframeBookmark, Keyframe>()
+  private readonly bookmarks = new Map<PinnedKeyframeName, Keyframe>()
   private firstPassBytes = 0
   private replayedBytes = 0
   /** The event count of the most recently added or restored keyframe. */
@@ -79,7 +79,7 @@ export class KeyframeStore {
   }
 
   /** Pins a keyframe under `name`, so that alternating between two positions cannot evict either one. */
-  bookmark(name: KeyframeBookmark, keyframe: Keyframe): void {
+  bookmark(name: PinnedKeyframeName, keyframe: Keyframe): void {
     this.bookmarks.set(name, keyframe)
   }
 
@@ -99,7 +99,7 @@ export class KeyframeStore {
    * keyframe.
    */
   lastFirstPass(predicate: (keyframe: Keyframe) => boolean): Keyframe {
-    return this.firstPass[Math.max(1, countWhile(this.firstPass, predicate)) - 1] as Keyframe
+    return this.firstPass[Math.max(1, countLeadingMatches(this.firstPass, predicate)) - 1] as Keyframe
   }
 
   /** Scans for the last first-pass keyframe that satisfies `predicate`, which need not be monotonic. */

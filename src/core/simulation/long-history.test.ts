@@ -1,6 +1,6 @@
 import { describe, expect, test, vi } from 'vitest'
 import { type HistoryChecker, SimulationHistory } from './history.ts'
-import type { LandmarkKind } from './notable-events.ts'
+import type { SeekableEventKind } from './notable-events.ts'
 import type { ScriptItem } from './script.ts'
 import { hashWorldState } from './state-hash.ts'
 import { createTestConfig, ELECT_S1_SCRIPT, putIntervention, scriptItemAt } from './testing/observed-run.ts'
@@ -104,7 +104,7 @@ describe('a long history', () => {
   test('has the same landmarks', () => {
     const history = long()
     const isOver = () => whole.world.events > EVENTS
-    const events = (what: LandmarkKind): number[] => {
+    const events = (what: SeekableEventKind): number[] => {
       const found: number[] = []
       for (let from = 0; from <= EVENTS; ) {
         const event = whole.next(what, from, isOver)

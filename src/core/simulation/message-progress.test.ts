@@ -2,12 +2,12 @@ import { describe, expect, it } from 'vitest'
 import { micros } from '../base/ids.ts'
 import { requestVote } from '../raft/testing/server-test-bench.ts'
 import {
-  ARRIVAL_PROGRESS,
   type InFlightMessage,
-  linkProgressAt,
-  PARTITION_PROGRESS,
+  MESSAGE_PROGRESS_AT_ARRIVAL,
+  MESSAGE_PROGRESS_AT_LINK_CUT,
+  messageProgressAt,
   scheduleArrivalOrLoss,
-  timeAtLinkProgress,
+  timeAtMessageProgress,
 } from './network.ts'
 
 /** A message in flight from 1,000 to 21,000 µs. */
@@ -31,12 +31,12 @@ describe('a message travels at constant speed', () => {
   it.each([
     [1000, 0],
     [6000, 250_000],
-    [11_000, PARTITION_PROGRESS],
-    [21_000, ARRIVAL_PROGRESS],
-    [99_000, ARRIVAL_PROGRESS],
+    [11_000, MESSAGE_PROGRESS_AT_LINK_CUT],
+    [21_000, MESSAGE_PROGRESS_AT_ARRIVAL],
+    [99_000, MESSAGE_PROGRESS_AT_ARRIVAL],
   ])('at %i µs its progress is %i', (now, place) => {
-    expect(linkProgressAt(flight(), micros(now))).toBe(place)
-    if (now <= 21_000) expect(timeAtLinkProgress(flight(), place)).toBe(now)
+    expect(messageProgressAt(flight(), micros(now))).toBe(place)
+    if (now <= 21_000) expect(timeAtMessageProgress(flight(), place)).toBe(now)
   })
 })
 

@@ -1,5 +1,5 @@
 import type { Hasher } from '../base/hash.ts'
-import { MinHeap, type TimedItem } from '../base/heap.ts'
+import { MinHeap, type ScheduledHeapItem } from '../base/heap.ts'
 import { isServer, type Micros, type NodeId } from '../base/ids.ts'
 import { RandomPurpose, randomChance, randomIntBetween } from '../base/random.ts'
 import type { Message } from '../raft/model/messages.ts'
@@ -13,7 +13,7 @@ const linkIndex = (from: number, to: number): number => from * LINK_MATRIX_SIZE 
 const LINK_SETTINGS = ['latencyMin', 'latencyMax', 'loss', 'duplicate', 'reorder'] as const
 
 /** A message in flight, and its copy if the network duplicated it. */
-export interface SendResult {
+export interface NetworkSendResult {
   readonly flight: InFlightMessage
   readonly duplicate: InFlightMessage | null
 }
@@ -77,7 +77,7 @@ export class Network {
   }
 
   /** Sends a message. Its random latency, loss and duplication are keyed by its link and sequence number. */
-  send(message: Message, base: LinkSettings, now: Micros, cause: number): SendResult {
+  send(message: Message, base: LinkSettings, now: Micros, cause: number): NetworkSendResult {
     const { from, to } = message
     const link = linkIndex(from, to)
     const settings = this.linkOverrides[link] ?? base
@@ -139,7 +139,7 @@ export class Network {
 
   /** Postpones a message's arrival by `by`. The message travels the rest of its link at a lower speed. */
   delay(flight: InFlightMessage, by: Micros, now: Micros): void {
-    const legFrom = Math.min(linkProgressAt(flight, now), ARRIVAL_PROGRESS - 1)
+    const legFrom = Math.min(messageProgressAt(flight, now), MESSAGE_PROGRESS_AT_ARRIVAL - 1)
     const arrivesAt = (flight.arrivesAt + by) as Micros
     const later = { ...flight, legAt: now, legFrom, arrivesAt }
     this.replace(flight, scheduleArrivalOrLoss(later, this.isCut(flight.name.from, flight.name.to), now))
@@ -157,7 +157,7 @@ export class Network {
       this.linkOverrides[link] ?? base,
     )
     const arrivesAt = (Math.max(flight.arrivesAt, now) + extraLatency) as Micros
-    const legFrom = Math.min(linkProgressAt(flight, now), ARRIVAL_PROGRESS - 1)
+    const legFrom = Math.min(messageProgressAt(flight, now), MESSAGE_PROGRESS_AT_ARRIVAL - 1)
     const clone = { ...flight, name: { from, to, n, copy }, copies: copy, cause }
     const ready = {
       ...clone,
@@ -169,7 +169,7 @@ export class Network {
       lossPlace: 0,
     }
     const scheduled = scheduleArrivalOrLoss(ready, this.isCut(from, to), now)
-    this.flights.rewrite((other) => withUpdatedCopyCount(other, scheduled))
+    this.flights.rewrite((other) => withMessageDuplicateCount(other, scheduled))
     this.flights.push(scheduled)
     return scheduled
   }
@@ -227,15 +227,15 @@ export class Network {
 }
 
 /** The progress of a message that has reached its recipient. Progress is measured in millionths of the link. */
-export const ARRIVAL_PROGRESS = 1_000_000
+export const MESSAGE_PROGRESS_AT_ARRIVAL = 1_000_000
 /** The progress at which a cut link drops messages: halfway between sender and recipient. */
-export const PARTITION_PROGRESS = ARRIVAL_PROGRESS / 2
+export const MESSAGE_PROGRESS_AT_LINK_CUT = MESSAGE_PROGRESS_AT_ARRIVAL / 2
 
 /**
  * An immutable message in transit. Its progress grows linearly from `legFrom` at time `legAt` to
- * `ARRIVAL_PROGRESS` at `arrivesAt`. Delaying it restarts this interpolation from its current progress.
+ * `MESSAGE_PROGRESS_AT_ARRIVAL` at `arrivesAt`. Delaying it restarts this interpolation from its current progress.
  */
-export interface InFlightMessage extends TimedItem {
+export interface InFlightMessage extends ScheduledHeapItem {
   /** When the message arrives or is lost. */
   readonly at: Micros
   readonly name: MessageId
@@ -260,18 +260,20 @@ export interface InFlightMessage extends TimedItem {
  * Returns when a message will have traveled `progress` millionths of its link. It must not be past that
  * point.
  */
-export function timeAtLinkProgress(flight: InFlightMessage, progress: number): Micros {
+export function timeAtMessageProgress(flight: InFlightMessage, progress: number): Micros {
   const { legAt, legFrom, arrivesAt } = flight
-  if (progress >= ARRIVAL_PROGRESS) return arrivesAt
-  const share = Math.floor(((arrivesAt - legAt) * (progress - legFrom)) / (ARRIVAL_PROGRESS - legFrom))
+  if (progress >= MESSAGE_PROGRESS_AT_ARRIVAL) return arrivesAt
+  const share = Math.floor(
+    ((arrivesAt - legAt) * (progress - legFrom)) / (MESSAGE_PROGRESS_AT_ARRIVAL - legFrom),
+  )
   return (legAt + share) as Micros
 }
 
-/** Returns how far a message has traveled at time `now`, from 0 (sender) to `ARRIVAL_PROGRESS` (recipient). */
-export function linkProgressAt(flight: InFlightMessage, now: Micros): number {
+/** Returns how far a message has traveled at time `now`, from 0 (sender) to `MESSAGE_PROGRESS_AT_ARRIVAL` (recipient). */
+export function messageProgressAt(flight: InFlightMessage, now: Micros): number {
   const { legAt, legFrom, arrivesAt } = flight
-  if (now >= arrivesAt) return ARRIVAL_PROGRESS
-  return legFrom + Math.floor(((ARRIVAL_PROGRESS - legFrom) * (now - legAt)) / (arrivesAt - legAt))
+  if (now >= arrivesAt) return MESSAGE_PROGRESS_AT_ARRIVAL
+  return legFrom + Math.floor(((MESSAGE_PROGRESS_AT_ARRIVAL - legFrom) * (now - legAt)) / (arrivesAt - legAt))
 }
 
 /**
@@ -280,10 +282,10 @@ export function linkProgressAt(flight: InFlightMessage, now: Micros): number {
  */
 export function scheduleArrivalOrLoss(flight: InFlightMessage, cut: boolean, now: Micros): InFlightMessage {
   const cutAt =
-    cut && linkProgressAt(flight, now) < PARTITION_PROGRESS
-      ? timeAtLinkProgress(flight, PARTITION_PROGRESS)
+    cut && messageProgressAt(flight, now) < MESSAGE_PROGRESS_AT_LINK_CUT
+      ? timeAtMessageProgress(flight, MESSAGE_PROGRESS_AT_LINK_CUT)
       : Infinity
-  const loss = flight.lossPlace > 0 ? timeAtLinkProgress(flight, flight.lossPlace) : Infinity
+  const loss = flight.lossPlace > 0 ? timeAtMessageProgress(flight, flight.lossPlace) : Infinity
   if (cutAt < loss) return withNextEvent(flight, cutAt as Micros, 'Cut')
   if (loss < Infinity) return withNextEvent(flight, loss as Micros, 'Loss')
   return withNextEvent(flight, flight.arrivesAt, null)
@@ -300,7 +302,7 @@ function withNextEvent(flight: InFlightMessage, at: Micros, lost: InFlightMessag
  * Returns `flight` with its `copies` count taken from `copy` if both stem from the same send, otherwise
  * unchanged.
  */
-export function withUpdatedCopyCount(flight: InFlightMessage, copy: InFlightMessage): InFlightMessage {
+export function withMessageDuplicateCount(flight: InFlightMessage, copy: InFlightMessage): InFlightMessage {
   const { from, to, n } = copy.name
   const isSame = flight.name.from === from && flight.name.to === to && flight.name.n === n
   return isSame ? { ...flight, copies: copy.copies } : flight

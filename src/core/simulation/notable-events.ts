@@ -88,7 +88,7 @@ export function factImportance(fact: Fact): FactImportance {
 /**
  * A kind of event that playback can jump to: any notable event, an election win, a commit or an intervention.
  */
-export type LandmarkKind = 'notable' | 'election' | 'commit' | 'act'
+export type SeekableEventKind = 'notable' | 'election' | 'commit' | 'act'
 
 /**
  * One simulation event, with its index, time, trigger and facts. `cause` is the index of the event that led
@@ -109,7 +109,7 @@ export interface LatestEvents {
   /** The last notable event, or `null` if there has been none. */
   notable: ExecutedEvent | null
   /** The index of the last event of each kind, or -1 if there has been none. */
-  readonly last: Record<LandmarkKind, number>
+  readonly last: Record<SeekableEventKind, number>
 }
 
 /** The `LatestEvents` of a run that has executed no events. Copy it before mutating it. */

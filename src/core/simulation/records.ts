@@ -1,9 +1,9 @@
-import { countWhile } from '../base/count-while.ts'
+import { countLeadingMatches } from '../base/count-while.ts'
 import type { Micros, NodeId, ServerId } from '../base/ids.ts'
 import type { Message, MessageKind } from '../raft/model/messages.ts'
 import type { Role } from '../raft/model/server.ts'
 import type { Fact } from './facts.ts'
-import { ARRIVAL_PROGRESS, type InFlightMessage, linkProgressAt } from './network.ts'
+import { type InFlightMessage, MESSAGE_PROGRESS_AT_ARRIVAL, messageProgressAt } from './network.ts'
 
 /**
  * The number of message records, and of fact records, kept after eviction. Each list may grow to twice this
@@ -49,7 +49,7 @@ export class RunRecords {
     const last = messages.length - 1
     const index = last - ((messages[last]?.serial ?? 0) - serial)
     if (messages[index]?.serial === serial) return index
-    const found = countWhile(messages, (record) => record.serial < serial)
+    const found = countLeadingMatches(messages, (record) => record.serial < serial)
     return messages[found]?.serial === serial ? found : -1
   }
 
@@ -57,7 +57,7 @@ export class RunRecords {
   protected truncateFrom(event: number): void {
     const isLeft = (record: { readonly event: number }) => record.event < event
     for (const list of [this.messages, this.facts, this.conditions])
-      list.length = countWhile<{ readonly event: number }>(list, isLeft)
+      list.length = countLeadingMatches<{ readonly event: number }>(list, isLeft)
   }
 
   /** Trims each list that has outgrown its limit. */
@@ -113,7 +113,7 @@ export interface MessageOutcome {
   /** When the message arrives or is lost. */
   readonly endsAt: Micros
   readonly lost: boolean
-  /** How far the message travels, from 0 (sender) to `ARRIVAL_PROGRESS` (recipient). */
+  /** How far the message travels, from 0 (sender) to `MESSAGE_PROGRESS_AT_ARRIVAL` (recipient). */
   readonly place: number
 }
 
@@ -151,7 +151,7 @@ export const plannedMessageOutcome = (flight: InFlightMessage): MessageOutcome =
 
 /** Builds the outcome of a message that arrives or is lost at `endsAt`, including how far it traveled. */
 export function messageOutcome(flight: InFlightMessage, endsAt: Micros, lost: boolean): MessageOutcome {
-  return { endsAt, lost, place: lost ? linkProgressAt(flight, endsAt) : ARRIVAL_PROGRESS }
+  return { endsAt, lost, place: lost ? messageProgressAt(flight, endsAt) : MESSAGE_PROGRESS_AT_ARRIVAL }
 }
 
 function toneOf(message: Message): MessageRecord['tone'] {

@@ -4,7 +4,7 @@ import type { RaftContext, RaftEffects } from '../raft/model/effects.ts'
 import type { RaftFact } from '../raft/model/facts.ts'
 import { termAt } from '../raft/model/log.ts'
 import { findPeer, type Server } from '../raft/model/server.ts'
-import type { EventContext } from './event-context.ts'
+import type { SimulationEventContext } from './event-context.ts'
 import type { Fact, FactAnnotations } from './facts.ts'
 import { type Host, persistServerState, toLocalTime } from './host.ts'
 import type { Settings } from './settings.ts'
@@ -14,10 +14,10 @@ export class ServerContext implements RaftContext {
   now = 0 as Micros
   settings: Settings
   readonly out: RaftEffects
-  private readonly world: EventContext
+  private readonly world: SimulationEventContext
   private host: Host | null = null
 
-  constructor(world: EventContext) {
+  constructor(world: SimulationEventContext) {
     this.world = world
     this.settings = world.settings
     this.out = {
@@ -62,7 +62,7 @@ export class ServerContext implements RaftContext {
  * not present a server's belief as the truth. Returns the same fact if there is nothing to add. Never changes
  * the world.
  */
-function annotateFact(fact: RaftFact, world: EventContext): Fact {
+function annotateFact(fact: RaftFact, world: SimulationEventContext): Fact {
   const host = world.hostOf(fact.server)
   if (host === undefined) return fact
   const heldFor = heldRecipients(fact, host, world)
@@ -80,7 +80,7 @@ const NOBODY: readonly ServerId[] = []
 function heldRecipients(
   fact: RaftFact,
   { writing, server }: Host,
-  { settings }: EventContext,
+  { settings }: SimulationEventContext,
 ): readonly ServerId[] {
   if (writing.content === null) return NOBODY
   switch (fact.kind) {
@@ -112,7 +112,7 @@ function heldRecipients(
 function correctBelief(
   fact: RaftFact,
   { server, losses }: Host,
-  world: EventContext,
+  world: SimulationEventContext,
 ): FactAnnotations | null {
   switch (fact.kind) {
     case 'VoteGranted':
@@ -158,7 +158,7 @@ function lostCopies(
   leader: Server,
   counted: readonly ServerId[],
   index: LogIndex,
-  world: EventContext,
+  world: SimulationEventContext,
 ): FactAnnotations | null {
   const lostBy = counted.filter((id) => lacksEntry((world.hostOf(id) as Host).server, leader, index))
   return lostBy.length === 0 ? null : { lostBy }

@@ -1,7 +1,7 @@
 import { dequal } from 'dequal'
 import { klona } from 'klona'
 import type {
-  ClientFrame,
+  ClientFrameState,
   Frame,
   ResponseEnvelope,
   ServerFrame,
@@ -21,7 +21,7 @@ type EncodedServer = Partial<WithInternedIds<ServerFrame, 'entries' | 'waiting'>
 type EncodedUpcomingEvent = WithInternedIds<UpcomingEvent, 'flight' | 'operation'>
 /** The fields of a frame that rarely change. */
 interface StableFields extends Pick<Frame, 'settings' | 'cuts' | 'links'> {
-  readonly clients: readonly WithInternedIds<ClientFrame, 'open' | 'done'>[]
+  readonly clients: readonly WithInternedIds<ClientFrameState, 'open' | 'done'>[]
 }
 type EncodedFrame = Omit<WithInternedIds<Frame, 'flights'>, 'servers' | 'upcoming' | keyof StableFields> &
   Partial<StableFields> & {

@@ -1,11 +1,15 @@
 // The requests that the main thread sends to a simulation or trace worker, and the frames that it gets back.
 
-import type { ClusterAnswer, ClusterQuestion } from '../../analysis/ask/ask.ts'
+import type { ClusterQuestion, ClusterQuestionAnswer } from '../../analysis/ask/ask.ts'
 import type { ElectionForecast } from '../../analysis/ask/elections.ts'
 import type { RunDifferences } from '../../analysis/compare/run-diff.ts'
 import type { NarratedEvent } from '../../content/counterexample/captions.ts'
 import type { ClientId, LogIndex, Micros, ServerId, Term } from '../../core/base/ids.ts'
-import type { CheckerNote, SafetyPropertyId, SafetyViolation } from '../../core/check/properties.ts'
+import type {
+  NonFatalCheckerFinding,
+  SafetyPropertyId,
+  SafetyViolation,
+} from '../../core/check/properties.ts'
 import type { LogEntry } from '../../core/raft/model/log.ts'
 import type { Role } from '../../core/raft/model/server.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
@@ -13,26 +17,26 @@ import type { TourStep } from '../../core/scenario/tour-step.ts'
 import type { ClientOperation } from '../../core/simulation/clients.ts'
 import type { Fact } from '../../core/simulation/facts.ts'
 import type { InFlightMessage } from '../../core/simulation/network.ts'
-import type { ExecutedEvent, LandmarkKind } from '../../core/simulation/notable-events.ts'
+import type { ExecutedEvent, SeekableEventKind } from '../../core/simulation/notable-events.ts'
 import type { RunPosition } from '../../core/simulation/position.ts'
 import type { FactRecord, MessageRecord, ServerStatusChange } from '../../core/simulation/records.ts'
 import type { SimulationConfig } from '../../core/simulation/script.ts'
 import type { LinkSettings, Settings } from '../../core/simulation/settings.ts'
 
-export type { LandmarkKind as Landmark, RunPosition as Position }
+export type { RunPosition as Position, SeekableEventKind as Landmark }
 
 /**
  * The worker API for playing back a simulation or a recorded trace. Each method is one kind of request.
  * `event` is a zero-based event index; `events` is a count of processed events.
  */
 export interface FrameSource {
-  /** Returns the cluster's state at `position`. `lastDelta` is the last `RecordDelta.number` received. */
+  /** Returns the cluster's state at `position`. `lastDelta` is the last `RunRecordsDelta.number` received. */
   frame(request: { position: RunPosition; window: LogWindow; lastDelta: number }): Frame
   /**
    * Finds the next or previous event of kind `what`. Returns the event count just after it, or `null` if
    * there is none up to time `searchedTo`.
    */
-  find(request: { what: LandmarkKind; from: number; direction: 1 | -1 }): {
+  find(request: { what: SeekableEventKind; from: number; direction: 1 | -1 }): {
     events: number | null
     searchedTo: Micros
   }
@@ -46,7 +50,7 @@ export interface FrameSource {
 }
 
 /** The worker API for a simulated run, adding edits and what-if queries. `load` must be the first request. */
-export interface SimulationSource extends FrameSource {
+export interface SimulationWorkerApi extends FrameSource {
   /** Replaces the scenario, reusing unchanged history. Later frames carry the revision number `epoch`. */
   load(request: { scenario: Scenario; epoch: number }): { epoch: number }
   /**
@@ -57,13 +61,13 @@ export interface SimulationSource extends FrameSource {
   /** Predicts, for each server, whether it would win an election started at `position`. */
   winners(request: { position: RunPosition }): { candidacies: readonly ElectionForecast[] }
   /** Answers a question about the cluster by simulating possible continuations from `position`. */
-  futures(request: { position: RunPosition; asked: ClusterQuestion }): ClusterAnswer
+  futures(request: { position: RunPosition; asked: ClusterQuestion }): ClusterQuestionAnswer
   /** Returns the times, up to `until`, at which the loaded run differs from a run of `from`. */
   differences(request: { from: SimulationConfig; until: Micros }): RunDifferences
 }
 
 /** The worker API for a trace file recorded by another Raft implementation. */
-export interface RecordedSource extends FrameSource {
+export interface TraceWorkerApi extends FrameSource {
   /** Returns the trace file's line for event `events` (1-based), with `around` lines on either side. */
   lines(request: { events: number; around: number }): Promise<{ lines: readonly TraceSourceLine[] }>
   /** Converts the trace's faults and commands to a scenario if possible. `isWhole` is false if truncated. */
@@ -71,9 +75,9 @@ export interface RecordedSource extends FrameSource {
 }
 
 /** The revision number (`Frame.epoch`) of a recorded trace, which cannot be edited. */
-export const RECORDED_EPOCH = 0
+export const RECORDED_TRACE_EPOCH = 0
 
-type Methods = SimulationSource & RecordedSource
+type Methods = SimulationWorkerApi & TraceWorkerApi
 
 /** Maps each kind of worker request to its parameters. */
 export type WorkerRequestParams = { [Kind in keyof Methods]: Parameters<Methods[Kind]>[0] }
@@ -150,7 +154,7 @@ export interface Frame {
   /** Directed links that are cut. */
   readonly cuts: readonly (readonly [ServerId, ServerId])[]
   readonly links: readonly LinkFrame[]
-  readonly clients: readonly ClientFrame[]
+  readonly clients: readonly ClientFrameState[]
   readonly settings: Settings
   readonly firstLogIndex: LogIndex
   /** The last processed event, or `null`. Its trigger, `what`, is missing in recorded traces. */
@@ -160,16 +164,16 @@ export interface Frame {
   readonly end: EndFrame | null
   /** The violation first detected in the last event, if any. */
   readonly violation: SafetyViolation | null
-  readonly safety: SafetyFrame
-  readonly recordDelta: RecordDelta
+  readonly safety: SafetyCheckSummary
+  readonly recordDelta: RunRecordsDelta
 }
 
 /** The results of the safety checks up to a frame. */
-export interface SafetyFrame {
+export interface SafetyCheckSummary {
   /** How many of the five safety properties in Figure 3 of the Raft paper have not been violated. */
   readonly held: number
   /** Violations and inconclusive checks, in event order. */
-  readonly notes: readonly CheckerNote[]
+  readonly notes: readonly NonFatalCheckerFinding[]
   /** The violated properties, counting only those that the configuration guarantees. */
   readonly broken: readonly SafetyPropertyId[]
   /** The event index of each violation in `broken`. Playback pauses after each. */
@@ -211,7 +215,7 @@ export interface ServerFrame {
   readonly electionDue: Micros
   readonly electionSetAt: Micros
   readonly clockRate: number
-  readonly peers: readonly PeerFrame[]
+  readonly peers: readonly PeerFrameState[]
   readonly store: readonly (readonly [string, string])[]
   /** The entries in the requested `LogWindow`. */
   readonly entries: readonly LogEntry[]
@@ -223,7 +227,7 @@ export interface ServerFrame {
   readonly waiting: readonly InFlightMessage[]
   readonly waitingCount: number
   /** The snapshot that replaces the start of the log (§7). */
-  readonly snapshot: SnapshotFrame | null
+  readonly snapshot: SnapshotFrameState | null
   /** The progress of a snapshot being received, in bytes. */
   readonly incoming: {
     readonly lastIncludedIndex: LogIndex
@@ -231,9 +235,9 @@ export interface ServerFrame {
     readonly bytes: number
   } | null
   /** The latest configuration in this server's log (§6). */
-  readonly members: MembershipFrame
+  readonly members: MembershipFrameState
   /** Client sessions, oldest first (Thesis §6.3). */
-  readonly sessions: readonly SessionFrame[]
+  readonly sessions: readonly ClientSessionFrameState[]
   /**
    * When the server last heard from a leader. It may refuse votes for an election timeout afterward (Thesis
    * §4.2.3, §9.6).
@@ -242,13 +246,13 @@ export interface ServerFrame {
   /** The server's own disk latency, or `null` if it uses the cluster-wide setting. */
   readonly diskLatency: Micros | null
   /** The disk write in progress; `null` if all state is durable (Thesis §10.2.1). */
-  readonly writing: DiskWriteFrame | null
+  readonly writing: DiskWriteFrameState | null
   /** The leader-only state, such as pending reads; `null` unless the server is a leader. */
-  readonly leaderState: LeaderStateFrame | null
+  readonly leaderState: LeaderFrameState | null
 }
 
 /** A server's log compaction snapshot, summarized for display (§7). */
-export interface SnapshotFrame {
+export interface SnapshotFrameState {
   readonly lastIncludedIndex: LogIndex
   readonly lastIncludedTerm: Term
   readonly bytes: number
@@ -261,7 +265,7 @@ export interface SnapshotFrame {
  * A cluster configuration (§6). During joint consensus, `next` holds the new voters and decisions need a
  * majority of both sets.
  */
-export interface MembershipFrame {
+export interface MembershipFrameState {
   /** The index of the configuration entry; 0 for the initial configuration. */
   readonly index: LogIndex
   readonly voters: readonly ServerId[]
@@ -270,7 +274,7 @@ export interface MembershipFrame {
 }
 
 /** A client session in a server's state machine, used to detect duplicate commands (Thesis §6.3). */
-export interface SessionFrame {
+export interface ClientSessionFrameState {
   readonly session: LogIndex
   readonly client: ClientId
   readonly usedAt: LogIndex
@@ -279,7 +283,7 @@ export interface SessionFrame {
 }
 
 /** A server's disk write in progress, and the state that is already durable. */
-export interface DiskWriteFrame {
+export interface DiskWriteFrameState {
   /** When the write completes; Infinity if the server is down or paused. */
   readonly until: Micros
   /** The last log index on disk. */
@@ -292,7 +296,7 @@ export interface DiskWriteFrame {
 /**
  * A leader's state apart from replication: leadership transfer, membership change, pending reads and timers.
  */
-export interface LeaderStateFrame {
+export interface LeaderFrameState {
   /** The leadership transfer in progress (Thesis §3.10). `told` is true once TimeoutNow has been sent. */
   readonly transfer: { readonly to: ServerId; readonly due: Micros; readonly told: boolean } | null
   /** The membership change whose new servers are catching up (Thesis §4.2.1). */
@@ -324,7 +328,7 @@ export interface LeaderStateFrame {
 }
 
 /** What a candidate or leader tracks about another server: its vote, replication progress and timers. */
-export interface PeerFrame {
+export interface PeerFrameState {
   readonly id: ServerId
   readonly nextIndex: LogIndex
   readonly matchIndex: LogIndex
@@ -345,7 +349,7 @@ export interface PeerFrame {
  * The display state of one client: the server it believes is leader, its pending and completed operations,
  * and when it sends its next command.
  */
-export interface ClientFrame {
+export interface ClientFrameState {
   readonly id: ClientId
   readonly leader: ServerId | null
   readonly open: readonly ClientOperation[]
@@ -382,10 +386,10 @@ export type UpcomingEvent = {
 )
 
 /**
- * An incremental update from the worker to the main thread's `RecordCache`, sent with each frame. For a long
+ * An incremental update from the worker to the main thread's `RunRecordsCache`, sent with each frame. For a long
  * run, the worker retains only the latest records or those around the requested position.
  */
-export interface RecordDelta {
+export interface RunRecordsDelta {
   /** The sequence number. Pass it as `lastDelta` in the next frame request. */
   readonly number: number
   /** The event index from which this update replaces the receiver's cached records. */

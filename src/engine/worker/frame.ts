@@ -1,10 +1,10 @@
 import { listCutLinks, listLinkOverrides } from '../../analysis/queries/world.ts'
 import { type LogIndex, logIndex, type Micros, NEVER, type Term } from '../../core/base/ids.ts'
 import {
-  type CheckerNote,
   FIGURE_3_PROPERTIES,
+  type NonFatalCheckerFinding,
   type SafetyViolation,
-  violatesGuarantee,
+  violatesRaftGuarantee,
 } from '../../core/check/properties.ts'
 import { leaseExpiryTime } from '../../core/raft/clients/reads.ts'
 import { type IndexedConfiguration, listVoters } from '../../core/raft/model/configuration.ts'
@@ -18,18 +18,18 @@ import type { InFlightMessage } from '../../core/simulation/network.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
 import type { World } from '../../core/simulation/world.ts'
 import type {
-  ClientFrame,
-  DiskWriteFrame,
+  ClientFrameState,
+  ClientSessionFrameState,
+  DiskWriteFrameState,
   Frame,
-  LeaderStateFrame,
+  LeaderFrameState,
   LogWindow,
-  MembershipFrame,
-  PeerFrame,
-  RecordDelta,
-  SafetyFrame,
+  MembershipFrameState,
+  PeerFrameState,
+  RunRecordsDelta,
+  SafetyCheckSummary,
   ServerFrame,
-  SessionFrame,
-  SnapshotFrame,
+  SnapshotFrameState,
 } from '../protocol/protocol.ts'
 import { listUpcomingEvents } from './upcoming.ts'
 
@@ -37,12 +37,12 @@ const MAX_MESSAGES_PER_FRAME = 600
 
 /** Builds the `Frame`, the data the UI draws, for the simulation state at `history`'s current position. */
 export function buildFrame(
-  history: CheckedHistory,
+  history: SafetyCheckedHistory,
   epoch: number,
   time: Micros,
   reached: boolean,
   window: LogWindow,
-  recordDelta: RecordDelta,
+  recordDelta: RunRecordsDelta,
 ): Frame {
   const { world } = history
   const flights = world.network.flights.first(MAX_MESSAGES_PER_FRAME)
@@ -72,7 +72,7 @@ export function buildFrame(
     upcoming: isEnd ? [] : listUpcomingEvents(world, flights),
     end: isEnd && history.end !== null ? { ...history.end, violation: history.end.verdict } : null,
     violation: findViolationAtEvent(history, world.events - 1),
-    safety: buildSafetyFrame(history),
+    safety: summarizeSafetyChecks(history),
     recordDelta,
   }
 }
@@ -84,21 +84,21 @@ function firstVisibleIndex({ first, columns }: LogWindow, world: World): LogInde
   return logIndex(Math.max(1, longest + 2 - columns))
 }
 
-function clientFrame(client: World['clients'][number]): ClientFrame {
+function clientFrame(client: World['clients'][number]): ClientFrameState {
   const { id, leader, open, done, nextAt } = client
   return { id, leader, open, done, nextAt }
 }
 
 /** A simulation history whose events are checked for safety violations as they are computed. */
-export type CheckedHistory = SimulationHistory<SafetyViolation, CheckerNote>
+export type SafetyCheckedHistory = SimulationHistory<SafetyViolation, NonFatalCheckerFinding>
 
 /** Summarizes the safety checks up to the history's current position. */
-function buildSafetyFrame({ notes, end, world }: CheckedHistory): SafetyFrame {
+function summarizeSafetyChecks({ notes, end, world }: SafetyCheckedHistory): SafetyCheckSummary {
   const past = notes.filter(({ event }) => event < world.events)
   const last = end !== null && end.event < world.events ? end.verdict : null
-  const all: readonly CheckerNote[] = last === null ? past : [...past, last]
+  const all: readonly NonFatalCheckerFinding[] = last === null ? past : [...past, last]
   const violations = all.filter(
-    (note): note is SafetyViolation => note.kind !== 'UndecidedKey' && violatesGuarantee(note),
+    (note): note is SafetyViolation => note.kind !== 'UndecidedKey' && violatesRaftGuarantee(note),
   )
   const broken = violations.map(({ kind }) => kind)
   const stops = violations.map(({ event }) => event)
@@ -108,10 +108,13 @@ function buildSafetyFrame({ notes, end, world }: CheckedHistory): SafetyFrame {
 }
 
 /** Returns the most serious violation detected at event index `event`, or `null` if there is none. */
-export function findViolationAtEvent({ notes, end }: CheckedHistory, event: number): SafetyViolation | null {
+export function findViolationAtEvent(
+  { notes, end }: SafetyCheckedHistory,
+  event: number,
+): SafetyViolation | null {
   if (end !== null && end.event === event && end.verdict !== null) return end.verdict
   const here = notes.flatMap((note) => (note.event === event && note.kind !== 'UndecidedKey' ? [note] : []))
-  return here.find(violatesGuarantee) ?? here[0] ?? null
+  return here.find(violatesRaftGuarantee) ?? here[0] ?? null
 }
 
 /** The number of entries in the miniature log under each server. */
@@ -162,7 +165,7 @@ export function hostToServerFrame(
   }
 }
 
-function peerFrame({ clock }: Host, peer: Server['peers'][number]): PeerFrame {
+function peerFrame({ clock }: Host, peer: Server['peers'][number]): PeerFrameState {
   const { id, nextIndex, matchIndex, vote, mode, heardAt, sending } = peer
   return {
     id,
@@ -178,7 +181,7 @@ function peerFrame({ clock }: Host, peer: Server['peers'][number]): PeerFrame {
   }
 }
 
-function snapshotFrame(snapshot: Snapshot | null): SnapshotFrame | null {
+function snapshotFrame(snapshot: Snapshot | null): SnapshotFrameState | null {
   if (snapshot === null) return null
   const { lastIncludedIndex, lastIncludedTerm, bytes, store, sessions, configuration } = snapshot
   return {
@@ -197,7 +200,7 @@ function incomingFrame({ incoming }: Server): ServerFrame['incoming'] {
   return { lastIncludedIndex: snapshot.lastIncludedIndex, received, bytes: snapshot.bytes }
 }
 
-function membersFrame({ configurations, commitIndex }: Server): MembershipFrame {
+function membersFrame({ configurations, commitIndex }: Server): MembershipFrameState {
   const { index, configuration } = configurations[configurations.length - 1] as IndexedConfiguration
   return { index, ...configuration, committed: index <= commitIndex }
 }
@@ -205,16 +208,16 @@ function membersFrame({ configurations, commitIndex }: Server): MembershipFrame 
 const sessionFrame = ([session, { client, usedAt, answers }]: readonly [
   LogIndex,
   ClientSession,
-]): SessionFrame => ({ session, client, usedAt, answers: [...answers.keys()] })
+]): ClientSessionFrameState => ({ session, client, usedAt, answers: [...answers.keys()] })
 
-function diskWriteFrame({ writing, server, up, paused }: Host): DiskWriteFrame | null {
+function diskWriteFrame({ writing, server, up, paused }: Host): DiskWriteFrameState | null {
   if (writing.content === null) return null
   const { durableIndex, durableTerm } = server
   const until = up && !paused ? writing.doneAt : NEVER
   return { until, durableIndex, durableTerm, held: writing.held.length }
 }
 
-function leaderStateFrame({ server, clock }: Host, settings: Settings, now: Micros): LeaderStateFrame {
+function leaderStateFrame({ server, clock }: Host, settings: Settings, now: Micros): LeaderFrameState {
   const { transfer, change, reads, quorumDue, batchDue, batchFrom } = server
   const leaseUntil = () => toGlobalTime(clock, leaseExpiryTime(server, settings, toLocalTime(clock, now)))
   return {

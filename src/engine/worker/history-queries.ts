@@ -3,18 +3,21 @@ import { captionsToTourSteps } from '../../content/counterexample/counterexample
 import type { LogIndex, ServerId, Term } from '../../core/base/ids.ts'
 import { type Log, termAt } from '../../core/raft/model/log.ts'
 import type { WorkerResponseMap } from '../protocol/protocol.ts'
-import { type CheckedHistory, findViolationAtEvent } from './frame.ts'
+import { findViolationAtEvent, type SafetyCheckedHistory } from './frame.ts'
 
 /**
  * Returns the causal chain of the violation at `event`, as captions and as tour steps. Both are empty if
  * there is no violation.
  */
-export function findViolationCauses(history: CheckedHistory, event: number): WorkerResponseMap['causes'] {
+export function findViolationCauses(
+  history: SafetyCheckedHistory,
+  event: number,
+): WorkerResponseMap['causes'] {
   const links = buildCausalChain(history, event)
   return { links, stops: captionsToTourSteps(links) }
 }
 
-function buildCausalChain(history: CheckedHistory, event: number): readonly NarratedEvent[] {
+function buildCausalChain(history: SafetyCheckedHistory, event: number): readonly NarratedEvent[] {
   const violation = findViolationAtEvent(history, event)
   if (violation !== null) return captionCounterexample(history, { ...violation, violation })
   const { end } = history
@@ -29,7 +32,7 @@ function buildCausalChain(history: CheckedHistory, event: number): readonly Narr
  * `events` events. Returns −1 if it was there from the start or does not exist. Moves the history's cursor.
  */
 export function findEntryOriginEvent(
-  history: CheckedHistory,
+  history: SafetyCheckedHistory,
   events: number,
   server: ServerId,
   index: LogIndex,

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
 import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
-import { RecordCache } from '../client/run/record-cache.ts'
+import { RunRecordsCache } from '../client/run/record-cache.ts'
 import type { Frame } from '../protocol/protocol.ts'
 import { SimulationSession } from './session.ts'
 
 /** Sets up a run that exceeds its record budget. */
 function longRun() {
   const session = new SimulationSession(() => 0, { keyframes: 400_000, records: 300 })
-  const records = new RecordCache()
+  const records = new RunRecordsCache()
   session.load({
     scenario: { ...DEFAULT_SCENARIO, settings: { ...DEFAULT_SCENARIO.settings, clientRate: 20 } },
     epoch: 1,

@@ -1,17 +1,17 @@
-import { countWhile } from '../../core/base/count-while.ts'
+import { countLeadingMatches } from '../../core/base/count-while.ts'
 import type { MessageRecord, RunRecords } from '../../core/simulation/records.ts'
-import type { RecordDelta } from '../protocol/protocol.ts'
+import type { RunRecordsDelta } from '../protocol/protocol.ts'
 
 /** The approximate maximum number of records of each type per response, to keep the UI responsive. */
 const RECORDS_PER_BATCH = 2000
 
 type RecordBatch = Pick<
-  RecordDelta,
+  RunRecordsDelta,
   'number' | 'from' | 'upTo' | 'messages' | 'changed' | 'facts' | 'conditions'
 >
 
-/** The messages, facts and server status changes of a simulation or trace, as `RecordSync` reads them. */
-export interface RecordSource
+/** The messages, facts and server status changes of a simulation or trace, as `RunRecordsBatcher` reads them. */
+export interface RunRecordsSource
   extends Pick<RunRecords, 'messages' | 'facts' | 'conditions' | 'complete' | 'message'> {
   /** The first event that has not been recorded. */
   readonly end: number
@@ -20,15 +20,15 @@ export interface RecordSource
 }
 
 /** Splits the worker's records into batches for the main thread, and tracks which it has already received. */
-export class RecordSync {
+export class RunRecordsBatcher {
   /** The sequence number of the last batch. */
   private number = 0
   /** The first event whose records have not been sent. */
   private upTo = 0
-  private recording: RecordSource | null = null
+  private recording: RunRecordsSource | null = null
 
   /** Returns the next batch of records. Starts over unless `acknowledged` is the previous batch's number. */
-  next(recording: RecordSource, acknowledged: number): RecordBatch {
+  next(recording: RunRecordsSource, acknowledged: number): RecordBatch {
     const { messages, facts, conditions, complete, end } = recording
     const isContinuation =
       acknowledged === this.number && recording === this.recording && this.upTo >= complete
@@ -62,7 +62,7 @@ export class RecordSync {
   }
 }
 
-function drainChangedMessages(recording: RecordSource): MessageRecord[] {
+function drainChangedMessages(recording: RunRecordsSource): MessageRecord[] {
   const records: MessageRecord[] = []
   for (const serial of recording.changed) {
     if (records.length === RECORDS_PER_BATCH) break
@@ -78,7 +78,7 @@ interface EventRecord {
 }
 
 const countTo = (list: readonly EventRecord[], event: number): number =>
-  countWhile(list, (record) => record.event < event)
+  countLeadingMatches(list, (record) => record.event < event)
 
 /**
  * Returns the event at which the next batch ends (exclusive). It is at least `minEnd`, since events are never

@@ -5,7 +5,7 @@ import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
 import { BASIC_CLUSTER_SETTINGS } from '../../core/simulation/settings.ts'
 import { hashWorldState } from '../../core/simulation/state-hash.ts'
 import { World } from '../../core/simulation/world.ts'
-import { RecordCache } from '../client/run/record-cache.ts'
+import { RunRecordsCache } from '../client/run/record-cache.ts'
 import type { Frame } from '../protocol/protocol.ts'
 import { SimulationSession } from './session.ts'
 
@@ -31,7 +31,7 @@ function createTimeStarvedSession(scenario: Scenario) {
     now += 1000
     return now
   })
-  const mirror = new RecordCache()
+  const mirror = new RunRecordsCache()
   session.load({ scenario, epoch: 1 })
   const frame = (): Frame => {
     const window = { first: 'head', columns: 10 } as const

@@ -5,7 +5,7 @@ import type { SafetyViolation } from '../../core/check/properties.ts'
 import { SafetyChecker } from '../../core/check/safety-checker.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
-import { type HistoryBudget, SimulationHistory } from '../../core/simulation/history.ts'
+import { type HistoryMemoryLimits, SimulationHistory } from '../../core/simulation/history.ts'
 import type { InFlightMessage } from '../../core/simulation/network.ts'
 import { advanceWorldTo } from '../../core/simulation/position.ts'
 import type { MessageRecord } from '../../core/simulation/records.ts'
@@ -13,7 +13,7 @@ import type { Intervention } from '../../core/simulation/script.ts'
 import { BASIC_CLUSTER_SETTINGS } from '../../core/simulation/settings.ts'
 import { hashWorldState } from '../../core/simulation/state-hash.ts'
 import { World } from '../../core/simulation/world.ts'
-import { RecordCache } from '../client/run/record-cache.ts'
+import { RunRecordsCache } from '../client/run/record-cache.ts'
 import type { Frame, Position } from '../protocol/protocol.ts'
 import { SimulationSession } from './session.ts'
 import { pickRandomIntervention, SeededTestRandom } from './testing/random-interventions.ts'
@@ -29,7 +29,7 @@ interface Edit {
 /** A minimal UI that seeks, caches records, edits the script and undoes edits. */
 class FakeUi {
   readonly session: SimulationSession
-  readonly records = new RecordCache()
+  readonly records = new RunRecordsCache()
   scenario: Scenario
   frame: Frame
   private readonly retainsAllRecords: boolean
@@ -38,7 +38,7 @@ class FakeUi {
   private future: Edit[] = []
 
   /** With a memory budget, only records near the current position are guaranteed to be retained. */
-  constructor(scenario: Scenario, budget?: HistoryBudget) {
+  constructor(scenario: Scenario, budget?: HistoryMemoryLimits) {
     this.session = new SimulationSession(undefined, budget)
     this.retainsAllRecords = budget === undefined
     this.scenario = scenario
@@ -163,7 +163,7 @@ function firstDifference(mine: readonly unknown[], reference: readonly unknown[]
 }
 
 /** Performs random user actions, checking consistency after each. */
-function runRandomActions(seed: number, budget?: HistoryBudget): void {
+function runRandomActions(seed: number, budget?: HistoryMemoryLimits): void {
   const random = new SeededTestRandom(seed)
   const chance = () => random.below(2) * 50_000
   const settings = { ...BASIC_CLUSTER_SETTINGS, clientRate: 20, loss: chance(), duplicate: chance() }

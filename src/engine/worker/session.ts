@@ -1,17 +1,22 @@
 import { answerClusterQuestion } from '../../analysis/ask/ask.ts'
 import { forecastElections } from '../../analysis/ask/elections.ts'
-import { ForkPoint } from '../../analysis/ask/future.ts'
+import { SimulationForkPoint } from '../../analysis/ask/future.ts'
 import { compareRunsUntil } from '../../analysis/compare/run-diff.ts'
 import { RunChecker } from '../../core/check/run-checker.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
-import { type HistoryBudget, SimulationHistory } from '../../core/simulation/history.ts'
+import { type HistoryMemoryLimits, SimulationHistory } from '../../core/simulation/history.ts'
 import type { RunPosition } from '../../core/simulation/position.ts'
 import { hashWorldStateIncrementally } from '../../core/simulation/state-hash.ts'
-import type { Frame, SimulationSource, WorkerRequestParams, WorkerResponseMap } from '../protocol/protocol.ts'
-import type { CheckedHistory } from './frame.ts'
+import type {
+  Frame,
+  SimulationWorkerApi,
+  WorkerRequestParams,
+  WorkerResponseMap,
+} from '../protocol/protocol.ts'
+import type { SafetyCheckedHistory } from './frame.ts'
 import { buildFrame } from './frame.ts'
 import { findEntryOriginEvent, findViolationCauses } from './history-queries.ts'
-import { RecordSync } from './record-sync.ts'
+import { RunRecordsBatcher } from './record-sync.ts'
 
 /** The real time spent on a request before a partial result is returned. */
 const TIME_SLICE_MS = 15
@@ -26,11 +31,11 @@ const SEARCH_TIME_SLICE_MS = 50
  * Handles the simulation worker's requests. It owns the history of the loaded scenario, and time-slices long
  * computations to stay responsive.
  */
-export class SimulationSession implements SimulationSource {
+export class SimulationSession implements SimulationWorkerApi {
   private scenario: Scenario | null = null
-  private history: CheckedHistory | null = null
+  private history: SafetyCheckedHistory | null = null
   private epoch = 0
-  private readonly recordSync = new RecordSync()
+  private readonly recordSync = new RunRecordsBatcher()
   /** Whether the last frame fell short of the requested position. */
   private isSeeking = false
   /** The event count of the last frame. */
@@ -39,9 +44,9 @@ export class SimulationSession implements SimulationSource {
   private readonly hashes = new Map<string, Generator<void, number>>()
   /** Returns the real time in ms. It affects how much work a request does, never the results. */
   private readonly clock: () => number
-  private readonly budget: HistoryBudget | undefined
+  private readonly budget: HistoryMemoryLimits | undefined
 
-  constructor(clock = () => performance.now(), budget?: HistoryBudget) {
+  constructor(clock = () => performance.now(), budget?: HistoryMemoryLimits) {
     this.budget = budget
     this.clock = clock
   }
@@ -59,7 +64,7 @@ export class SimulationSession implements SimulationSource {
     return { epoch }
   }
 
-  private requireHistory(): CheckedHistory {
+  private requireHistory(): SafetyCheckedHistory {
     if (this.history === null) throw new Error('no scenario has been loaded')
     return this.history
   }
@@ -121,7 +126,7 @@ export class SimulationSession implements SimulationSource {
   futures({ position, asked }: WorkerRequestParams['futures']): WorkerResponseMap['futures'] {
     const { setup, state } = this.snapshotAt(position)
     return answerClusterQuestion(
-      new ForkPoint(setup, state, position.kind === 'time' ? position.at : state.now),
+      new SimulationForkPoint(setup, state, position.kind === 'time' ? position.at : state.now),
       asked,
     )
   }

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { logIndex, term } from '../../core/base/ids.ts'
 import { Run } from '../../engine/client/run/run.ts'
 import { ManualWorkerPort } from '../../engine/worker/testing/in-process-worker.ts'
-import { askAboutCurrentState, getAskPanelStore } from './ask-store.ts'
+import { getClusterQuestionsStore, submitClusterQuestion } from './ask-store.ts'
 
 test('the answer about a previously selected entry is discarded', async () => {
   const [run, port] = [new Run(), new ManualWorkerPort()]
@@ -11,7 +11,7 @@ test('the answer about a previously selected entry is discarded', async () => {
   await port.respondToAll()
   const resolvers: ((response: never) => void)[] = []
   run.request = () => new Promise<never>((resolve) => resolvers.push(resolve))
-  const ask = (index: number) => askAboutCurrentState(run, 'loss', { index: logIndex(index), term: term(1) })
+  const ask = (index: number) => submitClusterQuestion(run, 'loss', { index: logIndex(index), term: term(1) })
 
   const first = ask(1)
   await expect.poll(() => resolvers).toHaveLength(1)
@@ -20,8 +20,8 @@ test('the answer about a previously selected entry is discarded', async () => {
 
   resolvers[0]?.('about entry 1' as never)
   await first
-  expect(getAskPanelStore(run).getState().answer).toBeNull()
+  expect(getClusterQuestionsStore(run).getState().answer).toBeNull()
   resolvers[1]?.('about entry 2' as never)
   await second
-  expect(getAskPanelStore(run).getState().answer).toBe('about entry 2')
+  expect(getClusterQuestionsStore(run).getState().answer).toBe('about entry 2')
 })

@@ -1,11 +1,11 @@
-import type { ClusterAnswer, ClusterQuestion } from '../../analysis/ask/ask.ts'
+import type { ClusterQuestion, ClusterQuestionAnswer } from '../../analysis/ask/ask.ts'
 import type { ElectionForecast } from '../../analysis/ask/elections.ts'
 import type { FutureScript } from '../../analysis/ask/future.ts'
 import type { LogEntryRef } from '../../analysis/queries/world.ts'
 import { formatNodeName, type ServerId } from '../../core/base/ids.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { memoizePerRun, type Run, toSeekPosition } from '../../engine/client/run/run.ts'
-import { createSafeStore } from '../../engine/client/run/safe-store.ts'
+import { createErrorIsolatingStore } from '../../engine/client/run/safe-store.ts'
 import { getViewStateToSave } from '../../engine/client/run/view-state.ts'
 import { pausePlayback } from '../../services/actions/playback.ts'
 import { activeComparison, isPresenting, startComparison, uiStore } from '../../services/ui-state/ui-store.ts'
@@ -14,19 +14,19 @@ import { activeComparison, isPresenting, startComparison, uiStore } from '../../
  * A question that the user can ask: who can win an election (`winners`), whether the cluster can make
  * `progress`, whether an entry can be lost (`loss`), or what it takes to `commit` an entry.
  */
-export type AskTopic = 'winners' | 'progress' | 'loss' | 'commit'
+export type ClusterQuestionTopic = 'winners' | 'progress' | 'loss' | 'commit'
 
 /** The answer to a user's question about the cluster, such as whether a log entry can still be lost. */
-export type AskAnswer =
-  ClusterAnswer | { readonly kind: 'winners'; readonly candidacies: readonly ElectionForecast[] }
+export type ClusterQuestionResult =
+  ClusterQuestionAnswer | { readonly kind: 'winners'; readonly candidacies: readonly ElectionForecast[] }
 
 /** The cluster question that the user has expanded, and its answer. */
-interface AskPanelState {
-  readonly topic: AskTopic | null
+interface ClusterQuestionsState {
+  readonly topic: ClusterQuestionTopic | null
   /** The selected log entry, or `null` until the user selects one. */
   readonly entry: LogEntryRef | null
   /** The answer to the expanded question, or `null` until it has been computed. */
-  readonly answer: AskAnswer | null
+  readonly answer: ClusterQuestionResult | null
   /** The scenario for which the answer was computed, at the position after `events` events. */
   readonly scenario: Scenario | null
   readonly events: number
@@ -34,7 +34,7 @@ interface AskPanelState {
   readonly requestId: number
 }
 
-const INITIAL_STATE: AskPanelState = {
+const INITIAL_STATE: ClusterQuestionsState = {
   topic: null,
   entry: null,
   answer: null,
@@ -44,39 +44,41 @@ const INITIAL_STATE: AskPanelState = {
 }
 
 /** Returns a run's store for the cluster questions panel: the expanded question and its answer. */
-export const getAskPanelStore = memoizePerRun(() => createSafeStore<AskPanelState>(INITIAL_STATE))
+export const getClusterQuestionsStore = memoizePerRun(() =>
+  createErrorIsolatingStore<ClusterQuestionsState>(INITIAL_STATE),
+)
 
 /** Whether the side panel currently shows the questions about the cluster (the "Ask" tab). */
-export const isAskPanelVisible = (): boolean => {
+export const isClusterQuestionsPanelVisible = (): boolean => {
   return uiStore.getState().panel === 'ask' && !isPresenting() && activeComparison() === null
 }
 
 /**
  * Selects the log entry that the user's questions refer to, and recomputes any open answer about an entry.
  */
-export function selectEntryToAskAbout(run: Run, { index, term }: LogEntryRef): void {
+export function selectLogEntryForQuestion(run: Run, { index, term }: LogEntryRef): void {
   const entry = { index, term }
-  const store = getAskPanelStore(run)
+  const store = getClusterQuestionsStore(run)
   store.setState({ entry })
   const { topic } = store.getState()
-  if (topic === 'loss' || topic === 'commit') void askAboutCurrentState(run, topic, entry)
+  if (topic === 'loss' || topic === 'commit') void submitClusterQuestion(run, topic, entry)
 }
 
 /** Collapses the expanded cluster question and discards its answer. */
-export const closeAskAnswer = (run: Run): void =>
-  getAskPanelStore(run).setState({ topic: null, answer: null })
+export const collapseClusterQuestion = (run: Run): void =>
+  getClusterQuestionsStore(run).setState({ topic: null, answer: null })
 
 /**
  * Pauses playback and answers the question `topic` for the current cluster state. Stores the answer unless a
  * newer question has been asked.
  */
-export async function askAboutCurrentState(
+export async function submitClusterQuestion(
   run: Run,
-  topic: AskTopic,
+  topic: ClusterQuestionTopic,
   entry: LogEntryRef | null,
 ): Promise<void> {
   pausePlayback(run)
-  const store = getAskPanelStore(run)
+  const store = getClusterQuestionsStore(run)
   const requestId = store.getState().requestId + 1
   const isCurrent = () => store.getState().requestId === requestId && store.getState().topic !== null
   store.setState({ topic, answer: null, scenario: null, requestId })
@@ -90,9 +92,9 @@ export async function askAboutCurrentState(
 
 async function computeAnswer(
   run: Run,
-  topic: AskTopic,
+  topic: ClusterQuestionTopic,
   entry: LogEntryRef | null,
-): Promise<AskAnswer | null> {
+): Promise<ClusterQuestionResult | null> {
   const position = toSeekPosition(getViewStateToSave(run))
   if (topic === 'winners') {
     const found = await run.request({ kind: 'winners', position })
@@ -102,11 +104,15 @@ async function computeAnswer(
   return entry && queryFutures(run, { kind: topic, entry })
 }
 
-const queryFutures = (run: Run, asked: ClusterQuestion): Promise<ClusterAnswer | null> =>
+const queryFutures = (run: Run, asked: ClusterQuestion): Promise<ClusterQuestionAnswer | null> =>
   run.request({ kind: 'futures', position: toSeekPosition(getViewStateToSave(run)), asked })
 
 /** Opens a side-by-side comparison of the run with a copy that follows `script` from the current position. */
-export function compareWithFuture(run: Run, { script, until }: FutureScript, title: string): void {
+export function compareRunWithSimulatedFuture(
+  run: Run,
+  { script, until }: FutureScript,
+  title: string,
+): void {
   const { scenario, frame } = run.state.getState()
   if (frame === null) return
   const past = scenario.script.slice(0, frame.scriptDone)
@@ -115,8 +121,8 @@ export function compareWithFuture(run: Run, { script, until }: FutureScript, tit
 }
 
 /** Opens a side-by-side comparison of the run with a copy in which `server` starts an election. */
-export async function compareWithElection(run: Run, server: ServerId): Promise<void> {
+export async function compareRunWithSimulatedElection(run: Run, server: ServerId): Promise<void> {
   const answer = await queryFutures(run, { kind: 'election', server })
   if (answer?.kind === 'election')
-    compareWithFuture(run, answer.future, `${formatNodeName(server)} starts an election`)
+    compareRunWithSimulatedFuture(run, answer.future, `${formatNodeName(server)} starts an election`)
 }

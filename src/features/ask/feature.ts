@@ -1,19 +1,23 @@
 import { createDialogCommand } from '../../services/commands/command.ts'
 import type { Feature } from '../../ui/extensions/registry.ts'
-import { AskButton, AskDialog, AskPanel } from './AskPanel.tsx'
-import { isAskPanelVisible, selectEntryToAskAbout } from './ask-store.ts'
+import { isClusterQuestionsPanelVisible, selectLogEntryForQuestion } from './ask-store.ts'
+import {
+  ClusterQuestionsButton,
+  ClusterQuestionsDialog,
+  ClusterQuestionsPanel,
+} from './ClusterQuestionsPanel.tsx'
 
 /**
  * Registers the panel and dialog that answer questions about the cluster, such as who can win an election.
  */
-export const askFeature: Feature = {
+export const clusterQuestionsFeature: Feature = {
   commands: [createDialogCommand('ask', 'Ask about this moment')],
-  dialogs: { ask: AskDialog },
-  panels: [{ id: 'ask', label: 'Ask', Body: AskPanel }],
-  slots: { tourToolbar: AskButton },
+  dialogs: { ask: ClusterQuestionsDialog },
+  panels: [{ id: 'ask', label: 'Ask', Body: ClusterQuestionsPanel }],
+  slots: { tourToolbar: ClusterQuestionsButton },
   onLogEntryClick(run, entry) {
-    if (!isAskPanelVisible()) return false
-    selectEntryToAskAbout(run, entry)
+    if (!isClusterQuestionsPanelVisible()) return false
+    selectLogEntryForQuestion(run, entry)
     return true
   },
 }

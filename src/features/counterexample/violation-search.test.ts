@@ -11,11 +11,11 @@ import {
   startViolationSearch,
   stopViolationSearch,
 } from './violation-search.ts'
-import type { SearchWorkerReport, SearchWorkerRequest } from './worker/search-messages.ts'
+import type { ViolationSearchReport, ViolationSearchRequest } from './worker/search-messages.ts'
 
 const run = new Run()
 
-type FakeSearcher = FakeWorker<SearchWorkerRequest, SearchWorkerReport>
+type FakeSearcher = FakeWorker<ViolationSearchRequest, ViolationSearchReport>
 
 /** The search handles a failure in a microtask. */
 async function crash(index: number, message: string): Promise<void> {

@@ -1,5 +1,5 @@
 import { createStore } from 'zustand/vanilla'
-import type { SearchFindingKind } from '../../analysis/search/counterexample.ts'
+import type { FoundViolationKind } from '../../analysis/search/counterexample.ts'
 import type { CounterexampleScenario } from '../../content/counterexample/counterexample-scenario.ts'
 import { pluralize } from '../../content/narration/sentence.ts'
 import { describeSettingsChange } from '../../content/narration/settings.ts'
@@ -14,13 +14,13 @@ import { pausePlayback } from '../../services/actions/playback.ts'
 import { describeActiveUnsafeVariants } from '../../services/actions/settings.ts'
 import { openScenario } from '../../services/persistence/open-scenario.ts'
 import { closeDialog, notifyChunkLoadError } from '../../services/ui-state/ui-store.ts'
-import type { SearchWorkerReport, SearchWorkerRequest } from './worker/search-messages.ts'
+import type { ViolationSearchReport, ViolationSearchRequest } from './worker/search-messages.ts'
 
 /**
  * What a counterexample search looks for: one kind of violation, the kinds that the enabled Raft bugs are
  * known to cause (`best`), or all kinds (`any`).
  */
-export type ViolationSearchTarget = SearchFindingKind | 'best' | 'any'
+export type ViolationSearchTarget = FoundViolationKind | 'best' | 'any'
 
 /** Totals over all workers of a counterexample search. `seconds` is wall-clock time. */
 export interface ViolationSearchStats {
@@ -50,7 +50,7 @@ export interface ViolationSearchState {
   readonly kind: 'idle' | 'searching' | 'shrinking' | 'stopped' | 'failed'
   readonly input: SearchInput | null
   /** The kinds of violation being searched for, or `null` for all of them. */
-  readonly targets: readonly SearchFindingKind[] | null
+  readonly targets: readonly FoundViolationKind[] | null
   readonly tried: ViolationSearchStats
   readonly found: ShrinkProgress | null
   /** The number of workers started. */
@@ -98,7 +98,7 @@ interface Candidate {
 class SearchCoordinator {
   private readonly run: Run
   private readonly store: ReturnType<typeof getViolationSearchStore>
-  private readonly pool: WorkerPool<SearchWorkerRequest>
+  private readonly pool: WorkerPool<ViolationSearchRequest>
   private readonly statsByWorker = new Map<number, { scenarios: number; events: number }>()
   private readonly activeWorkers = new Set<number>()
   /** Totals carried over from earlier searches when the user resumes after stopping. */
@@ -119,7 +119,7 @@ class SearchCoordinator {
     this.store.setState({ ...IDLE, kind: 'searching', input, tried: before, workers: size })
     this.timer = setInterval(() => this.publishStats(), STATS_INTERVAL_MS)
     for (let workerIndex = 0; workerIndex < size; workerIndex++) this.activeWorkers.add(workerIndex)
-    this.pool = startWorkerPool<SearchWorkerRequest, SearchWorkerReport>({
+    this.pool = startWorkerPool<ViolationSearchRequest, ViolationSearchReport>({
       startWorker: () =>
         openWorkerPort(
           () => new Worker(new URL('./worker/searcher.ts', import.meta.url), { type: 'module' }),
@@ -163,7 +163,7 @@ class SearchCoordinator {
     this.store.setState({ tried: { scenarios, events, seconds } })
   }
 
-  private handleReport(report: SearchWorkerReport, workerIndex: number): void {
+  private handleReport(report: ViolationSearchReport, workerIndex: number): void {
     switch (report.kind) {
       case 'started':
         return this.store.setState({ targets: report.targets })

@@ -4,7 +4,7 @@ import { COURSE_LESSONS } from '../../content/lessons/course/course.ts'
 import type { Lesson } from '../../content/lessons/lesson.ts'
 import { findLesson, lessonToTourPart } from '../../services/lectures/lecture-parts.ts'
 import { markCourseItemDone } from '../../services/persistence/progress.ts'
-import { navigate, replaceFragment } from '../../services/routing/navigation.ts'
+import { navigate, replaceUrlFragment } from '../../services/routing/navigation.ts'
 import { COURSE_URL_FRAGMENT, lessonUrlFragment, type RouteOf } from '../../services/routing/routes.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { useRun } from '../../ui/hooks/run-context.ts'
@@ -43,7 +43,7 @@ function LessonTour({ lesson, step }: { lesson: Lesson; step: number }) {
   const parts = useMemo(() => [lessonToTourPart(lesson)], [lesson])
   const onStepChange = useCallback(
     (step: number, isLast: boolean) => {
-      replaceFragment(lessonUrlFragment(lesson.id, step))
+      replaceUrlFragment(lessonUrlFragment(lesson.id, step))
       if (isLast) markCourseItemDone(lesson.id)
     },
     [lesson],

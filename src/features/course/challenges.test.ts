@@ -2,7 +2,6 @@ import { expect, test } from 'vitest'
 import { CHALLENGES } from '../../content/lessons/challenges.ts'
 import { millis } from '../../core/base/ids.ts'
 import {
-  atMillis,
   clientRequest,
   crashServer,
   expireElectionTimer,
@@ -12,6 +11,7 @@ import {
   partitionNetwork,
   putCommand,
   restartServer,
+  scheduleAtMs,
 } from '../../core/scenario/script-builders.ts'
 import type { ScriptItem } from '../../core/simulation/script.ts'
 import { Run } from '../../engine/client/run/run.ts'
@@ -23,58 +23,58 @@ import { CHALLENGE_GOALS } from './challenges.ts'
  * ms.
  */
 const SOLUTIONS: Readonly<Record<string, { readonly script: readonly ScriptItem[]; readonly ms: number }>> = {
-  'elect-s4': { script: [atMillis(20, expireElectionTimer(4))], ms: 120 },
-  'two-leaders-at-once': { script: [atMillis(300, isolateServer(3))], ms: 700 },
-  'race-ahead': { script: [atMillis(300, isolateServer(1))], ms: 1500 },
-  'hands-off': { script: [atMillis(300, isolateServer(1)), atMillis(900, HEAL_NETWORK)], ms: 1200 },
+  'elect-s4': { script: [scheduleAtMs(20, expireElectionTimer(4))], ms: 120 },
+  'two-leaders-at-once': { script: [scheduleAtMs(300, isolateServer(3))], ms: 700 },
+  'race-ahead': { script: [scheduleAtMs(300, isolateServer(1))], ms: 1500 },
+  'hands-off': { script: [scheduleAtMs(300, isolateServer(1)), scheduleAtMs(900, HEAL_NETWORK)], ms: 1200 },
   'stop-all-commits': {
     script: [
-      atMillis(300, partitionNetwork([3, 1], [2, 4, 5])),
-      atMillis(310, clientRequest(3, putCommand('x', '1'))),
+      scheduleAtMs(300, partitionNetwork([3, 1], [2, 4, 5])),
+      scheduleAtMs(310, clientRequest(3, putCommand('x', '1'))),
     ],
     ms: 850,
   },
   'three-crashes': {
     script: [
-      atMillis(300, crashServer(1)),
-      atMillis(310, clientRequest(3, putCommand('x', '1'))),
-      atMillis(400, restartServer(1)),
-      atMillis(420, crashServer(2)),
-      atMillis(430, clientRequest(3, putCommand('x', '2'))),
-      atMillis(520, restartServer(2)),
-      atMillis(540, crashServer(4)),
-      atMillis(550, clientRequest(3, putCommand('x', '3'))),
+      scheduleAtMs(300, crashServer(1)),
+      scheduleAtMs(310, clientRequest(3, putCommand('x', '1'))),
+      scheduleAtMs(400, restartServer(1)),
+      scheduleAtMs(420, crashServer(2)),
+      scheduleAtMs(430, clientRequest(3, putCommand('x', '2'))),
+      scheduleAtMs(520, restartServer(2)),
+      scheduleAtMs(540, crashServer(4)),
+      scheduleAtMs(550, clientRequest(3, putCommand('x', '3'))),
     ],
     ms: 700,
   },
   'longer-than-the-leader': {
     script: [
-      atMillis(300, isolateServer(3)),
-      ...[1, 2, 3, 4].map((n) => atMillis(310 + n, clientRequest(3, putCommand('x', `${n}`)))),
-      atMillis(800, crashServer(3)),
-      atMillis(810, restartServer(3)),
+      scheduleAtMs(300, isolateServer(3)),
+      ...[1, 2, 3, 4].map((n) => scheduleAtMs(310 + n, clientRequest(3, putCommand('x', `${n}`)))),
+      scheduleAtMs(800, crashServer(3)),
+      scheduleAtMs(810, restartServer(3)),
     ],
     ms: 815,
   },
   'build-figure-8': {
     script: [
-      atMillis(300, partitionNetwork([3, 1], [2, 4, 5])),
-      atMillis(310, clientRequest(3, putCommand('x', '1'))),
-      atMillis(360, crashServer(3)),
-      atMillis(365, HEAL_NETWORK),
-      atMillis(370, restartServer(3)),
-      atMillis(375, expireElectionTimer(3)),
-      atMillis(420, partitionNetwork([3, 1, 2], [4, 5])),
+      scheduleAtMs(300, partitionNetwork([3, 1], [2, 4, 5])),
+      scheduleAtMs(310, clientRequest(3, putCommand('x', '1'))),
+      scheduleAtMs(360, crashServer(3)),
+      scheduleAtMs(365, HEAL_NETWORK),
+      scheduleAtMs(370, restartServer(3)),
+      scheduleAtMs(375, expireElectionTimer(3)),
+      scheduleAtMs(420, partitionNetwork([3, 1, 2], [4, 5])),
     ],
     ms: 520,
   },
   'read-the-past': {
     script: [
-      atMillis(250, clientRequest(3, putCommand('x', '1'))),
-      atMillis(350, isolateServer(3)),
-      atMillis(400, expireElectionTimer(1)),
-      atMillis(480, clientRequest(1, putCommand('x', '2'))),
-      atMillis(600, clientRequest(3, getCommand('x'))),
+      scheduleAtMs(250, clientRequest(3, putCommand('x', '1'))),
+      scheduleAtMs(350, isolateServer(3)),
+      scheduleAtMs(400, expireElectionTimer(1)),
+      scheduleAtMs(480, clientRequest(1, putCommand('x', '2'))),
+      scheduleAtMs(600, clientRequest(3, getCommand('x'))),
     ],
     ms: 700,
   },

@@ -2,7 +2,7 @@ import { useEffect, useMemo, useRef, useState } from 'react'
 import type { Micros } from '../../core/base/ids.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import { pausePlayback, resumePlayback } from '../../services/actions/playback.ts'
-import { currentFragment } from '../../services/routing/navigation.ts'
+import { currentUrlFragment } from '../../services/routing/navigation.ts'
 import { getErrorMessage } from '../../services/ui-state/errors.ts'
 import { preferencesStore } from '../../services/ui-state/preferences.ts'
 import { RunErrorBoundary } from '../../ui/errors/boundaries.tsx'
@@ -29,7 +29,7 @@ export function EmbedPage() {
 }
 
 function ActiveEmbed({ options, isVisible }: { options: EmbedOptions; isVisible: boolean }) {
-  const [fragment, setFragment] = useState(() => currentFragment())
+  const [fragment, setFragment] = useState(() => currentUrlFragment())
   const loaded = useEmbeddedRun(fragment, options)
   const run = loaded === null || typeof loaded === 'string' ? null : loaded.run
   const loadError = typeof loaded === 'string' ? loaded : null

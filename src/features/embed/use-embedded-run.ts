@@ -6,7 +6,7 @@ import { pausePlayback } from '../../services/actions/playback.ts'
 import { getScenarioLink, parseRoute } from '../../services/routing/routes.ts'
 import { loadLinkedScenario } from '../../services/sharing/library-links.ts'
 import { loadRouteContent } from '../../services/sharing/route-content.ts'
-import { startTour, type TourPartWithScenes } from '../../services/tour/tour.ts'
+import { startTour, type TourPartWithScenarios } from '../../services/tour/tour.ts'
 import type { ComparisonOptions } from '../../services/ui-state/ui-store.ts'
 import type { EmbedOptions } from './options.ts'
 
@@ -54,7 +54,7 @@ function createRun({ scenario, lesson }: EmbedContent): Run {
 export interface EmbedContent {
   readonly scenario: Scenario
   /** The lesson and its 0-based initial step, or `null` for a plain scenario. */
-  readonly lesson: { readonly parts: readonly TourPartWithScenes[]; readonly stepIndex: number } | null
+  readonly lesson: { readonly parts: readonly TourPartWithScenarios[]; readonly stepIndex: number } | null
   /** A second scenario to show side by side, if any. */
   readonly comparison: ComparisonOptions | null
 }

@@ -11,13 +11,13 @@ import { formatMillis } from '../../ui/components/format.ts'
 import { useRun } from '../../ui/hooks/run-context.ts'
 import {
   copyImageToClipboard,
-  IMAGE_SECTIONS,
+  EXPORT_IMAGE_SECTIONS,
+  type ExportImageSection,
+  type FrameToExport,
   IMAGE_THEMES,
   ImageRenderer,
-  type ImageSection,
-  type ImageSourceState,
   type ImageTheme,
-  layOutImage,
+  layOutExportImage,
   rasterizeToPng,
   type SvgImage,
   svgToDataUrl,
@@ -25,8 +25,8 @@ import {
 import { loadExportFonts } from './svg/text.ts'
 import {
   getDefaultVideoRange,
-  type VideoRange,
   VideoRangeFields,
+  type VideoTimeRange,
   validateVideoRange,
 } from './VideoRangeFields.tsx'
 import { canEncodeVideo, renderVideo, type VideoExportOptions } from './video.ts'
@@ -39,7 +39,7 @@ const FORMAT_LABELS = { svg: 'SVG', png: 'PNG', video: 'Video', gif: 'GIF' } as 
 const SCALES = [1, 2, 4] as const
 
 interface ExportOptions {
-  readonly sections: readonly ImageSection[]
+  readonly sections: readonly ExportImageSection[]
   readonly theme: ImageTheme
   readonly format: (typeof FORMATS)[number]
   /** PNG pixels per SVG unit. */
@@ -56,7 +56,7 @@ export function ExportDialog() {
   const run = useRun()
   const source = usePausedState(run)
   const [options, setOptions] = useState(lastOptions)
-  const [chosenRange, setRange] = useState<VideoRange | null>(null)
+  const [chosenRange, setRange] = useState<VideoTimeRange | null>(null)
   const { sections, theme, format, scale } = options
   const updateOptions = (change: Partial<ExportOptions>) => {
     lastOptions = { ...options, ...change }
@@ -105,7 +105,7 @@ export function ExportDialog() {
         <fieldset className="export-options" disabled={progress !== null}>
           <CheckboxGroupField
             title="Show"
-            options={IMAGE_SECTIONS}
+            options={EXPORT_IMAGE_SECTIONS}
             labels={SECTION_LABELS}
             value={sections}
             onChange={(chosen) => chosen.length > 0 && updateOptions({ sections: chosen })}
@@ -167,8 +167,8 @@ async function downloadImage(image: SvgImage, name: string, scale: number | null
  * Pauses playback and fetches the current frame with enough log entries for export. Returns `null` while
  * loading.
  */
-function usePausedState(run: Run): ImageSourceState | null {
-  const [source, setSource] = useState<ImageSourceState | null>(null)
+function usePausedState(run: Run): FrameToExport | null {
+  const [source, setSource] = useState<FrameToExport | null>(null)
   useEffect(() => {
     let isCanceled = false
     const load = async () => {
@@ -193,8 +193,8 @@ function usePausedState(run: Run): ImageSourceState | null {
 
 function useRenderedImage(
   run: Run,
-  source: ImageSourceState | null,
-  sections: readonly ImageSection[],
+  source: FrameToExport | null,
+  sections: readonly ExportImageSection[],
   theme: ImageTheme,
 ): SvgImage | null {
   const [image, setImage] = useState<SvgImage | null>(null)
@@ -204,7 +204,7 @@ function useRenderedImage(
     const timer = setTimeout(() => {
       const renderer = new ImageRenderer(run, theme)
       const title = `${formatScenarioTitle(run.state.getState().scenario.name)}, ${formatMillis(source.now)} ms`
-      setImage(renderer.render(layOutImage(sections, source.frame), source, title))
+      setImage(renderer.render(layOutExportImage(sections, source.frame), source, title))
       renderer.dispose()
     })
     return () => clearTimeout(timer)

@@ -5,7 +5,7 @@ import { formatPlaybackSpeed } from '../../ui/components/format.ts'
 import { getVideoDurationSeconds } from './video.ts'
 
 /** The range of simulated time to export, in µs, played at 1/slowdown of real speed. */
-export interface VideoRange {
+export interface VideoTimeRange {
   readonly from: number
   readonly to: number
   readonly slowdown: number
@@ -18,7 +18,7 @@ const MAX_VIDEO_SECONDS = 180
  * Returns the time range first suggested for a video export: a short stretch that ends at `now` (µs), or
  * starts there if the run or the tour step has only just begun.
  */
-export function getDefaultVideoRange(run: Run, now: number): VideoRange {
+export function getDefaultVideoRange(run: Run, now: number): VideoTimeRange {
   const { scenario, slowdown } = run.state.getState()
   const defaultDuration = (DEFAULT_VIDEO_SECONDS * 1e6) / slowdown
   const times = scenario.stops.map(({ at }) => at)
@@ -28,7 +28,7 @@ export function getDefaultVideoRange(run: Run, now: number): VideoRange {
 }
 
 /** Returns a user-facing error message if a video range is empty or too long, or `null` if it is valid. */
-export function validateVideoRange({ from, to, slowdown }: VideoRange): string | null {
+export function validateVideoRange({ from, to, slowdown }: VideoTimeRange): string | null {
   if (!(from >= 0 && to > from)) return 'The film must end after it starts.'
   if (getVideoDurationSeconds({ from, to, slowdown }) > MAX_VIDEO_SECONDS)
     return 'A film can take three minutes. Choose less time, or more speed.'
@@ -40,8 +40,8 @@ export function VideoRangeFields({
   range,
   onChange,
 }: {
-  range: VideoRange
-  onChange: (range: VideoRange) => void
+  range: VideoTimeRange
+  onChange: (range: VideoTimeRange) => void
 }) {
   const id = useId()
   const error = validateVideoRange(range)

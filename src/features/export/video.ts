@@ -3,10 +3,10 @@ import type { Run } from '../../engine/client/run/run.ts'
 import type { Frame } from '../../engine/protocol/protocol.ts'
 import {
   drawSvgOnCanvas,
+  type ExportImageSection,
   ImageRenderer,
-  type ImageSection,
   type ImageTheme,
-  layOutImage,
+  layOutExportImage,
 } from './image/image-renderer.tsx'
 import { timelineViewportBetween } from './image/timeline-image.ts'
 
@@ -17,7 +17,7 @@ export interface VideoExportOptions {
   readonly to: number
   /** Seconds of video per second of simulated time. */
   readonly slowdown: number
-  readonly sections: readonly ImageSection[]
+  readonly sections: readonly ExportImageSection[]
   readonly theme: ImageTheme
   readonly format: VideoFormat
 }
@@ -62,7 +62,7 @@ export async function renderVideo(
     return frame
   }
   const last = await fetchFrame(to)
-  const layout = layOutImage(sections, last)
+  const layout = layOutExportImage(sections, last)
   const view = timelineViewportBetween(from, to, layout.width)
   // Video codecs require even dimensions.
   const scale = OUTPUT_WIDTH_PX[format] / layout.width

@@ -1,8 +1,8 @@
 import type { ElectionForecast } from '../../analysis/ask/elections.ts'
-import { describeCandidacy, formatWinnersHeading } from '../../content/narration/futures/answers.ts'
+import { describeCandidacy, formatElectionWinnersHeading } from '../../content/narration/futures/answers.ts'
 import type { TourQuestion } from '../../core/scenario/tour-step.ts'
 import type { ServerFrame } from '../../engine/protocol/protocol.ts'
-import { buildJoinUrl } from '../../services/sharing/join.ts'
+import { buildQrLandingUrl } from '../../services/sharing/join.ts'
 import { createQrCode, isScannableWhenProjected } from '../../services/sharing/qr.ts'
 import { formatServerName } from '../../ui/components/format.ts'
 import { TourMarkupText } from '../../ui/tour/TourStepContent.tsx'
@@ -83,7 +83,7 @@ function PrintedStep({ number, step, frozenRun, hasLogs }: HandoutStep & { numbe
 
 /** A QR code that opens the handout's content in the app. Omitted for `file:` URLs and overly long links. */
 function HandoutQrCode({ to }: { to: string }) {
-  const code = location.protocol === 'file:' ? null : createQrCode(buildJoinUrl(to))
+  const code = location.protocol === 'file:' ? null : createQrCode(buildQrLandingUrl(to))
   if (code === null || !isScannableWhenProjected(code)) return null
   return (
     <p className="handout-qr-code">
@@ -175,7 +175,7 @@ function formatCorrectAnswer(question: TourQuestion, candidacies: readonly Elect
     case 'servers':
       return formatServers(question.right)
     case 'winners':
-      if (!candidacies.some(({ wins }) => wins)) return formatWinnersHeading(candidacies)
+      if (!candidacies.some(({ wins }) => wins)) return formatElectionWinnersHeading(candidacies)
       return formatServers(candidacies.filter(({ wins }) => wins).map(({ server }) => server))
     case 'number':
       return `${question.right}`

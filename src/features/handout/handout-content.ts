@@ -6,13 +6,13 @@ import { Run } from '../../engine/client/run/run.ts'
 import { addIntervention } from '../../services/actions/edit.ts'
 import { formatScenarioTitle } from '../../services/persistence/names.ts'
 import { parseRoute } from '../../services/routing/routes.ts'
-import { getJoinTargetForRun } from '../../services/sharing/join.ts'
+import { getQrCodeTargetForRun } from '../../services/sharing/join.ts'
 import { loadRouteContent } from '../../services/sharing/route-content.ts'
-import { getTourStepPosition, type TourPartWithScenes } from '../../services/tour/tour.ts'
+import { getTourStepPosition, type TourPartWithScenarios } from '../../services/tour/tour.ts'
 
 /** The tour from which a handout is built. */
 interface HandoutSource {
-  readonly parts: readonly TourPartWithScenes[]
+  readonly parts: readonly TourPartWithScenarios[]
   /** URL fragment that opens the tour in the app. */
   readonly fragment: string
 }
@@ -37,10 +37,10 @@ async function loadFromMainRun(mainRun: Run): Promise<HandoutSource | string> {
   if (frame === null || !mainRun.isCurrentFrame(frame))
     await new Promise<void>((resolve) => mainRun.afterLastEdit(resolve))
   const parts = toTourParts(mainRun.state.getState().scenario)
-  return typeof parts === 'string' ? parts : { parts, fragment: (await getJoinTargetForRun(mainRun)).to }
+  return typeof parts === 'string' ? parts : { parts, fragment: (await getQrCodeTargetForRun(mainRun)).to }
 }
 
-const toTourParts = (scenario: Scenario): readonly TourPartWithScenes[] | string =>
+const toTourParts = (scenario: Scenario): readonly TourPartWithScenarios[] | string =>
   scenario.stops.length === 0
     ? 'This scenario has no stops. Add stops to it, then print it.'
     : [{ title: formatScenarioTitle(scenario.name), notes: '', fragment: null, scenes: [scenario] }]

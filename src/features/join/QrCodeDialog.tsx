@@ -4,7 +4,7 @@ import { type CSSProperties, type KeyboardEvent, useEffect, useRef, useState } f
 import { pausePlayback } from '../../services/actions/playback.ts'
 import { downloadCurrentScenario } from '../../services/persistence/files.ts'
 import { onNavigation } from '../../services/routing/navigation.ts'
-import { buildJoinUrl, getJoinTargetForRoute, type JoinTarget } from '../../services/sharing/join.ts'
+import { buildQrLandingUrl, getQrCodeTargetForRoute, type QrCodeTarget } from '../../services/sharing/join.ts'
 import { createQrCode, isScannableWhenProjected, type QrCode } from '../../services/sharing/qr.ts'
 import { closeDialog, notifyChunkLoadError, useUiState } from '../../services/ui-state/ui-store.ts'
 import { Button } from '../../ui/components/Button.tsx'
@@ -31,7 +31,7 @@ export function QrCodeDialog() {
   const popup = useRef<HTMLDivElement>(null)
   const to = fallback ?? target?.to ?? null
   const preview = useLinkPreview(to)
-  const url = to === null ? '' : buildJoinUrl(to)
+  const url = to === null ? '' : buildQrLandingUrl(to)
   const code = to === null ? null : createQrCode(url)
   const isShown = code !== null && (allowsDense || isScannableWhenProjected(code))
   const onKeyDown = (event: KeyboardEvent) => {
@@ -76,13 +76,13 @@ export function QrCodeDialog() {
 }
 
 /** Pauses playback and returns the link to the current position, or `null` while it is being built. */
-function useJoinTarget(): JoinTarget | null {
+function useJoinTarget(): QrCodeTarget | null {
   const run = useRun()
-  const [target, setTarget] = useState<JoinTarget | null>(null)
+  const [target, setTarget] = useState<QrCodeTarget | null>(null)
   useEffect(() => {
     pausePlayback(run)
     let isCanceled = false
-    getJoinTargetForRoute(run).then(
+    getQrCodeTargetForRoute(run).then(
       (found) => !isCanceled && setTarget(found),
       () => {
         close()

@@ -3,7 +3,7 @@ import type { Feature } from '../../ui/extensions/registry.ts'
 import { QrCodeButton, QrCodeDialog } from './QrCodeDialog.tsx'
 
 /** Registers the dialog and button for a QR code that lets an audience open the current page. */
-export const joinFeature: Feature = {
+export const qrCodeFeature: Feature = {
   commands: [createDialogCommand('join', 'Show a QR code of this moment', { key: 'q', order: 40 })],
   dialogs: { join: QrCodeDialog },
   slots: { tourToolbar: QrCodeButton },

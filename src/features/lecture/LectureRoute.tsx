@@ -3,7 +3,7 @@ import { useStore } from 'zustand'
 import type { Lecture } from '../../core/scenario/lecture.ts'
 import { countTourSteps, resolveLectureParts } from '../../services/lectures/lecture-parts.ts'
 import { findLecture, lectureStore } from '../../services/lectures/lectures.ts'
-import { navigate, replaceFragment } from '../../services/routing/navigation.ts'
+import { navigate, replaceUrlFragment } from '../../services/routing/navigation.ts'
 import {
   LECTURES_URL_FRAGMENT,
   lectureEditorUrlFragment,
@@ -41,7 +41,7 @@ function LectureTour({ source, lecture, step }: LecturePlayerProps & { lecture: 
     [lecture],
   )
   const onStepChange = useCallback(
-    (step: number) => replaceFragment(lecturePlaybackUrlFragment(source, step)),
+    (step: number) => replaceUrlFragment(lecturePlaybackUrlFragment(source, step)),
     [source],
   )
   const isOwn = useStore(lectureStore, ({ all }) => all?.some(({ id }) => id === source) === true)

@@ -5,18 +5,18 @@ import type { Scenario } from '../../core/scenario/scenario.ts'
 import { Run } from '../../engine/client/run/run.ts'
 import { type FakeWorker, stubWorkers } from '../../engine/client/workers/testing/fake-worker.ts'
 import {
-  clearLikelihoodEstimate,
-  estimateLikelihoodAt,
-  getLikelihoodStore,
-  setLikelihoodOutcome,
-  startLikelihoodEstimate,
-  stopLikelihoodEstimate,
+  clearProbabilityEstimate,
+  getProbabilityEstimateStore,
+  requestProbabilityEstimateAt,
+  setOutcomeToEstimate,
+  startProbabilityEstimate,
+  stopProbabilityEstimate,
   wilsonInterval,
 } from './estimation.ts'
 import {
-  type LikelihoodWorkerRequest,
-  type LikelihoodWorkerResponse,
-  LikelihoodWorkerSession,
+  type MonteCarloWorkerRequest,
+  type MonteCarloWorkerResponse,
+  MonteCarloWorkerSession,
 } from './worker/session.ts'
 
 const run = new Run()
@@ -25,11 +25,12 @@ const scenario = SCENARIO_LIBRARY.find(({ id }) => id === 'minority-leader')?.sc
 
 /** Reports a probability of 25% before event 23, and 100% from then on. */
 const stubSession = {
-  handle(job: LikelihoodWorkerRequest): LikelihoodWorkerResponse {
+  handle(job: MonteCarloWorkerRequest): MonteCarloWorkerResponse {
     const at = (events: number) => (events * 10_000) as Micros
     const happened = { events: 50, at: at(50), facts: [] }
     const positions = [0, 10, 20, 30, 40].map((events) => ({ events, at: at(events) }))
-    if (job.kind === 'load') return { kind: 'plan', plan: { positions, happened, horizon: at(150) } }
+    if (job.kind === 'load')
+      return { kind: 'plan', plan: { positions, outcomePosition: happened, horizon: at(150) } }
     const { events, count } = job.batch
     return {
       kind: 'result',
@@ -38,8 +39,8 @@ const stubSession = {
   },
 }
 
-let session: { handle(job: LikelihoodWorkerRequest): LikelihoodWorkerResponse } | undefined
-type FakeLikelihoodWorker = FakeWorker<LikelihoodWorkerRequest, LikelihoodWorkerResponse>
+let session: { handle(job: MonteCarloWorkerRequest): MonteCarloWorkerResponse } | undefined
+type FakeLikelihoodWorker = FakeWorker<MonteCarloWorkerRequest, MonteCarloWorkerResponse>
 let ports: FakeLikelihoodWorker[]
 beforeEach(() => {
   session = stubSession
@@ -47,21 +48,21 @@ beforeEach(() => {
   vi.stubGlobal('navigator', { hardwareConcurrency: 3 })
   ports = stubWorkers()
   run.state.setState({ scenario })
-  getLikelihoodStore(run).setState({ outcome: 'two leaders' })
+  getProbabilityEstimateStore(run).setState({ outcome: 'two leaders' })
 })
 afterEach(() => {
-  clearLikelihoodEstimate(run)
+  clearProbabilityEstimate(run)
   vi.useRealTimers()
   vi.unstubAllGlobals()
 })
 
-const sessions = new WeakMap<FakeLikelihoodWorker, Pick<LikelihoodWorkerSession, 'handle'>>()
+const sessions = new WeakMap<FakeLikelihoodWorker, Pick<MonteCarloWorkerSession, 'handle'>>()
 
 /** Answers a worker's oldest job. Returns false if it has none. */
 function respondToNextJob(port: FakeLikelihoodWorker): boolean {
   const job = port.requests.shift()
   if (job === undefined) return false
-  const workerSession = sessions.get(port) ?? session ?? new LikelihoodWorkerSession()
+  const workerSession = sessions.get(port) ?? session ?? new MonteCarloWorkerSession()
   sessions.set(port, workerSession)
   port.respond(workerSession.handle(job))
   return true
@@ -73,11 +74,11 @@ const runToCompletion = () => {
   while (round());
   vi.runAllTimers()
 }
-const state = () => getLikelihoodStore(run).getState()
+const state = () => getProbabilityEstimateStore(run).getState()
 
 test('the worker pool runs trials until every point has enough', () => {
   session = undefined
-  startLikelihoodEstimate(run)
+  startProbabilityEstimate(run)
   expect(ports).toHaveLength(2)
   expect(run.state.getState().showsProbabilityCurve).toBe(true)
   expect(state().phase).toBe('running')
@@ -92,11 +93,11 @@ test('the worker pool runs trials until every point has enough', () => {
 })
 
 test('the results do not depend on worker speed', () => {
-  startLikelihoodEstimate(run)
+  startProbabilityEstimate(run)
   runToCompletion()
   const { points, turningPoint } = state()
   expect(turningPoint).toMatchObject({ before: { events: 22, share: 0.25 }, after: { events: 23, share: 1 } })
-  startLikelihoodEstimate(run)
+  startProbabilityEstimate(run)
   const [quick, slow] = ports.slice(2) as [FakeLikelihoodWorker, FakeLikelihoodWorker]
   for (let i = 0; respondToNextJob(quick) || respondToNextJob(slow); i++)
     if (i % 7 === 0) respondToNextJob(slow)
@@ -106,21 +107,21 @@ test('the results do not depend on worker speed', () => {
 })
 
 test('stopping keeps the partial results', () => {
-  startLikelihoodEstimate(run)
+  startProbabilityEstimate(run)
   for (let i = 0; i < 10; i++) round()
-  stopLikelihoodEstimate(run)
+  stopProbabilityEstimate(run)
   expect(ports.map(({ isTerminated }) => isTerminated)).toEqual([true, true])
   expect(state().phase).toBe('stopped')
   expect(state().points.length).toBeGreaterThan(2)
   expect(state().tried).toBeGreaterThan(100)
-  startLikelihoodEstimate(run)
-  stopLikelihoodEstimate(run)
+  startProbabilityEstimate(run)
+  stopProbabilityEstimate(run)
   expect(state().phase).toBe('none')
   expect(run.state.getState().showsProbabilityCurve).toBe(false)
 })
 
 test('editing the script discards the results, but renaming the scenario does not', () => {
-  startLikelihoodEstimate(run)
+  startProbabilityEstimate(run)
   runToCompletion()
   run.state.setState({ scenario: { ...scenario, name: 'Another name' } })
   expect(state().phase).toBe('done')
@@ -131,39 +132,39 @@ test('editing the script discards the results, but renaming the scenario does no
 })
 
 test('a requested position is sampled unless the outcome has already occurred', () => {
-  startLikelihoodEstimate(run)
+  startProbabilityEstimate(run)
   runToCompletion()
   const { points } = state()
   expect(points.some(({ events }) => events === 33)).toBe(false)
-  estimateLikelihoodAt(run, { events: 33, at: scenario.view.at })
+  requestProbabilityEstimateAt(run, { events: 33, at: scenario.view.at })
   runToCompletion()
   expect(state().points.find(({ events }) => events === 33)?.tried).toBe(300)
   expect(points.at(-1)).toMatchObject({ events: 50, certain: true })
-  estimateLikelihoodAt(run, { events: 51, at: scenario.view.at })
+  requestProbabilityEstimateAt(run, { events: 51, at: scenario.view.at })
   expect(round()).toBe(false)
 })
 
 test("a crashed worker's batch is reassigned, and the estimate fails when no worker is left", () => {
-  startLikelihoodEstimate(run)
+  startProbabilityEstimate(run)
   for (let i = 0; i < 5; i++) round()
   ports[0]?.crash('planted')
   runToCompletion()
   expect(state().phase).toBe('done')
   for (const point of state().points) expect(point.tried).toBe(point.certain ? 0 : 300)
-  startLikelihoodEstimate(run)
+  startProbabilityEstimate(run)
   for (const port of ports.slice(2)) port.crash('planted')
   expect(state().phase).toBe('failed')
   expect(state().failure).toContain('planted')
 })
 
 test('changing the outcome restarts the estimate', () => {
-  startLikelihoodEstimate(run)
+  startProbabilityEstimate(run)
   runToCompletion()
-  setLikelihoodOutcome(run, 'violation')
+  setOutcomeToEstimate(run, 'violation')
   expect(state()).toMatchObject({ outcome: 'violation', phase: 'running', points: [] })
   expect(ports[2]?.requests[0]).toMatchObject({ kind: 'load', outcome: 'violation' })
-  clearLikelihoodEstimate(run)
-  setLikelihoodOutcome(run, 'no leader')
+  clearProbabilityEstimate(run)
+  setOutcomeToEstimate(run, 'no leader')
   expect(state().phase).toBe('none')
 })
 

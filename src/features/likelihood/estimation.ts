@@ -1,7 +1,7 @@
 import { useStore } from 'zustand'
 import { createStore } from 'zustand/vanilla'
 import {
-  findTurningPoint,
+  findLikelihoodTurningPoint,
   LikelihoodEstimator,
   type LikelihoodPoint,
   type LikelihoodTurningPoint,
@@ -16,10 +16,10 @@ import { startWorkerPool, type WorkerPool, workerPoolSize } from '../../engine/c
 import { openWorkerPort } from '../../engine/client/workers/worker-port.ts'
 import { notifyChunkLoadError } from '../../services/ui-state/ui-store.ts'
 import { useRun } from '../../ui/hooks/run-context.ts'
-import type { LikelihoodWorkerRequest, LikelihoodWorkerResponse } from './worker/session.ts'
+import type { MonteCarloWorkerRequest, MonteCarloWorkerResponse } from './worker/session.ts'
 
 /** Progress and results of a Monte Carlo estimate of an outcome's probability at several points of a run. */
-export interface LikelihoodState {
+export interface ProbabilityEstimateState {
   readonly outcome: SampledOutcome
   /** The estimate's status. `outdated` means that a scenario edit discarded the results. */
   readonly phase: 'none' | 'running' | 'stopped' | 'done' | 'failed' | 'outdated'
@@ -45,7 +45,7 @@ const NO_RESULTS = {
 
 /** Owns a run's probability estimate and its store, and discards the results when the scenario changes. */
 class LikelihoodController {
-  readonly state = createStore<LikelihoodState>()(() => ({
+  readonly state = createStore<ProbabilityEstimateState>()(() => ({
     outcome: 'violation',
     phase: 'none',
     ...NO_RESULTS,
@@ -55,7 +55,7 @@ class LikelihoodController {
   constructor(run: Run) {
     run.state.subscribe(({ scenario }) => {
       if (this.estimation !== null && !this.estimation.matches(scenario))
-        clearLikelihoodEstimate(run, 'outdated')
+        clearProbabilityEstimate(run, 'outdated')
     })
   }
 }
@@ -63,7 +63,7 @@ class LikelihoodController {
 const controllerOf = memoizePerRun((run) => new LikelihoodController(run))
 
 /** Returns the store with the progress and results of a run's Monte Carlo probability estimate. */
-export const getLikelihoodStore = (run: Run) => controllerOf(run).state
+export const getProbabilityEstimateStore = (run: Run) => controllerOf(run).state
 
 /** The minimum span of simulated time to estimate probabilities for, even if playback has covered less. */
 const MIN_HISTORY_MICROS = 1_000_000
@@ -74,22 +74,22 @@ const PUBLISH_INTERVAL_MS = 100
  */
 class Estimation {
   private readonly setup: Scenario
-  private readonly store: ReturnType<typeof getLikelihoodStore>
+  private readonly store: ReturnType<typeof getProbabilityEstimateStore>
   private readonly startedAt = performance.now()
   private readonly idle = new Set<number>()
   private readonly assigned = new Map<number, SampleBatch>()
-  private readonly pool: WorkerPool<LikelihoodWorkerRequest>
+  private readonly pool: WorkerPool<MonteCarloWorkerRequest>
   private estimator: LikelihoodEstimator | null = null
   private publishTimer: ReturnType<typeof setTimeout> | null = null
   private isStopped = false
 
   constructor(run: Run, setup: Scenario, outcome: SampledOutcome) {
     this.setup = setup
-    this.store = getLikelihoodStore(run)
+    this.store = getProbabilityEstimateStore(run)
     const until = Math.max(MIN_HISTORY_MICROS, run.records.knownTo, Math.floor(run.player.now)) as Micros
     const { seed, servers, settings, initial, script } = setup
     const config = { seed, servers, settings, initial, script }
-    this.pool = startWorkerPool<LikelihoodWorkerRequest, LikelihoodWorkerResponse>({
+    this.pool = startWorkerPool<MonteCarloWorkerRequest, MonteCarloWorkerResponse>({
       startWorker: () =>
         openWorkerPort(
           () => new Worker(new URL('./worker/likelihood-worker.ts', import.meta.url), { type: 'module' }),
@@ -124,7 +124,7 @@ class Estimation {
     this.pool.stop()
   }
 
-  private handleResponse(response: LikelihoodWorkerResponse, worker: number): void {
+  private handleResponse(response: MonteCarloWorkerResponse, worker: number): void {
     switch (response.kind) {
       case 'plan':
         if (this.estimator === null) this.store.setState({ horizon: response.plan.horizon })
@@ -172,7 +172,7 @@ class Estimation {
     const seconds = (performance.now() - this.startedAt) / 1000
     this.store.setState(({ phase, seconds: before }) => ({
       points,
-      turningPoint: estimator.isFirstPassDone ? findTurningPoint(points) : null,
+      turningPoint: estimator.isFirstPassDone ? findLikelihoodTurningPoint(points) : null,
       tried: estimator.tried,
       seconds: phase === 'running' ? seconds : before,
       phase: isDone ? 'done' : phase,
@@ -181,33 +181,33 @@ class Estimation {
 }
 
 /** Starts estimating the selected outcome's probability for the run's scenario, discarding earlier results. */
-export function startLikelihoodEstimate(run: Run): void {
+export function startProbabilityEstimate(run: Run): void {
   const { scenario } = run.state.getState()
   const controller = controllerOf(run)
   controller.estimation?.stop()
   controller.estimation = null
-  getLikelihoodStore(run).setState({ ...NO_RESULTS, phase: 'running' })
+  getProbabilityEstimateStore(run).setState({ ...NO_RESULTS, phase: 'running' })
   run.state.setState({ showsProbabilityCurve: true })
-  controller.estimation = new Estimation(run, scenario, getLikelihoodStore(run).getState().outcome)
+  controller.estimation = new Estimation(run, scenario, getProbabilityEstimateStore(run).getState().outcome)
 }
 
 /** Stops a running probability estimate and keeps its partial results. */
-export function stopLikelihoodEstimate(run: Run): void {
+export function stopProbabilityEstimate(run: Run): void {
   const { estimation } = controllerOf(run)
   estimation?.publish()
   estimation?.stop()
-  const { phase, points } = getLikelihoodStore(run).getState()
+  const { phase, points } = getProbabilityEstimateStore(run).getState()
   if (phase !== 'running') return
-  if (points.length === 0) clearLikelihoodEstimate(run)
-  else getLikelihoodStore(run).setState({ phase: 'stopped' })
+  if (points.length === 0) clearProbabilityEstimate(run)
+  else getProbabilityEstimateStore(run).setState({ phase: 'stopped' })
 }
 
 /** Stops the probability estimate, discards its results and hides its chart. */
-export function clearLikelihoodEstimate(run: Run, phase: 'none' | 'outdated' = 'none'): void {
+export function clearProbabilityEstimate(run: Run, phase: 'none' | 'outdated' = 'none'): void {
   const controller = controllerOf(run)
   controller.estimation?.stop()
   controller.estimation = null
-  getLikelihoodStore(run).setState({ ...NO_RESULTS, phase })
+  getProbabilityEstimateStore(run).setState({ ...NO_RESULTS, phase })
   run.state.setState({ showsProbabilityCurve: false })
 }
 
@@ -215,22 +215,22 @@ export function clearLikelihoodEstimate(run: Run, phase: 'none' | 'outdated' = '
  * Selects the outcome whose probability is estimated. Discards earlier results, and restarts an estimate that
  * was running or complete.
  */
-export function setLikelihoodOutcome(run: Run, outcome: SampledOutcome): void {
-  const { phase } = getLikelihoodStore(run).getState()
-  getLikelihoodStore(run).setState({ outcome })
-  if (phase === 'running' || phase === 'done') startLikelihoodEstimate(run)
-  else if (phase !== 'none') clearLikelihoodEstimate(run)
+export function setOutcomeToEstimate(run: Run, outcome: SampledOutcome): void {
+  const { phase } = getProbabilityEstimateStore(run).getState()
+  getProbabilityEstimateStore(run).setState({ outcome })
+  if (phase === 'running' || phase === 'done') startProbabilityEstimate(run)
+  else if (phase !== 'none') clearProbabilityEstimate(run)
 }
 
 /** Requests the outcome's probability at one more position. Ignored unless an estimate is running or done. */
-export function estimateLikelihoodAt(run: Run, position: SamplePosition): void {
-  const { phase } = getLikelihoodStore(run).getState()
+export function requestProbabilityEstimateAt(run: Run, position: SamplePosition): void {
+  const { phase } = getProbabilityEstimateStore(run).getState()
   if (phase === 'running' || phase === 'done') controllerOf(run).estimation?.sampleAt(position)
 }
 
 /** Subscribes to the selected part of the current run's probability estimate. */
-export function useLikelihoodState<T>(selector: (state: LikelihoodState) => T): T {
-  return useStore(getLikelihoodStore(useRun()), selector)
+export function useProbabilityEstimate<T>(selector: (state: ProbabilityEstimateState) => T): T {
+  return useStore(getProbabilityEstimateStore(useRun()), selector)
 }
 
 /** The z-score of a two-sided 95% confidence interval. */

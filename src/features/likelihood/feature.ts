@@ -1,8 +1,8 @@
 import type { Feature } from '../../ui/extensions/registry.ts'
-import { LikelihoodChart } from './LikelihoodChart.tsx'
-import { LikelihoodPanel } from './LikelihoodPanel.tsx'
+import { OutcomeProbabilityChart } from './OutcomeProbabilityChart.tsx'
+import { OutcomeProbabilityPanel } from './OutcomeProbabilityPanel.tsx'
 
 /** Registers the panel and chart that estimate an outcome's probability by rerunning with other seeds. */
-export const likelihoodFeature: Feature = {
-  slots: { safetyPanelFooter: LikelihoodPanel, aboveTimeline: LikelihoodChart },
+export const outcomeProbabilityFeature: Feature = {
+  slots: { safetyPanelFooter: OutcomeProbabilityPanel, aboveTimeline: OutcomeProbabilityChart },
 }

@@ -4,11 +4,11 @@ import { formatNodeName, type ServerId, serverId } from '../../core/base/ids.ts'
 import { termColor } from '../../ui/components/format.ts'
 import { applyLogGridKey, defaultNewEntryTerm, withEntryTerm, withServerUp } from './edits.ts'
 import type { BoardChangeHandler } from './hooks.ts'
-import type { AnalyzedBoard } from './worker/protocol.ts'
+import type { AnalyzedLogs } from './worker/protocol.ts'
 
 interface Props {
   readonly board: LogBoardState
-  readonly analysis: AnalyzedBoard | null
+  readonly analysis: AnalyzedLogs | null
   readonly selected: LogBoardCell | null
   readonly onSelect: (cell: LogBoardCell) => void
   readonly onChange: BoardChangeHandler
@@ -154,17 +154,13 @@ function cellAt(target: EventTarget): LogBoardCell | null {
 }
 
 /** Returns the entries that prove Raft cannot produce these logs. Index 0 marks a server, not an entry. */
-function conflictingCells(board: LogBoardState, analysis: AnalyzedBoard | null): readonly LogBoardCell[] {
+function conflictingCells(board: LogBoardState, analysis: AnalyzedLogs | null): readonly LogBoardCell[] {
   if (analysis?.board !== board || analysis.result.kind !== 'impossible') return []
   return analysis.result.why.cells
 }
 
 /** Returns an entry's commit status. A stale analysis is still used if the entry's term has not changed. */
-function commitStatusOf(
-  analysis: AnalyzedBoard | null,
-  { server, index }: LogBoardCell,
-  term: number | null,
-) {
+function commitStatusOf(analysis: AnalyzedLogs | null, { server, index }: LogBoardCell, term: number | null) {
   if (analysis === null || analysis.result.kind === 'impossible') return null
   if (analysis.board[server - 1]?.log[index - 1] !== term) return null
   return analysis.result.commitStatuses[server - 1]?.[index - 1] ?? null

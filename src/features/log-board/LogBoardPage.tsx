@@ -1,12 +1,12 @@
 import { Check, QrCode, Undo2 } from 'lucide-react'
 import { useState } from 'react'
 import { useStore } from 'zustand'
-import { encodeBoardForUrl } from '../../content/log-board/board-text.ts'
+import { encodeClusterLogsForUrl } from '../../content/log-board/board-text.ts'
 import { spellOutNumber } from '../../content/narration/sentence.ts'
 import { MAX_SERVERS } from '../../core/base/ids.ts'
 import { courseProgressStore } from '../../services/persistence/progress.ts'
 import { toAbsoluteUrl } from '../../services/routing/navigation.ts'
-import { BOARD_URL_FRAGMENT, type RouteOf } from '../../services/routing/routes.ts'
+import { LOG_BOARD_URL_FRAGMENT, type RouteOf } from '../../services/routing/routes.ts'
 import { copyTextToClipboard } from '../../services/sharing/share.ts'
 import {
   isPresenting,
@@ -23,13 +23,13 @@ import { usePageTitle } from '../../ui/hooks/browser.ts'
 import { useFocusRecovery } from '../../ui/keyboard/focus.ts'
 import { isKeyEventWithin, useKeyboardCommands } from '../../ui/keyboard/use-keyboard-commands.ts'
 import { findMostInstructiveEntry } from './analysis.ts'
-import { BoardAnalysisPanel } from './BoardAnalysisPanel.tsx'
-import { BoardImageExport } from './BoardImageExport.tsx'
 import { EditableLogGrid } from './EditableLogGrid.tsx'
-import { BoardTextEditor, LogEntryToolbar, TermAndVoteEditor } from './editors.tsx'
+import { LogEntryToolbar, LogTextEditor, TermAndVoteEditor } from './editors.tsx'
 import { withServerCount } from './edits.ts'
 import { LOG_BOARD_EXAMPLES } from './examples.ts'
-import { useBoardAnalysis, useBoardEditor, useOpenInWorkspace, usePasteLogs } from './hooks.ts'
+import { useBoardEditor, useLogAnalysis, useOpenScenarioWithAutoplay, usePasteLogs } from './hooks.ts'
+import { LogAnalysisPanel } from './LogAnalysisPanel.tsx'
+import { LogDiagramExport } from './LogDiagramExport.tsx'
 import { LogPuzzlePage } from './LogPuzzlePage.tsx'
 import { LOG_PUZZLES, PUZZLE_ROUTE_PREFIX, puzzleProgressId } from './puzzles.ts'
 import '../../ui/components/field.css'
@@ -49,9 +49,9 @@ export function LogBoardPage({ route }: { route: RouteOf<'board'> }) {
 
 function EditableBoard({ route }: { route: RouteOf<'board'> }) {
   const { board, selected, change, select, undo } = useBoardEditor(route)
-  const open = useOpenInWorkspace()
+  const open = useOpenScenarioWithAutoplay()
   const [isExportOpen, setExportOpen] = useState(false)
-  const { analysis, requestLoss } = useBoardAnalysis(board, open)
+  const { analysis, requestLoss } = useLogAnalysis(board, open)
   // Until the user selects an entry, default to the most instructive one.
   const activeCell =
     selected ??
@@ -66,8 +66,8 @@ function EditableBoard({ route }: { route: RouteOf<'board'> }) {
   usePasteLogs(change)
   usePageTitle('Log board')
   const share = async () => {
-    const url = toAbsoluteUrl(BOARD_URL_FRAGMENT)
-    const isCopied = await copyTextToClipboard(Promise.resolve(`${url}/${encodeBoardForUrl(board)}`))
+    const url = toAbsoluteUrl(LOG_BOARD_URL_FRAGMENT)
+    const isCopied = await copyTextToClipboard(Promise.resolve(`${url}/${encodeClusterLogsForUrl(board)}`))
     showToast(isCopied ? 'Link to these logs copied' : 'The address of this page is the link to these logs.')
   }
   return (
@@ -113,7 +113,7 @@ function EditableBoard({ route }: { route: RouteOf<'board'> }) {
             <Button onClick={() => void share()}>Share link</Button>
             <a
               className="button"
-              href={`${BOARD_URL_FRAGMENT}/${PUZZLE_ROUTE_PREFIX}${encodeBoardForUrl(board)}`}
+              href={`${LOG_BOARD_URL_FRAGMENT}/${PUZZLE_ROUTE_PREFIX}${encodeClusterLogsForUrl(board)}`}
             >
               Make it a puzzle
             </a>
@@ -124,10 +124,10 @@ function EditableBoard({ route }: { route: RouteOf<'board'> }) {
               <QrCode aria-hidden="true" />
             </Button>
           </div>
-          {isExportOpen && <BoardImageExport analysis={analysis} />}
+          {isExportOpen && <LogDiagramExport analysis={analysis} />}
         </section>
         <aside className="board-answers" aria-label="Answers">
-          <BoardAnalysisPanel
+          <LogAnalysisPanel
             analysis={analysis}
             isStale={analysis?.board !== board}
             cell={activeCell}
@@ -143,7 +143,7 @@ function EditableBoard({ route }: { route: RouteOf<'board'> }) {
               <ul className="board-examples">
                 {LOG_BOARD_EXAMPLES.map(({ name, about, logs }) => (
                   <li key={name}>
-                    <a href={`${BOARD_URL_FRAGMENT}/${logs}`}>
+                    <a href={`${LOG_BOARD_URL_FRAGMENT}/${logs}`}>
                       <b>{name}</b> <span>{about}</span>
                     </a>
                   </li>
@@ -152,7 +152,7 @@ function EditableBoard({ route }: { route: RouteOf<'board'> }) {
             </section>
           </div>
           <div>
-            <BoardTextEditor board={board} onChange={change} />
+            <LogTextEditor board={board} onChange={change} />
             <TermAndVoteEditor board={board} onChange={change} />
           </div>
         </div>
@@ -183,7 +183,7 @@ function PuzzleList() {
           return (
             <li key={logs}>
               <a
-                href={`${BOARD_URL_FRAGMENT}/${PUZZLE_ROUTE_PREFIX}${logs}`}
+                href={`${LOG_BOARD_URL_FRAGMENT}/${PUZZLE_ROUTE_PREFIX}${logs}`}
                 aria-label={`Puzzle ${i + 1}${isSolved ? ', solved' : ''}`}
                 data-solved={isSolved || undefined}
               >

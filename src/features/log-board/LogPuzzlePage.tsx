@@ -2,19 +2,19 @@ import { Check } from 'lucide-react'
 import { useState } from 'react'
 import type { CommitStatus } from '../../analysis/log-board/analyze.ts'
 import type { LogBoardCell, LogBoardState } from '../../analysis/log-board/board.ts'
-import { decodeBoardFromUrl } from '../../content/log-board/board-text.ts'
+import { decodeClusterLogsFromUrl } from '../../content/log-board/board-text.ts'
 import { formatNodeName, type ServerId, serverId } from '../../core/base/ids.ts'
 import { markCourseItemDone } from '../../services/persistence/progress.ts'
-import { BOARD_URL_FRAGMENT } from '../../services/routing/routes.ts'
+import { LOG_BOARD_URL_FRAGMENT } from '../../services/routing/routes.ts'
 import { showToast } from '../../services/ui-state/ui-store.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { CourseLayout } from '../../ui/course/CourseLayout.tsx'
 import { usePageTitle } from '../../ui/hooks/browser.ts'
 import { useFocusRecovery } from '../../ui/keyboard/focus.ts'
 import { findMostInstructiveEntry } from './analysis.ts'
-import { BoardAnalysisPanel } from './BoardAnalysisPanel.tsx'
 import { EditableLogGrid } from './EditableLogGrid.tsx'
-import { useBoardAnalysis, useOpenInWorkspace } from './hooks.ts'
+import { useLogAnalysis, useOpenScenarioWithAutoplay } from './hooks.ts'
+import { LogAnalysisPanel } from './LogAnalysisPanel.tsx'
 import {
   COMMIT_STATUS_PHRASES,
   EMPTY_PUZZLE_GUESS,
@@ -25,7 +25,7 @@ import {
   type PuzzleGuess,
   puzzleProgressId,
 } from './puzzles.ts'
-import type { AnalyzedBoard } from './worker/protocol.ts'
+import type { AnalyzedLogs } from './worker/protocol.ts'
 
 /**
  * Quiz page about a set of server logs, URL-encoded in `logs`. Reveals the solution once the user answers.
@@ -33,7 +33,7 @@ import type { AnalyzedBoard } from './worker/protocol.ts'
 export function LogPuzzlePage({ logs }: { logs: string }) {
   const number = LOG_PUZZLES.indexOf(logs) + 1
   const title = number === 0 ? 'A puzzle' : `Puzzle ${number} of ${LOG_PUZZLES.length}`
-  const decoded = decodeBoardFromUrl(logs)
+  const decoded = decodeClusterLogsFromUrl(logs)
   useFocusRecovery()
   usePageTitle(title)
   return (
@@ -44,7 +44,7 @@ export function LogPuzzlePage({ logs }: { logs: string }) {
         <p>{decoded.sentence}</p>
       )}
       <p className="board-hint">
-        <a href={BOARD_URL_FRAGMENT}>All puzzles and examples</a>
+        <a href={LOG_BOARD_URL_FRAGMENT}>All puzzles and examples</a>
       </p>
     </CourseLayout>
   )
@@ -52,8 +52,8 @@ export function LogPuzzlePage({ logs }: { logs: string }) {
 
 function Questions({ logs, board: first, number }: { logs: string; board: LogBoardState; number: number }) {
   const [board] = useState(first)
-  const open = useOpenInWorkspace()
-  const { analysis, requestLoss } = useBoardAnalysis(board, open)
+  const open = useOpenScenarioWithAutoplay()
+  const { analysis, requestLoss } = useLogAnalysis(board, open)
   const [guess, setGuess] = useState(EMPTY_PUZZLE_GUESS)
   const [reasons, setReasons] = useState<readonly string[] | null>(null)
   const [activeCell, setActiveCell] = useState<LogBoardCell | null>(null)
@@ -116,18 +116,18 @@ function Questions({ logs, board: first, number }: { logs: string; board: LogBoa
             <div className="board-actions">
               {reasons.length > 0 && <Button onClick={() => setReasons(null)}>Change my answers</Button>}
               {number > 0 && next !== undefined && (
-                <a className="button" href={`${BOARD_URL_FRAGMENT}/${PUZZLE_ROUTE_PREFIX}${next}`}>
+                <a className="button" href={`${LOG_BOARD_URL_FRAGMENT}/${PUZZLE_ROUTE_PREFIX}${next}`}>
                   Next puzzle
                 </a>
               )}
-              <a className="button quiet" href={`${BOARD_URL_FRAGMENT}/${logs}`}>
+              <a className="button quiet" href={`${LOG_BOARD_URL_FRAGMENT}/${logs}`}>
                 Open on the board
               </a>
             </div>
           </section>
         )}
         {reasons !== null && (
-          <BoardAnalysisPanel
+          <LogAnalysisPanel
             analysis={analysis}
             isStale={false}
             cell={cell}
@@ -147,7 +147,7 @@ const focusOn = (heading: HTMLElement | null) => heading?.focus()
  * Picks the log entry that the quiz asks about. Picks one even for impossible logs, because omitting the
  * question would reveal that they are impossible.
  */
-function questionCell(analysis: AnalyzedBoard): LogBoardCell | null {
+function questionCell(analysis: AnalyzedLogs): LogBoardCell | null {
   const found = analysis.result.kind === 'impossible' ? null : findMostInstructiveEntry(analysis)
   return (
     found ??

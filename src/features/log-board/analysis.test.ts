@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest'
 import { analyzeLogBoard } from '../../analysis/log-board/analyze.ts'
 import { findEntryLossPlan } from '../../analysis/log-board/entry-loss.ts'
-import { decodeBoardFromUrl } from '../../content/log-board/board-text.ts'
-import { buildBoardHistoryScenario } from '../../content/log-board/scenarios.ts'
+import { decodeClusterLogsFromUrl } from '../../content/log-board/board-text.ts'
+import { buildScenarioProducingLogs } from '../../content/log-board/scenarios.ts'
 import { serverId } from '../../core/base/ids.ts'
 import { validateScenario } from '../../core/scenario/validate.ts'
-import { findMostInstructiveEntry, findServersWithEntry, withBoardHistoryTour } from './analysis.ts'
+import { findMostInstructiveEntry, findServersWithEntry, withLogHistoryTour } from './analysis.ts'
 import { LOG_BOARD_EXAMPLES } from './examples.ts'
 
 function analyzeEncodedLogs(encodedLogs: string) {
-  const decoded = decodeBoardFromUrl(encodedLogs)
+  const decoded = decodeClusterLogsFromUrl(encodedLogs)
   if (!decoded.ok) throw new Error(decoded.sentence)
   const { board } = decoded
   const losses = board.map(({ log }, s) =>
@@ -39,11 +39,11 @@ test.for(LOG_BOARD_EXAMPLES)(
     const { result } = analyzeEncodedLogs(logs)
     expect(result.kind).toBe(name === 'Impossible logs' ? 'impossible' : 'possible')
     if (result.kind !== 'possible') return
-    const withTour = withBoardHistoryTour(buildBoardHistoryScenario(result.replay))
+    const withTour = withLogHistoryTour(buildScenarioProducingLogs(result.replay))
     expect(validateScenario(withTour)).toEqual({ ok: true, scenario: withTour })
     expect(withTour.view.at).toBe(0)
     expect(withTour.stops.at(-1)?.text).toContain('These are your logs')
-    expect(withTour.stops.at(-1)?.at).toBe(buildBoardHistoryScenario(result.replay).view.at)
+    expect(withTour.stops.at(-1)?.at).toBe(buildScenarioProducingLogs(result.replay).view.at)
     const times = withTour.stops.map(({ at }) => at)
     expect(times).toEqual([...new Set(times)].sort((a, b) => a - b))
   },
@@ -52,6 +52,6 @@ test.for(LOG_BOARD_EXAMPLES)(
 test('empty logs give a tour with one step', () => {
   const { result } = analyzeEncodedLogs('0.0.0')
   expect(
-    result.kind === 'possible' && withBoardHistoryTour(buildBoardHistoryScenario(result.replay)).stops,
+    result.kind === 'possible' && withLogHistoryTour(buildScenarioProducingLogs(result.replay)).stops,
   ).toHaveLength(1)
 })

@@ -2,7 +2,7 @@ import type { LogBoardCell, LogBoardState } from '../../analysis/log-board/board
 import { type Micros, type ServerId, serverId } from '../../core/base/ids.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import type { TourStep } from '../../core/scenario/tour-step.ts'
-import type { AnalyzedBoard } from './worker/protocol.ts'
+import type { AnalyzedLogs } from './worker/protocol.ts'
 
 /** Returns the servers whose logs contain the given entry and all entries before it. */
 export function findServersWithEntry(
@@ -17,7 +17,7 @@ export function findServersWithEntry(
  * Returns the last entry that is stored on a majority and can still be lost (Raft Figure 8). Falls back to
  * the last entry on a majority, or `null` if there is none.
  */
-export function findMostInstructiveEntry({ board, losses }: AnalyzedBoard): LogBoardCell | null {
+export function findMostInstructiveEntry({ board, losses }: AnalyzedLogs): LogBoardCell | null {
   const cells = board.flatMap(({ log }, s) =>
     log.map((_, i) => ({ server: serverId(s + 1), index: i + 1 }) satisfies LogBoardCell),
   )
@@ -34,7 +34,7 @@ const STEP_DEFAULTS = { targets: [], shows: ['logs'], question: null, notes: '' 
 /**
  * Takes a scenario that ends in the user's logs and returns it rewound, with opening and closing tour steps.
  */
-export function withBoardHistoryTour(scenario: Scenario): Scenario {
+export function withLogHistoryTour(scenario: Scenario): Scenario {
   const first: TourStep = {
     ...START,
     ...STEP_DEFAULTS,

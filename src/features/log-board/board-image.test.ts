@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { analyzeLogBoard } from '../../analysis/log-board/analyze.ts'
-import { decodeBoardFromUrl } from '../../content/log-board/board-text.ts'
-import { LIGHT_THEME_TERM_COLORS, renderBoardImage } from './board-image.ts'
+import { decodeClusterLogsFromUrl } from '../../content/log-board/board-text.ts'
+import { LIGHT_THEME_TERM_COLORS, renderLogDiagramSvg } from './board-image.ts'
 
 const font = 'AAAA'
 
 function figure8() {
-  const decoded = decodeBoardFromUrl('124.12.12.1.13d')
+  const decoded = decodeClusterLogsFromUrl('124.12.12.1.13d')
   if (!decoded.ok) throw new Error(decoded.sentence)
   return { board: decoded.board, solution: analyzeLogBoard(decoded.board) }
 }
@@ -19,7 +19,7 @@ test("the image uses the light theme's term colors", () => {
 })
 
 test('an image without the solution reveals no answers', () => {
-  const { svg } = renderBoardImage(figure8().board, { colored: true, solution: null, font })
+  const { svg } = renderLogDiagramSvg(figure8().board, { colored: true, solution: null, font })
   expect(
     svg
       .match(/<text[^>]*>[^<]*/g)
@@ -31,7 +31,7 @@ test('an image without the solution reveals no answers', () => {
 
 test('a monochrome image with the solution shows who can win', () => {
   const { board, solution } = figure8()
-  const { svg } = renderBoardImage(board, { colored: false, solution, font })
+  const { svg } = renderLogDiagramSvg(board, { colored: false, solution, font })
   expect(svg).toContain('wins with S2, S3 and S4')
   expect(svg).toContain('not committed')
   expect(LIGHT_THEME_TERM_COLORS.filter((color) => svg.includes(color))).toEqual([])

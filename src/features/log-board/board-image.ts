@@ -1,9 +1,9 @@
 import type { CommitStatus, LogBoardAnalysis } from '../../analysis/log-board/analyze.ts'
 import type { LogBoardState } from '../../analysis/log-board/board.ts'
-import { describeBoardCandidate, explainUnreachableLogs } from '../../content/narration/log-board.ts'
+import { describeElectionResultFromLogs, explainUnreachableLogs } from '../../content/narration/log-board.ts'
 import { formatNodeName, serverId } from '../../core/base/ids.ts'
 
-interface BoardImageOptions {
+interface LogDiagramOptions {
   /** Whether to color entries by term. Otherwise the image is black on white. */
   readonly colored: boolean
   /** The analysis with which to annotate the logs, or `null` to draw only the logs. */
@@ -31,7 +31,7 @@ const TOP_PX = 44
 const MARGIN_PX = 20
 
 /** An exported picture of the servers' logs: a standalone SVG document and its size in pixels. */
-export interface BoardImage {
+export interface LogDiagramSvg {
   readonly svg: string
   readonly width: number
   readonly height: number
@@ -41,10 +41,10 @@ export interface BoardImage {
  * Renders the logs as SVG in the style of Raft Figure 7: a row per server, a column per index, terms in the
  * cells.
  */
-export function renderBoardImage(
+export function renderLogDiagramSvg(
   board: LogBoardState,
-  { colored, solution, font }: BoardImageOptions,
-): BoardImage {
+  { colored, solution, font }: LogDiagramOptions,
+): LogDiagramSvg {
   const columns = Math.max(1, ...board.map(({ log }) => log.length))
   const colorOf = (term: number) =>
     colored ? (LIGHT_THEME_TERM_COLORS[(term - 1) % LIGHT_THEME_TERM_COLORS.length] as string) : BLACK
@@ -60,7 +60,14 @@ export function renderBoardImage(
         renderCell(LEFT_PX + i * CELL_PX, y, term, colorOf(term), statuses?.[s]?.[i] ?? null),
       ),
       ...(candidate
-        ? [renderText(afterCells, y + 25, describeBoardCandidate(candidate, board.length), 'font-size="14"')]
+        ? [
+            renderText(
+              afterCells,
+              y + 25,
+              describeElectionResultFromLogs(candidate, board.length),
+              'font-size="14"',
+            ),
+          ]
         : []),
     ]
   })
@@ -85,7 +92,8 @@ export function renderBoardImage(
         LEFT_PX + columns * CELL_PX,
         statuses === null ? 0 : 440,
         ...annotated.map(
-          (election) => afterCells + estimateTextWidth(describeBoardCandidate(election, board.length)),
+          (election) =>
+            afterCells + estimateTextWidth(describeElectionResultFromLogs(election, board.length)),
         ),
         ...verdictLines.map((line) => MARGIN_PX + estimateTextWidth(line)),
       ),

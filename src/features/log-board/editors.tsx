@@ -1,7 +1,11 @@
 import { Trash2 } from 'lucide-react'
 import { type CSSProperties, useId, useState } from 'react'
 import type { LogBoardCell, LogBoardServer, LogBoardState } from '../../analysis/log-board/board.ts'
-import { formatBoard, MAX_BOARD_TERM, parseBoard } from '../../content/log-board/board-text.ts'
+import {
+  formatClusterLogs,
+  MAX_LOG_BOARD_TERM,
+  parseClusterLogs,
+} from '../../content/log-board/board-text.ts'
 import { formatNodeName, serverId, type Term, term } from '../../core/base/ids.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { termColor } from '../../ui/components/format.ts'
@@ -63,7 +67,7 @@ export function LogEntryToolbar({ board, cell, onChange }: Props) {
 /** Returns the terms that the user can pick for an entry: at most `MAX_TERM_CHOICES` values around `term`. */
 function termChoices(board: LogBoardState, term: number): readonly number[] {
   const latest = Math.min(
-    MAX_BOARD_TERM,
+    MAX_LOG_BOARD_TERM,
     Math.max(MIN_TERM_CHOICES - 1, ...board.flatMap(({ log }) => log)) + 1,
   )
   const count = Math.min(latest, MAX_TERM_CHOICES)
@@ -79,12 +83,12 @@ interface TextDraft {
 }
 
 /** Edits the logs as text, one line per server, and shows parse errors. */
-export function BoardTextEditor({ board, onChange }: { board: LogBoardState; onChange: BoardChangeHandler }) {
+export function LogTextEditor({ board, onChange }: { board: LogBoardState; onChange: BoardChangeHandler }) {
   const id = useId()
   const [draft, setDraft] = useState<TextDraft | null>(null)
   const currentDraft = draft?.board === board ? draft : null
   const onInput = (text: string) => {
-    const parsed = parseBoard(text)
+    const parsed = parseClusterLogs(text)
     if (!parsed.ok) return setDraft({ text, board, problem: parsed.sentence })
     setDraft({ text, board: parsed.board, problem: null })
     onChange(parsed.board, null)
@@ -101,7 +105,7 @@ export function BoardTextEditor({ board, onChange }: { board: LogBoardState; onC
         spellCheck={false}
         autoCapitalize="off"
         autoComplete="off"
-        value={currentDraft?.text ?? formatBoard(board)}
+        value={currentDraft?.text ?? formatClusterLogs(board)}
         aria-invalid={(currentDraft?.problem ?? null) !== null}
         aria-describedby={`${id}-problem`}
         onChange={({ currentTarget }) => onInput(currentTarget.value)}

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { LogBoardState } from '../../analysis/log-board/board.ts'
-import { decodeBoardFromUrl, encodeBoardForUrl } from '../../content/log-board/board-text.ts'
+import { decodeClusterLogsFromUrl, encodeClusterLogsForUrl } from '../../content/log-board/board-text.ts'
 import { serverId, term } from '../../core/base/ids.ts'
 import {
   applyLogGridKey,
@@ -12,7 +12,7 @@ import {
 } from './edits.ts'
 
 function boardAt(encodedLogs: string): LogBoardState {
-  const decoded = decodeBoardFromUrl(encodedLogs)
+  const decoded = decodeClusterLogsFromUrl(encodedLogs)
   if (!decoded.ok) throw new Error(decoded.sentence)
   return decoded.board
 }
@@ -46,7 +46,7 @@ test.for([
   ],
   ['new servers have empty logs', (board: LogBoardState) => withServerCount(board, 5), '112.11.0.0.0'],
 ] as const)('%s', ([, change, encodedLogs]) => {
-  expect(encodeBoardForUrl(change(boardAt('112.11.0')))).toBe(encodedLogs)
+  expect(encodeClusterLogsForUrl(change(boardAt('112.11.0')))).toBe(encodedLogs)
 })
 
 test('a vote is cleared when its term or its candidate is removed', () => {
@@ -55,9 +55,9 @@ test('a vote is cleared when its term or its candidate is removed', () => {
     serverId(1),
     serverId(3),
   )
-  expect(encodeBoardForUrl(voted)).toBe('1t4v3.1.1')
-  expect(encodeBoardForUrl(withServerCount(voted, 2))).toBe('1t4.1')
-  expect(encodeBoardForUrl(withCurrentTerm(voted, serverId(1), null))).toBe('1.1.1')
+  expect(encodeClusterLogsForUrl(voted)).toBe('1t4v3.1.1')
+  expect(encodeClusterLogsForUrl(withServerCount(voted, 2))).toBe('1t4.1')
+  expect(encodeClusterLogsForUrl(withCurrentTerm(voted, serverId(1), null))).toBe('1.1.1')
 })
 
 test('entries can be typed in sequence and deleted', () => {
@@ -66,9 +66,9 @@ test('entries can be typed in sequence and deleted', () => {
     for (const key of keys) state = applyLogGridKey(key, state.board, state.cell) ?? state
   }
   press(['1', '1', '2', 'x', '3'])
-  expect([encodeBoardForUrl(state.board), state.cell]).toEqual(['0.1123.0', at(2, 5)])
+  expect([encodeClusterLogsForUrl(state.board), state.cell]).toEqual(['0.1123.0', at(2, 5)])
   press(['Backspace', 'Home', '+'])
-  expect([encodeBoardForUrl(state.board), state.cell]).toEqual(['0.212.0', at(2, 1)])
+  expect([encodeClusterLogsForUrl(state.board), state.cell]).toEqual(['0.212.0', at(2, 1)])
 })
 
 test.for([

@@ -1,5 +1,5 @@
 import type { LogBoardCell, LogBoardServer, LogBoardState } from '../../analysis/log-board/board.ts'
-import { MAX_BOARD_LOG_ENTRIES, MAX_BOARD_TERM } from '../../content/log-board/board-text.ts'
+import { MAX_LOG_BOARD_ENTRIES, MAX_LOG_BOARD_TERM } from '../../content/log-board/board-text.ts'
 import { type ServerId, serverId, type Term, term } from '../../core/base/ids.ts'
 
 // Immutable edits of the logs in the log editor, and their keyboard bindings.
@@ -22,7 +22,7 @@ export function withEntryTerm(
   newTerm: number,
 ): LogBoardState {
   const length = board[server - 1]?.log.length ?? 0
-  if (newTerm < 1 || newTerm > MAX_BOARD_TERM || index > Math.min(length + 1, MAX_BOARD_LOG_ENTRIES))
+  if (newTerm < 1 || newTerm > MAX_LOG_BOARD_TERM || index > Math.min(length + 1, MAX_LOG_BOARD_ENTRIES))
     return board
   return withServer(board, server, (state) => {
     const log = [...state.log]

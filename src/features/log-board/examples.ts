@@ -20,4 +20,4 @@ export const LOG_BOARD_EXAMPLES = [
 ] as const
 
 /** The URL-encoded logs that the log editor shows by default. */
-export const DEFAULT_BOARD_LOGS = LOG_BOARD_EXAMPLES[0].logs
+export const DEFAULT_EXAMPLE_LOGS = LOG_BOARD_EXAMPLES[0].logs

@@ -1,29 +1,33 @@
 import { useEffect, useRef, useState } from 'react'
 import type { LogBoardCell, LogBoardState } from '../../analysis/log-board/board.ts'
 import type { EntryLossPlan } from '../../analysis/log-board/entry-loss.ts'
-import { decodeBoardFromUrl, encodeBoardForUrl, parseBoard } from '../../content/log-board/board-text.ts'
+import {
+  decodeClusterLogsFromUrl,
+  encodeClusterLogsForUrl,
+  parseClusterLogs,
+} from '../../content/log-board/board-text.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { setPlaying } from '../../services/actions/playback.ts'
-import { replaceFragment } from '../../services/routing/navigation.ts'
-import { BOARD_URL_FRAGMENT, type Route, type RouteOf } from '../../services/routing/routes.ts'
+import { replaceUrlFragment } from '../../services/routing/navigation.ts'
+import { LOG_BOARD_URL_FRAGMENT, type Route, type RouteOf } from '../../services/routing/routes.ts'
 import { notifyChunkLoadError, showToast } from '../../services/ui-state/ui-store.ts'
 import { useRun } from '../../ui/hooks/run-context.ts'
 import { useOpenInSimulator } from '../../ui/tour/use-open-in-simulator.ts'
-import { DEFAULT_BOARD_LOGS } from './examples.ts'
-import type { AnalyzedBoard } from './worker/protocol.ts'
-import { BoardWorkerClient } from './worker-client.ts'
+import { DEFAULT_EXAMPLE_LOGS } from './examples.ts'
+import type { AnalyzedLogs } from './worker/protocol.ts'
+import { LogAnalysisWorkerClient } from './worker-client.ts'
 
 /**
  * Analyzes the user's logs in a worker. Returns the latest `analysis` (`null` at first) and `requestLoss`,
  * which builds a scenario that loses a given entry and passes that scenario to `onLossScenario`.
  */
-export function useBoardAnalysis(board: LogBoardState, onLossScenario: (run: Scenario) => void) {
-  const [analysis, setAnalysis] = useState<AnalyzedBoard | null>(null)
-  const client = useRef<BoardWorkerClient | null>(null)
+export function useLogAnalysis(board: LogBoardState, onLossScenario: (run: Scenario) => void) {
+  const [analysis, setAnalysis] = useState<AnalyzedLogs | null>(null)
+  const client = useRef<LogAnalysisWorkerClient | null>(null)
   const onLossScenarioRef = useRef(onLossScenario)
   onLossScenarioRef.current = onLossScenario
   useEffect(() => {
-    const opened = new BoardWorkerClient({
+    const opened = new LogAnalysisWorkerClient({
       onResponse: (response, { board }) =>
         response.kind === 'lossScenario'
           ? onLossScenarioRef.current(response.run)
@@ -40,7 +44,7 @@ export function useBoardAnalysis(board: LogBoardState, onLossScenario: (run: Sce
 }
 
 /** Returns a function that opens a scenario in the simulator and starts playback unless it has a tour. */
-export function useOpenInWorkspace(): (scenario: Scenario) => void {
+export function useOpenScenarioWithAutoplay(): (scenario: Scenario) => void {
   const run = useRun()
   const openInSimulator = useOpenInSimulator()
   return (scenario) => {
@@ -70,7 +74,7 @@ export function useBoardEditor(route: RouteOf<'board'>) {
   }, [problem])
   const { board, selected, undoStack } = state
   const show = (next: Partial<State> & { readonly board: LogBoardState }) => {
-    replaceFragment(`${BOARD_URL_FRAGMENT}/${encodeBoardForUrl(next.board)}`)
+    replaceUrlFragment(`${LOG_BOARD_URL_FRAGMENT}/${encodeClusterLogsForUrl(next.board)}`)
     setState((last) => ({ ...last, ...next }))
   }
   const change: BoardChangeHandler = (next, cell = selected) => {
@@ -91,13 +95,13 @@ export function useBoardEditor(route: RouteOf<'board'>) {
 }
 
 function initialState(route: RouteOf<'board'>): State {
-  const decoded = decodeBoardFromUrl(route.logs ?? DEFAULT_BOARD_LOGS)
-  const first = decoded.ok ? decoded : decodeBoardFromUrl(DEFAULT_BOARD_LOGS)
+  const decoded = decodeClusterLogsFromUrl(route.logs ?? DEFAULT_EXAMPLE_LOGS)
+  const first = decoded.ok ? decoded : decodeClusterLogsFromUrl(DEFAULT_EXAMPLE_LOGS)
   return { route, board: first.ok ? first.board : [], selected: null, undoStack: [] }
 }
 
 function findParseError(logs: string | null): string | null {
-  const decoded = logs === null ? null : decodeBoardFromUrl(logs)
+  const decoded = logs === null ? null : decodeClusterLogsFromUrl(logs)
   return decoded === null || decoded.ok ? null : decoded.sentence
 }
 
@@ -106,7 +110,7 @@ export function usePasteLogs(change: BoardChangeHandler): void {
   useEffect(() => {
     const onPaste = (event: ClipboardEvent) => {
       if (event.target instanceof Element && event.target.matches('input, textarea')) return
-      const parsed = parseBoard(event.clipboardData?.getData('text') ?? '')
+      const parsed = parseClusterLogs(event.clipboardData?.getData('text') ?? '')
       if (parsed.ok) change(parsed.board, null)
       else showToast(parsed.sentence, 'bad')
     }

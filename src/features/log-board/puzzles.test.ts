@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest'
 import { analyzeLogBoard } from '../../analysis/log-board/analyze.ts'
 import { findEntryLossPlan } from '../../analysis/log-board/entry-loss.ts'
-import { decodeBoardFromUrl } from '../../content/log-board/board-text.ts'
+import { decodeClusterLogsFromUrl } from '../../content/log-board/board-text.ts'
 import { serverId } from '../../core/base/ids.ts'
 import { findMostInstructiveEntry } from './analysis.ts'
 import { EMPTY_PUZZLE_GUESS, explainPuzzleMistakes, isPuzzleGuessComplete, LOG_PUZZLES } from './puzzles.ts'
 import { generateLogPuzzles, ratePuzzleDifficulty } from './testing/puzzle-generator.ts'
 
 function analyzeEncodedLogs(logs: string) {
-  const decoded = decodeBoardFromUrl(logs)
+  const decoded = decodeClusterLogsFromUrl(logs)
   if (!decoded.ok) throw new Error(decoded.sentence)
   const { board } = decoded
   const losses = board.map(({ log }, s) =>

@@ -2,14 +2,14 @@ import type { CommitStatus } from '../../analysis/log-board/analyze.ts'
 import type { LogBoardCell } from '../../analysis/log-board/board.ts'
 import type { EntryLossPlan } from '../../analysis/log-board/entry-loss.ts'
 import {
-  describeBoardCandidate,
+  describeElectionResultFromLogs,
   describeEntrySafety,
   describeLeaderHistory,
   explainUnreachableLogs,
 } from '../../content/narration/log-board.ts'
 import { formatNodeName, type ServerId } from '../../core/base/ids.ts'
 import { findServersWithEntry } from './analysis.ts'
-import type { AnalyzedBoard } from './worker/protocol.ts'
+import type { AnalyzedLogs } from './worker/protocol.ts'
 
 /** The puzzles' logs in their URL encoding, easiest first. A test checks them against `generateLogPuzzles`. */
 export const LOG_PUZZLES: readonly string[] = [
@@ -62,7 +62,7 @@ export const isPuzzleGuessComplete = (
 /** Returns an explanation for each wrong answer in a guess, or an empty array if all are correct. */
 export function explainPuzzleMistakes(
   { isReachable, winners, commitStatus }: PuzzleGuess,
-  analysis: AnalyzedBoard,
+  analysis: AnalyzedLogs,
   cell: LogBoardCell | null,
 ): string[] {
   const { result, board, losses } = analysis
@@ -74,7 +74,7 @@ export function explainPuzzleMistakes(
     .filter(({ server, wins }) => wins !== winners.includes(server))
     .map(
       (candidate) =>
-        `${formatNodeName(candidate.server)} ${describeBoardCandidate(candidate, board.length)}.`,
+        `${formatNodeName(candidate.server)} ${describeElectionResultFromLogs(candidate, board.length)}.`,
     )
   const actualStatus =
     cell === null ? null : (result.commitStatuses[cell.server - 1]?.[cell.index - 1] ?? null)
@@ -90,7 +90,7 @@ export function explainPuzzleMistakes(
 function explainCommitStatus(
   commitStatus: CommitStatus,
   holders: number,
-  { board }: AnalyzedBoard,
+  { board }: AnalyzedLogs,
   loss: EntryLossPlan | null,
 ): string {
   if (commitStatus === 'yes') return 'Every run that ends in these logs commits it.'

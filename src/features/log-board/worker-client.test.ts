@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import type { LogBoardState } from '../../analysis/log-board/board.ts'
 import { stubWorkers } from '../../engine/client/workers/testing/fake-worker.ts'
-import { BoardWorkerClient } from './worker-client.ts'
+import { LogAnalysisWorkerClient } from './worker-client.ts'
 
 const boardOf = (entries: number): LogBoardState => [
   { log: Array(entries).fill(1), currentTerm: null, votedFor: null, up: true },
@@ -14,7 +14,7 @@ afterEach(() => void vi.useRealTimers())
 function createClient() {
   const workers = stubWorkers()
   const reported: unknown[] = []
-  const client = new BoardWorkerClient({
+  const client = new LogAnalysisWorkerClient({
     onResponse: (_, request) => reported.push(request),
     onFail: () => undefined,
   })

@@ -1,22 +1,22 @@
 import { openWorkerPort, type WorkerPort } from '../../engine/client/workers/worker-port.ts'
-import type { BoardWorkerRequest, BoardWorkerResponse } from './worker/protocol.ts'
+import type { LogAnalysisRequest, LogAnalysisResponse } from './worker/protocol.ts'
 
 /** How long a worker request may run before it is aborted in favor of a newer, queued one. */
 const SUPERSEDE_AFTER_MS = 1000
 
-type BoardPort = WorkerPort<BoardWorkerRequest, BoardWorkerResponse>
+type BoardPort = WorkerPort<LogAnalysisRequest, LogAnalysisResponse>
 
 interface Options {
-  readonly onResponse: (response: BoardWorkerResponse, request: BoardWorkerRequest) => void
+  readonly onResponse: (response: LogAnalysisResponse, request: LogAnalysisRequest) => void
   readonly onFail: () => void
 }
 
 /** Sends requests to the log analysis worker one at a time, queuing only the latest while it is busy. */
-export class BoardWorkerClient {
+export class LogAnalysisWorkerClient {
   private readonly options: Options
   private worker: BoardPort
-  private inProgress: { readonly request: BoardWorkerRequest; readonly at: number } | null = null
-  private queued: BoardWorkerRequest | null = null
+  private inProgress: { readonly request: LogAnalysisRequest; readonly at: number } | null = null
+  private queued: LogAnalysisRequest | null = null
   private timer: ReturnType<typeof setTimeout> | undefined
 
   constructor(options: Options) {
@@ -24,7 +24,7 @@ export class BoardWorkerClient {
     this.worker = this.startWorker()
   }
 
-  request(request: BoardWorkerRequest): void {
+  request(request: LogAnalysisRequest): void {
     if (this.inProgress === null) return this.send(request)
     this.queued = request
     clearTimeout(this.timer)
@@ -45,12 +45,12 @@ export class BoardWorkerClient {
     return worker
   }
 
-  private send(request: BoardWorkerRequest): void {
+  private send(request: LogAnalysisRequest): void {
     this.inProgress = { request, at: Date.now() }
     this.worker.postMessage(request)
   }
 
-  private handleResponse(response: BoardWorkerResponse): void {
+  private handleResponse(response: LogAnalysisResponse): void {
     clearTimeout(this.timer)
     const request = this.inProgress?.request
     this.inProgress = null

@@ -4,7 +4,7 @@ import { formatScenarioTitle } from '../../services/persistence/names.ts'
 import { revealAnswerOrAdvanceTour } from '../../services/tour/questions.ts'
 import {
   getCurrentTourPart,
-  getTitleIfPartStarts,
+  getTourPartTitleAtFirstStep,
   returnToTourStep,
   type Tour,
 } from '../../services/tour/tour.ts'
@@ -25,9 +25,9 @@ import { BlankScreen, PresentationControls } from '../../ui/presentation/Present
 import { TermSeekBar } from '../../ui/presentation/TermSeekBar.tsx'
 import { type TourEndAction, useNextButtonLabel } from '../../ui/tour/TourNavigation.tsx'
 import { TourStepContent } from '../../ui/tour/TourStepContent.tsx'
-import { WorkspaceOverlays } from '../../ui/workspace/Workspace.tsx'
+import { DialogAndFileDropOverlays } from '../../ui/workspace/Workspace.tsx'
 import { usePresentationCommands } from './commands.ts'
-import { openSpeakerWindow, useSpeakerConnection } from './speaker/connection.ts'
+import { openSpeakerWindow, useSpeakerWindowConnection } from './speaker/connection.ts'
 import '../../ui/presentation/presentation-caption.css'
 import '../../ui/presentation/presentation.css'
 import '../../ui/presentation/presentation-stage.css'
@@ -39,7 +39,7 @@ import '../../ui/presentation/presentation-dialogs.css'
  */
 export function PresentationView({ endAction }: { endAction: TourEndAction | null }) {
   const typed = usePresentationCommands(endAction)
-  const hasSpeaker = useSpeakerConnection()
+  const hasSpeaker = useSpeakerWindowConnection()
   const isIdle = useIsPointerIdle()
   const isBlank = useUiState(isScreenBlank)
   const showsCurve = useRunState((state) => state.showsProbabilityCurve)
@@ -79,7 +79,7 @@ export function PresentationView({ endAction }: { endAction: TourEndAction | nul
       <PresentationCaption endAction={endAction} />
       <PresentationFooter typedStep={typed} />
       <ToastRegion />
-      <WorkspaceOverlays />
+      <DialogAndFileDropOverlays />
       {isBlank && <BlankScreen />}
     </div>
   )
@@ -137,7 +137,7 @@ function PresentationCaption({ endAction }: { endAction: TourEndAction | null })
 
 function StepCaption() {
   const run = useRun()
-  const title = useTour(getTitleIfPartStarts)
+  const title = useTour(getTourPartTitleAtFirstStep)
   const question = useTour(({ entries, index }) => entries[index]?.step.question ?? null)
   const isAnswered = useTour((tour) => tour.isAnswered)
   return (

@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'react'
 import type { Run } from '../../engine/client/run/run.ts'
-import { seekToLandmark } from '../../services/actions/playback.ts'
+import { seekToAdjacentEventOfKind } from '../../services/actions/playback.ts'
 import { createPresenterBindings, type UiCommand } from '../../services/commands/command.ts'
-import { hasToolOrSelection, stepMainEvent } from '../../services/commands/core-commands.ts'
+import { hasToolOrSelection, seekToTourStepOrNotableEvent } from '../../services/commands/core-commands.ts'
 import { revealAnswerOrAdvanceTour } from '../../services/tour/questions.ts'
 import {
   finishTour,
@@ -74,7 +74,7 @@ export function usePresentationCommands(endAction: TourEndAction | null): string
     }
   }, [typed, run])
   const next = () => advance(run, endAction)
-  const back = () => stepMainEvent(run, -1)
+  const back = () => seekToTourStepOrNotableEvent(run, -1)
   const hasSteps = () => getTourStore(run).getState().entries.length > 0
   const hasLeftTour = () => isTourSuspended(run, getTourStore(run).getState())
   useKeyboardCommands({
@@ -115,5 +115,5 @@ function advance(run: Run, endAction: TourEndAction | null): void {
   if (revealAnswerOrAdvanceTour(run)) return
   if (!tour.isOver && isAtTourStep(run, tour)) finishTour(run)
   else if (tour.isOver && endAction !== null) endAction.onSelect()
-  else void seekToLandmark(run, 'notable', 1)
+  else void seekToAdjacentEventOfKind(run, 'notable', 1)
 }

@@ -2,7 +2,7 @@ import { Trash2 } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import { formatInterventionLabel } from '../../content/narration/interventions.ts'
 import { listAbandonedVersions, type UndoEntry } from '../../engine/client/run/edit-history.ts'
-import { restoreAbandonedVersion } from '../../services/actions/edit.ts'
+import { restoreScenarioVersion } from '../../services/actions/edit.ts'
 import { downloadUnreadableRecords } from '../../services/persistence/files.ts'
 import { formatScenarioTitle } from '../../services/persistence/names.ts'
 import {
@@ -120,14 +120,14 @@ const formatSavedAt = (savedAt: number): string =>
  * Lists restorable versions of the scenario that Redo can no longer reach because the user edited after
  * undoing.
  */
-export function UndoneVersionList() {
+export function UndoneScenarioVersionList() {
   const run = useRun()
   const scenario = useRunState((state) => state.scenario)
   const abandoned = useRunState((state) => state.abandoned)
   const versions = listAbandonedVersions({ scenario, abandoned })
   if (versions.length === 0) return null
   const open = (version: UndoEntry) => {
-    restoreAbandonedVersion(run, version)
+    restoreScenarioVersion(run, version)
     closeDialog()
   }
   return (

@@ -10,7 +10,7 @@ import { findLibraryEntry, LIBRARY_GROUPS } from '../../services/persistence/lib
 import { sanitizeNameInput } from '../../services/persistence/names.ts'
 import { openScenario } from '../../services/persistence/open-scenario.ts'
 import { navigate } from '../../services/routing/navigation.ts'
-import { BOARD_URL_FRAGMENT } from '../../services/routing/routes.ts'
+import { LOG_BOARD_URL_FRAGMENT } from '../../services/routing/routes.ts'
 import { closeDialog, startComparison } from '../../services/ui-state/ui-store.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { DialogFrame } from '../../ui/components/DialogFrame.tsx'
@@ -18,7 +18,7 @@ import { isFeatureSlotFilled } from '../../ui/extensions/registry.ts'
 import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
 import { useFilePicker } from '../../ui/hooks/use-file-picker.ts'
 import { ClusterSizeIcon, NewClusterForm } from './NewClusterForm.tsx'
-import { SavedScenarioList, UndoneVersionList } from './SavedScenarioList.tsx'
+import { SavedScenarioList, UndoneScenarioVersionList } from './SavedScenarioList.tsx'
 import './scenarios-dialog.css'
 
 /** Closes the dialog and opens `scenario`. Playback starts at once unless the scenario has a tour. */
@@ -50,7 +50,7 @@ export function ScenariosDialog() {
           <NewClusterForm onStart={(scenario) => openAndClose(run, scenario)} />
           <LogBoardSection />
           <CurrentScenarioSection />
-          <UndoneVersionList />
+          <UndoneScenarioVersionList />
           <SavedScenarioList />
         </div>
       </div>
@@ -61,7 +61,7 @@ export function ScenariosDialog() {
 function LogBoardSection() {
   const openLogBoard = () => {
     closeDialog()
-    navigate(BOARD_URL_FRAGMENT)
+    navigate(LOG_BOARD_URL_FRAGMENT)
   }
   return (
     <section className="user-scenario-section" aria-label="Any logs">

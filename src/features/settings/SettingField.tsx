@@ -4,7 +4,7 @@ import type { SettingDefinition } from '../../core/scenario/settings/definition.
 import type { UnsafeRaftVariant } from '../../core/scenario/settings/unsafe-variants.ts'
 import { isUnsafeVariantActive } from '../../core/scenario/settings/unsafe-variants.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
-import { UNSAFE_VALUES_OF_REGULAR_SETTINGS } from '../../services/actions/settings.ts'
+import { UNSAFE_VARIANTS_WITHOUT_TOGGLE } from '../../services/actions/settings.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { OnOffSwitch } from '../../ui/components/OnOffSwitch.tsx'
 import { PaperSectionLink } from '../../ui/components/rich-text.tsx'
@@ -149,14 +149,14 @@ interface UnsafeOptionFieldsProps {
 }
 
 /** Renders a row, usually with an on/off switch, for each ordinary setting that has an unsafe value. */
-export function UnsafeOptionFields({
+export function UnsafeRaftSettingFields({
   settings,
   clocks,
   unsafe,
   disabled,
   onCommit,
 }: UnsafeOptionFieldsProps) {
-  return UNSAFE_VALUES_OF_REGULAR_SETTINGS.map((option) => {
+  return UNSAFE_VARIANTS_WITHOUT_TOGGLE.map((option) => {
     const isBroken = isUnsafeVariantActive(option, settings, clocks)
     return (
       <UnsafeOptionField

@@ -16,7 +16,7 @@ import { Button } from '../../ui/components/Button.tsx'
 import { DialogFrame } from '../../ui/components/DialogFrame.tsx'
 import { FeatureSlot } from '../../ui/extensions/registry.ts'
 import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
-import { SettingField, UnsafeOptionFields } from './SettingField.tsx'
+import { SettingField, UnsafeRaftSettingFields } from './SettingField.tsx'
 import './settings-dialog.css'
 
 /** Edits the timing and fault rates of the servers, the network and the clients. */
@@ -31,7 +31,7 @@ export function SettingsDialog() {
 }
 
 /** Edits the protocol rules: extensions beyond Raft §5, and safety rules that can be broken on purpose. */
-export function RulesDialog() {
+export function RaftRulesDialog() {
   return (
     <SettingsSheet
       sheetId="rules"
@@ -112,7 +112,7 @@ function SettingsSheet({ sheetId, groups, noWarningsText }: Props) {
             />
           ))}
           {name === BREAKABLE_GROUP && (
-            <UnsafeOptionFields
+            <UnsafeRaftSettingFields
               settings={settings}
               clocks={rates}
               unsafe={unsafe}

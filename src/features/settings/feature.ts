@@ -1,6 +1,6 @@
 import { createDialogCommand } from '../../services/commands/command.ts'
 import type { Feature } from '../../ui/extensions/registry.ts'
-import { RulesDialog, SettingsDialog } from './SettingsDialog.tsx'
+import { RaftRulesDialog, SettingsDialog } from './SettingsDialog.tsx'
 
 /** Registers the dialogs that edit the simulation settings and the Raft rules. */
 export const settingsFeature: Feature = {
@@ -8,5 +8,5 @@ export const settingsFeature: Feature = {
     createDialogCommand('settings', 'Open the settings'),
     createDialogCommand('rules', 'Open the rules', { key: 'r', order: 10 }),
   ],
-  dialogs: { settings: SettingsDialog, rules: RulesDialog },
+  dialogs: { settings: SettingsDialog, rules: RaftRulesDialog },
 }

@@ -48,7 +48,7 @@ export function TraceCheckResults({ name, result }: { name: string; result: Trac
           <p>Whitewater found no event of a server in this file. It needs lines like those below.</p>
         </section>
       )}
-      <UnreadableLineList result={result} />
+      <UnparsableTraceLineList result={result} />
       {events === 0 && <TraceFormatGuide />}
     </>
   )
@@ -122,7 +122,7 @@ const LineSummary = ({ summary: { line, sentence } }: { summary: TraceProblemSum
 )
 
 /** Lists the trace lines that could not be parsed, each with the reason. */
-export function UnreadableLineList({
+export function UnparsableTraceLineList({
   result: { unreadable, unreadableLines },
 }: {
   result: TraceCheckResult

@@ -6,7 +6,7 @@ import { formatCount } from '../../ui/components/format.ts'
 import { ToastRegion } from '../../ui/components/ToastRegion.tsx'
 import { useRun } from '../../ui/hooks/run-context.ts'
 import { downloadTraceReport } from './report/html-report.tsx'
-import { startReferenceRun } from './state/reference-run.ts'
+import { startReferenceSimulation } from './state/reference-run.ts'
 import { closeTrace } from './state/trace-check.ts'
 import type { LocatedTraceProblem } from './worker/protocol.ts'
 import '../../ui/workspace/header.css'
@@ -53,7 +53,7 @@ export function TraceHeader() {
         <Button
           variant="quiet"
           title="See what a correct Raft makes of the same faults and commands"
-          onClick={() => void startReferenceRun(run)}
+          onClick={() => void startReferenceSimulation(run)}
         >
           <span className="header-wide">Open as scenario</span>
           <span className="header-narrow">Compare</span>

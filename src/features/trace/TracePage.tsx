@@ -8,7 +8,7 @@ import { closeTrace, startTraceCheck, traceCheckStore } from './state/trace-chec
 import { TraceCheckResults } from './TraceCheckResults.tsx'
 import { TraceFormatGuide } from './TraceFormatGuide.tsx'
 import { TracePicker, usePasteTrace } from './TracePicker.tsx'
-import { TraceWorkspace } from './TraceWorkspace.tsx'
+import { TracePlaybackView } from './TracePlaybackView.tsx'
 import type { PlayableTrace } from './trace-context.ts'
 import './trace.css'
 
@@ -23,7 +23,7 @@ export function TracePage() {
   if (check.kind === 'open' && check.playback !== null)
     return (
       <>
-        <TraceWorkspace trace={check as PlayableTrace} />
+        <TracePlaybackView trace={check as PlayableTrace} />
         <FileDropZone
           text="Drop the trace to check it"
           onFile={(file) => startTraceCheck(file.name, { kind: 'file', file })}

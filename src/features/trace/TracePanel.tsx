@@ -6,9 +6,9 @@ import { CausalChainList } from '../../ui/cluster/safety/CausalChainList.tsx'
 import { formatInteger, formatServerName } from '../../ui/components/format.ts'
 import { useRun, useThrottledRunState } from '../../ui/hooks/run-context.ts'
 import { formatLineNumbers, splitAroundJsonField } from './report/TraceExcerpt.tsx'
-import { UnreadableLineList } from './TraceCheckResults.tsx'
+import { UnparsableTraceLineList } from './TraceCheckResults.tsx'
 import { useCurrentTraceProblem, useTrace } from './trace-context.ts'
-import type { LocatedTraceLine, LocatedTraceProblem } from './worker/protocol.ts'
+import type { LocatedTraceProblem, LocatedTraceProblemSummary } from './worker/protocol.ts'
 import '../../ui/cluster/safety/safety.css'
 
 const CONTEXT_LINES = 3
@@ -124,7 +124,7 @@ function ProblemDetails({ problem, events }: ProblemDetailsProps) {
 }
 
 /** Lists the trace checker's findings with their line numbers. Clicking one seeks to its event. */
-function LineList({ lines }: { lines: readonly LocatedTraceLine[] }) {
+function LineList({ lines }: { lines: readonly LocatedTraceProblemSummary[] }) {
   const run = useRun()
   return (
     <ol className="trace-findings">
@@ -159,7 +159,7 @@ function CheckSummary({ shownProblem }: { shownProblem: LocatedTraceProblem | nu
           <p>{result.undecided}</p>
         </>
       )}
-      <UnreadableLineList result={result} />
+      <UnparsableTraceLineList result={result} />
     </section>
   )
 }

@@ -1,5 +1,5 @@
 import { useRef } from 'react'
-import { seekToLandmark } from '../../services/actions/playback.ts'
+import { seekToAdjacentEventOfKind } from '../../services/actions/playback.ts'
 import { createPresenterBindings } from '../../services/commands/command.ts'
 import { isScreenBlank, useUiState } from '../../services/ui-state/ui-store.ts'
 import { EventCaption } from '../../ui/cluster/caption/EventCaption.tsx'
@@ -29,7 +29,8 @@ export function TracePresentationView() {
   const isIdle = useIsPointerIdle()
   const box = useRef<HTMLDivElement>(null)
   useShrinkTextToFit(box)
-  const go = (direction: 1 | -1) => void seekToLandmark(run, 'notable', direction, problemPositions)
+  const go = (direction: 1 | -1) =>
+    void seekToAdjacentEventOfKind(run, 'notable', direction, problemPositions)
   useKeyboardCommands({
     bindings: createPresenterBindings(
       () => go(1),

@@ -10,9 +10,9 @@ import { PanelErrorBoundary } from '../../ui/errors/boundaries.tsx'
 import type { FeatureSlotProps } from '../../ui/extensions/registry.ts'
 import { useMediaQuery } from '../../ui/hooks/browser.ts'
 import { useRunState } from '../../ui/hooks/run-context.ts'
-import { useOutcomeDescription, useRunComparison, useScenarioDiff } from './hooks.ts'
+import { useComparedRunOutcomeText, useRunComparison, useScenarioDiff } from './hooks.ts'
 import { StageDifferenceMarkers } from './StageDifferenceMarkers.tsx'
-import { keepOriginalScenario, keepWhatIfScenario } from './state/actions.ts'
+import { discardWhatIfScenario, keepWhatIfScenario } from './state/actions.ts'
 import { InterventionDragHandles, TimelineDifferenceMarkers } from './timeline-overlays.tsx'
 
 /** Shows the cluster, timeline and outcome of the original run (`side` 0) or the what-if run (`side` 1). */
@@ -50,7 +50,7 @@ export function ComparisonPane({
             small
             className="what-if-keep"
             aria-label={`Keep “${name}”`}
-            onClick={() => (isVariant ? keepWhatIfScenario(comparison) : keepOriginalScenario())}
+            onClick={() => (isVariant ? keepWhatIfScenario(comparison) : discardWhatIfScenario())}
           >
             Keep this
           </Button>
@@ -94,7 +94,7 @@ const PLACEHOLDERS = [
 ] as const
 
 function OutcomeCaption({ side }: { side: 0 | 1 }) {
-  const outcome = useOutcomeDescription(side)
+  const outcome = useComparedRunOutcomeText(side)
   const { text } = useScenarioDiff()
   const [first, rest] = text === '' ? PLACEHOLDERS[side] : outcome
   return (

@@ -2,7 +2,7 @@ import type { ClusterStateDiff, ServerDiffField } from '../../analysis/compare/s
 import { describeServerDifferences } from '../../content/narration/what-if.ts'
 import { isSameMessageId } from '../../ui/cluster/selectors/messages.ts'
 import { messageProgressFraction } from '../../ui/cluster/stage/canvas/message-glyphs.ts'
-import { getCutMarkPosition } from '../../ui/cluster/stage/layout/cut-marks.ts'
+import { getCutLinkMarkPosition } from '../../ui/cluster/stage/layout/cut-marks.ts'
 import { SERVER_DISC_RADIUS } from '../../ui/cluster/stage/layout/glyph-metrics.ts'
 import {
   formatSvgTransform,
@@ -62,7 +62,7 @@ function LinkMark({ from, to, layout }: { from: number; to: number; layout: Stag
   const [a, b] = [layout.servers[from - 1], layout.servers[to - 1]]
   if (a === undefined || b === undefined) return null
   const [dx, dy] = [b.x - a.x, b.y - a.y]
-  const fraction = getCutMarkPosition(layout, from, to) + LINK_MARK_OFFSET_PX / (Math.hypot(dx, dy) || 1)
+  const fraction = getCutLinkMarkPosition(layout, from, to) + LINK_MARK_OFFSET_PX / (Math.hypot(dx, dy) || 1)
   return (
     <g
       transform={formatSvgTransform(

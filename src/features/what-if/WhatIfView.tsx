@@ -2,7 +2,7 @@ import { ChevronLeft, ChevronRight, Pause, Play, Undo2, X } from 'lucide-react'
 import { useStore } from 'zustand'
 import { togglePlayback } from '../../services/actions/playback.ts'
 import { type CommandBinding, createPresenterBindings } from '../../services/commands/command.ts'
-import { CORE_COMMANDS, hasToolOrSelection } from '../../services/commands/core-commands.ts'
+import { BUILT_IN_UI_COMMANDS, hasToolOrSelection } from '../../services/commands/core-commands.ts'
 import { isPresenting, isScreenBlank, uiStore, useUiState } from '../../services/ui-state/ui-store.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { CommandButton } from '../../ui/components/CommandButton.tsx'
@@ -23,7 +23,7 @@ import {
   useScenarioDiff,
   useStartRunComparison,
 } from './hooks.ts'
-import { cancelComparison, seekToDifference, stepBothRuns } from './state/actions.ts'
+import { cancelComparison, seekToDifference, stepComparedRunsByEvent } from './state/actions.ts'
 import { hasRunEnded, type RunComparison } from './state/comparison.ts'
 import { copyComparisonLink } from './state/persistence.ts'
 import '../../ui/cluster/playback/playback-bar.css'
@@ -178,9 +178,9 @@ const comparisonBindings = (comparison: RunComparison): CommandBinding[] => [
     () => goToNextDifference(comparison),
     () => cancelComparison(comparison),
   ),
-  { id: 'time.nextEvent', run: () => stepBothRuns(comparison, 1) },
-  { id: 'time.previousEvent', run: () => stepBothRuns(comparison, -1) },
-  ...CORE_COMMANDS.filter(({ group }) => group === 'Time').map(({ id, run }) => ({
+  { id: 'time.nextEvent', run: () => stepComparedRunsByEvent(comparison, 1) },
+  { id: 'time.previousEvent', run: () => stepComparedRunsByEvent(comparison, -1) },
+  ...BUILT_IN_UI_COMMANDS.filter(({ group }) => group === 'Time').map(({ id, run }) => ({
     id,
     run: () => run?.(comparison.original),
   })),

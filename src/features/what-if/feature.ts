@@ -5,7 +5,7 @@ import {
   WhatIfPlaybackButton,
   whatIfServerActions,
 } from './controls.tsx'
-import { restoreComparison } from './state/persistence.ts'
+import { restoreSavedRunComparison } from './state/persistence.ts'
 import { WhatIfView } from './WhatIfView.tsx'
 
 /** Registers the what-if view, which plays a modified copy of the scenario beside the original. */
@@ -17,5 +17,5 @@ export const whatIfFeature: Feature = {
     messageActions: WhatIfMessageLostButton,
   },
   serverActions: whatIfServerActions,
-  restoreSession: restoreComparison,
+  restoreSession: restoreSavedRunComparison,
 }

@@ -1,8 +1,8 @@
 import { createContext, useContext, useEffect, useMemo, useState } from 'react'
 import { useStore } from 'zustand'
-import { subtractScript } from '../../analysis/compare/script-diff.ts'
+import { findUnmatchedScriptItems } from '../../analysis/compare/script-diff.ts'
 import {
-  describeMinorDifference,
+  describeMinorRunDifference,
   describeOriginalSettings,
   describeWhatIfChanges,
   formatWhatIfQuestion,
@@ -15,7 +15,7 @@ import { getThrottledRunStores } from '../../engine/client/run/throttled-stores.
 import { startSimulationWorker } from '../../engine/client/workers/simulation-client.ts'
 import type { ComparisonOptions } from '../../services/ui-state/ui-store.ts'
 import { useRun } from '../../ui/hooks/run-context.ts'
-import { type DifferenceState, type RunComparison, startRunComparison } from './state/comparison.ts'
+import { type RunComparison, type RunComparisonDiffState, startRunComparison } from './state/comparison.ts'
 import { describeComparisonOutcomes } from './state/outcome.ts'
 import { autosaveComparison } from './state/persistence.ts'
 
@@ -33,14 +33,14 @@ export function useRunComparison(): RunComparison {
 }
 
 /** Subscribes to a slice of the differences between the two compared runs. */
-export function useRunDifferences<T>(selector: (differences: DifferenceState) => T): T {
+export function useRunDifferences<T>(selector: (differences: RunComparisonDiffState) => T): T {
   return useStore(useRunComparison().differences, selector)
 }
 
 /**
  * Returns the result of `selector`, reevaluated at a throttled rate when the original or what-if run changes.
  */
-export function useBothRunsSelector(selector: () => string): string {
+export function useComparedRunsSelector(selector: () => string): string {
   const { original, variant } = useRunComparison()
   useStore(getThrottledRunStores(original).throttled, selector)
   return useStore(getThrottledRunStores(variant).throttled, selector)
@@ -66,12 +66,12 @@ export function useStartRunComparison(whatIf: ComparisonOptions): RunComparison 
 }
 
 /** Returns `[headline, detail]` on what has happened so far in the original (0) or what-if (1) run. */
-export function useOutcomeDescription(side: 0 | 1): readonly [string, string] {
+export function useComparedRunOutcomeText(side: 0 | 1): readonly [string, string] {
   const { original, variant } = useRunComparison()
   const lags = useRunDifferences((differences) => differences.lags)
   const divergedAt = useRunDifferences(({ times }) => times[0])
-  const minorDifference = useRunDifferences(({ now }) => describeMinorDifference(now))
-  const text = useBothRunsSelector(() => {
+  const minorDifference = useRunDifferences(({ now }) => describeMinorRunDifference(now))
+  const text = useComparedRunsSelector(() => {
     const both = describeComparisonOutcomes(original, variant, divergedAt, lags)
     const [headline, detail] = both[side]
     const hasSameOutcome =
@@ -123,8 +123,8 @@ interface ScenarioDiff {
 
 /** Returns the script items and initial settings in which two scenarios differ. */
 const diffScenarios = (original: Scenario, variant: Scenario): ScenarioDiff => ({
-  added: subtractScript(variant, original),
-  left: subtractScript(original, variant),
+  added: findUnmatchedScriptItems(variant, original),
+  left: findUnmatchedScriptItems(original, variant),
   settings: diffSettings(original.settings, variant.settings),
   originalSettings: diffSettings(variant.settings, original.settings),
 })

@@ -12,7 +12,7 @@ import { useTimelineMarkerPositions } from '../../ui/cluster/timeline/use-marker
 import { formatMillis } from '../../ui/components/format.ts'
 import { useElementSize } from '../../ui/hooks/browser.ts'
 import { useRun, useThrottledRunState } from '../../ui/hooks/run-context.ts'
-import { useBothRunsSelector, useRunComparison, useScenarioDiff } from './hooks.ts'
+import { useComparedRunsSelector, useRunComparison, useScenarioDiff } from './hooks.ts'
 import { rescheduleIntervention } from './state/actions.ts'
 import type { RunComparison } from './state/comparison.ts'
 
@@ -25,7 +25,7 @@ export function TimelineDifferenceMarkers() {
   const run = useRun()
   const presenting = useUiState(isPresenting)
   const servers = useThrottledRunState(({ frame }) => frame?.servers.length ?? 0)
-  const text = useBothRunsSelector(() => JSON.stringify(findDivergentIntervals(comparison)))
+  const text = useComparedRunsSelector(() => JSON.stringify(findDivergentIntervals(comparison)))
   const box = useRef<HTMLDivElement>(null)
   const signWidth = presenting ? presentationMinFontSize() : SIGN_WIDTH_PX
   // Any render may add marks that have no position yet.

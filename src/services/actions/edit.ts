@@ -91,10 +91,10 @@ export function renameScenario(run: Run, name: string): void {
 }
 
 /** Restores a scenario version that later edits replaced (see `listAbandonedVersions`). Undoable. */
-export function restoreAbandonedVersion(run: Run, version: UndoEntry): void {
+export function restoreScenarioVersion(run: Run, version: UndoEntry): void {
   const { frame } = run.state.getState()
   if (frame === null) return
-  if (!run.isCurrentFrame(frame)) return run.afterLastEdit(() => restoreAbandonedVersion(run, version))
+  if (!run.isCurrentFrame(frame)) return run.afterLastEdit(() => restoreScenarioVersion(run, version))
   const { scenario, after } = version
   const { name, script, stops } = scenario
   editScenario(run, run.player.currentPosition(frame), after, (draft) => {

@@ -13,9 +13,9 @@ import {
   cancelSeekAndPause,
   pausePlayback,
   resumePlayback,
+  seekToAdjacentEventOfKind,
   seekToEnd,
   seekToEvent,
-  seekToLandmark,
   seekToStart,
   seekToTime,
   stepByEvent,
@@ -225,22 +225,22 @@ describe('steps made faster than frames arrive', () => {
 
   test('accumulate when moving between notable events', async () => {
     seekToStart(run)
-    void seekToLandmark(run, 'notable', 1)
+    void seekToAdjacentEventOfKind(run, 'notable', 1)
     await respondToAll()
     const first = frame().events
-    void seekToLandmark(run, 'notable', 1)
-    void seekToLandmark(run, 'notable', 1)
+    void seekToAdjacentEventOfKind(run, 'notable', 1)
+    void seekToAdjacentEventOfKind(run, 'notable', 1)
     await respondToAll()
     const third = frame().events
     expect(third).toBeGreaterThan(first)
     seekToEvent(run, 200)
     await respondToAll()
     seekToStart(run)
-    for (let i = 0; i < 3; i++) void seekToLandmark(run, 'notable', 1)
+    for (let i = 0; i < 3; i++) void seekToAdjacentEventOfKind(run, 'notable', 1)
     await respondToAll()
     expect(frame().events).toBe(third)
-    void seekToLandmark(run, 'notable', -1)
-    void seekToLandmark(run, 'notable', -1)
+    void seekToAdjacentEventOfKind(run, 'notable', -1)
+    void seekToAdjacentEventOfKind(run, 'notable', -1)
     await respondToAll()
     expect(frame().events).toBe(first)
   })
@@ -264,7 +264,7 @@ describe('steps made faster than frames arrive', () => {
   test('are cancelled by a seek', async () => {
     seekToEvent(run, 40)
     await respondToAll()
-    void seekToLandmark(run, 'election', -1)
+    void seekToAdjacentEventOfKind(run, 'election', -1)
     stepByEvent(run, 1)
     await flushTasks()
     seekToStart(run)
@@ -289,7 +289,7 @@ describe('steps made faster than frames arrive', () => {
   })
 
   test('still work after a worker failure', async () => {
-    void seekToLandmark(run, 'notable', 1)
+    void seekToAdjacentEventOfKind(run, 'notable', 1)
     await flushTasks()
     port.onerror?.({ message: 'injected error' })
     run.restart()

@@ -27,7 +27,7 @@ export function togglePlayback(run: Run): void {
 }
 
 /** Sets the playback speed to 1/`slowdown` of real time. */
-export function setSlowdown(run: Run, slowdown: number): void {
+export function setPlaybackSlowdown(run: Run, slowdown: number): void {
   run.state.setState({ slowdown })
 }
 
@@ -36,7 +36,7 @@ export function stepPlaybackSpeed(run: Run, by: 1 | -1): void {
   const { slowdown } = run.state.getState()
   const at = PLAYBACK_SLOWDOWNS.findIndex((step) => step >= slowdown)
   const next = PLAYBACK_SLOWDOWNS[Math.max(0, Math.min(PLAYBACK_SLOWDOWNS.length - 1, at + by))]
-  if (next !== undefined) setSlowdown(run, next)
+  if (next !== undefined) setPlaybackSlowdown(run, next)
 }
 
 /** Cancels a long seek, and pauses at the time simulated so far. */
@@ -90,7 +90,7 @@ const LANDMARK_NAMES: Readonly<Record<Landmark, string>> = {
  * toast if there is none.
  * @param others Extra candidate positions, as event counts. The nearest candidate wins.
  */
-export function seekToLandmark(
+export function seekToAdjacentEventOfKind(
   run: Run,
   landmark: Landmark,
   direction: 1 | -1,

@@ -4,7 +4,7 @@ import { type DialogId, isPresenting, openDialog, toggleBlankScreen } from '../u
 import type { Shortcut } from './keys.ts'
 
 /** The ID of a UI command. Feature modules register the `dialog.*` and `presentation.*` commands. */
-export type CommandId =
+export type UiCommandId =
   | `time.${'play' | 'nextEvent' | 'previousEvent' | 'nextMainEvent' | 'previousMainEvent'}`
   | `time.${'slower' | 'faster' | 'start' | 'end'}`
   | `tool.${'select' | 'crash' | 'timeout' | 'partition' | 'members' | 'command'}`
@@ -16,7 +16,7 @@ export type CommandId =
 
 /** A user action, such as play or undo, defined once for its buttons, shortcuts and help entry. */
 export interface UiCommand {
-  readonly id: CommandId
+  readonly id: UiCommandId
   readonly label: string
   /** The command's keyboard shortcuts. Buttons display the first one. */
   readonly keys?: readonly Shortcut[]
@@ -39,17 +39,17 @@ export interface UiCommand {
 export type CommandBinding = Pick<UiCommand, 'id' | 'keys' | 'enabled'> & Required<Pick<UiCommand, 'run'>>
 
 /** A view's changes to the global UI commands: which it overrides, and which keep their shortcuts. */
-export interface CommandScope {
+export interface ViewCommandOverrides {
   /** The view's own command handlers, tried in order before the defaults. Unknown IDs are ignored. */
   readonly bindings?: readonly CommandBinding[]
   /** The commands whose default shortcuts stay active; all if omitted. Does not affect `bindings`. */
-  readonly only?: readonly CommandId[]
+  readonly only?: readonly UiCommandId[]
 }
 
 /** Lists the UI commands available in a view: its overrides first, then the defaults. IDs can repeat. */
-export function resolveCommands(
+export function resolveUiCommandsForView(
   table: readonly UiCommand[],
-  { bindings = [], only }: CommandScope,
+  { bindings = [], only }: ViewCommandOverrides,
 ): UiCommand[] {
   const bound = bindings.flatMap((binding) => {
     const command = table.find(({ id }) => id === binding.id)

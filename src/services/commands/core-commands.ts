@@ -2,8 +2,8 @@ import type { Run } from '../../engine/client/run/run.ts'
 import { healAllLinks, toggleServerIsolation } from '../actions/cluster.ts'
 import { canEditRun, redoEdit, undoEdit } from '../actions/edit.ts'
 import {
+  seekToAdjacentEventOfKind,
   seekToEnd,
-  seekToLandmark,
   seekToStart,
   stepByEvent,
   stepPlaybackSpeed,
@@ -12,7 +12,7 @@ import {
 import {
   applyToolToServer,
   getSelectedServerId,
-  openCommandBox,
+  openClientCommandInput,
   resetStageTool,
   setSelection,
   toggleStageTool,
@@ -27,7 +27,7 @@ const inGroup = (group: NonNullable<UiCommand['group']>, commands: readonly UiCo
   commands.map((command) => ({ ...command, group }))
 
 /** The built-in UI commands, such as play, crash and undo. Feature modules register the others. */
-export const CORE_COMMANDS: readonly UiCommand[] = [
+export const BUILT_IN_UI_COMMANDS: readonly UiCommand[] = [
   ...inGroup('Time', [
     { id: 'time.play', label: 'Play or pause', keys: ['Space'], run: togglePlayback },
     { id: 'time.nextEvent', label: 'Next event', keys: ['ArrowRight'], run: (run) => stepByEvent(run, 1) },
@@ -41,13 +41,13 @@ export const CORE_COMMANDS: readonly UiCommand[] = [
       id: 'time.nextMainEvent',
       label: 'Next main event',
       keys: ['Shift+ArrowRight', 'PageDown'],
-      run: (run) => stepMainEvent(run, 1),
+      run: (run) => seekToTourStepOrNotableEvent(run, 1),
     },
     {
       id: 'time.previousMainEvent',
       label: 'Previous main event',
       keys: ['Shift+ArrowLeft', 'PageUp'],
-      run: (run) => stepMainEvent(run, -1),
+      run: (run) => seekToTourStepOrNotableEvent(run, -1),
     },
     { id: 'time.slower', label: 'Slower', keys: ['['], run: (run) => stepPlaybackSpeed(run, 1) },
     { id: 'time.faster', label: 'Faster', keys: [']'], run: (run) => stepPlaybackSpeed(run, -1) },
@@ -107,7 +107,7 @@ export const CORE_COMMANDS: readonly UiCommand[] = [
       keys: ['Enter'],
       enabled: canEditRun,
       run: (run, shortcut) =>
-        shortcut === undefined ? toggleStageTool(run, 'command') : openCommandBox(run),
+        shortcut === undefined ? toggleStageTool(run, 'command') : openClientCommandInput(run),
     },
   ]),
   ...inGroup('Page', [
@@ -144,9 +144,9 @@ export const CORE_COMMANDS: readonly UiCommand[] = [
 ]
 
 /** Moves to the next (1) or previous (−1) tour step or, if there is none, notable event. */
-export function stepMainEvent(run: Run, direction: 1 | -1): void {
+export function seekToTourStepOrNotableEvent(run: Run, direction: 1 | -1): void {
   const moved = direction === 1 ? revealAnswerOrAdvanceTour(run) : stepTour(run, -1)
-  if (!moved) void seekToLandmark(run, 'notable', direction)
+  if (!moved) void seekToAdjacentEventOfKind(run, 'notable', direction)
 }
 
 /** Whether anything is selected, or a tool other than `select` is active. Escape clears these first. */

@@ -4,10 +4,10 @@ import type { Lecture, LecturePart } from '../../core/scenario/lecture.ts'
 import { findLibraryEntry } from '../persistence/library.ts'
 import { formatScenarioTitle } from '../persistence/names.ts'
 import { lessonUrlFragment, scenarioUrlFragment } from '../routing/routes.ts'
-import type { TourPartWithScenes } from '../tour/tour.ts'
+import type { TourPartWithScenarios } from '../tour/tour.ts'
 
 /** A lecture part with its scenarios looked up, ready to be played in a tour. */
-export interface ResolvedLecturePart extends TourPartWithScenes {
+export interface ResolvedLecturePart extends TourPartWithScenarios {
   /** The estimated duration, including questions. */
   readonly minutes: number
 }
@@ -38,7 +38,7 @@ export function resolveLecturePart(part: LecturePart): ResolvedLecturePart | nul
 }
 
 /** Returns a lesson as a tour, titled with its number in the course. The introduction has no number. */
-export function lessonToTourPart(lesson: Lesson): TourPartWithScenes {
+export function lessonToTourPart(lesson: Lesson): TourPartWithScenarios {
   const number = COURSE_LESSONS.indexOf(lesson)
   const title = number > 0 ? `${number} · ${lesson.title}` : lesson.title
   const scenes = lesson.scenes.map(({ scenario }) => scenario)

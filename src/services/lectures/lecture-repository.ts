@@ -48,7 +48,7 @@ export function fromLectureRecord(record: LectureRecord): SavedLecture | null {
 }
 
 /** Whether the version vector `version` includes every edit in `other`. */
-export const includesVersion = (version: VersionVector, other: VersionVector): boolean =>
+export const versionVectorIncludes = (version: VersionVector, other: VersionVector): boolean =>
   Object.entries(other).every(([writer, count]) => (version[writer] ?? 0) >= count)
 
 const versionOf = ({ version, savedAt }: LectureRecord): VersionVector => version ?? { unversioned: savedAt }
@@ -67,7 +67,7 @@ function isLectureRecord(value: unknown): value is LectureRecord {
 /** The lectures saved in this browser. */
 export const lectureRepository = new DocumentRepository('whitewater-lectures', {
   isValid: isLectureRecord,
-  supersedes: (record, other) => includesVersion(versionOf(record), versionOf(other)),
+  supersedes: (record, other) => versionVectorIncludes(versionOf(record), versionOf(other)),
 })
 
 /**

@@ -7,24 +7,24 @@ import {
   MAX_LECTURE_PARTS,
   serializeLecture,
 } from '../../core/scenario/lecture.ts'
-import { createSafeStore } from '../../engine/client/run/safe-store.ts'
+import { createErrorIsolatingStore } from '../../engine/client/run/safe-store.ts'
 import { downloadFile } from '../persistence/files.ts'
 import { toScenarioFileName } from '../persistence/names.ts'
 import { createRandomId } from '../persistence/random.ts'
 import type { RepositoryContents, UnreadableRecord } from '../persistence/repository.ts'
-import { createSaveWatcher, warnIfDeletionFails } from '../persistence/save-warning.ts'
-import { currentFragment, navigate } from '../routing/navigation.ts'
+import { createSaveFailureNotifier, warnIfDeletionFails } from '../persistence/save-warning.ts'
+import { currentUrlFragment, navigate } from '../routing/navigation.ts'
 import { lectureEditorUrlFragment } from '../routing/routes.ts'
 import { setToast, showToast, uiStore } from '../ui-state/ui-store.ts'
 import {
   applyLecturePatch,
   diffLectures,
   fromLectureRecord,
-  includesVersion,
   type LectureRecord,
   lectureRepository,
   type SavedLecture,
   toLectureRecord,
+  versionVectorIncludes,
 } from './lecture-repository.ts'
 
 interface LecturesState {
@@ -38,7 +38,7 @@ interface LecturesState {
 }
 
 /** The in-memory list of the lectures saved in this browser. `loadSavedLectures` fills it. */
-export const lectureStore = createSafeStore<LecturesState>({
+export const lectureStore = createErrorIsolatingStore<LecturesState>({
   all: null,
   deleted: [],
   unreadable: [],
@@ -84,11 +84,11 @@ export function watchLectures(): () => void {
 function mergeStored({ records, unreadable, isPartial }: RepositoryContents<LectureRecord>): void {
   const { all, deleted } = lectureStore.getState()
   const isRetained = ({ id }: SavedLecture) =>
-    isPartial || unconfirmed.has(id) || currentFragment() === lectureEditorUrlFragment(id)
+    isPartial || unconfirmed.has(id) || currentUrlFragment() === lectureEditorUrlFragment(id)
   const merged = new Map(all?.filter(isRetained).map((entry) => [entry.id, entry]))
   for (const stored of records.flatMap((record) => fromLectureRecord(record) ?? [])) {
     const covers = (entry: SavedLecture) =>
-      entry.id === stored.id && includesVersion(entry.version, stored.version)
+      entry.id === stored.id && versionVectorIncludes(entry.version, stored.version)
     if (!unconfirmed.has(stored.id) && !deleted.some(covers))
       merged.set(stored.id, all?.find(covers) ?? stored)
   }
@@ -208,7 +208,7 @@ const partsOf = (id: string): readonly LecturePart[] => lectureById(id)?.lecture
 const without = (list: readonly SavedLecture[] | null, id: string) =>
   (list ?? []).filter((entry) => entry.id !== id)
 
-const watchSave = createSaveWatcher(lectureRepository, (id) => {
+const watchSave = createSaveFailureNotifier(lectureRepository, (id) => {
   const entry = lectureById(id)
   if (entry !== undefined) downloadLecture(entry.lecture)
 })
@@ -232,7 +232,7 @@ function saveVersion(edited: SavedLecture): SavedLecture {
 
 function switchToCopy(entry: SavedLecture, copyId: string): void {
   lectureStore.setState(({ all }) => ({ all: [{ ...entry, id: copyId }, ...without(all, copyId)] }))
-  if (currentFragment() === lectureEditorUrlFragment(entry.id))
+  if (currentUrlFragment() === lectureEditorUrlFragment(entry.id))
     navigate(lectureEditorUrlFragment(copyId), { replace: true })
   showToast('Another tab has changed this lecture too. Both versions are saved under Your lectures.')
   void loadSavedLectures()

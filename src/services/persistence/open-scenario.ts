@@ -10,20 +10,20 @@ import { parseEditJournal } from './journal.ts'
 import { formatScenarioTitle } from './names.ts'
 import { createRandomId } from './random.ts'
 import type { RepositoryContents, SaveResult } from './repository.ts'
-import { createSaveWatcher, warnIfDeletionFails } from './save-warning.ts'
+import { createSaveFailureNotifier, warnIfDeletionFails } from './save-warning.ts'
 import {
   type SavedScenario,
   scenarioRepository,
   serializeEditJournal,
   serializeScenarioCompact,
 } from './scenario-repository.ts'
-import { IN_PROGRESS_STORAGE_KEY } from './startup.ts'
+import { LAST_SCENARIO_STORAGE_KEY } from './startup.ts'
 import {
   pushScenarioHistoryEntry,
   removeTabScenario,
   replaceScenarioHistoryEntry,
+  type SessionStorageScenario,
   saveTabScenario,
-  type TabScenario,
 } from './tab-state.ts'
 
 /** Autosave bookkeeping for a run's open scenario. */
@@ -87,7 +87,7 @@ function replaceScenario(
  * Reopens a saved scenario with its position and undo history. Returns false and shows a toast if it cannot
  * be parsed.
  */
-export function openSavedScenario(run: Run, saved: SavedScenario | TabScenario): boolean {
+export function openSavedScenario(run: Run, saved: SavedScenario | SessionStorageScenario): boolean {
   const read = parseEditJournal(saved.journal, saved.view)
   if (!read.ok) {
     showToast(`This browser kept your work, but the page cannot read it. ${read.sentence}`, 'bad')
@@ -123,10 +123,10 @@ export function saveOpenScenario(run: Run, left = false): void {
   }
   saveTabScenario({ ...record, edited, playing, strayed })
   if (!edited) return
-  if (left) safeLocalStorage.remove(IN_PROGRESS_STORAGE_KEY)
+  if (left) safeLocalStorage.remove(LAST_SCENARIO_STORAGE_KEY)
   else
     safeLocalStorage.set(
-      IN_PROGRESS_STORAGE_KEY,
+      LAST_SCENARIO_STORAGE_KEY,
       JSON.stringify({ id, savedAt: record.savedAt, view: record.view }),
     )
   const hasEdits = left || record.journal !== saveState.savedJournal
@@ -155,7 +155,7 @@ function notifySaved(run: Run, { id, name }: SavedScenario): void {
   })
 }
 
-const watchSave = createSaveWatcher(scenarioRepository, downloadSavedScenario)
+const watchSave = createSaveFailureNotifier(scenarioRepository, downloadSavedScenario)
 
 async function downloadSavedScenario(id: string): Promise<void> {
   const record = await scenarioRepository.find(id)

@@ -12,7 +12,7 @@ const WARNINGS = {
  * Returns a function that awaits a save to `repository`. If the save fails or hangs, a toast offers to
  * download the document (once, until a save succeeds), and closing the page requires confirmation.
  */
-export function createSaveWatcher(
+export function createSaveFailureNotifier(
   repository: { readonly hasUnsaved: boolean },
   saveToFile: (id: string) => void,
 ) {

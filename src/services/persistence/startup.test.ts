@@ -1,7 +1,7 @@
 import { afterEach, expect, test, vi } from 'vitest'
 import {
-  IN_PROGRESS_STORAGE_KEY,
-  LEGACY_IN_PROGRESS_STORAGE_KEY,
+  LAST_SCENARIO_STORAGE_KEY,
+  LEGACY_LAST_SCENARIO_STORAGE_KEY,
   shouldOpenDefaultScenario,
 } from './startup.ts'
 
@@ -22,8 +22,8 @@ test.for([
   ['#/join/learn/two-leaders', null, '', false, 'a join link'],
   ['#/board/112.11.1', null, '', false, 'a log board'],
   ['#/trace', null, '', false, 'the page for traces'],
-  ['', null, IN_PROGRESS_STORAGE_KEY, false, 'work in progress'],
-  ['', null, LEGACY_IN_PROGRESS_STORAGE_KEY, false, 'a legacy saved scenario'],
+  ['', null, LAST_SCENARIO_STORAGE_KEY, false, 'work in progress'],
+  ['', null, LEGACY_LAST_SCENARIO_STORAGE_KEY, false, 'a legacy saved scenario'],
   ['', { whitewater: 'a' }, '', false, 'a reload'],
   ['', { other: 'a' }, '', true, 'the state of another program'],
 ] as const)(

@@ -5,9 +5,9 @@ import { createRandomId } from './random.ts'
 import { isSavedScenario, type ScenarioRepository } from './scenario-repository.ts'
 
 /** The localStorage key for the id and view of the scenario to resume on the next visit. */
-export const IN_PROGRESS_STORAGE_KEY = 'whitewater.open'
+export const LAST_SCENARIO_STORAGE_KEY = 'whitewater.open'
 /** The localStorage key under which earlier versions saved the open scenario. */
-export const LEGACY_IN_PROGRESS_STORAGE_KEY = 'whitewater.current'
+export const LEGACY_LAST_SCENARIO_STORAGE_KEY = 'whitewater.current'
 
 /**
  * Whether the app should start with the default scenario: the URL names no other page or scenario, and there
@@ -17,7 +17,7 @@ export function shouldOpenDefaultScenario(): boolean {
   const route = currentRoute()
   if (getHistoryEntryScenarioId() !== null || route.kind !== 'cluster' || route.link !== null) return false
   try {
-    return [IN_PROGRESS_STORAGE_KEY, LEGACY_IN_PROGRESS_STORAGE_KEY].every(
+    return [LAST_SCENARIO_STORAGE_KEY, LEGACY_LAST_SCENARIO_STORAGE_KEY].every(
       (key) => localStorage.getItem(key) === null,
     )
   } catch {
@@ -36,7 +36,7 @@ export async function migrateLegacyScenarios(
   store: SafeStorage,
   repository: ScenarioRepository,
 ): Promise<void> {
-  for (const key of [LEGACY_LIST_KEY, LEGACY_IN_PROGRESS_STORAGE_KEY]) {
+  for (const key of [LEGACY_LIST_KEY, LEGACY_LAST_SCENARIO_STORAGE_KEY]) {
     const text = store.get(key)
     if (text === null) continue
     const entries = parseEntries(text).map((entry) => ({

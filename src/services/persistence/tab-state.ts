@@ -1,16 +1,16 @@
 import {
   cancelNavigation,
-  currentFragment,
   currentRoute,
+  currentUrlFragment,
   getHistoryEntryScenarioId,
-  writeHistoryEntry,
+  writeBrowserHistoryEntry,
 } from '../routing/navigation.ts'
 import { getScenarioLink } from '../routing/routes.ts'
 import { createSafeStorage } from '../storage/safe-storage.ts'
 import { isSavedScenario, type SavedScenario } from './scenario-repository.ts'
 
 /** A scenario and its playback state, kept in sessionStorage so that Back or a reload can restore them. */
-export interface TabScenario extends SavedScenario {
+export interface SessionStorageScenario extends SavedScenario {
   readonly edited: boolean
   readonly playing: boolean
   readonly strayed: string | null
@@ -32,7 +32,7 @@ const idsInHistory = new Set<string>()
  */
 export function replaceScenarioHistoryEntry(id: string, fragment: string | null): void {
   idsInHistory.add(id)
-  writeHistoryEntry('replace', id, fragment ?? currentPageFragment())
+  writeBrowserHistoryEntry('replace', id, fragment ?? currentPageFragment())
 }
 
 /**
@@ -47,23 +47,23 @@ export function pushScenarioHistoryEntry(id: string, fragment: string | null): v
   // The current entry has nothing for Back to restore, so reuse it.
   if (currentId === null || safeSessionStorage.get(PREFIX + currentId) === null)
     replaceScenarioHistoryEntry(id, fragment)
-  else writeHistoryEntry('push', id, fragment ?? currentPageFragment())
+  else writeBrowserHistoryEntry('push', id, fragment ?? currentPageFragment())
 }
 
 /** Returns the current URL fragment, or an empty string if the fragment is a link to a scenario. */
 export const currentPageFragment = (): string =>
-  getScenarioLink(currentRoute()) === null ? currentFragment() : ''
+  getScenarioLink(currentRoute()) === null ? currentUrlFragment() : ''
 
 /** Saves a scenario to sessionStorage for Back and reload, unless it has no browser history entry. */
-export function saveTabScenario(scenario: TabScenario): void {
+export function saveTabScenario(scenario: SessionStorageScenario): void {
   if (idsInHistory.has(scenario.id)) safeSessionStorage.set(PREFIX + scenario.id, JSON.stringify(scenario))
 }
 
 /** Reads a scenario from sessionStorage. Returns `null` if it is missing or invalid. */
-export function loadTabScenario(id: string): TabScenario | null {
+export function loadTabScenario(id: string): SessionStorageScenario | null {
   try {
     const found: unknown = JSON.parse(safeSessionStorage.get(PREFIX + id) ?? 'null')
-    return isSavedScenario(found) ? (found as TabScenario) : null
+    return isSavedScenario(found) ? (found as SessionStorageScenario) : null
   } catch {
     return null
   }
@@ -79,5 +79,5 @@ export function savePresentingFlag(presenting: boolean): void {
 }
 
 /** Whether this tab was in present mode before it was reloaded. */
-export const wasPresenting = (): boolean =>
+export const wasPresentingBeforeReload = (): boolean =>
   getHistoryEntryScenarioId() !== null && safeSessionStorage.get(PRESENTING_KEY) !== null

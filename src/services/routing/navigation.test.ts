@@ -4,15 +4,15 @@ import {
   navigate,
   onNavigation,
   type RouteNavigation,
-  replaceFragment,
-  writeHistoryEntry,
+  replaceUrlFragment,
+  writeBrowserHistoryEntry,
 } from './navigation.ts'
-import { stubHistory } from './testing/fake-history.ts'
+import { stubBrowserHistory } from './testing/fake-history.ts'
 
 const listener = vi.fn<(navigation: RouteNavigation, hasFragmentChanged: boolean) => void>()
 
 beforeEach(() => {
-  stubHistory()
+  stubBrowserHistory()
   listener.mockClear()
   return onNavigation(listener)
 })
@@ -31,8 +31,8 @@ test('each navigation aborts the previous one', () => {
 
 test('replacing the fragment keeps the scenario, and neither notifies nor aborts', () => {
   const { signal } = currentNavigation()
-  writeHistoryEntry('replace', 'a', '#/learn/elections')
-  replaceFragment('#/learn/elections/2')
+  writeBrowserHistoryEntry('replace', 'a', '#/learn/elections')
+  replaceUrlFragment('#/learn/elections/2')
   expect(currentNavigation()).toMatchObject({ route: { stepNumber: 2 }, scenarioId: 'a' })
   expect(signal.aborted).toBe(false)
   expect(listener).not.toHaveBeenCalled()
@@ -40,14 +40,14 @@ test('replacing the fragment keeps the scenario, and neither notifies nor aborts
 
 test('returning to a fragment that was replaced counts as a change', () => {
   navigate('#/learn/elections')
-  replaceFragment('#/learn/elections/2')
+  replaceUrlFragment('#/learn/elections/2')
   navigate('#/learn/elections')
   expect(listener.mock.lastCall).toMatchObject([{ route: { stepNumber: 1 } }, true])
 })
 
 test('Back reports the earlier scenario at the same URL', () => {
-  writeHistoryEntry('replace', 'a', '')
-  writeHistoryEntry('push', 'b', '')
+  writeBrowserHistoryEntry('replace', 'a', '')
+  writeBrowserHistoryEntry('push', 'b', '')
   history.back()
   expect(listener.mock.calls).toMatchObject([[{ scenarioId: 'a' }, false]])
 })

@@ -17,10 +17,10 @@ let controller = new AbortController()
 let lastFragment = ''
 
 /** Returns the URL fragment with its `#`. Empty if there is none, or outside a browser. */
-export const currentFragment = (): string => globalThis.location?.hash ?? ''
+export const currentUrlFragment = (): string => globalThis.location?.hash ?? ''
 
-/** Returns the route of the current URL, including changes made by `replaceFragment`. */
-export const currentRoute = (): Route => parseRoute(currentFragment())
+/** Returns the route of the current URL, including changes made by `replaceUrlFragment`. */
+export const currentRoute = (): Route => parseRoute(currentUrlFragment())
 
 /** Returns the id of the scenario recorded in the current history entry, or null if there is none. */
 export function getHistoryEntryScenarioId(): string | null {
@@ -41,7 +41,7 @@ export const currentNavigation = (): RouteNavigation => ({
  */
 export function onNavigation(listener: NavigationListener): () => void {
   if (listeners.size === 0) {
-    lastFragment = currentFragment()
+    lastFragment = currentUrlFragment()
     // Browsers fire popstate for new fragments as well as for Back and Forward, so hashchange is not needed.
     addEventListener('popstate', handlePopState)
   }
@@ -52,8 +52,8 @@ export function onNavigation(listener: NavigationListener): () => void {
 function handlePopState(): void {
   cancelNavigation()
   const navigation = currentNavigation()
-  const hasFragmentChanged = currentFragment() !== lastFragment
-  lastFragment = currentFragment()
+  const hasFragmentChanged = currentUrlFragment() !== lastFragment
+  lastFragment = currentUrlFragment()
   for (const listener of listeners) listener(navigation, hasFragmentChanged)
 }
 
@@ -73,15 +73,19 @@ export function navigate(fragment: string, { replace = false } = {}): void {
  * Updates the URL to match what is already shown, such as a lesson step, without notifying navigation
  * listeners.
  */
-export function replaceFragment(fragment: string): void {
-  if (currentFragment() !== fragment) history.replaceState(history.state, '', fragment)
-  lastFragment = currentFragment()
+export function replaceUrlFragment(fragment: string): void {
+  if (currentUrlFragment() !== fragment) history.replaceState(history.state, '', fragment)
+  lastFragment = currentUrlFragment()
 }
 
 /** Pushes or replaces a browser history entry for a scenario, without notifying navigation listeners. */
-export function writeHistoryEntry(mode: 'push' | 'replace', scenarioId: string, fragment: string): void {
+export function writeBrowserHistoryEntry(
+  mode: 'push' | 'replace',
+  scenarioId: string,
+  fragment: string,
+): void {
   history[`${mode}State`]({ whitewater: scenarioId }, '', location.pathname + location.search + fragment)
-  lastFragment = currentFragment()
+  lastFragment = currentUrlFragment()
 }
 
 /** Returns the absolute URL of a fragment, for sharing. */

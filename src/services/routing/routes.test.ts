@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { joinUrlFragment, lessonUrlFragment, parseRoute } from './routes.ts'
+import { lessonUrlFragment, parseRoute, qrLandingUrlFragment } from './routes.ts'
 
 test.for([
   ['', { kind: 'cluster', link: null }],
@@ -39,5 +39,5 @@ test.for([
   '#w0.x',
   '#/talk/w1.x/3',
 ])('a join link leads to %s', (to) => {
-  expect(parseRoute(joinUrlFragment(to))).toEqual({ kind: 'join', to })
+  expect(parseRoute(qrLandingUrlFragment(to))).toEqual({ kind: 'join', to })
 })

@@ -71,12 +71,12 @@ export const getScenarioLink = (route: Route): ScenarioLink | null =>
   route.kind === 'cluster' ? route.link : null
 
 /** Separates the two scenarios of a comparison link. */
-export const COMPARISON_SEPARATOR = '~'
+export const COMPARISON_LINK_SEPARATOR = '~'
 const LIBRARY_PREFIX = '#/scenario/'
 
 /** Parses a fragment that is known to be a scenario link. A malformed one is only rejected when it is loaded. */
 export function parseScenarioLink(fragment: string): ScenarioLink {
-  const [first = '', second] = fragment.split(COMPARISON_SEPARATOR)
+  const [first = '', second] = fragment.split(COMPARISON_LINK_SEPARATOR)
   return {
     fragment,
     source: parseSource(first),
@@ -105,7 +105,7 @@ export const COURSE_URL_FRAGMENT = '#/learn'
 /** The URL fragment of the list of lectures. */
 export const LECTURES_URL_FRAGMENT = '#/lectures'
 /** The URL fragment of the log board, the page for editing Raft logs by hand. */
-export const BOARD_URL_FRAGMENT = '#/board'
+export const LOG_BOARD_URL_FRAGMENT = '#/board'
 /** The URL fragment of the trace checker. */
 export const TRACE_URL_FRAGMENT = '#/trace'
 
@@ -131,7 +131,7 @@ export const lecturePlaybackUrlFragment = (of: string, stepNumber = 1): string =
 export const speakerUrlFragment = (presentationId: string): string => `#/speaker/${presentationId}`
 
 /** Returns the QR landing page for a fragment: `#/learn/two-leaders/3` → `#/join/learn/two-leaders/3`. */
-export const joinUrlFragment = (fragment: string): string => `#/join/${nestedPath(fragment)}`
+export const qrLandingUrlFragment = (fragment: string): string => `#/join/${nestedPath(fragment)}`
 
 /** Returns the printable version of a fragment: `#/learn/two-leaders` → `#/handout/learn/two-leaders`. */
 export const handoutUrlFragment = (fragment: string): string => `#/handout/${nestedPath(fragment)}`

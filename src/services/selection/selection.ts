@@ -49,7 +49,7 @@ export function toggleStageTool(run: Run, tool: StageTool): void {
 }
 
 /** Shows the input for a client command. Unlike `toggleStageTool`, a second call leaves it open. */
-export function openCommandBox(run: Run): void {
+export function openClientCommandInput(run: Run): void {
   run.state.setState({ tool: 'command' })
 }
 

@@ -3,13 +3,13 @@ import { encodeScenarioLink } from '../../core/scenario/link.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import { getScenarioAfterSeek } from '../../engine/client/run/view-state.ts'
 import { findLecture } from '../lectures/lectures.ts'
-import { currentFragment, currentRoute, toAbsoluteUrl } from '../routing/navigation.ts'
-import { joinUrlFragment, lecturePlaybackUrlFragment } from '../routing/routes.ts'
+import { currentRoute, currentUrlFragment, toAbsoluteUrl } from '../routing/navigation.ts'
+import { lecturePlaybackUrlFragment, qrLandingUrlFragment } from '../routing/routes.ts'
 import { getTourStore } from '../tour/tour.ts'
 import { findLibraryUrlFragment, findOriginalLibraryUrlFragment } from './library-links.ts'
 
 /** The destination of the QR code that an audience scans to follow along. */
-export interface JoinTarget {
+export interface QrCodeTarget {
   /** The URL fragment of a lesson step, a library scenario or an encoded scenario. */
   readonly to: string
   /**
@@ -20,19 +20,19 @@ export interface JoinTarget {
 }
 
 /** Returns the QR code destination for the current page. Prefers short fragments, which are easier to scan. */
-export async function getJoinTargetForRoute(run: Run): Promise<JoinTarget> {
+export async function getQrCodeTargetForRoute(run: Run): Promise<QrCodeTarget> {
   const route = currentRoute()
   if (route.kind === 'talk')
     return { to: await lectureStepFragment(run, route.of, route.stepNumber), original: null }
-  if (route.kind !== 'cluster') return { to: currentFragment(), original: null }
-  return getJoinTargetForRun(run)
+  if (route.kind !== 'cluster') return { to: currentUrlFragment(), original: null }
+  return getQrCodeTargetForRun(run)
 }
 
 /**
  * Returns the QR code destination for a run: its library fragment if it is unmodified, or else the encoded
  * scenario.
  */
-export async function getJoinTargetForRun(run: Run): Promise<JoinTarget> {
+export async function getQrCodeTargetForRun(run: Run): Promise<QrCodeTarget> {
   const scenario = await getScenarioAfterSeek(run)
   const short = await findLibraryUrlFragment(scenario)
   if (short !== null) return { to: short, original: null }
@@ -57,7 +57,7 @@ async function lectureStepFragment(run: Run, lectureRef: string, stepNumber: num
   const { entries, index, scenes } = getTourStore(run).getState()
   const entry = entries[index]
   const scenario = entry === undefined ? undefined : scenes[entry.scene]
-  if (entry === undefined || scenario === undefined) return currentFragment()
+  if (entry === undefined || scenario === undefined) return currentUrlFragment()
   const { part } = entry
   const { at, skip } = entry.step
   if (part.fragment === null)
@@ -66,4 +66,4 @@ async function lectureStepFragment(run: Run, lectureRef: string, stepNumber: num
 }
 
 /** Returns the absolute URL to put in a QR code: a landing page that leads to the fragment `to`. */
-export const buildJoinUrl = (to: string): string => toAbsoluteUrl(joinUrlFragment(to))
+export const buildQrLandingUrl = (to: string): string => toAbsoluteUrl(qrLandingUrlFragment(to))

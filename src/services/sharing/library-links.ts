@@ -1,10 +1,14 @@
 import { SCENARIO_LIBRARY } from '../../content/library/library.ts'
-import { decodeScenarioLink, encodeScenarioLink, type LinkDecodeResult } from '../../core/scenario/link.ts'
+import {
+  decodeScenarioLink,
+  encodeScenarioLink,
+  type ScenarioLinkDecodeResult,
+} from '../../core/scenario/link.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { type ScenarioSource, scenarioUrlFragment } from '../routing/routes.ts'
 
 /** Loads the scenario that a link names. A damaged link or an unknown id gives `ok: false` and a message. */
-export async function loadLinkedScenario(source: ScenarioSource): Promise<LinkDecodeResult> {
+export async function loadLinkedScenario(source: ScenarioSource): Promise<ScenarioLinkDecodeResult> {
   if (source.kind === 'encoded') return decodeScenarioLink(source.fragment)
   const { id, stepNumber } = source
   const found = SCENARIO_LIBRARY.find((entry) => entry.id === id)

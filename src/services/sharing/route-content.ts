@@ -9,12 +9,12 @@ import {
   type Route,
   type ScenarioLink,
 } from '../routing/routes.ts'
-import type { TourPartWithScenes } from '../tour/tour.ts'
+import type { TourPartWithScenarios } from '../tour/tour.ts'
 import { loadLinkedScenario } from './library-links.ts'
 
 interface TourContent {
   /** The sections of the lesson or lecture, omitting those without tour steps. */
-  readonly parts: readonly TourPartWithScenes[]
+  readonly parts: readonly TourPartWithScenarios[]
   /** The 1-based step that the route names. It may exceed `stepCount`. */
   readonly stepNumber: number
   readonly stepCount: number

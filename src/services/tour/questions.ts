@@ -59,7 +59,7 @@ export function revealAnswerOrAdvanceTour(run: Run): boolean {
 }
 
 /** Whether the current tour step has a question that is answered by choosing servers. */
-export function isServerQuestion({ entries, index }: Tour): boolean {
+export function isServerChoiceQuestion({ entries, index }: Tour): boolean {
   const kind = entries[index]?.step.question?.kind
   return kind === 'servers' || kind === 'winners'
 }
@@ -68,7 +68,7 @@ export function isServerQuestion({ entries, index }: Tour): boolean {
 export function isTourAwaitingServerClick(tour: Tour): boolean {
   const question = tour.entries[tour.index]?.step.question
   if (question?.kind === 'do') return question.server !== null
-  return isServerQuestion(tour) && !tour.isAnswered
+  return isServerChoiceQuestion(tour) && !tour.isAnswered
 }
 
 /**

@@ -8,7 +8,7 @@ import { memoizePerRun, type Run } from '../../engine/client/run/run.ts'
 import type { RunState } from '../../engine/client/run/state.ts'
 import type { Position } from '../../engine/protocol/protocol.ts'
 import { redoEdit, undoEdit } from '../actions/edit.ts'
-import { pausePlayback, seekToLandmark, setPlaying } from '../actions/playback.ts'
+import { pausePlayback, seekToAdjacentEventOfKind, setPlaying } from '../actions/playback.ts'
 import { isPresenting } from '../ui-state/ui-store.ts'
 
 /** The state of a guided tour through the steps of one or more scenarios (its scenes). */
@@ -52,7 +52,7 @@ export interface TourPart {
 }
 
 /** A part of a tour, with the scenarios that it plays in order. */
-export interface TourPartWithScenes extends TourPart {
+export interface TourPartWithScenarios extends TourPart {
   readonly scenes: readonly Scenario[]
 }
 
@@ -129,7 +129,7 @@ const MAX_TRANSITION_MS = 4000
  * Starts a tour through the given parts at step `index` (0-based across all parts, clamped). Resolves when
  * that step is displayed.
  */
-export function startTour(run: Run, parts: readonly TourPartWithScenes[], index = 0): Promise<void> {
+export function startTour(run: Run, parts: readonly TourPartWithScenarios[], index = 0): Promise<void> {
   const partScenes = parts.flatMap((part) => part.scenes.map((scenario) => ({ part, scenario })))
   const scenes = partScenes.map(({ scenario }) => scenario)
   const entries = partScenes.flatMap(({ part, scenario }, scene) =>
@@ -222,7 +222,7 @@ export function stepTour(run: Run, by: 1 | -1): boolean {
   const tour = getTourStore(run).getState()
   // While suspended, Next goes to the next notable event and Back resumes the tour.
   if (isTourSuspended(run, tour)) {
-    void (by === 1 ? seekToLandmark(run, 'notable', 1) : returnToTourStep(run))
+    void (by === 1 ? seekToAdjacentEventOfKind(run, 'notable', 1) : returnToTourStep(run))
     return true
   }
   // Pressing Next during a transition skips to its end.
@@ -328,7 +328,7 @@ export const getTourStepPosition = ({ at, skip }: TourStep): Position & { kind: 
 export const getCurrentTourPart = ({ entries, index }: Tour): TourPart => entries[index]?.part ?? EMPTY_PART
 
 /** Returns the title of the current tour part at its first step, and an empty string at all other steps. */
-export const getTitleIfPartStarts = ({ entries, index }: Tour): string =>
+export const getTourPartTitleAtFirstStep = ({ entries, index }: Tour): string =>
   entries[index - 1]?.part === entries[index]?.part ? '' : (entries[index]?.part.title ?? '')
 
 /** Marks the tour as completed, when the user advances past its last step. */

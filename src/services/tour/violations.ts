@@ -18,7 +18,7 @@ export function shouldShowViolation(frame: Frame, { entries }: Pick<Tour, 'entri
 }
 
 /** Returns the latest record, up to the given frame, of an unsafe setting breaking a Raft rule, or `null`. */
-export const findLastBrokenRuleFact = (run: Run, { events }: Frame): FactRecord | null =>
+export const findLastRaftRuleBreach = (run: Run, { events }: Frame): FactRecord | null =>
   run.records.facts.findLast(({ event, fact }) => event < events && fact.kind === 'RuleBroken') ?? null
 
 /** Tracks the last displayed frame that had a violation or ended the run. */

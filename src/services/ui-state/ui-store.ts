@@ -3,7 +3,7 @@ import type { Micros } from '../../core/base/ids.ts'
 import type { Scenario, ScenarioViewState } from '../../core/scenario/scenario.ts'
 import type { Intervention } from '../../core/simulation/script.ts'
 import type { EditHistory } from '../../engine/client/run/edit-history.ts'
-import { createSafeStore } from '../../engine/client/run/safe-store.ts'
+import { createErrorIsolatingStore } from '../../engine/client/run/safe-store.ts'
 import { reloadPage } from './reload.ts'
 
 /** A temporary notification with an optional action button. */
@@ -56,7 +56,7 @@ export interface UiState {
   readonly toast: ToastMessage | null
 }
 
-const store = createSafeStore<UiState>({
+const store = createErrorIsolatingStore<UiState>({
   mode: { display: 'normal', comparison: null },
   panel: 'happened',
   dialog: null,

@@ -63,7 +63,7 @@ function flush(): void {
  * Returns a counter that increases when the render worker fails. Components must then recreate their canvas
  * elements.
  */
-export const useCanvasGeneration = (): number =>
+export const useCanvasRemountKey = (): number =>
   useSyncExternalStore(subscribe, currentGeneration, currentGeneration)
 
 const currentGeneration = (): number => generation

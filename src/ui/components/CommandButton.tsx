@@ -1,10 +1,10 @@
-import type { CommandId } from '../../services/commands/command.ts'
-import { executeCommand, findUiCommand, getShortcutHint } from '../extensions/command-table.ts'
+import type { UiCommandId } from '../../services/commands/command.ts'
+import { executeUiCommand, findUiCommand, getShortcutHint } from '../extensions/command-table.ts'
 import { useRun, useRunState } from '../hooks/run-context.ts'
 import { Button, type ButtonProps } from './Button.tsx'
 
 interface Props extends Omit<ButtonProps, 'onClick' | 'hotkey'> {
-  readonly command: CommandId
+  readonly command: UiCommandId
   /** Makes the button icon-only, with the command's label as its accessible name unless `label` is set. */
   readonly iconOnly?: boolean
   readonly hideShortcut?: boolean
@@ -22,7 +22,7 @@ export function CommandButton({ command: id, iconOnly, hideShortcut, ...props }:
       {...props}
       {...(disabled && { disabled })}
       hotkey={hideShortcut ? undefined : getShortcutHint(id)}
-      onClick={() => executeCommand(run, id)}
+      onClick={() => executeUiCommand(run, id)}
     />
   )
 }

@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
 import {
-  BOARD_URL_FRAGMENT,
   COURSE_URL_FRAGMENT,
   LECTURES_URL_FRAGMENT,
+  LOG_BOARD_URL_FRAGMENT,
   TRACE_URL_FRAGMENT,
 } from '../../services/routing/routes.ts'
 import { ToastRegion } from '../components/ToastRegion.tsx'
@@ -12,7 +12,7 @@ const TABS = {
   Lessons: COURSE_URL_FRAGMENT,
   Challenges: `${COURSE_URL_FRAGMENT}/challenges`,
   Lectures: LECTURES_URL_FRAGMENT,
-  'Log board': BOARD_URL_FRAGMENT,
+  'Log board': LOG_BOARD_URL_FRAGMENT,
   'Check your own Raft': TRACE_URL_FRAGMENT,
 } as const
 

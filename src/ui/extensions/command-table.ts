@@ -1,35 +1,35 @@
 import type { Run } from '../../engine/client/run/run.ts'
 import {
-  type CommandId,
-  type CommandScope,
-  resolveCommands,
+  resolveUiCommandsForView,
   type UiCommand,
+  type UiCommandId,
+  type ViewCommandOverrides,
 } from '../../services/commands/command.ts'
-import { CORE_COMMANDS } from '../../services/commands/core-commands.ts'
+import { BUILT_IN_UI_COMMANDS } from '../../services/commands/core-commands.ts'
 import { formatShortcut, isSingleKeyShortcut, type Shortcut } from '../../services/commands/keys.ts'
 import { preferencesStore } from '../../services/ui-state/preferences.ts'
 import { registeredFeatures } from './registry.ts'
 
 /** Returns the core commands, followed by those of the registered features. */
 export const listUiCommands = (): readonly UiCommand[] => [
-  ...CORE_COMMANDS,
+  ...BUILT_IN_UI_COMMANDS,
   ...registeredFeatures().flatMap(({ commands = [] }) => commands),
 ]
 
 /** Looks up a command by ID. Returns undefined if the feature that supplies it is not registered. */
-export const findUiCommand = (id: CommandId): UiCommand | undefined =>
+export const findUiCommand = (id: UiCommandId): UiCommand | undefined =>
   listUiCommands().find((command) => command.id === id)
 
 /** Returns a command's first shortcut, formatted for a button or menu item, or undefined if it has none. */
-export function getShortcutHint(id: CommandId): string | undefined {
+export function getShortcutHint(id: UiCommandId): string | undefined {
   const shortcut = findUiCommand(id)?.keys?.[0]
   return shortcut && formatShortcut(shortcut)
 }
 
-let activeScope: CommandScope = {}
+let activeScope: ViewCommandOverrides = {}
 
 /** Activates a view's command overrides in place of the previous view's. Returns a cleanup function. */
-export function activateCommandScope(scope: CommandScope): () => void {
+export function activateViewCommandOverrides(scope: ViewCommandOverrides): () => void {
   activeScope = scope
   return () => {
     if (activeScope === scope) activeScope = {}
@@ -37,7 +37,7 @@ export function activateCommandScope(scope: CommandScope): () => void {
 }
 
 /** Runs a UI command, preferring the current view's override. Does nothing if the command is disabled. */
-export function executeCommand(run: Run, id: CommandId): void {
+export function executeUiCommand(run: Run, id: UiCommandId): void {
   runFirstEnabled(run, (command) => command.id === id)
 }
 
@@ -48,7 +48,7 @@ export function executeShortcut(run: Run, shortcut: Shortcut): boolean {
 }
 
 function runFirstEnabled(run: Run, matches: (command: UiCommand) => boolean, shortcut?: Shortcut): boolean {
-  const candidates = resolveCommands(listUiCommands(), activeScope).filter(matches)
+  const candidates = resolveUiCommandsForView(listUiCommands(), activeScope).filter(matches)
   candidates.find(({ enabled }) => enabled?.(run) ?? true)?.run?.(run, shortcut)
   return candidates.length > 0
 }

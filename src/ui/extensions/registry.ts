@@ -111,4 +111,5 @@ export function FeatureSlot<Name extends keyof FeatureSlotProps>(
 }
 
 /** Lets features reopen their views after a page reload, until one does. Returns whether one did. */
-export const restoreFeatureSession = (): boolean => features.some((feature) => feature.restoreSession?.())
+export const restoreFeatureViewAfterReload = (): boolean =>
+  features.some((feature) => feature.restoreSession?.())

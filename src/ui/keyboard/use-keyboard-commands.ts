@@ -1,13 +1,13 @@
 import { useLayoutEffect } from 'react'
 import type { Run } from '../../engine/client/run/run.ts'
-import type { CommandScope } from '../../services/commands/command.ts'
+import type { ViewCommandOverrides } from '../../services/commands/command.ts'
 import { shortcutFromKeyEvent } from '../../services/commands/keys.ts'
 import { type DialogId, isScreenBlank, uiStore } from '../../services/ui-state/ui-store.ts'
-import { activateCommandScope, executeShortcut } from '../extensions/command-table.ts'
+import { activateViewCommandOverrides, executeShortcut } from '../extensions/command-table.ts'
 import { useRun } from '../hooks/run-context.ts'
 import { wasFocusedByPointer } from './focus.ts'
 
-interface Options extends CommandScope {
+interface Options extends ViewCommandOverrides {
   /** The run that shortcuts act on. Defaults to the one in context. */
   readonly target?: Run
   /**
@@ -21,7 +21,7 @@ export function useKeyboardCommands({ target, focusOwnsKey, ...scope }: Options 
   const contextRun = useRun()
   const run = target ?? contextRun
   // Layout effects, so that keys work from the first paint.
-  useLayoutEffect(() => activateCommandScope(scope))
+  useLayoutEffect(() => activateViewCommandOverrides(scope))
   useLayoutEffect(() => {
     const dispatch = (event: KeyboardEvent) => {
       const shortcut = shortcutFromKeyEvent(event)

@@ -4,7 +4,7 @@ import type { Scenario } from '../../core/scenario/scenario.ts'
 import { Run } from '../../engine/client/run/run.ts'
 import { getCurrentScenario } from '../../engine/client/run/view-state.ts'
 import { pausePlayback } from '../../services/actions/playback.ts'
-import { currentFragment, navigate } from '../../services/routing/navigation.ts'
+import { currentUrlFragment, navigate } from '../../services/routing/navigation.ts'
 import { handoutUrlFragment } from '../../services/routing/routes.ts'
 import { revealAnswerOrAdvanceTour } from '../../services/tour/questions.ts'
 import {
@@ -13,7 +13,7 @@ import {
   returnToTourStep,
   startTour,
   stepTour,
-  type TourPartWithScenes,
+  type TourPartWithScenarios,
 } from '../../services/tour/tour.ts'
 import { endComparison } from '../../services/ui-state/ui-store.ts'
 import { LogMatrix } from '../cluster/logs/LogMatrix.tsx'
@@ -24,7 +24,7 @@ import { CommandButton } from '../components/CommandButton.tsx'
 import { ToastRegion } from '../components/ToastRegion.tsx'
 import { PanelErrorBoundary } from '../errors/boundaries.tsx'
 import { getShortcutHint } from '../extensions/command-table.ts'
-import { FeatureSlot, restoreFeatureSession } from '../extensions/registry.ts'
+import { FeatureSlot, restoreFeatureViewAfterReload } from '../extensions/registry.ts'
 import { RunContext, useRun } from '../hooks/run-context.ts'
 import { useIsTourSuspended, useTour } from '../hooks/use-tour.ts'
 import { useFocusRecovery } from '../keyboard/focus.ts'
@@ -33,7 +33,7 @@ import {
   isKeyEventWithin,
   useKeyboardCommands,
 } from '../keyboard/use-keyboard-commands.ts'
-import { ActiveDialog, WorkspaceModeSwitch } from '../workspace/Workspace.tsx'
+import { ActiveDialog, DisplayModeRouter } from '../workspace/Workspace.tsx'
 import { type TourEndAction, TourNavigation } from './TourNavigation.tsx'
 import { TourStepContent } from './TourStepContent.tsx'
 import { useOpenInSimulator } from './use-open-in-simulator.ts'
@@ -41,7 +41,7 @@ import './lesson.css'
 
 interface Props {
   /** The tour's parts in order. Must be memoized, because a new array restarts the tour. */
-  readonly parts: readonly TourPartWithScenes[]
+  readonly parts: readonly TourPartWithScenarios[]
   /** The 1-based tour step to start at. `onStepChange` uses the same numbering. */
   readonly initialStep: number
   readonly onStepChange: (step: number, isLast: boolean) => void
@@ -76,7 +76,7 @@ function ActiveTour(props: ActiveTourProps) {
   useEffect(() => {
     // Do not carry over a comparison from another page.
     endComparison()
-    restoreFeatureSession()
+    restoreFeatureViewAfterReload()
     return () => endComparison()
   }, [])
   useFocusRecovery()
@@ -84,9 +84,9 @@ function ActiveTour(props: ActiveTourProps) {
     if (index >= 0) onStepChange(index + 1, index === count - 1)
   }, [onStepChange, index, count])
   return (
-    <WorkspaceModeSwitch endAction={endAction} onExplore={props.onExplore}>
+    <DisplayModeRouter endAction={endAction} onExplore={props.onExplore}>
       <TourLayout {...props} />
-    </WorkspaceModeSwitch>
+    </DisplayModeRouter>
   )
 }
 
@@ -132,7 +132,7 @@ function TourLayout({ home, endAction, onExplore }: ActiveTourProps) {
           variant="quiet"
           className="lesson-print"
           label="Print as a hand-out"
-          onClick={() => navigate(handoutUrlFragment(currentFragment()))}
+          onClick={() => navigate(handoutUrlFragment(currentUrlFragment()))}
         >
           <Printer aria-hidden="true" />
         </Button>
@@ -194,7 +194,7 @@ function StepPanel({ endAction, onTry }: { endAction: TourEndAction | null; onTr
 }
 
 /** Creates a separate run for a tour and closes it on unmount. Returns `null` until it exists. */
-function useTourRun(parts: readonly TourPartWithScenes[], step: number): Run | null {
+function useTourRun(parts: readonly TourPartWithScenarios[], step: number): Run | null {
   const [run, setRun] = useState<Run | null>(null)
   // Later changes to the step must not restart the tour.
   const [initialStep] = useState(step)

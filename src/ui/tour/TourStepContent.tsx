@@ -1,6 +1,6 @@
 import { Check, X } from 'lucide-react'
 import { Fragment } from 'react'
-import { describeCandidacy, formatWinnersHeading } from '../../content/narration/futures/answers.ts'
+import { describeCandidacy, formatElectionWinnersHeading } from '../../content/narration/futures/answers.ts'
 import type { GlossaryEntry } from '../../content/narration/glossary.ts'
 import type { TourQuestion } from '../../core/scenario/tour-step.ts'
 import { chooseTourAnswer, clearTourAnswer, getCorrectAnswerServers } from '../../services/tour/questions.ts'
@@ -168,7 +168,7 @@ function ElectionResults() {
   const chosen = useTour((tour) => tour.chosen)
   return (
     <>
-      <h2>{formatWinnersHeading(candidacies)}</h2>
+      <h2>{formatElectionWinnersHeading(candidacies)}</h2>
       <p className="question-hint">
         <TourMarkupText text="Each server tried to become leader, in its own copy of this cluster." />
       </p>

@@ -1,11 +1,11 @@
 import { createStore } from 'zustand/vanilla'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { openScenario } from '../../services/persistence/open-scenario.ts'
-import { currentFragment, navigate } from '../../services/routing/navigation.ts'
+import { currentUrlFragment, navigate } from '../../services/routing/navigation.ts'
 import { useRun } from '../hooks/run-context.ts'
 
 /** Holds the URL fragment of the page, such as a lesson, from which the user opened the simulator, if any. */
-export const returnPageStore = createStore<{ readonly from: string | null }>()(() => ({ from: null }))
+export const simulatorBackLinkStore = createStore<{ readonly from: string | null }>()(() => ({ from: null }))
 
 /**
  * Returns a function that opens a scenario in the main simulator and remembers the current page for the
@@ -14,7 +14,7 @@ export const returnPageStore = createStore<{ readonly from: string | null }>()((
 export function useOpenInSimulator(): (scenario: Scenario) => void {
   const mainRun = useRun()
   return (scenario) => {
-    returnPageStore.setState({ from: currentFragment() })
+    simulatorBackLinkStore.setState({ from: currentUrlFragment() })
     navigate('#/')
     void openScenario(mainRun, scenario)
   }

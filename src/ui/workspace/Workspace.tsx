@@ -21,7 +21,7 @@ import { FileOpenerContext } from '../hooks/use-file-picker.ts'
 type Props = FeatureSlotProps['presentationView'] & Pick<FeatureSlotProps['comparisonView'], 'onExplore'>
 
 /** Renders the comparison view or the presentation view if either is active, and `children` otherwise. */
-export function WorkspaceModeSwitch({ endAction, onExplore, children }: PropsWithChildren<Props>) {
+export function DisplayModeRouter({ endAction, onExplore, children }: PropsWithChildren<Props>) {
   const comparison = useUiState(activeComparison)
   const presenting = useUiState(isPresenting)
   useEffect(() => {
@@ -43,7 +43,7 @@ export function WorkspaceModeSwitch({ endAction, onExplore, children }: PropsWit
 }
 
 /** Renders the active dialog and the page-wide drop zone that opens files. */
-export function WorkspaceOverlays() {
+export function DialogAndFileDropOverlays() {
   const run = useRun()
   const openFile = useContext(FileOpenerContext)
   return (

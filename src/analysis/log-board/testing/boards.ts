@@ -5,7 +5,7 @@ import { BASIC_CLUSTER_SETTINGS } from '../../../core/simulation/settings.ts'
 import { World } from '../../../core/simulation/world.ts'
 import { type CommitStatus, computeCommitStatuses } from '../analyze.ts'
 import type { LogBoardState } from '../board.ts'
-import { findBoardHistory } from '../history.ts'
+import { findHistoryProducingLogs } from '../history.ts'
 
 /** Builds a `LogBoardState` from one string per log, where each digit is an entry's term, such as `112`. */
 export const boardFromLogs = (
@@ -26,7 +26,7 @@ interface Reached {
 }
 
 /**
- * Checks `findBoardHistory` against an exhaustive term-by-term model of Raft, for every combination of logs
+ * Checks `findHistoryProducingLogs` against an exhaustive term-by-term model of Raft, for every combination of logs
  * of the given size. Returns the combinations on which they disagree. `until` lists each server's last term,
  * ascending.
  */
@@ -49,7 +49,7 @@ export function compareWithTermModel(
     if (key !== canonicalOrder(logs, until).join()) continue
     const expected = expectedCommitStatuses(logs, reached.get(key))
     const board = boardFromLogs(logs, until)
-    const found = findBoardHistory(board) === null ? null : computeCommitStatuses(board)
+    const found = findHistoryProducingLogs(board) === null ? null : computeCommitStatuses(board)
     if (JSON.stringify(found) !== JSON.stringify(expected)) mismatches.push(key)
   }
   return mismatches
@@ -189,5 +189,5 @@ export function createFaultyWorld(seed: number): World {
 }
 
 /** Serializes a `LogBoardState` for use as a map key and in failure messages. */
-export const boardKey = (board: LogBoardState): string =>
+export const serializeLogBoardState = (board: LogBoardState): string =>
   JSON.stringify(board.map(({ log, currentTerm, votedFor, up }) => [log, currentTerm, votedFor, up]))

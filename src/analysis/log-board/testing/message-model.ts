@@ -1,13 +1,13 @@
 import { serverId, type Term } from '../../../core/base/ids.ts'
 import { computeCommitStatuses } from '../analyze.ts'
 import type { LogBoardState } from '../board.ts'
-import { findBoardHistory } from '../history.ts'
+import { findHistoryProducingLogs } from '../history.ts'
 import {
-  boardKey,
   enumerateLogs,
   expectedCommitStatuses,
   isMoreUpToDateLog,
   possibleFollowerLogs,
+  serializeLogBoardState,
 } from './boards.ts'
 
 interface ModelServer {
@@ -142,13 +142,13 @@ function withSent(state: State, term: number, change: Partial<TermMessages>): St
 }
 
 /**
- * Checks `findBoardHistory` against an exhaustive message-level model of Raft, for every combination of logs,
+ * Checks `findHistoryProducingLogs` against an exhaustive message-level model of Raft, for every combination of logs,
  * terms and votes of the given size. Returns the combinations on which they disagree.
  */
 export function compareWithMessageModel(servers: number, maxEntries: number, lastTerm: number): string[] {
   const reached = new Map<string, Set<string>>()
   for (const { servers: all, committed } of reachableStates(servers, maxEntries, lastTerm)) {
-    const key = boardKey(all.map(toBoardServer))
+    const key = serializeLogBoardState(all.map(toBoardServer))
     reached.set(key, (reached.get(key) ?? new Set()).add(committed))
   }
   const serverStates = enumerateLogs(maxEntries, lastTerm).flatMap((log) =>
@@ -165,12 +165,12 @@ export function compareWithMessageModel(servers: number, maxEntries: number, las
     if (i < servers) boards = boards.flatMap((board) => serverStates.map((server) => [...board, server]))
     else
       for (const board of boards) {
-        const key = boardKey(board)
+        const key = serializeLogBoardState(board)
         const expected = expectedCommitStatuses(
           board.map(({ log }) => log.join('')),
           reached.get(key),
         )
-        const found = findBoardHistory(board) === null ? null : computeCommitStatuses(board)
+        const found = findHistoryProducingLogs(board) === null ? null : computeCommitStatuses(board)
         if (JSON.stringify(found) !== JSON.stringify(expected)) mismatches.push(key)
       }
   }

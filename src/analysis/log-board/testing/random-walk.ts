@@ -3,7 +3,7 @@ import { RandomPurpose, randomIntBetween } from '../../../core/base/random.ts'
 import { analyzeLogBoard } from '../analyze.ts'
 import type { LogBoardState } from '../board.ts'
 import { commonPrefixLength } from '../history.ts'
-import { boardKey } from './boards.ts'
+import { serializeLogBoardState } from './boards.ts'
 
 interface WalkResult {
   readonly board: LogBoardState
@@ -27,7 +27,12 @@ type Request =
  * Runs a minimal model of Figure 2 with random delays and losses, and returns its final state. Elections are
  * frequent so that the logs diverge. Shares no code with the search under test.
  */
-export function randomWalk(seed: number, servers: number, maxEntries: number, lastTerm: number): WalkResult {
+export function runRandomRaftModel(
+  seed: number,
+  servers: number,
+  maxEntries: number,
+  lastTerm: number,
+): WalkResult {
   let draws = 0
   const upTo = (max: number) => randomIntBetween(seed, RandomPurpose.Search, 1, draws++, 0, max)
   const all: ModelServer[] = Array.from({ length: servers }, () => ({
@@ -114,9 +119,9 @@ function isNewer(a: readonly Term[], b: readonly Term[]): boolean {
 /** Checks `analyzeLogBoard` against one random Raft execution per seed. Returns the mismatches. */
 export function compareWithRandomWalks(seeds: readonly number[]): string[] {
   return seeds.flatMap((seed) => {
-    const { board, committed } = randomWalk(seed, serversFor(seed), 8, 6)
+    const { board, committed } = runRandomRaftModel(seed, serversFor(seed), 8, 6)
     const analysis = analyzeLogBoard(board)
-    const label = `seed ${seed}, ${boardKey(board)}`
+    const label = `seed ${seed}, ${serializeLogBoardState(board)}`
     if (analysis.kind !== 'possible') return [`${label}: ${analysis.kind}`]
     return analysis.commitStatuses.flatMap((statuses, s) =>
       statuses.flatMap((status, i) => {
@@ -133,4 +138,4 @@ const serversFor = (seed: number): number => 2 + (seed % 4)
 
 /** Returns the final logs, terms and votes of a random Raft execution with two to five servers. */
 export const randomReachableBoard = (seed: number): LogBoardState =>
-  randomWalk(seed, serversFor(seed), 8, 6).board
+  runRandomRaftModel(seed, serversFor(seed), 8, 6).board

@@ -1,4 +1,4 @@
-import { countWhile } from '../../../core/base/count-while.ts'
+import { countLeadingMatches } from '../../../core/base/count-while.ts'
 import type { TraceEvent } from '../event.ts'
 import type { TraceMessage } from '../parsed-line.ts'
 import type { TraceTimeline } from './timeline.ts'
@@ -63,7 +63,7 @@ function unsentBy({ events, times }: TraceTimeline, step: number, half: number):
   const after =
     Math.min(
       step,
-      countWhile(times, (time) => time <= sentAt),
+      countLeadingMatches(times, (time) => time <= sentAt),
     ) - 1
   return {
     from,

@@ -1,4 +1,4 @@
-import { countWhile } from '../../../core/base/count-while.ts'
+import { countLeadingMatches } from '../../../core/base/count-while.ts'
 import { type LogIndex, logIndex, type Micros, type ServerId } from '../../../core/base/ids.ts'
 import type { Log } from '../../../core/raft/model/log.ts'
 import type { ServerStatusChange } from '../../../core/simulation/records.ts'
@@ -77,13 +77,13 @@ export class TraceReplay {
 
   /** Returns the number of steps at or before time `at` (µs). */
   stepsBy(at: number): number {
-    return countWhile(this.timeline.times, (time) => Math.round(time) <= at)
+    return countLeadingMatches(this.timeline.times, (time) => Math.round(time) <= at)
   }
 
   /** Returns a server's last event in the first `over` steps, or else its first event with `isOver: false`. */
   lastOf(node: number, over: number): { readonly event: TraceEvent | undefined; readonly isOver: boolean } {
     const steps = this.steps[node] ?? []
-    const count = countWhile(steps, (step) => step < over)
+    const count = countLeadingMatches(steps, (step) => step < over)
     return { event: this.timeline.events[steps[Math.max(0, count - 1)] ?? -1], isOver: count > 0 }
   }
 
@@ -97,7 +97,7 @@ export class TraceReplay {
   /** Returns the server's last step before `before` that satisfies `holds`, or -1. */
   lastStep(node: number, before: number, holds: (event: TraceEvent) => boolean): number {
     const steps = this.steps[node] ?? []
-    for (let i = countWhile(steps, (step) => step < before) - 1; i >= 0; i--) {
+    for (let i = countLeadingMatches(steps, (step) => step < before) - 1; i >= 0; i--) {
       const step = steps[i] as number
       if (holds(this.timeline.events[step] as TraceEvent)) return step
     }
@@ -128,7 +128,7 @@ export class TraceReplay {
     const { node, after } = events[step] as TraceEvent
     const voters = new Set([node])
     const steps = this.steps[node] ?? []
-    for (let i = countWhile(steps, (one) => one <= step) - 1; i >= 0; i--) {
+    for (let i = countLeadingMatches(steps, (one) => one <= step) - 1; i >= 0; i--) {
       const { message, peer, after: then, kind } = events[steps[i] as number] as TraceEvent
       if (then.term < after.term) break
       if (kind !== 'recv' || message?.kind !== 'RequestVoteReply') continue

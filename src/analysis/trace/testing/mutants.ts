@@ -48,8 +48,8 @@ const IN: Readonly<Record<string, readonly (readonly [name: string, from: string
     ['a candidate keeps its term', 'server.currentTerm = nextTerm(server.currentTerm)', ''],
     [
       'a candidacy is not saved',
-      '  startCount(server, old, context)\n  context.out.persist(server)',
-      '  startCount(server, old, context)',
+      '  resetVoteTally(server, old, context)\n  context.out.persist(server)',
+      '  resetVoteTally(server, old, context)',
     ],
     ['votes of the last election stay', '  resetPeers(server)\n  server.oldVotes', '  server.oldVotes'],
     ['a refusal counts as a vote', "reply.voteGranted ? 'granted' : 'refused'", "'granted'"],
@@ -117,8 +117,8 @@ const IN: Readonly<Record<string, readonly (readonly [name: string, from: string
     ],
     [
       'a heartbeat erases what follows',
-      'last === server.log.length || !breaksRule',
-      'last === server.log.length || breaksRule',
+      'last === server.log.length || !triggerBugIfEnabled',
+      'last === server.log.length || triggerBugIfEnabled',
     ],
     [
       'entries are not saved',
@@ -156,7 +156,7 @@ const IN: Readonly<Record<string, readonly (readonly [name: string, from: string
     ['a leader counts nextIndex', '?.matchIndex ?? 0', '?.nextIndex ?? 0'],
     [
       'old entries are counted',
-      "entryTerm !== term && !breaksRule(server, 'commitOldTerms', context)",
+      "entryTerm !== term && !triggerBugIfEnabled(server, 'commitOldTerms', context)",
       'entryTerm > term',
     ],
     [

@@ -7,7 +7,7 @@ import type { HighlightTarget, TourStep } from '../../../core/scenario/tour-step
 import { advanceWorldTo } from '../../../core/simulation/position.ts'
 import { World } from '../../../core/simulation/world.ts'
 import { RAFT_FAQ } from '../faq.ts'
-import type { LessonScene, StepClaims } from '../lesson.ts'
+import type { LessonScene, LessonStepAssertions } from '../lesson.ts'
 import { COURSE_LESSONS } from './course.ts'
 
 /** Runs a scene up to a step. Returns the world and the safety properties violated so far. */
@@ -42,14 +42,14 @@ const hasEntry = (world: World, id: number, index: number, term?: number): boole
 
 /** Returns the claims that do not hold, each with its claimed and actual value. */
 function findFalseClaims(
-  claims: StepClaims,
+  claims: LessonStepAssertions,
   world: World,
   violations: readonly string[],
   scene: LessonScene,
 ): object {
   const { hosts } = world
   const ids = (which: (host: World['hosts'][number]) => boolean) => hosts.filter(which).map(({ id }) => id)
-  const facts: { [K in keyof StepClaims]-?: () => unknown } = {
+  const facts: { [K in keyof LessonStepAssertions]-?: () => unknown } = {
     leaders: () => ids(({ up, server }) => up && server.role === 'leader'),
     terms: () => pick(claims.terms, (id) => hosts[id - 1]?.server.currentTerm),
     down: () => ids(({ up }) => !up),
@@ -68,7 +68,7 @@ function findFalseClaims(
     // Checked separately against the what-if run.
     afterWhatIf: () => claims.afterWhatIf,
   }
-  const wrong = (Object.keys(claims) as (keyof StepClaims)[])
+  const wrong = (Object.keys(claims) as (keyof LessonStepAssertions)[])
     .map((name) => [name, { claimed: claims[name], actual: facts[name]() }] as const)
     .filter(([, { claimed, actual }]) => JSON.stringify(claimed) !== JSON.stringify(actual))
   return Object.fromEntries(wrong)

@@ -1,7 +1,18 @@
 import { DEFAULT_SCENARIO } from '../../../core/scenario/scenario.ts'
-import { atMillis, clientRequest, crashServer, putCommand } from '../../../core/scenario/script-builders.ts'
+import {
+  clientRequest,
+  crashServer,
+  putCommand,
+  scheduleAtMs,
+} from '../../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightServers } from '../../../core/scenario/tour-step.ts'
-import { actionPrompt, type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '../lesson.ts'
+import {
+  type Lesson,
+  lessonActionPrompt,
+  lessonScene,
+  lessonStep,
+  multipleChoiceQuestion,
+} from '../lesson.ts'
 
 /** The lesson on the basics of Raft: one election, one replicated command and one leader crash. */
 export const raftInThreeMinutesLesson: Lesson = {
@@ -18,7 +29,10 @@ export const raftInThreeMinutesLesson: Lesson = {
       {
         seed: DEFAULT_SCENARIO.seed,
         settings: { ...DEFAULT_SCENARIO.settings, noOp: false },
-        script: [atMillis(260, clientRequest(3, putCommand('x', '7'))), atMillis(360, crashServer(3))],
+        script: [
+          scheduleAtMs(260, clientRequest(3, putCommand('x', '7'))),
+          scheduleAtMs(360, crashServer(3)),
+        ],
       },
       lessonStep(1, 'Five servers keep **the same list**. If one crashes, the others still have it.'),
       lessonStep(
@@ -49,7 +63,7 @@ export const raftInThreeMinutesLesson: Lesson = {
         'You are a client. The leader writes your command into its list, the **log**. Then it sends copies to the others.',
         {
           shows: ['logs'],
-          question: actionPrompt('Your turn: send a command.', 'Store x = 7'),
+          question: lessonActionPrompt('Your turn: send a command.', 'Store x = 7'),
           claims: { leaders: [3], committed: 0 },
         },
       ),
@@ -70,7 +84,7 @@ export const raftInThreeMinutesLesson: Lesson = {
       lessonStep(359, 'Without a leader, the other four will hear nothing. Their rings will run out.', {
         targets: highlightServers(3),
         shows: ['logs'],
-        question: actionPrompt('Crash the leader.', 'Crash S3', 3),
+        question: lessonActionPrompt('Crash the leader.', 'Crash S3', 3),
         claims: { leaders: [3] },
       }),
       lessonStep(

@@ -1,6 +1,6 @@
 import { unreachable } from '../../../core/base/assert.ts'
 import { formatNodeName } from '../../../core/base/ids.ts'
-import type { ClientFact, ReadFact } from '../../../core/raft/model/client-facts.ts'
+import type { CommandHandlingFact, ReadOnlyQueryFact } from '../../../core/raft/model/client-facts.ts'
 import {
   describeMembershipRefusal,
   formatClientCommand,
@@ -16,7 +16,7 @@ import {
   factDescription,
 } from './fact-description.ts'
 
-const SERVER_SIDE: FactFormatters<ClientFact['kind']> = {
+const SERVER_SIDE: FactFormatters<CommandHandlingFact['kind']> = {
   CommandAppended: ({ server, client, index, term, command }) =>
     descriptionWithSummary(
       [
@@ -183,7 +183,7 @@ function summarizeAnswer({
 }
 
 /** Text formatters for client reads that bypass the log: ReadIndex, lease and local reads (Thesis §6.4). */
-export const CLIENT_READ_FACT_FORMATTERS: FactFormatters<ReadFact['kind']> = {
+export const CLIENT_READ_FACT_FORMATTERS: FactFormatters<ReadOnlyQueryFact['kind']> = {
   ReadStarted: (fact) =>
     factDescription(
       boldText(`keeps ${possessive(fact.client)} get ${fact.key} waiting`),

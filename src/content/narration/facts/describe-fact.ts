@@ -19,7 +19,7 @@ import {
   REPLICATION_FACT_FORMATTERS,
 } from './replication.ts'
 import { SNAPSHOT_FACT_FORMATTERS } from './snapshots.ts'
-import { MESSAGE_FACT_FORMATTERS, WORLD_FACT_FORMATTERS } from './world.ts'
+import { FAULT_AND_SETTINGS_FORMATTERS, MESSAGE_FACT_FORMATTERS } from './world.ts'
 
 /** Maps every kind of fact to the function that describes it in English. */
 const FORMATTERS: FactFormatters<FactKind> = {
@@ -34,7 +34,7 @@ const FORMATTERS: FactFormatters<FactKind> = {
   ...SNAPSHOT_FACT_FORMATTERS,
   ...PERFORMANCE_FACT_FORMATTERS,
   ...MESSAGE_FACT_FORMATTERS,
-  ...WORLD_FACT_FORMATTERS,
+  ...FAULT_AND_SETTINGS_FORMATTERS,
   ...BROKEN_RULE_FORMATTERS,
 }
 

@@ -2,12 +2,12 @@ import { unreachable } from '../../../core/base/assert.ts'
 import { formatNodeName, type ServerId } from '../../../core/base/ids.ts'
 import type {
   ElectionFact,
-  EligibilityFact,
+  LeaderEligibilityFact,
   PreVoteFact,
   VoteRefusal,
   VoteTally,
 } from '../../../core/raft/model/election-facts.ts'
-import type { TransferFact } from '../../../core/raft/model/membership-facts.ts'
+import type { LeadershipTransferFact } from '../../../core/raft/model/membership-facts.ts'
 import type { BreakableRule } from '../../../core/raft/model/settings.ts'
 import { describeMessageKind } from '../messages.ts'
 import {
@@ -20,7 +20,7 @@ import {
   spellOutNumber,
 } from '../sentence.ts'
 import {
-  describePendingReply,
+  describeReplyDiskWait,
   descriptionWithSummary,
   type FactDescription,
   type FactFormatters,
@@ -59,7 +59,7 @@ export const ELECTION_FACT_FORMATTERS: FactFormatters<ElectionFact['kind']> = {
       [`${formatNodeName(fact.server)} does not vote for ${formatNodeName(fact.candidate)}.`, summary],
       boldText(`refused ${possessive(fact.candidate)} vote request`),
       `: ${reason}`,
-      describePendingReply(fact),
+      describeReplyDiskWait(fact),
     )
   },
   VoteCounted: (fact) => factDescription(`got ${possessive(fact.voter)} vote: ${formatVoteTally(fact)}`),
@@ -139,7 +139,7 @@ function describeVoteGrant(fact: FactOfKind<'VoteGranted'>): FactDescription {
   if (again)
     return factDescription(
       `repeated its vote for ${formatNodeName(candidate)} in term ${term}`,
-      describePendingReply(fact),
+      describeReplyDiskWait(fact),
     )
   const unused = mayHaveVoted ? 'it had no record of a vote' : 'it had not voted yet'
   const isFirst = !broke.includes('voteTwice')
@@ -151,7 +151,7 @@ function describeVoteGrant(fact: FactOfKind<'VoteGranted'>): FactDescription {
     ],
     boldText(`voted for ${formatNodeName(candidate)} in term ${term}`),
     reasons.length === 0 ? '' : `: ${reasons.join(', and ')}`,
-    describePendingReply(fact),
+    describeReplyDiskWait(fact),
   )
 }
 
@@ -252,7 +252,7 @@ function describeTermChange({
  * Formatters for PreVote (Thesis §9.6), and for servers that step down or do not start an election (Thesis
  * §6.2, Raft §6).
  */
-export const PRE_VOTE_FACT_FORMATTERS: FactFormatters<(PreVoteFact | EligibilityFact)['kind']> = {
+export const PRE_VOTE_FACT_FORMATTERS: FactFormatters<(PreVoteFact | LeaderEligibilityFact)['kind']> = {
   PreVoteStarted: (fact) =>
     descriptionWithSummary(
       [`${formatNodeName(fact.server)} asks whether it could win.`, 'Its term stays the same.'],
@@ -318,7 +318,7 @@ function explainStepDown(reason: FactOfKind<'SteppedDown'>['why']): readonly [st
 }
 
 /** Formatters for leadership transfer (Thesis §3.10). */
-export const LEADERSHIP_TRANSFER_FORMATTERS: FactFormatters<TransferFact['kind']> = {
+export const LEADERSHIP_TRANSFER_FORMATTERS: FactFormatters<LeadershipTransferFact['kind']> = {
   TransferStarted: ({ server, to, behind }) =>
     descriptionWithSummary(
       [`${formatNodeName(server)} hands leadership over to ${formatNodeName(to)}.`, 'Commands have to wait.'],

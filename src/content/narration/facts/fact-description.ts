@@ -23,7 +23,7 @@ export type FactFormatters<Kind extends FactKind> = {
 /**
  * Returns a trailing clause noting that a reply is waiting for a disk write, or an empty string if it is not.
  */
-export const describePendingReply = ({ heldFor }: FactAnnotations): string =>
+export const describeReplyDiskWait = ({ heldFor }: FactAnnotations): string =>
   heldFor === undefined ? '' : '; the reply is waiting for its disk'
 
 /** Builds a fact description that has only technical text and no summary. */

@@ -2,8 +2,8 @@ import { unreachable } from '../../../core/base/assert.ts'
 import { formatNodeName, type LogIndex, logIndex, type ServerId } from '../../../core/base/ids.ts'
 import type {
   CommitFact,
-  PerformanceFact,
   ReplicationFact,
+  ReplicationOptimizationFact,
 } from '../../../core/raft/model/replication-facts.ts'
 import type { Fact } from '../../../core/simulation/facts.ts'
 import {
@@ -15,7 +15,7 @@ import {
   possessive,
 } from '../sentence.ts'
 import {
-  describePendingReply,
+  describeReplyDiskWait,
   descriptionWithSummary,
   type FactDescription,
   type FactFormatters,
@@ -139,7 +139,7 @@ function describeAppendRefusal(fact: FactOfKind<'AppendRefused'>): FactDescripti
       [`${theirs} still counts entries that ${mine} lost.`, 'A new election would end that.'],
       boldText(`refused ${possessive(leader)} AppendEntries`),
       `: ${possessive(leader)} matchIndex for it is still ${staleMatchIndex}, so ${theirs} does not resend the lost entries; a new election resets matchIndex`,
-      describePendingReply(fact),
+      describeReplyDiskWait(fact),
     )
   switch (why.kind) {
     case 'StaleTerm':
@@ -147,14 +147,14 @@ function describeAppendRefusal(fact: FactOfKind<'AppendRefused'>): FactDescripti
         [`${mine} refuses ${possessive(leader)} message.`, `${possessive(leader)} term is over.`],
         boldText(`refused ${possessive(leader)} AppendEntries`),
         `: term ${why.theirs} is stale; the current term is ${why.mine}`,
-        describePendingReply(fact),
+        describeReplyDiskWait(fact),
       )
     case 'LogTooShort':
       return descriptionWithSummary(
         [`${mine} lacks earlier entries.`, 'It needs those before it can accept more.'],
         boldText('refused'),
         ` entries after ${why.prevLogIndex}: its log ends at entry ${why.lastLogIndex}`,
-        describePendingReply(fact),
+        describeReplyDiskWait(fact),
       )
     case 'TermDiffers':
       return descriptionWithSummary(
@@ -164,7 +164,7 @@ function describeAppendRefusal(fact: FactOfKind<'AppendRefused'>): FactDescripti
         ],
         boldText('refused'),
         ` entries after ${why.index}: its own entry ${why.index} is of term ${why.mine}, not ${why.theirs}`,
-        describePendingReply(fact),
+        describeReplyDiskWait(fact),
       )
     default:
       return unreachable(why)
@@ -294,7 +294,7 @@ function describeReplicas({ storedBy, lostBy }: FactOfKind<'CommitHeld'>): strin
 }
 
 /** Formatters for batching, pipelining and disk writes (Thesis §10.2). */
-export const PERFORMANCE_FACT_FORMATTERS: FactFormatters<PerformanceFact['kind']> = {
+export const PERFORMANCE_FACT_FORMATTERS: FactFormatters<ReplicationOptimizationFact['kind']> = {
   BatchStarted: () => factDescription(boldText('waits for more commands'), ', to send them together'),
   BatchSent: ({ first, last }) =>
     factDescription(boldText('finished collecting a batch'), `: ${formatEntryRange(first, last)}`),

@@ -4,7 +4,7 @@ import type { SnapshotFact } from '../../../core/raft/model/replication-facts.ts
 import { boldText, formatEntryRange, possessive } from '../sentence.ts'
 import type { FactOfKind } from './fact-description.ts'
 import {
-  describePendingReply,
+  describeReplyDiskWait,
   descriptionWithSummary,
   type FactDescription,
   type FactFormatters,
@@ -26,7 +26,7 @@ export const SNAPSHOT_FACT_FORMATTERS: FactFormatters<SnapshotFact['kind']> = {
     factDescription(
       boldText(`refused ${possessive(fact.leader)} snapshot`),
       `: ${explainSnapshotRefusal(fact.why)}`,
-      describePendingReply(fact),
+      describeReplyDiskWait(fact),
     ),
   SnapshotIgnored: ({ server, leader, lastIncludedIndex, commitIndex }) =>
     descriptionWithSummary(

@@ -2,10 +2,10 @@ import { unreachable } from '../../../core/base/assert.ts'
 import { formatNodeName } from '../../../core/base/ids.ts'
 import type {
   ClientSideFact,
+  EnvironmentChangeFact,
   Fact,
+  InterventionNoEffectReason,
   MessageFact,
-  NoEffectReason,
-  SettingsFact,
   WorldFact,
 } from '../../../core/simulation/facts.ts'
 import { describeMessageKind } from '../messages.ts'
@@ -35,7 +35,7 @@ import {
 
 type ServersAndLinks = Exclude<WorldFact, MessageFact | ClientSideFact>
 
-const FAULT_FORMATTERS: FactFormatters<Exclude<ServersAndLinks, SettingsFact>['kind']> = {
+const FAULT_FORMATTERS: FactFormatters<Exclude<ServersAndLinks, EnvironmentChangeFact>['kind']> = {
   ServerCrashed: describeCrash,
   MessagesReleased: ({ count }) =>
     factDescription(boldText(`sent ${pluralize(count, 'message')}`), ' that had been waiting for its disk'),
@@ -112,7 +112,7 @@ const FAULT_FORMATTERS: FactFormatters<Exclude<ServersAndLinks, SettingsFact>['k
     ),
 }
 
-const SETTINGS_FORMATTERS: FactFormatters<SettingsFact['kind']> = {
+const SETTINGS_FORMATTERS: FactFormatters<EnvironmentChangeFact['kind']> = {
   StorageLost: ({ server, what }) =>
     descriptionWithSummary(
       [
@@ -141,7 +141,7 @@ const SETTINGS_FORMATTERS: FactFormatters<SettingsFact['kind']> = {
 }
 
 /** Formatters for events outside the protocol: crashes, partitions, settings changes and simulator limits. */
-export const WORLD_FACT_FORMATTERS = { ...FAULT_FORMATTERS, ...SETTINGS_FORMATTERS }
+export const FAULT_AND_SETTINGS_FORMATTERS = { ...FAULT_FORMATTERS, ...SETTINGS_FORMATTERS }
 
 function describeCrash({
   server,
@@ -173,7 +173,7 @@ function describeCrash({
 const describeLogLength = (lastIndex: number): string =>
   lastIndex === 0 ? 'an empty log' : `a log of ${lastIndex} ${pluralForm(lastIndex, 'entry', 'entries')}`
 
-function explainNoEffect(reason: NoEffectReason): string {
+function explainNoEffect(reason: InterventionNoEffectReason): string {
   switch (reason.kind) {
     case 'ServerDown':
       return `${formatNodeName(reason.server)} is down`

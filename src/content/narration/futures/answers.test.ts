@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest'
-import type { CommitAnswer, ProgressAnswer } from '../../../analysis/ask/ask.ts'
-import type { EntryLossAnswer } from '../../../analysis/ask/loss.ts'
-import type { RemedyStep } from '../../../analysis/ask/remedy.ts'
+import type { ClusterProgressAnalysis, EntryCommitAnalysis } from '../../../analysis/ask/ask.ts'
+import type { EntryLossAnalysis } from '../../../analysis/ask/loss.ts'
+import type { CommitRecoveryStep } from '../../../analysis/ask/remedy.ts'
 import { logIndex, type Micros, serverId, term } from '../../../core/base/ids.ts'
 import {
-  describeCommitAnswer,
-  describeEntryLossAnswer,
-  describeProgressAnswer,
   type ExplainedAnswer,
-  formatWinnersHeading,
+  explainHowEntryCanCommit,
+  explainWhetherClusterCanProgress,
+  explainWhetherEntryCanBeLost,
+  formatElectionWinnersHeading,
 } from './answers.ts'
 
 const ids = (...servers: number[]) => servers.map(serverId)
@@ -18,7 +18,7 @@ const entry = { index: logIndex(2), term: term(2) }
 const future = { script: [], until: 0 as Micros }
 const after = 48_200 as Micros
 
-const loss: EntryLossAnswer = {
+const loss: EntryLossAnalysis = {
   kind: 'loss',
   entry,
   outcome: 'open',
@@ -31,20 +31,24 @@ const loss: EntryLossAnswer = {
 }
 
 test('calls a committed entry safe, but not one for which the search merely found nothing', () => {
-  expect(text(describeEntryLossAnswer({ ...loss, outcome: 'committed' }))).toMatch(/^No, it is committed\./)
-  expect(text(describeEntryLossAnswer(loss))).toMatch(/^No such future was found\. .* That is no proof\.$/)
-  expect(text(describeEntryLossAnswer({ ...loss, outcome: 'committed', rulesIntact: false }))).toMatch(
+  expect(text(explainWhetherEntryCanBeLost({ ...loss, outcome: 'committed' }))).toMatch(
+    /^No, it is committed\./,
+  )
+  expect(text(explainWhetherEntryCanBeLost(loss))).toMatch(
+    /^No such future was found\. .* That is no proof\.$/,
+  )
+  expect(text(explainWhetherEntryCanBeLost({ ...loss, outcome: 'committed', rulesIntact: false }))).toMatch(
     /^No such future/,
   )
   const found = { future, leader: serverId(5), term: term(5) }
-  expect(text(describeEntryLossAnswer({ ...loss, found }))).toBe(
+  expect(text(explainWhetherEntryCanBeLost({ ...loss, found }))).toBe(
     'Yes. S5 does not store it and could become leader if conditions change. The others then replace it. §5.4.2',
   )
 })
 
 const twoOfFive = { set: 'only', count: 2, needed: 3, size: 5 } as const
 
-const commit: CommitAnswer = {
+const commit: EntryCommitAnalysis = {
   kind: 'commit',
   entry,
   outcome: 'open',
@@ -59,7 +63,7 @@ const commit: CommitAnswer = {
 }
 
 test('states what must happen before explaining why', () => {
-  expect(text(describeCommitAnswer(commit))).toBe(
+  expect(text(explainHowEntryCanCommit(commit))).toBe(
     'It is waiting for one more server to store it. Two of five servers have it on disk, and a quorum is three. No help is needed: it is committed after 48.2 ms. §5.3',
   )
   const healed = {
@@ -68,7 +72,7 @@ test('states what must happen before explaining why', () => {
     future,
     after,
   } as const
-  expect(describeCommitAnswer({ ...commit, found: healed }).answer).toBe(
+  expect(explainHowEntryCanCommit({ ...commit, found: healed }).answer).toBe(
     'One way: heal the network and have S2 win an election.',
   )
   const old = {
@@ -78,7 +82,7 @@ test('states what must happen before explaining why', () => {
   }
   expect(
     text(
-      describeCommitAnswer({
+      explainHowEntryCanCommit({
         ...old,
         found: { steps: [{ kind: 'Command' }], alternatives: [], future, after },
       }),
@@ -88,10 +92,10 @@ test('states what must happen before explaining why', () => {
   )
 })
 
-const back = (id: number): RemedyStep => ({ kind: 'Restart', server: serverId(id) })
+const back = (id: number): CommitRecoveryStep => ({ kind: 'Restart', server: serverId(id) })
 
 test('counts the running and required servers when there is no majority', () => {
-  const progress: ProgressAnswer = {
+  const progress: ClusterProgressAnalysis = {
     kind: 'progress',
     isRuledOut: true,
     obstacles: [{ kind: 'TooFewRunning', running: twoOfFive, servers: 5 }],
@@ -99,16 +103,16 @@ test('counts the running and required servers when there is no majority', () => 
     found: { steps: [back(1)], alternatives: [[back(2)], [back(3)]], future, after },
     tried: 2,
   }
-  expect(text(describeProgressAnswer(progress))).toBe(
+  expect(text(explainWhetherClusterCanProgress(progress))).toBe(
     'Not now. Two of five servers are up, and three are needed. One way out: restart S1. A new command is then committed after 48.2 ms. You could instead restart S2, or restart S3. §5.2',
   )
 })
 
 test('the heading says that none can win only if every server is ruled out', () => {
   const ruledOut = { wins: false, isRuledOut: true }
-  expect(formatWinnersHeading([ruledOut, ruledOut])).toBe('None of them can win')
-  expect(formatWinnersHeading([ruledOut, { wins: false, isRuledOut: false }])).toBe(
+  expect(formatElectionWinnersHeading([ruledOut, ruledOut])).toBe('None of them can win')
+  expect(formatElectionWinnersHeading([ruledOut, { wins: false, isRuledOut: false }])).toBe(
     'None of them won when they tried',
   )
-  expect(formatWinnersHeading([ruledOut, { wins: true, isRuledOut: false }])).toBe('One can win')
+  expect(formatElectionWinnersHeading([ruledOut, { wins: true, isRuledOut: false }])).toBe('One can win')
 })

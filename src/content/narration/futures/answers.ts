@@ -1,7 +1,7 @@
-import type { CommitAnswer, ProgressAnswer } from '../../../analysis/ask/ask.ts'
+import type { ClusterProgressAnalysis, EntryCommitAnalysis } from '../../../analysis/ask/ask.ts'
 import type { ElectionForecast } from '../../../analysis/ask/elections.ts'
-import type { EntryLossAnswer } from '../../../analysis/ask/loss.ts'
-import type { Remedy, RemedyStep } from '../../../analysis/ask/remedy.ts'
+import type { EntryLossAnalysis } from '../../../analysis/ask/loss.ts'
+import type { CommitRecoveryPlan, CommitRecoveryStep } from '../../../analysis/ask/remedy.ts'
 import type { CommitObstacle } from '../../../analysis/queries/cluster.ts'
 import type { LogEntryRef } from '../../../analysis/queries/world.ts'
 import { unreachable } from '../../../core/base/assert.ts'
@@ -27,7 +27,7 @@ export interface ExplainedAnswer {
 }
 
 /** Returns the text that answers "Can this entry still be lost?" */
-export function describeEntryLossAnswer(loss: EntryLossAnswer): ExplainedAnswer {
+export function explainWhetherEntryCanBeLost(loss: EntryLossAnalysis): ExplainedAnswer {
   const { outcome, rulesIntact, holders, servers, isEverywhere, found } = loss
   if (outcome === 'replaced' && !rulesIntact) return REPLACED_UNDER_BROKEN_RULE
   if (outcome === 'replaced')
@@ -69,7 +69,7 @@ export function describeEntryLossAnswer(loss: EntryLossAnswer): ExplainedAnswer 
 }
 
 /** Returns the text that answers "What must happen before this entry is committed?" */
-export function describeCommitAnswer(commit: CommitAnswer): ExplainedAnswer {
+export function explainHowEntryCanCommit(commit: EntryCommitAnalysis): ExplainedAnswer {
   const { outcome, rulesIntact, entry, knownBy, stored, servers, obstacles, leader, found } = commit
   if (outcome === 'committed')
     return knownBy.length > 0
@@ -121,7 +121,7 @@ export function describeCommitAnswer(commit: CommitAnswer): ExplainedAnswer {
  * Returns a sentence on what an uncommitted entry is waiting for, assuming that it will commit without the
  * user's help.
  */
-function describeCommitWait({ entry, stored, leader }: CommitAnswer): string {
+function describeCommitWait({ entry, stored, leader }: EntryCommitAnalysis): string {
   const missing = stored.needed - stored.count
   if (leader === null || !leader.hasEntry) return 'It is waiting for a leader that stores it.'
   if (entry.term < leader.term) return 'It is waiting for a leader to commit an entry from its own term.'
@@ -132,12 +132,12 @@ function describeCommitWait({ entry, stored, leader }: CommitAnswer): string {
 }
 
 /** Returns the text that answers "Can the cluster still make progress?" */
-export function describeProgressAnswer({
+export function explainWhetherClusterCanProgress({
   isRuledOut,
   obstacles,
   leader,
   found,
-}: ProgressAnswer): ExplainedAnswer {
+}: ClusterProgressAnalysis): ExplainedAnswer {
   const causes = obstacles.map(describeObstacle)
   if (found?.steps.length === 0) {
     const outcome =
@@ -183,19 +183,19 @@ function describeObstacle(obstacle: CommitObstacle): string {
   }
 }
 
-const describeAlternatives = ({ alternatives }: Remedy): readonly string[] =>
+const describeAlternatives = ({ alternatives }: CommitRecoveryPlan): readonly string[] =>
   alternatives.length === 0 ? [] : [`You could instead ${alternatives.map(describeRemedy).join(', or ')}.`]
 
 /**
  * Lists, in order, the actions that let the cluster commit: `heal the network and have S2 win an election`.
  */
-function describeRemedy(remedy: readonly RemedyStep[]): string {
-  const phase = ({ kind }: RemedyStep) => ['Elect', 'Command'].indexOf(kind)
+function describeRemedy(remedy: readonly CommitRecoveryStep[]): string {
+  const phase = ({ kind }: CommitRecoveryStep) => ['Elect', 'Command'].indexOf(kind)
   const steps = remedy.toSorted((a, b) => phase(a) - phase(b)).map(describeStep)
   return formatList(steps)
 }
 
-function describeStep(step: RemedyStep): string {
+function describeStep(step: CommitRecoveryStep): string {
   switch (step.kind) {
     case 'Heal':
       return 'heal the network'
@@ -235,7 +235,8 @@ const explained = (answer: string, reasons: readonly string[], rule: string | nu
 const formatEntry = ({ index, term }: LogEntryRef): string => `entry ${index} of term ${term}`
 
 /** Formats the number of simulated continuations of a run, as in `4 futures tried`. */
-export const formatFuturesTried = (tried: number): string => `${tried} ${pluralForm(tried, 'future')} tried`
+export const formatSimulatedRunCount = (tried: number): string =>
+  `${tried} ${pluralForm(tried, 'future')} tried`
 
 /** Returns the sentence that answers "Who can win an election now?", such as `S2, S3 and S5 can win.` */
 export function describeElectionWinners(candidacies: readonly ElectionForecast[]): string {
@@ -247,7 +248,9 @@ export function describeElectionWinners(candidacies: readonly ElectionForecast[]
 }
 
 /** Returns the title of the example run that demonstrates an answer: `How entry 2 of term 3 can be lost`. */
-export function formatFutureTitle(answer: EntryLossAnswer | CommitAnswer | ProgressAnswer): string {
+export function formatExampleRunTitle(
+  answer: EntryLossAnalysis | EntryCommitAnalysis | ClusterProgressAnalysis,
+): string {
   switch (answer.kind) {
     case 'loss':
       return `How ${formatEntry(answer.entry)} can be lost`
@@ -312,7 +315,7 @@ const formatSortedServers = (ids: readonly ServerId[]): string =>
   formatNodeList([...ids].sort((a, b) => a - b))
 
 /** Returns a heading such as `Two can win` that counts the servers able to win an election. */
-export function formatWinnersHeading(
+export function formatElectionWinnersHeading(
   candidacies: readonly Pick<ElectionForecast, 'wins' | 'isRuledOut'>[],
 ): string {
   const winners = candidacies.filter(({ wins }) => wins).length

@@ -1,9 +1,9 @@
 import type { Micros, ServerId } from '../../../core/base/ids.ts'
 import {
-  type CheckerNote,
+  type NonFatalCheckerFinding,
   type SafetyPropertyId,
   type SafetyViolation,
-  violatesGuarantee,
+  violatesRaftGuarantee,
 } from '../../../core/check/properties.ts'
 import type { Fact } from '../../../core/simulation/facts.ts'
 import { formatNodeList } from '../sentence.ts'
@@ -23,7 +23,7 @@ export type SafetyPropertyStatus = { readonly note: string | null } & (
 
 /** The checker's findings so far, and the servers whose disks have lost data. */
 interface CheckerResults {
-  readonly notes: readonly CheckerNote[]
+  readonly notes: readonly NonFatalCheckerFinding[]
   readonly faulty: readonly ServerId[]
 }
 
@@ -36,11 +36,11 @@ export function getSafetyPropertyStatus(
   { notes, faulty }: CheckerResults,
 ): SafetyPropertyStatus {
   const all = notes.filter((note): note is SafetyViolation => note.kind === id)
-  const broken = all.find(violatesGuarantee) ?? all[0]
+  const broken = all.find(violatesRaftGuarantee) ?? all[0]
   const note = faulty.length === 0 ? null : describeDiskFaultCaveat(id, faulty)
   if (broken !== undefined) {
     const { at, event } = broken
-    const promised = violatesGuarantee(broken)
+    const promised = violatesRaftGuarantee(broken)
     return { kind: 'broken', at, event, promised, note: promised ? note : NO_SESSIONS_NOTE }
   }
   const keys = notes.flatMap((entry) => (entry.kind === 'UndecidedKey' ? [entry.key] : []))
@@ -72,7 +72,7 @@ function describeDiskFaultCaveat(id: SafetyPropertyId, faulty: readonly ServerId
 }
 
 /** Returns the heading for a run that was halted by a simulator limit or a server's failed invariant. */
-export function formatHaltTitle(fact: Fact | null): string {
+export function formatSimulationHaltTitle(fact: Fact | null): string {
   if (fact?.kind === 'TooManyMessages') return 'Too many messages'
   return fact?.kind === 'TooLong' ? 'Too long' : 'Something impossible'
 }

@@ -4,7 +4,11 @@ import { clientId, micros } from '../../base/ids.ts'
 import type { CommandResult, KeyValueCommand } from '../../raft/model/commands.ts'
 import { LinearizabilityChecker } from './checker.ts'
 import { getRegisterEffect, type ObservedClientOperation } from './client-operation.ts'
-import { ContradictionTester, type LinearizabilityEvidence, truncateOperationHistory } from './evidence.ts'
+import {
+  LinearizabilityConflictTester,
+  type LinearizabilityEvidence,
+  truncateOperationHistory,
+} from './evidence.ts'
 import { checkLinearizabilityOffline } from './testing/offline-checker.ts'
 import { findLinearization } from './wing-gong.ts'
 
@@ -453,7 +457,7 @@ describe('on small histories', { timeout: 3_600_000 }, () => {
         const fewer = own.filter((item) => item !== left)
         const contradiction = { core: fewer, place: before.place, values: before.values }
         if (left.client !== operation.client)
-          expect(new ContradictionTester(known).test(contradiction).isContradiction).toBe(false)
+          expect(new LinearizabilityConflictTester(known).test(contradiction).isContradiction).toBe(false)
       }
       expectPossible(unanswered, evidence)
       expect(new Set(online.evidence.possible)).toEqual(new Set(evidence.possible))

@@ -89,7 +89,7 @@ interface Contradiction {
  * Tests whether a subset of a history (`core`) is non-linearizable, given that the key holds one of `values`
  * at `place` and that every other write after that point is optional.
  */
-export class ContradictionTester {
+export class LinearizabilityConflictTester {
   private readonly required: ReadonlyMap<ObservedClientOperation, RegisterOperation>
   private readonly optional: readonly {
     readonly operation: ObservedClientOperation
@@ -157,12 +157,12 @@ function relevantWrites(
 class EvidenceShrinker {
   private readonly known: readonly ObservedClientOperation[]
   private readonly last: ObservedClientOperation
-  private readonly contradictions: ContradictionTester
+  private readonly contradictions: LinearizabilityConflictTester
   private stepsLeft = MAX_TOTAL_STEPS
 
   constructor(known: readonly ObservedClientOperation[], last: ObservedClientOperation) {
     this.known = known
-    this.contradictions = new ContradictionTester(known)
+    this.contradictions = new LinearizabilityConflictTester(known)
     this.last = known.find(({ invoked }) => invoked.place === last.invoked.place) as ObservedClientOperation
   }
 

@@ -6,7 +6,7 @@ import {
   type RegisterValue,
 } from './client-operation.ts'
 
-const START: Possibility = { state: null, taken: [], held: [], overwrittenAt: -1 }
+const START: CandidateLinearization = { state: null, taken: [], held: [], overwrittenAt: -1 }
 /**
  * The maximum number of candidate linearizations tracked per key. Above it, the verdict becomes `unknown`.
  */
@@ -34,13 +34,13 @@ export class KeyLinearizations {
    * last.
    */
   private readonly abandoned: readonly PendingOperation[]
-  private readonly possibilities: readonly Possibility[]
+  private readonly possibilities: readonly CandidateLinearization[]
 
   private constructor(
     verdict: KeyVerdict,
     pending: readonly PendingOperation[],
     abandoned: readonly PendingOperation[],
-    possibilities: readonly Possibility[],
+    possibilities: readonly CandidateLinearization[],
   ) {
     this.verdict = verdict
     this.pending = pending
@@ -112,7 +112,7 @@ export class KeyLinearizations {
       if (alone !== null) return alone
     }
     const search = new ExtensionSearch(pending, abandoned, { ...answered, effect, foreseen: true }, now)
-    const next: Possibility[] = []
+    const next: CandidateLinearization[] = []
     for (const from of this.possibilities) search.explain(from, effect, next)
     const left = pending.filter((other) => other.id !== id)
     if (search.tried > MAX_ATTEMPTS) return new KeyLinearizations({ kind: 'unknown' }, [], [], [])
@@ -150,14 +150,14 @@ export class KeyLinearizations {
  * Normalizes candidate linearizations and drops each one that allows no more future responses than another.
  */
 function prune(
-  candidates: readonly Possibility[],
+  candidates: readonly CandidateLinearization[],
   pending: readonly PendingOperation[],
   abandoned: readonly PendingOperation[],
-): readonly Possibility[] {
+): readonly CandidateLinearization[] {
   const normalize = createNormalizer(pending, abandoned)
   const [only] = candidates
   if (candidates.length === 1 && only !== undefined) return [normalize(only)]
-  const groups = new Map<string, Possibility[]>()
+  const groups = new Map<string, CandidateLinearization[]>()
   for (const candidate of candidates) {
     const normalized = normalize(candidate)
     const appliedPending = candidate.taken.filter((id) => pending.some((other) => other.id === id))
@@ -179,7 +179,7 @@ function prune(
 function createNormalizer(
   pending: readonly PendingOperation[],
   abandoned: readonly PendingOperation[],
-): (candidate: Possibility) => Possibility {
+): (candidate: CandidateLinearization) => CandidateLinearization {
   const readers = pending.filter(isReader)
   const neededValues = readers.some(mayFindAnything)
     ? null
@@ -206,7 +206,7 @@ function latestBefore(place: number, operations: readonly PendingOperation[]): n
   return latest
 }
 
-function subsumes(a: Possibility, b: Possibility): boolean {
+function subsumes(a: CandidateLinearization, b: CandidateLinearization): boolean {
   return (
     a.overwrittenAt >= b.overwrittenAt &&
     a.taken.every((id) => b.taken.includes(id)) &&
@@ -231,7 +231,7 @@ interface PastValue {
 }
 
 /** A summary of one linearization that explains all responses so far. */
-interface Possibility {
+interface CandidateLinearization {
   readonly state: RegisterValue
   /** The IDs of the unanswered operations that have already taken effect. */
   readonly taken: readonly number[]
@@ -274,7 +274,11 @@ class ExtensionSearch {
     this.abandoned = new Set(abandoned.map((other) => other.id))
   }
 
-  explain(from: Possibility, { needs, sets }: RegisterEffect, into: Possibility[]): void {
+  explain(
+    from: CandidateLinearization,
+    { needs, sets }: RegisterEffect,
+    into: CandidateLinearization[],
+  ): void {
     this.tried++
     if (needs === IMPOSSIBLE_REGISTER_VALUE || this.tried > MAX_ATTEMPTS) return
     const isTaken = from.taken.includes(this.answered.id)
@@ -286,23 +290,27 @@ class ExtensionSearch {
   }
 
   /** Returns every value that the answered operation could validly have observed. */
-  possible(possibilities: readonly Possibility[]): RegisterValue[] {
+  possible(possibilities: readonly CandidateLinearization[]): RegisterValue[] {
     const { command } = this.answered
     const values = possibilities.flatMap((from) => [from.state, ...from.held.map(({ value }) => value)])
     for (const { effect } of [...this.writes, ...this.swaps]) values.push(effect.sets as RegisterValue)
     if (command.kind === 'CompareAndSet') values.push(command.expected)
     return [...new Set(values)].filter((value) => {
       this.tried = 0
-      const candidates: Possibility[] = []
+      const candidates: CandidateLinearization[] = []
       const effect = getRegisterEffect(command, resultForValue(command, value))
       for (const from of possibilities) this.explain(from, effect, candidates)
       return candidates.length > 0
     })
   }
 
-  private explainRead(from: Possibility, value: RegisterValue, into: Possibility[]): void {
+  private explainRead(
+    from: CandidateLinearization,
+    value: RegisterValue,
+    into: CandidateLinearization[],
+  ): void {
     const { invoked } = this.answered
-    const saw = (candidate: Possibility) =>
+    const saw = (candidate: CandidateLinearization) =>
       candidate.held.some((held) => held.value === value && held.until > invoked)
     if (from.state === value || saw(from)) {
       into.push(from)
@@ -314,7 +322,11 @@ class ExtensionSearch {
     into.push(...this.pathsTo(from, value))
   }
 
-  private explainWrite(from: Possibility, value: RegisterValue, into: Possibility[]): void {
+  private explainWrite(
+    from: CandidateLinearization,
+    value: RegisterValue,
+    into: CandidateLinearization[],
+  ): void {
     const { overwrittenAt } = from
     if (this.answered.invoked < overwrittenAt)
       for (const candidate of this.expandSwaps({ ...from, state: value }, overwrittenAt))
@@ -324,10 +336,10 @@ class ExtensionSearch {
   }
 
   private explainSwap(
-    from: Possibility,
+    from: CandidateLinearization,
     needs: RegisterValue,
     sets: RegisterValue,
-    into: Possibility[],
+    into: CandidateLinearization[],
   ): void {
     const { now } = this
     const { overwrittenAt } = from
@@ -346,8 +358,8 @@ class ExtensionSearch {
    * Returns every way to extend the linearization `from` with unanswered writes so that the key now holds
    * `value`.
    */
-  private pathsTo(from: Possibility, value: RegisterValue): Possibility[] {
-    const candidates: Possibility[] = []
+  private pathsTo(from: CandidateLinearization, value: RegisterValue): CandidateLinearization[] {
+    const candidates: CandidateLinearization[] = []
     for (const candidate of this.expandSwaps(from, this.now)) {
       if (candidate.state === value) candidates.push(candidate)
       for (const { id, effect } of this.enablingWrites(candidate, this.now, value)) {
@@ -362,7 +374,7 @@ class ExtensionSearch {
    * Returns variants of `from` in which an unanswered write that may lead to `value` ran just before the last
    * put or delete. Empty if the answered operation began later, and so cannot have seen that write.
    */
-  private hiddenWrites(from: Possibility, value: RegisterValue): Possibility[] {
+  private hiddenWrites(from: CandidateLinearization, value: RegisterValue): CandidateLinearization[] {
     if (this.answered.invoked > from.overwrittenAt) return []
     return this.enablingWrites(from, from.overwrittenAt, value).map(({ id, effect }) => ({
       ...withTaken(from, id),
@@ -371,7 +383,11 @@ class ExtensionSearch {
   }
 
   /** Returns the available writes that produce `value` or a value that some compare-and-set expects. */
-  private enablingWrites(from: Possibility, before: number, value: RegisterValue): PendingOperation[] {
+  private enablingWrites(
+    from: CandidateLinearization,
+    before: number,
+    value: RegisterValue,
+  ): PendingOperation[] {
     const found = this.writes.filter(
       ({ effect }) => effect.sets === value || this.swaps.some((swap) => swap.effect.needs === effect.sets),
     )
@@ -382,12 +398,12 @@ class ExtensionSearch {
    * Returns the linearization `from` and its extensions by every chain of unanswered compare-and-sets that
    * can succeed at history position `at`. Puts and deletes are not tried, because they can be inserted later.
    */
-  private expandSwaps(from: Possibility, at: number): Possibility[] {
+  private expandSwaps(from: CandidateLinearization, at: number): CandidateLinearization[] {
     if (this.swaps.length === 0) return [from]
     const found = [from]
     const known = new Set<string>()
     for (let i = 0; i < found.length && this.tried <= MAX_ATTEMPTS; i++) {
-      const candidate = found[i] as Possibility
+      const candidate = found[i] as CandidateLinearization
       for (const swap of this.available(this.swaps, candidate, at)) {
         if (candidate.state !== swap.effect.needs) continue
         this.tried++
@@ -406,7 +422,7 @@ class ExtensionSearch {
    */
   private available(
     among: readonly PendingOperation[],
-    { taken }: Possibility,
+    { taken }: CandidateLinearization,
     before: number,
   ): PendingOperation[] {
     const found = among.filter(({ id, invoked }) => invoked < before && !taken.includes(id))
@@ -420,12 +436,12 @@ class ExtensionSearch {
   }
 
   private apply(
-    from: Possibility,
+    from: CandidateLinearization,
     id: number | null,
     state: RegisterValue,
     overwrites: boolean,
     at: number,
-  ): Possibility {
+  ): CandidateLinearization {
     const { taken } = id === null ? from : withTaken(from, id)
     return {
       ...withPastValue(from, from.state, at),
@@ -440,7 +456,10 @@ class ExtensionSearch {
  * Returns `candidate` after the last put or delete has replaced its value with `state`, keeping the old value
  * in `held`.
  */
-function overwritten(candidate: Possibility, { state, overwrittenAt }: Possibility): Possibility {
+function overwritten(
+  candidate: CandidateLinearization,
+  { state, overwrittenAt }: CandidateLinearization,
+): CandidateLinearization {
   return { ...withPastValue(candidate, candidate.state, overwrittenAt), state }
 }
 
@@ -479,15 +498,19 @@ function resultForValue(command: KeyValueCommand, value: RegisterValue): Command
 const isSameEffect = (a: RegisterEffect, b: RegisterEffect): boolean =>
   a.needs === b.needs && a.sets === b.sets
 
-function withTaken(from: Possibility, id: number): Possibility {
+function withTaken(from: CandidateLinearization, id: number): CandidateLinearization {
   return { ...from, taken: [...from.taken, id].sort((a, b) => a - b) }
 }
 
-function withoutTaken(from: Possibility, id: number): Possibility {
+function withoutTaken(from: CandidateLinearization, id: number): CandidateLinearization {
   return { ...from, taken: from.taken.filter((other) => other !== id) }
 }
 
-function withPastValue(from: Possibility, value: RegisterValue, until: number): Possibility {
+function withPastValue(
+  from: CandidateLinearization,
+  value: RegisterValue,
+  until: number,
+): CandidateLinearization {
   const before = from.held.find((other) => other.value === value)
   if (before !== undefined && before.until >= until) return from
   const others = from.held.filter((other) => other !== before)

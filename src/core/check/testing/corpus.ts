@@ -11,7 +11,7 @@ import { hashWorldState } from '../../simulation/state-hash.ts'
 import { World } from '../../simulation/world.ts'
 
 /** The event counts at which the determinism tests hash the simulation state. */
-export const HASH_CHECKPOINTS: readonly number[] = [1, 100, 500, 1000, 2000, 3000, 4000, 5000]
+export const STATE_HASH_EVENT_COUNTS: readonly number[] = [1, 100, 500, 1000, 2000, 3000, 4000, 5000]
 
 const [S1, S2, S3, S4, S5] = [1, 2, 3, 4, 5].map(serverId) as [
   ServerId,
@@ -279,10 +279,10 @@ export function computeCorpusHashes(): Record<string, number[]> {
   )
 }
 
-/** Runs a simulation and returns its state hash at each of `HASH_CHECKPOINTS`. */
+/** Runs a simulation and returns its state hash at each of `STATE_HASH_EVENT_COUNTS`. */
 export function computeCheckpointHashes(setup: SimulationConfig): number[] {
   const world = new World(setup)
-  return HASH_CHECKPOINTS.map((events) => {
+  return STATE_HASH_EVENT_COUNTS.map((events) => {
     while (world.events < events && world.advance());
     return hashWorldState(world)
   })

@@ -1,5 +1,5 @@
 /** The expected result of `computeCorpusHashes`. If a hash changes, existing links may replay differently. */
-export const EXPECTED_HASHES: Readonly<Record<string, readonly number[]>> = {
+export const EXPECTED_CORPUS_STATE_HASHES: Readonly<Record<string, readonly number[]>> = {
   quiet: [808947433, 1475295912, 343490131, 4227243920, 2790537764, 2633923776, 51558491, 4107894702],
   'one server': [
     1492491361, 3628160498, 566936803, 3302093269, 2375809087, 301093579, 3494589213, 4125035154,

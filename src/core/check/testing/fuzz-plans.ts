@@ -5,7 +5,7 @@ import { BREAKABLE_RULES, type BreakableRule } from '../../raft/model/settings.t
 import type { Intervention } from '../../simulation/script.ts'
 import { DEFAULT_SETTINGS, type Settings } from '../../simulation/settings.ts'
 import { ALL_INTERVENTION_KINDS } from '../../simulation/testing/observed-run.ts'
-import type { FuzzMove, FuzzPlan } from './fuzz-run.ts'
+import type { FuzzPlan, FuzzPlanStep } from './fuzz-run.ts'
 
 const between = (min: number, max: number) => fc.integer({ min, max })
 const time = (min: number, max: number) => between(min, max) as fc.Arbitrary<Micros>
@@ -166,7 +166,7 @@ function plansWith(overrides: Overrides, weights: Weights): fc.Arbitrary<FuzzPla
   const kinds = ALL_INTERVENTION_KINDS.flatMap((kind) =>
     Array<typeof kind>(weights[kind] ?? DEFAULT_WEIGHT).fill(kind),
   )
-  const move: fc.Arbitrary<FuzzMove> = fc.record({
+  const move: fc.Arbitrary<FuzzPlanStep> = fc.record({
     gap: fc.oneof(between(0, 8), between(0, 80)),
     kind: fc.constantFrom(...kinds),
     a: fc.nat(1000),
@@ -191,7 +191,7 @@ export const safeFuzzPlans = plansWith({}, WEIGHTS)
 /** Generates plans in which a small cluster with slow disks crashes often, losing its unwritten state. */
 export const crashFuzzPlans = safeFuzzPlans.map((plan): FuzzPlan => {
   const diskLatency = (20_000 + (plan.seed % 20_000)) as Micros
-  const moves = plan.moves.slice(0, 60).map((move): FuzzMove => {
+  const moves = plan.moves.slice(0, 60).map((move): FuzzPlanStep => {
     const kind = CRASHES[(move.a + move.b) % CRASHES.length] ?? 'Crash'
     return { ...move, gap: move.gap % 10, kind }
   })

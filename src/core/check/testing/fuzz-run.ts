@@ -12,14 +12,14 @@ import type {
 import type { LinkSettings, Settings } from '../../simulation/settings.ts'
 import { buildIntervention } from '../../simulation/testing/observed-run.ts'
 import { World } from '../../simulation/world.ts'
-import type { CheckerNote, SafetyViolation } from '../properties.ts'
+import type { NonFatalCheckerFinding, SafetyViolation } from '../properties.ts'
 import { RunChecker } from '../run-checker.ts'
 
 /**
  * One step of a fuzz plan: run `gap` events, then apply an intervention whose targets the random `a`, `b` and
  * `c` select.
  */
-export interface FuzzMove {
+export interface FuzzPlanStep {
   readonly gap: number
   readonly kind: Intervention['kind']
   readonly a: number
@@ -37,7 +37,7 @@ export interface FuzzPlan {
   readonly settings: Settings
   /** The length, in events, of a preliminary run that produces the initial disks. 0 starts with empty disks. */
   readonly before: number
-  readonly moves: readonly FuzzMove[]
+  readonly moves: readonly FuzzPlanStep[]
   /** How many events to run after the last intervention. */
   readonly after: number
 }
@@ -95,7 +95,7 @@ export class FuzzRun {
    * command without a session (§8), with local reads (Thesis §6.4), or with leases and drifting clocks
    * (Thesis §6.4.1).
    */
-  private isExcused(note: CheckerNote): boolean {
+  private isExcused(note: NonFatalCheckerFinding): boolean {
     if (note.kind === 'ExactlyOnce') {
       this.mayBeNonLinearizable = true
       return !note.promised
@@ -158,15 +158,15 @@ export function runFuzzPlan(plan: FuzzPlan, { mayBreak = false, trace }: FuzzOpt
   if (trace !== undefined) run.world.observer = trace(run.world)
   for (const move of plan.moves) {
     run.run(move.gap)
-    const intervention = resolveMove(move, run.world)
+    const intervention = resolveFuzzPlanStep(move, run.world)
     if (intervention !== undefined) run.intervene(intervention)
   }
   run.run(plan.after)
   return run
 }
 
-function resolveMove(
-  { kind, a, b, c, command, settings, link }: FuzzMove,
+function resolveFuzzPlanStep(
+  { kind, a, b, c, command, settings, link }: FuzzPlanStep,
   world: World,
 ): Intervention | undefined {
   const server = pick(world, kind, a)

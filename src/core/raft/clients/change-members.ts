@@ -10,7 +10,7 @@ import {
   currentConfiguration,
   findPeer,
   type PendingMembershipChange,
-  queueSend,
+  queueAppendEntries,
   type Server,
   syncPeersWithConfiguration,
 } from '../model/server.ts'
@@ -105,7 +105,7 @@ function startCatchUp(
   syncPeersWithConfiguration(server, now)
   out.fact({ kind: 'CatchUpStarted', server: server.id, rule: 'D 4.2.1', learners, upTo })
   const peers = server.peers.filter(({ id }) => learners.includes(id))
-  queueSend(peers, 'Heartbeat')
+  queueAppendEntries(peers, 'Heartbeat')
 }
 
 function changeTo(

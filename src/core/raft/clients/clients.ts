@@ -1,11 +1,11 @@
 import { type Micros, NEVER } from '../../base/ids.ts'
-import { appendOwnEntry } from '../election/leadership.ts'
+import { appendLeaderEntry } from '../election/leadership.ts'
 import { rejectClientRequest } from '../election/terms.ts'
 import type { EntryPayload } from '../model/commands.ts'
 import type { RaftContext } from '../model/effects.ts'
 import { lastIndex } from '../model/log.ts'
 import type { ClientRequest } from '../model/messages.ts'
-import { queueSend, type Server } from '../model/server.ts'
+import { queueAppendEntries, type Server } from '../model/server.ts'
 import { onMembershipChangeRequest } from './change-members.ts'
 import { onReadRequest } from './reads.ts'
 
@@ -56,9 +56,9 @@ function appendCommand(
 ): void {
   const { from: client, command, serial, session, firstOpen } = request
   const { id } = server
-  const { index, term } = appendOwnEntry(server, payload, { client, serial, session, firstOpen }, context)
+  const { index, term } = appendLeaderEntry(server, payload, { client, serial, session, firstOpen }, context)
   context.out.fact({ kind: 'CommandAppended', server: id, rule: '§5.3', client, index, term, command })
-  if (context.settings.batchDelay === 0) queueSend(server.peers, 'NewCommand')
+  if (context.settings.batchDelay === 0) queueAppendEntries(server.peers, 'NewCommand')
   else if (server.batchDue === NEVER) startBatch(server, context)
 }
 
@@ -74,5 +74,5 @@ export function sendBatch(server: Server, { out }: RaftContext): void {
   server.batchDue = NEVER
   const { id, log, batchFrom: first } = server
   out.fact({ kind: 'BatchSent', server: id, rule: 'D 10.2.2', first, last: lastIndex(log) })
-  queueSend(server.peers, 'NewCommand')
+  queueAppendEntries(server.peers, 'NewCommand')
 }

@@ -3,10 +3,10 @@ import { serverId } from '../../base/ids.ts'
 import { nextServerDeadline } from '../model/server.ts'
 import {
   acknowledgeEntries,
-  benchConfiguration,
   changeMembersRequest,
   establishedLeader,
   testConfiguration,
+  testServerConfiguration,
 } from '../testing/membership-fixtures.ts'
 import {
   appendReply,
@@ -29,7 +29,7 @@ describe('a new server gets the log before it gets a vote (Thesis §4.2.1)', () 
     const bench = adding([4])
     expect(bench.factsOfKind('CatchUpStarted')).toMatchObject([{ learners: [4], upTo: 3 }])
     expect(bench.sent('AppendEntries').map(({ to }) => to)).toEqual([4])
-    expect(benchConfiguration(bench)).toEqual(testConfiguration([1, 2, 3]))
+    expect(testServerConfiguration(bench)).toEqual(testConfiguration([1, 2, 3]))
     const [request] = bench.sent('AppendEntries')
     if (request === undefined) throw new Error('nothing was sent')
     bench.clearEffects().receive(appendReply(request, { conflict: { conflictTerm: null, conflictIndex: 1 } }))
@@ -39,14 +39,16 @@ describe('a new server gets the log before it gets a vote (Thesis §4.2.1)', () 
   it('promotes a learner that has caught up', () => {
     const bench = acknowledgeEntries(adding([4]), 4)
     expect(bench.factsOfKind('CatchUpRoundDone')).toMatchObject([{ round: 1, fast: true }])
-    expect(benchConfiguration(bench)).toEqual(testConfiguration([1, 2, 3, 4]))
+    expect(testServerConfiguration(bench)).toEqual(testConfiguration([1, 2, 3, 4]))
     expect(bench.peer(4)).toMatchObject({ matchIndex: 3 })
     acknowledgeEntries(acknowledgeEntries(bench, 2), 3)
     expect(replies(bench)).toEqual([{ kind: 'Done' }])
   })
 
   it('does not promote a learner that is still behind', () => {
-    expect(benchConfiguration(acknowledgeEntries(adding([4]), 4, 2))).toEqual(testConfiguration([1, 2, 3]))
+    expect(testServerConfiguration(acknowledgeEntries(adding([4]), 4, 2))).toEqual(
+      testConfiguration([1, 2, 3]),
+    )
   })
 
   it('sends a snapshot if the entries are compacted', () => {
@@ -59,19 +61,19 @@ describe('a new server gets the log before it gets a vote (Thesis §4.2.1)', () 
 
   it('with an empty log, promotes the learner on its first reply', () => {
     const bench = adding([2], { log: '', servers: 1, settings: { noOp: false, changeAfterOwnEntry: false } })
-    expect(benchConfiguration(bench)).toEqual(testConfiguration([1]))
-    expect(benchConfiguration(acknowledgeEntries(bench, 2))).toEqual(testConfiguration([1, 2]))
+    expect(testServerConfiguration(bench)).toEqual(testConfiguration([1]))
+    expect(testServerConfiguration(acknowledgeEntries(bench, 2))).toEqual(testConfiguration([1, 2]))
   })
 
   it('with an empty log, does not promote the learner on another server’s reply', () => {
     const bench = adding([4], { log: '', settings: { noOp: false, changeAfterOwnEntry: false } })
-    expect(benchConfiguration(acknowledgeEntries(bench, 2))).toEqual(testConfiguration([1, 2, 3]))
-    expect(benchConfiguration(acknowledgeEntries(bench, 4))).toEqual(testConfiguration([1, 2, 3, 4]))
+    expect(testServerConfiguration(acknowledgeEntries(bench, 2))).toEqual(testConfiguration([1, 2, 3]))
+    expect(testServerConfiguration(acknowledgeEntries(bench, 4))).toEqual(testConfiguration([1, 2, 3, 4]))
   })
 
   it('skips catch-up when removing a server', () => {
     const bench = establishedLeader({ settings: { catchUp: true } }).receive(changeMembersRequest([], [3]))
-    expect(benchConfiguration(bench)).toEqual(testConfiguration([1, 2]))
+    expect(testServerConfiguration(bench)).toEqual(testConfiguration([1, 2]))
   })
 })
 
@@ -126,7 +128,7 @@ describe('catch-up rounds (Thesis §4.2.1)', () => {
     expect(bench.server.change).toMatchObject({ round: 2, upTo: 4, startedAt: bench.now })
     acknowledgeEntries(bench.wait(149_999), 4, 4)
     expect(bench.factsOfKind('CatchUpRoundDone')).toMatchObject([{}, { round: 2, fast: true }])
-    expect(benchConfiguration(bench)).toEqual(testConfiguration([1, 2, 3, 4]))
+    expect(testServerConfiguration(bench)).toEqual(testConfiguration([1, 2, 3, 4]))
   })
 
   it('a round without new entries ends immediately', () => {
@@ -135,13 +137,13 @@ describe('catch-up rounds (Thesis §4.2.1)', () => {
       { round: 1, fast: false },
       { round: 2, took: 0, fast: true },
     ])
-    expect(benchConfiguration(bench)).toEqual(testConfiguration([1, 2, 3, 4]))
+    expect(testServerConfiguration(bench)).toEqual(testConfiguration([1, 2, 3, 4]))
   })
 
   it('waits for the slower of two learners', () => {
     const bench = acknowledgeEntries(adding([4, 5], { settings: { membership: 'joint' } }), 4)
-    expect(benchConfiguration(bench)).toEqual(testConfiguration([1, 2, 3]))
-    expect(benchConfiguration(acknowledgeEntries(bench, 5))).toEqual(
+    expect(testServerConfiguration(bench)).toEqual(testConfiguration([1, 2, 3]))
+    expect(testServerConfiguration(acknowledgeEntries(bench, 5))).toEqual(
       testConfiguration([1, 2, 3], [1, 2, 3, 4, 5]),
     )
   })
@@ -156,7 +158,7 @@ describe('catch-up rounds (Thesis §4.2.1)', () => {
     }
     expect(bench.factsOfKind('CatchUpGivenUp')).toMatchObject([{ learners: [4], rounds: 10 }])
     expect(replies(bench)).toEqual([{ kind: 'ChangeRefused', why: 'NotCaughtUp' }])
-    expect(benchConfiguration(bench)).toEqual(testConfiguration([1, 2, 3]))
+    expect(testServerConfiguration(bench)).toEqual(testConfiguration([1, 2, 3]))
   })
 
   it('times out an unresponsive learner without blocking commits', () => {
@@ -188,10 +190,10 @@ describe('interrupted catch-up', () => {
     const bench = adding([4], { settings: { heartbeatInterval: 10_000_000 } })
     bench.step({ kind: 'Transfer', to: serverId(2) })
     acknowledgeEntries(bench, 4)
-    expect(benchConfiguration(bench)).toEqual(testConfiguration([1, 2, 3]))
+    expect(testServerConfiguration(bench)).toEqual(testConfiguration([1, 2, 3]))
     bench.wait(300_000)
     expect(bench.server.transfer).toBe(null)
-    expect(benchConfiguration(acknowledgeEntries(bench, 4))).toEqual(testConfiguration([1, 2, 3, 4]))
+    expect(testServerConfiguration(acknowledgeEntries(bench, 4))).toEqual(testConfiguration([1, 2, 3, 4]))
   })
 })
 

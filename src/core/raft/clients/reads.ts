@@ -1,16 +1,22 @@
 import type { Micros, ServerId } from '../../base/ids.ts'
 import {
   allowedQuorumShortfall,
-  breaksRule,
+  emitRuleBrokenFact,
   isQuorumReached,
-  reportBrokenRule,
+  triggerBugIfEnabled,
 } from '../model/broken-rules.ts'
-import type { ReadFact } from '../model/client-facts.ts'
+import type { ReadOnlyQueryFact } from '../model/client-facts.ts'
 import { highestQuorumValue, listVoters } from '../model/configuration.ts'
 import type { RaftContext } from '../model/effects.ts'
 import type { ClientRequest } from '../model/messages.ts'
 import type { NonstandardQuorum } from '../model/replication-facts.ts'
-import { currentConfiguration, findPeer, type PendingRead, queueSend, type Server } from '../model/server.ts'
+import {
+  currentConfiguration,
+  findPeer,
+  type PendingRead,
+  queueAppendEntries,
+  type Server,
+} from '../model/server.ts'
 import type { RaftSettings } from '../model/settings.ts'
 import { hasCommittedInCurrentTerm } from '../replication/commit.ts'
 
@@ -29,7 +35,7 @@ export function onReadRequest(
   if (mode === 'local') return answerRead(server, read, { kind: 'local' }, context)
   // A retried get replaces the earlier one: one answer is enough.
   server.reads = server.reads.filter((other) => other.client !== client || other.serial !== serial)
-  if (!hasCommittedInCurrentTerm(server) && !breaksRule(server, 'readBeforeOwnEntry', context)) {
+  if (!hasCommittedInCurrentTerm(server) && !triggerBugIfEnabled(server, 'readBeforeOwnEntry', context)) {
     const { id, currentTerm: term } = server
     server.reads = [...server.reads, read]
     context.out.fact({ kind: 'ReadHeld', server: id, rule: 'D 6.4', client, key, term })
@@ -38,7 +44,7 @@ export function onReadRequest(
   if (mode === 'lease') {
     const left = leaseLeft(server, context)
     if (left > 0) {
-      if (!hasMajorityLease(server, context)) reportBrokenRule(server, 'countMinority', context)
+      if (!hasMajorityLease(server, context)) emitRuleBrokenFact(server, 'countMinority', context)
       return answerRead(server, read, { kind: 'lease', left }, context)
     }
     context.out.fact({ kind: 'LeaseOver', server: server.id, rule: 'D 6.4.1', client, key })
@@ -55,7 +61,7 @@ function startRead(server: Server, read: PendingRead, { out, settings }: RaftCon
   const { client, key } = read
   const by = askedOf(server, settings)
   out.fact({ kind: 'ReadStarted', server: server.id, rule: 'D 6.4', client, key, index, ...by })
-  queueSend(server.peers, 'Heartbeat')
+  queueAppendEntries(server.peers, 'Heartbeat')
   return { ...read, index, after }
 }
 
@@ -95,7 +101,7 @@ export function answerPendingReads(server: Server, context: RaftContext): void {
 function answerRead(
   server: Server,
   { client, serial, key }: PendingRead,
-  way: (ReadFact & { kind: 'ReadAnswered' })['way'],
+  way: (ReadOnlyQueryFact & { kind: 'ReadAnswered' })['way'],
   { out }: RaftContext,
 ): void {
   const { id, lastApplied: index } = server

@@ -3,7 +3,7 @@ import { clientId, logIndex, serverId, term } from '../../base/ids.ts'
 import type { EntryPayload } from '../model/commands.ts'
 import type { LogEntry } from '../model/log.ts'
 import { copyServer, initialConfiguration, startServer } from '../model/server.ts'
-import { type ApplyOutcome, applyEntry, type StateMachine } from '../model/state-machine.ts'
+import { type ApplyEntryResult, applyEntry, type StateMachine } from '../model/state-machine.ts'
 import { acknowledgeEntries } from '../testing/membership-fixtures.ts'
 import {
   appendEntries,
@@ -46,9 +46,9 @@ function entryOf(asked: RequestSpec, index: number): LogEntry {
 }
 
 /** Applies the entries in order from index 1 and returns the last outcome. */
-function apply(state: StateMachine, ...asked: readonly RequestSpec[]): ApplyOutcome {
+function apply(state: StateMachine, ...asked: readonly RequestSpec[]): ApplyEntryResult {
   const outcomes = asked.map((one, i) => applyEntry(state, entryOf(one, i + 1)))
-  return outcomes.at(-1) as ApplyOutcome
+  return outcomes.at(-1) as ApplyEntryResult
 }
 
 const opened: RequestSpec = { opens: 11 }

@@ -1,5 +1,5 @@
 import type { ServerId } from '../../base/ids.ts'
-import { reportBrokenRule } from '../model/broken-rules.ts'
+import { emitRuleBrokenFact } from '../model/broken-rules.ts'
 import type { RaftContext } from '../model/effects.ts'
 import type { VoteRefusal } from '../model/election-facts.ts'
 import { lastIndex, lastTerm } from '../model/log.ts'
@@ -33,7 +33,7 @@ export function decideVote(
   if (compared.why !== null) return compared
   const broke: readonly BreakableRule[] =
     votedFor === null ? compared.broke : ['voteTwice', ...compared.broke]
-  for (const rule of broke) reportBrokenRule(server, rule, context)
+  for (const rule of broke) emitRuleBrokenFact(server, rule, context)
   return { why: null, broke }
 }
 
@@ -60,5 +60,5 @@ function compareLogs(
 /**
  * Returns `{ broke }` with the Raft rules that a vote violated, or `{}` if none, for spreading into a fact.
  */
-export const brokenRulesField = ({ broke }: VoteDecision): { readonly broke?: readonly BreakableRule[] } =>
+export const rulesBrokenByVote = ({ broke }: VoteDecision): { readonly broke?: readonly BreakableRule[] } =>
   broke.length === 0 ? {} : { broke }

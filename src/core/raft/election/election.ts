@@ -1,6 +1,6 @@
 import { assert } from '../../base/assert.ts'
 import { type Micros, micros, NEVER, type ServerId } from '../../base/ids.ts'
-import { allowedQuorumShortfall, breaksRule, isQuorumReached } from '../model/broken-rules.ts'
+import { allowedQuorumShortfall, isQuorumReached, triggerBugIfEnabled } from '../model/broken-rules.ts'
 import { quorumSize } from '../model/configuration.ts'
 import type { RaftContext } from '../model/effects.ts'
 import type { CandidacyReason, VoteRefusal, VoteTally } from '../model/election-facts.ts'
@@ -14,7 +14,7 @@ import {
   resetPeers,
   type Server,
 } from '../model/server.ts'
-import { brokenRulesField, decideVote, refuseVote, type VoteDecision } from './ballot.ts'
+import { decideVote, refuseVote, rulesBrokenByVote, type VoteDecision } from './ballot.ts'
 import { isLeaderStickinessEnabled, shouldDisregardVoteRequest } from './check-quorum.ts'
 import { becomeLeader } from './leadership.ts'
 import { nextTerm, setElectionTimer } from './terms.ts'
@@ -32,7 +32,7 @@ export function startElection(server: Server, context: RaftContext, why: Candida
   server.currentTerm = nextTerm(server.currentTerm)
   server.votedFor = server.id
   server.leaderId = null
-  startCount(server, old, context)
+  resetVoteTally(server, old, context)
   context.out.persist(server)
   setElectionTimer(server, context)
   const { id, currentTerm: term } = server
@@ -42,10 +42,10 @@ export function startElection(server: Server, context: RaftContext, why: Candida
 }
 
 /** Resets the vote tally (§5.2). The previous election's voters, `old`, count only under `keepOldVotes`. */
-function startCount(server: Server, old: readonly ServerId[], context: RaftContext): void {
+function resetVoteTally(server: Server, old: readonly ServerId[], context: RaftContext): void {
   resetPeers(server)
   server.oldVotes = NO_VOTES
-  if (old.length === 0 || !breaksRule(server, 'keepOldVotes', context)) return
+  if (old.length === 0 || !triggerBugIfEnabled(server, 'keepOldVotes', context)) return
   for (const peer of server.peers) if (old.includes(peer.id)) peer.vote = 'granted'
 }
 
@@ -88,7 +88,7 @@ export function onRequestVote(server: Server, request: RequestVote, context: Raf
   if (why === null) {
     const again = server.votedFor === candidate
     if (!again) grantVote(server, candidate, context)
-    const broke = brokenRulesField(ballot)
+    const broke = rulesBrokenByVote(ballot)
     out.fact({ kind: 'VoteGranted', server: server.id, rule: '§5.2', candidate, term, again, ...broke })
   } else {
     out.fact({ kind: 'VoteRefused', server: server.id, rule: ruleOf(why), candidate, term, why })

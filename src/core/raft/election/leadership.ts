@@ -4,7 +4,13 @@ import type { EntryPayload, RequestId } from '../model/commands.ts'
 import { listVoters } from '../model/configuration.ts'
 import type { RaftContext } from '../model/effects.ts'
 import { appendToLog, type LogEntry, lastIndex } from '../model/log.ts'
-import { currentConfiguration, isVotingMember, queueSend, resetPeers, type Server } from '../model/server.ts'
+import {
+  currentConfiguration,
+  isVotingMember,
+  queueAppendEntries,
+  resetPeers,
+  type Server,
+} from '../model/server.ts'
 import { setQuorumTimer } from './check-quorum.ts'
 
 /**
@@ -28,12 +34,12 @@ export function becomeLeader(server: Server, context: RaftContext): void {
   const servers = listVoters(currentConfiguration(server)).length
   context.out.fact({ kind: 'BecameLeader', server: id, rule: '§5.2', term, voters, servers })
   if (context.settings.noOp) appendNoOp(server, context)
-  queueSend(server.peers, 'Heartbeat')
+  queueAppendEntries(server.peers, 'Heartbeat')
 }
 
 /** Appends a no-op, so that a new leader learns what is committed without waiting for a client (§8). */
 function appendNoOp(server: Server, context: RaftContext): void {
-  const { index, term } = appendOwnEntry(server, { kind: 'NoOp' }, null, context)
+  const { index, term } = appendLeaderEntry(server, { kind: 'NoOp' }, null, context)
   context.out.fact({ kind: 'NoOpAppended', server: server.id, rule: '§8', index, term })
 }
 
@@ -41,7 +47,7 @@ function appendNoOp(server: Server, context: RaftContext): void {
  * Appends an entry in the leader's current term, persists it and returns it (§5.3). The caller queues
  * replication.
  */
-export function appendOwnEntry(
+export function appendLeaderEntry(
   server: Server,
   command: EntryPayload,
   request: RequestId | null,

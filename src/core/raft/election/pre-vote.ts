@@ -13,7 +13,7 @@ import {
   resetPeers,
   type Server,
 } from '../model/server.ts'
-import { brokenRulesField, decideVote, refuseVote, type VoteDecision } from './ballot.ts'
+import { decideVote, refuseVote, rulesBrokenByVote, type VoteDecision } from './ballot.ts'
 import { hasRecentLeaderContact } from './check-quorum.ts'
 import { previousElectionVotes, startElection, tallyVotes } from './election.ts'
 import { nextTerm, setElectionTimer } from './terms.ts'
@@ -63,7 +63,7 @@ export function onPreVote(server: Server, request: PreVote, context: RaftContext
   const { why } = ballot
   const { id, currentTerm } = server
   const common = { server: id, rule: 'D 9.6', candidate, term } as const
-  if (why === null) context.out.fact({ kind: 'PreVoteGranted', ...common, ...brokenRulesField(ballot) })
+  if (why === null) context.out.fact({ kind: 'PreVoteGranted', ...common, ...rulesBrokenByVote(ballot) })
   else context.out.fact({ kind: 'PreVoteRefused', ...common, why })
   context.out.send({
     kind: 'PreVoteReply',

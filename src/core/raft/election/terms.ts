@@ -1,8 +1,8 @@
 import { type ClientId, logIndex, type Micros, NEVER, type Term, term } from '../../base/ids.ts'
-import { breaksRule } from '../model/broken-rules.ts'
+import { triggerBugIfEnabled } from '../model/broken-rules.ts'
 import { listVoters } from '../model/configuration.ts'
 import { InvariantViolationError, type RaftContext } from '../model/effects.ts'
-import type { EligibilityFact } from '../model/election-facts.ts'
+import type { LeaderEligibilityFact } from '../model/election-facts.ts'
 import type { AppendEntries, InstallSnapshot, PeerMessage } from '../model/messages.ts'
 import { isVotingMember, type Server, syncPeersWithConfiguration } from '../model/server.ts'
 
@@ -12,7 +12,7 @@ import { isVotingMember, type Server, syncPeersWithConfiguration } from '../mode
  */
 export function adoptHigherTerm(server: Server, message: PeerMessage, context: RaftContext): void {
   if (message.term <= server.currentTerm || message.kind === 'PreVote') return
-  if (isReply(message) && breaksRule(server, 'ignoreTermsInReplies', context)) return
+  if (isReply(message) && triggerBugIfEnabled(server, 'ignoreTermsInReplies', context)) return
   const { role, currentTerm: was } = server
   server.currentTerm = message.term
   server.votedFor = null
@@ -74,13 +74,13 @@ export function acknowledgeLeader(
 }
 
 /** Clears a restarted server's term or vote if the injected bug `forgetTerm` or `forgetVote` is enabled. */
-export function restoreTermAndVote(server: Server, context: RaftContext): void {
-  if (server.currentTerm > 0 && breaksRule(server, 'forgetTerm', context)) {
+export function applyRestartBugs(server: Server, context: RaftContext): void {
+  if (server.currentTerm > 0 && triggerBugIfEnabled(server, 'forgetTerm', context)) {
     server.currentTerm = term(0)
     server.durableTerm = term(0)
     server.votedFor = null // a vote belongs to a term
   }
-  if (server.votedFor !== null && breaksRule(server, 'forgetVote', context)) server.votedFor = null
+  if (server.votedFor !== null && triggerBugIfEnabled(server, 'forgetVote', context)) server.votedFor = null
 }
 
 /** Returns the term after `current`, in which a server's next election takes place (§5.2). */
@@ -91,7 +91,7 @@ export const nextTerm = (current: Term): Term => (current + 1) as Term
  */
 export function setElectionTimer(server: Server, context: RaftContext): void {
   server.electionSetAt = context.now
-  const waits = server.role !== 'leader' && findIneligibilityReason(server) === null
+  const waits = server.role !== 'leader' && findElectionIneligibility(server) === null
   server.electionDue = waits ? ((context.now + context.electionTimeout()) as Micros) : NEVER
 }
 
@@ -99,9 +99,9 @@ export function setElectionTimer(server: Server, context: RaftContext): void {
  * Returns why the server must not start an election, or `null` if it may. A removed server stays eligible
  * until its removal is committed, because the cluster may need it to lead until then (Thesis §4.2.2).
  */
-export function findIneligibilityReason(
+export function findElectionIneligibility(
   server: Server,
-): Exclude<(EligibilityFact & { kind: 'NotStanding' })['why'], 'Lends'> | null {
+): Exclude<(LeaderEligibilityFact & { kind: 'NotStanding' })['why'], 'Lends'> | null {
   const latest = server.configurations[server.configurations.length - 1]
   if (latest === undefined || listVoters(latest.configuration).length === 0) return 'NoConfiguration'
   return isVotingMember(server) || latest.index > server.commitIndex ? null : 'NotAMember'

@@ -1,11 +1,11 @@
 import type { Micros, ServerId } from '../../base/ids.ts'
 import { isVoter } from '../model/configuration.ts'
 import type { RaftContext } from '../model/effects.ts'
-import type { TransferFact } from '../model/membership-facts.ts'
+import type { LeadershipTransferFact } from '../model/membership-facts.ts'
 import type { TimeoutNow } from '../model/messages.ts'
 import { currentConfiguration, findPeer, type Server } from '../model/server.ts'
 import { startElection } from './election.ts'
-import { findIneligibilityReason } from './terms.ts'
+import { findElectionIneligibility } from './terms.ts'
 
 /**
  * Starts transferring leadership to server `to`, or emits a TransferRefused fact (Thesis §3.10). The leader
@@ -31,7 +31,7 @@ export function startLeadershipTransfer(server: Server, to: ServerId, context: R
 function reasonToRefuse(
   server: Server,
   to: ServerId,
-): (TransferFact & { kind: 'TransferRefused' })['why'] | null {
+): (LeadershipTransferFact & { kind: 'TransferRefused' })['why'] | null {
   if (server.role !== 'leader') return 'NotLeader'
   if (to === server.id) return 'Itself'
   if (!isVoter(currentConfiguration(server), to)) return 'NotAVoter'
@@ -74,8 +74,8 @@ export function onTimeoutNow(server: Server, message: TimeoutNow, context: RaftC
 function reasonToIgnore(
   server: Server,
   { term }: TimeoutNow,
-): (TransferFact & { kind: 'TimeoutNowIgnored' })['why'] | null {
+): (LeadershipTransferFact & { kind: 'TimeoutNowIgnored' })['why'] | null {
   if (term < server.currentTerm) return 'StaleTerm'
   if (server.role === 'leader') return 'Leader'
-  return findIneligibilityReason(server) === null ? null : 'NotAMember'
+  return findElectionIneligibility(server) === null ? null : 'NotAMember'
 }

@@ -27,14 +27,14 @@ export const SECTION_BY_BREAKABLE_RULE: Readonly<Record<BreakableRule, PaperSect
  * Returns whether the injected bug `broken` is enabled, and emits a RuleBroken fact if so. Because of that
  * side effect, call it last in a condition, once the bug is known to affect the outcome.
  */
-export function breaksRule(server: Server, broken: BreakableRule, context: RaftContext): boolean {
+export function triggerBugIfEnabled(server: Server, broken: BreakableRule, context: RaftContext): boolean {
   if (!context.settings[broken]) return false
-  reportBrokenRule(server, broken, context)
+  emitRuleBrokenFact(server, broken, context)
   return true
 }
 
 /** Emits a RuleBroken fact, which records that the injected bug `broken` changed the server's behavior. */
-export function reportBrokenRule(server: Server, broken: BreakableRule, { out }: RaftContext): void {
+export function emitRuleBrokenFact(server: Server, broken: BreakableRule, { out }: RaftContext): void {
   out.fact({ kind: 'RuleBroken', server: server.id, rule: SECTION_BY_BREAKABLE_RULE[broken], broken })
 }
 
@@ -49,7 +49,7 @@ export function isQuorumReached(
 ): boolean {
   const members = currentConfiguration(server)
   if (hasQuorum(members, agrees)) return true
-  return hasQuorum(members, agrees, 1) && breaksRule(server, 'countMinority', context)
+  return hasQuorum(members, agrees, 1) && triggerBugIfEnabled(server, 'countMinority', context)
 }
 
 /**

@@ -3,7 +3,7 @@ import type { ClientCommand, CommandResult } from './commands.ts'
 import type { NonstandardQuorum } from './replication-facts.ts'
 
 /** Facts that a server reports while handling client commands and sessions (§8, Thesis §6.3). */
-export type ClientFact =
+export type CommandHandlingFact =
   | {
       readonly kind: 'CommandAppended'
       readonly client: ClientId
@@ -45,7 +45,7 @@ export type ClientFact =
   | { readonly kind: 'SessionEnded'; readonly client: ClientId; readonly session: LogIndex }
 
 /** Facts about reads that bypass the log (Thesis §6.4). A read reflects all entries up to `index`. */
-export type ReadFact =
+export type ReadOnlyQueryFact =
   | {
       readonly kind: 'ReadStarted'
       readonly client: ClientId

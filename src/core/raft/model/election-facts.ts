@@ -107,7 +107,7 @@ export type PreVoteFact =
   | { readonly kind: 'PreVoteDenied'; readonly voter: ServerId; readonly term: Term }
 
 /** Facts reporting that a leader stepped down on its own, or that a server may not start an election. */
-export type EligibilityFact =
+export type LeaderEligibilityFact =
   | {
       readonly kind: 'SteppedDown'
       readonly term: Term

@@ -1,8 +1,13 @@
 import type { LogIndex, ServerId, Term } from '../../base/ids.ts'
-import type { ClientFact, ReadFact } from './client-facts.ts'
-import type { ElectionFact, EligibilityFact, PreVoteFact } from './election-facts.ts'
-import type { MembershipFact, TransferFact } from './membership-facts.ts'
-import type { CommitFact, PerformanceFact, ReplicationFact, SnapshotFact } from './replication-facts.ts'
+import type { CommandHandlingFact, ReadOnlyQueryFact } from './client-facts.ts'
+import type { ElectionFact, LeaderEligibilityFact, PreVoteFact } from './election-facts.ts'
+import type { LeadershipTransferFact, MembershipFact } from './membership-facts.ts'
+import type {
+  CommitFact,
+  ReplicationFact,
+  ReplicationOptimizationFact,
+  SnapshotFact,
+} from './replication-facts.ts'
 import type { BreakableRule } from './settings.ts'
 
 /** A citation: `§` and `Fig.` refer to the Raft paper, and `D` to a section of Ongaro's thesis. */
@@ -37,15 +42,15 @@ export type PaperSection =
 export type RaftFact = { readonly server: ServerId; readonly rule: PaperSection } & (
   | ElectionFact
   | PreVoteFact
-  | EligibilityFact
+  | LeaderEligibilityFact
   | ReplicationFact
-  | PerformanceFact
+  | ReplicationOptimizationFact
   | SnapshotFact
   | MembershipFact
-  | TransferFact
+  | LeadershipTransferFact
   | CommitFact
-  | ClientFact
-  | ReadFact
+  | CommandHandlingFact
+  | ReadOnlyQueryFact
   | RuleBrokenFact
   | InvariantViolationFact
 )

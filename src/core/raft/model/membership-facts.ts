@@ -38,7 +38,7 @@ export type MembershipFact =
   | { readonly kind: 'CatchUpGivenUp'; readonly learners: readonly ServerId[]; readonly rounds: number }
 
 /** Facts about leadership transfer (Thesis §3.10). */
-export type TransferFact =
+export type LeadershipTransferFact =
   | { readonly kind: 'TransferStarted'; readonly to: ServerId; readonly behind: boolean }
   | {
       readonly kind: 'TransferRefused'

@@ -71,7 +71,7 @@ export type ReplicationFact =
     }
 
 /** Facts about batching, pipelining and parallel disk writes (Thesis §10.2). */
-export type PerformanceFact =
+export type ReplicationOptimizationFact =
   /** The leader began collecting commands, to replicate them together at time `due` (Thesis §10.2.2). */
   | { readonly kind: 'BatchStarted'; readonly due: Micros }
   | { readonly kind: 'BatchSent'; readonly first: LogIndex; readonly last: LogIndex }

@@ -114,7 +114,7 @@ export interface Peer {
    * Why an AppendEntries to this peer is queued, or `null` if none is. `stepServer` sends it before
    * returning.
    */
-  sendReason: SendReason | null
+  sendReason: AppendEntriesReason | null
   /** The rpcId of the newest unanswered AppendEntries with entries; 0 if there is none. */
   unanswered: number
   /** When the next heartbeat to this peer is due. */
@@ -140,7 +140,7 @@ export interface Peer {
 }
 
 /** Why a leader has queued an AppendEntries for a follower. */
-export type SendReason = 'Heartbeat' | (ReplicationFact & { kind: 'EntriesSent' })['why']
+export type AppendEntriesReason = 'Heartbeat' | (ReplicationFact & { kind: 'EntriesSent' })['why']
 
 /** An AppendEntries that a follower has not answered. */
 export interface InFlightRpc {
@@ -311,7 +311,7 @@ function newPeer(id: ServerId, last: LogIndex, heardAt: Micros): Peer {
 export const NO_IN_FLIGHT_RPCS: readonly InFlightRpc[] = []
 
 /** Queues an AppendEntries for each peer, to be sent at the end of the current `stepServer` call. */
-export function queueSend(peers: readonly Peer[], reason: SendReason): void {
+export function queueAppendEntries(peers: readonly Peer[], reason: AppendEntriesReason): void {
   for (const peer of peers) peer.sendReason = reason
 }
 

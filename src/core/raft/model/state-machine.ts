@@ -30,7 +30,7 @@ interface EndedSession {
 }
 
 /** The result and side effects of applying one log entry to the state machine. */
-export interface ApplyOutcome {
+export interface ApplyEntryResult {
   /** The result for the client, or `null` if no reply is needed. */
   readonly result: CommandResult | null
   /** Why the command was skipped (a duplicate, or an expired session), or `null` if it was not. */
@@ -43,7 +43,7 @@ export interface ApplyOutcome {
  * Applies a committed entry to `state` in place, skipping requests that their session has already seen
  * (Thesis §6.3).
  */
-export function applyEntry(state: StateMachine, entry: LogEntry): ApplyOutcome {
+export function applyEntry(state: StateMachine, entry: LogEntry): ApplyEntryResult {
   const { command, request } = entry
   if (command.kind === 'OpenSession') return openSession(state, entry, command.most)
   if (command.kind === 'Configuration') return { result: DONE, skipped: null, ended: NO_SESSIONS }
@@ -66,9 +66,9 @@ export function applyEntry(state: StateMachine, entry: LogEntry): ApplyOutcome {
 
 const DONE: CommandResult = { kind: 'Done' }
 const NO_SESSIONS: readonly EndedSession[] = []
-const NO_EFFECT: ApplyOutcome = { result: null, skipped: null, ended: NO_SESSIONS }
-const ANSWERED: ApplyOutcome = { result: null, skipped: 'Repeated', ended: NO_SESSIONS }
-const EXPIRED: ApplyOutcome = {
+const NO_EFFECT: ApplyEntryResult = { result: null, skipped: null, ended: NO_SESSIONS }
+const ANSWERED: ApplyEntryResult = { result: null, skipped: 'Repeated', ended: NO_SESSIONS }
+const EXPIRED: ApplyEntryResult = {
   result: { kind: 'SessionExpired' },
   skipped: 'SessionExpired',
   ended: NO_SESSIONS,
@@ -82,7 +82,7 @@ function openSession(
   { sessions }: StateMachine,
   { index, request }: LogEntry,
   maxSessions: number,
-): ApplyOutcome {
+): ApplyEntryResult {
   if (request === null) return NO_EFFECT
   const ended: EndedSession[] = []
   // Several evictions are needed if the session limit has been lowered.

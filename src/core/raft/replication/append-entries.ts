@@ -1,7 +1,7 @@
 import { unreachable } from '../../base/assert.ts'
 import { type LogIndex, logIndex } from '../../base/ids.ts'
 import { acknowledgeLeader } from '../election/terms.ts'
-import { breaksRule } from '../model/broken-rules.ts'
+import { triggerBugIfEnabled } from '../model/broken-rules.ts'
 import { InvariantViolationError, type RaftContext } from '../model/effects.ts'
 import { appendToLog, firstIndexOfTerm, lastIndex, termAt, truncateLogFrom } from '../model/log.ts'
 import type { AppendEntries, LogConflictHint } from '../model/messages.ts'
@@ -46,8 +46,9 @@ function findInconsistency(
   const lastLogIndex = lastIndex(server.log)
   if (prevLogIndex > lastLogIndex) return { kind: 'LogTooShort', prevLogIndex, lastLogIndex }
   const mine = termAt(server.log, prevLogIndex)
-  if (mine === prevLogTerm || breaksRule(server, 'skipConsistencyCheck', context)) return null
-  if (prevLogIndex === server.log.base && breaksRule(server, 'ignoreSnapshotBoundary', context)) return null
+  if (mine === prevLogTerm || triggerBugIfEnabled(server, 'skipConsistencyCheck', context)) return null
+  if (prevLogIndex === server.log.base && triggerBugIfEnabled(server, 'ignoreSnapshotBoundary', context))
+    return null
   return { kind: 'TermDiffers', index: prevLogIndex, mine, theirs: prevLogTerm }
 }
 
@@ -112,7 +113,7 @@ function countKnownEntries({ log }: Server, { entries }: AppendEntries): number 
  */
 function eraseRest(server: Server, request: AppendEntries, vouched: LogIndex, context: RaftContext): boolean {
   const last = Math.max(vouched, server.log.base)
-  if (last === server.log.length || !breaksRule(server, 'truncateAlways', context)) return false
+  if (last === server.log.length || !triggerBugIfEnabled(server, 'truncateAlways', context)) return false
   erase(server, request, logIndex(last + 1), context)
   context.out.persist(server)
   return true

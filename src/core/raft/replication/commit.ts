@@ -1,5 +1,5 @@
 import { type LogIndex, logIndex, type ServerId } from '../../base/ids.ts'
-import { allowedQuorumShortfall, breaksRule, reportBrokenRule } from '../model/broken-rules.ts'
+import { allowedQuorumShortfall, emitRuleBrokenFact, triggerBugIfEnabled } from '../model/broken-rules.ts'
 import { isKeyValueCommand } from '../model/commands.ts'
 import { highestQuorumValue, listVoters } from '../model/configuration.ts'
 import { InvariantViolationError, type RaftContext } from '../model/effects.ts'
@@ -7,7 +7,7 @@ import { entryAt, type LogEntry, lastIndex, termAt } from '../model/log.ts'
 import type { AppendEntries } from '../model/messages.ts'
 import type { NonstandardQuorum } from '../model/replication-facts.ts'
 import { currentConfiguration, findPeer, type Server } from '../model/server.ts'
-import { type ApplyOutcome, applyEntry } from '../model/state-machine.ts'
+import { type ApplyEntryResult, applyEntry } from '../model/state-machine.ts'
 import { scheduleCompactionIfNeeded } from './compaction.ts'
 
 /**
@@ -21,7 +21,7 @@ export function advanceCommitIndex(server: Server, context: RaftContext): void {
   const index = highestOnMajority(server, allowedQuorumShortfall(context.settings))
   if (index <= commitIndex) return
   const entryTerm = termAt(log, index)
-  if (entryTerm !== term && !breaksRule(server, 'commitOldTerms', context)) {
+  if (entryTerm !== term && !triggerBugIfEnabled(server, 'commitOldTerms', context)) {
     if (index === server.heldBack) return
     server.heldBack = index
     const by = storedBy(server, index, context)
@@ -33,7 +33,7 @@ export function advanceCommitIndex(server: Server, context: RaftContext): void {
   for (let i = first; i <= index; i++) if (termAt(log, i) !== term) earlier++
   const storedOn = holdersOf(server, index)
   const onMinority = isOnMinority(server, index, context)
-  if (onMinority) reportBrokenRule(server, 'countMinority', context)
+  if (onMinority) emitRuleBrokenFact(server, 'countMinority', context)
   setCommitIndex(server, index)
   const fact = {
     kind: 'Committed',
@@ -134,7 +134,7 @@ export function applyCommitted(server: Server, context: RaftContext): void {
 function lastToApply(server: Server, context: RaftContext): LogIndex {
   const { log, lastApplied, commitIndex } = server
   const isMore = log.length > lastApplied && log.length > commitIndex
-  return isMore && breaksRule(server, 'applyUncommitted', context) ? lastIndex(log) : commitIndex
+  return isMore && triggerBugIfEnabled(server, 'applyUncommitted', context) ? lastIndex(log) : commitIndex
 }
 
 /**
@@ -144,7 +144,7 @@ function lastToApply(server: Server, context: RaftContext): LogIndex {
 function reportOutcome(
   server: Server,
   { index, request, command }: LogEntry,
-  { skipped, ended }: ApplyOutcome,
+  { skipped, ended }: ApplyEntryResult,
   { out }: RaftContext,
 ): void {
   if (request === null || server.role !== 'leader') return
@@ -165,7 +165,7 @@ function reportOutcome(
 function answerClient(
   server: Server,
   { command, index, term, request }: LogEntry,
-  { result, skipped }: ApplyOutcome,
+  { result, skipped }: ApplyEntryResult,
   context: RaftContext,
 ): void {
   if (request === null || result === null || server.role !== 'leader' || term !== server.currentTerm) return

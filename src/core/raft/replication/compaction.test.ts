@@ -4,8 +4,8 @@ import { InvariantViolationError } from '../model/effects.ts'
 import { copyServer, initialConfiguration, startServer } from '../model/server.ts'
 import {
   appendEntriesWithConfiguration,
-  benchConfiguration,
   testConfiguration,
+  testServerConfiguration,
 } from '../testing/membership-fixtures.ts'
 import {
   appendEntries,
@@ -114,10 +114,10 @@ describe('snapshot contents', () => {
     const { snapshot } = bench.server
     expect(snapshot).toMatchObject({ lastIncludedIndex: 3, configuration: { index: 2 } })
     expect(snapshot?.configuration.configuration).toEqual(testConfiguration([1, 2, 3, 4]))
-    expect(benchConfiguration(bench)).toEqual(testConfiguration([1, 2, 3]))
+    expect(testServerConfiguration(bench)).toEqual(testConfiguration([1, 2, 3]))
     // Erasing the later configuration restores the snapshot’s.
     bench.receive(appendEntries({ from: 3, term: 8, log: '1778', prev: 3 }))
-    expect(benchConfiguration(bench)).toEqual(testConfiguration([1, 2, 3, 4]))
+    expect(testServerConfiguration(bench)).toEqual(testConfiguration([1, 2, 3, 4]))
   })
 })
 

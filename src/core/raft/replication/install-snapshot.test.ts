@@ -3,8 +3,8 @@ import { logIndex } from '../../base/ids.ts'
 import { copyServer } from '../model/server.ts'
 import {
   appendEntriesWithConfiguration,
-  benchConfiguration,
   testConfiguration,
+  testServerConfiguration,
 } from '../testing/membership-fixtures.ts'
 import { appendEntries, candidate, follower, leader } from '../testing/server-test-bench.ts'
 import { installSnapshot } from '../testing/snapshot-fixtures.ts'
@@ -133,7 +133,7 @@ describe('a snapshot includes its configuration (§7)', () => {
     const bench = follower({ id: 4, voters: [], term: 7 })
     expect(bench.server.electionDue).toBe(Infinity)
     bench.receive(installSnapshot({ to: 4, log: '1122', configuration }))
-    expect(benchConfiguration(bench)).toEqual(testConfiguration([1, 2, 3, 4]))
+    expect(testServerConfiguration(bench)).toEqual(testConfiguration([1, 2, 3, 4]))
     expect(bench.server.electionDue).toBe(bench.now + 200_000)
     expect(bench.server.peers.map(({ id }) => id)).toEqual([1, 2, 3])
   })
@@ -152,7 +152,7 @@ describe('a snapshot includes its configuration (§7)', () => {
     const bench = follower({ term: 7 })
     bench.receive(appendEntriesWithConfiguration(testConfiguration([1, 2]), { term: 7, log }))
     bench.receive(installSnapshot({ log: '1122', configuration }))
-    expect(benchConfiguration(bench)).toEqual(testConfiguration(last))
+    expect(testServerConfiguration(bench)).toEqual(testConfiguration(last))
     expect(bench.server.configurations[0]).toEqual(configuration)
   })
 
@@ -162,7 +162,7 @@ describe('a snapshot includes its configuration (§7)', () => {
     )
     bench.receive(installSnapshot({ log: '1122', configuration }))
     bench.receive(appendEntries({ from: 3, term: 8, log: '11228', prev: 4 }))
-    expect(benchConfiguration(bench)).toEqual(testConfiguration([1, 2, 3, 4]))
+    expect(testServerConfiguration(bench)).toEqual(testConfiguration([1, 2, 3, 4]))
     expect(bench.server.peers.map(({ id }) => id)).toEqual([2, 3, 4])
   })
 })

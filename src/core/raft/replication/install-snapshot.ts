@@ -1,7 +1,7 @@
 import { assert } from '../../base/assert.ts'
 import { type LogIndex, logIndex, type Micros, NEVER } from '../../base/ids.ts'
 import { acknowledgeLeader, setElectionTimer } from '../election/terms.ts'
-import { breaksRule } from '../model/broken-rules.ts'
+import { triggerBugIfEnabled } from '../model/broken-rules.ts'
 import type { RaftContext } from '../model/effects.ts'
 import { compactLogTo, emptyLogAfterSnapshot, termAt } from '../model/log.ts'
 import type { InstallSnapshot, InstallSnapshotReply } from '../model/messages.ts'
@@ -81,7 +81,7 @@ export function onInstallSnapshot(server: Server, request: InstallSnapshot, cont
   }
   acknowledgeLeader(server, request, context)
   // Everything in the snapshot is already committed here. Installing it would roll the server back.
-  if (lastIncludedIndex <= commitIndex && !breaksRule(server, 'acceptStaleSnapshot', context)) {
+  if (lastIncludedIndex <= commitIndex && !triggerBugIfEnabled(server, 'acceptStaleSnapshot', context)) {
     out.fact({ kind: 'SnapshotIgnored', server: id, rule: '§7', leader, lastIncludedIndex, commitIndex })
     return reply(server, request, snapshot.bytes, true, context)
   }
@@ -132,7 +132,7 @@ function hasLastIncluded(
   const { log } = server
   if (lastIncludedIndex <= log.base || lastIncludedIndex > log.length) return false
   const isSameTerm = termAt(log, lastIncludedIndex) === lastIncludedTerm
-  return isSameTerm || breaksRule(server, 'ignoreSnapshotBoundary', context)
+  return isSameTerm || triggerBugIfEnabled(server, 'ignoreSnapshotBoundary', context)
 }
 
 /**

@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest'
 import {
   acknowledgeEntries,
   appendEntriesWithConfiguration,
-  benchConfiguration,
   changeMembersRequest,
   establishedLeader,
   testConfiguration,
+  testServerConfiguration,
 } from '../testing/membership-fixtures.ts'
 import {
   appendEntries,
@@ -61,7 +61,7 @@ describe('commitment in joint consensus needs both majorities (§6)', () => {
     { acks: [2, 4, 5], committed: true, why: 'two of three, and three of four' },
   ])('from 1, 2, 3 to 1, 4, 5, 6, stored on $acks: $why', ({ acks, committed }) => {
     const bench = changing([4, 5, 6], [2, 3])
-    expect(benchConfiguration(bench)).toEqual(testConfiguration([1, 2, 3], [1, 4, 5, 6]))
+    expect(testServerConfiguration(bench)).toEqual(testConfiguration([1, 2, 3], [1, 4, 5, 6]))
     for (const id of acks) acknowledgeEntries(bench, id, 2)
     expect(bench.server.commitIndex >= 2).toBe(committed)
   })
@@ -93,19 +93,19 @@ describe('the transition from C-old to C-new (§6, Figure 11)', () => {
   it('defers other changes until C-new is committed', () => {
     const bench = changing([4], []).receive(changeMembersRequest([5], [], 10))
     acknowledgeEntries(acknowledgeEntries(bench, 2), 3).receive(changeMembersRequest([5], [], 11))
-    expect(benchConfiguration(bench)).toEqual(testConfiguration([1, 2, 3, 4]))
+    expect(testServerConfiguration(bench)).toEqual(testConfiguration([1, 2, 3, 4]))
     expect(bench.factsOfKind('ChangeHeld')).toMatchObject([
       { why: 'AnotherChange' },
       { why: 'AnotherChange' },
     ])
     acknowledgeEntries(acknowledgeEntries(bench, 2), 3).receive(changeMembersRequest([5], [], 12))
-    expect(benchConfiguration(bench)).toEqual(testConfiguration([1, 2, 3, 4], [1, 2, 3, 4, 5]))
+    expect(testServerConfiguration(bench)).toEqual(testConfiguration([1, 2, 3, 4], [1, 2, 3, 4, 5]))
   })
 
   it('completes even if the membership setting changes midway', () => {
     const bench = changing([4], []).change({ membership: 'single' })
     acknowledgeEntries(acknowledgeEntries(bench, 2), 3)
-    expect(benchConfiguration(bench)).toEqual(testConfiguration([1, 2, 3, 4]))
+    expect(testServerConfiguration(bench)).toEqual(testConfiguration([1, 2, 3, 4]))
   })
 
   it('client commands also need both majorities', () => {
@@ -120,7 +120,7 @@ describe('a leader that is not in C-new (§6)', () => {
   it('leads until C-new is committed, without counting itself', () => {
     const bench = changing([4], [1])
     acknowledgeEntries(acknowledgeEntries(bench, 2), 4)
-    expect(benchConfiguration(bench)).toEqual(testConfiguration([2, 3, 4]))
+    expect(testServerConfiguration(bench)).toEqual(testConfiguration([2, 3, 4]))
     expect(bench.server).toMatchObject({ role: 'leader', commitIndex: 2 })
     expect(acknowledgeEntries(bench, 2).server).toMatchObject({ role: 'leader', commitIndex: 2 })
     expect(acknowledgeEntries(bench, 3).server).toMatchObject({
@@ -151,17 +151,17 @@ describe('joint consensus across a leader change (§6)', () => {
 
   it('the new leader appends C-new once C-old,new is committed', () => {
     const bench = successor(1)
-    expect(benchConfiguration(bench)).toEqual(testConfiguration([1, 2, 3], [1, 2, 4]))
+    expect(testServerConfiguration(bench)).toEqual(testConfiguration([1, 2, 3], [1, 2, 4]))
     acknowledgeEntries(bench, 2)
     expect(bench.log).toBe('4455')
-    expect(benchConfiguration(bench)).toEqual(testConfiguration([1, 2, 4]))
+    expect(testServerConfiguration(bench)).toEqual(testConfiguration([1, 2, 4]))
     expect(acknowledgeEntries(bench, 2).server.commitIndex).toBe(4)
   })
 
   it('the new leader appends C-new immediately if C-old,new is already committed', () => {
     const bench = successor(2)
     expect(bench.log).toBe('4455')
-    expect(benchConfiguration(bench)).toEqual(testConfiguration([1, 2, 4]))
+    expect(testServerConfiguration(bench)).toEqual(testConfiguration([1, 2, 4]))
     expect(acknowledgeEntries(bench, 2).server.commitIndex).toBe(4)
   })
 
@@ -171,7 +171,7 @@ describe('joint consensus across a leader change (§6)', () => {
       appendEntriesWithConfiguration(testConfiguration([1, 2, 3], [1, 4, 5]), { term: 4, log: '4' }),
     )
     bench.receive(appendEntries({ from: 3, term: 5, log: '45', prev: 1 }))
-    expect(benchConfiguration(bench)).toEqual(testConfiguration([1, 2, 3]))
+    expect(testServerConfiguration(bench)).toEqual(testConfiguration([1, 2, 3]))
   })
 
   it('reverts to C-old,new if C-new is erased', () => {
@@ -183,7 +183,7 @@ describe('joint consensus across a leader change (§6)', () => {
       appendEntriesWithConfiguration(testConfiguration([1, 4, 5]), { term: 4, log: '44', prev: 2 }),
     )
     bench.receive(appendEntries({ from: 3, term: 5, log: '445', prev: 2 }))
-    expect(benchConfiguration(bench)).toEqual(testConfiguration([1, 2, 3], [1, 4, 5]))
+    expect(testServerConfiguration(bench)).toEqual(testConfiguration([1, 2, 3], [1, 4, 5]))
   })
 })
 

@@ -4,11 +4,11 @@ import { initialConfiguration, startServer } from '../model/server.ts'
 import {
   acknowledgeEntries,
   appendEntriesWithConfiguration,
-  benchConfiguration,
   changeMembersRequest,
   configurationEntry,
   establishedLeader,
   testConfiguration,
+  testServerConfiguration,
 } from '../testing/membership-fixtures.ts'
 import {
   appendEntries,
@@ -33,7 +33,7 @@ describe('membership change requests (§6, Thesis §4.1)', () => {
     const bench = establishedLeader({ settings: { membership: way } }).receive(
       changeMembersRequest(add, remove),
     )
-    expect(benchConfiguration(bench)).toEqual(testConfiguration(after))
+    expect(testServerConfiguration(bench)).toEqual(testConfiguration(after))
     expect(bench.factsOfKind('ConfigurationAppended')).toMatchObject([
       { index: 2, was: testConfiguration([1, 2, 3]) },
     ])
@@ -92,14 +92,14 @@ describe('no change before an entry of the leader’s own term is committed (The
         .wait(0)
         .clearEffects()
         .receive(changeMembersRequest([4]))
-      expect(benchConfiguration(bench)).toEqual(testConfiguration([1, 2, 3, 4]))
+      expect(testServerConfiguration(bench)).toEqual(testConfiguration([1, 2, 3, 4]))
     },
   )
 
   it('with the rule turned off, the change goes ahead', () => {
     const settings = { changeAfterOwnEntry: false, catchUp: false }
     const bench = leader({ term: 4, log: '12', settings }).receive(changeMembersRequest([4]))
-    expect(benchConfiguration(bench)).toEqual(testConfiguration([1, 2, 3, 4]))
+    expect(testServerConfiguration(bench)).toEqual(testConfiguration([1, 2, 3, 4]))
   })
 })
 
@@ -109,7 +109,7 @@ describe('one change at a time (Thesis §4.1)', () => {
     expect(bench.factsOfKind('ChangeHeld')).toMatchObject([{ why: 'AnotherChange' }])
     expect(replies(bench)).toEqual([null])
     acknowledgeEntries(acknowledgeEntries(bench, 2), 3).receive(changeMembersRequest([5]))
-    expect(benchConfiguration(bench)).toEqual(testConfiguration([1, 2, 3, 4, 5]))
+    expect(testServerConfiguration(bench)).toEqual(testConfiguration([1, 2, 3, 4, 5]))
   })
 
   it('also waits for an earlier leader’s change', () => {
@@ -120,7 +120,7 @@ describe('one change at a time (Thesis §4.1)', () => {
     bench.receive(voteReply({ from: 2, term: 4 }), voteReply({ from: 3, term: 4 }), changeMembersRequest([5]))
     expect(bench.factsOfKind('ChangeHeld')).toMatchObject([{ why: 'AnotherChange' }])
     acknowledgeEntries(acknowledgeEntries(bench, 2), 3).receive(changeMembersRequest([5]))
-    expect(benchConfiguration(bench)).toEqual(testConfiguration([1, 2, 3, 4, 5]))
+    expect(testServerConfiguration(bench)).toEqual(testConfiguration([1, 2, 3, 4, 5]))
   })
 })
 
@@ -176,7 +176,7 @@ describe('a configuration takes effect as soon as it is in the log (§6, Thesis 
     const bench = follower({ term: 4 }).receive(
       appendEntriesWithConfiguration(testConfiguration([1, 2]), { term: 4, log: '4' }),
     )
-    expect(benchConfiguration(bench)).toEqual(testConfiguration([1, 2]))
+    expect(testServerConfiguration(bench)).toEqual(testConfiguration([1, 2]))
     expect(bench.server.peers.map(({ id }) => id)).toEqual([2])
     expect(bench.factsOfKind('ConfigurationAdopted')).toMatchObject([
       { index: 2, was: testConfiguration([1, 2, 3]) },
@@ -195,7 +195,7 @@ describe('a configuration takes effect as soon as it is in the log (§6, Thesis 
     const bench = follower({ term: 4 })
     bench.receive(appendEntriesWithConfiguration(testConfiguration([1, 2]), { term: 4, log: '44', prev: 1 }))
     bench.receive(appendEntriesWithConfiguration(testConfiguration([1, 2]), { term: 3, log: '3' }))
-    expect(benchConfiguration(bench)).toEqual(testConfiguration([1, 2, 3]))
+    expect(testServerConfiguration(bench)).toEqual(testConfiguration([1, 2, 3]))
   })
 })
 
@@ -213,7 +213,7 @@ describe('erasing a configuration entry restores the previous configuration (§6
     )
     bench.receive(appendEntries({ term: 4, log: '4444', prev: 3 })).clearEffects()
     bench.receive({ ...appendEntries({ from: 3, term: 5, log: `${'4'.repeat(from - 1)}5`, prev: from - 1 }) })
-    expect(benchConfiguration(bench)).toEqual(testConfiguration(last))
+    expect(testServerConfiguration(bench)).toEqual(testConfiguration(last))
     expect(bench.server.peers.map(({ id }) => id)).toEqual(last.filter((id) => id !== 1))
     expect(bench.factsOfKind('ConfigurationRolledBack')).toHaveLength(last.length === 5 ? 0 : 1)
   })
@@ -224,7 +224,7 @@ describe('erasing a configuration entry restores the previous configuration (§6
     )
     const request = appendEntries({ from: 3, term: 5, log: '4', prev: 1 })
     bench.receive({ ...request, entries: [configurationEntry(2, 5, testConfiguration([1, 2, 3, 5]))] })
-    expect(benchConfiguration(bench)).toEqual(testConfiguration([1, 2, 3, 5]))
+    expect(testServerConfiguration(bench)).toEqual(testConfiguration([1, 2, 3, 5]))
   })
 })
 
@@ -353,7 +353,7 @@ describe('membership changes during a leadership transfer (Thesis §3.10)', () =
       .step({ kind: 'Transfer', to: serverId(2) })
     bench.clearEffects().receive(changeMembersRequest([4]))
     expect(bench.factsOfKind('CommandHeldOff')).toHaveLength(1)
-    expect(benchConfiguration(bench)).toEqual(testConfiguration([1, 2, 3]))
+    expect(testServerConfiguration(bench)).toEqual(testConfiguration([1, 2, 3]))
   })
 
   it('refuses to transfer to a server that is being removed', () => {
@@ -368,7 +368,7 @@ describe('membership changes during a leadership transfer (Thesis §3.10)', () =
     const bench = establishedLeader({ settings }).receive(changeMembersRequest([], [3]))
     bench.step({ kind: 'Transfer', to: serverId(3) })
     acknowledgeEntries(bench, 2)
-    expect(benchConfiguration(bench)).toEqual(testConfiguration([1, 2]))
+    expect(testServerConfiguration(bench)).toEqual(testConfiguration([1, 2]))
     expect(bench.clearEffects().wait(300_000).factsOfKind('TransferAbandoned')).toHaveLength(1)
     expect(bench.sent('TimeoutNow')).toEqual([])
     expect(acknowledgeEntries(bench, 2).server).toMatchObject({

@@ -1,10 +1,15 @@
 import { type LogIndex, logIndex, NEVER } from '../../base/ids.ts'
-import { appendOwnEntry } from '../election/leadership.ts'
+import { appendLeaderEntry } from '../election/leadership.ts'
 import { becomeFollower, setElectionTimer } from '../election/terms.ts'
 import type { RequestId } from '../model/commands.ts'
 import { type Configuration, createConfiguration, isVoter } from '../model/configuration.ts'
 import type { RaftContext } from '../model/effects.ts'
-import { currentConfiguration, queueSend, type Server, syncPeersWithConfiguration } from '../model/server.ts'
+import {
+  currentConfiguration,
+  queueAppendEntries,
+  type Server,
+  syncPeersWithConfiguration,
+} from '../model/server.ts'
 
 /** Appends a configuration entry on the leader. It takes effect immediately, before it is committed (§6). */
 export function appendConfiguration(
@@ -14,7 +19,7 @@ export function appendConfiguration(
   context: RaftContext,
 ): void {
   const was = currentConfiguration(server)
-  const { index } = appendOwnEntry(
+  const { index } = appendLeaderEntry(
     server,
     { kind: 'Configuration', configuration: members },
     request,
@@ -23,7 +28,7 @@ export function appendConfiguration(
   activateConfiguration(server, index, members, context)
   const details = { server: server.id, rule: '§6', index, was, configuration: members } as const
   context.out.fact({ kind: 'ConfigurationAppended', ...details })
-  queueSend(server.peers, 'NewCommand')
+  queueAppendEntries(server.peers, 'NewCommand')
 }
 
 /** Switches a follower to the configuration that it has just stored at `index`, committed or not (§6). */

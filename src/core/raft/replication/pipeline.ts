@@ -1,6 +1,6 @@
 import { type LogIndex, logIndex, type Micros } from '../../base/ids.ts'
 import type { RaftContext } from '../model/effects.ts'
-import type { PerformanceFact } from '../model/replication-facts.ts'
+import type { ReplicationOptimizationFact } from '../model/replication-facts.ts'
 import { NO_IN_FLIGHT_RPCS, type Peer, type Server } from '../model/server.ts'
 
 /*
@@ -13,7 +13,7 @@ import { NO_IN_FLIGHT_RPCS, type Peer, type Server } from '../model/server.ts'
 /** Maximum number of unanswered RPCs tracked per follower. */
 const MAX_TRACKED_RPCS = 64
 
-type ModeChangeReason = (PerformanceFact & { kind: 'ModeChanged' })['why']
+type ModeChangeReason = (ReplicationOptimizationFact & { kind: 'ModeChanged' })['why']
 
 /** Whether the leader may send this follower more entries now. */
 export function hasPipelineCapacity(peer: Peer, { settings: { pipeline } }: RaftContext): boolean {

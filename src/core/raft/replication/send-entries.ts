@@ -1,7 +1,7 @@
 import { type LogIndex, logIndex, type Micros, type ServerId } from '../../base/ids.ts'
 import type { RaftContext } from '../model/effects.ts'
 import { entriesBetween, type LogEntry, termAt } from '../model/log.ts'
-import type { Peer, SendReason, Server } from '../model/server.ts'
+import type { AppendEntriesReason, Peer, Server } from '../model/server.ts'
 import { sendSnapshot } from './install-snapshot.ts'
 import { hasPipelineCapacity, trackSentRpc } from './pipeline.ts'
 
@@ -48,7 +48,7 @@ const isTooFarBehind = ({ log }: Server, { mode, nextIndex }: Peer): boolean =>
 function sendEntries(
   server: Server,
   peer: Peer,
-  reason: Exclude<SendReason, 'Heartbeat'>,
+  reason: Exclude<AppendEntriesReason, 'Heartbeat'>,
   context: RaftContext,
 ): void {
   if (peer.mode === 'snapshot' || peer.nextIndex > server.log.length) return

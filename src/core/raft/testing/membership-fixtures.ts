@@ -65,7 +65,8 @@ export function acknowledgeEntries(
 }
 
 /** Returns the current configuration of the server under test. */
-export const benchConfiguration = ({ server }: ServerTestBench): Configuration => currentConfiguration(server)
+export const testServerConfiguration = ({ server }: ServerTestBench): Configuration =>
+  currentConfiguration(server)
 
 /** Creates a leader of term 4 whose no-op is committed, so that it accepts membership changes. */
 export function establishedLeader(start: TestServerOptions = {}): ServerTestBench {

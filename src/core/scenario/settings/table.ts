@@ -463,7 +463,7 @@ export const SETTING_DEFINITIONS: readonly SettingDefinition[] = [
 ]
 
 /** The network settings that can be overridden for a single server-to-server link. */
-export const LINK_SETTING_KEYS: readonly (keyof LinkSettings)[] = [
+export const NETWORK_LINK_SETTING_KEYS: readonly (keyof LinkSettings)[] = [
   'latencyMin',
   'latencyMax',
   'loss',

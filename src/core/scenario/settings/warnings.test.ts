@@ -1,7 +1,7 @@
 import { describe, expect, it, test } from 'vitest'
 import { BREAKABLE_RULES } from '../../raft/model/settings.ts'
 import { DEFAULT_SETTINGS, type Settings } from '../../simulation/settings.ts'
-import { getSettingDefinition, LINK_SETTING_KEYS, SETTING_DEFINITIONS } from './table.ts'
+import { getSettingDefinition, NETWORK_LINK_SETTING_KEYS, SETTING_DEFINITIONS } from './table.ts'
 import { findSettingsWarnings } from './warnings.ts'
 
 const warningsFor = (changed: object, clocks?: readonly number[]) =>
@@ -169,9 +169,9 @@ describe('setting definitions', () => {
   )
 
   it('allow per-link overrides for exactly the network settings', () => {
-    for (const key of LINK_SETTING_KEYS) expect(getSettingDefinition(key).group).toBe('Network')
+    for (const key of NETWORK_LINK_SETTING_KEYS) expect(getSettingDefinition(key).group).toBe('Network')
     expect(SETTING_DEFINITIONS.filter(({ group }) => group === 'Network').map(({ key }) => key)).toEqual(
-      LINK_SETTING_KEYS,
+      NETWORK_LINK_SETTING_KEYS,
     )
   })
 })

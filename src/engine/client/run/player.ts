@@ -3,7 +3,7 @@ import type { Micros } from '../../../core/base/ids.ts'
 import type { Frame, LogWindow, Position } from '../../protocol/protocol.ts'
 import type { SimulationClient } from '../workers/simulation-client.ts'
 import { isPageHidden, onAnimationFrame, requestRedraw } from './frame-loop.ts'
-import type { RecordCache } from './record-cache.ts'
+import type { RunRecordsCache } from './record-cache.ts'
 import { reportErrorOnce } from './report-error.ts'
 import type { RunState } from './state.ts'
 
@@ -44,7 +44,7 @@ export class Player {
   /** Identifies the last position requested for the external clock, to avoid repeating the request. */
   private lastSyncKey = ''
   private readonly state: StoreApi<RunState>
-  private readonly records: RecordCache
+  private readonly records: RunRecordsCache
   private client: SimulationClient | null = null
   private epoch = 0
   private busy = false
@@ -60,7 +60,7 @@ export class Player {
   private readonly listeners = new Set<TickListener>()
   private settleCallbacks: (() => void)[] = []
 
-  constructor(state: StoreApi<RunState>, records: RecordCache) {
+  constructor(state: StoreApi<RunState>, records: RunRecordsCache) {
     this.state = state
     this.records = records
     state.subscribe(({ playing }, before) => {

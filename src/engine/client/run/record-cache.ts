@@ -1,19 +1,19 @@
-import { countWhile } from '../../../core/base/count-while.ts'
+import { countLeadingMatches } from '../../../core/base/count-while.ts'
 import { RunRecords } from '../../../core/simulation/records.ts'
-import type { RecordDelta } from '../../protocol/protocol.ts'
+import type { RunRecordsDelta } from '../../protocol/protocol.ts'
 
 /**
  * The main thread's copy of the messages, facts and server status changes that the worker has recorded. It is
  * mutated in place, so check `version` to detect changes.
  */
-export class RecordCache extends RunRecords {
+export class RunRecordsCache extends RunRecords {
   /** How far the run has been simulated, in µs. */
   knownTo = 0
   /** Incremented on every update. */
   version = 0
   /** Incremented when existing records are changed or removed, which invalidates anything cached from them. */
   rewrites = 0
-  /** The sequence number of the last `RecordDelta` received from the worker. */
+  /** The sequence number of the last `RunRecordsDelta` received from the worker. */
   private deltaNumber = 0
   /** The index of the first event whose records may not have arrived from the worker yet. */
   private upTo = 0
@@ -22,7 +22,7 @@ export class RecordCache extends RunRecords {
     return this.deltaNumber
   }
 
-  applyDelta(delta: RecordDelta): void {
+  applyDelta(delta: RunRecordsDelta): void {
     const { from, changed } = delta
     if (from < this.upTo || changed.length > 0) this.rewrites++
     this.truncateFrom(from)
@@ -47,6 +47,6 @@ export class RecordCache extends RunRecords {
 
   /** Counts the cached facts from the first `events` events. */
   factsUpTo(events: number): number {
-    return countWhile(this.facts, (fact) => fact.event < events)
+    return countLeadingMatches(this.facts, (fact) => fact.event < events)
   }
 }

@@ -4,7 +4,7 @@ import {
   type Frame,
   type LogWindow,
   type Position,
-  RECORDED_EPOCH,
+  RECORDED_TRACE_EPOCH,
   type WorkerRequest,
   type WorkerResponseMap,
 } from '../../protocol/protocol.ts'
@@ -15,8 +15,8 @@ import {
 } from '../workers/simulation-client.ts'
 import { createEditHistory, type EditHistory } from './edit-history.ts'
 import { Player } from './player.ts'
-import { RecordCache } from './record-cache.ts'
-import { createSafeStore } from './safe-store.ts'
+import { RunRecordsCache } from './record-cache.ts'
+import { createErrorIsolatingStore } from './safe-store.ts'
 import { createInitialRunState, type RunState } from './state.ts'
 
 /**
@@ -25,7 +25,7 @@ import { createInitialRunState, type RunState } from './state.ts'
  */
 export class Run {
   readonly state: StoreApi<RunState>
-  readonly records = new RecordCache()
+  readonly records = new RunRecordsCache()
   readonly player: Player
   /**
    * Whether adding an intervention keeps the later ones in the script instead of discarding them. Used when
@@ -43,7 +43,7 @@ export class Run {
 
   constructor(scenario: Scenario = DEFAULT_SCENARIO, isRecorded = false) {
     this.isRecorded = isRecorded
-    this.state = createSafeStore(createInitialRunState(scenario))
+    this.state = createErrorIsolatingStore(createInitialRunState(scenario))
     this.player = new Player(this.state, this.records)
   }
 
@@ -99,7 +99,7 @@ export class Run {
   load(scenario: Scenario, position: Position): Promise<void> {
     const { client } = this
     if (client !== null && this.isRecorded) {
-      this.epoch = RECORDED_EPOCH
+      this.epoch = RECORDED_TRACE_EPOCH
       this.player.connect(client, this.epoch)
     } else if (client !== null) {
       this.epoch++

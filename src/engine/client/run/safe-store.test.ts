@@ -1,11 +1,11 @@
 import { expect, test, vi } from 'vitest'
 import { reportErrorOnce } from './report-error.ts'
-import { createSafeStore } from './safe-store.ts'
+import { createErrorIsolatingStore } from './safe-store.ts'
 
 vi.mock(import('./report-error.ts'), () => ({ reportErrorOnce: vi.fn() }))
 
 test('a throwing listener blocks neither other listeners nor the update', () => {
-  const state = createSafeStore({ count: 0 })
+  const state = createErrorIsolatingStore({ count: 0 })
   const seen: number[] = []
   const fault = new Error('injected error')
   state.subscribe(() => {

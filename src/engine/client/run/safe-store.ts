@@ -5,7 +5,7 @@ import { reportErrorOnce } from './report-error.ts'
  * Creates a zustand store that isolates its listeners: an exception in one is reported, but affects neither
  * the other listeners nor the caller of `setState`.
  */
-export function createSafeStore<T>(initial: T): StoreApi<T> {
+export function createErrorIsolatingStore<T>(initial: T): StoreApi<T> {
   const store = createStore<T>()(() => initial)
   return {
     ...store,

@@ -4,9 +4,9 @@ import { decodeScenarioLink } from '../../../core/scenario/link.ts'
 import { validateScenario } from '../../../core/scenario/validate.ts'
 import { DEFAULT_SETTINGS, type Settings } from '../../../core/simulation/settings.ts'
 import { CounterexampleSearcher } from './counterexample-searcher.ts'
-import type { SearchWorkerReport, SearchWorkerRequest } from './search-messages.ts'
+import type { ViolationSearchReport, ViolationSearchRequest } from './search-messages.ts'
 
-type Task = Extract<SearchWorkerRequest, { kind: 'search' }>
+type Task = Extract<ViolationSearchRequest, { kind: 'search' }>
 
 const task = (settings: Partial<Settings>, rest: Partial<Task> = {}): Task => ({
   kind: 'search',
@@ -19,7 +19,7 @@ const task = (settings: Partial<Settings>, rest: Partial<Task> = {}): Task => ({
   ...rest,
 })
 
-let reports: SearchWorkerReport[]
+let reports: ViolationSearchReport[]
 beforeEach(() => {
   reports = []
 })
@@ -39,9 +39,9 @@ function runSlices(worker: CounterexampleSearcher, slices: number): boolean {
   for (let i = 0; i < slices && hasMore; i++) hasMore = worker.runSlice()
   return hasMore
 }
-const last = <Kind extends SearchWorkerReport['kind']>(kind: Kind) =>
+const last = <Kind extends ViolationSearchReport['kind']>(kind: Kind) =>
   reports.findLast((report) => report.kind === kind) as
-    | Extract<SearchWorkerReport, { kind: Kind }>
+    | Extract<ViolationSearchReport, { kind: Kind }>
     | undefined
 
 /** Returns the index of the first violating scenario found by each of `stride` workers. */

@@ -1,14 +1,18 @@
-import { expectedViolationKinds, listActiveBugs, type SearchableBug } from '../../../analysis/search/bugs.ts'
-import type { Counterexample, SearchFindingKind } from '../../../analysis/search/counterexample.ts'
+import {
+  expectedViolationKinds,
+  type InjectableRaftBug,
+  listActiveBugs,
+} from '../../../analysis/search/bugs.ts'
+import type { Counterexample, FoundViolationKind } from '../../../analysis/search/counterexample.ts'
 import { CounterexampleSearch } from '../../../analysis/search/search.ts'
 import { shrinkIncrementally } from '../../../analysis/search/shrink.ts'
 import {
   buildCounterexampleScenario,
   encodeCounterexampleLink,
 } from '../../../content/counterexample/counterexample-scenario.ts'
-import type { SearchWorkerReport, SearchWorkerRequest } from './search-messages.ts'
+import type { ViolationSearchReport, ViolationSearchRequest } from './search-messages.ts'
 
-type Task = Extract<SearchWorkerRequest, { kind: 'search' }>
+type Task = Extract<ViolationSearchRequest, { kind: 'search' }>
 
 /** Wall-clock time to work before yielding to incoming messages. */
 const SLICE_MS = 120
@@ -19,23 +23,23 @@ const SCENARIOS_PER_CLOCK_CHECK = 10
  * slices, so that it can receive messages in between.
  */
 export class CounterexampleSearcher {
-  private readonly post: (report: SearchWorkerReport) => void
+  private readonly post: (report: ViolationSearchReport) => void
   private readonly clock: () => number
   private task: Task | null = null
   private search: CounterexampleSearch | null = null
-  private activeBugs: readonly SearchableBug[] = []
+  private activeBugs: readonly InjectableRaftBug[] = []
   /** Exclusive upper bound on the scenario indexes to search. */
   private end = Number.POSITIVE_INFINITY
   private shrinking: Generator<Counterexample, Counterexample> | null = null
   private isSearchDone = false
   private shouldStopShrinking = false
 
-  constructor(post: (report: SearchWorkerReport) => void, clock: () => number = () => performance.now()) {
+  constructor(post: (report: ViolationSearchReport) => void, clock: () => number = () => performance.now()) {
     this.post = post
     this.clock = clock
   }
 
-  handleRequest(job: SearchWorkerRequest): void {
+  handleRequest(job: ViolationSearchRequest): void {
     if (job.kind === 'search') this.startSearch(job)
     else if (job.kind === 'upTo') this.end = job.scenario
     else if (job.kind === 'stopShrinking') this.shouldStopShrinking = true
@@ -61,7 +65,7 @@ export class CounterexampleSearcher {
     this.post({ kind: 'started', targets: wanted })
   }
 
-  private resolveTargets({ wanted }: Task): readonly SearchFindingKind[] | null {
+  private resolveTargets({ wanted }: Task): readonly FoundViolationKind[] | null {
     if (wanted === 'any') return null
     return wanted === 'best' ? expectedViolationKinds(this.activeBugs) : [wanted]
   }

@@ -1,16 +1,16 @@
-import type { SearchFindingKind } from '../../../analysis/search/counterexample.ts'
+import type { FoundViolationKind } from '../../../analysis/search/counterexample.ts'
 import type { CounterexampleScenario } from '../../../content/counterexample/counterexample-scenario.ts'
 import type { Settings } from '../../../core/simulation/settings.ts'
 
 /** A message from the page to a counterexample search worker. */
-export type SearchWorkerRequest =
+export type ViolationSearchRequest =
   | {
       readonly kind: 'search'
       readonly settings: Settings
       /** Each server's clock rate, where 1000 is normal speed. */
       readonly clocks: readonly number[]
       /** The kind of violation to find. `best` means those that the enabled Raft bugs are known to cause. */
-      readonly wanted: SearchFindingKind | 'best' | 'any'
+      readonly wanted: FoundViolationKind | 'best' | 'any'
       readonly seed: number
       /** This worker tries the scenarios with index `first`, `first + stride`, and so on. */
       readonly first: number
@@ -24,9 +24,9 @@ export type SearchWorkerRequest =
   | { readonly kind: 'stopShrinking' }
 
 /** A message from a counterexample search worker to the page. Counts are cumulative. */
-export type SearchWorkerReport =
+export type ViolationSearchReport =
   /** The search has started. `targets` lists the targeted kinds of violation, or is `null` for all of them. */
-  | { readonly kind: 'started'; readonly targets: readonly SearchFindingKind[] | null }
+  | { readonly kind: 'started'; readonly targets: readonly FoundViolationKind[] | null }
   | { readonly kind: 'progress'; readonly scenarios: number; readonly events: number }
   | { readonly kind: 'found'; readonly scenario: number; readonly size: number }
   /** The worker found no violation below the scenario index given in the `upTo` request. */

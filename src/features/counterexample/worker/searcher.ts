@@ -1,9 +1,9 @@
 // Entry point of a counterexample search worker. Each search starts its own pool of them.
 
 import { CounterexampleSearcher } from './counterexample-searcher.ts'
-import type { SearchWorkerReport, SearchWorkerRequest } from './search-messages.ts'
+import type { ViolationSearchReport, ViolationSearchRequest } from './search-messages.ts'
 
-const searcher = new CounterexampleSearcher((report: SearchWorkerReport) => self.postMessage(report))
+const searcher = new CounterexampleSearcher((report: ViolationSearchReport) => self.postMessage(report))
 
 // A MessageChannel yields to the page's messages between slices without the minimum delay of a timer.
 const scheduler = new MessageChannel()
@@ -13,7 +13,7 @@ scheduler.port1.onmessage = () => {
   if (isWorking) scheduler.port2.postMessage(null)
 }
 
-self.onmessage = ({ data }: MessageEvent<SearchWorkerRequest>) => {
+self.onmessage = ({ data }: MessageEvent<ViolationSearchRequest>) => {
   searcher.handleRequest(data)
   if (isWorking) return
   isWorking = true

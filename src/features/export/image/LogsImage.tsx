@@ -2,7 +2,7 @@ import type { CSSProperties } from 'react'
 import { listLeaders } from '../../../analysis/queries/cluster.ts'
 import { formatEntryPayload } from '../../../core/raft/model/format-command.ts'
 import type { LogEntry } from '../../../core/raft/model/log.ts'
-import type { Frame, PeerFrame, ServerFrame } from '../../../engine/protocol/protocol.ts'
+import type { Frame, PeerFrameState, ServerFrame } from '../../../engine/protocol/protocol.ts'
 import { formatCompactConfiguration } from '../../../ui/cluster/selectors/members.ts'
 import { CROWN_SVG_PATH } from '../../../ui/cluster/stage/diagram/ServerGlyph.tsx'
 import { formatServerName, termColor } from '../../../ui/components/format.ts'
@@ -198,7 +198,7 @@ function IndexMarkers({
   view,
 }: {
   server: ServerFrame
-  peer: PeerFrame | null
+  peer: PeerFrameState | null
   view: VisibleRange
 }) {
   const { first, columns, columnWidth } = view

@@ -25,9 +25,9 @@ import { getTimelineImageHeight, TimelineImageRenderer, timelineViewportEndingAt
 import './image-renderer.css'
 
 /** The views that an exported image can include, in layout order. */
-export const IMAGE_SECTIONS = ['stage', 'logs', 'timeline'] as const
+export const EXPORT_IMAGE_SECTIONS = ['stage', 'logs', 'timeline'] as const
 /** A view that an exported image or video can include. */
-export type ImageSection = (typeof IMAGE_SECTIONS)[number]
+export type ExportImageSection = (typeof EXPORT_IMAGE_SECTIONS)[number]
 /** Color themes for export. `black` is for print and uses shapes and labels in place of colors. */
 export const IMAGE_THEMES = ['light', 'dark', 'black'] as const
 /** The color theme of an exported image or video. */
@@ -41,7 +41,7 @@ export interface SvgImage {
 }
 
 /** The simulation state and time that an exported image shows. */
-export interface ImageSourceState {
+export interface FrameToExport {
   readonly frame: Frame
   /** Simulated time in µs. */
   readonly now: number
@@ -58,7 +58,7 @@ const SIDE_BY_SIDE_PX = { width: 640, height: 460, logs: 670 }
 const INSETS = { top: 14, bottom: 14 }
 
 interface SectionBox {
-  readonly section: ImageSection
+  readonly section: ExportImageSection
   readonly x: number
   readonly y: number
   readonly width: number
@@ -100,7 +100,7 @@ export class ImageRenderer {
 
   render(
     { boxes, logs, width, height }: ImageLayout,
-    source: ImageSourceState,
+    source: FrameToExport,
     title: string,
     view?: TimelineViewport,
   ): SvgImage {
@@ -121,7 +121,7 @@ export class ImageRenderer {
 
   private renderSection(
     { section, width, height }: SectionBox,
-    source: ImageSourceState,
+    source: FrameToExport,
     logs: LogsImageLayout,
     view?: TimelineViewport,
   ): string {
@@ -139,7 +139,7 @@ export class ImageRenderer {
     }
   }
 
-  private renderStage({ frame, now, slowdown }: ImageSourceState, width: number, height: number): string {
+  private renderStage({ frame, now, slowdown }: FrameToExport, width: number, height: number): string {
     const layout = computeStageLayout(frame.servers.length, width, height, INSETS)
     const clients = serializeClientStatuses(this.run, frame.clients)
     const isBlack = this.theme === 'black'
@@ -174,8 +174,8 @@ export class ImageRenderer {
  * Lays out the selected sections of an exported image: the stage and logs side by side, with the timeline
  * below.
  */
-export function layOutImage(sections: readonly ImageSection[], frame: Frame): ImageLayout {
-  const has = (section: ImageSection) => sections.includes(section)
+export function layOutExportImage(sections: readonly ExportImageSection[], frame: Frame): ImageLayout {
+  const has = (section: ExportImageSection) => sections.includes(section)
   const isSideBySide = has('stage') && has('logs')
   const logs = layOutLogsImage(frame, isSideBySide ? SIDE_BY_SIDE_PX.logs : FULL_WIDTH_PX)
   const stage = isSideBySide ? SIDE_BY_SIDE_PX : { width: FULL_WIDTH_PX, height: STAGE_HEIGHT_PX }

@@ -4,14 +4,14 @@ import { timelineCamera } from '../../../ui/cluster/timeline/camera.ts'
 import { drawInterventionMarks, drawTimeAxis } from '../../../ui/cluster/timeline/canvas/draw-annotations.ts'
 import {
   drawLaneGuides,
-  drawLaneIcons,
   drawServerLanes,
   drawTermBand,
+  drawTimelineEventIcons,
 } from '../../../ui/cluster/timeline/canvas/draw-lanes.ts'
 import { drawMessageLines } from '../../../ui/cluster/timeline/canvas/draw-messages.ts'
 import { readTimelinePalette } from '../../../ui/cluster/timeline/canvas/palette.ts'
 import { layOutInterventionMarks } from '../../../ui/cluster/timeline/intervention-marks.ts'
-import { LaneIconIndex, ServerStatusIndex } from '../../../ui/cluster/timeline/model/lane-indexes.ts'
+import { ServerStatusIndex, TimelineEventIconIndex } from '../../../ui/cluster/timeline/model/lane-indexes.ts'
 import type { TimelineViewport } from '../../../ui/cluster/timeline/model/layout.ts'
 import { computeTimelineLayout, serverLaneY } from '../../../ui/cluster/timeline/model/layout.ts'
 import { MessageIntervalIndex } from '../../../ui/cluster/timeline/model/message-index.ts'
@@ -57,7 +57,7 @@ export class TimelineImageRenderer {
   private readonly run: Run
   private readonly messages = new MessageIntervalIndex()
   private readonly conditions = new ServerStatusIndex()
-  private readonly icons = new LaneIconIndex()
+  private readonly icons = new TimelineEventIconIndex()
 
   constructor(run: Run) {
     this.run = run
@@ -105,7 +105,7 @@ export class TimelineImageRenderer {
       )
       drawServerLanes(context, part, layout, palette, view)
       drawTermBand(context, part, layout, palette, view)
-      drawLaneIcons(context, part.icons, layout, palette, view)
+      drawTimelineEventIcons(context, part.icons, layout, palette, view)
     }
     const drawLabels = (context: Context2D) => {
       context.font = `650 12px ${palette['font-ui']}`

@@ -1,5 +1,5 @@
-import { type LikelihoodWorkerRequest, LikelihoodWorkerSession } from './session.ts'
+import { type MonteCarloWorkerRequest, MonteCarloWorkerSession } from './session.ts'
 
-const session = new LikelihoodWorkerSession()
+const session = new MonteCarloWorkerSession()
 
-self.onmessage = ({ data }: MessageEvent<LikelihoodWorkerRequest>) => self.postMessage(session.handle(data))
+self.onmessage = ({ data }: MessageEvent<MonteCarloWorkerRequest>) => self.postMessage(session.handle(data))

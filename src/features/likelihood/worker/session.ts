@@ -11,7 +11,7 @@ import type { Micros } from '../../../core/base/ids.ts'
 import type { SimulationConfig } from '../../../core/simulation/script.ts'
 
 /** A request to a Monte Carlo worker: `load` loads a scenario, and `sample` runs a batch of trials. */
-export type LikelihoodWorkerRequest =
+export type MonteCarloWorkerRequest =
   /** Loads a scenario and chooses the positions, up to time `until`, from which trials will start. */
   | {
       readonly kind: 'load'
@@ -22,15 +22,15 @@ export type LikelihoodWorkerRequest =
   | { readonly kind: 'sample'; readonly batch: SampleBatch }
 
 /** A Monte Carlo worker's response: the positions to sample (`plan`) or a batch's results (`result`). */
-export type LikelihoodWorkerResponse =
+export type MonteCarloWorkerResponse =
   | { readonly kind: 'plan'; readonly plan: SamplingPlan }
   | { readonly kind: 'result'; readonly result: SampleBatchResult }
 
 /** Handles the requests of one Monte Carlo worker. Throws if `sample` arrives before `load`. */
-export class LikelihoodWorkerSession {
+export class MonteCarloWorkerSession {
   private sampler: OutcomeSampler | null = null
 
-  handle(job: LikelihoodWorkerRequest): LikelihoodWorkerResponse {
+  handle(job: MonteCarloWorkerRequest): MonteCarloWorkerResponse {
     switch (job.kind) {
       case 'load': {
         const { setup, outcome, until } = job

@@ -3,15 +3,15 @@ import {
   getLogEnd,
   isLogEndUpToDate,
   type LogBoardState,
-  predictBoardElections,
+  predictElectionsFromLogs,
 } from '../../../analysis/log-board/board.ts'
-import { findBoardHistory } from '../../../analysis/log-board/history.ts'
-import { randomWalk } from '../../../analysis/log-board/testing/random-walk.ts'
+import { findHistoryProducingLogs } from '../../../analysis/log-board/history.ts'
+import { runRandomRaftModel } from '../../../analysis/log-board/testing/random-walk.ts'
 import {
-  findUnreachableReason,
-  type UnreachableBoardReason,
+  findUnreachableLogsReason,
+  type UnreachableLogsReason,
 } from '../../../analysis/log-board/unreachable.ts'
-import { encodeBoardForUrl } from '../../../content/log-board/board-text.ts'
+import { encodeClusterLogsForUrl } from '../../../content/log-board/board-text.ts'
 import { term } from '../../../core/base/ids.ts'
 import { RandomPurpose, randomIntBetween } from '../../../core/base/random.ts'
 
@@ -35,7 +35,7 @@ export function generateLogPuzzles(): string[] {
   for (let seed = 1; seed <= SEED_COUNT; seed++) {
     const board = boardFor(seed)
     const difficulty = ratePuzzleDifficulty(board)
-    if (difficulty !== null) found.set(encodeBoardForUrl(board), difficulty)
+    if (difficulty !== null) found.set(encodeClusterLogsForUrl(board), difficulty)
   }
   const puzzles: string[] = []
   for (let i = 0, minPoints = 0; i < PUZZLE_COUNT; i++) {
@@ -55,7 +55,7 @@ export function generateLogPuzzles(): string[] {
 function boardFor(seed: number): LogBoardState {
   const pick = (drawIndex: number, max: number) =>
     randomIntBetween(seed, RandomPurpose.Search, 2, drawIndex, 0, max)
-  const { board } = randomWalk(seed, pick(0, 2) === 0 ? 3 : 5, 3 + pick(1, 4), 3 + pick(2, 2))
+  const { board } = runRandomRaftModel(seed, pick(0, 2) === 0 ? 3 : 5, 3 + pick(1, 4), 3 + pick(2, 2))
   const latest = Math.max(0, ...board.flatMap(({ log }) => log))
   const down = pick(3, 2) === 0 ? pick(4, board.length - 1) : -1
   const isMutated = pick(5, 1) === 0
@@ -75,7 +75,7 @@ function boardFor(seed: number): LogBoardState {
   })
 }
 
-const POINTS_BY_REASON: Readonly<Record<UnreachableBoardReason['kind'], number>> = {
+const POINTS_BY_REASON: Readonly<Record<UnreachableLogsReason['kind'], number>> = {
   TermsFall: 0,
   TermAhead: 0,
   EntriesBefore: 7,
@@ -93,11 +93,11 @@ export function ratePuzzleDifficulty(board: LogBoardState): Difficulty | null {
     board.length +
     Math.max(...board.map(({ log }) => log.length)) +
     new Set(board.flatMap(({ log }) => log)).size
-  if (findBoardHistory(board) === null) {
-    const reason = findUnreachableReason(board)
+  if (findHistoryProducingLogs(board) === null) {
+    const reason = findUnreachableLogsReason(board)
     return reason === null ? null : { isReachable: false, points: size + POINTS_BY_REASON[reason.kind] }
   }
-  const candidates = predictBoardElections(board)
+  const candidates = predictElectionsFromLogs(board)
   const winners = candidates.filter(({ wins }) => wins).length
   if (winners === 0 || winners === candidates.filter(({ up }) => up).length) return null
   // Two classic traps earn extra points: a short log that beats a longer one, and an unsafe entry on a

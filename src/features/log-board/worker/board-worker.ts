@@ -4,11 +4,11 @@ import { findEntryLossPlan } from '../../../analysis/log-board/entry-loss.ts'
 import { buildEntryLossScenario } from '../../../content/log-board/scenarios.ts'
 import { unreachable } from '../../../core/base/assert.ts'
 import { serverId } from '../../../core/base/ids.ts'
-import type { BoardWorkerRequest, BoardWorkerResponse } from './protocol.ts'
+import type { LogAnalysisRequest, LogAnalysisResponse } from './protocol.ts'
 
-self.onmessage = ({ data }: MessageEvent<BoardWorkerRequest>) => self.postMessage(handleRequest(data))
+self.onmessage = ({ data }: MessageEvent<LogAnalysisRequest>) => self.postMessage(handleRequest(data))
 
-function handleRequest(request: BoardWorkerRequest): BoardWorkerResponse {
+function handleRequest(request: LogAnalysisRequest): LogAnalysisResponse {
   const { board } = request
   switch (request.kind) {
     case 'analysis':

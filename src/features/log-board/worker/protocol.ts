@@ -4,7 +4,7 @@ import type { EntryLossPlan } from '../../../analysis/log-board/entry-loss.ts'
 import type { Scenario } from '../../../core/scenario/scenario.ts'
 
 /** A request to the log analysis worker: analyze a set of logs, or build a scenario that loses an entry. */
-export type BoardWorkerRequest =
+export type LogAnalysisRequest =
   | { readonly kind: 'analysis'; readonly board: LogBoardState }
   /** Requests a continuation of the scenario `start` in which the log entry at `cell` is lost. */
   | {
@@ -16,18 +16,18 @@ export type BoardWorkerRequest =
     }
 
 /** The log analysis worker's response: an analysis, or a scenario in which the requested entry is lost. */
-export type BoardWorkerResponse =
-  | ({ readonly kind: 'analysis' } & BoardAnalysisResult)
+export type LogAnalysisResponse =
+  | ({ readonly kind: 'analysis' } & LogAnalysisResult)
   | { readonly kind: 'lossScenario'; readonly run: Scenario }
 
 /** The analysis of a set of server logs, including how each entry could be lost. */
-interface BoardAnalysisResult {
+interface LogAnalysisResult {
   readonly result: LogBoardAnalysis
   /** How each entry can be lost, indexed by `[server - 1][index - 1]`, or `null` if it currently cannot be. */
   readonly losses: readonly (readonly (EntryLossPlan | null)[])[]
 }
 
 /** The server logs that the user entered, together with their analysis. */
-export interface AnalyzedBoard extends BoardAnalysisResult {
+export interface AnalyzedLogs extends LogAnalysisResult {
   readonly board: LogBoardState
 }

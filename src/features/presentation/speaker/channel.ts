@@ -1,7 +1,7 @@
 import type { Scenario } from '../../../core/scenario/scenario.ts'
 import type { EditOperation } from '../../../engine/client/run/edit-history.ts'
 import type { Position } from '../../../engine/protocol/protocol.ts'
-import type { CommandId } from '../../../services/commands/command.ts'
+import type { UiCommandId } from '../../../services/commands/command.ts'
 
 /**
  * The presentation's current state, sent from the audience (projector) window to the speaker-notes window.
@@ -33,7 +33,7 @@ type Ping = 'ping'
 /** A message from the speaker window to the audience window. */
 export type PresenterCommand =
   | { readonly kind: 'hello' }
-  | { readonly kind: 'command'; readonly id: CommandId }
+  | { readonly kind: 'command'; readonly id: UiCommandId }
   | { readonly kind: 'goToStep'; readonly stepNumber: number }
   /** A scenario edit made in the speaker window, to be repeated in the audience window. */
   | { readonly kind: 'edit'; readonly step: EditOperation }
@@ -44,27 +44,27 @@ type Envelope =
   | { readonly to: 'speaker'; readonly message: PresentationStatus | Ping }
 
 /** One end of the channel between the audience window and the speaker window. */
-export interface SpeakerChannel<Out> {
+export interface SpeakerWindowChannel<Out> {
   send(message: Out): void
   close(): void
 }
 
 /** Opens a BroadcastChannel between the two windows of presentation `id`. `side` names the remote window. */
-export function openSpeakerChannel(
+export function openSpeakerWindowChannel(
   side: 'speaker',
   id: string,
   onMessage: (command: PresenterCommand) => void,
-): SpeakerChannel<PresentationStatus | Ping>
-export function openSpeakerChannel(
+): SpeakerWindowChannel<PresentationStatus | Ping>
+export function openSpeakerWindowChannel(
   side: 'audience',
   id: string,
   onMessage: (status: PresentationStatus | Ping) => void,
-): SpeakerChannel<PresenterCommand>
-export function openSpeakerChannel(
+): SpeakerWindowChannel<PresenterCommand>
+export function openSpeakerWindowChannel(
   side: Side,
   id: string,
   onMessage: (message: never) => void,
-): SpeakerChannel<PresentationStatus | Ping | PresenterCommand> {
+): SpeakerWindowChannel<PresentationStatus | Ping | PresenterCommand> {
   const channel = new BroadcastChannel(`whitewater-speaker-${id}`)
   channel.onmessage = ({ data }: MessageEvent<Envelope>) => {
     if (data.to !== side) onMessage(data.message as never)

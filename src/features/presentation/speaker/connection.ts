@@ -11,12 +11,12 @@ import {
   jumpToTourStep,
 } from '../../../services/tour/tour.ts'
 import { activeComparison, isScreenBlank } from '../../../services/ui-state/ui-store.ts'
-import { executeCommand } from '../../../ui/extensions/command-table.ts'
+import { executeUiCommand } from '../../../ui/extensions/command-table.ts'
 import { useRun } from '../../../ui/hooks/run-context.ts'
-import { openSpeakerChannel, type PresentationStatus } from './channel.ts'
+import { openSpeakerWindowChannel, type PresentationStatus } from './channel.ts'
 
 /** Lets the speaker-notes window control the current run. Returns whether that window has connected. */
-export function useSpeakerConnection(): boolean {
+export function useSpeakerWindowConnection(): boolean {
   const run = useRun()
   const [hasSpeaker, setHasSpeaker] = useState(false)
   useEffect(() => connectSpeakerWindow(run, () => setHasSpeaker(true)), [run])
@@ -25,7 +25,7 @@ export function useSpeakerConnection(): boolean {
 
 /** Renders nothing. While mounted, lets the speaker-notes window control the current run. */
 export function SpeakerWindowConnection(): null {
-  useSpeakerConnection()
+  useSpeakerWindowConnection()
   return null
 }
 
@@ -72,12 +72,12 @@ function connectSpeakerWindow(run: Run, onConnect: () => void): () => void {
     channel.send({ ...status, scenario: scenario === lastSent.scenario ? null : scenario })
     lastSent = { key, at: now, scenario }
   }
-  const channel = openSpeakerChannel('speaker', getPresentationId(), (command) => {
+  const channel = openSpeakerWindowChannel('speaker', getPresentationId(), (command) => {
     isConnected = true
     if (command.kind === 'hello') {
       lastSent = { key: '', at: 0, scenario: null }
       onConnect()
-    } else if (command.kind === 'command') executeCommand(run, command.id)
+    } else if (command.kind === 'command') executeUiCommand(run, command.id)
     else if (command.kind === 'goToStep') void jumpToTourStep(run, command.stepNumber - 1)
     else replayEditOperation(run, command.step)
     publish()

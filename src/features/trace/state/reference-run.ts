@@ -1,6 +1,6 @@
 import type { Scenario } from '../../../core/scenario/scenario.ts'
 import { Run } from '../../../engine/client/run/run.ts'
-import { createSafeStore } from '../../../engine/client/run/safe-store.ts'
+import { createErrorIsolatingStore } from '../../../engine/client/run/safe-store.ts'
 import { sanitizeNameInput } from '../../../services/persistence/names.ts'
 import { showToast } from '../../../services/ui-state/ui-store.ts'
 
@@ -8,24 +8,24 @@ import { showToast } from '../../../services/ui-state/ui-store.ts'
  * Holds the simulation of correct Raft that is shown beside a trace for comparison, or `null` if none is
  * open.
  */
-export const referenceRunStore = createSafeStore<{ readonly run: Run | null }>({ run: null })
+export const referenceSimulationStore = createErrorIsolatingStore<{ readonly run: Run | null }>({ run: null })
 
 /**
  * Starts a simulation of correct Raft with the faults and client commands of the trace in `recorded`, and
  * plays both in sync. Shows a toast if the trace cannot be fully converted.
  */
-export async function startReferenceRun(recorded: Run): Promise<void> {
+export async function startReferenceSimulation(recorded: Run): Promise<void> {
   const response = await recorded.request({ kind: 'scenario' })
   const { scenario = null, isWhole = true, changesMembers = false } = response ?? {}
   if (scenario === null) return showToast('This trace cannot be turned into a scenario.', 'bad')
-  stopReferenceRun()
+  stopReferenceSimulation()
   const run = new Run(withReferenceName(scenario, recorded.state.getState().scenario.name))
   run.player.follow({
     getTime: () => ({ now: recorded.player.now, skip: null }),
     seek: (position) => recorded.player.seek(position),
   })
   run.start()
-  referenceRunStore.setState({ run })
+  referenceSimulationStore.setState({ run })
   const caveats = [
     ...(isWhole ? [] : ['The trace is long: only its beginning fits into a scenario.']),
     ...(changesMembers
@@ -41,7 +41,7 @@ const withReferenceName = (scenario: Scenario, trace: string): Scenario => ({
 })
 
 /** Closes the simulation that runs next to the trace, if there is one. */
-export function stopReferenceRun(): void {
-  referenceRunStore.getState().run?.close()
-  referenceRunStore.setState({ run: null })
+export function stopReferenceSimulation(): void {
+  referenceSimulationStore.getState().run?.close()
+  referenceSimulationStore.setState({ run: null })
 }

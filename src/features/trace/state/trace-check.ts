@@ -1,7 +1,7 @@
 import type { Micros } from '../../../core/base/ids.ts'
 import { DEFAULT_SCENARIO, PLAYBACK_SLOWDOWNS } from '../../../core/scenario/scenario.ts'
 import { Run } from '../../../engine/client/run/run.ts'
-import { createSafeStore } from '../../../engine/client/run/safe-store.ts'
+import { createErrorIsolatingStore } from '../../../engine/client/run/safe-store.ts'
 import { connectFrameSource, type FrameSourcePort } from '../../../engine/client/workers/simulation-client.ts'
 import { openWorkerPort, type WorkerPort } from '../../../engine/client/workers/worker-port.ts'
 import { pausePlayback, seekToEvent } from '../../../services/actions/playback.ts'
@@ -12,7 +12,7 @@ import type {
   TraceWorkerRequest,
   TraceWorkerResponse,
 } from '../worker/protocol.ts'
-import { stopReferenceRun } from './reference-run.ts'
+import { stopReferenceSimulation } from './reference-run.ts'
 
 /** The loading and checking state of the most recently opened trace. */
 type TraceCheckState =
@@ -33,7 +33,7 @@ export interface LoadedTrace {
 }
 
 /** Holds the current trace. The store is global so that the trace survives navigation to other pages. */
-export const traceCheckStore = createSafeStore<{ readonly check: TraceCheckState }>({
+export const traceCheckStore = createErrorIsolatingStore<{ readonly check: TraceCheckState }>({
   check: { kind: 'none' },
 })
 
@@ -109,7 +109,7 @@ function fail(name: string): void {
 export function closeTrace(): void {
   const { check } = traceCheckStore.getState()
   if (check.kind === 'open') check.playback?.run.close()
-  stopReferenceRun()
+  stopReferenceSimulation()
   worker?.terminate()
   worker = null
   setCheck({ kind: 'none' })

@@ -1,7 +1,6 @@
 import { TraceWriter } from '../../../analysis/trace/writing/trace-writer.ts'
 import { millis } from '../../../core/base/ids.ts'
 import {
-  atMillis,
   buildScenario,
   clientRequest,
   expireElectionTimer,
@@ -10,6 +9,7 @@ import {
   isolateServer,
   LONG_CLIENT_TIMEOUTS,
   putCommand,
+  scheduleAtMs,
 } from '../../../core/scenario/script-builders.ts'
 import { advanceWorldTo } from '../../../core/simulation/position.ts'
 import { World } from '../../../core/simulation/world.ts'
@@ -24,12 +24,12 @@ const FAULTY_SCENARIO = buildScenario({
   servers: 3,
   settings: { ...LONG_CLIENT_TIMEOUTS, voteWithoutComparing: true },
   script: [
-    atMillis(10, expireElectionTimer(1)),
-    atMillis(60, clientRequest(1, putCommand('x', '1'))),
-    atMillis(200, isolateServer(3)),
-    atMillis(220, clientRequest(1, putCommand('x', '4'))),
-    atMillis(330, HEAL_NETWORK),
-    atMillis(331, expireElectionTimer(3)),
+    scheduleAtMs(10, expireElectionTimer(1)),
+    scheduleAtMs(60, clientRequest(1, putCommand('x', '1'))),
+    scheduleAtMs(200, isolateServer(3)),
+    scheduleAtMs(220, clientRequest(1, putCommand('x', '4'))),
+    scheduleAtMs(330, HEAL_NETWORK),
+    scheduleAtMs(331, expireElectionTimer(3)),
   ],
   view: initialViewAt(0, 1),
 })

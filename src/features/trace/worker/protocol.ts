@@ -49,12 +49,12 @@ export interface LocatedTraceProblem extends ReportedTraceProblem {
   readonly at: Micros
   readonly server: ServerId
   /** The later violations that this problem led to, with their playback positions. */
-  readonly consequences: readonly LocatedTraceLine[]
+  readonly consequences: readonly LocatedTraceProblemSummary[]
 }
 
 /**
  * The summary of a problem in one trace line, plus `events`: the event count up to and including that line.
  */
-export interface LocatedTraceLine extends TraceProblemSummary {
+export interface LocatedTraceProblemSummary extends TraceProblemSummary {
   readonly events: number
 }

@@ -3,9 +3,9 @@ import { deriveReplayFacts } from '../../../analysis/trace/replay/facts.ts'
 import { toPeerMessage } from '../../../analysis/trace/replay/peer-message.ts'
 import type { TraceReplay } from '../../../analysis/trace/replay/replay.ts'
 import type { ReplayMessage } from '../../../analysis/trace/replay/replay-messages.ts'
-import { countWhile } from '../../../core/base/count-while.ts'
+import { countLeadingMatches } from '../../../core/base/count-while.ts'
 import type { Micros } from '../../../core/base/ids.ts'
-import { ARRIVAL_PROGRESS, type InFlightMessage } from '../../../core/simulation/network.ts'
+import { type InFlightMessage, MESSAGE_PROGRESS_AT_ARRIVAL } from '../../../core/simulation/network.ts'
 import { factImportance } from '../../../core/simulation/notable-events.ts'
 import {
   type FactRecord,
@@ -14,7 +14,7 @@ import {
   RunRecords,
   toMessageRecord,
 } from '../../../core/simulation/records.ts'
-import type { RecordSource } from '../../../engine/worker/record-sync.ts'
+import type { RunRecordsSource } from '../../../engine/worker/record-sync.ts'
 
 /** How many trace events before the playback position to build records for. */
 const EVENTS_BEFORE = 3000
@@ -24,7 +24,7 @@ const EVENTS_BEFORE = 3000
 const EVENTS_AFTER = MIN_RETAINED_RECORDS / 2
 
 /** The fact and message records for the trace events near the playback position, built incrementally. */
-export class ReplayRecordWindow extends RunRecords implements RecordSource {
+export class TraceReplayRecordCache extends RunRecords implements RunRecordsSource {
   readonly changed = new Set<number>()
   end: number
   private readonly replay: TraceReplay
@@ -36,7 +36,7 @@ export class ReplayRecordWindow extends RunRecords implements RecordSource {
     this.replay = replay
     this.complete = this.end = Math.max(0, position - EVENTS_BEFORE)
     this.conditions.push(...replay.conditions)
-    this.next = countWhile(replay.messages, ({ after }) => after < this.end)
+    this.next = countLeadingMatches(replay.messages, ({ after }) => after < this.end)
     // Include earlier messages that are still in flight at the start of the window.
     for (let i = Math.max(0, this.next - EVENTS_BEFORE); i < this.next; i++)
       if ((replay.messages[i]?.arrived ?? 0) >= this.end) this.writeMessage(i)
@@ -119,7 +119,7 @@ export class InFlightMessageIndex {
     time: number,
   ): { readonly flights: readonly InFlightMessage[]; readonly until: number } {
     const { messages } = this.replay
-    const sent = countWhile(messages, ({ after }) => after < eventCount)
+    const sent = countLeadingMatches(messages, ({ after }) => after < eventCount)
     const known = new Map<number, InFlightMessage>()
     let until = Number.POSITIVE_INFINITY
     for (let block = 0; block * BLOCK_SIZE < sent; block++) {
@@ -168,7 +168,7 @@ function toInFlightMessage(replay: TraceReplay, serial: number): InFlightMessage
     seq: serial,
     copies: 0,
     legAt: Math.round(sentAt) as Micros,
-    legFrom: isUnsent ? ARRIVAL_PROGRESS / 2 : 0,
+    legFrom: isUnsent ? MESSAGE_PROGRESS_AT_ARRIVAL / 2 : 0,
     arrivesAt: Math.round(isLost ? 2 * endsAt - sentAt : endsAt) as Micros,
     lossPlace: 0,
     lost: isLost ? 'Loss' : null,

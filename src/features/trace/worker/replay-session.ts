@@ -22,19 +22,19 @@ import {
   type Frame,
   type Landmark,
   type LogWindow,
-  RECORDED_EPOCH,
-  type RecordedSource,
-  type SafetyFrame,
+  RECORDED_TRACE_EPOCH,
+  type SafetyCheckSummary,
   type ServerFrame,
   type TraceSourceLine,
+  type TraceWorkerApi,
   type WorkerRequestParams,
   type WorkerResponseMap,
 } from '../../../engine/protocol/protocol.ts'
 import { getLogTailTerms } from '../../../engine/worker/frame.ts'
-import { RecordSync } from '../../../engine/worker/record-sync.ts'
+import { RunRecordsBatcher } from '../../../engine/worker/record-sync.ts'
 import { describeTraceEventCauses } from './causes.ts'
 import type { TraceMetadata } from './protocol.ts'
-import { InFlightMessageIndex, ReplayRecordWindow } from './replay-records.ts'
+import { InFlightMessageIndex, TraceReplayRecordCache } from './replay-records.ts'
 import type { LineIndexedFile } from './trace-file.ts'
 import { convertTraceToScenario } from './trace-to-scenario.ts'
 
@@ -43,12 +43,12 @@ const TIME_BUDGET_MS = 15
 const MAX_MESSAGES_PER_FRAME = 600
 
 /** Serves frames and other playback requests from a recorded trace instead of a simulation. */
-export class TraceReplaySession implements RecordedSource {
+export class TraceReplaySession implements TraceWorkerApi {
   private readonly replay: TraceReplay
   private readonly flights: InFlightMessageIndex
-  private readonly sync = new RecordSync()
+  private readonly sync = new RunRecordsBatcher()
   private readonly clock: () => number
-  private records: ReplayRecordWindow
+  private records: TraceReplayRecordCache
   private readonly file: LineIndexedFile
   /** The trace's safety violations in event order. Empty until `setProblems` is called. */
   private violations: readonly SafetyViolation[] = []
@@ -57,7 +57,7 @@ export class TraceReplaySession implements RecordedSource {
     this.replay = replay
     this.file = file
     this.flights = new InFlightMessageIndex(replay)
-    this.records = new ReplayRecordWindow(replay, 0)
+    this.records = new TraceReplayRecordCache(replay, 0)
     this.clock = clock
   }
 
@@ -117,7 +117,7 @@ export class TraceReplaySession implements RecordedSource {
     const end = replay.timeOf(times.length - 1)
     const at = events === 0 ? (0 as Micros) : replay.timeOf(events - 1)
     const time = position.kind === 'time' ? (Math.max(at, Math.min(position.at, end)) as Micros) : at
-    if (!this.records.isNear(events)) this.records = new ReplayRecordWindow(replay, events)
+    if (!this.records.isNear(events)) this.records = new TraceReplayRecordCache(replay, events)
     const deadline = this.clock() + TIME_BUDGET_MS
     const isFilled = this.records.fillAround(events, () => this.clock() >= deadline)
     const delta = this.sync.next(this.records, lastDelta)
@@ -126,7 +126,7 @@ export class TraceReplaySession implements RecordedSource {
     const next = events < times.length ? replay.timeOf(events) : Number.POSITIVE_INFINITY
     const facts = events === 0 ? [] : deriveReplayFacts(replay, events - 1)
     return {
-      epoch: RECORDED_EPOCH,
+      epoch: RECORDED_TRACE_EPOCH,
       events,
       time,
       reached: true,
@@ -169,7 +169,7 @@ export class TraceReplaySession implements RecordedSource {
     return skip === null ? replay.stepsBy(at) : Math.min(replay.stepsBy(at), replay.stepsBy(at - 1) + skip)
   }
 
-  private safetyAt(events: number): SafetyFrame {
+  private safetyAt(events: number): SafetyCheckSummary {
     const notes = this.violations.filter(({ event }) => event < events)
     const broken = notes.map(({ kind }) => kind)
     const held = FIGURE_3_PROPERTIES.filter((id) => !broken.includes(id)).length

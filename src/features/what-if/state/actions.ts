@@ -1,5 +1,5 @@
 import type { Draft } from 'immer'
-import { rescheduleScriptItem, subtractScript } from '../../../analysis/compare/script-diff.ts'
+import { findUnmatchedScriptItems, rescheduleScriptItem } from '../../../analysis/compare/script-diff.ts'
 import type { Micros } from '../../../core/base/ids.ts'
 import type { Scenario } from '../../../core/scenario/scenario.ts'
 import type { ScriptItem } from '../../../core/simulation/script.ts'
@@ -19,7 +19,7 @@ export function cancelComparison({ original, begun }: RunComparison): void {
 }
 
 /** Ends the what-if comparison and discards its changes, staying at the current playback position. */
-export const keepOriginalScenario = (): void => endComparison()
+export const discardWhatIfScenario = (): void => endComparison()
 
 /** Ends the comparison and replaces the original scenario with the what-if scenario, as one undoable edit. */
 export function keepWhatIfScenario({ original, variant }: RunComparison): void {
@@ -27,7 +27,7 @@ export function keepWhatIfScenario({ original, variant }: RunComparison): void {
   const { frame: variantFrame, scenario } = variant.state.getState()
   if (frame === null || variantFrame === null) return
   const { name, seed, servers, settings, initial, script } = scenario
-  const divergesAt = subtractScript(scenario, original.state.getState().scenario)[0]?.at ?? 0
+  const divergesAt = findUnmatchedScriptItems(scenario, original.state.getState().scenario)[0]?.at ?? 0
   editScenario(
     original,
     original.player.currentPosition(frame),
@@ -43,7 +43,7 @@ export function keepWhatIfScenario({ original, variant }: RunComparison): void {
 }
 
 /** Pauses and seeks to the next (1) or previous (-1) event in either run. */
-export function stepBothRuns({ original, variant }: RunComparison, by: 1 | -1): void {
+export function stepComparedRunsByEvent({ original, variant }: RunComparison, by: 1 | -1): void {
   const [originalFrame, variantFrame] = [original.state.getState().frame, variant.state.getState().frame]
   if (originalFrame === null || variantFrame === null) return
   pausePlayback(original)

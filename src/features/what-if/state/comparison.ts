@@ -19,11 +19,11 @@ import { type ComparisonOptions, endComparison } from '../../../services/ui-stat
 export interface RunComparison {
   readonly original: Run
   readonly variant: Run
-  readonly differences: StoreApi<DifferenceState>
+  readonly differences: StoreApi<RunComparisonDiffState>
   /** The playback position and selection when the comparison started, restored if it is canceled. */
   readonly begun: ScenarioViewState
   /** The what-if run's scenario before any edits, serialized on one line. */
-  readonly opened: string
+  readonly serializedInitialScenario: string
   close(): void
 }
 
@@ -76,7 +76,7 @@ export function startRunComparison(
     variant,
     differences,
     begun,
-    opened,
+    serializedInitialScenario: opened,
     close() {
       for (const cleanup of cleanups) cleanup()
       variant.close()
@@ -163,7 +163,7 @@ const endOnEdit = (original: Run): (() => void) =>
   })
 
 /** The differences found so far between two runs. */
-export interface DifferenceState extends RunDifferences {
+export interface RunComparisonDiffState extends RunDifferences {
   /** How the two runs' cluster states differ at the current playback position. */
   readonly now: ClusterStateDiff
   /** The simulated time (µs) up to which the two runs have been compared, or -1 if they have not been yet. */
@@ -181,8 +181,8 @@ const SEARCH_INTERVAL_MS = 150
 function trackRunDifferences(
   original: Run,
   variant: Run,
-): { differences: StoreApi<DifferenceState>; stop: () => void } {
-  const differences = createStore<DifferenceState>()(() => ({
+): { differences: StoreApi<RunComparisonDiffState>; stop: () => void } {
+  const differences = createStore<RunComparisonDiffState>()(() => ({
     now: NO_DIFFERENCE,
     times: [],
     lags: [],

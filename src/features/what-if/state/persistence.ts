@@ -10,12 +10,12 @@ import {
   safeSessionStorage,
 } from '../../../services/persistence/tab-state.ts'
 import {
-  currentFragment,
+  currentUrlFragment,
   getHistoryEntryScenarioId,
-  replaceFragment,
+  replaceUrlFragment,
   toAbsoluteUrl,
 } from '../../../services/routing/navigation.ts'
-import { COMPARISON_SEPARATOR } from '../../../services/routing/routes.ts'
+import { COMPARISON_LINK_SEPARATOR } from '../../../services/routing/routes.ts'
 import { copyTextToClipboard, createShareLink } from '../../../services/sharing/share.ts'
 import {
   type ComparisonOptions,
@@ -41,7 +41,7 @@ const currentLocationKey = (): string => `${getHistoryEntryScenarioId()} ${curre
  * function.
  */
 export function autosaveComparison(
-  { variant, opened, begun }: RunComparison,
+  { variant, serializedInitialScenario: opened, begun }: RunComparison,
   { title }: ComparisonOptions,
 ): () => void {
   const save = () => {
@@ -74,14 +74,14 @@ export function autosaveComparison(
 /** Removes the saved what-if comparison from session storage and from the URL. */
 function clearSavedComparison(): void {
   safeSessionStorage.remove(COMPARISON_STORAGE_KEY)
-  const [original = '', other] = currentFragment().split(COMPARISON_SEPARATOR)
-  if (other !== undefined) replaceFragment(original)
+  const [original = '', other] = currentUrlFragment().split(COMPARISON_LINK_SEPARATOR)
+  if (other !== undefined) replaceUrlFragment(original)
 }
 
 /**
  * Reopens the what-if comparison saved for the current scenario and route. Returns false if there is none.
  */
-export function restoreComparison(): boolean {
+export function restoreSavedRunComparison(): boolean {
   const saved = readSavedComparison()
   if (saved === null) return false
   const { place, journal, view, begun, title } = saved
@@ -105,7 +105,7 @@ function readSavedComparison(): SavedComparison | null {
 export async function copyComparisonLink(comparison: RunComparison): Promise<void> {
   const url = createComparisonLink(comparison)
   if (await copyTextToClipboard(url)) return showToast('Link to both copied')
-  replaceFragment(new URL(await url).hash)
+  replaceUrlFragment(new URL(await url).hash)
   showToast('This browser does not let the page copy. The link stands in the address bar.', 'bad')
 }
 
@@ -114,9 +114,9 @@ async function createComparisonLink({ original, variant }: RunComparison): Promi
   const { url } = await createShareLink(original)
   const { view, ...scenario } = getCurrentScenario(variant)
   const link = await encodeScenarioLink({ ...scenario, view: { ...view, selection: null } }, null)
-  const both = url + COMPARISON_SEPARATOR + link.slice(1)
+  const both = url + COMPARISON_LINK_SEPARATOR + link.slice(1)
   if (fitsShareUrlLimit(both)) return both
   // Too long: drop the tour, whose text can be larger than the script.
   const linkWithoutTour = await encodeScenarioLink({ ...getCurrentScenario(original), stops: [] }, null)
-  return toAbsoluteUrl(linkWithoutTour) + COMPARISON_SEPARATOR + link.slice(1)
+  return toAbsoluteUrl(linkWithoutTour) + COMPARISON_LINK_SEPARATOR + link.slice(1)
 }

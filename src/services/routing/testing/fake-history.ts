@@ -1,7 +1,7 @@
 import { vi } from 'vitest'
 
 /** Stubs `location`, `history` and `addEventListener` with an in-memory session history. */
-export function stubHistory(): void {
+export function stubBrowserHistory(): void {
   const events = new EventTarget()
   let entry: { hash: string; state: unknown } = { hash: '', state: null }
   const earlier: (typeof entry)[] = []

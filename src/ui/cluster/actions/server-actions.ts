@@ -31,14 +31,14 @@ import {
   whyCannotTransferLeadership,
 } from '../../../services/actions/cluster.ts'
 import { addIntervention } from '../../../services/actions/edit.ts'
-import { openCommandBox } from '../../../services/selection/selection.ts'
+import { openClientCommandInput } from '../../../services/selection/selection.ts'
 import { formatDurationMs } from '../../components/format.ts'
 import { getShortcutHint } from '../../extensions/command-table.ts'
 import { registeredFeatures, type ServerAction } from '../../extensions/registry.ts'
 import { getLatestMembers } from '../selectors/members.ts'
 
 /** How many of the server actions get a toolbar button on the stage. The rest go in the overflow menu. */
-export const QUICK_ACTION_COUNT = 5
+export const SERVER_TOOLBAR_ACTION_COUNT = 5
 
 /** The server actions that violate Raft's assumption of stable storage. Menus list them separately. */
 export const STORAGE_LOSS_ACTION_KINDS: readonly string[] = ['forget vote', 'lose disk']
@@ -91,7 +91,7 @@ export function listServerActions(run: Run, frame: Frame, server: ServerFrame): 
       icon: Terminal,
       hotkey: getShortcutHint('tool.command'),
       disabledReason: null,
-      onSelect: () => openCommandBox(run),
+      onSelect: () => openClientCommandInput(run),
     },
     {
       kind: 'transfer',

@@ -4,7 +4,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { describeFact } from '../../../content/narration/facts/describe-fact.ts'
 import { toPlainText } from '../../../content/narration/sentence.ts'
-import { countWhile } from '../../../core/base/count-while.ts'
+import { countLeadingMatches } from '../../../core/base/count-while.ts'
 import { isServer, logIndex, type ServerId } from '../../../core/base/ids.ts'
 import { RandomPurpose, randomUint32 } from '../../../core/base/random.ts'
 import { RunChecker } from '../../../core/check/run-checker.ts'
@@ -17,10 +17,10 @@ import { SimulationHistory } from '../../../core/simulation/history.ts'
 import type { Host } from '../../../core/simulation/host.ts'
 import type { FactRecord } from '../../../core/simulation/records.ts'
 import type { World } from '../../../core/simulation/world.ts'
-import type { RecordDelta } from '../../../engine/protocol/protocol.ts'
-import type { CheckedHistory } from '../../../engine/worker/frame.ts'
+import type { RunRecordsDelta } from '../../../engine/protocol/protocol.ts'
+import type { SafetyCheckedHistory } from '../../../engine/worker/frame.ts'
 import { buildFrame } from '../../../engine/worker/frame.ts'
-import { describeCaption, findCaptionFact } from './describe-caption.ts'
+import { buildEventCaptionText, findCaptionFact } from './describe-caption.ts'
 
 const LONG = process.env['WHITEWATER_LONG'] === '1'
 const SAMPLE_COUNT = LONG ? 100_000 : 5_000
@@ -183,7 +183,7 @@ test('captions match the displayed state, and event rows match the state after t
   for (let seed = 1; samples < SAMPLE_COUNT; seed++) {
     const [plan] = fc.sample(plans, { seed, numRuns: 1 })
     const trial = runFuzzPlan(plan as FuzzPlan, { mayBreak: true })
-    const history: CheckedHistory = new SimulationHistory(trial.setup, (world) => new RunChecker(world))
+    const history: SafetyCheckedHistory = new SimulationHistory(trial.setup, (world) => new RunChecker(world))
     const committed = new Map<number, number>()
     let shown: FactRecord | null = null
     for (let events = 1; events <= trial.world.events; events++) {
@@ -196,7 +196,7 @@ test('captions match the displayed state, and event rows match the state after t
       if (random(0) % 6 !== 0) continue
       const { facts, messages } = recording
       const sentTo = messages
-        .slice(countWhile(messages, ({ event }) => event < world.event))
+        .slice(countLeadingMatches(messages, ({ event }) => event < world.event))
         .map(({ to }) => to)
         .filter(isServer)
       const host = (id: number) => world.hostOf(id as ServerId) as Host
@@ -222,9 +222,16 @@ test('captions match the displayed state, and event rows match the state after t
       if (latest === null) continue
       // During playback, a caption stays on screen although newer events have happened.
       if (shown === null || random(1) % 5 === 0) shown = latest
-      const frame = buildFrame(history, 0, world.now, true, { first: 'head', columns: 1 }, {} as RecordDelta)
+      const frame = buildFrame(
+        history,
+        0,
+        world.now,
+        true,
+        { first: 'head', columns: 1 },
+        {} as RunRecordsDelta,
+      )
       for (const record of new Set([latest, shown])) {
-        const { headline, detail } = describeCaption(record, frame)
+        const { headline, detail } = buildEventCaptionText(record, frame)
         if (!headline.startsWith('Earlier:')) check(CAPTION_ORACLES, `${headline} ${detail}`, record.fact)
       }
       samples++

@@ -12,16 +12,16 @@ import {
   putIntervention,
   scriptItemAt,
 } from '../../../core/simulation/testing/observed-run.ts'
-import type { RecordDelta } from '../../../engine/protocol/protocol.ts'
-import type { CheckedHistory } from '../../../engine/worker/frame.ts'
+import type { RunRecordsDelta } from '../../../engine/protocol/protocol.ts'
+import type { SafetyCheckedHistory } from '../../../engine/worker/frame.ts'
 import { buildFrame } from '../../../engine/worker/frame.ts'
-import { describeCaption, findCaptionFact } from './describe-caption.ts'
+import { buildEventCaptionText, findCaptionFact } from './describe-caption.ts'
 
 /** Every message takes 10 ms. S1 leads from 21 ms, appends a command at 110 ms, and commits it at 130 ms. */
 function play(untilMs: number, servers: number, ...faults: ScriptItem[]) {
   const script = [...ELECT_S1_SCRIPT, scriptItemAt(100, putIntervention('1')), ...faults]
   const setup = createTestConfig({ servers, script, settings: { latencyMin: 10_000, latencyMax: 10_000 } })
-  const history: CheckedHistory = new SimulationHistory(setup, (world) => new RunChecker(world))
+  const history: SafetyCheckedHistory = new SimulationHistory(setup, (world) => new RunChecker(world))
   const lines: string[] = []
   while (history.until() <= millis(untilMs)) {
     history.seek(history.world.events + 1)
@@ -34,10 +34,10 @@ function play(untilMs: number, servers: number, ...faults: ScriptItem[]) {
     millis(untilMs),
     true,
     { first: 'head', columns: 1 },
-    {} as RecordDelta,
+    {} as RunRecordsDelta,
   )
   const record = findCaptionFact({ facts, factsUpTo: () => facts.length }, frame.events) as FactRecord
-  const { headline, detail } = describeCaption(record, frame)
+  const { headline, detail } = buildEventCaptionText(record, frame)
   return { frame, record, caption: `${headline} ${detail}`, events: lines.join('\n') }
 }
 
@@ -54,7 +54,7 @@ test('a caption that no longer holds is marked as past', () => {
   const { record, caption } = play(50, 3)
   expect(caption).toContain('S1 leads now.')
   expect(
-    describeCaption(record, play(105, 3, scriptItemAt(101, { kind: 'Crash', server: 1 })).frame),
+    buildEventCaptionText(record, play(105, 3, scriptItemAt(101, { kind: 'Crash', server: 1 })).frame),
   ).toMatchObject({
     headline: expect.stringMatching(/^Earlier: S1 was elected/),
     event: expect.stringMatching(/^At 21.0 ms: /),

@@ -14,7 +14,7 @@ import type { VoteRefusal } from '../../../core/raft/model/election-facts.ts'
 import type { Fact } from '../../../core/simulation/facts.ts'
 import { factImportance } from '../../../core/simulation/notable-events.ts'
 import type { FactRecord } from '../../../core/simulation/records.ts'
-import type { RecordCache } from '../../../engine/client/run/record-cache.ts'
+import type { RunRecordsCache } from '../../../engine/client/run/record-cache.ts'
 import type { Frame, ServerFrame } from '../../../engine/protocol/protocol.ts'
 
 /** The text of the caption below the stage. */
@@ -33,7 +33,7 @@ export interface CaptionText {
  * Returns the caption text for a fact recorded at or before `frame`. If the cluster has changed since, the
  * text is updated to match `frame` or prefixed with "Earlier:".
  */
-export function describeCaption({ fact, at, event: number }: FactRecord, frame: Frame): CaptionText {
+export function buildEventCaptionText({ fact, at, event: number }: FactRecord, frame: Frame): CaptionText {
   const { summary: sentences, subject, parts, rule } = describeFact(fact)
   const text = `${subject} ${parts.map((part) => part.text).join('')}`.trim()
   const event = `At ${describeDuration(at)}: ${text}`
@@ -266,7 +266,7 @@ function describeReplication(entry: { server: ServerId; index: LogIndex; term: T
  * @param since Widens the choice to the facts of all events from this index on.
  */
 export function findCaptionFact(
-  records: Pick<RecordCache, 'facts' | 'factsUpTo'>,
+  records: Pick<RunRecordsCache, 'facts' | 'factsUpTo'>,
   events: number,
   since: number = events,
 ): FactRecord | null {

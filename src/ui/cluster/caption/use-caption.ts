@@ -3,10 +3,10 @@ import { shallow } from 'zustand/shallow'
 import { shouldInterruptNarration } from '../../../content/narration/fact-highlights.ts'
 import type { FactRecord } from '../../../core/simulation/records.ts'
 import { memoizePerRun } from '../../../engine/client/run/run.ts'
-import { createSafeStore } from '../../../engine/client/run/safe-store.ts'
+import { createErrorIsolatingStore } from '../../../engine/client/run/safe-store.ts'
 import { getThrottledRunStores } from '../../../engine/client/run/throttled-stores.ts'
 import { useRun } from '../../hooks/run-context.ts'
-import { type CaptionText, describeCaption, findCaptionFact } from './describe-caption.ts'
+import { buildEventCaptionText, type CaptionText, findCaptionFact } from './describe-caption.ts'
 
 /**
  * Minimum wall-clock time that a caption stays up during playback. Elections and rule breaches replace it
@@ -26,13 +26,13 @@ export const useCaption = (): Caption => useStore(getCaptionStore(useRun()))
 /** Returns the store that holds a run's current caption, creating it on first use. */
 export const getCaptionStore = memoizePerRun((run) => {
   const { live } = getThrottledRunStores(run)
-  const caption = createSafeStore<Caption>({ record: null, text: null })
+  const caption = createErrorIsolatingStore<Caption>({ record: null, text: null })
   let [epoch, events, shownAt] = [-1, 0, 0]
   let timer: ReturnType<typeof setTimeout> | undefined
 
   const show = (record: FactRecord | null): void => {
     const { frame } = live.getState()
-    const text = record && frame && describeCaption(record, frame)
+    const text = record && frame && buildEventCaptionText(record, frame)
     const shown = caption.getState()
     if (record !== shown.record || !shallow(text, shown.text)) caption.setState({ record, text })
   }

@@ -25,7 +25,7 @@ import {
   type EventListRow,
   type EventListWindow,
   findLeaderTermAt,
-  PAST_ROWS_UNDER_LOAD,
+  PAST_EVENT_ROW_LIMIT_UNDER_LOAD,
 } from './rows.ts'
 import { useAutoScroll } from './use-auto-scroll.ts'
 import './event-list.css'
@@ -98,7 +98,7 @@ function EventList({ frame, filter }: { frame: Frame; filter: EventListFilter })
   const upTo = run.records.factsUpTo(frame.events)
   const isLoading = run.records.lacksFactsUpTo(frame.events)
   const from = pinnedAt === null ? null : Math.max(0, pinnedAt - run.records.evicted.facts)
-  const pastRows = getThrottledRunStores(run).isCrowded() ? PAST_ROWS_UNDER_LOAD : undefined
+  const pastRows = getThrottledRunStores(run).isCrowded() ? PAST_EVENT_ROW_LIMIT_UNDER_LOAD : undefined
   const list = buildEventListWindow(
     run.records.facts,
     upTo,

@@ -1,6 +1,6 @@
 import { describeEventWithoutFacts, describeFact } from '../../../content/narration/facts/describe-fact.ts'
 import type { EventSentence } from '../../../content/narration/sentence.ts'
-import { countWhile } from '../../../core/base/count-while.ts'
+import { countLeadingMatches } from '../../../core/base/count-while.ts'
 import { type Micros, type ServerId, serverId } from '../../../core/base/ids.ts'
 import type { Fact } from '../../../core/simulation/facts.ts'
 import type { FactRecord, ServerStatusChange } from '../../../core/simulation/records.ts'
@@ -26,7 +26,7 @@ export interface EventListRow {
 const PAST_ROWS = 40
 const FUTURE_ROWS = 8
 /** Number of past rows in the event list when events arrive too fast to read: just enough to fill the panel. */
-export const PAST_ROWS_UNDER_LOAD = 14
+export const PAST_EVENT_ROW_LIMIT_UNDER_LOAD = 14
 /** The event list's first fact index is rounded down to a multiple of this, so that rows rarely shift. */
 const START_ALIGNMENT = 20
 /** The maximum number of facts scanned in each direction for rows that pass the event list's filter. */
@@ -158,7 +158,7 @@ export function findLeaderTermAt(
   server: ServerId,
   event: number,
 ): number | null {
-  const pastCount = countWhile(changes, (change) => change.event <= event)
+  const pastCount = countLeadingMatches(changes, (change) => change.event <= event)
   for (let i = pastCount - 1; i >= 0; i--) {
     const change = changes[i]
     if (change?.server === server)

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { formatNodeName, type Micros } from '../../../core/base/ids.ts'
 import { majoritySize } from '../../../core/raft/model/configuration.ts'
 import type { Settings } from '../../../core/simulation/settings.ts'
-import type { PeerFrame, ServerFrame } from '../../../engine/protocol/protocol.ts'
+import type { PeerFrameState, ServerFrame } from '../../../engine/protocol/protocol.ts'
 import { Countdown, ElapsedTime } from '../panels/Countdown.tsx'
 
 interface Props {
@@ -12,7 +12,7 @@ interface Props {
 
 interface Column {
   readonly name: string
-  readonly render: (peer: PeerFrame) => ReactNode
+  readonly render: (peer: PeerFrameState) => ReactNode
 }
 
 /**
@@ -98,7 +98,7 @@ const candidateColumns = ({ state }: ServerFrame): Column[] => [
 const VOTE_LABELS = { awaited: '… awaited', granted: '✓ granted', refused: '✗ refused' } as const
 
 /** Formats a follower's replication mode, such as `probe`, `replicate` or `snapshot 40 of 116 B`. */
-export const formatReplicationMode = ({ mode, sending }: Pick<PeerFrame, 'mode' | 'sending'>): string =>
+export const formatReplicationMode = ({ mode, sending }: Pick<PeerFrameState, 'mode' | 'sending'>): string =>
   sending === null ? mode : `${mode} ${sending.offset} of ${sending.bytes} B`
 
 /** Formats a candidate's vote count, such as `2 of the 3 it needs`. Joint consensus has one per voter set. */

@@ -15,12 +15,12 @@ import { logIndexesInViolation, serversInViolation } from '../selectors/violatio
 import { PeersTable } from './PeersTable.tsx'
 import { ServerLinksSection } from './ServerLinksSection.tsx'
 import {
+  ClientSessionsSection,
   KeyValueStoreSection,
   LeaderStateSection,
   MembershipSection,
   PendingWriteSection,
   PersistentStateSection,
-  SessionsSection,
   SnapshotSection,
   VolatileStateSection,
 } from './ServerStateSections.tsx'
@@ -58,7 +58,7 @@ function Inspector({ frame, server }: { frame: Frame; server: ServerFrame }) {
       <LeaderStateSection server={server} />
       <PeersTable server={server} settings={frame.settings} />
       <KeyValueStoreSection server={server} />
-      <SessionsSection server={server} />
+      <ClientSessionsSection server={server} />
       <section>
         <h3>
           Send it a command <small>from client C1, even if it is not the leader</small>

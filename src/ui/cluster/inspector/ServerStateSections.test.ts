@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { logIndex, serverId, term } from '../../../core/base/ids.ts'
 import type { ServerFrame } from '../../../engine/protocol/protocol.ts'
-import { findCatchUpLeader } from './ServerStateSections.tsx'
+import { findLeaderOfLearner } from './ServerStateSections.tsx'
 
 const leader = (id: number, leaderTerm: number, learner: number, state: ServerFrame['state'] = 'up') =>
   ({
@@ -13,6 +13,6 @@ const leader = (id: number, leaderTerm: number, learner: number, state: ServerFr
 
 test('finds the live leader with the highest term that is catching up a learner (Thesis §4.2.1)', () => {
   const servers = [leader(1, 1, 4), leader(2, 3, 4), leader(3, 4, 4, 'down')]
-  expect(findCatchUpLeader({ servers }, serverId(4))).toEqual({ id: 2, round: 3, upTo: 7 })
-  expect(findCatchUpLeader({ servers }, serverId(5))).toBe(null)
+  expect(findLeaderOfLearner({ servers }, serverId(4))).toEqual({ id: 2, round: 3, upTo: 7 })
+  expect(findLeaderOfLearner({ servers }, serverId(5))).toBe(null)
 })

@@ -2,7 +2,7 @@ import { HardDrive, MemoryStick } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { formatNodeName, type LogIndex, type Micros, type ServerId } from '../../../core/base/ids.ts'
 import { isVoter, majoritySize } from '../../../core/raft/model/configuration.ts'
-import type { Frame, LeaderStateFrame, ServerFrame } from '../../../engine/protocol/protocol.ts'
+import type { Frame, LeaderFrameState, ServerFrame } from '../../../engine/protocol/protocol.ts'
 import { formatDurationMs, termColor } from '../../components/format.ts'
 import { Countdown, ElapsedTime } from '../panels/Countdown.tsx'
 import { formatServerRanges } from '../selectors/members.ts'
@@ -179,7 +179,7 @@ export function PendingWriteSection({ server }: { server: ServerFrame }) {
 export function MembershipSection({ frame, server }: { frame: Frame; server: ServerFrame }) {
   const { members, leaderState, id } = server
   const { index, voters, next, committed } = members
-  const catchUpLeader = findCatchUpLeader(frame, id)
+  const catchUpLeader = findLeaderOfLearner(frame, id)
   const isInitial = index === 0 && voters.length === frame.servers.length
   if (isInitial && leaderState?.change == null) return null
   const source = voters.length === 0 ? 'not known yet' : 'as the cluster started'
@@ -277,7 +277,7 @@ export function LeaderStateSection({ server }: { server: ServerFrame }) {
 const describeQuorum = ({ members }: ServerFrame): string =>
   members.next === null ? 'a majority' : 'a majority of C-old and one of C-new'
 
-function leaderFields(leaderState: LeaderStateFrame, server: ServerFrame): [string, ReactNode][] {
+function leaderFields(leaderState: LeaderFrameState, server: ServerFrame): [string, ReactNode][] {
   const { transfer, leaseUntil, quorumDue, batchDue, batchFrom } = leaderState
   const fields: [string, ReactNode][] = []
   const until = (at: Micros) => <Deadline at={at} server={server} />
@@ -331,7 +331,7 @@ function LeaderHeardField({ frame, server }: { frame: Frame; server: ServerFrame
 }
 
 /** Shows the client sessions in the server's state machine (Thesis §6.3). */
-export function SessionsSection({ server: { sessions } }: { server: ServerFrame }) {
+export function ClientSessionsSection({ server: { sessions } }: { server: ServerFrame }) {
   if (sessions.length === 0) return null
   return (
     <section>
@@ -362,7 +362,7 @@ interface CatchUpLeader {
 /**
  * Returns the highest-term leader that is catching up `learner` (Thesis §4.2.1), or `null` if there is none.
  */
-export function findCatchUpLeader(
+export function findLeaderOfLearner(
   { servers }: Pick<Frame, 'servers'>,
   learner: ServerId,
 ): CatchUpLeader | null {

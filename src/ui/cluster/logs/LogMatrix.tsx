@@ -2,7 +2,7 @@ import { Crown } from 'lucide-react'
 import { type CSSProperties, memo, type PointerEvent, type ReactNode, useEffect, useRef } from 'react'
 import { listLeaders } from '../../../analysis/queries/cluster.ts'
 import { logIndex } from '../../../core/base/ids.ts'
-import type { Frame, PeerFrame, ServerFrame } from '../../../engine/protocol/protocol.ts'
+import type { Frame, PeerFrameState, ServerFrame } from '../../../engine/protocol/protocol.ts'
 import { selectAndInspect } from '../../../services/selection/selection.ts'
 import { Button } from '../../components/Button.tsx'
 import { formatServerName, termColor } from '../../components/format.ts'
@@ -15,18 +15,18 @@ import {
   activateLogCell,
   findClickedLogCell,
   type LogCellPosition,
-  logOffsetStyle,
+  logCellOffsetStyle,
   useLogKeyboardNavigation,
 } from './cell-navigation.ts'
 import { LogRow } from './LogRow.tsx'
 import {
-  computeFittedLogSizes,
-  computeLogSizes,
+  computeFittedLogMatrixSizes,
+  computeLogMatrixSizes,
   countLogColumns,
   countVisibleLogColumns,
   hasSingleLineCells,
+  LOG_OVERSCAN_COLUMNS,
   logSizesToCssVariables,
-  OVERSCAN_COLUMNS,
   PRESENTATION_LOG_COLUMNS,
 } from './sizes.ts'
 import { type LogScrollState, useLogScroll } from './use-log-scroll.ts'
@@ -109,8 +109,11 @@ function Matrix({ large, plain }: Required<Props>) {
   const termsOnly = large && hasInitialLogs && longest >= PRESENTATION_LOG_COLUMNS
   const sizes =
     plain && !large
-      ? computeFittedLogSizes(width, servers.length, longest, isShortWindow)
-      : { ...computeLogSizes(width, servers.length, { large, terms: termsOnly, isShortWindow }), termsOnly }
+      ? computeFittedLogMatrixSizes(width, servers.length, longest, isShortWindow)
+      : {
+          ...computeLogMatrixSizes(width, servers.length, { large, terms: termsOnly, isShortWindow }),
+          termsOnly,
+        }
   const visible = countVisibleLogColumns(width, sizes)
   const columns = countLogColumns(longest, width, sizes)
   const total = sizes.nameWidth + columns * sizes.columnWidth
@@ -122,8 +125,8 @@ function Matrix({ large, plain }: Required<Props>) {
   const compacted = Math.max(...servers.map(({ snapshot }) => snapshot?.lastIncludedIndex ?? 0))
 
   useEffect(() => {
-    const first = isAtHead ? 'head' : logIndex(Math.max(1, firstShown - OVERSCAN_COLUMNS))
-    run.player.setLogWindow({ first, columns: visible + OVERSCAN_COLUMNS * (isAtHead ? 1 : 2) })
+    const first = isAtHead ? 'head' : logIndex(Math.max(1, firstShown - LOG_OVERSCAN_COLUMNS))
+    run.player.setLogWindow({ first, columns: visible + LOG_OVERSCAN_COLUMNS * (isAtHead ? 1 : 2) })
   }, [isAtHead, firstShown, visible, run.player.setLogWindow])
 
   const reveal = ({ index }: LogCellPosition) => {
@@ -249,8 +252,8 @@ interface IndexHeaderProps {
 
 /** The header row of log indexes. */
 const IndexHeader = memo(function IndexHeader({ first, columns, columnWidth, last }: IndexHeaderProps) {
-  const from = Math.max(1, first - OVERSCAN_COLUMNS)
-  const to = Math.min(last, first + columns + OVERSCAN_COLUMNS)
+  const from = Math.max(1, first - LOG_OVERSCAN_COLUMNS)
+  const to = Math.min(last, first + columns + LOG_OVERSCAN_COLUMNS)
   return (
     <tr className="logs-indexes" aria-rowindex={1}>
       {Array.from({ length: Math.max(0, to - from + 1) }, (_, i) => from + i).map((index) => (
@@ -259,7 +262,7 @@ const IndexHeader = memo(function IndexHeader({ first, columns, columnWidth, las
           className="logs-index"
           scope="col"
           aria-colindex={index}
-          style={logOffsetStyle((index - 1) * columnWidth)}
+          style={logCellOffsetStyle((index - 1) * columnWidth)}
         >
           {index}
         </th>
@@ -333,7 +336,7 @@ function describeLog(frame: Frame | null, id: ServerFrame['id'], plain: boolean)
 /** Returns the leader with the highest term, or `null` if there is none. */
 const latestLeader = (servers: readonly ServerFrame[]): ServerFrame | null => listLeaders(servers)[0] ?? null
 
-const findPeer = (leader: ServerFrame | null, id: ServerFrame['id']): PeerFrame | null =>
+const findPeer = (leader: ServerFrame | null, id: ServerFrame['id']): PeerFrameState | null =>
   leader?.peers.find((peer) => peer.id === id) ?? null
 
 interface ScrollbarProps {

@@ -2,10 +2,10 @@ import { type CSSProperties, memo } from 'react'
 import type { EntryPayload } from '../../../core/raft/model/commands.ts'
 import { formatEntryPayload } from '../../../core/raft/model/format-command.ts'
 import type { LogEntry } from '../../../core/raft/model/log.ts'
-import type { PeerFrame, ServerFrame } from '../../../engine/protocol/protocol.ts'
+import type { PeerFrameState, ServerFrame } from '../../../engine/protocol/protocol.ts'
 import { formatServerName, termColor } from '../../components/format.ts'
 import { formatCompactConfiguration } from '../selectors/members.ts'
-import { logCellElementId, logOffsetStyle } from './cell-navigation.ts'
+import { logCellElementId, logCellOffsetStyle } from './cell-navigation.ts'
 import './cells.css'
 import './cell-variants.css'
 
@@ -13,7 +13,7 @@ import './cell-variants.css'
 export interface LogRowProps {
   readonly server: ServerFrame
   /** The leader's replication state for this server; `null` hides the nextIndex and matchIndex markers. */
-  readonly peer: PeerFrame | null
+  readonly peer: PeerFrameState | null
   /** Whether AppendEntries pipelining is on (Thesis §10.2.2). */
   readonly isPipelined: boolean
   /** The width of a log column, in CSS pixels. */
@@ -202,7 +202,7 @@ const Cell = memo(function Cell(props: CellProps) {
       data-index={index}
       style={
         {
-          ...logOffsetStyle((index - 1) * columnWidth),
+          ...logCellOffsetStyle((index - 1) * columnWidth),
           '--logs-term': termColor(term),
           '--logs-digits': `${term}`.length,
           '--logs-letters': shown.length,
@@ -222,7 +222,7 @@ const IndexMarker = memo(function IndexMarker({
   kind: 'commit' | 'next' | 'next probe' | 'match'
   x: number
 }) {
-  return <td className={`logs-mark ${kind}`} style={logOffsetStyle(x)} aria-hidden="true" />
+  return <td className={`logs-mark ${kind}`} style={logCellOffsetStyle(x)} aria-hidden="true" />
 })
 
 interface SnapshotCellsProps {

@@ -23,7 +23,7 @@ export function useLogKeyboardNavigation(
     if (event.key === 'Enter' && active !== null) activateLogCell(run, servers, active)
     else {
       const from = active ?? { server: 1, index: firstShown }
-      const cell = findLogCellAfterKey(event.key, from, active === null, servers)
+      const cell = findLogCellForKeyPress(event.key, from, active === null, servers)
       if (cell === null) return
       setActive(cell)
       reveal(cell)
@@ -62,7 +62,7 @@ export interface LogCellPosition {
 export const logCellElementId = (server: number, index: number): string => `log-${server}-${index}`
 
 /** Returns the style that offsets an element `x` CSS pixels from the start of its log row. */
-export const logOffsetStyle = (x: number) => ({ '--logs-x': `${x}px` }) as CSSProperties
+export const logCellOffsetStyle = (x: number) => ({ '--logs-x': `${x}px` }) as CSSProperties
 
 /** Returns the log cell under a click, or `null` if the click missed all cells. */
 export function findClickedLogCell(event: MouseEvent): LogCellPosition | null {
@@ -94,7 +94,7 @@ export function activateLogCell(
  * Returns the cell to focus after a navigation key, or `null` for any other key. With `isFirstKey`, arrow
  * keys focus the given cell instead of moving.
  */
-export function findLogCellAfterKey(
+export function findLogCellForKeyPress(
   key: string,
   { server, index }: LogCellPosition,
   isFirstKey: boolean,

@@ -42,7 +42,7 @@ interface SizeOptions {
 /**
  * Computes the dimensions of a scrollable log matrix that is `width` CSS pixels wide and has `servers` rows.
  */
-export function computeLogSizes(
+export function computeLogMatrixSizes(
   width: number,
   servers: number,
   { large, terms = false, isShortWindow = false }: SizeOptions,
@@ -88,13 +88,13 @@ const PHONE_ROWS = { height: 140, min: 24, max: 28 } as const
  * Computes dimensions that fit a log of `longest` entries without scrolling. Sets `termsOnly` if the commands
  * do not fit.
  */
-export function computeFittedLogSizes(
+export function computeFittedLogMatrixSizes(
   width: number,
   servers: number,
   longest: number,
   isShortWindow = false,
 ) {
-  const defaults = computeLogSizes(width, servers, { large: false, isShortWindow })
+  const defaults = computeLogMatrixSizes(width, servers, { large: false, isShortWindow })
   const available = width - defaults.nameWidth
   const termsOnly = (longest + 1) * defaults.columnWidth > available
   const columnWidth = termsOnly
@@ -110,7 +110,7 @@ export function computeFittedLogSizes(
 export const hasSingleLineCells = ({ cell, scale }: LogMatrixSizes): boolean => cell < 28 * scale
 
 /** Log columns rendered beyond each edge of the viewport, so that scrolling reveals no blank space. */
-export const OVERSCAN_COLUMNS = 3
+export const LOG_OVERSCAN_COLUMNS = 3
 
 /** Returns how many log columns are at least partly visible in `width` CSS pixels. */
 export const countVisibleLogColumns = (width: number, { columnWidth, nameWidth }: LogMatrixSizes): number =>

@@ -14,7 +14,7 @@ import type { CSSProperties } from 'react'
 import { PLAYBACK_SLOWDOWNS } from '../../../core/scenario/scenario.ts'
 import type { Landmark } from '../../../engine/protocol/protocol.ts'
 import { canEditRun } from '../../../services/actions/edit.ts'
-import { seekToLandmark, setSlowdown } from '../../../services/actions/playback.ts'
+import { seekToAdjacentEventOfKind, setPlaybackSlowdown } from '../../../services/actions/playback.ts'
 import { CommandButton } from '../../components/CommandButton.tsx'
 import { formatPlaybackSpeed } from '../../components/format.ts'
 import { SimulationClock } from '../../components/SimulationClock.tsx'
@@ -105,7 +105,9 @@ function SpeedSlider() {
         aria-label="Speed"
         aria-valuetext={slowdown === 1 ? 'real time' : `1/${slowdown} of real time`}
         style={filled}
-        onChange={(event) => setSlowdown(run, sliderStepToSlowdown(event.currentTarget.valueAsNumber))}
+        onChange={(event) =>
+          setPlaybackSlowdown(run, sliderStepToSlowdown(event.currentTarget.valueAsNumber))
+        }
       />
     </label>
   )
@@ -121,7 +123,7 @@ function JumpButtons({ landmark, name }: { landmark: Landmark; name: string }) {
         type="button"
         aria-label={`Previous ${lower}`}
         title={`Previous ${lower}`}
-        onClick={() => void seekToLandmark(run, landmark, -1)}
+        onClick={() => void seekToAdjacentEventOfKind(run, landmark, -1)}
       >
         <ChevronLeft />
       </button>
@@ -130,7 +132,7 @@ function JumpButtons({ landmark, name }: { landmark: Landmark; name: string }) {
         type="button"
         aria-label={`Next ${lower}`}
         title={`Next ${lower}`}
-        onClick={() => void seekToLandmark(run, landmark, 1)}
+        onClick={() => void seekToAdjacentEventOfKind(run, landmark, 1)}
       >
         <ChevronRight />
       </button>

@@ -7,18 +7,18 @@ import {
 } from '../../../content/narration/safety/safety.ts'
 import {
   describeHaltReason,
-  formatHaltTitle,
+  formatSimulationHaltTitle,
   getSafetyPropertyStatus,
   type SafetyPropertyStatus,
 } from '../../../content/narration/safety/status.ts'
 import { toPlainText } from '../../../content/narration/sentence.ts'
 import type { SafetyPropertyId } from '../../../core/check/properties.ts'
-import type { Frame, SafetyFrame } from '../../../engine/protocol/protocol.ts'
+import type { Frame, SafetyCheckSummary } from '../../../engine/protocol/protocol.ts'
 import { undoEdit } from '../../../services/actions/edit.ts'
 import { resumePlayback, seekToEvent } from '../../../services/actions/playback.ts'
 import { describeActiveUnsafeVariants } from '../../../services/actions/settings.ts'
 import {
-  findLastBrokenRuleFact,
+  findLastRaftRuleBreach,
   isGuaranteeViolatedAt,
   listViolationFrames,
 } from '../../../services/tour/violations.ts'
@@ -88,7 +88,7 @@ export function SafetyPanel() {
 
 interface PropertyListProps {
   readonly ids: readonly SafetyPropertyId[]
-  readonly safety: SafetyFrame
+  readonly safety: SafetyCheckSummary
   readonly name: string
   readonly note: string
 }
@@ -154,7 +154,7 @@ function ViolationDetails({ frame, events }: ViolationDetailsProps) {
   const isGuaranteed = isGuaranteeViolatedAt(frame)
   const name =
     violation === null
-      ? formatHaltTitle(end?.fact ?? null)
+      ? formatSimulationHaltTitle(end?.fact ?? null)
       : `${SAFETY_PROPERTY_TEXT[violation.kind].name} is violated`
   return (
     <section className="safety-violation" data-guaranteed={isGuaranteed} aria-label={name}>
@@ -206,7 +206,7 @@ function ViolationText({ frame }: { frame: Frame }) {
   const { violation, end } = frame
   if (violation !== null) {
     const [summary, explanation] = describeViolation(violation)
-    const breach = findLastBrokenRuleFact(run, frame)
+    const breach = findLastRaftRuleBreach(run, frame)
     return (
       <>
         <p>{summary}</p>

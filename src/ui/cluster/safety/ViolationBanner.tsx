@@ -9,7 +9,7 @@ import { undoEdit } from '../../../services/actions/edit.ts'
 import { resumePlayback, seekToEvent } from '../../../services/actions/playback.ts'
 import { setReplayMismatchWarning } from '../../../services/sharing/share.ts'
 import {
-  findLastBrokenRuleFact,
+  findLastRaftRuleBreach,
   isGuaranteeViolatedAt,
   shouldShowViolation,
 } from '../../../services/tour/violations.ts'
@@ -90,7 +90,7 @@ function bannerSentences(run: Run, frame: Frame): readonly string[] {
   const { violation, end } = frame
   if (violation !== null) {
     const [summary, explanation] = describeViolation(violation)
-    const breach = findLastBrokenRuleFact(run, frame)
+    const breach = findLastRaftRuleBreach(run, frame)
     return [
       summary,
       breach === null

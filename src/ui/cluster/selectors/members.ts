@@ -5,7 +5,7 @@ import {
 } from '../../../analysis/queries/cluster.ts'
 import type { ServerId } from '../../../core/base/ids.ts'
 import { type Configuration, majoritySize } from '../../../core/raft/model/configuration.ts'
-import type { MembershipFrame, ServerFrame } from '../../../engine/protocol/protocol.ts'
+import type { MembershipFrameState, ServerFrame } from '../../../engine/protocol/protocol.ts'
 import { formatServerName } from '../../components/format.ts'
 
 /**
@@ -79,7 +79,7 @@ export function describeRequiredMajority(servers: readonly ServerView[]): string
   return isInitial ? '' : formatQuorum(source.members)
 }
 
-const formatQuorum = ({ voters, next }: MembershipFrame): string =>
+const formatQuorum = ({ voters, next }: MembershipFrameState): string =>
   next === null ? formatMajority(voters) : `${formatMajority(voters)} and ${formatMajority(next)}`
 
 const formatMajority = (set: readonly ServerId[]): string =>

@@ -1,6 +1,6 @@
 import { useRef } from 'react'
 import type { RunState } from '../../../engine/client/run/state.ts'
-import type { PeerFrame, ServerFrame } from '../../../engine/protocol/protocol.ts'
+import type { PeerFrameState, ServerFrame } from '../../../engine/protocol/protocol.ts'
 
 /**
  * Returns a selector for the frame's servers that keeps its previous result if only timers changed. Views
@@ -15,7 +15,7 @@ export function useStableServersSelector(): (state: RunState) => readonly Server
   }
 }
 
-type Key = keyof ServerFrame | keyof PeerFrame
+type Key = keyof ServerFrame | keyof PeerFrameState
 
 const TIMER_FIELDS: ReadonlySet<Key> = new Set([
   'electionDue',
@@ -26,11 +26,11 @@ const TIMER_FIELDS: ReadonlySet<Key> = new Set([
 ])
 
 /** Shallowly compares servers or peers, ignoring timer fields. Relies on frames reusing unchanged objects. */
-export const areEqualIgnoringTimers = (a: readonly (ServerFrame | PeerFrame)[], b: typeof a): boolean =>
+export const areEqualIgnoringTimers = (a: readonly (ServerFrame | PeerFrameState)[], b: typeof a): boolean =>
   a === b ||
   (a.length === b.length && a.every((item, i) => item === b[i] || isEqualIgnoringTimers(item, b[i] ?? {})))
 
-function isEqualIgnoringTimers(a: Partial<ServerFrame & PeerFrame>, b: typeof a): boolean {
+function isEqualIgnoringTimers(a: Partial<ServerFrame & PeerFrameState>, b: typeof a): boolean {
   let key: Key
   for (key in a) if (a[key] !== b[key] && key !== 'peers' && !TIMER_FIELDS.has(key)) return false
   return areEqualIgnoringTimers(a.peers ?? [], b.peers ?? [])

@@ -4,7 +4,7 @@ import type { Frame } from '../../../engine/protocol/protocol.ts'
 import {
   attachCanvasRenderer,
   type CanvasRendererHandle,
-  useCanvasGeneration,
+  useCanvasRemountKey,
 } from '../../canvas/render-worker-client.ts'
 import { reducedMotionQuery } from '../../hooks/browser.ts'
 import { useRun } from '../../hooks/run-context.ts'
@@ -32,7 +32,7 @@ interface Props {
  * stage.
  */
 export function StageAnimationLayer(props: Props) {
-  return <CanvasHost key={useCanvasGeneration()} {...props} />
+  return <CanvasHost key={useCanvasRemountKey()} {...props} />
 }
 
 function CanvasHost({ layout, stageId }: Props) {

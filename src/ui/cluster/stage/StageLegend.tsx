@@ -4,7 +4,7 @@ import { useStore } from 'zustand'
 import { unreachable } from '../../../core/base/assert.ts'
 import type { Message } from '../../../core/raft/model/messages.ts'
 import { memoizePerRun } from '../../../engine/client/run/run.ts'
-import { createSafeStore } from '../../../engine/client/run/safe-store.ts'
+import { createErrorIsolatingStore } from '../../../engine/client/run/safe-store.ts'
 import { getThrottledRunStores } from '../../../engine/client/run/throttled-stores.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
 import { isPresenting, useUiState } from '../../../services/ui-state/ui-store.ts'
@@ -95,7 +95,7 @@ const LINGER_MS = 2500
 /** Returns a run's store of legend labels (comma-separated) for the messages now or recently in flight. */
 const getVisibleItemsStore = memoizePerRun((run) => {
   const { throttled } = getThrottledRunStores(run)
-  const store = createSafeStore({ names: '' })
+  const store = createErrorIsolatingStore({ names: '' })
   const seen = new Map<string, number>()
   const update = (): void => {
     const { frame, playing } = throttled.getState()

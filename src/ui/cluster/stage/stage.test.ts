@@ -4,7 +4,7 @@ import type { LogEntry } from '../../../core/raft/model/log.ts'
 import type { InstallSnapshot, Message } from '../../../core/raft/model/messages.ts'
 import type { InFlightMessage } from '../../../core/simulation/network.ts'
 import { BASIC_CLUSTER_SETTINGS } from '../../../core/simulation/settings.ts'
-import type { LeaderStateFrame, ServerFrame } from '../../../engine/protocol/protocol.ts'
+import type { LeaderFrameState, ServerFrame } from '../../../engine/protocol/protocol.ts'
 import {
   candidateOfVoteMessage,
   encodeGlyphData,
@@ -180,7 +180,7 @@ test('a follower shows whom it voted for until that election is decided (§5.2)'
 })
 
 describe('timers', () => {
-  const leaderState: LeaderStateFrame = {
+  const leaderState: LeaderFrameState = {
     transfer: null,
     change: null,
     reads: [],

@@ -3,19 +3,19 @@
 // futures.
 import { isDeepStrictEqual } from 'node:util'
 import { expect, test } from 'vitest'
-import { analyzeProgress, findCommitConditions } from '../../../analysis/ask/ask.ts'
+import { analyzeClusterProgress, findCommitConditions } from '../../../analysis/ask/ask.ts'
 import { forecastElections } from '../../../analysis/ask/elections.ts'
-import { ForkPoint, type FutureScript } from '../../../analysis/ask/future.ts'
+import { type FutureScript, SimulationForkPoint } from '../../../analysis/ask/future.ts'
 import { analyzeEntryLoss } from '../../../analysis/ask/loss.ts'
-import type { Remedy } from '../../../analysis/ask/remedy.ts'
+import type { CommitRecoveryPlan } from '../../../analysis/ask/remedy.ts'
 import { summarizeCluster } from '../../../analysis/queries/world.ts'
 import {
   describeCandidacy,
-  describeCommitAnswer,
   describeElectionWinners,
-  describeEntryLossAnswer,
-  describeProgressAnswer,
   type ExplainedAnswer,
+  explainHowEntryCanCommit,
+  explainWhetherClusterCanProgress,
+  explainWhetherEntryCanBeLost,
 } from '../../../content/narration/futures/answers.ts'
 import { describeQuorumLoss } from '../../../content/narration/quorum.ts'
 import { logIndex, millis, NEVER, type ServerId, serverId } from '../../../core/base/ids.ts'
@@ -145,8 +145,8 @@ function checkWinners(run: OracleRun, check: Check): void {
 }
 
 function checkProgress(run: OracleRun, check: Check, members: VoterSets): void {
-  const answer = analyzeProgress(run.forkPoint())
-  const text = textOf(describeProgressAnswer(answer))
+  const answer = analyzeClusterProgress(run.forkPoint())
+  const text = textOf(explainWhetherClusterCanProgress(answer))
   const hasNew = ({ commits }: OracleRun) =>
     [...commits.values()].flat().some(({ command }) => command.kind === 'Put' && command.key === 'new')
   if (answer.found !== null) check('progress', hasNew(run.replay(answer.found.future)), text)
@@ -164,7 +164,7 @@ function checkCommit(run: OracleRun, check: Check, members: VoterSets): void {
   const entry = randomEntry(run)
   if (entry === undefined) return checkProgress(run, check, members)
   const answer = findCommitConditions(run.forkPoint(), entry)
-  const text = textOf(describeCommitAnswer(answer))
+  const text = textOf(explainHowEntryCanCommit(answer))
   if (/^(Nothing|It is committed)/.test(text)) {
     check('is committed', run.isCommitted(entry), text)
     const isKnown = run.world.hosts.some(
@@ -193,7 +193,7 @@ function checkLoss(run: OracleRun, check: Check): void {
   const entry = randomEntry(run)
   if (entry === undefined) return checkWinners(run, check)
   const answer = analyzeEntryLoss(run.forkPoint(), entry)
-  const text = textOf(describeEntryLossAnswer(answer))
+  const text = textOf(explainWhetherEntryCanBeLost(answer))
   if (text.includes('it is committed')) check('is committed', run.isCommitted(entry), text)
   if (text.includes('Another entry')) check('is replaced', run.isReplaced(entry), text)
   if (/^No[.,]/.test(text)) check('never lost', !attack(run).isReplaced(entry), text)
@@ -215,7 +215,7 @@ function checkExplanation(
   check: Check,
   members: VoterSets,
   text: string,
-  found: Remedy | null,
+  found: CommitRecoveryPlan | null,
 ): void {
   const named = (pattern: RegExp) => idsIn(pattern.exec(text)?.[1] ?? '')
   check('too few up', / up, and /.test(text) === !isMajority(members, run.isRunning), text)
@@ -290,7 +290,7 @@ class OracleRun {
 
   host = (id: ServerId): Host => this.world.hosts[id - 1] as Host
   isRunning = (id: ServerId): boolean => this.host(id).up && !this.host(id).paused
-  forkPoint = (): ForkPoint => new ForkPoint(this.world.setup, this.world.snapshot())
+  forkPoint = (): SimulationForkPoint => new SimulationForkPoint(this.world.setup, this.world.snapshot())
   isCommitted = ({ index, term }: LogEntry): boolean =>
     this.commits.get(index)?.some((other) => other.term === term) === true
   isReplaced = ({ index, term }: LogEntry): boolean =>

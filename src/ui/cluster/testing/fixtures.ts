@@ -1,8 +1,8 @@
 import { logIndex, NEVER } from '../../../core/base/ids.ts'
-import type { LeaderStateFrame } from '../../../engine/protocol/protocol.ts'
+import type { LeaderFrameState } from '../../../engine/protocol/protocol.ts'
 
 /** Test fixture: a leader with no transfer, membership change, pending read, lease or batch. */
-export const IDLE_LEADER_STATE: LeaderStateFrame = {
+export const IDLE_LEADER_STATE: LeaderFrameState = {
   transfer: null,
   change: null,
   reads: [],

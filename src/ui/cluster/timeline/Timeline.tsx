@@ -1,17 +1,17 @@
 import { type KeyboardEvent, type ReactNode, useEffect, useRef, useState, useSyncExternalStore } from 'react'
 import { SAFETY_PROPERTY_TEXT } from '../../../content/narration/safety/safety.ts'
-import type { CheckerNote } from '../../../core/check/properties.ts'
+import type { NonFatalCheckerFinding } from '../../../core/check/properties.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
 import {
+  seekToAdjacentEventOfKind,
   seekToEnd,
   seekToEvent,
-  seekToLandmark,
   seekToStart,
   stepByEvent,
   stepByTime,
 } from '../../../services/actions/playback.ts'
 import { isPresenting, useUiState } from '../../../services/ui-state/ui-store.ts'
-import { useCanvasGeneration } from '../../canvas/render-worker-client.ts'
+import { useCanvasRemountKey } from '../../canvas/render-worker-client.ts'
 import { Button } from '../../components/Button.tsx'
 import { formatServerName } from '../../components/format.ts'
 import { ToastErrorBoundary } from '../../errors/boundaries.tsx'
@@ -47,7 +47,7 @@ export function Timeline({ label = 'Timeline', children }: Props) {
   return (
     <section className={presenting ? 'timeline compact' : 'timeline'} aria-label={label}>
       <LaneNames height={height} lanes={servers} presenting={presenting} />
-      <Plot key={useCanvasGeneration()} onHeight={setHeight} onServers={setServers}>
+      <Plot key={useCanvasRemountKey()} onHeight={setHeight} onServers={setServers}>
         {noteCount > 0 && (
           <ToastErrorBoundary>
             <ViolationMarkers height={height} lanes={servers} presenting={presenting} />
@@ -183,10 +183,10 @@ function actionForKey(run: Run, key: string, notableOnly: boolean): (() => void)
   switch (key) {
     case 'ArrowLeft':
     case 'ArrowDown':
-      return () => (notableOnly ? void seekToLandmark(run, 'notable', -1) : stepByEvent(run, -1))
+      return () => (notableOnly ? void seekToAdjacentEventOfKind(run, 'notable', -1) : stepByEvent(run, -1))
     case 'ArrowRight':
     case 'ArrowUp':
-      return () => (notableOnly ? void seekToLandmark(run, 'notable', 1) : stepByEvent(run, 1))
+      return () => (notableOnly ? void seekToAdjacentEventOfKind(run, 'notable', 1) : stepByEvent(run, 1))
     case 'PageUp':
       return () => stepByTime(run, PAGE_STEP_MICROS)
     case 'PageDown':
@@ -212,7 +212,7 @@ interface ViolationMarkersProps {
   readonly presenting: boolean
 }
 
-const NO_NOTES: readonly CheckerNote[] = []
+const NO_NOTES: readonly NonFatalCheckerFinding[] = []
 
 /** Marks each violation with a vertical line, and with a ring on the lane of each server involved. */
 function ViolationMarkers({ height, lanes, presenting }: ViolationMarkersProps) {

@@ -3,12 +3,16 @@ import { formatNodeName } from '../../../core/base/ids.ts'
 import type { MessageRecord } from '../../../core/simulation/records.ts'
 import { formatMillis, formatServerName } from '../../components/format.ts'
 import type { InterventionMark } from './canvas/draw-annotations.ts'
-import type { LaneIcon, LaneIconIndex, LaneIconKind } from './model/lane-indexes.ts'
+import type {
+  TimelineEventIcon,
+  TimelineEventIconIndex,
+  TimelineEventIconKind,
+} from './model/lane-indexes.ts'
 import { serverLaneY, type TimelineLayout, type TimelineViewport } from './model/layout.ts'
 import type { MessageIntervalIndex } from './model/message-index.ts'
 import { computeMessageLine, distanceToMessageLine } from './model/message-lines.ts'
 
-const ICON_DESCRIPTIONS: Readonly<Record<LaneIconKind, string>> = {
+const ICON_DESCRIPTIONS: Readonly<Record<TimelineEventIconKind, string>> = {
   snapshot: 'has a new snapshot',
   configuration: 'counts other members',
   rolledBack: 'counts the former members again',
@@ -34,7 +38,7 @@ const UNSEEN_SUFFIXES = {
 export function formatTimelineTooltip(
   time: number,
   mark: InterventionMark | null,
-  icon: LaneIcon | null,
+  icon: TimelineEventIcon | null,
   record: MessageRecord | undefined,
 ): string {
   const text = `${formatMillis(Math.max(0, mark?.at ?? icon?.at ?? time))} ms`
@@ -50,16 +54,16 @@ export function formatTimelineTooltip(
 const ICON_HIT_RADIUS_PX = 6
 
 /** Returns the lane icon nearest to (x, y) in CSS pixels, or `null` if none is close. */
-export function findLaneIconAt(
-  icons: LaneIconIndex,
+export function findTimelineEventIconAt(
+  icons: TimelineEventIconIndex,
   layout: TimelineLayout,
   { start, microsPerPixel }: Pick<TimelineViewport, 'start' | 'microsPerPixel'>,
   x: number,
   y: number,
-): LaneIcon | null {
+): TimelineEventIcon | null {
   const time = start + x * microsPerPixel
   let minDistance = ICON_HIT_RADIUS_PX * microsPerPixel
-  let best: LaneIcon | null = null
+  let best: TimelineEventIcon | null = null
   for (const icon of icons.within(time - minDistance, time + minDistance)) {
     const distance = Math.abs(icon.at - time)
     if (distance > minDistance || Math.abs(y - serverLaneY(layout, icon.server)) > ICON_HIT_RADIUS_PX)

@@ -8,12 +8,12 @@ import type {
   TimelineRenderConfig,
 } from './canvas/timeline-renderer.ts'
 import { TimelineRenderer } from './canvas/timeline-renderer.ts'
-import { LaneIconIndex, ServerStatusIndex } from './model/lane-indexes.ts'
+import { ServerStatusIndex, TimelineEventIconIndex } from './model/lane-indexes.ts'
 import type { TimelineViewport } from './model/layout.ts'
 import { isSameTimelineLayout, type TimelineLayout } from './model/layout.ts'
 import { MessageIntervalIndex } from './model/message-index.ts'
 import { computeMessageLine, packMessageLines } from './model/message-lines.ts'
-import { DirtyTileTracker, TILE_OVERHANG_PX, TILE_WIDTH_PX } from './model/tiles.ts'
+import { DirtyTileTracker, TIMELINE_TILE_OVERHANG_PX, TIMELINE_TILE_WIDTH_PX } from './model/tiles.ts'
 
 const HIGHLIGHT_WIDTH_PX = { hovered: 2.4, selected: 3.4 } as const
 
@@ -35,7 +35,7 @@ export class TimelineCanvas {
   private readonly run: Run
   readonly messages = new MessageIntervalIndex()
   readonly statuses = new ServerStatusIndex()
-  readonly icons = new LaneIconIndex()
+  readonly icons = new TimelineEventIconIndex()
   private readonly canvas = document.createElement('canvas')
   private readonly renderer: CanvasRendererHandle<TimelineRenderCommand>
   private readonly messageTiles = new DirtyTileTracker()
@@ -64,7 +64,7 @@ export class TimelineCanvas {
     if (changedFrom < Infinity) this.laneTiles.invalidate(changedFrom, Infinity, true)
     // Icons are frequent and not urgent, so their redraw is throttled.
     const iconsFrom =
-      this.icons.update(this.run.records.facts) - TILE_OVERHANG_PX * timelineCamera.microsPerPixel
+      this.icons.update(this.run.records.facts) - TIMELINE_TILE_OVERHANG_PX * timelineCamera.microsPerPixel
     if (iconsFrom < Infinity) this.laneTiles.invalidate(iconsFrom, Infinity)
   }
 
@@ -97,7 +97,11 @@ export class TimelineCanvas {
   private drawTiles(layout: TimelineLayout, time: number): boolean {
     const { start, microsPerPixel, width } = timelineCamera
     const viewOf = (index: number): TimelineViewport => {
-      return { start: index * TILE_WIDTH_PX * microsPerPixel, microsPerPixel, width: TILE_WIDTH_PX }
+      return {
+        start: index * TIMELINE_TILE_WIDTH_PX * microsPerPixel,
+        microsPerPixel,
+        width: TIMELINE_TILE_WIDTH_PX,
+      }
     }
     const messages = this.messageTiles.takeDue(start, width, time)
     for (const index of messages) {
@@ -107,10 +111,10 @@ export class TimelineCanvas {
     const lanes = this.laneTiles.takeDue(start, width, time)
     for (const index of lanes) {
       const from = viewOf(index).start
-      const to = from + TILE_WIDTH_PX * microsPerPixel
+      const to = from + TIMELINE_TILE_WIDTH_PX * microsPerPixel
       const icons = this.icons.within(
-        from - TILE_OVERHANG_PX * microsPerPixel,
-        to + TILE_OVERHANG_PX * microsPerPixel,
+        from - TIMELINE_TILE_OVERHANG_PX * microsPerPixel,
+        to + TIMELINE_TILE_OVERHANG_PX * microsPerPixel,
       )
       const slice = { ...this.statuses.within(from, to, layout.servers), icons }
       this.renderer.send({ kind: 'lanes', index, slice })

@@ -11,9 +11,14 @@ import type { InterventionMark } from './canvas/draw-annotations.ts'
 import { onThemeChange, readTimelinePalette, type TimelinePalette } from './canvas/palette.ts'
 import { StickyTermLabel } from './canvas/term-label.ts'
 import { attachTimelineGestures } from './gestures.ts'
-import { findLaneIconAt, findMessageLineAt, formatTimelineTooltip, showTimelineTooltip } from './hover.ts'
+import {
+  findMessageLineAt,
+  findTimelineEventIconAt,
+  formatTimelineTooltip,
+  showTimelineTooltip,
+} from './hover.ts'
 import { findInterventionMarkAt, layOutInterventionMarks } from './intervention-marks.ts'
-import type { LaneIcon } from './model/lane-indexes.ts'
+import type { TimelineEventIcon } from './model/lane-indexes.ts'
 import { computeTimelineLayout, type TimelineLayout } from './model/layout.ts'
 import { getPlayheadX, PlayheadSlider } from './playhead.ts'
 import { TimelineCanvas } from './timeline-canvas.ts'
@@ -265,8 +270,8 @@ export class TimelineController {
     return findInterventionMarkAt(this.marks, this.layout, timelineCamera, x, y)
   }
 
-  private iconAt(x: number, y: number): LaneIcon | null {
-    return findLaneIconAt(this.canvas.icons, this.layout, timelineCamera, x, y)
+  private iconAt(x: number, y: number): TimelineEventIcon | null {
+    return findTimelineEventIconAt(this.canvas.icons, this.layout, timelineCamera, x, y)
   }
 }
 

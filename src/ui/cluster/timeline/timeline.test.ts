@@ -3,9 +3,9 @@ import { clientId, logIndex, micros, type ServerId, serverId, term } from '../..
 import type { FactRecord, MessageRecord, ServerStatusChange } from '../../../core/simulation/records.ts'
 import { TimelineCamera } from './camera.ts'
 import { computeAxisTicks } from './canvas/draw-annotations.ts'
-import { findLaneIconAt, findMessageLineAt, formatTimelineTooltip } from './hover.ts'
+import { findMessageLineAt, findTimelineEventIconAt, formatTimelineTooltip } from './hover.ts'
 import { assignLabelRows } from './intervention-marks.ts'
-import { findIndexAtTime, LaneIconIndex, ServerStatusIndex } from './model/lane-indexes.ts'
+import { findIndexAtTime, ServerStatusIndex, TimelineEventIconIndex } from './model/lane-indexes.ts'
 import { computeTimelineLayout, serverLaneY } from './model/layout.ts'
 import { MessageIntervalIndex } from './model/message-index.ts'
 import {
@@ -14,7 +14,7 @@ import {
   distanceToMessageLine,
   getMessageLineStyle,
 } from './model/message-lines.ts'
-import { TILE_WIDTH_PX, tileOverlapsInterval, visibleTileRange } from './model/tiles.ts'
+import { TIMELINE_TILE_WIDTH_PX, tileOverlapsInterval, visibleTileRange } from './model/tiles.ts'
 
 const message = (sentAt: number, endsAt: number, more: Partial<MessageRecord> = {}): MessageRecord => ({
   serial: sentAt,
@@ -282,7 +282,7 @@ describe('lane icons', () => {
       stale,
     })
     const round = { round: 1, took: micros(5), fast: true, learners: [serverId(4), serverId(5)] }
-    const index = new LaneIconIndex()
+    const index = new TimelineEventIconIndex()
     index.update([
       fact(1, { ...of, kind: 'WriteDone', upTo: logIndex(2) }),
       fact(2, { ...of, kind: 'CatchUpRoundDone', ...round }),
@@ -301,8 +301,13 @@ describe('lane icons', () => {
     ])
     const layout = computeTimelineLayout(190, 5)
     const near = (x: number, server: number, below = 0) =>
-      findLaneIconAt(index, layout, { start: 0, microsPerPixel: 1 }, x, serverLaneY(layout, server) + below)
-        ?.kind
+      findTimelineEventIconAt(
+        index,
+        layout,
+        { start: 0, microsPerPixel: 1 },
+        x,
+        serverLaneY(layout, server) + below,
+      )?.kind
     expect([near(3.4, 2), near(2, 5, 5), near(7, 2), near(12, 2)]).toEqual([
       'storageLost',
       'caughtUp',
@@ -315,7 +320,7 @@ describe('lane icons', () => {
   })
 
   test('are created for snapshots and transfers, but not for crashes', () => {
-    const index = new LaneIconIndex()
+    const index = new TimelineEventIconIndex()
     expect(index.update([taken, crashed, transfer])).toBe(10)
     expect(index.within(0, 100).map(({ at, kind }) => [at, kind])).toEqual([
       [10, 'snapshot'],
@@ -325,7 +330,7 @@ describe('lane icons', () => {
   })
 
   test('are rebuilt after the records are truncated', () => {
-    const index = new LaneIconIndex()
+    const index = new TimelineEventIconIndex()
     index.update([taken, crashed, transfer])
     expect(index.update([taken, crashed])).toBe(0)
     expect(index.within(0, 100)).toHaveLength(1)
@@ -340,7 +345,7 @@ describe('lane icons', () => {
 })
 
 describe('tiles', () => {
-  const span = TILE_WIDTH_PX * 1000
+  const span = TIMELINE_TILE_WIDTH_PX * 1000
 
   test('cover the viewport, including negative times', () => {
     expect(visibleTileRange(-12_000, 1000, 1000)).toEqual([-1, 1])

@@ -1,10 +1,10 @@
 import { clientId } from '../../../../core/base/ids.ts'
 import {
-  atMillis,
   clientRequest,
   dropNthMessage,
   expireElectionTimer,
   putCommand,
+  scheduleAtMs,
 } from '../../../../core/scenario/script-builders.ts'
 import { highlightEntry } from '../../../../core/scenario/tour-step.ts'
 import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '../../lesson.ts'
@@ -17,10 +17,10 @@ const lostAnswer = (n: number, ms: number) => ({
   seed: 12,
   servers: 3,
   script: [
-    atMillis(10, expireElectionTimer(1)),
-    atMillis(100, clientRequest(1, putCommand('x', '1'))),
-    atMillis(ms, dropNthMessage(1, clientId(11), n)),
-    atMillis(260, clientRequest(1, putCommand('x', '2'))),
+    scheduleAtMs(10, expireElectionTimer(1)),
+    scheduleAtMs(100, clientRequest(1, putCommand('x', '1'))),
+    scheduleAtMs(ms, dropNthMessage(1, clientId(11), n)),
+    scheduleAtMs(260, clientRequest(1, putCommand('x', '2'))),
   ],
 })
 

@@ -1,7 +1,6 @@
 import { clientId } from '../../../../core/base/ids.ts'
 import { DEFAULT_SCENARIO } from '../../../../core/scenario/scenario.ts'
 import {
-  atMillis,
   clientRequest,
   crashServer,
   dropNthMessage,
@@ -10,12 +9,16 @@ import {
   isolateServer,
   putCommand,
   restartServer,
+  scheduleAtMs,
 } from '../../../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
 import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion, whatIfQuestion } from '../../lesson.ts'
 
 const cluster = { seed: 12, settings: DEFAULT_SCENARIO.settings }
-const upToPut = [atMillis(10, expireElectionTimer(1)), atMillis(100, clientRequest(1, putCommand('x', '5')))]
+const upToPut = [
+  scheduleAtMs(10, expireElectionTimer(1)),
+  scheduleAtMs(100, clientRequest(1, putCommand('x', '5'))),
+]
 
 /** The lesson on what happens to a client request when the leader crashes before or after committing it. */
 export const isMyRequestLostLesson: Lesson = {
@@ -32,10 +35,10 @@ export const isMyRequestLostLesson: Lesson = {
         ...cluster,
         script: [
           ...upToPut,
-          atMillis(113, isolateServer(1)),
-          atMillis(114, crashServer(1)),
-          atMillis(200, HEAL_NETWORK),
-          atMillis(700, restartServer(1)),
+          scheduleAtMs(113, isolateServer(1)),
+          scheduleAtMs(114, crashServer(1)),
+          scheduleAtMs(200, HEAL_NETWORK),
+          scheduleAtMs(700, restartServer(1)),
         ],
       },
       lessonStep(
@@ -86,8 +89,8 @@ export const isMyRequestLostLesson: Lesson = {
         ...cluster,
         script: [
           ...upToPut,
-          atMillis(141, dropNthMessage(1, clientId(11), 1)),
-          atMillis(146, crashServer(1)),
+          scheduleAtMs(141, dropNthMessage(1, clientId(11), 1)),
+          scheduleAtMs(146, crashServer(1)),
         ],
       },
       lessonStep(

@@ -1,6 +1,5 @@
 import { DEFAULT_SCENARIO } from '../../../../core/scenario/scenario.ts'
 import {
-  atMillis,
   clientRequest,
   crashServer,
   expireElectionTimer,
@@ -9,17 +8,18 @@ import {
   putCommand,
   restartServer,
   restartWithDataLoss,
+  scheduleAtMs,
 } from '../../../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
 import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '../../lesson.ts'
 
 const cluster = { seed: 18, servers: 3 }
 const before = [
-  atMillis(5, partitionNetwork([1, 3], [2])),
-  atMillis(10, expireElectionTimer(1)),
-  atMillis(70, partitionNetwork([2, 3], [1])),
+  scheduleAtMs(5, partitionNetwork([1, 3], [2])),
+  scheduleAtMs(10, expireElectionTimer(1)),
+  scheduleAtMs(70, partitionNetwork([2, 3], [1])),
 ]
-const after = [atMillis(80, expireElectionTimer(2)), atMillis(200, HEAL_NETWORK)]
+const after = [scheduleAtMs(80, expireElectionTimer(2)), scheduleAtMs(200, HEAL_NETWORK)]
 
 /** The lesson on which server state must survive a crash (Raft Figure 2). */
 export const whatMustBeOnDiskLesson: Lesson = {
@@ -34,7 +34,7 @@ export const whatMustBeOnDiskLesson: Lesson = {
     lessonScene(
       {
         ...cluster,
-        script: [...before, atMillis(75, crashServer(3)), atMillis(76, restartServer(3)), ...after],
+        script: [...before, scheduleAtMs(75, crashServer(3)), scheduleAtMs(76, restartServer(3)), ...after],
       },
       lessonStep(
         60,
@@ -66,7 +66,7 @@ export const whatMustBeOnDiskLesson: Lesson = {
       }),
     ),
     lessonScene(
-      { ...cluster, script: [...before, atMillis(75, restartWithDataLoss(3, 'vote')), ...after] },
+      { ...cluster, script: [...before, scheduleAtMs(75, restartWithDataLoss(3, 'vote')), ...after] },
       lessonStep(
         110,
         'The same again, but S3 has **forgotten its vote**. It votes for S2, and now there are two leaders in term 1. Raft promises that this never happens.',
@@ -82,10 +82,10 @@ export const whatMustBeOnDiskLesson: Lesson = {
         servers: 3,
         settings: DEFAULT_SCENARIO.settings,
         script: [
-          atMillis(10, expireElectionTimer(1)),
-          atMillis(80, clientRequest(1, putCommand('x', '5'))),
-          atMillis(200, crashServer(2)),
-          atMillis(230, restartServer(2)),
+          scheduleAtMs(10, expireElectionTimer(1)),
+          scheduleAtMs(80, clientRequest(1, putCommand('x', '5'))),
+          scheduleAtMs(200, crashServer(2)),
+          scheduleAtMs(230, restartServer(2)),
         ],
       },
       lessonStep(

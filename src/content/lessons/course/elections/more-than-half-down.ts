@@ -1,10 +1,10 @@
 import { DEFAULT_SCENARIO } from '../../../../core/scenario/scenario.ts'
 import {
-  atMillis,
   clientRequest,
   crashServer,
   putCommand,
   restartServer,
+  scheduleAtMs,
 } from '../../../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
 import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '../../lesson.ts'
@@ -24,11 +24,11 @@ export const moreThanHalfDownLesson: Lesson = {
         seed: DEFAULT_SCENARIO.seed,
         settings: { ...DEFAULT_SCENARIO.settings, noOp: false },
         script: [
-          atMillis(230, crashServer(1)),
-          atMillis(235, crashServer(2)),
-          atMillis(290, clientRequest(3, putCommand('x', '1'))),
-          atMillis(400, crashServer(3)),
-          atMillis(900, restartServer(3)),
+          scheduleAtMs(230, crashServer(1)),
+          scheduleAtMs(235, crashServer(2)),
+          scheduleAtMs(290, clientRequest(3, putCommand('x', '1'))),
+          scheduleAtMs(400, crashServer(3)),
+          scheduleAtMs(900, restartServer(3)),
         ],
       },
       lessonStep(280, 'S1 and S2 have crashed. S3 leads, and **three of five** servers are left.', {

@@ -1,10 +1,10 @@
 import {
-  atMillis,
   clientRequest,
   expireElectionTimer,
   HEAL_NETWORK,
   isolateServer,
   putCommand,
+  scheduleAtMs,
 } from '../../../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
 import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '../../lesson.ts'
@@ -12,10 +12,10 @@ import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '..
 const cluster = {
   seed: 17,
   script: [
-    atMillis(10, expireElectionTimer(1)),
-    atMillis(200, isolateServer(2)),
-    atMillis(300, clientRequest(1, putCommand('x', '1'))),
-    atMillis(690, HEAL_NETWORK),
+    scheduleAtMs(10, expireElectionTimer(1)),
+    scheduleAtMs(200, isolateServer(2)),
+    scheduleAtMs(300, clientRequest(1, putCommand('x', '1'))),
+    scheduleAtMs(690, HEAL_NETWORK),
   ],
 }
 

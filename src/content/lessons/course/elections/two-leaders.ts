@@ -1,11 +1,11 @@
 import {
-  atMillis,
   clientRequest,
   expireElectionTimer,
   HEAL_NETWORK,
   LONG_CLIENT_TIMEOUTS,
   partitionNetwork,
   putCommand,
+  scheduleAtMs,
 } from '../../../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
 import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '../../lesson.ts'
@@ -25,12 +25,12 @@ export const twoLeadersLesson: Lesson = {
         seed: 3,
         settings: LONG_CLIENT_TIMEOUTS,
         script: [
-          atMillis(10, expireElectionTimer(1)),
-          atMillis(60, clientRequest(1, putCommand('x', '1'))),
-          atMillis(200, partitionNetwork([1, 2], [3, 4, 5])),
-          atMillis(400, clientRequest(1, putCommand('y', '2'))),
-          atMillis(402, clientRequest(5, putCommand('y', '3'))),
-          atMillis(560, HEAL_NETWORK),
+          scheduleAtMs(10, expireElectionTimer(1)),
+          scheduleAtMs(60, clientRequest(1, putCommand('x', '1'))),
+          scheduleAtMs(200, partitionNetwork([1, 2], [3, 4, 5])),
+          scheduleAtMs(400, clientRequest(1, putCommand('y', '2'))),
+          scheduleAtMs(402, clientRequest(5, putCommand('y', '3'))),
+          scheduleAtMs(560, HEAL_NETWORK),
         ],
       },
       lessonStep(199, 'S1 leads term 1. All five logs are equal: they have one **entry**, x←1.', {

@@ -1,4 +1,4 @@
-import { atMillis, crashServer } from '../../../../core/scenario/script-builders.ts'
+import { crashServer, scheduleAtMs } from '../../../../core/scenario/script-builders.ts'
 import { highlightServers } from '../../../../core/scenario/tour-step.ts'
 import {
   type Lesson,
@@ -19,7 +19,7 @@ export const whoDecidesWhoLeadsLesson: Lesson = {
   misconception: 'Somebody appoints the leader.',
   scenes: [
     lessonScene(
-      { seed: 12, script: [atMillis(370, crashServer(4))] },
+      { seed: 12, script: [scheduleAtMs(370, crashServer(4))] },
       lessonStep(
         1,
         'Every server starts as a **follower**. Its ring shows how long it will still wait for a leader.',

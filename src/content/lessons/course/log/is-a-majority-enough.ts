@@ -1,11 +1,11 @@
 import {
-  atMillis,
   clientRequest,
   crashServer,
   expireElectionTimer,
   HEAL_NETWORK,
   putCommand,
   restartServer,
+  scheduleAtMs,
 } from '../../../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
 import { figure8Cluster, figure8ScriptPrefix } from '../../../library/replication.ts'
@@ -32,11 +32,11 @@ export const isAMajorityEnoughLesson: Lesson = {
         ...figure8Cluster,
         script: [
           ...figure8ScriptPrefix,
-          atMillis(380, crashServer(1)),
-          atMillis(382, HEAL_NETWORK),
-          atMillis(385, restartServer(5)),
-          atMillis(387, expireElectionTimer(5)),
-          atMillis(425, expireElectionTimer(5)),
+          scheduleAtMs(380, crashServer(1)),
+          scheduleAtMs(382, HEAL_NETWORK),
+          scheduleAtMs(385, restartServer(5)),
+          scheduleAtMs(387, expireElectionTimer(5)),
+          scheduleAtMs(425, expireElectionTimer(5)),
         ],
       },
       lessonStep(116, 'S1 led term 2 and wrote **y←2**. It copied y←2 to S2 only. Then S1 crashed.', {
@@ -91,10 +91,10 @@ export const isAMajorityEnoughLesson: Lesson = {
         ...figure8Cluster,
         script: [
           ...figure8ScriptPrefix,
-          atMillis(352, clientRequest(1, putCommand('z', '4'))),
-          atMillis(420, crashServer(1)),
-          atMillis(422, HEAL_NETWORK),
-          atMillis(425, restartServer(5)),
+          scheduleAtMs(352, clientRequest(1, putCommand('z', '4'))),
+          scheduleAtMs(420, crashServer(1)),
+          scheduleAtMs(422, HEAL_NETWORK),
+          scheduleAtMs(425, restartServer(5)),
         ],
       },
       lessonStep(

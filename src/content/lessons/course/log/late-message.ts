@@ -1,10 +1,10 @@
 import { millis } from '../../../../core/base/ids.ts'
 import {
-  atMillis,
   clientRequest,
   expireElectionTimer,
   LONG_CLIENT_TIMEOUTS,
   putCommand,
+  scheduleAtMs,
 } from '../../../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
 import type { Intervention } from '../../../../core/simulation/script.ts'
@@ -35,14 +35,14 @@ export const lateMessageLesson: Lesson = {
         servers: 3,
         settings: LONG_CLIENT_TIMEOUTS,
         script: [
-          atMillis(10, expireElectionTimer(1)),
-          atMillis(100, clientRequest(1, putCommand('x', '1'))),
-          atMillis(114, duplicateFirst),
-          atMillis(115, delayCopy(1, 110)),
-          atMillis(116, duplicateFirst),
-          atMillis(117, delayCopy(2, 290)),
-          atMillis(160, clientRequest(1, putCommand('y', '2'))),
-          atMillis(290, expireElectionTimer(3)),
+          scheduleAtMs(10, expireElectionTimer(1)),
+          scheduleAtMs(100, clientRequest(1, putCommand('x', '1'))),
+          scheduleAtMs(114, duplicateFirst),
+          scheduleAtMs(115, delayCopy(1, 110)),
+          scheduleAtMs(116, duplicateFirst),
+          scheduleAtMs(117, delayCopy(2, 290)),
+          scheduleAtMs(160, clientRequest(1, putCommand('y', '2'))),
+          scheduleAtMs(290, expireElectionTimer(3)),
         ],
       },
       lessonStep(

@@ -1,10 +1,10 @@
 import {
-  atMillis,
   clientRequest,
   crashServer,
   expireElectionTimer,
   LONG_CLIENT_TIMEOUTS,
   putCommand,
+  scheduleAtMs,
 } from '../../../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
 import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '../../lesson.ts'
@@ -12,11 +12,11 @@ import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '..
 const cluster = {
   seed: 2,
   script: [
-    atMillis(10, expireElectionTimer(1)),
-    atMillis(80, clientRequest(1, putCommand('x', '1'))),
-    atMillis(130, crashServer(1)),
-    atMillis(280, expireElectionTimer(2)),
-    atMillis(700, clientRequest(2, putCommand('y', '2'))),
+    scheduleAtMs(10, expireElectionTimer(1)),
+    scheduleAtMs(80, clientRequest(1, putCommand('x', '1'))),
+    scheduleAtMs(130, crashServer(1)),
+    scheduleAtMs(280, expireElectionTimer(2)),
+    scheduleAtMs(700, clientRequest(2, putCommand('y', '2'))),
   ],
 }
 

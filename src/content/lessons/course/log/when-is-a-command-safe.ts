@@ -1,5 +1,4 @@
 import {
-  atMillis,
   clientRequest,
   crashServer,
   expireElectionTimer,
@@ -7,12 +6,16 @@ import {
   isolateServer,
   LONG_CLIENT_TIMEOUTS,
   putCommand,
+  scheduleAtMs,
 } from '../../../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
 import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '../../lesson.ts'
 
 const cluster = { seed: 4, settings: LONG_CLIENT_TIMEOUTS }
-const upToPut = [atMillis(10, expireElectionTimer(1)), atMillis(120, clientRequest(1, putCommand('x', '5')))]
+const upToPut = [
+  scheduleAtMs(10, expireElectionTimer(1)),
+  scheduleAtMs(120, clientRequest(1, putCommand('x', '5'))),
+]
 
 /** The lesson on the difference between stored, committed and applied entries (Raft §5.3). */
 export const whenIsACommandSafeLesson: Lesson = {
@@ -29,9 +32,9 @@ export const whenIsACommandSafeLesson: Lesson = {
         ...cluster,
         script: [
           ...upToPut,
-          atMillis(133, isolateServer(1)),
-          atMillis(133.5, crashServer(1)),
-          atMillis(200, HEAL_NETWORK),
+          scheduleAtMs(133, isolateServer(1)),
+          scheduleAtMs(133.5, crashServer(1)),
+          scheduleAtMs(200, HEAL_NETWORK),
         ],
       },
       lessonStep(

@@ -1,5 +1,4 @@
 import {
-  atMillis,
   clientRequest,
   expireElectionTimer,
   HEAL_NETWORK,
@@ -7,6 +6,7 @@ import {
   membershipChange,
   partitionNetwork,
   putCommand,
+  scheduleAtMs,
 } from '../../../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
 import {
@@ -21,12 +21,12 @@ const cluster = {
   seed: 8,
   servers: 3,
   script: [
-    atMillis(10, expireElectionTimer(1)),
-    atMillis(60, clientRequest(1, putCommand('x', '0'))),
-    atMillis(200, membershipChange([4, 5], [])),
-    atMillis(205, partitionNetwork([1, 4, 5], [2, 3])),
-    atMillis(330, clientRequest(1, putCommand('x', '1'))),
-    atMillis(700, HEAL_NETWORK),
+    scheduleAtMs(10, expireElectionTimer(1)),
+    scheduleAtMs(60, clientRequest(1, putCommand('x', '0'))),
+    scheduleAtMs(200, membershipChange([4, 5], [])),
+    scheduleAtMs(205, partitionNetwork([1, 4, 5], [2, 3])),
+    scheduleAtMs(330, clientRequest(1, putCommand('x', '1'))),
+    scheduleAtMs(700, HEAL_NETWORK),
   ],
 }
 const settings = { ...LONG_CLIENT_TIMEOUTS, noOp: true, preVote: true }

@@ -1,11 +1,11 @@
 import {
-  atMillis,
   clientRequest,
   crashServer,
   expireElectionTimer,
   LONG_CLIENT_TIMEOUTS,
   putCommand,
   restartServer,
+  scheduleAtMs,
 } from '../../../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
 import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '../../lesson.ts'
@@ -26,16 +26,16 @@ export const logTooLongLesson: Lesson = {
         servers: 3,
         settings: { ...LONG_CLIENT_TIMEOUTS, snapshotAt: 6 },
         script: [
-          atMillis(10, expireElectionTimer(1)),
-          atMillis(60, clientRequest(1, putCommand('x', '1'))),
-          atMillis(130, crashServer(3)),
-          atMillis(150, clientRequest(1, putCommand('x', '2'))),
-          atMillis(210, clientRequest(1, putCommand('y', '1'))),
-          atMillis(270, clientRequest(1, putCommand('x', '3'))),
-          atMillis(330, clientRequest(1, putCommand('y', '2'))),
-          atMillis(400, clientRequest(1, putCommand('x', '4'))),
-          atMillis(600, clientRequest(1, putCommand('y', '3'))),
-          atMillis(750, restartServer(3)),
+          scheduleAtMs(10, expireElectionTimer(1)),
+          scheduleAtMs(60, clientRequest(1, putCommand('x', '1'))),
+          scheduleAtMs(130, crashServer(3)),
+          scheduleAtMs(150, clientRequest(1, putCommand('x', '2'))),
+          scheduleAtMs(210, clientRequest(1, putCommand('y', '1'))),
+          scheduleAtMs(270, clientRequest(1, putCommand('x', '3'))),
+          scheduleAtMs(330, clientRequest(1, putCommand('y', '2'))),
+          scheduleAtMs(400, clientRequest(1, putCommand('x', '4'))),
+          scheduleAtMs(600, clientRequest(1, putCommand('y', '3'))),
+          scheduleAtMs(750, restartServer(3)),
         ],
       },
       lessonStep(395, 'S3 has crashed. The others go on: with each command, their logs get **longer**.', {

@@ -2,7 +2,7 @@ import { unreachable } from '../../../../core/base/assert.ts'
 import { type AnyCanvas, type Context2D, createBufferCanvas, getContext2D } from '../../../canvas/renderer.ts'
 import {
   GLYPH_DATA_RADIX,
-  MAX_GLYPH_ENTRIES,
+  MAX_ENTRIES_PER_MESSAGE_GLYPH,
   type MessageGlyphKind,
   SNAPSHOT_GLYPH_LAYERS,
 } from './message-glyphs.ts'
@@ -129,7 +129,11 @@ function decodeTerms(data: number): number[] {
 /** Returns the unscaled width of an AppendEntries glyph. `data` comes from `encodeGlyphData`. */
 export function appendEntriesGlyphWidth(data: number): number {
   const { length } = decodeTerms(data)
-  return 14 * Math.min(MAX_GLYPH_ENTRIES, length) + 10 + (length > MAX_GLYPH_ENTRIES ? 12 : 0)
+  return (
+    14 * Math.min(MAX_ENTRIES_PER_MESSAGE_GLYPH, length) +
+    10 +
+    (length > MAX_ENTRIES_PER_MESSAGE_GLYPH ? 12 : 0)
+  )
 }
 
 function drawCapsule(context: Context2D, palette: StagePalette, data: number): void {
@@ -140,7 +144,7 @@ function drawCapsule(context: Context2D, palette: StagePalette, data: number): v
   context.roundRect(-width / 2, -12, width, 24, 7)
   context.fill()
   context.stroke()
-  for (const [i, term] of terms.slice(0, MAX_GLYPH_ENTRIES).entries()) {
+  for (const [i, term] of terms.slice(0, MAX_ENTRIES_PER_MESSAGE_GLYPH).entries()) {
     const left = -width / 2 + 6 + i * 14
     context.fillStyle = stageTermColor(palette, term)
     context.beginPath()
@@ -148,7 +152,7 @@ function drawCapsule(context: Context2D, palette: StagePalette, data: number): v
     context.fill()
     if (palette.isMonochrome) drawNumber(context, palette.surface, term, left + 6, 9.5)
   }
-  if (terms.length <= MAX_GLYPH_ENTRIES) return
+  if (terms.length <= MAX_ENTRIES_PER_MESSAGE_GLYPH) return
   const x = width / 2 - 9
   context.beginPath()
   context.moveTo(x - 3.5, 0)

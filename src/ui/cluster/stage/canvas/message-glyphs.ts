@@ -1,5 +1,5 @@
 import { unreachable } from '../../../../core/base/assert.ts'
-import { countWhile } from '../../../../core/base/count-while.ts'
+import { countLeadingMatches } from '../../../../core/base/count-while.ts'
 import type { Message } from '../../../../core/raft/model/messages.ts'
 import type { InFlightMessage } from '../../../../core/simulation/network.ts'
 import type { MessageRecord } from '../../../../core/simulation/records.ts'
@@ -101,7 +101,7 @@ const MAX_BURSTS = 40
 const MAX_TRANSIT_MICROS = 1_000_000
 
 const lastSentBy = (messages: readonly MessageRecord[], now: number): number =>
-  countWhile(messages, ({ sentAt }) => sentAt <= now) - 1
+  countLeadingMatches(messages, ({ sentAt }) => sentAt <= now) - 1
 
 /**
  * Returns the message drawn nearest to (x, y) at time `now` (µs), or `null` if none is within `hitRadius` CSS
@@ -131,7 +131,7 @@ export function findMessageAtPoint(
 }
 
 /** Maximum number of entries drawn in an AppendEntries glyph. A plus sign indicates more. */
-export const MAX_GLYPH_ENTRIES = 6
+export const MAX_ENTRIES_PER_MESSAGE_GLYPH = 6
 /** Number of progress bars in an InstallSnapshot glyph. */
 export const SNAPSHOT_GLYPH_LAYERS = 4
 /**
@@ -142,7 +142,7 @@ export const GLYPH_DATA_RADIX = 15 * TERM_COLOR_TOKENS.length + 1
 
 /**
  * Packs the variable part of a message's glyph into one number, in base `GLYPH_DATA_RADIX`:
- * - AppendEntries: one digit per entry's term, first entry lowest, up to `MAX_GLYPH_ENTRIES` + 1 digits.
+ * - AppendEntries: one digit per entry's term, first entry lowest, up to `MAX_ENTRIES_PER_MESSAGE_GLYPH` + 1 digits.
  * - InstallSnapshot: the number of filled layers (high digit) and the last included term (low digit).
  * - Vote requests and granted votes: the candidate's ID.
  * - Anything else: 0.
@@ -151,7 +151,7 @@ export function encodeGlyphData(message: Message): number {
   if (message.kind === 'InstallSnapshot') return encodeSnapshotProgress(message)
   if (message.kind !== 'AppendEntries') return candidateOfVoteMessage(message) ?? 0
   let data = 0
-  for (let i = Math.min(MAX_GLYPH_ENTRIES, message.entries.length - 1); i >= 0; i--)
+  for (let i = Math.min(MAX_ENTRIES_PER_MESSAGE_GLYPH, message.entries.length - 1); i >= 0; i--)
     data = data * GLYPH_DATA_RADIX + termDigit(message.entries[i]?.term ?? 1)
   return data
 }

@@ -24,7 +24,7 @@ export const PACKED_TIMER_STRIDE = 6
 /** The timers drawn on a server: election timeout, leader lease, CheckQuorum and disk write. */
 export const STAGE_TIMER_KINDS = ['election', 'lease', 'quorum', 'write'] as const
 /** Numbers per packed lost message: from, to, position along the path (parts per million), time of loss. */
-export const PACKED_LOSS_STRIDE = 4
+export const PACKED_LOST_MESSAGE_STRIDE = 4
 
 /** Packs messages into a typed array with `PACKED_MESSAGE_STRIDE` numbers each. */
 export function packInFlightMessages(flights: readonly InFlightMessage[]): PackedStageScene['flights'] {
@@ -67,7 +67,7 @@ export function packServerTimers(
   return Float64Array.from(numbers)
 }
 
-/** Packs lost messages into a typed array with `PACKED_LOSS_STRIDE` numbers each. */
+/** Packs lost messages into a typed array with `PACKED_LOST_MESSAGE_STRIDE` numbers each. */
 export function packLostMessages(lost: readonly MessageRecord[]): PackedStageScene['losses'] {
   return Float64Array.from(lost.flatMap(({ from, to, place, endsAt }) => [from, to, place, endsAt]))
 }

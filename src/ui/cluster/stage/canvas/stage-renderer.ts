@@ -15,7 +15,7 @@ import {
   quantizeMessageProgress,
 } from './message-glyphs.ts'
 import {
-  PACKED_LOSS_STRIDE,
+  PACKED_LOST_MESSAGE_STRIDE,
   PACKED_MESSAGE_STRIDE,
   PACKED_TIMER_STRIDE,
   type PackedStageScene,
@@ -288,7 +288,7 @@ export function drawMessageLosses(
   { losses, burstDuration }: PackedStageScene,
   now: number,
 ): void {
-  for (let i = 0; i < losses.length; i += PACKED_LOSS_STRIDE) {
+  for (let i = 0; i < losses.length; i += PACKED_LOST_MESSAGE_STRIDE) {
     const age = (now - at(losses, i + 3)) / burstDuration
     if (age < 0 || age >= 1) continue
     drawBurst(

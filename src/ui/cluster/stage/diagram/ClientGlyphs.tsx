@@ -1,6 +1,6 @@
 import { memo } from 'react'
 import type { Run } from '../../../../engine/client/run/run.ts'
-import type { ClientFrame } from '../../../../engine/protocol/protocol.ts'
+import type { ClientFrameState } from '../../../../engine/protocol/protocol.ts'
 import { useRun, useRunState } from '../../../hooks/run-context.ts'
 import { showPanel } from '../../panels/show-panel.ts'
 import { isStaleRead } from '../../selectors/messages.ts'
@@ -59,11 +59,11 @@ export function ClientGlyphs({ layout, clients }: { layout: StageLayout; clients
  * Encodes each client's pending command count and stale-read flag as a string that compares by value, such as
  * `0 stale,2`.
  */
-export const serializeClientStatuses = (run: Run, clients: readonly ClientFrame[]): string =>
+export const serializeClientStatuses = (run: Run, clients: readonly ClientFrameState[]): string =>
   clients.map((client) => serializeStatus(run, client)).join()
 
 /** Encodes a client's pending command count and stale-read flag. Empty until the client has sent a command. */
-function serializeStatus(run: Run, { id, open, done }: ClientFrame): string {
+function serializeStatus(run: Run, { id, open, done }: ClientFrameState): string {
   const last = done.at(-1)
   if (last === undefined) return open.length > 0 ? `${open.length}` : ''
   return `${open.length}${isStaleRead(run, id, last) ? ' stale' : ''}`

@@ -2,10 +2,10 @@ import { memo, type ReactNode } from 'react'
 import { findConfigurationSource } from '../../../../analysis/queries/cluster.ts'
 import type { ServerId } from '../../../../core/base/ids.ts'
 import type { ScenarioSelection } from '../../../../core/scenario/scenario.ts'
-import type { Frame, LeaderStateFrame, ServerFrame } from '../../../../engine/protocol/protocol.ts'
+import type { Frame, LeaderFrameState, ServerFrame } from '../../../../engine/protocol/protocol.ts'
 import { termColor } from '../../../components/format.ts'
 import { getMembershipStatus } from '../../selectors/members.ts'
-import { cutMarkHalfLength, cutMarkScale, getCutMarkPosition } from '../layout/cut-marks.ts'
+import { cutLinkMarkHalfLength, cutLinkMarkScale, getCutLinkMarkPosition } from '../layout/cut-marks.ts'
 import {
   MIN_FONT_SIZE_PX,
   roleLabelBaseline,
@@ -152,7 +152,7 @@ const Links = memo(function Links({ layout, down, cuts }: LinksProps) {
               <CutMark
                 a={a}
                 b={b}
-                at={getCutMarkPosition(layout, from, to)}
+                at={getCutLinkMarkPosition(layout, from, to)}
                 forward={forward}
                 backward={backward}
                 scale={layout.scale}
@@ -185,13 +185,13 @@ function CutMark({
   const angle = (Math.atan2(b.y - a.y, b.x - a.x) * 180) / Math.PI
   const both = forward && backward
   // Messages curve to their right, so those from a to b pass at positive y in the link's coordinates.
-  const low = both ? -cutMarkHalfLength(a, b) : forward ? 2 : -26
-  const high = both ? cutMarkHalfLength(a, b) : forward ? 26 : -2
+  const low = both ? -cutLinkMarkHalfLength(a, b) : forward ? 2 : -26
+  const high = both ? cutLinkMarkHalfLength(a, b) : forward ? 26 : -2
   const side = forward ? 13 : -13
   const head = forward ? 'M-15 -4l6 4-6 4' : 'M15 -4l-6 4 6 4'
   return (
     <g
-      transform={`translate(${a.x + (b.x - a.x) * at} ${a.y + (b.y - a.y) * at}) rotate(${angle}) scale(${cutMarkScale(scale)})`}
+      transform={`translate(${a.x + (b.x - a.x) * at} ${a.y + (b.y - a.y) * at}) rotate(${angle}) scale(${cutLinkMarkScale(scale)})`}
     >
       <line className="partition" x1={0} x2={0} y1={low} y2={high} />
       {!both && <path className="partition-arrow" transform={`translate(0 ${side})`} d={head} />}
@@ -201,7 +201,7 @@ function CutMark({
 
 interface TransferArrowProps {
   readonly leader: ServerFrame
-  readonly transfer: NonNullable<LeaderStateFrame['transfer']>
+  readonly transfer: NonNullable<LeaderFrameState['transfer']>
   readonly layout: StageLayout
 }
 

@@ -6,7 +6,7 @@ import type { Run } from '../../../../engine/client/run/run.ts'
 import { applyToolToServer } from '../../../../services/selection/selection.ts'
 import {
   chooseTourAnswer,
-  isServerQuestion,
+  isServerChoiceQuestion,
   isTourAwaitingServerClick,
 } from '../../../../services/tour/questions.ts'
 import { getTourStore, isAtTourStep } from '../../../../services/tour/tour.ts'
@@ -47,7 +47,7 @@ export function LiveClusterDiagram({ layout, minFontSize, isLesson, sideBySide }
   const cuts = useRunState(({ frame }) => frame?.cuts)
   const selection = useRunState((state) => state.selection)
   const groups = useRunState((state) => state.groups)
-  const chosen = useTour((tour) => (isServerQuestion(tour) ? tour.chosen : NO_SERVERS))
+  const chosen = useTour((tour) => (isServerChoiceQuestion(tour) ? tour.chosen : NO_SERVERS))
   const targets = useHighlightTargets()
   // Side-by-side stages have no caption, so nothing is highlighted.
   const highlights = sideBySide === null ? targets : NO_TARGETS

@@ -1,6 +1,6 @@
 import { Fragment, type KeyboardEvent, memo } from 'react'
 import type { ServerId } from '../../../../core/base/ids.ts'
-import type { PeerFrame, ServerFrame } from '../../../../engine/protocol/protocol.ts'
+import type { PeerFrameState, ServerFrame } from '../../../../engine/protocol/protocol.ts'
 import { candidateColor, formatServerName, termColor } from '../../../components/format.ts'
 import type { MembershipStatus } from '../../selectors/members.ts'
 import {
@@ -233,12 +233,12 @@ function VoterSetBadge({ set, size }: { set: 'old' | 'new'; size: number }) {
 }
 
 /** Returns the status of a candidate's vote for itself: `awaited` until on disk, `null` for a non-voter. */
-const ownVote = ({ id, members, writing, currentTerm, role }: ServerFrame): PeerFrame['vote'] | null => {
+const ownVote = ({ id, members, writing, currentTerm, role }: ServerFrame): PeerFrameState['vote'] | null => {
   if (!members.voters.includes(id) && members.next?.includes(id) !== true) return null
   return role === 'candidate' && writing !== null && writing.durableTerm < currentTerm ? 'awaited' : 'granted'
 }
 
-type Votes = readonly Pick<PeerFrame, 'id' | 'vote'>[]
+type Votes = readonly Pick<PeerFrameState, 'id' | 'vote'>[]
 
 /** Lists a candidate's votes, its own first. */
 function votesOf(server: ServerFrame): Votes {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { getCutMarkPosition, sampleCutMarkPoints } from './cut-marks.ts'
+import { getCutLinkMarkPosition, sampleCutLinkMarkPoints } from './cut-marks.ts'
 import {
   MIN_FONT_SIZE_PX,
   roleLabelBaseline,
@@ -26,7 +26,7 @@ describe.for(screens)('on %s', ([, width, height, insets]) => {
     for (const [i, a] of servers.entries())
       for (const [k, b] of servers.entries()) {
         if (k <= i) continue
-        const mark = sampleCutMarkPoints(a, b, getCutMarkPosition(layout, i + 1, k + 1), scale)
+        const mark = sampleCutLinkMarkPoints(a, b, getCutLinkMarkPosition(layout, i + 1, k + 1), scale)
         const crossed = servers.filter(({ x, y }) =>
           mark.some(
             (point) =>
@@ -53,7 +53,7 @@ describe.for(screens)('on %s', ([, width, height, insets]) => {
         const { x, y } = pointOnMessagePath(layout, from, to, along)
         return ((x - a.x) * dx + (y - a.y) * dy) / (dx * dx + dy * dy)
       }
-      expect(fractionAt(0.5)).toBeCloseTo(getCutMarkPosition(layout, from, to))
+      expect(fractionAt(0.5)).toBeCloseTo(getCutLinkMarkPosition(layout, from, to))
       const fractions = Array.from({ length: 21 }, (_, i) => fractionAt(i / 20))
       expect(fractions).toEqual(fractions.toSorted((left, right) => left - right))
     }

@@ -3,13 +3,13 @@
 import { roleLabelBaseline, roleLabelFontSize, SERVER_DISC_RADIUS, type StagePoint } from './glyph-metrics.ts'
 
 /** Returns the scale factor for the bars drawn across cut links: the stage's `scale`, but at least 0.7. */
-export const cutMarkScale = (scale: number): number => Math.max(0.7, scale)
+export const cutLinkMarkScale = (scale: number): number => Math.max(0.7, scale)
 
 /**
  * Returns half the unscaled length of the bar across a cut link. It is shorter on short links, where messages
  * curve less.
  */
-export const cutMarkHalfLength = (a: StagePoint, b: StagePoint): number =>
+export const cutLinkMarkHalfLength = (a: StagePoint, b: StagePoint): number =>
   15 * Math.max(0.6, Math.min(1, Math.hypot(b.x - a.x, b.y - a.y) / 160))
 
 /** Half the widths of typical server labels, widest first, used to keep cut-link bars clear of the labels. */
@@ -19,7 +19,11 @@ const LABEL_HALF_WIDTHS_EM = [4, 2.8, 2.15] as const
  * Returns where (0 to 1) along each link to draw the bar that marks it as cut, avoiding the server labels.
  * The order is that of `StageLayout.cutMarks`.
  */
-export function placeCutMarks(servers: readonly StagePoint[], scale: number, minFontSize: number): number[] {
+export function placeCutLinkMarks(
+  servers: readonly StagePoint[],
+  scale: number,
+  minFontSize: number,
+): number[] {
   const size = roleLabelFontSize(scale, minFontSize)
   const boxes = LABEL_HALF_WIDTHS_EM.map((half) =>
     servers.map((center) => labelBox(center, half, size, scale)),
@@ -40,7 +44,11 @@ interface CutMarkLayout {
 }
 
 /** Returns where the bar across a cut link is drawn, from 0 at server `from` to 1 at server `to`. */
-export function getCutMarkPosition({ cutMarks, servers }: CutMarkLayout, from: number, to: number): number {
+export function getCutLinkMarkPosition(
+  { cutMarks, servers }: CutMarkLayout,
+  from: number,
+  to: number,
+): number {
   const [low, high] = from < to ? [from, to] : [to, from]
   const before = ((low - 1) * (2 * servers.length - low)) / 2
   const fraction = cutMarks[before + high - low - 1] ?? MIDDLE
@@ -48,7 +56,8 @@ export function getCutMarkPosition({ cutMarks, servers }: CutMarkLayout, from: n
 }
 
 /** Returns the fraction of a link that is hidden by a disc of `radius` at one end, capped at 0.4. */
-export const coveredLinkFraction = (radius: number, length: number): number => Math.min(0.4, radius / length)
+export const linkFractionHiddenByNode = (radius: number, length: number): number =>
+  Math.min(0.4, radius / length)
 
 interface Box {
   readonly left: number
@@ -80,11 +89,11 @@ function findClearPosition(
   labels: readonly Box[],
 ): number | null {
   const visibleFraction =
-    1 - 2 * coveredLinkFraction(SERVER_DISC_RADIUS * scale + 6, Math.hypot(b.x - a.x, b.y - a.y))
+    1 - 2 * linkFractionHiddenByNode(SERVER_DISC_RADIUS * scale + 6, Math.hypot(b.x - a.x, b.y - a.y))
   for (let offset = 0; offset <= MAX_OFFSET * visibleFraction; offset += SEARCH_STEP)
     for (const fraction of [MIDDLE + offset, MIDDLE - offset])
       if (
-        sampleCutMarkPoints(a, b, fraction, scale).every(
+        sampleCutLinkMarkPoints(a, b, fraction, scale).every(
           (point) => !labels.some((box) => isInside(point, box)),
         )
       )
@@ -93,14 +102,14 @@ function findClearPosition(
 }
 
 /** Returns five points along the bar drawn across a cut link, for overlap tests. */
-export function sampleCutMarkPoints(
+export function sampleCutLinkMarkPoints(
   a: StagePoint,
   b: StagePoint,
   fraction: number,
   scale: number,
 ): StagePoint[] {
   const [dx, dy] = [b.x - a.x, b.y - a.y]
-  const reach = (cutMarkHalfLength(a, b) * cutMarkScale(scale)) / (Math.hypot(dx, dy) || 1)
+  const reach = (cutLinkMarkHalfLength(a, b) * cutLinkMarkScale(scale)) / (Math.hypot(dx, dy) || 1)
   return [-1, -0.5, 0, 0.5, 1].map((part) => ({
     x: a.x + dx * fraction - dy * reach * part,
     y: a.y + dy * fraction + dx * reach * part,

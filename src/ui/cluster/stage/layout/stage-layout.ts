@@ -1,4 +1,4 @@
-import { coveredLinkFraction, getCutMarkPosition, placeCutMarks } from './cut-marks.ts'
+import { getCutLinkMarkPosition, linkFractionHiddenByNode, placeCutLinkMarks } from './cut-marks.ts'
 import {
   MIN_FONT_SIZE_PX,
   roleLabelBaseline,
@@ -107,7 +107,7 @@ export function computeStageLayout(
   const places = placeServers(count, width, height, insets)
   return {
     ...places,
-    cutMarks: placeCutMarks(places.servers, places.scale, insets.minFontSize ?? MIN_FONT_SIZE_PX),
+    cutMarks: placeCutLinkMarks(places.servers, places.scale, insets.minFontSize ?? MIN_FONT_SIZE_PX),
   }
 }
 
@@ -276,7 +276,7 @@ export function pointOnMessagePath(
   const visible = 1 - start - fractionUnderNode(layout, to, length)
   // Vary the speed so that progress 0.5 lands on the link's cut mark, which may be off center.
   const markOffset =
-    Math.max(from, to) > 9 ? 0 : (getCutMarkPosition(layout, from, to) - start) / visible - 0.5
+    Math.max(from, to) > 9 ? 0 : (getCutLinkMarkPosition(layout, from, to) - start) / visible - 0.5
   const t = start + visible * (progress + 4 * markOffset * progress * (1 - progress))
   const s = 1 - t
   return { x: s * s * a.x + 2 * s * t * cx + t * t * b.x, y: s * s * a.y + 2 * s * t * cy + t * t * b.y }
@@ -284,4 +284,4 @@ export function pointOnMessagePath(
 
 /** Returns the fraction of a link that the server or client at one end covers. */
 const fractionUnderNode = (layout: StageLayout, address: number, length: number): number =>
-  coveredLinkFraction(address <= 9 ? layout.radius + 6 : 18 * layout.scale, length)
+  linkFractionHiddenByNode(address <= 9 ? layout.radius + 6 : 18 * layout.scale, length)

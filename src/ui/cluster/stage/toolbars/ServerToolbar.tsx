@@ -9,7 +9,7 @@ import type { ServerAction, ServerActionChoice } from '../../../extensions/regis
 import { useRun, useRunState, useThrottledRunState } from '../../../hooks/run-context.ts'
 import {
   listServerActions,
-  QUICK_ACTION_COUNT,
+  SERVER_TOOLBAR_ACTION_COUNT,
   STORAGE_LOSS_ACTION_KINDS,
 } from '../../actions/server-actions.ts'
 import type { StageLayout } from '../layout/stage-layout.ts'
@@ -34,7 +34,7 @@ export function ServerToolbar({ layout, isSideBySide }: { layout: StageLayout; i
   return (
     <div className="server-actions" style={{ left, top }} role="toolbar" aria-label={name} ref={bar}>
       {listServerActions(run, frame, server)
-        .slice(0, QUICK_ACTION_COUNT)
+        .slice(0, SERVER_TOOLBAR_ACTION_COUNT)
         .map(
           ({ kind, label, fullLabel = `${label} ${name}`, icon: Icon, hotkey, disabledReason, onSelect }) => (
             <Button
@@ -140,7 +140,7 @@ function OverflowMenu({ id, anchor, onClose }: OverflowMenuProps) {
   const frame = useThrottledRunState((state) => state.frame)
   const server = frame?.servers[id - 1]
   if (frame === null || server === undefined) return null
-  const actions = listServerActions(run, frame, server).slice(QUICK_ACTION_COUNT)
+  const actions = listServerActions(run, frame, server).slice(SERVER_TOOLBAR_ACTION_COUNT)
   const losesStorage = ({ kind }: ServerAction) => STORAGE_LOSS_ACTION_KINDS.includes(kind)
   return (
     <Menu.Root open onOpenChange={(open) => !open && onClose()}>

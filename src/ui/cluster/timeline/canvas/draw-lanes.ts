@@ -2,8 +2,8 @@ import type { ServerStatusChange } from '../../../../core/simulation/records.ts'
 import { type Context2D, createExportablePath } from '../../../canvas/renderer.ts'
 import {
   findIndexAtTime,
-  type LaneIcon,
-  type LaneIconKind,
+  type TimelineEventIcon,
+  type TimelineEventIconKind,
   type TimelineLaneSlice,
 } from '../model/lane-indexes.ts'
 import { serverLaneY, type TimelineLayout, type TimelineViewport, timeToViewportX } from '../model/layout.ts'
@@ -152,7 +152,7 @@ export function drawTermBand(
   }
 }
 
-type ShapedIconKind = Exclude<LaneIconKind, 'written'>
+type ShapedIconKind = Exclude<TimelineEventIconKind, 'written'>
 
 const RING = 'M4.2 0A4.2 4.2 0 1 1 4.2-.01z'
 const CROWN = 'M-5 4-6-4-2.5-.5 0-5.5 2.5-.5 6-4 5 4z'
@@ -174,9 +174,9 @@ const SHAPES: Readonly<Record<ShapedIconKind, readonly [outline: string, inside:
 const [ICON_RADIUS_PX, MIN_TICK_GAP_PX] = [8, 3]
 
 /** Draws event icons on the server lanes. Disk writes are frequent, so they get small ticks instead. */
-export function drawLaneIcons(
+export function drawTimelineEventIcons(
   context: Context2D,
-  icons: readonly LaneIcon[],
+  icons: readonly TimelineEventIcon[],
   layout: TimelineLayout,
   palette: TimelinePalette,
   view: TimelineViewport,

@@ -4,7 +4,7 @@ import type { TimelineLayout } from '../model/layout.ts'
 import {
   MESSAGE_LINE_STYLES,
   type MessageLineStyle,
-  PACKED_LINE_STRIDE,
+  PACKED_MESSAGE_LINE_STRIDE,
   type PackedMessageLines,
 } from '../model/message-lines.ts'
 import { type TimelinePalette, timelineTermColor } from './palette.ts'
@@ -47,7 +47,7 @@ export function drawMessageLines(
 ): void {
   const widthFactor = layout.gap < TIGHT_LANE_GAP_PX && layout.servers > 1 ? 0.75 : 1
   const byStyle = group(
-    range(0, lines.length, PACKED_LINE_STRIDE),
+    range(0, lines.length, PACKED_MESSAGE_LINE_STRIDE),
     (i) => lines[i + STYLE],
     (i) => lines[i + CANDIDATE] ?? 0,
   )

@@ -1,6 +1,6 @@
 import { afterEach, expect, test, vi } from 'vitest'
 import { computeTimelineLayout } from '../model/layout.ts'
-import { TILE_WIDTH_PX } from '../model/tiles.ts'
+import { TIMELINE_TILE_WIDTH_PX } from '../model/tiles.ts'
 import type { TimelinePalette } from './palette.ts'
 import { type TimelineRenderConfig, TimelineRenderer } from './timeline-renderer.ts'
 
@@ -21,7 +21,7 @@ function countCanvases(): { made: number } {
 }
 
 const config: TimelineRenderConfig = {
-  width: 2 * TILE_WIDTH_PX,
+  width: 2 * TIMELINE_TILE_WIDTH_PX,
   height: 200,
   ratio: 1,
   microsPerPixel: 100,
@@ -37,7 +37,7 @@ test('scrolling and zooming reuse the same tile canvases', () => {
   const goTo = (index: number) => {
     renderer.receive({
       kind: 'show',
-      start: index * TILE_WIDTH_PX * 100,
+      start: index * TIMELINE_TILE_WIDTH_PX * 100,
       simulatedUntil: 0,
       playhead: 0,
       highlights: [],

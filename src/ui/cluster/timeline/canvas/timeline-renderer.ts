@@ -9,10 +9,10 @@ import {
 import type { TimelineLaneSlice } from '../model/lane-indexes.ts'
 import type { TimelineLayout, TimelineViewport } from '../model/layout.ts'
 import type { PackedMessageLines, TimelineMessageLine } from '../model/message-lines.ts'
-import { shouldRetainTile, TILE_WIDTH_PX, visibleTileRange } from '../model/tiles.ts'
+import { shouldRetainTile, TIMELINE_TILE_WIDTH_PX, visibleTileRange } from '../model/tiles.ts'
 import type { InterventionMark } from './draw-annotations.ts'
 import { drawInterventionMarks, drawPlayhead, drawTimeAxis } from './draw-annotations.ts'
-import { drawLaneGuides, drawLaneIcons, drawServerLanes, drawTermBand } from './draw-lanes.ts'
+import { drawLaneGuides, drawServerLanes, drawTermBand, drawTimelineEventIcons } from './draw-lanes.ts'
 import { drawHighlightedLine, drawMessageLines } from './draw-messages.ts'
 import type { TimelinePalette } from './palette.ts'
 
@@ -94,7 +94,7 @@ export class TimelineRenderer implements CanvasRenderer<TimelineRenderCommand> {
         this.draw(command.index, 'lanes', (context, { layout, palette }, view) => {
           drawServerLanes(context, command.slice, layout, palette, view)
           drawTermBand(context, command.slice, layout, palette, view)
-          drawLaneIcons(context, command.slice.icons, layout, palette, view)
+          drawTimelineEventIcons(context, command.slice.icons, layout, palette, view)
         })
         return
       case 'show':
@@ -126,11 +126,11 @@ export class TimelineRenderer implements CanvasRenderer<TimelineRenderCommand> {
     if (config === null) return
     const context = getContext2D(this.tile(index, config)[layer])
     if (context === null) return
-    context.clearRect(0, 0, TILE_WIDTH_PX, config.height)
+    context.clearRect(0, 0, TIMELINE_TILE_WIDTH_PX, config.height)
     drawing(context, config, {
-      start: index * TILE_WIDTH_PX * config.microsPerPixel,
+      start: index * TIMELINE_TILE_WIDTH_PX * config.microsPerPixel,
       microsPerPixel: config.microsPerPixel,
-      width: TILE_WIDTH_PX,
+      width: TIMELINE_TILE_WIDTH_PX,
     })
   }
 
@@ -139,7 +139,7 @@ export class TimelineRenderer implements CanvasRenderer<TimelineRenderCommand> {
     if (found !== undefined) return found
     const tile = this.pool.pop() ?? blankTile(config)
     for (const surface of Object.values(tile))
-      getContext2D(surface)?.clearRect(0, 0, TILE_WIDTH_PX, config.height)
+      getContext2D(surface)?.clearRect(0, 0, TIMELINE_TILE_WIDTH_PX, config.height)
     this.tiles.set(index, tile)
     this.draw(index, 'annotations', (context, { layout, palette, marks }, view) => {
       drawLaneGuides(context, layout, palette, view)
@@ -192,8 +192,9 @@ export class TimelineRenderer implements CanvasRenderer<TimelineRenderCommand> {
     { microsPerPixel, ratio }: TimelineRenderConfig,
   ): void {
     for (const [index, tile] of this.tiles) {
-      const x = Math.round((index * TILE_WIDTH_PX - this.shown.start / microsPerPixel) * ratio)
-      if (x < this.surface.width && x + TILE_WIDTH_PX * ratio > 0) context.drawImage(tile[layer], x, 0)
+      const x = Math.round((index * TIMELINE_TILE_WIDTH_PX - this.shown.start / microsPerPixel) * ratio)
+      if (x < this.surface.width && x + TIMELINE_TILE_WIDTH_PX * ratio > 0)
+        context.drawImage(tile[layer], x, 0)
     }
   }
 }
@@ -201,7 +202,7 @@ export class TimelineRenderer implements CanvasRenderer<TimelineRenderCommand> {
 function blankTile({ height, ratio }: TimelineRenderConfig): Tile {
   const blank = () => {
     const surface = createBufferCanvas(
-      Math.ceil(TILE_WIDTH_PX * ratio),
+      Math.ceil(TIMELINE_TILE_WIDTH_PX * ratio),
       Math.max(1, Math.round(height * ratio)),
     )
     getContext2D(surface)?.setTransform(ratio, 0, 0, ratio, 0, 0)

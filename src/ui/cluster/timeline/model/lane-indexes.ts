@@ -1,8 +1,8 @@
-import { countWhile } from '../../../../core/base/count-while.ts'
+import { countLeadingMatches } from '../../../../core/base/count-while.ts'
 import type { FactRecord, ServerStatusChange } from '../../../../core/simulation/records.ts'
 
 /** The kinds of events that get an icon on a server's timeline lane. */
-export type LaneIconKind =
+export type TimelineEventIconKind =
   | 'snapshot'
   | 'configuration'
   | 'rolledBack'
@@ -18,10 +18,10 @@ export type LaneIconKind =
  * An icon on a server's timeline lane, for an event such as a snapshot or a configuration change. `at` is in
  * µs.
  */
-export interface LaneIcon {
+export interface TimelineEventIcon {
   readonly at: number
   readonly server: number
-  readonly kind: LaneIconKind
+  readonly kind: TimelineEventIconKind
 }
 
 /** The time (µs) at which `term` became the highest term in the cluster. */
@@ -35,7 +35,7 @@ export interface TimelineLaneSlice {
   /** Each server's status changes in chronological order, indexed by ID − 1. */
   readonly lanes: readonly (readonly ServerStatusChange[])[]
   readonly termStarts: readonly TermStart[]
-  readonly icons: readonly LaneIcon[]
+  readonly icons: readonly TimelineEventIcon[]
 }
 
 /** Incrementally indexes a run's status changes by server, and tracks when each term started. */
@@ -99,10 +99,10 @@ const NO_CHANGES: readonly ServerStatusChange[] = []
 
 /** Returns the index of the last item at or before `time` in a list sorted by `at`, or 0 if there is none. */
 export function findIndexAtTime(list: readonly { readonly at: number }[], time: number): number {
-  return Math.max(0, countWhile(list, ({ at }) => at <= time) - 1)
+  return Math.max(0, countLeadingMatches(list, ({ at }) => at <= time) - 1)
 }
 
-function iconKindOf({ fact }: FactRecord): LaneIconKind | null {
+function iconKindOf({ fact }: FactRecord): TimelineEventIconKind | null {
   switch (fact.kind) {
     case 'SnapshotTaken':
     case 'SnapshotInstalled':
@@ -140,13 +140,13 @@ function lanesOf({ fact }: FactRecord): readonly number[] {
 }
 
 /** Incrementally derives the timeline's lane icons from a run's facts. */
-export class LaneIconIndex {
-  private readonly icons: LaneIcon[] = []
+export class TimelineEventIconIndex {
+  private readonly icons: TimelineEventIcon[] = []
   private count = 0
   private last: FactRecord | undefined
 
   /** Returns the icons between two times (µs), possibly with one just outside that range. */
-  within(from: number, to: number): readonly LaneIcon[] {
+  within(from: number, to: number): readonly TimelineEventIcon[] {
     return this.icons.slice(findIndexAtTime(this.icons, from), findIndexAtTime(this.icons, to) + 1)
   }
 

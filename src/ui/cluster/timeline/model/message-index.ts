@@ -1,4 +1,4 @@
-import { countWhile } from '../../../../core/base/count-while.ts'
+import { countLeadingMatches } from '../../../../core/base/count-while.ts'
 import type { MessageRecord } from '../../../../core/simulation/records.ts'
 
 const BLOCK_SIZE = 64
@@ -63,7 +63,7 @@ export class MessageIntervalIndex {
   }
 
   countSentBy(time: number): number {
-    return countWhile(this.seen, ({ sentAt }) => sentAt <= time)
+    return countLeadingMatches(this.seen, ({ sentAt }) => sentAt <= time)
   }
 
   private evict(count: number): void {

@@ -24,7 +24,7 @@ export type MessageLineStyle = (typeof MESSAGE_LINE_STYLES)[number]
 /** Message lines as a flat array of: style index, x1, y1, x2, y2, lost (0 or 1), candidate ID (or 0). */
 export type PackedMessageLines = Float32Array<ArrayBuffer>
 /** Numbers per line in `PackedMessageLines`. */
-export const PACKED_LINE_STRIDE = 7
+export const PACKED_MESSAGE_LINE_STRIDE = 7
 
 /** The timeline scale beyond which heartbeats are omitted, because they would merge into a solid block. */
 const MAX_HEARTBEAT_MICROS_PER_PIXEL = 7000
@@ -85,7 +85,7 @@ export function packMessageLines(
 }
 
 /** The working buffer of `packMessageLines`, reused to reduce garbage collection. */
-let scratch: PackedMessageLines = new Float32Array(64 * PACKED_LINE_STRIDE)
+let scratch: PackedMessageLines = new Float32Array(64 * PACKED_MESSAGE_LINE_STRIDE)
 
 function doubled(lines: PackedMessageLines): PackedMessageLines {
   const larger = new Float32Array(2 * lines.length)

@@ -2,10 +2,10 @@
  * The width of a timeline tile. Each tile caches the drawing of a fixed time range, so scrolling only moves
  * tiles.
  */
-export const TILE_WIDTH_PX = 512
+export const TIMELINE_TILE_WIDTH_PX = 512
 const MIN_REDRAW_INTERVAL_MS = 80
 /** How far a message line or icon can extend beyond its time range into a neighboring tile. */
-export const TILE_OVERHANG_PX = 8
+export const TIMELINE_TILE_OVERHANG_PX = 8
 /** Tiles retained beyond each edge of the viewport. */
 const OVERSCAN_TILES = 1
 
@@ -23,7 +23,7 @@ export function visibleTileRange(
   width: number,
   microsPerPixel: number,
 ): [first: number, last: number] {
-  const span = TILE_WIDTH_PX * microsPerPixel
+  const span = TIMELINE_TILE_WIDTH_PX * microsPerPixel
   return [Math.floor(start / span), Math.floor((start + width * microsPerPixel) / span)]
 }
 
@@ -34,8 +34,8 @@ export function tileOverlapsInterval(
   to: number,
   microsPerPixel: number,
 ): boolean {
-  const span = TILE_WIDTH_PX * microsPerPixel
-  const overhang = TILE_OVERHANG_PX * microsPerPixel
+  const span = TIMELINE_TILE_WIDTH_PX * microsPerPixel
+  const overhang = TIMELINE_TILE_OVERHANG_PX * microsPerPixel
   return from - overhang < (index + 1) * span && to + overhang >= index * span
 }
 

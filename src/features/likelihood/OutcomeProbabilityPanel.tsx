@@ -15,13 +15,13 @@ import { formatInteger, formatMillis } from '../../ui/components/format.ts'
 import { SentenceText } from '../../ui/components/rich-text.tsx'
 import { useRun, useThrottledRunState } from '../../ui/hooks/run-context.ts'
 import {
-  clearLikelihoodEstimate,
-  estimateLikelihoodAt,
-  type LikelihoodState,
-  setLikelihoodOutcome,
-  startLikelihoodEstimate,
-  stopLikelihoodEstimate,
-  useLikelihoodState,
+  clearProbabilityEstimate,
+  type ProbabilityEstimateState,
+  requestProbabilityEstimateAt,
+  setOutcomeToEstimate,
+  startProbabilityEstimate,
+  stopProbabilityEstimate,
+  useProbabilityEstimate,
   wilsonInterval,
 } from './estimation.ts'
 import './likelihood-panel.css'
@@ -34,12 +34,12 @@ const SAMPLE_DEBOUNCE_MS = 250
  * The "How likely?" panel, which estimates an outcome's probability by rerunning the scenario with other
  * seeds.
  */
-export function LikelihoodPanel() {
+export function OutcomeProbabilityPanel() {
   const run = useRun()
-  const outcome = useLikelihoodState((state) => state.outcome)
-  const phase = useLikelihoodState((state) => state.phase)
-  const failure = useLikelihoodState((state) => state.failure)
-  const hasPoints = useLikelihoodState(({ points }) => points.length > 0)
+  const outcome = useProbabilityEstimate((state) => state.outcome)
+  const phase = useProbabilityEstimate((state) => state.phase)
+  const failure = useProbabilityEstimate((state) => state.failure)
+  const hasPoints = useProbabilityEstimate(({ points }) => points.length > 0)
   useSampleAtPlayhead()
   return (
     <section className="likelihood" aria-label="How likely?">
@@ -52,7 +52,7 @@ export function LikelihoodPanel() {
           id="likely-outcome"
           className="panel-select small"
           value={outcome}
-          onChange={({ target }) => setLikelihoodOutcome(run, target.value as SampledOutcome)}
+          onChange={({ target }) => setOutcomeToEstimate(run, target.value as SampledOutcome)}
         >
           {OUTCOMES.map((choice) => (
             <option key={choice} value={choice}>
@@ -64,16 +64,16 @@ export function LikelihoodPanel() {
       <p className="safety-explanation">{SAMPLED_OUTCOME_TEXT[outcome].description}</p>
       <span className="panel-actions">
         {phase === 'running' ? (
-          <Button small onClick={() => stopLikelihoodEstimate(run)}>
+          <Button small onClick={() => stopProbabilityEstimate(run)}>
             Stop
           </Button>
         ) : (
-          <Button small variant="primary" onClick={() => startLikelihoodEstimate(run)}>
+          <Button small variant="primary" onClick={() => startProbabilityEstimate(run)}>
             {hasPoints ? 'Try anew' : 'Start'}
           </Button>
         )}
         {(hasPoints || phase === 'failed') && (
-          <Button small onClick={() => clearLikelihoodEstimate(run)}>
+          <Button small onClick={() => clearProbabilityEstimate(run)}>
             Take the curve away
           </Button>
         )}
@@ -104,7 +104,7 @@ export function LikelihoodPanel() {
   )
 }
 
-const PHASE_ANNOUNCEMENTS: Readonly<Record<LikelihoodState['phase'], string>> = {
+const PHASE_ANNOUNCEMENTS: Readonly<Record<ProbabilityEstimateState['phase'], string>> = {
   none: '',
   running: 'Futures are being tried.',
   stopped: 'Stopped.',
@@ -114,10 +114,10 @@ const PHASE_ANNOUNCEMENTS: Readonly<Record<LikelihoodState['phase'], string>> = 
 }
 
 function EstimationProgress() {
-  const tried = useLikelihoodState((state) => state.tried)
-  const seconds = useLikelihoodState((state) => state.seconds)
-  const phase = useLikelihoodState((state) => state.phase)
-  const horizon = useLikelihoodState((state) => state.horizon)
+  const tried = useProbabilityEstimate((state) => state.tried)
+  const seconds = useProbabilityEstimate((state) => state.seconds)
+  const phase = useProbabilityEstimate((state) => state.phase)
+  const horizon = useProbabilityEstimate((state) => state.horizon)
   if (phase === 'running' && tried === 0) return <span className="likelihood-stats">Getting ready…</span>
   if (tried === 0) return null
   return (
@@ -134,11 +134,11 @@ function useSampleAtPlayhead(): void {
     playing || frame === null ? null : frame.events,
   )
   const at = useThrottledRunState(({ frame }) => frame?.at ?? null)
-  const phase = useLikelihoodState((state) => state.phase)
-  const isWithin = useLikelihoodState(({ points }) => at !== null && at <= (points.at(-1)?.at ?? -1))
+  const phase = useProbabilityEstimate((state) => state.phase)
+  const isWithin = useProbabilityEstimate(({ points }) => at !== null && at <= (points.at(-1)?.at ?? -1))
   useEffect(() => {
     if (events === null || at === null || !isWithin || (phase !== 'running' && phase !== 'done')) return
-    const timer = setTimeout(() => estimateLikelihoodAt(run, { events, at }), SAMPLE_DEBOUNCE_MS)
+    const timer = setTimeout(() => requestProbabilityEstimateAt(run, { events, at }), SAMPLE_DEBOUNCE_MS)
     return () => clearTimeout(timer)
   }, [events, at, isWithin, phase, run])
 }
@@ -147,8 +147,8 @@ function useSampleAtPlayhead(): void {
 function CurrentEstimate() {
   const events = useThrottledRunState(({ frame }) => frame?.events ?? 0)
   const time = useThrottledRunState(({ frame }) => frame?.time ?? 0)
-  const points = useLikelihoodState((state) => state.points)
-  const outcome = useLikelihoodState((state) => state.outcome)
+  const points = useProbabilityEstimate((state) => state.points)
+  const outcome = useProbabilityEstimate((state) => state.outcome)
   const point = points.findLast((sample) => sample.events <= events)
   const last = points.at(-1)
   if (point === undefined) return null
@@ -175,9 +175,9 @@ function CurrentEstimate() {
  */
 function TurningPointSummary() {
   const run = useRun()
-  const turningPoint = useLikelihoodState((state) => state.turningPoint)
-  const isDone = useLikelihoodState(({ phase }) => phase === 'done')
-  const isCertain = useLikelihoodState(({ points }) => points.every(({ share }) => share === 1))
+  const turningPoint = useProbabilityEstimate((state) => state.turningPoint)
+  const isDone = useProbabilityEstimate(({ phase }) => phase === 'done')
+  const isCertain = useProbabilityEstimate(({ points }) => points.every(({ share }) => share === 1))
   if (turningPoint === null)
     return isDone ? (
       <p>
@@ -218,7 +218,7 @@ function describeNotableFacts(facts: readonly Fact[]): readonly EventSentence[] 
 /** Lists the points of the probability curve as an accessible table. */
 function EstimateTable() {
   const run = useRun()
-  const points = useLikelihoodState((state) => state.points)
+  const points = useProbabilityEstimate((state) => state.points)
   return (
     <details className="likelihood-table">
       <summary>{points.length} moments as a table</summary>

@@ -9,14 +9,14 @@ import { seekToEvent } from '../../services/actions/playback.ts'
 import { timelineCamera } from '../../ui/cluster/timeline/camera.ts'
 import { formatMillis } from '../../ui/components/format.ts'
 import { useRun } from '../../ui/hooks/run-context.ts'
-import { useLikelihoodState, wilsonInterval } from './estimation.ts'
+import { useProbabilityEstimate, wilsonInterval } from './estimation.ts'
 import './likelihood-curve.css'
 
 const AXIS_TICKS = [1, 0.5, 0]
 
 /** Plots the estimated probability of the selected outcome above the timeline, on the same time axis. */
-export function LikelihoodChart({ presenting }: { presenting: boolean }) {
-  const outcome = useLikelihoodState((state) => state.outcome)
+export function OutcomeProbabilityChart({ presenting }: { presenting: boolean }) {
+  const outcome = useProbabilityEstimate((state) => state.outcome)
   return (
     <section
       className={presenting ? 'likelihood-curve compact' : 'likelihood-curve'}
@@ -40,9 +40,9 @@ export function LikelihoodChart({ presenting }: { presenting: boolean }) {
 
 function Plot() {
   const run = useRun()
-  const points = useLikelihoodState((state) => state.points)
-  const turningPoint = useLikelihoodState((state) => state.turningPoint)
-  const outcome = useLikelihoodState((state) => state.outcome)
+  const points = useProbabilityEstimate((state) => state.points)
+  const turningPoint = useProbabilityEstimate((state) => state.turningPoint)
+  const outcome = useProbabilityEstimate((state) => state.outcome)
   const [focused, setFocused] = useState(0)
   const plot = useRef<HTMLDivElement>(null)
   const renderer = useRef<CurveRenderer | null>(null)

@@ -5,13 +5,13 @@ import type { ElectionForecast } from '../../analysis/ask/elections.ts'
 import type { LogEntryRef } from '../../analysis/queries/world.ts'
 import {
   describeCandidacy,
-  describeCommitAnswer,
   describeElectionWinners,
-  describeEntryLossAnswer,
-  describeProgressAnswer,
   type ExplainedAnswer,
-  formatFuturesTried,
-  formatFutureTitle,
+  explainHowEntryCanCommit,
+  explainWhetherClusterCanProgress,
+  explainWhetherEntryCanBeLost,
+  formatExampleRunTitle,
+  formatSimulatedRunCount,
 } from '../../content/narration/futures/answers.ts'
 import { formatEntryPayload } from '../../core/raft/model/format-command.ts'
 import type { LogEntry } from '../../core/raft/model/log.ts'
@@ -25,14 +25,14 @@ import { PaperSectionLink } from '../../ui/components/rich-text.tsx'
 import { isFeatureSlotFilled } from '../../ui/extensions/registry.ts'
 import { useRun, useThrottledRunState } from '../../ui/hooks/run-context.ts'
 import {
-  type AskAnswer,
-  type AskTopic,
-  askAboutCurrentState,
-  closeAskAnswer,
-  compareWithElection,
-  compareWithFuture,
-  getAskPanelStore,
-  selectEntryToAskAbout,
+  type ClusterQuestionResult,
+  type ClusterQuestionTopic,
+  collapseClusterQuestion,
+  compareRunWithSimulatedElection,
+  compareRunWithSimulatedFuture,
+  getClusterQuestionsStore,
+  selectLogEntryForQuestion,
+  submitClusterQuestion,
 } from './ask-store.ts'
 import './ask-panel.css'
 
@@ -40,9 +40,9 @@ import './ask-panel.css'
  * Offers questions about the current cluster state, such as who can win an election, and answers them by
  * simulating possible futures.
  */
-export function AskPanel() {
+export function ClusterQuestionsPanel() {
   const frame = useThrottledRunState((state) => state.frame)
-  const selectedEntry = useStore(getAskPanelStore(useRun()), ({ entry }) => entry)
+  const selectedEntry = useStore(getClusterQuestionsStore(useRun()), ({ entry }) => entry)
   if (frame === null) return null
   if (frame.end !== null)
     return (
@@ -88,12 +88,12 @@ function QuestionRow({
   entry,
   children,
 }: {
-  topic: AskTopic
+  topic: ClusterQuestionTopic
   entry: LogEntryRef | null
   children: ReactNode
 }) {
   const run = useRun()
-  const askState = useStore(getAskPanelStore(run))
+  const askState = useStore(getClusterQuestionsStore(run))
   const scenario = useThrottledRunState((state) => state.scenario)
   const events = useThrottledRunState(({ frame }) => frame?.events ?? 0)
   // An answer is valid only at the position where it was computed.
@@ -105,12 +105,14 @@ function QuestionRow({
       <button
         type="button"
         aria-expanded={isOpen}
-        onClick={() => (isOpen ? closeAskAnswer(run) : void askAboutCurrentState(run, topic, entry))}
+        onClick={() =>
+          isOpen ? collapseClusterQuestion(run) : void submitClusterQuestion(run, topic, entry)
+        }
       >
         <ChevronRight aria-hidden="true" />
         {children}
       </button>
-      <div role="status">{isOpen && <AskAnswerView answer={askState.answer} />}</div>
+      <div role="status">{isOpen && <QuestionAnswerView answer={askState.answer} />}</div>
     </div>
   )
 }
@@ -124,7 +126,7 @@ function EntrySelect({ entries, entry }: { entries: readonly LogEntry[]; entry: 
       value={entries.indexOf(entry)}
       onChange={({ target }) => {
         const selected = entries[Number(target.value)]
-        if (selected !== undefined) selectEntryToAskAbout(run, selected)
+        if (selected !== undefined) selectLogEntryForQuestion(run, selected)
       }}
     >
       {entries.map((item, i) => (
@@ -161,35 +163,35 @@ const isSameEntry = (a: LogEntryRef, b: LogEntryRef | null): boolean =>
   a.index === b?.index && a.term === b.term
 
 /** Dialog with questions about the current cluster state, such as who can win an election. */
-export function AskDialog() {
+export function ClusterQuestionsDialog() {
   const presenting = useUiState(isPresenting)
   return (
     <DialogFrame title="Ask about this moment" shape="wide">
       <div className={presenting ? 'ask-panel-presenting' : undefined}>
-        <AskPanel />
+        <ClusterQuestionsPanel />
       </div>
     </DialogFrame>
   )
 }
 
 /** Toolbar button that opens the cluster questions dialog on pages that have no side panel. */
-export const AskButton = () => (
+export const ClusterQuestionsButton = () => (
   <CommandButton command="dialog.ask" variant="quiet" iconOnly>
     <MessageCircleQuestion aria-hidden="true" />
   </CommandButton>
 )
 
 /** Shows the answer to a question about the cluster, or a loading message while `answer` is `null`. */
-function AskAnswerView({ answer }: { answer: AskAnswer | null }) {
+function QuestionAnswerView({ answer }: { answer: ClusterQuestionResult | null }) {
   switch (answer?.kind) {
     case 'winners':
       return <WinnersAnswer candidacies={answer.candidacies} />
     case 'loss':
-      return <TextAnswer description={describeEntryLossAnswer(answer)} answer={answer} />
+      return <TextAnswer description={explainWhetherEntryCanBeLost(answer)} answer={answer} />
     case 'commit':
-      return <TextAnswer description={describeCommitAnswer(answer)} answer={answer} />
+      return <TextAnswer description={explainHowEntryCanCommit(answer)} answer={answer} />
     case 'progress':
-      return <TextAnswer description={describeProgressAnswer(answer)} answer={answer} />
+      return <TextAnswer description={explainWhetherClusterCanProgress(answer)} answer={answer} />
     default:
       return <p className="ask-panel-answer">Trying futures…</p>
   }
@@ -197,7 +199,7 @@ function AskAnswerView({ answer }: { answer: AskAnswer | null }) {
 
 interface TextAnswerProps {
   readonly description: ExplainedAnswer
-  readonly answer: Exclude<AskAnswer, { kind: 'winners' | 'election' }>
+  readonly answer: Exclude<ClusterQuestionResult, { kind: 'winners' | 'election' }>
 }
 
 function TextAnswer({ description, answer }: TextAnswerProps) {
@@ -212,12 +214,15 @@ function TextAnswer({ description, answer }: TextAnswerProps) {
       {tried > 0 && (
         <p className="ask-panel-footer">
           {found !== null && isFeatureSlotFilled('comparisonView') && (
-            <Button small onClick={() => compareWithFuture(run, found.future, formatFutureTitle(answer))}>
+            <Button
+              small
+              onClick={() => compareRunWithSimulatedFuture(run, found.future, formatExampleRunTitle(answer))}
+            >
               <Play aria-hidden="true" />
               Watch it
             </Button>
           )}
-          <span>{formatFuturesTried(tried)}</span>
+          <span>{formatSimulatedRunCount(tried)}</span>
         </p>
       )}
     </div>
@@ -252,7 +257,7 @@ function WinnersAnswer({ candidacies }: { candidacies: readonly ElectionForecast
                     small
                     variant="quiet"
                     label={`Watch ${name}`}
-                    onClick={() => void compareWithElection(run, server)}
+                    onClick={() => void compareRunWithSimulatedElection(run, server)}
                   >
                     <Play aria-hidden="true" />
                   </Button>
@@ -262,7 +267,7 @@ function WinnersAnswer({ candidacies }: { candidacies: readonly ElectionForecast
         })}
       </ul>
       <p className="ask-panel-footer">
-        <span>{formatFuturesTried(tried.length)}</span>
+        <span>{formatSimulatedRunCount(tried.length)}</span>
       </p>
     </div>
   )

@@ -9,7 +9,7 @@ import './join-page.css'
 const FIRST_LESSON = lessonUrlFragment('raft-in-three-minutes')
 
 /** Landing page for a scanned QR code. Summarizes the content at the URL fragment `to` and links to it. */
-export function JoinPage({ to }: { to: string }) {
+export function QrCodeLandingPage({ to }: { to: string }) {
   const preview = useLinkPreview(to)
   const title = typeof preview === 'string' ? 'This address does not work' : preview?.title
   useEffect(() => {

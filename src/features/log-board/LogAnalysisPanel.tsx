@@ -1,24 +1,27 @@
 import { Check, CircleHelp, Play, X } from 'lucide-react'
 import type { LogBoardAnalysis } from '../../analysis/log-board/analyze.ts'
-import type { BoardElectionResult, LogBoardCell, LogBoardState } from '../../analysis/log-board/board.ts'
+import type { LogBasedElectionResult, LogBoardCell, LogBoardState } from '../../analysis/log-board/board.ts'
 import type { EntryLossPlan } from '../../analysis/log-board/entry-loss.ts'
-import { buildBoardHistoryScenario, buildBoardStartScenario } from '../../content/log-board/scenarios.ts'
 import {
-  describeBoardCandidate,
+  buildScenarioProducingLogs,
+  buildScenarioStartingFromLogs,
+} from '../../content/log-board/scenarios.ts'
+import {
+  describeElectionResultFromLogs,
   describeEntrySafety,
-  describeRunToLogs,
+  describeHowLogsWereReached,
   explainUnreachableLogs,
 } from '../../content/narration/log-board.ts'
 import { formatNodeName } from '../../core/base/ids.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { GlossaryText, PaperSectionLink } from '../../ui/components/rich-text.tsx'
-import { findMostInstructiveEntry, findServersWithEntry, withBoardHistoryTour } from './analysis.ts'
-import type { AnalyzedBoard } from './worker/protocol.ts'
+import { findMostInstructiveEntry, findServersWithEntry, withLogHistoryTour } from './analysis.ts'
+import type { AnalyzedLogs } from './worker/protocol.ts'
 
 interface Props {
   /** The latest analysis of the logs, or `null` until the first one arrives. */
-  readonly analysis: AnalyzedBoard | null
+  readonly analysis: AnalyzedLogs | null
   /** Whether the analysis predates the latest edit. */
   readonly isStale: boolean
   /** The selected log entry. The panel explains whether it can still be lost. */
@@ -30,7 +33,7 @@ interface Props {
 /**
  * Shows whether Raft can produce the user's logs, who can win an election, and whether an entry can be lost.
  */
-export function BoardAnalysisPanel({ analysis, isStale, cell, onOpen, onShowLoss }: Props) {
+export function LogAnalysisPanel({ analysis, isStale, cell, onOpen, onShowLoss }: Props) {
   if (analysis === null) return <p className="board-loading">Looking at the logs…</p>
   const { board, result, losses } = analysis
   // A newly added entry is not in the analysis yet.
@@ -73,10 +76,10 @@ function ReachabilitySection({
       </div>
       {result.kind === 'possible' && (
         <div className="board-actions">
-          <Button onClick={() => onOpen(withBoardHistoryTour(buildBoardHistoryScenario(result.replay)))}>
+          <Button onClick={() => onOpen(withLogHistoryTour(buildScenarioProducingLogs(result.replay)))}>
             <Play aria-hidden="true" /> Watch how
           </Button>
-          <Button variant="quiet" onClick={() => onOpen(buildBoardStartScenario(board, result.replay))}>
+          <Button variant="quiet" onClick={() => onOpen(buildScenarioStartingFromLogs(board, result.replay))}>
             Play on from here
           </Button>
         </div>
@@ -92,7 +95,7 @@ function Verdict({ result }: { result: LogBoardAnalysis }) {
         <h2>
           <Check className="good" aria-hidden="true" /> A correct cluster can get here
         </h2>
-        <p>{describeRunToLogs(result)}</p>
+        <p>{describeHowLogsWereReached(result)}</p>
       </>
     )
   if (result.kind === 'undecided')
@@ -119,7 +122,7 @@ function Verdict({ result }: { result: LogBoardAnalysis }) {
   )
 }
 
-function Candidates({ candidates }: { candidates: readonly BoardElectionResult[] }) {
+function Candidates({ candidates }: { candidates: readonly LogBasedElectionResult[] }) {
   return (
     <section>
       <h2>
@@ -134,7 +137,7 @@ function Candidates({ candidates }: { candidates: readonly BoardElectionResult[]
               <X className={candidate.up ? 'bad' : ''} aria-hidden="true" />
             )}
             <b>{formatNodeName(candidate.server)}</b>{' '}
-            <span>{describeBoardCandidate(candidate, candidates.length)}</span>
+            <span>{describeElectionResultFromLogs(candidate, candidates.length)}</span>
           </li>
         ))}
       </ul>
@@ -170,7 +173,7 @@ function EntrySafety({ board, cell, result, loss, onShowLoss }: EntrySafetyProps
       </p>
       {loss !== null && result.kind === 'possible' && (
         <div className="board-actions">
-          <Button onClick={() => onShowLoss(buildBoardStartScenario(board, result.replay), loss, cell)}>
+          <Button onClick={() => onShowLoss(buildScenarioStartingFromLogs(board, result.replay), loss, cell)}>
             <Play aria-hidden="true" /> Watch it get lost
           </Button>
         </div>

@@ -3,11 +3,11 @@ import { downloadFile } from '../../services/persistence/files.ts'
 import { notifyChunkLoadError, showToast } from '../../services/ui-state/ui-store.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import FONT from '../../ui/fonts/inter.woff2?url'
-import { type BoardImage, renderBoardImage } from './board-image.ts'
-import type { AnalyzedBoard } from './worker/protocol.ts'
+import { type LogDiagramSvg, renderLogDiagramSvg } from './board-image.ts'
+import type { AnalyzedLogs } from './worker/protocol.ts'
 
 /** Previews the user's logs as an image, optionally with their analysis, and saves it as SVG or PNG. */
-export function BoardImageExport({ analysis }: { analysis: AnalyzedBoard | null }) {
+export function LogDiagramExport({ analysis }: { analysis: AnalyzedLogs | null }) {
   const [font, setFont] = useState<string | null>(null)
   const [colored, setColored] = useState(true)
   const [solved, setSolved] = useState(false)
@@ -17,7 +17,7 @@ export function BoardImageExport({ analysis }: { analysis: AnalyzedBoard | null 
   const image =
     font === null || analysis === null
       ? null
-      : renderBoardImage(analysis.board, { colored, solution: solved ? analysis.result : null, font })
+      : renderLogDiagramSvg(analysis.board, { colored, solution: solved ? analysis.result : null, font })
   const save = async (saveAs: typeof saveAsPng) => {
     if (image === null) return
     await saveAs(image).catch(() => showToast('The picture could not be made. Try SVG instead.', 'bad'))
@@ -46,12 +46,12 @@ async function loadFontAsBase64(): Promise<string> {
   return btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''))
 }
 
-const saveAsSvg = ({ svg }: BoardImage): void => downloadFile('logs.svg', svg, 'image/svg+xml')
+const saveAsSvg = ({ svg }: LogDiagramSvg): void => downloadFile('logs.svg', svg, 'image/svg+xml')
 
 /** PNG pixels per SVG unit, high enough for printing. */
 const PNG_SCALE = 3
 
-async function saveAsPng({ svg, width, height }: BoardImage): Promise<void> {
+async function saveAsPng({ svg, width, height }: LogDiagramSvg): Promise<void> {
   const image = new Image()
   image.src = svgDataUrl(svg)
   await image.decode()

@@ -3,19 +3,19 @@ import { useEffect, useState } from 'react'
 import type { Scenario } from '../../../core/scenario/scenario.ts'
 import { Run } from '../../../engine/client/run/run.ts'
 import { pausePlayback } from '../../../services/actions/playback.ts'
-import type { CommandId } from '../../../services/commands/command.ts'
+import type { UiCommandId } from '../../../services/commands/command.ts'
 import { ClusterStage } from '../../../ui/cluster/stage/ClusterStage.tsx'
 import { CommandButton } from '../../../ui/components/CommandButton.tsx'
 import { ToastRegion } from '../../../ui/components/ToastRegion.tsx'
 import { RunContext } from '../../../ui/hooks/run-context.ts'
 import { useKeyboardCommands } from '../../../ui/keyboard/use-keyboard-commands.ts'
 import { TourMarkupText } from '../../../ui/tour/TourStepContent.tsx'
-import { WorkspaceOverlays } from '../../../ui/workspace/Workspace.tsx'
+import { DialogAndFileDropOverlays } from '../../../ui/workspace/Workspace.tsx'
 import {
-  openSpeakerChannel,
+  openSpeakerWindowChannel,
   type PresentationStatus,
   type PresenterCommand,
-  type SpeakerChannel,
+  type SpeakerWindowChannel,
 } from './channel.ts'
 import './speaker.css'
 
@@ -26,9 +26,9 @@ const DISCONNECT_TIMEOUT_MS = 4000
  * The speaker window: mirrors the audience window, shows notes and the next step, and controls the
  * presentation.
  */
-export function SpeakerPage({ presentationId }: { presentationId: string }) {
+export function SpeakerNotesPage({ presentationId }: { presentationId: string }) {
   const [run, setRun] = useState<Run | null>(null)
-  const [channel, setChannel] = useState<SpeakerChannel<PresenterCommand> | null>(null)
+  const [channel, setChannel] = useState<SpeakerWindowChannel<PresenterCommand> | null>(null)
   const [status, setStatus] = useState<PresentationStatus | null>(null)
   useEffect(() => {
     const mirror = new Run()
@@ -63,7 +63,7 @@ export function SpeakerPage({ presentationId }: { presentationId: string }) {
         </aside>
         <SpeakerControls status={status} send={channel.send} />
         <ToastRegion />
-        <WorkspaceOverlays />
+        <DialogAndFileDropOverlays />
       </div>
     </RunContext>
   )
@@ -139,7 +139,7 @@ function SpeakerControls({
   send: (command: PresenterCommand) => void
 }) {
   // These run in the audience's window. All other commands act on the cluster in this one.
-  const remote = (id: CommandId) => ({ id, run: () => send({ kind: 'command', id }) })
+  const remote = (id: UiCommandId) => ({ id, run: () => send({ kind: 'command', id }) })
   useKeyboardCommands({
     bindings: [
       { ...remote('presentation.next'), keys: ['PageDown', 'ArrowRight', 'Shift+ArrowRight', 'Space'] },
@@ -188,8 +188,8 @@ function mirrorPresentation(
   run: Run,
   id: string,
   onStatus: (status: PresentationStatus) => void,
-): SpeakerChannel<PresenterCommand> {
-  const channel = openSpeakerChannel('audience', id, (status) => {
+): SpeakerWindowChannel<PresenterCommand> {
+  const channel = openSpeakerWindowChannel('audience', id, (status) => {
     if (status === 'ping') return channel.send({ kind: 'hello' })
     applyStatus(run, status)
     onStatus(status)

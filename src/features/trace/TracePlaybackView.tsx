@@ -17,7 +17,7 @@ import { RunContext, useRun, useThrottledRunState } from '../../ui/hooks/run-con
 import { useKeyboardCommands } from '../../ui/keyboard/use-keyboard-commands.ts'
 import { EVENTS_PANEL, SAFETY_PANEL, SidePanel, type SidePanelTabs } from '../../ui/workspace/SidePanel.tsx'
 import { TraceProblemBar, TraceProblemMarkers } from './problem-indicators.tsx'
-import { referenceRunStore, stopReferenceRun } from './state/reference-run.ts'
+import { referenceSimulationStore, stopReferenceSimulation } from './state/reference-run.ts'
 import { TraceHeader } from './TraceHeader.tsx'
 import { TracePanel } from './TracePanel.tsx'
 import { TracePresentationView } from './TracePresentationView.tsx'
@@ -32,7 +32,7 @@ const PANELS: SidePanelTabs = [
 ]
 
 /** Plays back a recorded trace in the cluster diagram and timeline, next to the lines of the trace file. */
-export function TraceWorkspace({ trace }: { trace: PlayableTrace }) {
+export function TracePlaybackView({ trace }: { trace: PlayableTrace }) {
   const mainRun = useRun()
   const { run, metadata } = trace.playback
   // Set during render, so that the children use the trace's server names from their first render.
@@ -67,7 +67,7 @@ function ActiveView({ mainRun }: { mainRun: Run }) {
 }
 
 function WorkspaceLayout({ mainRun }: { mainRun: Run }) {
-  const referenceRun = useStore(referenceRunStore, ({ run }) => run)
+  const referenceRun = useStore(referenceSimulationStore, ({ run }) => run)
   const isChecking = useTrace().result === null
   useKeyboardCommands()
   return (
@@ -135,7 +135,7 @@ function ReferenceComparison({ referenceRun, mainRun }: { referenceRun: Run; mai
     const { scenario, frame } = referenceRun.state.getState()
     const view =
       frame === null ? scenario.view : { ...scenario.view, at: referenceRun.player.currentPosition(frame).at }
-    stopReferenceRun()
+    stopReferenceSimulation()
     void openScenario(mainRun, { ...scenario, view })
     navigate('#/')
   }
@@ -154,7 +154,7 @@ function ReferenceComparison({ referenceRun, mainRun }: { referenceRun: Run; mai
           <Button small onClick={open}>
             Open alone
           </Button>
-          <Button small variant="quiet" label="Close the correct Raft" onClick={stopReferenceRun}>
+          <Button small variant="quiet" label="Close the correct Raft" onClick={stopReferenceSimulation}>
             <X aria-hidden="true" />
           </Button>
         </header>
