@@ -17,7 +17,7 @@ import { hashWorldState } from '../core/simulation/state-hash.ts'
 import { World } from '../core/simulation/world.ts'
 import { printError, printOutput, runCliCommand, UsageError } from './command.ts'
 
-const USAGE = `Usage: sim WHAT [--until MS] [--all] [--json] [--link]
+const USAGE = `Usage: sim WHAT [--until MS] [--all] [--json] [--link] [--trace]
   WHAT     a scenario file, a link (or its part from # on), or one of: ${SCENARIO_LIBRARY.map(({ id }) => id).join(', ')}
   --until  how far to run, in simulated milliseconds; by default until a second past the scenario's view
   --all    tell minor events too, such as heartbeats

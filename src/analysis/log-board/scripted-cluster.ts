@@ -137,7 +137,7 @@ export class ScriptedCluster {
 
   release(from: ServerId, to: ServerId): void {
     const i = this.held.findIndex((name) => name.from === from && name.to === to)
-    const [message] = this.held.splice(i, 1)
+    const [message] = i < 0 ? [] : this.held.splice(i, 1)
     if (message === undefined) throw new ScriptDivergedError()
     this.intervene({ kind: 'Deliver', message })
   }

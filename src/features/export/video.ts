@@ -63,7 +63,8 @@ export async function renderVideo(
   }
   const last = await fetchFrame(to)
   const layout = layOutExportImage(sections, last)
-  const view = timelineViewportBetween(from, to, layout.width)
+  const { width } = layout.boxes.find(({ section }) => section === 'timeline') ?? layout
+  const view = timelineViewportBetween(from, to, width)
   // Video codecs require even dimensions.
   const scale = OUTPUT_WIDTH_PX[format] / layout.width
   canvas.width = 2 * Math.round((layout.width * scale) / 2)
@@ -84,6 +85,9 @@ export async function renderVideo(
       onProgress((i + 1) / count)
     }
     return { blob: await encoder.finish(), extension: encoder.extension }
+  } catch (error) {
+    if (!signal.aborted) encoder.cancel()
+    throw error
   } finally {
     if (signal.aborted) encoder.cancel()
     renderer.dispose()
