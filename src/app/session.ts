@@ -123,8 +123,8 @@ async function handleNavigation(run: Run, { route, scenarioId, signal }: RouteNa
 }
 
 /**
- * Reopens the saved scenario `id` of a browser history entry. Resolves to false if the caller needs a
- * fallback.
+ * Reopens the saved scenario that a browser history entry refers to. Resolves to true if it was opened or the
+ * navigation was canceled.
  */
 async function restoreHistoryEntry(run: Run, id: string, signal: AbortSignal): Promise<boolean> {
   const sessionCopy = loadTabScenario(id)
@@ -142,7 +142,7 @@ async function restoreHistoryEntry(run: Run, id: string, signal: AbortSignal): P
 }
 
 /**
- * Opens the scenario in `link`. Resumes the last edited scenario instead if that is a copy of the same link,
+ * Opens the linked scenario. Resumes the user's last edited scenario instead if it came from the same link,
  * or if there is no valid link.
  */
 async function openLinkOrResume(run: Run, link: ScenarioLink | null, signal: AbortSignal): Promise<void> {

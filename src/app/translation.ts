@@ -12,15 +12,9 @@ interface Original {
 
 const originals = new WeakMap<Node, Original>()
 const originalParents = new WeakMap<Node, Node>()
-/**
- * Nodes that React, rather than the page translator, moved or removed since the last batch of mutation
- * records.
- */
+/** The nodes that React itself moved or removed since `recordOriginals` last ran. */
 let movedByPage = new WeakSet<Node>()
-/**
- * Whether a page translator is changing the DOM. Set when it inserts a `<font>` through the patched DOM
- * methods, and cleared by `recordOriginals`.
- */
+/** Whether the browser's page translator is changing the DOM, as detected by the `<font>` tags it inserts. */
 let isTranslating = false
 let observer: MutationObserver | undefined
 
@@ -75,10 +69,7 @@ function flushRecords(): void {
   recordOriginals(observer?.takeRecords() ?? [])
 }
 
-/**
- * Saves the pre-translation children of each element that the page translator changed, by reading `records`
- * backward.
- */
+/** Reconstructs and saves what each translated element contained before the browser translated it. */
 function recordOriginals(records: readonly MutationRecord[]): void {
   const found = new Map<Node, Original>()
   for (const { target, removedNodes } of records)
@@ -109,7 +100,7 @@ function recordOriginals(records: readonly MutationRecord[]): void {
 }
 
 /**
- * Undoes the translation of `node`'s children, and of its ancestors' until `node` is back in the document.
+ * Restores the untranslated content of `node`. For a text node or a detached node, also restores its parent.
  */
 function restoreAround(node: Node): void {
   restoreChildren(node)

@@ -36,8 +36,7 @@ const USAGE = `Usage: search [--break NAME]… [--property NAME] [--seconds N] [
 const BATCH_SIZE = 50
 
 /**
- * The settings when no rule is broken. Sessions are on, or even correct Raft could apply a command twice
- * (Thesis §6.3).
+ * The settings for correct Raft. Client sessions are on, so that no command is applied twice (Thesis §6.3).
  */
 const CORRECT_SETTINGS: Settings = { ...DEFAULT_SETTINGS, sessions: true }
 

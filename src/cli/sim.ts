@@ -64,7 +64,7 @@ function parseArguments(args: readonly string[]) {
 
 interface LoadedScenario {
   readonly scenario: Scenario
-  /** The state hash that the link recorded for the scenario's opening position; `null` if there is none. */
+  /** The state hash stored in the share link, used to verify the replay. `null` if there is none. */
   readonly expectedHash: number | null
 }
 

@@ -194,7 +194,7 @@ export function analyzeClusterProgress(fork: SimulationForkPoint): ClusterProgre
 
 const PROBE_KEY = 'new'
 
-/** The maximum number of successive leaders that the test command is sent to before giving up. */
+/** How many leaders in a row `analyzeClusterProgress` sends its test command to before giving up. */
 const MAX_LEADERS = 4
 
 function tryToCommitCommand(future: SimulatedFuture, value: string): boolean {

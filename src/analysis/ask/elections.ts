@@ -23,7 +23,7 @@ export interface ElectionForecast extends ElectionTrial {
   /** Whether the server can currently exchange messages with a quorum. */
   readonly reachesQuorum: boolean
   readonly lacksCommitted: boolean
-  /** Whether this server provably cannot win the next election, which `wins: false` alone does not show. */
+  /** True if it is proven that this server cannot win the next election. One simulated loss is no proof. */
   readonly isRuledOut: boolean
 }
 
@@ -32,8 +32,10 @@ interface ElectionTrial {
   readonly server: ServerId
   readonly wins: boolean
   /**
-   * Why the server started no election, or `null` if it started one. `leads`: it is leader, and a quorum
-   * acknowledged its heartbeats. `unconfirmed`: it is leader, but no quorum did. `waits`: it declined to run.
+   * Why the server started no election, or `null` if it started one.
+   * - `leads`: it is already leader, and a quorum answers its heartbeats.
+   * - `unconfirmed`: it acts as leader, but no quorum answers.
+   * - `waits`: it timed out but declined to become a candidate.
    */
   readonly noElectionReason: 'down' | 'paused' | 'leads' | 'unconfirmed' | 'waits' | null
   /** Whether an election timed out while the candidate's vote requests were waiting for a disk write. */
@@ -49,9 +51,7 @@ interface ElectionTrial {
 const MAX_TIMEOUTS = 6
 const MAX_EVENTS = 5_000
 
-/**
- * Simulates a separate election for each server from state `from`, and returns the results by server (§5.2).
- */
+/** Predicts for each server whether it would win an election if it were the only one to time out (§5.2). */
 export function forecastElections(setup: SimulationConfig, from: WorldState): readonly ElectionForecast[] {
   const cluster = summarizeCluster(from)
   return cluster.servers.map((server) => ({

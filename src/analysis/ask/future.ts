@@ -22,7 +22,7 @@ export class SimulationForkPoint {
   readonly state: WorldState
   /** The playback time, which may be later than the last event. */
   readonly at: Micros
-  /** The number of `createFuture` calls so far. */
+  /** How many continuations have been started from this state. */
   tried = 0
   /** How many more events may be simulated, in total, by all continuations of this state. */
   eventsLeft = MAX_EVENTS
@@ -117,6 +117,9 @@ export function maxRoundTripMicros(world: WorldState): number {
   return 2 * (Math.max(...links.map(({ latencyMax }) => latencyMax)) + Math.max(...disks))
 }
 
-/** Returns the unit for what-if time limits: the larger of the maximum election timeout and round trip. */
+/**
+ * Returns the longest election timeout or the slowest RPC round trip, whichever is greater. What-if
+ * simulations wait a multiple of this time for a result.
+ */
 export const baseTimeoutMicros = (world: WorldState): number =>
   Math.max(world.settings.electionTimeoutMax, maxRoundTripMicros(world))

@@ -125,7 +125,10 @@ function tryToOverwrite(future: SimulatedFuture, winner: ServerId, entry: LogEnt
   return term
 }
 
-/** Partitions `candidate` with its potential voters, restarting or resuming enough for a quorum. */
+/**
+ * Puts `candidate` in one partition with the servers that could vote for it. Restarts or resumes as many of
+ * them as a quorum needs.
+ */
 function connectVoters(future: SimulatedFuture, candidate: Host): void {
   const { hosts } = future.world
   const leader = findLeaderHost(hosts)

@@ -35,9 +35,10 @@ const MAX_FUTURES = 60
 const MAX_ALTERNATIVES = 2
 
 /**
- * Returns the smallest set of actions (restart, resume, heal, depose the leader, or one of `extraSteps`) for
- * which `succeeds` returns true, or `null` if none is found within the budget. `succeeds` must apply any
- * `Elect` and `Command` steps itself.
+ * Searches for the fewest actions, such as restarts, that get the cluster to commit. Returns `null` if it
+ * finds none.
+ * @param extraSteps Actions to try besides restarting, resuming, healing and crashing the leader.
+ * @param succeeds Tests one set of actions. It must perform any `Elect` and `Command` steps itself.
  */
 export function findSmallestRecoveryPlan(
   fork: SimulationForkPoint,

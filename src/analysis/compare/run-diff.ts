@@ -11,7 +11,7 @@ const MAX_EVENTS = 100_000
 
 /** The times at which two runs diverge, and the intervals in which one merely lags behind the other. */
 export interface RunDifferences {
-  /** The time of the first difference, followed by each time at which only one run has a notable event. */
+  /** The times at which the runs differ. After the first difference, only notable facts count. */
   readonly times: readonly Micros[]
   /** The intervals in which the runs differ only because one is slightly ahead of the other. */
   readonly lags: readonly TimingLag[]
@@ -67,18 +67,18 @@ function subtractFacts(facts: readonly Fact[], others: readonly Fact[]): readonl
   return facts.filter((fact) => !known.has(JSON.stringify(fact)))
 }
 
-/** The longest delay between two runs that counts as mere timing. Equals the default heartbeat interval. */
+/** How far one run may trail the other and still count as merely late: one default heartbeat interval. */
 const MAX_LAG_MICROS = millis(50)
 
 /** A quantity tracked when comparing two runs: the committed entries, or a server's term, leadership or log. */
 export type ComparedMetric = 'committed' | `${'term' | 'leads' | 'log'} ${ServerId}`
 
-/** An interval `[from, to)` in which two runs differ in `measure` only because one is slightly ahead. */
+/** A time interval in which one run has made a change, such as a commit, that the other makes soon after. */
 export interface TimingLag {
   readonly measure: ComparedMetric
   readonly from: Micros
   readonly to: Micros
-  /** How much later the second run reaches the value, in µs; negative if it gets there first. */
+  /** How much later the second run makes the same change, in µs. Negative if it makes the change first. */
   readonly delay: number
 }
 
@@ -100,7 +100,7 @@ class MetricChangeRecorder {
     }
   }
 
-  /** Records one change per new entry up to `last`, so runs that batch entries differently still match. */
+  /** Records each new log entry as a separate change, so that batching does not affect the comparison. */
   private recordEntries(measure: ComparedMetric, at: Micros, log: Log, last: LogIndex): void {
     if (last <= log.base) return
     const before = this.positions.get(measure) ?? { index: 0, term: 0 }
@@ -120,7 +120,7 @@ class MetricChangeRecorder {
   }
 }
 
-/** Returns the intervals in which two runs differ in a measure only because one is at most 50 ms ahead. */
+/** Returns the intervals in which one run has made a change that the other makes soon after. */
 function findLags(first: MetricChangeRecorder, second: MetricChangeRecorder): TimingLag[] {
   return [
     ...findLagsBehind(first, second),

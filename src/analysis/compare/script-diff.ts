@@ -1,7 +1,8 @@
 import type { ScriptItem, SimulationConfig } from '../../core/simulation/script.ts'
 
 /**
- * Returns the script items of the first run that have no equal in `other`. Duplicates are matched one to one.
+ * Returns the interventions that are in the first run's script but not in the other's. Repeats count
+ * separately.
  */
 export function findUnmatchedScriptItems(
   { script }: Pick<SimulationConfig, 'script'>,
@@ -15,7 +16,7 @@ export function findUnmatchedScriptItems(
   })
 }
 
-/** Returns an equality key for a script item. Omits `skip`, which shifts when other items are added. */
+/** Returns a key for comparing script items by time and intervention only. */
 const comparisonKey = ({ at, act }: ScriptItem): string => JSON.stringify([at, act])
 
 /** Returns a copy of `script` with `item` moved to time `at`, keeping the script sorted by time. */

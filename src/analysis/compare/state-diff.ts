@@ -25,7 +25,7 @@ interface ComparedServer {
     readonly matchIndex: LogIndex
     readonly vote: string
   }[]
-  /** A window of the log, which starts at the same index for all servers of a run. */
+  /** The server's log entries, starting at `ComparedClusterState.firstLogIndex`. */
   readonly entries: readonly LogEntry[]
 }
 
@@ -125,7 +125,7 @@ function diffEntries(
 const entryKeysByIndex = ({ entries }: ComparedServer): ReadonlyMap<LogIndex, string> =>
   new Map(entries.map(({ index, term, command }) => [index, JSON.stringify([term, command])]))
 
-/** Returns the IDs of the messages in `these` that no message in `others` equals in both content and timing. */
+/** Returns the IDs of the messages found only in the first list, comparing content and timing. */
 function subtractMessages(
   these: readonly InFlightMessage[],
   others: readonly InFlightMessage[],

@@ -10,8 +10,8 @@ export interface StatusDiffInterval {
 }
 
 /**
- * Returns the intervals, up to time `to`, in which a server's role, term or process state differed between
- * two runs. `a` and `b` are the runs' status changes.
+ * Returns the intervals in which a server had a different role, term or process state in two runs.
+ * @param to The time at which the comparison ends.
  */
 export function findStatusDiffIntervals(
   a: readonly ServerStatusChange[],
@@ -71,8 +71,9 @@ export function summarizeLeadership(
 }
 
 /**
- * Returns the last time, up to `to`, at which two runs had the same leader and term, or both had no leader.
- * Returns `null` if they never did.
+ * Returns the last time at which two runs had the same leader and term, or `null` if they never did. Two runs
+ * without a leader also count as the same.
+ * @param to The time at which the comparison ends.
  */
 export function findLeaderDivergenceTime(
   a: readonly ServerStatusChange[],
@@ -97,7 +98,7 @@ interface LeaderChange {
   readonly leader: LeaderAndTerm | null
 }
 
-/** Returns every change of leader up to time `to`, in chronological order. */
+/** Returns every change of leader up to the given time, oldest first. */
 function listLeaderChanges(
   statusChanges: readonly ServerStatusChange[],
   to: Micros,

@@ -2,10 +2,7 @@ import type { Micros } from '../../core/base/ids.ts'
 import type { Fact } from '../../core/simulation/facts.ts'
 import type { SampleBatch, SampleBatchResult, SamplePosition, SamplingPlan } from './sampling.ts'
 
-/**
- * The estimated probability of an outcome at one position in a run: `hits` out of `tried` random
- * continuations.
- */
+/** One point of a probability curve: how likely an outcome is if the run continues at random from there. */
 export interface LikelihoodPoint {
   readonly events: number
   readonly at: Micros
@@ -33,9 +30,9 @@ const MIN_SIGNIFICANT_STEP = 0.05
 const MIN_Z_SCORE = 2.5
 
 /**
- * A Monte Carlo estimate of an outcome's probability over the course of a run. It schedules sample batches to
- * get a coarse curve first, then adds points where the curve jumps, then adds samples for precision. Batches
- * may run on any worker and finish in any order.
+ * Estimates how an outcome's probability changes over a run, by scheduling batches of random simulations. It
+ * starts with a coarse curve, adds points where the curve jumps, and then adds samples for precision. Batches
+ * may finish in any order.
  */
 export class LikelihoodEstimator {
   private readonly byEvents = new Map<number, LikelihoodPoint>()
@@ -130,7 +127,7 @@ export class LikelihoodEstimator {
     this.byEvents.set(events, { events, at, facts: [], tried: 0, hits: 0, share: 0, certain: false })
   }
 
-  /** Queues batches, interleaved across points, to bring every point up to `goal` samples. */
+  /** Queues enough batches to give every point of the curve `goal` samples. The points take turns. */
   private enqueueUpTo(goal: number): void {
     for (const { events, tried, certain } of this.byEvents.values())
       if (!certain) this.queue.push(...batchesOf(events, tried, goal))

@@ -11,12 +11,13 @@ export type SampledOutcome = 'violation' | 'two leaders' | 'no leader'
 const MIN_LEADERLESS_MICROS = 1_000_000
 
 /**
- * Detects whether a run has reached an outcome. Use `checkpoint` and `restore` together with world snapshots.
+ * Watches a run for an outcome, such as two leaders. Save and restore it whenever the world is saved and
+ * restored.
  */
 export interface OutcomeDetector {
   /** Returns whether the outcome has occurred. Must be called after every event. */
   afterEvent(world: World): boolean
-  /** Whether the outcome occurs by time `at` (µs) if there are no events until then. */
+  /** Whether time passing alone, with no further events, produces the outcome by the given time (µs). */
   occursBy(at: number): boolean
   checkpoint(): unknown
   restore(checkpoint: unknown, world: World): void

@@ -7,7 +7,10 @@ import { World } from '../../core/simulation/world.ts'
 import type { WorldState } from '../../core/simulation/world-state.ts'
 import { createOutcomeDetector, type OutcomeDetector, type SampledOutcome } from './outcome.ts'
 
-/** A job to simulate `count` random continuations of a run, numbered from `first`, after `events` events. */
+/**
+ * A request to simulate several random continuations from one point in a run. `events` is the number of
+ * events before that point. The continuations are numbered, starting at `first`.
+ */
 export interface SampleBatch {
   readonly events: number
   readonly first: number
@@ -143,8 +146,8 @@ const LOOKAHEAD_MICROS: Readonly<Record<SampledOutcome, number>> = {
 }
 
 /**
- * Simulates a scenario up to `until`, or the end of its script if that is later, and chooses the positions at
- * which to estimate the probability of `outcome`.
+ * Runs a scenario once and chooses the positions at which to estimate the probability of `outcome`.
+ * @param until The end of the period to cover. It is extended to include the whole script.
  */
 export function createSamplingPlan(
   setup: SimulationConfig,
@@ -200,7 +203,10 @@ class DecisionRecorder extends LastEventRecorder {
   }
 }
 
-/** Evenly spaces positions up to `last`, each snapped to a nearby intervention, election win or commit. */
+/**
+ * Chooses evenly spaced positions to sample. A position moves to an intervention, election win or commit if
+ * one is nearby.
+ */
 function choosePositions({ times, decisions }: DecisionRecorder, last: SamplePosition): SamplePosition[] {
   const chosen = new Map<number, SamplePosition>([[0, { events: 0, at: 0 as Micros }]])
   const spacing = last.at / (INITIAL_POSITIONS - 1)
@@ -222,7 +228,7 @@ function nearest(positions: readonly SamplePosition[], at: number): SamplePositi
   return best
 }
 
-/** Returns the position after the last event at or before `at`, or `null` if there is none. */
+/** Returns the position that the run had reached at the given time, or `null` before its first event. */
 function positionAt(times: readonly Micros[], at: number): SamplePosition | null {
   const events = times.findLastIndex((time) => time <= at) + 1
   const time = times[events - 1]

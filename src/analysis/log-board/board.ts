@@ -1,6 +1,6 @@
 import { type ServerId, serverId, type Term } from '../../core/base/ids.ts'
 
-/** The state that the user entered for one server in the log editor. A `null` field may have any value. */
+/** What the user entered for one server on the log board. A field is `null` if it was left unspecified. */
 export interface LogBoardServer {
   /** The term of each log entry. */
   readonly log: readonly Term[]
@@ -31,9 +31,7 @@ export interface LogEndPosition {
   readonly index: number
 }
 
-/**
- * Returns the last term and index of the first `length` entries of a log, which is given as a list of terms.
- */
+/** Returns the term and index of a log's last entry. Pass `length` to treat the log as ending earlier. */
 export const getLogEnd = (log: readonly Term[], length = log.length): LogEndPosition => ({
   term: length === 0 ? 0 : (log[length - 1] as Term),
   index: length,
@@ -44,7 +42,7 @@ export interface LogBasedElectionResult {
   readonly server: ServerId
   readonly up: boolean
   readonly wins: boolean
-  /** The other running servers that would vote for `server`. Those in `newer` have newer logs and refuse. */
+  /** The other running servers that would vote for this candidate. */
   readonly voters: readonly ServerId[]
   readonly newer: readonly ServerId[]
 }

@@ -9,7 +9,7 @@ import { ScriptedCluster } from './scripted-cluster.ts'
 export interface EntryLossPlan {
   readonly winner: ServerId
   readonly voters: readonly ServerId[]
-  /** Whether the winner is crashed. `votersMustRestart` is set if it also needs votes from crashed servers. */
+  /** Whether the winner is crashed and has to restart before the election. */
   readonly winnerMustRestart: boolean
   readonly votersMustRestart: boolean
 }
@@ -50,8 +50,8 @@ function hasEntry(board: LogBoardState, server: ServerId, { server: holder, inde
 }
 
 /**
- * Builds a run that starts from the `initial` disks, restarts all crashed servers and lets the plan's winner
- * overwrite the entry everywhere. Returns the run's configuration and end time.
+ * Builds a run that shows an entry being lost: all crashed servers restart, then the plan's winner is elected
+ * and overwrites the entry. Returns the run's configuration and end time.
  */
 export function simulateEntryLoss(
   board: LogBoardState,

@@ -23,16 +23,13 @@ export interface LeaderTerm {
 /** A sequence of leader terms, oldest first, that turns empty logs into the logs that the user entered. */
 export type LeaderTermHistory = readonly LeaderTerm[]
 
-/** Identifies a log entry: `server` is the 0-based position of a server with it, `length` its log index. */
+/** Identifies a log entry as the end of a prefix of one server's log. Servers are numbered from 0 here. */
 interface EntryLocation {
   readonly server: number
   readonly length: number
 }
 
-/**
- * Restricts which histories are accepted. An entry is committed once it, or a later entry, reaches a majority
- * during the term that created it (§5.4.2).
- */
+/** Limits the search to histories in which a given entry is, or is not, committed (§5.4.2). */
 interface HistoryConstraints {
   /** An entry that must reach a majority in its own term. */
   readonly committed?: EntryLocation
@@ -90,14 +87,16 @@ export function findHistoryProducingLogs(
 }
 
 /**
- * What the search assumes a follower stored before a leader overwrote its log: nothing, a prefix of one of
- * the final logs, or also entries that no longer exist anywhere. Each option widens the search.
+ * What a follower's log may have held before a leader overwrote it. Each option widens the search.
+ * - `nothing`: no entries.
+ * - `logs`: also a prefix of any log on the log board.
+ * - `lost entries`: also entries that no server has any more.
  */
 type PriorLogs = 'nothing' | 'logs' | 'lost entries'
 
 /**
- * Returns an election that the logs in `board` require but that could not be won, or `null`. Ignores
- * `votedFor`.
+ * Returns an election that had to be won to produce these logs but could not be, or `null` if none is found.
+ * Ignores the votes that the user entered.
  */
 export function findUnwinnableElection(board: LogBoardState): UnwinnableElection | null {
   const search = new HistorySearch(
@@ -108,7 +107,7 @@ export function findUnwinnableElection(board: LogBoardState): UnwinnableElection
   return search.result() === null ? search.obstacle : null
 }
 
-/** The largest cluster for which a failed `findHistoryProducingLogs` proves that Raft cannot produce the logs. */
+/** The largest cluster for which the log board can always tell whether Raft can produce the given logs. */
 export const MAX_SERVERS_FOR_EXACT_SEARCH = 5
 /** The step limit of the history search for clusters larger than `MAX_SERVERS_FOR_EXACT_SEARCH`. */
 const MAX_ATTEMPTS = 20_000
@@ -164,7 +163,11 @@ class HistorySearch {
     return history.reverse()
   }
 
-  /** Returns the cheapest path from empty logs to `state` using terms up to `this.terms[i]`, or `null`. */
+  /**
+   * Returns the history that leads from empty logs to `state` and is cheapest to replay, or `null` if there
+   * is none.
+   * @param i The position in `this.terms` of the last term to use.
+   */
   private findPath(state: State, i: number): Path | null {
     const { logs, awaitingReply } = state
     const last = this.terms[i] ?? 0
@@ -212,7 +215,10 @@ class HistorySearch {
     return best
   }
 
-  /** Yields the states that could have preceded a term led by the server with 0-based index `leader`. */
+  /**
+   * Undoes one term: yields each state that the cluster could have been in before it.
+   * @param leader The term's leader, numbered from 0.
+   */
   private *undo(
     { logs, awaitingReply }: State,
     term: Term,
@@ -312,7 +318,9 @@ class HistorySearch {
     return [...new Set([shortest, log.upTo(0), ...choices])]
   }
 
-  /** Extends each of `bases` by one entry from a term that no longer appears in any log. */
+  /**
+   * Returns logs that end in a lost entry, built by appending to each base log a term that no final log has.
+   */
   private lostEntries(bases: readonly LogPrefix[], before: Term): readonly LogPrefix[] {
     const lost = this.terms.filter(
       (term) => term < before && !this.finalLogs.some((final) => final.has(term)),
@@ -323,8 +331,7 @@ class HistorySearch {
   }
 
   /**
-   * Stores `found` as the election to report if it has the earliest term so far. Ties go to fewer refused
-   * votes.
+   * Remembers the best unwinnable election to report: the earliest, then the one with the fewest refusals.
    */
   private noteObstacle(found: UnwinnableElection): void {
     const { obstacle } = this
@@ -343,7 +350,7 @@ class HistorySearch {
     return this.uncommitted !== null && this.isOnMajority(this.uncommitted, logs, term)
   }
 
-  /** Whether a majority of the logs start with `part` and end in an entry of `term`. */
+  /** Whether a majority of the logs have the given prefix and end with an entry from `term`. */
   private isOnMajority(part: LogPrefix, logs: readonly LogPrefix[], term: Term): boolean {
     return logs.filter((log) => log.term === term && part.isPrefixOf(log)).length * 2 > logs.length
   }
@@ -363,8 +370,9 @@ export function commonPrefixLength(a: readonly Term[], b: readonly Term[]): numb
 }
 
 /**
- * Returns the terms to search: those in `logs` and `until`, plus one per server after each and after 0.
- * That suffices, because a leader that appends nothing matters only if it supplies a follower's entire log.
+ * Returns the terms in which the search considers a leader. These are the terms on the log board and the
+ * first N terms of each gap around them, for N servers. More are not needed: a leader that appends nothing
+ * matters only if it supplies some follower's entire log.
  */
 function relevantTerms(logs: readonly (readonly Term[])[], until: readonly number[]): number[] {
   const marks = [0, ...logs.flat(), ...until.filter((term) => term < Infinity)]
@@ -422,7 +430,7 @@ class LogPrefix implements LogEndPosition {
     return this.prefixes.some((part) => part.term === term)
   }
 
-  /** Returns the least up-to-date state of this log while a leader overwrites it with `log`. */
+  /** Returns the least up-to-date log that a follower holds while its log changes from this one to `log`. */
   replacedBy(log: LogPrefix): LogPrefix {
     let shared = 0
     while (this.prefixes[shared + 1] !== undefined && this.prefixes[shared + 1] === log.prefixes[shared + 1])

@@ -50,14 +50,18 @@ export function replayTermHistory(
     }
 }
 
-/** A request held in the network so its sender later learns a new term from the reply, without voting. */
+/**
+ * A request that is sent early and delivered late. Its reply moves the sender to a new term without a vote.
+ */
 interface EarlyRequest {
   readonly server: ServerId
   readonly to: ServerId
   readonly term: Term
 }
 
-/** Thrown when a server can only learn a term from the reply to a request that it has not sent in time. */
+/**
+ * Thrown when the replay needs a server to learn a term from a reply, but the server has no request pending.
+ */
 class MissingRequestError extends ScriptDivergedError {
   readonly server: ServerId
   readonly to: ServerId
@@ -71,8 +75,8 @@ class MissingRequestError extends ScriptDivergedError {
 }
 
 /**
- * Plans the request that a `MissingRequestError` calls for, in the latest earlier term in which `server` led
- * or its vote was not needed. Returns `null` if there is no such term, or a request is already planned.
+ * Chooses an earlier term in which the server can send the missing request: the latest one in which it led or
+ * its vote was not needed. Returns `null` if there is none, or if the server already has a request planned.
  */
 function planEarlyRequest(
   board: LogBoardState,
@@ -92,7 +96,7 @@ function planEarlyRequest(
   return null
 }
 
-/** Whether some follower must receive only part of the log that its leader was elected with. */
+/** Whether entries must be sent one at a time, so that a follower can stop partway through catching up. */
 const needsSmallSteps = (history: LeaderTermHistory): boolean =>
   history.some(({ from, recipients }) => recipients.some(({ length }) => length < from))
 
@@ -195,9 +199,8 @@ class ReplayBuilder {
   }
 
   /**
-   * Returns the servers that receive the vote requests. Prefers just the followers that will receive entries,
-   * so the partition need not change. Otherwise uses all eligible voters, so none has to learn the term
-   * later.
+   * Chooses the servers that a candidate asks for votes. If the followers it will replicate to are enough, it
+   * asks only them, which saves a partition change. Otherwise it asks every server that may vote for it.
    */
   private electorate({ term, leader, voters, recipients }: LeaderTerm): readonly ServerId[] {
     const sendsEarlyRequest = (id: ServerId) =>
@@ -216,7 +219,7 @@ class ReplayBuilder {
     return isEnough ? receiving : all
   }
 
-  /** Plays the failed candidacies of a term, to reproduce the votes that did not go to its leader. */
+  /** Simulates the candidates that lost in `term`, so that they get the votes shown on the log board. */
   private loseElections(term: Term, leader: ServerId | null): void {
     const { board, cluster } = this
     const votes = listSpecifiedVotesInTerm(board, term)

@@ -82,7 +82,10 @@ export class ScriptedCluster {
       if (this.world.nextAt() > deadline || !this.world.advance()) throw new ScriptDivergedError()
   }
 
-  /** Partitions the servers in `together` from the rest. Drains the network before restoring any link. */
+  /**
+   * Partitions the given servers from the rest. If that restores a link, first waits for the messages in
+   * flight.
+   */
   connect(together: readonly ServerId[]): void {
     // Drain the network first, because restoring a link would let its blocked messages through.
     if (!together.every((id) => this.connected.includes(id)))
@@ -128,7 +131,9 @@ export class ScriptedCluster {
     this.held.push(inFlight.name)
   }
 
-  /** Like `delay`, but also waits until only held messages are in flight. */
+  /**
+   * Holds back the latest message between two servers, then runs until only held messages remain in flight.
+   */
   hold(from: ServerId, to: ServerId): void {
     this.delay(from, to)
     // Otherwise, restoring a link would deliver the sender's other messages.

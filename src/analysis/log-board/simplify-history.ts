@@ -3,9 +3,8 @@ import { getLogEnd, isLogEndUpToDate, type LogBoardState } from './board.ts'
 import type { LeaderTerm, LeaderTermHistory } from './history.ts'
 
 /**
- * Returns an equivalent history that takes fewer interventions to replay. The backward search replicates
- * entries as late as possible, which requires many partitions, so this replicates them as early as possible.
- * It also swaps a leader with an up-to-date follower where that avoids reelecting the same server.
+ * Returns a history that produces the same logs but takes fewer interventions to replay. Entries are
+ * replicated as early as possible, which saves partitions. Where possible, no server leads twice in a row.
  */
 export function simplifyTermHistory(board: LogBoardState, history: LeaderTermHistory): LeaderTermHistory {
   // The rewrites below do not preserve votes.
@@ -28,8 +27,8 @@ export function simplifyTermHistory(board: LogBoardState, history: LeaderTermHis
 }
 
 /**
- * Returns `history` with `server` receiving the leader's entire log in `term`, or `null` if it already leads
- * or receives entries in that term.
+ * Returns a copy of the history in which `server` also receives the leader's whole log in `term`. Returns
+ * `null` if that server already leads or receives entries then.
  */
 function withRecipient(history: LeaderTermHistory, term: Term, server: ServerId): LeaderTermHistory | null {
   const leaderTerm = history.find((current) => current.term === term)

@@ -15,7 +15,7 @@ export type UnreachableLogsReason = { readonly cells: readonly [LogBoardCell, Lo
   | { readonly kind: 'TwoLeaders'; readonly term: Term }
   /** A vote went to a server that was not a candidate: it did not vote for itself or never reached `term`. */
   | { readonly kind: 'NoCandidate'; readonly term: Term; readonly votedFor: ServerId | 'nobody' | null }
-  /** The server's vote is inconsistent with the logs and the votes of the lower-numbered servers. */
+  /** No Raft execution produces this server's vote, given the logs and the votes checked before it. */
   | {
       readonly kind: 'WrongVote'
       readonly term: Term
@@ -23,7 +23,10 @@ export type UnreachableLogsReason = { readonly cells: readonly [LogBoardCell, Lo
       /** Whether the server has entries, which could have made it reject a candidate. */
       readonly hasEntries: boolean
     }
-  /** The leader that wrote `cells[0]` could not have been elected. `cells[1]` marks a missing voter. */
+  /**
+   * An entry's leader could not have been elected. The cells mark that entry and a server whose vote it
+   * lacked.
+   */
   | ({ readonly kind: 'NoMajority' } & UnwinnableElection)
 )
 
@@ -56,7 +59,9 @@ function checkEachLog(board: LogBoardState): UnreachableLogsReason | null {
   return null
 }
 
-/** Finds two logs whose entries of one term follow different prefixes, which one leader cannot produce. */
+/**
+ * Looks for two logs that disagree on what precedes a term's entries. One leader cannot have written both.
+ */
 function checkLogPairs(board: LogBoardState): UnreachableLogsReason | null {
   for (const [s, { log }] of board.entries())
     for (const [t, { log: other }] of board.slice(0, s).entries())
@@ -120,8 +125,8 @@ function checkVotes(board: LogBoardState): UnreachableLogsReason | null {
 }
 
 /**
- * Picks what to highlight as evidence of an election in `term`: an entry of that term on a server other than
- * `except`, or else such a server itself (index 0).
+ * Returns a cell to highlight as evidence that another server reached `term`. Prefers an entry from that
+ * term, and falls back to the cell for the server itself.
  */
 function findEvidenceOfTerm(board: LogBoardState, term: Term, except: ServerId): LogBoardCell | null {
   const others = board

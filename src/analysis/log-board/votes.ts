@@ -33,9 +33,8 @@ export const canBeCandidate = (board: LogBoardState, server: ServerId, term: Ter
   canHaveVoted(board, server, server, term)
 
 /**
- * Returns the servers that reached `term` without voting and can only have learned of it from an RPC reply,
- * because it had no leader and no candidate for them to reject. Returns `null` if the term's votes are
- * impossible.
+ * Returns the servers that can only have learned of `term` from an RPC reply. Such a server cast no vote, had
+ * no leader to hear from and had no candidate to reject. Returns `null` if the term's votes are impossible.
  * @param logEnds Each server's last entry at the start of the term.
  * @param lowest Each server's least up-to-date log during the term. A server can vote after its log is
  * overwritten.

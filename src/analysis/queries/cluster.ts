@@ -30,7 +30,7 @@ interface ServerLogSummary extends ServerStatus {
   readonly members: Configuration & { readonly index: LogIndex }
 }
 
-/** The state of one server that the cluster queries read. */
+/** A read-only view of one server, with enough state to tell whether it can be elected or commit. */
 export interface ServerSummary extends ServerLogSummary {
   readonly commitIndex: LogIndex
   readonly leaderId: ServerId | null
@@ -84,9 +84,10 @@ export const compareLogRecency = (a: ServerLogSummary, b: ServerLogSummary): num
   a.lastTerm - b.lastTerm || a.lastIndex - b.lastIndex
 
 /**
- * Returns the server whose membership configuration best represents the cluster, or `null` if none has one.
- * That is the latest leader or, if there is none or a later term has produced entries, the server with the
- * most up-to-date log (§5.4.3). Crashed servers are considered only if the best of the others could not be
+ * Returns the server whose view of the membership stands for the whole cluster, or `null` if none has one.
+ *
+ * This is the latest leader, unless some log has entries from a later term. Otherwise it is the server with
+ * the most up-to-date log (§5.4.3). A crashed server is chosen only if the best of the others could not be
  * elected.
  */
 export function findConfigurationSource<T extends ServerLogSummary>(servers: readonly T[]): T | null {
@@ -110,7 +111,7 @@ export function findConfigurationSource<T extends ServerLogSummary>(servers: rea
 export const clusterConfiguration = (servers: readonly ServerLogSummary[]): Configuration =>
   findConfigurationSource(servers)?.members ?? NO_CONFIGURATION
 
-/** Whether an entry has been committed at `index`, and which running servers know that. A crash resets commitIndex. */
+/** Returns whether the entry at `index` is committed, and which running servers know that it is. */
 export function getCommitKnowledge(
   { servers, committed }: Pick<ClusterSummary, 'servers' | 'committed'>,
   index: LogIndex,
@@ -119,16 +120,21 @@ export function getCommitKnowledge(
   return { isCommitted: index <= committed, knownBy: knowing.map(({ id }) => id) }
 }
 
-/** How many of a set of `size` voters meet some condition, and how many are needed for a quorum. */
+/** How many voters meet some condition, out of how many, and how many a quorum needs. */
 export interface QuorumCount {
-  /** In joint consensus, which of the two sets was counted (§6); otherwise `only`. */
+  /**
+   * Which configuration was counted: `old` or `new` during joint consensus (§6), and `only` at other times.
+   */
   readonly set: 'only' | 'old' | 'new'
   readonly size: number
   readonly count: number
   readonly needed: number
 }
 
-/** Counts the voters that satisfy `agrees`. In joint consensus, returns the set that is furthest from its quorum. */
+/**
+ * Counts the voters that meet a condition. During joint consensus, returns the count for whichever
+ * configuration is further from a quorum.
+ */
 export function countQuorum(
   { voters, next }: Configuration,
   { countMinority }: Settings,
@@ -168,7 +174,7 @@ const areConnected = (cluster: ClusterSummary, a: ServerId, b: ServerId): boolea
 export const reachesQuorum = (cluster: ClusterSummary, { id, members }: ServerLogSummary): boolean =>
   isQuorum(countQuorum(members, cluster.settings, (peer) => areConnected(cluster, id, peer)))
 
-/** The followers whose logs end before the leader's matchIndex for them, because they lost acknowledged entries. */
+/** Returns the followers that have lost entries after acknowledging them to this leader. */
 const followersWithLostEntries = (
   { servers }: Pick<ClusterSummary, 'servers'>,
   leader: ServerSummary,
@@ -241,11 +247,14 @@ export const isLeaderRuledOut = (cluster: ClusterSummary): boolean =>
 
 /** A current condition that delays or prevents commits. It may resolve on its own. */
 export type CommitObstacle =
-  /** Too few members are running. `servers` includes those that are not members. */
+  /** Too few members are running to form a quorum. `servers` is the total number, including non-members. */
   | { readonly kind: 'TooFewRunning'; readonly running: QuorumCount; readonly servers: number }
   /** Enough members are running, but no server can exchange messages with a quorum. */
   | { readonly kind: 'NoConnectedQuorum' }
-  /** The leader cannot reach a quorum. `followers` can, but still hear from it and follow it. */
+  /**
+   * The leader cannot reach a quorum. `followers` lists the servers that can reach one but still follow this
+   * leader.
+   */
   | { readonly kind: 'LeaderCutOff'; readonly leader: ServerId; readonly followers: readonly ServerId[] }
   /** The leader's matchIndex counts entries that the follower no longer has. */
   | { readonly kind: 'LostEntries'; readonly leader: ServerId; readonly follower: ServerId }

@@ -85,9 +85,10 @@ export interface LogEntryRef {
 }
 
 /**
- * Returns `committed` if a server has committed this entry, `replaced` if one has committed another entry at
- * its index, and otherwise `open`. If a broken rule allowed both, the result is `replaced` as long as any
- * server still has the other entry committed.
+ * Returns what became of a log entry.
+ * - `open`: nothing is committed at its index yet.
+ * - `committed`: this entry is committed.
+ * - `replaced`: another entry is committed there. This takes priority if servers disagree.
  */
 export function getEntryOutcome(world: WorldState, entry: LogEntryRef): 'committed' | 'replaced' | 'open' {
   const { index, term } = entry

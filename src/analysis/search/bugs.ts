@@ -12,15 +12,14 @@ import { FAST_NETWORK_SETTINGS, type ProtocolArea } from './plan.ts'
 interface SearchHints {
   readonly focus: ProtocolArea
   /**
-   * The violations that demonstrate real harm, rather than just the broken rule. `null` accepts any
-   * violation.
+   * The violations that show the harm this bug does, such as a lost entry. `null` if any violation will do.
    */
   readonly symptoms: readonly FoundViolationKind[] | null
   /** Safe settings that make the bug more likely to show. Most runs use them. */
   readonly preferredSettings: readonly Partial<Settings>[]
-  /** Settings that rule out other causes of the same symptoms. */
+  /** Settings that ensure that a violation is caused by this bug and not by something else. */
   readonly requiredSettings: Partial<Settings>
-  /** Faults outside Raft's failure model that are needed to trigger the bug. */
+  /** Faults that the bug needs and that Raft assumes never happen, such as a disk losing data. */
   readonly extraFaults: readonly InjectedActionKind[]
 }
 
@@ -128,7 +127,10 @@ export const findBugByName = (name: string): InjectableRaftBug | undefined =>
 const bugsNamed = (names: readonly string[]): InjectableRaftBug[] =>
   INJECTABLE_RAFT_BUGS.filter(({ name }) => names.includes(name))
 
-/** Returns the deliberate Raft bugs that `settings` enable without clock drift, including "no sessions". */
+/**
+ * Returns the deliberate Raft bugs that `settings` enable, assuming accurate clocks. Running without client
+ * sessions counts as a bug here.
+ */
 export const bugsEnabledBy = (settings: Settings): InjectableRaftBug[] =>
   bugsNamed(
     UNSAFE_RAFT_VARIANTS.filter((variant) => isUnsafeVariantActive(variant, settings, [])).map(
@@ -137,13 +139,13 @@ export const bugsEnabledBy = (settings: Settings): InjectableRaftBug[] =>
   )
 
 /**
- * Returns the deliberate Raft bugs in effect with these settings and server clock rates (1000 is normal
- * speed). Disabled client sessions do not count as one.
+ * Returns the deliberate Raft bugs that are in effect. Running without client sessions does not count.
+ * @param clocks Each server's clock rate, where 1000 is normal speed.
  */
 export const listActiveBugs = (settings: Settings, clocks: readonly number[]): InjectableRaftBug[] =>
   bugsNamed(listActiveUnsafeVariants(settings, clocks).map(({ id }) => id))
 
-/** Returns the default settings with exactly these bugs, and the settings they require, enabled. */
+/** Returns the default settings, changed to enable the given bugs and whatever those bugs require. */
 export const settingsWithBugs = (bugs: readonly InjectableRaftBug[]): Settings =>
   Object.assign(
     { ...DEFAULT_SETTINGS },

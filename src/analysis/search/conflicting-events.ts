@@ -13,9 +13,9 @@ type FactPredicate = (fact: Fact) => boolean
 type Records = readonly FactRecord[]
 
 /**
- * Returns the numbers of the earlier events that a violation conflicts with, such as the first leader's
- * election or the commit of a lost entry. These are usually not among the violation's causes, but are needed
- * to explain it. `all` must contain the run's facts up to and including the violation.
+ * Returns the numbers of the earlier events that a violation contradicts. For a lost entry, for example, they
+ * include its commit. Such events help explain the violation even if they did not cause it.
+ * @param all The run's facts, up to and including the violation.
  */
 export function findConflictingEvents(all: Records, finding: FoundViolation): number[] {
   const records = all.filter(({ event }) => event <= finding.event)
@@ -122,8 +122,8 @@ function findLastEvent(records: Records, matches: FactPredicate): number[] {
 }
 
 /**
- * Returns the last event in which a server broke a Raft rule. If the rule was broken by
- * `ignoreSnapshotBoundary`, also returns the event that created that server's snapshot.
+ * Returns the last event in which a server broke a Raft rule. For the `ignoreSnapshotBoundary` bug, also
+ * returns the event that created the server's snapshot.
  */
 function brokenRuleEvents(records: Records): number[] {
   const record = records.findLast(({ fact }) => fact.kind === 'RuleBroken')
@@ -175,7 +175,7 @@ const LEADER_APPENDS = ['CommandAppended', 'NoOpAppended', 'ConfigurationAppende
 const isLeaderAppend = (fact: Fact): fact is Extract<Fact, { kind: (typeof LEADER_APPENDS)[number] }> =>
   LEADER_APPENDS.some((kind) => kind === fact.kind)
 
-/** Returns the server's last election win at or before event `before`. */
+/** Returns the event in which the server last won an election, searching back from the given event. */
 const electionOf = (records: Records, server: ServerId, before: number): number[] =>
   findLastEvent(
     records.filter(({ event }) => event <= before),
@@ -277,7 +277,7 @@ function bothVotes(records: Records, leader: ServerId, other: ServerId, term: Te
 /** The maximum number of responses, and of writes, used to explain a linearizability violation. */
 const MAX_OPERATIONS = 4
 
-/** Returns the responses and writes that a non-linearizable response conflicts with. */
+/** Returns the events of the client responses and writes that explain a linearizability violation. */
 function operationEvents(records: Records, { operations, source }: LinearizabilityEvidence): number[] {
   const completed = operations.filter(({ answered }) => answered !== null).slice(-MAX_OPERATIONS)
   const writes = [...operations, ...(source === null ? [] : [source])].filter(isWrite).slice(-MAX_OPERATIONS)

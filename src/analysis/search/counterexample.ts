@@ -42,11 +42,13 @@ export const FOUND_VIOLATION_KINDS = Object.keys({
 
 /** Selects which violations count as a counterexample. */
 export interface ViolationFilter {
-  /** The kinds of violation to accept, or `null` for any property that the settings guarantee. */
+  /**
+   * The kinds of violation to accept. `null` accepts any that Raft should prevent under the run's settings.
+   */
   readonly kinds: ReadonlySet<FoundViolationKind> | null
   /**
-   * Whether to keep checking after a command without a session has been applied twice (§8). False when
-   * testing a broken rule, because later client errors could not be attributed to that rule.
+   * Whether to keep checking after a retried command is applied twice, as can happen without client sessions
+   * (§8). False when the duplicate's effects could be mistaken for the bug under test.
    */
   readonly continueAfterDuplicate: boolean
 }
@@ -90,7 +92,7 @@ export class SafetyCheckedSimulation {
     this.check()
   }
 
-  /** Executes up to `events` events. Returns false once the run has ended. */
+  /** Executes at most the given number of events. Returns false once the run has ended. */
   advance(events: number): boolean {
     const { world } = this
     const end = world.events + events
@@ -101,7 +103,7 @@ export class SafetyCheckedSimulation {
     return this.finding === null && !this.isOver
   }
 
-  /** Executes up to `events` events, stopping at time `at` (µs). Returns false once the run has ended. */
+  /** Like `advance`, but also stops at the given time (µs). */
   advanceTo(at: number, events: number): boolean {
     const end = this.world.events + events
     while (this.world.events < end && this.world.nextAt() <= at) if (!this.advance(1)) return false
@@ -132,7 +134,9 @@ export class SafetyCheckedSimulation {
     }
   }
 
-  /** Records a halt caused by a failed invariant. Reaching the message limit is not a finding. */
+  /**
+   * Records a violation if the simulation halted because a server's invariant failed. Ignores other halts.
+   */
   private recordHalt({ at, event, fact }: RunHalt): void {
     if (fact.kind !== 'Impossible') return
     const { server, what } = fact

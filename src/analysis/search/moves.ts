@@ -22,8 +22,8 @@ type ClientsKind = 'Command' | 'Get' | 'ChangeMembers' | 'ClientTimeOut' | 'Tran
 type MessageKind = 'Drop' | 'Delay' | 'Duplicate' | 'Deliver'
 
 /**
- * Returns the interventions that perform a search action of this `kind` on a random target, favoring leaders.
- * Empty if there is no suitable target.
+ * Turns a kind of action, such as `Crash`, into interventions on a random target. Returns an empty list if
+ * there is no suitable target.
  */
 export function pickInterventionsForAction(
   kind: InjectedActionKind,

@@ -3,12 +3,12 @@ import { DEFAULT_SETTINGS, type Settings } from '../../core/simulation/settings.
 import type { FoundViolationKind } from './counterexample.ts'
 import type { CounterexampleSearchRng, InjectedActionKind } from './moves.ts'
 
-/** The part of the protocol that a search run stresses, and the settings and faults that it adds. */
+/** What a counterexample search aims at: one part of Raft, with settings and faults that help to break it. */
 export interface CounterexampleSearchTarget {
   readonly focus: ProtocolArea
   /** Settings that most runs use, unless the user has changed them. */
   readonly preferredSettings: readonly Partial<Settings>[]
-  /** Faults outside Raft's failure model that the run may inject. */
+  /** Additional faults to inject that Raft assumes never happen, such as a disk losing data. */
   readonly extraFaults: readonly InjectedActionKind[]
 }
 
@@ -17,7 +17,7 @@ export interface SearchRunPlan {
   readonly seed: number
   readonly servers: number
   readonly settings: Settings
-  /** The actions, such as crashes and commands, that the run picks from. Repetition acts as a weight. */
+  /** The actions, such as crashes, that the run picks from at random. One listed twice is twice as likely. */
   readonly moves: readonly InjectedActionKind[]
   /** The maximum number of simulation events between two injected actions. */
   readonly maxGap: number
@@ -275,7 +275,10 @@ const SEARCH_STRATEGIES: Readonly<Record<ProtocolArea, SearchStrategy>> = {
   },
 }
 
-/** The protocol areas to stress for each kind of violation when no bug is enabled. The default is all. */
+/**
+ * The parts of Raft that the search tests to find each kind of violation, when no deliberate bug is enabled.
+ * For an unlisted kind, it tests all parts.
+ */
 export const PROTOCOL_AREAS_BY_VIOLATION: Readonly<
   Partial<Record<FoundViolationKind, readonly ProtocolArea[]>>
 > = {

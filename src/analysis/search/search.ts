@@ -27,14 +27,17 @@ import {
 interface CounterexampleSearchOptions {
   /** The cluster's settings, including any broken rules. Each run may also vary safe settings. */
   readonly settings: Settings
-  /** The violations to look for, or `null` for any property that the settings guarantee. */
+  /** The violations to look for. `null` means any that Raft should prevent under these settings. */
   readonly wanted: readonly FoundViolationKind[] | null
   /** The seed from which the search generates its scenarios. */
   readonly seed: number
-  /** The number of the first scenario to try. Later ones are `stride` apart, to split up the work. */
+  /**
+   * The number of the first scenario to try. Parallel searches start at different numbers and step by
+   * `stride`.
+   */
   readonly first?: number
   readonly stride?: number
-  /** Faults outside Raft's failure model that runs may inject. */
+  /** Additional faults to inject that Raft assumes never happen, such as a disk losing data. */
   readonly extraFaults?: readonly InjectedActionKind[]
 }
 

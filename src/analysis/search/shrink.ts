@@ -4,13 +4,13 @@ import type { Settings } from '../../core/simulation/settings.ts'
 import { type Counterexample, reproduceViolation } from './counterexample.ts'
 
 /**
- * A shrinking strategy: a generator of simpler variants of `setup`. Each `yield` evaluates to the variant if
- * it still causes the violation, or to `null` if not.
+ * One way to simplify a counterexample. The generator yields simpler configurations to try. The caller passes
+ * each one back if it still causes the violation, and passes `null` otherwise.
  */
 type Pass = (setup: SimulationConfig) => Generator<SimulationConfig, void, SimulationConfig | null>
 
 interface ShrinkOptions {
-  /** The baseline to which irrelevant settings are reset. */
+  /** The values to restore for any settings that the violation does not depend on. */
   readonly settings: Settings
   /** The maximum number of simplified scenarios to simulate. */
   readonly maxRuns?: number
@@ -18,7 +18,7 @@ interface ShrinkOptions {
 
 const MAX_RUNS = 3000
 const MAX_ROUNDS = 5
-/** How many events later than before a simplified scenario may reach the violation and still be accepted. */
+/** How many extra events a simplified scenario may take to reach the violation. */
 const EXTRA_EVENTS = 100
 
 /**
@@ -119,8 +119,8 @@ const removeRange = (script: readonly ScriptItem[], from: number, count: number)
 const SEED_ATTEMPTS = 16
 
 /**
- * A shrinking pass that removes one intervention at a time while trying other seeds. An intervention often
- * only compensates for a particular random latency or timeout.
+ * Tries to simplify a counterexample by removing one intervention and changing the seed. With different
+ * random timing, the intervention is often unnecessary.
  */
 export function* shrinkWithOtherSeeds(
   setup: SimulationConfig,

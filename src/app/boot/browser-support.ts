@@ -15,7 +15,7 @@ export function rejectOldBrowser(): boolean {
   return true
 }
 
-/** Whether the browser can run the app, judged by the required features that each browser added last. */
+/** Whether the browser can run the app. Tests only the newest web features that the app needs. */
 function isSupported(): boolean {
   return (
     typeof DecompressionStream === 'function' && // Safari 16.4

@@ -51,10 +51,7 @@ async function activate(event: ExtendableEvent): Promise<void> {
   for (const { name } of await legacyCaches()) await caches.delete(name)
 }
 
-/**
- * Returns the caches left by this deployment's pre-Workbox service worker, recognized by their copy of its
- * root page.
- */
+/** Returns the caches left by this site's old service worker, each with its cached copy of the start page. */
 async function legacyCaches(): Promise<{ name: string; page: Response }[]> {
   const found = []
   for (const name of await caches.keys()) {

@@ -43,9 +43,9 @@ export function captionCausalChain<Verdict>(
 }
 
 /**
- * Returns captions, in event order, that explain a violation: its causal chain, the chains of the earlier
- * events it conflicts with, and all preceding interventions. Leaves `history` positioned just after the
- * violation.
+ * Returns the captions that explain a violation, oldest first. They cover the interventions, the violation,
+ * the earlier events it contradicts, and what caused those events and the violation. Leaves `history` just
+ * after the violation.
  */
 export function captionCounterexample<Verdict>(
   history: SimulationHistory<Verdict>,
@@ -112,8 +112,7 @@ const INTERMEDIATE_FACTS: ReadonlySet<Fact['kind']> = new Set<Fact['kind']>([
 ])
 
 /**
- * Whether a fact records an answered client read: normally minor, but the key step in a stale read (Thesis
- * §6.4).
+ * Whether a fact records the answer to a client's read, which is the key step in a stale read (Thesis §6.4).
  */
 const isReadAnswer = ({ kind }: Fact): boolean => kind === 'ReadAnswered'
 

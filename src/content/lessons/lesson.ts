@@ -39,8 +39,8 @@ export interface LessonScene {
 }
 
 /**
- * What a lesson step's text asserts about the cluster, in a form that course.test.ts verifies against the
- * simulation. Servers are numeric IDs, and a log is a string of its entries' terms, such as `'112'`.
+ * The cluster state that tests expect at a lesson step. A log is written as its entries' terms, such as
+ * `'112'`.
  */
 export interface LessonStepAssertions {
   /** The IDs of all running servers in the leader role, including stale leaders. */
@@ -89,9 +89,7 @@ export const lessonStep = (ms: number, text: string, options: StepOptions = {}):
   claims: options.claims ?? {},
 })
 
-/**
- * Creates one scenario of a lesson from `definition`. It opens at time 0 and guides the user through `steps`.
- */
+/** Creates one part of a lesson: a scenario that opens at time 0, with the given steps as its tour. */
 export const lessonScene = (
   definition: Omit<ScenarioOptions, 'name' | 'view'>,
   ...steps: readonly LessonStep[]
@@ -137,8 +135,8 @@ export const electionWinnersQuestion = (text: string, reply = ''): TourQuestion 
 })
 
 /**
- * Creates a "What if …?" question, answered by simulating with and without the intervention `act` up to
- * `until` ms.
+ * Creates a "What if …?" question, answered by simulating with and without an intervention.
+ * @param until When both simulations stop, in milliseconds.
  */
 export const whatIfQuestion = (text: string, act: Intervention, until: number, reply = ''): TourQuestion => ({
   kind: 'what if',
@@ -149,8 +147,8 @@ export const whatIfQuestion = (text: string, act: Intervention, until: number, r
 })
 
 /**
- * Creates a prompt for the user to press `button` or click `server`. The click only advances the lesson, so
- * the scene's script must perform the action right after this step.
+ * Creates a prompt to press a button or click a server. The click only advances the lesson, so the scenario's
+ * script must perform the action itself.
  */
 export const lessonActionPrompt = (text: string, button: string, server?: number): TourQuestion => ({
   kind: 'do',

@@ -92,8 +92,8 @@ const deposedLeaderScript = (...more: readonly ScriptItem[]) => [
 ]
 
 /**
- * Example scenarios in which a deposed leader gets a read, under local reads, ReadIndex and leases (Thesis
- * §6.4).
+ * Example scenarios that send a read to a deposed leader. They compare local reads, ReadIndex and leases
+ * (Thesis §6.4).
  */
 export const staleReadExamples = defineExampleScenarioVariants(
   CHAPTER,

@@ -61,8 +61,7 @@ interface Variant extends EntryInfo {
 }
 
 /**
- * Creates one example scenario per variant by overriding `base`, and groups them for comparison with the
- * first.
+ * Creates a group of example scenarios that vary one shared setup. The others are compared with the first.
  */
 export function defineExampleScenarioVariants(
   chapter: LibraryChapter,
@@ -74,7 +73,7 @@ export function defineExampleScenarioVariants(
   return all.map((variant) => ({ ...defineLibraryEntry(chapter, base, variant), variantGroup }))
 }
 
-/** Creates an example scenario for the library from `base` and the text, settings and script in `variant`. */
+/** Creates one example for the library by adding text, settings and a script to a base setup. */
 export function defineLibraryEntry(
   chapter: LibraryChapter,
   base: Omit<ScenarioOptions, 'name'>,

@@ -76,7 +76,7 @@ const onTwoOfThree = (...fault: Parameters<typeof scheduleAtMs>[1][]) => [
 ]
 
 /**
- * Example scenarios in which a follower restarts with its log, or without it so that a committed entry is
+ * Example scenarios in which a follower restarts with and without its log. Without it, a committed entry is
  * lost (Raft §5.4.1).
  */
 export const lostDiskExamples = defineExampleScenarioVariants(

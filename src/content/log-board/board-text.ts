@@ -10,7 +10,7 @@ export const MAX_LOG_BOARD_TERM = 99
  */
 const MAX_BOARD_TEXT_LENGTH = 10_000
 
-/** The result of parsing user-entered server logs: the logs, or a user-facing error message in `sentence`. */
+/** The server logs parsed from the user's text, or an error message to show. */
 export type ClusterLogsParseResult =
   { readonly ok: true; readonly board: LogBoardState } | { readonly ok: false; readonly sentence: string }
 

@@ -45,10 +45,7 @@ export function buildScenarioStartingFromLogs(board: LogBoardState, { disks }: T
   return { ...DEFAULT_SCENARIO, name: 'From these logs on', servers: board.length, initial: disks, script }
 }
 
-/**
- * Builds a scenario that shows how the log entry at `cell` gets overwritten, from the initial logs of
- * `start`.
- */
+/** Builds a scenario that shows how one entry in the user-entered logs can be overwritten. */
 export function buildEntryLossScenario(
   board: LogBoardState,
   start: Scenario,

@@ -32,8 +32,8 @@ export function findMostImportantFact(facts: readonly Fact[]): Fact | undefined 
 }
 
 /**
- * Whether `fact` should immediately replace the narration of `other`. Only an invariant violation, a broken
- * rule or a new leader interrupts, and only if it outranks `other`.
+ * Whether a new fact should immediately replace the one being narrated. It must be more important, and must
+ * report an invariant violation, a broken rule or a new leader.
  */
 export const shouldInterruptNarration = (fact: Fact, other: Fact): boolean =>
   rankOf(fact) <= PRIORITY_ORDER.indexOf('BecameLeader') && rankOf(fact) < rankOf(other)

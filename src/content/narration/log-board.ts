@@ -154,9 +154,10 @@ export function describeElectionResultFromLogs(
 }
 
 /**
- * Returns text on whether an entry in the user-entered logs is safe from being overwritten. `holders` counts
- * the servers that store it, `servers` is the cluster size, and `loss` is an election that would overwrite
- * it, if any.
+ * Answers "Is this entry safe from being overwritten?" for logs that the user entered.
+ * @param holders How many servers store the entry.
+ * @param servers The cluster size.
+ * @param loss An election that would overwrite the entry, if any.
  */
 export function describeEntrySafety(
   status: CommitStatus | null,

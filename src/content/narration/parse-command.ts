@@ -1,7 +1,7 @@
 import { revealInvisibleChars } from '../../core/base/visible.ts'
 import type { KeyValueCommand } from '../../core/raft/model/commands.ts'
 
-/** A parsed key-value command, or a user-facing error message in `sentence`. */
+/** The key-value command parsed from the user's text, or an error message to show. */
 export type CommandParseResult =
   { readonly ok: true; readonly command: KeyValueCommand } | { readonly ok: false; readonly sentence: string }
 

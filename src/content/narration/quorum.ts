@@ -7,9 +7,8 @@ import {
 import { pluralForm, pluralize, spellOutNumber } from './sentence.ts'
 
 /**
- * Returns the status line for a cluster with too few running members, or `null` if it has a quorum. It says
- * "No leader possible" only if that is proven: a leader may still be running, or hold votes from servers that
- * have since crashed.
+ * Returns a warning that too few members are running, or `null` if there are enough. It starts with "No
+ * leader possible" if that is certain, and otherwise with "No majority".
  */
 export function describeQuorumLoss(cluster: ClusterSummary): string | null {
   const shortage = findQuorumShortage(cluster)

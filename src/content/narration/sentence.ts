@@ -16,10 +16,7 @@ export interface EventSentence {
   readonly summary: readonly string[]
   /** The subject of the technical sentence, such as `S3` or `C1`. Empty for network and cluster-wide events. */
   readonly subject: string
-  /**
-   * The text spans that follow the subject, such as `was elected leader of term 1`, ` with votes from S1 and
-   * S5`.
-   */
+  /** The rest of the sentence after its subject, split into bold and plain parts. */
   readonly parts: readonly SentencePart[]
   /** The paper section to cite, such as `§5.2`; `null` if none applies. */
   readonly rule: string | null
@@ -59,7 +56,7 @@ const PLURAL_RULES = new Intl.PluralRules('en')
 /** Joins items as `a, b and c`. Returns an empty string for no items. */
 export const formatList = (items: readonly string[]): string => LIST_FORMAT.format(items)
 
-/** Returns the singular `one` if `count` is 1, and otherwise the plural `other`. */
+/** Chooses the singular or plural form of a word to match a count. */
 export const pluralForm = (count: number, one: string, other = `${one}s`): string =>
   PLURAL_RULES.select(count) === 'one' ? one : other
 

@@ -20,8 +20,8 @@ export interface ComparedRunOutcome extends LeadershipSummary {
   /** The number of committed entries in this run and in the other run. */
   readonly committed: readonly [here: number, there: number]
   /**
-   * A deposed leader that has stepped down in only one of the two compared runs. `knows` is true if it did in
-   * this run.
+   * A replaced leader that still believes it leads in only one of the two compared runs. `knows` is true if
+   * it has stepped down in this run.
    */
   readonly deposed: { readonly server: ServerId; readonly knows: boolean } | null
   /** The server whose term differs most between the two compared runs, with its term in each. */
@@ -30,11 +30,11 @@ export interface ComparedRunOutcome extends LeadershipSummary {
   readonly state: { readonly server: ServerId; readonly is: 'up' | 'down' | 'paused' | 'missing' } | null
   /** The server whose log length differs most between the two compared runs, with its length in each. */
   readonly log: ServerValueDifference | null
-  /** The timing gap while one compared run is about to catch up with the other; otherwise `null`. */
+  /** How far apart two compared runs are, if one is merely behind the other; otherwise `null`. */
   readonly lag: {
     /**
-     * How much later this run reaches the same election or commit than the other, in µs (negative if
-     * earlier). `null` if only a term or log is behind.
+     * How far this run is behind the other, in µs (negative if ahead). `null` if there is no election or
+     * commit to measure by.
      */
     readonly delay: number | null
     readonly affectsLeader: boolean
@@ -98,7 +98,9 @@ function describeMainDifference({
   return log === null ? '' : `${formatNodeName(log.server)} has ${describeEntryCount(log.here, log.there)}.`
 }
 
-/** Formats the count `here` as `three entries`, prefixed with "only" if it is at least 10% below `there`. */
+/**
+ * Formats a count as `three entries`, or as `only three entries` if it is at least 10% below the other run's.
+ */
 function describeEntryCount(here: number, there: number): string {
   const count = here === 1 ? 'one entry' : `${spellOutNumber(here)} entries`
   return here > 0 && here <= 0.9 * there ? `only ${count}` : count
@@ -202,8 +204,8 @@ export interface WhatIfChangeSet {
 }
 
 /**
- * Phrases a change as a question, such as `What if S1 crashes?` Initial settings take precedence over
- * interventions.
+ * Returns a question such as `What if S1 crashes?` It names the changed initial settings, or else the first
+ * added intervention.
  */
 export function formatWhatIfQuestion({ added, settings }: WhatIfChangeSet): string {
   const intervention = added[0]?.act

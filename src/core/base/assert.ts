@@ -9,8 +9,8 @@ export class AssertionFailedError extends Error {
 }
 
 /**
- * Checks an internal invariant, described by `assumed`. Do not use it to validate user input.
- * @throws AssertionFailedError if `condition` is false.
+ * Checks an internal invariant. Do not use it to validate user input.
+ * @throws AssertionFailedError if the condition is false.
  */
 export function assert(condition: boolean, assumed: string): asserts condition {
   if (!condition) throw new AssertionFailedError(assumed)

@@ -4,7 +4,7 @@ export interface ScheduledHeapItem {
   readonly seq: number
 }
 
-/** A binary min-heap ordered by `at`, then by `seq`. */
+/** A binary min-heap that yields the earliest item first. Sequence numbers break ties. */
 export class MinHeap<T extends ScheduledHeapItem> {
   private items: T[]
 

@@ -20,15 +20,16 @@ export const RandomPurpose = {
   ClientLatency: 11,
   /** Choices made by the counterexample search, outside the simulation itself. */
   Search: 13,
-  /** Generating the seeds with which a simulation is continued several times to compare outcomes. */
+  /** Picks a seed for each random continuation of a run. */
   Future: 14,
 } as const
 /** Identifies what a random number is used for, such as message latency or an election timeout. */
 export type RandomPurpose = (typeof RandomPurpose)[keyof typeof RandomPurpose]
 
 /**
- * Returns the `n`th pseudorandom unsigned 32-bit integer of a sequence. `stream` selects the sequence, for
- * example by server ID or link index. Both must be integers below 2³².
+ * Returns a pseudorandom unsigned 32-bit integer that depends only on the arguments.
+ * @param stream Selects a sequence of numbers, for example by server ID. An integer below 2³².
+ * @param n The position in that sequence. An integer below 2³².
  */
 export function randomUint32(seed: number, purpose: RandomPurpose, stream: number, n: number): number {
   let h = seed | 0
@@ -39,8 +40,7 @@ export function randomUint32(seed: number, purpose: RandomPurpose, stream: numbe
 }
 
 /**
- * Returns a pseudorandom integer from `low` to `high` inclusive. The same arguments give the same result in
- * every JavaScript engine; see `randomUint32` for the first four.
+ * Returns a pseudorandom integer from `low` to `high` inclusive. See `randomUint32` for the other arguments.
  */
 export function randomIntBetween(
   seed: number,

@@ -2,13 +2,15 @@ import type { ClientId, LogIndex, ServerId, Term } from '../base/ids.ts'
 import type { LogEntry } from '../raft/model/log.ts'
 import { ReferenceKeyValueStore } from './reference-store.ts'
 
-/** The voters of a configuration. In joint consensus, a commit also needs a majority of `next` (§6). */
+/**
+ * The voting servers of a configuration. During joint consensus there are two sets, the old and the new (§6).
+ */
 export interface VoterSets {
   readonly voters: readonly ServerId[]
   readonly next: readonly ServerId[] | null
 }
 
-/** The earliest term in which an entry was considered committed, and the server that considered it so. */
+/** Which server committed an entry, and in which term. If several did, the earliest term is kept. */
 export interface CommitRecord {
   readonly server: ServerId
   readonly term: Term
@@ -26,7 +28,7 @@ export interface CommittedLogSlot {
   committed: CommitRecord | null
 }
 
-/** A saved position of a `CommittedLog`, to be passed to its `restore` method. */
+/** The saved state of a `CommittedLog`, for rolling back with `restore`. */
 export interface CommittedLogCheckpoint {
   readonly slots: number
   readonly committed: number
@@ -39,16 +41,13 @@ export interface CommittedLogCheckpoint {
  */
 export class CommittedLog {
   readonly store = new ReferenceKeyValueStore()
-  /**
-   * The committed or applied entries, at log index − 1. May have holes, since an imported trace can omit
-   * entries.
-   */
+  /** The committed or applied entries, in log order. An imported trace may leave gaps. */
   private readonly slots: (CommittedLogSlot | undefined)[] = []
   private readonly applications = new AppliedCommands()
   /** The indexes of the configuration entries. */
   private readonly configurations: number[] = []
   private lastCommitted = 0
-  /** The value that each call to `commit` overwrote, so that `restore` can undo the call. */
+  /** The undo log for calls to `commit`. */
   private readonly changes: { readonly slot: CommittedLogSlot; readonly was: CommitRecord | null }[] = []
 
   /** The highest index that any server has committed. */
@@ -62,8 +61,8 @@ export class CommittedLog {
   }
 
   /**
-   * Records an entry and applies it to `store`. Returns the index where the same client write was applied
-   * before, or `null`.
+   * Records an entry and applies it. If it repeats a client's write, returns the original's index; otherwise
+   * `null`.
    */
   add(slot: CommittedLogSlot): LogIndex | null {
     const { entry } = slot
@@ -84,14 +83,14 @@ export class CommittedLog {
     return this.configurations.findLast((other) => other <= index) ?? 0
   }
 
-  /** Marks an applied entry as committed, or moves its commit to an earlier term. */
+  /** Records which server committed an entry and in which term, replacing any previous record. */
   commit(slot: CommittedLogSlot, commitment: CommitRecord): void {
     this.changes.push({ slot, was: slot.committed })
     slot.committed = commitment
     this.lastCommitted = Math.max(this.lastCommitted, slot.entry.index)
   }
 
-  /** Returns the highest index committed in a term before `term`, or 0 if there is none. */
+  /** Returns the highest log index committed before the given term, or 0 if there is none. */
   lastCommittedBefore(term: Term): number {
     let index = this.lastCommitted
     while (index > 0 && !isCommittedBeforeTerm(this.at(index)?.committed ?? null, term)) index--
@@ -115,7 +114,7 @@ export class CommittedLog {
   }
 }
 
-/** Whether an entry was committed in a term before `term`. `null` stands for an uncommitted entry. */
+/** Whether an entry was committed before the given term. */
 export function isCommittedBeforeTerm(committed: CommitRecord | null, term: Term): committed is CommitRecord {
   return committed !== null && committed.term < term
 }

@@ -8,7 +8,7 @@ import type { ViolationReporter } from './properties.ts'
 
 /** Checks that committed entries are on a majority of disks and stay there (§5.3, §5.4.2). */
 export class CommitDurabilityChecker {
-  /** The voters against which the latest commit's majority was checked. */
+  /** The configuration that was used to check the latest commit. */
   counted: VoterSets
   readonly losses = new DiskLossHistory()
   private readonly committedLog: CommittedLog
@@ -56,8 +56,8 @@ export class CommitDurabilityChecker {
   }
 
   /**
-   * After a disk write or failure, checks that committed entries are still on a majority of the configuration
-   * that committed them, or of a committed configuration that replaced it.
+   * Checks that a disk write or failure has left every committed entry on a majority of disks. Entries before
+   * the last committed membership change are skipped.
    */
   checkDisk(host: Host, { written, losses }: ObservedServerState, hosts: readonly Host[]): void {
     const { disk } = host
@@ -80,8 +80,8 @@ export class CommitDurabilityChecker {
   }
 
   /**
-   * Returns the configuration at a log index, falling back to the last compacted one and then to the initial
-   * one.
+   * Returns the voters of the configuration entry at a log index. Without such an entry, uses the
+   * configuration in the snapshot, or else the initial one.
    */
   private membersAt(log: Server['log'], index: number): VoterSets {
     const own = index > log.base ? log.buffer[index - 1 - log.base] : undefined
@@ -106,8 +106,8 @@ export class CommitDurabilityChecker {
 const INITIAL_CONFIGURATION: readonly number[] = [0]
 
 /**
- * Returns the indexes of the configurations that may have been in effect during one event. 0 is the initial
- * one.
+ * Returns the log indexes of the configurations that a server may have used during one event. Index 0 stands
+ * for the initial configuration.
  */
 function candidateConfigurations(configurations: readonly number[], before: number): readonly number[] {
   if (configurations.length === 0) return INITIAL_CONFIGURATION
@@ -122,7 +122,10 @@ function voterSetsOfEntry({ command }: LogEntry): VoterSets | null {
   return command.kind === 'Configuration' ? command.configuration : null
 }
 
-/** Returns a voter set in which no majority has the entry on disk, or `null` if there is no such set. */
+/**
+ * Checks that a majority of both the old and the new voters has the entry on disk. Returns the set that falls
+ * short, or `null`.
+ */
 function findSetLackingMajority(
   { voters, next }: VoterSets,
   entry: LogEntry,

@@ -23,8 +23,8 @@ export class LeaderChecker {
   }
 
   /**
-   * Checks the three leader properties if `server` is a leader. The event left its first `unchanged` entries
-   * intact.
+   * Checks Election Safety, Leader Append-Only and Leader Completeness, if the server is a leader.
+   * @param unchanged How many entries at the start of its log the event left intact.
    */
   check(server: Server, seen: ObservedServerState, unchanged: number): void {
     if (server.role !== 'leader') return
@@ -78,8 +78,9 @@ export class LeaderChecker {
   }
 
   /**
-   * Records the server's commits after index `known`, and checks that leaders of later terms have those
-   * entries. `counted` is the configuration whose majority committed them.
+   * Records a server's newly committed entries, and checks that the leaders of later terms have them.
+   * @param known The last log index that has already been checked.
+   * @param counted The configuration that committed the entries.
    */
   checkCommitted({ id, currentTerm, commitIndex, log }: Server, known: number, counted: VoterSets): void {
     const last = Math.min(log.length, commitIndex)
@@ -124,7 +125,7 @@ class LeaderHistory {
   private readonly byTerm = new Map<Term, ElectedLeader>()
   /** The elected leaders in election order, which may differ from term order. */
   private readonly inOrder: ElectedLeader[] = []
-  /** `latest[n]` is the highest term among the first n leaders. */
+  /** The highest term so far, recorded after each election so that it can be rolled back. */
   private readonly latest: number[] = [0]
 
   /** Returns the highest term that has had a leader. */

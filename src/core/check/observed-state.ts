@@ -71,7 +71,7 @@ export function matchesObservedState({ server, up, disk }: Host, seen: ObservedS
 export const getDurableState = ({ server, disk, writing }: Host): PersistentState =>
   writing.content === null ? server : disk
 
-/** Copies a host's current state into `seen`. */
+/** Updates the checker's copy of a server's state. */
 export function captureServerState(seen: ObservedServerState, host: Host): void {
   const { server, up, losses, disk } = host
   const durable = getDurableState(host)
@@ -94,9 +94,8 @@ export function captureServerState(seen: ObservedServerState, host: Host): void 
 }
 
 /**
- * Returns the length of the log prefix that is unchanged since `seen`. Logs that share a buffer agree
- * wherever they overlap (see `Log`). Compacted entries count as unchanged, since snapshots are checked
- * separately.
+ * Counts the entries at the start of a log that have not changed since the last check. Compacted entries
+ * count as unchanged, since snapshots are checked separately.
  */
 export function countUnchangedEntries(
   { buffer, base, length }: Log,
@@ -119,7 +118,10 @@ export function areEntriesEqual(a: LogEntry, b: LogEntry): boolean {
   return a.index === b.index && a.term === b.term && haveSameEntryContent(a, b)
 }
 
-/** A log of `length` entries. The first `base` are compacted, and `buffer` starts with the rest. */
+/**
+ * A view of a log. `base` counts the compacted entries, `buffer` holds the later ones, and `length` counts
+ * both.
+ */
 interface LogSlice {
   readonly buffer: readonly LogEntry[]
   readonly base: number

@@ -50,7 +50,7 @@ export type SafetyViolationDetails =
       readonly index: LogIndex
       readonly differs: 'Command' | 'EntryBefore'
     }
-  /** The leader of `term` lacked the committed entry at `index`. `found` is the term it had there, if any. */
+  /** A leader lacked a committed entry. `found` is the term of the entry that it had instead, if any. */
   | {
       readonly kind: 'LeaderCompleteness'
       readonly term: Term
@@ -59,7 +59,10 @@ export type SafetyViolationDetails =
       readonly committedIn: Term
       readonly found: Term | null
     }
-  /** Two servers committed or applied different entries at `index`, with terms `mine` and `theirs`. */
+  /**
+   * Two servers committed or applied different entries at the same index. `mine` and `theirs` are the
+   * entries' terms.
+   */
   | {
       readonly kind: 'StateMachineSafety'
       readonly index: LogIndex
@@ -80,7 +83,7 @@ export type SafetyViolationDetails =
       readonly commitIndex: LogIndex
       readonly lastLogIndex: LogIndex
     }
-  /** The `term` of the entry at `index` is below the preceding entry's (`before`) or above `currentTerm`. */
+  /** An entry's term is lower than the previous entry's, or higher than the server's current term. */
   | {
       readonly kind: 'LogTermsRise'
       readonly index: LogIndex
@@ -100,8 +103,8 @@ export type SafetyViolationDetails =
       readonly found: string | null
     }
   /**
-   * A committed entry is on the disks of only `holders`, not a majority of `voters`. `outside` is true if the
-   * cause is a disk failure, which is outside Raft's failure model.
+   * A committed entry is not on a majority of disks. `outside` is true if a disk lost data, which is outside
+   * Raft's failure model.
    */
   | {
       readonly kind: 'CommittedStays'
@@ -112,8 +115,8 @@ export type SafetyViolationDetails =
       readonly outside: boolean
     }
   /**
-   * The entry at `index` reapplied the command at index `first`. `promised` is true if the command had a
-   * client session, which should have prevented this (Thesis §6.3).
+   * A client's command was applied twice. `promised` is true if a client session should have prevented this
+   * (Thesis §6.3).
    */
   | {
       readonly kind: 'ExactlyOnce'
@@ -136,7 +139,7 @@ export type ViolationReporter = (servers: readonly ServerId[], details: SafetyVi
 export const violatesRaftGuarantee = (details: SafetyViolationDetails): boolean =>
   details.kind !== 'ExactlyOnce' || details.promised
 
-/** Reports that the linearizability check for `key` exceeded its budget and is undecided from this event on. */
+/** Reports that the checker gave up on a key's linearizability, because checking it took too much work. */
 interface UndecidedKeyNote {
   readonly kind: 'UndecidedKey'
   readonly at: Micros

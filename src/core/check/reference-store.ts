@@ -7,13 +7,10 @@ interface Version {
   readonly value: string | null
 }
 
-/**
- * An independent, versioned key-value store that gives the expected state machine contents at every log
- * index.
- */
+/** The checker's own key-value store. It tells what a server's store should contain at any log index. */
 export class ReferenceKeyValueStore {
   private readonly versions = new Map<string, Version[]>()
-  /** The number of keys after each log index. */
+  /** For each log index, the number of keys in the store once that entry is applied. */
   private readonly sizes: number[] = [0]
   private readonly sessions = new ReferenceSessionTable()
 

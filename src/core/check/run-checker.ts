@@ -5,7 +5,7 @@ import { LinearizabilityChecker, type LinearizabilityCheckpoint } from './linear
 import type { NonFatalCheckerFinding, SafetyViolation } from './properties.ts'
 import { SafetyChecker, type SafetyCheckpoint } from './safety-checker.ts'
 
-/** A saved position of a `RunChecker`, to be passed to its `restore` method. */
+/** The saved state of a `RunChecker`, for rolling back with `restore`. */
 export interface RunCheckerCheckpoint {
   readonly servers: SafetyCheckpoint
   readonly clients: LinearizabilityCheckpoint
@@ -29,7 +29,10 @@ export class RunChecker {
     this.initialViolation = this.servers.initialViolation
   }
 
-  /** Checks the event just executed and updates `notes`. Returns the first fatal violation, or `null`. */
+  /**
+   * Checks the event just executed. Returns the first fatal violation, or `null`. Other findings go in
+   * `notes`.
+   */
   afterEvent(world: World): SafetyViolation | null {
     const violation = this.servers.afterEvent(world)
     const { notes } = this.servers
@@ -162,8 +165,7 @@ class ClientChecker {
 
 const NONE: readonly NonFatalCheckerFinding[] = []
 
-/**
- * Returns the serial number of the client's last finished operation, or 0. Avoids a slow out-of-bounds read.
- */
+/** Returns the serial number of the client's last finished operation, or 0 if there is none. */
 const lastDoneOf = ({ done }: Client): number =>
+  // The length check avoids a slow out-of-bounds read.
   done.length === 0 ? 0 : (done[done.length - 1] as ClientOperation).serial

@@ -31,7 +31,7 @@ export interface CheckableWorld extends Readonly<Pick<World, 'now' | 'event' | '
   readonly setup: { readonly servers: number }
 }
 
-/** A saved position of a `SafetyChecker`, to be passed to its `restore` method. */
+/** The saved state of a `SafetyChecker`, for rolling back with `restore`. */
 export interface SafetyCheckpoint {
   readonly events: number
   readonly entries: number
@@ -61,7 +61,7 @@ export class SafetyChecker {
   private found: SafetyViolation | null = null
   /** The non-fatal violations of the last event. Each kind is reported only once per run. */
   notes: readonly SafetyViolation[] = NONE
-  /** The event at which each non-fatal violation first occurred, by `deduplicationKey`. */
+  /** For each kind of non-fatal violation, the number of the event in which it first occurred. */
   private readonly firstViolatedAt = new Map<string, number>()
 
   constructor(world: CheckableWorld) {
@@ -76,7 +76,10 @@ export class SafetyChecker {
     this.initialViolation = this.checkAllHosts(world)
   }
 
-  /** Checks the event just executed and updates `notes`. Returns the first fatal violation, or `null`. */
+  /**
+   * Checks the event just executed. Returns the first fatal violation, or `null`. Non-fatal ones go in
+   * `notes`.
+   */
   afterEvent(world: CheckableWorld): SafetyViolation | null {
     const found = this.checkAllHosts(world)
     if (this.initialViolation !== null && world.events === this.firstEvents + 1) return this.initialViolation
@@ -192,7 +195,7 @@ export class SafetyChecker {
       this.votes.add(host, term, vote)
   }
 
-  /** Checks Log Matching and term order for the entries after the unchanged prefix. */
+  /** Checks that a server's new entries satisfy Log Matching and that their terms are in order. */
   private checkEntries(server: Server, unchanged: number, configurations: number[]): void {
     const { id, log, currentTerm } = server
     let before = termBefore(server, unchanged)
@@ -225,7 +228,10 @@ export class SafetyChecker {
     this.report([id], { kind: 'IndexOrder', lastApplied, commitIndex, lastLogIndex })
   }
 
-  /** Checks and records the entries after index `known` that the server has committed or applied. */
+  /**
+   * Records the entries that a server has newly committed or applied, and checks that they match those of
+   * other servers.
+   */
   private checkStateMachineSafety(server: Server, known: number): void {
     const { id, currentTerm, commitIndex, log } = server
     const last = Math.min(log.length, Math.max(commitIndex, server.lastApplied))
@@ -246,7 +252,9 @@ export class SafetyChecker {
     }
   }
 
-  /** Checks that a server's snapshot has the term of the entry that was committed at its last index (§7). */
+  /**
+   * Checks that the last entry covered by a server's snapshot has the same term as the committed entry (§7).
+   */
   private checkSnapshotBoundary({ id, snapshot }: Server): void {
     if (snapshot === null) return
     const { lastIncludedIndex: index, lastIncludedTerm: mine } = snapshot
@@ -344,7 +352,7 @@ class VoteHistory {
   private readonly voters: number[] = []
   private readonly terms: Term[] = []
   private readonly votes: ServerId[] = []
-  /** Each voter's highest term. Most lookups are for a later term and need no scan. */
+  /** The highest term in which each server has voted. Lets most lookups skip scanning the votes. */
   private latest = new Map<number, Term>()
 
   /** Records a vote, unless the server has already voted in that term. */
@@ -383,6 +391,7 @@ class VoteHistory {
 }
 
 /**
- * Returns a host's key in `VoteHistory`. It changes with each disk failure, so that erased votes are ignored.
+ * Returns the ID under which a server's votes are recorded. A disk failure changes it, so that erased votes
+ * are ignored.
  */
 const voterKey = ({ id, losses }: Host): number => 16 * losses + id

@@ -20,8 +20,8 @@ export class KeyValueStoreChecker {
   }
 
   /**
-   * Checks the store's size and the keys touched after index `from`. Checks every key if a snapshot was
-   * loaded.
+   * Checks a server's store after it has applied the entries that follow index `from`. Verifies the number of
+   * keys and the values that those entries touched, or every value if a snapshot was loaded.
    */
   check(server: Server, from: LogIndex): void {
     const { id, log, lastApplied, store } = server
@@ -37,7 +37,7 @@ export class KeyValueStoreChecker {
       this.report([id], { kind: 'StoreFollowsLog', index: last, key: null, expected: null, found: null })
   }
 
-  /** Reports that an entry reapplied the command first applied at index `first`. */
+  /** Reports that a client's command was applied twice: at index `first`, and again by the given entry. */
   reportDuplicate(server: ServerId, { index, command, request }: LogEntry, first: LogIndex): void {
     if (request === null || !isKeyValueCommand(command)) return
     const { client, session } = request
@@ -55,9 +55,7 @@ export class KeyValueStoreChecker {
     return found === expected
   }
 
-  /**
-   * Checks whether a wrong value comes from reapplying a command that its session had recorded (Thesis §6.3).
-   */
+  /** Reports a duplicate if a wrong value in the store came from applying a command twice (Thesis §6.3). */
   private checkDuplicate({ id, store }: Server, entry: LogEntry, command: KeyValueCommand): void {
     const first = this.committedLog.findEarlierApplication(entry)
     const before = this.committedLog.store.valueAt(command.key, entry.index - 1)

@@ -71,8 +71,8 @@ export function stepServer(server: Server, input: ServerInput, context: RaftCont
 }
 
 /**
- * Applies the rules of Figure 2 that depend on state rather than on a specific input: commit, apply, reply
- * and send.
+ * Does the work that may be due after any input: commits and applies entries, answers clients and sends
+ * queued messages.
  */
 function settle(server: Server, context: RaftContext): void {
   do {
@@ -231,8 +231,8 @@ function retry(server: Server, peer: Peer, context: RaftContext): void {
 }
 
 /**
- * A finished disk write: the term and last log index that it persisted, and `Server.logVersion` when it
- * began.
+ * Describes what a finished disk write stored. `logVersion` reveals whether the log was truncated during the
+ * write.
  */
 export interface CompletedDiskWrite {
   readonly term: Term
@@ -259,10 +259,7 @@ function onWriteDone(
   context.out.fact({ kind: 'WriteDone', server: server.id, rule: 'D 10.2.1', upTo })
 }
 
-/**
- * Adjusts the lease, the open batch and the pipelines after a settings change. `was` holds the previous
- * settings.
- */
+/** Adapts the server's read lease, batching and pipelining to new settings. `was` holds the old settings. */
 function onSettingsChanged(server: Server, was: RaftSettings, context: RaftContext): void {
   const { reads, electionTimeoutMin, pipeline, batchDelay } = context.settings
   if (reads === 'lease' && (was.reads !== reads || was.electionTimeoutMin !== electionTimeoutMin))

@@ -144,8 +144,8 @@ export const legacyMessageIdCodec: Codec<MessageId> = {
 }
 
 /**
- * Encodes a message ID with sender and receiver in one byte. The low bit of the next varint marks a
- * duplicate.
+ * Validates and encodes a message ID. To keep URLs short, sender and recipient share one byte, and the copy
+ * number is written only for duplicates.
  */
 export const messageIdCodec: Codec<MessageId> = {
   ...legacyMessageIdCodec,
@@ -193,8 +193,8 @@ const anyKind = taggedUnionCodec<Intervention>('intervention', kinds, {
 })
 
 /**
- * The intervention kinds that are encoded together with their server ID as one tag, from 32 up. Their regular
- * tags appear only in old share URLs.
+ * The interventions whose only field is a server ID. Share URLs pack the kind and the ID into one number (32
+ * or more). Older URLs store the two separately.
  */
 const SINGLE_SERVER_KINDS = [
   'Crash',

@@ -191,8 +191,8 @@ const logs = arrayCodec(
 )
 
 /**
- * The codec for a scenario's script. Times are delta-encoded; each delta's low bit says whether `skip`
- * follows.
+ * Validates and encodes a scenario's script. Each time is stored as the gap since the previous item.
+ * One extra bit says whether a nonzero `skip` value follows.
  */
 const script: Codec<readonly ScriptItem[]> = {
   ...arrayCodec(

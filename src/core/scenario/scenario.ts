@@ -20,7 +20,10 @@ export const PLAYBACK_SLOWDOWNS = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000] as 
 
 const MAX_PLAYBACK_MICROS = 20_000_000
 
-/** Returns the largest slowdown that plays `duration` of simulated time within 20 real seconds, or 1 if none does. */
+/**
+ * Picks the slowest playback speed that shows a simulated duration within 20 seconds, but never faster than
+ * real time.
+ */
 export const slowdownForDuration = (duration: Micros): number =>
   PLAYBACK_SLOWDOWNS.findLast((slowdown) => duration * slowdown <= MAX_PLAYBACK_MICROS) ?? 1
 
@@ -32,9 +35,7 @@ export type ScenarioSelection =
 /** The playback position, selection and speed with which a scenario opens. */
 export interface ScenarioViewState {
   readonly at: Micros
-  /**
-   * How many of the simulation events scheduled for exactly time `at` have run, or `null` for all of them.
-   */
+  /** When several events share the view's time, how many of them have already run. `null` means all. */
   readonly skip: number | null
   readonly selection: ScenarioSelection | null
   /** The playback speed as a divisor: 10 is a tenth of real time. `null` keeps the current speed. */
@@ -71,9 +72,7 @@ export function countScenarioServers({ servers, script }: Pick<Scenario, 'server
 
 const DEFAULT_SERVER_COUNT = 5
 
-/**
- * The scenario that the app opens with: five servers and no script. With this seed, S3 is the only candidate.
- */
+/** The scenario that the app opens with: five servers and no script. S3 wins the first election unopposed. */
 export const DEFAULT_SCENARIO: Scenario = {
   engine: ENGINE_VERSION,
   name: 'Fresh cluster',

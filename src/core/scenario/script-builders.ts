@@ -50,7 +50,7 @@ export const cutLink = (from: number, to: number): Intervention => ({
   to: serverId(to),
 })
 
-/** Builds an intervention that asks the leader `server` to hand over to server `to` (Thesis §3.10). */
+/** Builds an intervention that asks a leader to hand leadership to another server (Thesis §3.10). */
 export const transferLeadershipTo = (server: number, to: number): Intervention => ({
   kind: 'Transfer',
   server: serverId(server),

@@ -42,7 +42,9 @@ export type TourQuestion =
   | { readonly kind: 'winners'; readonly text: string; readonly reply: string }
   | { readonly kind: 'number'; readonly text: string; readonly right: number; readonly reply: string }
   /**
-   * Asks what the intervention `act` would change. The answer is simulated side by side, up to time `until`.
+   * Asks the user what an intervention would change. The runs with and without it are then shown side by
+   * side.
+   * `until` is the time at which the comparison ends.
    */
   | {
       readonly kind: 'what if'
@@ -67,9 +69,7 @@ export type TourQuestion =
  */
 export interface TourStep {
   readonly at: Micros
-  /**
-   * How many of the simulation events scheduled for exactly time `at` have run, or `null` for all of them.
-   */
+  /** When several events share the step's time, how many of them have already run. `null` means all. */
   readonly skip: number | null
   /** The explanation shown at this tour step, as plain text in which `**double asterisks**` mark bold. */
   readonly text: string

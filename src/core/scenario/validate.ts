@@ -52,8 +52,8 @@ function checkInitialState(initial: readonly InitialServerState[] | null, server
 }
 
 /**
- * Returns an error message unless a majority has reached the highest term in any initial log, as electing
- * that term's leader required (§5.2).
+ * Checks that a majority of servers have reached the newest term in the initial logs.
+ * Otherwise that term could not have had a leader (§5.2). Returns an error message or `null`.
  */
 function checkLatestTerm(initial: readonly InitialServerState[]): string | null {
   const latest = Math.max(0, ...initial.flatMap(({ log }) => log.map(({ term }) => term)))

@@ -29,13 +29,12 @@ const MAX_OPEN_OPERATIONS = 10
 /** Number of finished operations that each client retains for display. */
 const MAX_FINISHED_OPERATIONS = 12
 /**
- * How often a client tries one server before it must try all the others. Two attempts allow for a lost
+ * How many times a client may try one server before it must try all the others. Two allows for a lost
  * message.
  */
 const MAX_ATTEMPTS_PER_ROUND = 2
 /**
- * How long a client keeps retrying a busy leader without counting the attempts, in multiples of
- * `clientTimeout`.
+ * For how many client timeouts a command may keep going to a busy leader before other servers must be tried.
  */
 const BUSY_LEADER_GRACE_TIMEOUTS = 4
 
@@ -43,11 +42,11 @@ const BUSY_LEADER_GRACE_TIMEOUTS = 4
 export interface ClientOperation {
   readonly serial: number
   readonly command: ClientCommand
-  /** The session used since the first attempt (Thesis §6.3), or `null` if there is none. */
+  /** The ID of the client session in which the command is sent (Thesis §6.3), or `null` if it has none. */
   readonly session: LogIndex | null
   /**
-   * For a Get, the index of the key's last acknowledged write when the Get was issued. Used to detect stale
-   * reads.
+   * For a Get, the log index that the answer must cover, or else the read is stale.
+   * This is the index of the last write to the key that was acknowledged before the Get was issued.
    */
   readonly floor: LogIndex
   readonly issuedAt: Micros
@@ -57,8 +56,8 @@ export interface ClientOperation {
   /** The server contacted by each attempt. Cleared once all servers have been tried; see `nextServer`. */
   readonly tried: readonly ServerId[]
   /**
-   * The operation's progress. `waiting` and `backing off` lead to a retry at `dueAt`, `no session` waits for
-   * a session to open (Thesis §6.3), and the other states are final.
+   * The command's status. The client retries if it is still `waiting` or `backing off` at time `dueAt`.
+   * `no session` means that a session must open first (Thesis §6.3). The last two states are final.
    */
   readonly state: 'waiting' | 'backing off' | 'no session' | 'answered' | 'given up'
   readonly dueAt: Micros
@@ -78,7 +77,7 @@ export interface Client {
   open: ClientOperation[]
   /** The most recent finished operations, oldest first. */
   done: ClientOperation[]
-  /** When the next workload command is due, or `NEVER`. */
+  /** When the client sends its next automatic random command, or `NEVER`. */
   nextAt: Micros
   ticks: number
 }
@@ -126,8 +125,8 @@ const commandInterval = ({ settings }: ClientContext): Micros =>
   settings.clientRate > 0 ? (Math.max(1, Math.floor(1_000_000 / settings.clientRate)) as Micros) : NEVER
 
 /**
- * Sends a new command to server `to` or, if that is `null`, to the presumed leader or a random server. Opens
- * a session first if one is needed.
+ * Makes a client send a new command, after opening a session if one is needed.
+ * If no server is given, the client picks the one that it believes is the leader, or else a random one.
  */
 export function issueClientCommand(
   client: Client,
@@ -180,11 +179,9 @@ function randomServer(client: Client, serial: number, { seed, servers }: ClientC
 }
 
 /**
- * Chooses the server for the next attempt: the presumed `leader` if there is one, otherwise the next in turn (§8).
- *
- * Redirects can be wrong indefinitely, because a minority keeps naming its deposed leader. Attempts are therefore
- * grouped into rounds. A round ends when every server has been tried, and a server that has used up its attempts is
- * skipped until then. So a working leader is found whatever the other servers say.
+ * Chooses the server that a client tries next: the presumed leader, or else the next server by ID (§8).
+ * A server that was tried twice is skipped until all the others have been tried. Otherwise, a minority could
+ * redirect the client to its deposed leader forever.
  */
 function nextServer({ server, tried }: ClientOperation, leader: ServerId | null, servers: number): ServerId {
   const after = (id: ServerId) => serverId((id % servers) + 1)

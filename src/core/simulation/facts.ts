@@ -7,7 +7,7 @@ import type { LinkSettings, Settings } from './settings.ts'
 /** Facts reported by the simulator rather than by a Raft server: faults, network events and client activity. */
 export type WorldFact =
   /**
-   * A server crashed and lost `unwritten` log entries that were not yet on disk (`null` in imported traces).
+   * A server crashed. `unwritten` counts the log entries lost from memory; it is `null` in imported traces.
    */
   | {
       readonly kind: 'ServerCrashed'
@@ -36,9 +36,9 @@ export type WorldFact =
   | ClientSideFact
   /** An intervention had no effect, for example because an earlier part of the script was edited. */
   | { readonly kind: 'NothingToDo'; readonly why: InterventionNoEffectReason }
-  /** The run halted because more than `most` messages were in flight. */
+  /** The run halted because too many messages were in flight. `most` is the limit. */
   | { readonly kind: 'TooManyMessages'; readonly most: number }
-  /** The run halted because the counter named by `what` reached its limit, `most`. */
+  /** The run halted because it had too many events, log entries, commands or terms. `most` is the limit. */
   | {
       readonly kind: 'TooLong'
       readonly what: 'events' | 'entries' | 'commands' | 'terms'
@@ -104,7 +104,7 @@ type ClientCommandFact =
   | { readonly kind: 'ClientSent'; readonly server: ServerId; readonly attempt: number }
   | { readonly kind: 'ClientSentOn'; readonly server: ServerId; readonly leader: ServerId }
   /**
-   * `server` redirected the client to `leader`, which the client has already tried twice, so it tries `next`
+   * The client ignored a redirect to a leader that it has already tried twice. `next` is the server it tries
    * instead.
    */
   | {
@@ -132,8 +132,8 @@ type ClientCommandFact =
     }
 
 /**
- * Extra fields that the simulator adds to a server's fact, with information the server lacks. Absent from
- * traces.
+ * Details that the simulator adds to a server's fact because the server itself cannot know them.
+ * Facts from imported traces have none.
  */
 export interface FactAnnotations {
   /** The recipients whose messages are held until the sender's disk write finishes. Never empty. */

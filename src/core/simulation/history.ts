@@ -30,19 +30,19 @@ export interface HistoryMemoryLimits {
 const MAX_RECORDED_SEEK_MICROS = 60_000_000
 const never = () => false
 
-/** The base type of non-fatal findings that a checker attaches to an event. */
+/** The base type of anything that a safety checker reports about an event without ending the run. */
 export interface CheckerFindingBase {
   readonly event: number
 }
 
 /**
- * Checks the world after each newly simulated event. A non-null verdict from `afterEvent` ends the run.
- * `checkpoint` and `restore` save and restore the checker's state when the script is edited.
+ * A safety checker that inspects the world after each new event and ends the run by returning a violation.
+ * Its state is saved in keyframes, so that checking can resume from there after the script is edited.
  */
 export interface HistoryChecker<Verdict, Note extends CheckerFindingBase = CheckerFindingBase> {
   /** A violation in the initial state, or `null` if there is none. */
   readonly initialViolation: Verdict | null
-  /** Non-fatal findings about the last checked event. */
+  /** What the checker reported about the last event, other than violations that end the run. */
   readonly notes?: readonly Note[]
   afterEvent(world: World): Verdict | null
   checkpoint(): unknown
@@ -50,8 +50,7 @@ export interface HistoryChecker<Verdict, Note extends CheckerFindingBase = Check
 }
 
 /**
- * The final event of a run: the simulation halted (`fact`), the checker found a violation (`verdict`), or
- * both.
+ * When and why a run ended. `fact` is set if the simulation halted, and `verdict` if a safety check failed.
  */
 export interface HistoryEnd<Verdict> {
   readonly event: number
@@ -61,19 +60,19 @@ export interface HistoryEnd<Verdict> {
 }
 
 /**
- * A seekable simulation of one scenario. To bound memory, it stores keyframes and replays from the nearest
- * one, and keeps detailed records only for a window of events.
+ * A simulation that can seek to any point in its run, by replaying from the nearest earlier keyframe.
+ * To limit memory use, it keeps the messages and facts of only part of the run.
  */
 export class SimulationHistory<Verdict, Note extends CheckerFindingBase = CheckerFindingBase>
   implements SimulationObserver
 {
-  /** The world at the cursor, which is the current seek position. */
+  /** The world at the current seek position. */
   world: World
   /** The number of events simulated so far. `knownTo` is the time of the last one. */
   count = 0
   knownTo: Micros
   end: HistoryEnd<Verdict> | null = null
-  /** The checker's non-fatal findings, in event order. */
+  /** Everything that the safety checker has reported without ending the run, in event order. */
   notes: readonly Note[] = []
   /** The event index of each executed script item. */
   readonly interventionEvents: number[] = []
@@ -105,19 +104,19 @@ export class SimulationHistory<Verdict, Note extends CheckerFindingBase = Checke
     this.keyframes.add(this.keyframe(true))
   }
 
-  /** The last event before the cursor, or `null` at the start of the run. */
+  /** The last event before the seek position, or `null` at the start of the run. */
   get lastEvent(): ExecutedEvent | null {
     return this.latestEvents.lastEvent
   }
 
-  /** Returns the time of the next event after the cursor, or Infinity if there is none. */
+  /** Returns the time of the next event after the seek position, or Infinity if there is none. */
   until(): Micros {
     return this.isOver() ? (Infinity as Micros) : this.world.nextAt()
   }
 
   /**
-   * Moves the cursor to a position, simulating new events as needed. Returns true on reaching it or the end
-   * of the run. Returns false if `shouldYield` interrupted the seek; call again to continue.
+   * Seeks to a position, or to the end of the run if that comes first, simulating new events as needed.
+   * Returns false if `shouldYield` interrupted the seek; call again to continue.
    */
   goTo(position: RunPosition, shouldYield = never): boolean {
     const keyframe = this.keyframes.lastUpTo(position)
@@ -127,15 +126,16 @@ export class SimulationHistory<Verdict, Note extends CheckerFindingBase = Checke
     return this.run(() => hasReachedPosition(this.world, position), shouldYield)
   }
 
-  /** Moves the cursor to just after the first `events` events. Returns the event count actually reached. */
+  /** Seeks to the point where the given number of events have run. Returns the number actually reached. */
   seek(events: number): number {
     this.goTo({ kind: 'events', events })
     return this.world.events
   }
 
   /**
-   * Returns the index of the last event of `kind` among the first `events - 1` events, or -1. Changes the
-   * seek position.
+   * Searches backward from an event count for an event of the given kind, skipping the event that has just
+   * run.
+   * Returns its index, or -1 if there is none. Changes the seek position.
    */
   lastBefore(kind: SeekableEventKind, events: number): number {
     this.seek(Math.max(0, events - 1))
@@ -143,8 +143,8 @@ export class SimulationHistory<Verdict, Note extends CheckerFindingBase = Checke
   }
 
   /**
-   * Returns the index of the next event of `kind` after the first `events` events, or -1 if the run ends or
-   * `shouldYield` interrupts first. Changes the seek position.
+   * Searches forward from an event count for an event of the given kind. Changes the seek position.
+   * Returns the event's index, or -1 if the run ends or `shouldYield` interrupts the search first.
    */
   next(kind: SeekableEventKind, events: number, shouldYield: () => boolean): number {
     // Skip to the last keyframe that precedes any such landmark.
@@ -156,8 +156,8 @@ export class SimulationHistory<Verdict, Note extends CheckerFindingBase = Checke
   }
 
   /**
-   * Given that `predicate` holds after `events` events, returns the index of the event that made it true, or
-   * -1 if it held from the start. Moves the cursor.
+   * Returns the index of the event that made a condition true, or -1 if it held from the start.
+   * The condition must hold at the given event count. Changes the seek position.
    */
   since(events: number, predicate: (hosts: readonly Host[]) => boolean): number {
     const before = this.keyframes.last(({ state }) => state.events <= events && !predicate(state.hosts))
@@ -167,9 +167,7 @@ export class SimulationHistory<Verdict, Note extends CheckerFindingBase = Checke
     return this.world.event
   }
 
-  /**
-   * Whether messages and facts have been recorded for enough events before and after position `eventCount`.
-   */
+  /** Whether the messages and facts shortly before and after the given event count are already recorded. */
   isRecordedAround(eventCount: number): boolean {
     return this.isNearRecord(eventCount) && this.isRecordedThrough(eventCount, this.budget.records / 10)
   }
@@ -270,10 +268,7 @@ export class SimulationHistory<Verdict, Note extends CheckerFindingBase = Checke
       : position.events - events > this.budget.records
   }
 
-  /**
-   * Whether position `eventCount` is close enough to the recorded events to extend the recording instead of
-   * restarting it.
-   */
+  /** Whether the given event count is so close to the current recording that no new recording is needed. */
   private isNearRecord(eventCount: number): boolean {
     const { records } = this.budget
     const { complete, end } = this.recording
@@ -291,7 +286,7 @@ export class SimulationHistory<Verdict, Note extends CheckerFindingBase = Checke
     latestEvents.notable = latestEvents.lastEvent
   }
 
-  /** Whether the cursor is at the end of the run. */
+  /** Whether the run has ended at the current seek position. */
   isOver(): boolean {
     return this.end !== null && this.world.events > this.end.event
   }
@@ -328,7 +323,10 @@ export class SimulationHistory<Verdict, Note extends CheckerFindingBase = Checke
     this.latestEvents = copyLatestEvents(latestEvents)
   }
 
-  /** Starts a new recording at the cursor, seeded with the facts of the last notable event. */
+  /**
+   * Starts recording afresh from the seek position. Only the facts of the last notable event are carried
+   * over.
+   */
   private startRecording(): void {
     const { notable } = this.latestEvents
     this.recording = new RunRecorder(

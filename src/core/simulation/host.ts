@@ -20,14 +20,22 @@ import type { Settings } from './settings.ts'
  * write.
  */
 export interface DiskWriteState {
-  /** The state being written and its log version, or `null` when the disk is idle. */
+  /**
+   * The data being written, or `null` when the disk is idle. `logVersion` is the server's when the write
+   * began.
+   */
   content: { readonly disk: PersistentState; readonly logVersion: number } | null
   /** When the current disk write finishes, or `NEVER` if the disk is idle. */
   doneAt: Micros
-  /** The number of write requests so far. The current write includes the first `covers` of them. */
+  /**
+   * How many writes the server has requested. `covers` is what this count was when the current write began.
+   */
   asked: number
   covers: number
-  /** Outgoing messages, each waiting for write request number `needs` to complete. */
+  /**
+   * Outgoing messages that wait for the disk. `needs` is the number of the write request that must finish
+   * first.
+   */
   held: readonly { readonly message: Message; readonly needs: number }[]
   /** How long a write to this disk takes, or `null` to use the cluster's `diskLatency` setting. */
   latency: Micros | null
@@ -71,14 +79,14 @@ export interface Host {
   /** The simulation time of the next timer or disk completion. `NEVER` while the server is down or paused. */
   wakeAt: Micros
   /**
-   * The index of the event that set the election timer. `sendCauses[id]` is the last event that sent to node
-   * `id`.
+   * The index of the event that last set the election timer.
+   * Likewise, `sendCauses` holds the index of the event that last sent a message to each node.
    */
   electionCause: number
   sendCauses: number[]
 }
 
-/** Creates a running host whose disk holds `initial`, or is empty if that is `null`. */
+/** Creates a running host with the given disk contents, or with an empty disk if they are `null`. */
 export function createHost(
   id: ServerId,
   first: IndexedConfiguration,
@@ -257,7 +265,8 @@ function requiresPersistence(message: Message): boolean {
 }
 
 /**
- * A server's local clock. It read `local` at simulation time `global` and has run at `rate`/1000 speed since.
+ * A server's own clock, which may run fast or slow. A rate of 1000 is normal speed.
+ * `local` is the clock's reading and `global` is the simulation time, both taken when the rate was last set.
  */
 export interface HostClock {
   readonly local: Micros
@@ -274,14 +283,14 @@ export function toLocalTime(clock: HostClock, now: Micros): Micros {
   return (clock.local + Math.floor(((now - clock.global) * clock.rate) / 1000)) as Micros
 }
 
-/** Returns the earliest simulation time at which the clock reads at least `local`. `NEVER` maps to `NEVER`. */
+/** Converts a reading of a server's clock to simulation time, rounding up. `NEVER` stays `NEVER`. */
 export function toGlobalTime(clock: HostClock, local: Micros): Micros {
   if (local === NEVER) return NEVER
   if (clock.rate === 1000) return (clock.global + local - clock.local) as Micros
   return (clock.global + Math.ceil(((local - clock.local) * 1000) / clock.rate)) as Micros
 }
 
-/** Returns a clock that continues from its reading at `now` at a new rate (1000 is normal speed). */
+/** Returns a copy of a clock that runs at a new rate from now on. 1000 is normal speed. */
 export function withClockRate(clock: HostClock, now: Micros, rate: number): HostClock {
   return { local: toLocalTime(clock, now), global: now, rate }
 }

@@ -7,13 +7,11 @@ import type { WorldState } from './world-state.ts'
 
 const MIN_EVENTS_BETWEEN_KEYFRAMES = 256
 /**
- * Limits the cost of copying messages into keyframes: with N undelivered messages, keyframes are at least N /
- * this many events apart.
+ * The most messages that keyframes may copy per event, on average. A busy network thus gets fewer keyframes.
  */
 const MAX_COPIED_MESSAGES_PER_EVENT = 16
 /**
- * Approximate memory limit for keyframes saved as events are first simulated. Replays may use a third as much
- * again.
+ * The approximate memory limit for a run's keyframes. Those saved during replays get an extra third on top.
  */
 export const KEYFRAME_BUDGET_BYTES = 5_000_000
 
@@ -26,8 +24,8 @@ export interface Keyframe {
 }
 
 /**
- * Names a keyframe that is exempt from eviction: the position on screen, or where interrupted recording will
- * resume.
+ * Identifies one of two keyframes that are never evicted.
+ * `displayed` is the position on screen, and `recorder` is where an interrupted recording will resume.
  */
 export type PinnedKeyframeName = 'displayed' | 'recorder'
 
@@ -37,9 +35,9 @@ interface SizedKeyframe extends Keyframe {
 }
 
 /**
- * Stores keyframes within a memory budget. Those saved as events are first simulated (the first pass) are
- * evenly spaced and thinned as the run grows. Those from replays are dense, to make stepping back fast, and
- * are evicted oldest first.
+ * Stores a run's keyframes within a memory budget.
+ * The first pass through the run saves evenly spaced keyframes, which are thinned out as the run grows.
+ * Replays add closely spaced ones to make stepping back fast, and the oldest of these are evicted first.
  */
 export class KeyframeStore {
   private firstPass: SizedKeyframe[] = []
@@ -78,7 +76,7 @@ export class KeyframeStore {
     }
   }
 
-  /** Pins a keyframe under `name`, so that alternating between two positions cannot evict either one. */
+  /** Stores a keyframe where it cannot be evicted, replacing any earlier one of the same name. */
   bookmark(name: PinnedKeyframeName, keyframe: Keyframe): void {
     this.bookmarks.set(name, keyframe)
   }
@@ -95,14 +93,14 @@ export class KeyframeStore {
   }
 
   /**
-   * Binary-searches for the last first-pass keyframe that satisfies `predicate`. Falls back to the initial
-   * keyframe.
+   * Finds the last matching keyframe by binary search, or else the initial one. Ignores those saved by
+   * replays.
    */
   lastFirstPass(predicate: (keyframe: Keyframe) => boolean): Keyframe {
     return this.firstPass[Math.max(1, countLeadingMatches(this.firstPass, predicate)) - 1] as Keyframe
   }
 
-  /** Scans for the last first-pass keyframe that satisfies `predicate`, which need not be monotonic. */
+  /** Finds the last matching keyframe by linear search, or returns `null`. Ignores those saved by replays. */
   last(predicate: (keyframe: Keyframe) => boolean): Keyframe | null {
     return this.firstPass.findLast(predicate) ?? null
   }
@@ -114,7 +112,7 @@ export class KeyframeStore {
     this.bookmarks.clear()
   }
 
-  /** Removes about half of the first-pass keyframes, keeping the initial one and an even spacing. */
+  /** Removes about every second keyframe, always keeping the initial one. Ignores those saved by replays. */
   private thin(): void {
     const spacing = (2 * this.latest) / this.firstPass.length
     let last = -Infinity
@@ -135,8 +133,8 @@ const totalBytes = (keyframes: readonly SizedKeyframe[]): number =>
   keyframes.reduce((all, { bytes }) => all + bytes, 0)
 
 /**
- * Estimates a keyframe's size in bytes, excluding data shared with earlier keyframes: uncompacted logs, and
- * messages sent before event `before`.
+ * Estimates how many bytes a keyframe adds, not counting logs and messages that it shares with earlier ones.
+ * `before` is the event count of the previous keyframe.
  */
 function estimateBytes({ hosts, network, acked }: WorldState, before: number): number {
   const isNew = ({ cause }: InFlightMessage) => cause >= before

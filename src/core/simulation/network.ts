@@ -76,7 +76,10 @@ export class Network {
     }
   }
 
-  /** Sends a message. Its random latency, loss and duplication are keyed by its link and sequence number. */
+  /**
+   * Sends a message. The random draws for its latency, loss and duplication do not depend on other links'
+   * traffic.
+   */
   send(message: Message, base: LinkSettings, now: Micros, cause: number): NetworkSendResult {
     const { from, to } = message
     const link = linkIndex(from, to)
@@ -108,7 +111,10 @@ export class Network {
     return this.cuts[linkIndex(from, to)] === 1
   }
 
-  /** Sets which directed links between servers are cut, also for messages in flight. */
+  /**
+   * Cuts or restores each link between servers, as `isCut` decides. Messages already in flight are affected
+   * too.
+   */
   setCuts(isCut: (from: NodeId, to: NodeId) => boolean, servers: readonly NodeId[], now: Micros): void {
     for (const from of servers)
       for (const to of servers) this.cuts[linkIndex(from, to)] = from !== to && isCut(from, to) ? 1 : 0
@@ -137,7 +143,9 @@ export class Network {
     this.flights.rewrite((other) => (other === flight ? null : other))
   }
 
-  /** Postpones a message's arrival by `by`. The message travels the rest of its link at a lower speed. */
+  /**
+   * Postpones a message's arrival by the given duration. The message travels the rest of the way more slowly.
+   */
   delay(flight: InFlightMessage, by: Micros, now: Micros): void {
     const legFrom = Math.min(messageProgressAt(flight, now), MESSAGE_PROGRESS_AT_ARRIVAL - 1)
     const arrivesAt = (flight.arrivesAt + by) as Micros
@@ -232,8 +240,9 @@ export const MESSAGE_PROGRESS_AT_ARRIVAL = 1_000_000
 export const MESSAGE_PROGRESS_AT_LINK_CUT = MESSAGE_PROGRESS_AT_ARRIVAL / 2
 
 /**
- * An immutable message in transit. Its progress grows linearly from `legFrom` at time `legAt` to
- * `MESSAGE_PROGRESS_AT_ARRIVAL` at `arrivesAt`. Delaying it restarts this interpolation from its current progress.
+ * An immutable message in transit, which moves toward its recipient at a constant speed.
+ * `legAt` is the time at which that speed was last set, and `legFrom` is how far the message had traveled by
+ * then.
  */
 export interface InFlightMessage extends ScheduledHeapItem {
   /** When the message arrives or is lost. */
@@ -257,8 +266,7 @@ export interface InFlightMessage extends ScheduledHeapItem {
 }
 
 /**
- * Returns when a message will have traveled `progress` millionths of its link. It must not be past that
- * point.
+ * Returns when a message will reach a point ahead of it. `progress` is in millionths of the whole distance.
  */
 export function timeAtMessageProgress(flight: InFlightMessage, progress: number): Micros {
   const { legAt, legFrom, arrivesAt } = flight
@@ -277,7 +285,7 @@ export function messageProgressAt(flight: InFlightMessage, now: Micros): number 
 }
 
 /**
- * Returns the message updated with when it will arrive or be lost (`at`) and the reason for a loss (`lost`).
+ * Works out whether and when a message arrives or is lost, and returns the updated message.
  * A cut link drops only messages that are not yet halfway.
  */
 export function scheduleArrivalOrLoss(flight: InFlightMessage, cut: boolean, now: Micros): InFlightMessage {
@@ -291,15 +299,13 @@ export function scheduleArrivalOrLoss(flight: InFlightMessage, cut: boolean, now
   return withNextEvent(flight, flight.arrivesAt, null)
 }
 
-/**
- * Returns the message with `at` and `lost` set. Reuses an unchanged object, so that keyframes can share it.
- */
+/** Returns the message with a new end time and loss reason, or the same object if neither has changed. */
 function withNextEvent(flight: InFlightMessage, at: Micros, lost: InFlightMessage['lost']): InFlightMessage {
   return flight.at === at && flight.lost === lost ? flight : { ...flight, at, lost }
 }
 
 /**
- * Returns `flight` with its `copies` count taken from `copy` if both stem from the same send, otherwise
+ * Returns a message with its duplicate count updated after a new copy was made. Unrelated messages are
  * unchanged.
  */
 export function withMessageDuplicateCount(flight: InFlightMessage, copy: InFlightMessage): InFlightMessage {

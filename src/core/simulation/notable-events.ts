@@ -9,7 +9,9 @@ import type { FactRecord } from './records.ts'
  */
 export type FactImportance = 'notable' | 'minor' | 'quiet'
 
-/** Fact kinds that are always minor, regardless of their fields. */
+/**
+ * The kinds of fact whose importance is always `minor`: they are logged, but stepping does not stop at them.
+ */
 const MINOR: ReadonlySet<Fact['kind']> = new Set<Fact['kind']>([
   'VoteCounted',
   'OwnVoteWritten',
@@ -102,7 +104,10 @@ export interface ExecutedEvent {
   readonly facts: readonly Fact[]
 }
 
-/** The last event, and the last one of each kind that playback can jump to, at some position in a run. */
+/**
+ * Tracks a run's most recent event, as well as its most recent election, commit, intervention and notable
+ * event.
+ */
 export interface LatestEvents {
   /** The last event; `null` at the start. */
   lastEvent: ExecutedEvent | null

@@ -3,8 +3,8 @@ import type { World } from './world.ts'
 import type { WorldState } from './world-state.ts'
 
 /**
- * A position in a run, given as an event count or a time. For a time, `skip` is how many of the events at
- * exactly that time have executed; `null` means all of them.
+ * A position in a run, given as an event count or a time.
+ * Several events can share one time, so `skip` says how many of them have run (`null` for all).
  */
 export type RunPosition =
   | { readonly kind: 'events'; readonly events: number }
@@ -29,7 +29,9 @@ export function hasReachedPosition(world: World, position: RunPosition): boolean
   return skip !== null && (world.now === at ? world.eventsNow : 0) >= skip
 }
 
-/** Runs the world until time `at`, including the first `skip` events at that time (all of them if `null`). */
+/**
+ * Runs the simulation up to a time. `skip` limits how many events at that exact time run (`null` for all).
+ */
 export function advanceWorldTo(world: World, at: Micros, skip: number | null): void {
   while (!hasReachedPosition(world, { kind: 'time', at, skip }) && world.advance());
 }

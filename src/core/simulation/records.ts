@@ -6,12 +6,12 @@ import type { Fact } from './facts.ts'
 import { type InFlightMessage, MESSAGE_PROGRESS_AT_ARRIVAL, messageProgressAt } from './network.ts'
 
 /**
- * The number of message records, and of fact records, kept after eviction. Each list may grow to twice this
+ * How many messages and how many facts a recording keeps when it is trimmed, which happens at twice this
  * size.
  */
 export const MIN_RETAINED_RECORDS = 20_000
 /**
- * How many message records are retained for each retained server status change, since those are much rarer.
+ * How many times more messages than server status changes a recording keeps. Status changes are much rarer.
  */
 const MESSAGES_PER_STATUS_CHANGE = 8
 
@@ -101,7 +101,7 @@ export interface MessageRecord extends MessageOutcome {
   readonly sentAt: Micros
   /** The index of the event that sent the message. */
   readonly event: number
-  /** Whether an imported trace lacks the message's sending or its arrival. Only the logged half is drawn. */
+  /** Which end of the message an imported trace did not log, if any. Only the logged half is drawn. */
   readonly unseen?: 'sending' | 'arrival'
 }
 
@@ -117,7 +117,7 @@ export interface MessageOutcome {
   readonly place: number
 }
 
-/** Records a server's new role, term and process state, which apply from `event` until its next change. */
+/** A change in a server's role or term, or in whether it is up, down or paused. */
 export interface ServerStatusChange {
   readonly event: number
   readonly at: Micros

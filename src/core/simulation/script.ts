@@ -3,7 +3,7 @@ import type { KeyValueCommand } from '../raft/model/commands.ts'
 import { BREAKABLE_RULES } from '../raft/model/settings.ts'
 import type { LinkSettings, Settings } from './settings.ts'
 
-/** Identifies a message as the `n`th one from `from` to `to`. Traffic on other links does not affect the ID. */
+/** Identifies a message by its sender, its recipient and its sequence number between those two. */
 export interface MessageId {
   readonly from: number
   readonly to: number
@@ -37,8 +37,9 @@ export interface InterventionFieldTypes {
 }
 
 /**
- * Defines each kind of intervention as `[tag, fields]`. Shared URLs encode the tag and the fields in this
- * order, so neither may change. Tags 15 to 18 and 32 to 94 are reserved.
+ * The numeric tag and the fields of each kind of intervention.
+ * Share URLs depend on the tags and the field order, so never change them. Tags 15 to 18 and 32 to 94 are
+ * reserved.
  */
 export const INTERVENTION_SCHEMAS = {
   Crash: [1, { server: 'server' }],
@@ -94,7 +95,9 @@ export type Intervention = {
   [Kind in keyof Interventions]: { readonly kind: Kind } & FieldsOf<Interventions[Kind][1]>
 }[keyof Interventions]
 
-/** An intervention scheduled at time `at`. If other events share that microsecond, `skip` of them run first. */
+/**
+ * An intervention and its scheduled time. `skip` is how many other events in the same microsecond run first.
+ */
 export interface ScriptItem {
   readonly at: Micros
   readonly skip: number
@@ -122,8 +125,9 @@ export interface SimulationConfig {
 }
 
 /**
- * Whether the run has so far used a broken rule, an unsafe membership setting or a storage fault, so that
- * Raft's invariants may not hold. Unsafe local reads do not count, because they change no state.
+ * Whether Raft's invariants may have failed because of an injected bug, unsafe membership setting or storage
+ * fault.
+ * Unsafe local reads do not count, because they change no state.
  */
 export function hasBrokenRaftAssumptions({
   setup,

@@ -74,8 +74,8 @@ function annotateFact(fact: RaftFact, world: SimulationEventContext): Fact {
 const NOBODY: readonly ServerId[] = []
 
 /**
- * Returns the recipients of those messages reported by `fact` that are still waiting for the sender's disk
- * write.
+ * Given a fact about sending messages, returns the recipients whose messages still wait for the sender's
+ * disk.
  */
 function heldRecipients(
   fact: RaftFact,
@@ -142,7 +142,7 @@ function correctBelief(
 }
 
 /**
- * Returns an annotation if the leader's matchIndex covers entries that the follower has lost, else `null`.
+ * Returns the leader's matchIndex for a follower that has lost entries it acknowledged, otherwise `null`.
  * The leader will not resend them, because matchIndex never decreases within a term (Figure 2).
  */
 function staleMatchIndex(leader: Server | undefined, follower: Server | undefined): FactAnnotations | null {

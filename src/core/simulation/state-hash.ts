@@ -52,7 +52,8 @@ function* hashHost(hash: Hasher, host: Host): Generator<void> {
 }
 
 /**
- * Hashes the state of extensions beyond §5 only when it is in use, so that hashes in older URLs remain valid.
+ * Hashes a host's state for features beyond basic Raft, such as snapshots and sessions.
+ * Unused features are skipped, so that the hashes in older share URLs stay valid.
  */
 function hashExtensionState(hash: Hasher, { server, writing, disk }: Host): void {
   const { snapshot, sessions, transfer, change, reads, incoming, durableIndex, log, compactDue } = server
@@ -125,8 +126,8 @@ function hashValue(hash: Hasher, value: unknown): void {
 }
 
 /**
- * Names of fields left out of the state hash, to keep older URLs valid. The rest of the run determines their
- * values.
+ * Fields that follow from the rest of the run and are never hashed. Hashing them would break older share
+ * URLs.
  */
 const DERIVED_FIELDS = new Set([
   'heardAt',

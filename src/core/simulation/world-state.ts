@@ -40,8 +40,8 @@ export interface RunLimits {
 }
 
 /**
- * The default limits on a run's size. An idle cluster needs about 180 million events to reach the maximum
- * scenario time.
+ * The default limits on a run's size. They let an idle cluster run the longest scenario (about 180 million
+ * events).
  */
 export const DEFAULT_RUN_LIMITS: RunLimits = {
   events: 250_000_000,

@@ -70,10 +70,7 @@ export class World {
   halted: RunHalt | null = null
   /** For each key, the log index of the last write acknowledged to a client. */
   acked = new Map<string, LogIndex>()
-  /**
-   * The highest commitIndex that any server has had. A crash resets the server's own, but entries stay
-   * committed.
-   */
+  /** The highest commitIndex that any server has ever had. Unlike a server's own, it survives crashes. */
   committed = logIndex(0)
   /** The first committed entry of each term. Shared with keyframes, so never mutated. */
   committedTerms: WorldState['committedTerms'] = []
@@ -164,7 +161,9 @@ export class World {
     return this.hosts[id - 1]
   }
 
-  /** Starts every server up to `id` that does not exist yet, empty and without a configuration (§6). */
+  /**
+   * Creates any missing servers up to the given ID. They start with an empty disk and no configuration (§6).
+   */
   ensureServer(id: ServerId): void {
     while (this.hosts.length < id) {
       const server = serverId(this.hosts.length + 1)
@@ -210,7 +209,9 @@ export class World {
     this.observer.fact({ kind: 'MessageDuplicated', from, to, message: message.kind, byHand: false })
   }
 
-  /** Feeds one input to a host's server and updates the run's counters and the host's wake time. */
+  /**
+   * Has a server process one input, then updates the run's counters and reschedules the host's next timer.
+   */
   run(host: Host, input: ServerInput): void {
     const { server } = host
     const { electionDue, log } = server
@@ -335,10 +336,7 @@ export class World {
     return due
   }
 
-  /**
-   * Whether a script item runs before the next other event, at time `due`. On a tie, `item.skip` events run
-   * first.
-   */
+  /** Whether a scripted intervention runs before the next ordinary event. `due` is the time of that event. */
   private isInterventionDue(item: ScriptItem, due: Micros): boolean {
     if (item.at < due) return true
     if (item.at > due) return false

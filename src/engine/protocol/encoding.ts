@@ -9,7 +9,7 @@ import type {
   WorkerResponseMap,
 } from './protocol.ts'
 
-/** `T` with the fields `Keys`, or their array items, replaced by interned ids. */
+/** A version of `T` in which the given fields hold numeric ids in place of objects. */
 type WithInternedIds<T, Keys> = {
   readonly [Key in keyof T]: Key extends Keys ? InternedIdsFor<T[Key]> : T[Key]
 }
@@ -85,8 +85,8 @@ export class ResponseEncoder {
 }
 
 /**
- * Returns the fields that differ from `known`, and updates `known` with copies, since the simulation mutates
- * the originals.
+ * Returns the fields that have changed, and saves them in `known` for the next comparison.
+ * It saves copies, because the simulation mutates the originals.
  */
 function diffAndUpdate<T extends object>(current: T, known: Partial<T>): Partial<T> {
   const changes: Partial<T> = {}
@@ -143,7 +143,9 @@ export class ResponseDecoder {
 /** An id sent in place of an immutable object, such as a log entry. */
 type InternedId<T> = number & { readonly standsFor: T }
 
-/** The objects that the decoder must add to its intern table for a frame, and the ids that it can drop. */
+/**
+ * Changes to the decoder's table of objects by id: the objects new in this frame, and the ids no longer used.
+ */
 export interface InternTableUpdate {
   readonly added: readonly (readonly [number, object])[]
   readonly dropped: readonly number[]
@@ -167,7 +169,9 @@ class ObjectInterner {
     return id as InternedId<T>
   }
 
-  /** Ends a frame: returns the new objects, and evicts those that the frame did not use. */
+  /**
+   * Forgets the objects that the current frame did not use, and returns the changes to send to the decoder.
+   */
   flush(): InternTableUpdate {
     const { added } = this
     const dropped: number[] = []

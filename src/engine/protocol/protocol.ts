@@ -26,51 +26,57 @@ import type { LinkSettings, Settings } from '../../core/simulation/settings.ts'
 export type { RunPosition as Position, SeekableEventKind as Landmark }
 
 /**
- * The worker API for playing back a simulation or a recorded trace. Each method is one kind of request.
- * `event` is a zero-based event index; `events` is a count of processed events.
+ * The requests that a worker must answer so that the UI can play back its simulation or recorded trace.
+ * In all of them, `event` is a zero-based index and `events` is a number of processed events.
  */
 export interface FrameSource {
-  /** Returns the cluster's state at `position`. `lastDelta` is the last `RunRecordsDelta.number` received. */
+  /**
+   * Returns the frame at a position.
+   * @param request.lastDelta The sequence number of the last `RunRecordsDelta` that the caller received.
+   */
   frame(request: { position: RunPosition; window: LogWindow; lastDelta: number }): Frame
   /**
-   * Finds the next or previous event of kind `what`. Returns the event count just after it, or `null` if
-   * there is none up to time `searchedTo`.
+   * Finds the next or previous event of a given kind.
+   * @returns `events`, the position just after the match (`null` if none), and how far the search looked.
    */
   find(request: { what: SeekableEventKind; from: number; direction: 1 | -1 }): {
     events: number | null
     searchedTo: Micros
   }
   /**
-   * Returns the index of the event in which `server` got its log entry at `index`, looking back from event
-   * count `events`. Returns −1 for an entry of the initial state.
+   * Returns the index of the event that added an entry to a server's log, or −1 if it was there from the
+   * start.
    */
   origin(request: { events: number; server: ServerId; index: LogIndex }): { event: number }
   /** Returns the events that led to the violation at `event`, oldest first, as captions and as tour steps. */
   causes(request: { event: number }): { links: readonly NarratedEvent[]; stops: readonly TourStep[] }
 }
 
-/** The worker API for a simulated run, adding edits and what-if queries. `load` must be the first request. */
+/** The requests that the simulation worker answers. `load` must be sent first. */
 export interface SimulationWorkerApi extends FrameSource {
-  /** Replaces the scenario, reusing unchanged history. Later frames carry the revision number `epoch`. */
+  /**
+   * Replaces the scenario, keeping the simulated events that are still valid. `epoch` is its revision number.
+   */
   load(request: { scenario: Scenario; epoch: number }): { epoch: number }
   /**
-   * Returns the hash of the simulation state at `position`, or `later` if the request must be repeated to
-   * finish.
+   * Hashes the simulation state at a position. If the answer is `'later'`, repeat the request to continue.
    */
   hash(request: { position: RunPosition }): { hash: number | 'later' }
   /** Predicts, for each server, whether it would win an election started at `position`. */
   winners(request: { position: RunPosition }): { candidacies: readonly ElectionForecast[] }
   /** Answers a question about the cluster by simulating possible continuations from `position`. */
   futures(request: { position: RunPosition; asked: ClusterQuestion }): ClusterQuestionAnswer
-  /** Returns the times, up to `until`, at which the loaded run differs from a run of `from`. */
+  /** Simulates the loaded scenario and another one (`from`), and returns the times at which they differ. */
   differences(request: { from: SimulationConfig; until: Micros }): RunDifferences
 }
 
 /** The worker API for a trace file recorded by another Raft implementation. */
 export interface TraceWorkerApi extends FrameSource {
-  /** Returns the trace file's line for event `events` (1-based), with `around` lines on either side. */
+  /** Returns the lines of the trace file that surround the last processed event. */
   lines(request: { events: number; around: number }): Promise<{ lines: readonly TraceSourceLine[] }>
-  /** Converts the trace's faults and commands to a scenario if possible. `isWhole` is false if truncated. */
+  /**
+   * Builds a scenario that repeats the trace's faults and commands. `isWhole` says whether all of them fit.
+   */
   scenario(request: object): { scenario: Scenario | null; isWhole: boolean; changesMembers: boolean }
 }
 
@@ -90,10 +96,7 @@ export type WorkerRequest = {
 /** Maps each kind of worker request to its result. */
 export type WorkerResponseMap = { [Kind in keyof Methods]: Awaited<ReturnType<Methods[Kind]>> }
 
-/**
- * A line of a trace file, with the server that logged it and the event count after it. Both are `null` if the
- * line is not about a server.
- */
+/** A line of a trace file, with the server that logged it and its playback position, if it has them. */
 export interface TraceSourceLine {
   readonly line: number
   readonly text: string
@@ -119,8 +122,7 @@ export type ResponseEnvelope =
   | { readonly id: number; readonly kind: 'failure'; readonly message: string }
 
 /**
- * The range of log entries to include in a frame: `columns` entries starting at `first`. `'head'` follows the
- * end of the longest log.
+ * The range of log entries to include in a frame. If `first` is `'head'`, the newest entries are included.
  */
 export interface LogWindow {
   readonly first: LogIndex | 'head'
@@ -132,13 +134,13 @@ export interface Frame {
   readonly epoch: number
   /** The number of events processed. */
   readonly events: number
-  /** The requested time, or the time simulated so far if `reached` is false. */
+  /** The simulated time that this frame shows. During a long seek, it is earlier than the requested time. */
   readonly time: Micros
-  /** Whether this is the requested position or the end of the run. If false, repeat the request to continue. */
+  /** Whether the seek has finished. If false, repeat the request so that the worker simulates further. */
   readonly reached: boolean
   /** The time of the next event, up to which this frame stays valid; Infinity if there is none. */
   readonly until: Micros
-  /** How many of the processed events have the same timestamp as the last one, including it. */
+  /** The number of events processed so far at the latest event's timestamp. */
   readonly eventsNow: number
   /** The highest commitIndex that any server has had. */
   readonly committed: LogIndex
@@ -151,13 +153,13 @@ export interface Frame {
   readonly flights: readonly InFlightMessage[]
   /** The total number of in-flight messages. */
   readonly flightCount: number
-  /** Directed links that are cut. */
+  /** The network links that are down, as [sender, receiver] pairs. */
   readonly cuts: readonly (readonly [ServerId, ServerId])[]
   readonly links: readonly LinkFrame[]
   readonly clients: readonly ClientFrameState[]
   readonly settings: Settings
   readonly firstLogIndex: LogIndex
-  /** The last processed event, or `null`. Its trigger, `what`, is missing in recorded traces. */
+  /** The last processed event, or `null` at the start. Recorded traces do not say what triggered it. */
   readonly happened: (Omit<ExecutedEvent, 'what'> & Partial<ExecutedEvent>) | null
   readonly upcoming: readonly UpcomingEvent[]
   /** When and why the run ended, or `null` if it can continue past this frame. */
@@ -174,9 +176,9 @@ export interface SafetyCheckSummary {
   readonly held: number
   /** Violations and inconclusive checks, in event order. */
   readonly notes: readonly NonFatalCheckerFinding[]
-  /** The violated properties, counting only those that the configuration guarantees. */
+  /** The safety properties that were violated even though the cluster's settings promise them. */
   readonly broken: readonly SafetyPropertyId[]
-  /** The event index of each violation in `broken`. Playback pauses after each. */
+  /** The indexes of the events after which playback pauses because a safety property was violated. */
   readonly stops: readonly number[]
   /** Servers that have lost persistent state. */
   readonly faulty: readonly ServerId[]
@@ -190,7 +192,7 @@ interface EndFrame {
   readonly violation: SafetyViolation | null
 }
 
-/** The network settings of a directed link that overrides the cluster's. */
+/** Custom network settings for the messages from one server to another. */
 interface LinkFrame {
   readonly from: ServerId
   readonly to: ServerId
@@ -299,7 +301,7 @@ export interface DiskWriteFrameState {
 export interface LeaderFrameState {
   /** The leadership transfer in progress (Thesis §3.10). `told` is true once TimeoutNow has been sent. */
   readonly transfer: { readonly to: ServerId; readonly due: Micros; readonly told: boolean } | null
-  /** The membership change whose new servers are catching up (Thesis §4.2.1). */
+  /** The membership change that is waiting for its new servers to catch up, if any (Thesis §4.2.1). */
   readonly change: {
     readonly target: readonly ServerId[]
     readonly learners: readonly ServerId[]
@@ -321,9 +323,11 @@ export interface LeaderFrameState {
   readonly leaseUntil: Micros | null
   /** When the next quorum check is due (Thesis §6.2); Infinity without CheckQuorum. */
   readonly quorumDue: Micros
-  /** When the pending batch is sent (Thesis §10.2.2); Infinity if there is none. */
+  /**
+   * When the leader will send the entries that it is batching (Thesis §10.2.2); Infinity if there are none.
+   */
   readonly batchDue: Micros
-  /** The first log index of the pending batch. */
+  /** The index of the first entry that the leader is holding back to send in a batch. */
   readonly batchFrom: LogIndex
 }
 
@@ -361,7 +365,7 @@ export interface ClientFrameState {
 export type UpcomingEvent = {
   readonly at: Micros
   readonly cause: number
-  /** Set on a timer whose messages may be held until the sender's disk has finished writing. */
+  /** Whether the messages that this event sends may have to wait for a disk write. */
   readonly mayWaitForDisk?: boolean
 } & (
   | { readonly kind: 'Arrival'; readonly flight: InFlightMessage }
@@ -375,7 +379,7 @@ export type UpcomingEvent = {
   | { readonly kind: 'Snapshot'; readonly server: ServerId }
   /** The leader checks that it can still reach a majority (Thesis §6.2). */
   | { readonly kind: 'QuorumCheck'; readonly server: ServerId }
-  /** The leader sends its pending batch (Thesis §10.2.2). */
+  /** The leader sends the log entries that it has been batching (Thesis §10.2.2). */
   | { readonly kind: 'Batch'; readonly server: ServerId }
   /** A leadership transfer (Thesis §3.10) or the catch-up of new servers (Thesis §4.2.1) times out. */
   | { readonly kind: 'TransferEnd'; readonly server: ServerId; readonly to: ServerId }
@@ -386,18 +390,18 @@ export type UpcomingEvent = {
 )
 
 /**
- * An incremental update from the worker to the main thread's `RunRecordsCache`, sent with each frame. For a long
- * run, the worker retains only the latest records or those around the requested position.
+ * The new messages, facts and status changes that the worker sends with a frame to update `RunRecordsCache`.
+ * In a long run, the worker keeps only the latest of these records, or those near the requested position.
  */
 export interface RunRecordsDelta {
-  /** The sequence number. Pass it as `lastDelta` in the next frame request. */
+  /** This update's sequence number, which the next frame request sends back as `lastDelta`. */
   readonly number: number
-  /** The event index from which this update replaces the receiver's cached records. */
+  /** The index of the first event that this update covers. Cached records from there on are replaced. */
   readonly from: number
-  /** The event index (exclusive) up to which the receiver has all records once it applies this update. */
+  /** The index of the first event that is left for a later update. */
   readonly upTo: number
   readonly messages: readonly MessageRecord[]
-  /** Previously sent messages whose outcome has changed. */
+  /** New versions of messages from earlier updates whose delivery outcome has since changed. */
   readonly changed: readonly MessageRecord[]
   readonly conditions: readonly ServerStatusChange[]
   readonly facts: readonly FactRecord[]

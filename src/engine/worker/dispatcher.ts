@@ -20,8 +20,8 @@ const call = <Kind extends WorkerRequest['kind']>(
 ) => source[kind]?.(request)
 
 /**
- * Returns a message handler that calls the method of `source` named by each request and posts exactly one encoded reply.
- * An exception becomes a `failure` reply. Synchronous methods are answered before the handler returns.
+ * Creates a worker's message handler, which calls the requested method of `source` and posts the result.
+ * An exception is posted as a `failure` reply. Synchronous methods are answered immediately.
  */
 export function createRequestDispatcher(source: FrameSource, post: (reply: EncodedResponse) => void) {
   const encoder = new ResponseEncoder()

@@ -124,7 +124,7 @@ const MAX_INBOX_MESSAGES = 60
 
 const NONE: readonly never[] = []
 
-/** Builds the display state of one server, including `columns` log entries starting at `first`. */
+/** Builds the data that the UI shows for one simulated server, including the requested range of its log. */
 export function hostToServerFrame(
   host: Host,
   { settings, now }: World,
@@ -243,10 +243,7 @@ export function getLogTailTerms(log: Log): Term[] {
   return tail
 }
 
-/**
- * Returns the first index at which an acceptable in-flight AppendEntries conflicts with the server's log
- * (§5.3).
- */
+/** Returns the index of the first entry that an in-flight AppendEntries will overwrite, or `null` (§5.3). */
 function findPendingTruncation(server: Server, flights: readonly InFlightMessage[]): LogIndex | null {
   const { log } = server
   for (const { message, lost } of flights) {

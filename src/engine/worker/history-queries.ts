@@ -6,8 +6,8 @@ import type { WorkerResponseMap } from '../protocol/protocol.ts'
 import { findViolationAtEvent, type SafetyCheckedHistory } from './frame.ts'
 
 /**
- * Returns the causal chain of the violation at `event`, as captions and as tour steps. Both are empty if
- * there is no violation.
+ * Lists the events that led to the violation at the given event index, if there is one.
+ * Returns them twice: with captions, and as tour steps.
  */
 export function findViolationCauses(
   history: SafetyCheckedHistory,
@@ -28,8 +28,9 @@ function buildCausalChain(history: SafetyCheckedHistory, event: number): readonl
 }
 
 /**
- * Returns the index of the event that gave `server` the log entry (or the snapshot ending) at `index`, as of
- * `events` events. Returns −1 if it was there from the start or does not exist. Moves the history's cursor.
+ * Returns the index of the event that gave a server a log entry, or the snapshot that ends with that entry.
+ * Returns −1 if the entry is missing or was there from the start. Changes the history's position.
+ * @param events The position to search backward from, as a number of processed events.
  */
 export function findEntryOriginEvent(
   history: SafetyCheckedHistory,

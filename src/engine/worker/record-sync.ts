@@ -10,16 +10,18 @@ type RecordBatch = Pick<
   'number' | 'from' | 'upTo' | 'messages' | 'changed' | 'facts' | 'conditions'
 >
 
-/** The messages, facts and server status changes of a simulation or trace, as `RunRecordsBatcher` reads them. */
+/**
+ * The messages, facts and server status changes that a worker has recorded and can send to the main thread.
+ */
 export interface RunRecordsSource
   extends Pick<RunRecords, 'messages' | 'facts' | 'conditions' | 'complete' | 'message'> {
-  /** The first event that has not been recorded. */
+  /** The index of the next event to be recorded. */
   readonly end: number
   /** The serial numbers of messages whose outcome changed after they were recorded. */
   readonly changed: Set<number>
 }
 
-/** Splits the worker's records into batches for the main thread, and tracks which it has already received. */
+/** Splits the recorded messages, facts and status changes into batches to send to the main thread. */
 export class RunRecordsBatcher {
   /** The sequence number of the last batch. */
   private number = 0
@@ -27,7 +29,10 @@ export class RunRecordsBatcher {
   private upTo = 0
   private recording: RunRecordsSource | null = null
 
-  /** Returns the next batch of records. Starts over unless `acknowledged` is the previous batch's number. */
+  /**
+   * Returns the next batch of records. Starts over if the main thread has not acknowledged the previous
+   * batch.
+   */
   next(recording: RunRecordsSource, acknowledged: number): RecordBatch {
     const { messages, facts, conditions, complete, end } = recording
     const isContinuation =
@@ -81,8 +86,7 @@ const countTo = (list: readonly EventRecord[], event: number): number =>
   countLeadingMatches(list, (record) => record.event < event)
 
 /**
- * Returns the event at which the next batch ends (exclusive). It is at least `minEnd`, since events are never
- * split.
+ * Returns the index of the first event whose records do not fit in the batch, but never less than `minEnd`.
  */
 function findBatchEnd(list: readonly EventRecord[], from: number, minEnd: number): number {
   const after = list[countTo(list, from) + RECORDS_PER_BATCH]

@@ -20,9 +20,9 @@ import { RunRecordsBatcher } from './record-sync.ts'
 
 /** The real time spent on a request before a partial result is returned. */
 const TIME_SLICE_MS = 15
-/** The real time spent on each follow-up request of a long seek. A larger value means fewer renders. */
+/** How long the worker simulates between progress updates during a long seek. */
 const SEEK_TIME_SLICE_MS = 60
-/** The distance, in events, below which consecutive frame requests count as playback rather than a jump. */
+/** A move by this many events or more counts as a jump rather than as playback. */
 const MAX_NEARBY_EVENTS = 100
 /** The real time that a `find` request may spend simulating ahead for a matching event. */
 const SEARCH_TIME_SLICE_MS = 50
@@ -38,7 +38,7 @@ export class SimulationSession implements SimulationWorkerApi {
   private readonly recordSync = new RunRecordsBatcher()
   /** Whether the last frame fell short of the requested position. */
   private isSeeking = false
-  /** The event count of the last frame. */
+  /** The position of the last frame sent, as a number of processed events. */
   private lastEvents = 0
   /** Hash computations in progress, keyed by position. */
   private readonly hashes = new Map<string, Generator<void, number>>()

@@ -27,7 +27,7 @@ interface ClusterQuestionsState {
   readonly entry: LogEntryRef | null
   /** The answer to the expanded question, or `null` until it has been computed. */
   readonly answer: ClusterQuestionResult | null
-  /** The scenario for which the answer was computed, at the position after `events` events. */
+  /** The scenario that was open when the question was asked. */
   readonly scenario: Scenario | null
   readonly events: number
   /** Incremented for each question, so that an answer to an earlier one can be discarded. */
@@ -53,9 +53,7 @@ export const isClusterQuestionsPanelVisible = (): boolean => {
   return uiStore.getState().panel === 'ask' && !isPresenting() && activeComparison() === null
 }
 
-/**
- * Selects the log entry that the user's questions refer to, and recomputes any open answer about an entry.
- */
+/** Selects the log entry to ask about. If a question about an entry is expanded, answers it again. */
 export function selectLogEntryForQuestion(run: Run, { index, term }: LogEntryRef): void {
   const entry = { index, term }
   const store = getClusterQuestionsStore(run)
@@ -69,8 +67,7 @@ export const collapseClusterQuestion = (run: Run): void =>
   getClusterQuestionsStore(run).setState({ topic: null, answer: null })
 
 /**
- * Pauses playback and answers the question `topic` for the current cluster state. Stores the answer unless a
- * newer question has been asked.
+ * Pauses playback, answers a question about the cluster, and stores the answer unless it has been superseded.
  */
 export async function submitClusterQuestion(
   run: Run,
@@ -107,7 +104,7 @@ async function computeAnswer(
 const queryFutures = (run: Run, asked: ClusterQuestion): Promise<ClusterQuestionAnswer | null> =>
   run.request({ kind: 'futures', position: toSeekPosition(getViewStateToSave(run)), asked })
 
-/** Opens a side-by-side comparison of the run with a copy that follows `script` from the current position. */
+/** Shows the run side by side with an alternative future, in which the given interventions happen next. */
 export function compareRunWithSimulatedFuture(
   run: Run,
   { script, until }: FutureScript,

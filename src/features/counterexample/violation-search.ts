@@ -72,7 +72,7 @@ const IDLE: ViolationSearchState = {
 /** Seed of the first search. This value quickly finds a small counterexample for Raft Figure 8. */
 const FIRST_SEED = 6
 
-/** Returns a run's counterexample search state: its store, the active coordinator and the next seed. */
+/** Returns the state that a run keeps from one violation search to the next. */
 const getSearchSession = memoizePerRun(() => ({
   state: createStore<ViolationSearchState>()(() => IDLE),
   coordinator: null as SearchCoordinator | null,
@@ -92,8 +92,8 @@ interface Candidate {
 }
 
 /**
- * Runs one search on a worker pool. The counterexample with the lowest scenario index wins, so the result
- * does not depend on the number of workers.
+ * Runs one violation search on a pool of workers, which share a numbered sequence of random scenarios.
+ * Picks the first failing scenario in that sequence, so the number of workers does not affect the result.
  */
 class SearchCoordinator {
   private readonly run: Run

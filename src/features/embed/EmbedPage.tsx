@@ -93,7 +93,8 @@ function useIsVisible(options: EmbedOptions): boolean {
 }
 
 /**
- * Pauses playback while the iframe is hidden and resumes it afterward. Also pauses at the `to` option's time.
+ * Pauses playback while the iframe is hidden and resumes it afterward. Also pauses at the configured end
+ * time.
  */
 function usePlayWhileVisible(run: Run | null, isVisible: boolean, { autoplay, to }: EmbedOptions): void {
   const shouldResume = useRef(autoplay)

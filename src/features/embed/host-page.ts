@@ -8,7 +8,7 @@ import type { Frame } from '../../engine/protocol/protocol.ts'
 import { pausePlayback, resumePlayback, stepByEvent } from '../../services/actions/playback.ts'
 import { getTourStore, isAtTourStep } from '../../services/tour/tour.ts'
 
-/** A message from the embedding page. `whitewater` is the command's name. */
+/** A command from the embedding page, such as `{ whitewater: 'play' }`. */
 type HostCommand = Readonly<Record<string, unknown>> & { readonly whitewater: string }
 
 /** A `postMessage` connection from the iframe to the page that embeds it. */

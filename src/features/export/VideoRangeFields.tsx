@@ -4,7 +4,7 @@ import type { Run } from '../../engine/client/run/run.ts'
 import { formatPlaybackSpeed } from '../../ui/components/format.ts'
 import { getVideoDurationSeconds } from './video.ts'
 
-/** The range of simulated time to export, in µs, played at 1/slowdown of real speed. */
+/** The range of simulated time (µs) to export as a video, and the factor by which the video slows it down. */
 export interface VideoTimeRange {
   readonly from: number
   readonly to: number
@@ -15,8 +15,8 @@ const DEFAULT_VIDEO_SECONDS = 8
 const MAX_VIDEO_SECONDS = 180
 
 /**
- * Returns the time range first suggested for a video export: a short stretch that ends at `now` (µs), or
- * starts there if the run or the tour step has only just begun.
+ * Suggests a short time range for a video export. It normally ends at the current time (µs).
+ * If the run or tour step has only just begun, it starts at the current time instead.
  */
 export function getDefaultVideoRange(run: Run, now: number): VideoTimeRange {
   const { scenario, slowdown } = run.state.getState()

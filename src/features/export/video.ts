@@ -27,7 +27,7 @@ const OUTPUT_WIDTH_PX = { video: 1440, gif: 900 } as const
 /** How long the last frame stays on screen at the end of a video. */
 const FINAL_HOLD_SECONDS = 1
 
-/** Returns a video's duration in seconds, including the hold on its last frame. */
+/** Returns a video's duration in seconds, including the pause at the end. */
 export const getVideoDurationSeconds = ({
   from,
   to,

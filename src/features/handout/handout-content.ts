@@ -18,8 +18,8 @@ interface HandoutSource {
 }
 
 /**
- * Loads the tour to print for a URL fragment, or resolves to an error message. A simulator URL without a
- * scenario link uses the scenario open in `mainRun`.
+ * Loads the tour that a URL fragment refers to, for printing. Resolves to an error message on failure.
+ * For the plain simulator page, uses the tour of the open scenario.
  */
 export async function loadHandoutSource(fragment: string, mainRun: Run): Promise<HandoutSource | string> {
   const route = parseRoute(fragment)

@@ -174,7 +174,7 @@ function DenseCodeWarning({ length, onShowOriginal, onShowAnyway }: DenseCodeWar
   )
 }
 
-/** Renders the QR code dialog while it is open, for pages that do not render `ActiveDialog`. */
+/** Shows the QR code dialog on pages that lack the app's usual dialog container, `ActiveDialog`. */
 export function StandaloneQrCodeDialog() {
   const isOpen = useUiState(({ dialog }) => dialog === 'join')
   return <ToastErrorBoundary onError={closeDialog}>{isOpen && <QrCodeDialog />}</ToastErrorBoundary>

@@ -8,7 +8,7 @@ import './join-page.css'
 
 const FIRST_LESSON = lessonUrlFragment('raft-in-three-minutes')
 
-/** Landing page for a scanned QR code. Summarizes the content at the URL fragment `to` and links to it. */
+/** The page that opens when a QR code is scanned. Summarizes the shared content and links to it. */
 export function QrCodeLandingPage({ to }: { to: string }) {
   const preview = useLinkPreview(to)
   const title = typeof preview === 'string' ? 'This address does not work' : preview?.title

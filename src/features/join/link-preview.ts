@@ -89,7 +89,9 @@ const excerpt = (text: string): string =>
 
 const LOAD_ERROR_MESSAGE = 'It could not be loaded. Check the connection, then reload the page.'
 
-/** Returns the preview for the URL fragment `to`, an error message, or `null` while loading. */
+/**
+ * Loads a summary of the content at a URL fragment. Returns `null` while loading, or a message on failure.
+ */
 export function useLinkPreview(to: string | null): LinkPreview | string | null {
   const [loaded, setLoaded] = useState<{ readonly to: string; readonly result: LinkPreview | string } | null>(
     null,

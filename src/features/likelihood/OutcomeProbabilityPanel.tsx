@@ -208,7 +208,7 @@ function TurningPointSummary() {
   )
 }
 
-/** Returns a sentence for each non-routine fact, or only for the first fact if all are routine. */
+/** Describes each important fact in a sentence. If none is important, describes just the first fact. */
 function describeNotableFacts(facts: readonly Fact[]): readonly EventSentence[] {
   const sentences = facts.map(describeFact)
   const notable = sentences.filter(({ weight }) => weight !== 'quiet')

@@ -65,7 +65,7 @@ const controllerOf = memoizePerRun((run) => new LikelihoodController(run))
 /** Returns the store with the progress and results of a run's Monte Carlo probability estimate. */
 export const getProbabilityEstimateStore = (run: Run) => controllerOf(run).state
 
-/** The minimum span of simulated time to estimate probabilities for, even if playback has covered less. */
+/** The probability curve covers at least this much simulated time. */
 const MIN_HISTORY_MICROS = 1_000_000
 const PUBLISH_INTERVAL_MS = 100
 
@@ -236,7 +236,7 @@ export function useProbabilityEstimate<T>(selector: (state: ProbabilityEstimateS
 /** The z-score of a two-sided 95% confidence interval. */
 const Z_95 = 1.96
 
-/** Returns the 95% Wilson score interval for `hits` successes in `tried` trials. Both bounds are in [0, 1]. */
+/** Returns the 95% confidence interval (Wilson score) for a success rate. Both bounds are from 0 to 1. */
 export function wilsonInterval(hits: number, tried: number): { readonly low: number; readonly high: number } {
   if (tried === 0) return { low: 0, high: 1 }
   const share = hits / tried

@@ -153,13 +153,19 @@ function cellAt(target: EventTarget): LogBoardCell | null {
   return server === undefined || index === undefined ? null : { server: serverId(server), index }
 }
 
-/** Returns the entries that prove Raft cannot produce these logs. Index 0 marks a server, not an entry. */
+/**
+ * Returns the cells that show why Raft cannot produce these logs. A cell with index 0 means the server
+ * itself.
+ */
 function conflictingCells(board: LogBoardState, analysis: AnalyzedLogs | null): readonly LogBoardCell[] {
   if (analysis?.board !== board || analysis.result.kind !== 'impossible') return []
   return analysis.result.why.cells
 }
 
-/** Returns an entry's commit status. A stale analysis is still used if the entry's term has not changed. */
+/**
+ * Returns an entry's commit status from the last analysis, or `null` if unknown or the entry has since
+ * changed.
+ */
 function commitStatusOf(analysis: AnalyzedLogs | null, { server, index }: LogBoardCell, term: number | null) {
   if (analysis === null || analysis.result.kind === 'impossible') return null
   if (analysis.board[server - 1]?.log[index - 1] !== term) return null

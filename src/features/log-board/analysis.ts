@@ -32,7 +32,8 @@ const START = { at: 0 as Micros, skip: 0 }
 const STEP_DEFAULTS = { targets: [], shows: ['logs'], question: null, notes: '' } as const
 
 /**
- * Takes a scenario that ends in the user's logs and returns it rewound, with opening and closing tour steps.
+ * Adds an opening and a closing tour step to a scenario that shows how the user's logs could arise. The
+ * returned scenario opens at time 0.
  */
 export function withLogHistoryTour(scenario: Scenario): Scenario {
   const first: TourStep = {

@@ -13,8 +13,8 @@ const withServer = (
 ): LogBoardState => board.map((state, s) => (s === server - 1 ? change(state) : state))
 
 /**
- * Returns the logs with one entry's term set, appending the entry if `index` is just past the log's end.
- * Returns them unchanged if the term or index is out of range.
+ * Returns a copy of the log board with one entry's term set. Using a log's next free index appends an entry.
+ * An invalid term or index changes nothing.
  */
 export function withEntryTerm(
   board: LogBoardState,
@@ -31,9 +31,7 @@ export function withEntryTerm(
   })
 }
 
-/**
- * Returns the logs without the given entry, or without the server's last entry if `index` is past the end.
- */
+/** Returns a copy of the log board without the given entry. An empty cell stands for the log's last entry. */
 export const withoutLogEntry = (board: LogBoardState, { server, index }: LogBoardCell): LogBoardState =>
   withServer(board, server, (state) => ({
     ...state,

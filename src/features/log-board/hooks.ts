@@ -18,8 +18,9 @@ import type { AnalyzedLogs } from './worker/protocol.ts'
 import { LogAnalysisWorkerClient } from './worker-client.ts'
 
 /**
- * Analyzes the user's logs in a worker. Returns the latest `analysis` (`null` at first) and `requestLoss`,
- * which builds a scenario that loses a given entry and passes that scenario to `onLossScenario`.
+ * Analyzes the user's logs in a worker. Returns the latest analysis (`null` at first), and a function that
+ * requests a scenario in which a given entry is lost.
+ * @param onLossScenario Called when that scenario is ready.
  */
 export function useLogAnalysis(board: LogBoardState, onLossScenario: (run: Scenario) => void) {
   const [analysis, setAnalysis] = useState<AnalyzedLogs | null>(null)

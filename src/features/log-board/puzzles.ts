@@ -52,7 +52,8 @@ export interface PuzzleGuess {
 export const EMPTY_PUZZLE_GUESS: PuzzleGuess = { isReachable: null, winners: [], commitStatus: null }
 
 /**
- * Whether the user has answered all required puzzle questions. "These logs are impossible" suffices alone.
+ * Whether the user has answered enough to submit a puzzle. If they say that the logs are impossible, the
+ * other questions do not apply.
  */
 export const isPuzzleGuessComplete = (
   { isReachable, commitStatus }: PuzzleGuess,

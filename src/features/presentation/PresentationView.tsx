@@ -33,10 +33,7 @@ import '../../ui/presentation/presentation.css'
 import '../../ui/presentation/presentation-stage.css'
 import '../../ui/presentation/presentation-dialogs.css'
 
-/**
- * Presentation mode: the cluster, its logs and a caption, sized for a projector. `endAction` is offered after
- * the tour.
- */
+/** Shows the cluster, its logs and a caption at a size that suits a projector. */
 export function PresentationView({ endAction }: { endAction: TourEndAction | null }) {
   const typed = usePresentationCommands(endAction)
   const hasSpeaker = useSpeakerWindowConnection()
@@ -86,9 +83,8 @@ export function PresentationView({ endAction }: { endAction: TourEndAction | nul
 }
 
 /**
- * Returns the space-separated IDs of the panels that the current tour step shows, or 'nothing' if it shows
- * none.
- * Returns '' if the tour leaves the panels at their default, which shows the logs.
+ * Returns the panels that the current tour step shows, such as 'logs timeline' or 'nothing'. An empty string
+ * means that the tour does not specify any, so the default applies.
  */
 function visiblePanels({ entries, scenes, index }: Tour): string {
   const current = entries[index]
@@ -188,7 +184,7 @@ interface FooterProps {
   readonly typedStep: string
 }
 
-/** Shows a seek bar of the Raft terms, the presenter's buttons, the title and the tour step number. */
+/** The bottom bar of presentation mode, with a seek bar, buttons, the title and the step number. */
 function PresentationFooter({ typedStep }: FooterProps) {
   const name = useRunState(({ scenario }) => scenario.name)
   const title = useTour((tour) => getCurrentTourPart(tour).title) || formatScenarioTitle(name)

@@ -19,7 +19,7 @@ import type { TourEndAction } from '../../ui/tour/TourNavigation.tsx'
 
 const group = 'Present mode'
 
-/** The keyboard commands of presentation mode. For those without `run`, the active view binds a handler. */
+/** The keyboard commands of presentation mode. Most get their handler from the view being presented. */
 export const PRESENTATION_COMMANDS: readonly UiCommand[] = [
   {
     id: 'presentation.toggle',

@@ -148,7 +148,9 @@ interface UnsafeOptionFieldsProps {
   readonly onCommit: (settings: Partial<Settings>) => void
 }
 
-/** Renders a row, usually with an on/off switch, for each ordinary setting that has an unsafe value. */
+/**
+ * Renders a row for each way to break Raft by misconfiguring an ordinary setting. Most rows have a switch.
+ */
 export function UnsafeRaftSettingFields({
   settings,
   clocks,

@@ -192,8 +192,8 @@ const SETTING_ORDER = [...ENVIRONMENT_SETTING_SECTIONS, ...RAFT_RULE_SECTIONS].f
 )
 
 /**
- * Returns the setting below which a warning appears: the lowest in the dialog of those it involves, so that
- * the warning never shifts a slider during a drag.
+ * Returns the setting under which to show a warning. The last setting involved is chosen, so that the warning
+ * cannot push down a slider that is being dragged.
  */
 const anchorSettingOf = ({ keys }: SettingsWarning): keyof Settings =>
   SETTING_ORDER.findLast((key) => keys.includes(key)) ?? 'electionTimeoutMin'

@@ -29,7 +29,7 @@ const KINDS: readonly { readonly kind: Kind; readonly name: string }[] = [
   { kind: 'number', name: 'Say a number' },
 ]
 
-/** The kind of a "What if …?" question. It is not in `KINDS` because it has no fixed template. */
+/** The value that stands for "What if …?" in the menu of question kinds. */
 const WHAT_IF = 'what if'
 
 type QuestionChangeHandler = (question: TourQuestion, coalesce?: boolean) => void

@@ -100,7 +100,7 @@ function WorkspaceLayout({ mainRun }: { mainRun: Run }) {
   )
 }
 
-/** The initial width on the timeline of a message with the trace's median latency. */
+/** How wide a typical message appears on the timeline when a trace is opened. */
 const MESSAGE_WIDTH_PX = 12
 
 /** Zooms the timeline so that a typical message is `MESSAGE_WIDTH_PX` wide. Restores the zoom on unmount. */

@@ -14,9 +14,7 @@ import { Button } from '../../ui/components/Button.tsx'
 import type { FeatureSlotProps, ServerAction } from '../../ui/extensions/registry.ts'
 import { useRun } from '../../ui/hooks/run-context.ts'
 
-/**
- * Opens a copy of `run` beside it for comparison, and applies the intervention `act`, if any, to the copy.
- */
+/** Starts a what-if comparison. If an intervention is given, it is applied to the what-if run. */
 function tryWhatIf(run: Run, act?: Intervention): void {
   const plays = run.state.getState().playing || isPresenting()
   // Hold the current time until the second run has started.

@@ -37,9 +37,7 @@ export function useRunDifferences<T>(selector: (differences: RunComparisonDiffSt
   return useStore(useRunComparison().differences, selector)
 }
 
-/**
- * Returns the result of `selector`, reevaluated at a throttled rate when the original or what-if run changes.
- */
+/** Keeps a string that is computed from the two compared runs up to date. Updates are throttled. */
 export function useComparedRunsSelector(selector: () => string): string {
   const { original, variant } = useRunComparison()
   useStore(getThrottledRunStores(original).throttled, selector)
@@ -65,7 +63,10 @@ export function useStartRunComparison(whatIf: ComparisonOptions): RunComparison 
   return comparison
 }
 
-/** Returns `[headline, detail]` on what has happened so far in the original (0) or what-if (1) run. */
+/**
+ * Returns a headline and a line of detail on what has happened so far in one of the compared runs.
+ * @param side 0 for the original run, 1 for the what-if run.
+ */
 export function useComparedRunOutcomeText(side: 0 | 1): readonly [string, string] {
   const { original, variant } = useRunComparison()
   const lags = useRunDifferences((differences) => differences.lags)
@@ -93,9 +94,7 @@ interface DiffDescription {
   readonly interventions: readonly ScriptItem[]
 }
 
-/**
- * Returns display text for how the what-if scenario differs from the original, and the added interventions.
- */
+/** Describes what the user has changed in the what-if scenario, and lists the interventions they added. */
 export function useScenarioDiff(): DiffDescription {
   const { original, variant } = useRunComparison()
   const originalScenario = useStore(original.state, ({ scenario }) => scenario)
@@ -111,7 +110,7 @@ export function useScenarioDiff(): DiffDescription {
   }, [originalScenario, variantScenario])
 }
 
-/** How a what-if scenario differs from the original. `left` holds the script items that it removes. */
+/** The interventions that a what-if scenario adds or leaves out, and the settings that it changes. */
 interface ScenarioDiff {
   readonly added: readonly ScriptItem[]
   readonly left: readonly ScriptItem[]

@@ -128,8 +128,8 @@ function Handle({ item }: { item: ScriptItem }) {
 }
 
 /**
- * While `handle` is dragged, calls `onDrag` with the pointer's x offset (px) in the parent element.
- * `coalesce` is true after the first move, so that a whole drag can form one undo step.
+ * Makes an element draggable, and reports the pointer's x position (px) within its parent. Every move but the
+ * first is flagged with `coalesce`, so that the whole drag can be undone at once.
  */
 function useDrag(
   handle: RefObject<HTMLElement | null>,

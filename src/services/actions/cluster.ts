@@ -71,7 +71,7 @@ export const listTransferTargets = ({ id, members: { voters, next } }: ServerFra
 export const getNextServerId = ({ servers }: Frame): ServerId | null =>
   servers.length < MAX_SERVERS ? serverId(servers.length + 1) : null
 
-/** Returns the servers to add and remove to turn `members` into `wanted`. */
+/** Returns the servers that must be added and removed to reach the wanted cluster membership. */
 export function diffMembership(
   wanted: readonly ServerId[],
   members: readonly ServerId[],
@@ -91,8 +91,8 @@ const listJoiningServers = ({ servers, clients }: Frame): readonly ServerId[] =>
 ]
 
 /**
- * Returns a message explaining why a change from `members` to `wanted` cannot be requested, or `null` if it
- * can. The leader may still reject it.
+ * Returns the reason why the user cannot request this membership change, or `null` if they can. The leader
+ * may still reject the request.
  */
 export function whyCannotChangeMembers(
   wanted: readonly ServerId[],
@@ -112,7 +112,7 @@ export function whyCannotChangeMembers(
   return null
 }
 
-/** Adds an intervention that asks the leader to change the membership from `members` to `wanted`. */
+/** Adds an intervention that asks the leader to change the cluster's membership. */
 export function requestMembershipChange(
   run: Run,
   wanted: readonly ServerId[],

@@ -52,7 +52,7 @@ export function addIntervention(run: Run, intervention: Intervention): void {
     showUndoToast(run, 'Your change ended the story here.')
 }
 
-/** Moves the script items at `time` one event later, to make room for an inserted intervention. */
+/** Delays the interventions scheduled for the given time by one event, so that a new one fits before them. */
 const shiftByOneEvent = (items: readonly ScriptItem[], time: Micros): readonly ScriptItem[] =>
   items.map((item) => (item.at === time ? { ...item, skip: item.skip + 1 } : item))
 
@@ -129,7 +129,7 @@ export const undoEdit = (run: Run): void => commitOperation(run, 'undo')
 /** Redoes the last undone scenario edit, if any, and seeks to just after it. */
 export const redoEdit = (run: Run): void => commitOperation(run, 'redo')
 
-/** Applies a change, undo or redo that was made in another run of the same scenario. */
+/** Repeats an edit, undo or redo from another run, to keep two copies of a scenario in sync. */
 export const replayEditOperation = (run: Run, operation: EditOperation): void =>
   commitOperation(run, operation)
 

@@ -54,7 +54,7 @@ export function seekToTime(run: Run, at: number): void {
 const showTime = (run: Run, at: number): void =>
   void run.player.seek({ kind: 'time', at: Math.max(0, Math.floor(at)) as Micros, skip: null })
 
-/** Pauses and seeks to the state after the first `events` events. */
+/** Pauses and seeks to the point at which the given number of events have happened. */
 export function seekToEvent(run: Run, events: number): void {
   cancelQueuedSteps(run)
   pausePlayback(run)
@@ -70,7 +70,7 @@ export function stepByEvent(run: Run, by: 1 | -1): void {
   )
 }
 
-/** Moves the playback position by `by` µs, backward if negative. */
+/** Moves the playhead by the given simulated time (µs). A negative value moves it backward. */
 export function stepByTime(run: Run, by: number): void {
   void enqueueStep(run, async (_, isCancelled) => {
     await run.player.settled()
@@ -112,8 +112,9 @@ export function seekToAdjacentEventOfKind(
 }
 
 /**
- * Pauses and seeks to the event that gave `server` its log entry at `index`. If the entry was in the initial
- * log, a toast says so, calling the entry `entryLabel`.
+ * Pauses and seeks to the event in which a server stored the given log entry. Shows a toast if the server had
+ * the entry from the start.
+ * @param entryLabel The entry's name in that toast.
  */
 export function seekToEntryOrigin(
   run: Run,
@@ -136,16 +137,19 @@ export function seekToStart(run: Run): void {
   seekToEvent(run, 0)
 }
 
-/** Pauses and seeks to `knownTo`, the latest time simulated so far (µs). */
+/** Pauses and seeks to the end of what has been simulated so far. The caller supplies that time (µs). */
 export function seekToEnd(run: Run, knownTo: number): void {
   pausePlayback(run)
   seekToTime(run, knownTo)
 }
 
-/** Returns whether a queued relative seek has been cancelled by a later absolute seek or edit. */
+/**
+ * Returns whether a queued playback step is obsolete, because the user has since jumped elsewhere or edited
+ * the scenario.
+ */
 type IsCancelled = () => boolean
 
-/** Returns a run's queue of relative seeks. Incrementing `seekCount` cancels those already queued. */
+/** Returns a run's queue of pending playback steps, such as "next event". */
 const getStepQueue = memoizePerRun(() => ({ last: Promise.resolve(), seekCount: 0 }))
 
 function cancelQueuedSteps(run: Run): void {
@@ -153,8 +157,8 @@ function cancelQueuedSteps(run: Run): void {
 }
 
 /**
- * Queues a relative seek, such as "next event", so that rapid key presses add up. `step` performs the seek,
- * and receives the event count at which the previous one ends.
+ * Queues a playback step, such as "next event", so that rapid key presses all take effect.
+ * @param step Performs the seek. It receives the position to start from, as a number of events.
  */
 function enqueueStep(run: Run, step: (events: number, isCancelled: IsCancelled) => unknown): Promise<void> {
   const queue = getStepQueue(run)

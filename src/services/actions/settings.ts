@@ -60,8 +60,8 @@ const BREAKABLE_RULE_SETTINGS = RAFT_RULE_SECTIONS.flatMap(({ name, rows }) =>
 )
 
 /**
- * The unsafe Raft variants that have no switch in the "Rules you can break" dialog section, because they are
- * enabled by giving an ordinary setting an unsafe value.
+ * The unsafe Raft variants that have no setting of their own. Each is enabled by giving an ordinary setting
+ * an unsafe value.
  */
 export const UNSAFE_VARIANTS_WITHOUT_TOGGLE: readonly UnsafeRaftVariant[] = UNSAFE_RAFT_VARIANTS.filter(
   (variant) => !BREAKABLE_RULE_SETTINGS.some(({ key }) => key === variant.key),

@@ -29,20 +29,23 @@ export interface UiCommand {
   /** Whether the command can run now. If omitted, the command is always enabled. */
   readonly enabled?: (run: Run) => boolean
   /**
-   * Performs the command. `shortcut` is the key that triggered it, if any. If omitted, the command works only
-   * in views that supply a `CommandBinding` for it.
+   * Performs the command. A command without this handler works only in views that supply their own.
+   * @param shortcut The key that triggered the command, if any.
    */
   readonly run?: (run: Run, shortcut?: Shortcut) => void
 }
 
-/** A view's override of a UI command's handler. Inherits the command's `keys`, but not `enabled`. */
+/**
+ * A handler that one view uses for a UI command in place of the default. It keeps the command's shortcuts
+ * unless it lists its own. The command's `enabled` check does not apply to it.
+ */
 export type CommandBinding = Pick<UiCommand, 'id' | 'keys' | 'enabled'> & Required<Pick<UiCommand, 'run'>>
 
-/** A view's changes to the global UI commands: which it overrides, and which keep their shortcuts. */
+/** Lets a view replace the handlers of UI commands and turn off shortcuts that it does not need. */
 export interface ViewCommandOverrides {
   /** The view's own command handlers, tried in order before the defaults. Unknown IDs are ignored. */
   readonly bindings?: readonly CommandBinding[]
-  /** The commands whose default shortcuts stay active; all if omitted. Does not affect `bindings`. */
+  /** If set, only these commands keep their default shortcuts. The view's own handlers are not affected. */
   readonly only?: readonly UiCommandId[]
 }
 
@@ -61,7 +64,7 @@ export function resolveUiCommandsForView(
   return [...bound, ...defaults]
 }
 
-/** Builds the command that opens a dialog. Dialogs work on a scenario, so it is disabled for a recorded run. */
+/** Creates a UI command that opens a dialog. The command is disabled while a recorded trace is shown. */
 export const createDialogCommand = (
   dialog: NonNullable<DialogId>,
   label: string,

@@ -47,7 +47,7 @@ export function fromLectureRecord(record: LectureRecord): SavedLecture | null {
   }
 }
 
-/** Whether the version vector `version` includes every edit in `other`. */
+/** Whether the first version of a lecture includes every edit that the second one has. */
 export const versionVectorIncludes = (version: VersionVector, other: VersionVector): boolean =>
   Object.entries(other).every(([writer, count]) => (version[writer] ?? 0) >= count)
 
@@ -70,18 +70,15 @@ export const lectureRepository = new DocumentRepository('whitewater-lectures', {
   supersedes: (record, other) => versionVectorIncludes(versionOf(record), versionOf(other)),
 })
 
-/**
- * One undo or redo step for a lecture. Replaces `count` parts from index `start` with the parts in `file`,
- * and copies the name and description from `file`.
- */
+/** One undo or redo step for a lecture. It replaces a range of parts, and sets the name and description. */
 export interface LecturePatch {
   readonly start: number
   readonly count: number
-  /** The replacement parts, name and description, in the lecture file format so they can be validated. */
+  /** The new parts, name and description, serialized as a lecture file. */
   readonly file: string
 }
 
-/** Returns the patch that turns `from` into `to`. Parts are compared by identity. */
+/** Returns the patch that turns the first lecture into the second. Parts are compared with `===`. */
 export function diffLectures(from: Lecture, to: Lecture): LecturePatch {
   const shorter = Math.min(from.parts.length, to.parts.length)
   let start = 0

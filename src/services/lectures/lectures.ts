@@ -46,12 +46,15 @@ export const lectureStore = createErrorIsolatingStore<LecturesState>({
 })
 
 const MAX_UNDO_STEPS = 100
-/** The pause in typing after which further edits to a text field start a new undo step. */
+/** How long the user must stop typing for their next edit to start a new undo step. */
 const TYPING_PAUSE_MS = 2000
 
 /** A random ID that identifies this tab's writes in a lecture's version vector. */
 const writerId = createRandomId()
-/** Maps the ID of each lecture with an unfinished save to the ID for its copy if the save conflicts. */
+/**
+ * The lectures still being saved, by ID. Each value is a spare ID, used to save a copy if another tab has
+ * made conflicting edits.
+ */
 const unconfirmed = new Map<string, string>()
 let lastEdit: { readonly result: SavedLecture; readonly field: string | null } | null = null
 
@@ -105,7 +108,7 @@ export function addLecture(lecture: Lecture): string {
   return saveVersion({ id: createRandomId(), savedAt: 0, lecture, version: {}, undo: [], redo: [] }).id
 }
 
-/** Edits and saves a lecture. Quick successive edits to the same text `field` form one undo step. */
+/** Edits and saves a lecture. Continuous typing in one text field forms a single undo step. */
 export function updateLecture(id: string, change: Partial<Lecture>, field: string | null = null): void {
   const entry = lectureById(id)
   if (entry === undefined) return

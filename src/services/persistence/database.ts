@@ -17,7 +17,10 @@ export class IndexedDbStore {
   private readonly name: string
   private connection: Promise<IDBPDatabase> | null = null
   private readonly running = new Set<Abortable>()
-  /** Resolves when the page is restored from the back/forward cache; `null` while it is not cached. */
+  /**
+   * While the browser has frozen this page in its back/forward cache, a promise that resolves when the user
+   * comes back. Otherwise `null`.
+   */
   private suspension: Promise<unknown> | null = null
 
   constructor(name: string) {
@@ -26,9 +29,9 @@ export class IndexedDbStore {
   }
 
   /**
-   * Runs `body` in one transaction and resolves to its result after the commit. `body` may run more than
-   * once, and must await only requests to `store`. Rejects if storage is absent, forbidden or full. Has no
-   * timeout: use `withTimeout` wherever the user is waiting.
+   * Runs a callback in a transaction, and resolves to its result once that has committed. Rejects if storage
+   * is unavailable or full. There is no timeout (see `withTimeout`).
+   * @param body May be retried. It must not await anything but requests to the object store.
    */
   async transact<M extends Mode, T>(mode: M, body: (store: ObjectStore<M>) => Promise<T>): Promise<T> {
     await this.suspension

@@ -15,8 +15,8 @@ export type JournalParseResult =
   { readonly ok: true; readonly edits: EditHistory } | { readonly ok: false; readonly sentence: string }
 
 /**
- * Rebuilds a scenario and its undo history from the output of `serializeEditJournal`, set to open at `view`.
- * Every version is validated, including undone ones.
+ * Parses and validates a saved scenario and its undo history, as written by `serializeEditJournal`.
+ * @param view The playback position and selection with which the scenario will open.
  */
 export function parseEditJournal(text: string, view: ScenarioViewState): JournalParseResult {
   const [file = '', ...lines] = text.split('\n')
@@ -50,8 +50,8 @@ function withDefaultNotes(edits: EditHistory): EditHistory {
 }
 
 /**
- * Returns the first validation failure among successive versions of a scenario, or `null`. Skips a version if
- * the next one only extends its script.
+ * Validates the versions of a scenario in order, and returns the first error or `null`. A version is not
+ * checked separately if the next one merely appends interventions to it.
  */
 function findFirstInvalid(
   scenarios: readonly Scenario[],

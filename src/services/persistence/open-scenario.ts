@@ -26,7 +26,7 @@ import {
   saveTabScenario,
 } from './tab-state.ts'
 
-/** Autosave bookkeeping for a run's open scenario. */
+/** Tracks the ID under which the open scenario is autosaved, and what was last saved. */
 interface SaveState {
   id: string
   /** The id to save under if another tab has made conflicting edits. */
@@ -102,8 +102,8 @@ export function openSavedScenario(run: Run, saved: SavedScenario | SessionStorag
 }
 
 /**
- * Saves the run's scenario to sessionStorage and, if it was edited, to permanent storage. Pass `left` when
- * switching to another scenario, so that the next visit does not resume this one.
+ * Saves the open scenario to sessionStorage and, if it was edited, to permanent storage.
+ * @param left Whether the user is leaving this scenario. If so, their next visit does not reopen it.
  */
 export function saveOpenScenario(run: Run, left = false): void {
   const saveState = getSaveState(run)

@@ -81,8 +81,9 @@ export class DocumentRepository<T extends StoredRecord> {
   }
 
   /**
-   * Saves `record`, under `copyId` if it conflicts with the stored version. Has no timeout. Pass `hasEdits:
-   * false` to skip the write-ahead log when losing the update would be harmless.
+   * Saves a record, however long that takes. If losing the update would be harmless, pass `hasEdits: false`
+   * to skip the write-ahead log.
+   * @param copyId The ID under which to save a copy if another tab has made conflicting edits.
    */
   save(record: T, copyId: string, { hasEdits = true } = {}): Promise<SaveResult> {
     const key = this.ownPrefix + record.id
@@ -104,8 +105,8 @@ export class DocumentRepository<T extends StoredRecord> {
   }
 
   /**
-   * Resolves to the record with this ID, or `null`. If IndexedDB hangs, uses the write-ahead log's copy, or
-   * keeps waiting if there is none.
+   * Resolves to the record with this ID, or `null`. If IndexedDB is slow and the record is still in the
+   * write-ahead log, that copy is used.
    */
   find(id: string): Promise<T | null> {
     return this.lookUp(
@@ -169,7 +170,10 @@ export class DocumentRepository<T extends StoredRecord> {
       )
   }
 
-  /** Writes `record` to IndexedDB, under `copyId` on a conflict. Idempotent, so any tab may replay it. */
+  /**
+   * Writes a record to IndexedDB, as a copy if it conflicts with the stored one. Any tab can safely repeat
+   * the write.
+   */
   private async commit(record: T, copyId: string): Promise<SaveResult> {
     const { isValid, supersedes } = this.schema
     try {

@@ -9,8 +9,9 @@ const WARNINGS = {
 }
 
 /**
- * Returns a function that awaits a save to `repository`. If the save fails or hangs, a toast offers to
- * download the document (once, until a save succeeds), and closing the page requires confirmation.
+ * Returns a function that watches a save and warns the user if it fails or hangs. The warning offers to
+ * download the document, and is not repeated until a save succeeds. Closing the page with unsaved work then
+ * needs confirmation.
  */
 export function createSaveFailureNotifier(
   repository: { readonly hasUnsaved: boolean },

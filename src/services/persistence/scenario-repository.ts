@@ -27,8 +27,8 @@ export interface SavedScenario {
 }
 
 /**
- * Serializes an edit history as JSON lines: the original scenario (`opened`), then one line per operation.
- * Journals are append-only, so two of them conflict unless one is a prefix of the other.
+ * Serializes an edit history as JSON lines: first the original scenario, then one line per edit. Lines are
+ * only ever appended, so two journals conflict unless one starts with the other.
  */
 export const serializeEditJournal = (opened: string, steps: readonly EditOperation[]): string =>
   [opened, ...steps.map((step) => JSON.stringify(step))].join('\n')
@@ -53,7 +53,7 @@ export class ScenarioRepository extends DocumentRepository<SavedScenario> {
 const supersedes = (saved: SavedScenario, other: SavedScenario): boolean =>
   saved.journal === other.journal ? saved.savedAt >= other.savedAt : saved.journal.startsWith(other.journal)
 
-/** Whether `stored` is a saved scenario that has all the edits of `saved`, and more. */
+/** Whether a save is out of date because the stored copy already has all of its edits and more. */
 export const isOutdatedSave = (saved: SavedScenario, stored: unknown): boolean =>
   isSavedScenario(stored) &&
   stored.journal.length > saved.journal.length &&

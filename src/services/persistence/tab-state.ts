@@ -27,8 +27,8 @@ export const COMPARISON_STORAGE_KEY = `${PREFIX}beside`
 const idsInHistory = new Set<string>()
 
 /**
- * Assigns scenario `id` to the current browser history entry. `fragment` is its link, or `null` if no link
- * matches it.
+ * Makes the current browser history entry refer to a scenario.
+ * @param fragment The URL fragment that opens the scenario, if there is one.
  */
 export function replaceScenarioHistoryEntry(id: string, fragment: string | null): void {
   idsInHistory.add(id)
@@ -36,8 +36,8 @@ export function replaceScenarioHistoryEntry(id: string, fragment: string | null)
 }
 
 /**
- * Adds a browser history entry for scenario `id`, so that Back returns to the current one. `fragment` is its
- * link, if any.
+ * Adds a browser history entry for a scenario, so that Back returns to the previous scenario.
+ * @param fragment The URL fragment that opens the scenario, if there is one.
  */
 export function pushScenarioHistoryEntry(id: string, fragment: string | null): void {
   idsInHistory.add(id)

@@ -19,7 +19,7 @@ export type Route =
   | { readonly kind: 'lesson'; readonly id: string; readonly stepNumber: number }
   /** The editor of a saved lecture, or the list of lectures if `id` is null. */
   | { readonly kind: 'lectures'; readonly id: string | null }
-  /** A lecture being presented. `of` is the id of a saved lecture or the output of `encodeLectureLink`. */
+  /** A lecture being presented. The `of` field holds a saved lecture's ID or a whole encoded lecture. */
   | { readonly kind: 'talk'; readonly of: string; readonly stepNumber: number }
   | { readonly kind: 'speaker'; readonly presentationId: string }
   /** The page for editing Raft logs. `logs` holds the encoded logs; null opens the default example. */
@@ -96,7 +96,7 @@ const parseStepNumber = (digits = '1'): number => Math.max(1, Number(digits))
 const withStepNumber = (fragment: string, stepNumber: number): string =>
   stepNumber === 1 ? fragment : `${fragment}/${stepNumber}`
 
-/** Converts the path after `#/join/` or `#/handout/` to a URL fragment. Encoded scenarios get no slash. */
+/** Restores a URL fragment that was nested in another: `learn/x` → `#/learn/x`, and `w1.…` → `#w1.…`. */
 const nestedFragment = (path = ''): string => (/^w\d/.test(path) ? `#${path}` : `#/${path}`)
 const nestedPath = (fragment: string): string => fragment.replace(/^#\/?/, '')
 
@@ -121,8 +121,8 @@ export const lessonUrlFragment = (id: string, stepNumber = 1): string =>
 export const lectureEditorUrlFragment = (id: string): string => `${LECTURES_URL_FRAGMENT}/${id}`
 
 /**
- * Returns the URL fragment that plays a saved or encoded lecture from a step (1-based, counted across all
- * parts).
+ * Returns the URL fragment that presents a lecture, starting at the given step (1-based).
+ * @param of A saved lecture's ID or a whole encoded lecture.
  */
 export const lecturePlaybackUrlFragment = (of: string, stepNumber = 1): string =>
   withStepNumber(`#/talk/${of}`, stepNumber)

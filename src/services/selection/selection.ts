@@ -25,8 +25,8 @@ export function selectServer(run: Run, id: number | null): void {
 }
 
 /**
- * Selects a server or message and opens its side panel. If the tour editor's `point` tool is active, instead
- * toggles whether the current tour step highlights that server or message.
+ * Selects a server or message and opens its side panel. While a tour's author is picking highlights, toggles
+ * its highlight instead.
  */
 export function selectAndInspect(run: Run, selection: ScenarioSelection): void {
   if (run.state.getState().tool === 'point') return toggleStepHighlight(run, selection)
@@ -93,8 +93,8 @@ function cycleGroup(groups: readonly number[], id: number, servers: number): num
 }
 
 /**
- * Converts a group number per server (indexed by id − 1) to lists of server ids. Returns `null` if all are in
- * one group.
+ * Groups server IDs by their side of a partition: `[0, 1, 0]` → `[[1, 3], [2]]`. Returns `null` if there is
+ * only one side.
  */
 export function toPartitionGroups(groups: readonly number[]): readonly (readonly ServerId[])[] | null {
   const sides = [0, 1, 2].map((n) => groups.flatMap((group, i) => (group === n ? [serverId(i + 1)] : [])))

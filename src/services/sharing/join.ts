@@ -13,8 +13,8 @@ export interface QrCodeTarget {
   /** The URL fragment of a lesson step, a library scenario or an encoded scenario. */
   readonly to: string
   /**
-   * The URL fragment of the unedited library scenario, as a shorter alternative to `to`. `null` if there is
-   * none or `to` is already short.
+   * A shorter link to offer instead: the URL fragment of the built-in scenario without the user's edits.
+   * `null` if there is none or it is not needed.
    */
   readonly original: string | null
 }
@@ -29,8 +29,8 @@ export async function getQrCodeTargetForRoute(run: Run): Promise<QrCodeTarget> {
 }
 
 /**
- * Returns the QR code destination for a run: its library fragment if it is unmodified, or else the encoded
- * scenario.
+ * Returns where a QR code for the open scenario should lead. An unedited built-in scenario is linked by its
+ * ID; any other is encoded in the link.
  */
 export async function getQrCodeTargetForRun(run: Run): Promise<QrCodeTarget> {
   const scenario = await getScenarioAfterSeek(run)

@@ -25,8 +25,8 @@ function openingAtStep(scenario: Scenario, stepNumber: number): Scenario {
 }
 
 /**
- * Returns the short `#/scenario/…` fragment of a library scenario, at the last tour step reached. Resolves to
- * `null` if the scenario was modified, has no tour or is not in the library.
+ * Returns a short link (`#/scenario/…`) to the current tour step of a built-in scenario. Resolves to `null`
+ * if the scenario is edited, has no tour or is not built in.
  */
 export async function findLibraryUrlFragment(scenario: Scenario): Promise<string | null> {
   const { name, stops, view } = scenario

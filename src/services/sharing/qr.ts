@@ -11,8 +11,8 @@ const MARGIN = 4
 /** The capacity of the largest QR code, in ASCII characters. */
 const MAX_TEXT_LENGTH = 2953
 /**
- * The width, in modules, of the largest QR code that can be scanned across a room (644 characters). From
- * eight screen heights away, a phone at 2× zoom sees about 300 pixels, and needs three per module.
+ * The width, in squares, of the largest QR code that can be scanned across a room. From there, the code spans
+ * about 300 camera pixels, and each square needs three.
  */
 const MAX_PROJECTED_WIDTH = 85 + 2 * MARGIN
 

@@ -15,7 +15,7 @@ import { loadLinkedScenario } from './library-links.ts'
 interface TourContent {
   /** The sections of the lesson or lecture, omitting those without tour steps. */
   readonly parts: readonly TourPartWithScenarios[]
-  /** The 1-based step that the route names. It may exceed `stepCount`. */
+  /** The step number in the URL (1-based). It may be past the last step. */
   readonly stepNumber: number
   readonly stepCount: number
   /** The URL fragment of the first step. */

@@ -86,8 +86,8 @@ function copyBySelection(text: string): boolean {
 }
 
 /**
- * Opens a link in `run`. Resolves to false and leaves the run unchanged if `signal` is aborted first, or if the link is
- * invalid, which is reported in a toast.
+ * Opens a linked scenario. Resolves to false, changing nothing, if loading is aborted or the link is invalid.
+ * An invalid link also shows a toast.
  */
 export async function openScenarioLink(run: Run, link: ScenarioLink, signal?: AbortSignal): Promise<boolean> {
   const decoded = await loadLinkedScenario(link.source)

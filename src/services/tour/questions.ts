@@ -27,8 +27,8 @@ export function clearTourAnswer(run: Run): void {
 }
 
 /**
- * Reveals the answer to the current tour question. A `winners` question first simulates an election for each
- * server; a `what if` question opens a side-by-side comparison.
+ * Reveals the answer to the current tour question. For "who can win?", it first simulates the elections. For
+ * "what if?", it opens a side-by-side comparison.
  */
 async function revealAnswer(run: Run): Promise<void> {
   const tour = getTourStore(run)
@@ -64,7 +64,7 @@ export function isServerChoiceQuestion({ entries, index }: Tour): boolean {
   return kind === 'servers' || kind === 'winners'
 }
 
-/** Whether clicking a server would answer the current tour question or perform its task. */
+/** Whether the current tour step asks the user to click a server. */
 export function isTourAwaitingServerClick(tour: Tour): boolean {
   const question = tour.entries[tour.index]?.step.question
   if (question?.kind === 'do') return question.server !== null

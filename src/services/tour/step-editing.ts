@@ -103,8 +103,7 @@ export function toggleStepHighlight(run: Run, target: HighlightTarget): void {
 }
 
 /**
- * Returns the index of the current tour step in the open scenario, or −1 if the scenario's own tour is not
- * active.
+ * Returns the index of the current tour step among the open scenario's steps, or −1 if it is not one of them.
  */
 export function getEditableStepIndex(run: Run): number {
   const { entries, index } = getTourStore(run).getState()
@@ -131,8 +130,8 @@ export const TOUR_QUESTION_TEMPLATES: Readonly<
 }
 
 /**
- * Returns the playback position: the time, and how many events at that time have already run. The explicit
- * count keeps a tour step in place if an intervention is later added at the same time.
+ * Returns the playback time and how many events have run at exactly that time. The count keeps a tour step in
+ * place when more events are added there.
  */
 function currentPosition({ player, state }: Run): { readonly at: Micros; readonly skip: number } {
   const { frame } = state.getState()

@@ -16,8 +16,8 @@ export interface Tour {
   readonly scenes: readonly Scenario[]
   readonly entries: readonly TourEntry[]
   /**
-   * The loaded scenario and its index in `scenes`, or null if none is loaded. If the run holds a different
-   * scenario object, the user has edited it.
+   * The scenario that the tour last opened, and its index in `scenes`; `null` if none. Used to detect the
+   * user's edits.
    */
   readonly opened: { readonly scene: number; readonly scenario: Scenario } | null
   /** The index in `entries` of the step being shown or played toward; −1 if no tour is active. */
@@ -35,7 +35,7 @@ export interface Tour {
   readonly isOver: boolean
 }
 
-/** A tour step, with the index of its scenario in `Tour.scenes` and the tour section that contains it. */
+/** A tour step, together with the scenario and the tour part that it belongs to. */
 interface TourEntry {
   readonly scene: number
   readonly part: TourPart
@@ -68,10 +68,7 @@ const NO_TOUR: Tour = {
   ...INITIAL_STEP_STATE,
 }
 
-/**
- * Returns the store that holds a run's tour state. The store follows the run: opening a scenario starts its
- * tour, deleting every step ends the tour, and an edit while presenting suspends the tour.
- */
+/** Returns the store with a run's tour state. It updates itself when a scenario is opened or edited. */
 export const getTourStore = memoizePerRun((run) => {
   const tour = createStore<Tour>()(() => createScenarioTour(run.state.getState().scenario))
   run.state.subscribe((state, before) => {
@@ -104,8 +101,8 @@ export const getTourStore = memoizePerRun((run) => {
 const singleScene = (scenario: Scenario) => ({ scenes: [scenario], opened: { scene: 0, scenario } })
 
 /**
- * Builds the tour state for a scenario's steps, starting at the step at or before `position`. If several
- * steps share that position, prefers the first whose index is at least `minIndex`.
+ * Creates a tour of one scenario, starting at the last step reached at `position`.
+ * @param minIndex Breaks a tie between steps at that position: the first from this index on is preferred.
  */
 function createScenarioTour(scenario: Scenario, minIndex = 0, position: TimePosition = scenario.view): Tour {
   const { name, stops } = scenario
@@ -120,7 +117,7 @@ function createScenarioTour(scenario: Scenario, minIndex = 0, position: TimePosi
   return { ...NO_TOUR, ...singleScene(scenario), entries, index }
 }
 
-/** Real milliseconds per simulated millisecond while playing to the next step. */
+/** How many times slower than real time a tour plays from one step to the next. */
 const TRANSITION_SLOWDOWN = 14
 const MIN_TRANSITION_MS = 900
 const MAX_TRANSITION_MS = 4000
@@ -170,8 +167,7 @@ export const isTourSuspended = ({ state }: Run, { opened }: Tour): boolean =>
   opened !== null && state.getState().scenario !== opened.scenario
 
 /**
- * Seeks back to the current tour step, undoing the presenter's edits and resetting the tool. The step's
- * answer is kept.
+ * Returns to the current tour step and undoes the presenter's edits. Keeps any answer to the step's question.
  */
 export function returnToTourStep(run: Run): Promise<void> {
   run.state.setState({ tool: 'select' })
@@ -204,8 +200,8 @@ export function isAtOrSeekingTourStep(run: Run, tour: Tour): boolean {
 }
 
 /**
- * Returns the index of the current tour step. If the user has moved elsewhere in the run, it is the last step
- * before the displayed time, or −1 if there is none.
+ * Returns the index of the tour step that playback is at or heading for. If the user has left that step,
+ * returns the last step passed, or −1 if none.
  */
 export function getCurrentTourIndex(run: Run, tour: Tour): number {
   const { entries, index, isAnimating } = tour
@@ -291,8 +287,8 @@ function openScene(run: Run, { scene }: TourEntry, position: Pick<TourStep, 'at'
 }
 
 /**
- * Opens the scenario of a tour entry at the current playback time or, if earlier, just before it diverges
- * from the open scenario.
+ * Switches to the scenario of a tour step. Keeps the playback time, unless the old and new scenarios already
+ * differ by then; in that case, rewinds to just before they differ.
  */
 function transitionToScene(run: Run, entry: TourEntry): Promise<void> {
   const { scenario } = run.state.getState()
@@ -327,7 +323,10 @@ export const getTourStepPosition = ({ at, skip }: TourStep): Position & { kind: 
 /** Returns the tour part that contains the current step, or an empty part if no tour is active. */
 export const getCurrentTourPart = ({ entries, index }: Tour): TourPart => entries[index]?.part ?? EMPTY_PART
 
-/** Returns the title of the current tour part at its first step, and an empty string at all other steps. */
+/**
+ * Returns the title of the tour part that begins at the current step, or an empty string if none begins
+ * there.
+ */
 export const getTourPartTitleAtFirstStep = ({ entries, index }: Tour): string =>
   entries[index - 1]?.part === entries[index]?.part ? '' : (entries[index]?.part.title ?? '')
 

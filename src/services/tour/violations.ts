@@ -4,7 +4,10 @@ import type { RunState } from '../../engine/client/run/state.ts'
 import type { Frame } from '../../engine/protocol/protocol.ts'
 import { getTourStore, type Tour } from './tour.ts'
 
-/** Whether the frame's last event ended the run or violated a property that the current settings guarantee. */
+/**
+ * Whether the simulation halted at this frame, or just violated a safety property that its settings should
+ * guarantee.
+ */
 export const isGuaranteeViolatedAt = ({ end, safety, events }: Frame): boolean =>
   end !== null || safety.stops.includes(events - 1)
 
@@ -17,7 +20,10 @@ export function shouldShowViolation(frame: Frame, { entries }: Pick<Tour, 'entri
   return isGuaranteeViolatedAt(frame) || frame.time >= (entries.at(-1)?.step.at ?? 0)
 }
 
-/** Returns the latest record, up to the given frame, of an unsafe setting breaking a Raft rule, or `null`. */
+/**
+ * Finds the last time, up to this frame, that an unsafe setting made a server break a Raft rule; `null` if
+ * never.
+ */
 export const findLastRaftRuleBreach = (run: Run, { events }: Frame): FactRecord | null =>
   run.records.facts.findLast(({ event, fact }) => event < events && fact.kind === 'RuleBroken') ?? null
 
@@ -40,8 +46,8 @@ const isBefore = (frame: Frame, last: Frame | null): last is Frame =>
   last !== null && last.epoch === frame.epoch && frame.events < last.events
 
 /**
- * Returns up to two frames whose safety violations should be shown: `frame`, if it has one, and a later frame
- * with a violation that the user saw before seeking backward.
+ * Lists the frames whose safety violations should be shown. There are at most two: the given frame, and a
+ * later one that the user has rewound from.
  */
 export function listViolationFrames(run: Run, frame: Frame): readonly Frame[] {
   const { frame: last } = getLastViolation(run)

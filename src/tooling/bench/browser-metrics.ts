@@ -104,7 +104,10 @@ export async function measureCpuPercent(browser: Browser): Promise<number> {
   return (100 * cpuSeconds) / ((performance.now() - start) / 1000)
 }
 
-/** Private memory of the largest tab and its workers in MB, sampled once a second. Works only on Linux. */
+/**
+ * Samples, once a second, the memory (MB) of the browser tab that uses the most, workers included. Linux
+ * only.
+ */
 export async function sampleMemoryMb(browser: Browser): Promise<number[]> {
   const samples: number[] = []
   while (samples.length < MEMORY_SECONDS) {

@@ -7,8 +7,8 @@ const THEME_SCRIPT = fileURLToPath(new URL('../../app/boot/inline.ts', import.me
 const FONT = /\.woff2$/
 
 /**
- * Links the main chunk, its styles and the fonts from the HTML, so that they download in parallel with the small entry
- * script, and inlines the script that sets the theme.
+ * Speeds up startup by preloading the main script, styles and fonts. Also inlines the script that sets the
+ * theme.
  */
 export const preloadPlugin = (): Plugin => ({
   name: 'whitewater-preload',

@@ -28,7 +28,7 @@ export function getShortcutHint(id: UiCommandId): string | undefined {
 
 let activeScope: ViewCommandOverrides = {}
 
-/** Activates a view's command overrides in place of the previous view's. Returns a cleanup function. */
+/** Lets the current view change what UI commands do. Returns a function that restores their defaults. */
 export function activateViewCommandOverrides(scope: ViewCommandOverrides): () => void {
   activeScope = scope
   return () => {

@@ -110,6 +110,6 @@ export function FeatureSlot<Name extends keyof FeatureSlotProps>(
   return createElement(Fragment, null, ...children)
 }
 
-/** Lets features reopen their views after a page reload, until one does. Returns whether one did. */
+/** Reopens the view that a feature was showing before the page reloaded. Returns false if there was none. */
 export const restoreFeatureViewAfterReload = (): boolean =>
   features.some((feature) => feature.restoreSession?.())

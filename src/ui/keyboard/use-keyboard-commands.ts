@@ -11,12 +11,13 @@ interface Options extends ViewCommandOverrides {
   /** The run that shortcuts act on. Defaults to the one in context. */
   readonly target?: Run
   /**
-   * Overrides the test for key presses that go to the focused element, not to shortcuts. Must be memoized.
+   * Decides whether a key press is left to the focused element instead of running a shortcut. Must be
+   * memoized.
    */
   readonly focusOwnsKey?: (event: KeyboardEvent) => boolean
 }
 
-/** Turns on keyboard shortcuts and applies the view's bindings. Only a page's top-level view calls this. */
+/** Listens for keyboard shortcuts and runs their commands. Call it only from a page's top-level view. */
 export function useKeyboardCommands({ target, focusOwnsKey, ...scope }: Options = {}): void {
   const contextRun = useRun()
   const run = target ?? contextRun

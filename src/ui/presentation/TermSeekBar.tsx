@@ -69,7 +69,10 @@ export function TermSeekBar() {
 /** Returns the time of the tour's latest step in µs, or 0 if there is no tour. */
 const lastStepTime = ({ entries }: Tour): number => Math.max(0, ...entries.map(({ step }) => step.at))
 
-/** Returns the seek bar's time span in µs: `planned`, multiplied by 1.5 until it reaches `now`. */
+/**
+ * Returns how much time (µs) the seek bar covers. The span grows by half whenever the playhead passes its
+ * end.
+ */
 function growDuration(planned: number, now: number): number {
   let until = planned
   while (until < now) until *= 1.5

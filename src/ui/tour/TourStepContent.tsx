@@ -160,9 +160,7 @@ function NumberField({ isAnswered }: { isAnswered: boolean }) {
   )
 }
 
-/**
- * Lists the outcome of each server's simulated election and highlights those that the user predicted wrongly.
- */
+/** Shows which servers could win an election, and highlights those that the user guessed wrong. */
 function ElectionResults() {
   const candidacies = useTour((tour) => tour.candidacies) ?? []
   const chosen = useTour((tour) => tour.chosen)

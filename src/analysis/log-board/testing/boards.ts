@@ -26,9 +26,9 @@ interface Reached {
 }
 
 /**
- * Checks `findHistoryProducingLogs` against an exhaustive term-by-term model of Raft, for every combination of logs
- * of the given size. Returns the combinations on which they disagree. `until` lists each server's last term,
- * ascending.
+ * Tests `findHistoryProducingLogs` against a brute-force model that runs Raft one term at a time. Returns the
+ * sets of logs on which the two disagree.
+ * @param until Each server's currentTerm, in ascending order.
  */
 export function compareWithTermModel(
   until: readonly number[],
@@ -56,8 +56,8 @@ export function compareWithTermModel(
 }
 
 /**
- * Returns each entry's commit status, given the `committed` prefix of every execution that produces `logs`.
- * Returns `null` if no execution does.
+ * Returns the commit status that a test should expect for each entry, or `null` if the logs are unreachable.
+ * @param committed The committed log prefix of each execution that produces these logs.
  */
 export function expectedCommitStatuses(
   logs: readonly string[],
@@ -73,8 +73,8 @@ export function expectedCommitStatuses(
 }
 
 /**
- * Returns every reachable state by trying, in each term, every electable leader, every number of new entries
- * and every prefix for every follower. Shares no code with the search under test.
+ * Returns every state that Raft can reach, by trying all elections, appends and replications in each term.
+ * Shares no code with the search under test.
  */
 function explore(until: readonly number[], maxEntries: number, lastWritten: number): Reached[] {
   const start: Reached = { logs: until.map(() => ''), committed: '' }
@@ -124,14 +124,13 @@ export function isMoreUpToDateLog(a: string, b: string): boolean {
   return x > y || (x === y && a.length > b.length)
 }
 
-/**
- * Returns the logs that can replace a follower's `old` log when it receives part of the leader's `log`
- * (§5.3).
- */
+/** Returns every new log that a follower could have after receiving part of the leader's log (§5.3). */
 export const possibleFollowerLogs = (old: string, log: string): string[] =>
   Array.from(log, (_, i) => log.slice(0, i + 1)).filter((part) => !old.startsWith(part))
 
-/** Returns the longest prefix of the leader's log that ends in its own term and is on a majority (§5.4.2). */
+/**
+ * Returns the log prefix that the leader commits in its term, or an empty string if there is none (§5.4.2).
+ */
 function committedIn(logs: readonly string[], log: string, now: number): string {
   for (let part = log; part.endsWith(`${now}`); part = part.slice(0, -1))
     if (logs.filter((other) => other.startsWith(part)).length * 2 > logs.length) return part

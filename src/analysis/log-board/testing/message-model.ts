@@ -27,7 +27,9 @@ interface TermMessages {
   /** For each server, its log when it requested votes, or `null` if it was not a candidate. */
   readonly asked: readonly (string | null)[]
   readonly votes: readonly (readonly number[])[]
-  /** For each server, the index of the last entry from this term stored before leaving the term, or 0. */
+  /**
+   * The highest index that each server stored during this term, counting only this term's entries; 0 if none.
+   */
   readonly stored: readonly number[]
 }
 
@@ -142,8 +144,8 @@ function withSent(state: State, term: number, change: Partial<TermMessages>): St
 }
 
 /**
- * Checks `findHistoryProducingLogs` against an exhaustive message-level model of Raft, for every combination of logs,
- * terms and votes of the given size. Returns the combinations on which they disagree.
+ * Tests `findHistoryProducingLogs` against a brute-force model that runs Raft one message at a time. Returns
+ * the log boards on which the two disagree.
  */
 export function compareWithMessageModel(servers: number, maxEntries: number, lastTerm: number): string[] {
   const reached = new Map<string, Set<string>>()

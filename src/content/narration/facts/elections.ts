@@ -155,7 +155,9 @@ function describeVoteGrant(fact: FactOfKind<'VoteGranted'>): FactDescription {
   )
 }
 
-/** Returns a clause saying that the candidate's log is up to date (§5.4.1), or none if that rule was broken. */
+/**
+ * Returns text saying that the candidate's log is up to date (§5.4.1). Empty if the voter broke that rule.
+ */
 const explainLogCheck = (candidate: ServerId, broke: readonly BreakableRule[] = []): readonly string[] =>
   broke.some((rule) => rule !== 'voteTwice') ? [] : [`${possessive(candidate)} log is at least as up to date`]
 

@@ -217,8 +217,8 @@ function describeStep(step: CommitRecoveryStep): string {
 }
 
 /**
- * The answer shown when another entry was committed at the queried index, but a broken Raft rule could undo
- * that.
+ * The answer shown when an entry has been replaced by a committed one, but might return because a Raft rule
+ * is broken.
  */
 const REPLACED_UNDER_BROKEN_RULE: ExplainedAnswer = {
   answer: 'Another entry was committed at its index.',

@@ -51,10 +51,7 @@ export function getSafetyPropertyStatus(
 
 const NO_SESSIONS_NOTE = 'Client sessions are off, so a command that is sent again can be applied again.'
 
-/**
- * Returns a note on how data loss on the `faulty` servers' disks affects safety property `id`, or `null` if
- * none applies.
- */
+/** Returns a note on how lost disk data affects a safety property, or `null` if no note applies. */
 function describeDiskFaultCaveat(id: SafetyPropertyId, faulty: readonly ServerId[]): string | null {
   const disks =
     faulty.length === 1 ? `the disk of ${formatNodeList(faulty)}` : `the disks of ${formatNodeList(faulty)}`

@@ -5,7 +5,7 @@ import type { ObservedClientOperation, OperationTimestamp } from './client-opera
 import { buildLinearizabilityEvidence, type LinearizabilityEvidence } from './evidence.ts'
 import { KeyLinearizations } from './key-linearizations.ts'
 
-/** A saved position of a `LinearizabilityChecker`, to be passed to its `restore` method. */
+/** The saved state of a `LinearizabilityChecker`, for rolling back with `restore`. */
 export interface LinearizabilityCheckpoint {
   readonly places: number
   readonly operations: number
@@ -96,10 +96,7 @@ export class LinearizabilityChecker {
     return keys.length > 0 ? { kind: 'unknown', keys } : { kind: 'yes' }
   }
 
-  /**
-   * Whether the linearizability of `key` can still be decided: false once its search budget has been
-   * exceeded.
-   */
+  /** Whether the key is still being checked. The checker gives up on a key that takes too much work. */
   isDecidable(key: string): boolean {
     return this.statesOf(key).verdict.kind !== 'unknown'
   }

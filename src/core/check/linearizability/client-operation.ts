@@ -6,7 +6,7 @@ import type { CommandResult, KeyValueCommand } from '../../raft/model/commands.t
 export type RegisterValue = string | null
 
 /**
- * When an operation was invoked or answered. `place` is its unique position in the order of all such events.
+ * When a client operation was invoked or answered. `place` numbers all invocations and responses in order.
  */
 export interface OperationTimestamp {
   readonly place: number
@@ -27,21 +27,21 @@ export interface ObservedClientOperation {
   readonly answered: (OperationTimestamp & { readonly result: CommandResult }) | null
 }
 
-/**
- * A value that no key ever holds. Used as `RegisterEffect.needs` when a response is invalid for every value.
- */
+/** A value that no key ever holds. It marks a response that is wrong whatever the key's value was. */
 export const IMPOSSIBLE_REGISTER_VALUE = Symbol('impossible')
 
 /**
- * The value that an operation requires its key to hold (`undefined` for any), and the value it writes, if
- * any.
+ * What a client operation reads from its key (`needs`) and writes to it (`sets`). Each is `undefined` if it
+ * does not apply.
  */
 export interface RegisterEffect {
   readonly needs: RegisterValue | undefined | typeof IMPOSSIBLE_REGISTER_VALUE
   readonly sets: RegisterValue | undefined
 }
 
-/** Returns the precondition and effect implied by a command and its result. With no result, assumes success. */
+/**
+ * Works out what a command read and wrote from its result. A command with no result is assumed to succeed.
+ */
 export function getRegisterEffect(command: KeyValueCommand, result: CommandResult | null): RegisterEffect {
   const changes = result === null || result.kind === 'Done'
   switch (command.kind) {

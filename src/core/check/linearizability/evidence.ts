@@ -10,23 +10,20 @@ import { findLinearization, type InitialRegisterValue, type RegisterOperation } 
 /** A small set of client operations on one key that shows that the history is not linearizable. */
 export interface LinearizabilityEvidence {
   readonly key: string
-  /** The first get or compare-and-set whose response no valid order explains. */
+  /** The first get or compare-and-set that received an impossible response. */
   readonly operation: ObservedClientOperation
-  /** The key's value according to the response to `operation`. */
+  /** The value that the impossible response reported for the key. */
   readonly found: RegisterValue
   /** The values that the key could have held during the operation. Empty if they were not computed. */
   readonly possible: readonly RegisterValue[]
-  /**
-   * The last operation invoked before the invalid response that writes the value `found`, or `null` if none
-   * does.
-   */
+  /** The latest write that the wrongly returned value could have come from, or `null` if there is none. */
   readonly source: ObservedClientOperation | null
   /**
-   * The conflicting operations, including `operation`, in invocation order. They conflict whether or not any
-   * other operations took effect.
+   * The operations that together prove the violation, in invocation order. Includes the one with the
+   * impossible response.
    */
   readonly operations: readonly ObservedClientOperation[]
-  /** The values that the key may have held when `operations` began. */
+  /** The values that the key may have held before the conflicting operations began. */
   readonly before: { readonly place: number; readonly values: readonly RegisterValue[] | 'any' }
 }
 
@@ -37,11 +34,10 @@ const MAX_STEPS = 20_000
 const MAX_TOTAL_STEPS = 100_000
 
 /**
- * Reduces one key's non-linearizable history to a small conflicting set. `last` is the first operation whose
- * response cannot be explained, and `possible` lists the values it could have returned.
- *
- * Operations are never simply removed, because dropping a write would make a valid read look wrong. Unneeded
- * operations become optional instead, so a conflict among the rest is also a conflict in the full history.
+ * Picks a few operations that prove that a key's history is not linearizable. The other writes are treated as
+ * optional, because dropping one could make a valid read look wrong.
+ * @param last The first operation with an impossible response.
+ * @param possible The values that it could validly have returned.
  */
 export function buildLinearizabilityEvidence(
   operations: readonly ObservedClientOperation[],
@@ -61,9 +57,7 @@ export function buildLinearizabilityEvidence(
   return { key, operation: last, found, possible, source: source ?? null, operations: core, before }
 }
 
-/**
- * Returns the history as it stood when `last` was answered, in invocation order. Later responses are removed.
- */
+/** Returns the client operations as they stood when the given one was answered, in invocation order. */
 export function truncateOperationHistory(
   operations: readonly ObservedClientOperation[],
   last: ObservedClientOperation,
@@ -86,8 +80,8 @@ interface Contradiction {
 }
 
 /**
- * Tests whether a subset of a history (`core`) is non-linearizable, given that the key holds one of `values`
- * at `place` and that every other write after that point is optional.
+ * Tests whether some chosen operations are enough to prove that a history is not linearizable. They must
+ * conflict whether or not the other writes took effect.
  */
 export class LinearizabilityConflictTester {
   private readonly required: ReadonlyMap<ObservedClientOperation, RegisterOperation>
@@ -139,7 +133,10 @@ function stepOf({ command, invoked, answered }: ObservedClientOperation): Regist
   return { ...effect, invoked: invoked.place, answered: answered?.place ?? Infinity }
 }
 
-/** Returns the `writes` whose value a `required` operation needs, directly or through other writes. */
+/**
+ * Keeps the writes whose values the required operations read, directly or through a chain of
+ * compare-and-sets.
+ */
 function relevantWrites(
   required: readonly RegisterOperation[],
   writes: readonly RegisterOperation[],
@@ -167,8 +164,8 @@ class EvidenceShrinker {
   }
 
   /**
-   * Returns a small non-linearizable set of operations: finds a short conflicting suffix of the history, then
-   * trims it.
+   * Returns a small set of conflicting operations. Starts from the most recent ones and drops those not
+   * needed.
    */
   run(): Contradiction {
     const from = this.unwritten() ??
@@ -191,8 +188,7 @@ class EvidenceShrinker {
   }
 
   /**
-   * Returns a one-operation contradiction if the failing operation read a value that was never written, else
-   * `null`.
+   * Returns the failing operation as the whole proof if it read a value that nobody wrote; otherwise `null`.
    */
   private unwritten(): Contradiction | null {
     const from = { core: [this.last], place: 0, values: [null] }
@@ -237,9 +233,10 @@ class EvidenceShrinker {
 }
 
 /**
- * Checks one key's history up to position `place`. Returns the linearizations that are still possible and the
- * first operation with an invalid response, if any. `lookahead` prunes the search by using each result from
- * invocation on.
+ * Replays one key's operations. Returns the orders that remain valid, and the first wrongly answered
+ * operation, if any.
+ * @param lookahead Speeds up the search by using each operation's result as soon as it is invoked.
+ * @param place The position in the history at which to stop.
  */
 export function replayKeyOperations(
   operations: readonly ObservedClientOperation[],

@@ -19,19 +19,18 @@ type KeyVerdict =
   | { readonly kind: 'unknown' }
 
 /**
- * An immutable set of the possible linearizations of one key's history, advanced by each invocation and
- * response.
+ * The orders in which the operations on one key could have taken effect, given the responses so far.
+ * Immutable.
  *
- * Uses just-in-time linearization (Lowe 2017, "Testing for linearizability"): an operation takes effect only
- * when a response requires it. In addition, reads and immediately overwritten writes are placed retroactively
- * instead of being enumerated.
+ * To keep the set small, an operation is ordered only when a response depends on it (Lowe 2017, "Testing for
+ * linearizability"). Reads, and writes that are overwritten at once, are inserted afterward.
  */
 export class KeyLinearizations {
   readonly verdict: KeyVerdict
   private readonly pending: readonly PendingOperation[]
   /**
-   * Writes that will never be answered, newest first. Older ones fit more positions, so they are saved for
-   * last.
+   * Writes that will never be answered, newest first. The search keeps the older ones in reserve, since they
+   * can explain more responses.
    */
   private readonly abandoned: readonly PendingOperation[]
   private readonly possibilities: readonly CandidateLinearization[]
@@ -50,9 +49,7 @@ export class KeyLinearizations {
 
   static readonly start = new KeyLinearizations({ kind: 'yes' }, [], [], [START])
 
-  /**
-   * Returns the key's current value in each candidate linearization, or `null` unless the verdict is `yes`.
-   */
+  /** Returns the values that the key may hold now, or `null` if the check has failed or given up. */
   values(): readonly RegisterValue[] | null {
     if (this.verdict.kind !== 'yes') return null
     return [...new Set(this.possibilities.map(({ state }) => state))]
@@ -126,8 +123,7 @@ export class KeyLinearizations {
   }
 
   /**
-   * The fast path of `answer` for an operation that overlaps no other. Returns `null` if the full search is
-   * needed.
+   * Handles the response to an operation that overlaps no other. Returns `null` if a full search is needed.
    */
   private answerWithoutConcurrency(
     { invoked }: PendingOperation,
@@ -147,7 +143,8 @@ export class KeyLinearizations {
 }
 
 /**
- * Normalizes candidate linearizations and drops each one that allows no more future responses than another.
+ * Removes redundant linearizations. One is redundant if another can explain every future response that it
+ * can.
  */
 function prune(
   candidates: readonly CandidateLinearization[],
@@ -173,8 +170,8 @@ function prune(
 }
 
 /**
- * Returns a function that strips from a candidate linearization the details that no unanswered operation can
- * observe.
+ * Returns a function that simplifies a linearization by forgetting details that cannot affect future
+ * responses.
  */
 function createNormalizer(
   pending: readonly PendingOperation[],
@@ -199,7 +196,9 @@ function createNormalizer(
   }
 }
 
-/** Returns the history position just after the last invocation before `place`, or −1 if there is none. */
+/**
+ * Rounds a position in the history down to just after the previous invocation. Returns −1 if there is none.
+ */
 function latestBefore(place: number, operations: readonly PendingOperation[]): number {
   let latest = -1
   for (const { invoked } of operations) if (invoked < place && invoked + 0.5 > latest) latest = invoked + 0.5
@@ -220,7 +219,7 @@ interface PendingOperation {
   readonly command: KeyValueCommand
   readonly invoked: number
   readonly effect: RegisterEffect
-  /** Whether the operation's actual result is already known and reflected in `effect`. */
+  /** Whether the operation's result is known in advance, as when a finished history is replayed. */
   readonly foreseen: boolean
 }
 
@@ -238,8 +237,8 @@ interface CandidateLinearization {
   /** The earlier values that pending reads may have observed. */
   readonly held: readonly PastValue[]
   /**
-   * The history position of the last put or delete, or −1. A write pending then can be ordered just before
-   * it.
+   * When the key was last overwritten by a put or delete, as a position in the history; −1 if there is none
+   * to consider.
    */
   readonly overwrittenAt: number
 }
@@ -354,10 +353,7 @@ class ExtensionSearch {
     }
   }
 
-  /**
-   * Returns every way to extend the linearization `from` with unanswered writes so that the key now holds
-   * `value`.
-   */
+  /** Returns every way in which unanswered writes could give the key the wanted value now. */
   private pathsTo(from: CandidateLinearization, value: RegisterValue): CandidateLinearization[] {
     const candidates: CandidateLinearization[] = []
     for (const candidate of this.expandSwaps(from, this.now)) {
@@ -371,8 +367,8 @@ class ExtensionSearch {
   }
 
   /**
-   * Returns variants of `from` in which an unanswered write that may lead to `value` ran just before the last
-   * put or delete. Empty if the answered operation began later, and so cannot have seen that write.
+   * Tries to explain an observed value by a write that was overwritten at once. Returns one linearization for
+   * each unanswered write that could have done this.
    */
   private hiddenWrites(from: CandidateLinearization, value: RegisterValue): CandidateLinearization[] {
     if (this.answered.invoked > from.overwrittenAt) return []
@@ -382,7 +378,10 @@ class ExtensionSearch {
     }))
   }
 
-  /** Returns the available writes that produce `value` or a value that some compare-and-set expects. */
+  /**
+   * Returns the unused writes that could lead to the wanted value, directly or by letting a compare-and-set
+   * succeed.
+   */
   private enablingWrites(
     from: CandidateLinearization,
     before: number,
@@ -395,8 +394,8 @@ class ExtensionSearch {
   }
 
   /**
-   * Returns the linearization `from` and its extensions by every chain of unanswered compare-and-sets that
-   * can succeed at history position `at`. Puts and deletes are not tried, because they can be inserted later.
+   * Returns every way to extend a linearization with zero or more unanswered compare-and-sets. Puts and
+   * deletes are not tried, because they can be inserted later.
    */
   private expandSwaps(from: CandidateLinearization, at: number): CandidateLinearization[] {
     if (this.swaps.length === 0) return [from]
@@ -417,8 +416,8 @@ class ExtensionSearch {
   }
 
   /**
-   * Returns the operations invoked before position `before` that have not taken effect yet. Of abandoned
-   * operations with the same effect, only the newest is kept.
+   * Returns the operations that could still take effect at a position in the history. If several abandoned
+   * ones do the same thing, only the newest is returned.
    */
   private available(
     among: readonly PendingOperation[],
@@ -452,10 +451,7 @@ class ExtensionSearch {
   }
 }
 
-/**
- * Returns `candidate` after the last put or delete has replaced its value with `state`, keeping the old value
- * in `held`.
- */
+/** Reapplies the last put or delete, after other writes have been inserted just before it. */
 function overwritten(
   candidate: CandidateLinearization,
   { state, overwrittenAt }: CandidateLinearization,
@@ -463,10 +459,7 @@ function overwritten(
   return { ...withPastValue(candidate, candidate.state, overwrittenAt), state }
 }
 
-/**
- * Returns the abandoned operations that can matter: puts, deletes, and compare-and-sets whose value is
- * needed.
- */
+/** Filters out the abandoned compare-and-sets whose values no pending operation could depend on. */
 function relevantAbandoned(
   abandoned: readonly PendingOperation[],
   pending: readonly PendingOperation[],

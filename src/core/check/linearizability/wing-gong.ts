@@ -1,6 +1,9 @@
 import { IMPOSSIBLE_REGISTER_VALUE, type RegisterEffect, type RegisterValue } from './client-operation.ts'
 
-/** An operation on one key, reduced to its effect and the positions of its invocation and response. */
+/**
+ * A client operation as the linearization search sees it: what it read and wrote, and when it began and
+ * ended.
+ */
 export interface RegisterOperation extends RegisterEffect {
   readonly invoked: number
   /**
@@ -13,7 +16,10 @@ export interface RegisterOperation extends RegisterEffect {
 /** A key's value at the start of a search. `undefined` stands for any value that no operation mentions. */
 export type InitialRegisterValue = RegisterValue | undefined
 
-/** The result of `findLinearization`. `unknown` means that it ran out of steps, and `order` is then partial. */
+/**
+ * Whether a valid order of operations was found. `unknown` means that the search gave up with a partial
+ * order.
+ */
 type LinearizationResult<S extends RegisterOperation> =
   | { readonly kind: 'yes' | 'unknown'; readonly order: readonly S[]; readonly steps: number }
   | { readonly kind: 'no'; readonly steps: number }
@@ -46,10 +52,7 @@ const NO_STATE = -2
 interface Choice {
   readonly operation: number
   readonly state: number
-  /**
-   * Whether the operation is a read that was linearized greedily, so that backtracking need try no
-   * alternative.
-   */
+  /** Whether this choice has no alternative worth trying. True for a read of the key's current value. */
   readonly forced: boolean
 }
 
@@ -60,8 +63,8 @@ class WingGongSearch<S extends RegisterOperation> {
   private readonly needs: Int32Array
   private readonly sets: Int32Array
   /**
-   * The forward pointers of a linked list of history events. Operation `i` has invocation `2i` and response
-   * `2i + 1`.
+   * The "next" pointers of a linked list of invocations and responses. Node `2i` is the invocation of
+   * operation `i`, and the node numbered one higher is its response.
    */
   private readonly next: Int32Array
   private readonly previous: Int32Array
@@ -70,8 +73,8 @@ class WingGongSearch<S extends RegisterOperation> {
   /** The unanswered writes, in invocation order. */
   private readonly open: readonly number[]
   /**
-   * For each unanswered write, the previous one with the same effect, or −1. Such writes are tried only in
-   * that order.
+   * Links each unanswered write to the previous identical one (−1 if none), so that identical writes are
+   * tried in only one order.
    */
   private readonly previousEquivalent: Int32Array
   private readonly taken: Uint32Array
@@ -127,7 +130,7 @@ class WingGongSearch<S extends RegisterOperation> {
   }
 
   /**
-   * Searches for a linearization in which the key starts as `start`. After a `no`, it can be rerun with
+   * Searches for a valid order, given the key's initial value. If none exists, it can be called again with
    * another value.
    */
   run(start: InitialRegisterValue): LinearizationResult<S>['kind'] {
@@ -201,7 +204,8 @@ class WingGongSearch<S extends RegisterOperation> {
   }
 
   /**
-   * Whether an unanswered write sets a new value that one of the operations that could come next requires.
+   * Whether an unanswered write is worth trying: it must change the key to a value that a possible next
+   * operation reads.
    */
   private isNeeded(operation: number): boolean {
     const value = this.sets[operation]
@@ -216,7 +220,8 @@ class WingGongSearch<S extends RegisterOperation> {
   }
 
   /**
-   * Linearizes every eligible read that returned the key's current value, since postponing one never helps.
+   * Appends to the order every read that can come next and returned the current value. Postponing one never
+   * helps.
    */
   private takeReads(): void {
     let entry = this.next[this.end] as number
@@ -257,8 +262,8 @@ class WingGongSearch<S extends RegisterOperation> {
   }
 
   /**
-   * Backtracks to before the last choice that has alternatives. Returns the operation chosen there, or −1 if
-   * none.
+   * Undoes choices until it has undone one that has alternatives. Returns that choice's operation, or −1 if
+   * there is none.
    */
   private backtrack(): number {
     for (let choice = this.chosen.pop(); choice !== undefined; choice = this.chosen.pop()) {

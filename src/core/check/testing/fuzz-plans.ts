@@ -24,7 +24,7 @@ const large = fc.oneof(small, between(0, 1_000_000))
 const goodLinks = links(40_000, small)
 const badLinks = links(2_000_000, large)
 
-/** Generators for the settings of every extension to basic Raft (§5), with no Raft rule broken. */
+/** Generators for the settings of optional features such as PreVote. All injected bugs stay off. */
 const features = {
   ...(Object.fromEntries(BREAKABLE_RULES.map((rule) => [rule, fc.constant(false)])) as RuleArbitraries),
   noOp: fc.boolean(),
@@ -80,7 +80,7 @@ const unsafe = {
   changeAfterOwnEntry: fc.boolean(),
 }
 
-/** Generators for settings that allow unsafe membership changes and break each Raft rule one time in six. */
+/** Generators for unsafe settings. Each injected bug has a one-in-six chance of being enabled. */
 const broken = {
   ...unsafe,
   ...(Object.fromEntries(
@@ -91,8 +91,8 @@ const broken = {
 type Overrides = Partial<typeof unsafe & RuleArbitraries>
 
 /**
- * Returns arbitraries for partial settings (`some`, for changes) and complete settings (`all`, for the
- * start).
+ * Returns two generators of random settings. `all` produces the settings that a run starts with, and `some`
+ * produces a subset to change during the run.
  */
 function settingsWith(overrides: Overrides) {
   const some = fc.oneof(

@@ -16,8 +16,8 @@ import type { NonFatalCheckerFinding, SafetyViolation } from '../properties.ts'
 import { RunChecker } from '../run-checker.ts'
 
 /**
- * One step of a fuzz plan: run `gap` events, then apply an intervention whose targets the random `a`, `b` and
- * `c` select.
+ * One step of a fuzz plan: a number of events to run (`gap`), followed by an intervention. The random numbers
+ * `a`, `b` and `c` choose its details, such as which server to crash.
  */
 export interface FuzzPlanStep {
   readonly gap: number
@@ -35,7 +35,7 @@ export interface FuzzPlan {
   readonly seed: number
   readonly servers: number
   readonly settings: Settings
-  /** The length, in events, of a preliminary run that produces the initial disks. 0 starts with empty disks. */
+  /** How many events to simulate beforehand to fill the servers' disks. With 0, the disks start empty. */
   readonly before: number
   readonly moves: readonly FuzzPlanStep[]
   /** How many events to run after the last intervention. */
@@ -43,8 +43,7 @@ export interface FuzzPlan {
 }
 
 /**
- * A checked simulation for fuzz tests. Interventions are added as it runs, so they can target the current
- * state.
+ * A simulation for fuzz tests that checks safety after every event. Interventions can be added while it runs.
  */
 export class FuzzRun {
   readonly setup: SimulationConfig
@@ -91,9 +90,11 @@ export class FuzzRun {
   }
 
   /**
-   * Whether a checker finding is acceptable in this run. Linearizability is not guaranteed after a duplicate
-   * command without a session (§8), with local reads (Thesis §6.4), or with leases and drifting clocks
-   * (Thesis §6.4.1).
+   * Whether a problem found by the checker is expected, and so must not fail the test. Linearizability is not
+   * guaranteed in three cases:
+   * - A command without a session was applied twice (§8).
+   * - Reads are served from local state (Thesis §6.4).
+   * - Leases are used while clocks drift (Thesis §6.4.1).
    */
   private isExcused(note: NonFatalCheckerFinding): boolean {
     if (note.kind === 'ExactlyOnce') {
@@ -193,7 +194,7 @@ function resolveFuzzPlanStep(
   })
 }
 
-/** Returns the servers to add and the servers to remove. */
+/** Picks a random membership change and returns it as `[servers to add, servers to remove]`. */
 function membershipChange({ hosts }: World, servers: readonly ServerId[], c: number): ServerId[][] {
   const next = serverId(Math.min(9, hosts.length + 1))
   const some = [...new Set([...servers, next])]
@@ -208,8 +209,8 @@ function groupsOf({ hosts }: World, a: number): ServerId[][] {
 }
 
 /**
- * Picks a target using the random number `a`. Prefers a crashed server for Restart, a paused one for Resume,
- * and otherwise a leader half the time.
+ * Picks a random server for an intervention to act on. Restart prefers a crashed server and Resume a paused
+ * one. Other kinds prefer a leader half the time.
  */
 function pick(world: World, kind: Intervention['kind'], a: number): ServerId {
   const fit = world.hosts.filter(({ up, paused, server }) => {

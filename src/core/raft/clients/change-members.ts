@@ -60,7 +60,7 @@ function reasonToHold(server: Server, { settings }: RaftContext): 'AnotherChange
   return settings.changeAfterOwnEntry && !hasCommittedInCurrentTerm(server) ? 'NoOwnEntry' : null
 }
 
-/** Returns why a membership change to the voters `target` is invalid, or `null` if it is valid. */
+/** Returns why a membership change is invalid, or `null` if it is valid. `target` lists the new voters. */
 function reasonToRefuse(
   target: readonly ServerId[],
   differences: number,
@@ -130,8 +130,9 @@ export function continueMembershipChange(server: Server, context: RaftContext): 
 }
 
 /**
- * Ends the current catch-up round once the learners have every entry that existed at its start. Makes them
- * voters if the round was shorter than the minimum election timeout (Thesis §4.2.1).
+ * Checks whether the joining servers have finished a round of catching up (Thesis §4.2.1). If it took less
+ * than the minimum election timeout, they become voters. Otherwise the leader starts another round or gives
+ * up.
  */
 function continueCatchUp(server: Server, context: RaftContext): void {
   const { change } = server
@@ -154,10 +155,7 @@ function continueCatchUp(server: Server, context: RaftContext): void {
   }
 }
 
-/**
- * Whether learner `id` has the log through index `upTo` and has replied at least once, which shows that it is
- * up.
- */
+/** Whether a joining server has replied at least once and stores the log up to the given index. */
 function isCaughtUp(server: Server, id: ServerId, upTo: number): boolean {
   const peer = findPeer(server, id)
   return peer !== undefined && peer.ackedRpc > 0 && peer.matchIndex >= upTo

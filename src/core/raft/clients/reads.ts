@@ -53,8 +53,8 @@ export function onReadRequest(
 }
 
 /**
- * Queues heartbeats to confirm leadership, and returns `read` with its readIndex set (Thesis §6.4, steps 2
- * and 3).
+ * Starts a read: records commitIndex as its readIndex and queues heartbeats to confirm leadership (Thesis
+ * §6.4, steps 2 and 3). Returns the updated read.
  */
 function startRead(server: Server, read: PendingRead, { out, settings }: RaftContext): PendingRead {
   const { commitIndex: index, lastRpcId: after } = server
@@ -66,8 +66,8 @@ function startRead(server: Server, read: PendingRead, { out, settings }: RaftCon
 }
 
 /**
- * Returns the kind of quorum that must confirm a read, as a field of the ReadStarted fact; `{}` for a simple
- * majority.
+ * Builds the ReadStarted field that says which quorum must confirm the read. Returns `{}` if it is an
+ * ordinary majority.
  */
 function askedOf(server: Server, { countMinority }: RaftSettings): { readonly askedOf?: NonstandardQuorum } {
   const { voters, next } = currentConfiguration(server)
@@ -76,8 +76,8 @@ function askedOf(server: Server, { countMinority }: RaftSettings): { readonly as
 }
 
 /**
- * Starts the reads that were waiting for the leader's first commit in its term, and answers each read for
- * which a majority has confirmed leadership (Thesis §6.4, steps 1, 4 and 5).
+ * Answers each waiting read once a majority has confirmed that this server is still the leader (Thesis §6.4).
+ * Also starts the reads that had to wait for the leader's first commit in its term.
  */
 export function answerPendingReads(server: Server, context: RaftContext): void {
   if (server.reads.length === 0) return
@@ -119,16 +119,13 @@ function answerRead(
 const leaseLeft = (server: Server, { now, settings }: RaftContext): Micros =>
   Math.max(0, leaseExpiryTime(server, settings, now) - now) as Micros
 
-/**
- * Whether a true majority backs the leader's read lease, even if the `countMinority` bug accepts fewer
- * servers.
- */
+/** Whether the leader's read lease would be valid without the injected bug `countMinority`. */
 const hasMajorityLease = (server: Server, { now, settings }: RaftContext): boolean =>
   leaseExpiryTime(server, { ...settings, countMinority: false }, now) > now
 
 /**
- * Returns when the leader's read lease expires on its local clock, or a time up to `now` if it has none
- * (Thesis §6.4.1).
+ * Returns when the leader's read lease expires, on its local clock (Thesis §6.4.1). The lease is valid only
+ * if that time is in the future.
  */
 export function leaseExpiryTime(server: Server, settings: RaftSettings, now: Micros): Micros {
   if (server.leaseOver) return now

@@ -19,8 +19,8 @@ export interface VoteDecision {
 export const refuseVote = (why: VoteRefusal): VoteDecision => ({ why, broke: [] })
 
 /**
- * Decides whether to grant a vote (§5.2, §5.4.1). `votedFor` is the other candidate that already has this
- * server's vote in the request's term, or `null` if there is none.
+ * Decides whether to grant a vote (§5.2, §5.4.1). `votedFor` is `null` unless the server has already voted
+ * for a different candidate in that term.
  */
 export function decideVote(
   server: Server,
@@ -57,8 +57,6 @@ function compareLogs(
   return refuseVote({ kind: 'LogBehind', mine, theirs })
 }
 
-/**
- * Returns `{ broke }` with the Raft rules that a vote violated, or `{}` if none, for spreading into a fact.
- */
+/** Builds the fact field that lists the Raft rules a vote violated. Returns `{}` if it violated none. */
 export const rulesBrokenByVote = ({ broke }: VoteDecision): { readonly broke?: readonly BreakableRule[] } =>
   broke.length === 0 ? {} : { broke }

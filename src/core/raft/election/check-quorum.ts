@@ -47,9 +47,10 @@ export function hasRecentLeaderContact(server: Server, { now, settings }: RaftCo
 }
 
 /**
- * Whether to refuse a RequestVote without adopting its term, because a leader is still active. This stops
- * removed servers from deposing the leader (Thesis §4.2.3). It also covers requests in the current term,
- * since the previous term's leader may still hold a lease (Thesis §6.4.1). Leadership transfers are exempt.
+ * Whether to refuse a RequestVote and ignore its term, because the server has recently heard from a leader.
+ * This stops removed servers from deposing the leader (Thesis §4.2.3). Leadership transfers are exempt.
+ *
+ * Requests in the current term are refused too, since the previous leader may still hold a read lease.
  */
 export function shouldDisregardVoteRequest(
   server: Server,
@@ -61,17 +62,15 @@ export function shouldDisregardVoteRequest(
 }
 
 /**
- * Whether the server may have extended a leader's lease and so must not vote yet, even for itself
- * (Thesis §6.4.1). The election timer outlasts the lease, so this matters only for a timeout forced by the
- * user.
+ * Whether the server must not start an election yet, because a leader may still hold a read lease (Thesis
+ * §6.4.1). This can happen only when the user forces an early election timeout.
  */
 export const isBoundByLease = (server: Server, context: RaftContext): boolean =>
   context.settings.reads === 'lease' && hasRecentLeaderContact(server, context)
 
 /**
- * Whether servers in contact with a leader refuse votes (Thesis §4.2.3), as both CheckQuorum and lease reads
- * require. Such a leader must step down on its own when it loses its majority, so lease reads imply
- * CheckQuorum.
+ * Whether servers refuse to vote while they hear from a leader (Thesis §4.2.3). CheckQuorum and lease reads
+ * each turn this on. It also makes a leader step down when it loses contact with a majority.
  */
 export const isLeaderStickinessEnabled = ({ checkQuorum, reads }: RaftSettings): boolean =>
   checkQuorum || reads === 'lease'

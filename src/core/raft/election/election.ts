@@ -41,7 +41,7 @@ export function startElection(server: Server, context: RaftContext, why: Candida
   becomeLeaderOnMajority(server, context)
 }
 
-/** Resets the vote tally (§5.2). The previous election's voters, `old`, count only under `keepOldVotes`. */
+/** Clears the votes for a new election (§5.2). The injected bug `keepOldVotes` carries the old ones over. */
 function resetVoteTally(server: Server, old: readonly ServerId[], context: RaftContext): void {
   resetPeers(server)
   server.oldVotes = NO_VOTES
@@ -50,8 +50,8 @@ function resetVoteTally(server: Server, old: readonly ServerId[], context: RaftC
 }
 
 /**
- * Returns the peers that voted for this server in the election that just timed out, for the `keepOldVotes`
- * bug.
+ * Returns the peers that voted for this server in the election that just timed out. Only the injected bug
+ * `keepOldVotes` counts them again.
  */
 export function previousElectionVotes({ role, peers, oldVotes: kept }: Server): readonly ServerId[] {
   if (role === 'pre-candidate') return kept
@@ -77,8 +77,8 @@ export function sendRequestVote(server: Server, peer: Peer, context: RaftContext
 }
 
 /**
- * Grants or refuses a vote and replies (§5.2, §5.4.1; Figure 2, "RequestVote RPC"). The caller must have
- * adopted a higher term first, unless `shouldDisregardVoteRequest` applies.
+ * Grants or refuses a vote and replies (§5.2, §5.4.1; Figure 2, "RequestVote RPC"). Call `adoptHigherTerm`
+ * first, unless the request is to be disregarded.
  */
 export function onRequestVote(server: Server, request: RequestVote, context: RaftContext): void {
   const { out } = context
@@ -167,15 +167,16 @@ function reasonToIgnore(
   return peer?.vote === 'granted' || (peer?.vote === 'refused' && !reply.voteGranted) ? 'CountedBefore' : null
 }
 
-/**
- * Whether server `id` voted for the candidate `server`. The candidate's own vote counts only once persisted.
- */
+/** Whether the given voter has voted for this candidate. Its own vote counts only once it is on disk. */
 function hasGrantedVote(server: Server, id: ServerId): boolean {
   if (id !== server.id) return findPeer(server, id)?.vote === 'granted'
   return server.role !== 'candidate' || server.durableTerm === server.currentTerm
 }
 
-/** Counts a candidate's votes and the votes needed, separately for each set of a joint configuration. */
+/**
+ * Counts the votes that a candidate has and needs. In joint consensus, old and new voters are counted
+ * separately.
+ */
 export function tallyVotes(server: Server, { settings }: RaftContext): VoteTally {
   const { voters, next } = currentConfiguration(server)
   const count = (set: readonly ServerId[]) => set.filter((id) => hasGrantedVote(server, id)).length

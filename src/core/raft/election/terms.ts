@@ -50,8 +50,7 @@ export function becomeFollower(server: Server, context: RaftContext): void {
 }
 
 /**
- * Accepts the sender of a current-term request as leader and resets the election timer, even if the request
- * is then refused (§5.2).
+ * Recognizes the request's sender as the leader of the current term and resets the election timer (§5.2).
  * @throws InvariantViolationError if this server leads the same term.
  */
 export function acknowledgeLeader(

@@ -24,8 +24,8 @@ export const SECTION_BY_BREAKABLE_RULE: Readonly<Record<BreakableRule, PaperSect
 }
 
 /**
- * Returns whether the injected bug `broken` is enabled, and emits a RuleBroken fact if so. Because of that
- * side effect, call it last in a condition, once the bug is known to affect the outcome.
+ * Returns whether an injected bug is enabled and, if so, emits a RuleBroken fact. Call it last in a
+ * condition, so that the fact appears only when the bug changes the outcome.
  */
 export function triggerBugIfEnabled(server: Server, broken: BreakableRule, context: RaftContext): boolean {
   if (!context.settings[broken]) return false
@@ -33,14 +33,14 @@ export function triggerBugIfEnabled(server: Server, broken: BreakableRule, conte
   return true
 }
 
-/** Emits a RuleBroken fact, which records that the injected bug `broken` changed the server's behavior. */
+/** Emits a RuleBroken fact, which records that an injected bug changed the server's behavior. */
 export function emitRuleBrokenFact(server: Server, broken: BreakableRule, { out }: RaftContext): void {
   out.fact({ kind: 'RuleBroken', server: server.id, rule: SECTION_BY_BREAKABLE_RULE[broken], broken })
 }
 
 /**
- * Whether `agrees` holds for a quorum of the server's current configuration (§5.2). The `countMinority` bug
- * accepts one server fewer and emits a RuleBroken fact.
+ * Whether a majority of the current voters agree (§5.2). With the injected bug `countMinority`, one server
+ * fewer is enough, and a RuleBroken fact records when that made the difference.
  */
 export function isQuorumReached(
   server: Server,

@@ -62,7 +62,10 @@ export type ReadOnlyQueryFact =
       readonly key: string
       readonly value: string | null
       readonly index: LogIndex
-      /** How the read was served. `unchecked` is set under the `ignoreTermsInReplies` bug. */
+      /**
+       * How the read was served. `unchecked` means that an injected bug made the leader ignore the terms in
+       * replies.
+       */
       readonly way:
         | { readonly kind: 'readIndex'; readonly heard: readonly ServerId[]; readonly unchecked?: true }
         | { readonly kind: 'lease'; readonly left: Micros }

@@ -34,7 +34,10 @@ export interface RequestId {
    * one.
    */
   readonly session: LogIndex | null
-  /** The client's lowest unanswered serial number. Cached results below it can be discarded (Thesis §6.3). */
+  /**
+   * The serial number of the client's oldest unanswered request. Servers may discard the results of older
+   * requests (Thesis §6.3).
+   */
   readonly firstOpen: number
 }
 
@@ -44,8 +47,8 @@ export type EntryPayload =
   /** A new leader's first entry. Committing it also commits all earlier entries (§8). */
   | { readonly kind: 'NoOp' }
   /**
-   * Opens a client session, evicting the least recently used ones so that at most `most` are open (Thesis
-   * §6.3).
+   * Opens a client session (Thesis §6.3). `most` is the limit on open sessions. Beyond it, the least recently
+   * used ones are evicted.
    */
   | { readonly kind: 'OpenSession'; readonly most: number }
   /** The cluster's configuration from this entry on (§6). */

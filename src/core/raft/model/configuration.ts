@@ -1,8 +1,6 @@
 import type { LogIndex, ServerId } from '../../base/ids.ts'
 
-/**
- * An immutable set of voting servers (§6). Joint consensus needs separate majorities of `voters` and `next`.
- */
+/** The servers that may vote (§6). During joint consensus, it holds both the old and the new voters. */
 export interface Configuration {
   /**
    * The voting servers (C-old during joint consensus), sorted by ID. Empty if the members are not known yet.
@@ -46,13 +44,16 @@ export function listVoters({ voters, next }: Configuration): readonly ServerId[]
 /** Returns the smallest number of servers that form a majority of `set`. */
 export const majoritySize = (set: readonly ServerId[]): number => Math.floor(set.length / 2) + 1
 
-/** Returns how many servers of `set` must agree: a majority minus `shortfall`, but at least one. */
+/**
+ * Returns how many of the given servers must agree, normally a majority. An injected bug can lower the number
+ * by `shortfall`, but never below one.
+ */
 export const quorumSize = (set: readonly ServerId[], shortfall: number): number =>
   Math.max(1, majoritySize(set) - shortfall)
 
 /**
- * Whether `agrees` holds for a majority of the voters or, in joint consensus, for a majority of each set
- * (§6). `shortfall` lowers each threshold to simulate the `countMinority` bug.
+ * Whether a majority of the voters agree. Joint consensus needs a majority of both the old and the new voters
+ * (§6). An injected bug can lower the number needed by `shortfall`.
  */
 export function hasQuorum(
   { voters, next }: Configuration,
@@ -73,8 +74,8 @@ function hasMajority(
 }
 
 /**
- * Returns the highest value, such as a matchIndex, that a quorum has reached, or 0 if there are no voters.
- * `reached` gives each server's value. Quorums are counted as in `hasQuorum`.
+ * Returns the highest value that a quorum of voters has reached, or 0 if there are no voters. For example,
+ * matchIndex values of 7, 5 and 2 give 5.
  */
 export function highestQuorumValue(
   { voters, next }: Configuration,

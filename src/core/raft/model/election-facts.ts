@@ -72,7 +72,7 @@ export type ElectionFact =
  */
 export type CandidacyReason = 'TimedOut' | 'Forced' | 'PreVotes' | 'FewPreVotes' | 'Transfer'
 
-/** A candidate's votes received and needed. `joint` is the count for C-new during joint consensus (§6). */
+/** How many votes a candidate has and needs. In joint consensus, `joint` counts the new voters (§6). */
 export interface VoteTally {
   readonly votes: number
   readonly needed: number

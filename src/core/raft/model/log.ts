@@ -13,9 +13,10 @@ export interface LogEntry {
 }
 
 /**
- * A Raft log, stored as a copy-on-write view of an array that the server, its disk and the keyframes share.
- * Truncating only shortens the view, and appending a different entry afterward copies the array. `buffer[0]`
- * is entry `base + 1`, the first one after the snapshot (§7).
+ * A Raft log. `buffer` holds the entries that follow the snapshot (§7).
+ *
+ * Copies of a log share that array, which makes them cheap. Truncating only lowers `length`. The array is
+ * copied when an append would overwrite a different entry.
  */
 export interface Log {
   buffer: LogEntry[]
@@ -84,9 +85,7 @@ export function appendToLog(log: Log, entry: LogEntry): void {
   log.length++
 }
 
-/**
- * Compares two entries at the same index by value, so that a replayed append need not copy the shared array.
- */
+/** Whether two log entries have the same term, client request and payload. */
 function isSameEntry(a: LogEntry, b: LogEntry): boolean {
   if (a === b) return true
   if (a.term !== b.term || !isSameRequest(a.request, b.request)) return false
@@ -130,7 +129,10 @@ export function firstIndexOfTerm(log: Log, index: LogIndex): LogIndex {
   return logIndex(first)
 }
 
-/** Returns the index of the last entry of term `wanted` at or before `from`, or `null` if there is none. */
+/**
+ * Searches backward from an index for the last entry of a term. Returns its index, or `null` if there is
+ * none.
+ */
 export function lastIndexOfTerm(log: Log, wanted: Term, from: LogIndex): LogIndex | null {
   for (let i: number = Math.min(from, log.length); i >= Math.max(1, log.base); i--) {
     const found = termAt(log, logIndex(i))

@@ -79,7 +79,7 @@ export interface AppendEntriesReply extends PeerEnvelope {
   readonly requestTerm: Term
   /** The request's prevLogIndex. */
   readonly prevLogIndex: LogIndex
-  /** The request's prevLogIndex plus its number of entries. On success, the logs match through this index. */
+  /** The last log index that the request covered. On success, both logs match up to this index. */
   readonly lastVouchedIndex: LogIndex
   /** A hint for lowering nextIndex if the consistency check failed (§5.3), otherwise `null`. */
   readonly conflict: LogConflictHint | null
@@ -144,8 +144,7 @@ export interface ClientRequest extends Envelope {
 }
 
 /**
- * A server's response to a client. If `result` is `null`, the client should retry, with `leader` if that is
- * set.
+ * A server's response to a client. A `null` result tells the client to retry, at the leader if one is named.
  */
 export interface ClientReply extends Envelope {
   readonly kind: 'ClientReply'
@@ -153,7 +152,7 @@ export interface ClientReply extends Envelope {
   readonly to: ClientId
   readonly serial: number
   readonly result: CommandResult | null
-  /** The last log index reflected in the result, or 0 if there is no result. */
+  /** How far the server had applied or committed its log when it answered, or 0 if there is no result. */
   readonly upTo: LogIndex
 }
 

@@ -15,7 +15,7 @@ export type ReplicationFact =
       readonly why: 'NewCommand' | 'StillBehind' | 'AfterRefusal' | 'Unanswered' | 'AfterSnapshot'
     }
   | { readonly kind: 'NoOpAppended'; readonly index: LogIndex; readonly term: Term }
-  /** An entry appended in an imported trace, where the client is unknown. `text` may be empty. */
+  /** A log entry was appended in an imported trace, which does not name the client. `text` may be empty. */
   | { readonly kind: 'EntryAdded'; readonly index: LogIndex; readonly term: Term; readonly text: string }
   | { readonly kind: 'AppendRefused'; readonly leader: ServerId; readonly why: AppendRefusal }
   | { readonly kind: 'HeartbeatAccepted'; readonly leader: ServerId; readonly upTo: LogIndex }
@@ -39,7 +39,10 @@ export type ReplicationFact =
       readonly leader: ServerId
       readonly first: LogIndex
       readonly last: LogIndex
-      /** Set if the `truncateAlways` bug erased the follower's entries after index `last`, violating §5.3. */
+      /**
+       * Set if the injected bug `truncateAlways` erased the entries after those in the request (violates
+       * §5.3).
+       */
       readonly erasedRest?: true
     }
   | {
@@ -95,8 +98,8 @@ export type AppendRefusal =
   | { readonly kind: 'TermDiffers'; readonly index: LogIndex; readonly mine: Term; readonly theirs: Term }
 
 /**
- * A quorum other than a simple majority: both majorities of joint consensus (§6), or a minority under
- * `countMinority`.
+ * An unusual kind of quorum. `Majorities` means both majorities of joint consensus (§6). `Minority` means too
+ * few servers, which only an injected bug accepts.
  */
 export type NonstandardQuorum = 'Majorities' | 'Minority'
 
@@ -179,7 +182,7 @@ export type SnapshotFact =
       readonly lastIncludedIndex: LogIndex
     }
   /**
-   * An InstallSnapshot reply was ignored. `laterTerm` is set if its higher term was not adopted, violating
-   * §5.1.
+   * The server ignored an InstallSnapshot reply. `laterTerm` means that an injected bug also made it ignore
+   * the reply's higher term (violates §5.1).
    */
   | { readonly kind: 'SnapshotReplyIgnored'; readonly follower: ServerId; readonly laterTerm?: true }

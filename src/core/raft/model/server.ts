@@ -63,14 +63,14 @@ export interface Server extends PersistentState {
   /** Whether the current election was triggered by a leadership transfer (Thesis §3.10). */
   byTransfer: boolean
   /**
-   * The previous election's voters, kept during a pre-vote so that the injected bug `keepOldVotes` can
-   * recount them.
+   * The servers that voted for this one in its previous election. Used only by the injected bug
+   * `keepOldVotes`.
    */
   oldVotes: readonly ServerId[]
 
   /** The last log index on disk. A leader counts its own copy only up to this index (Thesis §10.2.1). */
   durableIndex: LogIndex
-  /** The latest term on disk. A candidate counts its own vote only once this equals currentTerm. */
+  /** The latest term written to disk. A candidate's vote for itself counts only once its term is on disk. */
   durableTerm: Term
   /** Incremented on each log truncation, to detect disk writes that started before it. */
   logVersion: number
@@ -83,14 +83,18 @@ export interface Server extends PersistentState {
   /** The ID of the last RPC sent in this term. */
   lastRpcId: number
   /**
-   * The last index reported as stored on a majority but not committable, being from an earlier term (§5.4.2).
+   * The index in the latest CommitHeld fact, kept to avoid repeating that fact. It reports an entry that the
+   * leader cannot commit yet because it is from an earlier term (§5.4.2).
    */
   heldBack: LogIndex
   /** When the leader next checks that a majority is still responding (Thesis §6.2). */
   quorumDue: Micros
   /** Whether a leadership transfer has disabled lease reads for the rest of the term (Thesis §6.4.1). */
   leaseOver: boolean
-  /** When the open batch of commands is sent, or `NEVER`. `batchFrom` is the index of its first entry. */
+  /**
+   * When the leader will send the commands that it is batching, or `NEVER`. The batch starts at index
+   * `batchFrom`.
+   */
   batchDue: Micros
   batchFrom: LogIndex
   /** The leadership transfer in progress (Thesis §3.10). `told` is set once TimeoutNow has been sent. */
@@ -115,7 +119,7 @@ export interface Peer {
    * returning.
    */
   sendReason: AppendEntriesReason | null
-  /** The rpcId of the newest unanswered AppendEntries with entries; 0 if there is none. */
+  /** The ID of the latest unanswered RPC that carried entries or a snapshot chunk, or 0 if there is none. */
   unanswered: number
   /** When the next heartbeat to this peer is due. */
   heartbeatDue: Micros
@@ -158,7 +162,7 @@ export interface PendingMembershipChange {
   readonly target: readonly ServerId[]
   readonly learners: readonly ServerId[]
   readonly round: number
-  /** The log index that all learners must reach to finish the current catch-up round. */
+  /** The log index that the joining servers must reach to finish this round of catching up. */
   readonly upTo: LogIndex
   readonly startedAt: Micros
   /** The deadline at which the leader abandons the membership change. */
@@ -194,8 +198,8 @@ export const initialConfiguration = (voters: readonly ServerId[]): IndexedConfig
 })
 
 /**
- * Creates a follower from the state on `disk`, as on startup or after a crash (§5.1). `first` is the
- * configuration to use if the disk has none. Timers start with the `Started` or `Restarted` input.
+ * Creates a follower from its persistent state, as on startup or after a crash (§5.1). It uses the given
+ * configuration if the disk has none. No timers run until it receives a `Started` or `Restarted` input.
  */
 export function startServer(id: ServerId, first: IndexedConfiguration, disk: PersistentState): Server {
   const { currentTerm, votedFor, snapshot } = disk
@@ -252,7 +256,7 @@ export function loadSnapshot(server: Server, snapshot: Snapshot): void {
   server.commitIndex = snapshot.lastIncludedIndex
 }
 
-/** Returns the server's state for another voter or learner, or `undefined` if `id` is not one of its peers. */
+/** Returns what this server knows about another server, or `undefined` if that is not one of its peers. */
 export function findPeer(server: Server, id: ServerId): Peer | undefined {
   for (const peer of server.peers) if (peer.id === id) return peer
   return undefined
@@ -275,8 +279,8 @@ export function resetPeers(server: Server): void {
 }
 
 /**
- * Updates `server.peers` after the voters or learners have changed, preserving the state of remaining peers.
- * New peers start with nextIndex = `last` + 1 and heardAt = `now`.
+ * Adds and removes peers to match the current voters and learners. Existing peers keep their state.
+ * Replication to a new peer starts after index `last`.
  */
 export function syncPeersWithConfiguration(server: Server, now: Micros, last = lastIndex(server.log)): void {
   const ids = new Set([...listVoters(currentConfiguration(server)), ...(server.change?.learners ?? [])])
@@ -284,10 +288,7 @@ export function syncPeersWithConfiguration(server: Server, now: Micros, last = l
   server.peers = [...ids].sort((a, b) => a - b).map((id) => findPeer(server, id) ?? newPeer(id, last, now))
 }
 
-/**
- * Creates the initial state kept about a peer, with nextIndex = `last` + 1 (Figure 2, "Volatile state on
- * leaders").
- */
+/** Creates the state kept about a new peer. As in Figure 2, nextIndex starts just after the last entry. */
 function newPeer(id: ServerId, last: LogIndex, heardAt: Micros): Peer {
   return {
     id,

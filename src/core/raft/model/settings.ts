@@ -25,10 +25,7 @@ export interface BreakableRules {
   readonly truncateAlways: boolean
   /** Injected bug: followers append entries even if prevLogTerm does not match (violates §5.3). */
   readonly skipConsistencyCheck: boolean
-  /**
-   * Injected bug: one server short of a majority is a quorum for elections, commits and reads (violates
-   * §5.2).
-   */
+  /** Injected bug: elections, commits and reads need one server fewer than a majority (violates §5.2). */
   readonly countMinority: boolean
   /**
    * Injected bug: entries are applied, and clients answered, before the entries are committed (violates
@@ -37,17 +34,14 @@ export interface BreakableRules {
   readonly applyUncommitted: boolean
   /** Injected bug: a leader serves reads before committing an entry in its term (violates Thesis §6.4). */
   readonly readBeforeOwnEntry: boolean
-  /**
-   * Injected bug: votes, consistency checks and snapshot installs skip comparing a snapshot's last entry
-   * (violates §7).
-   */
+  /** Injected bug: when logs are compared, a mismatch at a snapshot's last entry is ignored (violates §7). */
   readonly ignoreSnapshotBoundary: boolean
   /** Injected bug: followers install a snapshot even if it is older than their state (violates §7). */
   readonly acceptStaleSnapshot: boolean
   /** Injected bug: candidates also count the votes from their previous election (violates §5.2). */
   readonly keepOldVotes: boolean
   /**
-   * Injected bug: a reply's higher term is ignored, and the reply still confirms leadership (violates §5.1).
+   * Injected bug: servers ignore higher terms in replies, so a deposed leader keeps leading (violates §5.1).
    */
   readonly ignoreTermsInReplies: boolean
 }
@@ -92,8 +86,8 @@ export interface RaftSettings extends BreakableRules {
   /** Whether a server checks that it could win an election before raising its term (Thesis §9.6). */
   readonly preVote: boolean
   /**
-   * Whether a leader steps down when no majority replies (Thesis §6.2), and servers in contact with a leader
-   * refuse votes (Thesis §4.2.3).
+   * Whether a leader steps down when it stops hearing from a majority (Thesis §6.2). Also makes servers
+   * refuse to vote while they hear from a leader (Thesis §4.2.3).
    */
   readonly checkQuorum: boolean
   /** The number of applied entries in the log that triggers a snapshot (§7). 0 disables snapshots. */

@@ -9,7 +9,7 @@ export interface ClientSession {
   readonly client: ClientId
   /** The index of the last entry that used this session. */
   readonly usedAt: LogIndex
-  /** The client's lowest unanswered serial number. Requests below it are never applied again. */
+  /** The serial number of the client's oldest unanswered request. Older requests are never applied again. */
   readonly firstOpen: number
   /** Cached results for requests that the client may still retry, by serial number. */
   readonly answers: ReadonlyMap<number, CommandResult>
@@ -40,8 +40,8 @@ export interface ApplyEntryResult {
 }
 
 /**
- * Applies a committed entry to `state` in place, skipping requests that their session has already seen
- * (Thesis §6.3).
+ * Applies a committed entry to the state machine. Client sessions keep a retried request from being applied
+ * twice (Thesis §6.3).
  */
 export function applyEntry(state: StateMachine, entry: LogEntry): ApplyEntryResult {
   const { command, request } = entry
@@ -145,8 +145,8 @@ export interface Snapshot {
 }
 
 /**
- * Returns the snapshot's configuration (or `first` without a snapshot), followed by those in the log, oldest
- * first.
+ * Returns the cluster configurations in a snapshot and log, oldest first. Without a snapshot, the list starts
+ * with the given initial configuration.
  */
 export function listStoredConfigurations(
   first: IndexedConfiguration,

@@ -11,8 +11,8 @@ import { learnCommitIndex } from './commit.ts'
 import { adoptConfiguration, rollBackConfigurations } from './membership.ts'
 
 /**
- * Handles an AppendEntries request, following the steps of Figure 2, "Receiver implementation" (§5.3). The
- * caller must have adopted a higher term first.
+ * Handles an AppendEntries request, following the steps of Figure 2, "Receiver implementation" (§5.3). Call
+ * `adoptHigherTerm` first.
  */
 export function onAppendEntries(server: Server, request: AppendEntries, context: RaftContext): void {
   if (request.term < server.currentTerm) {
@@ -97,7 +97,7 @@ function storeEntries(server: Server, request: AppendEntries, vouched: LogIndex,
       adoptConfiguration(server, index, command.configuration, context)
 }
 
-/** Counts the request's leading entries that are already in the log or its snapshot (§7). */
+/** Counts how many entries at the start of the request the server already has in its log or snapshot. */
 function countKnownEntries({ log }: Server, { entries }: AppendEntries): number {
   let known = 0
   for (const { index, term } of entries) {
@@ -108,8 +108,8 @@ function countKnownEntries({ log }: Server, { entries }: AppendEntries): number 
 }
 
 /**
- * Erases the entries after index `vouched` if the `truncateAlways` bug is enabled. Returns whether any were
- * erased.
+ * Implements the injected bug `truncateAlways`: erases all entries after those in the request. Returns
+ * whether any were erased.
  */
 function eraseRest(server: Server, request: AppendEntries, vouched: LogIndex, context: RaftContext): boolean {
   const last = Math.max(vouched, server.log.base)

@@ -83,8 +83,8 @@ export const hasCommittedInCurrentTerm = ({ log, commitIndex, currentTerm }: Ser
   termAt(log, commitIndex) === currentTerm
 
 /**
- * Raises a follower's commitIndex to min(leaderCommit, `vouched`), where `vouched` is the last index that the
- * request covers (Figure 2, AppendEntries step 5). Later entries may still conflict with the leader's.
+ * Raises a follower's commitIndex to the leader's (Figure 2, AppendEntries step 5). It stops at the last
+ * index that the request covers, because later entries may differ from the leader's.
  */
 export function learnCommitIndex(
   server: Server,
@@ -138,8 +138,8 @@ function lastToApply(server: Server, context: RaftContext): LogIndex {
 }
 
 /**
- * Emits facts about sessions and skipped commands. They are the same on all servers, so only the leader
- * reports them.
+ * Emits facts if applying an entry opened a session, ended one or skipped a command. Only the leader reports
+ * these, since all servers get the same outcome.
  */
 function reportOutcome(
   server: Server,
@@ -159,8 +159,8 @@ function reportOutcome(
 }
 
 /**
- * Replies to the client if this leader appended the entry. A joint consensus change is answered only at
- * C-new.
+ * Sends the client the result of an applied entry, if this leader appended it. In joint consensus, the reply
+ * waits for the final configuration.
  */
 function answerClient(
   server: Server,

@@ -66,10 +66,7 @@ export function sendSnapshot(
   })
 }
 
-/**
- * Handles a snapshot chunk, following the steps of Figure 13. The caller must have adopted a higher term
- * first.
- */
+/** Handles a snapshot chunk, following the steps of Figure 13. Call `adoptHigherTerm` first. */
 export function onInstallSnapshot(server: Server, request: InstallSnapshot, context: RaftContext): void {
   const { out } = context
   const { leaderId: leader, lastIncludedIndex, offset, bytes, snapshot } = request
@@ -110,10 +107,7 @@ export function onInstallSnapshot(server: Server, request: InstallSnapshot, cont
   reply(server, request, receivedNow, true, context)
 }
 
-/**
- * Returns how many bytes of this snapshot have arrived. A different leader starts again at 0 (Figure 13, step
- * 2).
- */
+/** Returns how many bytes of the request's snapshot have already arrived from the same leader. */
 function bytesReceived({ incoming }: Server, request: InstallSnapshot): number {
   if (incoming === null || incoming.leader !== request.leaderId) return 0
   const { snapshot, received } = incoming
@@ -213,9 +207,7 @@ export function onInstallSnapshotReply(
   }
 }
 
-/**
- * Whether a reply is about the snapshot being sent, and either reports progress or answers the latest RPC.
- */
+/** Whether an InstallSnapshot reply is still relevant to the transfer, rather than late or duplicated. */
 function isFreshReply(
   { unanswered }: Peer,
   { snapshot, offset }: NonNullable<Peer['sending']>,

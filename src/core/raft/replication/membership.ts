@@ -73,8 +73,8 @@ export function rollBackConfigurations(server: Server, from: LogIndex, context: 
 }
 
 /**
- * Continues a membership change once its entry is committed (§6): appends C-new after C-old,new, or steps
- * down if this leader was removed.
+ * Takes the next step once a configuration is committed (§6). After a joint configuration, the leader appends
+ * the final one. After the final one, it steps down if it is no longer a member.
  */
 export function finishConfigurationChange(server: Server, context: RaftContext): void {
   const latest = server.configurations[server.configurations.length - 1]

@@ -24,8 +24,8 @@ export function hasPipelineCapacity(peer: Peer, { settings: { pipeline } }: Raft
 }
 
 /**
- * Records the RPC just sent in `peer.inFlight`, if pipelining or leases are on. `last` is the index of the
- * RPC's last entry, or 0.
+ * Records that the RPC just sent awaits a reply. Only pipelining and lease reads need this. `last` is the
+ * index of the RPC's last entry, or 0 if it has none.
  */
 export function trackSentRpc(
   server: Server,
@@ -38,10 +38,7 @@ export function trackSentRpc(
   peer.inFlight = [...peer.inFlight.slice(1 - MAX_TRACKED_RPCS), sent]
 }
 
-/**
- * Records a follower's reply in the current term. Even a refusal confirms leadership for reads and
- * CheckQuorum.
- */
+/** Records that a follower replied. Even a refusal shows that it still accepts this server as leader. */
 export function recordRpcReply(peer: Peer, rpcId: number, { now }: RaftContext): void {
   peer.heardAt = now
   if (rpcId <= peer.ackedRpc) return
@@ -53,8 +50,8 @@ export function recordRpcReply(peer: Peer, rpcId: number, { now }: RaftContext):
 }
 
 /**
- * Stops tracking the RPCs that a follower acknowledged through index `vouched`, and starts pipelining once
- * the logs match.
+ * Removes acknowledged RPCs from a follower's pipeline. Starts pipelining once the leader knows where their
+ * logs match.
  */
 export function advancePipeline(server: Server, peer: Peer, vouched: LogIndex, context: RaftContext): void {
   const waiting = peer.inFlight.length
@@ -68,13 +65,13 @@ export function advancePipeline(server: Server, peer: Peer, vouched: LogIndex, c
   if (peer.mode === 'probe' && isMatchKnown) changeMode(server, peer, 'replicate', 'Matched', context)
 }
 
-/** Whether a snapshot or any entry after index `vouched` is still in flight to this follower. */
+/** Whether the follower has yet to acknowledge a snapshot, or any entries sent beyond the given index. */
 export const hasUnacknowledgedData = ({ mode, inFlight }: Peer, vouched: LogIndex): boolean =>
   mode === 'snapshot' || inFlight.some(({ last }) => last > vouched)
 
 /**
- * Forgets a follower's in-flight RPCs, which may be lost. If it was pipelining, returns to probing at
- * matchIndex + 1.
+ * Gives up on a follower's unanswered RPCs. A leader that was pipelining goes back to one request at a time,
+ * starting at the first unacknowledged entry.
  */
 export function resetPipeline(server: Server, peer: Peer, why: ModeChangeReason, context: RaftContext): void {
   if (peer.mode === 'replicate') {

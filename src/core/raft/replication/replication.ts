@@ -16,8 +16,8 @@ import {
 type IgnoreReason = (ReplicationFact & { kind: 'AppendReplyIgnored' })['why']
 
 /**
- * Updates a follower's nextIndex and matchIndex from its reply (§5.3; Figure 2, "Leaders"). The caller must
- * have adopted a higher term first.
+ * Updates a follower's nextIndex and matchIndex from its reply (§5.3; Figure 2, "Leaders"). Call
+ * `adoptHigherTerm` first.
  */
 export function onAppendEntriesReply(server: Server, reply: AppendEntriesReply, context: RaftContext): void {
   const peer = findPeer(server, reply.from)
@@ -63,8 +63,8 @@ function stopWaiting(peer: Peer): void {
 }
 
 /**
- * Handles a successful AppendEntries reply: raises matchIndex to `vouched`, the last index that the request
- * covered, and queues any remaining entries (Figure 2, "Leaders").
+ * Handles a successful AppendEntries reply: raises the follower's matchIndex and queues any entries that it
+ * still lacks (Figure 2, "Leaders").
  */
 function onSuccess(server: Server, peer: Peer, vouched: LogIndex, context: RaftContext): void {
   const { id: follower, matchIndex: from } = peer
@@ -90,7 +90,7 @@ function onSuccess(server: Server, peer: Peer, vouched: LogIndex, context: RaftC
     peer.sendReason = 'StillBehind'
 }
 
-/** Raises a follower's matchIndex to `to` and keeps nextIndex ahead of it. */
+/** Raises a follower's matchIndex and keeps its nextIndex ahead of it. */
 export function advanceMatchIndex(peer: Peer, to: LogIndex): void {
   peer.matchIndex = to
   peer.nextIndex = logIndex(Math.max(peer.nextIndex, to + 1))
@@ -105,7 +105,9 @@ export function endSnapshotTransfer(peer: Peer): void {
   stopWaiting(peer)
 }
 
-/** Whether all entries that the follower lacks belong to the batch that is still open (Thesis §10.2.2). */
+/**
+ * Whether the follower's next entries must wait because the leader is still batching them (Thesis §10.2.2).
+ */
 const awaitsBatch = ({ batchDue, batchFrom, transfer }: Server, { nextIndex }: Peer): boolean =>
   batchDue !== NEVER && nextIndex >= batchFrom && transfer === null
 
@@ -141,8 +143,8 @@ function onRefusal(
 }
 
 /**
- * Returns the nextIndex to try after a failed consistency check, and why. The `term` strategy resumes after
- * the leader's last entry of the conflicting term, or skips that term if the leader has none (end of §5.3).
+ * Returns the nextIndex to try after a failed consistency check, and why. Depending on the strategy, it moves
+ * back by one entry or by up to a whole term (end of §5.3).
  */
 function backUp(
   server: Server,

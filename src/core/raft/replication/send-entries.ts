@@ -6,9 +6,8 @@ import { sendSnapshot } from './install-snapshot.ts'
 import { hasPipelineCapacity, trackSentRpc } from './pipeline.ts'
 
 /**
- * Sends the heartbeats and entries queued during this step (§5.2, §5.3; Figure 2, "If last log index ≥
- * nextIndex for a follower: send AppendEntries"). Sending last ensures that every message carries the latest
- * commitIndex.
+ * Sends the leader's queued heartbeats and entries (§5.2, §5.3; Figure 2, "Leaders"). It runs at the end of
+ * `stepServer`, so that every message carries the latest commitIndex.
  */
 export function sendToFollowers(server: Server, context: RaftContext): void {
   let heartbeats: Peer[] | null = null
@@ -40,7 +39,9 @@ function sendHeartbeats(server: Server, to: readonly Peer[], context: RaftContex
   context.out.fact({ kind: 'HeartbeatsSent', server: server.id, rule: '§5.2', to: ids, behind })
 }
 
-/** Whether the follower's next entry has been compacted and no snapshot transfer has started yet (§7). */
+/**
+ * Whether the leader must start sending a snapshot, having compacted the entry that the follower needs (§7).
+ */
 const isTooFarBehind = ({ log }: Server, { mode, nextIndex }: Peer): boolean =>
   mode !== 'snapshot' && nextIndex <= log.base
 

@@ -40,7 +40,7 @@ export const configurationEntry = (
 
 type Append = Parameters<typeof appendEntries>[0]
 
-/** Builds an AppendEntries with the entries of `log` after `prev`, followed by a configuration entry. */
+/** Builds an AppendEntries request that ends with a configuration entry. */
 export function appendEntriesWithConfiguration(
   configured: Configuration,
   options: Append & { log: string },
@@ -51,9 +51,7 @@ export function appendEntriesWithConfiguration(
   return { ...request, entries: [...before, configurationEntry(log.length + 1, entryTerm, configured)] }
 }
 
-/**
- * Delivers a successful reply from server `from` for all entries through `index` (by default, the whole log).
- */
+/** Makes a follower acknowledge the leader's entries up to an index, by default the whole log. */
 export function acknowledgeEntries(
   bench: ServerTestBench,
   from: number,

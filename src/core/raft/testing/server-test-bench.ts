@@ -175,7 +175,7 @@ function isOf<T extends { kind: string }, Kind extends T['kind']>(
   return item.kind === kind
 }
 
-/** Creates a test bench whose server is a follower, by default S1 of three in term 1. */
+/** Creates a test bench for a follower. By default it is S1, in term 1, in a cluster of three. */
 export const follower = (start: TestServerOptions = {}): ServerTestBench => new ServerTestBench(start)
 
 /** Creates a test bench whose server is a candidate in `start.term`, which must be at least 1. */
@@ -192,7 +192,7 @@ export function preCandidate(start: TestServerOptions = {}): ServerTestBench {
   return bench.step({ kind: 'ElectionTimeout' }).clearEffects()
 }
 
-/** Creates a test bench whose server has just won the election of `start.term` with a minimal majority. */
+/** Creates a test bench whose server has just been elected leader with the fewest votes possible. */
 export function leader(start: TestServerOptions = {}): ServerTestBench {
   const bench = candidate(start)
   const { server } = bench
@@ -210,8 +210,8 @@ export function logFromTerms(terms: string): Log {
 }
 
 /**
- * Builds log entries from index `from` on, one per term digit in `terms`. Each command depends only on index
- * and term.
+ * Builds one log entry per digit, which gives its term: `'112'` makes three entries. Entries with the same
+ * index and term get the same command.
  */
 export function entriesFromTerms(terms: string, from = 1): LogEntry[] {
   return [...terms].map((digit, i) => {
@@ -318,10 +318,7 @@ type Append = EnvelopeOptions & {
   rpcId?: number
 }
 
-/**
- * Builds an AppendEntries with `count` entries of the leader's `log` after index `prev` (by default, all of
- * them).
- */
+/** Builds an AppendEntries request. It carries the leader's whole log, unless the options select a part. */
 export function appendEntries(options: Append): AppendEntries {
   const { from = 2, to = 1, term: messageTerm = 2, log = '', prev = 0, leaderCommit = 0, rpcId = 1 } = options
   const { count = log.length - prev } = options
@@ -360,7 +357,7 @@ export function appendReply(
   }
 }
 
-/** Builds a request from C1 to S1, by default `put x 1`. */
+/** Builds a request from client C1 to server S1, by default `put x 1`. */
 export function requestFromC1(
   serial = 1,
   command: ClientCommand = { kind: 'Put', key: 'x', value: '1' },

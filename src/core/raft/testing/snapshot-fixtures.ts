@@ -50,7 +50,7 @@ export function installSnapshot(options: InstallSnapshotOptions): InstallSnapsho
   }
 }
 
-/** Builds a reply that confirms `received` bytes, by default through the end of the request's chunk. */
+/** Builds the reply to an InstallSnapshot request. By default it acknowledges the whole chunk. */
 export function installSnapshotReply(
   request: InstallSnapshot,
   received = request.offset + request.bytes,
@@ -91,8 +91,8 @@ export function lastSentToS2<Kind extends Message['kind']>(
 }
 
 /**
- * Delivers a refusal from S2 that reports an empty log, so that a leader with a compacted log sends its
- * snapshot.
+ * Makes server S2 refuse an AppendEntries because its log is empty. A leader that has a snapshot then sends
+ * it.
  */
 export function rejectWithEmptyLog(
   bench: ServerTestBench,

@@ -128,10 +128,7 @@ export function objectCodec<T extends object>(fields: FieldCodecs<T>): Codec<T> 
   }
 }
 
-/**
- * Validates an object whose keys must all be in `fields` and include `required`. Returns the first issue, or
- * `null`.
- */
+/** Checks an object for unknown, missing and invalid fields. Returns the first problem, or `null`. */
 export function validateFields<T>(
   value: unknown,
   fields: FieldCodecs<T>,
@@ -157,14 +154,15 @@ type Tagged = { readonly kind: string }
 type OfKind<T extends Tagged, Kind> = Omit<Extract<T, { readonly kind: Kind }>, 'kind'>
 
 /**
- * The numeric tag and field codecs of each variant of a union. Share URLs store the tags, so never reuse one.
+ * How to encode each variant of a union: a number that identifies it, and a codec for each field. Share URLs
+ * store these numbers, so never reuse one.
  */
 export type UnionVariantCodecs<T extends Tagged> = {
   readonly [Kind in T['kind']]: readonly [number: number, fields: FieldCodecs<OfKind<T, Kind>>]
 }
 
 interface UnionCodec<T> extends Codec<T> {
-  /** Decodes a variant whose tag has already been read. */
+  /** Decodes the fields of a union variant, given the number that identifies the variant. */
   readFields(number: number, reader: ByteReader): unknown
 }
 

@@ -9,9 +9,10 @@ const DEFLATED = 1
 export type FragmentDecodeFailure = 'cut short' | 'newer version' | 'damaged' | 'too long'
 
 /**
- * Encodes bytes as the URL fragment `#<prefix><compression>.<data>`. `prefix` is a letter that identifies the
- * content, and `compression` is 1 for DEFLATE or 0 for none. `data` is the body's length, a CRC-32 and the
- * body, in base64url. The length distinguishes a truncated link from a corrupt one.
+ * Encodes bytes as the URL fragment `#<prefix><compression>.<data>`:
+ * - `prefix` is a letter that identifies the kind of content.
+ * - `compression` is 1 for DEFLATE or 0 for none.
+ * - `data` is base64url. It starts with a length and a CRC-32, which reveal truncated and corrupt links.
  */
 export async function encodeUrlFragment(prefix: string, payload: Uint8Array<ArrayBuffer>): Promise<string> {
   const deflated = await deflate(payload)
@@ -50,8 +51,8 @@ export async function decodeUrlFragment(
 }
 
 /**
- * Returns the body of a URL fragment's base64url `text` after verifying its length and checksum, or why that
- * failed.
+ * Decodes the data in a URL fragment and verifies its length and checksum. Returns the bytes or the reason
+ * for failure.
  */
 function readBody(compression: number, text: string): Uint8Array | FragmentDecodeFailure {
   const decoded = fromBase64url(text)
@@ -151,8 +152,8 @@ export const inflate = (bytes: Uint8Array, maxBytes: number): Promise<Uint8Array
   pipeThrough(new DecompressionStream('deflate-raw'), bytes, maxBytes)
 
 /**
- * Runs `bytes` through `stream`. Resolves to `null` on an error or beyond `maxBytes` of output (a
- * decompression bomb).
+ * Passes bytes through a compression or decompression stream. Resolves to `null` if the stream fails or its
+ * output exceeds the size limit.
  */
 async function pipeThrough(
   stream: Transform,

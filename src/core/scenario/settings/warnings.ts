@@ -180,9 +180,7 @@ function unsafeWarnings(settings: Settings, clocks: readonly number[]): Settings
   })
 }
 
-/**
- * Returns a sentence saying that other settings keep the injected bug `key` from having any effect, or ''.
- */
+/** Explains why an injected bug has no effect under the current settings. Returns '' if it can have one. */
 function noEffectNote(key: keyof Settings, { reads, snapshotAt }: Settings): string {
   const isOfReads = key === 'readBeforeOwnEntry' || key === 'ignoreTermsInReplies'
   if (isOfReads && reads !== 'readIndex' && reads !== 'lease')

@@ -4,8 +4,8 @@ import type { Scenario, ScenarioViewState } from '../../../core/scenario/scenari
 enablePatches()
 
 /**
- * A point in a run: the time `at` in µs, and `skip`, the number of events processed at exactly that time
- * (`null` for all).
+ * A position in a run, given as a time in µs.
+ * Several events can share one time, so `skip` says how many of them have run (`null` for all).
  */
 export type TimePosition = Pick<ScenarioViewState, 'at' | 'skip'>
 
@@ -15,7 +15,10 @@ export type EditOperation = ScenarioChange | 'undo' | 'redo'
 /** One undoable change to a scenario, as Immer patches. */
 export interface ScenarioChange {
   readonly patches: readonly Patch[]
-  /** The playback position to show after undoing the change. `after` is shown after applying it. */
+  /**
+   * Where playback goes when the change is undone. The `after` field is where it goes when the change is
+   * applied.
+   */
   readonly before: TimePosition
   readonly after: TimePosition
   /** Merges this change with the previous one into a single undo entry, as while typing. */
@@ -102,8 +105,8 @@ export function applyEditOperation(edits: EditHistory, operation: EditOperation)
 }
 
 /**
- * Lists the scenario versions that were lost by editing after an undo, newest first. Omits duplicates and
- * versions whose script is a prefix of the current one.
+ * Lists the scenario versions that were lost by editing after an undo, newest first.
+ * Leaves out duplicates, and any version whose script the current one merely continues.
  */
 export function listAbandonedVersions({
   scenario,

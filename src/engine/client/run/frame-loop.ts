@@ -26,9 +26,9 @@ export function onAnimationFrame(callback: (elapsedMs: number) => void): () => v
 }
 
 /**
- * Requests one frame, in which all `Player.onTick` listeners run. Calls before that frame are coalesced.
- * Changes to a run's state do this automatically. Call it when any other input of a listener changes, such as a size or
- * the pointer, and from within a listener to continue an animation.
+ * Schedules one animation frame, which runs all `Player.onTick` listeners. Repeated calls share that frame.
+ * A run redraws by itself when its state changes. Call this after other changes, such as a resize, or to keep
+ * an animation going.
  */
 export function requestRedraw(): void {
   if (isRequested || callbacks.size === 0 || isPageHidden()) return

@@ -8,8 +8,10 @@ import { reportErrorOnce } from './report-error.ts'
 import type { RunState } from './state.ts'
 
 /**
- * Draws one animation frame. `now` is the displayed time in µs and may be fractional; `elapsedMs` is the real time since
- * the previous frame. While paused it runs only after `requestRedraw`. Returning `'done'` unsubscribes.
+ * A callback that draws one animation frame. It can return `'done'` to unsubscribe.
+ * `now` is the displayed time in µs and may be fractional. `elapsedMs` is the real time since the previous
+ * frame.
+ * While playback is paused, the callback runs only after `requestRedraw`.
  */
 export type TickListener = (now: number, frame: Frame, elapsedMs: number) => unknown
 
@@ -41,14 +43,17 @@ export class Player {
   seekTarget: Position | null = null
   private externalClock: ExternalClock | null = null
   private companion: Player | null = null
-  /** Identifies the last position requested for the external clock, to avoid repeating the request. */
+  /** The last position requested while following a shared clock, as a string. Prevents duplicate requests. */
   private lastSyncKey = ''
   private readonly state: StoreApi<RunState>
   private readonly records: RunRecordsCache
   private client: SimulationClient | null = null
   private epoch = 0
   private busy = false
-  /** Whether the current frame must be refetched, because the log window changed or records are missing. */
+  /**
+   * Whether the displayed frame must be fetched again, to get other log entries or missing messages and
+   * facts.
+   */
   private stale = false
   /** The last position requested by playback, as opposed to a seek. */
   private playbackTarget: Position | null = null
@@ -69,7 +74,10 @@ export class Player {
     })
   }
 
-  /** Attaches a worker client. From now on, only frames of the scenario revision `epoch` are displayed. */
+  /**
+   * Connects the player to a worker. `epoch` is the scenario's revision number; frames of other revisions are
+   * ignored.
+   */
   connect(client: SimulationClient, epoch: number): void {
     // A request to a replaced worker will never complete.
     if (client !== this.client) this.busy = false
@@ -97,8 +105,8 @@ export class Player {
   }
 
   /**
-   * Calls `listener` on every animation frame, and immediately if a frame is available. Returns a function
-   * that unsubscribes.
+   * Calls a listener on every animation frame, and once right away if the run has something to show.
+   * Returns a function that unsubscribes.
    */
   onTick(listener: TickListener): () => void {
     this.listeners.add(listener)
@@ -123,7 +131,10 @@ export class Player {
     this.now = clock.getTime().now
   }
 
-  /** Lets playback continue past the end of this run until `companion` ends too. Returns a function that undoes this. */
+  /**
+   * Keeps this run's clock going after its end, until another player's run ends too. Returns a function that
+   * cancels this.
+   */
   playUntilEndOf(companion: Player): () => void {
     this.companion = companion
     return () => {
@@ -328,7 +339,10 @@ export class Player {
     if (frame.recordDelta.unfinished) this.stale = true
   }
 
-  /** Returns the time to display in µs: the frame's, or the requested time if playback may pass the end. */
+  /**
+   * Returns the time to display for a frame, in µs. It can lie past the run's end while a compared run still
+   * plays.
+   */
   private timeAt({ time, end }: Frame, requested: Position): number {
     return end !== null && requested.kind === 'time' && this.canPlayPastEnd()
       ? Math.max(time, requested.at)
@@ -336,8 +350,8 @@ export class Player {
   }
 
   /**
-   * Returns the event count just after the first violation between the displayed frame and this one, or
-   * `null`.
+   * Finds the first safety violation that playback would pass on its way to a new frame.
+   * Returns the event count at which to pause, or `null` if there is no violation.
    */
   private findViolationStop({ events, safety }: Frame): number | null {
     // An animated seek does not stop for violations.

@@ -40,12 +40,15 @@ export class RunRecordsCache extends RunRecords {
     this.version++
   }
 
-  /** Whether the worker has yet to send some facts from the run's first `events` events. */
+  /**
+   * Whether facts are still missing from the cache for the given number of events, counted from the run's
+   * start.
+   */
   lacksFactsUpTo(events: number): boolean {
     return this.upTo < events
   }
 
-  /** Counts the cached facts from the first `events` events. */
+  /** Counts the cached facts that precede the given event index. */
   factsUpTo(events: number): number {
     return countLeadingMatches(this.facts, (fact) => fact.event < events)
   }

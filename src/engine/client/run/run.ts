@@ -115,10 +115,7 @@ export class Run {
     return frame.epoch === this.epoch
   }
 
-  /**
-   * Defers `callback` until a frame reflects the latest edit. It is dropped if another scenario is opened
-   * first.
-   */
+  /** Calls `callback` once the latest edit is displayed, unless another scenario is opened first. */
   afterLastEdit(callback: () => void): void {
     const { openCount } = this
     const unsubscribe = this.state.subscribe(({ frame }) => {
@@ -138,8 +135,8 @@ export class Run {
   }
 
   /**
-   * Fetches the frame and records at `position` without displaying them. Resolves to `null` on failure or
-   * after a concurrent edit.
+   * Fetches the frame at a position without displaying it, and updates the record cache.
+   * Resolves to `null` if the request fails or the scenario is edited in the meantime.
    */
   async frameAt(position: Position, window: LogWindow): Promise<Frame | null> {
     for (;;) {
@@ -190,7 +187,7 @@ export function memoizePerRun<T>(make: (run: Run) => T): (run: Run) => T {
   }
 }
 
-/** The captioned events that led to a safety violation, oldest first. */
+/** The events that led to a safety violation, oldest first, each with a caption. */
 export type CausalChain = WorkerResponseMap['causes']['links']
 
 /**

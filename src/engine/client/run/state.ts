@@ -10,8 +10,8 @@ type RunStatus =
   | { readonly kind: 'failed'; readonly message: string }
 
 /**
- * The active tool, which decides what clicking a server does. `command` and `members` open an input box;
- * `point` picks highlights for a tour step.
+ * A tool that the user can pick for acting on the cluster diagram. Most decide what a click on a server does.
+ * `command` and `members` open an input box. `point` chooses what a tour step highlights.
  */
 export type StageTool = 'select' | 'crash' | 'timeout' | 'partition' | 'command' | 'members' | 'point'
 
@@ -34,7 +34,7 @@ export interface RunState extends EditHistory {
   readonly tool: StageTool
   /** The partition that the user is drafting: each server's group number, indexed by id − 1. */
   readonly groups: readonly number[]
-  /** The warning to show if a shared scenario URL replays differently than for its author, or `null`. */
+  /** A warning that a shared scenario plays differently here than it did for its author, or `null`. */
   readonly strayed: string | null
   /** Whether the probability curve is shown above the timeline. */
   readonly showsProbabilityCurve: boolean

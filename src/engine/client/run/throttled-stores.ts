@@ -7,13 +7,13 @@ const THROTTLE_MS = 100
 const CROWDED_THROTTLE_MS = 500
 const SEEK_THROTTLE_MS = 2000
 const MAX_READABLE_FACTS_PER_SECOND = 8
-/** The rate of simulation facts per real second above which graphics updates are throttled. */
+/** Graphics update less often when playback passes more facts per second than this. */
 const MAX_LIVE_FACTS_PER_SECOND = 120
 const MAX_LIVE_MESSAGES = 100
 
 /**
- * Returns two rate-limited copies of a run's store for React to render from: `live` for graphics and
- * `throttled` for text.
+ * Returns two copies of a run's store that update less often, to save React renders.
+ * Graphics read the `live` copy, and text reads the slower `throttled` copy.
  */
 export const getThrottledRunStores = memoizePerRun(({ state, records }) => {
   let factCount = 0

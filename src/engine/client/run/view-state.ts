@@ -10,8 +10,8 @@ import type { Run } from './run.ts'
 import type { RunState } from './state.ts'
 
 /**
- * Returns the run's scenario for export: stamped with the current engine version, and set to open at the
- * displayed time (or at the target of a pending seek).
+ * Returns the run's scenario, ready to export or share, with the current engine version.
+ * It will open at the displayed time, or at the time that the player is seeking to.
  */
 export function getCurrentScenario(run: Run): Scenario {
   const state = run.state.getState()
@@ -27,9 +27,9 @@ export async function getScenarioAfterSeek(run: Run): Promise<Scenario> {
 }
 
 /**
- * Returns the position, selection and speed to autosave. The target of an unfinished seek is never saved,
- * since it may be too far away to ever load. While an edit or a scenario is still loading, its initial
- * position is used.
+ * Returns the playback position, selection and speed to autosave.
+ * Ignores an unfinished seek, whose target may be too far away to ever load.
+ * If a scenario or an edit is still loading, uses the position at which it will open.
  */
 export function getViewStateToSave(run: Run): ScenarioViewState {
   const state = run.state.getState()
@@ -64,7 +64,7 @@ export function getViewStateAt(
   return { at, skip: frame.at === at ? frame.eventsNow : null, ...view }
 }
 
-/** Clears a selection that refers to a server whose addition was undone. */
+/** Returns the selection, or `null` if it refers to a server that the scenario no longer has. */
 function dropStaleSelection(
   selection: ScenarioSelection | null,
   scenario: Scenario,

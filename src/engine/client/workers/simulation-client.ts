@@ -27,8 +27,8 @@ export class SimulationClient {
   private silentMs = 0
 
   /**
-   * Wraps `port`. `onFailure` receives the reason for a failure, or `null` if a timed-out worker responds
-   * after all.
+   * @param onFailure Called with the reason when the worker fails or times out, and with `null` if it
+   * recovers.
    */
   constructor(port: FrameSourcePort, onFailure: (message: string | null) => void) {
     this.port = port
@@ -56,7 +56,7 @@ export class SimulationClient {
     })
   }
 
-  /** Adds `ms` to the watchdog timer, and reports a failure when it reaches the timeout. */
+  /** Adds to the time spent waiting for a response, and reports a failure once the wait is too long. */
   advanceWatchdog(ms: number): void {
     if (this.pending.size === 0) this.silentMs = 0
     if (this.pending.size === 0 || this.failure !== null) return
@@ -98,7 +98,7 @@ export type FrameSourcePort = WorkerPort<RequestEnvelope, ResponseEnvelope>
 export const startSimulationWorker = (): FrameSourcePort =>
   connectFrameSource(() => new Worker(new URL('../../worker/worker.ts', import.meta.url), { type: 'module' }))
 
-/** Like `openWorkerPort`, but decodes delta-encoded frames. A reply that cannot be decoded goes to `onerror`. */
+/** Connects to a simulation or trace worker and decodes its responses. Decoding errors go to `onerror`. */
 export function connectFrameSource(create: () => Worker | MessagePort): FrameSourcePort {
   const encoded = openWorkerPort<RequestEnvelope, EncodedResponse>(create)
   const decoder = new ResponseDecoder()

@@ -9,10 +9,9 @@ export interface WorkerPort<Request, Response> {
 }
 
 /**
- * Starts a worker, or connects to a channel served by one. Never throws: every failure goes to `onerror`, and again on
- * each later `postMessage`, so a handler that is attached late still learns of it.
- *
- * @param create Must spell out the constructor call with its URL, which is how the bundler finds the script.
+ * Opens a typed connection to a worker. Failures are passed to `onerror` instead of being thrown.
+ * Each later `postMessage` reports the failure again, in case the handler was attached late.
+ * @param create Returns the worker or its port. Write `new Worker(new URL(…))` in full for the bundler.
  * @param onLoadError Also called if the script cannot be downloaded, typically after a new deployment.
  */
 export function openWorkerPort<Request, Response>(

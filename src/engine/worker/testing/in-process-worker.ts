@@ -6,8 +6,8 @@ import { createRequestDispatcher } from '../dispatcher.ts'
 import { SimulationSession } from '../session.ts'
 
 /**
- * Clones a reply as `postMessage` would, and freezes the interned objects in both the original and the clone.
- * Those objects are sent only once, so freezing turns a mutation that the UI would miss into an exception.
+ * Clones a worker response as `postMessage` would, and freezes the objects that are sent only once.
+ * The UI would never see a later change to them, so a test that makes one should throw.
  */
 export function cloneAndFreezeInterned(reply: EncodedResponse): EncodedResponse {
   const copy = structuredClone(reply)
@@ -26,7 +26,7 @@ export class ManualWorkerPort {
   onerror: ((event: { message: string }) => void) | null = null
   readonly requests: RequestEnvelope[] = []
   lastResponse: unknown = null
-  /** How far each read advances the fake clock, which makes time slicing deterministic. */
+  /** How far the fake clock advances each time the worker checks the time. */
   clockStepMs = 0.05
   private time = 0
   private readonly session = new SimulationSession(() => {

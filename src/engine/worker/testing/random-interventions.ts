@@ -55,7 +55,7 @@ export function pickRandomIntervention(random: SeededTestRandom, frame: Frame): 
   return act ?? { kind: 'Heal' }
 }
 
-/** Returns all server ids, rotated to start with one that the intervention applies to. */
+/** Returns all server ids, starting with a suitable target, such as a crashed server for a restart. */
 function serversFor(kind: Intervention['kind'], random: SeededTestRandom, { servers }: Frame): ServerId[] {
   const wanted = kind === 'Restart' ? 'down' : kind === 'Resume' ? 'paused' : null
   const fit = servers.filter(({ state }) => state === wanted)

@@ -29,7 +29,7 @@ export type ViolationSearchReport =
   | { readonly kind: 'started'; readonly targets: readonly FoundViolationKind[] | null }
   | { readonly kind: 'progress'; readonly scenarios: number; readonly events: number }
   | { readonly kind: 'found'; readonly scenario: number; readonly size: number }
-  /** The worker found no violation below the scenario index given in the `upTo` request. */
+  /** The worker found no violation in the scenarios that precede another worker's counterexample. */
   | { readonly kind: 'done' }
   /** Shrinking progress. `size` is the number of interventions left. */
   | { readonly kind: 'shrinking'; readonly size: number }

@@ -88,7 +88,9 @@ class RaftScenario extends HTMLElement {
     this.append(frame)
   }
 
-  /** Builds the iframe's URL. Only the fragment of `src` is used, so it cannot point to another site. */
+  /**
+   * Builds the iframe's URL. Takes only the `#…` part of the `src` attribute, so no other site can be loaded.
+   */
   private buildFrameUrl(): string {
     const url = new URL('embed.html', SCRIPT_URL)
     for (const name of ['theme', 'controls', 'logs', 'autoplay', 'from', 'to']) {

@@ -45,7 +45,7 @@ export interface FrameToExport {
   readonly frame: Frame
   /** Simulated time in µs. */
   readonly now: number
-  /** Real time per unit of simulated time. Sets the duration of the dropped-message animation. */
+  /** The factor by which playback is slowed down, needed to time the animation of dropped messages. */
   readonly slowdown?: number
 }
 

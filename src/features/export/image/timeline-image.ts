@@ -32,8 +32,9 @@ const AXIS_INSET_PX = 65
 export const getTimelineImageHeight = (servers: number): number => Math.max(150, 96 + 24 * servers)
 
 /**
- * Returns the viewport for an exported timeline that is `width` pixels wide and ends at `now` (µs). Uses the
- * on-screen timeline's start time, or its duration if `now` is out of view.
+ * Returns the viewport for an exported timeline that ends at the given time (µs).
+ * It starts where the on-screen timeline does. If that time is off screen, it spans the same duration
+ * instead.
  */
 export function timelineViewportEndingAt(now: number, width: number): TimelineViewport {
   const { start, span } = timelineCamera
@@ -41,7 +42,7 @@ export function timelineViewportEndingAt(now: number, width: number): TimelineVi
   return timelineViewportBetween(Math.max(0, isInView ? start : now - span), now, width)
 }
 
-/** Returns a viewport that fits the time from `from` to `to` (µs) into a timeline `width` pixels wide. */
+/** Returns a viewport that fits a time range (µs) into an exported timeline of the given width in pixels. */
 export function timelineViewportBetween(from: number, to: number, width: number): TimelineViewport {
   const length = Math.max(MIN_DURATION_MICROS, to - from)
   const plot = width - NAME_WIDTH_PX

@@ -18,8 +18,8 @@ function normalizeColor(color: string): readonly [color: string, opacity: number
 }
 
 /**
- * Returns the SVG `fill` or `stroke` attribute for a CSS color, with a leading space and an opacity attribute
- * if needed. An invisible stroke yields an empty string.
+ * Formats a CSS color as SVG attributes, such as ` fill="#ff0000" fill-opacity="0.5"`.
+ * Returns an empty string for an invisible stroke.
  */
 export function svgPaintAttributes(attribute: 'fill' | 'stroke', color: string, alpha = 1): string {
   const [normalized, opacity] = color === 'none' ? ['none', 1] : normalizeColor(color)

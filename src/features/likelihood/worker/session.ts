@@ -12,7 +12,7 @@ import type { SimulationConfig } from '../../../core/simulation/script.ts'
 
 /** A request to a Monte Carlo worker: `load` loads a scenario, and `sample` runs a batch of trials. */
 export type MonteCarloWorkerRequest =
-  /** Loads a scenario and chooses the positions, up to time `until`, from which trials will start. */
+  /** Loads a scenario and chooses the positions at which to estimate the probability. */
   | {
       readonly kind: 'load'
       readonly setup: SimulationConfig

@@ -6,7 +6,7 @@ import type { Scenario } from '../../../core/scenario/scenario.ts'
 /** A request to the log analysis worker: analyze a set of logs, or build a scenario that loses an entry. */
 export type LogAnalysisRequest =
   | { readonly kind: 'analysis'; readonly board: LogBoardState }
-  /** Requests a continuation of the scenario `start` in which the log entry at `cell` is lost. */
+  /** Asks the worker to extend a scenario so that the cluster loses the given log entry. */
   | {
       readonly kind: 'lossScenario'
       readonly board: LogBoardState
@@ -23,7 +23,10 @@ export type LogAnalysisResponse =
 /** The analysis of a set of server logs, including how each entry could be lost. */
 interface LogAnalysisResult {
   readonly result: LogBoardAnalysis
-  /** How each entry can be lost, indexed by `[server - 1][index - 1]`, or `null` if it currently cannot be. */
+  /**
+   * A way to lose each log entry, or `null` where there is currently none. Has a row per server and a column
+   * per entry, both zero-based.
+   */
   readonly losses: readonly (readonly (EntryLossPlan | null)[])[]
 }
 

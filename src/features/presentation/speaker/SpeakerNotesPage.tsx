@@ -215,6 +215,6 @@ function applyStatus(run: Run, { scenario, position }: PresentationStatus): void
   void run.open({ ...scenario, view: { ...scenario.view, at, skip, selection: null } })
 }
 
-/** Returns a string that is equal for scenarios with the same simulation inputs, ignoring tour and view. */
+/** Serializes the parts of a scenario that affect its simulation. Equal keys mean identical histories. */
 const historyKey = ({ seed, servers, settings, initial, script }: Scenario): string =>
   JSON.stringify([seed, servers, settings, initial, script])

@@ -49,7 +49,10 @@ export interface SpeakerWindowChannel<Out> {
   close(): void
 }
 
-/** Opens a BroadcastChannel between the two windows of presentation `id`. `side` names the remote window. */
+/**
+ * Opens a BroadcastChannel between a presentation's audience window and its speaker window.
+ * @param side The window at the other end.
+ */
 export function openSpeakerWindowChannel(
   side: 'speaker',
   id: string,

@@ -11,8 +11,8 @@ import { showToast } from '../../../services/ui-state/ui-store.ts'
 export const referenceSimulationStore = createErrorIsolatingStore<{ readonly run: Run | null }>({ run: null })
 
 /**
- * Starts a simulation of correct Raft with the faults and client commands of the trace in `recorded`, and
- * plays both in sync. Shows a toast if the trace cannot be fully converted.
+ * Simulates how correct Raft handles a trace's faults and client commands, and plays that in sync with the
+ * trace. Shows a toast if some of the trace cannot be reproduced.
  */
 export async function startReferenceSimulation(recorded: Run): Promise<void> {
   const response = await recorded.request({ kind: 'scenario' })

@@ -7,8 +7,8 @@ import { captionEvent, type NarratedEvent } from '../../../content/counterexampl
 const MAX_CRASHES = 6
 
 /**
- * Returns captions for the events that led to trace event number `event`, oldest first.
- * They cover its causes, the causes of its server's last log or vote change, and recent crashes.
+ * Returns captions for the events that led to a trace event, oldest first. They also cover recent crashes,
+ * and explain why the server last changed its log or vote.
  */
 export function describeTraceEventCauses(replay: TraceReplay, event: number): NarratedEvent[] {
   const anchors = [event, lastChangeBefore(replay, event)]
@@ -34,7 +34,7 @@ function chainTo(replay: TraceReplay, event: number): number[] {
   return chain
 }
 
-/** Returns the index of the trace event that directly caused the one at index `step`, or -1 if unknown. */
+/** Returns the index of the trace event that directly caused the given one, or -1 if it is unknown. */
 function causeOf(replay: TraceReplay, step: number): number {
   const { events, senders } = replay.timeline
   const { kind, message, node, peer, after } = events[step] as TraceEvent

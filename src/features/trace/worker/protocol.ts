@@ -52,9 +52,7 @@ export interface LocatedTraceProblem extends ReportedTraceProblem {
   readonly consequences: readonly LocatedTraceProblemSummary[]
 }
 
-/**
- * The summary of a problem in one trace line, plus `events`: the event count up to and including that line.
- */
+/** A short description of a problem in a trace, with the playback position at which it appears. */
 export interface LocatedTraceProblemSummary extends TraceProblemSummary {
   readonly events: number
 }

@@ -19,11 +19,12 @@ import type { RunRecordsSource } from '../../../engine/worker/record-sync.ts'
 /** How many trace events before the playback position to build records for. */
 const EVENTS_BEFORE = 3000
 /**
- * How many trace events past the playback position to build records for. More could evict the current ones.
+ * How many trace events ahead of the playhead are converted to timeline records. The cache has a limited
+ * size, so looking further ahead could evict records that are still needed.
  */
 const EVENTS_AFTER = MIN_RETAINED_RECORDS / 2
 
-/** The fact and message records for the trace events near the playback position, built incrementally. */
+/** Caches the facts and messages that the timeline shows for the part of a trace near the playhead. */
 export class TraceReplayRecordCache extends RunRecords implements RunRecordsSource {
   readonly changed = new Set<number>()
   end: number
@@ -51,7 +52,8 @@ export class TraceReplayRecordCache extends RunRecords implements RunRecordsSour
   }
 
   /**
-   * Builds records up to and somewhat past `position` (an event count). Returns false if time ran out first.
+   * Fills the cache until it reaches past `position`, which is a number of trace events. Returns false if the
+   * deadline passes first.
    */
   fillAround(position: number, isPastDeadline: () => boolean): boolean {
     const { replay } = this
@@ -79,9 +81,7 @@ export class TraceReplayRecordCache extends RunRecords implements RunRecordsSour
   }
 }
 
-/**
- * Wraps `fact` in a record for trace event `event`. `cause` is the send event of a received message, else -1.
- */
+/** Returns a record of a fact with the index, time and cause of the trace event in which it happened. */
 const toFactRecord = (replay: TraceReplay, event: number, fact: FactRecord['fact']): FactRecord => ({
   event,
   at: replay.timeOf(event),
@@ -95,11 +95,10 @@ const BLOCK_SIZE = 64
 export class InFlightMessageIndex {
   private readonly replay: TraceReplay
   /**
-   * For each block of `BLOCK_SIZE` messages, the last time (µs) one is in flight. Lets lookups skip whole
-   * blocks.
+   * The time (µs) at which each block of messages has left the network. Lookups skip blocks that have ended.
    */
   private readonly ends: number[] = []
-  /** The previous lookup's messages by serial number, reused to keep object identity stable. */
+  /** The messages that the last lookup returned, so that the next one can reuse the same objects. */
   private cache = new Map<number, InFlightMessage>()
 
   constructor(replay: TraceReplay) {
@@ -111,8 +110,8 @@ export class InFlightMessageIndex {
   }
 
   /**
-   * Returns the messages in flight at `time` (µs) after `eventCount` events, sorted by end time.
-   * `until` is the next time (µs) at which a message appears or disappears other than through a trace event.
+   * Returns the messages in flight at a playback position, ordered by when they leave the network. The list
+   * stays valid up to the returned time (µs) or the next trace event, whichever comes first.
    */
   at(
     eventCount: number,

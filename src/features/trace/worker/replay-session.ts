@@ -42,7 +42,7 @@ import { convertTraceToScenario } from './trace-to-scenario.ts'
 const TIME_BUDGET_MS = 15
 const MAX_MESSAGES_PER_FRAME = 600
 
-/** Serves frames and other playback requests from a recorded trace instead of a simulation. */
+/** Plays back a recorded trace in the worker, answering the UI's requests as a simulation would. */
 export class TraceReplaySession implements TraceWorkerApi {
   private readonly replay: TraceReplay
   private readonly flights: InFlightMessageIndex

@@ -13,7 +13,7 @@ interface TraceConversionResult {
   readonly scenario: Scenario
   /** Whether the scenario covers the whole trace. False if its script was cut off at `MAX_SCRIPT_LENGTH`. */
   readonly isWhole: boolean
-  /** Whether membership appears to change in the trace. In the scenario, all servers are always members. */
+  /** Whether the trace seems to contain membership changes, which the scenario does not reproduce. */
   readonly changesMembers: boolean
 }
 

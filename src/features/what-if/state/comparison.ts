@@ -28,8 +28,7 @@ export interface RunComparison {
 }
 
 /**
- * Starts a second run with the change in `whatIf`, playing in sync with `original`.
- * The caller must close the returned comparison.
+ * Starts a what-if run that plays in sync with the original. The caller must close the returned comparison.
  */
 export function startRunComparison(
   original: Run,
@@ -89,7 +88,7 @@ export const hasRunEnded = ({ state }: Run): boolean => (state.getState().frame?
 
 const positionAt = (at: Micros) => ({ kind: 'time', at, skip: null }) as const
 
-/** Returns a wall-clock duration for playing `micros` of simulated time, slow enough to follow each message. */
+/** Returns how long to spend playing a span of simulated time, so that viewers can follow the messages. */
 const playbackDurationMs = (micros: number): number => Math.max(3000, Math.min(15_000, micros / 20))
 
 function sharedClock(original: Run, variant: Run): ExternalClock {
@@ -122,7 +121,7 @@ function sharedClock(original: Run, variant: Run): ExternalClock {
 const countInterventionsAt = ({ state }: Run, at: number): number =>
   state.getState().scenario.script.filter((item) => item.at === at).length
 
-/** Returns the time of the last recorded message or fact among the first `events` events. */
+/** Estimates the simulated time after the given number of events, from the latest message or fact. */
 function timeOf({ records }: Run, events: number) {
   const message = records.messages.findLast(({ event }) => event < events)
   const fact = records.facts.findLast(({ event }) => event < events)
@@ -174,7 +173,7 @@ const NO_DIFFERENCE: ClusterStateDiff = { servers: [], entries: [], messages: [[
 
 /** How much simulated time past the playback position to search for differences between the two runs. */
 const LOOKAHEAD_MICROS = 2_000_000
-/** How often to check whether the search for differences between the two runs needs to be repeated. */
+/** How often the list of differences between the two runs is refreshed, if it is out of date. */
 const SEARCH_INTERVAL_MS = 150
 
 /** Continuously compares two runs. Returns a store with the results, and a function that stops comparing. */

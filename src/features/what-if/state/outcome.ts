@@ -12,10 +12,7 @@ import type { Fact } from '../../../core/simulation/facts.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
 import type { Frame, ServerFrame } from '../../../engine/protocol/protocol.ts'
 
-/**
- * Returns `[headline, detail]` for each of two runs, describing its outcome from `divergedAt` to the
- * playhead.
- */
+/** Describes what has happened in two runs since they diverged. Each gets a headline and a line of detail. */
 export function describeComparisonOutcomes(
   original: Run,
   other: Run,
@@ -33,9 +30,8 @@ export function describeComparisonOutcomes(
 }
 
 /**
- * Returns `[headline, detail]` on what happened in `run` since it diverged from `other`.
- * `lags` lists changes that occur in both runs at different times; a positive delay means that `run` is
- * later.
+ * Returns a headline and a line of detail on what has happened in a run since it diverged from the other.
+ * @param lags Changes that both runs make at different times. The delay is positive if this run is later.
  */
 function outcomeOf(
   run: Run,
@@ -75,8 +71,8 @@ const NO_DIFFERENCES = {
 } as const
 
 /**
- * Summarizes how two runs' frames differ in commits, leaders, terms, server status and log length.
- * A difference that `lags` explains as a mere delay is left out of those fields.
+ * Summarizes how two runs currently differ in commits, leaders, terms, server status and log length. A change
+ * that merely happens later in one run counts as a delay, not as a different outcome.
  */
 function differencesBetween(
   ownFrame: Frame,
@@ -120,8 +116,8 @@ const termLedBy = (server: ServerFrame | undefined): number | null =>
   server !== undefined && isRunningLeader(server) ? server.currentTerm : null
 
 /**
- * Returns the superseded leader that has stepped down in only one of two runs.
- * Returns `null` if there is none, or if the runs' newest leaders differ.
+ * Finds an old leader that has stepped down in one run but still believes that it leads in the other. Returns
+ * `null` if there is none, or if the runs have different new leaders.
  */
 function deposedLeaderDifference(ownFrame: Frame, otherFrame: Frame): ComparedRunOutcome['deposed'] {
   const [[latest, stale], [other, otherStale]] = [

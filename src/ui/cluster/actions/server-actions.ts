@@ -44,8 +44,8 @@ export const SERVER_TOOLBAR_ACTION_COUNT = 5
 export const STORAGE_LOSS_ACTION_KINDS: readonly string[] = ['forget vote', 'lose disk']
 
 /**
- * Lists the user's actions on a server, most frequently used first, including those that features register.
- * An unavailable action is still listed, with the reason.
+ * Lists what the user can do to a server, such as crash or pause it, most common first. Unavailable actions
+ * are included, each with the reason.
  */
 export function listServerActions(run: Run, frame: Frame, server: ServerFrame): readonly ServerAction[] {
   const { id, state } = server
@@ -214,6 +214,6 @@ const DISK_LATENCY_CHOICES: readonly (Micros | null)[] = [
 /** The clock speeds offered for a server, where 1000 is normal speed. */
 const CLOCK_RATE_CHOICES: readonly number[] = [500, 800, 1000, 1200, 2000]
 
-/** Appends the current value if it is not a standard choice, since a scenario can set any value. */
+/** Returns a menu's choices, adding the current value if it is missing. */
 const withCurrentValue = <T>(choices: readonly T[], current: T): readonly T[] =>
   choices.includes(current) ? choices : [...choices, current]

@@ -30,8 +30,8 @@ export interface CaptionText {
 }
 
 /**
- * Returns the caption text for a fact recorded at or before `frame`. If the cluster has changed since, the
- * text is updated to match `frame` or prefixed with "Earlier:".
+ * Returns the caption for a fact, as seen from the given frame. Outdated text is updated or prefixed with
+ * "Earlier:".
  */
 export function buildEventCaptionText({ fact, at, event: number }: FactRecord, frame: Frame): CaptionText {
   const { summary: sentences, subject, parts, rule } = describeFact(fact)
@@ -261,9 +261,9 @@ function describeReplication(entry: { server: ServerId; index: LogIndex; term: T
 }
 
 /**
- * Returns the fact to show in the caption after the first `events` events: the most important fact of the
- * latest notable event, or `null` if there is none.
- * @param since Widens the choice to the facts of all events from this index on.
+ * Picks the fact for the caption: the most important one from the latest notable event, or `null` if none.
+ * @param events How many events have run.
+ * @param since If given, also considers all events from this index on.
  */
 export function findCaptionFact(
   records: Pick<RunRecordsCache, 'facts' | 'factsUpTo'>,

@@ -35,8 +35,7 @@ export const serializeHighlightedServers = (targets: readonly HighlightTarget[])
   targets.map((target) => (target.kind === 'server' ? target.server : '')).join(' ')
 
 /**
- * Returns the log indexes that `targets` highlights on `server`, as a space-separated string for use as a
- * memoized prop.
+ * Returns a server's highlighted log indexes as a space-separated string, which React can compare by value.
  */
 export const serializeHighlightedEntries = (targets: readonly HighlightTarget[], server: number): string =>
   targets

@@ -34,7 +34,10 @@ import './event-list.css'
 const PREVIEW_ROW_COUNT = 3
 /** The number of older facts that each click on "Show earlier" adds to the event list. */
 const PAGE_SIZE = 40
-/** The minimum slowdown factor at which the list shows routine facts and scheduled events while playing. */
+/**
+ * Playback must be at least this many times slower than real time for routine and upcoming events to be
+ * listed.
+ */
 const READABLE_SLOWDOWN = 50
 
 /** Side panel that lists past events as sentences, marks the current one, and previews those that follow. */
@@ -93,7 +96,7 @@ function EventList({ frame, filter }: { frame: Frame; filter: EventListFilter })
   const playing = useThrottledRunState((state) => state.playing)
   const slow = useThrottledRunState((state) => state.slowdown >= READABLE_SLOWDOWN)
   const expandCurrent = !playing || (filter === 'all' && slow)
-  /** Absolute index of the first fact shown while the user has scrolled away; `null` while auto-scrolling. */
+  /** The first fact listed, counted from the start of the run. Set only while the user has scrolled away. */
   const [pinnedAt, setPinnedAt] = useState<number | null>(null)
   const upTo = run.records.factsUpTo(frame.events)
   const isLoading = run.records.lacksFactsUpTo(frame.events)
@@ -254,7 +257,7 @@ interface EventRowProps {
   readonly at: number
   readonly cause: number
   readonly sentence: EventSentence
-  /** The term color if the row's server was a leader at the time, otherwise `null`. */
+  /** The color of the term in which this row's server was leader, or `null` if it was not leading then. */
   readonly color: string | null
   readonly tense: EventListRow['tense']
   /** Whether this is the last row at or before the playhead. */

@@ -4,7 +4,7 @@ import type { Frame } from '../../../engine/protocol/protocol.ts'
 import { useThrottledRunState } from '../../hooks/run-context.ts'
 import { describeFactCached } from './rows.ts'
 
-/** The smallest playback slowdown factor at which events are announced. */
+/** Playback must be at least this many times slower than real time for events to be announced. */
 const MIN_SLOWDOWN = 100
 /** Roughly the time that a screen reader needs for one sentence. */
 const MIN_INTERVAL_MS = 1500

@@ -18,16 +18,16 @@ export interface EventListRow {
   /** Number of the event that caused this one, or −1 for the start of the run. */
   readonly cause: number
   readonly sentence: EventSentence
-  /** The subject of the sentence, if it is a server. */
+  /** The server that this row is about, if any. */
   readonly server: ServerId | null
   readonly tense: 'past' | 'now' | 'ahead'
 }
 
 const PAST_ROWS = 40
 const FUTURE_ROWS = 8
-/** Number of past rows in the event list when events arrive too fast to read: just enough to fill the panel. */
+/** The number of past rows that the event list keeps when events arrive too fast to read. */
 export const PAST_EVENT_ROW_LIMIT_UNDER_LOAD = 14
-/** The event list's first fact index is rounded down to a multiple of this, so that rows rarely shift. */
+/** The event list drops old facts in batches of this size, so that its rows rarely shift. */
 const START_ALIGNMENT = 20
 /** The maximum number of facts scanned in each direction for rows that pass the event list's filter. */
 const MAX_FACTS_SCANNED = 1000
@@ -38,7 +38,7 @@ const MAX_PINNED_FACTS = 240
 /** The slice of the event list that is rendered. */
 export interface EventListWindow {
   readonly rows: readonly EventListRow[]
-  /** The index, among the recorded facts, at which the rendered rows start. */
+  /** The index of the recorded fact at which the rendered rows start. */
   readonly first: number
   /** Whether there are facts before the first rendered row. */
   readonly hasEarlier: boolean

@@ -13,9 +13,10 @@ const USER_SCROLL_WINDOW_MS = 1000
 const INPUT_EVENTS = ['wheel', 'touchmove', 'pointerdown', 'keydown'] as const
 
 /**
- * Auto-scrolls the event list so that the end of the scroller's first child (the past rows) stays at a fixed
- * position. Stops when the user scrolls away, and resumes when they scroll back or seek while paused.
- * @param isTruncated Whether the rows end before the current event, in which case scrolling back does not resume.
+ * Keeps the event list scrolled to the current event. Stops when the user scrolls away, and resumes when they
+ * scroll back or seek while paused.
+ * @param scroller The scroll container. Its first child must hold the past rows.
+ * @param isTruncated Whether the rows end before the current event. If so, scrolling back does not resume.
  */
 export function useAutoScroll(
   scroller: RefObject<HTMLElement | null>,

@@ -66,7 +66,8 @@ function findMessage({ flights, servers }: Frame, name: MessageId): InFlightMess
 }
 
 /**
- * Returns the message with ID `name` as last seen in flight, even after delivery, or `null` if never seen.
+ * Remembers an in-flight message so that it can still be shown after delivery. Returns `null` if it was never
+ * seen.
  */
 function useLastKnown(frame: Frame | null, name: MessageId | null): InFlightMessage | null {
   const last = useRef<InFlightMessage | null>(null)

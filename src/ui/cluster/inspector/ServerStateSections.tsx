@@ -360,7 +360,8 @@ interface CatchUpLeader {
 }
 
 /**
- * Returns the highest-term leader that is catching up `learner` (Thesis §4.2.1), or `null` if there is none.
+ * Finds the leader that is bringing a learner's log up to date (Thesis §4.2.1), or `null`. If there are
+ * several, picks the one with the highest term.
  */
 export function findLeaderOfLearner(
   { servers }: Pick<Frame, 'servers'>,

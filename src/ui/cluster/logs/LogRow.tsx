@@ -121,7 +121,7 @@ const isScrolledPast = ({
 }: Pick<LogRowProps, 'server' | 'columnWidth' | 'left'>): boolean =>
   lastIndex > 0 && lastIndex * columnWidth <= left
 
-/** Whether the row has content that sticks to the viewport's left edge. */
+/** Whether a log row must re-render on scrolling, because part of it sticks to the left edge. */
 const dependsOnScroll = (props: LogRowProps): boolean =>
   isScrolledPast(props) || props.server.snapshot !== null || props.server.incoming !== null
 
@@ -150,7 +150,9 @@ const PAYLOAD_PREFIXES: Partial<Readonly<Record<EntryPayload['kind'], string>>> 
 
 /** The longest command, in characters, that always fits in a log cell. */
 const MAX_UNCLIPPED_CHARS = 3
-/** The most characters of a cluster configuration that fit in a log cell, below or beside the term. */
+/**
+ * The longest membership label that fits in a log cell, depending on whether it is below or beside the term.
+ */
 const MAX_CONFIGURATION_CHARS = { below: 7, beside: 6 } as const
 
 /** Replaces a cluster configuration's text with "joint" or "members" if it is too long for a log cell. */
@@ -262,7 +264,7 @@ function SnapshotCells(props: SnapshotCellsProps) {
   )
 }
 
-/** The most columns of a snapshot's cell that are rendered to the left of the viewport. */
+/** How far a snapshot's cell may extend past the left edge of the viewport, in columns. */
 const SNAPSHOT_OVERSCAN_COLUMNS = 6
 
 /** Renders a snapshot as one wide cell that spans the compacted log entries. */

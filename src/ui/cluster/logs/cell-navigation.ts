@@ -8,8 +8,9 @@ import { registeredFeatures } from '../../extensions/registry.ts'
 import { useRun } from '../../hooks/run-context.ts'
 
 /**
- * Tracks the focused log cell and returns the grid's key handler. Focus starts at index `firstShown`;
- * `reveal` must scroll a cell into view.
+ * Lets the user move between log cells with the keyboard.
+ * @param firstShown The first visible log index, where the focus starts.
+ * @param reveal Scrolls a cell into view.
  */
 export function useLogKeyboardNavigation(
   servers: readonly ServerFrame[],
@@ -36,8 +37,8 @@ export function useLogKeyboardNavigation(
 }
 
 /**
- * Returns the DOM ID of an entry's or snapshot's cell, or undefined if that cell is not rendered while the
- * viewport starts at log index `firstShown`.
+ * Returns the DOM ID of a log cell, or undefined if the cell is not rendered.
+ * @param firstShown The first visible log index.
  */
 export function findRenderedLogCellId(
   servers: readonly ServerFrame[],
@@ -72,8 +73,8 @@ export function findClickedLogCell(event: MouseEvent): LogCellPosition | null {
 }
 
 /**
- * Handles a click or Enter on a log cell by seeking to when the server got the entry, unless the tour
- * editor's highlight tool or a feature's `onLogEntryClick` handles the click.
+ * Handles a click or Enter on a log cell. By default, seeks to the moment when the server got that entry. The
+ * tour editor or a feature module can override this.
  */
 export function activateLogCell(
   run: Run,
@@ -91,8 +92,8 @@ export function activateLogCell(
 }
 
 /**
- * Returns the cell to focus after a navigation key, or `null` for any other key. With `isFirstKey`, arrow
- * keys focus the given cell instead of moving.
+ * Returns the log cell to focus after a key press, or `null` if the key does not navigate.
+ * @param isFirstKey Whether no cell has focus yet. If so, arrow keys focus the starting cell.
  */
 export function findLogCellForKeyPress(
   key: string,

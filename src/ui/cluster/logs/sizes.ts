@@ -3,7 +3,7 @@ export interface LogMatrixSizes {
   readonly columnWidth: number
   /** The width of the server name column. */
   readonly nameWidth: number
-  /** Row height: the `cell` height plus space for the markers below it. */
+  /** The height of a log row, including the markers below its cells. */
   readonly rowHeight: number
   readonly cell: number
   /** Scale factor for text and markers. */
@@ -14,9 +14,7 @@ const NARROW_WIDTH_PX = 460
 /** The height available to all log rows together, and the limits on each row's height, in CSS pixels. */
 const ROWS = { height: 252, min: 28, max: 39 } as const
 const SHORT_SCREEN_ROWS = { height: 200, min: 24, max: 33 } as const
-/**
- * Sizing parameters of the log matrix in presentation mode. A row fits six commands or 13 term-only cells.
- */
+/** The base dimensions of the log matrix in presentation mode, before scaling to the available width. */
 const LARGE = {
   width: 296,
   columnWidth: 38,
@@ -40,7 +38,7 @@ interface SizeOptions {
 }
 
 /**
- * Computes the dimensions of a scrollable log matrix that is `width` CSS pixels wide and has `servers` rows.
+ * Computes the dimensions of a scrollable log matrix from its width (CSS pixels) and the number of servers.
  */
 export function computeLogMatrixSizes(
   width: number,
@@ -81,12 +79,12 @@ function largeSizes(width: number, servers: number, terms: boolean): LogMatrixSi
  * The minimum column count when cells show only terms. Fits Figure 7 of the Raft paper plus an empty column.
  */
 const TERMS_ONLY_COLUMNS = 13
-/** The rows' total height and each row's height limits in a lesson on a phone, in CSS pixels. */
+/** Log row heights for lessons on a phone, in CSS pixels: the total for all rows, and the limits for one. */
 const PHONE_ROWS = { height: 140, min: 24, max: 28 } as const
 
 /**
- * Computes dimensions that fit a log of `longest` entries without scrolling. Sets `termsOnly` if the commands
- * do not fit.
+ * Computes dimensions at which the longest log fits without scrolling. If space is short, cells show only
+ * terms.
  */
 export function computeFittedLogMatrixSizes(
   width: number,
@@ -117,8 +115,8 @@ export const countVisibleLogColumns = (width: number, { columnWidth, nameWidth }
   Math.max(1, Math.ceil((width - nameWidth) / columnWidth))
 
 /**
- * Returns the total column count: the longest log plus one free column, or enough to fill `width` if that is
- * more.
+ * Returns how many columns the log matrix needs to fill its width and leave an empty column after the longest
+ * log.
  */
 export const countLogColumns = (
   longest: number,

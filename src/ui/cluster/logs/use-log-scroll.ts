@@ -6,8 +6,10 @@ const MAX_ANIMATED_COLUMNS = 3
 const MIN_ANIMATION_GAP_MS = 250
 
 /**
- * Scrolls the log matrix horizontally by translating `track` inside `view`, and follows new entries while at
- * the end. Sizes are in CSS pixels.
+ * Scrolls the log matrix horizontally. When scrolled to the end, it follows new entries. Sizes are in CSS
+ * pixels.
+ * @param view The viewport.
+ * @param track The content that moves inside the viewport.
  */
 export function useLogScroll(
   view: RefObject<HTMLElement | null>,

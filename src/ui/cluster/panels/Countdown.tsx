@@ -40,7 +40,7 @@ type Write = (now: number) => void
 
 /** The minimum wall-clock time between text updates during playback. */
 const UPDATE_INTERVAL_MS = 50
-/** The slowdown factor below which playback counts as fast, and countdowns update less often. */
+/** Countdowns update less often when playback is slowed down by less than this factor. */
 const FAST_SLOWDOWN = 50
 const FAST_UPDATE_INTERVAL_MS = 200
 

@@ -11,7 +11,10 @@ const FONT_TIMEOUT_MS = 3000
 
 const renderers = new Map<number, CanvasRenderer<never>>()
 const dirty = new Set<CanvasRenderer<never>>()
-/** The IDs of renderers that draw text. Their messages wait for the font, or the fallback would be cached. */
+/**
+ * The IDs of renderers that draw text. They wait for the font to load, so as not to cache text in a fallback
+ * font.
+ */
 const needsFont = new Set<number>()
 let fontLoaded = Promise.resolve()
 

@@ -141,7 +141,7 @@ function PropertyRow({ id, state }: { id: SafetyPropertyId; state: SafetyPropert
 interface ViolationDetailsProps {
   /** The frame in which the violation occurred. */
   readonly frame: Frame
-  /** The number of events run at the playback position, which may be earlier than the violation. */
+  /** How many events have been played. The user may have rewound to before the violation. */
   readonly events: number
 }
 

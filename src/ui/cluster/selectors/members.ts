@@ -9,8 +9,8 @@ import type { MembershipFrameState, ServerFrame } from '../../../engine/protocol
 import { formatServerName } from '../../components/format.ts'
 
 /**
- * A server's status in the configuration. `old`, `new` and `both` name its voter sets during joint consensus
- * (Raft §6).
+ * A server's place in the cluster configuration. During joint consensus (Raft §6), a voter is in the `old`
+ * configuration, the `new` one, or `both`.
  */
 export type MembershipStatus = 'voter' | 'old' | 'new' | 'both' | 'learner' | 'outside'
 
@@ -33,8 +33,8 @@ function statusSeenBy(
 }
 
 /**
- * Returns a server's membership status. If servers disagree (rival leaders, or an uncommitted removal),
- * `countedBy` names those that count it as a member, such as "S3" or "itself". Otherwise it is empty.
+ * Returns whether a server is a voter, a learner or outside the cluster. `countedBy` is empty unless servers
+ * disagree; then it says who considers the server a member, such as "S3" or "itself".
  */
 export function getMembershipStatus(
   servers: readonly ServerView[],
@@ -61,8 +61,8 @@ export function getMembershipStatus(
 }
 
 /**
- * Describes the quorum, such as `3 of S1–S5 and 2 of S6–S8`, per leader if they disagree. Returns an empty
- * string if all servers are voters in the initial configuration.
+ * Describes the quorum, such as `3 of S1–S5 and 2 of S6–S8`. If rival leaders need different quorums, lists
+ * each. Empty if membership has never changed and every server votes.
  */
 export function describeRequiredMajority(servers: readonly ServerView[]): string {
   const source = findConfigurationSource(servers)

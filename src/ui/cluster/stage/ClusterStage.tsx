@@ -158,8 +158,8 @@ const MIN_INSET_PX = 22
 const LAYOUT_TRANSITION_MS = 320
 
 /**
- * Returns the displayed scenario's initial server count. After a scenario change, it updates with the first
- * new frame.
+ * Returns how many servers the displayed scenario starts with. Changes only once a new scenario's first frame
+ * arrives.
  */
 function useInitialServerCount(): number {
   const run = useRun()
@@ -173,8 +173,8 @@ function useInitialServerCount(): number {
 }
 
 /**
- * Returns the layout to draw while animating toward `target`. Skips the animation if the stage's size or the
- * `initial` server count changed.
+ * Animates the stage toward a new layout, and returns the layout to draw now. Jumps instead if the stage was
+ * resized or the scenario's initial server count changed.
  */
 function useAnimatedLayout(target: StageLayout, initial: number): StageLayout {
   const run = useRun()

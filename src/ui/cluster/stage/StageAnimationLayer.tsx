@@ -139,7 +139,10 @@ class StageCanvas {
   }
 }
 
-/** Packs a frame's messages, timers and recent message losses for drawing at simulated time `now` (µs). */
+/**
+ * Converts a frame's messages and timers to the compact form that the stage's canvas draws.
+ * @param now The simulated time, in µs.
+ */
 export function packStageScene(
   run: Run,
   { servers, flights, settings }: Frame,

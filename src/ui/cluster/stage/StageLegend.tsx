@@ -92,7 +92,7 @@ const isWideWindow = (): boolean => (globalThis.innerWidth ?? Infinity) >= 1280
 /** How long a message type stays in the legend after its last message is gone, to prevent flicker. */
 const LINGER_MS = 2500
 
-/** Returns a run's store of legend labels (comma-separated) for the messages now or recently in flight. */
+/** Returns a store that names the message types recently in flight, as a comma-separated string. */
 const getVisibleItemsStore = memoizePerRun((run) => {
   const { throttled } = getThrottledRunStores(run)
   const store = createErrorIsolatingStore({ names: '' })
@@ -294,7 +294,7 @@ function Diamond({ dashes }: { dashes?: string }) {
 }
 
 interface TimerIconProps {
-  /** The radius of the leader's disc. `arc` is the radius of the timer arc. */
+  /** The radius of the circle that represents the server in the icon. */
   readonly disc: number
   readonly arc: number
   readonly color: string

@@ -30,7 +30,7 @@ const PAGE_STEP_MICROS = 100_000
 
 interface Props {
   readonly label?: string
-  /** Overlays drawn on the plot. */
+  /** Content to show on top of the timeline. */
   readonly children?: ReactNode
 }
 

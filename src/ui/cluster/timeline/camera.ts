@@ -8,7 +8,7 @@ const ZOOM_STEP = 1.5
 const PLAYHEAD_ANCHOR = 0.8
 /** How close the playhead may get to the right edge before the view adjusts, as a fraction of the width. */
 const EDGE_MARGIN = 0.04
-/** The fraction of an animated scroll's distance that remains after each millisecond. */
+/** Sets the speed of animated scrolling: each millisecond, the distance left is multiplied by this factor. */
 const EASING_PER_MS = 0.992
 /** The longest scroll that is animated, in viewport widths. Longer scrolls jump. */
 const MAX_EASED_WIDTHS = 1.5
@@ -28,12 +28,10 @@ export class TimelineCamera {
   following = true
   /** Whether the user is dragging the playhead, which suspends auto-scrolling. */
   isScrubbing = false
-  /** The zoom (µs per pixel) that `stopAutoFit` restores; `null` while auto-fit is off. */
+  /** The zoom (µs per pixel) from before `startAutoFit` was called, or `null` if there is none to restore. */
   private savedZoom: number | null = null
   private isMeasured = false
-  /**
-   * The end time (µs) passed to `fit` before the timeline's width was known, to apply once it is measured.
-   */
+  /** The argument of a `fit` call that has to wait until the timeline's width is known. */
   private pendingFit: number | null = null
   private lastNow = 0
   private isEasing = false
@@ -132,9 +130,9 @@ export class TimelineCamera {
   }
 
   /**
-   * Scrolls the view to follow the playhead at `now` (µs), `elapsed` wall-clock ms after the previous call.
-   * Playback holds the playhead at `PLAYHEAD_ANCHOR`; when paused or with reduced motion, it is only kept
-   * visible.
+   * Scrolls the timeline to keep the playhead in view.
+   * @param now The playhead's simulated time, in µs.
+   * @param elapsed The real time since the previous call, in ms.
    */
   advance(now: number, elapsed: number, playing: boolean, reducedMotion: boolean): void {
     const moved = now - this.lastNow

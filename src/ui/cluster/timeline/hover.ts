@@ -25,15 +25,14 @@ const ICON_DESCRIPTIONS: Readonly<Record<TimelineEventIconKind, string>> = {
   stale: 'gave a stale answer',
 }
 
-/** Tooltip suffixes for messages whose send or arrival is missing from an imported trace. */
+/** Notes added to a message's tooltip when an imported trace does not record its sending or its arrival. */
 const UNSEEN_SUFFIXES = {
   sending: ', no line shows that it was sent',
   arrival: ', no line shows that it arrived',
 }
 
 /**
- * Returns the tooltip text for the hovered mark, icon or message, in that order of priority, or else just
- * `time` (µs).
+ * Describes the intervention, icon or message under the pointer. If there is none, returns the time there.
  */
 export function formatTimelineTooltip(
   time: number,

@@ -44,7 +44,7 @@ export function layOutInterventionMarks(
 const COMMAND_RANK = 2
 
 /**
- * Returns the placement priority of an intervention's label, from 0 (storage loss, first) to 2 (commands).
+ * Ranks an intervention's label for when space is short. Storage loss comes first and client commands last.
  */
 const rankOf = ({ kind }: Intervention): number =>
   kind === 'RestartWithout' ? 0 : kind === 'Command' ? COMMAND_RANK : 1

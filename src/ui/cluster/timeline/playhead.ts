@@ -6,8 +6,7 @@ const OFFSCREEN_MARGIN_PX = 14
 const ARIA_UPDATE_INTERVAL_MS = 500
 
 /**
- * Returns the playhead's x coordinate for time `now` (µs), snapped to a device pixel and clamped to just
- * outside the viewport.
+ * Returns the playhead's x coordinate at a simulated time (µs). If out of view, it is put just past the edge.
  */
 export function getPlayheadX(now: number): number {
   const x = Math.round(timelineCamera.xOf(now) * devicePixelRatio) / devicePixelRatio

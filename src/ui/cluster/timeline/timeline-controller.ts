@@ -28,7 +28,7 @@ export interface TimelineElements {
   readonly plot: HTMLElement
   /** The container for the canvas. */
   readonly canvas: HTMLElement
-  /** The sticky term label at the left edge. */
+  /** The label that names the Raft term at the timeline's left edge. */
   readonly term: HTMLElement
   readonly playhead: HTMLElement
   /** The hover tooltip. */
@@ -282,7 +282,7 @@ function requireContext<T>(context: T | null): T {
 
 /** The gap between animation frames above which a frame counts as late. Slow displays get a higher limit. */
 const LATE_FRAME_MS = 25
-/** The period within which three late animation frames trigger throttling of the timeline. */
+/** The timeline lowers its frame rate if three animation frames are late within this period. */
 const DETECTION_WINDOW_MS = 2000
 const THROTTLE_DURATION_MS = 10_000
 const THROTTLED_INTERVAL_MS = 50

@@ -5,8 +5,8 @@ import type { ScriptItem } from '../../../core/simulation/script.ts'
 import type { UpcomingEvent } from '../../../engine/protocol/protocol.ts'
 
 /**
- * Returns a scheduled event ready for display, looking up its intervention in `script` if it has one. Returns
- * `null` if an edit has just removed that intervention.
+ * Returns the details needed to describe an upcoming event, or `null` if it is an intervention that has just
+ * been removed from the script.
  */
 export function resolveUpcomingEvent(
   next: UpcomingEvent,

@@ -28,9 +28,9 @@ interface KeyStep extends RegisterOperation {
 }
 
 /**
- * Checks a complete history one key at a time, which suffices because linearizability is local (Herlihy &
- * Wing 1990, Theorem 1). Either of two algorithms can decide a key: the just-in-time check, which handles
- * high concurrency, or the Wing-Gong search, which also produces an order. Every key starts out absent.
+ * Checks whether a finished client history is linearizable. Keys start out absent and are checked separately
+ * (Herlihy & Wing 1990, Theorem 1). It uses both `KeyLinearizations`, which copes with many concurrent
+ * operations, and `findLinearization`, which also produces an order.
  */
 export function checkLinearizabilityOffline(
   operations: readonly ObservedClientOperation[],

@@ -13,8 +13,9 @@ export const messageProgressFraction = (
 ): number => interpolateMessageProgress(legAt, legFrom, arrivesAt, now)
 
 /**
- * Returns the progress (0 to 1) at `now` of a message that was `legFrom` parts per million along its path at
- * time `legAt`. Times are in µs.
+ * Returns how far a message has traveled, from 0 to 1. All times are in µs.
+ * @param legAt When the message began moving at its current speed.
+ * @param legFrom How far it had traveled by then, in millionths of its path.
  */
 export function interpolateMessageProgress(
   legAt: number,
@@ -97,7 +98,7 @@ export function findRecentlyLostMessages(
 }
 
 const MAX_BURSTS = 40
-/** The longest flight time that the search for recently lost messages allows for. */
+/** How long a message is assumed to be in flight at most. Limits how far back to search for lost messages. */
 const MAX_TRANSIT_MICROS = 1_000_000
 
 const lastSentBy = (messages: readonly MessageRecord[], now: number): number =>
@@ -135,8 +136,8 @@ export const MAX_ENTRIES_PER_MESSAGE_GLYPH = 6
 /** Number of progress bars in an InstallSnapshot glyph. */
 export const SNAPSHOT_GLYPH_LAYERS = 4
 /**
- * The base in which `encodeGlyphData` packs terms, one per digit. Chosen so that a term too large for a digit
- * keeps its color when it wraps around.
+ * The number base that `encodeGlyphData` uses to store each Raft term as one digit. Large terms wrap around
+ * to a digit with the same color.
  */
 export const GLYPH_DATA_RADIX = 15 * TERM_COLOR_TOKENS.length + 1
 
@@ -167,10 +168,7 @@ const encodeSnapshotProgress = ({
   GLYPH_DATA_RADIX * Math.floor((SNAPSHOT_GLYPH_LAYERS * (offset + bytes)) / Math.max(1, snapshot.bytes)) +
   termDigit(lastIncludedTerm)
 
-/**
- * Returns the candidate's ID for a vote or pre-vote that is requested or granted, and `null` for any other
- * message.
- */
+/** Returns the ID of the candidate that a message requests or grants a vote (or pre-vote) for, or `null`. */
 export function candidateOfVoteMessage(message: Message): number | null {
   if (message.kind === 'RequestVote' || message.kind === 'PreVote') return message.candidateId
   const isReply = message.kind === 'RequestVoteReply' || message.kind === 'PreVoteReply'

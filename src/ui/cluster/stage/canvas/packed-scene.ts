@@ -17,13 +17,21 @@ export interface PackedStageScene {
   readonly burstDuration: number
 }
 
-/** Numbers per packed message: from, to, glyph kind, legAt, legFrom, arrivesAt, glyph data. */
+/**
+ * How many array elements one in-flight message takes up. In order: sender, receiver, glyph kind, the
+ * `legAt`, `legFrom` and `arrivesAt` of `InFlightMessage`, and the result of `encodeGlyphData`.
+ */
 export const PACKED_MESSAGE_STRIDE = 7
-/** Numbers per packed timer: kind, server, paused (0 or 1), term, start time, deadline. */
+/**
+ * How many array elements one timer takes up: kind, server, paused (0 or 1), term, start time and deadline.
+ */
 export const PACKED_TIMER_STRIDE = 6
 /** The timers drawn on a server: election timeout, leader lease, CheckQuorum and disk write. */
 export const STAGE_TIMER_KINDS = ['election', 'lease', 'quorum', 'write'] as const
-/** Numbers per packed lost message: from, to, position along the path (parts per million), time of loss. */
+/**
+ * How many array elements one lost message takes up: sender, receiver, how far it got (in millionths of its
+ * path) and when it was lost.
+ */
 export const PACKED_LOST_MESSAGE_STRIDE = 4
 
 /** Packs messages into a typed array with `PACKED_MESSAGE_STRIDE` numbers each. */

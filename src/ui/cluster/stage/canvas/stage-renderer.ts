@@ -33,7 +33,7 @@ export type StageRenderCommand =
       readonly ratio: number
       readonly reducedMotion: boolean
     }
-  /** Sets the simulated time in µs. A `null` scene keeps the previous one. */
+  /** Draws the stage at a simulated time (µs). If `scene` is `null`, the previous scene is reused. */
   | { readonly kind: 'show'; readonly now: number; readonly scene: PackedStageScene | null }
 
 /** The most in-flight messages for which motion trails are drawn. More would be cluttered and slow. */

@@ -56,13 +56,15 @@ export function ClientGlyphs({ layout, clients }: { layout: StageLayout; clients
 }
 
 /**
- * Encodes each client's pending command count and stale-read flag as a string that compares by value, such as
- * `0 stale,2`.
+ * Summarizes the clients in a string that is cheap to compare. For example, `0 stale,2` means that C1 has no
+ * pending commands and read a stale value, while C2 has two pending commands.
  */
 export const serializeClientStatuses = (run: Run, clients: readonly ClientFrameState[]): string =>
   clients.map((client) => serializeStatus(run, client)).join()
 
-/** Encodes a client's pending command count and stale-read flag. Empty until the client has sent a command. */
+/**
+ * Returns one client's part of `serializeClientStatuses`. It is empty until the client has sent a command.
+ */
 function serializeStatus(run: Run, { id, open, done }: ClientFrameState): string {
   const last = done.at(-1)
   if (last === undefined) return open.length > 0 ? `${open.length}` : ''

@@ -176,7 +176,7 @@ function CutMark({
 }: {
   a: StagePoint
   b: StagePoint
-  /** Position along the link, from 0 at `a` to 1 at `b`. */
+  /** Where the bar crosses the link, as a fraction of the way from point `a` to point `b`. */
   at: number
   forward: boolean
   backward: boolean
@@ -236,8 +236,8 @@ const ARROWHEAD_PX = 9
 const LABEL_HALF_WIDTH_EM = 5.6
 
 /**
- * Returns the distance from a server's center, along the unit vector (dx, dy), that clears its disc, log and
- * label.
+ * Returns how far from a server's center an arrow must start to avoid the server's disc, log and label. The
+ * unit vector (`dx`, `dy`) is the arrow's direction.
  */
 function clearanceFromServer(dx: number, dy: number, scale: number): number {
   const size = roleLabelFontSize(scale, MIN_FONT_SIZE_PX)

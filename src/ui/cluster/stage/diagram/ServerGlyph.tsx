@@ -18,10 +18,10 @@ interface Props {
   scale: number
   membership: MembershipStatus
   /**
-   * Names the servers whose configuration includes this one, when servers disagree about that; else empty.
+   * Who regards this server as a cluster member, such as "S3" or "itself". Empty unless the servers disagree.
    */
   countedBy: string
-  /** The current catch-up round for learners (Thesis §4.2.1). */
+  /** Which round of replication the leader is in while it brings new servers up to date (Thesis §4.2.1). */
   round: number
   selected: boolean
   /** Whether this server is highlighted, or dimmed because another one is. */
@@ -232,7 +232,10 @@ function VoterSetBadge({ set, size }: { set: 'old' | 'new'; size: number }) {
   )
 }
 
-/** Returns the status of a candidate's vote for itself: `awaited` until on disk, `null` for a non-voter. */
+/**
+ * Returns whether a candidate's vote for itself is `granted`, or still `awaited` because it is not yet on
+ * disk. Returns `null` if the server may not vote.
+ */
 const ownVote = ({ id, members, writing, currentTerm, role }: ServerFrame): PeerFrameState['vote'] | null => {
   if (!members.voters.includes(id) && members.next?.includes(id) !== true) return null
   return role === 'candidate' && writing !== null && writing.durableTerm < currentTerm ? 'awaited' : 'granted'
@@ -354,10 +357,7 @@ function GroupBadge({ letter }: { letter: string }) {
   )
 }
 
-/**
- * Returns short labels for the work waiting at a server, most important first: commands, reads, a batch,
- * outgoing messages.
- */
+/** Returns labels for the work waiting at a server, such as "2 reads wait", most important first. */
 export function listServerBacklogLabels({
   lastIndex,
   leaderState,

@@ -5,10 +5,7 @@ import { roleLabelBaseline, roleLabelFontSize, SERVER_DISC_RADIUS, type StagePoi
 /** Returns the scale factor for the bars drawn across cut links: the stage's `scale`, but at least 0.7. */
 export const cutLinkMarkScale = (scale: number): number => Math.max(0.7, scale)
 
-/**
- * Returns half the unscaled length of the bar across a cut link. It is shorter on short links, where messages
- * curve less.
- */
+/** Returns half the length of the bar that marks a link as cut, at scale 1. Short links get a shorter bar. */
 export const cutLinkMarkHalfLength = (a: StagePoint, b: StagePoint): number =>
   15 * Math.max(0.6, Math.min(1, Math.hypot(b.x - a.x, b.y - a.y) / 160))
 
@@ -80,7 +77,8 @@ const MAX_OFFSET = 0.22
 const SEARCH_STEP = 0.01
 
 /**
- * Returns the most central position (0 to 1) on link `a`–`b` where a crossbar overlaps no label, or `null`.
+ * Finds a place for a cut link's bar that is near the middle and covers no label. Returns it as a fraction of
+ * the link's length, or `null` if there is none.
  */
 function findClearPosition(
   a: StagePoint,

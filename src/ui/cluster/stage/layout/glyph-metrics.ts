@@ -14,16 +14,12 @@ export const DISK_WRITE_BAR_HALF_WIDTH = 22
 export const MIN_FONT_SIZE_PX = 10
 
 /**
- * Returns the unscaled font size of a server's role label, such that it is at least `minFontSize` CSS pixels
- * after scaling.
+ * Returns the font size of a server's role label at scale 1, enlarged if needed to stay legible once scaled.
  */
 export const roleLabelFontSize = (scale: number, minFontSize: number): number =>
   Math.max(12, (1.05 * minFontSize) / scale)
 
-/**
- * Returns the unscaled distance from a server's center down to the baseline of a role label with font size
- * `size`.
- */
+/** Returns how far below a server's center its role label sits, at scale 1. `size` is the font size. */
 export const roleLabelBaseline = (size: number): number => SERVER_DISC_RADIUS + 28 + size
 
 /** Returns the unscaled font size and baseline of a server's name, term and role labels. */

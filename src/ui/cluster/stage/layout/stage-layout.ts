@@ -31,7 +31,8 @@ export interface StageLayout {
 const PATH_CURVATURE = 26
 
 /**
- * The height below which the ring of servers is flattened (`full`: over five servers) or rotated (`small`).
+ * The height that the ring of servers needs for its normal shape. Below `full`, a ring of six or more servers
+ * is flattened. Below `small`, a ring of two or four is rotated.
  */
 const MIN_ROUND_RING_HEIGHT_PX = { full: 290, small: 210 } as const
 
@@ -49,25 +50,26 @@ const MIN_SCALE = 0.54
 const SHORT_STAGE_HEIGHT_PX = 400
 /** The stage height below which clients in the bottom corners would cover server labels. */
 const VERY_SHORT_STAGE_HEIGHT_PX = 260
-/** The minimum stage width at which the status chips fit in one row, or in two rows beside the top server. */
+/** The stage width below which the status labels at the top need an extra row above the servers. */
 const CHIP_ROW_WIDTH_PX = 440
 
 /** The space to keep clear above and below the ring of servers, in CSS pixels. */
 export interface StageInsets {
   readonly top: number
-  /** How much the top margin shrinks on a short stage with at most five servers, in CSS pixels. */
+  /** How many CSS pixels of the top margin a small cluster may use when the stage is short of height. */
   readonly reclaimableTop?: number
   readonly bottom: number
   /** Extra space at the bottom for the active tool's hint. */
   readonly hintHeight?: number
-  /** The measured height of the toolbar, which overrides a smaller bottom inset. */
+  /** The measured height of the toolbar. The bottom margin grows to fit it. */
   readonly toolbarHeight?: number
   readonly minFontSize?: number
 }
 
 /**
- * Returns insets that leave room for the status chips and the toolbar on a stage `width` CSS pixels wide.
- * @param rows Number of additional rows of chips.
+ * Returns the margins that leave room for the status labels above the servers and the toolbar below them.
+ * @param width The stage's width in CSS pixels.
+ * @param rows The number of extra rows of status labels.
  */
 export function defaultStageInsets(width: number, rows = 0): StageInsets {
   const below = { bottom: width < TOUCH_WIDTH_PX ? 73 : 65, hintHeight: 39 }
@@ -78,8 +80,9 @@ export function defaultStageInsets(width: number, rows = 0): StageInsets {
 }
 
 /**
- * Returns minimal insets for presentation mode with `rows` rows of status chips. More than seven servers get
- * extra space to clear the controls in the corners.
+ * Returns the stage's top and bottom margins in presentation mode.
+ * @param servers The cluster size. Large clusters need more room to avoid the controls in the corners.
+ * @param rows The number of rows of status labels above the servers.
  */
 export function presentationStageInsets(servers: number, rows: number, minFontSize: number): StageInsets {
   const row = 2.4 * minFontSize

@@ -21,7 +21,7 @@ export const SERVER_TOOLBAR_SIZE_PX = { width: 205, height: 36 } as const
 const TOP_INSET_PX = { wide: 46, narrow: 40 } as const
 const BOTTOM_INSET_PX = 66
 const EDGE_MARGIN_PX = 4
-/** Size of the expanded legend in the top right corner, on stages at least `from` pixels wide. */
+/** The size of the expanded legend in pixels. `from` is the width of the narrowest stage that shows it. */
 const LEGEND = { width: 132, height: 172, from: 600 } as const
 const GAP_PX = 7
 
@@ -30,9 +30,7 @@ export interface ToolbarPlacementOptions {
   /** Whether servers have joint consensus badges on their sides. */
   readonly hasBadges: boolean
   readonly boxes: readonly BoundingBox[]
-  /**
-   * Whether the stage is one of two side by side, which have no main toolbar and, on phones, no status chips.
-   */
+  /** Whether this is one of two stages being compared. Those have fewer controls for the toolbar to avoid. */
   readonly isSideBySide?: boolean
 }
 const DEFAULT_OPTIONS: ToolbarPlacementOptions = { hasBadges: false, boxes: [] }

@@ -38,7 +38,10 @@ export type TimelineRenderCommand =
   /** Redraws the message lines of the timeline tile at `index`. */
   | { readonly kind: 'messages'; readonly index: number; readonly lines: PackedMessageLines }
   | { readonly kind: 'lanes'; readonly index: number; readonly slice: TimelineLaneSlice }
-  /** Shows the viewport that begins at `start`, with lanes clipped at `simulatedUntil` (both in µs). */
+  /**
+   * Draws the visible part of the timeline. `start` is the time at its left edge, and the lanes end at
+   * `simulatedUntil` (both in µs).
+   */
   | {
       readonly kind: 'show'
       readonly start: number

@@ -56,8 +56,7 @@ export class ServerStatusIndex {
   }
 
   /**
-   * Returns the changes between two times (µs), plus the one in effect at `from` and the first one after
-   * `to`.
+   * Returns the servers' status changes during a period (µs), plus the nearest change on either side of it.
    */
   within(from: number, to: number, servers: number): Omit<TimelineLaneSlice, 'icons'> {
     const cut = <T extends { readonly at: number }>(list: readonly T[]) =>
@@ -131,9 +130,7 @@ function iconKindOf({ fact }: FactRecord): TimelineEventIconKind | null {
   }
 }
 
-/**
- * Returns the servers whose timeline lanes show a fact's icon: its learners if it has any, else its server.
- */
+/** Returns the IDs of the servers that a fact is about. Its icon is drawn on their timeline lanes. */
 function lanesOf({ fact }: FactRecord): readonly number[] {
   if ('learners' in fact) return fact.learners
   return 'server' in fact ? [fact.server] : []
@@ -145,7 +142,7 @@ export class TimelineEventIconIndex {
   private count = 0
   private last: FactRecord | undefined
 
-  /** Returns the icons between two times (µs), possibly with one just outside that range. */
+  /** Returns the timeline icons in a period (µs). The result may also include one icon just outside it. */
   within(from: number, to: number): readonly TimelineEventIcon[] {
     return this.icons.slice(findIndexAtTime(this.icons, from), findIndexAtTime(this.icons, to) + 1)
   }

@@ -3,17 +3,16 @@ import type { MessageRecord } from '../../../../core/simulation/records.ts'
 
 const BLOCK_SIZE = 64
 
-/** A run's message records in send order, with counters that grow when records are replaced or evicted. */
+/**
+ * The messages of a run, in the order sent. The counters reveal when old records were replaced or discarded.
+ */
 export interface MessageRecordSource {
   readonly messages: readonly MessageRecord[]
   readonly rewrites: number
   readonly evicted: { readonly messages: number }
 }
 
-/**
- * Indexes messages by the interval in which they are in flight, for fast time range queries and change
- * detection.
- */
+/** Quickly finds the messages that were in flight during a given period. */
 export class MessageIntervalIndex {
   /** The records as of the last update. Changes are detected by object identity. */
   private readonly seen: MessageRecord[] = []
@@ -22,7 +21,7 @@ export class MessageIntervalIndex {
   private rewrites = 0
   private evicted = 0
 
-  /** Syncs with the records, and calls `invalidate` with each time range (µs) that needs redrawing. */
+  /** Brings the message index up to date. Calls `invalidate` for each period (µs) that needs redrawing. */
   update(
     { messages, rewrites, evicted }: MessageRecordSource,
     invalidate: (from: number, to: number) => void,

@@ -23,7 +23,7 @@ export type MessageLineStyle = (typeof MESSAGE_LINE_STYLES)[number]
 
 /** Message lines as a flat array of: style index, x1, y1, x2, y2, lost (0 or 1), candidate ID (or 0). */
 export type PackedMessageLines = Float32Array<ArrayBuffer>
-/** Numbers per line in `PackedMessageLines`. */
+/** How many array elements one line takes up in `PackedMessageLines`. */
 export const PACKED_MESSAGE_LINE_STRIDE = 7
 
 /** The timeline scale beyond which heartbeats are omitted, because they would merge into a solid block. */
@@ -49,8 +49,7 @@ export function getMessageLineStyle({ kind, tone, routine }: MessageRecord): Mes
 }
 
 /**
- * Returns the candidate's ID for a vote or pre-vote that is requested or granted, and 0 for any other
- * message.
+ * Returns the ID of the candidate that a message requests or grants a vote (or pre-vote) for, otherwise 0.
  */
 export function candidateOfVoteRecord({ kind, tone, from, to }: MessageRecord): number {
   if (kind === 'RequestVote' || kind === 'PreVote') return from
@@ -126,9 +125,7 @@ export function computeMessageLine(record: MessageRecord, layout: TimelineLayout
   return { t1: sentAt, y1: y1 + begin, t2, y2: y1 + (dy * place) / PARTS_PER_MILLION }
 }
 
-/**
- * Returns the fraction of a client message's flight time to draw, so its short line slopes like the others.
- */
+/** Returns the height of a client message's short line, as a fraction of the distance between two lanes. */
 const stubFraction = ({ gap }: TimelineLayout): number =>
   Math.min(1, CLIENT_STUB_PX / Math.max(gap, CLIENT_STUB_PX))
 

@@ -47,7 +47,7 @@ export const shouldRetainTile = (index: number, first: number, last: number): bo
 export class DirtyTileTracker {
   private readonly tiles = new Map<number, Tile>()
   private microsPerPixel = 1
-  /** Whether a visible tile is stale but its redraw was throttled. Set by `takeDue`. */
+  /** Whether the last `takeDue` call put off redrawing a visible tile that is out of date. */
   hasPending = false
 
   /** Discards all tiles, after a change of zoom or appearance. */
@@ -56,7 +56,9 @@ export class DirtyTileTracker {
     this.tiles.clear()
   }
 
-  /** Marks the tiles between two times (µs) as stale. `immediately` bypasses the redraw throttle. */
+  /**
+   * Marks the tiles in a period (µs) for redrawing. The redraw may be delayed unless `immediately` is set.
+   */
   invalidate(from: number, to: number, immediately = false): void {
     for (const [index, tile] of this.tiles) {
       if (!tileOverlapsInterval(index, from, to, this.microsPerPixel)) continue
