@@ -1,5 +1,5 @@
 import { fileURLToPath } from 'node:url'
-import { computeCorpusHashes } from '../../src/core/check/testing/corpus.ts'
+import { hashDeterminismCorpus } from '../../src/core/check/testing/corpus.ts'
 import { EXPECTED_CORPUS_STATE_HASHES } from '../../src/core/check/testing/expected-hashes.ts'
 import { bundleClassicScript } from '../../src/tooling/vite/script-plugins.ts'
 import { expect, test } from '../support/test.ts'
@@ -19,6 +19,6 @@ test('history hashes from a browser worker match Node and the recorded values', 
     script,
   )
   expect(Object.keys(EXPECTED_CORPUS_STATE_HASHES).length).toBeGreaterThan(8)
-  expect(hashes).toEqual(computeCorpusHashes())
+  expect(hashes).toEqual(hashDeterminismCorpus())
   expect(hashes).toEqual(EXPECTED_CORPUS_STATE_HASHES)
 })

@@ -11,14 +11,14 @@ import {
   executeUiCommand,
   listUiCommands,
 } from '../ui/extensions/command-table.ts'
-import { registerFeatures } from '../ui/extensions/registry.ts'
+import { registerFeatureModules } from '../ui/extensions/registry.ts'
 import { APP_FEATURE_MODULES } from './features.ts'
 
 let run: Run
 
 beforeEach(() => {
   run = new Run()
-  registerFeatures(APP_FEATURE_MODULES)
+  registerFeatureModules(APP_FEATURE_MODULES)
   preferencesStore.setState({ singleKeys: true })
   closeDialog()
 })
@@ -45,7 +45,7 @@ test.for(['Control+t', '0', 'b'])('%s is left to the browser', (shortcut) => {
 test('a shortcut disappears with its feature, even if a view binds it', () => {
   executeShortcut(run, 'r')
   expect(uiStore.getState().dialog).toBe('rules')
-  registerFeatures([])
+  registerFeatureModules([])
   onTestFinished(
     activateViewCommandOverrides({ bindings: [{ id: 'dialog.rules', keys: ['r'], run: vi.fn() }] }),
   )

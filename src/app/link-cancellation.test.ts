@@ -6,7 +6,7 @@ import { openScenario } from '../services/persistence/open-scenario.ts'
 import { currentUrlFragment, navigate } from '../services/routing/navigation.ts'
 import { stubBrowserHistory } from '../services/routing/testing/fake-history.ts'
 import { loadLinkedScenario } from '../services/sharing/library-links.ts'
-import { startScenarioSession } from './session.ts'
+import { openInitialScenarioWithAutosave } from './session.ts'
 
 vi.mock('../services/sharing/library-links.ts')
 vi.stubGlobal('document', new EventTarget())
@@ -32,7 +32,7 @@ function followSlowLink(name: string): () => Promise<void> {
 
 beforeAll(() => {
   stubBrowserHistory()
-  return startScenarioSession(run)
+  return openInitialScenarioWithAutosave(run)
 })
 beforeEach(() => followSlowLink('initial')())
 

@@ -7,16 +7,16 @@ import { installGlobalErrorHandlers } from '../services/ui-state/errors.ts'
 import { notifyChunkLoadError } from '../services/ui-state/ui-store.ts'
 import { enableWorkerRendering } from '../ui/canvas/render-worker-client.ts'
 import { startRenderWorker } from '../ui/cluster/render-worker/start-render-worker.ts'
-import { registerFeatures } from '../ui/extensions/registry.ts'
+import { registerFeatureModules } from '../ui/extensions/registry.ts'
 import { App } from './App.tsx'
 import { enableOfflineSupport } from './offline.ts'
-import { startScenarioSession } from './session.ts'
+import { openInitialScenarioWithAutosave } from './session.ts'
 import { supportPageTranslation } from './translation.ts'
 import './tokens.css'
 // Last, so that the style sheets of features override those of the shared UI.
 import { APP_FEATURE_MODULES } from './features.ts'
 
-registerFeatures(APP_FEATURE_MODULES)
+registerFeatureModules(APP_FEATURE_MODULES)
 
 /**
  * Renders the application. `initialWorker` is the simulation worker that was started while this module was
@@ -30,7 +30,7 @@ export function mountApp(initialWorker: FrameSourcePort): void {
   const run = new Run()
   installGlobalErrorHandlers(run)
   addEventListener('vite:preloadError', notifyChunkLoadError)
-  const sessionStarted = startScenarioSession(run).catch(reportErrorOnce)
+  const sessionStarted = openInitialScenarioWithAutosave(run).catch(reportErrorOnce)
   createRoot(root).render(<App run={run} />)
   enableOfflineSupport()
   const workers = [initialWorker]

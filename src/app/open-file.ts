@@ -2,23 +2,23 @@ import { MAX_SCENARIO_FILE_LENGTH, parseScenarioFile } from '../core/scenario/fi
 import { isLectureFile } from '../core/scenario/lecture.ts'
 import type { Run } from '../engine/client/run/run.ts'
 import { importLectureFile } from '../features/lecture/import-lecture.ts'
-import { isTraceFile, TRACE_SNIFF_BYTES } from '../features/trace/state/is-trace-file.ts'
+import { isTraceFile, TRACE_FILE_DETECTION_BYTES } from '../features/trace/state/is-trace-file.ts'
 import { startTraceCheck } from '../features/trace/state/trace-check.ts'
 import { pausePlayback } from '../services/actions/playback.ts'
 import { openScenario } from '../services/persistence/open-scenario.ts'
 import { navigate } from '../services/routing/navigation.ts'
-import { TRACE_URL_FRAGMENT } from '../services/routing/routes.ts'
+import { TRACE_CHECKER_URL_FRAGMENT } from '../services/routing/routes.ts'
 import { showToast } from '../services/ui-state/ui-store.ts'
 
 /** Opens a scenario, lecture or trace file. On failure, shows a toast and resolves to false. */
 export async function openUserFile(run: Run, file: File): Promise<boolean> {
   const prefix = await file
-    .slice(0, TRACE_SNIFF_BYTES)
+    .slice(0, TRACE_FILE_DETECTION_BYTES)
     .text()
     .catch(() => '')
   if (isTraceFile(file.name, prefix)) {
     startTraceCheck(file.name, { kind: 'file', file })
-    navigate(TRACE_URL_FRAGMENT)
+    navigate(TRACE_CHECKER_URL_FRAGMENT)
     return true
   }
   if (file.size > MAX_SCENARIO_FILE_LENGTH) {

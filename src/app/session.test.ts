@@ -4,9 +4,9 @@ import { beforeEach, describe, expect, test, vi } from 'vitest'
 import { millis, serverId } from '../core/base/ids.ts'
 import type { Scenario } from '../core/scenario/scenario.ts'
 import { DEFAULT_SCENARIO } from '../core/scenario/scenario.ts'
-import { listAbandonedVersions } from '../engine/client/run/edit-history.ts'
+import { listAbandonedScenarioVersions } from '../engine/client/run/edit-history.ts'
 import { Run } from '../engine/client/run/run.ts'
-import { ManualWorkerPort } from '../engine/worker/testing/in-process-worker.ts'
+import { InProcessSimulationWorker } from '../engine/worker/testing/in-process-worker.ts'
 import {
   addIntervention,
   redoEdit,
@@ -17,20 +17,20 @@ import {
 import { seekToTime } from '../services/actions/playback.ts'
 import {
   getOpenScenarioId,
-  listOtherSavedScenarios,
+  listSavedScenariosExceptOpen,
   openSavedScenarioById,
   openScenario,
   saveOpenScenario,
 } from '../services/persistence/open-scenario.ts'
 import { type SavedScenario, scenarioRepository } from '../services/persistence/scenario-repository.ts'
 import { migrateLegacyScenarios } from '../services/persistence/startup.ts'
-import { loadTabScenario } from '../services/persistence/tab-state.ts'
+import { loadScenarioFromSessionStorage } from '../services/persistence/tab-state.ts'
 import { createSafeStorage, safeLocalStorage } from '../services/storage/safe-storage.ts'
 import { uiStore } from '../services/ui-state/ui-store.ts'
-import { startScenarioSession } from './session.ts'
+import { openInitialScenarioWithAutosave } from './session.ts'
 
 let run = new Run()
-let port: ManualWorkerPort
+let port: InProcessSimulationWorker
 
 /** Creates an empty in-memory stand-in for Web Storage. */
 function createFakeStorage() {
@@ -59,7 +59,7 @@ vi.stubGlobal('requestAnimationFrame', () => undefined)
 const crash = (server: number) => addIntervention(run, { kind: 'Crash', server: serverId(server) })
 const script = () => run.state.getState().scenario.script.map(({ act }) => 'server' in act && act.server)
 const toastText = () => uiStore.getState().toast?.text ?? null
-const otherSavedNames = async () => (await listOtherSavedScenarios(run)).records.map(({ name }) => name)
+const otherSavedNames = async () => (await listSavedScenariosExceptOpen(run)).records.map(({ name }) => name)
 const named = (name: string): Scenario => ({ ...DEFAULT_SCENARIO, name })
 
 /** Waits for pending writes, then reads the saved record of the open scenario. */
@@ -74,9 +74,9 @@ async function loadPage(loadKind: 'reload' | 'new'): Promise<void> {
   if (loadKind === 'new') fakeHistory.state = null
   run = new Run()
   run.state.setState({ playing: false })
-  await startScenarioSession(run)
+  await openInitialScenarioWithAutosave(run)
   run.start(() => {
-    port = new ManualWorkerPort()
+    port = new InProcessSimulationWorker()
     return port
   })
   await port.respondToAll()
@@ -98,7 +98,7 @@ beforeEach(async () => {
 test('saves an edit immediately', async () => {
   await seekToMs(500)
   crash(1)
-  expect(loadTabScenario(getOpenScenarioId(run))?.journal).toMatch(/"Crash"/)
+  expect(loadScenarioFromSessionStorage(getOpenScenarioId(run))?.journal).toMatch(/"Crash"/)
   expect(await readSaved()).toMatchObject({ acts: 1, left: false, view: { at: 500_000 } })
 })
 
@@ -136,10 +136,10 @@ test('an abandoned redo branch can be restored after a reload', async () => {
   crash(3)
   await port.respondToAll()
   await loadPage('reload')
-  const [version, ...others] = listAbandonedVersions(run.state.getState())
+  const [version, ...others] = listAbandonedScenarioVersions(run.state.getState())
   expect([version?.scenario.script.length, others]).toEqual([2, []])
   if (version !== undefined) restoreScenarioVersion(run, version)
-  expect([script(), listAbandonedVersions(run.state.getState())]).toEqual([[1, 2], []])
+  expect([script(), listAbandonedScenarioVersions(run.state.getState())]).toEqual([[1, 2], []])
   undoEdit(run)
   expect(script()).toEqual([3])
 })

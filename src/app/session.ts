@@ -10,7 +10,7 @@ import {
 } from '../services/persistence/open-scenario.ts'
 import { courseProgressStore, syncCourseProgress } from '../services/persistence/progress.ts'
 import {
-  isOutdatedSave,
+  isSavedScenarioOutdated,
   type SavedScenario,
   scenarioRepository,
 } from '../services/persistence/scenario-repository.ts'
@@ -20,18 +20,18 @@ import {
   shouldOpenDefaultScenario,
 } from '../services/persistence/startup.ts'
 import {
-  loadTabScenario,
+  loadScenarioFromSessionStorage,
   replaceScenarioHistoryEntry,
   savePresentingFlag,
   wasPresentingBeforeReload,
 } from '../services/persistence/tab-state.ts'
 import {
+  type BrowserNavigation,
   cancelNavigation,
-  currentNavigation,
+  currentBrowserNavigation,
   currentRoute,
   currentUrlFragment,
   onNavigation,
-  type RouteNavigation,
 } from '../services/routing/navigation.ts'
 import { getScenarioLink, type ScenarioLink } from '../services/routing/routes.ts'
 import { openLinkedComparison, openScenarioLink } from '../services/sharing/share.ts'
@@ -47,8 +47,8 @@ const STARTUP_TIMEOUT_MS = 1000
  * the scenario from before a reload, the one in the URL, or the one last edited. Call once, before or after
  * `run.start()`.
  */
-export async function startScenarioSession(run: Run): Promise<void> {
-  const navigation = currentNavigation()
+export async function openInitialScenarioWithAutosave(run: Run): Promise<void> {
+  const navigation = currentBrowserNavigation()
   const isFresh = shouldOpenDefaultScenario()
   if (isFresh) replaceScenarioHistoryEntry(getOpenScenarioId(run), currentUrlFragment())
   if (wasPresentingBeforeReload()) startPresenting()
@@ -92,13 +92,16 @@ function watchProgress(): void {
 
 /** Reopens the what-if comparison from before a page reload, or else opens the one in the URL, if any. */
 async function restoreSavedRunComparison(): Promise<void> {
-  const { route, signal } = currentNavigation()
+  const { route, signal } = currentBrowserNavigation()
   if (route.kind !== 'cluster') return
   if (restoreFeatureViewAfterReload()) return
   await openLinkedComparison(route.link, signal)
 }
 
-async function openInitialScenario(run: Run, { route, scenarioId, signal }: RouteNavigation): Promise<void> {
+async function openInitialScenario(
+  run: Run,
+  { route, scenarioId, signal }: BrowserNavigation,
+): Promise<void> {
   try {
     if (scenarioId !== null && (await restoreHistoryEntry(run, scenarioId, signal)))
       return await restoreSavedRunComparison()
@@ -114,7 +117,7 @@ async function openInitialScenario(run: Run, { route, scenarioId, signal }: Rout
 /**
  * Opens the scenario that belongs to the new URL after Back, Forward or a link pasted into the address bar.
  */
-async function handleNavigation(run: Run, { route, scenarioId, signal }: RouteNavigation): Promise<void> {
+async function handleNavigation(run: Run, { route, scenarioId, signal }: BrowserNavigation): Promise<void> {
   if (scenarioId === getOpenScenarioId(run)) return
   if (scenarioId !== null && (await restoreHistoryEntry(run, scenarioId, signal))) return
   const link = getScenarioLink(route)
@@ -127,11 +130,11 @@ async function handleNavigation(run: Run, { route, scenarioId, signal }: RouteNa
  * navigation was canceled.
  */
 async function restoreHistoryEntry(run: Run, id: string, signal: AbortSignal): Promise<boolean> {
-  const sessionCopy = loadTabScenario(id)
+  const sessionCopy = loadScenarioFromSessionStorage(id)
   // The session's copy may be stale after a browser crash or an edit in another tab.
   const lookup = sessionCopy?.edited === false ? Promise.resolve(null) : scenarioRepository.find(id)
   const newer = lookup.then((stored) =>
-    sessionCopy === null || isOutdatedSave(sessionCopy, stored) ? stored : null,
+    sessionCopy === null || isSavedScenarioOutdated(sessionCopy, stored) ? stored : null,
   )
   const stored = await withTimeout(newer, STARTUP_TIMEOUT_MS, () => {
     void newer.then((late) => late !== null && offerSaved(run, late))
@@ -153,7 +156,7 @@ async function openLinkOrResume(run: Run, link: ScenarioLink | null, signal: Abo
   const showsLink =
     link !== null && saved?.link !== link.fragment && (await openScenarioLink(run, link, signal))
   // Opening the link ended the initial navigation.
-  const resumeSignal = showsLink ? currentNavigation().signal : signal
+  const resumeSignal = showsLink ? currentBrowserNavigation().signal : signal
   const onFound = (found: SavedScenario | null) => {
     if (found === null || found.id === getOpenScenarioId(run) || (showsLink && found.link !== link.fragment))
       return

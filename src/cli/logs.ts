@@ -5,7 +5,10 @@ import { analyzeLogBoard, type LogBoardAnalysis } from '../analysis/log-board/an
 import type { LogBoardState } from '../analysis/log-board/board.ts'
 import { parseClusterLogs } from '../content/log-board/board-text.ts'
 import { buildScenarioProducingLogs } from '../content/log-board/scenarios.ts'
-import { describeElectionResultFromLogs, describeLogReachability } from '../content/narration/log-board.ts'
+import {
+  describeElectionResultFromLogs,
+  describeWhetherLogsCanOccur,
+} from '../content/narration/log-board.ts'
 import { formatNodeName } from '../core/base/ids.ts'
 import { encodeScenarioLink } from '../core/scenario/link.ts'
 import { printOutput, runCliCommand, UsageError } from './command.ts'
@@ -71,7 +74,7 @@ function formatJson(analysis: LogBoardAnalysis, link: string | null): string {
     analysis.kind === 'impossible' ? { candidates: [], commitStatuses: [] } : analysis
   return JSON.stringify({
     reachable: REACHABLE[analysis.kind],
-    why: describeLogReachability(analysis),
+    why: describeWhetherLogsCanOccur(analysis),
     link,
     electable: candidates.filter(({ wins }) => wins).map(({ server }) => formatNodeName(server)),
     committed: commitStatuses,
@@ -79,9 +82,9 @@ function formatJson(analysis: LogBoardAnalysis, link: string | null): string {
 }
 
 function formatText(board: LogBoardState, analysis: LogBoardAnalysis, link: string | null): string {
-  if (analysis.kind === 'impossible') return describeLogReachability(analysis)
+  if (analysis.kind === 'impossible') return describeWhetherLogsCanOccur(analysis)
   return [
-    describeLogReachability(analysis),
+    describeWhetherLogsCanOccur(analysis),
     ...analysis.candidates.map((candidate, s) => {
       const log = (board[s]?.log ?? []).map(
         (term, i) => `${term}${COMMIT_MARKERS[analysis.commitStatuses[s]?.[i] ?? 'maybe']}`,

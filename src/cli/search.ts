@@ -18,8 +18,8 @@ import {
   encodeCounterexampleLink,
   summarizeFoundViolation,
 } from '../content/counterexample/counterexample-scenario.ts'
-import { describeViolation } from '../content/narration/safety/safety.ts'
-import { pluralForm, toPlainText } from '../content/narration/sentence.ts'
+import { describeSafetyViolation } from '../content/narration/safety/safety.ts'
+import { formatEventSentenceAsText, pluralForm } from '../content/narration/sentence.ts'
 import { DEFAULT_SETTINGS, type Settings } from '../core/simulation/settings.ts'
 import { printOutput, runCliCommand, UsageError } from './command.ts'
 
@@ -175,7 +175,7 @@ function formatJson(
   const plainCaptions = captions.map(({ event, at, sentences }) => ({
     event,
     at,
-    sentences: sentences.map(toPlainText),
+    sentences: sentences.map(formatEventSentenceAsText),
   }))
   return JSON.stringify({ ...stats, sizes, finding, captions: plainCaptions, scenario, link })
 }
@@ -194,7 +194,7 @@ function formatText(
     '',
     scenario.name,
     ...captions.flatMap(({ at, sentences }) =>
-      sentences.map((sentence) => `${time(at)}  ${toPlainText(sentence)}`),
+      sentences.map((sentence) => `${time(at)}  ${formatEventSentenceAsText(sentence)}`),
     ),
     `${time(minimized.finding.at)}  ${describeFinding(minimized)}`,
     '',
@@ -203,7 +203,7 @@ function formatText(
 }
 
 function describeFinding({ finding }: Counterexample): string {
-  if (finding.violation !== null) return describeViolation(finding.violation).join(' ')
+  if (finding.violation !== null) return describeSafetyViolation(finding.violation).join(' ')
   const summary = summarizeFoundViolation(finding)
   return `${summary.charAt(0).toUpperCase()}${summary.slice(1)}.`
 }

@@ -5,12 +5,16 @@ import { parseArgs } from 'node:util'
 import { TraceWriter } from '../analysis/trace/writing/trace-writer.ts'
 import { SCENARIO_LIBRARY } from '../content/library/library.ts'
 import { describeFact } from '../content/narration/facts/describe-fact.ts'
-import { toPlainText } from '../content/narration/sentence.ts'
+import { formatEventSentenceAsText } from '../content/narration/sentence.ts'
 import type { Micros } from '../core/base/ids.ts'
 import { parseScenarioFile } from '../core/scenario/file.ts'
-import { decodeScenarioLink, describeLinkHashMismatch, encodeScenarioLink } from '../core/scenario/link.ts'
+import {
+  decodeScenarioLink,
+  describeSharedReplayMismatch,
+  encodeScenarioLink,
+} from '../core/scenario/link.ts'
 import type { Scenario } from '../core/scenario/scenario.ts'
-import type { EventTrigger } from '../core/simulation/event-context.ts'
+import type { SimulationEventTrigger } from '../core/simulation/event-context.ts'
 import type { Fact } from '../core/simulation/facts.ts'
 import { advanceWorldTo } from '../core/simulation/position.ts'
 import { hashWorldState } from '../core/simulation/state-hash.ts'
@@ -31,7 +35,8 @@ async function main(args: readonly string[]): Promise<void> {
   if (source === undefined || positionals.length !== 1) throw new UsageError(USAGE)
   const { scenario, expectedHash } = await loadScenario(source)
   const hash = expectedHash !== null || values.link ? hashAtView(scenario) : null
-  if (expectedHash !== null && expectedHash !== hash) printError(describeLinkHashMismatch(scenario.view.at))
+  if (expectedHash !== null && expectedHash !== hash)
+    printError(describeSharedReplayMismatch(scenario.view.at))
   if (values.link) return printOutput(await encodeScenarioLink(scenario, hash))
   const until = parseEndTime(values.until, scenario)
   if (values.trace) return printTrace(scenario, until)
@@ -116,7 +121,7 @@ interface RecordedEvent {
   readonly event: number
   readonly at: Micros
   readonly cause: number
-  readonly what: EventTrigger
+  readonly what: SimulationEventTrigger
   readonly facts: Fact[]
 }
 
@@ -142,7 +147,7 @@ const formatJson = ({ what, facts, ...rest }: RecordedEvent): string =>
   JSON.stringify({ ...rest, ...flattenTrigger(what), facts })
 
 /** Returns the JSON fields for an event's trigger. A message is reduced to its ID, payload and send time. */
-function flattenTrigger(trigger: EventTrigger): object {
+function flattenTrigger(trigger: SimulationEventTrigger): object {
   if (trigger.kind === 'Arrival' || trigger.kind === 'Loss') {
     const { name, message, sentAt } = trigger.flight
     return { kind: trigger.kind, name, message, sentAt }
@@ -157,7 +162,7 @@ function formatText({ at, facts }: RecordedEvent, all: boolean): string[] {
 }
 
 function formatWithoutSubject(sentence: ReturnType<typeof describeFact>): string {
-  const text = toPlainText({ ...sentence, subject: '', rule: null })
+  const text = formatEventSentenceAsText({ ...sentence, subject: '', rule: null })
   return sentence.rule === null ? text : `${text}  ${sentence.rule}`
 }
 

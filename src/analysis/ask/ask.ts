@@ -7,26 +7,26 @@ import type { World } from '../../core/simulation/world.ts'
 import {
   type CommitObstacle,
   clusterConfiguration,
-  countQuorum,
+  countVotersTowardQuorum,
   currentLeader,
   findCommitObstacles,
-  getCommitKnowledge,
-  isLeaderRuledOut,
+  getCommitStateAtIndex,
+  isClusterStuckWithoutLeader,
   type QuorumCount,
   reachesQuorum,
 } from '../queries/cluster.ts'
 import {
   findLeaderHost,
   findServersStoringEntry,
-  getEntryOutcome,
+  getEntryCommitOutcome,
   type LogEntryRef,
   logHasEntry,
   summarizeCluster,
 } from '../queries/world.ts'
 import {
-  baseTimeoutMicros,
-  type FutureScript,
+  electionOrRoundTripMicros,
   type SimulatedFuture,
+  type SimulatedFutureScript,
   type SimulationForkPoint,
 } from './future.ts'
 import { analyzeEntryLoss, type EntryLossAnalysis } from './loss.ts'
@@ -54,7 +54,7 @@ export function answerClusterQuestion(
     case 'loss':
       return analyzeEntryLoss(fork, question.entry)
     case 'commit':
-      return findCommitConditions(fork, question.entry)
+      return analyzeEntryCommit(fork, question.entry)
     case 'progress':
       return analyzeClusterProgress(fork)
     default:
@@ -66,7 +66,7 @@ export function answerClusterQuestion(
 interface ElectionAnswer {
   readonly kind: 'election'
   readonly wins: boolean
-  readonly future: FutureScript
+  readonly future: SimulatedFutureScript
 }
 
 /** Simulates `server` starting an election from the saved state `fork`, and reports whether it wins. */
@@ -97,10 +97,10 @@ export interface EntryCommitAnalysis {
 }
 
 /** Reports how far an entry is replicated, and searches for the fewest actions that get it committed. */
-export function findCommitConditions(fork: SimulationForkPoint, entry: LogEntryRef): EntryCommitAnalysis {
+export function analyzeEntryCommit(fork: SimulationForkPoint, entry: LogEntryRef): EntryCommitAnalysis {
   const { setup, state } = fork
   const { hosts } = state
-  const outcome = getEntryOutcome(state, entry)
+  const outcome = getEntryCommitOutcome(state, entry)
   const leader = findLeaderHost(hosts)
   const cluster = summarizeCluster(state)
   const holders = findServersStoringEntry(hosts, entry)
@@ -117,8 +117,10 @@ export function findCommitConditions(fork: SimulationForkPoint, entry: LogEntryR
     entry,
     outcome,
     rulesIntact: !hasBrokenRaftAssumptions({ setup, scriptDone: state.scriptDone }),
-    knownBy: getCommitKnowledge(cluster, entry.index).knownBy,
-    stored: countQuorum(clusterConfiguration(cluster.servers), state.settings, (id) => holders.includes(id)),
+    knownBy: getCommitStateAtIndex(cluster, entry.index).knownBy,
+    stored: countVotersTowardQuorum(clusterConfiguration(cluster.servers), state.settings, (id) =>
+      holders.includes(id),
+    ),
     servers: hosts.length,
     obstacles: findCommitObstacles(cluster),
     leader: leader && {
@@ -136,8 +138,8 @@ function tryToCommitEntry(
   steps: readonly CommitRecoveryStep[],
   entry: LogEntryRef,
 ): boolean {
-  const timeout = 4 * baseTimeoutMicros(future.world)
-  const isDecided = (world: World) => getEntryOutcome(world, entry) !== 'open'
+  const timeout = 4 * electionOrRoundTripMicros(future.world)
+  const isDecided = (world: World) => getEntryCommitOutcome(world, entry) !== 'open'
   for (const step of steps) if (step.kind === 'Elect' && !future.elect(step.server)) return false
   if (steps.some(({ kind }) => kind === 'Command')) {
     const leads = ({ hosts }: World) => findLeaderHost(hosts) !== null
@@ -150,7 +152,7 @@ function tryToCommitEntry(
         command: { kind: 'Put', key: 'new', value: '1' },
       })
   }
-  return future.runUntil(isDecided, timeout) && getEntryOutcome(future.world, entry) === 'committed'
+  return future.runUntil(isDecided, timeout) && getEntryCommitOutcome(future.world, entry) === 'committed'
 }
 
 /** The answer to "Would a command sent now be committed?" */
@@ -184,7 +186,7 @@ export function analyzeClusterProgress(fork: SimulationForkPoint): ClusterProgre
   const found = findSmallestRecoveryPlan(fork, [], (future) => tryToCommitCommand(future, `${unused}`))
   return {
     kind: 'progress',
-    isRuledOut: isLeaderRuledOut(cluster) || (hasFixedMembers && isDisconnected),
+    isRuledOut: isClusterStuckWithoutLeader(cluster) || (hasFixedMembers && isDisconnected),
     obstacles: findCommitObstacles(cluster),
     leader: currentLeader(cluster.servers)?.id ?? null,
     found,
@@ -199,7 +201,7 @@ const MAX_LEADERS = 4
 
 function tryToCommitCommand(future: SimulatedFuture, value: string): boolean {
   const { world } = future
-  const timeout = 6 * baseTimeoutMicros(world)
+  const timeout = 6 * electionOrRoundTripMicros(world)
   const command = { kind: 'Put', key: PROBE_KEY, value } as const
   const isCommitted = watchCommit(world, command)
   let term = 0

@@ -1,16 +1,16 @@
 import { type Micros, NEVER, type ServerId, type Term } from '../../core/base/ids.ts'
-import type { VoteRefusal } from '../../core/raft/model/election-facts.ts'
+import type { VoteRefusalReason } from '../../core/raft/model/election-facts.ts'
 import type { Message } from '../../core/raft/model/messages.ts'
 import { currentConfiguration, findPeer } from '../../core/raft/model/server.ts'
 import type { SimulationObserver } from '../../core/simulation/event-context.ts'
 import type { Fact } from '../../core/simulation/facts.ts'
-import { type Host, updateWakeTime } from '../../core/simulation/host.ts'
+import { type Host, scheduleNextHostEvent } from '../../core/simulation/host.ts'
 import type { SimulationConfig } from '../../core/simulation/script.ts'
 import { World } from '../../core/simulation/world.ts'
 import type { WorldState } from '../../core/simulation/world-state.ts'
 import {
-  countQuorum,
-  isElectionRuledOut,
+  countVotersTowardQuorum,
+  isCandidateUnableToWin,
   isQuorum,
   reachesQuorum,
   type ServerStatus,
@@ -42,7 +42,7 @@ interface ElectionTrial {
   readonly waitedForDisk: boolean
   /** The other servers that voted for the candidate in `term`. */
   readonly voters: readonly ServerId[]
-  readonly refusals: readonly { readonly voter: ServerId; readonly why: VoteRefusal }[]
+  readonly refusals: readonly { readonly voter: ServerId; readonly why: VoteRefusalReason }[]
   /** The term of the election that this result describes, or `null` if the server started none. */
   readonly term: Term | null
 }
@@ -58,7 +58,7 @@ export function forecastElections(setup: SimulationConfig, from: WorldState): re
     ...tryCandidate(setup, from, server),
     reachesQuorum: reachesQuorum(cluster, server),
     lacksCommitted: lacksCommittedEntry(from, (from.hosts[server.id - 1] as Host).server.log),
-    isRuledOut: isElectionRuledOut(cluster, server),
+    isRuledOut: isCandidateUnableToWin(cluster, server),
   }))
 }
 
@@ -96,7 +96,10 @@ function runElectionTrial(
   const horizon = from.now + MAX_TIMEOUTS * from.settings.electionTimeoutMax + 2 * maxRoundTripMicros(from)
   for (let events = 0; events < MAX_EVENTS && !observer.isDecided(world); events++) {
     const stillLeads = server.role === 'leader' && server.currentTerm === currentTerm
-    if (stillLeads && isQuorum(countQuorum(currentConfiguration(server), world.settings, hasAcknowledged)))
+    if (
+      stillLeads &&
+      isQuorum(countVotersTowardQuorum(currentConfiguration(server), world.settings, hasAcknowledged))
+    )
       return { ...abstention(id, 'leads'), wins: true }
     disableOtherElectionTimers(world, id)
     if (world.nextAt() > horizon || !world.advance()) break
@@ -122,7 +125,7 @@ function disableOtherElectionTimers(world: World, id: ServerId): void {
   for (const host of world.hosts) {
     if (host.id === id || !host.up || host.paused || host.server.electionDue === NEVER) continue
     host.server.electionDue = NEVER as Micros
-    updateWakeTime(host, world.now)
+    scheduleNextHostEvent(host, world.now)
   }
 }
 
@@ -196,7 +199,8 @@ class VoteObserver implements SimulationObserver {
     if (this.refusals.length === 0) return false
     const mayVote = (id: ServerId) =>
       !this.refusals.some(({ voter, why }) => voter === id && why.kind === 'LogBehind')
-    if (isQuorum(countQuorum(currentConfiguration(this.host.server), settings, mayVote))) return false
+    if (isQuorum(countVotersTowardQuorum(currentConfiguration(this.host.server), settings, mayVote)))
+      return false
     // Wait for all requests to arrive, so that the result matches what a student gets by comparing the logs.
     return ![...network.flights.all()].some(({ message }) => this.isOwnVoteRequest(message))
   }

@@ -2,10 +2,10 @@ import { type Micros, millis, type ServerId } from '../../core/base/ids.ts'
 import type { Intervention, ScriptItem, SimulationConfig } from '../../core/simulation/script.ts'
 import { World } from '../../core/simulation/world.ts'
 import type { WorldState } from '../../core/simulation/world-state.ts'
-import { isLeaderHost, listLinkOverrides } from '../queries/world.ts'
+import { isLeaderHost, listNetworkLinkOverrides } from '../queries/world.ts'
 
 /** The interventions that reproduce one simulated continuation of a run, and the time at which it ends. */
-export interface FutureScript {
+export interface SimulatedFutureScript {
   readonly script: readonly ScriptItem[]
   readonly until: Micros
 }
@@ -101,7 +101,7 @@ export class SimulatedFuture {
     return hasWon()
   }
 
-  toScript(): FutureScript {
+  toScript(): SimulatedFutureScript {
     const { world, script, prefixLength, fork } = this
     return { script: script.slice(prefixLength), until: Math.max(world.now, fork.at) as Micros }
   }
@@ -112,7 +112,7 @@ const MAX_ELECTION_ATTEMPTS = 6
 /** Returns the worst-case RPC round trip: the slowest link, plus a write to the slowest disk at each end. */
 export function maxRoundTripMicros(world: WorldState): number {
   const { settings, hosts } = world
-  const links = [settings, ...listLinkOverrides(world).map((link) => link.settings)]
+  const links = [settings, ...listNetworkLinkOverrides(world).map((link) => link.settings)]
   const disks = hosts.map(({ writing }) => writing.latency ?? settings.diskLatency)
   return 2 * (Math.max(...links.map(({ latencyMax }) => latencyMax)) + Math.max(...disks))
 }
@@ -121,5 +121,5 @@ export function maxRoundTripMicros(world: WorldState): number {
  * Returns the longest election timeout or the slowest RPC round trip, whichever is greater. What-if
  * simulations wait a multiple of this time for a result.
  */
-export const baseTimeoutMicros = (world: WorldState): number =>
+export const electionOrRoundTripMicros = (world: WorldState): number =>
   Math.max(world.settings.electionTimeoutMax, maxRoundTripMicros(world))

@@ -7,15 +7,15 @@ import type { WorldState } from '../../core/simulation/world-state.ts'
 import {
   findLeaderHost,
   findServersStoringEntry,
-  getEntryOutcome,
+  getEntryCommitOutcome,
   isLogBehind,
   type LogEntryRef,
   logHasEntry,
 } from '../queries/world.ts'
 import {
-  baseTimeoutMicros,
-  type FutureScript,
+  electionOrRoundTripMicros,
   type SimulatedFuture,
+  type SimulatedFutureScript,
   type SimulationForkPoint,
 } from './future.ts'
 
@@ -35,7 +35,11 @@ export interface EntryLossAnalysis {
    * A simulated continuation that overwrites the entry, with the leader that does so. `null` if none was
    * found, which does not prove that the entry is safe.
    */
-  readonly found: { readonly future: FutureScript; readonly leader: ServerId; readonly term: Term } | null
+  readonly found: {
+    readonly future: SimulatedFutureScript
+    readonly leader: ServerId
+    readonly term: Term
+  } | null
   readonly tried: number
 }
 
@@ -43,7 +47,7 @@ export interface EntryLossAnalysis {
 export function analyzeEntryLoss(fork: SimulationForkPoint, entry: LogEntryRef): EntryLossAnalysis {
   const { setup, state } = fork
   const { hosts } = state
-  const outcome = getEntryOutcome(state, entry)
+  const outcome = getEntryCommitOutcome(state, entry)
   const rulesIntact = !hasBrokenRaftAssumptions({ setup, scriptDone: state.scriptDone })
   const isDecided = outcome === 'replaced' || (outcome === 'committed' && rulesIntact)
   const found = isDecided ? null : findLoss(fork, entry)
@@ -100,7 +104,7 @@ const runningFirst = (a: Host, b: Host): number => Number(b.up && !b.paused) - N
 function tryToOverwrite(future: SimulatedFuture, winner: ServerId, entry: LogEntryRef): Term | null {
   const { world } = future
   const { hosts } = world
-  const timeout = 4 * baseTimeoutMicros(world)
+  const timeout = 4 * electionOrRoundTripMicros(world)
   const winnerHost = hosts[winner - 1] as Host
   if (findLeaderHost(hosts) !== winnerHost) {
     connectVoters(future, winnerHost)
@@ -115,7 +119,7 @@ function tryToOverwrite(future: SimulatedFuture, winner: ServerId, entry: LogEnt
     future.intervene({ kind: 'Command', server: winner, command })
     if (!future.runUntil(() => winnerHost.server.log.length > before, timeout)) return null
   }
-  if (!future.runUntil(() => getEntryOutcome(world, entry) === 'replaced', timeout)) return null
+  if (!future.runUntil(() => getEntryCommitOutcome(world, entry) === 'replaced', timeout)) return null
   // Reconnect the other servers so that the user sees them erase the entry too.
   if (hasCutLink(future, hosts)) future.intervene(HEAL)
   future.runUntil(

@@ -1,8 +1,8 @@
 import type { Micros, ServerId } from '../../core/base/ids.ts'
 import type { Host } from '../../core/simulation/host.ts'
-import { type ClusterSummary, countQuorum, currentLeader, isQuorum } from '../queries/cluster.ts'
+import { type ClusterSummary, countVotersTowardQuorum, currentLeader, isQuorum } from '../queries/cluster.ts'
 import { summarizeCluster } from '../queries/world.ts'
-import type { FutureScript, SimulatedFuture, SimulationForkPoint } from './future.ts'
+import type { SimulatedFuture, SimulatedFutureScript, SimulationForkPoint } from './future.ts'
 
 /** One action that may help a stalled cluster commit, such as restarting a server or healing the network. */
 export type CommitRecoveryStep =
@@ -25,7 +25,7 @@ export interface CommitRecoveryPlan {
   readonly steps: readonly CommitRecoveryStep[]
   /** Other sets of actions, of the same size as `steps`, that also lead to a commit. */
   readonly alternatives: readonly (readonly CommitRecoveryStep[])[]
-  readonly future: FutureScript
+  readonly future: SimulatedFutureScript
   /** The simulated time from the moment the question was asked until the commit. */
   readonly after: Micros
 }
@@ -113,5 +113,7 @@ function isWorthTrying({ servers, settings }: ClusterSummary, steps: readonly Co
   if (steps.filter(({ kind }) => kind === 'Elect').length > 1) return false
   if (steps.some((step) => (step.kind === 'Elect' || step.kind === 'Reboot') && !runs(step.server)))
     return false
-  return servers.some(({ id, members }) => runs(id) && isQuorum(countQuorum(members, settings, runs)))
+  return servers.some(
+    ({ id, members }) => runs(id) && isQuorum(countVotersTowardQuorum(members, settings, runs)),
+  )
 }

@@ -14,11 +14,11 @@ export interface RunDifferences {
   /** The times at which the runs differ. After the first difference, only notable facts count. */
   readonly times: readonly Micros[]
   /** The intervals in which the runs differ only because one is slightly ahead of the other. */
-  readonly lags: readonly TimingLag[]
+  readonly lags: readonly LagBetweenRuns[]
 }
 
 /** Simulates runs `a` and `b` up to time `until`, and returns the times at which they differ. */
-export function compareRunsUntil(a: SimulationConfig, b: SimulationConfig, until: Micros): RunDifferences {
+export function findRunDifferences(a: SimulationConfig, b: SimulationConfig, until: Micros): RunDifferences {
   const [first, second] = [recordRun(a, until), recordRun(b, until)]
   const [factsA, factsB] = [first.facts, second.facts]
   const times = [...new Set([...factsA.keys(), ...factsB.keys()])].sort((x, y) => x - y)
@@ -34,7 +34,7 @@ export function compareRunsUntil(a: SimulationConfig, b: SimulationConfig, until
   return { times: found, lags: findLags(first.milestones, second.milestones) }
 }
 
-/** Simulates a run. Returns its facts, grouped by time, and the value changes of each `ComparedMetric`. */
+/** Simulates a run. Returns its facts, grouped by time, and the value changes of each `RunComparisonMetric`. */
 function recordRun(
   setup: SimulationConfig,
   until: Micros,
@@ -71,21 +71,21 @@ function subtractFacts(facts: readonly Fact[], others: readonly Fact[]): readonl
 const MAX_LAG_MICROS = millis(50)
 
 /** A quantity tracked when comparing two runs: the committed entries, or a server's term, leadership or log. */
-export type ComparedMetric = 'committed' | `${'term' | 'leads' | 'log'} ${ServerId}`
+export type RunComparisonMetric = 'committed' | `${'term' | 'leads' | 'log'} ${ServerId}`
 
 /** A time interval in which one run has made a change, such as a commit, that the other makes soon after. */
-export interface TimingLag {
-  readonly measure: ComparedMetric
+export interface LagBetweenRuns {
+  readonly measure: RunComparisonMetric
   readonly from: Micros
   readonly to: Micros
   /** How much later the second run makes the same change, in µs. Negative if it makes the change first. */
   readonly delay: number
 }
 
-/** Records when each `ComparedMetric` of a run changes, and to which value. */
+/** Records when each `RunComparisonMetric` of a run changes, and to which value. */
 class MetricChangeRecorder {
-  readonly changes = new Map<ComparedMetric, { readonly at: Micros; readonly value: string }[]>()
-  private readonly positions = new Map<ComparedMetric, { index: number; term: number }>()
+  readonly changes = new Map<RunComparisonMetric, { readonly at: Micros; readonly value: string }[]>()
+  private readonly positions = new Map<RunComparisonMetric, { index: number; term: number }>()
 
   /** Records any changed metrics of `servers`. Call it at the start of the run and after every event. */
   observe({ now, hosts, committed }: World, servers: ReadonlySet<ServerId>): void {
@@ -101,7 +101,7 @@ class MetricChangeRecorder {
   }
 
   /** Records each new log entry as a separate change, so that batching does not affect the comparison. */
-  private recordEntries(measure: ComparedMetric, at: Micros, log: Log, last: LogIndex): void {
+  private recordEntries(measure: RunComparisonMetric, at: Micros, log: Log, last: LogIndex): void {
     if (last <= log.base) return
     const before = this.positions.get(measure) ?? { index: 0, term: 0 }
     const position = { index: last, term: entryAt(log, last).term }
@@ -113,7 +113,7 @@ class MetricChangeRecorder {
     }
   }
 
-  private record(measure: ComparedMetric, at: Micros, value: string): void {
+  private record(measure: RunComparisonMetric, at: Micros, value: string): void {
     const changes = this.changes.get(measure)
     if (changes === undefined) this.changes.set(measure, [{ at, value }])
     else if (changes.at(-1)?.value !== value) changes.push({ at, value })
@@ -121,14 +121,17 @@ class MetricChangeRecorder {
 }
 
 /** Returns the intervals in which one run has made a change that the other makes soon after. */
-function findLags(first: MetricChangeRecorder, second: MetricChangeRecorder): TimingLag[] {
+function findLags(first: MetricChangeRecorder, second: MetricChangeRecorder): LagBetweenRuns[] {
   return [
     ...findLagsBehind(first, second),
     ...Array.from(findLagsBehind(second, first), (lag) => ({ ...lag, delay: -lag.delay })),
   ]
 }
 
-function* findLagsBehind(ahead: MetricChangeRecorder, behind: MetricChangeRecorder): Generator<TimingLag> {
+function* findLagsBehind(
+  ahead: MetricChangeRecorder,
+  behind: MetricChangeRecorder,
+): Generator<LagBetweenRuns> {
   for (const [measure, changes] of ahead.changes) {
     const others = behind.changes.get(measure) ?? []
     let start = 0

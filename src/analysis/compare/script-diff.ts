@@ -4,7 +4,7 @@ import type { ScriptItem, SimulationConfig } from '../../core/simulation/script.
  * Returns the interventions that are in the first run's script but not in the other's. Repeats count
  * separately.
  */
-export function findUnmatchedScriptItems(
+export function findScriptItemsOnlyInFirstRun(
   { script }: Pick<SimulationConfig, 'script'>,
   other: Pick<SimulationConfig, 'script'>,
 ): readonly ScriptItem[] {

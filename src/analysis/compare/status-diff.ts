@@ -3,7 +3,7 @@ import type { ServerStatusChange } from '../../core/simulation/records.ts'
 import { currentLeader } from '../queries/cluster.ts'
 
 /** A time interval during which a server's role, term or process state differed between two runs. */
-export interface StatusDiffInterval {
+export interface ServerStatusDiffInterval {
   readonly server: ServerId
   readonly from: Micros
   readonly to: Micros
@@ -13,17 +13,17 @@ export interface StatusDiffInterval {
  * Returns the intervals in which a server had a different role, term or process state in two runs.
  * @param to The time at which the comparison ends.
  */
-export function findStatusDiffIntervals(
+export function findServerStatusDiffIntervals(
   a: readonly ServerStatusChange[],
   b: readonly ServerStatusChange[],
   to: Micros,
-): readonly StatusDiffInterval[] {
+): readonly ServerStatusDiffInterval[] {
   const all = [...a.map((change) => ({ change, side: 0 })), ...b.map((change) => ({ change, side: 1 }))]
     .filter(({ change }) => change.at <= to)
     .sort((x, y) => x.change.at - y.change.at)
   const latest = [new Map<ServerId, string>(), new Map<ServerId, string>()] as const
   const since = new Map<ServerId, Micros>()
-  const found: StatusDiffInterval[] = []
+  const found: ServerStatusDiffInterval[] = []
   const end = (server: ServerId, at: Micros) => {
     const from = since.get(server)
     since.delete(server)

@@ -1,6 +1,11 @@
 import type { Micros } from '../../core/base/ids.ts'
 import type { Fact } from '../../core/simulation/facts.ts'
-import type { SampleBatch, SampleBatchResult, SamplePosition, SamplingPlan } from './sampling.ts'
+import type {
+  LikelihoodSampleBatch,
+  LikelihoodSampleBatchResult,
+  LikelihoodSamplePosition,
+  LikelihoodSamplingPlan,
+} from './sampling.ts'
 
 /** One point of a probability curve: how likely an outcome is if the run continues at random from there. */
 export interface LikelihoodPoint {
@@ -36,14 +41,14 @@ const MIN_Z_SCORE = 2.5
  */
 export class LikelihoodEstimator {
   private readonly byEvents = new Map<number, LikelihoodPoint>()
-  private readonly happened: SamplePosition | null
-  private queue: SampleBatch[] = []
+  private readonly happened: LikelihoodSamplePosition | null
+  private queue: LikelihoodSampleBatch[] = []
   private inProgress = 0
   private round = 0
   private firstPassDone = false
   private futures = 0
 
-  constructor({ positions, outcomePosition: happened }: SamplingPlan) {
+  constructor({ positions, outcomePosition: happened }: LikelihoodSamplingPlan) {
     this.happened = happened
     for (const position of positions) if (this.isOpen(position)) this.add(position)
     if (happened !== null)
@@ -73,13 +78,13 @@ export class LikelihoodEstimator {
   }
 
   /** Returns the next batch to run, or `null` if the curve is finished or is waiting for results. */
-  next(): SampleBatch | null {
+  next(): LikelihoodSampleBatch | null {
     const batch = this.queue.shift() ?? null
     if (batch !== null) this.inProgress++
     return batch
   }
 
-  addResult({ batch, at, facts, hits }: SampleBatchResult): void {
+  addResult({ batch, at, facts, hits }: LikelihoodSampleBatchResult): void {
     this.inProgress--
     const { events, count } = batch
     const before = this.byEvents.get(events)
@@ -92,13 +97,13 @@ export class LikelihoodEstimator {
   }
 
   /** Returns a batch to the front of the queue after its worker has failed. */
-  requeue(batch: SampleBatch): void {
+  requeue(batch: LikelihoodSampleBatch): void {
     this.inProgress--
     this.queue.unshift(batch)
   }
 
   /** Adds a point and queues all of its samples ahead of other work. */
-  sampleAt(position: SamplePosition): void {
+  sampleAt(position: LikelihoodSamplePosition): void {
     if (this.byEvents.has(position.events) || !this.isOpen(position)) return
     this.add(position)
     this.queue.unshift(...batchesOf(position.events, 0, MAX_SAMPLES_PER_POINT))
@@ -119,11 +124,11 @@ export class LikelihoodEstimator {
     }
   }
 
-  private isOpen({ events }: SamplePosition): boolean {
+  private isOpen({ events }: LikelihoodSamplePosition): boolean {
     return this.happened === null || events < this.happened.events
   }
 
-  private add({ events, at }: SamplePosition): void {
+  private add({ events, at }: LikelihoodSamplePosition): void {
     this.byEvents.set(events, { events, at, facts: [], tried: 0, hits: 0, share: 0, certain: false })
   }
 
@@ -150,8 +155,8 @@ export class LikelihoodEstimator {
   }
 }
 
-function batchesOf(events: number, from: number, to: number): SampleBatch[] {
-  const batches: SampleBatch[] = []
+function batchesOf(events: number, from: number, to: number): LikelihoodSampleBatch[] {
+  const batches: LikelihoodSampleBatch[] = []
   for (let first = from; first < to; first += BATCH_SIZE)
     batches.push({ events, first, count: Math.min(BATCH_SIZE, to - first) })
   return batches

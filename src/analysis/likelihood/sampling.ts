@@ -1,6 +1,6 @@
 import type { Micros } from '../../core/base/ids.ts'
 import { RandomPurpose, randomUint32 } from '../../core/base/random.ts'
-import type { EventTrigger, SimulationObserver } from '../../core/simulation/event-context.ts'
+import type { SimulationEventTrigger, SimulationObserver } from '../../core/simulation/event-context.ts'
 import type { Fact } from '../../core/simulation/facts.ts'
 import type { SimulationConfig } from '../../core/simulation/script.ts'
 import { World } from '../../core/simulation/world.ts'
@@ -11,15 +11,15 @@ import { createOutcomeDetector, type OutcomeDetector, type SampledOutcome } from
  * A request to simulate several random continuations from one point in a run. `events` is the number of
  * events before that point. The continuations are numbered, starting at `first`.
  */
-export interface SampleBatch {
+export interface LikelihoodSampleBatch {
   readonly events: number
   readonly first: number
   readonly count: number
 }
 
-/** How many of the random continuations in a `SampleBatch` reached the outcome. */
-export interface SampleBatchResult {
-  readonly batch: SampleBatch
+/** How many of the random continuations in a `LikelihoodSampleBatch` reached the outcome. */
+export interface LikelihoodSampleBatchResult {
+  readonly batch: LikelihoodSampleBatch
   /** The time at which the sampled continuations branch off from the original run. */
   readonly at: Micros
   /** The records of what happened in the last event before the samples branch off from the original run. */
@@ -56,7 +56,7 @@ export class OutcomeSampler {
     this.horizon = horizon
   }
 
-  runBatch(batch: SampleBatch): SampleBatchResult {
+  runBatch(batch: LikelihoodSampleBatch): LikelihoodSampleBatchResult {
     const { events, first, count } = batch
     const start = this.startAfter(events)
     let hits = 0
@@ -108,7 +108,7 @@ export class OutcomeSampler {
 export class LastEventRecorder implements SimulationObserver {
   facts: Fact[] = []
 
-  event(_index: number, _at: Micros, _cause: number, _trigger: EventTrigger): void {
+  event(_index: number, _at: Micros, _cause: number, _trigger: SimulationEventTrigger): void {
     this.facts = []
   }
 
@@ -122,17 +122,17 @@ export class LastEventRecorder implements SimulationObserver {
 }
 
 /** A position in a run at which a probability is estimated: the event count and the time. */
-export interface SamplePosition {
+export interface LikelihoodSamplePosition {
   readonly events: number
   readonly at: Micros
 }
 
 /** The positions at which to estimate an outcome's probability, and how far to simulate each sample. */
-export interface SamplingPlan {
+export interface LikelihoodSamplingPlan {
   /** The positions to sample first, in order, spread roughly evenly from the start of the run to its end. */
-  readonly positions: readonly SamplePosition[]
+  readonly positions: readonly LikelihoodSamplePosition[]
   /** The position at which the outcome occurred in the original run, or `null` if it never did. */
-  readonly outcomePosition: (SamplePosition & { readonly facts: readonly Fact[] }) | null
+  readonly outcomePosition: (LikelihoodSamplePosition & { readonly facts: readonly Fact[] }) | null
   /** The time up to which each random continuation is simulated. */
   readonly horizon: Micros
 }
@@ -149,20 +149,20 @@ const LOOKAHEAD_MICROS: Readonly<Record<SampledOutcome, number>> = {
  * Runs a scenario once and chooses the positions at which to estimate the probability of `outcome`.
  * @param until The end of the period to cover. It is extended to include the whole script.
  */
-export function createSamplingPlan(
+export function createLikelihoodSamplingPlan(
   setup: SimulationConfig,
   outcome: SampledOutcome,
   until: Micros,
-): SamplingPlan {
+): LikelihoodSamplingPlan {
   const world = new World(setup)
   const recorder = new DecisionRecorder()
   world.observer = recorder
   const detector = createOutcomeDetector(outcome, world)
   const end = Math.max(until, setup.script.at(-1)?.at ?? 0)
   const horizon = (end + LOOKAHEAD_MICROS[outcome]) as Micros
-  let current: SamplePosition = { events: 0, at: 0 as Micros }
+  let current: LikelihoodSamplePosition = { events: 0, at: 0 as Micros }
   let last = current
-  let happened: SamplePosition | null = null
+  let happened: LikelihoodSamplePosition | null = null
   for (let next = world.nextAt(); next <= horizon && happened === null; next = world.nextAt()) {
     if (detector.occursBy(next)) happened = current
     else {
@@ -183,9 +183,9 @@ export function createSamplingPlan(
 /** Records the time of every event, and the positions of interventions, election wins and commits. */
 class DecisionRecorder extends LastEventRecorder {
   readonly times: Micros[] = []
-  readonly decisions: SamplePosition[] = []
+  readonly decisions: LikelihoodSamplePosition[] = []
 
-  override event(index: number, at: Micros, cause: number, trigger: EventTrigger): void {
+  override event(index: number, at: Micros, cause: number, trigger: SimulationEventTrigger): void {
     super.event(index, at, cause, trigger)
     this.times.push(at)
     if (trigger.kind === 'Act') this.recordDecision()
@@ -207,8 +207,11 @@ class DecisionRecorder extends LastEventRecorder {
  * Chooses evenly spaced positions to sample. A position moves to an intervention, election win or commit if
  * one is nearby.
  */
-function choosePositions({ times, decisions }: DecisionRecorder, last: SamplePosition): SamplePosition[] {
-  const chosen = new Map<number, SamplePosition>([[0, { events: 0, at: 0 as Micros }]])
+function choosePositions(
+  { times, decisions }: DecisionRecorder,
+  last: LikelihoodSamplePosition,
+): LikelihoodSamplePosition[] {
+  const chosen = new Map<number, LikelihoodSamplePosition>([[0, { events: 0, at: 0 as Micros }]])
   const spacing = last.at / (INITIAL_POSITIONS - 1)
   for (let i = 1; i < INITIAL_POSITIONS - 1; i++) {
     const wanted = i * spacing
@@ -221,15 +224,18 @@ function choosePositions({ times, decisions }: DecisionRecorder, last: SamplePos
   return [...chosen.values()].sort((a, b) => a.events - b.events)
 }
 
-function nearest(positions: readonly SamplePosition[], at: number): SamplePosition | null {
-  let best: SamplePosition | null = null
+function nearest(
+  positions: readonly LikelihoodSamplePosition[],
+  at: number,
+): LikelihoodSamplePosition | null {
+  let best: LikelihoodSamplePosition | null = null
   for (const position of positions)
     if (best === null || Math.abs(position.at - at) < Math.abs(best.at - at)) best = position
   return best
 }
 
 /** Returns the position that the run had reached at the given time, or `null` before its first event. */
-function positionAt(times: readonly Micros[], at: number): SamplePosition | null {
+function positionAt(times: readonly Micros[], at: number): LikelihoodSamplePosition | null {
   const events = times.findLastIndex((time) => time <= at) + 1
   const time = times[events - 1]
   return time === undefined ? null : { events, at: time }

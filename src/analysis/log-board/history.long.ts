@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { compareWithTermModel } from './testing/boards.ts'
-import { compareWithMessageModel } from './testing/message-model.ts'
-import { compareWithRandomWalks } from './testing/random-walk.ts'
+import { checkLogBoardAgainstTermModel } from './testing/boards.ts'
+import { checkLogBoardAgainstMessageModel } from './testing/message-model.ts'
+import { checkLogBoardAgainstRandomRuns } from './testing/random-walk.ts'
 
 test.each([
   { until: [3, 3, 3, 3, 3], entries: 3, written: 3 },
@@ -10,7 +10,7 @@ test.each([
 ])(
   'matches the term model: last terms $until, $entries entries, written up to term $written',
   ({ until, entries, written }) => {
-    expect(compareWithTermModel(until, entries, written)).toEqual([])
+    expect(checkLogBoardAgainstTermModel(until, entries, written)).toEqual([])
   },
 )
 
@@ -20,10 +20,10 @@ test.each([
 ])(
   'matches the message model: $servers servers, $entries entries, $terms terms',
   ({ servers, entries, terms }) => {
-    expect(compareWithMessageModel(servers, entries, terms)).toEqual([])
+    expect(checkLogBoardAgainstMessageModel(servers, entries, terms)).toEqual([])
   },
 )
 
 test('accepts every board that a random walk reaches', () => {
-  expect(compareWithRandomWalks(Array.from({ length: 200_000 }, (_, i) => i + 1))).toEqual([])
+  expect(checkLogBoardAgainstRandomRuns(Array.from({ length: 200_000 }, (_, i) => i + 1))).toEqual([])
 })

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import { findHistoryProducingLogs } from './history.ts'
-import { boardFromLogs, compareWithTermModel } from './testing/boards.ts'
+import { checkLogBoardAgainstTermModel, logBoardFromStrings } from './testing/boards.ts'
 
 const isReachable = (logs: readonly string[], currentTerms?: readonly number[]) =>
-  findHistoryProducingLogs(boardFromLogs(logs, currentTerms)) !== null
+  findHistoryProducingLogs(logBoardFromStrings(logs, currentTerms)) !== null
 
 describe('the history search matches an exhaustive search on reachability and commit status', () => {
   // More than two terms after the last entry would not change the result.
@@ -14,7 +14,7 @@ describe('the history search matches an exhaustive search on reachability and co
     { until: [3, 3, 3, 3], entries: 2, written: 3 },
     { until: [2, 3, 3, 3, 3], entries: 2, written: 2 },
   ])('last terms $until, $entries entries, written up to term $written', ({ until, entries, written }) => {
-    expect(compareWithTermModel(until, entries, written)).toEqual([])
+    expect(checkLogBoardAgainstTermModel(until, entries, written)).toEqual([])
   })
 })
 

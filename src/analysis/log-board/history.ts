@@ -1,10 +1,10 @@
 import { type ServerId, serverId, type Term } from '../../core/base/ids.ts'
 import { isLogEndUpToDate, type LogBoardState, type LogEndPosition } from './board.ts'
 import {
-  canBeCandidate,
-  canHaveVoted,
+  couldHaveBeenCandidate,
+  couldHaveVotedFor,
   findServersLearningTermFromReply,
-  listSpecifiedVotesInTerm,
+  listLogBoardVotesInTerm,
 } from './votes.ts'
 
 /** One term in a reconstructed history: its leader, its voters, and how it changed the logs. */
@@ -225,7 +225,7 @@ class HistorySearch {
     leader: number,
   ): Generator<State & { leaderTerm: LeaderTerm }> {
     const id = serverId(leader + 1)
-    if (!canBeCandidate(this.board, id, term)) return
+    if (!couldHaveBeenCandidate(this.board, id, term)) return
     const log = logs[leader] as LogPrefix
     const base = log.before(term)
     const choices = logs.map((serverLog, s) => {
@@ -251,14 +251,14 @@ class HistorySearch {
     const log = logs[id - 1] as LogPrefix
     const base = before[id - 1] as LogPrefix
     const changes = before.some((prior, s) => prior !== logs[s])
-    if (!changes && awaitingReply.length === 0 && listSpecifiedVotesInTerm(this.board, term).length === 0)
+    if (!changes && awaitingReply.length === 0 && listLogBoardVotesInTerm(this.board, term).length === 0)
       return null
     const lowest = before.map((prior, s) =>
       prior === logs[s] || s === id - 1 ? prior : prior.replacedBy(logs[s] as LogPrefix),
     )
     if (findServersLearningTermFromReply(this.board, term, before, id, lowest) === null) return null
     const present = this.board.flatMap((_, s) =>
-      canHaveVoted(this.board, serverId(s + 1), id, term) ? [serverId(s + 1)] : [],
+      couldHaveVotedFor(this.board, serverId(s + 1), id, term) ? [serverId(s + 1)] : [],
     )
     const refusing = present.filter((voter) => !isLogEndUpToDate(base, before[voter - 1] as LogPrefix))
     const votes = present.length - refusing.length
@@ -306,7 +306,7 @@ class HistorySearch {
     const shortest = keeps ? committed : log.upTo(0)
     const isNamed =
       awaitingReply.length > 0 ||
-      listSpecifiedVotesInTerm(this.board, term).some(({ votedFor }) => votedFor === server + 1)
+      listLogBoardVotesInTerm(this.board, term).some(({ votedFor }) => votedFor === server + 1)
     if (this.before === 'nothing' || (!isNamed && !this.hasVotes(keeps ? term : term - 1))) return [shortest]
     // A leader never erases entries that match its own.
     const isOther = (prefix: LogPrefix) => prefix === log || !log.isPrefixOf(prefix)

@@ -7,11 +7,11 @@ import { findHistoryProducingLogs } from './history.ts'
 import { minimizeReplayScript, replayTermHistory } from './replay.ts'
 import { simplifyTermHistory } from './simplify-history.ts'
 import {
-  boardFromLogs,
-  boardFromWorld,
   createFaultyWorld,
-  enumerateLogs,
-  logCombinations,
+  enumerateLogCombinations,
+  generateAllPossibleLogs,
+  logBoardFromStrings,
+  logBoardFromWorld,
 } from './testing/boards.ts'
 
 test('finds a history for every state that the simulator reaches', () => {
@@ -20,7 +20,7 @@ test('finds a history for every state that the simulator reaches', () => {
     const world = createFaultyWorld(seed)
     while (world.nextAt() < millis(2500)) {
       world.advance()
-      const board = boardFromWorld(world)
+      const board = logBoardFromWorld(world)
       const key = JSON.stringify(board)
       if (seen.has(key)) continue
       seen.add(key)
@@ -31,11 +31,11 @@ test('finds a history for every state that the simulator reaches', () => {
 })
 
 test('replaying a history produces exactly the logs on the board', () => {
-  const all = enumerateLogs(3, 3)
+  const all = generateAllPossibleLogs(3, 3)
   let count = 0
-  for (const logs of logCombinations([all, all, all])) {
+  for (const logs of enumerateLogCombinations([all, all, all])) {
     if (count++ % 19 > 0) continue
-    const board = boardFromLogs(logs)
+    const board = logBoardFromStrings(logs)
     if (findHistoryProducingLogs(board) === null) continue
     expect(replayedBoard(board).map(({ log }) => log)).toEqual(board.map(({ log }) => log))
   }
@@ -46,7 +46,7 @@ test('replaying a history also reproduces terms, votes and crashed servers', () 
     const world = createFaultyWorld(seed)
     for (const time of [700, 1500]) {
       advanceWorldTo(world, millis(time), null)
-      const board = boardFromWorld(world)
+      const board = logBoardFromWorld(world)
       expect(replayedBoard(board), `seed ${seed} at ${time} ms`).toEqual(board)
       const votes = board.map(({ votedFor }) => votedFor)
       const open = board.map((server) => ({ ...server, votedFor: null }))
@@ -65,8 +65,8 @@ function replayedBoard(board: LogBoardState): LogBoardState {
   const { setup, end } = minimizeReplayScript(board, replay)
   const world = new World(setup)
   advanceWorldTo(world, end, null)
-  const reached = boardFromWorld(world)
+  const reached = logBoardFromWorld(world)
   advanceWorldTo(world, (end + 1_000_000) as Micros, null)
-  expect(boardFromWorld(world)).toEqual(reached)
+  expect(logBoardFromWorld(world)).toEqual(reached)
   return reached
 }

@@ -11,7 +11,12 @@ import { World } from '../../core/simulation/world.ts'
 import type { LogBoardState } from './board.ts'
 import type { LeaderTerm, LeaderTermHistory } from './history.ts'
 import { captureDiskStates, ScriptDivergedError, ScriptedCluster } from './scripted-cluster.ts'
-import { canBeCandidate, canHaveVoted, findRejectedCandidate, listSpecifiedVotesInTerm } from './votes.ts'
+import {
+  couldHaveBeenCandidate,
+  couldHaveVotedFor,
+  findRejectedCandidate,
+  listLogBoardVotesInTerm,
+} from './votes.ts'
 
 /** The simulated time at which a leader's term ends in a replay. */
 interface TermEnd {
@@ -155,13 +160,13 @@ class ReplayBuilder {
     const { cluster } = this
     const { term, leader, recipients } = leaderTerm
     // These servers would reject the leader now. They vote for it once its older log has replaced theirs.
-    const late = listSpecifiedVotesInTerm(this.board, term).flatMap(({ server, votedFor }) =>
+    const late = listLogBoardVotesInTerm(this.board, term).flatMap(({ server, votedFor }) =>
       votedFor === leader && server !== leader && !leaderTerm.voters.includes(server) ? [server] : [],
     )
     cluster.startElection(leader, term, [...this.electorate(leaderTerm), ...late])
     for (const voter of late) cluster.delay(leader, voter)
     cluster.runUntil(() => cluster.server(leader).role === 'leader')
-    const silent = listSpecifiedVotesInTerm(this.board, term).filter(({ votedFor }) => votedFor === 'nobody')
+    const silent = listLogBoardVotesInTerm(this.board, term).filter(({ votedFor }) => votedFor === 'nobody')
     if (silent.length > 0) {
       cluster.connectNow([
         leader,
@@ -206,11 +211,11 @@ class ReplayBuilder {
     const sendsEarlyRequest = (id: ServerId) =>
       this.early.some((request) => request.server === id && request.term === term)
     const all = this.cluster.ids.filter(
-      (id) => id === leader || (canHaveVoted(this.board, id, leader, term) && !sendsEarlyRequest(id)),
+      (id) => id === leader || (couldHaveVotedFor(this.board, id, leader, term) && !sendsEarlyRequest(id)),
     )
     const receiving = all.filter((id) => id === leader || recipients.some(({ server }) => server === id))
     const next = this.history.find((later) => later.term > term)?.leader
-    const needed = listSpecifiedVotesInTerm(this.board, term).flatMap(({ server, votedFor }) =>
+    const needed = listLogBoardVotesInTerm(this.board, term).flatMap(({ server, votedFor }) =>
       votedFor === leader ? [server] : [],
     )
     if (next !== undefined) needed.push(next)
@@ -222,7 +227,7 @@ class ReplayBuilder {
   /** Simulates the candidates that lost in `term`, so that they get the votes shown on the log board. */
   private loseElections(term: Term, leader: ServerId | null): void {
     const { board, cluster } = this
-    const votes = listSpecifiedVotesInTerm(board, term)
+    const votes = listLogBoardVotesInTerm(board, term)
     for (const candidate of new Set(votes.map(({ votedFor }) => votedFor))) {
       if (candidate === 'nobody' || candidate === leader) continue
       const voters = votes.flatMap(({ server, votedFor }) =>
@@ -249,7 +254,7 @@ class ReplayBuilder {
   }
 
   private learnLeaderlessTerm(term: Term): void {
-    for (const { server, votedFor } of listSpecifiedVotesInTerm(this.board, term))
+    for (const { server, votedFor } of listLogBoardVotesInTerm(this.board, term))
       if (votedFor === 'nobody') this.learnTerm(term, server)
   }
 
@@ -267,7 +272,7 @@ class ReplayBuilder {
       }
       return cluster.runUntil(hasReachedTerm)
     }
-    const others = cluster.ids.filter((id) => id !== server && canBeCandidate(board, id, term))
+    const others = cluster.ids.filter((id) => id !== server && couldHaveBeenCandidate(board, id, term))
     const earlyRequest = this.early.find((request) => request.server === server)
     const other =
       earlyRequest?.to ?? others.find((id) => cluster.server(id).currentTerm === term) ?? others[0]

@@ -2,7 +2,7 @@ import { type ServerId, serverId, type Term } from '../../core/base/ids.ts'
 import type { LogBoardCell, LogBoardState } from './board.ts'
 import type { UnwinnableElection } from './history.ts'
 import { findHistoryProducingLogs, findUnwinnableElection, MAX_SERVERS_FOR_EXACT_SEARCH } from './history.ts'
-import { canBeCandidate } from './votes.ts'
+import { couldHaveBeenCandidate } from './votes.ts'
 
 /** Why no correct cluster can reach the user-entered logs. `cells` are the entries or servers in conflict. */
 export type UnreachableLogsReason = { readonly cells: readonly [LogBoardCell, LogBoardCell] } & (
@@ -81,7 +81,12 @@ function checkLogPairs(board: LogBoardState): UnreachableLogsReason | null {
 
 function checkCandidates(board: LogBoardState): UnreachableLogsReason | null {
   for (const [s, { currentTerm: term, votedFor }] of board.entries()) {
-    if (term === null || votedFor === null || votedFor === 'nobody' || canBeCandidate(board, votedFor, term))
+    if (
+      term === null ||
+      votedFor === null ||
+      votedFor === 'nobody' ||
+      couldHaveBeenCandidate(board, votedFor, term)
+    )
       continue
     const candidate = board[votedFor - 1]
     const cells = [

@@ -7,14 +7,14 @@ interface Vote {
 }
 
 /** Returns the user-entered votes of the servers whose currentTerm is `term`. */
-export function listSpecifiedVotesInTerm(board: LogBoardState, term: Term): readonly Vote[] {
+export function listLogBoardVotesInTerm(board: LogBoardState, term: Term): readonly Vote[] {
   return board.flatMap(({ currentTerm, votedFor }, s) =>
     currentTerm === term && votedFor !== null ? [{ server: serverId(s + 1), votedFor }] : [],
   )
 }
 
 /** Whether the terms and votes in `board` allow `server` to have voted for `candidate` in `term`. */
-export function canHaveVoted(
+export function couldHaveVotedFor(
   board: LogBoardState,
   server: ServerId,
   candidate: ServerId,
@@ -22,15 +22,15 @@ export function canHaveVoted(
 ): boolean {
   const { currentTerm, votedFor } = board[server - 1] as LogBoardState[number]
   // A server that received a vote was a candidate, so it voted for itself.
-  if (server !== candidate && listSpecifiedVotesInTerm(board, term).some((vote) => vote.votedFor === server))
+  if (server !== candidate && listLogBoardVotesInTerm(board, term).some((vote) => vote.votedFor === server))
     return false
   if (currentTerm === null || currentTerm > term) return true
   return currentTerm === term && (votedFor === null || votedFor === candidate)
 }
 
 /** Whether the terms and votes in `board` allow `server` to have been a candidate in `term`. */
-export const canBeCandidate = (board: LogBoardState, server: ServerId, term: Term): boolean =>
-  canHaveVoted(board, server, server, term)
+export const couldHaveBeenCandidate = (board: LogBoardState, server: ServerId, term: Term): boolean =>
+  couldHaveVotedFor(board, server, server, term)
 
 /**
  * Returns the servers that can only have learned of `term` from an RPC reply. Such a server cast no vote, had
@@ -47,13 +47,15 @@ export function findServersLearningTermFromReply(
   lowest = logEnds,
 ): readonly ServerId[] | null {
   const awaitingReply: ServerId[] = []
-  for (const { server, votedFor } of listSpecifiedVotesInTerm(board, term)) {
+  for (const { server, votedFor } of listLogBoardVotesInTerm(board, term)) {
     if (votedFor === server) continue
     if (votedFor !== 'nobody') {
-      if (!canBeCandidate(board, votedFor, term)) return null
+      if (!couldHaveBeenCandidate(board, votedFor, term)) return null
       if (!isLogEndUpToDate(logEndOf(logEnds, votedFor), logEndOf(lowest, server))) return null
     } else if (leader === null && findRejectedCandidate(board, term, logEnds, server) === null) {
-      const other = board.some((_, s) => s + 1 !== server && canBeCandidate(board, serverId(s + 1), term))
+      const other = board.some(
+        (_, s) => s + 1 !== server && couldHaveBeenCandidate(board, serverId(s + 1), term),
+      )
       if (!other || term === 1) return null
       awaitingReply.push(server)
     }
@@ -70,7 +72,8 @@ export function findRejectedCandidate(
 ): ServerId | null {
   const found = logEnds.findIndex(
     (last, s) =>
-      !isLogEndUpToDate(last, logEndOf(logEnds, server)) && canBeCandidate(board, serverId(s + 1), term),
+      !isLogEndUpToDate(last, logEndOf(logEnds, server)) &&
+      couldHaveBeenCandidate(board, serverId(s + 1), term),
   )
   return found < 0 ? null : serverId(found + 1)
 }

@@ -10,7 +10,7 @@ import {
 import type { Message } from '../../core/raft/model/messages.ts'
 import type { Peer, Role } from '../../core/raft/model/server.ts'
 import type { InFlightMessage } from '../../core/simulation/network.ts'
-import type { LinkSettings, Settings } from '../../core/simulation/settings.ts'
+import type { NetworkLinkSettings, Settings } from '../../core/simulation/settings.ts'
 
 /** A server's process state, role and term. "Running" means `up`: neither crashed nor paused. */
 export interface ServerStatus {
@@ -53,7 +53,7 @@ export interface ClusterSummary {
   readonly links: readonly {
     readonly from: ServerId
     readonly to: ServerId
-    readonly settings: LinkSettings
+    readonly settings: NetworkLinkSettings
   }[]
   /** The messages in flight. The list may be truncated; `flightCount` is the total. */
   readonly flights: readonly InFlightMessage[]
@@ -90,7 +90,7 @@ export const compareLogRecency = (a: ServerLogSummary, b: ServerLogSummary): num
  * the most up-to-date log (§5.4.3). A crashed server is chosen only if the best of the others could not be
  * elected.
  */
-export function findConfigurationSource<T extends ServerLogSummary>(servers: readonly T[]): T | null {
+export function findServerWithCurrentMembership<T extends ServerLogSummary>(servers: readonly T[]): T | null {
   const [leader] = listLeaders(servers)
   if (leader !== undefined && servers.every(({ lastTerm }) => lastTerm <= leader.currentTerm)) return leader
   const ranked = servers
@@ -106,13 +106,13 @@ export function findConfigurationSource<T extends ServerLogSummary>(servers: rea
 }
 
 /**
- * Returns the cluster's current membership (§6), as seen by the server that `findConfigurationSource` picks.
+ * Returns the cluster's current membership (§6), as seen by the server that `findServerWithCurrentMembership` picks.
  */
 export const clusterConfiguration = (servers: readonly ServerLogSummary[]): Configuration =>
-  findConfigurationSource(servers)?.members ?? NO_CONFIGURATION
+  findServerWithCurrentMembership(servers)?.members ?? NO_CONFIGURATION
 
 /** Returns whether the entry at `index` is committed, and which running servers know that it is. */
-export function getCommitKnowledge(
+export function getCommitStateAtIndex(
   { servers, committed }: Pick<ClusterSummary, 'servers' | 'committed'>,
   index: LogIndex,
 ): { readonly isCommitted: boolean; readonly knownBy: readonly ServerId[] } {
@@ -135,7 +135,7 @@ export interface QuorumCount {
  * Counts the voters that meet a condition. During joint consensus, returns the count for whichever
  * configuration is further from a quorum.
  */
-export function countQuorum(
+export function countVotersTowardQuorum(
   { voters, next }: Configuration,
   { countMinority }: Settings,
   agrees: (id: ServerId) => boolean,
@@ -172,7 +172,7 @@ const areConnected = (cluster: ClusterSummary, a: ServerId, b: ServerId): boolea
 
 /** Whether a server can exchange messages, in both directions, with a quorum of its own configuration. */
 export const reachesQuorum = (cluster: ClusterSummary, { id, members }: ServerLogSummary): boolean =>
-  isQuorum(countQuorum(members, cluster.settings, (peer) => areConnected(cluster, id, peer)))
+  isQuorum(countVotersTowardQuorum(members, cluster.settings, (peer) => areConnected(cluster, id, peer)))
 
 /** Returns the followers that have lost entries after acknowledging them to this leader. */
 const followersWithLostEntries = (
@@ -191,7 +191,7 @@ const followersWithLostEntries = (
  * Whether `candidate` provably cannot win the next election without an intervention. `false` does not mean
  * that it can win.
  */
-export function isElectionRuledOut(cluster: ClusterSummary, candidate: ServerSummary): boolean {
+export function isCandidateUnableToWin(cluster: ClusterSummary, candidate: ServerSummary): boolean {
   const { servers, settings, flights } = cluster
   if (candidate.state !== 'up') return true
   // A leader can change logs and membership, and stale votes or unlisted messages could come from any server.
@@ -219,7 +219,7 @@ export function isElectionRuledOut(cluster: ClusterSummary, candidate: ServerSum
         (hasHeldMessages(voter) || between('RequestVote', candidate.id, id)))
     )
   }
-  return !isQuorum(countQuorum(candidate.members, settings, mayVote))
+  return !isQuorum(countVotersTowardQuorum(candidate.members, settings, mayVote))
 }
 
 /** Whether a running server has messages that leave only when its disk write completes. */
@@ -237,13 +237,15 @@ const carriesConfiguration = (message: Message): boolean =>
 /** Returns the counts of running and needed members if too few are running for a quorum; otherwise `null`. */
 export function findQuorumShortage(cluster: ClusterSummary): QuorumCount | null {
   const { servers, settings } = cluster
-  const running = countQuorum(clusterConfiguration(servers), settings, (id) => isRunning(cluster, id))
+  const running = countVotersTowardQuorum(clusterConfiguration(servers), settings, (id) =>
+    isRunning(cluster, id),
+  )
   return running.size === 0 || isQuorum(running) ? null : running
 }
 
 /** Whether the cluster has no running leader and provably cannot elect one without an intervention. */
-export const isLeaderRuledOut = (cluster: ClusterSummary): boolean =>
-  cluster.servers.every((server) => isElectionRuledOut(cluster, server))
+export const isClusterStuckWithoutLeader = (cluster: ClusterSummary): boolean =>
+  cluster.servers.every((server) => isCandidateUnableToWin(cluster, server))
 
 /** A current condition that delays or prevents commits. It may resolve on its own. */
 export type CommitObstacle =

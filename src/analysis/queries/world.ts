@@ -1,6 +1,6 @@
 // Queries on a simulation's state, and its adapter to the queries in cluster.ts.
 import { type LogIndex, logIndex, type ServerId, type Term } from '../../core/base/ids.ts'
-import type { IndexedConfiguration } from '../../core/raft/model/configuration.ts'
+import type { ConfigurationWithLogIndex } from '../../core/raft/model/configuration.ts'
 import { type Log, lastIndex, lastTerm, termAt } from '../../core/raft/model/log.ts'
 import type { Host } from '../../core/simulation/host.ts'
 import type { WorldState } from '../../core/simulation/world-state.ts'
@@ -24,7 +24,7 @@ export function summarizeCluster(world: WorldState): ClusterSummary {
     flights,
     flightCount: flights.length,
     cuts: listCutLinks(world),
-    links: listLinkOverrides(world),
+    links: listNetworkLinkOverrides(world),
   }
 }
 
@@ -37,7 +37,7 @@ export function listCutLinks({ hosts, network }: WorldState): ClusterSummary['cu
 }
 
 /** Returns the directed links that override the cluster-wide network settings. */
-export function listLinkOverrides({ hosts, network }: WorldState): ClusterSummary['links'] {
+export function listNetworkLinkOverrides({ hosts, network }: WorldState): ClusterSummary['links'] {
   const links: ClusterSummary['links'][number][] = []
   for (const { id: from } of hosts)
     for (const { id: to } of hosts) {
@@ -65,7 +65,7 @@ const statusOf = ({ id, up, paused, server }: Host): ServerStatus => ({
 
 function summaryOf(host: Host): ServerSummary {
   const { log, configurations, commitIndex, leaderId, peers } = host.server
-  const { index, configuration } = configurations.at(-1) as IndexedConfiguration
+  const { index, configuration } = configurations.at(-1) as ConfigurationWithLogIndex
   return {
     ...statusOf(host),
     lastIndex: lastIndex(log),
@@ -90,7 +90,10 @@ export interface LogEntryRef {
  * - `committed`: this entry is committed.
  * - `replaced`: another entry is committed there. This takes priority if servers disagree.
  */
-export function getEntryOutcome(world: WorldState, entry: LogEntryRef): 'committed' | 'replaced' | 'open' {
+export function getEntryCommitOutcome(
+  world: WorldState,
+  entry: LogEntryRef,
+): 'committed' | 'replaced' | 'open' {
   const { index, term } = entry
   if (world.committed < index) return 'open'
   const loggedTerms = world.hosts.flatMap(({ server: { log, commitIndex } }) =>

@@ -5,12 +5,12 @@ import {
 } from '../../core/scenario/settings/unsafe-variants.ts'
 import { DEFAULT_SETTINGS, type Settings } from '../../core/simulation/settings.ts'
 import type { FoundViolationKind } from './counterexample.ts'
-import type { InjectedActionKind } from './moves.ts'
-import { FAST_NETWORK_SETTINGS, type ProtocolArea } from './plan.ts'
+import type { CounterexampleSearchActionKind } from './moves.ts'
+import { FAST_NETWORK_SETTINGS, type RaftProtocolArea } from './plan.ts'
 
 /** Steers the counterexample search toward the consequences of one bug. */
 interface SearchHints {
-  readonly focus: ProtocolArea
+  readonly focus: RaftProtocolArea
   /**
    * The violations that show the harm this bug does, such as a lost entry. `null` if any violation will do.
    */
@@ -20,7 +20,7 @@ interface SearchHints {
   /** Settings that ensure that a violation is caused by this bug and not by something else. */
   readonly requiredSettings: Partial<Settings>
   /** Faults that the bug needs and that Raft assumes never happen, such as a disk losing data. */
-  readonly extraFaults: readonly InjectedActionKind[]
+  readonly extraFaults: readonly CounterexampleSearchActionKind[]
 }
 
 /** A deliberate way to break Raft, with hints on how to search for a counterexample. */
@@ -34,7 +34,7 @@ export interface InjectableRaftBug extends SearchHints {
 }
 
 const hints = (
-  focus: ProtocolArea,
+  focus: RaftProtocolArea,
   symptoms: SearchHints['symptoms'] = null,
   more: Partial<SearchHints> = {},
 ): SearchHints => ({
@@ -60,7 +60,7 @@ const SESSIONS: Partial<Settings> = { sessions: true }
 export const NO_SESSIONS_VARIANT_ID = 'no-sessions'
 
 /** How to search for a counterexample to each unsafe Raft variant, keyed by `UnsafeRaftVariant.id`. */
-export const SEARCH_HINTS_BY_VARIANT: Readonly<Record<string, SearchHints>> = {
+export const SEARCH_HINTS_BY_UNSAFE_VARIANT: Readonly<Record<string, SearchHints>> = {
   'vote-without-comparing': hints('commitment'),
   'vote-twice': hints('votes', TWO_LEADERS),
   'forget-vote': hints('votes', TWO_LEADERS),
@@ -106,7 +106,7 @@ export const INJECTABLE_RAFT_BUGS: readonly InjectableRaftBug[] = [
       name: id,
       title: label,
       settings: unsafeSettings,
-      ...(SEARCH_HINTS_BY_VARIANT[id] ?? hints('commitment')),
+      ...(SEARCH_HINTS_BY_UNSAFE_VARIANT[id] ?? hints('commitment')),
     }),
   ),
   FAULTY_DISKS,

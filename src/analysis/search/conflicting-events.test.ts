@@ -6,7 +6,7 @@ import type { InvariantViolation } from '../../core/raft/model/facts.ts'
 import type { Unbranded } from '../../core/raft/testing/server-test-bench.ts'
 import type { Fact } from '../../core/simulation/facts.ts'
 import type { FactRecord } from '../../core/simulation/records.ts'
-import { findConflictingEvents } from './conflicting-events.ts'
+import { findEventsExplainingViolation } from './conflicting-events.ts'
 import type { FoundViolation } from './counterexample.ts'
 import { FOUND_VIOLATION_KINDS } from './counterexample.ts'
 
@@ -25,14 +25,17 @@ function relatedEvents(
   const common = { at: micros(event), event, servers: servers.map(serverId) }
   const violation = { ...common, ...details } as unknown as SafetyViolation
   const finding: FoundViolation = { ...common, kind: violation.kind, violation }
-  return findConflictingEvents(recordsOf([...facts, { kind: 'Applied', server: servers[0] }]), finding).sort()
+  return findEventsExplainingViolation(
+    recordsOf([...facts, { kind: 'Applied', server: servers[0] }]),
+    finding,
+  ).sort()
 }
 
 function relatedEventsOfHalt(facts: readonly PartialFact[], what: Unbranded<InvariantViolation>): number[] {
   const event = facts.length
   const records = recordsOf([...facts, { kind: 'Impossible', server: 1, what }])
   const common = { at: micros(event), event, servers: [serverId(1)] }
-  return findConflictingEvents(records, {
+  return findEventsExplainingViolation(records, {
     ...common,
     kind: what.kind,
     violation: null,
@@ -304,5 +307,7 @@ test('includes the last broken rule, and no events after the finding', () => {
   expect(relatedEvents(facts, [1, 2], { kind: 'LeaderCompleteness', index: 2 })).toEqual([1, 2])
   const early = { at: micros(1), event: 1, servers: [serverId(1)] }
   const violation = { ...early, kind: 'CommittedStays', index: 2 } as unknown as SafetyViolation
-  expect(findConflictingEvents(recordsOf(facts), { ...early, kind: 'CommittedStays', violation })).toEqual([])
+  expect(
+    findEventsExplainingViolation(recordsOf(facts), { ...early, kind: 'CommittedStays', violation }),
+  ).toEqual([])
 })

@@ -17,7 +17,7 @@ type Records = readonly FactRecord[]
  * include its commit. Such events help explain the violation even if they did not cause it.
  * @param all The run's facts, up to and including the violation.
  */
-export function findConflictingEvents(all: Records, finding: FoundViolation): number[] {
+export function findEventsExplainingViolation(all: Records, finding: FoundViolation): number[] {
   const records = all.filter(({ event }) => event <= finding.event)
   const events = [...eventsForFinding(records, finding), ...brokenRuleEvents(records)]
   return [...new Set(events)].filter((event) => event < finding.event)

@@ -13,7 +13,7 @@ import { isLeaderHost } from '../queries/world.ts'
  * intervention. `Get` sends a read, `Bounce` crashes and immediately restarts a server, and `Wait` lets
  * timers expire.
  */
-export type InjectedActionKind =
+export type CounterexampleSearchActionKind =
   OneServerKind | LinksKind | ClientsKind | MessageKind | 'RestartWithout' | 'SetClock' | 'Bounce' | 'Wait'
 
 type OneServerKind = 'TimeOut' | 'Crash' | 'Restart' | 'Pause' | 'Resume' | 'Isolate'
@@ -25,8 +25,8 @@ type MessageKind = 'Drop' | 'Delay' | 'Duplicate' | 'Deliver'
  * Turns a kind of action, such as `Crash`, into interventions on a random target. Returns an empty list if
  * there is no suitable target.
  */
-export function pickInterventionsForAction(
-  kind: InjectedActionKind,
+export function createRandomInterventions(
+  kind: CounterexampleSearchActionKind,
   world: World,
   random: CounterexampleSearchRng,
 ): readonly Intervention[] {

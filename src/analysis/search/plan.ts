@@ -1,15 +1,15 @@
 import { millis } from '../../core/base/ids.ts'
 import { DEFAULT_SETTINGS, type Settings } from '../../core/simulation/settings.ts'
 import type { FoundViolationKind } from './counterexample.ts'
-import type { CounterexampleSearchRng, InjectedActionKind } from './moves.ts'
+import type { CounterexampleSearchActionKind, CounterexampleSearchRng } from './moves.ts'
 
 /** What a counterexample search aims at: one part of Raft, with settings and faults that help to break it. */
 export interface CounterexampleSearchTarget {
-  readonly focus: ProtocolArea
+  readonly focus: RaftProtocolArea
   /** Settings that most runs use, unless the user has changed them. */
   readonly preferredSettings: readonly Partial<Settings>[]
   /** Additional faults to inject that Raft assumes never happen, such as a disk losing data. */
-  readonly extraFaults: readonly InjectedActionKind[]
+  readonly extraFaults: readonly CounterexampleSearchActionKind[]
 }
 
 /** The randomly chosen parameters of one run of the counterexample search. */
@@ -18,14 +18,16 @@ export interface SearchRunPlan {
   readonly servers: number
   readonly settings: Settings
   /** The actions, such as crashes, that the run picks from at random. One listed twice is twice as likely. */
-  readonly moves: readonly InjectedActionKind[]
+  readonly moves: readonly CounterexampleSearchActionKind[]
   /** The maximum number of simulation events between two injected actions. */
   readonly maxGap: number
   readonly events: number
 }
 
 /** Maps each fault to the action that undoes it. A search run that enables the fault enables both. */
-const RECOVERY_BY_FAULT: Readonly<Partial<Record<InjectedActionKind, InjectedActionKind>>> = {
+const RECOVERY_BY_FAULT: Readonly<
+  Partial<Record<CounterexampleSearchActionKind, CounterexampleSearchActionKind>>
+> = {
   Crash: 'Restart',
   Pause: 'Resume',
   Isolate: 'Heal',
@@ -85,14 +87,14 @@ const isSetByUser = (preferred: Partial<Settings>, settings: Settings): boolean 
 function chooseMoves(
   random: CounterexampleSearchRng,
   { moves, always }: SearchStrategy,
-  extraFaults: readonly InjectedActionKind[],
-): InjectedActionKind[] {
-  const pool: InjectedActionKind[] = []
-  const add = (kind: InjectedActionKind, times: number) => {
+  extraFaults: readonly CounterexampleSearchActionKind[],
+): CounterexampleSearchActionKind[] {
+  const pool: CounterexampleSearchActionKind[] = []
+  const add = (kind: CounterexampleSearchActionKind, times: number) => {
     for (let i = 0; i < times; i++) pool.push(kind)
   }
   for (const kind in moves) {
-    const move = kind as InjectedActionKind
+    const move = kind as CounterexampleSearchActionKind
     const times = moves[move] ?? 0
     if (RECOVERY_MOVES.has(move)) continue
     if (!always.includes(move) && random.chance(45)) continue
@@ -107,9 +109,9 @@ function chooseMoves(
 /** The mix of faults, cluster sizes and settings that the search uses to stress one part of the protocol. */
 interface SearchStrategy {
   /** The relative weight of each kind of injected action. Each search run enables a random subset. */
-  readonly moves: Readonly<Partial<Record<InjectedActionKind, number>>>
+  readonly moves: Readonly<Partial<Record<CounterexampleSearchActionKind, number>>>
   /** The kinds of injected action that are enabled in every search run. */
-  readonly always: readonly InjectedActionKind[]
+  readonly always: readonly CounterexampleSearchActionKind[]
   readonly servers: readonly number[]
   /** Safe settings that may help expose a bug. Each run uses a random subset. */
   readonly optionalSettings: readonly Partial<Settings>[]
@@ -118,7 +120,7 @@ interface SearchStrategy {
 }
 
 /** The part of the protocol that a search run concentrates on. */
-export type ProtocolArea =
+export type RaftProtocolArea =
   'votes' | 'commitment' | 'replication' | 'members' | 'reads' | 'retries' | 'snapshots'
 
 const NOISE: readonly Partial<Settings>[] = [
@@ -134,7 +136,7 @@ const SHORT_CLIENT_TIMEOUTS: Partial<Settings> = { clientTimeout: millis(40), cl
 /** Latencies of 1 to 5 ms, so that many round trips fit into one timeout. */
 export const FAST_NETWORK_SETTINGS: Partial<Settings> = { latencyMin: millis(1), latencyMax: millis(5) }
 
-const SEARCH_STRATEGIES: Readonly<Record<ProtocolArea, SearchStrategy>> = {
+const SEARCH_STRATEGIES: Readonly<Record<RaftProtocolArea, SearchStrategy>> = {
   votes: {
     moves: {
       TimeOut: 10,
@@ -280,7 +282,7 @@ const SEARCH_STRATEGIES: Readonly<Record<ProtocolArea, SearchStrategy>> = {
  * For an unlisted kind, it tests all parts.
  */
 export const PROTOCOL_AREAS_BY_VIOLATION: Readonly<
-  Partial<Record<FoundViolationKind, readonly ProtocolArea[]>>
+  Partial<Record<FoundViolationKind, readonly RaftProtocolArea[]>>
 > = {
   ElectionSafety: ['votes', 'members'],
   TwoLeaders: ['votes', 'members'],
@@ -295,4 +297,4 @@ export const PROTOCOL_AREAS_BY_VIOLATION: Readonly<
 }
 
 /** Every part of the protocol that the counterexample search has a strategy for. */
-export const ALL_PROTOCOL_AREAS = Object.keys(SEARCH_STRATEGIES) as ProtocolArea[]
+export const ALL_PROTOCOL_AREAS = Object.keys(SEARCH_STRATEGIES) as RaftProtocolArea[]

@@ -14,7 +14,11 @@ import {
   type ViolationFilter,
   violationFilterFor,
 } from './counterexample.ts'
-import { CounterexampleSearchRng, type InjectedActionKind, pickInterventionsForAction } from './moves.ts'
+import {
+  type CounterexampleSearchActionKind,
+  CounterexampleSearchRng,
+  createRandomInterventions,
+} from './moves.ts'
 import {
   ALL_PROTOCOL_AREAS,
   type CounterexampleSearchTarget,
@@ -38,7 +42,7 @@ interface CounterexampleSearchOptions {
   readonly first?: number
   readonly stride?: number
   /** Additional faults to inject that Raft assumes never happen, such as a disk losing data. */
-  readonly extraFaults?: readonly InjectedActionKind[]
+  readonly extraFaults?: readonly CounterexampleSearchActionKind[]
 }
 
 /** The number of scenarios and events simulated so far, and the counterexample if one was found. */
@@ -134,8 +138,10 @@ function suspectedBugs({
   ]
 }
 
-const isEnabledByFaults = (bug: InjectableRaftBug, allowed: readonly InjectedActionKind[]): boolean =>
-  bug.extraFaults.some((move) => allowed.includes(move))
+const isEnabledByFaults = (
+  bug: InjectableRaftBug,
+  allowed: readonly CounterexampleSearchActionKind[],
+): boolean => bug.extraFaults.some((move) => allowed.includes(move))
 
 /** The durations that the search's `Wait` action picks from, on the order of an election timeout. */
 const WAIT_MICROS = [50_000, 100_000, 200_000]
@@ -162,9 +168,9 @@ function executePlan(
   }
   let isRunning = true
   // Start with an election, since little can happen without a leader.
-  let move: InjectedActionKind = 'TimeOut'
+  let move: CounterexampleSearchActionKind = 'TimeOut'
   while (isRunning && world.events < events) {
-    for (const intervention of pickInterventionsForAction(move, world, random))
+    for (const intervention of createRandomInterventions(move, world, random))
       isRunning &&= intervene(intervention)
     if (isRunning && move === 'Wait') isRunning = run.advanceTo(world.now + random.pick(WAIT_MICROS), events)
     isRunning &&= run.advance(random.below(maxGap + 1))

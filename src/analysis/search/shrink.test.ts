@@ -7,10 +7,10 @@ import {
   roundScriptTimes,
   shrinkByRemovingChunks,
   shrinkByRemovingPairs,
+  shrinkByResettingSettings,
   shrinkClusterSize,
   shrinkCounterexample,
-  shrinkIncrementally,
-  shrinkSettings,
+  shrinkCounterexampleStepwise,
   shrinkWithOtherSeeds,
 } from './shrink.ts'
 
@@ -66,7 +66,7 @@ describe('shrinking', () => {
   })
 
   it('respects the limit on runs', () => {
-    const steps = shrinkIncrementally(counterexample(), { settings, maxRuns: 7 })
+    const steps = shrinkCounterexampleStepwise(counterexample(), { settings, maxRuns: 7 })
     expect([...steps]).toHaveLength(7)
   })
 })
@@ -96,7 +96,11 @@ describe('a shrinking pass', () => {
   })
 
   it('resets irrelevant settings', () => {
-    const config = run(shrinkSettings(setup, settings), (other) => other.settings.maxEntries === 1, setup)
+    const config = run(
+      shrinkByResettingSettings(setup, settings),
+      (other) => other.settings.maxEntries === 1,
+      setup,
+    )
     expect(config.settings).toEqual({ ...settings, maxEntries: 1 })
   })
 

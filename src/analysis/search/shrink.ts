@@ -25,7 +25,7 @@ const EXTRA_EVENTS = 100
  * Simplifies a counterexample while preserving its kind of violation. Yields the best result so far after
  * each simulated candidate, so the caller can stop early, and returns the simplest.
  */
-export function* shrinkIncrementally(
+export function* shrinkCounterexampleStepwise(
   counterexample: Counterexample,
   options: ShrinkOptions,
 ): Generator<Counterexample, Counterexample> {
@@ -33,7 +33,7 @@ export function* shrinkIncrementally(
   const { filter } = counterexample
   const passes: readonly Pass[] = [
     shrinkByRemovingChunks,
-    (setup) => shrinkSettings(setup, settings),
+    (setup) => shrinkByResettingSettings(setup, settings),
     shrinkClusterSize,
     shrinkByRemovingChunks,
     shrinkByRemovingPairs,
@@ -63,9 +63,9 @@ export function* shrinkIncrementally(
   return best
 }
 
-/** Returns the simplest counterexample with the same kind of violation that `shrinkIncrementally` can find. */
+/** Returns the simplest counterexample with the same kind of violation that `shrinkCounterexampleStepwise` can find. */
 export function shrinkCounterexample(counterexample: Counterexample, options: ShrinkOptions): Counterexample {
-  const steps = shrinkIncrementally(counterexample, options)
+  const steps = shrinkCounterexampleStepwise(counterexample, options)
   for (;;) {
     const step = steps.next()
     if (step.done === true) return step.value
@@ -138,7 +138,7 @@ export function* shrinkWithOtherSeeds(
 }
 
 /** A shrinking pass that resets settings to `baseline`, first all at once and then one at a time. */
-export function* shrinkSettings(
+export function* shrinkByResettingSettings(
   setup: SimulationConfig,
   baseline: Settings,
 ): Generator<SimulationConfig, void, SimulationConfig | null> {

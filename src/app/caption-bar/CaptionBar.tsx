@@ -2,7 +2,7 @@ import { X } from 'lucide-react'
 import { useStore } from 'zustand'
 import { ChallengeBar } from '../../features/course/ChallengeBar.tsx'
 import { getChallengeStore } from '../../features/course/challenges.ts'
-import { courseProgressStore, dismissWelcome } from '../../services/persistence/progress.ts'
+import { courseProgressStore, dismissWelcomePrompt } from '../../services/persistence/progress.ts'
 import { navigate } from '../../services/routing/navigation.ts'
 import { lessonUrlFragment } from '../../services/routing/routes.ts'
 import { EventCaption } from '../../ui/cluster/caption/EventCaption.tsx'
@@ -38,7 +38,7 @@ function WelcomePrompt() {
   const isWelcomed = useStore(courseProgressStore, (state) => state.isWelcomed)
   if (isWelcomed) return null
   const startIntroLesson = () => {
-    dismissWelcome()
+    dismissWelcomePrompt()
     navigate(lessonUrlFragment('raft-in-three-minutes'))
   }
   return (
@@ -49,7 +49,7 @@ function WelcomePrompt() {
       <Button variant="primary" onClick={startIntroLesson}>
         Show me, 3 min
       </Button>
-      <Button variant="quiet" small label="Not now" onClick={dismissWelcome}>
+      <Button variant="quiet" small label="Not now" onClick={dismissWelcomePrompt}>
         <X aria-hidden="true" />
       </Button>
     </aside>

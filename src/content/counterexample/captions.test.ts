@@ -6,8 +6,8 @@ import { millis, serverId } from '../../core/base/ids.ts'
 import { SafetyChecker } from '../../core/check/safety-checker.ts'
 import { SimulationHistory } from '../../core/simulation/history.ts'
 import { DEFAULT_SETTINGS } from '../../core/simulation/settings.ts'
-import { toPlainText } from '../narration/sentence.ts'
-import { captionCausalChain, captionCounterexample } from './captions.ts'
+import { formatEventSentenceAsText } from '../narration/sentence.ts'
+import { buildCausalChainCaptions, buildCounterexampleCaptions } from './captions.ts'
 
 const history = () =>
   new SimulationHistory(
@@ -26,9 +26,9 @@ test('a causal chain leads from an intervention to the given event', () => {
   run.seek(60)
   const elected = run.recording.facts.find(({ fact }) => fact.kind === 'BecameLeader')
   if (elected === undefined) throw new Error('nobody was elected')
-  const chain = captionCausalChain(run, elected.event)
+  const chain = buildCausalChainCaptions(run, elected.event)
   expect(chain).toHaveLength(3)
-  expect(chain.map(({ sentences }) => sentences.map(toPlainText).join(' '))).toEqual([
+  expect(chain.map(({ sentences }) => sentences.map(formatEventSentenceAsText).join(' '))).toEqual([
     expect.stringMatching(/^S1 became a candidate in term 1: it was made to time out/),
     expect.stringMatching(/voted for S1 in term 1/),
     expect.stringMatching(/S1 was elected leader of term 1/),
@@ -40,10 +40,10 @@ test('a causal chain leads from an intervention to the given event', () => {
 test('routine facts are captioned when an event has no others', () => {
   const run = history()
   run.seek(200)
-  const descriptions = captionCausalChain(run, 199)
+  const descriptions = buildCausalChainCaptions(run, 199)
   expect(descriptions.length).toBeGreaterThan(0)
   for (const { sentences } of descriptions)
-    for (const sentence of sentences) expect(toPlainText(sentence)).not.toBe('')
+    for (const sentence of sentences) expect(formatEventSentenceAsText(sentence)).not.toBe('')
 })
 
 const NULL_CHECKER = {
@@ -74,7 +74,7 @@ test.each<[string, FoundViolationKind, readonly RegExp[]]>([
   const settings = settingsWithBugs([bug])
   const { found } = new CounterexampleSearch({ settings, wanted: [kind], seed: 1 }).step(400)
   if (found === null) throw new Error('nothing is found')
-  const captions = captionCounterexample(
+  const captions = buildCounterexampleCaptions(
     new SimulationHistory(found.setup, () => NULL_CHECKER),
     found.finding,
   )
@@ -84,7 +84,7 @@ test.each<[string, FoundViolationKind, readonly RegExp[]]>([
   expect(captions.at(-1)?.event).toBe(found.finding.event)
   const steps = captions
     .filter(({ isStep }) => isStep)
-    .map(({ sentences }) => sentences.map(toPlainText).join(' '))
+    .map(({ sentences }) => sentences.map(formatEventSentenceAsText).join(' '))
   // Each pattern must match a separate step, in this order.
   let from = 0
   for (const pattern of descriptions) {

@@ -1,4 +1,4 @@
-import { findConflictingEvents } from '../../analysis/search/conflicting-events.ts'
+import { findEventsExplainingViolation } from '../../analysis/search/conflicting-events.ts'
 import type { FoundViolation } from '../../analysis/search/counterexample.ts'
 import type { Micros } from '../../core/base/ids.ts'
 import type { HighlightTarget } from '../../core/scenario/tour-step.ts'
@@ -6,12 +6,12 @@ import type { Fact } from '../../core/simulation/facts.ts'
 import type { SimulationHistory } from '../../core/simulation/history.ts'
 import type { ExecutedEvent } from '../../core/simulation/notable-events.ts'
 import { factImportance } from '../../core/simulation/notable-events.ts'
-import { findHighlightTargets } from '../narration/fact-highlights.ts'
+import { findHighlightTargetsForFact } from '../narration/fact-highlights.ts'
 import { describeFact } from '../narration/facts/describe-fact.ts'
 import type { EventSentence } from '../narration/sentence.ts'
 
 /** The narration of one simulation event, with the event's position in the run. */
-export interface NarratedEvent {
+export interface CaptionedEvent {
   readonly event: number
   readonly at: Micros
   /** The event's 1-based position among the events that share the timestamp `at`. */
@@ -27,15 +27,15 @@ export interface NarratedEvent {
  * Returns captions for `event` and its chain of causes, oldest first. Leaves `history` positioned just after
  * `event`.
  */
-export function captionCausalChain<Verdict>(
+export function buildCausalChainCaptions<Verdict>(
   history: SimulationHistory<Verdict>,
   event: number,
-): NarratedEvent[] {
-  const chain: NarratedEvent[] = []
+): CaptionedEvent[] {
+  const chain: CaptionedEvent[] = []
   for (let at = event; at >= 0; ) {
     const executed = replayEvent(history, at)
     if (executed === null) break
-    chain.push(captionEvent(executed, history.world.eventsNow, executed.what.kind === 'Act'))
+    chain.push(buildEventCaption(executed, history.world.eventsNow, executed.what.kind === 'Act'))
     at = executed.cause
   }
   history.seek(event + 1)
@@ -47,23 +47,23 @@ export function captionCausalChain<Verdict>(
  * the earlier events it contradicts, and what caused those events and the violation. Leaves `history` just
  * after the violation.
  */
-export function captionCounterexample<Verdict>(
+export function buildCounterexampleCaptions<Verdict>(
   history: SimulationHistory<Verdict>,
   finding: FoundViolation,
-): NarratedEvent[] {
+): CaptionedEvent[] {
   history.seek(finding.event + 1)
   history.record(finding.event)
-  const anchors = [finding.event, ...findConflictingEvents(history.recording.facts, finding)]
-  const captions = new Map<number, NarratedEvent>()
+  const anchors = [finding.event, ...findEventsExplainingViolation(history.recording.facts, finding)]
+  const captions = new Map<number, CaptionedEvent>()
   for (const anchor of anchors) {
-    for (const caption of captionCausalChain(history, anchor)) captions.set(caption.event, caption)
+    for (const caption of buildCausalChainCaptions(history, anchor)) captions.set(caption.event, caption)
     const last = captions.get(anchor)
     if (last !== undefined) captions.set(anchor, { ...last, isStep: true })
   }
   for (const event of history.interventionEvents) {
     if (event > finding.event || captions.has(event)) continue
     const executed = replayEvent(history, event)
-    if (executed !== null) captions.set(event, captionEvent(executed, history.world.eventsNow, true))
+    if (executed !== null) captions.set(event, buildEventCaption(executed, history.world.eventsNow, true))
   }
   history.seek(finding.event + 1)
   return [...captions.values()]
@@ -80,11 +80,11 @@ function replayEvent<Verdict>(history: SimulationHistory<Verdict>, event: number
  * Builds the caption for one simulation event, leaving out routine details such as heartbeats unless nothing
  * else happened. `skip` is the event's 1-based position among those with the same timestamp.
  */
-export function captionEvent(
+export function buildEventCaption(
   { event, at, facts }: Pick<ExecutedEvent, 'event' | 'at' | 'facts'>,
   skip: number,
   isIntervention: boolean,
-): NarratedEvent {
+): CaptionedEvent {
   const sentences = facts.map((fact) =>
     isReadAnswer(fact) ? { ...describeFact(fact), weight: 'notable' as const } : describeFact(fact),
   )
@@ -95,7 +95,7 @@ export function captionEvent(
     at,
     skip,
     sentences: nonRoutine.length > 0 ? nonRoutine : sentences.slice(0, 1),
-    targets: facts.filter((fact) => factImportance(fact) === 'notable').flatMap(findHighlightTargets),
+    targets: facts.filter((fact) => factImportance(fact) === 'notable').flatMap(findHighlightTargetsForFact),
     isStep,
   }
 }

@@ -4,10 +4,10 @@ import type {
   FoundViolationKind,
 } from '../../analysis/search/counterexample.ts'
 import { encodeScenarioLink } from '../../core/scenario/link.ts'
-import { ENGINE_VERSION, type Scenario, slowdownForDuration } from '../../core/scenario/scenario.ts'
+import { choosePlaybackSlowdown, ENGINE_VERSION, type Scenario } from '../../core/scenario/scenario.ts'
 import {
   MAX_HIGHLIGHT_TARGETS,
-  MAX_STEP_TEXT_LENGTH,
+  MAX_TOUR_STEP_TEXT_LENGTH,
   MAX_TOUR_STEPS,
   type TourStep,
 } from '../../core/scenario/tour-step.ts'
@@ -15,13 +15,13 @@ import { SimulationHistory } from '../../core/simulation/history.ts'
 import { hashWorldState } from '../../core/simulation/state-hash.ts'
 import { World } from '../../core/simulation/world.ts'
 import type { EventSentence } from '../narration/sentence.ts'
-import { captionCounterexample, type NarratedEvent } from './captions.ts'
+import { buildCounterexampleCaptions, type CaptionedEvent } from './captions.ts'
 
 /** A counterexample packaged as an ordinary scenario, with a tour that leads up to the violation. */
 export interface CounterexampleScenario {
   readonly scenario: Scenario
   /** Captions for all events that led to the violation, including those that are not tour steps. */
-  readonly captions: readonly NarratedEvent[]
+  readonly captions: readonly CaptionedEvent[]
 }
 
 /**
@@ -39,11 +39,11 @@ export function buildCounterexampleScenario(
     at,
     skip: replayToViolation(counterexample).eventsNow,
     selection: server === undefined ? null : ({ kind: 'server', server } as const),
-    slowdown: slowdownForDuration(at),
+    slowdown: choosePlaybackSlowdown(at),
   }
   const { seed, servers: size, settings, initial, script } = setup
   const name = formatCounterexampleName(title, summarizeFoundViolation(finding))
-  const captions = captionCounterexample(new SimulationHistory(setup, () => NULL_CHECKER), finding)
+  const captions = buildCounterexampleCaptions(new SimulationHistory(setup, () => NULL_CHECKER), finding)
   const stops = captionsToTourSteps(captions)
   const scenario = {
     engine: ENGINE_VERSION,
@@ -86,7 +86,7 @@ export function formatCounterexampleName(title: string, summary: string): string
 }
 
 /** Converts the captions marked `isStep` to tour steps. Captions with the same timestamp share one step. */
-export function captionsToTourSteps(captions: readonly NarratedEvent[]): TourStep[] {
+export function captionsToTourSteps(captions: readonly CaptionedEvent[]): TourStep[] {
   const steps: TourStep[] = []
   for (const { at, skip, sentences, targets, isStep } of captions) {
     if (!isStep) continue
@@ -123,10 +123,10 @@ function formatStepText({ summary: [headline, reason], subject, parts, rule }: E
 
 const withPeriod = (text: string): string => (/[.!?]\**$/.test(text) ? text : `${text}.`)
 
-/** Joins `sentences`, dropping them from the end until the text fits in `MAX_STEP_TEXT_LENGTH`. */
+/** Joins `sentences`, dropping them from the end until the text fits in `MAX_TOUR_STEP_TEXT_LENGTH`. */
 function joinWithinLimit(sentences: readonly string[]): string {
   const text = sentences.join(' ')
-  return text.length <= MAX_STEP_TEXT_LENGTH ? text : joinWithinLimit(sentences.slice(0, -1))
+  return text.length <= MAX_TOUR_STEP_TEXT_LENGTH ? text : joinWithinLimit(sentences.slice(0, -1))
 }
 
 const FINDING_SUMMARIES: Readonly<Record<FoundViolationKind, string>> = {

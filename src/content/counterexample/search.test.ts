@@ -4,7 +4,7 @@ import {
   findBugByName,
   INJECTABLE_RAFT_BUGS,
   type InjectableRaftBug,
-  SEARCH_HINTS_BY_VARIANT,
+  SEARCH_HINTS_BY_UNSAFE_VARIANT,
   settingsWithBugs,
 } from '../../analysis/search/bugs.ts'
 import {
@@ -149,7 +149,7 @@ describe('the search finds a counterexample for each bug', { timeout: 120_000 },
     const variantIds = UNSAFE_RAFT_VARIANTS.map(({ id }) => id)
     expect(CASES.map(([name]) => name)).toEqual(expect.arrayContaining([...variantIds, 'faulty-disks']))
     expect(INJECTABLE_RAFT_BUGS.map(({ name }) => name)).toEqual([...variantIds, 'faulty-disks'])
-    expect(Object.keys(SEARCH_HINTS_BY_VARIANT).sort()).toEqual([...variantIds].sort())
+    expect(Object.keys(SEARCH_HINTS_BY_UNSAFE_VARIANT).sort()).toEqual([...variantIds].sort())
     expect(CASES).toHaveLength(INJECTABLE_RAFT_BUGS.length)
   })
 })

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { analyzeClusterProgress, findCommitConditions } from '../../analysis/ask/ask.ts'
+import { analyzeClusterProgress, analyzeEntryCommit } from '../../analysis/ask/ask.ts'
 import { forecastElections } from '../../analysis/ask/elections.ts'
 import { SimulationForkPoint } from '../../analysis/ask/future.ts'
 import { clusterConfiguration } from '../../analysis/queries/cluster.ts'
@@ -12,13 +12,13 @@ import { advanceWorldTo } from '../../core/simulation/position.ts'
 import type { ScriptItem } from '../../core/simulation/script.ts'
 import { World } from '../../core/simulation/world.ts'
 import {
-  describeCandidacy,
+  describeElectionForecast,
   describeElectionWinners,
   type ExplainedAnswer,
   explainHowEntryCanCommit,
   explainWhetherClusterCanProgress,
 } from '../narration/futures/answers.ts'
-import { describeQuorumLoss } from '../narration/quorum.ts'
+import { formatNoQuorumWarning } from '../narration/quorum.ts'
 
 function open(name: string, ms: number, ...more: ScriptItem[]): SimulationForkPoint {
   const file = parseScenarioFile(
@@ -34,13 +34,13 @@ const text = ({ answer, reasons }: ExplainedAnswer) => [answer, ...reasons].join
 const askProgress = (fork: SimulationForkPoint) =>
   text(explainWhetherClusterCanProgress(analyzeClusterProgress(fork)))
 const askCommit = (fork: SimulationForkPoint, index: number) =>
-  text(explainHowEntryCanCommit(findCommitConditions(fork, { index: logIndex(index), term: term(1) })))
+  text(explainHowEntryCanCommit(analyzeEntryCommit(fork, { index: logIndex(index), term: term(1) })))
 
 test('a deposed leader cannot win', () => {
   const { setup, state } = open('deposed-leader', 1000)
   const candidacies = forecastElections(setup, state)
   expect(describeElectionWinners(candidacies)).toBe('S2 and S3 can win.')
-  expect(candidacies.map(describeCandidacy)[0]).toContain(
+  expect(candidacies.map(describeElectionForecast)[0]).toContain(
     'cannot win: it reaches no majority and lacks a committed entry',
   )
 })
@@ -64,7 +64,7 @@ test('a deposed leader’s entry is still lost after the others have compacted i
 test('the members are not read from a removed server', () => {
   const cluster = summarizeCluster(open('rolling-replacement', 5000).state)
   expect(clusterConfiguration(cluster.servers).voters).toEqual([3, 4, 5])
-  expect(describeQuorumLoss(cluster)).toBeNull()
+  expect(formatNoQuorumWarning(cluster)).toBeNull()
   const outage = [
     crashServer(3),
     crashServer(4),
@@ -72,7 +72,7 @@ test('the members are not read from a removed server', () => {
     { kind: 'Restart', server: serverId(1) } as const,
   ]
   const { state } = open('rolling-replacement', 6000, ...outage.map((act) => scheduleAtMs(5000, act)))
-  expect(describeQuorumLoss(summarizeCluster(state))).toBe(
+  expect(formatNoQuorumWarning(summarizeCluster(state))).toBe(
     'No leader possible: none of three members is up, and two are needed.',
   )
 })

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
-import { compareRunsUntil } from '../../analysis/compare/run-diff.ts'
-import { findUnmatchedScriptItems, rescheduleScriptItem } from '../../analysis/compare/script-diff.ts'
+import { findRunDifferences } from '../../analysis/compare/run-diff.ts'
+import { findScriptItemsOnlyInFirstRun, rescheduleScriptItem } from '../../analysis/compare/script-diff.ts'
 import { type ComparedClusterState, diffClusterStates } from '../../analysis/compare/state-diff.ts'
 import {
   findLeaderDivergenceTime,
-  findStatusDiffIntervals,
+  findServerStatusDiffIntervals,
   summarizeLeadership,
 } from '../../analysis/compare/status-diff.ts'
 import { logIndex, millis, serverId } from '../../core/base/ids.ts'
@@ -107,16 +107,16 @@ describe('comparing two runs at the same time', () => {
 
 describe('two runs', () => {
   test('diverge at the change', () => {
-    const { times } = compareRunsUntil(DEFAULT_SCENARIO, withScript(crash(3, 500)), millis(2000))
+    const { times } = findRunDifferences(DEFAULT_SCENARIO, withScript(crash(3, 500)), millis(2000))
     expect(times[0]).toBe(millis(500))
     expect(times.length).toBeGreaterThan(1)
   })
 
   test('never diverge without a change', () => {
     for (const { scenario } of SCENARIO_LIBRARY.slice(0, 6))
-      expect(compareRunsUntil(scenario, { ...scenario, script: [...scenario.script] }, millis(1500))).toEqual(
-        { times: [], lags: [] },
-      )
+      expect(
+        findRunDifferences(scenario, { ...scenario, script: [...scenario.script] }, millis(1500)),
+      ).toEqual({ times: [], lags: [] })
   })
 
   test('never diverge before the change in library scenarios', () => {
@@ -124,7 +124,7 @@ describe('two runs', () => {
       const at = millis(400)
       const item: ScriptItem = { at, skip: 0, act: { kind: 'Isolate', server: serverId(1) } }
       const script = rescheduleScriptItem([...scenario.script, item], item, at)
-      const [first = at] = compareRunsUntil(scenario, { ...scenario, script }, millis(1000)).times
+      const [first = at] = findRunDifferences(scenario, { ...scenario, script }, millis(1000)).times
       expect(first).toBeGreaterThanOrEqual(at)
     }
   })
@@ -136,8 +136,8 @@ describe('script changes', () => {
   test('are the interventions that only one script contains', () => {
     const added = crash(3, 200)
     const other = { script: [script[0] as ScriptItem, added, { ...(script[1] as ScriptItem), skip: 4 }] }
-    expect(findUnmatchedScriptItems(other, { script })).toEqual([added])
-    expect(findUnmatchedScriptItems({ script }, other)).toEqual([])
+    expect(findScriptItemsOnlyInFirstRun(other, { script })).toEqual([added])
+    expect(findScriptItemsOnlyInFirstRun({ script }, other)).toEqual([])
   })
 
   test('can be moved past other interventions', () => {
@@ -180,11 +180,11 @@ test('measures leaderless time and the intervals in which leadership differs', (
   })
   expect(summarizeLeadership(conditions, millis(400), millis(450))).toMatchObject({ leaderlessMicros: 0 })
   const stable = conditions.slice(0, 3)
-  expect(findStatusDiffIntervals(conditions, stable, millis(500))).toEqual([
+  expect(findServerStatusDiffIntervals(conditions, stable, millis(500))).toEqual([
     { server: 1, from: millis(200), to: millis(500) },
     { server: 2, from: millis(350), to: millis(500) },
   ])
-  expect(findStatusDiffIntervals(stable, stable, millis(500))).toEqual([])
+  expect(findServerStatusDiffIntervals(stable, stable, millis(500))).toEqual([])
   expect(findLeaderDivergenceTime(conditions, stable, millis(500))).toBe(millis(200))
   expect(findLeaderDivergenceTime(stable, stable, millis(500))).toBe(millis(500))
   expect(findLeaderDivergenceTime(stable, conditions.slice(0, 2), millis(500))).toBe(millis(100))

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { analyzeClusterProgress, findCommitConditions, simulateElection } from '../../analysis/ask/ask.ts'
-import { type FutureScript, SimulationForkPoint } from '../../analysis/ask/future.ts'
+import { analyzeClusterProgress, analyzeEntryCommit, simulateElection } from '../../analysis/ask/ask.ts'
+import { type SimulatedFutureScript, SimulationForkPoint } from '../../analysis/ask/future.ts'
 import { analyzeEntryLoss } from '../../analysis/ask/loss.ts'
-import { getEntryOutcome } from '../../analysis/queries/world.ts'
+import { getEntryCommitOutcome } from '../../analysis/queries/world.ts'
 import { logIndex, type Micros, millis, serverId, term } from '../../core/base/ids.ts'
 import { crashServer, scheduleAtMs as line } from '../../core/scenario/script-builders.ts'
 import { advanceWorldTo } from '../../core/simulation/position.ts'
@@ -28,7 +28,10 @@ const at = (id: string, ms: number) => forkAt(scenarioOf(id), ms)
 const entry = (index: number, inTerm: number) => ({ index: logIndex(index), term: term(inTerm) })
 
 /** Replays a future from time 0 as a complete scenario, as the app does. */
-function replayFuture({ setup, state }: SimulationForkPoint, { script, until }: FutureScript): World {
+function replayFuture(
+  { setup, state }: SimulationForkPoint,
+  { script, until }: SimulatedFutureScript,
+): World {
   const world = new World({ ...setup, script: [...setup.script.slice(0, state.scriptDone), ...script] })
   advanceWorldTo(world, until, null)
   return world
@@ -41,7 +44,9 @@ describe('Can this entry still be lost?', () => {
     expect(answer).toMatchObject({ outcome: 'open', rulesIntact: true, holders: [1, 2, 3] })
     expect(answer.found).toMatchObject({ leader: 5, term: 5 })
     const future = answer.found?.future
-    expect(future !== undefined && getEntryOutcome(replayFuture(fork, future), entry(2, 2))).toBe('replaced')
+    expect(future !== undefined && getEntryCommitOutcome(replayFuture(fork, future), entry(2, 2))).toBe(
+      'replaced',
+    )
   })
 
   test('once an entry of the leader’s own term is committed, both are safe', () => {
@@ -83,20 +88,20 @@ describe('Can this entry still be lost?', () => {
 describe('What must happen before this is committed?', () => {
   test('Figure 8 (c): a new command, since a leader counts only entries of its own term', () => {
     const fork = at('figure-8', 350)
-    const { found, stored } = findCommitConditions(fork, entry(2, 2))
+    const { found, stored } = analyzeEntryCommit(fork, entry(2, 2))
     expect([stored.count, stored.needed]).toEqual([3, 3])
     expect(found?.steps).toEqual([{ kind: 'Command' }])
-    expect(found && getEntryOutcome(replayFuture(fork, found.future), entry(2, 2))).toBe('committed')
+    expect(found && getEntryCommitOutcome(replayFuture(fork, found.future), entry(2, 2))).toBe('committed')
   })
 
   test('without a leader, one is elected first, and then the command is sent', () => {
     const fork = at('figure-8', 0)
-    const { found } = findCommitConditions(fork, entry(1, 1))
-    expect(found && getEntryOutcome(replayFuture(fork, found.future), entry(1, 1))).toBe('committed')
+    const { found } = analyzeEntryCommit(fork, entry(1, 1))
+    expect(found && getEntryCommitOutcome(replayFuture(fork, found.future), entry(1, 1))).toBe('committed')
   })
 
   test('for a leader in the minority, healing the network works', () => {
-    const answer = findCommitConditions(at('minority-leader', 300), entry(2, 1))
+    const answer = analyzeEntryCommit(at('minority-leader', 300), entry(2, 1))
     expect(answer).toMatchObject({ stored: { count: 2, needed: 3 }, leader: { id: 1, hasEntry: true } })
     expect(answer.found?.steps).toEqual([{ kind: 'Heal' }])
   })
@@ -141,10 +146,11 @@ test.for(['minority-leader', 'figure-7', 'figure-8', 'lossy-network', 'new-serve
       for (const name of lasts) {
         const fork = at(id, ms)
         const lost = analyzeEntryLoss(fork, name).found
-        if (lost !== null) expect(getEntryOutcome(replayFuture(fork, lost.future), name)).toBe('replaced')
-        const committed = findCommitConditions(fork, name).found
+        if (lost !== null)
+          expect(getEntryCommitOutcome(replayFuture(fork, lost.future), name)).toBe('replaced')
+        const committed = analyzeEntryCommit(fork, name).found
         if (committed !== null)
-          expect(getEntryOutcome(replayFuture(fork, committed.future), name)).toBe('committed')
+          expect(getEntryCommitOutcome(replayFuture(fork, committed.future), name)).toBe('committed')
       }
     }
   },

@@ -6,10 +6,14 @@ import {
   MAX_SAMPLES_PER_POINT,
 } from '../../analysis/likelihood/curve.ts'
 import type { SampledOutcome } from '../../analysis/likelihood/outcome.ts'
-import { createSamplingPlan, OutcomeSampler, type SamplingPlan } from '../../analysis/likelihood/sampling.ts'
+import {
+  createLikelihoodSamplingPlan,
+  type LikelihoodSamplingPlan,
+  OutcomeSampler,
+} from '../../analysis/likelihood/sampling.ts'
 import { type Micros, micros } from '../../core/base/ids.ts'
 import {
-  createTestConfig,
+  createTestSimulationConfig,
   ELECT_S1_SCRIPT,
   scriptItemAt,
 } from '../../core/simulation/testing/observed-run.ts'
@@ -25,13 +29,13 @@ const figure8 = fromLibrary('figure-8-overwritten')
 const figure8Broken = { ...figure8, settings: { ...figure8.settings, commitOldTerms: true } }
 
 interface SampledCurve {
-  readonly plan: SamplingPlan
+  readonly plan: LikelihoodSamplingPlan
   readonly points: readonly LikelihoodPoint[]
   readonly tried: number
 }
 
 function sampleCurve(setup: typeof figure8, outcome: SampledOutcome): SampledCurve {
-  const plan = createSamplingPlan(setup, outcome, setup.view.at)
+  const plan = createLikelihoodSamplingPlan(setup, outcome, setup.view.at)
   const futures = new OutcomeSampler(setup, outcome, plan.horizon)
   const curve = new LikelihoodEstimator(plan)
   for (let batch = curve.next(); batch !== null; batch = curve.next())
@@ -106,7 +110,9 @@ describe('sampling futures', { timeout: 60_000 }, () => {
     ]
     const setup = {
       ...figure8,
-      ...createTestConfig({ script: [...script, scriptItemAt(1400, { kind: 'Restart', server: 1 })] }),
+      ...createTestSimulationConfig({
+        script: [...script, scriptItemAt(1400, { kind: 'Restart', server: 1 })],
+      }),
     }
     const { plan, points } = sampleCurve(setup, 'no leader')
     expect(plan.outcomePosition?.at).toBeLessThan(1_400_000)
@@ -117,7 +123,7 @@ describe('sampling futures', { timeout: 60_000 }, () => {
   })
 
   it('gives the same results regardless of batching', () => {
-    const { horizon } = createSamplingPlan(figure8Broken, 'violation', 0 as Micros)
+    const { horizon } = createLikelihoodSamplingPlan(figure8Broken, 'violation', 0 as Micros)
     const whole = new OutcomeSampler(figure8Broken, 'violation', horizon)
     const parts = new OutcomeSampler(figure8Broken, 'violation', horizon)
     const hits = (subject: OutcomeSampler, events: number, first: number, count: number) =>
@@ -131,6 +137,8 @@ describe('sampling futures', { timeout: 60_000 }, () => {
   it('does not count a duplicate command as a violation when sessions are off', () => {
     const lostReply = fromLibrary('lost-reply')
     // The command is applied twice in event 73, but the first non-linearizable reply comes in event 102.
-    expect(createSamplingPlan(lostReply, 'violation', lostReply.view.at).outcomePosition?.events).toBe(103)
+    expect(
+      createLikelihoodSamplingPlan(lostReply, 'violation', lostReply.view.at).outcomePosition?.events,
+    ).toBe(103)
   })
 })

@@ -16,7 +16,7 @@ import { BASIC_CLUSTER_SETTINGS, type Settings } from '../../core/simulation/set
 import { World } from '../../core/simulation/world.ts'
 import { describeFact } from '../narration/facts/describe-fact.ts'
 import { parseClientCommand } from '../narration/parse-command.ts'
-import { toPlainText } from '../narration/sentence.ts'
+import { formatEventSentenceAsText } from '../narration/sentence.ts'
 
 /*
  * Each file in testing/golden/ holds a scenario interleaved with its narration, as below. Regenerate the
@@ -68,7 +68,7 @@ function narrateRun(setup: SimulationConfig, until: Micros): NarratedLine[] {
   const narration: NarratedLine[] = []
   const fact = (recorded: Fact) => {
     const sentence = describeFact(recorded)
-    const text = `${(world.now / 1000).toFixed(3)} ${toPlainText(sentence)}`
+    const text = `${(world.now / 1000).toFixed(3)} ${formatEventSentenceAsText(sentence)}`
     if (sentence.weight !== 'quiet') narration.push({ interventionCount: world.scriptDone, text })
   }
   const ignore = () => {}

@@ -2,13 +2,13 @@ import { deflateRawSync } from 'node:zlib'
 import fc from 'fast-check'
 import { describe, expect, it, test } from 'vitest'
 import { micros } from '../../core/base/ids.ts'
-import { sanitizeName } from '../../core/base/visible.ts'
+import { sanitizeDisplayName } from '../../core/base/visible.ts'
 import { BREAKABLE_RULES } from '../../core/raft/model/settings.ts'
 import { ByteWriter } from '../../core/scenario/encoding/bytes.ts'
 import { crc32, toBase64url } from '../../core/scenario/encoding/url-fragment.ts'
 import {
   decodeScenarioLink,
-  describeLinkHashMismatch,
+  describeSharedReplayMismatch,
   encodeScenarioLink,
   fitsShareUrlLimit,
   MAX_SHARE_URL_LENGTH,
@@ -133,7 +133,7 @@ const arbitraryStep = (servers: number) =>
   fc.record({
     at: times,
     skip: fc.option(fc.nat(100)),
-    text: fc.string({ unit: fc.constantFrom(...'Aé →*\n'), maxLength: 200 }).map(sanitizeName),
+    text: fc.string({ unit: fc.constantFrom(...'Aé →*\n'), maxLength: 200 }).map(sanitizeDisplayName),
     targets: fc.array(
       fc.record({ kind: fc.constant('server'), server: fc.integer({ min: 1, max: servers }) }),
     ),
@@ -146,7 +146,7 @@ const scenarios: fc.Arbitrary<Scenario> = fc.integer({ min: 1, max: 9 }).chain((
   fc
     .record({
       engine: fc.constant(ENGINE_VERSION),
-      name: fc.string({ unit: fc.constantFrom(...'Aé →z9'), maxLength: 80 }).map(sanitizeName),
+      name: fc.string({ unit: fc.constantFrom(...'Aé →z9'), maxLength: 80 }).map(sanitizeDisplayName),
       seed: fc.integer({ min: 0, max: 0xffff_ffff }),
       servers: fc.constant(servers),
       settings: fc
@@ -480,5 +480,5 @@ test('the defaults that links omit never change (bump the link version instead)'
 })
 
 test('the replay mismatch warning includes the time', () => {
-  expect(describeLinkHashMismatch(micros(1_234_500))).toContain('1234.5 ms')
+  expect(describeSharedReplayMismatch(micros(1_234_500))).toContain('1234.5 ms')
 })

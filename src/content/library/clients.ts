@@ -1,13 +1,13 @@
 import { clientId } from '../../core/base/ids.ts'
 import {
+  buildGetCommand,
+  buildPutCommand,
+  buildScenarioViewState,
   clientRequest,
   dropNthMessage,
   expireElectionTimer,
-  getCommand,
   HEAL_NETWORK,
-  initialViewAt,
   isolateServer,
-  putCommand,
   scheduleAtMs,
   setClockRate,
 } from '../../core/scenario/script-builders.ts'
@@ -23,12 +23,12 @@ const C1 = clientId(11)
  */
 const lostReplyScript = (n: number) => [
   scheduleAtMs(10, expireElectionTimer(1)),
-  scheduleAtMs(60, clientRequest(1, putCommand('x', '0'))),
-  scheduleAtMs(200, clientRequest(1, putCommand('x', '1'))),
+  scheduleAtMs(60, clientRequest(1, buildPutCommand('x', '0'))),
+  scheduleAtMs(200, clientRequest(1, buildPutCommand('x', '1'))),
   scheduleAtMs(250, dropNthMessage(1, C1, n)),
-  scheduleAtMs(290, clientRequest(1, getCommand('x'))),
-  scheduleAtMs(360, clientRequest(1, putCommand('x', '2'))),
-  scheduleAtMs(700, clientRequest(1, getCommand('x'))),
+  scheduleAtMs(290, clientRequest(1, buildGetCommand('x'))),
+  scheduleAtMs(360, clientRequest(1, buildPutCommand('x', '2'))),
+  scheduleAtMs(700, clientRequest(1, buildGetCommand('x'))),
 ]
 
 /**
@@ -37,7 +37,7 @@ const lostReplyScript = (n: number) => [
  */
 export const clientSessionExamples = defineExampleScenarioVariants(
   CHAPTER,
-  { seed: 12, servers: 3, view: initialViewAt(240, 50, 1) },
+  { seed: 12, servers: 3, view: buildScenarioViewState(240, 50, 1) },
   {
     id: 'lost-reply',
     title: 'Applied twice',
@@ -82,12 +82,12 @@ export const clientSessionExamples = defineExampleScenarioVariants(
 /** Returns a script that isolates leader S1, elects S2, and then sends a read to the deposed S1. */
 const deposedLeaderScript = (...more: readonly ScriptItem[]) => [
   scheduleAtMs(160, expireElectionTimer(1)),
-  scheduleAtMs(230, clientRequest(1, putCommand('x', '1'))),
+  scheduleAtMs(230, clientRequest(1, buildPutCommand('x', '1'))),
   ...more,
   scheduleAtMs(400, isolateServer(1)),
   scheduleAtMs(560, expireElectionTimer(2)),
-  scheduleAtMs(600, clientRequest(2, putCommand('x', '2'))),
-  scheduleAtMs(690, clientRequest(1, getCommand('x'))),
+  scheduleAtMs(600, clientRequest(2, buildPutCommand('x', '2'))),
+  scheduleAtMs(690, clientRequest(1, buildGetCommand('x'))),
   scheduleAtMs(1000, HEAL_NETWORK),
 ]
 
@@ -97,7 +97,12 @@ const deposedLeaderScript = (...more: readonly ScriptItem[]) => [
  */
 export const staleReadExamples = defineExampleScenarioVariants(
   CHAPTER,
-  { seed: 13, settings: { noOp: true }, script: deposedLeaderScript(), view: initialViewAt(685, 50, 1) },
+  {
+    seed: 13,
+    settings: { noOp: true },
+    script: deposedLeaderScript(),
+    view: buildScenarioViewState(685, 50, 1),
+  },
   {
     id: 'stale-read',
     title: 'A stale read',

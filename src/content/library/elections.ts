@@ -1,26 +1,26 @@
 import { millis } from '../../core/base/ids.ts'
 import {
+  buildPutCommand,
   buildScenario,
+  buildScenarioViewState,
   clientRequest,
   crashServer,
   expireElectionTimer,
   transferLeadershipTo as handOver,
-  initialViewAt,
-  putCommand,
   restartServer,
   scheduleAtMs,
 } from '../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightMessage } from '../../core/scenario/tour-step.ts'
-import { defineExampleScenarioVariants, toLibraryEntry } from './entry.ts'
+import { defineExampleScenarioVariants, scenarioToLibraryEntry } from './entry.ts'
 
 const firstElectionScenario = buildScenario({
   name: 'The first election',
   seed: 12,
-  view: initialViewAt(165, 100),
+  view: buildScenarioViewState(165, 100),
 })
 
 /** Example scenario: the first server to time out becomes a candidate and wins the election (Raft §5.2). */
-export const firstElectionExample = toLibraryEntry('Leader election', firstElectionScenario, {
+export const firstElectionExample = scenarioToLibraryEntry('Leader election', firstElectionScenario, {
   id: 'first-election',
   title: 'The first election',
   description: 'S4 times out first and asks for votes. With three of five, it leads.',
@@ -56,11 +56,11 @@ export const splitVoteScenario = buildScenario({
   name: 'A split vote',
   seed: 1936,
   settings: { electionTimeoutMax: millis(180) },
-  view: initialViewAt(148, 100),
+  view: buildScenarioViewState(148, 100),
 })
 
 /** Example scenario: randomized election timeouts resolve a split vote (Raft §5.2). */
-export const splitVoteExample = toLibraryEntry('Leader election', splitVoteScenario, {
+export const splitVoteExample = scenarioToLibraryEntry('Leader election', splitVoteScenario, {
   id: 'split-vote',
   title: 'A split vote',
   description:
@@ -84,16 +84,16 @@ const leaderCrashScenario = buildScenario({
   seed: 12,
   script: [
     scheduleAtMs(10, expireElectionTimer(3)),
-    scheduleAtMs(80, clientRequest(3, putCommand('x', '1'))),
+    scheduleAtMs(80, clientRequest(3, buildPutCommand('x', '1'))),
     scheduleAtMs(250, crashServer(3)),
     scheduleAtMs(700, restartServer(3)),
-    scheduleAtMs(800, { kind: 'Command', server: null, command: putCommand('x', '2') }),
+    scheduleAtMs(800, { kind: 'Command', server: null, command: buildPutCommand('x', '2') }),
   ],
-  view: initialViewAt(245, 50),
+  view: buildScenarioViewState(245, 50),
 })
 
 /** Example scenario: followers miss a crashed leader's heartbeats and elect a new leader (Raft §5.2). */
-export const leaderCrashExample = toLibraryEntry('Leader election', leaderCrashScenario, {
+export const leaderCrashExample = scenarioToLibraryEntry('Leader election', leaderCrashScenario, {
   id: 'leader-crash',
   title: 'The leader crashes',
   description:
@@ -111,7 +111,7 @@ export const leaderCrashExample = toLibraryEntry('Leader election', leaderCrashS
 /** Example scenarios that shut down a leader, without and with a leadership transfer (Thesis §3.10). */
 export const leadershipTransferExamples = defineExampleScenarioVariants(
   'Handing over leadership',
-  { seed: 16, view: initialViewAt(295, 50, 1) },
+  { seed: 16, view: buildScenarioViewState(295, 50, 1) },
   {
     id: 'maintenance',
     title: 'A leader is switched off',
@@ -124,7 +124,7 @@ export const leadershipTransferExamples = defineExampleScenarioVariants(
     ],
     script: [
       scheduleAtMs(10, expireElectionTimer(1)),
-      scheduleAtMs(100, clientRequest(1, putCommand('x', '1'))),
+      scheduleAtMs(100, clientRequest(1, buildPutCommand('x', '1'))),
       scheduleAtMs(400, crashServer(1)),
     ],
   },
@@ -141,7 +141,7 @@ export const leadershipTransferExamples = defineExampleScenarioVariants(
     ],
     script: [
       scheduleAtMs(10, expireElectionTimer(1)),
-      scheduleAtMs(100, clientRequest(1, putCommand('x', '1'))),
+      scheduleAtMs(100, clientRequest(1, buildPutCommand('x', '1'))),
       scheduleAtMs(300, handOver(1, 3)),
       scheduleAtMs(400, crashServer(1)),
     ],

@@ -83,13 +83,21 @@ export function defineLibraryEntry(
   const script = variant.script ?? base.script ?? []
   const violatesSafety = variant.violatesSafety ?? false
   return {
-    ...toLibraryEntry(chapter, buildScenario({ ...base, settings, script, name: variant.title }), variant),
+    ...scenarioToLibraryEntry(
+      chapter,
+      buildScenario({ ...base, settings, script, name: variant.title }),
+      variant,
+    ),
     violatesSafety,
   }
 }
 
 /** Wraps an existing scenario as a standalone library entry and attaches its tour. */
-export function toLibraryEntry(chapter: LibraryChapter, scenario: Scenario, info: EntryInfo): LibraryEntry {
+export function scenarioToLibraryEntry(
+  chapter: LibraryChapter,
+  scenario: Scenario,
+  info: EntryInfo,
+): LibraryEntry {
   const { id, title, description } = info
   return {
     id,

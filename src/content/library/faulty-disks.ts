@@ -1,12 +1,12 @@
 import {
+  buildPutCommand,
+  buildScenarioViewState,
   clientRequest,
   crashServer,
   expireElectionTimer,
   HEAL_NETWORK,
-  initialViewAt,
   LONG_CLIENT_TIMEOUTS,
   partitionNetwork,
-  putCommand,
   restartServer,
   restartWithDataLoss,
   scheduleAtMs,
@@ -32,7 +32,7 @@ const twoCandidates = (...fault: Parameters<typeof scheduleAtMs>[1][]) => [
  */
 export const lostVoteExamples = defineExampleScenarioVariants(
   CHAPTER,
-  { seed: 18, servers: 3, view: initialViewAt(72, 50, 3) },
+  { seed: 18, servers: 3, view: buildScenarioViewState(72, 50, 3) },
   {
     id: 'kept-vote',
     title: 'A vote that is remembered',
@@ -69,7 +69,7 @@ export const lostVoteExamples = defineExampleScenarioVariants(
 const onTwoOfThree = (...fault: Parameters<typeof scheduleAtMs>[1][]) => [
   scheduleAtMs(10, expireElectionTimer(1)),
   scheduleAtMs(80, partitionNetwork([1, 3], [2])),
-  scheduleAtMs(90, clientRequest(1, putCommand('x', '1'))),
+  scheduleAtMs(90, clientRequest(1, buildPutCommand('x', '1'))),
   scheduleAtMs(200, partitionNetwork([2, 3], [1])),
   ...fault.map((act, i) => scheduleAtMs(205 + i, act)),
   scheduleAtMs(900, HEAL_NETWORK),
@@ -81,7 +81,7 @@ const onTwoOfThree = (...fault: Parameters<typeof scheduleAtMs>[1][]) => [
  */
 export const lostDiskExamples = defineExampleScenarioVariants(
   CHAPTER,
-  { seed: 19, servers: 3, settings: LONG_CLIENT_TIMEOUTS, view: initialViewAt(202, 50, 3) },
+  { seed: 19, servers: 3, settings: LONG_CLIENT_TIMEOUTS, view: buildScenarioViewState(202, 50, 3) },
   {
     id: 'kept-disk',
     title: 'A committed entry survives',

@@ -1,13 +1,13 @@
 import { millis } from '../../core/base/ids.ts'
 import {
+  buildPutCommand,
+  buildScenarioViewState,
   clientRequest,
   cutLink,
   expireElectionTimer,
   HEAL_NETWORK,
-  initialViewAt,
   isolateServer,
   LONG_CLIENT_TIMEOUTS,
-  putCommand,
   scheduleAtMs,
 } from '../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightMessage } from '../../core/scenario/tour-step.ts'
@@ -24,10 +24,10 @@ export const preVoteExamples = defineExampleScenarioVariants(
     script: [
       scheduleAtMs(10, expireElectionTimer(1)),
       scheduleAtMs(200, isolateServer(2)),
-      scheduleAtMs(300, clientRequest(1, putCommand('x', '1'))),
+      scheduleAtMs(300, clientRequest(1, buildPutCommand('x', '1'))),
       scheduleAtMs(980, HEAL_NETWORK),
     ],
-    view: initialViewAt(975, 50, 2),
+    view: buildScenarioViewState(975, 50, 2),
   },
   {
     id: 'disruptive-rejoin',
@@ -79,10 +79,10 @@ export const checkQuorumExamples = defineExampleScenarioVariants(
     script: [
       scheduleAtMs(10, expireElectionTimer(1)),
       scheduleAtMs(300, isolateServer(1)),
-      scheduleAtMs(700, clientRequest(1, putCommand('x', '1'))),
+      scheduleAtMs(700, clientRequest(1, buildPutCommand('x', '1'))),
       scheduleAtMs(2400, HEAL_NETWORK),
     ],
-    view: initialViewAt(690, 50, 1),
+    view: buildScenarioViewState(690, 50, 1),
   },
   {
     id: 'lonely-leader',
@@ -131,10 +131,10 @@ export const asymmetricPartitionExamples = defineExampleScenarioVariants(
     script: [
       scheduleAtMs(10, expireElectionTimer(1)),
       ...[2, 3, 4, 5].map((from) => scheduleAtMs(300, cutLink(from, 1))),
-      scheduleAtMs(700, clientRequest(2, putCommand('x', '1'))),
+      scheduleAtMs(700, clientRequest(2, buildPutCommand('x', '1'))),
       scheduleAtMs(1800, HEAL_NETWORK),
     ],
-    view: initialViewAt(295, 50, 1),
+    view: buildScenarioViewState(295, 50, 1),
   },
   {
     id: 'one-way-cut',

@@ -1,16 +1,16 @@
 import { millis } from '../../core/base/ids.ts'
 import {
+  buildPutCommand,
+  buildScenarioViewState,
   clientRequest,
   crashServer,
   expireElectionTimer,
   forceClientTimeout,
   HEAL_NETWORK,
   initialDiskState,
-  initialViewAt,
   LONG_CLIENT_TIMEOUTS,
   membershipChange,
   partitionNetwork,
-  putCommand,
   restartServer,
   scheduleAtMs,
 } from '../../core/scenario/script-builders.ts'
@@ -34,9 +34,9 @@ export const addServerExamples = defineExampleScenarioVariants(
       scheduleAtMs(10, expireElectionTimer(1)),
       scheduleAtMs(150, crashServer(3)),
       scheduleAtMs(200, membershipChange([4], [])),
-      scheduleAtMs(260, clientRequest(1, putCommand('z', '1'))),
+      scheduleAtMs(260, clientRequest(1, buildPutCommand('z', '1'))),
     ],
-    view: initialViewAt(195, 50, 4),
+    view: buildScenarioViewState(195, 50, 4),
   },
   {
     id: 'new-server',
@@ -78,11 +78,11 @@ export const removeLeaderExample = defineLibraryEntry(
     settings: { noOp: true },
     script: [
       scheduleAtMs(10, expireElectionTimer(1)),
-      scheduleAtMs(60, clientRequest(1, putCommand('x', '0'))),
+      scheduleAtMs(60, clientRequest(1, buildPutCommand('x', '0'))),
       scheduleAtMs(200, membershipChange([], [1])),
-      scheduleAtMs(700, { kind: 'Command', server: null, command: putCommand('x', '1') }),
+      scheduleAtMs(700, { kind: 'Command', server: null, command: buildPutCommand('x', '1') }),
     ],
-    view: initialViewAt(195, 50, 1),
+    view: buildScenarioViewState(195, 50, 1),
   },
   {
     id: 'remove-leader',
@@ -111,11 +111,11 @@ export const jointConsensusExamples = defineExampleScenarioVariants(
     settings: { noOp: true, preVote: true },
     script: [
       scheduleAtMs(10, expireElectionTimer(1)),
-      scheduleAtMs(60, clientRequest(1, putCommand('x', '0'))),
+      scheduleAtMs(60, clientRequest(1, buildPutCommand('x', '0'))),
       scheduleAtMs(200, membershipChange([4, 5], [2, 3])),
-      scheduleAtMs(600, { kind: 'Command', server: null, command: putCommand('x', '1') }),
+      scheduleAtMs(600, { kind: 'Command', server: null, command: buildPutCommand('x', '1') }),
     ],
-    view: initialViewAt(195, 50, 1),
+    view: buildScenarioViewState(195, 50, 1),
   },
   {
     id: 'replace-two',
@@ -164,13 +164,13 @@ export const disjointMajoritiesExamples = defineExampleScenarioVariants(
     settings: { ...LONG_CLIENT_TIMEOUTS, noOp: true, preVote: true },
     script: [
       scheduleAtMs(10, expireElectionTimer(1)),
-      scheduleAtMs(60, clientRequest(1, putCommand('x', '0'))),
+      scheduleAtMs(60, clientRequest(1, buildPutCommand('x', '0'))),
       scheduleAtMs(200, membershipChange([4, 5], [2, 3])),
       scheduleAtMs(205, partitionNetwork([1, 4, 5], [2, 3])),
-      scheduleAtMs(700, clientRequest(2, putCommand('x', '1'))),
+      scheduleAtMs(700, clientRequest(2, buildPutCommand('x', '1'))),
       scheduleAtMs(1200, HEAL_NETWORK),
     ],
-    view: initialViewAt(200, 50, 1),
+    view: buildScenarioViewState(200, 50, 1),
   },
   {
     id: 'disjoint-majorities',
@@ -221,7 +221,7 @@ export const singleServerChangeBugExamples = defineExampleScenarioVariants(
     settings: { ...LONG_CLIENT_TIMEOUTS, electionTimeoutMin: millis(1500), electionTimeoutMax: millis(2500) },
     script: [
       scheduleAtMs(10, expireElectionTimer(1)),
-      scheduleAtMs(60, clientRequest(1, putCommand('x', '1'))),
+      scheduleAtMs(60, clientRequest(1, buildPutCommand('x', '1'))),
       scheduleAtMs(200, membershipChange([5], [])), // S1 adds S5: only these two know
       scheduleAtMs(201, partitionNetwork([1, 5], [2, 3, 4])),
       scheduleAtMs(320, crashServer(1)),
@@ -233,9 +233,9 @@ export const singleServerChangeBugExamples = defineExampleScenarioVariants(
       scheduleAtMs(485, expireElectionTimer(1)),
       scheduleAtMs(520, expireElectionTimer(1)),
       scheduleAtMs(700, HEAL_NETWORK),
-      scheduleAtMs(800, clientRequest(1, putCommand('y', '2'))),
+      scheduleAtMs(800, clientRequest(1, buildPutCommand('y', '2'))),
     ],
-    view: initialViewAt(195, 50, 1),
+    view: buildScenarioViewState(195, 50, 1),
   },
   {
     id: 'bug-of-2015',
@@ -289,11 +289,11 @@ export const removedServerExamples = defineExampleScenarioVariants(
     settings: { noOp: true },
     script: [
       scheduleAtMs(10, expireElectionTimer(1)),
-      scheduleAtMs(60, clientRequest(1, putCommand('x', '0'))),
+      scheduleAtMs(60, clientRequest(1, buildPutCommand('x', '0'))),
       scheduleAtMs(200, membershipChange([], [5])),
       scheduleAtMs(2500, crashServer(5)),
     ],
-    view: initialViewAt(395, 50, 5),
+    view: buildScenarioViewState(395, 50, 5),
   },
   {
     id: 'removed-server',

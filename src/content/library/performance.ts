@@ -1,10 +1,10 @@
 import { millis } from '../../core/base/ids.ts'
 import {
+  buildPutCommand,
+  buildScenarioViewState,
   clientRequest,
   crashServer,
   expireElectionTimer,
-  initialViewAt,
-  putCommand,
   restartServer,
   scheduleAtMs,
   setDiskLatency,
@@ -15,7 +15,9 @@ import { defineExampleScenarioVariants, defineLibraryEntry } from './entry.ts'
 const CHAPTER = 'Performance'
 /** Returns a script that sends six client commands to S1, 2 ms apart, after time `start` (ms). */
 const burst = (start: number) =>
-  [1, 2, 3, 4, 5, 6].map((i) => scheduleAtMs(start + 2 * i, clientRequest(1, putCommand('x', String(i)))))
+  [1, 2, 3, 4, 5, 6].map((i) =>
+    scheduleAtMs(start + 2 * i, clientRequest(1, buildPutCommand('x', String(i)))),
+  )
 
 /** Example scenarios that send a burst of commands, without and with batching (Thesis §10.2.2). */
 export const batchingExamples = defineExampleScenarioVariants(
@@ -24,7 +26,7 @@ export const batchingExamples = defineExampleScenarioVariants(
     seed: 14,
     settings: { heartbeatInterval: millis(100) },
     script: [scheduleAtMs(10, expireElectionTimer(1)), ...burst(170)],
-    view: initialViewAt(178, 50, 1),
+    view: buildScenarioViewState(178, 50, 1),
   },
   {
     id: 'burst',
@@ -60,7 +62,7 @@ export const pipeliningExamples = defineExampleScenarioVariants(
     servers: 3,
     settings: { maxEntries: 1 },
     script: [scheduleAtMs(10, expireElectionTimer(1)), ...burst(198)],
-    view: initialViewAt(205, 50, 1),
+    view: buildScenarioViewState(205, 50, 1),
   },
   {
     id: 'pipeline',
@@ -104,9 +106,9 @@ export const parallelWriteExamples = defineExampleScenarioVariants(
     settings: { diskLatency: millis(30) },
     script: [
       scheduleAtMs(10, expireElectionTimer(1)),
-      scheduleAtMs(300, clientRequest(1, putCommand('x', '1'))),
+      scheduleAtMs(300, clientRequest(1, buildPutCommand('x', '1'))),
     ],
-    view: initialViewAt(305, 50, 1),
+    view: buildScenarioViewState(305, 50, 1),
   },
   {
     id: 'slow-disks',
@@ -159,11 +161,11 @@ export const crashBeforeWriteExample = defineLibraryEntry(
     script: [
       scheduleAtMs(10, expireElectionTimer(1)),
       scheduleAtMs(100, setDiskLatency(1, 400)),
-      scheduleAtMs(200, clientRequest(1, putCommand('x', '1'))),
+      scheduleAtMs(200, clientRequest(1, buildPutCommand('x', '1'))),
       scheduleAtMs(300, crashServer(1)),
       scheduleAtMs(800, restartServer(1)),
     ],
-    view: initialViewAt(205, 50, 1),
+    view: buildScenarioViewState(205, 50, 1),
   },
   {
     id: 'unwritten',

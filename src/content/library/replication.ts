@@ -1,21 +1,21 @@
 import {
+  buildPutCommand,
   buildScenario,
+  buildScenarioViewState,
   clientRequest,
   crashServer,
   expireElectionTimer,
   HEAL_NETWORK,
   initialDiskState,
-  initialViewAt,
   isolateServer,
   LONG_CLIENT_TIMEOUTS,
   partitionNetwork,
-  putCommand,
   restartServer,
   scheduleAtMs,
 } from '../../core/scenario/script-builders.ts'
 import { highlightEntry } from '../../core/scenario/tour-step.ts'
 import type { ScriptItem } from '../../core/simulation/script.ts'
-import { defineExampleScenarioVariants, toLibraryEntry } from './entry.ts'
+import { defineExampleScenarioVariants, scenarioToLibraryEntry } from './entry.ts'
 
 const minorityLeaderScenario = buildScenario({
   name: 'A leader in the minority',
@@ -23,18 +23,18 @@ const minorityLeaderScenario = buildScenario({
   settings: LONG_CLIENT_TIMEOUTS,
   script: [
     scheduleAtMs(10, expireElectionTimer(1)),
-    scheduleAtMs(60, clientRequest(1, putCommand('x', '1'))),
+    scheduleAtMs(60, clientRequest(1, buildPutCommand('x', '1'))),
     scheduleAtMs(200, partitionNetwork([1, 2], [3, 4, 5])),
-    scheduleAtMs(220, clientRequest(1, putCommand('x', '2'))),
-    scheduleAtMs(260, clientRequest(1, putCommand('y', '2'))),
-    scheduleAtMs(520, clientRequest(3, putCommand('x', '3'))),
+    scheduleAtMs(220, clientRequest(1, buildPutCommand('x', '2'))),
+    scheduleAtMs(260, clientRequest(1, buildPutCommand('y', '2'))),
+    scheduleAtMs(520, clientRequest(3, buildPutCommand('x', '3'))),
     scheduleAtMs(700, HEAL_NETWORK),
   ],
-  view: initialViewAt(690, 50),
+  view: buildScenarioViewState(690, 50),
 })
 
 /** Example scenario: a leader in a minority partition accepts commands but cannot commit them (Raft §5.3). */
-export const minorityLeaderExample = toLibraryEntry('Log replication', minorityLeaderScenario, {
+export const minorityLeaderExample = scenarioToLibraryEntry('Log replication', minorityLeaderScenario, {
   id: 'minority-leader',
   title: 'A leader in the minority',
   description:
@@ -69,13 +69,13 @@ export const figure7Scenario = buildScenario({
   ],
   script: [
     scheduleAtMs(10, expireElectionTimer(1)),
-    scheduleAtMs(130, clientRequest(1, putCommand('x', '8'))),
+    scheduleAtMs(130, clientRequest(1, buildPutCommand('x', '8'))),
   ],
-  view: initialViewAt(30, 50),
+  view: buildScenarioViewState(30, 50),
 })
 
 /** Example scenario: a new leader repairs the six divergent follower logs of Figure 7 (Raft §5.3). */
-export const logRepairExample = toLibraryEntry('Log replication', figure7Scenario, {
+export const logRepairExample = scenarioToLibraryEntry('Log replication', figure7Scenario, {
   id: 'figure-7',
   title: 'Log repair (Figure 7)',
   description:
@@ -106,15 +106,15 @@ export const logRepairExample = toLibraryEntry('Log replication', figure7Scenari
  * The script for stages (a) to (c) of Figure 8 in the Raft paper. In (c), S1 times out twice because S3 and
  * S4 have already voted in term 3.
  */
-export const figure8ScriptPrefix: readonly ScriptItem[] = [
+export const figure8OpeningScript: readonly ScriptItem[] = [
   scheduleAtMs(10, expireElectionTimer(1)), // (a) S1 leads term 2 and replicates index 2 to S2 only
   scheduleAtMs(70, partitionNetwork([1, 2], [3, 4, 5])),
-  scheduleAtMs(75, clientRequest(1, putCommand('y', '2'))),
+  scheduleAtMs(75, clientRequest(1, buildPutCommand('y', '2'))),
   scheduleAtMs(115, crashServer(1)), // (b) S5 leads term 3 with the votes of S3 and S4, and takes another entry at index 2
   scheduleAtMs(120, HEAL_NETWORK),
   scheduleAtMs(125, expireElectionTimer(5)),
   scheduleAtMs(164, isolateServer(5)),
-  scheduleAtMs(170, clientRequest(5, putCommand('y', '3'))),
+  scheduleAtMs(170, clientRequest(5, buildPutCommand('y', '3'))),
   scheduleAtMs(200, crashServer(5)), // (c) S1 is back, leads term 4, and replicates its old entry to S3: it is on a majority
   scheduleAtMs(205, HEAL_NETWORK),
   scheduleAtMs(210, restartServer(1)),
@@ -135,12 +135,12 @@ const figure8eScenario = buildScenario({
   ...figure8Cluster,
   name: 'Figure 8: on a majority, but not committed',
   script: [
-    ...figure8ScriptPrefix,
-    scheduleAtMs(370, clientRequest(1, putCommand('z', '4'))),
+    ...figure8OpeningScript,
+    scheduleAtMs(370, clientRequest(1, buildPutCommand('z', '4'))),
     scheduleAtMs(425, HEAL_NETWORK),
     scheduleAtMs(430, restartServer(5)),
   ],
-  view: initialViewAt(330, 50),
+  view: buildScenarioViewState(330, 50),
 })
 
 /** The scenario for Raft Figure 8 (d): S5 overwrites an old entry even though a majority stored it. */
@@ -148,22 +148,22 @@ export const figure8dScenario = buildScenario({
   ...figure8Cluster,
   name: 'Figure 8: on a majority, but still erased',
   script: [
-    ...figure8ScriptPrefix,
+    ...figure8OpeningScript,
     scheduleAtMs(352, isolateServer(1)),
-    scheduleAtMs(353, clientRequest(1, putCommand('z', '4'))),
+    scheduleAtMs(353, clientRequest(1, buildPutCommand('z', '4'))),
     scheduleAtMs(380, crashServer(1)), // (d) S5 leads again and overwrites the entry of term 2 on the others
     scheduleAtMs(382, HEAL_NETWORK),
     scheduleAtMs(385, restartServer(5)),
     scheduleAtMs(387, expireElectionTimer(5)),
     scheduleAtMs(425, expireElectionTimer(5)),
     scheduleAtMs(490, restartServer(1)),
-    scheduleAtMs(560, clientRequest(5, putCommand('z', '5'))),
+    scheduleAtMs(560, clientRequest(5, buildPutCommand('z', '5'))),
   ],
-  view: initialViewAt(475, 50),
+  view: buildScenarioViewState(475, 50),
 })
 
 /** Example scenario: an old-term entry commits only along with one from the current term (Raft §5.4.2). */
-export const figure8CommittedExample = toLibraryEntry('Log replication', figure8eScenario, {
+export const figure8CommittedExample = scenarioToLibraryEntry('Log replication', figure8eScenario, {
   id: 'figure-8',
   title: 'An old entry on a majority (Figure 8)',
   description:
@@ -190,7 +190,7 @@ export const figure8CommittedExample = toLibraryEntry('Log replication', figure8
 })
 
 /** Example scenario: an old-term entry is overwritten although a majority stores it (Raft §5.4.2). */
-export const figure8OverwrittenExample = toLibraryEntry('Log replication', figure8dScenario, {
+export const figure8OverwrittenExample = scenarioToLibraryEntry('Log replication', figure8dScenario, {
   id: 'figure-8-overwritten',
   title: 'Why counting is not enough (Figure 8 d)',
   description:
@@ -223,12 +223,12 @@ export const noOpEntryExamples = defineExampleScenarioVariants(
     settings: LONG_CLIENT_TIMEOUTS,
     script: [
       scheduleAtMs(10, expireElectionTimer(1)),
-      scheduleAtMs(80, clientRequest(1, putCommand('x', '1'))),
+      scheduleAtMs(80, clientRequest(1, buildPutCommand('x', '1'))),
       scheduleAtMs(130, crashServer(1)),
       scheduleAtMs(280, expireElectionTimer(2)),
-      scheduleAtMs(1100, clientRequest(2, putCommand('y', '2'))),
+      scheduleAtMs(1100, clientRequest(2, buildPutCommand('y', '2'))),
     ],
-    view: initialViewAt(300, 50, 2),
+    view: buildScenarioViewState(300, 50, 2),
   },
   {
     id: 'old-tail',
@@ -277,11 +277,11 @@ const lossyNetworkScenario = buildScenario({
   name: 'A lossy network',
   seed: 4,
   settings: { loss: 100_000, duplicate: 80_000, reorder: 150_000, clientRate: 8, sessions: true },
-  view: initialViewAt(285, 50),
+  view: buildScenarioViewState(285, 50),
 })
 
 /** Example scenario: logs converge despite lost, duplicated and reordered messages (Raft §5.1, §5.3). */
-export const lossyNetworkExample = toLibraryEntry('Unreliable networks', lossyNetworkScenario, {
+export const lossyNetworkExample = scenarioToLibraryEntry('Unreliable networks', lossyNetworkScenario, {
   id: 'lossy-network',
   title: 'A lossy network',
   description: 'One message in ten is lost, and others arrive twice or late. The logs still become equal.',

@@ -1,10 +1,10 @@
 import {
+  buildScenarioViewState,
+  changeSettingsIntervention,
   crashServer,
   expireElectionTimer,
-  initialViewAt,
   restartServer,
   scheduleAtMs,
-  settingsIntervention,
 } from '../../core/scenario/script-builders.ts'
 import { highlightEntry } from '../../core/scenario/tour-step.ts'
 import { defineExampleScenarioVariants } from './entry.ts'
@@ -21,10 +21,10 @@ export const snapshotExamples = defineExampleScenarioVariants(
     script: [
       scheduleAtMs(10, expireElectionTimer(1)),
       scheduleAtMs(150, crashServer(3)),
-      scheduleAtMs(1000, settingsIntervention({ clientRate: 0 })),
+      scheduleAtMs(1000, changeSettingsIntervention({ clientRate: 0 })),
       scheduleAtMs(1100, restartServer(3)),
     ],
-    view: initialViewAt(1095, 50, 3),
+    view: buildScenarioViewState(1095, 50, 3),
   },
   {
     id: 'long-absent',

@@ -4,7 +4,7 @@ import type { Fact } from '../../core/simulation/facts.ts'
 import type { MessageId } from '../../core/simulation/script.ts'
 import { World } from '../../core/simulation/world.ts'
 import { describeFact } from '../narration/facts/describe-fact.ts'
-import { toPlainText } from '../narration/sentence.ts'
+import { formatEventSentenceAsText } from '../narration/sentence.ts'
 import { SCENARIO_LIBRARY } from './library.ts'
 
 /*
@@ -30,7 +30,9 @@ function formatTour({ id, scenario }: (typeof SCENARIO_LIBRARY)[number]): string
   const lines = scenario.stops.map(({ at, text }) => {
     while (world.nextAt() <= at && world.advance());
     const lastEvent =
-      last.fact === null ? 'nothing yet' : `${ms(last.at)} ms: ${toPlainText(describeFact(last.fact))}`
+      last.fact === null
+        ? 'nothing yet'
+        : `${ms(last.at)} ms: ${formatEventSentenceAsText(describeFact(last.fact))}`
     return `${ms(at).padStart(8)}  ${text}\n${' '.repeat(10)}${lastEvent}`
   })
   return [id, ...lines].join('\n')

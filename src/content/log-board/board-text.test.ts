@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { boardFromLogs } from '../../analysis/log-board/testing/boards.ts'
+import { logBoardFromStrings } from '../../analysis/log-board/testing/boards.ts'
 import {
   decodeClusterLogsFromUrl,
   encodeClusterLogsForUrl,
@@ -15,7 +15,7 @@ test.each([
   '(1) (1) (2); 1 1; -',
   '1 | 1 | 2\r\n1 | 1\r\n-\r\n',
 ])('%j', (text) => {
-  expect(parseClusterLogs(text)).toEqual({ ok: true, board: boardFromLogs(['112', '11', '']) })
+  expect(parseClusterLogs(text)).toEqual({ ok: true, board: logBoardFromStrings(['112', '11', '']) })
 })
 
 test('parses current terms, votes and crashed servers', () => {

@@ -4,28 +4,28 @@ import type { LogBoardState } from '../../analysis/log-board/board.ts'
 import { findEntryLossPlan } from '../../analysis/log-board/entry-loss.ts'
 import { findHistoryProducingLogs } from '../../analysis/log-board/history.ts'
 import {
-  boardFromLogs,
-  boardFromWorld,
-  enumerateLogs,
-  logCombinations,
+  enumerateLogCombinations,
+  generateAllPossibleLogs,
+  logBoardFromStrings,
+  logBoardFromWorld,
 } from '../../analysis/log-board/testing/boards.ts'
 import { serverId } from '../../core/base/ids.ts'
 import { validateScenario } from '../../core/scenario/validate.ts'
 import { World } from '../../core/simulation/world.ts'
-import { describeEntrySafety } from '../narration/log-board.ts'
+import { describeWhetherEntryIsSafe } from '../narration/log-board.ts'
 import { buildEntryLossScenario, buildScenarioStartingFromLogs } from './scenarios.ts'
 
 const entry = (server: number, index: number) => ({ server: serverId(server), index })
 const down = (board: LogBoardState, ...ids: number[]): LogBoardState =>
   board.map((server, s) => (ids.includes(s + 1) ? { ...server, up: false } : server))
 
-const figure8c = down(boardFromLogs(['1124', '112', '112', '11', '113']), 5)
+const figure8c = down(logBoardFromStrings(['1124', '112', '112', '11', '113']), 5)
 
 test('Figure 8 (c): the entry on a majority can be lost, and the engine shows it', () => {
   const loss = findEntryLossPlan(figure8c, entry(1, 3))
   const analysis = analyzeLogBoard(figure8c)
   if (loss === null || analysis.kind !== 'possible') throw new Error('it can be lost')
-  expect(describeEntrySafety('no', 3, 5, loss)).toBe(
+  expect(describeWhetherEntryIsSafe('no', 3, 5, loss)).toBe(
     'No. Three of five servers have it. If S5 comes back, it can win with S2, S3 and S4 and erase it.',
   )
   const run = buildEntryLossScenario(
@@ -37,32 +37,32 @@ test('Figure 8 (c): the entry on a majority can be lost, and the engine shows it
   expect(validateScenario(run)).toEqual({ ok: true, scenario: run })
   const world = new World(run)
   while (world.now < 1_000_000 && world.advance());
-  expect(boardFromWorld(world).map(({ log }) => log.join(''))).toEqual(Array(5).fill('1135'))
+  expect(logBoardFromWorld(world).map(({ log }) => log.join(''))).toEqual(Array(5).fill('1135'))
 })
 
 test.each([
-  [boardFromLogs(['112', '112', '112', '11', '1']), entry(1, 3), null],
+  [logBoardFromStrings(['112', '112', '112', '11', '1']), entry(1, 3), null],
   [
-    boardFromLogs(['112', '112', '11', '11', '1']),
+    logBoardFromStrings(['112', '112', '11', '11', '1']),
     entry(1, 3),
     'No. Two of five servers have it. S3 can win with S4 and S5 and erase it.',
   ],
   [
-    down(boardFromLogs(['112', '112', '11', '11', '1']), 3, 4),
+    down(logBoardFromStrings(['112', '112', '11', '11', '1']), 3, 4),
     entry(1, 3),
     'No. Two of five servers have it. If all servers come back, S3 can win with S4 and S5 and erase it.',
   ],
 ])('%#', (board, cell, sentence) => {
   const loss = findEntryLossPlan(board, cell)
   const holders = board.filter(({ log }) => log[cell.index - 1] === 2).length
-  expect(loss && describeEntrySafety('no', holders, board.length, loss)).toBe(sentence)
+  expect(loss && describeWhetherEntryIsSafe('no', holders, board.length, loss)).toBe(sentence)
 })
 
 test('an entry that can be lost was never committed', () => {
-  const all = enumerateLogs(2, 3)
+  const all = generateAllPossibleLogs(2, 3)
   let lost = 0
-  for (const logs of logCombinations([all, all, all])) {
-    const board = boardFromLogs(logs)
+  for (const logs of enumerateLogCombinations([all, all, all])) {
+    const board = logBoardFromStrings(logs)
     if (findHistoryProducingLogs(board) === null) continue
     for (const [s, statuses] of computeCommitStatuses(board).entries())
       for (const [i, status] of statuses.entries()) {

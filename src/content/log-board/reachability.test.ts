@@ -6,7 +6,11 @@ import {
   type ReachableLogsAnalysis,
 } from '../../analysis/log-board/analyze.ts'
 import type { LogBoardState } from '../../analysis/log-board/board.ts'
-import { boardFromLogs, enumerateLogs, logCombinations } from '../../analysis/log-board/testing/boards.ts'
+import {
+  enumerateLogCombinations,
+  generateAllPossibleLogs,
+  logBoardFromStrings,
+} from '../../analysis/log-board/testing/boards.ts'
 import { decodeScenarioLink, encodeScenarioLink } from '../../core/scenario/link.ts'
 import { validateScenario } from '../../core/scenario/validate.ts'
 import { advanceWorldTo } from '../../core/simulation/position.ts'
@@ -112,11 +116,14 @@ test.each([
 })
 
 test('scenarios built from a board are valid, and the simulator agrees on who can win', () => {
-  const all = enumerateLogs(2, 3)
+  const all = generateAllPossibleLogs(2, 3)
   let count = 0
-  for (const logs of logCombinations([all, all, all, ['', '12'], ['', '1']])) {
+  for (const logs of enumerateLogCombinations([all, all, all, ['', '12'], ['', '1']])) {
     if (count++ % 60 > 0) continue
-    const board: LogBoardState = boardFromLogs(logs).map((item, s) => ({ ...item, up: s !== count % 7 }))
+    const board: LogBoardState = logBoardFromStrings(logs).map((item, s) => ({
+      ...item,
+      up: s !== count % 7,
+    }))
     const analysis = analyzeLogBoard(board)
     if (analysis.kind !== 'possible') continue
     const { replay, candidates } = analysis

@@ -3,25 +3,25 @@ import { type EntryLossPlan, simulateEntryLoss } from '../../analysis/log-board/
 import type { TermHistoryReplay } from '../../analysis/log-board/replay.ts'
 import { micros, serverId } from '../../core/base/ids.ts'
 import {
+  choosePlaybackSlowdown,
   DEFAULT_SCENARIO,
   ENGINE_VERSION,
   type Scenario,
-  slowdownForDuration,
 } from '../../core/scenario/scenario.ts'
 import type { TourStep } from '../../core/scenario/tour-step.ts'
-import { describeLeaderTerm } from '../narration/log-board.ts'
+import { describeLeaderActionsInTerm } from '../narration/log-board.ts'
 
 /**
  * Builds a scenario that shows how an empty cluster reaches the user-entered logs. It opens at the final
  * state and has one tour step per elected leader.
  */
 export function buildScenarioProducingLogs({ setup, end, termEnds }: TermHistoryReplay): Scenario {
-  const view = { at: end, skip: null, selection: null, slowdown: slowdownForDuration(end) }
+  const view = { at: end, skip: null, selection: null, slowdown: choosePlaybackSlowdown(end) }
   const stops = termEnds.map(
     ({ at, leaderTerm }): TourStep => ({
       at,
       skip: null,
-      text: describeLeaderTerm(leaderTerm),
+      text: describeLeaderActionsInTerm(leaderTerm),
       targets: [leaderTerm.leader, ...leaderTerm.recipients.map(({ server }) => server)].map((server) => ({
         kind: 'server',
         server,
@@ -53,7 +53,7 @@ export function buildEntryLossScenario(
   cell: LogBoardCell,
 ): Scenario {
   const { setup, end } = simulateEntryLoss(board, start.initial, loss)
-  const view = { at: micros(0), skip: null, selection: null, slowdown: slowdownForDuration(end) }
+  const view = { at: micros(0), skip: null, selection: null, slowdown: choosePlaybackSlowdown(end) }
   const name = `How entry ${cell.index} of term ${board[cell.server - 1]?.log[cell.index - 1]} is lost`
   return { ...setup, engine: ENGINE_VERSION, name, view, stops: [] }
 }

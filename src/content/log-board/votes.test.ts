@@ -1,7 +1,10 @@
 import { expect, test } from 'vitest'
 import { analyzeLogBoard } from '../../analysis/log-board/analyze.ts'
-import { compareWithMessageModel } from '../../analysis/log-board/testing/message-model.ts'
-import { compareWithRandomWalks, randomReachableBoard } from '../../analysis/log-board/testing/random-walk.ts'
+import { checkLogBoardAgainstMessageModel } from '../../analysis/log-board/testing/message-model.ts'
+import {
+  checkLogBoardAgainstRandomRuns,
+  randomReachableLogBoard,
+} from '../../analysis/log-board/testing/random-walk.ts'
 import { decodeClusterLogsFromUrl, encodeClusterLogsForUrl } from './board-text.ts'
 
 const reachabilityOf = (encoded: string) => {
@@ -11,7 +14,7 @@ const reachabilityOf = (encoded: string) => {
 }
 
 test('logs, terms and votes from random runs are reported as reachable', () => {
-  expect(compareWithRandomWalks(Array.from({ length: 300 }, (_, i) => i + 1))).toEqual([])
+  expect(checkLogBoardAgainstRandomRuns(Array.from({ length: 300 }, (_, i) => i + 1))).toEqual([])
 })
 
 test.for([
@@ -21,7 +24,7 @@ test.for([
 ] as const)(
   'the search agrees with brute force, including votes: %i servers, %i entries, %i terms',
   ([servers, entries, terms]) => {
-    expect(compareWithMessageModel(servers, entries, terms)).toEqual([])
+    expect(checkLogBoardAgainstMessageModel(servers, entries, terms)).toEqual([])
   },
 )
 
@@ -38,7 +41,7 @@ test.for([
   [23, '0t3v2.0t4v0.0t4v3.0t3v2.0t4v5', 'S2 heard of term 4 in reply to its own request'],
   [279, '0t2v1.0t1v5.0t1v5.0t2v1.0t2v0', 'S5 was a candidate in term 1, and the reply came from term 2'],
 ] as const)('seed %i, %s, can occur: %s', ([seed, encoded]) => {
-  expect(encodeClusterLogsForUrl(randomReachableBoard(seed))).toBe(encoded)
+  expect(encodeClusterLogsForUrl(randomReachableLogBoard(seed))).toBe(encoded)
   expect(reachabilityOf(encoded)).toBe('possible')
 })
 
@@ -76,5 +79,5 @@ test('an impossible vote highlights the voter and the leader that needed its vot
 })
 
 test('an entry may have been committed before one of its current holders received it (seed 120327)', () => {
-  expect(compareWithRandomWalks([120327])).toEqual([])
+  expect(checkLogBoardAgainstRandomRuns([120327])).toEqual([])
 })

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { Unbranded } from '../../core/raft/testing/server-test-bench.ts'
 import type { Fact } from '../../core/simulation/facts.ts'
-import { findHighlightTargets, findMostImportantFact } from './fact-highlights.ts'
+import { findHighlightTargetsForFact, findMostImportantFact } from './fact-highlights.ts'
 
 const base = { server: 3, rule: '§5.2', term: 4 } as const
 const became = { ...base, kind: 'BecameCandidate', again: false, waited: 150_000, why: 'TimedOut' } as const
@@ -30,5 +30,7 @@ test.for<[Unbranded<Fact>, number[]]>([
   [{ kind: 'LinkCut', from: 1, to: 2 }, [1, 2]],
   [{ kind: 'MessageHeld', from: 11, to: 2, message: 'ClientRequest' }, [2]],
 ])('`from` and `to` are highlighted only if they are servers: %j', ([fact, servers]) => {
-  expect(findHighlightTargets(fact as Fact)).toEqual(servers.map((server) => ({ kind: 'server', server })))
+  expect(findHighlightTargetsForFact(fact as Fact)).toEqual(
+    servers.map((server) => ({ kind: 'server', server })),
+  )
 })

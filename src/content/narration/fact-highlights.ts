@@ -59,7 +59,7 @@ const INDEX_CHANGE_KINDS: Record<Extract<Fact, { from: LogIndex } | { to: LogInd
 const MAX_HIGHLIGHTED_ENTRIES = 12
 
 /** Returns the servers and log entries that a fact refers to, so the UI can highlight them. */
-export function findHighlightTargets(fact: Fact): readonly HighlightTarget[] {
+export function findHighlightTargetsForFact(fact: Fact): readonly HighlightTarget[] {
   const fields: Readonly<Record<string, unknown>> = { ...fact }
   const idFields = fact.kind in INDEX_CHANGE_KINDS ? SERVER_FIELDS : [...SERVER_FIELDS, 'from', 'to']
   const servers = new Set(

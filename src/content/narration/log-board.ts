@@ -15,26 +15,26 @@ import {
   formatEntryRange,
   formatList,
   formatNodeList,
+  formatPossessiveNodeName,
   pluralForm,
   pluralize,
-  possessive,
   spellOutNumber,
 } from './sentence.ts'
 
 /** An explanation that cites the Raft paper: `rule` is the section, and `name` the safety property, if any. */
-export interface RuleExplanation {
+export interface ExplanationWithCitation {
   readonly text: string
   readonly name: string | null
   readonly rule: PaperSection
 }
 
 /** Explains why no correct Raft cluster can produce the logs that the user entered. */
-export function explainUnreachableLogs(reason: UnreachableLogsReason): RuleExplanation {
+export function explainUnreachableLogs(reason: UnreachableLogsReason): ExplanationWithCitation {
   const [cell, otherCell] = reason.cells
   switch (reason.kind) {
     case 'TermsFall': {
       const [before, after] = reason.terms
-      const text = `In ${possessive(cell.server)} log, term ${after} follows term ${before}. Terms never go down along a log.`
+      const text = `In ${formatPossessiveNodeName(cell.server)} log, term ${after} follows term ${before}. Terms never go down along a log.`
       return { text, name: null, rule: '§5.3' }
     }
     case 'TermAhead': {
@@ -78,7 +78,7 @@ function explainWrongVote({
   term,
   votedFor,
   hasEntries,
-}: UnreachableLogsReason & { kind: 'WrongVote' }): RuleExplanation {
+}: UnreachableLogsReason & { kind: 'WrongVote' }): ExplanationWithCitation {
   const name = formatNodeName(server)
   if (votedFor === 'nobody')
     return {
@@ -124,7 +124,7 @@ export function describeLeaderHistory(history: LeaderTermHistory): string {
 }
 
 /** Describes what one leader appended and who replicated it. The result contains `**bold**` markup. */
-export function describeLeaderTerm({ leader, term, from, to, recipients }: LeaderTerm): string {
+export function describeLeaderActionsInTerm({ leader, term, from, to, recipients }: LeaderTerm): string {
   const added = to > from ? ` It adds ${formatEntryRange(logIndex(from + 1), logIndex(to))}.` : ''
   const lengths = [...new Set(recipients.map(({ length }) => length))].sort((a, b) => b - a)
   const copied = lengths.map((length) => {
@@ -159,7 +159,7 @@ export function describeElectionResultFromLogs(
  * @param servers The cluster size.
  * @param loss An election that would overwrite the entry, if any.
  */
-export function describeEntrySafety(
+export function describeWhetherEntryIsSafe(
   status: CommitStatus | null,
   holders: number,
   servers: number,
@@ -196,7 +196,7 @@ export function describeHowLogsWereReached({ history }: ReachableLogsAnalysis): 
 }
 
 /** Returns text on whether a correct Raft cluster can produce the user-entered logs, and how or why not. */
-export function describeLogReachability(analysis: LogBoardAnalysis): string {
+export function describeWhetherLogsCanOccur(analysis: LogBoardAnalysis): string {
   switch (analysis.kind) {
     case 'possible':
       return `A correct cluster can get here. ${describeHowLogsWereReached(analysis)}`

@@ -39,14 +39,14 @@ const TITLES: Readonly<Record<MessageKind, string>> = {
 export const formatMessageTitle = (kind: MessageKind): string => TITLES[kind]
 
 /** A short description of a message, such as `Vote` (label) followed by ` for term 3` (detail). */
-export interface MessageSynopsis {
+export interface MessageLabelAndDetail {
   readonly label: string
   /** The text after the label, such as ` for term 3`. Starts with a space or colon, or is empty. */
   readonly detail: string
 }
 
 /** Returns a short label for a message, along with its most important field. */
-export function summarizeMessage(message: Message): MessageSynopsis {
+export function summarizeMessage(message: Message): MessageLabelAndDetail {
   switch (message.kind) {
     case 'RequestVote':
       return { label: 'RequestVote', detail: ` for term ${message.term}` }
@@ -86,7 +86,7 @@ export function summarizeMessage(message: Message): MessageSynopsis {
   }
 }
 
-function summarizeClientReply({ from, result, leader }: ClientReply): MessageSynopsis {
+function summarizeClientReply({ from, result, leader }: ClientReply): MessageLabelAndDetail {
   if (result !== null) return { label: 'Answer', detail: '' }
   if (leader === from) return { label: 'Answer', detail: ': not now' }
   if (leader !== null) return { label: 'Redirect', detail: ` to ${formatNodeName(leader)}` }

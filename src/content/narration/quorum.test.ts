@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { summarizeCluster } from '../../analysis/queries/world.ts'
 import { DEFAULT_SETTINGS } from '../../core/simulation/settings.ts'
 import { World } from '../../core/simulation/world.ts'
-import { describeQuorumLoss } from './quorum.ts'
+import { formatNoQuorumWarning } from './quorum.ts'
 
 /** Builds a cluster from one letter per server: `u`p, `p`aused, `d`own or `l`eader. */
 function cluster(states: string, countMinority = false) {
@@ -25,9 +25,9 @@ test.for([
   ['ppd', 'No leader possible: none of three servers is up, and two are needed.'],
   ['d', 'No leader possible: every server is down.'],
 ] as const)('%s: %s', ([states, sentence]) => {
-  expect(describeQuorumLoss(cluster(states))).toBe(sentence)
+  expect(formatNoQuorumWarning(cluster(states))).toBe(sentence)
 })
 
 test('reports no quorum loss if a broken rule lets a minority decide', () => {
-  expect(describeQuorumLoss(cluster('uuddd', true))).toBeNull()
+  expect(formatNoQuorumWarning(cluster('uuddd', true))).toBeNull()
 })

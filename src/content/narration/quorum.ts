@@ -1,7 +1,7 @@
 import {
   type ClusterSummary,
   findQuorumShortage,
-  isLeaderRuledOut,
+  isClusterStuckWithoutLeader,
   type QuorumCount,
 } from '../../analysis/queries/cluster.ts'
 import { pluralForm, pluralize, spellOutNumber } from './sentence.ts'
@@ -10,13 +10,13 @@ import { pluralForm, pluralize, spellOutNumber } from './sentence.ts'
  * Returns a warning that too few members are running, or `null` if there are enough. It starts with "No
  * leader possible" if that is certain, and otherwise with "No majority".
  */
-export function describeQuorumLoss(cluster: ClusterSummary): string | null {
+export function formatNoQuorumWarning(cluster: ClusterSummary): string | null {
   const shortage = findQuorumShortage(cluster)
   if (shortage === null) return null
   if (cluster.servers.every(({ state }) => state === 'down'))
     return 'No leader possible: every server is down.'
   const count = describeQuorumShortage(shortage, cluster.servers.length)
-  return isLeaderRuledOut(cluster) ? `No leader possible: ${count}.` : `No majority: ${count}.`
+  return isClusterStuckWithoutLeader(cluster) ? `No leader possible: ${count}.` : `No majority: ${count}.`
 }
 
 /**

@@ -27,7 +27,7 @@ export interface EventSentence {
 /**
  * Formats an event's description and paper citation as one line without markup: `S1 stepped down: …. §5.1`
  */
-export function toPlainText({
+export function formatEventSentenceAsText({
   subject,
   parts,
   rule,
@@ -71,7 +71,7 @@ export const formatPartitionGroups = (groups: readonly (readonly NodeId[])[]): s
     .join(' | ')
 
 /** Returns the possessive form of a server's or client's name, such as `S1’s`. */
-export const possessive = (id: NodeId): string => `${formatNodeName(id)}’s`
+export const formatPossessiveNodeName = (id: NodeId): string => `${formatNodeName(id)}’s`
 
 /** Formats an inclusive range of log indexes as `entry 5` or `entries 5–7`. */
 export const formatEntryRange = (first: LogIndex, last: LogIndex): string =>
@@ -93,5 +93,5 @@ export const capitalize = (text: string): string => text.charAt(0).toUpperCase()
 export const describeDuration = (time: Micros): string => `${(Math.round(time / 100) / 10).toFixed(1)} ms`
 
 /** Returns a suffix such as ` after 212.4 ms`, or an empty string if `time` is `null`. */
-export const formatElapsedSuffix = (time: Micros | null): string =>
+export const formatElapsedTimeSuffix = (time: Micros | null): string =>
   time === null ? '' : ` after ${describeDuration(time)}`

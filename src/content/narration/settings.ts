@@ -1,7 +1,7 @@
 import { unreachable } from '../../core/base/assert.ts'
 import type { Micros } from '../../core/base/ids.ts'
 import type { BreakableRule } from '../../core/raft/model/settings.ts'
-import type { LinkSettings, Settings } from '../../core/simulation/settings.ts'
+import type { NetworkLinkSettings, Settings } from '../../core/simulation/settings.ts'
 import { describeDuration } from './sentence.ts'
 
 type Name = keyof Settings
@@ -61,7 +61,7 @@ export function describeSettingsChange(settings: Partial<Settings>): string {
 }
 
 /** Describes a network link's own settings or, for `null`, says that it uses the cluster's settings again. */
-export function describeLinkSettings(settings: LinkSettings | null): string {
+export function describeLinkSettings(settings: NetworkLinkSettings | null): string {
   return settings === null ? 'it has the cluster’s settings again' : describeSettingsChange(settings)
 }
 

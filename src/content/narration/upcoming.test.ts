@@ -3,7 +3,7 @@ import { clientId, logIndex, type Micros, serverId, term } from '../../core/base
 import type { Message } from '../../core/raft/model/messages.ts'
 import type { ClientOperation } from '../../core/simulation/clients.ts'
 import type { InFlightMessage } from '../../core/simulation/network.ts'
-import { toPlainText } from './sentence.ts'
+import { formatEventSentenceAsText } from './sentence.ts'
 import { describeUpcomingEvent, formatUpcomingEventLine, type UpcomingEventInfo } from './upcoming.ts'
 
 const [s2, s3, s5] = [serverId(2), serverId(3), serverId(5)]
@@ -83,7 +83,7 @@ const cases: readonly (readonly [UpcomingEventInfo, string])[] = [
 ]
 
 test.for(cases)('%#: $1', ([event, sentence]) => {
-  expect(toPlainText(describeUpcomingEvent(event))).toBe(sentence)
+  expect(formatEventSentenceAsText(describeUpcomingEvent(event))).toBe(sentence)
 })
 
 test('the one-line form includes the subject', () => {

@@ -9,8 +9,8 @@ import {
   boldText,
   type EventSentence,
   formatNodeList,
+  formatPossessiveNodeName,
   pluralForm,
-  possessive,
   type SentencePart,
   type SentencePartInput,
   toSentenceParts,
@@ -134,5 +134,5 @@ function describeInFlightMessage({ message }: InFlightMessage): string {
   const { label, detail } = summarizeMessage(message)
   // Keep the capitalization of RPC names.
   const noun = /[a-z][A-Z]/.test(label) ? label : label.toLowerCase()
-  return `${possessive(message.from)} ${noun}${detail}`
+  return `${formatPossessiveNodeName(message.from)} ${noun}${detail}`
 }

@@ -4,8 +4,8 @@ import { millis, serverId, term } from '../../core/base/ids.ts'
 import type { Fact } from '../../core/simulation/facts.ts'
 import {
   type ComparedRunOutcome,
+  describeComparedRunOutcome,
   describeMinorRunDifference,
-  describeRunOutcome,
   describeWhatIfChanges,
   formatWhatIfQuestion,
 } from './what-if.ts'
@@ -74,7 +74,7 @@ test.for<readonly [string, Partial<ComparedRunOutcome>]>([
   ['Election Safety is violated. S1 goes on leading.', { violations: ['Election Safety'] }],
 ])('%s', ([text, outcome]) => {
   expect(
-    describeRunOutcome({ ...stable, ...outcome })
+    describeComparedRunOutcome({ ...stable, ...outcome })
       .filter(Boolean)
       .join(' '),
   ).toBe(text)

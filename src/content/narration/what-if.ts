@@ -25,11 +25,11 @@ export interface ComparedRunOutcome extends LeadershipSummary {
    */
   readonly deposed: { readonly server: ServerId; readonly knows: boolean } | null
   /** The server whose term differs most between the two compared runs, with its term in each. */
-  readonly term: ServerValueDifference | null
+  readonly term: ServerValueInComparedRuns | null
   /** A server whose status differs between the two compared runs, with its status in this run. */
   readonly state: { readonly server: ServerId; readonly is: 'up' | 'down' | 'paused' | 'missing' } | null
   /** The server whose log length differs most between the two compared runs, with its length in each. */
-  readonly log: ServerValueDifference | null
+  readonly log: ServerValueInComparedRuns | null
   /** How far apart two compared runs are, if one is merely behind the other; otherwise `null`. */
   readonly lag: {
     /**
@@ -44,14 +44,14 @@ export interface ComparedRunOutcome extends LeadershipSummary {
 }
 
 /** A server's term or log length in this run (`here`) and in the run it is compared with (`there`). */
-export interface ServerValueDifference {
+export interface ServerValueInComparedRuns {
   readonly server: ServerId
   readonly here: number
   readonly there: number
 }
 
 /** Summarizes one run of a what-if comparison as a headline and a second sentence, which may be empty. */
-export function describeRunOutcome(outcome: ComparedRunOutcome): readonly [string, string] {
+export function describeComparedRunOutcome(outcome: ComparedRunOutcome): readonly [string, string] {
   const { hasDiverged, violations, first, last, leaderlessMicros, lag } = outcome
   if (!hasDiverged) return ['No difference yet.', '']
   const leadership = describeLeadership(outcome)
@@ -226,7 +226,7 @@ export function formatWhatIfQuestion({ added, settings }: WhatIfChangeSet): stri
  * Lists the original values of the settings changed in a what-if comparison, such as `PreVote off`. May be
  * empty.
  */
-export const describeOriginalSettings = (original: Partial<Settings>): string =>
+export const describeSettingsBeforeWhatIf = (original: Partial<Settings>): string =>
   Object.keys(original).length === 0 ? '' : describeSettingsChange(original)
 
 /**

@@ -14,7 +14,7 @@ export const revealInvisibleChars = (text: string): string => text.replace(INVIS
  * Turns control characters into spaces, collapses whitespace and trims. Returns '' if nothing visible
  * remains.
  */
-export function sanitizeName(text: string): string {
+export function sanitizeDisplayName(text: string): string {
   const name = text.replace(CONTROLS, ' ').replace(/\s+/g, ' ').trim()
   return BLANK.test(name) ? '' : name
 }

@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest'
 import type { Unbranded } from '../raft/testing/server-test-bench.ts'
 import type { Settings } from '../simulation/settings.ts'
 import {
-  createTestConfig,
+  clientPutIntervention,
+  createTestSimulationConfig,
   ELECT_S1_SCRIPT,
-  putIntervention,
   scriptItemAt,
 } from '../simulation/testing/observed-run.ts'
 import { World } from '../simulation/world.ts'
@@ -17,7 +17,7 @@ function allViolations(
   script: readonly ReturnType<typeof scriptItemAt>[],
   until: number,
 ): SafetyViolation[] {
-  const world = new World(createTestConfig({ settings, script }))
+  const world = new World(createTestSimulationConfig({ settings, script }))
   const checker = new SafetyChecker(world)
   const found: SafetyViolation[] = []
   while (world.nextAt() <= until * 1000 && world.advance()) {
@@ -34,7 +34,7 @@ function firstViolation(
   script: readonly ReturnType<typeof scriptItemAt>[],
   until = 1000,
 ): SafetyViolation | null {
-  const world = new World(createTestConfig({ settings, script }))
+  const world = new World(createTestSimulationConfig({ settings, script }))
   const checker = new SafetyChecker(world)
   while (world.nextAt() <= until * 1000 && world.advance()) {
     const violation = checker.afterEvent(world)
@@ -61,14 +61,14 @@ describe('state that a server forgets on restart', () => {
   })
 
   it('reports a forgotten term (§5.1)', () => {
-    const script = [...ELECT_S1_SCRIPT, scriptItemAt(60, putIntervention('a')), ...restart(3)]
+    const script = [...ELECT_S1_SCRIPT, scriptItemAt(60, clientPutIntervention('a')), ...restart(3)]
     expect(firstViolation({ forgetTerm: true }, script)).toMatchObject({ kind: 'TermsRise', was: 1, term: 0 })
     expect(firstViolation({ forgetTerm: false }, script)).toBeNull()
   })
 
   it('is not forgotten on the first start', () => {
     const settings = { forgetTerm: true, forgetVote: true }
-    const world = new World(createTestConfig({ settings, logs: ['11', '11', '1'] }))
+    const world = new World(createTestSimulationConfig({ settings, logs: ['11', '11', '1'] }))
     expect(new SafetyChecker(world).initialViolation).toBeNull()
     expect(world.hosts.map(({ server }) => server.currentTerm)).toEqual([1, 1, 1])
   })
@@ -86,11 +86,11 @@ describe('a rule broken mid-run causes violations only from then on', () => {
     ]
     const script = [
       ...ELECT_S1_SCRIPT,
-      scriptItemAt(100, putIntervention('a')),
+      scriptItemAt(100, clientPutIntervention('a')),
       partition,
       scriptItemAt(300, { kind: 'Change', settings: broken }),
     ]
-    script.push(scriptItemAt(310, putIntervention('b')), ...stand)
+    script.push(scriptItemAt(310, clientPutIntervention('b')), ...stand)
     const found = firstViolation({}, script)
     expect(found?.kind).toBe(kind)
     expect(found?.at).toBeGreaterThanOrEqual(300_000)
@@ -110,10 +110,15 @@ const loseDisk = (ms: number, server: number) => [
 ]
 
 describe('an entry applied before it is committed', () => {
-  const deposed = [timeOut(10, 1), isolate(60, 1), scriptItemAt(62, putIntervention('a')), timeOut(150, 2)]
+  const deposed = [
+    timeOut(10, 1),
+    isolate(60, 1),
+    scriptItemAt(62, clientPutIntervention('a')),
+    timeOut(150, 2),
+  ]
 
   it('is not subject to Leader Completeness (§5.4)', () => {
-    const script = [...deposed, scriptItemAt(210, putIntervention('b', 2))]
+    const script = [...deposed, scriptItemAt(210, clientPutIntervention('b', 2))]
     const found = allViolations({ applyUncommitted: true }, script, 600)
     expect(found.map(({ kind }) => kind)).toEqual(['IndexOrder', 'StateMachineSafety'])
     expect(found.at(-1)).toMatchObject({ servers: [2, 1], index: 1, mine: 2, theirs: 1 })
@@ -125,7 +130,7 @@ describe('an entry applied before it is committed', () => {
     ])
     const lost = [
       timeOut(10, 1),
-      scriptItemAt(60, putIntervention('a')),
+      scriptItemAt(60, clientPutIntervention('a')),
       ...loseDisk(300, 2),
       ...loseDisk(300, 3),
     ]
@@ -165,7 +170,7 @@ describe('a server that reenters a term', () => {
     const script = [
       isolate(1, 3),
       timeOut(10, 2),
-      scriptItemAt(60, putIntervention('a', 2)),
+      scriptItemAt(60, clientPutIntervention('a', 2)),
       timeOut(150, 1),
       scriptItemAt(195, { kind: 'Crash', server: 2 }),
       ...loseDisk(195, 1),
@@ -193,19 +198,24 @@ describe('a committed entry on too few disks', () => {
 
   it('is not blamed on an unrelated earlier disk failure', () => {
     const script = [timeOut(10, 1), ...loseDisk(60, 2), isolate(390, 2), isolate(390, 3)]
-    expect(few([...script, minority, scriptItemAt(410, putIntervention('a'))])).toMatchObject([
+    expect(few([...script, minority, scriptItemAt(410, clientPutIntervention('a'))])).toMatchObject([
       { index: 1, outside: false },
     ])
   })
 
   it('is reported even after disk failures lost another entry', () => {
-    const script = [timeOut(10, 1), scriptItemAt(60, putIntervention('a')), isolate(190, 2), isolate(190, 3)]
+    const script = [
+      timeOut(10, 1),
+      scriptItemAt(60, clientPutIntervention('a')),
+      isolate(190, 2),
+      isolate(190, 3),
+    ]
     script.push(...loseDisk(200, 2), ...loseDisk(210, 3))
     script.push(
       scriptItemAt(220, { kind: 'Crash', server: 2 }),
       scriptItemAt(220, { kind: 'Crash', server: 3 }),
     )
-    expect(few([...script, minority, scriptItemAt(410, putIntervention('b'))])).toMatchObject([
+    expect(few([...script, minority, scriptItemAt(410, clientPutIntervention('b'))])).toMatchObject([
       { index: 1, outside: true },
       { index: 2, outside: false, servers: [1] },
     ])

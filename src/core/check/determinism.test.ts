@@ -4,15 +4,15 @@ import { hashWorldState } from '../simulation/state-hash.ts'
 import { World } from '../simulation/world.ts'
 import { SafetyChecker } from './safety-checker.ts'
 import {
-  computeCheckpointHashes,
-  computeCorpusHashes,
+  computeStateHashesDuringRun,
   DETERMINISM_CORPUS,
-  STATE_HASH_EVENT_COUNTS,
+  EVENT_COUNTS_TO_HASH_AT,
+  hashDeterminismCorpus,
 } from './testing/corpus.ts'
 import { EXPECTED_CORPUS_STATE_HASHES } from './testing/expected-hashes.ts'
 
 const corpus = Object.entries(DETERMINISM_CORPUS)
-const END = STATE_HASH_EVENT_COUNTS.at(-1) as number
+const END = EVENT_COUNTS_TO_HASH_AT.at(-1) as number
 /** The number of events between state hashes, and between keyframes. */
 const HASH_INTERVAL = 500
 
@@ -36,7 +36,7 @@ function straightHashes(setup: SimulationConfig): Map<number, number> {
 describe('a simulation', () => {
   it('matches the recorded state hashes', () => {
     // If the change is intentional, increment ENGINE_VERSION and regenerate EXPECTED_CORPUS_STATE_HASHES.
-    expect(computeCorpusHashes()).toEqual(EXPECTED_CORPUS_STATE_HASHES)
+    expect(hashDeterminismCorpus()).toEqual(EXPECTED_CORPUS_STATE_HASHES)
   })
 
   it.each(corpus)('is deterministic: %s', (name, setup) => {
@@ -48,7 +48,7 @@ describe('a simulation', () => {
 
   it.each(corpus)('has the same history after a JSON round trip: %s', (name, setup) => {
     const copy = JSON.parse(JSON.stringify(setup)) as SimulationConfig
-    expect(computeCheckpointHashes(copy)).toEqual(EXPECTED_CORPUS_STATE_HASHES[name])
+    expect(computeStateHashesDuringRun(copy)).toEqual(EXPECTED_CORPUS_STATE_HASHES[name])
   })
 
   it.each(corpus)('has the same history from every keyframe: %s', (_, setup) => {
@@ -79,7 +79,7 @@ describe('a simulation', () => {
 
 it('different seeds produce different histories', () => {
   const hashes = [1, 2, 3, 4].map((seed) =>
-    computeCheckpointHashes({ ...(DETERMINISM_CORPUS['quiet'] as SimulationConfig), seed }).at(-1),
+    computeStateHashesDuringRun({ ...(DETERMINISM_CORPUS['quiet'] as SimulationConfig), seed }).at(-1),
   )
   expect(new Set(hashes).size).toBe(4)
 })

@@ -3,7 +3,7 @@ import type { LogEntry } from '../raft/model/log.ts'
 import type { Server } from '../raft/model/server.ts'
 import type { Host } from '../simulation/host.ts'
 import type { CommittedLog, VoterSets } from './committed-log.ts'
-import { countUnchangedEntries, logSliceHasEntry, type ObservedServerState } from './observed-state.ts'
+import { countUnchangedLogEntries, logSliceHasEntry, type ObservedServerState } from './observed-state.ts'
 import type { ViolationReporter } from './properties.ts'
 
 /** Checks that committed entries are on a majority of disks and stay there (§5.3, §5.4.2). */
@@ -65,7 +65,7 @@ export class CommitDurabilityChecker {
     if (disk.log.length >= written.length && disk.log.buffer === written.buffer && host.losses === losses)
       return
     const { committed: lastCommitted } = this.committedLog
-    const unchanged = countUnchangedEntries(disk.log, written)
+    const unchanged = countUnchangedLogEntries(disk.log, written)
     const last = Math.min(written.length, lastCommitted)
     // A server with the latest membership change also has every entry before it.
     const from = Math.max(unchanged + 1, this.committedLog.lastConfigurationUpTo(lastCommitted))
@@ -158,9 +158,9 @@ class DiskLossHistory {
   add(
     server: ServerId,
     previous: ObservedServerState['written'],
-    log: Parameters<typeof countUnchangedEntries>[0],
+    log: Parameters<typeof countUnchangedLogEntries>[0],
   ): void {
-    const kept = countUnchangedEntries(log, previous)
+    const kept = countUnchangedLogEntries(log, previous)
     if (kept < previous.length) this.all.push({ server, kept, ...previous })
   }
 

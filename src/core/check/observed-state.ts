@@ -33,7 +33,7 @@ export interface ObservedServerState {
  * Returns the observed state of a server that has not been checked yet: a follower in term 0 with an empty
  * log.
  */
-export const createObservedState = (): ObservedServerState => ({
+export const createObservedServerState = (): ObservedServerState => ({
   up: true,
   role: 'follower',
   currentTerm: term(0),
@@ -52,7 +52,10 @@ export const createObservedState = (): ObservedServerState => ({
 })
 
 /** Whether a host is unchanged since it was last observed, so that its checks can be skipped. */
-export function matchesObservedState({ server, up, disk }: Host, seen: ObservedServerState): boolean {
+export function isHostUnchangedSinceLastCheck(
+  { server, up, disk }: Host,
+  seen: ObservedServerState,
+): boolean {
   const { log } = server
   return (
     server.currentTerm === seen.currentTerm &&
@@ -72,7 +75,7 @@ export const getDurableState = ({ server, disk, writing }: Host): PersistentStat
   writing.content === null ? server : disk
 
 /** Updates the checker's copy of a server's state. */
-export function captureServerState(seen: ObservedServerState, host: Host): void {
+export function updateObservedServerState(seen: ObservedServerState, host: Host): void {
   const { server, up, losses, disk } = host
   const durable = getDurableState(host)
   seen.up = up
@@ -97,7 +100,7 @@ export function captureServerState(seen: ObservedServerState, host: Host): void 
  * Counts the entries at the start of a log that have not changed since the last check. Compacted entries
  * count as unchanged, since snapshots are checked separately.
  */
-export function countUnchangedEntries(
+export function countUnchangedLogEntries(
   { buffer, base, length }: Log,
   seen: Pick<ObservedServerState, 'buffer' | 'base' | 'length'>,
 ): number {

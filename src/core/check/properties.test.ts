@@ -11,7 +11,7 @@ import { type ClientOperation, MANUAL_CLIENT_ID } from '../simulation/clients.ts
 import type { SimulationObserver } from '../simulation/event-context.ts'
 import type { Fact } from '../simulation/facts.ts'
 import type { Intervention } from '../simulation/script.ts'
-import { DEFAULT_SETTINGS, EXTENSION_SETTING_KEYS } from '../simulation/settings.ts'
+import { DEFAULT_SETTINGS, RAFT_EXTENSION_SETTING_KEYS } from '../simulation/settings.ts'
 import { hashWorldState } from '../simulation/state-hash.ts'
 import { World } from '../simulation/world.ts'
 import { brokenRuleFuzzPlans, safeFuzzPlans, unsafeFuzzPlans } from './testing/fuzz-plans.ts'
@@ -28,7 +28,7 @@ const UNSAFE_RUNS = LONG ? 20_000 : 600
  */
 function heal(trial: FuzzRun): void {
   const { world } = trial
-  const beyond = Object.fromEntries(EXTENSION_SETTING_KEYS.map((key) => [key, world.settings[key]]))
+  const beyond = Object.fromEntries(RAFT_EXTENSION_SETTING_KEYS.map((key) => [key, world.settings[key]]))
   const { diskLatency, snapshotChunk } = world.settings
   const bearable = {
     diskLatency: Math.min(diskLatency, 10_000) as Micros,

@@ -15,7 +15,7 @@ export const FIGURE_3_PROPERTIES: readonly SafetyPropertyId[] = [
  * The properties whose violation does not stop a run, because the servers may still agree afterward. For
  * example, a double vote has not yet produced two leaders.
  */
-export const NON_FATAL_PROPERTIES: readonly SafetyPropertyId[] = [
+export const NON_FATAL_SAFETY_PROPERTIES: readonly SafetyPropertyId[] = [
   'TermsRise',
   'OneVote',
   'IndexOrder',

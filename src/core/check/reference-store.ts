@@ -23,7 +23,7 @@ export class ReferenceKeyValueStore {
       return false
     }
     const before = this.valueAt(command.key, index)
-    const after = valueAfterCommand(command, before)
+    const after = getKeyValueAfterCommand(command, before)
     this.sizes.push(size + (after === null ? 0 : 1) - (before === null ? 0 : 1))
     if (after === before) return true
     const versions = this.versions.get(command.key)
@@ -61,7 +61,7 @@ export class ReferenceKeyValueStore {
 }
 
 /** Returns a key's value after a command, given its value before. `null` means absent. */
-export function valueAfterCommand(command: KeyValueCommand, before: string | null): string | null {
+export function getKeyValueAfterCommand(command: KeyValueCommand, before: string | null): string | null {
   switch (command.kind) {
     case 'Get':
       return before

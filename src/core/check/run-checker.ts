@@ -3,11 +3,11 @@ import type { Client, ClientOperation } from '../simulation/clients.ts'
 import type { World } from '../simulation/world.ts'
 import { LinearizabilityChecker, type LinearizabilityCheckpoint } from './linearizability/checker.ts'
 import type { NonFatalCheckerFinding, SafetyViolation } from './properties.ts'
-import { SafetyChecker, type SafetyCheckpoint } from './safety-checker.ts'
+import { SafetyChecker, type SafetyCheckerCheckpoint } from './safety-checker.ts'
 
 /** The saved state of a `RunChecker`, for rolling back with `restore`. */
 export interface RunCheckerCheckpoint {
-  readonly servers: SafetyCheckpoint
+  readonly servers: SafetyCheckerCheckpoint
   readonly clients: LinearizabilityCheckpoint
 }
 

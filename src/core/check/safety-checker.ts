@@ -9,16 +9,16 @@ import { CommitDurabilityChecker } from './durability-checker.ts'
 import { LeaderChecker } from './leader-checker.ts'
 import {
   areEntriesEqual,
-  captureServerState,
-  countUnchangedEntries,
-  createObservedState,
+  countUnchangedLogEntries,
+  createObservedServerState,
   getDurableState,
   haveSameEntryContent,
-  matchesObservedState,
+  isHostUnchangedSinceLastCheck,
   type ObservedServerState,
+  updateObservedServerState,
 } from './observed-state.ts'
 import {
-  NON_FATAL_PROPERTIES,
+  NON_FATAL_SAFETY_PROPERTIES,
   type SafetyViolation,
   type SafetyViolationDetails,
   type ViolationReporter,
@@ -26,13 +26,13 @@ import {
 import { KeyValueStoreChecker } from './store-checker.ts'
 
 /** The part of a `World` that `SafetyChecker` reads. An imported trace can provide it too. */
-export interface CheckableWorld extends Readonly<Pick<World, 'now' | 'event' | 'events'>> {
+export interface SafetyCheckerInput extends Readonly<Pick<World, 'now' | 'event' | 'events'>> {
   readonly hosts: readonly Host[]
   readonly setup: { readonly servers: number }
 }
 
 /** The saved state of a `SafetyChecker`, for rolling back with `restore`. */
-export interface SafetyCheckpoint {
+export interface SafetyCheckerCheckpoint {
   readonly events: number
   readonly entries: number
   readonly votes: number
@@ -57,14 +57,14 @@ export class SafetyChecker {
   private readonly durability: CommitDurabilityChecker
   private readonly stores: KeyValueStoreChecker
   private seen: ObservedServerState[]
-  private world: CheckableWorld
+  private world: SafetyCheckerInput
   private found: SafetyViolation | null = null
   /** The non-fatal violations of the last event. Each kind is reported only once per run. */
   notes: readonly SafetyViolation[] = NONE
   /** For each kind of non-fatal violation, the number of the event in which it first occurred. */
   private readonly firstViolatedAt = new Map<string, number>()
 
-  constructor(world: CheckableWorld) {
+  constructor(world: SafetyCheckerInput) {
     this.world = world
     const voters = Array.from({ length: world.setup.servers }, (_, i) => serverId(i + 1))
     const report: ViolationReporter = (servers, details) => this.report(servers, details)
@@ -72,7 +72,7 @@ export class SafetyChecker {
     this.durability = new CommitDurabilityChecker(this.committedLog, { voters, next: null }, report)
     this.stores = new KeyValueStoreChecker(this.committedLog, report)
     this.firstEvents = world.events
-    this.seen = world.hosts.map(createObservedState)
+    this.seen = world.hosts.map(createObservedServerState)
     this.initialViolation = this.checkAllHosts(world)
   }
 
@@ -80,14 +80,14 @@ export class SafetyChecker {
    * Checks the event just executed. Returns the first fatal violation, or `null`. Non-fatal ones go in
    * `notes`.
    */
-  afterEvent(world: CheckableWorld): SafetyViolation | null {
+  afterEvent(world: SafetyCheckerInput): SafetyViolation | null {
     const found = this.checkAllHosts(world)
     if (this.initialViolation !== null && world.events === this.firstEvents + 1) return this.initialViolation
     return found
   }
 
   /** Saves the checker's state for `restore`. Call it whenever the world is snapshotted. */
-  checkpoint(): SafetyCheckpoint {
+  checkpoint(): SafetyCheckerCheckpoint {
     const { entries, votes, leaders, committedLog, durability } = this
     return {
       events: this.world.events,
@@ -100,7 +100,7 @@ export class SafetyChecker {
   }
 
   /** Rolls back to a checkpoint. `world` must already be restored to the same position. */
-  restore(checkpoint: SafetyCheckpoint, world: CheckableWorld): void {
+  restore(checkpoint: SafetyCheckerCheckpoint, world: SafetyCheckerInput): void {
     assert(world.events === checkpoint.events, 'the world is where the checkpoint was made')
     this.world = world
     this.entries.restore(checkpoint.entries)
@@ -112,14 +112,14 @@ export class SafetyChecker {
     for (const [key, event] of this.firstViolatedAt)
       if (event >= checkpoint.events) this.firstViolatedAt.delete(key)
     this.seen = world.hosts.map((host) => {
-      const seen = createObservedState()
-      captureServerState(seen, host)
+      const seen = createObservedServerState()
+      updateObservedServerState(seen, host)
       seen.configurations = configurationsIn(host.server)
       return seen
     })
   }
 
-  private checkAllHosts(world: CheckableWorld): SafetyViolation | null {
+  private checkAllHosts(world: SafetyCheckerInput): SafetyViolation | null {
     this.world = world
     this.found = null
     this.notes = NONE
@@ -129,12 +129,12 @@ export class SafetyChecker {
       let seen = this.seen[i]
       if (seen === undefined) {
         // A membership change has added this server.
-        seen = createObservedState()
+        seen = createObservedServerState()
         this.seen.push(seen)
       }
-      if (matchesObservedState(host, seen)) continue
+      if (isHostUnchangedSinceLastCheck(host, seen)) continue
       this.checkHost(host, seen)
-      captureServerState(seen, host)
+      updateObservedServerState(seen, host)
     }
     return this.found
   }
@@ -144,8 +144,8 @@ export class SafetyChecker {
     const { hosts } = this.world
     this.durability.checkDisk(host, seen, hosts)
     // A disk failure is outside Raft's failure model, so check only its consequences, not the loss itself.
-    if (host.losses !== seen.losses) Object.assign(seen, createObservedState())
-    const unchanged = countUnchangedEntries(server.log, seen)
+    if (host.losses !== seen.losses) Object.assign(seen, createObservedServerState())
+    const unchanged = countUnchangedLogEntries(server.log, seen)
     const configuration = seen.configurations.at(-1) ?? 0
     this.checkTermAndVote(host, seen)
     this.leaders.check(server, seen, unchanged)
@@ -164,7 +164,7 @@ export class SafetyChecker {
    */
   private report(servers: readonly ServerId[], details: SafetyViolationDetails): void {
     const { now, event } = this.world
-    if (!NON_FATAL_PROPERTIES.includes(details.kind)) {
+    if (!NON_FATAL_SAFETY_PROPERTIES.includes(details.kind)) {
       this.found ??= { at: now, event, servers, ...details }
       return
     }

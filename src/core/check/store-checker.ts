@@ -4,7 +4,7 @@ import type { LogEntry } from '../raft/model/log.ts'
 import type { Server } from '../raft/model/server.ts'
 import type { CommittedLog } from './committed-log.ts'
 import type { ViolationReporter } from './properties.ts'
-import { valueAfterCommand } from './reference-store.ts'
+import { getKeyValueAfterCommand } from './reference-store.ts'
 
 /**
  * Checks that each server's key-value store reflects exactly its applied entries (§5.3), each applied once
@@ -59,7 +59,7 @@ export class KeyValueStoreChecker {
   private checkDuplicate({ id, store }: Server, entry: LogEntry, command: KeyValueCommand): void {
     const first = this.committedLog.findEarlierApplication(entry)
     const before = this.committedLog.store.valueAt(command.key, entry.index - 1)
-    if (first !== null && valueAfterCommand(command, before) === (store.get(command.key) ?? null))
+    if (first !== null && getKeyValueAfterCommand(command, before) === (store.get(command.key) ?? null))
       this.reportDuplicate(id, entry, first)
   }
 }

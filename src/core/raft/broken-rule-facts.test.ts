@@ -2,27 +2,27 @@ import { describe, expect, it } from 'vitest'
 import type { BreakableRule } from './model/settings.ts'
 import {
   acknowledgeEntries,
-  appendEntriesWithConfiguration,
-  changeMembersRequest,
-  establishedLeader,
-  testConfiguration,
+  buildChangeMembersRequest,
+  buildClusterConfiguration,
+  buildConfigurationAppendEntries,
+  createEstablishedLeaderBench,
 } from './testing/membership-fixtures.ts'
 import {
-  appendEntries,
-  follower,
-  leader,
-  preCandidate,
-  preVote,
-  preVoteReply,
-  requestFromC1,
-  requestVote,
+  buildAppendEntries,
+  buildClientRequest,
+  buildPreVote,
+  buildPreVoteReply,
+  buildRequestVote,
+  buildRequestVoteReply,
+  createFollowerBench,
+  createLeaderBench,
+  createPreCandidateBench,
   type TestServerOptions,
-  voteReply,
 } from './testing/server-test-bench.ts'
 
 type Settings = NonNullable<TestServerOptions['settings']>
 
-const get = requestFromC1(7, { kind: 'Get', key: 'x' })
+const get = buildClientRequest(7, { kind: 'Get', key: 'x' })
 
 describe('facts stay accurate when a rule is broken', () => {
   const votes: readonly [string, Partial<Settings>, TestServerOptions, readonly BreakableRule[]][] = [
@@ -44,22 +44,22 @@ describe('facts stay accurate when a rule is broken', () => {
   it.each(votes)('%s', (_, settings, start, broke) => {
     const ask = { from: 3, term: 2, log: '1' }
     for (const kind of ['VoteGranted', 'PreVoteGranted'] as const) {
-      const bench = follower({ term: 2, settings, ...start })
-      bench.receive(kind === 'VoteGranted' ? requestVote(ask) : preVote(ask))
+      const bench = createFollowerBench({ term: 2, settings, ...start })
+      bench.receive(kind === 'VoteGranted' ? buildRequestVote(ask) : buildPreVote(ask))
       expect(bench.factsOfKind('RuleBroken').map(({ broken }) => broken)).toEqual(broke)
       expect(bench.factsOfKind(kind)).toMatchObject([{ broke }])
     }
   })
 
   it('a correct vote has no broke field', () => {
-    const bench = follower({ term: 2 }).receive(requestVote({ term: 2 }))
+    const bench = createFollowerBench({ term: 2 }).receive(buildRequestVote({ term: 2 }))
     expect(Object.keys(bench.factsOfKind('VoteGranted')[0] ?? {})).not.toContain('broke')
   })
 
   it('EntriesKnown reports that later entries were erased (§5.3)', () => {
-    const late = appendEntries({ log: '1122', prev: 0, count: 1 })
+    const late = buildAppendEntries({ log: '1122', prev: 0, count: 1 })
     const known = (truncateAlways: boolean) =>
-      follower({ term: 2, log: '1122', settings: { truncateAlways } })
+      createFollowerBench({ term: 2, log: '1122', settings: { truncateAlways } })
         .receive(late)
         .factsOfKind('EntriesKnown')
     expect(known(false)).toEqual([
@@ -69,18 +69,20 @@ describe('facts stay accurate when a rule is broken', () => {
   })
 
   it('CommitHeld reports a minority or joint quorum (§5.4.2)', () => {
-    const five = (settings: Settings) => leader({ term: 4, log: '12', servers: 5, settings })
+    const five = (settings: Settings) => createLeaderBench({ term: 4, log: '12', servers: 5, settings })
     expect(acknowledgeEntries(five({ countMinority: true }), 2, 2).factsOfKind('CommitHeld')).toMatchObject([
       { index: 2, storedBy: 'Minority' },
     ])
     const majority = acknowledgeEntries(acknowledgeEntries(five({}), 2, 2), 3, 2).factsOfKind('CommitHeld')
     expect(majority.map((fact) => Object.keys(fact).includes('storedBy'))).toEqual([false])
 
-    const bench = follower({ term: 4 })
+    const bench = createFollowerBench({ term: 4 })
     bench.receive(
-      appendEntriesWithConfiguration(testConfiguration([1, 2, 3], [1, 2, 4]), { term: 4, log: '4' }),
+      buildConfigurationAppendEntries(buildClusterConfiguration([1, 2, 3], [1, 2, 4]), { term: 4, log: '4' }),
     )
-    bench.step({ kind: 'ElectionTimeout' }).receive(...[2, 4].map((from) => voteReply({ from, term: 5 })))
+    bench
+      .step({ kind: 'ElectionTimeout' })
+      .receive(...[2, 4].map((from) => buildRequestVoteReply({ from, term: 5 })))
     expect(bench.server.role).toBe('leader')
     acknowledgeEntries(bench, 2, 2)
     expect(bench.factsOfKind('CommitHeld')).toMatchObject([{ index: 2, storedBy: 'Majorities' }])
@@ -88,7 +90,7 @@ describe('facts stay accurate when a rule is broken', () => {
 
   it('Committed reports a commit by a minority (§5.2)', () => {
     const five = (settings: Settings) =>
-      leader({ term: 4, servers: 5, settings }).receive(requestFromC1()).clearEffects()
+      createLeaderBench({ term: 4, servers: 5, settings }).receive(buildClientRequest()).clearEffects()
     expect(acknowledgeEntries(five({ countMinority: true }), 2).factsOfKind('Committed')).toMatchObject([
       { onMinority: true },
     ])
@@ -98,25 +100,27 @@ describe('facts stay accurate when a rule is broken', () => {
 
   it('ReadStarted reports a minority or joint quorum (Thesis §6.4)', () => {
     const reading = (settings: Settings) =>
-      establishedLeader({ settings: { reads: 'readIndex', ...settings } }).receive(get)
+      createEstablishedLeaderBench({ settings: { reads: 'readIndex', ...settings } }).receive(get)
     const majority = reading({}).factsOfKind('ReadStarted')
     expect(majority.map((fact) => Object.keys(fact).includes('askedOf'))).toEqual([false])
     expect(reading({ countMinority: true }).factsOfKind('ReadStarted')).toMatchObject([
       { askedOf: 'Minority' },
     ])
 
-    const joint = establishedLeader({ settings: { reads: 'readIndex', membership: 'joint' } })
-    joint.receive(changeMembersRequest([4]), get)
+    const joint = createEstablishedLeaderBench({ settings: { reads: 'readIndex', membership: 'joint' } })
+    joint.receive(buildChangeMembersRequest([4]), get)
     expect(joint.factsOfKind('ReadStarted')).toMatchObject([{ askedOf: 'Majorities' }])
   })
 
   it('BecameCandidate reports a pre-vote won with a minority (Thesis §9.6)', () => {
     const asking = (settings: Settings) =>
-      preCandidate({ servers: 5, term: 2, settings }).receive(preVoteReply({ from: 2, term: 2 }))
+      createPreCandidateBench({ servers: 5, term: 2, settings }).receive(
+        buildPreVoteReply({ from: 2, term: 2 }),
+      )
     expect(asking({ countMinority: true }).factsOfKind('BecameCandidate')).toMatchObject([
       { why: 'FewPreVotes' },
     ])
-    const enough = asking({}).receive(preVoteReply({ from: 3, term: 2 }))
+    const enough = asking({}).receive(buildPreVoteReply({ from: 3, term: 2 }))
     expect(enough.factsOfKind('BecameCandidate')).toMatchObject([{ why: 'PreVotes' }])
   })
 })

@@ -3,24 +3,24 @@ import { logIndex, term } from '../base/ids.ts'
 import { BASIC_RAFT_SETTINGS, BREAKABLE_RULES, type BreakableRule } from './model/settings.ts'
 import { acknowledgeEntries } from './testing/membership-fixtures.ts'
 import {
-  appendEntries,
-  appendReply,
-  candidate,
-  follower,
-  leader,
-  preVote,
-  preVoteReply,
-  requestFromC1,
-  requestVote,
+  buildAppendEntries,
+  buildAppendEntriesReply,
+  buildClientRequest,
+  buildPreVote,
+  buildPreVoteReply,
+  buildRequestVote,
+  buildRequestVoteReply,
+  createCandidateBench,
+  createFollowerBench,
+  createLeaderBench,
   type ServerTestBench,
   type TestServerOptions,
-  voteReply,
 } from './testing/server-test-bench.ts'
 import {
-  installSnapshot,
-  installSnapshotReply,
-  lastSentToS2,
-  leaderSendingSnapshot,
+  buildInstallSnapshot,
+  buildInstallSnapshotReply,
+  createSnapshotSenderBench,
+  lastMessageSentToServer2,
 } from './testing/snapshot-fixtures.ts'
 
 type Settings = NonNullable<TestServerOptions['settings']>
@@ -37,17 +37,19 @@ interface Case {
 }
 
 const granted = (bench: ServerTestBench) => bench.sent('RequestVoteReply').map((reply) => reply.voteGranted)
-const get = requestFromC1(7, { kind: 'Get', key: 'x' })
+const get = buildClientRequest(7, { kind: 'Get', key: 'x' })
 
 /** A server with its whole log in a snapshot, which ends in term 3. */
 const compacted = (settings: Settings): ServerTestBench =>
-  follower({ term: 4, log: '113', base: 3, settings })
+  createFollowerBench({ term: 4, log: '113', base: 3, settings })
 
 /** The leader of term 3 starts a read, and S2 replies to its heartbeat from term 5. */
 function readWithHigherTermReply(settings: Settings): ServerTestBench {
-  const bench = leader({ term: 3, settings: { reads: 'readIndex', ...settings } }).receive(requestFromC1())
+  const bench = createLeaderBench({ term: 3, settings: { reads: 'readIndex', ...settings } }).receive(
+    buildClientRequest(),
+  )
   acknowledgeEntries(bench, 2).clearEffects().receive(get)
-  const reply = appendReply(lastSentToS2(bench, 'AppendEntries'), { term: 5 })
+  const reply = buildAppendEntriesReply(lastMessageSentToServer2(bench, 'AppendEntries'), { term: 5 })
   return bench.receive({ ...reply, success: false })
 }
 
@@ -55,11 +57,13 @@ const lease = { reads: 'lease', heartbeatInterval: 10_000_000, rpcTimeout: 10_00
 
 /** Commits an entry, has only `others` acknowledge the next heartbeat, and then sends a Get. */
 function readUnderLease(bench: ServerTestBench, ...others: number[]): ServerTestBench {
-  bench.receive(requestFromC1(1))
+  bench.receive(buildClientRequest(1))
   for (const id of [2, 3]) acknowledgeEntries(bench, id)
   bench.wait(1000).clearEffects().step({ kind: 'Heartbeat' })
   const sent = bench.sent('AppendEntries')
-  bench.receive(...sent.filter(({ to }) => others.includes(to)).map((request) => appendReply(request)))
+  bench.receive(
+    ...sent.filter(({ to }) => others.includes(to)).map((request) => buildAppendEntriesReply(request)),
+  )
   return bench.receive(get)
 }
 
@@ -69,7 +73,9 @@ const cases: readonly Case[] = [
     section: '§5.4.1',
     name: 'a candidate with a shorter log gets the vote',
     play: (settings) =>
-      follower({ term: 2, log: '112', settings }).receive(requestVote({ term: 3, log: '11' })),
+      createFollowerBench({ term: 2, log: '112', settings }).receive(
+        buildRequestVote({ term: 3, log: '11' }),
+      ),
     observe: granted,
     expected: [[false], [true]],
   },
@@ -77,7 +83,8 @@ const cases: readonly Case[] = [
     rule: 'voteWithoutComparing',
     section: '§5.4.1',
     name: 'a candidate with a shorter log gets the pre-vote (Thesis §9.6)',
-    play: (settings) => follower({ term: 2, log: '112', settings }).receive(preVote({ term: 3, log: '11' })),
+    play: (settings) =>
+      createFollowerBench({ term: 2, log: '112', settings }).receive(buildPreVote({ term: 3, log: '11' })),
     observe: (bench) => bench.sent('PreVoteReply').map((reply) => reply.voteGranted),
     expected: [[false], [true]],
   },
@@ -86,7 +93,7 @@ const cases: readonly Case[] = [
     section: '§5.2',
     name: 'a second candidate of the term gets the vote, too',
     play: (settings) =>
-      follower({ term: 2, votedFor: 2, settings }).receive(requestVote({ from: 3, term: 2 })),
+      createFollowerBench({ term: 2, votedFor: 2, settings }).receive(buildRequestVote({ from: 3, term: 2 })),
     observe: (bench) => [...granted(bench), bench.server.votedFor],
     expected: [
       [false, 2],
@@ -97,7 +104,8 @@ const cases: readonly Case[] = [
     rule: 'voteTwice',
     section: '§5.2',
     name: 'a leader votes again without starting an election timer',
-    play: (settings) => leader({ term: 2, settings }).receive(requestVote({ from: 3, term: 2 })),
+    play: (settings) =>
+      createLeaderBench({ term: 2, settings }).receive(buildRequestVote({ from: 3, term: 2 })),
     observe: (bench) => [...granted(bench), bench.server.role, bench.server.electionDue],
     expected: [
       [false, 'leader', Infinity],
@@ -109,9 +117,9 @@ const cases: readonly Case[] = [
     section: 'Fig. 2',
     name: 'after a restart it may vote for another in the same term',
     play: (settings) =>
-      follower({ term: 2, votedFor: 2, settings })
+      createFollowerBench({ term: 2, votedFor: 2, settings })
         .step({ kind: 'Restarted' })
-        .receive(requestVote({ from: 3, term: 2 })),
+        .receive(buildRequestVote({ from: 3, term: 2 })),
     observe: (bench) => [bench.server.currentTerm, ...granted(bench)],
     expected: [
       [2, false],
@@ -123,9 +131,9 @@ const cases: readonly Case[] = [
     section: '§5.1',
     name: 'after a restart it takes part in a term that is over',
     play: (settings) =>
-      follower({ term: 5, votedFor: 2, settings })
+      createFollowerBench({ term: 5, votedFor: 2, settings })
         .step({ kind: 'Restarted' })
-        .receive(requestVote({ from: 3, term: 2 })),
+        .receive(buildRequestVote({ from: 3, term: 2 })),
     observe: (bench) => [bench.server.currentTerm, ...granted(bench)],
     expected: [
       [5, false],
@@ -136,7 +144,7 @@ const cases: readonly Case[] = [
     rule: 'commitOldTerms',
     section: '§5.4.2',
     name: 'an entry of an earlier term is committed on a majority (Figure 8)',
-    play: (settings) => acknowledgeEntries(leader({ term: 3, log: '12', settings }), 2),
+    play: (settings) => acknowledgeEntries(createLeaderBench({ term: 3, log: '12', settings }), 2),
     observe: (bench) => bench.server.commitIndex,
     expected: [0, 2],
   },
@@ -145,7 +153,9 @@ const cases: readonly Case[] = [
     section: '§5.3',
     name: 'a late AppendEntries that agrees removes what came after it',
     play: (settings) =>
-      follower({ term: 2, log: '1122', settings }).receive(appendEntries({ log: '1122', prev: 1, count: 1 })),
+      createFollowerBench({ term: 2, log: '1122', settings }).receive(
+        buildAppendEntries({ log: '1122', prev: 1, count: 1 }),
+      ),
     observe: (bench) => bench.log,
     expected: ['1122', '11'],
   },
@@ -154,7 +164,9 @@ const cases: readonly Case[] = [
     section: '§5.3',
     name: 'a late heartbeat truncates the log',
     play: (settings) =>
-      follower({ term: 2, log: '1122', settings }).receive(appendEntries({ log: '1122', prev: 3, count: 0 })),
+      createFollowerBench({ term: 2, log: '1122', settings }).receive(
+        buildAppendEntries({ log: '1122', prev: 3, count: 0 }),
+      ),
     observe: (bench) => bench.log,
     expected: ['1122', '112'],
   },
@@ -163,7 +175,9 @@ const cases: readonly Case[] = [
     section: '§5.3',
     name: 'an entry is appended after a mismatched entry',
     play: (settings) =>
-      follower({ term: 2, log: '11', settings }).receive(appendEntries({ term: 3, log: '123', prev: 2 })),
+      createFollowerBench({ term: 2, log: '11', settings }).receive(
+        buildAppendEntries({ term: 3, log: '123', prev: 2 }),
+      ),
     observe: (bench) => bench.log,
     expected: ['11', '113'],
   },
@@ -171,7 +185,10 @@ const cases: readonly Case[] = [
     rule: 'countMinority',
     section: '§5.2',
     name: 'a candidate wins with two votes of five',
-    play: (settings) => candidate({ servers: 5, term: 2, settings }).receive(voteReply({ from: 3, term: 2 })),
+    play: (settings) =>
+      createCandidateBench({ servers: 5, term: 2, settings }).receive(
+        buildRequestVoteReply({ from: 3, term: 2 }),
+      ),
     observe: (bench) => bench.server.role,
     expected: ['candidate', 'leader'],
   },
@@ -180,7 +197,7 @@ const cases: readonly Case[] = [
     section: '§5.2',
     name: 'a leader commits what two of five store (§5.3)',
     play: (settings) => {
-      const bench = leader({ servers: 5, term: 2, settings }).receive(requestFromC1())
+      const bench = createLeaderBench({ servers: 5, term: 2, settings }).receive(buildClientRequest())
       return acknowledgeEntries(bench, 2)
     },
     observe: (bench) => bench.server.commitIndex,
@@ -191,7 +208,7 @@ const cases: readonly Case[] = [
     section: '§5.2',
     name: 'a leader reads under a lease from two of five (Thesis §6.4.1)',
     play: (settings) =>
-      readUnderLease(leader({ servers: 5, term: 2, settings: { ...lease, ...settings } }), 2),
+      readUnderLease(createLeaderBench({ servers: 5, term: 2, settings: { ...lease, ...settings } }), 2),
     observe: (bench) => bench.factsOfKind('ReadAnswered').map(({ way }) => way.kind),
     expected: [[], ['lease']],
   },
@@ -199,7 +216,7 @@ const cases: readonly Case[] = [
     rule: 'applyUncommitted',
     section: '§5.3',
     name: 'a follower applies what it has just stored',
-    play: (settings) => follower({ term: 2, settings }).receive(appendEntries({ log: '12' })),
+    play: (settings) => createFollowerBench({ term: 2, settings }).receive(buildAppendEntries({ log: '12' })),
     observe: ({ server }) => [server.commitIndex, server.lastApplied],
     expected: [
       [0, 0],
@@ -210,7 +227,7 @@ const cases: readonly Case[] = [
     rule: 'applyUncommitted',
     section: '§5.3',
     name: 'a leader answers its client at once (§8)',
-    play: (settings) => leader({ term: 2, settings }).receive(requestFromC1()),
+    play: (settings) => createLeaderBench({ term: 2, settings }).receive(buildClientRequest()),
     observe: (bench) => bench.sent('ClientReply').length,
     expected: [0, 1],
   },
@@ -219,7 +236,7 @@ const cases: readonly Case[] = [
     section: 'D 6.4',
     name: 'a new leader starts to answer a get at once',
     play: (settings) =>
-      leader({ term: 4, log: '11', settings: { reads: 'readIndex', ...settings } }).receive(get),
+      createLeaderBench({ term: 4, log: '11', settings: { reads: 'readIndex', ...settings } }).receive(get),
     observe: (bench) => [bench.factsOfKind('ReadHeld').length, bench.factsOfKind('ReadStarted').length],
     expected: [
       [1, 0],
@@ -230,7 +247,7 @@ const cases: readonly Case[] = [
     rule: 'ignoreSnapshotBoundary',
     section: '§7',
     name: 'a server with nothing but a snapshot votes for one that is behind it',
-    play: (settings) => compacted(settings).receive(requestVote({ term: 5, log: '11' })),
+    play: (settings) => compacted(settings).receive(buildRequestVote({ term: 5, log: '11' })),
     observe: granted,
     expected: [[false], [true]],
   },
@@ -238,7 +255,7 @@ const cases: readonly Case[] = [
     rule: 'ignoreSnapshotBoundary',
     section: '§7',
     name: 'entries are appended to a snapshot that ends in another term',
-    play: (settings) => compacted(settings).receive(appendEntries({ term: 5, log: '1125', prev: 3 })),
+    play: (settings) => compacted(settings).receive(buildAppendEntries({ term: 5, log: '1125', prev: 3 })),
     observe: (bench) => bench.log,
     expected: ['', '5'],
   },
@@ -246,7 +263,8 @@ const cases: readonly Case[] = [
     rule: 'ignoreSnapshotBoundary',
     section: '§7',
     name: 'a conflicting suffix survives a snapshot install',
-    play: (settings) => follower({ term: 4, log: '1122', settings }).receive(installSnapshot({ log: '113' })),
+    play: (settings) =>
+      createFollowerBench({ term: 4, log: '1122', settings }).receive(buildInstallSnapshot({ log: '113' })),
     observe: (bench) => bench.log,
     expected: ['', '2'],
   },
@@ -254,7 +272,7 @@ const cases: readonly Case[] = [
     rule: 'acceptStaleSnapshot',
     section: '§7',
     name: 'a stale snapshot rolls the server back',
-    play: (settings) => compacted(settings).receive(installSnapshot({ log: '11' })),
+    play: (settings) => compacted(settings).receive(buildInstallSnapshot({ log: '11' })),
     observe: ({ server }) => [server.commitIndex, server.lastApplied, server.log.length],
     expected: [
       [3, 3, 3],
@@ -266,9 +284,9 @@ const cases: readonly Case[] = [
     section: '§7',
     name: 'a duplicate snapshot erases later entries',
     play: (settings) => {
-      const again = installSnapshot({ log: '113' })
-      const next = appendEntries({ term: 7, log: '1137', prev: 3 })
-      return follower({ term: 7, settings }).receive(again, next, again)
+      const again = buildInstallSnapshot({ log: '113' })
+      const next = buildAppendEntries({ term: 7, log: '1137', prev: 3 })
+      return createFollowerBench({ term: 7, settings }).receive(again, next, again)
     },
     observe: (bench) => bench.log,
     expected: ['7', ''],
@@ -278,10 +296,10 @@ const cases: readonly Case[] = [
     section: '§5.2',
     name: 'the vote of one term counts in the next',
     play: (settings) =>
-      candidate({ servers: 5, term: 2, settings })
-        .receive(voteReply({ from: 2, term: 2 }))
+      createCandidateBench({ servers: 5, term: 2, settings })
+        .receive(buildRequestVoteReply({ from: 2, term: 2 }))
         .step({ kind: 'ElectionTimeout' })
-        .receive(voteReply({ from: 3, term: 3 })),
+        .receive(buildRequestVoteReply({ from: 3, term: 3 })),
     observe: ({ server }) => [server.currentTerm, server.role],
     expected: [
       [3, 'candidate'],
@@ -293,12 +311,12 @@ const cases: readonly Case[] = [
     section: '§5.2',
     name: 'old votes survive a pre-vote (Thesis §9.6)',
     play: (settings) =>
-      candidate({ servers: 5, term: 2, settings: { preVote: true, ...settings } })
-        .receive(voteReply({ from: 2, term: 2 }))
+      createCandidateBench({ servers: 5, term: 2, settings: { preVote: true, ...settings } })
+        .receive(buildRequestVoteReply({ from: 2, term: 2 }))
         .step({ kind: 'ElectionTimeout' })
         .step({ kind: 'ElectionTimeout' })
-        .receive(...[4, 5].map((from) => preVoteReply({ from, term: 2 })))
-        .receive(voteReply({ from: 3, term: 3 })),
+        .receive(...[4, 5].map((from) => buildPreVoteReply({ from, term: 2 })))
+        .receive(buildRequestVoteReply({ from: 3, term: 3 })),
     observe: ({ server }) => [server.currentTerm, server.role],
     expected: [
       [3, 'candidate'],
@@ -325,8 +343,8 @@ const cases: readonly Case[] = [
     section: '§5.1',
     name: 'a snapshot reply does not depose the leader',
     play: (settings) => {
-      const bench = leaderSendingSnapshot({ settings })
-      const refusal = installSnapshotReply(lastSentToS2(bench, 'InstallSnapshot'), 0)
+      const bench = createSnapshotSenderBench({ settings })
+      const refusal = buildInstallSnapshotReply(lastMessageSentToServer2(bench, 'InstallSnapshot'), 0)
       return bench.clearEffects().receive({ ...refusal, term: term(9) })
     },
     observe: (bench) => [bench.server.role, bench.sent('InstallSnapshot').length],
@@ -357,31 +375,42 @@ describe.each(
 describe('a broken rule has no effect where it does not apply', () => {
   const all = Object.fromEntries(BREAKABLE_RULES.map((rule) => [rule, true]))
   it.each<[string, (settings: Settings) => ServerTestBench]>([
-    ['a valid vote', (settings) => follower({ settings }).receive(requestVote({ log: '11' }))],
+    [
+      'a valid vote',
+      (settings) => createFollowerBench({ settings }).receive(buildRequestVote({ log: '11' })),
+    ],
     [
       'entries that agree',
-      (settings) => follower({ log: '1', settings }).receive(appendEntries({ log: '112' })),
+      (settings) => createFollowerBench({ log: '1', settings }).receive(buildAppendEntries({ log: '112' })),
     ],
     [
       'a real conflict',
       (settings) =>
-        follower({ log: '111', settings }).receive(appendEntries({ log: '122', leaderCommit: 3 })),
+        createFollowerBench({ log: '111', settings }).receive(
+          buildAppendEntries({ log: '122', leaderCommit: 3 }),
+        ),
     ],
-    ['a snapshot that is new', (settings) => follower({ settings }).receive(installSnapshot({ log: '11' }))],
-    ['a first start', (settings) => follower({ term: 3, votedFor: 2, settings }).step({ kind: 'Started' })],
+    [
+      'a snapshot that is new',
+      (settings) => createFollowerBench({ settings }).receive(buildInstallSnapshot({ log: '11' })),
+    ],
+    [
+      'a first start',
+      (settings) => createFollowerBench({ term: 3, votedFor: 2, settings }).step({ kind: 'Started' }),
+    ],
   ])('%s', (_, play) => {
     const { applyUncommitted: _early, ...rest } = all
     expect(play(rest).effects).toEqual(play({}).effects)
   })
 
   it.each([
-    ['a vote', requestVote({ from: 3, term: 2, log: '1' }), 'VoteRefused'],
-    ['a pre-vote (Thesis §9.6)', preVote({ from: 3, term: 2, log: '1' }), 'PreVoteRefused'],
+    ['a vote', buildRequestVote({ from: 3, term: 2, log: '1' }), 'VoteRefused'],
+    ['a pre-vote (Thesis §9.6)', buildPreVote({ from: 3, term: 2, log: '1' }), 'PreVoteRefused'],
   ] as const)('refuses %s to a stale log even with voteTwice', (_, request, refused) => {
     const start = { term: 2, votedFor: 2, log: '11' }
     const summarize = ({ effects, ...bench }: ServerTestBench) => [effects.length, bench.server.votedFor]
-    const intact = follower(start).receive(request)
-    const bench = follower({ ...start, settings: { voteTwice: true } }).receive(request)
+    const intact = createFollowerBench(start).receive(request)
+    const bench = createFollowerBench({ ...start, settings: { voteTwice: true } }).receive(request)
     expect(bench.factsOfKind('RuleBroken')).toEqual([])
     expect(bench.factsOfKind(refused)).toMatchObject([{ why: { kind: 'LogBehind' } }])
     expect(summarize(bench)).toEqual(summarize(intact))
@@ -389,14 +418,20 @@ describe('a broken rule has no effect where it does not apply', () => {
 
   it('a lease granted by a real majority', () => {
     const start = { servers: 5, term: 2 }
-    const bench = readUnderLease(leader({ ...start, settings: { ...lease, countMinority: true } }), 2, 3)
-    expect(bench.effects).toEqual(readUnderLease(leader({ ...start, settings: lease }), 2, 3).effects)
+    const bench = readUnderLease(
+      createLeaderBench({ ...start, settings: { ...lease, countMinority: true } }),
+      2,
+      3,
+    )
+    expect(bench.effects).toEqual(
+      readUnderLease(createLeaderBench({ ...start, settings: lease }), 2, 3).effects,
+    )
     expect(bench.factsOfKind('ReadAnswered')).toHaveLength(1)
   })
 
   it('a short log still refuses later entries without the consistency check (§5.3)', () => {
-    const bench = follower({ log: '1', settings: { skipConsistencyCheck: true } })
-    bench.receive(appendEntries({ log: '112', prev: 2 }))
+    const bench = createFollowerBench({ log: '1', settings: { skipConsistencyCheck: true } })
+    bench.receive(buildAppendEntries({ log: '112', prev: 2 }))
     expect(bench.factsOfKind('AppendRefused')).toMatchObject([{ why: { kind: 'LogTooShort' } }])
   })
 })
@@ -407,10 +442,10 @@ it('every rule has a test case and is intact by default', () => {
 })
 
 it('truncateAlways erases committed entries without throwing, so that the checker can report it', () => {
-  const bench = follower({ term: 2, log: '12', settings: { truncateAlways: true } })
+  const bench = createFollowerBench({ term: 2, log: '12', settings: { truncateAlways: true } })
   bench.receive(
-    appendEntries({ log: '12', prev: 2, leaderCommit: 2 }),
-    appendEntries({ log: '12', prev: 1, count: 0 }),
+    buildAppendEntries({ log: '12', prev: 2, leaderCommit: 2 }),
+    buildAppendEntries({ log: '12', prev: 1, count: 0 }),
   )
   expect([bench.log, bench.server.commitIndex]).toEqual(['1', logIndex(2)])
 })
@@ -418,14 +453,14 @@ it('truncateAlways erases committed entries without throwing, so that the checke
 it('a reply from a later term is not reported as stale (§5.1)', () => {
   const bench = readWithHigherTermReply({ ignoreTermsInReplies: true })
   expect(bench.factsOfKind('AppendReplyIgnored')).toMatchObject([{ why: 'LaterTerm' }])
-  const sending = leaderSendingSnapshot({ settings: { ignoreTermsInReplies: true } })
-  const refusal = installSnapshotReply(lastSentToS2(sending, 'InstallSnapshot'), 0)
+  const sending = createSnapshotSenderBench({ settings: { ignoreTermsInReplies: true } })
+  const refusal = buildInstallSnapshotReply(lastMessageSentToServer2(sending, 'InstallSnapshot'), 0)
   sending.clearEffects().receive({ ...refusal, term: term(9) })
   expect(sending.factsOfKind('SnapshotReplyIgnored')).toMatchObject([{ laterTerm: true }])
 })
 
 it('forgetTerm resets durableTerm, so the vote in term 1 counts once persisted (§5.1)', () => {
-  const bench = follower({ term: 5, votedFor: 2, servers: 1, settings: { forgetTerm: true } })
+  const bench = createFollowerBench({ term: 5, votedFor: 2, servers: 1, settings: { forgetTerm: true } })
   bench.slowDisk = true
   bench.step({ kind: 'Restarted' })
   expect(bench.server).toMatchObject({ currentTerm: 0, votedFor: null })
@@ -435,14 +470,14 @@ it('forgetTerm resets durableTerm, so the vote in term 1 counts once persisted (
 })
 
 it('countMinority (§5.2): a candidate needs at least one vote, if only its own', () => {
-  const bench = follower({ servers: 1, settings: { countMinority: true } })
+  const bench = createFollowerBench({ servers: 1, settings: { countMinority: true } })
   bench.slowDisk = true
   expect(bench.step({ kind: 'ElectionTimeout' }).server.role).toBe('candidate')
 })
 
 it('commitOldTerms does not release a read that awaits a current-term entry (Thesis §6.4)', () => {
-  const get = requestFromC1(1, { kind: 'Get', key: 'x' })
-  const bench = leader({
+  const get = buildClientRequest(1, { kind: 'Get', key: 'x' })
+  const bench = createLeaderBench({
     term: 4,
     log: '12',
     settings: { commitOldTerms: true, reads: 'readIndex' },

@@ -2,20 +2,20 @@ import { describe, expect, it } from 'vitest'
 import { logIndex, term } from '../base/ids.ts'
 import { acknowledgeEntries } from './testing/membership-fixtures.ts'
 import {
-  appendEntries,
-  follower,
-  leader,
-  requestFromC1,
+  buildAppendEntries,
+  buildClientRequest,
+  buildRequestVoteReply,
+  createFollowerBench,
+  createLeaderBench,
   type ServerTestBench,
   type TestServerOptions,
-  voteReply,
 } from './testing/server-test-bench.ts'
 
 /** A leader that has sent one entry and is still writing it to disk. */
 function slow(start: TestServerOptions = {}): ServerTestBench {
-  const bench = leader({ term: 4, ...start })
+  const bench = createLeaderBench({ term: 4, ...start })
   bench.slowDisk = true
-  return bench.receive(requestFromC1())
+  return bench.receive(buildClientRequest())
 }
 
 function written(
@@ -49,27 +49,27 @@ describe('an entry counts for the leader itself once it is on its own disk (Thes
   })
 
   it('commits only up to the written index', () => {
-    const bench = slow({ servers: 1 }).receive(requestFromC1(2), requestFromC1(3))
+    const bench = slow({ servers: 1 }).receive(buildClientRequest(2), buildClientRequest(3))
     expect(written(bench, 2).server.commitIndex).toBe(2)
     expect(written(bench, 3).server.commitIndex).toBe(3)
     expect(bench.factsOfKind('WriteDone')).toMatchObject([{ upTo: 2 }, { upTo: 3 }])
   })
 
   it('writing an entry from an earlier term commits nothing (§5.4.2)', () => {
-    const bench = leader({ term: 4, log: '12', servers: 2 })
+    const bench = createLeaderBench({ term: 4, log: '12', servers: 2 })
     acknowledgeEntries(bench, 2, 2)
     bench.server.durableIndex = logIndex(1)
     expect(written(bench, 2).server.commitIndex).toBe(0)
   })
 
   it('out-of-order completions never lower durableIndex', () => {
-    const bench = slow({ servers: 1 }).receive(requestFromC1(2))
+    const bench = slow({ servers: 1 }).receive(buildClientRequest(2))
     written(written(bench, 2), 1)
     expect(bench.server).toMatchObject({ durableIndex: 2, commitIndex: 2 })
   })
 
   it('also applies to a new leader’s no-op (§8)', () => {
-    const bench = follower({ servers: 1, settings: { noOp: true } })
+    const bench = createFollowerBench({ servers: 1, settings: { noOp: true } })
     bench.slowDisk = true
     bench.step({ kind: 'ElectionTimeout' })
     expect(bench.server).toMatchObject({ role: 'candidate', commitIndex: 0 })
@@ -81,9 +81,9 @@ describe('an entry counts for the leader itself once it is on its own disk (Thes
 describe('a completed write covers only the entries that it wrote (Thesis §10.2.1)', () => {
   /** A follower whose entries 3 and 4 have been replaced in memory but not yet on disk. */
   function overwritten(): ServerTestBench {
-    const bench = follower({ term: 4, log: '1122' })
+    const bench = createFollowerBench({ term: 4, log: '1122' })
     bench.slowDisk = true
-    return bench.receive(appendEntries({ from: 3, term: 4, log: '1133', prev: 2 }))
+    return bench.receive(buildAppendEntries({ from: 3, term: 4, log: '1133', prev: 2 }))
   }
 
   it('truncation lowers durableIndex', () => {
@@ -104,8 +104,8 @@ describe('a completed write covers only the entries that it wrote (Thesis §10.2
     bench
       .step({ kind: 'ElectionTimeout' })
       .step({ kind: 'Written', term: bench.server.currentTerm, upTo: logIndex(2), logVersion })
-      .receive(voteReply({ from: 2, term: 5 }))
-      .receive(requestFromC1())
+      .receive(buildRequestVoteReply({ from: 2, term: 5 }))
+      .receive(buildClientRequest())
     acknowledgeEntries(bench, 2)
     expect(written(bench, 4, logVersion - 1).server.commitIndex).toBe(0)
     expect(written(bench, 4, logVersion).server.commitIndex).toBe(0)
@@ -113,10 +113,10 @@ describe('a completed write covers only the entries that it wrote (Thesis §10.2
   })
 
   it('appending leaves durableIndex and logVersion unchanged', () => {
-    const bench = follower({ term: 4, log: '11' })
+    const bench = createFollowerBench({ term: 4, log: '11' })
     bench.slowDisk = true
     const { logVersion } = bench.server
-    bench.receive(appendEntries({ term: 4, log: '1122', prev: 2 }))
+    bench.receive(buildAppendEntries({ term: 4, log: '1122', prev: 2 }))
     expect(bench.server).toMatchObject({ durableIndex: 2, logVersion })
   })
 
@@ -127,16 +127,16 @@ describe('a completed write covers only the entries that it wrote (Thesis §10.2
 })
 
 it('a finished write commits nothing on a deposed leader (§5.4.2)', () => {
-  const bench = leader({ term: 4, log: '12' })
+  const bench = createLeaderBench({ term: 4, log: '12' })
   acknowledgeEntries(bench, 2, 2) // of an earlier term, so it commits nothing
   bench.slowDisk = true
-  bench.receive(appendEntries({ from: 3, term: 5, log: '15', prev: 1 }))
+  bench.receive(buildAppendEntries({ from: 3, term: 5, log: '15', prev: 1 }))
   expect(written(bench, 2).server).toMatchObject({ durableIndex: 2, commitIndex: 0 })
 })
 
 describe('a candidate’s own vote counts once it is on its disk (Figure 2)', () => {
   function newCandidate(): ServerTestBench {
-    const bench = follower({ term: 1 })
+    const bench = createFollowerBench({ term: 1 })
     bench.slowDisk = true
     return bench.step({ kind: 'ElectionTimeout' })
   }
@@ -144,7 +144,7 @@ describe('a candidate’s own vote counts once it is on its disk (Figure 2)', ()
     bench.step({ kind: 'Written', term: term(of), upTo: logIndex(0), logVersion: bench.server.logVersion })
 
   it('does not win with one other vote until the write completes', () => {
-    const bench = newCandidate().receive(voteReply({ from: 2, term: 2 }))
+    const bench = newCandidate().receive(buildRequestVoteReply({ from: 2, term: 2 }))
     expect(bench.server.role).toBe('candidate')
     expect(writtenOf(bench, 2).server.role).toBe('leader')
     expect(bench.factsOfKind('OwnVoteWritten')).toMatchObject([{ term: 2, votes: 2, needed: 2 }])
@@ -153,7 +153,7 @@ describe('a candidate’s own vote counts once it is on its disk (Figure 2)', ()
   it('ignores the write from an earlier election', () => {
     const bench = newCandidate()
       .step({ kind: 'ElectionTimeout' })
-      .receive(voteReply({ from: 2, term: 3 }))
+      .receive(buildRequestVoteReply({ from: 2, term: 3 }))
     expect(writtenOf(bench, 2).server.role).toBe('candidate')
     expect(bench.factsOfKind('OwnVoteWritten')).toEqual([])
     expect(writtenOf(bench, 3).server.role).toBe('leader')

@@ -3,7 +3,12 @@ import { logIndex, serverId } from '../base/ids.ts'
 import { InvariantViolationError } from './model/effects.ts'
 import { eraseConflictingEntries } from './replication/append-entries.ts'
 import { setCommitIndex } from './replication/commit.ts'
-import { appendEntries, appendReply, follower, leader } from './testing/server-test-bench.ts'
+import {
+  buildAppendEntries,
+  buildAppendEntriesReply,
+  createFollowerBench,
+  createLeaderBench,
+} from './testing/server-test-bench.ts'
 
 function impossible(act: () => void): InvariantViolationError {
   try {
@@ -17,32 +22,34 @@ function impossible(act: () => void): InvariantViolationError {
 
 describe('invariant violations throw (Figure 3)', () => {
   it('two leaders of one term: Election Safety', () => {
-    const bench = leader({ term: 4 })
-    const { what, server } = impossible(() => bench.receive(appendEntries({ from: 3, term: 4 })))
+    const bench = createLeaderBench({ term: 4 })
+    const { what, server } = impossible(() => bench.receive(buildAppendEntries({ from: 3, term: 4 })))
     expect(what).toEqual({ kind: 'TwoLeaders', term: 4, other: 3 })
     expect(server.id).toBe(1)
   })
 
   it('a committed entry that would be erased: Leader Completeness', () => {
-    const bench = follower({ term: 4, log: '1122' })
-    bench.receive(appendEntries({ term: 4, log: '1122', prev: 4, leaderCommit: 3 }))
-    const { what } = impossible(() => bench.receive(appendEntries({ from: 3, term: 5, log: '113', prev: 2 })))
+    const bench = createFollowerBench({ term: 4, log: '1122' })
+    bench.receive(buildAppendEntries({ term: 4, log: '1122', prev: 4, leaderCommit: 3 }))
+    const { what } = impossible(() =>
+      bench.receive(buildAppendEntries({ from: 3, term: 5, log: '113', prev: 2 })),
+    )
     expect(what).toEqual({ kind: 'ErasesCommitted', index: 3, commitIndex: 3, leader: 3 })
     expect(bench.log).toBe('1122')
   })
 
   it('a reply that acknowledges more entries than the leader has: Leader Append-Only', () => {
-    const bench = leader({ term: 4, log: '11' })
-    const request = appendEntries({ from: 1, term: 4, log: '111', prev: 2 })
-    const answer = { ...appendReply(request), from: serverId(2) }
+    const bench = createLeaderBench({ term: 4, log: '11' })
+    const request = buildAppendEntries({ from: 1, term: 4, log: '111', prev: 2 })
+    const answer = { ...buildAppendEntriesReply(request), from: serverId(2) }
     const { what } = impossible(() => bench.receive(answer))
     expect(what).toEqual({ kind: 'VouchesForMore', follower: 2, vouched: 3, lastIndex: 2 })
   })
 
   it('erasing the first uncommitted entry is allowed', () => {
-    const bench = follower({ term: 4, log: '1122' })
-    bench.receive(appendEntries({ term: 4, log: '1122', prev: 4, leaderCommit: 3 }))
-    bench.receive(appendEntries({ from: 3, term: 5, log: '1123', prev: 3 }))
+    const bench = createFollowerBench({ term: 4, log: '1122' })
+    bench.receive(buildAppendEntries({ term: 4, log: '1122', prev: 4, leaderCommit: 3 }))
+    bench.receive(buildAppendEntries({ from: 3, term: 5, log: '1123', prev: 3 }))
     expect(bench.log).toBe('1123')
     expect(bench.server.commitIndex).toBe(logIndex(3))
   })
@@ -50,8 +57,8 @@ describe('invariant violations throw (Figure 3)', () => {
 
 describe('guards that are unreachable in a correct server', () => {
   it('a leader that would overwrite its own entry: Leader Append-Only', () => {
-    const bench = leader({ term: 4, log: '1144' })
-    const request = appendEntries({ from: 3, term: 4, log: '1133', prev: 2 })
+    const bench = createLeaderBench({ term: 4, log: '1144' })
+    const request = buildAppendEntries({ from: 3, term: 4, log: '1133', prev: 2 })
     const { what } = impossible(() =>
       eraseConflictingEntries(bench.server, request, logIndex(3), bench.context),
     )
@@ -60,7 +67,7 @@ describe('guards that are unreachable in a correct server', () => {
   })
 
   it('a decreasing commitIndex', () => {
-    const bench = follower({ term: 4, log: '1122' })
+    const bench = createFollowerBench({ term: 4, log: '1122' })
     setCommitIndex(bench.server, logIndex(3))
     const { what } = impossible(() => setCommitIndex(bench.server, logIndex(2)))
     expect(what).toEqual({ kind: 'CommitMovesBack', from: 3, to: 2 })

@@ -1,12 +1,12 @@
 import { unreachable } from '../base/assert.ts'
 import { type LogIndex, logIndex, NEVER, type ServerId, type Term } from '../base/ids.ts'
 import { abandonMembershipChange, continueMembershipChange } from './clients/change-members.ts'
-import { onClientRequest, sendBatch } from './clients/clients.ts'
+import { flushCommandBatch, onClientRequest } from './clients/clients.ts'
 import { answerPendingReads, invalidateLease } from './clients/reads.ts'
 import {
   checkQuorum,
-  isBoundByLease,
-  setQuorumTimer,
+  mustWaitForLeaderLease,
+  scheduleQuorumCheck,
   shouldDisregardVoteRequest,
 } from './election/check-quorum.ts'
 import {
@@ -19,8 +19,8 @@ import {
 import { onPreVote, onPreVoteReply, sendPreVote, startPreVote } from './election/pre-vote.ts'
 import {
   adoptHigherTerm,
-  applyRestartBugs,
-  findElectionIneligibility,
+  findReasonNotToStartElection,
+  injectStateLossOnRestart,
   setElectionTimer,
 } from './election/terms.ts'
 import {
@@ -38,8 +38,8 @@ import { advanceCommitIndex, applyCommitted } from './replication/commit.ts'
 import { compactLog } from './replication/compaction.ts'
 import { onInstallSnapshot, onInstallSnapshotReply, sendSnapshot } from './replication/install-snapshot.ts'
 import { stopPipelining } from './replication/pipeline.ts'
-import { onAppendEntriesReply, retryEntries } from './replication/replication.ts'
-import { sendToFollowers } from './replication/send-entries.ts'
+import { onAppendEntriesReply, resendUnacknowledgedEntries } from './replication/replication.ts'
+import { sendQueuedAppendEntries } from './replication/send-entries.ts'
 
 /** An input to `stepServer`: a message, a timer, a finished disk write or a user action. */
 export type ServerInput =
@@ -83,7 +83,7 @@ function settle(server: Server, context: RaftContext): void {
   if (server.role !== 'leader') return
   continueLeadershipTransfer(server, context)
   answerPendingReads(server, context)
-  sendToFollowers(server, context)
+  sendQueuedAppendEntries(server, context)
 }
 
 function handle(server: Server, input: ServerInput, context: RaftContext): void {
@@ -91,7 +91,7 @@ function handle(server: Server, input: ServerInput, context: RaftContext): void 
     case 'Started':
       return onStart(server, context)
     case 'Restarted':
-      applyRestartBugs(server, context)
+      injectStateLossOnRestart(server, context)
       return onStart(server, context)
     case 'Message':
       return onMessage(server, input.message, context)
@@ -184,13 +184,13 @@ function onTick(server: Server, context: RaftContext): void {
  */
 function onElectionTimeout(server: Server, context: RaftContext, forced: boolean): void {
   const { id, currentTerm: term } = server
-  const why = findElectionIneligibility(server)
+  const why = findReasonNotToStartElection(server)
   if (server.role === 'leader') {
     context.out.fact({ kind: 'LeaderHasNoElectionTimer', server: id, rule: '§5.2', term })
   } else if (why !== null) {
     server.electionDue = NEVER
     context.out.fact({ kind: 'NotStanding', server: id, rule: 'D 4.2.2', why })
-  } else if (forced && isBoundByLease(server, context)) {
+  } else if (forced && mustWaitForLeaderLease(server, context)) {
     context.out.fact({ kind: 'NotStanding', server: id, rule: 'D 6.4.1', why: 'Lends' })
   } else if (context.settings.preVote) startPreVote(server, context, forced)
   else startElection(server, context, forced ? 'Forced' : 'TimedOut')
@@ -200,8 +200,8 @@ function onElectionTimeout(server: Server, context: RaftContext, forced: boolean
 function onLeaderTick(server: Server, context: RaftContext): void {
   const { now } = context
   if (server.quorumDue <= now) checkQuorum(server, context)
-  else if (server.quorumDue === NEVER) setQuorumTimer(server, context) // the setting may have been turned on
-  if (server.batchDue <= now) sendBatch(server, context)
+  else if (server.quorumDue === NEVER) scheduleQuorumCheck(server, context) // the setting may have been turned on
+  if (server.batchDue <= now) flushCommandBatch(server, context)
   if (server.transfer !== null && server.transfer.due <= now) abandonLeadershipTransfer(server, context)
   if (server.change !== null && server.change.due <= now) abandonMembershipChange(server, context)
 }
@@ -213,7 +213,7 @@ function retry(server: Server, peer: Peer, context: RaftContext): void {
   switch (server.role) {
     case 'leader':
       if (peer.mode === 'snapshot') sendSnapshot(server, peer, 'Unanswered', context)
-      else retryEntries(server, peer, context)
+      else resendUnacknowledgedEntries(server, peer, context)
       return
     case 'candidate':
       sendRequestVote(server, peer, context)

@@ -70,14 +70,14 @@ function withDefaults(fields: Readonly<Record<string, unknown>>): unknown {
     settings: isJsonObject(settings) ? { ...SCENARIO_FORMAT_DEFAULTS.settings, ...settings } : settings,
     view: isJsonObject(view) ? { ...SCENARIO_FORMAT_DEFAULTS.view, ...view } : view,
     script: Array.isArray(script) ? script.map(withSkip) : script,
-    stops: withDefaultStepNotes(stops),
+    stops: fillMissingSpeakerNotes(stops),
   }
 }
 
 const withSkip = (item: unknown): unknown => (isJsonObject(item) ? { skip: 0, ...item } : item)
 
 /** Adds empty `notes` to tour steps saved before that field existed. Returns any other input unchanged. */
-export const withDefaultStepNotes = (steps: unknown): unknown =>
+export const fillMissingSpeakerNotes = (steps: unknown): unknown =>
   Array.isArray(steps) && steps.some(lacksNotes)
     ? steps.map((step) => (lacksNotes(step) ? { ...step, notes: '' } : step))
     : steps

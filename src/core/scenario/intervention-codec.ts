@@ -15,7 +15,7 @@ import {
   type InterventionFieldTypes,
   type MessageId,
 } from '../simulation/script.ts'
-import { BASIC_CLUSTER_SETTINGS, type LinkSettings, type Settings } from '../simulation/settings.ts'
+import { BASIC_CLUSTER_SETTINGS, type NetworkLinkSettings, type Settings } from '../simulation/settings.ts'
 import { DecodeError } from './encoding/bytes.ts'
 import {
   arrayCodec,
@@ -86,11 +86,11 @@ export const settingsCodec: Codec<Settings> = {
 
 const linkSettingCodecs = Object.fromEntries(
   NETWORK_LINK_SETTING_KEYS.map((key) => [key, settingCodecs[key]]),
-) as FieldCodecs<LinkSettings>
+) as FieldCodecs<NetworkLinkSettings>
 
 /** Encodes the network settings that override the defaults for one server-to-server link. */
-const linkSettingsCodec: Codec<LinkSettings> = {
-  ...(partialSettingsCodec as Codec<LinkSettings>),
+const linkSettingsCodec: Codec<NetworkLinkSettings> = {
+  ...(partialSettingsCodec as Codec<NetworkLinkSettings>),
   validate: (value) => validateFields(value, linkSettingCodecs, NETWORK_LINK_SETTING_KEYS),
 }
 
@@ -100,7 +100,7 @@ const MAX_WORD_LENGTH = 16
 /** Validates and encodes a simulated time in µs, up to about 11 days. */
 export const timestampCodec = microsCodec<Micros>(0, 1_000_000_000_000)
 /** Validates and encodes an integer from 0 to one billion. */
-export const countCodec = integerCodec<number>(0, MAX_COUNT)
+export const nonNegativeIntegerCodec = integerCodec<number>(0, MAX_COUNT)
 /** Validates and encodes a server ID. Whether that server exists is checked separately. */
 export const serverIdCodec: Codec<ServerId> = {
   ...integerCodec(1, MAX_SERVERS),
@@ -117,7 +117,7 @@ const key = stringCodec(
 const value = stringCodec(isWord, `must be at most ${MAX_WORD_LENGTH} visible characters`)
 
 /** Validates and encodes a key-value command. Keys and values have at most 16 characters. */
-export const commandCodec: Codec<KeyValueCommand> = taggedUnionCodec<KeyValueCommand>('command', {
+export const keyValueCommandCodec: Codec<KeyValueCommand> = taggedUnionCodec<KeyValueCommand>('command', {
   Put: [1, { key, value }],
   Get: [2, { key }],
   Delete: [3, { key }],
@@ -168,7 +168,7 @@ const FIELDS: { readonly [Type in keyof InterventionFieldTypes]: Codec<Intervent
   groups: arrayCodec(arrayCodec(serverIdCodec, MAX_SERVERS), MAX_SERVERS),
   client: integerCodec<ClientId>(11, 12),
   serial: integerCodec(1, MAX_COUNT),
-  command: commandCodec,
+  command: keyValueCommandCodec,
   message: messageIdCodec,
   time: timestampCodec,
   clockRate: integerCodec(100, 10_000),

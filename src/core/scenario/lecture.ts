@@ -1,4 +1,4 @@
-import { revealInvisibleChars, sanitizeName } from '../base/visible.ts'
+import { revealInvisibleChars, sanitizeDisplayName } from '../base/visible.ts'
 import { ByteReader, ByteWriter, DecodeError } from './encoding/bytes.ts'
 import {
   arrayCodec,
@@ -12,7 +12,11 @@ import {
   taggedUnionCodec,
   validateFields,
 } from './encoding/codec.ts'
-import { decodeUrlFragment, encodeUrlFragment, type FragmentDecodeFailure } from './encoding/url-fragment.ts'
+import {
+  decodeUrlFragment,
+  encodeUrlFragment,
+  type UrlFragmentDecodeFailure,
+} from './encoding/url-fragment.ts'
 import { MAX_SCENARIO_FILE_LENGTH, scenarioFromJson, serializeScenario } from './file.ts'
 import { MAX_SCENARIO_NAME_LENGTH, type Scenario } from './scenario.ts'
 import { decodeScenarioBytes, encodeScenarioBytes } from './scenario-codec.ts'
@@ -108,7 +112,7 @@ function validateLecture(value: unknown, errorPrefix: string): LectureValidation
     return { ok: false, sentence: `${errorPrefix} ${location}${sentence}` }
   }
   const lecture = value as Lecture
-  return { ok: true, lecture: { ...lecture, name: sanitizeName(lecture.name) } }
+  return { ok: true, lecture: { ...lecture, name: sanitizeDisplayName(lecture.name) } }
 }
 
 /** The JSON field that holds the format version and distinguishes a lecture file from a scenario file. */
@@ -164,7 +168,7 @@ const failure = (sentence: string): LectureValidationResult => ({ ok: false, sen
 
 const lectureCodec = objectCodec<Lecture>(LECTURE_FIELD_CODECS)
 
-const LINK_ERRORS: Readonly<Record<FragmentDecodeFailure, string>> = {
+const LINK_ERRORS: Readonly<Record<UrlFragmentDecodeFailure, string>> = {
   'cut short': 'This link was cut short: its end is missing. Ask for it again, or for a file.',
   'newer version': 'This link was made by a newer version of the program. Reload the page to get it.',
   damaged: 'This link does not hold a lecture.',

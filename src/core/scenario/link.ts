@@ -61,5 +61,5 @@ const failure = (problem: LinkProblem, detail?: string): ScenarioLinkDecodeResul
 })
 
 /** Returns the warning shown when the replayed state at time `at` does not match the hash in the link. */
-export const describeLinkHashMismatch = (at: Micros): string =>
+export const describeSharedReplayMismatch = (at: Micros): string =>
   `This scenario replays differently here: by ${at / 1000} ms its history is not the one the link was made from.`

@@ -15,11 +15,11 @@ import {
   taggedUnionCodec,
 } from './encoding/codec.ts'
 import {
-  commandCodec,
-  countCodec,
   interventionCodec,
+  keyValueCommandCodec,
   legacyMessageIdCodec,
   messageIdCodec,
+  nonNegativeIntegerCodec,
   serverIdCodec,
   settingsCodec,
   timestampCodec,
@@ -30,15 +30,15 @@ import {
   MAX_SCRIPT_LENGTH,
   SCENARIO_FORMAT_DEFAULTS,
   type Scenario,
-  type ScenarioSelection,
   type ScenarioViewState,
+  type SelectedServerOrMessage,
 } from './scenario.ts'
 import {
   type HighlightTarget,
   MAX_HIGHLIGHT_TARGETS,
   MAX_QUESTION_OPTIONS,
-  MAX_STEP_NOTES_LENGTH,
-  MAX_STEP_TEXT_LENGTH,
+  MAX_TOUR_STEP_NOTES_LENGTH,
+  MAX_TOUR_STEP_TEXT_LENGTH,
   MAX_TOUR_STEPS,
   type TourQuestion,
   type TourStep,
@@ -109,13 +109,13 @@ const visibleText = (maxLength: number) =>
       value.length <= maxLength && value.split('\n').every((line) => revealInvisibleChars(line) === line),
     `must be a text of at most ${maxLength} visible characters`,
   )
-const stepText = visibleText(MAX_STEP_TEXT_LENGTH)
+const stepText = visibleText(MAX_TOUR_STEP_TEXT_LENGTH)
 
 /**
  * The codec for speaker notes. It writes nothing: notes are private, and adding them would break existing
  * URLs.
  */
-const notes: Codec<string> = { ...visibleText(MAX_STEP_NOTES_LENGTH), write: () => {}, read: () => '' }
+const notes: Codec<string> = { ...visibleText(MAX_TOUR_STEP_NOTES_LENGTH), write: () => {}, read: () => '' }
 
 const target = taggedUnionCodec<HighlightTarget>('target', {
   server: [1, { server: serverIdCodec }],
@@ -145,7 +145,7 @@ const question = taggedUnionCodec<TourQuestion>('question', {
 const tourStepsCodec: Codec<readonly TourStep[]> = arrayCodec(
   objectCodec<TourStep>({
     at: timestampCodec,
-    skip: nullableIntegerCodec(countCodec),
+    skip: nullableIntegerCodec(nonNegativeIntegerCodec),
     text: stepText,
     targets: arrayCodec(target, MAX_HIGHLIGHT_TARGETS),
     shows: arrayCodec(enumCodec(['logs', 'timeline', 'clients']), 3),
@@ -183,7 +183,7 @@ const logs = arrayCodec(
     currentTerm: integerCodec<Term>(0, MAX_TERM),
     votedFor: nullableIntegerCodec(serverIdCodec),
     log: arrayCodec(
-      objectCodec({ term: integerCodec<Term>(1, MAX_TERM), command: commandCodec }),
+      objectCodec({ term: integerCodec<Term>(1, MAX_TERM), command: keyValueCommandCodec }),
       MAX_INITIAL_ENTRIES,
     ),
   }),
@@ -196,7 +196,7 @@ const logs = arrayCodec(
  */
 const script: Codec<readonly ScriptItem[]> = {
   ...arrayCodec(
-    objectCodec<ScriptItem>({ at: timestampCodec, skip: countCodec, act: interventionCodec }),
+    objectCodec<ScriptItem>({ at: timestampCodec, skip: nonNegativeIntegerCodec, act: interventionCodec }),
     MAX_SCRIPT_LENGTH,
   ),
   write(writer, items) {
@@ -221,7 +221,7 @@ const script: Codec<readonly ScriptItem[]> = {
   },
 }
 
-const selection = taggedUnionCodec<ScenarioSelection>(
+const selection = taggedUnionCodec<SelectedServerOrMessage>(
   'selection',
   { server: [1, { server: serverIdCodec }], message: [3, { message: messageIdCodec }] },
   { message: [2, { message: legacyMessageIdCodec }] },
@@ -229,7 +229,7 @@ const selection = taggedUnionCodec<ScenarioSelection>(
 
 const view = objectCodec<ScenarioViewState>({
   at: timestampCodec,
-  skip: nullableIntegerCodec(countCodec),
+  skip: nullableIntegerCodec(nonNegativeIntegerCodec),
   selection: nullableCodec(selection),
   slowdown: nullableIntegerCodec(integerCodec(1, 10_000)),
 })

@@ -24,11 +24,11 @@ const MAX_PLAYBACK_MICROS = 20_000_000
  * Picks the slowest playback speed that shows a simulated duration within 20 seconds, but never faster than
  * real time.
  */
-export const slowdownForDuration = (duration: Micros): number =>
+export const choosePlaybackSlowdown = (duration: Micros): number =>
   PLAYBACK_SLOWDOWNS.findLast((slowdown) => duration * slowdown <= MAX_PLAYBACK_MICROS) ?? 1
 
 /** The server or message that the user has selected. */
-export type ScenarioSelection =
+export type SelectedServerOrMessage =
   | { readonly kind: 'server'; readonly server: ServerId }
   | { readonly kind: 'message'; readonly message: MessageId }
 
@@ -37,7 +37,7 @@ export interface ScenarioViewState {
   readonly at: Micros
   /** When several events share the view's time, how many of them have already run. `null` means all. */
   readonly skip: number | null
-  readonly selection: ScenarioSelection | null
+  readonly selection: SelectedServerOrMessage | null
   /** The playback speed as a divisor: 10 is a tenth of real time. `null` keeps the current speed. */
   readonly slowdown: number | null
 }

@@ -79,7 +79,7 @@ export const setClockRate = (server: number, rate: number): Intervention => ({
 })
 
 /** Builds an intervention that changes the given settings during a run. */
-export const settingsIntervention = (settings: Partial<Settings>): Intervention => ({
+export const changeSettingsIntervention = (settings: Partial<Settings>): Intervention => ({
   kind: 'Change',
   settings,
 })
@@ -97,9 +97,9 @@ export const partitionNetwork = (...groups: readonly (readonly number[])[]): Int
 })
 
 /** Builds a key-value command that writes `value` to `key`. */
-export const putCommand = (key: string, value: string): KeyValueCommand => ({ kind: 'Put', key, value })
+export const buildPutCommand = (key: string, value: string): KeyValueCommand => ({ kind: 'Put', key, value })
 /** Builds a key-value command that reads `key`. */
-export const getCommand = (key: string): KeyValueCommand => ({ kind: 'Get', key })
+export const buildGetCommand = (key: string): KeyValueCommand => ({ kind: 'Get', key })
 
 /** Builds an intervention in which client C1 sends a command to the given server. */
 export const clientRequest = (server: number, command: KeyValueCommand): Intervention => ({
@@ -126,7 +126,10 @@ export const initialDiskState = (
 ): InitialServerState => ({
   currentTerm: term(currentTerm),
   votedFor: votedFor === null ? null : serverId(votedFor),
-  log: Array.from(terms, (digit, i) => ({ term: term(Number(digit)), command: putCommand(keyAt(i), digit) })),
+  log: Array.from(terms, (digit, i) => ({
+    term: term(Number(digit)),
+    command: buildPutCommand(keyAt(i), digit),
+  })),
 })
 
 const keyAt = (i: number): string => 'xyz'[i % 3] as string
@@ -136,7 +139,11 @@ const ids = (servers: readonly number[]): ServerId[] => servers.map(serverId)
  * Builds a scenario's initial view from a time in milliseconds, a slowdown factor and an optional selected
  * server.
  */
-export const initialViewAt = (time: number, slowdown: number, server?: number): ScenarioViewState => ({
+export const buildScenarioViewState = (
+  time: number,
+  slowdown: number,
+  server?: number,
+): ScenarioViewState => ({
   at: millis(time),
   skip: null,
   selection: server === undefined ? null : { kind: 'server', server: serverId(server) },

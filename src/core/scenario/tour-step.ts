@@ -8,9 +8,9 @@ export const MAX_QUESTION_OPTIONS = 9
 /** The maximum number of elements that one tour step can highlight. */
 export const MAX_HIGHLIGHT_TARGETS = 50
 /** The maximum length of a tour step's text, question or reply, in UTF-16 code units. */
-export const MAX_STEP_TEXT_LENGTH = 600
+export const MAX_TOUR_STEP_TEXT_LENGTH = 600
 /** The maximum length of a tour step's speaker notes, in UTF-16 code units. */
-export const MAX_STEP_NOTES_LENGTH = 2000
+export const MAX_TOUR_STEP_NOTES_LENGTH = 2000
 
 /** A server, log entry, link or message that a tour step highlights while everything else is dimmed. */
 export type HighlightTarget =

@@ -1,4 +1,4 @@
-import { sanitizeName } from '../base/visible.ts'
+import { sanitizeDisplayName } from '../base/visible.ts'
 import type { InitialServerState, Intervention, ScriptItem } from '../simulation/script.ts'
 import { formatValidationIssue, validateFields } from './encoding/codec.ts'
 import { interventionCodec } from './intervention-codec.ts'
@@ -17,7 +17,7 @@ export function validateScenario(value: unknown): ScenarioValidationResult {
   const problem = findScenarioInconsistency(scenario)
   if (problem !== null) return { ok: false, sentence: problem }
   // Sanitize the name rather than rejecting the whole scenario over it.
-  return { ok: true, scenario: { ...scenario, name: sanitizeName(scenario.name) } }
+  return { ok: true, scenario: { ...scenario, name: sanitizeDisplayName(scenario.name) } }
 }
 
 /**

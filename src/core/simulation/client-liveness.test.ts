@@ -2,10 +2,16 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { millis } from '../base/ids.ts'
 import { MANUAL_CLIENT_ID } from './clients.ts'
-import { ELECT_S1_SCRIPT, ObservedRun, putIntervention, scriptItemAt } from './testing/observed-run.ts'
+import {
+  clientPutIntervention,
+  ELECT_S1_SCRIPT,
+  RecordingTestSimulation,
+  scriptItemAt,
+} from './testing/observed-run.ts'
 
 const idsUpTo = (servers: number) => Array.from({ length: servers }, (_, i) => i + 1)
-const manualClient = ({ world }: ObservedRun) => world.clients.find(({ id }) => id === MANUAL_CLIENT_ID)!
+const manualClient = ({ world }: RecordingTestSimulation) =>
+  world.clients.find(({ id }) => id === MANUAL_CLIENT_ID)!
 
 test.each([3, 5, 7, 9])(
   'a client escapes every minority of %i servers that holds the old leader',
@@ -18,9 +24,9 @@ test.each([3, 5, 7, 9])(
       const script = [
         ...ELECT_S1_SCRIPT,
         scriptItemAt(200, { kind: 'Partition', groups }),
-        scriptItemAt(200, putIntervention('1')),
+        scriptItemAt(200, clientPutIntervention('1')),
       ]
-      const run = new ObservedRun({ servers, settings: { noOp: true }, script }).until(1200)
+      const run = new RecordingTestSimulation({ servers, settings: { noOp: true }, script }).until(1200)
       expect(manualClient(run).done, `minority ${minority}`).toMatchObject([{ state: 'answered' }])
       expect(
         run.factsOfKind('CommandAppended').filter(({ server }) => server === 1).length,
@@ -37,12 +43,12 @@ test('a client leaves a deposed leader that keeps telling it to wait', () => {
   ]
   const script = [
     ...ELECT_S1_SCRIPT,
-    scriptItemAt(150, putIntervention('1')),
+    scriptItemAt(150, clientPutIntervention('1')),
     scriptItemAt(200, { kind: 'Partition', groups }),
     scriptItemAt(700, remove(7)),
     scriptItemAt(720, remove(6)),
   ]
-  const run = new ObservedRun({ servers: 7, settings: { noOp: true }, script }).until(3000)
+  const run = new RecordingTestSimulation({ servers: 7, settings: { noOp: true }, script }).until(3000)
   expect(run.factsOfKind('ClientToldToWait')[0]).toMatchObject({ server: 1 })
   expect(manualClient(run).done.map(({ state }) => state)).toEqual(['answered', 'answered', 'answered'])
 })
@@ -82,7 +88,7 @@ test('liveness: while a majority is connected, every request is answered', () =>
         ),
         scriptItemAt(sentAt, { kind: 'Command', server: target, command }),
       ]
-      const run = new ObservedRun({
+      const run = new RecordingTestSimulation({
         servers,
         seed,
         script,

@@ -116,7 +116,7 @@ export function nextClientDeadline(client: Client): Micros {
 }
 
 /** Starts, stops or reschedules the automatic workload after `clientRate` has changed. */
-export function rescheduleWorkload(client: Client, context: ClientContext): void {
+export function rescheduleClientWorkload(client: Client, context: ClientContext): void {
   const gap = commandInterval(context)
   client.nextAt = gap === NEVER ? NEVER : (Math.min(client.nextAt, context.now + gap) as Micros)
 }

@@ -31,7 +31,7 @@ export interface SimulationEventContext {
 }
 
 /** What triggered a simulation event: a message, a timer, a disk, a client or an intervention (`Act`). */
-export type EventTrigger =
+export type SimulationEventTrigger =
   | { readonly kind: 'Arrival'; readonly flight: InFlightMessage }
   | { readonly kind: 'Loss'; readonly flight: InFlightMessage }
   | { readonly kind: 'Timer'; readonly server: ServerId }
@@ -43,7 +43,7 @@ export type EventTrigger =
 /** Receives the events, facts and messages of a running `World`, which keeps no record of them itself. */
 export interface SimulationObserver {
   /** Called when an event begins. `cause` is the index of the event that led to it, or -1 if there is none. */
-  event(index: number, at: Micros, cause: number, trigger: EventTrigger): void
+  event(index: number, at: Micros, cause: number, trigger: SimulationEventTrigger): void
   fact(fact: Fact): void
   sent(flight: InFlightMessage): void
   /** Called when a message is delivered or lost. */

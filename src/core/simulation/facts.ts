@@ -2,10 +2,10 @@ import type { ClientId, LogIndex, Micros, NodeId, ServerId } from '../base/ids.t
 import type { ClientCommand, CommandResult } from '../raft/model/commands.ts'
 import type { RaftFact } from '../raft/model/facts.ts'
 import type { MessageKind } from '../raft/model/messages.ts'
-import type { LinkSettings, Settings } from './settings.ts'
+import type { NetworkLinkSettings, Settings } from './settings.ts'
 
 /** Facts reported by the simulator rather than by a Raft server: faults, network events and client activity. */
-export type WorldFact =
+export type SimulatorFact =
   /**
    * A server crashed. `unwritten` counts the log entries lost from memory; it is `null` in imported traces.
    */
@@ -58,7 +58,7 @@ export type EnvironmentChangeFact =
       readonly kind: 'LinkChanged'
       readonly from: ServerId
       readonly to: ServerId
-      readonly settings: LinkSettings | null
+      readonly settings: NetworkLinkSettings | null
     }
 
 /** Why an intervention had no effect, such as crashing a server that is already down. */
@@ -151,6 +151,6 @@ export interface FactAnnotations {
 }
 
 /** A structured record of something that happened in a run, reported by a Raft server or by the simulator. */
-export type Fact = (RaftFact & FactAnnotations) | WorldFact
+export type Fact = (RaftFact & FactAnnotations) | SimulatorFact
 /** The name of a fact type, such as `'BecameLeader'`. */
 export type FactKind = Fact['kind']

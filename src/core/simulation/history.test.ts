@@ -1,13 +1,18 @@
 import { expect, test } from 'vitest'
 import { millis } from '../base/ids.ts'
-import { type HistoryChecker, SimulationHistory } from './history.ts'
+import { type SimulationChecker, SimulationHistory } from './history.ts'
 import type { ScriptItem } from './script.ts'
 import { hashWorldState } from './state-hash.ts'
-import { createTestConfig, ELECT_S1_SCRIPT, putIntervention, scriptItemAt } from './testing/observed-run.ts'
+import {
+  clientPutIntervention,
+  createTestSimulationConfig,
+  ELECT_S1_SCRIPT,
+  scriptItemAt,
+} from './testing/observed-run.ts'
 import type { World } from './world.ts'
 
 /** A checker that reports a violation only when the world halts. */
-const createChecker = (): HistoryChecker<string> => ({
+const createChecker = (): SimulationChecker<string> => ({
   initialViolation: null,
   afterEvent: (world: World) => (world.halted === null ? null : 'at fault'),
   checkpoint: () => null,
@@ -17,7 +22,7 @@ const createChecker = (): HistoryChecker<string> => ({
 const apart: readonly ScriptItem[] = [
   scriptItemAt(0.5, { kind: 'Isolate', server: 2 }),
   ...ELECT_S1_SCRIPT,
-  scriptItemAt(60, putIntervention('1')),
+  scriptItemAt(60, clientPutIntervention('1')),
 ]
 const together = [...apart, scriptItemAt(6000, { kind: 'Heal' })]
 /**
@@ -25,7 +30,7 @@ const together = [...apart, scriptItemAt(6000, { kind: 'Heal' })]
  * rejoining, it wins an election and erases committed entries.
  */
 const doctored = (script: readonly ScriptItem[] = together) =>
-  createTestConfig({ logs: ['', '5', ''], script })
+  createTestSimulationConfig({ logs: ['', '5', ''], script })
 const FAR = { kind: 'time', at: millis(20_000), skip: null } as const
 
 function ended() {
@@ -97,9 +102,9 @@ test('an edit after the end does not change the run', () => {
 })
 
 test('checker notes survive seeking and are discarded with their events', () => {
-  const counting = (): HistoryChecker<string, { readonly event: number }> => {
+  const counting = (): SimulationChecker<string, { readonly event: number }> => {
     const notingChecker: { notes: readonly { readonly event: number }[] } & Omit<
-      HistoryChecker<string>,
+      SimulationChecker<string>,
       'notes'
     > = {
       ...createChecker(),
@@ -111,7 +116,7 @@ test('checker notes survive seeking and are discarded with their events', () => 
     }
     return notingChecker
   }
-  const history = new SimulationHistory(createTestConfig({ script: apart }), counting)
+  const history = new SimulationHistory(createTestSimulationConfig({ script: apart }), counting)
   history.seek(950)
   const notes = [99, 199, 299, 399, 499, 599, 699, 799, 899].map((event) => ({ event }))
   expect(history.notes).toEqual(notes)
@@ -120,7 +125,9 @@ test('checker notes survive seeking and are discarded with their events', () => 
   expect(history.notes).toEqual(notes)
   history.seek(560)
   const { now } = history.world
-  history.rebase(createTestConfig({ script: [...apart, { at: now, skip: 0, act: { kind: 'Heal' } }] }))
+  history.rebase(
+    createTestSimulationConfig({ script: [...apart, { at: now, skip: 0, act: { kind: 'Heal' } }] }),
+  )
   expect(history.notes.every(({ event }) => event < 560)).toBe(true)
   history.seek(950)
   expect(history.notes).toEqual(notes)

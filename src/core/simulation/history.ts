@@ -1,20 +1,20 @@
 import type { Micros } from '../base/ids.ts'
-import type { EventTrigger, SimulationObserver } from './event-context.ts'
+import type { SimulationEventTrigger, SimulationObserver } from './event-context.ts'
 import type { Fact } from './facts.ts'
 import type { Host } from './host.ts'
 import { KEYFRAME_BUDGET_BYTES, type Keyframe, KeyframeStore } from './keyframes.ts'
 import type { InFlightMessage } from './network.ts'
 import {
-  copyLatestEvents,
+  copyLastEventsByKind,
+  EMPTY_LAST_EVENTS_BY_KIND,
   type ExecutedEvent,
   factImportance,
-  INITIAL_LATEST_EVENTS,
   type SeekableEventKind,
   toFactRecords,
 } from './notable-events.ts'
-import { hasPassedPosition, hasReachedPosition, type RunPosition } from './position.ts'
+import { hasRunAllEventsBefore, hasRunAnyEventAfter, type RunPosition } from './position.ts'
 import { RunRecorder } from './recorder.ts'
-import { MIN_RETAINED_RECORDS } from './records.ts'
+import { MIN_RETAINED_RUN_RECORDS } from './records.ts'
 import type { ScriptItem, SimulationConfig } from './script.ts'
 import { World } from './world.ts'
 
@@ -39,7 +39,7 @@ export interface CheckerFindingBase {
  * A safety checker that inspects the world after each new event and ends the run by returning a violation.
  * Its state is saved in keyframes, so that checking can resume from there after the script is edited.
  */
-export interface HistoryChecker<Verdict, Note extends CheckerFindingBase = CheckerFindingBase> {
+export interface SimulationChecker<Verdict, Note extends CheckerFindingBase = CheckerFindingBase> {
   /** A violation in the initial state, or `null` if there is none. */
   readonly initialViolation: Verdict | null
   /** What the checker reported about the last event, other than violations that end the run. */
@@ -52,7 +52,7 @@ export interface HistoryChecker<Verdict, Note extends CheckerFindingBase = Check
 /**
  * When and why a run ended. `fact` is set if the simulation halted, and `verdict` if a safety check failed.
  */
-export interface HistoryEnd<Verdict> {
+export interface SimulationEnd<Verdict> {
   readonly event: number
   readonly at: Micros
   readonly fact: Fact | null
@@ -71,16 +71,16 @@ export class SimulationHistory<Verdict, Note extends CheckerFindingBase = Checke
   /** The number of events simulated so far. `knownTo` is the time of the last one. */
   count = 0
   knownTo: Micros
-  end: HistoryEnd<Verdict> | null = null
+  end: SimulationEnd<Verdict> | null = null
   /** Everything that the safety checker has reported without ending the run, in event order. */
   notes: readonly Note[] = []
   /** The event index of each executed script item. */
   readonly interventionEvents: number[] = []
   recording: RunRecorder
-  private latestEvents = copyLatestEvents(INITIAL_LATEST_EVENTS)
+  private latestEvents = copyLastEventsByKind(EMPTY_LAST_EVENTS_BY_KIND)
   private readonly keyframes: KeyframeStore
   private readonly budget: HistoryMemoryLimits
-  private readonly checker: HistoryChecker<Verdict, Note>
+  private readonly checker: SimulationChecker<Verdict, Note>
   private facts: Fact[] = []
   private isRecording = true
   /** Whether a long seek is in progress, during which messages and facts are not recorded. */
@@ -88,8 +88,8 @@ export class SimulationHistory<Verdict, Note extends CheckerFindingBase = Checke
 
   constructor(
     setup: SimulationConfig,
-    checker: (world: World) => HistoryChecker<Verdict, Note>,
-    budget: HistoryMemoryLimits = { keyframes: KEYFRAME_BUDGET_BYTES, records: MIN_RETAINED_RECORDS },
+    checker: (world: World) => SimulationChecker<Verdict, Note>,
+    budget: HistoryMemoryLimits = { keyframes: KEYFRAME_BUDGET_BYTES, records: MIN_RETAINED_RUN_RECORDS },
   ) {
     this.budget = budget
     this.keyframes = new KeyframeStore(budget.keyframes)
@@ -120,10 +120,10 @@ export class SimulationHistory<Verdict, Note extends CheckerFindingBase = Checke
    */
   goTo(position: RunPosition, shouldYield = never): boolean {
     const keyframe = this.keyframes.lastUpTo(position)
-    if (hasPassedPosition(this.world, position) || keyframe.state.events > this.world.events)
+    if (hasRunAnyEventAfter(this.world, position) || keyframe.state.events > this.world.events)
       this.restore(keyframe)
     this.isFastForwarding = this.isFar(position)
-    return this.run(() => hasReachedPosition(this.world, position), shouldYield)
+    return this.run(() => hasRunAllEventsBefore(this.world, position), shouldYield)
   }
 
   /** Seeks to the point where the given number of events have run. Returns the number actually reached. */
@@ -221,7 +221,7 @@ export class SimulationHistory<Verdict, Note extends CheckerFindingBase = Checke
 
   // SimulationObserver callbacks
 
-  event(event: number, at: Micros, cause: number, what: EventTrigger): void {
+  event(event: number, at: Micros, cause: number, what: SimulationEventTrigger): void {
     this.facts = []
     this.latestEvents.lastEvent = { event, at, cause, what, facts: this.facts }
     this.isRecording = event === this.recording.end && !this.isFastForwarding
@@ -315,12 +315,12 @@ export class SimulationHistory<Verdict, Note extends CheckerFindingBase = Checke
 
   private keyframe(isNew: boolean): Keyframe {
     const checker = isNew ? { checkpoint: this.checker.checkpoint() } : null
-    return { state: this.world.snapshot(), latestEvents: copyLatestEvents(this.latestEvents), checker }
+    return { state: this.world.snapshot(), latestEvents: copyLastEventsByKind(this.latestEvents), checker }
   }
 
   private restore({ state, latestEvents }: Keyframe): void {
     this.world.restore(state)
-    this.latestEvents = copyLatestEvents(latestEvents)
+    this.latestEvents = copyLastEventsByKind(latestEvents)
   }
 
   /**
@@ -345,7 +345,7 @@ export class SimulationHistory<Verdict, Note extends CheckerFindingBase = Checke
     const divergence = next === undefined ? null : ({ kind: 'time', at: next.at, skip: next.skip } as const)
     return this.keyframes.lastFirstPass(
       ({ state }) =>
-        state.scriptDone <= same && (divergence === null || !hasPassedPosition(state, divergence)),
+        state.scriptDone <= same && (divergence === null || !hasRunAnyEventAfter(state, divergence)),
     )
   }
 }

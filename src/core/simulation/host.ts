@@ -1,11 +1,11 @@
 import { logIndex, type Micros, NEVER, type ServerId } from '../base/ids.ts'
-import type { IndexedConfiguration } from '../raft/model/configuration.ts'
+import type { ConfigurationWithLogIndex } from '../raft/model/configuration.ts'
 import { appendToLog, copyLog, emptyLog } from '../raft/model/log.ts'
 import type { Message } from '../raft/model/messages.ts'
 import {
   copyServer,
   emptyPersistentState,
-  nextServerDeadline,
+  nextServerTimerDeadline,
   type PersistentState,
   type Server,
   startServer,
@@ -63,7 +63,7 @@ export interface Host {
    */
   server: Server
   /** The bootstrap configuration, used until the log or a snapshot contains one. */
-  readonly first: IndexedConfiguration
+  readonly first: ConfigurationWithLogIndex
   disk: PersistentState
   writing: DiskWriteState
   /** The number of times that this host has lost persisted state. */
@@ -89,7 +89,7 @@ export interface Host {
 /** Creates a running host with the given disk contents, or with an empty disk if they are `null`. */
 export function createHost(
   id: ServerId,
-  first: IndexedConfiguration,
+  first: ConfigurationWithLogIndex,
   initial: InitialServerState | null,
 ): Host {
   const disk = initial === null ? emptyPersistentState() : diskOf(initial)
@@ -103,7 +103,7 @@ export function createHost(
     up: true,
     paused: false,
     inbox: [],
-    clock: ACCURATE_CLOCK,
+    clock: DRIFT_FREE_HOST_CLOCK,
     timeouts: 0,
     wakeAt: NEVER,
     electionCause: -1,
@@ -120,18 +120,21 @@ function diskOf(initial: InitialServerState): PersistentState {
 }
 
 /** Recomputes `host.wakeAt` from the server's timers and the pending disk write. */
-export function updateWakeTime(host: Host, now: Micros): void {
+export function scheduleNextHostEvent(host: Host, now: Micros): void {
   if (!host.up || host.paused) host.wakeAt = NEVER
   else {
-    const due = Math.min(toGlobalTime(host.clock, nextServerDeadline(host.server)), host.writing.doneAt)
+    const due = Math.min(
+      hostClockToSimulationTime(host.clock, nextServerTimerDeadline(host.server)),
+      host.writing.doneAt,
+    )
     host.wakeAt = Math.max(now, due) as Micros
   }
 }
 
 /** Returns the index of the event that set the timer that is firing now, or -1 if it is unknown. */
-export function findTimerCause(host: Host, now: Micros): number {
+export function findEventThatSetTimer(host: Host, now: Micros): number {
   const { server, clock } = host
-  const local = toLocalTime(clock, now)
+  const local = simulationTimeToHostClock(clock, now)
   if (server.electionDue <= local) return host.electionCause
   const due = server.peers.find((peer) => peer.heartbeatDue <= local || peer.retryDue <= local)
   return due === undefined ? -1 : (host.sendCauses[due.id] ?? -1)
@@ -238,7 +241,11 @@ export function finishDiskWrite(
 }
 
 /** Queues a message if it must wait for a pending disk write. Returns whether it was queued. */
-export function holdUntilPersisted({ writing, server }: Host, message: Message, settings: Settings): boolean {
+export function holdMessageForDiskWrite(
+  { writing, server }: Host,
+  message: Message,
+  settings: Settings,
+): boolean {
   if (writing.content === null || !requiresPersistence(message)) return false
   // Thesis §10.2.1: a leader may replicate entries before they reach its own disk.
   if (settings.parallelWrite && server.role === 'leader' && message.kind === 'AppendEntries') return false
@@ -275,16 +282,16 @@ export interface HostClock {
 }
 
 /** A server clock with no offset or drift, which always reads the simulation time. */
-export const ACCURATE_CLOCK: HostClock = { local: 0 as Micros, global: 0 as Micros, rate: 1000 }
+export const DRIFT_FREE_HOST_CLOCK: HostClock = { local: 0 as Micros, global: 0 as Micros, rate: 1000 }
 
 /** Converts a simulation time to the reading of a server's local clock. */
-export function toLocalTime(clock: HostClock, now: Micros): Micros {
+export function simulationTimeToHostClock(clock: HostClock, now: Micros): Micros {
   if (clock.rate === 1000) return (clock.local + now - clock.global) as Micros
   return (clock.local + Math.floor(((now - clock.global) * clock.rate) / 1000)) as Micros
 }
 
 /** Converts a reading of a server's clock to simulation time, rounding up. `NEVER` stays `NEVER`. */
-export function toGlobalTime(clock: HostClock, local: Micros): Micros {
+export function hostClockToSimulationTime(clock: HostClock, local: Micros): Micros {
   if (local === NEVER) return NEVER
   if (clock.rate === 1000) return (clock.global + local - clock.local) as Micros
   return (clock.global + Math.ceil(((local - clock.local) * 1000) / clock.rate)) as Micros
@@ -292,5 +299,5 @@ export function toGlobalTime(clock: HostClock, local: Micros): Micros {
 
 /** Returns a copy of a clock that runs at a new rate from now on. 1000 is normal speed. */
 export function withClockRate(clock: HostClock, now: Micros, rate: number): HostClock {
-  return { local: toLocalTime(clock, now), global: now, rate }
+  return { local: simulationTimeToHostClock(clock, now), global: now, rate }
 }

@@ -4,17 +4,17 @@ import type { Unbranded } from '../raft/testing/server-test-bench.ts'
 import { SimulationHistory } from './history.ts'
 import type { Intervention, ScriptItem } from './script.ts'
 import {
-  createTestConfig,
+  clientPutIntervention,
+  createTestSimulationConfig,
   ELECT_S1_SCRIPT,
-  ObservedRun,
-  putIntervention,
+  RecordingTestSimulation,
   scriptItemAt,
 } from './testing/observed-run.ts'
 
 /** All messages take exactly 20 ms, so S1's vote requests of 1 ms are halfway at 11 ms. */
 const settings = { latencyMin: 20_000, latencyMax: 20_000 }
 const run = (script: readonly ScriptItem[], servers = 3) =>
-  new ObservedRun({ servers, settings, script: [...ELECT_S1_SCRIPT, ...script] })
+  new RecordingTestSimulation({ servers, settings, script: [...ELECT_S1_SCRIPT, ...script] })
 const split: Unbranded<Intervention> = { kind: 'Partition', groups: [[1], [2, 3]] }
 const heal: Unbranded<Intervention> = { kind: 'Heal' }
 
@@ -36,7 +36,8 @@ describe('a partition drops messages halfway along the link', () => {
     },
   ])('partition $why: lost is $lost', ({ script, lost }) => {
     const sorted = [...ELECT_S1_SCRIPT, ...script].sort((a, b) => a.at - b.at)
-    const { how, at: when } = new ObservedRun({ settings, script: sorted }).until(30).end(1, 2, 1) ?? {}
+    const { how, at: when } =
+      new RecordingTestSimulation({ settings, script: sorted }).until(30).end(1, 2, 1) ?? {}
     expect([how, when]).toEqual(lost ? ['lost', 11_000] : ['arrived', 21_000])
   })
 
@@ -57,8 +58,8 @@ describe('a partition drops messages halfway along the link', () => {
   it('does not affect clients', () => {
     const subject = run([
       scriptItemAt(50, split),
-      scriptItemAt(60, putIntervention('1', 1)),
-      scriptItemAt(60, putIntervention('2', 2)),
+      scriptItemAt(60, clientPutIntervention('1', 1)),
+      scriptItemAt(60, clientPutIntervention('2', 2)),
     ]).until(81)
     expect(subject.factsOfKind('CommandAppended')).toHaveLength(1)
     expect(subject.factsOfKind('CommandRedirected')).toHaveLength(1)
@@ -123,8 +124,8 @@ describe('a paused server', () => {
   it('handles queued messages in order before its timers on resuming', () => {
     const script = [
       scriptItemAt(45, { kind: 'Pause', server: 2 }),
-      scriptItemAt(50, putIntervention('1')),
-      scriptItemAt(60, putIntervention('2')),
+      scriptItemAt(50, clientPutIntervention('1')),
+      scriptItemAt(60, clientPutIntervention('2')),
       scriptItemAt(130, { kind: 'Resume', server: 2 }),
     ]
     const subject = run(script).until(129)
@@ -149,7 +150,7 @@ describe('a paused server', () => {
   it('loses its queued messages if it crashes', () => {
     const script = [
       scriptItemAt(45, { kind: 'Pause', server: 2 }),
-      scriptItemAt(50, putIntervention('1')),
+      scriptItemAt(50, clientPutIntervention('1')),
       scriptItemAt(100, { kind: 'Crash', server: 2 }),
     ]
     const subject = run(script).until(99)
@@ -257,7 +258,7 @@ describe('a message delivered early to a paused server is queued immediately', (
     { why: 'that was going to be lost', loss: 1_000_000 },
     { why: 'that was going to arrive', loss: 0 },
   ])('healing does not reschedule a message $why into the past', ({ loss }) => {
-    const subject = new ObservedRun({
+    const subject = new RecordingTestSimulation({
       settings: { ...settings, loss },
       script: script(...justResumed),
     }).until(200)
@@ -267,7 +268,7 @@ describe('a message delivered early to a paused server is queued immediately', (
   })
 
   it.each([0, 1_000_000])('its record ends at the early delivery (loss %i)', (loss) => {
-    const setup = createTestConfig({ settings: { ...settings, loss }, script: script() })
+    const setup = createTestSimulationConfig({ settings: { ...settings, loss }, script: script() })
     const history = new SimulationHistory(setup, () => ({
       initialViolation: null,
       afterEvent: () => null,
@@ -333,7 +334,7 @@ describe('an intervention without effect reports why', () => {
       { kind: 'Crash', server: 9 },
       { kind: 'NoSuchServer', server: 9 },
     ],
-    [putIntervention('1', 9), { kind: 'NoSuchServer', server: 9 }],
+    [clientPutIntervention('1', 9), { kind: 'NoSuchServer', server: 9 }],
     [
       { kind: 'ClientTimeOut', client: 11, serial: 3 },
       { kind: 'NoSuchCommand', client: 11 },

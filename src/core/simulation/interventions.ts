@@ -4,13 +4,13 @@ import { lastIndex } from '../raft/model/log.ts'
 import {
   issueClientCommand,
   MANUAL_CLIENT_ID,
-  rescheduleWorkload,
+  rescheduleClientWorkload,
   retryOrAbandonClientOperation,
   WORKLOAD_CLIENT_ID,
 } from './clients.ts'
 import type { SimulationEventContext } from './event-context.ts'
 import type { InterventionNoEffectReason } from './facts.ts'
-import { crashHost, eraseHostStorage, type Host, updateWakeTime, withClockRate } from './host.ts'
+import { crashHost, eraseHostStorage, type Host, scheduleNextHostEvent, withClockRate } from './host.ts'
 import { type InFlightMessage, withMessageDuplicateCount } from './network.ts'
 import type { Intervention, MessageId } from './script.ts'
 import type { Settings } from './settings.ts'
@@ -92,7 +92,7 @@ function changeSettings(world: SimulationEventContext, settings: Partial<Setting
   const was = world.settings
   world.settings = { ...was, ...settings }
   if (settings.clientRate !== undefined)
-    rescheduleWorkload(world.client(WORKLOAD_CLIENT_ID), world.forClient())
+    rescheduleClientWorkload(world.client(WORKLOAD_CLIENT_ID), world.forClient())
   world.fact({ kind: 'SettingsChanged', settings })
   for (const host of world.hosts) if (host.up) world.run(host, { kind: 'SettingsChanged', was })
 }
@@ -122,7 +122,7 @@ function executeOnServer(world: SimulationEventContext, host: Host, intervention
       return world.fact({ kind: 'DiskChanged', server, latency: intervention.latency })
     case 'Pause':
       host.paused = true
-      updateWakeTime(host, world.now)
+      scheduleNextHostEvent(host, world.now)
       return world.fact({ kind: 'ServerPaused', server })
     case 'Resume':
       return resume(world, host)
@@ -134,7 +134,7 @@ function executeOnServer(world: SimulationEventContext, host: Host, intervention
       return world.run(host, { kind: 'Retry', peer: intervention.peer })
     case 'SetClock':
       host.clock = withClockRate(host.clock, world.now, intervention.rate)
-      updateWakeTime(host, world.now)
+      scheduleNextHostEvent(host, world.now)
       return world.fact({ kind: 'ClockChanged', server, rate: intervention.rate })
     default:
       return unreachable(intervention)
@@ -184,7 +184,7 @@ function crashServer(world: SimulationEventContext, host: Host, diskFails = fals
   const waiting = host.inbox
   const lastInMemory = lastIndex(host.server.log)
   crashHost(host)
-  updateWakeTime(host, world.now)
+  scheduleNextHostEvent(host, world.now)
   const lastOnDisk = lastIndex(host.disk.log)
   const unwritten = Math.max(0, lastInMemory - lastOnDisk)
   world.fact({
@@ -204,7 +204,7 @@ function resume(world: SimulationEventContext, host: Host): void {
   host.paused = false
   world.fact({ kind: 'ServerResumed', server: host.id, waiting: waiting.length })
   for (const flight of waiting) world.network.redeliver(flight, world.now)
-  updateWakeTime(host, world.now)
+  scheduleNextHostEvent(host, world.now)
 }
 
 type LinkIntervention = Extract<Intervention, { kind: 'Partition' | 'Isolate' | 'Cut' | 'Mend' | 'Heal' }>

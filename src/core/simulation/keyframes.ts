@@ -1,7 +1,7 @@
 import { countLeadingMatches } from '../base/count-while.ts'
 import type { InFlightMessage } from './network.ts'
-import type { LatestEvents } from './notable-events.ts'
-import { hasPassedPosition, type RunPosition } from './position.ts'
+import type { LastEventsByKind } from './notable-events.ts'
+import { hasRunAnyEventAfter, type RunPosition } from './position.ts'
 import type { World } from './world.ts'
 import type { WorldState } from './world-state.ts'
 
@@ -18,7 +18,7 @@ export const KEYFRAME_BUDGET_BYTES = 5_000_000
 /** A saved simulation state from which the run can be replayed. */
 export interface Keyframe {
   readonly state: WorldState
-  readonly latestEvents: LatestEvents
+  readonly latestEvents: LastEventsByKind
   /** The checker's saved state, or `null` if the keyframe was created during a replay. */
   readonly checker: { readonly checkpoint: unknown } | null
 }
@@ -83,7 +83,7 @@ export class KeyframeStore {
 
   /** Returns the latest keyframe at or before a position. */
   lastUpTo(position: RunPosition): Keyframe {
-    const isUpTo = ({ state }: Keyframe) => !hasPassedPosition(state, position)
+    const isUpTo = ({ state }: Keyframe) => !hasRunAnyEventAfter(state, position)
     let last = this.lastFirstPass(isUpTo)
     for (const others of [this.replayed, this.bookmarks.values()])
       for (const keyframe of others)

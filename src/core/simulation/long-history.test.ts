@@ -1,9 +1,14 @@
 import { describe, expect, test, vi } from 'vitest'
-import { type HistoryChecker, SimulationHistory } from './history.ts'
+import { type SimulationChecker, SimulationHistory } from './history.ts'
 import type { SeekableEventKind } from './notable-events.ts'
 import type { ScriptItem } from './script.ts'
 import { hashWorldState } from './state-hash.ts'
-import { createTestConfig, ELECT_S1_SCRIPT, putIntervention, scriptItemAt } from './testing/observed-run.ts'
+import {
+  clientPutIntervention,
+  createTestSimulationConfig,
+  ELECT_S1_SCRIPT,
+  scriptItemAt,
+} from './testing/observed-run.ts'
 import { World } from './world.ts'
 
 /** Small enough that a few thousand events trigger eviction. */
@@ -12,16 +17,19 @@ const EVENTS = 12_000
 
 const script: readonly ScriptItem[] = [
   ...ELECT_S1_SCRIPT,
-  scriptItemAt(60, putIntervention('1')),
+  scriptItemAt(60, clientPutIntervention('1')),
   scriptItemAt(3000, { kind: 'Crash', server: 1 }),
   scriptItemAt(5000, { kind: 'Restart', server: 1 }),
   scriptItemAt(9000, { kind: 'Isolate', server: 2 }),
   scriptItemAt(11_000, { kind: 'Heal' }),
 ]
-const setup = createTestConfig({ script, settings: { clientRate: 20, loss: 20_000, duplicate: 20_000 } })
+const setup = createTestSimulationConfig({
+  script,
+  settings: { clientRate: 20, loss: 20_000, duplicate: 20_000 },
+})
 
 /** A checker that reports a violation if an event is checked twice or skipped. */
-function createChecker(): HistoryChecker<string> {
+function createChecker(): SimulationChecker<string> {
   let seen = 0
   return {
     initialViolation: null,

@@ -2,9 +2,14 @@ import { describe, expect, it } from 'vitest'
 import { micros } from '../base/ids.ts'
 import { SimulationHistory } from './history.ts'
 import type { Keyframe } from './keyframes.ts'
-import { MIN_RETAINED_RECORDS } from './records.ts'
+import { MIN_RETAINED_RUN_RECORDS } from './records.ts'
 import { hashWorldState } from './state-hash.ts'
-import { createTestConfig, ELECT_S1_SCRIPT, ObservedRun, scriptItemAt } from './testing/observed-run.ts'
+import {
+  createTestSimulationConfig,
+  ELECT_S1_SCRIPT,
+  RecordingTestSimulation,
+  scriptItemAt,
+} from './testing/observed-run.ts'
 import { World } from './world.ts'
 
 const FAR = { kind: 'time', at: micros(60_000_000), skip: null } as const
@@ -16,12 +21,12 @@ const timers = (election: number) => ({
   duplicate: 1_000_000,
 })
 /** Every server starts an election each millisecond, and latency is very high. */
-const storm = createTestConfig({
+const storm = createTestSimulationConfig({
   servers: 9,
   settings: { ...timers(1000), latencyMin: 0, latencyMax: 60_000_000 },
 })
 /** S1 leads and sends messages faster than they arrive. */
-const flood = createTestConfig({
+const flood = createTestSimulationConfig({
   servers: 9,
   settings: { ...timers(10_000_000), latencyMin: 100_000, latencyMax: 1_000_000 },
   script: ELECT_S1_SCRIPT,
@@ -65,7 +70,7 @@ describe('a run with too many in-flight messages', () => {
   it('counts messages queued at a paused server', () => {
     const script = [...ELECT_S1_SCRIPT, scriptItemAt(100, { kind: 'Pause', server: 2 })]
     const settings = { ...timers(10_000_000), latencyMin: 1000, latencyMax: 1000 }
-    const { world, facts } = new ObservedRun({ servers: 2, settings, script }).until(60_000)
+    const { world, facts } = new RecordingTestSimulation({ servers: 2, settings, script }).until(60_000)
     expect(world.hosts[1]?.inbox.length).toBeGreaterThan(19_000)
     expect(facts.at(-1)?.fact).toEqual(fact)
   })
@@ -74,7 +79,7 @@ describe('a run with too many in-flight messages', () => {
     // Disable the byte budget, so that only the spacing limits the total size.
     const history = new SimulationHistory(flood, createChecker, {
       keyframes: Infinity,
-      records: MIN_RETAINED_RECORDS,
+      records: MIN_RETAINED_RUN_RECORDS,
     })
     history.goTo(FAR)
     const keyframes: readonly Keyframe[] = history['keyframes']['firstPass']

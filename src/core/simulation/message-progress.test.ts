@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest'
 import { micros } from '../base/ids.ts'
-import { requestVote } from '../raft/testing/server-test-bench.ts'
+import { buildRequestVote } from '../raft/testing/server-test-bench.ts'
 import {
   type InFlightMessage,
   MESSAGE_PROGRESS_AT_ARRIVAL,
   MESSAGE_PROGRESS_AT_LINK_CUT,
   messageProgressAt,
-  scheduleArrivalOrLoss,
+  scheduleMessageArrivalOrLoss,
   timeAtMessageProgress,
 } from './network.ts'
 
@@ -15,7 +15,7 @@ const flight = (lossPlace = 0): InFlightMessage => ({
   at: micros(21_000),
   seq: 1,
   name: { from: 1, to: 2, n: 1, copy: 0 },
-  message: requestVote({}),
+  message: buildRequestVote({}),
   sentAt: micros(1000),
   cause: 0,
   serial: 0,
@@ -50,6 +50,6 @@ describe('a message ends at the earliest of loss, cut and arrival', () => {
     { lossPlace: 700_000, cut: true, now: 1000, at: 11_000, lost: 'Cut' },
     { lossPlace: 700_000, cut: true, now: 12_000, at: 15_000, lost: 'Loss' },
   ])('%j', ({ lossPlace, cut, now, at, lost }) => {
-    expect(scheduleArrivalOrLoss(flight(lossPlace), cut, micros(now))).toMatchObject({ at, lost })
+    expect(scheduleMessageArrivalOrLoss(flight(lossPlace), cut, micros(now))).toMatchObject({ at, lost })
   })
 })

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest'
 import { millis, serverId } from '../base/ids.ts'
-import { requestVote } from '../raft/testing/server-test-bench.ts'
+import { buildRequestVote } from '../raft/testing/server-test-bench.ts'
 import type { InFlightMessage } from './network.ts'
 import { Network } from './network.ts'
-import { BASIC_CLUSTER_SETTINGS, type LinkSettings } from './settings.ts'
+import { BASIC_CLUSTER_SETTINGS, type NetworkLinkSettings } from './settings.ts'
 
 const [S1, S2, S3] = [serverId(1), serverId(2), serverId(3)]
-const base: LinkSettings = BASIC_CLUSTER_SETTINGS
+const base: NetworkLinkSettings = BASIC_CLUSTER_SETTINGS
 const certain = 1_000_000
 
 /** Sends `count` messages from S1 to S2, one each `gap` ms. */
@@ -14,10 +14,10 @@ function stream(
   network: Network,
   count: number,
   gap: number,
-  settings: LinkSettings = base,
+  settings: NetworkLinkSettings = base,
 ): InFlightMessage[] {
   return Array.from({ length: count }, (_, i) => {
-    return network.send(requestVote({ from: 1, to: 2 }), settings, millis(i * gap), 0).flight
+    return network.send(buildRequestVote({ from: 1, to: 2 }), settings, millis(i * gap), 0).flight
   })
 }
 
@@ -59,7 +59,7 @@ describe('loss and duplication', () => {
   it.each([0, 100_000, certain])('duplicates %i messages per million', (duplicate) => {
     const network = new Network(1)
     const sent = Array.from({ length: 2000 }, (_, i) =>
-      network.send(requestVote({ from: 1, to: 2 }), { ...base, duplicate }, millis(i * 50), 0),
+      network.send(buildRequestVote({ from: 1, to: 2 }), { ...base, duplicate }, millis(i * 50), 0),
     )
     const twice = sent.filter((result) => result.duplicate !== null)
     expect(Math.abs(twice.length - duplicate / 500)).toBeLessThan(duplicate % certain === 0 ? 1 : 60)
@@ -72,7 +72,7 @@ describe('per-link settings', () => {
     const network = new Network(1)
     network.setLink(S1, S2, { ...base, loss: certain })
     const lost = (from: number, to: number) =>
-      network.send(requestVote({ from, to }), base, millis(0), 0).flight.lost
+      network.send(buildRequestVote({ from, to }), base, millis(0), 0).flight.lost
     expect([lost(1, 2), lost(2, 1), lost(1, 3)]).toEqual(['Loss', null, null])
     network.setLink(S1, S2, null)
     expect(lost(1, 2)).toBe(null)
@@ -84,9 +84,9 @@ describe('randomness is keyed by link and sequence number', () => {
     const alone = stream(new Network(1), 100, 50)
     const busy = new Network(1)
     const among = Array.from({ length: 100 }, (_, i) => {
-      busy.send(requestVote({ from: 2, to: 1 }), base, millis(i * 50), 0)
-      busy.send(requestVote({ from: 1, to: 3 }), base, millis(i * 50), 0)
-      return busy.send(requestVote({ from: 1, to: 2 }), base, millis(i * 50), 0).flight
+      busy.send(buildRequestVote({ from: 2, to: 1 }), base, millis(i * 50), 0)
+      busy.send(buildRequestVote({ from: 1, to: 3 }), base, millis(i * 50), 0)
+      return busy.send(buildRequestVote({ from: 1, to: 2 }), base, millis(i * 50), 0).flight
     })
     expect(among.map(({ name, arrivesAt }) => [name, arrivesAt])).toEqual(
       alone.map(({ name, arrivesAt }) => [name, arrivesAt]),
@@ -114,7 +114,7 @@ describe('a copy of a network', () => {
     const copy = network.copy()
     network.setCuts(() => true, [S1, S2, S3], millis(500))
     expect([network.isCut(1, 2), copy.isCut(1, 2)]).toEqual([true, false])
-    const next = (of: Network) => of.send(requestVote({ from: 2, to: 1 }), base, millis(600), 0).flight
+    const next = (of: Network) => of.send(buildRequestVote({ from: 2, to: 1 }), base, millis(600), 0).flight
     network.setCuts(() => false, [S1, S2, S3], millis(500))
     expect(next(copy)).toEqual(next(network))
   })

@@ -4,7 +4,7 @@ import { isServer, type Micros, type NodeId } from '../base/ids.ts'
 import { RandomPurpose, randomChance, randomIntBetween } from '../base/random.ts'
 import type { Message } from '../raft/model/messages.ts'
 import type { MessageId } from './script.ts'
-import type { LinkSettings } from './settings.ts'
+import type { NetworkLinkSettings } from './settings.ts'
 
 /** Node IDs range from 1 to 16, so per-link state fits in a square matrix of this size. */
 const LINK_MATRIX_SIZE = 17
@@ -35,7 +35,7 @@ export class Network {
    * Each link's own settings, or `null` to use the cluster's. Shared between copies of the network, so never
    * mutated.
    */
-  private linkOverrides: readonly (LinkSettings | null)[]
+  private linkOverrides: readonly (NetworkLinkSettings | null)[]
   private seq = 0
   private serial = 0
 
@@ -80,7 +80,7 @@ export class Network {
    * Sends a message. The random draws for its latency, loss and duplication do not depend on other links'
    * traffic.
    */
-  send(message: Message, base: LinkSettings, now: Micros, cause: number): NetworkSendResult {
+  send(message: Message, base: NetworkLinkSettings, now: Micros, cause: number): NetworkSendResult {
     const { from, to } = message
     const link = linkIndex(from, to)
     const settings = this.linkOverrides[link] ?? base
@@ -121,17 +121,17 @@ export class Network {
     this.flights.rewrite((flight) => {
       const { from, to } = flight.name
       const between = isServer(flight.message.from) && isServer(flight.message.to)
-      return between ? scheduleArrivalOrLoss(flight, this.isCut(from, to), now) : flight
+      return between ? scheduleMessageArrivalOrLoss(flight, this.isCut(from, to), now) : flight
     })
   }
 
-  setLink(from: NodeId, to: NodeId, settings: LinkSettings | null): void {
+  setLink(from: NodeId, to: NodeId, settings: NetworkLinkSettings | null): void {
     this.linkOverrides = this.linkOverrides.map((old, link) =>
       link === linkIndex(from, to) ? settings : old,
     )
   }
 
-  settingsOf(from: NodeId, to: NodeId): LinkSettings | null {
+  settingsOf(from: NodeId, to: NodeId): NetworkLinkSettings | null {
     return this.linkOverrides[linkIndex(from, to)] ?? null
   }
 
@@ -150,11 +150,14 @@ export class Network {
     const legFrom = Math.min(messageProgressAt(flight, now), MESSAGE_PROGRESS_AT_ARRIVAL - 1)
     const arrivesAt = (flight.arrivesAt + by) as Micros
     const later = { ...flight, legAt: now, legFrom, arrivesAt }
-    this.replace(flight, scheduleArrivalOrLoss(later, this.isCut(flight.name.from, flight.name.to), now))
+    this.replace(
+      flight,
+      scheduleMessageArrivalOrLoss(later, this.isCut(flight.name.from, flight.name.to), now),
+    )
   }
 
   /** Adds and returns a duplicate of an in-flight message, starting at the original's current progress. */
-  duplicate(flight: InFlightMessage, base: LinkSettings, now: Micros, cause: number): InFlightMessage {
+  duplicate(flight: InFlightMessage, base: NetworkLinkSettings, now: Micros, cause: number): InFlightMessage {
     const { from, to, n } = flight.name
     const copy = flight.copies + 1
     const link = linkIndex(from, to)
@@ -176,7 +179,7 @@ export class Network {
       arrivesAt,
       lossPlace: 0,
     }
-    const scheduled = scheduleArrivalOrLoss(ready, this.isCut(from, to), now)
+    const scheduled = scheduleMessageArrivalOrLoss(ready, this.isCut(from, to), now)
     this.flights.rewrite((other) => withMessageDuplicateCount(other, scheduled))
     this.flights.push(scheduled)
     return scheduled
@@ -207,12 +210,12 @@ export class Network {
       lost: null,
     }
     const cut = this.isCut(name.from, name.to)
-    const ready = cut || lossPlace > 0 ? scheduleArrivalOrLoss(flight, cut, now) : flight
+    const ready = cut || lossPlace > 0 ? scheduleMessageArrivalOrLoss(flight, cut, now) : flight
     this.flights.push(ready)
     return ready
   }
 
-  private arrival(link: number, n: number, settings: LinkSettings, now: Micros): Micros {
+  private arrival(link: number, n: number, settings: NetworkLinkSettings, now: Micros): Micros {
     const arrives = now + this.latency(RandomPurpose.Latency, link, n, settings)
     if (randomChance(this.seed, RandomPurpose.Reorder, link, n, settings.reorder)) {
       const maxDelay = 3 * settings.latencyMax
@@ -224,7 +227,7 @@ export class Network {
     return inOrder as Micros
   }
 
-  private latency(purpose: RandomPurpose, link: number, n: number, settings: LinkSettings): number {
+  private latency(purpose: RandomPurpose, link: number, n: number, settings: NetworkLinkSettings): number {
     const low = Math.max(1, settings.latencyMin)
     return randomIntBetween(this.seed, purpose, link, n, low, Math.max(low, settings.latencyMax))
   }
@@ -288,7 +291,11 @@ export function messageProgressAt(flight: InFlightMessage, now: Micros): number 
  * Works out whether and when a message arrives or is lost, and returns the updated message.
  * A cut link drops only messages that are not yet halfway.
  */
-export function scheduleArrivalOrLoss(flight: InFlightMessage, cut: boolean, now: Micros): InFlightMessage {
+export function scheduleMessageArrivalOrLoss(
+  flight: InFlightMessage,
+  cut: boolean,
+  now: Micros,
+): InFlightMessage {
   const cutAt =
     cut && messageProgressAt(flight, now) < MESSAGE_PROGRESS_AT_LINK_CUT
       ? timeAtMessageProgress(flight, MESSAGE_PROGRESS_AT_LINK_CUT)

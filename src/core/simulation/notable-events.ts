@@ -1,5 +1,5 @@
 import type { Micros } from '../base/ids.ts'
-import type { EventTrigger } from './event-context.ts'
+import type { SimulationEventTrigger } from './event-context.ts'
 import type { Fact } from './facts.ts'
 import type { FactRecord } from './records.ts'
 
@@ -100,7 +100,7 @@ export interface ExecutedEvent {
   readonly event: number
   readonly at: Micros
   readonly cause: number
-  readonly what: EventTrigger
+  readonly what: SimulationEventTrigger
   readonly facts: readonly Fact[]
 }
 
@@ -108,7 +108,7 @@ export interface ExecutedEvent {
  * Tracks a run's most recent event, as well as its most recent election, commit, intervention and notable
  * event.
  */
-export interface LatestEvents {
+export interface LastEventsByKind {
   /** The last event; `null` at the start. */
   lastEvent: ExecutedEvent | null
   /** The last notable event, or `null` if there has been none. */
@@ -117,15 +117,15 @@ export interface LatestEvents {
   readonly last: Record<SeekableEventKind, number>
 }
 
-/** The `LatestEvents` of a run that has executed no events. Copy it before mutating it. */
-export const INITIAL_LATEST_EVENTS: LatestEvents = {
+/** The `LastEventsByKind` of a run that has executed no events. Copy it before mutating it. */
+export const EMPTY_LAST_EVENTS_BY_KIND: LastEventsByKind = {
   lastEvent: null,
   notable: null,
   last: { notable: -1, election: -1, commit: -1, act: -1 },
 }
 
-/** Returns a copy of a `LatestEvents` record that can be updated without affecting the original. */
-export const copyLatestEvents = (events: LatestEvents): LatestEvents => ({
+/** Returns a copy of a `LastEventsByKind` record that can be updated without affecting the original. */
+export const copyLastEventsByKind = (events: LastEventsByKind): LastEventsByKind => ({
   ...events,
   last: { ...events.last },
 })

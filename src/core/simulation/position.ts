@@ -11,7 +11,7 @@ export type RunPosition =
   | { readonly kind: 'time'; readonly at: Micros; readonly skip: number | null }
 
 /** Whether the world has already executed an event that comes after `position`. */
-export function hasPassedPosition(
+export function hasRunAnyEventAfter(
   { now, events, eventsNow }: Pick<WorldState, 'now' | 'events' | 'eventsNow'>,
   position: RunPosition,
 ): boolean {
@@ -21,7 +21,7 @@ export function hasPassedPosition(
 }
 
 /** Whether the world has executed every event before `position`. */
-export function hasReachedPosition(world: World, position: RunPosition): boolean {
+export function hasRunAllEventsBefore(world: World, position: RunPosition): boolean {
   if (position.kind === 'events') return world.events >= position.events
   const next = world.nextAt()
   const { at, skip } = position
@@ -33,5 +33,5 @@ export function hasReachedPosition(world: World, position: RunPosition): boolean
  * Runs the simulation up to a time. `skip` limits how many events at that exact time run (`null` for all).
  */
 export function advanceWorldTo(world: World, at: Micros, skip: number | null): void {
-  while (!hasReachedPosition(world, { kind: 'time', at, skip }) && world.advance());
+  while (!hasRunAllEventsBefore(world, { kind: 'time', at, skip }) && world.advance());
 }

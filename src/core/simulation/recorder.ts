@@ -1,8 +1,8 @@
 import type { InFlightMessage } from './network.ts'
 import {
+  buildMessageOutcome,
   type FactRecord,
   type MessageOutcome,
-  messageOutcome,
   plannedMessageOutcome,
   RunRecords,
   type ServerStatusChange,
@@ -38,7 +38,7 @@ export class RunRecorder extends RunRecords {
   }
 
   ended(flight: InFlightMessage, outcome: 'arrived' | 'lost', { now }: World): void {
-    this.change(flight, messageOutcome(flight, now, outcome === 'lost'))
+    this.change(flight, buildMessageOutcome(flight, now, outcome === 'lost'))
   }
 
   /** Refreshes the outcomes of all undelivered messages after an intervention. */

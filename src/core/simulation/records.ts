@@ -9,7 +9,7 @@ import { type InFlightMessage, MESSAGE_PROGRESS_AT_ARRIVAL, messageProgressAt } 
  * How many messages and how many facts a recording keeps when it is trimmed, which happens at twice this
  * size.
  */
-export const MIN_RETAINED_RECORDS = 20_000
+export const MIN_RETAINED_RUN_RECORDS = 20_000
 /**
  * How many times more messages than server status changes a recording keeps. Status changes are much rarer.
  */
@@ -29,7 +29,7 @@ export class RunRecords {
   readonly evicted = { messages: 0, facts: 0 }
   private readonly minRetained: number
 
-  constructor(minRetained = MIN_RETAINED_RECORDS) {
+  constructor(minRetained = MIN_RETAINED_RUN_RECORDS) {
     this.minRetained = minRetained
   }
 
@@ -147,10 +147,10 @@ export function toMessageRecord(flight: InFlightMessage): MessageRecord {
 
 /** Returns the outcome that an in-flight message will have unless an intervention changes it. */
 export const plannedMessageOutcome = (flight: InFlightMessage): MessageOutcome =>
-  messageOutcome(flight, flight.at, flight.lost !== null)
+  buildMessageOutcome(flight, flight.at, flight.lost !== null)
 
 /** Builds the outcome of a message that arrives or is lost at `endsAt`, including how far it traveled. */
-export function messageOutcome(flight: InFlightMessage, endsAt: Micros, lost: boolean): MessageOutcome {
+export function buildMessageOutcome(flight: InFlightMessage, endsAt: Micros, lost: boolean): MessageOutcome {
   return { endsAt, lost, place: lost ? messageProgressAt(flight, endsAt) : MESSAGE_PROGRESS_AT_ARRIVAL }
 }
 

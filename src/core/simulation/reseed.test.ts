@@ -1,10 +1,13 @@
 import { describe, expect, it } from 'vitest'
 import { hashWorldState } from './state-hash.ts'
-import { createTestConfig } from './testing/observed-run.ts'
+import { createTestSimulationConfig } from './testing/observed-run.ts'
 import { World } from './world.ts'
 
 describe('World.reseed', () => {
-  const busy = createTestConfig({ servers: 5, settings: { clientRate: 20, loss: 50_000, duplicate: 30_000 } })
+  const busy = createTestSimulationConfig({
+    servers: 5,
+    settings: { clientRate: 20, loss: 50_000, duplicate: 30_000 },
+  })
   const hashAfter = (world: World, events: number) => {
     while (world.events < events) world.advance()
     return hashWorldState(world)

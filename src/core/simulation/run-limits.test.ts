@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
 import { SimulationHistory } from './history.ts'
 import { hashWorldState } from './state-hash.ts'
-import { createTestConfig, ELECT_S1_SCRIPT } from './testing/observed-run.ts'
+import { createTestSimulationConfig, ELECT_S1_SCRIPT } from './testing/observed-run.ts'
 import { World } from './world.ts'
 import { DEFAULT_RUN_LIMITS, type RunLimits } from './world-state.ts'
 
-const busy = createTestConfig({ script: ELECT_S1_SCRIPT, settings: { clientRate: 100 } })
+const busy = createTestSimulationConfig({ script: ELECT_S1_SCRIPT, settings: { clientRate: 100 } })
 /** All messages are lost, so there is one election after another. */
-const leaderless = createTestConfig({ settings: { loss: 1_000_000 } })
+const leaderless = createTestSimulationConfig({ settings: { loss: 1_000_000 } })
 
 test.each<[keyof RunLimits, number, typeof busy]>([
   ['events', 5000, busy],

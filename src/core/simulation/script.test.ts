@@ -3,7 +3,7 @@ import { serverId } from '../base/ids.ts'
 import type { Intervention } from './script.ts'
 import { hasBrokenRaftAssumptions } from './script.ts'
 import type { Settings } from './settings.ts'
-import { createTestConfig, scriptItemAt } from './testing/observed-run.ts'
+import { createTestSimulationConfig, scriptItemAt } from './testing/observed-run.ts'
 
 const isBroken = (
   settings: Partial<Settings>,
@@ -11,7 +11,7 @@ const isBroken = (
   scriptDone = acts.length,
 ) =>
   hasBrokenRaftAssumptions({
-    setup: createTestConfig({ settings, script: acts.map((act, i) => scriptItemAt(i, act)) }),
+    setup: createTestSimulationConfig({ settings, script: acts.map((act, i) => scriptItemAt(i, act)) }),
     scriptDone,
   })
 

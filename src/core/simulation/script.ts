@@ -1,7 +1,7 @@
 import type { ClientId, Micros, ServerId, Term } from '../base/ids.ts'
 import type { KeyValueCommand } from '../raft/model/commands.ts'
 import { BREAKABLE_RULES } from '../raft/model/settings.ts'
-import type { LinkSettings, Settings } from './settings.ts'
+import type { NetworkLinkSettings, Settings } from './settings.ts'
 
 /** Identifies a message by its sender, its recipient and its sequence number between those two. */
 export interface MessageId {
@@ -33,7 +33,7 @@ export interface InterventionFieldTypes {
   readonly storage: 'vote' | 'disk'
   readonly settings: Partial<Settings>
   /** The network settings of one link, or `null` to restore the cluster-wide ones. */
-  readonly linkSettings: LinkSettings | null
+  readonly linkSettings: NetworkLinkSettings | null
 }
 
 /**

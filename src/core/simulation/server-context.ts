@@ -6,11 +6,11 @@ import { termAt } from '../raft/model/log.ts'
 import { findPeer, type Server } from '../raft/model/server.ts'
 import type { SimulationEventContext } from './event-context.ts'
 import type { Fact, FactAnnotations } from './facts.ts'
-import { type Host, persistServerState, toLocalTime } from './host.ts'
+import { type Host, persistServerState, simulationTimeToHostClock } from './host.ts'
 import type { Settings } from './settings.ts'
 
 /** Connects the Raft core to the simulated network, disk and clock. One instance is reused for all servers. */
-export class ServerContext implements RaftContext {
+export class SimulatedRaftContext implements RaftContext {
   now = 0 as Micros
   settings: Settings
   readonly out: RaftEffects
@@ -36,7 +36,7 @@ export class ServerContext implements RaftContext {
 
   forHost(host: Host): this {
     this.host = host
-    this.now = toLocalTime(host.clock, this.world.now)
+    this.now = simulationTimeToHostClock(host.clock, this.world.now)
     this.settings = this.world.settings
     return this
   }

@@ -3,7 +3,12 @@ import type { Unbranded } from '../raft/testing/server-test-bench.ts'
 import type { Intervention } from './script.ts'
 import type { Settings } from './settings.ts'
 import { hashWorldState } from './state-hash.ts'
-import { ELECT_S1_SCRIPT, ObservedRun, putIntervention, scriptItemAt } from './testing/observed-run.ts'
+import {
+  clientPutIntervention,
+  ELECT_S1_SCRIPT,
+  RecordingTestSimulation,
+  scriptItemAt,
+} from './testing/observed-run.ts'
 
 type Change = Partial<Unbranded<Settings>>
 const change = (time: number, settings: Change) => scriptItemAt(time, { kind: 'Change', settings })
@@ -16,10 +21,10 @@ const get = (server: number): Unbranded<Intervention> => ({
 /** The leader S1 is isolated, and S2 is elected and commits a new value. */
 const deposed = [
   scriptItemAt(210, { kind: 'TimeOut', server: 1 }),
-  scriptItemAt(300, putIntervention('old')),
+  scriptItemAt(300, clientPutIntervention('old')),
   scriptItemAt(400, { kind: 'Isolate', server: 1 }),
   scriptItemAt(620, { kind: 'TimeOut', server: 2 }),
-  scriptItemAt(700, putIntervention('new', 2)),
+  scriptItemAt(700, clientPutIntervention('new', 2)),
 ]
 
 describe('changing lease settings invalidates the lease (Thesis §6.4.1)', () => {
@@ -41,7 +46,7 @@ describe('changing lease settings invalidates the lease (Thesis §6.4.1)', () =>
     ],
   ])('%s', (_, before, after) => {
     const script = [...deposed, change(800, after), scriptItemAt(810, get(1))]
-    const run = new ObservedRun({ settings: { noOp: true, ...before }, script }).until(1200)
+    const run = new RecordingTestSimulation({ settings: { noOp: true, ...before }, script }).until(1200)
     expect(run.factsOfKind('CommandAnswered')).toHaveLength(2)
     expect(run.factsOfKind('ReadAnswered').map(({ server }) => server)).not.toContain(1)
   })
@@ -51,11 +56,13 @@ it('a membership change finishes with the method that it started with (§6)', ()
   const members = scriptItemAt(300, { kind: 'ChangeMembers', add: [4, 5], remove: [2, 3] })
   const script = [
     ...ELECT_S1_SCRIPT,
-    scriptItemAt(100, putIntervention('a')),
+    scriptItemAt(100, clientPutIntervention('a')),
     members,
     change(322, { membership: 'single' }),
   ]
-  const run = new ObservedRun({ settings: { noOp: true, membership: 'joint' }, script }).until(900)
+  const run = new RecordingTestSimulation({ settings: { noOp: true, membership: 'joint' }, script }).until(
+    900,
+  )
   const all = run.factsOfKind('ConfigurationAppended').map(({ configuration }) => configuration)
   expect(all).toEqual([
     { voters: [1, 2, 3], next: [1, 4, 5] },
@@ -69,12 +76,12 @@ it('a command that was sent without a session is never sent with one (Thesis §6
   const lost = scriptItemAt(135, { kind: 'Drop', message: reply(1) })
   const script = [
     ...ELECT_S1_SCRIPT,
-    scriptItemAt(100, putIntervention('A')),
+    scriptItemAt(100, clientPutIntervention('A')),
     change(115, { sessions: true }),
-    scriptItemAt(116, putIntervention('B')),
+    scriptItemAt(116, clientPutIntervention('B')),
     lost,
   ]
-  const run = new ObservedRun({ settings, script }).until(800)
+  const run = new RecordingTestSimulation({ settings, script }).until(800)
   const sent = run.flights.flatMap(({ message }) => (message.kind === 'ClientRequest' ? [message] : []))
   const sessionsOf = (wanted: number) =>
     sent.flatMap(({ serial, session }) => (serial === wanted ? [session] : []))
@@ -89,12 +96,16 @@ it('a disk keeps its latency override across a crash', () => {
     scriptItemAt(10, { kind: 'Crash', server: 2 }),
     scriptItemAt(20, { kind: 'Restart', server: 2 }),
   ]
-  expect(new ObservedRun({ script }).until(30).host(2).writing.latency).toBe(50_000)
+  expect(new RecordingTestSimulation({ script }).until(30).host(2).writing.latency).toBe(50_000)
 })
 
 it('a world snapshot is unaffected when disk latency drops to 0 during a write', () => {
-  const script = [...ELECT_S1_SCRIPT, change(10, { diskLatency: 0 }), scriptItemAt(200, putIntervention('a'))]
-  const run = new ObservedRun({ settings: { diskLatency: 30_000 }, script }).until(5)
+  const script = [
+    ...ELECT_S1_SCRIPT,
+    change(10, { diskLatency: 0 }),
+    scriptItemAt(200, clientPutIntervention('a')),
+  ]
+  const run = new RecordingTestSimulation({ settings: { diskLatency: 30_000 }, script }).until(5)
   const snapshot = run.world.snapshot()
   const end = hashWorldState(run.until(400).world)
   run.world.restore(snapshot)
@@ -109,7 +120,7 @@ it('a leader with lease reads steps down when it loses its majority (Thesis §6.
     [2, 1],
   ].map(([from, to]) => scriptItemAt(500, { kind: 'Cut', from: from as number, to: to as number }))
   const script = [scriptItemAt(310, { kind: 'TimeOut', server: 1 }), ...cuts, change(600, { clientRate: 20 })]
-  const run = new ObservedRun({ settings: { noOp: true, reads: 'lease' }, script }).until(20_000)
+  const run = new RecordingTestSimulation({ settings: { noOp: true, reads: 'lease' }, script }).until(20_000)
   expect(run.factsOfKind('SteppedDown')[0]).toMatchObject({ server: 1, why: { kind: 'NoQuorum' } })
   expect(run.server(2).commitIndex).toBeGreaterThan(100)
 })

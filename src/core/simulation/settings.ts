@@ -2,7 +2,7 @@ import { type Micros, micros, millis } from '../base/ids.ts'
 import { BASIC_RAFT_SETTINGS, BREAKABLE_RULES, type RaftSettings } from '../raft/model/settings.ts'
 
 /** Network behavior for one direction of a link. Probabilities are in parts per million. */
-export interface LinkSettings {
+export interface NetworkLinkSettings {
   readonly latencyMin: Micros
   readonly latencyMax: Micros
   readonly loss: number
@@ -31,7 +31,7 @@ interface DiskSettings {
 }
 
 /** All protocol, network, client and disk settings of a cluster. Any of them can change during a run. */
-export interface Settings extends RaftSettings, LinkSettings, ClientSettings, DiskSettings {}
+export interface Settings extends RaftSettings, NetworkLinkSettings, ClientSettings, DiskSettings {}
 
 /**
  * Settings for basic Raft (§5) on a reliable network. Shared URLs and files omit values equal to these, so
@@ -58,7 +58,7 @@ export const DEFAULT_SETTINGS: Settings = { ...BASIC_CLUSTER_SETTINGS, noOp: tru
  * Settings that go beyond basic Raft (§5), including the bug flags. They affect the state hash only when
  * changed.
  */
-export const EXTENSION_SETTING_KEYS: readonly (keyof Settings)[] = [
+export const RAFT_EXTENSION_SETTING_KEYS: readonly (keyof Settings)[] = [
   'noOp',
   'preVote',
   'checkQuorum',

@@ -3,7 +3,7 @@ import type { Log } from '../raft/model/log.ts'
 import type { Client } from './clients.ts'
 import type { Host } from './host.ts'
 import type { InFlightMessage } from './network.ts'
-import { BASIC_CLUSTER_SETTINGS, EXTENSION_SETTING_KEYS } from './settings.ts'
+import { BASIC_CLUSTER_SETTINGS, RAFT_EXTENSION_SETTING_KEYS } from './settings.ts'
 import type { WorldState } from './world-state.ts'
 
 /** Number of log entries or messages hashed between two yields. */
@@ -147,7 +147,7 @@ const UNHASHED_DEFAULTS: ReadonlyMap<string, unknown> = new Map<string, unknown>
   ['sending', null],
   ['session', null],
   ['transfer', false],
-  ...EXTENSION_SETTING_KEYS.map((key) => [key, BASIC_CLUSTER_SETTINGS[key]] as const),
+  ...RAFT_EXTENSION_SETTING_KEYS.map((key) => [key, BASIC_CLUSTER_SETTINGS[key]] as const),
 ])
 
 function isExcludedFromHash(key: string, value: unknown): boolean {

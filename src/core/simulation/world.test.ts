@@ -4,10 +4,10 @@ import { formatLogTerms } from '../raft/testing/server-test-bench.ts'
 import type { ScriptItem } from './script.ts'
 import { hashWorldState } from './state-hash.ts'
 import {
-  createTestConfig,
+  clientPutIntervention,
+  createTestSimulationConfig,
   ELECT_S1_SCRIPT,
-  ObservedRun,
-  putIntervention,
+  RecordingTestSimulation,
   scriptItemAt,
 } from './testing/observed-run.ts'
 import { World } from './world.ts'
@@ -31,19 +31,19 @@ const busy = {
     scriptItemAt(1000, { kind: 'Heal' }),
     scriptItemAt(1200, { kind: 'Resume', server: 4 }),
     scriptItemAt(1300, { kind: 'SetClock', server: 5, rate: 1300 }),
-    scriptItemAt(1500, putIntervention('7', null)),
+    scriptItemAt(1500, clientPutIntervention('7', null)),
   ],
 } as const
 
 describe('a crash (§5.1, Figure 2)', () => {
   const script = [
     ...ELECT_S1_SCRIPT,
-    scriptItemAt(50, putIntervention('1')),
-    scriptItemAt(60, putIntervention('2')),
+    scriptItemAt(50, clientPutIntervention('1')),
+    scriptItemAt(60, clientPutIntervention('2')),
     scriptItemAt(150, { kind: 'Crash', server: 1 }),
   ]
   const run = () =>
-    new ObservedRun({ script: [...script, scriptItemAt(170, { kind: 'Restart', server: 1 })] })
+    new RecordingTestSimulation({ script: [...script, scriptItemAt(170, { kind: 'Restart', server: 1 })] })
 
   it('preserves currentTerm, votedFor and the log, and resets volatile state', () => {
     const subject = run().until(149)
@@ -79,12 +79,12 @@ describe('a crash (§5.1, Figure 2)', () => {
       scriptItemAt(30, { kind: 'Crash', server: 3 }),
       scriptItemAt(31, { kind: 'Restart', server: 3 }),
     ]
-    const subject = new ObservedRun({ servers: 5, script: voteThenCrash }).until(31)
+    const subject = new RecordingTestSimulation({ servers: 5, script: voteThenCrash }).until(31)
     expect(subject.server(3).votedFor).toBe(1)
   })
 
   it('a restarted follower relearns commitIndex from the leader', () => {
-    const subject = new ObservedRun({
+    const subject = new RecordingTestSimulation({
       script: [
         ...script.slice(0, 3),
         scriptItemAt(150, { kind: 'Crash', server: 2 }),
@@ -99,8 +99,8 @@ describe('a crash (§5.1, Figure 2)', () => {
 
 describe('an invariant violation', () => {
   /** S2 is made a second leader of term 1 by force. */
-  function twoLeaders(): ObservedRun {
-    const subject = new ObservedRun({ script: ELECT_S1_SCRIPT }).until(60)
+  function twoLeaders(): RecordingTestSimulation {
+    const subject = new RecordingTestSimulation({ script: ELECT_S1_SCRIPT }).until(60)
     const host = subject.host(2)
     host.server.role = 'leader'
     subject.world.run(host, { kind: 'Heartbeat' })
@@ -136,8 +136,8 @@ describe('an invariant violation', () => {
 })
 
 it('the world’s commit index does not decrease when a server loses its own', () => {
-  const { world } = new ObservedRun({
-    script: [...ELECT_S1_SCRIPT, scriptItemAt(60, putIntervention('1', 1))],
+  const { world } = new RecordingTestSimulation({
+    script: [...ELECT_S1_SCRIPT, scriptItemAt(60, clientPutIntervention('1', 1))],
   }).until(60)
   const knows = () => world.hosts.filter(({ server }) => server.commitIndex === world.committed)
   while (world.committed === 0) world.advance()
@@ -155,7 +155,7 @@ it('the world’s commit index does not decrease when a server loses its own', (
 describe('the same config produces the same run', () => {
   /** Returns the state hash after every 250 events. */
   function hashes(step: (world: World) => void, count = 4000): number[] {
-    const world = new World(createTestConfig(busy))
+    const world = new World(createTestSimulationConfig(busy))
     const found: number[] = []
     while (world.events < count) {
       step(world)
@@ -171,7 +171,7 @@ describe('the same config produces the same run', () => {
   })
 
   it('with or without an observer', () => {
-    const watched = new ObservedRun(busy)
+    const watched = new RecordingTestSimulation(busy)
     while (watched.world.events < 4000) watched.world.advance()
     expect(hashWorldState(watched.world)).toBe(straight.at(-1))
   })
@@ -186,7 +186,7 @@ describe('the same config produces the same run', () => {
   })
 
   it('when advanced in time slices with snapshots in between', () => {
-    const world = new World(createTestConfig(busy))
+    const world = new World(createTestSimulationConfig(busy))
     for (let time = 0; world.events < 3900; time += 7000) {
       while (world.nextAt() <= time) world.advance()
       world.snapshot()
@@ -202,7 +202,7 @@ describe('the same config produces the same run', () => {
     ['busy', busy],
     ['tied', tied],
   ])('when resumed from any earlier snapshot (%s)', (_, given) => {
-    const world = new World(createTestConfig(given))
+    const world = new World(createTestSimulationConfig(given))
     for (let start = 0; start < 3500; start += 437) {
       while (world.events < start) world.advance()
       const snapshot = world.snapshot()
@@ -221,7 +221,7 @@ describe('the same config produces the same run', () => {
   })
 
   it('unless the seed differs', () => {
-    const other = new World(createTestConfig({ ...busy, seed: 6 }))
+    const other = new World(createTestSimulationConfig({ ...busy, seed: 6 }))
     while (other.events < 4000) other.advance()
     expect(hashWorldState(other)).not.toBe(straight.at(-1))
   })
@@ -231,7 +231,11 @@ describe('a script edit affects only causally related events', () => {
   it('removing a crash leaves the traffic on unrelated links unchanged', () => {
     const crash = scriptItemAt(300, { kind: 'Crash', server: 5 })
     const flights = (script: readonly ScriptItem[]) =>
-      new ObservedRun({ servers: 5, settings: { loss: 50_000 }, script: [...ELECT_S1_SCRIPT, ...script] })
+      new RecordingTestSimulation({
+        servers: 5,
+        settings: { loss: 50_000 },
+        script: [...ELECT_S1_SCRIPT, ...script],
+      })
         .until(1000)
         .flights.filter(({ name }) => name.from !== 5 && name.to !== 5)
         .map(({ name, sentAt, at: ends, arrivesAt, lost }) => ({ ...name, sentAt, ends, arrivesAt, lost }))
@@ -242,21 +246,27 @@ describe('a script edit affects only causally related events', () => {
 
   it('a server’s nth election timeout is the same, whatever the others do', () => {
     const waits = (script: readonly ScriptItem[]) =>
-      new ObservedRun({ servers: 3, script: [scriptItemAt(0, { kind: 'Isolate', server: 3 }), ...script] })
+      new RecordingTestSimulation({
+        servers: 3,
+        script: [scriptItemAt(0, { kind: 'Isolate', server: 3 }), ...script],
+      })
         .until(3000)
         .factsOfKind('BecameCandidate')
         .flatMap(({ server, waited }) => (server === 3 ? [waited] : []))
     const alone = waits([])
     expect(alone.length).toBeGreaterThan(8)
     expect(
-      waits([scriptItemAt(200, { kind: 'Crash', server: 1 }), scriptItemAt(900, putIntervention('1', 2))]),
+      waits([
+        scriptItemAt(200, { kind: 'Crash', server: 1 }),
+        scriptItemAt(900, clientPutIntervention('1', 2)),
+      ]),
     ).toEqual(alone)
   })
 
   it('election timeouts cover the configured range', () => {
     const waits: number[] = []
     for (let seed = 1; seed <= 20; seed++) {
-      const run = new ObservedRun({
+      const run = new RecordingTestSimulation({
         seed,
         servers: 3,
         script: [scriptItemAt(0, { kind: 'Isolate', server: 3 })],
@@ -276,7 +286,7 @@ describe('several events in one microsecond', () => {
   const settings = { latencyMin: 20_000, latencyMax: 20_000 }
   const order = (skip: number) => {
     const script = [...ELECT_S1_SCRIPT, scriptItemAt(21, { kind: 'Crash', server: 3 }, skip)]
-    const { events } = new ObservedRun({ settings, script }).until(21)
+    const { events } = new RecordingTestSimulation({ settings, script }).until(21)
     return events.filter((event) => event.at === 21_000).map(({ what }) => what.kind)
   }
 
@@ -292,7 +302,7 @@ describe('several events in one microsecond', () => {
   it('skip determines which messages arrive before a crash', () => {
     const granted = (skip: number) => {
       const script = [...ELECT_S1_SCRIPT, scriptItemAt(21, { kind: 'Crash', server: 3 }, skip)]
-      return new ObservedRun({ settings, script })
+      return new RecordingTestSimulation({ settings, script })
         .until(21)
         .factsOfKind('VoteGranted')
         .map(({ server }) => server)
@@ -303,7 +313,7 @@ describe('several events in one microsecond', () => {
 
 describe('causes', () => {
   it('precede their events, and a delivery is caused by the sending event', () => {
-    const { events } = new ObservedRun(busy).until(3000)
+    const { events } = new RecordingTestSimulation(busy).until(3000)
     expect(events.length).toBeGreaterThan(500)
     events.forEach(({ cause, what }, index) => {
       expect(cause).toBeLessThan(index)
@@ -312,7 +322,7 @@ describe('causes', () => {
   })
 
   it('an election’s cause is the event that last set the timer', () => {
-    const run = new ObservedRun({
+    const run = new RecordingTestSimulation({
       servers: 3,
       script: [...ELECT_S1_SCRIPT, scriptItemAt(200, { kind: 'Crash', server: 1 })],
     }).until(600)

@@ -24,7 +24,7 @@ import {
   nextClientDeadline,
   onClientReply,
   onClientTick,
-  rescheduleWorkload,
+  rescheduleClientWorkload,
   WORKLOAD_CLIENT_ID,
 } from './clients.ts'
 import type { RunHalt, SimulationObserver } from './event-context.ts'
@@ -32,18 +32,18 @@ import type { Fact, MessageLossReason } from './facts.ts'
 import {
   copyHost,
   createHost,
-  findTimerCause,
+  findEventThatSetTimer,
   finishDiskWrite,
   type Host,
-  holdUntilPersisted,
-  updateWakeTime,
+  holdMessageForDiskWrite,
+  scheduleNextHostEvent,
 } from './host.ts'
 import { executeIntervention } from './interventions.ts'
 import type { InFlightMessage } from './network.ts'
 import { Network } from './network.ts'
 import type { ScriptItem, SimulationConfig } from './script.ts'
 import { hasBrokenRaftAssumptions } from './script.ts'
-import { ServerContext } from './server-context.ts'
+import { SimulatedRaftContext } from './server-context.ts'
 import type { Settings } from './settings.ts'
 import type { WorldState } from './world-state.ts'
 import { DEFAULT_RUN_LIMITS, findExceededRunLimit, type RunLimits } from './world-state.ts'
@@ -86,7 +86,7 @@ export class World {
   seed: number
   private readonly limits: RunLimits
   private readonly firstTerm: number
-  private readonly serverContext: ServerContext
+  private readonly serverContext: SimulatedRaftContext
   private readonly clientContext: ClientContext & {
     now: Micros
     event: number
@@ -106,7 +106,7 @@ export class World {
     const first = initialConfiguration(ids)
     this.hosts = ids.map((id) => createHost(id, first, setup.initial?.[id - 1] ?? null))
     this.clients = [createClient(MANUAL_CLIENT_ID), createClient(WORKLOAD_CLIENT_ID)]
-    this.serverContext = new ServerContext(this)
+    this.serverContext = new SimulatedRaftContext(this)
     this.clientContext = {
       now: this.now,
       event: 0,
@@ -119,7 +119,7 @@ export class World {
       acknowledged: (key) => this.acked.get(key) ?? logIndex(0),
     }
     for (const host of this.hosts) this.run(host, { kind: 'Started' })
-    rescheduleWorkload(this.client(WORKLOAD_CLIENT_ID), this.forClient())
+    rescheduleClientWorkload(this.client(WORKLOAD_CLIENT_ID), this.forClient())
   }
 
   /** Returns the time of the next event, or `NEVER` if there is none. */
@@ -194,7 +194,8 @@ export class World {
   /** Hands a message to the network, unless it must wait for its sender's disk. */
   send(message: Message): void {
     const { from } = message
-    if (isServer(from) && holdUntilPersisted(this.hosts[from - 1] as Host, message, this.settings)) return
+    if (isServer(from) && holdMessageForDiskWrite(this.hosts[from - 1] as Host, message, this.settings))
+      return
     this.transmit(message)
   }
 
@@ -226,7 +227,7 @@ export class World {
     if (server.commitIndex > this.committed) this.recordCommit(server)
     if (server.role === 'leader') this.entries += server.log.length - length
     this.terms = Math.max(this.terms, server.currentTerm - this.firstTerm)
-    updateWakeTime(host, this.now)
+    scheduleNextHostEvent(host, this.now)
   }
 
   private recordCommit({ log, commitIndex }: Server): void {
@@ -381,7 +382,7 @@ export class World {
       if (host.writing.doneAt <= this.now) this.onDisk(host)
       else {
         const trigger = { kind: 'Timer', server: host.id } as const
-        this.observer?.event(this.event, this.now, findTimerCause(host, this.now), trigger)
+        this.observer?.event(this.event, this.now, findEventThatSetTimer(host, this.now), trigger)
         this.haltOnViolation(() => this.run(host, { kind: 'Tick' }))
       }
       return true

@@ -1,11 +1,11 @@
 import { dequal } from 'dequal'
 import { klona } from 'klona'
 import type {
-  ClientFrameState,
+  ClientViewModel,
   Frame,
-  ResponseEnvelope,
-  ServerFrame,
-  UpcomingEvent,
+  ServerViewModel,
+  UpcomingSimulationEvent,
+  WorkerResponseEnvelope,
   WorkerResponseMap,
 } from './protocol.ts'
 
@@ -17,11 +17,11 @@ type InternedIdsFor<Part> = Part extends readonly (infer Item)[]
   ? readonly InternedId<Item>[]
   : InternedId<Part>
 
-type EncodedServer = Partial<WithInternedIds<ServerFrame, 'entries' | 'waiting'>>
-type EncodedUpcomingEvent = WithInternedIds<UpcomingEvent, 'flight' | 'operation'>
+type EncodedServer = Partial<WithInternedIds<ServerViewModel, 'entries' | 'waiting'>>
+type EncodedUpcomingEvent = WithInternedIds<UpcomingSimulationEvent, 'flight' | 'operation'>
 /** The fields of a frame that rarely change. */
 interface StableFields extends Pick<Frame, 'settings' | 'cuts' | 'links'> {
-  readonly clients: readonly WithInternedIds<ClientFrameState, 'open' | 'done'>[]
+  readonly clients: readonly WithInternedIds<ClientViewModel, 'open' | 'done'>[]
 }
 type EncodedFrame = Omit<WithInternedIds<Frame, 'flights'>, 'servers' | 'upcoming' | keyof StableFields> &
   Partial<StableFields> & {
@@ -33,8 +33,8 @@ type EncodedFrame = Omit<WithInternedIds<Frame, 'flights'>, 'servers' | 'upcomin
 type EncodedResult = Exclude<WorkerResponseMap[keyof WorkerResponseMap], Frame> | EncodedFrame
 
 /** A worker response as sent through `postMessage`, with frames delta-encoded. */
-export type EncodedResponse =
-  | Exclude<ResponseEnvelope, { kind: 'response' }>
+export type EncodedWorkerResponse =
+  | Exclude<WorkerResponseEnvelope, { kind: 'response' }>
   | { readonly id: number; readonly kind: 'response'; readonly response: EncodedResult }
 
 const isFrame = (response: WorkerResponseMap[keyof WorkerResponseMap]): response is Frame =>
@@ -46,12 +46,12 @@ const isEncodedFrame = (response: EncodedResult): response is EncodedFrame => 'f
  * only when they change. This cuts cloning costs and preserves the identity of unchanged objects on the main
  * thread.
  */
-export class ResponseEncoder {
+export class WorkerResponseEncoder {
   private readonly interner = new ObjectInterner()
   private servers: EncodedServer[] = []
   private readonly stableFields: Partial<StableFields> = {}
 
-  encode(reply: ResponseEnvelope): EncodedResponse {
+  encode(reply: WorkerResponseEnvelope): EncodedWorkerResponse {
     if (reply.kind !== 'response') return reply
     const { response } = reply
     return { ...reply, response: isFrame(response) ? this.encodeFrame(response) : response }
@@ -100,12 +100,12 @@ function diffAndUpdate<T extends object>(current: T, known: Partial<T>): Partial
   return changes
 }
 
-/** Rebuilds full frames from the output of `ResponseEncoder`. It must see every response, in order. */
-export class ResponseDecoder {
+/** Rebuilds full frames from the output of `WorkerResponseEncoder`. It must see every response, in order. */
+export class WorkerResponseDecoder {
   private readonly internTable = new InternTable()
   private last: Frame | null = null
 
-  decode(reply: EncodedResponse): ResponseEnvelope {
+  decode(reply: EncodedWorkerResponse): WorkerResponseEnvelope {
     if (reply.kind !== 'response') return reply
     const { response } = reply
     return { ...reply, response: isEncodedFrame(response) ? this.decodeFrame(response) : response }
@@ -132,7 +132,7 @@ export class ResponseDecoder {
     return this.last
   }
 
-  private decodeServer(before: ServerFrame | undefined, changes: EncodedServer) {
+  private decodeServer(before: ServerViewModel | undefined, changes: EncodedServer) {
     if (Object.keys(changes).length === 0) return before
     const { get } = this.internTable
     const entries = changes.entries?.map(get) ?? before?.entries

@@ -3,7 +3,7 @@
 import type { ClusterQuestion, ClusterQuestionAnswer } from '../../analysis/ask/ask.ts'
 import type { ElectionForecast } from '../../analysis/ask/elections.ts'
 import type { RunDifferences } from '../../analysis/compare/run-diff.ts'
-import type { NarratedEvent } from '../../content/counterexample/captions.ts'
+import type { CaptionedEvent } from '../../content/counterexample/captions.ts'
 import type { ClientId, LogIndex, Micros, ServerId, Term } from '../../core/base/ids.ts'
 import type {
   NonFatalCheckerFinding,
@@ -21,7 +21,7 @@ import type { ExecutedEvent, SeekableEventKind } from '../../core/simulation/not
 import type { RunPosition } from '../../core/simulation/position.ts'
 import type { FactRecord, MessageRecord, ServerStatusChange } from '../../core/simulation/records.ts'
 import type { SimulationConfig } from '../../core/simulation/script.ts'
-import type { LinkSettings, Settings } from '../../core/simulation/settings.ts'
+import type { NetworkLinkSettings, Settings } from '../../core/simulation/settings.ts'
 
 export type { RunPosition as Position, SeekableEventKind as Landmark }
 
@@ -49,7 +49,7 @@ export interface FrameSource {
    */
   origin(request: { events: number; server: ServerId; index: LogIndex }): { event: number }
   /** Returns the events that led to the violation at `event`, oldest first, as captions and as tour steps. */
-  causes(request: { event: number }): { links: readonly NarratedEvent[]; stops: readonly TourStep[] }
+  causes(request: { event: number }): { links: readonly CaptionedEvent[]; stops: readonly TourStep[] }
 }
 
 /** The requests that the simulation worker answers. `load` must be sent first. */
@@ -73,7 +73,7 @@ export interface SimulationWorkerApi extends FrameSource {
 /** The worker API for a trace file recorded by another Raft implementation. */
 export interface TraceWorkerApi extends FrameSource {
   /** Returns the lines of the trace file that surround the last processed event. */
-  lines(request: { events: number; around: number }): Promise<{ lines: readonly TraceSourceLine[] }>
+  lines(request: { events: number; around: number }): Promise<{ lines: readonly TraceFileLine[] }>
   /**
    * Builds a scenario that repeats the trace's faults and commands. `isWhole` says whether all of them fit.
    */
@@ -97,7 +97,7 @@ export type WorkerRequest = {
 export type WorkerResponseMap = { [Kind in keyof Methods]: Awaited<ReturnType<Methods[Kind]>> }
 
 /** A line of a trace file, with the server that logged it and its playback position, if it has them. */
-export interface TraceSourceLine {
+export interface TraceFileLine {
   readonly line: number
   readonly text: string
   readonly server: ServerId | null
@@ -105,12 +105,12 @@ export interface TraceSourceLine {
 }
 
 /** A worker request with the id that its response will carry. */
-export interface RequestEnvelope {
+export interface WorkerRequestEnvelope {
   readonly id: number
   readonly request: WorkerRequest
 }
 /** The worker's result or error for the request with the same `id`. */
-export type ResponseEnvelope =
+export type WorkerResponseEnvelope =
   | {
       readonly id: number
       readonly kind: 'response'
@@ -148,22 +148,22 @@ export interface Frame {
   readonly at: Micros
   /** The number of scripted interventions applied so far. */
   readonly scriptDone: number
-  readonly servers: readonly ServerFrame[]
+  readonly servers: readonly ServerViewModel[]
   /** In-flight messages, ordered by time of arrival or loss. Truncated if there are very many. */
   readonly flights: readonly InFlightMessage[]
   /** The total number of in-flight messages. */
   readonly flightCount: number
   /** The network links that are down, as [sender, receiver] pairs. */
   readonly cuts: readonly (readonly [ServerId, ServerId])[]
-  readonly links: readonly LinkFrame[]
-  readonly clients: readonly ClientFrameState[]
+  readonly links: readonly NetworkLinkViewModel[]
+  readonly clients: readonly ClientViewModel[]
   readonly settings: Settings
   readonly firstLogIndex: LogIndex
   /** The last processed event, or `null` at the start. Recorded traces do not say what triggered it. */
   readonly happened: (Omit<ExecutedEvent, 'what'> & Partial<ExecutedEvent>) | null
-  readonly upcoming: readonly UpcomingEvent[]
+  readonly upcoming: readonly UpcomingSimulationEvent[]
   /** When and why the run ended, or `null` if it can continue past this frame. */
-  readonly end: EndFrame | null
+  readonly end: RunEndViewModel | null
   /** The violation first detected in the last event, if any. */
   readonly violation: SafetyViolation | null
   readonly safety: SafetyCheckSummary
@@ -185,7 +185,7 @@ export interface SafetyCheckSummary {
 }
 
 /** When and why a run ended. */
-interface EndFrame {
+interface RunEndViewModel {
   readonly event: number
   readonly at: Micros
   readonly fact: Fact | null
@@ -193,16 +193,16 @@ interface EndFrame {
 }
 
 /** Custom network settings for the messages from one server to another. */
-interface LinkFrame {
+interface NetworkLinkViewModel {
   readonly from: ServerId
   readonly to: ServerId
-  readonly settings: LinkSettings
+  readonly settings: NetworkLinkSettings
 }
 
 /**
  * The state of one server in a frame. All times are in global simulation time, not on the server's own clock.
  */
-export interface ServerFrame {
+export interface ServerViewModel {
   readonly id: ServerId
   readonly state: 'up' | 'down' | 'paused'
   readonly role: Role
@@ -217,7 +217,7 @@ export interface ServerFrame {
   readonly electionDue: Micros
   readonly electionSetAt: Micros
   readonly clockRate: number
-  readonly peers: readonly PeerFrameState[]
+  readonly peers: readonly PeerViewModel[]
   readonly store: readonly (readonly [string, string])[]
   /** The entries in the requested `LogWindow`. */
   readonly entries: readonly LogEntry[]
@@ -229,7 +229,7 @@ export interface ServerFrame {
   readonly waiting: readonly InFlightMessage[]
   readonly waitingCount: number
   /** The snapshot that replaces the start of the log (§7). */
-  readonly snapshot: SnapshotFrameState | null
+  readonly snapshot: SnapshotViewModel | null
   /** The progress of a snapshot being received, in bytes. */
   readonly incoming: {
     readonly lastIncludedIndex: LogIndex
@@ -237,9 +237,9 @@ export interface ServerFrame {
     readonly bytes: number
   } | null
   /** The latest configuration in this server's log (§6). */
-  readonly members: MembershipFrameState
+  readonly members: MembershipViewModel
   /** Client sessions, oldest first (Thesis §6.3). */
-  readonly sessions: readonly ClientSessionFrameState[]
+  readonly sessions: readonly ClientSessionViewModel[]
   /**
    * When the server last heard from a leader. It may refuse votes for an election timeout afterward (Thesis
    * §4.2.3, §9.6).
@@ -248,13 +248,13 @@ export interface ServerFrame {
   /** The server's own disk latency, or `null` if it uses the cluster-wide setting. */
   readonly diskLatency: Micros | null
   /** The disk write in progress; `null` if all state is durable (Thesis §10.2.1). */
-  readonly writing: DiskWriteFrameState | null
+  readonly writing: DiskWriteViewModel | null
   /** The leader-only state, such as pending reads; `null` unless the server is a leader. */
-  readonly leaderState: LeaderFrameState | null
+  readonly leaderState: LeaderViewModel | null
 }
 
 /** A server's log compaction snapshot, summarized for display (§7). */
-export interface SnapshotFrameState {
+export interface SnapshotViewModel {
   readonly lastIncludedIndex: LogIndex
   readonly lastIncludedTerm: Term
   readonly bytes: number
@@ -267,7 +267,7 @@ export interface SnapshotFrameState {
  * A cluster configuration (§6). During joint consensus, `next` holds the new voters and decisions need a
  * majority of both sets.
  */
-export interface MembershipFrameState {
+export interface MembershipViewModel {
   /** The index of the configuration entry; 0 for the initial configuration. */
   readonly index: LogIndex
   readonly voters: readonly ServerId[]
@@ -276,7 +276,7 @@ export interface MembershipFrameState {
 }
 
 /** A client session in a server's state machine, used to detect duplicate commands (Thesis §6.3). */
-export interface ClientSessionFrameState {
+export interface ClientSessionViewModel {
   readonly session: LogIndex
   readonly client: ClientId
   readonly usedAt: LogIndex
@@ -285,7 +285,7 @@ export interface ClientSessionFrameState {
 }
 
 /** A server's disk write in progress, and the state that is already durable. */
-export interface DiskWriteFrameState {
+export interface DiskWriteViewModel {
   /** When the write completes; Infinity if the server is down or paused. */
   readonly until: Micros
   /** The last log index on disk. */
@@ -298,7 +298,7 @@ export interface DiskWriteFrameState {
 /**
  * A leader's state apart from replication: leadership transfer, membership change, pending reads and timers.
  */
-export interface LeaderFrameState {
+export interface LeaderViewModel {
   /** The leadership transfer in progress (Thesis §3.10). `told` is true once TimeoutNow has been sent. */
   readonly transfer: { readonly to: ServerId; readonly due: Micros; readonly told: boolean } | null
   /** The membership change that is waiting for its new servers to catch up, if any (Thesis §4.2.1). */
@@ -332,7 +332,7 @@ export interface LeaderFrameState {
 }
 
 /** What a candidate or leader tracks about another server: its vote, replication progress and timers. */
-export interface PeerFrameState {
+export interface PeerViewModel {
   readonly id: ServerId
   readonly nextIndex: LogIndex
   readonly matchIndex: LogIndex
@@ -353,7 +353,7 @@ export interface PeerFrameState {
  * The display state of one client: the server it believes is leader, its pending and completed operations,
  * and when it sends its next command.
  */
-export interface ClientFrameState {
+export interface ClientViewModel {
   readonly id: ClientId
   readonly leader: ServerId | null
   readonly open: readonly ClientOperation[]
@@ -362,7 +362,7 @@ export interface ClientFrameState {
 }
 
 /** A scheduled simulation event. `cause` is the index of the event that scheduled it, or −1. */
-export type UpcomingEvent = {
+export type UpcomingSimulationEvent = {
   readonly at: Micros
   readonly cause: number
   /** Whether the messages that this event sends may have to wait for a disk write. */

@@ -1,8 +1,8 @@
-import { type EncodedResponse, ResponseEncoder } from '../protocol/encoding.ts'
+import { type EncodedWorkerResponse, WorkerResponseEncoder } from '../protocol/encoding.ts'
 import type {
   FrameSource,
-  RequestEnvelope,
   WorkerRequest,
+  WorkerRequestEnvelope,
   WorkerRequestParams,
   WorkerResponseMap,
 } from '../protocol/protocol.ts'
@@ -23,9 +23,12 @@ const call = <Kind extends WorkerRequest['kind']>(
  * Creates a worker's message handler, which calls the requested method of `source` and posts the result.
  * An exception is posted as a `failure` reply. Synchronous methods are answered immediately.
  */
-export function createRequestDispatcher(source: FrameSource, post: (reply: EncodedResponse) => void) {
-  const encoder = new ResponseEncoder()
-  return async ({ data: { id, request } }: { data: RequestEnvelope }): Promise<void> => {
+export function createWorkerRequestHandler(
+  source: FrameSource,
+  post: (reply: EncodedWorkerResponse) => void,
+) {
+  const encoder = new WorkerResponseEncoder()
+  return async ({ data: { id, request } }: { data: WorkerRequestEnvelope }): Promise<void> => {
     try {
       const result = call(source, request.kind, request)
       if (result === undefined) return post({ id, kind: 'unsupported' })

@@ -3,15 +3,15 @@ import { micros } from '../../core/base/ids.ts'
 import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
 import { scriptItemAt } from '../../core/simulation/testing/observed-run.ts'
 import type { InternTableUpdate } from '../protocol/encoding.ts'
-import { ResponseDecoder, ResponseEncoder } from '../protocol/encoding.ts'
-import type { Frame, ResponseEnvelope } from '../protocol/protocol.ts'
-import { SimulationSession } from './session.ts'
-import { cloneAndFreezeInterned } from './testing/in-process-worker.ts'
+import { WorkerResponseDecoder, WorkerResponseEncoder } from '../protocol/encoding.ts'
+import type { Frame, WorkerResponseEnvelope } from '../protocol/protocol.ts'
+import { SimulationWorkerSession } from './session.ts'
+import { cloneWorkerResponseForTest } from './testing/in-process-worker.ts'
 
 describe('encoded frames', () => {
-  const session = new SimulationSession()
+  const session = new SimulationWorkerSession()
   beforeEach(() => void session.load({ scenario: DEFAULT_SCENARIO, epoch: 1 }))
-  const frameAt = (ms: number): ResponseEnvelope => {
+  const frameAt = (ms: number): WorkerResponseEnvelope => {
     const position = { kind: 'time', at: micros(ms * 1000), skip: null } as const
     const response = session.frame({
       position,
@@ -22,12 +22,12 @@ describe('encoded frames', () => {
   }
 
   test('round-trip when seeking forward and backward', () => {
-    const encoder = new ResponseEncoder()
-    const decoder = new ResponseDecoder()
+    const encoder = new WorkerResponseEncoder()
+    const decoder = new WorkerResponseDecoder()
     let flights = 0
     for (const ms of [0, 171, 172, 173, 180, 181, 172, 171, 400, 2000]) {
       const reply = frameAt(ms)
-      expect(decoder.decode(cloneAndFreezeInterned(encoder.encode(reply)))).toEqual(reply)
+      expect(decoder.decode(cloneWorkerResponseForTest(encoder.encode(reply)))).toEqual(reply)
       flights += ((reply as { response: Frame }).response.flights ?? []).length
     }
     expect(flights).toBeGreaterThan(8)
@@ -36,10 +36,10 @@ describe('encoded frames', () => {
   test('carry each message, entry and command once, and evict unused ones', () => {
     const settings = { ...DEFAULT_SCENARIO.settings, clientRate: 200 }
     session.load({ scenario: { ...DEFAULT_SCENARIO, settings }, epoch: 2 })
-    const [encoder, decoder] = [new ResponseEncoder(), new ResponseDecoder()]
+    const [encoder, decoder] = [new WorkerResponseEncoder(), new WorkerResponseDecoder()]
     let internedCount = 0
     const transfer = (ms: number) => {
-      const sent = cloneAndFreezeInterned(encoder.encode(frameAt(ms)))
+      const sent = cloneWorkerResponseForTest(encoder.encode(frameAt(ms)))
       const { added, dropped } = (sent as { response: { internUpdate: InternTableUpdate } }).response
         .internUpdate
       internedCount += added.length - dropped.length
@@ -56,10 +56,11 @@ describe('encoded frames', () => {
   })
 
   test('preserve the identity of unchanged objects', () => {
-    const [encoder, decoder] = [new ResponseEncoder(), new ResponseDecoder()]
+    const [encoder, decoder] = [new WorkerResponseEncoder(), new WorkerResponseDecoder()]
     const [before, after] = [1000, 2000].map(
       (ms) =>
-        (decoder.decode(cloneAndFreezeInterned(encoder.encode(frameAt(ms)))) as { response: Frame }).response,
+        (decoder.decode(cloneWorkerResponseForTest(encoder.encode(frameAt(ms)))) as { response: Frame })
+          .response,
     )
     expect(after?.servers[0]).not.toEqual(before?.servers[0])
     expect(after?.servers[0]?.entries).toHaveLength(1)
@@ -68,7 +69,7 @@ describe('encoded frames', () => {
   })
 
   test('round-trip with clients, paused servers and changing cluster sizes', () => {
-    const [encoder, decoder] = [new ResponseEncoder(), new ResponseDecoder()]
+    const [encoder, decoder] = [new WorkerResponseEncoder(), new WorkerResponseDecoder()]
     const settings = {
       ...DEFAULT_SCENARIO.settings,
       clientRate: 50,
@@ -83,7 +84,7 @@ describe('encoded frames', () => {
       session.load({ scenario: { ...DEFAULT_SCENARIO, servers, settings, script }, epoch: servers })
       for (let ms = 0; ms < 1600; ms += 53) {
         const reply = frameAt(ms % 800)
-        expect(decoder.decode(cloneAndFreezeInterned(encoder.encode(reply)))).toEqual(reply)
+        expect(decoder.decode(cloneWorkerResponseForTest(encoder.encode(reply)))).toEqual(reply)
       }
     }
   })
@@ -92,7 +93,9 @@ describe('encoded frames', () => {
     const reply = frameAt(1000)
     for (const side of [
       reply,
-      new ResponseDecoder().decode(cloneAndFreezeInterned(new ResponseEncoder().encode(reply))),
+      new WorkerResponseDecoder().decode(
+        cloneWorkerResponseForTest(new WorkerResponseEncoder().encode(reply)),
+      ),
     ]) {
       const entry = (side as { response: Frame }).response.servers[0]?.entries[0] ?? {}
       expect(() => Object.assign(entry, { term: 9 })).toThrow(TypeError)
@@ -100,9 +103,9 @@ describe('encoded frames', () => {
   })
 
   test('do not affect other responses', () => {
-    const reply: ResponseEnvelope = { id: 1, kind: 'response', response: { epoch: 3 } }
-    expect(new ResponseDecoder().decode(new ResponseEncoder().encode(reply))).toEqual(reply)
-    const failure: ResponseEnvelope = { id: 2, kind: 'failure', message: 'no' }
-    expect(new ResponseDecoder().decode(new ResponseEncoder().encode(failure))).toEqual(failure)
+    const reply: WorkerResponseEnvelope = { id: 1, kind: 'response', response: { epoch: 3 } }
+    expect(new WorkerResponseDecoder().decode(new WorkerResponseEncoder().encode(reply))).toEqual(reply)
+    const failure: WorkerResponseEnvelope = { id: 2, kind: 'failure', message: 'no' }
+    expect(new WorkerResponseDecoder().decode(new WorkerResponseEncoder().encode(failure))).toEqual(failure)
   })
 })

@@ -1,4 +1,4 @@
-import { listCutLinks, listLinkOverrides } from '../../analysis/queries/world.ts'
+import { listCutLinks, listNetworkLinkOverrides } from '../../analysis/queries/world.ts'
 import { type LogIndex, logIndex, type Micros, NEVER, type Term } from '../../core/base/ids.ts'
 import {
   FIGURE_3_PROPERTIES,
@@ -7,29 +7,33 @@ import {
   violatesRaftGuarantee,
 } from '../../core/check/properties.ts'
 import { leaseExpiryTime } from '../../core/raft/clients/reads.ts'
-import { type IndexedConfiguration, listVoters } from '../../core/raft/model/configuration.ts'
+import { type ConfigurationWithLogIndex, listVoters } from '../../core/raft/model/configuration.ts'
 import { entriesBetween, type Log, lastIndex, lastTerm, termAt } from '../../core/raft/model/log.ts'
 import type { PendingMembershipChange, Server } from '../../core/raft/model/server.ts'
 import type { ClientSession, Snapshot } from '../../core/raft/model/state-machine.ts'
 import type { SimulationHistory } from '../../core/simulation/history.ts'
 import type { Host } from '../../core/simulation/host.ts'
-import { type HostClock, toGlobalTime, toLocalTime } from '../../core/simulation/host.ts'
+import {
+  type HostClock,
+  hostClockToSimulationTime,
+  simulationTimeToHostClock,
+} from '../../core/simulation/host.ts'
 import type { InFlightMessage } from '../../core/simulation/network.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
 import type { World } from '../../core/simulation/world.ts'
 import type {
-  ClientFrameState,
-  ClientSessionFrameState,
-  DiskWriteFrameState,
+  ClientSessionViewModel,
+  ClientViewModel,
+  DiskWriteViewModel,
   Frame,
-  LeaderFrameState,
+  LeaderViewModel,
   LogWindow,
-  MembershipFrameState,
-  PeerFrameState,
+  MembershipViewModel,
+  PeerViewModel,
   RunRecordsDelta,
   SafetyCheckSummary,
-  ServerFrame,
-  SnapshotFrameState,
+  ServerViewModel,
+  SnapshotViewModel,
 } from '../protocol/protocol.ts'
 import { listUpcomingEvents } from './upcoming.ts'
 
@@ -59,12 +63,12 @@ export function buildFrame(
     at: world.now,
     scriptDone: world.scriptDone,
     servers: world.hosts.map((host) =>
-      hostToServerFrame(host, world, flights, { first, columns: window.columns }),
+      buildSimulatedServerViewModel(host, world, flights, { first, columns: window.columns }),
     ),
     flights,
     flightCount: world.network.flights.size,
     cuts: listCutLinks(world),
-    links: listLinkOverrides(world),
+    links: listNetworkLinkOverrides(world),
     clients: world.clients.map(clientFrame),
     settings: world.settings,
     firstLogIndex: first,
@@ -84,7 +88,7 @@ function firstVisibleIndex({ first, columns }: LogWindow, world: World): LogInde
   return logIndex(Math.max(1, longest + 2 - columns))
 }
 
-function clientFrame(client: World['clients'][number]): ClientFrameState {
+function clientFrame(client: World['clients'][number]): ClientViewModel {
   const { id, leader, open, done, nextAt } = client
   return { id, leader, open, done, nextAt }
 }
@@ -125,12 +129,12 @@ const MAX_INBOX_MESSAGES = 60
 const NONE: readonly never[] = []
 
 /** Builds the data that the UI shows for one simulated server, including the requested range of its log. */
-export function hostToServerFrame(
+export function buildSimulatedServerViewModel(
   host: Host,
   { settings, now }: World,
   flights: readonly InFlightMessage[],
   { first, columns }: { readonly first: LogIndex; readonly columns: number },
-): ServerFrame {
+): ServerViewModel {
   const { server, clock, up, paused } = host
   const { log } = server
   return {
@@ -144,13 +148,13 @@ export function hostToServerFrame(
     lastApplied: server.lastApplied,
     lastIndex: lastIndex(log),
     lastTerm: lastTerm(log),
-    electionDue: up ? toGlobalTime(clock, server.electionDue) : NEVER,
-    electionSetAt: toGlobalTime(clock, server.electionSetAt),
+    electionDue: up ? hostClockToSimulationTime(clock, server.electionDue) : NEVER,
+    electionSetAt: hostClockToSimulationTime(clock, server.electionSetAt),
     clockRate: clock.rate,
     peers: server.role === 'follower' ? NONE : server.peers.map((peer) => peerFrame(host, peer)),
     store: [...server.store],
     entries: entriesBetween(log, first, logIndex(first + columns - 1)),
-    tail: getLogTailTerms(log),
+    tail: getTermsOfLastLogEntries(log),
     pendingTruncationIndex: up ? findPendingTruncation(server, flights) : null,
     waiting: host.inbox.slice(0, MAX_INBOX_MESSAGES),
     waitingCount: host.inbox.length,
@@ -158,30 +162,30 @@ export function hostToServerFrame(
     incoming: incomingFrame(server),
     members: membersFrame(server),
     sessions: server.sessions.size === 0 ? NONE : [...server.sessions].map(sessionFrame),
-    heardAt: toGlobalTime(clock, server.heardAt),
+    heardAt: hostClockToSimulationTime(clock, server.heardAt),
     diskLatency: host.writing.latency,
     writing: diskWriteFrame(host),
     leaderState: server.role === 'leader' ? leaderStateFrame(host, settings, now) : null,
   }
 }
 
-function peerFrame({ clock }: Host, peer: Server['peers'][number]): PeerFrameState {
+function peerFrame({ clock }: Host, peer: Server['peers'][number]): PeerViewModel {
   const { id, nextIndex, matchIndex, vote, mode, heardAt, sending } = peer
   return {
     id,
     nextIndex,
     matchIndex,
     vote,
-    heartbeatDue: toGlobalTime(clock, peer.heartbeatDue),
-    retryDue: toGlobalTime(clock, peer.retryDue),
+    heartbeatDue: hostClockToSimulationTime(clock, peer.heartbeatDue),
+    retryDue: hostClockToSimulationTime(clock, peer.retryDue),
     mode,
     inFlight: peer.inFlight.length,
-    heardAt: toGlobalTime(clock, heardAt),
+    heardAt: hostClockToSimulationTime(clock, heardAt),
     sending: sending === null ? null : { offset: sending.offset, bytes: sending.snapshot.bytes },
   }
 }
 
-function snapshotFrame(snapshot: Snapshot | null): SnapshotFrameState | null {
+function snapshotFrame(snapshot: Snapshot | null): SnapshotViewModel | null {
   if (snapshot === null) return null
   const { lastIncludedIndex, lastIncludedTerm, bytes, store, sessions, configuration } = snapshot
   return {
@@ -194,49 +198,50 @@ function snapshotFrame(snapshot: Snapshot | null): SnapshotFrameState | null {
   }
 }
 
-function incomingFrame({ incoming }: Server): ServerFrame['incoming'] {
+function incomingFrame({ incoming }: Server): ServerViewModel['incoming'] {
   if (incoming === null) return null
   const { snapshot, received } = incoming
   return { lastIncludedIndex: snapshot.lastIncludedIndex, received, bytes: snapshot.bytes }
 }
 
-function membersFrame({ configurations, commitIndex }: Server): MembershipFrameState {
-  const { index, configuration } = configurations[configurations.length - 1] as IndexedConfiguration
+function membersFrame({ configurations, commitIndex }: Server): MembershipViewModel {
+  const { index, configuration } = configurations[configurations.length - 1] as ConfigurationWithLogIndex
   return { index, ...configuration, committed: index <= commitIndex }
 }
 
 const sessionFrame = ([session, { client, usedAt, answers }]: readonly [
   LogIndex,
   ClientSession,
-]): ClientSessionFrameState => ({ session, client, usedAt, answers: [...answers.keys()] })
+]): ClientSessionViewModel => ({ session, client, usedAt, answers: [...answers.keys()] })
 
-function diskWriteFrame({ writing, server, up, paused }: Host): DiskWriteFrameState | null {
+function diskWriteFrame({ writing, server, up, paused }: Host): DiskWriteViewModel | null {
   if (writing.content === null) return null
   const { durableIndex, durableTerm } = server
   const until = up && !paused ? writing.doneAt : NEVER
   return { until, durableIndex, durableTerm, held: writing.held.length }
 }
 
-function leaderStateFrame({ server, clock }: Host, settings: Settings, now: Micros): LeaderFrameState {
+function leaderStateFrame({ server, clock }: Host, settings: Settings, now: Micros): LeaderViewModel {
   const { transfer, change, reads, quorumDue, batchDue, batchFrom } = server
-  const leaseUntil = () => toGlobalTime(clock, leaseExpiryTime(server, settings, toLocalTime(clock, now)))
+  const leaseUntil = () =>
+    hostClockToSimulationTime(clock, leaseExpiryTime(server, settings, simulationTimeToHostClock(clock, now)))
   return {
-    transfer: transfer === null ? null : { ...transfer, due: toGlobalTime(clock, transfer.due) },
+    transfer: transfer === null ? null : { ...transfer, due: hostClockToSimulationTime(clock, transfer.due) },
     change: change === null ? null : changeFrame(change, clock),
     reads: reads.map(({ client, serial, key, index }) => ({ client, serial, key, index })),
     leaseUntil: settings.reads === 'lease' ? leaseUntil() : null,
-    quorumDue: toGlobalTime(clock, quorumDue),
-    batchDue: toGlobalTime(clock, batchDue),
+    quorumDue: hostClockToSimulationTime(clock, quorumDue),
+    batchDue: hostClockToSimulationTime(clock, batchDue),
     batchFrom,
   }
 }
 
 function changeFrame({ target, learners, round, upTo, due }: PendingMembershipChange, clock: HostClock) {
-  return { target, learners, round, upTo, due: toGlobalTime(clock, due) }
+  return { target, learners, round, upTo, due: hostClockToSimulationTime(clock, due) }
 }
 
 /** Returns the terms of the last few entries of `log`, oldest first, for the miniature log under a server. */
-export function getLogTailTerms(log: Log): Term[] {
+export function getTermsOfLastLogEntries(log: Log): Term[] {
   const tail: Term[] = []
   for (let i = Math.max(log.base, log.length - LOG_TAIL_LENGTH) + 1; i <= log.length; i++)
     tail.push(termAt(log, logIndex(i)))

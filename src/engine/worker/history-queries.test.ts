@@ -4,7 +4,7 @@ import { RunChecker } from '../../core/check/run-checker.ts'
 import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
 import { SimulationHistory } from '../../core/simulation/history.ts'
 import type { ScriptItem } from '../../core/simulation/script.ts'
-import { findEntryOriginEvent } from './history-queries.ts'
+import { findEventThatAddedLogEntry } from './history-queries.ts'
 
 const S2 = serverId(2)
 const script: readonly ScriptItem[] = [
@@ -25,7 +25,7 @@ const historyOf = (snapshotAt: number) => {
   return history
 }
 
-describe('findEntryOriginEvent', () => {
+describe('findEventThatAddedLogEntry', () => {
   const history = historyOf(0)
   const log = (server: ServerId) => history.world.hostOf(server)?.server.log
 
@@ -37,7 +37,7 @@ describe('findEntryOriginEvent', () => {
     [3, 300],
   ])('finds the event in which S%i appended entry %i', (id, at) => {
     const [server, index] = [serverId(id), logIndex(at)]
-    const event = findEntryOriginEvent(history, EVENTS, server, index)
+    const event = findEventThatAddedLogEntry(history, EVENTS, server, index)
     expect(event).toBeGreaterThan(0)
     history.seek(event)
     expect(log(server)?.length).toBeLessThan(index)
@@ -50,7 +50,7 @@ describe('findEntryOriginEvent', () => {
     const snapshot = () => compacting.world.hostOf(S2)?.server.snapshot?.lastIncludedIndex
     const index = snapshot()
     if (index === undefined) throw new Error('S2 has no snapshot')
-    const event = findEntryOriginEvent(compacting, EVENTS, S2, index)
+    const event = findEventThatAddedLogEntry(compacting, EVENTS, S2, index)
     compacting.seek(event)
     expect(snapshot()).not.toBe(index)
     compacting.seek(event + 1)
@@ -63,6 +63,6 @@ describe('findEntryOriginEvent', () => {
     const setup = { ...DEFAULT_SCENARIO, servers: 1, initial: [disk] }
     const started = new SimulationHistory(setup, (world) => new RunChecker(world))
     started.seek(10)
-    expect(findEntryOriginEvent(started, 10, serverId(1), logIndex(1))).toBe(-1)
+    expect(findEventThatAddedLogEntry(started, 10, serverId(1), logIndex(1))).toBe(-1)
   })
 })

@@ -1,4 +1,4 @@
-import { captionCounterexample, type NarratedEvent } from '../../content/counterexample/captions.ts'
+import { buildCounterexampleCaptions, type CaptionedEvent } from '../../content/counterexample/captions.ts'
 import { captionsToTourSteps } from '../../content/counterexample/counterexample-scenario.ts'
 import type { LogIndex, ServerId, Term } from '../../core/base/ids.ts'
 import { type Log, termAt } from '../../core/raft/model/log.ts'
@@ -17,14 +17,20 @@ export function findViolationCauses(
   return { links, stops: captionsToTourSteps(links) }
 }
 
-function buildCausalChain(history: SafetyCheckedHistory, event: number): readonly NarratedEvent[] {
+function buildCausalChain(history: SafetyCheckedHistory, event: number): readonly CaptionedEvent[] {
   const violation = findViolationAtEvent(history, event)
-  if (violation !== null) return captionCounterexample(history, { ...violation, violation })
+  if (violation !== null) return buildCounterexampleCaptions(history, { ...violation, violation })
   const { end } = history
   if (end?.event !== event || end.fact?.kind !== 'Impossible') return []
   const { at } = end
   const { server, what } = end.fact
-  return captionCounterexample(history, { kind: what.kind, at, event, servers: [server], violation: null })
+  return buildCounterexampleCaptions(history, {
+    kind: what.kind,
+    at,
+    event,
+    servers: [server],
+    violation: null,
+  })
 }
 
 /**
@@ -32,7 +38,7 @@ function buildCausalChain(history: SafetyCheckedHistory, event: number): readonl
  * Returns −1 if the entry is missing or was there from the start. Changes the history's position.
  * @param events The position to search backward from, as a number of processed events.
  */
-export function findEntryOriginEvent(
+export function findEventThatAddedLogEntry(
   history: SafetyCheckedHistory,
   events: number,
   server: ServerId,

@@ -2,11 +2,11 @@ import { expect, test } from 'vitest'
 import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
 import { RunRecordsCache } from '../client/run/record-cache.ts'
 import type { Frame } from '../protocol/protocol.ts'
-import { SimulationSession } from './session.ts'
+import { SimulationWorkerSession } from './session.ts'
 
 /** Sets up a run that exceeds its record budget. */
 function longRun() {
-  const session = new SimulationSession(() => 0, { keyframes: 400_000, records: 300 })
+  const session = new SimulationWorkerSession(() => 0, { keyframes: 400_000, records: 300 })
   const records = new RunRecordsCache()
   session.load({
     scenario: { ...DEFAULT_SCENARIO, settings: { ...DEFAULT_SCENARIO.settings, clientRate: 20 } },

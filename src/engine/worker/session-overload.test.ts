@@ -7,7 +7,7 @@ import { hashWorldState } from '../../core/simulation/state-hash.ts'
 import { World } from '../../core/simulation/world.ts'
 import { RunRecordsCache } from '../client/run/record-cache.ts'
 import type { Frame } from '../protocol/protocol.ts'
-import { SimulationSession } from './session.ts'
+import { SimulationWorkerSession } from './session.ts'
 
 /** Nine servers that start an election every millisecond, with message latencies of up to a minute. */
 const storm: Scenario = {
@@ -27,7 +27,7 @@ const FAR = { kind: 'time', at: millis(60_000), skip: null } as const
 /** Creates a session whose time slice expires at every clock read, so each request does minimal work. */
 function createTimeStarvedSession(scenario: Scenario) {
   let now = 0
-  const session = new SimulationSession(() => {
+  const session = new SimulationWorkerSession(() => {
     now += 1000
     return now
   })

@@ -15,7 +15,7 @@ import { hashWorldState } from '../../core/simulation/state-hash.ts'
 import { World } from '../../core/simulation/world.ts'
 import { RunRecordsCache } from '../client/run/record-cache.ts'
 import type { Frame, Position } from '../protocol/protocol.ts'
-import { SimulationSession } from './session.ts'
+import { SimulationWorkerSession } from './session.ts'
 import { pickRandomIntervention, SeededTestRandom } from './testing/random-interventions.ts'
 
 const STEPS = 12
@@ -28,7 +28,7 @@ interface Edit {
 
 /** A minimal UI that seeks, caches records, edits the script and undoes edits. */
 class FakeUi {
-  readonly session: SimulationSession
+  readonly session: SimulationWorkerSession
   readonly records = new RunRecordsCache()
   scenario: Scenario
   frame: Frame
@@ -39,7 +39,7 @@ class FakeUi {
 
   /** With a memory budget, only records near the current position are guaranteed to be retained. */
   constructor(scenario: Scenario, budget?: HistoryMemoryLimits) {
-    this.session = new SimulationSession(undefined, budget)
+    this.session = new SimulationWorkerSession(undefined, budget)
     this.retainsAllRecords = budget === undefined
     this.scenario = scenario
     this.load(scenario)
@@ -271,7 +271,7 @@ describe('regressions found by random testing', () => {
 test('a long seek responds quickly at first, then uses longer time slices', () => {
   let now = 0
   // Each clock read advances time by 1 ms.
-  const session = new SimulationSession(() => now++)
+  const session = new SimulationWorkerSession(() => now++)
   session.load({ scenario: DEFAULT_SCENARIO, epoch: 1 })
   const far = { kind: 'time', at: millis(1e9), skip: null } as const
   const takes = [1, 2, 3].map(() => {

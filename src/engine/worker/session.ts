@@ -1,7 +1,7 @@
 import { answerClusterQuestion } from '../../analysis/ask/ask.ts'
 import { forecastElections } from '../../analysis/ask/elections.ts'
 import { SimulationForkPoint } from '../../analysis/ask/future.ts'
-import { compareRunsUntil } from '../../analysis/compare/run-diff.ts'
+import { findRunDifferences } from '../../analysis/compare/run-diff.ts'
 import { RunChecker } from '../../core/check/run-checker.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { type HistoryMemoryLimits, SimulationHistory } from '../../core/simulation/history.ts'
@@ -15,7 +15,7 @@ import type {
 } from '../protocol/protocol.ts'
 import type { SafetyCheckedHistory } from './frame.ts'
 import { buildFrame } from './frame.ts'
-import { findEntryOriginEvent, findViolationCauses } from './history-queries.ts'
+import { findEventThatAddedLogEntry, findViolationCauses } from './history-queries.ts'
 import { RunRecordsBatcher } from './record-sync.ts'
 
 /** The real time spent on a request before a partial result is returned. */
@@ -31,7 +31,7 @@ const SEARCH_TIME_SLICE_MS = 50
  * Handles the simulation worker's requests. It owns the history of the loaded scenario, and time-slices long
  * computations to stay responsive.
  */
-export class SimulationSession implements SimulationWorkerApi {
+export class SimulationWorkerSession implements SimulationWorkerApi {
   private scenario: Scenario | null = null
   private history: SafetyCheckedHistory | null = null
   private epoch = 0
@@ -111,7 +111,7 @@ export class SimulationSession implements SimulationWorkerApi {
   }
 
   origin({ events, server, index }: WorkerRequestParams['origin']): WorkerResponseMap['origin'] {
-    return { event: findEntryOriginEvent(this.requireHistory(), events, server, index) }
+    return { event: findEventThatAddedLogEntry(this.requireHistory(), events, server, index) }
   }
 
   causes({ event }: WorkerRequestParams['causes']): WorkerResponseMap['causes'] {
@@ -132,7 +132,7 @@ export class SimulationSession implements SimulationWorkerApi {
   }
 
   differences({ from, until }: WorkerRequestParams['differences']): WorkerResponseMap['differences'] {
-    return compareRunsUntil(from, this.requireHistory().world.setup, until)
+    return findRunDifferences(from, this.requireHistory().world.setup, until)
   }
 
   private snapshotAt(position: RunPosition) {

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
 import { millis } from '../../core/base/ids.ts'
-import type { EventTrigger } from '../../core/simulation/event-context.ts'
+import type { SimulationEventTrigger } from '../../core/simulation/event-context.ts'
 import {
-  createTestConfig,
+  createTestSimulationConfig,
   ELECT_S1_SCRIPT,
   scriptItemAt,
 } from '../../core/simulation/testing/observed-run.ts'
 import { World } from '../../core/simulation/world.ts'
-import type { UpcomingEvent } from '../protocol/protocol.ts'
+import type { UpcomingSimulationEvent } from '../protocol/protocol.ts'
 import { listUpcomingEvents } from './upcoming.ts'
 
 /** Pauses the leader S1 and S2 with messages in flight, and resumes both long after their timers expired. */
@@ -19,25 +19,25 @@ function resumed(): World {
     scriptItemAt(400, { kind: 'Resume', server: 2 }),
     scriptItemAt(400, { kind: 'Resume', server: 1 }, 1),
   ]
-  const world = new World(createTestConfig({ script }))
+  const world = new World(createTestSimulationConfig({ script }))
   while (world.scriptDone < script.length) world.advance()
   return world
 }
 
-function upcoming(world: World): UpcomingEvent[] {
+function upcoming(world: World): UpcomingSimulationEvent[] {
   const flights = [...world.network.flights.all()].sort((a, b) => a.at - b.at || a.seq - b.seq)
   return listUpcomingEvents(world, flights)
 }
 
 /** Returns the server that handles an event, if any. */
-const handlingServer = (next: UpcomingEvent | undefined): number | null =>
+const handlingServer = (next: UpcomingSimulationEvent | undefined): number | null =>
   next === undefined ? null : 'server' in next ? next.server : 'flight' in next ? next.flight.name.to : null
 
 /** Executes one event and returns its trigger. */
-function execute(world: World): EventTrigger {
-  let happened: EventTrigger | null = null
+function execute(world: World): SimulationEventTrigger {
+  let happened: SimulationEventTrigger | null = null
   const ignore = () => undefined
-  const event = (_: number, _at: number, _cause: number, trigger: EventTrigger) => {
+  const event = (_: number, _at: number, _cause: number, trigger: SimulationEventTrigger) => {
     happened = trigger
   }
   world.observer = { event, fact: ignore, sent: ignore, ended: ignore, redirected: ignore }
@@ -83,7 +83,7 @@ test('predicts the next event with all extensions enabled', () => {
     scriptItemAt(900, { kind: 'ChangeMembers', add: [4], remove: [] }),
     scriptItemAt(905, { kind: 'Pause', server: 4 }),
   ]
-  const world = new World(createTestConfig({ settings, script }))
+  const world = new World(createTestSimulationConfig({ settings, script }))
   const seen = new Set<string>()
   while (world.now < millis(4500)) {
     const next = upcoming(world)
@@ -98,7 +98,7 @@ test('predicts the next event with all extensions enabled', () => {
   expect([...seen]).toEqual(expect.arrayContaining(['Written', 'Snapshot', ...leaderTimers]))
 })
 
-function messageIdOf(trigger: EventTrigger): object {
+function messageIdOf(trigger: SimulationEventTrigger): object {
   if (trigger.kind === 'Arrival' || trigger.kind === 'Loss') return trigger.flight.name
   throw new Error(`${trigger.kind} is not of a message`)
 }
@@ -112,7 +112,7 @@ test.for([
     scriptItemAt(200, { kind: 'SetDisk', server: 1, latency: millis(latency) }),
     scriptItemAt(201, { kind: 'Command', server: 1, command: { kind: 'Put', key: 'x', value: '1' } }),
   ]
-  const world = new World(createTestConfig({ script }))
+  const world = new World(createTestSimulationConfig({ script }))
   while (world.now < millis(300) && world.hosts[0]?.writing.content === null) world.advance()
   const heartbeats = upcoming(world).filter(({ kind }) => kind === 'Heartbeat')
   expect(heartbeats.map(({ mayWaitForDisk = false }) => mayWaitForDisk)).toEqual([waits])

@@ -1,10 +1,10 @@
 import { type Micros, NEVER, type ServerId } from '../../core/base/ids.ts'
 import type { Server } from '../../core/raft/model/server.ts'
 import type { Host } from '../../core/simulation/host.ts'
-import { toGlobalTime } from '../../core/simulation/host.ts'
+import { hostClockToSimulationTime } from '../../core/simulation/host.ts'
 import type { InFlightMessage } from '../../core/simulation/network.ts'
 import type { World } from '../../core/simulation/world.ts'
-import type { UpcomingEvent } from '../protocol/protocol.ts'
+import type { UpcomingSimulationEvent } from '../protocol/protocol.ts'
 
 const MAX_UPCOMING_EVENTS = 24
 
@@ -12,8 +12,11 @@ const MAX_UPCOMING_EVENTS = 24
  * Lists the next scheduled events in time order: message arrivals, timers, client actions and the next script
  * item. `flights` must be sorted by time.
  */
-export function listUpcomingEvents(world: World, flights: readonly InFlightMessage[]): UpcomingEvent[] {
-  const pending: UpcomingEvent[] = []
+export function listUpcomingEvents(
+  world: World,
+  flights: readonly InFlightMessage[],
+): UpcomingSimulationEvent[] {
+  const pending: UpcomingSimulationEvent[] = []
   for (const flight of flights.slice(0, MAX_UPCOMING_EVENTS)) {
     const { at, cause } = flight
     pending.push({ kind: flight.lost === null ? 'Arrival' : 'Loss', at, cause, flight })
@@ -38,7 +41,11 @@ export function listUpcomingEvents(world: World, flights: readonly InFlightMessa
 }
 
 /** Whether the messages sent when `timer` fires may have to wait for a pending disk write. */
-function mayWaitForDisk(timer: UpcomingEvent, { server, writing }: Host, { settings }: World): boolean {
+function mayWaitForDisk(
+  timer: UpcomingSimulationEvent,
+  { server, writing }: Host,
+  { settings }: World,
+): boolean {
   if (timer.kind !== 'Heartbeat' && timer.kind !== 'Retry' && timer.kind !== 'Batch') return false
   const queuedWrite = writing.asked > writing.covers ? (writing.latency ?? settings.diskLatency) : 0
   if (writing.content === null || writing.doneAt + queuedWrite <= timer.at) return false
@@ -49,10 +56,10 @@ function mayWaitForDisk(timer: UpcomingEvent, { server, writing }: Host, { setti
   return server.peers.some(({ id, matchIndex }) => recipients.includes(id) && matchIndex < server.log.length)
 }
 
-function serverTimers(host: Host, now: Micros): UpcomingEvent[] {
+function serverTimers(host: Host, now: Micros): UpcomingSimulationEvent[] {
   const { server, clock } = host
   // Timers that expired during a pause are due immediately.
-  const dueAt = (local: Micros) => Math.max(now, toGlobalTime(clock, local)) as Micros
+  const dueAt = (local: Micros) => Math.max(now, hostClockToSimulationTime(clock, local)) as Micros
   const timers = [...diskTimers(host), ...snapshotTimers(server, dueAt)]
   if (server.electionDue < NEVER) {
     const at = dueAt(server.electionDue)
@@ -75,13 +82,13 @@ function serverTimers(host: Host, now: Micros): UpcomingEvent[] {
   return timers
 }
 
-function diskTimers({ id: server, writing: { doneAt: at, cause } }: Host): UpcomingEvent[] {
+function diskTimers({ id: server, writing: { doneAt: at, cause } }: Host): UpcomingSimulationEvent[] {
   return at < NEVER ? [{ kind: 'Written', at, cause, server }] : []
 }
 
 type DueAt = (local: Micros) => Micros
 
-function snapshotTimers({ id: server, compactDue }: Server, dueAt: DueAt): UpcomingEvent[] {
+function snapshotTimers({ id: server, compactDue }: Server, dueAt: DueAt): UpcomingSimulationEvent[] {
   return compactDue < NEVER ? [{ kind: 'Snapshot', at: dueAt(compactDue), cause: -1, server }] : []
 }
 
@@ -89,8 +96,8 @@ function snapshotTimers({ id: server, compactDue }: Server, dueAt: DueAt): Upcom
 function leaderTimers(
   { id: server, quorumDue, batchDue, transfer, change }: Server,
   dueAt: DueAt,
-): UpcomingEvent[] {
-  const due: UpcomingEvent[] = []
+): UpcomingSimulationEvent[] {
+  const due: UpcomingSimulationEvent[] = []
   const cause = -1
   if (quorumDue < NEVER) due.push({ kind: 'QuorumCheck', at: dueAt(quorumDue), cause, server })
   if (batchDue < NEVER) due.push({ kind: 'Batch', at: dueAt(batchDue), cause, server })

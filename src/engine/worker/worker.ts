@@ -1,6 +1,6 @@
 // Workers must not use import(): a lazy chunk imports the entry file, and WebKit then evaluates that file again.
 
-import { createRequestDispatcher } from './dispatcher.ts'
-import { SimulationSession } from './session.ts'
+import { createWorkerRequestHandler } from './dispatcher.ts'
+import { SimulationWorkerSession } from './session.ts'
 
-self.onmessage = createRequestDispatcher(new SimulationSession(), (reply) => self.postMessage(reply))
+self.onmessage = createWorkerRequestHandler(new SimulationWorkerSession(), (reply) => self.postMessage(reply))

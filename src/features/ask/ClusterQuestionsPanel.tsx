@@ -4,7 +4,7 @@ import { useStore } from 'zustand'
 import type { ElectionForecast } from '../../analysis/ask/elections.ts'
 import type { LogEntryRef } from '../../analysis/queries/world.ts'
 import {
-  describeCandidacy,
+  describeElectionForecast,
   describeElectionWinners,
   type ExplainedAnswer,
   explainHowEntryCanCommit,
@@ -15,7 +15,7 @@ import {
 } from '../../content/narration/futures/answers.ts'
 import { formatEntryPayload } from '../../core/raft/model/format-command.ts'
 import type { LogEntry } from '../../core/raft/model/log.ts'
-import type { Frame, ServerFrame } from '../../engine/protocol/protocol.ts'
+import type { Frame, ServerViewModel } from '../../engine/protocol/protocol.ts'
 import { isPresenting, useUiState } from '../../services/ui-state/ui-store.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { CommandButton } from '../../ui/components/CommandButton.tsx'
@@ -28,9 +28,9 @@ import {
   type ClusterQuestionResult,
   type ClusterQuestionTopic,
   collapseClusterQuestion,
-  compareRunWithSimulatedElection,
-  compareRunWithSimulatedFuture,
   getClusterQuestionsStore,
+  openWhatIfElectionComparison,
+  openWhatIfScriptComparison,
   selectLogEntryForQuestion,
   submitClusterQuestion,
 } from './ask-store.ts'
@@ -156,7 +156,7 @@ const pickDefaultEntry = ({ committed, servers }: Frame, entries: readonly LogEn
   entries.at(-1) ??
   null
 
-const storesEntry = ({ entries }: ServerFrame, item: LogEntryRef): boolean =>
+const storesEntry = ({ entries }: ServerViewModel, item: LogEntryRef): boolean =>
   entries.some((other) => isSameEntry(other, item))
 
 const isSameEntry = (a: LogEntryRef, b: LogEntryRef | null): boolean =>
@@ -216,7 +216,7 @@ function TextAnswer({ description, answer }: TextAnswerProps) {
           {found !== null && isFeatureSlotFilled('comparisonView') && (
             <Button
               small
-              onClick={() => compareRunWithSimulatedFuture(run, found.future, formatExampleRunTitle(answer))}
+              onClick={() => openWhatIfScriptComparison(run, found.future, formatExampleRunTitle(answer))}
             >
               <Play aria-hidden="true" />
               Watch it
@@ -249,7 +249,7 @@ function WinnersAnswer({ candidacies }: { candidacies: readonly ElectionForecast
                 {wins ? <Check aria-hidden="true" /> : <X aria-hidden="true" />}
               </span>
               <span>
-                <b>{name}</b> {describeCandidacy(candidacy)}
+                <b>{name}</b> {describeElectionForecast(candidacy)}
               </span>
               {(noElectionReason === null || noElectionReason === 'waits') &&
                 isFeatureSlotFilled('comparisonView') && (
@@ -257,7 +257,7 @@ function WinnersAnswer({ candidacies }: { candidacies: readonly ElectionForecast
                     small
                     variant="quiet"
                     label={`Watch ${name}`}
-                    onClick={() => void compareRunWithSimulatedElection(run, server)}
+                    onClick={() => void openWhatIfElectionComparison(run, server)}
                   >
                     <Play aria-hidden="true" />
                   </Button>

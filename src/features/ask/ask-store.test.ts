@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import { logIndex, term } from '../../core/base/ids.ts'
 import { Run } from '../../engine/client/run/run.ts'
-import { ManualWorkerPort } from '../../engine/worker/testing/in-process-worker.ts'
+import { InProcessSimulationWorker } from '../../engine/worker/testing/in-process-worker.ts'
 import { getClusterQuestionsStore, submitClusterQuestion } from './ask-store.ts'
 
 test('the answer about a previously selected entry is discarded', async () => {
-  const [run, port] = [new Run(), new ManualWorkerPort()]
+  const [run, port] = [new Run(), new InProcessSimulationWorker()]
   run.state.setState({ playing: false })
   run.start(() => port)
   await port.respondToAll()

@@ -1,10 +1,10 @@
 import type { ClusterQuestion, ClusterQuestionAnswer } from '../../analysis/ask/ask.ts'
 import type { ElectionForecast } from '../../analysis/ask/elections.ts'
-import type { FutureScript } from '../../analysis/ask/future.ts'
+import type { SimulatedFutureScript } from '../../analysis/ask/future.ts'
 import type { LogEntryRef } from '../../analysis/queries/world.ts'
 import { formatNodeName, type ServerId } from '../../core/base/ids.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
-import { memoizePerRun, type Run, toSeekPosition } from '../../engine/client/run/run.ts'
+import { memoizePerRun, type Run, viewStateToSeekPosition } from '../../engine/client/run/run.ts'
 import { createErrorIsolatingStore } from '../../engine/client/run/safe-store.ts'
 import { getViewStateToSave } from '../../engine/client/run/view-state.ts'
 import { pausePlayback } from '../../services/actions/playback.ts'
@@ -92,7 +92,7 @@ async function computeAnswer(
   topic: ClusterQuestionTopic,
   entry: LogEntryRef | null,
 ): Promise<ClusterQuestionResult | null> {
-  const position = toSeekPosition(getViewStateToSave(run))
+  const position = viewStateToSeekPosition(getViewStateToSave(run))
   if (topic === 'winners') {
     const found = await run.request({ kind: 'winners', position })
     return found && { kind: 'winners', ...found }
@@ -102,12 +102,12 @@ async function computeAnswer(
 }
 
 const queryFutures = (run: Run, asked: ClusterQuestion): Promise<ClusterQuestionAnswer | null> =>
-  run.request({ kind: 'futures', position: toSeekPosition(getViewStateToSave(run)), asked })
+  run.request({ kind: 'futures', position: viewStateToSeekPosition(getViewStateToSave(run)), asked })
 
 /** Shows the run side by side with an alternative future, in which the given interventions happen next. */
-export function compareRunWithSimulatedFuture(
+export function openWhatIfScriptComparison(
   run: Run,
-  { script, until }: FutureScript,
+  { script, until }: SimulatedFutureScript,
   title: string,
 ): void {
   const { scenario, frame } = run.state.getState()
@@ -118,8 +118,8 @@ export function compareRunWithSimulatedFuture(
 }
 
 /** Opens a side-by-side comparison of the run with a copy in which `server` starts an election. */
-export async function compareRunWithSimulatedElection(run: Run, server: ServerId): Promise<void> {
+export async function openWhatIfElectionComparison(run: Run, server: ServerId): Promise<void> {
   const answer = await queryFutures(run, { kind: 'election', server })
   if (answer?.kind === 'election')
-    compareRunWithSimulatedFuture(run, answer.future, `${formatNodeName(server)} starts an election`)
+    openWhatIfScriptComparison(run, answer.future, `${formatNodeName(server)} starts an election`)
 }

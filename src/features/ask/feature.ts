@@ -1,5 +1,5 @@
 import { createDialogCommand } from '../../services/commands/command.ts'
-import type { Feature } from '../../ui/extensions/registry.ts'
+import type { FeatureModule } from '../../ui/extensions/registry.ts'
 import { isClusterQuestionsPanelVisible, selectLogEntryForQuestion } from './ask-store.ts'
 import {
   ClusterQuestionsButton,
@@ -10,7 +10,7 @@ import {
 /**
  * Registers the panel and dialog that answer questions about the cluster, such as who can win an election.
  */
-export const clusterQuestionsFeature: Feature = {
+export const clusterQuestionsFeatureModule: FeatureModule = {
   commands: [createDialogCommand('ask', 'Ask about this moment')],
   dialogs: { ask: ClusterQuestionsDialog },
   panels: [{ id: 'ask', label: 'Ask', Body: ClusterQuestionsPanel }],

@@ -1,10 +1,10 @@
 import { createDialogCommand } from '../../services/commands/command.ts'
-import type { Feature } from '../../ui/extensions/registry.ts'
+import type { FeatureModule } from '../../ui/extensions/registry.ts'
 import { ExplainViolationButton, FindViolationButton } from './buttons.tsx'
 import { FindViolationDialog } from './FindViolationDialog.tsx'
 
 /** Registers the dialog and buttons that search for a safety violation and explain it. */
-export const counterexampleFeature: Feature = {
+export const counterexampleFeatureModule: FeatureModule = {
   commands: [createDialogCommand('find', 'Find a violation', { key: 'f', order: 20 })],
   dialogs: { find: FindViolationDialog },
   slots: { safetyActions: FindViolationButton, violationActions: ExplainViolationButton },

@@ -11,11 +11,11 @@ import {
   startViolationSearch,
   stopViolationSearch,
 } from './violation-search.ts'
-import type { ViolationSearchReport, ViolationSearchRequest } from './worker/search-messages.ts'
+import type { ViolationSearchRequest, ViolationSearchWorkerMessage } from './worker/search-messages.ts'
 
 const run = new Run()
 
-type FakeSearcher = FakeWorker<ViolationSearchRequest, ViolationSearchReport>
+type FakeSearcher = FakeWorker<ViolationSearchRequest, ViolationSearchWorkerMessage>
 
 /** The search handles a failure in a microtask. */
 async function crash(index: number, message: string): Promise<void> {

@@ -14,7 +14,7 @@ import { pausePlayback } from '../../services/actions/playback.ts'
 import { describeActiveUnsafeVariants } from '../../services/actions/settings.ts'
 import { openScenario } from '../../services/persistence/open-scenario.ts'
 import { closeDialog, notifyChunkLoadError } from '../../services/ui-state/ui-store.ts'
-import type { ViolationSearchReport, ViolationSearchRequest } from './worker/search-messages.ts'
+import type { ViolationSearchRequest, ViolationSearchWorkerMessage } from './worker/search-messages.ts'
 
 /**
  * What a counterexample search looks for: one kind of violation, the kinds that the enabled Raft bugs are
@@ -119,7 +119,7 @@ class SearchCoordinator {
     this.store.setState({ ...IDLE, kind: 'searching', input, tried: before, workers: size })
     this.timer = setInterval(() => this.publishStats(), STATS_INTERVAL_MS)
     for (let workerIndex = 0; workerIndex < size; workerIndex++) this.activeWorkers.add(workerIndex)
-    this.pool = startWorkerPool<ViolationSearchRequest, ViolationSearchReport>({
+    this.pool = startWorkerPool<ViolationSearchRequest, ViolationSearchWorkerMessage>({
       startWorker: () =>
         openWorkerPort(
           () => new Worker(new URL('./worker/searcher.ts', import.meta.url), { type: 'module' }),
@@ -163,7 +163,7 @@ class SearchCoordinator {
     this.store.setState({ tried: { scenarios, events, seconds } })
   }
 
-  private handleReport(report: ViolationSearchReport, workerIndex: number): void {
+  private handleReport(report: ViolationSearchWorkerMessage, workerIndex: number): void {
     switch (report.kind) {
       case 'started':
         return this.store.setState({ targets: report.targets })

@@ -5,7 +5,7 @@ import type { Lesson } from '../../content/lessons/lesson.ts'
 import { findLesson, lessonToTourPart } from '../../services/lectures/lecture-parts.ts'
 import { markCourseItemDone } from '../../services/persistence/progress.ts'
 import { navigate, replaceUrlFragment } from '../../services/routing/navigation.ts'
-import { COURSE_URL_FRAGMENT, lessonUrlFragment, type RouteOf } from '../../services/routing/routes.ts'
+import { COURSE_URL_FRAGMENT, lessonUrlFragment, type RouteOfKind } from '../../services/routing/routes.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { useRun } from '../../ui/hooks/run-context.ts'
 import { TourPage } from '../../ui/tour/TourPage.tsx'
@@ -13,7 +13,7 @@ import { CoursePage } from './CoursePage.tsx'
 import { startChallenge } from './challenges.ts'
 
 /** Renders the course overview or a single lesson, depending on the route. */
-export function CourseRoute({ route }: { route: RouteOf<'course' | 'lesson'> }) {
+export function CourseRoute({ route }: { route: RouteOfKind<'course' | 'lesson'> }) {
   const run = useRun()
   if (route.kind === 'lesson') return <LessonPage id={route.id} step={route.stepNumber} />
   const attempt = (challenge: Challenge) => {

@@ -2,20 +2,20 @@ import { expect, test } from 'vitest'
 import { CHALLENGES } from '../../content/lessons/challenges.ts'
 import { millis } from '../../core/base/ids.ts'
 import {
+  buildGetCommand,
+  buildPutCommand,
   clientRequest,
   crashServer,
   expireElectionTimer,
-  getCommand,
   HEAL_NETWORK,
   isolateServer,
   partitionNetwork,
-  putCommand,
   restartServer,
   scheduleAtMs,
 } from '../../core/scenario/script-builders.ts'
 import type { ScriptItem } from '../../core/simulation/script.ts'
 import { Run } from '../../engine/client/run/run.ts'
-import { ManualWorkerPort } from '../../engine/worker/testing/in-process-worker.ts'
+import { InProcessSimulationWorker } from '../../engine/worker/testing/in-process-worker.ts'
 import { CHALLENGE_GOALS } from './challenges.ts'
 
 /**
@@ -30,27 +30,27 @@ const SOLUTIONS: Readonly<Record<string, { readonly script: readonly ScriptItem[
   'stop-all-commits': {
     script: [
       scheduleAtMs(300, partitionNetwork([3, 1], [2, 4, 5])),
-      scheduleAtMs(310, clientRequest(3, putCommand('x', '1'))),
+      scheduleAtMs(310, clientRequest(3, buildPutCommand('x', '1'))),
     ],
     ms: 850,
   },
   'three-crashes': {
     script: [
       scheduleAtMs(300, crashServer(1)),
-      scheduleAtMs(310, clientRequest(3, putCommand('x', '1'))),
+      scheduleAtMs(310, clientRequest(3, buildPutCommand('x', '1'))),
       scheduleAtMs(400, restartServer(1)),
       scheduleAtMs(420, crashServer(2)),
-      scheduleAtMs(430, clientRequest(3, putCommand('x', '2'))),
+      scheduleAtMs(430, clientRequest(3, buildPutCommand('x', '2'))),
       scheduleAtMs(520, restartServer(2)),
       scheduleAtMs(540, crashServer(4)),
-      scheduleAtMs(550, clientRequest(3, putCommand('x', '3'))),
+      scheduleAtMs(550, clientRequest(3, buildPutCommand('x', '3'))),
     ],
     ms: 700,
   },
   'longer-than-the-leader': {
     script: [
       scheduleAtMs(300, isolateServer(3)),
-      ...[1, 2, 3, 4].map((n) => scheduleAtMs(310 + n, clientRequest(3, putCommand('x', `${n}`)))),
+      ...[1, 2, 3, 4].map((n) => scheduleAtMs(310 + n, clientRequest(3, buildPutCommand('x', `${n}`)))),
       scheduleAtMs(800, crashServer(3)),
       scheduleAtMs(810, restartServer(3)),
     ],
@@ -59,7 +59,7 @@ const SOLUTIONS: Readonly<Record<string, { readonly script: readonly ScriptItem[
   'build-figure-8': {
     script: [
       scheduleAtMs(300, partitionNetwork([3, 1], [2, 4, 5])),
-      scheduleAtMs(310, clientRequest(3, putCommand('x', '1'))),
+      scheduleAtMs(310, clientRequest(3, buildPutCommand('x', '1'))),
       scheduleAtMs(360, crashServer(3)),
       scheduleAtMs(365, HEAL_NETWORK),
       scheduleAtMs(370, restartServer(3)),
@@ -70,11 +70,11 @@ const SOLUTIONS: Readonly<Record<string, { readonly script: readonly ScriptItem[
   },
   'read-the-past': {
     script: [
-      scheduleAtMs(250, clientRequest(3, putCommand('x', '1'))),
+      scheduleAtMs(250, clientRequest(3, buildPutCommand('x', '1'))),
       scheduleAtMs(350, isolateServer(3)),
       scheduleAtMs(400, expireElectionTimer(1)),
-      scheduleAtMs(480, clientRequest(1, putCommand('x', '2'))),
-      scheduleAtMs(600, clientRequest(3, getCommand('x'))),
+      scheduleAtMs(480, clientRequest(1, buildPutCommand('x', '2'))),
+      scheduleAtMs(600, clientRequest(3, buildGetCommand('x'))),
     ],
     ms: 700,
   },
@@ -84,7 +84,7 @@ test.each(CHALLENGES.map((challenge) => [challenge.title, challenge] as const))(
   '%s starts unsolved and can be solved',
   async (_, challenge) => {
     const { script, ms } = SOLUTIONS[challenge.id] ?? { script: [], ms: 0 }
-    const [run, port] = [new Run(), new ManualWorkerPort()]
+    const [run, port] = [new Run(), new InProcessSimulationWorker()]
     run.state.setState({ playing: false })
     run.start(() => port)
     const isSolvedAt = async (time: number) => {

@@ -1,15 +1,15 @@
 import { createStore } from 'zustand/vanilla'
 import {
-  countQuorum,
+  countVotersTowardQuorum,
   currentLeader,
-  getCommitKnowledge,
+  getCommitStateAtIndex,
   isQuorum,
   runningLeaders,
 } from '../../analysis/queries/cluster.ts'
 import type { Challenge } from '../../content/lessons/challenges.ts'
 import { logIndex, type ServerId } from '../../core/base/ids.ts'
 import { memoizePerRun, type Run } from '../../engine/client/run/run.ts'
-import type { Frame, ServerFrame } from '../../engine/protocol/protocol.ts'
+import type { Frame, ServerViewModel } from '../../engine/protocol/protocol.ts'
 import { setPlaying } from '../../services/actions/playback.ts'
 import { openScenario } from '../../services/persistence/open-scenario.ts'
 import { markCourseItemDone } from '../../services/persistence/progress.ts'
@@ -126,15 +126,15 @@ const findCrashedServers = ({ events }: Frame, facts: GoalContext['facts']): Rea
   )
 
 /** Whether a majority stores an uncommitted entry from before the leader's term (Raft §5.4.2). */
-function hasOldEntryOnMajority(frame: Frame, leader: ServerFrame): boolean {
+function hasOldEntryOnMajority(frame: Frame, leader: ServerViewModel): boolean {
   return leader.tail.some((term, i) => {
     const index = leader.lastIndex - leader.tail.length + 1 + i
-    const isOld = term < leader.currentTerm && !getCommitKnowledge(frame, logIndex(index)).isCommitted
+    const isOld = term < leader.currentTerm && !getCommitStateAtIndex(frame, logIndex(index)).isCommitted
     const stores = (id: ServerId) =>
       frame.servers.some((server) => server.id === id && termAt(server, index) === term)
-    return isOld && isQuorum(countQuorum(leader.members, frame.settings, stores))
+    return isOld && isQuorum(countVotersTowardQuorum(leader.members, frame.settings, stores))
   })
 }
 
-const termAt = ({ tail, lastIndex }: ServerFrame, index: number): number | undefined =>
+const termAt = ({ tail, lastIndex }: ServerViewModel, index: number): number | undefined =>
   tail[index - (lastIndex - tail.length + 1)]

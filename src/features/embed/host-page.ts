@@ -1,11 +1,11 @@
 import { describeFact } from '../../content/narration/facts/describe-fact.ts'
-import { describeViolation } from '../../content/narration/safety/safety.ts'
-import { toPlainText } from '../../content/narration/sentence.ts'
+import { describeSafetyViolation } from '../../content/narration/safety/safety.ts'
+import { formatEventSentenceAsText } from '../../content/narration/sentence.ts'
 import type { Micros } from '../../core/base/ids.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import type { RunState } from '../../engine/client/run/state.ts'
 import type { Frame } from '../../engine/protocol/protocol.ts'
-import { pausePlayback, resumePlayback, stepByEvent } from '../../services/actions/playback.ts'
+import { pausePlayback, resumePlayback, stepPlaybackByEvent } from '../../services/actions/playback.ts'
 import { getTourStore, isAtTourStep } from '../../services/tour/tour.ts'
 
 /** A command from the embedding page, such as `{ whitewater: 'play' }`. */
@@ -98,12 +98,12 @@ function postEvents({ records }: Run, frame: Frame, before: Frame | null, post: 
     post('event', {
       ms: at / 1000,
       who: sentence.subject,
-      sentence: toPlainText(sentence),
+      sentence: formatEventSentenceAsText(sentence),
       section: sentence.rule,
     })
   }
   if (frame.violation !== null)
-    post('violation', { ms: frame.at / 1000, sentence: describeViolation(frame.violation)[0] })
+    post('violation', { ms: frame.at / 1000, sentence: describeSafetyViolation(frame.violation)[0] })
   if (frame.end !== null && before.end === null) post('ended', { ms: frame.end.at / 1000 })
 }
 
@@ -122,7 +122,7 @@ export function executeHostPageCommand(
       return null
     case 'step':
       if (command['by'] !== 1 && command['by'] !== -1) return '“step” needs “by”: 1 or -1.'
-      stepByEvent(run, command['by'])
+      stepPlaybackByEvent(run, command['by'])
       return null
     case 'seek': {
       const { ms } = command

@@ -7,7 +7,7 @@ import { formatScenarioTitle, toScenarioFileName } from '../../services/persiste
 import { showToast } from '../../services/ui-state/ui-store.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { DialogFrame } from '../../ui/components/DialogFrame.tsx'
-import { formatMillis } from '../../ui/components/format.ts'
+import { formatMillisWithoutUnit } from '../../ui/components/format.ts'
 import { useRun } from '../../ui/hooks/run-context.ts'
 import {
   copyImageToClipboard,
@@ -203,7 +203,7 @@ function useRenderedImage(
     // Deferred, because the renderer calls `flushSync`, which is not allowed inside an effect.
     const timer = setTimeout(() => {
       const renderer = new ImageRenderer(run, theme)
-      const title = `${formatScenarioTitle(run.state.getState().scenario.name)}, ${formatMillis(source.now)} ms`
+      const title = `${formatScenarioTitle(run.state.getState().scenario.name)}, ${formatMillisWithoutUnit(source.now)} ms`
       setImage(renderer.render(layOutExportImage(sections, source.frame), source, title))
       renderer.dispose()
     })

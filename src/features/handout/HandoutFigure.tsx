@@ -6,7 +6,7 @@ import { StageRenderer } from '../../ui/cluster/stage/canvas/stage-renderer.ts'
 import { LiveClusterDiagram } from '../../ui/cluster/stage/diagram/LiveClusterDiagram.tsx'
 import { MIN_FONT_SIZE_PX } from '../../ui/cluster/stage/layout/glyph-metrics.ts'
 import { computeStageLayout, type StageLayout } from '../../ui/cluster/stage/layout/stage-layout.ts'
-import { packStageScene } from '../../ui/cluster/stage/StageAnimationLayer.tsx'
+import { packStageDrawingData } from '../../ui/cluster/stage/StageAnimationLayer.tsx'
 import { RunContext, useRun } from '../../ui/hooks/run-context.ts'
 
 interface Props {
@@ -62,7 +62,7 @@ function MessageLayer({ layout }: { layout: StageLayout }) {
     const renderer = new StageRenderer(canvas.current)
     const palette = readStagePalette(canvas.current)
     renderer.receive({ kind: 'configure', layout, palette, ratio: PRINT_PIXEL_RATIO, reducedMotion: false })
-    renderer.receive({ kind: 'show', now, scene: packStageScene(run, frame, now) })
+    renderer.receive({ kind: 'show', now, scene: packStageDrawingData(run, frame, now) })
     renderer.paint()
   }, [run, layout])
   return <canvas className="stage-messages" ref={canvas} />

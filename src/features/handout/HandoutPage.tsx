@@ -6,7 +6,7 @@ import { Button } from '../../ui/components/Button.tsx'
 import { ReloadButton } from '../../ui/errors/FatalErrorScreen.tsx'
 import { useRun } from '../../ui/hooks/run-context.ts'
 import { type Handout, HandoutSheets } from './HandoutSheets.tsx'
-import { captureHandoutSteps, type HandoutStep, loadHandoutSource } from './handout-content.ts'
+import { captureHandoutSteps, type HandoutStep, loadTourForHandout } from './handout-content.ts'
 import './handout.css'
 
 /** Shows a printable handout for the lesson, lecture or scenario at a URL fragment. */
@@ -59,7 +59,7 @@ function useHandout(fragment: string): Handout | string | null {
 }
 
 async function buildHandout(fragment: string, mainRun: Run): Promise<Handout | string> {
-  const source = await loadHandoutSource(fragment, mainRun)
+  const source = await loadTourForHandout(fragment, mainRun)
   if (typeof source === 'string') return source
   const parts: Handout['parts'][number][] = []
   for (const { title, scenes } of source.parts) {

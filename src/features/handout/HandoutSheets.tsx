@@ -1,7 +1,10 @@
 import type { ElectionForecast } from '../../analysis/ask/elections.ts'
-import { describeCandidacy, formatElectionWinnersHeading } from '../../content/narration/futures/answers.ts'
+import {
+  describeElectionForecast,
+  formatElectionWinnersHeading,
+} from '../../content/narration/futures/answers.ts'
 import type { TourQuestion } from '../../core/scenario/tour-step.ts'
-import type { ServerFrame } from '../../engine/protocol/protocol.ts'
+import type { ServerViewModel } from '../../engine/protocol/protocol.ts'
 import { buildQrLandingUrl } from '../../services/sharing/join.ts'
 import { createQrCode, isScannableWhenProjected } from '../../services/sharing/qr.ts'
 import { formatServerName } from '../../ui/components/format.ts'
@@ -102,7 +105,7 @@ function HandoutQrCode({ to }: { to: string }) {
 
 interface PrintedQuestionProps {
   readonly question: TourQuestion
-  readonly servers: readonly ServerFrame[]
+  readonly servers: readonly ServerViewModel[]
 }
 
 /** A printed question, with checkboxes and space for an explanation. */
@@ -131,7 +134,7 @@ function PrintedQuestion({ question, servers }: PrintedQuestionProps) {
   )
 }
 
-function listOptions(question: TourQuestion, servers: readonly ServerFrame[]): readonly string[] {
+function listOptions(question: TourQuestion, servers: readonly ServerViewModel[]): readonly string[] {
   if (question.kind === 'choice') return question.options.map(({ text }) => text)
   if (question.kind === 'number' || question.kind === 'what if') return []
   return servers.filter(({ state }) => state !== 'down').map(({ id }) => formatServerName(id))
@@ -159,7 +162,7 @@ function PrintedSolution({ step: { question }, candidacies, whatIfRun }: Handout
           ?.filter(({ noElectionReason }) => noElectionReason !== 'down')
           .map((candidacy) => (
             <li key={candidacy.server}>
-              <b>{formatServerName(candidacy.server)}</b> {describeCandidacy(candidacy)}
+              <b>{formatServerName(candidacy.server)}</b> {describeElectionForecast(candidacy)}
             </li>
           ))}
       </ul>

@@ -21,7 +21,7 @@ interface HandoutSource {
  * Loads the tour that a URL fragment refers to, for printing. Resolves to an error message on failure.
  * For the plain simulator page, uses the tour of the open scenario.
  */
-export async function loadHandoutSource(fragment: string, mainRun: Run): Promise<HandoutSource | string> {
+export async function loadTourForHandout(fragment: string, mainRun: Run): Promise<HandoutSource | string> {
   const route = parseRoute(fragment)
   if (route.kind === 'cluster' && route.link === null) return loadFromMainRun(mainRun)
   const content = await loadRouteContent(route)

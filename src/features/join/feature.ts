@@ -1,9 +1,9 @@
 import { createDialogCommand } from '../../services/commands/command.ts'
-import type { Feature } from '../../ui/extensions/registry.ts'
+import type { FeatureModule } from '../../ui/extensions/registry.ts'
 import { QrCodeButton, QrCodeDialog } from './QrCodeDialog.tsx'
 
 /** Registers the dialog and button for a QR code that lets an audience open the current page. */
-export const qrCodeFeature: Feature = {
+export const qrCodeFeatureModule: FeatureModule = {
   commands: [createDialogCommand('join', 'Show a QR code of this moment', { key: 'q', order: 40 })],
   dialogs: { join: QrCodeDialog },
   slots: { tourToolbar: QrCodeButton },

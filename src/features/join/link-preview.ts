@@ -2,10 +2,10 @@ import { useEffect, useState } from 'react'
 import type { Lesson } from '../../content/lessons/lesson.ts'
 import type { Lecture } from '../../core/scenario/lecture.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
-import { lectureTitle } from '../../services/lectures/lectures.ts'
-import { parseRoute, type ScenarioSource, scenarioUrlFragment } from '../../services/routing/routes.ts'
+import { formatLectureTitle } from '../../services/lectures/lectures.ts'
+import { type LinkedScenarioSource, parseRoute, scenarioUrlFragment } from '../../services/routing/routes.ts'
 import { loadRouteContent } from '../../services/sharing/route-content.ts'
-import { formatCount } from '../../ui/components/format.ts'
+import { formatCountWithNoun } from '../../ui/components/format.ts'
 
 /** A summary of a link's content, written for people who are new to Raft. */
 export interface LinkPreview {
@@ -56,16 +56,19 @@ const describeLesson = ({ title, chapter, description, thumbnail }: Lesson) => (
 })
 
 const describeLecture = (lecture: Lecture) => ({
-  title: lectureTitle(lecture),
+  title: formatLectureTitle(lecture),
   paragraphs: [lecture.about || RAFT_INTRODUCTION, 'Follow the lecture here, and try everything yourself.'],
   thumbnail: 'L1 f1 f1 f1 f1',
 })
 
-function previewScenario({ name, servers, stops, view }: Scenario, source: ScenarioSource): LinkPreview {
+function previewScenario(
+  { name, servers, stops, view }: Scenario,
+  source: LinkedScenarioSource,
+): LinkPreview {
   const [first] = stops
   const summary =
     first === undefined
-      ? `Here is a simulated cluster of ${formatCount(servers, 'server')}. You can watch it, and break things.`
+      ? `Here is a simulated cluster of ${formatCountWithNoun(servers, 'server')}. You can watch it, and break things.`
       : excerpt(first.text)
   return {
     title: name || 'A Raft cluster',

@@ -12,7 +12,7 @@ import { fitsShareUrlLimit } from '../../core/scenario/link.ts'
 import { MAX_SCENARIO_NAME_LENGTH } from '../../core/scenario/scenario.ts'
 import {
   countTourSteps,
-  describeLectureSize,
+  describeLectureLength,
   resolveLecturePart,
 } from '../../services/lectures/lecture-parts.ts'
 import type { SavedLecture } from '../../services/lectures/lecture-repository.ts'
@@ -35,10 +35,10 @@ import {
 import { copyTextToClipboard } from '../../services/sharing/share.ts'
 import { showToast } from '../../services/ui-state/ui-store.ts'
 import { Button } from '../../ui/components/Button.tsx'
-import { formatCount } from '../../ui/components/format.ts'
+import { formatCountWithNoun } from '../../ui/components/format.ts'
 import { CourseLayout } from '../../ui/course/CourseLayout.tsx'
 import { useKeyboardCommands } from '../../ui/keyboard/use-keyboard-commands.ts'
-import { LectureStorageStatus, PresentLectureButton } from './controls.tsx'
+import { LectureStorageWarning, PresentLectureButton } from './controls.tsx'
 import { LecturePartPicker } from './LecturePartPicker.tsx'
 import '../../ui/components/field.css'
 import './lectures.css'
@@ -61,7 +61,7 @@ export function LectureEditor({ id }: { id: string }) {
             Lectures stay in the browser they were made in. A file or a link brings them elsewhere.
           </p>
         ) : (
-          <LectureStorageStatus />
+          <LectureStorageWarning />
         )}
         <div className="lectures-actions">
           <Button variant="primary" onClick={() => navigate(LECTURES_URL_FRAGMENT)}>
@@ -78,7 +78,7 @@ export function LectureEditor({ id }: { id: string }) {
         <section aria-label="The lecture">
           <TitleFields id={id} lecture={lecture} />
           <div className="lecture-bar">
-            <p>{describeLectureSize(lecture)}</p>
+            <p>{describeLectureLength(lecture)}</p>
             <HistoryButtons saved={saved} />
             <Button onClick={() => downloadLecture(lecture)}>
               <Download aria-hidden="true" /> Save to file
@@ -200,7 +200,7 @@ function PartRow({ lectureId, index, part, partCount }: PartRowProps) {
         <span>
           {resolved === null
             ? 'It is left out.'
-            : `${formatCount(countTourSteps(resolved), 'stop')}, about ${resolved.minutes} min`}
+            : `${formatCountWithNoun(countTourSteps(resolved), 'stop')}, about ${resolved.minutes} min`}
         </span>
       </span>
       <Button

@@ -2,12 +2,12 @@ import { FolderOpen, Plus, Trash2 } from 'lucide-react'
 import { useEffect } from 'react'
 import { useStore } from 'zustand'
 import type { Lecture } from '../../core/scenario/lecture.ts'
-import { describeLectureSize } from '../../services/lectures/lecture-parts.ts'
+import { describeLectureLength } from '../../services/lectures/lecture-parts.ts'
 import type { SavedLecture } from '../../services/lectures/lecture-repository.ts'
 import {
   addLecture,
+  formatLectureTitle,
   lectureStore,
-  lectureTitle,
   removeLecture,
   restoreLecture,
   watchLectures,
@@ -17,7 +17,7 @@ import { lectureEditorUrlFragment } from '../../services/routing/routes.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { CourseLayout } from '../../ui/course/CourseLayout.tsx'
 import { useFilePicker } from '../../ui/hooks/use-file-picker.ts'
-import { LectureStorageStatus, PresentLectureButton } from './controls.tsx'
+import { LectureStorageWarning, PresentLectureButton } from './controls.tsx'
 import './lectures.css'
 
 /** Lists the lectures saved in this browser, with buttons to create or import one. */
@@ -55,14 +55,14 @@ export function LectureListPage() {
           </ul>
         </section>
       )}
-      <LectureStorageStatus />
+      <LectureStorageWarning />
     </CourseLayout>
   )
 }
 
 function LectureRow({ saved, isDeleted }: { saved: SavedLecture; isDeleted: boolean }) {
   const { id, lecture } = saved
-  const title = lectureTitle(lecture)
+  const title = formatLectureTitle(lecture)
   // Undo and Delete share a React key, so that the keyboard focus stays on the button.
   if (isDeleted) {
     return (
@@ -81,7 +81,7 @@ function LectureRow({ saved, isDeleted }: { saved: SavedLecture; isDeleted: bool
     <li>
       <a href={lectureEditorUrlFragment(id)}>
         <b>{title}</b>
-        <span>{describeLectureSize(lecture)}</span>
+        <span>{describeLectureLength(lecture)}</span>
       </a>
       <PresentLectureButton id={id} lecture={lecture} />
       <Button

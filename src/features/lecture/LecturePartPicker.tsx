@@ -4,12 +4,12 @@ import { COURSE_LESSONS } from '../../content/lessons/course/course.ts'
 import type { LecturePart } from '../../core/scenario/lecture.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import type { Run } from '../../engine/client/run/run.ts'
-import { getCurrentScenario } from '../../engine/client/run/view-state.ts'
+import { getScenarioForExport } from '../../engine/client/run/view-state.ts'
 import { countTourSteps, resolveLecturePart } from '../../services/lectures/lecture-parts.ts'
 import { addLecturePart } from '../../services/lectures/lectures.ts'
 import { parseEditJournal } from '../../services/persistence/journal.ts'
-import { LIBRARY_GROUPS } from '../../services/persistence/library.ts'
-import { listOtherSavedScenarios } from '../../services/persistence/open-scenario.ts'
+import { SCENARIO_LIBRARY_GROUPS } from '../../services/persistence/library.ts'
+import { listSavedScenariosExceptOpen } from '../../services/persistence/open-scenario.ts'
 import { useRun } from '../../ui/hooks/run-context.ts'
 
 interface Props {
@@ -52,7 +52,7 @@ export function LecturePartPicker({ lectureId, parts }: Props) {
 }
 
 const LESSONS = COURSE_LESSONS.map(({ id }) => ({ kind: 'lesson', id, notes: '' }) as const)
-const SCENARIOS = LIBRARY_GROUPS.flatMap(({ entries }) =>
+const SCENARIOS = SCENARIO_LIBRARY_GROUPS.flatMap(({ entries }) =>
   entries
     .filter(({ scenario }) => scenario.stops.length > 0)
     .map(({ id }) => ({ kind: 'library', id, notes: '' }) as const),
@@ -120,12 +120,12 @@ interface UserScenario {
 
 /** Returns the user's scenarios that have a tour: the open one if it was edited, then the saved ones. */
 async function loadUserScenarios(run: Run): Promise<readonly UserScenario[]> {
-  const { records } = await listOtherSavedScenarios(run)
+  const { records } = await listSavedScenariosExceptOpen(run)
   const saved = records.flatMap(({ id, journal, view }) => {
     const parsed = parseEditJournal(journal, view)
     return parsed.ok ? [{ id, scenario: parsed.edits.scenario }] : []
   })
   const { edited } = run.state.getState()
-  const open = edited ? [{ id: 'open', scenario: getCurrentScenario(run) }] : []
+  const open = edited ? [{ id: 'open', scenario: getScenarioForExport(run) }] : []
   return [...open, ...saved].filter(({ scenario }) => scenario.stops.length > 0)
 }

@@ -2,13 +2,13 @@ import { useCallback, useEffect, useMemo, useState } from 'react'
 import { useStore } from 'zustand'
 import type { Lecture } from '../../core/scenario/lecture.ts'
 import { countTourSteps, resolveLectureParts } from '../../services/lectures/lecture-parts.ts'
-import { findLecture, lectureStore } from '../../services/lectures/lectures.ts'
+import { lectureStore, loadLectureByIdOrLink } from '../../services/lectures/lectures.ts'
 import { navigate, replaceUrlFragment } from '../../services/routing/navigation.ts'
 import {
   LECTURES_URL_FRAGMENT,
   lectureEditorUrlFragment,
   lecturePlaybackUrlFragment,
-  type RouteOf,
+  type RouteOfKind,
 } from '../../services/routing/routes.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { TourPage } from '../../ui/tour/TourPage.tsx'
@@ -16,7 +16,7 @@ import { LectureEditor } from './LectureEditor.tsx'
 import { LectureListPage } from './LectureListPage.tsx'
 
 /** Renders the lecture list, editor or player, depending on the route. */
-export function LectureRoute({ route }: { route: RouteOf<'lectures' | 'talk'> }) {
+export function LectureRoute({ route }: { route: RouteOfKind<'lectures' | 'talk'> }) {
   if (route.kind === 'talk') return <LecturePlayer source={route.of} step={route.stepNumber} />
   return route.id === null ? <LectureListPage /> : <LectureEditor key={route.id} id={route.id} />
 }
@@ -72,7 +72,7 @@ function useLecture(source: string): Lecture | string | null {
   const [found, setFound] = useState<Lecture | string | null>(null)
   useEffect(() => {
     let isCurrent = true
-    void findLecture(source).then((lecture) => {
+    void loadLectureByIdOrLink(source).then((lecture) => {
       if (isCurrent) setFound(lecture)
     })
     return () => {

@@ -8,7 +8,7 @@ import { navigate } from '../../services/routing/navigation.ts'
 import { lecturePlaybackUrlFragment } from '../../services/routing/routes.ts'
 import { startPresenting } from '../../services/ui-state/ui-store.ts'
 import { Button } from '../../ui/components/Button.tsx'
-import { formatCount } from '../../ui/components/format.ts'
+import { formatCountWithNoun } from '../../ui/components/format.ts'
 
 /** Button that starts presenting a lecture from its first step. Disabled if the lecture is empty. */
 export function PresentLectureButton({ id, lecture }: { id: string; lecture: Lecture }) {
@@ -29,7 +29,7 @@ export function PresentLectureButton({ id, lecture }: { id: string; lecture: Lec
 }
 
 /** Warns if browser storage is unresponsive or holds unreadable lectures, and offers to download those. */
-export function LectureStorageStatus() {
+export function LectureStorageWarning() {
   const { isPartial, unreadable } = useStore(lectureStore)
   if (isPartial)
     return (
@@ -40,7 +40,9 @@ export function LectureStorageStatus() {
   if (unreadable.length === 0) return null
   return (
     <div className="lectures-actions lectures-unreadable">
-      <p>This browser has {formatCount(unreadable.length, 'saved lecture')} that the page cannot read.</p>
+      <p>
+        This browser has {formatCountWithNoun(unreadable.length, 'saved lecture')} that the page cannot read.
+      </p>
       <Button onClick={() => downloadUnreadableRecords(unreadable)}>Save to file</Button>
     </div>
   )

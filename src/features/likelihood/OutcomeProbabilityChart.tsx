@@ -7,9 +7,9 @@ import { requestRedraw } from '../../engine/client/run/frame-loop.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import { seekToEvent } from '../../services/actions/playback.ts'
 import { timelineCamera } from '../../ui/cluster/timeline/camera.ts'
-import { formatMillis } from '../../ui/components/format.ts'
+import { formatMillisWithoutUnit } from '../../ui/components/format.ts'
 import { useRun } from '../../ui/hooks/run-context.ts'
-import { useProbabilityEstimate, wilsonInterval } from './estimation.ts'
+import { useProbabilityEstimate, wilsonConfidenceInterval } from './estimation.ts'
 import './likelihood-curve.css'
 
 const AXIS_TICKS = [1, 0.5, 0]
@@ -86,8 +86,8 @@ function Plot() {
             data-share={point.share}
             data-turning-point={point.events === turningPoint?.after.events ? '' : undefined}
             tabIndex={i === tabStop ? 0 : -1}
-            aria-label={`${formatMillis(point.at)} ms: ${describePoint(point, outcome)}. Go there`}
-            title={`${formatMillis(point.at)} ms: ${describePoint(point, outcome)}`}
+            aria-label={`${formatMillisWithoutUnit(point.at)} ms: ${describePoint(point, outcome)}. Go there`}
+            title={`${formatMillisWithoutUnit(point.at)} ms: ${describePoint(point, outcome)}`}
             onKeyDown={move}
             onFocus={() => setFocused(i)}
             onClick={() => seekToEvent(run, point.events)}
@@ -162,7 +162,7 @@ class CurveRenderer {
 
   setPoints(points: readonly LikelihoodPoint[]): void {
     this.samples = points.map(({ at, share, hits, tried, certain }) => {
-      return { at, share, ...(certain ? { low: 1, high: 1 } : wilsonInterval(hits, tried)) }
+      return { at, share, ...(certain ? { low: 1, high: 1 } : wilsonConfidenceInterval(hits, tried)) }
     })
     this.lastInputs = []
     requestRedraw()

@@ -11,18 +11,18 @@ import type { EventSentence } from '../../content/narration/sentence.ts'
 import type { Fact } from '../../core/simulation/facts.ts'
 import { seekToEvent } from '../../services/actions/playback.ts'
 import { Button } from '../../ui/components/Button.tsx'
-import { formatInteger, formatMillis } from '../../ui/components/format.ts'
-import { SentenceText } from '../../ui/components/rich-text.tsx'
+import { formatInteger, formatMillisWithoutUnit } from '../../ui/components/format.ts'
+import { NarrationSentenceText } from '../../ui/components/rich-text.tsx'
 import { useRun, useThrottledRunState } from '../../ui/hooks/run-context.ts'
 import {
   clearProbabilityEstimate,
   type ProbabilityEstimateState,
-  requestProbabilityEstimateAt,
+  requestProbabilityAtPosition,
   setOutcomeToEstimate,
   startProbabilityEstimate,
   stopProbabilityEstimate,
   useProbabilityEstimate,
-  wilsonInterval,
+  wilsonConfidenceInterval,
 } from './estimation.ts'
 import './likelihood-panel.css'
 
@@ -122,7 +122,8 @@ function EstimationProgress() {
   if (tried === 0) return null
   return (
     <span className="likelihood-stats">
-      {formatInteger(tried)} futures in {seconds.toFixed(1)} s, each followed to {formatMillis(horizon)} ms
+      {formatInteger(tried)} futures in {seconds.toFixed(1)} s, each followed to{' '}
+      {formatMillisWithoutUnit(horizon)} ms
     </span>
   )
 }
@@ -138,7 +139,7 @@ function useSampleAtPlayhead(): void {
   const isWithin = useProbabilityEstimate(({ points }) => at !== null && at <= (points.at(-1)?.at ?? -1))
   useEffect(() => {
     if (events === null || at === null || !isWithin || (phase !== 'running' && phase !== 'done')) return
-    const timer = setTimeout(() => requestProbabilityEstimateAt(run, { events, at }), SAMPLE_DEBOUNCE_MS)
+    const timer = setTimeout(() => requestProbabilityAtPosition(run, { events, at }), SAMPLE_DEBOUNCE_MS)
     return () => clearTimeout(timer)
   }, [events, at, isWithin, phase, run])
 }
@@ -155,16 +156,16 @@ function CurrentEstimate() {
   if (point.certain)
     return (
       <p className="likelihood-here">
-        <b>It has come about</b> in this very history, at {formatMillis(point.at)} ms.
+        <b>It has come about</b> in this very history, at {formatMillisWithoutUnit(point.at)} ms.
       </p>
     )
-  const { low, high } = wilsonInterval(point.hits, point.tried)
+  const { low, high } = wilsonConfidenceInterval(point.hits, point.tried)
   const [subject, predicate] = describeOutcomeProbability({ ...point, low, high }, outcome)
   const isAtPlayhead = point.events === events
   const isBeyond = point === last && !isAtPlayhead && time > point.at
   return (
     <p className="likelihood-here">
-      <b>{subject}</b> from {isAtPlayhead ? 'here' : `${formatMillis(point.at)} ms`} {predicate}.
+      <b>{subject}</b> from {isAtPlayhead ? 'here' : `${formatMillisWithoutUnit(point.at)} ms`} {predicate}.
       {isBeyond && ' That is as far as the history was known: try anew to have it up to here.'}
     </p>
   )
@@ -190,10 +191,10 @@ function TurningPointSummary() {
     <div className="likelihood-turning-point">
       <p>
         {unavoidable ? 'It became unavoidable' : 'It became likelier by most'}{' '}
-        {isExact ? '' : `between ${formatMillis(before.at)} ms and `}
+        {isExact ? '' : `between ${formatMillisWithoutUnit(before.at)} ms and `}
         <button type="button" className="panel-link" onClick={() => seekToEvent(run, after.events)}>
           {isExact ? 'at ' : ''}
-          {formatMillis(after.at)} ms
+          {formatMillisWithoutUnit(after.at)} ms
         </button>
         : <b>{formatProbability(before.share)}</b> of the futures before,{' '}
         <b>{formatProbability(after.share)}</b> after.
@@ -201,7 +202,7 @@ function TurningPointSummary() {
       {isExact &&
         describeNotableFacts(after.facts).map((sentence, i) => (
           <p key={i} className="safety-explanation">
-            {sentence.subject} <SentenceText sentence={sentence} />
+            {sentence.subject} <NarrationSentenceText sentence={sentence} />
           </p>
         ))}
     </div>
@@ -236,14 +237,17 @@ function EstimateTable() {
             <tr key={point.events}>
               <th scope="row">
                 <button type="button" className="panel-link" onClick={() => seekToEvent(run, point.events)}>
-                  {formatMillis(point.at)} ms
+                  {formatMillisWithoutUnit(point.at)} ms
                 </button>
               </th>
               <td>{formatProbability(point.share)}</td>
               <td>
                 {point.certain
                   ? 'came about'
-                  : formatConfidenceInterval({ ...point, ...wilsonInterval(point.hits, point.tried) })}
+                  : formatConfidenceInterval({
+                      ...point,
+                      ...wilsonConfidenceInterval(point.hits, point.tried),
+                    })}
               </td>
               <td>{point.certain ? '–' : point.tried}</td>
             </tr>

@@ -7,11 +7,11 @@ import { type FakeWorker, stubWorkers } from '../../engine/client/workers/testin
 import {
   clearProbabilityEstimate,
   getProbabilityEstimateStore,
-  requestProbabilityEstimateAt,
+  requestProbabilityAtPosition,
   setOutcomeToEstimate,
   startProbabilityEstimate,
   stopProbabilityEstimate,
-  wilsonInterval,
+  wilsonConfidenceInterval,
 } from './estimation.ts'
 import {
   type MonteCarloWorkerRequest,
@@ -136,11 +136,11 @@ test('a requested position is sampled unless the outcome has already occurred', 
   runToCompletion()
   const { points } = state()
   expect(points.some(({ events }) => events === 33)).toBe(false)
-  requestProbabilityEstimateAt(run, { events: 33, at: scenario.view.at })
+  requestProbabilityAtPosition(run, { events: 33, at: scenario.view.at })
   runToCompletion()
   expect(state().points.find(({ events }) => events === 33)?.tried).toBe(300)
   expect(points.at(-1)).toMatchObject({ events: 50, certain: true })
-  requestProbabilityEstimateAt(run, { events: 51, at: scenario.view.at })
+  requestProbabilityAtPosition(run, { events: 51, at: scenario.view.at })
   expect(round()).toBe(false)
 })
 
@@ -175,7 +175,7 @@ test.for([
   [1, 2, 0.0945, 0.9055],
   [0, 0, 0, 1],
 ] as const)('the Wilson interval for %i of %i is %f to %f', ([hits, tried, low, high]) => {
-  const interval = wilsonInterval(hits, tried)
+  const interval = wilsonConfidenceInterval(hits, tried)
   expect(interval.low).toBeCloseTo(low, 3)
   expect(interval.high).toBeCloseTo(high, 3)
 })

@@ -7,7 +7,7 @@ import {
   type LikelihoodTurningPoint,
 } from '../../analysis/likelihood/curve.ts'
 import type { SampledOutcome } from '../../analysis/likelihood/outcome.ts'
-import type { SampleBatch, SamplePosition } from '../../analysis/likelihood/sampling.ts'
+import type { LikelihoodSampleBatch, LikelihoodSamplePosition } from '../../analysis/likelihood/sampling.ts'
 import { unreachable } from '../../core/base/assert.ts'
 import type { Micros } from '../../core/base/ids.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
@@ -77,7 +77,7 @@ class Estimation {
   private readonly store: ReturnType<typeof getProbabilityEstimateStore>
   private readonly startedAt = performance.now()
   private readonly idle = new Set<number>()
-  private readonly assigned = new Map<number, SampleBatch>()
+  private readonly assigned = new Map<number, LikelihoodSampleBatch>()
   private readonly pool: WorkerPool<MonteCarloWorkerRequest>
   private estimator: LikelihoodEstimator | null = null
   private publishTimer: ReturnType<typeof setTimeout> | null = null
@@ -113,7 +113,7 @@ class Estimation {
     )
   }
 
-  sampleAt(position: SamplePosition): void {
+  sampleAt(position: LikelihoodSamplePosition): void {
     this.estimator?.sampleAt(position)
     this.assignBatches()
   }
@@ -223,7 +223,7 @@ export function setOutcomeToEstimate(run: Run, outcome: SampledOutcome): void {
 }
 
 /** Requests the outcome's probability at one more position. Ignored unless an estimate is running or done. */
-export function requestProbabilityEstimateAt(run: Run, position: SamplePosition): void {
+export function requestProbabilityAtPosition(run: Run, position: LikelihoodSamplePosition): void {
   const { phase } = getProbabilityEstimateStore(run).getState()
   if (phase === 'running' || phase === 'done') controllerOf(run).estimation?.sampleAt(position)
 }
@@ -237,7 +237,10 @@ export function useProbabilityEstimate<T>(selector: (state: ProbabilityEstimateS
 const Z_95 = 1.96
 
 /** Returns the 95% confidence interval (Wilson score) for a success rate. Both bounds are from 0 to 1. */
-export function wilsonInterval(hits: number, tried: number): { readonly low: number; readonly high: number } {
+export function wilsonConfidenceInterval(
+  hits: number,
+  tried: number,
+): { readonly low: number; readonly high: number } {
   if (tried === 0) return { low: 0, high: 1 }
   const share = hits / tried
   const z = (Z_95 * Z_95) / tried

@@ -2,8 +2,13 @@ import { type CSSProperties, type KeyboardEvent, useEffect, useRef } from 'react
 import type { LogBoardCell, LogBoardServer, LogBoardState } from '../../analysis/log-board/board.ts'
 import { formatNodeName, type ServerId, serverId } from '../../core/base/ids.ts'
 import { termColor } from '../../ui/components/format.ts'
-import { applyLogGridKey, defaultNewEntryTerm, withEntryTerm, withServerUp } from './edits.ts'
-import type { BoardChangeHandler } from './hooks.ts'
+import {
+  applyLogGridKeyPress,
+  defaultNewEntryTerm,
+  withLogBoardEntryTerm,
+  withLogBoardServerUp,
+} from './edits.ts'
+import type { LogBoardChangeHandler } from './hooks.ts'
 import type { AnalyzedLogs } from './worker/protocol.ts'
 
 interface Props {
@@ -11,7 +16,7 @@ interface Props {
   readonly analysis: AnalyzedLogs | null
   readonly selected: LogBoardCell | null
   readonly onSelect: (cell: LogBoardCell) => void
-  readonly onChange: BoardChangeHandler
+  readonly onChange: LogBoardChangeHandler
 }
 
 const COMMIT_STATUS_LABELS = {
@@ -33,7 +38,7 @@ export function EditableLogGrid({ board, analysis, selected, onSelect, onChange 
   const onKeyDown = (event: KeyboardEvent) => {
     const cell = cellAt(event.target)
     if (cell === null || event.altKey || event.ctrlKey || event.metaKey) return
-    const next = applyLogGridKey(event.key, board, cell)
+    const next = applyLogGridKeyPress(event.key, board, cell)
     if (next === null) return
     event.preventDefault()
     if (next.board === board) onSelect(next.cell)
@@ -104,7 +109,7 @@ function Row({ board, analysis, selected, onSelect, onChange, onKeyDown, server,
           className="board-up"
           aria-label={`${name} is ${up ? 'up' : 'down'}`}
           title={up ? `Take ${name} down` : `Bring ${name} back`}
-          onClick={() => onChange(withServerUp(board, server, !up))}
+          onClick={() => onChange(withLogBoardServerUp(board, server, !up))}
         >
           {up ? 'up' : 'down'}
         </button>
@@ -132,7 +137,7 @@ function Row({ board, analysis, selected, onSelect, onChange, onKeyDown, server,
               }
               onClick={() =>
                 term === null
-                  ? onChange(withEntryTerm(board, cell, defaultNewEntryTerm(board, server)), cell)
+                  ? onChange(withLogBoardEntryTerm(board, cell, defaultNewEntryTerm(board, server)), cell)
                   : onSelect(cell)
               }
             >

@@ -8,15 +8,15 @@ import {
 } from '../../content/log-board/scenarios.ts'
 import {
   describeElectionResultFromLogs,
-  describeEntrySafety,
   describeHowLogsWereReached,
+  describeWhetherEntryIsSafe,
   explainUnreachableLogs,
 } from '../../content/narration/log-board.ts'
 import { formatNodeName } from '../../core/base/ids.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { GlossaryText, PaperSectionLink } from '../../ui/components/rich-text.tsx'
-import { findMostInstructiveEntry, findServersWithEntry, withLogHistoryTour } from './analysis.ts'
+import { findServersWithEntry, pickLogEntryToExplain, withTourExplainingLogs } from './analysis.ts'
 import type { AnalyzedLogs } from './worker/protocol.ts'
 
 interface Props {
@@ -38,7 +38,7 @@ export function LogAnalysisPanel({ analysis, isStale, cell, onOpen, onShowLoss }
   const { board, result, losses } = analysis
   // A newly added entry is not in the analysis yet.
   const isAnalyzed = cell !== null && board[cell.server - 1]?.log[cell.index - 1] !== undefined
-  const activeCell = isAnalyzed ? cell : findMostInstructiveEntry(analysis)
+  const activeCell = isAnalyzed ? cell : pickLogEntryToExplain(analysis)
   return (
     <div className="board-results" data-stale={isStale || undefined} aria-busy={isStale}>
       <ReachabilitySection board={board} result={result} onOpen={onOpen} />
@@ -76,7 +76,7 @@ function ReachabilitySection({
       </div>
       {result.kind === 'possible' && (
         <div className="board-actions">
-          <Button onClick={() => onOpen(withLogHistoryTour(buildScenarioProducingLogs(result.replay)))}>
+          <Button onClick={() => onOpen(withTourExplainingLogs(buildScenarioProducingLogs(result.replay)))}>
             <Play aria-hidden="true" /> Watch how
           </Button>
           <Button variant="quiet" onClick={() => onOpen(buildScenarioStartingFromLogs(board, result.replay))}>
@@ -156,7 +156,7 @@ interface EntrySafetyProps {
 function EntrySafety({ board, cell, result, loss, onShowLoss }: EntrySafetyProps) {
   const { server, index } = cell
   const status = result.commitStatuses[server - 1]?.[index - 1] ?? null
-  const description = describeEntrySafety(
+  const description = describeWhetherEntryIsSafe(
     status,
     findServersWithEntry(board, cell).length,
     board.length,

@@ -6,7 +6,7 @@ import { spellOutNumber } from '../../content/narration/sentence.ts'
 import { MAX_SERVERS } from '../../core/base/ids.ts'
 import { courseProgressStore } from '../../services/persistence/progress.ts'
 import { toAbsoluteUrl } from '../../services/routing/navigation.ts'
-import { LOG_BOARD_URL_FRAGMENT, type RouteOf } from '../../services/routing/routes.ts'
+import { LOG_BOARD_URL_FRAGMENT, type RouteOfKind } from '../../services/routing/routes.ts'
 import { copyTextToClipboard } from '../../services/sharing/share.ts'
 import {
   isPresenting,
@@ -21,13 +21,13 @@ import { CourseLayout } from '../../ui/course/CourseLayout.tsx'
 import { getShortcutHint } from '../../ui/extensions/command-table.ts'
 import { usePageTitle } from '../../ui/hooks/browser.ts'
 import { useFocusRecovery } from '../../ui/keyboard/focus.ts'
-import { isKeyEventWithin, useKeyboardCommands } from '../../ui/keyboard/use-keyboard-commands.ts'
-import { findMostInstructiveEntry } from './analysis.ts'
+import { isKeyEventInsideElement, useKeyboardCommands } from '../../ui/keyboard/use-keyboard-commands.ts'
+import { pickLogEntryToExplain } from './analysis.ts'
 import { EditableLogGrid } from './EditableLogGrid.tsx'
 import { LogEntryToolbar, LogTextEditor, TermAndVoteEditor } from './editors.tsx'
-import { withServerCount } from './edits.ts'
+import { withLogBoardServerCount } from './edits.ts'
 import { LOG_BOARD_EXAMPLES } from './examples.ts'
-import { useBoardEditor, useLogAnalysis, useOpenScenarioWithAutoplay, usePasteLogs } from './hooks.ts'
+import { useLogAnalysis, useLogBoardEditor, useOpenScenarioWithAutoplay, usePasteLogs } from './hooks.ts'
 import { LogAnalysisPanel } from './LogAnalysisPanel.tsx'
 import { LogDiagramExport } from './LogDiagramExport.tsx'
 import { LogPuzzlePage } from './LogPuzzlePage.tsx'
@@ -41,21 +41,21 @@ const CLUSTER_SIZES = Array.from({ length: MAX_SERVERS }, (_, i) => i + 1)
  * The log board page, where users enter any Raft logs and see them analyzed, or solve a puzzle about given
  * logs.
  */
-export function LogBoardPage({ route }: { route: RouteOf<'board'> }) {
+export function LogBoardPage({ route }: { route: RouteOfKind<'board'> }) {
   const { logs } = route
   if (!logs?.startsWith(PUZZLE_ROUTE_PREFIX)) return <EditableBoard route={route} />
   return <LogPuzzlePage key={logs} logs={logs.slice(PUZZLE_ROUTE_PREFIX.length)} />
 }
 
-function EditableBoard({ route }: { route: RouteOf<'board'> }) {
-  const { board, selected, change, select, undo } = useBoardEditor(route)
+function EditableBoard({ route }: { route: RouteOfKind<'board'> }) {
+  const { board, selected, change, select, undo } = useLogBoardEditor(route)
   const open = useOpenScenarioWithAutoplay()
   const [isExportOpen, setExportOpen] = useState(false)
   const { analysis, requestLoss } = useLogAnalysis(board, open)
   // Until the user selects an entry, default to the most instructive one.
   const activeCell =
     selected ??
-    (analysis === null || analysis.result.kind === 'impossible' ? null : findMostInstructiveEntry(analysis))
+    (analysis === null || analysis.result.kind === 'impossible' ? null : pickLogEntryToExplain(analysis))
   const presenting = useUiState(isPresenting)
   useKeyboardCommands({
     only: ['presentation.toggle'],
@@ -92,7 +92,7 @@ function EditableBoard({ route }: { route: RouteOf<'board'> }) {
                 className="field"
                 value={board.length}
                 onChange={({ currentTarget }) =>
-                  change(withServerCount(board, Number(currentTarget.value)), null)
+                  change(withLogBoardServerCount(board, Number(currentTarget.value)), null)
                 }
               >
                 {CLUSTER_SIZES.map((size) => (
@@ -161,7 +161,7 @@ function EditableBoard({ route }: { route: RouteOf<'board'> }) {
   )
 }
 
-const isInField = (event: KeyboardEvent): boolean => isKeyEventWithin(event, 'input, textarea, select')
+const isInField = (event: KeyboardEvent): boolean => isKeyEventInsideElement(event, 'input, textarea, select')
 
 /** Links to all puzzles and marks the solved ones. */
 function PuzzleList() {

@@ -11,7 +11,7 @@ import { Button } from '../../ui/components/Button.tsx'
 import { CourseLayout } from '../../ui/course/CourseLayout.tsx'
 import { usePageTitle } from '../../ui/hooks/browser.ts'
 import { useFocusRecovery } from '../../ui/keyboard/focus.ts'
-import { findMostInstructiveEntry } from './analysis.ts'
+import { pickLogEntryToExplain } from './analysis.ts'
 import { EditableLogGrid } from './EditableLogGrid.tsx'
 import { useLogAnalysis, useOpenScenarioWithAutoplay } from './hooks.ts'
 import { LogAnalysisPanel } from './LogAnalysisPanel.tsx'
@@ -148,7 +148,7 @@ const focusOn = (heading: HTMLElement | null) => heading?.focus()
  * question would reveal that they are impossible.
  */
 function questionCell(analysis: AnalyzedLogs): LogBoardCell | null {
-  const found = analysis.result.kind === 'impossible' ? null : findMostInstructiveEntry(analysis)
+  const found = analysis.result.kind === 'impossible' ? null : pickLogEntryToExplain(analysis)
   return (
     found ??
     (analysis.board[0]?.log.length ? { server: serverId(1), index: analysis.board[0].log.length } : null)

@@ -5,7 +5,7 @@ import { decodeClusterLogsFromUrl } from '../../content/log-board/board-text.ts'
 import { buildScenarioProducingLogs } from '../../content/log-board/scenarios.ts'
 import { serverId } from '../../core/base/ids.ts'
 import { validateScenario } from '../../core/scenario/validate.ts'
-import { findMostInstructiveEntry, findServersWithEntry, withLogHistoryTour } from './analysis.ts'
+import { findServersWithEntry, pickLogEntryToExplain, withTourExplainingLogs } from './analysis.ts'
 import { LOG_BOARD_EXAMPLES } from './examples.ts'
 
 function analyzeEncodedLogs(encodedLogs: string) {
@@ -24,7 +24,7 @@ test.for([
   ['1.2.3', null, 'no entry is on a majority'],
   ['0.0.0', null, 'there is no entry'],
 ] as const)('the most instructive entry of %s is %o: %s', ([encodedLogs, cell]) => {
-  expect(findMostInstructiveEntry(analyzeEncodedLogs(encodedLogs))).toEqual(cell)
+  expect(pickLogEntryToExplain(analyzeEncodedLogs(encodedLogs))).toEqual(cell)
 })
 
 test('a server holds an entry only if all preceding entries match', () => {
@@ -39,7 +39,7 @@ test.for(LOG_BOARD_EXAMPLES)(
     const { result } = analyzeEncodedLogs(logs)
     expect(result.kind).toBe(name === 'Impossible logs' ? 'impossible' : 'possible')
     if (result.kind !== 'possible') return
-    const withTour = withLogHistoryTour(buildScenarioProducingLogs(result.replay))
+    const withTour = withTourExplainingLogs(buildScenarioProducingLogs(result.replay))
     expect(validateScenario(withTour)).toEqual({ ok: true, scenario: withTour })
     expect(withTour.view.at).toBe(0)
     expect(withTour.stops.at(-1)?.text).toContain('These are your logs')
@@ -52,6 +52,6 @@ test.for(LOG_BOARD_EXAMPLES)(
 test('empty logs give a tour with one step', () => {
   const { result } = analyzeEncodedLogs('0.0.0')
   expect(
-    result.kind === 'possible' && withLogHistoryTour(buildScenarioProducingLogs(result.replay)).stops,
+    result.kind === 'possible' && withTourExplainingLogs(buildScenarioProducingLogs(result.replay)).stops,
   ).toHaveLength(1)
 })

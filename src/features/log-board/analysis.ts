@@ -17,7 +17,7 @@ export function findServersWithEntry(
  * Returns the last entry that is stored on a majority and can still be lost (Raft Figure 8). Falls back to
  * the last entry on a majority, or `null` if there is none.
  */
-export function findMostInstructiveEntry({ board, losses }: AnalyzedLogs): LogBoardCell | null {
+export function pickLogEntryToExplain({ board, losses }: AnalyzedLogs): LogBoardCell | null {
   const cells = board.flatMap(({ log }, s) =>
     log.map((_, i) => ({ server: serverId(s + 1), index: i + 1 }) satisfies LogBoardCell),
   )
@@ -35,7 +35,7 @@ const STEP_DEFAULTS = { targets: [], shows: ['logs'], question: null, notes: '' 
  * Adds an opening and a closing tour step to a scenario that shows how the user's logs could arise. The
  * returned scenario opens at time 0.
  */
-export function withLogHistoryTour(scenario: Scenario): Scenario {
+export function withTourExplainingLogs(scenario: Scenario): Scenario {
   const first: TourStep = {
     ...START,
     ...STEP_DEFAULTS,

@@ -9,13 +9,18 @@ import {
 import { formatNodeName, serverId, type Term, term } from '../../core/base/ids.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { termColor } from '../../ui/components/format.ts'
-import { withCurrentTerm, withEntryTerm, withoutLogEntry, withVotedFor } from './edits.ts'
-import type { BoardChangeHandler } from './hooks.ts'
+import {
+  withLogBoardCurrentTerm,
+  withLogBoardEntryTerm,
+  withLogBoardVotedFor,
+  withoutLogBoardEntry,
+} from './edits.ts'
+import type { LogBoardChangeHandler } from './hooks.ts'
 
 interface Props {
   readonly board: LogBoardState
   readonly cell: LogBoardCell | null
-  readonly onChange: BoardChangeHandler
+  readonly onChange: LogBoardChangeHandler
 }
 
 const MAX_TERM_CHOICES = 7
@@ -43,7 +48,7 @@ export function LogEntryToolbar({ board, cell, onChange }: Props) {
             style={{ '--term': termColor(choice) } as CSSProperties}
             aria-label={`Term ${choice}`}
             aria-pressed={choice === term}
-            onClick={() => onChange(withEntryTerm(board, cell, choice), cell)}
+            onClick={() => onChange(withLogBoardEntryTerm(board, cell, choice), cell)}
           >
             {choice}
           </button>
@@ -54,7 +59,7 @@ export function LogEntryToolbar({ board, cell, onChange }: Props) {
           label="Remove this entry"
           disabled={term === undefined}
           onClick={() =>
-            onChange(withoutLogEntry(board, cell), { ...cell, index: Math.max(1, cell.index - 1) })
+            onChange(withoutLogBoardEntry(board, cell), { ...cell, index: Math.max(1, cell.index - 1) })
           }
         >
           <Trash2 aria-hidden="true" />
@@ -83,7 +88,13 @@ interface TextDraft {
 }
 
 /** Edits the logs as text, one line per server, and shows parse errors. */
-export function LogTextEditor({ board, onChange }: { board: LogBoardState; onChange: BoardChangeHandler }) {
+export function LogTextEditor({
+  board,
+  onChange,
+}: {
+  board: LogBoardState
+  onChange: LogBoardChangeHandler
+}) {
   const id = useId()
   const [draft, setDraft] = useState<TextDraft | null>(null)
   const currentDraft = draft?.board === board ? draft : null
@@ -123,7 +134,7 @@ export function TermAndVoteEditor({
   onChange,
 }: {
   board: LogBoardState
-  onChange: BoardChangeHandler
+  onChange: LogBoardChangeHandler
 }) {
   const latest = Math.max(0, ...board.flatMap(({ log, currentTerm }) => [...log, currentTerm ?? 0]))
   const terms = Array.from({ length: Math.min(99, latest + 3) }, (_, i) => term(i + 1))
@@ -144,7 +155,9 @@ export function TermAndVoteEditor({
               aria-label={`Current term of ${name}`}
               value={currentTerm ?? ''}
               onChange={({ currentTarget: { value } }) =>
-                onChange(withCurrentTerm(board, server, value === '' ? null : (Number(value) as Term)))
+                onChange(
+                  withLogBoardCurrentTerm(board, server, value === '' ? null : (Number(value) as Term)),
+                )
               }
             >
               <option value="">any term</option>
@@ -160,7 +173,7 @@ export function TermAndVoteEditor({
               disabled={currentTerm === null}
               value={votedFor ?? ''}
               onChange={({ currentTarget: { value } }) =>
-                onChange(withVotedFor(board, server, parseVote(value)))
+                onChange(withLogBoardVotedFor(board, server, parseVote(value)))
               }
             >
               <option value="">any vote</option>

@@ -3,12 +3,12 @@ import type { LogBoardState } from '../../analysis/log-board/board.ts'
 import { decodeClusterLogsFromUrl, encodeClusterLogsForUrl } from '../../content/log-board/board-text.ts'
 import { serverId, term } from '../../core/base/ids.ts'
 import {
-  applyLogGridKey,
-  withCurrentTerm,
-  withEntryTerm,
-  withoutLogEntry,
-  withServerCount,
-  withVotedFor,
+  applyLogGridKeyPress,
+  withLogBoardCurrentTerm,
+  withLogBoardEntryTerm,
+  withLogBoardServerCount,
+  withLogBoardVotedFor,
+  withoutLogBoardEntry,
 } from './edits.ts'
 
 function boardAt(encodedLogs: string): LogBoardState {
@@ -21,49 +21,61 @@ const at = (server: number, index: number) => ({ server: serverId(server), index
 const S2 = serverId(2)
 
 test.for([
-  ['changes the term of an entry', (board: LogBoardState) => withEntryTerm(board, at(2, 1), 3), '112.31.0'],
+  [
+    'changes the term of an entry',
+    (board: LogBoardState) => withLogBoardEntryTerm(board, at(2, 1), 3),
+    '112.31.0',
+  ],
   [
     'the cell after the last entry appends',
-    (board: LogBoardState) => withEntryTerm(board, at(2, 3), 3),
+    (board: LogBoardState) => withLogBoardEntryTerm(board, at(2, 3), 3),
     '112.113.0',
   ],
-  ['rejects a gap in the log', (board: LogBoardState) => withEntryTerm(board, at(2, 4), 3), '112.11.0'],
-  ['rejects terms below 1', (board: LogBoardState) => withEntryTerm(board, at(2, 1), 0), '112.11.0'],
+  [
+    'rejects a gap in the log',
+    (board: LogBoardState) => withLogBoardEntryTerm(board, at(2, 4), 3),
+    '112.11.0',
+  ],
+  ['rejects terms below 1', (board: LogBoardState) => withLogBoardEntryTerm(board, at(2, 1), 0), '112.11.0'],
   [
     'removing an entry shifts later entries',
-    (board: LogBoardState) => withoutLogEntry(board, at(1, 1)),
+    (board: LogBoardState) => withoutLogBoardEntry(board, at(1, 1)),
     '12.11.0',
   ],
   [
     'removing past the end removes the last entry',
-    (board: LogBoardState) => withoutLogEntry(board, at(2, 3)),
+    (board: LogBoardState) => withoutLogBoardEntry(board, at(2, 3)),
     '112.1.0',
   ],
   [
     'removing from an empty log does nothing',
-    (board: LogBoardState) => withoutLogEntry(board, at(3, 1)),
+    (board: LogBoardState) => withoutLogBoardEntry(board, at(3, 1)),
     '112.11.0',
   ],
-  ['new servers have empty logs', (board: LogBoardState) => withServerCount(board, 5), '112.11.0.0.0'],
+  [
+    'new servers have empty logs',
+    (board: LogBoardState) => withLogBoardServerCount(board, 5),
+    '112.11.0.0.0',
+  ],
 ] as const)('%s', ([, change, encodedLogs]) => {
   expect(encodeClusterLogsForUrl(change(boardAt('112.11.0')))).toBe(encodedLogs)
 })
 
 test('a vote is cleared when its term or its candidate is removed', () => {
-  const voted = withVotedFor(
-    withCurrentTerm(boardAt('1.1.1'), serverId(1), term(4)),
+  const voted = withLogBoardVotedFor(
+    withLogBoardCurrentTerm(boardAt('1.1.1'), serverId(1), term(4)),
     serverId(1),
     serverId(3),
   )
   expect(encodeClusterLogsForUrl(voted)).toBe('1t4v3.1.1')
-  expect(encodeClusterLogsForUrl(withServerCount(voted, 2))).toBe('1t4.1')
-  expect(encodeClusterLogsForUrl(withCurrentTerm(voted, serverId(1), null))).toBe('1.1.1')
+  expect(encodeClusterLogsForUrl(withLogBoardServerCount(voted, 2))).toBe('1t4.1')
+  expect(encodeClusterLogsForUrl(withLogBoardCurrentTerm(voted, serverId(1), null))).toBe('1.1.1')
 })
 
 test('entries can be typed in sequence and deleted', () => {
   let state = { board: boardAt('0.0.0'), cell: at(2, 1) }
   const press = (keys: string[]) => {
-    for (const key of keys) state = applyLogGridKey(key, state.board, state.cell) ?? state
+    for (const key of keys) state = applyLogGridKeyPress(key, state.board, state.cell) ?? state
   }
   press(['1', '1', '2', 'x', '3'])
   expect([encodeClusterLogsForUrl(state.board), state.cell]).toEqual(['0.1123.0', at(2, 5)])
@@ -77,5 +89,5 @@ test.for([
   ['ArrowLeft', at(2, 1)],
   ['End', at(2, 3)],
 ] as const)('%s moves the selection within the logs', ([key, cell]) => {
-  expect(applyLogGridKey(key, boardAt('112.11.0'), { server: S2, index: 2 })?.cell).toEqual(cell)
+  expect(applyLogGridKeyPress(key, boardAt('112.11.0'), { server: S2, index: 2 })?.cell).toEqual(cell)
 })

@@ -16,7 +16,7 @@ const withServer = (
  * Returns a copy of the log board with one entry's term set. Using a log's next free index appends an entry.
  * An invalid term or index changes nothing.
  */
-export function withEntryTerm(
+export function withLogBoardEntryTerm(
   board: LogBoardState,
   { server, index }: LogBoardCell,
   newTerm: number,
@@ -32,7 +32,7 @@ export function withEntryTerm(
 }
 
 /** Returns a copy of the log board without the given entry. An empty cell stands for the log's last entry. */
-export const withoutLogEntry = (board: LogBoardState, { server, index }: LogBoardCell): LogBoardState =>
+export const withoutLogBoardEntry = (board: LogBoardState, { server, index }: LogBoardCell): LogBoardState =>
   withServer(board, server, (state) => ({
     ...state,
     log: state.log.toSpliced(Math.min(index, state.log.length) - 1, state.log.length === 0 ? 0 : 1),
@@ -43,13 +43,13 @@ export const defaultNewEntryTerm = (board: LogBoardState, server: ServerId): Ter
   board[server - 1]?.log.at(-1) ?? term(1)
 
 /** Returns a copy of the log editor's state with `server` marked as running or crashed. */
-export const withServerUp = (board: LogBoardState, server: ServerId, up: boolean): LogBoardState =>
+export const withLogBoardServerUp = (board: LogBoardState, server: ServerId, up: boolean): LogBoardState =>
   withServer(board, server, (state) => ({ ...state, up }))
 
 /**
  * Returns a copy of the log editor's state with a server's currentTerm set. `null` or 0 also clears its vote.
  */
-export const withCurrentTerm = (
+export const withLogBoardCurrentTerm = (
   board: LogBoardState,
   server: ServerId,
   currentTerm: Term | null,
@@ -61,14 +61,14 @@ export const withCurrentTerm = (
   }))
 
 /** Returns a copy of the log editor's state with a server's votedFor set. `null` means unspecified. */
-export const withVotedFor = (
+export const withLogBoardVotedFor = (
   board: LogBoardState,
   server: ServerId,
   votedFor: LogBoardServer['votedFor'],
 ): LogBoardState => withServer(board, server, (state) => ({ ...state, votedFor }))
 
 /** Resizes the cluster. New servers have empty logs, and votes for removed servers become unspecified. */
-export function withServerCount(board: LogBoardState, servers: number): LogBoardState {
+export function withLogBoardServerCount(board: LogBoardState, servers: number): LogBoardState {
   const remaining = board.slice(0, servers).map((state) => {
     const votedForRemovedServer = typeof state.votedFor === 'number' && state.votedFor > servers
     return votedForRemovedServer ? { ...state, votedFor: null } : state
@@ -80,7 +80,7 @@ export function withServerCount(board: LogBoardState, servers: number): LogBoard
  * Returns the logs and the selection after `key` is pressed on a log grid cell, or `null` if the key is
  * ignored.
  */
-export function applyLogGridKey(
+export function applyLogGridKeyPress(
   key: string,
   board: LogBoardState,
   cell: LogBoardCell,
@@ -89,17 +89,17 @@ export function applyLogGridKey(
   const log = board[server - 1]?.log ?? []
   const term = log[index - 1]
   if (/^[1-9]$/.test(key)) {
-    const next = withEntryTerm(board, cell, Number(key))
+    const next = withLogBoardEntryTerm(board, cell, Number(key))
     // Advance after appending, so that a whole log can be typed digit by digit.
     return { board: next, cell: term === undefined && next !== board ? { server, index: index + 1 } : cell }
   }
   if (key === '+' || key === '-')
     return term === undefined
       ? null
-      : { board: withEntryTerm(board, cell, term + (key === '+' ? 1 : -1)), cell }
+      : { board: withLogBoardEntryTerm(board, cell, term + (key === '+' ? 1 : -1)), cell }
   if (key === 'Backspace' || key === 'Delete') {
     const isBack = key === 'Backspace' && index > 1
-    return { board: withoutLogEntry(board, cell), cell: isBack ? { server, index: index - 1 } : cell }
+    return { board: withoutLogBoardEntry(board, cell), cell: isBack ? { server, index: index - 1 } : cell }
   }
   const moved = cellAfterKey(key, board, cell)
   return moved === null ? null : { board, cell: moved }

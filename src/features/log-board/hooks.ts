@@ -9,7 +9,7 @@ import {
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { setPlaying } from '../../services/actions/playback.ts'
 import { replaceUrlFragment } from '../../services/routing/navigation.ts'
-import { LOG_BOARD_URL_FRAGMENT, type Route, type RouteOf } from '../../services/routing/routes.ts'
+import { LOG_BOARD_URL_FRAGMENT, type Route, type RouteOfKind } from '../../services/routing/routes.ts'
 import { notifyChunkLoadError, showToast } from '../../services/ui-state/ui-store.ts'
 import { useRun } from '../../ui/hooks/run-context.ts'
 import { useOpenInSimulator } from '../../ui/tour/use-open-in-simulator.ts'
@@ -63,10 +63,10 @@ interface State {
 }
 
 /** Callback that receives the edited logs and the entry to select. Omit `selected` to keep the selection. */
-export type BoardChangeHandler = (board: LogBoardState, selected?: LogBoardCell | null) => void
+export type LogBoardChangeHandler = (board: LogBoardState, selected?: LogBoardCell | null) => void
 
 /** Holds the log editor's state (logs, selected entry and undo stack) and mirrors the logs in the URL. */
-export function useBoardEditor(route: RouteOf<'board'>) {
+export function useLogBoardEditor(route: RouteOfKind<'board'>) {
   const [state, setState] = useState<State>(() => initialState(route))
   if (state.route !== route) setState(initialState(route))
   const problem = findParseError(route.logs)
@@ -78,7 +78,7 @@ export function useBoardEditor(route: RouteOf<'board'>) {
     replaceUrlFragment(`${LOG_BOARD_URL_FRAGMENT}/${encodeClusterLogsForUrl(next.board)}`)
     setState((last) => ({ ...last, ...next }))
   }
-  const change: BoardChangeHandler = (next, cell = selected) => {
+  const change: LogBoardChangeHandler = (next, cell = selected) => {
     const isSame = next === board
     show({ board: next, selected: cell, undoStack: isSame ? undoStack : [...undoStack, board] })
   }
@@ -95,7 +95,7 @@ export function useBoardEditor(route: RouteOf<'board'>) {
   }
 }
 
-function initialState(route: RouteOf<'board'>): State {
+function initialState(route: RouteOfKind<'board'>): State {
   const decoded = decodeClusterLogsFromUrl(route.logs ?? DEFAULT_EXAMPLE_LOGS)
   const first = decoded.ok ? decoded : decodeClusterLogsFromUrl(DEFAULT_EXAMPLE_LOGS)
   return { route, board: first.ok ? first.board : [], selected: null, undoStack: [] }
@@ -107,7 +107,7 @@ function findParseError(logs: string | null): string | null {
 }
 
 /** Parses text pasted outside any text field as server logs and passes them to `change`. */
-export function usePasteLogs(change: BoardChangeHandler): void {
+export function usePasteLogs(change: LogBoardChangeHandler): void {
   useEffect(() => {
     const onPaste = (event: ClipboardEvent) => {
       if (event.target instanceof Element && event.target.matches('input, textarea')) return

@@ -3,7 +3,7 @@ import { analyzeLogBoard } from '../../analysis/log-board/analyze.ts'
 import { findEntryLossPlan } from '../../analysis/log-board/entry-loss.ts'
 import { decodeClusterLogsFromUrl } from '../../content/log-board/board-text.ts'
 import { serverId } from '../../core/base/ids.ts'
-import { findMostInstructiveEntry } from './analysis.ts'
+import { pickLogEntryToExplain } from './analysis.ts'
 import { EMPTY_PUZZLE_GUESS, explainPuzzleMistakes, isPuzzleGuessComplete, LOG_PUZZLES } from './puzzles.ts'
 import { generateLogPuzzles, ratePuzzleDifficulty } from './testing/puzzle-generator.ts'
 
@@ -35,7 +35,7 @@ test.for(LOG_PUZZLES)('%s: correct answers are accepted and wrong ones explained
     )
     return
   }
-  const cell = findMostInstructiveEntry(analysis)
+  const cell = pickLogEntryToExplain(analysis)
   const commitStatus =
     cell === null ? null : (result.commitStatuses[cell.server - 1]?.[cell.index - 1] ?? null)
   const winners = result.candidates.filter(({ wins }) => wins).map(({ server }) => server)

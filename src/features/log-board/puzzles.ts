@@ -3,8 +3,8 @@ import type { LogBoardCell } from '../../analysis/log-board/board.ts'
 import type { EntryLossPlan } from '../../analysis/log-board/entry-loss.ts'
 import {
   describeElectionResultFromLogs,
-  describeEntrySafety,
   describeLeaderHistory,
+  describeWhetherEntryIsSafe,
   explainUnreachableLogs,
 } from '../../content/narration/log-board.ts'
 import { formatNodeName, type ServerId } from '../../core/base/ids.ts'
@@ -97,7 +97,7 @@ function explainCommitStatus(
   if (commitStatus === 'yes') return 'Every run that ends in these logs commits it.'
   if (commitStatus === 'maybe') return 'A majority has it, but the logs do not tell when it got there.'
   if (loss === null) return 'No run that ends in these logs commits it.'
-  return describeEntrySafety(commitStatus, holders, board.length, loss).replace(/^No\. /, '')
+  return describeWhetherEntryIsSafe(commitStatus, holders, board.length, loss).replace(/^No\. /, '')
 }
 
 /** User-facing text for each commit status, completing a sentence such as "Entry 3 …". */

@@ -4,7 +4,7 @@ import { formatScenarioTitle } from '../../services/persistence/names.ts'
 import { revealAnswerOrAdvanceTour } from '../../services/tour/questions.ts'
 import {
   getCurrentTourPart,
-  getTourPartTitleAtFirstStep,
+  getTitleIfTourPartBegins,
   returnToTourStep,
   type Tour,
 } from '../../services/tour/tour.ts'
@@ -21,7 +21,7 @@ import { FeatureSlot } from '../../ui/extensions/registry.ts'
 import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
 import { useIsAtTourStep, useIsTourSuspended, useTour, useTourStepIndex } from '../../ui/hooks/use-tour.ts'
 import { useIsPointerIdle, useShrinkTextToFit } from '../../ui/presentation/hooks.ts'
-import { BlankScreen, PresentationControls } from '../../ui/presentation/PresentationControls.tsx'
+import { PresentationBlackout, PresentationControls } from '../../ui/presentation/PresentationControls.tsx'
 import { TermSeekBar } from '../../ui/presentation/TermSeekBar.tsx'
 import { type TourEndAction, useNextButtonLabel } from '../../ui/tour/TourNavigation.tsx'
 import { TourStepContent } from '../../ui/tour/TourStepContent.tsx'
@@ -77,7 +77,7 @@ export function PresentationView({ endAction }: { endAction: TourEndAction | nul
       <PresentationFooter typedStep={typed} />
       <ToastRegion />
       <DialogAndFileDropOverlays />
-      {isBlank && <BlankScreen />}
+      {isBlank && <PresentationBlackout />}
     </div>
   )
 }
@@ -133,7 +133,7 @@ function PresentationCaption({ endAction }: { endAction: TourEndAction | null })
 
 function StepCaption() {
   const run = useRun()
-  const title = useTour(getTourPartTitleAtFirstStep)
+  const title = useTour(getTitleIfTourPartBegins)
   const question = useTour(({ entries, index }) => entries[index]?.step.question ?? null)
   const isAnswered = useTour((tour) => tour.isAnswered)
   return (

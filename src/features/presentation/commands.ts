@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'react'
 import type { Run } from '../../engine/client/run/run.ts'
 import { seekToAdjacentEventOfKind } from '../../services/actions/playback.ts'
-import { createPresenterBindings, type UiCommand } from '../../services/commands/command.ts'
-import { hasToolOrSelection, seekToTourStepOrNotableEvent } from '../../services/commands/core-commands.ts'
+import { createPresentationKeyBindings, type UiCommand } from '../../services/commands/command.ts'
+import { advancePresentation, hasActiveStageToolOrSelection } from '../../services/commands/core-commands.ts'
 import { revealAnswerOrAdvanceTour } from '../../services/tour/questions.ts'
 import {
   finishTour,
@@ -74,12 +74,12 @@ export function usePresentationCommands(endAction: TourEndAction | null): string
     }
   }, [typed, run])
   const next = () => advance(run, endAction)
-  const back = () => seekToTourStepOrNotableEvent(run, -1)
+  const back = () => advancePresentation(run, -1)
   const hasSteps = () => getTourStore(run).getState().entries.length > 0
   const hasLeftTour = () => isTourSuspended(run, getTourStore(run).getState())
   useKeyboardCommands({
     bindings: [
-      ...createPresenterBindings(next, back),
+      ...createPresentationKeyBindings(next, back),
       { id: 'presentation.next', keys: ['ArrowRight'], enabled: hasSteps, run: next },
       { id: 'presentation.next', keys: ['Space'], enabled: () => hasSteps() && !hasLeftTour(), run: next },
       { id: 'presentation.back', keys: ['ArrowLeft'], enabled: hasSteps, run: back },
@@ -95,7 +95,11 @@ export function usePresentationCommands(endAction: TourEndAction | null): string
         enabled: () => typed !== '',
         run: () => goToStepNumber(run, Number(typed)),
       },
-      { id: 'page.cancel', enabled: () => hasLeftTour() && !hasToolOrSelection(run), run: returnToTourStep },
+      {
+        id: 'page.cancel',
+        enabled: () => hasLeftTour() && !hasActiveStageToolOrSelection(run),
+        run: returnToTourStep,
+      },
     ],
   })
   return typed

@@ -1,24 +1,24 @@
 import { Trash2 } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import { formatInterventionLabel } from '../../content/narration/interventions.ts'
-import { listAbandonedVersions, type UndoEntry } from '../../engine/client/run/edit-history.ts'
+import { listAbandonedScenarioVersions, type UndoEntry } from '../../engine/client/run/edit-history.ts'
 import { restoreScenarioVersion } from '../../services/actions/edit.ts'
 import { downloadUnreadableRecords } from '../../services/persistence/files.ts'
 import { formatScenarioTitle } from '../../services/persistence/names.ts'
 import {
   deleteSavedScenario,
-  listOtherSavedScenarios,
+  listSavedScenariosExceptOpen,
   openSavedScenarioById,
   restoreDeletedScenario,
 } from '../../services/persistence/open-scenario.ts'
-import type { RepositoryContents, UnreadableRecord } from '../../services/persistence/repository.ts'
+import type { StoredDocumentListing, UnreadableStoredRecord } from '../../services/persistence/repository.ts'
 import type { SavedScenario } from '../../services/persistence/scenario-repository.ts'
 import { closeDialog } from '../../services/ui-state/ui-store.ts'
 import { Button } from '../../ui/components/Button.tsx'
-import { formatCount } from '../../ui/components/format.ts'
+import { formatCountWithNoun } from '../../ui/components/format.ts'
 import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
 
-const EMPTY_CONTENTS: RepositoryContents<SavedScenario> = { records: [], unreadable: [], isPartial: false }
+const EMPTY_CONTENTS: StoredDocumentListing<SavedScenario> = { records: [], unreadable: [], isPartial: false }
 const COLLAPSED_ROW_COUNT = 5
 
 /** Lists the user's saved scenarios other than the open one, with buttons to open or delete them. */
@@ -26,7 +26,7 @@ export function SavedScenarioList() {
   const run = useRun()
   const [{ records, unreadable, isPartial }, setContents] = useState(EMPTY_CONTENTS)
   const [isExpanded, setExpanded] = useState(false)
-  useEffect(() => void listOtherSavedScenarios(run, setContents).then(setContents), [run])
+  useEffect(() => void listSavedScenariosExceptOpen(run, setContents).then(setContents), [run])
   if (records.length + unreadable.length === 0 && !isPartial) return null
   return (
     <section className="user-scenario-section saved-scenarios" aria-label="Your earlier work">
@@ -83,7 +83,7 @@ function SavedScenarioRow({ saved }: { saved: SavedScenario }) {
       <button type="button" className="saved-open" onClick={() => void open()}>
         <b>{title}</b>
         <span>
-          {formatCount(saved.acts, 'intervention')}, {formatSavedAt(saved.savedAt)}
+          {formatCountWithNoun(saved.acts, 'intervention')}, {formatSavedAt(saved.savedAt)}
         </span>
       </button>
       <Button small variant="quiet" label={`Delete ‘${title}’`} singleClick onClick={remove}>
@@ -96,10 +96,12 @@ function SavedScenarioRow({ saved }: { saved: SavedScenario }) {
 /**
  * Offers to download saved scenarios that cannot be read because they are corrupt or from a newer version.
  */
-function UnreadableRow({ unreadable }: { unreadable: readonly UnreadableRecord[] }) {
+function UnreadableRow({ unreadable }: { unreadable: readonly UnreadableStoredRecord[] }) {
   return (
     <div className="saved-unreadable">
-      <p>This browser also keeps {formatCount(unreadable.length, 'work')} that the page cannot read.</p>
+      <p>
+        This browser also keeps {formatCountWithNoun(unreadable.length, 'work')} that the page cannot read.
+      </p>
       <Button small onClick={() => downloadUnreadableRecords(unreadable)}>
         Save to file
       </Button>
@@ -124,7 +126,7 @@ export function UndoneScenarioVersionList() {
   const run = useRun()
   const scenario = useRunState((state) => state.scenario)
   const abandoned = useRunState((state) => state.abandoned)
-  const versions = listAbandonedVersions({ scenario, abandoned })
+  const versions = listAbandonedScenarioVersions({ scenario, abandoned })
   if (versions.length === 0) return null
   const open = (version: UndoEntry) => {
     restoreScenarioVersion(run, version)
@@ -141,7 +143,7 @@ export function UndoneScenarioVersionList() {
             <li key={JSON.stringify(script)}>
               <button type="button" className="saved-open" onClick={() => open(version)}>
                 <b>{last && formatInterventionLabel(last.act)}</b>
-                <span>{formatCount(script.length, 'intervention')}</span>
+                <span>{formatCountWithNoun(script.length, 'intervention')}</span>
               </button>
             </li>
           )

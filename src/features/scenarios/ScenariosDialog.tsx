@@ -6,7 +6,7 @@ import type { Run } from '../../engine/client/run/run.ts'
 import { renameScenario } from '../../services/actions/edit.ts'
 import { setPlaying } from '../../services/actions/playback.ts'
 import { downloadCurrentScenario } from '../../services/persistence/files.ts'
-import { findLibraryEntry, LIBRARY_GROUPS } from '../../services/persistence/library.ts'
+import { findLibraryEntry, SCENARIO_LIBRARY_GROUPS } from '../../services/persistence/library.ts'
 import { sanitizeNameInput } from '../../services/persistence/names.ts'
 import { openScenario } from '../../services/persistence/open-scenario.ts'
 import { navigate } from '../../services/routing/navigation.ts'
@@ -35,7 +35,7 @@ export function ScenariosDialog() {
     <DialogFrame title="Scenarios" shape="wide">
       <div className="scenarios">
         <div className="scenarios-library">
-          {LIBRARY_GROUPS.map(({ name, entries }) => (
+          {SCENARIO_LIBRARY_GROUPS.map(({ name, entries }) => (
             <section key={name} aria-label={name}>
               <h3>{name}</h3>
               <div className="scenarios-cards">

@@ -1,9 +1,9 @@
 import { createDialogCommand } from '../../services/commands/command.ts'
-import type { Feature } from '../../ui/extensions/registry.ts'
+import type { FeatureModule } from '../../ui/extensions/registry.ts'
 import { ScenariosDialog } from './ScenariosDialog.tsx'
 
 /** Registers the dialog that opens a scenario from the built-in library, a file or browser storage. */
-export const scenariosFeature: Feature = {
+export const scenariosFeatureModule: FeatureModule = {
   commands: [createDialogCommand('scenarios', 'Open a scenario')],
   dialogs: { scenarios: ScenariosDialog },
 }

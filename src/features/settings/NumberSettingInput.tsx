@@ -2,11 +2,11 @@ import { type KeyboardEvent, useMemo, useState } from 'react'
 import {
   formatSettingNumber,
   formatSettingWithUnit,
+  getAdjacentSettingValue,
   listSliderValues,
   type NumericSettingDefinition,
   nearestSliderIndex,
   parseSettingInput,
-  stepSettingValue,
 } from './setting-scale.ts'
 
 interface Props {
@@ -66,7 +66,10 @@ function NumberField({ definition, descriptionId, value, disabled, onDraft, onCo
     if (event.key !== 'ArrowUp' && event.key !== 'ArrowDown') return
     event.preventDefault()
     draft(
-      formatSettingNumber(definition, stepSettingValue(definition, value, event.key === 'ArrowUp' ? 1 : -1)),
+      formatSettingNumber(
+        definition,
+        getAdjacentSettingValue(definition, value, event.key === 'ArrowUp' ? 1 : -1),
+      ),
     )
   }
   return (

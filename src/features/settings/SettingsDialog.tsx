@@ -8,7 +8,7 @@ import {
   changeRunSettings,
   DEFAULT_SCENARIO_SETTINGS,
   ENVIRONMENT_SETTING_SECTIONS,
-  RAFT_RULE_SECTIONS,
+  RAFT_RULE_SETTING_SECTIONS,
   type SettingsSection,
 } from '../../services/actions/settings.ts'
 import { openDialog } from '../../services/ui-state/ui-store.ts'
@@ -35,7 +35,7 @@ export function RaftRulesDialog() {
   return (
     <SettingsSheet
       sheetId="rules"
-      groups={RAFT_RULE_SECTIONS}
+      groups={RAFT_RULE_SETTING_SECTIONS}
       noWarningsText="No setting here breaks Raft’s promises."
     />
   )
@@ -187,7 +187,7 @@ function useDraftSettings() {
   return { settings, draft, commit, disabled }
 }
 
-const SETTING_ORDER = [...ENVIRONMENT_SETTING_SECTIONS, ...RAFT_RULE_SECTIONS].flatMap(({ rows }) =>
+const SETTING_ORDER = [...ENVIRONMENT_SETTING_SECTIONS, ...RAFT_RULE_SETTING_SECTIONS].flatMap(({ rows }) =>
   rows.map(({ key }) => key),
 )
 

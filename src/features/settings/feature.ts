@@ -1,9 +1,9 @@
 import { createDialogCommand } from '../../services/commands/command.ts'
-import type { Feature } from '../../ui/extensions/registry.ts'
+import type { FeatureModule } from '../../ui/extensions/registry.ts'
 import { RaftRulesDialog, SettingsDialog } from './SettingsDialog.tsx'
 
 /** Registers the dialogs that edit the simulation settings and the Raft rules. */
-export const settingsFeature: Feature = {
+export const settingsFeatureModule: FeatureModule = {
   commands: [
     createDialogCommand('settings', 'Open the settings'),
     createDialogCommand('rules', 'Open the rules', { key: 'r', order: 10 }),

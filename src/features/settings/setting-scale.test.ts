@@ -4,11 +4,11 @@ import { getSettingDefinition, SETTING_DEFINITIONS } from '../../core/scenario/s
 import {
   formatSettingNumber,
   formatSettingWithUnit,
+  getAdjacentSettingValue,
   listSliderValues,
   type NumericSettingDefinition,
   nearestSliderIndex,
   parseSettingInput,
-  stepSettingValue,
 } from './setting-scale.ts'
 
 const isNumber = (definition: (typeof SETTING_DEFINITIONS)[number]): definition is NumericSettingDefinition =>
@@ -55,9 +55,9 @@ test('values are formatted with their units', () => {
 
 test('arrow keys stay within the bounds', () => {
   expect([
-    stepSettingValue(loss, 0, -1),
-    stepSettingValue(loss, 0, 1),
-    stepSettingValue(loss, 1_000_000, 1),
+    getAdjacentSettingValue(loss, 0, -1),
+    getAdjacentSettingValue(loss, 0, 1),
+    getAdjacentSettingValue(loss, 1_000_000, 1),
   ]).toEqual([0, 10_000, 1_000_000])
 })
 

@@ -24,8 +24,11 @@ export function parseSettingInput(setting: NumericSettingDefinition, text: strin
 }
 
 /** Moves a value one step up or down, clamped to the setting's range. */
-export const stepSettingValue = (setting: NumericSettingDefinition, value: number, by: 1 | -1): number =>
-  Math.max(setting.min, Math.min(setting.max, value + by * setting.step))
+export const getAdjacentSettingValue = (
+  setting: NumericSettingDefinition,
+  value: number,
+  by: 1 | -1,
+): number => Math.max(setting.min, Math.min(setting.max, value + by * setting.step))
 
 /** The round numbers that a slider snaps to. They repeat at every power of ten: 1.5, 15, 150 and so on. */
 const ROUND_MULTIPLIERS = [1, 1.2, 1.5, 2, 2.5, 3, 4, 5, 6, 8]

@@ -1,7 +1,7 @@
 import { Check, ChevronDown, Copy, Download, Image, Printer, QrCode, TriangleAlert } from 'lucide-react'
 import { useEffect, useId, useState } from 'react'
 import { formatNodeName, serverId } from '../../core/base/ids.ts'
-import type { ScenarioSelection } from '../../core/scenario/scenario.ts'
+import type { SelectedServerOrMessage } from '../../core/scenario/scenario.ts'
 import { pausePlayback } from '../../services/actions/playback.ts'
 import { downloadCurrentScenario, downloadRunHistory } from '../../services/persistence/files.ts'
 import { formatScenarioTitle } from '../../services/persistence/names.ts'
@@ -16,7 +16,12 @@ import {
 import { closeDialog, openDialog, showToast } from '../../services/ui-state/ui-store.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { DialogFrame } from '../../ui/components/DialogFrame.tsx'
-import { formatCount, formatInteger, formatMillis, formatPlaybackSpeed } from '../../ui/components/format.ts'
+import {
+  formatCountWithNoun,
+  formatInteger,
+  formatMillisWithoutUnit,
+  formatPlaybackSpeed,
+} from '../../ui/components/format.ts'
 import { useRun } from '../../ui/hooks/run-context.ts'
 import './share-dialog.css'
 
@@ -137,12 +142,12 @@ function LinkSummary() {
     <dl className="share-contents">
       <dt>Scenario</dt>
       <dd>
-        <b>{formatScenarioTitle(scenario.name)}</b>, {formatCount(servers, 'server')},{' '}
-        {formatCount(script.length, 'intervention')}
+        <b>{formatScenarioTitle(scenario.name)}</b>, {formatCountWithNoun(servers, 'server')},{' '}
+        {formatCountWithNoun(script.length, 'intervention')}
       </dd>
       <dt>Moment</dt>
       <dd className="tabular">
-        {formatMillis(run.player.now)} ms, at {formatPlaybackSpeed(slowdown)} speed
+        {formatMillisWithoutUnit(run.player.now)} ms, at {formatPlaybackSpeed(slowdown)} speed
       </dd>
       <dt>Selected</dt>
       <dd>{describeSelection(selection)}</dd>
@@ -150,7 +155,7 @@ function LinkSummary() {
   )
 }
 
-function describeSelection(selection: ScenarioSelection | null): string {
+function describeSelection(selection: SelectedServerOrMessage | null): string {
   if (selection === null) return 'nothing'
   if (selection.kind === 'server') return formatNodeName(selection.server)
   const { from, to } = selection.message

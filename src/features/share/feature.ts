@@ -1,9 +1,9 @@
 import { createDialogCommand } from '../../services/commands/command.ts'
-import type { Feature } from '../../ui/extensions/registry.ts'
+import type { FeatureModule } from '../../ui/extensions/registry.ts'
 import { ShareDialog } from './ShareDialog.tsx'
 
 /** Registers the dialog that shares the scenario as a link, a file or embed code. */
-export const shareFeature: Feature = {
+export const shareFeatureModule: FeatureModule = {
   commands: [createDialogCommand('share', 'Share a link')],
   dialogs: { share: ShareDialog },
 }

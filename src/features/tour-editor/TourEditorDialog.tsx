@@ -1,5 +1,5 @@
 import { MessageSquarePlus } from 'lucide-react'
-import { findHighlightTargets } from '../../content/narration/fact-highlights.ts'
+import { findHighlightTargetsForFact } from '../../content/narration/fact-highlights.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import { addTourStep, type TourStepDraft } from '../../services/tour/step-editing.ts'
 import { previewTourStep } from '../../services/tour/tour.ts'
@@ -7,10 +7,10 @@ import { openDialog } from '../../services/ui-state/ui-store.ts'
 import { getCaptionStore } from '../../ui/cluster/caption/use-caption.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { DialogFrame } from '../../ui/components/DialogFrame.tsx'
-import { formatMillis } from '../../ui/components/format.ts'
+import { formatMillisWithoutUnit } from '../../ui/components/format.ts'
 import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
 import { useTour } from '../../ui/hooks/use-tour.ts'
-import { formatTourStepLabel, requestStepEditorFocus, TourStepEditor } from './TourStepEditor.tsx'
+import { formatTourStepLabel, requestTourStepEditorFocus, TourStepEditor } from './TourStepEditor.tsx'
 import './tour-editor.css'
 
 /** Lists the steps of the scenario's tour, with the current step expanded for editing. */
@@ -41,7 +41,7 @@ export function TourEditorDialog() {
             >
               <b>{i + 1}</b>
               <span>{formatTourStepLabel(step)}</span>
-              <small>{formatMillis(step.at)} ms</small>
+              <small>{formatMillisWithoutUnit(step.at)} ms</small>
             </button>
             {i === open && <TourStepEditor index={i} step={step} count={steps.length} />}
           </li>
@@ -62,7 +62,7 @@ export function AddTourStepButton() {
   const run = useRun()
   const add = () => {
     addTourStep(run, initialStepContent(run))
-    requestStepEditorFocus('text')
+    requestTourStepEditorFocus('text')
     openDialog('stops')
   }
   return (
@@ -81,5 +81,5 @@ export function AddTourStepButton() {
 function initialStepContent(run: Run): TourStepDraft {
   const { record, text } = getCaptionStore(run).getState()
   if (record === null || text === null) return { text: '', targets: [] }
-  return { text: `${text.headline} ${text.detail}`.trim(), targets: findHighlightTargets(record.fact) }
+  return { text: `${text.headline} ${text.detail}`.trim(), targets: findHighlightTargetsForFact(record.fact) }
 }

@@ -3,8 +3,8 @@ import { useEffect } from 'react'
 import { serverId } from '../../core/base/ids.ts'
 import {
   type HighlightTarget,
-  MAX_STEP_NOTES_LENGTH,
-  MAX_STEP_TEXT_LENGTH,
+  MAX_TOUR_STEP_NOTES_LENGTH,
+  MAX_TOUR_STEP_TEXT_LENGTH,
   type TourPanelId,
   type TourStep,
 } from '../../core/scenario/tour-step.ts'
@@ -13,7 +13,7 @@ import {
   deleteTourStep,
   moveTourStepToPlayhead,
   reorderTourStep,
-  toggleStepHighlight,
+  toggleTourStepHighlight,
   updateTourStep,
 } from '../../services/tour/step-editing.ts'
 import { Button } from '../../ui/components/Button.tsx'
@@ -22,7 +22,7 @@ import { formatServerName } from '../../ui/components/format.ts'
 import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
 import { useIsAtTourStep } from '../../ui/hooks/use-tour.ts'
 import { AutosaveTextField } from './AutosaveTextField.tsx'
-import { StepQuestionEditor } from './StepQuestionEditor.tsx'
+import { TourQuestionEditor } from './TourQuestionEditor.tsx'
 
 interface Props {
   readonly index: number
@@ -42,17 +42,17 @@ export function TourStepEditor({ index, step, count }: Props) {
       <AutosaveTextField
         label="What the audience reads"
         value={step.text}
-        maxLength={MAX_STEP_TEXT_LENGTH}
+        maxLength={MAX_TOUR_STEP_TEXT_LENGTH}
         rows={3}
         help="Words between ** and ** are bold."
         onSave={write('text')}
       />
       <StepTargetsField step={step} />
-      <StepQuestionEditor index={index} step={step} />
+      <TourQuestionEditor index={index} step={step} />
       <AutosaveTextField
         label="Notes for you"
         value={step.notes}
-        maxLength={MAX_STEP_NOTES_LENGTH}
+        maxLength={MAX_TOUR_STEP_NOTES_LENGTH}
         rows={2}
         help="Only the speaker sees them. A link does not have them; a file does."
         onSave={write('notes')}
@@ -133,7 +133,7 @@ function StepTargetsField({ step }: { step: TourStep }) {
     (candidate) => !targetNames(step).includes(formatTarget(candidate)),
   )
   const startPicking = () => {
-    requestStepEditorFocus('targets')
+    requestTourStepEditorFocus('targets')
     toggleStageTool(run, 'point')
     smoothScrollIntoView(document.querySelector('.stage'), 'nearest')
   }
@@ -148,7 +148,7 @@ function StepTargetsField({ step }: { step: TourStep }) {
             small
             singleClick
             label={`Let go of ${formatTarget(target)}`}
-            onClick={() => toggleStepHighlight(run, target)}
+            onClick={() => toggleTourStepHighlight(run, target)}
           >
             <X aria-hidden="true" />
           </Button>
@@ -164,7 +164,7 @@ function StepTargetsField({ step }: { step: TourStep }) {
           value=""
           onChange={({ currentTarget }) => {
             const target = others[Number(currentTarget.value)]
-            if (target !== undefined) toggleStepHighlight(run, target)
+            if (target !== undefined) toggleTourStepHighlight(run, target)
           }}
         >
           <option value="">or choose …</option>
@@ -217,12 +217,12 @@ const endpointName = (id: number): string => (id <= 9 ? formatServerName(id) : `
 let pendingFocus: 'text' | 'targets' | null = null
 
 /** Asks the tour step editor to focus its text field or its highlight picker after its next render. */
-export function requestStepEditorFocus(next: 'text' | 'targets'): void {
+export function requestTourStepEditorFocus(next: 'text' | 'targets'): void {
   pendingFocus = next
 }
 
 /**
- * Focuses the control named by `requestStepEditorFocus`, if any. In the text field, also selects the text.
+ * Focuses the control named by `requestTourStepEditorFocus`, if any. In the text field, also selects the text.
  */
 function applyPendingFocus(): void {
   if (pendingFocus === null) return

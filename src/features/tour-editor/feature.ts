@@ -1,9 +1,9 @@
 import { createDialogCommand } from '../../services/commands/command.ts'
-import type { Feature } from '../../ui/extensions/registry.ts'
+import type { FeatureModule } from '../../ui/extensions/registry.ts'
 import { AddTourStepButton, TourEditorDialog } from './TourEditorDialog.tsx'
 
 /** Registers the editor for the steps and questions of a guided tour. */
-export const tourEditorFeature: Feature = {
+export const tourEditorFeatureModule: FeatureModule = {
   commands: [createDialogCommand('stops', 'Write the story')],
   dialogs: { stops: TourEditorDialog },
   slots: { playbackToolbar: AddTourStepButton },

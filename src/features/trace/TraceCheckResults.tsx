@@ -1,7 +1,7 @@
 import { CircleCheck } from 'lucide-react'
 import { useEffect, useRef } from 'react'
 import type { ReportedTraceProblem, TraceProblemSummary } from '../../content/narration/trace/report.ts'
-import { formatCount, formatInteger } from '../../ui/components/format.ts'
+import { formatCountWithNoun, formatInteger } from '../../ui/components/format.ts'
 import { PaperSectionLink } from '../../ui/components/rich-text.tsx'
 import { formatLineNumbers, TraceExcerpt } from './report/TraceExcerpt.tsx'
 import { TraceFormatGuide } from './TraceFormatGuide.tsx'
@@ -19,7 +19,7 @@ export function TraceCheckResults({ name, result }: { name: string; result: Trac
       <p ref={summaryRef} className="trace-about" tabIndex={-1}>
         <b>{name}</b>
         {events > 0 &&
-          ` · ${formatCount(servers, 'server')} · ${formatCount(events, 'event')} · ${formatCount(problems.length, 'problem')}`}
+          ` · ${formatCountWithNoun(servers, 'server')} · ${formatCountWithNoun(events, 'event')} · ${formatCountWithNoun(problems.length, 'problem')}`}
       </p>
       {first !== undefined && <ProblemCard problem={first} texts={texts} isFirst />}
       {others.length > 0 && (
@@ -131,7 +131,7 @@ export function UnparsableTraceLineList({
   const more = unreadableLines - unreadable.length
   return (
     <details className="trace-unreadable">
-      <summary>{formatCount(unreadableLines, 'line')} could not be read</summary>
+      <summary>{formatCountWithNoun(unreadableLines, 'line')} could not be read</summary>
       <ul>
         {unreadable.map(({ line, why }) => (
           <li key={line}>

@@ -2,7 +2,7 @@ import { useState } from 'react'
 import { sections as format } from '../../../docs/trace.md'
 import { sections as guide } from '../../../docs/your-own-raft.md'
 import { Button } from '../../ui/components/Button.tsx'
-import { DocSectionBody } from './DocSectionBody.tsx'
+import { MarkdownSectionBody } from './MarkdownSectionBody.tsx'
 
 const [INTRODUCTION, CALLS, ...LANGUAGES] = guide
 /** The sections of the trace format documentation, without its introduction. */
@@ -14,7 +14,7 @@ export function TraceFormatGuide() {
   return (
     <section className="trace-guide" aria-label="How to write a trace">
       <h2>{INTRODUCTION?.title}</h2>
-      {INTRODUCTION !== undefined && <DocSectionBody section={INTRODUCTION} />}
+      {INTRODUCTION !== undefined && <MarkdownSectionBody section={INTRODUCTION} />}
       <nav className="trace-languages" aria-label="Languages">
         {LANGUAGES.map((language) => (
           <Button key={language.title} aria-pressed={language === chosen} onClick={() => choose(language)}>
@@ -22,15 +22,15 @@ export function TraceFormatGuide() {
           </Button>
         ))}
       </nav>
-      {chosen !== undefined && <DocSectionBody section={chosen} />}
+      {chosen !== undefined && <MarkdownSectionBody section={chosen} />}
       <h3>{CALLS?.title}</h3>
-      {CALLS !== undefined && <DocSectionBody section={CALLS} />}
+      {CALLS !== undefined && <MarkdownSectionBody section={CALLS} />}
       <details>
         <summary>All about the format</summary>
         {FORMAT_SECTIONS.map((section) => (
           <section key={section.title} aria-label={section.title}>
             <h3>{section.title}</h3>
-            <DocSectionBody section={section} />
+            <MarkdownSectionBody section={section} />
           </section>
         ))}
       </details>

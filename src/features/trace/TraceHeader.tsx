@@ -2,13 +2,13 @@ import { navigate } from '../../services/routing/navigation.ts'
 import { COURSE_URL_FRAGMENT } from '../../services/routing/routes.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { CommandButton } from '../../ui/components/CommandButton.tsx'
-import { formatCount } from '../../ui/components/format.ts'
+import { formatCountWithNoun } from '../../ui/components/format.ts'
 import { ToastRegion } from '../../ui/components/ToastRegion.tsx'
 import { useRun } from '../../ui/hooks/run-context.ts'
 import { downloadTraceReport } from './report/html-report.tsx'
 import { startReferenceSimulation } from './state/reference-run.ts'
-import { closeTrace } from './state/trace-check.ts'
-import type { LocatedTraceProblem } from './worker/protocol.ts'
+import { unloadTraceFile } from './state/trace-check.ts'
+import type { SeekableTraceProblem } from './worker/protocol.ts'
 import '../../ui/workspace/header.css'
 import { useTraceFilePicker } from './TracePicker.tsx'
 import { useCurrentTraceProblem, useTrace, useTraceProblems } from './trace-context.ts'
@@ -20,7 +20,7 @@ export function TraceHeader() {
   const { name, playback } = trace
   const currentProblem = useCurrentTraceProblem()
   const [first] = useTraceProblems()
-  const save = async (problem: LocatedTraceProblem) => {
+  const save = async (problem: SeekableTraceProblem) => {
     await downloadTraceReport(run, trace, problem)
   }
   const { input, choose } = useTraceFilePicker()
@@ -38,7 +38,7 @@ export function TraceHeader() {
         {name}
       </span>
       <span className="chip trace-size">
-        Your Raft · {formatCount(names.length, 'server')} · {formatCount(events, 'event')}
+        Your Raft · {formatCountWithNoun(names.length, 'server')} · {formatCountWithNoun(events, 'event')}
       </span>
       <ToastRegion />
       <nav className="header-nav" aria-label="Page">
@@ -61,7 +61,7 @@ export function TraceHeader() {
         <CommandButton command="presentation.toggle" className="header-wide">
           Present
         </CommandButton>
-        <Button onClick={closeTrace}>Close</Button>
+        <Button onClick={unloadTraceFile}>Close</Button>
         {first !== undefined && (
           <Button variant="primary" onClick={() => void save(currentProblem ?? first)}>
             <span className="header-wide">Save report</span>

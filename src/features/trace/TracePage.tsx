@@ -4,7 +4,7 @@ import { FileDropZone } from '../../ui/components/FileDropZone.tsx'
 import { CourseLayout } from '../../ui/course/CourseLayout.tsx'
 import { usePageTitle } from '../../ui/hooks/browser.ts'
 import { useFocusRecovery } from '../../ui/keyboard/focus.ts'
-import { closeTrace, startTraceCheck, traceCheckStore } from './state/trace-check.ts'
+import { startTraceCheck, traceCheckStore, unloadTraceFile } from './state/trace-check.ts'
 import { TraceCheckResults } from './TraceCheckResults.tsx'
 import { TraceFormatGuide } from './TraceFormatGuide.tsx'
 import { TracePicker, usePasteTrace } from './TracePicker.tsx'
@@ -61,7 +61,7 @@ function Progress({ name, fractionRead }: { name: string; fractionRead: number }
     <section className="trace-open" aria-label="Progress">
       <p>{fractionRead < 1 ? `Reading ${name}` : `Comparing ${name} with the rules of Raft`}</p>
       <progress aria-label="Read" {...(fractionRead < 1 ? { value: fractionRead } : {})} />
-      <Button onClick={closeTrace}>Stop</Button>
+      <Button onClick={unloadTraceFile}>Stop</Button>
     </section>
   )
 }

@@ -1,6 +1,6 @@
 import { CircleCheck } from 'lucide-react'
 import { useEffect, useState } from 'react'
-import type { TraceSourceLine } from '../../engine/protocol/protocol.ts'
+import type { TraceFileLine } from '../../engine/protocol/protocol.ts'
 import { seekToEvent } from '../../services/actions/playback.ts'
 import { CausalChainList } from '../../ui/cluster/safety/CausalChainList.tsx'
 import { formatInteger, formatServerName } from '../../ui/components/format.ts'
@@ -8,7 +8,7 @@ import { useRun, useThrottledRunState } from '../../ui/hooks/run-context.ts'
 import { formatLineNumbers, splitAroundJsonField } from './report/TraceExcerpt.tsx'
 import { UnparsableTraceLineList } from './TraceCheckResults.tsx'
 import { useCurrentTraceProblem, useTrace } from './trace-context.ts'
-import type { LocatedTraceProblem, LocatedTraceProblemSummary } from './worker/protocol.ts'
+import type { SeekableTraceProblem, SeekableTraceProblemSummary } from './worker/protocol.ts'
 import '../../ui/cluster/safety/safety.css'
 
 const CONTEXT_LINES = 3
@@ -73,9 +73,9 @@ export function TracePanel() {
   )
 }
 
-function useLines(events: number): readonly TraceSourceLine[] {
+function useLines(events: number): readonly TraceFileLine[] {
   const run = useRun()
-  const [lines, setLines] = useState<readonly TraceSourceLine[]>([])
+  const [lines, setLines] = useState<readonly TraceFileLine[]>([])
   useEffect(() => {
     let isCanceled = false
     void run.request({ kind: 'lines', events, around: CONTEXT_LINES }).then((response) => {
@@ -91,7 +91,7 @@ function useLines(events: number): readonly TraceSourceLine[] {
 const MAX_CONSEQUENCES = 5
 
 interface ProblemDetailsProps {
-  readonly problem: LocatedTraceProblem
+  readonly problem: SeekableTraceProblem
   /** The playback position, as the number of trace events played so far. */
   readonly events: number
 }
@@ -124,7 +124,7 @@ function ProblemDetails({ problem, events }: ProblemDetailsProps) {
 }
 
 /** Lists the trace checker's findings with their line numbers. Clicking one seeks to its event. */
-function LineList({ lines }: { lines: readonly LocatedTraceProblemSummary[] }) {
+function LineList({ lines }: { lines: readonly SeekableTraceProblemSummary[] }) {
   const run = useRun()
   return (
     <ol className="trace-findings">
@@ -140,7 +140,7 @@ function LineList({ lines }: { lines: readonly LocatedTraceProblemSummary[] }) {
 }
 
 /** Shows a trace's problems other than `shownProblem`, its inconclusive findings and its unreadable lines. */
-function CheckSummary({ shownProblem }: { shownProblem: LocatedTraceProblem | null }) {
+function CheckSummary({ shownProblem }: { shownProblem: SeekableTraceProblem | null }) {
   const { result } = useTrace()
   if (result === null) return null
   const others = result.problems.filter((problem) => problem !== shownProblem)

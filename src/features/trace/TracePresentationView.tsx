@@ -1,6 +1,6 @@
 import { useRef } from 'react'
 import { seekToAdjacentEventOfKind } from '../../services/actions/playback.ts'
-import { createPresenterBindings } from '../../services/commands/command.ts'
+import { createPresentationKeyBindings } from '../../services/commands/command.ts'
 import { isScreenBlank, useUiState } from '../../services/ui-state/ui-store.ts'
 import { EventCaption } from '../../ui/cluster/caption/EventCaption.tsx'
 import { LogMatrix } from '../../ui/cluster/logs/LogMatrix.tsx'
@@ -11,7 +11,7 @@ import { PanelErrorBoundary } from '../../ui/errors/boundaries.tsx'
 import { useRun } from '../../ui/hooks/run-context.ts'
 import { useKeyboardCommands } from '../../ui/keyboard/use-keyboard-commands.ts'
 import { useIsPointerIdle, useShrinkTextToFit } from '../../ui/presentation/hooks.ts'
-import { BlankScreen, PresentationControls } from '../../ui/presentation/PresentationControls.tsx'
+import { PresentationBlackout, PresentationControls } from '../../ui/presentation/PresentationControls.tsx'
 import { TermSeekBar } from '../../ui/presentation/TermSeekBar.tsx'
 import { TraceProblemCaption } from './problem-indicators.tsx'
 import { useCurrentTraceProblem, useTrace, useTraceProblems } from './trace-context.ts'
@@ -32,7 +32,7 @@ export function TracePresentationView() {
   const go = (direction: 1 | -1) =>
     void seekToAdjacentEventOfKind(run, 'notable', direction, problemPositions)
   useKeyboardCommands({
-    bindings: createPresenterBindings(
+    bindings: createPresentationKeyBindings(
       () => go(1),
       () => go(-1),
     ),
@@ -63,7 +63,7 @@ export function TracePresentationView() {
         </h1>
       </footer>
       <ToastRegion />
-      {isBlank && <BlankScreen />}
+      {isBlank && <PresentationBlackout />}
     </div>
   )
 }

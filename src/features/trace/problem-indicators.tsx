@@ -1,17 +1,17 @@
 import { useRef } from 'react'
 import { seekToEvent } from '../../services/actions/playback.ts'
 import { EventCaption } from '../../ui/cluster/caption/EventCaption.tsx'
-import { showPanel } from '../../ui/cluster/panels/show-panel.ts'
+import { openAndScrollToSidePanel } from '../../ui/cluster/panels/show-panel.ts'
 import { computeTimelineLayout, serverLaneY } from '../../ui/cluster/timeline/model/layout.ts'
 import { useTimelineMarkerPositions } from '../../ui/cluster/timeline/use-marker-positions.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { smoothScrollIntoView } from '../../ui/components/dom.ts'
-import { formatMillis } from '../../ui/components/format.ts'
+import { formatMillisWithoutUnit } from '../../ui/components/format.ts'
 import { PaperSectionLink } from '../../ui/components/rich-text.tsx'
 import { useElementSize } from '../../ui/hooks/browser.ts'
 import { useRun, useRunState, useThrottledRunState } from '../../ui/hooks/run-context.ts'
 import { useCurrentTraceProblem, useTrace, useTraceProblems } from './trace-context.ts'
-import type { LocatedTraceProblem } from './worker/protocol.ts'
+import type { SeekableTraceProblem } from './worker/protocol.ts'
 import '../../ui/cluster/timeline/violation-markers.css'
 
 /** Describes the current event or rule violation, with a button that seeks to the next problem. */
@@ -48,7 +48,7 @@ export function TraceProblemBar() {
 }
 
 function showInPanel(selector: string): void {
-  showPanel('trace')
+  openAndScrollToSidePanel('trace')
   // Wait a frame, since the trace panel may not be mounted yet.
   requestAnimationFrame(() =>
     smoothScrollIntoView(document.querySelector(`.trace-panel ${selector}`), 'nearest'),
@@ -56,13 +56,13 @@ function showInPanel(selector: string): void {
 }
 
 /** A caption that states which Raft rule the current trace event violates, with the offending values. */
-export function TraceProblemCaption({ problem }: { problem: LocatedTraceProblem }) {
+export function TraceProblemCaption({ problem }: { problem: SeekableTraceProblem }) {
   const at = useThrottledRunState(({ frame }) => frame?.at ?? 0)
   const { sentence, section, detail } = problem
   return (
     <div className="live-caption-text">
       <p>
-        <b>Your Raft breaks a rule.</b> At {formatMillis(at)} ms {sentence}{' '}
+        <b>Your Raft breaks a rule.</b> At {formatMillisWithoutUnit(at)} ms {sentence}{' '}
         <PaperSectionLink rule={section} />
       </p>
       <p className="live-caption-technical">{detail}</p>

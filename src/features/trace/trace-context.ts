@@ -1,7 +1,7 @@
 import { createContext, useContext } from 'react'
 import { useThrottledRunState } from '../../ui/hooks/run-context.ts'
 import type { LoadedTrace } from './state/trace-check.ts'
-import type { LocatedTraceProblem } from './worker/protocol.ts'
+import type { SeekableTraceProblem } from './worker/protocol.ts'
 
 /** A loaded trace that can be played back, meaning that its `playback` is not `null`. */
 export type PlayableTrace = LoadedTrace & { readonly playback: NonNullable<LoadedTrace['playback']> }
@@ -19,14 +19,14 @@ export function useTrace(): PlayableTrace {
   return trace
 }
 
-const NO_PROBLEMS: readonly LocatedTraceProblem[] = []
+const NO_PROBLEMS: readonly SeekableTraceProblem[] = []
 
 /** Returns the trace's problems, earliest first, or an empty list while the check is running. */
-export const useTraceProblems = (): readonly LocatedTraceProblem[] =>
+export const useTraceProblems = (): readonly SeekableTraceProblem[] =>
   useTrace().result?.problems ?? NO_PROBLEMS
 
 /** Returns the Raft rule violation at the current trace event, or `null` if there is none. */
-export function useCurrentTraceProblem(): LocatedTraceProblem | null {
+export function useCurrentTraceProblem(): SeekableTraceProblem | null {
   const problems = useTraceProblems()
   const events = useThrottledRunState(({ frame }) => frame?.events ?? 0)
   return problems.find((problem) => problem.events === events) ?? null

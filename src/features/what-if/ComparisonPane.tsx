@@ -1,6 +1,6 @@
 import { Network, Scale, Scissors, Terminal, Undo2, Users } from 'lucide-react'
 import { useCallback, useMemo } from 'react'
-import { getCurrentScenario } from '../../engine/client/run/view-state.ts'
+import { getScenarioForExport } from '../../engine/client/run/view-state.ts'
 import { ClusterStage } from '../../ui/cluster/stage/ClusterStage.tsx'
 import type { StageLayout } from '../../ui/cluster/stage/layout/stage-layout.ts'
 import { Timeline } from '../../ui/cluster/timeline/Timeline.tsx'
@@ -10,7 +10,7 @@ import { PanelErrorBoundary } from '../../ui/errors/boundaries.tsx'
 import type { FeatureSlotProps } from '../../ui/extensions/registry.ts'
 import { useMediaQuery } from '../../ui/hooks/browser.ts'
 import { useRunState } from '../../ui/hooks/run-context.ts'
-import { useComparedRunOutcomeText, useRunComparison, useScenarioDiff } from './hooks.ts'
+import { useComparedRunOutcomeText, useRunComparison, useWhatIfChangeSummary } from './hooks.ts'
 import { StageDifferenceMarkers } from './StageDifferenceMarkers.tsx'
 import { discardWhatIfScenario, keepWhatIfScenario } from './state/actions.ts'
 import { InterventionDragHandles, TimelineDifferenceMarkers } from './timeline-overlays.tsx'
@@ -23,7 +23,7 @@ export function ComparisonPane({
   const comparison = useRunComparison()
   const isVariant = side === 1
   const name = isVariant ? 'What if' : 'As it is'
-  const { text, originalText } = useScenarioDiff()
+  const { text, originalText } = useWhatIfChangeSummary()
   // The breakpoint at which what-if.css stacks the two runs.
   const isNarrow = useMediaQuery('(max-width: 640px), (max-width: 900px) and (orientation: portrait)')
   const marks = useCallback(
@@ -59,7 +59,7 @@ export function ComparisonPane({
             <Button
               small
               className="what-if-keep"
-              onClick={() => onExplore(getCurrentScenario(comparison.variant))}
+              onClick={() => onExplore(getScenarioForExport(comparison.variant))}
             >
               Try it yourself
             </Button>
@@ -95,7 +95,7 @@ const PLACEHOLDERS = [
 
 function OutcomeCaption({ side }: { side: 0 | 1 }) {
   const outcome = useComparedRunOutcomeText(side)
-  const { text } = useScenarioDiff()
+  const { text } = useWhatIfChangeSummary()
   const [first, rest] = text === '' ? PLACEHOLDERS[side] : outcome
   return (
     <p className="what-if-caption">

@@ -1,29 +1,29 @@
 import { ChevronLeft, ChevronRight, Pause, Play, Undo2, X } from 'lucide-react'
 import { useStore } from 'zustand'
 import { togglePlayback } from '../../services/actions/playback.ts'
-import { type CommandBinding, createPresenterBindings } from '../../services/commands/command.ts'
-import { BUILT_IN_UI_COMMANDS, hasToolOrSelection } from '../../services/commands/core-commands.ts'
+import { type CommandBinding, createPresentationKeyBindings } from '../../services/commands/command.ts'
+import { BUILT_IN_UI_COMMANDS, hasActiveStageToolOrSelection } from '../../services/commands/core-commands.ts'
 import { isPresenting, isScreenBlank, uiStore, useUiState } from '../../services/ui-state/ui-store.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { CommandButton } from '../../ui/components/CommandButton.tsx'
-import { formatMillis } from '../../ui/components/format.ts'
+import { formatMillisWithoutUnit } from '../../ui/components/format.ts'
 import { SimulationClock } from '../../ui/components/SimulationClock.tsx'
 import { ToastRegion } from '../../ui/components/ToastRegion.tsx'
 import { getShortcutHint } from '../../ui/extensions/command-table.ts'
 import { FeatureSlot, type FeatureSlotProps } from '../../ui/extensions/registry.ts'
 import { RunContext, useRunState } from '../../ui/hooks/run-context.ts'
 import { useKeyboardCommands } from '../../ui/keyboard/use-keyboard-commands.ts'
-import { BlankScreen } from '../../ui/presentation/PresentationControls.tsx'
+import { PresentationBlackout } from '../../ui/presentation/PresentationControls.tsx'
 import { ActiveDialog } from '../../ui/workspace/Workspace.tsx'
 import { ComparisonPane } from './ComparisonPane.tsx'
 import {
   RunComparisonContext,
   useRunComparison,
   useRunDifferences,
-  useScenarioDiff,
   useStartRunComparison,
+  useWhatIfChangeSummary,
 } from './hooks.ts'
-import { cancelComparison, seekToDifference, stepComparedRunsByEvent } from './state/actions.ts'
+import { cancelRunComparison, seekToDifference, stepComparedRunsByEvent } from './state/actions.ts'
 import { hasRunEnded, type RunComparison } from './state/comparison.ts'
 import { copyComparisonLink } from './state/persistence.ts'
 import '../../ui/cluster/playback/playback-bar.css'
@@ -65,7 +65,7 @@ function ComparisonLayout({ onExplore }: Pick<Props, 'onExplore'>) {
         <ActiveDialog />
       </RunContext>
       {presenting && <FeatureSlot name="remoteControl" />}
-      {presenting && isBlank && <BlankScreen />}
+      {presenting && isBlank && <PresentationBlackout />}
     </div>
   )
 }
@@ -73,7 +73,7 @@ function ComparisonLayout({ onExplore }: Pick<Props, 'onExplore'>) {
 /** Shows the what-if question, with buttons to leave, present and share. */
 function ComparisonHeader() {
   const comparison = useRunComparison()
-  const { question } = useScenarioDiff()
+  const { question } = useWhatIfChangeSummary()
   const title = useUiState(({ mode }) => mode.comparison?.title)
   return (
     <header className="header">
@@ -81,7 +81,7 @@ function ComparisonHeader() {
         variant="quiet"
         label="Leave"
         hotkey={getShortcutHint('page.cancel')}
-        onClick={() => cancelComparison(comparison)}
+        onClick={() => cancelRunComparison(comparison)}
       >
         <X aria-hidden="true" />
       </Button>
@@ -163,7 +163,7 @@ function DifferenceButtons() {
         onClick={() => goal !== undefined && seekToDifference(comparison, goal)}
       >
         {goal === first ? 'First difference' : 'Next difference'}
-        {goal !== undefined && <small className="tabular">{formatMillis(goal)} ms</small>}
+        {goal !== undefined && <small className="tabular">{formatMillisWithoutUnit(goal)} ms</small>}
         <ChevronRight aria-hidden="true" />
       </Button>
     </span>
@@ -174,9 +174,9 @@ function DifferenceButtons() {
  * Returns the what-if view's command bindings. Playback commands go to the original run, which drives both.
  */
 const comparisonBindings = (comparison: RunComparison): CommandBinding[] => [
-  ...createPresenterBindings(
+  ...createPresentationKeyBindings(
     () => goToNextDifference(comparison),
-    () => cancelComparison(comparison),
+    () => cancelRunComparison(comparison),
   ),
   { id: 'time.nextEvent', run: () => stepComparedRunsByEvent(comparison, 1) },
   { id: 'time.previousEvent', run: () => stepComparedRunsByEvent(comparison, -1) },
@@ -186,8 +186,8 @@ const comparisonBindings = (comparison: RunComparison): CommandBinding[] => [
   })),
   {
     id: 'page.cancel',
-    enabled: () => !hasToolOrSelection(comparison.variant) && uiStore.getState().dialog === null,
-    run: () => cancelComparison(comparison),
+    enabled: () => !hasActiveStageToolOrSelection(comparison.variant) && uiStore.getState().dialog === null,
+    run: () => cancelRunComparison(comparison),
   },
 ]
 

@@ -1,7 +1,7 @@
 import { Split } from 'lucide-react'
 import type { Intervention } from '../../core/simulation/script.ts'
 import type { Run } from '../../engine/client/run/run.ts'
-import type { ServerFrame } from '../../engine/protocol/protocol.ts'
+import type { ServerViewModel } from '../../engine/protocol/protocol.ts'
 import { pausePlayback } from '../../services/actions/playback.ts'
 import {
   activeComparison,
@@ -33,7 +33,7 @@ export function WhatIfButton() {
 }
 
 /** The button in the playback bar that starts a side-by-side what-if comparison. */
-export function WhatIfPlaybackButton() {
+export function PlaybackBarWhatIfButton() {
   const run = useRun()
   return (
     <button
@@ -66,7 +66,7 @@ export function WhatIfMessageLostButton({ message, compact }: FeatureSlotProps['
 }
 
 /** Returns the "What if it …" submenu of faults to try on `server`, or an empty list during a comparison. */
-export function whatIfServerActions(run: Run, server: ServerFrame): readonly ServerAction[] {
+export function listWhatIfActionsForServer(run: Run, server: ServerViewModel): readonly ServerAction[] {
   if (activeComparison() !== null) return []
   const onSelect = listPossibleServerInterventions(server).map(([label, act]) => ({
     label,

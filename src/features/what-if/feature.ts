@@ -1,21 +1,21 @@
-import type { Feature } from '../../ui/extensions/registry.ts'
+import type { FeatureModule } from '../../ui/extensions/registry.ts'
 import {
+  listWhatIfActionsForServer,
+  PlaybackBarWhatIfButton,
   WhatIfButton,
   WhatIfMessageLostButton,
-  WhatIfPlaybackButton,
-  whatIfServerActions,
 } from './controls.tsx'
 import { restoreSavedRunComparison } from './state/persistence.ts'
 import { WhatIfView } from './WhatIfView.tsx'
 
 /** Registers the what-if view, which plays a modified copy of the scenario beside the original. */
-export const whatIfFeature: Feature = {
+export const whatIfFeatureModule: FeatureModule = {
   slots: {
     comparisonView: WhatIfView,
     tourToolbar: WhatIfButton,
-    playbackToolbar: WhatIfPlaybackButton,
+    playbackToolbar: PlaybackBarWhatIfButton,
     messageActions: WhatIfMessageLostButton,
   },
-  serverActions: whatIfServerActions,
+  serverActions: listWhatIfActionsForServer,
   restoreSession: restoreSavedRunComparison,
 }

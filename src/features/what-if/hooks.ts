@@ -1,9 +1,9 @@
 import { createContext, useContext, useEffect, useMemo, useState } from 'react'
 import { useStore } from 'zustand'
-import { findUnmatchedScriptItems } from '../../analysis/compare/script-diff.ts'
+import { findScriptItemsOnlyInFirstRun } from '../../analysis/compare/script-diff.ts'
 import {
   describeMinorRunDifference,
-  describeOriginalSettings,
+  describeSettingsBeforeWhatIf,
   describeWhatIfChanges,
   formatWhatIfQuestion,
 } from '../../content/narration/what-if.ts'
@@ -15,9 +15,9 @@ import { getThrottledRunStores } from '../../engine/client/run/throttled-stores.
 import { startSimulationWorker } from '../../engine/client/workers/simulation-client.ts'
 import type { ComparisonOptions } from '../../services/ui-state/ui-store.ts'
 import { useRun } from '../../ui/hooks/run-context.ts'
-import { type RunComparison, type RunComparisonDiffState, startRunComparison } from './state/comparison.ts'
+import { type LiveRunDifferences, type RunComparison, startRunComparison } from './state/comparison.ts'
 import { describeComparisonOutcomes } from './state/outcome.ts'
-import { autosaveComparison } from './state/persistence.ts'
+import { autosaveRunComparison } from './state/persistence.ts'
 
 /** Provides the two compared runs to the components of the what-if view. */
 export const RunComparisonContext = createContext<RunComparison | null>(null)
@@ -33,7 +33,7 @@ export function useRunComparison(): RunComparison {
 }
 
 /** Subscribes to a slice of the differences between the two compared runs. */
-export function useRunDifferences<T>(selector: (differences: RunComparisonDiffState) => T): T {
+export function useRunDifferences<T>(selector: (differences: LiveRunDifferences) => T): T {
   return useStore(useRunComparison().differences, selector)
 }
 
@@ -52,7 +52,7 @@ export function useStartRunComparison(whatIf: ComparisonOptions): RunComparison 
   const [comparison, setComparison] = useState<RunComparison | null>(null)
   useEffect(() => {
     const started = startRunComparison(original, whatIf, startSimulationWorker)
-    const stopAutosave = autosaveComparison(started, whatIf)
+    const stopAutosave = autosaveRunComparison(started, whatIf)
     setComparison(started)
     return () => {
       setComparison(null)
@@ -95,7 +95,7 @@ interface DiffDescription {
 }
 
 /** Describes what the user has changed in the what-if scenario, and lists the interventions they added. */
-export function useScenarioDiff(): DiffDescription {
+export function useWhatIfChangeSummary(): DiffDescription {
   const { original, variant } = useRunComparison()
   const originalScenario = useStore(original.state, ({ scenario }) => scenario)
   const variantScenario = useStore(variant.state, ({ scenario }) => scenario)
@@ -104,7 +104,7 @@ export function useScenarioDiff(): DiffDescription {
     return {
       question: formatWhatIfQuestion(change),
       text: describeWhatIfChanges(change),
-      originalText: describeOriginalSettings(change.originalSettings),
+      originalText: describeSettingsBeforeWhatIf(change.originalSettings),
       interventions: change.added,
     }
   }, [originalScenario, variantScenario])
@@ -122,8 +122,8 @@ interface ScenarioDiff {
 
 /** Returns the script items and initial settings in which two scenarios differ. */
 const diffScenarios = (original: Scenario, variant: Scenario): ScenarioDiff => ({
-  added: findUnmatchedScriptItems(variant, original),
-  left: findUnmatchedScriptItems(original, variant),
+  added: findScriptItemsOnlyInFirstRun(variant, original),
+  left: findScriptItemsOnlyInFirstRun(original, variant),
   settings: diffSettings(original.settings, variant.settings),
   originalSettings: diffSettings(variant.settings, original.settings),
 })

@@ -1,5 +1,8 @@
 import { type KeyboardEvent, type RefObject, useEffect, useRef } from 'react'
-import { findStatusDiffIntervals, type StatusDiffInterval } from '../../analysis/compare/status-diff.ts'
+import {
+  findServerStatusDiffIntervals,
+  type ServerStatusDiffInterval,
+} from '../../analysis/compare/status-diff.ts'
 import { describeIntervention } from '../../content/narration/interventions.ts'
 import type { Micros } from '../../core/base/ids.ts'
 import type { ScriptItem } from '../../core/simulation/script.ts'
@@ -9,10 +12,10 @@ import { presentationMinFontSize } from '../../ui/cluster/stage/layout/stage-lay
 import { timelineCamera } from '../../ui/cluster/timeline/camera.ts'
 import { computeTimelineLayout, serverLaneY } from '../../ui/cluster/timeline/model/layout.ts'
 import { useTimelineMarkerPositions } from '../../ui/cluster/timeline/use-marker-positions.ts'
-import { formatMillis } from '../../ui/components/format.ts'
+import { formatMillisWithoutUnit } from '../../ui/components/format.ts'
 import { useElementSize } from '../../ui/hooks/browser.ts'
 import { useRun, useThrottledRunState } from '../../ui/hooks/run-context.ts'
-import { useComparedRunsSelector, useRunComparison, useScenarioDiff } from './hooks.ts'
+import { useComparedRunsSelector, useRunComparison, useWhatIfChangeSummary } from './hooks.ts'
 import { rescheduleIntervention } from './state/actions.ts'
 import type { RunComparison } from './state/comparison.ts'
 
@@ -51,7 +54,7 @@ export function TimelineDifferenceMarkers() {
   const { height } = useElementSize(box, { height: 190 })
   const layout = computeTimelineLayout(height, servers, presenting)
   // A server that exists only in the other run has no lane here.
-  const intervals = (JSON.parse(text) as readonly StatusDiffInterval[]).filter(
+  const intervals = (JSON.parse(text) as readonly ServerStatusDiffInterval[]).filter(
     ({ server }) => server <= servers,
   )
   return (
@@ -72,11 +75,11 @@ export function TimelineDifferenceMarkers() {
 }
 
 /** Returns the intervals, up to the playhead, in which a server's status differs between the two runs. */
-const findDivergentIntervals = ({ original, variant }: RunComparison): readonly StatusDiffInterval[] =>
+const findDivergentIntervals = ({ original, variant }: RunComparison): readonly ServerStatusDiffInterval[] =>
   // The variant has no records until its worker first responds.
   variant.records.conditions.length === 0
     ? []
-    : findStatusDiffIntervals(
+    : findServerStatusDiffIntervals(
         original.records.conditions,
         variant.records.conditions,
         Math.floor(original.player.now) as Micros,
@@ -86,7 +89,7 @@ const KEY_STEP_MICROS = 1000
 
 /** Timeline handles for dragging the what-if interventions to other times. The run updates during the drag. */
 export function InterventionDragHandles() {
-  const { interventions } = useScenarioDiff()
+  const { interventions } = useWhatIfChangeSummary()
   const box = useRef<HTMLDivElement>(null)
   useTimelineMarkerPositions(box)
   return (
@@ -120,7 +123,7 @@ function Handle({ item }: { item: ScriptItem }) {
       aria-label={`When ${describeIntervention(item.act)}`}
       aria-valuemin={0}
       aria-valuenow={item.at / 1000}
-      aria-valuetext={`${formatMillis(item.at)} ms`}
+      aria-valuetext={`${formatMillisWithoutUnit(item.at)} ms`}
       title="Drag it to another time"
       onKeyDown={onKey}
     />

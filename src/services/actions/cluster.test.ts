@@ -2,12 +2,12 @@ import { describe, expect, it } from 'vitest'
 import { type ServerId, serverId } from '../../core/base/ids.ts'
 import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
-import type { Frame, ServerFrame } from '../../engine/protocol/protocol.ts'
+import type { Frame, ServerViewModel } from '../../engine/protocol/protocol.ts'
 import { buildInitialFrame } from '../../engine/worker/testing/in-process-worker.ts'
 import {
   diffMembership,
   getNextServerId,
-  listTransferTargets,
+  listLeadershipTransferTargets,
   whyCannotChangeMembers,
   whyCannotTransferLeadership,
 } from './cluster.ts'
@@ -20,11 +20,11 @@ function frameOf(servers: number, membership: Settings['membership'] = 'single')
 }
 
 /** Returns S1 as leader, with optional overrides. */
-function leaderFrame(changed: Partial<ServerFrame> = {}): ServerFrame {
+function leaderFrame(changed: Partial<ServerViewModel> = {}): ServerViewModel {
   const [server] = frameOf(3).servers
   if (server === undefined) throw new Error('there is no S1')
   const none = { change: null, reads: [], leaseUntil: null, quorumDue: Infinity, batchDue: Infinity }
-  const leaderState = { transfer: null, ...none } as unknown as ServerFrame['leaderState']
+  const leaderState = { transfer: null, ...none } as unknown as ServerViewModel['leaderState']
   return { ...server, role: 'leader', leaderState, ...changed }
 }
 
@@ -81,8 +81,8 @@ describe('a membership change', () => {
 describe('leadership', () => {
   it('can be transferred to any other voter', () => {
     const members = { index: 0 as never, voters: ids(1, 2), next: ids(2, 4), committed: false }
-    expect(listTransferTargets(leaderFrame())).toEqual([2, 3])
-    expect(listTransferTargets(leaderFrame({ members }))).toEqual([2, 4])
+    expect(listLeadershipTransferTargets(leaderFrame())).toEqual([2, 3])
+    expect(listLeadershipTransferTargets(leaderFrame({ members }))).toEqual([2, 4])
   })
 
   it('can be transferred only by a running leader with no transfer in progress', () => {

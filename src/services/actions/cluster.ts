@@ -1,10 +1,10 @@
 import { formatNodeName, MAX_SERVERS, type ServerId, serverId } from '../../core/base/ids.ts'
 import type { Run } from '../../engine/client/run/run.ts'
-import type { Frame, ServerFrame } from '../../engine/protocol/protocol.ts'
+import type { Frame, ServerViewModel } from '../../engine/protocol/protocol.ts'
 import { showToast } from '../ui-state/ui-store.ts'
 import { addIntervention } from './edit.ts'
 
-function serverOf(run: Run, id: number): ServerFrame | undefined {
+function serverOf(run: Run, id: number): ServerViewModel | undefined {
   return run.state.getState().frame?.servers[id - 1]
 }
 
@@ -16,7 +16,7 @@ export function crashOrRestartServer(run: Run, id: number): void {
 }
 
 /** Returns a message explaining why a server's election timeout cannot be forced, or `null` if it can. */
-export function whyCannotForceTimeout({ id, state, role }: ServerFrame): string | null {
+export function whyCannotTriggerElectionTimeout({ id, state, role }: ServerViewModel): string | null {
   if (state !== 'up') return `${formatNodeName(id)} is ${state}.`
   return role === 'leader' ? `${formatNodeName(id)} is the leader: a leader has no election timer.` : null
 }
@@ -28,7 +28,7 @@ export function whyCannotForceTimeout({ id, state, role }: ServerFrame): string 
 export function triggerElectionTimeout(run: Run, id: number): void {
   const server = serverOf(run, id)
   if (server === undefined) return
-  const reason = whyCannotForceTimeout(server)
+  const reason = whyCannotTriggerElectionTimeout(server)
   if (reason === null) addIntervention(run, { kind: 'TimeOut', server: server.id })
   else showToast(reason)
 }
@@ -54,17 +54,20 @@ export function healAllLinks(run: Run): void {
 }
 
 /** Returns a message explaining why a server cannot transfer leadership, or `null` if it can. */
-export function whyCannotTransferLeadership(server: ServerFrame): string | null {
+export function whyCannotTransferLeadership(server: ServerViewModel): string | null {
   const { id, state, role, leaderState } = server
   if (state !== 'up') return `${formatNodeName(id)} is ${state}.`
   if (role !== 'leader' || leaderState === null) return `${formatNodeName(id)} is not the leader.`
   if (leaderState.transfer !== null)
     return `${formatNodeName(id)} is already handing over to ${formatNodeName(leaderState.transfer.to)}.`
-  return listTransferTargets(server).length === 0 ? 'There is no other member.' : null
+  return listLeadershipTransferTargets(server).length === 0 ? 'There is no other member.' : null
 }
 
 /** Lists the servers that a leader can transfer leadership to: all other voters, in id order. */
-export const listTransferTargets = ({ id, members: { voters, next } }: ServerFrame): readonly ServerId[] =>
+export const listLeadershipTransferTargets = ({
+  id,
+  members: { voters, next },
+}: ServerViewModel): readonly ServerId[] =>
   [...new Set([...voters, ...(next ?? [])])].filter((other) => other !== id).sort((a, b) => a - b)
 
 /** Returns the id that a newly added server would get, or `null` if the cluster is at its maximum size. */

@@ -6,21 +6,24 @@ import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
 import { SimulationHistory } from '../../core/simulation/history.ts'
 import type { Intervention } from '../../core/simulation/script.ts'
 import { Run } from '../../engine/client/run/run.ts'
-import { runAnimationFrames, stubAnimationFrames } from '../../engine/client/run/testing/animation-frames.ts'
+import {
+  runStubbedAnimationFrames,
+  stubAnimationFrames,
+} from '../../engine/client/run/testing/animation-frames.ts'
 import type { Frame } from '../../engine/protocol/protocol.ts'
-import { ManualWorkerPort } from '../../engine/worker/testing/in-process-worker.ts'
+import { InProcessSimulationWorker } from '../../engine/worker/testing/in-process-worker.ts'
 import { addIntervention, redoEdit, renameScenario, undoEdit } from './edit.ts'
 import { pausePlayback, resumePlayback, seekToEvent, seekToTime } from './playback.ts'
 
 let run: Run
 
-let port: ManualWorkerPort
+let port: InProcessSimulationWorker
 stubAnimationFrames()
 
 /** Plays until a frame is requested. */
 function playUntilRequest(): void {
   resumePlayback(run)
-  for (let i = 0; port.requests.length === 0 && i < 1000; i++) runAnimationFrames()
+  for (let i = 0; port.requests.length === 0 && i < 1000; i++) runStubbedAnimationFrames()
   expect(port.requests.map(({ request }) => request.kind)).toEqual(['frame'])
 }
 
@@ -67,7 +70,7 @@ beforeEach(async () => {
   run.state.setState({ playing: false })
   run.player.start()
   run.start(() => {
-    port = new ManualWorkerPort()
+    port = new InProcessSimulationWorker()
     return port
   })
   void run.open(DEFAULT_SCENARIO)
@@ -85,7 +88,7 @@ describe('editing with a frame request in flight', () => {
     // The seek waits for the frame request that is already in flight.
     expect(port.requests.map(({ request }) => request.kind)).toEqual(['frame', 'load'])
     await port.respond()
-    runAnimationFrames(8)
+    runStubbedAnimationFrames(8)
     await port.respondToAll()
     expect(run.player.now).toBe(1_000_000)
     expect(frame()).toMatchObject({ time: 1_000_000, scriptDone: 0 })
@@ -98,7 +101,7 @@ describe('editing with a frame request in flight', () => {
     playUntilRequest()
     void run.open(other)
     await port.respond()
-    runAnimationFrames(8)
+    runStubbedAnimationFrames(8)
     await port.respondToAll()
     expect(run.state.getState().scenario.name).toBe('Other')
     expect(run.player.now).toBe(250_000)
@@ -126,7 +129,7 @@ describe('editing with a frame request in flight', () => {
     undoEdit(run)
     await port.respondToAll()
     for (let i = 0; i < 30; i++) {
-      runAnimationFrames()
+      runStubbedAnimationFrames()
       await port.respondToAll()
     }
     expect(run.player.now).toBeGreaterThan(1_400_000)
@@ -182,7 +185,7 @@ describe('interventions made faster than frames arrive', () => {
     addIntervention(run, crash(2))
     void run.open(other)
     await port.respondToAll()
-    runAnimationFrames(3)
+    runStubbedAnimationFrames(3)
     await port.respondToAll()
     expect(run.state.getState()).toMatchObject({
       scenario: other,

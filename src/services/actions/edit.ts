@@ -6,7 +6,7 @@ import type { Intervention, ScriptItem } from '../../core/simulation/script.ts'
 import {
   applyEditOperation,
   type EditOperation,
-  type TimePosition,
+  type PlaybackTimePosition,
   type UndoEntry,
 } from '../../engine/client/run/edit-history.ts'
 import type { Run } from '../../engine/client/run/run.ts'
@@ -90,7 +90,7 @@ export function renameScenario(run: Run, name: string): void {
   editScenario(run, here, here, recipe, run.player.seekTarget ?? here)
 }
 
-/** Restores a scenario version that later edits replaced (see `listAbandonedVersions`). Undoable. */
+/** Restores a scenario version that later edits replaced (see `listAbandonedScenarioVersions`). Undoable. */
 export function restoreScenarioVersion(run: Run, version: UndoEntry): void {
   const { frame } = run.state.getState()
   if (frame === null) return
@@ -111,8 +111,8 @@ export function restoreScenarioVersion(run: Run, version: UndoEntry): void {
  */
 export function editScenario(
   run: Run,
-  before: TimePosition,
-  after: TimePosition,
+  before: PlaybackTimePosition,
+  after: PlaybackTimePosition,
   recipe: (draft: Draft<Scenario>) => void,
   seekTarget?: Position,
   joins = false,
@@ -122,7 +122,7 @@ export function editScenario(
   commitOperation(run, joins ? { ...change, joins } : change, seekTarget)
 }
 
-const toTimePosition = ({ at, skip }: TimePosition): TimePosition => ({ at, skip })
+const toTimePosition = ({ at, skip }: PlaybackTimePosition): PlaybackTimePosition => ({ at, skip })
 
 /** Undoes the last scenario edit, if any, and seeks to where it was made. */
 export const undoEdit = (run: Run): void => commitOperation(run, 'undo')

@@ -4,10 +4,13 @@ import { millis } from '../../core/base/ids.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
 import { Run } from '../../engine/client/run/run.ts'
-import { runAnimationFrames, stubAnimationFrames } from '../../engine/client/run/testing/animation-frames.ts'
-import { getCurrentScenario, getScenarioAfterSeek } from '../../engine/client/run/view-state.ts'
+import {
+  runStubbedAnimationFrames,
+  stubAnimationFrames,
+} from '../../engine/client/run/testing/animation-frames.ts'
+import { getScenarioForExport, waitForScenarioToExport } from '../../engine/client/run/view-state.ts'
 import type { Frame } from '../../engine/protocol/protocol.ts'
-import { ManualWorkerPort } from '../../engine/worker/testing/in-process-worker.ts'
+import { InProcessSimulationWorker } from '../../engine/worker/testing/in-process-worker.ts'
 import { renameScenario } from './edit.ts'
 import {
   cancelSeekAndPause,
@@ -18,13 +21,13 @@ import {
   seekToEvent,
   seekToStart,
   seekToTime,
-  stepByEvent,
-  stepByTime,
+  stepPlaybackByEvent,
+  stepPlaybackByTime,
 } from './playback.ts'
 
 let run: Run
 
-let port: ManualWorkerPort
+let port: InProcessSimulationWorker
 stubAnimationFrames()
 
 const frame = (): Frame => {
@@ -44,7 +47,7 @@ async function respondToAll(): Promise<void> {
 /** Plays until a frame is requested. */
 function playUntilRequest(): void {
   resumePlayback(run)
-  for (let i = 0; port.requests.length === 0 && i < 1000; i++) runAnimationFrames()
+  for (let i = 0; port.requests.length === 0 && i < 1000; i++) runStubbedAnimationFrames()
   expect(port.requests.map(({ request }) => request.kind)).toEqual(['frame'])
 }
 
@@ -71,7 +74,7 @@ beforeEach(async () => {
   run.state.setState({ playing: false })
   run.player.start()
   run.start(() => {
-    port = new ManualWorkerPort()
+    port = new InProcessSimulationWorker()
     return port
   })
   void run.open(DEFAULT_SCENARIO)
@@ -87,9 +90,9 @@ test('pausing stays at the displayed frame, even with the next one requested', a
   const { now } = run.player
   const { events } = frame()
   await respondToAll()
-  runAnimationFrames(5)
+  runStubbedAnimationFrames(5)
   expect([run.player.now, frame().events]).toEqual([now, events])
-  stepByEvent(run, 1)
+  stepPlaybackByEvent(run, 1)
   await respondToAll()
   expect(frame().events).toBe(events + 1)
 })
@@ -100,32 +103,32 @@ describe('the shared position', () => {
     await respondToAll()
     playUntilRequest()
     pausePlayback(run)
-    const shared = getScenarioAfterSeek(run)
+    const shared = waitForScenarioToExport(run)
     await respondToAll()
     const { view } = await shared
     expect(view.at).toBe(Math.floor(run.player.now))
-    expect(view).toEqual(getCurrentScenario(run).view)
-    runAnimationFrames(5)
+    expect(view).toEqual(getScenarioForExport(run).view)
+    runStubbedAnimationFrames(5)
     expect(view.at).toBe(Math.floor(run.player.now))
   })
 
   test('is the target of a pending seek', async () => {
     seekToTime(run, millis(300))
-    const shared = getScenarioAfterSeek(run)
+    const shared = waitForScenarioToExport(run)
     await respondToAll()
     expect((await shared).view.at).toBe(300_000)
   })
 
   test('resolves immediately if the worker is idle or has failed', async () => {
-    expect((await getScenarioAfterSeek(run)).view.at).toBe(0)
+    expect((await waitForScenarioToExport(run)).view.at).toBe(0)
     seekToTime(run, millis(300))
     port.onerror?.({ message: 'injected error' })
-    expect((await getScenarioAfterSeek(run)).view.at).toBe(300_000)
+    expect((await waitForScenarioToExport(run)).view.at).toBe(300_000)
   })
 
   test('is the opening position while a scenario loads', () => {
     void run.open(far)
-    expect(getCurrentScenario(run)).toEqual({ ...far, view: { ...far.view, skip: null, slowdown: 10 } })
+    expect(getScenarioForExport(run)).toEqual({ ...far, view: { ...far.view, skip: null, slowdown: 10 } })
   })
 })
 
@@ -138,7 +141,7 @@ describe('a long seek', () => {
     seekToStart(run)
     await respondToAll()
     await shown
-    runAnimationFrames(5)
+    runStubbedAnimationFrames(5)
     await respondToAll()
     expect([run.player.now, frame().events]).toEqual([0, 0])
   })
@@ -188,7 +191,7 @@ describe('a long seek', () => {
     resumePlayback(run)
     const before = run.player.now
     for (let i = 0; i < 10; i++) {
-      runAnimationFrames()
+      runStubbedAnimationFrames()
       await port.respond()
     }
     expect(run.player.now - before).toBeGreaterThan(70_000)
@@ -215,10 +218,10 @@ describe('steps made faster than frames arrive', () => {
     seekToEvent(run, 40)
     await respondToAll()
     seekToStart(run)
-    for (let i = 0; i < 3; i++) stepByEvent(run, 1)
+    for (let i = 0; i < 3; i++) stepPlaybackByEvent(run, 1)
     await respondToAll()
     expect(frame().events).toBe(3)
-    for (let i = 0; i < 2; i++) stepByEvent(run, -1)
+    for (let i = 0; i < 2; i++) stepPlaybackByEvent(run, -1)
     await respondToAll()
     expect(frame().events).toBe(1)
   })
@@ -251,12 +254,12 @@ describe('steps made faster than frames arrive', () => {
     const { events } = frame()
     seekToStart(run)
     seekToTime(run, millis(300))
-    stepByEvent(run, 1)
+    stepPlaybackByEvent(run, 1)
     await respondToAll()
     expect(frame().events).toBe(events + 1)
     seekToTime(run, millis(300))
-    for (let i = 0; i < 3; i++) stepByTime(run, millis(100))
-    stepByTime(run, -millis(50))
+    for (let i = 0; i < 3; i++) stepPlaybackByTime(run, millis(100))
+    stepPlaybackByTime(run, -millis(50))
     await respondToAll()
     expect(run.player.now).toBe(550_000)
   })
@@ -265,12 +268,12 @@ describe('steps made faster than frames arrive', () => {
     seekToEvent(run, 40)
     await respondToAll()
     void seekToAdjacentEventOfKind(run, 'election', -1)
-    stepByEvent(run, 1)
+    stepPlaybackByEvent(run, 1)
     await flushTasks()
     seekToStart(run)
     await respondToAll()
     expect(frame().events).toBe(0)
-    stepByEvent(run, 1)
+    stepPlaybackByEvent(run, 1)
     seekToEnd(run, run.records.knownTo)
     await respondToAll()
     expect(run.player.now).toBe(run.records.knownTo)
@@ -280,7 +283,7 @@ describe('steps made faster than frames arrive', () => {
     seekToTime(run, millis(300))
     await respondToAll()
     playUntilRequest()
-    stepByEvent(run, 1)
+    stepPlaybackByEvent(run, 1)
     expect(run.state.getState().playing).toBe(false)
     await port.respond()
     const { events } = frame()
@@ -294,7 +297,7 @@ describe('steps made faster than frames arrive', () => {
     port.onerror?.({ message: 'injected error' })
     run.restart()
     await respondToAll()
-    stepByEvent(run, 1)
+    stepPlaybackByEvent(run, 1)
     await respondToAll()
     expect(frame().events).toBe(1)
   })
@@ -303,7 +306,7 @@ describe('steps made faster than frames arrive', () => {
 describe('a violation during playback', () => {
   const playOn = async (maxFrames: number) => {
     for (let i = 0; i < maxFrames && run.state.getState().playing; i++) {
-      runAnimationFrames()
+      runStubbedAnimationFrames()
       await respondToAll()
     }
   }
@@ -346,7 +349,7 @@ describe('a violation during playback', () => {
     await respondToAll()
     resumePlayback(run)
     while (run.player.now < millis(700)) {
-      runAnimationFrames()
+      runStubbedAnimationFrames()
       await respondToAll()
     }
     expect(run.state.getState().playing).toBe(true)

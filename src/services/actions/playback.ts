@@ -62,7 +62,7 @@ export function seekToEvent(run: Run, events: number): void {
 }
 
 /** Pauses and moves one event forward (1) or backward (−1). */
-export function stepByEvent(run: Run, by: 1 | -1): void {
+export function stepPlaybackByEvent(run: Run, by: 1 | -1): void {
   pausePlayback(run)
   void enqueueStep(
     run,
@@ -71,7 +71,7 @@ export function stepByEvent(run: Run, by: 1 | -1): void {
 }
 
 /** Moves the playhead by the given simulated time (µs). A negative value moves it backward. */
-export function stepByTime(run: Run, by: number): void {
+export function stepPlaybackByTime(run: Run, by: number): void {
   void enqueueStep(run, async (_, isCancelled) => {
     await run.player.settled()
     if (!isCancelled()) showTime(run, run.player.now + by)
@@ -116,7 +116,7 @@ export function seekToAdjacentEventOfKind(
  * the entry from the start.
  * @param entryLabel The entry's name in that toast.
  */
-export function seekToEntryOrigin(
+export function seekToLogEntryAppend(
   run: Run,
   server: ServerId,
   index: LogIndex,

@@ -3,7 +3,7 @@ import { millis, serverId } from '../../core/base/ids.ts'
 import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
 import { reportErrorOnce } from '../../engine/client/run/report-error.ts'
 import { Run } from '../../engine/client/run/run.ts'
-import { ManualWorkerPort } from '../../engine/worker/testing/in-process-worker.ts'
+import { InProcessSimulationWorker } from '../../engine/worker/testing/in-process-worker.ts'
 import { addIntervention } from './edit.ts'
 import { seekToTime } from './playback.ts'
 
@@ -19,8 +19,8 @@ function paint(time: number): void {
   for (const tick of due) tick(time)
 }
 
-async function started(): Promise<{ run: Run; port: ManualWorkerPort }> {
-  const [run, port] = [new Run(DEFAULT_SCENARIO), new ManualWorkerPort()]
+async function started(): Promise<{ run: Run; port: InProcessSimulationWorker }> {
+  const [run, port] = [new Run(DEFAULT_SCENARIO), new InProcessSimulationWorker()]
   run.state.setState({ playing: false })
   run.player.start()
   onTestFinished(() => run.close())
@@ -100,7 +100,7 @@ test('the watchdog detects a silent worker without any animation frames', () => 
   onTestFinished(() => void vi.useRealTimers())
   const run = new Run(DEFAULT_SCENARIO)
   run.player.start()
-  run.start(() => new ManualWorkerPort())
+  run.start(() => new InProcessSimulationWorker())
   vi.advanceTimersByTime(9000)
   expect(run.state.getState().status.kind).toBe('starting')
   vi.advanceTimersByTime(1000)

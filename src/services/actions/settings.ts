@@ -25,7 +25,7 @@ const buildSections = (...names: readonly SettingGroup[]): readonly SettingsSect
 export const ENVIRONMENT_SETTING_SECTIONS = buildSections('Timing', 'Network', 'Clients')
 
 /** The sections of the rules dialog, which configure the Raft protocol and its extensions. */
-export const RAFT_RULE_SECTIONS = buildSections(
+export const RAFT_RULE_SETTING_SECTIONS = buildSections(
   'Elections',
   'Log compaction',
   'Membership',
@@ -55,7 +55,7 @@ export function changeRunSettings(run: Run, wanted: Partial<Settings>): void {
   if (Object.keys(settings).length > 0) addIntervention(run, { kind: 'Change', settings })
 }
 
-const BREAKABLE_RULE_SETTINGS = RAFT_RULE_SECTIONS.flatMap(({ name, rows }) =>
+const BREAKABLE_RULE_SETTINGS = RAFT_RULE_SETTING_SECTIONS.flatMap(({ name, rows }) =>
   name === 'Rules you can break' ? rows : [],
 )
 
@@ -63,7 +63,7 @@ const BREAKABLE_RULE_SETTINGS = RAFT_RULE_SECTIONS.flatMap(({ name, rows }) =>
  * The unsafe Raft variants that have no setting of their own. Each is enabled by giving an ordinary setting
  * an unsafe value.
  */
-export const UNSAFE_VARIANTS_WITHOUT_TOGGLE: readonly UnsafeRaftVariant[] = UNSAFE_RAFT_VARIANTS.filter(
+export const UNSAFE_VARIANTS_WITHOUT_OWN_SETTING: readonly UnsafeRaftVariant[] = UNSAFE_RAFT_VARIANTS.filter(
   (variant) => !BREAKABLE_RULE_SETTINGS.some(({ key }) => key === variant.key),
 )
 

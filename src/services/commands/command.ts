@@ -78,7 +78,7 @@ export const createDialogCommand = (
 })
 
 /** Returns a view's handlers for the next, back and blank-screen commands of presentation mode. */
-export function createPresenterBindings(next: () => void, back: () => void): CommandBinding[] {
+export function createPresentationKeyBindings(next: () => void, back: () => void): CommandBinding[] {
   const enabled = () => isPresenting()
   return [
     { id: 'presentation.next', enabled, run: next },

@@ -5,12 +5,12 @@ import {
   seekToAdjacentEventOfKind,
   seekToEnd,
   seekToStart,
-  stepByEvent,
+  stepPlaybackByEvent,
   stepPlaybackSpeed,
   togglePlayback,
 } from '../actions/playback.ts'
 import {
-  applyToolToServer,
+  applyStageToolToServer,
   getSelectedServerId,
   openClientCommandInput,
   resetStageTool,
@@ -18,7 +18,7 @@ import {
   toggleStageTool,
 } from '../selection/selection.ts'
 import { revealAnswerOrAdvanceTour } from '../tour/questions.ts'
-import { stepTour } from '../tour/tour.ts'
+import { goToAdjacentTourStep } from '../tour/tour.ts'
 import { toggleTheme } from '../ui-state/preferences.ts'
 import { showToast, stopPresenting } from '../ui-state/ui-store.ts'
 import type { UiCommand } from './command.ts'
@@ -30,24 +30,29 @@ const inGroup = (group: NonNullable<UiCommand['group']>, commands: readonly UiCo
 export const BUILT_IN_UI_COMMANDS: readonly UiCommand[] = [
   ...inGroup('Time', [
     { id: 'time.play', label: 'Play or pause', keys: ['Space'], run: togglePlayback },
-    { id: 'time.nextEvent', label: 'Next event', keys: ['ArrowRight'], run: (run) => stepByEvent(run, 1) },
+    {
+      id: 'time.nextEvent',
+      label: 'Next event',
+      keys: ['ArrowRight'],
+      run: (run) => stepPlaybackByEvent(run, 1),
+    },
     {
       id: 'time.previousEvent',
       label: 'Previous event',
       keys: ['ArrowLeft'],
-      run: (run) => stepByEvent(run, -1),
+      run: (run) => stepPlaybackByEvent(run, -1),
     },
     {
       id: 'time.nextMainEvent',
       label: 'Next main event',
       keys: ['Shift+ArrowRight', 'PageDown'],
-      run: (run) => seekToTourStepOrNotableEvent(run, 1),
+      run: (run) => advancePresentation(run, 1),
     },
     {
       id: 'time.previousMainEvent',
       label: 'Previous main event',
       keys: ['Shift+ArrowLeft', 'PageUp'],
-      run: (run) => seekToTourStepOrNotableEvent(run, -1),
+      run: (run) => advancePresentation(run, -1),
     },
     { id: 'time.slower', label: 'Slower', keys: ['['], run: (run) => stepPlaybackSpeed(run, 1) },
     { id: 'time.faster', label: 'Faster', keys: [']'], run: (run) => stepPlaybackSpeed(run, -1) },
@@ -144,13 +149,13 @@ export const BUILT_IN_UI_COMMANDS: readonly UiCommand[] = [
 ]
 
 /** Moves to the next (1) or previous (−1) tour step or, if there is none, notable event. */
-export function seekToTourStepOrNotableEvent(run: Run, direction: 1 | -1): void {
-  const moved = direction === 1 ? revealAnswerOrAdvanceTour(run) : stepTour(run, -1)
+export function advancePresentation(run: Run, direction: 1 | -1): void {
+  const moved = direction === 1 ? revealAnswerOrAdvanceTour(run) : goToAdjacentTourStep(run, -1)
   if (!moved) void seekToAdjacentEventOfKind(run, 'notable', direction)
 }
 
 /** Whether anything is selected, or a tool other than `select` is active. Escape clears these first. */
-export function hasToolOrSelection(run: Run): boolean {
+export function hasActiveStageToolOrSelection(run: Run): boolean {
   const { tool, selection } = run.state.getState()
   return tool !== 'select' || selection !== null
 }
@@ -164,7 +169,7 @@ function cancel(run: Run): void {
 
 function selectByDigit(run: Run, digit?: string): void {
   if (Number(digit) <= (run.state.getState().frame?.servers.length ?? 0))
-    applyToolToServer(run, Number(digit))
+    applyStageToolToServer(run, Number(digit))
 }
 
 function isolateSelected(run: Run): void {

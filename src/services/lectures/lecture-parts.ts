@@ -58,7 +58,7 @@ export const countTourSteps = ({ scenes }: Pick<ResolvedLecturePart, 'scenes'>):
   scenes.reduce((sum, { stops }) => sum + stops.length, 0)
 
 /** Summarizes a lecture's length, as in "6 parts, 34 stops, about 40 minutes". */
-export function describeLectureSize(lecture: Lecture): string {
+export function describeLectureLength(lecture: Lecture): string {
   const resolved = resolveLectureParts(lecture)
   const sum = (of: (part: ResolvedLecturePart) => number) =>
     resolved.reduce((total, part) => total + of(part), 0)

@@ -11,7 +11,7 @@ import { createErrorIsolatingStore } from '../../engine/client/run/safe-store.ts
 import { downloadFile } from '../persistence/files.ts'
 import { toScenarioFileName } from '../persistence/names.ts'
 import { createRandomId } from '../persistence/random.ts'
-import type { RepositoryContents, UnreadableRecord } from '../persistence/repository.ts'
+import type { StoredDocumentListing, UnreadableStoredRecord } from '../persistence/repository.ts'
 import { createSaveFailureNotifier, warnIfDeletionFails } from '../persistence/save-warning.ts'
 import { currentUrlFragment, navigate } from '../routing/navigation.ts'
 import { lectureEditorUrlFragment } from '../routing/routes.ts'
@@ -32,7 +32,7 @@ interface LecturesState {
   readonly all: readonly SavedLecture[] | null
   /** The lectures deleted since the page was loaded, kept so that they can be restored. */
   readonly deleted: readonly SavedLecture[]
-  readonly unreadable: readonly UnreadableRecord[]
+  readonly unreadable: readonly UnreadableStoredRecord[]
   /** Whether the lecture list may be incomplete because storage has not responded yet. */
   readonly isPartial: boolean
 }
@@ -84,7 +84,7 @@ export function watchLectures(): () => void {
  * Merges stored lectures into `lectureStore`. Keeps unsaved edits, and keeps the lecture open in the editor
  * even if another tab has deleted it.
  */
-function mergeStored({ records, unreadable, isPartial }: RepositoryContents<LectureRecord>): void {
+function mergeStored({ records, unreadable, isPartial }: StoredDocumentListing<LectureRecord>): void {
   const { all, deleted } = lectureStore.getState()
   const isRetained = ({ id }: SavedLecture) =>
     isPartial || unconfirmed.has(id) || currentUrlFragment() === lectureEditorUrlFragment(id)
@@ -202,7 +202,7 @@ export async function restoreLecture(entry: SavedLecture): Promise<void> {
 }
 
 /** Returns a lecture's name, or a placeholder if it is empty. */
-export const lectureTitle = ({ name }: Lecture): string => (name === '' ? 'Unnamed lecture' : name)
+export const formatLectureTitle = ({ name }: Lecture): string => (name === '' ? 'Unnamed lecture' : name)
 
 const lectureById = (id: string) => lectureStore.getState().all?.find((entry) => entry.id === id)
 
@@ -245,7 +245,7 @@ function switchToCopy(entry: SavedLecture, copyId: string): void {
  * Loads a lecture by its saved id or from its link encoding. Resolves to an error message for the user if
  * that fails.
  */
-export async function findLecture(idOrEncoded: string): Promise<Lecture | string> {
+export async function loadLectureByIdOrLink(idOrEncoded: string): Promise<Lecture | string> {
   if (/^l\d/.test(idOrEncoded) && idOrEncoded.includes('.')) {
     const read = await decodeLectureLink(idOrEncoded)
     return read.ok ? read.lecture : read.sentence

@@ -2,7 +2,7 @@ import { type IDBPDatabase, type IDBPObjectStore, openDB } from 'idb'
 
 const STORE = 'works'
 /** The name of the IndexedDB index that orders records by save time. */
-export const SAVED_AT_INDEX = 'savedAt'
+export const SAVE_TIME_INDEX_NAME = 'savedAt'
 
 type Mode = 'readonly' | 'readwrite'
 type ObjectStore<M extends Mode> = IDBPObjectStore<unknown, [typeof STORE], typeof STORE, M>
@@ -56,7 +56,9 @@ export class IndexedDbStore {
   private open(): Promise<IDBPDatabase> {
     this.connection ??= openDB(this.name, 1, {
       upgrade: (database) =>
-        database.createObjectStore(STORE, { keyPath: 'id' }).createIndex(SAVED_AT_INDEX, SAVED_AT_INDEX),
+        database
+          .createObjectStore(STORE, { keyPath: 'id' })
+          .createIndex(SAVE_TIME_INDEX_NAME, SAVE_TIME_INDEX_NAME),
       // Another tab is waiting to upgrade or delete the database.
       blocking: () => this.close(),
       terminated: () => this.close(),

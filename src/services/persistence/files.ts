@@ -6,21 +6,21 @@ import {
 import { serializeScenario } from '../../core/scenario/file.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import type { Run } from '../../engine/client/run/run.ts'
-import { getCurrentScenario, getScenarioAfterSeek } from '../../engine/client/run/view-state.ts'
+import { getScenarioForExport, waitForScenarioToExport } from '../../engine/client/run/view-state.ts'
 import { showToast } from '../ui-state/ui-store.ts'
 import { toScenarioFileName } from './names.ts'
-import type { UnreadableRecord } from './repository.ts'
+import type { UnreadableStoredRecord } from './repository.ts'
 import { serializeScenarioCompact } from './scenario-repository.ts'
 
 /** Downloads the run's scenario as a file. Works even if the simulation worker has crashed. */
-export function downloadRecoveryFile(run: Run): void {
-  const scenario = getCurrentScenario(run)
+export function downloadScenarioBackup(run: Run): void {
+  const scenario = getScenarioForExport(run)
   downloadFile(toScenarioFileName(scenario.name), serializeScenarioCompact(scenario))
 }
 
 /** Downloads the run's scenario, set to open at the displayed position, once any pending seek has finished. */
 export async function downloadCurrentScenario(run: Run): Promise<void> {
-  downloadScenario(await getScenarioAfterSeek(run))
+  downloadScenario(await waitForScenarioToExport(run))
 }
 
 /** Downloads a scenario as a `.whitewater.json` file and confirms with a toast. */
@@ -31,7 +31,7 @@ export function downloadScenario(scenario: Scenario): void {
 }
 
 /** Downloads stored records that failed validation as raw JSON, for manual recovery. */
-export const downloadUnreadableRecords = (entries: readonly UnreadableRecord[]): void =>
+export const downloadUnreadableRecords = (entries: readonly UnreadableStoredRecord[]): void =>
   downloadFile('unreadable-works.json', JSON.stringify(entries, null, 2))
 
 /** Makes the browser download `content` as a file with the given name and MIME type. */

@@ -1,5 +1,5 @@
-import { parseScenarioFile, withDefaultStepNotes } from '../../core/scenario/file.ts'
-import { countCodec, timestampCodec } from '../../core/scenario/intervention-codec.ts'
+import { fillMissingSpeakerNotes, parseScenarioFile } from '../../core/scenario/file.ts'
+import { nonNegativeIntegerCodec, timestampCodec } from '../../core/scenario/intervention-codec.ts'
 import type { Scenario, ScenarioViewState } from '../../core/scenario/scenario.ts'
 import { type ScenarioValidationResult, validateScenario } from '../../core/scenario/validate.ts'
 import {
@@ -7,18 +7,18 @@ import {
   createEditHistory,
   type EditHistory,
   type EditOperation,
-  type TimePosition,
+  type PlaybackTimePosition,
 } from '../../engine/client/run/edit-history.ts'
 
 /** The restored edit history, or an error message for the user. */
-export type JournalParseResult =
+export type EditJournalParseResult =
   { readonly ok: true; readonly edits: EditHistory } | { readonly ok: false; readonly sentence: string }
 
 /**
  * Parses and validates a saved scenario and its undo history, as written by `serializeEditJournal`.
  * @param view The playback position and selection with which the scenario will open.
  */
-export function parseEditJournal(text: string, view: ScenarioViewState): JournalParseResult {
+export function parseEditJournal(text: string, view: ScenarioViewState): EditJournalParseResult {
   const [file = '', ...lines] = text.split('\n')
   const opened = parseScenarioFile(file)
   if (!opened.ok) return opened
@@ -45,7 +45,7 @@ function applyJournalLine(edits: EditHistory, line: string): EditHistory | null 
 
 function withDefaultNotes(edits: EditHistory): EditHistory {
   const { scenario } = edits
-  const stops = withDefaultStepNotes(scenario.stops) as Scenario['stops']
+  const stops = fillMissingSpeakerNotes(scenario.stops) as Scenario['stops']
   return stops === scenario.stops ? edits : { ...edits, scenario: { ...scenario, stops } }
 }
 
@@ -84,7 +84,9 @@ function isEditOperation(value: unknown): value is EditOperation {
   return Array.isArray(patches) && isTimePosition(before) && isTimePosition(after)
 }
 
-function isTimePosition(value: unknown): value is TimePosition {
+function isTimePosition(value: unknown): value is PlaybackTimePosition {
   const { at, skip } = (value ?? {}) as Record<string, unknown>
-  return timestampCodec.validate(at) === null && (skip === null || countCodec.validate(skip) === null)
+  return (
+    timestampCodec.validate(at) === null && (skip === null || nonNegativeIntegerCodec.validate(skip) === null)
+  )
 }

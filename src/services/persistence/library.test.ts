@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
 import { SCENARIO_LIBRARY } from '../../content/library/library.ts'
 import { validateScenario } from '../../core/scenario/validate.ts'
-import { createBlankScenario, LIBRARY_GROUPS, parseSeedInput } from './library.ts'
+import { createBlankScenario, parseSeedInput, SCENARIO_LIBRARY_GROUPS } from './library.ts'
 
 test('every built-in scenario is in one group', () => {
-  const grouped = LIBRARY_GROUPS.flatMap(({ entries }) => entries.map(({ id }) => id))
+  const grouped = SCENARIO_LIBRARY_GROUPS.flatMap(({ entries }) => entries.map(({ id }) => id))
   expect(grouped.toSorted()).toEqual(SCENARIO_LIBRARY.map(({ id }) => id).toSorted())
-  for (const { entries } of LIBRARY_GROUPS) expect(entries.length).toBeGreaterThan(0)
+  for (const { entries } of SCENARIO_LIBRARY_GROUPS) expect(entries.length).toBeGreaterThan(0)
 })
 
 test.for([1, 2, 3, 4, 5, 6, 7, 8, 9])('a blank scenario with %d servers is valid', (servers) => {

@@ -9,7 +9,7 @@ interface LibraryGroup {
 }
 
 /** The built-in scenarios, grouped by chapter. */
-export const LIBRARY_GROUPS: readonly LibraryGroup[] = LIBRARY_CHAPTERS.map((name) => ({
+export const SCENARIO_LIBRARY_GROUPS: readonly LibraryGroup[] = LIBRARY_CHAPTERS.map((name) => ({
   name,
   entries: SCENARIO_LIBRARY.filter(({ chapter }) => chapter === name),
 }))

@@ -1,4 +1,4 @@
-import { revealInvisibleChars, sanitizeName } from '../../core/base/visible.ts'
+import { revealInvisibleChars, sanitizeDisplayName } from '../../core/base/visible.ts'
 import { MAX_SCENARIO_NAME_LENGTH } from '../../core/scenario/scenario.ts'
 
 /** Returns a scenario's name for display, or "Unnamed" if it is empty. */
@@ -6,7 +6,7 @@ export const formatScenarioTitle = (name: string): string => (name === '' ? 'Unn
 
 /** Truncates and cleans user input so that it is a valid scenario name. */
 export const sanitizeNameInput = (text: string): string =>
-  sanitizeName(text.slice(0, MAX_SCENARIO_NAME_LENGTH))
+  sanitizeDisplayName(text.slice(0, MAX_SCENARIO_NAME_LENGTH))
 
 /**
  * Truncates user input to `maxLength` and strips the characters that links and files do not allow, keeping

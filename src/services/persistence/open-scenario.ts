@@ -9,7 +9,7 @@ import { downloadScenario } from './files.ts'
 import { parseEditJournal } from './journal.ts'
 import { formatScenarioTitle } from './names.ts'
 import { createRandomId } from './random.ts'
-import type { RepositoryContents, SaveResult } from './repository.ts'
+import type { DocumentSaveResult, StoredDocumentListing } from './repository.ts'
 import { createSaveFailureNotifier, warnIfDeletionFails } from './save-warning.ts'
 import {
   type SavedScenario,
@@ -20,10 +20,10 @@ import {
 import { LAST_SCENARIO_STORAGE_KEY } from './startup.ts'
 import {
   pushScenarioHistoryEntry,
-  removeTabScenario,
+  removeScenarioFromSessionStorage,
   replaceScenarioHistoryEntry,
   type SessionStorageScenario,
-  saveTabScenario,
+  saveScenarioToSessionStorage,
 } from './tab-state.ts'
 
 /** Tracks the ID under which the open scenario is autosaved, and what was last saved. */
@@ -121,7 +121,7 @@ export function saveOpenScenario(run: Run, left = false): void {
     view: getViewStateToSave(run),
     journal: serializeEditJournal(opened, steps),
   }
-  saveTabScenario({ ...record, edited, playing, strayed })
+  saveScenarioToSessionStorage({ ...record, edited, playing, strayed })
   if (!edited) return
   if (left) safeLocalStorage.remove(LAST_SCENARIO_STORAGE_KEY)
   else
@@ -136,7 +136,7 @@ export function saveOpenScenario(run: Run, left = false): void {
   )
 }
 
-function onSaved(run: Run, record: SavedScenario, { id, problem }: SaveResult): void {
+function onSaved(run: Run, record: SavedScenario, { id, problem }: DocumentSaveResult): void {
   const saveState = getSaveState(run)
   if (id !== record.id && saveState.id === record.id) {
     saveState.id = id
@@ -167,11 +167,11 @@ async function downloadSavedScenario(id: string): Promise<void> {
  * Lists the saved scenarios except the open one. If storage is slow, resolves to a partial list and later
  * passes the full one to `onLate`.
  */
-export async function listOtherSavedScenarios(
+export async function listSavedScenariosExceptOpen(
   run: Run,
-  onLate?: (contents: RepositoryContents<SavedScenario>) => void,
-): Promise<RepositoryContents<SavedScenario>> {
-  const withoutOpen = (all: RepositoryContents<SavedScenario>) => ({
+  onLate?: (contents: StoredDocumentListing<SavedScenario>) => void,
+): Promise<StoredDocumentListing<SavedScenario>> {
+  const withoutOpen = (all: StoredDocumentListing<SavedScenario>) => ({
     ...all,
     records: all.records.filter(({ id }) => id !== getOpenScenarioId(run)),
   })
@@ -186,7 +186,7 @@ export async function openSavedScenarioById(run: Run, id: string): Promise<boole
 
 /** Deletes a saved scenario. Resolves to false, after a warning, if storage rejects the deletion. */
 export function deleteSavedScenario(id: string): Promise<boolean> {
-  removeTabScenario(id)
+  removeScenarioFromSessionStorage(id)
   return warnIfDeletionFails(scenarioRepository.remove(id))
 }
 

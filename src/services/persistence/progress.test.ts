@@ -13,7 +13,7 @@ function openTab() {
 test('stale tabs do not erase each other’s progress', async () => {
   const [first, second, third] = [await openTab(), await openTab(), await openTab()]
   first.markCourseItemDone('lesson')
-  third.dismissWelcome()
+  third.dismissWelcomePrompt()
   second.markCourseItemDone('puzzle')
   const { done, isWelcomed } = (await openTab()).courseProgressStore.getState()
   expect([done.toSorted(), isWelcomed]).toEqual([['lesson', 'puzzle'], true])

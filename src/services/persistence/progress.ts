@@ -56,4 +56,4 @@ export function markCourseItemDone(id: string): void {
 }
 
 /** Permanently hides the prompt that offers the first lesson. */
-export const dismissWelcome = (): void => void saveProgress({ isWelcomed: true })
+export const dismissWelcomePrompt = (): void => void saveProgress({ isWelcomed: true })

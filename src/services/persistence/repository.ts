@@ -1,5 +1,5 @@
 import { createSafeStorage } from '../storage/safe-storage.ts'
-import { IndexedDbStore, SAVED_AT_INDEX, STORAGE_TIMEOUT_MS, withTimeout } from './database.ts'
+import { IndexedDbStore, SAVE_TIME_INDEX_NAME, STORAGE_TIMEOUT_MS, withTimeout } from './database.ts'
 import { createRandomId } from './random.ts'
 
 interface StoredRecord {
@@ -16,22 +16,22 @@ interface Schema<T> {
 }
 
 /** A record that is damaged or from a newer version of the program. It is never overwritten. */
-export interface UnreadableRecord {
+export interface UnreadableStoredRecord {
   readonly id: string
   readonly entry?: unknown
 }
 
 /** The result of listing a document repository: its valid records and its unreadable ones. */
-export interface RepositoryContents<T> {
+export interface StoredDocumentListing<T> {
   /** The valid records, most recently saved first. */
   readonly records: readonly T[]
-  readonly unreadable: readonly UnreadableRecord[]
+  readonly unreadable: readonly UnreadableStoredRecord[]
   /** Whether IndexedDB timed out, so that only the records still waiting to be written are listed. */
   readonly isPartial: boolean
 }
 
 /** The outcome of saving a document: the ID it was stored under, and any storage error. */
-export interface SaveResult {
+export interface DocumentSaveResult {
   /** The ID that the record was saved under. After a conflict with another tab, the ID of a new copy. */
   readonly id: string
   /** Why the database rejected the save, or `null` on success. */
@@ -85,14 +85,14 @@ export class DocumentRepository<T extends StoredRecord> {
    * to skip the write-ahead log.
    * @param copyId The ID under which to save a copy if another tab has made conflicting edits.
    */
-  save(record: T, copyId: string, { hasEdits = true } = {}): Promise<SaveResult> {
+  save(record: T, copyId: string, { hasEdits = true } = {}): Promise<DocumentSaveResult> {
     const key = this.ownPrefix + record.id
     if (hasEdits && this.log.set(key, JSON.stringify({ record, copyId }))) this.trimLog(record, key)
     return this.commit(record, copyId)
   }
 
   /** Lists all records. If the database is slow, resolves to a partial list and passes the full one to `onLate`. */
-  all(onLate?: (contents: RepositoryContents<T>) => void): Promise<RepositoryContents<T>> {
+  all(onLate?: (contents: StoredDocumentListing<T>) => void): Promise<StoredDocumentListing<T>> {
     this.replayLog()
     const complete = this.database
       .transact('readonly', (store) => store.getAll())
@@ -119,7 +119,7 @@ export class DocumentRepository<T extends StoredRecord> {
   latest(): Promise<T | null> {
     const read = () =>
       this.database.transact('readonly', async (store) => {
-        const cursor = await store.index(SAVED_AT_INDEX).openCursor(null, 'prev')
+        const cursor = await store.index(SAVE_TIME_INDEX_NAME).openCursor(null, 'prev')
         return cursor?.value
       })
     return this.lookUp(read, () => true)
@@ -150,7 +150,7 @@ export class DocumentRepository<T extends StoredRecord> {
   }
 
   /** Undoes `remove`, restoring the record as it was when deleted, including other tabs' edits. */
-  async restore(id: string): Promise<SaveResult> {
+  async restore(id: string): Promise<DocumentSaveResult> {
     const { pending = [], stored } = this.removed.get(id) ?? {}
     this.removed.delete(id)
     const saves = pending.map(({ record, copyId }) => this.save(record, copyId))
@@ -161,7 +161,7 @@ export class DocumentRepository<T extends StoredRecord> {
   }
 
   /** Stores a record that failed validation, for manual recovery. Resolves to whether the write succeeded. */
-  storeUnreadable(entry: UnreadableRecord): Promise<boolean> {
+  storeUnreadable(entry: UnreadableStoredRecord): Promise<boolean> {
     return this.database
       .transact('readwrite', (store) => store.put(entry))
       .then(
@@ -174,7 +174,7 @@ export class DocumentRepository<T extends StoredRecord> {
    * Writes a record to IndexedDB, as a copy if it conflicts with the stored one. Any tab can safely repeat
    * the write.
    */
-  private async commit(record: T, copyId: string): Promise<SaveResult> {
+  private async commit(record: T, copyId: string): Promise<DocumentSaveResult> {
     const { isValid, supersedes } = this.schema
     try {
       const id = await this.database.transact('readwrite', async (store) => {
@@ -210,12 +210,12 @@ export class DocumentRepository<T extends StoredRecord> {
     return logged === null ? result : withTimeout(result, LOOKUP_TIMEOUT_MS, () => logged)
   }
 
-  private withPending(found: readonly unknown[]): Omit<RepositoryContents<T>, 'isPartial'> {
+  private withPending(found: readonly unknown[]): Omit<StoredDocumentListing<T>, 'isPartial'> {
     const records = new Map<string, T>()
-    const unreadable: UnreadableRecord[] = []
+    const unreadable: UnreadableStoredRecord[] = []
     for (const value of found) {
       if (this.schema.isValid(value)) records.set(value.id, value)
-      else unreadable.push(value as UnreadableRecord)
+      else unreadable.push(value as UnreadableStoredRecord)
     }
     for (const { record } of this.pending()) {
       const stored = records.get(record.id)

@@ -1,6 +1,6 @@
 import { showToast } from '../ui-state/ui-store.ts'
 import { STORAGE_TIMEOUT_MS, withTimeout } from './database.ts'
-import type { SaveResult } from './repository.ts'
+import type { DocumentSaveResult } from './repository.ts'
 
 const WARNINGS = {
   full: 'This browser’s storage is full. Save your work to a file before you leave.',
@@ -21,7 +21,7 @@ export function createSaveFailureNotifier(
   const confirmLeaving = (event: Event) => {
     if (repository.hasUnsaved) event.preventDefault()
   }
-  return async (id: string, saving: Promise<SaveResult>): Promise<SaveResult> => {
+  return async (id: string, saving: Promise<DocumentSaveResult>): Promise<DocumentSaveResult> => {
     const warn = (problem: keyof typeof WARNINGS) => {
       if (warned.has(id) || !repository.hasUnsaved) return
       warned.add(id)

@@ -54,7 +54,7 @@ const supersedes = (saved: SavedScenario, other: SavedScenario): boolean =>
   saved.journal === other.journal ? saved.savedAt >= other.savedAt : saved.journal.startsWith(other.journal)
 
 /** Whether a save is out of date because the stored copy already has all of its edits and more. */
-export const isOutdatedSave = (saved: SavedScenario, stored: unknown): boolean =>
+export const isSavedScenarioOutdated = (saved: SavedScenario, stored: unknown): boolean =>
   isSavedScenario(stored) &&
   stored.journal.length > saved.journal.length &&
   stored.journal.startsWith(saved.journal)

@@ -32,7 +32,7 @@ const idsInHistory = new Set<string>()
  */
 export function replaceScenarioHistoryEntry(id: string, fragment: string | null): void {
   idsInHistory.add(id)
-  writeBrowserHistoryEntry('replace', id, fragment ?? currentPageFragment())
+  writeBrowserHistoryEntry('replace', id, fragment ?? currentNonScenarioUrlFragment())
 }
 
 /**
@@ -47,20 +47,20 @@ export function pushScenarioHistoryEntry(id: string, fragment: string | null): v
   // The current entry has nothing for Back to restore, so reuse it.
   if (currentId === null || safeSessionStorage.get(PREFIX + currentId) === null)
     replaceScenarioHistoryEntry(id, fragment)
-  else writeBrowserHistoryEntry('push', id, fragment ?? currentPageFragment())
+  else writeBrowserHistoryEntry('push', id, fragment ?? currentNonScenarioUrlFragment())
 }
 
 /** Returns the current URL fragment, or an empty string if the fragment is a link to a scenario. */
-export const currentPageFragment = (): string =>
+export const currentNonScenarioUrlFragment = (): string =>
   getScenarioLink(currentRoute()) === null ? currentUrlFragment() : ''
 
 /** Saves a scenario to sessionStorage for Back and reload, unless it has no browser history entry. */
-export function saveTabScenario(scenario: SessionStorageScenario): void {
+export function saveScenarioToSessionStorage(scenario: SessionStorageScenario): void {
   if (idsInHistory.has(scenario.id)) safeSessionStorage.set(PREFIX + scenario.id, JSON.stringify(scenario))
 }
 
 /** Reads a scenario from sessionStorage. Returns `null` if it is missing or invalid. */
-export function loadTabScenario(id: string): SessionStorageScenario | null {
+export function loadScenarioFromSessionStorage(id: string): SessionStorageScenario | null {
   try {
     const found: unknown = JSON.parse(safeSessionStorage.get(PREFIX + id) ?? 'null')
     return isSavedScenario(found) ? (found as SessionStorageScenario) : null
@@ -70,7 +70,7 @@ export function loadTabScenario(id: string): SessionStorageScenario | null {
 }
 
 /** Removes a scenario from sessionStorage, so that Back cannot restore it. */
-export const removeTabScenario = (id: string): void => safeSessionStorage.remove(PREFIX + id)
+export const removeScenarioFromSessionStorage = (id: string): void => safeSessionStorage.remove(PREFIX + id)
 
 /** Records in sessionStorage whether presentation mode is on, so that the mode survives a reload. */
 export function savePresentingFlag(presenting: boolean): void {

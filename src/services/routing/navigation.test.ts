@@ -1,15 +1,15 @@
 import { beforeEach, expect, test, vi } from 'vitest'
 import {
-  currentNavigation,
+  type BrowserNavigation,
+  currentBrowserNavigation,
   navigate,
   onNavigation,
-  type RouteNavigation,
   replaceUrlFragment,
   writeBrowserHistoryEntry,
 } from './navigation.ts'
 import { stubBrowserHistory } from './testing/fake-history.ts'
 
-const listener = vi.fn<(navigation: RouteNavigation, hasFragmentChanged: boolean) => void>()
+const listener = vi.fn<(navigation: BrowserNavigation, hasFragmentChanged: boolean) => void>()
 
 beforeEach(() => {
   stubBrowserHistory()
@@ -18,7 +18,7 @@ beforeEach(() => {
 })
 
 test('each navigation aborts the previous one', () => {
-  const initial = currentNavigation()
+  const initial = currentBrowserNavigation()
   navigate('#/learn')
   navigate('#/trace')
   const navigations = [initial, ...listener.mock.calls.map(([navigation]) => navigation)]
@@ -30,10 +30,10 @@ test('each navigation aborts the previous one', () => {
 })
 
 test('replacing the fragment keeps the scenario, and neither notifies nor aborts', () => {
-  const { signal } = currentNavigation()
+  const { signal } = currentBrowserNavigation()
   writeBrowserHistoryEntry('replace', 'a', '#/learn/elections')
   replaceUrlFragment('#/learn/elections/2')
-  expect(currentNavigation()).toMatchObject({ route: { stepNumber: 2 }, scenarioId: 'a' })
+  expect(currentBrowserNavigation()).toMatchObject({ route: { stepNumber: 2 }, scenarioId: 'a' })
   expect(signal.aborted).toBe(false)
   expect(listener).not.toHaveBeenCalled()
 })

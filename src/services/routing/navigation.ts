@@ -2,7 +2,7 @@
 import { parseRoute, type Route } from './routes.ts'
 
 /** One browser navigation: a page load, a followed link, an edited URL, or Back or Forward. */
-export interface RouteNavigation {
+export interface BrowserNavigation {
   readonly route: Route
   /** The ID of the scenario recorded in the browser history entry, or null if the entry is new. */
   readonly scenarioId: string | null
@@ -10,7 +10,7 @@ export interface RouteNavigation {
   readonly signal: AbortSignal
 }
 
-type NavigationListener = (navigation: RouteNavigation, hasFragmentChanged: boolean) => void
+type NavigationListener = (navigation: BrowserNavigation, hasFragmentChanged: boolean) => void
 
 const listeners = new Set<NavigationListener>()
 let controller = new AbortController()
@@ -29,7 +29,7 @@ export function getHistoryEntryScenarioId(): string | null {
 }
 
 /** Returns the route, scenario ID and abort signal of the current browser history entry. */
-export const currentNavigation = (): RouteNavigation => ({
+export const currentBrowserNavigation = (): BrowserNavigation => ({
   route: currentRoute(),
   scenarioId: getHistoryEntryScenarioId(),
   signal: controller.signal,
@@ -51,7 +51,7 @@ export function onNavigation(listener: NavigationListener): () => void {
 
 function handlePopState(): void {
   cancelNavigation()
-  const navigation = currentNavigation()
+  const navigation = currentBrowserNavigation()
   const hasFragmentChanged = currentUrlFragment() !== lastFragment
   lastFragment = currentUrlFragment()
   for (const listener of listeners) listener(navigation, hasFragmentChanged)

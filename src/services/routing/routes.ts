@@ -1,5 +1,5 @@
 /** Where a linked scenario comes from: the built-in library, or the link itself (`#w1.…`). */
-export type ScenarioSource =
+export type LinkedScenarioSource =
   | { readonly kind: 'library'; readonly id: string; readonly stepNumber: number }
   | { readonly kind: 'encoded'; readonly fragment: string }
 
@@ -7,8 +7,8 @@ export type ScenarioSource =
 export interface ScenarioLink {
   /** The full URL hash, which is saved with a scenario to identify the link it came from. */
   readonly fragment: string
-  readonly source: ScenarioSource
-  readonly comparison: ScenarioSource | null
+  readonly source: LinkedScenarioSource
+  readonly comparison: LinkedScenarioSource | null
 }
 
 /** A parsed URL fragment. `stepNumber` is a 1-based tour step. */
@@ -31,7 +31,7 @@ export type Route =
   | { readonly kind: 'handout'; readonly of: string }
 
 /** Narrows the `Route` union to the given kinds. */
-export type RouteOf<Kind extends Route['kind']> = Extract<Route, { kind: Kind }>
+export type RouteOfKind<Kind extends Route['kind']> = Extract<Route, { kind: Kind }>
 
 /** URL fragment patterns, each with a function from its capture groups to a route. The first match wins. */
 const ROUTES: readonly (readonly [RegExp, (...groups: (string | undefined)[]) => Route])[] = [
@@ -84,7 +84,7 @@ export function parseScenarioLink(fragment: string): ScenarioLink {
   }
 }
 
-function parseSource(fragment: string): ScenarioSource {
+function parseSource(fragment: string): LinkedScenarioSource {
   if (!fragment.startsWith(LIBRARY_PREFIX)) return { kind: 'encoded', fragment }
   // Links copied from prose often end in punctuation. The lookahead prevents backtracking on long input.
   const [, id = '', stepNumber] =
@@ -107,7 +107,7 @@ export const LECTURES_URL_FRAGMENT = '#/lectures'
 /** The URL fragment of the log board, the page for editing Raft logs by hand. */
 export const LOG_BOARD_URL_FRAGMENT = '#/board'
 /** The URL fragment of the trace checker. */
-export const TRACE_URL_FRAGMENT = '#/trace'
+export const TRACE_CHECKER_URL_FRAGMENT = '#/trace'
 
 /** Returns the URL fragment of a library scenario at a tour step (1-based). */
 export const scenarioUrlFragment = (id: string, stepNumber = 1): string =>
@@ -128,7 +128,7 @@ export const lecturePlaybackUrlFragment = (of: string, stepNumber = 1): string =
   withStepNumber(`#/talk/${of}`, stepNumber)
 
 /** Returns the URL fragment of a presentation's speaker window. */
-export const speakerUrlFragment = (presentationId: string): string => `#/speaker/${presentationId}`
+export const speakerWindowUrlFragment = (presentationId: string): string => `#/speaker/${presentationId}`
 
 /** Returns the QR landing page for a fragment: `#/learn/two-leaders/3` → `#/join/learn/two-leaders/3`. */
 export const qrLandingUrlFragment = (fragment: string): string => `#/join/${nestedPath(fragment)}`

@@ -1,12 +1,12 @@
 import { unreachable } from '../../core/base/assert.ts'
 import { type ServerId, serverId } from '../../core/base/ids.ts'
-import type { ScenarioSelection } from '../../core/scenario/scenario.ts'
+import type { SelectedServerOrMessage } from '../../core/scenario/scenario.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import type { StageTool } from '../../engine/client/run/state.ts'
 import { crashOrRestartServer, triggerElectionTimeout } from '../actions/cluster.ts'
 import { addIntervention } from '../actions/edit.ts'
-import { toggleStepHighlight } from '../tour/step-editing.ts'
-import { openPanel, showToast, uiStore } from '../ui-state/ui-store.ts'
+import { toggleTourStepHighlight } from '../tour/step-editing.ts'
+import { selectSidePanelTab, showToast, uiStore } from '../ui-state/ui-store.ts'
 
 /** Returns the id of the selected server, or `null` if no server is selected. */
 export function getSelectedServerId(run: Run): ServerId | null {
@@ -15,7 +15,7 @@ export function getSelectedServerId(run: Run): ServerId | null {
 }
 
 /** Selects a server or message without opening its side panel; `null` clears the selection. */
-export function setSelection(run: Run, selection: ScenarioSelection | null): void {
+export function setSelection(run: Run, selection: SelectedServerOrMessage | null): void {
   run.state.setState({ selection })
 }
 
@@ -28,10 +28,10 @@ export function selectServer(run: Run, id: number | null): void {
  * Selects a server or message and opens its side panel. While a tour's author is picking highlights, toggles
  * its highlight instead.
  */
-export function selectAndInspect(run: Run, selection: ScenarioSelection): void {
-  if (run.state.getState().tool === 'point') return toggleStepHighlight(run, selection)
+export function selectAndOpenSidePanel(run: Run, selection: SelectedServerOrMessage): void {
+  if (run.state.getState().tool === 'point') return toggleTourStepHighlight(run, selection)
   run.state.setState({ selection })
-  openPanel(selection.kind)
+  selectSidePanelTab(selection.kind)
 }
 
 /**
@@ -59,7 +59,7 @@ export function resetStageTool(run: Run): void {
 }
 
 /** Handles a click on server `id` according to the active tool. */
-export function applyToolToServer(run: Run, id: number): void {
+export function applyStageToolToServer(run: Run, id: number): void {
   const { tool, selection, groups } = run.state.getState()
   switch (tool) {
     case 'crash':
@@ -71,14 +71,14 @@ export function applyToolToServer(run: Run, id: number): void {
         groups: cycleGroup(groups, id, frame?.servers.length ?? 0),
       }))
     case 'point':
-      return selectAndInspect(run, { kind: 'server', server: serverId(id) })
+      return selectAndOpenSidePanel(run, { kind: 'server', server: serverId(id) })
     case 'select':
     case 'command':
     case 'members': {
       const isSelected = selection?.kind === 'server' && selection.server === id
-      if (!isSelected) return selectAndInspect(run, { kind: 'server', server: serverId(id) })
+      if (!isSelected) return selectAndOpenSidePanel(run, { kind: 'server', server: serverId(id) })
       selectServer(run, null)
-      if (uiStore.getState().panel === 'server') openPanel('happened')
+      if (uiStore.getState().panel === 'server') selectSidePanelTab('happened')
       return
     }
     default:

@@ -1,12 +1,12 @@
 import { encodeLectureLink } from '../../core/scenario/lecture.ts'
 import { encodeScenarioLink } from '../../core/scenario/link.ts'
 import type { Run } from '../../engine/client/run/run.ts'
-import { getScenarioAfterSeek } from '../../engine/client/run/view-state.ts'
-import { findLecture } from '../lectures/lectures.ts'
+import { waitForScenarioToExport } from '../../engine/client/run/view-state.ts'
+import { loadLectureByIdOrLink } from '../lectures/lectures.ts'
 import { currentRoute, currentUrlFragment, toAbsoluteUrl } from '../routing/navigation.ts'
 import { lecturePlaybackUrlFragment, qrLandingUrlFragment } from '../routing/routes.ts'
 import { getTourStore } from '../tour/tour.ts'
-import { findLibraryUrlFragment, findOriginalLibraryUrlFragment } from './library-links.ts'
+import { findBuiltInScenarioUrlFragment, findUneditedScenarioUrlFragment } from './library-links.ts'
 
 /** The destination of the QR code that an audience scans to follow along. */
 export interface QrCodeTarget {
@@ -33,10 +33,10 @@ export async function getQrCodeTargetForRoute(run: Run): Promise<QrCodeTarget> {
  * ID; any other is encoded in the link.
  */
 export async function getQrCodeTargetForRun(run: Run): Promise<QrCodeTarget> {
-  const scenario = await getScenarioAfterSeek(run)
-  const short = await findLibraryUrlFragment(scenario)
+  const scenario = await waitForScenarioToExport(run)
+  const short = await findBuiltInScenarioUrlFragment(scenario)
   if (short !== null) return { to: short, original: null }
-  return { to: await encodeScenarioLink(scenario, null), original: findOriginalLibraryUrlFragment(scenario) }
+  return { to: await encodeScenarioLink(scenario, null), original: findUneditedScenarioUrlFragment(scenario) }
 }
 
 /** The maximum length of a lecture's URL fragment in a QR code that must scan from across a room. */
@@ -47,7 +47,7 @@ const MAX_LECTURE_FRAGMENT_LENGTH = 400
  * fragment opens only the current lesson or scenario.
  */
 async function lectureStepFragment(run: Run, lectureRef: string, stepNumber: number): Promise<string> {
-  const lecture = await findLecture(lectureRef)
+  const lecture = await loadLectureByIdOrLink(lectureRef)
   const lectureFragment =
     typeof lecture === 'string'
       ? null

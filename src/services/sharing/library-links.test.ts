@@ -6,8 +6,8 @@ import { encodeScenarioLink } from '../../core/scenario/link.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { parseScenarioLink, scenarioUrlFragment } from '../routing/routes.ts'
 import {
-  findLibraryUrlFragment,
-  findOriginalLibraryUrlFragment,
+  findBuiltInScenarioUrlFragment,
+  findUneditedScenarioUrlFragment,
   loadLinkedScenario,
 } from './library-links.ts'
 
@@ -28,7 +28,7 @@ test('every library tour step round-trips through its fragment', async () => {
       const fragment = scenarioUrlFragment(id, i + 1)
       const opened = await scenarioAt(fragment)
       expect(opened).toEqual({ ...scenario, view: { ...scenario.view, at, skip } })
-      expect(await findLibraryUrlFragment(opened)).toBe(fragment)
+      expect(await findBuiltInScenarioUrlFragment(opened)).toBe(fragment)
     }
   }
 })
@@ -39,21 +39,21 @@ if (crash === undefined) throw new Error('the library is empty')
 
 test('a position between steps links to the earlier step', async () => {
   const at = millis(430)
-  expect(await findLibraryUrlFragment({ ...crash, view: { ...crash.view, at } })).toBe(
+  expect(await findBuiltInScenarioUrlFragment({ ...crash, view: { ...crash.view, at } })).toBe(
     '#/scenario/leader-crash/3',
   )
 })
 
 test('recognizes a library scenario after saving and parsing it', async () => {
   const read = parseScenarioFile(serializeScenario(crash))
-  expect(read.ok && (await findLibraryUrlFragment(read.scenario))).toBe('#/scenario/leader-crash')
+  expect(read.ok && (await findBuiltInScenarioUrlFragment(read.scenario))).toBe('#/scenario/leader-crash')
 })
 
 test('a modified scenario has no library fragment, but its original does', async () => {
   const changed = { ...crash, seed: crash.seed + 1 }
-  expect(await findLibraryUrlFragment(changed)).toBeNull()
-  expect(findOriginalLibraryUrlFragment(changed)).toBe('#/scenario/leader-crash')
-  expect(findOriginalLibraryUrlFragment({ ...changed, name: 'My own' })).toBeNull()
+  expect(await findBuiltInScenarioUrlFragment(changed)).toBeNull()
+  expect(findUneditedScenarioUrlFragment(changed)).toBe('#/scenario/leader-crash')
+  expect(findUneditedScenarioUrlFragment({ ...changed, name: 'My own' })).toBeNull()
 })
 
 test.for([

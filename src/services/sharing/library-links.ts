@@ -5,10 +5,10 @@ import {
   type ScenarioLinkDecodeResult,
 } from '../../core/scenario/link.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
-import { type ScenarioSource, scenarioUrlFragment } from '../routing/routes.ts'
+import { type LinkedScenarioSource, scenarioUrlFragment } from '../routing/routes.ts'
 
 /** Loads the scenario that a link names. A damaged link or an unknown id gives `ok: false` and a message. */
-export async function loadLinkedScenario(source: ScenarioSource): Promise<ScenarioLinkDecodeResult> {
+export async function loadLinkedScenario(source: LinkedScenarioSource): Promise<ScenarioLinkDecodeResult> {
   if (source.kind === 'encoded') return decodeScenarioLink(source.fragment)
   const { id, stepNumber } = source
   const found = SCENARIO_LIBRARY.find((entry) => entry.id === id)
@@ -28,7 +28,7 @@ function openingAtStep(scenario: Scenario, stepNumber: number): Scenario {
  * Returns a short link (`#/scenario/…`) to the current tour step of a built-in scenario. Resolves to `null`
  * if the scenario is edited, has no tour or is not built in.
  */
-export async function findLibraryUrlFragment(scenario: Scenario): Promise<string | null> {
+export async function findBuiltInScenarioUrlFragment(scenario: Scenario): Promise<string | null> {
   const { name, stops, view } = scenario
   const found = SCENARIO_LIBRARY.find((entry) => entry.scenario.name === name)
   if (found === undefined || stops.length === 0) return null
@@ -45,7 +45,7 @@ export async function findLibraryUrlFragment(scenario: Scenario): Promise<string
 }
 
 /** Returns the URL fragment of the built-in scenario with the same name, or `null` if there is none. */
-export function findOriginalLibraryUrlFragment({ name }: Scenario): string | null {
+export function findUneditedScenarioUrlFragment({ name }: Scenario): string | null {
   const found = SCENARIO_LIBRARY.find((entry) => entry.scenario.name === name)
   return found === undefined ? null : scenarioUrlFragment(found.id)
 }

@@ -1,7 +1,7 @@
 import type { Lesson } from '../../content/lessons/lesson.ts'
 import type { Lecture } from '../../core/scenario/lecture.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
-import { findLecture } from '../lectures/lectures.ts'
+import { loadLectureByIdOrLink } from '../lectures/lectures.ts'
 import {
   getScenarioLink,
   lecturePlaybackUrlFragment,
@@ -52,7 +52,7 @@ export async function loadRouteContent(route: Route): Promise<RouteContent | str
     }
   }
   if (route.kind === 'talk') {
-    const lecture = await findLecture(route.of)
+    const lecture = await loadLectureByIdOrLink(route.of)
     if (typeof lecture === 'string') return lecture
     const { resolveLectureParts, countTourSteps } = await importLectureParts()
     const parts = resolveLectureParts(lecture).filter((part) => countTourSteps(part) > 0)

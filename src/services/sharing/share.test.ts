@@ -4,14 +4,14 @@ import { decodeScenarioLink, encodeScenarioLink } from '../../core/scenario/link
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
 import { Run } from '../../engine/client/run/run.ts'
-import { ManualWorkerPort } from '../../engine/worker/testing/in-process-worker.ts'
+import { InProcessSimulationWorker } from '../../engine/worker/testing/in-process-worker.ts'
 import { resumePlayback, seekToStart, seekToTime } from '../actions/playback.ts'
 import { parseScenarioLink } from '../routing/routes.ts'
 import { createShareLink, openScenarioLink } from './share.ts'
 
 let run: Run
 
-let port: ManualWorkerPort
+let port: InProcessSimulationWorker
 const address = { pathname: '/', search: '', hash: '', href: 'https://here/' }
 vi.stubGlobal('location', address)
 vi.stubGlobal('history', { replaceState: () => undefined })
@@ -42,7 +42,7 @@ beforeEach(async () => {
   run = new Run()
   run.state.setState({ playing: false })
   run.start(() => {
-    port = new ManualWorkerPort()
+    port = new InProcessSimulationWorker()
     return port
   })
   await port.respondToAll()

@@ -1,10 +1,10 @@
 import { encodeScenarioLink, fitsShareUrlLimit, MAX_SHARE_URL_LENGTH } from '../../core/scenario/link.ts'
 import { ENGINE_VERSION, type Scenario } from '../../core/scenario/scenario.ts'
-import { type Run, toSeekPosition } from '../../engine/client/run/run.ts'
-import { getScenarioAfterSeek } from '../../engine/client/run/view-state.ts'
+import { type Run, viewStateToSeekPosition } from '../../engine/client/run/run.ts'
+import { waitForScenarioToExport } from '../../engine/client/run/view-state.ts'
 import { pausePlayback } from '../actions/playback.ts'
 import { openScenario } from '../persistence/open-scenario.ts'
-import { currentNavigation, toAbsoluteUrl } from '../routing/navigation.ts'
+import { currentBrowserNavigation, toAbsoluteUrl } from '../routing/navigation.ts'
 import type { ScenarioLink } from '../routing/routes.ts'
 import { reloadPage } from '../ui-state/reload.ts'
 import { openDialog, showToast, startComparison } from '../ui-state/ui-store.ts'
@@ -23,7 +23,7 @@ export interface ShareLink {
  * replay.
  */
 export async function createShareLink(run: Run): Promise<ShareLink> {
-  const scenario = await getScenarioAfterSeek(run)
+  const scenario = await waitForScenarioToExport(run)
   const stateHash = await fetchStateHash(run, scenario)
   const url = toAbsoluteUrl(await encodeScenarioLink(scenario, stateHash))
   return { url, fits: fitsShareUrlLimit(url), maxLength: MAX_SHARE_URL_LENGTH }
@@ -32,7 +32,7 @@ export async function createShareLink(run: Run): Promise<ShareLink> {
 /** Returns the state hash at the scenario's opening position, or `null` if the worker is unavailable. */
 async function fetchStateHash(run: Run, scenario: Scenario): Promise<number | null> {
   if (run.state.getState().status.kind !== 'ready') return null
-  const request = { kind: 'hash', position: toSeekPosition(scenario.view) } as const
+  const request = { kind: 'hash', position: viewStateToSeekPosition(scenario.view) } as const
   for (;;) {
     const response = await run.request(request)
     if (response?.hash !== 'later') return response?.hash ?? null
@@ -102,7 +102,7 @@ export async function openScenarioLink(run: Run, link: ScenarioLink, signal?: Ab
   if (scenario.view.at > 0 || scenario.stops.length > 0) pausePlayback(run)
   const shown = openScenario(run, scenario, link.fragment)
   void shown.then(() => checkReplay(run, scenario, stateHash))
-  await openLinkedComparison(link, currentNavigation().signal)
+  await openLinkedComparison(link, currentBrowserNavigation().signal)
   return true
 }
 

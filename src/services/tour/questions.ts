@@ -1,7 +1,13 @@
 import type { ServerId } from '../../core/base/ids.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import { startComparison } from '../ui-state/ui-store.ts'
-import { getTourStepPosition, getTourStore, isAtOrSeekingTourStep, stepTour, type Tour } from './tour.ts'
+import {
+  getTourStepPosition,
+  getTourStore,
+  goToAdjacentTourStep,
+  isAtOrSeekingTourStep,
+  type Tour,
+} from './tour.ts'
 
 /**
  * Records a server id, option index or number as the user's answer to the current tour question. Toggles it
@@ -12,7 +18,7 @@ export function chooseTourAnswer(run: Run, choice: number): void {
   const { chosen, isAnswered, entries, index, isAnimating } = tour.getState()
   const question = entries[index]?.step.question
   if (isAnswered || isAnimating || question == null || question.kind === 'what if') return
-  if (question.kind === 'do') return void (question.server === choice && stepTour(run, 1))
+  if (question.kind === 'do') return void (question.server === choice && goToAdjacentTourStep(run, 1))
   const isSingleChoice =
     question.kind !== 'winners' && (question.kind !== 'servers' || question.right.length === 1)
   if (isSingleChoice) tour.setState({ chosen: [choice] })
@@ -53,7 +59,7 @@ export function revealAnswerOrAdvanceTour(run: Run): boolean {
   const question = tour.entries[tour.index]?.step.question ?? null
   const hasOpenQuestion =
     question !== null && question.kind !== 'do' && !tour.isAnswered && isAtOrSeekingTourStep(run, tour)
-  if (!hasOpenQuestion) return stepTour(run, 1)
+  if (!hasOpenQuestion) return goToAdjacentTourStep(run, 1)
   void revealAnswer(run)
   return true
 }

@@ -5,7 +5,7 @@ import type { HighlightTarget } from '../../core/scenario/tour-step.ts'
 import { validateScenario } from '../../core/scenario/validate.ts'
 import { Run } from '../../engine/client/run/run.ts'
 import { stubAnimationFrames } from '../../engine/client/run/testing/animation-frames.ts'
-import { ManualWorkerPort } from '../../engine/worker/testing/in-process-worker.ts'
+import { InProcessSimulationWorker } from '../../engine/worker/testing/in-process-worker.ts'
 import { addIntervention, redoEdit, undoEdit } from '../actions/edit.ts'
 import { seekToTime } from '../actions/playback.ts'
 import { parseEditJournal } from '../persistence/journal.ts'
@@ -14,17 +14,17 @@ import { uiStore } from '../ui-state/ui-store.ts'
 import {
   addTourStep,
   deleteTourStep,
-  getEditableStepIndex,
+  getEditableTourStepIndex,
   moveTourStepToPlayhead,
   reorderTourStep,
   TOUR_QUESTION_TEMPLATES,
-  toggleStepHighlight,
+  toggleTourStepHighlight,
   updateTourStep,
 } from './step-editing.ts'
-import { getTourStore, isAtTourStep, leaveTour, previewTourStep, stepTour } from './tour.ts'
+import { getTourStore, goToAdjacentTourStep, isAtTourStep, leaveTour, previewTourStep } from './tour.ts'
 
 let run: Run
-let port: ManualWorkerPort
+let port: InProcessSimulationWorker
 stubAnimationFrames()
 
 const stops = () => run.state.getState().scenario.stops
@@ -44,7 +44,7 @@ beforeEach(async () => {
   run.state.setState({ playing: false })
   run.player.start()
   run.start(() => {
-    port = new ManualWorkerPort()
+    port = new InProcessSimulationWorker()
     return port
   })
   await port.respondToAll()
@@ -59,7 +59,7 @@ test('new steps are inserted in time order', async () => {
     [millis(200), 'between'],
     [millis(300), 'last'],
   ])
-  expect(getEditableStepIndex(run)).toBe(1)
+  expect(getEditableTourStepIndex(run)).toBe(1)
   expect(isAtTourStep(run, getTourStore(run).getState())).toBe(true)
   expect(validateScenario(run.state.getState().scenario)).toMatchObject({ ok: true })
 })
@@ -73,7 +73,7 @@ test('typing is one undo entry, and undo returns to the step', async () => {
   expect([texts(), steps()]).toEqual([['S1 leads.', 'later'], 3])
   undoEdit(run)
   await port.respondToAll()
-  expect([texts(), getEditableStepIndex(run), run.player.now]).toEqual([['S', 'later'], 0, millis(100)])
+  expect([texts(), getEditableTourStepIndex(run), run.player.now]).toEqual([['S', 'later'], 0, millis(100)])
   redoEdit(run)
   expect(texts()).toEqual(['S1 leads.', 'later'])
 })
@@ -103,12 +103,12 @@ test('a step can be reordered, moved in time and deleted', async () => {
   await addAt(200, 'b')
   reorderTourStep(run, 1, -1)
   await port.respondToAll()
-  expect([texts(), getEditableStepIndex(run)]).toEqual([['b', 'a'], 0])
+  expect([texts(), getEditableTourStepIndex(run)]).toEqual([['b', 'a'], 0])
   reorderTourStep(run, 0, -1)
   expect(texts()).toEqual(['b', 'a'])
   seekToTime(run, millis(150))
   await port.respondToAll()
-  expect(getEditableStepIndex(run)).toBe(0)
+  expect(getEditableTourStepIndex(run)).toBe(0)
   moveTourStepToPlayhead(run, 0)
   await port.respondToAll()
   expect([stops()[0]?.at, run.player.now]).toEqual([millis(150), millis(150)])
@@ -128,9 +128,9 @@ test('clicking a target toggles its highlight', async () => {
     { kind: 'entry', server: serverId(2), index: logIndex(1) },
     { kind: 'message', message },
   ]
-  for (const target of targets) toggleStepHighlight(run, target)
+  for (const target of targets) toggleTourStepHighlight(run, target)
   expect(stops()[0]?.targets).toEqual(targets)
-  toggleStepHighlight(run, { message: { copy: 0, n: 1, to: 2, from: 1 }, kind: 'message' })
+  toggleTourStepHighlight(run, { message: { copy: 0, n: 1, to: 2, from: 1 }, kind: 'message' })
   expect(stops()[0]?.targets).toEqual(targets.slice(0, 2))
 })
 
@@ -146,7 +146,7 @@ test('an intervention keeps earlier steps and removes later ones', async () => {
   expect(uiStore.getState().toast?.text).toBe('Your change ended the story here.')
   // The step is positioned before the crash.
   expect(isAtTourStep(run, getTourStore(run).getState())).toBe(false)
-  stepTour(run, -1)
+  goToAdjacentTourStep(run, -1)
   await port.respondToAll()
   expect(run.state.getState().frame?.servers[0]?.state).toBe('up')
   undoEdit(run)
@@ -157,10 +157,10 @@ test('previewing a step reopens a closed tour', async () => {
   await addAt(100, 'a')
   await addAt(200, 'b')
   leaveTour(run)
-  expect(getEditableStepIndex(run)).toBe(-1)
+  expect(getEditableTourStepIndex(run)).toBe(-1)
   previewTourStep(run, 0)
   await port.respondToAll()
-  expect([getEditableStepIndex(run), run.player.now]).toEqual([0, millis(100)])
+  expect([getEditableTourStepIndex(run), run.player.now]).toEqual([0, millis(100)])
 })
 
 test('refuses more than 100 steps, with a toast', async () => {

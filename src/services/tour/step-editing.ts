@@ -90,8 +90,8 @@ export function deleteTourStep(run: Run, index: number): void {
 }
 
 /** Adds `target` to the highlights of the tour step being edited, or removes it if it is already there. */
-export function toggleStepHighlight(run: Run, target: HighlightTarget): void {
-  const index = getEditableStepIndex(run)
+export function toggleTourStepHighlight(run: Run, target: HighlightTarget): void {
+  const index = getEditableTourStepIndex(run)
   const targets = run.state.getState().scenario.stops[index]?.targets
   if (targets === undefined) return
   const remaining = targets.filter((other) => !isSameTarget(other, target))
@@ -105,7 +105,7 @@ export function toggleStepHighlight(run: Run, target: HighlightTarget): void {
 /**
  * Returns the index of the current tour step among the open scenario's steps, or −1 if it is not one of them.
  */
-export function getEditableStepIndex(run: Run): number {
+export function getEditableTourStepIndex(run: Run): number {
   const { entries, index } = getTourStore(run).getState()
   const { stops } = run.state.getState().scenario
   return entries[index] !== undefined && entries[index].step === stops[index] ? index : -1

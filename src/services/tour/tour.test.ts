@@ -5,15 +5,19 @@ import type { Scenario } from '../../core/scenario/scenario.ts'
 import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
 import type { TourStep } from '../../core/scenario/tour-step.ts'
 import { Run } from '../../engine/client/run/run.ts'
-import { runAnimationFrames, stubAnimationFrames } from '../../engine/client/run/testing/animation-frames.ts'
-import { ManualWorkerPort } from '../../engine/worker/testing/in-process-worker.ts'
+import {
+  runStubbedAnimationFrames,
+  stubAnimationFrames,
+} from '../../engine/client/run/testing/animation-frames.ts'
+import { InProcessSimulationWorker } from '../../engine/worker/testing/in-process-worker.ts'
 import { addIntervention, redoEdit, renameScenario, undoEdit } from '../actions/edit.ts'
 import { setToast, startPresenting, stopPresenting, uiStore } from '../ui-state/ui-store.ts'
 import { revealAnswerOrAdvanceTour } from './questions.ts'
 import {
-  getCurrentTourIndex,
   getCurrentTourPart,
+  getCurrentTourStepIndex,
   getTourStore,
+  goToAdjacentTourStep,
   isAtTourStep,
   isTourSuspended,
   jumpToTourStep,
@@ -21,7 +25,6 @@ import {
   returnToTourStep,
   startTour,
   startViolationTour,
-  stepTour,
 } from './tour.ts'
 
 stubAnimationFrames()
@@ -44,12 +47,12 @@ const tourScenario: Scenario = {
 }
 
 let run: Run
-let port: ManualWorkerPort
+let port: InProcessSimulationWorker
 
 /** Runs animation frames and worker responses until any transition has finished. */
 async function settle(): Promise<void> {
   for (let i = 0; i < 400; i++) {
-    runAnimationFrames()
+    runStubbedAnimationFrames()
     await Promise.resolve()
     if (port.requests.length > 0) await port.respondToAll()
   }
@@ -58,7 +61,7 @@ async function settle(): Promise<void> {
 const tourPosition = () => {
   const tour = getTourStore(run).getState()
   return {
-    index: getCurrentTourIndex(run, tour),
+    index: getCurrentTourStepIndex(run, tour),
     isAtStep: isAtTourStep(run, tour),
     now: run.player.now / 1000,
   }
@@ -66,7 +69,7 @@ const tourPosition = () => {
 
 beforeEach(async () => {
   run = new Run()
-  port = new ManualWorkerPort()
+  port = new InProcessSimulationWorker()
   run.state.setState({ playing: false })
   run.player.start()
   run.start(() => port)
@@ -117,13 +120,13 @@ describe('the tour of a scenario', () => {
     void run.player.seek({ kind: 'time', at: millis(300), skip: null })
     await settle()
     expect(tourPosition()).toEqual({ index: 1, isAtStep: false, now: 300 })
-    stepTour(run, -1)
+    goToAdjacentTourStep(run, -1)
     await settle()
     expect(tourPosition()).toEqual({ index: 1, isAtStep: true, now: 160 })
     void run.player.seek({ kind: 'time', at: millis(50), skip: null })
     await settle()
-    expect([tourPosition().index, stepTour(run, -1)]).toEqual([-1, false])
-    stepTour(run, 1)
+    expect([tourPosition().index, goToAdjacentTourStep(run, -1)]).toEqual([-1, false])
+    goToAdjacentTourStep(run, 1)
     await settle()
     expect(tourPosition()).toEqual({ index: 0, isAtStep: true, now: 100 })
   })
@@ -205,11 +208,11 @@ describe('an intervention in present mode', () => {
     run.state.setState({ playing: false })
     await settle()
     const before = run.player.now
-    expect(stepTour(run, 1)).toBe(true)
+    expect(goToAdjacentTourStep(run, 1)).toBe(true)
     await settle()
     expect(run.player.now).toBeGreaterThan(before)
     expect(isSuspended()).toBe(true)
-    expect(stepTour(run, -1)).toBe(true)
+    expect(goToAdjacentTourStep(run, -1)).toBe(true)
     await settle()
     expect(tourPosition()).toEqual({ index: 1, isAtStep: true, now: 160 })
     expect([isSuspended(), isDown()]).toEqual([false, false])
@@ -227,11 +230,11 @@ describe('an intervention in present mode', () => {
   })
 
   test('during a transition returns to the previous step', async () => {
-    stepTour(run, 1)
-    for (let i = 0; i < 4; i++) runAnimationFrames()
+    goToAdjacentTourStep(run, 1)
+    for (let i = 0; i < 4; i++) runStubbedAnimationFrames()
     addIntervention(run, crash)
     await settle()
-    stepTour(run, -1)
+    goToAdjacentTourStep(run, -1)
     await settle()
     expect(tourPosition()).toEqual({ index: 1, isAtStep: true, now: 160 })
   })
@@ -256,7 +259,7 @@ describe('an intervention in present mode', () => {
     addIntervention(run, { kind: 'Restart', server: serverId(1) })
     await settle()
     expect(isDown()).toBe(false)
-    stepTour(run, -1)
+    goToAdjacentTourStep(run, -1)
     await settle()
     expect(tourPosition()).toEqual({ index: 3, isAtStep: true, now: 500 })
     expect(isDown()).toBe(true)
@@ -277,11 +280,11 @@ test('a tour moves forward and backward across scenes', async () => {
   void startTour(run, [{ title: 'Both', notes: '', fragment: null, scenes: [tourScenario, other] }], 2)
   await settle()
   expect(tourPosition()).toEqual({ index: 2, isAtStep: true, now: 400 })
-  stepTour(run, 1)
+  goToAdjacentTourStep(run, 1)
   await settle()
   expect(tourPosition()).toEqual({ index: 3, isAtStep: true, now: 500 })
   expect(run.state.getState().frame?.servers[0]?.state).toBe('down')
-  stepTour(run, -1)
+  goToAdjacentTourStep(run, -1)
   await settle()
   expect(run.state.getState().frame?.servers[0]?.state).toBe('up')
 })
@@ -301,7 +304,7 @@ test('a violation tour steps through the causes in the same run', async () => {
   expect(run.state.getState().scenario).toBe(scenario)
   expect(tourPosition()).toMatchObject({ index: 0, isAtStep: true })
   for (const _ of entries.slice(1)) {
-    stepTour(run, 1)
+    goToAdjacentTourStep(run, 1)
     await settle()
   }
   expect(tourPosition()).toMatchObject({ index: entries.length - 1, isAtStep: true })

@@ -3,7 +3,7 @@ import type { ElectionForecast } from '../../analysis/ask/elections.ts'
 import type { Micros } from '../../core/base/ids.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import type { TourStep } from '../../core/scenario/tour-step.ts'
-import type { TimePosition } from '../../engine/client/run/edit-history.ts'
+import type { PlaybackTimePosition } from '../../engine/client/run/edit-history.ts'
 import { memoizePerRun, type Run } from '../../engine/client/run/run.ts'
 import type { RunState } from '../../engine/client/run/state.ts'
 import type { Position } from '../../engine/protocol/protocol.ts'
@@ -104,7 +104,11 @@ const singleScene = (scenario: Scenario) => ({ scenes: [scenario], opened: { sce
  * Creates a tour of one scenario, starting at the last step reached at `position`.
  * @param minIndex Breaks a tie between steps at that position: the first from this index on is preferred.
  */
-function createScenarioTour(scenario: Scenario, minIndex = 0, position: TimePosition = scenario.view): Tour {
+function createScenarioTour(
+  scenario: Scenario,
+  minIndex = 0,
+  position: PlaybackTimePosition = scenario.view,
+): Tour {
   const { name, stops } = scenario
   if (stops.length === 0) return NO_TOUR
   const part = { title: name, notes: '', fragment: null }
@@ -203,7 +207,7 @@ export function isAtOrSeekingTourStep(run: Run, tour: Tour): boolean {
  * Returns the index of the tour step that playback is at or heading for. If the user has left that step,
  * returns the last step passed, or −1 if none.
  */
-export function getCurrentTourIndex(run: Run, tour: Tour): number {
+export function getCurrentTourStepIndex(run: Run, tour: Tour): number {
   const { entries, index, isAnimating } = tour
   return isAnimating || isTourSuspended(run, tour) || isAtOrSeekingTourStep(run, tour)
     ? index
@@ -214,7 +218,7 @@ const lastPassedIndex = (entries: readonly TourEntry[], scene: number, now: numb
   entries.findLastIndex((entry) => entry.scene < scene || (entry.scene === scene && entry.step.at <= now))
 
 /** Plays to the next tour step (1) or jumps to the previous one (−1). Returns false if there is none. */
-export function stepTour(run: Run, by: 1 | -1): boolean {
+export function goToAdjacentTourStep(run: Run, by: 1 | -1): boolean {
   const tour = getTourStore(run).getState()
   // While suspended, Next goes to the next notable event and Back resumes the tour.
   if (isTourSuspended(run, tour)) {
@@ -224,7 +228,7 @@ export function stepTour(run: Run, by: 1 | -1): boolean {
   // Pressing Next during a transition skips to its end.
   const skipsAnimation = tour.isAnimating && by === 1
   const isElsewhere = !tour.isAnimating && !isAtOrSeekingTourStep(run, tour)
-  const current = getCurrentTourIndex(run, tour)
+  const current = getCurrentTourStepIndex(run, tour)
   const next = skipsAnimation || ((isElsewhere || tour.isOver) && by === -1) ? current : current + by
   if (tour.entries[next] === undefined) return false
   // Parts are unrelated, so there is no transition between them.
@@ -327,7 +331,7 @@ export const getCurrentTourPart = ({ entries, index }: Tour): TourPart => entrie
  * Returns the title of the tour part that begins at the current step, or an empty string if none begins
  * there.
  */
-export const getTourPartTitleAtFirstStep = ({ entries, index }: Tour): string =>
+export const getTitleIfTourPartBegins = ({ entries, index }: Tour): string =>
   entries[index - 1]?.part === entries[index]?.part ? '' : (entries[index]?.part.title ?? '')
 
 /** Marks the tour as completed, when the user advances past its last step. */

@@ -8,7 +8,7 @@ import { getTourStore, type Tour } from './tour.ts'
  * Whether the simulation halted at this frame, or just violated a safety property that its settings should
  * guarantee.
  */
-export const isGuaranteeViolatedAt = ({ end, safety, events }: Frame): boolean =>
+export const isHaltOrUnexpectedViolation = ({ end, safety, events }: Frame): boolean =>
   end !== null || safety.stops.includes(events - 1)
 
 /**
@@ -17,7 +17,7 @@ export const isGuaranteeViolatedAt = ({ end, safety, events }: Frame): boolean =
  */
 export function shouldShowViolation(frame: Frame, { entries }: Pick<Tour, 'entries'>): boolean {
   if (frame.violation === null && frame.end === null) return false
-  return isGuaranteeViolatedAt(frame) || frame.time >= (entries.at(-1)?.step.at ?? 0)
+  return isHaltOrUnexpectedViolation(frame) || frame.time >= (entries.at(-1)?.step.at ?? 0)
 }
 
 /**

@@ -123,7 +123,7 @@ export function openDialog(dialog: DialogId): void {
 export const closeDialog = (): void => store.setState({ dialog: null })
 
 /** Selects a tab of the side panel. */
-export const openPanel = (panel: SidePanelId): void => store.setState({ panel })
+export const selectSidePanelTab = (panel: SidePanelId): void => store.setState({ panel })
 
 /** Replaces the toast; null dismisses it. */
 export const setToast = (toast: ToastMessage | null): void => store.setState({ toast })

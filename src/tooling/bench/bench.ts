@@ -15,13 +15,13 @@ import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
 import { BASIC_CLUSTER_SETTINGS } from '../../core/simulation/settings.ts'
 import { World } from '../../core/simulation/world.ts'
 import {
-  countIdleFrameRequests,
+  countIdleAnimationFrames,
   measureCpuPercent,
   measureFrameRate,
   measureStartupMs,
-  openAndPlay,
+  openUrlAndStartPlayback,
   sampleMemoryMb,
-  withFreshPage,
+  withFreshBrowserPage,
 } from './browser-metrics.ts'
 
 const SECTIONS = { startup, frames, cpu, idle, memory, headless }
@@ -109,7 +109,7 @@ async function frames(): Promise<void> {
 
 async function cpu(): Promise<void> {
   const percentages = await alternatePages(3, async (page, { url }) => {
-    await openAndPlay(page, url)
+    await openUrlAndStartPlayback(page, url)
     return measureCpuPercent(browser)
   })
   report('CPU during playback, % of a core', percentages, { max: 1, relative: true })
@@ -117,16 +117,16 @@ async function cpu(): Promise<void> {
 
 async function idle(): Promise<void> {
   for (const state of ['paused', 'hidden'] as const)
-    await withFreshPage(browser, async (page) => {
-      await openAndPlay(page, current.url)
-      report(`frame requests/s, ${state}`, [await countIdleFrameRequests(page, state)], { max: 0 })
+    await withFreshBrowserPage(browser, async (page) => {
+      await openUrlAndStartPlayback(page, current.url)
+      report(`frame requests/s, ${state}`, [await countIdleAnimationFrames(page, state)], { max: 0 })
     })
 }
 
 async function memory(): Promise<void> {
   if (process.platform !== 'linux') return console.log('Memory is measured only on Linux.')
   const { now } = simulate(World)
-  await withFreshPage(browser, async (page) => {
+  await withFreshBrowserPage(browser, async (page) => {
     const start = performance.now()
     await playFrom(page, current, STEADY, now)
     report('open and play at a million events, s', [(performance.now() - start) / 1000])
@@ -178,7 +178,7 @@ async function playFrom(
     { ...scenario, engine, view: { ...scenario.view, at, skip: null } },
     null,
   )
-  await openAndPlay(page, url + fragment, at / 1000)
+  await openUrlAndStartPlayback(page, url + fragment, at / 1000)
 }
 
 function linkedScriptSize({ folder }: Checkout): number {
@@ -216,7 +216,7 @@ function alternatePages(
   rounds: number,
   measure: (page: Page, checkout: Checkout) => Promise<number>,
 ): Promise<number[]> {
-  return alternate(rounds, (checkout) => withFreshPage(browser, (page) => measure(page, checkout)))
+  return alternate(rounds, (checkout) => withFreshBrowserPage(browser, (page) => measure(page, checkout)))
 }
 
 /** Prints one result, and sets the exit code if it misses its budget. */

@@ -8,7 +8,10 @@ const SAMPLE_MS = 4000
 const MEMORY_SECONDS = 45
 
 /** Runs `measure` on a page in a new browser profile, then closes the page. */
-export async function withFreshPage<T>(browser: Browser, measure: (page: Page) => Promise<T>): Promise<T> {
+export async function withFreshBrowserPage<T>(
+  browser: Browser,
+  measure: (page: Page) => Promise<T>,
+): Promise<T> {
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, serviceWorkers: 'block' })
   try {
     return await measure(page)
@@ -44,7 +47,7 @@ export async function measureStartupMs(page: Page, url: string): Promise<number>
 }
 
 /** Opens `url`, waits until it shows the simulated time `atMs`, and starts playback. */
-export async function openAndPlay(page: Page, url: string, atMs = 0): Promise<void> {
+export async function openUrlAndStartPlayback(page: Page, url: string, atMs = 0): Promise<void> {
   await page.goto(url)
   const playhead = await page.getByRole('slider', { name: 'Simulated time' }).elementHandle()
   await page.waitForFunction(
@@ -74,7 +77,7 @@ export async function measureFrameRate(page: Page, throttling: number): Promise<
  * Pauses playback or emulates a hidden tab, then counts the animation frames requested in one second, workers
  * included.
  */
-export async function countIdleFrameRequests(page: Page, state: 'paused' | 'hidden'): Promise<number> {
+export async function countIdleAnimationFrames(page: Page, state: 'paused' | 'hidden'): Promise<number> {
   if (state === 'paused') await page.getByRole('button', { name: 'Pause', exact: true }).click()
   else await page.evaluate(() => void Object.defineProperty(document, 'hidden', { value: true }))
   await sleep(WARM_UP_MS)

@@ -1,6 +1,6 @@
 import { Marked, type Tokens } from 'marked'
 import type { Plugin } from 'vite'
-import type { MarkdownBlock, MarkdownSection } from '../../features/trace/DocSectionBody.tsx'
+import type { MarkdownBlock, MarkdownSection } from '../../features/trace/MarkdownSectionBody.tsx'
 
 /**
  * Compiles imported Markdown files to HTML, split at headings: `import { sections } from '…/docs/trace.md'`.

@@ -46,11 +46,11 @@ export function createBufferCanvas(width: number, height: number): AnyCanvas {
 const svgPathData = new WeakMap<Path2D, string>()
 
 /** Creates a `Path2D` from SVG path data, and remembers the data for SVG export. */
-export function createExportablePath(data: string): Path2D {
+export function createSvgExportablePath2D(data: string): Path2D {
   const path = new Path2D(data)
   svgPathData.set(path, data)
   return path
 }
 
-/** Returns the SVG path data of a path from `createExportablePath`, or an empty string for any other path. */
+/** Returns the SVG path data of a path from `createSvgExportablePath2D`, or an empty string for any other path. */
 export const getSvgPathData = (path: Path2D): string => svgPathData.get(path) ?? ''

@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'react'
 import type { Run } from '../../engine/client/run/run.ts'
 import { setElementText } from './dom.ts'
-import { formatMillis } from './format.ts'
+import { formatMillisWithoutUnit } from './format.ts'
 
 /** Minimum time between updates during playback. Each update causes a layout and repaint. */
 const UPDATE_INTERVAL_MS = 100
@@ -20,7 +20,7 @@ export function SimulationClock({ run }: { run: Run }) {
       const wallTime = performance.now()
       const due = last + UPDATE_INTERVAL_MS
       if (digits === null || (run.state.getState().playing && wallTime < due)) return
-      const text = formatMillis(now)
+      const text = formatMillisWithoutUnit(now)
       if (shown === text) return
       setElementText(digits, text)
       shown = text

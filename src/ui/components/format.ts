@@ -8,7 +8,7 @@ const ONE_DECIMAL = new Intl.NumberFormat('en', { minimumFractionDigits: 1 })
  * Formats microseconds as milliseconds, rounded down to one decimal and without a unit:
  * 1842600 becomes "1 842.6".
  */
-export function formatMillis(micros: number): string {
+export function formatMillisWithoutUnit(micros: number): string {
   // Adding 0 turns -0 into 0, which would otherwise be printed with its sign.
   return ONE_DECIMAL.format(Math.floor(micros / 100) / 10 + 0).replaceAll(',', '\u202f')
 }
@@ -26,7 +26,7 @@ export const formatPlaybackSpeed = (slowdown: number): string => (slowdown === 1
 export const formatInteger = (n: number): string => n.toLocaleString('en')
 
 /** Formats a count with its noun, spelling out 0 and 1: "no servers", "one server", "3 servers". */
-export const formatCount = (n: number, noun: string): string =>
+export const formatCountWithNoun = (n: number, noun: string): string =>
   `${['no', 'one'][n] ?? formatInteger(n)} ${pluralForm(n, noun)}`
 
 /** Returns a server's display name: 3 becomes "S3". */

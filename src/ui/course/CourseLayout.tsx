@@ -3,7 +3,7 @@ import {
   COURSE_URL_FRAGMENT,
   LECTURES_URL_FRAGMENT,
   LOG_BOARD_URL_FRAGMENT,
-  TRACE_URL_FRAGMENT,
+  TRACE_CHECKER_URL_FRAGMENT,
 } from '../../services/routing/routes.ts'
 import { ToastRegion } from '../components/ToastRegion.tsx'
 import './course.css'
@@ -13,7 +13,7 @@ const TABS = {
   Challenges: `${COURSE_URL_FRAGMENT}/challenges`,
   Lectures: LECTURES_URL_FRAGMENT,
   'Log board': LOG_BOARD_URL_FRAGMENT,
-  'Check your own Raft': TRACE_URL_FRAGMENT,
+  'Check your own Raft': TRACE_CHECKER_URL_FRAGMENT,
 } as const
 
 /**

@@ -1,6 +1,6 @@
 import { useEffect } from 'react'
 import { pausePlayback } from '../../services/actions/playback.ts'
-import { downloadRecoveryFile } from '../../services/persistence/files.ts'
+import { downloadScenarioBackup } from '../../services/persistence/files.ts'
 import { openDefaultScenario } from '../../services/persistence/open-scenario.ts'
 import { currentRoute } from '../../services/routing/navigation.ts'
 import { isChunkLoadError } from '../../services/ui-state/errors.ts'
@@ -36,7 +36,7 @@ export function FatalErrorScreen({ message }: { message: string }) {
         <button type="button" className="button primary" onClick={() => run.restart()}>
           Start it again here
         </button>
-        <button type="button" className="button" onClick={() => downloadRecoveryFile(run)}>
+        <button type="button" className="button" onClick={() => downloadScenarioBackup(run)}>
           Save the scenario
         </button>
         {!isLesson && (

@@ -8,12 +8,12 @@ import {
 import { BUILT_IN_UI_COMMANDS } from '../../services/commands/core-commands.ts'
 import { formatShortcut, isSingleKeyShortcut, type Shortcut } from '../../services/commands/keys.ts'
 import { preferencesStore } from '../../services/ui-state/preferences.ts'
-import { registeredFeatures } from './registry.ts'
+import { listFeatureModules } from './registry.ts'
 
 /** Returns the core commands, followed by those of the registered features. */
 export const listUiCommands = (): readonly UiCommand[] => [
   ...BUILT_IN_UI_COMMANDS,
-  ...registeredFeatures().flatMap(({ commands = [] }) => commands),
+  ...listFeatureModules().flatMap(({ commands = [] }) => commands),
 ]
 
 /** Looks up a command by ID. Returns undefined if the feature that supplies it is not registered. */

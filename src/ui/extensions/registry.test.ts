@@ -1,15 +1,15 @@
 import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { afterEach, expect, test } from 'vitest'
-import { FeatureSlot, isFeatureSlotFilled, registerFeatures } from './registry.ts'
+import { FeatureSlot, isFeatureSlotFilled, registerFeatureModules } from './registry.ts'
 
 const render = () =>
   renderToStaticMarkup(createElement(FeatureSlot<'violationActions'>, { name: 'violationActions', event: 7 }))
 
-afterEach(() => registerFeatures([]))
+afterEach(() => registerFeatureModules([]))
 
 test('a slot passes its props to each of its components, in registration order', () => {
-  registerFeatures([
+  registerFeatureModules([
     { slots: { violationActions: ({ event }) => createElement('b', null, event) } },
     {},
     { slots: { violationActions: ({ event }) => createElement('i', null, event) } },
@@ -19,7 +19,7 @@ test('a slot passes its props to each of its components, in registration order',
 })
 
 test('a slot that no feature fills renders nothing', () => {
-  registerFeatures([{ slots: { tourToolbar: () => 'elsewhere' } }])
+  registerFeatureModules([{ slots: { tourToolbar: () => 'elsewhere' } }])
   expect(render()).toBe('')
   expect(isFeatureSlotFilled('violationActions')).toBe(false)
 })

@@ -8,20 +8,20 @@ import { type Attributes, type ComponentType, createElement, Fragment } from 're
 import type { LogEntryRef } from '../../analysis/queries/world.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import type { Run } from '../../engine/client/run/run.ts'
-import type { Frame, ServerFrame } from '../../engine/protocol/protocol.ts'
+import type { Frame, ServerViewModel } from '../../engine/protocol/protocol.ts'
 import type { UiCommand } from '../../services/commands/command.ts'
 import type { ComparisonOptions, DialogId, SidePanelId } from '../../services/ui-state/ui-store.ts'
 
 /** The commands, dialogs, panels and hooks that one feature module plugs into the shared UI. */
-export interface Feature {
+export interface FeatureModule {
   /** The UI commands that the feature adds, with their labels and keyboard shortcuts. */
   readonly commands?: readonly UiCommand[]
   readonly dialogs?: { readonly [Id in NonNullable<DialogId>]?: ComponentType }
   /** Extra tabs in the side panel of a simulation. */
-  readonly panels?: readonly PanelDefinition[]
+  readonly panels?: readonly SidePanelTabDefinition[]
   readonly slots?: { readonly [Name in keyof FeatureSlotProps]?: ComponentType<FeatureSlotProps[Name]> }
   /** Extra items for a server's menu and inspector. */
-  readonly serverActions?: (run: Run, server: ServerFrame) => readonly ServerAction[]
+  readonly serverActions?: (run: Run, server: ServerViewModel) => readonly ServerAction[]
   /** Handles a click on a log entry. Returns true to prevent the default, which seeks to where it was appended. */
   readonly onLogEntryClick?: (run: Run, entry: LogEntryRef) => boolean
   /** Restores the feature's view after a page reload. Returns whether there was anything to restore. */
@@ -53,7 +53,7 @@ export interface FeatureSlotProps {
 }
 
 /** A tab of the side panel. */
-export interface PanelDefinition {
+export interface SidePanelTabDefinition {
   readonly id: SidePanelId
   readonly label: string
   /** A shorter tab label for narrow layouts. */
@@ -85,15 +85,15 @@ export interface ServerActionChoice {
   readonly onSelect: () => void
 }
 
-let features: readonly Feature[] = []
+let features: readonly FeatureModule[] = []
 
 /** Replaces the list of features. Call it before the first render: components do not subscribe to it. */
-export function registerFeatures(all: readonly Feature[]): void {
+export function registerFeatureModules(all: readonly FeatureModule[]): void {
   features = all
 }
 
 /** Returns the features in registration order, which is also their display order. */
-export const registeredFeatures = (): readonly Feature[] => features
+export const listFeatureModules = (): readonly FeatureModule[] => features
 
 /** Whether any feature has registered a component for the UI slot `name`. */
 export const isFeatureSlotFilled = (name: keyof FeatureSlotProps): boolean =>

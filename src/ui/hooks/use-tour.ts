@@ -1,6 +1,6 @@
 import { useStore } from 'zustand'
 import {
-  getCurrentTourIndex,
+  getCurrentTourStepIndex,
   getTourStore,
   isAtTourStep,
   isTourSuspended,
@@ -31,5 +31,5 @@ export function useIsTourSuspended(): boolean {
 export function useTourStepIndex(): number {
   const run = useRun()
   const tour = useTour((state) => state)
-  return useRunState(() => getCurrentTourIndex(run, tour))
+  return useRunState(() => getCurrentTourStepIndex(run, tour))
 }

@@ -52,19 +52,20 @@ const NON_MODAL: readonly DialogId[] = [null, 'settings', 'rules', 'find', 'stop
 const isModalOpen = (): boolean => !NON_MODAL.includes(uiStore.getState().dialog)
 
 /** Whether a key was pressed in an element that matches a CSS selector, or in one of its descendants. */
-export const isKeyEventWithin = ({ target }: KeyboardEvent, selector: string): boolean =>
+export const isKeyEventInsideElement = ({ target }: KeyboardEvent, selector: string): boolean =>
   target instanceof Element && target.closest(selector) !== null
 
 /** Whether the key activates the focused button or link. */
 export const isButtonActivationKey = (event: KeyboardEvent): boolean =>
-  (event.key === ' ' || event.key === 'Enter') && isKeyEventWithin(event, 'button, a, summary, [role=button]')
+  (event.key === ' ' || event.key === 'Enter') &&
+  isKeyEventInsideElement(event, 'button, a, summary, [role=button]')
 
 const TEXT_FIELDS =
   'input:not([type=range], [type=radio], [type=checkbox]), textarea, select, [contenteditable]'
 const ARROW_CONTROLS = '[role=slider], input[type=range], [role=tab], [role=grid]'
 
 const controlOwnsKey = (event: KeyboardEvent): boolean =>
-  isKeyEventWithin(event, TEXT_FIELDS) ||
+  isKeyEventInsideElement(event, TEXT_FIELDS) ||
   isButtonActivationKey(event) ||
-  (event.key === ' ' && isKeyEventWithin(event, '[type=radio], [type=checkbox]')) ||
-  (/^(Arrow|Home|End|Page)/.test(event.key) && isKeyEventWithin(event, ARROW_CONTROLS))
+  (event.key === ' ' && isKeyEventInsideElement(event, '[type=radio], [type=checkbox]')) ||
+  (/^(Arrow|Home|End|Page)/.test(event.key) && isKeyEventInsideElement(event, ARROW_CONTROLS))

@@ -35,7 +35,7 @@ export function PresentationControls({ nextLabel = 'Next', children }: Props) {
 }
 
 /** Blacks out the screen and pauses playback until the next key press or click. */
-export function BlankScreen() {
+export function PresentationBlackout() {
   const run = useRun()
   useEffect(() => {
     const { playing } = run.state.getState()

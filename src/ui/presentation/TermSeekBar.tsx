@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react'
 import type { Run } from '../../engine/client/run/run.ts'
-import { seekToTime, stepByEvent } from '../../services/actions/playback.ts'
+import { seekToTime, stepPlaybackByEvent } from '../../services/actions/playback.ts'
 import type { Tour } from '../../services/tour/tour.ts'
 import { ServerStatusIndex } from '../cluster/timeline/model/lane-indexes.ts'
 import { updateSliderAriaTime } from '../cluster/timeline/playhead.ts'
@@ -92,5 +92,5 @@ function handleArrowKey(run: Run, event: React.KeyboardEvent): void {
   if (direction === undefined) return
   event.preventDefault()
   event.stopPropagation()
-  stepByEvent(run, direction === 1 ? 1 : -1)
+  stepPlaybackByEvent(run, direction === 1 ? 1 : -1)
 }

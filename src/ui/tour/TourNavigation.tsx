@@ -1,6 +1,6 @@
 import { ChevronLeft } from 'lucide-react'
 import { revealAnswerOrAdvanceTour } from '../../services/tour/questions.ts'
-import { jumpToTourStep, stepTour, type Tour } from '../../services/tour/tour.ts'
+import { goToAdjacentTourStep, jumpToTourStep, type Tour } from '../../services/tour/tour.ts'
 import { Button } from '../components/Button.tsx'
 import { useRun } from '../hooks/run-context.ts'
 import { useIsAtTourStep, useTour, useTourStepIndex } from '../hooks/use-tour.ts'
@@ -32,7 +32,7 @@ export function TourNavigation({
       <Button
         variant="quiet"
         disabled={stepIndex < 0 || (stepIndex === 0 && isAtStep)}
-        onClick={() => stepTour(run, -1)}
+        onClick={() => goToAdjacentTourStep(run, -1)}
       >
         <ChevronLeft aria-hidden="true" /> Back
       </Button>

@@ -2,17 +2,17 @@ import { ChevronLeft, Image, Printer } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { Run } from '../../engine/client/run/run.ts'
-import { getCurrentScenario } from '../../engine/client/run/view-state.ts'
+import { getScenarioForExport } from '../../engine/client/run/view-state.ts'
 import { pausePlayback } from '../../services/actions/playback.ts'
 import { currentUrlFragment, navigate } from '../../services/routing/navigation.ts'
 import { handoutUrlFragment } from '../../services/routing/routes.ts'
 import { revealAnswerOrAdvanceTour } from '../../services/tour/questions.ts'
 import {
   getCurrentTourPart,
+  goToAdjacentTourStep,
   jumpToTourStep,
   returnToTourStep,
   startTour,
-  stepTour,
   type TourPartWithScenarios,
 } from '../../services/tour/tour.ts'
 import { endComparison } from '../../services/ui-state/ui-store.ts'
@@ -30,7 +30,7 @@ import { useIsTourSuspended, useTour } from '../hooks/use-tour.ts'
 import { useFocusRecovery } from '../keyboard/focus.ts'
 import {
   isButtonActivationKey,
-  isKeyEventWithin,
+  isKeyEventInsideElement,
   useKeyboardCommands,
 } from '../keyboard/use-keyboard-commands.ts'
 import { ActiveDialog, DisplayModeRouter } from '../workspace/Workspace.tsx'
@@ -94,10 +94,11 @@ const LESSON_COMMANDS = {
   only: ['presentation.toggle', 'dialog.join', 'dialog.picture'],
   bindings: [
     { id: 'tour.next', run: revealAnswerOrAdvanceTour },
-    { id: 'tour.back', run: (run) => stepTour(run, -1) },
+    { id: 'tour.back', run: (run) => goToAdjacentTourStep(run, -1) },
     { id: 'tour.goToStep', run: (run, digit) => void jumpToTourStep(run, Number(digit) - 1) },
   ],
-  focusOwnsKey: (event) => isButtonActivationKey(event) || isKeyEventWithin(event, 'input, [role=slider]'),
+  focusOwnsKey: (event) =>
+    isButtonActivationKey(event) || isKeyEventInsideElement(event, 'input, [role=slider]'),
 } satisfies Parameters<typeof useKeyboardCommands>[0]
 
 function TourLayout({ home, endAction, onExplore }: ActiveTourProps) {
@@ -112,7 +113,7 @@ function TourLayout({ home, endAction, onExplore }: ActiveTourProps) {
   useEffect(() => {
     if (isSuspended) void returnToTourStep(run)
   }, [run, isSuspended])
-  const openInSimulator = () => onExplore({ ...getCurrentScenario(run), stops: [] })
+  const openInSimulator = () => onExplore({ ...getScenarioForExport(run), stops: [] })
   return (
     <div className="lesson" data-timeline={shows.includes('timeline') ? '' : undefined}>
       <header className="lesson-header">

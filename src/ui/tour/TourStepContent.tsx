@@ -1,6 +1,9 @@
 import { Check, X } from 'lucide-react'
 import { Fragment } from 'react'
-import { describeCandidacy, formatElectionWinnersHeading } from '../../content/narration/futures/answers.ts'
+import {
+  describeElectionForecast,
+  formatElectionWinnersHeading,
+} from '../../content/narration/futures/answers.ts'
 import type { GlossaryEntry } from '../../content/narration/glossary.ts'
 import type { TourQuestion } from '../../core/scenario/tour-step.ts'
 import { chooseTourAnswer, clearTourAnswer, getCorrectAnswerServers } from '../../services/tour/questions.ts'
@@ -182,7 +185,7 @@ function ElectionResults() {
                   {wins ? <Check aria-hidden="true" /> : <X aria-hidden="true" />}
                 </span>
                 <b>{formatServerName(server)}</b>
-                <span>{describeCandidacy(candidacy)}</span>
+                <span>{describeElectionForecast(candidacy)}</span>
               </li>
             )
           })}

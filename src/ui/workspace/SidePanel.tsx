@@ -1,5 +1,5 @@
 import type { Frame } from '../../engine/protocol/protocol.ts'
-import { openPanel, type SidePanelId, useUiState } from '../../services/ui-state/ui-store.ts'
+import { type SidePanelId, selectSidePanelTab, useUiState } from '../../services/ui-state/ui-store.ts'
 import { ClientsPanel } from '../cluster/clients/ClientsPanel.tsx'
 import { EventListPanel } from '../cluster/events/EventListPanel.tsx'
 import { ScreenReaderAnnouncer } from '../cluster/events/ScreenReaderAnnouncer.tsx'
@@ -11,12 +11,12 @@ import { UpcomingEventsPanel } from '../cluster/upcoming/UpcomingEventsPanel.tsx
 import { formatServerName } from '../components/format.ts'
 import { type TabDefinition, Tabs } from '../components/Tabs.tsx'
 import { PanelErrorBoundary, ToastErrorBoundary } from '../errors/boundaries.tsx'
-import { type PanelDefinition, registeredFeatures } from '../extensions/registry.ts'
+import { listFeatureModules, type SidePanelTabDefinition } from '../extensions/registry.ts'
 import { useThrottledRunState } from '../hooks/run-context.ts'
 import '../cluster/panels/panels.css'
 
 /** The side panel tab that lists past events. */
-export const EVENTS_PANEL: PanelDefinition = {
+export const EVENTS_PANEL: SidePanelTabDefinition = {
   id: 'happened',
   label: 'What happened',
   short: 'Happened',
@@ -24,15 +24,15 @@ export const EVENTS_PANEL: PanelDefinition = {
 }
 
 /** The side panel tab that shows the status of the safety properties. */
-export const SAFETY_PANEL: PanelDefinition = { id: 'safety', label: 'Safety', Body: SafetyPanel }
+export const SAFETY_PANEL: SidePanelTabDefinition = { id: 'safety', label: 'Safety', Body: SafetyPanel }
 
 /** Tabs in display order. The first is the default. */
-export type SidePanelTabs = readonly [PanelDefinition, ...PanelDefinition[]]
+export type SidePanelTabs = readonly [SidePanelTabDefinition, ...SidePanelTabDefinition[]]
 
 const simulationPanels = (): SidePanelTabs => [
   EVENTS_PANEL,
   { id: 'next', label: 'What comes next', short: 'Next', Body: UpcomingEventsPanel },
-  ...registeredFeatures().flatMap(({ panels }) => panels ?? []),
+  ...listFeatureModules().flatMap(({ panels }) => panels ?? []),
   { id: 'server', label: 'Server', Body: ServerPanel },
   { id: 'message', label: 'Message', Body: MessagePanel },
   { id: 'clients', label: 'Clients', Body: ClientsPanel },
@@ -66,7 +66,7 @@ function Panels({ panels }: { panels: SidePanelTabs }) {
   const { id: open, Body } = panels.find(({ id }) => id === requested) ?? panels[0]
   return (
     <section className="panels" aria-label="Details">
-      <Tabs name="Panels" tabs={tabs} open={open} onOpen={openPanel}>
+      <Tabs name="Panels" tabs={tabs} open={open} onOpen={selectSidePanelTab}>
         <ToastErrorBoundary>
           <Body />
         </ToastErrorBoundary>

@@ -13,7 +13,7 @@ import {
   FeatureSlot,
   type FeatureSlotProps,
   isFeatureSlotFilled,
-  registeredFeatures,
+  listFeatureModules,
 } from '../extensions/registry.ts'
 import { useRun } from '../hooks/run-context.ts'
 import { FileOpenerContext } from '../hooks/use-file-picker.ts'
@@ -60,7 +60,7 @@ export function DialogAndFileDropOverlays() {
  */
 export function ActiveDialog() {
   const dialog = useUiState((state) => state.dialog)
-  const Component = dialog && registeredFeatures().find(({ dialogs }) => dialogs?.[dialog])?.dialogs?.[dialog]
+  const Component = dialog && listFeatureModules().find(({ dialogs }) => dialogs?.[dialog])?.dialogs?.[dialog]
   return (
     <ToastErrorBoundary key={dialog} onError={closeDialog}>
       {Component && <Component />}

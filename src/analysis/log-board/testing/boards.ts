@@ -8,7 +8,7 @@ import type { LogBoardState } from '../board.ts'
 import { findHistoryProducingLogs } from '../history.ts'
 
 /** Builds a `LogBoardState` from one string per log, where each digit is an entry's term, such as `112`. */
-export const boardFromLogs = (
+export const logBoardFromStrings = (
   logs: readonly string[],
   currentTerms: readonly (number | null)[] = [],
 ): LogBoardState =>
@@ -30,7 +30,7 @@ interface Reached {
  * sets of logs on which the two disagree.
  * @param until Each server's currentTerm, in ascending order.
  */
-export function compareWithTermModel(
+export function checkLogBoardAgainstTermModel(
   until: readonly number[],
   maxEntries: number,
   lastWritten: number,
@@ -40,15 +40,15 @@ export function compareWithTermModel(
     const key = canonicalOrder(logs, until).join()
     reached.set(key, (reached.get(key) ?? new Set()).add(committed))
   }
-  const all = enumerateLogs(maxEntries, lastWritten)
+  const all = generateAllPossibleLogs(maxEntries, lastWritten)
   const mismatches: string[] = []
-  for (const logs of logCombinations(
+  for (const logs of enumerateLogCombinations(
     until.map((last) => all.filter((log) => Number(log.at(-1) ?? 0) <= last)),
   )) {
     const key = logs.join()
     if (key !== canonicalOrder(logs, until).join()) continue
     const expected = expectedCommitStatuses(logs, reached.get(key))
-    const board = boardFromLogs(logs, until)
+    const board = logBoardFromStrings(logs, until)
     const found = findHistoryProducingLogs(board) === null ? null : computeCommitStatuses(board)
     if (JSON.stringify(found) !== JSON.stringify(expected)) mismatches.push(key)
   }
@@ -110,7 +110,7 @@ function* successors(
         if (s === leader) return [log]
         return reachesTerm[s] ? [old, ...possibleFollowerLogs(old, log)] : [old]
       })
-      for (const nextLogs of logCombinations(choices)) {
+      for (const nextLogs of enumerateLogCombinations(choices)) {
         const committed = committedIn(nextLogs, log, now)
         yield { logs: nextLogs, committed: committed || state.committed }
       }
@@ -138,14 +138,16 @@ function committedIn(logs: readonly string[], log: string, now: number): string 
 }
 
 /** Yields every way to pick one log per server from that server's `choices`. */
-export function* logCombinations(choices: readonly (readonly string[])[]): Generator<readonly string[]> {
+export function* enumerateLogCombinations(
+  choices: readonly (readonly string[])[],
+): Generator<readonly string[]> {
   const [first, ...rest] = choices
   if (first === undefined) return yield []
-  for (const log of first) for (const others of logCombinations(rest)) yield [log, ...others]
+  for (const log of first) for (const others of enumerateLogCombinations(rest)) yield [log, ...others]
 }
 
 /** Returns every log of up to `maxEntries` entries whose terms are nondecreasing and at most `lastTerm`. */
-export function enumerateLogs(maxEntries: number, lastTerm: number): string[] {
+export function generateAllPossibleLogs(maxEntries: number, lastTerm: number): string[] {
   const all = ['']
   for (const log of all)
     for (let next = Number(log.at(-1) ?? 1); log.length < maxEntries && next <= lastTerm; next++)
@@ -154,7 +156,7 @@ export function enumerateLogs(maxEntries: number, lastTerm: number): string[] {
 }
 
 /** Returns the logs, terms and votes on a simulation's disks as a `LogBoardState`. */
-export const boardFromWorld = (world: World): LogBoardState =>
+export const logBoardFromWorld = (world: World): LogBoardState =>
   world.hosts.map(({ disk: { log, currentTerm, votedFor }, up }) => ({
     log: log.buffer.slice(0, log.length).map((entry) => entry.term),
     currentTerm,

@@ -3,8 +3,8 @@ import { computeCommitStatuses } from '../analyze.ts'
 import type { LogBoardState } from '../board.ts'
 import { findHistoryProducingLogs } from '../history.ts'
 import {
-  enumerateLogs,
   expectedCommitStatuses,
+  generateAllPossibleLogs,
   isMoreUpToDateLog,
   possibleFollowerLogs,
   serializeLogBoardState,
@@ -41,7 +41,7 @@ interface State {
 
 /**
  * Yields every state reachable under the rules of Figure 2 when messages can be delayed, duplicated or lost.
- * It is slower than the model behind `compareWithTermModel`, but includes votes.
+ * It is slower than the model behind `checkLogBoardAgainstTermModel`, but includes votes.
  */
 function* reachableStates(servers: number, maxEntries: number, lastTerm: number): Generator<State> {
   const each = <T>(item: T) => Array.from({ length: servers }, () => item)
@@ -147,13 +147,17 @@ function withSent(state: State, term: number, change: Partial<TermMessages>): St
  * Tests `findHistoryProducingLogs` against a brute-force model that runs Raft one message at a time. Returns
  * the log boards on which the two disagree.
  */
-export function compareWithMessageModel(servers: number, maxEntries: number, lastTerm: number): string[] {
+export function checkLogBoardAgainstMessageModel(
+  servers: number,
+  maxEntries: number,
+  lastTerm: number,
+): string[] {
   const reached = new Map<string, Set<string>>()
   for (const { servers: all, committed } of reachableStates(servers, maxEntries, lastTerm)) {
     const key = serializeLogBoardState(all.map(toBoardServer))
     reached.set(key, (reached.get(key) ?? new Set()).add(committed))
   }
-  const serverStates = enumerateLogs(maxEntries, lastTerm).flatMap((log) =>
+  const serverStates = generateAllPossibleLogs(maxEntries, lastTerm).flatMap((log) =>
     Array.from({ length: lastTerm + 1 }, (_, currentTerm) => currentTerm)
       .filter((currentTerm) => currentTerm >= Number(log.at(-1) ?? 0))
       .flatMap((currentTerm) =>

@@ -117,7 +117,7 @@ function isNewer(a: readonly Term[], b: readonly Term[]): boolean {
 }
 
 /** Checks `analyzeLogBoard` against one random Raft execution per seed. Returns the mismatches. */
-export function compareWithRandomWalks(seeds: readonly number[]): string[] {
+export function checkLogBoardAgainstRandomRuns(seeds: readonly number[]): string[] {
   return seeds.flatMap((seed) => {
     const { board, committed } = runRandomRaftModel(seed, serversFor(seed), 8, 6)
     const analysis = analyzeLogBoard(board)
@@ -137,5 +137,5 @@ export function compareWithRandomWalks(seeds: readonly number[]): string[] {
 const serversFor = (seed: number): number => 2 + (seed % 4)
 
 /** Returns the final logs, terms and votes of a random Raft execution with two to five servers. */
-export const randomReachableBoard = (seed: number): LogBoardState =>
+export const randomReachableLogBoard = (seed: number): LogBoardState =>
   runRandomRaftModel(seed, serversFor(seed), 8, 6).board

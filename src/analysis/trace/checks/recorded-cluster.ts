@@ -1,5 +1,5 @@
 import { type Micros, type ServerId, serverId, type Term } from '../../../core/base/ids.ts'
-import type { CheckableWorld } from '../../../core/check/safety-checker.ts'
+import type { SafetyCheckerInput } from '../../../core/check/safety-checker.ts'
 import { emptyPersistentState, initialConfiguration } from '../../../core/raft/model/server.ts'
 import { createHost, type Host, idleDiskWriteState } from '../../../core/simulation/host.ts'
 import type { TraceEvent, TraceServerState } from '../event.ts'
@@ -8,7 +8,7 @@ import type { ParsedTrace } from '../parsing/parser.ts'
 /**
  * Reconstructs the cluster state from trace events, in the shape that the simulator's safety checker expects.
  */
-export class RecordedCluster implements CheckableWorld {
+export class RecordedCluster implements SafetyCheckerInput {
   readonly hosts: readonly Host[]
   readonly ids: readonly ServerId[]
   readonly setup: { readonly servers: number }

@@ -5,7 +5,7 @@ import { copyServer, type Peer, type Server } from '../../../core/raft/model/ser
 import { NO_BROKEN_RULES, type RaftSettings } from '../../../core/raft/model/settings.ts'
 import { type ServerInput, stepServer } from '../../../core/raft/step.ts'
 import type { Host } from '../../../core/simulation/host.ts'
-import { toLocalTime } from '../../../core/simulation/host.ts'
+import { simulationTimeToHostClock } from '../../../core/simulation/host.ts'
 import type { World } from '../../../core/simulation/world.ts'
 import { InMemoryTraceWriter } from './helpers.ts'
 
@@ -128,7 +128,7 @@ export class MutationTestOracle extends InMemoryTraceWriter {
     let disk: Right['disk'] | null = null
     try {
       stepServer(server, input, {
-        now: toLocalTime(host.clock, now),
+        now: simulationTimeToHostClock(host.clock, now),
         settings,
         electionTimeout: () => settings.electionTimeoutMin as Micros,
         out: {

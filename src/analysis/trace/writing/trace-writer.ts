@@ -2,7 +2,7 @@ import { isServer, type Micros, type ServerId } from '../../../core/base/ids.ts'
 import { formatEntryPayload } from '../../../core/raft/model/format-command.ts'
 import { copyLog, entriesBetween, type Log } from '../../../core/raft/model/log.ts'
 import type { Message } from '../../../core/raft/model/messages.ts'
-import type { EventTrigger, SimulationObserver } from '../../../core/simulation/event-context.ts'
+import type { SimulationEventTrigger, SimulationObserver } from '../../../core/simulation/event-context.ts'
 import type { Fact } from '../../../core/simulation/facts.ts'
 import type { Host } from '../../../core/simulation/host.ts'
 import type { InFlightMessage } from '../../../core/simulation/network.ts'
@@ -44,7 +44,7 @@ export class TraceWriter implements SimulationObserver {
     this.end()
   }
 
-  event(_index: number, at: Micros, _cause: number, _what: EventTrigger): void {
+  event(_index: number, at: Micros, _cause: number, _what: SimulationEventTrigger): void {
     this.end()
     this.at = at
   }

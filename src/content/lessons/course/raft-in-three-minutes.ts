@@ -1,8 +1,8 @@
 import { DEFAULT_SCENARIO } from '../../../core/scenario/scenario.ts'
 import {
+  buildPutCommand,
   clientRequest,
   crashServer,
-  putCommand,
   scheduleAtMs,
 } from '../../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightServers } from '../../../core/scenario/tour-step.ts'
@@ -30,7 +30,7 @@ export const raftInThreeMinutesLesson: Lesson = {
         seed: DEFAULT_SCENARIO.seed,
         settings: { ...DEFAULT_SCENARIO.settings, noOp: false },
         script: [
-          scheduleAtMs(260, clientRequest(3, putCommand('x', '7'))),
+          scheduleAtMs(260, clientRequest(3, buildPutCommand('x', '7'))),
           scheduleAtMs(360, crashServer(3)),
         ],
       },

@@ -6,7 +6,7 @@ import type {
   RuleBrokenFact,
 } from '../../../core/raft/model/facts.ts'
 import type { BreakableRule } from '../../../core/raft/model/settings.ts'
-import { boldText, possessive, type SentencePartInput } from '../sentence.ts'
+import { boldText, formatPossessiveNodeName, type SentencePartInput } from '../sentence.ts'
 import { type FactFormatters, factDescription } from './fact-description.ts'
 
 /** Formatters for deliberately broken rules and the invariant violations they lead to (Raft Figure 3). */
@@ -61,7 +61,7 @@ function describeImpossibility(violation: InvariantViolation): readonly Sentence
     case 'ErasesCommitted':
       return [
         boldText(`would erase its committed entry ${violation.index}`),
-        `, because ${possessive(violation.leader)} entry there differs; it has committed up to ${violation.commitIndex}.`,
+        `, because ${formatPossessiveNodeName(violation.leader)} entry there differs; it has committed up to ${violation.commitIndex}.`,
       ]
     case 'Contradiction':
       return [boldText('could not go on'), `, because this was not true: ${violation.assumed}.`]

@@ -7,18 +7,25 @@ import {
   formatCommandResult,
 } from '../../../core/raft/model/format-command.ts'
 import type { ClientSideFact } from '../../../core/simulation/facts.ts'
-import { boldText, capitalize, describeDuration, formatNodeList, pluralize, possessive } from '../sentence.ts'
 import {
-  descriptionWithSummary,
+  boldText,
+  capitalize,
+  describeDuration,
+  formatNodeList,
+  formatPossessiveNodeName,
+  pluralize,
+} from '../sentence.ts'
+import {
   type FactDescription,
   type FactFormatters,
   type FactOfKind,
   factDescription,
+  factDescriptionWithSummary,
 } from './fact-description.ts'
 
 const SERVER_SIDE: FactFormatters<CommandHandlingFact['kind']> = {
   CommandAppended: ({ server, client, index, term, command }) =>
-    descriptionWithSummary(
+    factDescriptionWithSummary(
       [
         `${formatNodeName(server)} adds ${formatClientCommand(command)} to its log.`,
         'It is not committed yet.',
@@ -28,7 +35,7 @@ const SERVER_SIDE: FactFormatters<CommandHandlingFact['kind']> = {
     ),
   CommandRedirected: ({ server, client, leader }) =>
     leader === null
-      ? descriptionWithSummary(
+      ? factDescriptionWithSummary(
           [
             `${formatNodeName(server)} sends ${formatNodeName(client)} away.`,
             'It does not lead, and knows of no leader.',
@@ -36,7 +43,7 @@ const SERVER_SIDE: FactFormatters<CommandHandlingFact['kind']> = {
           boldText(`turned ${formatNodeName(client)} away`),
           ': it does not lead, and knows of no leader',
         )
-      : descriptionWithSummary(
+      : factDescriptionWithSummary(
           [
             `${formatNodeName(server)} sends ${formatNodeName(client)} to ${formatNodeName(leader)}.`,
             'Only the leader takes commands.',
@@ -46,7 +53,7 @@ const SERVER_SIDE: FactFormatters<CommandHandlingFact['kind']> = {
         ),
   CommandAnswered: ({ client, index, command, result, skipped }) =>
     factDescription(
-      boldText(`answered ${possessive(client)} ${formatClientCommand(command)}`),
+      boldText(`answered ${formatPossessiveNodeName(client)} ${formatClientCommand(command)}`),
       `: ${formatCommandResult(command, result)}`,
       skipped === null ? `; entry ${index} is applied` : '',
     ),
@@ -60,13 +67,13 @@ const SERVER_SIDE: FactFormatters<CommandHandlingFact['kind']> = {
       why === 'Repeated'
         ? [
             'It has carried out that command before.',
-            `${possessive(client)} request ${serial} was applied before`,
+            `${formatPossessiveNodeName(client)} request ${serial} was applied before`,
           ]
         : [
-            `${possessive(client)} session is over.`,
-            `the session of ${possessive(client)} request ${serial} is over`,
+            `${formatPossessiveNodeName(client)} session is over.`,
+            `the session of ${formatPossessiveNodeName(client)} request ${serial} is over`,
           ]
-    return descriptionWithSummary(
+    return factDescriptionWithSummary(
       [`${formatNodeName(server)} skips entry ${index}.`, summary],
       boldText(`did not apply entry ${index}`),
       `: ${technical}`,
@@ -75,12 +82,12 @@ const SERVER_SIDE: FactFormatters<CommandHandlingFact['kind']> = {
   SessionOpened: ({ client, session }) =>
     factDescription(boldText(`opened a session for ${formatNodeName(client)}`), ` with entry ${session}`),
   SessionEnded: ({ server, client, session }) =>
-    descriptionWithSummary(
+    factDescriptionWithSummary(
       [
-        `${formatNodeName(server)} ends ${possessive(client)} session.`,
+        `${formatNodeName(server)} ends ${formatPossessiveNodeName(client)} session.`,
         'It was unused for the longest time.',
       ],
-      boldText(`ended ${possessive(client)} session ${session}`),
+      boldText(`ended ${formatPossessiveNodeName(client)} session ${session}`),
       ': it was unused for the longest time',
     ),
 }
@@ -110,7 +117,7 @@ const CLIENT_SIDE: FactFormatters<ClientSideFact['kind']> = {
       ': it needs a session first',
     ),
   ClientLostSession: ({ client, command }) =>
-    descriptionWithSummary(
+    factDescriptionWithSummary(
       [
         `${formatNodeName(client)} gives up ${formatClientCommand(command)}.`,
         'It cannot know whether it took effect.',
@@ -119,7 +126,7 @@ const CLIENT_SIDE: FactFormatters<ClientSideFact['kind']> = {
       ': its session is over, so it cannot know whether it took effect',
     ),
   ClientTimedOut: ({ client, server, command, waited }) =>
-    descriptionWithSummary(
+    factDescriptionWithSummary(
       [
         `${formatNodeName(client)} stops waiting for ${formatNodeName(server)}.`,
         'It sends its command again.',
@@ -128,7 +135,7 @@ const CLIENT_SIDE: FactFormatters<ClientSideFact['kind']> = {
       `: no answer to ${formatClientCommand(command)} within ${describeDuration(waited)}`,
     ),
   ClientGaveUp: ({ client, command, waited }) =>
-    descriptionWithSummary(
+    factDescriptionWithSummary(
       [
         `${formatNodeName(client)} gives up ${formatClientCommand(command)}.`,
         'It does not know the outcome.',
@@ -152,9 +159,9 @@ const describeRetry = (
 function describeAnswer(fact: FactOfKind<'ClientAnswered'>): FactDescription {
   const { server, command, result, took, stale } = fact
   const answer = formatCommandResult(command, result)
-  return descriptionWithSummary(
+  return factDescriptionWithSummary(
     summarizeAnswer(fact),
-    boldText(`got ${possessive(server)} answer to ${formatClientCommand(command)}`),
+    boldText(`got ${formatPossessiveNodeName(server)} answer to ${formatClientCommand(command)}`),
     `: ${answer}, after ${describeDuration(took)}`,
     stale ? '. Stale: a later write had been confirmed before it asked' : '',
   )
@@ -186,27 +193,27 @@ function summarizeAnswer({
 export const CLIENT_READ_FACT_FORMATTERS: FactFormatters<ReadOnlyQueryFact['kind']> = {
   ReadStarted: (fact) =>
     factDescription(
-      boldText(`keeps ${possessive(fact.client)} get ${fact.key} waiting`),
+      boldText(`keeps ${formatPossessiveNodeName(fact.client)} get ${fact.key} waiting`),
       `: ${describeReadQuorum(fact)} must confirm that it still leads (readIndex ${fact.index})`,
     ),
   ReadHeld: ({ server, client, key, term }) =>
-    descriptionWithSummary(
+    factDescriptionWithSummary(
       [
         `${formatNodeName(server)} cannot answer ${formatNodeName(client)} yet.`,
         'It does not know what is committed.',
       ],
-      boldText(`keeps ${possessive(client)} get ${key} waiting`),
+      boldText(`keeps ${formatPossessiveNodeName(client)} get ${key} waiting`),
       `: no entry of its own term ${term} is committed yet`,
     ),
   LeaseOver: ({ client, key }) =>
     factDescription(
       boldText('has no lease now'),
-      `: for ${possessive(client)} get ${key}, the others must first confirm that it leads`,
+      `: for ${formatPossessiveNodeName(client)} get ${key}, the others must first confirm that it leads`,
     ),
   ReadAnswered: ({ server, client, key, value, index, way }) => {
     const found = value === null ? `there is no ${key}` : `${key} is ${value}`
     const [summary, technical] = explainRead(way)
-    return descriptionWithSummary(
+    return factDescriptionWithSummary(
       [`${formatNodeName(server)} answers ${formatNodeName(client)}: ${found}.`, summary],
       boldText(`answered ${formatNodeName(client)}: ${found}`),
       `, as of entry ${index}; ${technical}`,

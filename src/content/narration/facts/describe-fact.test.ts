@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { BREAKABLE_RULES } from '../../../core/raft/model/settings.ts'
 import type { Fact } from '../../../core/simulation/facts.ts'
-import { type EventSentence, toPlainText } from '../sentence.ts'
+import { type EventSentence, formatEventSentenceAsText } from '../sentence.ts'
 import { describeFact } from './describe-fact.ts'
 import { FACT_SAMPLES } from './testing/fact-samples.ts'
 
@@ -25,7 +25,7 @@ it('every sentence matches the reviewed snapshot', async () => {
 })
 
 function formatSample(sentence: EventSentence): string {
-  const lines = [sentence.summary.join(' '), toPlainText(sentence)].filter(Boolean)
+  const lines = [sentence.summary.join(' '), formatEventSentenceAsText(sentence)].filter(Boolean)
   return `  ${sentence.weight.padEnd(7)}  ${lines.join('\n           ')}`
 }
 
@@ -41,7 +41,7 @@ it('each summary has at most two statements and fits on one line', () => {
 
 it('each broken rule has a distinct description', () => {
   const texts = RuleBroken.map((fields) =>
-    toPlainText(describeFact({ kind: 'RuleBroken', ...fields } as unknown as Fact)),
+    formatEventSentenceAsText(describeFact({ kind: 'RuleBroken', ...fields } as unknown as Fact)),
   )
   expect(new Set(texts).size).toBe(texts.length)
 })

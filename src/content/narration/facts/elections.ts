@@ -4,7 +4,7 @@ import type {
   ElectionFact,
   LeaderEligibilityFact,
   PreVoteFact,
-  VoteRefusal,
+  VoteRefusalReason,
   VoteTally,
 } from '../../../core/raft/model/election-facts.ts'
 import type { LeadershipTransferFact } from '../../../core/raft/model/membership-facts.ts'
@@ -14,18 +14,18 @@ import {
   boldText,
   capitalize,
   describeDuration,
-  formatElapsedSuffix,
+  formatElapsedTimeSuffix,
   formatNodeList,
-  possessive,
+  formatPossessiveNodeName,
   spellOutNumber,
 } from '../sentence.ts'
 import {
-  describeReplyDiskWait,
-  descriptionWithSummary,
+  describeReplyWaitingForDisk,
   type FactDescription,
   type FactFormatters,
   type FactOfKind,
   factDescription,
+  factDescriptionWithSummary,
 } from './fact-description.ts'
 
 /** Formatters for term changes, votes and elections (Raft §5.1, §5.2, §5.4.1). */
@@ -33,7 +33,7 @@ export const ELECTION_FACT_FORMATTERS: FactFormatters<ElectionFact['kind']> = {
   BecameCandidate: (fact) => {
     const { server, term, again } = fact
     const [summary, reason] = explainCandidacy(fact)
-    return descriptionWithSummary(
+    return factDescriptionWithSummary(
       [`${formatNodeName(server)} starts ${again ? 'another' : 'an'} election.`, summary],
       boldText(again ? 'became a candidate again' : 'became a candidate'),
       ` in term ${term}: ${reason}`,
@@ -41,7 +41,7 @@ export const ELECTION_FACT_FORMATTERS: FactFormatters<ElectionFact['kind']> = {
     )
   },
   LeaderHasNoElectionTimer: ({ server, term }) =>
-    descriptionWithSummary(
+    factDescriptionWithSummary(
       [`${formatNodeName(server)} cannot time out.`, 'It is the leader.'],
       boldText('has no election timer'),
       `: it leads term ${term}`,
@@ -55,33 +55,37 @@ export const ELECTION_FACT_FORMATTERS: FactFormatters<ElectionFact['kind']> = {
   VoteGranted: describeVoteGrant,
   VoteRefused: (fact) => {
     const [summary, reason] = explainVoteRefusal(fact.why, fact)
-    return descriptionWithSummary(
+    return factDescriptionWithSummary(
       [`${formatNodeName(fact.server)} does not vote for ${formatNodeName(fact.candidate)}.`, summary],
-      boldText(`refused ${possessive(fact.candidate)} vote request`),
+      boldText(`refused ${formatPossessiveNodeName(fact.candidate)} vote request`),
       `: ${reason}`,
-      describeReplyDiskWait(fact),
+      describeReplyWaitingForDisk(fact),
     )
   },
-  VoteCounted: (fact) => factDescription(`got ${possessive(fact.voter)} vote: ${formatVoteTally(fact)}`),
+  VoteCounted: (fact) =>
+    factDescription(`got ${formatPossessiveNodeName(fact.voter)} vote: ${formatVoteTally(fact)}`),
   OwnVoteWritten: (fact) =>
     factDescription(`counted its own vote, now that it is on disk: ${formatVoteTally(fact)}`),
-  VoteDenied: ({ voter, term }) => factDescription(`did not get ${possessive(voter)} vote in term ${term}`),
+  VoteDenied: ({ voter, term }) =>
+    factDescription(`did not get ${formatPossessiveNodeName(voter)} vote in term ${term}`),
   VoteReplyIgnored: ({ voter, granted, why, rule }) => {
     // A reply to a PreVote request is not a vote (Thesis §9.6).
     const answer = rule === 'D 9.6' ? 'answer' : granted ? 'vote' : 'refusal'
-    return factDescription(`ignored ${possessive(voter)} ${answer}: ${IGNORED_VOTE_REASONS[why]}`)
+    return factDescription(
+      `ignored ${formatPossessiveNodeName(voter)} ${answer}: ${IGNORED_VOTE_REASONS[why]}`,
+    )
   },
   BecameLeader: describeNewLeader,
   TermAdopted: describeTermChange,
   YieldedToLeader: ({ server, rule, leader, term }) => {
     // A pre-candidate never started an election, so it has none to give up.
     if (rule === 'D 9.6')
-      return descriptionWithSummary(
+      return factDescriptionWithSummary(
         [`${formatNodeName(server)} no longer wants to lead.`, `${formatNodeName(leader)} leads already.`],
         boldText('abandoned its pre-vote'),
         `: ${formatNodeName(leader)} leads term ${term}`,
       )
-    return descriptionWithSummary(
+    return factDescriptionWithSummary(
       [`${formatNodeName(server)} gives up its election.`, `${formatNodeName(leader)} has won term ${term}.`],
       boldText('became a follower again'),
       `: ${formatNodeName(leader)} was elected leader of term ${term}`,
@@ -93,10 +97,10 @@ function describeNewLeader({ server, term, voters, servers }: FactOfKind<'Became
   const leads = `${formatNodeName(server)} leads now.`
   const elected = boldText(`was elected leader of term ${term}`)
   // An imported trace may not record the votes.
-  if (voters.length === 0) return descriptionWithSummary([leads], elected)
+  if (voters.length === 0) return factDescriptionWithSummary([leads], elected)
   const others = voters.filter((voter) => voter !== server)
   const count = capitalize(spellOutNumber(voters.length))
-  return descriptionWithSummary(
+  return factDescriptionWithSummary(
     [
       leads,
       servers === 1
@@ -118,9 +122,9 @@ function explainCandidacy({ why, term, again, waited }: FactOfKind<'BecameCandid
       return again
         ? [
             'It did not win the last one.',
-            `it had no majority in term ${term - 1}${formatElapsedSuffix(waited)}`,
+            `it had no majority in term ${term - 1}${formatElapsedTimeSuffix(waited)}`,
           ]
-        : ['It hears from no leader.', `its election timer ran out${formatElapsedSuffix(waited)}`]
+        : ['It hears from no leader.', `its election timer ran out${formatElapsedTimeSuffix(waited)}`]
     case 'Forced':
       return ['It was made to time out.', 'it was made to time out']
     case 'PreVotes':
@@ -139,19 +143,19 @@ function describeVoteGrant(fact: FactOfKind<'VoteGranted'>): FactDescription {
   if (again)
     return factDescription(
       `repeated its vote for ${formatNodeName(candidate)} in term ${term}`,
-      describeReplyDiskWait(fact),
+      describeReplyWaitingForDisk(fact),
     )
   const unused = mayHaveVoted ? 'it had no record of a vote' : 'it had not voted yet'
   const isFirst = !broke.includes('voteTwice')
   const reasons = [...(isFirst ? [unused] : []), ...explainLogCheck(candidate, broke)]
-  return descriptionWithSummary(
+  return factDescriptionWithSummary(
     [
       `${formatNodeName(server)} votes for ${formatNodeName(candidate)}.`,
       ...(isFirst ? ['Each server has one vote in a term.'] : []),
     ],
     boldText(`voted for ${formatNodeName(candidate)} in term ${term}`),
     reasons.length === 0 ? '' : `: ${reasons.join(', and ')}`,
-    describeReplyDiskWait(fact),
+    describeReplyWaitingForDisk(fact),
   )
 }
 
@@ -159,10 +163,12 @@ function describeVoteGrant(fact: FactOfKind<'VoteGranted'>): FactDescription {
  * Returns text saying that the candidate's log is up to date (§5.4.1). Empty if the voter broke that rule.
  */
 const explainLogCheck = (candidate: ServerId, broke: readonly BreakableRule[] = []): readonly string[] =>
-  broke.some((rule) => rule !== 'voteTwice') ? [] : [`${possessive(candidate)} log is at least as up to date`]
+  broke.some((rule) => rule !== 'voteTwice')
+    ? []
+    : [`${formatPossessiveNodeName(candidate)} log is at least as up to date`]
 
 function explainVoteRefusal(
-  refusal: VoteRefusal,
+  refusal: VoteRefusalReason,
   { server, candidate, term }: Pick<FactOfKind<'VoteRefused'>, 'server' | 'candidate' | 'term'>,
 ): Reason {
   switch (refusal.kind) {
@@ -197,14 +203,14 @@ function explainVoteRefusal(
  * (§5.4.1).
  */
 function explainLogBehind(
-  { mine, theirs }: VoteRefusal & { kind: 'LogBehind' },
+  { mine, theirs }: VoteRefusalReason & { kind: 'LogBehind' },
   server: ServerId,
   candidate: ServerId,
 ): string {
-  if (theirs.index === 0) return `${possessive(candidate)} log is empty`
+  if (theirs.index === 0) return `${formatPossessiveNodeName(candidate)} log is empty`
   return mine.term === theirs.term
-    ? `both logs end in term ${mine.term}, but ${possessive(server)} is longer (${mine.index} entries, not ${theirs.index})`
-    : `${possessive(server)} log ends in term ${mine.term}, ${possessive(candidate)} only in term ${theirs.term}`
+    ? `both logs end in term ${mine.term}, but ${formatPossessiveNodeName(server)} is longer (${mine.index} entries, not ${theirs.index})`
+    : `${formatPossessiveNodeName(server)} log ends in term ${mine.term}, ${formatPossessiveNodeName(candidate)} only in term ${theirs.term}`
 }
 
 /** Formats a vote count. Under joint consensus, the old and new voters are counted separately (§6). */
@@ -227,17 +233,17 @@ function describeTermChange({
   from,
   message,
 }: FactOfKind<'TermAdopted'>): FactDescription {
-  const reason = `: ${possessive(from)} ${describeMessageKind(message)} has a higher term (${term}, not ${was})`
+  const reason = `: ${formatPossessiveNodeName(from)} ${describeMessageKind(message)} has a higher term (${term}, not ${was})`
   const newer = `A newer term has begun: term ${term}.`
   switch (role) {
     case 'leader':
-      return descriptionWithSummary(
+      return factDescriptionWithSummary(
         [`${formatNodeName(server)} no longer leads.`, newer],
         boldText('stepped down'),
         reason,
       )
     case 'candidate':
-      return descriptionWithSummary(
+      return factDescriptionWithSummary(
         [`${formatNodeName(server)} gives up its election.`, newer],
         boldText('gave up its election'),
         reason,
@@ -256,7 +262,7 @@ function describeTermChange({
  */
 export const PRE_VOTE_FACT_FORMATTERS: FactFormatters<(PreVoteFact | LeaderEligibilityFact)['kind']> = {
   PreVoteStarted: (fact) =>
-    descriptionWithSummary(
+    factDescriptionWithSummary(
       [`${formatNodeName(fact.server)} asks whether it could win.`, 'Its term stays the same.'],
       boldText(`started ${fact.again ? 'another' : 'a'} pre-vote for term ${fact.term}`),
       `: ${explainPreVote(fact)}`,
@@ -271,19 +277,19 @@ export const PRE_VOTE_FACT_FORMATTERS: FactFormatters<(PreVoteFact | LeaderEligi
   PreVoteRefused: (fact) => {
     const [summary, reason] = explainVoteRefusal(fact.why, fact)
     const candidate = formatNodeName(fact.candidate)
-    return descriptionWithSummary(
+    return factDescriptionWithSummary(
       [`${formatNodeName(fact.server)} would not vote for ${candidate}.`, summary],
-      boldText(`refused ${possessive(fact.candidate)} pre-vote`),
+      boldText(`refused ${formatPossessiveNodeName(fact.candidate)} pre-vote`),
       `: ${reason}`,
     )
   },
   PreVoteCounted: (fact) =>
-    factDescription(`got ${possessive(fact.voter)} pre-vote: ${formatVoteTally(fact)}`),
+    factDescription(`got ${formatPossessiveNodeName(fact.voter)} pre-vote: ${formatVoteTally(fact)}`),
   PreVoteDenied: ({ voter, term }) =>
-    factDescription(`did not get ${possessive(voter)} pre-vote for term ${term}`),
+    factDescription(`did not get ${formatPossessiveNodeName(voter)} pre-vote for term ${term}`),
   SteppedDown: ({ server, why }) => {
     const [summary, technical] = explainStepDown(why)
-    return descriptionWithSummary(
+    return factDescriptionWithSummary(
       [`${formatNodeName(server)} no longer leads.`, summary],
       boldText('stepped down'),
       `: ${technical}`,
@@ -303,7 +309,7 @@ function explainPreVote({ again, waited, forced }: FactOfKind<'PreVoteStarted'>)
   if (forced) return 'it was made to time out'
   return again
     ? `it did not get a majority of pre-votes${waited === null ? '' : ` within ${describeDuration(waited)}`}`
-    : `its election timer ran out${formatElapsedSuffix(waited)}`
+    : `its election timer ran out${formatElapsedTimeSuffix(waited)}`
 }
 
 function explainStepDown(reason: FactOfKind<'SteppedDown'>['why']): readonly [string, string] {
@@ -322,14 +328,14 @@ function explainStepDown(reason: FactOfKind<'SteppedDown'>['why']): readonly [st
 /** Formatters for leadership transfer (Thesis §3.10). */
 export const LEADERSHIP_TRANSFER_FORMATTERS: FactFormatters<LeadershipTransferFact['kind']> = {
   TransferStarted: ({ server, to, behind }) =>
-    descriptionWithSummary(
+    factDescriptionWithSummary(
       [`${formatNodeName(server)} hands leadership over to ${formatNodeName(to)}.`, 'Commands have to wait.'],
       boldText(`started to hand leadership over to ${formatNodeName(to)}`),
       ', and takes no commands until then',
       behind ? `; ${formatNodeName(to)} must acknowledge the rest of the log first` : '',
     ),
   TransferRefused: (fact) =>
-    descriptionWithSummary(
+    factDescriptionWithSummary(
       [
         `${formatNodeName(fact.server)} does not hand leadership over.`,
         `${capitalize(explainTransferRefusal(fact))}.`,
@@ -340,7 +346,7 @@ export const LEADERSHIP_TRANSFER_FORMATTERS: FactFormatters<LeadershipTransferFa
       `: ${explainTransferRefusal(fact)}`,
     ),
   TimeoutNowSent: ({ server, to }) =>
-    descriptionWithSummary(
+    factDescriptionWithSummary(
       [
         `${formatNodeName(server)} tells ${formatNodeName(to)} to start an election.`,
         `${formatNodeName(to)} acknowledged the whole log.`,
@@ -349,15 +355,17 @@ export const LEADERSHIP_TRANSFER_FORMATTERS: FactFormatters<LeadershipTransferFa
       `: ${formatNodeName(to)} has acknowledged the whole log`,
     ),
   TimeoutNowTaken: ({ server, leader }) =>
-    descriptionWithSummary(
+    factDescriptionWithSummary(
       [`${formatNodeName(server)} does not wait for a timeout.`, 'The leader asked it to take over.'],
       boldText('did not wait for its election timer'),
       `: leader ${formatNodeName(leader)} told it to start an election`,
     ),
   TimeoutNowIgnored: ({ leader, why }) =>
-    factDescription(`ignored ${possessive(leader)} TimeoutNow: ${IGNORED_TIMEOUT_NOW_REASONS[why]}`),
+    factDescription(
+      `ignored ${formatPossessiveNodeName(leader)} TimeoutNow: ${IGNORED_TIMEOUT_NOW_REASONS[why]}`,
+    ),
   TransferAbandoned: ({ server, to }) =>
-    descriptionWithSummary(
+    factDescriptionWithSummary(
       [`${formatNodeName(server)} stays leader.`, `It did not see ${formatNodeName(to)} take over in time.`],
       boldText('abandoned the transfer'),
       `, and takes commands again: it did not see ${formatNodeName(to)} take over within an election timeout`,

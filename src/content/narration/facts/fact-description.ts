@@ -23,7 +23,7 @@ export type FactFormatters<Kind extends FactKind> = {
 /**
  * Returns a trailing clause noting that a reply is waiting for a disk write, or an empty string if it is not.
  */
-export const describeReplyDiskWait = ({ heldFor }: FactAnnotations): string =>
+export const describeReplyWaitingForDisk = ({ heldFor }: FactAnnotations): string =>
   heldFor === undefined ? '' : '; the reply is waiting for its disk'
 
 /** Builds a fact description that has only technical text and no summary. */
@@ -33,7 +33,7 @@ export const factDescription = (...pieces: readonly SentencePartInput[]): FactDe
 })
 
 /** Builds a fact description from a summary of one or two short statements, followed by the technical text. */
-export const descriptionWithSummary = (
+export const factDescriptionWithSummary = (
   summary: readonly string[],
   ...pieces: readonly SentencePartInput[]
 ): FactDescription => ({

@@ -1,19 +1,26 @@
 import { formatNodeName } from '../../../core/base/ids.ts'
 import type { FactRecord, MessageRecord } from '../../../core/simulation/records.ts'
 import { formatMessageTitle } from '../messages.ts'
-import { describeDuration, toPlainText } from '../sentence.ts'
+import { describeDuration, formatEventSentenceAsText } from '../sentence.ts'
 import { describeFact } from './describe-fact.ts'
 
 /** Formats a run's history with one line per fact: `182.3 ms S3 was elected leader of term 1 … §5.2`. */
 export const formatHistoryAsText = (facts: readonly FactRecord[]): string =>
   facts
-    .map(({ at, fact }) => `${describeDuration(at).padStart(10)}  ${toPlainText(describeFact(fact))}\n`)
+    .map(
+      ({ at, fact }) =>
+        `${describeDuration(at).padStart(10)}  ${formatEventSentenceAsText(describeFact(fact))}\n`,
+    )
     .join('')
 
 /** Formats a run's history as a JSON array of `{ ms, sentence, fact }` objects. */
 export const formatHistoryAsJson = (facts: readonly FactRecord[]): string =>
   `${JSON.stringify(
-    facts.map(({ at, fact }) => ({ ms: at / 1000, sentence: toPlainText(describeFact(fact)), fact })),
+    facts.map(({ at, fact }) => ({
+      ms: at / 1000,
+      sentence: formatEventSentenceAsText(describeFact(fact)),
+      fact,
+    })),
     null,
     2,
   )}\n`

@@ -11,28 +11,28 @@ import {
   capitalize,
   formatEntryRange,
   formatNodeList,
+  formatPossessiveNodeName,
   pluralForm,
-  possessive,
 } from '../sentence.ts'
 import {
-  describeReplyDiskWait,
-  descriptionWithSummary,
+  describeReplyWaitingForDisk,
   type FactDescription,
   type FactFormatters,
   type FactOfKind,
   factDescription,
+  factDescriptionWithSummary,
 } from './fact-description.ts'
 
 /** Formatters for heartbeats, AppendEntries, the consistency check and nextIndex backtracking (Raft §5.3). */
 export const REPLICATION_FACT_FORMATTERS: FactFormatters<ReplicationFact['kind']> = {
   NoOpAppended: ({ server, index }) =>
-    descriptionWithSummary(
+    factDescriptionWithSummary(
       [`${formatNodeName(server)} adds an empty entry.`, 'It helps to commit older ones.'],
       boldText(`appended a no-op as entry ${index}`),
       ': once it is committed, so is everything before it',
     ),
   EntryAdded: ({ server, index, term, text }) =>
-    descriptionWithSummary(
+    factDescriptionWithSummary(
       [`${formatNodeName(server)} adds ${text || 'an entry'} to its log.`, 'It is not committed yet.'],
       boldText(`appended ${text === '' ? `entry ${index}` : `${text} as entry ${index}`}`),
       ` of term ${term}`,
@@ -41,18 +41,20 @@ export const REPLICATION_FACT_FORMATTERS: FactFormatters<ReplicationFact['kind']
   EntriesSent: describeEntriesSent,
   AppendRefused: describeAppendRefusal,
   HeartbeatAccepted: ({ leader, upTo }) =>
-    factDescription(`got ${possessive(leader)} heartbeat: their logs agree up to entry ${upTo}`),
+    factDescription(
+      `got ${formatPossessiveNodeName(leader)} heartbeat: their logs agree up to entry ${upTo}`,
+    ),
   EntriesErased: ({ server, leader, first, last, mine, theirs }) => {
     const erased = formatEntryRange(first, last)
     const summary = `${formatNodeName(server)} erases ${erased}.`
     if (theirs === null)
-      return descriptionWithSummary(
-        [summary, `${possessive(leader)} message ends before them.`],
+      return factDescriptionWithSummary(
+        [summary, `${formatPossessiveNodeName(leader)} message ends before them.`],
         boldText(`erased ${erased}`),
-        `: ${possessive(leader)} message ends before them`,
+        `: ${formatPossessiveNodeName(leader)} message ends before them`,
       )
-    const reason = `: its entry ${first} is of term ${mine}, leader ${possessive(leader)} is of term ${theirs}`
-    return descriptionWithSummary(
+    const reason = `: its entry ${first} is of term ${mine}, leader ${formatPossessiveNodeName(leader)} is of term ${theirs}`
+    return factDescriptionWithSummary(
       [summary, 'The leader’s log differs there.'],
       boldText(`erased ${erased}`),
       reason,
@@ -65,32 +67,32 @@ export const REPLICATION_FACT_FORMATTERS: FactFormatters<ReplicationFact['kind']
     ),
   EntriesKnown: ({ leader, first, last, erasedRest }) =>
     factDescription(
-      `already had ${possessive(leader)} ${formatEntryRange(first, last)}`,
+      `already had ${formatPossessiveNodeName(leader)} ${formatEntryRange(first, last)}`,
       erasedRest ? '' : ', so nothing changed',
     ),
   MatchAdvanced: ({ follower, from, to, lostBy }) =>
     factDescription(
       lostBy === undefined
         ? `knows that ${formatNodeName(follower)} has all entries up to ${to}: matchIndex `
-        : `got ${possessive(follower)} acknowledgement of entry ${to}, which ${formatNodeName(follower)} has since lost: matchIndex `,
+        : `got ${formatPossessiveNodeName(follower)} acknowledgement of entry ${to}, which ${formatNodeName(follower)} has since lost: matchIndex `,
       boldText(`${from} → ${to}`),
     ),
   NextBackedUp: (fact) =>
-    descriptionWithSummary(
+    factDescriptionWithSummary(
       [`${formatNodeName(fact.server)} tries further back.`, 'It looks for where both logs agree.'],
-      `moved ${possessive(fact.follower)} nextIndex back `,
+      `moved ${formatPossessiveNodeName(fact.follower)} nextIndex back `,
       boldText(`${fact.from} → ${fact.to}`),
       `, ${explainNextIndex(fact)}`,
     ),
   AppendReplyIgnored: ({ server, follower, success, why, staleMatchIndex }) => {
     if (staleMatchIndex !== undefined)
       return factDescription(
-        `ignored ${possessive(follower)} refusal: matchIndex ${staleMatchIndex} still counts entries that ${formatNodeName(follower)} has lost; a new election resets it`,
+        `ignored ${formatPossessiveNodeName(follower)} refusal: matchIndex ${staleMatchIndex} still counts entries that ${formatNodeName(follower)} has lost; a new election resets it`,
       )
     return why === 'NothingNew'
       ? factDescription(`heard from ${formatNodeName(follower)}: nothing new`)
       : factDescription(
-          `ignored ${possessive(follower)} ${success ? 'acknowledgement' : 'refusal'}: ${explainIgnoredReply(why, server)}`,
+          `ignored ${formatPossessiveNodeName(follower)} ${success ? 'acknowledgement' : 'refusal'}: ${explainIgnoredReply(why, server)}`,
         )
   },
 }
@@ -135,36 +137,39 @@ function describeAppendRefusal(fact: FactOfKind<'AppendRefused'>): FactDescripti
   const { server, leader, why, staleMatchIndex } = fact
   const [mine, theirs] = [formatNodeName(server), formatNodeName(leader)]
   if (staleMatchIndex !== undefined && why.kind !== 'StaleTerm')
-    return descriptionWithSummary(
+    return factDescriptionWithSummary(
       [`${theirs} still counts entries that ${mine} lost.`, 'A new election would end that.'],
-      boldText(`refused ${possessive(leader)} AppendEntries`),
-      `: ${possessive(leader)} matchIndex for it is still ${staleMatchIndex}, so ${theirs} does not resend the lost entries; a new election resets matchIndex`,
-      describeReplyDiskWait(fact),
+      boldText(`refused ${formatPossessiveNodeName(leader)} AppendEntries`),
+      `: ${formatPossessiveNodeName(leader)} matchIndex for it is still ${staleMatchIndex}, so ${theirs} does not resend the lost entries; a new election resets matchIndex`,
+      describeReplyWaitingForDisk(fact),
     )
   switch (why.kind) {
     case 'StaleTerm':
-      return descriptionWithSummary(
-        [`${mine} refuses ${possessive(leader)} message.`, `${possessive(leader)} term is over.`],
-        boldText(`refused ${possessive(leader)} AppendEntries`),
+      return factDescriptionWithSummary(
+        [
+          `${mine} refuses ${formatPossessiveNodeName(leader)} message.`,
+          `${formatPossessiveNodeName(leader)} term is over.`,
+        ],
+        boldText(`refused ${formatPossessiveNodeName(leader)} AppendEntries`),
         `: term ${why.theirs} is stale; the current term is ${why.mine}`,
-        describeReplyDiskWait(fact),
+        describeReplyWaitingForDisk(fact),
       )
     case 'LogTooShort':
-      return descriptionWithSummary(
+      return factDescriptionWithSummary(
         [`${mine} lacks earlier entries.`, 'It needs those before it can accept more.'],
         boldText('refused'),
         ` entries after ${why.prevLogIndex}: its log ends at entry ${why.lastLogIndex}`,
-        describeReplyDiskWait(fact),
+        describeReplyWaitingForDisk(fact),
       )
     case 'TermDiffers':
-      return descriptionWithSummary(
+      return factDescriptionWithSummary(
         [
-          `${possessive(server)} log differs from ${possessive(leader)}.`,
+          `${formatPossessiveNodeName(server)} log differs from ${formatPossessiveNodeName(leader)}.`,
           `${theirs} has to look further back.`,
         ],
         boldText('refused'),
         ` entries after ${why.index}: its own entry ${why.index} is of term ${why.mine}, not ${why.theirs}`,
-        describeReplyDiskWait(fact),
+        describeReplyWaitingForDisk(fact),
       )
     default:
       return unreachable(why)
@@ -180,11 +185,11 @@ function explainNextIndex({
   if (staleMatchIndex !== undefined) return 'but no further, because matchIndex still counts lost entries'
   switch (why) {
     case 'PastTerm':
-      return `past all of ${possessive(follower)} entries of term ${conflictTerm}`
+      return `past all of ${formatPossessiveNodeName(follower)} entries of term ${conflictTerm}`
     case 'ToOwnTerm':
       return `just after its own last entry of term ${conflictTerm}`
     case 'LogEnds':
-      return `to where ${possessive(follower)} log ends`
+      return `to where ${formatPossessiveNodeName(follower)} log ends`
     case 'OneByOne':
       return 'one entry at a time'
     default:
@@ -220,12 +225,12 @@ export const COMMIT_FACT_FORMATTERS: FactFormatters<CommitFact['kind']> = {
   CommitHeld: (fact) => {
     const { server, index, entryTerm, term, storedBy, lostBy, alreadyCommitted } = fact
     if (alreadyCommitted)
-      return descriptionWithSummary(
+      return factDescriptionWithSummary(
         [`Entry ${index} is committed.`, `${formatNodeName(server)} does not know that yet.`],
         boldText(`could not tell that entry ${index} is committed`),
         `: it is from term ${entryTerm}, and a leader counts replicas only for entries from its own term (${term})`,
       )
-    return descriptionWithSummary(
+    return factDescriptionWithSummary(
       [
         storedBy === 'Minority' || lostBy !== undefined
           ? `Entry ${index} is not committed yet.`
@@ -245,7 +250,7 @@ function describeCommit(fact: FactOfKind<'Committed'>): FactDescription {
   const { first, last, storedOn, earlier } = fact
   const committed = formatEntryRange(first, last)
   if (fact.lostBy !== undefined)
-    return descriptionWithSummary(
+    return factDescriptionWithSummary(
       [`${formatNodeName(fact.server)} commits ${committed}.`, 'It counted a copy that was lost.'],
       boldText(`committed ${committed}`),
       `: ${formatNodeList(storedOn)} stored entry ${last}, but ${formatNodeList(fact.lostBy)} lost it afterward`,
@@ -256,7 +261,7 @@ function describeCommit(fact: FactOfKind<'Committed'>): FactDescription {
   const older = formatEntryRange(first, logIndex(first + earlier - 1))
   const along =
     earlier === 0 || !isCurrentTerm ? '' : `; older ${older} ${pluralForm(earlier, 'comes', 'come')} with it`
-  return descriptionWithSummary(
+  return factDescriptionWithSummary(
     [`${capitalize(areCommitted(first, last))}.`, describeCommitSafety(fact, isCurrentTerm)],
     boldText(`committed ${committed}`),
     `: ${formatNodeList(storedOn)} ${have}${own}${along}`,

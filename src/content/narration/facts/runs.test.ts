@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest'
 import {
+  clientPutIntervention,
   ELECT_S1_SCRIPT,
-  ObservedRun,
-  putIntervention,
+  RecordingTestSimulation,
   scriptItemAt,
 } from '../../../core/simulation/testing/observed-run.ts'
-import { toPlainText } from '../sentence.ts'
+import { formatEventSentenceAsText } from '../sentence.ts'
 import { describeFact } from './describe-fact.ts'
 
 /** Returns the facts of a short run with client load and many kinds of faults. */
@@ -26,7 +26,7 @@ function factsOfRun(seed: number) {
         [3, 4, 5],
       ],
     }),
-    scriptItemAt(400, putIntervention('7', 3)),
+    scriptItemAt(400, clientPutIntervention('7', 3)),
     scriptItemAt(600, { kind: 'Pause', server: 4 }),
     scriptItemAt(800, { kind: 'Heal' }),
     scriptItemAt(900, { kind: 'Crash', server: 1 }),
@@ -34,7 +34,7 @@ function factsOfRun(seed: number) {
     scriptItemAt(1200, { kind: 'Restart', server: 1 }),
     scriptItemAt(1300, { kind: 'SetClock', server: 2, rate: 1500 }),
   ] as const
-  return new ObservedRun({ seed, servers: 5, settings, script }).until(2000).facts
+  return new RecordingTestSimulation({ seed, servers: 5, settings, script }).until(2000).facts
 }
 
 it('every sentence from a simulated run is well formed', () => {
@@ -44,7 +44,7 @@ it('every sentence from a simulated run is well formed', () => {
     for (const { fact } of factsOfRun(seed)) {
       const sentence = describeFact(fact)
       kinds.add(fact.kind)
-      texts.add(toPlainText(sentence)).add(sentence.summary.join(' '))
+      texts.add(formatEventSentenceAsText(sentence)).add(sentence.summary.join(' '))
     }
   }
   expect(kinds.size).toBeGreaterThan(40)

@@ -1,46 +1,46 @@
 import { unreachable } from '../../../core/base/assert.ts'
 import { formatNodeName } from '../../../core/base/ids.ts'
 import type { SnapshotFact } from '../../../core/raft/model/replication-facts.ts'
-import { boldText, formatEntryRange, possessive } from '../sentence.ts'
+import { boldText, formatEntryRange, formatPossessiveNodeName } from '../sentence.ts'
 import type { FactOfKind } from './fact-description.ts'
 import {
-  describeReplyDiskWait,
-  descriptionWithSummary,
+  describeReplyWaitingForDisk,
   type FactDescription,
   type FactFormatters,
   factDescription,
+  factDescriptionWithSummary,
 } from './fact-description.ts'
 
 /** Formatters for taking, sending and installing snapshots (Raft §7). */
 export const SNAPSHOT_FACT_FORMATTERS: FactFormatters<SnapshotFact['kind']> = {
   SnapshotTaken: ({ server, first, last, bytes }) =>
-    descriptionWithSummary(
+    factDescriptionWithSummary(
       [`${formatNodeName(server)} saves its data as a snapshot.`, 'Its log gets shorter.'],
       boldText(`took a snapshot up to entry ${last}`),
       `: its ${bytes} bytes replace ${formatEntryRange(first, last)}`,
     ),
   SnapshotSent: describeSnapshotSent,
   ChunkReceived: ({ leader, received, total }) =>
-    factDescription(`has ${received} of the ${total} bytes of ${possessive(leader)} snapshot`),
+    factDescription(`has ${received} of the ${total} bytes of ${formatPossessiveNodeName(leader)} snapshot`),
   SnapshotRefused: (fact) =>
     factDescription(
-      boldText(`refused ${possessive(fact.leader)} snapshot`),
+      boldText(`refused ${formatPossessiveNodeName(fact.leader)} snapshot`),
       `: ${explainSnapshotRefusal(fact.why)}`,
-      describeReplyDiskWait(fact),
+      describeReplyWaitingForDisk(fact),
     ),
   SnapshotIgnored: ({ server, leader, lastIncludedIndex, commitIndex }) =>
-    descriptionWithSummary(
+    factDescriptionWithSummary(
       [`${formatNodeName(server)} ignores an old snapshot.`, 'It already has everything in it.'],
-      boldText(`ignored ${possessive(leader)} snapshot up to entry ${lastIncludedIndex}`),
+      boldText(`ignored ${formatPossessiveNodeName(leader)} snapshot up to entry ${lastIncludedIndex}`),
       `: it has already committed everything up to entry ${commitIndex}`,
     ),
   SnapshotInstalled: ({ server, leader, lastIncludedIndex, kept, dropped }) =>
-    descriptionWithSummary(
+    factDescriptionWithSummary(
       [
-        `${formatNodeName(server)} loads ${possessive(leader)} snapshot.`,
+        `${formatNodeName(server)} loads ${formatPossessiveNodeName(leader)} snapshot.`,
         `It now has the data up to entry ${lastIncludedIndex}.`,
       ],
-      boldText(`installed ${possessive(leader)} snapshot up to entry ${lastIncludedIndex}`),
+      boldText(`installed ${formatPossessiveNodeName(leader)} snapshot up to entry ${lastIncludedIndex}`),
       dropped > 0 ? ', in place of its own log' : kept > 0 ? ', and kept the entries after it' : '',
     ),
   SnapshotAcknowledged: ({ follower, lastIncludedIndex }) =>
@@ -49,7 +49,7 @@ export const SNAPSHOT_FACT_FORMATTERS: FactFormatters<SnapshotFact['kind']> = {
     ),
   SnapshotReplyIgnored: ({ follower, laterTerm }) =>
     factDescription(
-      `ignored ${possessive(follower)} reply to a snapshot: it is ${laterTerm ? 'from a later term' : 'out of date'}`,
+      `ignored ${formatPossessiveNodeName(follower)} reply to a snapshot: it is ${laterTerm ? 'from a later term' : 'out of date'}`,
     ),
 }
 
@@ -66,8 +66,8 @@ function describeSnapshotSent({
   const sent = boldText(`sent ${formatNodeName(to)} its snapshot up to entry ${lastIncludedIndex}`)
   switch (why) {
     case 'TooFarBehind': {
-      const lacks = `no longer has the entry at ${possessive(to)} nextIndex`
-      return descriptionWithSummary(
+      const lacks = `no longer has the entry at ${formatPossessiveNodeName(to)} nextIndex`
+      return factDescriptionWithSummary(
         [
           `${formatNodeName(server)} sends ${formatNodeName(to)} its snapshot.`,
           'Its log no longer goes back far enough.',

@@ -6,7 +6,7 @@ import type {
   Fact,
   InterventionNoEffectReason,
   MessageFact,
-  WorldFact,
+  SimulatorFact,
 } from '../../../core/simulation/facts.ts'
 import { describeMessageKind } from '../messages.ts'
 import {
@@ -14,9 +14,9 @@ import {
   capitalize,
   describeDuration,
   formatPartitionGroups,
+  formatPossessiveNodeName,
   pluralForm,
   pluralize,
-  possessive,
   spellOutNumber,
 } from '../sentence.ts'
 import {
@@ -26,21 +26,21 @@ import {
   formatClockRate,
 } from '../settings.ts'
 import {
-  descriptionWithSummary,
   type FactDescription,
   type FactFormatters,
   type FactOfKind,
   factDescription,
+  factDescriptionWithSummary,
 } from './fact-description.ts'
 
-type ServersAndLinks = Exclude<WorldFact, MessageFact | ClientSideFact>
+type ServersAndLinks = Exclude<SimulatorFact, MessageFact | ClientSideFact>
 
 const FAULT_FORMATTERS: FactFormatters<Exclude<ServersAndLinks, EnvironmentChangeFact>['kind']> = {
   ServerCrashed: describeCrash,
   MessagesReleased: ({ count }) =>
     factDescription(boldText(`sent ${pluralize(count, 'message')}`), ' that had been waiting for its disk'),
   ServerRestarted: ({ server, lastIndex }) =>
-    descriptionWithSummary(
+    factDescriptionWithSummary(
       [
         `${formatNodeName(server)} is back, as a follower.`,
         lastIndex === 0 ? 'Its log is empty.' : 'It still has its log.',
@@ -49,7 +49,7 @@ const FAULT_FORMATTERS: FactFormatters<Exclude<ServersAndLinks, EnvironmentChang
       ` as a follower, with ${describeLogLength(lastIndex)} from disk`,
     ),
   ServerPaused: ({ server }) =>
-    descriptionWithSummary(
+    factDescriptionWithSummary(
       [`${formatNodeName(server)} is paused.`, 'Messages to it wait until it runs again.'],
       boldText('paused'),
       ': messages to it wait until it resumes',
@@ -57,7 +57,7 @@ const FAULT_FORMATTERS: FactFormatters<Exclude<ServersAndLinks, EnvironmentChang
   ServerResumed: ({ server, waiting }) => {
     const were = pluralForm(waiting, 'was', 'were')
     const waited = `${pluralize(waiting, 'message')} ${were} waiting for it`
-    return descriptionWithSummary(
+    return factDescriptionWithSummary(
       [`${formatNodeName(server)} is running again.`, `${capitalize(waited)}.`],
       boldText('resumed'),
       `: ${waited}`,
@@ -65,7 +65,7 @@ const FAULT_FORMATTERS: FactFormatters<Exclude<ServersAndLinks, EnvironmentChang
   },
   Partitioned: ({ groups }) => {
     const sides = groups.filter((group) => group.length > 0).length
-    return descriptionWithSummary(
+    return factDescriptionWithSummary(
       sides > 1
         ? ['The network is split.', 'Servers can only reach their own side.']
         : ['All servers can reach each other.'],
@@ -74,38 +74,38 @@ const FAULT_FORMATTERS: FactFormatters<Exclude<ServersAndLinks, EnvironmentChang
     )
   },
   Isolated: ({ server }) =>
-    descriptionWithSummary(
+    factDescriptionWithSummary(
       [`${formatNodeName(server)} is cut off.`, 'It cannot reach the other servers.'],
       boldText('was cut off'),
       ' from all other servers',
     ),
   LinkCut: ({ from, to }) =>
-    descriptionWithSummary(
+    factDescriptionWithSummary(
       [`Messages from ${formatNodeName(from)} no longer reach ${formatNodeName(to)}.`],
       boldText('Link cut'),
       ` from ${formatNodeName(from)} to ${formatNodeName(to)}`,
     ),
   LinkMended: ({ from, to }) =>
-    descriptionWithSummary(
+    factDescriptionWithSummary(
       [`Messages from ${formatNodeName(from)} can reach ${formatNodeName(to)} again.`],
       boldText('Link repaired'),
       ` from ${formatNodeName(from)} to ${formatNodeName(to)}`,
     ),
   Healed: () =>
-    descriptionWithSummary(
+    factDescriptionWithSummary(
       ['All servers can reach each other again.'],
       boldText('Network healed'),
       ': no link is cut',
     ),
   NothingToDo: ({ why }) => factDescription(boldText('Nothing to do'), `: ${explainNoEffect(why)}`),
   TooManyMessages: ({ most }) =>
-    descriptionWithSummary(
+    factDescriptionWithSummary(
       ['The run stops here.', 'Too many messages are in flight.'],
       boldText(`More than ${most.toLocaleString('en')} messages are in flight`),
       '. Slower timers, shorter latencies or less duplication keep them few',
     ),
   TooLong: ({ what, most }) =>
-    descriptionWithSummary(
+    factDescriptionWithSummary(
       ['The run stops here.', 'It has become too long to remember.'],
       boldText(`${most.toLocaleString('en')} ${what}`),
       ' are the most that a run can have',
@@ -114,16 +114,16 @@ const FAULT_FORMATTERS: FactFormatters<Exclude<ServersAndLinks, EnvironmentChang
 
 const SETTINGS_FORMATTERS: FactFormatters<EnvironmentChangeFact['kind']> = {
   StorageLost: ({ server, what }) =>
-    descriptionWithSummary(
+    factDescriptionWithSummary(
       [
-        `${possessive(server)} disk lost ${what === 'vote' ? 'its vote' : 'everything'}.`,
+        `${formatPossessiveNodeName(server)} disk lost ${what === 'vote' ? 'its vote' : 'everything'}.`,
         'Raft assumes this never happens.',
       ],
       boldText(`lost ${what === 'vote' ? 'its vote' : 'everything on its disk'}`),
       ': Raft assumes that this never happens',
     ),
   ServerAdded: ({ server }) =>
-    descriptionWithSummary(
+    factDescriptionWithSummary(
       [`${formatNodeName(server)} is new.`, 'Its log is empty, and it is not a member yet.'],
       boldText('started'),
       ': its log is empty, and it is not a member yet',
@@ -152,16 +152,16 @@ function describeCrash({
   const kept = `: currentTerm, votedFor and ${describeLogLength(lastIndex)} stay on disk`
   const summary = `${formatNodeName(server)} has crashed.`
   if (unwritten === null || (unwritten === 0 && diskIncomplete))
-    return descriptionWithSummary([summary], boldText('crashed'))
+    return factDescriptionWithSummary([summary], boldText('crashed'))
   if (unwritten === 0)
-    return descriptionWithSummary(
+    return factDescriptionWithSummary(
       [summary, 'Its log, term and vote stay on disk.'],
       boldText('crashed'),
       kept,
     )
   const lost = `${unwritten === 1 ? 'one entry' : `${spellOutNumber(unwritten)} entries`} ${pluralForm(unwritten, 'was', 'were')} not on disk yet`
   return {
-    ...descriptionWithSummary(
+    ...factDescriptionWithSummary(
       [summary, `${capitalize(lost)} and ${pluralForm(unwritten, 'is', 'are')} lost.`],
       boldText('crashed'),
       `: ${lost}`,
@@ -205,7 +205,7 @@ export const MESSAGE_FACT_FORMATTERS: FactFormatters<MessageFact['kind']> = {
   MessageLost: describeMessageLoss,
   MessageHeld: (fact) => factDescription(boldText('Waiting'), `: ${identifyMessage(fact)}, which is paused`),
   MessageDelayed: (fact) =>
-    descriptionWithSummary(
+    factDescriptionWithSummary(
       [`${identifyMessage(fact)} was delayed.`],
       boldText('Delayed'),
       `: ${identifyMessage(fact)}, by ${describeDuration(fact.by)}`,
@@ -216,7 +216,7 @@ export const MESSAGE_FACT_FORMATTERS: FactFormatters<MessageFact['kind']> = {
 
 /** Returns a noun phrase such as `S1’s vote request to S4`. */
 const identifyMessage = ({ from, to, message }: MessageFact): string =>
-  `${possessive(from)} ${describeMessageKind(message)} to ${formatNodeName(to)}`
+  `${formatPossessiveNodeName(from)} ${describeMessageKind(message)} to ${formatNodeName(to)}`
 
 function describeMessageLoss(fact: Extract<Fact, { kind: 'MessageLost' }>): FactDescription {
   const message = identifyMessage(fact)
@@ -231,7 +231,7 @@ function describeMessageLoss(fact: Extract<Fact, { kind: 'MessageLost' }>): Fact
     case 'ServerCrashed':
       return factDescription(boldText('Lost'), `: ${message}, because ${to} crashed before reading it`)
     case 'Dropped':
-      return descriptionWithSummary([`${message} was dropped.`], boldText('Dropped'), `: ${message}`)
+      return factDescriptionWithSummary([`${message} was dropped.`], boldText('Dropped'), `: ${message}`)
     default:
       return unreachable(fact.why)
   }

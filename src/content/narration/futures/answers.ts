@@ -6,7 +6,7 @@ import type { CommitObstacle } from '../../../analysis/queries/cluster.ts'
 import type { LogEntryRef } from '../../../analysis/queries/world.ts'
 import { unreachable } from '../../../core/base/assert.ts'
 import { formatNodeName, type ServerId } from '../../../core/base/ids.ts'
-import type { VoteRefusal } from '../../../core/raft/model/election-facts.ts'
+import type { VoteRefusalReason } from '../../../core/raft/model/election-facts.ts'
 import { describeQuorumCount, describeQuorumShortage } from '../quorum.ts'
 import {
   capitalize,
@@ -264,12 +264,12 @@ export function formatExampleRunTitle(
 }
 
 /** Describes the result of one server's simulated election, as in `loses: S2 and S3 have newer logs`. */
-export function describeCandidacy(candidacy: ElectionForecast): string {
+export function describeElectionForecast(candidacy: ElectionForecast): string {
   const { noElectionReason, wins, voters, refusals, reachesQuorum, waitedForDisk } = candidacy
   if (noElectionReason === 'unconfirmed') return describeUnconfirmedLeader(candidacy)
   if (noElectionReason !== null) return NO_ELECTION_TEXT[noElectionReason]
   if (wins) return voters.length === 0 ? 'wins' : `wins with ${formatSortedServers(voters)}`
-  const refused = (kind: VoteRefusal['kind']) => {
+  const refused = (kind: VoteRefusalReason['kind']) => {
     const ids = refusals.filter(({ why }) => why.kind === kind).map(({ voter }) => voter)
     return ids.length === 0
       ? null
@@ -304,7 +304,7 @@ const NO_ELECTION_TEXT = {
 } as const
 
 /** The singular and plural verb phrase for each reason to refuse a vote. */
-const REFUSAL_TEXT: Readonly<Record<VoteRefusal['kind'], readonly [string, string]>> = {
+const REFUSAL_TEXT: Readonly<Record<VoteRefusalReason['kind'], readonly [string, string]>> = {
   LogBehind: ['has a newer log', 'have newer logs'],
   AlreadyVoted: ['has already voted in that term', 'have already voted in that term'],
   HearsLeader: ['still recognizes a leader', 'still recognize a leader'],

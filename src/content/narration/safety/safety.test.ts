@@ -3,7 +3,7 @@ import { clientId, logIndex, type Micros, serverId, term } from '../../../core/b
 import type { ObservedClientOperation } from '../../../core/check/linearizability/client-operation.ts'
 import { FIGURE_3_PROPERTIES, type SafetyViolation } from '../../../core/check/properties.ts'
 import type { KeyValueCommand } from '../../../core/raft/model/commands.ts'
-import { describeClientOperation, describeViolation, SAFETY_PROPERTY_TEXT } from './safety.ts'
+import { describeClientOperation, describeSafetyViolation, SAFETY_PROPERTY_TEXT } from './safety.ts'
 import { getSafetyPropertyStatus } from './status.ts'
 
 const where = { at: 5 as Micros, event: 1, servers: [serverId(2), serverId(4)] }
@@ -145,7 +145,7 @@ const cases: readonly (readonly [SafetyViolation, string])[] = [
 ]
 
 test.for(cases)('%#: $1', ([violation, first]) => {
-  const [what, why] = describeViolation(violation)
+  const [what, why] = describeSafetyViolation(violation)
   expect(what).toBe(first)
   expect(why).toMatch(/^[A-Za-z].*\.$/)
 })

@@ -2,7 +2,7 @@ import { unreachable } from '../../../core/base/assert.ts'
 import { formatNodeName, type NodeId, type ServerId } from '../../../core/base/ids.ts'
 import type {
   ObservedClientOperation,
-  RegisterValue,
+  StoredKeyValue,
 } from '../../../core/check/linearizability/client-operation.ts'
 import type { LinearizabilityEvidence } from '../../../core/check/linearizability/evidence.ts'
 import type { SafetyPropertyId, SafetyViolation } from '../../../core/check/properties.ts'
@@ -92,7 +92,7 @@ export const SAFETY_PROPERTY_TEXT: Readonly<Record<SafetyPropertyId, SafetyPrope
 }
 
 /** Describes a safety violation as a pair of strings: what happened, and why it is harmful. */
-export function describeViolation(violation: SafetyViolation): readonly [string, string] {
+export function describeSafetyViolation(violation: SafetyViolation): readonly [string, string] {
   const { servers } = violation
   const serverName = serverNameAt(servers, 0)
   const other = serverNameAt(servers, 1)
@@ -238,7 +238,7 @@ function describeLinearizabilityViolation(
   ]
 }
 
-function describePossibleValues(key: string, possible: readonly RegisterValue[]): string {
+function describePossibleValues(key: string, possible: readonly StoredKeyValue[]): string {
   if (possible.length === 0) return `but no sequence of client commands could produce this value`
   const values = possible.slice(0, 3).map((value) => value ?? 'nothing')
   const more = possible.length > values.length ? ' or others' : ''

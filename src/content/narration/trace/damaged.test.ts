@@ -4,9 +4,9 @@ import { InMemoryTraceWriter } from '../../../analysis/trace/testing/helpers.ts'
 import { toCourseLabFormat } from '../../../analysis/trace/testing/transforms.ts'
 import type { TraceOutputLine } from '../../../analysis/trace/writing/trace-writer.ts'
 import {
-  createTestConfig,
+  clientPutIntervention,
+  createTestSimulationConfig,
   ELECT_S1_SCRIPT,
-  putIntervention,
   scriptItemAt,
 } from '../../../core/simulation/testing/observed-run.ts'
 import { World } from '../../../core/simulation/world.ts'
@@ -19,11 +19,11 @@ function someTrace(): readonly TraceOutputLine[] {
   ]
   const script = [
     ...ELECT_S1_SCRIPT,
-    scriptItemAt(100, putIntervention('1')),
-    scriptItemAt(120, putIntervention('2')),
+    scriptItemAt(100, clientPutIntervention('1')),
+    scriptItemAt(120, clientPutIntervention('2')),
     ...restart,
   ]
-  const world = new World(createTestConfig({ script, settings: { snapshotAt: 3, clientRate: 20 } }))
+  const world = new World(createTestSimulationConfig({ script, settings: { snapshotAt: 3, clientRate: 20 } }))
   const writer = new InMemoryTraceWriter(world, true)
   world.observer = writer
   while (world.nextAt() <= 2_000_000 && world.advance());

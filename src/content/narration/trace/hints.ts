@@ -1,12 +1,12 @@
 import type { TraceRuleViolation } from '../../../analysis/trace/checks/problem.ts'
 import type { SafetyPropertyId } from '../../../core/check/properties.ts'
-import type { VoteRefusal } from '../../../core/raft/model/election-facts.ts'
-import type { AppendRefusal } from '../../../core/raft/model/replication-facts.ts'
+import type { VoteRefusalReason } from '../../../core/raft/model/election-facts.ts'
+import type { AppendEntriesRefusalReason } from '../../../core/raft/model/replication-facts.ts'
 
 type HintKey =
   | Exclude<TraceRuleViolation['kind'], 'PromiseBroken' | 'VotedAgainstRule' | 'AcceptedAgainstRule'>
-  | VoteRefusal['kind']
-  | AppendRefusal['kind']
+  | VoteRefusalReason['kind']
+  | AppendEntriesRefusalReason['kind']
   | SafetyPropertyId
 
 /** For each kind of trace problem, advice on which part of the user's Raft implementation to inspect. */

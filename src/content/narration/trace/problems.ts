@@ -1,15 +1,15 @@
 import type { TraceProblem, TraceRuleViolation } from '../../../analysis/trace/checks/problem.ts'
 import { unreachable } from '../../../core/base/assert.ts'
 import { formatNodeName, type NodeId, type ServerId } from '../../../core/base/ids.ts'
-import type { VoteRefusal } from '../../../core/raft/model/election-facts.ts'
-import type { AppendRefusal } from '../../../core/raft/model/replication-facts.ts'
+import type { VoteRefusalReason } from '../../../core/raft/model/election-facts.ts'
+import type { AppendEntriesRefusalReason } from '../../../core/raft/model/replication-facts.ts'
 import { describeMessageKind } from '../messages.ts'
-import { describeViolation, SAFETY_PROPERTY_TEXT } from '../safety/safety.ts'
+import { describeSafetyViolation, SAFETY_PROPERTY_TEXT } from '../safety/safety.ts'
 import {
   formatEntryRange,
+  formatPossessiveNodeName,
   formatNodeList as namesOf,
   pluralForm,
-  possessive,
   spellOutNumber,
 } from '../sentence.ts'
 import { DEBUGGING_HINTS, OFFENDING_TRACE_FIELDS } from './hints.ts'
@@ -79,7 +79,7 @@ function describeFinding(serverName: string, server: ServerId, finding: TraceRul
       const { first, last, mine, theirs, leader } = finding.fact
       return [
         `${serverName} replaced entry ${first}, but kept the entries after it.`,
-        `Its entry ${first} was of term ${mine}; ${possessive(leader)} is of term ${theirs}. So all up to ${last} had to go.`,
+        `Its entry ${first} was of term ${mine}; ${formatPossessiveNodeName(leader)} is of term ${theirs}. So all up to ${last} had to go.`,
         '§5.3',
       ]
     }
@@ -194,15 +194,15 @@ function describeFinding(serverName: string, server: ServerId, finding: TraceRul
       const { lastIncludedIndex, commitIndex, leader, rule } = finding.fact
       return [
         `${serverName} installed a snapshot that is older than its own state.`,
-        `${possessive(leader)} snapshot ends at entry ${lastIncludedIndex}, but ${serverName} had committed up to ${commitIndex}.`,
+        `${formatPossessiveNodeName(leader)} snapshot ends at entry ${lastIncludedIndex}, but ${serverName} had committed up to ${commitIndex}.`,
         rule,
       ]
     }
     case 'KeptAfterSnapshot': {
       const { leader, index, mine, theirs } = finding
       return [
-        `${serverName} kept the entries after ${possessive(leader)} snapshot, though its log differs there.`,
-        `The snapshot ends with entry ${index} of term ${theirs}; ${possessive(server)} entry ${index} was of term ${mine}.`,
+        `${serverName} kept the entries after ${formatPossessiveNodeName(leader)} snapshot, though its log differs there.`,
+        `The snapshot ends with entry ${index} of term ${theirs}; ${formatPossessiveNodeName(server)} entry ${index} was of term ${mine}.`,
         '§7',
       ]
     }
@@ -218,7 +218,7 @@ function describeFinding(serverName: string, server: ServerId, finding: TraceRul
     case 'SnapshotOfOtherTerm': {
       const { leader, index, mine, theirs } = finding
       return [
-        `${serverName} installed ${possessive(leader)} snapshot, but took its last entry for one of term ${mine}.`,
+        `${serverName} installed ${formatPossessiveNodeName(leader)} snapshot, but took its last entry for one of term ${mine}.`,
         `Entry ${index} is of term ${theirs}. Servers compare this term when they vote, and before they add entries.`,
         '§7',
       ]
@@ -233,7 +233,7 @@ function describeFinding(serverName: string, server: ServerId, finding: TraceRul
       const { from, message, was, term, role, rule } = finding.fact
       const stays = role === 'follower' ? 'stayed' : `stayed ${role}`
       return [
-        `${serverName} ${stays} in term ${was}, though ${possessive(from)} ${describeMessageKind(message)} has term ${term}.`,
+        `${serverName} ${stays} in term ${was}, though ${formatPossessiveNodeName(from)} ${describeMessageKind(message)} has term ${term}.`,
         'A server that hears of a higher term adopts it and becomes a follower.',
         rule,
       ]
@@ -262,7 +262,7 @@ function describeFinding(serverName: string, server: ServerId, finding: TraceRul
     }
     case 'PromiseBroken': {
       const { violation } = finding
-      return [...describeViolation(violation), SAFETY_PROPERTY_TEXT[violation.kind].section]
+      return [...describeSafetyViolation(violation), SAFETY_PROPERTY_TEXT[violation.kind].section]
     }
     default:
       return unreachable(finding)
@@ -278,7 +278,7 @@ function describeIllegalVote(
   serverName: string,
   candidate: string,
   term: number,
-  refusal: VoteRefusal,
+  refusal: VoteRefusalReason,
 ): SentenceAndDetail {
   switch (refusal.kind) {
     case 'LogBehind': {
@@ -312,7 +312,7 @@ function describeIllegalVote(
 function describeIllegalAppend(
   serverName: string,
   leader: string,
-  refusal: AppendRefusal,
+  refusal: AppendEntriesRefusalReason,
 ): SentenceAndDetail {
   switch (refusal.kind) {
     case 'StaleTerm':

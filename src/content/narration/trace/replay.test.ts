@@ -6,22 +6,22 @@ import { TraceWriter } from '../../../analysis/trace/writing/trace-writer.ts'
 import { millis } from '../../../core/base/ids.ts'
 import { advanceWorldTo } from '../../../core/simulation/position.ts'
 import {
-  createTestConfig,
+  clientPutIntervention,
+  createTestSimulationConfig,
   ELECT_S1_SCRIPT,
-  putIntervention,
   scriptItemAt,
 } from '../../../core/simulation/testing/observed-run.ts'
 import { World } from '../../../core/simulation/world.ts'
 import { describeFact } from '../facts/describe-fact.ts'
-import { toPlainText } from '../sentence.ts'
+import { formatEventSentenceAsText } from '../sentence.ts'
 
-const setup = createTestConfig({
+const setup = createTestSimulationConfig({
   servers: 3,
   script: [
     ...ELECT_S1_SCRIPT,
-    scriptItemAt(100, putIntervention('1')),
+    scriptItemAt(100, clientPutIntervention('1')),
     scriptItemAt(150, { kind: 'Isolate', server: 1 }),
-    scriptItemAt(160, putIntervention('2')),
+    scriptItemAt(160, clientPutIntervention('2')),
     scriptItemAt(500, { kind: 'Crash', server: 2 }),
     scriptItemAt(700, { kind: 'Restart', server: 2 }),
     scriptItemAt(800, { kind: 'Heal' }),
@@ -91,7 +91,7 @@ test('keeps messages whose send line is missing', () => {
 test('describes trace events like simulated ones', () => {
   const replay = replayOf(traceOf(420))
   const sentences = replay.timeline.events.flatMap((_, step) =>
-    deriveReplayFacts(replay, step).map((fact) => toPlainText(describeFact(fact))),
+    deriveReplayFacts(replay, step).map((fact) => formatEventSentenceAsText(describeFact(fact))),
   )
   const notable = sentences.filter((text) => !/heartbeat/.test(text))
   expect(notable).toMatchInlineSnapshot(`

@@ -3,11 +3,11 @@ import { describe, expect, it } from 'vitest'
 import { clientId, micros } from '../../base/ids.ts'
 import type { CommandResult, KeyValueCommand } from '../../raft/model/commands.ts'
 import { LinearizabilityChecker } from './checker.ts'
-import { getRegisterEffect, type ObservedClientOperation } from './client-operation.ts'
+import { inferKeyReadAndWrite, type ObservedClientOperation } from './client-operation.ts'
 import {
   LinearizabilityConflictTester,
   type LinearizabilityEvidence,
-  truncateOperationHistory,
+  truncateClientHistory,
 } from './evidence.ts'
 import { checkLinearizabilityOffline } from './testing/offline-checker.ts'
 import { findLinearization } from './wing-gong.ts'
@@ -257,7 +257,7 @@ describe('search budgets', () => {
     const clients = Array.from({ length: 9 }, (_, i) => `${i}-100 put ${i}`)
     const operations = history(...clients, '200-201 get 3, 202-203 get 4')
     const steps = operations.map(({ command, invoked, answered }) => ({
-      ...getRegisterEffect(command, answered?.result ?? null),
+      ...inferKeyReadAndWrite(command, answered?.result ?? null),
       invoked: invoked.place,
       answered: answered?.place ?? Infinity,
     }))
@@ -443,7 +443,7 @@ describe('on small histories', { timeout: 3_600_000 }, () => {
       const { operation } = online.evidence
       expect(operation.client).toBe(evidence.operation.client)
       const ofKey = operations.filter(({ command }) => command.key === evidence.key)
-      const known = truncateOperationHistory(ofKey, evidence.operation)
+      const known = truncateClientHistory(ofKey, evidence.operation)
       // This is the shortest invalid prefix: without the last response, the history is linearizable.
       const unanswered = known.map((item) =>
         item.client === operation.client ? { ...item, answered: null } : item,

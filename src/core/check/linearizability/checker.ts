@@ -1,7 +1,7 @@
 import { assert } from '../../base/assert.ts'
 import type { ClientId, Micros } from '../../base/ids.ts'
 import type { CommandResult, KeyValueCommand } from '../../raft/model/commands.ts'
-import type { ObservedClientOperation, OperationTimestamp } from './client-operation.ts'
+import type { ClientOperationTimestamp, ObservedClientOperation } from './client-operation.ts'
 import { buildLinearizabilityEvidence, type LinearizabilityEvidence } from './evidence.ts'
 import { KeyLinearizations } from './key-linearizations.ts'
 
@@ -131,7 +131,7 @@ export class LinearizabilityChecker {
     this.keys.set(key, states)
   }
 
-  private nextTimestamp(event: number, at: Micros): OperationTimestamp {
+  private nextTimestamp(event: number, at: Micros): ClientOperationTimestamp {
     return { place: this.places++, event, at }
   }
 

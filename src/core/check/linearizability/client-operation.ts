@@ -3,12 +3,12 @@ import type { ClientId, Micros } from '../../base/ids.ts'
 import type { CommandResult, KeyValueCommand } from '../../raft/model/commands.ts'
 
 /** The value of one key in the store, or `null` if the key is absent. */
-export type RegisterValue = string | null
+export type StoredKeyValue = string | null
 
 /**
  * When a client operation was invoked or answered. `place` numbers all invocations and responses in order.
  */
-export interface OperationTimestamp {
+export interface ClientOperationTimestamp {
   readonly place: number
   readonly event: number
   readonly at: Micros
@@ -23,35 +23,38 @@ export interface ObservedClientOperation {
   readonly client: ClientId | null
   readonly serial: number
   readonly command: KeyValueCommand
-  readonly invoked: OperationTimestamp
-  readonly answered: (OperationTimestamp & { readonly result: CommandResult }) | null
+  readonly invoked: ClientOperationTimestamp
+  readonly answered: (ClientOperationTimestamp & { readonly result: CommandResult }) | null
 }
 
 /** A value that no key ever holds. It marks a response that is wrong whatever the key's value was. */
-export const IMPOSSIBLE_REGISTER_VALUE = Symbol('impossible')
+export const IMPOSSIBLE_KEY_VALUE = Symbol('impossible')
 
 /**
  * What a client operation reads from its key (`needs`) and writes to it (`sets`). Each is `undefined` if it
  * does not apply.
  */
-export interface RegisterEffect {
-  readonly needs: RegisterValue | undefined | typeof IMPOSSIBLE_REGISTER_VALUE
-  readonly sets: RegisterValue | undefined
+export interface KeyReadAndWrite {
+  readonly needs: StoredKeyValue | undefined | typeof IMPOSSIBLE_KEY_VALUE
+  readonly sets: StoredKeyValue | undefined
 }
 
 /**
  * Works out what a command read and wrote from its result. A command with no result is assumed to succeed.
  */
-export function getRegisterEffect(command: KeyValueCommand, result: CommandResult | null): RegisterEffect {
+export function inferKeyReadAndWrite(
+  command: KeyValueCommand,
+  result: CommandResult | null,
+): KeyReadAndWrite {
   const changes = result === null || result.kind === 'Done'
   switch (command.kind) {
     case 'Put':
-      return { needs: changes ? undefined : IMPOSSIBLE_REGISTER_VALUE, sets: command.value }
+      return { needs: changes ? undefined : IMPOSSIBLE_KEY_VALUE, sets: command.value }
     case 'Delete':
-      return { needs: changes ? undefined : IMPOSSIBLE_REGISTER_VALUE, sets: null }
+      return { needs: changes ? undefined : IMPOSSIBLE_KEY_VALUE, sets: null }
     case 'Get':
       if (result === null) return { needs: undefined, sets: undefined }
-      return { needs: result.kind === 'Found' ? result.value : IMPOSSIBLE_REGISTER_VALUE, sets: undefined }
+      return { needs: result.kind === 'Found' ? result.value : IMPOSSIBLE_KEY_VALUE, sets: undefined }
     case 'CompareAndSet': {
       // A compare-and-set that writes the expected value is just a read.
       if (changes) {
@@ -59,7 +62,7 @@ export function getRegisterEffect(command: KeyValueCommand, result: CommandResul
         return { needs: command.expected, sets: same ? undefined : command.value }
       }
       const mismatch = result.kind === 'Mismatch' && result.value !== command.expected
-      return { needs: mismatch ? result.value : IMPOSSIBLE_REGISTER_VALUE, sets: undefined }
+      return { needs: mismatch ? result.value : IMPOSSIBLE_KEY_VALUE, sets: undefined }
     }
     default:
       return unreachable(command)

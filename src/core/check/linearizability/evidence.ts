@@ -1,11 +1,11 @@
 import {
-  getRegisterEffect,
-  IMPOSSIBLE_REGISTER_VALUE,
+  IMPOSSIBLE_KEY_VALUE,
+  inferKeyReadAndWrite,
   type ObservedClientOperation,
-  type RegisterValue,
+  type StoredKeyValue,
 } from './client-operation.ts'
 import { KeyLinearizations } from './key-linearizations.ts'
-import { findLinearization, type InitialRegisterValue, type RegisterOperation } from './wing-gong.ts'
+import { findLinearization, type InitialKeyValue, type TimedKeyOperation } from './wing-gong.ts'
 
 /** A small set of client operations on one key that shows that the history is not linearizable. */
 export interface LinearizabilityEvidence {
@@ -13,9 +13,9 @@ export interface LinearizabilityEvidence {
   /** The first get or compare-and-set that received an impossible response. */
   readonly operation: ObservedClientOperation
   /** The value that the impossible response reported for the key. */
-  readonly found: RegisterValue
+  readonly found: StoredKeyValue
   /** The values that the key could have held during the operation. Empty if they were not computed. */
-  readonly possible: readonly RegisterValue[]
+  readonly possible: readonly StoredKeyValue[]
   /** The latest write that the wrongly returned value could have come from, or `null` if there is none. */
   readonly source: ObservedClientOperation | null
   /**
@@ -24,7 +24,7 @@ export interface LinearizabilityEvidence {
    */
   readonly operations: readonly ObservedClientOperation[]
   /** The values that the key may have held before the conflicting operations began. */
-  readonly before: { readonly place: number; readonly values: readonly RegisterValue[] | 'any' }
+  readonly before: { readonly place: number; readonly values: readonly StoredKeyValue[] | 'any' }
 }
 
 /**
@@ -42,15 +42,15 @@ const MAX_TOTAL_STEPS = 100_000
 export function buildLinearizabilityEvidence(
   operations: readonly ObservedClientOperation[],
   last: ObservedClientOperation,
-  possible: readonly RegisterValue[],
+  possible: readonly StoredKeyValue[],
 ): LinearizabilityEvidence {
   const { key } = last.command
-  const known = truncateOperationHistory(operations, last)
-  const { needs } = getRegisterEffect(last.command, last.answered?.result ?? null)
-  const found = needs === IMPOSSIBLE_REGISTER_VALUE || needs === undefined ? null : needs
+  const known = truncateClientHistory(operations, last)
+  const { needs } = inferKeyReadAndWrite(last.command, last.answered?.result ?? null)
+  const found = needs === IMPOSSIBLE_KEY_VALUE || needs === undefined ? null : needs
   const writes = known.filter(({ command }) => command.kind !== 'Get')
   const source = writes.findLast(
-    (write) => write !== last && getRegisterEffect(write.command, null).sets === found,
+    (write) => write !== last && inferKeyReadAndWrite(write.command, null).sets === found,
   )
   const { core, place, values } = new EvidenceShrinker(known, last).run()
   const before = { place, values }
@@ -58,7 +58,7 @@ export function buildLinearizabilityEvidence(
 }
 
 /** Returns the client operations as they stood when the given one was answered, in invocation order. */
-export function truncateOperationHistory(
+export function truncateClientHistory(
   operations: readonly ObservedClientOperation[],
   last: ObservedClientOperation,
 ): ObservedClientOperation[] {
@@ -76,7 +76,7 @@ export function truncateOperationHistory(
 interface Contradiction {
   readonly core: readonly ObservedClientOperation[]
   readonly place: number
-  readonly values: readonly RegisterValue[] | 'any'
+  readonly values: readonly StoredKeyValue[] | 'any'
 }
 
 /**
@@ -84,10 +84,10 @@ interface Contradiction {
  * conflict whether or not the other writes took effect.
  */
 export class LinearizabilityConflictTester {
-  private readonly required: ReadonlyMap<ObservedClientOperation, RegisterOperation>
+  private readonly required: ReadonlyMap<ObservedClientOperation, TimedKeyOperation>
   private readonly optional: readonly {
     readonly operation: ObservedClientOperation
-    readonly step: RegisterOperation
+    readonly step: TimedKeyOperation
     readonly until: number
   }[]
 
@@ -108,7 +108,7 @@ export class LinearizabilityConflictTester {
     maxSteps = MAX_STEPS,
   ): { readonly isContradiction: boolean; readonly steps: number } {
     const held = new Set(core)
-    const required = core.map((candidate) => this.required.get(candidate) as RegisterOperation)
+    const required = core.map((candidate) => this.required.get(candidate) as TimedKeyOperation)
     const end = required.reduce((latest, { answered }) => Math.max(latest, answered), 0)
     const writes = this.optional.filter(
       ({ operation, step, until }) => until > place && step.invoked < end && !held.has(operation),
@@ -120,7 +120,7 @@ export class LinearizabilityConflictTester {
         writes.map(({ step }) => step),
       ),
     ]
-    const named = new Set<InitialRegisterValue>(
+    const named = new Set<InitialKeyValue>(
       steps.flatMap(({ needs }) => (typeof needs === 'symbol' ? [] : [needs])),
     )
     const result = findLinearization(steps, values === 'any' ? [...named.add(undefined)] : values, maxSteps)
@@ -128,8 +128,8 @@ export class LinearizabilityConflictTester {
   }
 }
 
-function stepOf({ command, invoked, answered }: ObservedClientOperation): RegisterOperation {
-  const effect = getRegisterEffect(command, answered?.result ?? null)
+function stepOf({ command, invoked, answered }: ObservedClientOperation): TimedKeyOperation {
+  const effect = inferKeyReadAndWrite(command, answered?.result ?? null)
   return { ...effect, invoked: invoked.place, answered: answered?.place ?? Infinity }
 }
 
@@ -138,11 +138,11 @@ function stepOf({ command, invoked, answered }: ObservedClientOperation): Regist
  * compare-and-sets.
  */
 function relevantWrites(
-  required: readonly RegisterOperation[],
-  writes: readonly RegisterOperation[],
-): RegisterOperation[] {
+  required: readonly TimedKeyOperation[],
+  writes: readonly TimedKeyOperation[],
+): TimedKeyOperation[] {
   const needed = new Set(required.map(({ needs }) => needs))
-  let useful: RegisterOperation[] = []
+  let useful: TimedKeyOperation[] = []
   for (;;) {
     const more = writes.filter(({ sets }) => needed.has(sets))
     if (more.length === useful.length) return useful
@@ -227,8 +227,8 @@ class EvidenceShrinker {
     return isContradiction
   }
 
-  private valuesAt(place: number): readonly RegisterValue[] | null {
-    return replayKeyOperations(this.known, false, place).states.values()
+  private valuesAt(place: number): readonly StoredKeyValue[] | null {
+    return replayClientOperationsOnKey(this.known, false, place).states.values()
   }
 }
 
@@ -238,7 +238,7 @@ class EvidenceShrinker {
  * @param lookahead Speeds up the search by using each operation's result as soon as it is invoked.
  * @param place The position in the history at which to stop.
  */
-export function replayKeyOperations(
+export function replayClientOperationsOnKey(
   operations: readonly ObservedClientOperation[],
   lookahead: boolean,
   place = Infinity,

@@ -1,9 +1,9 @@
 import type { CommandResult, KeyValueCommand } from '../../raft/model/commands.ts'
 import {
-  getRegisterEffect,
-  IMPOSSIBLE_REGISTER_VALUE,
-  type RegisterEffect,
-  type RegisterValue,
+  IMPOSSIBLE_KEY_VALUE,
+  inferKeyReadAndWrite,
+  type KeyReadAndWrite,
+  type StoredKeyValue,
 } from './client-operation.ts'
 
 const START: CandidateLinearization = { state: null, taken: [], held: [], overwrittenAt: -1 }
@@ -15,7 +15,7 @@ const MAX_POSSIBILITIES = 200
 type KeyVerdict =
   | { readonly kind: 'yes' }
   /** The latest response is the first invalid one. `possible` lists the values that would have been valid. */
-  | { readonly kind: 'no'; readonly possible: readonly RegisterValue[] }
+  | { readonly kind: 'no'; readonly possible: readonly StoredKeyValue[] }
   | { readonly kind: 'unknown' }
 
 /**
@@ -50,7 +50,7 @@ export class KeyLinearizations {
   static readonly start = new KeyLinearizations({ kind: 'yes' }, [], [], [START])
 
   /** Returns the values that the key may hold now, or `null` if the check has failed or given up. */
-  values(): readonly RegisterValue[] | null {
+  values(): readonly StoredKeyValue[] | null {
     if (this.verdict.kind !== 'yes') return null
     return [...new Set(this.possibilities.map(({ state }) => state))]
   }
@@ -70,7 +70,7 @@ export class KeyLinearizations {
       id,
       command,
       invoked,
-      effect: getRegisterEffect(command, result),
+      effect: inferKeyReadAndWrite(command, result),
       foreseen: result !== null,
     }
     return new KeyLinearizations(
@@ -103,7 +103,7 @@ export class KeyLinearizations {
     const answered = this.pending.find((other) => other.id === id)
     if (this.verdict.kind !== 'yes' || answered === undefined) return this
     const { pending, abandoned } = this
-    const effect = getRegisterEffect(answered.command, result)
+    const effect = inferKeyReadAndWrite(answered.command, result)
     if (pending.length === 1 && abandoned.length === 0) {
       const alone = this.answerWithoutConcurrency(answered, effect)
       if (alone !== null) return alone
@@ -127,7 +127,7 @@ export class KeyLinearizations {
    */
   private answerWithoutConcurrency(
     { invoked }: PendingOperation,
-    { needs, sets }: RegisterEffect,
+    { needs, sets }: KeyReadAndWrite,
   ): KeyLinearizations | null {
     const [only] = this.possibilities
     if (only === undefined || this.possibilities.length > 1 || only.taken.length > 0) return null
@@ -218,20 +218,20 @@ interface PendingOperation {
   readonly id: number
   readonly command: KeyValueCommand
   readonly invoked: number
-  readonly effect: RegisterEffect
+  readonly effect: KeyReadAndWrite
   /** Whether the operation's result is known in advance, as when a finished history is replayed. */
   readonly foreseen: boolean
 }
 
 /** An earlier value of the key, and the position in the operation history at which it was replaced. */
 interface PastValue {
-  readonly value: RegisterValue
+  readonly value: StoredKeyValue
   readonly until: number
 }
 
 /** A summary of one linearization that explains all responses so far. */
 interface CandidateLinearization {
-  readonly state: RegisterValue
+  readonly state: StoredKeyValue
   /** The IDs of the unanswered operations that have already taken effect. */
   readonly taken: readonly number[]
   /** The earlier values that pending reads may have observed. */
@@ -275,29 +275,29 @@ class ExtensionSearch {
 
   explain(
     from: CandidateLinearization,
-    { needs, sets }: RegisterEffect,
+    { needs, sets }: KeyReadAndWrite,
     into: CandidateLinearization[],
   ): void {
     this.tried++
-    if (needs === IMPOSSIBLE_REGISTER_VALUE || this.tried > MAX_ATTEMPTS) return
+    if (needs === IMPOSSIBLE_KEY_VALUE || this.tried > MAX_ATTEMPTS) return
     const isTaken = from.taken.includes(this.answered.id)
     if (sets === undefined) {
-      if (!isTaken) this.explainRead(from, needs as RegisterValue, into)
+      if (!isTaken) this.explainRead(from, needs as StoredKeyValue, into)
     } else if (isTaken) into.push(withoutTaken(from, this.answered.id))
     else if (needs === undefined) this.explainWrite(from, sets, into)
     else this.explainSwap(from, needs, sets, into)
   }
 
   /** Returns every value that the answered operation could validly have observed. */
-  possible(possibilities: readonly CandidateLinearization[]): RegisterValue[] {
+  possible(possibilities: readonly CandidateLinearization[]): StoredKeyValue[] {
     const { command } = this.answered
     const values = possibilities.flatMap((from) => [from.state, ...from.held.map(({ value }) => value)])
-    for (const { effect } of [...this.writes, ...this.swaps]) values.push(effect.sets as RegisterValue)
+    for (const { effect } of [...this.writes, ...this.swaps]) values.push(effect.sets as StoredKeyValue)
     if (command.kind === 'CompareAndSet') values.push(command.expected)
     return [...new Set(values)].filter((value) => {
       this.tried = 0
       const candidates: CandidateLinearization[] = []
-      const effect = getRegisterEffect(command, resultForValue(command, value))
+      const effect = inferKeyReadAndWrite(command, resultForValue(command, value))
       for (const from of possibilities) this.explain(from, effect, candidates)
       return candidates.length > 0
     })
@@ -305,7 +305,7 @@ class ExtensionSearch {
 
   private explainRead(
     from: CandidateLinearization,
-    value: RegisterValue,
+    value: StoredKeyValue,
     into: CandidateLinearization[],
   ): void {
     const { invoked } = this.answered
@@ -323,7 +323,7 @@ class ExtensionSearch {
 
   private explainWrite(
     from: CandidateLinearization,
-    value: RegisterValue,
+    value: StoredKeyValue,
     into: CandidateLinearization[],
   ): void {
     const { overwrittenAt } = from
@@ -336,8 +336,8 @@ class ExtensionSearch {
 
   private explainSwap(
     from: CandidateLinearization,
-    needs: RegisterValue,
-    sets: RegisterValue,
+    needs: StoredKeyValue,
+    sets: StoredKeyValue,
     into: CandidateLinearization[],
   ): void {
     const { now } = this
@@ -354,12 +354,12 @@ class ExtensionSearch {
   }
 
   /** Returns every way in which unanswered writes could give the key the wanted value now. */
-  private pathsTo(from: CandidateLinearization, value: RegisterValue): CandidateLinearization[] {
+  private pathsTo(from: CandidateLinearization, value: StoredKeyValue): CandidateLinearization[] {
     const candidates: CandidateLinearization[] = []
     for (const candidate of this.expandSwaps(from, this.now)) {
       if (candidate.state === value) candidates.push(candidate)
       for (const { id, effect } of this.enablingWrites(candidate, this.now, value)) {
-        const written = this.apply(candidate, id, effect.sets as RegisterValue, true, this.now)
+        const written = this.apply(candidate, id, effect.sets as StoredKeyValue, true, this.now)
         candidates.push(...this.expandSwaps(written, this.now).filter(({ state }) => state === value))
       }
     }
@@ -370,11 +370,11 @@ class ExtensionSearch {
    * Tries to explain an observed value by a write that was overwritten at once. Returns one linearization for
    * each unanswered write that could have done this.
    */
-  private hiddenWrites(from: CandidateLinearization, value: RegisterValue): CandidateLinearization[] {
+  private hiddenWrites(from: CandidateLinearization, value: StoredKeyValue): CandidateLinearization[] {
     if (this.answered.invoked > from.overwrittenAt) return []
     return this.enablingWrites(from, from.overwrittenAt, value).map(({ id, effect }) => ({
       ...withTaken(from, id),
-      state: effect.sets as RegisterValue,
+      state: effect.sets as StoredKeyValue,
     }))
   }
 
@@ -385,7 +385,7 @@ class ExtensionSearch {
   private enablingWrites(
     from: CandidateLinearization,
     before: number,
-    value: RegisterValue,
+    value: StoredKeyValue,
   ): PendingOperation[] {
     const found = this.writes.filter(
       ({ effect }) => effect.sets === value || this.swaps.some((swap) => swap.effect.needs === effect.sets),
@@ -406,7 +406,7 @@ class ExtensionSearch {
       for (const swap of this.available(this.swaps, candidate, at)) {
         if (candidate.state !== swap.effect.needs) continue
         this.tried++
-        const after = this.apply(candidate, swap.id, swap.effect.sets as RegisterValue, false, at)
+        const after = this.apply(candidate, swap.id, swap.effect.sets as StoredKeyValue, false, at)
         const key = JSON.stringify(after)
         if (!known.has(key)) found.push(after)
         known.add(key)
@@ -437,7 +437,7 @@ class ExtensionSearch {
   private apply(
     from: CandidateLinearization,
     id: number | null,
-    state: RegisterValue,
+    state: StoredKeyValue,
     overwrites: boolean,
     at: number,
   ): CandidateLinearization {
@@ -482,13 +482,13 @@ const isReader = ({ command, effect }: PendingOperation): boolean =>
 const mayFindAnything = (operation: PendingOperation): boolean => isReader(operation) && !operation.foreseen
 
 /** Returns the result that a command gets when its key holds `value`. */
-function resultForValue(command: KeyValueCommand, value: RegisterValue): CommandResult {
+function resultForValue(command: KeyValueCommand, value: StoredKeyValue): CommandResult {
   if (command.kind === 'Get') return { kind: 'Found', value }
   if (command.kind !== 'CompareAndSet' || value === command.expected) return { kind: 'Done' }
   return { kind: 'Mismatch', value }
 }
 
-const isSameEffect = (a: RegisterEffect, b: RegisterEffect): boolean =>
+const isSameEffect = (a: KeyReadAndWrite, b: KeyReadAndWrite): boolean =>
   a.needs === b.needs && a.sets === b.sets
 
 function withTaken(from: CandidateLinearization, id: number): CandidateLinearization {
@@ -501,7 +501,7 @@ function withoutTaken(from: CandidateLinearization, id: number): CandidateLinear
 
 function withPastValue(
   from: CandidateLinearization,
-  value: RegisterValue,
+  value: StoredKeyValue,
   until: number,
 ): CandidateLinearization {
   const before = from.held.find((other) => other.value === value)

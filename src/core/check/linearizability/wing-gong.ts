@@ -1,10 +1,10 @@
-import { IMPOSSIBLE_REGISTER_VALUE, type RegisterEffect, type RegisterValue } from './client-operation.ts'
+import { IMPOSSIBLE_KEY_VALUE, type KeyReadAndWrite, type StoredKeyValue } from './client-operation.ts'
 
 /**
  * A client operation as the linearization search sees it: what it read and wrote, and when it began and
  * ended.
  */
-export interface RegisterOperation extends RegisterEffect {
+export interface TimedKeyOperation extends KeyReadAndWrite {
   readonly invoked: number
   /**
    * The position of the response in the history. `Infinity` if there is none; a linearization may then omit
@@ -14,13 +14,13 @@ export interface RegisterOperation extends RegisterEffect {
 }
 
 /** A key's value at the start of a search. `undefined` stands for any value that no operation mentions. */
-export type InitialRegisterValue = RegisterValue | undefined
+export type InitialKeyValue = StoredKeyValue | undefined
 
 /**
  * Whether a valid order of operations was found. `unknown` means that the search gave up with a partial
  * order.
  */
-type LinearizationResult<S extends RegisterOperation> =
+type LinearizationResult<S extends TimedKeyOperation> =
   | { readonly kind: 'yes' | 'unknown'; readonly order: readonly S[]; readonly steps: number }
   | { readonly kind: 'no'; readonly steps: number }
 
@@ -31,9 +31,9 @@ type LinearizationResult<S extends RegisterOperation> =
  * Follows Wing & Gong (1993), "Testing and verifying concurrent objects", with the memoization of Lowe
  * (2017), "Testing for linearizability".
  */
-export function findLinearization<S extends RegisterOperation>(
+export function findLinearization<S extends TimedKeyOperation>(
   operations: readonly S[],
-  starts: readonly InitialRegisterValue[],
+  starts: readonly InitialKeyValue[],
   maxSteps: number,
 ): LinearizationResult<S> {
   const search = new WingGongSearch(operations, maxSteps)
@@ -56,7 +56,7 @@ interface Choice {
   readonly forced: boolean
 }
 
-class WingGongSearch<S extends RegisterOperation> {
+class WingGongSearch<S extends TimedKeyOperation> {
   steps = 0
   private readonly operations: readonly S[]
   private readonly maxSteps: number
@@ -79,7 +79,7 @@ class WingGongSearch<S extends RegisterOperation> {
   private readonly previousEquivalent: Int32Array
   private readonly taken: Uint32Array
   private readonly visited = new Map<number, Uint32Array[]>()
-  private readonly ids = new Map<InitialRegisterValue, number>()
+  private readonly ids = new Map<InitialKeyValue, number>()
   private hash = 0
   private state = 0
   private remaining = 0
@@ -88,9 +88,9 @@ class WingGongSearch<S extends RegisterOperation> {
   constructor(operations: readonly S[], maxSteps: number) {
     this.operations = operations
     this.maxSteps = maxSteps
-    const idOf = (value: InitialRegisterValue) => this.idOf(value)
+    const idOf = (value: InitialKeyValue) => this.idOf(value)
     const need = ({ needs }: S) =>
-      needs === undefined ? ANYTHING : needs === IMPOSSIBLE_REGISTER_VALUE ? NO_STATE : idOf(needs)
+      needs === undefined ? ANYTHING : needs === IMPOSSIBLE_KEY_VALUE ? NO_STATE : idOf(needs)
     this.needs = Int32Array.from(operations, need)
     this.sets = Int32Array.from(operations, ({ sets }) => (sets === undefined ? NOTHING : idOf(sets)))
     this.end = 2 * operations.length
@@ -133,7 +133,7 @@ class WingGongSearch<S extends RegisterOperation> {
    * Searches for a valid order, given the key's initial value. If none exists, it can be called again with
    * another value.
    */
-  run(start: InitialRegisterValue): LinearizationResult<S>['kind'] {
+  run(start: InitialKeyValue): LinearizationResult<S>['kind'] {
     const { end } = this
     this.state = this.idOf(start)
     this.takeReads()
@@ -163,7 +163,7 @@ class WingGongSearch<S extends RegisterOperation> {
     return this.chosen.map(({ operation }) => this.at(operation))
   }
 
-  private idOf(value: InitialRegisterValue): number {
+  private idOf(value: InitialKeyValue): number {
     const id = this.ids.get(value) ?? this.ids.size
     this.ids.set(value, id)
     return id

@@ -11,7 +11,7 @@ import { hashWorldState } from '../../simulation/state-hash.ts'
 import { World } from '../../simulation/world.ts'
 
 /** The event counts at which the determinism tests hash the simulation state. */
-export const STATE_HASH_EVENT_COUNTS: readonly number[] = [1, 100, 500, 1000, 2000, 3000, 4000, 5000]
+export const EVENT_COUNTS_TO_HASH_AT: readonly number[] = [1, 100, 500, 1000, 2000, 3000, 4000, 5000]
 
 const [S1, S2, S3, S4, S5] = [1, 2, 3, 4, 5].map(serverId) as [
   ServerId,
@@ -273,16 +273,16 @@ export const DETERMINISM_CORPUS: Readonly<Record<string, SimulationConfig>> = {
 }
 
 /** Runs every simulation in `DETERMINISM_CORPUS` and returns its state hashes, keyed by name. */
-export function computeCorpusHashes(): Record<string, number[]> {
+export function hashDeterminismCorpus(): Record<string, number[]> {
   return Object.fromEntries(
-    Object.entries(DETERMINISM_CORPUS).map(([name, setup]) => [name, computeCheckpointHashes(setup)]),
+    Object.entries(DETERMINISM_CORPUS).map(([name, setup]) => [name, computeStateHashesDuringRun(setup)]),
   )
 }
 
-/** Runs a simulation and returns its state hash at each of `STATE_HASH_EVENT_COUNTS`. */
-export function computeCheckpointHashes(setup: SimulationConfig): number[] {
+/** Runs a simulation and returns its state hash at each of `EVENT_COUNTS_TO_HASH_AT`. */
+export function computeStateHashesDuringRun(setup: SimulationConfig): number[] {
   const world = new World(setup)
-  return STATE_HASH_EVENT_COUNTS.map((events) => {
+  return EVENT_COUNTS_TO_HASH_AT.map((events) => {
     while (world.events < events && world.advance());
     return hashWorldState(world)
   })

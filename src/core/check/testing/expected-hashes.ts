@@ -1,4 +1,4 @@
-/** The expected result of `computeCorpusHashes`. If a hash changes, existing links may replay differently. */
+/** The expected result of `hashDeterminismCorpus`. If a hash changes, existing links may replay differently. */
 export const EXPECTED_CORPUS_STATE_HASHES: Readonly<Record<string, readonly number[]>> = {
   quiet: [808947433, 1475295912, 343490131, 4227243920, 2790537764, 2633923776, 51558491, 4107894702],
   'one server': [

@@ -9,7 +9,7 @@ import type {
   ScriptItem,
   SimulationConfig,
 } from '../../simulation/script.ts'
-import type { LinkSettings, Settings } from '../../simulation/settings.ts'
+import type { NetworkLinkSettings, Settings } from '../../simulation/settings.ts'
 import { buildIntervention } from '../../simulation/testing/observed-run.ts'
 import { World } from '../../simulation/world.ts'
 import type { NonFatalCheckerFinding, SafetyViolation } from '../properties.ts'
@@ -27,7 +27,7 @@ export interface FuzzPlanStep {
   readonly c: number
   readonly command: KeyValueCommand
   readonly settings: Partial<Settings>
-  readonly link: LinkSettings | null
+  readonly link: NetworkLinkSettings | null
 }
 
 /** The input to one fuzz test run: a cluster and a sequence of random interventions. */

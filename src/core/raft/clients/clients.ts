@@ -70,7 +70,7 @@ function startBatch(server: Server, { now, settings, out }: RaftContext): void {
 }
 
 /** Closes the leader's current batch of commands and queues it for all followers (Thesis §10.2.2). */
-export function sendBatch(server: Server, { out }: RaftContext): void {
+export function flushCommandBatch(server: Server, { out }: RaftContext): void {
   server.batchDue = NEVER
   const { id, log, batchFrom: first } = server
   out.fact({ kind: 'BatchSent', server: id, rule: 'D 10.2.2', first, last: lastIndex(log) })

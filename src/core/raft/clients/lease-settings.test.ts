@@ -1,15 +1,22 @@
 import { describe, expect, it } from 'vitest'
 import type { RaftSettings } from '../model/settings.ts'
 import { acknowledgeEntries } from '../testing/membership-fixtures.ts'
-import { appendReply, leader, requestFromC1, type ServerTestBench } from '../testing/server-test-bench.ts'
+import {
+  buildAppendEntriesReply,
+  buildClientRequest,
+  createLeaderBench,
+  type ServerTestBench,
+} from '../testing/server-test-bench.ts'
 
-const get = (serial = 7) => requestFromC1(serial, { kind: 'Get', key: 'x' })
+const get = (serial = 7) => buildClientRequest(serial, { kind: 'Get', key: 'x' })
 
 describe('changing lease settings invalidates the lease (Thesis §6.4.1)', () => {
   const quiet = { heartbeatInterval: 10_000_000, rpcTimeout: 10_000_000 }
   /** A leader with a committed entry and a heartbeat in flight to each follower. */
   function beating(settings: Partial<RaftSettings>): ServerTestBench {
-    const bench = leader({ term: 4, settings: { ...quiet, ...settings } }).receive(requestFromC1())
+    const bench = createLeaderBench({ term: 4, settings: { ...quiet, ...settings } }).receive(
+      buildClientRequest(),
+    )
     for (const { id } of bench.server.peers) acknowledgeEntries(bench, id)
     return bench.clearEffects().step({ kind: 'Heartbeat' })
   }
@@ -21,7 +28,7 @@ describe('changing lease settings invalidates the lease (Thesis §6.4.1)', () =>
     return bench.change(settings).step({ kind: 'SettingsChanged', was })
   }
   const answers = (bench: ServerTestBench) =>
-    bench.receive(...bench.sent('AppendEntries').map((rpc) => appendReply(rpc)))
+    bench.receive(...bench.sent('AppendEntries').map((rpc) => buildAppendEntriesReply(rpc)))
   const waysOf = (bench: ServerTestBench) => bench.clearEffects().receive(get()).factsOfKind('ReadAnswered')
 
   it('replies to heartbeats sent before leases were enabled grant no lease', () => {

@@ -4,30 +4,34 @@ import type { AppendEntries } from '../model/messages.ts'
 import { syncPeersWithConfiguration } from '../model/server.ts'
 import {
   acknowledgeEntries,
-  changeMembersRequest,
-  testConfiguration,
+  buildChangeMembersRequest,
+  buildClusterConfiguration,
 } from '../testing/membership-fixtures.ts'
 import {
-  appendEntries,
-  appendReply,
-  candidate,
-  follower,
-  leader,
-  requestFromC1,
-  requestVote,
+  buildAppendEntries,
+  buildAppendEntriesReply,
+  buildClientRequest,
+  buildRequestVote,
+  buildRequestVoteReply,
+  createCandidateBench,
+  createFollowerBench,
+  createLeaderBench,
   type ServerTestBench,
   type TestServerOptions,
-  voteReply,
 } from '../testing/server-test-bench.ts'
-import { installSnapshotReply, lastSentToS2, rejectWithEmptyLog } from '../testing/snapshot-fixtures.ts'
+import {
+  buildInstallSnapshotReply,
+  deliverEmptyLogRefusal,
+  lastMessageSentToServer2,
+} from '../testing/snapshot-fixtures.ts'
 
 type ReadMode = 'log' | 'readIndex' | 'lease' | 'local'
-const get = (serial = 7) => requestFromC1(serial, { kind: 'Get', key: 'x' })
+const get = (serial = 7) => buildClientRequest(serial, { kind: 'Get', key: 'x' })
 
 /** A leader of term 4 that has committed x = 1 in that term, but has sent nothing since. */
 function leading(reads: ReadMode, start: TestServerOptions = {}): ServerTestBench {
   const settings = { reads, heartbeatInterval: 10_000_000, rpcTimeout: 10_000_000, ...start.settings }
-  const bench = leader({ term: 4, ...start, settings }).receive(requestFromC1())
+  const bench = createLeaderBench({ term: 4, ...start, settings }).receive(buildClientRequest())
   for (const { id } of bench.server.peers) acknowledgeEntries(bench, id)
   return bench.clearEffects()
 }
@@ -41,7 +45,7 @@ function confirm(bench: ServerTestBench, ...ids: readonly number[]): ServerTestB
   for (const id of ids) {
     const request = sentTo(bench, id).at(-1)
     if (request === undefined) throw new Error(`nothing was sent to S${id}`)
-    bench.receive(appendReply(request))
+    bench.receive(buildAppendEntriesReply(request))
   }
   return bench
 }
@@ -50,7 +54,7 @@ function confirm(bench: ServerTestBench, ...ids: readonly number[]): ServerTestB
 const heartbeatRound = (bench: ServerTestBench, ...ids: readonly number[]): ServerTestBench =>
   confirm(bench.clearEffects().step({ kind: 'Heartbeat' }), ...ids)
 
-const voteFrom = (from: number, term: number) => voteReply({ from, term })
+const voteFrom = (from: number, term: number) => buildRequestVoteReply({ from, term })
 
 const found = (value: string | null, serial = 7) => ({ serial, result: { kind: 'Found', value } })
 
@@ -94,7 +98,7 @@ describe('ReadIndex reads (§8, Thesis §6.4)', () => {
     const bench = leading('readIndex', { servers: 5 }).step({ kind: 'Heartbeat' })
     const early = bench.sent('AppendEntries')
     bench.clearEffects().receive(get())
-    bench.receive(...early.map((request) => appendReply(request)))
+    bench.receive(...early.map((request) => buildAppendEntriesReply(request)))
     expect(bench.sent('ClientReply')).toEqual([])
     confirm(bench, 2)
     expect(bench.sent('ClientReply')).toEqual([])
@@ -105,7 +109,7 @@ describe('ReadIndex reads (§8, Thesis §6.4)', () => {
     const bench = leading('readIndex', { servers: 5 }).step({ kind: 'Heartbeat' })
     const [early] = sentTo(bench, 2)
     if (early === undefined) throw new Error('nothing was sent to S2')
-    confirm(bench.receive(get()), 2).receive(appendReply(early))
+    confirm(bench.receive(get()), 2).receive(buildAppendEntriesReply(early))
     expect(confirm(bench, 3).sent('ClientReply')).toMatchObject([found('1')])
   })
 
@@ -113,7 +117,7 @@ describe('ReadIndex reads (§8, Thesis §6.4)', () => {
     const bench = leading('readIndex').receive(get(7))
     const [first] = sentTo(bench, 2)
     bench.receive(get(8))
-    if (first !== undefined) bench.receive(appendReply(first))
+    if (first !== undefined) bench.receive(buildAppendEntriesReply(first))
     expect(bench.sent('ClientReply')).toMatchObject([found('1', 7)])
     expect(confirm(bench, 2).sent('ClientReply')).toMatchObject([found('1', 7), found('1', 8)])
   })
@@ -128,38 +132,38 @@ describe('ReadIndex reads (§8, Thesis §6.4)', () => {
     const conflict = { conflictTerm: null, conflictIndex: 1 }
     const [request] = sentTo(bench, 2)
     if (request !== undefined)
-      bench.receive(appendReply({ ...request, prevLogIndex: logIndex(9) }, { conflict }))
+      bench.receive(buildAppendEntriesReply({ ...request, prevLogIndex: logIndex(9) }, { conflict }))
     expect(bench.sent('ClientReply')).toMatchObject([found('1')])
   })
 
   it('counts an InstallSnapshot reply as confirmation (§7)', () => {
     const start = { term: 7, log: '11223', base: 3, settings: { reads: 'readIndex', noOp: true } } as const
-    const bench = acknowledgeEntries(leader({ ...start, servers: 3 }), 3).wait(50_000)
-    rejectWithEmptyLog(bench)
+    const bench = acknowledgeEntries(createLeaderBench({ ...start, servers: 3 }), 3).wait(50_000)
+    deliverEmptyLogRefusal(bench)
       .clearEffects()
       .receive(get())
       .step({ kind: 'Retry', peer: serverId(2) })
     expect(bench.sent('ClientReply')).toEqual([])
-    bench.receive(installSnapshotReply(lastSentToS2(bench, 'InstallSnapshot')))
+    bench.receive(buildInstallSnapshotReply(lastMessageSentToServer2(bench, 'InstallSnapshot')))
     expect(bench.sent('ClientReply')).toHaveLength(1)
   })
 
   it('ignores a reply from an earlier term', () => {
     const bench = leading('readIndex').receive(get())
-    const old = appendEntries({ from: 1, to: 2, term: 3, rpcId: 99 })
-    bench.receive(appendReply(old), appendReply(old, { term: 4 }))
+    const old = buildAppendEntries({ from: 1, to: 2, term: 3, rpcId: 99 })
+    bench.receive(buildAppendEntriesReply(old), buildAppendEntriesReply(old, { term: 4 }))
     expect(bench.sent('ClientReply')).toEqual([])
   })
 
   it('ignores a learner’s reply (Thesis §4.2.1)', () => {
     const bench = leading('readIndex', { servers: 3, log: '1' }).receive(
-      changeMembersRequest([4], [], 1),
+      buildChangeMembersRequest([4], [], 1),
       get(),
     )
     const conflict = { conflictTerm: null, conflictIndex: 1 }
     const [asked] = sentTo(bench, 4).slice(-1)
     if (asked === undefined) throw new Error('nothing was sent to S4')
-    bench.receive(appendReply(asked, { conflict }))
+    bench.receive(buildAppendEntriesReply(asked, { conflict }))
     expect(bench.sent('ClientReply')).toEqual([])
     expect(confirm(bench, 2).sent('ClientReply')).toMatchObject([found('1')])
     expect(bench.factsOfKind('ReadAnswered')).toMatchObject([{ way: { heard: [2] } }])
@@ -171,7 +175,7 @@ describe('ReadIndex reads (§8, Thesis §6.4)', () => {
     { heard: [2, 5], answered: true },
   ])('in joint consensus, confirmed by $heard: answered is $answered (§6)', ({ heard, answered }) => {
     const bench = leading('readIndex', { servers: 5 })
-    const joint = { index: logIndex(2), configuration: testConfiguration([1, 2, 3], [1, 4, 5]) } // not committed yet
+    const joint = { index: logIndex(2), configuration: buildClusterConfiguration([1, 2, 3], [1, 4, 5]) } // not committed yet
     bench.server.configurations = [...bench.server.configurations, joint]
     syncPeersWithConfiguration(bench.server, bench.now)
     confirm(bench.receive(get()), ...heard)
@@ -180,14 +184,16 @@ describe('ReadIndex reads (§8, Thesis §6.4)', () => {
 
   it('reflects every write committed before the reply', () => {
     const bench = leading('readIndex').receive(get())
-    bench.receive(requestFromC1(2, { kind: 'Put', key: 'x', value: '2' }))
+    bench.receive(buildClientRequest(2, { kind: 'Put', key: 'x', value: '2' }))
     expect(acknowledgeEntries(bench, 2).sent('ClientReply').slice(-1)).toMatchObject([
       { upTo: 2, ...found('2') },
     ])
   })
 
   it('returns null for a missing key', () => {
-    const bench = leading('readIndex', { servers: 1 }).receive(requestFromC1(7, { kind: 'Get', key: 'y' }))
+    const bench = leading('readIndex', { servers: 1 }).receive(
+      buildClientRequest(7, { kind: 'Get', key: 'y' }),
+    )
     expect(bench.sent('ClientReply')).toMatchObject([found(null)])
   })
 })
@@ -198,15 +204,15 @@ describe.each(['readIndex', 'lease'] as const)(
     const start = { term: 4, log: '13', settings: { reads, heartbeatInterval: 10_000_000 } }
 
     it('is held until that commit (Thesis §6.4, step 1)', () => {
-      const bench = acknowledgeEntries(leader(start), 2).clearEffects().receive(get())
+      const bench = acknowledgeEntries(createLeaderBench(start), 2).clearEffects().receive(get())
       expect(bench.factsOfKind('ReadHeld')).toMatchObject([{ key: 'x', term: 4 }])
       heartbeatRound(bench, 2, 3)
       expect(bench.sent('ClientReply')).toEqual([])
     })
 
     it('starts its own heartbeat round after that commit', () => {
-      const bench = leader(start)
-        .receive(get(), requestFromC1(8, { kind: 'Put', key: 'x', value: '8' }))
+      const bench = createLeaderBench(start)
+        .receive(get(), buildClientRequest(8, { kind: 'Put', key: 'x', value: '8' }))
         .clearEffects()
       const entry = acknowledgeEntries(bench, 2)
       expect(entry.server.commitIndex).toBe(3)
@@ -216,34 +222,41 @@ describe.each(['readIndex', 'lease'] as const)(
     })
 
     it('is released by the no-op', () => {
-      const bench = leader({ ...start, settings: { ...start.settings, noOp: true } }).receive(get())
+      const bench = createLeaderBench({ ...start, settings: { ...start.settings, noOp: true } }).receive(
+        get(),
+      )
       expect(acknowledgeEntries(bench, 2).factsOfKind('ReadStarted')).toMatchObject([{ index: 3 }])
     })
 
     it('is not released by a previous leader’s commit', () => {
-      const bench = follower(start).receive(appendEntries({ term: 4, log: '13', prev: 2, leaderCommit: 2 }))
+      const bench = createFollowerBench(start).receive(
+        buildAppendEntries({ term: 4, log: '13', prev: 2, leaderCommit: 2 }),
+      )
       bench.wait(200_000).receive(voteFrom(2, 5)).clearEffects().receive(get())
       expect(bench.server).toMatchObject({ role: 'leader', currentTerm: 5, commitIndex: 2 })
       expect(bench.factsOfKind('ReadHeld')).toMatchObject([{ term: 5 }])
     })
 
     it('is answered on commit in a single-server cluster', () => {
-      const bench = leader({ ...start, servers: 1 }).receive(get())
+      const bench = createLeaderBench({ ...start, servers: 1 }).receive(get())
       expect(bench.sent('ClientReply')).toEqual([])
-      expect(bench.receive(requestFromC1(8)).sent('ClientReply')).toMatchObject([{ serial: 8 }, found('1')])
+      expect(bench.receive(buildClientRequest(8)).sent('ClientReply')).toMatchObject([
+        { serial: 8 },
+        found('1'),
+      ])
     })
   },
 )
 
 describe('only a leader answers reads (Thesis §6.4)', () => {
   it.each(['readIndex', 'lease'] as const)('drops pending %s reads on stepping down', (reads) => {
-    const held = leader({ term: 4, settings: { reads } }).receive(get())
+    const held = createLeaderBench({ term: 4, settings: { reads } }).receive(get())
     // Only ReadIndex has a started read here: a leader whose lease expires steps down at the same time.
     const started = leading('readIndex').receive(get())
     for (const bench of reads === 'lease' ? [held] : [held, started]) {
       expect(bench.server.reads).toHaveLength(1)
       // Use a reply, because a leader with a lease disregards vote requests.
-      bench.clearEffects().receive(voteReply({ from: 2, term: 5 }))
+      bench.clearEffects().receive(buildRequestVoteReply({ from: 2, term: 5 }))
       expect(bench.server.reads).toEqual([])
       expect(bench.factsOfKind('ReadsDropped')).toMatchObject([{ count: 1 }])
       expect(bench.sent('ClientReply')).toMatchObject([{ serial: 7, result: null, leader: null, upTo: 0 }])
@@ -253,14 +266,14 @@ describe('only a leader answers reads (Thesis §6.4)', () => {
   it('ignores confirmations after stepping down', () => {
     const bench = leading('readIndex').receive(get())
     const asked = bench.sent('AppendEntries')
-    bench.receive(requestVote({ term: 5, log: '44444' })).clearEffects()
-    bench.receive(...asked.map((request) => appendReply(request)))
+    bench.receive(buildRequestVote({ term: 5, log: '44444' })).clearEffects()
+    bench.receive(...asked.map((request) => buildAppendEntriesReply(request)))
     expect(bench.sent('ClientReply')).toEqual([])
   })
 
   it.each([
-    ['follower', follower],
-    ['candidate', candidate],
+    ['follower', createFollowerBench],
+    ['candidate', createCandidateBench],
   ])('a %s rejects the client, with every kind of read', (_, make) => {
     for (const reads of ['log', 'readIndex', 'lease', 'local'] as const) {
       const bench = make({ term: 4, settings: { reads } }).receive(get())
@@ -307,7 +320,7 @@ describe('lease reads (Thesis §6.4.1)', () => {
     if (old === undefined) throw new Error('nothing was sent to S2')
     heartbeatRound(bench.wait(50_000), 2)
     expect(left(bench)).toBe(150_000)
-    bench.receive(appendReply(old))
+    bench.receive(buildAppendEntriesReply(old))
     expect(left(bench)).toBe(150_000)
     expect(left(bench.wait(149_999))).toBe(1)
   })
@@ -353,8 +366,8 @@ describe('lease reads (Thesis §6.4.1)', () => {
       kind: 'Transfer',
       to: serverId(2),
     })
-    bench.receive({ ...requestVote({ term: 5, log: '44' }), transfer: true }).wait(200_000)
-    bench.receive(voteFrom(3, 6)).clearEffects().receive(requestFromC1(9))
+    bench.receive({ ...buildRequestVote({ term: 5, log: '44' }), transfer: true }).wait(200_000)
+    bench.receive(voteFrom(3, 6)).clearEffects().receive(buildClientRequest(9))
     acknowledgeEntries(bench, 2)
     expect(bench.server).toMatchObject({ role: 'leader', currentTerm: 6, leaseOver: false })
     expect(left(heartbeatRound(bench, 2))).toBe(150_000)
@@ -366,21 +379,21 @@ describe('lease reads (Thesis §6.4.1)', () => {
 
   it('the lease expires before any acknowledging follower can vote (Thesis §4.2.3)', () => {
     const one = leading('lease', withCheckQuorum).wait(1000).clearEffects().step({ kind: 'Heartbeat' })
-    const two = follower({ id: 2, term: 4, ...withCheckQuorum })
+    const two = createFollowerBench({ id: 2, term: 4, ...withCheckQuorum })
     two.now = micros(one.now + 20_000)
     two.receive(...sentTo(one, 2))
     one.receive(...two.sent('AppendEntriesReply'))
     expect(left(one.wait(149_999))).toBe(1)
     expect(left(one.wait(1))).toBeNull()
     two.now = micros(one.now + 19_999)
-    two.receive(requestVote({ from: 3, to: 2, term: 5, log: '44' }))
+    two.receive(buildRequestVote({ from: 3, to: 2, term: 5, log: '44' }))
     expect(two.server).toMatchObject({ currentTerm: 4, votedFor: null })
   })
 })
 
 describe('local reads', () => {
   it('answers from the local store without contacting other servers', () => {
-    const bench = leader({ term: 4, settings: { reads: 'local' } }).receive(get())
+    const bench = createLeaderBench({ term: 4, settings: { reads: 'local' } }).receive(get())
     expect(bench.sent('ClientReply')).toMatchObject([found(null)])
     expect(bench.factsOfKind('ReadAnswered')).toMatchObject([{ way: { kind: 'local' } }])
     expect(bench.sent('AppendEntries')).toEqual([])
@@ -389,7 +402,7 @@ describe('local reads', () => {
   it('an isolated leader answers a local read but not a ReadIndex read', () => {
     for (const reads of ['local', 'readIndex'] as const) {
       const bench = leading(reads)
-        .receive(requestFromC1(2, { kind: 'Put', key: 'x', value: '2' }))
+        .receive(buildClientRequest(2, { kind: 'Put', key: 'x', value: '2' }))
         .clearEffects()
       bench.wait(1_000_000).receive(get())
       expect(bench.sent('ClientReply')).toMatchObject(reads === 'local' ? [found('1')] : [])
@@ -408,15 +421,17 @@ describe('reads through the log', () => {
 
 describe('writes always go through the log', () => {
   it.each(['readIndex', 'lease', 'local'] as const)('appends a Put when reads is %s', (reads) => {
-    expect(leading(reads).receive(requestFromC1(2)).log).toBe('44')
+    expect(leading(reads).receive(buildClientRequest(2)).log).toBe('44')
   })
 })
 
 it('the answer to a snapshot of an earlier term confirms nothing (Thesis §6.4)', () => {
   const start = { term: 7, log: '11223', base: 3, settings: { reads: 'readIndex', noOp: true } } as const
-  const bench = rejectWithEmptyLog(acknowledgeEntries(leader({ ...start, servers: 3 }), 3).wait(50_000))
+  const bench = deliverEmptyLogRefusal(
+    acknowledgeEntries(createLeaderBench({ ...start, servers: 3 }), 3).wait(50_000),
+  )
   const old = {
-    ...installSnapshotReply(lastSentToS2(bench, 'InstallSnapshot')),
+    ...buildInstallSnapshotReply(lastMessageSentToServer2(bench, 'InstallSnapshot')),
     requestTerm: term(6),
     rpcId: 99,
   }
@@ -441,7 +456,7 @@ it.each([{ pipeline: 0 }, { pipeline: 4 }])(
   (settings) => {
     const bench = leading('lease', { settings }).wait(60_000).step({ kind: 'Heartbeat' })
     bench.wait(50_000).step({ kind: 'Heartbeat' }).wait(10_000)
-    const left = sentTo(bench, 2).map((one) => lastsFor(bench.receive(appendReply(one))))
+    const left = sentTo(bench, 2).map((one) => lastsFor(bench.receive(buildAppendEntriesReply(one))))
     expect(left).toEqual([[90_000], [140_000]])
   },
 )
@@ -452,7 +467,7 @@ it.each([
   { heard: [2, 4], left: [150_000] },
 ])('in joint consensus, a lease needs a majority of each set: $heard (§6)', ({ heard, left }) => {
   const bench = leading('lease')
-  const configuration = testConfiguration([1, 2, 3], [1, 4, 5])
+  const configuration = buildClusterConfiguration([1, 2, 3], [1, 4, 5])
   bench.server.configurations = [...bench.server.configurations, { index: logIndex(2), configuration }]
   bench.now = micros(bench.now + 200_000)
   syncPeersWithConfiguration(bench.server, bench.now)
@@ -460,15 +475,15 @@ it.each([
 })
 
 it('a read is answered when the leader becomes its own majority (§6)', () => {
-  const bench = leading('readIndex', { servers: 2 }).receive(get(), changeMembersRequest([], [2], 9))
+  const bench = leading('readIndex', { servers: 2 }).receive(get(), buildChangeMembersRequest([], [2], 9))
   expect(bench.sent('ClientReply')).toContainEqual(expect.objectContaining(found('1')))
   expect(bench.server.reads).toEqual([])
 })
 
 it('a server that may have extended a lease starts no election, even if it is made to time out (Thesis §6.4.1)', () => {
-  const bench = follower({ term: 4, settings: { reads: 'lease' } })
+  const bench = createFollowerBench({ term: 4, settings: { reads: 'lease' } })
   bench
-    .receive(appendEntries({ from: 3, term: 4 }))
+    .receive(buildAppendEntries({ from: 3, term: 4 }))
     .wait(149_999)
     .step({ kind: 'ElectionTimeout' })
   expect(bench.factsOfKind('NotStanding')).toMatchObject([{ rule: 'D 6.4.1', why: 'Lends' }])

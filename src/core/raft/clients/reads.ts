@@ -6,10 +6,10 @@ import {
   triggerBugIfEnabled,
 } from '../model/broken-rules.ts'
 import type { ReadOnlyQueryFact } from '../model/client-facts.ts'
-import { highestQuorumValue, listVoters } from '../model/configuration.ts'
+import { highestValueReachedByQuorum, listVoters } from '../model/configuration.ts'
 import type { RaftContext } from '../model/effects.ts'
 import type { ClientRequest } from '../model/messages.ts'
-import type { NonstandardQuorum } from '../model/replication-facts.ts'
+import type { JointOrMinorityQuorum } from '../model/replication-facts.ts'
 import {
   currentConfiguration,
   findPeer,
@@ -69,7 +69,10 @@ function startRead(server: Server, read: PendingRead, { out, settings }: RaftCon
  * Builds the ReadStarted field that says which quorum must confirm the read. Returns `{}` if it is an
  * ordinary majority.
  */
-function askedOf(server: Server, { countMinority }: RaftSettings): { readonly askedOf?: NonstandardQuorum } {
+function askedOf(
+  server: Server,
+  { countMinority }: RaftSettings,
+): { readonly askedOf?: JointOrMinorityQuorum } {
   const { voters, next } = currentConfiguration(server)
   if (countMinority && voters.length > 1) return { askedOf: 'Minority' }
   return next === null ? {} : { askedOf: 'Majorities' }
@@ -131,7 +134,11 @@ export function leaseExpiryTime(server: Server, settings: RaftSettings, now: Mic
   if (server.leaseOver) return now
   const { id } = server
   const sentAt = (voter: ServerId) => (voter === id ? now : (findPeer(server, voter)?.ackedSentAt ?? 0))
-  const since = highestQuorumValue(currentConfiguration(server), sentAt, allowedQuorumShortfall(settings))
+  const since = highestValueReachedByQuorum(
+    currentConfiguration(server),
+    sentAt,
+    allowedQuorumShortfall(settings),
+  )
   return since > 0 ? ((since + settings.electionTimeoutMin) as Micros) : now
 }
 

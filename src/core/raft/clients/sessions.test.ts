@@ -6,13 +6,13 @@ import { copyServer, initialConfiguration, startServer } from '../model/server.t
 import { type ApplyEntryResult, applyEntry, type StateMachine } from '../model/state-machine.ts'
 import { acknowledgeEntries } from '../testing/membership-fixtures.ts'
 import {
-  appendEntries,
-  follower,
-  leader,
-  requestFromC1,
+  buildAppendEntries,
+  buildClientRequest,
+  createFollowerBench,
+  createLeaderBench,
   type ServerTestBench,
 } from '../testing/server-test-bench.ts'
-import { installSnapshot } from '../testing/snapshot-fixtures.ts'
+import { buildInstallSnapshot } from '../testing/snapshot-fixtures.ts'
 
 const settings = { sessions: true }
 const empty = (): StateMachine => ({ store: new Map(), sessions: new Map() })
@@ -255,8 +255,8 @@ describe('sessions are replicated state: the same on every server (Thesis §6.3)
 
   it('the limit is the entry’s, not the one in the server’s settings', () => {
     const [one, two] = [1, 5].map((mostSessions) => {
-      const bench = follower({ term: 4, settings: { ...settings, mostSessions } })
-      const request = appendEntries({ term: 4, leaderCommit: 4 })
+      const bench = createFollowerBench({ term: 4, settings: { ...settings, mostSessions } })
+      const request = buildAppendEntries({ term: 4, leaderCommit: 4 })
       bench.receive({ ...request, entries: [...log, put] })
       expect(bench.server.lastApplied).toBe(4)
       return bench.server.sessions
@@ -267,9 +267,9 @@ describe('sessions are replicated state: the same on every server (Thesis §6.3)
 
   it('do not depend on how commits are grouped', () => {
     const ways = [[1, 2, 3, 4], [4], [2, 4]].map((commits) => {
-      const bench = follower({ term: 4, settings })
+      const bench = createFollowerBench({ term: 4, settings })
       for (const leaderCommit of commits)
-        bench.receive({ ...appendEntries({ term: 4, leaderCommit }), entries: [...log, put] })
+        bench.receive({ ...buildAppendEntries({ term: 4, leaderCommit }), entries: [...log, put] })
       return bench.server.sessions
     })
     expect(ways[1]).toEqual(ways[0])
@@ -277,8 +277,8 @@ describe('sessions are replicated state: the same on every server (Thesis §6.3)
   })
 
   it('a follower sends no replies and reports no skipped commands', () => {
-    const bench = follower({ term: 4, settings })
-    const request = appendEntries({ term: 4, leaderCommit: 4 })
+    const bench = createFollowerBench({ term: 4, settings })
+    const request = buildAppendEntries({ term: 4, leaderCommit: 4 })
     bench.receive({ ...request, entries: [...log, put] })
     expect(bench.sent('ClientReply')).toEqual([])
     expect(bench.factsOfKind('CommandSkipped')).toEqual([])
@@ -295,16 +295,16 @@ describe('sessions are replicated state: the same on every server (Thesis §6.3)
 
 /** A single-server leader with an open session for C1. */
 function withSession(more: object = {}): ServerTestBench {
-  const bench = leader({ term: 4, servers: 1, settings: { ...settings, ...more } })
-  return bench.receive(requestFromC1(1, { kind: 'OpenSession' })).clearEffects()
+  const bench = createLeaderBench({ term: 4, servers: 1, settings: { ...settings, ...more } })
+  return bench.receive(buildClientRequest(1, { kind: 'OpenSession' })).clearEffects()
 }
 const put1 = (serial: number, firstOpen = serial) =>
-  requestFromC1(serial, { kind: 'Put', key: 'x', value: `${serial}` }, { session: 1, firstOpen })
+  buildClientRequest(serial, { kind: 'Put', key: 'x', value: `${serial}` }, { session: 1, firstOpen })
 
 describe('sessions on the leader (§8)', () => {
   it('appends OpenSession to the log with the current session limit', () => {
-    const bench = leader({ term: 4, settings: { ...settings, mostSessions: 3 } })
-    bench.receive(requestFromC1(1, { kind: 'OpenSession' }))
+    const bench = createLeaderBench({ term: 4, settings: { ...settings, mostSessions: 3 } })
+    bench.receive(buildClientRequest(1, { kind: 'OpenSession' }))
     expect(bench.server.log.buffer[0]?.command).toEqual({ kind: 'OpenSession', most: 3 })
     expect(bench.sent('ClientReply')).toEqual([])
     expect(acknowledgeEntries(bench, 2).sent('ClientReply')).toMatchObject([
@@ -325,16 +325,16 @@ describe('sessions on the leader (§8)', () => {
   })
 
   it('a duplicate command is applied twice without sessions', () => {
-    const bench = leader({ term: 4, servers: 1 }).receive(requestFromC1(2))
+    const bench = createLeaderBench({ term: 4, servers: 1 }).receive(buildClientRequest(2))
     bench.server.store.set('x', 'since then')
-    expect(bench.receive(requestFromC1(2)).server.store.get('x')).toBe('1')
+    expect(bench.receive(buildClientRequest(2)).server.store.get('x')).toBe('1')
   })
 
   it('a new leader recognizes a retry', () => {
     const old = withSession().receive(put1(2))
     const entries = old.server.log.buffer
-    const bench = follower({ id: 1, term: 4, settings, servers: 2 })
-    bench.receive({ ...appendEntries({ term: 4, leaderCommit: 2 }), entries })
+    const bench = createFollowerBench({ id: 1, term: 4, settings, servers: 2 })
+    bench.receive({ ...buildAppendEntries({ term: 4, leaderCommit: 2 }), entries })
     bench.wait(200_000).receive({
       ...{ kind: 'RequestVoteReply', from: serverId(2), to: serverId(1), leader: null },
       ...{ term: term(5), voteGranted: true, requestTerm: term(5) },
@@ -348,7 +348,7 @@ describe('sessions on the leader (§8)', () => {
 
   it('reports which client’s session was evicted', () => {
     const bench = withSession({ mostSessions: 1 })
-    bench.receive({ ...requestFromC1(1, { kind: 'OpenSession' }), from: clientId(12) }, put1(2))
+    bench.receive({ ...buildClientRequest(1, { kind: 'OpenSession' }), from: clientId(12) }, put1(2))
     expect(bench.factsOfKind('SessionEnded')).toMatchObject([{ client: 11, session: 1 }])
     expect(bench.sent('ClientReply')[1]).toMatchObject({ serial: 2, result: { kind: 'SessionExpired' } })
     expect(bench.factsOfKind('CommandSkipped')).toMatchObject([{ serial: 2, why: 'SessionExpired' }])
@@ -372,15 +372,15 @@ describe('snapshots include sessions (§7, Thesis §6.3)', () => {
     const { server } = compacted()
     const { snapshot } = server
     if (snapshot === null) throw new Error('there is one')
-    const bench = follower({ term: 4, settings })
+    const bench = createFollowerBench({ term: 4, settings })
     const { lastIncludedIndex, lastIncludedTerm, bytes } = snapshot
-    const request = installSnapshot({ term: 4, log: '44' })
+    const request = buildInstallSnapshot({ term: 4, log: '44' })
     bench.receive({ ...request, lastIncludedIndex, lastIncludedTerm, bytes, done: true, snapshot })
     expect(bench.server.sessions).toEqual(snapshot.sessions)
     bench.server.store.set('x', 'since then')
     const repeated = entryOf({ serial: 2, session: 1 }, lastIncludedIndex + 1)
     bench.receive({
-      ...appendEntries({ term: 4, leaderCommit: lastIncludedIndex + 1 }),
+      ...buildAppendEntries({ term: 4, leaderCommit: lastIncludedIndex + 1 }),
       ...{ prevLogIndex: lastIncludedIndex, prevLogTerm: lastIncludedTerm, entries: [repeated] },
     })
     expect(bench.server.lastApplied).toBe(lastIncludedIndex + 1)
@@ -391,7 +391,7 @@ describe('snapshots include sessions (§7, Thesis §6.3)', () => {
     const bench = compacted()
     const before = JSON.stringify([...(bench.server.snapshot?.sessions ?? [])])
     const { snapshot } = bench.server
-    bench.change({ snapshotAt: 0 }).receive(put1(4), requestFromC1(5, { kind: 'OpenSession' }))
+    bench.change({ snapshotAt: 0 }).receive(put1(4), buildClientRequest(5, { kind: 'OpenSession' }))
     expect(JSON.stringify([...(snapshot?.sessions ?? [])])).toBe(before)
   })
 })

@@ -1,7 +1,7 @@
 import type { ServerId } from '../../base/ids.ts'
 import { emitRuleBrokenFact } from '../model/broken-rules.ts'
 import type { RaftContext } from '../model/effects.ts'
-import type { VoteRefusal } from '../model/election-facts.ts'
+import type { VoteRefusalReason } from '../model/election-facts.ts'
 import { lastIndex, lastTerm } from '../model/log.ts'
 import type { PreVote, RequestVote } from '../model/messages.ts'
 import type { Server } from '../model/server.ts'
@@ -10,13 +10,13 @@ import type { BreakableRule } from '../model/settings.ts'
 /** A server's decision on a RequestVote or PreVote request. */
 export interface VoteDecision {
   /** The reason for refusing, or `null` if the vote is granted. */
-  readonly why: VoteRefusal | null
+  readonly why: VoteRefusalReason | null
   /** The Raft rules that were broken by granting the vote. */
   readonly broke: readonly BreakableRule[]
 }
 
 /** Creates the decision to refuse a vote or pre-vote for the given reason. */
-export const refuseVote = (why: VoteRefusal): VoteDecision => ({ why, broke: [] })
+export const refuseVote = (why: VoteRefusalReason): VoteDecision => ({ why, broke: [] })
 
 /**
  * Decides whether to grant a vote (§5.2, §5.4.1). `votedFor` is `null` unless the server has already voted

@@ -8,7 +8,7 @@ import type { RaftSettings } from '../model/settings.ts'
 import { becomeFollower } from './terms.ts'
 
 /** Schedules the leader's next quorum check, if CheckQuorum or lease reads are enabled (Thesis §6.2). */
-export function setQuorumTimer(server: Server, context: RaftContext): void {
+export function scheduleQuorumCheck(server: Server, context: RaftContext): void {
   const { settings, now } = context
   if (isLeaderStickinessEnabled(settings)) server.quorumDue = (now + settings.electionTimeoutMin) as Micros
 }
@@ -27,7 +27,7 @@ export function checkQuorum(server: Server, context: RaftContext): void {
   const heard = server.peers.filter(hears).map((peer) => peer.id)
   const { id, currentTerm: term } = server
   if (isQuorumReached(server, (voter) => voter === id || heard.includes(voter), context)) {
-    setQuorumTimer(server, context)
+    scheduleQuorumCheck(server, context)
     return
   }
   // `heardAt` is initialized when a peer joins, so leave out peers that have never replied.
@@ -65,7 +65,7 @@ export function shouldDisregardVoteRequest(
  * Whether the server must not start an election yet, because a leader may still hold a read lease (Thesis
  * §6.4.1). This can happen only when the user forces an early election timeout.
  */
-export const isBoundByLease = (server: Server, context: RaftContext): boolean =>
+export const mustWaitForLeaderLease = (server: Server, context: RaftContext): boolean =>
   context.settings.reads === 'lease' && hasRecentLeaderContact(server, context)
 
 /**

@@ -3,7 +3,7 @@ import { type Micros, micros, NEVER, type ServerId } from '../../base/ids.ts'
 import { allowedQuorumShortfall, isQuorumReached, triggerBugIfEnabled } from '../model/broken-rules.ts'
 import { quorumSize } from '../model/configuration.ts'
 import type { RaftContext } from '../model/effects.ts'
-import type { CandidacyReason, VoteRefusal, VoteTally } from '../model/election-facts.ts'
+import type { CandidacyReason, VoteRefusalReason, VoteTally } from '../model/election-facts.ts'
 import { lastIndex, lastTerm } from '../model/log.ts'
 import type { RequestVote, RequestVoteReply } from '../model/messages.ts'
 import {
@@ -125,7 +125,7 @@ function decideRequestVote(server: Server, request: RequestVote, context: RaftCo
   return decideVote(server, request, votedFor === request.candidateId ? null : votedFor, context)
 }
 
-function ruleOf(why: VoteRefusal): '§5.1' | '§5.2' | '§5.4.1' | 'D 4.2.3' {
+function ruleOf(why: VoteRefusalReason): '§5.1' | '§5.2' | '§5.4.1' | 'D 4.2.3' {
   if (why.kind === 'HearsLeader') return 'D 4.2.3'
   if (why.kind === 'LogBehind') return '§5.4.1'
   return why.kind === 'StaleTerm' ? '§5.1' : '§5.2'

@@ -11,7 +11,7 @@ import {
   resetPeers,
   type Server,
 } from '../model/server.ts'
-import { setQuorumTimer } from './check-quorum.ts'
+import { scheduleQuorumCheck } from './check-quorum.ts'
 
 /**
  * Makes a candidate the leader, resets its per-follower state and queues the initial heartbeats (§5.2; Figure
@@ -29,7 +29,7 @@ export function becomeLeader(server: Server, context: RaftContext): void {
   server.leaseOver = false
   resetPeers(server)
   for (const peer of server.peers) peer.heardAt = context.now
-  setQuorumTimer(server, context)
+  scheduleQuorumCheck(server, context)
   const { id, currentTerm: term } = server
   const servers = listVoters(currentConfiguration(server)).length
   context.out.fact({ kind: 'BecameLeader', server: id, rule: '§5.2', term, voters, servers })

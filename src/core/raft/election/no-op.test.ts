@@ -1,18 +1,18 @@
 import { describe, expect, it } from 'vitest'
 import { acknowledgeEntries } from '../testing/membership-fixtures.ts'
 import {
-  candidate,
-  leader,
-  requestFromC1,
+  buildClientRequest,
+  buildRequestVoteReply,
+  createCandidateBench,
+  createLeaderBench,
   type TestServerOptions,
-  voteReply,
 } from '../testing/server-test-bench.ts'
 
 const settings = { noOp: true }
 
 /** A newly elected leader, with the effects of its election still recorded. */
 const elected = (start: TestServerOptions = {}) =>
-  candidate({ term: 4, settings, ...start }).receive(voteReply({ term: 4 }))
+  createCandidateBench({ term: 4, settings, ...start }).receive(buildRequestVoteReply({ term: 4 }))
 
 describe('a new leader’s no-op entry (§8, Thesis §6.4)', () => {
   it('is appended without a client request', () => {
@@ -48,21 +48,21 @@ describe('a new leader’s no-op entry (§8, Thesis §6.4)', () => {
   })
 
   it('commits immediately in a single-server cluster', () => {
-    expect(leader({ term: 4, servers: 1, log: '13', settings }).server.commitIndex).toBe(3)
+    expect(createLeaderBench({ term: 4, servers: 1, log: '13', settings }).server.commitIndex).toBe(3)
   })
 
   it('is appended once per term', () => {
     const bench = elected()
       .wait(50_000)
-      .receive(voteReply({ term: 5, voteGranted: false }))
-    bench.wait(200_000).receive(voteReply({ term: 6 }))
+      .receive(buildRequestVoteReply({ term: 5, voteGranted: false }))
+    bench.wait(200_000).receive(buildRequestVoteReply({ term: 6 }))
     expect(bench.log).toBe('46')
   })
 
   it('when disabled, old entries stay uncommitted until the next command', () => {
-    const bench = acknowledgeEntries(leader({ term: 4, log: '13' }), 2)
+    const bench = acknowledgeEntries(createLeaderBench({ term: 4, log: '13' }), 2)
     expect(bench.log).toBe('13')
     expect(bench.server.commitIndex).toBe(0)
-    expect(acknowledgeEntries(bench.receive(requestFromC1()), 2).server.commitIndex).toBe(3)
+    expect(acknowledgeEntries(bench.receive(buildClientRequest()), 2).server.commitIndex).toBe(3)
   })
 })

@@ -1,25 +1,25 @@
 import { describe, expect, it } from 'vitest'
 import type { PeerMessage } from '../model/messages.ts'
 import {
-  appendEntries,
-  appendReply,
-  candidate,
-  follower,
-  leader,
-  requestVote,
+  buildAppendEntries,
+  buildAppendEntriesReply,
+  buildRequestVote,
+  buildRequestVoteReply,
+  createCandidateBench,
+  createFollowerBench,
+  createLeaderBench,
   type ServerTestBench,
-  voteReply,
 } from '../testing/server-test-bench.ts'
 
-const roles = { follower, candidate, leader }
-const aRequest = appendEntries({ from: 1, to: 2, term: 4 })
+const roles = { follower: createFollowerBench, candidate: createCandidateBench, leader: createLeaderBench }
+const aRequest = buildAppendEntries({ from: 1, to: 2, term: 4 })
 
 /** One message of each kind, all of this term. */
 const messages = (term: number): PeerMessage[] => [
-  requestVote({ term, log: '' }),
-  voteReply({ term, requestTerm: 4, voteGranted: false }),
-  appendEntries({ term }),
-  appendReply(aRequest, { term, conflict: { conflictTerm: null, conflictIndex: 1 } }),
+  buildRequestVote({ term, log: '' }),
+  buildRequestVoteReply({ term, requestTerm: 4, voteGranted: false }),
+  buildAppendEntries({ term }),
+  buildAppendEntriesReply(aRequest, { term, conflict: { conflictTerm: null, conflictIndex: 1 } }),
 ]
 
 const cases = (term: number): [keyof typeof roles, PeerMessage['kind'], PeerMessage][] =>
@@ -63,7 +63,7 @@ describe('a message from an earlier term changes no state (§5.1)', () => {
   it.each(['follower', 'candidate', 'leader'] as const)(
     'a %s refuses such requests with its own term',
     (role) => {
-      const subject = bench(role).receive(requestVote({ term: 3 }), appendEntries({ term: 3 }))
+      const subject = bench(role).receive(buildRequestVote({ term: 3 }), buildAppendEntries({ term: 3 }))
       expect(subject.sent('RequestVoteReply')).toMatchObject([{ term: 4, voteGranted: false }])
       expect(subject.sent('AppendEntriesReply')).toMatchObject([{ term: 4, success: false, conflict: null }])
     },

@@ -73,7 +73,7 @@ export function acknowledgeLeader(
 }
 
 /** Clears a restarted server's term or vote if the injected bug `forgetTerm` or `forgetVote` is enabled. */
-export function applyRestartBugs(server: Server, context: RaftContext): void {
+export function injectStateLossOnRestart(server: Server, context: RaftContext): void {
   if (server.currentTerm > 0 && triggerBugIfEnabled(server, 'forgetTerm', context)) {
     server.currentTerm = term(0)
     server.durableTerm = term(0)
@@ -90,7 +90,7 @@ export const nextTerm = (current: Term): Term => (current + 1) as Term
  */
 export function setElectionTimer(server: Server, context: RaftContext): void {
   server.electionSetAt = context.now
-  const waits = server.role !== 'leader' && findElectionIneligibility(server) === null
+  const waits = server.role !== 'leader' && findReasonNotToStartElection(server) === null
   server.electionDue = waits ? ((context.now + context.electionTimeout()) as Micros) : NEVER
 }
 
@@ -98,7 +98,7 @@ export function setElectionTimer(server: Server, context: RaftContext): void {
  * Returns why the server must not start an election, or `null` if it may. A removed server stays eligible
  * until its removal is committed, because the cluster may need it to lead until then (Thesis §4.2.2).
  */
-export function findElectionIneligibility(
+export function findReasonNotToStartElection(
   server: Server,
 ): Exclude<(LeaderEligibilityFact & { kind: 'NotStanding' })['why'], 'Lends'> | null {
   const latest = server.configurations[server.configurations.length - 1]

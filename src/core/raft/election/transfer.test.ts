@@ -1,32 +1,39 @@
 import { describe, expect, it } from 'vitest'
 import { serverId } from '../../base/ids.ts'
 import type { RequestVote } from '../model/messages.ts'
-import { nextServerDeadline } from '../model/server.ts'
+import { nextServerTimerDeadline } from '../model/server.ts'
 import {
   acknowledgeEntries,
-  changeMembersRequest,
-  establishedLeader,
+  buildChangeMembersRequest,
+  createEstablishedLeaderBench,
 } from '../testing/membership-fixtures.ts'
 import {
-  appendEntries,
-  candidate,
-  follower,
-  leader,
-  preCandidate,
-  requestFromC1,
-  requestVote,
+  buildAppendEntries,
+  buildClientRequest,
+  buildRequestVote,
+  buildTimeoutNow,
+  createCandidateBench,
+  createFollowerBench,
+  createLeaderBench,
+  createPreCandidateBench,
   type ServerTestBench,
   type TestServerOptions,
-  timeoutNow,
 } from '../testing/server-test-bench.ts'
-import { installSnapshotReply, lastSentToS2, leaderSendingSnapshot } from '../testing/snapshot-fixtures.ts'
+import {
+  buildInstallSnapshotReply,
+  createSnapshotSenderBench,
+  lastMessageSentToServer2,
+} from '../testing/snapshot-fixtures.ts'
 
 const transfer = (bench: ServerTestBench, to: number): ServerTestBench =>
   bench.step({ kind: 'Transfer', to: serverId(to) })
 
 /** A leader of term 4. S2 has its whole log, S3 nothing yet. */
 const leading = (start: TestServerOptions = {}): ServerTestBench =>
-  acknowledgeEntries(leader({ term: 4, log: '13', ...start }).receive(requestFromC1()), 2).clearEffects()
+  acknowledgeEntries(
+    createLeaderBench({ term: 4, log: '13', ...start }).receive(buildClientRequest()),
+    2,
+  ).clearEffects()
 
 describe('leadership transfer (Thesis §3.10)', () => {
   it('sends TimeoutNow immediately to an up-to-date target', () => {
@@ -55,7 +62,7 @@ describe('leadership transfer (Thesis §3.10)', () => {
   it('does not resend TimeoutNow when C-new is appended (§6)', () => {
     const bench = leading({ servers: 5, settings: { membership: 'joint', changeAfterOwnEntry: false } })
     acknowledgeEntries(bench, 3).clearEffects()
-    bench.receive(changeMembersRequest([], [5]))
+    bench.receive(buildChangeMembersRequest([], [5]))
     transfer(acknowledgeEntries(bench, 2), 2)
     expect(bench.sent('TimeoutNow')).toHaveLength(1)
     acknowledgeEntries(acknowledgeEntries(bench, 3), 2)
@@ -65,16 +72,16 @@ describe('leadership transfer (Thesis §3.10)', () => {
   })
 
   it('sends a needed snapshot and the following entries first (§7)', () => {
-    const bench = transfer(leaderSendingSnapshot(), 2)
+    const bench = transfer(createSnapshotSenderBench(), 2)
     expect(bench.sent('TimeoutNow')).toEqual([])
-    bench.receive(installSnapshotReply(lastSentToS2(bench, 'InstallSnapshot')))
+    bench.receive(buildInstallSnapshotReply(lastMessageSentToServer2(bench, 'InstallSnapshot')))
     expect(bench.sent('TimeoutNow')).toEqual([])
     expect(acknowledgeEntries(bench, 2).sent('TimeoutNow')).toMatchObject([{ to: 2 }])
   })
 
   it('does not resend entries that are in flight (Thesis §10.2.2)', () => {
     const bench = leading({ settings: { pipeline: 4 } })
-      .receive(requestFromC1(2))
+      .receive(buildClientRequest(2))
       .clearEffects()
     transfer(bench, 2)
     expect(bench.sent('AppendEntries')).toEqual([])
@@ -84,8 +91,8 @@ describe('leadership transfer (Thesis §3.10)', () => {
   it.each([
     ['to itself', leading(), 1, 'Itself'],
     ['to a non-member', leading(), 9, 'NotAVoter'],
-    ['by a follower', follower({ term: 4 }), 2, 'NotLeader'],
-    ['by a candidate', candidate({ term: 4 }), 2, 'NotLeader'],
+    ['by a follower', createFollowerBench({ term: 4 }), 2, 'NotLeader'],
+    ['by a candidate', createCandidateBench({ term: 4 }), 2, 'NotLeader'],
     ['while another is under way', transfer(leading(), 2).clearEffects(), 3, 'UnderWay'],
     ['while the same one is under way', transfer(leading(), 2).clearEffects(), 2, 'UnderWay'],
   ])('is refused %s', (_, bench, to, why) => {
@@ -96,7 +103,9 @@ describe('leadership transfer (Thesis §3.10)', () => {
   })
 
   it('is refused to a learner (Thesis §4.2.1)', () => {
-    const bench = leading({ settings: { changeAfterOwnEntry: false } }).receive(changeMembersRequest([4]))
+    const bench = leading({ settings: { changeAfterOwnEntry: false } }).receive(
+      buildChangeMembersRequest([4]),
+    )
     expect(bench.server.peers.map(({ id }) => id)).toEqual([2, 3, 4])
     expect(transfer(acknowledgeEntries(bench, 4, 2), 4).factsOfKind('TransferRefused')).toMatchObject([
       { why: 'NotAVoter' },
@@ -106,12 +115,12 @@ describe('leadership transfer (Thesis §3.10)', () => {
 
 describe('the leader accepts no new requests during a transfer (Thesis §3.10)', () => {
   it.each([
-    ['a command', requestFromC1(7), 'log'],
-    ['a get through the log', requestFromC1(7, { kind: 'Get', key: 'x' }), 'log'],
-    ['a get by ReadIndex', requestFromC1(7, { kind: 'Get', key: 'x' }), 'readIndex'],
-    ['a get by lease', requestFromC1(7, { kind: 'Get', key: 'x' }), 'lease'],
-    ['a session', requestFromC1(7, { kind: 'OpenSession' }), 'log'],
-    ['a change of members', changeMembersRequest([4], [], 7), 'log'],
+    ['a command', buildClientRequest(7), 'log'],
+    ['a get through the log', buildClientRequest(7, { kind: 'Get', key: 'x' }), 'log'],
+    ['a get by ReadIndex', buildClientRequest(7, { kind: 'Get', key: 'x' }), 'readIndex'],
+    ['a get by lease', buildClientRequest(7, { kind: 'Get', key: 'x' }), 'lease'],
+    ['a session', buildClientRequest(7, { kind: 'OpenSession' }), 'log'],
+    ['a change of members', buildChangeMembersRequest([4], [], 7), 'log'],
   ] as const)('rejects %s', (_, request, reads) => {
     const bench = transfer(leading({ settings: { reads } }), 3).clearEffects()
     bench.receive(request)
@@ -122,7 +131,7 @@ describe('the leader accepts no new requests during a transfer (Thesis §3.10)',
   })
 
   it('still answers earlier commands', () => {
-    const bench = transfer(leading().receive(requestFromC1(7)), 2)
+    const bench = transfer(leading().receive(buildClientRequest(7)), 2)
     expect(acknowledgeEntries(bench, 2).sent('ClientReply')).toMatchObject([
       { serial: 7, result: { kind: 'Done' } },
     ])
@@ -130,9 +139,9 @@ describe('the leader accepts no new requests during a transfer (Thesis §3.10)',
 
   it('abandons the transfer after an election timeout and accepts commands again', () => {
     const bench = transfer(leading(), 3)
-    bench.wait(299_999).receive(requestFromC1(7))
+    bench.wait(299_999).receive(buildClientRequest(7))
     expect(bench.log).toBe('134')
-    bench.clearEffects().wait(1).receive(requestFromC1(8))
+    bench.clearEffects().wait(1).receive(buildClientRequest(8))
     expect(bench.factsOfKind('TransferAbandoned')).toMatchObject([{ to: 3 }])
     expect(bench.server).toMatchObject({ role: 'leader', transfer: null })
     expect(bench.log).toBe('1344')
@@ -149,9 +158,12 @@ describe('the leader accepts no new requests during a transfer (Thesis §3.10)',
   })
 
   it('clears the transfer on stepping down', () => {
-    const bench = transfer(leading(), 2).receive({ ...requestVote({ term: 5, log: '134' }), transfer: true })
+    const bench = transfer(leading(), 2).receive({
+      ...buildRequestVote({ term: 5, log: '134' }),
+      transfer: true,
+    })
     expect(bench.server).toMatchObject({ role: 'follower', currentTerm: 5, votedFor: 2, transfer: null })
-    bench.clearEffects().receive(requestFromC1(7))
+    bench.clearEffects().receive(buildClientRequest(7))
     expect(bench.factsOfKind('CommandRedirected')).toHaveLength(1)
   })
 })
@@ -159,15 +171,15 @@ describe('the leader accepts no new requests during a transfer (Thesis §3.10)',
 describe('the target starts an election at once (Thesis §3.10)', () => {
   const both = { preVote: true, checkQuorum: true }
   const target = (settings: TestServerOptions['settings'] = {}) =>
-    follower({ term: 4, log: '13', settings })
-      .receive(appendEntries({ term: 4, log: '13', prev: 2 }))
+    createFollowerBench({ term: 4, log: '13', settings })
+      .receive(buildAppendEntries({ term: 4, log: '13', prev: 2 }))
       .clearEffects()
 
   it.each([
     ['with default settings', {}],
     ['skipping PreVote', both],
   ])('%s', (_, settings) => {
-    const bench = target(settings).receive(timeoutNow({ term: 4 }))
+    const bench = target(settings).receive(buildTimeoutNow({ term: 4 }))
     expect(bench.server).toMatchObject({ role: 'candidate', currentTerm: 5, votedFor: 1 })
     expect(bench.sent('PreVote')).toEqual([])
     expect(bench.sent('RequestVote')).toMatchObject([2, 3].map((to) => ({ to, term: 5, transfer: true })))
@@ -176,10 +188,10 @@ describe('the target starts an election at once (Thesis §3.10)', () => {
   })
 
   it('wins even though the voters have an active leader', () => {
-    const two = target(both).receive(timeoutNow({ term: 4 }))
+    const two = target(both).receive(buildTimeoutNow({ term: 4 }))
     const [request] = two.sent('RequestVote').filter(({ to }) => to === 3)
-    const three = follower({ id: 3, term: 4, log: '13', settings: both })
-    three.receive(appendEntries({ to: 3, term: 4, log: '13', prev: 2 })).receive(request as RequestVote)
+    const three = createFollowerBench({ id: 3, term: 4, log: '13', settings: both })
+    three.receive(buildAppendEntries({ to: 3, term: 4, log: '13', prev: 2 })).receive(request as RequestVote)
     expect(two.receive(...three.sent('RequestVoteReply')).server).toMatchObject({
       role: 'leader',
       currentTerm: 5,
@@ -188,7 +200,7 @@ describe('the target starts an election at once (Thesis §3.10)', () => {
 
   it('keeps the transfer flag on retries', () => {
     const bench = target(both)
-      .receive(timeoutNow({ term: 4 }))
+      .receive(buildTimeoutNow({ term: 4 }))
       .clearEffects()
       .wait(80_000)
     expect(bench.sent('RequestVote')).toMatchObject([{ transfer: true }, { transfer: true }])
@@ -196,12 +208,12 @@ describe('the target starts an election at once (Thesis §3.10)', () => {
 
   it('treats its next election as a normal one', () => {
     const bench = target(both)
-      .receive(timeoutNow({ term: 4 }))
+      .receive(buildTimeoutNow({ term: 4 }))
       .clearEffects()
       .wait(200_000)
     expect(bench.server).toMatchObject({ role: 'pre-candidate', currentTerm: 5 })
     const other = target({ checkQuorum: true })
-      .receive(timeoutNow({ term: 4 }))
+      .receive(buildTimeoutNow({ term: 4 }))
       .clearEffects()
       .wait(200_000)
     expect(other.sent('RequestVote')).toMatchObject([
@@ -211,43 +223,43 @@ describe('the target starts an election at once (Thesis §3.10)', () => {
   })
 
   it('ignores a duplicate TimeoutNow as stale', () => {
-    const bench = target().receive(timeoutNow({ term: 4 }), timeoutNow({ term: 4 }))
+    const bench = target().receive(buildTimeoutNow({ term: 4 }), buildTimeoutNow({ term: 4 }))
     expect(bench.server.currentTerm).toBe(5)
     expect(bench.factsOfKind('TimeoutNowIgnored')).toMatchObject([{ why: 'StaleTerm' }])
   })
 
   it.each([
-    ['late', target().receive(appendEntries({ from: 3, term: 6 })), 'StaleTerm'],
-    ['a leader', leader({ term: 4 }), 'Leader'],
-    ['without a configuration', follower({ servers: 0, term: 4 }), 'NotAMember'],
+    ['late', target().receive(buildAppendEntries({ from: 3, term: 6 })), 'StaleTerm'],
+    ['a leader', createLeaderBench({ term: 4 }), 'Leader'],
+    ['without a configuration', createFollowerBench({ servers: 0, term: 4 }), 'NotAMember'],
   ])('%s: ignored', (_, bench, why) => {
     const { currentTerm, role } = bench.clearEffects().server
-    bench.receive(timeoutNow({ term: 4 }))
+    bench.receive(buildTimeoutNow({ term: 4 }))
     expect(bench.server).toMatchObject({ currentTerm, role })
     expect(bench.factsOfKind('TimeoutNowIgnored')).toMatchObject([{ leader: 2, why }])
     expect(bench.sent('RequestVote')).toEqual([])
   })
 
   it.each([
-    ['follower', follower],
-    ['pre-candidate', preCandidate],
-    ['leader', leader],
+    ['follower', createFollowerBench],
+    ['pre-candidate', createPreCandidateBench],
+    ['leader', createLeaderBench],
   ])('a %s in an earlier term adopts the leader’s term first (§5.1)', (_, make) => {
     const bench = make({ term: 3 })
       .clearEffects()
-      .receive(timeoutNow({ term: 4 }))
+      .receive(buildTimeoutNow({ term: 4 }))
     expect(bench.server).toMatchObject({ role: 'candidate', currentTerm: 5 })
     expect(bench.factsOfKind('TermAdopted')).toMatchObject([{ was: 3, term: 4, message: 'TimeoutNow' }])
   })
 
   it('a server alone is its own majority', () => {
-    const bench = follower({ term: 3, servers: 1 }).receive(timeoutNow({ term: 4 }))
+    const bench = createFollowerBench({ term: 3, servers: 1 }).receive(buildTimeoutNow({ term: 4 }))
     expect(bench.server).toMatchObject({ role: 'leader', currentTerm: 5 })
   })
 })
 
 it('a target that has not answered yet counts as behind', () => {
-  const bench = establishedLeader({ settings: { pipeline: 4 } }).receive(requestFromC1())
+  const bench = createEstablishedLeaderBench({ settings: { pipeline: 4 } }).receive(buildClientRequest())
   expect(bench.peer(2)).toMatchObject({ matchIndex: 1, nextIndex: 3 })
   bench.step({ kind: 'Transfer', to: serverId(2) })
   expect(bench.factsOfKind('TransferStarted')).toMatchObject([{ to: 2, behind: true }])
@@ -256,6 +268,6 @@ it('a target that has not answered yet counts as behind', () => {
 
 it('the transfer timeout is included in the server’s next deadline', () => {
   const settings = { heartbeatInterval: 10_000_000, rpcTimeout: 10_000_000 }
-  const bench = establishedLeader({ settings }).step({ kind: 'Transfer', to: serverId(2) })
-  expect(nextServerDeadline(bench.server)).toBe(bench.now + 300_000)
+  const bench = createEstablishedLeaderBench({ settings }).step({ kind: 'Transfer', to: serverId(2) })
+  expect(nextServerTimerDeadline(bench.server)).toBe(bench.now + 300_000)
 })

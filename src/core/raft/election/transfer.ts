@@ -5,7 +5,7 @@ import type { LeadershipTransferFact } from '../model/membership-facts.ts'
 import type { TimeoutNow } from '../model/messages.ts'
 import { currentConfiguration, findPeer, type Server } from '../model/server.ts'
 import { startElection } from './election.ts'
-import { findElectionIneligibility } from './terms.ts'
+import { findReasonNotToStartElection } from './terms.ts'
 
 /**
  * Starts transferring leadership to server `to`, or emits a TransferRefused fact (Thesis §3.10). The leader
@@ -77,5 +77,5 @@ function reasonToIgnore(
 ): (LeadershipTransferFact & { kind: 'TimeoutNowIgnored' })['why'] | null {
   if (term < server.currentTerm) return 'StaleTerm'
   if (server.role === 'leader') return 'Leader'
-  return findElectionIneligibility(server) === null ? null : 'NotAMember'
+  return findReasonNotToStartElection(server) === null ? null : 'NotAMember'
 }

@@ -6,7 +6,7 @@ import { currentConfiguration, type Server } from './server.ts'
 import type { BreakableRule, RaftSettings } from './settings.ts'
 
 /** Maps each bug injection flag to the section of the Raft paper or thesis that the bug violates. */
-export const SECTION_BY_BREAKABLE_RULE: Readonly<Record<BreakableRule, PaperSection>> = {
+export const PAPER_SECTION_BY_RULE: Readonly<Record<BreakableRule, PaperSection>> = {
   voteWithoutComparing: '§5.4.1',
   voteTwice: '§5.2',
   forgetVote: 'Fig. 2',
@@ -35,7 +35,7 @@ export function triggerBugIfEnabled(server: Server, broken: BreakableRule, conte
 
 /** Emits a RuleBroken fact, which records that an injected bug changed the server's behavior. */
 export function emitRuleBrokenFact(server: Server, broken: BreakableRule, { out }: RaftContext): void {
-  out.fact({ kind: 'RuleBroken', server: server.id, rule: SECTION_BY_BREAKABLE_RULE[broken], broken })
+  out.fact({ kind: 'RuleBroken', server: server.id, rule: PAPER_SECTION_BY_RULE[broken], broken })
 }
 
 /**

@@ -1,6 +1,6 @@
 import type { ClientId, LogIndex, Micros, ServerId, Term } from '../../base/ids.ts'
 import type { ClientCommand, CommandResult } from './commands.ts'
-import type { NonstandardQuorum } from './replication-facts.ts'
+import type { JointOrMinorityQuorum } from './replication-facts.ts'
 
 /** Facts that a server reports while handling client commands and sessions (§8, Thesis §6.3). */
 export type CommandHandlingFact =
@@ -52,7 +52,7 @@ export type ReadOnlyQueryFact =
       readonly key: string
       readonly index: LogIndex
       /** The quorum that must confirm leadership. Absent for a simple majority. */
-      readonly askedOf?: NonstandardQuorum
+      readonly askedOf?: JointOrMinorityQuorum
     }
   | { readonly kind: 'ReadHeld'; readonly client: ClientId; readonly key: string; readonly term: Term }
   | { readonly kind: 'LeaseOver'; readonly client: ClientId; readonly key: string }

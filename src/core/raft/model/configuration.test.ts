@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import { serverId } from '../../base/ids.ts'
-import { testConfiguration } from '../testing/membership-fixtures.ts'
+import { buildClusterConfiguration } from '../testing/membership-fixtures.ts'
 import {
   hasQuorum,
-  highestQuorumValue,
+  highestValueReachedByQuorum,
   isSameConfiguration,
   isVoter,
   listVoters,
@@ -61,7 +61,7 @@ describe('quorums (§6)', () => {
     },
     { voters: [], next: null, agree: [1, 2, 3], quorum: false, why: 'there are no members' },
   ])('voters $voters, next $next, agreeing $agree: $quorum ($why)', ({ voters, next, agree, quorum }) => {
-    expect(hasQuorum(testConfiguration(voters, next), (id) => agree.includes(id))).toBe(quorum)
+    expect(hasQuorum(buildClusterConfiguration(voters, next), (id) => agree.includes(id))).toBe(quorum)
   })
 
   it.each([
@@ -74,11 +74,13 @@ describe('quorums (§6)', () => {
   ])(
     'values $values, voters $voters, next $next: the quorum value is $value',
     ({ values, voters, next, value }) => {
-      expect(highestQuorumValue(testConfiguration(voters, next), (id) => values[id - 1] ?? 0)).toBe(value)
+      expect(
+        highestValueReachedByQuorum(buildClusterConfiguration(voters, next), (id) => values[id - 1] ?? 0),
+      ).toBe(value)
     },
   )
 
-  it('highestQuorumValue is consistent with hasQuorum', () => {
+  it('highestValueReachedByQuorum is consistent with hasQuorum', () => {
     const sets = [[1], [1, 2], [1, 2, 3], [2, 3, 4], [1, 2, 3, 4], [3, 4]]
     const differences: unknown[] = []
     let compared = 0
@@ -86,9 +88,10 @@ describe('quorums (§6)', () => {
       for (const next of [null, ...sets])
         for (let code = 0; code < 81; code++) {
           const amountOf = (id: number) => Math.floor(code / 3 ** (id - 1)) % 3
-          const configuration = testConfiguration(voters, next)
+          const configuration = buildClusterConfiguration(voters, next)
           const reached = [2, 1, 0].find((value) => hasQuorum(configuration, (id) => amountOf(id) >= value))
-          if (highestQuorumValue(configuration, amountOf) !== reached) differences.push([voters, next, code])
+          if (highestValueReachedByQuorum(configuration, amountOf) !== reached)
+            differences.push([voters, next, code])
           compared++
         }
     expect(differences).toEqual([])
@@ -102,19 +105,19 @@ describe('configurations', () => {
     { voters: [2, 3], next: [1, 3, 5], all: [1, 2, 3, 5] },
     { voters: [10], next: [2], all: [2, 10] },
   ])('lists the voters of $voters and $next as $all', ({ voters, next, all }) => {
-    const configuration = testConfiguration(voters, next)
+    const configuration = buildClusterConfiguration(voters, next)
     expect(listVoters(configuration)).toEqual(all)
     for (let id = 1; id <= 10; id++) expect(isVoter(configuration, serverId(id))).toBe(all.includes(id))
   })
 
   it.each([
-    { one: testConfiguration([1, 2]), two: testConfiguration([1, 2]), same: true },
-    { one: testConfiguration([1, 2]), two: testConfiguration([1, 3]), same: false },
-    { one: testConfiguration([1, 2]), two: testConfiguration([1, 2, 3]), same: false },
-    { one: testConfiguration([1, 2], [3]), two: testConfiguration([1, 2], [3]), same: true },
-    { one: testConfiguration([1, 2], [3]), two: testConfiguration([1, 2]), same: false },
-    { one: testConfiguration([1, 2], [3]), two: testConfiguration([1, 2], [4]), same: false },
-    { one: NO_CONFIGURATION, two: testConfiguration([]), same: true },
+    { one: buildClusterConfiguration([1, 2]), two: buildClusterConfiguration([1, 2]), same: true },
+    { one: buildClusterConfiguration([1, 2]), two: buildClusterConfiguration([1, 3]), same: false },
+    { one: buildClusterConfiguration([1, 2]), two: buildClusterConfiguration([1, 2, 3]), same: false },
+    { one: buildClusterConfiguration([1, 2], [3]), two: buildClusterConfiguration([1, 2], [3]), same: true },
+    { one: buildClusterConfiguration([1, 2], [3]), two: buildClusterConfiguration([1, 2]), same: false },
+    { one: buildClusterConfiguration([1, 2], [3]), two: buildClusterConfiguration([1, 2], [4]), same: false },
+    { one: NO_CONFIGURATION, two: buildClusterConfiguration([]), same: true },
   ])('isSameConfiguration of $one and $two is $same', ({ one, two, same }) => {
     expect([isSameConfiguration(one, two), isSameConfiguration(two, one)]).toEqual([same, same])
   })

@@ -11,7 +11,7 @@ export interface Configuration {
 }
 
 /** A configuration with the index of its log entry. The index is 0 for the cluster's initial configuration. */
-export interface IndexedConfiguration {
+export interface ConfigurationWithLogIndex {
   readonly index: LogIndex
   readonly configuration: Configuration
 }
@@ -77,7 +77,7 @@ function hasMajority(
  * Returns the highest value that a quorum of voters has reached, or 0 if there are no voters. For example,
  * matchIndex values of 7, 5 and 2 give 5.
  */
-export function highestQuorumValue(
+export function highestValueReachedByQuorum(
   { voters, next }: Configuration,
   reached: (id: ServerId) => number,
   shortfall = 0,

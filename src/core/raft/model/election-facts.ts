@@ -35,7 +35,7 @@ export type ElectionFact =
       readonly kind: 'VoteRefused'
       readonly candidate: ServerId
       readonly term: Term
-      readonly why: VoteRefusal
+      readonly why: VoteRefusalReason
     }
   | ({ readonly kind: 'VoteCounted'; readonly voter: ServerId; readonly term: Term } & VoteTally)
   /** The candidate's vote for itself has reached its disk and now counts. */
@@ -101,7 +101,7 @@ export type PreVoteFact =
       readonly kind: 'PreVoteRefused'
       readonly candidate: ServerId
       readonly term: Term
-      readonly why: VoteRefusal
+      readonly why: VoteRefusalReason
     }
   | ({ readonly kind: 'PreVoteCounted'; readonly voter: ServerId; readonly term: Term } & VoteTally)
   | { readonly kind: 'PreVoteDenied'; readonly voter: ServerId; readonly term: Term }
@@ -118,7 +118,7 @@ export type LeaderEligibilityFact =
   | { readonly kind: 'NotStanding'; readonly why: 'NoConfiguration' | 'NotAMember' | 'Lends' }
 
 /** Why a server refused a vote or pre-vote. `mine` is the voter's value and `theirs` the candidate's. */
-export type VoteRefusal =
+export type VoteRefusalReason =
   /** The voter heard from a leader recently (Thesis §4.2.3, Thesis §9.6). `leader` is `null` if unknown. */
   | { readonly kind: 'HearsLeader'; readonly leader: ServerId | null }
   | { readonly kind: 'StaleTerm'; readonly mine: Term }

@@ -17,7 +17,7 @@ export type ReplicationFact =
   | { readonly kind: 'NoOpAppended'; readonly index: LogIndex; readonly term: Term }
   /** A log entry was appended in an imported trace, which does not name the client. `text` may be empty. */
   | { readonly kind: 'EntryAdded'; readonly index: LogIndex; readonly term: Term; readonly text: string }
-  | { readonly kind: 'AppendRefused'; readonly leader: ServerId; readonly why: AppendRefusal }
+  | { readonly kind: 'AppendRefused'; readonly leader: ServerId; readonly why: AppendEntriesRefusalReason }
   | { readonly kind: 'HeartbeatAccepted'; readonly leader: ServerId; readonly upTo: LogIndex }
   | {
       readonly kind: 'EntriesErased'
@@ -92,7 +92,7 @@ export type ReplicationOptimizationFact =
   | { readonly kind: 'WriteDone'; readonly upTo: LogIndex }
 
 /** Why a server refused an AppendEntries request. `mine` is its own value and `theirs` the leader's. */
-export type AppendRefusal =
+export type AppendEntriesRefusalReason =
   | { readonly kind: 'StaleTerm'; readonly mine: Term; readonly theirs: Term }
   | { readonly kind: 'LogTooShort'; readonly prevLogIndex: LogIndex; readonly lastLogIndex: LogIndex }
   | { readonly kind: 'TermDiffers'; readonly index: LogIndex; readonly mine: Term; readonly theirs: Term }
@@ -101,7 +101,7 @@ export type AppendRefusal =
  * An unusual kind of quorum. `Majorities` means both majorities of joint consensus (§6). `Minority` means too
  * few servers, which only an injected bug accepts.
  */
-export type NonstandardQuorum = 'Majorities' | 'Minority'
+export type JointOrMinorityQuorum = 'Majorities' | 'Minority'
 
 /** Facts about committing and applying entries (§5.3, §5.4.2). `first` and `last` are inclusive. */
 export type CommitFact =
@@ -120,7 +120,7 @@ export type CommitFact =
       readonly index: LogIndex
       readonly entryTerm: Term
       readonly term: Term
-      readonly storedBy?: NonstandardQuorum
+      readonly storedBy?: JointOrMinorityQuorum
     }
   | {
       readonly kind: 'CommitLearned'

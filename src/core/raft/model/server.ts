@@ -11,8 +11,8 @@ import {
 import type { RequestId } from './commands.ts'
 import {
   type Configuration,
+  type ConfigurationWithLogIndex,
   createConfiguration,
-  type IndexedConfiguration,
   isVoter,
   listVoters,
 } from './configuration.ts'
@@ -50,7 +50,7 @@ export interface Server extends PersistentState {
   store: KeyValueStore
   sessions: ClientSessions
   /** Known configurations, oldest first. The last one is in effect, committed or not (§6). */
-  configurations: readonly IndexedConfiguration[]
+  configurations: readonly ConfigurationWithLogIndex[]
   /** The other voters and any learners, sorted by ID. */
   peers: Peer[]
 
@@ -192,7 +192,7 @@ export const emptyPersistentState = (): PersistentState => ({
 })
 
 /** Creates the configuration that a new cluster starts with, at log index 0. */
-export const initialConfiguration = (voters: readonly ServerId[]): IndexedConfiguration => ({
+export const initialConfiguration = (voters: readonly ServerId[]): ConfigurationWithLogIndex => ({
   index: logIndex(0),
   configuration: createConfiguration(voters),
 })
@@ -201,7 +201,7 @@ export const initialConfiguration = (voters: readonly ServerId[]): IndexedConfig
  * Creates a follower from its persistent state, as on startup or after a crash (§5.1). It uses the given
  * configuration if the disk has none. No timers run until it receives a `Started` or `Restarted` input.
  */
-export function startServer(id: ServerId, first: IndexedConfiguration, disk: PersistentState): Server {
+export function startServer(id: ServerId, first: ConfigurationWithLogIndex, disk: PersistentState): Server {
   const { currentTerm, votedFor, snapshot } = disk
   const log = copyLog(disk.log)
   const server: Server = {
@@ -264,7 +264,7 @@ export function findPeer(server: Server, id: ServerId): Peer | undefined {
 
 /** Returns the configuration in effect on a server: the latest in its log, committed or not (§6). */
 export function currentConfiguration(server: Server): Configuration {
-  return (server.configurations[server.configurations.length - 1] as IndexedConfiguration).configuration
+  return (server.configurations[server.configurations.length - 1] as ConfigurationWithLogIndex).configuration
 }
 
 /** Whether the server is a voter in its own current configuration. */
@@ -317,7 +317,7 @@ export function queueAppendEntries(peers: readonly Peer[], reason: AppendEntries
 }
 
 /** Returns the server's earliest timer deadline on its local clock, or `NEVER` if no timer is running. */
-export function nextServerDeadline(server: Server): Micros {
+export function nextServerTimerDeadline(server: Server): Micros {
   let due = server.electionDue < server.compactDue ? server.electionDue : server.compactDue
   if (server.role === 'follower') return due
   for (const peer of server.peers) {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { CommandResult, KeyValueCommand } from './commands.ts'
-import { applyCommand, type KeyValueStore } from './state-machine.ts'
+import { applyKeyValueCommand, type KeyValueStore } from './state-machine.ts'
 
 it.each<[KeyValueCommand, CommandResult, string | undefined]>([
   [{ kind: 'Put', key: 'x', value: '5' }, { kind: 'Done' }, '5'],
@@ -13,6 +13,6 @@ it.each<[KeyValueCommand, CommandResult, string | undefined]>([
   [{ kind: 'CompareAndSet', key: 'y', expected: '4', value: '5' }, { kind: 'Mismatch', value: null }, '3'],
 ])('with x = 3, %j returns %j', (command, result, after) => {
   const store: KeyValueStore = new Map([['x', '3']])
-  expect(applyCommand(store, command)).toEqual(result)
+  expect(applyKeyValueCommand(store, command)).toEqual(result)
   expect(store.get('x')).toBe(after)
 })

@@ -1,7 +1,7 @@
 import { assert, unreachable } from '../../base/assert.ts'
 import type { ClientId, LogIndex, Term } from '../../base/ids.ts'
 import { type CommandResult, isKeyValueCommand, type KeyValueCommand } from './commands.ts'
-import type { IndexedConfiguration } from './configuration.ts'
+import type { ConfigurationWithLogIndex } from './configuration.ts'
 import { entriesBetween, firstIndex, type Log, type LogEntry, lastIndex } from './log.ts'
 
 /** The replicated record that lets servers detect a client's duplicate requests (Thesis §6.3). Immutable. */
@@ -50,12 +50,12 @@ export function applyEntry(state: StateMachine, entry: LogEntry): ApplyEntryResu
   if (!isKeyValueCommand(command)) return NO_EFFECT
   const session = request?.session ?? null
   if (request === null || session === null)
-    return { result: applyCommand(state.store, command), skipped: null, ended: NO_SESSIONS }
+    return { result: applyKeyValueCommand(state.store, command), skipped: null, ended: NO_SESSIONS }
   const open = state.sessions.get(session)
   if (open === undefined) return EXPIRED
   if (request.serial < open.firstOpen) return ANSWERED
   const known = open.answers.get(request.serial)
-  const result = known ?? applyCommand(state.store, command)
+  const result = known ?? applyKeyValueCommand(state.store, command)
   const firstOpen = Math.max(open.firstOpen, request.firstOpen)
   const answers = new Map<number, CommandResult>()
   for (const [serial, answer] of open.answers) if (serial >= firstOpen) answers.set(serial, answer)
@@ -111,7 +111,7 @@ function leastRecentlyUsed(sessions: ClientSessions): EndedSession {
 export type KeyValueStore = Map<string, string>
 
 /** Applies a command to `store` in place and returns its result. It is deterministic. */
-export function applyCommand(store: KeyValueStore, command: KeyValueCommand): CommandResult {
+export function applyKeyValueCommand(store: KeyValueStore, command: KeyValueCommand): CommandResult {
   switch (command.kind) {
     case 'Put':
       store.set(command.key, command.value)
@@ -139,7 +139,7 @@ export interface Snapshot {
   readonly store: ReadonlyMap<string, string>
   readonly sessions: ReadonlyMap<LogIndex, ClientSession>
   /** The cluster configuration as of the snapshot's last entry. */
-  readonly configuration: IndexedConfiguration
+  readonly configuration: ConfigurationWithLogIndex
   /** The snapshot's simulated size in bytes. */
   readonly bytes: number
 }
@@ -149,10 +149,10 @@ export interface Snapshot {
  * with the given initial configuration.
  */
 export function listStoredConfigurations(
-  first: IndexedConfiguration,
+  first: ConfigurationWithLogIndex,
   { snapshot, log }: { readonly snapshot: Snapshot | null; readonly log: Log },
-): IndexedConfiguration[] {
-  const found: IndexedConfiguration[] = [snapshot?.configuration ?? first]
+): ConfigurationWithLogIndex[] {
+  const found: ConfigurationWithLogIndex[] = [snapshot?.configuration ?? first]
   for (const { index, command } of entriesBetween(log, firstIndex(log), lastIndex(log)))
     if (command.kind === 'Configuration') found.push({ index, configuration: command.configuration })
   return found

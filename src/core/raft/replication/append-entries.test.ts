@@ -1,10 +1,12 @@
 import { describe, expect, it } from 'vitest'
-import { appendEntries, follower } from '../testing/server-test-bench.ts'
+import { buildAppendEntries, createFollowerBench } from '../testing/server-test-bench.ts'
 
 /** A follower with log `mine` gets from the leader of `theirs` the entries prev+1 … prev+count. */
 function receive(mine: string, theirs: string, prev: number, count?: number) {
   const given = count === undefined ? {} : { count }
-  return follower({ term: 7, log: mine }).receive(appendEntries({ term: 7, log: theirs, prev, ...given }))
+  return createFollowerBench({ term: 7, log: mine }).receive(
+    buildAppendEntries({ term: 7, log: theirs, prev, ...given }),
+  )
 }
 
 describe('the consistency check (§5.3; Figure 2, AppendEntries 2)', () => {
@@ -111,13 +113,15 @@ describe('a delayed, reordered or duplicate AppendEntries never truncates a matc
 
 describe('the reply (Figure 2)', () => {
   it('echoes the request’s ID, term, prevLogIndex and last index', () => {
-    const request = appendEntries({ from: 3, term: 7, log: '1122', prev: 1, count: 2, rpcId: 42 })
-    const bench = follower({ term: 7, log: '1122' }).receive(request)
+    const request = buildAppendEntries({ from: 3, term: 7, log: '1122', prev: 1, count: 2, rpcId: 42 })
+    const bench = createFollowerBench({ term: 7, log: '1122' }).receive(request)
     const answer = { rpcId: 42, requestTerm: 7, prevLogIndex: 1, lastVouchedIndex: 3, conflict: null }
     expect(bench.sent('AppendEntriesReply')).toMatchObject([{ to: 3, leader: 3, success: true, ...answer }])
   })
 
   it('a follower learns the leader’s ID from any AppendEntries of its term (§8)', () => {
-    expect(follower({ term: 7 }).receive(appendEntries({ from: 3, term: 7 })).server.leaderId).toBe(3)
+    expect(
+      createFollowerBench({ term: 7 }).receive(buildAppendEntries({ from: 3, term: 7 })).server.leaderId,
+    ).toBe(3)
   })
 })

@@ -5,7 +5,7 @@ import { triggerBugIfEnabled } from '../model/broken-rules.ts'
 import { InvariantViolationError, type RaftContext } from '../model/effects.ts'
 import { appendToLog, firstIndexOfTerm, lastIndex, termAt, truncateLogFrom } from '../model/log.ts'
 import type { AppendEntries, LogConflictHint } from '../model/messages.ts'
-import type { AppendRefusal } from '../model/replication-facts.ts'
+import type { AppendEntriesRefusalReason } from '../model/replication-facts.ts'
 import type { Server } from '../model/server.ts'
 import { learnCommitIndex } from './commit.ts'
 import { adoptConfiguration, rollBackConfigurations } from './membership.ts'
@@ -16,7 +16,11 @@ import { adoptConfiguration, rollBackConfigurations } from './membership.ts'
  */
 export function onAppendEntries(server: Server, request: AppendEntries, context: RaftContext): void {
   if (request.term < server.currentTerm) {
-    const why: AppendRefusal = { kind: 'StaleTerm', mine: server.currentTerm, theirs: request.term }
+    const why: AppendEntriesRefusalReason = {
+      kind: 'StaleTerm',
+      mine: server.currentTerm,
+      theirs: request.term,
+    }
     refuse(server, request, why, null, context)
     return
   }
@@ -40,7 +44,7 @@ function findInconsistency(
   server: Server,
   request: AppendEntries,
   context: RaftContext,
-): AppendRefusal | null {
+): AppendEntriesRefusalReason | null {
   const { prevLogIndex, prevLogTerm } = request
   if (prevLogIndex < server.log.base) return null
   const lastLogIndex = lastIndex(server.log)
@@ -52,7 +56,7 @@ function findInconsistency(
   return { kind: 'TermDiffers', index: prevLogIndex, mine, theirs: prevLogTerm }
 }
 
-function conflictOf(server: Server, why: AppendRefusal): LogConflictHint | null {
+function conflictOf(server: Server, why: AppendEntriesRefusalReason): LogConflictHint | null {
   switch (why.kind) {
     case 'StaleTerm':
       return null
@@ -163,7 +167,7 @@ function erase(server: Server, request: AppendEntries, index: LogIndex, context:
 function refuse(
   server: Server,
   request: AppendEntries,
-  why: AppendRefusal,
+  why: AppendEntriesRefusalReason,
   conflict: LogConflictHint | null,
   context: RaftContext,
 ): void {

@@ -1,11 +1,11 @@
 import { type LogIndex, logIndex, type ServerId } from '../../base/ids.ts'
 import { allowedQuorumShortfall, emitRuleBrokenFact, triggerBugIfEnabled } from '../model/broken-rules.ts'
 import { isKeyValueCommand } from '../model/commands.ts'
-import { highestQuorumValue, listVoters } from '../model/configuration.ts'
+import { highestValueReachedByQuorum, listVoters } from '../model/configuration.ts'
 import { InvariantViolationError, type RaftContext } from '../model/effects.ts'
 import { entryAt, type LogEntry, lastIndex, termAt } from '../model/log.ts'
 import type { AppendEntries } from '../model/messages.ts'
-import type { NonstandardQuorum } from '../model/replication-facts.ts'
+import type { JointOrMinorityQuorum } from '../model/replication-facts.ts'
 import { currentConfiguration, findPeer, type Server } from '../model/server.ts'
 import { type ApplyEntryResult, applyEntry } from '../model/state-machine.ts'
 import { scheduleCompactionIfNeeded } from './compaction.ts'
@@ -53,7 +53,11 @@ export function advanceCommitIndex(server: Server, context: RaftContext): void {
  */
 const highestOnMajority = (server: Server, shortfall: number): LogIndex =>
   logIndex(
-    highestQuorumValue(currentConfiguration(server), (voter) => lastStoredOn(server, voter), shortfall),
+    highestValueReachedByQuorum(
+      currentConfiguration(server),
+      (voter) => lastStoredOn(server, voter),
+      shortfall,
+    ),
   )
 
 /** Returns a follower's matchIndex or, for the leader itself, the last index that has reached its disk. */
@@ -67,7 +71,7 @@ function storedBy(
   server: Server,
   index: LogIndex,
   context: RaftContext,
-): { readonly storedBy?: NonstandardQuorum } {
+): { readonly storedBy?: JointOrMinorityQuorum } {
   if (isOnMinority(server, index, context)) return { storedBy: 'Minority' }
   return currentConfiguration(server).next === null ? {} : { storedBy: 'Majorities' }
 }

@@ -3,26 +3,26 @@ import { logIndex, serverId } from '../../base/ids.ts'
 import { InvariantViolationError } from '../model/effects.ts'
 import { copyServer, initialConfiguration, startServer } from '../model/server.ts'
 import {
-  appendEntriesWithConfiguration,
-  testConfiguration,
-  testServerConfiguration,
+  buildClusterConfiguration,
+  buildConfigurationAppendEntries,
+  getBenchClusterConfiguration,
 } from '../testing/membership-fixtures.ts'
 import {
-  appendEntries,
-  candidate,
-  follower,
+  buildAppendEntries,
+  buildClientRequest,
+  buildRequestVote,
+  createCandidateBench,
+  createFollowerBench,
+  createLeaderBench,
   formatLogTerms,
-  leader,
-  requestFromC1,
-  requestVote,
   type ServerTestBench,
 } from '../testing/server-test-bench.ts'
-import { installSnapshot } from '../testing/snapshot-fixtures.ts'
+import { buildInstallSnapshot } from '../testing/snapshot-fixtures.ts'
 
 /** A follower with the given log that has committed through index `commit`. */
 function committed(log: string, commit: number, snapshotAt: number): ServerTestBench {
-  const bench = follower({ term: 7, log, settings: { snapshotAt } })
-  bench.receive(appendEntries({ term: 7, log, prev: log.length, leaderCommit: commit }))
+  const bench = createFollowerBench({ term: 7, log, settings: { snapshotAt } })
+  bench.receive(buildAppendEntries({ term: 7, log, prev: log.length, leaderCommit: commit }))
   return bench.wait(0)
 }
 
@@ -51,7 +51,7 @@ describe('each server compacts its log by itself (§7)', () => {
   it('counts the threshold from the previous snapshot', () => {
     const bench = committed('112233', 4, 3)
     const commit = (leaderCommit: number, log: string) =>
-      bench.receive(appendEntries({ term: 7, log, prev: 6, leaderCommit })).wait(0)
+      bench.receive(buildAppendEntries({ term: 7, log, prev: 6, leaderCommit })).wait(0)
     expect(commit(6, '112233').server.log.base).toBe(4)
     expect(commit(7, '1122333').server.log.base).toBe(7)
     expect(bench.factsOfKind('SnapshotTaken')).toMatchObject([{ last: 4 }, { first: 5, last: 7 }])
@@ -59,14 +59,14 @@ describe('each server compacts its log by itself (§7)', () => {
 
   it('excludes entries applied later', () => {
     const bench = committed('112233', 4, 3)
-    bench.receive(appendEntries({ term: 7, log: '112233', prev: 6, leaderCommit: 6 }))
+    bench.receive(buildAppendEntries({ term: 7, log: '112233', prev: 6, leaderCommit: 6 }))
     expect(bench.server.store.get('x')).toBe('3.6')
     expect(bench.server.snapshot?.store.get('x')).toBe('2.4')
   })
 
   it('a leader compacts too and stays leader', () => {
-    const bench = leader({ term: 7, servers: 1, settings: { snapshotAt: 2 } })
-    bench.receive(requestFromC1(1), requestFromC1(2)).wait(0).receive(requestFromC1(3))
+    const bench = createLeaderBench({ term: 7, servers: 1, settings: { snapshotAt: 2 } })
+    bench.receive(buildClientRequest(1), buildClientRequest(2)).wait(0).receive(buildClientRequest(3))
     expect(bench.server).toMatchObject({ role: 'leader', commitIndex: 3, log: { base: 2, length: 3 } })
   })
 
@@ -74,14 +74,14 @@ describe('each server compacts its log by itself (§7)', () => {
     const bench = committed('112233', 4, 0)
     bench.change({ snapshotAt: 2 }).wait(0)
     expect(bench.server.log.base).toBe(0)
-    bench.receive(appendEntries({ term: 7, log: '112233', prev: 6, leaderCommit: 5 })).wait(0)
+    bench.receive(buildAppendEntries({ term: 7, log: '112233', prev: 6, leaderCommit: 5 })).wait(0)
     expect(bench.server.log.base).toBe(5)
   })
 
   it('equal entries produce equal snapshots on every server', () => {
     const one = committed('112233', 4, 4)
     const two = committed('112233', 2, 2)
-    two.receive(appendEntries({ term: 7, log: '112233', prev: 6, leaderCommit: 4 })).wait(0)
+    two.receive(buildAppendEntries({ term: 7, log: '112233', prev: 6, leaderCommit: 4 })).wait(0)
     expect(two.server.snapshot).toEqual(one.server.snapshot)
   })
 })
@@ -89,9 +89,9 @@ describe('each server compacts its log by itself (§7)', () => {
 describe('snapshot contents', () => {
   it('include the sessions (Thesis §6.3)', () => {
     const settings = { snapshotAt: 2, sessions: true }
-    const bench = leader({ term: 7, servers: 1, settings }).receive(
-      requestFromC1(1, { kind: 'OpenSession' }),
-      requestFromC1(2, undefined, { session: 1, firstOpen: 2 }),
+    const bench = createLeaderBench({ term: 7, servers: 1, settings }).receive(
+      buildClientRequest(1, { kind: 'OpenSession' }),
+      buildClientRequest(2, undefined, { session: 1, firstOpen: 2 }),
     )
     bench.wait(0)
     expect(bench.server.sessions.get(logIndex(1))?.answers.get(2)).toEqual({ kind: 'Done' })
@@ -100,11 +100,15 @@ describe('snapshot contents', () => {
   })
 
   it('include the latest applied configuration, not an uncommitted one (§7)', () => {
-    const bench = follower({ term: 7, settings: { snapshotAt: 2 } })
+    const bench = createFollowerBench({ term: 7, settings: { snapshotAt: 2 } })
     bench.receive(
-      appendEntriesWithConfiguration(testConfiguration([1, 2, 3, 4]), { term: 7, log: '1', leaderCommit: 2 }),
+      buildConfigurationAppendEntries(buildClusterConfiguration([1, 2, 3, 4]), {
+        term: 7,
+        log: '1',
+        leaderCommit: 2,
+      }),
     )
-    const entries = appendEntriesWithConfiguration(testConfiguration([1, 2, 3]), {
+    const entries = buildConfigurationAppendEntries(buildClusterConfiguration([1, 2, 3]), {
       term: 7,
       log: '177',
       prev: 2,
@@ -113,11 +117,11 @@ describe('snapshot contents', () => {
     bench.receive(entries).wait(0)
     const { snapshot } = bench.server
     expect(snapshot).toMatchObject({ lastIncludedIndex: 3, configuration: { index: 2 } })
-    expect(snapshot?.configuration.configuration).toEqual(testConfiguration([1, 2, 3, 4]))
-    expect(testServerConfiguration(bench)).toEqual(testConfiguration([1, 2, 3]))
+    expect(snapshot?.configuration.configuration).toEqual(buildClusterConfiguration([1, 2, 3, 4]))
+    expect(getBenchClusterConfiguration(bench)).toEqual(buildClusterConfiguration([1, 2, 3]))
     // Erasing the later configuration restores the snapshot’s.
-    bench.receive(appendEntries({ from: 3, term: 8, log: '1778', prev: 3 }))
-    expect(testServerConfiguration(bench)).toEqual(testConfiguration([1, 2, 3, 4]))
+    bench.receive(buildAppendEntries({ from: 3, term: 8, log: '1778', prev: 3 }))
+    expect(getBenchClusterConfiguration(bench)).toEqual(buildClusterConfiguration([1, 2, 3, 4]))
   })
 })
 
@@ -143,16 +147,20 @@ describe('a restart (§7)', () => {
   })
 
   it('prefers the configurations in the snapshot and log to the initial one', () => {
-    const bench = follower({ term: 7, voters: [], settings: { snapshotAt: 2 } })
+    const bench = createFollowerBench({ term: 7, voters: [], settings: { snapshotAt: 2 } })
     bench
       .receive(
-        appendEntriesWithConfiguration(testConfiguration([1, 2]), { term: 7, log: '1', leaderCommit: 2 }),
+        buildConfigurationAppendEntries(buildClusterConfiguration([1, 2]), {
+          term: 7,
+          log: '1',
+          leaderCommit: 2,
+        }),
       )
       .wait(0)
     expect(bench.server.log.base).toBe(2)
     expect(restarted(bench).configurations).toEqual(bench.server.configurations)
     bench.receive(
-      appendEntriesWithConfiguration(testConfiguration([1, 2, 3]), { term: 7, log: '177', prev: 2 }),
+      buildConfigurationAppendEntries(buildClusterConfiguration([1, 2, 3]), { term: 7, log: '177', prev: 2 }),
     )
     expect(restarted(bench).configurations).toMatchObject([{ index: 2 }, { index: 4 }])
   })
@@ -170,9 +178,9 @@ function overlap({
   prev: number
   count?: number
 }) {
-  const bench = follower({ term: 7, log: mine, base: 4 })
+  const bench = createFollowerBench({ term: 7, log: mine, base: 4 })
   return bench.receive(
-    appendEntries({ term: 7, log: theirs, prev, ...(count === undefined ? {} : { count }) }),
+    buildAppendEntries({ term: 7, log: theirs, prev, ...(count === undefined ? {} : { count }) }),
   )
 }
 
@@ -262,14 +270,14 @@ describe('AppendEntries at the snapshot boundary (§7)', () => {
   )
 
   it('entries in the snapshot are committed: an earlier request erases nothing', () => {
-    const bench = follower({ term: 7, log: '112233', base: 4 })
-    bench.receive(appendEntries({ term: 7, log: '11', prev: 1, leaderCommit: 2 }))
+    const bench = createFollowerBench({ term: 7, log: '112233', base: 4 })
+    bench.receive(buildAppendEntries({ term: 7, log: '11', prev: 1, leaderCommit: 2 }))
     expect(bench.server).toMatchObject({ commitIndex: 4, lastApplied: 4 })
   })
 
   it('an overlapping request applies only the entries after the snapshot', () => {
-    const bench = follower({ term: 7, log: '112233', base: 4 })
-    bench.receive(appendEntries({ term: 7, log: '112233', prev: 2, leaderCommit: 6 }))
+    const bench = createFollowerBench({ term: 7, log: '112233', base: 4 })
+    bench.receive(buildAppendEntries({ term: 7, log: '112233', prev: 2, leaderCommit: 6 }))
     expect(bench.factsOfKind('Applied')).toMatchObject([{ first: 5, last: 6 }])
   })
 
@@ -285,18 +293,22 @@ describe('lastIncludedTerm replaces the last entry’s term (§7)', () => {
     { log: '112', granted: false, why: 'the same last term, shorter' },
     { log: '3', granted: true, why: 'a later last term' },
   ])('in votes (§5.4.1), $log against 1122 in a snapshot: $why', ({ log, granted }) => {
-    const bench = follower({ term: 6, log: '1122', base: 4 }).receive(requestVote({ term: 7, log }))
+    const bench = createFollowerBench({ term: 6, log: '1122', base: 4 }).receive(
+      buildRequestVote({ term: 7, log }),
+    )
     expect(bench.sent('RequestVoteReply')).toMatchObject([{ voteGranted: granted }])
   })
 
   it('in a candidate’s own requests', () => {
-    const bench = candidate({ term: 7, log: '1122', base: 4 }).wait(80_000)
+    const bench = createCandidateBench({ term: 7, log: '1122', base: 4 }).wait(80_000)
     const place = { lastLogIndex: 4, lastLogTerm: 2 }
     expect(bench.sent('RequestVote')).toMatchObject([place, place])
   })
 
   it('in a leader’s AppendEntries, with entries and without', () => {
-    const bench = leader({ term: 7, log: '1122', base: 4 }).wait(50_000).receive(requestFromC1())
+    const bench = createLeaderBench({ term: 7, log: '1122', base: 4 })
+      .wait(50_000)
+      .receive(buildClientRequest())
     const anchor = { to: 2, prevLogIndex: 4, prevLogTerm: 2 }
     expect(bench.sent('AppendEntries').filter(({ to }) => to === 2)).toMatchObject([
       { ...anchor, entries: [] },
@@ -306,8 +318,11 @@ describe('lastIncludedTerm replaces the last entry’s term (§7)', () => {
 })
 
 it('skips a scheduled compaction after installing a newer snapshot', () => {
-  const bench = follower({ term: 7, settings: { snapshotAt: 1 } })
-  bench.receive(appendEntries({ term: 7, log: '1', leaderCommit: 1 }), installSnapshot({ log: '1122' }))
+  const bench = createFollowerBench({ term: 7, settings: { snapshotAt: 1 } })
+  bench.receive(
+    buildAppendEntries({ term: 7, log: '1', leaderCommit: 1 }),
+    buildInstallSnapshot({ log: '1122' }),
+  )
   expect(bench.server.compactDue).toBe(bench.now)
   expect(bench.wait(0).factsOfKind('SnapshotTaken')).toEqual([])
   expect(bench.server).toMatchObject({ compactDue: Infinity, log: { base: 4 } })

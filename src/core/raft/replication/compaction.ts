@@ -1,6 +1,6 @@
 import { assert } from '../../base/assert.ts'
 import { type LogIndex, NEVER } from '../../base/ids.ts'
-import type { IndexedConfiguration } from '../model/configuration.ts'
+import type { ConfigurationWithLogIndex } from '../model/configuration.ts'
 import type { RaftContext } from '../model/effects.ts'
 import { compactLogTo, firstIndex, termAt } from '../model/log.ts'
 import type { Server } from '../model/server.ts'
@@ -44,7 +44,7 @@ function createSnapshot(server: Server): Snapshot {
 }
 
 /** Returns the cluster configuration in effect at log index `index`. */
-function configurationUpTo(server: Server, index: LogIndex): IndexedConfiguration {
+function configurationUpTo(server: Server, index: LogIndex): ConfigurationWithLogIndex {
   const found = server.configurations.findLast((configuration) => configuration.index <= index)
   assert(found !== undefined, 'the first configuration is older than every entry')
   return found

@@ -2,12 +2,17 @@ import { describe, expect, it } from 'vitest'
 import { logIndex } from '../../base/ids.ts'
 import { copyServer } from '../model/server.ts'
 import {
-  appendEntriesWithConfiguration,
-  testConfiguration,
-  testServerConfiguration,
+  buildClusterConfiguration,
+  buildConfigurationAppendEntries,
+  getBenchClusterConfiguration,
 } from '../testing/membership-fixtures.ts'
-import { appendEntries, candidate, follower, leader } from '../testing/server-test-bench.ts'
-import { installSnapshot } from '../testing/snapshot-fixtures.ts'
+import {
+  buildAppendEntries,
+  createCandidateBench,
+  createFollowerBench,
+  createLeaderBench,
+} from '../testing/server-test-bench.ts'
+import { buildInstallSnapshot } from '../testing/snapshot-fixtures.ts'
 
 describe('installing a snapshot (§7; Figure 13, steps 5 to 8)', () => {
   it.each([
@@ -18,7 +23,7 @@ describe('installing a snapshot (§7; Figure 13, steps 5 to 8)', () => {
     { mine: '112333', after: '', kept: 0, dropped: 6, why: 'another term there: all goes, the suffix too' },
     { mine: '1113', after: '', kept: 0, dropped: 4, why: 'another term at its end' },
   ])('$mine gets a snapshot of 1122: $why', ({ mine, after, kept, dropped }) => {
-    const bench = follower({ term: 7, log: mine }).receive(installSnapshot({ log: '1122' }))
+    const bench = createFollowerBench({ term: 7, log: mine }).receive(buildInstallSnapshot({ log: '1122' }))
     expect(bench.log).toBe(after)
     expect(bench.server).toMatchObject({ commitIndex: 4, lastApplied: 4, log: { base: 4, baseTerm: 2 } })
     expect(bench.server.store).toEqual(new Map([['x', '2.4']]))
@@ -27,47 +32,53 @@ describe('installing a snapshot (§7; Figure 13, steps 5 to 8)', () => {
   })
 
   it('replaces an older snapshot', () => {
-    const bench = follower({ term: 7, log: '112233', base: 2 }).receive(installSnapshot({ log: '1122' }))
+    const bench = createFollowerBench({ term: 7, log: '112233', base: 2 }).receive(
+      buildInstallSnapshot({ log: '1122' }),
+    )
     expect([bench.log, bench.server.log.base]).toEqual(['33', 4])
     expect(bench.server.snapshot?.lastIncludedIndex).toBe(4)
   })
 
   it('does not commit the retained entries after it', () => {
-    const bench = follower({ term: 7, log: '112233' }).receive(installSnapshot({ log: '1122' }))
+    const bench = createFollowerBench({ term: 7, log: '112233' }).receive(
+      buildInstallSnapshot({ log: '1122' }),
+    )
     expect(bench.server.commitIndex).toBe(4)
-    bench.receive(appendEntries({ term: 7, log: '11225', prev: 4 }))
+    bench.receive(buildAppendEntries({ term: 7, log: '11225', prev: 4 }))
     expect(bench.log).toBe('5')
   })
 
   it('persists the snapshot before replying', () => {
-    const { effects } = follower({ term: 7, log: '11' }).receive(installSnapshot({ log: '1122' }))
+    const { effects } = createFollowerBench({ term: 7, log: '11' }).receive(
+      buildInstallSnapshot({ log: '1122' }),
+    )
     const stored = effects.findIndex((effect) => effect.kind === 'stored')
     expect(stored).toBeGreaterThanOrEqual(0)
     expect(stored).toBeLessThan(effects.findIndex((effect) => effect.kind === 'sent'))
   })
 
   it('applying later entries does not mutate the snapshot', () => {
-    const bench = follower({ term: 7 }).receive(installSnapshot({ log: '1122' }))
-    bench.receive(appendEntries({ term: 7, log: '11223', prev: 4, leaderCommit: 5 }))
+    const bench = createFollowerBench({ term: 7 }).receive(buildInstallSnapshot({ log: '1122' }))
+    bench.receive(buildAppendEntries({ term: 7, log: '11223', prev: 4, leaderCommit: 5 }))
     expect(bench.server.store.get('x')).toBe('3.5')
     expect(bench.server.snapshot?.store.get('x')).toBe('2.4')
   })
 
   it('ignores a pending disk write of the discarded log (Thesis §10.2.1)', () => {
-    const bench = follower({ term: 7, log: '113333' })
+    const bench = createFollowerBench({ term: 7, log: '113333' })
     const { logVersion } = bench.server
     bench.slowDisk = true
-    bench.receive(installSnapshot({ log: '1122' }))
+    bench.receive(buildInstallSnapshot({ log: '1122' }))
     expect(bench.server.durableIndex).toBeLessThanOrEqual(4)
-    bench.receive(appendEntries({ term: 7, log: '112255', prev: 4 }))
+    bench.receive(buildAppendEntries({ term: 7, log: '112255', prev: 4 }))
     bench.step({ kind: 'Written', term: bench.server.currentTerm, upTo: logIndex(6), logVersion })
     expect(bench.server.durableIndex).toBeLessThanOrEqual(4)
   })
 
   it('keeps logVersion and durableIndex if the log matches', () => {
-    const bench = follower({ term: 7, log: '112233' })
+    const bench = createFollowerBench({ term: 7, log: '112233' })
     const { logVersion } = bench.server
-    bench.receive(installSnapshot({ log: '1122' }))
+    bench.receive(buildInstallSnapshot({ log: '1122' }))
     expect(bench.server).toMatchObject({ logVersion, durableIndex: 6 })
   })
 })
@@ -77,10 +88,10 @@ describe('a stale snapshot never rolls the server back (§7)', () => {
     { log: '11', why: 'older than what is committed' },
     { log: '1122', why: 'exactly what is committed' },
   ])('ignores a snapshot of $log when 1122 is committed: $why', ({ log }) => {
-    const bench = follower({ term: 7, log: '112233' })
-    bench.receive(appendEntries({ term: 7, log: '112233', prev: 6, leaderCommit: 4 })).clearEffects()
+    const bench = createFollowerBench({ term: 7, log: '112233' })
+    bench.receive(buildAppendEntries({ term: 7, log: '112233', prev: 6, leaderCommit: 4 })).clearEffects()
     const before = copyServer(bench.server)
-    bench.receive(installSnapshot({ log }))
+    bench.receive(buildInstallSnapshot({ log }))
     expect(bench.server).toEqual(before)
     expect(bench.factsOfKind('SnapshotIgnored')).toMatchObject([
       { lastIncludedIndex: log.length, commitIndex: 4 },
@@ -89,20 +100,24 @@ describe('a stale snapshot never rolls the server back (§7)', () => {
   })
 
   it('ignores a snapshot older than its own', () => {
-    const bench = follower({ term: 7, log: '1122', base: 4 }).receive(installSnapshot({ log: '112' }))
+    const bench = createFollowerBench({ term: 7, log: '1122', base: 4 }).receive(
+      buildInstallSnapshot({ log: '112' }),
+    )
     expect(bench.server.log).toMatchObject({ base: 4, baseTerm: 2 })
     expect(bench.server.snapshot?.lastIncludedIndex).toBe(4)
   })
 
   it('installs a duplicate snapshot once', () => {
-    const request = installSnapshot({ log: '1122' })
-    const bench = follower({ term: 7 }).receive(request, request)
+    const request = buildInstallSnapshot({ log: '1122' })
+    const bench = createFollowerBench({ term: 7 }).receive(request, request)
     expect(bench.factsOfKind('SnapshotInstalled')).toHaveLength(1)
     expect(bench.sent('InstallSnapshotReply')).toMatchObject([{ done: true }, { done: true }])
   })
 
   it('refuses a snapshot from an earlier term (Figure 13, step 1)', () => {
-    const bench = follower({ term: 8, log: '11' }).receive(installSnapshot({ term: 7, log: '1122' }))
+    const bench = createFollowerBench({ term: 8, log: '11' }).receive(
+      buildInstallSnapshot({ term: 7, log: '1122' }),
+    )
     expect(bench.factsOfKind('SnapshotRefused')).toMatchObject([
       { why: { kind: 'StaleTerm', mine: 8, theirs: 7 } },
     ])
@@ -113,34 +128,34 @@ describe('a stale snapshot never rolls the server back (§7)', () => {
 
 describe('InstallSnapshot counts as leader contact (§5.1, §5.2)', () => {
   it('every chunk resets the election timer', () => {
-    const bench = follower({ term: 7 }).wait(150_000)
-    bench.receive(installSnapshot({ from: 3, log: '1122', bytes: 10 }))
+    const bench = createFollowerBench({ term: 7 }).wait(150_000)
+    bench.receive(buildInstallSnapshot({ from: 3, log: '1122', bytes: 10 }))
     expect(bench.server).toMatchObject({ leaderId: 3, electionDue: bench.now + 200_000, heardAt: bench.now })
   })
 
   it('a candidate yields to it, and a higher term is adopted', () => {
-    const same = candidate({ term: 7 }).receive(installSnapshot({ term: 7, log: '1122' }))
+    const same = createCandidateBench({ term: 7 }).receive(buildInstallSnapshot({ term: 7, log: '1122' }))
     expect(same.server).toMatchObject({ role: 'follower', currentTerm: 7, votedFor: 1 })
-    const higher = leader({ term: 6 }).receive(installSnapshot({ term: 7, log: '1122' }))
+    const higher = createLeaderBench({ term: 6 }).receive(buildInstallSnapshot({ term: 7, log: '1122' }))
     expect(higher.server).toMatchObject({ role: 'follower', currentTerm: 7, commitIndex: 4 })
   })
 })
 
 describe('a snapshot includes its configuration (§7)', () => {
-  const configuration = { index: logIndex(3), configuration: testConfiguration([1, 2, 3, 4]) }
+  const configuration = { index: logIndex(3), configuration: buildClusterConfiguration([1, 2, 3, 4]) }
 
   it('a new server learns the members from it, and can start elections from then on', () => {
-    const bench = follower({ id: 4, voters: [], term: 7 })
+    const bench = createFollowerBench({ id: 4, voters: [], term: 7 })
     expect(bench.server.electionDue).toBe(Infinity)
-    bench.receive(installSnapshot({ to: 4, log: '1122', configuration }))
-    expect(testServerConfiguration(bench)).toEqual(testConfiguration([1, 2, 3, 4]))
+    bench.receive(buildInstallSnapshot({ to: 4, log: '1122', configuration }))
+    expect(getBenchClusterConfiguration(bench)).toEqual(buildClusterConfiguration([1, 2, 3, 4]))
     expect(bench.server.electionDue).toBe(bench.now + 200_000)
     expect(bench.server.peers.map(({ id }) => id)).toEqual([1, 2, 3])
   })
 
   it('a server that is not a member starts no election', () => {
-    const bench = follower({ id: 5, voters: [], term: 7 })
-    bench.receive(installSnapshot({ to: 5, log: '1122', configuration })).wait(10_000_000)
+    const bench = createFollowerBench({ id: 5, voters: [], term: 7 })
+    bench.receive(buildInstallSnapshot({ to: 5, log: '1122', configuration })).wait(10_000_000)
     expect(bench.server.role).toBe('follower')
     expect(bench.sent('RequestVote')).toEqual([])
   })
@@ -149,26 +164,29 @@ describe('a snapshot includes its configuration (§7)', () => {
     { log: '11', last: [1, 2, 3, 4], why: 'discards the configuration of a mismatched log' },
     { log: '1122', last: [1, 2], why: 'keeps a later configuration of a matching log' },
   ])('$why', ({ log, last }) => {
-    const bench = follower({ term: 7 })
-    bench.receive(appendEntriesWithConfiguration(testConfiguration([1, 2]), { term: 7, log }))
-    bench.receive(installSnapshot({ log: '1122', configuration }))
-    expect(testServerConfiguration(bench)).toEqual(testConfiguration(last))
+    const bench = createFollowerBench({ term: 7 })
+    bench.receive(buildConfigurationAppendEntries(buildClusterConfiguration([1, 2]), { term: 7, log }))
+    bench.receive(buildInstallSnapshot({ log: '1122', configuration }))
+    expect(getBenchClusterConfiguration(bench)).toEqual(buildClusterConfiguration(last))
     expect(bench.server.configurations[0]).toEqual(configuration)
   })
 
   it('a retained configuration can be rolled back to the snapshot’s', () => {
-    const bench = follower({ term: 7 }).receive(
-      appendEntriesWithConfiguration(testConfiguration([1, 2]), { term: 7, log: '1122' }),
+    const bench = createFollowerBench({ term: 7 }).receive(
+      buildConfigurationAppendEntries(buildClusterConfiguration([1, 2]), { term: 7, log: '1122' }),
     )
-    bench.receive(installSnapshot({ log: '1122', configuration }))
-    bench.receive(appendEntries({ from: 3, term: 8, log: '11228', prev: 4 }))
-    expect(testServerConfiguration(bench)).toEqual(testConfiguration([1, 2, 3, 4]))
+    bench.receive(buildInstallSnapshot({ log: '1122', configuration }))
+    bench.receive(buildAppendEntries({ from: 3, term: 8, log: '11228', prev: 4 }))
+    expect(getBenchClusterConfiguration(bench)).toEqual(buildClusterConfiguration([1, 2, 3, 4]))
     expect(bench.server.peers.map(({ id }) => id)).toEqual([2, 3, 4])
   })
 })
 
-const part = (offset: number, bytes: number, given: Partial<Parameters<typeof installSnapshot>[0]> = {}) =>
-  installSnapshot({ log: '1122', ...given, offset, bytes })
+const part = (
+  offset: number,
+  bytes: number,
+  given: Partial<Parameters<typeof buildInstallSnapshot>[0]> = {},
+) => buildInstallSnapshot({ log: '1122', ...given, offset, bytes })
 
 describe('a snapshot in chunks (Figure 13, 2 to 4)', () => {
   it.each([
@@ -228,7 +246,7 @@ describe('a snapshot in chunks (Figure 13, 2 to 4)', () => {
       why: 'other sizes, overlapping',
     },
   ])('replies with the bytes received: $why', ({ parts, received }) => {
-    const bench = follower({ term: 7, log: '11' })
+    const bench = createFollowerBench({ term: 7, log: '11' })
     for (const [offset = 0, bytes = 0] of parts) bench.receive(part(offset, bytes))
     const answers = bench.sent('InstallSnapshotReply')
     expect(answers.map((answer) => answer.received)).toEqual(received)
@@ -237,7 +255,11 @@ describe('a snapshot in chunks (Figure 13, 2 to 4)', () => {
   })
 
   it('leaves the log unchanged until all chunks have arrived', () => {
-    const bench = follower({ term: 7, log: '113' }).receive(part(0, 40), part(40, 40), part(81, 19))
+    const bench = createFollowerBench({ term: 7, log: '113' }).receive(
+      part(0, 40),
+      part(40, 40),
+      part(81, 19),
+    )
     expect([bench.log, bench.server.commitIndex, bench.server.snapshot]).toEqual(['113', 0, null])
     expect(bench.factsOfKind('SnapshotRefused')).toMatchObject([
       { why: { kind: 'ChunkMissing', received: 80, offset: 81 } },
@@ -246,7 +268,7 @@ describe('a snapshot in chunks (Figure 13, 2 to 4)', () => {
   })
 
   it('does not mix chunks from different snapshots', () => {
-    const bench = follower({ term: 7 }).receive(part(0, 40), part(40, 60, { log: '11223' }))
+    const bench = createFollowerBench({ term: 7 }).receive(part(0, 40), part(40, 60, { log: '11223' }))
     expect(bench.server).toMatchObject({ commitIndex: 0, incoming: { received: 40 } })
     bench.receive(part(40, 60, { log: '1123' }))
     expect(bench.server.commitIndex).toBe(0)
@@ -255,7 +277,7 @@ describe('a snapshot in chunks (Figure 13, 2 to 4)', () => {
   })
 
   it('requires a new leader to start at offset 0', () => {
-    const bench = follower({ term: 7 }).receive(part(0, 40), part(40, 60, { from: 3, term: 8 }))
+    const bench = createFollowerBench({ term: 7 }).receive(part(0, 40), part(40, 60, { from: 3, term: 8 }))
     expect(bench.server).toMatchObject({ currentTerm: 8, leaderId: 3, commitIndex: 0 })
     expect(bench.factsOfKind('SnapshotRefused')).toMatchObject([
       { why: { kind: 'ChunkMissing', received: 0 } },
@@ -265,21 +287,24 @@ describe('a snapshot in chunks (Figure 13, 2 to 4)', () => {
   })
 
   it('a deposed leader’s chunk adds nothing', () => {
-    const bench = follower({ term: 7 }).receive(part(0, 40, { from: 3, term: 8 }), part(40, 60))
+    const bench = createFollowerBench({ term: 7 }).receive(part(0, 40, { from: 3, term: 8 }), part(40, 60))
     expect(bench.server).toMatchObject({ commitIndex: 0, incoming: { received: 40 } })
   })
 
   it('discards partial data once commitIndex reaches the snapshot', () => {
-    const bench = follower({ term: 7 }).receive(part(0, 40))
-    bench.receive(appendEntries({ term: 7, log: '1122', leaderCommit: 3 }))
+    const bench = createFollowerBench({ term: 7 }).receive(part(0, 40))
+    bench.receive(buildAppendEntries({ term: 7, log: '1122', leaderCommit: 3 }))
     expect(bench.server.incoming?.received).toBe(40)
-    bench.receive(appendEntries({ term: 7, log: '1122', prev: 4, leaderCommit: 4 }))
+    bench.receive(buildAppendEntries({ term: 7, log: '1122', prev: 4, leaderCommit: 4 }))
     expect(bench.server.incoming).toBe(null)
   })
 })
 
 it('does not mix chunks of two snapshots with the same last term (Figure 13)', () => {
-  const bench = follower({ term: 7 })
-  bench.receive(installSnapshot({ log: '1122', bytes: 40 }), installSnapshot({ log: '11222', offset: 40 }))
+  const bench = createFollowerBench({ term: 7 })
+  bench.receive(
+    buildInstallSnapshot({ log: '1122', bytes: 40 }),
+    buildInstallSnapshot({ log: '11222', offset: 40 }),
+  )
   expect(bench.server).toMatchObject({ commitIndex: 0, incoming: { received: 40 } })
 })

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest'
 import { logIndex, type ServerId } from '../../base/ids.ts'
 import type { AppendEntries } from '../model/messages.ts'
-import { nextServerDeadline } from '../model/server.ts'
+import { nextServerTimerDeadline } from '../model/server.ts'
 import { BASIC_RAFT_SETTINGS, type RaftSettings } from '../model/settings.ts'
 import { acknowledgeEntries } from '../testing/membership-fixtures.ts'
 import {
-  appendReply,
-  follower,
-  leader,
-  requestFromC1,
+  buildAppendEntriesReply,
+  buildClientRequest,
+  createFollowerBench,
+  createLeaderBench,
   type ServerTestBench,
   type TestServerOptions,
 } from '../testing/server-test-bench.ts'
@@ -28,18 +28,21 @@ function last(bench: ServerTestBench): AppendEntries {
   return found
 }
 
-const requests = (...serials: readonly number[]) => serials.map((serial) => requestFromC1(serial))
+const requests = (...serials: readonly number[]) => serials.map((serial) => buildClientRequest(serial))
 
 /** A leader that does not know yet how far S2's log matches. It has sent S2 its first command. */
 const probing = (pipeline: number, start: TestServerOptions = {}) =>
-  leader({ term: 4, servers: 2, ...start, settings: { ...SILENT, pipeline, ...start.settings } }).receive(
-    ...requests(1),
-  )
+  createLeaderBench({
+    term: 4,
+    servers: 2,
+    ...start,
+    settings: { ...SILENT, pipeline, ...start.settings },
+  }).receive(...requests(1))
 
 /** A leader in replicate mode, after S2 has acknowledged the first command. */
 const replicating = (pipeline: number, start: TestServerOptions = {}) => {
   const bench = probing(pipeline, start)
-  return bench.receive(appendReply(last(bench))).clearEffects()
+  return bench.receive(buildAppendEntriesReply(last(bench))).clearEffects()
 }
 
 const refusal = (conflictIndex: number) => ({ conflict: { conflictTerm: null, conflictIndex } })
@@ -54,7 +57,7 @@ describe('probe mode sends one message at a time (Thesis §10.2.2)', () => {
 
   it('an acknowledgment switches to replicate mode and sends the backlog', () => {
     const bench = probing(3).receive(...requests(2, 3))
-    bench.receive(appendReply(last(bench)))
+    bench.receive(buildAppendEntriesReply(last(bench)))
     expect(sentRanges(bench)).toEqual([
       [1, 1],
       [2, 3],
@@ -67,22 +70,27 @@ describe('probe mode sends one message at a time (Thesis §10.2.2)', () => {
 
   it('a refusal lowers nextIndex and sends one more probe', () => {
     const bench = probing(3, { log: '11', settings: { maxEntries: 1 } })
-    bench.clearEffects().receive(appendReply({ ...last(probing(3, { log: '11' })) }, refusal(1)))
+    bench.clearEffects().receive(buildAppendEntriesReply({ ...last(probing(3, { log: '11' })) }, refusal(1)))
     expect(sentRanges(bench)).toEqual([[1, 1]])
     expect(bench.peer(2)).toMatchObject({ mode: 'probe', nextIndex: 1 })
   })
 
   it('keeps probing after a reply that acknowledges less than nextIndex - 1', () => {
-    const bench = leader({ term: 4, log: '1122', servers: 2, settings: { ...SILENT, pipeline: 3 } })
+    const bench = createLeaderBench({
+      term: 4,
+      log: '1122',
+      servers: 2,
+      settings: { ...SILENT, pipeline: 3 },
+    })
     bench.receive(...requests(1)).step({ kind: 'Heartbeat' })
     expect(last(bench)).toMatchObject({ prevLogIndex: 0, entries: [] })
-    bench.receive(appendReply(last(bench)))
+    bench.receive(buildAppendEntriesReply(last(bench)))
     expect(bench.peer(2)).toMatchObject({ mode: 'probe', nextIndex: 5, matchIndex: 0 })
   })
 
   it('a successful heartbeat also switches to replicate mode', () => {
-    const bench = leader({ term: 4, log: '11', servers: 2, settings: { ...SILENT, pipeline: 3 } })
-    bench.step({ kind: 'Heartbeat' }).receive(appendReply(last(bench)))
+    const bench = createLeaderBench({ term: 4, log: '11', servers: 2, settings: { ...SILENT, pipeline: 3 } })
+    bench.step({ kind: 'Heartbeat' }).receive(buildAppendEntriesReply(last(bench)))
     expect(bench.peer(2)).toMatchObject({ mode: 'replicate', nextIndex: 3, matchIndex: 2 })
   })
 })
@@ -113,19 +121,19 @@ describe('replicate mode advances nextIndex without waiting for replies (Thesis 
     expect(bench.factsOfKind('PipelineFull')[0]).toMatchObject({ to: 2, inFlight: pipeline })
     const [first] = withEntries(bench)
     if (first === undefined) throw new Error('nothing was sent')
-    bench.clearEffects().receive(appendReply(first))
+    bench.clearEffects().receive(buildAppendEntriesReply(first))
     expect(sentRanges(bench)).toEqual([[sent.length + 2, 5]])
   })
 
   it('fills the pipeline from a long log', () => {
-    const bench = leader({
+    const bench = createLeaderBench({
       term: 4,
       log: '1'.repeat(9),
       servers: 2,
       settings: { ...SILENT, pipeline: 3, maxEntries: 2 },
     })
-    bench.step({ kind: 'Heartbeat' }).receive(appendReply(last(bench), refusal(1)))
-    bench.receive(appendReply(last(bench)))
+    bench.step({ kind: 'Heartbeat' }).receive(buildAppendEntriesReply(last(bench), refusal(1)))
+    bench.receive(buildAppendEntriesReply(last(bench)))
     expect(sentRanges(bench)).toEqual([
       [1, 2],
       [3, 4],
@@ -138,7 +146,7 @@ describe('replicate mode advances nextIndex without waiting for replies (Thesis 
     const bench = replicating(4).receive(...requests(2, 3, 4))
     const [first, , third] = withEntries(bench)
     if (first === undefined || third === undefined) throw new Error('three were sent')
-    bench.clearEffects().receive(appendReply(third), appendReply(first))
+    bench.clearEffects().receive(buildAppendEntriesReply(third), buildAppendEntriesReply(first))
     expect(bench.peer(2)).toMatchObject({ matchIndex: 4, nextIndex: 5, inFlight: [], retryDue: Infinity })
     expect(
       bench.effects.some((effect) => effect.kind === 'sent' && effect.message.kind === 'AppendEntries'),
@@ -174,11 +182,11 @@ describe('retransmission (Thesis §10.2.2)', () => {
     const bench = replicating(4).receive(...requests(2, 3, 4))
     const [first, , third] = withEntries(bench)
     if (first === undefined || third === undefined) throw new Error('three were sent')
-    bench.clearEffects().receive(appendReply(third, refusal(2)))
+    bench.clearEffects().receive(buildAppendEntriesReply(third, refusal(2)))
     expect(bench.factsOfKind('ModeChanged')).toMatchObject([{ mode: 'probe', why: 'Refused' }])
     expect(sentRanges(bench)).toEqual([[2, 4]])
     expect(bench.peer(2)).toMatchObject({ matchIndex: 1, nextIndex: 2 })
-    bench.receive(appendReply(first))
+    bench.receive(buildAppendEntriesReply(first))
     expect(bench.peer(2)).toMatchObject({ mode: 'replicate', matchIndex: 2 })
   })
 
@@ -186,11 +194,11 @@ describe('retransmission (Thesis §10.2.2)', () => {
     const bench = replicating(4).receive(...requests(2, 3))
     const [, second] = withEntries(bench)
     if (second === undefined) throw new Error('two were sent')
-    bench.receive(appendReply(second, refusal(2)))
+    bench.receive(buildAppendEntriesReply(second, refusal(2)))
     const before = structuredClone(bench.peer(2))
-    bench.clearEffects().receive(appendReply(second, refusal(2)))
+    bench.clearEffects().receive(buildAppendEntriesReply(second, refusal(2)))
     expect(bench.peer(2)).toEqual(before)
-    bench.receive(appendReply(second), appendReply(second, refusal(2)))
+    bench.receive(buildAppendEntriesReply(second), buildAppendEntriesReply(second, refusal(2)))
     expect(bench.peer(2).matchIndex).toBe(3)
     expect(bench.factsOfKind('AppendReplyIgnored').map(({ why }) => why)).toContain('KnownToMatch')
   })
@@ -209,7 +217,7 @@ describe('retransmission (Thesis §10.2.2)', () => {
     const bench = replicating(4).receive(...requests(2, 3))
     const [first] = withEntries(bench)
     if (first === undefined) throw new Error('two were sent')
-    bench.wait(79_999).receive(appendReply(first)).clearEffects().wait(79_999)
+    bench.wait(79_999).receive(buildAppendEntriesReply(first)).clearEffects().wait(79_999)
     expect(bench.effects).toEqual([])
     expect(sentRanges(bench.wait(1))).toEqual([[3, 3]])
   })
@@ -226,12 +234,12 @@ describe('retransmission (Thesis §10.2.2)', () => {
     bench.clearEffects()
     for (let time = 0; time < 160_000; time += 10_000) {
       bench.wait(10_000)
-      if (nextServerDeadline(bench.server) <= bench.now) bench.wait(0)
+      if (nextServerTimerDeadline(bench.server) <= bench.now) bench.wait(0)
       if (withEntries(bench).length > 0) break
       const heartbeats = bench
         .sent('AppendEntries')
         .filter(({ prevLogIndex }) => prevLogIndex < (known ? 2 : 1))
-      bench.clearEffects().receive(...heartbeats.map((rpc) => appendReply(rpc)))
+      bench.clearEffects().receive(...heartbeats.map((rpc) => buildAppendEntriesReply(rpc)))
     }
     expect(sentRanges(bench)[0]).toEqual(lost[0])
   })
@@ -242,7 +250,7 @@ describe('retransmission (Thesis §10.2.2)', () => {
       .step({ kind: 'Heartbeat' })
     expect(last(bench)).toMatchObject({ prevLogIndex: 2, entries: [] })
     const heartbeat = last(bench)
-    bench.clearEffects().receive(appendReply(heartbeat, refusal(2)))
+    bench.clearEffects().receive(buildAppendEntriesReply(heartbeat, refusal(2)))
     expect(sentRanges(bench)).toEqual([[2, 2]])
   })
 })
@@ -257,7 +265,7 @@ describe('changing the pipeline depth during a term', () => {
     const s1 = replicating(from)
       .receive(...requests(2, 3, 4))
       .clearEffects()
-    const s2 = follower({ id: 2, term: 4, servers: 2, log: '4' })
+    const s2 = createFollowerBench({ id: 2, term: 4, servers: 2, log: '4' })
     s1.change({ pipeline: to }).receive(...requests(5))
     exchangeMessages(s1, s2, 40)
     expect([s2.log, s1.server.commitIndex]).toEqual(['44444', 5])
@@ -277,7 +285,7 @@ function exchangeMessages(
   const inFlight: { readonly at: number; readonly arrive: () => void }[] = []
   for (let round = 0; round < rounds; round++) {
     s1.wait(10_000)
-    for (let i = 0; i < 3 && nextServerDeadline(s1.server) <= s1.now; i++) s1.wait(0)
+    for (let i = 0; i < 3 && nextServerTimerDeadline(s1.server) <= s1.now; i++) s1.wait(0)
     for (const request of [...s1.sent('AppendEntries'), ...s1.sent('InstallSnapshot')])
       if (request.to === s2.server.id)
         for (const late of deliveryDelays())
@@ -316,11 +324,16 @@ describe('replication completes despite loss, duplication and reordering (§5.1)
       const next = seededRandom(seed)
       const deliveryDelays = () => (next(3) === 0 ? [] : next(5) === 0 ? [next(9), next(9)] : [next(9)])
       const base = given.snapshotAt > 0 ? 2 : 0
-      const s1 = leader({ term: 4, log: '1122', base, settings: { ...given, maxEntries: 2 } })
-      const s2 = follower({ id: 2, term: 4, log: ['', '11', '1133', '3'][seed % 4] ?? '', settings: given })
+      const s1 = createLeaderBench({ term: 4, log: '1122', base, settings: { ...given, maxEntries: 2 } })
+      const s2 = createFollowerBench({
+        id: 2,
+        term: 4,
+        log: ['', '11', '1133', '3'][seed % 4] ?? '',
+        settings: given,
+      })
       s2.server.electionDue = Infinity as typeof s2.now
       for (let serial = 1; serial <= 12; serial++) {
-        s1.receive(requestFromC1(serial))
+        s1.receive(buildClientRequest(serial))
         s2.timeout = 1e9
         exchangeMessages(s1, s2, next(8), deliveryDelays)
       }
@@ -338,20 +351,20 @@ describe('replication completes despite loss, duplication and reordering (§5.1)
 it('repairs a completely divergent log at any pipeline depth', () => {
   for (const pipeline of [0, 1, 2, 8]) {
     const settings = { pipeline, maxEntries: 2 }
-    const s1 = leader({ term: 4, log: '1122222', servers: 2, settings }).receive(...requests(1))
-    const s2 = follower({ id: 2, term: 4, servers: 2, log: '333' })
+    const s1 = createLeaderBench({ term: 4, log: '1122222', servers: 2, settings }).receive(...requests(1))
+    const s2 = createFollowerBench({ id: 2, term: 4, servers: 2, log: '333' })
     exchangeMessages(s1, s2, 30)
     expect([pipeline, s2.log, s1.server.commitIndex]).toEqual([pipeline, '11222224', logIndex(8)])
   }
 })
 
 it('disabling pipelining returns followers to probe mode', () => {
-  const bench = leader({ term: 4, settings: { pipeline: 4 } }).receive(requestFromC1())
+  const bench = createLeaderBench({ term: 4, settings: { pipeline: 4 } }).receive(buildClientRequest())
   acknowledgeEntries(bench, 2)
   expect(bench.peer(2).mode).toBe('replicate')
   const was = { ...BASIC_RAFT_SETTINGS, pipeline: 4 } as RaftSettings
   bench.change({ pipeline: 0 }).step({ kind: 'SettingsChanged', was })
-  bench.clearEffects().receive(requestFromC1(2), requestFromC1(3))
+  bench.clearEffects().receive(buildClientRequest(2), buildClientRequest(3))
   expect(bench.peer(2)).toMatchObject({ mode: 'probe', nextIndex: 2, inFlight: [] })
   expect(bench.sent('AppendEntries').filter(({ to }) => to === 2)).toMatchObject([
     { prevLogIndex: 1 },
@@ -360,7 +373,7 @@ it('disabling pipelining returns followers to probe mode', () => {
 })
 
 it('keeps probing if all but the last entry is acknowledged', () => {
-  const bench = leader({ term: 4, log: '1122', servers: 2, settings: { ...SILENT, pipeline: 3 } })
+  const bench = createLeaderBench({ term: 4, log: '1122', servers: 2, settings: { ...SILENT, pipeline: 3 } })
   expect(acknowledgeEntries(bench, 2, 3).peer(2)).toMatchObject({
     mode: 'probe',
     nextIndex: 5,
@@ -371,12 +384,12 @@ it('keeps probing if all but the last entry is acknowledged', () => {
 it('with lease reads and no pipelining, an acknowledgment triggers the remaining entries (§5.3)', () => {
   const bench = probing(0, { settings: { reads: 'lease', maxEntries: 1 } }).receive(...requests(2))
   const asked = last(bench)
-  bench.clearEffects().receive(appendReply(asked))
+  bench.clearEffects().receive(buildAppendEntriesReply(asked))
   expect(bench.factsOfKind('EntriesSent')).toMatchObject([{ to: 2, first: 2, last: 2, why: 'StillBehind' }])
 })
 
 it('tracks only the latest 64 RPCs to an unresponsive follower', () => {
-  const bench = leader({ term: 4, servers: 2, settings: { pipeline: 3 } })
+  const bench = createLeaderBench({ term: 4, servers: 2, settings: { pipeline: 3 } })
   for (let i = 0; i < 100; i++) bench.step({ kind: 'Heartbeat' })
   const { inFlight } = bench.peer(2)
   expect([inFlight.length, inFlight.at(-1)?.rpcId]).toEqual([64, bench.server.lastRpcId])

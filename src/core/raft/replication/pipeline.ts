@@ -53,7 +53,12 @@ export function recordRpcReply(peer: Peer, rpcId: number, { now }: RaftContext):
  * Removes acknowledged RPCs from a follower's pipeline. Starts pipelining once the leader knows where their
  * logs match.
  */
-export function advancePipeline(server: Server, peer: Peer, vouched: LogIndex, context: RaftContext): void {
+export function acknowledgePipelinedRpcs(
+  server: Server,
+  peer: Peer,
+  vouched: LogIndex,
+  context: RaftContext,
+): void {
   const waiting = peer.inFlight.length
   if (waiting > 0) peer.inFlight = peer.inFlight.filter(({ last }) => last === 0 || last > vouched)
   const { pipeline, rpcTimeout } = context.settings

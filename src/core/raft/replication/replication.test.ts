@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest'
 import { logIndex, term } from '../../base/ids.ts'
 import type { AppendEntries } from '../model/messages.ts'
-import { nextServerDeadline } from '../model/server.ts'
+import { nextServerTimerDeadline } from '../model/server.ts'
 import { acknowledgeEntries } from '../testing/membership-fixtures.ts'
 import {
-  appendReply,
-  follower,
-  leader,
-  requestFromC1,
+  buildAppendEntriesReply,
+  buildClientRequest,
+  buildRequestVoteReply,
+  createFollowerBench,
+  createLeaderBench,
   type ServerTestBench,
-  voteReply,
 } from '../testing/server-test-bench.ts'
 
 /** The newest AppendEntries that a leader sent to S2. */
@@ -21,26 +21,26 @@ function newest(bench: ServerTestBench): AppendEntries {
 
 /** A leader S1 that has `known` entries acknowledged by S2, and has sent it the rest. */
 function leaderWith(log: string, known: number, settings = {}): ServerTestBench {
-  const bench = leader({ term: 4, log, settings })
+  const bench = createLeaderBench({ term: 4, log, settings })
   const ack = { ...newest(bench.wait(50_000)), entries: [], prevLogIndex: logIndex(known) }
-  bench.receive(appendReply(ack))
+  bench.receive(buildAppendEntriesReply(ack))
   return bench.clearEffects()
 }
 
 describe('sending entries (§5.3)', () => {
   it('a command goes to every follower at once', () => {
-    const bench = leader({ term: 4, log: '11', servers: 5 }).receive(requestFromC1())
+    const bench = createLeaderBench({ term: 4, log: '11', servers: 5 }).receive(buildClientRequest())
     const request = { term: 4, prevLogIndex: 2, prevLogTerm: 1, entries: [{ index: 3, term: 4 }] }
     expect(bench.sent('AppendEntries')).toMatchObject([2, 3, 4, 5].map((to) => ({ to, ...request })))
   })
 
   it('persists the entry before sending it (§5.1)', () => {
-    const { effects } = leader({ term: 4, log: '11' }).receive(requestFromC1())
+    const { effects } = createLeaderBench({ term: 4, log: '11' }).receive(buildClientRequest())
     expect(effects[0]).toMatchObject({ kind: 'stored', log: '114' })
   })
 
   it('sends empty heartbeats to up-to-date followers at each interval', () => {
-    const bench = leader({ term: 4, log: '11', settings: { heartbeatInterval: 50_000 } })
+    const bench = createLeaderBench({ term: 4, log: '11', settings: { heartbeatInterval: 50_000 } })
     bench.wait(49_999)
     expect(bench.effects).toEqual([])
     bench.wait(1)
@@ -51,9 +51,9 @@ describe('sending entries (§5.3)', () => {
   })
 
   it('a heartbeat carries the entries that a follower has not acknowledged', () => {
-    const bench = leader({ term: 4, log: '11' }).receive(requestFromC1())
+    const bench = createLeaderBench({ term: 4, log: '11' }).receive(buildClientRequest())
     const request = newest(bench)
-    bench.receive(appendReply(request)).clearEffects().wait(50_000)
+    bench.receive(buildAppendEntriesReply(request)).clearEffects().wait(50_000)
     const sent = bench.sent('AppendEntries').map(({ to, entries }) => [to, entries.length])
     expect(sent).toEqual([
       [2, 0],
@@ -63,8 +63,8 @@ describe('sending entries (§5.3)', () => {
   })
 
   it('any AppendEntries postpones the follower’s next heartbeat (§5.2)', () => {
-    const bench = leader({ term: 4 })
-    bench.wait(30_000).receive(requestFromC1()).clearEffects()
+    const bench = createLeaderBench({ term: 4 })
+    bench.wait(30_000).receive(buildClientRequest()).clearEffects()
     bench.wait(20_000)
     expect(bench.effects).toEqual([])
     bench.wait(30_000)
@@ -73,8 +73,8 @@ describe('sending entries (§5.3)', () => {
 
   it('an unanswered request is repeated after each rpcTimeout (§5.1)', () => {
     const settings = { heartbeatInterval: 10_000_000, rpcTimeout: 80_000 }
-    const bench = leader({ term: 4, settings }).receive(requestFromC1())
-    bench.receive(appendReply(newest(bench)))
+    const bench = createLeaderBench({ term: 4, settings }).receive(buildClientRequest())
+    bench.receive(buildAppendEntriesReply(newest(bench)))
     for (let round = 1; round <= 30; round++) {
       bench.clearEffects().wait(79_999)
       expect(bench.effects).toEqual([])
@@ -85,13 +85,13 @@ describe('sending entries (§5.3)', () => {
   })
 
   it('one request carries at most maxEntries; the rest follows on the acknowledgment', () => {
-    const bench = leader({ term: 4, log: '1'.repeat(7), settings: { maxEntries: 3 } })
+    const bench = createLeaderBench({ term: 4, log: '1'.repeat(7), settings: { maxEntries: 3 } })
     const conflict = { conflictTerm: null, conflictIndex: 1 }
-    bench.receive(appendReply(newest(bench.wait(50_000)), { conflict }))
+    bench.receive(buildAppendEntriesReply(newest(bench.wait(50_000)), { conflict }))
     const received: number[][] = []
     for (let request = newest(bench); request.entries.length > 0; ) {
       received.push(request.entries.map(({ index }) => index))
-      bench.clearEffects().receive(appendReply(request))
+      bench.clearEffects().receive(buildAppendEntriesReply(request))
       if (bench.sent('AppendEntries').length === 0) break
       request = newest(bench)
     }
@@ -101,32 +101,37 @@ describe('sending entries (§5.3)', () => {
 
 describe('successful AppendEntries replies (§5.3; Figure 2, Leaders)', () => {
   it('sets matchIndex to the request’s last index and nextIndex to the one after', () => {
-    const bench = leader({ term: 4, log: '11' }).receive(requestFromC1())
-    bench.receive(appendReply(newest(bench)))
+    const bench = createLeaderBench({ term: 4, log: '11' }).receive(buildClientRequest())
+    bench.receive(buildAppendEntriesReply(newest(bench)))
     expect(bench.peer(2)).toMatchObject({ matchIndex: 3, nextIndex: 4 })
     expect(bench.peer(3)).toMatchObject({ matchIndex: 0, nextIndex: 3 })
   })
 
   it('does not take matchIndex from the current end of the log', () => {
-    const bench = leader({ term: 4, log: '11' })
+    const bench = createLeaderBench({ term: 4, log: '11' })
     const heartbeat = newest(bench.wait(50_000))
-    bench.receive(requestFromC1(1), requestFromC1(2)).receive(appendReply(heartbeat))
+    bench.receive(buildClientRequest(1), buildClientRequest(2)).receive(buildAppendEntriesReply(heartbeat))
     expect(bench.peer(2).matchIndex).toBe(2)
   })
 
   it('duplicate and reordered replies never lower matchIndex', () => {
-    const bench = leader({ term: 4, log: '11' }).receive(requestFromC1(1))
+    const bench = createLeaderBench({ term: 4, log: '11' }).receive(buildClientRequest(1))
     const first = newest(bench)
-    const second = newest(bench.receive(requestFromC1(2)))
-    bench.receive(appendReply(second), appendReply(first), appendReply(second), appendReply(first))
+    const second = newest(bench.receive(buildClientRequest(2)))
+    bench.receive(
+      buildAppendEntriesReply(second),
+      buildAppendEntriesReply(first),
+      buildAppendEntriesReply(second),
+      buildAppendEntriesReply(first),
+    )
     expect(bench.peer(2)).toMatchObject({ matchIndex: 4, nextIndex: 5 })
     expect(bench.factsOfKind('MatchAdvanced')).toMatchObject([{ follower: 2, from: 0, to: 4 }])
     expect(bench.factsOfKind('AppendReplyIgnored')).toHaveLength(3)
   })
 
   it('ignores a reply to a request from an earlier term', () => {
-    const bench = leader({ term: 4, log: '11' }).receive(requestFromC1())
-    const old = { ...appendReply(newest(bench)), requestTerm: term(3) }
+    const bench = createLeaderBench({ term: 4, log: '11' }).receive(buildClientRequest())
+    const old = { ...buildAppendEntriesReply(newest(bench)), requestTerm: term(3) }
     bench.receive(old)
     expect(bench.peer(2).matchIndex).toBe(0)
     expect(bench.factsOfKind('AppendReplyIgnored')).toMatchObject([{ why: 'OldTerm' }])
@@ -134,9 +139,9 @@ describe('successful AppendEntries replies (§5.3; Figure 2, Leaders)', () => {
 
   it('keeps the retry timer when only an earlier request is acknowledged', () => {
     const settings = { heartbeatInterval: 10_000_000, rpcTimeout: 80_000 }
-    const bench = leader({ term: 4, settings, servers: 2 }).receive(requestFromC1(1))
+    const bench = createLeaderBench({ term: 4, settings, servers: 2 }).receive(buildClientRequest(1))
     const first = newest(bench)
-    bench.receive(requestFromC1(2)).clearEffects().receive(appendReply(first))
+    bench.receive(buildClientRequest(2)).clearEffects().receive(buildAppendEntriesReply(first))
     expect(bench.peer(2).matchIndex).toBe(1)
     expect(bench.sent('AppendEntries')).toEqual([])
     const again = { prevLogIndex: 1, entries: [{ index: 2 }] }
@@ -145,41 +150,41 @@ describe('successful AppendEntries replies (§5.3; Figure 2, Leaders)', () => {
 
   it('cancels the retry timer when an earlier request covers the whole log', () => {
     const settings = { heartbeatInterval: 10_000_000, rpcTimeout: 80_000 }
-    const bench = leader({ term: 4, settings, servers: 2 }).receive(requestFromC1())
+    const bench = createLeaderBench({ term: 4, settings, servers: 2 }).receive(buildClientRequest())
     const first = newest(bench)
     const second = newest(bench.wait(80_000))
     expect(second).toMatchObject({ entries: first.entries, rpcId: first.rpcId + 1 })
-    bench.receive(appendReply(first)).clearEffects()
+    bench.receive(buildAppendEntriesReply(first)).clearEffects()
     expect(bench.peer(2)).toMatchObject({ matchIndex: 1, retryDue: Infinity })
     bench.wait(80_000)
     expect(bench.effects).toEqual([])
-    expect(nextServerDeadline(bench.server)).toBeGreaterThan(bench.now)
+    expect(nextServerTimerDeadline(bench.server)).toBeGreaterThan(bench.now)
   })
 
   it.each([
     { why: 'by a follower that was still in the old term', replyTerm: 4 },
     { why: 'by one that has heard of the new term', replyTerm: 6 },
   ])('a reelected leader ignores replies to its earlier term: $why', ({ replyTerm }) => {
-    const bench = leader({ term: 4, log: '11' }).receive(requestFromC1())
+    const bench = createLeaderBench({ term: 4, log: '11' }).receive(buildClientRequest())
     const old = newest(bench)
-    bench.receive(voteReply({ term: 5, voteGranted: false })).step({ kind: 'ElectionTimeout' })
-    bench.receive(voteReply({ from: 3, term: 6 })).wait(50_000)
+    bench.receive(buildRequestVoteReply({ term: 5, voteGranted: false })).step({ kind: 'ElectionTimeout' })
+    bench.receive(buildRequestVoteReply({ from: 3, term: 6 })).wait(50_000)
     expect(bench.server).toMatchObject({ role: 'leader', currentTerm: 6 })
     expect(newest(bench).rpcId).toBeLessThanOrEqual(old.rpcId)
     const before = structuredClone(bench.peer(2))
-    bench.clearEffects().receive(appendReply(old, { term: replyTerm }))
+    bench.clearEffects().receive(buildAppendEntriesReply(old, { term: replyTerm }))
     expect(bench.peer(2)).toEqual(before)
     expect(bench.server.commitIndex).toBe(0)
     expect(bench.factsOfKind('AppendReplyIgnored')).toMatchObject([{ follower: 2, why: 'OldTerm' }])
   })
 
   it('a deposed leader ignores replies', () => {
-    const bench = leader({ term: 4, log: '11' })
+    const bench = createLeaderBench({ term: 4, log: '11' })
     const request = newest(bench.wait(50_000))
     bench
-      .receive(voteReply({ term: 5, voteGranted: false }))
+      .receive(buildRequestVoteReply({ term: 5, voteGranted: false }))
       .clearEffects()
-      .receive(appendReply(request))
+      .receive(buildAppendEntriesReply(request))
     expect(bench.factsOfKind('AppendReplyIgnored')).toMatchObject([{ why: 'OldTerm' }])
     expect(bench.server.role).toBe('follower')
   })
@@ -187,17 +192,19 @@ describe('successful AppendEntries replies (§5.3; Figure 2, Leaders)', () => {
 
 describe('refused AppendEntries requests (§5.3)', () => {
   it('lowers nextIndex and retries immediately', () => {
-    const bench = leader({ term: 4, log: '1122' })
+    const bench = createLeaderBench({ term: 4, log: '1122' })
     const request = newest(bench.wait(50_000))
-    bench.clearEffects().receive(appendReply(request, { conflict: { conflictTerm: null, conflictIndex: 2 } }))
+    bench
+      .clearEffects()
+      .receive(buildAppendEntriesReply(request, { conflict: { conflictTerm: null, conflictIndex: 2 } }))
     expect(bench.peer(2)).toMatchObject({ nextIndex: 2, matchIndex: 0 })
     expect(bench.sent('AppendEntries')).toMatchObject([{ to: 2, prevLogIndex: 1, entries: [{}, {}, {}] }])
     expect(bench.factsOfKind('NextBackedUp')).toMatchObject([{ from: 5, to: 2, why: 'LogEnds' }])
   })
 
   it('the same refusal twice moves nextIndex once', () => {
-    const bench = leader({ term: 4, log: '1122', settings: { backUp: 'one' } })
-    const refusal = appendReply(newest(bench.wait(50_000)), {
+    const bench = createLeaderBench({ term: 4, log: '1122', settings: { backUp: 'one' } })
+    const refusal = buildAppendEntriesReply(newest(bench.wait(50_000)), {
       conflict: { conflictTerm: 3, conflictIndex: 3 },
     })
     bench.receive(refusal, refusal)
@@ -210,7 +217,7 @@ describe('refused AppendEntries requests (§5.3)', () => {
   it('ignores a refusal below matchIndex', () => {
     const bench = leaderWith('1122', 4)
     const old = { ...newest(bench.wait(50_000)), prevLogIndex: logIndex(3) }
-    bench.receive(appendReply(old, { conflict: { conflictTerm: null, conflictIndex: 2 } }))
+    bench.receive(buildAppendEntriesReply(old, { conflict: { conflictTerm: null, conflictIndex: 2 } }))
     expect(bench.peer(2)).toMatchObject({ nextIndex: 5, matchIndex: 4 })
     expect(bench.factsOfKind('AppendReplyIgnored')).toMatchObject([{ why: 'KnownToMatch' }])
   })
@@ -218,14 +225,16 @@ describe('refused AppendEntries requests (§5.3)', () => {
   it('keeps nextIndex above matchIndex', () => {
     const bench = leaderWith('1122', 2)
     bench.receive(
-      appendReply(newest(bench.wait(50_000)), { conflict: { conflictTerm: null, conflictIndex: 1 } }),
+      buildAppendEntriesReply(newest(bench.wait(50_000)), {
+        conflict: { conflictTerm: null, conflictIndex: 1 },
+      }),
     )
     expect(bench.peer(2)).toMatchObject({ nextIndex: 3, matchIndex: 2 })
   })
 
   it('steps down on a refusal from a later term (§5.1)', () => {
-    const bench = leader({ term: 4, log: '1122' })
-    bench.receive({ ...appendReply(newest(bench.wait(50_000)), { term: 6 }), success: false })
+    const bench = createLeaderBench({ term: 4, log: '1122' })
+    bench.receive({ ...buildAppendEntriesReply(newest(bench.wait(50_000)), { term: 6 }), success: false })
     expect(bench.server).toMatchObject({ role: 'follower', currentTerm: 6 })
   })
 })
@@ -257,8 +266,8 @@ describe('Figure 7: a new leader repairs every follower’s log (§5.3)', () => 
     { name: 'f', log: '11122233333', byTerm: 2, byOne: 7, after: LEADER },
   ])('($name) $log: $byTerm refusals by terms, $byOne one by one', ({ log, byTerm, byOne, after }) => {
     for (const [backUp, refusals] of [['term', byTerm] as const, ['one', byOne] as const]) {
-      const s1 = leader({ term: 8, log: LEADER, settings: { backUp } })
-      const s2 = follower({ id: 2, term: 7, log })
+      const s1 = createLeaderBench({ term: 8, log: LEADER, settings: { backUp } })
+      const s2 = createFollowerBench({ id: 2, term: 7, log })
       expect(repair(s1, s2)).toBe(refusals)
       expect(s2.log).toBe(after)
     }
@@ -268,8 +277,8 @@ describe('Figure 7: a new leader repairs every follower’s log (§5.3)', () => 
     { name: 'c', log: '11144556666' },
     { name: 'd', log: '111445566677' },
   ])('($name) loses its extra entries when the leader appends a new one', ({ log }) => {
-    const s1 = leader({ term: 8, log: LEADER }).receive(requestFromC1())
-    const s2 = follower({ id: 2, term: 7, log })
+    const s1 = createLeaderBench({ term: 8, log: LEADER }).receive(buildClientRequest())
+    const s2 = createFollowerBench({ id: 2, term: 7, log })
     repair(s1, s2)
     expect(s2.log).toBe(`${LEADER}8`)
   })
@@ -280,8 +289,8 @@ describe('Figure 7: a new leader repairs every follower’s log (§5.3)', () => 
     { mine: '1244', theirs: '1222', from: 5, to: 3, why: 'ToOwnTerm' },
     { mine: '1224', theirs: '1112', from: 5, to: 4, why: 'PastTerm' },
   ])('$theirs against the leader’s $mine: nextIndex $from → $to, $why', ({ mine, theirs, from, to, why }) => {
-    const s1 = leader({ term: 8, log: mine })
-    const s2 = follower({ id: 2, term: 7, log: theirs }).receive(newest(s1.wait(50_000)))
+    const s1 = createLeaderBench({ term: 8, log: mine })
+    const s2 = createFollowerBench({ id: 2, term: 7, log: theirs }).receive(newest(s1.wait(50_000)))
     s1.receive(...s2.sent('AppendEntriesReply'))
     expect(s1.factsOfKind('NextBackedUp')).toMatchObject([{ from, to, why }])
   })
@@ -306,8 +315,10 @@ describe('Figure 7: a new leader repairs every follower’s log (§5.3)', () => 
     for (const mine of logs) {
       for (const theirs of logs.filter((other) => canCoexist(mine, other))) {
         const counts = (['term', 'one'] as const).map((backUp) => {
-          const s1 = leader({ term: 8, log: mine, settings: { backUp } }).receive(requestFromC1())
-          const s2 = follower({ id: 2, term: 7, log: theirs })
+          const s1 = createLeaderBench({ term: 8, log: mine, settings: { backUp } }).receive(
+            buildClientRequest(),
+          )
+          const s2 = createFollowerBench({ id: 2, term: 7, log: theirs })
           const count = repair(s1, s2)
           expect([backUp, mine, theirs, s2.log]).toEqual([backUp, mine, theirs, `${mine}8`])
           return count
@@ -319,19 +330,22 @@ describe('Figure 7: a new leader repairs every follower’s log (§5.3)', () => 
 })
 
 it('every AppendEntries carries the commit index, even with old entries (Figure 2)', () => {
-  const bench = leader({ term: 4, servers: 2 }).receive(requestFromC1(1), requestFromC1(2))
+  const bench = createLeaderBench({ term: 4, servers: 2 }).receive(
+    buildClientRequest(1),
+    buildClientRequest(2),
+  )
   acknowledgeEntries(bench, 2)
   bench.peer(2).nextIndex = logIndex(1)
   expect(newest(bench.step({ kind: 'Heartbeat' }))).toMatchObject({ prevLogIndex: 0, leaderCommit: 2 })
 })
 
 it('reports StillBehind when older entries displace a new command', () => {
-  const bench = leader({ term: 4, log: '11', servers: 2, settings: { maxEntries: 2 } })
+  const bench = createLeaderBench({ term: 4, log: '11', servers: 2, settings: { maxEntries: 2 } })
   bench.peer(2).nextIndex = logIndex(1)
-  bench.receive(requestFromC1())
+  bench.receive(buildClientRequest())
   expect(bench.factsOfKind('EntriesSent')).toMatchObject([{ first: 1, last: 2, why: 'StillBehind' }])
 })
 
 it('only a leader sends heartbeats (§5.2)', () => {
-  expect(follower({ term: 4 }).step({ kind: 'Heartbeat' }).effects).toEqual([])
+  expect(createFollowerBench({ term: 4 }).step({ kind: 'Heartbeat' }).effects).toEqual([])
 })

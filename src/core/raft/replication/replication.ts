@@ -6,7 +6,7 @@ import type { AppendEntriesReply, LogConflictHint } from '../model/messages.ts'
 import type { ReplicationFact } from '../model/replication-facts.ts'
 import { findPeer, type Peer, type Server } from '../model/server.ts'
 import {
-  advancePipeline,
+  acknowledgePipelinedRpcs,
   clearInFlightRpcs,
   hasUnacknowledgedData,
   recordRpcReply,
@@ -76,7 +76,7 @@ function onSuccess(server: Server, peer: Peer, vouched: LogIndex, context: RaftC
       vouched,
       lastIndex: lastIndex(log),
     })
-  advancePipeline(server, peer, vouched, context)
+  acknowledgePipelinedRpcs(server, peer, vouched, context)
   if (vouched > from) {
     context.out.fact({ kind: 'MatchAdvanced', server: id, rule: '§5.3', follower, from, to: vouched })
     advanceMatchIndex(peer, vouched)
@@ -169,7 +169,7 @@ function backUp(
 }
 
 /** Queues a follower's unacknowledged entries for resending after an RPC timeout (§5.1). */
-export function retryEntries(server: Server, peer: Peer, context: RaftContext): void {
+export function resendUnacknowledgedEntries(server: Server, peer: Peer, context: RaftContext): void {
   resetPipeline(server, peer, 'Unanswered', context)
   clearInFlightRpcs(peer)
   peer.sendReason = 'Unanswered'

@@ -9,7 +9,7 @@ import { hasPipelineCapacity, trackSentRpc } from './pipeline.ts'
  * Sends the leader's queued heartbeats and entries (§5.2, §5.3; Figure 2, "Leaders"). It runs at the end of
  * `stepServer`, so that every message carries the latest commitIndex.
  */
-export function sendToFollowers(server: Server, context: RaftContext): void {
+export function sendQueuedAppendEntries(server: Server, context: RaftContext): void {
   let heartbeats: Peer[] | null = null
   for (const peer of server.peers) {
     const { sendReason } = peer

@@ -2,18 +2,18 @@ import { describe, expect, it } from 'vitest'
 import { logIndex, serverId, term } from '../../base/ids.ts'
 import { acknowledgeEntries } from '../testing/membership-fixtures.ts'
 import {
-  appendReply,
-  follower,
-  leader,
-  requestFromC1,
+  buildAppendEntriesReply,
+  buildClientRequest,
+  createFollowerBench,
+  createLeaderBench,
   type ServerTestBench,
   type TestServerOptions,
 } from '../testing/server-test-bench.ts'
 import {
-  installSnapshotReply,
-  lastSentToS2,
-  leaderSendingSnapshot,
-  rejectWithEmptyLog,
+  buildInstallSnapshotReply,
+  createSnapshotSenderBench,
+  deliverEmptyLogRefusal,
+  lastMessageSentToServer2,
 } from '../testing/snapshot-fixtures.ts'
 
 describe('sending a snapshot (§7)', () => {
@@ -23,14 +23,14 @@ describe('sending a snapshot (§7)', () => {
     { next: 4, kind: 'AppendEntries' },
     { next: 5, kind: 'AppendEntries' },
   ] as const)('with entries through 3 compacted, nextIndex $next leads to $kind', ({ next, kind }) => {
-    const bench = leader({ term: 7, log: '112233', base: 3 }).wait(50_000)
-    const request = lastSentToS2(bench, 'AppendEntries')
+    const bench = createLeaderBench({ term: 7, log: '112233', base: 3 }).wait(50_000)
+    const request = lastMessageSentToServer2(bench, 'AppendEntries')
     bench.clearEffects()
-    bench.receive(appendReply(request, { conflict: { conflictTerm: null, conflictIndex: next } }))
+    bench.receive(buildAppendEntriesReply(request, { conflict: { conflictTerm: null, conflictIndex: next } }))
     expect(bench.effects.flatMap((effect) => (effect.kind === 'sent' ? [effect.message.kind] : []))).toEqual([
       kind,
     ])
-    if (kind === 'AppendEntries') expect(lastSentToS2(bench, kind).prevLogIndex).toBe(next - 1)
+    if (kind === 'AppendEntries') expect(lastMessageSentToServer2(bench, kind).prevLogIndex).toBe(next - 1)
   })
 
   it.each([
@@ -42,40 +42,47 @@ describe('sending a snapshot (§7)', () => {
     { backUp: 'term', conflict: { conflictTerm: 2, conflictIndex: 4 }, why: 'the term at its end' },
     { backUp: 'one', conflict: { conflictTerm: 2, conflictIndex: 2 }, why: 'one entry at a time' },
   ] as const)('switches to the snapshot when backing up by $backUp: $why', ({ backUp, conflict }) => {
-    const bench = leader({ term: 7, log: '112233', base: 4, settings: { backUp } }).wait(50_000)
+    const bench = createLeaderBench({ term: 7, log: '112233', base: 4, settings: { backUp } }).wait(50_000)
     while (bench.peer(2).mode !== 'snapshot') {
-      const request = lastSentToS2(bench, 'AppendEntries')
+      const request = lastMessageSentToServer2(bench, 'AppendEntries')
       const at = Math.min(conflict.conflictIndex, request.prevLogIndex)
-      bench.receive(appendReply(request, { conflict: { ...conflict, conflictIndex: at } }))
+      bench.receive(buildAppendEntriesReply(request, { conflict: { ...conflict, conflictIndex: at } }))
     }
-    expect(lastSentToS2(bench, 'InstallSnapshot')).toMatchObject({
+    expect(lastMessageSentToServer2(bench, 'InstallSnapshot')).toMatchObject({
       lastIncludedIndex: 4,
       lastIncludedTerm: 2,
     })
   })
 
   it('includes the fields of Figure 13', () => {
-    const bench = leaderSendingSnapshot()
+    const bench = createSnapshotSenderBench()
     const { snapshot } = bench.server
     const place = { lastIncludedIndex: 3, lastIncludedTerm: 2, offset: 0, bytes: 100, done: true }
-    expect(lastSentToS2(bench, 'InstallSnapshot')).toMatchObject({ term: 7, leaderId: 1, ...place, snapshot })
+    expect(lastMessageSentToServer2(bench, 'InstallSnapshot')).toMatchObject({
+      term: 7,
+      leaderId: 1,
+      ...place,
+      snapshot,
+    })
     expect(bench.factsOfKind('SnapshotSent')).toMatchObject([
       { to: 2, why: 'TooFarBehind', bytes: 100, total: 100 },
     ])
   })
 
   it('sends only empty heartbeats during the transfer', () => {
-    const bench = leaderSendingSnapshot().clearEffects().receive(requestFromC1()).wait(50_000)
+    const bench = createSnapshotSenderBench().clearEffects().receive(buildClientRequest()).wait(50_000)
     const sent = bench.sent('AppendEntries').filter(({ to }) => to === 2)
     expect(sent).toMatchObject([{ prevLogIndex: 3, prevLogTerm: 2, entries: [] }])
   })
 
   it('sends the snapshot when entries are compacted before a retry', () => {
-    const bench = leader({ term: 7, log: '1', settings: { snapshotAt: 2 } }).receive(requestFromC1())
+    const bench = createLeaderBench({ term: 7, log: '1', settings: { snapshotAt: 2 } }).receive(
+      buildClientRequest(),
+    )
     acknowledgeEntries(bench, 3).wait(0)
     expect(bench.server.log.base).toBe(2)
     bench.clearEffects().wait(80_000)
-    expect(lastSentToS2(bench, 'InstallSnapshot')).toMatchObject({ lastIncludedIndex: 2 })
+    expect(lastMessageSentToServer2(bench, 'InstallSnapshot')).toMatchObject({ lastIncludedIndex: 2 })
   })
 })
 
@@ -83,8 +90,9 @@ const chunked: TestServerOptions = { settings: { snapshotChunk: 40 } }
 
 describe('sending in chunks (Figure 13)', () => {
   it('sends each chunk after the previous reply and marks the last as done', () => {
-    const bench = leaderSendingSnapshot(chunked)
-    for (let i = 0; i < 3; i++) bench.receive(installSnapshotReply(lastSentToS2(bench, 'InstallSnapshot')))
+    const bench = createSnapshotSenderBench(chunked)
+    for (let i = 0; i < 3; i++)
+      bench.receive(buildInstallSnapshotReply(lastMessageSentToServer2(bench, 'InstallSnapshot')))
     expect(bench.sent('InstallSnapshot')).toMatchObject([
       { offset: 0, bytes: 40, done: false },
       { offset: 40, bytes: 40, done: false },
@@ -94,8 +102,10 @@ describe('sending in chunks (Figure 13)', () => {
   })
 
   it('retries an unanswered chunk (§5.1)', () => {
-    const bench = leaderSendingSnapshot({ settings: { ...chunked.settings, heartbeatInterval: 10_000_000 } })
-    bench.receive(installSnapshotReply(lastSentToS2(bench, 'InstallSnapshot')))
+    const bench = createSnapshotSenderBench({
+      settings: { ...chunked.settings, heartbeatInterval: 10_000_000 },
+    })
+    bench.receive(buildInstallSnapshotReply(lastMessageSentToServer2(bench, 'InstallSnapshot')))
     for (let round = 0; round < 10; round++) {
       bench.clearEffects().wait(80_000)
       expect(bench.sent('InstallSnapshot')).toMatchObject([{ offset: 40 }])
@@ -104,49 +114,54 @@ describe('sending in chunks (Figure 13)', () => {
   })
 
   it('sends the next chunk once after duplicate replies', () => {
-    const bench = leaderSendingSnapshot(chunked)
-    const first = lastSentToS2(bench, 'InstallSnapshot')
-    const second = lastSentToS2(bench.wait(80_000), 'InstallSnapshot')
-    bench.clearEffects().receive(installSnapshotReply(first), installSnapshotReply(second))
+    const bench = createSnapshotSenderBench(chunked)
+    const first = lastMessageSentToServer2(bench, 'InstallSnapshot')
+    const second = lastMessageSentToServer2(bench.wait(80_000), 'InstallSnapshot')
+    bench.clearEffects().receive(buildInstallSnapshotReply(first), buildInstallSnapshotReply(second))
     expect(bench.sent('InstallSnapshot')).toMatchObject([{ offset: 40 }])
     expect(bench.factsOfKind('SnapshotReplyIgnored')).toHaveLength(1)
   })
 
   it('completes even if every reply takes longer than rpcTimeout', () => {
-    const bench = leaderSendingSnapshot(chunked)
+    const bench = createSnapshotSenderBench(chunked)
     for (let i = 0; i < 3; i++) {
-      const request = lastSentToS2(bench, 'InstallSnapshot')
-      bench.wait(80_000).receive(installSnapshotReply(request))
+      const request = lastMessageSentToServer2(bench, 'InstallSnapshot')
+      bench.wait(80_000).receive(buildInstallSnapshotReply(request))
     }
     expect(bench.peer(2)).toMatchObject({ mode: 'probe', matchIndex: 3 })
   })
 
   it('a follower that lost chunks gets them again', () => {
-    const bench = leaderSendingSnapshot(chunked).receive(
-      installSnapshotReply(lastSentToS2(leaderSendingSnapshot(chunked), 'InstallSnapshot')),
+    const bench = createSnapshotSenderBench(chunked).receive(
+      buildInstallSnapshotReply(
+        lastMessageSentToServer2(createSnapshotSenderBench(chunked), 'InstallSnapshot'),
+      ),
     )
-    bench.receive(installSnapshotReply(lastSentToS2(bench, 'InstallSnapshot'), 0))
-    expect(lastSentToS2(bench, 'InstallSnapshot')).toMatchObject({ offset: 0 })
+    bench.receive(buildInstallSnapshotReply(lastMessageSentToServer2(bench, 'InstallSnapshot'), 0))
+    expect(lastMessageSentToServer2(bench, 'InstallSnapshot')).toMatchObject({ offset: 0 })
   })
 
   it('a stale reply does not lower the offset', () => {
-    const bench = leaderSendingSnapshot(chunked)
-    const first = lastSentToS2(bench, 'InstallSnapshot')
+    const bench = createSnapshotSenderBench(chunked)
+    const first = lastMessageSentToServer2(bench, 'InstallSnapshot')
     bench.receive(
-      installSnapshotReply(first),
-      installSnapshotReply(lastSentToS2(bench.receive(installSnapshotReply(first)), 'InstallSnapshot')),
+      buildInstallSnapshotReply(first),
+      buildInstallSnapshotReply(
+        lastMessageSentToServer2(bench.receive(buildInstallSnapshotReply(first)), 'InstallSnapshot'),
+      ),
     )
-    bench.clearEffects().receive(installSnapshotReply(first), installSnapshotReply(first, 0))
+    bench.clearEffects().receive(buildInstallSnapshotReply(first), buildInstallSnapshotReply(first, 0))
     expect(bench.sent('InstallSnapshot')).toEqual([])
     expect(bench.peer(2).sending?.offset).toBe(80)
   })
 
   it('finishes the current snapshot before sending a newer one', () => {
-    const bench = leaderSendingSnapshot({ settings: { ...chunked.settings, snapshotAt: 2 } })
-    bench.receive(requestFromC1())
+    const bench = createSnapshotSenderBench({ settings: { ...chunked.settings, snapshotAt: 2 } })
+    bench.receive(buildClientRequest())
     acknowledgeEntries(bench, 3).wait(0)
     expect(bench.server.log.base).toBe(6)
-    for (let i = 0; i < 3; i++) bench.receive(installSnapshotReply(lastSentToS2(bench, 'InstallSnapshot')))
+    for (let i = 0; i < 3; i++)
+      bench.receive(buildInstallSnapshotReply(lastMessageSentToServer2(bench, 'InstallSnapshot')))
     const sent = bench
       .sent('InstallSnapshot')
       .map(({ lastIncludedIndex, offset }) => [lastIncludedIndex, offset])
@@ -162,18 +177,22 @@ describe('sending in chunks (Figure 13)', () => {
 
 describe('completing a snapshot transfer (§7)', () => {
   it('advances matchIndex and sends the following entries', () => {
-    const bench = leaderSendingSnapshot()
-    const request = lastSentToS2(bench, 'InstallSnapshot')
-    bench.receive(requestFromC1()).clearEffects().receive(installSnapshotReply(request))
+    const bench = createSnapshotSenderBench()
+    const request = lastMessageSentToServer2(bench, 'InstallSnapshot')
+    bench.receive(buildClientRequest()).clearEffects().receive(buildInstallSnapshotReply(request))
     expect(bench.factsOfKind('SnapshotAcknowledged')).toMatchObject([{ follower: 2, lastIncludedIndex: 3 }])
     expect(bench.peer(2).matchIndex).toBe(3)
     const entries = [{ index: 4 }, { index: 5 }, { index: 6 }]
-    expect(lastSentToS2(bench, 'AppendEntries')).toMatchObject({ prevLogIndex: 3, prevLogTerm: 2, entries })
+    expect(lastMessageSentToServer2(bench, 'AppendEntries')).toMatchObject({
+      prevLogIndex: 3,
+      prevLogTerm: 2,
+      entries,
+    })
   })
 
   it('ignores duplicate replies', () => {
-    const bench = leaderSendingSnapshot()
-    const answer = installSnapshotReply(lastSentToS2(bench, 'InstallSnapshot'))
+    const bench = createSnapshotSenderBench()
+    const answer = buildInstallSnapshotReply(lastMessageSentToServer2(bench, 'InstallSnapshot'))
     const before = structuredClone(bench.receive(answer).peer(2))
     bench.receive(answer, answer)
     expect(bench.peer(2)).toEqual(before)
@@ -183,8 +202,12 @@ describe('completing a snapshot transfer (§7)', () => {
     { pipeline: 0, why: 'one at a time' },
     { pipeline: 4, why: 'pipelined' },
   ])('recovers from a lost reply through the next heartbeat ($why)', ({ pipeline }) => {
-    const bench = leaderSendingSnapshot({ settings: { pipeline } }).receive(requestFromC1()).wait(50_000)
-    bench.clearEffects().receive(appendReply(lastSentToS2(bench.wait(50_000), 'AppendEntries')))
+    const bench = createSnapshotSenderBench({ settings: { pipeline } })
+      .receive(buildClientRequest())
+      .wait(50_000)
+    bench
+      .clearEffects()
+      .receive(buildAppendEntriesReply(lastMessageSentToServer2(bench.wait(50_000), 'AppendEntries')))
     expect(bench.peer(2)).toMatchObject({ matchIndex: 3, sending: null })
     expect(bench.peer(2).mode).not.toBe('snapshot')
     expect(bench.factsOfKind('EntriesSent')).toMatchObject([{ to: 2, why: 'StillBehind' }])
@@ -194,26 +217,32 @@ describe('completing a snapshot transfer (§7)', () => {
     { pipeline: 0, why: 'one at a time' },
     { pipeline: 4, why: 'pipelined' },
   ])('a late AppendEntries reply does not end the transfer ($why)', ({ pipeline }) => {
-    const bench = leader({ term: 7, log: '112233', base: 3, settings: { pipeline } }).wait(50_000)
-    const late = { ...lastSentToS2(bench, 'AppendEntries'), prevLogIndex: logIndex(2) }
-    rejectWithEmptyLog(bench).receive(appendReply(late))
+    const bench = createLeaderBench({ term: 7, log: '112233', base: 3, settings: { pipeline } }).wait(50_000)
+    const late = { ...lastMessageSentToServer2(bench, 'AppendEntries'), prevLogIndex: logIndex(2) }
+    deliverEmptyLogRefusal(bench).receive(buildAppendEntriesReply(late))
     expect(bench.peer(2)).toMatchObject({ matchIndex: 2, mode: 'snapshot' })
     bench.clearEffects().wait(80_000).wait(0)
-    expect(lastSentToS2(bench, 'InstallSnapshot')).toMatchObject({ offset: 0, lastIncludedIndex: 3 })
+    expect(lastMessageSentToServer2(bench, 'InstallSnapshot')).toMatchObject({
+      offset: 0,
+      lastIncludedIndex: 3,
+    })
   })
 
   it('ignores a refused AppendEntries during the transfer', () => {
-    const bench = leaderSendingSnapshot().wait(50_000).clearEffects()
+    const bench = createSnapshotSenderBench().wait(50_000).clearEffects()
     const before = structuredClone(bench.peer(2))
-    rejectWithEmptyLog(bench, lastSentToS2(leaderSendingSnapshot().wait(50_000), 'AppendEntries'))
+    deliverEmptyLogRefusal(
+      bench,
+      lastMessageSentToServer2(createSnapshotSenderBench().wait(50_000), 'AppendEntries'),
+    )
     expect(bench.peer(2)).toMatchObject({ ...before, ackedRpc: expect.any(Number), heardAt: bench.now })
     expect(bench.factsOfKind('AppendReplyIgnored')).toMatchObject([{ why: 'SnapshotUnderWay' }])
   })
 
   it('steps down on a reply from a later term', () => {
-    const bench = leaderSendingSnapshot()
+    const bench = createSnapshotSenderBench()
     bench.receive({
-      ...installSnapshotReply(lastSentToS2(bench, 'InstallSnapshot')),
+      ...buildInstallSnapshotReply(lastMessageSentToServer2(bench, 'InstallSnapshot')),
       term: term(8),
       done: false,
     })
@@ -221,15 +250,15 @@ describe('completing a snapshot transfer (§7)', () => {
   })
 
   it('ignores a reply to a request from an earlier term', () => {
-    const bench = leaderSendingSnapshot()
-    const request = lastSentToS2(bench, 'InstallSnapshot')
-    bench.receive({ ...installSnapshotReply(request), requestTerm: term(6) })
+    const bench = createSnapshotSenderBench()
+    const request = lastMessageSentToServer2(bench, 'InstallSnapshot')
+    bench.receive({ ...buildInstallSnapshotReply(request), requestTerm: term(6) })
     expect(bench.peer(2)).toMatchObject({ matchIndex: 0, mode: 'snapshot' })
   })
 
   it('ignores a reply from a non-member', () => {
-    const bench = leaderSendingSnapshot()
-    const answer = installSnapshotReply(lastSentToS2(bench, 'InstallSnapshot'))
+    const bench = createSnapshotSenderBench()
+    const answer = buildInstallSnapshotReply(lastMessageSentToServer2(bench, 'InstallSnapshot'))
     bench.clearEffects().receive({ ...answer, from: serverId(9) })
     expect(bench.factsOfKind('SnapshotReplyIgnored')).toMatchObject([{ follower: 9 }])
   })
@@ -266,9 +295,14 @@ describe('any two logs converge, wherever they are compacted', () => {
           for (let theirBase = 0; theirBase <= theirs.length; theirBase++) {
             // Entries in a snapshot are committed, so every leader has them.
             if (mine.slice(0, theirBase) !== theirs.slice(0, theirBase)) continue
-            const s1 = leader({ term: 8, log: mine, base, settings: { ...settings, maxEntries: 2 } })
-            const s2 = follower({ id: 2, term: 7, log: theirs, base: theirBase })
-            exchangeMessages(s1.receive(requestFromC1()), s2)
+            const s1 = createLeaderBench({
+              term: 8,
+              log: mine,
+              base,
+              settings: { ...settings, maxEntries: 2 },
+            })
+            const s2 = createFollowerBench({ id: 2, term: 7, log: theirs, base: theirBase })
+            exchangeMessages(s1.receive(buildClientRequest()), s2)
             const start = s2.server.log.base
             expect([mine, base, theirs, theirBase, s2.log]).toEqual([
               mine,
@@ -285,19 +319,27 @@ describe('any two logs converge, wherever they are compacted', () => {
 })
 
 it('ignores a reply about the previous snapshot', () => {
-  const bench = leaderSendingSnapshot({ settings: { snapshotChunk: 40, snapshotAt: 2 } })
-  const old = installSnapshotReply(lastSentToS2(bench, 'InstallSnapshot'))
-  acknowledgeEntries(bench.receive(requestFromC1()), 3).wait(0)
-  for (let i = 0; i < 3; i++) bench.receive(installSnapshotReply(lastSentToS2(bench, 'InstallSnapshot')))
+  const bench = createSnapshotSenderBench({ settings: { snapshotChunk: 40, snapshotAt: 2 } })
+  const old = buildInstallSnapshotReply(lastMessageSentToServer2(bench, 'InstallSnapshot'))
+  acknowledgeEntries(bench.receive(buildClientRequest()), 3).wait(0)
+  for (let i = 0; i < 3; i++)
+    bench.receive(buildInstallSnapshotReply(lastMessageSentToServer2(bench, 'InstallSnapshot')))
   bench.clearEffects().receive(old, { ...old, received: 100, done: true })
   expect(bench.peer(2).sending).toMatchObject({ offset: 0, snapshot: { lastIncludedIndex: 6 } })
   expect(bench.sent('InstallSnapshot')).toEqual([])
 })
 
 it('pipelined, entries follow a snapshot at once, even if earlier ones are unanswered (Thesis §10.2.2)', () => {
-  const bench = leader({ term: 7, log: '11223', settings: { pipeline: 1, snapshotAt: 1, noOp: true } })
+  const bench = createLeaderBench({
+    term: 7,
+    log: '11223',
+    settings: { pipeline: 1, snapshotAt: 1, noOp: true },
+  })
   acknowledgeEntries(bench, 3).wait(0).step({ kind: 'Heartbeat' })
-  const request = lastSentToS2(bench, 'InstallSnapshot')
-  bench.receive(requestFromC1()).clearEffects().receive(installSnapshotReply(request))
-  expect(lastSentToS2(bench, 'AppendEntries')).toMatchObject({ prevLogIndex: 6, entries: [{ index: 7 }] })
+  const request = lastMessageSentToServer2(bench, 'InstallSnapshot')
+  bench.receive(buildClientRequest()).clearEffects().receive(buildInstallSnapshotReply(request))
+  expect(lastMessageSentToServer2(bench, 'AppendEntries')).toMatchObject({
+    prevLogIndex: 6,
+    entries: [{ index: 7 }],
+  })
 })

@@ -1,6 +1,6 @@
 import { clientId, logIndex, type Micros, micros, serverId, term } from '../../base/ids.ts'
 import type { ClientCommand, KeyValueCommand } from '../model/commands.ts'
-import { type IndexedConfiguration, majoritySize } from '../model/configuration.ts'
+import { type ConfigurationWithLogIndex, majoritySize } from '../model/configuration.ts'
 import type { RaftContext } from '../model/effects.ts'
 import type { RaftFact } from '../model/facts.ts'
 import {
@@ -37,7 +37,7 @@ export type Unbranded<T> = T extends number
     : { readonly [K in keyof T]: Unbranded<T[K]> }
 
 /** A side effect of the server under test: a sent message, an emitted fact or a disk write. */
-export type RecordedEffect =
+export type RecordedServerEffect =
   | { readonly kind: 'sent'; readonly message: Message }
   | { readonly kind: 'emitted'; readonly fact: RaftFact }
   | { readonly kind: 'stored'; readonly term: number; readonly votedFor: number | null; readonly log: string }
@@ -63,7 +63,7 @@ export interface TestServerOptions {
 export class ServerTestBench {
   readonly server: Server
   readonly settings: RaftSettings
-  effects: RecordedEffect[] = []
+  effects: RecordedServerEffect[] = []
   now: Micros = micros(1_000_000)
   /** The fixed election timeout, in microseconds. */
   timeout = 200_000
@@ -176,10 +176,11 @@ function isOf<T extends { kind: string }, Kind extends T['kind']>(
 }
 
 /** Creates a test bench for a follower. By default it is S1, in term 1, in a cluster of three. */
-export const follower = (start: TestServerOptions = {}): ServerTestBench => new ServerTestBench(start)
+export const createFollowerBench = (start: TestServerOptions = {}): ServerTestBench =>
+  new ServerTestBench(start)
 
 /** Creates a test bench whose server is a candidate in `start.term`, which must be at least 1. */
-export function candidate(start: TestServerOptions = {}): ServerTestBench {
+export function createCandidateBench(start: TestServerOptions = {}): ServerTestBench {
   const bench = new ServerTestBench({ ...start, term: (start.term ?? 1) - 1 })
   const { preVote, reads } = bench.settings
   bench.change({ preVote: false, reads: 'log' }).step({ kind: 'ElectionTimeout' })
@@ -187,17 +188,17 @@ export function candidate(start: TestServerOptions = {}): ServerTestBench {
 }
 
 /** Creates a test bench whose server is in `start.term` and has just started a pre-vote. */
-export function preCandidate(start: TestServerOptions = {}): ServerTestBench {
+export function createPreCandidateBench(start: TestServerOptions = {}): ServerTestBench {
   const bench = new ServerTestBench({ ...start, settings: { preVote: true, ...start.settings } })
   return bench.step({ kind: 'ElectionTimeout' }).clearEffects()
 }
 
 /** Creates a test bench whose server has just been elected leader with the fewest votes possible. */
-export function leader(start: TestServerOptions = {}): ServerTestBench {
-  const bench = candidate(start)
+export function createLeaderBench(start: TestServerOptions = {}): ServerTestBench {
+  const bench = createCandidateBench(start)
   const { server } = bench
   for (const peer of server.peers.slice(0, majoritySize(currentConfiguration(server).voters) - 1)) {
-    bench.receive(voteReply({ from: peer.id, to: server.id, term: server.currentTerm }))
+    bench.receive(buildRequestVoteReply({ from: peer.id, to: server.id, term: server.currentTerm }))
   }
   return bench.clearEffects()
 }
@@ -223,7 +224,7 @@ export function entriesFromTerms(terms: string, from = 1): LogEntry[] {
 /** Builds a 100-byte snapshot of the log that `logFromTerms(terms)` would create. */
 export function snapshotFromTerms(
   terms: string,
-  configuration: IndexedConfiguration = initialConfiguration([1, 2, 3].map(serverId)),
+  configuration: ConfigurationWithLogIndex = initialConfiguration([1, 2, 3].map(serverId)),
 ): Snapshot {
   const last = entriesFromTerms(terms).at(-1)
   if (last?.command.kind !== 'Put') throw new Error('a snapshot needs entries')
@@ -248,7 +249,7 @@ interface EnvelopeOptions {
 }
 
 /** Builds a RequestVote from a candidate with the given log, by default from S2 to S1. */
-export function requestVote({
+export function buildRequestVote({
   from = 2,
   to = 1,
   term: messageTerm = 2,
@@ -270,7 +271,7 @@ export function requestVote({
 type Vote = EnvelopeOptions & { voteGranted?: boolean; requestTerm?: number }
 
 /** Builds a RequestVoteReply, by default a granted vote from S2 to S1. */
-export function voteReply({
+export function buildRequestVoteReply({
   from = 2,
   to = 1,
   term: messageTerm = 2,
@@ -290,22 +291,22 @@ export function voteReply({
 }
 
 /** Builds a PreVote from a server with the given log. `term` is the proposed election term. */
-export function preVote(options: EnvelopeOptions & { log?: string }): PreVote {
-  const { transfer: _, ...request } = requestVote(options)
+export function buildPreVote(options: EnvelopeOptions & { log?: string }): PreVote {
+  const { transfer: _, ...request } = buildRequestVote(options)
   return { ...request, kind: 'PreVote' }
 }
 
 /** Builds a PreVoteReply. `term` is the voter's current term. */
-export function preVoteReply({
+export function buildPreVoteReply({
   term: messageTerm = 1,
   requestTerm = messageTerm + 1,
   ...rest
 }: Vote): PreVoteReply {
-  return { ...voteReply({ ...rest, term: messageTerm, requestTerm }), kind: 'PreVoteReply' }
+  return { ...buildRequestVoteReply({ ...rest, term: messageTerm, requestTerm }), kind: 'PreVoteReply' }
 }
 
 /** Builds a TimeoutNow, by default from S2 to S1. */
-export function timeoutNow({ from = 2, to = 1, term: messageTerm = 1 }: EnvelopeOptions): TimeoutNow {
+export function buildTimeoutNow({ from = 2, to = 1, term: messageTerm = 1 }: EnvelopeOptions): TimeoutNow {
   const leader = serverId(from)
   return { kind: 'TimeoutNow', from: leader, to: serverId(to), leader, term: term(messageTerm) }
 }
@@ -319,7 +320,7 @@ type Append = EnvelopeOptions & {
 }
 
 /** Builds an AppendEntries request. It carries the leader's whole log, unless the options select a part. */
-export function appendEntries(options: Append): AppendEntries {
+export function buildAppendEntries(options: Append): AppendEntries {
   const { from = 2, to = 1, term: messageTerm = 2, log = '', prev = 0, leaderCommit = 0, rpcId = 1 } = options
   const { count = log.length - prev } = options
   return {
@@ -338,7 +339,7 @@ export function appendEntries(options: Append): AppendEntries {
 }
 
 /** Builds the reply to an AppendEntries. It reports success unless `conflict` is given. */
-export function appendReply(
+export function buildAppendEntriesReply(
   request: AppendEntries,
   { term: messageTerm = request.term, conflict = null }: Partial<Unbranded<AppendEntriesReply>> = {},
 ): AppendEntriesReply {
@@ -358,7 +359,7 @@ export function appendReply(
 }
 
 /** Builds a request from client C1 to server S1, by default `put x 1`. */
-export function requestFromC1(
+export function buildClientRequest(
   serial = 1,
   command: ClientCommand = { kind: 'Put', key: 'x', value: '1' },
   { session = null, firstOpen = serial }: { session?: number | null; firstOpen?: number } = {},

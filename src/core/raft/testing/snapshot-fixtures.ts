@@ -1,9 +1,9 @@
 import { serverId, term } from '../../base/ids.ts'
-import type { IndexedConfiguration } from '../model/configuration.ts'
+import type { ConfigurationWithLogIndex } from '../model/configuration.ts'
 import type { AppendEntries, InstallSnapshot, InstallSnapshotReply, Message } from '../model/messages.ts'
 import {
-  appendReply,
-  leader,
+  buildAppendEntriesReply,
+  createLeaderBench,
   type ServerTestBench,
   snapshotFromTerms,
   type TestServerOptions,
@@ -16,12 +16,12 @@ interface InstallSnapshotOptions {
   readonly log: string
   readonly offset?: number
   readonly bytes?: number
-  readonly configuration?: IndexedConfiguration
+  readonly configuration?: ConfigurationWithLogIndex
   readonly rpcId?: number
 }
 
 /** Builds an InstallSnapshot for a 100-byte snapshot of `log`, by default in a single chunk. */
-export function installSnapshot(options: InstallSnapshotOptions): InstallSnapshot {
+export function buildInstallSnapshot(options: InstallSnapshotOptions): InstallSnapshot {
   const {
     from = 2,
     to = 1,
@@ -51,7 +51,7 @@ export function installSnapshot(options: InstallSnapshotOptions): InstallSnapsho
 }
 
 /** Builds the reply to an InstallSnapshot request. By default it acknowledges the whole chunk. */
-export function installSnapshotReply(
+export function buildInstallSnapshotReply(
   request: InstallSnapshot,
   received = request.offset + request.bytes,
 ): InstallSnapshotReply {
@@ -81,7 +81,7 @@ export function installSnapshotReply(
 }
 
 /** Returns the last message of the given kind sent to S2. Throws if there is none. */
-export function lastSentToS2<Kind extends Message['kind']>(
+export function lastMessageSentToServer2<Kind extends Message['kind']>(
   bench: ServerTestBench,
   kind: Kind,
 ): Message & { kind: Kind } {
@@ -94,15 +94,17 @@ export function lastSentToS2<Kind extends Message['kind']>(
  * Makes server S2 refuse an AppendEntries because its log is empty. A leader that has a snapshot then sends
  * it.
  */
-export function rejectWithEmptyLog(
+export function deliverEmptyLogRefusal(
   bench: ServerTestBench,
-  request: AppendEntries = lastSentToS2(bench, 'AppendEntries'),
+  request: AppendEntries = lastMessageSentToServer2(bench, 'AppendEntries'),
 ): ServerTestBench {
-  return bench.receive(appendReply(request, { conflict: { conflictTerm: null, conflictIndex: 1 } }))
+  return bench.receive(
+    buildAppendEntriesReply(request, { conflict: { conflictTerm: null, conflictIndex: 1 } }),
+  )
 }
 
 /** Creates a leader of term 7 that has just sent its first snapshot chunk to S2. */
-export function leaderSendingSnapshot(start: TestServerOptions = {}): ServerTestBench {
-  const bench = leader({ term: 7, log: '11223', base: 3, ...start }).step({ kind: 'Heartbeat' })
-  return rejectWithEmptyLog(bench)
+export function createSnapshotSenderBench(start: TestServerOptions = {}): ServerTestBench {
+  const bench = createLeaderBench({ term: 7, log: '11223', base: 3, ...start }).step({ kind: 'Heartbeat' })
+  return deliverEmptyLogRefusal(bench)
 }

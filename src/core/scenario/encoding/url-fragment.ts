@@ -6,7 +6,7 @@ const PLAIN = 0
 const DEFLATED = 1
 
 /** The reason that `decodeUrlFragment` could not decode a URL fragment. */
-export type FragmentDecodeFailure = 'cut short' | 'newer version' | 'damaged' | 'too long'
+export type UrlFragmentDecodeFailure = 'cut short' | 'newer version' | 'damaged' | 'too long'
 
 /**
  * Encodes bytes as the URL fragment `#<prefix><compression>.<data>`:
@@ -38,7 +38,7 @@ const checksum = (compression: number, body: Uint8Array): number =>
 export async function decodeUrlFragment(
   prefix: string,
   fragment: string,
-): Promise<Uint8Array | FragmentDecodeFailure> {
+): Promise<Uint8Array | UrlFragmentDecodeFailure> {
   if (fragment.length > MAX_FRAGMENT_LENGTH) return 'too long'
   const bare = fragment.replace(/\s+/g, '').replace(/^#/, '')
   if (bare === '' || [prefix, `${prefix}0`, `${prefix}1`].includes(bare)) return 'cut short'
@@ -54,7 +54,7 @@ export async function decodeUrlFragment(
  * Decodes the data in a URL fragment and verifies its length and checksum. Returns the bytes or the reason
  * for failure.
  */
-function readBody(compression: number, text: string): Uint8Array | FragmentDecodeFailure {
+function readBody(compression: number, text: string): Uint8Array | UrlFragmentDecodeFailure {
   const decoded = fromBase64url(text)
   if (decoded === null) return 'damaged'
   const reader = new ByteReader(decoded.bytes)

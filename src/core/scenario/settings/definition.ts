@@ -47,11 +47,11 @@ export type SettingDefinition =
   | (NumericDefinition & { readonly key: KeyOf<number>; readonly kind: 'count' })
   /** A probability setting, stored in parts per million and displayed as a percentage. */
   | (NumericDefinition & { readonly key: KeyOf<number>; readonly kind: 'chance' })
-  | SwitchSettingDefinition
+  | BooleanSettingDefinition
   | ChoiceSettingDefinition
 
 /** The definition of an on/off setting. */
-export interface SwitchSettingDefinition extends BaseDefinition {
+export interface BooleanSettingDefinition extends BaseDefinition {
   readonly key: KeyOf<boolean>
   readonly kind: 'switch'
 }

@@ -1,11 +1,11 @@
-import { SECTION_BY_BREAKABLE_RULE } from '../../raft/model/broken-rules.ts'
+import { PAPER_SECTION_BY_RULE } from '../../raft/model/broken-rules.ts'
 import type { BreakableRule } from '../../raft/model/settings.ts'
-import type { LinkSettings } from '../../simulation/settings.ts'
-import type { SettingDefinition, SettingKey, SwitchSettingDefinition } from './definition.ts'
+import type { NetworkLinkSettings } from '../../simulation/settings.ts'
+import type { BooleanSettingDefinition, SettingDefinition, SettingKey } from './definition.ts'
 
 const broken = { kind: 'switch', unit: '', group: 'Rules you can break' } as const
 
-const BREAKABLE_ROWS_WITHOUT_SOURCE: readonly (Omit<SwitchSettingDefinition, 'rule'> & {
+const BREAKABLE_ROWS_WITHOUT_SOURCE: readonly (Omit<BooleanSettingDefinition, 'rule'> & {
   readonly key: BreakableRule
 })[] = [
   {
@@ -117,8 +117,8 @@ const BREAKABLE_ROWS_WITHOUT_SOURCE: readonly (Omit<SwitchSettingDefinition, 'ru
 /** The switches that each break one Raft rule when turned on. `rule` cites the section that states the rule. */
 export const BREAKABLE_RULE_SETTINGS = BREAKABLE_ROWS_WITHOUT_SOURCE.map((row) => ({
   ...row,
-  rule: SECTION_BY_BREAKABLE_RULE[row.key],
-})) satisfies SwitchSettingDefinition[]
+  rule: PAPER_SECTION_BY_RULE[row.key],
+})) satisfies BooleanSettingDefinition[]
 
 const MS = 1000
 const MINUTE = 60_000 * MS
@@ -463,7 +463,7 @@ export const SETTING_DEFINITIONS: readonly SettingDefinition[] = [
 ]
 
 /** The network settings that can be overridden for a single server-to-server link. */
-export const NETWORK_LINK_SETTING_KEYS: readonly (keyof LinkSettings)[] = [
+export const NETWORK_LINK_SETTING_KEYS: readonly (keyof NetworkLinkSettings)[] = [
   'latencyMin',
   'latencyMax',
   'loss',

@@ -1,6 +1,6 @@
 import { type Micros, micros, millis, type ServerId, serverId, type Term } from '../../base/ids.ts'
 import type { Unbranded } from '../../raft/testing/server-test-bench.ts'
-import type { EventTrigger, SimulationObserver } from '../event-context.ts'
+import type { SimulationEventTrigger, SimulationObserver } from '../event-context.ts'
 import type { Fact } from '../facts.ts'
 import type { InFlightMessage } from '../network.ts'
 import {
@@ -24,7 +24,7 @@ interface TestRunOptions {
 }
 
 /** Builds a simulation config, by default for three servers running basic Raft with seed 1. */
-export function createTestConfig({
+export function createTestSimulationConfig({
   seed = 1,
   servers = 3,
   settings,
@@ -60,7 +60,7 @@ export const scriptItemAt = (time: number, act: Unbranded<Intervention>, skip = 
 export const ELECT_S1_SCRIPT: readonly ScriptItem[] = [scriptItemAt(1, { kind: 'TimeOut', server: 1 })]
 
 /** Builds an intervention in which C1 sends `put x <value>` to `server`. */
-export const putIntervention = (value: string, server: number | null = 1): Unbranded<Intervention> => ({
+export const clientPutIntervention = (value: string, server: number | null = 1): Unbranded<Intervention> => ({
   kind: 'Command',
   server,
   command: { kind: 'Put', key: 'x', value },
@@ -85,7 +85,7 @@ export function buildIntervention(
 }
 
 /** A simulation for tests that collects every event, fact and message. */
-export class ObservedRun implements SimulationObserver {
+export class RecordingTestSimulation implements SimulationObserver {
   readonly world: World
   readonly facts: { readonly at: Micros; readonly fact: Fact }[] = []
   readonly flights: InFlightMessage[] = []
@@ -94,10 +94,11 @@ export class ObservedRun implements SimulationObserver {
     readonly flight: InFlightMessage
     readonly how: 'arrived' | 'lost'
   }[] = []
-  readonly events: { readonly at: Micros; readonly cause: number; readonly what: EventTrigger }[] = []
+  readonly events: { readonly at: Micros; readonly cause: number; readonly what: SimulationEventTrigger }[] =
+    []
 
   constructor(given: TestRunOptions = {}) {
-    this.world = new World(createTestConfig(given))
+    this.world = new World(createTestSimulationConfig(given))
     this.world.observer = this
   }
 
@@ -135,7 +136,7 @@ export class ObservedRun implements SimulationObserver {
     return this.world.hosts.filter(({ server, up }) => up && server.role === 'leader').map(({ id }) => id)
   }
 
-  event(_: number, when: Micros, cause: number, what: EventTrigger): void {
+  event(_: number, when: Micros, cause: number, what: SimulationEventTrigger): void {
     this.events.push({ at: when, cause, what })
   }
 

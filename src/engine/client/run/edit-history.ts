@@ -7,7 +7,7 @@ enablePatches()
  * A position in a run, given as a time in µs.
  * Several events can share one time, so `skip` says how many of them have run (`null` for all).
  */
-export type TimePosition = Pick<ScenarioViewState, 'at' | 'skip'>
+export type PlaybackTimePosition = Pick<ScenarioViewState, 'at' | 'skip'>
 
 /** One step in a scenario's edit history: a change, an undo or a redo. */
 export type EditOperation = ScenarioChange | 'undo' | 'redo'
@@ -19,8 +19,8 @@ export interface ScenarioChange {
    * Where playback goes when the change is undone. The `after` field is where it goes when the change is
    * applied.
    */
-  readonly before: TimePosition
-  readonly after: TimePosition
+  readonly before: PlaybackTimePosition
+  readonly after: PlaybackTimePosition
   /** Merges this change with the previous one into a single undo entry, as while typing. */
   readonly joins?: true
 }
@@ -38,7 +38,7 @@ export interface EditHistory {
   readonly scenario: Scenario
   readonly steps: readonly EditOperation[]
   /** The position to show after the latest operation; initially the scenario's opening position. */
-  readonly positionAfterEdit: TimePosition
+  readonly positionAfterEdit: PlaybackTimePosition
   /** The undo stack, most recent last. */
   readonly undoable: readonly UndoEntry[]
   readonly redoable: readonly UndoEntry[]
@@ -108,7 +108,7 @@ export function applyEditOperation(edits: EditHistory, operation: EditOperation)
  * Lists the scenario versions that were lost by editing after an undo, newest first.
  * Leaves out duplicates, and any version whose script the current one merely continues.
  */
-export function listAbandonedVersions({
+export function listAbandonedScenarioVersions({
   scenario,
   abandoned,
 }: Pick<EditHistory, 'scenario' | 'abandoned'>): readonly UndoEntry[] {

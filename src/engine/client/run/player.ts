@@ -1,7 +1,7 @@
 import type { StoreApi } from 'zustand/vanilla'
 import type { Micros } from '../../../core/base/ids.ts'
 import type { Frame, LogWindow, Position } from '../../protocol/protocol.ts'
-import type { SimulationClient } from '../workers/simulation-client.ts'
+import type { SimulationWorkerClient } from '../workers/simulation-client.ts'
 import { isPageHidden, onAnimationFrame, requestRedraw } from './frame-loop.ts'
 import type { RunRecordsCache } from './record-cache.ts'
 import { reportErrorOnce } from './report-error.ts'
@@ -13,7 +13,7 @@ import type { RunState } from './state.ts'
  * frame.
  * While playback is paused, the callback runs only after `requestRedraw`.
  */
-export type TickListener = (now: number, frame: Frame, elapsedMs: number) => unknown
+export type PlaybackTickListener = (now: number, frame: Frame, elapsedMs: number) => unknown
 
 /** Playback toward a fixed position. `speed` is in simulated µs per real millisecond. */
 interface AnimatedSeek {
@@ -23,7 +23,7 @@ interface AnimatedSeek {
 }
 
 /** A clock that drives a `Player` from outside, to keep two side-by-side runs in sync. */
-export interface ExternalClock {
+export interface SharedPlaybackClock {
   getTime(): { readonly now: number; readonly skip: number | null }
   /** Called in place of the player's own seek while the player follows this clock. */
   seek(position: Position): Promise<void>
@@ -41,13 +41,13 @@ export class Player {
   now = 0
   /** The most recently requested position; `null` once it is displayed. */
   seekTarget: Position | null = null
-  private externalClock: ExternalClock | null = null
+  private externalClock: SharedPlaybackClock | null = null
   private companion: Player | null = null
   /** The last position requested while following a shared clock, as a string. Prevents duplicate requests. */
   private lastSyncKey = ''
   private readonly state: StoreApi<RunState>
   private readonly records: RunRecordsCache
-  private client: SimulationClient | null = null
+  private client: SimulationWorkerClient | null = null
   private epoch = 0
   private busy = false
   /**
@@ -62,7 +62,7 @@ export class Player {
   /** Whether the pending frame request belongs to a cancelled seek, so its result must not be displayed. */
   private isCancelled = false
   private stopLoop: (() => void) | null = null
-  private readonly listeners = new Set<TickListener>()
+  private readonly listeners = new Set<PlaybackTickListener>()
   private settleCallbacks: (() => void)[] = []
 
   constructor(state: StoreApi<RunState>, records: RunRecordsCache) {
@@ -78,7 +78,7 @@ export class Player {
    * Connects the player to a worker. `epoch` is the scenario's revision number; frames of other revisions are
    * ignored.
    */
-  connect(client: SimulationClient, epoch: number): void {
+  connect(client: SimulationWorkerClient, epoch: number): void {
     // A request to a replaced worker will never complete.
     if (client !== this.client) this.busy = false
     this.client = client
@@ -108,7 +108,7 @@ export class Player {
    * Calls a listener on every animation frame, and once right away if the run has something to show.
    * Returns a function that unsubscribes.
    */
-  onTick(listener: TickListener): () => void {
+  onTick(listener: PlaybackTickListener): () => void {
     this.listeners.add(listener)
     const { frame } = this.state.getState()
     if (frame !== null) this.draw(listener, frame, 0)
@@ -117,7 +117,7 @@ export class Player {
   }
 
   /** Calls one tick listener and reports any exception, so that the other listeners still run. */
-  private draw(listener: TickListener, frame: Frame, elapsedMs: number): void {
+  private draw(listener: PlaybackTickListener, frame: Frame, elapsedMs: number): void {
     try {
       if (listener(this.now, frame, elapsedMs) === 'done') this.listeners.delete(listener)
     } catch (error) {
@@ -126,7 +126,7 @@ export class Player {
   }
 
   /** Lets an external clock set this player's time and handle all its seeks. */
-  follow(clock: ExternalClock): void {
+  follow(clock: SharedPlaybackClock): void {
     this.externalClock = clock
     this.now = clock.getTime().now
   }
@@ -237,7 +237,7 @@ export class Player {
       this.draw(listener, this.state.getState().frame ?? frame, elapsedMs)
   }
 
-  private syncToClock({ epoch, at, until, end }: Frame, clock: ExternalClock): void {
+  private syncToClock({ epoch, at, until, end }: Frame, clock: SharedPlaybackClock): void {
     const { now, skip } = clock.getTime()
     const time = Math.floor(now) as Micros
     const requested = `${this.epoch} ${time} ${skip}`

@@ -10,7 +10,7 @@ import {
 } from '../../protocol/protocol.ts'
 import {
   type FrameSourcePort,
-  SimulationClient,
+  SimulationWorkerClient,
   startSimulationWorker,
 } from '../workers/simulation-client.ts'
 import { createEditHistory, type EditHistory } from './edit-history.ts'
@@ -34,7 +34,7 @@ export class Run {
   keepsLaterInterventions = false
   /** Whether this is a read-only trace recorded by another program. */
   readonly isRecorded: boolean
-  private client: SimulationClient | null = null
+  private client: SimulationWorkerClient | null = null
   private makePort: (() => FrameSourcePort) | null = null
   /** The scenario's revision number, incremented on every load or edit to recognize outdated frames. */
   private epoch = 0
@@ -52,7 +52,7 @@ export class Run {
     this.makePort = makePort
     const { scenario } = this.state.getState()
     this.startWorker()
-    this.load(scenario, toSeekPosition(scenario.view))
+    this.load(scenario, viewStateToSeekPosition(scenario.view))
   }
 
   /** Recovers from a failure with a new worker and remounted views, at the same scenario and position. */
@@ -62,7 +62,7 @@ export class Run {
     const isCurrent = frame !== null && this.isCurrentFrame(frame)
     const position = isCurrent
       ? this.player.currentPosition(frame)
-      : (this.player.seekTarget ?? toSeekPosition(scenario.view))
+      : (this.player.seekTarget ?? viewStateToSeekPosition(scenario.view))
     // Keep only the scenario and its edits: any other state may have caused the failure.
     this.state.setState({
       ...INITIAL_TOOL_STATE,
@@ -92,7 +92,7 @@ export class Run {
       slowdown: scenario.view.slowdown ?? slowdown,
       ...INITIAL_TOOL_STATE,
     })
-    return this.load(scenario, toSeekPosition(scenario.view))
+    return this.load(scenario, viewStateToSeekPosition(scenario.view))
   }
 
   /** Sends `scenario` to the worker and seeks to `position`, without touching the edit history. */
@@ -162,7 +162,7 @@ export class Run {
   private startWorker(): void {
     if (this.makePort === null) return
     this.client?.stop()
-    this.client = new SimulationClient(this.makePort(), (message) => {
+    this.client = new SimulationWorkerClient(this.makePort(), (message) => {
       if (message === null) this.state.setState({ status: { kind: 'ready' } })
       else this.state.setState({ status: { kind: 'failed', message }, playing: false })
     })
@@ -172,7 +172,11 @@ export class Run {
 const INITIAL_TOOL_STATE = { tool: 'select', groups: [], strayed: null } as const
 
 /** Converts a scenario's saved view to a position that the player can seek to. */
-export const toSeekPosition = ({ at, skip }: ScenarioViewState): Position => ({ kind: 'time', at, skip })
+export const viewStateToSeekPosition = ({ at, skip }: ScenarioViewState): Position => ({
+  kind: 'time',
+  at,
+  skip,
+})
 
 /**
  * Returns a getter that calls `make` once per run, on first use, and caches the result for the run's
@@ -188,12 +192,15 @@ export function memoizePerRun<T>(make: (run: Run) => T): (run: Run) => T {
 }
 
 /** The events that led to a safety violation, oldest first, each with a caption. */
-export type CausalChain = WorkerResponseMap['causes']['links']
+export type ViolationCausalChain = WorkerResponseMap['causes']['links']
 
 /**
  * Asks the worker what led to the violation at event index `event`. Resolves to `null` if the request fails.
  */
-export async function fetchCausalChain(run: Run, event: number): Promise<CausalChain | null> {
+export async function fetchViolationCausalChain(
+  run: Run,
+  event: number,
+): Promise<ViolationCausalChain | null> {
   const response = await run.request({ kind: 'causes', event })
   return response?.links ?? null
 }

@@ -1,4 +1,4 @@
-import type { Scenario, ScenarioSelection } from '../../../core/scenario/scenario.ts'
+import type { Scenario, SelectedServerOrMessage } from '../../../core/scenario/scenario.ts'
 import type { Frame } from '../../protocol/protocol.ts'
 import { createEditHistory, type EditHistory } from './edit-history.ts'
 
@@ -30,7 +30,7 @@ export interface RunState extends EditHistory {
   readonly playing: boolean
   /** Simulated time runs at 1/slowdown of real time. */
   readonly slowdown: number
-  readonly selection: ScenarioSelection | null
+  readonly selection: SelectedServerOrMessage | null
   readonly tool: StageTool
   /** The partition that the user is drafting: each server's group number, indexed by id − 1. */
   readonly groups: readonly number[]

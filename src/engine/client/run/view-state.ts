@@ -3,8 +3,8 @@ import {
   countScenarioServers,
   ENGINE_VERSION,
   type Scenario,
-  type ScenarioSelection,
   type ScenarioViewState,
+  type SelectedServerOrMessage,
 } from '../../../core/scenario/scenario.ts'
 import type { Run } from './run.ts'
 import type { RunState } from './state.ts'
@@ -13,17 +13,21 @@ import type { RunState } from './state.ts'
  * Returns the run's scenario, ready to export or share, with the current engine version.
  * It will open at the displayed time, or at the time that the player is seeking to.
  */
-export function getCurrentScenario(run: Run): Scenario {
+export function getScenarioForExport(run: Run): Scenario {
   const state = run.state.getState()
   const { seekTarget, now } = run.player
   const next = seekTarget?.kind === 'time' ? { at: seekTarget.at, skip: seekTarget.skip } : {}
-  return { ...state.scenario, engine: ENGINE_VERSION, view: { ...getViewStateAt(now, state), ...next } }
+  return {
+    ...state.scenario,
+    engine: ENGINE_VERSION,
+    view: { ...getScenarioViewStateAtTime(now, state), ...next },
+  }
 }
 
 /** Waits for any pending seek to finish, then returns the run's scenario, set to open at the displayed time. */
-export async function getScenarioAfterSeek(run: Run): Promise<Scenario> {
+export async function waitForScenarioToExport(run: Run): Promise<Scenario> {
   await run.player.settled()
-  return getCurrentScenario(run)
+  return getScenarioForExport(run)
 }
 
 /**
@@ -35,8 +39,8 @@ export function getViewStateToSave(run: Run): ScenarioViewState {
   const state = run.state.getState()
   const { frame, scenario, positionAfterEdit } = state
   if (frame !== null && run.isCurrentFrame(frame) && !isOpening(run))
-    return getViewStateAt(run.player.now, state)
-  return getViewStateAt(0, {
+    return getScenarioViewStateAtTime(run.player.now, state)
+  return getScenarioViewStateAtTime(0, {
     ...state,
     frame: null,
     scenario: { ...scenario, view: { ...scenario.view, ...positionAfterEdit } },
@@ -54,7 +58,7 @@ function isOpening({ state, player: { seekTarget } }: Run): boolean {
  * Returns the position, selection and speed at playback time `now` (µs). Before the first frame, uses the
  * scenario's initial position.
  */
-export function getViewStateAt(
+export function getScenarioViewStateAtTime(
   now: number,
   { frame, scenario, selection, slowdown }: Pick<RunState, 'frame' | 'scenario' | 'selection' | 'slowdown'>,
 ): ScenarioViewState {
@@ -66,9 +70,9 @@ export function getViewStateAt(
 
 /** Returns the selection, or `null` if it refers to a server that the scenario no longer has. */
 function dropStaleSelection(
-  selection: ScenarioSelection | null,
+  selection: SelectedServerOrMessage | null,
   scenario: Scenario,
-): ScenarioSelection | null {
+): SelectedServerOrMessage | null {
   if (selection === null) return null
   const { server, message } = { server: 0, message: { from: 0, to: 0 }, ...selection }
   const named = [server, message.from, message.to].filter((id) => id <= MAX_SERVERS)

@@ -1,13 +1,13 @@
 import { beforeEach, expect, test } from 'vitest'
-import type { RequestEnvelope } from '../../protocol/protocol.ts'
-import { type FrameSourcePort, SimulationClient, startSimulationWorker } from './simulation-client.ts'
+import type { WorkerRequestEnvelope } from '../../protocol/protocol.ts'
+import { type FrameSourcePort, SimulationWorkerClient, startSimulationWorker } from './simulation-client.ts'
 import { stubWorkers } from './testing/fake-worker.ts'
 
 class SilentPort implements FrameSourcePort {
   onmessage: FrameSourcePort['onmessage'] = null
   onerror: FrameSourcePort['onerror'] = null
-  readonly requests: RequestEnvelope[] = []
-  postMessage(request: RequestEnvelope): void {
+  readonly requests: WorkerRequestEnvelope[] = []
+  postMessage(request: WorkerRequestEnvelope): void {
     this.requests.push(request)
   }
   terminate(): void {}
@@ -17,12 +17,12 @@ class SilentPort implements FrameSourcePort {
 }
 
 let port: SilentPort
-let client: SimulationClient
+let client: SimulationWorkerClient
 let failures: (string | null)[]
 beforeEach(() => {
   port = new SilentPort()
   failures = []
-  client = new SimulationClient(port, (message) => failures.push(message))
+  client = new SimulationWorkerClient(port, (message) => failures.push(message))
 })
 
 const sendRequest = () => client.request({ kind: 'find', what: 'notable', from: 0, direction: 1 })
@@ -96,7 +96,7 @@ test.for([
   ['a frame without servers', frameReply({ servers: undefined })],
 ] as const)('%s rejects the request and is reported once', async ([, reply]) => {
   const workers = stubWorkers()
-  client = new SimulationClient(startSimulationWorker(), (message) => failures.push(message))
+  client = new SimulationWorkerClient(startSimulationWorker(), (message) => failures.push(message))
   const pending = sendRequest()
   workers[0]?.respond(reply)
   await expect(pending).rejects.toThrow('an answer of the simulation cannot be read')
@@ -107,13 +107,13 @@ test('a worker that failed before the engine was attached rejects the first requ
   const workers = stubWorkers()
   const early = startSimulationWorker()
   workers[0]?.crash('injected error')
-  client = new SimulationClient(early, () => undefined)
+  client = new SimulationWorkerClient(early, () => undefined)
   await expect(sendRequest()).rejects.toThrow('injected error')
 })
 
 test('a worker that the browser refuses to start rejects the first request', async () => {
   stubWorkers(new Error('injected error'))
-  client = new SimulationClient(startSimulationWorker(), () => undefined)
+  client = new SimulationWorkerClient(startSimulationWorker(), () => undefined)
   await expect(sendRequest()).rejects.toThrow('injected error')
 })
 

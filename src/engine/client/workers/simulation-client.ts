@@ -1,8 +1,8 @@
-import { type EncodedResponse, ResponseDecoder } from '../../protocol/encoding.ts'
+import { type EncodedWorkerResponse, WorkerResponseDecoder } from '../../protocol/encoding.ts'
 import type {
-  RequestEnvelope,
-  ResponseEnvelope,
   WorkerRequest,
+  WorkerRequestEnvelope,
+  WorkerResponseEnvelope,
   WorkerResponseMap,
 } from '../../protocol/protocol.ts'
 import { openWorkerPort, type WorkerPort } from './worker-port.ts'
@@ -16,7 +16,7 @@ const RESPONSE_TIMEOUT_MS = 10_000
  * A promise-based request/response client for the simulation worker, with a watchdog that detects a hung
  * worker.
  */
-export class SimulationClient {
+export class SimulationWorkerClient {
   private readonly port: FrameSourcePort
   private readonly onFailure: (message: string | null) => void
   private readonly pending = new Map<number, PendingRequest>()
@@ -92,7 +92,7 @@ export class SimulationClient {
 }
 
 /** A connection to a worker that serves a simulation or a recorded trace. Its responses are decoded. */
-export type FrameSourcePort = WorkerPort<RequestEnvelope, ResponseEnvelope>
+export type FrameSourcePort = WorkerPort<WorkerRequestEnvelope, WorkerResponseEnvelope>
 
 /** Starts a worker that simulates one scenario at a time. */
 export const startSimulationWorker = (): FrameSourcePort =>
@@ -100,12 +100,12 @@ export const startSimulationWorker = (): FrameSourcePort =>
 
 /** Connects to a simulation or trace worker and decodes its responses. Decoding errors go to `onerror`. */
 export function connectFrameSource(create: () => Worker | MessagePort): FrameSourcePort {
-  const encoded = openWorkerPort<RequestEnvelope, EncodedResponse>(create)
-  const decoder = new ResponseDecoder()
+  const encoded = openWorkerPort<WorkerRequestEnvelope, EncodedWorkerResponse>(create)
+  const decoder = new WorkerResponseDecoder()
   const port: FrameSourcePort = { ...encoded, onmessage: null, onerror: null }
   encoded.onerror = (event) => port.onerror?.(event)
   encoded.onmessage = ({ data }) => {
-    let reply: ResponseEnvelope
+    let reply: WorkerResponseEnvelope
     try {
       reply = decoder.decode(data)
     } catch (error) {

@@ -1,15 +1,15 @@
 import { freeze } from 'immer'
 import type { Scenario } from '../../../core/scenario/scenario.ts'
-import { type EncodedResponse, ResponseDecoder } from '../../protocol/encoding.ts'
-import type { Frame, RequestEnvelope, ResponseEnvelope } from '../../protocol/protocol.ts'
-import { createRequestDispatcher } from '../dispatcher.ts'
-import { SimulationSession } from '../session.ts'
+import { type EncodedWorkerResponse, WorkerResponseDecoder } from '../../protocol/encoding.ts'
+import type { Frame, WorkerRequestEnvelope, WorkerResponseEnvelope } from '../../protocol/protocol.ts'
+import { createWorkerRequestHandler } from '../dispatcher.ts'
+import { SimulationWorkerSession } from '../session.ts'
 
 /**
  * Clones a worker response as `postMessage` would, and freezes the objects that are sent only once.
  * The UI would never see a later change to them, so a test that makes one should throw.
  */
-export function cloneAndFreezeInterned(reply: EncodedResponse): EncodedResponse {
+export function cloneWorkerResponseForTest(reply: EncodedWorkerResponse): EncodedWorkerResponse {
   const copy = structuredClone(reply)
   for (const side of [reply, copy])
     if (side.kind === 'response' && 'internUpdate' in side.response)
@@ -21,23 +21,23 @@ export function cloneAndFreezeInterned(reply: EncodedResponse): EncodedResponse 
  * An in-process simulation worker for tests. Requests queue up until the test calls `respond` or
  * `respondToAll`.
  */
-export class ManualWorkerPort {
-  onmessage: ((event: { data: ResponseEnvelope }) => void) | null = null
+export class InProcessSimulationWorker {
+  onmessage: ((event: { data: WorkerResponseEnvelope }) => void) | null = null
   onerror: ((event: { message: string }) => void) | null = null
-  readonly requests: RequestEnvelope[] = []
+  readonly requests: WorkerRequestEnvelope[] = []
   lastResponse: unknown = null
   /** How far the fake clock advances each time the worker checks the time. */
   clockStepMs = 0.05
   private time = 0
-  private readonly session = new SimulationSession(() => {
+  private readonly session = new SimulationWorkerSession(() => {
     this.time += this.clockStepMs
     return this.time
   })
-  private readonly decoder = new ResponseDecoder()
-  private readonly replies: EncodedResponse[] = []
-  private readonly dispatch = createRequestDispatcher(this.session, (reply) => this.replies.push(reply))
+  private readonly decoder = new WorkerResponseDecoder()
+  private readonly replies: EncodedWorkerResponse[] = []
+  private readonly dispatch = createWorkerRequestHandler(this.session, (reply) => this.replies.push(reply))
 
-  postMessage(request: RequestEnvelope): void {
+  postMessage(request: WorkerRequestEnvelope): void {
     this.requests.push(request)
   }
 
@@ -47,8 +47,10 @@ export class ManualWorkerPort {
 
   /** Responds to the oldest request, and waits for the client to process the response. */
   async respond(): Promise<void> {
-    void this.dispatch({ data: this.requests.shift() as RequestEnvelope })
-    const reply = this.decoder.decode(cloneAndFreezeInterned(this.replies.shift() as EncodedResponse))
+    void this.dispatch({ data: this.requests.shift() as WorkerRequestEnvelope })
+    const reply = this.decoder.decode(
+      cloneWorkerResponseForTest(this.replies.shift() as EncodedWorkerResponse),
+    )
     if (reply.kind === 'failure') throw new Error(reply.message)
     if (reply.kind === 'response') this.lastResponse = reply.response
     this.onmessage?.({ data: reply })
@@ -63,7 +65,7 @@ export class ManualWorkerPort {
 
 /** The frame of `scenario` before its first event. */
 export function buildInitialFrame(scenario: Scenario): Frame {
-  const session = new SimulationSession()
+  const session = new SimulationWorkerSession()
   session.load({ scenario, epoch: 1 })
   const position = { kind: 'events', events: 0 } as const
   return session.frame({ position, window: { first: 'head', columns: 12 }, lastDelta: 0 })

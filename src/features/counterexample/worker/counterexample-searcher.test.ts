@@ -1,10 +1,10 @@
 import { beforeEach, describe, expect, test } from 'vitest'
-import { toPlainText } from '../../../content/narration/sentence.ts'
+import { formatEventSentenceAsText } from '../../../content/narration/sentence.ts'
 import { decodeScenarioLink } from '../../../core/scenario/link.ts'
 import { validateScenario } from '../../../core/scenario/validate.ts'
 import { DEFAULT_SETTINGS, type Settings } from '../../../core/simulation/settings.ts'
 import { CounterexampleSearcher } from './counterexample-searcher.ts'
-import type { ViolationSearchReport, ViolationSearchRequest } from './search-messages.ts'
+import type { ViolationSearchRequest, ViolationSearchWorkerMessage } from './search-messages.ts'
 
 type Task = Extract<ViolationSearchRequest, { kind: 'search' }>
 
@@ -19,7 +19,7 @@ const task = (settings: Partial<Settings>, rest: Partial<Task> = {}): Task => ({
   ...rest,
 })
 
-let reports: ViolationSearchReport[]
+let reports: ViolationSearchWorkerMessage[]
 beforeEach(() => {
   reports = []
 })
@@ -39,9 +39,9 @@ function runSlices(worker: CounterexampleSearcher, slices: number): boolean {
   for (let i = 0; i < slices && hasMore; i++) hasMore = worker.runSlice()
   return hasMore
 }
-const last = <Kind extends ViolationSearchReport['kind']>(kind: Kind) =>
+const last = <Kind extends ViolationSearchWorkerMessage['kind']>(kind: Kind) =>
   reports.findLast((report) => report.kind === kind) as
-    | Extract<ViolationSearchReport, { kind: Kind }>
+    | Extract<ViolationSearchWorkerMessage, { kind: Kind }>
     | undefined
 
 /** Returns the index of the first violating scenario found by each of `stride` workers. */
@@ -116,7 +116,7 @@ describe('CounterexampleSearcher', { timeout: 60_000 }, () => {
     expect(validateScenario(opened?.scenario)).toMatchObject({ ok: true })
     expect(opened?.scenario.name).toMatch(/^Count a minority as a majority: /)
     expect(opened?.captions.at(-1)?.isStep).toBe(true)
-    expect(opened?.captions.at(-1)?.sentences.map(toPlainText).join()).not.toBe('')
+    expect(opened?.captions.at(-1)?.sentences.map(formatEventSentenceAsText).join()).not.toBe('')
     expect(await decodeScenarioLink(link ?? '')).toMatchObject({ ok: true, scenario: opened?.scenario })
   })
 

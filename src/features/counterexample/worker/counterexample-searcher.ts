@@ -5,12 +5,12 @@ import {
 } from '../../../analysis/search/bugs.ts'
 import type { Counterexample, FoundViolationKind } from '../../../analysis/search/counterexample.ts'
 import { CounterexampleSearch } from '../../../analysis/search/search.ts'
-import { shrinkIncrementally } from '../../../analysis/search/shrink.ts'
+import { shrinkCounterexampleStepwise } from '../../../analysis/search/shrink.ts'
 import {
   buildCounterexampleScenario,
   encodeCounterexampleLink,
 } from '../../../content/counterexample/counterexample-scenario.ts'
-import type { ViolationSearchReport, ViolationSearchRequest } from './search-messages.ts'
+import type { ViolationSearchRequest, ViolationSearchWorkerMessage } from './search-messages.ts'
 
 type Task = Extract<ViolationSearchRequest, { kind: 'search' }>
 
@@ -23,7 +23,7 @@ const SCENARIOS_PER_CLOCK_CHECK = 10
  * slices, so that it can receive messages in between.
  */
 export class CounterexampleSearcher {
-  private readonly post: (report: ViolationSearchReport) => void
+  private readonly post: (report: ViolationSearchWorkerMessage) => void
   private readonly clock: () => number
   private task: Task | null = null
   private search: CounterexampleSearch | null = null
@@ -34,7 +34,10 @@ export class CounterexampleSearcher {
   private isSearchDone = false
   private shouldStopShrinking = false
 
-  constructor(post: (report: ViolationSearchReport) => void, clock: () => number = () => performance.now()) {
+  constructor(
+    post: (report: ViolationSearchWorkerMessage) => void,
+    clock: () => number = () => performance.now(),
+  ) {
     this.post = post
     this.clock = clock
   }
@@ -89,7 +92,7 @@ export class CounterexampleSearcher {
   private beginShrinking(): void {
     const found = this.search?.progress().found ?? null
     if (found === null || this.task === null) return
-    this.shrinking = shrinkIncrementally(found, { settings: this.task.settings })
+    this.shrinking = shrinkCounterexampleStepwise(found, { settings: this.task.settings })
   }
 
   private shrinkSlice(steps: Generator<Counterexample, Counterexample>): boolean {

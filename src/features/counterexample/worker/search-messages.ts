@@ -24,7 +24,7 @@ export type ViolationSearchRequest =
   | { readonly kind: 'stopShrinking' }
 
 /** A message from a counterexample search worker to the page. Counts are cumulative. */
-export type ViolationSearchReport =
+export type ViolationSearchWorkerMessage =
   /** The search has started. `targets` lists the targeted kinds of violation, or is `null` for all of them. */
   | { readonly kind: 'started'; readonly targets: readonly FoundViolationKind[] | null }
   | { readonly kind: 'progress'; readonly scenarios: number; readonly events: number }

@@ -1,9 +1,11 @@
 // Entry point of a counterexample search worker. Each search starts its own pool of them.
 
 import { CounterexampleSearcher } from './counterexample-searcher.ts'
-import type { ViolationSearchReport, ViolationSearchRequest } from './search-messages.ts'
+import type { ViolationSearchRequest, ViolationSearchWorkerMessage } from './search-messages.ts'
 
-const searcher = new CounterexampleSearcher((report: ViolationSearchReport) => self.postMessage(report))
+const searcher = new CounterexampleSearcher((report: ViolationSearchWorkerMessage) =>
+  self.postMessage(report),
+)
 
 // A MessageChannel yields to the page's messages between slices without the minimum delay of a timer.
 const scheduler = new MessageChannel()

@@ -2,7 +2,7 @@ import type { CSSProperties } from 'react'
 import { listLeaders } from '../../../analysis/queries/cluster.ts'
 import { formatEntryPayload } from '../../../core/raft/model/format-command.ts'
 import type { LogEntry } from '../../../core/raft/model/log.ts'
-import type { Frame, PeerFrameState, ServerFrame } from '../../../engine/protocol/protocol.ts'
+import type { Frame, PeerViewModel, ServerViewModel } from '../../../engine/protocol/protocol.ts'
 import { formatCompactConfiguration } from '../../../ui/cluster/selectors/members.ts'
 import { CROWN_SVG_PATH } from '../../../ui/cluster/stage/diagram/ServerGlyph.tsx'
 import { formatServerName, termColor } from '../../../ui/components/format.ts'
@@ -100,7 +100,7 @@ export function LogsImage({ frame, layout }: { frame: Frame; layout: LogsImageLa
   )
 }
 
-function ServerLabel({ server: { id, state, role, currentTerm } }: { server: ServerFrame }) {
+function ServerLabel({ server: { id, state, role, currentTerm } }: { server: ServerViewModel }) {
   const leads = role === 'leader' && state !== 'down'
   return (
     <g style={{ fill: leads ? termColor(currentTerm) : state === 'down' ? 'var(--ink-3)' : 'var(--ink)' }}>
@@ -117,7 +117,7 @@ function ServerLabel({ server: { id, state, role, currentTerm } }: { server: Ser
   )
 }
 
-function Row({ server, view }: { server: ServerFrame; view: VisibleRange }) {
+function Row({ server, view }: { server: ServerViewModel; view: VisibleRange }) {
   const { entries, snapshot, state } = server
   const { first, columns, columnWidth } = view
   const base = snapshot?.lastIncludedIndex ?? 0
@@ -158,7 +158,7 @@ function Row({ server, view }: { server: ServerFrame; view: VisibleRange }) {
 }
 
 interface CellProps {
-  readonly server: ServerFrame
+  readonly server: ServerViewModel
   readonly entry: LogEntry
   readonly x: number
   readonly width: number
@@ -197,8 +197,8 @@ function IndexMarkers({
   peer,
   view,
 }: {
-  server: ServerFrame
-  peer: PeerFrameState | null
+  server: ServerViewModel
+  peer: PeerViewModel | null
   view: VisibleRange
 }) {
   const { first, columns, columnWidth } = view

@@ -1,6 +1,6 @@
 import { flushSync } from 'react-dom'
 import { createRoot, type Root } from 'react-dom/client'
-import { findConfigurationSource } from '../../../analysis/queries/cluster.ts'
+import { findServerWithCurrentMembership } from '../../../analysis/queries/cluster.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
 import { showToast } from '../../../services/ui-state/ui-store.ts'
@@ -14,9 +14,9 @@ import { ClientGlyphs, serializeClientStatuses } from '../../../ui/cluster/stage
 import { ClusterDiagram, LeadershipTransferArrow } from '../../../ui/cluster/stage/diagram/ClusterDiagram.tsx'
 import { MIN_FONT_SIZE_PX } from '../../../ui/cluster/stage/layout/glyph-metrics.ts'
 import { computeStageLayout, type StageLayout } from '../../../ui/cluster/stage/layout/stage-layout.ts'
-import { packStageScene, RoleLabelOverlay } from '../../../ui/cluster/stage/StageAnimationLayer.tsx'
+import { packStageDrawingData, RoleLabelOverlay } from '../../../ui/cluster/stage/StageAnimationLayer.tsx'
 import type { TimelineViewport } from '../../../ui/cluster/timeline/model/layout.ts'
-import { svgPaintAttributes } from '../svg/attributes.ts'
+import { formatSvgColorAttributes } from '../svg/attributes.ts'
 import { recordCanvasAsSvg } from '../svg/canvas-recorder.ts'
 import { serializeSvgElement } from '../svg/serialize.ts'
 import { escapeXml } from '../svg/text.ts'
@@ -104,7 +104,10 @@ export class ImageRenderer {
     title: string,
     view?: TimelineViewport,
   ): SvgImage {
-    const background = svgPaintAttributes('fill', getComputedStyle(this.container).getPropertyValue('--bg'))
+    const background = formatSvgColorAttributes(
+      'fill',
+      getComputedStyle(this.container).getPropertyValue('--bg'),
+    )
     const groups = boxes.map((box) => {
       const inside = this.renderSection(box, source, logs, view)
       return `<g transform="translate(${box.x} ${box.y})">${inside}</g>`
@@ -157,7 +160,7 @@ export class ImageRenderer {
         trails: true,
         reducedMotion: false,
       }
-      const scene = { ...packStageScene(this.run, frame, now, slowdown), selected: -1 }
+      const scene = { ...packStageDrawingData(this.run, frame, now, slowdown), selected: -1 }
       drawServerTimers(target, scene, now)
       drawInFlightMessages(target, scene, now)
       drawMessageLosses(target, scene, now)
@@ -216,7 +219,7 @@ interface StageImageProps {
  * Omits selection and highlights.
  */
 function StageImage({ frame: { servers, cuts }, layout, clients, isBlack }: StageImageProps) {
-  const configServer = findConfigurationSource(servers)
+  const configServer = findServerWithCurrentMembership(servers)
   return (
     <>
       <ClusterDiagram

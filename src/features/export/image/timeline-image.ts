@@ -5,8 +5,8 @@ import { drawInterventionMarks, drawTimeAxis } from '../../../ui/cluster/timelin
 import {
   drawLaneGuides,
   drawServerLanes,
-  drawTermBand,
   drawTimelineEventIcons,
+  drawTimelineTermBand,
 } from '../../../ui/cluster/timeline/canvas/draw-lanes.ts'
 import { drawMessageLines } from '../../../ui/cluster/timeline/canvas/draw-messages.ts'
 import { readTimelinePalette } from '../../../ui/cluster/timeline/canvas/palette.ts'
@@ -105,7 +105,7 @@ export class TimelineImageRenderer {
         view,
       )
       drawServerLanes(context, part, layout, palette, view)
-      drawTermBand(context, part, layout, palette, view)
+      drawTimelineTermBand(context, part, layout, palette, view)
       drawTimelineEventIcons(context, part.icons, layout, palette, view)
     }
     const drawLabels = (context: Context2D) => {

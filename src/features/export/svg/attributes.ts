@@ -21,7 +21,7 @@ function normalizeColor(color: string): readonly [color: string, opacity: number
  * Formats a CSS color as SVG attributes, such as ` fill="#ff0000" fill-opacity="0.5"`.
  * Returns an empty string for an invisible stroke.
  */
-export function svgPaintAttributes(attribute: 'fill' | 'stroke', color: string, alpha = 1): string {
+export function formatSvgColorAttributes(attribute: 'fill' | 'stroke', color: string, alpha = 1): string {
   const [normalized, opacity] = color === 'none' ? ['none', 1] : normalizeColor(color)
   if (opacity === 0 || normalized === 'none') return attribute === 'fill' ? ' fill="none"' : ''
   const totalOpacity = opacity * alpha

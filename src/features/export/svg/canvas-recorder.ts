@@ -1,5 +1,5 @@
 import { type Context2D, getSvgPathData } from '../../../ui/canvas/renderer.ts'
-import { formatSvgNumber, svgPaintAttributes } from './attributes.ts'
+import { formatSvgColorAttributes, formatSvgNumber } from './attributes.ts'
 import { renderTextAsSvg } from './text.ts'
 
 /** Distance from the alphabetic baseline to the `middle` baseline. */
@@ -153,13 +153,13 @@ class SvgCanvasContext {
   }
 
   private fillAttributes(): string {
-    return svgPaintAttributes('fill', this.style.fillStyle, this.style.globalAlpha)
+    return formatSvgColorAttributes('fill', this.style.fillStyle, this.style.globalAlpha)
   }
 
   private strokeAttributes(): string {
     const { strokeStyle, globalAlpha, lineWidth, lineCap, lineJoin, dashes, lineDashOffset } = this.style
     return [
-      svgPaintAttributes('stroke', strokeStyle, globalAlpha),
+      formatSvgColorAttributes('stroke', strokeStyle, globalAlpha),
       ` stroke-width="${formatSvgNumber(lineWidth)}"`,
       lineCap === 'butt' ? '' : ` stroke-linecap="${lineCap}"`,
       lineJoin === 'miter' ? '' : ` stroke-linejoin="${lineJoin}"`,

@@ -1,4 +1,4 @@
-import { formatSvgNumber, svgPaintAttributes } from './attributes.ts'
+import { formatSvgColorAttributes, formatSvgNumber } from './attributes.ts'
 import { escapeXml, renderTextAsSvg } from './text.ts'
 
 /** The SVG position and shape attributes that are copied when an element is serialized. */
@@ -69,9 +69,11 @@ function serializeText(element: Element, style: CSSStyleDeclaration): string {
 }
 
 function serializeShape(element: Element, style: CSSStyleDeclaration): string {
-  const fill = svgPaintAttributes('fill', style.fill, Number(style.fillOpacity))
+  const fill = formatSvgColorAttributes('fill', style.fill, Number(style.fillOpacity))
   const stroke =
-    style.stroke === 'none' ? '' : svgPaintAttributes('stroke', style.stroke, Number(style.strokeOpacity))
+    style.stroke === 'none'
+      ? ''
+      : formatSvgColorAttributes('stroke', style.stroke, Number(style.strokeOpacity))
   if (fill === ' fill="none"' && stroke === '') return ''
   const geometry = GEOMETRY_ATTRIBUTES.flatMap((name) => {
     const value = element.getAttribute(name)

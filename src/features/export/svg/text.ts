@@ -1,5 +1,5 @@
 import OUTLINES from '../../../ui/fonts/outlines.json'
-import { formatSvgNumber, svgPaintAttributes } from './attributes.ts'
+import { formatSvgColorAttributes, formatSvgNumber } from './attributes.ts'
 
 interface SvgTextOptions extends FontStyle {
   readonly text: string
@@ -37,10 +37,10 @@ export function renderTextAsSvg({
   const haloPath =
     halo === undefined
       ? ''
-      : `<path ${transform} d="${outline.path}" fill="none"${svgPaintAttributes('stroke', halo.color)} stroke-width="${formatSvgNumber(halo.width / scale)}" stroke-linejoin="round"/>`
+      : `<path ${transform} d="${outline.path}" fill="none"${formatSvgColorAttributes('stroke', halo.color)} stroke-width="${formatSvgNumber(halo.width / scale)}" stroke-linejoin="round"/>`
   return fill === 'none'
     ? haloPath
-    : `${haloPath}<path ${transform} d="${outline.path}"${svgPaintAttributes('fill', fill, alpha)}/>`
+    : `${haloPath}<path ${transform} d="${outline.path}"${formatSvgColorAttributes('fill', fill, alpha)}/>`
 }
 
 /** Returns a plain SVG `<text>` element, the fallback for characters that have no bundled outline. */
@@ -57,7 +57,7 @@ function renderTextElement({
   const textAnchor =
     ANCHOR_OFFSETS[anchor] === 0.5 ? 'middle' : ANCHOR_OFFSETS[anchor] === 1 ? 'end' : 'start'
   const font = family.includes('Mono') ? 'monospace' : 'sans-serif'
-  return `<text x="${formatSvgNumber(x)}" y="${formatSvgNumber(y)}" text-anchor="${textAnchor}" font-family="${font}" font-weight="${weight}" font-size="${formatSvgNumber(size)}"${svgPaintAttributes('fill', fill)}>${escapeXml(text)}</text>`
+  return `<text x="${formatSvgNumber(x)}" y="${formatSvgNumber(y)}" text-anchor="${textAnchor}" font-family="${font}" font-weight="${weight}" font-size="${formatSvgNumber(size)}"${formatSvgColorAttributes('fill', fill)}>${escapeXml(text)}</text>`
 }
 
 /** Escapes text for use in XML content or a double-quoted attribute. */

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import type { Micros } from '../../../core/base/ids.ts'
-import { createTestConfig, ELECT_S1_SCRIPT } from '../../../core/simulation/testing/observed-run.ts'
+import { createTestSimulationConfig, ELECT_S1_SCRIPT } from '../../../core/simulation/testing/observed-run.ts'
 import { MonteCarloWorkerSession } from './session.ts'
 
 test('two sessions give identical responses to the same requests', () => {
-  const setup = createTestConfig({ settings: { noOp: true }, script: ELECT_S1_SCRIPT })
+  const setup = createTestSimulationConfig({ settings: { noOp: true }, script: ELECT_S1_SCRIPT })
   const responses = [new MonteCarloWorkerSession(), new MonteCarloWorkerSession()].map((session) => [
     session.handle({ kind: 'load', setup, outcome: 'two leaders', until: 300_000 as Micros }),
     session.handle({ kind: 'sample', batch: { events: 5, first: 10, count: 7 } }),

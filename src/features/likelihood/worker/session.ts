@@ -1,10 +1,10 @@
 import type { SampledOutcome } from '../../../analysis/likelihood/outcome.ts'
 import {
-  createSamplingPlan,
+  createLikelihoodSamplingPlan,
+  type LikelihoodSampleBatch,
+  type LikelihoodSampleBatchResult,
+  type LikelihoodSamplingPlan,
   OutcomeSampler,
-  type SampleBatch,
-  type SampleBatchResult,
-  type SamplingPlan,
 } from '../../../analysis/likelihood/sampling.ts'
 import { assert, unreachable } from '../../../core/base/assert.ts'
 import type { Micros } from '../../../core/base/ids.ts'
@@ -19,12 +19,12 @@ export type MonteCarloWorkerRequest =
       readonly outcome: SampledOutcome
       readonly until: Micros
     }
-  | { readonly kind: 'sample'; readonly batch: SampleBatch }
+  | { readonly kind: 'sample'; readonly batch: LikelihoodSampleBatch }
 
 /** A Monte Carlo worker's response: the positions to sample (`plan`) or a batch's results (`result`). */
 export type MonteCarloWorkerResponse =
-  | { readonly kind: 'plan'; readonly plan: SamplingPlan }
-  | { readonly kind: 'result'; readonly result: SampleBatchResult }
+  | { readonly kind: 'plan'; readonly plan: LikelihoodSamplingPlan }
+  | { readonly kind: 'result'; readonly result: LikelihoodSampleBatchResult }
 
 /** Handles the requests of one Monte Carlo worker. Throws if `sample` arrives before `load`. */
 export class MonteCarloWorkerSession {
@@ -34,7 +34,7 @@ export class MonteCarloWorkerSession {
     switch (job.kind) {
       case 'load': {
         const { setup, outcome, until } = job
-        const plan = createSamplingPlan(setup, outcome, until)
+        const plan = createLikelihoodSamplingPlan(setup, outcome, until)
         this.sampler = new OutcomeSampler(setup, outcome, plan.horizon)
         return { kind: 'plan', plan }
       }

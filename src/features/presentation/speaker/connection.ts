@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react'
 import type { Run } from '../../../engine/client/run/run.ts'
 import { replayEditOperation } from '../../../services/actions/edit.ts'
 import { createRandomId } from '../../../services/persistence/random.ts'
-import { speakerUrlFragment } from '../../../services/routing/routes.ts'
+import { speakerWindowUrlFragment } from '../../../services/routing/routes.ts'
 import { createSafeStorage } from '../../../services/storage/safe-storage.ts'
 import {
   getCurrentTourPart,
@@ -44,7 +44,7 @@ function getPresentationId(): string {
 /** Opens the speaker window as a pop-up. Returns false if the browser blocks it. */
 export const openSpeakerWindow = (): boolean =>
   window.open(
-    speakerUrlFragment(getPresentationId()),
+    speakerWindowUrlFragment(getPresentationId()),
     'whitewater-speaker',
     'popup,width=1180,height=760',
   ) !== null

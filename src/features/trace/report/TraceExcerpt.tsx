@@ -11,7 +11,7 @@ interface Props {
 export function TraceExcerpt({ line, texts, field = null }: Props) {
   return (
     <ol className="trace-excerpt" aria-label="Lines of the trace">
-      {getContextLines(line, texts).map((row) => {
+      {getSurroundingTraceLines(line, texts).map((row) => {
         const [before, marked, after] = splitAroundJsonField(row.text, row.line === line ? field : null)
         return (
           <li key={row.line} aria-current={row.line === line || undefined}>
@@ -34,7 +34,7 @@ interface NumberedLine {
 }
 
 /** Returns `line` and the two lines on each side of it, skipping any that are not in `texts`. */
-export function getContextLines(line: number, texts: ReadonlyMap<number, string>): NumberedLine[] {
+export function getSurroundingTraceLines(line: number, texts: ReadonlyMap<number, string>): NumberedLine[] {
   const near = [-2, -1, 0, 1, 2].map((by) => line + by)
   return near.flatMap((lineNumber) => {
     const text = texts.get(lineNumber)

@@ -1,19 +1,24 @@
 import { flushSync } from 'react-dom'
 import { createRoot } from 'react-dom/client'
 import { formatMessageTitle } from '../../../content/narration/messages.ts'
-import { type EventSentence, toPlainText } from '../../../content/narration/sentence.ts'
+import { type EventSentence, formatEventSentenceAsText } from '../../../content/narration/sentence.ts'
 import type { Micros } from '../../../core/base/ids.ts'
 import { formatEntryPayload } from '../../../core/raft/model/format-command.ts'
 import type { MessageRecord } from '../../../core/simulation/records.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
-import { fetchCausalChain } from '../../../engine/client/run/run.ts'
-import type { ServerFrame, TraceSourceLine } from '../../../engine/protocol/protocol.ts'
+import { fetchViolationCausalChain } from '../../../engine/client/run/run.ts'
+import type { ServerViewModel, TraceFileLine } from '../../../engine/protocol/protocol.ts'
 import { pausePlayback } from '../../../services/actions/playback.ts'
 import { downloadFile } from '../../../services/persistence/files.ts'
 import { showToast } from '../../../services/ui-state/ui-store.ts'
-import { formatCount, formatInteger, formatMillis, formatServerName } from '../../../ui/components/format.ts'
+import {
+  formatCountWithNoun,
+  formatInteger,
+  formatMillisWithoutUnit,
+  formatServerName,
+} from '../../../ui/components/format.ts'
 import type { LoadedTrace } from '../state/trace-check.ts'
-import type { LocatedTraceProblem, TraceCheckResult } from '../worker/protocol.ts'
+import type { SeekableTraceProblem, TraceCheckResult } from '../worker/protocol.ts'
 import style from './report.css?inline'
 import { TraceExcerpt } from './TraceExcerpt.tsx'
 
@@ -21,7 +26,7 @@ import { TraceExcerpt } from './TraceExcerpt.tsx'
 export async function downloadTraceReport(
   run: Run,
   trace: LoadedTrace,
-  problem: LocatedTraceProblem,
+  problem: SeekableTraceProblem,
 ): Promise<void> {
   const data = await collectReportData(run, trace, problem)
   if (data === null)
@@ -38,12 +43,12 @@ export async function downloadTraceReport(
 async function collectReportData(
   run: Run,
   { name, result }: LoadedTrace,
-  problem: LocatedTraceProblem,
+  problem: SeekableTraceProblem,
 ): Promise<ReportData | null> {
   const { events } = problem
   pausePlayback(run)
   await run.player.seek({ kind: 'events', events })
-  const links = await fetchCausalChain(run, events - 1)
+  const links = await fetchViolationCausalChain(run, events - 1)
   const { frame } = run.state.getState()
   if (links === null || result === null || frame?.events !== events) return null
   const steps = await Promise.all(
@@ -77,7 +82,8 @@ function Report({ data }: { data: ReportData }) {
   return (
     <main>
       <p className="about">
-        <b>{name}</b> · {formatCount(result.servers, 'server')} · {formatCount(result.events, 'event')}
+        <b>{name}</b> · {formatCountWithNoun(result.servers, 'server')} ·{' '}
+        {formatCountWithNoun(result.events, 'event')}
       </p>
       <h1>
         Line {formatInteger(line)}: {sentence} <small>Raft {section}</small>
@@ -93,7 +99,7 @@ function Report({ data }: { data: ReportData }) {
       <ol className="steps">
         {steps.map(({ event, at, sentences, line }) => (
           <li key={event}>
-            {formatMillis(at)} ms: {sentences.map(toPlainText).join(' ')}
+            {formatMillisWithoutUnit(at)} ms: {sentences.map(formatEventSentenceAsText).join(' ')}
             {line !== null && (
               <code>
                 {formatInteger(line.line)}: {line.text}
@@ -136,7 +142,7 @@ function Report({ data }: { data: ReportData }) {
   )
 }
 
-function ServerRow({ server }: { server: ServerFrame }) {
+function ServerRow({ server }: { server: ServerViewModel }) {
   const { id, state, role, currentTerm, votedFor, commitIndex, entries } = server
   return (
     <tr>
@@ -159,11 +165,11 @@ function ServerRow({ server }: { server: ServerFrame }) {
 interface ReportData {
   readonly name: string
   readonly result: TraceCheckResult
-  readonly problem: LocatedTraceProblem
+  readonly problem: SeekableTraceProblem
   /** The events that led to the problem, oldest first. */
   readonly steps: readonly ReportStep[]
   /** The servers' state immediately after the problem. */
-  readonly servers: readonly ServerFrame[]
+  readonly servers: readonly ServerViewModel[]
   readonly messages: readonly MessageRecord[]
 }
 
@@ -171,7 +177,7 @@ interface ReportStep {
   readonly event: number
   readonly at: Micros
   readonly sentences: readonly EventSentence[]
-  readonly line: TraceSourceLine | null
+  readonly line: TraceFileLine | null
 }
 
 const DIAGRAM_WIDTH_PX = 900

@@ -1,5 +1,5 @@
 /** How many bytes from the start of a file `isTraceFile` needs. */
-export const TRACE_SNIFF_BYTES = 20_000
+export const TRACE_FILE_DETECTION_BYTES = 20_000
 
 /**
  * Guesses whether a file is a trace: it has a log extension, or one JSON object per line. Scenario and

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { type FakeWorker, stubWorkers } from '../../../engine/client/workers/testing/fake-worker.ts'
 import type { TraceCheckResult, TraceWorkerResponse } from '../worker/protocol.ts'
-import { closeTrace, startTraceCheck, traceCheckStore } from './trace-check.ts'
+import { startTraceCheck, traceCheckStore, unloadTraceFile } from './trace-check.ts'
 
 vi.stubGlobal('cancelAnimationFrame', () => undefined)
 
@@ -9,7 +9,7 @@ let workers: FakeWorker<unknown, TraceWorkerResponse>[]
 beforeEach(() => {
   workers = stubWorkers()
 })
-afterEach(closeTrace)
+afterEach(unloadTraceFile)
 
 const currentCheck = () => traceCheckStore.getState().check
 const result = { problems: [], events: 7 } as unknown as TraceCheckResult
@@ -38,13 +38,13 @@ test('a trace is playable during the check, then seeks to the first problem', ()
   })
   expect(run?.player.seekTarget).toEqual({ kind: 'events', events: 7 })
   expect(workers[0]?.isTerminated).toBe(false)
-  closeTrace()
+  unloadTraceFile()
   expect(workers[0]?.isTerminated).toBe(true)
 })
 
 test('responses to a canceled or superseded check are ignored', () => {
   startTraceCheck('a', { kind: 'example' })
-  closeTrace()
+  unloadTraceFile()
   workers[0]?.respond({ kind: 'checked', result })
   expect(currentCheck()).toEqual({ kind: 'none' })
   startTraceCheck('b', { kind: 'example' })

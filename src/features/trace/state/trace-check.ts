@@ -5,7 +5,7 @@ import { createErrorIsolatingStore } from '../../../engine/client/run/safe-store
 import { connectFrameSource, type FrameSourcePort } from '../../../engine/client/workers/simulation-client.ts'
 import { openWorkerPort, type WorkerPort } from '../../../engine/client/workers/worker-port.ts'
 import { pausePlayback, seekToEvent } from '../../../services/actions/playback.ts'
-import { notifyChunkLoadError, openPanel } from '../../../services/ui-state/ui-store.ts'
+import { notifyChunkLoadError, selectSidePanelTab } from '../../../services/ui-state/ui-store.ts'
 import type {
   TraceCheckResult,
   TraceMetadata,
@@ -45,7 +45,7 @@ const setCheck = (check: TraceCheckState) => traceCheckStore.setState({ check })
 
 /** Closes the current trace, then parses and checks a new one in a worker. Results go to `traceCheckStore`. */
 export function startTraceCheck(name: string, request: TraceWorkerRequest): void {
-  closeTrace()
+  unloadTraceFile()
   const port: TracePort = openWorkerPort(
     () => new Worker(new URL('../worker/trace-worker.ts', import.meta.url), { type: 'module' }),
     notifyChunkLoadError,
@@ -71,7 +71,7 @@ function handleResponse(name: string, playbackPort: MessagePort, response: Trace
     case 'progress':
       return setCheck({ kind: 'running', name, fractionRead: response.fractionRead })
     case 'parsed': {
-      openPanel('trace')
+      selectSidePanelTab('trace')
       const { metadata } = response
       return setCheck({
         kind: 'open',
@@ -101,12 +101,12 @@ function handleResponse(name: string, playbackPort: MessagePort, response: Trace
 }
 
 function fail(name: string): void {
-  closeTrace()
+  unloadTraceFile()
   setCheck({ kind: 'failed', name })
 }
 
 /** Closes the current trace and cancels its check if it is still running. */
-export function closeTrace(): void {
+export function unloadTraceFile(): void {
   const { check } = traceCheckStore.getState()
   if (check.kind === 'open') check.playback?.run.close()
   stopReferenceSimulation()

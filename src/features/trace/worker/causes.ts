@@ -2,7 +2,7 @@ import type { TraceEvent } from '../../../analysis/trace/event.ts'
 import { isReplyMessage } from '../../../analysis/trace/parsed-line.ts'
 import { deriveReplayFacts } from '../../../analysis/trace/replay/facts.ts'
 import type { TraceReplay } from '../../../analysis/trace/replay/replay.ts'
-import { captionEvent, type NarratedEvent } from '../../../content/counterexample/captions.ts'
+import { buildEventCaption, type CaptionedEvent } from '../../../content/counterexample/captions.ts'
 
 const MAX_CRASHES = 6
 
@@ -10,7 +10,7 @@ const MAX_CRASHES = 6
  * Returns captions for the events that led to a trace event, oldest first. They also cover recent crashes,
  * and explain why the server last changed its log or vote.
  */
-export function describeTraceEventCauses(replay: TraceReplay, event: number): NarratedEvent[] {
+export function describeTraceEventCauses(replay: TraceReplay, event: number): CaptionedEvent[] {
   const anchors = [event, lastChangeBefore(replay, event)]
   const steps = new Set([
     ...anchors.flatMap((anchor) => chainTo(replay, anchor)),
@@ -21,7 +21,11 @@ export function describeTraceEventCauses(replay: TraceReplay, event: number): Na
     .map((step) => {
       const at = replay.timeOf(step)
       const skip = step + 1 - replay.stepsBy(at - 1)
-      const caption = captionEvent({ event: step, at, facts: deriveReplayFacts(replay, step) }, skip, false)
+      const caption = buildEventCaption(
+        { event: step, at, facts: deriveReplayFacts(replay, step) },
+        skip,
+        false,
+      )
       return anchors.includes(step) ? { ...caption, isStep: true } : caption
     })
     .filter(({ sentences }) => sentences.length > 0)

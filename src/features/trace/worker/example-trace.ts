@@ -1,14 +1,14 @@
 import { TraceWriter } from '../../../analysis/trace/writing/trace-writer.ts'
 import { millis } from '../../../core/base/ids.ts'
 import {
+  buildPutCommand,
   buildScenario,
+  buildScenarioViewState,
   clientRequest,
   expireElectionTimer,
   HEAL_NETWORK,
-  initialViewAt,
   isolateServer,
   LONG_CLIENT_TIMEOUTS,
-  putCommand,
   scheduleAtMs,
 } from '../../../core/scenario/script-builders.ts'
 import { advanceWorldTo } from '../../../core/simulation/position.ts'
@@ -25,13 +25,13 @@ const FAULTY_SCENARIO = buildScenario({
   settings: { ...LONG_CLIENT_TIMEOUTS, voteWithoutComparing: true },
   script: [
     scheduleAtMs(10, expireElectionTimer(1)),
-    scheduleAtMs(60, clientRequest(1, putCommand('x', '1'))),
+    scheduleAtMs(60, clientRequest(1, buildPutCommand('x', '1'))),
     scheduleAtMs(200, isolateServer(3)),
-    scheduleAtMs(220, clientRequest(1, putCommand('x', '4'))),
+    scheduleAtMs(220, clientRequest(1, buildPutCommand('x', '4'))),
     scheduleAtMs(330, HEAL_NETWORK),
     scheduleAtMs(331, expireElectionTimer(3)),
   ],
-  view: initialViewAt(0, 1),
+  view: buildScenarioViewState(0, 1),
 })
 
 /** Returns an NDJSON trace of a three-server cluster that ignores the election restriction (Raft §5.4.1). */

@@ -35,7 +35,7 @@ export interface TraceMetadata {
 
 /** The checker's report, extended with the playback positions and line texts that the UI needs. */
 export interface TraceCheckResult extends Omit<TraceReport, 'problems'> {
-  readonly problems: readonly LocatedTraceProblem[]
+  readonly problems: readonly SeekableTraceProblem[]
   /** The total number of trace lines that could not be parsed, which may exceed `unreadable.length`. */
   readonly unreadableLines: number
   /** The text of the trace lines around each problem and its first few consequences, keyed by line number. */
@@ -43,16 +43,16 @@ export interface TraceCheckResult extends Omit<TraceReport, 'problems'> {
 }
 
 /** A Raft rule violation found in a trace, with its playback position and the offending server. */
-export interface LocatedTraceProblem extends ReportedTraceProblem {
+export interface SeekableTraceProblem extends ReportedTraceProblem {
   /** The problem's playback position: the number of trace events up to and including the offending one. */
   readonly events: number
   readonly at: Micros
   readonly server: ServerId
   /** The later violations that this problem led to, with their playback positions. */
-  readonly consequences: readonly LocatedTraceProblemSummary[]
+  readonly consequences: readonly SeekableTraceProblemSummary[]
 }
 
 /** A short description of a problem in a trace, with the playback position at which it appears. */
-export interface LocatedTraceProblemSummary extends TraceProblemSummary {
+export interface SeekableTraceProblemSummary extends TraceProblemSummary {
   readonly events: number
 }

@@ -10,7 +10,7 @@ import { factImportance } from '../../../core/simulation/notable-events.ts'
 import {
   type FactRecord,
   type MessageRecord,
-  MIN_RETAINED_RECORDS,
+  MIN_RETAINED_RUN_RECORDS,
   RunRecords,
   toMessageRecord,
 } from '../../../core/simulation/records.ts'
@@ -22,10 +22,10 @@ const EVENTS_BEFORE = 3000
  * How many trace events ahead of the playhead are converted to timeline records. The cache has a limited
  * size, so looking further ahead could evict records that are still needed.
  */
-const EVENTS_AFTER = MIN_RETAINED_RECORDS / 2
+const EVENTS_AFTER = MIN_RETAINED_RUN_RECORDS / 2
 
 /** Caches the facts and messages that the timeline shows for the part of a trace near the playhead. */
-export class TraceReplayRecordCache extends RunRecords implements RunRecordsSource {
+export class TraceTimelineCache extends RunRecords implements RunRecordsSource {
   readonly changed = new Set<number>()
   end: number
   private readonly replay: TraceReplay

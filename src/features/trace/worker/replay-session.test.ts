@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { findTraceProblems } from '../../../analysis/trace/checks/checker.ts'
 import { TraceParser } from '../../../analysis/trace/parsing/parser.ts'
 import { TraceReplay } from '../../../analysis/trace/replay/replay.ts'
-import { toPlainText } from '../../../content/narration/sentence.ts'
+import { formatEventSentenceAsText } from '../../../content/narration/sentence.ts'
 import { logIndex, NEVER, serverId } from '../../../core/base/ids.ts'
 import { generateExampleTrace } from './example-trace.ts'
 import { TraceReplaySession } from './replay-session.ts'
@@ -22,7 +22,7 @@ test('the causes of a problem are derived from the trace', () => {
   const event = replay.stepsThroughLine(findTraceProblems(recording)[0]?.line ?? 0) - 1
   const { links } = session.causes({ event })
   expect(
-    links.map(({ isStep, sentences }) => [isStep, ...sentences.map(toPlainText)]),
+    links.map(({ isStep, sentences }) => [isStep, ...sentences.map(formatEventSentenceAsText)]),
   ).toMatchInlineSnapshot(`
     [
       [

@@ -24,17 +24,17 @@ import {
   type LogWindow,
   RECORDED_TRACE_EPOCH,
   type SafetyCheckSummary,
-  type ServerFrame,
-  type TraceSourceLine,
+  type ServerViewModel,
+  type TraceFileLine,
   type TraceWorkerApi,
   type WorkerRequestParams,
   type WorkerResponseMap,
 } from '../../../engine/protocol/protocol.ts'
-import { getLogTailTerms } from '../../../engine/worker/frame.ts'
+import { getTermsOfLastLogEntries } from '../../../engine/worker/frame.ts'
 import { RunRecordsBatcher } from '../../../engine/worker/record-sync.ts'
 import { describeTraceEventCauses } from './causes.ts'
 import type { TraceMetadata } from './protocol.ts'
-import { InFlightMessageIndex, TraceReplayRecordCache } from './replay-records.ts'
+import { InFlightMessageIndex, TraceTimelineCache } from './replay-records.ts'
 import type { LineIndexedFile } from './trace-file.ts'
 import { convertTraceToScenario } from './trace-to-scenario.ts'
 
@@ -48,7 +48,7 @@ export class TraceReplaySession implements TraceWorkerApi {
   private readonly flights: InFlightMessageIndex
   private readonly sync = new RunRecordsBatcher()
   private readonly clock: () => number
-  private records: TraceReplayRecordCache
+  private records: TraceTimelineCache
   private readonly file: LineIndexedFile
   /** The trace's safety violations in event order. Empty until `setProblems` is called. */
   private violations: readonly SafetyViolation[] = []
@@ -57,7 +57,7 @@ export class TraceReplaySession implements TraceWorkerApi {
     this.replay = replay
     this.file = file
     this.flights = new InFlightMessageIndex(replay)
-    this.records = new TraceReplayRecordCache(replay, 0)
+    this.records = new TraceTimelineCache(replay, 0)
     this.clock = clock
   }
 
@@ -98,7 +98,7 @@ export class TraceReplaySession implements TraceWorkerApi {
     const { line } = replay.timeline.events[Math.max(0, events - 1)] ?? { line: 1 }
     const near = Array.from({ length: 2 * around + 1 }, (_, i) => line - around + i)
     const texts = await this.file.readLines(near)
-    const lines = near.flatMap((lineNumber): TraceSourceLine[] => {
+    const lines = near.flatMap((lineNumber): TraceFileLine[] => {
       const text = texts.get(lineNumber)
       if (text === undefined) return []
       const eventCount = replay.stepsThroughLine(lineNumber)
@@ -117,7 +117,7 @@ export class TraceReplaySession implements TraceWorkerApi {
     const end = replay.timeOf(times.length - 1)
     const at = events === 0 ? (0 as Micros) : replay.timeOf(events - 1)
     const time = position.kind === 'time' ? (Math.max(at, Math.min(position.at, end)) as Micros) : at
-    if (!this.records.isNear(events)) this.records = new TraceReplayRecordCache(replay, events)
+    if (!this.records.isNear(events)) this.records = new TraceTimelineCache(replay, events)
     const deadline = this.clock() + TIME_BUDGET_MS
     const isFilled = this.records.fillAround(events, () => this.clock() >= deadline)
     const delta = this.sync.next(this.records, lastDelta)
@@ -232,7 +232,7 @@ function buildRecordedServerFrame(
   eventCount: number,
   first: LogIndex,
   columns: number,
-): ServerFrame {
+): ServerViewModel {
   const { state, isUp } = replay.serverAt(node, eventCount) ?? { state: null, isUp: true }
   const log = state?.log ?? emptyLog()
   const currentTerm = state?.term ?? term(0)
@@ -256,7 +256,7 @@ function buildRecordedServerFrame(
     peers: NONE,
     store: NONE,
     entries: entriesBetween(log, first, logIndex(first + columns - 1)),
-    tail: getLogTailTerms(log),
+    tail: getTermsOfLastLogEntries(log),
     pendingTruncationIndex: null,
     waiting: NONE,
     waitingCount: 0,

@@ -4,7 +4,7 @@ import { nodeIndexToServerId } from '../../../analysis/trace/checks/recorded-clu
 import { type ParsedTrace, TraceParser } from '../../../analysis/trace/parsing/parser.ts'
 import { shortenServerNames } from '../../../analysis/trace/replay/server-names.ts'
 import { buildTraceReport, type TraceReport } from '../../../content/narration/trace/report.ts'
-import type { LocatedTraceProblem, TraceCheckResult } from './protocol.ts'
+import type { SeekableTraceProblem, TraceCheckResult } from './protocol.ts'
 
 /** The number of trace lines shown before and after a line that has a problem. */
 const CONTEXT_LINES = 2
@@ -47,7 +47,7 @@ export async function buildTraceCheckResult(
   trace: ParsedTrace,
   found: readonly TraceProblem[],
   lines: LineIndexedFile,
-  positionOf: (line: number) => Pick<LocatedTraceProblem, 'events' | 'at'>,
+  positionOf: (line: number) => Pick<SeekableTraceProblem, 'events' | 'at'>,
 ): Promise<TraceCheckResult> {
   // Use the same server names as the stage.
   const names = shortenServerNames(trace.names)

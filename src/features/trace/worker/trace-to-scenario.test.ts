@@ -7,21 +7,21 @@ import { validateScenario } from '../../../core/scenario/validate.ts'
 import { advanceWorldTo } from '../../../core/simulation/position.ts'
 import type { SimulationConfig } from '../../../core/simulation/script.ts'
 import {
-  createTestConfig,
+  clientPutIntervention,
+  createTestSimulationConfig,
   ELECT_S1_SCRIPT,
-  putIntervention,
   scriptItemAt,
 } from '../../../core/simulation/testing/observed-run.ts'
 import { World } from '../../../core/simulation/world.ts'
 import { convertTraceToScenario } from './trace-to-scenario.ts'
 
-const original = createTestConfig({
+const original = createTestSimulationConfig({
   servers: 3,
   script: [
     ...ELECT_S1_SCRIPT,
-    scriptItemAt(100, putIntervention('1')),
+    scriptItemAt(100, clientPutIntervention('1')),
     scriptItemAt(150, { kind: 'Isolate', server: 3 }),
-    scriptItemAt(160, putIntervention('2')),
+    scriptItemAt(160, clientPutIntervention('2')),
     scriptItemAt(300, { kind: 'Heal' }),
     scriptItemAt(400, { kind: 'Crash', server: 2 }),
     scriptItemAt(450, { kind: 'Restart', server: 2 }),
@@ -41,7 +41,7 @@ function replayOf(setup: SimulationConfig): TraceReplay {
 
 test('infers the snapshot threshold', () => {
   const { settings, script } = original
-  const compacting = createTestConfig({ settings: { ...settings, snapshotAt: 2 }, script })
+  const compacting = createTestSimulationConfig({ settings: { ...settings, snapshotAt: 2 }, script })
   expect(convertTraceToScenario(replayOf(compacting)).scenario.settings.snapshotAt).toBe(2)
   expect(convertTraceToScenario(replayOf(original)).scenario.settings.snapshotAt).toBe(0)
 })
@@ -49,7 +49,7 @@ test('infers the snapshot threshold', () => {
 test('detects membership changes', () => {
   const change = { kind: 'ChangeMembers', add: [serverId(4)], remove: [] } as const
   const script = [...ELECT_S1_SCRIPT, scriptItemAt(100, change)]
-  expect(convertTraceToScenario(replayOf(createTestConfig({ script }))).changesMembers).toBe(true)
+  expect(convertTraceToScenario(replayOf(createTestSimulationConfig({ script }))).changesMembers).toBe(true)
 })
 
 test('simulating the converted scenario reproduces the logs', () => {

@@ -1,6 +1,6 @@
 import { TraceReplay } from '../../../analysis/trace/replay/replay.ts'
 import { MAX_SERVERS, type Micros } from '../../../core/base/ids.ts'
-import { createRequestDispatcher } from '../../../engine/worker/dispatcher.ts'
+import { createWorkerRequestHandler } from '../../../engine/worker/dispatcher.ts'
 import { generateExampleTrace } from './example-trace.ts'
 import type { TraceWorkerRequest, TraceWorkerResponse } from './protocol.ts'
 import { TraceReplaySession } from './replay-session.ts'
@@ -23,7 +23,7 @@ self.onmessage = async ({ data: job, ports: [port] }: MessageEvent<TraceWorkerRe
     const canPlay = events.length > 0 && names.length <= MAX_SERVERS
     const session = canPlay ? new TraceReplaySession(new TraceReplay(recording), lines) : null
     if (session !== null && port !== undefined) {
-      port.onmessage = createRequestDispatcher(session, (reply) => port.postMessage(reply))
+      port.onmessage = createWorkerRequestHandler(session, (reply) => port.postMessage(reply))
       respond({ kind: 'parsed', metadata: session.summary })
     }
     const found = await checkTraceAsync(recording)

@@ -1,21 +1,21 @@
 import type { Draft } from 'immer'
-import { findUnmatchedScriptItems, rescheduleScriptItem } from '../../../analysis/compare/script-diff.ts'
+import { findScriptItemsOnlyInFirstRun, rescheduleScriptItem } from '../../../analysis/compare/script-diff.ts'
 import type { Micros } from '../../../core/base/ids.ts'
 import type { Scenario } from '../../../core/scenario/scenario.ts'
 import type { ScriptItem } from '../../../core/simulation/script.ts'
-import { type Run, toSeekPosition } from '../../../engine/client/run/run.ts'
+import { type Run, viewStateToSeekPosition } from '../../../engine/client/run/run.ts'
 import { editScenario, undoEdit } from '../../../services/actions/edit.ts'
-import { pausePlayback, seekToTime, stepByEvent } from '../../../services/actions/playback.ts'
+import { pausePlayback, seekToTime, stepPlaybackByEvent } from '../../../services/actions/playback.ts'
 import { setSelection } from '../../../services/selection/selection.ts'
 import { endComparison, showToast } from '../../../services/ui-state/ui-store.ts'
 import type { RunComparison } from './comparison.ts'
 
 /** Ends the what-if comparison and restores the playback position and selection from when it started. */
-export function cancelComparison({ original, begun }: RunComparison): void {
+export function cancelRunComparison({ original, begun }: RunComparison): void {
   pausePlayback(original)
   setSelection(original, begun.selection)
   endComparison()
-  void original.player.seek(toSeekPosition(begun))
+  void original.player.seek(viewStateToSeekPosition(begun))
 }
 
 /** Ends the what-if comparison and discards its changes, staying at the current playback position. */
@@ -27,7 +27,7 @@ export function keepWhatIfScenario({ original, variant }: RunComparison): void {
   const { frame: variantFrame, scenario } = variant.state.getState()
   if (frame === null || variantFrame === null) return
   const { name, seed, servers, settings, initial, script } = scenario
-  const divergesAt = findUnmatchedScriptItems(scenario, original.state.getState().scenario)[0]?.at ?? 0
+  const divergesAt = findScriptItemsOnlyInFirstRun(scenario, original.state.getState().scenario)[0]?.at ?? 0
   editScenario(
     original,
     original.player.currentPosition(frame),
@@ -50,10 +50,10 @@ export function stepComparedRunsByEvent({ original, variant }: RunComparison, by
   if (by === 1)
     return variantFrame.until < originalFrame.until
       ? seekToTime(original, variantFrame.until)
-      : stepByEvent(original, 1)
+      : stepPlaybackByEvent(original, 1)
   return variantFrame.at > originalFrame.at
     ? seekToTime(original, variantFrame.at - 1)
-    : stepByEvent(original, -1)
+    : stepPlaybackByEvent(original, -1)
 }
 
 /** Pauses both runs and seeks to the simulated time `at` (µs). */

@@ -1,5 +1,5 @@
 import { afterEach, expect, test } from 'vitest'
-import { compareRunsUntil } from '../../../analysis/compare/run-diff.ts'
+import { findRunDifferences } from '../../../analysis/compare/run-diff.ts'
 import { SCENARIO_LIBRARY } from '../../../content/library/library.ts'
 import { millis, serverId } from '../../../core/base/ids.ts'
 import { listVoters } from '../../../core/raft/model/configuration.ts'
@@ -12,7 +12,7 @@ import { ELECT_S1_SCRIPT, scriptItemAt } from '../../../core/simulation/testing/
 import { World } from '../../../core/simulation/world.ts'
 import { Run } from '../../../engine/client/run/run.ts'
 import type { RunState } from '../../../engine/client/run/state.ts'
-import { ManualWorkerPort } from '../../../engine/worker/testing/in-process-worker.ts'
+import { InProcessSimulationWorker } from '../../../engine/worker/testing/in-process-worker.ts'
 import { undoEdit } from '../../../services/actions/edit.ts'
 import { seekToTime, togglePlayback } from '../../../services/actions/playback.ts'
 import { activeComparison, endComparison } from '../../../services/ui-state/ui-store.ts'
@@ -29,9 +29,9 @@ globalThis.requestAnimationFrame = (tick) => {
 }
 globalThis.cancelAnimationFrame = (id) => void ticks.delete(id)
 
-const ports: ManualWorkerPort[] = []
+const ports: InProcessSimulationWorker[] = []
 const port = () => {
-  const made = new ManualWorkerPort()
+  const made = new InProcessSimulationWorker()
   ports.push(made)
   return made
 }
@@ -213,7 +213,7 @@ test('keeping the variant is a single undoable edit', async () => {
 async function outcomesWith(seed: number, ...changes: ScriptItem[]): Promise<string[]> {
   const baseline = { ...DEFAULT_SCENARIO, seed, script: ELECT_S1_SCRIPT }
   const changed = { ...baseline, script: [...ELECT_S1_SCRIPT, ...changes] }
-  const { times, lags } = compareRunsUntil(baseline, changed, millis(500))
+  const { times, lags } = findRunDifferences(baseline, changed, millis(500))
   const [original, other] = [await runOf(baseline), await runOf(changed)]
   const shown = new Set<string>()
   for (let ms = 3; ms < 120; ms++) {

@@ -3,8 +3,8 @@ import type { RunDifferences } from '../../../analysis/compare/run-diff.ts'
 import { type ClusterStateDiff, diffClusterStates } from '../../../analysis/compare/state-diff.ts'
 import type { Micros } from '../../../core/base/ids.ts'
 import type { ScenarioViewState } from '../../../core/scenario/scenario.ts'
-import type { ExternalClock } from '../../../engine/client/run/player.ts'
-import { Run, toSeekPosition } from '../../../engine/client/run/run.ts'
+import type { SharedPlaybackClock } from '../../../engine/client/run/player.ts'
+import { Run, viewStateToSeekPosition } from '../../../engine/client/run/run.ts'
 import type { RunState } from '../../../engine/client/run/state.ts'
 import { getViewStateToSave } from '../../../engine/client/run/view-state.ts'
 import type { FrameSourcePort } from '../../../engine/client/workers/simulation-client.ts'
@@ -19,7 +19,7 @@ import { type ComparisonOptions, endComparison } from '../../../services/ui-stat
 export interface RunComparison {
   readonly original: Run
   readonly variant: Run
-  readonly differences: StoreApi<RunComparisonDiffState>
+  readonly differences: StoreApi<LiveRunDifferences>
   /** The playback position and selection when the comparison started, restored if it is canceled. */
   readonly begun: ScenarioViewState
   /** The what-if run's scenario before any edits, serialized on one line. */
@@ -66,7 +66,7 @@ export function startRunComparison(
   ]
   // After a reload, a lesson opens at its step, so seek to the saved position.
   if (edits !== null && edits.scenario.view.at !== view.at)
-    void original.player.seek(toSeekPosition(edits.scenario.view))
+    void original.player.seek(viewStateToSeekPosition(edits.scenario.view))
   if (whatIf.plays === true) setPlaying(original, true)
   if (whatIf.until !== undefined)
     void original.player.playTo(positionAt(whatIf.until), playbackDurationMs(whatIf.until - view.at))
@@ -91,7 +91,7 @@ const positionAt = (at: Micros) => ({ kind: 'time', at, skip: null }) as const
 /** Returns how long to spend playing a span of simulated time, so that viewers can follow the messages. */
 const playbackDurationMs = (micros: number): number => Math.max(3000, Math.min(15_000, micros / 20))
 
-function sharedClock(original: Run, variant: Run): ExternalClock {
+function sharedClock(original: Run, variant: Run): SharedPlaybackClock {
   return {
     getTime() {
       const { now } = original.player
@@ -162,7 +162,7 @@ const endOnEdit = (original: Run): (() => void) =>
   })
 
 /** The differences found so far between two runs. */
-export interface RunComparisonDiffState extends RunDifferences {
+export interface LiveRunDifferences extends RunDifferences {
   /** How the two runs' cluster states differ at the current playback position. */
   readonly now: ClusterStateDiff
   /** The simulated time (µs) up to which the two runs have been compared, or -1 if they have not been yet. */
@@ -180,8 +180,8 @@ const SEARCH_INTERVAL_MS = 150
 function trackRunDifferences(
   original: Run,
   variant: Run,
-): { differences: StoreApi<RunComparisonDiffState>; stop: () => void } {
-  const differences = createStore<RunComparisonDiffState>()(() => ({
+): { differences: StoreApi<LiveRunDifferences>; stop: () => void } {
+  const differences = createStore<LiveRunDifferences>()(() => ({
     now: NO_DIFFERENCE,
     times: [],
     lags: [],

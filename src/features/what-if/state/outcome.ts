@@ -1,23 +1,23 @@
-import type { ComparedMetric, TimingLag } from '../../../analysis/compare/run-diff.ts'
+import type { LagBetweenRuns, RunComparisonMetric } from '../../../analysis/compare/run-diff.ts'
 import { findLeaderDivergenceTime, summarizeLeadership } from '../../../analysis/compare/status-diff.ts'
 import { isRunningLeader, runningLeaders } from '../../../analysis/queries/cluster.ts'
 import { SAFETY_PROPERTY_TEXT } from '../../../content/narration/safety/safety.ts'
 import {
   type ComparedRunOutcome,
-  describeRunOutcome,
-  type ServerValueDifference,
+  describeComparedRunOutcome,
+  type ServerValueInComparedRuns,
 } from '../../../content/narration/what-if.ts'
 import type { Micros } from '../../../core/base/ids.ts'
 import type { Fact } from '../../../core/simulation/facts.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
-import type { Frame, ServerFrame } from '../../../engine/protocol/protocol.ts'
+import type { Frame, ServerViewModel } from '../../../engine/protocol/protocol.ts'
 
 /** Describes what has happened in two runs since they diverged. Each gets a headline and a line of detail. */
 export function describeComparisonOutcomes(
   original: Run,
   other: Run,
   divergedAt: Micros | undefined,
-  lags: readonly TimingLag[],
+  lags: readonly LagBetweenRuns[],
 ) {
   // Use the frames' time, which may trail the playhead, because their values are the ones described.
   const at = Math.max(...[original, other].map(({ state }) => state.getState().frame?.at ?? 0))
@@ -37,7 +37,7 @@ function outcomeOf(
   run: Run,
   other: Run,
   divergedAt: Micros | undefined,
-  lags: readonly TimingLag[],
+  lags: readonly LagBetweenRuns[],
 ): readonly [string, string] {
   const [ownFrame, otherFrame] = [run.state.getState().frame, other.state.getState().frame]
   const now = Math.floor(run.player.now) as Micros
@@ -49,7 +49,7 @@ function outcomeOf(
   const { first, last } = leadership
   const deposed =
     first === null || first.server === last?.server ? undefined : ownFrame?.servers[first.server - 1]
-  return describeRunOutcome({
+  return describeComparedRunOutcome({
     ...leadership,
     hasDiverged,
     leaderLossCause: first === null ? null : findLeadershipLoss(run, first.server, from, now),
@@ -77,12 +77,12 @@ const NO_DIFFERENCES = {
 function differencesBetween(
   ownFrame: Frame,
   otherFrame: Frame,
-  lags: readonly TimingLag[],
+  lags: readonly LagBetweenRuns[],
 ): Pick<ComparedRunOutcome, keyof typeof NO_DIFFERENCES> {
   const { servers } = ownFrame
   const missing = otherFrame.servers[servers.length]
   const other = servers.find(({ id, state }) => state !== otherFrame.servers[id - 1]?.state)
-  const lagIn = (measure: ComparedMetric) => lags.find((lag) => lag.measure === measure)
+  const lagIn = (measure: RunComparisonMetric) => lags.find((lag) => lag.measure === measure)
   const followers = servers.filter(({ id, role }) => role !== 'leader' && !lagIn(`term ${id}`))
   const leaderLags = servers
     .filter((server) => termLedBy(server) !== termLedBy(otherFrame.servers[server.id - 1]))
@@ -112,7 +112,7 @@ function differencesBetween(
   }
 }
 
-const termLedBy = (server: ServerFrame | undefined): number | null =>
+const termLedBy = (server: ServerViewModel | undefined): number | null =>
   server !== undefined && isRunningLeader(server) ? server.currentTerm : null
 
 /**
@@ -132,16 +132,16 @@ function deposedLeaderDifference(ownFrame: Frame, otherFrame: Frame): ComparedRu
 }
 
 function largestDifference(
-  servers: readonly ServerFrame[],
+  servers: readonly ServerViewModel[],
   { servers: others }: Frame,
-  measureOf: (server: ServerFrame) => number,
-): ServerValueDifference | null {
+  measureOf: (server: ServerViewModel) => number,
+): ServerValueInComparedRuns | null {
   const all = servers.map((state) => ({
     server: state.id,
     here: measureOf(state),
     there: measureOf(others[state.id - 1] ?? state),
   }))
-  const distance = ({ here, there }: ServerValueDifference) => Math.abs(here - there)
+  const distance = ({ here, there }: ServerValueInComparedRuns) => Math.abs(here - there)
   const found = all.toSorted((a, b) => distance(b) - distance(a))[0]
   return found === undefined || distance(found) === 0 ? null : found
 }

@@ -1,12 +1,12 @@
 import { encodeScenarioLink, fitsShareUrlLimit } from '../../../core/scenario/link.ts'
 import type { ScenarioViewState } from '../../../core/scenario/scenario.ts'
-import { getCurrentScenario, getViewStateToSave } from '../../../engine/client/run/view-state.ts'
+import { getScenarioForExport, getViewStateToSave } from '../../../engine/client/run/view-state.ts'
 import { pausePlayback } from '../../../services/actions/playback.ts'
 import { parseEditJournal } from '../../../services/persistence/journal.ts'
 import { serializeEditJournal } from '../../../services/persistence/scenario-repository.ts'
 import {
   COMPARISON_STORAGE_KEY,
-  currentPageFragment,
+  currentNonScenarioUrlFragment,
   safeSessionStorage,
 } from '../../../services/persistence/tab-state.ts'
 import {
@@ -34,13 +34,13 @@ interface SavedComparison {
 }
 
 /** Returns a key for the open scenario and route, so that a saved comparison is restored only there. */
-const currentLocationKey = (): string => `${getHistoryEntryScenarioId()} ${currentPageFragment()}`
+const currentLocationKey = (): string => `${getHistoryEntryScenarioId()} ${currentNonScenarioUrlFragment()}`
 
 /**
  * Saves the comparison and its undo history in session storage, to survive a reload. Returns a cleanup
  * function.
  */
-export function autosaveComparison(
+export function autosaveRunComparison(
   { variant, serializedInitialScenario: opened, begun }: RunComparison,
   { title }: ComparisonOptions,
 ): () => void {
@@ -112,11 +112,11 @@ export async function copyComparisonLink(comparison: RunComparison): Promise<voi
 async function createComparisonLink({ original, variant }: RunComparison): Promise<string> {
   pausePlayback(original)
   const { url } = await createShareLink(original)
-  const { view, ...scenario } = getCurrentScenario(variant)
+  const { view, ...scenario } = getScenarioForExport(variant)
   const link = await encodeScenarioLink({ ...scenario, view: { ...view, selection: null } }, null)
   const both = url + COMPARISON_LINK_SEPARATOR + link.slice(1)
   if (fitsShareUrlLimit(both)) return both
   // Too long: drop the tour, whose text can be larger than the script.
-  const linkWithoutTour = await encodeScenarioLink({ ...getCurrentScenario(original), stops: [] }, null)
+  const linkWithoutTour = await encodeScenarioLink({ ...getScenarioForExport(original), stops: [] }, null)
   return toAbsoluteUrl(linkWithoutTour) + COMPARISON_LINK_SEPARATOR + link.slice(1)
 }

@@ -1,13 +1,16 @@
 import { describe, expect, test } from 'vitest'
 import { DEFAULT_SCENARIO } from '../../../core/scenario/scenario.ts'
 import { Run } from '../../../engine/client/run/run.ts'
-import type { Frame, ServerFrame } from '../../../engine/protocol/protocol.ts'
+import type { Frame, ServerViewModel } from '../../../engine/protocol/protocol.ts'
 import { buildInitialFrame } from '../../../engine/worker/testing/in-process-worker.ts'
 import type { ServerAction } from '../../extensions/registry.ts'
 import { listServerActions } from './server-actions.ts'
 
 /** Returns a lookup of S1's actions by kind, after applying overrides to S1 and to the frame. */
-function actionsOn(server: Partial<ServerFrame>, frame: Partial<Frame> = {}): (kind: string) => ServerAction {
+function actionsOn(
+  server: Partial<ServerViewModel>,
+  frame: Partial<Frame> = {},
+): (kind: string) => ServerAction {
   const all = { ...buildInitialFrame({ ...DEFAULT_SCENARIO, servers: 3 }), ...frame }
   const [first] = all.servers
   if (first === undefined) throw new Error('there is no S1')

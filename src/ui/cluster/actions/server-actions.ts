@@ -18,24 +18,24 @@ import {
 import { formatNodeName, type Micros, millis, type ServerId } from '../../../core/base/ids.ts'
 import type { Intervention } from '../../../core/simulation/script.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
-import type { Frame, ServerFrame } from '../../../engine/protocol/protocol.ts'
+import type { Frame, ServerViewModel } from '../../../engine/protocol/protocol.ts'
 import {
   crashOrRestartServer,
   isServerIsolated,
-  listTransferTargets,
+  listLeadershipTransferTargets,
   requestMembershipChange,
   toggleServerIsolation,
   triggerElectionTimeout,
   whyCannotChangeMembers,
-  whyCannotForceTimeout,
   whyCannotTransferLeadership,
+  whyCannotTriggerElectionTimeout,
 } from '../../../services/actions/cluster.ts'
 import { addIntervention } from '../../../services/actions/edit.ts'
 import { openClientCommandInput } from '../../../services/selection/selection.ts'
 import { formatDurationMs } from '../../components/format.ts'
 import { getShortcutHint } from '../../extensions/command-table.ts'
-import { registeredFeatures, type ServerAction } from '../../extensions/registry.ts'
-import { getLatestMembers } from '../selectors/members.ts'
+import { listFeatureModules, type ServerAction } from '../../extensions/registry.ts'
+import { getLatestVoterIds } from '../selectors/members.ts'
 
 /** How many of the server actions get a toolbar button on the stage. The rest go in the overflow menu. */
 export const SERVER_TOOLBAR_ACTION_COUNT = 5
@@ -47,7 +47,7 @@ export const STORAGE_LOSS_ACTION_KINDS: readonly string[] = ['forget vote', 'los
  * Lists what the user can do to a server, such as crash or pause it, most common first. Unavailable actions
  * are included, each with the reason.
  */
-export function listServerActions(run: Run, frame: Frame, server: ServerFrame): readonly ServerAction[] {
+export function listServerActions(run: Run, frame: Frame, server: ServerViewModel): readonly ServerAction[] {
   const { id, state } = server
   const isDown = state === 'down'
   const isIsolated = isServerIsolated(frame, id)
@@ -72,7 +72,7 @@ export function listServerActions(run: Run, frame: Frame, server: ServerFrame): 
       label: 'Time out',
       icon: AlarmClock,
       hotkey: getShortcutHint('tool.timeout'),
-      disabledReason: whyCannotForceTimeout(server),
+      disabledReason: whyCannotTriggerElectionTimeout(server),
       onSelect: () => triggerElectionTimeout(run, id),
     },
     {
@@ -98,20 +98,20 @@ export function listServerActions(run: Run, frame: Frame, server: ServerFrame): 
       label: 'Transfer leadership to',
       icon: Crown,
       disabledReason: whyCannotTransferLeadership(server),
-      onSelect: listTransferTargets(server).map((to) => ({
+      onSelect: listLeadershipTransferTargets(server).map((to) => ({
         label: formatNodeName(to),
         checked: null,
         onSelect: () => addIntervention(run, { kind: 'Transfer', server: id, to }),
       })),
     },
     membershipAction(run, frame, id),
-    ...registeredFeatures().flatMap((feature) => feature.serverActions?.(run, server) ?? []),
+    ...listFeatureModules().flatMap((feature) => feature.serverActions?.(run, server) ?? []),
     {
       kind: 'links',
       label: 'Cut links',
       icon: Scissors,
       disabledReason: frame.servers.length === 1 ? 'There is no other server.' : null,
-      onSelect: listServerLinks(frame, id).map(({ from, to, isCut }) => ({
+      onSelect: listServerNetworkLinks(frame, id).map(({ from, to, isCut }) => ({
         label: `${formatNodeName(from)} → ${formatNodeName(to)}`,
         checked: isCut,
         onSelect: () => addIntervention(run, { kind: isCut ? 'Mend' : 'Cut', from, to }),
@@ -168,7 +168,7 @@ export function listPossibleServerInterventions({
   id: server,
   state,
   role,
-}: ServerFrame): readonly (readonly [string, Intervention])[] {
+}: ServerViewModel): readonly (readonly [string, Intervention])[] {
   const all: readonly (readonly [string, Intervention, boolean])[] = [
     ['crashes', { kind: 'Crash', server }, state !== 'down'],
     ['restarts', { kind: 'Restart', server }, state === 'down'],
@@ -182,7 +182,7 @@ export function listPossibleServerInterventions({
 }
 
 function membershipAction(run: Run, frame: Frame, id: ServerId): ServerAction {
-  const members = getLatestMembers(frame)
+  const members = getLatestVoterIds(frame)
   const isMember = members.includes(id)
   const newMembers = isMember ? members.filter((member) => member !== id) : [...members, id]
   return {
@@ -195,7 +195,7 @@ function membershipAction(run: Run, frame: Frame, id: ServerId): ServerAction {
 }
 
 /** Lists both directions of every link between server `id` and the other servers, and whether each is cut. */
-export function listServerLinks({ servers, cuts }: Frame, id: ServerId) {
+export function listServerNetworkLinks({ servers, cuts }: Frame, id: ServerId) {
   const others = servers.map((server) => server.id).filter((other) => other !== id)
   return others
     .flatMap((other) => [

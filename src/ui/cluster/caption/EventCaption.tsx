@@ -1,4 +1,4 @@
-import { describeQuorumLoss } from '../../../content/narration/quorum.ts'
+import { formatNoQuorumWarning } from '../../../content/narration/quorum.ts'
 import { seekToEvent } from '../../../services/actions/playback.ts'
 import { isPresenting, useUiState } from '../../../services/ui-state/ui-store.ts'
 import { Button } from '../../components/Button.tsx'
@@ -16,7 +16,7 @@ export function EventCaption() {
   const { record, text } = useCaption()
   const presenting = useUiState(isPresenting)
   const playing = useRunState((state) => state.playing)
-  const quorumLoss = useRunState(({ frame }) => (frame === null ? null : describeQuorumLoss(frame)))
+  const quorumLoss = useRunState(({ frame }) => (frame === null ? null : formatNoQuorumWarning(frame)))
   const servers = useRunState(({ scenario }) => scenario.servers)
   if (record === null || text === null) {
     return (

@@ -3,7 +3,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { describeFact } from '../../../content/narration/facts/describe-fact.ts'
-import { toPlainText } from '../../../content/narration/sentence.ts'
+import { formatEventSentenceAsText } from '../../../content/narration/sentence.ts'
 import { countLeadingMatches } from '../../../core/base/count-while.ts'
 import { isServer, logIndex, type ServerId } from '../../../core/base/ids.ts'
 import { RandomPurpose, randomUint32 } from '../../../core/base/random.ts'
@@ -217,7 +217,8 @@ test('captions match the displayed state, and event rows match the state after t
             falseClaims.set(pattern, `seed ${seed}, event ${events}: ${pattern} in "${text}"`)
         }
       }
-      for (const fact of lastEvent?.facts ?? []) check(EVENT_ORACLES, toPlainText(describeFact(fact)), fact)
+      for (const fact of lastEvent?.facts ?? [])
+        check(EVENT_ORACLES, formatEventSentenceAsText(describeFact(fact)), fact)
       const latest = findCaptionFact({ facts, factsUpTo: () => facts.length }, events)
       if (latest === null) continue
       // During playback, a caption stays on screen although newer events have happened.

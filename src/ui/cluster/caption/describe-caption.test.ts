@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest'
 import { describeFact } from '../../../content/narration/facts/describe-fact.ts'
-import { toPlainText } from '../../../content/narration/sentence.ts'
+import { formatEventSentenceAsText } from '../../../content/narration/sentence.ts'
 import { millis } from '../../../core/base/ids.ts'
 import { RunChecker } from '../../../core/check/run-checker.ts'
 import { SimulationHistory } from '../../../core/simulation/history.ts'
 import type { FactRecord } from '../../../core/simulation/records.ts'
 import type { ScriptItem } from '../../../core/simulation/script.ts'
 import {
-  createTestConfig,
+  clientPutIntervention,
+  createTestSimulationConfig,
   ELECT_S1_SCRIPT,
-  putIntervention,
   scriptItemAt,
 } from '../../../core/simulation/testing/observed-run.ts'
 import type { RunRecordsDelta } from '../../../engine/protocol/protocol.ts'
@@ -19,13 +19,18 @@ import { buildEventCaptionText, findCaptionFact } from './describe-caption.ts'
 
 /** Every message takes 10 ms. S1 leads from 21 ms, appends a command at 110 ms, and commits it at 130 ms. */
 function play(untilMs: number, servers: number, ...faults: ScriptItem[]) {
-  const script = [...ELECT_S1_SCRIPT, scriptItemAt(100, putIntervention('1')), ...faults]
-  const setup = createTestConfig({ servers, script, settings: { latencyMin: 10_000, latencyMax: 10_000 } })
+  const script = [...ELECT_S1_SCRIPT, scriptItemAt(100, clientPutIntervention('1')), ...faults]
+  const setup = createTestSimulationConfig({
+    servers,
+    script,
+    settings: { latencyMin: 10_000, latencyMax: 10_000 },
+  })
   const history: SafetyCheckedHistory = new SimulationHistory(setup, (world) => new RunChecker(world))
   const lines: string[] = []
   while (history.until() <= millis(untilMs)) {
     history.seek(history.world.events + 1)
-    for (const fact of history.lastEvent?.facts ?? []) lines.push(toPlainText(describeFact(fact)))
+    for (const fact of history.lastEvent?.facts ?? [])
+      lines.push(formatEventSentenceAsText(describeFact(fact)))
   }
   const { facts } = history.recording
   const frame = buildFrame(

@@ -2,7 +2,7 @@ import {
   canSendMessage,
   compareLogRecency,
   currentLeader,
-  getCommitKnowledge,
+  getCommitStateAtIndex,
   runningLeaders,
 } from '../../../analysis/queries/cluster.ts'
 import { findMostImportantFact } from '../../../content/narration/fact-highlights.ts'
@@ -10,12 +10,12 @@ import { describeFact } from '../../../content/narration/facts/describe-fact.ts'
 import { describeDuration } from '../../../content/narration/sentence.ts'
 import { formatNodeName, type LogIndex, type ServerId, type Term } from '../../../core/base/ids.ts'
 import { hasQuorum, isSameConfiguration, isVoter } from '../../../core/raft/model/configuration.ts'
-import type { VoteRefusal } from '../../../core/raft/model/election-facts.ts'
+import type { VoteRefusalReason } from '../../../core/raft/model/election-facts.ts'
 import type { Fact } from '../../../core/simulation/facts.ts'
 import { factImportance } from '../../../core/simulation/notable-events.ts'
 import type { FactRecord } from '../../../core/simulation/records.ts'
 import type { RunRecordsCache } from '../../../engine/client/run/record-cache.ts'
-import type { Frame, ServerFrame } from '../../../engine/protocol/protocol.ts'
+import type { Frame, ServerViewModel } from '../../../engine/protocol/protocol.ts'
 
 /** The text of the caption below the stage. */
 export interface CaptionText {
@@ -46,7 +46,7 @@ export function buildEventCaptionText({ fact, at, event: number }: FactRecord, f
   return { headline: isLatest ? `${summary}.` : `Earlier: ${summary}.`, detail: '', event, rule }
 }
 
-const findServer = ({ servers }: Frame, id: ServerId): ServerFrame | undefined =>
+const findServer = ({ servers }: Frame, id: ServerId): ServerViewModel | undefined =>
   servers.find((server) => server.id === id)
 const isCurrentLeader = ({ servers }: Frame, id: ServerId): boolean => currentLeader(servers)?.id === id
 const isCut = ({ cuts }: Frame, from: ServerId, to: ServerId): boolean =>
@@ -99,7 +99,7 @@ function stillHolds(fact: Fact, frame: Frame): boolean | null {
 }
 
 /** Whether a fact about a running server is still true in `frame`, or `null` if unknown. */
-function holdsForServer(fact: Fact, server: ServerFrame, frame: Frame): boolean | null {
+function holdsForServer(fact: Fact, server: ServerViewModel, frame: Frame): boolean | null {
   const { id, role, currentTerm, lastIndex, members, leaderState } = server
   const isSameTerm = 'term' in fact && fact.term === currentTerm
   switch (fact.kind) {
@@ -137,7 +137,7 @@ function holdsForServer(fact: Fact, server: ServerFrame, frame: Frame): boolean 
       return role !== 'leader' && server.leaderId === fact.leader
     case 'CommitHeld':
       if (role !== 'leader' || !isSameTerm || server.commitIndex >= fact.index) return false
-      if (getCommitKnowledge(frame, fact.index).isCommitted) return fact.alreadyCommitted === true
+      if (getCommitStateAtIndex(frame, fact.index).isCommitted) return fact.alreadyCommitted === true
       if (frame.servers.some(({ lastTerm }) => lastTerm > currentTerm)) return null
       return hasQuorum(members, (voter) => (findServer(frame, voter)?.lastIndex ?? 0) >= fact.index) || null
     case 'AppendRefused':
@@ -174,7 +174,12 @@ function holdsForServer(fact: Fact, server: ServerFrame, frame: Frame): boolean 
   }
 }
 
-function refusalHolds(reason: VoteRefusal, voter: ServerFrame, candidateId: ServerId, frame: Frame): boolean {
+function refusalHolds(
+  reason: VoteRefusalReason,
+  voter: ServerViewModel,
+  candidateId: ServerId,
+  frame: Frame,
+): boolean {
   const candidate = findServer(frame, candidateId)
   switch (reason.kind) {
     case 'StaleTerm':
@@ -190,7 +195,7 @@ function refusalHolds(reason: VoteRefusal, voter: ServerFrame, candidateId: Serv
 
 function rejectionHolds(
   fact: Extract<Fact, { kind: 'AppendRefused' }>,
-  follower: ServerFrame,
+  follower: ServerViewModel,
   frame: Frame,
 ): boolean | null {
   const { why, staleMatchIndex } = fact
@@ -218,7 +223,7 @@ function currentDetail(fact: Fact, frame: Frame): string | null {
     case 'EntryAdded':
       return describeReplication(fact, frame)
     case 'CommitHeld':
-      return fact.alreadyCommitted && getCommitKnowledge(frame, fact.index).knownBy.length === 0
+      return fact.alreadyCommitted && getCommitStateAtIndex(frame, fact.index).knownBy.length === 0
         ? 'No running server knows that.'
         : null
     case 'Committed':
@@ -233,7 +238,7 @@ function currentDetail(fact: Fact, frame: Frame): string | null {
 /** Describes an entry's replication progress. `entry.server` must still be the leader of the entry's term. */
 function describeReplication(entry: { server: ServerId; index: LogIndex; term: Term }, frame: Frame): string {
   const { index, term } = entry
-  const { id, commitIndex, members, writing } = findServer(frame, entry.server) as ServerFrame
+  const { id, commitIndex, members, writing } = findServer(frame, entry.server) as ServerViewModel
   if (commitIndex >= index) return 'It is committed now.'
   // A later leader may have replicated, committed or replaced the entry.
   if (

@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import { findHighlightTargets } from '../../../content/narration/fact-highlights.ts'
+import { findHighlightTargetsForFact } from '../../../content/narration/fact-highlights.ts'
 import type { HighlightTarget } from '../../../core/scenario/tour-step.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 import { useIsAtTourStep, useTour } from '../../hooks/use-tour.ts'
@@ -21,7 +21,7 @@ export function useHighlightTargets(): readonly HighlightTarget[] {
     return found?.event === frame.events - 1 ? found : null
   })
   const eventTargets = useMemo(
-    () => (record === null ? NO_TARGETS : findHighlightTargets(record.fact)),
+    () => (record === null ? NO_TARGETS : findHighlightTargetsForFact(record.fact)),
     [record],
   )
   return stepTargets ?? eventTargets

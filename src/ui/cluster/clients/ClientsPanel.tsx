@@ -3,7 +3,7 @@ import { unreachable } from '../../../core/base/assert.ts'
 import { type ClientId, formatNodeName, type ServerId, serverId } from '../../../core/base/ids.ts'
 import { formatClientCommand, formatCommandResult } from '../../../core/raft/model/format-command.ts'
 import type { ClientOperation } from '../../../core/simulation/clients.ts'
-import type { ClientFrameState, Frame } from '../../../engine/protocol/protocol.ts'
+import type { ClientViewModel, Frame } from '../../../engine/protocol/protocol.ts'
 import { addIntervention } from '../../../services/actions/edit.ts'
 import { seekToEvent } from '../../../services/actions/playback.ts'
 import { Button } from '../../components/Button.tsx'
@@ -32,7 +32,7 @@ export function ClientsPanel() {
   )
 }
 
-function ManualClient({ frame, client }: { frame: Frame; client: ClientFrameState }) {
+function ManualClient({ frame, client }: { frame: Frame; client: ClientViewModel }) {
   const [to, setTo] = useState<ServerId | null>(null)
   const server = frame.servers.some(({ id }) => id === to) ? to : null
   return (
@@ -63,7 +63,7 @@ function ManualClient({ frame, client }: { frame: Frame; client: ClientFrameStat
   )
 }
 
-function SteadyClient({ frame, client }: { frame: Frame; client: ClientFrameState }) {
+function SteadyClient({ frame, client }: { frame: Frame; client: ClientViewModel }) {
   const rate = frame.settings.clientRate
   const emptyText = rate === 0 ? 'It is off. Set a rate to start it.' : 'Its first command is due soon.'
   return (
@@ -77,13 +77,13 @@ function SteadyClient({ frame, client }: { frame: Frame; client: ClientFrameStat
   )
 }
 
-function KnownLeader({ client: { leader } }: { client: ClientFrameState }) {
+function KnownLeader({ client: { leader } }: { client: ClientViewModel }) {
   return (
     <small>{leader === null ? 'knows no leader' : `thinks ${formatNodeName(leader)} is the leader`}</small>
   )
 }
 
-function OperationList({ client, emptyText }: { client: ClientFrameState; emptyText: string }) {
+function OperationList({ client, emptyText }: { client: ClientViewModel; emptyText: string }) {
   const { open, done } = client
   if (open.length + done.length === 0) return <p className="clients-empty">{emptyText}</p>
   return (

@@ -14,18 +14,18 @@ import { getThrottledRunStores } from '../../../engine/client/run/throttled-stor
 import type { Frame } from '../../../engine/protocol/protocol.ts'
 import { seekToEvent } from '../../../services/actions/playback.ts'
 import { Button } from '../../components/Button.tsx'
-import { formatMillis, termColor } from '../../components/format.ts'
-import { PaperSectionLink, SentenceText } from '../../components/rich-text.tsx'
+import { formatMillisWithoutUnit, termColor } from '../../components/format.ts'
+import { NarrationSentenceText, PaperSectionLink } from '../../components/rich-text.tsx'
 import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
 import { Countdown } from '../panels/Countdown.tsx'
-import { resolveUpcomingEvent } from '../upcoming/upcoming-events.ts'
+import { getUpcomingEventInfo } from '../upcoming/upcoming-events.ts'
 import {
-  buildEventListWindow,
+  buildEventListSlice,
   type EventListFilter,
   type EventListRow,
-  type EventListWindow,
-  findLeaderTermAt,
-  PAST_EVENT_ROW_LIMIT_UNDER_LOAD,
+  type EventListSlice,
+  findTermIfLeaderAtEvent,
+  MAX_PAST_EVENT_ROWS_WHEN_BUSY,
 } from './rows.ts'
 import { useAutoScroll } from './use-auto-scroll.ts'
 import './event-list.css'
@@ -101,8 +101,8 @@ function EventList({ frame, filter }: { frame: Frame; filter: EventListFilter })
   const upTo = run.records.factsUpTo(frame.events)
   const isLoading = run.records.lacksFactsUpTo(frame.events)
   const from = pinnedAt === null ? null : Math.max(0, pinnedAt - run.records.evicted.facts)
-  const pastRows = getThrottledRunStores(run).isCrowded() ? PAST_EVENT_ROW_LIMIT_UNDER_LOAD : undefined
-  const list = buildEventListWindow(
+  const pastRows = getThrottledRunStores(run).isCrowded() ? MAX_PAST_EVENT_ROWS_WHEN_BUSY : undefined
+  const list = buildEventListSlice(
     run.records.facts,
     upTo,
     frame,
@@ -126,7 +126,7 @@ function EventList({ frame, filter }: { frame: Frame; filter: EventListFilter })
 }
 
 interface ScrollingRowsProps {
-  readonly list: EventListWindow
+  readonly list: EventListSlice
   readonly frame: Frame
   readonly playing: boolean
   readonly atFrontier: boolean
@@ -222,7 +222,7 @@ function UpcomingPreview({ frame }: { frame: Frame }) {
     return <li className="events-more events-hint">Pause or slow down to see what comes next.</li>
   // Keyed by position, because updating text is cheaper than remounting rows ten times a second.
   return frame.upcoming.slice(0, PREVIEW_ROW_COUNT).map((next, i) => {
-    const upcomingEvent = resolveUpcomingEvent(next, script)
+    const upcomingEvent = getUpcomingEventInfo(next, script)
     return (
       upcomingEvent && <PreviewRow key={i} at={next.at} sentence={describeUpcomingEvent(upcomingEvent)} />
     )
@@ -248,7 +248,7 @@ function EmptyState({ frame }: { frame: Frame }) {
 
 function leaderColor(run: Run, { server, event }: EventListRow): string | null {
   if (server === null) return null
-  const term = findLeaderTermAt(run.records.conditions, server, event)
+  const term = findTermIfLeaderAtEvent(run.records.conditions, server, event)
   return term === null ? null : termColor(term)
 }
 
@@ -279,7 +279,7 @@ const EventRow = memo(function EventRow(props: EventRowProps) {
       aria-current={tense === 'now' ? 'step' : undefined}
     >
       <time>
-        {formatMillis(at)}
+        {formatMillisWithoutUnit(at)}
         <span className="visually-hidden"> ms</span>
       </time>
       <span className="events-actor" style={color === null ? undefined : { color }}>
@@ -292,7 +292,7 @@ const EventRow = memo(function EventRow(props: EventRowProps) {
         onClick={() => seekToEvent(run, event + 1)}
         onKeyDown={moveRowFocus}
       >
-        <SentenceText sentence={sentence} />
+        <NarrationSentenceText sentence={sentence} />
       </button>
       {showCauseLink && cause >= 0 && (
         <button
@@ -321,7 +321,7 @@ const PreviewRow = memo(function PreviewRow({ at, sentence }: { at: number; sent
       </time>
       <span className="events-actor">{sentence.subject}</span>
       <span className="events-text">
-        <SentenceText sentence={sentence} />
+        <NarrationSentenceText sentence={sentence} />
       </span>
     </li>
   )

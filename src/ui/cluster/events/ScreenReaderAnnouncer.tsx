@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'react'
-import { toPlainText } from '../../../content/narration/sentence.ts'
+import { formatEventSentenceAsText } from '../../../content/narration/sentence.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
 import { useThrottledRunState } from '../../hooks/run-context.ts'
 import { describeFactCached } from './rows.ts'
@@ -37,5 +37,7 @@ export function ScreenReaderAnnouncer() {
 function announcementFor({ happened }: Frame, playing: boolean): string {
   const sentences = (happened?.facts ?? []).map(describeFactCached)
   const notable = sentences.filter(({ weight }) => weight === 'notable')
-  return (notable.length > 0 || playing ? notable : sentences.slice(0, 1)).map(toPlainText).join(' ')
+  return (notable.length > 0 || playing ? notable : sentences.slice(0, 1))
+    .map(formatEventSentenceAsText)
+    .join(' ')
 }

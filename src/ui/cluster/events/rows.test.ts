@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { toPlainText } from '../../../content/narration/sentence.ts'
+import { formatEventSentenceAsText } from '../../../content/narration/sentence.ts'
 import { type Micros, serverId, term } from '../../../core/base/ids.ts'
 import { WORKLOAD_CLIENT_ID } from '../../../core/simulation/clients.ts'
 import type { Fact } from '../../../core/simulation/facts.ts'
 import type { FactRecord, ServerStatusChange } from '../../../core/simulation/records.ts'
-import { buildEventListWindow, findLeaderTermAt } from './rows.ts'
+import { buildEventListSlice, findTermIfLeaderAtEvent } from './rows.ts'
 
 const crashed = (server: number): Fact => ({
   kind: 'ServerCrashed',
@@ -48,7 +48,7 @@ const at = (events: number, own: readonly Fact[] = []) => {
 }
 
 test('lists past rows, the current event, then recorded future rows', () => {
-  const { rows, hasEarlier, isTruncated } = buildEventListWindow(facts, 100, at(100), 'all', false, null)
+  const { rows, hasEarlier, isTruncated } = buildEventListSlice(facts, 100, at(100), 'all', false, null)
   const tenses = rows.map(({ tense }) => tense)
   expect(tenses).toEqual([...Array(39).fill('past'), 'now', ...Array(8).fill('ahead')])
   expect(rows[39]?.event).toBe(99)
@@ -56,13 +56,13 @@ test('lists past rows, the current event, then recorded future rows', () => {
 })
 
 test('the main filter keeps only notable facts', () => {
-  const { rows } = buildEventListWindow(facts, 100, at(100), 'main', false, null)
+  const { rows } = buildEventListSlice(facts, 100, at(100), 'main', false, null)
   expect(rows.map(({ event }) => event).filter((event) => event % 10 !== 0)).toEqual([])
   expect(rows.filter(({ tense }) => tense === 'past')).toHaveLength(10)
 })
 
 test('expanding the current event adds its routine facts without duplicates', () => {
-  const { rows } = buildEventListWindow(facts, 100, at(100, [moved(2), quiet]), 'main', true, null)
+  const { rows } = buildEventListSlice(facts, 100, at(100, [moved(2), quiet]), 'main', true, null)
   const now = rows.filter(({ tense }) => tense === 'now')
   expect(now.map(({ sentence }) => sentence.subject)).toEqual(['S2', 'S4'])
   expect(new Set(rows.map(({ key }) => key)).size).toBe(rows.length)
@@ -73,17 +73,17 @@ test('a current event without facts still gets a row', () => {
     ...at(100),
     happened: { ...at(100).happened, what: { kind: 'Client', client: WORKLOAD_CLIENT_ID } as never },
   }
-  const now = buildEventListWindow(facts, 100, idle, 'main', true, null).rows.filter(
+  const now = buildEventListSlice(facts, 100, idle, 'main', true, null).rows.filter(
     ({ tense }) => tense === 'now',
   )
-  expect(now.map(({ event, sentence }) => [event, toPlainText(sentence)])).toEqual([
+  expect(now.map(({ event, sentence }) => [event, formatEventSentenceAsText(sentence)])).toEqual([
     [99, 'C2 sent no new command: too many are still unanswered.'],
   ])
 })
 
 test('shows a gap instead of older rows while the preceding facts are loading', () => {
   const known = facts.slice(0, 50)
-  const { rows, hasEarlier, hasGap, isTruncated } = buildEventListWindow(
+  const { rows, hasEarlier, hasGap, isTruncated } = buildEventListSlice(
     known,
     50,
     at(300, [moved(2), quiet]),
@@ -97,7 +97,7 @@ test('shows a gap instead of older rows while the preceding facts are loading', 
     [299, 'now'],
   ])
   expect({ hasEarlier, hasGap, isTruncated }).toEqual({ hasEarlier: true, hasGap: true, isTruncated: false })
-  const held = buildEventListWindow(known, 50, at(300), 'all', true, 20, true)
+  const held = buildEventListSlice(known, 50, at(300), 'all', true, 20, true)
   expect([held.rows.length, held.rows.at(-1)?.event, held.hasGap, held.isTruncated]).toEqual([
     30,
     49,
@@ -107,9 +107,9 @@ test('shows a gap instead of older rows while the preceding facts are loading', 
 })
 
 test('a pinned list keeps its first row and is truncated if the current event is far ahead', () => {
-  const near = buildEventListWindow(facts, 100, at(100), 'all', false, 30)
+  const near = buildEventListSlice(facts, 100, at(100), 'all', false, 30)
   expect([near.rows[0]?.event, near.first, near.isTruncated]).toEqual([30, 30, false])
-  const far = buildEventListWindow(facts, 300, at(300), 'all', true, 0)
+  const far = buildEventListSlice(facts, 300, at(300), 'all', true, 0)
   expect([far.rows[0]?.event, far.hasEarlier, far.isTruncated]).toEqual([0, false, true])
   expect(far.rows.every(({ tense }) => tense === 'past')).toBe(true)
 })
@@ -135,7 +135,7 @@ test('a server counts as leader from its election until its next status change',
     condition(7, 2, 'candidate', 4),
     condition(9, 1, 'follower', 4),
   ]
-  const terms = [4, 5, 8, 9].map((event) => findLeaderTermAt(conditions, serverId(1), event))
+  const terms = [4, 5, 8, 9].map((event) => findTermIfLeaderAtEvent(conditions, serverId(1), event))
   expect(terms).toEqual([null, 3, 3, null])
-  expect(findLeaderTermAt(conditions, serverId(3), 9)).toBeNull()
+  expect(findTermIfLeaderAtEvent(conditions, serverId(3), 9)).toBeNull()
 })

@@ -26,7 +26,7 @@ export interface EventListRow {
 const PAST_ROWS = 40
 const FUTURE_ROWS = 8
 /** The number of past rows that the event list keeps when events arrive too fast to read. */
-export const PAST_EVENT_ROW_LIMIT_UNDER_LOAD = 14
+export const MAX_PAST_EVENT_ROWS_WHEN_BUSY = 14
 /** The event list drops old facts in batches of this size, so that its rows rarely shift. */
 const START_ALIGNMENT = 20
 /** The maximum number of facts scanned in each direction for rows that pass the event list's filter. */
@@ -36,7 +36,7 @@ const MAX_FACTS_SCANNED = 1000
 const MAX_PINNED_FACTS = 240
 
 /** The slice of the event list that is rendered. */
-export interface EventListWindow {
+export interface EventListSlice {
   readonly rows: readonly EventListRow[]
   /** The index of the recorded fact at which the rendered rows start. */
   readonly first: number
@@ -55,7 +55,7 @@ export interface EventListWindow {
  * @param from Index of the first fact to show, or `null` to show about `pastRows` past rows.
  * @param isLoading Whether the facts just before the current event are still missing from `facts`.
  */
-export function buildEventListWindow(
+export function buildEventListSlice(
   facts: readonly FactRecord[],
   upTo: number,
   frame: Pick<Frame, 'events' | 'happened'>,
@@ -64,7 +64,7 @@ export function buildEventListWindow(
   from: number | null,
   isLoading = false,
   pastRows = PAST_ROWS,
-): EventListWindow {
+): EventListSlice {
   const currentEvent = frame.events - 1
   const passesFilter = ({ fact }: FactRecord): boolean =>
     filter === 'all' || describeFactCached(fact).weight === 'notable'
@@ -153,7 +153,7 @@ function subjectOf({ subject }: EventSentence): ServerId | null {
  * Returns the term in which `server` was leader just after event number `event`, or `null` if it was not a
  * leader.
  */
-export function findLeaderTermAt(
+export function findTermIfLeaderAtEvent(
   changes: readonly ServerStatusChange[],
   server: ServerId,
   event: number,

@@ -7,11 +7,11 @@ import type { Message } from '../../../core/raft/model/messages.ts'
 import type { InFlightMessage } from '../../../core/simulation/network.ts'
 import type { MessageRecord } from '../../../core/simulation/records.ts'
 import type { MessageId } from '../../../core/simulation/script.ts'
-import type { Frame, UpcomingEvent } from '../../../engine/protocol/protocol.ts'
+import type { Frame, UpcomingSimulationEvent } from '../../../engine/protocol/protocol.ts'
 import { pausePlayback, seekToEvent, seekToTime } from '../../../services/actions/playback.ts'
 import { setSelection } from '../../../services/selection/selection.ts'
 import { Button } from '../../components/Button.tsx'
-import { formatMillis, termColor } from '../../components/format.ts'
+import { formatMillisWithoutUnit, termColor } from '../../components/format.ts'
 import { FeatureSlot } from '../../extensions/registry.ts'
 import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
 import { MessageActions } from '../actions/MessageActions.tsx'
@@ -150,9 +150,10 @@ function NotInFlightDetails({ name, lastKnown }: { name: MessageId; lastKnown: I
 }
 
 function describeDelivery({ sentAt, endsAt, lost, to }: MessageRecord, now: number): string {
-  if (now < sentAt) return `It is sent at ${formatMillis(sentAt)} ms.`
-  if (lost) return `It was sent at ${formatMillis(sentAt)} ms and lost at ${formatMillis(endsAt)} ms.`
-  return `It was sent at ${formatMillis(sentAt)} ms and reached ${formatNodeName(to)} at ${formatMillis(endsAt)} ms.`
+  if (now < sentAt) return `It is sent at ${formatMillisWithoutUnit(sentAt)} ms.`
+  if (lost)
+    return `It was sent at ${formatMillisWithoutUnit(sentAt)} ms and lost at ${formatMillisWithoutUnit(endsAt)} ms.`
+  return `It was sent at ${formatMillisWithoutUnit(sentAt)} ms and reached ${formatNodeName(to)} at ${formatMillisWithoutUnit(endsAt)} ms.`
 }
 
 function SeekButtons({ record }: { record: MessageRecord }) {
@@ -181,7 +182,7 @@ const formatEndpoints = ({ from, to }: MessageId): string =>
 function MessagePicker({ frame }: { frame: Frame }) {
   const script = useThrottledRunState((state) => state.scenario.script)
   const messages = frame.upcoming.filter(
-    (next): next is UpcomingEvent & { flight: InFlightMessage } => 'flight' in next,
+    (next): next is UpcomingSimulationEvent & { flight: InFlightMessage } => 'flight' in next,
   )
   if (messages.length === 0) {
     return (
@@ -231,9 +232,9 @@ function MessageProgress({ flight }: { flight: InFlightMessage }) {
       </div>
       <span className="mono">{formatNodeName(message.to)}</span>
       <p>
-        Sent at <span className="mono">{formatMillis(sentAt)} ms</span>,{' '}
+        Sent at <span className="mono">{formatMillisWithoutUnit(sentAt)} ms</span>,{' '}
         {lost === null ? 'arrives' : lost === 'Cut' ? 'is dropped at the cut link' : 'is lost on the way'} at{' '}
-        <span className="mono">{formatMillis(at)} ms</span>, in{' '}
+        <span className="mono">{formatMillisWithoutUnit(at)} ms</span>, in{' '}
         <span className="mono">
           <Countdown at={at} />
         </span>

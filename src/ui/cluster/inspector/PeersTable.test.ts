@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
 import { logIndex, serverId } from '../../../core/base/ids.ts'
-import type { PeerFrameState } from '../../../engine/protocol/protocol.ts'
+import type { PeerViewModel } from '../../../engine/protocol/protocol.ts'
 import { formatReplicationMode, formatVoteTally } from './PeersTable.tsx'
 
 const ids = (...numbers: number[]) => numbers.map(serverId)
 const votes = (granted: readonly number[]) =>
   [1, 2, 3, 4, 5].map(
-    (id) => ({ id: serverId(id), vote: granted.includes(id) ? 'granted' : 'awaited' }) as PeerFrameState,
+    (id) => ({ id: serverId(id), vote: granted.includes(id) ? 'granted' : 'awaited' }) as PeerViewModel,
   )
 const members = (voters: number[], next: number[] | null) => ({
   index: logIndex(1),

@@ -2,17 +2,17 @@ import type { ReactNode } from 'react'
 import { formatNodeName, type Micros } from '../../../core/base/ids.ts'
 import { majoritySize } from '../../../core/raft/model/configuration.ts'
 import type { Settings } from '../../../core/simulation/settings.ts'
-import type { PeerFrameState, ServerFrame } from '../../../engine/protocol/protocol.ts'
+import type { PeerViewModel, ServerViewModel } from '../../../engine/protocol/protocol.ts'
 import { Countdown, ElapsedTime } from '../panels/Countdown.tsx'
 
 interface Props {
-  readonly server: ServerFrame
+  readonly server: ServerViewModel
   readonly settings: Settings
 }
 
 interface Column {
   readonly name: string
-  readonly render: (peer: PeerFrameState) => ReactNode
+  readonly render: (peer: PeerViewModel) => ReactNode
 }
 
 /**
@@ -57,7 +57,7 @@ export function PeersTable({ server, settings }: Props) {
 }
 
 /** Returns the columns of a leader's peer table, omitting those of disabled features. */
-function leaderColumns({ lastIndex, peers, state }: ServerFrame, settings: Settings): Column[] {
+function leaderColumns({ lastIndex, peers, state }: ServerViewModel, settings: Settings): Column[] {
   const isRunning = state === 'up'
   const columns: Column[] = [
     { name: 'nextIndex', render: ({ nextIndex }) => nextIndex },
@@ -90,7 +90,7 @@ function leaderColumns({ lastIndex, peers, state }: ServerFrame, settings: Setti
   ]
 }
 
-const candidateColumns = ({ state }: ServerFrame): Column[] => [
+const candidateColumns = ({ state }: ServerViewModel): Column[] => [
   { name: 'answer', render: ({ vote }) => <span className="inspector-vote">{VOTE_LABELS[vote]}</span> },
   { name: 'retry in', render: ({ retryDue }) => <TimerCountdown at={retryDue} isRunning={state === 'up'} /> },
 ]
@@ -98,7 +98,7 @@ const candidateColumns = ({ state }: ServerFrame): Column[] => [
 const VOTE_LABELS = { awaited: '… awaited', granted: '✓ granted', refused: '✗ refused' } as const
 
 /** Formats a follower's replication mode, such as `probe`, `replicate` or `snapshot 40 of 116 B`. */
-export const formatReplicationMode = ({ mode, sending }: Pick<PeerFrameState, 'mode' | 'sending'>): string =>
+export const formatReplicationMode = ({ mode, sending }: Pick<PeerViewModel, 'mode' | 'sending'>): string =>
   sending === null ? mode : `${mode} ${sending.offset} of ${sending.bytes} B`
 
 /** Formats a candidate's vote count, such as `2 of the 3 it needs`. Joint consensus has one per voter set. */
@@ -106,7 +106,7 @@ export function formatVoteTally({
   id,
   peers,
   members,
-}: Pick<ServerFrame, 'id' | 'peers' | 'members'>): string {
+}: Pick<ServerViewModel, 'id' | 'peers' | 'members'>): string {
   const { voters, next } = members
   const grants = (voter: number) =>
     voter === id || peers.some((peer) => peer.id === voter && peer.vote === 'granted')

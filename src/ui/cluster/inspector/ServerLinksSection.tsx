@@ -2,12 +2,12 @@ import { ChevronRight, SlidersHorizontal } from 'lucide-react'
 import { type FormEvent, useId, useState } from 'react'
 import { describeLinkSettings } from '../../../content/narration/settings.ts'
 import { formatNodeName, micros, type ServerId } from '../../../core/base/ids.ts'
-import type { LinkSettings } from '../../../core/simulation/settings.ts'
+import type { NetworkLinkSettings } from '../../../core/simulation/settings.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
 import { addIntervention } from '../../../services/actions/edit.ts'
 import { Button } from '../../components/Button.tsx'
 import { useRun } from '../../hooks/run-context.ts'
-import { listServerLinks } from '../actions/server-actions.ts'
+import { listServerNetworkLinks } from '../actions/server-actions.ts'
 
 interface Props {
   readonly frame: Frame
@@ -17,7 +17,7 @@ interface Props {
 /** Lists a server's links in both directions, with controls to cut, restore or configure each. */
 export function ServerLinksSection({ frame, server }: Props) {
   const [open, setOpen] = useState<string | null>(null)
-  const links = listServerLinks(frame, server)
+  const links = listServerNetworkLinks(frame, server)
   const cuts = links.filter(({ isCut }) => isCut).length
   return (
     <details className="inspector-links">
@@ -54,8 +54,8 @@ interface LinkRowProps {
   readonly to: ServerId
   readonly cut: boolean
   /** This link's own latency and fault settings, or `null` if it uses the cluster's. */
-  readonly overrides: LinkSettings | null
-  readonly cluster: LinkSettings
+  readonly overrides: NetworkLinkSettings | null
+  readonly cluster: NetworkLinkSettings
   readonly open: boolean
   readonly onOpen: () => void
 }
@@ -86,12 +86,12 @@ function LinkRow({ name, from, to, cut, overrides, cluster, open, onOpen }: Link
 interface LinkFormProps {
   readonly from: ServerId
   readonly to: ServerId
-  readonly overrides: LinkSettings | null
-  readonly cluster: LinkSettings
+  readonly overrides: NetworkLinkSettings | null
+  readonly cluster: NetworkLinkSettings
   readonly onDone: () => void
 }
 
-type Key = keyof LinkSettings
+type Key = keyof NetworkLinkSettings
 
 /**
  * The link form's inputs. `scale` converts display units (ms, percent) to stored units (µs, parts per
@@ -166,7 +166,7 @@ function LinkForm({ from, to, overrides, cluster, onDone }: LinkFormProps) {
   )
 }
 
-function parseLinkSettings(data: FormData, old: LinkSettings): LinkSettings {
+function parseLinkSettings(data: FormData, old: NetworkLinkSettings): NetworkLinkSettings {
   const value = (key: Key): number => {
     const field = FIELDS.find((candidate) => candidate.key === key)
     const number = Number(data.get(key))

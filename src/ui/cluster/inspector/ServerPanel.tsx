@@ -1,9 +1,9 @@
 import { useId } from 'react'
 import { SAFETY_PROPERTY_TEXT } from '../../../content/narration/safety/safety.ts'
 import { formatNodeName } from '../../../core/base/ids.ts'
-import type { Frame, ServerFrame } from '../../../engine/protocol/protocol.ts'
+import type { Frame, ServerViewModel } from '../../../engine/protocol/protocol.ts'
 import { selectServer } from '../../../services/selection/selection.ts'
-import { openPanel } from '../../../services/ui-state/ui-store.ts'
+import { selectSidePanelTab } from '../../../services/ui-state/ui-store.ts'
 import { Button } from '../../components/Button.tsx'
 import { termColor } from '../../components/format.ts'
 import type { ServerAction } from '../../extensions/registry.ts'
@@ -19,7 +19,7 @@ import {
   KeyValueStoreSection,
   LeaderStateSection,
   MembershipSection,
-  PendingWriteSection,
+  PendingDiskWriteSection,
   PersistentStateSection,
   SnapshotSection,
   VolatileStateSection,
@@ -39,7 +39,7 @@ export function ServerPanel() {
   return server === undefined ? <ServerPicker frame={frame} /> : <Inspector frame={frame} server={server} />
 }
 
-function Inspector({ frame, server }: { frame: Frame; server: ServerFrame }) {
+function Inspector({ frame, server }: { frame: Frame; server: ServerViewModel }) {
   const { id } = server
   const isSingleServer = frame.servers.length === 1
   return (
@@ -52,7 +52,7 @@ function Inspector({ frame, server }: { frame: Frame; server: ServerFrame }) {
       <ActionButtons frame={frame} server={server} />
       <PersistentStateSection frame={frame} server={server} />
       <SnapshotSection server={server} />
-      <PendingWriteSection server={server} />
+      <PendingDiskWriteSection server={server} />
       <VolatileStateSection frame={frame} server={server} />
       <MembershipSection frame={frame} server={server} />
       <LeaderStateSection server={server} />
@@ -81,14 +81,14 @@ function ViolationNote({ violation, server }: { violation: Frame['violation']; s
   return (
     <p className="panel-blame">
       <b>{SAFETY_PROPERTY_TEXT[violation.kind].name}</b> is violated here{entries}.{' '}
-      <Button small onClick={() => openPanel('safety')}>
+      <Button small onClick={() => selectSidePanelTab('safety')}>
         See Safety
       </Button>
     </p>
   )
 }
 
-function ServerStatusLine({ frame, server }: { frame: Frame; server: ServerFrame }) {
+function ServerStatusLine({ frame, server }: { frame: Frame; server: ServerViewModel }) {
   const { role, state, currentTerm, waitingCount } = server
   if (state === 'down') return <span>Crashed: its memory is lost, its disk is kept</span>
   const label = `${describeRole(role, getMembershipStatus(frame.servers, server))}, term ${currentTerm}`
@@ -112,7 +112,7 @@ const ROLE_LABELS = {
 
 /** Combines the server's role and membership status into one label. */
 function describeRole(
-  role: ServerFrame['role'],
+  role: ServerViewModel['role'],
   { membership, countedBy }: { readonly membership: MembershipStatus; readonly countedBy: string },
 ): string {
   const name = ROLE_LABELS[role]
@@ -145,7 +145,7 @@ function ServerPicker({ frame }: { frame: Frame }) {
 /** The server actions that get no button, because they have their own sections in the panel. */
 const OMITTED_ACTIONS: readonly ServerAction['kind'][] = ['command', 'links']
 
-function ActionButtons({ frame, server }: { frame: Frame; server: ServerFrame }) {
+function ActionButtons({ frame, server }: { frame: Frame; server: ServerViewModel }) {
   const actions = listServerActions(useRun(), frame, server).filter(
     ({ kind }) => !OMITTED_ACTIONS.includes(kind),
   )

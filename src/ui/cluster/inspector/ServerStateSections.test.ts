@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest'
 import { logIndex, serverId, term } from '../../../core/base/ids.ts'
-import type { ServerFrame } from '../../../engine/protocol/protocol.ts'
+import type { ServerViewModel } from '../../../engine/protocol/protocol.ts'
 import { findLeaderOfLearner } from './ServerStateSections.tsx'
 
-const leader = (id: number, leaderTerm: number, learner: number, state: ServerFrame['state'] = 'up') =>
+const leader = (id: number, leaderTerm: number, learner: number, state: ServerViewModel['state'] = 'up') =>
   ({
     id: serverId(id),
     state,
     currentTerm: term(leaderTerm),
     leaderState: { change: { learners: [serverId(learner)], round: leaderTerm, upTo: logIndex(7) } },
-  }) as unknown as ServerFrame
+  }) as unknown as ServerViewModel
 
 test('finds the live leader with the highest term that is catching up a learner (Thesis §4.2.1)', () => {
   const servers = [leader(1, 1, 4), leader(2, 3, 4), leader(3, 4, 4, 'down')]

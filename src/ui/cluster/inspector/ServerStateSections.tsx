@@ -2,13 +2,13 @@ import { HardDrive, MemoryStick } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { formatNodeName, type LogIndex, type Micros, type ServerId } from '../../../core/base/ids.ts'
 import { isVoter, majoritySize } from '../../../core/raft/model/configuration.ts'
-import type { Frame, LeaderFrameState, ServerFrame } from '../../../engine/protocol/protocol.ts'
+import type { Frame, LeaderViewModel, ServerViewModel } from '../../../engine/protocol/protocol.ts'
 import { formatDurationMs, termColor } from '../../components/format.ts'
 import { Countdown, ElapsedTime } from '../panels/Countdown.tsx'
-import { formatServerRanges } from '../selectors/members.ts'
+import { formatServerIdRanges } from '../selectors/members.ts'
 
 /** Shows the "Persistent state on all servers" from Figure 2 of the Raft paper. */
-export function PersistentStateSection({ frame, server }: { frame: Frame; server: ServerFrame }) {
+export function PersistentStateSection({ frame, server }: { frame: Frame; server: ServerViewModel }) {
   const { currentTerm, votedFor, lastIndex, lastTerm, diskLatency, writing } = server
   const latency = diskLatency ?? frame.settings.diskLatency
   return (
@@ -45,7 +45,7 @@ export function PersistentStateSection({ frame, server }: { frame: Frame; server
  * Shows the "Volatile state on all servers" from Figure 2 of the Raft paper, plus the role, timer and clock
  * rate.
  */
-export function VolatileStateSection({ frame, server }: { frame: Frame; server: ServerFrame }) {
+export function VolatileStateSection({ frame, server }: { frame: Frame; server: ServerViewModel }) {
   const { role, leaderId, commitIndex, lastApplied, clockRate, state } = server
   const lost = state === 'down' ? 'lost in the crash; this is what it restarts with' : 'lost in a crash'
   return (
@@ -68,7 +68,7 @@ export function VolatileStateSection({ frame, server }: { frame: Frame; server: 
   )
 }
 
-function ElectionTimer({ server: { state, role, electionDue } }: { server: ServerFrame }) {
+function ElectionTimer({ server: { state, role, electionDue } }: { server: ServerViewModel }) {
   if (state === 'down') return 'off'
   if (state === 'paused') return 'stopped'
   if (role === 'leader' || electionDue === Infinity) return 'none'
@@ -81,7 +81,7 @@ function ElectionTimer({ server: { state, role, electionDue } }: { server: Serve
 }
 
 /** Shows the contents of the server's state machine. */
-export function KeyValueStoreSection({ server: { store, lastApplied } }: { server: ServerFrame }) {
+export function KeyValueStoreSection({ server: { store, lastApplied } }: { server: ServerViewModel }) {
   return (
     <section>
       <h3>
@@ -109,7 +109,7 @@ function TermValue({ term }: { term: number }) {
 const nameOrNone = (id: ServerId | null): string => (id === null ? 'none' : formatNodeName(id))
 
 /** Shows the server's snapshot and any snapshot that it is receiving (Raft §7). */
-export function SnapshotSection({ server: { snapshot, incoming } }: { server: ServerFrame }) {
+export function SnapshotSection({ server: { snapshot, incoming } }: { server: ServerViewModel }) {
   if (snapshot === null && incoming === null) return null
   return (
     <section>
@@ -135,7 +135,7 @@ export function SnapshotSection({ server: { snapshot, incoming } }: { server: Se
                 : snapshot.store.map(([key, value]) => `${key} = ${value}`).join(', ')}
             </Field>
             <Field name="sessions">{snapshot.sessions}</Field>
-            <Field name="voters">{formatServerRanges(snapshot.voters)}</Field>
+            <Field name="voters">{formatServerIdRanges(snapshot.voters)}</Field>
           </>
         )}
         {incoming !== null && (
@@ -150,7 +150,7 @@ export function SnapshotSection({ server: { snapshot, incoming } }: { server: Se
 }
 
 /** Shows the disk write in progress, if any (Thesis §10.2.1). */
-export function PendingWriteSection({ server }: { server: ServerFrame }) {
+export function PendingDiskWriteSection({ server }: { server: ServerViewModel }) {
   const { writing, state, lastIndex } = server
   if (writing === null) return null
   const { until, durableIndex, durableTerm, held } = writing
@@ -176,7 +176,7 @@ export function PendingWriteSection({ server }: { server: ServerFrame }) {
 }
 
 /** Shows the server's cluster configuration (Raft §6). Hidden until membership changes. */
-export function MembershipSection({ frame, server }: { frame: Frame; server: ServerFrame }) {
+export function MembershipSection({ frame, server }: { frame: Frame; server: ServerViewModel }) {
   const { members, leaderState, id } = server
   const { index, voters, next, committed } = members
   const catchUpLeader = findLeaderOfLearner(frame, id)
@@ -212,11 +212,11 @@ export function MembershipSection({ frame, server }: { frame: Frame; server: Ser
         {change !== null && (
           <>
             <Field name="learners">
-              {formatServerRanges(change.learners)}
+              {formatServerIdRanges(change.learners)}
               <small>round {change.round}</small>
             </Field>
             <Field name="round ends at">entry {change.upTo}</Field>
-            <Field name="target">{formatServerRanges(change.target)}</Field>
+            <Field name="target">{formatServerIdRanges(change.target)}</Field>
             <Field name="abandoned in">
               <Deadline at={change.due} server={server} />
             </Field>
@@ -234,7 +234,7 @@ function describeOwnVote(counts: boolean, isLearner: boolean): string {
 
 const VoterSetField = ({ name, set }: { name: string; set: readonly ServerId[] }) => (
   <Field name={name}>
-    {formatServerRanges(set)}
+    {formatServerIdRanges(set)}
     <small>
       majority {majoritySize(set)} of {set.length}
     </small>
@@ -242,7 +242,7 @@ const VoterSetField = ({ name, set }: { name: string; set: readonly ServerId[] }
 )
 
 /** Shows a leader's lease, CheckQuorum timer, batch, leadership transfer and pending reads, if any. */
-export function LeaderStateSection({ server }: { server: ServerFrame }) {
+export function LeaderStateSection({ server }: { server: ServerViewModel }) {
   const { leaderState } = server
   if (leaderState === null || server.state === 'down') return null
   const fields = leaderFields(leaderState, server)
@@ -274,10 +274,10 @@ export function LeaderStateSection({ server }: { server: ServerFrame }) {
 }
 
 /** Describes the quorum that a server needs: one majority, or two in joint consensus (Raft §6). */
-const describeQuorum = ({ members }: ServerFrame): string =>
+const describeQuorum = ({ members }: ServerViewModel): string =>
   members.next === null ? 'a majority' : 'a majority of C-old and one of C-new'
 
-function leaderFields(leaderState: LeaderFrameState, server: ServerFrame): [string, ReactNode][] {
+function leaderFields(leaderState: LeaderViewModel, server: ServerViewModel): [string, ReactNode][] {
   const { transfer, leaseUntil, quorumDue, batchDue, batchFrom } = leaderState
   const fields: [string, ReactNode][] = []
   const until = (at: Micros) => <Deadline at={at} server={server} />
@@ -309,13 +309,13 @@ function leaderFields(leaderState: LeaderFrameState, server: ServerFrame): [stri
   return fields
 }
 
-const Deadline = ({ at, server: { state } }: { at: Micros; server: ServerFrame }) =>
+const Deadline = ({ at, server: { state } }: { at: Micros; server: ServerViewModel }) =>
   state === 'up' ? <Countdown at={at} /> : 'stopped'
 
 /**
  * Shows the time since the server last heard from a leader, if that affects its voting (Thesis §4.2.3, §9.6).
  */
-function LeaderHeardField({ frame, server }: { frame: Frame; server: ServerFrame }) {
+function LeaderHeardField({ frame, server }: { frame: Frame; server: ServerViewModel }) {
   const { preVote, checkQuorum, reads } = frame.settings
   const { heardAt, role, state } = server
   const isRelevant = preVote || checkQuorum || reads === 'lease'
@@ -331,7 +331,7 @@ function LeaderHeardField({ frame, server }: { frame: Frame; server: ServerFrame
 }
 
 /** Shows the client sessions in the server's state machine (Thesis §6.3). */
-export function ClientSessionsSection({ server: { sessions } }: { server: ServerFrame }) {
+export function ClientSessionsSection({ server: { sessions } }: { server: ServerViewModel }) {
   if (sessions.length === 0) return null
   return (
     <section>

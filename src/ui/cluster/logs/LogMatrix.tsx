@@ -2,15 +2,15 @@ import { Crown } from 'lucide-react'
 import { type CSSProperties, memo, type PointerEvent, type ReactNode, useEffect, useRef } from 'react'
 import { listLeaders } from '../../../analysis/queries/cluster.ts'
 import { logIndex } from '../../../core/base/ids.ts'
-import type { Frame, PeerFrameState, ServerFrame } from '../../../engine/protocol/protocol.ts'
-import { selectAndInspect } from '../../../services/selection/selection.ts'
+import type { Frame, PeerViewModel, ServerViewModel } from '../../../engine/protocol/protocol.ts'
+import { selectAndOpenSidePanel } from '../../../services/selection/selection.ts'
 import { Button } from '../../components/Button.tsx'
 import { formatServerName, termColor } from '../../components/format.ts'
 import { useElementSize, useMediaQuery } from '../../hooks/browser.ts'
 import { useRun, useRunState, useThrottledRunState } from '../../hooks/run-context.ts'
 import { serializeHighlightedEntries, useHighlightTargets } from '../caption/highlights.ts'
 import { getMembershipStatus, type MembershipStatus } from '../selectors/members.ts'
-import { useStableServersSelector } from '../selectors/stable-servers.ts'
+import { useServersSelectorIgnoringTimers } from '../selectors/stable-servers.ts'
 import {
   activateLogCell,
   findClickedLogCell,
@@ -24,7 +24,7 @@ import {
   computeLogMatrixSizes,
   countLogColumns,
   countVisibleLogColumns,
-  hasSingleLineCells,
+  hasSingleLineLogCells,
   LOG_OVERSCAN_COLUMNS,
   logSizesToCssVariables,
   PRESENTATION_LOG_COLUMNS,
@@ -95,7 +95,7 @@ const gridAttributes = (active: string | undefined) =>
 
 function Matrix({ large, plain }: Required<Props>) {
   const run = useRun()
-  const servers = useRunState(useStableServersSelector())
+  const servers = useRunState(useServersSelectorIgnoringTimers())
   const isPipelined = useRunState(({ frame }) => frame !== null && frame.settings.pipeline > 0)
   const hasEnded = useRunState(({ frame }) => frame?.end != null)
   const view = useRef<HTMLDivElement>(null)
@@ -150,7 +150,7 @@ function Matrix({ large, plain }: Required<Props>) {
         )}
       </Heading>
       <div
-        className={`logs-frame${plain ? ' plain' : ''}${sizes.termsOnly ? ' terms-only' : hasSingleLineCells(sizes) ? ' compact' : ''}`}
+        className={`logs-frame${plain ? ' plain' : ''}${sizes.termsOnly ? ' terms-only' : hasSingleLineLogCells(sizes) ? ' compact' : ''}`}
         style={logSizesToCssVariables(sizes) as CSSProperties}
       >
         <div className="logs-names">
@@ -203,7 +203,7 @@ function Matrix({ large, plain }: Required<Props>) {
                   isPipelined={isPipelined}
                   columnWidth={sizes.columnWidth}
                   rowHeight={sizes.rowHeight}
-                  isSingleLine={hasSingleLineCells(sizes)}
+                  isSingleLine={hasSingleLineLogCells(sizes)}
                   left={(firstShown - 1) * sizes.columnWidth}
                   visible={visible}
                   active={active?.server === server.id ? active.index : null}
@@ -272,8 +272,8 @@ const IndexHeader = memo(function IndexHeader({ first, columns, columnWidth, las
 })
 
 interface RowHeaderProps {
-  readonly id: ServerFrame['id']
-  readonly state: ServerFrame['state']
+  readonly id: ServerViewModel['id']
+  readonly state: ServerViewModel['state']
   /** The server's term if it is the leader with the highest term, otherwise 0. */
   readonly term: number
   readonly membership: MembershipStatus
@@ -302,7 +302,7 @@ const RowHeader = memo(function RowHeader({
       aria-pressed={isSelected}
       title={label}
       style={term > 0 ? { color: termColor(term) } : undefined}
-      onClick={() => selectAndInspect(run, { kind: 'server', server: id })}
+      onClick={() => selectAndOpenSidePanel(run, { kind: 'server', server: id })}
     >
       {formatServerName(id)}
       {term > 0 && <Crown fill="currentColor" />}
@@ -313,7 +313,7 @@ const RowHeader = memo(function RowHeader({
 })
 
 /** Summarizes a server's log for the tooltip and for screen readers. */
-function describeLog(frame: Frame | null, id: ServerFrame['id'], plain: boolean): string {
+function describeLog(frame: Frame | null, id: ServerViewModel['id'], plain: boolean): string {
   const server = frame?.servers.find((candidate) => candidate.id === id)
   if (frame === null || server === undefined) return formatServerName(id)
   const { state, lastIndex, commitIndex, snapshot } = server
@@ -334,9 +334,10 @@ function describeLog(frame: Frame | null, id: ServerFrame['id'], plain: boolean)
 }
 
 /** Returns the leader with the highest term, or `null` if there is none. */
-const latestLeader = (servers: readonly ServerFrame[]): ServerFrame | null => listLeaders(servers)[0] ?? null
+const latestLeader = (servers: readonly ServerViewModel[]): ServerViewModel | null =>
+  listLeaders(servers)[0] ?? null
 
-const findPeer = (leader: ServerFrame | null, id: ServerFrame['id']): PeerFrameState | null =>
+const findPeer = (leader: ServerViewModel | null, id: ServerViewModel['id']): PeerViewModel | null =>
   leader?.peers.find((peer) => peer.id === id) ?? null
 
 interface ScrollbarProps {

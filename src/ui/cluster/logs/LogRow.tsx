@@ -2,7 +2,7 @@ import { type CSSProperties, memo } from 'react'
 import type { EntryPayload } from '../../../core/raft/model/commands.ts'
 import { formatEntryPayload } from '../../../core/raft/model/format-command.ts'
 import type { LogEntry } from '../../../core/raft/model/log.ts'
-import type { PeerFrameState, ServerFrame } from '../../../engine/protocol/protocol.ts'
+import type { PeerViewModel, ServerViewModel } from '../../../engine/protocol/protocol.ts'
 import { formatServerName, termColor } from '../../components/format.ts'
 import { formatCompactConfiguration } from '../selectors/members.ts'
 import { logCellElementId, logCellOffsetStyle } from './cell-navigation.ts'
@@ -11,9 +11,9 @@ import './cell-variants.css'
 
 /** The server that a row of the log matrix shows, and the row's geometry and highlights. */
 export interface LogRowProps {
-  readonly server: ServerFrame
+  readonly server: ServerViewModel
   /** The leader's replication state for this server; `null` hides the nextIndex and matchIndex markers. */
-  readonly peer: PeerFrameState | null
+  readonly peer: PeerViewModel | null
   /** Whether AppendEntries pipelining is on (Thesis §10.2.2). */
   readonly isPipelined: boolean
   /** The width of a log column, in CSS pixels. */
@@ -228,7 +228,7 @@ const IndexMarker = memo(function IndexMarker({
 })
 
 interface SnapshotCellsProps {
-  readonly server: ServerFrame
+  readonly server: ServerViewModel
   /** The width of a log column, in CSS pixels. */
   readonly columnWidth: number
   readonly left: number
@@ -275,7 +275,7 @@ function SnapshotCell({
   left,
   visible,
   active,
-}: SnapshotCellsProps & { snapshot: NonNullable<ServerFrame['snapshot']> }) {
+}: SnapshotCellsProps & { snapshot: NonNullable<ServerViewModel['snapshot']> }) {
   const { lastIncludedIndex: last, lastIncludedTerm: term, bytes } = snapshot
   const from = Math.max(0, left - SNAPSHOT_OVERSCAN_COLUMNS * columnWidth)
   // If the block's end is scrolled out of view, its label sticks to the left edge.

@@ -1,10 +1,10 @@
 import { type CSSProperties, type KeyboardEvent, type MouseEvent, useState } from 'react'
 import { logIndex, serverId } from '../../../core/base/ids.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
-import type { ServerFrame } from '../../../engine/protocol/protocol.ts'
-import { seekToEntryOrigin } from '../../../services/actions/playback.ts'
-import { toggleStepHighlight } from '../../../services/tour/step-editing.ts'
-import { registeredFeatures } from '../../extensions/registry.ts'
+import type { ServerViewModel } from '../../../engine/protocol/protocol.ts'
+import { seekToLogEntryAppend } from '../../../services/actions/playback.ts'
+import { toggleTourStepHighlight } from '../../../services/tour/step-editing.ts'
+import { listFeatureModules } from '../../extensions/registry.ts'
 import { useRun } from '../../hooks/run-context.ts'
 
 /**
@@ -13,7 +13,7 @@ import { useRun } from '../../hooks/run-context.ts'
  * @param reveal Scrolls a cell into view.
  */
 export function useLogKeyboardNavigation(
-  servers: readonly ServerFrame[],
+  servers: readonly ServerViewModel[],
   firstShown: number,
   reveal: (cell: LogCellPosition) => void,
 ) {
@@ -41,7 +41,7 @@ export function useLogKeyboardNavigation(
  * @param firstShown The first visible log index.
  */
 export function findRenderedLogCellId(
-  servers: readonly ServerFrame[],
+  servers: readonly ServerViewModel[],
   { server, index }: LogCellPosition,
   firstShown: number,
 ): string | undefined {
@@ -78,17 +78,17 @@ export function findClickedLogCell(event: MouseEvent): LogCellPosition | null {
  */
 export function activateLogCell(
   run: Run,
-  servers: readonly ServerFrame[],
+  servers: readonly ServerViewModel[],
   { server, index }: LogCellPosition,
 ): void {
   if (run.state.getState().tool === 'point')
-    return toggleStepHighlight(run, { kind: 'entry', server: serverId(server), index: logIndex(index) })
+    return toggleTourStepHighlight(run, { kind: 'entry', server: serverId(server), index: logIndex(index) })
   const entry = servers[server - 1]?.entries.find((candidate) => candidate.index === index)
-  if (entry !== undefined && registeredFeatures().some((feature) => feature.onLogEntryClick?.(run, entry)))
+  if (entry !== undefined && listFeatureModules().some((feature) => feature.onLogEntryClick?.(run, entry)))
     return
   const isSnapshot = index === servers[server - 1]?.snapshot?.lastIncludedIndex
   const description = isSnapshot ? 'its snapshot' : `entry ${index}`
-  void seekToEntryOrigin(run, serverId(server), logIndex(index), description)
+  void seekToLogEntryAppend(run, serverId(server), logIndex(index), description)
 }
 
 /**
@@ -99,7 +99,7 @@ export function findLogCellForKeyPress(
   key: string,
   { server, index }: LogCellPosition,
   isFirstKey: boolean,
-  servers: readonly ServerFrame[],
+  servers: readonly ServerViewModel[],
 ): LogCellPosition | null {
   const distance = isFirstKey ? 0 : 1
   const clampToLog = (row: number, at: number): LogCellPosition | null => {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { logIndex, serverId } from '../../../core/base/ids.ts'
-import type { ServerFrame } from '../../../engine/protocol/protocol.ts'
+import type { ServerViewModel } from '../../../engine/protocol/protocol.ts'
 import { findLogCellForKeyPress, findRenderedLogCellId } from './cell-navigation.ts'
 import {
   computeFittedLogMatrixSizes,
@@ -15,7 +15,7 @@ describe('a compacted log (§7)', () => {
   test('a snapshot can be the active descendant until it scrolls out of view', () => {
     const servers = [
       { snapshot: { lastIncludedIndex: 9 }, entries: [{ index: 10 }] },
-    ] as unknown as ServerFrame[]
+    ] as unknown as ServerViewModel[]
     const idsFrom = (firstShown: number) =>
       [8, 9, 10].map((index) => findRenderedLogCellId(servers, { server: 1, index }, firstShown))
     expect(idsFrom(9)).toEqual([undefined, 'log-1-9', 'log-1-10'])
@@ -26,7 +26,7 @@ describe('a compacted log (§7)', () => {
     const servers = [
       { id: s1, lastIndex: logIndex(12), snapshot: { lastIncludedIndex: logIndex(9) } },
       { id: serverId(2), lastIndex: logIndex(12), snapshot: null },
-    ] as ServerFrame[]
+    ] as ServerViewModel[]
     expect(findLogCellForKeyPress('Home', { server: 1, index: 11 }, false, servers)).toEqual({
       server: 1,
       index: 9,

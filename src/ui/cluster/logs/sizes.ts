@@ -105,7 +105,7 @@ export function computeFittedLogMatrixSizes(
 }
 
 /** Whether log cells are too short to show the term above the command. */
-export const hasSingleLineCells = ({ cell, scale }: LogMatrixSizes): boolean => cell < 28 * scale
+export const hasSingleLineLogCells = ({ cell, scale }: LogMatrixSizes): boolean => cell < 28 * scale
 
 /** Log columns rendered beyond each edge of the viewport, so that scrolling reveals no blank space. */
 export const LOG_OVERSCAN_COLUMNS = 3

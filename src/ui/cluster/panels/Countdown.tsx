@@ -1,7 +1,7 @@
 import { memo, useLayoutEffect, useRef } from 'react'
 import { memoizePerRun, type Run } from '../../../engine/client/run/run.ts'
 import { setElementText } from '../../components/dom.ts'
-import { formatMillis } from '../../components/format.ts'
+import { formatMillisWithoutUnit } from '../../components/format.ts'
 import { useRun } from '../../hooks/run-context.ts'
 
 interface Props {
@@ -27,7 +27,7 @@ function LiveDuration({ at, sign }: Props & { readonly sign: 1 | -1 }) {
     if (digits === null) return
     let shown = ''
     const write = (now: number) => {
-      const text = `${formatMillis(Math.max(0, sign * (at - now)))} ms`
+      const text = `${formatMillisWithoutUnit(Math.max(0, sign * (at - now)))} ms`
       if (text !== shown) setElementText(digits, text)
       shown = text
     }

@@ -1,9 +1,9 @@
 import { useEffect, useRef, useState } from 'react'
-import { type CausalChain, fetchCausalChain } from '../../../engine/client/run/run.ts'
+import { fetchViolationCausalChain, type ViolationCausalChain } from '../../../engine/client/run/run.ts'
 import { seekToEvent } from '../../../services/actions/playback.ts'
 import { Button } from '../../components/Button.tsx'
-import { formatMillis } from '../../components/format.ts'
-import { SentenceText } from '../../components/rich-text.tsx'
+import { formatMillisWithoutUnit } from '../../components/format.ts'
+import { NarrationSentenceText } from '../../components/rich-text.tsx'
 import { useRun } from '../../hooks/run-context.ts'
 
 interface Props {
@@ -18,11 +18,11 @@ interface Props {
  */
 export function CausalChainList({ event, events }: Props) {
   const run = useRun()
-  const [links, setLinks] = useState<CausalChain | null>(null)
+  const [links, setLinks] = useState<ViolationCausalChain | null>(null)
   const [showAll, setShowAll] = useState(false)
   useEffect(() => {
     let isCurrent = true
-    void fetchCausalChain(run, event).then((found) => {
+    void fetchViolationCausalChain(run, event).then((found) => {
       if (isCurrent) setLinks(found)
     })
     return () => {
@@ -58,16 +58,16 @@ export function CausalChainList({ event, events }: Props) {
 }
 
 /** Returns the index of the last event in a causal chain that playback has reached, or −1 if none. */
-const currentLinkIndex = (links: CausalChain, events: number): number =>
+const currentLinkIndex = (links: ViolationCausalChain, events: number): number =>
   links.findLastIndex(({ event }) => event < events)
 
-function ChainNavigation({ links, events }: { links: CausalChain; events: number }) {
+function ChainNavigation({ links, events }: { links: ViolationCausalChain; events: number }) {
   const run = useRun()
   const index = currentLinkIndex(links, events)
   const isExactlyAtLink = links[index]?.event === events - 1
   const earlier = links[isExactlyAtLink ? index - 1 : index]
   const later = links[index + 1]
-  const seekHandler = (link: CausalChain[number] | undefined) => () => {
+  const seekHandler = (link: ViolationCausalChain[number] | undefined) => () => {
     if (link !== undefined) seekToEvent(run, link.event + 1)
   }
   return (
@@ -86,7 +86,7 @@ function ChainItem({
   link: { event, at, sentences },
   isAtPlayhead,
 }: {
-  link: CausalChain[number]
+  link: ViolationCausalChain[number]
   isAtPlayhead: boolean
 }) {
   const run = useRun()
@@ -104,10 +104,10 @@ function ChainItem({
         aria-current={isAtPlayhead ? 'step' : undefined}
         onClick={() => seekToEvent(run, event + 1)}
       >
-        <time>{formatMillis(at)} ms</time>{' '}
+        <time>{formatMillisWithoutUnit(at)} ms</time>{' '}
         {sentences.map((sentence, i) => (
           <span key={i}>
-            <b>{sentence.subject}</b> <SentenceText sentence={sentence} />
+            <b>{sentence.subject}</b> <NarrationSentenceText sentence={sentence} />
             {'. '}
           </span>
         ))}

@@ -2,7 +2,7 @@ import { describeFact } from '../../../content/narration/facts/describe-fact.ts'
 import { RAFT_PAPER_URL } from '../../../content/narration/paper-sections.ts'
 import {
   describeClientOperation,
-  describeViolation,
+  describeSafetyViolation,
   SAFETY_PROPERTY_TEXT,
 } from '../../../content/narration/safety/safety.ts'
 import {
@@ -11,7 +11,7 @@ import {
   getSafetyPropertyStatus,
   type SafetyPropertyStatus,
 } from '../../../content/narration/safety/status.ts'
-import { toPlainText } from '../../../content/narration/sentence.ts'
+import { formatEventSentenceAsText } from '../../../content/narration/sentence.ts'
 import type { SafetyPropertyId } from '../../../core/check/properties.ts'
 import type { Frame, SafetyCheckSummary } from '../../../engine/protocol/protocol.ts'
 import { undoEdit } from '../../../services/actions/edit.ts'
@@ -19,12 +19,12 @@ import { resumePlayback, seekToEvent } from '../../../services/actions/playback.
 import { describeActiveUnsafeVariants } from '../../../services/actions/settings.ts'
 import {
   findLastRaftRuleBreach,
-  isGuaranteeViolatedAt,
+  isHaltOrUnexpectedViolation,
   listViolationFrames,
 } from '../../../services/tour/violations.ts'
 import { Button } from '../../components/Button.tsx'
-import { formatMillis } from '../../components/format.ts'
-import { PaperSectionLink, SentenceText } from '../../components/rich-text.tsx'
+import { formatMillisWithoutUnit } from '../../components/format.ts'
+import { NarrationSentenceText, PaperSectionLink } from '../../components/rich-text.tsx'
 import { FeatureSlot } from '../../extensions/registry.ts'
 import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
 import { CausalChainList } from './CausalChainList.tsx'
@@ -128,7 +128,7 @@ function PropertyRow({ id, state }: { id: SafetyPropertyId; state: SafetyPropert
         </p>
         {state.kind === 'broken' && (
           <button type="button" className="safety-time" onClick={() => seekToEvent(run, state.event + 1)}>
-            at {formatMillis(state.at)} ms
+            at {formatMillisWithoutUnit(state.at)} ms
           </button>
         )}
         {state.note !== null && <p className="safety-explanation">{state.note}</p>}
@@ -151,7 +151,7 @@ function ViolationDetails({ frame, events }: ViolationDetailsProps) {
   const canUndo = useThrottledRunState((state) => state.undoable.length > 0)
   const { end, violation, epoch } = frame
   const isAtPlayhead = events === frame.events
-  const isGuaranteed = isGuaranteeViolatedAt(frame)
+  const isGuaranteed = isHaltOrUnexpectedViolation(frame)
   const name =
     violation === null
       ? formatSimulationHaltTitle(end?.fact ?? null)
@@ -160,7 +160,8 @@ function ViolationDetails({ frame, events }: ViolationDetailsProps) {
     <section className="safety-violation" data-guaranteed={isGuaranteed} aria-label={name}>
       <div className="safety-description" role="status">
         <h3>
-          <span aria-hidden="true">✗</span> {isAtPlayhead ? name : `${name} at ${formatMillis(frame.at)} ms`}
+          <span aria-hidden="true">✗</span>{' '}
+          {isAtPlayhead ? name : `${name} at ${formatMillisWithoutUnit(frame.at)} ms`}
         </h3>
         <ViolationText frame={frame} />
       </div>
@@ -195,24 +196,25 @@ function ViolationDetails({ frame, events }: ViolationDetailsProps) {
 }
 
 function describeConsequence({ end, at }: Frame, isGuaranteed: boolean): string {
-  if (end !== null) return `The run ends at ${formatMillis(end.at)} ms. ${describeHaltReason(end.fact)}`
+  if (end !== null)
+    return `The run ends at ${formatMillisWithoutUnit(end.at)} ms. ${describeHaltReason(end.fact)}`
   if (!isGuaranteed)
     return 'Play does not stop for it: with these settings nobody promises that this cannot happen.'
-  return `Play has stopped at ${formatMillis(at)} ms. The servers agree among themselves as before, so it can go on.`
+  return `Play has stopped at ${formatMillisWithoutUnit(at)} ms. The servers agree among themselves as before, so it can go on.`
 }
 
 function ViolationText({ frame }: { frame: Frame }) {
   const run = useRun()
   const { violation, end } = frame
   if (violation !== null) {
-    const [summary, explanation] = describeViolation(violation)
+    const [summary, explanation] = describeSafetyViolation(violation)
     const breach = findLastRaftRuleBreach(run, frame)
     return (
       <>
         <p>{summary}</p>
         {breach !== null && (
           <p>
-            At {formatMillis(breach.at)} ms, {toPlainText(describeFact(breach.fact))}
+            At {formatMillisWithoutUnit(breach.at)} ms, {formatEventSentenceAsText(describeFact(breach.fact))}
           </p>
         )}
         <p className="safety-explanation">{explanation}</p>
@@ -223,7 +225,7 @@ function ViolationText({ frame }: { frame: Frame }) {
   const sentence = describeFact(end.fact)
   return (
     <p>
-      {sentence.subject} <SentenceText sentence={sentence} />
+      {sentence.subject} <NarrationSentenceText sentence={sentence} />
     </p>
   )
 }

@@ -1,7 +1,7 @@
 import { useLayoutEffect } from 'react'
 import { describeFact } from '../../../content/narration/facts/describe-fact.ts'
-import { describeViolation } from '../../../content/narration/safety/safety.ts'
-import { toPlainText } from '../../../content/narration/sentence.ts'
+import { describeSafetyViolation } from '../../../content/narration/safety/safety.ts'
+import { formatEventSentenceAsText } from '../../../content/narration/sentence.ts'
 import type { SafetyViolation } from '../../../core/check/properties.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
@@ -10,16 +10,16 @@ import { resumePlayback, seekToEvent } from '../../../services/actions/playback.
 import { setReplayMismatchWarning } from '../../../services/sharing/share.ts'
 import {
   findLastRaftRuleBreach,
-  isGuaranteeViolatedAt,
+  isHaltOrUnexpectedViolation,
   shouldShowViolation,
 } from '../../../services/tour/violations.ts'
 import { isPresenting, useUiState } from '../../../services/ui-state/ui-store.ts'
 import { Button } from '../../components/Button.tsx'
-import { formatMillis, formatServerName } from '../../components/format.ts'
+import { formatMillisWithoutUnit, formatServerName } from '../../components/format.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 import { useTour } from '../../hooks/use-tour.ts'
 import { logCellElementId } from '../logs/cell-navigation.ts'
-import { showPanel } from '../panels/show-panel.ts'
+import { openAndScrollToSidePanel } from '../panels/show-panel.ts'
 import { logIndexesInViolation, serversInViolation } from '../selectors/violations.ts'
 import '../../errors/failure.css'
 
@@ -47,7 +47,7 @@ export function ViolationBanner() {
     )
   }
   if (!shouldShowViolation(frame, tour)) return null
-  const stopsPlayback = isGuaranteeViolatedAt(frame)
+  const stopsPlayback = isHaltOrUnexpectedViolation(frame)
   // Playback can pass a violation: the settings may allow it, the user may have continued, or a worse one may
   // follow.
   if (frame.end === null && playing) return null
@@ -76,7 +76,7 @@ export function ViolationBanner() {
           </Button>
         )}
         {!presenting && (
-          <Button small onClick={() => showPanel('safety')}>
+          <Button small onClick={() => openAndScrollToSidePanel('safety')}>
             Details
           </Button>
         )}
@@ -89,16 +89,16 @@ export function ViolationBanner() {
 function bannerSentences(run: Run, frame: Frame): readonly string[] {
   const { violation, end } = frame
   if (violation !== null) {
-    const [summary, explanation] = describeViolation(violation)
+    const [summary, explanation] = describeSafetyViolation(violation)
     const breach = findLastRaftRuleBreach(run, frame)
     return [
       summary,
       breach === null
         ? explanation
-        : `At ${formatMillis(breach.at)} ms, ${toPlainText(describeFact(breach.fact))}`,
+        : `At ${formatMillisWithoutUnit(breach.at)} ms, ${formatEventSentenceAsText(describeFact(breach.fact))}`,
     ]
   }
-  return end === null || end.fact === null ? [] : [toPlainText(describeFact(end.fact))]
+  return end === null || end.fact === null ? [] : [formatEventSentenceAsText(describeFact(end.fact))]
 }
 
 /**

@@ -1,18 +1,18 @@
 import { describe, expect, test } from 'vitest'
-import { findConfigurationSource } from '../../../analysis/queries/cluster.ts'
+import { findServerWithCurrentMembership } from '../../../analysis/queries/cluster.ts'
 import { logIndex, type Micros, serverId, term } from '../../../core/base/ids.ts'
 import type { Role } from '../../../core/raft/model/server.ts'
-import type { ServerFrame } from '../../../engine/protocol/protocol.ts'
+import type { ServerViewModel } from '../../../engine/protocol/protocol.ts'
 import { IDLE_LEADER_STATE } from '../testing/fixtures.ts'
 import {
   describeRequiredMajority,
   formatCompactConfiguration,
-  formatServerRanges,
+  formatServerIdRanges,
   getMembershipStatus,
 } from './members.ts'
 
 type ServerView = Pick<
-  ServerFrame,
+  ServerViewModel,
   'id' | 'state' | 'role' | 'currentTerm' | 'lastIndex' | 'lastTerm' | 'members' | 'leaderState'
 >
 
@@ -51,7 +51,7 @@ describe('the displayed configuration (§6)', () => {
       server(2, 'leader', 3, joint),
       server(3, 'follower', 3, first),
     ]
-    expect(findConfigurationSource(servers)?.id).toBe(2)
+    expect(findServerWithCurrentMembership(servers)?.id).toBe(2)
   })
 
   test('without a leader, comes from the most up-to-date log that has a configuration', () => {
@@ -61,7 +61,7 @@ describe('the displayed configuration (§6)', () => {
       server(3, 'leader', 2, first, { state: 'down' }),
       server(4, 'follower', 2, members(0, []), { lastTerm: term(5) }),
     ]
-    expect(findConfigurationSource(servers)?.id).toBe(2)
+    expect(findServerWithCurrentMembership(servers)?.id).toBe(2)
   })
 })
 
@@ -178,7 +178,7 @@ test.for<[number[], string]>([
   [[1, 2, 4, 5, 6, 9], 'S1, S2, S4–S6, S9'],
   [[7], 'S7'],
 ])('formats servers %j as ranges', ([set, text]) => {
-  expect(formatServerRanges(set)).toBe(text)
+  expect(formatServerIdRanges(set)).toBe(text)
 })
 
 test('formats a configuration compactly', () => {

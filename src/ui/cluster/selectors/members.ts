@@ -1,11 +1,11 @@
 import {
   clusterConfiguration,
-  findConfigurationSource,
+  findServerWithCurrentMembership,
   listLeaders,
 } from '../../../analysis/queries/cluster.ts'
 import type { ServerId } from '../../../core/base/ids.ts'
 import { type Configuration, majoritySize } from '../../../core/raft/model/configuration.ts'
-import type { MembershipFrameState, ServerFrame } from '../../../engine/protocol/protocol.ts'
+import type { MembershipViewModel, ServerViewModel } from '../../../engine/protocol/protocol.ts'
 import { formatServerName } from '../../components/format.ts'
 
 /**
@@ -15,7 +15,7 @@ import { formatServerName } from '../../components/format.ts'
 export type MembershipStatus = 'voter' | 'old' | 'new' | 'both' | 'learner' | 'outside'
 
 type ServerView = Pick<
-  ServerFrame,
+  ServerViewModel,
   'id' | 'state' | 'role' | 'currentTerm' | 'lastIndex' | 'lastTerm' | 'members' | 'leaderState'
 >
 
@@ -41,7 +41,7 @@ export function getMembershipStatus(
   server: ServerView,
 ): { membership: MembershipStatus; countedBy: string } {
   const leaders = listLeaders(servers)
-  const source = findConfigurationSource(servers)
+  const source = findServerWithCurrentMembership(servers)
   if (source === null) return { membership: 'voter', countedBy: '' }
   const observers = [source, ...leaders.filter((leader) => leader !== source)]
   const including = observers.filter((observer) => statusSeenBy(observer, server.id) !== 'outside')
@@ -65,7 +65,7 @@ export function getMembershipStatus(
  * each. Empty if membership has never changed and every server votes.
  */
 export function describeRequiredMajority(servers: readonly ServerView[]): string {
-  const source = findConfigurationSource(servers)
+  const source = findServerWithCurrentMembership(servers)
   if (source === null) return ''
   const others = listLeaders(servers).filter(
     ({ members }) => formatQuorum(members) !== formatQuorum(source.members),
@@ -79,14 +79,14 @@ export function describeRequiredMajority(servers: readonly ServerView[]): string
   return isInitial ? '' : formatQuorum(source.members)
 }
 
-const formatQuorum = ({ voters, next }: MembershipFrameState): string =>
+const formatQuorum = ({ voters, next }: MembershipViewModel): string =>
   next === null ? formatMajority(voters) : `${formatMajority(voters)} and ${formatMajority(next)}`
 
 const formatMajority = (set: readonly ServerId[]): string =>
-  `${majoritySize(set)} of ${formatServerRanges(set)}`
+  `${majoritySize(set)} of ${formatServerIdRanges(set)}`
 
 /** Formats sorted server IDs with ranges, such as `S1–S4, S6`. */
-export const formatServerRanges = (set: readonly number[]): string =>
+export const formatServerIdRanges = (set: readonly number[]): string =>
   collapseRanges(set, formatServerName).join(', ')
 
 /** Formats a configuration to fit a log cell: `S1–5`, or `1–5+3–7` in joint consensus. */
@@ -112,10 +112,10 @@ function collapseRanges(set: readonly number[], name: (id: number) => string): s
  * Returns the voters according to the leader, or else the most up-to-date server. In joint consensus, returns
  * the new set.
  */
-export function getLatestMembers({
+export function getLatestVoterIds({
   servers,
 }: {
-  readonly servers: readonly ServerFrame[]
+  readonly servers: readonly ServerViewModel[]
 }): readonly ServerId[] {
   const { voters, next } = clusterConfiguration(servers)
   return next ?? voters

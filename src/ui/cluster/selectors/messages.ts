@@ -1,12 +1,12 @@
 import type { ClientId } from '../../../core/base/ids.ts'
-import type { ScenarioSelection } from '../../../core/scenario/scenario.ts'
+import type { SelectedServerOrMessage } from '../../../core/scenario/scenario.ts'
 import type { ClientOperation } from '../../../core/simulation/clients.ts'
 import type { FactRecord } from '../../../core/simulation/records.ts'
 import type { MessageId } from '../../../core/simulation/script.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
 
 /** Whether `selection` refers to the given message. */
-export function isMessageSelected(selection: ScenarioSelection | null, name: MessageId): boolean {
+export function isMessageSelected(selection: SelectedServerOrMessage | null, name: MessageId): boolean {
   return selection?.kind === 'message' && isSameMessageId(selection.message, name)
 }
 

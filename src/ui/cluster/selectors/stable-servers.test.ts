@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import type { ServerFrame } from '../../../engine/protocol/protocol.ts'
-import { areEqualIgnoringTimers } from './stable-servers.ts'
+import type { ServerViewModel } from '../../../engine/protocol/protocol.ts'
+import { areServersEqualIgnoringTimers } from './stable-servers.ts'
 
 const peer = { id: 2, matchIndex: 3, heartbeatDue: 10 }
 const server = { id: 1, commitIndex: 3, electionDue: 10, tail: [1], peers: [peer] }
-const alone = (changes: object) => [{ ...server, ...changes } as unknown as ServerFrame]
+const alone = (changes: object) => [{ ...server, ...changes } as unknown as ServerViewModel]
 
 test.each([
   [{ electionDue: 20 }, true],
@@ -14,5 +14,5 @@ test.each([
   [{ peers: [{ ...peer, matchIndex: 4 }] }, false],
   [{ peers: [] }, false],
 ])('after the change %j, equality ignoring timers is %s', (changes, isAlike) => {
-  expect(areEqualIgnoringTimers(alone({}), alone(changes))).toBe(isAlike)
+  expect(areServersEqualIgnoringTimers(alone({}), alone(changes))).toBe(isAlike)
 })

@@ -14,8 +14,8 @@ import type { Frame, Position } from '../../../engine/protocol/protocol.ts'
 import { canEditRun } from '../../../services/actions/edit.ts'
 import { cancelSeekAndPause, pauseUntilNextEdit } from '../../../services/actions/playback.ts'
 import { countUnsafeSettings } from '../../../services/actions/settings.ts'
-import { selectAndInspect, setSelection } from '../../../services/selection/selection.ts'
-import { toggleStepHighlight } from '../../../services/tour/step-editing.ts'
+import { selectAndOpenSidePanel, setSelection } from '../../../services/selection/selection.ts'
+import { toggleTourStepHighlight } from '../../../services/tour/step-editing.ts'
 import { getErrorMessage } from '../../../services/ui-state/errors.ts'
 import { isPresenting, useUiState } from '../../../services/ui-state/ui-store.ts'
 import { Button } from '../../components/Button.tsx'
@@ -242,11 +242,11 @@ function handlePointerDown(run: Run, event: PointerEvent, layout: StageLayout): 
   if (flight !== null && !onServer) {
     // Pause, because presentation mode has no panel that would show the message after delivery.
     if (isPresenting()) pauseUntilNextEdit(run)
-    selectAndInspect(run, { kind: 'message', message: flight.name })
+    selectAndOpenSidePanel(run, { kind: 'message', message: flight.name })
   } else if (isOnDiagram(event) && !onServer) {
     const link = run.state.getState().tool === 'point' ? linkUnderPointer(event, layout) : null
     if (link === null) setSelection(run, null)
-    else toggleStepHighlight(run, link)
+    else toggleTourStepHighlight(run, link)
   }
 }
 

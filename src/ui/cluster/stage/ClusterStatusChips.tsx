@@ -7,7 +7,7 @@ import { countUnsafeSettings, describeActiveUnsafeVariants } from '../../../serv
 import { isPresenting, useUiState } from '../../../services/ui-state/ui-store.ts'
 import { formatServerName } from '../../components/format.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
-import { showPanel } from '../panels/show-panel.ts'
+import { openAndScrollToSidePanel } from '../panels/show-panel.ts'
 import { describeRequiredMajority } from '../selectors/members.ts'
 import './status-chips.css'
 
@@ -70,7 +70,7 @@ export function ClusterStatusChips({ isEditable = true, onHeight }: Props) {
               ? `${hasStopped ? 'Stopped' : name}${otherViolations > 0 ? `, ${otherViolations} more violated` : ''}: see Safety`
               : name
           }
-          onClick={() => showPanel('safety')}
+          onClick={() => openAndScrollToSidePanel('safety')}
         >
           {broken ? <X size={13} aria-hidden="true" /> : <Check size={13} aria-hidden="true" />}
           <span>

@@ -132,7 +132,7 @@ class StageCanvas {
     if (isSame && now === this.lastTime) return
     this.lastInputs = state
     this.lastTime = now
-    const scene = isSame ? null : packStageScene(this.run, frame, now)
+    const scene = isSame ? null : packStageDrawingData(this.run, frame, now)
     const buffers =
       scene === null ? [] : [scene.flights, scene.timers, scene.losses].map((array) => array.buffer)
     this.renderer.send({ kind: 'show', now, scene }, buffers)
@@ -143,7 +143,7 @@ class StageCanvas {
  * Converts a frame's messages and timers to the compact form that the stage's canvas draws.
  * @param now The simulated time, in µs.
  */
-export function packStageScene(
+export function packStageDrawingData(
   run: Run,
   { servers, flights, settings }: Frame,
   now: number,

@@ -4,16 +4,16 @@ import type { LogEntry } from '../../../core/raft/model/log.ts'
 import type { InstallSnapshot, Message } from '../../../core/raft/model/messages.ts'
 import type { InFlightMessage } from '../../../core/simulation/network.ts'
 import { BASIC_CLUSTER_SETTINGS } from '../../../core/simulation/settings.ts'
-import type { LeaderFrameState, ServerFrame } from '../../../engine/protocol/protocol.ts'
+import type { LeaderViewModel, ServerViewModel } from '../../../engine/protocol/protocol.ts'
 import {
-  candidateOfVoteMessage,
-  encodeGlyphData,
-  GLYPH_DATA_RADIX,
+  encodeMessageGlyphData,
+  getCandidateIdFromMessage,
   getMessageGlyphKind,
+  MESSAGE_GLYPH_DATA_RADIX,
 } from './canvas/message-glyphs.ts'
 import { PACKED_TIMER_STRIDE, packServerTimers, STAGE_TIMER_KINDS } from './canvas/packed-scene.ts'
 import { messageGlyphColor, type StagePalette } from './canvas/palette.ts'
-import { findVoteInOpenElection } from './diagram/ClusterDiagram.tsx'
+import { findVoteInUndecidedElection } from './diagram/ClusterDiagram.tsx'
 import {
   MIN_FONT_SIZE_PX,
   roleLabelBaseline,
@@ -137,24 +137,24 @@ describe('message glyphs', () => {
 
   test('a snapshot glyph encodes its progress and last included term (§7)', () => {
     const layers = [chunk(0, 20), chunk(20, 40), chunk(60, 40)].map((message) =>
-      Math.floor(encodeGlyphData(message) / GLYPH_DATA_RADIX),
+      Math.floor(encodeMessageGlyphData(message) / MESSAGE_GLYPH_DATA_RADIX),
     )
     expect(layers).toEqual([0, 2, 4])
-    expect(encodeGlyphData(chunk(0, 100)) % GLYPH_DATA_RADIX).toBe(2)
+    expect(encodeMessageGlyphData(chunk(0, 100)) % MESSAGE_GLYPH_DATA_RADIX).toBe(2)
   })
 
   test('vote requests and grants use the candidate’s color, but refusals do not (§5.2)', () => {
     const request = { candidateId: s1, lastLogIndex: logIndex(0), lastLogTerm: term(0), transfer: false }
     const vote: Message = { ...reply, from: s2, to: s1, kind: 'RequestVoteReply' }
-    expect(candidateOfVoteMessage({ ...envelope, ...request, kind: 'RequestVote' })).toBe(1)
-    expect(candidateOfVoteMessage(vote)).toBe(1)
-    expect(candidateOfVoteMessage({ ...vote, voteGranted: false })).toBeNull()
+    expect(getCandidateIdFromMessage({ ...envelope, ...request, kind: 'RequestVote' })).toBe(1)
+    expect(getCandidateIdFromMessage(vote)).toBe(1)
+    expect(getCandidateIdFromMessage({ ...vote, voteGranted: false })).toBeNull()
     const palette = {
       terms: ['teal', 'orange'],
       glyphs: { accept: 'green', refuse: 'red' },
     } as unknown as StagePalette
     const color = (message: Message) =>
-      messageGlyphColor(palette, glyphKind(message), encodeGlyphData(message))
+      messageGlyphColor(palette, glyphKind(message), encodeMessageGlyphData(message))
     expect(color(vote)).toBe('teal')
     expect(color({ ...vote, to: s2 })).toBe('orange')
     expect(color({ ...vote, voteGranted: false })).toBe('red')
@@ -164,23 +164,23 @@ describe('message glyphs', () => {
     const entries = [7, 8].map((entryTerm) => ({ index: logIndex(1), term: term(entryTerm) }) as LogEntry)
     const sent = { ...envelope, kind: 'AppendEntries', entries } as unknown as Message
     expect([
-      encodeGlyphData(sent) % GLYPH_DATA_RADIX,
-      Math.floor(encodeGlyphData(sent) / GLYPH_DATA_RADIX),
+      encodeMessageGlyphData(sent) % MESSAGE_GLYPH_DATA_RADIX,
+      Math.floor(encodeMessageGlyphData(sent) / MESSAGE_GLYPH_DATA_RADIX),
     ]).toEqual([7, 8])
   })
 })
 
 test('a follower shows whom it voted for until that election is decided (§5.2)', () => {
   const server = (id: number, role: string, votedFor: number, currentTerm = 1) =>
-    ({ id, role, state: 'up', votedFor, currentTerm }) as unknown as ServerFrame
+    ({ id, role, state: 'up', votedFor, currentTerm }) as unknown as ServerViewModel
   const voter = server(2, 'follower', 1)
-  expect(findVoteInOpenElection(voter, [server(1, 'candidate', 1), voter])).toBe(1)
-  expect(findVoteInOpenElection(voter, [server(1, 'leader', 1), voter])).toBeNull()
-  expect(findVoteInOpenElection(voter, [server(1, 'candidate', 1, 2), voter])).toBeNull()
+  expect(findVoteInUndecidedElection(voter, [server(1, 'candidate', 1), voter])).toBe(1)
+  expect(findVoteInUndecidedElection(voter, [server(1, 'leader', 1), voter])).toBeNull()
+  expect(findVoteInUndecidedElection(voter, [server(1, 'candidate', 1, 2), voter])).toBeNull()
 })
 
 describe('timers', () => {
-  const leaderState: LeaderFrameState = {
+  const leaderState: LeaderViewModel = {
     transfer: null,
     change: null,
     reads: [],
@@ -195,7 +195,7 @@ describe('timers', () => {
     durableTerm: term(1),
     held: 0,
   }
-  const server = (overrides: Partial<ServerFrame>) =>
+  const server = (overrides: Partial<ServerViewModel>) =>
     ({
       id: s1,
       state: 'up',
@@ -207,8 +207,8 @@ describe('timers', () => {
       writing: null,
       diskLatency: null,
       ...overrides,
-    }) as ServerFrame
-  const timersOf = (frame: ServerFrame) => {
+    }) as ServerViewModel
+  const timersOf = (frame: ServerViewModel) => {
     const packed = packServerTimers([frame], { ...BASIC_CLUSTER_SETTINGS, diskLatency: micros(20_000) })
     return Array.from({ length: packed.length / PACKED_TIMER_STRIDE }, (_, i) => {
       const [which = 0, , , , from, to] = packed.subarray(

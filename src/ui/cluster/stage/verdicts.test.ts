@@ -3,29 +3,29 @@
 // futures.
 import { isDeepStrictEqual } from 'node:util'
 import { expect, test } from 'vitest'
-import { analyzeClusterProgress, findCommitConditions } from '../../../analysis/ask/ask.ts'
+import { analyzeClusterProgress, analyzeEntryCommit } from '../../../analysis/ask/ask.ts'
 import { forecastElections } from '../../../analysis/ask/elections.ts'
-import { type FutureScript, SimulationForkPoint } from '../../../analysis/ask/future.ts'
+import { type SimulatedFutureScript, SimulationForkPoint } from '../../../analysis/ask/future.ts'
 import { analyzeEntryLoss } from '../../../analysis/ask/loss.ts'
 import type { CommitRecoveryPlan } from '../../../analysis/ask/remedy.ts'
 import { summarizeCluster } from '../../../analysis/queries/world.ts'
 import {
-  describeCandidacy,
+  describeElectionForecast,
   describeElectionWinners,
   type ExplainedAnswer,
   explainHowEntryCanCommit,
   explainWhetherClusterCanProgress,
   explainWhetherEntryCanBeLost,
 } from '../../../content/narration/futures/answers.ts'
-import { describeQuorumLoss } from '../../../content/narration/quorum.ts'
+import { formatNoQuorumWarning } from '../../../content/narration/quorum.ts'
 import { logIndex, millis, NEVER, type ServerId, serverId } from '../../../core/base/ids.ts'
 import type { Configuration } from '../../../core/raft/model/configuration.ts'
 import type { Log, LogEntry } from '../../../core/raft/model/log.ts'
-import { type Host, updateWakeTime } from '../../../core/simulation/host.ts'
+import { type Host, scheduleNextHostEvent } from '../../../core/simulation/host.ts'
 import type { Intervention, ScriptItem, SimulationConfig } from '../../../core/simulation/script.ts'
 import { DEFAULT_SETTINGS } from '../../../core/simulation/settings.ts'
 import { World } from '../../../core/simulation/world.ts'
-import { hostToServerFrame } from '../../../engine/worker/frame.ts'
+import { buildSimulatedServerViewModel } from '../../../engine/worker/frame.ts'
 import { getStatusChipValues } from './ClusterStatusChips.tsx'
 
 const RUNS = process.env['WHITEWATER_LONG'] === '1' ? 5000 : 60
@@ -78,7 +78,9 @@ function checkRun(seed: number, report: Check): number {
 function checkChipsAndStatus(run: OracleRun, check: Check): VoterSets {
   const { world, commits } = run
   const { hosts } = world
-  const servers = hosts.map((host) => hostToServerFrame(host, world, [], { first: logIndex(1), columns: 1 }))
+  const servers = hosts.map((host) =>
+    buildSimulatedServerViewModel(host, world, [], { first: logIndex(1), columns: 1 }),
+  )
   const frame = { ...summarizeCluster(world), servers }
   const [term = '', leaders = '', committed = '', majority = ''] = getStatusChipValues(frame).map(String)
   check(
@@ -108,7 +110,7 @@ function checkChipsAndStatus(run: OracleRun, check: Check): VoterSets {
     )
   }
 
-  const line = describeQuorumLoss(frame) ?? ''
+  const line = formatNoQuorumWarning(frame) ?? ''
   check('standstill', (line === '') === isMajority(members, run.isRunning), line)
   if (line.includes('every server is down'))
     check(
@@ -130,7 +132,7 @@ function checkWinners(run: OracleRun, check: Check): void {
   for (const candidacy of candidacies) {
     const { server: id } = candidacy
     const host = run.host(id)
-    const text = `S${id} ${describeCandidacy(candidacy)}`
+    const text = `S${id} ${describeElectionForecast(candidacy)}`
     check('headline', idsIn(headline).includes(id) === / wins|leader already/.test(text), text)
     check('not running', /is down|is paused/.test(text) === !run.isRunning(id), text)
     if (/reaches no majority|cannot exchange/.test(text)) check('cut off', !run.reachesMajority(id), text)
@@ -163,7 +165,7 @@ function checkProgress(run: OracleRun, check: Check, members: VoterSets): void {
 function checkCommit(run: OracleRun, check: Check, members: VoterSets): void {
   const entry = randomEntry(run)
   if (entry === undefined) return checkProgress(run, check, members)
-  const answer = findCommitConditions(run.forkPoint(), entry)
+  const answer = analyzeEntryCommit(run.forkPoint(), entry)
   const text = textOf(explainHowEntryCanCommit(answer))
   if (/^(Nothing|It is committed)/.test(text)) {
     check('is committed', run.isCommitted(entry), text)
@@ -250,7 +252,7 @@ function winsUnopposed(run: OracleRun, id: ServerId, ms: number): boolean {
       for (const host of future.world.hosts) {
         if (host === own || host.server.electionDue === NEVER) continue
         host.server.electionDue = NEVER
-        updateWakeTime(host, future.world.now)
+        scheduleNextHostEvent(host, future.world.now)
       }
       return isRunningLeader(own) && (role !== 'leader' || own.server.currentTerm > currentTerm)
     })
@@ -323,7 +325,7 @@ class OracleRun {
   }
 
   /** Plays the future that "Watch it" shows. */
-  replay({ script, until }: FutureScript): OracleRun {
+  replay({ script, until }: SimulatedFutureScript): OracleRun {
     const future = this.fork()
     future.script.push(...script)
     while (future.world.nextAt() <= until) future.step()

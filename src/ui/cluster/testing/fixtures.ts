@@ -1,8 +1,8 @@
 import { logIndex, NEVER } from '../../../core/base/ids.ts'
-import type { LeaderFrameState } from '../../../engine/protocol/protocol.ts'
+import type { LeaderViewModel } from '../../../engine/protocol/protocol.ts'
 
 /** Test fixture: a leader with no transfer, membership change, pending read, lease or batch. */
-export const IDLE_LEADER_STATE: LeaderFrameState = {
+export const IDLE_LEADER_STATE: LeaderViewModel = {
   transfer: null,
   change: null,
   reads: [],

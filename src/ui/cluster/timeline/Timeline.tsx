@@ -7,8 +7,8 @@ import {
   seekToEnd,
   seekToEvent,
   seekToStart,
-  stepByEvent,
-  stepByTime,
+  stepPlaybackByEvent,
+  stepPlaybackByTime,
 } from '../../../services/actions/playback.ts'
 import { isPresenting, useUiState } from '../../../services/ui-state/ui-store.ts'
 import { useCanvasRemountKey } from '../../canvas/render-worker-client.ts'
@@ -17,7 +17,7 @@ import { formatServerName } from '../../components/format.ts'
 import { ToastErrorBoundary } from '../../errors/boundaries.tsx'
 import { useElementSize } from '../../hooks/browser.ts'
 import { useRun, useRunState, useThrottledRunState } from '../../hooks/run-context.ts'
-import { showPanel } from '../panels/show-panel.ts'
+import { openAndScrollToSidePanel } from '../panels/show-panel.ts'
 import { serversInViolation } from '../selectors/violations.ts'
 import { timelineCamera } from './camera.ts'
 import { computeTimelineLayout, serverLaneY } from './model/layout.ts'
@@ -183,14 +183,16 @@ function actionForKey(run: Run, key: string, notableOnly: boolean): (() => void)
   switch (key) {
     case 'ArrowLeft':
     case 'ArrowDown':
-      return () => (notableOnly ? void seekToAdjacentEventOfKind(run, 'notable', -1) : stepByEvent(run, -1))
+      return () =>
+        notableOnly ? void seekToAdjacentEventOfKind(run, 'notable', -1) : stepPlaybackByEvent(run, -1)
     case 'ArrowRight':
     case 'ArrowUp':
-      return () => (notableOnly ? void seekToAdjacentEventOfKind(run, 'notable', 1) : stepByEvent(run, 1))
+      return () =>
+        notableOnly ? void seekToAdjacentEventOfKind(run, 'notable', 1) : stepPlaybackByEvent(run, 1)
     case 'PageUp':
-      return () => stepByTime(run, PAGE_STEP_MICROS)
+      return () => stepPlaybackByTime(run, PAGE_STEP_MICROS)
     case 'PageDown':
-      return () => stepByTime(run, -PAGE_STEP_MICROS)
+      return () => stepPlaybackByTime(run, -PAGE_STEP_MICROS)
     case 'Home':
       return () => seekToStart(run)
     case 'End':
@@ -239,7 +241,7 @@ function ViolationMarkers({ height, lanes, presenting }: ViolationMarkersProps) 
             title={`${name} is violated here`}
             onPointerDown={(event) => event.stopPropagation()}
             onClick={() => {
-              showPanel('safety')
+              openAndScrollToSidePanel('safety')
               seekToEvent(run, note.event + 1)
             }}
           >

@@ -1,7 +1,7 @@
 import { formatMessageTitle } from '../../../content/narration/messages.ts'
 import { formatNodeName } from '../../../core/base/ids.ts'
 import type { MessageRecord } from '../../../core/simulation/records.ts'
-import { formatMillis, formatServerName } from '../../components/format.ts'
+import { formatMillisWithoutUnit, formatServerName } from '../../components/format.ts'
 import type { InterventionMark } from './canvas/draw-annotations.ts'
 import type {
   TimelineEventIcon,
@@ -40,7 +40,7 @@ export function formatTimelineTooltip(
   icon: TimelineEventIcon | null,
   record: MessageRecord | undefined,
 ): string {
-  const text = `${formatMillis(Math.max(0, mark?.at ?? icon?.at ?? time))} ms`
+  const text = `${formatMillisWithoutUnit(Math.max(0, mark?.at ?? icon?.at ?? time))} ms`
   if (mark !== null) return `${text}  ${mark.text}`
   if (icon !== null) return `${text}  ${formatServerName(icon.server)} ${ICON_DESCRIPTIONS[icon.kind]}`
   if (record === undefined) return text

@@ -30,7 +30,7 @@ export function layOutInterventionMarks(
       formatInterventionLabel(main) + (interventions.length > 1 ? ` +${interventions.length - 1}` : '')
     return { at, text, width: context.measureText(text).width, rank, isCommand: rank === COMMAND_RANK }
   })
-  const found = assignLabelRows(
+  const found = assignTimelineLabelsToRows(
     marks.map(({ at, width, rank }) => ({
       x: at / microsPerPixel,
       width: width + INTERVENTION_LABEL_INSET_PX,
@@ -67,7 +67,7 @@ export function findInterventionMarkAt(
 }
 
 /** The horizontal extent of a label, in pixels. */
-export interface LabelExtent {
+export interface LabelHorizontalBounds {
   readonly x: number
   readonly width: number
   /** The label's priority. Labels with lower ranks are placed first. */
@@ -80,8 +80,8 @@ const LABEL_GAP_PX = 6
  * Returns for each label the bottommost row in which it overlaps no other, or −1 if it fits in none. `labels`
  * must be sorted by `x`. The result does not depend on the scroll position.
  */
-export function assignLabelRows(labels: readonly LabelExtent[], rows: number): number[] {
-  const taken: LabelExtent[][] = Array.from({ length: rows }, () => [])
+export function assignTimelineLabelsToRows(labels: readonly LabelHorizontalBounds[], rows: number): number[] {
+  const taken: LabelHorizontalBounds[][] = Array.from({ length: rows }, () => [])
   const found = labels.map(() => -1)
   for (const currentRank of [...new Set(labels.map(({ rank }) => rank))].sort()) {
     labels.forEach((label, i) => {
@@ -91,11 +91,11 @@ export function assignLabelRows(labels: readonly LabelExtent[], rows: number): n
   return found
 }
 
-function claimRow(label: LabelExtent, taken: readonly LabelExtent[][]): number {
+function claimRow(label: LabelHorizontalBounds, taken: readonly LabelHorizontalBounds[][]): number {
   const row = taken.findLastIndex((others) => !others.some((other) => overlap(label, other)))
   taken[row]?.push(label)
   return row
 }
 
-const overlap = (a: LabelExtent, b: LabelExtent): boolean =>
+const overlap = (a: LabelHorizontalBounds, b: LabelHorizontalBounds): boolean =>
   a.x < b.x + b.width + LABEL_GAP_PX && b.x < a.x + a.width + LABEL_GAP_PX

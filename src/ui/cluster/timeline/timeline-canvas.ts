@@ -13,7 +13,11 @@ import type { TimelineViewport } from './model/layout.ts'
 import { isSameTimelineLayout, type TimelineLayout } from './model/layout.ts'
 import { MessageIntervalIndex } from './model/message-index.ts'
 import { computeMessageLine, packMessageLines } from './model/message-lines.ts'
-import { DirtyTileTracker, TIMELINE_TILE_OVERHANG_PX, TIMELINE_TILE_WIDTH_PX } from './model/tiles.ts'
+import {
+  TIMELINE_TILE_OVERHANG_PX,
+  TIMELINE_TILE_WIDTH_PX,
+  TimelineTileRedrawTracker,
+} from './model/tiles.ts'
 
 const HIGHLIGHT_WIDTH_PX = { hovered: 2.4, selected: 3.4 } as const
 
@@ -38,8 +42,8 @@ export class TimelineCanvas {
   readonly icons = new TimelineEventIconIndex()
   private readonly canvas = document.createElement('canvas')
   private readonly renderer: CanvasRendererHandle<TimelineRenderCommand>
-  private readonly messageTiles = new DirtyTileTracker()
-  private readonly laneTiles = new DirtyTileTracker()
+  private readonly messageTiles = new TimelineTileRedrawTracker()
+  private readonly laneTiles = new TimelineTileRedrawTracker()
   private config: TimelineRenderConfig | null = null
   /**
    * The time range, playhead position and highlights last sent to the renderer, used to skip redundant draws.

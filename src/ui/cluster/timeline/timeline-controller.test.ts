@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { AdaptiveFrameThrottle } from './timeline-controller.ts'
+import { TimelineFrameRateLimiter } from './timeline-controller.ts'
 
 /** Counts the frames drawn in each second on a `rate` Hz display that drops the frames in `missed`. */
 function movesPerSecond(rate: number, seconds: number, missed: readonly number[] = []): number[] {
-  const throttle = new AdaptiveFrameThrottle()
+  const throttle = new TimelineFrameRateLimiter()
   return Array.from({ length: seconds }, (_, second) => {
     const frames = Array.from({ length: rate }, (_, i) => second * rate + i)
     return frames.filter((frame) => !missed.includes(frame) && !throttle.shouldSkip((frame * 1000) / rate))

@@ -2,7 +2,7 @@ import { requestRedraw } from '../../../engine/client/run/frame-loop.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
 import { pausePlayback, resumePlayback, seekToEvent, seekToTime } from '../../../services/actions/playback.ts'
-import { selectAndInspect } from '../../../services/selection/selection.ts'
+import { selectAndOpenSidePanel } from '../../../services/selection/selection.ts'
 import { isPresenting } from '../../../services/ui-state/ui-store.ts'
 import { reducedMotionQuery } from '../../hooks/browser.ts'
 import { isMessageSelected } from '../selectors/messages.ts'
@@ -50,7 +50,7 @@ export class TimelineController {
   private readonly canvas: TimelineCanvas
   private readonly playhead: PlayheadSlider
   private readonly term: StickyTermLabel
-  private readonly throttle = new AdaptiveFrameThrottle()
+  private readonly throttle = new TimelineFrameRateLimiter()
   private readonly measureContext = requireContext(document.createElement('canvas').getContext('2d'))
   private readonly reducedMotion = reducedMotionQuery()
   private readonly disposers: (() => void)[]
@@ -156,7 +156,7 @@ export class TimelineController {
     if (flight === undefined)
       return seekToEvent(this.run, (this.run.records.message(message)?.event ?? 0) + 1)
     this.selected = message
-    selectAndInspect(this.run, { kind: 'message', message: flight.name })
+    selectAndOpenSidePanel(this.run, { kind: 'message', message: flight.name })
   }
 
   private messageNear(x: number, y: number): number {
@@ -291,7 +291,7 @@ const THROTTLED_INTERVAL_MS = 50
  * Limits the timeline to 20 fps when frames are late, so that the stage stays smooth. Without a GPU, a
  * scrolling timeline doubles the cost of a frame.
  */
-export class AdaptiveFrameThrottle {
+export class TimelineFrameRateLimiter {
   private last = -Infinity
   private shortest = Infinity
   /** The timestamps (ms) of the last two animation frames that came late. */

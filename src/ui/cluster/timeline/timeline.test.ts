@@ -4,17 +4,25 @@ import type { FactRecord, MessageRecord, ServerStatusChange } from '../../../cor
 import { TimelineCamera } from './camera.ts'
 import { computeAxisTicks } from './canvas/draw-annotations.ts'
 import { findMessageLineAt, findTimelineEventIconAt, formatTimelineTooltip } from './hover.ts'
-import { assignLabelRows } from './intervention-marks.ts'
-import { findIndexAtTime, ServerStatusIndex, TimelineEventIconIndex } from './model/lane-indexes.ts'
+import { assignTimelineLabelsToRows } from './intervention-marks.ts'
+import {
+  findLastIndexAtOrBeforeTime,
+  ServerStatusIndex,
+  TimelineEventIconIndex,
+} from './model/lane-indexes.ts'
 import { computeTimelineLayout, serverLaneY } from './model/layout.ts'
 import { MessageIntervalIndex } from './model/message-index.ts'
 import {
-  candidateOfVoteRecord,
   computeMessageLine,
   distanceToMessageLine,
+  getCandidateIdFromMessageRecord,
   getMessageLineStyle,
 } from './model/message-lines.ts'
-import { TIMELINE_TILE_WIDTH_PX, tileOverlapsInterval, visibleTileRange } from './model/tiles.ts'
+import {
+  getVisibleTimelineTileRange,
+  TIMELINE_TILE_WIDTH_PX,
+  timelineTileOverlapsTimeRange,
+} from './model/tiles.ts'
 
 const message = (sentAt: number, endsAt: number, more: Partial<MessageRecord> = {}): MessageRecord => ({
   serial: sentAt,
@@ -239,9 +247,9 @@ describe('server status index', () => {
     expect(index.forServer(1)).toHaveLength(2)
   })
 
-  test('findIndexAtTime returns the item in effect at a time', () => {
+  test('findLastIndexAtOrBeforeTime returns the item in effect at a time', () => {
     const list = [{ at: 0 }, { at: 10 }, { at: 20 }]
-    expect([-5, 0, 9, 10, 99].map((time) => findIndexAtTime(list, time))).toEqual([0, 0, 0, 1, 2])
+    expect([-5, 0, 9, 10, 99].map((time) => findLastIndexAtOrBeforeTime(list, time))).toEqual([0, 0, 0, 1, 2])
   })
 })
 
@@ -348,13 +356,13 @@ describe('tiles', () => {
   const span = TIMELINE_TILE_WIDTH_PX * 1000
 
   test('cover the viewport, including negative times', () => {
-    expect(visibleTileRange(-12_000, 1000, 1000)).toEqual([-1, 1])
-    expect(visibleTileRange(span * 3 + 1, 1000, 1000)).toEqual([3, 4])
+    expect(getVisibleTimelineTileRange(-12_000, 1000, 1000)).toEqual([-1, 1])
+    expect(getVisibleTimelineTileRange(span * 3 + 1, 1000, 1000)).toEqual([3, 4])
   })
 
   test('are stale only where something changed', () => {
     const stale = (from: number, to: number) =>
-      [0, 1, 2, 3].filter((tile) => tileOverlapsInterval(tile, from, to, 1000))
+      [0, 1, 2, 3].filter((tile) => timelineTileOverlapsTimeRange(tile, from, to, 1000))
     expect(stale(span + 9000, span + 20_000)).toEqual([1])
     expect(stale(span - 9000, 2 * span + 9000)).toEqual([0, 1, 2])
     expect(stale(span + 1000, span + 2000)).toEqual([0, 1])
@@ -365,23 +373,25 @@ describe('labels', () => {
   const label = (x: number, width: number, rank = 1) => ({ x, width, rank })
 
   test('take the bottommost free row, or are dropped if there is none', () => {
-    expect(assignLabelRows([label(0, 50), label(20, 50), label(30, 50), label(60, 50)], 2)).toEqual([
-      1, 0, -1, 1,
-    ])
+    expect(
+      assignTimelineLabelsToRows([label(0, 50), label(20, 50), label(30, 50), label(60, 50)], 2),
+    ).toEqual([1, 0, -1, 1])
   })
 
   test('faults take priority over client commands', () => {
-    expect(assignLabelRows([label(0, 50, 2), label(20, 50)], 1)).toEqual([-1, 0])
+    expect(assignTimelineLabelsToRows([label(0, 50, 2), label(20, 50)], 1)).toEqual([-1, 0])
   })
 
   test('storage loss takes priority over everything else', () => {
-    expect(assignLabelRows([label(0, 50), label(20, 50), label(40, 50, 0)], 1)).toEqual([-1, -1, 0])
+    expect(assignTimelineLabelsToRows([label(0, 50), label(20, 50), label(40, 50, 0)], 1)).toEqual([
+      -1, -1, 0,
+    ])
   })
 
   test('keep their rows when scrolled', () => {
     const labels = [label(0, 80), label(40, 30), label(90, 60), label(100, 10)]
     const moved = labels.map(({ x, ...rest }) => ({ ...rest, x: x - 7321 }))
-    expect(assignLabelRows(moved, 2)).toEqual(assignLabelRows(labels, 2))
+    expect(assignTimelineLabelsToRows(moved, 2)).toEqual(assignTimelineLabelsToRows(labels, 2))
   })
 })
 
@@ -419,7 +429,7 @@ describe('message lines', () => {
 
   test('vote requests and grants have a candidate, but other replies do not', () => {
     const candidate = (kind: MessageRecord['kind'], tone: MessageRecord['tone'] = 'plain') =>
-      candidateOfVoteRecord(message(0, 10, { kind, tone, from: 3 as ServerId, to: 4 as ServerId }))
+      getCandidateIdFromMessageRecord(message(0, 10, { kind, tone, from: 3 as ServerId, to: 4 as ServerId }))
     expect([candidate('RequestVote'), candidate('RequestVoteReply', 'accepted')]).toEqual([3, 4])
     expect([candidate('RequestVoteReply', 'refused'), candidate('AppendEntriesReply', 'accepted')]).toEqual([
       0, 0,

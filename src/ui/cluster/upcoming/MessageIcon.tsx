@@ -1,14 +1,14 @@
 import type { InFlightMessage } from '../../../core/simulation/network.ts'
 import { candidateColor } from '../../components/format.ts'
 import {
-  candidateOfVoteMessage,
+  getCandidateIdFromMessage,
   getMessageGlyphKind,
   type MessageGlyphKind,
 } from '../stage/canvas/message-glyphs.ts'
 
 /** A small SVG version of a message's glyph on the stage. */
 export function MessageIcon({ flight }: { flight: InFlightMessage }) {
-  const candidate = candidateOfVoteMessage(flight.message)
+  const candidate = getCandidateIdFromMessage(flight.message)
   return (
     <svg
       className="message-icon"

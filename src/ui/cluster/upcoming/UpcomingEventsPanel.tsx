@@ -14,17 +14,17 @@ import { describeHaltReason } from '../../../content/narration/safety/status.ts'
 import { formatUpcomingEventLine } from '../../../content/narration/upcoming.ts'
 import { unreachable } from '../../../core/base/assert.ts'
 import type { Intervention, ScriptItem } from '../../../core/simulation/script.ts'
-import type { UpcomingEvent } from '../../../engine/protocol/protocol.ts'
+import type { UpcomingSimulationEvent } from '../../../engine/protocol/protocol.ts'
 import { addIntervention } from '../../../services/actions/edit.ts'
 import { seekToEvent } from '../../../services/actions/playback.ts'
-import { selectAndInspect } from '../../../services/selection/selection.ts'
+import { selectAndOpenSidePanel } from '../../../services/selection/selection.ts'
 import { Button } from '../../components/Button.tsx'
 import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
 import { MessageActions } from '../actions/MessageActions.tsx'
 import { Countdown } from '../panels/Countdown.tsx'
 import { isMessageSelected } from '../selectors/messages.ts'
 import { MessageIcon } from './MessageIcon.tsx'
-import { isSameUpcomingEvent, resolveUpcomingEvent, upcomingEventKey } from './upcoming-events.ts'
+import { getUpcomingEventInfo, isSameUpcomingEvent, upcomingEventKey } from './upcoming-events.ts'
 import './upcoming.css'
 
 /** Side panel that lists the scheduled deliveries, timers and interventions, with actions to change them. */
@@ -60,7 +60,7 @@ function OverflowNote() {
   )
 }
 
-const NO_EVENTS: readonly UpcomingEvent[] = []
+const NO_EVENTS: readonly UpcomingSimulationEvent[] = []
 
 function EmptyState() {
   const run = useRun()
@@ -90,7 +90,7 @@ function EmptyState() {
 }
 
 interface Props {
-  readonly next: UpcomingEvent
+  readonly next: UpcomingSimulationEvent
   readonly script: readonly ScriptItem[]
   readonly selected: boolean
 }
@@ -98,7 +98,7 @@ interface Props {
 /** A list row for a scheduled event, with a countdown, a description and actions. */
 export const UpcomingEventRow = memo(function UpcomingEventRow({ next, script, selected }: Props) {
   const run = useRun()
-  const resolved = resolveUpcomingEvent(next, script)
+  const resolved = getUpcomingEventInfo(next, script)
   if (resolved === null) return null
   const description = formatUpcomingEventLine(resolved).map((part, i) =>
     part.strong === true ? <b key={i}>{part.text}</b> : part.text,
@@ -118,7 +118,7 @@ export const UpcomingEventRow = memo(function UpcomingEventRow({ next, script, s
           type="button"
           className="upcoming-text"
           title="Select this message"
-          onClick={() => selectAndInspect(run, { kind: 'message', message: flight.name })}
+          onClick={() => selectAndOpenSidePanel(run, { kind: 'message', message: flight.name })}
         >
           {description}
         </button>
@@ -133,7 +133,7 @@ function arePropsEqual(a: Props, b: Props): boolean {
   return a.selected === b.selected && a.script === b.script && isSameUpcomingEvent(a.next, b.next)
 }
 
-function NowButton({ next }: { next: UpcomingEvent }) {
+function NowButton({ next }: { next: UpcomingSimulationEvent }) {
   const run = useRun()
   const intervention = triggerIntervention(next)
   if (intervention === null) return null
@@ -152,7 +152,7 @@ function NowButton({ next }: { next: UpcomingEvent }) {
 }
 
 /** Returns the intervention that fires a timer immediately, or `null` if there is none. */
-function triggerIntervention(next: UpcomingEvent): Intervention | null {
+function triggerIntervention(next: UpcomingSimulationEvent): Intervention | null {
   switch (next.kind) {
     case 'Election':
       return { kind: 'TimeOut', server: next.server }
@@ -178,7 +178,7 @@ function triggerIntervention(next: UpcomingEvent): Intervention | null {
   }
 }
 
-function iconOf(next: UpcomingEvent): ReactNode {
+function iconOf(next: UpcomingSimulationEvent): ReactNode {
   switch (next.kind) {
     case 'Arrival':
     case 'Loss':

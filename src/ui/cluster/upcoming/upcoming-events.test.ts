@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { type Micros, serverId, term } from '../../../core/base/ids.ts'
-import type { UpcomingEvent } from '../../../engine/protocol/protocol.ts'
-import { isSameUpcomingEvent, resolveUpcomingEvent, upcomingEventKey } from './upcoming-events.ts'
+import type { UpcomingSimulationEvent } from '../../../engine/protocol/protocol.ts'
+import { getUpcomingEventInfo, isSameUpcomingEvent, upcomingEventKey } from './upcoming-events.ts'
 
-const arrival = (serial: number, at: number): UpcomingEvent => ({
+const arrival = (serial: number, at: number): UpcomingSimulationEvent => ({
   kind: 'Arrival',
   at: at as Micros,
   cause: 1,
@@ -54,7 +54,7 @@ test('two timers of one server have different keys', () => {
 
 test('an intervention that was removed from the script resolves to null', () => {
   const act = { kind: 'Crash', server: serverId(4) } as const
-  const next: UpcomingEvent = { kind: 'Act', at: 9 as Micros, cause: -1, index: 0 }
-  expect(resolveUpcomingEvent(next, [{ at: 9 as Micros, skip: 0, act }])).toEqual({ kind: 'Act', act })
-  expect(resolveUpcomingEvent(next, [])).toBeNull()
+  const next: UpcomingSimulationEvent = { kind: 'Act', at: 9 as Micros, cause: -1, index: 0 }
+  expect(getUpcomingEventInfo(next, [{ at: 9 as Micros, skip: 0, act }])).toEqual({ kind: 'Act', act })
+  expect(getUpcomingEventInfo(next, [])).toBeNull()
 })

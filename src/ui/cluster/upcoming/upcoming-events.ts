@@ -2,14 +2,14 @@ import type { UpcomingEventInfo } from '../../../content/narration/upcoming.ts'
 import { unreachable } from '../../../core/base/assert.ts'
 import type { InFlightMessage } from '../../../core/simulation/network.ts'
 import type { ScriptItem } from '../../../core/simulation/script.ts'
-import type { UpcomingEvent } from '../../../engine/protocol/protocol.ts'
+import type { UpcomingSimulationEvent } from '../../../engine/protocol/protocol.ts'
 
 /**
  * Returns the details needed to describe an upcoming event, or `null` if it is an intervention that has just
  * been removed from the script.
  */
-export function resolveUpcomingEvent(
-  next: UpcomingEvent,
+export function getUpcomingEventInfo(
+  next: UpcomingSimulationEvent,
   script: readonly ScriptItem[],
 ): UpcomingEventInfo | null {
   if (next.kind !== 'Act') return next
@@ -21,7 +21,7 @@ export function resolveUpcomingEvent(
  * Returns a React key for a scheduled event that stays the same across frames, even if the event is
  * rescheduled.
  */
-export function upcomingEventKey(next: UpcomingEvent): string {
+export function upcomingEventKey(next: UpcomingSimulationEvent): string {
   switch (next.kind) {
     case 'Arrival':
     case 'Loss':
@@ -51,7 +51,7 @@ export function upcomingEventKey(next: UpcomingEvent): string {
 }
 
 /** Whether two scheduled events have the same identity, due time and displayed details. */
-export function isSameUpcomingEvent(a: UpcomingEvent, b: UpcomingEvent): boolean {
+export function isSameUpcomingEvent(a: UpcomingSimulationEvent, b: UpcomingSimulationEvent): boolean {
   if (a.kind !== b.kind || a.at !== b.at || upcomingEventKey(a) !== upcomingEventKey(b)) return false
   if (a.mayWaitForDisk !== b.mayWaitForDisk) return false
   if ('flight' in a && 'flight' in b) return isSameDelivery(a.flight, b.flight)

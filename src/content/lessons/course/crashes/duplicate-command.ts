@@ -1,9 +1,9 @@
 import { clientId } from '../../../../core/base/ids.ts'
 import {
+  buildPutCommand,
   clientRequest,
   dropNthMessage,
   expireElectionTimer,
-  putCommand,
   scheduleAtMs,
 } from '../../../../core/scenario/script-builders.ts'
 import { highlightEntry } from '../../../../core/scenario/tour-step.ts'
@@ -18,9 +18,9 @@ const lostAnswer = (n: number, ms: number) => ({
   servers: 3,
   script: [
     scheduleAtMs(10, expireElectionTimer(1)),
-    scheduleAtMs(100, clientRequest(1, putCommand('x', '1'))),
+    scheduleAtMs(100, clientRequest(1, buildPutCommand('x', '1'))),
     scheduleAtMs(ms, dropNthMessage(1, clientId(11), n)),
-    scheduleAtMs(260, clientRequest(1, putCommand('x', '2'))),
+    scheduleAtMs(260, clientRequest(1, buildPutCommand('x', '2'))),
   ],
 })
 

@@ -1,13 +1,13 @@
 import { clientId } from '../../../../core/base/ids.ts'
 import { DEFAULT_SCENARIO } from '../../../../core/scenario/scenario.ts'
 import {
+  buildPutCommand,
   clientRequest,
   crashServer,
   dropNthMessage,
   expireElectionTimer,
   HEAL_NETWORK,
   isolateServer,
-  putCommand,
   restartServer,
   scheduleAtMs,
 } from '../../../../core/scenario/script-builders.ts'
@@ -17,7 +17,7 @@ import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion, whatIfQue
 const cluster = { seed: 12, settings: DEFAULT_SCENARIO.settings }
 const upToPut = [
   scheduleAtMs(10, expireElectionTimer(1)),
-  scheduleAtMs(100, clientRequest(1, putCommand('x', '5'))),
+  scheduleAtMs(100, clientRequest(1, buildPutCommand('x', '5'))),
 ]
 
 /** The lesson on what happens to a client request when the leader crashes before or after committing it. */

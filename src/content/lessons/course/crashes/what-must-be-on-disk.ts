@@ -1,11 +1,11 @@
 import { DEFAULT_SCENARIO } from '../../../../core/scenario/scenario.ts'
 import {
+  buildPutCommand,
   clientRequest,
   crashServer,
   expireElectionTimer,
   HEAL_NETWORK,
   partitionNetwork,
-  putCommand,
   restartServer,
   restartWithDataLoss,
   scheduleAtMs,
@@ -83,7 +83,7 @@ export const whatMustBeOnDiskLesson: Lesson = {
         settings: DEFAULT_SCENARIO.settings,
         script: [
           scheduleAtMs(10, expireElectionTimer(1)),
-          scheduleAtMs(80, clientRequest(1, putCommand('x', '5'))),
+          scheduleAtMs(80, clientRequest(1, buildPutCommand('x', '5'))),
           scheduleAtMs(200, crashServer(2)),
           scheduleAtMs(230, restartServer(2)),
         ],

@@ -1,8 +1,8 @@
 import { DEFAULT_SCENARIO } from '../../../../core/scenario/scenario.ts'
 import {
+  buildPutCommand,
   clientRequest,
   crashServer,
-  putCommand,
   restartServer,
   scheduleAtMs,
 } from '../../../../core/scenario/script-builders.ts'
@@ -26,7 +26,7 @@ export const moreThanHalfDownLesson: Lesson = {
         script: [
           scheduleAtMs(230, crashServer(1)),
           scheduleAtMs(235, crashServer(2)),
-          scheduleAtMs(290, clientRequest(3, putCommand('x', '1'))),
+          scheduleAtMs(290, clientRequest(3, buildPutCommand('x', '1'))),
           scheduleAtMs(400, crashServer(3)),
           scheduleAtMs(900, restartServer(3)),
         ],

@@ -1,9 +1,9 @@
 import {
+  buildPutCommand,
   clientRequest,
   expireElectionTimer,
   HEAL_NETWORK,
   isolateServer,
-  putCommand,
   scheduleAtMs,
 } from '../../../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
@@ -14,7 +14,7 @@ const cluster = {
   script: [
     scheduleAtMs(10, expireElectionTimer(1)),
     scheduleAtMs(200, isolateServer(2)),
-    scheduleAtMs(300, clientRequest(1, putCommand('x', '1'))),
+    scheduleAtMs(300, clientRequest(1, buildPutCommand('x', '1'))),
     scheduleAtMs(690, HEAL_NETWORK),
   ],
 }

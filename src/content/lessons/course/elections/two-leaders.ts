@@ -1,10 +1,10 @@
 import {
+  buildPutCommand,
   clientRequest,
   expireElectionTimer,
   HEAL_NETWORK,
   LONG_CLIENT_TIMEOUTS,
   partitionNetwork,
-  putCommand,
   scheduleAtMs,
 } from '../../../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
@@ -26,10 +26,10 @@ export const twoLeadersLesson: Lesson = {
         settings: LONG_CLIENT_TIMEOUTS,
         script: [
           scheduleAtMs(10, expireElectionTimer(1)),
-          scheduleAtMs(60, clientRequest(1, putCommand('x', '1'))),
+          scheduleAtMs(60, clientRequest(1, buildPutCommand('x', '1'))),
           scheduleAtMs(200, partitionNetwork([1, 2], [3, 4, 5])),
-          scheduleAtMs(400, clientRequest(1, putCommand('y', '2'))),
-          scheduleAtMs(402, clientRequest(5, putCommand('y', '3'))),
+          scheduleAtMs(400, clientRequest(1, buildPutCommand('y', '2'))),
+          scheduleAtMs(402, clientRequest(5, buildPutCommand('y', '3'))),
           scheduleAtMs(560, HEAL_NETWORK),
         ],
       },

@@ -1,14 +1,14 @@
 import {
+  buildPutCommand,
   clientRequest,
   crashServer,
   expireElectionTimer,
   HEAL_NETWORK,
-  putCommand,
   restartServer,
   scheduleAtMs,
 } from '../../../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
-import { figure8Cluster, figure8ScriptPrefix } from '../../../library/replication.ts'
+import { figure8Cluster, figure8OpeningScript } from '../../../library/replication.ts'
 import {
   electionWinnersQuestion,
   type Lesson,
@@ -31,7 +31,7 @@ export const isAMajorityEnoughLesson: Lesson = {
       {
         ...figure8Cluster,
         script: [
-          ...figure8ScriptPrefix,
+          ...figure8OpeningScript,
           scheduleAtMs(380, crashServer(1)),
           scheduleAtMs(382, HEAL_NETWORK),
           scheduleAtMs(385, restartServer(5)),
@@ -90,8 +90,8 @@ export const isAMajorityEnoughLesson: Lesson = {
       {
         ...figure8Cluster,
         script: [
-          ...figure8ScriptPrefix,
-          scheduleAtMs(352, clientRequest(1, putCommand('z', '4'))),
+          ...figure8OpeningScript,
+          scheduleAtMs(352, clientRequest(1, buildPutCommand('z', '4'))),
           scheduleAtMs(420, crashServer(1)),
           scheduleAtMs(422, HEAL_NETWORK),
           scheduleAtMs(425, restartServer(5)),

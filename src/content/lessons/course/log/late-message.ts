@@ -1,9 +1,9 @@
 import { millis } from '../../../../core/base/ids.ts'
 import {
+  buildPutCommand,
   clientRequest,
   expireElectionTimer,
   LONG_CLIENT_TIMEOUTS,
-  putCommand,
   scheduleAtMs,
 } from '../../../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
@@ -36,12 +36,12 @@ export const lateMessageLesson: Lesson = {
         settings: LONG_CLIENT_TIMEOUTS,
         script: [
           scheduleAtMs(10, expireElectionTimer(1)),
-          scheduleAtMs(100, clientRequest(1, putCommand('x', '1'))),
+          scheduleAtMs(100, clientRequest(1, buildPutCommand('x', '1'))),
           scheduleAtMs(114, duplicateFirst),
           scheduleAtMs(115, delayCopy(1, 110)),
           scheduleAtMs(116, duplicateFirst),
           scheduleAtMs(117, delayCopy(2, 290)),
-          scheduleAtMs(160, clientRequest(1, putCommand('y', '2'))),
+          scheduleAtMs(160, clientRequest(1, buildPutCommand('y', '2'))),
           scheduleAtMs(290, expireElectionTimer(3)),
         ],
       },

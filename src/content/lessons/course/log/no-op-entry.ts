@@ -1,9 +1,9 @@
 import {
+  buildPutCommand,
   clientRequest,
   crashServer,
   expireElectionTimer,
   LONG_CLIENT_TIMEOUTS,
-  putCommand,
   scheduleAtMs,
 } from '../../../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
@@ -13,10 +13,10 @@ const cluster = {
   seed: 2,
   script: [
     scheduleAtMs(10, expireElectionTimer(1)),
-    scheduleAtMs(80, clientRequest(1, putCommand('x', '1'))),
+    scheduleAtMs(80, clientRequest(1, buildPutCommand('x', '1'))),
     scheduleAtMs(130, crashServer(1)),
     scheduleAtMs(280, expireElectionTimer(2)),
-    scheduleAtMs(700, clientRequest(2, putCommand('y', '2'))),
+    scheduleAtMs(700, clientRequest(2, buildPutCommand('y', '2'))),
   ],
 }
 

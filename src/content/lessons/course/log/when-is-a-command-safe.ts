@@ -1,11 +1,11 @@
 import {
+  buildPutCommand,
   clientRequest,
   crashServer,
   expireElectionTimer,
   HEAL_NETWORK,
   isolateServer,
   LONG_CLIENT_TIMEOUTS,
-  putCommand,
   scheduleAtMs,
 } from '../../../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
@@ -14,7 +14,7 @@ import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '..
 const cluster = { seed: 4, settings: LONG_CLIENT_TIMEOUTS }
 const upToPut = [
   scheduleAtMs(10, expireElectionTimer(1)),
-  scheduleAtMs(120, clientRequest(1, putCommand('x', '5'))),
+  scheduleAtMs(120, clientRequest(1, buildPutCommand('x', '5'))),
 ]
 
 /** The lesson on the difference between stored, committed and applied entries (Raft §5.3). */

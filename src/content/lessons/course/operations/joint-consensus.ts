@@ -1,11 +1,11 @@
 import {
+  buildPutCommand,
   clientRequest,
   expireElectionTimer,
   HEAL_NETWORK,
   LONG_CLIENT_TIMEOUTS,
   membershipChange,
   partitionNetwork,
-  putCommand,
   scheduleAtMs,
 } from '../../../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
@@ -22,10 +22,10 @@ const cluster = {
   servers: 3,
   script: [
     scheduleAtMs(10, expireElectionTimer(1)),
-    scheduleAtMs(60, clientRequest(1, putCommand('x', '0'))),
+    scheduleAtMs(60, clientRequest(1, buildPutCommand('x', '0'))),
     scheduleAtMs(200, membershipChange([4, 5], [])),
     scheduleAtMs(205, partitionNetwork([1, 4, 5], [2, 3])),
-    scheduleAtMs(330, clientRequest(1, putCommand('x', '1'))),
+    scheduleAtMs(330, clientRequest(1, buildPutCommand('x', '1'))),
     scheduleAtMs(700, HEAL_NETWORK),
   ],
 }

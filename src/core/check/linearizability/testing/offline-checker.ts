@@ -1,11 +1,15 @@
-import { getRegisterEffect, type ObservedClientOperation, type RegisterValue } from '../client-operation.ts'
+import {
+  inferKeyReadAndWrite,
+  type ObservedClientOperation,
+  type StoredKeyValue,
+} from '../client-operation.ts'
 import {
   buildLinearizabilityEvidence,
   type LinearizabilityEvidence,
-  replayKeyOperations,
-  truncateOperationHistory,
+  replayClientOperationsOnKey,
+  truncateClientHistory,
 } from '../evidence.ts'
-import { findLinearization, type RegisterOperation } from '../wing-gong.ts'
+import { findLinearization, type TimedKeyOperation } from '../wing-gong.ts'
 
 /** Whether a complete client history is linearizable, with a valid order or the evidence against one. */
 export type LinearizabilityResult =
@@ -20,10 +24,10 @@ const MAX_STEPS = 200_000
 interface Failure {
   readonly ofKey: readonly ObservedClientOperation[]
   readonly last: ObservedClientOperation
-  readonly possible: readonly RegisterValue[]
+  readonly possible: readonly StoredKeyValue[]
 }
 
-interface KeyStep extends RegisterOperation {
+interface KeyStep extends TimedKeyOperation {
   readonly operation: ObservedClientOperation
 }
 
@@ -40,7 +44,7 @@ export function checkLinearizabilityOffline(
   let unknown = 0
   let first: Failure | null = null
   for (const [key, ofKey] of byKey(operations)) {
-    const verdict = replayKeyOperations(ofKey, true).states.verdict.kind
+    const verdict = replayClientOperationsOnKey(ofKey, true).states.verdict.kind
     const found = verdict === 'no' ? null : findLinearization(ofKey.map(stepOf), [null], maxSteps)
     if (found === null || found.kind === 'no') {
       const wrong = findFirstFailure(ofKey, maxSteps)
@@ -69,7 +73,7 @@ function byKey(operations: readonly ObservedClientOperation[]): Map<string, Obse
 
 function stepOf(operation: ObservedClientOperation): KeyStep {
   const { command, invoked, answered } = operation
-  const effect = getRegisterEffect(command, answered?.result ?? null)
+  const effect = inferKeyReadAndWrite(command, answered?.result ?? null)
   return { ...effect, operation, invoked: invoked.place, answered: answeredAt(operation) }
 }
 
@@ -77,7 +81,7 @@ const answeredAt = ({ answered }: ObservedClientOperation): number => answered?.
 
 /** Finds the first response that makes the history non-linearizable. */
 function findFirstFailure(ofKey: readonly ObservedClientOperation[], maxSteps: number): Failure {
-  const { states, wrong } = replayKeyOperations(ofKey, false)
+  const { states, wrong } = replayClientOperationsOnKey(ofKey, false)
   if (states.verdict.kind === 'no' && wrong !== null)
     return { ofKey, last: wrong, possible: states.verdict.possible }
   // Every extension of an invalid history is invalid, so binary search applies.
@@ -87,7 +91,7 @@ function findFirstFailure(ofKey: readonly ObservedClientOperation[], maxSteps: n
   let high = answers.length - 1
   while (low < high) {
     const middle = (low + high) >> 1
-    if (isWrong(truncateOperationHistory(ofKey, answers[middle] as ObservedClientOperation), maxSteps))
+    if (isWrong(truncateClientHistory(ofKey, answers[middle] as ObservedClientOperation), maxSteps))
       high = middle
     else low = middle + 1
   }
@@ -96,7 +100,7 @@ function findFirstFailure(ofKey: readonly ObservedClientOperation[], maxSteps: n
 
 /** Whether this prefix of a history is proven to be non-linearizable. */
 function isWrong(known: readonly ObservedClientOperation[], maxSteps: number): boolean {
-  const verdict = replayKeyOperations(known, true).states.verdict.kind
+  const verdict = replayClientOperationsOnKey(known, true).states.verdict.kind
   return (
     verdict === 'no' ||
     (verdict === 'unknown' && findLinearization(known.map(stepOf), [null], maxSteps).kind === 'no')

@@ -1,7 +1,7 @@
 let nextTick: (time: number) => void = () => undefined
 let clock = 0
 
-/** Stubs `requestAnimationFrame`, so that callbacks run only in `runAnimationFrames`. */
+/** Stubs `requestAnimationFrame`, so that callbacks run only in `runStubbedAnimationFrames`. */
 export function stubAnimationFrames(): void {
   globalThis.requestAnimationFrame = (tick) => {
     nextTick = tick
@@ -10,7 +10,7 @@ export function stubAnimationFrames(): void {
 }
 
 /** Runs `times` stubbed animation frames, 16 ms apart. */
-export function runAnimationFrames(times = 1): void {
+export function runStubbedAnimationFrames(times = 1): void {
   for (let i = 0; i < times; i++) {
     clock += 16
     nextTick(clock)

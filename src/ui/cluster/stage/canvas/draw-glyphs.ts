@@ -1,14 +1,14 @@
 import { unreachable } from '../../../../core/base/assert.ts'
 import { type AnyCanvas, type Context2D, createBufferCanvas, getContext2D } from '../../../canvas/renderer.ts'
 import {
-  GLYPH_DATA_RADIX,
   MAX_ENTRIES_PER_MESSAGE_GLYPH,
+  MESSAGE_GLYPH_DATA_RADIX,
   type MessageGlyphKind,
   SNAPSHOT_GLYPH_LAYERS,
 } from './message-glyphs.ts'
 import { messageGlyphColor, type StagePalette, stageTermColor } from './palette.ts'
 
-/** Draws a message's shape, unscaled and centered on the origin. `data` comes from `encodeGlyphData`. */
+/** Draws a message's shape, unscaled and centered on the origin. `data` comes from `encodeMessageGlyphData`. */
 export function drawMessageGlyph(
   context: Context2D,
   palette: StagePalette,
@@ -121,12 +121,12 @@ function drawNumber(context: Context2D, color: string, number: number, x: number
 
 function decodeTerms(data: number): number[] {
   const terms: number[] = []
-  for (let rest = data; rest > 0; rest = Math.floor(rest / GLYPH_DATA_RADIX))
-    terms.push(rest % GLYPH_DATA_RADIX)
+  for (let rest = data; rest > 0; rest = Math.floor(rest / MESSAGE_GLYPH_DATA_RADIX))
+    terms.push(rest % MESSAGE_GLYPH_DATA_RADIX)
   return terms
 }
 
-/** Returns the unscaled width of an AppendEntries glyph. `data` comes from `encodeGlyphData`. */
+/** Returns the unscaled width of an AppendEntries glyph. `data` comes from `encodeMessageGlyphData`. */
 export function appendEntriesGlyphWidth(data: number): number {
   const { length } = decodeTerms(data)
   return (
@@ -169,12 +169,12 @@ function drawSnapshotBlock(context: Context2D, palette: StagePalette, fill: numb
   context.roundRect(-11, -12, 22, 24, 4)
   context.fill()
   context.stroke()
-  context.fillStyle = context.strokeStyle = stageTermColor(palette, fill % GLYPH_DATA_RADIX)
+  context.fillStyle = context.strokeStyle = stageTermColor(palette, fill % MESSAGE_GLYPH_DATA_RADIX)
   context.lineWidth = 1
   for (let layer = 0; layer < SNAPSHOT_GLYPH_LAYERS; layer++) {
     context.beginPath()
     context.roundRect(-7.5, 5.5 - 4.7 * layer, 15, 3.2, 1)
-    if (layer < Math.floor(fill / GLYPH_DATA_RADIX)) context.fill()
+    if (layer < Math.floor(fill / MESSAGE_GLYPH_DATA_RADIX)) context.fill()
     else context.stroke()
   }
 }

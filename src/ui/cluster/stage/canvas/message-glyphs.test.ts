@@ -1,11 +1,14 @@
 import { expect, test } from 'vitest'
-import { createTestConfig, ELECT_S1_SCRIPT } from '../../../../core/simulation/testing/observed-run.ts'
+import {
+  createTestSimulationConfig,
+  ELECT_S1_SCRIPT,
+} from '../../../../core/simulation/testing/observed-run.ts'
 import { World } from '../../../../core/simulation/world.ts'
 import { computeStageLayout, defaultStageInsets, pointOnMessagePath } from '../layout/stage-layout.ts'
 import { findMessageAtPoint, messageProgressFraction, quantizeMessageProgress } from './message-glyphs.ts'
 
 test('with reduced motion, a message is picked where it is drawn', () => {
-  const world = new World(createTestConfig({ script: ELECT_S1_SCRIPT }))
+  const world = new World(createTestSimulationConfig({ script: ELECT_S1_SCRIPT }))
   while ([...world.network.flights.all()].length === 0) world.advance()
   const flights = [...world.network.flights.all()]
   const layout = computeStageLayout(5, 900, 600, defaultStageInsets(900, 0))

@@ -136,28 +136,28 @@ export const MAX_ENTRIES_PER_MESSAGE_GLYPH = 6
 /** Number of progress bars in an InstallSnapshot glyph. */
 export const SNAPSHOT_GLYPH_LAYERS = 4
 /**
- * The number base that `encodeGlyphData` uses to store each Raft term as one digit. Large terms wrap around
+ * The number base that `encodeMessageGlyphData` uses to store each Raft term as one digit. Large terms wrap around
  * to a digit with the same color.
  */
-export const GLYPH_DATA_RADIX = 15 * TERM_COLOR_TOKENS.length + 1
+export const MESSAGE_GLYPH_DATA_RADIX = 15 * TERM_COLOR_TOKENS.length + 1
 
 /**
- * Packs the variable part of a message's glyph into one number, in base `GLYPH_DATA_RADIX`:
+ * Packs the variable part of a message's glyph into one number, in base `MESSAGE_GLYPH_DATA_RADIX`:
  * - AppendEntries: one digit per entry's term, first entry lowest, up to `MAX_ENTRIES_PER_MESSAGE_GLYPH` + 1 digits.
  * - InstallSnapshot: the number of filled layers (high digit) and the last included term (low digit).
  * - Vote requests and granted votes: the candidate's ID.
  * - Anything else: 0.
  */
-export function encodeGlyphData(message: Message): number {
+export function encodeMessageGlyphData(message: Message): number {
   if (message.kind === 'InstallSnapshot') return encodeSnapshotProgress(message)
-  if (message.kind !== 'AppendEntries') return candidateOfVoteMessage(message) ?? 0
+  if (message.kind !== 'AppendEntries') return getCandidateIdFromMessage(message) ?? 0
   let data = 0
   for (let i = Math.min(MAX_ENTRIES_PER_MESSAGE_GLYPH, message.entries.length - 1); i >= 0; i--)
-    data = data * GLYPH_DATA_RADIX + termDigit(message.entries[i]?.term ?? 1)
+    data = data * MESSAGE_GLYPH_DATA_RADIX + termDigit(message.entries[i]?.term ?? 1)
   return data
 }
 
-const termDigit = (term: number): number => 1 + ((term - 1) % (GLYPH_DATA_RADIX - 1))
+const termDigit = (term: number): number => 1 + ((term - 1) % (MESSAGE_GLYPH_DATA_RADIX - 1))
 
 const encodeSnapshotProgress = ({
   offset,
@@ -165,11 +165,12 @@ const encodeSnapshotProgress = ({
   snapshot,
   lastIncludedTerm,
 }: Message & { kind: 'InstallSnapshot' }): number =>
-  GLYPH_DATA_RADIX * Math.floor((SNAPSHOT_GLYPH_LAYERS * (offset + bytes)) / Math.max(1, snapshot.bytes)) +
+  MESSAGE_GLYPH_DATA_RADIX *
+    Math.floor((SNAPSHOT_GLYPH_LAYERS * (offset + bytes)) / Math.max(1, snapshot.bytes)) +
   termDigit(lastIncludedTerm)
 
 /** Returns the ID of the candidate that a message requests or grants a vote (or pre-vote) for, or `null`. */
-export function candidateOfVoteMessage(message: Message): number | null {
+export function getCandidateIdFromMessage(message: Message): number | null {
   if (message.kind === 'RequestVote' || message.kind === 'PreVote') return message.candidateId
   const isReply = message.kind === 'RequestVoteReply' || message.kind === 'PreVoteReply'
   return isReply && message.voteGranted ? message.to : null

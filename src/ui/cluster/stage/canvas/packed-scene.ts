@@ -1,8 +1,8 @@
 import type { InFlightMessage } from '../../../../core/simulation/network.ts'
 import type { MessageRecord } from '../../../../core/simulation/records.ts'
 import type { Settings } from '../../../../core/simulation/settings.ts'
-import type { ServerFrame } from '../../../../engine/protocol/protocol.ts'
-import { encodeGlyphData, getMessageGlyphKind, MESSAGE_GLYPH_KINDS } from './message-glyphs.ts'
+import type { ServerViewModel } from '../../../../engine/protocol/protocol.ts'
+import { encodeMessageGlyphData, getMessageGlyphKind, MESSAGE_GLYPH_KINDS } from './message-glyphs.ts'
 
 /**
  * The stage's animated content, packed into typed arrays that transfer to the render worker without copying.
@@ -19,7 +19,7 @@ export interface PackedStageScene {
 
 /**
  * How many array elements one in-flight message takes up. In order: sender, receiver, glyph kind, the
- * `legAt`, `legFrom` and `arrivesAt` of `InFlightMessage`, and the result of `encodeGlyphData`.
+ * `legAt`, `legFrom` and `arrivesAt` of `InFlightMessage`, and the result of `encodeMessageGlyphData`.
  */
 export const PACKED_MESSAGE_STRIDE = 7
 /**
@@ -46,14 +46,14 @@ export function packInFlightMessages(flights: readonly InFlightMessage[]): Packe
     packed[i++] = legAt
     packed[i++] = legFrom
     packed[i++] = arrivesAt
-    packed[i++] = encodeGlyphData(message)
+    packed[i++] = encodeMessageGlyphData(message)
   }
   return packed
 }
 
 /** Packs the servers' active timers into a typed array with `PACKED_TIMER_STRIDE` numbers each. */
 export function packServerTimers(
-  servers: readonly ServerFrame[],
+  servers: readonly ServerViewModel[],
   settings: Settings,
 ): PackedStageScene['timers'] {
   const numbers: number[] = []

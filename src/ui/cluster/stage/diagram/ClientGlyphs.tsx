@@ -1,8 +1,8 @@
 import { memo } from 'react'
 import type { Run } from '../../../../engine/client/run/run.ts'
-import type { ClientFrameState } from '../../../../engine/protocol/protocol.ts'
+import type { ClientViewModel } from '../../../../engine/protocol/protocol.ts'
 import { useRun, useRunState } from '../../../hooks/run-context.ts'
-import { showPanel } from '../../panels/show-panel.ts'
+import { openAndScrollToSidePanel } from '../../panels/show-panel.ts'
 import { isStaleRead } from '../../selectors/messages.ts'
 import type { StageLayout } from '../layout/stage-layout.ts'
 
@@ -29,9 +29,9 @@ export function ClientGlyphs({ layout, clients }: { layout: StageLayout; clients
         role="button"
         tabIndex={0}
         aria-label={`Client ${name}, ${waiting} ${waiting === 1 ? 'command' : 'commands'} open${stale ? ', its last answer was stale' : ''}`}
-        onClick={() => showPanel('clients')}
+        onClick={() => openAndScrollToSidePanel('clients')}
         onKeyDown={(event) => {
-          if (event.key === 'Enter' || event.key === ' ') showPanel('clients')
+          if (event.key === 'Enter' || event.key === ' ') openAndScrollToSidePanel('clients')
         }}
       >
         <rect x={-18} y={-14} width={36} height={28} rx={6} />
@@ -59,13 +59,13 @@ export function ClientGlyphs({ layout, clients }: { layout: StageLayout; clients
  * Summarizes the clients in a string that is cheap to compare. For example, `0 stale,2` means that C1 has no
  * pending commands and read a stale value, while C2 has two pending commands.
  */
-export const serializeClientStatuses = (run: Run, clients: readonly ClientFrameState[]): string =>
+export const serializeClientStatuses = (run: Run, clients: readonly ClientViewModel[]): string =>
   clients.map((client) => serializeStatus(run, client)).join()
 
 /**
  * Returns one client's part of `serializeClientStatuses`. It is empty until the client has sent a command.
  */
-function serializeStatus(run: Run, { id, open, done }: ClientFrameState): string {
+function serializeStatus(run: Run, { id, open, done }: ClientViewModel): string {
   const last = done.at(-1)
   if (last === undefined) return open.length > 0 ? `${open.length}` : ''
   return `${open.length}${isStaleRead(run, id, last) ? ' stale' : ''}`

@@ -1,8 +1,8 @@
 import { memo, type ReactNode } from 'react'
-import { findConfigurationSource } from '../../../../analysis/queries/cluster.ts'
+import { findServerWithCurrentMembership } from '../../../../analysis/queries/cluster.ts'
 import type { ServerId } from '../../../../core/base/ids.ts'
-import type { ScenarioSelection } from '../../../../core/scenario/scenario.ts'
-import type { Frame, LeaderFrameState, ServerFrame } from '../../../../engine/protocol/protocol.ts'
+import type { SelectedServerOrMessage } from '../../../../core/scenario/scenario.ts'
+import type { Frame, LeaderViewModel, ServerViewModel } from '../../../../engine/protocol/protocol.ts'
 import { termColor } from '../../../components/format.ts'
 import { getMembershipStatus } from '../../selectors/members.ts'
 import { cutLinkMarkHalfLength, cutLinkMarkScale, getCutLinkMarkPosition } from '../layout/cut-marks.ts'
@@ -22,7 +22,7 @@ interface Props {
   minFontSize: number
   servers: Frame['servers']
   cuts: Frame['cuts']
-  selection: ScenarioSelection | null
+  selection: SelectedServerOrMessage | null
   /** Each server's group while the user builds a partition, indexed by ID − 1. */
   groups: readonly number[]
   /** Servers chosen as the answer to a quiz question. */
@@ -58,7 +58,7 @@ export function ClusterDiagram({
 }: Props) {
   const highlightedIds = highlighted.split(' ').filter(Boolean).map(Number)
   const tail = layout.tail
-  const source = findConfigurationSource(servers)
+  const source = findServerWithCurrentMembership(servers)
   const round = source?.leaderState?.change?.round ?? 0
   const down = servers.filter((server) => server.state === 'down').map((server) => server.id)
   return (
@@ -91,7 +91,7 @@ export function ClusterDiagram({
                   ? 'highlighted'
                   : 'dimmed'
             }
-            vote={findVoteInOpenElection(server, servers)}
+            vote={findVoteInUndecidedElection(server, servers)}
             group={groups[i] === undefined ? null : 'ABC'.charAt(groups[i])}
             tail={tail}
             minFontSize={minFontSize}
@@ -109,7 +109,7 @@ export function ClusterDiagram({
 /**
  * Returns the server that a follower voted for if it is still a candidate in the same term, otherwise `null`.
  */
-export function findVoteInOpenElection(
+export function findVoteInUndecidedElection(
   { role, state, votedFor, currentTerm }: Frame['servers'][number],
   servers: Frame['servers'],
 ): ServerId | null {
@@ -200,8 +200,8 @@ function CutMark({
 }
 
 interface TransferArrowProps {
-  readonly leader: ServerFrame
-  readonly transfer: NonNullable<LeaderFrameState['transfer']>
+  readonly leader: ServerViewModel
+  readonly transfer: NonNullable<LeaderViewModel['transfer']>
   readonly layout: StageLayout
 }
 

@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react'
-import { findConfigurationSource } from '../../../../analysis/queries/cluster.ts'
+import { findServerWithCurrentMembership } from '../../../../analysis/queries/cluster.ts'
 import { serverId } from '../../../../core/base/ids.ts'
 import type { HighlightTarget } from '../../../../core/scenario/tour-step.ts'
 import type { Run } from '../../../../engine/client/run/run.ts'
-import { applyToolToServer } from '../../../../services/selection/selection.ts'
+import { applyStageToolToServer } from '../../../../services/selection/selection.ts'
 import {
   chooseTourAnswer,
   isServerChoiceQuestion,
@@ -15,7 +15,7 @@ import { useRun, useRunState } from '../../../hooks/run-context.ts'
 import { useTour } from '../../../hooks/use-tour.ts'
 import { serializeHighlightedServers, useHighlightTargets } from '../../caption/highlights.ts'
 import { isSameMessageId } from '../../selectors/messages.ts'
-import { useStableServersSelector } from '../../selectors/stable-servers.ts'
+import { useServersSelectorIgnoringTimers } from '../../selectors/stable-servers.ts'
 import { messageProgressFraction, quantizeMessageProgress } from '../canvas/message-glyphs.ts'
 import { pointOnMessagePath, type StageLayout } from '../layout/stage-layout.ts'
 import { LiveClientGlyphs } from './ClientGlyphs.tsx'
@@ -43,7 +43,7 @@ interface Props {
 /** Connects the cluster diagram to the current run, adding clients, highlights and click handling. */
 export function LiveClusterDiagram({ layout, minFontSize, isLesson, sideBySide }: Props) {
   const run = useRun()
-  const servers = useRunState(useStableServersSelector())
+  const servers = useRunState(useServersSelectorIgnoringTimers())
   const cuts = useRunState(({ frame }) => frame?.cuts)
   const selection = useRunState((state) => state.selection)
   const groups = useRunState((state) => state.groups)
@@ -51,7 +51,7 @@ export function LiveClusterDiagram({ layout, minFontSize, isLesson, sideBySide }
   const targets = useHighlightTargets()
   // Side-by-side stages have no caption, so nothing is highlighted.
   const highlights = sideBySide === null ? targets : NO_TARGETS
-  const source = findConfigurationSource(servers)
+  const source = findServerWithCurrentMembership(servers)
   return (
     <ClusterDiagram
       layout={layout}
@@ -64,7 +64,7 @@ export function LiveClusterDiagram({ layout, minFontSize, isLesson, sideBySide }
       highlighted={serializeHighlightedServers(highlights)}
       stageId={sideBySide?.name}
       onPick={(id) =>
-        isLesson || isAwaitingServerAnswer(run) ? chooseTourAnswer(run, id) : applyToolToServer(run, id)
+        isLesson || isAwaitingServerAnswer(run) ? chooseTourAnswer(run, id) : applyStageToolToServer(run, id)
       }
     >
       <HighlightedLinks layout={layout} targets={highlights} />

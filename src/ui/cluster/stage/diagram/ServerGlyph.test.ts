@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { clientId, logIndex, micros, serverId, term } from '../../../../core/base/ids.ts'
-import type { LeaderFrameState } from '../../../../engine/protocol/protocol.ts'
+import type { LeaderViewModel } from '../../../../engine/protocol/protocol.ts'
 import { IDLE_LEADER_STATE } from '../../testing/fixtures.ts'
 import { listServerBacklogLabels } from './ServerGlyph.tsx'
 
@@ -8,7 +8,7 @@ const read = { client: clientId(11), serial: 1, key: 'x', index: null }
 const transfer = { to: serverId(2), due: micros(90), told: false }
 const writing = { until: micros(5), durableIndex: logIndex(3), durableTerm: term(1), held: 2 }
 
-test.for<[string, Partial<LeaderFrameState>, typeof writing | null, string[]]>([
+test.for<[string, Partial<LeaderViewModel>, typeof writing | null, string[]]>([
   ['nothing waits', {}, null, []],
   ['a pending batch', { batchDue: micros(9), batchFrom: logIndex(4) }, null, ['batch of 2']],
   ['one read', { reads: [read] }, null, ['1 read waits']],

@@ -1,6 +1,6 @@
 import { Fragment, type KeyboardEvent, memo } from 'react'
 import type { ServerId } from '../../../../core/base/ids.ts'
-import type { PeerFrameState, ServerFrame } from '../../../../engine/protocol/protocol.ts'
+import type { PeerViewModel, ServerViewModel } from '../../../../engine/protocol/protocol.ts'
 import { candidateColor, formatServerName, termColor } from '../../../components/format.ts'
 import type { MembershipStatus } from '../../selectors/members.ts'
 import {
@@ -13,7 +13,7 @@ import { formatSvgTransform } from '../layout/stage-layout.ts'
 import './server-variants.css'
 
 interface Props {
-  server: ServerFrame
+  server: ServerViewModel
   position: StagePoint
   scale: number
   membership: MembershipStatus
@@ -146,7 +146,7 @@ function arePropsEqual(a: Props, b: Props): boolean {
   )
 }
 
-function signature(server: ServerFrame): string {
+function signature(server: ServerViewModel): string {
   const { id, state, role, currentTerm, commitIndex, lastIndex, tail, peers, snapshot, writing, members } =
     server
   const votes = role === 'follower' || role === 'leader' ? '' : peers.map((peer) => peer.vote).join()
@@ -236,15 +236,21 @@ function VoterSetBadge({ set, size }: { set: 'old' | 'new'; size: number }) {
  * Returns whether a candidate's vote for itself is `granted`, or still `awaited` because it is not yet on
  * disk. Returns `null` if the server may not vote.
  */
-const ownVote = ({ id, members, writing, currentTerm, role }: ServerFrame): PeerFrameState['vote'] | null => {
+const ownVote = ({
+  id,
+  members,
+  writing,
+  currentTerm,
+  role,
+}: ServerViewModel): PeerViewModel['vote'] | null => {
   if (!members.voters.includes(id) && members.next?.includes(id) !== true) return null
   return role === 'candidate' && writing !== null && writing.durableTerm < currentTerm ? 'awaited' : 'granted'
 }
 
-type Votes = readonly Pick<PeerFrameState, 'id' | 'vote'>[]
+type Votes = readonly Pick<PeerViewModel, 'id' | 'vote'>[]
 
 /** Lists a candidate's votes, its own first. */
-function votesOf(server: ServerFrame): Votes {
+function votesOf(server: ServerViewModel): Votes {
   const own = ownVote(server)
   return own === null ? server.peers : [{ id: server.id, vote: own }, ...server.peers]
 }
@@ -329,7 +335,7 @@ function LogTail({
 }
 
 interface LogTailProps {
-  server: ServerFrame
+  server: ServerViewModel
   maxEntries: number
   isMonochrome: boolean
 }
@@ -362,7 +368,7 @@ export function listServerBacklogLabels({
   lastIndex,
   leaderState,
   writing,
-}: Pick<ServerFrame, 'lastIndex' | 'leaderState' | 'writing'>): string[] {
+}: Pick<ServerViewModel, 'lastIndex' | 'leaderState' | 'writing'>): string[] {
   const pending: string[] = []
   if (leaderState !== null) {
     const { transfer, reads, batchDue, batchFrom } = leaderState

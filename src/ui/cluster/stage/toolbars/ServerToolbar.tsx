@@ -1,7 +1,7 @@
 import { Menu } from '@base-ui/react/menu'
 import { ChevronRight, Ellipsis } from 'lucide-react'
 import { type KeyboardEvent, type RefObject, useLayoutEffect, useRef, useState } from 'react'
-import { findConfigurationSource } from '../../../../analysis/queries/cluster.ts'
+import { findServerWithCurrentMembership } from '../../../../analysis/queries/cluster.ts'
 import { formatNodeName, type ServerId } from '../../../../core/base/ids.ts'
 import { Button } from '../../../components/Button.tsx'
 import { ToastErrorBoundary } from '../../../errors/boundaries.tsx'
@@ -28,7 +28,7 @@ export function ServerToolbar({ layout, isSideBySide }: { layout: StageLayout; i
   const boxes = useOverlayBounds(bar, id)
   const server = id === null ? undefined : frame?.servers[id - 1]
   if (frame === null || server === undefined) return null
-  const hasBadges = findConfigurationSource(frame.servers)?.members.next != null
+  const hasBadges = findServerWithCurrentMembership(frame.servers)?.members.next != null
   const { x: left, y: top } = positionServerToolbar(layout, server.id, { hasBadges, boxes, isSideBySide })
   const name = formatNodeName(server.id)
   return (

@@ -24,7 +24,7 @@ import { FeatureSlot } from '../../../extensions/registry.ts'
 import { useRun, useRunState, useThrottledRunState } from '../../../hooks/run-context.ts'
 import { MessageActions } from '../../actions/MessageActions.tsx'
 import { CommandBox } from '../../clients/CommandBox.tsx'
-import { getLatestMembers } from '../../selectors/members.ts'
+import { getLatestVoterIds } from '../../selectors/members.ts'
 import { isMessageSelected } from '../../selectors/messages.ts'
 import './stage-toolbar.css'
 import './membership-controls.css'
@@ -197,7 +197,7 @@ function PartitionControls() {
 /** Controls for adding a server or choosing a new set of members. */
 function MembershipControls() {
   const frame = useThrottledRunState((state) => state.frame)
-  return frame === null ? null : <MembershipForm frame={frame} members={getLatestMembers(frame)} />
+  return frame === null ? null : <MembershipForm frame={frame} members={getLatestVoterIds(frame)} />
 }
 
 function MembershipForm({ frame, members }: { frame: Frame; members: readonly ServerId[] }) {

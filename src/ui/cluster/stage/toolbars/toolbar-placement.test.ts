@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { SERVER_DISC_RADIUS } from '../layout/glyph-metrics.ts'
 import { computeStageLayout, defaultStageInsets } from '../layout/stage-layout.ts'
 import {
-  listToolbarObstacles,
+  listAreasToolbarShouldAvoid,
   overlapArea,
   positionServerToolbar,
   SERVER_TOOLBAR_SIZE_PX,
@@ -14,7 +14,7 @@ const COUNTS = [1, 2, 3, 4, 5, 6, 7, 8, 9]
 
 function coveredBy(servers: number, width: number, height: number): number[] {
   const layout = computeStageLayout(servers, width, height, insets)
-  const obstacles = listToolbarObstacles(layout)
+  const obstacles = listAreasToolbarShouldAvoid(layout)
   return layout.servers.map((_, i) => {
     const box = serverToolbarBounds(positionServerToolbar(layout, i + 1))
     return obstacles.reduce((sum, obstacle) => sum + overlapArea(box, obstacle), 0)
@@ -62,7 +62,7 @@ test('the toolbar avoids chips and voter set badges', () => {
   const chip = { ...bare, bottom: bare.top + 10 }
   expect(overlapArea(bare, chip)).toBeGreaterThan(0)
   const moved = serverToolbarBounds(positionServerToolbar(layout, 9, { hasBadges: true, boxes: [chip] }))
-  for (const obstacle of [chip, ...listToolbarObstacles(layout, true)])
+  for (const obstacle of [chip, ...listAreasToolbarShouldAvoid(layout, true)])
     expect(overlapArea(moved, obstacle)).toBe(0)
 })
 

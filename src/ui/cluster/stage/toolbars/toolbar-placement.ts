@@ -44,7 +44,7 @@ export function positionServerToolbar(
   id: number,
   options: ToolbarPlacementOptions = DEFAULT_OPTIONS,
 ): StagePoint {
-  const obstacles = [...listToolbarObstacles(layout, options.hasBadges), ...options.boxes]
+  const obstacles = [...listAreasToolbarShouldAvoid(layout, options.hasBadges), ...options.boxes]
   let best: StagePoint = { x: 0, y: 0 }
   let min = Infinity
   for (const position of candidatePositions(layout, id, options)) {
@@ -58,7 +58,7 @@ export function positionServerToolbar(
 }
 
 /** Returns the bounding boxes of the legend and of each server's disc, log, label and badges. */
-export function listToolbarObstacles(layout: StageLayout, hasBadges = false): BoundingBox[] {
+export function listAreasToolbarShouldAvoid(layout: StageLayout, hasBadges = false): BoundingBox[] {
   const { servers, scale, width } = layout
   const halfTail = Math.max(44, (layout.tail / 2) * 13 + 2) * scale
   const labelBottom = (roleLabelBaseline(roleLabelFontSize(scale, MIN_FONT_SIZE_PX)) + 4) * scale

@@ -1,6 +1,6 @@
 import { range, tickStep } from 'd3'
 import type { Context2D } from '../../../canvas/renderer.ts'
-import { formatMillis } from '../../../components/format.ts'
+import { formatMillisWithoutUnit } from '../../../components/format.ts'
 import { TIMELINE_FONT_SIZE_PX, type TimelineLayout, type TimelineViewport } from '../model/layout.ts'
 import type { TimelinePalette } from './palette.ts'
 
@@ -110,7 +110,7 @@ export function drawTimeAxis(
 }
 
 function formatTick(tick: number): string {
-  const text = formatMillis(tick)
+  const text = formatMillisWithoutUnit(tick)
   return `${tick % 1000 === 0 ? text.slice(0, -2) : text} ms`
 }
 

@@ -1,10 +1,10 @@
 import type { ServerStatusChange } from '../../../../core/simulation/records.ts'
-import { type Context2D, createExportablePath } from '../../../canvas/renderer.ts'
+import { type Context2D, createSvgExportablePath2D } from '../../../canvas/renderer.ts'
 import {
-  findIndexAtTime,
+  findLastIndexAtOrBeforeTime,
   type TimelineEventIcon,
   type TimelineEventIconKind,
-  type TimelineLaneSlice,
+  type TimelineLaneData,
 } from '../model/lane-indexes.ts'
 import { serverLaneY, type TimelineLayout, type TimelineViewport, timeToViewportX } from '../model/layout.ts'
 import { type TimelinePalette, timelineTermColor } from './palette.ts'
@@ -16,7 +16,7 @@ import { fitTermLabel, TERM_LABEL_INSET_PX, termLabelFont } from './term-label.t
  */
 export function drawServerLanes(
   context: Context2D,
-  { lanes }: TimelineLaneSlice,
+  { lanes }: TimelineLaneData,
   layout: TimelineLayout,
   palette: TimelinePalette,
   view: TimelineViewport,
@@ -24,7 +24,7 @@ export function drawServerLanes(
   for (let server = 1; server <= layout.servers; server++) {
     const y = serverLaneY(layout, server)
     const list = lanes[server - 1] ?? []
-    for (let i = findIndexAtTime(list, view.start); i < list.length; i++) {
+    for (let i = findLastIndexAtOrBeforeTime(list, view.start); i < list.length; i++) {
       const status = list[i] as ServerStatusChange
       const x1 = Math.max(timeToViewportX(view, status.at), -10)
       if (x1 > view.width) break
@@ -124,9 +124,9 @@ function drawHorizontalLine(
 }
 
 /** Draws the colored band below the lanes that shows the cluster's highest term over time. */
-export function drawTermBand(
+export function drawTimelineTermBand(
   context: Context2D,
-  { termStarts }: TimelineLaneSlice,
+  { termStarts }: TimelineLaneData,
   { bandTop, bandHeight }: TimelineLayout,
   palette: TimelinePalette,
   view: TimelineViewport,
@@ -134,7 +134,7 @@ export function drawTermBand(
   context.font = termLabelFont(bandHeight, palette)
   context.textAlign = 'left'
   context.textBaseline = 'middle'
-  for (let i = findIndexAtTime(termStarts, view.start); i < termStarts.length; i++) {
+  for (let i = findLastIndexAtOrBeforeTime(termStarts, view.start); i < termStarts.length; i++) {
     const { at, term } = termStarts[i] as { at: number; term: number }
     const from = timeToViewportX(view, at)
     const x1 = Math.max(from, -8)
@@ -203,11 +203,11 @@ export function drawTimelineEventIcons(
 
 function drawIcon(context: Context2D, kind: ShapedIconKind, palette: TimelinePalette): void {
   const [outline, inside] = SHAPES[kind]
-  const edge = createExportablePath(outline)
+  const edge = createSvgExportablePath2D(outline)
   context.lineWidth = 1.3
   context.fillStyle = palette.surface
   context.strokeStyle = kind === 'stale' || kind === 'storageLost' ? palette.bad : palette['ink-2']
   context.fill(edge)
   context.stroke(edge)
-  context.stroke(createExportablePath(inside))
+  context.stroke(createSvgExportablePath2D(inside))
 }

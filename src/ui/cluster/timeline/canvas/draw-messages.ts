@@ -101,7 +101,7 @@ function strokeCrosses(context: Context2D, lines: PackedMessageLines, starts: re
 }
 
 /** Draws over a hovered or selected message's line in the accent color. */
-export function drawHighlightedLine(
+export function drawHighlightedMessageLine(
   context: Context2D,
   line: Segment,
   palette: TimelinePalette,

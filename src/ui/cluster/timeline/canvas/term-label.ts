@@ -1,5 +1,5 @@
 import type { Context2D } from '../../../canvas/renderer.ts'
-import { findIndexAtTime, type TermStart } from '../model/lane-indexes.ts'
+import { findLastIndexAtOrBeforeTime, type TermStart } from '../model/lane-indexes.ts'
 import type { TimelineLayout } from '../model/layout.ts'
 import { type TimelineViewport, timeToViewportX } from '../model/layout.ts'
 import { FUTURE_OVERLAY_OPACITY } from './draw-annotations.ts'
@@ -76,7 +76,7 @@ export class StickyTermLabel {
     view: TimelineViewport,
     simulatedUntil: number,
   ): { readonly text: string; readonly term: number } | null {
-    const i = findIndexAtTime(termStarts, view.start)
+    const i = findLastIndexAtOrBeforeTime(termStarts, view.start)
     const termStart = termStarts[i]
     if (termStart === undefined || termStart.at >= view.start) return null
     const end = timeToViewportX(view, Math.min(termStarts[i + 1]?.at ?? Infinity, simulatedUntil)) - 1.5

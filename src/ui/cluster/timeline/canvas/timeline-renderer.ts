@@ -6,14 +6,23 @@ import {
   createBufferCanvas,
   getContext2D,
 } from '../../../canvas/renderer.ts'
-import type { TimelineLaneSlice } from '../model/lane-indexes.ts'
+import type { TimelineLaneData } from '../model/lane-indexes.ts'
 import type { TimelineLayout, TimelineViewport } from '../model/layout.ts'
 import type { PackedMessageLines, TimelineMessageLine } from '../model/message-lines.ts'
-import { shouldRetainTile, TIMELINE_TILE_WIDTH_PX, visibleTileRange } from '../model/tiles.ts'
+import {
+  getVisibleTimelineTileRange,
+  shouldKeepTimelineTileCached,
+  TIMELINE_TILE_WIDTH_PX,
+} from '../model/tiles.ts'
 import type { InterventionMark } from './draw-annotations.ts'
 import { drawInterventionMarks, drawPlayhead, drawTimeAxis } from './draw-annotations.ts'
-import { drawLaneGuides, drawServerLanes, drawTermBand, drawTimelineEventIcons } from './draw-lanes.ts'
-import { drawHighlightedLine, drawMessageLines } from './draw-messages.ts'
+import {
+  drawLaneGuides,
+  drawServerLanes,
+  drawTimelineEventIcons,
+  drawTimelineTermBand,
+} from './draw-lanes.ts'
+import { drawHighlightedMessageLine, drawMessageLines } from './draw-messages.ts'
 import type { TimelinePalette } from './palette.ts'
 
 /** The timeline's size, zoom and appearance. Changing any of it invalidates all tiles. */
@@ -37,7 +46,7 @@ export type TimelineRenderCommand =
   | { readonly kind: 'configure'; readonly config: TimelineRenderConfig }
   /** Redraws the message lines of the timeline tile at `index`. */
   | { readonly kind: 'messages'; readonly index: number; readonly lines: PackedMessageLines }
-  | { readonly kind: 'lanes'; readonly index: number; readonly slice: TimelineLaneSlice }
+  | { readonly kind: 'lanes'; readonly index: number; readonly slice: TimelineLaneData }
   /**
    * Draws the visible part of the timeline. `start` is the time at its left edge, and the lanes end at
    * `simulatedUntil` (both in µs).
@@ -96,7 +105,7 @@ export class TimelineRenderer implements CanvasRenderer<TimelineRenderCommand> {
       case 'lanes':
         this.draw(command.index, 'lanes', (context, { layout, palette }, view) => {
           drawServerLanes(context, command.slice, layout, palette, view)
-          drawTermBand(context, command.slice, layout, palette, view)
+          drawTimelineTermBand(context, command.slice, layout, palette, view)
           drawTimelineEventIcons(context, command.slice.icons, layout, palette, view)
         })
         return
@@ -155,9 +164,9 @@ export class TimelineRenderer implements CanvasRenderer<TimelineRenderCommand> {
   private recycleTiles(): void {
     const { config, shown } = this
     if (config === null) return
-    const [first, last] = visibleTileRange(shown.start, config.width, config.microsPerPixel)
+    const [first, last] = getVisibleTimelineTileRange(shown.start, config.width, config.microsPerPixel)
     for (const [index, tile] of this.tiles) {
-      if (shouldRetainTile(index, first, last)) continue
+      if (shouldKeepTimelineTileCached(index, first, last)) continue
       this.tiles.delete(index)
       this.pool.push(tile)
     }
@@ -173,7 +182,7 @@ export class TimelineRenderer implements CanvasRenderer<TimelineRenderCommand> {
     context.setTransform(ratio, 0, 0, ratio, 0, 0)
     for (const { t1, y1, t2, y2, width: stroke } of shown.highlights) {
       const [x1, x2] = [(t1 - shown.start) / microsPerPixel, (t2 - shown.start) / microsPerPixel]
-      drawHighlightedLine(context, { x1, y1, x2, y2 }, palette, stroke)
+      drawHighlightedMessageLine(context, { x1, y1, x2, y2 }, palette, stroke)
     }
     context.setTransform(1, 0, 0, 1, 0, 0)
     this.copyLayer(context, 'annotations', config)

@@ -31,7 +31,7 @@ export interface TermStart {
 }
 
 /** The data needed to draw the server lanes and the term band for a time range. */
-export interface TimelineLaneSlice {
+export interface TimelineLaneData {
   /** Each server's status changes in chronological order, indexed by ID − 1. */
   readonly lanes: readonly (readonly ServerStatusChange[])[]
   readonly termStarts: readonly TermStart[]
@@ -58,9 +58,9 @@ export class ServerStatusIndex {
   /**
    * Returns the servers' status changes during a period (µs), plus the nearest change on either side of it.
    */
-  within(from: number, to: number, servers: number): Omit<TimelineLaneSlice, 'icons'> {
+  within(from: number, to: number, servers: number): Omit<TimelineLaneData, 'icons'> {
     const cut = <T extends { readonly at: number }>(list: readonly T[]) =>
-      list.slice(findIndexAtTime(list, from), findIndexAtTime(list, to) + 2)
+      list.slice(findLastIndexAtOrBeforeTime(list, from), findLastIndexAtOrBeforeTime(list, to) + 2)
     const lanes = Array.from({ length: servers }, (_, i) => cut(this.forServer(i + 1)))
     return { lanes, termStarts: cut(this.termStarts) }
   }
@@ -97,7 +97,7 @@ export class ServerStatusIndex {
 const NO_CHANGES: readonly ServerStatusChange[] = []
 
 /** Returns the index of the last item at or before `time` in a list sorted by `at`, or 0 if there is none. */
-export function findIndexAtTime(list: readonly { readonly at: number }[], time: number): number {
+export function findLastIndexAtOrBeforeTime(list: readonly { readonly at: number }[], time: number): number {
   return Math.max(0, countLeadingMatches(list, ({ at }) => at <= time) - 1)
 }
 
@@ -144,7 +144,10 @@ export class TimelineEventIconIndex {
 
   /** Returns the timeline icons in a period (µs). The result may also include one icon just outside it. */
   within(from: number, to: number): readonly TimelineEventIcon[] {
-    return this.icons.slice(findIndexAtTime(this.icons, from), findIndexAtTime(this.icons, to) + 1)
+    return this.icons.slice(
+      findLastIndexAtOrBeforeTime(this.icons, from),
+      findLastIndexAtOrBeforeTime(this.icons, to) + 1,
+    )
   }
 
   /** Indexes new facts. Returns the earliest time (µs) affected, or Infinity if nothing changed. */

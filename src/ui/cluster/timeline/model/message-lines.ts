@@ -51,7 +51,7 @@ export function getMessageLineStyle({ kind, tone, routine }: MessageRecord): Mes
 /**
  * Returns the ID of the candidate that a message requests or grants a vote (or pre-vote) for, otherwise 0.
  */
-export function candidateOfVoteRecord({ kind, tone, from, to }: MessageRecord): number {
+export function getCandidateIdFromMessageRecord({ kind, tone, from, to }: MessageRecord): number {
   if (kind === 'RequestVote' || kind === 'PreVote') return from
   return (kind === 'RequestVoteReply' || kind === 'PreVoteReply') && tone === 'accepted' ? to : 0
 }
@@ -77,7 +77,7 @@ export function packMessageLines(
       scratch[end++] = x(t2)
       scratch[end++] = y2
       scratch[end++] = record.lost ? 1 : 0
-      scratch[end++] = candidateOfVoteRecord(record)
+      scratch[end++] = getCandidateIdFromMessageRecord(record)
     },
   )
   return scratch.slice(0, end)

@@ -18,7 +18,7 @@ interface Tile {
  * Returns the indexes of the first and last tile in a viewport that begins at `start` (µs) and is `width`
  * pixels wide.
  */
-export function visibleTileRange(
+export function getVisibleTimelineTileRange(
   start: number,
   width: number,
   microsPerPixel: number,
@@ -28,7 +28,7 @@ export function visibleTileRange(
 }
 
 /** Whether content between `from` and `to` (µs) can appear on the tile at `index`. */
-export function tileOverlapsInterval(
+export function timelineTileOverlapsTimeRange(
   index: number,
   from: number,
   to: number,
@@ -40,11 +40,11 @@ export function tileOverlapsInterval(
 }
 
 /** Whether the tile at `index` should stay cached while tiles `first` through `last` are visible. */
-export const shouldRetainTile = (index: number, first: number, last: number): boolean =>
+export const shouldKeepTimelineTileCached = (index: number, first: number, last: number): boolean =>
   index >= first - OVERSCAN_TILES && index <= last + OVERSCAN_TILES
 
 /** Tracks which timeline tiles the renderer has cached and which of them need redrawing. */
-export class DirtyTileTracker {
+export class TimelineTileRedrawTracker {
   private readonly tiles = new Map<number, Tile>()
   private microsPerPixel = 1
   /** Whether the last `takeDue` call put off redrawing a visible tile that is out of date. */
@@ -61,7 +61,7 @@ export class DirtyTileTracker {
    */
   invalidate(from: number, to: number, immediately = false): void {
     for (const [index, tile] of this.tiles) {
-      if (!tileOverlapsInterval(index, from, to, this.microsPerPixel)) continue
+      if (!timelineTileOverlapsTimeRange(index, from, to, this.microsPerPixel)) continue
       tile.isStale = true
       if (immediately) tile.drawnAt = -Infinity
     }
@@ -69,8 +69,9 @@ export class DirtyTileTracker {
 
   /** Returns the indexes of the visible tiles to draw at wall-clock `time` (ms), and marks them as drawn. */
   takeDue(start: number, width: number, time: number): number[] {
-    const [first, last] = visibleTileRange(start, width, this.microsPerPixel)
-    for (const index of this.tiles.keys()) if (!shouldRetainTile(index, first, last)) this.tiles.delete(index)
+    const [first, last] = getVisibleTimelineTileRange(start, width, this.microsPerPixel)
+    for (const index of this.tiles.keys())
+      if (!shouldKeepTimelineTileCached(index, first, last)) this.tiles.delete(index)
     const due: number[] = []
     this.hasPending = false
     for (let index = first; index <= last; index++) {

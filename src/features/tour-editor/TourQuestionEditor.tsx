@@ -5,7 +5,7 @@ import { formatMessageTitle } from '../../content/narration/messages.ts'
 import { formatNodeName, type Micros, millis, serverId } from '../../core/base/ids.ts'
 import {
   MAX_QUESTION_OPTIONS,
-  MAX_STEP_TEXT_LENGTH,
+  MAX_TOUR_STEP_TEXT_LENGTH,
   type TourQuestion,
   type TourStep,
 } from '../../core/scenario/tour-step.ts'
@@ -35,7 +35,7 @@ const WHAT_IF = 'what if'
 type QuestionChangeHandler = (question: TourQuestion, coalesce?: boolean) => void
 
 /** Edits the optional question that a tour step asks the audience. */
-export function StepQuestionEditor({ index, step: { at, question } }: { index: number; step: TourStep }) {
+export function TourQuestionEditor({ index, step: { at, question } }: { index: number; step: TourStep }) {
   const run = useRun()
   const change: QuestionChangeHandler = (question, coalesce) =>
     updateTourStep(run, index, { question }, coalesce)
@@ -67,7 +67,7 @@ export function StepQuestionEditor({ index, step: { at, question } }: { index: n
         <AutosaveTextField
           label="The question"
           value={question.text}
-          maxLength={MAX_STEP_TEXT_LENGTH}
+          maxLength={MAX_TOUR_STEP_TEXT_LENGTH}
           onSave={(text, coalesce) => change({ ...question, text }, coalesce)}
         />
       )}
@@ -91,7 +91,7 @@ export function StepQuestionEditor({ index, step: { at, question } }: { index: n
         <AutosaveTextField
           label="What you say after the answer"
           value={question.reply}
-          maxLength={MAX_STEP_TEXT_LENGTH}
+          maxLength={MAX_TOUR_STEP_TEXT_LENGTH}
           rows={2}
           onSave={(reply, coalesce) => change({ ...question, reply }, coalesce)}
         />
@@ -125,7 +125,7 @@ function ChoiceOptions({
             <AutosaveTextField
               label={`Answer ${i + 1}`}
               value={text}
-              maxLength={MAX_STEP_TEXT_LENGTH}
+              maxLength={MAX_TOUR_STEP_TEXT_LENGTH}
               onSave={(to, coalesce) => updateOption(i, { text: to }, coalesce)}
             />
             <Button
@@ -140,7 +140,7 @@ function ChoiceOptions({
             <AutosaveTextField
               label={`What you say to answer ${i + 1}`}
               value={reply}
-              maxLength={MAX_STEP_TEXT_LENGTH}
+              maxLength={MAX_TOUR_STEP_TEXT_LENGTH}
               onSave={(to, coalesce) => updateOption(i, { reply: to }, coalesce)}
             />
           </li>

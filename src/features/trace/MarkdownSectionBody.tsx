@@ -13,7 +13,7 @@ export interface MarkdownSection {
 export type MarkdownBlock = { readonly html: string } | { readonly code: string }
 
 /** Renders a Markdown section, with a copy button on each code block. */
-export const DocSectionBody = ({ section }: { section: MarkdownSection }) =>
+export const MarkdownSectionBody = ({ section }: { section: MarkdownSection }) =>
   section.parts.map((part) =>
     'code' in part ? (
       <div key={part.code} className="trace-code">
