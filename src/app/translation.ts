@@ -100,7 +100,8 @@ function recordOriginals(records: readonly MutationRecord[]): void {
 }
 
 /**
- * Restores the untranslated content of `node`. For a text node or a detached node, also restores its parent.
+ * Restores the untranslated content of `node`. If `node` is text, or the translator removed it, the element
+ * that React rendered it into is restored too.
  */
 function restoreAround(node: Node): void {
   restoreChildren(node)

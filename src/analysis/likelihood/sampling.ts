@@ -22,7 +22,7 @@ export interface LikelihoodSampleBatchResult {
   readonly batch: LikelihoodSampleBatch
   /** The time at which the sampled continuations branch off from the original run. */
   readonly at: Micros
-  /** The records of what happened in the last event before the samples branch off from the original run. */
+  /** What happened in the last event that all samples share. */
   readonly facts: readonly Fact[]
   readonly hits: number
 }

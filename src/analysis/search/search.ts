@@ -107,7 +107,7 @@ const duplicatesWouldMislead = (
 ): boolean =>
   wanted.includes('Linearizability') && !wanted.includes('ExactlyOnce') && suspectedBugs(options).length > 0
 
-/** Returns the protocol areas to stress, based on the enabled bugs or else on the wanted violations. */
+/** Returns what the search should exercise. If no bug is enabled, the requested violations decide. */
 function targetsOf(options: CounterexampleSearchOptions): CounterexampleSearchTarget[] {
   const { wanted, extraFaults = [] } = options
   const bugs = suspectedBugs(options)

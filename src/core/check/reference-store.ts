@@ -14,7 +14,7 @@ export class ReferenceKeyValueStore {
   private readonly sizes: number[] = [0]
   private readonly sessions = new ReferenceSessionTable()
 
-  /** Applies the next entry. Returns false if it has no client command or its session rejects it. */
+  /** Applies the next entry. Returns whether a client command was executed. */
   apply(entry: LogEntry): boolean {
     const { index, command } = entry
     const size = this.sizes[this.sizes.length - 1] as number

@@ -69,7 +69,7 @@ const store = createErrorIsolatingStore<UiState>({
  */
 export const uiStore: Omit<typeof store, 'setState'> = store
 
-/** Whether present mode is on, even with a blank screen. Call it directly, or pass it to `useUiState`. */
+/** Whether a presentation is in progress. Also works as a selector for `useUiState`. */
 export const isPresenting = ({ mode } = uiStore.getState()): boolean => mode.display !== 'normal'
 
 /** Whether the presenter has turned the screen black. Call it directly, or pass it to `useUiState`. */

@@ -10,7 +10,7 @@ test('two sessions give identical responses to the same requests', () => {
     session.handle({ kind: 'sample', batch: { events: 5, first: 10, count: 7 } }),
   ])
   expect(responses[0]).toMatchObject([
-    { kind: 'plan', plan: { happened: null, horizon: 1_300_000 } },
+    { kind: 'plan', plan: { outcomePosition: null, horizon: 1_300_000 } },
     { kind: 'result', result: { batch: { events: 5, first: 10, count: 7 }, hits: 0 } },
   ])
   expect(responses[1]).toEqual(responses[0])

@@ -33,7 +33,7 @@ interface SavedComparison {
   readonly title?: string | undefined
 }
 
-/** Returns a key for the open scenario and route, so that a saved comparison is restored only there. */
+/** Identifies the open scenario and route. A saved comparison is restored only if this key matches. */
 const currentLocationKey = (): string => `${getHistoryEntryScenarioId()} ${currentNonScenarioUrlFragment()}`
 
 /**
