@@ -26,7 +26,7 @@ export interface CommitRecoveryPlan {
   /** Other sets of actions, of the same size as `steps`, that also lead to a commit. */
   readonly alternatives: readonly (readonly CommitRecoveryStep[])[]
   readonly future: SimulatedFutureScript
-  /** The simulated time from the moment the question was asked until the commit. */
+  /** How long it takes to commit an entry with this plan, in simulated time. */
   readonly after: Micros
 }
 

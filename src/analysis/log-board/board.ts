@@ -10,10 +10,10 @@ export interface LogBoardServer {
   readonly up: boolean
 }
 
-/** The contents of the log editor ("board"): the log, term and vote entered for each server, S1 first. */
+/** The contents of the log board ("board"): the log, term and vote entered for each server, S1 first. */
 export type LogBoardState = readonly LogBoardServer[]
 
-/** Identifies one entry in the log editor by server and log index. */
+/** Identifies one entry in the log board by server and log index. */
 export interface LogBoardCell {
   readonly server: ServerId
   /** The 1-based log index. */

@@ -23,7 +23,7 @@ export function useTourEndAction(): TourEndAction | null {
 }
 
 /**
- * Returns an action that goes back to the lesson or log editor page that opened the scenario, or `null` if
+ * Returns an action that goes back to the lesson or log board page that opened the scenario, or `null` if
  * neither did.
  */
 export function useBackToPreviousPageAction(): TourEndAction | null {

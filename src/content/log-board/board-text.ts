@@ -1,9 +1,9 @@
 import type { LogBoardServer, LogBoardState } from '../../analysis/log-board/board.ts'
 import { MAX_SERVERS, type ServerId, serverId, type Term, term } from '../../core/base/ids.ts'
 
-/** The maximum number of entries in each server's log in the log editor. */
+/** The maximum number of entries in each server's log in the log board. */
 export const MAX_LOG_BOARD_ENTRIES = 30
-/** The highest Raft term that the user can enter in the log editor. */
+/** The highest Raft term that the user can enter in the log board. */
 export const MAX_LOG_BOARD_TERM = 99
 /**
  * The maximum length of typed or URL-encoded logs, in characters. The largest valid input needs about 1,000.
@@ -96,7 +96,7 @@ function parseVote(token: string, servers: number): ServerId | 'nobody' | null {
   return id >= 1 && id <= servers ? serverId(id) : null
 }
 
-/** Formats the log editor's server logs as editable text, one line per server: `S1: 1 1 2 term 4`. */
+/** Formats the log board's server logs as editable text, one line per server: `S1: 1 1 2 term 4`. */
 export function formatClusterLogs(board: LogBoardState): string {
   return board
     .map(({ log, currentTerm, votedFor, up }, s) => {
@@ -113,7 +113,9 @@ export function formatClusterLogs(board: LogBoardState): string {
 }
 
 /**
- * Encodes the log editor's server logs for a URL. `1124.112.0.113d` is four logs, with S3's empty and S4
+ * Encodes a log board for a URL. Each digit is one entry's term, and dots separate the servers.
+ *
+ * `1124.112.0.113d` is four logs, with S3's empty and S4
  * down. A log may be followed by the server's term and vote (`113t4v2`; `v0` means no vote). If any term
  * exceeds 9, every term in that log is prefixed with a dash (`-9-10-11`).
  */

@@ -9,8 +9,8 @@ import {
   EMPTY_LAST_EVENTS_BY_KIND,
   type ExecutedEvent,
   factImportance,
+  listNotableFacts,
   type SeekableEventKind,
-  toFactRecords,
 } from './notable-events.ts'
 import { hasRunAllEventsBefore, hasRunAnyEventAfter, type RunPosition } from './position.ts'
 import { RunRecorder } from './recorder.ts'
@@ -331,7 +331,7 @@ export class SimulationHistory<Verdict, Note extends CheckerFindingBase = Checke
     const { notable } = this.latestEvents
     this.recording = new RunRecorder(
       this.world,
-      notable === null ? [] : toFactRecords(notable),
+      notable === null ? [] : listNotableFacts(notable),
       this.budget.records,
     )
   }

@@ -11,7 +11,8 @@ const MIN_EVENTS_BETWEEN_KEYFRAMES = 256
  */
 const MAX_COPIED_MESSAGES_PER_EVENT = 16
 /**
- * The approximate memory limit for a run's keyframes. Those saved during replays get an extra third on top.
+ * The approximate memory limit for a run's keyframes. Keyframes saved while replaying have a separate
+ * limit of one third of this.
  */
 export const KEYFRAME_BUDGET_BYTES = 5_000_000
 

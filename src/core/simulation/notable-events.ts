@@ -131,6 +131,6 @@ export const copyLastEventsByKind = (events: LastEventsByKind): LastEventsByKind
 })
 
 /** Converts an event's facts to records, leaving out routine (`quiet`) ones. */
-export function toFactRecords({ event, at, cause, facts }: ExecutedEvent): FactRecord[] {
+export function listNotableFacts({ event, at, cause, facts }: ExecutedEvent): FactRecord[] {
   return facts.flatMap((fact) => (factImportance(fact) === 'quiet' ? [] : [{ event, at, cause, fact }]))
 }

@@ -2,7 +2,7 @@ import type { LogBoardCell, LogBoardServer, LogBoardState } from '../../analysis
 import { MAX_LOG_BOARD_ENTRIES, MAX_LOG_BOARD_TERM } from '../../content/log-board/board-text.ts'
 import { type ServerId, serverId, type Term, term } from '../../core/base/ids.ts'
 
-// Immutable edits of the logs in the log editor, and their keyboard bindings.
+// Immutable edits of the logs in the log board, and their keyboard bindings.
 
 const EMPTY_SERVER: LogBoardServer = { log: [], currentTerm: null, votedFor: null, up: true }
 
@@ -42,12 +42,12 @@ export const withoutLogBoardEntry = (board: LogBoardState, { server, index }: Lo
 export const defaultNewEntryTerm = (board: LogBoardState, server: ServerId): Term =>
   board[server - 1]?.log.at(-1) ?? term(1)
 
-/** Returns a copy of the log editor's state with `server` marked as running or crashed. */
+/** Returns a copy of the log board's state with `server` marked as running or crashed. */
 export const withLogBoardServerUp = (board: LogBoardState, server: ServerId, up: boolean): LogBoardState =>
   withServer(board, server, (state) => ({ ...state, up }))
 
 /**
- * Returns a copy of the log editor's state with a server's currentTerm set. `null` or 0 also clears its vote.
+ * Returns a copy of the log board's state with a server's currentTerm set. `null` or 0 also clears its vote.
  */
 export const withLogBoardCurrentTerm = (
   board: LogBoardState,
@@ -60,7 +60,7 @@ export const withLogBoardCurrentTerm = (
     votedFor: currentTerm === null || currentTerm === 0 ? null : state.votedFor,
   }))
 
-/** Returns a copy of the log editor's state with a server's votedFor set. `null` means unspecified. */
+/** Returns a copy of the log board's state with a server's votedFor set. `null` means unspecified. */
 export const withLogBoardVotedFor = (
   board: LogBoardState,
   server: ServerId,

@@ -19,5 +19,5 @@ export const LOG_BOARD_EXAMPLES = [
   { name: 'Impossible logs', about: 'Two entries that cannot both exist.', logs: '1122.1222.11.1.1' },
 ] as const
 
-/** The URL-encoded logs that the log editor shows by default. */
+/** The URL-encoded logs that the log board shows by default. */
 export const DEFAULT_EXAMPLE_LOGS = LOG_BOARD_EXAMPLES[0].logs

@@ -65,7 +65,7 @@ interface State {
 /** Callback that receives the edited logs and the entry to select. Omit `selected` to keep the selection. */
 export type LogBoardChangeHandler = (board: LogBoardState, selected?: LogBoardCell | null) => void
 
-/** Holds the log editor's state (logs, selected entry and undo stack) and mirrors the logs in the URL. */
+/** Holds the log board's state (logs, selected entry and undo stack) and mirrors the logs in the URL. */
 export function useLogBoardEditor(route: RouteOfKind<'board'>) {
   const [state, setState] = useState<State>(() => initialState(route))
   if (state.route !== route) setState(initialState(route))

@@ -93,8 +93,8 @@ function cycleGroup(groups: readonly number[], id: number, servers: number): num
 }
 
 /**
- * Groups server IDs by their side of a partition: `[0, 1, 0]` → `[[1, 3], [2]]`. Returns `null` if there is
- * only one side.
+ * Lists the servers on each side of a partition, or returns `null` if there is only one side.
+ * @param groups The side that each server is on, starting with S1.
  */
 export function toPartitionGroups(groups: readonly number[]): readonly (readonly ServerId[])[] | null {
   const sides = [0, 1, 2].map((n) => groups.flatMap((group, i) => (group === n ? [serverId(i + 1)] : [])))

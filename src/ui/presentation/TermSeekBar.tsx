@@ -2,7 +2,7 @@ import { useEffect, useRef, useState } from 'react'
 import type { Run } from '../../engine/client/run/run.ts'
 import { seekToTime, stepPlaybackByEvent } from '../../services/actions/playback.ts'
 import type { Tour } from '../../services/tour/tour.ts'
-import { ServerStatusIndex } from '../cluster/timeline/model/lane-indexes.ts'
+import { ServerStatusHistory } from '../cluster/timeline/model/lane-indexes.ts'
 import { updateSliderAriaTime } from '../cluster/timeline/playhead.ts'
 import { termColor } from '../components/format.ts'
 import { useRun, useThrottledRunState } from '../hooks/run-context.ts'
@@ -81,7 +81,7 @@ function growDuration(planned: number, now: number): number {
 
 function useTermStarts() {
   const run = useRun()
-  const [index] = useState(() => new ServerStatusIndex())
+  const [index] = useState(() => new ServerStatusHistory())
   useThrottledRunState(() => run.records.version)
   index.update(run.records.conditions)
   return [...index.termStarts]

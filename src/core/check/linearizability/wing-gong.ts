@@ -17,8 +17,7 @@ export interface TimedKeyOperation extends KeyReadAndWrite {
 export type InitialKeyValue = StoredKeyValue | undefined
 
 /**
- * Whether a valid order of operations was found. `unknown` means that the search gave up with a partial
- * order.
+ * Whether a valid order of operations was found. `unknown` means that the search gave up early.
  */
 type LinearizationResult<S extends TimedKeyOperation> =
   | { readonly kind: 'yes' | 'unknown'; readonly order: readonly S[]; readonly steps: number }

@@ -11,7 +11,10 @@ import {
 import { drawMessageLines } from '../../../ui/cluster/timeline/canvas/draw-messages.ts'
 import { readTimelinePalette } from '../../../ui/cluster/timeline/canvas/palette.ts'
 import { layOutInterventionMarks } from '../../../ui/cluster/timeline/intervention-marks.ts'
-import { ServerStatusIndex, TimelineEventIconIndex } from '../../../ui/cluster/timeline/model/lane-indexes.ts'
+import {
+  ServerStatusHistory,
+  TimelineEventIconIndex,
+} from '../../../ui/cluster/timeline/model/lane-indexes.ts'
 import type { TimelineViewport } from '../../../ui/cluster/timeline/model/layout.ts'
 import { computeTimelineLayout, serverLaneY } from '../../../ui/cluster/timeline/model/layout.ts'
 import { MessageIntervalIndex } from '../../../ui/cluster/timeline/model/message-index.ts'
@@ -57,7 +60,7 @@ export function timelineViewportBetween(from: number, to: number, width: number)
 export class TimelineImageRenderer {
   private readonly run: Run
   private readonly messages = new MessageIntervalIndex()
-  private readonly conditions = new ServerStatusIndex()
+  private readonly conditions = new ServerStatusHistory()
   private readonly icons = new TimelineEventIconIndex()
 
   constructor(run: Run) {

@@ -8,7 +8,7 @@ import type {
   TimelineRenderConfig,
 } from './canvas/timeline-renderer.ts'
 import { TimelineRenderer } from './canvas/timeline-renderer.ts'
-import { ServerStatusIndex, TimelineEventIconIndex } from './model/lane-indexes.ts'
+import { ServerStatusHistory, TimelineEventIconIndex } from './model/lane-indexes.ts'
 import type { TimelineViewport } from './model/layout.ts'
 import { isSameTimelineLayout, type TimelineLayout } from './model/layout.ts'
 import { MessageIntervalIndex } from './model/message-index.ts'
@@ -38,7 +38,7 @@ interface DisplayState extends Pick<TimelineRenderConfig, 'layout' | 'palette' |
 export class TimelineCanvas {
   private readonly run: Run
   readonly messages = new MessageIntervalIndex()
-  readonly statuses = new ServerStatusIndex()
+  readonly statuses = new ServerStatusHistory()
   readonly icons = new TimelineEventIconIndex()
   private readonly canvas = document.createElement('canvas')
   private readonly renderer: CanvasRendererHandle<TimelineRenderCommand>

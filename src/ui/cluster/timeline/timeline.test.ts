@@ -7,7 +7,7 @@ import { findMessageLineAt, findTimelineEventIconAt, formatTimelineTooltip } fro
 import { assignTimelineLabelsToRows } from './intervention-marks.ts'
 import {
   findLastIndexAtOrBeforeTime,
-  ServerStatusIndex,
+  ServerStatusHistory,
   TimelineEventIconIndex,
 } from './model/lane-indexes.ts'
 import { computeTimelineLayout, serverLaneY } from './model/layout.ts'
@@ -229,7 +229,7 @@ describe('server status index', () => {
   })
 
   test('groups changes by server and tracks term starts', () => {
-    const index = new ServerStatusIndex()
+    const index = new ServerStatusHistory()
     index.update([change(0, 1, 0), change(0, 2, 0), change(5, 2, 1), change(9, 1, 1)])
     expect(index.forServer(2).map(({ at }) => at)).toEqual([0, 5])
     expect(index.termStarts).toEqual([
@@ -240,7 +240,7 @@ describe('server status index', () => {
 
   test('rebuilds after the records are truncated', () => {
     const all = [change(0, 1, 0), change(5, 1, 1)]
-    const index = new ServerStatusIndex()
+    const index = new ServerStatusHistory()
     index.update(all)
     index.update([...all.slice(0, 1), change(7, 1, 1)])
     expect(index.termStarts.at(-1)).toEqual({ at: 7, term: 1 })
@@ -345,7 +345,7 @@ describe('lane icons', () => {
   })
 
   test('the lane count includes servers that join later', () => {
-    const index = new ServerStatusIndex()
+    const index = new ServerStatusHistory()
     const change = { event: 0, role: 'follower', term: 0, state: 'up' } as const
     index.update([1, 2, 6].map((id) => ({ ...change, at: micros(id), server: serverId(id) })))
     expect(index.servers).toBe(6)

@@ -5,7 +5,7 @@ import type { SelectedServerOrMessage } from '../../../../core/scenario/scenario
 import type { Frame, LeaderViewModel, ServerViewModel } from '../../../../engine/protocol/protocol.ts'
 import { termColor } from '../../../components/format.ts'
 import { getMembershipStatus } from '../../selectors/members.ts'
-import { cutLinkMarkHalfLength, cutLinkMarkScale, getCutLinkMarkPosition } from '../layout/cut-marks.ts'
+import { cutLinkMarkHalfLength, getCutLinkMarkPosition, getScaleOfCutLinkMarks } from '../layout/cut-marks.ts'
 import {
   MIN_FONT_SIZE_PX,
   roleLabelBaseline,
@@ -191,7 +191,7 @@ function CutMark({
   const head = forward ? 'M-15 -4l6 4-6 4' : 'M15 -4l-6 4 6 4'
   return (
     <g
-      transform={`translate(${a.x + (b.x - a.x) * at} ${a.y + (b.y - a.y) * at}) rotate(${angle}) scale(${cutLinkMarkScale(scale)})`}
+      transform={`translate(${a.x + (b.x - a.x) * at} ${a.y + (b.y - a.y) * at}) rotate(${angle}) scale(${getScaleOfCutLinkMarks(scale)})`}
     >
       <line className="partition" x1={0} x2={0} y1={low} y2={high} />
       {!both && <path className="partition-arrow" transform={`translate(0 ${side})`} d={head} />}

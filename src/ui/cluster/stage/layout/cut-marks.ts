@@ -3,7 +3,7 @@
 import { roleLabelBaseline, roleLabelFontSize, SERVER_DISC_RADIUS, type StagePoint } from './glyph-metrics.ts'
 
 /** Returns the scale factor for the bars drawn across cut links: the stage's `scale`, but at least 0.7. */
-export const cutLinkMarkScale = (scale: number): number => Math.max(0.7, scale)
+export const getScaleOfCutLinkMarks = (scale: number): number => Math.max(0.7, scale)
 
 /** Returns half the length of the bar that marks a link as cut, at scale 1. Short links get a shorter bar. */
 export const cutLinkMarkHalfLength = (a: StagePoint, b: StagePoint): number =>
@@ -107,7 +107,7 @@ export function sampleCutLinkMarkPoints(
   scale: number,
 ): StagePoint[] {
   const [dx, dy] = [b.x - a.x, b.y - a.y]
-  const reach = (cutLinkMarkHalfLength(a, b) * cutLinkMarkScale(scale)) / (Math.hypot(dx, dy) || 1)
+  const reach = (cutLinkMarkHalfLength(a, b) * getScaleOfCutLinkMarks(scale)) / (Math.hypot(dx, dy) || 1)
   return [-1, -0.5, 0, 0.5, 1].map((part) => ({
     x: a.x + dx * fraction - dy * reach * part,
     y: a.y + dy * fraction + dx * reach * part,

@@ -39,7 +39,7 @@ export interface TimelineLaneData {
 }
 
 /** Incrementally indexes a run's status changes by server, and tracks when each term started. */
-export class ServerStatusIndex {
+export class ServerStatusHistory {
   readonly termStarts: TermStart[] = []
   private readonly lanes: ServerStatusChange[][] = []
   private count = 0
