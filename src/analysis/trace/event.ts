@@ -3,22 +3,23 @@ import type { Log } from '../../core/raft/model/log.ts'
 import type { Role } from '../../core/raft/model/server.ts'
 import type { TraceEventKind, TraceMessage } from './parsed-line.ts'
 
-/** One event of a trace, with its server's complete state before and after. */
+/** One normalized event of a trace. Indexes and terms count from 1, whatever the program's conventions. */
 export interface TraceEvent {
-  /** The line number, starting at 1. */
+  /** The line number, starting at 1 and continuing across merged files. See `locateTraceLine`. */
   readonly line: number
   /** The server's index in `ParsedTrace.names`. */
   readonly node: number
   readonly kind: TraceEventKind
   /** True for a start event, or for the first event after a crash if the start line is missing. */
   readonly starts: boolean
-  /** Microseconds on the server's own clock. */
+  /** Microseconds on the server's own clock. A line without a time has that of the line before it. */
   readonly at: number
+  /** The state at the server's previous line in this run, even across a restart. Unknown at its first line. */
   readonly before: TraceServerState
   readonly after: TraceServerState
   /** Whether the line was logged before the message was handled. */
   readonly early: boolean
-  /** The other server's index for `send` and `recv`, otherwise -1. */
+  /** The other server's index for `send` and `recv`. It is -1 for other events and for an unknown peer. */
   readonly peer: number
   readonly message: TraceMessage | null
   readonly reply: TraceMessage | null
@@ -28,19 +29,31 @@ export interface TraceEvent {
   readonly command: string | null
 }
 
-/** A server's Raft state as reconstructed from a trace. It is immutable, so events can share it. */
+/** A server's Raft state according to a trace, with `null` for unknown. Unchanged states and logs are shared. */
 export interface TraceServerState {
-  readonly term: Term
-  readonly vote: TraceVote
-  readonly role: Role
-  readonly commit: LogIndex
-  readonly log: Log
+  readonly term: Term | null
+  /** The candidate's index in `ParsedTrace.names`, or `NO_VOTE`. Some programs keep an earlier term's vote. */
+  readonly vote: number | null
+  readonly role: Role | null
+  readonly commit: LogIndex | null
+  /** Entries up to `base` are compacted or were never logged. Term 0 at an index above 0 means unknown. */
+  readonly log: Log | null
+  /** The snapshot's lastIncludedIndex, or 0 for no snapshot. Unlike `log.base`, it is never inferred. */
+  readonly snapshot: LogIndex | null
+  /** The voters in this server's configuration. A joint configuration is unknown. */
+  readonly members: readonly number[] | null
 }
 
-/** A server's votedFor as reconstructed from a trace. */
-export interface TraceVote {
-  /** The candidate's name in the trace, or `null` for no vote. */
-  readonly to: string | null
-  /** Whether the vote is known to be from the current term. Some implementations keep logging an older vote. */
-  readonly isSure: boolean
+/** The value of `TraceServerState.vote` when votedFor is known to be empty. */
+export const NO_VOTE = -1
+
+/** The state of a server about which a trace has said nothing. */
+export const UNKNOWN_SERVER_STATE: TraceServerState = {
+  term: null,
+  vote: null,
+  role: null,
+  commit: null,
+  log: null,
+  snapshot: null,
+  members: null,
 }

@@ -56,29 +56,26 @@ export interface RecordedEntryId {
 }
 
 /** A Raft message from a trace, reduced to the fields that the checks need. Unrecorded fields are `null`. */
-export type TraceMessage =
-  | Candidacy<'RequestVote'>
-  | Candidacy<'PreVote'>
-  | { readonly kind: 'RequestVoteReply' | 'PreVoteReply'; readonly term: number; readonly granted: boolean }
+export type TraceMessage = { readonly term: number | null } & (
+  | { readonly kind: 'RequestVote'; readonly last: RecordedEntryId | null }
+  | { readonly kind: 'PreVote'; readonly last: RecordedEntryId | null }
+  | { readonly kind: 'RequestVoteReply' | 'PreVoteReply'; readonly granted: boolean | null }
   | {
       readonly kind: 'AppendEntries'
-      readonly term: number
       readonly prev: RecordedEntryId | null
-      readonly entries: readonly RecordedLogEntry[]
-      readonly leaderCommit: number
+      readonly entries: readonly RecordedLogEntry[] | null
+      readonly leaderCommit: number | null
     }
-  | { readonly kind: 'AppendEntriesReply'; readonly term: number; readonly success: boolean }
-  | { readonly kind: 'InstallSnapshot'; readonly term: number; readonly last: RecordedEntryId | null }
-  | { readonly kind: 'InstallSnapshotReply'; readonly term: number }
-  /** A message type that is not checked. */
-  | { readonly kind: 'Other'; readonly name: string; readonly term: number | null }
-
-interface Candidacy<Kind extends string> {
-  readonly kind: Kind
-  readonly term: number
-  /** The last entry of the candidate's log. */
-  readonly last: RecordedEntryId | null
-}
+  /** `match` is the last index that a successful reply vouches for, in etcd and CCF. */
+  | { readonly kind: 'AppendEntriesReply'; readonly success: boolean | null; readonly match: number | null }
+  | { readonly kind: 'InstallSnapshot'; readonly last: RecordedEntryId | null }
+  | { readonly kind: 'InstallSnapshotReply' }
+  /** `isKnown` is true for extensions such as TimeoutNow, and false for a message that was not understood. */
+  | { readonly kind: 'Other'; readonly name: string; readonly isKnown: boolean }
+) & {
+    /** An ID that a request shares with its reply, such as Maelstrom's `msg_id` and `in_reply_to`. */
+    readonly rpc?: string | undefined
+  }
 
 /** Whether a message is an RPC reply. */
 export const isReplyMessage = ({ kind }: TraceMessage): boolean => kind.endsWith('Reply')

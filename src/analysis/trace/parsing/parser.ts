@@ -2,26 +2,39 @@ import type { TraceEvent } from '../event.ts'
 import { isNonArrayObject } from '../formats/fields.ts'
 import type { TraceLineReader } from '../formats/format.ts'
 import { TRACE_FORMATS } from '../formats/formats.ts'
+import type { TraceConventions } from '../normalize/conventions.ts'
 import type { LineParseResult, ParsedTraceLine } from '../parsed-line.ts'
 import { TraceLogBuilder } from './log-builder.ts'
 import { ServerStateTracker, type TraceLoggingConventions } from './server-states.ts'
 
-/** The events of a trace file, with its server names, parse errors and completeness flags. */
+/** A normalized trace, read from one file or from several merged ones. */
 export interface ParsedTrace {
-  /** The server names used in the trace, sorted numerically where possible and otherwise alphabetically. */
+  readonly format: 'native' | 'etcd-state' | 'etcd-log' | 'ccf'
+  /** The server names of all runs, in natural order. */
   readonly names: readonly string[]
-  /** The parsed events, in file order. */
+  /** The events of all runs, in file order. */
   readonly events: readonly TraceEvent[]
+  readonly runs: readonly TraceRun[]
+  readonly files: readonly { readonly name: string; readonly firstLine: number }[]
   readonly unreadable: readonly UnreadableLine[]
   readonly logs: TraceLogBuilder
-  /** Whether the trace has commit indexes. */
-  readonly knowsCommit: boolean
-  /** Whether unexplained state changes show that lines are missing. */
-  readonly hasGaps: boolean
-  /** Whether lines contain only the fields that changed. */
-  readonly tellsChanges: boolean
-  /** The number of the first line with malformed JSON or too many servers, or Infinity. */
-  readonly firstDamaged: number
+  readonly conventions: TraceConventions
+  /** The lines that seem to be events but could not be read, so that an event is missing there. */
+  readonly damaged: readonly number[]
+}
+
+/** The life of one cluster, such as one test of a suite. */
+export interface TraceRun {
+  /** The events in file order. */
+  readonly events: readonly TraceEvent[]
+  /** The servers that appear as `node` or `peer`, as ascending indexes into `ParsedTrace.names`. */
+  readonly servers: readonly number[]
+}
+
+/** Converts a line number of a merged trace to a file name and the line number in that file. */
+export function locateTraceLine({ files }: Pick<ParsedTrace, 'files'>, line: number) {
+  const { name = '', firstLine = 1 } = files.findLast((file) => file.firstLine <= line) ?? {}
+  return { file: name, line: line - firstLine + 1 }
 }
 
 /** A trace line that could not be parsed: its 1-based number and a user-facing reason. */

@@ -1,0 +1,99 @@
+import { isNonArrayObject } from '../formats/fields.ts'
+
+/** The values that each convention of a trace can have. */
+export const TRACE_CONVENTION_CHOICES = {
+  /** The program's index for the first real entry. It is 2 if a dummy entry has index 1. */
+  firstIndex: [1, 0, 2],
+  /** The lowest term that a leader can have. It is 0 if currentTerm starts at -1. */
+  firstTerm: [1, 0],
+  /** Whether `log` begins with a dummy entry while there is no snapshot. */
+  dummyEntry: [false, true],
+  /** Whether `log` starts after the snapshot, with a dummy, at the very first entry, or shrinks without `snap`. */
+  snapshotLayout: ['after', 'dummy', 'whole', 'unlogged'],
+  timeUnit: ['us', 'ns', 'ms', 's'],
+  /** Whether servers that start again with empty state begin a new run. A `run` field takes precedence. */
+  splitRuns: [true, false],
+  /** Whether the program's logging can drop lines. Only the user can say so. */
+  linesLost: [false, true],
+} as const
+
+/** What the program's names for message types, message fields and roles can stand for. */
+export const TRACE_NAME_CHOICES = {
+  types: [
+    'RequestVote',
+    'RequestVoteReply',
+    'PreVote',
+    'PreVoteReply',
+    'AppendEntries',
+    'AppendEntriesReply',
+    'InstallSnapshot',
+    'InstallSnapshotReply',
+    'ignore',
+  ],
+  fields: [
+    'term',
+    'lastLogIndex',
+    'lastLogTerm',
+    'voteGranted',
+    'prevLogIndex',
+    'prevLogTerm',
+    'entries',
+    'leaderCommit',
+    'success',
+    'lastIncludedIndex',
+    'lastIncludedTerm',
+    'ignore',
+  ],
+  roles: ['follower', 'pre-candidate', 'candidate', 'leader'],
+} as const
+
+type Choices = typeof TRACE_CONVENTION_CHOICES
+type Names = typeof TRACE_NAME_CHOICES
+
+/** How a program writes its trace. The tables map its names to the paper's, or to `null` if not understood. */
+export type TraceConventions = { readonly [K in keyof Choices]: Choices[K][number] } & {
+  readonly [K in keyof Names]: Readonly<Record<string, Names[K][number] | null>>
+}
+
+/** The user's overrides for inferred conventions. A name that maps to `null` is still inferred. */
+export type TraceMapping = Partial<TraceConventions>
+
+/** The conventions of the Raft paper. */
+export const DEFAULT_TRACE_CONVENTIONS: TraceConventions = {
+  firstIndex: 1,
+  firstTerm: 1,
+  dummyEntry: false,
+  snapshotLayout: 'after',
+  timeUnit: 'us',
+  splitRuns: true,
+  linesLost: false,
+  types: {},
+  fields: {},
+  roles: {},
+}
+
+/**
+ * Validates the parsed JSON of a mapping file.
+ * @throws Error with a user-facing message that names the invalid setting and its choices.
+ */
+export function parseTraceMapping(json: unknown): TraceMapping {
+  if (!isNonArrayObject(json)) throw new Error('A mapping must be a JSON object.')
+  for (const [key, value] of Object.entries(json)) {
+    requireChoice('A setting', key, Object.keys(DEFAULT_TRACE_CONVENTIONS))
+    if (key in TRACE_CONVENTION_CHOICES) {
+      requireChoice(`"${key}"`, value, TRACE_CONVENTION_CHOICES[key as keyof Choices])
+      continue
+    }
+    if (!isNonArrayObject(value))
+      throw new Error(`"${key}" must be an object that maps your names to Raft’s.`)
+    for (const [name, meaning] of Object.entries(value))
+      requireChoice(`"${key}.${name}"`, meaning, [...TRACE_NAME_CHOICES[key as keyof Names], null])
+  }
+  return json
+}
+
+function requireChoice(setting: string, value: unknown, choices: readonly unknown[]): void {
+  if (choices.includes(value)) return
+  const list = choices.map((choice) => JSON.stringify(choice)).join(', ')
+  throw new Error(`${setting} cannot be ${JSON.stringify(value)}. Use one of ${list}.`)
+}
