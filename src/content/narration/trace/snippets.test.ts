@@ -1,4 +1,4 @@
-import { execFileSync } from 'node:child_process'
+import { execFile } from 'node:child_process'
 import {
   copyFileSync,
   existsSync,
@@ -11,7 +11,8 @@ import {
 import { tmpdir } from 'node:os'
 import { delimiter, dirname, isAbsolute, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { expect, test } from 'vitest'
+import { promisify } from 'node:util'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { checkAndDescribeTrace } from './testing/trace-builders.ts'
 
 const SNIPPETS_DIR = fileURLToPath(new URL('testing/snippets/', import.meta.url))
@@ -32,11 +33,11 @@ interface Language {
   readonly fenceTag: string
   /** The file to write the snippet to. */
   readonly file: string
-  readonly preamble?: string
   /** The name of the test program in testing/snippets. */
   readonly program: string
   readonly programPath?: string
-  readonly commands: readonly (readonly string[])[]
+  readonly build?: readonly (readonly string[])[]
+  readonly run: readonly string[]
   /** Executables and absolute paths that must exist, or the test is skipped. */
   readonly needs: readonly string[]
 }
@@ -46,7 +47,7 @@ const QUICK: Readonly<Record<string, Language>> = {
     fenceTag: 'js',
     file: 'trace.mjs',
     program: 'election.mjs',
-    commands: [[process.execPath, 'election.mjs']],
+    run: [process.execPath, 'election.mjs'],
     needs: [],
   },
 }
@@ -57,25 +58,23 @@ const EXTERNAL: Readonly<Record<string, Language>> = {
     fenceTag: 'python',
     file: 'raft_trace.py',
     program: 'election.py',
-    commands: [[PYTHON, 'election.py']],
+    run: [PYTHON, 'election.py'],
     needs: [PYTHON],
   },
   Go: {
     fenceTag: 'go',
     file: 'trace.go',
-    preamble: 'package main\n',
     program: 'election.go',
-    commands: [['go', 'run', 'trace.go', 'election.go']],
+    build: [['go', 'build', '-gcflags=-lang=go1.15', 'election.go', 'trace.go']],
+    run: ['./election'],
     needs: ['go'],
   },
   Java: {
     fenceTag: 'java',
     file: 'Trace.java',
     program: 'Election.java',
-    commands: [
-      ['javac', '-cp', GSON, 'Trace.java', 'Election.java'],
-      ['java', '-cp', `${GSON}${delimiter}.`, 'Election'],
-    ],
+    build: [['javac', '-cp', GSON, 'Trace.java', 'Election.java']],
+    run: ['java', '-cp', `${GSON}${delimiter}.`, 'Election'],
     needs: ['javac', GSON],
   },
   Rust: {
@@ -83,11 +82,12 @@ const EXTERNAL: Readonly<Record<string, Language>> = {
     file: 'src/trace.rs',
     program: 'election.rs',
     programPath: 'src/main.rs',
-    commands: [
+    build: [
       ['cargo', 'init', '--quiet', '--vcs', 'none', '--name', 'election'],
       [...CARGO, 'add', '--quiet', '--offline', 'serde_json'],
-      [...CARGO, 'run', '--quiet', '--offline'],
+      [...CARGO, 'build', '--quiet', '--offline', '--target-dir', 'target'],
     ],
+    run: ['./target/debug/election'],
     needs: ['cargo', CRATES],
   },
 }
@@ -99,43 +99,78 @@ const isInstalled = (name: string): boolean =>
         .split(delimiter)
         .some((folder) => existsSync(join(folder, IS_WINDOWS ? `${name}.exe` : name)))
 
-/** Runs the test program in a temporary directory and returns the lines of its trace. */
-function traceOf({
-  fenceTag,
-  file,
-  preamble = '',
-  program,
-  programPath = program,
-  commands,
-}: Language): string[] {
+/** Runs a command in `folder`. The snippets' environment variables are unset unless `env` has them. */
+const execute = (folder: string, [command = '', ...args]: readonly string[], env = {}) =>
+  promisify(execFile)(command, args, {
+    cwd: folder,
+    env: { ...process.env, GO111MODULE: 'off', RAFT_RUN: undefined, RAFT_TRACE: undefined, ...env },
+  })
+
+/** Copies the guide's snippet and the test program into `folder` and compiles them. */
+async function buildProgram(folder: string, language: Language): Promise<void> {
+  const { fenceTag, file, program, programPath = program, build = [] } = language
   const code = new RegExp(`\`\`\`${fenceTag}\n([^]*?)\`\`\``).exec(GUIDE)?.[1]
   if (code === undefined) throw new Error(`the guide has no code for ${fenceTag}`)
-  const folder = mkdtempSync(join(tmpdir(), 'raft-trace-'))
-  try {
-    for (const path of [file, programPath]) mkdirSync(dirname(join(folder, path)), { recursive: true })
-    writeFileSync(join(folder, file), preamble + code)
-    copyFileSync(join(SNIPPETS_DIR, program), join(folder, programPath))
-    for (const [command = '', ...args] of commands)
-      execFileSync(command, args, { cwd: folder, env: { ...process.env, GO111MODULE: 'off' } })
-    return readFileSync(join(folder, 'raft.ndjson'), 'utf8').trim().split('\n')
-  } finally {
-    rmSync(folder, { recursive: true })
-  }
+  mkdirSync(dirname(join(folder, file)), { recursive: true })
+  writeFileSync(join(folder, file), code.replace('package raft', 'package main'))
+  copyFileSync(join(SNIPPETS_DIR, program), join(folder, programPath))
+  for (const command of build) await execute(folder, command)
 }
+
+const LINES_PER_RUN = 13
+const WRONG_VOTE = 'S2 voted for S3, though S2’s own log is newer.'
+const BUILD_TIMEOUT_MS = 300_000
 
 const languages = process.env['WHITEWATER_LONG'] === '1' ? { ...QUICK, ...EXTERNAL } : QUICK
 for (const [name, language] of Object.entries(languages)) {
   const missing = language.needs.filter((need) => !isInstalled(need))
-  const isSkipped = missing.length > 0
-  const title = `the ${name} snippet writes a trace that the checker can read`
-  test.skipIf(isSkipped)(
-    isSkipped ? `NOT TESTED, for lack of ${missing.join(', ')}: ${title}` : title,
-    () => {
-      const lines = traceOf(language)
-      expect(lines).toHaveLength(11)
-      expect(checkAndDescribeTrace(lines).map(({ line, sentence }) => `${line}: ${sentence}`)).toEqual([
-        '11: S2 voted for S3, though S2’s own log is newer.',
+  const prefix = missing.length > 0 ? `NOT TESTED, for lack of ${missing.join(', ')}: ` : ''
+  describe.skipIf(missing.length > 0)(`${prefix}the ${name} snippet`, () => {
+    let folder = ''
+    const run = (env = {}) => execute(folder, language.run, env)
+    const linesOf = (file: string) => readFileSync(join(folder, file), 'utf8').trim().split('\n')
+    beforeAll(async () => {
+      folder = mkdtempSync(join(tmpdir(), 'raft-trace-'))
+      await buildProgram(folder, language)
+    }, BUILD_TIMEOUT_MS)
+    afterAll(() => rmSync(folder, { recursive: true }))
+
+    test('records state, messages, applied entries and snapshots', async () => {
+      await run()
+      const lines = linesOf('raft.ndjson')
+      // The languages differ only in case and underscores.
+      const events = lines.map((line) => JSON.parse(line.toLowerCase().replaceAll('_', '')))
+      const command = 'say "é"'
+      expect(events).toHaveLength(LINES_PER_RUN)
+      expect([null, -1]).toContain(events[0].vote)
+      expect(events.slice(3, 11)).toMatchObject([
+        { node: 1, event: 'timeout', term: 1, vote: 1, role: 'candidate' },
+        { node: 2, peer: 1, msg: { term: 1, lastlogindex: 0 }, reply: { term: 1, votegranted: true } },
+        { node: 1, peer: 2, msg: { votegranted: true }, role: 'leader' },
+        { event: 'propose', log: [1], snap: [0, 0] },
+        { msg: { entries: [{ term: 1, command }] }, reply: { success: true }, log: [1] },
+        { msg: { term: 1, success: true }, commit: 1 },
+        { event: 'apply', index: 1, command },
+        { event: 'state', log: [], snap: [1, 1] },
       ])
-    },
-  )
+      expect(checkAndDescribeTrace(lines)).toMatchObject([{ line: LINES_PER_RUN, sentence: WRONG_VOTE }])
+    })
+
+    test('appends the next cluster of a test suite', async () => {
+      await run({ RAFT_TRACE: 'suite.ndjson' })
+      const correctRun = linesOf('suite.ndjson').slice(0, -1)
+      writeFileSync(join(folder, 'suite.ndjson'), `${correctRun.join('\n')}\n`)
+      await run({ RAFT_TRACE: 'suite.ndjson' })
+      expect(checkAndDescribeTrace(linesOf('suite.ndjson'))).toMatchObject([
+        { line: correctRun.length + LINES_PER_RUN, sentence: WRONG_VOTE },
+      ])
+    })
+
+    test('lets concurrent processes share a file and name their runs', async () => {
+      const names = ['a', 'b', 'c']
+      await Promise.all(names.map((RAFT_RUN) => run({ RAFT_RUN, RAFT_TRACE: 'shared.ndjson' })))
+      const runs = linesOf('shared.ndjson').map((line) => JSON.parse(line).run)
+      expect(runs.sort()).toEqual(names.flatMap((runName) => Array(LINES_PER_RUN).fill(runName)))
+    })
+  })
 }

@@ -1,4 +1,5 @@
-// A small election, written down by the function in docs/your-own-raft.md. In the end, S2 votes for an older log.
+// Traces a short election with the snippet from docs/your-own-raft.md. At the end, S2 wrongly votes for a
+// candidate with an older log.
 import java.util.*;
 
 class Entry {
@@ -40,21 +41,21 @@ class AppendEntriesReply {
 enum Role { FOLLOWER, CANDIDATE, LEADER }
 
 class Raft {
-  int id, currentTerm, commitIndex;
+  int id, currentTerm, commitIndex, lastIncludedIndex, lastIncludedTerm;
   Integer votedFor;
   Role role = Role.FOLLOWER;
   List<Entry> log = new ArrayList<>();
 
   Raft(int id) {
     this.id = id;
-    Trace.write(this, "start", 0, null, null);
+    Trace.event(this, "start", null, null, null);
   }
 
   void stand(int term) {
     currentTerm = term;
     votedFor = id;
     role = Role.CANDIDATE;
-    Trace.write(this, "timeout", 0, null, null);
+    Trace.event(this, "timeout", null, null, null);
   }
 
   RequestVoteReply vote(RequestVote request) {
@@ -62,7 +63,7 @@ class Raft {
     votedFor = request.candidateId;
     RequestVoteReply reply = new RequestVoteReply();
     reply.term = request.term;
-    Trace.write(this, "recv", request.candidateId, request, reply);
+    Trace.event(this, "recv", request.candidateId, request, reply);
     return reply;
   }
 }
@@ -73,17 +74,21 @@ class Election {
     s1.stand(1);
     RequestVoteReply granted = s2.vote(new RequestVote(1, 1, 0, 0));
     s1.role = Role.LEADER;
-    Trace.write(s1, "recv", 2, granted, null);
-    Entry entry = new Entry(1, "say \"x\"");
+    Trace.event(s1, "recv", 2, granted, null);
+    Entry entry = new Entry(1, "say \"\u00e9\"");
     s1.log.add(entry);
-    Trace.write(s1, "propose", 0, null, null);
+    Trace.event(s1, "propose", null, null, null);
     s2.log.add(entry);
     AppendEntries request = new AppendEntries();
     request.entries.add(entry);
     AppendEntriesReply stored = new AppendEntriesReply();
-    Trace.write(s2, "recv", 1, request, stored);
+    Trace.event(s2, "recv", 1, request, stored);
     s1.commitIndex = 1;
-    Trace.write(s1, "recv", 2, stored, null);
+    Trace.event(s1, "recv", 2, stored, null);
+    Trace.apply(s1, 1, entry.command);
+    s1.log.clear();
+    s1.lastIncludedIndex = s1.lastIncludedTerm = 1;
+    Trace.event(s1, "state", null, null, null);
     s3.stand(2);
     s2.vote(new RequestVote(2, 3, 0, 0));
   }
