@@ -1,8 +1,10 @@
 // `whitewater trace`: checks traces from a real Raft implementation against the protocol's rules.
 
-import { createReadStream, existsSync } from 'node:fs'
+import { createReadStream, existsSync, readFileSync } from 'node:fs'
 import { parseArgs } from 'node:util'
-import { type ParsedTrace, TraceParser } from '../analysis/trace/parsing/parser.ts'
+import { parseTraceMapping, type TraceMapping } from '../analysis/trace/normalize/conventions.ts'
+import { locateTraceLine, type ParsedTrace, TraceParser } from '../analysis/trace/parsing/parser.ts'
+import { readTraceFiles } from '../analysis/trace/read-files.ts'
 import { pluralForm } from '../content/narration/sentence.ts'
 import {
   buildTraceReport,
@@ -10,94 +12,169 @@ import {
   type TraceProblemSummary,
   type TraceReport,
 } from '../content/narration/trace/report.ts'
+import {
+  describeTraceConventions,
+  formatTraceLines,
+  getTraceOutcome,
+  TRACE_OUTCOME_TEXT,
+} from '../content/narration/trace/summary.ts'
 import { escapeControlChars } from '../core/base/visible.ts'
 import { printError, printOutput, runCliCommand, UsageError } from './command.ts'
 
-const USAGE = `Usage: trace FILE... [--json]
-  FILE    a trace that a Raft program has written (docs/trace.md), or a log of etcd/raft or CCF
-  --json  print one JSON object for each file
-The exit code is 0 if Raft allows everything in the traces, 1 if not, and 2 if a file cannot be read.`
+const USAGE = `Usage: trace FILE... [--merge] [--mapping FILE] [--json]
+  FILE            a trace of a Raft program (docs/trace.md), or a log of etcd/raft or CCF; may be gzipped
+  --merge         check the files as one trace, such as one file per server
+  --mapping FILE  override the inferred conventions with those in a JSON file
+  --json          print one JSON object for each trace
+The exit code is 1 if a safety rule is broken, 2 if a file cannot be read to its end or has no events,
+and otherwise 0, even if there are warnings.`
 
 async function main(args: readonly string[]): Promise<void> {
   const { values, positionals } = parseArguments(args)
   if (positionals.length === 0) throw new UsageError(USAGE)
+  const mapping = values.mapping === undefined ? {} : readMapping(values.mapping)
+  const groups = values.merge ? [[...new Set(positionals)]] : positionals.map((file) => [file])
   let code = 0
-  for (const file of positionals) {
-    const recording = await readTraceFile(file)
-    const report = buildTraceReport(recording ?? new TraceParser().end())
-    if (values.json) printOutput(JSON.stringify(report))
-    else if (recording !== null) printOutput(formatReport(positionals.length > 1 ? `${file}: ` : '', report))
+  for (const files of groups) {
+    const read = await readTrace(files, mapping)
+    const trace = read?.trace ?? new TraceParser().end()
+    const report = buildTraceReport(trace)
+    if (values.json) printOutput(JSON.stringify(values.merge ? locateInFiles(trace, report) : report))
+    else if (read !== null) {
+      if (files !== groups[0]) printOutput('')
+      printOutput(formatReport(groups.length > 1 ? `${files[0]}: ` : '', trace, report))
+    }
     if (report.problems.length > 0) code = 1
-    else if (report.events === 0 && code === 0) code = 2
+    else if (code === 0 && (report.events === 0 || !read?.isWhole)) code = 2
   }
   process.exitCode = code
 }
+
+const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error))
 
 function parseArguments(args: readonly string[]) {
   try {
     return parseArgs({
       args: [...args],
       allowPositionals: true,
-      options: { json: { type: 'boolean', default: false } },
+      options: { json: { type: 'boolean' }, merge: { type: 'boolean' }, mapping: { type: 'string' } },
     })
   } catch (error) {
-    throw new UsageError(error instanceof Error ? error.message : String(error))
+    throw new UsageError(messageOf(error))
   }
 }
 
-/** Parses a trace file. Prints an error and returns `null` if it cannot be read. */
-async function readTraceFile(file: string): Promise<ParsedTrace | null> {
-  const parser = new TraceParser()
+function readMapping(file: string): TraceMapping {
+  if (!existsSync(file)) throw new UsageError(`There is no file ${file}.`)
   try {
-    for await (const chunk of createReadStream(file, { encoding: 'utf8' })) parser.write(chunk)
+    return parseTraceMapping(JSON.parse(readFileSync(file, 'utf8').trim()))
   } catch (error) {
-    const reason = error instanceof Error ? error.message : error
-    printError(existsSync(file) ? `${file} cannot be read: ${reason}` : `There is no file ${file}.`)
+    throw new UsageError(`${file} is not a valid mapping. ${messageOf(error)}`)
+  }
+}
+
+/** Reads files as one trace. Prints an error and returns `null` if one of them cannot be read. */
+async function readTrace(files: readonly string[], mapping: TraceMapping) {
+  let current = ''
+  const open = (name: string) => {
+    current = name
+    return createReadStream(name)
+  }
+  try {
+    return await readTraceFiles(
+      files.map((name) => ({ name, open: () => open(name) })),
+      { mapping },
+    )
+  } catch (error) {
+    printError(
+      existsSync(current) ? `${current} cannot be read: ${messageOf(error)}` : `There is no file ${current}.`,
+    )
     return null
   }
-  return parser.end()
 }
 
-function formatReport(
-  file: string,
-  { servers, events, problems, unreadable, undecided }: TraceReport,
-): string {
-  const lines = [`${file}${servers} servers, ${formatCount(events)} events.`]
-  for (const problem of problems) lines.push('', ...formatProblem(problem))
-  if (unreadable.length > 0) lines.push('')
-  for (const { line, why } of unreadable.slice(0, MAX_LISTED_LINES))
-    lines.push(`Line ${formatCount(line)} cannot be read. ${why}`)
-  if (unreadable.length > MAX_LISTED_LINES)
-    lines.push(`${formatCount(unreadable.length - MAX_LISTED_LINES)} more lines cannot be read.`)
-  if (events === 0)
-    lines.push('There is no line that says what a server did. docs/trace.md shows the format.')
-  else if (undecided !== undefined) lines.push('', `Undecided. ${undecided}`)
-  else if (problems.length === 0) lines.push('Raft allows everything in this trace.')
+/** Replaces each line number in the report of a merged trace with a `file` and the `line` in that file. */
+function locateInFiles(trace: ParsedTrace, report: TraceReport): object {
+  const locate = (line: number) => locateTraceLine(trace, line)
+  const withFile = (item: { readonly line: number }) => ({ ...item, ...locate(item.line) })
+  const locateFinding = (finding: ReportedTraceProblem) => {
+    const then = finding.then.map(withFile)
+    return { ...withFile(finding), again: finding.again.map(locate), then }
+  }
+  return {
+    ...report,
+    problems: report.problems.map(locateFinding),
+    warnings: report.warnings.map(locateFinding),
+    notChecked: report.notChecked.map((item) => ({ ...withFile(item), lines: item.lines.map(locate) })),
+    unreadable: report.unreadable.map(withFile),
+  }
+}
+
+function formatReport(prefix: string, trace: ParsedTrace, report: TraceReport): string {
+  const { servers, events, problems, warnings, notChecked, unreadable, conventions } = report
+  const runs = trace.runs.length > 1 ? `, ${formatCount(trace.runs.length, 'run')}` : ''
+  const lines = [
+    `${prefix}${formatCount(servers, 'server')}, ${formatCount(events, 'event')}${runs}.`,
+    ...titled(
+      'Problems',
+      problems.flatMap((problem) => formatFinding(trace, problem)),
+    ),
+    ...titled(
+      'Warnings',
+      warnings.flatMap((warning) => formatFinding(trace, warning)),
+    ),
+    ...titled(
+      'Not checked',
+      notChecked.flatMap(({ sentence, hint, lines, count }) => [
+        sentence,
+        ...indent([`${formatTraceLines(trace, lines, count)}.`, hint]),
+      ]),
+    ),
+    ...titled(
+      'Unreadable lines',
+      listFirstFew(unreadable, ({ line, why }) => `${formatTraceLines(trace, [line])}: ${why}`),
+    ),
+    ...titled(
+      'Conventions (override with --mapping)',
+      events === 0 ? [] : indent(describeTraceConventions(conventions)),
+    ),
+    '',
+    `${TRACE_OUTCOME_TEXT[getTraceOutcome(report)]}.`,
+    ...(events === 0 ? ['docs/trace.md describes the format.'] : []),
+  ]
   // A line break in a server or file name must not forge a line of the report.
   return lines.map(escapeControlChars).join('\n')
 }
 
-const MAX_LISTED_LINES = 10
-
-function formatProblem(problem: ReportedTraceProblem): string[] {
-  const { detail, hint, again, then } = problem
-  const listed = again.slice(0, MAX_LISTED_LINES).map(formatCount).join(', ')
-  const more =
-    again.length > MAX_LISTED_LINES ? ` and ${formatCount(again.length - MAX_LISTED_LINES)} more` : ''
+function formatFinding(trace: ParsedTrace, finding: ReportedTraceProblem): string[] {
+  const { detail, hint, again, then } = finding
+  const headline = ({ line, sentence, section }: TraceProblemSummary) =>
+    `${formatTraceLines(trace, [line])}: ${sentence} ${section}`
   return [
-    formatHeadline(problem),
-    `  ${detail}`,
-    `  ${hint}`,
-    ...(again.length > 0
-      ? [`  The same mistake shows again in ${pluralForm(again.length, 'line')} ${listed}${more}.`]
-      : []),
-    ...(then.length > 0 ? ['  It led to this:', ...then.map((other) => `    ${formatHeadline(other)}`)] : []),
+    headline(finding),
+    ...indent([
+      detail,
+      hint,
+      ...(again.length > 0 ? [`It happens again: ${formatTraceLines(trace, again)}.`] : []),
+      ...(then.length > 0 ? ['It led to this:', ...indent(listFirstFew(then, headline))] : []),
+    ]),
   ]
 }
 
-const formatHeadline = ({ line, sentence, section }: TraceProblemSummary): string =>
-  `Line ${formatCount(line)}: ${sentence} ${section}`
+const MAX_LISTED_ITEMS = 10
 
-const formatCount = (count: number): string => count.toLocaleString('en')
+function listFirstFew<Item>(items: readonly Item[], format: (item: Item) => string): string[] {
+  const more = items.length - MAX_LISTED_ITEMS
+  const lines = items.slice(0, MAX_LISTED_ITEMS).map(format)
+  return more > 0 ? [...lines, `… and ${more.toLocaleString('en')} more`] : lines
+}
+
+const titled = (title: string, lines: readonly string[]) =>
+  lines.length === 0 ? [] : ['', `${title}:`, ...lines]
+
+const indent = (lines: readonly string[]) => lines.filter((line) => line !== '').map((line) => `  ${line}`)
+
+const formatCount = (count: number, noun: string) =>
+  `${count.toLocaleString('en')} ${pluralForm(count, noun)}`
 
 runCliCommand(USAGE, main)
