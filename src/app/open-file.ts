@@ -3,21 +3,24 @@ import { isLectureFile } from '../core/scenario/lecture.ts'
 import type { Run } from '../engine/client/run/run.ts'
 import { importLectureFile } from '../features/lecture/import-lecture.ts'
 import { isTraceFile, TRACE_FILE_DETECTION_BYTES } from '../features/trace/state/is-trace-file.ts'
-import { startTraceCheck } from '../features/trace/state/trace-check.ts'
+import { checkTraceFiles } from '../features/trace/state/trace-check.ts'
 import { pausePlayback } from '../services/actions/playback.ts'
 import { openScenario } from '../services/persistence/open-scenario.ts'
 import { navigate } from '../services/routing/navigation.ts'
 import { TRACE_CHECKER_URL_FRAGMENT } from '../services/routing/routes.ts'
 import { showToast } from '../services/ui-state/ui-store.ts'
 
-/** Opens a scenario, lecture or trace file. On failure, shows a toast and resolves to false. */
-export async function openUserFile(run: Run, file: File): Promise<boolean> {
+/**
+ * Opens a scenario, lecture or trace file. A trace is merged with `others`. On failure, shows a toast and
+ * resolves to false.
+ */
+export async function openUserFile(run: Run, file: File, ...others: File[]): Promise<boolean> {
   const prefix = await file
     .slice(0, TRACE_FILE_DETECTION_BYTES)
     .text()
     .catch(() => '')
   if (isTraceFile(file.name, prefix)) {
-    startTraceCheck(file.name, { kind: 'file', file })
+    checkTraceFiles(file, ...others)
     navigate(TRACE_CHECKER_URL_FRAGMENT)
     return true
   }

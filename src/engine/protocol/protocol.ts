@@ -204,6 +204,8 @@ interface NetworkLinkViewModel {
  */
 export interface ServerViewModel {
   readonly id: ServerId
+  /** The state that a recorded trace does not show. Its fields hold placeholders, which must not be displayed. */
+  readonly unknown?: readonly ('term' | 'vote' | 'role' | 'commit' | 'log')[]
   readonly state: 'up' | 'down' | 'paused'
   readonly role: Role
   readonly currentTerm: Term

@@ -8,7 +8,6 @@ import { useRun } from '../../ui/hooks/run-context.ts'
 import { downloadTraceReport } from './report/html-report.tsx'
 import { startReferenceSimulation } from './state/reference-run.ts'
 import { unloadTraceFile } from './state/trace-check.ts'
-import type { SeekableTraceProblem } from './worker/protocol.ts'
 import '../../ui/workspace/header.css'
 import { useTraceFilePicker } from './TracePicker.tsx'
 import { useCurrentTraceProblem, useTrace, useTraceProblems } from './trace-context.ts'
@@ -20,9 +19,6 @@ export function TraceHeader() {
   const { name, playback } = trace
   const currentProblem = useCurrentTraceProblem()
   const [first] = useTraceProblems()
-  const save = async (problem: SeekableTraceProblem) => {
-    await downloadTraceReport(run, trace, problem)
-  }
   const { input, choose } = useTraceFilePicker()
   const { names, events } = playback.metadata
   return (
@@ -62,8 +58,11 @@ export function TraceHeader() {
           Present
         </CommandButton>
         <Button onClick={unloadTraceFile}>Close</Button>
-        {first !== undefined && (
-          <Button variant="primary" onClick={() => void save(currentProblem ?? first)}>
+        {trace.result !== null && (
+          <Button
+            variant="primary"
+            onClick={() => void downloadTraceReport(run, trace, currentProblem ?? first)}
+          >
             <span className="header-wide">Save report</span>
             <span className="header-narrow">Report</span>
           </Button>

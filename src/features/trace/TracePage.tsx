@@ -4,7 +4,7 @@ import { FileDropZone } from '../../ui/components/FileDropZone.tsx'
 import { CourseLayout } from '../../ui/course/CourseLayout.tsx'
 import { usePageTitle } from '../../ui/hooks/browser.ts'
 import { useFocusRecovery } from '../../ui/keyboard/focus.ts'
-import { startTraceCheck, traceCheckStore, unloadTraceFile } from './state/trace-check.ts'
+import { checkTraceFiles, traceCheckStore, unloadTraceFile } from './state/trace-check.ts'
 import { TraceCheckResults } from './TraceCheckResults.tsx'
 import { TraceFormatGuide } from './TraceFormatGuide.tsx'
 import { TracePicker, usePasteTrace } from './TracePicker.tsx'
@@ -24,10 +24,7 @@ export function TracePage() {
     return (
       <>
         <TracePlaybackView trace={check as PlayableTrace} />
-        <FileDropZone
-          text="Drop the trace to check it"
-          onFile={(file) => startTraceCheck(file.name, { kind: 'file', file })}
-        />
+        <FileDropZone text="Drop one trace, or one file per server" onFile={checkTraceFiles} />
       </>
     )
   return (
@@ -39,7 +36,7 @@ export function TracePage() {
           <TracePicker isFirst={check.kind === 'none'} />
         )}
         {check.kind === 'open' && check.result !== null && (
-          <TraceCheckResults name={check.name} result={check.result} />
+          <TraceCheckResults trace={check} result={check.result} />
         )}
         {check.kind === 'failed' && (
           <p className="trace-failed" role="alert">
@@ -48,10 +45,7 @@ export function TracePage() {
         )}
         {check.kind === 'none' && <TraceFormatGuide />}
       </div>
-      <FileDropZone
-        text="Drop the trace to check it"
-        onFile={(file) => startTraceCheck(file.name, { kind: 'file', file })}
-      />
+      <FileDropZone text="Drop one trace, or one file per server" onFile={checkTraceFiles} />
     </CourseLayout>
   )
 }

@@ -1,13 +1,15 @@
-import { CircleCheck } from 'lucide-react'
 import { useEffect, useState } from 'react'
+import { locateTraceLine } from '../../analysis/trace/parsing/parser.ts'
+import { formatTraceLines } from '../../content/narration/trace/summary.ts'
 import type { TraceFileLine } from '../../engine/protocol/protocol.ts'
 import { seekToEvent } from '../../services/actions/playback.ts'
 import { CausalChainList } from '../../ui/cluster/safety/CausalChainList.tsx'
 import { formatInteger, formatServerName } from '../../ui/components/format.ts'
 import { useRun, useThrottledRunState } from '../../ui/hooks/run-context.ts'
-import { formatLineNumbers, splitAroundJsonField } from './report/TraceExcerpt.tsx'
-import { UnparsableTraceLineList } from './TraceCheckResults.tsx'
-import { useCurrentTraceProblem, useTrace } from './trace-context.ts'
+import { TraceNumberingNote, TraceOutcome, UncheckedTraceParts } from './report/report-sections.tsx'
+import { splitAroundJsonField } from './report/TraceExcerpt.tsx'
+import { TraceConventionsForm } from './TraceConventionsForm.tsx'
+import { useCurrentTraceProblem, useTrace, useTraceProblems } from './trace-context.ts'
 import type { SeekableTraceProblem, SeekableTraceProblemSummary } from './worker/protocol.ts'
 import '../../ui/cluster/safety/safety.css'
 
@@ -20,10 +22,13 @@ export function TracePanel() {
   const run = useRun()
   const events = useThrottledRunState(({ frame }) => frame?.events ?? 0)
   const problem = useCurrentTraceProblem()
+  const findings = useTraceProblems()
   // Keep showing the last problem while the user steps back through its causes.
   const [last, setLast] = useState(problem)
   if (problem !== null && problem !== last) setLast(problem)
   const followed = problem ?? (last !== null && events < last.events ? last : null)
+  const { playback, result } = useTrace()
+  const locate = (line: number) => locateTraceLine(playback.metadata, line)
   const lines = useLines(events)
   const currentLine = lines.find((line) => line.events === events)
   return (
@@ -33,7 +38,8 @@ export function TracePanel() {
           'The beginning of your trace'
         ) : (
           <>
-            Line <b>{formatInteger(currentLine.line)}</b> of your trace, written by{' '}
+            Line <b>{formatInteger(locate(currentLine.line).line)}</b> of{' '}
+            {playback.metadata.files.length > 1 ? locate(currentLine.line).file : 'your trace'}, written by{' '}
             <b>{formatServerName(currentLine.server)}</b>
           </>
         )}
@@ -49,14 +55,14 @@ export function TracePanel() {
             <li
               key={line}
               aria-current={isCurrent || undefined}
-              data-violation={(isCurrent && problem !== null) || undefined}
+              data-violation={isCurrent ? problem?.severity : undefined}
             >
               <button
                 type="button"
                 disabled={at === null}
                 onClick={() => at !== null && seekToEvent(run, at)}
               >
-                <span className="trace-number">{formatInteger(line)}</span>
+                <span className="trace-number">{formatInteger(locate(line).line)}</span>
                 <code>
                   {before}
                   {marked !== '' && <mark>{marked}</mark>}
@@ -67,8 +73,16 @@ export function TracePanel() {
           )
         })}
       </ol>
+      {result !== null && <TraceNumberingNote result={result} />}
       {followed !== null && <ProblemDetails problem={followed} events={events} />}
-      <CheckSummary shownProblem={followed} />
+      {findings
+        .filter((other) => other !== problem && other.events === events)
+        .map(({ sentence, detail, hint }) => (
+          <p key={sentence}>
+            <b>{sentence}</b> {detail} {hint}
+          </p>
+        ))}
+      <CheckSummary />
     </div>
   )
 }
@@ -98,15 +112,12 @@ interface ProblemDetailsProps {
 
 /** Shows a problem's debugging hint, consequences and causes. */
 function ProblemDetails({ problem, events }: ProblemDetailsProps) {
+  const { metadata } = useTrace().playback
   const { hint, again, consequences } = problem
   return (
     <>
       <p className="trace-hint">{hint}</p>
-      {again.length > 0 && (
-        <p>
-          The same mistake shows again in {again.length === 1 ? 'line' : 'lines'} {formatLineNumbers(again)}.
-        </p>
-      )}
+      {again.length > 0 && <p>It happens again: {formatTraceLines(metadata, again)}.</p>}
       {consequences.length > 0 && (
         <section aria-label="What it led to">
           <h3>What it led to</h3>
@@ -116,7 +127,7 @@ function ProblemDetails({ problem, events }: ProblemDetailsProps) {
           )}
         </section>
       )}
-      <div className="safety-violation">
+      <div className="safety-violation" data-violation={problem.severity}>
         <CausalChainList event={problem.events - 1} events={events} />
       </div>
     </>
@@ -126,12 +137,13 @@ function ProblemDetails({ problem, events }: ProblemDetailsProps) {
 /** Lists the trace checker's findings with their line numbers. Clicking one seeks to its event. */
 function LineList({ lines }: { lines: readonly SeekableTraceProblemSummary[] }) {
   const run = useRun()
+  const { metadata } = useTrace().playback
   return (
     <ol className="trace-findings">
       {lines.map(({ line, sentence, events }) => (
         <li key={`${line} ${sentence}`}>
           <button type="button" onClick={() => seekToEvent(run, events)}>
-            <b>Line {formatInteger(line)}:</b> {sentence}
+            <b>{formatTraceLines(metadata, [line])}:</b> {sentence}
           </button>
         </li>
       ))}
@@ -139,39 +151,28 @@ function LineList({ lines }: { lines: readonly SeekableTraceProblemSummary[] }) 
   )
 }
 
-/** Shows a trace's problems other than `shownProblem`, its inconclusive findings and its unreadable lines. */
-function CheckSummary({ shownProblem }: { shownProblem: SeekableTraceProblem | null }) {
-  const { result } = useTrace()
+/** Shows the result for the whole trace: its problems, warnings, unchecked parts and conventions. */
+function CheckSummary() {
+  const trace = useTrace()
+  const { result } = trace
   if (result === null) return null
-  const others = result.problems.filter((problem) => problem !== shownProblem)
   return (
     <section className="trace-verdict" aria-label="The whole trace">
-      {result.problems.length === 0 && result.undecided === undefined && <NoProblems />}
-      {others.length > 0 && (
-        <>
-          <h3>{shownProblem === null ? 'What is wrong in this trace' : 'Other problems'}</h3>
-          <LineList lines={others} />
-        </>
+      <TraceOutcome result={result} Heading="h3" />
+      {result.problems.length > 0 && (
+        <section aria-label="Problems">
+          <h4>Problems</h4>
+          <LineList lines={result.problems} />
+        </section>
       )}
-      {result.undecided !== undefined && (
-        <>
-          <h3>Undecided</h3>
-          <p>{result.undecided}</p>
-        </>
+      {result.warnings.length > 0 && (
+        <section aria-label="Warnings" data-violation="warning">
+          <h4>Warnings</h4>
+          <LineList lines={result.warnings} />
+        </section>
       )}
-      <UnparsableTraceLineList result={result} />
+      <UncheckedTraceParts result={result} Heading="h4" />
+      <TraceConventionsForm trace={trace} result={result} />
     </section>
   )
 }
-
-const NoProblems = () => (
-  <>
-    <h3 className="trace-allowed">
-      <CircleCheck aria-hidden="true" /> Raft allows everything in this trace
-    </h3>
-    <p>
-      Every vote, answer and commit was compared with the rules of Raft. A mistake can still hide in what did
-      not happen here. Try a run with crashes and lost messages too.
-    </p>
-  </>
-)

@@ -2,7 +2,7 @@ import { ClipboardPaste, FolderOpen } from 'lucide-react'
 import { type ReactNode, useEffect, useRef } from 'react'
 import { showToast } from '../../services/ui-state/ui-store.ts'
 import { Button } from '../../ui/components/Button.tsx'
-import { startTraceCheck } from './state/trace-check.ts'
+import { checkTraceFiles, startTraceCheck } from './state/trace-check.ts'
 
 const EXAMPLE_TRACE_NAME = 'Example'
 
@@ -13,7 +13,8 @@ export function TracePicker({ isFirst }: { isFirst: boolean }) {
     <section className="trace-open" data-first={isFirst || undefined} aria-label="Open a trace">
       {isFirst && (
         <p>
-          <b>Drop a trace of your Raft here.</b> You will read which rule it breaks first, and in which line.
+          <b>Drop a trace of your Raft here.</b> See which rule it breaks first, and on which line. You can
+          also drop one file per server, or gzip files.
         </p>
       )}
       <div className="trace-actions">
@@ -25,7 +26,7 @@ export function TracePicker({ isFirst }: { isFirst: boolean }) {
           <ClipboardPaste aria-hidden="true" /> Paste
         </Button>
         {isFirst && (
-          <Button onClick={() => startTraceCheck(EXAMPLE_TRACE_NAME, { kind: 'example' })}>
+          <Button onClick={() => startTraceCheck(EXAMPLE_TRACE_NAME, { files: 'example', mapping: {} })}>
             Try an example
           </Button>
         )}
@@ -37,7 +38,7 @@ export function TracePicker({ isFirst }: { isFirst: boolean }) {
 
 /**
  * Returns a hidden file `input` for the caller to render, and `choose`, which opens the file dialog.
- * The chosen file is loaded and checked as a trace.
+ * The chosen files are loaded and checked as one trace.
  */
 export function useTraceFilePicker(): { readonly input: ReactNode; readonly choose: () => void } {
   const ref = useRef<HTMLInputElement>(null)
@@ -46,10 +47,10 @@ export function useTraceFilePicker(): { readonly input: ReactNode; readonly choo
       ref={ref}
       type="file"
       hidden
+      multiple
       aria-label="Trace"
       onChange={({ currentTarget }) => {
-        const file = currentTarget.files?.[0]
-        if (file !== undefined) startTraceCheck(file.name, { kind: 'file', file })
+        checkTraceFiles(...(currentTarget.files ?? []))
         // Reset so that choosing the same file again fires another change event.
         currentTarget.value = ''
       }}
@@ -62,7 +63,7 @@ const PASTED_TRACE_NAME = 'Pasted trace'
 
 function checkText(text: string): void {
   if (text.trim() === '') showToast('There is no text to paste. Copy the lines of a trace first.')
-  else startTraceCheck(PASTED_TRACE_NAME, { kind: 'file', file: new Blob([text]) })
+  else checkTraceFiles(new File([text], PASTED_TRACE_NAME))
 }
 
 /** Loads and checks the trace on the clipboard, or shows a toast if the browser denies access. */
@@ -77,8 +78,7 @@ async function checkClipboard(): Promise<void> {
 export function usePasteTrace(): void {
   useEffect(() => {
     const onPaste = ({ clipboardData }: ClipboardEvent) => {
-      const file = clipboardData?.files[0]
-      if (file !== undefined) startTraceCheck(file.name, { kind: 'file', file })
+      if (clipboardData?.files.length) checkTraceFiles(...clipboardData.files)
       else checkText(clipboardData?.getData('text') ?? '')
     }
     addEventListener('paste', onPaste)

@@ -15,12 +15,14 @@ import { Button } from '../../ui/components/Button.tsx'
 import { PanelErrorBoundary, ToastErrorBoundary } from '../../ui/errors/boundaries.tsx'
 import { RunContext, useRun, useThrottledRunState } from '../../ui/hooks/run-context.ts'
 import { useKeyboardCommands } from '../../ui/keyboard/use-keyboard-commands.ts'
-import { EVENTS_PANEL, SAFETY_PANEL, SidePanel, type SidePanelTabs } from '../../ui/workspace/SidePanel.tsx'
-import { TraceProblemBar, TraceProblemMarkers } from './problem-indicators.tsx'
+import { EVENTS_PANEL, SidePanel, type SidePanelTabs } from '../../ui/workspace/SidePanel.tsx'
+import { TraceOutcomeChip, TraceProblemBar, TraceProblemMarkers } from './problem-indicators.tsx'
+import { ServerStateCells } from './report/ServerStateCells.tsx'
 import { referenceSimulationStore, stopReferenceSimulation } from './state/reference-run.ts'
 import { TraceHeader } from './TraceHeader.tsx'
 import { TracePanel } from './TracePanel.tsx'
 import { TracePresentationView } from './TracePresentationView.tsx'
+import { TraceSafetyPanel } from './TraceSafetyPanel.tsx'
 import { type PlayableTrace, TraceContext, useTrace } from './trace-context.ts'
 import './trace-workspace.css'
 
@@ -28,7 +30,7 @@ const PANELS: SidePanelTabs = [
   { id: 'trace', label: 'Your trace', short: 'Trace', Body: TracePanel },
   EVENTS_PANEL,
   { id: 'server', label: 'Server', Body: ServerTable },
-  SAFETY_PANEL,
+  { id: 'safety', label: 'Safety', Body: TraceSafetyPanel },
 ]
 
 /** Plays back a recorded trace in the cluster diagram and timeline, next to the lines of the trace file. */
@@ -68,15 +70,14 @@ function ActiveView({ mainRun }: { mainRun: Run }) {
 
 function WorkspaceLayout({ mainRun }: { mainRun: Run }) {
   const referenceRun = useStore(referenceSimulationStore, ({ run }) => run)
-  const isChecking = useTrace().result === null
   useKeyboardCommands()
   return (
-    <div className="app trace-workspace" data-checking={isChecking || undefined}>
+    <div className="app trace-workspace">
       <TraceHeader />
       <main className="app-main" data-side-dialog-container>
         <div className="app-stage">
           {referenceRun === null ? (
-            <ClusterStage />
+            <ClusterStage safetyChip={<TraceOutcomeChip />} />
           ) : (
             <ReferenceComparison referenceRun={referenceRun} mainRun={mainRun} />
           )}
@@ -145,7 +146,7 @@ function ReferenceComparison({ referenceRun, mainRun }: { referenceRun: Run; mai
         <header>
           <h2>Your Raft</h2>
         </header>
-        <ClusterStage sideBySide={TRACE_STAGE} />
+        <ClusterStage sideBySide={TRACE_STAGE} safetyChip={<TraceOutcomeChip />} />
       </section>
       <section aria-label="A correct Raft">
         <header>
@@ -187,18 +188,16 @@ function ServerTable() {
           </tr>
         </thead>
         <tbody>
-          {servers.map(({ id, state, role, currentTerm, votedFor, commitIndex, lastIndex, lastTerm }) => (
-            <tr key={id} data-selected={id === selected || undefined}>
+          {servers.map((server) => (
+            <tr key={server.id} data-selected={server.id === selected || undefined}>
               <th scope="row">
-                <button type="button" onClick={() => selectServer(run, id)}>
-                  {formatNodeName(id)}
+                <button type="button" onClick={() => selectServer(run, server.id)}>
+                  {formatNodeName(server.id)}
                 </button>
               </th>
-              <td>{state === 'down' ? 'crashed' : role}</td>
-              <td>{currentTerm}</td>
-              <td>{votedFor === null ? '–' : formatNodeName(votedFor)}</td>
-              <td>{commitIndex}</td>
-              <td>{lastIndex === 0 ? '–' : `${lastIndex}, term ${lastTerm}`}</td>
+              <ServerStateCells server={server}>
+                {server.lastIndex === 0 ? '–' : `${server.lastIndex}, term ${server.lastTerm || 'unknown'}`}
+              </ServerStateCells>
             </tr>
           ))}
         </tbody>

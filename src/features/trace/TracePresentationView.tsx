@@ -1,11 +1,11 @@
 import { useRef } from 'react'
+import { formatTraceLines } from '../../content/narration/trace/summary.ts'
 import { seekToAdjacentEventOfKind } from '../../services/actions/playback.ts'
 import { createPresentationKeyBindings } from '../../services/commands/command.ts'
 import { isScreenBlank, useUiState } from '../../services/ui-state/ui-store.ts'
 import { EventCaption } from '../../ui/cluster/caption/EventCaption.tsx'
 import { LogMatrix } from '../../ui/cluster/logs/LogMatrix.tsx'
 import { ClusterStage } from '../../ui/cluster/stage/ClusterStage.tsx'
-import { formatInteger } from '../../ui/components/format.ts'
 import { ToastRegion } from '../../ui/components/ToastRegion.tsx'
 import { PanelErrorBoundary } from '../../ui/errors/boundaries.tsx'
 import { useRun } from '../../ui/hooks/run-context.ts'
@@ -22,8 +22,10 @@ import '../../ui/presentation/presentation-caption.css'
 /** Presentation mode for a trace. Next and Back step through its notable events and problems. */
 export function TracePresentationView() {
   const run = useRun()
-  const { name } = useTrace()
-  const problemPositions = useTraceProblems().map(({ events }) => events)
+  const { name, playback } = useTrace()
+  const problemPositions = useTraceProblems()
+    .map(({ events }) => events)
+    .sort((a, b) => a - b)
   const problem = useCurrentTraceProblem()
   const isBlank = useUiState(isScreenBlank)
   const isIdle = useIsPointerIdle()
@@ -38,7 +40,7 @@ export function TracePresentationView() {
     ),
   })
   return (
-    <div className="presentation" data-idle={isIdle} data-logs data-violation={problem !== null || undefined}>
+    <div className="presentation" data-idle={isIdle} data-logs data-violation={problem?.severity}>
       <main className="presentation-main" data-side-dialog-container>
         <div className="presentation-stage">
           <ClusterStage />
@@ -59,7 +61,7 @@ export function TracePresentationView() {
         <PresentationControls />
         <h1 className="presentation-position">
           {name}
-          {problem !== null && <span>line {formatInteger(problem.line)}</span>}
+          {problem !== null && <span>{formatTraceLines(playback.metadata, [problem.line])}</span>}
         </h1>
       </footer>
       <ToastRegion />

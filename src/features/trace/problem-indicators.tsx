@@ -1,4 +1,8 @@
+import { Check, CircleHelp, TriangleAlert, X } from 'lucide-react'
 import { useRef } from 'react'
+import { SAFETY_PROPERTY_TEXT } from '../../content/narration/safety/safety.ts'
+import { pluralForm } from '../../content/narration/sentence.ts'
+import { formatTraceLines, getTraceOutcome } from '../../content/narration/trace/summary.ts'
 import { seekToEvent } from '../../services/actions/playback.ts'
 import { EventCaption } from '../../ui/cluster/caption/EventCaption.tsx'
 import { openAndScrollToSidePanel } from '../../ui/cluster/panels/show-panel.ts'
@@ -19,13 +23,13 @@ export function TraceProblemBar() {
   const run = useRun()
   const { result } = useTrace()
   const problem = useCurrentTraceProblem()
-  const problems = useTraceProblems()
+  const problems = useTraceProblems().toSorted((a, b) => a.events - b.events)
   const events = useThrottledRunState(({ frame }) => frame?.events ?? 0)
   const next =
     problems.find((candidate) => candidate.events > events) ??
-    problems.find((candidate) => candidate !== problem)
+    problems.find((candidate) => candidate.events !== events)
   return (
-    <section className="live-caption" aria-label="Now" data-violation={problem !== null || undefined}>
+    <section className="live-caption" aria-label="Now" data-violation={problem?.severity}>
       {problem === null ? <EventCaption /> : <TraceProblemCaption problem={problem} />}
       {problem !== null && (
         <Button onClick={() => showInPanel('.safety-violation')}>How it came about</Button>
@@ -36,14 +40,44 @@ export function TraceProblemBar() {
         </p>
       ) : problems.length === 0 ? (
         <Button onClick={() => showInPanel('.trace-verdict')}>
-          {result.undecided === undefined ? 'No problem found' : 'Undecided: lines are missing'}
+          {getTraceOutcome(result) === 'clean' ? 'No problems found' : 'See what was not checked'}
         </Button>
       ) : next === undefined ? null : (
         <Button onClick={() => seekToEvent(run, next.events)}>
-          {problem === null && problems.length === 1 ? 'To the problem' : 'Next problem'}
+          {SEEK_LABELS[next.severity][problems.length === 1 ? 'only' : 'next']}
         </Button>
       )}
     </section>
+  )
+}
+
+const SEEK_LABELS = {
+  problem: { only: 'To the problem', next: 'Next problem' },
+  warning: { only: 'To the warning', next: 'Next warning' },
+} as const
+
+/** A status chip with the result for the whole trace. It is green only if everything could be checked. */
+export function TraceOutcomeChip() {
+  const { result } = useTrace()
+  if (result === null) return null
+  const count = ({ length }: readonly unknown[], noun: string) => `${length} ${pluralForm(length, noun)}`
+  const chips = {
+    problems: ['bad', X, count(result.problems, 'problem')],
+    warnings: ['warn', TriangleAlert, count(result.warnings, 'warning')],
+    empty: ['partial', CircleHelp, 'Not checked'],
+    partial: ['partial', CircleHelp, 'Partly checked'],
+    clean: ['good', Check, 'No problems'],
+  } as const
+  const [tone, Icon, text] = chips[getTraceOutcome(result)]
+  return (
+    <button
+      type="button"
+      className={`chip safety ${tone}`}
+      title="See the result for the whole trace"
+      onClick={() => showInPanel('.trace-verdict')}
+    >
+      <Icon size={13} aria-hidden="true" /> {text}
+    </button>
   )
 }
 
@@ -62,18 +96,26 @@ export function TraceProblemCaption({ problem }: { problem: SeekableTraceProblem
   return (
     <div className="live-caption-text">
       <p>
-        <b>Your Raft breaks a rule.</b> At {formatMillisWithoutUnit(at)} ms {sentence}{' '}
-        <PaperSectionLink rule={section} />
+        <b>{problem.severity === 'problem' ? 'Your Raft breaks a rule.' : 'Warning.'}</b> At{' '}
+        {formatMillisWithoutUnit(at)} ms: {sentence} <PaperSectionLink rule={section} />
       </p>
       <p className="live-caption-technical">{detail}</p>
     </div>
   )
 }
 
-/** Marks each problem on the timeline with a vertical line and a ring on the offending server's lane. */
+/** Marks each finding on the timeline with a vertical line and a ring on the offending server's lane. */
 export function TraceProblemMarkers() {
   const run = useRun()
-  const problems = useTraceProblems()
+  const { playback, result } = useTrace()
+  const findings = useTraceProblems()
+  const violations = (result?.violations ?? [])
+    .filter(({ line }) => !findings.some((finding) => finding.line === line))
+    .map((violation) => ({
+      ...violation,
+      severity: 'problem' as const,
+      sentence: `${SAFETY_PROPERTY_TEXT[violation.rule].name} is violated.`,
+    }))
   const servers = useRunState(({ scenario }) => scenario.servers)
   const box = useRef<HTMLDivElement>(null)
   const { height } = useElementSize(box, { height: 190 })
@@ -81,14 +123,15 @@ export function TraceProblemMarkers() {
   const layout = computeTimelineLayout(height, servers, false)
   return (
     <div className="violation-marks" ref={box}>
-      {problems.map(({ line, sentence, at, server, events }) => (
+      {[...violations, ...findings].map(({ line, sentence, at, server, events, severity }) => (
         <button
           key={`${line} ${sentence}`}
           type="button"
           data-at={at}
           hidden
           style={{ height: layout.bandTop }}
-          aria-label={`Problem in line ${line}: go there`}
+          data-violation={severity}
+          aria-label={`${SEEK_LABELS[severity].only}: ${formatTraceLines(playback.metadata, [line])}`}
           title={sentence}
           onPointerDown={(event) => event.stopPropagation()}
           onClick={() => seekToEvent(run, events)}

@@ -19,13 +19,13 @@ export function useTrace(): PlayableTrace {
   return trace
 }
 
-const NO_PROBLEMS: readonly SeekableTraceProblem[] = []
+/** Returns the trace's problems followed by its warnings, or an empty list while the check is running. */
+export function useTraceProblems(): readonly SeekableTraceProblem[] {
+  const { result } = useTrace()
+  return result === null ? [] : [...result.problems, ...result.warnings]
+}
 
-/** Returns the trace's problems, earliest first, or an empty list while the check is running. */
-export const useTraceProblems = (): readonly SeekableTraceProblem[] =>
-  useTrace().result?.problems ?? NO_PROBLEMS
-
-/** Returns the Raft rule violation at the current trace event, or `null` if there is none. */
+/** Returns the problem or warning at the current trace event, or `null` if there is none. */
 export function useCurrentTraceProblem(): SeekableTraceProblem | null {
   const problems = useTraceProblems()
   const events = useThrottledRunState(({ frame }) => frame?.events ?? 0)

@@ -71,7 +71,7 @@ export function downloadRunHistory(run: Run, format: keyof typeof HISTORY_EXTENS
  * it. Returns a function that removes the listeners.
  */
 export function listenForFileDrops(
-  onDrop: (file: File) => void,
+  onDrop: (file: File, ...others: File[]) => void,
   onHover: (isHovering: boolean) => void,
 ): () => void {
   const holdsFile = ({ dataTransfer }: DragEvent) => dataTransfer?.types.includes('Files') === true
@@ -88,8 +88,8 @@ export function listenForFileDrops(
     if (!holdsFile(event)) return
     event.preventDefault()
     onHover(false)
-    const file = event.dataTransfer?.files[0]
-    if (file !== undefined) onDrop(file)
+    const [file, ...others] = event.dataTransfer?.files ?? []
+    if (file !== undefined) onDrop(file, ...others)
   }
   addEventListener('dragover', over)
   addEventListener('dragleave', leave)

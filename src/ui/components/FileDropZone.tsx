@@ -5,15 +5,15 @@ import './drop-zone.css'
 interface Props {
   /** The message shown while a file is dragged over the page. */
   readonly text: string
-  readonly onFile: (file: File) => void
+  readonly onFile: (file: File, ...others: File[]) => void
 }
 
-/** Accepts a file dropped anywhere on the page, and shows an overlay during the drag. */
+/** Accepts files dropped anywhere on the page, and shows an overlay during the drag. */
 export function FileDropZone({ text, onFile }: Props) {
   const [isDragging, setDragging] = useState(false)
   const open = useRef(onFile)
   open.current = onFile
-  useEffect(() => listenForFileDrops((file) => open.current(file), setDragging), [])
+  useEffect(() => listenForFileDrops((...files) => open.current(...files), setDragging), [])
   if (!isDragging) return null
   return (
     <div className="drop-zone">

@@ -3,7 +3,9 @@ import type { Run } from '../../engine/client/run/run.ts'
 import { useRun } from './run-context.ts'
 
 /** Opens a file of any supported type and resolves to whether that succeeded. Provided by the application root. */
-export const FileOpenerContext = createContext<((run: Run, file: File) => Promise<boolean>) | null>(null)
+export const FileOpenerContext = createContext<
+  ((run: Run, file: File, ...others: File[]) => Promise<boolean>) | null
+>(null)
 
 /** Returns a function that shows the file picker and opens the chosen file. `onOpened` is called on success. */
 export function useFilePicker(onOpened?: () => void): () => void {

@@ -23,9 +23,6 @@ export const EVENTS_PANEL: SidePanelTabDefinition = {
   Body: EventListPanel,
 }
 
-/** The side panel tab that shows the status of the safety properties. */
-export const SAFETY_PANEL: SidePanelTabDefinition = { id: 'safety', label: 'Safety', Body: SafetyPanel }
-
 /** Tabs in display order. The first is the default. */
 export type SidePanelTabs = readonly [SidePanelTabDefinition, ...SidePanelTabDefinition[]]
 
@@ -36,7 +33,7 @@ const simulationPanels = (): SidePanelTabs => [
   { id: 'server', label: 'Server', Body: ServerPanel },
   { id: 'message', label: 'Message', Body: MessagePanel },
   { id: 'clients', label: 'Clients', Body: ClientsPanel },
-  SAFETY_PANEL,
+  { id: 'safety', label: 'Safety', Body: SafetyPanel },
 ]
 
 /** The column beside the cluster diagram, with the servers' logs on top and tabbed `panels` below. */

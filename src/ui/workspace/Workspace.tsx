@@ -49,7 +49,7 @@ export function DialogAndFileDropOverlays() {
   return (
     <>
       <ActiveDialog />
-      <FileDropZone text="Drop the file to open it" onFile={(file) => void openFile?.(run, file)} />
+      <FileDropZone text="Drop the file to open it" onFile={(...files) => void openFile?.(run, ...files)} />
     </>
   )
 }

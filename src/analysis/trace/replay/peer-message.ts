@@ -15,7 +15,7 @@ const EMPTY = {
 
 /**
  * Converts a trace message to the simulator's type, with defaults for missing fields. Returns `null` for
- * `Other`.
+ * `Other`, and if the field that decides how the message is drawn is unknown.
  */
 export function toPeerMessage(
   said: TraceMessage,
@@ -38,8 +38,10 @@ export function toPeerMessage(
     }
     case 'RequestVoteReply':
     case 'PreVoteReply':
+      if (said.granted === null) return null
       return { ...envelope, kind: said.kind, voteGranted: said.granted, requestTerm }
     case 'AppendEntries': {
+      if (said.entries === null) return null
       const prev = said.prev ?? NOWHERE
       return {
         ...envelope,
@@ -48,10 +50,11 @@ export function toPeerMessage(
         prevLogIndex: logIndex(prev.index),
         prevLogTerm: term(prev.term),
         entries: said.entries.map((entry, i) => logs.entry(prev.index + 1 + i, entry)),
-        leaderCommit: logIndex(said.leaderCommit),
+        leaderCommit: logIndex(said.leaderCommit ?? 0),
       }
     }
     case 'AppendEntriesReply': {
+      if (said.success === null) return null
       const { prev, entries } = request?.kind === 'AppendEntries' ? request : { prev: null, entries: [] }
       const { index } = prev ?? NOWHERE
       return {
@@ -60,7 +63,7 @@ export function toPeerMessage(
         success: said.success,
         requestTerm,
         prevLogIndex: logIndex(index),
-        lastVouchedIndex: logIndex(index + entries.length),
+        lastVouchedIndex: logIndex(index + (entries?.length ?? 0)),
         conflict: null,
       }
     }

@@ -1,12 +1,14 @@
 import { countLeadingMatches } from '../../../core/base/count-while.ts'
-import { type LogIndex, logIndex, type Micros, type ServerId } from '../../../core/base/ids.ts'
+import { type LogIndex, logIndex, type Micros, type ServerId, serverId } from '../../../core/base/ids.ts'
 import type { Log } from '../../../core/raft/model/log.ts'
 import type { ServerStatusChange } from '../../../core/simulation/records.ts'
-import { nodeIndexToServerId } from '../checks/recorded-cluster.ts'
-import type { TraceEvent, TraceServerState } from '../event.ts'
+import { NO_VOTE, type TraceEvent, type TraceServerState, UNKNOWN_SERVER_STATE } from '../event.ts'
 import type { ParsedTrace } from '../parsing/parser.ts'
 import { collectReplayMessages, type ReplayMessage } from './replay-messages.ts'
 import { buildTraceTimeline, type TraceTimeline } from './timeline.ts'
+
+/** Converts an index into `ParsedTrace.names` to the ID of the server that is drawn for it. */
+export const nodeIndexToServerId = (node: number): ServerId => serverId(node + 1)
 
 /**
  * Indexes a parsed trace for random access to the cluster state after any event. A step is an event's index.
@@ -23,19 +25,20 @@ export class TraceReplay {
   private readonly steps: readonly (readonly number[])[]
   /** For each line number, the step count through its event, or 0 if the line has no event. */
   private readonly byLine: Int32Array
-  /** The leader of each term. */
-  private readonly leaders = new Map<number, ServerId>()
+  /** The leader of each term, keyed by run and term. */
+  private readonly leaders = new Map<string, ServerId>()
 
   constructor(recording: ParsedTrace) {
     const { names, events } = recording
     this.recording = recording
     this.ids = names.map((_, node) => nodeIndexToServerId(node))
-    this.timeline = buildTraceTimeline(events)
+    this.timeline = buildTraceTimeline(recording.runs)
     this.messages = collectReplayMessages(this.timeline)
     const steps: number[][] = names.map(() => [])
-    this.timeline.events.forEach(({ node, after }, step) => {
+    this.timeline.events.forEach(({ node, before, after }, step) => {
       steps[node]?.push(step)
-      if (after.role === 'leader') this.leaders.set(after.term, nodeIndexToServerId(node))
+      if (after.role === 'leader' && after.term !== null && after !== before)
+        this.leaders.set(`${this.runOf(step)} ${after.term}`, nodeIndexToServerId(node))
     })
     this.steps = steps
     this.byLine = new Int32Array((events.at(-1)?.line ?? 0) + 1)
@@ -57,13 +60,27 @@ export class TraceReplay {
   }
 
   /** Returns the state's votedFor as a server ID, or `null` if it is unset or unrecognized. */
-  votedFor({ vote: { to } }: TraceServerState): ServerId | null {
-    const node = to === null ? -1 : this.recording.names.indexOf(to)
-    return node < 0 ? null : nodeIndexToServerId(node)
+  votedFor({ vote }: TraceServerState): ServerId | null {
+    return vote === null || vote === NO_VOTE ? null : nodeIndexToServerId(vote)
   }
 
-  leaderOf(term: number): ServerId | null {
-    return this.leaders.get(term) ?? null
+  /** Returns the leader of the term that the server of `step` is in, or `null` if the trace shows none. */
+  leaderAt(step: number): ServerId | null {
+    return this.leaders.get(`${this.runOf(step)} ${this.timeline.events[step]?.after.term}`) ?? null
+  }
+
+  /** Returns the servers of the run to which `step` belongs. */
+  clusterAt(step: number): ServerId[] {
+    return this.recording.runs[this.runOf(step)]?.servers.map(nodeIndexToServerId) ?? []
+  }
+
+  private runOf(step: number): number {
+    return Math.max(0, countLeadingMatches(this.timeline.starts, (start) => start <= step) - 1)
+  }
+
+  /** Returns the first step of the run to which `step` belongs. */
+  runStartOf(step: number): number {
+    return this.timeline.starts[this.runOf(step)] ?? 0
   }
 
   timeOf(step: number): Micros {
@@ -80,40 +97,38 @@ export class TraceReplay {
     return countLeadingMatches(this.timeline.times, (time) => Math.round(time) <= at)
   }
 
-  /** Returns a server's last event in the first `over` steps, or else its first event with `isOver: false`. */
-  lastOf(node: number, over: number): { readonly event: TraceEvent | undefined; readonly isOver: boolean } {
+  /** Returns the previous event of the same server in the same run, if there is one. */
+  previousEvent(step: number): TraceEvent | undefined {
+    const { events } = this.timeline
+    return events[this.lastStep(events[step]?.node ?? -1, step, () => true)]
+  }
+
+  /** Returns a server's state after `over` steps. It is unknown until the server's first line in the run. */
+  serverAt(node: number, over: number): { readonly state: TraceServerState; readonly isUp: boolean } {
     const steps = this.steps[node] ?? []
-    const count = countLeadingMatches(steps, (step) => step < over)
-    return { event: this.timeline.events[steps[Math.max(0, count - 1)] ?? -1], isOver: count > 0 }
+    const last = steps[countLeadingMatches(steps, (step) => step < over) - 1] ?? -1
+    const event = last < this.runStartOf(over - 1) ? undefined : this.timeline.events[last]
+    return { state: event?.after ?? UNKNOWN_SERVER_STATE, isUp: event?.kind !== 'crash' }
   }
 
-  /** Returns a server's state after `over` steps, or `null` if it logged no events. */
-  serverAt(node: number, over: number): { readonly state: TraceServerState; readonly isUp: boolean } | null {
-    const { event, isOver } = this.lastOf(node, over)
-    if (event === undefined) return null
-    return isOver ? { state: event.after, isUp: event.kind !== 'crash' } : { state: event.before, isUp: true }
-  }
-
-  /** Returns the server's last step before `before` that satisfies `holds`, or -1. */
+  /** Returns the server's last step before `before` and in the same run that satisfies `holds`, or -1. */
   lastStep(node: number, before: number, holds: (event: TraceEvent) => boolean): number {
     const steps = this.steps[node] ?? []
-    for (let i = countLeadingMatches(steps, (step) => step < before) - 1; i >= 0; i--) {
+    const start = this.runStartOf(before)
+    for (let i = countLeadingMatches(steps, (step) => step < before) - 1; (steps[i] ?? -1) >= start; i--) {
       const step = steps[i] as number
       if (holds(this.timeline.events[step] as TraceEvent)) return step
     }
     return -1
   }
 
-  /** Returns the servers that store the entry of `log` at `index` after `over` steps. */
+  /** Returns the servers that are known to store the entry of `log` at `index` after `over` steps. */
   holdersOf(log: Log, index: LogIndex, over: number): ServerId[] {
     const entry = log.buffer[index - 1 - log.base]
     return this.idsOf((node) => {
-      const other = this.serverAt(node, over)?.state.log
-      return (
-        other !== undefined &&
-        (index <= other.base || other.buffer[index - 1 - other.base] === entry) &&
-        index <= other.length
-      )
+      const other = this.serverAt(node, over).state.log
+      if (other === null || index > other.length) return false
+      return index <= other.base || other.buffer[index - 1 - other.base]?.term === entry?.term
     })
   }
 
@@ -130,16 +145,16 @@ export class TraceReplay {
     const steps = this.steps[node] ?? []
     for (let i = countLeadingMatches(steps, (one) => one <= step) - 1; i >= 0; i--) {
       const { message, peer, after: then, kind } = events[steps[i] as number] as TraceEvent
-      if (then.term < after.term) break
+      if (then.term !== after.term || (steps[i] as number) < this.runStartOf(step)) break
       if (kind !== 'recv' || message?.kind !== 'RequestVoteReply') continue
       if (message.granted && message.term === after.term) voters.add(peer)
     }
-    return 2 * voters.size > this.ids.length ? this.idsOf((one) => voters.has(one)) : []
+    return 2 * voters.size > this.clusterAt(step).length ? this.idsOf((one) => voters.has(one)) : []
   }
 
   /** Returns the highest commitIndex of any server after `over` steps. */
   committedBy(over: number): LogIndex {
-    const commits = this.ids.map((_, node) => this.serverAt(node, over)?.state.commit ?? 0)
+    const commits = this.ids.map((_, node) => this.serverAt(node, over).state.commit ?? 0)
     return logIndex(Math.max(0, ...commits))
   }
 
@@ -150,11 +165,16 @@ export class TraceReplay {
       conditions.push(condition)
       latest[condition.server] = condition
     }
-    for (const [node, server] of this.ids.entries()) {
-      const { role = 'follower', term = 0 } = this.serverAt(node, 0)?.state ?? {}
-      note({ event: -1, at: 0 as Micros, server, role, term, state: 'up' })
+    // A follower in term 0 is drawn as a plain lane, which also serves for an unknown state.
+    const reset = (event: number) => {
+      for (const server of this.ids)
+        note({ event, at: this.timeOf(event), server, role: 'follower', term: 0, state: 'up' })
     }
-    this.timeline.events.forEach(({ kind, node, after: { role, term } }, event) => {
+    reset(-1)
+    const laterStarts = new Set(this.timeline.starts.slice(1))
+    this.timeline.events.forEach(({ kind, node, after }, event) => {
+      if (laterStarts.has(event)) reset(event)
+      const [role, term] = [after.role ?? 'follower', after.term ?? 0]
       const server = nodeIndexToServerId(node)
       const state = kind === 'crash' ? 'down' : 'up'
       const was = latest[server]

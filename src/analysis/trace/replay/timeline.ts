@@ -1,7 +1,7 @@
 import { computeCausalOrder } from '../checks/causal-order.ts'
 import { pairSendsWithReceives, type SendReceivePairing } from '../checks/message-pairing.ts'
-import { splitTraceIntoRuns } from '../checks/runs.ts'
 import type { TraceEvent } from '../event.ts'
+import type { TraceRun } from '../parsing/parser.ts'
 
 /** A trace's events in chronological order on one clock. An index into `events` is called a step. */
 export interface TraceTimeline {
@@ -23,13 +23,13 @@ const LEAST_PER_EVENT = 10
 const STEP = 1000
 
 /** Sorts trace events chronologically, corrects clock skew, and places consecutive runs on one time axis. */
-export function buildTraceTimeline(recorded: readonly TraceEvent[]): TraceTimeline {
+export function buildTraceTimeline(runs: readonly TraceRun[]): TraceTimeline {
   const events: TraceEvent[] = []
   const times: number[] = []
-  const senders = new Int32Array(recorded.length)
+  const senders = new Int32Array(runs.reduce((sum, run) => sum + run.events.length, 0))
   const starts: number[] = []
   let end = 0
-  for (const run of splitTraceIntoRuns(recorded)) {
+  for (const { events: run } of runs) {
     const first = events.length
     starts.push(first)
     const pairs = pairSendsWithReceives(run)

@@ -1,21 +1,25 @@
+import { locateTraceLine } from '../../../analysis/trace/parsing/parser.ts'
 import { formatInteger } from '../../../ui/components/format.ts'
+import type { TraceCheckResult } from '../worker/protocol.ts'
 
 interface Props {
   readonly line: number
-  readonly texts: ReadonlyMap<number, string>
+  readonly result: TraceCheckResult
   /** The JSON field to highlight in the line. */
   readonly field?: string | null
 }
 
 /** Shows a trace line with up to two lines of context on each side. */
-export function TraceExcerpt({ line, texts, field = null }: Props) {
+export function TraceExcerpt({ line, result, field = null }: Props) {
   return (
     <ol className="trace-excerpt" aria-label="Lines of the trace">
-      {getSurroundingTraceLines(line, texts).map((row) => {
+      {getSurroundingTraceLines(line, result.texts).map((row) => {
+        const place = locateTraceLine(result, row.line)
+        if (place.file !== locateTraceLine(result, line).file) return null
         const [before, marked, after] = splitAroundJsonField(row.text, row.line === line ? field : null)
         return (
           <li key={row.line} aria-current={row.line === line || undefined}>
-            <span className="trace-number">{formatInteger(row.line)}</span>
+            <span className="trace-number">{formatInteger(place.line)}</span>
             <code>
               {before}
               {marked !== '' && <mark>{marked}</mark>}
@@ -54,15 +58,4 @@ export function splitAroundJsonField(text: string, field: string | null): readon
   if (found === null) return [text, '', '']
   const end = found.index + found[0].length
   return [text.slice(0, found.index), found[0], text.slice(end)]
-}
-
-/** The maximum number of line numbers listed for a problem that recurs in a trace. */
-const MAX_LISTED_LINES = 8
-
-/** Formats line numbers as "58, 59 and 61". Long lists are truncated with "and N more". */
-export function formatLineNumbers(lines: readonly number[]): string {
-  const shown = lines.slice(0, MAX_LISTED_LINES).map(formatInteger)
-  const more = lines.length - shown.length
-  const last = more > 0 ? `${formatInteger(more)} more` : shown.pop()
-  return shown.length === 0 ? `${last}` : `${shown.join(', ')} and ${last}`
 }

@@ -1,7 +1,9 @@
+import type { ReactNode } from 'react'
 import { flushSync } from 'react-dom'
 import { createRoot } from 'react-dom/client'
 import { formatMessageTitle } from '../../../content/narration/messages.ts'
 import { type EventSentence, formatEventSentenceAsText } from '../../../content/narration/sentence.ts'
+import { describeTraceConventions, formatTraceLines } from '../../../content/narration/trace/summary.ts'
 import type { Micros } from '../../../core/base/ids.ts'
 import { formatEntryPayload } from '../../../core/raft/model/format-command.ts'
 import type { MessageRecord } from '../../../core/simulation/records.ts'
@@ -13,26 +15,34 @@ import { downloadFile } from '../../../services/persistence/files.ts'
 import { showToast } from '../../../services/ui-state/ui-store.ts'
 import {
   formatCountWithNoun,
-  formatInteger,
   formatMillisWithoutUnit,
   formatServerName,
 } from '../../../ui/components/format.ts'
 import type { LoadedTrace } from '../state/trace-check.ts'
 import type { SeekableTraceProblem, TraceCheckResult } from '../worker/protocol.ts'
 import style from './report.css?inline'
+import { TraceNumberingNote, TraceOutcome, UncheckedTraceParts } from './report-sections.tsx'
+import { ServerStateCells } from './ServerStateCells.tsx'
 import { TraceExcerpt } from './TraceExcerpt.tsx'
 
-/** Downloads a self-contained HTML report about `problem`, without scripts. Shows a toast if that fails. */
+/**
+ * Downloads a self-contained HTML report without scripts. It explains `problem`, if given, and then lists
+ * everything else that the check found. Shows a toast if that fails.
+ */
 export async function downloadTraceReport(
   run: Run,
   trace: LoadedTrace,
-  problem: SeekableTraceProblem,
+  problem: SeekableTraceProblem | undefined,
 ): Promise<void> {
-  const data = await collectReportData(run, trace, problem)
-  if (data === null)
+  const data = problem && (await collectReportData(run, trace, problem))
+  if (data === null || trace.result === null)
     return showToast('The report could not be written. Go to the problem and try again.', 'bad')
   const name = `${trace.name.replace(/\.\w+$/, '').replace(/[^\p{L}\p{N}]+/gu, '-') || 'trace'}-report.html`
-  downloadFile(name, renderReportHtml(data), 'text/html')
+  downloadFile(
+    name,
+    renderReportHtml(<Report name={trace.name} result={trace.result} data={data} />),
+    'text/html',
+  )
   showToast(`Saved as ${name}`)
 }
 
@@ -42,7 +52,7 @@ export async function downloadTraceReport(
  */
 async function collectReportData(
   run: Run,
-  { name, result }: LoadedTrace,
+  { result }: LoadedTrace,
   problem: SeekableTraceProblem,
 ): Promise<ReportData | null> {
   const { events } = problem
@@ -57,52 +67,102 @@ async function collectReportData(
       return { event, at, sentences, line: response?.lines[0] ?? null }
     }),
   )
-  return { name, result, problem, steps, servers: frame.servers, messages: run.records.messages }
+  return { result, problem, steps, servers: frame.servers, messages: run.records.messages }
 }
 
 /** Returns the report as a complete HTML document. React escapes the untrusted text from the trace. */
-function renderReportHtml(data: ReportData): string {
+function renderReportHtml(report: ReactNode): string {
   const box = document.createElement('div')
   const root = createRoot(box)
-  flushSync(() => root.render(<Report data={data} />))
+  flushSync(() => root.render(report))
   const page = [
     '<!doctype html><html lang="en"><head><meta charset="utf-8">',
     `<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">`,
-    '<meta name="viewport" content="width=device-width"><title>A rule that this Raft breaks</title>',
+    '<meta name="viewport" content="width=device-width"><title>Raft trace report</title>',
     `<style>${style}</style></head><body>${box.innerHTML}</body></html>`,
   ]
   root.unmount()
   return page.join('\n')
 }
 
-/** The body of the downloadable HTML report: one problem in a trace, with its causes and consequences. */
-function Report({ data }: { data: ReportData }) {
-  const { name, result, problem, steps, servers } = data
-  const { line, sentence, detail, hint, section, field, consequences } = problem
+/** The body of the downloadable HTML report. */
+function Report({
+  name,
+  result,
+  data,
+}: {
+  name: string
+  result: TraceCheckResult
+  data: ReportData | undefined
+}) {
   return (
     <main>
       <p className="about">
         <b>{name}</b> · {formatCountWithNoun(result.servers, 'server')} ·{' '}
         {formatCountWithNoun(result.events, 'event')}
       </p>
+      {data === undefined ? <TraceOutcome result={result} Heading="h1" /> : <Explanation data={data} />}
+      {Object.entries({ 'All problems': result.problems, 'All warnings': result.warnings }).map(
+        ([title, findings]) =>
+          findings.length === 0 ? null : (
+            <section key={title}>
+              <h2>{title}</h2>
+              {findings.map(({ line, sentence, section, detail, hint, again }) => (
+                <p key={`${line} ${sentence}`}>
+                  <b>
+                    {formatTraceLines(result, [line])}: {sentence}
+                  </b>{' '}
+                  {section}
+                  <br />
+                  {detail} {hint}{' '}
+                  {again.length > 0 && `It happens again: ${formatTraceLines(result, again)}.`}
+                </p>
+              ))}
+            </section>
+          ),
+      )}
+      <UncheckedTraceParts result={result} Heading="h2" />
+      <h2>Conventions</h2>
+      <ul>
+        {describeTraceConventions(result.conventions).map((text) => (
+          <li key={text}>{text}</li>
+        ))}
+      </ul>
+      <footer>Written by Whitewater. Open the trace there to step through the run.</footer>
+    </main>
+  )
+}
+
+/** Explains one problem or warning, with its causes and consequences. */
+function Explanation({ data }: { data: ReportData }) {
+  const { result, problem, steps, servers } = data
+  const { line, sentence, detail, hint, section, field, consequences, severity } = problem
+  return (
+    <article className={severity}>
+      {severity === 'warning' && <p>This is a warning, not a broken safety rule.</p>}
       <h1>
-        Line {formatInteger(line)}: {sentence} <small>Raft {section}</small>
+        {formatTraceLines(result, [line])}: {sentence} <small>Raft {section}</small>
       </h1>
       <p>{detail}</p>
-      <TraceExcerpt line={line} texts={result.texts} field={field} />
+      <TraceExcerpt line={line} result={result} field={field} />
       <p>
         <b>{hint}</b>
       </p>
 
-      <h2>How it came about</h2>
-      <SequenceDiagram data={data} />
+      <TraceNumberingNote result={result} />
+      {steps.length > 0 && (
+        <>
+          <h2>How it came about</h2>
+          <SequenceDiagram data={data} />
+        </>
+      )}
       <ol className="steps">
         {steps.map(({ event, at, sentences, line }) => (
           <li key={event}>
             {formatMillisWithoutUnit(at)} ms: {sentences.map(formatEventSentenceAsText).join(' ')}
             {line !== null && (
               <code>
-                {formatInteger(line.line)}: {line.text}
+                {formatTraceLines(result, [line.line])}: {line.text}
               </code>
             )}
           </li>
@@ -131,39 +191,33 @@ function Report({ data }: { data: ReportData }) {
           <ul>
             {consequences.slice(0, 10).map((other) => (
               <li key={`${other.line} ${other.sentence}`}>
-                Line {formatInteger(other.line)}: {other.sentence} {other.section}
+                {formatTraceLines(result, [other.line])}: {other.sentence} {other.section}
               </li>
             ))}
           </ul>
         </>
       )}
-      <footer>Written by Whitewater. Open the trace there to step through the run.</footer>
-    </main>
+    </article>
   )
 }
 
 function ServerRow({ server }: { server: ServerViewModel }) {
-  const { id, state, role, currentTerm, votedFor, commitIndex, entries } = server
+  const { id, entries } = server
   return (
     <tr>
       <th>{formatServerName(id)}</th>
-      <td>{state === 'down' ? 'crashed' : role}</td>
-      <td>{currentTerm}</td>
-      <td>{votedFor === null ? '–' : formatServerName(votedFor)}</td>
-      <td>{commitIndex}</td>
-      <td>
+      <ServerStateCells server={server}>
         {entries.map((entry, i) => (
           <span key={i} className="entry">
-            <b>{entry.term}</b> {formatEntryPayload(entry.command)}
+            <b>{entry.term || '?'}</b> {formatEntryPayload(entry.command)}
           </span>
         ))}
-      </td>
+      </ServerStateCells>
     </tr>
   )
 }
 
 interface ReportData {
-  readonly name: string
   readonly result: TraceCheckResult
   readonly problem: SeekableTraceProblem
   /** The events that led to the problem, oldest first. */

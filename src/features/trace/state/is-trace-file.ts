@@ -2,11 +2,11 @@
 export const TRACE_FILE_DETECTION_BYTES = 20_000
 
 /**
- * Guesses whether a file is a trace: it has a log extension, or one JSON object per line. Scenario and
+ * Guesses whether a file is a trace: it has a log or gzip extension, or one JSON object per line. Scenario and
  * lecture files hold a single object.
  */
 export function isTraceFile(name: string, beginning: string): boolean {
-  if (/\.(ndjson|jsonl|log)$/i.test(name)) return true
+  if (/\.(ndjson|jsonl|log|gz)$/i.test(name)) return true
   const [first = '', second = ''] = beginning.split('\n').filter((line) => line.trim() !== '')
   return second.startsWith('{') && isJsonObject(first)
 }

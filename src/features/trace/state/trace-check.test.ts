@@ -12,20 +12,21 @@ beforeEach(() => {
 afterEach(unloadTraceFile)
 
 const currentCheck = () => traceCheckStore.getState().check
-const result = { problems: [], events: 7 } as unknown as TraceCheckResult
+const request = { files: 'example', mapping: {} } as const
+const result = { problems: [], warnings: [], events: 7 } as unknown as TraceCheckResult
 
 test('a check reports progress, then its result, and terminates its worker', () => {
-  startTraceCheck('a.ndjson', { kind: 'example' })
+  startTraceCheck('a.ndjson', request)
   workers[0]?.respond({ kind: 'progress', fractionRead: 0.5 })
   expect(currentCheck()).toEqual({ kind: 'running', name: 'a.ndjson', fractionRead: 0.5 })
   workers[0]?.respond({ kind: 'checked', result })
-  expect(currentCheck()).toEqual({ kind: 'open', name: 'a.ndjson', playback: null, result })
+  expect(currentCheck()).toEqual({ kind: 'open', name: 'a.ndjson', request, playback: null, result })
   expect(workers[0]?.isTerminated).toBe(true)
 })
 
 test('a trace is playable during the check, then seeks to the first problem', () => {
-  const metadata = { names: ['0', '1', '2'], events: 9, latencyMicros: 3000, hasClock: true }
-  startTraceCheck('a', { kind: 'example' })
+  const metadata = { names: ['0', '1', '2'], files: [], events: 9, latencyMicros: 3000, hasClock: true }
+  startTraceCheck('a', request)
   workers[0]?.respond({ kind: 'parsed', metadata })
   const check = currentCheck()
   const run = check.kind === 'open' ? check.playback?.run : undefined
@@ -43,19 +44,19 @@ test('a trace is playable during the check, then seeks to the first problem', ()
 })
 
 test('responses to a canceled or superseded check are ignored', () => {
-  startTraceCheck('a', { kind: 'example' })
+  startTraceCheck('a', request)
   unloadTraceFile()
   workers[0]?.respond({ kind: 'checked', result })
   expect(currentCheck()).toEqual({ kind: 'none' })
-  startTraceCheck('b', { kind: 'example' })
-  startTraceCheck('c', { kind: 'example' })
+  startTraceCheck('b', request)
+  startTraceCheck('c', request)
   workers[1]?.respond({ kind: 'checked', result })
   expect(currentCheck()).toEqual({ kind: 'running', name: 'c', fractionRead: 0 })
   expect(workers.map(({ isTerminated }) => isTerminated)).toEqual([true, true, false])
 })
 
 test('a worker crash marks the check as failed', () => {
-  startTraceCheck('a', { kind: 'example' })
+  startTraceCheck('a', request)
   workers[0]?.crash('a planted fault')
   expect(currentCheck()).toEqual({ kind: 'failed', name: 'a' })
   expect(workers[0]?.isTerminated).toBe(true)

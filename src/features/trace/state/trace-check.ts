@@ -26,6 +26,8 @@ type TraceCheckState =
 export interface LoadedTrace {
   readonly kind: 'open'
   readonly name: string
+  /** What was checked, kept so that it can be checked again with another mapping. */
+  readonly request: TraceWorkerRequest
   /** The run that plays the trace back, or `null` if the trace has no events or too many servers to draw. */
   readonly playback: { readonly run: Run; readonly metadata: TraceMetadata } | null
   /** The result of checking the trace against Raft's rules, or `null` while the check is running. */
@@ -43,6 +45,15 @@ let worker: TracePort | null = null
 
 const setCheck = (check: TraceCheckState) => traceCheckStore.setState({ check })
 
+/** Checks one or more files as a single trace, such as one file per server. Does nothing if there are none. */
+export function checkTraceFiles(...chosen: readonly File[]): void {
+  const files = chosen.map((data) => ({ name: data.name, data }))
+  const [first] = files.sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }))
+  if (first === undefined) return
+  const name = files.length === 1 ? first.name : `${first.name} and ${files.length - 1} more`
+  startTraceCheck(name, { files, mapping: {} })
+}
+
 /** Closes the current trace, then parses and checks a new one in a worker. Results go to `traceCheckStore`. */
 export function startTraceCheck(name: string, request: TraceWorkerRequest): void {
   unloadTraceFile()
@@ -54,18 +65,27 @@ export function startTraceCheck(name: string, request: TraceWorkerRequest): void
   // Playback has a channel of its own, which speaks the same protocol as a simulation worker.
   const playback = new MessageChannel()
   setCheck({ kind: 'running', name, fractionRead: 0 })
-  port.onmessage = ({ data }) => handleResponse(name, playback.port1, data)
+  port.onmessage = ({ data }) => handleResponse(name, request, playback.port1, data)
   port.onerror = () => fail(name)
   // In WebKit, the workers of a page opened from disk cannot read any Blob, so the page reads it for them.
-  if (request.kind === 'file' && request.file instanceof Blob && location.protocol === 'file:')
-    request.file
-      .arrayBuffer()
-      .then((file) => port.postMessage({ kind: 'file', file }, [playback.port2]))
+  if (request.files !== 'example' && location.protocol === 'file:')
+    Promise.all(
+      request.files.map(async ({ name, data }) => ({
+        name,
+        data: data instanceof Blob ? await data.arrayBuffer() : data,
+      })),
+    )
+      .then((files) => port.postMessage({ ...request, files }, [playback.port2]))
       .catch(() => worker === port && fail(name))
   else port.postMessage(request, [playback.port2])
 }
 
-function handleResponse(name: string, playbackPort: MessagePort, response: TraceWorkerResponse): void {
+function handleResponse(
+  name: string,
+  request: TraceWorkerRequest,
+  playbackPort: MessagePort,
+  response: TraceWorkerResponse,
+): void {
   const { check } = traceCheckStore.getState()
   switch (response.kind) {
     case 'progress':
@@ -76,6 +96,7 @@ function handleResponse(name: string, playbackPort: MessagePort, response: Trace
       return setCheck({
         kind: 'open',
         name,
+        request,
         playback: {
           metadata,
           run: createRecordedRun(
@@ -89,7 +110,7 @@ function handleResponse(name: string, playbackPort: MessagePort, response: Trace
     }
     case 'checked': {
       const playback = check.kind === 'open' ? check.playback : null
-      setCheck({ kind: 'open', name, playback, result: response.result })
+      setCheck({ kind: 'open', name, request, playback, result: response.result })
       if (playback !== null) return seekToFirstProblem(playback.run, response.result)
       // Without playback, the worker is no longer needed.
       worker?.terminate()
@@ -141,9 +162,9 @@ function createRecordedRun(
   return run
 }
 
-/** Seeks to the first problem, unless the user has already started playback or moved the playhead. */
-function seekToFirstProblem(run: Run, { problems }: TraceCheckResult): void {
-  const [first] = problems
+/** Seeks to the first problem or else warning, unless the user has started playback or moved the playhead. */
+function seekToFirstProblem(run: Run, { problems, warnings }: TraceCheckResult): void {
+  const first = problems[0] ?? warnings[0]
   // Trace times are normalized so that the first event is at 0.
   const isAtStart = !run.state.getState().playing && run.player.now === 0
   if (first !== undefined && isAtStart) seekToEvent(run, first.events)

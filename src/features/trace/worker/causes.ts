@@ -47,12 +47,12 @@ function causeOf(replay: TraceReplay, step: number): number {
   // A reply is caused by its request; a request, by a change of the sender's log, role or term.
   if (isReplyMessage(message))
     return replay.lastStep(node, step, (earlier) => earlier.kind === 'recv' && earlier.peer === peer)
-  if (message.kind === 'AppendEntries' && message.entries.length > 0)
+  if (message.kind === 'AppendEntries' && (message.entries?.length ?? 0) > 0)
     return replay.lastStep(node, step, (earlier) => earlier.before.log !== earlier.after.log)
   return replay.lastStep(
     node,
     step,
-    (earlier) => earlier.before.role !== after.role || earlier.before.term < after.term,
+    (earlier) => earlier.before.role !== after.role || earlier.before.term !== after.term,
   )
 }
 
@@ -62,12 +62,15 @@ function causeOf(replay: TraceReplay, step: number): number {
 function lastChangeBefore(replay: TraceReplay, event: number): number {
   const { node } = replay.timeline.events[event] as TraceEvent
   return replay.lastStep(node, event, ({ before, after }) => {
-    const hasVoted = after.vote.to !== null && after.vote.to !== before.vote.to
+    const hasVoted = replay.votedFor(after) !== null && after.vote !== before.vote
     return before.log !== after.log || hasVoted
   })
 }
 
 function recentCrashes(replay: TraceReplay, event: number): number[] {
-  const crashes = replay.conditions.filter(({ event: step, state }) => step < event && state === 'down')
+  const start = replay.runStartOf(event)
+  const crashes = replay.conditions.filter(
+    ({ event: step, state }) => step >= start && step < event && state === 'down',
+  )
   return crashes.slice(-MAX_CRASHES).map((crash) => crash.event)
 }

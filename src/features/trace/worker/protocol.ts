@@ -1,16 +1,25 @@
+import type { TraceMapping } from '../../../analysis/trace/normalize/conventions.ts'
+import type { ParsedTrace } from '../../../analysis/trace/parsing/parser.ts'
 import type {
   ReportedTraceProblem,
   TraceProblemSummary,
   TraceReport,
 } from '../../../content/narration/trace/report.ts'
 import type { Micros, ServerId } from '../../../core/base/ids.ts'
+import type { SafetyPropertyId } from '../../../core/check/properties.ts'
 
-/**
- * Tells the trace worker to check a file or the built-in example. Sent with a MessagePort for playback
- * requests.
- */
-export type TraceWorkerRequest =
-  { readonly kind: 'file'; readonly file: Blob | ArrayBuffer } | { readonly kind: 'example' }
+/** Tells the trace worker what to check. Sent with a MessagePort for playback requests. */
+export interface TraceWorkerRequest {
+  /** The files to merge into one trace, or the built-in example. */
+  readonly files: readonly TraceFileData[] | 'example'
+  readonly mapping: TraceMapping
+}
+
+/** The name and contents of a trace file, which may be gzipped. */
+export interface TraceFileData {
+  readonly name: string
+  readonly data: Blob | ArrayBuffer
+}
 
 /** A progress update or result from the trace worker. */
 export type TraceWorkerResponse =
@@ -23,7 +32,7 @@ export type TraceWorkerResponse =
   | { readonly kind: 'failed' }
 
 /** The properties of a parsed trace that are needed to set up playback. */
-export interface TraceMetadata {
+export interface TraceMetadata extends Pick<ParsedTrace, 'files'> {
   /** The servers' display names. */
   readonly names: readonly string[]
   readonly events: number
@@ -34,7 +43,15 @@ export interface TraceMetadata {
 }
 
 /** The checker's report, extended with the playback positions and line texts that the UI needs. */
-export interface TraceCheckResult extends Omit<TraceReport, 'problems'> {
+export interface TraceCheckResult extends TraceReport, Pick<ParsedTrace, 'files'> {
+  /** The first line of each run. */
+  readonly runStarts: readonly number[]
+  /** The first violation of each property in Figure 3 of the Raft paper that is violated. */
+  readonly violations: readonly (TraceLinePosition & {
+    readonly rule: SafetyPropertyId
+    readonly line: number
+  })[]
+  readonly warnings: readonly SeekableTraceProblem[]
   readonly problems: readonly SeekableTraceProblem[]
   /** The total number of trace lines that could not be parsed, which may exceed `unreadable.length`. */
   readonly unreadableLines: number
@@ -42,12 +59,17 @@ export interface TraceCheckResult extends Omit<TraceReport, 'problems'> {
   readonly texts: ReadonlyMap<number, string>
 }
 
-/** A Raft rule violation found in a trace, with its playback position and the offending server. */
-export interface SeekableTraceProblem extends ReportedTraceProblem {
-  /** The problem's playback position: the number of trace events up to and including the offending one. */
+/** Where a trace line is in playback, and which server wrote it. */
+export interface TraceLinePosition {
+  /** The number of trace events up to and including the line's. */
   readonly events: number
   readonly at: Micros
   readonly server: ServerId
+}
+
+/** A problem or warning found in a trace, with its playback position. */
+export interface SeekableTraceProblem extends ReportedTraceProblem, TraceLinePosition {
+  readonly severity: 'problem' | 'warning'
   /** The later violations that this problem led to, with their playback positions. */
   readonly consequences: readonly SeekableTraceProblemSummary[]
 }

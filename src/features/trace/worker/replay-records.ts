@@ -1,7 +1,6 @@
-import { nodeIndexToServerId } from '../../../analysis/trace/checks/recorded-cluster.ts'
 import { deriveReplayFacts } from '../../../analysis/trace/replay/facts.ts'
 import { toPeerMessage } from '../../../analysis/trace/replay/peer-message.ts'
-import type { TraceReplay } from '../../../analysis/trace/replay/replay.ts'
+import { nodeIndexToServerId, type TraceReplay } from '../../../analysis/trace/replay/replay.ts'
 import type { ReplayMessage } from '../../../analysis/trace/replay/replay-messages.ts'
 import { countLeadingMatches } from '../../../core/base/count-while.ts'
 import type { Micros } from '../../../core/base/ids.ts'

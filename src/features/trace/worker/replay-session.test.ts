@@ -1,25 +1,21 @@
 import { expect, test } from 'vitest'
-import { findTraceProblems } from '../../../analysis/trace/checks/checker.ts'
+import { checkTrace } from '../../../analysis/trace/checks/checker.ts'
 import { TraceParser } from '../../../analysis/trace/parsing/parser.ts'
 import { TraceReplay } from '../../../analysis/trace/replay/replay.ts'
 import { formatEventSentenceAsText } from '../../../content/narration/sentence.ts'
 import { logIndex, NEVER, serverId } from '../../../core/base/ids.ts'
 import { generateExampleTrace } from './example-trace.ts'
 import { TraceReplaySession } from './replay-session.ts'
-import { LineIndexedFile } from './trace-file.ts'
+import { TraceLineStore } from './trace-file.ts'
 
 const parser = new TraceParser()
 parser.write(generateExampleTrace())
 const recording = parser.end()
 const replay = new TraceReplay(recording)
-const session = new TraceReplaySession(
-  replay,
-  new LineIndexedFile(new Blob([generateExampleTrace()])),
-  () => 0,
-)
+const session = new TraceReplaySession(replay, new TraceLineStore(), () => 0)
 
 test('the causes of a problem are derived from the trace', () => {
-  const event = replay.stepsThroughLine(findTraceProblems(recording)[0]?.line ?? 0) - 1
+  const event = replay.stepsThroughLine(checkTrace(recording).findings[0]?.line ?? 0) - 1
   const { links } = session.causes({ event })
   expect(
     links.map(({ isStep, sentences }) => [isStep, ...sentences.map(formatEventSentenceAsText)]),
@@ -80,4 +76,29 @@ test('finds the event that added a log entry', () => {
     index: logIndex(2),
   })
   expect(replay.timeline.events[event]).toMatchObject({ kind: 'propose', node: 0, index: 2 })
+})
+
+function lastFrameOf(...lines: readonly object[]) {
+  const parser = new TraceParser()
+  for (const line of lines) parser.take(line)
+  const session = new TraceReplaySession(new TraceReplay(parser.end()), new TraceLineStore())
+  return session.frame({ position: { kind: 'events', events: lines.length }, window, lastDelta: 0 })
+}
+
+test('a trace with only messages has unknown states, and no reason is given for a refusal', () => {
+  const msg = { term: 1, prevLogIndex: 4, prevLogTerm: 1, entries: [], leaderCommit: 0 }
+  const reply = { term: 1, success: false }
+  const frame = lastFrameOf({ t: 1, node: 2, event: 'recv', peer: 1, type: 'AppendEntries', msg, reply })
+  expect(frame.servers[1]?.unknown).toEqual(['term', 'vote', 'role', 'commit', 'log'])
+  expect(frame.happened).toBeNull()
+})
+
+test('no state carries over into the next run', () => {
+  const state = { t: 1, event: 'state', term: 3, role: 'leader', commit: 1, log: [3] }
+  const frame = lastFrameOf({ ...state, run: 'a', node: 2 }, { ...state, run: 'b', node: 1, commit: 0 })
+  expect(frame.committed).toBe(0)
+  expect(frame.servers[1]).toMatchObject({
+    unknown: expect.arrayContaining(['role']),
+    members: { voters: [1] },
+  })
 })

@@ -1,8 +1,7 @@
-import type { TraceProblem } from '../../../analysis/trace/checks/problem.ts'
-import { nodeIndexToServerId } from '../../../analysis/trace/checks/recorded-cluster.ts'
 import type { TraceServerState } from '../../../analysis/trace/event.ts'
+import { locateTraceLine } from '../../../analysis/trace/parsing/parser.ts'
 import { deriveReplayFacts } from '../../../analysis/trace/replay/facts.ts'
-import type { TraceReplay } from '../../../analysis/trace/replay/replay.ts'
+import { nodeIndexToServerId, type TraceReplay } from '../../../analysis/trace/replay/replay.ts'
 import { shortenServerNames } from '../../../analysis/trace/replay/server-names.ts'
 import {
   type LogIndex,
@@ -13,7 +12,6 @@ import {
   type Term,
   term,
 } from '../../../core/base/ids.ts'
-import { FIGURE_3_PROPERTIES, type SafetyViolation } from '../../../core/check/properties.ts'
 import { emptyLog, entriesBetween, lastIndex, lastTerm } from '../../../core/raft/model/log.ts'
 import { factImportance } from '../../../core/simulation/notable-events.ts'
 import type { RunPosition } from '../../../core/simulation/position.ts'
@@ -33,9 +31,9 @@ import {
 import { getTermsOfLastLogEntries } from '../../../engine/worker/frame.ts'
 import { RunRecordsBatcher } from '../../../engine/worker/record-sync.ts'
 import { describeTraceEventCauses } from './causes.ts'
-import type { TraceMetadata } from './protocol.ts'
+import type { TraceLinePosition, TraceMetadata } from './protocol.ts'
 import { InFlightMessageIndex, TraceTimelineCache } from './replay-records.ts'
-import type { LineIndexedFile } from './trace-file.ts'
+import type { TraceLineStore } from './trace-file.ts'
 import { convertTraceToScenario } from './trace-to-scenario.ts'
 
 /** The wall-clock time that one frame request may spend on converting trace events to timeline records. */
@@ -49,11 +47,9 @@ export class TraceReplaySession implements TraceWorkerApi {
   private readonly sync = new RunRecordsBatcher()
   private readonly clock: () => number
   private records: TraceTimelineCache
-  private readonly file: LineIndexedFile
-  /** The trace's safety violations in event order. Empty until `setProblems` is called. */
-  private violations: readonly SafetyViolation[] = []
+  private readonly file: TraceLineStore
 
-  constructor(replay: TraceReplay, file: LineIndexedFile, clock = () => performance.now()) {
+  constructor(replay: TraceReplay, file: TraceLineStore, clock = () => performance.now()) {
     this.replay = replay
     this.file = file
     this.flights = new InFlightMessageIndex(replay)
@@ -65,24 +61,17 @@ export class TraceReplaySession implements TraceWorkerApi {
     const { recording, timeline, medianLatency, length } = this.replay
     return {
       names: shortenServerNames(recording.names),
+      files: recording.files,
       events: length,
       latencyMicros: medianLatency,
       hasClock: timeline.hasClock,
     }
   }
 
-  positionOf(line: number): { readonly events: number; readonly at: Micros } {
+  positionOf(line: number): TraceLinePosition {
     const events = this.replay.stepsThroughLine(line)
-    return { events, at: this.replay.timeOf(events - 1) }
-  }
-
-  /** Stores the safety violations among `problems`, so that frames built from now on include them. */
-  setProblems(problems: readonly TraceProblem[]): void {
-    this.violations = problems.flatMap(({ line, what }) => {
-      if (what.kind !== 'PromiseBroken') return []
-      const { events, at } = this.positionOf(line)
-      return [{ ...what.violation, event: events - 1, at }]
-    })
+    const server = nodeIndexToServerId(this.replay.timeline.events[events - 1]?.node ?? 0)
+    return { events, at: this.replay.timeOf(events - 1), server }
   }
 
   causes({ event }: WorkerRequestParams['causes']): WorkerResponseMap['causes'] {
@@ -96,8 +85,11 @@ export class TraceReplaySession implements TraceWorkerApi {
   async lines({ events, around }: WorkerRequestParams['lines']): Promise<WorkerResponseMap['lines']> {
     const { replay } = this
     const { line } = replay.timeline.events[Math.max(0, events - 1)] ?? { line: 1 }
-    const near = Array.from({ length: 2 * around + 1 }, (_, i) => line - around + i)
-    const texts = await this.file.readLines(near)
+    const fileOf = (merged: number) => locateTraceLine(replay.recording, merged).file
+    const near = Array.from({ length: 2 * around + 1 }, (_, i) => line - around + i).filter(
+      (other) => fileOf(other) === fileOf(line),
+    )
+    const texts = this.file.readLines(replay.recording, near)
     const lines = near.flatMap((lineNumber): TraceFileLine[] => {
       const text = texts.get(lineNumber)
       if (text === undefined) return []
@@ -156,8 +148,8 @@ export class TraceReplaySession implements TraceWorkerApi {
             },
       upcoming: [],
       end: null,
-      violation: this.violations.find(({ event }) => event === events - 1) ?? null,
-      safety: this.safetyAt(events),
+      violation: null,
+      safety: NO_SAFETY_SUMMARY,
       recordDelta: { ...delta, knownTo: end, unfinished: !isFilled || delta.upTo < this.records.end },
     }
   }
@@ -167,13 +159,6 @@ export class TraceReplaySession implements TraceWorkerApi {
     if (position.kind === 'events') return Math.max(0, Math.min(replay.length, position.events))
     const { at, skip } = position
     return skip === null ? replay.stepsBy(at) : Math.min(replay.stepsBy(at), replay.stepsBy(at - 1) + skip)
-  }
-
-  private safetyAt(events: number): SafetyCheckSummary {
-    const notes = this.violations.filter(({ event }) => event < events)
-    const broken = notes.map(({ kind }) => kind)
-    const held = FIGURE_3_PROPERTIES.filter((id) => !broken.includes(id)).length
-    return { held, notes, broken, stops: notes.map(({ event }) => event), faulty: [] }
   }
 
   find({ what, from, direction }: WorkerRequestParams['find']): WorkerResponseMap['find'] {
@@ -201,11 +186,10 @@ export class TraceReplaySession implements TraceWorkerApi {
   origin({ events, server, index }: WorkerRequestParams['origin']): WorkerResponseMap['origin'] {
     const node = server - 1
     const entryIn = ({ log }: TraceServerState) =>
-      index > log.length ? undefined : log.buffer[index - 1 - log.base]
-    let { event } = this.replay.lastOf(node, events)
-    const entry = event === undefined ? undefined : entryIn(event.after)
+      log === null || index > log.length ? undefined : log.buffer[index - 1 - log.base]?.term
+    const entry = entryIn(this.replay.serverAt(node, events).state)
     for (let step = events - 1; step >= 0; step--) {
-      event = this.replay.timeline.events[step]
+      const event = this.replay.timeline.events[step]
       if (event?.node === node && entryIn(event.before) !== entry) return { event: step }
     }
     return { event: -1 }
@@ -213,12 +197,21 @@ export class TraceReplaySession implements TraceWorkerApi {
 }
 
 const NONE: readonly never[] = []
+/** The page takes a trace's safety status from the checker's report, so frames make no claim. */
+const NO_SAFETY_SUMMARY: SafetyCheckSummary = {
+  held: 0,
+  notes: NONE,
+  broken: NONE,
+  stops: NONE,
+  faulty: NONE,
+}
+const STATE_FIELDS = ['term', 'vote', 'role', 'commit', 'log'] as const
 const ZERO = 0 as Micros
 
 /** Returns the log index of the leftmost column in the log view. */
 function firstVisibleIndex(replay: TraceReplay, eventCount: number, { first, columns }: LogWindow): LogIndex {
   if (first !== 'head') return first
-  const lengths = replay.ids.map((_, node) => replay.serverAt(node, eventCount)?.state.log.length ?? 0)
+  const lengths = replay.ids.map((_, node) => replay.serverAt(node, eventCount).state.log?.length ?? 0)
   return logIndex(Math.max(1, ...lengths.map((length) => length + 2 - columns)))
 }
 
@@ -233,18 +226,20 @@ function buildRecordedServerFrame(
   first: LogIndex,
   columns: number,
 ): ServerViewModel {
-  const { state, isUp } = replay.serverAt(node, eventCount) ?? { state: null, isUp: true }
-  const log = state?.log ?? emptyLog()
-  const currentTerm = state?.term ?? term(0)
-  const role = state?.role ?? 'follower'
-  const commitIndex = state?.commit ?? logIndex(0)
+  const { state, isUp } = replay.serverAt(node, eventCount)
+  const voters = replay.clusterAt(eventCount - 1)
+  const log = state.log ?? emptyLog()
+  const currentTerm = state.term ?? term(0)
+  const role = state.role ?? 'follower'
+  const commitIndex = state.commit ?? logIndex(0)
   const id = nodeIndexToServerId(node)
   return {
     id,
+    unknown: STATE_FIELDS.filter((field) => state[field] === null),
     state: isUp ? 'up' : 'down',
     role,
     currentTerm,
-    votedFor: state === null ? null : replay.votedFor(state),
+    votedFor: replay.votedFor(state),
     leaderId: role === 'leader' ? id : null,
     commitIndex,
     lastApplied: commitIndex,
@@ -260,9 +255,9 @@ function buildRecordedServerFrame(
     pendingTruncationIndex: null,
     waiting: NONE,
     waitingCount: 0,
-    snapshot: log.base === 0 ? null : snapshotUpTo(log.base, log.baseTerm, replay.ids),
+    snapshot: log.base === 0 ? null : snapshotUpTo(log.base, log.baseTerm, voters),
     incoming: null,
-    members: { index: logIndex(0), voters: replay.ids, next: null, committed: true },
+    members: { index: logIndex(0), voters, next: null, committed: true },
     sessions: NONE,
     heardAt: ZERO,
     diskLatency: null,

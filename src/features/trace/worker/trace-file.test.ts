@@ -1,18 +1,15 @@
+import { gzipSync } from 'node:zlib'
 import { expect, test } from 'vitest'
-import type { Micros } from '../../../core/base/ids.ts'
 import { generateExampleTrace } from './example-trace.ts'
 import type { TraceCheckResult } from './protocol.ts'
-import { buildTraceCheckResult, checkTraceAsync, LineIndexedFile, parseTraceFile } from './trace-file.ts'
-
-const START_POSITION = { events: 0, at: 0 as Micros }
+import { buildTraceCheckResult, checkTraceAsync, parseTraceFiles } from './trace-file.ts'
 
 async function checkFile(
   file: Blob | ArrayBuffer,
   onProgress: (fractionRead: number) => void,
 ): Promise<TraceCheckResult> {
-  const lines = new LineIndexedFile(file)
-  const recording = await parseTraceFile(lines, onProgress)
-  return buildTraceCheckResult(recording, await checkTraceAsync(recording), lines, () => START_POSITION)
+  const { trace, lines } = await parseTraceFiles([{ name: 'a', data: file }], {}, onProgress)
+  return buildTraceCheckResult(trace, await checkTraceAsync(trace), lines)
 }
 
 test('the example trace has one problem, reported with its consequence', async () => {
@@ -58,4 +55,16 @@ test('the list of unreadable lines is capped, but all are counted', async () => 
   expect(unreadable[0]?.line).toBe(1)
   expect(unreadable.length).toBeLessThan(1000)
   expect(unreadableLines).toBe(5000)
+})
+
+test('each event of merged plain, empty and gzip files has the text of its own line', async () => {
+  const line = (t: number) => JSON.stringify({ t, node: t, event: 'state', term: 1 })
+  const parts = [`${line(1)}\r\n${line(2)}`, '', gzipSync(`\n${line(3)}\n`), line(4)]
+  const files = parts.map((part) => ({ name: 'same', data: new Blob([part]) }))
+  const { trace, lines } = await parseTraceFiles(files, {}, () => {})
+  const texts = lines.readLines(
+    trace,
+    trace.events.map((event) => event.line),
+  )
+  expect([...texts.values()]).toEqual([1, 2, 3, 4].map(line))
 })

@@ -1,10 +1,17 @@
-import { findTraceProblemsIncrementally } from '../../../analysis/trace/checks/checker.ts'
-import type { TraceProblem } from '../../../analysis/trace/checks/problem.ts'
-import { nodeIndexToServerId } from '../../../analysis/trace/checks/recorded-cluster.ts'
-import { type ParsedTrace, TraceParser } from '../../../analysis/trace/parsing/parser.ts'
+import { checkTraceIncrementally } from '../../../analysis/trace/checks/checker.ts'
+import type { TraceVerdict } from '../../../analysis/trace/checks/finding.ts'
+import type { TraceMapping } from '../../../analysis/trace/normalize/conventions.ts'
+import type { ParsedTrace } from '../../../analysis/trace/parsing/parser.ts'
+import { readTraceFiles } from '../../../analysis/trace/read-files.ts'
 import { shortenServerNames } from '../../../analysis/trace/replay/server-names.ts'
-import { buildTraceReport, type TraceReport } from '../../../content/narration/trace/report.ts'
-import type { SeekableTraceProblem, TraceCheckResult } from './protocol.ts'
+import {
+  buildTraceReport,
+  type ReportedTraceProblem,
+  type TraceReport,
+} from '../../../content/narration/trace/report.ts'
+import { type Micros, serverId } from '../../../core/base/ids.ts'
+import { FIGURE_3_PROPERTIES } from '../../../core/check/properties.ts'
+import type { SeekableTraceProblem, TraceCheckResult, TraceFileData, TraceLinePosition } from './protocol.ts'
 
 /** The number of trace lines shown before and after a line that has a problem. */
 const CONTEXT_LINES = 2
@@ -13,25 +20,41 @@ const MAX_CONSEQUENCES = 10
 const MAX_UNREADABLE_LINES = 100
 /** How long the checker runs before it yields to the event loop. */
 const TIME_SLICE_MS = 30
+const CHUNK_BYTES = 1_000_000
+const START_POSITION: TraceLinePosition = { events: 0, at: 0 as Micros, server: serverId(1) }
 
-/** Parses a trace file in chunks, calling `onProgress` with the fraction read (0 to 1). */
-export async function parseTraceFile(
-  lines: LineIndexedFile,
+/** Parses files as one trace and keeps their text. Calls `onProgress` with the fraction read (0 to 1). */
+export async function parseTraceFiles(
+  files: readonly TraceFileData[],
+  mapping: TraceMapping,
   onProgress: (fractionRead: number) => void,
-): Promise<ParsedTrace> {
-  const parser = new TraceParser()
-  for await (const { text, fractionRead } of lines.chunks()) {
-    parser.write(text)
-    onProgress(fractionRead)
+): Promise<{ readonly trace: ParsedTrace; readonly lines: TraceLineStore }> {
+  const sizeOf = ({ data }: TraceFileData) => (data instanceof Blob ? data.size : data.byteLength)
+  const total = files.reduce((sum, file) => sum + sizeOf(file), 0)
+  let done = 0
+  async function* readChunks(file: TraceFileData) {
+    for (let start = 0; start < sizeOf(file); start += CHUNK_BYTES) {
+      const part = file.data.slice(start, start + CHUNK_BYTES)
+      const bytes = new Uint8Array(part instanceof Blob ? await part.arrayBuffer() : part)
+      yield bytes
+      done += bytes.length
+      onProgress(done / total)
+    }
   }
-  return parser.end()
+  const lines = new TraceLineStore()
+  const sources = files.map((file) => ({ name: file.name, open: () => readChunks(file) }))
+  const { trace } = await readTraceFiles(sources, {
+    mapping,
+    onText: (text, file) => lines.write(text, file),
+  })
+  return { trace, lines }
 }
 
 /**
  * Finds a trace's problems, yielding to the event loop regularly so that playback requests are still served.
  */
-export async function checkTraceAsync(trace: ParsedTrace): Promise<readonly TraceProblem[]> {
-  const checker = findTraceProblemsIncrementally(trace)
+export async function checkTraceAsync(trace: ParsedTrace): Promise<TraceVerdict> {
+  const checker = checkTraceIncrementally(trace)
   let deadline = performance.now() + TIME_SLICE_MS
   for (;;) {
     const { done, value } = checker.next()
@@ -43,32 +66,38 @@ export async function checkTraceAsync(trace: ParsedTrace): Promise<readonly Trac
 }
 
 /** Builds the report for the UI, adding each problem's playback position and the text of nearby lines. */
-export async function buildTraceCheckResult(
+export function buildTraceCheckResult(
   trace: ParsedTrace,
-  found: readonly TraceProblem[],
-  lines: LineIndexedFile,
-  positionOf: (line: number) => Pick<SeekableTraceProblem, 'events' | 'at'>,
-): Promise<TraceCheckResult> {
+  verdict: TraceVerdict,
+  lines: TraceLineStore,
+  positionOf: (line: number) => TraceLinePosition = () => START_POSITION,
+): TraceCheckResult {
   // Use the same server names as the stage.
-  const names = shortenServerNames(trace.names)
-  const report = buildTraceReport({ ...trace, names }, found)
-  const { unreadable } = report
+  const report = buildTraceReport({ ...trace, names: shortenServerNames(trace.names) }, verdict)
+  const locate = (finding: ReportedTraceProblem, severity: SeekableTraceProblem['severity']) => ({
+    ...finding,
+    ...positionOf(finding.line),
+    severity,
+    consequences: finding.then.map((other) => ({ ...other, events: positionOf(other.line).events })),
+  })
   return {
     ...report,
-    problems: report.problems.map((problem) => ({
-      ...problem,
-      ...positionOf(problem.line),
-      server: nodeIndexToServerId(names.indexOf(problem.node)),
-      consequences: problem.then.map((other) => ({ ...other, events: positionOf(other.line).events })),
-    })),
-    unreadable: unreadable.slice(0, MAX_UNREADABLE_LINES),
-    unreadableLines: unreadable.length,
-    texts: await lines.readLines(linesToShow(report)),
+    files: trace.files,
+    runStarts: trace.runs.map(({ events }) => events[0]?.line ?? 1),
+    problems: report.problems.map((problem) => locate(problem, 'problem')),
+    warnings: report.warnings.map((warning) => locate(warning, 'warning')),
+    violations: FIGURE_3_PROPERTIES.flatMap((rule) => {
+      const line = verdict.findings.find((finding) => finding.rule === rule)?.line
+      return line === undefined ? [] : [{ rule, line, ...positionOf(line) }]
+    }),
+    unreadable: report.unreadable.slice(0, MAX_UNREADABLE_LINES),
+    unreadableLines: report.unreadable.length,
+    texts: lines.readLines(trace, linesToShow(report)),
   }
 }
 
-function linesToShow({ problems }: TraceReport): number[] {
-  const lines = problems.flatMap(({ line, then }) => [
+function linesToShow({ problems, warnings }: TraceReport): number[] {
+  const lines = [...problems, ...warnings].flatMap(({ line, then }) => [
     line,
     ...then.slice(0, MAX_CONSEQUENCES).map((other) => other.line),
   ])
@@ -77,57 +106,44 @@ function linesToShow({ problems }: TraceReport): number[] {
   )
 }
 
-const CHUNK_BYTES = 1_000_000
 /** The number of characters to which a trace line is truncated for display. */
 const MAX_LINE_LENGTH = 2000
-const NEWLINE = 10
+const BLOCK_LINES = 200
 
-/** Streams a text file and indexes its line offsets, so that lines can be reread by number afterward. */
-export class LineIndexedFile {
-  private readonly file: Blob | ArrayBuffer
-  private readonly size: number
-  /** The byte offset at which each line starts. */
-  private readonly starts: number[] = [0]
+/** Keeps the beginning of each line of a trace's files for display, since gzip data cannot be reread by line. */
+export class TraceLineStore {
+  /** Each file's whole lines in blocks of UTF-8, outside the JavaScript heap, and its unfinished last line. */
+  private readonly files: { blocks: { first: number; bytes: Uint8Array }[]; count: number; rest: string }[] =
+    []
 
-  constructor(file: Blob | ArrayBuffer) {
-    this.file = file
-    this.size = file instanceof Blob ? file.size : file.byteLength
-  }
-
-  /** Yields the text in chunks, with the fraction read so far, and builds the line index. */
-  async *chunks(): AsyncGenerator<{ readonly text: string; readonly fractionRead: number }> {
-    const decoder = new TextDecoder()
-    const read = (start: number) => this.bytes(start, start + CHUNK_BYTES)
-    let nextChunk = read(0)
-    for (let start = 0; start < this.size; start += CHUNK_BYTES) {
-      const end = Math.min(start + CHUNK_BYTES, this.size)
-      const bytes = new Uint8Array(await nextChunk)
-      // Prefetch the next chunk while this one is processed.
-      if (end < this.size) nextChunk = read(end)
-      for (let at = bytes.indexOf(NEWLINE); at >= 0; at = bytes.indexOf(NEWLINE, at + 1))
-        this.starts.push(start + at + 1)
-      // A chunk can end inside a multibyte character.
-      yield { text: decoder.decode(bytes, { stream: end < this.size }), fractionRead: end / this.size }
+  /** Appends text, which may end in the middle of a line, to the file with the given index. */
+  write(text: string, index: number): void {
+    this.files[index] ??= { blocks: [], count: 0, rest: '' }
+    const file = this.files[index]
+    const lines = (file.rest + text).split('\n').map((line) => line.slice(0, MAX_LINE_LENGTH))
+    file.rest = lines.pop() ?? ''
+    for (let i = 0; i < lines.length; i += BLOCK_LINES) {
+      const bytes = new TextEncoder().encode(lines.slice(i, i + BLOCK_LINES).join('\n'))
+      file.blocks.push({ first: file.count + i, bytes })
     }
+    file.count += lines.length
   }
 
-  /** Returns the text of each requested line (1-based), omitting lines that do not exist. */
-  async readLines(lines: Iterable<number>): Promise<Map<number, string>> {
-    const wanted = [...new Set(lines)].filter((line) => (this.starts[line - 1] ?? Infinity) < this.size)
-    const texts = await Promise.all(wanted.map((line) => this.readLine(line)))
-    return new Map(wanted.map((line, i) => [line, texts[i] ?? '']))
+  /** Returns the text of each requested line of `trace` (1-based), omitting lines that do not exist. */
+  readLines(trace: Pick<ParsedTrace, 'files'>, lines: readonly number[]): Map<number, string> {
+    const texts = new Map<number, string>()
+    for (const line of lines) {
+      const index = trace.files.findLastIndex(({ firstLine }) => firstLine <= line)
+      const text = this.readLine(index, line - (trace.files[index]?.firstLine ?? 1))
+      if (text !== undefined) texts.set(line, text.replace(/\r$/, ''))
+    }
+    return texts
   }
 
-  private async bytes(start: number, end: number): Promise<ArrayBuffer> {
-    const part = this.file.slice(start, end)
-    return part instanceof Blob ? part.arrayBuffer() : part
-  }
-
-  private async readLine(line: number): Promise<string> {
-    const start = this.starts[line - 1] ?? 0
-    const end = (this.starts[line] ?? this.size + 1) - 1
-    // UTF-8 needs at most three bytes per UTF-16 code unit.
-    const text = new TextDecoder().decode(await this.bytes(start, Math.min(end, start + 3 * MAX_LINE_LENGTH)))
-    return text.slice(0, MAX_LINE_LENGTH).replace(/\r$/, '')
+  private readLine(index: number, offset: number): string | undefined {
+    const file = this.files[index]
+    if (offset === file?.count) return file.rest || undefined
+    const block = file?.blocks.findLast(({ first }) => first <= offset)
+    return block && new TextDecoder().decode(block.bytes).split('\n')[offset - block.first]
   }
 }

@@ -1,7 +1,6 @@
-import { inferMembership } from '../../../analysis/trace/checks/membership.ts'
-import { nodeIndexToServerId } from '../../../analysis/trace/checks/recorded-cluster.ts'
+import { membershipSeemsToChange } from '../../../analysis/trace/checks/membership.ts'
 import type { TraceEvent } from '../../../analysis/trace/event.ts'
-import type { TraceReplay } from '../../../analysis/trace/replay/replay.ts'
+import { nodeIndexToServerId, type TraceReplay } from '../../../analysis/trace/replay/replay.ts'
 import type { ReplayMessage } from '../../../analysis/trace/replay/replay-messages.ts'
 import type { Micros, ServerId } from '../../../core/base/ids.ts'
 import type { KeyValueCommand } from '../../../core/raft/model/commands.ts'
@@ -37,14 +36,14 @@ export function convertTraceToScenario(replay: TraceReplay): TraceConversionResu
     },
     script: script.slice(0, MAX_SCRIPT_LENGTH),
   }
-  const { seemToChange } = inferMembership(replay.recording)
-  return { scenario, isWhole: script.length <= MAX_SCRIPT_LENGTH, changesMembers: seemToChange }
+  const changesMembers = replay.recording.runs.some(({ events }) => membershipSeemsToChange(events))
+  return { scenario, isWhole: script.length <= MAX_SCRIPT_LENGTH, changesMembers }
 }
 
 /** Returns the median number of entries that servers compact per snapshot, or 0 if they take none. */
 function inferSnapshotThreshold({ timeline }: TraceReplay): number {
   const counts = timeline.events.flatMap(({ before, after, starts, message }) => {
-    const count = after.log.base - before.log.base
+    const count = after.log === null || before.log === null ? 0 : after.log.base - before.log.base
     return count > 0 && !starts && message?.kind !== 'InstallSnapshot' ? [count] : []
   })
   return Math.min(1000, counts.sort((a, b) => a - b)[counts.length >> 1] ?? 0)
@@ -62,6 +61,7 @@ function interventionsFor(replay: TraceReplay, event: TraceEvent, step: number):
   if (isCampaigning && (kind === 'timeout' || after.role !== before.role))
     return [item(at, { kind: 'TimeOut', server })]
   if (after.role !== 'leader' || before.role !== 'leader' || after.log === before.log) return []
+  if (before.log === null || after.log === null) return []
   const { buffer, base, length } = after.log
   // Versions of a log share one buffer, which may extend beyond `length`.
   return buffer.slice(Math.max(0, before.log.length - base), length - base).map(({ command }) => {
@@ -75,11 +75,11 @@ function interventionsFor(replay: TraceReplay, event: TraceEvent, step: number):
  * Returns an empty list for the server's first start.
  */
 function restartInterventions(replay: TraceReplay, node: number, step: number): Intervention[] {
-  const { event, isOver } = replay.lastOf(node, step)
-  if (!isOver) return []
+  const event = replay.previousEvent(step)
+  if (event === undefined) return []
   const server = nodeIndexToServerId(node)
   const restart = { kind: 'Restart', server } as const
-  return event?.kind === 'crash' ? [restart] : [{ kind: 'Crash', server }, restart]
+  return event.kind === 'crash' ? [restart] : [{ kind: 'Crash', server }, restart]
 }
 
 /** Converts a trace's client command text to a Put. Text such as `x←3` or `x=3` keeps its key and value. */
@@ -115,8 +115,7 @@ function inferLinkCuts(replay: TraceReplay): ScriptItem[] {
 }
 
 /** Whether a message's recipient was down when the message was sent. */
-const isDown = (replay: TraceReplay, { to, sent }: ReplayMessage): boolean =>
-  replay.serverAt(to, sent)?.isUp === false
+const isDown = (replay: TraceReplay, { to, sent }: ReplayMessage): boolean => !replay.serverAt(to, sent).isUp
 
 /**
  * Returns latency and timeout settings that fit the trace.

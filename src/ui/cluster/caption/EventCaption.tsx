@@ -19,6 +19,14 @@ export function EventCaption() {
   const quorumLoss = useRunState(({ frame }) => (frame === null ? null : formatNoQuorumWarning(frame)))
   const servers = useRunState(({ scenario }) => scenario.servers)
   if (record === null || text === null) {
+    if (run.isRecorded)
+      return (
+        <div className="live-caption-text">
+          <p>
+            <b>Play or step through your trace.</b>
+          </p>
+        </div>
+      )
     return (
       <div className="live-caption-text">
         <p>

@@ -213,7 +213,7 @@ function Matrix({ large, plain }: Required<Props>) {
             </tbody>
           </table>
         </div>
-        {longest === 0 && (
+        {longest === 0 && !servers.some(({ unknown }) => unknown?.includes('log')) && (
           <p className="logs-empty">
             {hasEnded
               ? 'No entries were made.'
@@ -323,12 +323,14 @@ function describeLog(frame: Frame | null, id: ServerViewModel['id'], plain: bool
     state === 'down'
       ? ', crashed'
       : `${state === 'paused' ? ', paused' : ''}${server === leader ? ', leader' : ''}`
+  if (server.unknown?.includes('log')) return `${formatServerName(id)}${role}: log unknown`
+  const commit = server.unknown?.includes('commit') ? 'commitIndex unknown' : `committed up to ${commitIndex}`
   const base = snapshot === null ? '' : `snapshot up to ${snapshot.lastIncludedIndex}, `
   const entries = `entries ${(snapshot?.lastIncludedIndex ?? 0) + 1} to ${lastIndex}`
   const length =
     lastIndex === 0
       ? 'no entries'
-      : `${base}${lastIndex === snapshot?.lastIncludedIndex ? '' : `${entries}, `}committed up to ${commitIndex}`
+      : `${base}${lastIndex === snapshot?.lastIncludedIndex ? '' : `${entries}, `}${commit}`
   const peerIndexes = peer === null ? '' : `, nextIndex ${peer.nextIndex}, matchIndex ${peer.matchIndex}`
   return `${formatServerName(id)}${role}: ${length}${peerIndexes}`
 }

@@ -45,6 +45,11 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
       aria-label={formatServerName(id)}
       style={{ height: rowHeight }}
     >
+      {props.server.unknown?.includes('log') && (
+        <td className="logs-behind" style={{ left: left + columnWidth + 4 }}>
+          log unknown
+        </td>
+      )}
       {isScrolledPast(props) && (
         <td
           className="logs-behind"
@@ -66,7 +71,9 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
               ? 'committed'
               : willBeTruncated(entry, pendingTruncationIndex)
                 ? 'doomed'
-                : 'open'
+                : props.server.unknown?.includes('commit')
+                  ? 'open unknown'
+                  : 'open'
           }
           columnWidth={columnWidth}
           isSingleLine={isSingleLine}
@@ -101,6 +108,7 @@ function arePropsEqual(a: LogRowProps, b: LogRowProps): boolean {
     a.server.incoming?.received === b.server.incoming?.received &&
     a.server.incoming?.lastIncludedIndex === b.server.incoming?.lastIncludedIndex &&
     a.server.writing?.durableIndex === b.server.writing?.durableIndex &&
+    a.server.unknown?.join() === b.server.unknown?.join() &&
     a.server.state === b.server.state &&
     a.server.commitIndex === b.server.commitIndex &&
     a.server.pendingTruncationIndex === b.server.pendingTruncationIndex &&
@@ -123,16 +131,20 @@ const isScrolledPast = ({
 
 /** Whether a log row must re-render on scrolling, because part of it sticks to the left edge. */
 const dependsOnScroll = (props: LogRowProps): boolean =>
-  isScrolledPast(props) || props.server.snapshot !== null || props.server.incoming !== null
+  isScrolledPast(props) ||
+  props.server.unknown?.includes('log') ||
+  props.server.snapshot !== null ||
+  props.server.incoming !== null
 
 const willBeTruncated = ({ index }: LogEntry, truncateFrom: number | null): boolean =>
   truncateFrom !== null && index >= truncateFrom
 
-type CellStatus = 'committed' | 'open' | 'doomed'
+type CellStatus = 'committed' | 'open' | 'open unknown' | 'doomed'
 
 const STATUS_LABELS: Readonly<Record<CellStatus, string>> = {
   committed: 'committed',
   open: 'not committed here',
+  'open unknown': 'commitIndex unknown',
   doomed: 'about to be erased',
 }
 
@@ -192,7 +204,7 @@ const Cell = memo(function Cell(props: CellProps) {
     isHighlighted,
   } = props
   const shown = kind === 'Configuration' ? abbreviateConfiguration(text, isSingleLine) : text
-  const label = `${formatServerName(server)}, entry ${index}: ${PAYLOAD_PREFIXES[kind] ?? ''}${text}, term ${term}, ${STATUS_LABELS[status]}${isWritten ? '' : ', not on its disk yet'}`
+  const label = `${formatServerName(server)}, entry ${index}: ${PAYLOAD_PREFIXES[kind] ?? ''}${text}, term ${term || 'unknown'}, ${STATUS_LABELS[status]}${isWritten ? '' : ', not on its disk yet'}`
   return (
     <td
       className={`logs-cell ${status}${text.length > MAX_UNCLIPPED_CHARS ? ' long' : ''}${isWritten ? '' : ' unwritten'}${kind in PAYLOAD_PREFIXES ? ' internal' : ''}${isActive ? ' active' : ''}${isHighlighted ? ' highlighted' : ''}`}
@@ -211,7 +223,7 @@ const Cell = memo(function Cell(props: CellProps) {
         } as CSSProperties
       }
     >
-      <i>{term}</i>
+      <i>{term || '?'}</i>
       <b>{shown}</b>
     </td>
   )

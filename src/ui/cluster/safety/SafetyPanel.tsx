@@ -55,24 +55,20 @@ export function SafetyPanel() {
           events={frame.events}
         />
       ))}
-      {!run.isRecorded && <FeatureSlot name="safetyActions" />}
+      <FeatureSlot name="safetyActions" />
       <PropertyList
         ids={FIGURE_3_PROPERTIES}
         safety={safety}
         name="safety properties"
         note="checked after every event"
       />
-      {!run.isRecorded && (
-        <>
-          <PropertyList ids={LEMMAS} safety={safety} name="conditions" note="that their proofs lean on" />
-          <PropertyList
-            ids={CLIENT_PROPERTIES}
-            safety={safety}
-            name="promises to clients"
-            note="checked at every answer"
-          />
-        </>
-      )}
+      <PropertyList ids={LEMMAS} safety={safety} name="conditions" note="that their proofs lean on" />
+      <PropertyList
+        ids={CLIENT_PROPERTIES}
+        safety={safety}
+        name="promises to clients"
+        note="checked at every answer"
+      />
       <p className="safety-explanation">
         The names and sections are those of{' '}
         <a href={RAFT_PAPER_URL} target="_blank" rel="noreferrer">
@@ -81,7 +77,7 @@ export function SafetyPanel() {
         by Ongaro and Ousterhout, or, with a D, of Ongaro’s dissertation. Everything is judged up to the
         moment on the screen, from what the servers hold and what clients see, never from what servers say.
       </p>
-      {!run.isRecorded && <FeatureSlot name="safetyPanelFooter" />}
+      <FeatureSlot name="safetyPanelFooter" />
     </div>
   )
 }

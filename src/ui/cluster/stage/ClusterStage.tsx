@@ -1,6 +1,7 @@
 import {
   type CSSProperties,
   type PointerEvent,
+  type ReactNode,
   useEffect,
   useLayoutEffect,
   useMemo,
@@ -56,25 +57,27 @@ interface Props {
   readonly isLesson?: boolean
   /** Options for a stage shown beside another for comparison; `null` for a single stage. */
   readonly sideBySide?: SideBySideStageOptions | null
+  /** Replaces the chip that counts the safety properties. */
+  readonly safetyChip?: ReactNode
 }
 
 /**
  * The main view of the current run: servers, animated messages, status chips and tools. Shows an error with
  * recovery options if rendering or simulation fails.
  */
-export function ClusterStage({ isLesson = false, sideBySide = null }: Props) {
+export function ClusterStage({ isLesson = false, sideBySide = null, safetyChip = null }: Props) {
   const failure = useRunState(({ status }) => (status.kind === 'failed' ? status.message : null))
   return (
     <>
       <RunErrorBoundary fallback={(error) => <FatalErrorScreen message={getErrorMessage(error)} />}>
-        <StageContent isLesson={isLesson} sideBySide={sideBySide} />
+        <StageContent isLesson={isLesson} sideBySide={sideBySide} safetyChip={safetyChip} />
       </RunErrorBoundary>
       {failure !== null && <FatalErrorScreen message={failure} />}
     </>
   )
 }
 
-function StageContent({ isLesson, sideBySide }: Required<Props>) {
+function StageContent({ isLesson, sideBySide, safetyChip }: Required<Props>) {
   const run = useRun()
   const box = useRef<HTMLDivElement>(null)
   const size = useElementSize(box, {})
@@ -144,7 +147,9 @@ function StageContent({ isLesson, sideBySide }: Required<Props>) {
           )}
         </>
       )}
-      {showsChips && <ClusterStatusChips isEditable={isEditable} onHeight={setChipsHeight} />}
+      {showsChips && (
+        <ClusterStatusChips isEditable={isEditable} safetyChip={safetyChip} onHeight={setChipsHeight} />
+      )}
       {!isLesson && !isSideBySide && <StageLegend />}
       {!isLesson && isEditable && <StageToolbar onHeight={setToolbarHeight} hideButtons={isSideBySide} />}
       <SeekProgressOverlay />

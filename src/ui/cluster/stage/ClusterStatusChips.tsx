@@ -1,5 +1,5 @@
 import { Check, TriangleAlert, X } from 'lucide-react'
-import { useCallback } from 'react'
+import { type ReactNode, useCallback } from 'react'
 import { listLeaders, type ServerStatus } from '../../../analysis/queries/cluster.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
 import { healAllLinks } from '../../../services/actions/cluster.ts'
@@ -16,12 +16,14 @@ export const SAFETY_PROPERTY_COUNT = 5
 
 interface Props {
   readonly isEditable?: boolean
+  /** Replaces the chip that counts the safety properties. */
+  readonly safetyChip?: ReactNode
   /** Called with the status chips' height in CSS pixels, which is 0 outside presentation mode. */
   readonly onHeight: (height: number) => void
 }
 
 /** Chips that summarize the cluster: term, leader, commit index, safety, cut links and required majority. */
-export function ClusterStatusChips({ isEditable = true, onHeight }: Props) {
+export function ClusterStatusChips({ isEditable = true, safetyChip, onHeight }: Props) {
   const observeHeight = useCallback(
     (element: HTMLDivElement) => {
       const observer = new ResizeObserver(() => onHeight(element.offsetHeight))
@@ -61,7 +63,8 @@ export function ClusterStatusChips({ isEditable = true, onHeight }: Props) {
           </span>
         </>
       )}
-      {(!presenting || broken) && (
+      {safetyChip}
+      {!safetyChip && (!presenting || broken) && (
         <button
           type="button"
           className={`chip safety ${broken ? 'bad' : 'good'}`}
@@ -115,7 +118,17 @@ export function getStatusChipValues({
   committed,
 }: Pick<Frame, 'servers' | 'committed'>): (string | number)[] {
   const term = Math.max(...servers.map((server) => server.currentTerm))
-  return [term, formatLeaders(servers, term), committed, describeRequiredMajority(servers)]
+  const leaders = formatLeaders(servers, term)
+  const isUnknown = (field: 'term' | 'commit') => servers.every(({ unknown }) => unknown?.includes(field))
+  const mayHideLeader = servers.some(
+    ({ id, unknown, members }) => unknown?.includes('role') && members.voters.includes(id),
+  )
+  return [
+    isUnknown('term') ? '?' : term,
+    leaders === 'none' && mayHideLeader ? '?' : leaders,
+    isUnknown('commit') ? '?' : committed,
+    describeRequiredMajority(servers),
+  ]
 }
 
 /** Formats the leaders' names, highest term first, noting any term below `term`: `S5, S1 (term 1)`. */

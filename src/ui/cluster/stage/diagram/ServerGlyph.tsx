@@ -65,7 +65,8 @@ export const ServerGlyph = memo(function ServerGlyph(props: Props) {
   const color = termColor(currentTerm)
   const { name, term, role: line } = serverLabelMetrics(scale, minFontSize)
   const isLeader = role === 'leader' && state !== 'down'
-  const discText = state === 'down' ? 'crashed' : `term ${currentTerm}`
+  const discText =
+    state === 'down' ? 'crashed' : `term ${server.unknown?.includes('term') ? '?' : currentTerm}`
   // Omit the text inside the disc if the minimum font size is too large for it.
   const isLabeledBelow = state === 'down' && minFontSize > MIN_FONT_SIZE_PX
   const hasRoom = !isLabeledBelow && discText.length * term.size < 3.1 * SERVER_DISC_RADIUS
@@ -109,7 +110,9 @@ export const ServerGlyph = memo(function ServerGlyph(props: Props) {
           {discText}
         </text>
       )}
-      <LogTail server={server} maxEntries={tail} isMonochrome={isMonochrome} />
+      {!server.unknown?.includes('log') && (
+        <LogTail server={server} maxEntries={tail} isMonochrome={isMonochrome} />
+      )}
       {(membership === 'old' || membership === 'both') && <VoterSetBadge set="old" size={line.size} />}
       {(membership === 'new' || membership === 'both') && <VoterSetBadge set="new" size={line.size} />}
       <text
@@ -152,7 +155,7 @@ function signature(server: ServerViewModel): string {
   const votes = role === 'follower' || role === 'leader' ? '' : peers.map((peer) => peer.vote).join()
   const disk = writing === null ? '' : `${writing.durableIndex} ${writing.durableTerm}`
   const base = snapshot?.lastIncludedIndex
-  return `${id} ${state} ${role} ${currentTerm} ${commitIndex} ${lastIndex} ${tail.join()} ${votes} ${base} ${disk} ${listServerBacklogLabels(server).join()} ${members.index}`
+  return `${id} ${state} ${role} ${currentTerm} ${commitIndex} ${lastIndex} ${tail.join()} ${votes} ${base} ${disk} ${listServerBacklogLabels(server).join()} ${members.index} ${server.unknown}`
 }
 
 /**
@@ -176,7 +179,9 @@ const roleText = (props: Props): string =>
 function statusLabels({ server, membership, countedBy, round, vote }: Props): string[] {
   const { state, role } = server
   if (state === 'down') return ['Off', 'disk kept']
-  const name = role.charAt(0).toUpperCase() + role.slice(1)
+  const name = server.unknown?.includes('role')
+    ? 'Role unknown'
+    : role.charAt(0).toUpperCase() + role.slice(1)
   const pending = listServerBacklogLabels(server)
   if (state === 'paused') pending.unshift('paused')
   if (membership === 'learner') return [`Learner, round ${round}`, ...pending]
@@ -189,13 +194,18 @@ function statusLabels({ server, membership, countedBy, round, vote }: Props): st
 
 function accessibleLabel(props: Props): string {
   const { server, membership, vote } = props
-  const { id, currentTerm, lastIndex, commitIndex, state } = server
-  const log = lastIndex === 0 ? 'empty log' : `log to ${lastIndex}, committed to ${commitIndex}`
+  const { id, currentTerm, lastIndex, commitIndex, state, unknown = [] } = server
+  const commit = unknown.includes('commit') ? 'commitIndex unknown' : `committed to ${commitIndex}`
+  const log = unknown.includes('log')
+    ? 'log unknown'
+    : lastIndex === 0
+      ? 'empty log'
+      : `log to ${lastIndex}, ${commit}`
   const set =
     membership in VOTER_SET_LABELS ? `, ${VOTER_SET_LABELS[membership as keyof typeof VOTER_SET_LABELS]}` : ''
   const roles = statusLabels({ ...props, vote: null })
   const voted = vote === null ? '' : `, voted for ${formatServerName(vote)}`
-  return `${formatServerName(id)}, ${state === 'down' ? 'crashed' : roles.join(', ').toLowerCase()}${voted}${set}, term ${currentTerm}, ${log}`
+  return `${formatServerName(id)}, ${state === 'down' ? 'crashed' : roles.join(', ').toLowerCase()}${voted}${set}, term ${unknown.includes('term') ? 'unknown' : currentTerm}, ${log}`
 }
 
 const VOTER_SET_LABELS = {

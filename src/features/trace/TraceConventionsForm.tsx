@@ -1,0 +1,153 @@
+import { useRef, useState } from 'react'
+import {
+  parseTraceMapping,
+  TRACE_CONVENTION_CHOICES,
+  TRACE_NAME_CHOICES,
+  type TraceMapping,
+} from '../../analysis/trace/normalize/conventions.ts'
+import {
+  formatTraceConvention,
+  formatTraceLines,
+  TRACE_CONVENTION_LABELS,
+} from '../../content/narration/trace/summary.ts'
+import { downloadFile } from '../../services/persistence/files.ts'
+import { getErrorMessage } from '../../services/ui-state/errors.ts'
+import { showToast } from '../../services/ui-state/ui-store.ts'
+import { Button } from '../../ui/components/Button.tsx'
+import { type LoadedTrace, startTraceCheck } from './state/trace-check.ts'
+import type { TraceCheckResult } from './worker/protocol.ts'
+import '../../ui/components/field.css'
+
+const SETTINGS = Object.keys(TRACE_CONVENTION_CHOICES) as (keyof typeof TRACE_CONVENTION_CHOICES)[]
+const NAME_TABLES = Object.keys(TRACE_NAME_CHOICES) as (keyof typeof TRACE_NAME_CHOICES)[]
+/** A garbled trace can have a different name on every line. */
+const MAX_NAMES = 100
+
+/** Shows the conventions with which a trace was read, and lets the user override them and check it again. */
+export function TraceConventionsForm({ trace, result }: { trace: LoadedTrace; result: TraceCheckResult }) {
+  const { conventions, runStarts } = result
+  const applied = trace.request.mapping
+  const [mapping, setMapping] = useState(applied)
+  const check = (mapping: TraceMapping) => startTraceCheck(trace.name, { ...trace.request, mapping })
+  const emptyReason = Object.keys(mapping).length === 0 ? 'Change a convention first.' : null
+  const isOverridden = Object.keys(applied).length > 0
+  const download = () =>
+    downloadFile('mapping.json', `${JSON.stringify(mapping, null, 2)}\n`, 'application/json')
+  return (
+    <details className="trace-conventions" open={isOverridden}>
+      <summary>{isOverridden ? 'Conventions, with your changes' : 'Inferred conventions'}</summary>
+      <p>This is how your trace was read. Correct anything that is wrong, then check it again.</p>
+      {runStarts.length > 1 && (
+        <p>
+          Its {runStarts.length} runs begin here: {formatTraceLines(result, runStarts)}.
+        </p>
+      )}
+      {SETTINGS.map((key) => (
+        <ChoiceField
+          key={key}
+          label={TRACE_CONVENTION_LABELS[key]}
+          choices={TRACE_CONVENTION_CHOICES[key]}
+          value={mapping[key] ?? conventions[key]}
+          onChange={(value) => setMapping({ ...mapping, [key]: value })}
+        />
+      ))}
+      {NAME_TABLES.map((key) => {
+        const names = Object.entries({ ...conventions[key], ...mapping[key] }).slice(0, MAX_NAMES)
+        return names.length === 0 ? null : (
+          <fieldset key={key}>
+            <legend>{TRACE_CONVENTION_LABELS[key]}</legend>
+            {names.map(([name, meaning]) => (
+              <ChoiceField
+                key={name}
+                label={name}
+                choices={TRACE_NAME_CHOICES[key]}
+                value={meaning}
+                onChange={(value) => setMapping({ ...mapping, [key]: { ...mapping[key], [name]: value } })}
+              />
+            ))}
+          </fieldset>
+        )
+      })}
+      <div className="trace-actions">
+        <Button small variant="primary" disabledReason={emptyReason} onClick={() => check(mapping)}>
+          Check again
+        </Button>
+        <Button
+          small
+          disabledReason={emptyReason}
+          onClick={() => (isOverridden ? check({}) : setMapping({}))}
+        >
+          Reset
+        </Button>
+        <Button
+          small
+          disabledReason={emptyReason}
+          title="Save your changes as a file for --mapping"
+          onClick={download}
+        >
+          Download mapping
+        </Button>
+        <OpenMappingButton onOpen={check} />
+      </div>
+    </details>
+  )
+}
+
+type Choice = Parameters<typeof formatTraceConvention>[0]
+
+interface ChoiceFieldProps {
+  readonly label: string
+  readonly choices: readonly Choice[]
+  /** `null` for a name that was not recognized. */
+  readonly value: Choice
+  readonly onChange: (value: Choice) => void
+}
+
+function ChoiceField({ label, choices, value, onChange }: ChoiceFieldProps) {
+  return (
+    <label>
+      <span>{label}</span>
+      <select
+        className="field"
+        value={choices.indexOf(value)}
+        onChange={({ target }) => onChange(choices[Number(target.value)] ?? null)}
+      >
+        {value === null && <option value={-1}>{formatTraceConvention(null)}</option>}
+        {choices.map((choice, i) => (
+          <option key={String(choice)} value={i}>
+            {formatTraceConvention(choice)}
+          </option>
+        ))}
+      </select>
+    </label>
+  )
+}
+
+function OpenMappingButton({ onOpen }: { onOpen: (mapping: TraceMapping) => void }) {
+  const input = useRef<HTMLInputElement>(null)
+  const open = async (file: File) => {
+    try {
+      onOpen(parseTraceMapping(JSON.parse(await file.text())))
+    } catch (error) {
+      showToast(`${file.name} is not a valid mapping. ${getErrorMessage(error)}`, 'bad')
+    }
+  }
+  return (
+    <>
+      <input
+        ref={input}
+        type="file"
+        accept=".json"
+        hidden
+        aria-label="Mapping file"
+        onChange={({ currentTarget }) => {
+          for (const file of currentTarget.files ?? []) void open(file)
+          currentTarget.value = ''
+        }}
+      />
+      <Button small onClick={() => input.current?.click()}>
+        Open mapping
+      </Button>
+    </>
+  )
+}

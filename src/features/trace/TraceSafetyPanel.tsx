@@ -1,0 +1,61 @@
+import { SAFETY_PROPERTY_TEXT } from '../../content/narration/safety/safety.ts'
+import { formatTraceLines } from '../../content/narration/trace/summary.ts'
+import { FIGURE_3_PROPERTIES, type SafetyPropertyId } from '../../core/check/properties.ts'
+import { seekToEvent } from '../../services/actions/playback.ts'
+import { PaperSectionLink } from '../../ui/components/rich-text.tsx'
+import { useRun } from '../../ui/hooks/run-context.ts'
+import { useTrace } from './trace-context.ts'
+import type { TraceCheckResult } from './worker/protocol.ts'
+import '../../ui/cluster/safety/safety.css'
+
+/** Shows what the checker established about each safety property in Figure 3 of the Raft paper. */
+export function TraceSafetyPanel() {
+  const { result } = useTrace()
+  if (result === null) return <p className="panel">The trace is still being checked.</p>
+  return (
+    <div className="panel">
+      <h3>
+        Safety properties <small>in the whole trace</small>
+      </h3>
+      <ul className="safety-list">
+        {FIGURE_3_PROPERTIES.map((id) => (
+          <PropertyRow key={id} id={id} result={result} />
+        ))}
+      </ul>
+    </div>
+  )
+}
+
+const STATE_LABELS = {
+  broken: 'violated',
+  unknown: 'not fully checked',
+  holds: 'no violation found',
+} as const
+
+function PropertyRow({ id, result }: { id: SafetyPropertyId; result: TraceCheckResult }) {
+  const run = useRun()
+  const { name, statement, section } = SAFETY_PROPERTY_TEXT[id]
+  const violation = result.violations.find(({ rule }) => rule === id)
+  const gap =
+    result.notChecked.find(({ rules }) => rules.length === 0 || rules.some((rule) => rule === id))?.hint ??
+    (result.unreadableLines > 0 ? 'Some lines could not be read.' : undefined)
+  const state = violation !== undefined ? 'broken' : gap !== undefined ? 'unknown' : 'holds'
+  return (
+    <li data-state={state}>
+      <span className="safety-state">{STATE_LABELS[state]}</span>
+      <div>
+        <p>
+          <b>{name}</b>
+          {statement}
+        </p>
+        {violation !== undefined && (
+          <button type="button" className="safety-time" onClick={() => seekToEvent(run, violation.events)}>
+            {formatTraceLines(result, [violation.line])}
+          </button>
+        )}
+        {state === 'unknown' && <p className="safety-explanation">{gap}</p>}
+      </div>
+      <PaperSectionLink className="safety-section" rule={section} />
+    </li>
+  )
+}

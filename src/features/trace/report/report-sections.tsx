@@ -1,0 +1,77 @@
+import { CircleCheck } from 'lucide-react'
+import {
+  formatTraceLines,
+  getTraceOutcome,
+  TRACE_OUTCOME_TEXT,
+} from '../../../content/narration/trace/summary.ts'
+import { formatInteger } from '../../../ui/components/format.ts'
+import type { TraceCheckResult } from '../worker/protocol.ts'
+
+interface Props {
+  readonly result: TraceCheckResult
+  readonly Heading: 'h1' | 'h2' | 'h3' | 'h4'
+}
+
+/** States the overall result of a trace check. */
+export function TraceOutcome({ result, Heading }: Props) {
+  const outcome = getTraceOutcome(result)
+  if (outcome !== 'clean') return <Heading>{TRACE_OUTCOME_TEXT[outcome]}</Heading>
+  return (
+    <>
+      <Heading className="trace-clean">
+        <CircleCheck aria-hidden="true" /> {TRACE_OUTCOME_TEXT.clean}
+      </Heading>
+      <p>A bug can still hide in what did not happen here. Try a run with crashes and lost messages too.</p>
+    </>
+  )
+}
+
+/** A list of up to this many unreadable lines starts out expanded. */
+const FEW_LINES = 3
+
+/** Lists the rules that could not be checked and the lines that could not be read, each with the reason. */
+export function UncheckedTraceParts({ result, Heading }: Props) {
+  const { notChecked, unreadable, unreadableLines } = result
+  if (notChecked.length + unreadable.length === 0) return null
+  const more = unreadableLines - unreadable.length
+  return (
+    <section className="trace-unchecked" aria-label="Not checked">
+      <Heading>Not checked</Heading>
+      {notChecked.map(({ sentence, hint, lines, count }) => (
+        <p key={sentence}>
+          {sentence} <b>{hint}</b> <small>{formatTraceLines(result, lines, count)}</small>
+        </p>
+      ))}
+      {unreadable.length > 0 && (
+        <details open={unreadableLines <= FEW_LINES}>
+          <summary>Unreadable lines ({formatInteger(unreadableLines)})</summary>
+          <ul>
+            {unreadable.map(({ line, why }) => (
+              <li key={`${line} ${why}`}>
+                <b>{formatTraceLines(result, [line])}:</b> {why}
+              </li>
+            ))}
+            {more > 0 && <li>… and {formatInteger(more)} more</li>}
+          </ul>
+        </details>
+      )}
+    </section>
+  )
+}
+
+/** Points out that the replay numbers entries or terms differently from the program, if it does. */
+export function TraceNumberingNote({ result }: Pick<Props, 'result'>) {
+  const { firstIndex, firstTerm } = result.conventions
+  return (
+    <>
+      {firstIndex !== 1 && (
+        <p className="trace-note">
+          The replay counts entries from 1, so its entry 1 is your entry {firstIndex}.
+        </p>
+      )}
+      {firstTerm !== 1 && (
+        <p className="trace-note">The replay counts terms from 1, so its term 1 is your term {firstTerm}.</p>
+      )}
+    </>
+  )
+}
