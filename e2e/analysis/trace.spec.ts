@@ -1,4 +1,6 @@
+import { readFileSync } from 'node:fs'
 import { pathToFileURL } from 'node:url'
+import { gzipSync } from 'node:zlib'
 import type { Page } from '@playwright/test'
 import { openApp } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
@@ -55,7 +57,7 @@ test('the example trace shows its first violation, the offending line and the se
   await expectNoAxeViolations(page, 'the start page')
   await page.getByRole('button', { name: 'Try an example' }).click()
   await expect(now(page)).toContainText(
-    'Your Raft breaks a rule. At 344.1 ms S1 voted for S3, though S1’s own log is newer. §5.4.1',
+    'Your Raft breaks a rule. At 344.1 ms: S1 voted for S3, though S1’s own log is newer. §5.4.1',
   )
   await expect(lines(page).locator('mark')).toHaveText('"VoteGranted":true')
   await expect(page.getByRole('button', { name: 'S3, candidate, term 2, log to 1' })).toBeVisible()
@@ -76,10 +78,9 @@ test('a trace can be opened, pasted, or dropped onto the sandbox', async ({ page
     mimeType: 'text/plain',
     buffer: Buffer.from(ALLOWED),
   })
-  await now(page).getByRole('button', { name: 'No problem found' }).click()
-  await expect(page.getByRole('heading', { name: 'Raft allows everything in this trace' })).toBeInViewport()
-  await page.getByText('one line could not be read').click()
-  await expect(page.getByText('Line 3', { exact: true })).toBeVisible()
+  await now(page).getByRole('button', { name: 'See what was not checked' }).click()
+  await expect(page.getByRole('heading', { name: 'not everything could be checked' })).toBeInViewport()
+  await expect(page.getByText('Line 3:', { exact: true })).toBeVisible()
   await page.evaluate((text) => {
     const clipboardData = new DataTransfer()
     clipboardData.setData('text', text)
@@ -105,7 +106,7 @@ test('the standalone report escapes HTML from the trace', async ({ page }, info)
   await expect(page.getByRole('heading', { level: 1 })).toContainText('Line 3: S2 voted for S3 in term 1')
   await expect(page.getByText(hostile).first()).toBeVisible()
   await expect(page.locator('img, script')).toHaveCount(0)
-  await expect(page).toHaveTitle('A rule that this Raft breaks')
+  await expect(page).toHaveTitle('Raft trace report')
 })
 
 test('the user can step through a violation’s causes, including in presentation mode', async ({ page }) => {
@@ -179,4 +180,59 @@ test('the trace guide offers a logging snippet to copy and documents the format'
   await page.getByText('All about the format').click()
   await expect(page.getByRole('cell', { name: 'logFrom' })).toBeVisible()
   await expectNoAxeViolations(page, 'the whole format')
+})
+
+const openFiles = (page: Page, files: Record<string, string | Buffer>) =>
+  page
+    .getByLabel('Trace', { exact: true })
+    .setInputFiles(
+      Object.entries(files).map(([name, data]) => ({
+        name,
+        mimeType: 'text/plain',
+        buffer: Buffer.from(data),
+      })),
+    )
+
+test('several files, plain or gzipped, are checked as one trace', async ({ page }) => {
+  const [first = '', second = ''] = TWO_VOTES.split('\n')
+  await page.goto('/#/trace')
+  await openFiles(page, { 'a.log': first, 'b.gz': gzipSync(second) })
+  await expect(page.getByText('Line 1 of b.gz')).toBeVisible()
+  await expect(lines(page)).toContainText(second)
+  await expect(page.getByRole('region', { name: 'Problems' })).toContainText('b.gz:1: S2 voted for')
+})
+
+test('unknown state is shown as unknown, and a corrected convention is applied and saved', async ({
+  page,
+}) => {
+  const vote = (peer: number) =>
+    JSON.stringify({
+      t: peer,
+      node: 2,
+      event: 'recv',
+      peer,
+      type: 'RequestVote',
+      msg: { term: 1, lastLogIndex: 0, lastLogTerm: 0 },
+      reply: { term: 1, aye: true, busy: false },
+    })
+  await page.goto('/#/trace')
+  await openFiles(page, { 'messages.log': [1, 3].map(vote).join('\n') })
+  await expect(
+    page.getByRole('button', { name: 'S2, role unknown, term unknown, log unknown' }),
+  ).toBeVisible()
+  await page.getByRole('tab', { name: 'Safety' }).click()
+  await expect(page.getByRole('listitem').filter({ hasText: 'Log Matching' })).toContainText(
+    'not fully checked',
+  )
+  await page.getByRole('button', { name: 'Partly checked' }).click()
+  await page.getByText('Inferred conventions').click()
+  await page.getByRole('combobox', { name: 'aye' }).selectOption('voteGranted')
+  await expectNoAxeViolations(page, 'the conventions')
+  await page.getByRole('button', { name: 'Check again' }).click()
+  await expect(page.getByRole('button', { name: '1 problem' })).toBeVisible()
+  const download = page.waitForEvent('download')
+  await page.getByRole('button', { name: 'Download mapping' }).click()
+  expect(JSON.parse(readFileSync(await (await download).path(), 'utf8'))).toEqual({
+    fields: { aye: 'voteGranted' },
+  })
 })

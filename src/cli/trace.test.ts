@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { gzipSync } from 'node:zlib'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 
 const RUN = fileURLToPath(new URL('./run.mjs', import.meta.url))
@@ -61,7 +62,15 @@ test('--json prints an object for each file', () => {
   )
   expect(status).toBe(1)
   const [right, wrong] = lines.map((line) => JSON.parse(line))
-  expect(right).toEqual({ servers: 3, events: 3, problems: [], unreadable: [] })
+  expect(right).toEqual({
+    servers: 3,
+    events: 3,
+    problems: [],
+    warnings: [],
+    notChecked: expect.any(Array),
+    unreadable: [],
+    conventions: expect.objectContaining({ firstIndex: 1 }),
+  })
   expect(wrong).toMatchObject({
     servers: 3,
     events: 4,
@@ -86,11 +95,44 @@ test('--json prints an empty report for a missing file and still checks the next
   expect(status).toBe(1)
 })
 
-test('reports a problem as undecided if a missing line could explain it', () => {
+test('gives neither a problem nor an all-clear if a damaged line could explain a finding', () => {
   const heartbeat =
     '{"t":5,"node":2,"event":"recv","peer":1,"type":"AppendEntries","msg":{"Term":1,"PrevLogIndex":2,"PrevLogTerm":1,"Entries":[],"LeaderCommit":0}}'
   const applies = '{"t":7,"node":2,"event":"apply","index":1}'
   const { status, lines } = trace(write('damaged', ...START, heartbeat, '{"t":6,"node":2,"ev', applies))
   expect(status).toBe(0)
-  expect(lines.at(-1)).toMatch(/^Undecided\. Line 6 looks wrong: S2 applied entry 1 before it was committed/)
+  expect(lines.at(-1)).toBe('No problems were found, but not everything could be checked.')
+})
+
+test('a warning is listed but does not fail the check', () => {
+  const refusal = voteLine(3, 2)
+    .replace('Index":1', 'Index":2')
+    .replace('true', 'false')
+    .replace('"vote":3', '"vote":null')
+  const { status, lines } = trace(write('refusal', ...START, refusal))
+  expect(status).toBe(0)
+  expect(lines.slice(2, 4)).toEqual(['Warnings:', expect.stringMatching(/^Line 4: S2 refused/)])
+})
+
+test('--merge names the file and its own line, and gzip is recognized by its contents', () => {
+  const [first, second] = [write('first', ...START), join(folder, 'second')]
+  writeFileSync(second, gzipSync(voteLine(3, 2)))
+  expect(trace('--merge', first, second).lines[3]).toContain(`${second}:1: S2 voted for S3`)
+  const reports = trace('--merge', '--json', first, second).lines.map((line) => JSON.parse(line))
+  expect(reports).toMatchObject([{ events: 4, problems: [{ file: second, line: 1 }] }])
+})
+
+test('exits with 2 for truncated gzip data', () => {
+  writeFileSync(join(folder, 'cut'), gzipSync(START.join('\n')).subarray(0, -10))
+  const { status, lines } = trace(join(folder, 'cut'))
+  expect(status).toBe(2)
+  expect(lines.join()).toContain('cut off')
+})
+
+test('--mapping overrides conventions, and an invalid one is explained', () => {
+  const file = write('right', ...START)
+  expect(trace(file, '--mapping', write('map', '{"timeUnit":"ms"}')).lines).toContain('  Time unit: ms')
+  const { status, stderr } = trace(file, '--mapping', write('map', '{"timeUnit":"h"}'))
+  expect(status).toBe(2)
+  expect(stderr).toContain('is not a valid mapping. "timeUnit" cannot be "h".')
 })

@@ -23,7 +23,7 @@ import { TraceHeader } from './TraceHeader.tsx'
 import { TracePanel } from './TracePanel.tsx'
 import { TracePresentationView } from './TracePresentationView.tsx'
 import { TraceSafetyPanel } from './TraceSafetyPanel.tsx'
-import { type PlayableTrace, TraceContext, useTrace } from './trace-context.ts'
+import { type PlayableTrace, TraceContext } from './trace-context.ts'
 import './trace-workspace.css'
 
 const PANELS: SidePanelTabs = [

@@ -53,10 +53,10 @@ test('a replayed trace matches the original run’s state at all times', () => {
     for (const [node, { server, up }] of world.hosts.entries()) {
       const { currentTerm, role, commitIndex, log, votedFor } = server
       const shown = replay.serverAt(node, over)
-      expect(shown?.isUp).toBe(up)
-      if (!up || shown === null) continue
+      expect(shown.isUp).toBe(up)
+      if (!up) continue
       const { state } = shown
-      expect([state.term, state.role, state.commit, state.log.length]).toEqual([
+      expect([state.term, state.role, state.commit, state.log?.length]).toEqual([
         currentTerm,
         role,
         commitIndex,

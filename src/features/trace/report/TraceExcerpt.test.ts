@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { formatLineNumbers, getSurroundingTraceLines, splitAroundJsonField } from './TraceExcerpt.tsx'
+import { getSurroundingTraceLines, splitAroundJsonField } from './TraceExcerpt.tsx'
 
 test('context includes only nearby lines', () => {
   const texts = new Map([1, 2, 3, 4, 7, 8, 9].map((line) => [line, `text ${line}`]))
@@ -8,13 +8,6 @@ test('context includes only nearby lines', () => {
     [7, 8, 9].map((line) => ({ line, text: `text ${line}` })),
   )
 })
-
-test.for([
-  [[1204], '1,204'],
-  [[58, 59], '58 and 59'],
-  [[1, 2, 3, 4, 5, 6, 7, 8], '1, 2, 3, 4, 5, 6, 7 and 8'],
-  [Array.from({ length: 2000 }, (_, i) => i + 1), '1, 2, 3, 4, 5, 6, 7, 8 and 1,992 more'],
-] as const)('%j is formatted as %s', ([lines, text]) => expect(formatLineNumbers(lines)).toBe(text))
 
 test.for([
   ['{"reply":{"VoteGranted":true},"vote":3}', 'VoteGranted', '"VoteGranted":true'],
