@@ -17,6 +17,10 @@ export interface TraceEvent {
   /** The state at the server's previous line in this run, even across a restart. Unknown at its first line. */
   readonly before: TraceServerState
   readonly after: TraceServerState
+  /** The fields of `after` that the line itself gives in full. The others are carried over from `before`. */
+  readonly stated: readonly (keyof TraceServerState)[]
+  /** Whether lines of this server may be missing directly before this one. */
+  readonly followsGap: boolean
   /** Whether the line was logged before the message was handled. */
   readonly early: boolean
   /** The other server's index for `send` and `recv`. It is -1 for other events and for an unknown peer. */
@@ -27,6 +31,16 @@ export interface TraceEvent {
   /** The log index, for `apply` and `propose`. */
   readonly index: number | null
   readonly command: string | null
+}
+
+/** The life of one cluster, such as one test of a suite. */
+export interface TraceRun {
+  /** The events in file order. */
+  readonly events: readonly TraceEvent[]
+  /** The servers that appear as `node` or `peer`, as ascending indexes into `ParsedTrace.names`. */
+  readonly servers: readonly number[]
+  /** Whether the trace records configurations. If it does not, all servers are assumed to be voters. */
+  readonly recordsMembers: boolean
 }
 
 /** A server's Raft state according to a trace, with `null` for unknown. Unchanged states and logs are shared. */

@@ -1,19 +1,21 @@
-import type { Role } from '../../core/raft/model/server.ts'
-
-/** One trace line in a format-independent form. Servers are identified by their names in the trace. */
-export interface ParsedTraceLine {
+/** One trace line in a format-independent form, with the program's own names and numbering. */
+export interface ParsedTraceLine<Message = TraceMessage | RawTraceMessage> {
   readonly node: string
   readonly event: TraceEventKind
-  /** Microseconds since an arbitrary epoch, or `null` if the line has no timestamp. */
+  /** The timestamp in the trace's time unit, or `null` if the line has none. */
   readonly at: number | null
   readonly state: RecordedServerState
   /** The line shows the state from before the message was handled. */
-  readonly early?: true
+  readonly early?: boolean
+  /** Lines of this server may be missing before this one. */
+  readonly followsGap?: boolean
+  /** The name of the cluster that the line belongs to. */
+  readonly run?: string | undefined
   /** For `send` and `recv`: the other server. */
   readonly peer: string | null
-  readonly message: TraceMessage | null
+  readonly message: Message | null
   /** For `recv`: the handler's reply, if logged on the same line. */
-  readonly reply: TraceMessage | null
+  readonly reply: Message | null
   /** Pairs a `send` with its `recv`. */
   readonly id: string | null
   /** The log index of an `apply` or `propose` event, or `null`. */
@@ -21,29 +23,40 @@ export interface ParsedTraceLine {
   readonly command: string | null
 }
 
+/** A parsed line with its 1-based line number. */
+export interface NumberedTraceLine<Message = TraceMessage> extends ParsedTraceLine<Message> {
+  readonly line: number
+}
+
 /** The type of event that a trace line records. `state` is a state change with no stated cause. */
 export type TraceEventKind = 'start' | 'crash' | 'timeout' | 'send' | 'recv' | 'propose' | 'apply' | 'state'
 
-/** The server's state after the event. An absent field is unchanged. */
+/** The server's state on a line. An absent field is unchanged, and `null` means unknown, except for `vote`. */
 export interface RecordedServerState {
-  readonly term?: number
+  readonly term?: number | undefined
   /** `null` if the server has not voted. */
-  readonly vote?: string | null
-  readonly role?: Role
-  readonly commit?: number
-  readonly log?: RecordedLog
-  readonly snapshot?: RecordedEntryId
+  readonly vote?: string | null | undefined
+  readonly role?: string | null | undefined
+  readonly commit?: number | null | undefined
+  readonly log?: RecordedLog | null | undefined
+  readonly snapshot?: RecordedEntryId | undefined
+  readonly members?: readonly string[] | null | undefined
 }
 
 /** The log entries on a trace line: either the whole log or a changed suffix. */
 export interface RecordedLog {
   /** The index of the first entry, with earlier ones unchanged. `null` if this is the whole log. */
   readonly from: number | null
+  /** If present, the earlier entries are unknown instead of unchanged, and the last of them has this term. */
+  readonly previousTerm?: number
+  /** Lines share this array while a log grows, so only the first `length` items count. */
   readonly entries: readonly RecordedLogEntry[]
+  readonly length: number
 }
 
 /** A log entry as written in a trace. */
 export interface RecordedLogEntry {
+  /** If the trace does not show the term, this is `NaN` before normalization and 0 after it. */
   readonly term: number
   /** `null` if the trace has only terms. */
   readonly command: string | null
@@ -53,6 +66,15 @@ export interface RecordedLogEntry {
 export interface RecordedEntryId {
   readonly index: number
   readonly term: number
+}
+
+/** A message whose type and field names have not been interpreted yet. */
+export interface RawTraceMessage {
+  readonly kind: 'Raw'
+  /** The program's name for the type. It is empty for a reply on its request's line. */
+  readonly type: string
+  /** A nested field is keyed by its path, such as `prev.index`. */
+  readonly fields: ReadonlyMap<string, number | boolean | string | null | readonly RecordedLogEntry[]>
 }
 
 /** A Raft message from a trace, reduced to the fields that the checks need. Unrecorded fields are `null`. */
@@ -66,7 +88,7 @@ export type TraceMessage = { readonly term: number | null } & (
       readonly entries: readonly RecordedLogEntry[] | null
       readonly leaderCommit: number | null
     }
-  /** `match` is the last index that a successful reply vouches for, in etcd and CCF. */
+  /** `match` is the last index that a successful reply vouches for, if the program sends it. */
   | { readonly kind: 'AppendEntriesReply'; readonly success: boolean | null; readonly match: number | null }
   | { readonly kind: 'InstallSnapshot'; readonly last: RecordedEntryId | null }
   | { readonly kind: 'InstallSnapshotReply' }
@@ -80,6 +102,10 @@ export type TraceMessage = { readonly term: number | null } & (
 /** Whether a message is an RPC reply. */
 export const isReplyMessage = ({ kind }: TraceMessage): boolean => kind.endsWith('Reply')
 
+/** Whether only a leader sends this kind of message. */
+export const isLeaderRequest = (message: TraceMessage | null): boolean =>
+  message?.kind === 'AppendEntries' || message?.kind === 'InstallSnapshot'
+
 /** The user-facing reason why a trace line could not be parsed. */
 interface LineParseError {
   readonly why: string
@@ -87,3 +113,9 @@ interface LineParseError {
 
 /** A parsed line, a parse error, or `null` for a line unrelated to Raft. */
 export type LineParseResult = ParsedTraceLine | LineParseError | null
+
+/** Parses the lines of one trace format in order. `json` receives JSON objects, and `text` all other lines. */
+export interface TraceLineReader {
+  readonly json?: (object: object) => LineParseResult
+  readonly text?: (line: string) => LineParseResult
+}

@@ -1,62 +1,37 @@
-import type { LineParseResult, RecordedEntryId, RecordedServerState, TraceMessage } from '../parsed-line.ts'
-import { JsonFieldReader } from './fields.ts'
-import type { TraceFormat, TraceLineReader } from './format.ts'
+import type { LineParseResult, RecordedEntryId, TraceLineReader, TraceMessage } from '../parsed-line.ts'
+import { isNonArrayObject, JsonFieldReader } from './fields.ts'
 import { LogReconstructor } from './log-reconstructor.ts'
-import { parseRaftRole } from './native.ts'
 
-/**
- * Parses the `raft_trace` lines of CCF, the Confidential Consortium Framework, in which a term is called a
- * view.
- */
-export const CCF_TRACE_FORMAT: TraceFormat = {
-  name: 'CCF',
-  create: () => new CcfReader(),
-}
-
-class CcfReader implements TraceLineReader {
+/** Reads the `raft_trace` lines of CCF (https://github.com/microsoft/CCF), which calls a term a view. */
+export class CcfTraceReader implements TraceLineReader {
   private readonly logs = new LogReconstructor()
 
   readonly json = (object: object): LineParseResult => {
     const line = new JsonFieldReader(object)
     const tag = line.text('tag')
-    if (tag !== 'raft_trace') return tag === undefined ? { why: 'It is no line of a raft_trace.' } : null
-    const about = line.inside('msg')
-    const state = about?.inside('state')
+    if (tag !== 'raft_trace') return tag === undefined ? { why: 'It is not a raft_trace line.' } : null
+    const event = line.inside('msg')
+    const state = event?.inside('state')
     const node = state?.text('nodeid')
-    if (about === undefined || state === undefined || node === undefined) return { why: 'It has no state.' }
-    return this.read(node, about, state, line.number('hts') ?? null)
-  }
-
-  private read(
-    node: string,
-    about: JsonFieldReader,
-    state: JsonFieldReader,
-    at: number | null,
-  ): LineParseResult {
-    const name = about.text('function') ?? ''
-    const packet = about.inside('packet')
-    const term = state.number('currentview') ?? 0
-    const last = state.number('lastidx') ?? 0
-    const role = parseRaftRole(state.text('leadershipstate')) ?? 'follower'
+    if (event === undefined || state === undefined || node === undefined) return { why: 'It has no state.' }
+    const kind = eventKindOf(event.text('function') ?? '')
+    const packet = event.inside('packet')
+    const [term, lastIndex] = [state.number('currentview') ?? 0, state.number('lastidx') ?? 0]
     const commit = state.number('commitidx')
-    const message = packet === undefined ? null : this.saidOf(packet, isAllCommittable(about, last))
-    const told: RecordedServerState = {
-      term,
-      role,
-      ...(commit === undefined ? {} : { commit }),
-      ...this.logs.after({ node, last, term, isLeader: role === 'leader' }),
-    }
-    const isAccepted = name.startsWith('send_') && message?.kind === 'AppendEntriesReply' && message.success
+    const role = state.text('leadershipstate')?.replace(/^(None|Retired)$/, 'Follower')
+    const isAccepted = kind === 'send' && packet?.text('success') === 'OK'
+    const matchIndex = Math.max(commit ?? 0, (isAccepted && packet.number('lastlogidx')) || 0)
+    const log = this.logs.update({ node, term, lastIndex, isLeader: role === 'Leader', matchIndex })
+    // Elections compare logs only up to the last signature, so logs that extend beyond it cannot be checked.
+    const isComparable = event.number('committableindices') === lastIndex
     return {
       node,
-      event: eventOf(name),
-      at,
-      state: isAccepted
-        ? { ...told, ...this.logs.agree(node, term, packet?.number('lastlogidx') ?? 0) }
-        : told,
+      event: kind,
+      at: line.number('hts') ?? null,
+      state: { term, role, commit, log, members: votersOf(event) },
       early: true,
-      peer: about.text('tonodeid', 'fromnodeid') ?? null,
-      message,
+      peer: event.text('tonodeid', 'fromnodeid') ?? null,
+      message: packet === undefined ? null : this.readMessage(packet, isComparable),
       reply: null,
       id: null,
       index: null,
@@ -64,51 +39,58 @@ class CcfReader implements TraceLineReader {
     }
   }
 
-  private saidOf(packet: JsonFieldReader, isComparable: boolean): TraceMessage {
-    const term = packet.number('term') ?? 0
+  private readMessage(packet: JsonFieldReader, isComparable: boolean): TraceMessage {
+    const term = packet.number('term') ?? null
     const name = packet.text('msg') ?? ''
     switch (name) {
       case 'raft_request_vote': {
-        const last = placeIn(packet, 'lastcommittableidx', 'termoflastcommittableidx')
+        const last = readEntryId(packet, 'lastcommittableidx', 'termoflastcommittableidx')
         return { kind: 'RequestVote', term, last: isComparable ? last : null }
       }
       case 'raft_request_vote_response':
         return { kind: 'RequestVoteReply', term, granted: packet.get('votegranted') === true }
       case 'raft_append_entries': {
-        const prev = placeIn(packet, 'previdx', 'prevterm')
-        const entries = this.logs.sent(
-          term,
-          prev.index,
-          Math.max(0, (packet.number('idx') ?? 0) - prev.index),
-        )
+        const prev = readEntryId(packet, 'previdx', 'prevterm')
+        const count = Math.max(0, (packet.number('idx') ?? 0) - prev.index)
+        const entries = this.logs.entriesSent(term ?? 0, prev.index, count)
         return {
           kind: 'AppendEntries',
           term,
           prev,
           entries,
-          leaderCommit: packet.number('leadercommitidx') ?? 0,
+          leaderCommit: packet.number('leadercommitidx') ?? null,
         }
       }
-      case 'raft_append_entries_response':
-        return { kind: 'AppendEntriesReply', term, success: packet.text('success') === 'OK' }
+      case 'raft_append_entries_response': {
+        const success = packet.text('success') === 'OK'
+        return {
+          kind: 'AppendEntriesReply',
+          term,
+          success,
+          match: success ? (packet.number('lastlogidx') ?? null) : null,
+        }
+      }
       default:
-        return { kind: 'Other', name, term }
+        return { kind: 'Other', name, term, isKnown: true }
     }
   }
 }
 
-/**
- * CCF elections compare logs only up to the last signature, so logs that extend beyond it cannot be checked.
- */
-const isAllCommittable = (about: JsonFieldReader, last: number): boolean =>
-  about.number('committableindices') === last
-
-const placeIn = (packet: JsonFieldReader, index: string, term: string): RecordedEntryId => ({
+const readEntryId = (packet: JsonFieldReader, index: string, term: string): RecordedEntryId => ({
   index: packet.number(index) ?? 0,
   term: packet.number(term) ?? 0,
 })
 
-function eventOf(name: string) {
+/** Returns the voters if exactly one configuration is active, and `undefined` if the line lists none. */
+function votersOf(event: JsonFieldReader): string[] | null | undefined {
+  const active = event.get('configurations')
+  if (!Array.isArray(active)) return undefined
+  const nodes: unknown = active[0]?.nodes
+  const isStable = active.length === 1 && !event.has('newconfiguration')
+  return isStable && isNonArrayObject(nodes) ? Object.keys(nodes) : null
+}
+
+function eventKindOf(name: string) {
   if (name.startsWith('send_')) return 'send'
   if (name.startsWith('recv_')) return 'recv'
   return name === 'become_candidate' ? 'timeout' : 'state'

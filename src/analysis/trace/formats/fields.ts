@@ -3,7 +3,7 @@ export class JsonFieldReader {
   private readonly values = new Map<string, unknown>()
 
   constructor(object: object) {
-    for (const key in object) this.values.set(plainName(key), (object as Record<string, unknown>)[key])
+    for (const key in object) this.values.set(normalizeName(key), (object as Record<string, unknown>)[key])
   }
 
   /** Returns the first non-null value among the named fields, or `undefined`. */
@@ -38,8 +38,8 @@ export class JsonFieldReader {
 
 const plainNames = new Map<string, string>()
 
-/** `LastLogIndex`, `last_log_index` → `lastlogindex` */
-function plainName(key: string): string {
+/** Removes case and punctuation from a name, so that `LastLogIndex` and `last_log_index` are equal. */
+export function normalizeName(key: string): string {
   const known = plainNames.get(key)
   if (known !== undefined) return known
   const plain = key.replace(/[^a-zA-Z0-9]/g, '').toLowerCase()

@@ -1,62 +1,71 @@
-import type { RecordedEntryId, RecordedLog, RecordedLogEntry } from '../parsed-line.ts'
+import type { RecordedLog, RecordedLogEntry } from '../parsed-line.ts'
 
-/** What a trace line without log entries reports: the server's last log index, current term and role. */
-export interface LastLogIndexReport {
+/** What a trace line without log entries reports about a server. */
+interface LogSummary {
   readonly node: string
-  readonly last: number
+  readonly lastIndex: number
   readonly term: number
   readonly isLeader: boolean
+  /** The index up to which the line shows that the log matches the leader's, or 0. */
+  readonly matchIndex: number
 }
+
+/** A log as the first index of each term, in ascending order. Term 0 stands for entries that are unknown. */
+interface TermRanges {
+  readonly ranges: readonly { readonly from: number; readonly term: number }[]
+  readonly lastIndex: number
+}
+
+/** Longer stretches of entries are left unknown, so that a corrupt index cannot exhaust memory. */
+const MAX_LISTED_ENTRIES = 2000
 
 /**
  * Reconstructs logs for formats that record only the last index. It assumes that a leader appends entries of
- * its own term and that followers copy their leader's entries.
+ * its own term, and that a follower whose log changes has a prefix of its leader's log.
  */
 export class LogReconstructor {
-  private readonly logs = new Map<string, RecordedLogEntry[]>()
+  private readonly logs = new Map<string, TermRanges>()
   /** The leader's log for each term. */
-  private readonly leaders = new Map<number, RecordedLogEntry[]>()
+  private readonly leaders = new Map<number, TermRanges>()
 
-  /** Updates a server's log and returns the change, or `{}` if there is none. */
-  after({ node, last, term, isLeader }: LastLogIndexReport): {
-    log?: RecordedLog
-    snapshot?: RecordedEntryId
-  } {
-    const known = this.logs.get(node)
-    const log = known ?? []
+  /** Updates a server's log and returns the changed suffix, or `undefined` if nothing changed. */
+  update({ node, lastIndex, term, isLeader, matchIndex }: LogSummary): RecordedLog | undefined {
+    const old = this.logs.get(node)
+    const leader = this.leaders.get(term)
+    const matched = Math.min(matchIndex, lastIndex, leader?.lastIndex ?? 0)
+    let ranges = old?.ranges ?? []
+    if (old !== undefined && lastIndex > old.lastIndex) {
+      // Without a leader, the first entries come from bootstrapping the cluster.
+      const isOwn = isLeader || (leader === undefined && old.lastIndex === 0 && term <= 1)
+      const kept = ranges.filter(({ from }) => from <= old.lastIndex)
+      if (!isOwn) ranges = leader?.ranges ?? []
+      else ranges = kept.at(-1)?.term === term ? kept : [...kept, { from: old.lastIndex + 1, term }]
+    } else if (
+      !isLeader &&
+      leader !== undefined &&
+      termAt(ranges, matched) !== termAt(leader.ranges, matched)
+    )
+      ranges = leader.ranges
+    const log = { ranges, lastIndex }
     this.logs.set(node, log)
     if (isLeader) this.leaders.set(term, log)
-    if (known === undefined && last > 0) {
-      // Entries that predate the trace are unknown.
-      for (let i = 0; i < last; i++) log.push(UNKNOWN)
-      return { log: { from: last + 1, entries: [] }, snapshot: { index: last, term: 0 } }
-    }
-    if (log.length === last) return {}
-    const from = Math.min(log.length, last) + 1
-    log.length = from - 1
-    const leader = isLeader ? undefined : this.leaders.get(term)
-    for (let index = from; index <= last; index++) log.push(leader?.[index - 1] ?? entryOf(term))
-    return { log: { from, entries: log.slice(from - 1) } }
+    if (old?.ranges === ranges && old.lastIndex === lastIndex) return undefined
+    let same = Math.min(old?.lastIndex ?? 0, lastIndex)
+    const lowest = Math.max(0, lastIndex - MAX_LISTED_ENTRIES)
+    while (same > lowest && termAt(old?.ranges ?? [], same) !== termAt(ranges, same)) same--
+    if (old === undefined || same < lowest)
+      return { from: lastIndex + 1, previousTerm: termAt(ranges, lastIndex), entries: [], length: 0 }
+    return { from: same + 1, entries: listEntries(ranges, same, lastIndex - same), length: lastIndex - same }
   }
 
-  /** Replaces conflicting entries with the leader's, up to the index that the follower acknowledged. */
-  agree(node: string, term: number, upTo: number): { log?: RecordedLog } {
-    const log = this.logs.get(node)
-    const leader = this.leaders.get(term)
-    if (log === undefined || leader === undefined || log === leader) return {}
-    let first = Math.min(upTo, log.length, leader.length)
-    while (first > 0 && log[first - 1]?.term !== leader[first - 1]?.term) first--
-    if (first === Math.min(upTo, log.length, leader.length)) return {}
-    for (let i = first; i < Math.min(upTo, leader.length); i++) log[i] = leader[i] as RecordedLogEntry
-    return { log: { from: first + 1, entries: log.slice(first) } }
-  }
-
-  /** Returns `count` entries after index `prev` from the log of the term's leader. */
-  sent(term: number, prev: number, count: number): RecordedLogEntry[] {
-    const leader = this.leaders.get(term)
-    return Array.from({ length: count }, (_, i) => leader?.[prev + i] ?? entryOf(term))
+  /** Returns `count` entries after index `prev` from the log of the term's leader, or `null` if too many. */
+  entriesSent(term: number, prev: number, count: number): RecordedLogEntry[] | null {
+    return count > MAX_LISTED_ENTRIES ? null : listEntries(this.leaders.get(term)?.ranges ?? [], prev, count)
   }
 }
 
-const UNKNOWN: RecordedLogEntry = { term: 0, command: null }
-const entryOf = (term: number): RecordedLogEntry => ({ term, command: null })
+const termAt = (ranges: TermRanges['ranges'], index: number): number =>
+  ranges.findLast(({ from }) => from <= index)?.term ?? 0
+
+const listEntries = (ranges: TermRanges['ranges'], prev: number, length: number): RecordedLogEntry[] =>
+  Array.from({ length }, (_, i) => ({ term: termAt(ranges, prev + 1 + i), command: null }))

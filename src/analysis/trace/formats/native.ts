@@ -1,240 +1,135 @@
-import type { Role } from '../../../core/raft/model/server.ts'
 import type {
   LineParseResult,
+  RawTraceMessage,
   RecordedEntryId,
   RecordedLog,
   RecordedLogEntry,
   RecordedServerState,
   TraceEventKind,
-  TraceMessage,
+  TraceLineReader,
 } from '../parsed-line.ts'
 import { coerceToNumber, coerceToString, isNonArrayObject, JsonFieldReader } from './fields.ts'
-import type { TraceFormat } from './format.ts'
 
-/** Whitewater's own NDJSON trace format, specified in docs/trace.md. */
-export const NATIVE_TRACE_FORMAT: TraceFormat = {
-  name: 'trace',
-  create: () => {
-    const habits = { indexes: new Indexes(), roles: new Roles() }
-    return { json: (object) => read(new JsonFieldReader(object), habits) }
-  },
-}
+const EVENT_KINDS = new Map<string, TraceEventKind>([
+  ...(['start', 'crash', 'timeout', 'send', 'recv', 'propose', 'apply', 'state'] as const).map(
+    (kind) => [kind, kind] as const,
+  ),
+  ['restart', 'start'],
+  ['receive', 'recv'],
+])
 
-/**
- * Converts log indexes to the paper's 1-based form. A 0-based implementation is detected by an index of −1,
- * which it logs while its log is still empty.
- */
-class Indexes {
-  private first = 1
+/** Longer strings in a message are payloads, such as snapshot data, which no rule needs. */
+const MAX_NAME_LENGTH = 100
+const MAX_MESSAGE_FIELDS = 60
+const MAX_MESSAGE_DEPTH = 3
 
-  from(index: number): number {
-    if (index < 0) this.first = 0
-    return index + 1 - this.first
+/** Reads Whitewater's own format (docs/trace.md). Names and numbers stay as the program wrote them. */
+export class NativeTraceReader implements TraceLineReader {
+  /** Each server's latest whole log. Most traces repeat it on every line, so it is shared to save memory. */
+  private readonly logs = new Map<string, { from: null; entries: RecordedLogEntry[]; length: number }>()
+  /** The interned entries, by command and then by term. */
+  private readonly entries = new Map<string | null, Map<number, RecordedLogEntry>>()
+
+  readonly json = (object: object): LineParseResult => {
+    const fields = new JsonFieldReader(object)
+    const node = fields.text('node')
+    const name = fields.text('event')
+    if (node === undefined) return { why: 'It has no "node".' }
+    if (name === undefined) return { why: 'It has no "event".' }
+    const event = EVENT_KINDS.get(name.toLowerCase())
+    if (event === undefined && !['term', 'role', 'commit', 'log'].some((field) => fields.has(field)))
+      return { why: `The event "${name.slice(0, 40)}" is unknown.` }
+    const hasMessage = event === 'send' || event === 'recv'
+    const reply = event === 'recv' ? fields.get('reply') : undefined
+    return {
+      node,
+      event: event ?? 'state',
+      at: fields.number('t', 'time') ?? null,
+      run: fields.text('run'),
+      state: this.readState(node, fields),
+      peer: hasMessage ? (fields.text('peer') ?? null) : null,
+      message: hasMessage ? this.readMessage(fields.text('type') ?? '', fields.get('msg', 'message')) : null,
+      reply: reply === undefined ? null : this.readMessage('', reply),
+      id: fields.text('id') ?? null,
+      index: fields.number('index') ?? null,
+      command: readCommand(fields.get('command')),
+    }
   }
 
-  /** Treats one missing field as 0, since encoders may omit zeros. Returns `null` if both are missing. */
-  place(index: number | undefined, term: number | undefined): RecordedEntryId | null {
-    if (index === undefined && term === undefined) return null
-    return { index: this.from(index ?? 0), term: Math.max(0, term ?? 0) }
+  private readState(node: string, fields: JsonFieldReader): RecordedServerState {
+    const [log, vote, members] = [fields.get('log'), fields.get('vote'), fields.get('members')]
+    const voters = Array.isArray(members) ? members.map(String) : null
+    return {
+      term: fields.number('term'),
+      vote: fields.has('vote') ? readCommand(vote) : undefined,
+      // Rust prints an enum variant with its data, as in `Follower(State { … })`.
+      role: fields.text('role')?.split(/[({]/, 1)[0]?.slice(0, MAX_NAME_LENGTH),
+      commit: fields.number('commit'),
+      log: Array.isArray(log) ? this.readLog(node, log, fields.number('logfrom')) : undefined,
+      snapshot: readEntryId(fields.get('snap')),
+      members: fields.has('members') ? voters : undefined,
+    }
+  }
+
+  private readLog(node: string, items: readonly unknown[], from: number | undefined): RecordedLog {
+    const entries = items.map(this.readEntry)
+    const { length } = entries
+    if (from !== undefined) return { from, entries, length }
+    const last = this.logs.get(node)
+    const shared = last?.entries ?? []
+    const isShared = entries.every((entry, i) => i >= shared.length || entry === shared[i])
+    if (isShared && last?.length === length) return last
+    if (isShared) for (const entry of entries.slice(shared.length)) shared.push(entry)
+    const log = { from: null, entries: isShared ? shared : entries, length }
+    this.logs.set(node, log)
+    return log
+  }
+
+  /** Reads an entry given as a term, an object or a tuple. A tuple's term comes first or is its only number. */
+  private readonly readEntry = (item: unknown): RecordedLogEntry => {
+    if (isNonArrayObject(item)) {
+      const fields = new JsonFieldReader(item)
+      const command = readCommand(fields.get('command', 'cmd', 'data'))
+      return this.intern(fields.number('term', 'logterm', 'entryterm', 'commandterm', 'termnumber'), command)
+    }
+    if (!Array.isArray(item)) return this.intern(coerceToNumber(item), null)
+    if (typeof item[0] === 'number') return this.intern(item[0], readCommand(item[1]))
+    const numbers = item.filter((part) => typeof part === 'number')
+    return this.intern(numbers.length === 1 ? numbers[0] : undefined, null)
+  }
+
+  private intern(given: number | undefined, command: string | null): RecordedLogEntry {
+    const term = given !== undefined && Number.isSafeInteger(given) ? given : Number.NaN
+    const byTerm = this.entries.get(command) ?? new Map<number, RecordedLogEntry>()
+    const known = byTerm.get(term)
+    if (known !== undefined) return known
+    const entry = { term, command }
+    this.entries.set(command, byTerm.set(term, entry))
+    return entry
+  }
+
+  private readMessage(type: string, body: unknown): RawTraceMessage {
+    const fields = new Map<string, NonNullable<ReturnType<RawTraceMessage['fields']['get']>> | null>()
+    const add = (name: string, value: unknown, depth: number): void => {
+      if (fields.size === MAX_MESSAGE_FIELDS || name.length > MAX_NAME_LENGTH) return
+      if (typeof value === 'string') {
+        if (value.length <= MAX_NAME_LENGTH) fields.set(name, coerceToNumber(value) ?? value)
+      } else if (typeof value === 'number' || typeof value === 'boolean' || value === null)
+        fields.set(name, value)
+      else if (Array.isArray(value) && depth > 0) fields.set(name, value.map(this.readEntry))
+      else if (typeof value === 'object' && depth < MAX_MESSAGE_DEPTH)
+        for (const [key, part] of Object.entries(value))
+          add(depth === 0 ? key : `${name}.${key}`, part, depth + 1)
+    }
+    add('value', body, 0)
+    return { kind: 'Raw', type: type.slice(0, MAX_NAME_LENGTH), fields }
   }
 }
 
-/** Decodes numeric roles, given that a server starts as a follower and is a candidate after a timeout. */
-class Roles {
-  private readonly known = new Map<string, Role>()
-
-  of(name: string | undefined, event: TraceEventKind): Role | undefined {
-    if (name === undefined || !/^\d+$/.test(name)) return parseRaftRole(name)
-    if (event === 'start') this.known.set(name, 'follower')
-    const isNew = !this.known.has(name)
-    if (event === 'timeout' && isNew) this.known.set(name, 'candidate')
-    // Without a start event, assume that the first number seen means follower.
-    else if (isNew) this.known.set(name, this.known.size === 0 ? 'follower' : 'leader')
-    return this.known.get(name)
-  }
-}
-
-interface Habits {
-  readonly indexes: Indexes
-  readonly roles: Roles
-}
-
-const EVENTS: Readonly<Record<string, TraceEventKind>> = {
-  start: 'start',
-  restart: 'start',
-  crash: 'crash',
-  timeout: 'timeout',
-  send: 'send',
-  recv: 'recv',
-  receive: 'recv',
-  propose: 'propose',
-  apply: 'apply',
-  state: 'state',
-}
-
-function read(fields: JsonFieldReader, { indexes, roles }: Habits): LineParseResult {
-  const node = fields.text('node')
-  const event = fields.text('event')
-  if (node === undefined) return { why: 'It has no "node".' }
-  if (event === undefined) return { why: 'It has no "event".' }
-  const kind = EVENTS[event.toLowerCase()]
-  if (kind === undefined) return { why: `The event "${event.slice(0, 40)}" is unknown.` }
-  const peer = kind === 'send' || kind === 'recv' ? (fields.text('peer') ?? null) : null
-  const type = typeOf(fields.text('type') ?? '')
-  const message = peer === null ? null : saidOf(type, fields.inside('msg', 'message'), indexes)
-  const index = fields.number('index')
-  const reply = kind === 'recv' ? fields.inside('reply') : undefined
-  return {
-    node,
-    event: kind,
-    at: fields.number('t', 'time') ?? null,
-    state: stateOf(fields, indexes, roles.of(fields.text('role'), kind)),
-    peer,
-    message,
-    reply: reply === undefined || message === null ? null : saidOf(`${type}reply`, reply, indexes),
-    id: fields.text('id') ?? null,
-    index: index === undefined ? null : indexes.from(index),
-    command: commandOf(fields.get('command')),
-  }
-}
-
-function stateOf(fields: JsonFieldReader, indexes: Indexes, role: Role | undefined): RecordedServerState {
-  const state: { -readonly [K in keyof RecordedServerState]: RecordedServerState[K] } = {}
-  const term = fields.number('term')
-  const commit = fields.number('commit')
-  const log = logOf(fields)
-  const snapshot = placeOf(fields.get('snap'))
-  if (term !== undefined) state.term = term
-  if (fields.has('vote')) state.vote = voteOf(fields.text('vote'))
-  if (role !== undefined) state.role = role
-  if (commit !== undefined) state.commit = indexes.from(commit)
-  if (log !== undefined) state.log = log
-  if (snapshot !== undefined) state.snapshot = snapshot
-  return state
-}
-
-const voteOf = (vote: string | undefined): string | null =>
-  vote === undefined || vote === '' || vote === '-1' ? null : vote
-
-/** Parses a role name such as "StateLeader" or "pre_candidate". Returns `undefined` if it is not recognized. */
-export function parseRaftRole(name: string | undefined): Role | undefined {
-  const plain = (name ?? '').toLowerCase()
-  if (plain.includes('leader')) return 'leader'
-  if (plain.includes('candidate')) return plain.includes('pre') ? 'pre-candidate' : 'candidate'
-  return plain.includes('follower') ? 'follower' : undefined
-}
-
-function logOf(fields: JsonFieldReader): RecordedLog | undefined {
-  const log = fields.get('log')
-  if (!Array.isArray(log)) return undefined
-  const from = fields.number('logfrom') ?? null
-  const entries = parseLogEntries(log)
-  // Some implementations keep a dummy entry at index 0.
-  const hasDummy = entries[0]?.term === 0 && (from === null || from === 0)
-  return { from: from === 0 ? 1 : from, entries: hasDummy ? entries.slice(1) : entries }
-}
-
-/** Parses log entries given as terms, `[term, command]` pairs or objects. */
-function parseLogEntries(list: readonly unknown[]): RecordedLogEntry[] {
-  return list.map((entry) => {
-    if (typeof entry === 'number') return justTerm(entry)
-    if (Array.isArray(entry)) return { term: coerceToNumber(entry[0]) ?? 0, command: commandOf(entry[1]) }
-    if (!isNonArrayObject(entry)) return justTerm(coerceToNumber(entry) ?? 0)
-    const fields = new JsonFieldReader(entry)
-    return { term: fields.number('term') ?? 0, command: commandOf(fields.get('command', 'cmd', 'data')) }
-  })
-}
-
-const withoutCommand: RecordedLogEntry[] = []
-
-/** Returns an entry without a command, interned by term because most traces log only terms. */
-function justTerm(term: number): RecordedLogEntry {
-  if (!(term >= 0 && term < 10_000 && Number.isInteger(term))) return { term, command: null }
-  for (let next = withoutCommand.length; next <= term; next++)
-    withoutCommand.push({ term: next, command: null })
-  return withoutCommand[term] as RecordedLogEntry
-}
-
-const commandOf = (command: unknown): string | null =>
+const readCommand = (command: unknown): string | null =>
   command === undefined || command === null ? null : (coerceToString(command) ?? JSON.stringify(command))
 
-function placeOf(pair: unknown): RecordedEntryId | undefined {
-  if (!Array.isArray(pair)) return undefined
-  const [index, term] = pair.map(coerceToNumber)
-  return index === undefined || index === 0 ? undefined : { index, term: term ?? 0 }
-}
-
-const types = new Map<string, string>()
-
-/** `*raft.RequestVoteArgs` → `requestvote`, `AppendEntriesResponse` → `appendentriesreply` */
-function typeOf(name: string): string {
-  const known = types.get(name)
-  if (known !== undefined) return known
-  const plain = name
-    .replace(/^.*[.:/]/, '')
-    .replace(/[^a-zA-Z]/g, '')
-    .toLowerCase()
-    .replace(/(response|resp|result|res|reply|ok)$/, 'reply')
-    .replace(/(args|arguments|rpc)$/, '')
-    .replace(/(?<=vote|entries|append|snapshot)(request|req)$/, '')
-  if (types.size < 1000) types.set(name, plain)
-  return plain
-}
-
-/** Parses a message from its normalized type name and its fields. */
-function saidOf(type: string, fields: JsonFieldReader | undefined, indexes: Indexes): TraceMessage {
-  const given = fields ?? new JsonFieldReader({})
-  const term = given.number('term') ?? 0
-  switch (type) {
-    case 'requestvote':
-    case 'vote':
-    case 'prevote':
-    case 'requestprevote':
-      return {
-        kind: type.includes('pre') ? 'PreVote' : 'RequestVote',
-        term,
-        last: indexes.place(
-          given.number('lastlogindex', 'lastindex', 'lastlogidx'),
-          given.number('lastlogterm', 'lastterm'),
-        ),
-      }
-    case 'requestvotereply':
-    case 'votereply':
-    case 'prevotereply':
-    case 'requestprevotereply': {
-      const granted = given.get('votegranted', 'granted', 'voted') === true
-      return { kind: type.includes('pre') ? 'PreVoteReply' : 'RequestVoteReply', term, granted }
-    }
-    case 'appendentries':
-    case 'append':
-    case 'heartbeat': {
-      const entries = given.get('entries', 'logentries', 'log')
-      const leaderCommit = given.number('leadercommit', 'leadercommitindex', 'commitindex', 'commit')
-      return {
-        kind: 'AppendEntries',
-        term,
-        prev: indexes.place(
-          given.number('prevlogindex', 'previndex', 'prevlogidx'),
-          given.number('prevlogterm', 'prevterm'),
-        ),
-        entries: Array.isArray(entries) ? parseLogEntries(entries) : [],
-        leaderCommit: leaderCommit === undefined ? 0 : indexes.from(leaderCommit),
-      }
-    }
-    case 'appendentriesreply':
-    case 'appendreply':
-    case 'heartbeatreply':
-      return { kind: 'AppendEntriesReply', term, success: given.get('success') === true }
-    case 'installsnapshot': {
-      const last = indexes.place(
-        given.number('lastincludedindex', 'lastindex'),
-        given.number('lastincludedterm', 'lastterm'),
-      )
-      return { kind: 'InstallSnapshot', term, last }
-    }
-    case 'installsnapshotreply':
-      return { kind: 'InstallSnapshotReply', term }
-    default:
-      return { kind: 'Other', name: type, term: given.number('term') ?? null }
-  }
+function readEntryId(pair: unknown): RecordedEntryId | undefined {
+  const [index, term = Number.NaN] = Array.isArray(pair) ? pair.map(coerceToNumber) : []
+  return index === undefined ? undefined : { index, term }
 }

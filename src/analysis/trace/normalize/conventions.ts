@@ -4,12 +4,20 @@ import { isNonArrayObject } from '../formats/fields.ts'
 export const TRACE_CONVENTION_CHOICES = {
   /** The program's index for the first real entry. It is 2 if a dummy entry has index 1. */
   firstIndex: [1, 0, 2],
+  /** The first entry's index in commitIndex and leaderCommit. Some 0-based programs keep a count there. */
+  firstCommitIndex: [1, 0, 2],
+  /** The first entry's index in lastLogIndex. Some programs send the length of the log. */
+  firstVoteIndex: [1, 0, 2],
+  /** The first entry's index on `apply` lines. Some 0-based programs add 1 for their service. */
+  firstAppliedIndex: [1, 0, 2],
   /** The lowest term that a leader can have. It is 0 if currentTerm starts at -1. */
   firstTerm: [1, 0],
   /** Whether `log` begins with a dummy entry while there is no snapshot. */
   dummyEntry: [false, true],
-  /** Whether `log` starts after the snapshot, with a dummy, at the very first entry, or shrinks without `snap`. */
+  /** Whether a compacted `log` starts after the snapshot, with a dummy, at the very first entry, or somewhere unknown. */
   snapshotLayout: ['after', 'dummy', 'whole', 'unlogged'],
+  /** Whether a `recv` line shows the state from before the message was handled. */
+  logsBeforeHandling: [false, true],
   timeUnit: ['us', 'ns', 'ms', 's'],
   /** Whether servers that start again with empty state begin a new run. A `run` field takes precedence. */
   splitRuns: [true, false],
@@ -40,6 +48,8 @@ export const TRACE_NAME_CHOICES = {
     'entries',
     'leaderCommit',
     'success',
+    'rejected',
+    'matchIndex',
     'lastIncludedIndex',
     'lastIncludedTerm',
     'ignore',
@@ -61,9 +71,13 @@ export type TraceMapping = Partial<TraceConventions>
 /** The conventions of the Raft paper. */
 export const DEFAULT_TRACE_CONVENTIONS: TraceConventions = {
   firstIndex: 1,
+  firstCommitIndex: 1,
+  firstVoteIndex: 1,
+  firstAppliedIndex: 1,
   firstTerm: 1,
   dummyEntry: false,
   snapshotLayout: 'after',
+  logsBeforeHandling: false,
   timeUnit: 'us',
   splitRuns: true,
   linesLost: false,
