@@ -1,212 +1,111 @@
-import type { SafetyPropertyId } from '../../../core/check/properties.ts'
-import { SafetyChecker } from '../../../core/check/safety-checker.ts'
-import type { TraceEvent } from '../event.ts'
-import type { TraceMessage } from '../parsed-line.ts'
-import type { ParsedTrace } from '../parsing/parser.ts'
-import { AppliedEntryChecker } from './applied.ts'
-import { computeCausalOrder } from './causal-order.ts'
-import { checkLeaderCommit } from './commits.ts'
-import { checkCommittedEntriesRetained } from './committed-entries.ts'
-import type { TraceCheckContext } from './context.ts'
-import { createInconclusivePredicate } from './inconclusive.ts'
-import { MajorityChecker } from './majorities.ts'
-import { pairSendsWithReceives, type SendReceivePairing } from './message-pairing.ts'
-import { countMissingTraceLines } from './missing-lines.ts'
-import type { TraceProblem, TraceRuleViolation } from './problem.ts'
-import { nodeIndexToServerId, RecordedCluster } from './recorded-cluster.ts'
-import { RpcReplyChecker } from './replies.ts'
-import { RoleTransitionChecker } from './role-transitions.ts'
-import { RpcArgumentChecker } from './rpc-arguments.ts'
-import { splitTraceIntoRuns } from './runs.ts'
-import { checkLogCompaction } from './snapshots.ts'
-import { TermAdoptionChecker } from './terms.ts'
+import type { TraceRun } from '../event.ts'
+import { RunHistory } from '../history/history.ts'
+import type { TraceStep } from '../history/step.ts'
+import type { TraceFinding, TraceRuleId, TraceVerdict, UncheckedRules } from './finding.ts'
+import type { MissingEvidence, RuleViolation, StepEvidence, TraceRule } from './rules/rule.ts'
+import { TRACE_RULES } from './rules/rules.ts'
 
-/** Checks a trace against Raft's rules and safety properties. Returns all problems in chronological order. */
-export function findTraceProblems(recording: ParsedTrace): TraceProblem[] {
-  const judging = findTraceProblemsIncrementally(recording)
+const RULES = Object.entries(TRACE_RULES) as [TraceRuleId, TraceRule<StepEvidence, RuleViolation>][]
+const RULES_AFTER_TERM_LOSS: readonly TraceRuleId[] = [
+  'TermIncreases',
+  'VoteIsKept',
+  'LogIsKept',
+  'VotesOncePerTerm',
+]
+const STEPS_PER_SLICE = 1000
+const MAX_UNCHECKED_LINES = 20
+
+/** Checks each run of a normalized trace against the rules in Figures 2, 3 and 13 of the Raft paper. */
+export function checkTrace(trace: { readonly runs: readonly TraceRun[] }): TraceVerdict {
+  const checker = checkTraceIncrementally(trace)
   for (;;) {
-    const { done, value } = judging.next()
+    const { done, value } = checker.next()
     if (done) return value
   }
 }
 
-/** Like `findTraceProblems`, but yields every 1,000 events so that the caller can stay responsive. */
-export function* findTraceProblemsIncrementally(recording: ParsedTrace): Generator<void, TraceProblem[]> {
-  const problems: TraceProblem[] = []
-  for (const events of splitTraceIntoRuns(recording.events))
-    problems.push(...(yield* new TraceChecker({ ...recording, events }).run()))
-  return problems
-}
-
-const PART = 1000
-
-class TraceChecker {
-  private readonly recording: ParsedTrace
-  private readonly cluster: RecordedCluster
-  private readonly pairs: SendReceivePairing
-  private readonly answers: RpcReplyChecker
-  /** For each event, the index of the same server's next event, or -1. */
-  private readonly following: Int32Array
-  private readonly terms = new TermAdoptionChecker()
-  private readonly offices: RoleTransitionChecker
-  private readonly claims = new RpcArgumentChecker()
-  private readonly applied: AppliedEntryChecker
-  /** `null` if the trace may omit votes or entries. */
-  private readonly majorities: MajorityChecker | null
-  private readonly problems: TraceProblem[] = []
-  /** `null` after the first safety violation, since later ones would be meaningless. */
-  private watch: SafetyChecker | null
-
-  constructor(read: ParsedTrace) {
-    const pairs = pairsIn(read.events)
-    // A single unmatched message may be a logged but incorrect line rather than a gap.
-    const recording = { ...read, hasGaps: read.hasGaps || pairs.lostLines > 1 }
-    this.recording = recording
-    this.cluster = new RecordedCluster(recording)
-    this.pairs = pairs
-    this.following = followingIn(recording.events)
-    this.offices = new RoleTransitionChecker(this.pairs)
-    this.answers = new RpcReplyChecker(recording)
-    this.applied = new AppliedEntryChecker(recording, pairs)
-    this.majorities = isWhole(recording) ? new MajorityChecker(recording, this.pairs) : null
-    this.watch = new SafetyChecker(this.cluster)
+/** Like `checkTrace`, but yields regularly, so that the caller can keep its thread responsive. */
+export function* checkTraceIncrementally({
+  runs,
+}: {
+  readonly runs: readonly TraceRun[]
+}): Generator<void, TraceVerdict> {
+  const findings: TraceFinding[] = []
+  const unchecked = new Map<MissingEvidence, UncheckedRules & { latest?: TraceStep }>()
+  const suspend = (missing: MissingEvidence, rule: TraceRuleId | null, step: TraceStep) => {
+    const item = unchecked.get(missing) ?? { missing, rules: [], lines: [], count: 0 }
+    unchecked.set(missing, item)
+    if (rule !== null && !item.rules.includes(rule)) item.rules.push(rule)
+    if (item.latest !== step && ++item.count <= MAX_UNCHECKED_LINES) item.lines.push(step.event.line)
+    item.latest = step
   }
-
-  *run(): Generator<void, TraceProblem[]> {
-    const { events } = this.recording
-    const order = computeCausalOrder(events, this.pairs)
-    for (const [i, place] of order.entries()) {
-      this.see(events[place] as TraceEvent, place)
-      if (i % PART === PART - 1) yield
+  for (const [run, recorded] of runs.entries()) {
+    const history = new RunHistory(recorded)
+    const found: (TraceFinding & { readonly place: number })[] = []
+    for (const step of history.steps) {
+      if (step.place % STEPS_PER_SLICE === 0) yield
+      const { message } = step.event
+      if (message?.kind === 'Other' && !message.isKnown) suspend('messageType', null, step)
+      for (const [id, rule] of RULES) {
+        if (!rule.when(step)) continue
+        const missing = rule.needs.find((need) => step[need] === null)
+        const result =
+          missing === undefined
+            ? rule.check(step as Parameters<typeof rule.check>[0], history)
+            : explain(missing, step)
+        if (typeof result === 'string') suspend(result, id, step)
+        else if (result) {
+          const { step: at = step, node = at.node, isHarmless } = result
+          const severity = isHarmless ? 'warning' : rule.severity
+          const details = { ...result, step: undefined } as TraceFinding['details']
+          found.push({
+            rule: id,
+            severity,
+            line: at.event.line,
+            node,
+            run,
+            details,
+            place: severity === 'consequence' ? endOfHandler(at) : at.place,
+          })
+        }
+      }
     }
-    this.problems.push(...this.answers.end())
-    // Some problems are detected after the fact, so sort them into causal order.
-    const when = new Map(this.problems.map(({ line }) => [line, 0]))
-    order.forEach((place, i) => {
-      const { line } = events[place] as TraceEvent
-      if (when.has(line)) when.set(line, i)
-    })
-    const isInconclusive = createInconclusivePredicate(this.recording, this.pairs)
-    return this.problems
-      .map((problem) => (isInconclusive(problem) ? { ...problem, isInconclusive: true } : problem))
-      .sort((a, b) => (when.get(a.line) ?? 0) - (when.get(b.line) ?? 0))
-  }
-
-  private see(recorded: TraceEvent, place: number): void {
-    const { cluster } = this
-    cluster.events++
-    const restarts = this.isRestart(recorded, this.following[place])
-    // After an unlogged restart, the server's previous state is unknown.
-    const isUnseen = restarts && !recorded.starts
-    const event = isUnseen ? { ...recorded, before: recorded.after, starts: true } : recorded
-    const moment: TraceCheckContext = { cluster, event, logs: this.recording.logs }
-    const ignored = this.terms.judge(moment, () => this.requestOf(place))
-    const claim = this.claims.judge(event)
-    for (const found of [ignored, claim]) if (found !== null) this.problems.push(found)
-    this.problems.push(...this.offices.judge(moment))
-    this.problems.push(...this.applied.judge(event, restarts))
-    this.problems.push(...this.answers.judge(moment, this.pairs.senders[place] === -1))
-    this.report(event, this.majorities?.judge(moment) ?? null)
-    if (event.kind === 'crash') return
-    if (restarts) this.restart(event)
-    else if (event.before !== event.after) {
-      this.report(event, checkLeaderCommit(moment))
-      this.report(event, checkCommittedEntriesRetained(event))
-      if (this.recording.knowsCommit) this.report(event, checkLogCompaction(event))
+    // Of several problems on one line, the first explains the others.
+    const explained = new Set<number>()
+    let termsRepeat = false
+    for (const finding of found.sort((a, b) => a.place - b.place)) {
+      const { rule, severity, line } = finding
+      // Once a server has gone back to an earlier term, rules that count per term are no longer reliable.
+      if (termsRepeat && severity !== 'consequence' && !RULES_AFTER_TERM_LOSS.includes(rule)) continue
+      if (severity !== 'problem' || !explained.has(line)) findings.push(finding)
+      if (severity === 'problem') explained.add(line)
+      termsRepeat ||= rule === 'TermIncreases' && severity === 'problem'
     }
-    cluster.show(event)
-    this.notePromises(event, this.pairs.senders[place] === -1)
-    this.watchFor(event)
   }
-
-  /** Returns the request that a received reply belongs to, if the sender logged both on one line. */
-  private requestOf(place: number): TraceMessage | null {
-    const sender = this.recording.events[this.pairs.senders[place] ?? -1]
-    return sender?.kind === 'recv' ? sender.message : null
-  }
-
-  /** Whether the event follows a restart. Unlogged restarts are inferred from state that has regressed. */
-  private isRestart(event: TraceEvent, next: number | undefined): boolean {
-    const { node, starts, before, after, message } = event
-    if (starts || after.term < before.term || after.log.base < before.log.base) return true
-    const { events, hasGaps } = this.recording
-    if (after.role === 'leader' && after.term === before.term && !hasGaps) return false
-    const isByLeader = message?.kind === 'AppendEntries' || message?.kind === 'InstallSnapshot'
-    if (!isByLeader && after.log.length < before.log.length) return true
-    const installs = message?.kind === 'InstallSnapshot' && message.last?.index === after.log.base
-    if (after.commit < before.commit) {
-      // A restarted server reapplies its log, and may have lost a snapshot that was not yet durable.
-      const isAnew =
-        after.commit === 0 || after.commit === after.log.base || this.applied.isAgain(events[next ?? -1])
-      if (hasGaps || (isAnew && !installs)) return true
-    }
-    const isOtherVote = before.vote.to !== null && after.vote.to !== before.vote.to
-    return after.term === before.term && isOtherVote && this.cluster.mayForgetVote(node, before)
-  }
-
-  /** Shows the safety checker a crash, so that it permits the loss of state that was never sent to a peer. */
-  private restart(event: TraceEvent): void {
-    const host = this.cluster.hostOf(event.node)
-    host.up = false
-    this.cluster.show(event)
-    this.watchFor(event)
-    host.up = true
-  }
-
-  private watchFor(event: TraceEvent): void {
-    const { watch, cluster } = this
-    if (watch === null) return
-    const violation = watch.afterEvent(cluster)
-    for (const noted of watch.notes)
-      if (SEEN_IN_TRACES.has(noted.kind)) this.report(event, { kind: 'PromiseBroken', violation: noted })
-    if (violation === null) return
-    this.report(event, { kind: 'PromiseBroken', violation })
-    this.watch = null
-  }
-
-  /** Marks terms and votes as durable once they appear in a message (Raft Figure 2, "Persistent state"). */
-  private notePromises({ kind, node, peer, message, reply, after }: TraceEvent, isUnsent: boolean): void {
-    const { cluster, pairs } = this
-    // The startup state comes from disk.
-    if (kind === 'start') cluster.promise(node, after.term, cluster.voteOf(node, after))
-    if (message === null || peer < 0) return
-    if (kind === 'send') promise(cluster, node, peer, message)
-    // Without a send line, only the file order shows when the message was sent.
-    if (kind === 'recv' && isUnsent && pairs.isOrderSure) promise(cluster, peer, node, message)
-    if (reply !== null) promise(cluster, node, peer, reply)
-  }
-
-  private report({ line, node }: TraceEvent, what: TraceRuleViolation | null): void {
-    if (what !== null) this.problems.push({ line, server: nodeIndexToServerId(node), what })
+  return {
+    findings,
+    unchecked: [...unchecked.values()].map(({ latest: _, ...item }) => ({
+      ...item,
+      lines: item.lines.sort((a, b) => a - b),
+    })),
   }
 }
 
-/** Pairs sends with receives, and adds other evidence of missing lines to the result. */
-function pairsIn(events: readonly TraceEvent[]): SendReceivePairing {
-  const pairs = pairSendsWithReceives(events)
-  const lost = countMissingTraceLines(events)
-  return { ...pairs, lostLines: pairs.lostLines + lost, isComplete: pairs.isComplete && lost === 0 }
+/** A handler that applies entries writes their lines before its own, which shows the cause of a bad one. */
+function endOfHandler(step: TraceStep): number {
+  let end = step
+  while (end.event.kind === 'apply' && end.next !== null && end.appliedIndex > (step.commit ?? 0))
+    end = end.next
+  return end === step ? step.place : end.place + 0.5
 }
 
-function followingIn(events: readonly TraceEvent[]): Int32Array {
-  const following = new Int32Array(events.length).fill(-1)
-  const last: number[] = []
-  events.forEach(({ node }, place) => {
-    following[last[node] ?? -1] = place
-    last[node] = place
-  })
-  return following
+const CURRENT_VALUES = { oldTerm: 'term', oldRole: 'role', oldCommit: 'commit', oldLog: 'log' } as const
+
+/** Tells a field that the trace never shows from one that is unknown here because a line is missing. */
+function explain(need: StepEvidence, { event }: TraceStep): MissingEvidence {
+  const field =
+    need in CURRENT_VALUES ? CURRENT_VALUES[need as keyof typeof CURRENT_VALUES] : (need as MissingEvidence)
+  return field in event.after && event.after[field as keyof typeof event.after] !== null
+    ? 'previousLine'
+    : field
 }
-
-const isWhole = ({ hasGaps, events }: ParsedTrace): boolean => !hasGaps && !events.some(({ early }) => early)
-
-function promise(cluster: RecordedCluster, from: number, to: number, said: TraceMessage): void {
-  const { kind, term } = said
-  if (kind === 'RequestVote') cluster.promise(from, term, nodeIndexToServerId(from))
-  else if (kind === 'RequestVoteReply')
-    cluster.promise(from, term, said.granted ? nodeIndexToServerId(to) : null)
-  else if (kind === 'AppendEntriesReply') cluster.promise(from, term, null)
-}
-
-/** The additional invariants that a trace can verify. Traces omit disk state and most client activity. */
-const SEEN_IN_TRACES: ReadonlySet<SafetyPropertyId> = new Set(['TermsRise', 'OneVote', 'IndexOrder'])
