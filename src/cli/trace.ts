@@ -4,7 +4,7 @@ import { createReadStream, existsSync, readFileSync } from 'node:fs'
 import { parseArgs } from 'node:util'
 import { parseTraceMapping, type TraceMapping } from '../analysis/trace/normalize/conventions.ts'
 import { locateTraceLine, type ParsedTrace, TraceParser } from '../analysis/trace/parsing/parser.ts'
-import { readTraceFiles } from '../analysis/trace/read-files.ts'
+import { readTraceFiles } from '../analysis/trace/parsing/read-files.ts'
 import { pluralForm } from '../content/narration/sentence.ts'
 import {
   buildTraceReport,

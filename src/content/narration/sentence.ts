@@ -90,7 +90,7 @@ export const pluralize = (count: number, noun: string): string =>
 export const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)
 
 /** Formats microseconds as milliseconds rounded to one decimal, such as `212.4 ms`. */
-export const describeDuration = (time: Micros): string => `${(Math.round(time / 100) / 10).toFixed(1)} ms`
+export const describeDuration = (time: number): string => `${(Math.round(time / 100) / 10).toFixed(1)} ms`
 
 /** Returns a suffix such as ` after 212.4 ms`, or an empty string if `time` is `null`. */
 export const formatElapsedTimeSuffix = (time: Micros | null): string =>

@@ -1,61 +1,169 @@
-import { findTraceProblems } from '../../../analysis/trace/checks/checker.ts'
-import { groupTraceProblems } from '../../../analysis/trace/checks/groups.ts'
-import type { TraceProblem } from '../../../analysis/trace/checks/problem.ts'
+import { checkTrace } from '../../../analysis/trace/checks/checker.ts'
+import type {
+  TraceFinding,
+  TraceRuleId,
+  TraceVerdict,
+  UncheckedRules,
+} from '../../../analysis/trace/checks/finding.ts'
+import type { MissingEvidence } from '../../../analysis/trace/checks/rules/rule.ts'
+import { TRACE_RULES } from '../../../analysis/trace/checks/rules/rules.ts'
+import type { TraceConventions } from '../../../analysis/trace/normalize/conventions.ts'
 import type { ParsedTrace, UnreadableLine } from '../../../analysis/trace/parsing/parser.ts'
-import {
-  describeInconclusiveProblem,
-  describeTraceProblem,
-  type TraceProblemDescription,
-} from './problems.ts'
+import { formatList } from '../sentence.ts'
+import { createTraceFormatter, TRACE_RULE_TEXT } from './findings.ts'
 
 /** The result of checking a trace. `whitewater trace --json` prints it, so the field names must not change. */
 export interface TraceReport {
   readonly servers: number
   readonly events: number
-  /** Ordered so that the problem to investigate first comes first. */
+  /** The safety rules that were broken, with the one to investigate first at the top. */
   readonly problems: readonly ReportedTraceProblem[]
+  /** Other departures from the paper, and the reasons for a lack of progress. */
+  readonly warnings: readonly ReportedTraceProblem[]
+  readonly notChecked: readonly ReportedUncheckedRules[]
   readonly unreadable: readonly UnreadableLine[]
-  /** Describes the first suspected problem that missing lines make inconclusive, if there is one. */
-  readonly undecided?: string
+  readonly conventions: TraceConventions
 }
 
-/** A root-cause problem in a trace, with its repetitions and consequences. */
-export interface ReportedTraceProblem extends TraceProblemSummary, TraceProblemDescription {
-  /** Numbers of the later lines that show the same bug. */
-  readonly again: readonly number[]
-  /** Later problems that this one caused. */
-  readonly then: readonly TraceProblemSummary[]
-}
-
-/** A one-sentence description of a trace problem, with its 1-based line number and server name. */
-export interface TraceProblemSummary extends Pick<TraceProblemDescription, 'sentence' | 'section'> {
+/** A one-sentence description of a problem or warning, with its 1-based line number and server name. */
+export interface TraceProblemSummary {
   readonly line: number
   readonly node: string
+  readonly rule: TraceRuleId
+  readonly section: string
+  readonly sentence: string
 }
 
-/**
- * Builds the report for a parsed trace, grouping related problems. Runs the checker unless `found` is given.
- */
-export function buildTraceReport(
-  recording: ParsedTrace,
-  found: readonly TraceProblem[] = findTraceProblems(recording),
-): TraceReport {
-  const { names, events, unreadable } = recording
-  const describe = (problem: TraceProblem) => {
-    const node = names[problem.server - 1] ?? ''
-    return { line: problem.line, node, ...describeTraceProblem(problem, names) }
+/** The first violation of a rule in a trace, with its repetitions and consequences. */
+export interface ReportedTraceProblem extends TraceProblemSummary {
+  /** The values that prove it, or what it can lead to. */
+  readonly detail: string
+  /** Which part of the implementation to inspect. */
+  readonly hint: string
+  /** The offending field of the trace line, or `null` if no single field is at fault. */
+  readonly field: string | null
+  /** The numbers of the later lines that break the same rule. */
+  readonly again: number[]
+  /** The first violation of each property in Figure 3 that followed it in the same run. */
+  readonly then: TraceProblemSummary[]
+}
+
+/** Rules that could not be checked at `count` lines, starting at `line`. `hint` says what to add to the trace. */
+interface ReportedUncheckedRules extends UncheckedRules {
+  readonly line: number
+  readonly sentence: string
+  readonly hint: string
+}
+
+/** Builds the report for a parsed trace, grouping related findings. Runs the checker unless `verdict` is given. */
+export function buildTraceReport(trace: ParsedTrace, verdict: TraceVerdict = checkTrace(trace)): TraceReport {
+  const { names, events, unreadable, conventions } = trace
+  const problems: ReportedTraceProblem[] = []
+  const warnings: ReportedTraceProblem[] = []
+  /** The first problem in each run, or `null` if that repeats one from an earlier run. */
+  const rootCauses = new Map<number, ReportedTraceProblem | null>()
+  for (const finding of verdict.findings) {
+    const { rule, severity, run, line } = finding
+    const list = severity === 'warning' ? warnings : problems
+    const same = list.find((other) => other.rule === rule)
+    const isExplained = severity === 'consequence' && rootCauses.has(run)
+    const cause = problems.find((problem) => problem.line === line) ?? rootCauses.get(run)
+    if (same !== undefined) {
+      if (line !== (same.again.at(-1) ?? same.line)) same.again.push(line)
+    } else if (!isExplained) list.push(describeTraceFinding(trace, finding))
+    else if (cause && !cause.then.some((other) => other.rule === rule)) {
+      const { node, section, sentence } = describeTraceFinding(trace, finding)
+      cause.then.push({ line, node, rule, section, sentence })
+    }
+    if (severity !== 'warning' && !rootCauses.has(run))
+      rootCauses.set(run, same ? null : (problems.at(-1) ?? null))
   }
-  const problems = groupTraceProblems(found.filter(({ isInconclusive }) => !isInconclusive)).map(
-    ({ first, again, led }): ReportedTraceProblem => {
-      const then = led
-        .map(describe)
-        .map(({ line, node, section, sentence }) => ({ line, node, section, sentence }))
-      return { ...describe(first), again: again.map(({ line }) => line), then }
-    },
-  )
-  const report = { servers: names.length, events: events.length, problems, unreadable }
-  const inconclusive = found.find(({ isInconclusive }) => isInconclusive)
-  return inconclusive === undefined
-    ? report
-    : { ...report, undecided: describeInconclusiveProblem(inconclusive, names) }
+  const notChecked = verdict.unchecked.map((unchecked) => describeUncheckedRules(unchecked, trace.format))
+  return {
+    servers: names.length,
+    events: events.length,
+    problems,
+    warnings,
+    notChecked,
+    unreadable,
+    conventions,
+  }
+}
+
+/** Explains one finding in the traced program's own server names and numbering. */
+export function describeTraceFinding<Rule extends TraceRuleId>(
+  { names, conventions }: Pick<ParsedTrace, 'names' | 'conventions'>,
+  { rule, line, node, details }: TraceFinding<Rule>,
+): ReportedTraceProblem {
+  const format = createTraceFormatter(names, conventions)
+  const { describe, hint, field = null } = TRACE_RULE_TEXT[rule]
+  const [sentence, detail] = describe(format.server(node), details, format)
+  const { section } = TRACE_RULES[rule]
+  const then: TraceProblemSummary[] = []
+  return { line, node: names[node] ?? '', rule, section, sentence, detail, hint, field, again: [], then }
+}
+
+const addState = (name: string, field: string) =>
+  [`The trace does not show ${name}.`, `Add “${field}” to the lines on which it changes.`] as const
+const addField = (name: string) =>
+  [
+    `Some messages have no recognizable ${name}.`,
+    'Add it to “msg”, or map your name for it under “fields”.',
+  ] as const
+
+const MISSING_EVIDENCE_TEXT: Readonly<Record<MissingEvidence, readonly [reason: string, hint: string]>> = {
+  term: addState('currentTerm', 'term'),
+  vote: ['The trace does not show votedFor.', 'Add “vote”, with the same server names as in “node”.'],
+  role: ['The trace does not show a recognizable role.', 'Add “role”, or map your names under “roles”.'],
+  commit: addState('commitIndex', 'commit'),
+  log: ['The trace does not show the log.', 'Add “log”, and add “snap” if your servers take snapshots.'],
+  peer: ['Some messages do not name the other server.', 'Add “peer” to every “send” and “recv” line.'],
+  messageTerm: addField('term'),
+  entryId: addField('prevLogIndex or lastLogIndex'),
+  entries: addField('list of entries with their terms'),
+  leaderCommit: addField('leaderCommit'),
+  accepted: [
+    'The outcome of some requests is unknown.',
+    'Add “reply”, or map its outcome to success or voteGranted under “fields”.',
+  ],
+  isAfterHandling: [
+    'The lines show the state from before each message was handled.',
+    'Write each line after the state has changed.',
+  ],
+  previousLine: [
+    'The state before some lines is unknown, because lines are missing or the trace begins there.',
+    'Begin with a “start” line for each server, and record every return path of every handler.',
+  ],
+  messageType: [
+    'Some messages are missing or were not understood.',
+    'Record every RPC, and map your names for them under “types”.',
+  ],
+  members: [
+    'The voters are unknown or are changing.',
+    'Add “members” to the lines on which the configuration changes.',
+  ],
+  otherServers: [
+    'Some servers’ votes or logs are not in the trace.',
+    'Include the lines of every server, with --merge if they are in several files.',
+  ],
+  applies: [
+    'The trace has no “apply” lines, though entries were committed.',
+    'Add them. If your program already writes them, then it never applied an entry.',
+  ],
+  heartbeats: [
+    'The heartbeat interval cannot be measured.',
+    'Add “t” to every line, and record heartbeats too.',
+  ],
+}
+
+function describeUncheckedRules(
+  unchecked: UncheckedRules,
+  format: ParsedTrace['format'],
+): ReportedUncheckedRules {
+  const [reason, advice] = MISSING_EVIDENCE_TEXT[unchecked.missing]
+  const isFixable = format === 'native' || unchecked.missing === 'otherServers'
+  const hint = isFixable ? advice : 'This format does not record it. Whitewater’s own trace format does.'
+  const names = formatList(unchecked.rules.map((rule) => `“${TRACE_RULE_TEXT[rule].name}”`))
+  const sentence = names === '' ? reason : `${reason} Not checked: ${names}.`
+  return { ...unchecked, line: unchecked.lines[0] ?? 0, sentence, hint }
 }

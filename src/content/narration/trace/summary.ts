@@ -43,9 +43,13 @@ export function formatTraceLines(
 /** The label of each convention of a trace. */
 export const TRACE_CONVENTION_LABELS: Readonly<Record<keyof TraceConventions, string>> = {
   firstIndex: 'First log index',
+  firstCommitIndex: 'First index in commitIndex',
+  firstVoteIndex: 'First index in lastLogIndex',
+  firstAppliedIndex: 'First index on apply lines',
   firstTerm: 'First term',
   dummyEntry: 'Log starts with a dummy entry',
   snapshotLayout: 'Log after a snapshot',
+  logsBeforeHandling: 'Lines show the state before handling',
   timeUnit: 'Time unit',
   splitRuns: 'A fresh start begins a new run',
   linesLost: 'Lines may be missing',
@@ -61,7 +65,7 @@ const VALUE_LABELS: Readonly<Record<string, string>> = {
   after: 'later entries only',
   dummy: 'starts with a dummy',
   whole: 'keeps all entries',
-  unlogged: 'snapshot not logged',
+  unlogged: 'start unknown',
   us: 'µs',
 }
 
@@ -76,9 +80,10 @@ export function formatTraceConvention(
     .join(', ')
 }
 
-/** Describes how a trace was read, as "label: value" items. Names that match the paper's are omitted. */
+/** Describes how a trace was read, as "label: value" items. Redundant items are omitted. */
 export const describeTraceConventions = (conventions: TraceConventions): string[] =>
   Object.entries(TRACE_CONVENTION_LABELS).flatMap(([key, label]) => {
     const value = formatTraceConvention(conventions[key as keyof TraceConventions])
-    return value === '' ? [] : [`${label}: ${value}`]
+    const repeatsFirstIndex = /^first.+Index$/.test(key) && value === `${conventions.firstIndex}`
+    return value === '' || repeatsFirstIndex ? [] : [`${label}: ${value}`]
   })
