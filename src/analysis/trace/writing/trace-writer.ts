@@ -2,6 +2,7 @@ import { isServer, type Micros, type ServerId } from '../../../core/base/ids.ts'
 import { formatEntryPayload } from '../../../core/raft/model/format-command.ts'
 import { copyLog, entriesBetween, type Log } from '../../../core/raft/model/log.ts'
 import type { Message } from '../../../core/raft/model/messages.ts'
+import { currentConfiguration } from '../../../core/raft/model/server.ts'
 import type { SimulationEventTrigger, SimulationObserver } from '../../../core/simulation/event-context.ts'
 import type { Fact } from '../../../core/simulation/facts.ts'
 import type { Host } from '../../../core/simulation/host.ts'
@@ -33,6 +34,8 @@ export class TraceWriter implements SimulationObserver {
   private readonly whole: boolean
   private readonly written: Written[] = []
   private at = 0 as Micros
+  /** An election that an intervention forces is not written as a timeout. */
+  private isIntervention = false
   private received: Message | null = null
   private sends: Message[] = []
 
@@ -44,8 +47,9 @@ export class TraceWriter implements SimulationObserver {
     this.end()
   }
 
-  event(_index: number, at: Micros, _cause: number, _what: SimulationEventTrigger): void {
+  event(_index: number, at: Micros, _cause: number, trigger: SimulationEventTrigger): void {
     this.end()
+    this.isIntervention = trigger.kind === 'Act'
     this.at = at
   }
 
@@ -101,7 +105,7 @@ export class TraceWriter implements SimulationObserver {
     } else if (written === undefined) this.line(id, 'start')
     else if (up && this.hasChanged(host, written)) {
       const isTimeout = server.role === 'candidate' && server.currentTerm !== written.state['term']
-      this.line(id, isTimeout ? 'timeout' : 'state')
+      this.line(id, isTimeout && !this.isIntervention ? 'timeout' : 'state')
     }
   }
 
@@ -136,12 +140,11 @@ export class TraceWriter implements SimulationObserver {
 
 const saying = (message: Message) => ({ type: message.kind, msg: serializeMessageFields(message) })
 
-const stateOf = ({ currentTerm, votedFor, role, commitIndex }: Host['server']): Record<string, unknown> => ({
-  term: currentTerm,
-  vote: votedFor,
-  role,
-  commit: commitIndex,
-})
+function stateOf(server: Host['server']): Record<string, unknown> {
+  const { currentTerm: term, votedFor: vote, role, commitIndex: commit } = server
+  const { voters, next } = currentConfiguration(server)
+  return { term, vote, role, commit, members: next === null ? voters : null }
+}
 
 const isSameLog = (a: Log, b: Log): boolean =>
   a.buffer === b.buffer && a.length === b.length && a.base === b.base
