@@ -15,6 +15,7 @@ const voteLine = (candidate: number, voter: number) =>
   `{"t":9,"node":${voter},"event":"recv","peer":${candidate},"type":"RequestVote","msg":{"Term":2,"LastLogIndex":1,"LastLogTerm":1},"reply":{"Term":2,"VoteGranted":true},"term":2,"vote":${candidate}}`
 const leaderLine = (node: number) =>
   `{"t":10,"node":${node},"event":"state","term":2,"vote":${node},"role":"leader"}`
+const appendLine = '{"t":11,"node":2,"event":"recv","peer":1,"type":"AppendEntries","msg":{"Term":2}}'
 
 let folder = ''
 const write = (name: string, ...lines: readonly string[]) => {
@@ -36,22 +37,22 @@ function trace(...args: string[]) {
 }
 
 test('describes a problem, its repetitions and its consequences', () => {
-  const file = write('wrong', ...START, voteLine(3, 2), 'oops', voteLine(3, 1), leaderLine(3), leaderLine(1))
+  const file = write('wrong', ...START, voteLine(3, 2), 'oops', voteLine(3, 1), leaderLine(3), appendLine)
   const { status, lines } = trace(file)
   expect(status).toBe(1)
-  expect(lines).toEqual([
+  expect(lines.slice(0, 9)).toEqual([
     '3 servers, 7 events.',
     '',
-    'Line 4: S2 voted for S3, though S2’s own log is newer. §5.4.1',
-    '  S2’s log ends with entry 2 of term 1; S3’s ends with entry 1 of term 1.',
-    expect.stringMatching(/^ {2}Look at how your RequestVote handler uses LastLogTerm and LastLogIndex/),
-    '  The same mistake shows again in line 6.',
+    'Problems:',
+    'Line 4: S2 voted for S3, though its own log is more up-to-date. §5.4.1',
+    '  S2’s log ends with entry 2 from term 1; S3’s ends with entry 1 from term 1.',
+    expect.stringMatching(/^ {2}In the RequestVote handler, compare lastLogTerm first/),
+    '  It happens again: Line 6.',
     '  It led to this:',
-    '    Line 8: S1 voted for S3 in term 2 and then for itself. §5.2',
-    '    Line 8: S1 and S3 both led in term 2. Fig. 3',
-    '',
-    'Line 5 cannot be read. It is neither a JSON object nor a known log line.',
+    '    Line 8: S1 and S3 both acted as leader in term 2. Fig. 3',
   ])
+  expect(lines).toContain('Line 5: It is neither a JSON object nor a known log line.')
+  expect(lines.at(-1)).toBe('This trace breaks a safety rule of Raft.')
 })
 
 test('--json prints an object for each file', () => {
@@ -75,7 +76,12 @@ test('--json prints an object for each file', () => {
     servers: 3,
     events: 4,
     problems: [
-      { line: 4, node: '2', section: '§5.4.1', sentence: 'S2 voted for S3, though S2’s own log is newer.' },
+      {
+        line: 4,
+        node: '2',
+        section: '§5.4.1',
+        sentence: 'S2 voted for S3, though its own log is more up-to-date.',
+      },
     ],
     unreadable: [{ line: 5 }],
   })

@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { crashFuzzPlans, safeFuzzPlans } from '../../core/check/testing/fuzz-plans.ts'
 import { type FuzzPlan, runFuzzPlan } from '../../core/check/testing/fuzz-run.ts'
-import { checkTraceLines, InMemoryTraceWriter } from './testing/helpers.ts'
+import { findTraceProblems, InMemoryTraceWriter } from './testing/helpers.ts'
 import {
   dropRandomLines,
   dropRestartLines,
@@ -33,7 +33,7 @@ const options = { numRuns: RUNS, endOnFailure: true, ...(LONG ? {} : { seed: 1 }
 
 /** Throws with the first problem and the lines leading up to it. */
 function expectNone(lines: readonly TraceOutputLine[], form = 'as it is'): void {
-  const [first] = checkTraceLines(lines).problems
+  const [first] = findTraceProblems(lines, { linesLost: form.endsWith('missing') })
   if (first === undefined) return
   throw new Error(
     [form, first, ...lines.slice(Math.max(0, first.line - 12), first.line)]
@@ -47,7 +47,9 @@ const FORMS: Readonly<Record<string, (lines: Whole, seed: number) => Whole>> = {
   'with 2 % of its lines missing': (lines, seed) => dropRandomLines(lines, 2, seed),
   'with 20 % of its lines missing': (lines, seed) => dropRandomLines(lines, 20, seed),
   // Not combined with dropped lines, which would make restarts indistinguishable from bugs.
-  'without restarts': dropRestartLines,
+  // Without any message, nothing shows that state is saved late, so a lost term would be reported.
+  'without restarts': (lines) =>
+    lines.some(({ event }) => event === 'recv') ? dropRestartLines(lines) : lines,
   'of a lab': toCourseLabFormat,
   'server by server': groupLinesByServer,
   'of a lab, server by server': (lines) => groupLinesByServer(toCourseLabFormat(lines)),

@@ -9,7 +9,8 @@ import { safeFuzzPlans } from '../../core/check/testing/fuzz-plans.ts'
 import { type FuzzPlan, runFuzzPlan } from '../../core/check/testing/fuzz-run.ts'
 import { BREAKABLE_RULES } from '../../core/raft/model/settings.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
-import { checkTraceLines } from './testing/helpers.ts'
+import { checkTrace } from './checks/checker.ts'
+import { parseTraceLines } from './testing/helpers.ts'
 import { RAFT_MUTANTS, type RaftMutant } from './testing/mutants.ts'
 import { MutationTestOracle } from './testing/oracle.ts'
 
@@ -52,11 +53,12 @@ function tally(name: string, run: typeof runFuzzPlan, broken: Partial<Settings>,
   for (const plan of fc.sample(safeFuzzPlans, { numRuns: runs * 10, seed: 7 })) {
     if (result.shown === runs) break
     const { first, lines } = traceOf(plan, run, broken)
-    const line = checkTraceLines(lines).problems[0]?.line ?? Number.POSITIVE_INFINITY
-    if (line < (first?.from ?? line + 1) && line < Number.POSITIVE_INFINITY) result.early++
+    const { findings } = checkTrace(parseTraceLines(lines))
+    const start = first?.from ?? Number.POSITIVE_INFINITY
+    if (findings.some(({ line, severity }) => line < start && severity !== 'warning')) result.early++
     if (first === null) continue
     result.shown++
-    if (line >= first.from && line <= first.to) result.named++
+    if (findings.some(({ line }) => line >= first.from && line <= first.to)) result.named++
   }
   return result
 }

@@ -1,22 +1,23 @@
 import type { World } from '../../../core/simulation/world.ts'
-import { findTraceProblems } from '../checks/checker.ts'
-import type { TraceProblem } from '../checks/problem.ts'
-import { TraceParser } from '../parsing/parser.ts'
+import { checkTrace } from '../checks/checker.ts'
+import type { TraceFinding } from '../checks/finding.ts'
+import type { TraceMapping } from '../normalize/conventions.ts'
+import { type ParsedTrace, TraceParser } from '../parsing/parser.ts'
 import { type TraceOutputLine, TraceWriter } from '../writing/trace-writer.ts'
 
-/** Parses and checks a trace, given as lines or as their JSON objects. Inconclusive problems are left out. */
-export function checkTraceLines(lines: readonly (string | object)[]): {
-  problems: TraceProblem[]
-  names: readonly string[]
-} {
-  const reading = new TraceParser()
-  for (const line of lines) reading.take(line)
-  const recording = reading.end()
-  return {
-    problems: findTraceProblems(recording).filter(({ isInconclusive }) => !isInconclusive),
-    names: recording.names,
-  }
+/** Parses a trace that is given as lines or as their JSON objects. */
+export function parseTraceLines(lines: readonly (string | object)[], mapping?: TraceMapping): ParsedTrace {
+  const parser = new TraceParser(mapping)
+  for (const line of lines) parser.take(line)
+  return parser.end()
 }
+
+/** Parses and checks a trace, and returns its findings other than warnings. */
+export const findTraceProblems = (
+  lines: readonly (string | object)[],
+  mapping?: TraceMapping,
+): TraceFinding[] =>
+  checkTrace(parseTraceLines(lines, mapping)).findings.filter(({ severity }) => severity !== 'warning')
 
 /** A trace writer for tests that collects its output in `lines`. */
 export class InMemoryTraceWriter extends TraceWriter {

@@ -33,13 +33,14 @@ export const toCourseLabFormat = (lines: Lines): Lines =>
   lines
     .filter(({ event }) => HANDLED.includes(event))
     .map((line) => {
-      const { node, peer, vote, type, snap } = line
+      const { node, peer, vote, type, snap, members } = line
       const terms = (line['log'] as readonly (readonly [number, string])[]).map(([term]) => term)
       return {
         ...line,
         node: node - 1,
         ...(typeof peer === 'number' ? { peer: peer - 1 } : {}),
         vote: typeof vote === 'number' ? vote - 1 : -1,
+        members: Array.isArray(members) ? members.map((id) => id - 1) : members,
         type: `*raft.${type}${`${type}`.endsWith('Reply') ? '' : 'Args'}`,
         log: snap === undefined ? [0, ...terms] : terms,
       }

@@ -10,7 +10,7 @@ import {
   scriptItemAt,
 } from '../../../core/simulation/testing/observed-run.ts'
 import { World } from '../../../core/simulation/world.ts'
-import { checkAndDescribeTrace } from './testing/trace-builders.ts'
+import { listTraceFindings } from './testing/trace-builders.ts'
 
 function someTrace(): readonly TraceOutputLine[] {
   const restart = [
@@ -64,7 +64,10 @@ test('parses and checks a corrupted trace without throwing', () => {
         left-- === 0 ? by : found,
       )
     }
-    for (const { sentence } of checkAndDescribeTrace(lines)) expect(sentence).toMatch(/[.]$/)
+    for (const finding of listTraceFindings(lines)) {
+      expect(finding).toMatch(/[.]$/)
+      expect(finding).not.toMatch(/undefined|NaN|Infinity/)
+    }
   }
   fc.assert(fc.property(fc.nat(1), fc.array(damage, { minLength: 1, maxLength: 8 }), check), {
     numRuns: 40,

@@ -1,9 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { computeCausalOrder } from '../../../analysis/trace/checks/causal-order.ts'
-import { findTraceProblems } from '../../../analysis/trace/checks/checker.ts'
-import { pairSendsWithReceives } from '../../../analysis/trace/checks/message-pairing.ts'
+import { computeCausalOrder } from '../../../analysis/trace/order/causal-order.ts'
+import { pairSendsWithReceives } from '../../../analysis/trace/order/message-pairing.ts'
 import { type ParsedTrace, TraceParser } from '../../../analysis/trace/parsing/parser.ts'
-import { checkAndDescribeTrace } from './testing/trace-builders.ts'
+import { reportOnTrace } from './testing/trace-builders.ts'
 
 function read(text: string, size = text.length): ParsedTrace {
   const parser = new TraceParser()
@@ -18,10 +17,10 @@ const START = [1, 2, 3].map(
 /** S2 votes for S3, whose log is shorter. */
 const WRONG =
   '{"t":9,"node":2,"event":"recv","peer":3,"type":"RequestVote","msg":{"Term":2,"CandidateId":3,"LastLogIndex":1,"LastLogTerm":1},"reply":{"Term":2,"VoteGranted":true},"term":2,"vote":3}'
-const SENTENCE = 'S2 voted for S3, though S2’s own log is newer.'
+const SENTENCE = 'S2 voted for S3, though its own log is more up-to-date.'
 
 const sentences = (...lines: readonly string[]) =>
-  checkAndDescribeTrace(lines).map(({ line, sentence }) => [line, sentence])
+  reportOnTrace(lines).problems.map(({ line, sentence }) => [line, sentence])
 
 describe('a trace gives the same result', () => {
   test.each([
@@ -52,7 +51,7 @@ describe('a trace gives the same result', () => {
   ])('with a log of %s', (_, log) => {
     const start = START.map((line) => line.replace('[1,1]', log))
     expect(sentences(...start, WRONG)).toEqual([[4, SENTENCE]])
-    expect(read(start.join('\n')).events[0]?.after.log.length).toBe(2)
+    expect(read(start.join('\n')).events[0]?.after.log?.length).toBe(2)
   })
 
   test('with 0-based log indexes', () => {
@@ -72,9 +71,11 @@ describe('a trace gives the same result', () => {
           line.replace(/"(node|peer|vote)":(\d)/g, (_, key, node) => `"${key}":${name(Number(node))}`),
         ),
       )
-    expect(renamed((node) => `${node - 1}`)).toEqual([[4, 'S1 voted for S2, though S1’s own log is newer.']])
+    expect(renamed((node) => `${node - 1}`)).toEqual([
+      [4, 'S1 voted for S2, though its own log is more up-to-date.'],
+    ])
     expect(renamed((node) => `"${'abc'[node - 1]}-1"`)).toEqual([
-      [4, 'b-1 voted for c-1, though b-1’s own log is newer.'],
+      [4, 'b-1 voted for c-1, though its own log is more up-to-date.'],
     ])
   })
 
@@ -102,7 +103,11 @@ test('only the entries from logFrom on are new', () => {
       .map(({ term }) => term)
   expect(terms('"logFrom":3,"log":[2]')).toEqual([1, 1, 2])
   expect(terms('"logFrom":2,"log":[3]')).toEqual([1, 3])
-  expect(log('"snap":[2,1],"log":[4]')).toMatchObject({ base: 2, baseTerm: 1, length: 3 })
+})
+
+test('a first entry with a later term than the snapshot is not a dummy', () => {
+  const { events } = read([...START, '{"node":1,"event":"state","term":4,"snap":[2,1],"log":[4]}'].join('\n'))
+  expect(events.at(-1)?.after.log).toMatchObject({ base: 2, baseTerm: 1, length: 3 })
 })
 
 test('an unreadable line is reported, and the rest is read', () => {
@@ -153,22 +158,17 @@ describe('event order', () => {
   })
 })
 
-test('roles can be numbers, as produced by Go’s iota', () => {
-  const role = (node: number, event: string, role: number, term: number) =>
-    `{"node":${node},"event":"${event}","role":${role},"term":${term}}`
-  const lines = [
-    ...[0, 1, 2].map((node) => role(node, 'start', 0, 0)),
-    ...[0, 1].flatMap((node) => [role(node, 'timeout', 1, 1), role(node, 'state', 2, 1)]),
-  ]
-  expect(checkAndDescribeTrace(lines).map(({ sentence }) => sentence)).toEqual([
-    'S1 and S0 both led in term 1.',
-  ])
-})
-
 test('state lines alone can reveal two leaders', () => {
   const leader = (node: string) => `{"node":"${node}","event":"state","term":3,"role":"Leader"}`
-  const recording = read([leader('a'), leader('b')].join('\n'))
-  expect(findTraceProblems(recording)).toMatchObject([
-    { line: 2, what: { violation: { kind: 'ElectionSafety', term: 3 } } },
+  expect(sentences(leader('a'), leader('b'))).toEqual([[2, 'b and a both acted as leader in term 3.']])
+})
+
+test('sentences use the program’s own numbering', () => {
+  const lines = [
+    '{"node":0,"event":"start","term":-1,"commit":-1,"log":[]}',
+    ...[1, 0].map((commit) => `{"node":0,"event":"state","term":0,"commit":${commit},"log":[0,0]}`),
+  ]
+  expect(reportOnTrace(lines).warnings).toMatchObject([
+    { sentence: 'S0 lowered its commitIndex from 1 to 0.' },
   ])
 })

@@ -13,7 +13,7 @@ import { delimiter, dirname, isAbsolute, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { checkAndDescribeTrace } from './testing/trace-builders.ts'
+import { listTraceFindings } from './testing/trace-builders.ts'
 
 const SNIPPETS_DIR = fileURLToPath(new URL('testing/snippets/', import.meta.url))
 const GUIDE = readFileSync(new URL('../../../../docs/your-own-raft.md', import.meta.url), 'utf8')
@@ -118,7 +118,7 @@ async function buildProgram(folder: string, language: Language): Promise<void> {
 }
 
 const LINES_PER_RUN = 13
-const WRONG_VOTE = 'S2 voted for S3, though S2’s own log is newer.'
+const WRONG_VOTE = 'S2 voted for S3, though its own log is more up-to-date.'
 const BUILD_TIMEOUT_MS = 300_000
 
 const languages = process.env['WHITEWATER_LONG'] === '1' ? { ...QUICK, ...EXTERNAL } : QUICK
@@ -153,7 +153,7 @@ for (const [name, language] of Object.entries(languages)) {
         { event: 'apply', index: 1, command },
         { event: 'state', log: [], snap: [1, 1] },
       ])
-      expect(checkAndDescribeTrace(lines)).toMatchObject([{ line: LINES_PER_RUN, sentence: WRONG_VOTE }])
+      expect(listTraceFindings(lines)).toEqual([`${LINES_PER_RUN} problem: ${WRONG_VOTE}`])
     })
 
     test('appends the next cluster of a test suite', async () => {
@@ -161,8 +161,8 @@ for (const [name, language] of Object.entries(languages)) {
       const correctRun = linesOf('suite.ndjson').slice(0, -1)
       writeFileSync(join(folder, 'suite.ndjson'), `${correctRun.join('\n')}\n`)
       await run({ RAFT_TRACE: 'suite.ndjson' })
-      expect(checkAndDescribeTrace(linesOf('suite.ndjson'))).toMatchObject([
-        { line: correctRun.length + LINES_PER_RUN, sentence: WRONG_VOTE },
+      expect(listTraceFindings(linesOf('suite.ndjson'))).toEqual([
+        `${correctRun.length + LINES_PER_RUN} problem: ${WRONG_VOTE}`,
       ])
     })
 

@@ -25,7 +25,15 @@ test('a check reports progress, then its result, and terminates its worker', () 
 })
 
 test('a trace is playable during the check, then seeks to the first problem', () => {
-  const metadata = { names: ['0', '1', '2'], files: [], events: 9, latencyMicros: 3000, hasClock: true }
+  const metadata = {
+    names: ['0', '1', '2'],
+    files: [],
+    events: 9,
+    latencyMicros: 3000,
+    hasSends: true,
+    hasUnloggedEntries: false,
+    hasClock: true,
+  }
   startTraceCheck('a', request)
   workers[0]?.respond({ kind: 'parsed', metadata })
   const check = currentCheck()

@@ -48,7 +48,8 @@ test('infers the snapshot threshold', () => {
 
 test('detects membership changes', () => {
   const change = { kind: 'ChangeMembers', add: [serverId(4)], remove: [] } as const
-  const script = [...ELECT_S1_SCRIPT, scriptItemAt(100, change)]
+  // A leader changes the configuration only after committing an entry in its own term.
+  const script = [...ELECT_S1_SCRIPT, scriptItemAt(50, clientPutIntervention('1')), scriptItemAt(100, change)]
   expect(convertTraceToScenario(replayOf(createTestSimulationConfig({ script }))).changesMembers).toBe(true)
 })
 
