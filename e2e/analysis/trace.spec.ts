@@ -57,7 +57,7 @@ test('the example trace shows its first violation, the offending line and the se
   await expectNoAxeViolations(page, 'the start page')
   await page.getByRole('button', { name: 'Try an example' }).click()
   await expect(now(page)).toContainText(
-    'Your Raft breaks a rule. At 344.1 ms: S1 voted for S3, though S1’s own log is newer. §5.4.1',
+    'Your Raft breaks a safety rule. At 344.1 ms: S1 voted for S3, though its own log is more up-to-date. §5.4.1',
   )
   await expect(lines(page).locator('mark')).toHaveText('"VoteGranted":true')
   await expect(page.getByRole('button', { name: 'S3, candidate, term 2, log to 1' })).toBeVisible()
@@ -116,7 +116,7 @@ test('the user can step through a violation’s causes, including in presentatio
   await page.getByRole('button', { name: 'Earlier' }).click()
   await expect(now(page)).toContainText('S3 starts an election.')
   await expect(page.getByText('Line 53 of your trace')).toBeVisible()
-  await page.getByRole('button', { name: 'To the problem' }).click()
+  await now(page).getByRole('button', { name: 'To the problem' }).click()
   await expect(page.getByText('Line 58 of your trace')).toBeVisible()
   await lines(page).getByRole('button', { name: /^60/ }).click()
   await expect(page.getByText('Line 60 of your trace')).toBeVisible()
@@ -127,7 +127,7 @@ test('the user can step through a violation’s causes, including in presentatio
   await page.keyboard.press('PageUp')
   await expect(words).toContainText('S2 votes for S3.')
   await page.keyboard.press('PageUp')
-  await expect(words).toContainText('Your Raft breaks a rule.')
+  await expect(words).toContainText('Your Raft breaks a safety rule.')
   await page.keyboard.press('PageUp')
   await expect(words).toContainText('S3 starts an election.')
   await expectNoAxeViolations(page, 'the page')
@@ -145,7 +145,7 @@ test('a correct run with the same faults is shown beside the trace and opens as 
   const correct = page.getByRole('region', { name: 'A correct Raft' })
   await expect(correct.getByRole('button', { name: /^S3, candidate, term 2/ })).toBeVisible()
   // In the correct run, S3 gets no votes because it lacks an entry.
-  await page.getByRole('button', { name: /S3 leads term 2/ }).click()
+  await page.getByRole('button', { name: /S3 became leader of term 2/ }).click()
   await expect(
     page.getByRole('region', { name: 'Your Raft' }).getByRole('button', { name: /^S3, leader/ }),
   ).toBeVisible()
@@ -178,20 +178,18 @@ test('the trace guide offers a logging snippet to copy and documents the format'
   await expect(page.getByText('Copied')).toBeVisible()
   expect(await page.evaluate(() => navigator.clipboard.readText())).toContain('def trace(server, event')
   await page.getByText('All about the format').click()
-  await expect(page.getByRole('cell', { name: 'logFrom' })).toBeVisible()
+  await expect(page.getByRole('cell', { name: 'logFrom', exact: true })).toBeVisible()
   await expectNoAxeViolations(page, 'the whole format')
 })
 
 const openFiles = (page: Page, files: Record<string, string | Buffer>) =>
-  page
-    .getByLabel('Trace', { exact: true })
-    .setInputFiles(
-      Object.entries(files).map(([name, data]) => ({
-        name,
-        mimeType: 'text/plain',
-        buffer: Buffer.from(data),
-      })),
-    )
+  page.getByLabel('Trace', { exact: true }).setInputFiles(
+    Object.entries(files).map(([name, data]) => ({
+      name,
+      mimeType: 'text/plain',
+      buffer: Buffer.from(data),
+    })),
+  )
 
 test('several files, plain or gzipped, are checked as one trace', async ({ page }) => {
   const [first = '', second = ''] = TWO_VOTES.split('\n')
@@ -200,6 +198,27 @@ test('several files, plain or gzipped, are checked as one trace', async ({ page 
   await expect(page.getByText('Line 1 of b.gz')).toBeVisible()
   await expect(lines(page)).toContainText(second)
   await expect(page.getByRole('region', { name: 'Problems' })).toContainText('b.gz:1: S2 voted for')
+})
+
+test('a problem’s causes use the trace’s server names, and its line is visible in a short window', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1366, height: 650 })
+  await page.goto('/#/trace')
+  await openFiles(page, { 'from-zero.log': TWO_VOTES.replaceAll('"node":2', '"node":0') })
+  await expect(lines(page).locator('mark')).toBeInViewport()
+  await expect(page.getByRole('list', { name: 'How it came about' })).toContainText('S0 voted for S3')
+})
+
+test('a trace with too many servers says why it is neither replayed nor read in full', async ({ page }) => {
+  const starts = Array.from({ length: 200 }, (_, node) => JSON.stringify({ t: 1, node, event: 'start' }))
+  await page.goto('/#/trace')
+  await openFiles(page, { 'many.log': starts.join('\n') })
+  await expect(page.getByText('because it has more than 9 servers')).toBeVisible()
+  await expect(page.getByText('at most 100 servers').first()).toBeVisible()
+  const download = page.waitForEvent('download')
+  await page.getByRole('button', { name: 'Save report' }).click()
+  expect(readFileSync(await (await download).path(), 'utf8')).toContain('100 lines could not be read.')
 })
 
 test('unknown state is shown as unknown, and a corrected convention is applied and saved', async ({

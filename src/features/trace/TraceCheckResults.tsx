@@ -1,9 +1,12 @@
 import { useEffect, useRef } from 'react'
 import type { TraceProblemSummary } from '../../content/narration/trace/report.ts'
 import { formatTraceLines } from '../../content/narration/trace/summary.ts'
-import { formatCountWithNoun, formatInteger } from '../../ui/components/format.ts'
+import { MAX_SERVERS } from '../../core/base/ids.ts'
+import { Button } from '../../ui/components/Button.tsx'
+import { formatInteger } from '../../ui/components/format.ts'
 import { PaperSectionLink } from '../../ui/components/rich-text.tsx'
-import { TraceOutcome, UncheckedTraceParts } from './report/report-sections.tsx'
+import { saveTraceReport } from './report/html-report.tsx'
+import { formatTraceSize, TraceOutcome, UncheckedTraceParts } from './report/report-sections.tsx'
 import { TraceExcerpt } from './report/TraceExcerpt.tsx'
 import type { LoadedTrace } from './state/trace-check.ts'
 import { TraceConventionsForm } from './TraceConventionsForm.tsx'
@@ -21,9 +24,16 @@ export function TraceCheckResults({ trace, result }: { trace: LoadedTrace; resul
     <>
       <p ref={summaryRef} className="trace-about" tabIndex={-1}>
         <b>{trace.name}</b>
-        {events > 0 &&
-          ` · ${formatCountWithNoun(servers, 'server')} · ${formatCountWithNoun(events, 'event')}`}
+        {events > 0 && ` · ${formatTraceSize(servers, events, result.runStarts.length)}`}
       </p>
+      {events > 0 && (
+        <p className="trace-note">
+          This trace cannot be replayed, because it has more than {MAX_SERVERS} servers.{' '}
+          <Button small onClick={() => saveTraceReport(trace.name, result)}>
+            Save report
+          </Button>
+        </p>
+      )}
       {first === undefined ? (
         <section className="trace-card">
           <TraceOutcome result={result} Heading="h2" />

@@ -2,10 +2,10 @@ import { navigate } from '../../services/routing/navigation.ts'
 import { COURSE_URL_FRAGMENT } from '../../services/routing/routes.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { CommandButton } from '../../ui/components/CommandButton.tsx'
-import { formatCountWithNoun } from '../../ui/components/format.ts'
 import { ToastRegion } from '../../ui/components/ToastRegion.tsx'
 import { useRun } from '../../ui/hooks/run-context.ts'
 import { downloadTraceReport } from './report/html-report.tsx'
+import { formatTraceSize } from './report/report-sections.tsx'
 import { startReferenceSimulation } from './state/reference-run.ts'
 import { unloadTraceFile } from './state/trace-check.ts'
 import '../../ui/workspace/header.css'
@@ -20,7 +20,8 @@ export function TraceHeader() {
   const currentProblem = useCurrentTraceProblem()
   const [first] = useTraceProblems()
   const { input, choose } = useTraceFilePicker()
-  const { names, events } = playback.metadata
+  const { names, events, hasSends } = playback.metadata
+  const runs = trace.result?.runStarts.length ?? 1
   return (
     <header className="header">
       <h1 className="header-logo">
@@ -33,9 +34,7 @@ export function TraceHeader() {
       <span className="trace-name" title={name}>
         {name}
       </span>
-      <span className="chip trace-size">
-        Your Raft · {formatCountWithNoun(names.length, 'server')} · {formatCountWithNoun(events, 'event')}
-      </span>
+      <span className="chip trace-size">Your Raft · {formatTraceSize(names.length, events, runs)}</span>
       <ToastRegion />
       <nav className="header-nav" aria-label="Page">
         <Button variant="quiet" className="header-wide" onClick={() => navigate(COURSE_URL_FRAGMENT)}>
@@ -49,7 +48,7 @@ export function TraceHeader() {
         <Button
           variant="quiet"
           title="See what a correct Raft makes of the same faults and commands"
-          onClick={() => void startReferenceSimulation(run)}
+          onClick={() => void startReferenceSimulation(run, { runs, hasSends })}
         >
           <span className="header-wide">Open as scenario</span>
           <span className="header-narrow">Compare</span>

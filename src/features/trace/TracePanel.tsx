@@ -13,7 +13,7 @@ import { useCurrentTraceProblem, useTrace, useTraceProblems } from './trace-cont
 import type { SeekableTraceProblem, SeekableTraceProblemSummary } from './worker/protocol.ts'
 import '../../ui/cluster/safety/safety.css'
 
-const CONTEXT_LINES = 3
+const CONTEXT_LINES = 2
 
 /**
  * Shows the trace lines around the current event and the problems found. Clicking a line seeks to its event.
@@ -44,6 +44,7 @@ export function TracePanel() {
           </>
         )}
       </p>
+      {followed !== null && <p className="trace-hint">{followed.hint}</p>}
       <ol className="trace-lines" aria-label="Lines of the trace">
         {lines.map(({ line, text, events: at }) => {
           const isCurrent = line === currentLine?.line
@@ -74,11 +75,18 @@ export function TracePanel() {
         })}
       </ol>
       {result !== null && <TraceNumberingNote result={result} />}
+      {!playback.metadata.hasClock && (
+        <p className="trace-note">The trace has no usable timestamps, so events are shown 1 ms apart.</p>
+      )}
+      {playback.metadata.hasUnloggedEntries && (
+        <p className="trace-note">Earlier entries that the trace does not show are drawn as a snapshot.</p>
+      )}
       {followed !== null && <ProblemDetails problem={followed} events={events} />}
       {findings
         .filter((other) => other !== problem && other.events === events)
-        .map(({ sentence, detail, hint }) => (
+        .map(({ sentence, detail, hint, severity }) => (
           <p key={sentence}>
+            {severity === 'warning' && 'Warning: '}
             <b>{sentence}</b> {detail} {hint}
           </p>
         ))}
@@ -110,13 +118,12 @@ interface ProblemDetailsProps {
   readonly events: number
 }
 
-/** Shows a problem's debugging hint, consequences and causes. */
+/** Shows a problem's repetitions, consequences and causes. */
 function ProblemDetails({ problem, events }: ProblemDetailsProps) {
   const { metadata } = useTrace().playback
-  const { hint, again, consequences } = problem
+  const { again, consequences } = problem
   return (
     <>
-      <p className="trace-hint">{hint}</p>
       {again.length > 0 && <p>It happens again: {formatTraceLines(metadata, again)}.</p>}
       {consequences.length > 0 && (
         <section aria-label="What it led to">

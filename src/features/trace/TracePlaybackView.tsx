@@ -151,7 +151,7 @@ function ReferenceComparison({ referenceRun, mainRun }: { referenceRun: Run; mai
       <section aria-label="A correct Raft">
         <header>
           <h2>A correct Raft</h2>
-          <span>same faults and commands</span>
+          <span>recorded faults and commands</span>
           <Button small onClick={open}>
             Open alone
           </Button>

@@ -32,7 +32,7 @@ export function TraceProblemBar() {
     <section className="live-caption" aria-label="Now" data-violation={problem?.severity}>
       {problem === null ? <EventCaption /> : <TraceProblemCaption problem={problem} />}
       {problem !== null && (
-        <Button onClick={() => showInPanel('.safety-violation')}>How it came about</Button>
+        <Button onClick={() => showInPanel('.safety-violation:not(:empty)')}>How it came about</Button>
       )}
       {result === null ? (
         <p className="trace-checking" role="status">
@@ -81,12 +81,12 @@ export function TraceOutcomeChip() {
   )
 }
 
+/** Opens the trace panel and scrolls to `selector`, or to the top if nothing matches it. */
 function showInPanel(selector: string): void {
+  const find = (part: string) => document.querySelector(`.trace-panel ${part}`)
   openAndScrollToSidePanel('trace')
   // Wait a frame, since the trace panel may not be mounted yet.
-  requestAnimationFrame(() =>
-    smoothScrollIntoView(document.querySelector(`.trace-panel ${selector}`), 'nearest'),
-  )
+  requestAnimationFrame(() => smoothScrollIntoView(find(selector) ?? find('.trace-location'), 'nearest'))
 }
 
 /** A caption that states which Raft rule the current trace event violates, with the offending values. */
@@ -96,7 +96,7 @@ export function TraceProblemCaption({ problem }: { problem: SeekableTraceProblem
   return (
     <div className="live-caption-text">
       <p>
-        <b>{problem.severity === 'problem' ? 'Your Raft breaks a rule.' : 'Warning.'}</b> At{' '}
+        <b>{problem.severity === 'problem' ? 'Your Raft breaks a safety rule.' : 'Warning.'}</b> At{' '}
         {formatMillisWithoutUnit(at)} ms: {sentence} <PaperSectionLink rule={section} />
       </p>
       <p className="live-caption-technical">{detail}</p>
@@ -104,7 +104,7 @@ export function TraceProblemCaption({ problem }: { problem: SeekableTraceProblem
   )
 }
 
-/** Marks each finding on the timeline with a vertical line and a ring on the offending server's lane. */
+/** Marks each finding on the timeline with a vertical line and a ring on the lane of the server that wrote its line. */
 export function TraceProblemMarkers() {
   const run = useRun()
   const { playback, result } = useTrace()

@@ -59,7 +59,8 @@ function termFacts({
 }
 
 /** Facts about elections and role changes (Raft §5.2). */
-function roleFacts({ before, after: { role, term }, kind, server, replay, step }: ReplayStep): RaftFact[] {
+function roleFacts({ before, after, kind, server, replay, step }: ReplayStep): RaftFact[] {
+  const { role, term } = after
   if (term === null) return []
   const isNew = before.role !== null && (role !== before.role || term > (before.term ?? term))
   if (!isNew && kind !== 'timeout') return []
@@ -68,7 +69,7 @@ function roleFacts({ before, after: { role, term }, kind, server, replay, step }
   if (role === 'pre-candidate')
     return [{ ...asks, kind: 'PreVoteStarted', rule: 'D 9.6', term: toTerm(term + 1), forced: false }]
   if (role === 'leader' && isNew) {
-    const servers = replay.clusterAt(step).length
+    const servers = replay.configurationOf(after, step).length
     return [{ kind: 'BecameLeader', rule: '§5.2', server, term, voters: replay.votersOf(step), servers }]
   }
   const leader = replay.leaderAt(step)

@@ -74,6 +74,11 @@ export class TraceReplay {
     return this.recording.runs[this.runOf(step)]?.servers.map(nodeIndexToServerId) ?? []
   }
 
+  /** Returns the voters in a state's configuration, or all servers of the run if the trace does not name them. */
+  configurationOf({ members }: TraceServerState, step: number): ServerId[] {
+    return members?.every((node) => node >= 0) ? members.map(nodeIndexToServerId) : this.clusterAt(step)
+  }
+
   private runOf(step: number): number {
     return Math.max(0, countLeadingMatches(this.timeline.starts, (start) => start <= step) - 1)
   }
@@ -149,7 +154,9 @@ export class TraceReplay {
       if (kind !== 'recv' || message?.kind !== 'RequestVoteReply') continue
       if (message.granted && message.term === after.term) voters.add(peer)
     }
-    return 2 * voters.size > this.clusterAt(step).length ? this.idsOf((one) => voters.has(one)) : []
+    const configuration = this.configurationOf(after, step)
+    const counted = this.idsOf((one) => voters.has(one)).filter((id) => configuration.includes(id))
+    return 2 * counted.length > configuration.length ? counted : []
   }
 
   /** Returns the highest commitIndex of any server after `over` steps. */
@@ -172,12 +179,15 @@ export class TraceReplay {
     }
     reset(-1)
     const laterStarts = new Set(this.timeline.starts.slice(1))
-    this.timeline.events.forEach(({ kind, node, after }, event) => {
+    this.timeline.events.forEach(({ kind, node, after, message }, event) => {
       if (laterStarts.has(event)) reset(event)
-      const [role, term] = [after.role ?? 'follower', after.term ?? 0]
       const server = nodeIndexToServerId(node)
       const state = kind === 'crash' ? 'down' : 'up'
       const was = latest[server]
+      const role = after.role ?? 'follower'
+      // Without states, the messages still show which terms have begun. A PreVote names a term that has not.
+      const hasBegun = message !== null && message.kind !== 'Other' && !message.kind.startsWith('PreVote')
+      const term = after.term ?? Math.max(was?.term ?? 0, hasBegun ? (message.term ?? 0) : 0)
       if (was?.role === role && was.term === term && was.state === state) return
       note({ event, at: this.timeOf(event), server, role, term, state })
     })

@@ -1,7 +1,6 @@
-import { computeCausalOrder } from '../checks/causal-order.ts'
-import { pairSendsWithReceives, type SendReceivePairing } from '../checks/message-pairing.ts'
-import type { TraceEvent } from '../event.ts'
-import type { TraceRun } from '../parsing/parser.ts'
+import type { TraceEvent, TraceRun } from '../event.ts'
+import { computeCausalOrder } from '../order/causal-order.ts'
+import { pairSendsWithReceives, type SendReceivePairing } from '../order/message-pairing.ts'
 
 /** A trace's events in chronological order on one clock. An index into `events` is called a step. */
 export interface TraceTimeline {

@@ -13,15 +13,11 @@ import type { ServerViewModel, TraceFileLine } from '../../../engine/protocol/pr
 import { pausePlayback } from '../../../services/actions/playback.ts'
 import { downloadFile } from '../../../services/persistence/files.ts'
 import { showToast } from '../../../services/ui-state/ui-store.ts'
-import {
-  formatCountWithNoun,
-  formatMillisWithoutUnit,
-  formatServerName,
-} from '../../../ui/components/format.ts'
+import { formatMillisWithoutUnit, formatServerName } from '../../../ui/components/format.ts'
 import type { LoadedTrace } from '../state/trace-check.ts'
 import type { SeekableTraceProblem, TraceCheckResult } from '../worker/protocol.ts'
 import style from './report.css?inline'
-import { TraceNumberingNote, TraceOutcome, UncheckedTraceParts } from './report-sections.tsx'
+import { formatTraceSize, TraceNumberingNote, TraceOutcome, UncheckedTraceParts } from './report-sections.tsx'
 import { ServerStateCells } from './ServerStateCells.tsx'
 import { TraceExcerpt } from './TraceExcerpt.tsx'
 
@@ -37,12 +33,13 @@ export async function downloadTraceReport(
   const data = problem && (await collectReportData(run, trace, problem))
   if (data === null || trace.result === null)
     return showToast('The report could not be written. Go to the problem and try again.', 'bad')
-  const name = `${trace.name.replace(/\.\w+$/, '').replace(/[^\p{L}\p{N}]+/gu, '-') || 'trace'}-report.html`
-  downloadFile(
-    name,
-    renderReportHtml(<Report name={trace.name} result={trace.result} data={data} />),
-    'text/html',
-  )
+  saveTraceReport(trace.name, trace.result, data)
+}
+
+/** Downloads the report. Without `data`, which needs playback, it lists the findings but not their causes. */
+export function saveTraceReport(traceName: string, result: TraceCheckResult, data?: ReportData): void {
+  const name = `${traceName.replace(/\.\w+$/, '').replace(/[^\p{L}\p{N}]+/gu, '-') || 'trace'}-report.html`
+  downloadFile(name, renderReportHtml(<Report name={traceName} result={result} data={data} />), 'text/html')
   showToast(`Saved as ${name}`)
 }
 
@@ -98,8 +95,7 @@ function Report({
   return (
     <main>
       <p className="about">
-        <b>{name}</b> · {formatCountWithNoun(result.servers, 'server')} ·{' '}
-        {formatCountWithNoun(result.events, 'event')}
+        <b>{name}</b> · {formatTraceSize(result.servers, result.events, result.runStarts.length)}
       </p>
       {data === undefined ? <TraceOutcome result={result} Heading="h1" /> : <Explanation data={data} />}
       {Object.entries({ 'All problems': result.problems, 'All warnings': result.warnings }).map(
@@ -139,7 +135,12 @@ function Explanation({ data }: { data: ReportData }) {
   const { line, sentence, detail, hint, section, field, consequences, severity } = problem
   return (
     <article className={severity}>
-      {severity === 'warning' && <p>This is a warning, not a broken safety rule.</p>}
+      {severity === 'warning' && (
+        <p>
+          This is a warning, not a safety problem.{' '}
+          {result.problems.length > 0 && <b>The trace also has safety problems, which are listed below.</b>}
+        </p>
+      )}
       <h1>
         {formatTraceLines(result, [line])}: {sentence} <small>Raft {section}</small>
       </h1>

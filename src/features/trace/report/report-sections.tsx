@@ -4,7 +4,7 @@ import {
   getTraceOutcome,
   TRACE_OUTCOME_TEXT,
 } from '../../../content/narration/trace/summary.ts'
-import { formatInteger } from '../../../ui/components/format.ts'
+import { formatCountWithNoun, formatInteger } from '../../../ui/components/format.ts'
 import type { TraceCheckResult } from '../worker/protocol.ts'
 
 interface Props {
@@ -26,7 +26,15 @@ export function TraceOutcome({ result, Heading }: Props) {
   )
 }
 
-/** A list of up to this many unreadable lines starts out expanded. */
+/** Formats a trace's size as "3 servers · 120 events", with the number of runs if there are several. */
+export const formatTraceSize = (servers: number, events: number, runs: number): string =>
+  [
+    formatCountWithNoun(servers, 'server'),
+    formatCountWithNoun(events, 'event'),
+    ...(runs > 1 ? [formatCountWithNoun(runs, 'run')] : []),
+  ].join(' · ')
+
+/** This many unreadable lines are always shown. The others start out collapsed. */
 const FEW_LINES = 3
 
 /** Lists the rules that could not be checked and the lines that could not be read, each with the reason. */
@@ -34,6 +42,11 @@ export function UncheckedTraceParts({ result, Heading }: Props) {
   const { notChecked, unreadable, unreadableLines } = result
   if (notChecked.length + unreadable.length === 0) return null
   const more = unreadableLines - unreadable.length
+  const items = unreadable.map(({ line, why }) => (
+    <li key={`${line} ${why}`}>
+      <b>{formatTraceLines(result, [line])}:</b> {why}
+    </li>
+  ))
   return (
     <section className="trace-unchecked" aria-label="Not checked">
       <Heading>Not checked</Heading>
@@ -43,14 +56,16 @@ export function UncheckedTraceParts({ result, Heading }: Props) {
         </p>
       ))}
       {unreadable.length > 0 && (
-        <details open={unreadableLines <= FEW_LINES}>
-          <summary>Unreadable lines ({formatInteger(unreadableLines)})</summary>
+        <>
+          <p>{formatCountWithNoun(unreadableLines, 'line')} could not be read.</p>
+          <ul>{items.slice(0, FEW_LINES)}</ul>
+        </>
+      )}
+      {unreadable.length > FEW_LINES && (
+        <details>
+          <summary>Show more</summary>
           <ul>
-            {unreadable.map(({ line, why }) => (
-              <li key={`${line} ${why}`}>
-                <b>{formatTraceLines(result, [line])}:</b> {why}
-              </li>
-            ))}
+            {items.slice(FEW_LINES)}
             {more > 0 && <li>… and {formatInteger(more)} more</li>}
           </ul>
         </details>

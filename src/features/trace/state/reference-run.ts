@@ -12,9 +12,12 @@ export const referenceSimulationStore = createErrorIsolatingStore<{ readonly run
 
 /**
  * Simulates how correct Raft handles a trace's faults and client commands, and plays that in sync with the
- * trace. Shows a toast if some of the trace cannot be reproduced.
+ * trace. Shows a toast if some of the trace cannot be reproduced. `runs` is the number of clusters in it.
  */
-export async function startReferenceSimulation(recorded: Run): Promise<void> {
+export async function startReferenceSimulation(
+  recorded: Run,
+  { runs, hasSends }: { readonly runs: number; readonly hasSends: boolean },
+): Promise<void> {
   const response = await recorded.request({ kind: 'scenario' })
   const { scenario = null, isWhole = true, changesMembers = false } = response ?? {}
   if (scenario === null) return showToast('This trace cannot be turned into a scenario.', 'bad')
@@ -28,6 +31,8 @@ export async function startReferenceSimulation(recorded: Run): Promise<void> {
   referenceSimulationStore.setState({ run })
   const caveats = [
     ...(isWhole ? [] : ['The trace is long: only its beginning fits into a scenario.']),
+    ...(runs > 1 ? ['The trace has several runs, but the correct Raft is one cluster throughout.'] : []),
+    ...(hasSends ? [] : ['Without “send” lines, partitions and lost requests are not reproduced.']),
     ...(changesMembers
       ? ['Members seem to change in the trace. Here, all servers are members throughout.']
       : []),

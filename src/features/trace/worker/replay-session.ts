@@ -65,6 +65,8 @@ export class TraceReplaySession implements TraceWorkerApi {
       events: length,
       latencyMicros: medianLatency,
       hasClock: timeline.hasClock,
+      hasSends: timeline.events.some(({ kind }) => kind === 'send'),
+      hasUnloggedEntries: timeline.events.some(({ after }) => (after.log?.base ?? 0) > (after.snapshot ?? 0)),
     }
   }
 
@@ -227,7 +229,7 @@ function buildRecordedServerFrame(
   columns: number,
 ): ServerViewModel {
   const { state, isUp } = replay.serverAt(node, eventCount)
-  const voters = replay.clusterAt(eventCount - 1)
+  const voters = replay.configurationOf(state, eventCount - 1)
   const log = state.log ?? emptyLog()
   const currentTerm = state.term ?? term(0)
   const role = state.role ?? 'follower'

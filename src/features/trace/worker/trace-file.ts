@@ -2,7 +2,7 @@ import { checkTraceIncrementally } from '../../../analysis/trace/checks/checker.
 import type { TraceVerdict } from '../../../analysis/trace/checks/finding.ts'
 import type { TraceMapping } from '../../../analysis/trace/normalize/conventions.ts'
 import type { ParsedTrace } from '../../../analysis/trace/parsing/parser.ts'
-import { readTraceFiles } from '../../../analysis/trace/read-files.ts'
+import { readTraceFiles } from '../../../analysis/trace/parsing/read-files.ts'
 import { shortenServerNames } from '../../../analysis/trace/replay/server-names.ts'
 import {
   buildTraceReport,

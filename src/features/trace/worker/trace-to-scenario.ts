@@ -1,5 +1,5 @@
-import { membershipSeemsToChange } from '../../../analysis/trace/checks/membership.ts'
 import type { TraceEvent } from '../../../analysis/trace/event.ts'
+import { membershipSeemsToChange } from '../../../analysis/trace/history/membership.ts'
 import { nodeIndexToServerId, type TraceReplay } from '../../../analysis/trace/replay/replay.ts'
 import type { ReplayMessage } from '../../../analysis/trace/replay/replay-messages.ts'
 import type { Micros, ServerId } from '../../../core/base/ids.ts'

@@ -54,10 +54,14 @@ function PresentationLegend() {
 /** The Raft extensions whose legend symbols are drawn on servers rather than as messages. */
 const SERVER_STATE_EXTENSIONS: readonly string[] = ['lease', 'checkQuorum', 'disk']
 
-/** The collapsible legend of the stage's symbols. Starts collapsed in narrow windows. */
+/**
+ * The collapsible legend of the stage's symbols. Starts collapsed in narrow windows, and for traces, whose
+ * stage can be narrow in a wide window too.
+ */
 function FullLegend() {
   const extensions = useRunState(({ frame }) => (frame === null ? '' : activeExtensions(frame).join()))
-  const isOpen = useSyncExternalStore(onResize, isWideWindow, isWideWindow)
+  const { isRecorded } = useRun()
+  const isOpen = useSyncExternalStore(onResize, isWideWindow, isWideWindow) && !isRecorded
   return (
     <details className="legend" open={isOpen}>
       <summary>

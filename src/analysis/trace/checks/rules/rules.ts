@@ -1,0 +1,24 @@
+import { APPEND_ENTRIES_RULES } from './append-entries.ts'
+import { APPLY_RULES } from './apply.ts'
+import { CANDIDATE_RULES } from './candidates.ts'
+import { ELECTION_PROGRESS_RULES } from './election-progress.ts'
+import { SNAPSHOT_RULES } from './install-snapshot.ts'
+import { LEADER_RULES } from './leaders.ts'
+import { REPLICATION_PROGRESS_RULES } from './replication-progress.ts'
+import { REQUEST_VOTE_RULES } from './request-vote.ts'
+import { SAFETY_RULES } from './safety.ts'
+import { STATE_RULES } from './state.ts'
+
+/** Every rule that traces are checked against. When one line breaks several, the first is the likeliest cause. */
+export const TRACE_RULES = {
+  ...STATE_RULES,
+  ...REQUEST_VOTE_RULES,
+  ...CANDIDATE_RULES,
+  ...APPEND_ENTRIES_RULES,
+  ...SNAPSHOT_RULES,
+  ...LEADER_RULES,
+  ...APPLY_RULES,
+  ...SAFETY_RULES,
+  ...ELECTION_PROGRESS_RULES,
+  ...REPLICATION_PROGRESS_RULES,
+}

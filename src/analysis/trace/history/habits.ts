@@ -1,0 +1,126 @@
+// Raft leaves implementations some choices. These functions infer which ones a program made, from a whole run.
+
+import { count, median, min } from 'd3'
+import { isLessUpToDate, lastEntryOf } from './logs.ts'
+import type { TraceStep } from './step.ts'
+
+const MIN_HEARTBEAT_SAMPLES = 3
+
+/** The choices of a program that change what its trace must look like. */
+export interface ProgramHabits {
+  /** Whether every reply has the server's term after handling the request. Many programs fill it in earlier. */
+  readonly hasExactReplyTerms: boolean
+  /** Whether servers reply as soon as they handle a request, so that they must have saved their state by then. */
+  readonly repliesAtOnce: boolean
+  /** Whether a crash can lose state that the trace shows, because the server had not yet saved or revealed it. */
+  readonly savesInBackground: boolean
+  /** Whether servers ignore RequestVote while they believe that there is a leader (Thesis §4.2.3). */
+  readonly ignoresCandidates: 'yes' | 'no' | 'maybe'
+  /**
+   * The kinds of replies whose higher term a server has ignored while it was waiting for them. Other ignored
+   * replies may answer a request from an earlier term, and dropping those is a common and safe choice.
+   */
+  readonly ignoredReplyKinds: ReadonlySet<string | undefined>
+  /** The median time between heartbeats in µs, or `null` without enough heartbeats or without timestamps. */
+  readonly heartbeatMicros: number | null
+}
+
+/** Infers a program's habits from the steps of one run, whose requests and replies are already paired. */
+export function inferHabits(steps: readonly TraceStep[]): ProgramHabits {
+  const appends = steps.filter((step) => step.received?.kind === 'AppendEntries' && step.isInOwnTerm)
+  const votes = steps.filter(({ received, accepted }) => received?.kind === 'RequestVote' && accepted)
+  // The reply to a server's last request may have been cut off.
+  const requests = [...appends, ...votes].filter(
+    ({ next, replyStep }) => replyStep !== null || (next !== null && !next.followsGap),
+  )
+  const repliesAtOnce =
+    requests.length > 0 &&
+    requests.every(({ event, replyStep }) => !event.early && replyStep?.event.at === event.at)
+  const heartbeatMicros = measureHeartbeats(appends)
+  return {
+    hasExactReplyTerms: steps.every(hasExactReplyTerm),
+    repliesAtOnce,
+    savesInBackground:
+      !repliesAtOnce &&
+      (steps.some(({ event }) => event.message !== null) ||
+        steps.every(({ node }) => node === steps[0]?.node)),
+    ignoresCandidates: inferIgnoresCandidates(steps, heartbeatMicros ?? 0),
+    ignoredReplyKinds: findIgnoredReplyKinds(steps),
+    heartbeatMicros,
+  }
+}
+
+function hasExactReplyTerm({ sent, term, answers }: TraceStep): boolean {
+  if (!sent?.kind.endsWith('Reply') || sent.kind === 'PreVoteReply') return true
+  return (
+    sent.term !== null && sent.term >= Math.min(answers?.messageTerm ?? 0, term ?? Number.POSITIVE_INFINITY)
+  )
+}
+
+/** Measures the pauses before requests that are empty or repeated, since new entries are sent at once. */
+function measureHeartbeats(appends: readonly TraceStep[]): number | null {
+  const latest: TraceStep[] = []
+  const gaps = appends.map((step) => {
+    const last = latest[step.node]
+    latest[step.node] = step
+    const isHeartbeat = !step.entries?.length || !step.accepted
+    return (
+      (isHeartbeat && last?.messageTerm === step.messageTerm && step.event.at - last.event.at) || undefined
+    )
+  })
+  return count(gaps) < MIN_HEARTBEAT_SAMPLES ? null : (median(gaps) ?? null)
+}
+
+/** Whether a step's server leads, or has reason to believe that another one does. */
+export const mayKnowLeader = ({ followsGap, role, leaderContact }: TraceStep): boolean =>
+  followsGap || role === 'leader' || (role !== 'candidate' && leaderContact !== null)
+
+/**
+ * The extension shows when a candidate is ignored that would otherwise get the vote. It is ruled out if one is
+ * ignored although there is no leader, or deposes a live leader other than by a leadership transfer.
+ */
+function inferIgnoresCandidates(
+  steps: readonly TraceStep[],
+  heartbeatMicros: number,
+): ProgramHabits['ignoresCandidates'] {
+  const requests = steps.filter(({ received }) => received?.kind === 'RequestVote')
+  const ignored = requests.filter(({ ignoresTerm }) => ignoresTerm)
+  if (
+    ignored
+      .filter(mayKnowLeader)
+      .some(
+        ({ entryId, log, accepted }) =>
+          entryId && log && !accepted && !isLessUpToDate(entryId, lastEntryOf(log)),
+      )
+  )
+    return 'yes'
+  if (ignored.some((step) => step.replyStep !== null && !mayKnowLeader(step))) return 'no'
+  if (
+    steps.some(({ received }) => received?.kind === 'Other' && /timeout_?now|transfer/i.test(received.name))
+  )
+    return 'maybe'
+  const sinceLeader = min(requests, ({ term, oldTerm, oldRole, leaderContact, event }) => {
+    if (term === null || oldTerm === null || term <= oldTerm) return undefined
+    if (oldRole === 'leader') return 0
+    return leaderContact?.messageTerm === oldTerm ? event.at - leaderContact.event.at : undefined
+  })
+  return sinceLeader === undefined || sinceLeader > 1.5 * heartbeatMicros ? 'maybe' : 'no'
+}
+
+function findIgnoredReplyKinds(steps: readonly TraceStep[]): Set<string | undefined> {
+  const oldestRequests = new Map<string, number>()
+  for (const { node, peer, sent, answers } of steps) {
+    if (!sent?.kind.endsWith('Reply')) continue
+    const key = `${node} ${peer} ${sent.kind} ${sent.term}`
+    oldestRequests.set(
+      key,
+      Math.min(answers?.messageTerm ?? 0, oldestRequests.get(key) ?? Number.POSITIVE_INFINITY),
+    )
+  }
+  const isAwaited = ({ node, peer, role, term, received }: TraceStep) =>
+    role === (received?.kind === 'RequestVoteReply' ? 'candidate' : 'leader') &&
+    oldestRequests.get(`${peer} ${node} ${received?.kind} ${received?.term}`) === term
+  return new Set(
+    steps.filter((step) => step.ignoresTerm && isAwaited(step)).map(({ received }) => received?.kind),
+  )
+}

@@ -1,0 +1,69 @@
+// Queries on logs and messages in which some entries are compacted or have an unknown term, written as 0.
+
+import type { Log, LogEntry } from '../../../core/raft/model/log.ts'
+import type { RecordedEntryId, TraceMessage } from '../parsed-line.ts'
+
+/** Returns the entry at `index`, or `undefined` if it is compacted or absent. */
+const findEntry = (log: Log, index: number): LogEntry | undefined =>
+  index > log.base && index <= log.length ? log.buffer[index - 1 - log.base] : undefined
+
+/** Returns the term of the entry at `index`, or 0 if it is unknown or absent. */
+export const findTerm = (log: Log, index: number): number =>
+  index === log.base ? log.baseTerm : (findEntry(log, index)?.term ?? 0)
+
+/** Returns the index and term of the last entry, which may be the snapshot's. */
+export const lastEntryOf = (log: Log): RecordedEntryId => ({
+  index: log.length,
+  term: findTerm(log, log.length),
+})
+
+/** Whether two terms are both known and differ. */
+export const termsDiffer = (a: number, b: number): boolean => a > 0 && b > 0 && a !== b
+
+/** Whether the log certainly does not contain the entry. */
+export const lacksEntry = (log: Log, { index, term }: RecordedEntryId): boolean =>
+  index > log.length || termsDiffer(findTerm(log, index), term)
+
+/** Whether a log that ends with `a` is certainly less up-to-date than one that ends with `b` (§5.4.1). */
+export function isLessUpToDate(a: RecordedEntryId, b: RecordedEntryId): boolean {
+  if (a.index === 0) return b.index > 0
+  return a.term > 0 && b.term > 0 && (a.term === b.term ? a.index < b.index : a.term < b.term)
+}
+
+/** Returns the command of the entry at `index`, or an empty string if the trace does not show it. */
+export function commandOf(log: Log, index: number): string {
+  const payload = findEntry(log, index)?.command
+  return payload?.kind === 'Recorded' ? payload.text : ''
+}
+
+/** Returns the length of the prefix in which two logs are not known to differ. */
+export function countCommonEntries(a: Log, b: Log): number {
+  const shorter = Math.min(a.length, b.length)
+  if (a.buffer === b.buffer) return shorter
+  for (let index = Math.max(a.base, b.base, 1); index <= shorter; index++)
+    if (termsDiffer(findTerm(a, index), findTerm(b, index))) return index - 1
+  return shorter
+}
+
+/** Returns the entries that a request from a leader names: the previous one first, then the new ones. */
+export function listNamedEntries(request: TraceMessage | null): RecordedEntryId[] {
+  if (request?.kind === 'InstallSnapshot') return request.last === null ? [] : [request.last]
+  if (request?.kind !== 'AppendEntries' || request.prev === null) return []
+  const { prev, entries } = request
+  return [prev, ...(entries ?? []).map(({ term }, i) => ({ index: prev.index + 1 + i, term }))]
+}
+
+/**
+ * Returns the index up to which accepting a request makes the follower's log match the leader's. It is 0 for a
+ * heartbeat without prevLogIndex, and `Infinity` if a field is unknown.
+ */
+export function lastCoveredIndex(request: TraceMessage | null): number {
+  if (request?.kind === 'InstallSnapshot') return request.last?.index ?? Number.POSITIVE_INFINITY
+  if (request?.kind !== 'AppendEntries' || request.entries === null) return Number.POSITIVE_INFINITY
+  if (request.prev !== null) return request.prev.index + request.entries.length
+  return request.entries.length === 0 ? 0 : Number.POSITIVE_INFINITY
+}
+
+/** Returns a reply's voteGranted or success, or `null` if it has none. */
+export const outcomeOf = (reply: TraceMessage | null): boolean | null =>
+  reply === null ? null : 'granted' in reply ? reply.granted : 'success' in reply ? reply.success : null
