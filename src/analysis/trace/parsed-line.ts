@@ -74,8 +74,11 @@ export interface RawTraceMessage {
   /** The program's name for the type. It is empty for a reply on its request's line. */
   readonly type: string
   /** A nested field is keyed by its path, such as `prev.index`. */
-  readonly fields: ReadonlyMap<string, number | boolean | string | null | readonly RecordedLogEntry[]>
+  readonly fields: Readonly<Record<string, RawFieldValue>>
 }
+
+/** The value of a message field. Any list is read as log entries. */
+export type RawFieldValue = number | boolean | string | null | readonly RecordedLogEntry[]
 
 /** A Raft message from a trace, reduced to the fields that the checks need. Unrecorded fields are `null`. */
 export type TraceMessage = { readonly term: number | null } & (

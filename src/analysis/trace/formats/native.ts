@@ -1,5 +1,6 @@
 import type {
   LineParseResult,
+  RawFieldValue,
   RawTraceMessage,
   RecordedEntryId,
   RecordedLog,
@@ -20,7 +21,7 @@ const EVENT_KINDS = new Map<string, TraceEventKind>([
 
 /** Longer strings in a message are payloads, such as snapshot data, which no rule needs. */
 const MAX_NAME_LENGTH = 100
-const MAX_MESSAGE_FIELDS = 60
+const MAX_OBJECT_FIELDS = 30
 const MAX_MESSAGE_DEPTH = 3
 
 /** Reads Whitewater's own format (docs/trace.md). Names and numbers stay as the program wrote them. */
@@ -109,20 +110,27 @@ export class NativeTraceReader implements TraceLineReader {
   }
 
   private readMessage(type: string, body: unknown): RawTraceMessage {
-    const fields = new Map<string, NonNullable<ReturnType<RawTraceMessage['fields']['get']>> | null>()
-    const add = (name: string, value: unknown, depth: number): void => {
-      if (fields.size === MAX_MESSAGE_FIELDS || name.length > MAX_NAME_LENGTH) return
-      if (typeof value === 'string') {
-        if (value.length <= MAX_NAME_LENGTH) fields.set(name, coerceToNumber(value) ?? value)
-      } else if (typeof value === 'number' || typeof value === 'boolean' || value === null)
-        fields.set(name, value)
-      else if (Array.isArray(value) && depth > 0) fields.set(name, value.map(this.readEntry))
-      else if (typeof value === 'object' && depth < MAX_MESSAGE_DEPTH)
-        for (const [key, part] of Object.entries(value))
-          add(depth === 0 ? key : `${name}.${key}`, part, depth + 1)
-    }
-    add('value', body, 0)
+    const fields = {}
+    this.addFields(fields, typeof body === 'object' && body !== null ? body : { value: body }, '', 1)
     return { kind: 'Raw', type: type.slice(0, MAX_NAME_LENGTH), fields }
+  }
+
+  private addFields(
+    fields: Record<string, RawFieldValue>,
+    object: object,
+    prefix: string,
+    depth: number,
+  ): void {
+    for (const key of Object.keys(object).slice(0, MAX_OBJECT_FIELDS)) {
+      const [name, value] = [prefix + key, (object as Record<string, unknown>)[key]]
+      if (name.length > MAX_NAME_LENGTH || name === '__proto__') continue
+      if (typeof value === 'number' || typeof value === 'boolean' || value === null) fields[name] = value
+      else if (typeof value === 'string' && value.length <= MAX_NAME_LENGTH)
+        fields[name] = coerceToNumber(value) ?? value
+      else if (Array.isArray(value)) fields[name] = value.map(this.readEntry)
+      else if (typeof value === 'object' && depth < MAX_MESSAGE_DEPTH)
+        this.addFields(fields, value, `${name}.`, depth + 1)
+    }
   }
 }
 

@@ -4,6 +4,9 @@ import { countCommonEntries, lastCoveredIndex, listNamedEntries, outcomeOf } fro
 
 /** How many earlier requests can explain a change in a format that logs state only after a batch of messages. */
 const MAX_BATCH_SIZE = 32
+/** How far to search for the lines that belong to one handler. This keeps checking linear. */
+const MAX_HANDLER_LINES = 500
+const MAX_PENDING_REQUESTS = 250
 
 /**
  * One event as the rules see it. Unlike the event's own states, `before` and `after` hold only what is certain
@@ -187,7 +190,11 @@ export class TraceStep {
   /** The state once this line's handler has finished. Its effects can show on the lines that follow. */
   get settled(): TraceServerState {
     let step: TraceStep = this
-    while (step.next !== null && !step.next.followsGap && !step.next.event.starts) {
+    for (
+      let i = 0;
+      i < MAX_HANDLER_LINES && step.next && !step.next.followsGap && !step.next.event.starts;
+      i++
+    ) {
       const { kind, early } = step.next.event
       if (kind === 'recv' && early) return step.next.after
       if (kind !== 'state' && kind !== 'send' && kind !== 'apply') break
@@ -216,7 +223,7 @@ export class TraceStep {
     let step = this[direction]
     for (
       let i = 0;
-      step !== null && found.length < count && i < 8 * MAX_BATCH_SIZE;
+      step !== null && found.length < count && i < MAX_HANDLER_LINES;
       i++, step = step[direction]
     )
       if (step.received !== null) found.push(step)
@@ -255,7 +262,7 @@ export function pairRequestsWithReplies(steps: readonly TraceStep[]): void {
     const { requests } = queue
     if (isRequest) {
       queue.isAmbiguous = requests.length > 0
-      if (requests.push(step) > 8 * MAX_BATCH_SIZE) requests.shift()
+      if (requests.push(step) > MAX_PENDING_REQUESTS) requests.shift()
       continue
     }
     const match = sent?.kind === 'AppendEntriesReply' ? sent.match : null

@@ -3,12 +3,12 @@
 import { group } from 'd3'
 import type { Role } from '../../../core/raft/model/server.ts'
 import { normalizeName } from '../formats/fields.ts'
-import type { NumberedTraceLine, RawTraceMessage, TraceMessage } from '../parsed-line.ts'
+import type { NumberedTraceLine, RawFieldValue, RawTraceMessage, TraceMessage } from '../parsed-line.ts'
 import type { TraceConventions, TraceMapping } from './conventions.ts'
 
 type MessageType = NonNullable<TraceConventions['types'][string]>
 type FieldMeaning = NonNullable<TraceConventions['fields'][string]>
-type FieldValue = ReturnType<RawTraceMessage['fields']['get']>
+type FieldValue = RawFieldValue | undefined
 type FieldPatterns = Partial<Record<FieldMeaning, readonly RegExp[]>>
 
 /** The first pattern that matches a normalized type name decides. */
@@ -89,7 +89,8 @@ export function interpretMessages(
     const key = `${kind} ${type}`
     const schema = schemas.get(key) ?? { kind, type, samples: new Map(), names: {} }
     schemas.set(key, schema)
-    for (const [name, value] of raw.fields) {
+    for (const name in raw.fields) {
+      const value = raw.fields[name]
       if ((schema.samples.get(name) ?? null) === null) schema.samples.set(name, value)
       if (value === 0 || value === false) omitsZeros = false
     }
@@ -138,21 +139,19 @@ function classify(raw: RawTraceMessage, types: Map<string, MessageType | null>, 
   }
   let { type } = raw
   let kind = byName(type)
-  const names = [...raw.fields.keys()]
+  const names = Object.keys(raw.fields)
   const typeField =
     kind === null && names.find((name) => /(^|msg|message|rpc|body)(type|kind)$/.test(normalizeName(name)))
   if (typeField) {
     types.delete(type)
-    type = String(raw.fields.get(typeField))
+    type = String(raw.fields[typeField])
     kind = byName(type)
   }
   if (lookUp(mapping.types, type)) return { type, kind }
-  const shape = classifyFieldNames(names)
+  const shape = kind?.endsWith('Reply') ? kind : classifyFieldNames(names)
   // Some programs use one name for a request and its reply, or mark a PreVote with a flag.
   if (kind === null || shape === `${kind}Reply`) kind = shape
-  const isPreVote = names.some(
-    (name) => raw.fields.get(name) === true && normalizeName(name).includes('prevote'),
-  )
+  const isPreVote = names.some((name) => raw.fields[name] === true && normalizeName(name).includes('prevote'))
   return { type, kind: isPreVote ? ((kind?.replace('RequestVote', 'PreVote') as MessageType) ?? null) : kind }
 }
 
@@ -227,7 +226,7 @@ function toTraceMessage(
 ): TraceMessage {
   const read = (meaning: FieldMeaning) => {
     const name = names[meaning]
-    return name === undefined ? undefined : (raw.fields.get(name) ?? (omitsZeros ? 0 : null))
+    return name === undefined ? undefined : (raw.fields[name] ?? (omitsZeros ? 0 : null))
   }
   const number = (meaning: FieldMeaning) => {
     const value = read(meaning)
@@ -248,7 +247,7 @@ function toTraceMessage(
     return index === null ? null : { index, term: number(termField) ?? Number.NaN }
   }
   const term = number('term')
-  const id = raw.fields.get(kind?.endsWith('Reply') ? 'in_reply_to' : 'msg_id')
+  const id = raw.fields[kind?.endsWith('Reply') ? 'in_reply_to' : 'msg_id']
   const rpc = id === undefined ? undefined : String(id)
   switch (kind) {
     case 'RequestVote':

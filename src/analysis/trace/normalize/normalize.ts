@@ -271,13 +271,14 @@ class LineConverter {
     switch (message.kind) {
       case 'RequestVote':
       case 'PreVote': {
-        // Only an empty log ends with an entry that is older than any leader, whichever index stands for it.
-        const isEmpty =
-          message.last !== null && message.last.term < this.conventions.firstTerm && message.last.index <= 1
+        const last = convertId(message.last, firstVoteIndex)
+        if (message.last === null || last === null) return { ...message, term }
+        // For an empty log, many programs send index 0 whatever their convention. Its term is compared all the same.
+        const isEmpty = last.index === 0 || (message.last.index === 0 && last.term === 0)
         return {
           ...message,
           term,
-          last: isEmpty ? { index: 0, term: 0 } : convertId(message.last, firstVoteIndex),
+          last: isEmpty ? { index: 0, term: this.convertTerm(message.last.term) } : last,
         }
       }
       case 'InstallSnapshot':

@@ -187,24 +187,26 @@ function inferFirstCommitIndex(lines: readonly NumberedTraceLine[], numbering: N
   return highest === 1 && !dummyEntry ? 1 : firstIndex
 }
 
-/** Compares lastLogIndex with the candidates' logs. Only an offset that several elections share is a convention. */
+/** Compares lastLogIndex with the candidates' logs. Only an offset that all elections share is a convention. */
 function inferFirstVoteIndex(lines: readonly NumberedTraceLine[], numbering: Numbering) {
+  const { firstIndex, dummyEntry } = numbering
   const lastIndexes = new Map<string, number>()
   for (const { line, after } of trackLogs(lines, numbering))
-    if (line.event === 'timeout' && after.last > 0)
-      lastIndexes.set(`${line.node} ${line.state.term}`, after.last)
+    if (line.event === 'timeout') lastIndexes.set(`${line.node} ${line.state.term}`, after.last)
   const offsets = new Map<string, number>()
   for (const { event, node, peer, message } of lines) {
     if (message?.kind !== 'RequestVote' || message.last === null) continue
     const election = `${event === 'send' ? node : peer} ${message.term}`
     const last = lastIndexes.get(election)
-    if (last !== undefined) offsets.set(election, message.last.index - last + 1)
+    // For an empty log, many programs send 0 whatever their convention.
+    if (last !== undefined && (last > 0 || message.last.index !== 0))
+      offsets.set(election, message.last.index - last + 1)
   }
   const [only, ...others] = new Set(offsets.values())
-  const isUniform = offsets.size >= 3 && others.length === 0
-  return (
-    TRACE_CONVENTION_CHOICES.firstIndex.find((index) => isUniform && index === only) ?? numbering.firstIndex
-  )
+  // The index or length of the program's array. A length that counts the dummy is one too high.
+  const plausible = dummyEntry ? ([1, 2] as const) : ([0, 1] as const)
+  const isUniform = others.length === 0 && (offsets.size >= 3 || (only ?? 0) > firstIndex)
+  return plausible.find((index) => isUniform && index === only) ?? firstIndex
 }
 
 /** Looks at whether a request's higher term shows on its `recv` line or only on the server's next line. */

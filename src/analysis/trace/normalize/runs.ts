@@ -51,6 +51,7 @@ export function splitIntoRuns(
     run.segments.push(segment)
     run.current.set(segment.node, segment)
   })
+  if (runs.length === 1) return [[...lines]]
   return runs.map((run) => run.segments.flatMap((segment) => segment.lines).sort((a, b) => a.line - b.line))
 }
 

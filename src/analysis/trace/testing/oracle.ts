@@ -183,6 +183,8 @@ function mistakeIn(
   // A server may start an election at any time.
   if (now.currentTerm > right.currentTerm && now.role === 'candidate') return null
   if (now.currentTerm !== right.currentTerm) return `term ${now.currentTerm}, not ${right.currentTerm}`
+  if (now.role === 'candidate' && right.role === 'follower' && was.currentTerm < now.currentTerm)
+    return 'candidate'
   const hadVoted =
     was.currentTerm === right.currentTerm && (input.kind === 'Restarted' || was.votedFor === right.votedFor)
   const hasVoted =

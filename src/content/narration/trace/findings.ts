@@ -183,7 +183,9 @@ export const TRACE_RULE_TEXT: { readonly [Rule in TraceRuleId]: TraceRuleText<Ru
     field: 'LastLogIndex',
     hint: 'Take lastLogIndex and lastLogTerm from the last entry in the log, or from the snapshot if there is none.',
     describe: (self, { own, claimed }, f) => [
-      `${self}’s RequestVote says that its log ${f.logEnd(claimed)}, but it ${f.logEnd(own)}.`,
+      claimed.index === 0 && claimed.term > 0
+        ? `${self}’s RequestVote has lastLogTerm ${f.term(claimed.term)}, but its log ${f.logEnd(own)}.`
+        : `${self}’s RequestVote says that its log ${f.logEnd(claimed)}, but it ${f.logEnd(own)}.`,
       'Voters rely on these values to decide whose log is more up-to-date.',
     ],
   },

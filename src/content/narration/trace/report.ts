@@ -120,7 +120,10 @@ const MISSING_EVIDENCE_TEXT: Readonly<Record<MissingEvidence, readonly [reason: 
   peer: ['Some messages do not name the other server.', 'Add “peer” to every “send” and “recv” line.'],
   messageTerm: addField('term'),
   entryId: addField('prevLogIndex or lastLogIndex'),
-  entries: addField('list of entries with their terms'),
+  entries: [
+    'Some entries, or their terms, are not recognizable.',
+    'Give each entry a nonzero “term”, and map your name for the list under “fields”.',
+  ],
   leaderCommit: addField('leaderCommit'),
   accepted: [
     'The outcome of some requests is unknown.',

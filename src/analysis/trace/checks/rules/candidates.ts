@@ -1,7 +1,7 @@
 // Figure 2 of the Raft paper: "Rules for Servers: Candidates".
 
 import { findQuorumShortfall, findVoteSupport } from '../../history/quorum.ts'
-import { becomesLeader, defineRule, oncePerRun, receives } from './rule.ts'
+import { becomesLeader, changes, defineRule, oncePerRun, receives } from './rule.ts'
 
 /** With PreVote, or if its line is written before the election begins, a timeout leaves the term alone. */
 const timeoutsShowElections = oncePerRun(
@@ -20,12 +20,20 @@ export const CANDIDATE_RULES = {
   ElectionIncrementsTerm: defineRule({
     section: '§5.2',
     severity: 'warning',
-    when: ({ event, previous }) => event.kind === 'timeout' && previous !== null,
-    needs: ['term', 'oldTerm', 'role', 'isAfterHandling'],
-    check({ term, oldTerm, role, previous, settled }, run) {
+    when: (step) =>
+      step.role === 'candidate' &&
+      step.previous !== null &&
+      (step.event.kind === 'timeout' || changes(step, 'role')),
+    needs: ['term', 'oldTerm', 'isAfterHandling'],
+    check({ term, oldTerm, oldRole, previous, next, event, settled }, run) {
       const hasJustRisen = previous?.event.kind === 'state' && previous.oldTerm !== term
       const keepsTerm = term === oldTerm && settled.term === term && !hasJustRisen
-      return role === 'candidate' && keepsTerm && timeoutsShowElections(run) && { term }
+      // A server may become a candidate first and start its election in a second step.
+      const isElection =
+        oldRole === 'pre-candidate' ||
+        next?.sent?.kind === 'RequestVote' ||
+        (event.kind === 'timeout' && timeoutsShowElections(run))
+      return keepsTerm && isElection && { term }
     },
   }),
 

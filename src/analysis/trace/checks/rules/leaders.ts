@@ -4,7 +4,12 @@ import { findTerm, listNamedEntries, termsDiffer } from '../../history/logs.ts'
 import { findCommitSupport, findQuorumShortfall } from '../../history/quorum.ts'
 import type { TraceStep } from '../../history/step.ts'
 import { isLeaderRequest } from '../../parsed-line.ts'
-import { changes, defineRule, MAX_HANDLER_MICROS, receives } from './rule.ts'
+import { changes, defineRule, MAX_HANDLER_MICROS, oncePerRun, receives } from './rule.ts'
+
+/** Term 0 stands for an unknown term, unless the terms of other entries are understood. */
+const showsEntryTerms = oncePerRun(({ steps }) =>
+  steps.some(({ log }) => log && findTerm(log, log.length) > 0),
+)
 
 /** The rules about what a leader appends, sends and commits. */
 export const LEADER_RULES = {
@@ -14,10 +19,11 @@ export const LEADER_RULES = {
     severity: 'problem',
     when: (step) => changes(step, 'log') && step.role === 'leader',
     needs: ['log', 'oldLog', 'term', 'oldTerm', 'isAfterHandling'],
-    check({ log, oldLog, term, oldTerm }) {
+    check({ log, oldLog, term, oldTerm }, run) {
       const entryTerm = findTerm(log, log.length)
       const hasAppended = term === oldTerm && log.length > Math.max(oldLog.length, log.base)
-      return hasAppended && termsDiffer(entryTerm, term) && { index: log.length, entryTerm, term }
+      if (hasAppended && entryTerm === 0 && !showsEntryTerms(run)) return 'entries'
+      return hasAppended && entryTerm !== term && { index: log.length, entryTerm, term }
     },
   }),
 

@@ -32,10 +32,21 @@ export const REQUEST_VOTE_RULES = {
       if (first?.role !== 'candidate' || hasGap || (next?.term ?? term) < term) return
       if (first.log === null) return 'log'
       // A thread may build the request late, from whichever log the server has by then.
-      const lasts = [...steps, next].flatMap((other) => (other?.log ? [lastEntryOf(other.log)] : []))
-      if (lasts.some(({ index, term }) => index === claimed.index && !termsDiffer(term, claimed.term))) return
+      const sources = step.received ? [...steps, next] : steps.filter(({ place }) => place <= step.place)
+      const lasts = sources.flatMap((other) => (other?.log ? [lastEntryOf(other.log)] : []))
+      const inventsTerm = claimed.index === 0 && claimed.term === term
+      if (
+        !inventsTerm &&
+        lasts.some(({ index, term }) => index === claimed.index && !termsDiffer(term, claimed.term))
+      )
+        return
       const own = lastEntryOf(first.log)
-      return { step: step.received ? first : step, own, claimed, isHarmless: !isLessUpToDate(own, claimed) }
+      return {
+        step: step.received ? first : step,
+        own,
+        claimed,
+        isHarmless: inventsTerm ? term === 1 : !isLessUpToDate(own, claimed),
+      }
     },
   }),
 
