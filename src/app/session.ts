@@ -126,8 +126,8 @@ async function handleNavigation(run: Run, { route, scenarioId, signal }: Browser
 }
 
 /**
- * Reopens the saved scenario that a browser history entry refers to. Resolves to true if it was opened or the
- * navigation was canceled.
+ * Reopens the saved scenario that a browser history entry refers to. Resolves to false if the caller should
+ * open another one instead.
  */
 async function restoreHistoryEntry(run: Run, id: string, signal: AbortSignal): Promise<boolean> {
   const sessionCopy = loadScenarioFromSessionStorage(id)
@@ -145,8 +145,8 @@ async function restoreHistoryEntry(run: Run, id: string, signal: AbortSignal): P
 }
 
 /**
- * Opens the linked scenario. Resumes the user's last edited scenario instead if it came from the same link,
- * or if there is no valid link.
+ * Opens the scenario in the URL. Reopens the user's last edited scenario instead if it started from the same
+ * link, or if the URL has no valid link.
  */
 async function openLinkOrResume(run: Run, link: ScenarioLink | null, signal: AbortSignal): Promise<void> {
   const lookup = migrateLegacyScenarios(safeLocalStorage, scenarioRepository).then(() =>

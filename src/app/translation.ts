@@ -100,8 +100,8 @@ function recordOriginals(records: readonly MutationRecord[]): void {
 }
 
 /**
- * Restores the untranslated content of `node`. If `node` is text, or the translator removed it, the element
- * that React rendered it into is restored too.
+ * Undoes the browser's page translation of `node`. For a text node, or a node that the translator removed, it
+ * also restores the parent element.
  */
 function restoreAround(node: Node): void {
   restoreChildren(node)

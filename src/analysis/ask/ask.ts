@@ -43,7 +43,10 @@ export type ClusterQuestion =
 export type ClusterQuestionAnswer =
   ElectionAnswer | EntryLossAnalysis | EntryCommitAnalysis | ClusterProgressAnalysis
 
-/** Answers a question about the cluster by simulating possible continuations of the saved state `fork`. */
+/**
+ * Answers a question such as "Can this entry be lost?" by simulating what could happen after the saved state
+ * `fork`.
+ */
 export function answerClusterQuestion(
   fork: SimulationForkPoint,
   question: ClusterQuestion,
@@ -85,13 +88,15 @@ export interface EntryCommitAnalysis {
   readonly rulesIntact: boolean
   /** The running servers whose commitIndex has reached the entry's index. */
   readonly knownBy: readonly ServerId[]
-  /** How many members have the entry on disk. */
+  /** How many voters have the log entry on disk, and how many a quorum needs. */
   readonly stored: QuorumCount
   /** The total number of servers, including non-members. */
   readonly servers: number
   readonly obstacles: readonly CommitObstacle[]
   readonly leader: { readonly id: ServerId; readonly term: Term; readonly hasEntry: boolean } | null
-  /** The fewest actions found that get the entry committed, or `null` if none were found or needed. */
+  /**
+   * The fewest actions, such as restarts, that get the entry committed. `null` if none were found or needed.
+   */
   readonly found: CommitRecoveryPlan | null
   readonly tried: number
 }
@@ -162,7 +167,10 @@ export interface ClusterProgressAnalysis {
   readonly isRuledOut: boolean
   readonly obstacles: readonly CommitObstacle[]
   readonly leader: ServerId | null
-  /** The fewest actions found that let a command commit (possibly zero), or `null` if the search failed. */
+  /**
+   * The fewest actions, such as restarts, that let a command commit (possibly zero). `null` if the search
+   * failed.
+   */
   readonly found: CommitRecoveryPlan | null
   readonly tried: number
 }
@@ -196,7 +204,7 @@ export function analyzeClusterProgress(fork: SimulationForkPoint): ClusterProgre
 
 const PROBE_KEY = 'new'
 
-/** How many leaders in a row `analyzeClusterProgress` sends its test command to before giving up. */
+/** The maximum number of successive leaders to which `analyzeClusterProgress` sends a test command. */
 const MAX_LEADERS = 4
 
 function tryToCommitCommand(future: SimulatedFuture, value: string): boolean {

@@ -23,7 +23,10 @@ export interface ElectionForecast extends ElectionTrial {
   /** Whether the server can currently exchange messages with a quorum. */
   readonly reachesQuorum: boolean
   readonly lacksCommitted: boolean
-  /** True if it is proven that this server cannot win the next election. One simulated loss is no proof. */
+  /**
+   * True if it is proven that this server cannot win the next election. Losing the simulated election does
+   * not prove that.
+   */
   readonly isRuledOut: boolean
 }
 

@@ -4,7 +4,10 @@ import { World } from '../../core/simulation/world.ts'
 import type { WorldState } from '../../core/simulation/world-state.ts'
 import { isLeaderHost, listNetworkLinkOverrides } from '../queries/world.ts'
 
-/** The interventions that reproduce one simulated continuation of a run, and the time at which it ends. */
+/**
+ * One simulated continuation of a run: the interventions (crashes, restarts and so on) that reproduce it, and
+ * its end time.
+ */
 export interface SimulatedFutureScript {
   readonly script: readonly ScriptItem[]
   readonly until: Micros
@@ -14,8 +17,8 @@ export interface SimulatedFutureScript {
 const MAX_EVENTS = 20_000
 
 /**
- * A saved simulation state from which what-if continuations ("futures") are simulated. Each future uses the
- * run's seed and ignores the rest of the run's script.
+ * A saved simulation state from which alternative continuations can be simulated. They use the run's random
+ * seed but ignore the interventions that its script has yet to apply.
  */
 export class SimulationForkPoint {
   readonly setup: SimulationConfig
@@ -44,8 +47,8 @@ export class SimulationForkPoint {
 }
 
 /**
- * A copy of the simulation that continues from a `SimulationForkPoint`. Its script is built while it runs, so each
- * intervention can wait for the effect of the previous one.
+ * A copy of the simulation that continues from a saved state. The caller applies interventions one at a time
+ * and can wait for the effect of each. They are recorded as a script that can be replayed.
  */
 export class SimulatedFuture {
   readonly world: World
@@ -118,8 +121,8 @@ export function maxRoundTripMicros(world: WorldState): number {
 }
 
 /**
- * Returns the longest election timeout or the slowest RPC round trip, whichever is greater. What-if
- * simulations wait a multiple of this time for a result.
+ * Returns the longest election timeout or the slowest RPC round trip, whichever is greater, in µs. Used to
+ * decide how long to wait for an election or a commit.
  */
 export const electionOrRoundTripMicros = (world: WorldState): number =>
   Math.max(world.settings.electionTimeoutMax, maxRoundTripMicros(world))

@@ -32,8 +32,8 @@ export interface EntryLossAnalysis {
   /** True if every server stores the entry and no pending message or disk write can overwrite it. */
   readonly isEverywhere: boolean
   /**
-   * A simulated continuation that overwrites the entry, with the leader that does so. `null` if none was
-   * found, which does not prove that the entry is safe.
+   * An example run in which a new leader overwrites the entry. `null` if none was found, which does not prove
+   * that the entry is safe.
    */
   readonly found: {
     readonly future: SimulatedFutureScript

@@ -18,8 +18,8 @@ export type CommitRecoveryStep =
   | { readonly kind: 'Command' }
 
 /**
- * The smallest set of actions found that makes the cluster commit, with a script that demonstrates it. The
- * actions are sufficient, but not proven to be necessary.
+ * The fewest actions found, such as restarts, that let a stalled cluster commit, and a script that
+ * demonstrates them. A smaller set may exist.
  */
 export interface CommitRecoveryPlan {
   readonly steps: readonly CommitRecoveryStep[]
@@ -104,7 +104,7 @@ function* subsetsOfSize<T>(all: readonly T[], size: number): Generator<readonly 
     for (const rest of subsetsOfSize(all.slice(i + 1), size - 1)) yield [item, ...rest]
 }
 
-/** Whether `steps` are consistent with each other and leave a quorum of servers running. */
+/** Whether a set of recovery actions is free of contradictions and leaves a quorum of servers running. */
 function isWorthTrying({ servers, settings }: ClusterSummary, steps: readonly CommitRecoveryStep[]): boolean {
   const has = (kind: CommitRecoveryStep['kind'], id: ServerId) =>
     steps.some((step) => step.kind === kind && 'server' in step && step.server === id)

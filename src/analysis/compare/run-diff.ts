@@ -11,7 +11,10 @@ const MAX_EVENTS = 100_000
 
 /** The times at which two runs diverge, and the intervals in which one merely lags behind the other. */
 export interface RunDifferences {
-  /** The times at which the runs differ. After the first difference, only notable facts count. */
+  /**
+   * The times at which the two runs differ. Routine events, such as heartbeats, count only for the first
+   * difference.
+   */
   readonly times: readonly Micros[]
   /** The intervals in which the runs differ only because one is slightly ahead of the other. */
   readonly lags: readonly LagBetweenRuns[]
@@ -34,7 +37,10 @@ export function findRunDifferences(a: SimulationConfig, b: SimulationConfig, unt
   return { times: found, lags: findLags(first.milestones, second.milestones) }
 }
 
-/** Simulates a run. Returns its facts, grouped by time, and the value changes of each `RunComparisonMetric`. */
+/**
+ * Simulates a run and returns what happened at each time, and when its commits, terms, leaders and logs
+ * changed.
+ */
 function recordRun(
   setup: SimulationConfig,
   until: Micros,
@@ -67,7 +73,10 @@ function subtractFacts(facts: readonly Fact[], others: readonly Fact[]): readonl
   return facts.filter((fact) => !known.has(JSON.stringify(fact)))
 }
 
-/** How far one run may trail the other and still count as merely late: one default heartbeat interval. */
+/**
+ * The longest delay at which the same change in two runs counts as a lag rather than a difference. Equals the
+ * default heartbeat interval.
+ */
 const MAX_LAG_MICROS = millis(50)
 
 /** A quantity tracked when comparing two runs: the committed entries, or a server's term, leadership or log. */
@@ -82,7 +91,10 @@ export interface LagBetweenRuns {
   readonly delay: number
 }
 
-/** Records when each `RunComparisonMetric` of a run changes, and to which value. */
+/**
+ * Records when a run's committed entries and each server's term, leadership and log change, and to which
+ * value.
+ */
 class MetricChangeRecorder {
   readonly changes = new Map<RunComparisonMetric, { readonly at: Micros; readonly value: string }[]>()
   private readonly positions = new Map<RunComparisonMetric, { index: number; term: number }>()

@@ -7,11 +7,14 @@ import type {
   LikelihoodSamplingPlan,
 } from './sampling.ts'
 
-/** One point of a probability curve: how likely an outcome is if the run continues at random from there. */
+/**
+ * The estimated probability that an outcome, such as two leaders, occurs if a run continues with random seeds
+ * from a given event.
+ */
 export interface LikelihoodPoint {
   readonly events: number
   readonly at: Micros
-  /** The records of what happened in the last event before this point of the curve. */
+  /** What happened in the event at which this probability was estimated. */
   readonly facts: readonly Fact[]
   readonly tried: number
   readonly hits: number
@@ -21,7 +24,10 @@ export interface LikelihoodPoint {
   readonly certain: boolean
 }
 
-/** How many samples each point of the probability curve has after each round of refinement. */
+/**
+ * The total number of random simulations per curve point after each round. Later rounds improve the
+ * precision.
+ */
 const SAMPLES_BY_ROUND = [40, 120, 300] as const
 /** The number of random continuations simulated for each point of a finished probability curve. */
 export const MAX_SAMPLES_PER_POINT = SAMPLES_BY_ROUND[2]
@@ -132,7 +138,7 @@ export class LikelihoodEstimator {
     this.byEvents.set(events, { events, at, facts: [], tried: 0, hits: 0, share: 0, certain: false })
   }
 
-  /** Queues enough batches to give every point of the curve `goal` samples. The points take turns. */
+  /** Queues simulation batches until every curve point has `goal` samples, in round-robin order. */
   private enqueueUpTo(goal: number): void {
     for (const { events, tried, certain } of this.byEvents.values())
       if (!certain) this.queue.push(...batchesOf(events, tried, goal))
@@ -181,7 +187,7 @@ function varianceOf({ tried, hits, certain }: LikelihoodPoint): number {
 export interface LikelihoodTurningPoint {
   readonly before: LikelihoodPoint
   readonly after: LikelihoodPoint
-  /** True if the outcome's estimated probability is at least 99% at `after` and at every later point. */
+  /** True if the outcome's estimated probability stays at 99% or more from this rise onward. */
   readonly unavoidable: boolean
 }
 

@@ -4,20 +4,23 @@ import { RunChecker, type RunCheckerCheckpoint } from '../../core/check/run-chec
 import type { World } from '../../core/simulation/world.ts'
 import { isLeaderHost } from '../queries/world.ts'
 
-/** An outcome whose probability can be estimated by simulating random continuations of a run. */
+/** Something that can go wrong in a run, such as two leaders, whose probability the user can estimate. */
 export type SampledOutcome = 'violation' | 'two leaders' | 'no leader'
 
 /** How long the cluster must lack a leader for the `no leader` outcome. */
 const MIN_LEADERLESS_MICROS = 1_000_000
 
 /**
- * Watches a run for an outcome, such as two leaders. Save and restore it whenever the world is saved and
- * restored.
+ * Watches a run for an outcome, such as two leaders. Its state must be saved and restored along with the
+ * simulation's.
  */
 export interface OutcomeDetector {
   /** Returns whether the outcome has occurred. Must be called after every event. */
   afterEvent(world: World): boolean
-  /** Whether time passing alone, with no further events, produces the outcome by the given time (µs). */
+  /**
+   * Whether the outcome will occur by the given time (µs) if no more events run, as with a long time without
+   * a leader.
+   */
   occursBy(at: number): boolean
   checkpoint(): unknown
   restore(checkpoint: unknown, world: World): void

@@ -8,8 +8,8 @@ import type { WorldState } from '../../core/simulation/world-state.ts'
 import { createOutcomeDetector, type OutcomeDetector, type SampledOutcome } from './outcome.ts'
 
 /**
- * A request to simulate several random continuations from one point in a run. `events` is the number of
- * events before that point. The continuations are numbered, starting at `first`.
+ * A request to run several simulations with different seeds. Each branches off after `events` events of the
+ * original run. They are numbered consecutively from `first`.
  */
 export interface LikelihoodSampleBatch {
   readonly events: number
@@ -22,7 +22,7 @@ export interface LikelihoodSampleBatchResult {
   readonly batch: LikelihoodSampleBatch
   /** The time at which the sampled continuations branch off from the original run. */
   readonly at: Micros
-  /** What happened in the last event that all samples share. */
+  /** What happened in the last event before the simulations branched off. */
   readonly facts: readonly Fact[]
   readonly hits: number
 }
@@ -36,7 +36,7 @@ interface StartState {
   readonly facts: readonly Fact[]
 }
 
-/** The capacity of the LRU cache of start states. */
+/** The maximum number of saved simulation states to cache. The least recently used one is evicted first. */
 const MAX_CACHED_STARTS = 48
 
 /**
@@ -129,7 +129,10 @@ export interface LikelihoodSamplePosition {
 
 /** The positions at which to estimate an outcome's probability, and how far to simulate each sample. */
 export interface LikelihoodSamplingPlan {
-  /** The positions to sample first, in order, spread roughly evenly from the start of the run to its end. */
+  /**
+   * The points of the run at which to estimate the probability first. They are in time order and about evenly
+   * spaced.
+   */
   readonly positions: readonly LikelihoodSamplePosition[]
   /** The position at which the outcome occurred in the original run, or `null` if it never did. */
   readonly outcomePosition: (LikelihoodSamplePosition & { readonly facts: readonly Fact[] }) | null
@@ -204,8 +207,8 @@ class DecisionRecorder extends LastEventRecorder {
 }
 
 /**
- * Chooses evenly spaced positions to sample. A position moves to an intervention, election win or commit if
- * one is nearby.
+ * Chooses evenly spaced points of a run at which to estimate a probability. Each snaps to a nearby
+ * intervention, election win or commit, if there is one.
  */
 function choosePositions(
   { times, decisions }: DecisionRecorder,

@@ -25,7 +25,7 @@ interface UnreachableLogsAnalysis {
   readonly why: UnreachableLogsReason
 }
 
-/** The result when the search neither finds a way to reach the logs nor rules one out. */
+/** The result when the search cannot tell whether a correct Raft cluster can produce the given logs. */
 interface UndecidedLogsAnalysis extends BoardDetails {
   readonly kind: 'undecided'
 }

@@ -10,7 +10,10 @@ export interface LogBoardServer {
   readonly up: boolean
 }
 
-/** The contents of the log board ("board"): the log, term and vote entered for each server, S1 first. */
+/**
+ * The state of the log board, the page where users enter Raft logs by hand: each server's log, term and vote,
+ * S1 first.
+ */
 export type LogBoardState = readonly LogBoardServer[]
 
 /** Identifies one entry in the log board by server and log index. */

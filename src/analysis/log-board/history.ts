@@ -11,8 +11,9 @@ import {
 export interface LeaderTerm {
   readonly term: Term
   readonly leader: ServerId
-  /** The leader's log length when it was elected. `to` is the length at the end of the term. */
+  /** The leader's log length when it was elected. */
   readonly from: number
+  /** The leader's log length at the end of the term. */
   readonly to: number
   /** The other servers that could have voted for the leader. */
   readonly voters: readonly ServerId[]
@@ -23,7 +24,9 @@ export interface LeaderTerm {
 /** A sequence of leader terms, oldest first, that turns empty logs into the logs that the user entered. */
 export type LeaderTermHistory = readonly LeaderTerm[]
 
-/** Identifies a log entry as the end of a prefix of one server's log. Servers are numbered from 0 here. */
+/**
+ * A log entry, given as a server (numbered from 0) and the length of its log up to and including that entry.
+ */
 interface EntryLocation {
   readonly server: number
   readonly length: number
@@ -112,7 +115,10 @@ export const MAX_SERVERS_FOR_EXACT_SEARCH = 5
 /** The step limit of the history search for clusters larger than `MAX_SERVERS_FOR_EXACT_SEARCH`. */
 const MAX_ATTEMPTS = 20_000
 
-/** A history as a linked list, last term first. `cost` estimates how many interventions it takes to replay. */
+/**
+ * A sequence of leader terms as a linked list, last term first. `cost` estimates how many interventions are
+ * needed to simulate it.
+ */
 interface Path {
   readonly cost: number
   readonly leaderTerm: LeaderTerm | null
@@ -123,7 +129,10 @@ const EMPTY_PATH: Path = { cost: 0, leaderTerm: null, before: null }
 /** The cluster at the end of a term. */
 interface State {
   readonly logs: readonly LogPrefix[]
-  /** The servers that must have sent a request by now, because they later learn a new term from its reply. */
+  /**
+   * The servers that must have a request in flight at this point, because its reply later tells them of a new
+   * term.
+   */
   readonly awaitingReply: readonly ServerId[]
 }
 
@@ -318,9 +327,7 @@ class HistorySearch {
     return [...new Set([shortest, log.upTo(0), ...choices])]
   }
 
-  /**
-   * Returns logs that end in a lost entry, built by appending to each base log a term that no final log has.
-   */
+  /** Returns variants of the given logs that end in an entry that is later overwritten on every server. */
   private lostEntries(bases: readonly LogPrefix[], before: Term): readonly LogPrefix[] {
     const lost = this.terms.filter(
       (term) => term < before && !this.finalLogs.some((final) => final.has(term)),
@@ -331,7 +338,8 @@ class HistorySearch {
   }
 
   /**
-   * Remembers the best unwinnable election to report: the earliest, then the one with the fewest refusals.
+   * Records an election that cannot be won, to explain a failed search. Keeps the earliest, and then the one
+   * with the fewest refusals.
    */
   private noteObstacle(found: UnwinnableElection): void {
     const { obstacle } = this

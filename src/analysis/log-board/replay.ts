@@ -56,7 +56,8 @@ export function replayTermHistory(
 }
 
 /**
- * A request that is sent early and delivered late. Its reply moves the sender to a new term without a vote.
+ * A request that the replay holds in the network. When it is finally delivered, the reply tells its sender of
+ * a new term, without the sender casting a vote.
  */
 interface EarlyRequest {
   readonly server: ServerId
@@ -80,8 +81,9 @@ class MissingRequestError extends ScriptDivergedError {
 }
 
 /**
- * Chooses an earlier term in which the server can send the missing request: the latest one in which it led or
- * its vote was not needed. Returns `null` if there is none, or if the server already has a request planned.
+ * Chooses an earlier term in which a server can send a request whose late reply will tell it of a new term.
+ * Picks the latest term in which it led or its vote was not needed. Returns `null` if there is none, or if
+ * such a request is already planned.
  */
 function planEarlyRequest(
   board: LogBoardState,

@@ -83,8 +83,8 @@ export class ScriptedCluster {
   }
 
   /**
-   * Partitions the given servers from the rest. If that restores a link, first waits for the messages in
-   * flight.
+   * Partitions the given servers from the rest. If that reconnects any two servers, it first waits until no
+   * messages are in flight.
    */
   connect(together: readonly ServerId[]): void {
     // Drain the network first, because restoring a link would let its blocked messages through.
@@ -93,7 +93,7 @@ export class ScriptedCluster {
     this.connectNow(together)
   }
 
-  /** Like `connect`, but does not drain the network, so messages that were just sent are delivered. */
+  /** Partitions the given servers from the rest at once, without waiting for the messages in flight. */
   connectNow(together: readonly ServerId[]): void {
     const group = this.ids.filter((id) => together.includes(id))
     if (`${group}` === `${this.connected}`) return

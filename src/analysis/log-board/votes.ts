@@ -33,8 +33,8 @@ export const couldHaveBeenCandidate = (board: LogBoardState, server: ServerId, t
   couldHaveVotedFor(board, server, server, term)
 
 /**
- * Returns the servers that can only have learned of `term` from an RPC reply. Such a server cast no vote, had
- * no leader to hear from and had no candidate to reject. Returns `null` if the term's votes are impossible.
+ * Returns the servers that can have reached `term` only by seeing it in an RPC reply, because no leader or
+ * candidate can have told them. Returns `null` if the votes entered for that term are impossible.
  * @param logEnds Each server's last entry at the start of the term.
  * @param lowest Each server's least up-to-date log during the term. A server can vote after its log is
  * overwritten.

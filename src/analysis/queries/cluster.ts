@@ -84,11 +84,10 @@ export const compareLogRecency = (a: ServerLogSummary, b: ServerLogSummary): num
   a.lastTerm - b.lastTerm || a.lastIndex - b.lastIndex
 
 /**
- * Returns the server whose view of the membership stands for the whole cluster, or `null` if none has one.
- *
- * This is the latest leader, unless some log has entries from a later term. Otherwise it is the server with
- * the most up-to-date log (§5.4.3). A crashed server is chosen only if the best of the others could not be
- * elected.
+ * Returns the server whose configuration is shown as the cluster's membership, or `null` if no server has
+ * one. This is the latest leader, unless some log has entries from a later term. Otherwise it is the server
+ * with the most up-to-date log (§5.4.3). A crashed server is chosen only if the best of the others could not
+ * be elected.
  */
 export function findServerWithCurrentMembership<T extends ServerLogSummary>(servers: readonly T[]): T | null {
   const [leader] = listLeaders(servers)
@@ -222,7 +221,7 @@ export function isCandidateUnableToWin(cluster: ClusterSummary, candidate: Serve
   return !isQuorum(countVotersTowardQuorum(candidate.members, settings, mayVote))
 }
 
-/** Whether a running server has messages that leave only when its disk write completes. */
+/** Whether any running server has outgoing messages that are waiting for a disk write. */
 const hasHeldMessages = ({ state, writing }: ServerSummary): boolean =>
   state === 'up' && writing !== null && writing.held > 0
 
@@ -258,7 +257,7 @@ export type CommitObstacle =
    * leader.
    */
   | { readonly kind: 'LeaderCutOff'; readonly leader: ServerId; readonly followers: readonly ServerId[] }
-  /** The leader's matchIndex counts entries that the follower no longer has. */
+  /** The follower has lost entries that it acknowledged, but the leader still counts them as stored. */
   | { readonly kind: 'LostEntries'; readonly leader: ServerId; readonly follower: ServerId }
   /** These servers have messages that cannot leave before a disk write completes. */
   | { readonly kind: 'WaitingForDisk'; readonly servers: readonly ServerId[] }

@@ -17,7 +17,7 @@ interface SearchHints {
   readonly symptoms: readonly FoundViolationKind[] | null
   /** Safe settings that make the bug more likely to show. Most runs use them. */
   readonly preferredSettings: readonly Partial<Settings>[]
-  /** Settings that ensure that a violation is caused by this bug and not by something else. */
+  /** Settings that rule out other causes of a violation, so that any violation found is due to this bug. */
   readonly requiredSettings: Partial<Settings>
   /** Faults that the bug needs and that Raft assumes never happen, such as a disk losing data. */
   readonly extraFaults: readonly CounterexampleSearchActionKind[]
@@ -128,8 +128,8 @@ const bugsNamed = (names: readonly string[]): InjectableRaftBug[] =>
   INJECTABLE_RAFT_BUGS.filter(({ name }) => names.includes(name))
 
 /**
- * Returns the deliberate Raft bugs that `settings` enable, assuming accurate clocks. Running without client
- * sessions counts as a bug here.
+ * Returns the deliberate Raft bugs that `settings` enable, assuming that clocks do not drift. Disabled client
+ * sessions count as a bug.
  */
 export const bugsEnabledBy = (settings: Settings): InjectableRaftBug[] =>
   bugsNamed(

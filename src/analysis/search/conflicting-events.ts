@@ -13,8 +13,8 @@ type FactPredicate = (fact: Fact) => boolean
 type Records = readonly FactRecord[]
 
 /**
- * Returns the numbers of the earlier events that a violation contradicts. For a lost entry, for example, they
- * include its commit. Such events help explain the violation even if they did not cause it.
+ * Returns the indexes of the earlier events that help explain a safety violation, even if they did not cause
+ * it. For a lost entry, for example, they include its commit.
  * @param all The run's facts, up to and including the violation.
  */
 export function findEventsExplainingViolation(all: Records, finding: FoundViolation): number[] {
@@ -197,7 +197,10 @@ const enters =
     fact.server === server &&
     fact.term === term
 
-/** Matches the fact that `voter` voted for `candidate` in `term`. A candidacy counts as a self-vote. */
+/**
+ * Returns a predicate that recognizes a vote by `voter` for `candidate` in `term`, including a candidate's
+ * own vote.
+ */
 const votes =
   (voter: ServerId, candidate: ServerId, term: Term): FactPredicate =>
   (fact) =>

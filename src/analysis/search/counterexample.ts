@@ -16,7 +16,10 @@ import { World } from '../../core/simulation/world.ts'
  */
 export type FoundViolationKind = SafetyPropertyId | InvariantViolation['kind']
 
-/** Every `FoundViolationKind`. Written as a record so that a missing kind does not compile. */
+/**
+ * All kinds of violation that the counterexample search can find. The record makes a missing kind a compile
+ * error.
+ */
 export const FOUND_VIOLATION_KINDS = Object.keys({
   ElectionSafety: true,
   LeaderAppendOnly: true,
@@ -47,8 +50,8 @@ export interface ViolationFilter {
    */
   readonly kinds: ReadonlySet<FoundViolationKind> | null
   /**
-   * Whether to keep checking after a retried command is applied twice, as can happen without client sessions
-   * (§8). False when the duplicate's effects could be mistaken for the bug under test.
+   * Whether the search keeps going after a command is applied twice, as can happen without client sessions
+   * (§8). False if the effects could be mistaken for the bug under test.
    */
   readonly continueAfterDuplicate: boolean
 }

@@ -9,9 +9,8 @@ import type { World } from '../../core/simulation/world.ts'
 import { isLeaderHost } from '../queries/world.ts'
 
 /**
- * A kind of action ("move") that the counterexample search can apply to a cluster. Most match an
- * intervention. `Get` sends a read, `Bounce` crashes and immediately restarts a server, and `Wait` lets
- * timers expire.
+ * An action that the counterexample search can apply to a cluster, such as `Crash`. `Get` sends a read,
+ * `Bounce` crashes and immediately restarts a server, and `Wait` lets timers expire.
  */
 export type CounterexampleSearchActionKind =
   OneServerKind | LinksKind | ClientsKind | MessageKind | 'RestartWithout' | 'SetClock' | 'Bounce' | 'Wait'
@@ -146,7 +145,8 @@ function onLinks(kind: LinksKind, world: World, random: CounterexampleSearchRng)
 }
 
 /**
- * Returns one side of a partition as a bit mask. Avoids single-server groups, which `Isolate` already covers.
+ * Returns one side of a random partition as a bit mask. With more than three servers, each side has at least
+ * two, because `Isolate` already covers single servers.
  */
 function randomPartitionMask(servers: number, random: CounterexampleSearchRng): number {
   const minSize = servers > 3 ? 2 : 1

@@ -3,10 +3,15 @@ import { DEFAULT_SETTINGS, type Settings } from '../../core/simulation/settings.
 import type { FoundViolationKind } from './counterexample.ts'
 import type { CounterexampleSearchActionKind, CounterexampleSearchRng } from './moves.ts'
 
-/** What a counterexample search aims at: one part of Raft, with settings and faults that help to break it. */
+/**
+ * The part of Raft that a counterexample search tests, with the settings and faults that help to break it.
+ */
 export interface CounterexampleSearchTarget {
   readonly focus: RaftProtocolArea
-  /** Settings that most runs use, unless the user has changed them. */
+  /**
+   * Settings that make a violation more likely. Most search runs use them, unless the user has chosen other
+   * values.
+   */
   readonly preferredSettings: readonly Partial<Settings>[]
   /** Additional faults to inject that Raft assumes never happen, such as a disk losing data. */
   readonly extraFaults: readonly CounterexampleSearchActionKind[]

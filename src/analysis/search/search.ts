@@ -36,8 +36,8 @@ interface CounterexampleSearchOptions {
   /** The seed from which the search generates its scenarios. */
   readonly seed: number
   /**
-   * The number of the first scenario to try. Parallel searches start at different numbers and step by
-   * `stride`.
+   * The index of the first random scenario to try. Parallel searches start at different indexes and advance
+   * by `stride`.
    */
   readonly first?: number
   readonly stride?: number
@@ -107,7 +107,10 @@ const duplicatesWouldMislead = (
 ): boolean =>
   wanted.includes('Linearizability') && !wanted.includes('ExactlyOnce') && suspectedBugs(options).length > 0
 
-/** Returns what the search should exercise. If no bug is enabled, the requested violations decide. */
+/**
+ * Returns the parts of Raft to test: those affected by the enabled bugs or, without any, those related to the
+ * requested violations.
+ */
 function targetsOf(options: CounterexampleSearchOptions): CounterexampleSearchTarget[] {
   const { wanted, extraFaults = [] } = options
   const bugs = suspectedBugs(options)

@@ -4,8 +4,8 @@ import type { Settings } from '../../core/simulation/settings.ts'
 import { type Counterexample, reproduceViolation } from './counterexample.ts'
 
 /**
- * One way to simplify a counterexample. The generator yields simpler configurations to try. The caller passes
- * each one back if it still causes the violation, and passes `null` otherwise.
+ * One strategy for simplifying a counterexample. It yields simpler configurations to try. The caller sends
+ * back each one that still causes the violation, and `null` for the others.
  */
 type Pass = (setup: SimulationConfig) => Generator<SimulationConfig, void, SimulationConfig | null>
 
@@ -18,7 +18,10 @@ interface ShrinkOptions {
 
 const MAX_RUNS = 3000
 const MAX_ROUNDS = 5
-/** How many extra events a simplified scenario may take to reach the violation. */
+/**
+ * How many events later than the original a simplified scenario may reach its violation and still be
+ * accepted.
+ */
 const EXTRA_EVENTS = 100
 
 /**

@@ -43,9 +43,8 @@ export function buildCausalChainCaptions<Verdict>(
 }
 
 /**
- * Returns the captions that explain a violation, oldest first. They cover the interventions, the violation,
- * the earlier events it contradicts, and what caused those events and the violation. Leaves `history` just
- * after the violation.
+ * Returns the captions that explain a safety violation, oldest first: the interventions, the related earlier
+ * events and their causes, and the violation itself. Seeks `history` to just after the violation.
  */
 export function buildCounterexampleCaptions<Verdict>(
   history: SimulationHistory<Verdict>,
@@ -100,7 +99,10 @@ export function buildEventCaption(
   }
 }
 
-/** Facts that need no tour step of their own, because a later step (such as a won election) implies them. */
+/**
+ * Kinds of event that get no tour step, because a later step implies them, as a won election implies its
+ * votes.
+ */
 const INTERMEDIATE_FACTS: ReadonlySet<Fact['kind']> = new Set<Fact['kind']>([
   'VoteGranted',
   'VoteRefused',

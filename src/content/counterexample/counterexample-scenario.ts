@@ -85,7 +85,10 @@ export function formatCounterexampleName(title: string, summary: string): string
   return name.charAt(0).toUpperCase() + name.slice(1)
 }
 
-/** Converts the captions marked `isStep` to tour steps. Captions with the same timestamp share one step. */
+/**
+ * Converts the important captions of a counterexample to guided tour steps. Simultaneous events share one
+ * step.
+ */
 export function captionsToTourSteps(captions: readonly CaptionedEvent[]): TourStep[] {
   const steps: TourStep[] = []
   for (const { at, skip, sentences, targets, isStep } of captions) {

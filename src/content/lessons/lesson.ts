@@ -19,8 +19,8 @@ export interface Lesson {
   readonly chapter: (typeof LESSON_CHAPTERS)[number] | null
   readonly minutes: number
   /**
-   * The cluster drawn on the lesson's card, one token per server: `L1 f1 x` is a leader, a follower and a
-   * crashed server.
+   * A compact description of the cluster drawn on the lesson's card. For example, `L1 f1 x` is a leader and a
+   * follower in term 1, and a crashed server.
    */
   readonly thumbnail: string
   /** The mistaken belief that the lesson corrects. */
@@ -32,9 +32,7 @@ export interface Lesson {
 /** One scenario within a lesson. Its tour holds the lesson's steps. */
 export interface LessonScene {
   readonly scenario: Scenario
-  /**
-   * The expected cluster state at each tour step, checked by tests. In the same order as `scenario.stops`.
-   */
+  /** The cluster state that tests expect at each step of this scene, in step order. */
   readonly claims: readonly LessonStepAssertions[]
 }
 
@@ -49,7 +47,7 @@ export interface LessonStepAssertions {
   readonly down?: readonly number[]
   /** The highest committed log index. */
   readonly committed?: number
-  /** A log entry's index and term, and the IDs of the servers (`on`) expected to store it. */
+  /** A log entry's index and term, and the IDs of the servers that are expected to store it. */
   readonly stored?: { readonly index: number; readonly term: number; readonly on: readonly number[] }
   readonly logs?: Readonly<Record<number, string>>
   /** The servers that could win an election at this step. */

@@ -65,7 +65,10 @@ export const lostVoteExamples = defineExampleScenarioVariants(
   },
 )
 
-/** Returns a script that commits an entry on S1 and S3 only, then isolates S1 and applies `fault`. */
+/**
+ * Returns a script in which only servers S1 and S3 store a committed entry. It then isolates S1 and applies
+ * `fault`.
+ */
 const onTwoOfThree = (...fault: Parameters<typeof scheduleAtMs>[1][]) => [
   scheduleAtMs(10, expireElectionTimer(1)),
   scheduleAtMs(80, partitionNetwork([1, 3], [2])),

@@ -103,8 +103,8 @@ export const logRepairExample = scenarioToLibraryEntry('Log replication', figure
 })
 
 /**
- * The script for stages (a) to (c) of Figure 8 in the Raft paper. In (c), S1 times out twice because S3 and
- * S4 have already voted in term 3.
+ * The script for stages (a) to (c) of Figure 8 in the Raft paper. In (c), S1 needs two elections, because S3
+ * and S4 have already voted in term 3.
  */
 export const figure8OpeningScript: readonly ScriptItem[] = [
   scheduleAtMs(10, expireElectionTimer(1)), // (a) S1 leads term 2 and replicates index 2 to S2 only

@@ -3,7 +3,7 @@ import type { HighlightTarget } from '../../core/scenario/tour-step.ts'
 import type { Fact } from '../../core/simulation/facts.ts'
 import { factImportance } from '../../core/simulation/notable-events.ts'
 
-/** The kinds of fact to prefer, most important first, when only one notable fact can be shown. */
+/** Kinds of event in order of importance, used to choose which one to narrate when several happen at once. */
 const PRIORITY_ORDER: readonly Fact['kind'][] = [
   'Impossible',
   'RuleBroken',
@@ -16,8 +16,8 @@ const PRIORITY_ORDER: readonly Fact['kind'][] = [
 ]
 
 /**
- * Picks the fact to show when there is room for only one. Ties go to the earliest fact, since it caused the
- * others. Returns `undefined` for an empty list.
+ * Returns the most important of several things that happened, for a caption with room for only one. Ties go
+ * to the earliest. Returns `undefined` for an empty list.
  */
 export function findMostImportantFact(facts: readonly Fact[]): Fact | undefined {
   let found: Fact | undefined
@@ -46,7 +46,7 @@ function rankOf(fact: Fact): number {
   return index === -1 ? PRIORITY_ORDER.length : index
 }
 
-/** Fact fields that may hold a server ID. */
+/** The names of the fields in which a `Fact` can hold a server ID. */
 const SERVER_FIELDS = ['server', 'candidate', 'voter', 'leader', 'follower'] as const
 
 /** The fact kinds whose `from` and `to` fields are log indexes rather than node IDs. */

@@ -20,8 +20,8 @@ export interface ComparedRunOutcome extends LeadershipSummary {
   /** The number of committed entries in this run and in the other run. */
   readonly committed: readonly [here: number, there: number]
   /**
-   * A replaced leader that still believes it leads in only one of the two compared runs. `knows` is true if
-   * it has stepped down in this run.
+   * An old leader that has stepped down in only one of two compared runs. `knows` is true if this is the run
+   * in which it has.
    */
   readonly deposed: { readonly server: ServerId; readonly knows: boolean } | null
   /** The server whose term differs most between the two compared runs, with its term in each. */
@@ -43,7 +43,7 @@ export interface ComparedRunOutcome extends LeadershipSummary {
   readonly violations: readonly string[]
 }
 
-/** A server's term or log length in this run (`here`) and in the run it is compared with (`there`). */
+/** A server's term or log length in each of two compared runs. */
 export interface ServerValueInComparedRuns {
   readonly server: ServerId
   readonly here: number
@@ -99,7 +99,7 @@ function describeMainDifference({
 }
 
 /**
- * Formats a count as `three entries`, or as `only three entries` if it is at least 10% below the other run's.
+ * Formats a count as `three entries`. Adds `only` if it is at least 10% below the count in the compared run.
  */
 function describeEntryCount(here: number, there: number): string {
   const count = here === 1 ? 'one entry' : `${spellOutNumber(here)} entries`

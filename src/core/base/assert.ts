@@ -1,4 +1,4 @@
-/** Signals a programming error. `assumed` describes the condition that should have held. */
+/** Signals a programming error: an internal assertion was false. */
 export class AssertionFailedError extends Error {
   readonly assumed: string
 

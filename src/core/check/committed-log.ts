@@ -14,7 +14,7 @@ export interface VoterSets {
 export interface CommitRecord {
   readonly server: ServerId
   readonly term: Term
-  /** The configuration whose majority committed the entry. */
+  /** The voters among which the entry reached a majority. */
   readonly members: VoterSets
 }
 
@@ -47,7 +47,7 @@ export class CommittedLog {
   /** The indexes of the configuration entries. */
   private readonly configurations: number[] = []
   private lastCommitted = 0
-  /** The undo log for calls to `commit`. */
+  /** The previous values that `commit` replaced, kept so that the checker can roll back. */
   private readonly changes: { readonly slot: CommittedLogSlot; readonly was: CommitRecord | null }[] = []
 
   /** The highest index that any server has committed. */

@@ -8,7 +8,7 @@ import type { ViolationReporter } from './properties.ts'
 
 /** Checks that committed entries are on a majority of disks and stay there (§5.3, §5.4.2). */
 export class CommitDurabilityChecker {
-  /** The configuration that was used to check the latest commit. */
+  /** The voters against which the most recent commit was checked for a majority. */
   counted: VoterSets
   readonly losses = new DiskLossHistory()
   private readonly committedLog: CommittedLog

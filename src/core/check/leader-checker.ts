@@ -125,7 +125,9 @@ class LeaderHistory {
   private readonly byTerm = new Map<Term, ElectedLeader>()
   /** The elected leaders in election order, which may differ from term order. */
   private readonly inOrder: ElectedLeader[] = []
-  /** The highest term so far, recorded after each election so that it can be rolled back. */
+  /**
+   * For each election so far, the highest term that had a leader by then. Kept as a list to allow rollback.
+   */
   private readonly latest: number[] = [0]
 
   /** Returns the highest term that has had a leader. */

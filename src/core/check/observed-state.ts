@@ -122,8 +122,8 @@ export function areEntriesEqual(a: LogEntry, b: LogEntry): boolean {
 }
 
 /**
- * A view of a log. `base` counts the compacted entries, `buffer` holds the later ones, and `length` counts
- * both.
+ * A read-only view of a log. `buffer` holds the entries after the snapshot, `base` is the number of entries
+ * in the snapshot, and `length` is the total.
  */
 interface LogSlice {
   readonly buffer: readonly LogEntry[]

@@ -18,7 +18,7 @@ export interface RunCheckerCheckpoint {
 export class RunChecker {
   /** A violation in the initial state, or `null`. */
   readonly initialViolation: SafetyViolation | null
-  /** The non-fatal findings of the last event. */
+  /** What the checker found in the last event that does not stop the run, such as a double vote. */
   notes: readonly NonFatalCheckerFinding[] = []
   private readonly servers: SafetyChecker
   private readonly clients: ClientChecker
@@ -57,7 +57,7 @@ export class RunChecker {
 /** A client's state as of the previous event. */
 interface ObservedClient {
   lastSerial: number
-  /** The serial number of the last completed operation, or 0 if there is none. */
+  /** The sequence number of the client's last completed operation, or 0 if there is none. */
   lastDone: number
 }
 

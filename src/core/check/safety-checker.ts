@@ -286,10 +286,10 @@ function deduplicationKey(details: SafetyViolationDetails): string {
   }
 }
 
-/** Whether two terms are known to differ. In an imported trace, an unknown preceding term is recorded as 0. */
+/** Whether two terms differ. A term of 0 means unknown, as in imported traces, and matches any term. */
 const differ = (before: Term, other: Term): boolean => before !== other && before !== 0 && other !== 0
 
-/** Returns the term of the last unchanged entry, or 0 if there is none. */
+/** Returns the term of the last log entry that the current event left unchanged, or 0 if there is none. */
 function termBefore({ log }: Server, unchanged: number): Term {
   if (unchanged === 0 && log.base === 0) return term(0)
   return unchanged <= log.base ? log.baseTerm : (log.buffer[unchanged - 1 - log.base] as LogEntry).term
@@ -391,7 +391,7 @@ class VoteHistory {
 }
 
 /**
- * Returns the ID under which a server's votes are recorded. A disk failure changes it, so that erased votes
- * are ignored.
+ * Returns the key under which a server's votes are recorded. The key changes after a disk failure, because
+ * the server has then forgotten its votes.
  */
 const voterKey = ({ id, losses }: Host): number => 16 * losses + id

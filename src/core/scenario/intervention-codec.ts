@@ -193,8 +193,8 @@ const anyKind = taggedUnionCodec<Intervention>('intervention', kinds, {
 })
 
 /**
- * The interventions whose only field is a server ID. Share URLs pack the kind and the ID into one number (32
- * or more). Older URLs store the two separately.
+ * The interventions, such as `Crash`, whose only field is a server ID. To keep share URLs short, the kind and
+ * the ID are encoded as one number (32 or more).
  */
 const SINGLE_SERVER_KINDS = [
   'Crash',

@@ -51,7 +51,9 @@ const visibleText = (maxLength: number) =>
     `must be a text of at most ${maxLength} visible characters`,
   )
 
-/** The codec for speaker notes. It validates them but writes nothing, to keep them out of share URLs. */
+/**
+ * The codec for speaker notes. It validates them but encodes nothing, so that share URLs never contain them.
+ */
 const notes: Codec<string> = {
   ...visibleText(MAX_LECTURE_NOTES_LENGTH),
   write: () => undefined,
@@ -95,7 +97,7 @@ const LECTURE_FIELD_CODECS: FieldCodecs<Lecture> = {
     MAX_LECTURE_PARTS,
   ),
 }
-/** A valid lecture, or a user-facing error message in `sentence`. */
+/** A valid lecture, or an error message to show to the user. */
 type LectureValidationResult =
   { readonly ok: true; readonly lecture: Lecture } | { readonly ok: false; readonly sentence: string }
 

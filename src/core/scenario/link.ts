@@ -10,10 +10,7 @@ export const MAX_SHARE_URL_LENGTH = 1900
 
 type LinkProblem = 'cut short' | 'newer version' | 'not a scenario'
 
-/**
- * The scenario and expected state hash decoded from a share URL, or a user-facing error message in
- * `sentence`.
- */
+/** The scenario and expected state hash decoded from a share URL, or an error message to show to the user. */
 export type ScenarioLinkDecodeResult =
   | { readonly ok: true; readonly scenario: Scenario; readonly stateHash: number | null }
   | { readonly ok: false; readonly problem: LinkProblem; readonly sentence: string }

@@ -191,8 +191,8 @@ const logs = arrayCodec(
 )
 
 /**
- * Validates and encodes a scenario's script. Each time is stored as the gap since the previous item.
- * One extra bit says whether a nonzero `skip` value follows.
+ * Validates and encodes a scenario's script. To save space, each item's time is stored relative to the
+ * previous item, and its `skip` field is omitted when it is zero.
  */
 const script: Codec<readonly ScriptItem[]> = {
   ...arrayCodec(

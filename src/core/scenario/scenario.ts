@@ -35,7 +35,7 @@ export type SelectedServerOrMessage =
 /** The playback position, selection and speed with which a scenario opens. */
 export interface ScenarioViewState {
   readonly at: Micros
-  /** When several events share the view's time, how many of them have already run. `null` means all. */
+  /** How many of the events at exactly this time have already run, or `null` for all of them. */
   readonly skip: number | null
   readonly selection: SelectedServerOrMessage | null
   /** The playback speed as a divisor: 10 is a tenth of real time. `null` keeps the current speed. */

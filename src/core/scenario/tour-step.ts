@@ -69,7 +69,7 @@ export type TourQuestion =
  */
 export interface TourStep {
   readonly at: Micros
-  /** When several events share the step's time, how many of them have already run. `null` means all. */
+  /** How many of the events at exactly this step's time have already run, or `null` for all of them. */
   readonly skip: number | null
   /** The explanation shown at this tour step, as plain text in which `**double asterisks**` mark bold. */
   readonly text: string

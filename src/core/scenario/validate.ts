@@ -5,7 +5,7 @@ import { interventionCodec } from './intervention-codec.ts'
 import { countScenarioServers, type Scenario } from './scenario.ts'
 import { SCENARIO_FIELD_CODECS } from './scenario-codec.ts'
 
-/** A valid scenario, or a user-facing error message in `sentence`. */
+/** A valid scenario, or an error message to show to the user. */
 export type ScenarioValidationResult =
   { readonly ok: true; readonly scenario: Scenario } | { readonly ok: false; readonly sentence: string }
 

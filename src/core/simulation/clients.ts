@@ -29,12 +29,13 @@ const MAX_OPEN_OPERATIONS = 10
 /** Number of finished operations that each client retains for display. */
 const MAX_FINISHED_OPERATIONS = 12
 /**
- * How many times a client may try one server before it must try all the others. Two allows for a lost
- * message.
+ * How many times a client may send a command to one server before it must try all the others. A second
+ * attempt covers a lost message.
  */
 const MAX_ATTEMPTS_PER_ROUND = 2
 /**
- * For how many client timeouts a command may keep going to a busy leader before other servers must be tried.
+ * How long a client keeps retrying a busy leader before it tries other servers, as a multiple of the client
+ * timeout.
  */
 const BUSY_LEADER_GRACE_TIMEOUTS = 4
 
@@ -45,19 +46,22 @@ export interface ClientOperation {
   /** The ID of the client session in which the command is sent (Thesis §6.3), or `null` if it has none. */
   readonly session: LogIndex | null
   /**
-   * For a Get, the log index that the answer must cover, or else the read is stale.
-   * This is the index of the last write to the key that was acknowledged before the Get was issued.
+   * For a Get, the log index of the last write to its key that was acknowledged before the Get was sent. An
+   * answer that does not reflect this index is stale.
    */
   readonly floor: LogIndex
   readonly issuedAt: Micros
   readonly attempt: number
   readonly sentAt: Micros
   readonly server: ServerId
-  /** The server contacted by each attempt. Cleared once all servers have been tried; see `nextServer`. */
+  /**
+   * The servers to which the client has sent this command, one per attempt. Cleared once it has tried them
+   * all.
+   */
   readonly tried: readonly ServerId[]
   /**
-   * The command's status. The client retries if it is still `waiting` or `backing off` at time `dueAt`.
-   * `no session` means that a session must open first (Thesis §6.3). The last two states are final.
+   * The command's status. A `waiting` or `backing off` command is retried at time `dueAt`, and a `no session`
+   * command waits for a session to open (Thesis §6.3). The other states are final.
    */
   readonly state: 'waiting' | 'backing off' | 'no session' | 'answered' | 'given up'
   readonly dueAt: Micros

@@ -8,7 +8,10 @@ import type { InFlightMessage, Network } from './network.ts'
 import type { ScriptItem } from './script.ts'
 import type { Settings } from './settings.ts'
 
-/** The part of `World` that code may use while it handles an event. It cannot advance or rewind time. */
+/**
+ * The part of the simulation (`World`) that event handlers may use. It offers no way to advance or rewind
+ * time.
+ */
 export interface SimulationEventContext {
   readonly now: Micros
   readonly event: number

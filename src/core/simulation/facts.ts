@@ -4,7 +4,10 @@ import type { RaftFact } from '../raft/model/facts.ts'
 import type { MessageKind } from '../raft/model/messages.ts'
 import type { NetworkLinkSettings, Settings } from './settings.ts'
 
-/** Facts reported by the simulator rather than by a Raft server: faults, network events and client activity. */
+/**
+ * What the simulator itself, as opposed to a Raft server, can report: faults, network events and client
+ * activity.
+ */
 export type SimulatorFact =
   /**
    * A server crashed. `unwritten` counts the log entries lost from memory; it is `null` in imported traces.
@@ -45,7 +48,7 @@ export type SimulatorFact =
       readonly most: number
     }
 
-/** Facts about changes to the environment: settings, links, clocks, disks and added servers. */
+/** Reports a change to the cluster's environment: its settings, links, clocks, disks or number of servers. */
 export type EnvironmentChangeFact =
   /** The server lost persisted state, which Raft assumes never happens. */
   | { readonly kind: 'StorageLost'; readonly server: ServerId; readonly what: 'vote' | 'disk' }
@@ -77,7 +80,7 @@ export type InterventionNoEffectReason =
 /** Why a message was not delivered. `Loss` is random loss, and `Dropped` is an intervention. */
 export type MessageLossReason = 'Loss' | 'Cut' | 'ServerDown' | 'Dropped' | 'ServerCrashed'
 
-/** Facts about a message being lost, held, delayed, duplicated or delivered early. */
+/** Reports that a message was lost, held, delayed, duplicated or delivered early. */
 export type MessageFact = {
   readonly from: NodeId
   readonly to: NodeId
@@ -90,7 +93,7 @@ export type MessageFact = {
   | { readonly kind: 'MessageHurried' }
 )
 
-/** Facts that a simulated client reports about its requests, retries and results. */
+/** What a simulated client can report about its requests, retries and results. */
 export type ClientSideFact =
   | (ClientCommandFact & { readonly client: ClientId; readonly command: ClientCommand })
   | {
@@ -132,8 +135,8 @@ type ClientCommandFact =
     }
 
 /**
- * Details that the simulator adds to a server's fact because the server itself cannot know them.
- * Facts from imported traces have none.
+ * Details that the simulator adds to a server's report because the server cannot know them, such as whether
+ * another server has lost data. Absent in imported traces.
  */
 export interface FactAnnotations {
   /** The recipients whose messages are held until the sender's disk write finishes. Never empty. */

@@ -20,7 +20,7 @@ import { World } from './world.ts'
 
 /** Memory limits for a `SimulationHistory`. */
 export interface HistoryMemoryLimits {
-  /** Approximate total size of the keyframes, in bytes. */
+  /** The approximate memory limit, in bytes, for the saved states (keyframes) that make seeking fast. */
   readonly keyframes: number
   /** Minimum number of message records, and of fact records, to retain. */
   readonly records: number
@@ -30,7 +30,7 @@ export interface HistoryMemoryLimits {
 const MAX_RECORDED_SEEK_MICROS = 60_000_000
 const never = () => false
 
-/** The base type of anything that a safety checker reports about an event without ending the run. */
+/** The minimum shape of a safety checker's non-fatal finding, such as a double vote. */
 export interface CheckerFindingBase {
   readonly event: number
 }
@@ -42,7 +42,7 @@ export interface CheckerFindingBase {
 export interface SimulationChecker<Verdict, Note extends CheckerFindingBase = CheckerFindingBase> {
   /** A violation in the initial state, or `null` if there is none. */
   readonly initialViolation: Verdict | null
-  /** What the checker reported about the last event, other than violations that end the run. */
+  /** The safety checker's non-fatal findings about the last event. */
   readonly notes?: readonly Note[]
   afterEvent(world: World): Verdict | null
   checkpoint(): unknown
@@ -66,13 +66,14 @@ export interface SimulationEnd<Verdict> {
 export class SimulationHistory<Verdict, Note extends CheckerFindingBase = CheckerFindingBase>
   implements SimulationObserver
 {
-  /** The world at the current seek position. */
+  /** The simulated cluster, as of the position last sought. */
   world: World
-  /** The number of events simulated so far. `knownTo` is the time of the last one. */
+  /** The number of events simulated so far. */
   count = 0
+  /** The time of the latest event simulated so far. */
   knownTo: Micros
   end: SimulationEnd<Verdict> | null = null
-  /** Everything that the safety checker has reported without ending the run, in event order. */
+  /** The safety checker's non-fatal findings so far, such as double votes, in event order. */
   notes: readonly Note[] = []
   /** The event index of each executed script item. */
   readonly interventionEvents: number[] = []
@@ -133,9 +134,8 @@ export class SimulationHistory<Verdict, Note extends CheckerFindingBase = Checke
   }
 
   /**
-   * Searches backward from an event count for an event of the given kind, skipping the event that has just
-   * run.
-   * Returns its index, or -1 if there is none. Changes the seek position.
+   * Returns the index of the last event of the given kind before a position, or -1 if there is none. The
+   * event that has just run at that position is skipped. Changes the seek position.
    */
   lastBefore(kind: SeekableEventKind, events: number): number {
     this.seek(Math.max(0, events - 1))
@@ -156,8 +156,8 @@ export class SimulationHistory<Verdict, Note extends CheckerFindingBase = Checke
   }
 
   /**
-   * Returns the index of the event that made a condition true, or -1 if it held from the start.
-   * The condition must hold at the given event count. Changes the seek position.
+   * Finds the event that made a condition true, searching backward from a position at which it holds. Returns
+   * the event's index, or -1 if the condition held from the start. Changes the seek position.
    */
   since(events: number, predicate: (hosts: readonly Host[]) => boolean): number {
     const before = this.keyframes.last(({ state }) => state.events <= events && !predicate(state.hosts))
@@ -198,8 +198,8 @@ export class SimulationHistory<Verdict, Note extends CheckerFindingBase = Checke
   }
 
   /**
-   * Switches to an edited script. History up to the last unaffected keyframe is kept, and the rest is
-   * discarded.
+   * Replaces the script with an edited one. Keeps the simulated history that the edit cannot affect, and
+   * discards the rest.
    */
   rebase(setup: SimulationConfig): void {
     const keyframe = this.lastCommonKeyframe(setup.script)
@@ -260,7 +260,7 @@ export class SimulationHistory<Verdict, Note extends CheckerFindingBase = Checke
     return true
   }
 
-  /** Whether a position is so far ahead that the events in between are not worth recording. */
+  /** Whether a seek target is far enough ahead to skip recording the messages and facts on the way there. */
   private isFar(position: RunPosition): boolean {
     const { now, events } = this.world
     return position.kind === 'time'
@@ -268,7 +268,10 @@ export class SimulationHistory<Verdict, Note extends CheckerFindingBase = Checke
       : position.events - events > this.budget.records
   }
 
-  /** Whether the given event count is so close to the current recording that no new recording is needed. */
+  /**
+   * Whether the given event count is close enough to the recorded range of events to extend it instead of
+   * starting over.
+   */
   private isNearRecord(eventCount: number): boolean {
     const { records } = this.budget
     const { complete, end } = this.recording
@@ -324,8 +327,8 @@ export class SimulationHistory<Verdict, Note extends CheckerFindingBase = Checke
   }
 
   /**
-   * Starts recording afresh from the seek position. Only the facts of the last notable event are carried
-   * over.
+   * Discards the recorded messages and facts, except those of the last notable event, and records from the
+   * seek position on.
    */
   private startRecording(): void {
     const { notable } = this.latestEvents
@@ -336,7 +339,7 @@ export class SimulationHistory<Verdict, Note extends CheckerFindingBase = Checke
     )
   }
 
-  /** Returns the last keyframe that is unaffected by switching to `script`. */
+  /** Returns the last saved state (keyframe) that stays valid if the script is replaced with `script`. */
   private lastCommonKeyframe(script: readonly ScriptItem[]): Keyframe {
     const old = this.world.setup.script
     let same = 0

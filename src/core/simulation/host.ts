@@ -27,13 +27,12 @@ export interface DiskWriteState {
   content: { readonly disk: PersistentState; readonly logVersion: number } | null
   /** When the current disk write finishes, or `NEVER` if the disk is idle. */
   doneAt: Micros
-  /**
-   * How many writes the server has requested. `covers` is what this count was when the current write began.
-   */
+  /** The number of disk writes that the server has requested so far. */
   asked: number
+  /** The number of write requests that will be durable once the current write finishes. */
   covers: number
   /**
-   * Outgoing messages that wait for the disk. `needs` is the number of the write request that must finish
+   * The outgoing messages that are waiting for the disk, each with the number of the write that must finish
    * first.
    */
   held: readonly { readonly message: Message; readonly needs: number }[]
@@ -78,11 +77,9 @@ export interface Host {
   timeouts: number
   /** The simulation time of the next timer or disk completion. `NEVER` while the server is down or paused. */
   wakeAt: Micros
-  /**
-   * The index of the event that last set the election timer.
-   * Likewise, `sendCauses` holds the index of the event that last sent a message to each node.
-   */
+  /** The index of the event that last set the election timer. */
   electionCause: number
+  /** For each node, the index of the event in which this server last sent it a message. */
   sendCauses: number[]
 }
 

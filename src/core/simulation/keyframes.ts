@@ -7,7 +7,7 @@ import type { WorldState } from './world-state.ts'
 
 const MIN_EVENTS_BETWEEN_KEYFRAMES = 256
 /**
- * The most messages that keyframes may copy per event, on average. A busy network thus gets fewer keyframes.
+ * Limits the cost of saving keyframes: the average number of in-flight messages that they may copy per event.
  */
 const MAX_COPIED_MESSAGES_PER_EVENT = 16
 /**
@@ -20,13 +20,16 @@ export const KEYFRAME_BUDGET_BYTES = 5_000_000
 export interface Keyframe {
   readonly state: WorldState
   readonly latestEvents: LastEventsByKind
-  /** The checker's saved state, or `null` if the keyframe was created during a replay. */
+  /**
+   * The safety checker's saved state, or `null` if this keyframe was saved while replaying events that were
+   * already checked.
+   */
   readonly checker: { readonly checkpoint: unknown } | null
 }
 
 /**
- * Identifies one of two keyframes that are never evicted.
- * `displayed` is the position on screen, and `recorder` is where an interrupted recording will resume.
+ * Names one of the two saved simulation states that are never evicted: `displayed` for the position on
+ * screen, and `recorder` for where an interrupted recording will resume.
  */
 export type PinnedKeyframeName = 'displayed' | 'recorder'
 
@@ -94,14 +97,17 @@ export class KeyframeStore {
   }
 
   /**
-   * Finds the last matching keyframe by binary search, or else the initial one. Ignores those saved by
-   * replays.
+   * Returns the last keyframe that matches a predicate, or else the initial one. Uses binary search, and
+   * ignores keyframes saved during replays.
    */
   lastFirstPass(predicate: (keyframe: Keyframe) => boolean): Keyframe {
     return this.firstPass[Math.max(1, countLeadingMatches(this.firstPass, predicate)) - 1] as Keyframe
   }
 
-  /** Finds the last matching keyframe by linear search, or returns `null`. Ignores those saved by replays. */
+  /**
+   * Returns the last keyframe that matches a predicate, or `null`. Uses linear search, and ignores keyframes
+   * saved during replays.
+   */
   last(predicate: (keyframe: Keyframe) => boolean): Keyframe | null {
     return this.firstPass.findLast(predicate) ?? null
   }
@@ -113,7 +119,7 @@ export class KeyframeStore {
     this.bookmarks.clear()
   }
 
-  /** Removes about every second keyframe, always keeping the initial one. Ignores those saved by replays. */
+  /** Halves the number of keyframes to free memory. Keeps the initial one and those saved during replays. */
   private thin(): void {
     const spacing = (2 * this.latest) / this.firstPass.length
     let last = -Infinity

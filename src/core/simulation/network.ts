@@ -243,8 +243,8 @@ export const MESSAGE_PROGRESS_AT_ARRIVAL = 1_000_000
 export const MESSAGE_PROGRESS_AT_LINK_CUT = MESSAGE_PROGRESS_AT_ARRIVAL / 2
 
 /**
- * An immutable message in transit, which moves toward its recipient at a constant speed.
- * `legAt` is the time at which that speed was last set, and `legFrom` is how far the message had traveled by
+ * An immutable message in transit. It moves toward its recipient at a constant speed, which a delay can
+ * change. `legAt` is when it began moving at its current speed, and `legFrom` is how far it had traveled by
  * then.
  */
 export interface InFlightMessage extends ScheduledHeapItem {
@@ -312,8 +312,8 @@ function withNextEvent(flight: InFlightMessage, at: Micros, lost: InFlightMessag
 }
 
 /**
- * Returns a message with its duplicate count updated after a new copy was made. Unrelated messages are
- * unchanged.
+ * Updates a message's count of duplicates after a new copy was made. Returns it unchanged if the copy is of
+ * another message.
  */
 export function withMessageDuplicateCount(flight: InFlightMessage, copy: InFlightMessage): InFlightMessage {
   const { from, to, n } = copy.name

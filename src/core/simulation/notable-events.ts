@@ -4,13 +4,13 @@ import type { Fact } from './facts.ts'
 import type { FactRecord } from './records.ts'
 
 /**
- * How prominently a fact is shown. Stepping stops at `notable` facts, `minor` ones appear only in the event
- * log, and `quiet` ones are routine traffic that is not recorded.
+ * How prominently the UI shows something that happened. Stepping through a run stops at `notable` events,
+ * `minor` ones appear only in the event log, and `quiet` ones, such as heartbeats, are not recorded.
  */
 export type FactImportance = 'notable' | 'minor' | 'quiet'
 
 /**
- * The kinds of fact whose importance is always `minor`: they are logged, but stepping does not stop at them.
+ * The kinds of `Fact` that appear in the event log but are skipped when stepping to the next notable event.
  */
 const MINOR: ReadonlySet<Fact['kind']> = new Set<Fact['kind']>([
   'VoteCounted',
@@ -117,20 +117,20 @@ export interface LastEventsByKind {
   readonly last: Record<SeekableEventKind, number>
 }
 
-/** The `LastEventsByKind` of a run that has executed no events. Copy it before mutating it. */
+/** The initial record of a run's most recent events, before any event has run. Copy it before mutating it. */
 export const EMPTY_LAST_EVENTS_BY_KIND: LastEventsByKind = {
   lastEvent: null,
   notable: null,
   last: { notable: -1, election: -1, commit: -1, act: -1 },
 }
 
-/** Returns a copy of a `LastEventsByKind` record that can be updated without affecting the original. */
+/** Returns an independent copy of the record of a run's most recent events. */
 export const copyLastEventsByKind = (events: LastEventsByKind): LastEventsByKind => ({
   ...events,
   last: { ...events.last },
 })
 
-/** Converts an event's facts to records, leaving out routine (`quiet`) ones. */
+/** Returns a record for each thing that happened in an event, except routine traffic such as heartbeats. */
 export function listNotableFacts({ event, at, cause, facts }: ExecutedEvent): FactRecord[] {
   return facts.flatMap((fact) => (factImportance(fact) === 'quiet' ? [] : [{ event, at, cause, fact }]))
 }

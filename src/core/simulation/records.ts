@@ -6,13 +6,11 @@ import type { Fact } from './facts.ts'
 import { type InFlightMessage, MESSAGE_PROGRESS_AT_ARRIVAL, messageProgressAt } from './network.ts'
 
 /**
- * How many messages and how many facts a recording keeps when it is trimmed, which happens at twice this
- * size.
+ * The minimum number of message records, and of fact records, that a recording keeps. A list is trimmed to
+ * this size when it grows to twice as long.
  */
 export const MIN_RETAINED_RUN_RECORDS = 20_000
-/**
- * How many times more messages than server status changes a recording keeps. Status changes are much rarer.
- */
+/** The ratio of retained message records to retained server status changes, which are much rarer. */
 const MESSAGES_PER_STATUS_CHANGE = 8
 
 /** A sliding window of a run's messages, facts and server status changes, each in event order. */
@@ -22,7 +20,8 @@ export class RunRecords {
   /** The initial status of every server, followed by each change. */
   readonly conditions: ServerStatusChange[] = []
   /**
-   * The index of the event from which the records are complete. Earlier ones were evicted or never recorded.
+   * The index of the first event for which all records are present. Earlier ones were evicted or never
+   * recorded.
    */
   complete = 0
   /** The number of records that have been evicted. */
@@ -90,7 +89,7 @@ export interface MessageRecord extends MessageOutcome {
   readonly serial: number
   readonly from: NodeId
   readonly to: NodeId
-  /** The message's sequence number on its link. With `copy`, it forms a `MessageId`. */
+  /** The message's sequence number among those from the same sender to the same recipient. */
   readonly n: number
   readonly copy: number
   readonly kind: MessageKind
@@ -101,7 +100,10 @@ export interface MessageRecord extends MessageOutcome {
   readonly sentAt: Micros
   /** The index of the event that sent the message. */
   readonly event: number
-  /** Which end of the message an imported trace did not log, if any. Only the logged half is drawn. */
+  /**
+   * Whether an imported trace lacks this message's sending or its arrival. The timeline draws only the known
+   * half.
+   */
   readonly unseen?: 'sending' | 'arrival'
 }
 
@@ -127,7 +129,10 @@ export interface ServerStatusChange {
   readonly state: 'up' | 'down' | 'paused'
 }
 
-/** A fact with the index and time of its event. `cause` is the index of the event that led to it, or -1. */
+/**
+ * Something that happened in a run, with the index and time of its event. `cause` is the index of the event
+ * that led to it, or -1.
+ */
 export interface FactRecord {
   readonly event: number
   readonly at: Micros

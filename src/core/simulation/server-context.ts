@@ -58,9 +58,9 @@ export class SimulatedRaftContext implements RaftContext {
 }
 
 /**
- * Adds what only the simulator knows to a fact that a server has just reported, so that the narration does
- * not present a server's belief as the truth. Returns the same fact if there is nothing to add. Never changes
- * the world.
+ * Adds details that only the simulator knows, such as another server's data loss, to a server's report. This
+ * keeps the narration from presenting a server's belief as the truth. Returns the same object if there is
+ * nothing to add.
  */
 function annotateFact(fact: RaftFact, world: SimulationEventContext): Fact {
   const host = world.hostOf(fact.server)
@@ -74,8 +74,8 @@ function annotateFact(fact: RaftFact, world: SimulationEventContext): Fact {
 const NOBODY: readonly ServerId[] = []
 
 /**
- * Given a fact about sending messages, returns the recipients whose messages still wait for the sender's
- * disk.
+ * Returns the recipients of the messages reported in a fact that are still waiting for the sender's disk
+ * write.
  */
 function heldRecipients(
   fact: RaftFact,

@@ -55,8 +55,8 @@ export const BASIC_CLUSTER_SETTINGS: Settings = {
 export const DEFAULT_SETTINGS: Settings = { ...BASIC_CLUSTER_SETTINGS, noOp: true }
 
 /**
- * Settings that go beyond basic Raft (§5), including the bug flags. They affect the state hash only when
- * changed.
+ * The settings that go beyond basic Raft (§5), including the bug flags. To keep old links valid, the state
+ * hash omits them while they have their default values.
  */
 export const RAFT_EXTENSION_SETTING_KEYS: readonly (keyof Settings)[] = [
   'noOp',

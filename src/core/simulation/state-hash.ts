@@ -126,8 +126,8 @@ function hashValue(hash: Hasher, value: unknown): void {
 }
 
 /**
- * Fields that follow from the rest of the run and are never hashed. Hashing them would break older share
- * URLs.
+ * The fields that the state hash omits, because they follow from other state. Hashing them would break older
+ * share URLs.
  */
 const DERIVED_FIELDS = new Set([
   'heardAt',

@@ -32,9 +32,9 @@ export interface WorldState {
 /** Upper bounds that halt a run before it uses too much time or memory. */
 export interface RunLimits {
   readonly events: number
-  /** Maximum number of entries appended by leaders. */
+  /** The maximum total number of log entries that leaders may append in one run. */
   readonly entries: number
-  /** Maximum number of commands issued by clients. */
+  /** The maximum total number of commands that clients may issue in one run. */
   readonly commands: number
   readonly terms: number
 }
@@ -50,9 +50,7 @@ export const DEFAULT_RUN_LIMITS: RunLimits = {
   terms: 300_000,
 }
 
-/**
- * Returns a TooLong fact for the first limit that the run has reached, or `null` if it is within all of them.
- */
+/** Returns a report that the run is too long if it has reached any of its size limits, otherwise `null`. */
 export function findExceededRunLimit(
   { events, entries, terms, clients }: Pick<WorldState, 'events' | 'entries' | 'terms' | 'clients'>,
   limits: RunLimits,

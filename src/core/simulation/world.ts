@@ -61,7 +61,7 @@ export class World {
   now = 0 as Micros
   /** The number of events started so far. Event indexes start at 0. */
   events = 0
-  /** The number of events started at exactly the time `now`. */
+  /** The number of events that have started at the current simulated time, which several events can share. */
   eventsNow = 0
   settings: Settings
   hosts: Host[]
@@ -76,13 +76,11 @@ export class World {
   committedTerms: WorldState['committedTerms'] = []
   /** The number of script items executed so far. */
   scriptDone = 0
-  /**
-   * The number of log entries that leaders have appended in this run. `terms` counts the terms that have
-   * begun.
-   */
+  /** The number of log entries that leaders have appended in this run. */
   entries = 0
+  /** The number of terms that have begun in this run. */
   terms = 0
-  /** The random seed. It comes from `setup` until `reseed` is called. */
+  /** The random seed. Initially the scenario's, but `reseed` can change it. */
   seed: number
   private readonly limits: RunLimits
   private readonly firstTerm: number

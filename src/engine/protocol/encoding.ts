@@ -9,7 +9,7 @@ import type {
   WorkerResponseMap,
 } from './protocol.ts'
 
-/** A version of `T` in which the given fields hold numeric ids in place of objects. */
+/** `T` with the given fields replaced by numeric IDs, so that repeated objects need not be sent again. */
 type WithInternedIds<T, Keys> = {
   readonly [Key in keyof T]: Key extends Keys ? InternedIdsFor<T[Key]> : T[Key]
 }
@@ -19,7 +19,7 @@ type InternedIdsFor<Part> = Part extends readonly (infer Item)[]
 
 type EncodedServer = Partial<WithInternedIds<ServerViewModel, 'entries' | 'waiting'>>
 type EncodedUpcomingEvent = WithInternedIds<UpcomingSimulationEvent, 'flight' | 'operation'>
-/** The fields of a frame that rarely change. */
+/** The fields of a `Frame` that rarely change, and so are sent only when they do. */
 interface StableFields extends Pick<Frame, 'settings' | 'cuts' | 'links'> {
   readonly clients: readonly WithInternedIds<ClientViewModel, 'open' | 'done'>[]
 }
@@ -85,8 +85,8 @@ export class WorkerResponseEncoder {
 }
 
 /**
- * Returns the fields that have changed, and saves them in `known` for the next comparison.
- * It saves copies, because the simulation mutates the originals.
+ * Returns the fields that differ from their previous values in `known`, and updates `known` with copies of
+ * them.
  */
 function diffAndUpdate<T extends object>(current: T, known: Partial<T>): Partial<T> {
   const changes: Partial<T> = {}

@@ -59,7 +59,8 @@ export interface SimulationWorkerApi extends FrameSource {
    */
   load(request: { scenario: Scenario; epoch: number }): { epoch: number }
   /**
-   * Hashes the simulation state at a position. If the answer is `'later'`, repeat the request to continue.
+   * Computes the hash of the simulation state at a position. Returns `'later'` if it ran out of time; repeat
+   * the request to continue.
    */
   hash(request: { position: RunPosition }): { hash: number | 'later' }
   /** Predicts, for each server, whether it would win an election started at `position`. */
@@ -75,12 +76,15 @@ export interface TraceWorkerApi extends FrameSource {
   /** Returns the lines of the trace file that surround the last processed event. */
   lines(request: { events: number; around: number }): Promise<{ lines: readonly TraceFileLine[] }>
   /**
-   * Builds a scenario that repeats the trace's faults and commands. `isWhole` says whether all of them fit.
+   * Builds a scenario that repeats the trace's faults and commands. `isWhole` is false if some did not fit.
    */
   scenario(request: object): { scenario: Scenario | null; isWhole: boolean; changesMembers: boolean }
 }
 
-/** The revision number (`Frame.epoch`) of a recorded trace, which cannot be edited. */
+/**
+ * The constant scenario revision number that frames of a recorded trace carry, since a trace cannot be
+ * edited.
+ */
 export const RECORDED_TRACE_EPOCH = 0
 
 type Methods = SimulationWorkerApi & TraceWorkerApi
@@ -140,7 +144,7 @@ export interface Frame {
   readonly reached: boolean
   /** The time of the next event, up to which this frame stays valid; Infinity if there is none. */
   readonly until: Micros
-  /** The number of events processed so far at the latest event's timestamp. */
+  /** How many of the processed events have the same timestamp as the latest one. */
   readonly eventsNow: number
   /** The highest commitIndex that any server has had. */
   readonly committed: LogIndex
@@ -159,7 +163,7 @@ export interface Frame {
   readonly clients: readonly ClientViewModel[]
   readonly settings: Settings
   readonly firstLogIndex: LogIndex
-  /** The last processed event, or `null` at the start. Recorded traces do not say what triggered it. */
+  /** The last processed event, or `null` at the start. Its trigger is unknown in recorded traces. */
   readonly happened: (Omit<ExecutedEvent, 'what'> & Partial<ExecutedEvent>) | null
   readonly upcoming: readonly UpcomingSimulationEvent[]
   /** When and why the run ended, or `null` if it can continue past this frame. */
@@ -174,9 +178,9 @@ export interface Frame {
 export interface SafetyCheckSummary {
   /** How many of the five safety properties in Figure 3 of the Raft paper have not been violated. */
   readonly held: number
-  /** Violations and inconclusive checks, in event order. */
+  /** The violations and inconclusive checks so far, in event order. */
   readonly notes: readonly NonFatalCheckerFinding[]
-  /** The safety properties that were violated even though the cluster's settings promise them. */
+  /** The safety properties that were violated although Raft guarantees them under the cluster's settings. */
   readonly broken: readonly SafetyPropertyId[]
   /** The indexes of the events after which playback pauses because a safety property was violated. */
   readonly stops: readonly number[]
@@ -396,18 +400,18 @@ export type UpcomingSimulationEvent = {
  * In a long run, the worker keeps only the latest of these records, or those near the requested position.
  */
 export interface RunRecordsDelta {
-  /** This update's sequence number, which the next frame request sends back as `lastDelta`. */
+  /** This update's sequence number. The page sends it back with its next request, as an acknowledgment. */
   readonly number: number
   /** The index of the first event that this update covers. Cached records from there on are replaced. */
   readonly from: number
-  /** The index of the first event that is left for a later update. */
+  /** The index of the first event that this update does not cover. */
   readonly upTo: number
   readonly messages: readonly MessageRecord[]
   /** New versions of messages from earlier updates whose delivery outcome has since changed. */
   readonly changed: readonly MessageRecord[]
   readonly conditions: readonly ServerStatusChange[]
   readonly facts: readonly FactRecord[]
-  /** How far the run has been simulated. */
+  /** The time up to which the run has been simulated. */
   readonly knownTo: Micros
   /** Whether the worker has more records to send, which another frame request will fetch. */
   readonly unfinished: boolean

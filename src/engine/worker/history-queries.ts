@@ -6,8 +6,8 @@ import type { WorkerResponseMap } from '../protocol/protocol.ts'
 import { findViolationAtEvent, type SafetyCheckedHistory } from './frame.ts'
 
 /**
- * Lists the events that led to the violation at the given event index, if there is one.
- * Returns them twice: with captions, and as tour steps.
+ * Lists the events that led to the safety violation at the given event index, if any, both as captions and as
+ * tour steps.
  */
 export function findViolationCauses(
   history: SafetyCheckedHistory,

@@ -25,7 +25,7 @@ export interface RunRecordsSource
 export class RunRecordsBatcher {
   /** The sequence number of the last batch. */
   private number = 0
-  /** The first event whose records have not been sent. */
+  /** The index of the first event whose records have not been sent to the main thread. */
   private upTo = 0
   private recording: RunRecordsSource | null = null
 
@@ -86,7 +86,8 @@ const countTo = (list: readonly EventRecord[], event: number): number =>
   countLeadingMatches(list, (record) => record.event < event)
 
 /**
- * Returns the index of the first event whose records do not fit in the batch, but never less than `minEnd`.
+ * Returns the index of the event at which to end a batch of records so that it stays within the size limit.
+ * The result is at least `minEnd`.
  */
 function findBatchEnd(list: readonly EventRecord[], from: number, minEnd: number): number {
   const after = list[countTo(list, from) + RECORDS_PER_BATCH]

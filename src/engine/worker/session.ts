@@ -22,7 +22,7 @@ import { RunRecordsBatcher } from './record-sync.ts'
 const TIME_SLICE_MS = 15
 /** How long the worker simulates between progress updates during a long seek. */
 const SEEK_TIME_SLICE_MS = 60
-/** A move by this many events or more counts as a jump rather than as playback. */
+/** The distance, in events, from which a change of position counts as a jump rather than as playback. */
 const MAX_NEARBY_EVENTS = 100
 /** The real time that a `find` request may spend simulating ahead for a matching event. */
 const SEARCH_TIME_SLICE_MS = 50

@@ -11,8 +11,11 @@ import { pausePlayback } from '../../services/actions/playback.ts'
 import { activeComparison, isPresenting, startComparison, uiStore } from '../../services/ui-state/ui-store.ts'
 
 /**
- * A question that the user can ask: who can win an election (`winners`), whether the cluster can make
- * `progress`, whether an entry can be lost (`loss`), or what it takes to `commit` an entry.
+ * A question that the user can ask about the cluster:
+ * - `winners`: Who can win an election?
+ * - `progress`: Can the cluster make progress?
+ * - `loss`: Can this entry be lost?
+ * - `commit`: What does it take to commit this entry?
  */
 export type ClusterQuestionTopic = 'winners' | 'progress' | 'loss' | 'commit'
 

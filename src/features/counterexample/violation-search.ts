@@ -199,7 +199,10 @@ class SearchCoordinator {
     this.markIdle(workerIndex)
   }
 
-  /** Starts shrinking the counterexample with the lowest scenario index, once all workers have finished. */
+  /**
+   * Once all workers have finished, picks the counterexample with the lowest scenario index and starts
+   * simplifying it.
+   */
   private pickWinner(): void {
     const best = this.best()
     if (best === undefined) {

@@ -15,8 +15,8 @@ const DEFAULT_VIDEO_SECONDS = 8
 const MAX_VIDEO_SECONDS = 180
 
 /**
- * Suggests a short time range for a video export. It normally ends at the current time (µs).
- * If the run or tour step has only just begun, it starts at the current time instead.
+ * Returns the default time range for a video export: a short period that ends at the current time (µs), or
+ * starts there if the run or tour step has only just begun.
  */
 export function getDefaultVideoRange(run: Run, now: number): VideoTimeRange {
   const { scenario, slowdown } = run.state.getState()

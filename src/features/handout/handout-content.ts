@@ -48,7 +48,10 @@ const toTourParts = (scenario: Scenario): readonly TourPartWithScenarios[] | str
 /** A tour step with the simulation results needed to print it. */
 export interface HandoutStep {
   readonly step: TourStep
-  /** A run frozen at this step, for components that read from `RunContext`. */
+  /**
+   * A read-only `Run` that always shows the state at this step, so that the normal cluster components can
+   * draw it.
+   */
   readonly frozenRun: Run
   readonly hasLogs: boolean
   /** Each server's predicted election result if the step asks who can win, otherwise `null`. */

@@ -215,7 +215,10 @@ class CurveRenderer {
     this.plot.querySelector(selector)?.setAttribute('d', path ?? '')
   }
 
-  /** Returns the points to plot. Once the outcome has occurred, the curve stays at 100% to the end. */
+  /**
+   * Returns the points of the probability curve to plot. If the outcome occurred, the curve is extended at
+   * 100% to the end.
+   */
   private extendedSamples(): readonly Sample[] {
     const last = this.samples.at(-1)
     if (last === undefined || last.low < 1 || this.run.records.knownTo <= last.at) return this.samples

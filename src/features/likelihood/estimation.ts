@@ -21,12 +21,16 @@ import type { MonteCarloWorkerRequest, MonteCarloWorkerResponse } from './worker
 /** Progress and results of a Monte Carlo estimate of an outcome's probability at several points of a run. */
 export interface ProbabilityEstimateState {
   readonly outcome: SampledOutcome
-  /** The estimate's status. `outdated` means that a scenario edit discarded the results. */
+  /**
+   * The status of the probability estimate. `outdated` means that its results were discarded because the
+   * scenario was edited.
+   */
   readonly phase: 'none' | 'running' | 'stopped' | 'done' | 'failed' | 'outdated'
   readonly points: readonly LikelihoodPoint[]
   readonly turningPoint: LikelihoodTurningPoint | null
-  /** The number of trials so far. `seconds` is the wall-clock time they took. */
+  /** The number of random simulations run so far. */
   readonly tried: number
+  /** The wall-clock time spent on the estimate so far. */
   readonly seconds: number
   /** The simulated time at which each trial ends. */
   readonly horizon: Micros

@@ -144,8 +144,8 @@ function Questions({ logs, board: first, number }: { logs: string; board: LogBoa
 const focusOn = (heading: HTMLElement | null) => heading?.focus()
 
 /**
- * Picks the log entry that the quiz asks about. Picks one even for impossible logs, because omitting the
- * question would reveal that they are impossible.
+ * Picks the log entry that the quiz asks about. It does so even if Raft cannot produce the logs, since a
+ * missing question would give that away.
  */
 function questionCell(analysis: AnalyzedLogs): LogBoardCell | null {
   const found = analysis.result.kind === 'impossible' ? null : pickLogEntryToExplain(analysis)

@@ -32,8 +32,8 @@ const START = { at: 0 as Micros, skip: 0 }
 const STEP_DEFAULTS = { targets: [], shows: ['logs'], question: null, notes: '' } as const
 
 /**
- * Adds an opening and a closing tour step to a scenario that shows how the user's logs could arise. The
- * returned scenario opens at time 0.
+ * Adds an introduction and a conclusion to the tour of a scenario that shows how the user's logs could arise.
+ * The result opens at time 0.
  */
 export function withTourExplainingLogs(scenario: Scenario): Scenario {
   const first: TourStep = {

@@ -82,7 +82,7 @@ function termChoices(board: LogBoardState, term: number): readonly number[] {
 
 interface TextDraft {
   readonly text: string
-  /** The logs that this draft text belongs to. The draft is ignored once they are edited elsewhere. */
+  /** The logs from which the text being edited was made. If they change elsewhere, the text is discarded. */
   readonly board: LogBoardState
   readonly problem: string | null
 }

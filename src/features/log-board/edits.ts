@@ -31,7 +31,10 @@ export function withLogBoardEntryTerm(
   })
 }
 
-/** Returns a copy of the log board without the given entry. An empty cell stands for the log's last entry. */
+/**
+ * Returns a copy of the log board without the given entry. If the cell is past the end of its log, removes
+ * the log's last entry.
+ */
 export const withoutLogBoardEntry = (board: LogBoardState, { server, index }: LogBoardCell): LogBoardState =>
   withServer(board, server, (state) => ({
     ...state,

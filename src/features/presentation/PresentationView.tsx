@@ -83,8 +83,8 @@ export function PresentationView({ endAction }: { endAction: TourEndAction | nul
 }
 
 /**
- * Returns the panels that the current tour step shows, such as 'logs timeline' or 'nothing'. An empty string
- * means that the tour does not specify any, so the default applies.
+ * Returns the panels that the current tour step shows, as a space-separated list such as `logs timeline`, or
+ * `nothing`. Returns an empty string if the tour leaves this to the default.
  */
 function visiblePanels({ entries, scenes, index }: Tour): string {
   const current = entries[index]

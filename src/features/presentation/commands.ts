@@ -112,7 +112,8 @@ function goToStepNumber(run: Run, stepNumber: number): void {
 }
 
 /**
- * Handles "Next": moves to the next tour step or notable event. After the tour has ended, runs `endAction`.
+ * Handles the "Next" command: moves to the next tour step or notable event or, after the tour has ended, runs
+ * `endAction`.
  */
 function advance(run: Run, endAction: TourEndAction | null): void {
   const tour = getTourStore(run).getState()

@@ -192,8 +192,8 @@ const SETTING_ORDER = [...ENVIRONMENT_SETTING_SECTIONS, ...RAFT_RULE_SETTING_SEC
 )
 
 /**
- * Returns the setting under which to show a warning. The last setting involved is chosen, so that the warning
- * cannot push down a slider that is being dragged.
+ * Returns the setting below which a warning is shown: the last one involved, so that the warning cannot move
+ * a slider while the user drags it.
  */
 const anchorSettingOf = ({ keys }: SettingsWarning): keyof Settings =>
   SETTING_ORDER.findLast((key) => keys.includes(key)) ?? 'electionTimeoutMin'

@@ -37,7 +37,7 @@ export function useRunDifferences<T>(selector: (differences: LiveRunDifferences)
   return useStore(useRunComparison().differences, selector)
 }
 
-/** Keeps a string that is computed from the two compared runs up to date. Updates are throttled. */
+/** Returns a string computed from the two compared runs, and re-renders at a limited rate when it changes. */
 export function useComparedRunsSelector(selector: () => string): string {
   const { original, variant } = useRunComparison()
   useStore(getThrottledRunStores(original).throttled, selector)

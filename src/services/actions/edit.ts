@@ -57,8 +57,8 @@ const shiftByOneEvent = (items: readonly ScriptItem[], time: Micros): readonly S
   items.map((item) => (item.at === time ? { ...item, skip: item.skip + 1 } : item))
 
 /**
- * Drops the tour steps that come after a new intervention at the given position. A step at the same position
- * is kept, and shows the state just before the intervention.
+ * Removes the tour steps that come after a newly inserted intervention. A step at the same position is kept,
+ * and shows the state just before the intervention.
  */
 function truncateTourSteps(
   steps: readonly TourStep[],

@@ -137,15 +137,15 @@ export function seekToStart(run: Run): void {
   seekToEvent(run, 0)
 }
 
-/** Pauses and seeks to the end of what has been simulated so far. The caller supplies that time (µs). */
+/** Pauses and seeks to the given time (µs), which should be the latest time simulated so far. */
 export function seekToEnd(run: Run, knownTo: number): void {
   pausePlayback(run)
   seekToTime(run, knownTo)
 }
 
 /**
- * Returns whether a queued playback step is obsolete, because the user has since jumped elsewhere or edited
- * the scenario.
+ * Returns whether a queued playback step should be dropped, because the user has since jumped elsewhere or
+ * edited the scenario.
  */
 type IsCancelled = () => boolean
 

@@ -36,8 +36,8 @@ export interface UiCommand {
 }
 
 /**
- * A handler that one view uses for a UI command in place of the default. It keeps the command's shortcuts
- * unless it lists its own. The command's `enabled` check does not apply to it.
+ * A view's own handler for a UI command. It replaces the command's default handler and `enabled` check, and
+ * optionally its shortcuts.
  */
 export type CommandBinding = Pick<UiCommand, 'id' | 'keys' | 'enabled'> & Required<Pick<UiCommand, 'run'>>
 
@@ -45,11 +45,14 @@ export type CommandBinding = Pick<UiCommand, 'id' | 'keys' | 'enabled'> & Requir
 export interface ViewCommandOverrides {
   /** The view's own command handlers, tried in order before the defaults. Unknown IDs are ignored. */
   readonly bindings?: readonly CommandBinding[]
-  /** If set, only these commands keep their default shortcuts. The view's own handlers are not affected. */
+  /** If set, turns off the default shortcuts of all commands except these. Does not affect `bindings`. */
   readonly only?: readonly UiCommandId[]
 }
 
-/** Lists the UI commands available in a view: its overrides first, then the defaults. IDs can repeat. */
+/**
+ * Lists the UI commands that work in a view. The view's own handlers come before the defaults, so a command
+ * can appear twice.
+ */
 export function resolveUiCommandsForView(
   table: readonly UiCommand[],
   { bindings = [], only }: ViewCommandOverrides,

@@ -148,7 +148,10 @@ export const BUILT_IN_UI_COMMANDS: readonly UiCommand[] = [
   { id: 'tour.goToStep', label: 'Go to a stop', keys: [...'123456789'] },
 ]
 
-/** Moves to the next (1) or previous (−1) tour step or, if there is none, notable event. */
+/**
+ * Moves to the next (1) or previous (−1) tour step. If there is no such step, moves to the next or previous
+ * notable event instead.
+ */
 export function advancePresentation(run: Run, direction: 1 | -1): void {
   const moved = direction === 1 ? revealAnswerOrAdvanceTour(run) : goToAdjacentTourStep(run, -1)
   if (!moved) void seekToAdjacentEventOfKind(run, 'notable', direction)

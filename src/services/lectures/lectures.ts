@@ -52,8 +52,8 @@ const TYPING_PAUSE_MS = 2000
 /** A random ID that identifies this tab's writes in a lecture's version vector. */
 const writerId = createRandomId()
 /**
- * The lectures still being saved, by ID. Each value is a spare ID, used to save a copy if another tab has
- * made conflicting edits.
+ * Maps the ID of each lecture that is still being saved to a spare ID. If another tab has made conflicting
+ * edits, a copy is saved under the spare ID.
  */
 const unconfirmed = new Map<string, string>()
 let lastEdit: { readonly result: SavedLecture; readonly field: string | null } | null = null
@@ -142,7 +142,7 @@ export function undoOrRedoLecture(id: string, direction: 'undo' | 'redo'): void 
   })
 }
 
-/** The number of characters of a lecture's file size limit that are reserved for speaker notes. */
+/** How many characters of a lecture's maximum file size are kept free for speaker notes. */
 const RESERVED_TEXT_LENGTH = 2 * MAX_LECTURE_PARTS * MAX_LECTURE_NOTES_LENGTH
 
 /** Replaces the lecture part at `index`, or removes it if `part` is `null`. Undoable. */

@@ -18,8 +18,8 @@ export class IndexedDbStore {
   private connection: Promise<IDBPDatabase> | null = null
   private readonly running = new Set<Abortable>()
   /**
-   * While the browser has frozen this page in its back/forward cache, a promise that resolves when the user
-   * comes back. Otherwise `null`.
+   * A promise that resolves when the page returns from the browser's back/forward cache, or `null` if it is
+   * not in that cache.
    */
   private suspension: Promise<unknown> | null = null
 

@@ -50,8 +50,8 @@ function withDefaultNotes(edits: EditHistory): EditHistory {
 }
 
 /**
- * Validates the versions of a scenario in order, and returns the first error or `null`. A version is not
- * checked separately if the next one merely appends interventions to it.
+ * Validates successive versions of a scenario and returns the first error, or `null`. To save time, it skips
+ * a version if the next one only appends interventions to it.
  */
 function findFirstInvalid(
   scenarios: readonly Scenario[],

@@ -26,7 +26,10 @@ export interface StoredDocumentListing<T> {
   /** The valid records, most recently saved first. */
   readonly records: readonly T[]
   readonly unreadable: readonly UnreadableStoredRecord[]
-  /** Whether IndexedDB timed out, so that only the records still waiting to be written are listed. */
+  /**
+   * Whether the list is incomplete because IndexedDB timed out. It then holds only the records that are
+   * waiting to be written.
+   */
   readonly isPartial: boolean
 }
 

@@ -53,7 +53,10 @@ export class ScenarioRepository extends DocumentRepository<SavedScenario> {
 const supersedes = (saved: SavedScenario, other: SavedScenario): boolean =>
   saved.journal === other.journal ? saved.savedAt >= other.savedAt : saved.journal.startsWith(other.journal)
 
-/** Whether a save is out of date because the stored copy already has all of its edits and more. */
+/**
+ * Whether a scenario that is about to be saved is older than the stored copy, which has all of its edits and
+ * more.
+ */
 export const isSavedScenarioOutdated = (saved: SavedScenario, stored: unknown): boolean =>
   isSavedScenario(stored) &&
   stored.journal.length > saved.journal.length &&

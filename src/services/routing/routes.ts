@@ -19,7 +19,7 @@ export type Route =
   | { readonly kind: 'lesson'; readonly id: string; readonly stepNumber: number }
   /** The editor of a saved lecture, or the list of lectures if `id` is null. */
   | { readonly kind: 'lectures'; readonly id: string | null }
-  /** A lecture being presented. The `of` field holds a saved lecture's ID or a whole encoded lecture. */
+  /** A lecture being presented, given as a saved lecture's ID or as a whole encoded lecture. */
   | { readonly kind: 'talk'; readonly of: string; readonly stepNumber: number }
   | { readonly kind: 'speaker'; readonly presentationId: string }
   /** The page for editing Raft logs. `logs` holds the encoded logs; null opens the default example. */
@@ -27,7 +27,7 @@ export type Route =
   | { readonly kind: 'trace' }
   /** The landing page of a QR code that leads to the fragment `to`. */
   | { readonly kind: 'join'; readonly to: string }
-  /** A printable handout of the lesson, lecture or scenario at the URL fragment `of`. */
+  /** A printable handout of the lesson, lecture or scenario at the given URL fragment. */
   | { readonly kind: 'handout'; readonly of: string }
 
 /** Narrows the `Route` union to the given kinds. */

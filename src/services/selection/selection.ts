@@ -25,8 +25,8 @@ export function selectServer(run: Run, id: number | null): void {
 }
 
 /**
- * Selects a server or message and opens its side panel. While a tour's author is picking highlights, toggles
- * its highlight instead.
+ * Selects a server or message and opens its side panel. If the user is picking the highlights of a tour step,
+ * it toggles that highlight instead.
  */
 export function selectAndOpenSidePanel(run: Run, selection: SelectedServerOrMessage): void {
   if (run.state.getState().tool === 'point') return toggleTourStepHighlight(run, selection)

@@ -13,8 +13,8 @@ export interface QrCodeTarget {
   /** The URL fragment of a lesson step, a library scenario or an encoded scenario. */
   readonly to: string
   /**
-   * A shorter link to offer instead: the URL fragment of the built-in scenario without the user's edits.
-   * `null` if there is none or it is not needed.
+   * The short URL fragment of the built-in scenario that the user has edited, offered when the edited one is
+   * too long for a QR code. Otherwise `null`.
    */
   readonly original: string | null
 }

@@ -11,8 +11,8 @@ const MARGIN = 4
 /** The capacity of the largest QR code, in ASCII characters. */
 const MAX_TEXT_LENGTH = 2953
 /**
- * The width, in squares, of the largest QR code that can be scanned across a room. From there, the code spans
- * about 300 camera pixels, and each square needs three.
+ * The width, in modules (squares), of the densest QR code that a phone can scan from across a room. At that
+ * distance the code covers about 300 camera pixels, and each module needs three.
  */
 const MAX_PROJECTED_WIDTH = 85 + 2 * MARGIN
 

@@ -130,8 +130,8 @@ export const TOUR_QUESTION_TEMPLATES: Readonly<
 }
 
 /**
- * Returns the playback time and how many events have run at exactly that time. The count keeps a tour step in
- * place when more events are added there.
+ * Returns the displayed position as a time and the number of events that have run at exactly that time, which
+ * is how tour steps store it.
  */
 function currentPosition({ player, state }: Run): { readonly at: Micros; readonly skip: number } {
   const { frame } = state.getState()

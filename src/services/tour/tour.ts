@@ -11,16 +11,16 @@ import { redoEdit, undoEdit } from '../actions/edit.ts'
 import { pausePlayback, seekToAdjacentEventOfKind, setPlaying } from '../actions/playback.ts'
 import { isPresenting } from '../ui-state/ui-store.ts'
 
-/** The state of a guided tour through the steps of one or more scenarios (its scenes). */
+/** The state of a guided tour, which steps through one or more scenarios. */
 export interface Tour {
   readonly scenes: readonly Scenario[]
   readonly entries: readonly TourEntry[]
   /**
-   * The scenario that the tour last opened, and its index in `scenes`; `null` if none. Used to detect the
-   * user's edits.
+   * The scenario that the tour last opened, with its index, or `null`. Comparing it with the run's scenario
+   * reveals the user's edits.
    */
   readonly opened: { readonly scene: number; readonly scenario: Scenario } | null
-  /** The index in `entries` of the step being shown or played toward; −1 if no tour is active. */
+  /** The index of the tour step that is shown or that playback is moving toward; −1 if no tour is active. */
   readonly index: number
   readonly isAnimating: boolean
   /** Whether the tour has jumped to a step whose frame is not displayed yet. */
@@ -101,8 +101,8 @@ export const getTourStore = memoizePerRun((run) => {
 const singleScene = (scenario: Scenario) => ({ scenes: [scenario], opened: { scene: 0, scenario } })
 
 /**
- * Creates a tour of one scenario, starting at the last step reached at `position`.
- * @param minIndex Breaks a tie between steps at that position: the first from this index on is preferred.
+ * Creates the tour of one scenario. It starts at the last step that is at or before `position`.
+ * @param minIndex If several steps are at that position, the first one from this index on is chosen.
  */
 function createScenarioTour(
   scenario: Scenario,
@@ -204,8 +204,8 @@ export function isAtOrSeekingTourStep(run: Run, tour: Tour): boolean {
 }
 
 /**
- * Returns the index of the tour step that playback is at or heading for. If the user has left that step,
- * returns the last step passed, or −1 if none.
+ * Returns the index of the current tour step. If the user has moved the playhead elsewhere, returns the last
+ * step before the playhead, or −1 if there is none.
  */
 export function getCurrentTourStepIndex(run: Run, tour: Tour): number {
   const { entries, index, isAnimating } = tour
@@ -291,8 +291,8 @@ function openScene(run: Run, { scene }: TourEntry, position: Pick<TourStep, 'at'
 }
 
 /**
- * Switches to the scenario of a tour step. Keeps the playback time, unless the old and new scenarios already
- * differ by then; in that case, rewinds to just before they differ.
+ * Opens the scenario of a tour step at the current playback time. If the old and new scenarios diverge before
+ * that time, opens it just before they diverge.
  */
 function transitionToScene(run: Run, entry: TourEntry): Promise<void> {
   const { scenario } = run.state.getState()
@@ -338,8 +338,8 @@ export const getTitleIfTourPartBegins = ({ entries, index }: Tour): string =>
 export const finishTour = (run: Run): void => getTourStore(run).setState({ isOver: true })
 
 /**
- * Whether a state change is an edit in present mode. Such edits suspend the tour, and are undone when it
- * resumes.
+ * Whether a state change is a scenario edit made while presenting. Such an edit suspends the tour, and is
+ * undone when the tour resumes.
  */
 const isPresenterExperiment = (state: RunState, before: RunState): boolean =>
   isPresenting() && isEdit(state, before)

@@ -5,15 +5,15 @@ import type { Frame } from '../../engine/protocol/protocol.ts'
 import { getTourStore, type Tour } from './tour.ts'
 
 /**
- * Whether the simulation halted at this frame, or just violated a safety property that its settings should
- * guarantee.
+ * Whether the simulation halted at this frame, or violated a safety property that Raft guarantees under the
+ * current settings.
  */
 export const isHaltOrUnexpectedViolation = ({ end, safety, events }: Frame): boolean =>
   end !== null || safety.stops.includes(events - 1)
 
 /**
- * Whether the UI should report a safety violation or halt in `frame`. A violation that the settings permit,
- * such as a stale read, is hidden until the tour's last step.
+ * Whether the UI should report a safety violation or halt in `frame`. During a tour, a violation that the
+ * settings permit, such as a stale read, is shown only at the last step.
  */
 export function shouldShowViolation(frame: Frame, { entries }: Pick<Tour, 'entries'>): boolean {
   if (frame.violation === null && frame.end === null) return false
@@ -27,7 +27,7 @@ export function shouldShowViolation(frame: Frame, { entries }: Pick<Tour, 'entri
 export const findLastRaftRuleBreach = (run: Run, { events }: Frame): FactRecord | null =>
   run.records.facts.findLast(({ event, fact }) => event < events && fact.kind === 'RuleBroken') ?? null
 
-/** Tracks the last displayed frame that had a violation or ended the run. */
+/** Returns a run's record of the last displayed frame that had a safety violation or ended the run. */
 const getLastViolation = memoizePerRun((run) => {
   const last: { frame: Frame | null } = { frame: null }
   const update = ({ frame, playing }: RunState) => {
@@ -46,8 +46,8 @@ const isBefore = (frame: Frame, last: Frame | null): last is Frame =>
   last !== null && last.epoch === frame.epoch && frame.events < last.events
 
 /**
- * Lists the frames whose safety violations should be shown. There are at most two: the given frame, and a
- * later one that the user has rewound from.
+ * Returns up to two frames whose safety violations the UI should show: the given frame, and a later one if
+ * the user has rewound from its violation.
  */
 export function listViolationFrames(run: Run, frame: Frame): readonly Frame[] {
   const { frame: last } = getLastViolation(run)

@@ -160,7 +160,8 @@ function describeVoteGrant(fact: FactOfKind<'VoteGranted'>): FactDescription {
 }
 
 /**
- * Returns text saying that the candidate's log is up to date (§5.4.1). Empty if the voter broke that rule.
+ * Returns a phrase saying that the candidate's log is up to date (§5.4.1), or an empty string if the voter
+ * skipped that check.
  */
 const explainLogCheck = (candidate: ServerId, broke: readonly BreakableRule[] = []): readonly string[] =>
   broke.some((rule) => rule !== 'voteTwice')

@@ -2,13 +2,13 @@ import type { Fact, FactAnnotations, FactKind } from '../../../core/simulation/f
 import { type SentencePart, type SentencePartInput, toSentenceParts } from '../sentence.ts'
 
 /**
- * The text that a formatter returns for a fact. `describeFact` adds the subject, paper section and
- * importance.
+ * The English description of something that happened in a run, before `describeFact` adds its subject,
+ * citation and importance.
  */
 export interface FactDescription {
   readonly summary: readonly string[]
   readonly parts: readonly SentencePart[]
-  /** The paper section to cite if the fact itself has none. */
+  /** The section of the Raft paper to cite, unless the event being described names one. */
   readonly rule?: string
 }
 
@@ -26,13 +26,13 @@ export type FactFormatters<Kind extends FactKind> = {
 export const describeReplyWaitingForDisk = ({ heldFor }: FactAnnotations): string =>
   heldFor === undefined ? '' : '; the reply is waiting for its disk'
 
-/** Builds a fact description that has only technical text and no summary. */
+/** Builds an event description from its technical sentence alone, without a beginner-friendly summary. */
 export const factDescription = (...pieces: readonly SentencePartInput[]): FactDescription => ({
   summary: [],
   parts: toSentenceParts(pieces),
 })
 
-/** Builds a fact description from a summary of one or two short statements, followed by the technical text. */
+/** Builds an event description from a beginner-friendly summary and a technical sentence. */
 export const factDescriptionWithSummary = (
   summary: readonly string[],
   ...pieces: readonly SentencePartInput[]

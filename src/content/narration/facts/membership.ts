@@ -81,8 +81,8 @@ function describeNewConfiguration({
 }
 
 /**
- * Returns a phrase for a configuration: `counts three members`, or `needs two majorities` if it is joint
- * (§6).
+ * Describes a cluster configuration in a short phrase, such as `counts three members`. A joint configuration
+ * (§6) gives `needs two majorities`.
  */
 function summarizeMembers({ voters, next }: Configuration): string {
   if (next !== null) return 'needs two majorities'

@@ -187,7 +187,8 @@ const describeAlternatives = ({ alternatives }: CommitRecoveryPlan): readonly st
   alternatives.length === 0 ? [] : [`You could instead ${alternatives.map(describeRemedy).join(', or ')}.`]
 
 /**
- * Lists, in order, the actions that let the cluster commit: `heal the network and have S2 win an election`.
+ * Describes the actions that would let a stalled cluster commit, as in
+ * `heal the network and have S2 win an election`.
  */
 function describeRemedy(remedy: readonly CommitRecoveryStep[]): string {
   const phase = ({ kind }: CommitRecoveryStep) => ['Elect', 'Command'].indexOf(kind)
@@ -234,7 +235,7 @@ const explained = (answer: string, reasons: readonly string[], rule: string | nu
 
 const formatEntry = ({ index, term }: LogEntryRef): string => `entry ${index} of term ${term}`
 
-/** Formats the number of simulated continuations of a run, as in `4 futures tried`. */
+/** Formats how many alternative runs were simulated to answer a question, as in `4 futures tried`. */
 export const formatSimulatedRunCount = (tried: number): string =>
   `${tried} ${pluralForm(tried, 'future')} tried`
 

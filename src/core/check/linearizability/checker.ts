@@ -43,7 +43,10 @@ export class LinearizabilityChecker {
   /** The IDs of the answered operations, in response order. */
   private readonly answers: number[] = []
   private open: OpenOperation[] = []
-  /** The possible linearizations of each key. The map is shared with checkpoints and copied on write. */
+  /**
+   * For each key of the store, the operation orders that are still valid. Shared with checkpoints, so copy it
+   * before writing.
+   */
   private keys = new Map<string, KeyLinearizations>()
   private areKeysShared = false
   private evidence: LinearizabilityEvidence | null = null

@@ -6,7 +6,8 @@ import type { CommandResult, KeyValueCommand } from '../../raft/model/commands.t
 export type StoredKeyValue = string | null
 
 /**
- * When a client operation was invoked or answered. `place` numbers all invocations and responses in order.
+ * When a client operation was invoked or answered. `place` is its sequence number among all invocations and
+ * responses.
  */
 export interface ClientOperationTimestamp {
   readonly place: number
@@ -27,12 +28,15 @@ export interface ObservedClientOperation {
   readonly answered: (ClientOperationTimestamp & { readonly result: CommandResult }) | null
 }
 
-/** A value that no key ever holds. It marks a response that is wrong whatever the key's value was. */
+/**
+ * A sentinel that differs from every real value. It stands for a response that no state of the key could
+ * explain.
+ */
 export const IMPOSSIBLE_KEY_VALUE = Symbol('impossible')
 
 /**
- * What a client operation reads from its key (`needs`) and writes to it (`sets`). Each is `undefined` if it
- * does not apply.
+ * The value that a client operation read from its key, and the value that it wrote. Either is `undefined` if
+ * the operation did no such read or write.
  */
 export interface KeyReadAndWrite {
   readonly needs: StoredKeyValue | undefined | typeof IMPOSSIBLE_KEY_VALUE
@@ -40,7 +44,8 @@ export interface KeyReadAndWrite {
 }
 
 /**
- * Works out what a command read and wrote from its result. A command with no result is assumed to succeed.
+ * Infers from a command and its result which value it read and which it wrote. A command without a result is
+ * assumed to have succeeded.
  */
 export function inferKeyReadAndWrite(
   command: KeyValueCommand,

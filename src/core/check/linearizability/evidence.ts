@@ -12,7 +12,7 @@ export interface LinearizabilityEvidence {
   readonly key: string
   /** The first get or compare-and-set that received an impossible response. */
   readonly operation: ObservedClientOperation
-  /** The value that the impossible response reported for the key. */
+  /** The key's value according to the response that violates linearizability. */
   readonly found: StoredKeyValue
   /** The values that the key could have held during the operation. Empty if they were not computed. */
   readonly possible: readonly StoredKeyValue[]
@@ -80,8 +80,8 @@ interface Contradiction {
 }
 
 /**
- * Tests whether some chosen operations are enough to prove that a history is not linearizable. They must
- * conflict whether or not the other writes took effect.
+ * Tests whether a subset of the client operations already violates linearizability, regardless of whether the
+ * remaining writes took effect.
  */
 export class LinearizabilityConflictTester {
   private readonly required: ReadonlyMap<ObservedClientOperation, TimedKeyOperation>
@@ -188,7 +188,8 @@ class EvidenceShrinker {
   }
 
   /**
-   * Returns the failing operation as the whole proof if it read a value that nobody wrote; otherwise `null`.
+   * Returns the failing operation alone as evidence if it read a value that was never written; otherwise
+   * `null`.
    */
   private unwritten(): Contradiction | null {
     const from = { core: [this.last], place: 0, values: [null] }

@@ -28,10 +28,7 @@ type KeyVerdict =
 export class KeyLinearizations {
   readonly verdict: KeyVerdict
   private readonly pending: readonly PendingOperation[]
-  /**
-   * Writes that will never be answered, newest first. The search keeps the older ones in reserve, since they
-   * can explain more responses.
-   */
+  /** The writes whose clients gave up waiting, newest first. Each may still take effect at any later time. */
   private readonly abandoned: readonly PendingOperation[]
   private readonly possibilities: readonly CandidateLinearization[]
 
@@ -143,8 +140,8 @@ export class KeyLinearizations {
 }
 
 /**
- * Removes redundant linearizations. One is redundant if another can explain every future response that it
- * can.
+ * Removes every candidate order that is redundant, because another one is consistent with at least the same
+ * future responses.
  */
 function prune(
   candidates: readonly CandidateLinearization[],
@@ -197,7 +194,8 @@ function createNormalizer(
 }
 
 /**
- * Rounds a position in the history down to just after the previous invocation. Returns −1 if there is none.
+ * Returns the position just after the last invocation that precedes the given position in the operation
+ * history, or −1 if there is none.
  */
 function latestBefore(place: number, operations: readonly PendingOperation[]): number {
   let latest = -1
@@ -229,7 +227,10 @@ interface PastValue {
   readonly until: number
 }
 
-/** A summary of one linearization that explains all responses so far. */
+/**
+ * One possible order of a key's operations that fits all responses so far, reduced to what matters for later
+ * responses.
+ */
 interface CandidateLinearization {
   readonly state: StoredKeyValue
   /** The IDs of the unanswered operations that have already taken effect. */
@@ -237,8 +238,8 @@ interface CandidateLinearization {
   /** The earlier values that pending reads may have observed. */
   readonly held: readonly PastValue[]
   /**
-   * When the key was last overwritten by a put or delete, as a position in the history; −1 if there is none
-   * to consider.
+   * The position in the operation history of the key's last put or delete, or −1 if no later response can
+   * depend on it.
    */
   readonly overwrittenAt: number
 }
@@ -247,8 +248,8 @@ interface CandidateLinearization {
 const MAX_ATTEMPTS = 3000
 
 /**
- * Finds every way to extend a candidate linearization to fit a new response. A "swap" is a successful
- * compare-and-set.
+ * Finds every way to extend a possible order of operations so that it also explains a new response. In this
+ * class, a "swap" is a successful compare-and-set.
  */
 class ExtensionSearch {
   tried = 0
@@ -367,8 +368,8 @@ class ExtensionSearch {
   }
 
   /**
-   * Tries to explain an observed value by a write that was overwritten at once. Returns one linearization for
-   * each unanswered write that could have done this.
+   * Handles a response with a value that the key held only briefly. Returns one possible order for each
+   * unanswered write that could have stored that value just before it was overwritten.
    */
   private hiddenWrites(from: CandidateLinearization, value: StoredKeyValue): CandidateLinearization[] {
     if (this.answered.invoked > from.overwrittenAt) return []
@@ -416,8 +417,8 @@ class ExtensionSearch {
   }
 
   /**
-   * Returns the operations that could still take effect at a position in the history. If several abandoned
-   * ones do the same thing, only the newest is returned.
+   * Returns the unanswered operations that could still take effect at a position in the history. Of several
+   * identical abandoned ones, only the newest is included.
    */
   private available(
     among: readonly PendingOperation[],

@@ -51,7 +51,10 @@ const NO_STATE = -2
 interface Choice {
   readonly operation: number
   readonly state: number
-  /** Whether this choice has no alternative worth trying. True for a read of the key's current value. */
+  /**
+   * Whether backtracking can skip this choice because no alternative could do better, as for a read of the
+   * key's current value.
+   */
   readonly forced: boolean
 }
 
@@ -72,8 +75,8 @@ class WingGongSearch<S extends TimedKeyOperation> {
   /** The unanswered writes, in invocation order. */
   private readonly open: readonly number[]
   /**
-   * Links each unanswered write to the previous identical one (−1 if none), so that identical writes are
-   * tried in only one order.
+   * For each unanswered write, the index of the previous identical one, or −1. The search uses it to avoid
+   * trying identical writes in different orders.
    */
   private readonly previousEquivalent: Int32Array
   private readonly taken: Uint32Array
@@ -218,10 +221,7 @@ class WingGongSearch<S extends TimedKeyOperation> {
     )
   }
 
-  /**
-   * Appends to the order every read that can come next and returned the current value. Postponing one never
-   * helps.
-   */
+  /** Greedily adds to the order all reads that may come next and that returned the key's current value. */
   private takeReads(): void {
     let entry = this.next[this.end] as number
     while (entry !== this.end && (entry & 1) === 0) {

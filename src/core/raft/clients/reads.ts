@@ -66,8 +66,8 @@ function startRead(server: Server, read: PendingRead, { out, settings }: RaftCon
 }
 
 /**
- * Builds the ReadStarted field that says which quorum must confirm the read. Returns `{}` if it is an
- * ordinary majority.
+ * Returns the `askedOf` field of a `ReadStarted` fact, which names the quorum that must confirm the read.
+ * Returns `{}` for an ordinary majority.
  */
 function askedOf(
   server: Server,
@@ -122,7 +122,10 @@ function answerRead(
 const leaseLeft = (server: Server, { now, settings }: RaftContext): Micros =>
   Math.max(0, leaseExpiryTime(server, settings, now) - now) as Micros
 
-/** Whether the leader's read lease would be valid without the injected bug `countMinority`. */
+/**
+ * Whether a true majority supports the leader's read lease, even if the injected bug `countMinority` accepts
+ * fewer servers.
+ */
 const hasMajorityLease = (server: Server, { now, settings }: RaftContext): boolean =>
   leaseExpiryTime(server, { ...settings, countMinority: false }, now) > now
 

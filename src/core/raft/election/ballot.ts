@@ -57,6 +57,9 @@ function compareLogs(
   return refuseVote({ kind: 'LogBehind', mine, theirs })
 }
 
-/** Builds the fact field that lists the Raft rules a vote violated. Returns `{}` if it violated none. */
+/**
+ * Returns the `broke` field of a vote's `Fact`, which lists the Raft rules that the vote violated. Returns
+ * `{}` if there are none.
+ */
 export const rulesBrokenByVote = ({ broke }: VoteDecision): { readonly broke?: readonly BreakableRule[] } =>
   broke.length === 0 ? {} : { broke }

@@ -24,8 +24,8 @@ export const PAPER_SECTION_BY_RULE: Readonly<Record<BreakableRule, PaperSection>
 }
 
 /**
- * Returns whether an injected bug is enabled and, if so, emits a RuleBroken fact. Call it last in a
- * condition, so that the fact appears only when the bug changes the outcome.
+ * Returns whether the given deliberate bug is enabled and, if so, reports that the server broke the rule. Put
+ * the call last in a condition, so that it reports only when the bug changes the outcome.
  */
 export function triggerBugIfEnabled(server: Server, broken: BreakableRule, context: RaftContext): boolean {
   if (!context.settings[broken]) return false

@@ -2,7 +2,7 @@ import type { ClientId, LogIndex, Micros, ServerId, Term } from '../../base/ids.
 import type { ClientCommand, CommandResult } from './commands.ts'
 import type { JointOrMinorityQuorum } from './replication-facts.ts'
 
-/** Facts that a server reports while handling client commands and sessions (§8, Thesis §6.3). */
+/** What a server can report about handling client commands and sessions (§8, Thesis §6.3). */
 export type CommandHandlingFact =
   | {
       readonly kind: 'CommandAppended'
@@ -44,14 +44,20 @@ export type CommandHandlingFact =
   | { readonly kind: 'SessionOpened'; readonly client: ClientId; readonly session: LogIndex }
   | { readonly kind: 'SessionEnded'; readonly client: ClientId; readonly session: LogIndex }
 
-/** Facts about reads that bypass the log (Thesis §6.4). A read reflects all entries up to `index`. */
+/**
+ * What a leader can report about reads that bypass the log (Thesis §6.4). Such a read reflects all entries up
+ * to `index`.
+ */
 export type ReadOnlyQueryFact =
   | {
       readonly kind: 'ReadStarted'
       readonly client: ClientId
       readonly key: string
       readonly index: LogIndex
-      /** The quorum that must confirm leadership. Absent for a simple majority. */
+      /**
+       * The kind of quorum that must confirm that the server is still the leader. Absent for an ordinary
+       * majority.
+       */
       readonly askedOf?: JointOrMinorityQuorum
     }
   | { readonly kind: 'ReadHeld'; readonly client: ClientId; readonly key: string; readonly term: Term }
@@ -63,7 +69,7 @@ export type ReadOnlyQueryFact =
       readonly value: string | null
       readonly index: LogIndex
       /**
-       * How the read was served. `unchecked` means that an injected bug made the leader ignore the terms in
+       * How the leader served the read. `unchecked` means that an injected bug made it ignore the terms in
        * replies.
        */
       readonly way:

@@ -47,8 +47,8 @@ export type EntryPayload =
   /** A new leader's first entry. Committing it also commits all earlier entries (§8). */
   | { readonly kind: 'NoOp' }
   /**
-   * Opens a client session (Thesis §6.3). `most` is the limit on open sessions. Beyond it, the least recently
-   * used ones are evicted.
+   * Opens a client session (Thesis §6.3). If more than `most` sessions are then open, the least recently used
+   * ones are evicted.
    */
   | { readonly kind: 'OpenSession'; readonly most: number }
   /** The cluster's configuration from this entry on (§6). */

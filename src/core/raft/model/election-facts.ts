@@ -12,7 +12,7 @@ interface EntryId {
 /** Time since the election timer was reset. `null` in imported traces, which do not record it. */
 type Waited = Micros | null
 
-/** Facts that a server reports about elections and term changes (§5.1, §5.2). */
+/** What a server can report about elections and term changes (§5.1, §5.2). */
 export type ElectionFact =
   | {
       readonly kind: 'BecameCandidate'
@@ -79,7 +79,10 @@ export interface VoteTally {
   readonly joint: { readonly votes: number; readonly needed: number } | null
 }
 
-/** Facts about the PreVote phase (Thesis §9.6). `term` is the term that the election would have. */
+/**
+ * What a server can report about the PreVote phase (Thesis §9.6). `term` is the proposed term of the
+ * election.
+ */
 export type PreVoteFact =
   | {
       readonly kind: 'PreVoteStarted'
@@ -106,7 +109,7 @@ export type PreVoteFact =
   | ({ readonly kind: 'PreVoteCounted'; readonly voter: ServerId; readonly term: Term } & VoteTally)
   | { readonly kind: 'PreVoteDenied'; readonly voter: ServerId; readonly term: Term }
 
-/** Facts reporting that a leader stepped down on its own, or that a server may not start an election. */
+/** Reports that a leader stepped down on its own, or that a server may not start an election. */
 export type LeaderEligibilityFact =
   | {
       readonly kind: 'SteppedDown'

@@ -1,7 +1,10 @@
 import type { LogIndex, Micros, ServerId } from '../../base/ids.ts'
 import type { Configuration } from './configuration.ts'
 
-/** Facts about configuration changes and new servers catching up (§6, Thesis chapter 4). */
+/**
+ * What a server can report about configuration changes and about new servers catching up (§6, Thesis chapter
+ * 4).
+ */
 export type MembershipFact =
   | {
       readonly kind: 'ConfigurationAppended'
@@ -37,7 +40,7 @@ export type MembershipFact =
     }
   | { readonly kind: 'CatchUpGivenUp'; readonly learners: readonly ServerId[]; readonly rounds: number }
 
-/** Facts about leadership transfer (Thesis §3.10). */
+/** What a server can report about a leadership transfer (Thesis §3.10). */
 export type LeadershipTransferFact =
   | { readonly kind: 'TransferStarted'; readonly to: ServerId; readonly behind: boolean }
   | {

@@ -152,7 +152,9 @@ export interface ClientReply extends Envelope {
   readonly to: ClientId
   readonly serial: number
   readonly result: CommandResult | null
-  /** How far the server had applied or committed its log when it answered, or 0 if there is no result. */
+  /**
+   * The log index that the server had applied or committed when it answered, or 0 if the reply has no result.
+   */
   readonly upTo: LogIndex
 }
 

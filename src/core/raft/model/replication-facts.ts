@@ -1,6 +1,6 @@
 import type { LogIndex, Micros, ServerId, Term } from '../../base/ids.ts'
 
-/** Facts that leaders and followers report about heartbeats and log replication (§5.3). */
+/** What leaders and followers can report about heartbeats and log replication (§5.3). */
 export type ReplicationFact =
   | {
       readonly kind: 'HeartbeatsSent'
@@ -73,7 +73,7 @@ export type ReplicationFact =
         | 'SnapshotUnderWay'
     }
 
-/** Facts about batching, pipelining and parallel disk writes (Thesis §10.2). */
+/** What a server can report about batching, pipelining and parallel disk writes (Thesis §10.2). */
 export type ReplicationOptimizationFact =
   /** The leader began collecting commands, to replicate them together at time `due` (Thesis §10.2.2). */
   | { readonly kind: 'BatchStarted'; readonly due: Micros }
@@ -98,12 +98,14 @@ export type AppendEntriesRefusalReason =
   | { readonly kind: 'TermDiffers'; readonly index: LogIndex; readonly mine: Term; readonly theirs: Term }
 
 /**
- * An unusual kind of quorum. `Majorities` means both majorities of joint consensus (§6). `Minority` means too
- * few servers, which only an injected bug accepts.
+ * A quorum other than a simple majority: `Majorities` for the two majorities of joint consensus (§6), or
+ * `Minority` when an injected bug accepts too few servers.
  */
 export type JointOrMinorityQuorum = 'Majorities' | 'Minority'
 
-/** Facts about committing and applying entries (§5.3, §5.4.2). `first` and `last` are inclusive. */
+/**
+ * What a server can report about committing and applying entries (§5.3, §5.4.2). Index ranges are inclusive.
+ */
 export type CommitFact =
   | {
       readonly kind: 'Committed'
@@ -130,7 +132,10 @@ export type CommitFact =
     }
   | { readonly kind: 'Applied'; readonly first: LogIndex; readonly last: LogIndex }
 
-/** Facts about taking, sending and installing snapshots (§7). Sizes and offsets are in bytes. */
+/**
+ * What a server can report about taking, sending and installing snapshots (§7). Sizes and offsets are in
+ * bytes.
+ */
 export type SnapshotFact =
   | {
       readonly kind: 'SnapshotTaken'
@@ -182,7 +187,7 @@ export type SnapshotFact =
       readonly lastIncludedIndex: LogIndex
     }
   /**
-   * The server ignored an InstallSnapshot reply. `laterTerm` means that an injected bug also made it ignore
-   * the reply's higher term (violates §5.1).
+   * The server ignored an InstallSnapshot reply. `laterTerm` is set if the reply had a higher term, which an
+   * injected bug made the server disregard (violates §5.1).
    */
   | { readonly kind: 'SnapshotReplyIgnored'; readonly follower: ServerId; readonly laterTerm?: true }

@@ -83,8 +83,8 @@ export interface Server extends PersistentState {
   /** The ID of the last RPC sent in this term. */
   lastRpcId: number
   /**
-   * The index in the latest CommitHeld fact, kept to avoid repeating that fact. It reports an entry that the
-   * leader cannot commit yet because it is from an earlier term (§5.4.2).
+   * The last log index for which the leader reported that it cannot yet commit an entry from an earlier term
+   * (§5.4.2). Prevents repeating that report.
    */
   heldBack: LogIndex
   /** When the leader next checks that a majority is still responding (Thesis §6.2). */
@@ -134,8 +134,9 @@ export interface Peer {
   inFlight: readonly InFlightRpc[]
   /** When the leader last heard from this peer in the current term. */
   heardAt: Micros
-  /** The highest RPC ID that the peer has answered in this term. `ackedSentAt` is when that RPC was sent. */
+  /** The highest RPC ID that the peer has answered in this term. */
   ackedRpc: number
+  /** When the latest RPC that the peer has answered was sent. */
   ackedSentAt: Micros
   /**
    * The snapshot being sent to this peer and the number of bytes acknowledged, or `null` if there is none.

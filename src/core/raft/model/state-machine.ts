@@ -110,7 +110,7 @@ function leastRecentlyUsed(sessions: ClientSessions): EndedSession {
 /** The contents of the replicated key-value store that serves as Raft's state machine (§2). */
 export type KeyValueStore = Map<string, string>
 
-/** Applies a command to `store` in place and returns its result. It is deterministic. */
+/** Applies a key-value command to `store`, mutating it, and returns the result for the client. */
 export function applyKeyValueCommand(store: KeyValueStore, command: KeyValueCommand): CommandResult {
   switch (command.kind) {
     case 'Put':

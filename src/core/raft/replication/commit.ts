@@ -142,8 +142,8 @@ function lastToApply(server: Server, context: RaftContext): LogIndex {
 }
 
 /**
- * Emits facts if applying an entry opened a session, ended one or skipped a command. Only the leader reports
- * these, since all servers get the same outcome.
+ * Reports whether applying an entry opened or ended a client session, or skipped a command. Only the leader
+ * reports this, since all servers get the same outcome.
  */
 function reportOutcome(
   server: Server,

@@ -226,7 +226,7 @@ interface ValidationIssue {
   readonly text: string
 }
 
-/** Creates a validation error for a value as a whole, rather than for one of its fields. */
+/** Creates a validation error that applies to a whole value rather than to one of its fields. */
 export const createValidationIssue = (text: string): ValidationIssue => ({ path: [], text })
 
 /** Prepends a field name or array index to an issue's path. */

@@ -114,7 +114,7 @@ const BREAKABLE_ROWS_WITHOUT_SOURCE: readonly (Omit<BooleanSettingDefinition, 'r
   },
 ]
 
-/** The switches that each break one Raft rule when turned on. `rule` cites the section that states the rule. */
+/** The definitions of the settings that each make servers break one of Raft's rules. */
 export const BREAKABLE_RULE_SETTINGS = BREAKABLE_ROWS_WITHOUT_SOURCE.map((row) => ({
   ...row,
   rule: PAPER_SECTION_BY_RULE[row.key],

@@ -24,8 +24,8 @@ export interface UnsafeRaftVariant {
 }
 
 /**
- * The unsafe Raft variants that come from membership, read and session settings rather than bug injection
- * flags.
+ * The unsafe Raft variants that result from ordinary membership, read or session settings, such as local
+ * reads.
  */
 const UNSAFE_EXTENSIONS: readonly UnsafeRaftVariant[] = [
   {

@@ -15,11 +15,9 @@ export type EditOperation = ScenarioChange | 'undo' | 'redo'
 /** One undoable change to a scenario, as Immer patches. */
 export interface ScenarioChange {
   readonly patches: readonly Patch[]
-  /**
-   * Where playback goes when the change is undone. The `after` field is where it goes when the change is
-   * applied.
-   */
+  /** The playback position to show when this change is undone. */
   readonly before: PlaybackTimePosition
+  /** The playback position to show when this change is applied or redone. */
   readonly after: PlaybackTimePosition
   /** Merges this change with the previous one into a single undo entry, as while typing. */
   readonly joins?: true
@@ -42,7 +40,7 @@ export interface EditHistory {
   /** The undo stack, most recent last. */
   readonly undoable: readonly UndoEntry[]
   readonly redoable: readonly UndoEntry[]
-  /** Versions that redo can no longer reach, because a new change followed an undo. */
+  /** The scenario versions that redo can no longer reach, because the user made a new edit after undoing. */
   readonly abandoned: readonly UndoEntry[]
 }
 
@@ -105,8 +103,8 @@ export function applyEditOperation(edits: EditHistory, operation: EditOperation)
 }
 
 /**
- * Lists the scenario versions that were lost by editing after an undo, newest first.
- * Leaves out duplicates, and any version whose script the current one merely continues.
+ * Lists the scenario versions that were lost by editing after an undo, newest first. Omits duplicates, and
+ * versions whose script is a prefix of the current one.
  */
 export function listAbandonedScenarioVersions({
   scenario,

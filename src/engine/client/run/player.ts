@@ -43,7 +43,10 @@ export class Player {
   seekTarget: Position | null = null
   private externalClock: SharedPlaybackClock | null = null
   private companion: Player | null = null
-  /** The last position requested while following a shared clock, as a string. Prevents duplicate requests. */
+  /**
+   * The last position that a shared clock asked this player to show, serialized. Used to skip duplicate
+   * requests.
+   */
   private lastSyncKey = ''
   private readonly state: StoreApi<RunState>
   private readonly records: RunRecordsCache
@@ -55,7 +58,7 @@ export class Player {
    * facts.
    */
   private stale = false
-  /** The last position requested by playback, as opposed to a seek. */
+  /** The position that ongoing playback, as opposed to a seek, last asked the worker for. */
   private playbackTarget: Position | null = null
   private animatedSeek: AnimatedSeek | null = null
   private window: LogWindow = { first: 'head', columns: 10 }
@@ -132,8 +135,8 @@ export class Player {
   }
 
   /**
-   * Keeps this run's clock going after its end, until another player's run ends too. Returns a function that
-   * cancels this.
+   * Lets playback continue past the end of this run until another player's run ends too, so that two compared
+   * runs stay in sync. Returns a function that cancels this.
    */
   playUntilEndOf(companion: Player): () => void {
     this.companion = companion
@@ -309,7 +312,10 @@ export class Player {
       })
   }
 
-  /** Displays a received frame. `requested` is `null` for a refresh of the current position. */
+  /**
+   * Displays a frame received from the worker. `requested` is the position that was asked for, or `null` if
+   * the current one was refreshed.
+   */
   private applyFrame(frame: Frame, requested: Position | null): void {
     // After a cancelled seek, the worker may need several replies to return to the displayed time.
     if (requested === null && !frame.reached) {

@@ -41,8 +41,8 @@ export class RunRecordsCache extends RunRecords {
   }
 
   /**
-   * Whether facts are still missing from the cache for the given number of events, counted from the run's
-   * start.
+   * Whether the cache has yet to receive some of the facts about the run's first events, up to the given
+   * count.
    */
   lacksFactsUpTo(events: number): boolean {
     return this.upTo < events

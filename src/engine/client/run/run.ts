@@ -28,8 +28,8 @@ export class Run {
   readonly records = new RunRecordsCache()
   readonly player: Player
   /**
-   * Whether adding an intervention keeps the later ones in the script instead of discarding them. Used when
-   * comparing runs.
+   * Whether a newly added intervention leaves the later ones in the script. Normally they are discarded, but
+   * comparisons keep them.
    */
   keepsLaterInterventions = false
   /** Whether this is a read-only trace recorded by another program. */
@@ -38,7 +38,10 @@ export class Run {
   private makePort: (() => FrameSourcePort) | null = null
   /** The scenario's revision number, incremented on every load or edit to recognize outdated frames. */
   private epoch = 0
-  /** Incremented when a scenario is opened, to cancel deferred edits to the previous one. */
+  /**
+   * Counts how often a scenario has been opened, so that an edit queued for the previous scenario can be
+   * dropped.
+   */
   private openCount = 0
 
   constructor(scenario: Scenario = DEFAULT_SCENARIO, isRecorded = false) {
@@ -178,10 +181,7 @@ export const viewStateToSeekPosition = ({ at, skip }: ScenarioViewState): Positi
   skip,
 })
 
-/**
- * Returns a getter that calls `make` once per run, on first use, and caches the result for the run's
- * lifetime.
- */
+/** Wraps `make` so that it is called at most once for each `Run`. Later calls return the cached result. */
 export function memoizePerRun<T>(make: (run: Run) => T): (run: Run) => T {
   const cache = new WeakMap<Run, { readonly value: T }>()
   return (run) => {

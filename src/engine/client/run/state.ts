@@ -10,8 +10,8 @@ type RunStatus =
   | { readonly kind: 'failed'; readonly message: string }
 
 /**
- * A tool that the user can pick for acting on the cluster diagram. Most decide what a click on a server does.
- * `command` and `members` open an input box. `point` chooses what a tour step highlights.
+ * The active tool of the cluster diagram, which mostly decides what a click on a server does. `command` and
+ * `members` open an input box, and `point` picks the highlights of a tour step.
  */
 export type StageTool = 'select' | 'crash' | 'timeout' | 'partition' | 'command' | 'members' | 'point'
 
@@ -32,9 +32,15 @@ export interface RunState extends EditHistory {
   readonly slowdown: number
   readonly selection: SelectedServerOrMessage | null
   readonly tool: StageTool
-  /** The partition that the user is drafting: each server's group number, indexed by id − 1. */
+  /**
+   * The network partition that the user is setting up but has not applied: each server's group number,
+   * indexed by ID − 1.
+   */
   readonly groups: readonly number[]
-  /** A warning that a shared scenario plays differently here than it did for its author, or `null`. */
+  /**
+   * A warning that a shared scenario replays differently in this browser than it did for its author, or
+   * `null`.
+   */
   readonly strayed: string | null
   /** Whether the probability curve is shown above the timeline. */
   readonly showsProbabilityCurve: boolean

@@ -7,13 +7,13 @@ const THROTTLE_MS = 100
 const CROWDED_THROTTLE_MS = 500
 const SEEK_THROTTLE_MS = 2000
 const MAX_READABLE_FACTS_PER_SECOND = 8
-/** Graphics update less often when playback passes more facts per second than this. */
+/** The rate of reported facts, per second of real time, above which graphics are updated less often. */
 const MAX_LIVE_FACTS_PER_SECOND = 120
 const MAX_LIVE_MESSAGES = 100
 
 /**
- * Returns two copies of a run's store that update less often, to save React renders.
- * Graphics read the `live` copy, and text reads the slower `throttled` copy.
+ * Returns two throttled copies of a run's state store, to save React renders: `live` for graphics, and the
+ * slower `throttled` for text.
  */
 export const getThrottledRunStores = memoizePerRun(({ state, records }) => {
   let factCount = 0
@@ -33,7 +33,7 @@ export const getThrottledRunStores = memoizePerRun(({ state, records }) => {
     live: throttleFrames(state, (current) => (isSeeking(current) || isOverloaded(current) ? THROTTLE_MS : 0)),
     /** The run state limited to ten frames per second, for views that display text. */
     throttled: throttleFrames(state, textInterval, measureFactRate),
-    /** Whether playback produces facts faster than they can be read. */
+    /** Whether playback is producing events faster than the user can read their descriptions. */
     isCrowded,
   }
 })

@@ -10,8 +10,8 @@ import type { Run } from './run.ts'
 import type { RunState } from './state.ts'
 
 /**
- * Returns the run's scenario, ready to export or share, with the current engine version.
- * It will open at the displayed time, or at the time that the player is seeking to.
+ * Returns the run's scenario for exporting or sharing, set to open at the displayed time or at the target of
+ * a pending seek.
  */
 export function getScenarioForExport(run: Run): Scenario {
   const state = run.state.getState()
@@ -31,9 +31,9 @@ export async function waitForScenarioToExport(run: Run): Promise<Scenario> {
 }
 
 /**
- * Returns the playback position, selection and speed to autosave.
- * Ignores an unfinished seek, whose target may be too far away to ever load.
- * If a scenario or an edit is still loading, uses the position at which it will open.
+ * Returns the playback position, selection and speed to autosave. It uses the displayed position rather than
+ * the target of a pending seek, which might never finish. While a scenario or an edit is loading, it uses the
+ * position at which that will open.
  */
 export function getViewStateToSave(run: Run): ScenarioViewState {
   const state = run.state.getState()

@@ -18,9 +18,9 @@ export type ViolationSearchRequest =
     }
   /** Another worker found a violation at this scenario index, so only lower indexes remain to be searched. */
   | { readonly kind: 'upTo'; readonly scenario: number }
-  /** This worker's counterexample was chosen: shrink it and report the result. */
+  /** Tells the worker that its counterexample was chosen, so it should simplify it and report the result. */
   | { readonly kind: 'shrink' }
-  /** Stop shrinking and report the current result. */
+  /** Tells the worker to stop simplifying its counterexample and report the best result so far. */
   | { readonly kind: 'stopShrinking' }
 
 /** A message from a counterexample search worker to the page. Counts are cumulative. */
@@ -29,7 +29,7 @@ export type ViolationSearchWorkerMessage =
   | { readonly kind: 'started'; readonly targets: readonly FoundViolationKind[] | null }
   | { readonly kind: 'progress'; readonly scenarios: number; readonly events: number }
   | { readonly kind: 'found'; readonly scenario: number; readonly size: number }
-  /** The worker found no violation in the scenarios that precede another worker's counterexample. */
+  /** The worker has searched its share of the remaining scenarios without finding a violation. */
   | { readonly kind: 'done' }
   /** Shrinking progress. `size` is the number of interventions left. */
   | { readonly kind: 'shrinking'; readonly size: number }

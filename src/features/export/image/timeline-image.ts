@@ -35,9 +35,8 @@ const AXIS_INSET_PX = 65
 export const getTimelineImageHeight = (servers: number): number => Math.max(150, 96 + 24 * servers)
 
 /**
- * Returns the viewport for an exported timeline that ends at the given time (µs).
- * It starts where the on-screen timeline does. If that time is off screen, it spans the same duration
- * instead.
+ * Returns the time range of an exported timeline that ends at the given time (µs). It starts where the
+ * on-screen timeline starts or, if the end time is off screen, has the same duration.
  */
 export function timelineViewportEndingAt(now: number, width: number): TimelineViewport {
   const { start, span } = timelineCamera

@@ -6,7 +6,7 @@ import type { Scenario } from '../../../core/scenario/scenario.ts'
 /** A request to the log analysis worker: analyze a set of logs, or build a scenario that loses an entry. */
 export type LogAnalysisRequest =
   | { readonly kind: 'analysis'; readonly board: LogBoardState }
-  /** Asks the worker to extend a scenario so that the cluster loses the given log entry. */
+  /** Asks the worker for a scenario in which a new leader overwrites the given log entry. */
   | {
       readonly kind: 'lossScenario'
       readonly board: LogBoardState

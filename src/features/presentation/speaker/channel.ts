@@ -20,7 +20,10 @@ export interface PresentationStatus {
   readonly question: string
   readonly isAnswered: boolean
   readonly notes: string
-  /** The next tour step's text, or its section's title if it starts a section. Empty at the last step. */
+  /**
+   * A preview of the next tour step: its text, or the title of the section that it starts. Empty at the last
+   * step.
+   */
   readonly next: string
   /** Whether the presenter has left the tour to experiment. */
   readonly isSuspended: boolean

@@ -121,7 +121,10 @@ function sharedClock(original: Run, variant: Run): SharedPlaybackClock {
 const countInterventionsAt = ({ state }: Run, at: number): number =>
   state.getState().scenario.script.filter((item) => item.at === at).length
 
-/** Estimates the simulated time after the given number of events, from the latest message or fact. */
+/**
+ * Estimates the simulated time at which a run has processed the given number of events, using its recorded
+ * messages and facts.
+ */
 function timeOf({ records }: Run, events: number) {
   const message = records.messages.findLast(({ event }) => event < events)
   const fact = records.facts.findLast(({ event }) => event < events)

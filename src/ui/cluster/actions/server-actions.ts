@@ -37,7 +37,7 @@ import { getShortcutHint } from '../../extensions/command-table.ts'
 import { listFeatureModules, type ServerAction } from '../../extensions/registry.ts'
 import { getLatestVoterIds } from '../selectors/members.ts'
 
-/** How many of the server actions get a toolbar button on the stage. The rest go in the overflow menu. */
+/** The number of server actions that get their own toolbar button. The rest go in the overflow menu. */
 export const SERVER_TOOLBAR_ACTION_COUNT = 5
 
 /** The server actions that violate Raft's assumption of stable storage. Menus list them separately. */

@@ -30,8 +30,8 @@ export interface CaptionText {
 }
 
 /**
- * Returns the caption for a fact, as seen from the given frame. Outdated text is updated or prefixed with
- * "Earlier:".
+ * Returns the caption text for something that happened, updated for the cluster state in the given frame.
+ * Text that may no longer be true is prefixed with "Earlier:".
  */
 export function buildEventCaptionText({ fact, at, event: number }: FactRecord, frame: Frame): CaptionText {
   const { summary: sentences, subject, parts, rule } = describeFact(fact)
@@ -52,7 +52,10 @@ const isCurrentLeader = ({ servers }: Frame, id: ServerId): boolean => currentLe
 const isCut = ({ cuts }: Frame, from: ServerId, to: ServerId): boolean =>
   cuts.some(([a, b]) => a === from && b === to)
 
-/** Whether a fact's summary is still true in `frame`, or `null` if the frame lacks the data to decide. */
+/**
+ * Whether the caption of a past event is still true in `frame`, or `null` if the frame lacks the data to
+ * decide.
+ */
 function stillHolds(fact: Fact, frame: Frame): boolean | null {
   const ids = frame.servers.map(({ id }) => id)
   const isConnected = () => ids.every((from) => ids.every((to) => canSendMessage(frame, from, to)))
@@ -98,7 +101,7 @@ function stillHolds(fact: Fact, frame: Frame): boolean | null {
   }
 }
 
-/** Whether a fact about a running server is still true in `frame`, or `null` if unknown. */
+/** Whether the caption of a past event on a running server is still true in `frame`, or `null` if unknown. */
 function holdsForServer(fact: Fact, server: ServerViewModel, frame: Frame): boolean | null {
   const { id, role, currentTerm, lastIndex, members, leaderState } = server
   const isSameTerm = 'term' in fact && fact.term === currentTerm
@@ -216,7 +219,10 @@ function rejectionHolds(
   )
 }
 
-/** Returns the second sentence of a fact's caption, updated for `frame`, or `null` to keep the original. */
+/**
+ * Returns an updated second sentence for the caption of a past event, or `null` if the original still fits
+ * `frame`.
+ */
 function currentDetail(fact: Fact, frame: Frame): string | null {
   switch (fact.kind) {
     case 'CommandAppended':
@@ -266,7 +272,8 @@ function describeReplication(entry: { server: ServerId; index: LogIndex; term: T
 }
 
 /**
- * Picks the fact for the caption: the most important one from the latest notable event, or `null` if none.
+ * Picks what the caption describes: the most important thing that happened in the latest notable event, or
+ * `null` if there is none.
  * @param events How many events have run.
  * @param since If given, also considers all events from this index on.
  */

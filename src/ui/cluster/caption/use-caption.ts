@@ -14,7 +14,10 @@ import { buildEventCaptionText, type CaptionText, findCaptionFact } from './desc
  */
 const MIN_DISPLAY_MS = 700
 
-/** The captioned fact and its text for the current frame. Both are `null` before the first notable event. */
+/**
+ * What the caption below the cluster diagram describes, and its text. Both are `null` before the first
+ * notable event.
+ */
 interface Caption {
   readonly record: FactRecord | null
   readonly text: CaptionText | null

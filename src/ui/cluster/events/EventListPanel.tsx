@@ -96,7 +96,10 @@ function EventList({ frame, filter }: { frame: Frame; filter: EventListFilter })
   const playing = useThrottledRunState((state) => state.playing)
   const slow = useThrottledRunState((state) => state.slowdown >= READABLE_SLOWDOWN)
   const expandCurrent = !playing || (filter === 'all' && slow)
-  /** The first fact listed, counted from the start of the run. Set only while the user has scrolled away. */
+  /**
+   * The index of the first item in the event list, fixed while the user has scrolled away from the current
+   * event.
+   */
   const [pinnedAt, setPinnedAt] = useState<number | null>(null)
   const upTo = run.records.factsUpTo(frame.events)
   const isLoading = run.records.lacksFactsUpTo(frame.events)

@@ -6,7 +6,7 @@ import type { Fact } from '../../../core/simulation/facts.ts'
 import type { FactRecord, ServerStatusChange } from '../../../core/simulation/records.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
 
-/** Whether the event list shows only notable facts (`main`) or all recorded facts. */
+/** Whether the event list shows only notable events (`main`) or minor ones too (`all`). */
 export type EventListFilter = 'main' | 'all'
 
 /** One row of the event list. An event with several facts has several rows. */
@@ -27,22 +27,30 @@ const PAST_ROWS = 40
 const FUTURE_ROWS = 8
 /** The number of past rows that the event list keeps when events arrive too fast to read. */
 export const MAX_PAST_EVENT_ROWS_WHEN_BUSY = 14
-/** The event list drops old facts in batches of this size, so that its rows rarely shift. */
+/**
+ * The number of old items that the event list drops at a time. Dropping them in batches keeps its rows from
+ * shifting often.
+ */
 const START_ALIGNMENT = 20
-/** The maximum number of facts scanned in each direction for rows that pass the event list's filter. */
+/**
+ * The maximum number of recorded items that the event list scans in each direction for rows that match its
+ * filter.
+ */
 const MAX_FACTS_SCANNED = 1000
 
-/** The maximum number of past facts listed while the user has scrolled away from the current event. */
+/**
+ * The maximum number of past items in the event list while the user has scrolled away from the current event.
+ */
 const MAX_PINNED_FACTS = 240
 
 /** The slice of the event list that is rendered. */
 export interface EventListSlice {
   readonly rows: readonly EventListRow[]
-  /** The index of the recorded fact at which the rendered rows start. */
+  /** The index, among the run's recorded facts, of the first one that the event list renders. */
   readonly first: number
-  /** Whether there are facts before the first rendered row. */
+  /** Whether the event list has earlier items that are not rendered. */
   readonly hasEarlier: boolean
-  /** Whether the facts just before the current event are still loading. */
+  /** Whether the event list's items just before the current event are still loading from the worker. */
   readonly hasGap: boolean
   /** Whether the rendered rows end before the current event. */
   readonly isTruncated: boolean
@@ -122,7 +130,10 @@ function rowOf(
   return { key: `f${i}`, event, at, cause, sentence, server: subjectOf(sentence), tense }
 }
 
-/** Returns a row for every fact of the current event, or one row saying that it had no effect. */
+/**
+ * Returns the event list's rows for everything that happened in the current event, or one row saying that it
+ * had no effect.
+ */
 function currentEventRows({ happened }: Pick<Frame, 'happened'>): EventListRow[] {
   if (happened === null) return []
   const { event, at, cause, facts, what } = happened

@@ -44,7 +44,10 @@ const UPDATE_INTERVAL_MS = 50
 const FAST_SLOWDOWN = 50
 const FAST_UPDATE_INTERVAL_MS = 200
 
-/** Returns the set of callbacks that update a run's countdowns. All are called in the same tick. */
+/**
+ * Returns the callbacks that update a run's countdown displays. They share one timer, so that all countdowns
+ * change together.
+ */
 const writersOf = memoizePerRun((run) => {
   const writers = new Set<Write>()
   let writtenAt = 0

@@ -85,7 +85,10 @@ export function ViolationBanner() {
   )
 }
 
-/** Describes the violation, followed by the rule breach that led to it or else by why it matters. */
+/**
+ * Returns the sentences of the violation banner: what happened, and then either the broken rule that caused
+ * it or why it matters.
+ */
 function bannerSentences(run: Run, frame: Frame): readonly string[] {
   const { violation, end } = frame
   if (violation !== null) {

@@ -33,8 +33,8 @@ function statusSeenBy(
 }
 
 /**
- * Returns whether a server is a voter, a learner or outside the cluster. `countedBy` is empty unless servers
- * disagree; then it says who considers the server a member, such as "S3" or "itself".
+ * Returns whether a server is a voter, a learner or outside the cluster. If the servers disagree, `countedBy`
+ * names those that consider it a member, such as "S3" or "itself".
  */
 export function getMembershipStatus(
   servers: readonly ServerView[],

@@ -31,7 +31,7 @@ export class TimelineCamera {
   /** The zoom (µs per pixel) from before `startAutoFit` was called, or `null` if there is none to restore. */
   private savedZoom: number | null = null
   private isMeasured = false
-  /** The argument of a `fit` call that has to wait until the timeline's width is known. */
+  /** The time to zoom out to once the timeline's width is known, or `null` if no such zoom is waiting. */
   private pendingFit: number | null = null
   private lastNow = 0
   private isEasing = false

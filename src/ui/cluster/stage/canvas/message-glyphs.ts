@@ -136,8 +136,8 @@ export const MAX_ENTRIES_PER_MESSAGE_GLYPH = 6
 /** Number of progress bars in an InstallSnapshot glyph. */
 export const SNAPSHOT_GLYPH_LAYERS = 4
 /**
- * The number base that `encodeMessageGlyphData` uses to store each Raft term as one digit. Large terms wrap around
- * to a digit with the same color.
+ * The number base in which `encodeMessageGlyphData` packs Raft terms, one per digit. A larger term is
+ * replaced with a smaller one of the same color.
  */
 export const MESSAGE_GLYPH_DATA_RADIX = 15 * TERM_COLOR_TOKENS.length + 1
 

@@ -243,8 +243,8 @@ function VoterSetBadge({ set, size }: { set: 'old' | 'new'; size: number }) {
 }
 
 /**
- * Returns whether a candidate's vote for itself is `granted`, or still `awaited` because it is not yet on
- * disk. Returns `null` if the server may not vote.
+ * Returns the status of a candidate's vote for itself: `granted`, or `awaited` until it is on disk. Returns
+ * `null` if the server is not a voter.
  */
 const ownVote = ({
   id,

@@ -13,8 +13,8 @@ export const cutLinkMarkHalfLength = (a: StagePoint, b: StagePoint): number =>
 const LABEL_HALF_WIDTHS_EM = [4, 2.8, 2.15] as const
 
 /**
- * Returns where (0 to 1) along each link to draw the bar that marks it as cut, avoiding the server labels.
- * The order is that of `StageLayout.cutMarks`.
+ * Returns the position of the bar that marks each link as cut, as a fraction of the link's length. The
+ * positions avoid the server labels. The links are ordered S1–S2, S1–S3, …, S2–S3, and so on.
  */
 export function placeCutLinkMarks(
   servers: readonly StagePoint[],

@@ -31,8 +31,8 @@ export interface StageLayout {
 const PATH_CURVATURE = 26
 
 /**
- * The height that the ring of servers needs for its normal shape. Below `full`, a ring of six or more servers
- * is flattened. Below `small`, a ring of two or four is rotated.
+ * The heights below which the ring of servers changes shape to fit. Below `full`, a ring of six or more
+ * servers is flattened. Below `small`, a ring of two or four is rotated.
  */
 const MIN_ROUND_RING_HEIGHT_PX = { full: 290, small: 210 } as const
 
@@ -46,7 +46,7 @@ const CLIENT_FONT_SIZE = 19.5
 
 const MIN_SCALE = 0.54
 
-/** The stage height below which no space is reserved in advance for a tool's help text. */
+/** The height of the cluster diagram below which no space is reserved for the active tool's help text. */
 const SHORT_STAGE_HEIGHT_PX = 400
 /** The stage height below which clients in the bottom corners would cover server labels. */
 const VERY_SHORT_STAGE_HEIGHT_PX = 260
@@ -56,7 +56,10 @@ const CHIP_ROW_WIDTH_PX = 440
 /** The space to keep clear above and below the ring of servers, in CSS pixels. */
 export interface StageInsets {
   readonly top: number
-  /** How many CSS pixels of the top margin a small cluster may use when the stage is short of height. */
+  /**
+   * How much of the top margin, in CSS pixels, the servers of a small cluster may occupy when the diagram is
+   * short.
+   */
   readonly reclaimableTop?: number
   readonly bottom: number
   /** Extra space at the bottom for the active tool's hint. */

@@ -31,7 +31,7 @@ const STROKES: Readonly<Record<MessageLineStyle, Stroke>> = {
   refuse: { color: 'msg-refuse', width: 1.7, alpha: 0.95, dash: [3, 2.5] },
 }
 
-/** The offset of each field within one line's record in `PackedMessageLines`. */
+/** The offset of each field of a message line in the packed array that is sent to the renderer. */
 const [STYLE, X1, Y1, X2, Y2, LOST, CANDIDATE] = [0, 1, 2, 3, 4, 5, 6]
 
 const CROSS_RADIUS_PX = 3

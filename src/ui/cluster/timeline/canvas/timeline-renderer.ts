@@ -48,8 +48,8 @@ export type TimelineRenderCommand =
   | { readonly kind: 'messages'; readonly index: number; readonly lines: PackedMessageLines }
   | { readonly kind: 'lanes'; readonly index: number; readonly slice: TimelineLaneData }
   /**
-   * Draws the visible part of the timeline. `start` is the time at its left edge, and the lanes end at
-   * `simulatedUntil` (both in µs).
+   * Draws the visible part of the timeline. `start` is the time at its left edge, and `simulatedUntil` is the
+   * time at which the server lanes end, both in µs.
    */
   | {
       readonly kind: 'show'

@@ -130,7 +130,7 @@ function iconKindOf({ fact }: FactRecord): TimelineEventIconKind | null {
   }
 }
 
-/** Returns the IDs of the servers that a fact is about. Its icon is drawn on their timeline lanes. */
+/** Returns the IDs of the servers on whose timeline lanes an event's icon is drawn. */
 function lanesOf({ fact }: FactRecord): readonly number[] {
   if ('learners' in fact) return fact.learners
   return 'server' in fact ? [fact.server] : []

@@ -4,7 +4,8 @@ import type { MessageRecord } from '../../../../core/simulation/records.ts'
 const BLOCK_SIZE = 64
 
 /**
- * The messages of a run, in the order sent. The counters reveal when old records were replaced or discarded.
+ * A run's recorded messages in sending order, with counters that change when old records are replaced or
+ * discarded.
  */
 export interface MessageRecordSource {
   readonly messages: readonly MessageRecord[]

@@ -47,7 +47,7 @@ export const shouldKeepTimelineTileCached = (index: number, first: number, last:
 export class TimelineTileRedrawTracker {
   private readonly tiles = new Map<number, Tile>()
   private microsPerPixel = 1
-  /** Whether the last `takeDue` call put off redrawing a visible tile that is out of date. */
+  /** Whether a visible timeline tile is out of date because its redraw was postponed. */
   hasPending = false
 
   /** Discards all tiles, after a change of zoom or appearance. */
@@ -67,7 +67,10 @@ export class TimelineTileRedrawTracker {
     }
   }
 
-  /** Returns the indexes of the visible tiles to draw at wall-clock `time` (ms), and marks them as drawn. */
+  /**
+   * Returns the indexes of the visible timeline tiles that need drawing at wall-clock `time` (ms), and marks
+   * them as up to date.
+   */
   takeDue(start: number, width: number, time: number): number[] {
     const [first, last] = getVisibleTimelineTileRange(start, width, this.microsPerPixel)
     for (const index of this.tiles.keys())
