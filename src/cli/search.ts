@@ -2,14 +2,14 @@
 
 import { type ParseArgsConfig, parseArgs } from 'node:util'
 import {
-  expectedViolationKinds,
-  findBugByName,
+  findInjectableBugByName,
   INJECTABLE_RAFT_BUGS,
   type InjectableRaftBug,
+  listViolationKindsExpectedFromBugs,
   settingsWithBugs,
 } from '../analysis/search/bugs.ts'
-import type { Counterexample, FoundViolationKind } from '../analysis/search/counterexample.ts'
-import { FOUND_VIOLATION_KINDS } from '../analysis/search/counterexample.ts'
+import type { Counterexample, SearchableViolationKind } from '../analysis/search/counterexample.ts'
+import { SEARCHABLE_VIOLATION_KINDS } from '../analysis/search/counterexample.ts'
 import { CounterexampleSearch } from '../analysis/search/search.ts'
 import { shrinkCounterexample } from '../analysis/search/shrink.ts'
 import {
@@ -27,7 +27,7 @@ const USAGE = `Usage: search [--break NAME]… [--property NAME] [--seconds N] [
   --break     a rule to break, as many as you like; without it, the cluster is correct:
               ${INJECTABLE_RAFT_BUGS.map(({ name }) => name).join(', ')}
   --property  what must go wrong; by default, what shows the broken rule best:
-              any, ${FOUND_VIOLATION_KINDS.join(', ')}
+              any, ${SEARCHABLE_VIOLATION_KINDS.join(', ')}
   --seconds   how long to search; 10 by default
   --seed      which scenarios to try; 1 by default
   --json      print one JSON object`
@@ -43,7 +43,7 @@ const CORRECT_SETTINGS: Settings = { ...DEFAULT_SETTINGS, sessions: true }
 interface Options {
   readonly bugs: readonly InjectableRaftBug[]
   readonly settings: Settings
-  readonly wanted: readonly FoundViolationKind[] | null
+  readonly wanted: readonly SearchableViolationKind[] | null
   readonly seconds: number
   readonly seed: number
   readonly json: boolean
@@ -116,7 +116,7 @@ function parseArguments(args: readonly string[]) {
 }
 
 function parseBugName(name: string): InjectableRaftBug {
-  const found = findBugByName(name)
+  const found = findInjectableBugByName(name)
   if (found !== undefined) return found
   const known = INJECTABLE_RAFT_BUGS.map((bug) => bug.name).join(', ')
   throw new UsageError(`There is no rule "${name}" to break. There are: ${known}.`)
@@ -125,12 +125,14 @@ function parseBugName(name: string): InjectableRaftBug {
 function parseProperty(
   name: string | undefined,
   bugs: readonly InjectableRaftBug[],
-): readonly FoundViolationKind[] | null {
-  if (name === undefined) return expectedViolationKinds(bugs)
+): readonly SearchableViolationKind[] | null {
+  if (name === undefined) return listViolationKindsExpectedFromBugs(bugs)
   if (name === 'any') return null
-  const kind = FOUND_VIOLATION_KINDS.find((known) => known === name)
+  const kind = SEARCHABLE_VIOLATION_KINDS.find((known) => known === name)
   if (kind !== undefined) return [kind]
-  throw new UsageError(`There is no property "${name}". There are: any, ${FOUND_VIOLATION_KINDS.join(', ')}.`)
+  throw new UsageError(
+    `There is no property "${name}". There are: any, ${SEARCHABLE_VIOLATION_KINDS.join(', ')}.`,
+  )
 }
 
 function parseInteger(option: string, input: string, min: number, max: number): number {

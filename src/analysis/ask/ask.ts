@@ -6,6 +6,7 @@ import { hasBrokenRaftAssumptions } from '../../core/simulation/script.ts'
 import type { World } from '../../core/simulation/world.ts'
 import {
   type CommitObstacle,
+  canServerReachQuorum,
   clusterConfiguration,
   countVotersTowardQuorum,
   currentLeader,
@@ -13,7 +14,6 @@ import {
   getCommitStateAtIndex,
   isClusterStuckWithoutLeader,
   type QuorumCount,
-  reachesQuorum,
 } from '../queries/cluster.ts'
 import {
   findLeaderHost,
@@ -24,13 +24,13 @@ import {
   summarizeCluster,
 } from '../queries/world.ts'
 import {
-  electionOrRoundTripMicros,
-  type SimulatedFuture,
-  type SimulatedFutureScript,
+  type ForkedSimulation,
+  type ForkedSimulationScript,
+  maxElectionTimeoutOrRoundTripMicros,
   type SimulationForkPoint,
 } from './future.ts'
 import { analyzeEntryLoss, type EntryLossAnalysis } from './loss.ts'
-import { type CommitRecoveryPlan, type CommitRecoveryStep, findSmallestRecoveryPlan } from './remedy.ts'
+import { type CommitRecoveryPlan, type CommitRecoveryStep, findSmallestCommitRecoveryPlan } from './remedy.ts'
 
 /** A question that the user can ask about the cluster's current state, such as "Can this entry be lost?" */
 export type ClusterQuestion =
@@ -69,7 +69,7 @@ export function answerClusterQuestion(
 interface ElectionAnswer {
   readonly kind: 'election'
   readonly wins: boolean
-  readonly future: SimulatedFutureScript
+  readonly future: ForkedSimulationScript
 }
 
 /** Simulates `server` starting an election from the saved state `fork`, and reports whether it wins. */
@@ -115,7 +115,9 @@ export function analyzeEntryCommit(fork: SimulationForkPoint, entry: LogEntryRef
   const extraSteps: readonly CommitRecoveryStep[] = [{ kind: 'Command' }, ...elections]
   const found =
     outcome === 'open'
-      ? findSmallestRecoveryPlan(fork, extraSteps, (future, steps) => tryToCommitEntry(future, steps, entry))
+      ? findSmallestCommitRecoveryPlan(fork, extraSteps, (future, steps) =>
+          tryToCommitEntry(future, steps, entry),
+        )
       : null
   return {
     kind: 'commit',
@@ -139,11 +141,11 @@ export function analyzeEntryCommit(fork: SimulationForkPoint, entry: LogEntryRef
 }
 
 function tryToCommitEntry(
-  future: SimulatedFuture,
+  future: ForkedSimulation,
   steps: readonly CommitRecoveryStep[],
   entry: LogEntryRef,
 ): boolean {
-  const timeout = 4 * electionOrRoundTripMicros(future.world)
+  const timeout = 4 * maxElectionTimeoutOrRoundTripMicros(future.world)
   const isDecided = (world: World) => getEntryCommitOutcome(world, entry) !== 'open'
   for (const step of steps) if (step.kind === 'Elect' && !future.elect(step.server)) return false
   if (steps.some(({ kind }) => kind === 'Command')) {
@@ -181,7 +183,7 @@ export function analyzeClusterProgress(fork: SimulationForkPoint): ClusterProgre
   const past = fork.setup.script.slice(0, fork.state.scriptDone)
   // A membership change in progress could shrink the quorum.
   const hasFixedMembers = past.every(({ act }) => act.kind !== 'ChangeMembers')
-  const isDisconnected = cluster.servers.every((server) => !reachesQuorum(cluster, server))
+  const isDisconnected = cluster.servers.every((server) => !canServerReachQuorum(cluster, server))
   const values = new Set(
     past.map(({ act }) =>
       act.kind === 'Command' && act.command.kind === 'Put' && act.command.key === PROBE_KEY
@@ -191,7 +193,7 @@ export function analyzeClusterProgress(fork: SimulationForkPoint): ClusterProgre
   )
   let unused = 1
   while (values.has(`${unused}`)) unused++
-  const found = findSmallestRecoveryPlan(fork, [], (future) => tryToCommitCommand(future, `${unused}`))
+  const found = findSmallestCommitRecoveryPlan(fork, [], (future) => tryToCommitCommand(future, `${unused}`))
   return {
     kind: 'progress',
     isRuledOut: isClusterStuckWithoutLeader(cluster) || (hasFixedMembers && isDisconnected),
@@ -207,9 +209,9 @@ const PROBE_KEY = 'new'
 /** The maximum number of successive leaders to which `analyzeClusterProgress` sends a test command. */
 const MAX_LEADERS = 4
 
-function tryToCommitCommand(future: SimulatedFuture, value: string): boolean {
+function tryToCommitCommand(future: ForkedSimulation, value: string): boolean {
   const { world } = future
-  const timeout = 6 * electionOrRoundTripMicros(world)
+  const timeout = 6 * maxElectionTimeoutOrRoundTripMicros(world)
   const command = { kind: 'Put', key: PROBE_KEY, value } as const
   const isCommitted = watchCommit(world, command)
   let term = 0

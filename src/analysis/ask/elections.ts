@@ -9,10 +9,10 @@ import type { SimulationConfig } from '../../core/simulation/script.ts'
 import { World } from '../../core/simulation/world.ts'
 import type { WorldState } from '../../core/simulation/world-state.ts'
 import {
+  canServerReachQuorum,
   countVotersTowardQuorum,
   isCandidateUnableToWin,
   isQuorum,
-  reachesQuorum,
   type ServerStatus,
 } from '../queries/cluster.ts'
 import { lacksCommittedEntry, summarizeCluster } from '../queries/world.ts'
@@ -59,7 +59,7 @@ export function forecastElections(setup: SimulationConfig, from: WorldState): re
   const cluster = summarizeCluster(from)
   return cluster.servers.map((server) => ({
     ...tryCandidate(setup, from, server),
-    reachesQuorum: reachesQuorum(cluster, server),
+    reachesQuorum: canServerReachQuorum(cluster, server),
     lacksCommitted: lacksCommittedEntry(from, (from.hosts[server.id - 1] as Host).server.log),
     isRuledOut: isCandidateUnableToWin(cluster, server),
   }))

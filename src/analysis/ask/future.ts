@@ -8,7 +8,7 @@ import { isLeaderHost, listNetworkLinkOverrides } from '../queries/world.ts'
  * One simulated continuation of a run: the interventions (crashes, restarts and so on) that reproduce it, and
  * its end time.
  */
-export interface SimulatedFutureScript {
+export interface ForkedSimulationScript {
   readonly script: readonly ScriptItem[]
   readonly until: Micros
 }
@@ -40,9 +40,9 @@ export class SimulationForkPoint {
     return this.eventsLeft <= 0
   }
 
-  createFuture(): SimulatedFuture {
+  createFuture(): ForkedSimulation {
     this.tried++
-    return new SimulatedFuture(this)
+    return new ForkedSimulation(this)
   }
 }
 
@@ -50,7 +50,7 @@ export class SimulationForkPoint {
  * A copy of the simulation that continues from a saved state. The caller applies interventions one at a time
  * and can wait for the effect of each. They are recorded as a script that can be replayed.
  */
-export class SimulatedFuture {
+export class ForkedSimulation {
   readonly world: World
   private readonly fork: SimulationForkPoint
   private readonly prefixLength: number
@@ -104,7 +104,7 @@ export class SimulatedFuture {
     return hasWon()
   }
 
-  toScript(): SimulatedFutureScript {
+  toScript(): ForkedSimulationScript {
     const { world, script, prefixLength, fork } = this
     return { script: script.slice(prefixLength), until: Math.max(world.now, fork.at) as Micros }
   }
@@ -124,5 +124,5 @@ export function maxRoundTripMicros(world: WorldState): number {
  * Returns the longest election timeout or the slowest RPC round trip, whichever is greater, in µs. Used to
  * decide how long to wait for an election or a commit.
  */
-export const electionOrRoundTripMicros = (world: WorldState): number =>
+export const maxElectionTimeoutOrRoundTripMicros = (world: WorldState): number =>
   Math.max(world.settings.electionTimeoutMax, maxRoundTripMicros(world))

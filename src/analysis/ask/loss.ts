@@ -13,9 +13,9 @@ import {
   logHasEntry,
 } from '../queries/world.ts'
 import {
-  electionOrRoundTripMicros,
-  type SimulatedFuture,
-  type SimulatedFutureScript,
+  type ForkedSimulation,
+  type ForkedSimulationScript,
+  maxElectionTimeoutOrRoundTripMicros,
   type SimulationForkPoint,
 } from './future.ts'
 
@@ -36,7 +36,7 @@ export interface EntryLossAnalysis {
    * that the entry is safe.
    */
   readonly found: {
-    readonly future: SimulatedFutureScript
+    readonly future: ForkedSimulationScript
     readonly leader: ServerId
     readonly term: Term
   } | null
@@ -101,10 +101,10 @@ function findLoss(fork: SimulationForkPoint, entry: LogEntryRef): EntryLossAnaly
 const runningFirst = (a: Host, b: Host): number => Number(b.up && !b.paused) - Number(a.up && !a.paused)
 
 /** Tries to make `winner` leader and have it overwrite `entry`. Returns its term, or `null` on failure. */
-function tryToOverwrite(future: SimulatedFuture, winner: ServerId, entry: LogEntryRef): Term | null {
+function tryToOverwrite(future: ForkedSimulation, winner: ServerId, entry: LogEntryRef): Term | null {
   const { world } = future
   const { hosts } = world
-  const timeout = 4 * electionOrRoundTripMicros(world)
+  const timeout = 4 * maxElectionTimeoutOrRoundTripMicros(world)
   const winnerHost = hosts[winner - 1] as Host
   if (findLeaderHost(hosts) !== winnerHost) {
     connectVoters(future, winnerHost)
@@ -133,7 +133,7 @@ function tryToOverwrite(future: SimulatedFuture, winner: ServerId, entry: LogEnt
  * Puts `candidate` in one partition with the servers that could vote for it. Restarts or resumes as many of
  * them as a quorum needs.
  */
-function connectVoters(future: SimulatedFuture, candidate: Host): void {
+function connectVoters(future: ForkedSimulation, candidate: Host): void {
   const { hosts } = future.world
   const leader = findLeaderHost(hosts)
   const possibleVoters = hosts.filter(
@@ -158,5 +158,5 @@ function connectVoters(future: SimulatedFuture, candidate: Host): void {
 
 const HEAL = { kind: 'Heal' } as const
 
-const hasCutLink = ({ world }: SimulatedFuture, hosts: readonly Host[]): boolean =>
+const hasCutLink = ({ world }: ForkedSimulation, hosts: readonly Host[]): boolean =>
   hosts.some((a) => hosts.some((b) => world.network.isCut(a.id, b.id)))

@@ -2,7 +2,7 @@ import type { Micros, ServerId } from '../../core/base/ids.ts'
 import type { Host } from '../../core/simulation/host.ts'
 import { type ClusterSummary, countVotersTowardQuorum, currentLeader, isQuorum } from '../queries/cluster.ts'
 import { summarizeCluster } from '../queries/world.ts'
-import type { SimulatedFuture, SimulatedFutureScript, SimulationForkPoint } from './future.ts'
+import type { ForkedSimulation, ForkedSimulationScript, SimulationForkPoint } from './future.ts'
 
 /** One action that may help a stalled cluster commit, such as restarting a server or healing the network. */
 export type CommitRecoveryStep =
@@ -25,12 +25,12 @@ export interface CommitRecoveryPlan {
   readonly steps: readonly CommitRecoveryStep[]
   /** Other sets of actions, of the same size as `steps`, that also lead to a commit. */
   readonly alternatives: readonly (readonly CommitRecoveryStep[])[]
-  readonly future: SimulatedFutureScript
+  readonly future: ForkedSimulationScript
   /** How long it takes to commit an entry with this plan, in simulated time. */
   readonly after: Micros
 }
 
-/** The maximum number of action sets that `findSmallestRecoveryPlan` simulates. */
+/** The maximum number of action sets that `findSmallestCommitRecoveryPlan` simulates. */
 const MAX_FUTURES = 60
 const MAX_ALTERNATIVES = 2
 
@@ -40,10 +40,10 @@ const MAX_ALTERNATIVES = 2
  * @param extraSteps Actions to try besides restarting, resuming, healing and crashing the leader.
  * @param succeeds Tests one set of actions. It must perform any `Elect` and `Command` steps itself.
  */
-export function findSmallestRecoveryPlan(
+export function findSmallestCommitRecoveryPlan(
   fork: SimulationForkPoint,
   extraSteps: readonly CommitRecoveryStep[],
-  succeeds: (future: SimulatedFuture, steps: readonly CommitRecoveryStep[]) => boolean,
+  succeeds: (future: ForkedSimulation, steps: readonly CommitRecoveryStep[]) => boolean,
 ): CommitRecoveryPlan | null {
   const { hosts } = fork.state
   const triedBefore = fork.tried

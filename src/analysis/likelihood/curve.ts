@@ -1,17 +1,17 @@
 import type { Micros } from '../../core/base/ids.ts'
 import type { Fact } from '../../core/simulation/facts.ts'
 import type {
-  LikelihoodSampleBatch,
-  LikelihoodSampleBatchResult,
-  LikelihoodSamplePosition,
-  LikelihoodSamplingPlan,
+  MonteCarloBatch,
+  MonteCarloBatchResult,
+  MonteCarloSamplingPlan,
+  MonteCarloStartPosition,
 } from './sampling.ts'
 
 /**
  * The estimated probability that an outcome, such as two leaders, occurs if a run continues with random seeds
  * from a given event.
  */
-export interface LikelihoodPoint {
+export interface ProbabilityCurvePoint {
   readonly events: number
   readonly at: Micros
   /** What happened in the event at which this probability was estimated. */
@@ -30,7 +30,7 @@ export interface LikelihoodPoint {
  */
 const SAMPLES_BY_ROUND = [40, 120, 300] as const
 /** The number of random continuations simulated for each point of a finished probability curve. */
-export const MAX_SAMPLES_PER_POINT = SAMPLES_BY_ROUND[2]
+export const MAX_SAMPLES_PER_PROBABILITY_ESTIMATE = SAMPLES_BY_ROUND[2]
 const BATCH_SIZE = 10
 const MAX_POINTS = 48
 /** The maximum number of points added to the probability curve in one refinement pass. */
@@ -45,16 +45,16 @@ const MIN_Z_SCORE = 2.5
  * starts with a coarse curve, adds points where the curve jumps, and then adds samples for precision. Batches
  * may finish in any order.
  */
-export class LikelihoodEstimator {
-  private readonly byEvents = new Map<number, LikelihoodPoint>()
-  private readonly happened: LikelihoodSamplePosition | null
-  private queue: LikelihoodSampleBatch[] = []
+export class ProbabilityCurveEstimator {
+  private readonly byEvents = new Map<number, ProbabilityCurvePoint>()
+  private readonly happened: MonteCarloStartPosition | null
+  private queue: MonteCarloBatch[] = []
   private inProgress = 0
   private round = 0
   private firstPassDone = false
   private futures = 0
 
-  constructor({ positions, outcomePosition: happened }: LikelihoodSamplingPlan) {
+  constructor({ positions, outcomePosition: happened }: MonteCarloSamplingPlan) {
     this.happened = happened
     for (const position of positions) if (this.isOpen(position)) this.add(position)
     if (happened !== null)
@@ -64,7 +64,7 @@ export class LikelihoodEstimator {
   }
 
   /** Returns the points that have data, in event order. */
-  points(): readonly LikelihoodPoint[] {
+  points(): readonly ProbabilityCurvePoint[] {
     const known = [...this.byEvents.values()].filter(({ tried, certain }) => tried > 0 || certain)
     return known.sort((a, b) => a.events - b.events)
   }
@@ -84,13 +84,13 @@ export class LikelihoodEstimator {
   }
 
   /** Returns the next batch to run, or `null` if the curve is finished or is waiting for results. */
-  next(): LikelihoodSampleBatch | null {
+  next(): MonteCarloBatch | null {
     const batch = this.queue.shift() ?? null
     if (batch !== null) this.inProgress++
     return batch
   }
 
-  addResult({ batch, at, facts, hits }: LikelihoodSampleBatchResult): void {
+  addResult({ batch, at, facts, hits }: MonteCarloBatchResult): void {
     this.inProgress--
     const { events, count } = batch
     const before = this.byEvents.get(events)
@@ -103,16 +103,16 @@ export class LikelihoodEstimator {
   }
 
   /** Returns a batch to the front of the queue after its worker has failed. */
-  requeue(batch: LikelihoodSampleBatch): void {
+  requeue(batch: MonteCarloBatch): void {
     this.inProgress--
     this.queue.unshift(batch)
   }
 
   /** Adds a point and queues all of its samples ahead of other work. */
-  sampleAt(position: LikelihoodSamplePosition): void {
+  sampleAt(position: MonteCarloStartPosition): void {
     if (this.byEvents.has(position.events) || !this.isOpen(position)) return
     this.add(position)
-    this.queue.unshift(...batchesOf(position.events, 0, MAX_SAMPLES_PER_POINT))
+    this.queue.unshift(...batchesOf(position.events, 0, MAX_SAMPLES_PER_PROBABILITY_ESTIMATE))
   }
 
   private get goal(): number {
@@ -130,11 +130,11 @@ export class LikelihoodEstimator {
     }
   }
 
-  private isOpen({ events }: LikelihoodSamplePosition): boolean {
+  private isOpen({ events }: MonteCarloStartPosition): boolean {
     return this.happened === null || events < this.happened.events
   }
 
-  private add({ events, at }: LikelihoodSamplePosition): void {
+  private add({ events, at }: MonteCarloStartPosition): void {
     this.byEvents.set(events, { events, at, facts: [], tried: 0, hits: 0, share: 0, certain: false })
   }
 
@@ -149,7 +149,7 @@ export class LikelihoodEstimator {
   private bisectGaps(): void {
     const points = this.points()
     const gaps = points.slice(1).flatMap((b, i) => {
-      const a = points[i] as LikelihoodPoint
+      const a = points[i] as ProbabilityCurvePoint
       return b.events - a.events > 1 && isSignificantStep(a, b)
         ? [{ a, b, step: Math.abs(a.share - b.share) }]
         : []
@@ -161,15 +161,15 @@ export class LikelihoodEstimator {
   }
 }
 
-function batchesOf(events: number, from: number, to: number): LikelihoodSampleBatch[] {
-  const batches: LikelihoodSampleBatch[] = []
+function batchesOf(events: number, from: number, to: number): MonteCarloBatch[] {
+  const batches: MonteCarloBatch[] = []
   for (let first = from; first < to; first += BATCH_SIZE)
     batches.push({ events, first, count: Math.min(BATCH_SIZE, to - first) })
   return batches
 }
 
 /** Whether two estimates differ by more than sampling noise. */
-function isSignificantStep(a: LikelihoodPoint, b: LikelihoodPoint): boolean {
+function isSignificantStep(a: ProbabilityCurvePoint, b: ProbabilityCurvePoint): boolean {
   const step = Math.abs(a.share - b.share)
   return (
     step >= MIN_SIGNIFICANT_STEP && step * step > MIN_Z_SCORE * MIN_Z_SCORE * (varianceOf(a) + varianceOf(b))
@@ -177,16 +177,16 @@ function isSignificantStep(a: LikelihoodPoint, b: LikelihoodPoint): boolean {
 }
 
 /** The variance of an estimate, with Laplace smoothing so that a few identical samples do not look certain. */
-function varianceOf({ tried, hits, certain }: LikelihoodPoint): number {
+function varianceOf({ tried, hits, certain }: ProbabilityCurvePoint): number {
   if (certain) return 0
   const share = (hits + 1) / (tried + 2)
   return (share * (1 - share)) / (tried + 2)
 }
 
 /** The two adjacent points of a likelihood curve between which the outcome's probability rose decisively. */
-export interface LikelihoodTurningPoint {
-  readonly before: LikelihoodPoint
-  readonly after: LikelihoodPoint
+export interface ProbabilityCurveJump {
+  readonly before: ProbabilityCurvePoint
+  readonly after: ProbabilityCurvePoint
   /** True if the outcome's estimated probability stays at 99% or more from this rise onward. */
   readonly unavoidable: boolean
 }
@@ -199,16 +199,16 @@ const UNAVOIDABLE_SHARE = 0.99
  * Finds where the outcome became unavoidable, or else where its probability rose the most. Returns `null` if
  * there is no notable rise. `points` must be in event order.
  */
-export function findLikelihoodTurningPoint(
-  points: readonly LikelihoodPoint[],
-): LikelihoodTurningPoint | null {
+export function findProbabilityCurveJump(
+  points: readonly ProbabilityCurvePoint[],
+): ProbabilityCurveJump | null {
   const last = points.findLastIndex(({ share }) => share < UNAVOIDABLE_SHARE)
   const [before, after] = [points[last], points[last + 1]]
   if (before !== undefined && after !== undefined && isSignificantStep(before, after))
     return { before, after, unavoidable: true }
-  let best: LikelihoodTurningPoint | null = null
+  let best: ProbabilityCurveJump | null = null
   for (const [i, next] of points.slice(1).entries()) {
-    const current = points[i] as LikelihoodPoint
+    const current = points[i] as ProbabilityCurvePoint
     const step = next.share - current.share
     if (step >= (best === null ? MIN_TURNING_STEP : best.after.share - best.before.share))
       best = { before: current, after: next, unavoidable: false }

@@ -5,7 +5,7 @@ import type { World } from '../../core/simulation/world.ts'
 import { isLeaderHost } from '../queries/world.ts'
 
 /** Something that can go wrong in a run, such as two leaders, whose probability the user can estimate. */
-export type SampledOutcome = 'violation' | 'two leaders' | 'no leader'
+export type MonteCarloOutcomeKind = 'violation' | 'two leaders' | 'no leader'
 
 /** How long the cluster must lack a leader for the `no leader` outcome. */
 const MIN_LEADERLESS_MICROS = 1_000_000
@@ -14,7 +14,7 @@ const MIN_LEADERLESS_MICROS = 1_000_000
  * Watches a run for an outcome, such as two leaders. Its state must be saved and restored along with the
  * simulation's.
  */
-export interface OutcomeDetector {
+export interface MonteCarloOutcomeDetector {
   /** Returns whether the outcome has occurred. Must be called after every event. */
   afterEvent(world: World): boolean
   /**
@@ -27,7 +27,10 @@ export interface OutcomeDetector {
 }
 
 /** Creates the detector for an outcome. `world` must not have executed any events yet. */
-export function createOutcomeDetector(outcome: SampledOutcome, world: World): OutcomeDetector {
+export function createMonteCarloOutcomeDetector(
+  outcome: MonteCarloOutcomeKind,
+  world: World,
+): MonteCarloOutcomeDetector {
   switch (outcome) {
     case 'violation':
       return new ViolationDetector(world)
@@ -41,7 +44,7 @@ export function createOutcomeDetector(outcome: SampledOutcome, world: World): Ou
 }
 
 /** Detects a harmful safety violation or a failed server invariant. */
-class ViolationDetector implements OutcomeDetector {
+class ViolationDetector implements MonteCarloOutcomeDetector {
   private readonly checker: RunChecker
 
   constructor(world: World) {
@@ -69,7 +72,7 @@ class ViolationDetector implements OutcomeDetector {
 }
 
 /** Detects two simultaneous leaders. This is not a violation as long as their terms differ. */
-class TwoLeadersDetector implements OutcomeDetector {
+class TwoLeadersDetector implements MonteCarloOutcomeDetector {
   afterEvent(world: World): boolean {
     return countLeaders(world) > 1
   }
@@ -85,7 +88,7 @@ class TwoLeadersDetector implements OutcomeDetector {
   restore(): void {}
 }
 
-class NoLeaderDetector implements OutcomeDetector {
+class NoLeaderDetector implements MonteCarloOutcomeDetector {
   /** The time since which there has been no leader, or Infinity while there is one. */
   private since: number
 

@@ -5,21 +5,25 @@ import type { Fact } from '../../core/simulation/facts.ts'
 import type { SimulationConfig } from '../../core/simulation/script.ts'
 import { World } from '../../core/simulation/world.ts'
 import type { WorldState } from '../../core/simulation/world-state.ts'
-import { createOutcomeDetector, type OutcomeDetector, type SampledOutcome } from './outcome.ts'
+import {
+  createMonteCarloOutcomeDetector,
+  type MonteCarloOutcomeDetector,
+  type MonteCarloOutcomeKind,
+} from './outcome.ts'
 
 /**
  * A request to run several simulations with different seeds. Each branches off after `events` events of the
  * original run. They are numbered consecutively from `first`.
  */
-export interface LikelihoodSampleBatch {
+export interface MonteCarloBatch {
   readonly events: number
   readonly first: number
   readonly count: number
 }
 
-/** How many of the random continuations in a `LikelihoodSampleBatch` reached the outcome. */
-export interface LikelihoodSampleBatchResult {
-  readonly batch: LikelihoodSampleBatch
+/** How many of the random continuations in a `MonteCarloBatch` reached the outcome. */
+export interface MonteCarloBatchResult {
+  readonly batch: MonteCarloBatch
   /** The time at which the sampled continuations branch off from the original run. */
   readonly at: Micros
   /** What happened in the last event before the simulations branched off. */
@@ -30,7 +34,7 @@ export interface LikelihoodSampleBatchResult {
 /** A saved simulation and detector state from which random continuations are started. */
 interface StartState {
   readonly world: World
-  readonly detector: OutcomeDetector
+  readonly detector: MonteCarloOutcomeDetector
   readonly snapshot: WorldState
   readonly checkpoint: unknown
   readonly facts: readonly Fact[]
@@ -43,20 +47,20 @@ const MAX_CACHED_STARTS = 48
  * Counts how often an outcome occurs when the rest of a scenario is rerun with different seeds. Running
  * timers and in-flight messages are preserved; only later random draws change.
  */
-export class OutcomeSampler {
+export class MonteCarloSampler {
   private readonly setup: SimulationConfig
-  private readonly outcome: SampledOutcome
+  private readonly outcome: MonteCarloOutcomeKind
   /** The time up to which each random continuation is simulated. */
   private readonly horizon: Micros
   private readonly starts = new Map<number, StartState>()
 
-  constructor(setup: SimulationConfig, outcome: SampledOutcome, horizon: Micros) {
+  constructor(setup: SimulationConfig, outcome: MonteCarloOutcomeKind, horizon: Micros) {
     this.setup = setup
     this.outcome = outcome
     this.horizon = horizon
   }
 
-  runBatch(batch: LikelihoodSampleBatch): LikelihoodSampleBatchResult {
+  runBatch(batch: MonteCarloBatch): MonteCarloBatchResult {
     const { events, first, count } = batch
     const start = this.startAfter(events)
     let hits = 0
@@ -89,7 +93,7 @@ export class OutcomeSampler {
 
   private makeStart(events: number): StartState {
     const world = new World(this.setup)
-    const detector = createOutcomeDetector(this.outcome, world)
+    const detector = createMonteCarloOutcomeDetector(this.outcome, world)
     const last = new LastEventRecorder()
     world.observer = last
     while (world.events < events && world.advance()) detector.afterEvent(world)
@@ -122,27 +126,27 @@ export class LastEventRecorder implements SimulationObserver {
 }
 
 /** A position in a run at which a probability is estimated: the event count and the time. */
-export interface LikelihoodSamplePosition {
+export interface MonteCarloStartPosition {
   readonly events: number
   readonly at: Micros
 }
 
 /** The positions at which to estimate an outcome's probability, and how far to simulate each sample. */
-export interface LikelihoodSamplingPlan {
+export interface MonteCarloSamplingPlan {
   /**
    * The points of the run at which to estimate the probability first. They are in time order and about evenly
    * spaced.
    */
-  readonly positions: readonly LikelihoodSamplePosition[]
+  readonly positions: readonly MonteCarloStartPosition[]
   /** The position at which the outcome occurred in the original run, or `null` if it never did. */
-  readonly outcomePosition: (LikelihoodSamplePosition & { readonly facts: readonly Fact[] }) | null
+  readonly outcomePosition: (MonteCarloStartPosition & { readonly facts: readonly Fact[] }) | null
   /** The time up to which each random continuation is simulated. */
   readonly horizon: Micros
 }
 
 const INITIAL_POSITIONS = 12
 /** For each outcome, how far past the end of the original run a sample is simulated. */
-const LOOKAHEAD_MICROS: Readonly<Record<SampledOutcome, number>> = {
+const LOOKAHEAD_MICROS: Readonly<Record<MonteCarloOutcomeKind, number>> = {
   violation: 1_000_000,
   'two leaders': 1_000_000,
   'no leader': 2_000_000,
@@ -152,20 +156,20 @@ const LOOKAHEAD_MICROS: Readonly<Record<SampledOutcome, number>> = {
  * Runs a scenario once and chooses the positions at which to estimate the probability of `outcome`.
  * @param until The end of the period to cover. It is extended to include the whole script.
  */
-export function createLikelihoodSamplingPlan(
+export function createMonteCarloSamplingPlan(
   setup: SimulationConfig,
-  outcome: SampledOutcome,
+  outcome: MonteCarloOutcomeKind,
   until: Micros,
-): LikelihoodSamplingPlan {
+): MonteCarloSamplingPlan {
   const world = new World(setup)
   const recorder = new DecisionRecorder()
   world.observer = recorder
-  const detector = createOutcomeDetector(outcome, world)
+  const detector = createMonteCarloOutcomeDetector(outcome, world)
   const end = Math.max(until, setup.script.at(-1)?.at ?? 0)
   const horizon = (end + LOOKAHEAD_MICROS[outcome]) as Micros
-  let current: LikelihoodSamplePosition = { events: 0, at: 0 as Micros }
+  let current: MonteCarloStartPosition = { events: 0, at: 0 as Micros }
   let last = current
-  let happened: LikelihoodSamplePosition | null = null
+  let happened: MonteCarloStartPosition | null = null
   for (let next = world.nextAt(); next <= horizon && happened === null; next = world.nextAt()) {
     if (detector.occursBy(next)) happened = current
     else {
@@ -186,7 +190,7 @@ export function createLikelihoodSamplingPlan(
 /** Records the time of every event, and the positions of interventions, election wins and commits. */
 class DecisionRecorder extends LastEventRecorder {
   readonly times: Micros[] = []
-  readonly decisions: LikelihoodSamplePosition[] = []
+  readonly decisions: MonteCarloStartPosition[] = []
 
   override event(index: number, at: Micros, cause: number, trigger: SimulationEventTrigger): void {
     super.event(index, at, cause, trigger)
@@ -212,9 +216,9 @@ class DecisionRecorder extends LastEventRecorder {
  */
 function choosePositions(
   { times, decisions }: DecisionRecorder,
-  last: LikelihoodSamplePosition,
-): LikelihoodSamplePosition[] {
-  const chosen = new Map<number, LikelihoodSamplePosition>([[0, { events: 0, at: 0 as Micros }]])
+  last: MonteCarloStartPosition,
+): MonteCarloStartPosition[] {
+  const chosen = new Map<number, MonteCarloStartPosition>([[0, { events: 0, at: 0 as Micros }]])
   const spacing = last.at / (INITIAL_POSITIONS - 1)
   for (let i = 1; i < INITIAL_POSITIONS - 1; i++) {
     const wanted = i * spacing
@@ -227,18 +231,15 @@ function choosePositions(
   return [...chosen.values()].sort((a, b) => a.events - b.events)
 }
 
-function nearest(
-  positions: readonly LikelihoodSamplePosition[],
-  at: number,
-): LikelihoodSamplePosition | null {
-  let best: LikelihoodSamplePosition | null = null
+function nearest(positions: readonly MonteCarloStartPosition[], at: number): MonteCarloStartPosition | null {
+  let best: MonteCarloStartPosition | null = null
   for (const position of positions)
     if (best === null || Math.abs(position.at - at) < Math.abs(best.at - at)) best = position
   return best
 }
 
 /** Returns the position that the run had reached at the given time, or `null` before its first event. */
-function positionAt(times: readonly Micros[], at: number): LikelihoodSamplePosition | null {
+function positionAt(times: readonly Micros[], at: number): MonteCarloStartPosition | null {
   const events = times.findLastIndex((time) => time <= at) + 1
   const time = times[events - 1]
   return time === undefined ? null : { events, at: time }

@@ -1,12 +1,12 @@
 import { type LogBasedElectionResult, type LogBoardState, predictElectionsFromLogs } from './board.ts'
 import {
   commonPrefixLength,
-  findHistoryProducingLogs,
+  findLeaderHistoryProducingLogs,
   type LeaderTermHistory,
-  MAX_SERVERS_FOR_EXACT_SEARCH,
+  MAX_SERVERS_FOR_EXACT_LOG_ANALYSIS,
 } from './history.ts'
-import { minimizeReplayScript, replayTermHistory, type TermHistoryReplay } from './replay.ts'
-import { simplifyTermHistory } from './simplify-history.ts'
+import { type LeaderHistoryReplay, minimizeReplayScript, replayLeaderHistory } from './replay.ts'
+import { simplifyLeaderHistory } from './simplify-history.ts'
 import { findUnreachableLogsReason, type UnreachableLogsReason } from './unreachable.ts'
 
 /** Whether a correct Raft cluster can reach a set of logs, with an example run or the reason it cannot. */
@@ -17,7 +17,7 @@ export interface ReachableLogsAnalysis extends BoardDetails {
   readonly kind: 'possible'
   readonly history: LeaderTermHistory
   /** A simulated run from empty logs to these logs. */
-  readonly replay: TermHistoryReplay
+  readonly replay: LeaderHistoryReplay
 }
 
 interface UnreachableLogsAnalysis {
@@ -42,9 +42,9 @@ interface BoardDetails {
  */
 export function analyzeLogBoard(board: LogBoardState): LogBoardAnalysis {
   const candidates = predictElectionsFromLogs(board)
-  const found = findHistoryProducingLogs(board)
-  const history = found === null ? null : simplifyTermHistory(board, found)
-  const replay = history === null ? null : replayTermHistory(board, history)
+  const found = findLeaderHistoryProducingLogs(board)
+  const history = found === null ? null : simplifyLeaderHistory(board, found)
+  const replay = history === null ? null : replayLeaderHistory(board, history)
   if (history !== null && replay !== null)
     return {
       kind: 'possible',
@@ -98,13 +98,14 @@ function findMajorityPrefix(board: LogBoardState): MajorityPrefix {
 
 function statusesOfPrefix(board: LogBoardState, { server, log }: MajorityPrefix): StatusOrUnknown[] {
   const statuses: StatusOrUnknown[] = []
-  const isExact = board.length <= MAX_SERVERS_FOR_EXACT_SEARCH
+  const isExact = board.length <= MAX_SERVERS_FOR_EXACT_LOG_ANALYSIS
   // Committing an entry also commits all earlier ones.
   let mayBeCommitted = false
   for (let length = log.length; length > 0; length--) {
     const entry = { server, length }
-    mayBeCommitted ||= findHistoryProducingLogs(board, { committed: entry }) !== null
-    const mustBeCommitted = mayBeCommitted && findHistoryProducingLogs(board, { uncommitted: entry }) === null
+    mayBeCommitted ||= findLeaderHistoryProducingLogs(board, { committed: entry }) !== null
+    const mustBeCommitted =
+      mayBeCommitted && findLeaderHistoryProducingLogs(board, { uncommitted: entry }) === null
     if (mayBeCommitted && !mustBeCommitted) statuses[length - 1] = 'maybe'
     else statuses[length - 1] = isExact ? (mayBeCommitted ? 'yes' : 'no') : null
   }

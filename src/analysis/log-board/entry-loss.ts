@@ -6,7 +6,7 @@ import { commonPrefixLength } from './history.ts'
 import { ScriptedCluster } from './scripted-cluster.ts'
 
 /** A possible election whose winner lacks a given log entry and would therefore overwrite it. */
-export interface EntryLossPlan {
+export interface LogEntryOverwritePlan {
   readonly winner: ServerId
   readonly voters: readonly ServerId[]
   /** Whether the winner is crashed and has to restart before the election. */
@@ -18,7 +18,10 @@ export interface EntryLossPlan {
  * Finds a server that lacks the entry at `cell` and can win an election, preferring fewer restarts. Returns
  * `null` if there is none, although an uncommitted entry could still be lost later.
  */
-export function findEntryLossPlan(board: LogBoardState, cell: LogBoardCell): EntryLossPlan | null {
+export function findLogEntryOverwritePlan(
+  board: LogBoardState,
+  cell: LogBoardCell,
+): LogEntryOverwritePlan | null {
   const lacks = ({ server, wins }: LogBasedElectionResult) => wins && !hasEntry(board, server, cell)
   const winner = predictElectionsFromLogs(board).find(lacks)
   if (winner !== undefined)
@@ -56,7 +59,7 @@ function hasEntry(board: LogBoardState, server: ServerId, { server: holder, inde
 export function simulateEntryLoss(
   board: LogBoardState,
   initial: SimulationConfig['initial'],
-  { winner }: EntryLossPlan,
+  { winner }: LogEntryOverwritePlan,
 ): { setup: SimulationConfig; end: Micros } {
   const cluster = new ScriptedCluster(board.length, { initial })
   for (const [s, { up }] of board.entries())

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
-import { findHistoryProducingLogs } from './history.ts'
+import { findLeaderHistoryProducingLogs } from './history.ts'
 import { checkLogBoardAgainstTermModel, logBoardFromStrings } from './testing/boards.ts'
 
 const isReachable = (logs: readonly string[], currentTerms?: readonly number[]) =>
-  findHistoryProducingLogs(logBoardFromStrings(logs, currentTerms)) !== null
+  findLeaderHistoryProducingLogs(logBoardFromStrings(logs, currentTerms)) !== null
 
 describe('the history search matches an exhaustive search on reachability and commit status', () => {
   // More than two terms after the last entry would not change the result.

@@ -8,7 +8,7 @@ import {
 } from './votes.ts'
 
 /** One term in a reconstructed history: its leader, its voters, and how it changed the logs. */
-export interface LeaderTerm {
+export interface ReconstructedLeaderTerm {
   readonly term: Term
   readonly leader: ServerId
   /** The leader's log length when it was elected. */
@@ -22,7 +22,7 @@ export interface LeaderTerm {
 }
 
 /** A sequence of leader terms, oldest first, that turns empty logs into the logs that the user entered. */
-export type LeaderTermHistory = readonly LeaderTerm[]
+export type LeaderTermHistory = readonly ReconstructedLeaderTerm[]
 
 /**
  * A log entry, given as a server (numbered from 0) and the length of its log up to and including that entry.
@@ -75,7 +75,7 @@ export interface UnwinnableElection {
  * up-to-date as the voter's. With votes, followers may therefore also have had prefixes of other logs
  * (`choicesFor`). Random walks check that this suffices (`testing/random-walk.ts`).
  */
-export function findHistoryProducingLogs(
+export function findLeaderHistoryProducingLogs(
   board: LogBoardState,
   constraints: HistoryConstraints = {},
 ): LeaderTermHistory | null {
@@ -111,8 +111,8 @@ export function findUnwinnableElection(board: LogBoardState): UnwinnableElection
 }
 
 /** The largest cluster for which the log board can always tell whether Raft can produce the given logs. */
-export const MAX_SERVERS_FOR_EXACT_SEARCH = 5
-/** The step limit of the history search for clusters larger than `MAX_SERVERS_FOR_EXACT_SEARCH`. */
+export const MAX_SERVERS_FOR_EXACT_LOG_ANALYSIS = 5
+/** The step limit of the history search for clusters larger than `MAX_SERVERS_FOR_EXACT_LOG_ANALYSIS`. */
 const MAX_ATTEMPTS = 20_000
 
 /**
@@ -121,7 +121,7 @@ const MAX_ATTEMPTS = 20_000
  */
 interface Path {
   readonly cost: number
-  readonly leaderTerm: LeaderTerm | null
+  readonly leaderTerm: ReconstructedLeaderTerm | null
   readonly before: Path | null
 }
 const EMPTY_PATH: Path = { cost: 0, leaderTerm: null, before: null }
@@ -165,7 +165,7 @@ class HistorySearch {
   }
 
   result(): LeaderTermHistory | null {
-    const history: LeaderTerm[] = []
+    const history: ReconstructedLeaderTerm[] = []
     let path = this.findPath({ logs: this.finalLogs, awaitingReply: [] }, this.terms.length - 1)
     if (path === null) return null
     for (; path !== null; path = path.before) if (path.leaderTerm !== null) history.push(path.leaderTerm)
@@ -232,7 +232,7 @@ class HistorySearch {
     { logs, awaitingReply }: State,
     term: Term,
     leader: number,
-  ): Generator<State & { leaderTerm: LeaderTerm }> {
+  ): Generator<State & { leaderTerm: ReconstructedLeaderTerm }> {
     const id = serverId(leader + 1)
     if (!couldHaveBeenCandidate(this.board, id, term)) return
     const log = logs[leader] as LogPrefix
@@ -244,7 +244,7 @@ class HistorySearch {
       return isRecipient ? this.choicesFor(s, serverLog, term, awaitingReply) : [serverLog]
     })
     for (const before of combinations(choices)) {
-      if (this.board.length > MAX_SERVERS_FOR_EXACT_SEARCH && this.tried++ > MAX_ATTEMPTS) return
+      if (this.board.length > MAX_SERVERS_FOR_EXACT_LOG_ANALYSIS && this.tried++ > MAX_ATTEMPTS) return
       const step = this.stepTo(before, logs, awaitingReply, term, id)
       if (step !== null) yield step
     }

@@ -3,9 +3,9 @@ import { type Micros, millis } from '../../core/base/ids.ts'
 import { advanceWorldTo } from '../../core/simulation/position.ts'
 import { World } from '../../core/simulation/world.ts'
 import type { LogBoardState } from './board.ts'
-import { findHistoryProducingLogs } from './history.ts'
-import { minimizeReplayScript, replayTermHistory } from './replay.ts'
-import { simplifyTermHistory } from './simplify-history.ts'
+import { findLeaderHistoryProducingLogs } from './history.ts'
+import { minimizeReplayScript, replayLeaderHistory } from './replay.ts'
+import { simplifyLeaderHistory } from './simplify-history.ts'
 import {
   createFaultyWorld,
   enumerateLogCombinations,
@@ -24,7 +24,10 @@ test('finds a history for every state that the simulator reaches', () => {
       const key = JSON.stringify(board)
       if (seen.has(key)) continue
       seen.add(key)
-      expect(findHistoryProducingLogs(board), `seed ${seed}, event ${world.event}: ${key}`).not.toBeNull()
+      expect(
+        findLeaderHistoryProducingLogs(board),
+        `seed ${seed}, event ${world.event}: ${key}`,
+      ).not.toBeNull()
     }
   }
   expect(seen.size).toBeGreaterThan(2000)
@@ -36,7 +39,7 @@ test('replaying a history produces exactly the logs on the board', () => {
   for (const logs of enumerateLogCombinations([all, all, all])) {
     if (count++ % 19 > 0) continue
     const board = logBoardFromStrings(logs)
-    if (findHistoryProducingLogs(board) === null) continue
+    if (findLeaderHistoryProducingLogs(board) === null) continue
     expect(replayedBoard(board).map(({ log }) => log)).toEqual(board.map(({ log }) => log))
   }
 })
@@ -58,9 +61,9 @@ test('replaying a history also reproduces terms, votes and crashed servers', () 
 
 /** Replays a history of `board`, asserts that the final state is stable, and returns that state. */
 function replayedBoard(board: LogBoardState): LogBoardState {
-  const history = findHistoryProducingLogs(board)
+  const history = findLeaderHistoryProducingLogs(board)
   if (history === null) throw new Error('the board has no history')
-  const replay = replayTermHistory(board, simplifyTermHistory(board, history))
+  const replay = replayLeaderHistory(board, simplifyLeaderHistory(board, history))
   if (replay === null) throw new Error('the history cannot be replayed')
   const { setup, end } = minimizeReplayScript(board, replay)
   const world = new World(setup)

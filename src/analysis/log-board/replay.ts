@@ -9,7 +9,7 @@ import type {
 } from '../../core/simulation/script.ts'
 import { World } from '../../core/simulation/world.ts'
 import type { LogBoardState } from './board.ts'
-import type { LeaderTerm, LeaderTermHistory } from './history.ts'
+import type { LeaderTermHistory, ReconstructedLeaderTerm } from './history.ts'
 import { captureDiskStates, ScriptDivergedError, ScriptedCluster } from './scripted-cluster.ts'
 import {
   couldHaveBeenCandidate,
@@ -21,11 +21,11 @@ import {
 /** The simulated time at which a leader's term ends in a replay. */
 interface TermEnd {
   readonly at: Micros
-  readonly leaderTerm: LeaderTerm
+  readonly leaderTerm: ReconstructedLeaderTerm
 }
 
 /** A simulated run that starts with empty logs and ends with the user-entered logs, terms and votes. */
-export interface TermHistoryReplay {
+export interface LeaderHistoryReplay {
   readonly setup: SimulationConfig
   /** The time of the last event. */
   readonly end: Micros
@@ -38,10 +38,10 @@ export interface TermHistoryReplay {
  * Builds a simulated run that plays out the elections and replication in `history`. Returns `null` if the run
  * cannot reproduce the votes in `board`.
  */
-export function replayTermHistory(
+export function replayLeaderHistory(
   board: LogBoardState,
   history: LeaderTermHistory,
-): TermHistoryReplay | null {
+): LeaderHistoryReplay | null {
   const early: EarlyRequest[] = []
   for (;;)
     try {
@@ -107,7 +107,7 @@ function planEarlyRequest(
 const needsSmallSteps = (history: LeaderTermHistory): boolean =>
   history.some(({ from, recipients }) => recipients.some(({ length }) => length < from))
 
-type Recipient = LeaderTerm['recipients'][number]
+type Recipient = ReconstructedLeaderTerm['recipients'][number]
 
 class ReplayBuilder {
   private readonly board: LogBoardState
@@ -122,7 +122,7 @@ class ReplayBuilder {
     this.cluster = new ScriptedCluster(board.length, needsSmallSteps(history) ? { maxEntries: 1 } : {})
   }
 
-  result(): TermHistoryReplay {
+  result(): LeaderHistoryReplay {
     const { board, history, cluster } = this
     const voted = board.flatMap(({ currentTerm, votedFor }) => (votedFor === null ? [] : [currentTerm ?? 0]))
     const requestTerms = this.early.map(({ term }) => term)
@@ -158,7 +158,7 @@ class ReplayBuilder {
         throw new ScriptDivergedError()
   }
 
-  private lead(leaderTerm: LeaderTerm): void {
+  private lead(leaderTerm: ReconstructedLeaderTerm): void {
     const { cluster } = this
     const { term, leader, recipients } = leaderTerm
     // These servers would reject the leader now. They vote for it once its older log has replaced theirs.
@@ -183,7 +183,7 @@ class ReplayBuilder {
   /**
    * Appends the leader's entries, and disconnects each follower as soon as its log reaches the target length.
    */
-  private replicate({ leader, to, recipients }: LeaderTerm, late: readonly ServerId[]): void {
+  private replicate({ leader, to, recipients }: ReconstructedLeaderTerm, late: readonly ServerId[]): void {
     const { cluster } = this
     let rest = recipients
     let voting = late
@@ -209,7 +209,7 @@ class ReplayBuilder {
    * Chooses the servers that a candidate asks for votes. If the followers it will replicate to are enough, it
    * asks only them, which saves a partition change. Otherwise it asks every server that may vote for it.
    */
-  private electorate({ term, leader, voters, recipients }: LeaderTerm): readonly ServerId[] {
+  private electorate({ term, leader, voters, recipients }: ReconstructedLeaderTerm): readonly ServerId[] {
     const sendsEarlyRequest = (id: ServerId) =>
       this.early.some((request) => request.server === id && request.term === term)
     const all = this.cluster.ids.filter(
@@ -301,7 +301,7 @@ const SETTLE_MICROS = 1_000_000
  * Shortens a replay's script by removing interventions and merging partitions, as long as every term ends
  * with the same logs and the final state still matches `board`.
  */
-export function minimizeReplayScript(board: LogBoardState, replay: TermHistoryReplay): TermHistoryReplay {
+export function minimizeReplayScript(board: LogBoardState, replay: LeaderHistoryReplay): LeaderHistoryReplay {
   if (replay.setup.script.length > MAX_MINIMIZED_SCRIPT_LENGTH) return replay
   const expected = [...checkpointStates(replay, replay.setup.script, board)]
   const isSame = (script: readonly ScriptItem[]) => {
@@ -327,7 +327,7 @@ export function minimizeReplayScript(board: LogBoardState, replay: TermHistoryRe
  * Yields the serialized state at the end of each term, at the end of the run, and after the network settles.
  */
 function* checkpointStates(
-  { setup, end, termEnds }: TermHistoryReplay,
+  { setup, end, termEnds }: LeaderHistoryReplay,
   script: readonly ScriptItem[],
   board: LogBoardState,
 ): Generator<string> {

@@ -1,12 +1,12 @@
 import { type ServerId, serverId, type Term } from '../../core/base/ids.ts'
 import { getLogEnd, isLogEndUpToDate, type LogBoardState } from './board.ts'
-import type { LeaderTerm, LeaderTermHistory } from './history.ts'
+import type { LeaderTermHistory, ReconstructedLeaderTerm } from './history.ts'
 
 /**
  * Returns a history that produces the same logs but takes fewer interventions to replay. Entries are
  * replicated as early as possible, which saves partitions. Where possible, no server leads twice in a row.
  */
-export function simplifyTermHistory(board: LogBoardState, history: LeaderTermHistory): LeaderTermHistory {
+export function simplifyLeaderHistory(board: LogBoardState, history: LeaderTermHistory): LeaderTermHistory {
   // The rewrites below do not preserve votes.
   if (board.some(({ votedFor }) => votedFor !== null)) return history
   let best = history
@@ -54,7 +54,7 @@ function withRecipient(history: LeaderTermHistory, term: Term, server: ServerId)
 
 /** Swaps the leader of `history[i]` with a follower that receives its entire log. */
 function withLeader(history: LeaderTermHistory, i: number, server: ServerId): LeaderTermHistory | null {
-  const leaderTerm = history[i] as LeaderTerm
+  const leaderTerm = history[i] as ReconstructedLeaderTerm
   if (history[i + 1]?.leader === server || history[i - 1]?.leader === server) return null
   if (
     !leaderTerm.recipients.some(
@@ -76,7 +76,7 @@ function withLeader(history: LeaderTermHistory, i: number, server: ServerId): Le
 function revalidate(board: LogBoardState, history: LeaderTermHistory | null): LeaderTermHistory | null {
   if (history === null) return null
   let logs: readonly (readonly Term[])[] = board.map(() => [])
-  const checked: LeaderTerm[] = []
+  const checked: ReconstructedLeaderTerm[] = []
   for (const leaderTerm of history) {
     const { term, leader, from, to, recipients } = leaderTerm
     const reachedTerm = (id: ServerId) => (board[id - 1]?.currentTerm ?? Infinity) >= term

@@ -1,7 +1,11 @@
 import { type ServerId, serverId, type Term } from '../../core/base/ids.ts'
 import type { LogBoardCell, LogBoardState } from './board.ts'
 import type { UnwinnableElection } from './history.ts'
-import { findHistoryProducingLogs, findUnwinnableElection, MAX_SERVERS_FOR_EXACT_SEARCH } from './history.ts'
+import {
+  findLeaderHistoryProducingLogs,
+  findUnwinnableElection,
+  MAX_SERVERS_FOR_EXACT_LOG_ANALYSIS,
+} from './history.ts'
 import { couldHaveBeenCandidate } from './votes.ts'
 
 /** Why no correct cluster can reach the user-entered logs. `cells` are the entries or servers in conflict. */
@@ -31,7 +35,7 @@ export type UnreachableLogsReason = { readonly cells: readonly [LogBoardCell, Lo
 )
 
 /**
- * Explains why no correct cluster can reach the logs in `board`. Call it after `findHistoryProducingLogs` has failed.
+ * Explains why no correct cluster can reach the logs in `board`. Call it after `findLeaderHistoryProducingLogs` has failed.
  * Returns `null` if the cluster is too large to prove a reason.
  */
 export function findUnreachableLogsReason(board: LogBoardState): UnreachableLogsReason | null {
@@ -104,7 +108,7 @@ function checkCandidates(board: LogBoardState): UnreachableLogsReason | null {
 }
 
 function checkElections(board: LogBoardState): UnreachableLogsReason | null {
-  if (board.length > MAX_SERVERS_FOR_EXACT_SEARCH) return null
+  if (board.length > MAX_SERVERS_FOR_EXACT_LOG_ANALYSIS) return null
   const obstacle = findUnwinnableElection(board)
   if (obstacle === null) return null
   const { leader, from, newer, absent } = obstacle
@@ -118,9 +122,9 @@ function checkElections(board: LogBoardState): UnreachableLogsReason | null {
 
 /** Finds the first server whose vote no Raft execution can explain. The logs alone must be reachable. */
 function checkVotes(board: LogBoardState): UnreachableLogsReason | null {
-  if (board.length > MAX_SERVERS_FOR_EXACT_SEARCH) return null
+  if (board.length > MAX_SERVERS_FOR_EXACT_LOG_ANALYSIS) return null
   const before = (end: number) => board.map((state, s) => (s < end ? state : { ...state, votedFor: null }))
-  const s = board.findIndex((_, s) => findHistoryProducingLogs(before(s + 1)) === null)
+  const s = board.findIndex((_, s) => findLeaderHistoryProducingLogs(before(s + 1)) === null)
   const { log, currentTerm: term, votedFor } = board[s] as LogBoardState[number]
   if (term === null || votedFor === null) return null
   const mine = { server: serverId(s + 1), index: 0 }

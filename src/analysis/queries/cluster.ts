@@ -170,7 +170,7 @@ const areConnected = (cluster: ClusterSummary, a: ServerId, b: ServerId): boolea
   canSendMessage(cluster, a, b) && canSendMessage(cluster, b, a)
 
 /** Whether a server can exchange messages, in both directions, with a quorum of its own configuration. */
-export const reachesQuorum = (cluster: ClusterSummary, { id, members }: ServerLogSummary): boolean =>
+export const canServerReachQuorum = (cluster: ClusterSummary, { id, members }: ServerLogSummary): boolean =>
   isQuorum(countVotersTowardQuorum(members, cluster.settings, (peer) => areConnected(cluster, id, peer)))
 
 /** Returns the followers that have lost entries after acknowledging them to this leader. */
@@ -234,7 +234,7 @@ const carriesConfiguration = (message: Message): boolean =>
     message.entries.some(({ command }) => command.kind === 'Configuration'))
 
 /** Returns the counts of running and needed members if too few are running for a quorum; otherwise `null`. */
-export function findQuorumShortage(cluster: ClusterSummary): QuorumCount | null {
+export function findRunningVoterShortage(cluster: ClusterSummary): QuorumCount | null {
   const { servers, settings } = cluster
   const running = countVotersTowardQuorum(clusterConfiguration(servers), settings, (id) =>
     isRunning(cluster, id),
@@ -266,8 +266,8 @@ export type CommitObstacle =
 export function findCommitObstacles(cluster: ClusterSummary): readonly CommitObstacle[] {
   const { servers } = cluster
   const leader = currentLeader(servers)
-  const running = findQuorumShortage(cluster)
-  const connected = servers.filter((server) => reachesQuorum(cluster, server))
+  const running = findRunningVoterShortage(cluster)
+  const connected = servers.filter((server) => canServerReachQuorum(cluster, server))
   const obstacles: CommitObstacle[] = []
   if (running !== null) obstacles.push({ kind: 'TooFewRunning', running, servers: servers.length })
   else if (connected.length === 0) obstacles.push({ kind: 'NoConnectedQuorum' })

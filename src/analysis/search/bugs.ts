@@ -4,7 +4,7 @@ import {
   UNSAFE_RAFT_VARIANTS,
 } from '../../core/scenario/settings/unsafe-variants.ts'
 import { DEFAULT_SETTINGS, type Settings } from '../../core/simulation/settings.ts'
-import type { FoundViolationKind } from './counterexample.ts'
+import type { SearchableViolationKind } from './counterexample.ts'
 import type { CounterexampleSearchActionKind } from './moves.ts'
 import { FAST_NETWORK_SETTINGS, type RaftProtocolArea } from './plan.ts'
 
@@ -14,7 +14,7 @@ interface SearchHints {
   /**
    * The violations that show the harm this bug does, such as a lost entry. `null` if any violation will do.
    */
-  readonly symptoms: readonly FoundViolationKind[] | null
+  readonly symptoms: readonly SearchableViolationKind[] | null
   /** Safe settings that make the bug more likely to show. Most runs use them. */
   readonly preferredSettings: readonly Partial<Settings>[]
   /** Settings that rule out other causes of a violation, so that any violation found is due to this bug. */
@@ -46,10 +46,10 @@ const hints = (
   ...more,
 })
 
-const TWO_LEADERS: readonly FoundViolationKind[] = ['ElectionSafety']
-const LOST_ENTRY: readonly FoundViolationKind[] = ['LeaderCompleteness', 'StateMachineSafety']
-const TWO_LEADERS_OR_LOST_ENTRY: readonly FoundViolationKind[] = [...TWO_LEADERS, ...LOST_ENTRY]
-const WRONG_RESPONSE: readonly FoundViolationKind[] = ['Linearizability']
+const TWO_LEADERS: readonly SearchableViolationKind[] = ['ElectionSafety']
+const LOST_ENTRY: readonly SearchableViolationKind[] = ['LeaderCompleteness', 'StateMachineSafety']
+const TWO_LEADERS_OR_LOST_ENTRY: readonly SearchableViolationKind[] = [...TWO_LEADERS, ...LOST_ENTRY]
+const WRONG_RESPONSE: readonly SearchableViolationKind[] = ['Linearizability']
 /** Settings that enable client sessions, so that a duplicated write cannot break linearizability (§8). */
 const SESSIONS: Partial<Settings> = { sessions: true }
 
@@ -57,7 +57,7 @@ const SESSIONS: Partial<Settings> = { sessions: true }
  * The ID of the "no client sessions" variant. It is not a broken rule, since sessions are optional (Thesis
  * §6.3).
  */
-export const NO_SESSIONS_VARIANT_ID = 'no-sessions'
+export const NO_CLIENT_SESSIONS_VARIANT_ID = 'no-sessions'
 
 /** How to search for a counterexample to each unsafe Raft variant, keyed by `UnsafeRaftVariant.id`. */
 export const SEARCH_HINTS_BY_UNSAFE_VARIANT: Readonly<Record<string, SearchHints>> = {
@@ -89,7 +89,7 @@ export const SEARCH_HINTS_BY_UNSAFE_VARIANT: Readonly<Record<string, SearchHints
     requiredSettings: SESSIONS,
     extraFaults: ['SetClock'],
   }),
-  [NO_SESSIONS_VARIANT_ID]: hints('retries', ['ExactlyOnce', ...WRONG_RESPONSE]),
+  [NO_CLIENT_SESSIONS_VARIANT_ID]: hints('retries', ['ExactlyOnce', ...WRONG_RESPONSE]),
 }
 
 const FAULTY_DISKS: InjectableRaftBug = {
@@ -112,7 +112,7 @@ export const INJECTABLE_RAFT_BUGS: readonly InjectableRaftBug[] = [
   FAULTY_DISKS,
 ]
 
-const FIGURE_3: readonly FoundViolationKind[] = [
+const FIGURE_3: readonly SearchableViolationKind[] = [
   'ElectionSafety',
   'LeaderAppendOnly',
   'LogMatching',
@@ -121,7 +121,7 @@ const FIGURE_3: readonly FoundViolationKind[] = [
 ]
 
 /** Looks up a bug by its command-line name, such as `vote-twice`. Returns `undefined` if there is none. */
-export const findBugByName = (name: string): InjectableRaftBug | undefined =>
+export const findInjectableBugByName = (name: string): InjectableRaftBug | undefined =>
   INJECTABLE_RAFT_BUGS.find((bug) => bug.name === name)
 
 const bugsNamed = (names: readonly string[]): InjectableRaftBug[] =>
@@ -131,7 +131,7 @@ const bugsNamed = (names: readonly string[]): InjectableRaftBug[] =>
  * Returns the deliberate Raft bugs that `settings` enable, assuming that clocks do not drift. Disabled client
  * sessions count as a bug.
  */
-export const bugsEnabledBy = (settings: Settings): InjectableRaftBug[] =>
+export const listBugsEnabledBySettings = (settings: Settings): InjectableRaftBug[] =>
   bugsNamed(
     UNSAFE_RAFT_VARIANTS.filter((variant) => isUnsafeVariantActive(variant, settings, [])).map(
       ({ id }) => id,
@@ -154,9 +154,9 @@ export const settingsWithBugs = (bugs: readonly InjectableRaftBug[]): Settings =
   ) as Settings
 
 /** Returns the kinds of violation that best demonstrate these bugs, or `null` if any violation does. */
-export function expectedViolationKinds(
+export function listViolationKindsExpectedFromBugs(
   bugs: readonly InjectableRaftBug[],
-): readonly FoundViolationKind[] | null {
+): readonly SearchableViolationKind[] | null {
   const [only, ...others] = bugs
   if (only === undefined || others.length === 0) return only?.symptoms ?? null
   // With several bugs, accepting any violation would usually find a broken rule instead of its consequence.

@@ -8,7 +8,7 @@ import type { Fact } from '../../core/simulation/facts.ts'
 import type { FactRecord } from '../../core/simulation/records.ts'
 import { findEventsExplainingViolation } from './conflicting-events.ts'
 import type { FoundViolation } from './counterexample.ts'
-import { FOUND_VIOLATION_KINDS } from './counterexample.ts'
+import { SEARCHABLE_VIOLATION_KINDS } from './counterexample.ts'
 
 type PartialFact = { readonly kind: Fact['kind'] } & Readonly<Record<string, unknown>>
 
@@ -298,7 +298,7 @@ test('includes the snapshot whose last entry was ignored', () => {
 test('the cases above cover every kind of finding', () => {
   const kinds = [...VIOLATIONS.map(([, , , details]) => details), ...IMPOSSIBLE.map(([, what]) => what)]
   const names = kinds.map((variant) => (variant as { kind: string }).kind)
-  expect([...new Set(names)].sort()).toEqual([...FOUND_VIOLATION_KINDS].sort())
+  expect([...new Set(names)].sort()).toEqual([...SEARCHABLE_VIOLATION_KINDS].sort())
 })
 
 test('includes the last broken rule, and no events after the finding', () => {

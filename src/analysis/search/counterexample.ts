@@ -14,13 +14,13 @@ import { World } from '../../core/simulation/world.ts'
 /**
  * What the counterexample search can find: a violated safety property, or a failed invariant inside a server.
  */
-export type FoundViolationKind = SafetyPropertyId | InvariantViolation['kind']
+export type SearchableViolationKind = SafetyPropertyId | InvariantViolation['kind']
 
 /**
  * All kinds of violation that the counterexample search can find. The record makes a missing kind a compile
  * error.
  */
-export const FOUND_VIOLATION_KINDS = Object.keys({
+export const SEARCHABLE_VIOLATION_KINDS = Object.keys({
   ElectionSafety: true,
   LeaderAppendOnly: true,
   LogMatching: true,
@@ -41,14 +41,14 @@ export const FOUND_VIOLATION_KINDS = Object.keys({
   ErasesCommitted: true,
   Contradiction: true,
   Linearizability: true,
-} satisfies Record<FoundViolationKind, true>) as FoundViolationKind[]
+} satisfies Record<SearchableViolationKind, true>) as SearchableViolationKind[]
 
 /** Selects which violations count as a counterexample. */
 export interface ViolationFilter {
   /**
    * The kinds of violation to accept. `null` accepts any that Raft should prevent under the run's settings.
    */
-  readonly kinds: ReadonlySet<FoundViolationKind> | null
+  readonly kinds: ReadonlySet<SearchableViolationKind> | null
   /**
    * Whether the search keeps going after a command is applied twice, as can happen without client sessions
    * (§8). False if the effects could be mistaken for the bug under test.
@@ -58,7 +58,7 @@ export interface ViolationFilter {
 
 /** The violation that a search found: its kind, when it occurred, and the servers involved. */
 export interface FoundViolation {
-  readonly kind: FoundViolationKind
+  readonly kind: SearchableViolationKind
   readonly at: Micros
   readonly event: number
   readonly servers: readonly ServerId[]
@@ -75,8 +75,8 @@ export interface Counterexample {
 }
 
 /** Returns a filter that accepts only violations of the given kind. */
-export const violationFilterFor = (
-  kind: FoundViolationKind,
+export const createViolationKindFilter = (
+  kind: SearchableViolationKind,
   continueAfterDuplicate = true,
 ): ViolationFilter => ({ kinds: new Set([kind]), continueAfterDuplicate })
 

@@ -1,7 +1,11 @@
 import { expect, test } from 'vitest'
 import { DEFAULT_SETTINGS, type Settings } from '../../core/simulation/settings.ts'
 import { CounterexampleSearchRng } from './moves.ts'
-import { type CounterexampleSearchTarget, FAST_NETWORK_SETTINGS, planSearchRun } from './plan.ts'
+import {
+  type CounterexampleSearchTarget,
+  FAST_NETWORK_SETTINGS,
+  planCounterexampleSearchRun,
+} from './plan.ts'
 
 /** Returns the values that a setting takes across 100 random plans. */
 function valuesOf<Key extends keyof Settings>(
@@ -10,7 +14,7 @@ function valuesOf<Key extends keyof Settings>(
   preferredSettings: CounterexampleSearchTarget['preferredSettings'],
 ): Set<Settings[Key]> {
   const plans = Array.from({ length: 100 }, (_, i) =>
-    planSearchRun(new CounterexampleSearchRng(1, i), { ...DEFAULT_SETTINGS, ...chosen }, [
+    planCounterexampleSearchRun(new CounterexampleSearchRng(1, i), { ...DEFAULT_SETTINGS, ...chosen }, [
       { focus: 'retries', preferredSettings, extraFaults: [] },
     ]),
   )

@@ -1,6 +1,6 @@
 import { millis } from '../../core/base/ids.ts'
 import { DEFAULT_SETTINGS, type Settings } from '../../core/simulation/settings.ts'
-import type { FoundViolationKind } from './counterexample.ts'
+import type { SearchableViolationKind } from './counterexample.ts'
 import type { CounterexampleSearchActionKind, CounterexampleSearchRng } from './moves.ts'
 
 /**
@@ -18,7 +18,7 @@ export interface CounterexampleSearchTarget {
 }
 
 /** The randomly chosen parameters of one run of the counterexample search. */
-export interface SearchRunPlan {
+export interface CounterexampleSearchRunPlan {
   readonly seed: number
   readonly servers: number
   readonly settings: Settings
@@ -48,11 +48,11 @@ const MAX_GAPS = [3, 6, 10, 10, 16]
  * Chooses random parameters for one search run. Each run enables a different subset of faults, so that no
  * fault always masks another (Groce et al. 2012, "Swarm Testing").
  */
-export function planSearchRun(
+export function planCounterexampleSearchRun(
   random: CounterexampleSearchRng,
   settings: Settings,
   targets: readonly CounterexampleSearchTarget[],
-): SearchRunPlan {
+): CounterexampleSearchRunPlan {
   const seed = random.uint32()
   const { focus, preferredSettings, extraFaults } = random.pick(targets)
   const strategy = SEARCH_STRATEGIES[focus]
@@ -287,7 +287,7 @@ const SEARCH_STRATEGIES: Readonly<Record<RaftProtocolArea, SearchStrategy>> = {
  * For an unlisted kind, it tests all parts.
  */
 export const PROTOCOL_AREAS_BY_VIOLATION: Readonly<
-  Partial<Record<FoundViolationKind, readonly RaftProtocolArea[]>>
+  Partial<Record<SearchableViolationKind, readonly RaftProtocolArea[]>>
 > = {
   ElectionSafety: ['votes', 'members'],
   TwoLeaders: ['votes', 'members'],
@@ -302,4 +302,4 @@ export const PROTOCOL_AREAS_BY_VIOLATION: Readonly<
 }
 
 /** Every part of the protocol that the counterexample search has a strategy for. */
-export const ALL_PROTOCOL_AREAS = Object.keys(SEARCH_STRATEGIES) as RaftProtocolArea[]
+export const ALL_RAFT_PROTOCOL_AREAS = Object.keys(SEARCH_STRATEGIES) as RaftProtocolArea[]

@@ -1,18 +1,18 @@
 import type { Intervention, ScriptItem, SimulationConfig } from '../../core/simulation/script.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
 import {
-  bugsEnabledBy,
   INJECTABLE_RAFT_BUGS,
   type InjectableRaftBug,
-  NO_SESSIONS_VARIANT_ID,
+  listBugsEnabledBySettings,
+  NO_CLIENT_SESSIONS_VARIANT_ID,
 } from './bugs.ts'
 import {
   type Counterexample,
-  FOUND_VIOLATION_KINDS,
-  type FoundViolationKind,
+  createViolationKindFilter,
   SafetyCheckedSimulation,
+  SEARCHABLE_VIOLATION_KINDS,
+  type SearchableViolationKind,
   type ViolationFilter,
-  violationFilterFor,
 } from './counterexample.ts'
 import {
   type CounterexampleSearchActionKind,
@@ -20,11 +20,11 @@ import {
   createRandomInterventions,
 } from './moves.ts'
 import {
-  ALL_PROTOCOL_AREAS,
+  ALL_RAFT_PROTOCOL_AREAS,
+  type CounterexampleSearchRunPlan,
   type CounterexampleSearchTarget,
   PROTOCOL_AREAS_BY_VIOLATION,
-  planSearchRun,
-  type SearchRunPlan,
+  planCounterexampleSearchRun,
 } from './plan.ts'
 
 /** What a `CounterexampleSearch` looks for, and in which cluster. */
@@ -32,7 +32,7 @@ interface CounterexampleSearchOptions {
   /** The cluster's settings, including any broken rules. Each run may also vary safe settings. */
   readonly settings: Settings
   /** The violations to look for. `null` means any that Raft should prevent under these settings. */
-  readonly wanted: readonly FoundViolationKind[] | null
+  readonly wanted: readonly SearchableViolationKind[] | null
   /** The seed from which the search generates its scenarios. */
   readonly seed: number
   /**
@@ -72,7 +72,7 @@ export class CounterexampleSearch {
     const { seed, settings, first = 0, stride = 1 } = this.options
     for (let i = 0; i < maxScenarios && this.found === null; i++) {
       const random = new CounterexampleSearchRng(seed, first + this.scenarios * stride)
-      const plan = planSearchRun(random, settings, this.targets)
+      const plan = planCounterexampleSearchRun(random, settings, this.targets)
       const { events, counterexample } = executePlan(plan, random, this.filter)
       this.scenarios++
       this.events += events
@@ -90,20 +90,20 @@ export class CounterexampleSearch {
 /**
  * The properties that hold only with client sessions, without which a retry looks like a new command (§8).
  */
-const REQUIRES_SESSIONS: readonly FoundViolationKind[] = ['ExactlyOnce', 'Linearizability']
+const REQUIRES_SESSIONS: readonly SearchableViolationKind[] = ['ExactlyOnce', 'Linearizability']
 
 function createFilter(options: CounterexampleSearchOptions): ViolationFilter {
   const { wanted, settings } = options
   if (wanted !== null)
     return { kinds: new Set(wanted), continueAfterDuplicate: !duplicatesWouldMislead(options, wanted) }
-  const guaranteed = FOUND_VIOLATION_KINDS.filter((kind) => !REQUIRES_SESSIONS.includes(kind))
+  const guaranteed = SEARCHABLE_VIOLATION_KINDS.filter((kind) => !REQUIRES_SESSIONS.includes(kind))
   return { kinds: settings.sessions ? null : new Set(guaranteed), continueAfterDuplicate: true }
 }
 
 /** Whether a command applied twice could be mistaken for a symptom of the bugs under test. */
 const duplicatesWouldMislead = (
   options: CounterexampleSearchOptions,
-  wanted: readonly FoundViolationKind[],
+  wanted: readonly SearchableViolationKind[],
 ): boolean =>
   wanted.includes('Linearizability') && !wanted.includes('ExactlyOnce') && suspectedBugs(options).length > 0
 
@@ -122,8 +122,8 @@ function targetsOf(options: CounterexampleSearchOptions): CounterexampleSearchTa
     }))
   const focuses =
     wanted === null
-      ? ALL_PROTOCOL_AREAS
-      : wanted.flatMap((kind) => PROTOCOL_AREAS_BY_VIOLATION[kind] ?? ALL_PROTOCOL_AREAS)
+      ? ALL_RAFT_PROTOCOL_AREAS
+      : wanted.flatMap((kind) => PROTOCOL_AREAS_BY_VIOLATION[kind] ?? ALL_RAFT_PROTOCOL_AREAS)
   return [...new Set(focuses)].map((focus) => ({ focus, preferredSettings: [], extraFaults }))
 }
 
@@ -134,9 +134,9 @@ function suspectedBugs({
   extraFaults = [],
 }: CounterexampleSearchOptions): InjectableRaftBug[] {
   const counts = ({ name }: InjectableRaftBug) =>
-    name !== NO_SESSIONS_VARIANT_ID || wanted?.includes('ExactlyOnce') === true
+    name !== NO_CLIENT_SESSIONS_VARIANT_ID || wanted?.includes('ExactlyOnce') === true
   return [
-    ...bugsEnabledBy(settings).filter(counts),
+    ...listBugsEnabledBySettings(settings).filter(counts),
     ...INJECTABLE_RAFT_BUGS.filter((bug) => isEnabledByFaults(bug, extraFaults)),
   ]
 }
@@ -156,7 +156,7 @@ interface PlanResult {
 
 /** Runs a plan, choosing each intervention from the current state and recording it in a replayable script. */
 function executePlan(
-  plan: SearchRunPlan,
+  plan: CounterexampleSearchRunPlan,
   random: CounterexampleSearchRng,
   filter: ViolationFilter,
 ): PlanResult {
@@ -186,7 +186,7 @@ function executePlan(
     counterexample: {
       setup,
       finding,
-      filter: violationFilterFor(finding.kind, filter.continueAfterDuplicate),
+      filter: createViolationKindFilter(finding.kind, filter.continueAfterDuplicate),
     },
   }
 }

@@ -2,16 +2,16 @@ import { describe, expect, it } from 'vitest'
 import { millis, serverId } from '../../core/base/ids.ts'
 import type { Intervention, SimulationConfig } from '../../core/simulation/script.ts'
 import { DEFAULT_SETTINGS } from '../../core/simulation/settings.ts'
-import { type Counterexample, reproduceViolation, violationFilterFor } from './counterexample.ts'
+import { type Counterexample, createViolationKindFilter, reproduceViolation } from './counterexample.ts'
 import {
-  roundScriptTimes,
-  shrinkByRemovingChunks,
-  shrinkByRemovingPairs,
+  shrinkByRemovingInterventionPairs,
+  shrinkByRemovingScriptChunks,
   shrinkByResettingSettings,
+  shrinkByRoundingScriptTimes,
+  shrinkByTryingOtherSeeds,
   shrinkClusterSize,
   shrinkCounterexample,
   shrinkCounterexampleStepwise,
-  shrinkWithOtherSeeds,
 } from './shrink.ts'
 
 const at = (time: number, act: Intervention) => ({ at: millis(time), skip: 0, act })
@@ -32,7 +32,7 @@ const setup: SimulationConfig = {
 }
 
 function counterexample(): Counterexample {
-  const found = reproduceViolation(setup, violationFilterFor('ElectionSafety'), 200)
+  const found = reproduceViolation(setup, createViolationKindFilter('ElectionSafety'), 200)
   if (found === null) throw new Error('nothing is wrong')
   return found
 }
@@ -60,9 +60,9 @@ describe('shrinking', () => {
     expect(small.setup.script.map(({ act }) => act.kind)).toEqual(['TimeOut', 'TimeOut'])
     expect(small.setup.settings).toEqual(settings)
     for (const item of small.setup.script) expect([item.at % 1000, item.skip]).toEqual([0, 0])
-    expect(reproduceViolation(small.setup, violationFilterFor('ElectionSafety'), 200)?.finding).toEqual(
-      small.finding,
-    )
+    expect(
+      reproduceViolation(small.setup, createViolationKindFilter('ElectionSafety'), 200)?.finding,
+    ).toEqual(small.finding)
   })
 
   it('respects the limit on runs', () => {
@@ -75,20 +75,24 @@ describe('a shrinking pass', () => {
   const kinds = (config: SimulationConfig) => config.script.map(({ act }) => act.kind)
 
   it('removes all unnecessary interventions', () => {
-    const needed = run(shrinkByRemovingChunks(setup), (config) => kinds(config).includes('Pause'), setup)
+    const needed = run(
+      shrinkByRemovingScriptChunks(setup),
+      (config) => kinds(config).includes('Pause'),
+      setup,
+    )
     expect(kinds(needed)).toEqual(['Pause'])
   })
 
   it('removes two interventions that depend on each other', () => {
     const together = (config: SimulationConfig) =>
       kinds(config).includes('Pause') === kinds(config).includes('Heal')
-    const pairs = run(shrinkByRemovingPairs(setup), together, setup)
+    const pairs = run(shrinkByRemovingInterventionPairs(setup), together, setup)
     expect(kinds(pairs)).not.toContain('Pause')
   })
 
   it('removes interventions that another seed makes unnecessary', () => {
     const lucky = run(
-      shrinkWithOtherSeeds(setup),
+      shrinkByTryingOtherSeeds(setup),
       (config) => config.seed === 4 && kinds(config).includes('Pause'),
       setup,
     )
@@ -120,7 +124,7 @@ describe('a shrinking pass', () => {
   })
 
   it('rounds times without changing the order', () => {
-    const round = run(roundScriptTimes(setup), () => true, setup)
+    const round = run(shrinkByRoundingScriptTimes(setup), () => true, setup)
     const times = round.script.map((item) => item.at)
     expect(times).toEqual([...times].sort((a, b) => a - b))
     for (const time of times) expect(time % 1000).toBe(0)

@@ -35,15 +35,15 @@ export function* shrinkCounterexampleStepwise(
   const { settings, maxRuns = MAX_RUNS } = options
   const { filter } = counterexample
   const passes: readonly Pass[] = [
-    shrinkByRemovingChunks,
+    shrinkByRemovingScriptChunks,
     (setup) => shrinkByResettingSettings(setup, settings),
     shrinkClusterSize,
-    shrinkByRemovingChunks,
-    shrinkByRemovingPairs,
-    shrinkWithOtherSeeds,
+    shrinkByRemovingScriptChunks,
+    shrinkByRemovingInterventionPairs,
+    shrinkByTryingOtherSeeds,
     simplifyInterventions,
     shortenGaps,
-    roundScriptTimes,
+    shrinkByRoundingScriptTimes,
   ]
   let best =
     reproduceViolation(counterexample.setup, filter, counterexample.finding.event + 2) ?? counterexample
@@ -76,7 +76,7 @@ export function shrinkCounterexample(counterexample: Counterexample, options: Sh
 }
 
 /** A shrinking pass that removes ever smaller chunks of the script, as in Zeller's delta debugging. */
-export function* shrinkByRemovingChunks(
+export function* shrinkByRemovingScriptChunks(
   setup: SimulationConfig,
 ): Generator<SimulationConfig, void, SimulationConfig | null> {
   let best = setup
@@ -94,11 +94,11 @@ export function* shrinkByRemovingChunks(
   }
 }
 
-/** The longest script for which `shrinkByRemovingPairs` runs, since its cost is quadratic. */
+/** The longest script for which `shrinkByRemovingInterventionPairs` runs, since its cost is quadratic. */
 const MAX_SCRIPT_LENGTH_FOR_PAIRS = 24
 
 /** A shrinking pass that removes two interventions at once, such as a crash and its restart. */
-export function* shrinkByRemovingPairs(
+export function* shrinkByRemovingInterventionPairs(
   setup: SimulationConfig,
 ): Generator<SimulationConfig, void, SimulationConfig | null> {
   let best = setup
@@ -125,7 +125,7 @@ const SEED_ATTEMPTS = 16
  * Tries to simplify a counterexample by removing one intervention and changing the seed. With different
  * random timing, the intervention is often unnecessary.
  */
-export function* shrinkWithOtherSeeds(
+export function* shrinkByTryingOtherSeeds(
   setup: SimulationConfig,
 ): Generator<SimulationConfig, void, SimulationConfig | null> {
   let best = setup
@@ -316,7 +316,7 @@ function* shortenGaps(setup: SimulationConfig): Generator<SimulationConfig, void
 }
 
 /** A shrinking pass that rounds intervention times, first all at once and then one at a time. */
-export function* roundScriptTimes(
+export function* shrinkByRoundingScriptTimes(
   setup: SimulationConfig,
 ): Generator<SimulationConfig, void, SimulationConfig | null> {
   let best = setup

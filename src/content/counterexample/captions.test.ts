@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { findBugByName, settingsWithBugs } from '../../analysis/search/bugs.ts'
-import type { FoundViolationKind } from '../../analysis/search/counterexample.ts'
+import { findInjectableBugByName, settingsWithBugs } from '../../analysis/search/bugs.ts'
+import type { SearchableViolationKind } from '../../analysis/search/counterexample.ts'
 import { CounterexampleSearch } from '../../analysis/search/search.ts'
 import { millis, serverId } from '../../core/base/ids.ts'
 import { SafetyChecker } from '../../core/check/safety-checker.ts'
@@ -53,7 +53,7 @@ const NULL_CHECKER = {
   restore: () => {},
 }
 
-test.each<[string, FoundViolationKind, readonly RegExp[]]>([
+test.each<[string, SearchableViolationKind, readonly RegExp[]]>([
   ['vote-twice', 'ElectionSafety', [/votes a second time/, /was elected leader/, /was elected leader/]],
   ['vote-twice', 'OneVote', [/became a candidate|voted for/, /votes a second time/]],
   ['forget-term', 'TermsRise', [/moved to term|became a candidate/, /has forgotten its term/]],
@@ -69,7 +69,7 @@ test.each<[string, FoundViolationKind, readonly RegExp[]]>([
   ['no-sessions', 'ExactlyOnce', [/appended put/, /appended put/, /committed/]],
   ['read-locally', 'Linearizability', [/appended put/, /answer to put/, /answer to get/]],
 ])('the steps for %s violating %s show both conflicting events', (name, kind, descriptions) => {
-  const bug = findBugByName(name)
+  const bug = findInjectableBugByName(name)
   if (bug === undefined) throw new Error(`there is no ${name}`)
   const settings = settingsWithBugs([bug])
   const { found } = new CounterexampleSearch({ settings, wanted: [kind], seed: 1 }).step(400)

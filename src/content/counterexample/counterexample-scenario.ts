@@ -1,7 +1,7 @@
 import type {
   Counterexample,
   FoundViolation,
-  FoundViolationKind,
+  SearchableViolationKind,
 } from '../../analysis/search/counterexample.ts'
 import { encodeScenarioLink } from '../../core/scenario/link.ts'
 import { choosePlaybackSlowdown, ENGINE_VERSION, type Scenario } from '../../core/scenario/scenario.ts'
@@ -132,7 +132,7 @@ function joinWithinLimit(sentences: readonly string[]): string {
   return text.length <= MAX_TOUR_STEP_TEXT_LENGTH ? text : joinWithinLimit(sentences.slice(0, -1))
 }
 
-const FINDING_SUMMARIES: Readonly<Record<FoundViolationKind, string>> = {
+const FINDING_SUMMARIES: Readonly<Record<SearchableViolationKind, string>> = {
   ElectionSafety: 'two leaders in one term',
   LeaderAppendOnly: 'a leader loses its own entry',
   LogMatching: 'logs that do not match',

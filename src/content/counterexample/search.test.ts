@@ -1,7 +1,7 @@
 import { describe, expect, it, test } from 'vitest'
 import { LastEventRecorder } from '../../analysis/likelihood/sampling.ts'
 import {
-  findBugByName,
+  findInjectableBugByName,
   INJECTABLE_RAFT_BUGS,
   type InjectableRaftBug,
   SEARCH_HINTS_BY_UNSAFE_VARIANT,
@@ -9,10 +9,10 @@ import {
 } from '../../analysis/search/bugs.ts'
 import {
   type Counterexample,
-  FOUND_VIOLATION_KINDS,
-  type FoundViolationKind,
+  createViolationKindFilter,
   reproduceViolation,
-  violationFilterFor,
+  SEARCHABLE_VIOLATION_KINDS,
+  type SearchableViolationKind,
 } from '../../analysis/search/counterexample.ts'
 import { CounterexampleSearch } from '../../analysis/search/search.ts'
 import { shrinkCounterexample } from '../../analysis/search/shrink.ts'
@@ -33,7 +33,7 @@ import {
 } from './counterexample-scenario.ts'
 
 function getBug(name: string): InjectableRaftBug {
-  const bug = findBugByName(name)
+  const bug = findInjectableBugByName(name)
   if (bug === undefined) throw new Error(`there is no ${name}`)
   return bug
 }
@@ -100,7 +100,7 @@ function expectCausedByBug(bug: InjectableRaftBug, minimized: Counterexample): v
 
 const CORE_PROPERTIES = ['ElectionSafety', 'LeaderCompleteness', 'StateMachineSafety'] as const
 /** Columns: bug, scenario limit, acceptable violations, and optionally a seed that is faster than 1. */
-const CASES: readonly (readonly [string, number, readonly FoundViolationKind[], number?])[] = [
+const CASES: readonly (readonly [string, number, readonly SearchableViolationKind[], number?])[] = [
   ['vote-without-comparing', 200, ['LeaderCompleteness']],
   ['vote-twice', 200, ['ElectionSafety']],
   ['forget-vote', 3000, ['ElectionSafety'], 8],
@@ -167,10 +167,12 @@ describe('in a cluster without sessions', { timeout: 120_000 }, () => {
     expect(found?.finding.kind).toBe('Linearizability')
     if (found === null) return
     const limit = found.finding.event + 2
-    expect(reproduceViolation(found.setup, violationFilterFor('Linearizability'), limit)?.finding).toEqual(
-      found.finding,
-    )
-    expect(reproduceViolation(found.setup, violationFilterFor('Linearizability', false), limit)).toBeNull()
+    expect(
+      reproduceViolation(found.setup, createViolationKindFilter('Linearizability'), limit)?.finding,
+    ).toEqual(found.finding)
+    expect(
+      reproduceViolation(found.setup, createViolationKindFilter('Linearizability', false), limit),
+    ).toBeNull()
   })
 
   test.for([
@@ -231,14 +233,14 @@ describe('a search', { timeout: 60_000 }, () => {
 
   it('looks only for the requested properties', () => {
     const settings = { ...DEFAULT_SETTINGS, forgetVote: true }
-    const kindFor = (wanted: readonly FoundViolationKind[] | null) =>
+    const kindFor = (wanted: readonly SearchableViolationKind[] | null) =>
       new CounterexampleSearch({ settings, wanted, seed: 2 }).step(3000).found?.finding.kind
     expect(kindFor(null)).toBe('OneVote')
     expect(kindFor(['ElectionSafety'])).toBe('ElectionSafety')
   })
 
   it('reports duplicate commands without sessions only on request (§8)', () => {
-    const find = (wanted: readonly FoundViolationKind[] | null) =>
+    const find = (wanted: readonly SearchableViolationKind[] | null) =>
       new CounterexampleSearch({ settings: DEFAULT_SETTINGS, wanted, seed: 1 }).step(600).found?.finding.kind
     expect(find(null)).toBeUndefined()
     expect(find(['ExactlyOnce'])).toBe('ExactlyOnce')
@@ -246,7 +248,7 @@ describe('a search', { timeout: 60_000 }, () => {
 
   it('keeps every scenario name within the length limit', () => {
     for (const { title } of INJECTABLE_RAFT_BUGS) {
-      for (const kind of FOUND_VIOLATION_KINDS) {
+      for (const kind of SEARCHABLE_VIOLATION_KINDS) {
         const finding = { kind, at: 0, event: 0, servers: [], violation: null } as never
         expect(formatCounterexampleName(title, summarizeFoundViolation(finding)).length).toBeLessThanOrEqual(
           MAX_SCENARIO_NAME_LENGTH,

@@ -12,9 +12,9 @@ import { advanceWorldTo } from '../../core/simulation/position.ts'
 import type { ScriptItem } from '../../core/simulation/script.ts'
 import { World } from '../../core/simulation/world.ts'
 import {
+  type ClusterQuestionAnswerText,
   describeElectionForecast,
   describeElectionWinners,
-  type ExplainedAnswer,
   explainHowEntryCanCommit,
   explainWhetherClusterCanProgress,
 } from '../narration/futures/answers.ts'
@@ -30,7 +30,7 @@ function open(name: string, ms: number, ...more: ScriptItem[]): SimulationForkPo
   return new SimulationForkPoint(world.setup, world.snapshot(), millis(ms))
 }
 
-const text = ({ answer, reasons }: ExplainedAnswer) => [answer, ...reasons].join(' ')
+const text = ({ answer, reasons }: ClusterQuestionAnswerText) => [answer, ...reasons].join(' ')
 const askProgress = (fork: SimulationForkPoint) =>
   text(explainWhetherClusterCanProgress(analyzeClusterProgress(fork)))
 const askCommit = (fork: SimulationForkPoint, index: number) =>

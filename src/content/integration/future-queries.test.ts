@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { analyzeClusterProgress, analyzeEntryCommit, simulateElection } from '../../analysis/ask/ask.ts'
-import { type SimulatedFutureScript, SimulationForkPoint } from '../../analysis/ask/future.ts'
+import { type ForkedSimulationScript, SimulationForkPoint } from '../../analysis/ask/future.ts'
 import { analyzeEntryLoss } from '../../analysis/ask/loss.ts'
 import { getEntryCommitOutcome } from '../../analysis/queries/world.ts'
 import { logIndex, type Micros, millis, serverId, term } from '../../core/base/ids.ts'
@@ -30,7 +30,7 @@ const entry = (index: number, inTerm: number) => ({ index: logIndex(index), term
 /** Replays a future from time 0 as a complete scenario, as the app does. */
 function replayFuture(
   { setup, state }: SimulationForkPoint,
-  { script, until }: SimulatedFutureScript,
+  { script, until }: ForkedSimulationScript,
 ): World {
   const world = new World({ ...setup, script: [...setup.script.slice(0, state.scriptDone), ...script] })
   advanceWorldTo(world, until, null)

@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest'
 import {
-  findLikelihoodTurningPoint,
-  LikelihoodEstimator,
-  type LikelihoodPoint,
-  MAX_SAMPLES_PER_POINT,
+  findProbabilityCurveJump,
+  MAX_SAMPLES_PER_PROBABILITY_ESTIMATE,
+  ProbabilityCurveEstimator,
+  type ProbabilityCurvePoint,
 } from '../../analysis/likelihood/curve.ts'
-import type { SampledOutcome } from '../../analysis/likelihood/outcome.ts'
+import type { MonteCarloOutcomeKind } from '../../analysis/likelihood/outcome.ts'
 import {
-  createLikelihoodSamplingPlan,
-  type LikelihoodSamplingPlan,
-  OutcomeSampler,
+  createMonteCarloSamplingPlan,
+  MonteCarloSampler,
+  type MonteCarloSamplingPlan,
 } from '../../analysis/likelihood/sampling.ts'
 import { type Micros, micros } from '../../core/base/ids.ts'
 import {
@@ -29,15 +29,15 @@ const figure8 = fromLibrary('figure-8-overwritten')
 const figure8Broken = { ...figure8, settings: { ...figure8.settings, commitOldTerms: true } }
 
 interface SampledCurve {
-  readonly plan: LikelihoodSamplingPlan
-  readonly points: readonly LikelihoodPoint[]
+  readonly plan: MonteCarloSamplingPlan
+  readonly points: readonly ProbabilityCurvePoint[]
   readonly tried: number
 }
 
-function sampleCurve(setup: typeof figure8, outcome: SampledOutcome): SampledCurve {
-  const plan = createLikelihoodSamplingPlan(setup, outcome, setup.view.at)
-  const futures = new OutcomeSampler(setup, outcome, plan.horizon)
-  const curve = new LikelihoodEstimator(plan)
+function sampleCurve(setup: typeof figure8, outcome: MonteCarloOutcomeKind): SampledCurve {
+  const plan = createMonteCarloSamplingPlan(setup, outcome, setup.view.at)
+  const futures = new MonteCarloSampler(setup, outcome, plan.horizon)
+  const curve = new ProbabilityCurveEstimator(plan)
   for (let batch = curve.next(); batch !== null; batch = curve.next())
     curve.addResult(futures.runBatch(batch))
   expect(curve.isDone).toBe(true)
@@ -48,54 +48,55 @@ describe('sampling futures', { timeout: 60_000 }, () => {
   it('finds the event after which Figure 8 with a broken commit rule always loses the entry', () => {
     const { plan, points } = sampleCurve(figure8Broken, 'violation')
     expect(plan.outcomePosition?.at).toBe(451_828)
-    const turn = findLikelihoodTurningPoint(points)
+    const turn = findProbabilityCurveJump(points)
     expect(turn).toMatchObject({ unavoidable: true, before: { events: 75 }, after: { events: 76 } })
     expect(turn?.before.share).toBeLessThan(0.95)
     expect(points[0]?.share).toBeGreaterThan(0.8)
     expect(points[0]?.share).toBeLessThan(1)
     expect(points.at(-1)).toMatchObject({ events: 110, at: 451_828, share: 1, certain: true, tried: 0 })
-    for (const { tried, certain } of points) expect(tried).toBe(certain ? 0 : MAX_SAMPLES_PER_POINT)
+    for (const { tried, certain } of points)
+      expect(tried).toBe(certain ? 0 : MAX_SAMPLES_PER_PROBABILITY_ESTIMATE)
   })
 
   it('finds no violation at any point in a correct cluster', () => {
     const { plan, points, tried } = sampleCurve(figure8, 'violation')
     expect(plan.outcomePosition).toBeNull()
     expect(points.map(({ hits }) => hits)).toEqual(points.map(() => 0))
-    expect(tried).toBe(12 * MAX_SAMPLES_PER_POINT)
-    expect(findLikelihoodTurningPoint(points)).toBeNull()
+    expect(tried).toBe(12 * MAX_SAMPLES_PER_PROBABILITY_ESTIMATE)
+    expect(findProbabilityCurveJump(points)).toBeNull()
   })
 
   it('does not mistake sampling noise near 100% for a turning point', () => {
-    const point = (events: number, hits: number): LikelihoodPoint => ({
+    const point = (events: number, hits: number): ProbabilityCurvePoint => ({
       events,
       at: micros(1000 * events),
       facts: [],
-      tried: MAX_SAMPLES_PER_POINT,
+      tried: MAX_SAMPLES_PER_PROBABILITY_ESTIMATE,
       hits,
-      share: hits / MAX_SAMPLES_PER_POINT,
+      share: hits / MAX_SAMPLES_PER_PROBABILITY_ESTIMATE,
       certain: false,
     })
     expect(
-      findLikelihoodTurningPoint([point(0, 291), point(10, 294), point(20, 296), point(30, 300)]),
+      findProbabilityCurveJump([point(0, 291), point(10, 294), point(20, 296), point(30, 300)]),
     ).toBeNull()
-    expect(findLikelihoodTurningPoint([point(0, 150), point(10, 295), point(20, 300)])).toMatchObject({
+    expect(findProbabilityCurveJump([point(0, 150), point(10, 295), point(20, 300)])).toMatchObject({
       after: { events: 10 },
     })
   })
 
   it('narrows the turning point of a stale read down to one event', () => {
     const { points, tried } = sampleCurve(fromLibrary('stale-read'), 'violation')
-    const turn = findLikelihoodTurningPoint(points)
+    const turn = findProbabilityCurveJump(points)
     expect(turn).toMatchObject({ unavoidable: true, after: { events: 50, at: 363_188 } })
     expect(turn?.before.events).toBe(49)
     expect(turn?.before.share).toBeLessThan(0.95)
     expect(points.length).toBeGreaterThan(12)
-    expect(tried).toBe((points.length - 1) * MAX_SAMPLES_PER_POINT)
+    expect(tried).toBe((points.length - 1) * MAX_SAMPLES_PER_PROBABILITY_ESTIMATE)
   })
 
   it('finds that two leaders are unavoidable from just before a partition', () => {
     const { points } = sampleCurve(fromLibrary('minority-leader'), 'two leaders')
-    expect(findLikelihoodTurningPoint(points)).toMatchObject({
+    expect(findProbabilityCurveJump(points)).toMatchObject({
       unavoidable: true,
       before: { events: 41 },
       after: { events: 42 },
@@ -123,10 +124,10 @@ describe('sampling futures', { timeout: 60_000 }, () => {
   })
 
   it('gives the same results regardless of batching', () => {
-    const { horizon } = createLikelihoodSamplingPlan(figure8Broken, 'violation', 0 as Micros)
-    const whole = new OutcomeSampler(figure8Broken, 'violation', horizon)
-    const parts = new OutcomeSampler(figure8Broken, 'violation', horizon)
-    const hits = (subject: OutcomeSampler, events: number, first: number, count: number) =>
+    const { horizon } = createMonteCarloSamplingPlan(figure8Broken, 'violation', 0 as Micros)
+    const whole = new MonteCarloSampler(figure8Broken, 'violation', horizon)
+    const parts = new MonteCarloSampler(figure8Broken, 'violation', horizon)
+    const hits = (subject: MonteCarloSampler, events: number, first: number, count: number) =>
       subject.runBatch({ events, first, count }).hits
     const [later, sooner] = [hits(whole, 64, 0, 60), hits(whole, 19, 0, 60)]
     const inParts = [20, 0, 40].map((first) => [hits(parts, 19, first, 20), hits(parts, 64, first, 20)])
@@ -138,7 +139,7 @@ describe('sampling futures', { timeout: 60_000 }, () => {
     const lostReply = fromLibrary('lost-reply')
     // The command is applied twice in event 73, but the first non-linearizable reply comes in event 102.
     expect(
-      createLikelihoodSamplingPlan(lostReply, 'violation', lostReply.view.at).outcomePosition?.events,
+      createMonteCarloSamplingPlan(lostReply, 'violation', lostReply.view.at).outcomePosition?.events,
     ).toBe(103)
   })
 })

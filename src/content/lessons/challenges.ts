@@ -4,7 +4,7 @@ import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
 import { LONG_CLIENT_TIMEOUTS } from '../../core/scenario/script-builders.ts'
 
 /** An exercise in which the user has to steer the cluster into a goal state. */
-export interface Challenge {
+export interface CourseChallenge {
   /** The challenge's unique ID. Must never change: saved progress and the goal checks refer to it. */
   readonly id: string
   readonly title: string
@@ -15,11 +15,11 @@ export interface Challenge {
   readonly scenario: Scenario
 }
 
-interface ChallengeDefinition extends Omit<Challenge, 'scenario'> {
+interface ChallengeDefinition extends Omit<CourseChallenge, 'scenario'> {
   readonly settings?: Partial<Scenario['settings']>
 }
 
-const defineChallenge = ({ settings = {}, ...rest }: ChallengeDefinition): Challenge => ({
+const defineChallenge = ({ settings = {}, ...rest }: ChallengeDefinition): CourseChallenge => ({
   ...rest,
   scenario: {
     ...DEFAULT_SCENARIO,
@@ -30,7 +30,7 @@ const defineChallenge = ({ settings = {}, ...rest }: ChallengeDefinition): Chall
 })
 
 /** All built-in challenges, in display order. */
-export const CHALLENGES: readonly Challenge[] = [
+export const COURSE_CHALLENGES: readonly CourseChallenge[] = [
   defineChallenge({
     id: 'elect-s4',
     title: 'Elect S4',

@@ -74,7 +74,7 @@ export interface LessonStep {
 }
 
 /** Creates a lesson step that pauses at `ms` milliseconds of simulated time and shows `text`. */
-export const lessonStep = (ms: number, text: string, options: StepOptions = {}): LessonStep => ({
+export const createLessonStep = (ms: number, text: string, options: StepOptions = {}): LessonStep => ({
   step: {
     at: micros(Math.round(ms * 1000)),
     skip: null,
@@ -88,7 +88,7 @@ export const lessonStep = (ms: number, text: string, options: StepOptions = {}):
 })
 
 /** Creates one part of a lesson: a scenario that opens at time 0, with the given steps as its tour. */
-export const lessonScene = (
+export const createLessonScene = (
   definition: Omit<ScenarioOptions, 'name' | 'view'>,
   ...steps: readonly LessonStep[]
 ): LessonScene => ({

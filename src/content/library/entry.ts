@@ -7,7 +7,7 @@ import { highlightServers } from '../../core/scenario/tour-step.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
 
 /** The scenario library's chapter titles, in recommended order. */
-export const LIBRARY_CHAPTERS = [
+export const SCENARIO_LIBRARY_CHAPTERS = [
   'Leader election',
   'Log replication',
   'Unreliable networks',
@@ -21,16 +21,16 @@ export const LIBRARY_CHAPTERS = [
 ] as const
 
 /** The title of a chapter in the scenario library. */
-export type LibraryChapter = (typeof LIBRARY_CHAPTERS)[number]
+export type ScenarioLibraryChapter = (typeof SCENARIO_LIBRARY_CHAPTERS)[number]
 
 /** A built-in example scenario, with the metadata that the library lists. */
-export interface LibraryEntry {
+export interface ScenarioLibraryEntry {
   /** The example scenario's unique ID. Must never change: URLs and the CLI refer to it. */
   readonly id: string
   readonly title: string
   /** Two or three sentences on what the scenario demonstrates. */
   readonly description: string
-  readonly chapter: LibraryChapter
+  readonly chapter: ScenarioLibraryChapter
   /** The group of related examples that this one is compared with; `null` if it stands alone. */
   readonly variantGroup: VariantGroup | null
   /** Whether the scenario deliberately violates a safety property. */
@@ -64,10 +64,10 @@ interface Variant extends EntryInfo {
  * Creates a group of example scenarios that vary one shared setup. The others are compared with the first.
  */
 export function defineExampleScenarioVariants(
-  chapter: LibraryChapter,
+  chapter: ScenarioLibraryChapter,
   base: Omit<ScenarioOptions, 'name'>,
   ...all: readonly [Variant, Variant, ...Variant[]]
-): readonly LibraryEntry[] {
+): readonly ScenarioLibraryEntry[] {
   const settings = [...new Set(all.flatMap((variant) => Object.keys(variant.settings ?? {}) as SettingKey[]))]
   const variantGroup: VariantGroup = { baselineId: all[0].id, settings }
   return all.map((variant) => ({ ...defineLibraryEntry(chapter, base, variant), variantGroup }))
@@ -75,10 +75,10 @@ export function defineExampleScenarioVariants(
 
 /** Creates one example for the library by adding text, settings and a script to a base setup. */
 export function defineLibraryEntry(
-  chapter: LibraryChapter,
+  chapter: ScenarioLibraryChapter,
   base: Omit<ScenarioOptions, 'name'>,
   variant: Variant,
-): LibraryEntry {
+): ScenarioLibraryEntry {
   const settings = { ...base.settings, ...variant.settings }
   const script = variant.script ?? base.script ?? []
   const violatesSafety = variant.violatesSafety ?? false
@@ -94,10 +94,10 @@ export function defineLibraryEntry(
 
 /** Wraps an existing scenario as a standalone library entry and attaches its tour. */
 export function scenarioToLibraryEntry(
-  chapter: LibraryChapter,
+  chapter: ScenarioLibraryChapter,
   scenario: Scenario,
   info: EntryInfo,
-): LibraryEntry {
+): ScenarioLibraryEntry {
   const { id, title, description } = info
   return {
     id,

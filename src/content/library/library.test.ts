@@ -13,7 +13,7 @@ import { advanceWorldTo } from '../../core/simulation/position.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
 import { hashWorldState } from '../../core/simulation/state-hash.ts'
 import { World } from '../../core/simulation/world.ts'
-import { LIBRARY_CHAPTERS } from './entry.ts'
+import { SCENARIO_LIBRARY_CHAPTERS } from './entry.ts'
 import { SCENARIO_LIBRARY } from './library.ts'
 
 type TimedFact = Fact & { readonly at: Micros }
@@ -133,9 +133,9 @@ describe.each(SCENARIO_LIBRARY.map((entry) => [entry.id, entry] as const))('%s',
 })
 
 test('entries are sorted by chapter, and no chapter is empty', () => {
-  const order = SCENARIO_LIBRARY.map(({ chapter }) => LIBRARY_CHAPTERS.indexOf(chapter))
+  const order = SCENARIO_LIBRARY.map(({ chapter }) => SCENARIO_LIBRARY_CHAPTERS.indexOf(chapter))
   expect(order).toEqual(order.toSorted((a, b) => a - b))
-  expect(new Set(order).size).toBe(LIBRARY_CHAPTERS.length)
+  expect(new Set(order).size).toBe(SCENARIO_LIBRARY_CHAPTERS.length)
 })
 
 describe('variant groups', () => {

@@ -6,7 +6,7 @@ import {
   leadershipTransferExamples,
   splitVoteExample,
 } from './elections.ts'
-import type { LibraryEntry } from './entry.ts'
+import type { ScenarioLibraryEntry } from './entry.ts'
 import { lostDiskExamples, lostVoteExamples } from './faulty-disks.ts'
 import { asymmetricPartitionExamples, checkQuorumExamples, preVoteExamples } from './leader-stability.ts'
 import {
@@ -33,10 +33,10 @@ import {
 } from './replication.ts'
 import { snapshotExamples } from './snapshots.ts'
 
-export type { LibraryEntry }
+export type { ScenarioLibraryEntry as LibraryEntry }
 
 /** All built-in example scenarios, grouped by chapter and ordered from easiest to hardest. */
-export const SCENARIO_LIBRARY: readonly LibraryEntry[] = [
+export const SCENARIO_LIBRARY: readonly ScenarioLibraryEntry[] = [
   {
     id: 'fresh',
     title: 'Fresh cluster',

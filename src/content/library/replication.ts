@@ -124,7 +124,7 @@ export const figure8OpeningScript: readonly ScriptItem[] = [
 ]
 
 /** The seed, initial logs and settings shared by all Figure 8 scenarios. */
-export const figure8Cluster = {
+export const figure8ScenarioOptions = {
   seed: 1,
   initial: [1, 2, 3, 4, 5].map(() => initialDiskState(1, 1, '1')),
   settings: LONG_CLIENT_TIMEOUTS,
@@ -132,7 +132,7 @@ export const figure8Cluster = {
 
 /** The scenario for Raft Figure 8 (e): S1 commits an old entry by replicating one from its own term. */
 const figure8eScenario = buildScenario({
-  ...figure8Cluster,
+  ...figure8ScenarioOptions,
   name: 'Figure 8: on a majority, but not committed',
   script: [
     ...figure8OpeningScript,
@@ -145,7 +145,7 @@ const figure8eScenario = buildScenario({
 
 /** The scenario for Raft Figure 8 (d): S5 overwrites an old entry even though a majority stored it. */
 export const figure8dScenario = buildScenario({
-  ...figure8Cluster,
+  ...figure8ScenarioOptions,
   name: 'Figure 8: on a majority, but still erased',
   script: [
     ...figure8OpeningScript,

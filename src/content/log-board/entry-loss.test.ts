@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { analyzeLogBoard, computeCommitStatuses } from '../../analysis/log-board/analyze.ts'
 import type { LogBoardState } from '../../analysis/log-board/board.ts'
-import { findEntryLossPlan } from '../../analysis/log-board/entry-loss.ts'
-import { findHistoryProducingLogs } from '../../analysis/log-board/history.ts'
+import { findLogEntryOverwritePlan } from '../../analysis/log-board/entry-loss.ts'
+import { findLeaderHistoryProducingLogs } from '../../analysis/log-board/history.ts'
 import {
   enumerateLogCombinations,
   generateAllPossibleLogs,
@@ -22,7 +22,7 @@ const down = (board: LogBoardState, ...ids: number[]): LogBoardState =>
 const figure8c = down(logBoardFromStrings(['1124', '112', '112', '11', '113']), 5)
 
 test('Figure 8 (c): the entry on a majority can be lost, and the engine shows it', () => {
-  const loss = findEntryLossPlan(figure8c, entry(1, 3))
+  const loss = findLogEntryOverwritePlan(figure8c, entry(1, 3))
   const analysis = analyzeLogBoard(figure8c)
   if (loss === null || analysis.kind !== 'possible') throw new Error('it can be lost')
   expect(describeWhetherEntryIsSafe('no', 3, 5, loss)).toBe(
@@ -53,7 +53,7 @@ test.each([
     'No. Two of five servers have it. If all servers come back, S3 can win with S4 and S5 and erase it.',
   ],
 ])('%#', (board, cell, sentence) => {
-  const loss = findEntryLossPlan(board, cell)
+  const loss = findLogEntryOverwritePlan(board, cell)
   const holders = board.filter(({ log }) => log[cell.index - 1] === 2).length
   expect(loss && describeWhetherEntryIsSafe('no', holders, board.length, loss)).toBe(sentence)
 })
@@ -63,10 +63,10 @@ test('an entry that can be lost was never committed', () => {
   let lost = 0
   for (const logs of enumerateLogCombinations([all, all, all])) {
     const board = logBoardFromStrings(logs)
-    if (findHistoryProducingLogs(board) === null) continue
+    if (findLeaderHistoryProducingLogs(board) === null) continue
     for (const [s, statuses] of computeCommitStatuses(board).entries())
       for (const [i, status] of statuses.entries()) {
-        if (findEntryLossPlan(board, entry(s + 1, i + 1)) === null) continue
+        if (findLogEntryOverwritePlan(board, entry(s + 1, i + 1)) === null) continue
         expect(status, `${logs}, S${s + 1}, entry ${i + 1}`).toBe('no')
         lost++
       }

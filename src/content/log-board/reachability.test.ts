@@ -17,9 +17,9 @@ import { advanceWorldTo } from '../../core/simulation/position.ts'
 import { World } from '../../core/simulation/world.ts'
 import {
   describeElectionResultFromLogs,
-  describeHowLogsWereReached,
   describeLeaderHistory,
   explainUnreachableLogs,
+  summarizeRunThatProducesLogs,
 } from '../narration/log-board.ts'
 import { parseClusterLogs } from './board-text.ts'
 import { buildScenarioProducingLogs, buildScenarioStartingFromLogs } from './scenarios.ts'
@@ -52,7 +52,7 @@ test('Figure 8 (c): an entry is on a majority, but it is not committed', async (
     'maybe maybe no',
   ])
   expect(describeLeaderHistory(analysis.history)).toBe('S2 led term 1. S1 led terms 2 and 4. S5 led term 3.')
-  expect(describeHowLogsWereReached(analysis)).toContain(
+  expect(summarizeRunThatProducesLogs(analysis)).toContain(
     'The run takes 9 steps: 4 elections and 5 new entries.',
   )
   expect(buildScenarioProducingLogs(analysis.replay).script.length).toBeLessThanOrEqual(15)

@@ -1,6 +1,6 @@
 import type { LogBoardCell, LogBoardState } from '../../analysis/log-board/board.ts'
-import { type EntryLossPlan, simulateEntryLoss } from '../../analysis/log-board/entry-loss.ts'
-import type { TermHistoryReplay } from '../../analysis/log-board/replay.ts'
+import { type LogEntryOverwritePlan, simulateEntryLoss } from '../../analysis/log-board/entry-loss.ts'
+import type { LeaderHistoryReplay } from '../../analysis/log-board/replay.ts'
 import { micros, serverId } from '../../core/base/ids.ts'
 import {
   choosePlaybackSlowdown,
@@ -15,7 +15,7 @@ import { describeLeaderActionsInTerm } from '../narration/log-board.ts'
  * Builds a scenario that shows how an empty cluster reaches the user-entered logs. It opens at the final
  * state and has one tour step per elected leader.
  */
-export function buildScenarioProducingLogs({ setup, end, termEnds }: TermHistoryReplay): Scenario {
+export function buildScenarioProducingLogs({ setup, end, termEnds }: LeaderHistoryReplay): Scenario {
   const view = { at: end, skip: null, selection: null, slowdown: choosePlaybackSlowdown(end) }
   const stops = termEnds.map(
     ({ at, leaderTerm }): TourStep => ({
@@ -38,7 +38,10 @@ export function buildScenarioProducingLogs({ setup, end, termEnds }: TermHistory
  * Builds a scenario that starts from the user-entered logs in `board`. Servers marked as down crash at time
  * 0.
  */
-export function buildScenarioStartingFromLogs(board: LogBoardState, { disks }: TermHistoryReplay): Scenario {
+export function buildScenarioStartingFromLogs(
+  board: LogBoardState,
+  { disks }: LeaderHistoryReplay,
+): Scenario {
   const script = board.flatMap(({ up }, s) =>
     up ? [] : [{ at: micros(0), skip: 0, act: { kind: 'Crash', server: serverId(s + 1) } as const }],
   )
@@ -49,7 +52,7 @@ export function buildScenarioStartingFromLogs(board: LogBoardState, { disks }: T
 export function buildEntryLossScenario(
   board: LogBoardState,
   start: Scenario,
-  loss: EntryLossPlan,
+  loss: LogEntryOverwritePlan,
   cell: LogBoardCell,
 ): Scenario {
   const { setup, end } = simulateEntryLoss(board, start.initial, loss)

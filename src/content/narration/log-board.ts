@@ -4,8 +4,8 @@ import type {
   ReachableLogsAnalysis,
 } from '../../analysis/log-board/analyze.ts'
 import type { LogBasedElectionResult } from '../../analysis/log-board/board.ts'
-import type { EntryLossPlan } from '../../analysis/log-board/entry-loss.ts'
-import type { LeaderTerm, LeaderTermHistory } from '../../analysis/log-board/history.ts'
+import type { LogEntryOverwritePlan } from '../../analysis/log-board/entry-loss.ts'
+import type { LeaderTermHistory, ReconstructedLeaderTerm } from '../../analysis/log-board/history.ts'
 import type { UnreachableLogsReason } from '../../analysis/log-board/unreachable.ts'
 import { unreachable } from '../../core/base/assert.ts'
 import { formatNodeName, logIndex } from '../../core/base/ids.ts'
@@ -124,7 +124,13 @@ export function describeLeaderHistory(history: LeaderTermHistory): string {
 }
 
 /** Describes what one leader appended and who replicated it. The result contains `**bold**` markup. */
-export function describeLeaderActionsInTerm({ leader, term, from, to, recipients }: LeaderTerm): string {
+export function describeLeaderActionsInTerm({
+  leader,
+  term,
+  from,
+  to,
+  recipients,
+}: ReconstructedLeaderTerm): string {
   const added = to > from ? ` It adds ${formatEntryRange(logIndex(from + 1), logIndex(to))}.` : ''
   const lengths = [...new Set(recipients.map(({ length }) => length))].sort((a, b) => b - a)
   const copied = lengths.map((length) => {
@@ -163,7 +169,7 @@ export function describeWhetherEntryIsSafe(
   status: CommitStatus | null,
   holders: number,
   servers: number,
-  loss: EntryLossPlan | null,
+  loss: LogEntryOverwritePlan | null,
 ): string {
   if (status === 'yes') return 'Yes. It is committed, so every later leader has it.'
   if (loss === null) return 'Every server that can win now has it.'
@@ -186,7 +192,7 @@ const describeTooFewUp = (up: number, servers: number): string =>
 /**
  * Summarizes a run that produces the user-entered logs: its leaders, and the number of elections and entries.
  */
-export function describeHowLogsWereReached({ history }: ReachableLogsAnalysis): string {
+export function summarizeRunThatProducesLogs({ history }: ReachableLogsAnalysis): string {
   if (history.length === 0) return describeLeaderHistory(history)
   const written = history.reduce((sum, { from, to }) => sum + to - from, 0)
   const steps = history.length + written
@@ -199,7 +205,7 @@ export function describeHowLogsWereReached({ history }: ReachableLogsAnalysis): 
 export function describeWhetherLogsCanOccur(analysis: LogBoardAnalysis): string {
   switch (analysis.kind) {
     case 'possible':
-      return `A correct cluster can get here. ${describeHowLogsWereReached(analysis)}`
+      return `A correct cluster can get here. ${summarizeRunThatProducesLogs(analysis)}`
     case 'impossible': {
       const { text, name, rule } = explainUnreachableLogs(analysis.why)
       return [

@@ -1,6 +1,6 @@
 import {
   type ClusterSummary,
-  findQuorumShortage,
+  findRunningVoterShortage,
   isClusterStuckWithoutLeader,
   type QuorumCount,
 } from '../../analysis/queries/cluster.ts'
@@ -11,11 +11,11 @@ import { pluralForm, pluralize, spellOutNumber } from './sentence.ts'
  * leader possible" if that is certain, and otherwise with "No majority".
  */
 export function formatNoQuorumWarning(cluster: ClusterSummary): string | null {
-  const shortage = findQuorumShortage(cluster)
+  const shortage = findRunningVoterShortage(cluster)
   if (shortage === null) return null
   if (cluster.servers.every(({ state }) => state === 'down'))
     return 'No leader possible: every server is down.'
-  const count = describeQuorumShortage(shortage, cluster.servers.length)
+  const count = describeRunningVoterShortage(shortage, cluster.servers.length)
   return isClusterStuckWithoutLeader(cluster) ? `No leader possible: ${count}.` : `No majority: ${count}.`
 }
 
@@ -23,7 +23,7 @@ export function formatNoQuorumWarning(cluster: ClusterSummary): string | null {
  * Returns a clause such as `two of five servers are up, and three are needed`. `servers` is the total number
  * of servers, including non-members.
  */
-export function describeQuorumShortage(running: QuorumCount, servers: number): string {
+export function describeRunningVoterShortage(running: QuorumCount, servers: number): string {
   const { count, needed } = running
   return `${describeQuorumCount(running, servers)} ${count < 2 ? 'is' : 'are'} up, and ${spellOutNumber(needed)} ${pluralForm(needed, 'is', 'are')} needed`
 }

@@ -19,7 +19,7 @@ export interface CommitRecord {
 }
 
 /** The entry that was first committed or applied at a log index, and the server that did so. */
-export interface CommittedLogSlot {
+export interface CommittedEntryRecord {
   readonly entry: LogEntry
   readonly server: ServerId
   /**
@@ -42,13 +42,13 @@ export interface CommittedLogCheckpoint {
 export class CommittedLog {
   readonly store = new ReferenceKeyValueStore()
   /** The committed or applied entries, in log order. An imported trace may leave gaps. */
-  private readonly slots: (CommittedLogSlot | undefined)[] = []
+  private readonly slots: (CommittedEntryRecord | undefined)[] = []
   private readonly applications = new AppliedCommands()
   /** The indexes of the configuration entries. */
   private readonly configurations: number[] = []
   private lastCommitted = 0
   /** The previous values that `commit` replaced, kept so that the checker can roll back. */
-  private readonly changes: { readonly slot: CommittedLogSlot; readonly was: CommitRecord | null }[] = []
+  private readonly changes: { readonly slot: CommittedEntryRecord; readonly was: CommitRecord | null }[] = []
 
   /** The highest index that any server has committed. */
   get committed(): number {
@@ -56,7 +56,7 @@ export class CommittedLog {
   }
 
   /** Returns the slot at a log index, or `undefined` if nothing has been committed or applied there. */
-  at(index: number): CommittedLogSlot | undefined {
+  at(index: number): CommittedEntryRecord | undefined {
     return this.slots[index - 1]
   }
 
@@ -64,7 +64,7 @@ export class CommittedLog {
    * Records an entry and applies it. If it repeats a client's write, returns the original's index; otherwise
    * `null`.
    */
-  add(slot: CommittedLogSlot): LogIndex | null {
+  add(slot: CommittedEntryRecord): LogIndex | null {
     const { entry } = slot
     this.slots[entry.index - 1] = slot
     if (slot.committed !== null) this.lastCommitted = Math.max(this.lastCommitted, entry.index)
@@ -84,7 +84,7 @@ export class CommittedLog {
   }
 
   /** Records which server committed an entry and in which term, replacing any previous record. */
-  commit(slot: CommittedLogSlot, commitment: CommitRecord): void {
+  commit(slot: CommittedEntryRecord, commitment: CommitRecord): void {
     this.changes.push({ slot, was: slot.committed })
     slot.committed = commitment
     this.lastCommitted = Math.max(this.lastCommitted, slot.entry.index)

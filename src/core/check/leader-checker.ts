@@ -3,8 +3,8 @@ import type { LogEntry } from '../raft/model/log.ts'
 import type { Server } from '../raft/model/server.ts'
 import {
   type CommitRecord,
+  type CommittedEntryRecord,
   type CommittedLog,
-  type CommittedLogSlot,
   isCommittedBeforeTerm,
   type VoterSets,
 } from './committed-log.ts'
@@ -97,7 +97,7 @@ export class LeaderChecker {
     }
   }
 
-  private checkLaterLeaders(slot: CommittedLogSlot): void {
+  private checkLaterLeaders(slot: CommittedEntryRecord): void {
     for (const leader of this.history.all())
       if (isMissing(leader, slot)) this.reportIncomplete(leader, slot.entry, slot.committed)
   }
@@ -106,8 +106,8 @@ export class LeaderChecker {
 /** Whether the leader lacks an entry that was committed in an earlier term. */
 const isMissing = (
   leader: ElectedLeader,
-  slot: CommittedLogSlot,
-): slot is CommittedLogSlot & { committed: CommitRecord } =>
+  slot: CommittedEntryRecord,
+): slot is CommittedEntryRecord & { committed: CommitRecord } =>
   isCommittedBeforeTerm(slot.committed, leader.term) && !logSliceHasEntry(leader, slot.entry)
 
 /** A leader and an immutable view of its log at the time of its election. */

@@ -324,7 +324,7 @@ function backOff(
 }
 
 /** Runs the client's due retries and issues the next workload command if it is due. */
-export function onClientTick(client: Client, context: ClientContext): void {
+export function fireDueClientTimers(client: Client, context: ClientContext): void {
   for (const operation of client.open.slice()) {
     if (operation.dueAt <= context.now) retryOrAbandonClientOperation(client, operation, context)
   }

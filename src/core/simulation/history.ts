@@ -19,7 +19,7 @@ import type { ScriptItem, SimulationConfig } from './script.ts'
 import { World } from './world.ts'
 
 /** Memory limits for a `SimulationHistory`. */
-export interface HistoryMemoryLimits {
+export interface SimulationHistoryMemoryLimits {
   /** The approximate memory limit, in bytes, for the saved states (keyframes) that make seeking fast. */
   readonly keyframes: number
   /** Minimum number of message records, and of fact records, to retain. */
@@ -31,7 +31,7 @@ const MAX_RECORDED_SEEK_MICROS = 60_000_000
 const never = () => false
 
 /** The minimum shape of a safety checker's non-fatal finding, such as a double vote. */
-export interface CheckerFindingBase {
+export interface NonFatalFindingBase {
   readonly event: number
 }
 
@@ -39,7 +39,7 @@ export interface CheckerFindingBase {
  * A safety checker that inspects the world after each new event and ends the run by returning a violation.
  * Its state is saved in keyframes, so that checking can resume from there after the script is edited.
  */
-export interface SimulationChecker<Verdict, Note extends CheckerFindingBase = CheckerFindingBase> {
+export interface SimulationChecker<Verdict, Note extends NonFatalFindingBase = NonFatalFindingBase> {
   /** A violation in the initial state, or `null` if there is none. */
   readonly initialViolation: Verdict | null
   /** The safety checker's non-fatal findings about the last event. */
@@ -52,7 +52,7 @@ export interface SimulationChecker<Verdict, Note extends CheckerFindingBase = Ch
 /**
  * When and why a run ended. `fact` is set if the simulation halted, and `verdict` if a safety check failed.
  */
-export interface SimulationEnd<Verdict> {
+export interface SimulationEndInfo<Verdict> {
   readonly event: number
   readonly at: Micros
   readonly fact: Fact | null
@@ -63,7 +63,7 @@ export interface SimulationEnd<Verdict> {
  * A simulation that can seek to any point in its run, by replaying from the nearest earlier keyframe.
  * To limit memory use, it keeps the messages and facts of only part of the run.
  */
-export class SimulationHistory<Verdict, Note extends CheckerFindingBase = CheckerFindingBase>
+export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFatalFindingBase>
   implements SimulationObserver
 {
   /** The simulated cluster, as of the position last sought. */
@@ -72,7 +72,7 @@ export class SimulationHistory<Verdict, Note extends CheckerFindingBase = Checke
   count = 0
   /** The time of the latest event simulated so far. */
   knownTo: Micros
-  end: SimulationEnd<Verdict> | null = null
+  end: SimulationEndInfo<Verdict> | null = null
   /** The safety checker's non-fatal findings so far, such as double votes, in event order. */
   notes: readonly Note[] = []
   /** The event index of each executed script item. */
@@ -80,7 +80,7 @@ export class SimulationHistory<Verdict, Note extends CheckerFindingBase = Checke
   recording: RunRecorder
   private latestEvents = copyLastEventsByKind(EMPTY_LAST_EVENTS_BY_KIND)
   private readonly keyframes: KeyframeStore
-  private readonly budget: HistoryMemoryLimits
+  private readonly budget: SimulationHistoryMemoryLimits
   private readonly checker: SimulationChecker<Verdict, Note>
   private facts: Fact[] = []
   private isRecording = true
@@ -90,7 +90,10 @@ export class SimulationHistory<Verdict, Note extends CheckerFindingBase = Checke
   constructor(
     setup: SimulationConfig,
     checker: (world: World) => SimulationChecker<Verdict, Note>,
-    budget: HistoryMemoryLimits = { keyframes: KEYFRAME_BUDGET_BYTES, records: MIN_RETAINED_RUN_RECORDS },
+    budget: SimulationHistoryMemoryLimits = {
+      keyframes: KEYFRAME_BUDGET_BYTES,
+      records: MIN_RETAINED_RUN_RECORDS,
+    },
   ) {
     this.budget = budget
     this.keyframes = new KeyframeStore(budget.keyframes)

@@ -7,7 +7,7 @@ import {
   MESSAGE_PROGRESS_AT_LINK_CUT,
   messageProgressAt,
   scheduleMessageArrivalOrLoss,
-  timeAtMessageProgress,
+  timeWhenMessageReachesProgress,
 } from './network.ts'
 
 /** A message in flight from 1,000 to 21,000 µs. */
@@ -36,7 +36,7 @@ describe('a message travels at constant speed', () => {
     [99_000, MESSAGE_PROGRESS_AT_ARRIVAL],
   ])('at %i µs its progress is %i', (now, place) => {
     expect(messageProgressAt(flight(), micros(now))).toBe(place)
-    if (now <= 21_000) expect(timeAtMessageProgress(flight(), place)).toBe(now)
+    if (now <= 21_000) expect(timeWhenMessageReachesProgress(flight(), place)).toBe(now)
   })
 })
 

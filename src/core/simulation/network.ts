@@ -271,7 +271,7 @@ export interface InFlightMessage extends ScheduledHeapItem {
 /**
  * Returns when a message will reach a point ahead of it. `progress` is in millionths of the whole distance.
  */
-export function timeAtMessageProgress(flight: InFlightMessage, progress: number): Micros {
+export function timeWhenMessageReachesProgress(flight: InFlightMessage, progress: number): Micros {
   const { legAt, legFrom, arrivesAt } = flight
   if (progress >= MESSAGE_PROGRESS_AT_ARRIVAL) return arrivesAt
   const share = Math.floor(
@@ -298,9 +298,9 @@ export function scheduleMessageArrivalOrLoss(
 ): InFlightMessage {
   const cutAt =
     cut && messageProgressAt(flight, now) < MESSAGE_PROGRESS_AT_LINK_CUT
-      ? timeAtMessageProgress(flight, MESSAGE_PROGRESS_AT_LINK_CUT)
+      ? timeWhenMessageReachesProgress(flight, MESSAGE_PROGRESS_AT_LINK_CUT)
       : Infinity
-  const loss = flight.lossPlace > 0 ? timeAtMessageProgress(flight, flight.lossPlace) : Infinity
+  const loss = flight.lossPlace > 0 ? timeWhenMessageReachesProgress(flight, flight.lossPlace) : Infinity
   if (cutAt < loss) return withNextEvent(flight, cutAt as Micros, 'Cut')
   if (loss < Infinity) return withNextEvent(flight, loss as Micros, 'Loss')
   return withNextEvent(flight, flight.arrivesAt, null)

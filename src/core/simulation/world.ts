@@ -20,10 +20,10 @@ import {
   type ClientContext,
   copyClient,
   createClient,
+  fireDueClientTimers,
   MANUAL_CLIENT_ID,
   nextClientDeadline,
   onClientReply,
-  onClientTick,
   rescheduleClientWorkload,
   WORKLOAD_CLIENT_ID,
 } from './clients.ts'
@@ -405,7 +405,7 @@ export class World {
       if (nextClientDeadline(client) !== due) continue
       const cause = client.open.find((operation) => operation.dueAt === due)?.cause ?? -1
       this.observer?.event(this.event, this.now, cause, { kind: 'Client', client: client.id })
-      onClientTick(client, this.forClient())
+      fireDueClientTimers(client, this.forClient())
       return
     }
   }

@@ -41,7 +41,7 @@ const MAX_MESSAGES_PER_FRAME = 600
 
 /** Builds the `Frame`, the data the UI draws, for the simulation state at `history`'s current position. */
 export function buildFrame(
-  history: SafetyCheckedHistory,
+  history: SafetyCheckedSimulationHistory,
   epoch: number,
   time: Micros,
   reached: boolean,
@@ -94,10 +94,10 @@ function clientFrame(client: World['clients'][number]): ClientViewModel {
 }
 
 /** A simulation history whose events are checked for safety violations as they are computed. */
-export type SafetyCheckedHistory = SimulationHistory<SafetyViolation, NonFatalCheckerFinding>
+export type SafetyCheckedSimulationHistory = SimulationHistory<SafetyViolation, NonFatalCheckerFinding>
 
 /** Summarizes the safety checks up to the history's current position. */
-function summarizeSafetyChecks({ notes, end, world }: SafetyCheckedHistory): SafetyCheckSummary {
+function summarizeSafetyChecks({ notes, end, world }: SafetyCheckedSimulationHistory): SafetyCheckSummary {
   const past = notes.filter(({ event }) => event < world.events)
   const last = end !== null && end.event < world.events ? end.verdict : null
   const all: readonly NonFatalCheckerFinding[] = last === null ? past : [...past, last]
@@ -113,7 +113,7 @@ function summarizeSafetyChecks({ notes, end, world }: SafetyCheckedHistory): Saf
 
 /** Returns the most serious violation detected at event index `event`, or `null` if there is none. */
 export function findViolationAtEvent(
-  { notes, end }: SafetyCheckedHistory,
+  { notes, end }: SafetyCheckedSimulationHistory,
   event: number,
 ): SafetyViolation | null {
   if (end !== null && end.event === event && end.verdict !== null) return end.verdict

@@ -3,21 +3,21 @@ import { captionsToTourSteps } from '../../content/counterexample/counterexample
 import type { LogIndex, ServerId, Term } from '../../core/base/ids.ts'
 import { type Log, termAt } from '../../core/raft/model/log.ts'
 import type { WorkerResponseMap } from '../protocol/protocol.ts'
-import { findViolationAtEvent, type SafetyCheckedHistory } from './frame.ts'
+import { findViolationAtEvent, type SafetyCheckedSimulationHistory } from './frame.ts'
 
 /**
  * Lists the events that led to the safety violation at the given event index, if any, both as captions and as
  * tour steps.
  */
 export function findViolationCauses(
-  history: SafetyCheckedHistory,
+  history: SafetyCheckedSimulationHistory,
   event: number,
 ): WorkerResponseMap['causes'] {
   const links = buildCausalChain(history, event)
   return { links, stops: captionsToTourSteps(links) }
 }
 
-function buildCausalChain(history: SafetyCheckedHistory, event: number): readonly CaptionedEvent[] {
+function buildCausalChain(history: SafetyCheckedSimulationHistory, event: number): readonly CaptionedEvent[] {
   const violation = findViolationAtEvent(history, event)
   if (violation !== null) return buildCounterexampleCaptions(history, { ...violation, violation })
   const { end } = history
@@ -39,7 +39,7 @@ function buildCausalChain(history: SafetyCheckedHistory, event: number): readonl
  * @param events The position to search backward from, as a number of processed events.
  */
 export function findEventThatAddedLogEntry(
-  history: SafetyCheckedHistory,
+  history: SafetyCheckedSimulationHistory,
   events: number,
   server: ServerId,
   index: LogIndex,

@@ -5,7 +5,7 @@ import type { SafetyViolation } from '../../core/check/properties.ts'
 import { SafetyChecker } from '../../core/check/safety-checker.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
-import { type HistoryMemoryLimits, SimulationHistory } from '../../core/simulation/history.ts'
+import { SimulationHistory, type SimulationHistoryMemoryLimits } from '../../core/simulation/history.ts'
 import type { InFlightMessage } from '../../core/simulation/network.ts'
 import { advanceWorldTo } from '../../core/simulation/position.ts'
 import type { MessageRecord } from '../../core/simulation/records.ts'
@@ -38,7 +38,7 @@ class FakeUi {
   private future: Edit[] = []
 
   /** With a memory budget, only records near the current position are guaranteed to be retained. */
-  constructor(scenario: Scenario, budget?: HistoryMemoryLimits) {
+  constructor(scenario: Scenario, budget?: SimulationHistoryMemoryLimits) {
     this.session = new SimulationWorkerSession(undefined, budget)
     this.retainsAllRecords = budget === undefined
     this.scenario = scenario
@@ -163,7 +163,7 @@ function firstDifference(mine: readonly unknown[], reference: readonly unknown[]
 }
 
 /** Performs random user actions, checking consistency after each. */
-function runRandomActions(seed: number, budget?: HistoryMemoryLimits): void {
+function runRandomActions(seed: number, budget?: SimulationHistoryMemoryLimits): void {
   const random = new SeededTestRandom(seed)
   const chance = () => random.below(2) * 50_000
   const settings = { ...BASIC_CLUSTER_SETTINGS, clientRate: 20, loss: chance(), duplicate: chance() }

@@ -4,7 +4,7 @@ import { SimulationForkPoint } from '../../analysis/ask/future.ts'
 import { findRunDifferences } from '../../analysis/compare/run-diff.ts'
 import { RunChecker } from '../../core/check/run-checker.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
-import { type HistoryMemoryLimits, SimulationHistory } from '../../core/simulation/history.ts'
+import { SimulationHistory, type SimulationHistoryMemoryLimits } from '../../core/simulation/history.ts'
 import type { RunPosition } from '../../core/simulation/position.ts'
 import { hashWorldStateIncrementally } from '../../core/simulation/state-hash.ts'
 import type {
@@ -13,7 +13,7 @@ import type {
   WorkerRequestParams,
   WorkerResponseMap,
 } from '../protocol/protocol.ts'
-import type { SafetyCheckedHistory } from './frame.ts'
+import type { SafetyCheckedSimulationHistory } from './frame.ts'
 import { buildFrame } from './frame.ts'
 import { findEventThatAddedLogEntry, findViolationCauses } from './history-queries.ts'
 import { RunRecordsBatcher } from './record-sync.ts'
@@ -33,7 +33,7 @@ const SEARCH_TIME_SLICE_MS = 50
  */
 export class SimulationWorkerSession implements SimulationWorkerApi {
   private scenario: Scenario | null = null
-  private history: SafetyCheckedHistory | null = null
+  private history: SafetyCheckedSimulationHistory | null = null
   private epoch = 0
   private readonly recordSync = new RunRecordsBatcher()
   /** Whether the last frame fell short of the requested position. */
@@ -44,9 +44,9 @@ export class SimulationWorkerSession implements SimulationWorkerApi {
   private readonly hashes = new Map<string, Generator<void, number>>()
   /** Returns the real time in ms. It affects how much work a request does, never the results. */
   private readonly clock: () => number
-  private readonly budget: HistoryMemoryLimits | undefined
+  private readonly budget: SimulationHistoryMemoryLimits | undefined
 
-  constructor(clock = () => performance.now(), budget?: HistoryMemoryLimits) {
+  constructor(clock = () => performance.now(), budget?: SimulationHistoryMemoryLimits) {
     this.budget = budget
     this.clock = clock
   }
@@ -64,7 +64,7 @@ export class SimulationWorkerSession implements SimulationWorkerApi {
     return { epoch }
   }
 
-  private requireHistory(): SafetyCheckedHistory {
+  private requireHistory(): SafetyCheckedSimulationHistory {
     if (this.history === null) throw new Error('no scenario has been loaded')
     return this.history
   }

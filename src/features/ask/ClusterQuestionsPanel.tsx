@@ -4,9 +4,9 @@ import { useStore } from 'zustand'
 import type { ElectionForecast } from '../../analysis/ask/elections.ts'
 import type { LogEntryRef } from '../../analysis/queries/world.ts'
 import {
+  type ClusterQuestionAnswerText,
   describeElectionForecast,
   describeElectionWinners,
-  type ExplainedAnswer,
   explainHowEntryCanCommit,
   explainWhetherClusterCanProgress,
   explainWhetherEntryCanBeLost,
@@ -198,7 +198,7 @@ function QuestionAnswerView({ answer }: { answer: ClusterQuestionResult | null }
 }
 
 interface TextAnswerProps {
-  readonly description: ExplainedAnswer
+  readonly description: ClusterQuestionAnswerText
   readonly answer: Exclude<ClusterQuestionResult, { kind: 'winners' | 'election' }>
 }
 

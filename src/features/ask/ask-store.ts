@@ -1,6 +1,6 @@
 import type { ClusterQuestion, ClusterQuestionAnswer } from '../../analysis/ask/ask.ts'
 import type { ElectionForecast } from '../../analysis/ask/elections.ts'
-import type { SimulatedFutureScript } from '../../analysis/ask/future.ts'
+import type { ForkedSimulationScript } from '../../analysis/ask/future.ts'
 import type { LogEntryRef } from '../../analysis/queries/world.ts'
 import { formatNodeName, type ServerId } from '../../core/base/ids.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
@@ -110,7 +110,7 @@ const queryFutures = (run: Run, asked: ClusterQuestion): Promise<ClusterQuestion
 /** Shows the run side by side with an alternative future, in which the given interventions happen next. */
 export function openWhatIfScriptComparison(
   run: Run,
-  { script, until }: SimulatedFutureScript,
+  { script, until }: ForkedSimulationScript,
   title: string,
 ): void {
   const { scenario, frame } = run.state.getState()

@@ -1,5 +1,5 @@
 import { createStore } from 'zustand/vanilla'
-import type { FoundViolationKind } from '../../analysis/search/counterexample.ts'
+import type { SearchableViolationKind } from '../../analysis/search/counterexample.ts'
 import type { CounterexampleScenario } from '../../content/counterexample/counterexample-scenario.ts'
 import { pluralize } from '../../content/narration/sentence.ts'
 import { describeSettingsChange } from '../../content/narration/settings.ts'
@@ -20,7 +20,7 @@ import type { ViolationSearchRequest, ViolationSearchWorkerMessage } from './wor
  * What a counterexample search looks for: one kind of violation, the kinds that the enabled Raft bugs are
  * known to cause (`best`), or all kinds (`any`).
  */
-export type ViolationSearchTarget = FoundViolationKind | 'best' | 'any'
+export type ViolationSearchTarget = SearchableViolationKind | 'best' | 'any'
 
 /** Totals over all workers of a counterexample search. `seconds` is wall-clock time. */
 export interface ViolationSearchStats {
@@ -50,7 +50,7 @@ export interface ViolationSearchState {
   readonly kind: 'idle' | 'searching' | 'shrinking' | 'stopped' | 'failed'
   readonly input: SearchInput | null
   /** The kinds of violation being searched for, or `null` for all of them. */
-  readonly targets: readonly FoundViolationKind[] | null
+  readonly targets: readonly SearchableViolationKind[] | null
   readonly tried: ViolationSearchStats
   readonly found: ShrinkProgress | null
   /** The number of workers started. */

@@ -1,7 +1,7 @@
 import { Check, Printer, Search } from 'lucide-react'
 import { useId, useState } from 'react'
 import { useStore } from 'zustand'
-import { CHALLENGES, type Challenge } from '../../content/lessons/challenges.ts'
+import { COURSE_CHALLENGES, type CourseChallenge } from '../../content/lessons/challenges.ts'
 import { COURSE_LESSONS } from '../../content/lessons/course/course.ts'
 import { RAFT_FAQ } from '../../content/lessons/faq.ts'
 import { LESSON_CHAPTERS, type Lesson } from '../../content/lessons/lesson.ts'
@@ -12,7 +12,7 @@ import { CourseLayout } from '../../ui/course/CourseLayout.tsx'
 
 interface Props {
   readonly part: 'lessons' | 'challenges'
-  readonly onTry: (challenge: Challenge) => void
+  readonly onTry: (challenge: CourseChallenge) => void
 }
 
 /** The course overview: either the lessons by chapter with a question search, or the list of challenges. */
@@ -33,7 +33,7 @@ function Challenges({ done, onTry }: { done: readonly string[]; onTry: Props['on
         You have a cluster and every tool to break it. Can you bring these about? Ask for a hint at any time.
       </p>
       <div className="learn-cards">
-        {CHALLENGES.map((challenge) => (
+        {COURSE_CHALLENGES.map((challenge) => (
           <button key={challenge.id} type="button" className="learn-card" onClick={() => onTry(challenge)}>
             <b>{challenge.title}</b>
             <span>{challenge.task}</span>

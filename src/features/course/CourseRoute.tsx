@@ -1,5 +1,5 @@
 import { useCallback, useMemo } from 'react'
-import type { Challenge } from '../../content/lessons/challenges.ts'
+import type { CourseChallenge } from '../../content/lessons/challenges.ts'
 import { COURSE_LESSONS } from '../../content/lessons/course/course.ts'
 import type { Lesson } from '../../content/lessons/lesson.ts'
 import { findLesson, lessonToTourPart } from '../../services/lectures/lecture-parts.ts'
@@ -16,7 +16,7 @@ import { startChallenge } from './challenges.ts'
 export function CourseRoute({ route }: { route: RouteOfKind<'course' | 'lesson'> }) {
   const run = useRun()
   if (route.kind === 'lesson') return <LessonPage id={route.id} step={route.stepNumber} />
-  const attempt = (challenge: Challenge) => {
+  const attempt = (challenge: CourseChallenge) => {
     navigate('#/')
     startChallenge(run, challenge)
   }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { CHALLENGES } from '../../content/lessons/challenges.ts'
+import { COURSE_CHALLENGES } from '../../content/lessons/challenges.ts'
 import { millis } from '../../core/base/ids.ts'
 import {
   buildGetCommand,
@@ -16,7 +16,7 @@ import {
 import type { ScriptItem } from '../../core/simulation/script.ts'
 import { Run } from '../../engine/client/run/run.ts'
 import { InProcessSimulationWorker } from '../../engine/worker/testing/in-process-worker.ts'
-import { CHALLENGE_GOALS } from './challenges.ts'
+import { CHALLENGE_GOAL_PREDICATES } from './challenges.ts'
 
 /**
  * A solution for each challenge, and a time at which it is solved. Without interventions, S3 leads from 183
@@ -80,7 +80,7 @@ const SOLUTIONS: Readonly<Record<string, { readonly script: readonly ScriptItem[
   },
 }
 
-test.each(CHALLENGES.map((challenge) => [challenge.title, challenge] as const))(
+test.each(COURSE_CHALLENGES.map((challenge) => [challenge.title, challenge] as const))(
   '%s starts unsolved and can be solved',
   async (_, challenge) => {
     const { script, ms } = SOLUTIONS[challenge.id] ?? { script: [], ms: 0 }
@@ -91,7 +91,10 @@ test.each(CHALLENGES.map((challenge) => [challenge.title, challenge] as const))(
       void run.open({ ...challenge.scenario, script, view: { ...challenge.scenario.view, at: millis(time) } })
       await port.respondToAll()
       const { frame } = run.state.getState()
-      return frame !== null && CHALLENGE_GOALS[challenge.id]?.({ frame, facts: run.records.facts, script })
+      return (
+        frame !== null &&
+        CHALLENGE_GOAL_PREDICATES[challenge.id]?.({ frame, facts: run.records.facts, script })
+      )
     }
     expect(await isSolvedAt(10)).toBe(false)
     expect(await isSolvedAt(ms)).toBe(true)

@@ -6,7 +6,7 @@ import {
   isQuorum,
   runningLeaders,
 } from '../../analysis/queries/cluster.ts'
-import type { Challenge } from '../../content/lessons/challenges.ts'
+import type { CourseChallenge } from '../../content/lessons/challenges.ts'
 import { logIndex, type ServerId } from '../../core/base/ids.ts'
 import { memoizePerRun, type Run } from '../../engine/client/run/run.ts'
 import type { Frame, ServerViewModel } from '../../engine/protocol/protocol.ts'
@@ -16,7 +16,7 @@ import { markCourseItemDone } from '../../services/persistence/progress.ts'
 
 /** The user's progress on the active challenge. `challenge` is `null` if there is none. */
 interface ChallengeAttempt {
-  readonly challenge: Challenge | null
+  readonly challenge: CourseChallenge | null
   readonly isSolved: boolean
   /** How many hints have been shown. */
   readonly hints: number
@@ -36,7 +36,7 @@ export const getChallengeStore = memoizePerRun((run) => {
     // Opening another scenario ends the challenge.
     if (scenario.name !== challenge.scenario.name) return attempt.setState(NO_ATTEMPT)
     if (isSolved || frame === null || !run.isCurrentFrame(frame)) return
-    const isReached = CHALLENGE_GOALS[challenge.id]?.({
+    const isReached = CHALLENGE_GOAL_PREDICATES[challenge.id]?.({
       frame,
       facts: run.records.facts,
       script: scenario.script,
@@ -49,7 +49,7 @@ export const getChallengeStore = memoizePerRun((run) => {
 })
 
 /** Opens a challenge's scenario and starts playback. Edits to the previous scenario stay saved. */
-export function startChallenge(run: Run, challenge: Challenge): void {
+export function startChallenge(run: Run, challenge: CourseChallenge): void {
   void openScenario(run, challenge.scenario)
   getChallengeStore(run).setState({ challenge, isSolved: false, hints: 0 })
   setPlaying(run, true)
@@ -72,7 +72,7 @@ interface GoalContext {
 const HALF_SECOND_MICROS = 500_000
 
 /** Maps each challenge ID to a predicate that is true if the current frame solves it. */
-export const CHALLENGE_GOALS: Readonly<Record<string, (context: GoalContext) => boolean>> = {
+export const CHALLENGE_GOAL_PREDICATES: Readonly<Record<string, (context: GoalContext) => boolean>> = {
   'elect-s4': ({ frame }) => runningLeaders(frame.servers).some(({ id }) => id === 4),
   'two-leaders-at-once': ({ frame }) => runningLeaders(frame.servers).length > 1,
   'race-ahead': ({ frame }) =>

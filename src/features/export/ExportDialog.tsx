@@ -12,11 +12,11 @@ import { useRun } from '../../ui/hooks/run-context.ts'
 import {
   copyImageToClipboard,
   EXPORT_IMAGE_SECTIONS,
+  EXPORT_IMAGE_THEMES,
   type ExportImageSection,
+  type ExportImageTheme,
   type FrameToExport,
-  IMAGE_THEMES,
   ImageRenderer,
-  type ImageTheme,
   layOutExportImage,
   rasterizeToPng,
   type SvgImage,
@@ -40,7 +40,7 @@ const SCALES = [1, 2, 4] as const
 
 interface ExportOptions {
   readonly sections: readonly ExportImageSection[]
-  readonly theme: ImageTheme
+  readonly theme: ExportImageTheme
   readonly format: (typeof FORMATS)[number]
   /** PNG pixels per SVG unit. */
   readonly scale: (typeof SCALES)[number]
@@ -112,7 +112,7 @@ export function ExportDialog() {
           />
           <RadioGroupField
             title="Colours"
-            options={IMAGE_THEMES}
+            options={EXPORT_IMAGE_THEMES}
             labels={THEME_LABELS}
             value={theme}
             onChange={(value) => updateOptions({ theme: value })}
@@ -195,7 +195,7 @@ function useRenderedImage(
   run: Run,
   source: FrameToExport | null,
   sections: readonly ExportImageSection[],
-  theme: ImageTheme,
+  theme: ExportImageTheme,
 ): SvgImage | null {
   const [image, setImage] = useState<SvgImage | null>(null)
   useEffect(() => {

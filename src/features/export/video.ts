@@ -4,8 +4,8 @@ import type { Frame } from '../../engine/protocol/protocol.ts'
 import {
   drawSvgOnCanvas,
   type ExportImageSection,
+  type ExportImageTheme,
   ImageRenderer,
-  type ImageTheme,
   layOutExportImage,
 } from './image/image-renderer.tsx'
 import { timelineViewportBetween } from './image/timeline-image.ts'
@@ -18,7 +18,7 @@ export interface VideoExportOptions {
   /** Seconds of video per second of simulated time. */
   readonly slowdown: number
   readonly sections: readonly ExportImageSection[]
-  readonly theme: ImageTheme
+  readonly theme: ExportImageTheme
   readonly format: VideoFormat
 }
 

@@ -1,8 +1,8 @@
 import { area, line } from 'd3'
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react'
-import type { LikelihoodPoint } from '../../analysis/likelihood/curve.ts'
-import type { SampledOutcome } from '../../analysis/likelihood/outcome.ts'
-import { formatProbability, SAMPLED_OUTCOME_TEXT } from '../../content/narration/futures/probability.ts'
+import type { ProbabilityCurvePoint } from '../../analysis/likelihood/curve.ts'
+import type { MonteCarloOutcomeKind } from '../../analysis/likelihood/outcome.ts'
+import { formatProbability, MONTE_CARLO_OUTCOME_TEXT } from '../../content/narration/futures/probability.ts'
 import { requestRedraw } from '../../engine/client/run/frame-loop.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import { seekToEvent } from '../../services/actions/playback.ts'
@@ -23,7 +23,7 @@ export function OutcomeProbabilityChart({ presenting }: { presenting: boolean })
       aria-label="How likely, over time"
     >
       <p className="likelihood-legend">
-        Futures that {SAMPLED_OUTCOME_TEXT[outcome].predicate}
+        Futures that {MONTE_CARLO_OUTCOME_TEXT[outcome].predicate}
         <span>, from each moment; shaded: 95 % confidence</span>
       </p>
       <ol className="likelihood-scale" aria-hidden="true">
@@ -103,10 +103,13 @@ function Plot() {
   )
 }
 
-const describePoint = ({ share, tried, certain }: LikelihoodPoint, outcome: SampledOutcome): string =>
+const describePoint = (
+  { share, tried, certain }: ProbabilityCurvePoint,
+  outcome: MonteCarloOutcomeKind,
+): string =>
   certain
     ? 'it has come about'
-    : `${formatProbability(share)} of ${tried} futures ${SAMPLED_OUTCOME_TEXT[outcome].predicate}`
+    : `${formatProbability(share)} of ${tried} futures ${MONTE_CARLO_OUTCOME_TEXT[outcome].predicate}`
 
 function indexAfterKey(key: string, at: number, count: number): number | null {
   switch (key) {
@@ -160,7 +163,7 @@ class CurveRenderer {
     this.observer.disconnect()
   }
 
-  setPoints(points: readonly LikelihoodPoint[]): void {
+  setPoints(points: readonly ProbabilityCurvePoint[]): void {
     this.samples = points.map(({ at, share, hits, tried, certain }) => {
       return { at, share, ...(certain ? { low: 1, high: 1 } : wilsonConfidenceInterval(hits, tried)) }
     })

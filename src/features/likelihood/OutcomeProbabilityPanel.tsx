@@ -1,11 +1,11 @@
 import { useEffect } from 'react'
-import type { SampledOutcome } from '../../analysis/likelihood/outcome.ts'
+import type { MonteCarloOutcomeKind } from '../../analysis/likelihood/outcome.ts'
 import { describeFact } from '../../content/narration/facts/describe-fact.ts'
 import {
   describeOutcomeProbability,
   formatConfidenceInterval,
   formatProbability,
-  SAMPLED_OUTCOME_TEXT,
+  MONTE_CARLO_OUTCOME_TEXT,
 } from '../../content/narration/futures/probability.ts'
 import type { EventSentence } from '../../content/narration/sentence.ts'
 import type { Fact } from '../../core/simulation/facts.ts'
@@ -26,7 +26,7 @@ import {
 } from './estimation.ts'
 import './likelihood-panel.css'
 
-const OUTCOMES = Object.keys(SAMPLED_OUTCOME_TEXT) as SampledOutcome[]
+const OUTCOMES = Object.keys(MONTE_CARLO_OUTCOME_TEXT) as MonteCarloOutcomeKind[]
 /** How long the playhead must rest before the probability at its position is estimated. */
 const SAMPLE_DEBOUNCE_MS = 250
 
@@ -52,16 +52,16 @@ export function OutcomeProbabilityPanel() {
           id="likely-outcome"
           className="panel-select small"
           value={outcome}
-          onChange={({ target }) => setOutcomeToEstimate(run, target.value as SampledOutcome)}
+          onChange={({ target }) => setOutcomeToEstimate(run, target.value as MonteCarloOutcomeKind)}
         >
           {OUTCOMES.map((choice) => (
             <option key={choice} value={choice}>
-              {SAMPLED_OUTCOME_TEXT[choice].label}
+              {MONTE_CARLO_OUTCOME_TEXT[choice].label}
             </option>
           ))}
         </select>
       </p>
-      <p className="safety-explanation">{SAMPLED_OUTCOME_TEXT[outcome].description}</p>
+      <p className="safety-explanation">{MONTE_CARLO_OUTCOME_TEXT[outcome].description}</p>
       <span className="panel-actions">
         {phase === 'running' ? (
           <Button small onClick={() => stopProbabilityEstimate(run)}>

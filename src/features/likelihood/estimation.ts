@@ -1,13 +1,13 @@
 import { useStore } from 'zustand'
 import { createStore } from 'zustand/vanilla'
 import {
-  findLikelihoodTurningPoint,
-  LikelihoodEstimator,
-  type LikelihoodPoint,
-  type LikelihoodTurningPoint,
+  findProbabilityCurveJump,
+  ProbabilityCurveEstimator,
+  type ProbabilityCurveJump,
+  type ProbabilityCurvePoint,
 } from '../../analysis/likelihood/curve.ts'
-import type { SampledOutcome } from '../../analysis/likelihood/outcome.ts'
-import type { LikelihoodSampleBatch, LikelihoodSamplePosition } from '../../analysis/likelihood/sampling.ts'
+import type { MonteCarloOutcomeKind } from '../../analysis/likelihood/outcome.ts'
+import type { MonteCarloBatch, MonteCarloStartPosition } from '../../analysis/likelihood/sampling.ts'
 import { unreachable } from '../../core/base/assert.ts'
 import type { Micros } from '../../core/base/ids.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
@@ -20,14 +20,14 @@ import type { MonteCarloWorkerRequest, MonteCarloWorkerResponse } from './worker
 
 /** Progress and results of a Monte Carlo estimate of an outcome's probability at several points of a run. */
 export interface ProbabilityEstimateState {
-  readonly outcome: SampledOutcome
+  readonly outcome: MonteCarloOutcomeKind
   /**
    * The status of the probability estimate. `outdated` means that its results were discarded because the
    * scenario was edited.
    */
   readonly phase: 'none' | 'running' | 'stopped' | 'done' | 'failed' | 'outdated'
-  readonly points: readonly LikelihoodPoint[]
-  readonly turningPoint: LikelihoodTurningPoint | null
+  readonly points: readonly ProbabilityCurvePoint[]
+  readonly turningPoint: ProbabilityCurveJump | null
   /** The number of random simulations run so far. */
   readonly tried: number
   /** The wall-clock time spent on the estimate so far. */
@@ -81,13 +81,13 @@ class Estimation {
   private readonly store: ReturnType<typeof getProbabilityEstimateStore>
   private readonly startedAt = performance.now()
   private readonly idle = new Set<number>()
-  private readonly assigned = new Map<number, LikelihoodSampleBatch>()
+  private readonly assigned = new Map<number, MonteCarloBatch>()
   private readonly pool: WorkerPool<MonteCarloWorkerRequest>
-  private estimator: LikelihoodEstimator | null = null
+  private estimator: ProbabilityCurveEstimator | null = null
   private publishTimer: ReturnType<typeof setTimeout> | null = null
   private isStopped = false
 
-  constructor(run: Run, setup: Scenario, outcome: SampledOutcome) {
+  constructor(run: Run, setup: Scenario, outcome: MonteCarloOutcomeKind) {
     this.setup = setup
     this.store = getProbabilityEstimateStore(run)
     const until = Math.max(MIN_HISTORY_MICROS, run.records.knownTo, Math.floor(run.player.now)) as Micros
@@ -117,7 +117,7 @@ class Estimation {
     )
   }
 
-  sampleAt(position: LikelihoodSamplePosition): void {
+  sampleAt(position: MonteCarloStartPosition): void {
     this.estimator?.sampleAt(position)
     this.assignBatches()
   }
@@ -132,7 +132,7 @@ class Estimation {
     switch (response.kind) {
       case 'plan':
         if (this.estimator === null) this.store.setState({ horizon: response.plan.horizon })
-        this.estimator ??= new LikelihoodEstimator(response.plan)
+        this.estimator ??= new ProbabilityCurveEstimator(response.plan)
         break
       case 'result':
         this.assigned.delete(worker)
@@ -176,7 +176,7 @@ class Estimation {
     const seconds = (performance.now() - this.startedAt) / 1000
     this.store.setState(({ phase, seconds: before }) => ({
       points,
-      turningPoint: estimator.isFirstPassDone ? findLikelihoodTurningPoint(points) : null,
+      turningPoint: estimator.isFirstPassDone ? findProbabilityCurveJump(points) : null,
       tried: estimator.tried,
       seconds: phase === 'running' ? seconds : before,
       phase: isDone ? 'done' : phase,
@@ -219,7 +219,7 @@ export function clearProbabilityEstimate(run: Run, phase: 'none' | 'outdated' = 
  * Selects the outcome whose probability is estimated. Discards earlier results, and restarts an estimate that
  * was running or complete.
  */
-export function setOutcomeToEstimate(run: Run, outcome: SampledOutcome): void {
+export function setOutcomeToEstimate(run: Run, outcome: MonteCarloOutcomeKind): void {
   const { phase } = getProbabilityEstimateStore(run).getState()
   getProbabilityEstimateStore(run).setState({ outcome })
   if (phase === 'running' || phase === 'done') startProbabilityEstimate(run)
@@ -227,7 +227,7 @@ export function setOutcomeToEstimate(run: Run, outcome: SampledOutcome): void {
 }
 
 /** Requests the outcome's probability at one more position. Ignored unless an estimate is running or done. */
-export function requestProbabilityAtPosition(run: Run, position: LikelihoodSamplePosition): void {
+export function requestProbabilityAtPosition(run: Run, position: MonteCarloStartPosition): void {
   const { phase } = getProbabilityEstimateStore(run).getState()
   if (phase === 'running' || phase === 'done') controllerOf(run).estimation?.sampleAt(position)
 }

@@ -1,16 +1,16 @@
 import { Check, CircleHelp, Play, X } from 'lucide-react'
 import type { LogBoardAnalysis } from '../../analysis/log-board/analyze.ts'
 import type { LogBasedElectionResult, LogBoardCell, LogBoardState } from '../../analysis/log-board/board.ts'
-import type { EntryLossPlan } from '../../analysis/log-board/entry-loss.ts'
+import type { LogEntryOverwritePlan } from '../../analysis/log-board/entry-loss.ts'
 import {
   buildScenarioProducingLogs,
   buildScenarioStartingFromLogs,
 } from '../../content/log-board/scenarios.ts'
 import {
   describeElectionResultFromLogs,
-  describeHowLogsWereReached,
   describeWhetherEntryIsSafe,
   explainUnreachableLogs,
+  summarizeRunThatProducesLogs,
 } from '../../content/narration/log-board.ts'
 import { formatNodeName } from '../../core/base/ids.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
@@ -27,7 +27,7 @@ interface Props {
   /** The selected log entry. The panel explains whether it can still be lost. */
   readonly cell: LogBoardCell | null
   readonly onOpen: (run: Scenario) => void
-  readonly onShowLoss: (start: Scenario, loss: EntryLossPlan, cell: LogBoardCell) => void
+  readonly onShowLoss: (start: Scenario, loss: LogEntryOverwritePlan, cell: LogBoardCell) => void
 }
 
 /**
@@ -95,7 +95,7 @@ function Verdict({ result }: { result: LogBoardAnalysis }) {
         <h2>
           <Check className="good" aria-hidden="true" /> A correct cluster can get here
         </h2>
-        <p>{describeHowLogsWereReached(result)}</p>
+        <p>{summarizeRunThatProducesLogs(result)}</p>
       </>
     )
   if (result.kind === 'undecided')
@@ -149,7 +149,7 @@ interface EntrySafetyProps {
   readonly board: LogBoardState
   readonly cell: LogBoardCell
   readonly result: Exclude<LogBoardAnalysis, { kind: 'impossible' }>
-  readonly loss: EntryLossPlan | null
+  readonly loss: LogEntryOverwritePlan | null
   readonly onShowLoss: Props['onShowLoss']
 }
 

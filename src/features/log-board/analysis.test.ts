@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { analyzeLogBoard } from '../../analysis/log-board/analyze.ts'
-import { findEntryLossPlan } from '../../analysis/log-board/entry-loss.ts'
+import { findLogEntryOverwritePlan } from '../../analysis/log-board/entry-loss.ts'
 import { decodeClusterLogsFromUrl } from '../../content/log-board/board-text.ts'
 import { buildScenarioProducingLogs } from '../../content/log-board/scenarios.ts'
 import { serverId } from '../../core/base/ids.ts'
@@ -13,7 +13,7 @@ function analyzeEncodedLogs(encodedLogs: string) {
   if (!decoded.ok) throw new Error(decoded.sentence)
   const { board } = decoded
   const losses = board.map(({ log }, s) =>
-    log.map((_, i) => findEntryLossPlan(board, { server: serverId(s + 1), index: i + 1 })),
+    log.map((_, i) => findLogEntryOverwritePlan(board, { server: serverId(s + 1), index: i + 1 })),
   )
   return { board, result: analyzeLogBoard(board), losses }
 }

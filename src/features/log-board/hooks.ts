@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react'
 import type { LogBoardCell, LogBoardState } from '../../analysis/log-board/board.ts'
-import type { EntryLossPlan } from '../../analysis/log-board/entry-loss.ts'
+import type { LogEntryOverwritePlan } from '../../analysis/log-board/entry-loss.ts'
 import {
   decodeClusterLogsFromUrl,
   encodeClusterLogsForUrl,
@@ -39,7 +39,7 @@ export function useLogAnalysis(board: LogBoardState, onLossScenario: (run: Scena
     return () => opened.close()
   }, [])
   useEffect(() => client.current?.request({ kind: 'analysis', board }), [board])
-  const requestLoss = (start: Scenario, loss: EntryLossPlan, cell: LogBoardCell) =>
+  const requestLoss = (start: Scenario, loss: LogEntryOverwritePlan, cell: LogBoardCell) =>
     client.current?.request({ kind: 'lossScenario', board, start, loss, cell })
   return { analysis, requestLoss }
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { analyzeLogBoard } from '../../analysis/log-board/analyze.ts'
-import { findEntryLossPlan } from '../../analysis/log-board/entry-loss.ts'
+import { findLogEntryOverwritePlan } from '../../analysis/log-board/entry-loss.ts'
 import { decodeClusterLogsFromUrl } from '../../content/log-board/board-text.ts'
 import { serverId } from '../../core/base/ids.ts'
 import { pickLogEntryToExplain } from './analysis.ts'
@@ -12,7 +12,7 @@ function analyzeEncodedLogs(logs: string) {
   if (!decoded.ok) throw new Error(decoded.sentence)
   const { board } = decoded
   const losses = board.map(({ log }, s) =>
-    log.map((_, i) => findEntryLossPlan(board, { server: serverId(s + 1), index: i + 1 })),
+    log.map((_, i) => findLogEntryOverwritePlan(board, { server: serverId(s + 1), index: i + 1 })),
   )
   return { board, result: analyzeLogBoard(board), losses }
 }

@@ -1,6 +1,6 @@
 import type { CommitStatus } from '../../analysis/log-board/analyze.ts'
 import type { LogBoardCell } from '../../analysis/log-board/board.ts'
-import type { EntryLossPlan } from '../../analysis/log-board/entry-loss.ts'
+import type { LogEntryOverwritePlan } from '../../analysis/log-board/entry-loss.ts'
 import {
   describeElectionResultFromLogs,
   describeLeaderHistory,
@@ -92,7 +92,7 @@ function explainCommitStatus(
   commitStatus: CommitStatus,
   holders: number,
   { board }: AnalyzedLogs,
-  loss: EntryLossPlan | null,
+  loss: LogEntryOverwritePlan | null,
 ): string {
   if (commitStatus === 'yes') return 'Every run that ends in these logs commits it.'
   if (commitStatus === 'maybe') return 'A majority has it, but the logs do not tell when it got there.'

@@ -2,7 +2,10 @@ import { useEffect, useState } from 'react'
 import type { Run } from '../../engine/client/run/run.ts'
 import { seekToAdjacentEventOfKind } from '../../services/actions/playback.ts'
 import { createPresentationKeyBindings, type UiCommand } from '../../services/commands/command.ts'
-import { advancePresentation, hasActiveStageToolOrSelection } from '../../services/commands/core-commands.ts'
+import {
+  hasActiveStageToolOrSelection,
+  stepToAdjacentTourStepOrEvent,
+} from '../../services/commands/core-commands.ts'
 import { revealAnswerOrAdvanceTour } from '../../services/tour/questions.ts'
 import {
   finishTour,
@@ -74,7 +77,7 @@ export function usePresentationCommands(endAction: TourEndAction | null): string
     }
   }, [typed, run])
   const next = () => advance(run, endAction)
-  const back = () => advancePresentation(run, -1)
+  const back = () => stepToAdjacentTourStepOrEvent(run, -1)
   const hasSteps = () => getTourStore(run).getState().entries.length > 0
   const hasLeftTour = () => isTourSuspended(run, getTourStore(run).getState())
   useKeyboardCommands({

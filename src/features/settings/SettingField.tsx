@@ -4,7 +4,7 @@ import type { SettingDefinition } from '../../core/scenario/settings/definition.
 import type { UnsafeRaftVariant } from '../../core/scenario/settings/unsafe-variants.ts'
 import { isUnsafeVariantActive } from '../../core/scenario/settings/unsafe-variants.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
-import { UNSAFE_VARIANTS_WITHOUT_OWN_SETTING } from '../../services/actions/settings.ts'
+import { UNSAFE_SETTING_VALUE_VARIANTS } from '../../services/actions/settings.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { OnOffSwitch } from '../../ui/components/OnOffSwitch.tsx'
 import { PaperSectionLink } from '../../ui/components/rich-text.tsx'
@@ -158,7 +158,7 @@ export function UnsafeRaftSettingFields({
   disabled,
   onCommit,
 }: UnsafeOptionFieldsProps) {
-  return UNSAFE_VARIANTS_WITHOUT_OWN_SETTING.map((option) => {
+  return UNSAFE_SETTING_VALUE_VARIANTS.map((option) => {
     const isBroken = isUnsafeVariantActive(option, settings, clocks)
     return (
       <UnsafeOptionField

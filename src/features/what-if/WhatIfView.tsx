@@ -1,7 +1,7 @@
 import { ChevronLeft, ChevronRight, Pause, Play, Undo2, X } from 'lucide-react'
 import { useStore } from 'zustand'
 import { togglePlayback } from '../../services/actions/playback.ts'
-import { type CommandBinding, createPresentationKeyBindings } from '../../services/commands/command.ts'
+import { createPresentationKeyBindings, type ViewCommandHandler } from '../../services/commands/command.ts'
 import { BUILT_IN_UI_COMMANDS, hasActiveStageToolOrSelection } from '../../services/commands/core-commands.ts'
 import { isPresenting, isScreenBlank, uiStore, useUiState } from '../../services/ui-state/ui-store.ts'
 import { Button } from '../../ui/components/Button.tsx'
@@ -173,7 +173,7 @@ function DifferenceButtons() {
 /**
  * Returns the what-if view's command bindings. Playback commands go to the original run, which drives both.
  */
-const comparisonBindings = (comparison: RunComparison): CommandBinding[] => [
+const comparisonBindings = (comparison: RunComparison): ViewCommandHandler[] => [
   ...createPresentationKeyBindings(
     () => goToNextDifference(comparison),
     () => cancelRunComparison(comparison),

@@ -15,7 +15,7 @@ import { getThrottledRunStores } from '../../engine/client/run/throttled-stores.
 import { startSimulationWorker } from '../../engine/client/workers/simulation-client.ts'
 import type { ComparisonOptions } from '../../services/ui-state/ui-store.ts'
 import { useRun } from '../../ui/hooks/run-context.ts'
-import { type LiveRunDifferences, type RunComparison, startRunComparison } from './state/comparison.ts'
+import { type RunComparison, type RunDifferencesSoFar, startRunComparison } from './state/comparison.ts'
 import { describeComparisonOutcomes } from './state/outcome.ts'
 import { autosaveRunComparison } from './state/persistence.ts'
 
@@ -33,7 +33,7 @@ export function useRunComparison(): RunComparison {
 }
 
 /** Subscribes to a slice of the differences between the two compared runs. */
-export function useRunDifferences<T>(selector: (differences: LiveRunDifferences) => T): T {
+export function useRunDifferences<T>(selector: (differences: RunDifferencesSoFar) => T): T {
   return useStore(useRunComparison().differences, selector)
 }
 

@@ -63,7 +63,7 @@ const BREAKABLE_RULE_SETTINGS = RAFT_RULE_SETTING_SECTIONS.flatMap(({ name, rows
  * The unsafe Raft variants that are enabled by an unsafe value of an ordinary setting, such as local reads,
  * rather than by a switch of their own.
  */
-export const UNSAFE_VARIANTS_WITHOUT_OWN_SETTING: readonly UnsafeRaftVariant[] = UNSAFE_RAFT_VARIANTS.filter(
+export const UNSAFE_SETTING_VALUE_VARIANTS: readonly UnsafeRaftVariant[] = UNSAFE_RAFT_VARIANTS.filter(
   (variant) => !BREAKABLE_RULE_SETTINGS.some(({ key }) => key === variant.key),
 )
 

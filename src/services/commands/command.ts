@@ -39,12 +39,12 @@ export interface UiCommand {
  * A view's own handler for a UI command. It replaces the command's default handler and `enabled` check, and
  * optionally its shortcuts.
  */
-export type CommandBinding = Pick<UiCommand, 'id' | 'keys' | 'enabled'> & Required<Pick<UiCommand, 'run'>>
+export type ViewCommandHandler = Pick<UiCommand, 'id' | 'keys' | 'enabled'> & Required<Pick<UiCommand, 'run'>>
 
 /** Lets a view replace the handlers of UI commands and turn off shortcuts that it does not need. */
 export interface ViewCommandOverrides {
   /** The view's own command handlers, tried in order before the defaults. Unknown IDs are ignored. */
-  readonly bindings?: readonly CommandBinding[]
+  readonly bindings?: readonly ViewCommandHandler[]
   /** If set, turns off the default shortcuts of all commands except these. Does not affect `bindings`. */
   readonly only?: readonly UiCommandId[]
 }
@@ -81,7 +81,7 @@ export const createDialogCommand = (
 })
 
 /** Returns a view's handlers for the next, back and blank-screen commands of presentation mode. */
-export function createPresentationKeyBindings(next: () => void, back: () => void): CommandBinding[] {
+export function createPresentationKeyBindings(next: () => void, back: () => void): ViewCommandHandler[] {
   const enabled = () => isPresenting()
   return [
     { id: 'presentation.next', enabled, run: next },

@@ -46,13 +46,13 @@ export const BUILT_IN_UI_COMMANDS: readonly UiCommand[] = [
       id: 'time.nextMainEvent',
       label: 'Next main event',
       keys: ['Shift+ArrowRight', 'PageDown'],
-      run: (run) => advancePresentation(run, 1),
+      run: (run) => stepToAdjacentTourStepOrEvent(run, 1),
     },
     {
       id: 'time.previousMainEvent',
       label: 'Previous main event',
       keys: ['Shift+ArrowLeft', 'PageUp'],
-      run: (run) => advancePresentation(run, -1),
+      run: (run) => stepToAdjacentTourStepOrEvent(run, -1),
     },
     { id: 'time.slower', label: 'Slower', keys: ['['], run: (run) => stepPlaybackSpeed(run, 1) },
     { id: 'time.faster', label: 'Faster', keys: [']'], run: (run) => stepPlaybackSpeed(run, -1) },
@@ -152,7 +152,7 @@ export const BUILT_IN_UI_COMMANDS: readonly UiCommand[] = [
  * Moves to the next (1) or previous (−1) tour step. If there is no such step, moves to the next or previous
  * notable event instead.
  */
-export function advancePresentation(run: Run, direction: 1 | -1): void {
+export function stepToAdjacentTourStepOrEvent(run: Run, direction: 1 | -1): void {
   const moved = direction === 1 ? revealAnswerOrAdvanceTour(run) : goToAdjacentTourStep(run, -1)
   if (!moved) void seekToAdjacentEventOfKind(run, 'notable', direction)
 }

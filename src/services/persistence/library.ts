@@ -1,4 +1,4 @@
-import { LIBRARY_CHAPTERS } from '../../content/library/entry.ts'
+import { SCENARIO_LIBRARY_CHAPTERS } from '../../content/library/entry.ts'
 import { type LibraryEntry, SCENARIO_LIBRARY } from '../../content/library/library.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { DEFAULT_SCENARIO } from '../../core/scenario/scenario.ts'
@@ -9,7 +9,7 @@ interface LibraryGroup {
 }
 
 /** The built-in scenarios, grouped by chapter. */
-export const SCENARIO_LIBRARY_GROUPS: readonly LibraryGroup[] = LIBRARY_CHAPTERS.map((name) => ({
+export const SCENARIO_LIBRARY_GROUPS: readonly LibraryGroup[] = SCENARIO_LIBRARY_CHAPTERS.map((name) => ({
   name,
   entries: SCENARIO_LIBRARY.filter(({ chapter }) => chapter === name),
 }))

@@ -2,7 +2,7 @@ import { unreachable } from '../../core/base/assert.ts'
 import { type ServerId, serverId } from '../../core/base/ids.ts'
 import type { SelectedServerOrMessage } from '../../core/scenario/scenario.ts'
 import type { Run } from '../../engine/client/run/run.ts'
-import type { StageTool } from '../../engine/client/run/state.ts'
+import type { ClusterDiagramTool } from '../../engine/client/run/state.ts'
 import { crashOrRestartServer, triggerElectionTimeout } from '../actions/cluster.ts'
 import { addIntervention } from '../actions/edit.ts'
 import { toggleTourStepHighlight } from '../tour/step-editing.ts'
@@ -38,7 +38,7 @@ export function selectAndOpenSidePanel(run: Run, selection: SelectedServerOrMess
  * Activates or deactivates a pointer tool of the cluster diagram. If a server is selected, the `crash` and
  * `timeout` tools are applied to that server immediately instead.
  */
-export function toggleStageTool(run: Run, tool: StageTool): void {
+export function toggleStageTool(run: Run, tool: ClusterDiagramTool): void {
   const { frame, tool: current } = run.state.getState()
   const selected = getSelectedServerId(run)
   if (selected !== null && tool === 'crash') return crashOrRestartServer(run, selected)

@@ -5,7 +5,7 @@ import type { TourStep } from '../../core/scenario/tour-step.ts'
 import { Run } from '../../engine/client/run/run.ts'
 import type { Frame } from '../../engine/protocol/protocol.ts'
 import { buildInitialFrame } from '../../engine/worker/testing/in-process-worker.ts'
-import { listViolationFrames, shouldShowViolation } from './violations.ts'
+import { listFramesWithVisibleViolations, shouldShowViolation } from './violations.ts'
 
 const run = new Run()
 
@@ -14,7 +14,7 @@ function showFrame(events: number, what: 'nothing' | 'end', playing = false, epo
   const end = what === 'end' ? ({ violation: null } as Frame['end']) : null
   const frame: Frame = { ...buildInitialFrame(DEFAULT_SCENARIO), epoch, events, end }
   run.state.setState({ frame, playing })
-  return listViolationFrames(run, frame).map((shown) => shown.events)
+  return listFramesWithVisibleViolations(run, frame).map((shown) => shown.events)
 }
 
 test('a violation stays visible while rewinding, until playback resumes', () => {

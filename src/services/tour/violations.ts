@@ -49,7 +49,7 @@ const isBefore = (frame: Frame, last: Frame | null): last is Frame =>
  * Returns up to two frames whose safety violations the UI should show: the given frame, and a later one if
  * the user has rewound from its violation.
  */
-export function listViolationFrames(run: Run, frame: Frame): readonly Frame[] {
+export function listFramesWithVisibleViolations(run: Run, frame: Frame): readonly Frame[] {
   const { frame: last } = getLastViolation(run)
   const tour = getTourStore(run).getState()
   return [

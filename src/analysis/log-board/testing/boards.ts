@@ -5,7 +5,7 @@ import { BASIC_CLUSTER_SETTINGS } from '../../../core/simulation/settings.ts'
 import { World } from '../../../core/simulation/world.ts'
 import { type CommitStatus, computeCommitStatuses } from '../analyze.ts'
 import type { LogBoardState } from '../board.ts'
-import { findHistoryProducingLogs } from '../history.ts'
+import { findLeaderHistoryProducingLogs } from '../history.ts'
 
 /** Builds a `LogBoardState` from one string per log, where each digit is an entry's term, such as `112`. */
 export const logBoardFromStrings = (
@@ -26,7 +26,7 @@ interface Reached {
 }
 
 /**
- * Tests `findHistoryProducingLogs` against a brute-force model that runs Raft one term at a time. Returns the
+ * Tests `findLeaderHistoryProducingLogs` against a brute-force model that runs Raft one term at a time. Returns the
  * sets of logs on which the two disagree.
  * @param until Each server's currentTerm, in ascending order.
  */
@@ -49,7 +49,7 @@ export function checkLogBoardAgainstTermModel(
     if (key !== canonicalOrder(logs, until).join()) continue
     const expected = expectedCommitStatuses(logs, reached.get(key))
     const board = logBoardFromStrings(logs, until)
-    const found = findHistoryProducingLogs(board) === null ? null : computeCommitStatuses(board)
+    const found = findLeaderHistoryProducingLogs(board) === null ? null : computeCommitStatuses(board)
     if (JSON.stringify(found) !== JSON.stringify(expected)) mismatches.push(key)
   }
   return mismatches

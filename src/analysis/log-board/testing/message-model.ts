@@ -1,7 +1,7 @@
 import { serverId, type Term } from '../../../core/base/ids.ts'
 import { computeCommitStatuses } from '../analyze.ts'
 import type { LogBoardState } from '../board.ts'
-import { findHistoryProducingLogs } from '../history.ts'
+import { findLeaderHistoryProducingLogs } from '../history.ts'
 import {
   expectedCommitStatuses,
   generateAllPossibleLogs,
@@ -144,7 +144,7 @@ function withSent(state: State, term: number, change: Partial<TermMessages>): St
 }
 
 /**
- * Tests `findHistoryProducingLogs` against a brute-force model that runs Raft one message at a time. Returns
+ * Tests `findLeaderHistoryProducingLogs` against a brute-force model that runs Raft one message at a time. Returns
  * the log boards on which the two disagree.
  */
 export function checkLogBoardAgainstMessageModel(
@@ -176,7 +176,7 @@ export function checkLogBoardAgainstMessageModel(
           board.map(({ log }) => log.join('')),
           reached.get(key),
         )
-        const found = findHistoryProducingLogs(board) === null ? null : computeCommitStatuses(board)
+        const found = findLeaderHistoryProducingLogs(board) === null ? null : computeCommitStatuses(board)
         if (JSON.stringify(found) !== JSON.stringify(expected)) mismatches.push(key)
       }
   }

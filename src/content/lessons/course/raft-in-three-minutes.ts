@@ -7,10 +7,10 @@ import {
 } from '../../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightServers } from '../../../core/scenario/tour-step.ts'
 import {
+  createLessonScene,
+  createLessonStep,
   type Lesson,
   lessonActionPrompt,
-  lessonScene,
-  lessonStep,
   multipleChoiceQuestion,
 } from '../lesson.ts'
 
@@ -25,7 +25,7 @@ export const raftInThreeMinutesLesson: Lesson = {
   thumbnail: 'f1 L1 f1 f1 f1',
   misconception: 'Raft is too complicated to understand quickly.',
   scenes: [
-    lessonScene(
+    createLessonScene(
       {
         seed: DEFAULT_SCENARIO.seed,
         settings: { ...DEFAULT_SCENARIO.settings, noOp: false },
@@ -34,13 +34,13 @@ export const raftInThreeMinutesLesson: Lesson = {
           scheduleAtMs(360, crashServer(3)),
         ],
       },
-      lessonStep(1, 'Five servers keep **the same list**. If one crashes, the others still have it.'),
-      lessonStep(
+      createLessonStep(1, 'Five servers keep **the same list**. If one crashes, the others still have it.'),
+      createLessonStep(
         151,
         'They need one **leader**. Each ring shows how long a server still waits. S3’s ring runs out first.',
         { targets: highlightServers(3), claims: { leaders: [], terms: { 3: 0 } } },
       ),
-      lessonStep(160, 'So S3 asks the others: may I lead? Each server has **one vote**.', {
+      createLessonStep(160, 'So S3 asks the others: may I lead? Each server has **one vote**.', {
         targets: highlightServers(3),
         question: multipleChoiceQuestion(
           'How many of the five votes does S3 need?',
@@ -50,7 +50,7 @@ export const raftInThreeMinutesLesson: Lesson = {
         ),
         claims: { leaders: [], terms: { 3: 1 } },
       }),
-      lessonStep(
+      createLessonStep(
         201,
         'S3 has three votes, so **it leads**. Its messages refill the other rings, so the others wait.',
         {
@@ -58,7 +58,7 @@ export const raftInThreeMinutesLesson: Lesson = {
           claims: { leaders: [3] },
         },
       ),
-      lessonStep(
+      createLessonStep(
         259,
         'You are a client. The leader writes your command into its list, the **log**. Then it sends copies to the others.',
         {
@@ -67,7 +67,7 @@ export const raftInThreeMinutesLesson: Lesson = {
           claims: { leaders: [3], committed: 0 },
         },
       ),
-      lessonStep(
+      createLessonStep(
         355,
         'x←7 means: x becomes 7. The leader has copied its new entry to a majority, so it is **committed**: it can no longer be lost.',
         {
@@ -81,13 +81,13 @@ export const raftInThreeMinutesLesson: Lesson = {
           claims: { committed: 1, stored: { index: 1, term: 1, on: [1, 2, 3, 4, 5] } },
         },
       ),
-      lessonStep(359, 'Without a leader, the other four will hear nothing. Their rings will run out.', {
+      createLessonStep(359, 'Without a leader, the other four will hear nothing. Their rings will run out.', {
         targets: highlightServers(3),
         shows: ['logs'],
         question: lessonActionPrompt('Crash the leader.', 'Crash S3', 3),
         claims: { leaders: [3] },
       }),
-      lessonStep(
+      createLessonStep(
         590,
         'S2 leads now, and **x = 7 is in its log**. That is Raft: one leader, majorities, and equal logs.',
         {

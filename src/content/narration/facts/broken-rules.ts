@@ -7,13 +7,16 @@ import type {
 } from '../../../core/raft/model/facts.ts'
 import type { BreakableRule } from '../../../core/raft/model/settings.ts'
 import { boldText, formatPossessiveNodeName, type SentencePartInput } from '../sentence.ts'
-import { type FactFormatters, factDescription } from './fact-description.ts'
+import { createFactDescription, type FactFormatters } from './fact-description.ts'
 
 /** Formatters for deliberately broken rules and the invariant violations they lead to (Raft Figure 3). */
 export const BROKEN_RULE_FORMATTERS: FactFormatters<(RuleBrokenFact | InvariantViolationFact)['kind']> = {
-  RuleBroken: ({ broken }) => factDescription('breaks a rule: it ', boldText(BROKEN_RULE_TEXT[broken])),
+  RuleBroken: ({ broken }) => createFactDescription('breaks a rule: it ', boldText(BROKEN_RULE_TEXT[broken])),
   Impossible: ({ what }) =>
-    factDescription(...describeImpossibility(what), ` Raft rules this out: ${describeInvariant(what)}.`),
+    createFactDescription(
+      ...describeImpossibility(what),
+      ` Raft rules this out: ${describeInvariant(what)}.`,
+    ),
 }
 
 /** A phrase for each Raft rule that can be deliberately broken, completing "S1 breaks a rule: it …". */

@@ -16,16 +16,16 @@ import {
   pluralize,
 } from '../sentence.ts'
 import {
+  createFactDescription,
+  createFactDescriptionWithSummary,
   type FactDescription,
   type FactFormatters,
   type FactOfKind,
-  factDescription,
-  factDescriptionWithSummary,
 } from './fact-description.ts'
 
 const SERVER_SIDE: FactFormatters<CommandHandlingFact['kind']> = {
   CommandAppended: ({ server, client, index, term, command }) =>
-    factDescriptionWithSummary(
+    createFactDescriptionWithSummary(
       [
         `${formatNodeName(server)} adds ${formatClientCommand(command)} to its log.`,
         'It is not committed yet.',
@@ -35,7 +35,7 @@ const SERVER_SIDE: FactFormatters<CommandHandlingFact['kind']> = {
     ),
   CommandRedirected: ({ server, client, leader }) =>
     leader === null
-      ? factDescriptionWithSummary(
+      ? createFactDescriptionWithSummary(
           [
             `${formatNodeName(server)} sends ${formatNodeName(client)} away.`,
             'It does not lead, and knows of no leader.',
@@ -43,7 +43,7 @@ const SERVER_SIDE: FactFormatters<CommandHandlingFact['kind']> = {
           boldText(`turned ${formatNodeName(client)} away`),
           ': it does not lead, and knows of no leader',
         )
-      : factDescriptionWithSummary(
+      : createFactDescriptionWithSummary(
           [
             `${formatNodeName(server)} sends ${formatNodeName(client)} to ${formatNodeName(leader)}.`,
             'Only the leader takes commands.',
@@ -52,13 +52,13 @@ const SERVER_SIDE: FactFormatters<CommandHandlingFact['kind']> = {
           ': only the leader takes commands',
         ),
   CommandAnswered: ({ client, index, command, result, skipped }) =>
-    factDescription(
+    createFactDescription(
       boldText(`answered ${formatPossessiveNodeName(client)} ${formatClientCommand(command)}`),
       `: ${formatCommandResult(command, result)}`,
       skipped === null ? `; entry ${index} is applied` : '',
     ),
   CommandHeldOff: ({ client, to }) =>
-    factDescription(
+    createFactDescription(
       boldText(`asked ${formatNodeName(client)} to retry`),
       `: leadership is moving to ${formatNodeName(to)}`,
     ),
@@ -73,16 +73,19 @@ const SERVER_SIDE: FactFormatters<CommandHandlingFact['kind']> = {
             `${formatPossessiveNodeName(client)} session is over.`,
             `the session of ${formatPossessiveNodeName(client)} request ${serial} is over`,
           ]
-    return factDescriptionWithSummary(
+    return createFactDescriptionWithSummary(
       [`${formatNodeName(server)} skips entry ${index}.`, summary],
       boldText(`did not apply entry ${index}`),
       `: ${technical}`,
     )
   },
   SessionOpened: ({ client, session }) =>
-    factDescription(boldText(`opened a session for ${formatNodeName(client)}`), ` with entry ${session}`),
+    createFactDescription(
+      boldText(`opened a session for ${formatNodeName(client)}`),
+      ` with entry ${session}`,
+    ),
   SessionEnded: ({ server, client, session }) =>
-    factDescriptionWithSummary(
+    createFactDescriptionWithSummary(
       [
         `${formatNodeName(server)} ends ${formatPossessiveNodeName(client)} session.`,
         'It was unused for the longest time.',
@@ -94,30 +97,30 @@ const SERVER_SIDE: FactFormatters<CommandHandlingFact['kind']> = {
 
 const CLIENT_SIDE: FactFormatters<ClientSideFact['kind']> = {
   ClientSent: ({ command, server, attempt }) =>
-    factDescription(
+    createFactDescription(
       boldText(`sent ${formatClientCommand(command)}`),
       ` to ${formatNodeName(server)}`,
       attempt > 1 ? ` (attempt ${attempt})` : '',
     ),
   ClientSentOn: ({ command, server, leader }) =>
-    factDescription(
+    createFactDescription(
       boldText(`sent ${formatClientCommand(command)} to ${formatNodeName(leader)}`),
       `: ${formatNodeName(server)} said that ${formatNodeName(leader)} leads`,
     ),
   ClientIgnoredRedirect: ({ command, leader, next }) =>
-    factDescription(
+    createFactDescription(
       boldText(`sent ${formatClientCommand(command)} to ${formatNodeName(next)}`),
       `: it was redirected to ${formatNodeName(leader)}, which it had already tried twice`,
     ),
   ClientToldNoLeader: (fact) => describeRetry(fact, `${formatNodeName(fact.server)} knows of no leader`),
   ClientToldToWait: (fact) => describeRetry(fact, `${formatNodeName(fact.server)} cannot take it now`),
   ClientNeedsSession: ({ command }) =>
-    factDescription(
+    createFactDescription(
       boldText(`cannot send ${formatClientCommand(command)} yet`),
       ': it needs a session first',
     ),
   ClientLostSession: ({ client, command }) =>
-    factDescriptionWithSummary(
+    createFactDescriptionWithSummary(
       [
         `${formatNodeName(client)} gives up ${formatClientCommand(command)}.`,
         'It cannot know whether it took effect.',
@@ -126,7 +129,7 @@ const CLIENT_SIDE: FactFormatters<ClientSideFact['kind']> = {
       ': its session is over, so it cannot know whether it took effect',
     ),
   ClientTimedOut: ({ client, server, command, waited }) =>
-    factDescriptionWithSummary(
+    createFactDescriptionWithSummary(
       [
         `${formatNodeName(client)} stops waiting for ${formatNodeName(server)}.`,
         'It sends its command again.',
@@ -135,7 +138,7 @@ const CLIENT_SIDE: FactFormatters<ClientSideFact['kind']> = {
       `: no answer to ${formatClientCommand(command)} within ${describeDuration(waited)}`,
     ),
   ClientGaveUp: ({ client, command, waited }) =>
-    factDescriptionWithSummary(
+    createFactDescriptionWithSummary(
       [
         `${formatNodeName(client)} gives up ${formatClientCommand(command)}.`,
         'It does not know the outcome.',
@@ -144,7 +147,8 @@ const CLIENT_SIDE: FactFormatters<ClientSideFact['kind']> = {
       `: no result after ${describeDuration(waited)}; it cannot know whether the command takes effect`,
     ),
   ClientAnswered: describeAnswer,
-  ClientReplyIgnored: ({ server }) => factDescription(`ignored a late answer from ${formatNodeName(server)}`),
+  ClientReplyIgnored: ({ server }) =>
+    createFactDescription(`ignored a late answer from ${formatNodeName(server)}`),
 }
 
 /** Formatters for client requests, replies, retries and sessions (Raft §8). */
@@ -154,12 +158,12 @@ const describeRetry = (
   { command }: FactOfKind<'ClientToldNoLeader' | 'ClientToldToWait'>,
   reason: string,
 ): FactDescription =>
-  factDescription(boldText(`will retry ${formatClientCommand(command)} later`), `: ${reason}`)
+  createFactDescription(boldText(`will retry ${formatClientCommand(command)} later`), `: ${reason}`)
 
 function describeAnswer(fact: FactOfKind<'ClientAnswered'>): FactDescription {
   const { server, command, result, took, stale } = fact
   const answer = formatCommandResult(command, result)
-  return factDescriptionWithSummary(
+  return createFactDescriptionWithSummary(
     summarizeAnswer(fact),
     boldText(`got ${formatPossessiveNodeName(server)} answer to ${formatClientCommand(command)}`),
     `: ${answer}, after ${describeDuration(took)}`,
@@ -192,12 +196,12 @@ function summarizeAnswer({
 /** Text formatters for client reads that bypass the log: ReadIndex, lease and local reads (Thesis §6.4). */
 export const CLIENT_READ_FACT_FORMATTERS: FactFormatters<ReadOnlyQueryFact['kind']> = {
   ReadStarted: (fact) =>
-    factDescription(
+    createFactDescription(
       boldText(`keeps ${formatPossessiveNodeName(fact.client)} get ${fact.key} waiting`),
       `: ${describeReadQuorum(fact)} must confirm that it still leads (readIndex ${fact.index})`,
     ),
   ReadHeld: ({ server, client, key, term }) =>
-    factDescriptionWithSummary(
+    createFactDescriptionWithSummary(
       [
         `${formatNodeName(server)} cannot answer ${formatNodeName(client)} yet.`,
         'It does not know what is committed.',
@@ -206,21 +210,21 @@ export const CLIENT_READ_FACT_FORMATTERS: FactFormatters<ReadOnlyQueryFact['kind
       `: no entry of its own term ${term} is committed yet`,
     ),
   LeaseOver: ({ client, key }) =>
-    factDescription(
+    createFactDescription(
       boldText('has no lease now'),
       `: for ${formatPossessiveNodeName(client)} get ${key}, the others must first confirm that it leads`,
     ),
   ReadAnswered: ({ server, client, key, value, index, way }) => {
     const found = value === null ? `there is no ${key}` : `${key} is ${value}`
     const [summary, technical] = explainRead(way)
-    return factDescriptionWithSummary(
+    return createFactDescriptionWithSummary(
       [`${formatNodeName(server)} answers ${formatNodeName(client)}: ${found}.`, summary],
       boldText(`answered ${formatNodeName(client)}: ${found}`),
       `, as of entry ${index}; ${technical}`,
     )
   },
   ReadsDropped: ({ count }) =>
-    factDescription(boldText(`turned ${pluralize(count, 'read')} away`), ': it no longer leads'),
+    createFactDescription(boldText(`turned ${pluralize(count, 'read')} away`), ': it no longer leads'),
 }
 
 function describeReadQuorum({ askedOf }: FactOfKind<'ReadStarted'>): string {

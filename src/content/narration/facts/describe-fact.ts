@@ -11,7 +11,7 @@ import {
   LEADERSHIP_TRANSFER_FORMATTERS,
   PRE_VOTE_FACT_FORMATTERS,
 } from './elections.ts'
-import { type FactDescription, type FactFormatters, factDescription } from './fact-description.ts'
+import { createFactDescription, type FactDescription, type FactFormatters } from './fact-description.ts'
 import { MEMBERSHIP_FACT_FORMATTERS } from './membership.ts'
 import {
   COMMIT_FACT_FORMATTERS,
@@ -72,22 +72,22 @@ export function describeEventWithoutFacts(trigger: ExecutedEvent['what']): Event
       // This is the only client event that produces no fact.
       return quietSentence(
         formatNodeName(trigger.client),
-        factDescription(boldText('sent no new command'), ': too many are still unanswered'),
+        createFactDescription(boldText('sent no new command'), ': too many are still unanswered'),
       )
     case 'Disk':
       return quietSentence(
         formatNodeName(trigger.server),
-        factDescription(boldText('finished writing'), ' to disk'),
+        createFactDescription(boldText('finished writing'), ' to disk'),
       )
     case 'Timer':
       return quietSentence(
         formatNodeName(trigger.server),
-        factDescription(boldText('had nothing to do'), ' when a timer ran out'),
+        createFactDescription(boldText('had nothing to do'), ' when a timer ran out'),
       )
     case 'Arrival':
     case 'Loss':
     case 'Act':
-      return quietSentence('', factDescription(boldText('Nothing changed')))
+      return quietSentence('', createFactDescription(boldText('Nothing changed')))
     default:
       return unreachable(trigger)
   }

@@ -20,12 +20,12 @@ import {
   spellOutNumber,
 } from '../sentence.ts'
 import {
+  createFactDescription,
+  createFactDescriptionWithSummary,
   describeReplyWaitingForDisk,
   type FactDescription,
   type FactFormatters,
   type FactOfKind,
-  factDescription,
-  factDescriptionWithSummary,
 } from './fact-description.ts'
 
 /** Formatters for term changes, votes and elections (Raft §5.1, §5.2, §5.4.1). */
@@ -33,7 +33,7 @@ export const ELECTION_FACT_FORMATTERS: FactFormatters<ElectionFact['kind']> = {
   BecameCandidate: (fact) => {
     const { server, term, again } = fact
     const [summary, reason] = explainCandidacy(fact)
-    return factDescriptionWithSummary(
+    return createFactDescriptionWithSummary(
       [`${formatNodeName(server)} starts ${again ? 'another' : 'an'} election.`, summary],
       boldText(again ? 'became a candidate again' : 'became a candidate'),
       ` in term ${term}: ${reason}`,
@@ -41,21 +41,23 @@ export const ELECTION_FACT_FORMATTERS: FactFormatters<ElectionFact['kind']> = {
     )
   },
   LeaderHasNoElectionTimer: ({ server, term }) =>
-    factDescriptionWithSummary(
+    createFactDescriptionWithSummary(
       [`${formatNodeName(server)} cannot time out.`, 'It is the leader.'],
       boldText('has no election timer'),
       `: it leads term ${term}`,
     ),
   VoteRetried: ({ to, rule, heldFor }) =>
     heldFor !== undefined
-      ? factDescription(`queued another vote request for ${formatNodeName(to)}: it is waiting for the disk`)
-      : factDescription(
+      ? createFactDescription(
+          `queued another vote request for ${formatNodeName(to)}: it is waiting for the disk`,
+        )
+      : createFactDescription(
           `asked ${formatNodeName(to)} again for its ${rule === 'D 9.6' ? 'pre-vote' : 'vote'}: no answer yet`,
         ),
   VoteGranted: describeVoteGrant,
   VoteRefused: (fact) => {
     const [summary, reason] = explainVoteRefusal(fact.why, fact)
-    return factDescriptionWithSummary(
+    return createFactDescriptionWithSummary(
       [`${formatNodeName(fact.server)} does not vote for ${formatNodeName(fact.candidate)}.`, summary],
       boldText(`refused ${formatPossessiveNodeName(fact.candidate)} vote request`),
       `: ${reason}`,
@@ -63,15 +65,15 @@ export const ELECTION_FACT_FORMATTERS: FactFormatters<ElectionFact['kind']> = {
     )
   },
   VoteCounted: (fact) =>
-    factDescription(`got ${formatPossessiveNodeName(fact.voter)} vote: ${formatVoteTally(fact)}`),
+    createFactDescription(`got ${formatPossessiveNodeName(fact.voter)} vote: ${formatVoteTally(fact)}`),
   OwnVoteWritten: (fact) =>
-    factDescription(`counted its own vote, now that it is on disk: ${formatVoteTally(fact)}`),
+    createFactDescription(`counted its own vote, now that it is on disk: ${formatVoteTally(fact)}`),
   VoteDenied: ({ voter, term }) =>
-    factDescription(`did not get ${formatPossessiveNodeName(voter)} vote in term ${term}`),
+    createFactDescription(`did not get ${formatPossessiveNodeName(voter)} vote in term ${term}`),
   VoteReplyIgnored: ({ voter, granted, why, rule }) => {
     // A reply to a PreVote request is not a vote (Thesis §9.6).
     const answer = rule === 'D 9.6' ? 'answer' : granted ? 'vote' : 'refusal'
-    return factDescription(
+    return createFactDescription(
       `ignored ${formatPossessiveNodeName(voter)} ${answer}: ${IGNORED_VOTE_REASONS[why]}`,
     )
   },
@@ -80,12 +82,12 @@ export const ELECTION_FACT_FORMATTERS: FactFormatters<ElectionFact['kind']> = {
   YieldedToLeader: ({ server, rule, leader, term }) => {
     // A pre-candidate never started an election, so it has none to give up.
     if (rule === 'D 9.6')
-      return factDescriptionWithSummary(
+      return createFactDescriptionWithSummary(
         [`${formatNodeName(server)} no longer wants to lead.`, `${formatNodeName(leader)} leads already.`],
         boldText('abandoned its pre-vote'),
         `: ${formatNodeName(leader)} leads term ${term}`,
       )
-    return factDescriptionWithSummary(
+    return createFactDescriptionWithSummary(
       [`${formatNodeName(server)} gives up its election.`, `${formatNodeName(leader)} has won term ${term}.`],
       boldText('became a follower again'),
       `: ${formatNodeName(leader)} was elected leader of term ${term}`,
@@ -97,10 +99,10 @@ function describeNewLeader({ server, term, voters, servers }: FactOfKind<'Became
   const leads = `${formatNodeName(server)} leads now.`
   const elected = boldText(`was elected leader of term ${term}`)
   // An imported trace may not record the votes.
-  if (voters.length === 0) return factDescriptionWithSummary([leads], elected)
+  if (voters.length === 0) return createFactDescriptionWithSummary([leads], elected)
   const others = voters.filter((voter) => voter !== server)
   const count = capitalize(spellOutNumber(voters.length))
-  return factDescriptionWithSummary(
+  return createFactDescriptionWithSummary(
     [
       leads,
       servers === 1
@@ -141,14 +143,14 @@ function explainCandidacy({ why, term, again, waited }: FactOfKind<'BecameCandid
 function describeVoteGrant(fact: FactOfKind<'VoteGranted'>): FactDescription {
   const { server, candidate, term, again, mayHaveVoted, broke = [] } = fact
   if (again)
-    return factDescription(
+    return createFactDescription(
       `repeated its vote for ${formatNodeName(candidate)} in term ${term}`,
       describeReplyWaitingForDisk(fact),
     )
   const unused = mayHaveVoted ? 'it had no record of a vote' : 'it had not voted yet'
   const isFirst = !broke.includes('voteTwice')
   const reasons = [...(isFirst ? [unused] : []), ...explainLogCheck(candidate, broke)]
-  return factDescriptionWithSummary(
+  return createFactDescriptionWithSummary(
     [
       `${formatNodeName(server)} votes for ${formatNodeName(candidate)}.`,
       ...(isFirst ? ['Each server has one vote in a term.'] : []),
@@ -238,20 +240,20 @@ function describeTermChange({
   const newer = `A newer term has begun: term ${term}.`
   switch (role) {
     case 'leader':
-      return factDescriptionWithSummary(
+      return createFactDescriptionWithSummary(
         [`${formatNodeName(server)} no longer leads.`, newer],
         boldText('stepped down'),
         reason,
       )
     case 'candidate':
-      return factDescriptionWithSummary(
+      return createFactDescriptionWithSummary(
         [`${formatNodeName(server)} gives up its election.`, newer],
         boldText('gave up its election'),
         reason,
       )
     case 'pre-candidate':
     case 'follower':
-      return factDescription(boldText(`moved to term ${term}`), reason)
+      return createFactDescription(boldText(`moved to term ${term}`), reason)
     default:
       return unreachable(role)
   }
@@ -263,14 +265,14 @@ function describeTermChange({
  */
 export const PRE_VOTE_FACT_FORMATTERS: FactFormatters<(PreVoteFact | LeaderEligibilityFact)['kind']> = {
   PreVoteStarted: (fact) =>
-    factDescriptionWithSummary(
+    createFactDescriptionWithSummary(
       [`${formatNodeName(fact.server)} asks whether it could win.`, 'Its term stays the same.'],
       boldText(`started ${fact.again ? 'another' : 'a'} pre-vote for term ${fact.term}`),
       `: ${explainPreVote(fact)}`,
     ),
   PreVoteGranted: ({ candidate, term, broke }) => {
     const reason = ['it hears no leader', ...explainLogCheck(candidate, broke)].join(', and ')
-    return factDescription(
+    return createFactDescription(
       boldText(`would vote for ${formatNodeName(candidate)} in term ${term}`),
       `: ${reason}`,
     )
@@ -278,26 +280,26 @@ export const PRE_VOTE_FACT_FORMATTERS: FactFormatters<(PreVoteFact | LeaderEligi
   PreVoteRefused: (fact) => {
     const [summary, reason] = explainVoteRefusal(fact.why, fact)
     const candidate = formatNodeName(fact.candidate)
-    return factDescriptionWithSummary(
+    return createFactDescriptionWithSummary(
       [`${formatNodeName(fact.server)} would not vote for ${candidate}.`, summary],
       boldText(`refused ${formatPossessiveNodeName(fact.candidate)} pre-vote`),
       `: ${reason}`,
     )
   },
   PreVoteCounted: (fact) =>
-    factDescription(`got ${formatPossessiveNodeName(fact.voter)} pre-vote: ${formatVoteTally(fact)}`),
+    createFactDescription(`got ${formatPossessiveNodeName(fact.voter)} pre-vote: ${formatVoteTally(fact)}`),
   PreVoteDenied: ({ voter, term }) =>
-    factDescription(`did not get ${formatPossessiveNodeName(voter)} pre-vote for term ${term}`),
+    createFactDescription(`did not get ${formatPossessiveNodeName(voter)} pre-vote for term ${term}`),
   SteppedDown: ({ server, why }) => {
     const [summary, technical] = explainStepDown(why)
-    return factDescriptionWithSummary(
+    return createFactDescriptionWithSummary(
       [`${formatNodeName(server)} no longer leads.`, summary],
       boldText('stepped down'),
       `: ${technical}`,
     )
   },
   NotStanding: ({ why }) =>
-    factDescription(boldText('does not start an election'), `: ${NO_ELECTION_REASONS[why]}`),
+    createFactDescription(boldText('does not start an election'), `: ${NO_ELECTION_REASONS[why]}`),
 }
 
 const NO_ELECTION_REASONS: Readonly<Record<FactOfKind<'NotStanding'>['why'], string>> = {
@@ -329,14 +331,14 @@ function explainStepDown(reason: FactOfKind<'SteppedDown'>['why']): readonly [st
 /** Formatters for leadership transfer (Thesis §3.10). */
 export const LEADERSHIP_TRANSFER_FORMATTERS: FactFormatters<LeadershipTransferFact['kind']> = {
   TransferStarted: ({ server, to, behind }) =>
-    factDescriptionWithSummary(
+    createFactDescriptionWithSummary(
       [`${formatNodeName(server)} hands leadership over to ${formatNodeName(to)}.`, 'Commands have to wait.'],
       boldText(`started to hand leadership over to ${formatNodeName(to)}`),
       ', and takes no commands until then',
       behind ? `; ${formatNodeName(to)} must acknowledge the rest of the log first` : '',
     ),
   TransferRefused: (fact) =>
-    factDescriptionWithSummary(
+    createFactDescriptionWithSummary(
       [
         `${formatNodeName(fact.server)} does not hand leadership over.`,
         `${capitalize(explainTransferRefusal(fact))}.`,
@@ -347,7 +349,7 @@ export const LEADERSHIP_TRANSFER_FORMATTERS: FactFormatters<LeadershipTransferFa
       `: ${explainTransferRefusal(fact)}`,
     ),
   TimeoutNowSent: ({ server, to }) =>
-    factDescriptionWithSummary(
+    createFactDescriptionWithSummary(
       [
         `${formatNodeName(server)} tells ${formatNodeName(to)} to start an election.`,
         `${formatNodeName(to)} acknowledged the whole log.`,
@@ -356,17 +358,17 @@ export const LEADERSHIP_TRANSFER_FORMATTERS: FactFormatters<LeadershipTransferFa
       `: ${formatNodeName(to)} has acknowledged the whole log`,
     ),
   TimeoutNowTaken: ({ server, leader }) =>
-    factDescriptionWithSummary(
+    createFactDescriptionWithSummary(
       [`${formatNodeName(server)} does not wait for a timeout.`, 'The leader asked it to take over.'],
       boldText('did not wait for its election timer'),
       `: leader ${formatNodeName(leader)} told it to start an election`,
     ),
   TimeoutNowIgnored: ({ leader, why }) =>
-    factDescription(
+    createFactDescription(
       `ignored ${formatPossessiveNodeName(leader)} TimeoutNow: ${IGNORED_TIMEOUT_NOW_REASONS[why]}`,
     ),
   TransferAbandoned: ({ server, to }) =>
-    factDescriptionWithSummary(
+    createFactDescriptionWithSummary(
       [`${formatNodeName(server)} stays leader.`, `It did not see ${formatNodeName(to)} take over in time.`],
       boldText('abandoned the transfer'),
       `, and takes commands again: it did not see ${formatNodeName(to)} take over within an election timeout`,

@@ -27,13 +27,13 @@ export const describeReplyWaitingForDisk = ({ heldFor }: FactAnnotations): strin
   heldFor === undefined ? '' : '; the reply is waiting for its disk'
 
 /** Builds an event description from its technical sentence alone, without a beginner-friendly summary. */
-export const factDescription = (...pieces: readonly SentencePartInput[]): FactDescription => ({
+export const createFactDescription = (...pieces: readonly SentencePartInput[]): FactDescription => ({
   summary: [],
   parts: toSentenceParts(pieces),
 })
 
 /** Builds an event description from a beginner-friendly summary and a technical sentence. */
-export const factDescriptionWithSummary = (
+export const createFactDescriptionWithSummary = (
   summary: readonly string[],
   ...pieces: readonly SentencePartInput[]
 ): FactDescription => ({

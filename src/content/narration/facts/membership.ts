@@ -5,10 +5,10 @@ import type { MembershipFact } from '../../../core/raft/model/membership-facts.t
 import { boldText, capitalize, describeDuration, formatNodeList, pluralForm, pluralize } from '../sentence.ts'
 import type { FactOfKind } from './fact-description.ts'
 import {
+  createFactDescription,
+  createFactDescriptionWithSummary,
   type FactDescription,
   type FactFormatters,
-  factDescription,
-  factDescriptionWithSummary,
 } from './fact-description.ts'
 
 /** Formatters for cluster membership changes (Raft §6, Thesis ch. 4). */
@@ -16,7 +16,7 @@ export const MEMBERSHIP_FACT_FORMATTERS: FactFormatters<MembershipFact['kind']> 
   ConfigurationAppended: describeNewConfiguration,
   ConfigurationAdopted: describeNewConfiguration,
   ConfigurationRolledBack: ({ server, index, configuration }) =>
-    factDescriptionWithSummary(
+    createFactDescriptionWithSummary(
       [
         `${formatNodeName(server)} again ${summarizeMembers(configuration)}.`,
         'The change is gone from its log.',
@@ -26,22 +26,22 @@ export const MEMBERSHIP_FACT_FORMATTERS: FactFormatters<MembershipFact['kind']> 
     ),
   ChangeHeld: ({ server, why }) => {
     const [summary, technical] = POSTPONED_CHANGE_REASONS[why]
-    return factDescriptionWithSummary(
+    return createFactDescriptionWithSummary(
       [`${formatNodeName(server)} postpones the change.`, summary],
       boldText('postponed the membership change'),
       `: ${technical}`,
     )
   },
   ChangeRefused: ({ server, why }) =>
-    factDescriptionWithSummary(
+    createFactDescriptionWithSummary(
       [`${formatNodeName(server)} refuses the change.`, `${capitalize(describeMembershipRefusal(why))}.`],
       boldText('refused the membership change'),
       `: ${describeMembershipRefusal(why)}`,
     ),
   ChangeNeedless: () =>
-    factDescription(boldText('made no change'), ': the cluster already has these members'),
+    createFactDescription(boldText('made no change'), ': the cluster already has these members'),
   CatchUpStarted: ({ server, learners, upTo }) =>
-    factDescriptionWithSummary(
+    createFactDescriptionWithSummary(
       [
         `${formatNodeName(server)} lets ${formatNodeList(learners)} catch up first.`,
         `Until then, ${pluralForm(learners.length, 'it has', 'they have')} no vote.`,
@@ -50,12 +50,12 @@ export const MEMBERSHIP_FACT_FORMATTERS: FactFormatters<MembershipFact['kind']> 
       `: ${formatNodeList(learners)} must have the log up to entry ${upTo} first`,
     ),
   CatchUpRoundDone: ({ learners, round, took, fast }) =>
-    factDescription(
+    createFactDescription(
       boldText(`helped ${formatNodeList(learners)} catch up`),
       `: round ${round} took ${describeDuration(took)}, ${fast ? 'fast enough to join' : 'too slow to join'}`,
     ),
   CatchUpGivenUp: ({ server, learners, rounds }) =>
-    factDescriptionWithSummary(
+    createFactDescriptionWithSummary(
       [
         `${formatNodeName(server)} gives up adding ${formatNodeList(learners)}.`,
         'Catching up took too long.',
@@ -70,7 +70,7 @@ function describeNewConfiguration({
   index,
   configuration,
 }: FactOfKind<'ConfigurationAppended' | 'ConfigurationAdopted'>): FactDescription {
-  return factDescriptionWithSummary(
+  return createFactDescriptionWithSummary(
     [
       `${formatNodeName(server)} now ${summarizeMembers(configuration)}.`,
       configuration.next === null ? 'The change counts at once.' : 'Old and new members both decide.',

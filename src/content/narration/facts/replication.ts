@@ -15,24 +15,24 @@ import {
   pluralForm,
 } from '../sentence.ts'
 import {
+  createFactDescription,
+  createFactDescriptionWithSummary,
   describeReplyWaitingForDisk,
   type FactDescription,
   type FactFormatters,
   type FactOfKind,
-  factDescription,
-  factDescriptionWithSummary,
 } from './fact-description.ts'
 
 /** Formatters for heartbeats, AppendEntries, the consistency check and nextIndex backtracking (Raft §5.3). */
 export const REPLICATION_FACT_FORMATTERS: FactFormatters<ReplicationFact['kind']> = {
   NoOpAppended: ({ server, index }) =>
-    factDescriptionWithSummary(
+    createFactDescriptionWithSummary(
       [`${formatNodeName(server)} adds an empty entry.`, 'It helps to commit older ones.'],
       boldText(`appended a no-op as entry ${index}`),
       ': once it is committed, so is everything before it',
     ),
   EntryAdded: ({ server, index, term, text }) =>
-    factDescriptionWithSummary(
+    createFactDescriptionWithSummary(
       [`${formatNodeName(server)} adds ${text || 'an entry'} to its log.`, 'It is not committed yet.'],
       boldText(`appended ${text === '' ? `entry ${index}` : `${text} as entry ${index}`}`),
       ` of term ${term}`,
@@ -41,44 +41,44 @@ export const REPLICATION_FACT_FORMATTERS: FactFormatters<ReplicationFact['kind']
   EntriesSent: describeEntriesSent,
   AppendRefused: describeAppendRefusal,
   HeartbeatAccepted: ({ leader, upTo }) =>
-    factDescription(
+    createFactDescription(
       `got ${formatPossessiveNodeName(leader)} heartbeat: their logs agree up to entry ${upTo}`,
     ),
   EntriesErased: ({ server, leader, first, last, mine, theirs }) => {
     const erased = formatEntryRange(first, last)
     const summary = `${formatNodeName(server)} erases ${erased}.`
     if (theirs === null)
-      return factDescriptionWithSummary(
+      return createFactDescriptionWithSummary(
         [summary, `${formatPossessiveNodeName(leader)} message ends before them.`],
         boldText(`erased ${erased}`),
         `: ${formatPossessiveNodeName(leader)} message ends before them`,
       )
     const reason = `: its entry ${first} is of term ${mine}, leader ${formatPossessiveNodeName(leader)} is of term ${theirs}`
-    return factDescriptionWithSummary(
+    return createFactDescriptionWithSummary(
       [summary, 'The leader’s log differs there.'],
       boldText(`erased ${erased}`),
       reason,
     )
   },
   EntriesAppended: ({ first, last, leader }) =>
-    factDescription(
+    createFactDescription(
       boldText(`appended ${formatEntryRange(first, last)}`),
       ` from leader ${formatNodeName(leader)}`,
     ),
   EntriesKnown: ({ leader, first, last, erasedRest }) =>
-    factDescription(
+    createFactDescription(
       `already had ${formatPossessiveNodeName(leader)} ${formatEntryRange(first, last)}`,
       erasedRest ? '' : ', so nothing changed',
     ),
   MatchAdvanced: ({ follower, from, to, lostBy }) =>
-    factDescription(
+    createFactDescription(
       lostBy === undefined
         ? `knows that ${formatNodeName(follower)} has all entries up to ${to}: matchIndex `
         : `got ${formatPossessiveNodeName(follower)} acknowledgement of entry ${to}, which ${formatNodeName(follower)} has since lost: matchIndex `,
       boldText(`${from} → ${to}`),
     ),
   NextBackedUp: (fact) =>
-    factDescriptionWithSummary(
+    createFactDescriptionWithSummary(
       [`${formatNodeName(fact.server)} tries further back.`, 'It looks for where both logs agree.'],
       `moved ${formatPossessiveNodeName(fact.follower)} nextIndex back `,
       boldText(`${fact.from} → ${fact.to}`),
@@ -86,12 +86,12 @@ export const REPLICATION_FACT_FORMATTERS: FactFormatters<ReplicationFact['kind']
     ),
   AppendReplyIgnored: ({ server, follower, success, why, staleMatchIndex }) => {
     if (staleMatchIndex !== undefined)
-      return factDescription(
+      return createFactDescription(
         `ignored ${formatPossessiveNodeName(follower)} refusal: matchIndex ${staleMatchIndex} still counts entries that ${formatNodeName(follower)} has lost; a new election resets it`,
       )
     return why === 'NothingNew'
-      ? factDescription(`heard from ${formatNodeName(follower)}: nothing new`)
-      : factDescription(
+      ? createFactDescription(`heard from ${formatNodeName(follower)}: nothing new`)
+      : createFactDescription(
           `ignored ${formatPossessiveNodeName(follower)} ${success ? 'acknowledgement' : 'refusal'}: ${explainIgnoredReply(why, server)}`,
         )
   },
@@ -99,12 +99,12 @@ export const REPLICATION_FACT_FORMATTERS: FactFormatters<ReplicationFact['kind']
 
 function describeHeartbeats({ to, behind, heldFor }: FactOfKind<'HeartbeatsSent'>): FactDescription {
   if (heldFor === undefined)
-    return factDescription(
+    return createFactDescription(
       `sent heartbeats to ${formatNodeList(to)}`,
       behind.length === 0 ? '' : `, with entries that ${formatNodeList(behind)} may lack`,
     )
   const sent = to.filter((id) => !heldFor.includes(id))
-  return factDescription(
+  return createFactDescription(
     `queued heartbeats for ${formatNodeList(heldFor)}: they carry entries, so they are waiting for its disk`,
     sent.length === 0 ? '' : `; it sent heartbeats to ${formatNodeList(sent)}`,
   )
@@ -112,22 +112,22 @@ function describeHeartbeats({ to, behind, heldFor }: FactOfKind<'HeartbeatsSent'
 
 function describeEntriesSent({ to, first, last, why, heldFor }: FactOfKind<'EntriesSent'>): FactDescription {
   if (heldFor !== undefined)
-    return factDescription(
+    return createFactDescription(
       boldText('queued'),
       ` ${formatEntryRange(first, last)} for ${formatNodeName(to)}: the message is waiting for its disk`,
     )
   const rangeAndRecipient = ` ${formatEntryRange(first, last)} to ${formatNodeName(to)}`
   switch (why) {
     case 'NewCommand':
-      return factDescription(boldText('sent'), ` new${rangeAndRecipient}`)
+      return createFactDescription(boldText('sent'), ` new${rangeAndRecipient}`)
     case 'StillBehind':
-      return factDescription(boldText('sent'), `${rangeAndRecipient}, whose matchIndex is still behind`)
+      return createFactDescription(boldText('sent'), `${rangeAndRecipient}, whose matchIndex is still behind`)
     case 'AfterRefusal':
-      return factDescription(boldText('sent'), `${rangeAndRecipient}, trying further back`)
+      return createFactDescription(boldText('sent'), `${rangeAndRecipient}, trying further back`)
     case 'AfterSnapshot':
-      return factDescription(boldText('sent'), `${rangeAndRecipient}, after the snapshot`)
+      return createFactDescription(boldText('sent'), `${rangeAndRecipient}, after the snapshot`)
     case 'Unanswered':
-      return factDescription(boldText('sent'), `${rangeAndRecipient} again: no answer yet`)
+      return createFactDescription(boldText('sent'), `${rangeAndRecipient} again: no answer yet`)
     default:
       return unreachable(why)
   }
@@ -137,7 +137,7 @@ function describeAppendRefusal(fact: FactOfKind<'AppendRefused'>): FactDescripti
   const { server, leader, why, staleMatchIndex } = fact
   const [mine, theirs] = [formatNodeName(server), formatNodeName(leader)]
   if (staleMatchIndex !== undefined && why.kind !== 'StaleTerm')
-    return factDescriptionWithSummary(
+    return createFactDescriptionWithSummary(
       [`${theirs} still counts entries that ${mine} lost.`, 'A new election would end that.'],
       boldText(`refused ${formatPossessiveNodeName(leader)} AppendEntries`),
       `: ${formatPossessiveNodeName(leader)} matchIndex for it is still ${staleMatchIndex}, so ${theirs} does not resend the lost entries; a new election resets matchIndex`,
@@ -145,7 +145,7 @@ function describeAppendRefusal(fact: FactOfKind<'AppendRefused'>): FactDescripti
     )
   switch (why.kind) {
     case 'StaleTerm':
-      return factDescriptionWithSummary(
+      return createFactDescriptionWithSummary(
         [
           `${mine} refuses ${formatPossessiveNodeName(leader)} message.`,
           `${formatPossessiveNodeName(leader)} term is over.`,
@@ -155,14 +155,14 @@ function describeAppendRefusal(fact: FactOfKind<'AppendRefused'>): FactDescripti
         describeReplyWaitingForDisk(fact),
       )
     case 'LogTooShort':
-      return factDescriptionWithSummary(
+      return createFactDescriptionWithSummary(
         [`${mine} lacks earlier entries.`, 'It needs those before it can accept more.'],
         boldText('refused'),
         ` entries after ${why.prevLogIndex}: its log ends at entry ${why.lastLogIndex}`,
         describeReplyWaitingForDisk(fact),
       )
     case 'TermDiffers':
-      return factDescriptionWithSummary(
+      return createFactDescriptionWithSummary(
         [
           `${formatPossessiveNodeName(server)} log differs from ${formatPossessiveNodeName(leader)}.`,
           `${theirs} has to look further back.`,
@@ -225,12 +225,12 @@ export const COMMIT_FACT_FORMATTERS: FactFormatters<CommitFact['kind']> = {
   CommitHeld: (fact) => {
     const { server, index, entryTerm, term, storedBy, lostBy, alreadyCommitted } = fact
     if (alreadyCommitted)
-      return factDescriptionWithSummary(
+      return createFactDescriptionWithSummary(
         [`Entry ${index} is committed.`, `${formatNodeName(server)} does not know that yet.`],
         boldText(`could not tell that entry ${index} is committed`),
         `: it is from term ${entryTerm}, and a leader counts replicas only for entries from its own term (${term})`,
       )
-    return factDescriptionWithSummary(
+    return createFactDescriptionWithSummary(
       [
         storedBy === 'Minority' || lostBy !== undefined
           ? `Entry ${index} is not committed yet.`
@@ -242,15 +242,19 @@ export const COMMIT_FACT_FORMATTERS: FactFormatters<CommitFact['kind']> = {
     )
   },
   CommitLearned: ({ first, last, leader }) =>
-    factDescription(`learned from ${formatNodeName(leader)} that `, boldText(areCommitted(first, last))),
-  Applied: ({ first, last }) => factDescription(`applied ${formatEntryRange(first, last)} to its store`),
+    createFactDescription(
+      `learned from ${formatNodeName(leader)} that `,
+      boldText(areCommitted(first, last)),
+    ),
+  Applied: ({ first, last }) =>
+    createFactDescription(`applied ${formatEntryRange(first, last)} to its store`),
 }
 
 function describeCommit(fact: FactOfKind<'Committed'>): FactDescription {
   const { first, last, storedOn, earlier } = fact
   const committed = formatEntryRange(first, last)
   if (fact.lostBy !== undefined)
-    return factDescriptionWithSummary(
+    return createFactDescriptionWithSummary(
       [`${formatNodeName(fact.server)} commits ${committed}.`, 'It counted a copy that was lost.'],
       boldText(`committed ${committed}`),
       `: ${formatNodeList(storedOn)} stored entry ${last}, but ${formatNodeList(fact.lostBy)} lost it afterward`,
@@ -261,7 +265,7 @@ function describeCommit(fact: FactOfKind<'Committed'>): FactDescription {
   const older = formatEntryRange(first, logIndex(first + earlier - 1))
   const along =
     earlier === 0 || !isCurrentTerm ? '' : `; older ${older} ${pluralForm(earlier, 'comes', 'come')} with it`
-  return factDescriptionWithSummary(
+  return createFactDescriptionWithSummary(
     [`${capitalize(areCommitted(first, last))}.`, describeCommitSafety(fact, isCurrentTerm)],
     boldText(`committed ${committed}`),
     `: ${formatNodeList(storedOn)} ${have}${own}${along}`,
@@ -300,22 +304,22 @@ function describeReplicas({ storedBy, lostBy }: FactOfKind<'CommitHeld'>): strin
 
 /** Formatters for batching, pipelining and disk writes (Thesis §10.2). */
 export const PERFORMANCE_FACT_FORMATTERS: FactFormatters<ReplicationOptimizationFact['kind']> = {
-  BatchStarted: () => factDescription(boldText('waits for more commands'), ', to send them together'),
+  BatchStarted: () => createFactDescription(boldText('waits for more commands'), ', to send them together'),
   BatchSent: ({ first, last }) =>
-    factDescription(boldText('finished collecting a batch'), `: ${formatEntryRange(first, last)}`),
+    createFactDescription(boldText('finished collecting a batch'), `: ${formatEntryRange(first, last)}`),
   PipelineFull: ({ to, inFlight }) =>
-    factDescription(
+    createFactDescription(
       `paused sending to ${formatNodeName(to)}: ${inFlight} ${pluralForm(inFlight, 'message is', 'messages are')} unanswered`,
     ),
   ModeChanged: ({ follower, mode, why }) =>
-    factDescription(
+    createFactDescription(
       mode === 'probe'
         ? boldText(`no longer sends ahead to ${formatNodeName(follower)}`)
         : boldText(`sends ahead to ${formatNodeName(follower)}`),
       `: ${MODE_CHANGE_REASONS[why]}`,
     ),
   WriteDone: ({ upTo }) =>
-    factDescription(boldText('finished writing'), `: its log is on disk up to entry ${upTo}`),
+    createFactDescription(boldText('finished writing'), `: its log is on disk up to entry ${upTo}`),
 }
 
 const MODE_CHANGE_REASONS: Readonly<Record<Extract<Fact, { kind: 'ModeChanged' }>['why'], string>> = {

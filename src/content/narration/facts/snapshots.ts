@@ -4,38 +4,40 @@ import type { SnapshotFact } from '../../../core/raft/model/replication-facts.ts
 import { boldText, formatEntryRange, formatPossessiveNodeName } from '../sentence.ts'
 import type { FactOfKind } from './fact-description.ts'
 import {
+  createFactDescription,
+  createFactDescriptionWithSummary,
   describeReplyWaitingForDisk,
   type FactDescription,
   type FactFormatters,
-  factDescription,
-  factDescriptionWithSummary,
 } from './fact-description.ts'
 
 /** Formatters for taking, sending and installing snapshots (Raft §7). */
 export const SNAPSHOT_FACT_FORMATTERS: FactFormatters<SnapshotFact['kind']> = {
   SnapshotTaken: ({ server, first, last, bytes }) =>
-    factDescriptionWithSummary(
+    createFactDescriptionWithSummary(
       [`${formatNodeName(server)} saves its data as a snapshot.`, 'Its log gets shorter.'],
       boldText(`took a snapshot up to entry ${last}`),
       `: its ${bytes} bytes replace ${formatEntryRange(first, last)}`,
     ),
   SnapshotSent: describeSnapshotSent,
   ChunkReceived: ({ leader, received, total }) =>
-    factDescription(`has ${received} of the ${total} bytes of ${formatPossessiveNodeName(leader)} snapshot`),
+    createFactDescription(
+      `has ${received} of the ${total} bytes of ${formatPossessiveNodeName(leader)} snapshot`,
+    ),
   SnapshotRefused: (fact) =>
-    factDescription(
+    createFactDescription(
       boldText(`refused ${formatPossessiveNodeName(fact.leader)} snapshot`),
       `: ${explainSnapshotRefusal(fact.why)}`,
       describeReplyWaitingForDisk(fact),
     ),
   SnapshotIgnored: ({ server, leader, lastIncludedIndex, commitIndex }) =>
-    factDescriptionWithSummary(
+    createFactDescriptionWithSummary(
       [`${formatNodeName(server)} ignores an old snapshot.`, 'It already has everything in it.'],
       boldText(`ignored ${formatPossessiveNodeName(leader)} snapshot up to entry ${lastIncludedIndex}`),
       `: it has already committed everything up to entry ${commitIndex}`,
     ),
   SnapshotInstalled: ({ server, leader, lastIncludedIndex, kept, dropped }) =>
-    factDescriptionWithSummary(
+    createFactDescriptionWithSummary(
       [
         `${formatNodeName(server)} loads ${formatPossessiveNodeName(leader)} snapshot.`,
         `It now has the data up to entry ${lastIncludedIndex}.`,
@@ -44,11 +46,11 @@ export const SNAPSHOT_FACT_FORMATTERS: FactFormatters<SnapshotFact['kind']> = {
       dropped > 0 ? ', in place of its own log' : kept > 0 ? ', and kept the entries after it' : '',
     ),
   SnapshotAcknowledged: ({ follower, lastIncludedIndex }) =>
-    factDescription(
+    createFactDescription(
       `knows that ${formatNodeName(follower)} has the snapshot up to entry ${lastIncludedIndex}`,
     ),
   SnapshotReplyIgnored: ({ follower, laterTerm }) =>
-    factDescription(
+    createFactDescription(
       `ignored ${formatPossessiveNodeName(follower)} reply to a snapshot: it is ${laterTerm ? 'from a later term' : 'out of date'}`,
     ),
 }
@@ -67,7 +69,7 @@ function describeSnapshotSent({
   switch (why) {
     case 'TooFarBehind': {
       const lacks = `no longer has the entry at ${formatPossessiveNodeName(to)} nextIndex`
-      return factDescriptionWithSummary(
+      return createFactDescriptionWithSummary(
         [
           `${formatNodeName(server)} sends ${formatNodeName(to)} its snapshot.`,
           'Its log no longer goes back far enough.',
@@ -77,9 +79,9 @@ function describeSnapshotSent({
       )
     }
     case 'NextChunk':
-      return factDescription(boldText(`sent ${formatNodeName(to)} the next part of its snapshot`), part)
+      return createFactDescription(boldText(`sent ${formatNodeName(to)} the next part of its snapshot`), part)
     case 'Unanswered':
-      return factDescription(sent, `${part} again: no answer yet`)
+      return createFactDescription(sent, `${part} again: no answer yet`)
     default:
       return unreachable(why)
   }

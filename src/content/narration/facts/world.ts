@@ -26,11 +26,11 @@ import {
   formatClockRate,
 } from '../settings.ts'
 import {
+  createFactDescription,
+  createFactDescriptionWithSummary,
   type FactDescription,
   type FactFormatters,
   type FactOfKind,
-  factDescription,
-  factDescriptionWithSummary,
 } from './fact-description.ts'
 
 type ServersAndLinks = Exclude<SimulatorFact, MessageFact | ClientSideFact>
@@ -38,9 +38,12 @@ type ServersAndLinks = Exclude<SimulatorFact, MessageFact | ClientSideFact>
 const FAULT_FORMATTERS: FactFormatters<Exclude<ServersAndLinks, EnvironmentChangeFact>['kind']> = {
   ServerCrashed: describeCrash,
   MessagesReleased: ({ count }) =>
-    factDescription(boldText(`sent ${pluralize(count, 'message')}`), ' that had been waiting for its disk'),
+    createFactDescription(
+      boldText(`sent ${pluralize(count, 'message')}`),
+      ' that had been waiting for its disk',
+    ),
   ServerRestarted: ({ server, lastIndex }) =>
-    factDescriptionWithSummary(
+    createFactDescriptionWithSummary(
       [
         `${formatNodeName(server)} is back, as a follower.`,
         lastIndex === 0 ? 'Its log is empty.' : 'It still has its log.',
@@ -49,7 +52,7 @@ const FAULT_FORMATTERS: FactFormatters<Exclude<ServersAndLinks, EnvironmentChang
       ` as a follower, with ${describeLogLength(lastIndex)} from disk`,
     ),
   ServerPaused: ({ server }) =>
-    factDescriptionWithSummary(
+    createFactDescriptionWithSummary(
       [`${formatNodeName(server)} is paused.`, 'Messages to it wait until it runs again.'],
       boldText('paused'),
       ': messages to it wait until it resumes',
@@ -57,7 +60,7 @@ const FAULT_FORMATTERS: FactFormatters<Exclude<ServersAndLinks, EnvironmentChang
   ServerResumed: ({ server, waiting }) => {
     const were = pluralForm(waiting, 'was', 'were')
     const waited = `${pluralize(waiting, 'message')} ${were} waiting for it`
-    return factDescriptionWithSummary(
+    return createFactDescriptionWithSummary(
       [`${formatNodeName(server)} is running again.`, `${capitalize(waited)}.`],
       boldText('resumed'),
       `: ${waited}`,
@@ -65,7 +68,7 @@ const FAULT_FORMATTERS: FactFormatters<Exclude<ServersAndLinks, EnvironmentChang
   },
   Partitioned: ({ groups }) => {
     const sides = groups.filter((group) => group.length > 0).length
-    return factDescriptionWithSummary(
+    return createFactDescriptionWithSummary(
       sides > 1
         ? ['The network is split.', 'Servers can only reach their own side.']
         : ['All servers can reach each other.'],
@@ -74,38 +77,38 @@ const FAULT_FORMATTERS: FactFormatters<Exclude<ServersAndLinks, EnvironmentChang
     )
   },
   Isolated: ({ server }) =>
-    factDescriptionWithSummary(
+    createFactDescriptionWithSummary(
       [`${formatNodeName(server)} is cut off.`, 'It cannot reach the other servers.'],
       boldText('was cut off'),
       ' from all other servers',
     ),
   LinkCut: ({ from, to }) =>
-    factDescriptionWithSummary(
+    createFactDescriptionWithSummary(
       [`Messages from ${formatNodeName(from)} no longer reach ${formatNodeName(to)}.`],
       boldText('Link cut'),
       ` from ${formatNodeName(from)} to ${formatNodeName(to)}`,
     ),
   LinkMended: ({ from, to }) =>
-    factDescriptionWithSummary(
+    createFactDescriptionWithSummary(
       [`Messages from ${formatNodeName(from)} can reach ${formatNodeName(to)} again.`],
       boldText('Link repaired'),
       ` from ${formatNodeName(from)} to ${formatNodeName(to)}`,
     ),
   Healed: () =>
-    factDescriptionWithSummary(
+    createFactDescriptionWithSummary(
       ['All servers can reach each other again.'],
       boldText('Network healed'),
       ': no link is cut',
     ),
-  NothingToDo: ({ why }) => factDescription(boldText('Nothing to do'), `: ${explainNoEffect(why)}`),
+  NothingToDo: ({ why }) => createFactDescription(boldText('Nothing to do'), `: ${explainNoEffect(why)}`),
   TooManyMessages: ({ most }) =>
-    factDescriptionWithSummary(
+    createFactDescriptionWithSummary(
       ['The run stops here.', 'Too many messages are in flight.'],
       boldText(`More than ${most.toLocaleString('en')} messages are in flight`),
       '. Slower timers, shorter latencies or less duplication keep them few',
     ),
   TooLong: ({ what, most }) =>
-    factDescriptionWithSummary(
+    createFactDescriptionWithSummary(
       ['The run stops here.', 'It has become too long to remember.'],
       boldText(`${most.toLocaleString('en')} ${what}`),
       ' are the most that a run can have',
@@ -114,7 +117,7 @@ const FAULT_FORMATTERS: FactFormatters<Exclude<ServersAndLinks, EnvironmentChang
 
 const SETTINGS_FORMATTERS: FactFormatters<EnvironmentChangeFact['kind']> = {
   StorageLost: ({ server, what }) =>
-    factDescriptionWithSummary(
+    createFactDescriptionWithSummary(
       [
         `${formatPossessiveNodeName(server)} disk lost ${what === 'vote' ? 'its vote' : 'everything'}.`,
         'Raft assumes this never happens.',
@@ -123,18 +126,19 @@ const SETTINGS_FORMATTERS: FactFormatters<EnvironmentChangeFact['kind']> = {
       ': Raft assumes that this never happens',
     ),
   ServerAdded: ({ server }) =>
-    factDescriptionWithSummary(
+    createFactDescriptionWithSummary(
       [`${formatNodeName(server)} is new.`, 'Its log is empty, and it is not a member yet.'],
       boldText('started'),
       ': its log is empty, and it is not a member yet',
     ),
   DiskChanged: ({ latency }) =>
-    factDescription(boldText(`now has a disk that ${describeDiskLatency(latency)}`)),
-  ClockChanged: ({ rate }) => factDescription(boldText(`now has a clock at ${formatClockRate(rate)} speed`)),
+    createFactDescription(boldText(`now has a disk that ${describeDiskLatency(latency)}`)),
+  ClockChanged: ({ rate }) =>
+    createFactDescription(boldText(`now has a clock at ${formatClockRate(rate)} speed`)),
   SettingsChanged: ({ settings }) =>
-    factDescription(boldText('Settings changed'), `: ${describeSettingsChange(settings)}`),
+    createFactDescription(boldText('Settings changed'), `: ${describeSettingsChange(settings)}`),
   LinkChanged: ({ from, to, settings }) =>
-    factDescription(
+    createFactDescription(
       boldText(`Link from ${formatNodeName(from)} to ${formatNodeName(to)} changed`),
       `: ${describeLinkSettings(settings)}`,
     ),
@@ -152,16 +156,16 @@ function describeCrash({
   const kept = `: currentTerm, votedFor and ${describeLogLength(lastIndex)} stay on disk`
   const summary = `${formatNodeName(server)} has crashed.`
   if (unwritten === null || (unwritten === 0 && diskIncomplete))
-    return factDescriptionWithSummary([summary], boldText('crashed'))
+    return createFactDescriptionWithSummary([summary], boldText('crashed'))
   if (unwritten === 0)
-    return factDescriptionWithSummary(
+    return createFactDescriptionWithSummary(
       [summary, 'Its log, term and vote stay on disk.'],
       boldText('crashed'),
       kept,
     )
   const lost = `${unwritten === 1 ? 'one entry' : `${spellOutNumber(unwritten)} entries`} ${pluralForm(unwritten, 'was', 'were')} not on disk yet`
   return {
-    ...factDescriptionWithSummary(
+    ...createFactDescriptionWithSummary(
       [summary, `${capitalize(lost)} and ${pluralForm(unwritten, 'is', 'are')} lost.`],
       boldText('crashed'),
       `: ${lost}`,
@@ -203,15 +207,17 @@ function explainNoEffect(reason: InterventionNoEffectReason): string {
 /** Formatters for what the network does to a message: loss, delay, duplication and early delivery. */
 export const MESSAGE_FACT_FORMATTERS: FactFormatters<MessageFact['kind']> = {
   MessageLost: describeMessageLoss,
-  MessageHeld: (fact) => factDescription(boldText('Waiting'), `: ${identifyMessage(fact)}, which is paused`),
+  MessageHeld: (fact) =>
+    createFactDescription(boldText('Waiting'), `: ${identifyMessage(fact)}, which is paused`),
   MessageDelayed: (fact) =>
-    factDescriptionWithSummary(
+    createFactDescriptionWithSummary(
       [`${identifyMessage(fact)} was delayed.`],
       boldText('Delayed'),
       `: ${identifyMessage(fact)}, by ${describeDuration(fact.by)}`,
     ),
-  MessageDuplicated: (fact) => factDescription(boldText('Duplicated'), `: ${identifyMessage(fact)}`),
-  MessageHurried: (fact) => factDescription(boldText('Delivered at once'), `: ${identifyMessage(fact)}`),
+  MessageDuplicated: (fact) => createFactDescription(boldText('Duplicated'), `: ${identifyMessage(fact)}`),
+  MessageHurried: (fact) =>
+    createFactDescription(boldText('Delivered at once'), `: ${identifyMessage(fact)}`),
 }
 
 /** Returns a noun phrase such as `S1’s vote request to S4`. */
@@ -223,15 +229,19 @@ function describeMessageLoss(fact: Extract<Fact, { kind: 'MessageLost' }>): Fact
   const to = formatNodeName(fact.to)
   switch (fact.why) {
     case 'Loss':
-      return factDescription(boldText('Lost'), `: ${message}, on the way`)
+      return createFactDescription(boldText('Lost'), `: ${message}, on the way`)
     case 'Cut':
-      return factDescription(boldText('Lost'), `: ${message}, because the link is cut`)
+      return createFactDescription(boldText('Lost'), `: ${message}, because the link is cut`)
     case 'ServerDown':
-      return factDescription(boldText('Lost'), `: ${message}, because ${to} is down`)
+      return createFactDescription(boldText('Lost'), `: ${message}, because ${to} is down`)
     case 'ServerCrashed':
-      return factDescription(boldText('Lost'), `: ${message}, because ${to} crashed before reading it`)
+      return createFactDescription(boldText('Lost'), `: ${message}, because ${to} crashed before reading it`)
     case 'Dropped':
-      return factDescriptionWithSummary([`${message} was dropped.`], boldText('Dropped'), `: ${message}`)
+      return createFactDescriptionWithSummary(
+        [`${message} was dropped.`],
+        boldText('Dropped'),
+        `: ${message}`,
+      )
     default:
       return unreachable(fact.why)
   }

@@ -4,7 +4,7 @@ import type { EntryLossAnalysis } from '../../../analysis/ask/loss.ts'
 import type { CommitRecoveryStep } from '../../../analysis/ask/remedy.ts'
 import { logIndex, type Micros, serverId, term } from '../../../core/base/ids.ts'
 import {
-  type ExplainedAnswer,
+  type ClusterQuestionAnswerText,
   explainHowEntryCanCommit,
   explainWhetherClusterCanProgress,
   explainWhetherEntryCanBeLost,
@@ -12,7 +12,7 @@ import {
 } from './answers.ts'
 
 const ids = (...servers: number[]) => servers.map(serverId)
-const text = ({ answer, reasons, rule }: ExplainedAnswer) =>
+const text = ({ answer, reasons, rule }: ClusterQuestionAnswerText) =>
   [answer, ...reasons, rule].filter(Boolean).join(' ')
 const entry = { index: logIndex(2), term: term(2) }
 const future = { script: [], until: 0 as Micros }

@@ -7,7 +7,7 @@ import type { LogEntryRef } from '../../../analysis/queries/world.ts'
 import { unreachable } from '../../../core/base/assert.ts'
 import { formatNodeName, type ServerId } from '../../../core/base/ids.ts'
 import type { VoteRefusalReason } from '../../../core/raft/model/election-facts.ts'
-import { describeQuorumCount, describeQuorumShortage } from '../quorum.ts'
+import { describeQuorumCount, describeRunningVoterShortage } from '../quorum.ts'
 import {
   capitalize,
   describeDuration,
@@ -19,7 +19,7 @@ import {
 } from '../sentence.ts'
 
 /** Display text for the answer to a question about the cluster: a short answer and its supporting sentences. */
-export interface ExplainedAnswer {
+export interface ClusterQuestionAnswerText {
   readonly answer: string
   readonly reasons: readonly string[]
   /** The paper section to cite, such as `§5.4.2`; `null` if none applies. */
@@ -27,7 +27,7 @@ export interface ExplainedAnswer {
 }
 
 /** Returns the text that answers "Can this entry still be lost?" */
-export function explainWhetherEntryCanBeLost(loss: EntryLossAnalysis): ExplainedAnswer {
+export function explainWhetherEntryCanBeLost(loss: EntryLossAnalysis): ClusterQuestionAnswerText {
   const { outcome, rulesIntact, holders, servers, isEverywhere, found } = loss
   if (outcome === 'replaced' && !rulesIntact) return REPLACED_UNDER_BROKEN_RULE
   if (outcome === 'replaced')
@@ -69,7 +69,7 @@ export function explainWhetherEntryCanBeLost(loss: EntryLossAnalysis): Explained
 }
 
 /** Returns the text that answers "What must happen before this entry is committed?" */
-export function explainHowEntryCanCommit(commit: EntryCommitAnalysis): ExplainedAnswer {
+export function explainHowEntryCanCommit(commit: EntryCommitAnalysis): ClusterQuestionAnswerText {
   const { outcome, rulesIntact, entry, knownBy, stored, servers, obstacles, leader, found } = commit
   if (outcome === 'committed')
     return knownBy.length > 0
@@ -137,7 +137,7 @@ export function explainWhetherClusterCanProgress({
   obstacles,
   leader,
   found,
-}: ClusterProgressAnalysis): ExplainedAnswer {
+}: ClusterProgressAnalysis): ClusterQuestionAnswerText {
   const causes = obstacles.map(describeObstacle)
   if (found?.steps.length === 0) {
     const outcome =
@@ -162,7 +162,7 @@ export function explainWhetherClusterCanProgress({
 function describeObstacle(obstacle: CommitObstacle): string {
   switch (obstacle.kind) {
     case 'TooFewRunning':
-      return `${capitalize(describeQuorumShortage(obstacle.running, obstacle.servers))}.`
+      return `${capitalize(describeRunningVoterShortage(obstacle.running, obstacle.servers))}.`
     case 'NoConnectedQuorum':
       return 'No server can exchange messages with a majority.'
     case 'LeaderCutOff': {
@@ -221,13 +221,17 @@ function describeStep(step: CommitRecoveryStep): string {
  * The answer shown when an entry has been replaced by a committed one, but might return because a Raft rule
  * is broken.
  */
-const REPLACED_UNDER_BROKEN_RULE: ExplainedAnswer = {
+const REPLACED_UNDER_BROKEN_RULE: ClusterQuestionAnswerText = {
   answer: 'Another entry was committed at its index.',
   reasons: ['A rule of Raft was broken in this run, so that may not be final.'],
   rule: null,
 }
 
-const explained = (answer: string, reasons: readonly string[], rule: string | null): ExplainedAnswer => ({
+const explained = (
+  answer: string,
+  reasons: readonly string[],
+  rule: string | null,
+): ClusterQuestionAnswerText => ({
   answer,
   reasons,
   rule,

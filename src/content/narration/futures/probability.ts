@@ -1,4 +1,4 @@
-import type { SampledOutcome } from '../../../analysis/likelihood/outcome.ts'
+import type { MonteCarloOutcomeKind } from '../../../analysis/likelihood/outcome.ts'
 
 interface OutcomeText {
   /** The outcome's name in the menu where the user chooses which probability to estimate. */
@@ -10,7 +10,7 @@ interface OutcomeText {
 }
 
 /** Display text for each outcome whose probability is estimated from random continuations of a run. */
-export const SAMPLED_OUTCOME_TEXT: Readonly<Record<SampledOutcome, OutcomeText>> = {
+export const MONTE_CARLO_OUTCOME_TEXT: Readonly<Record<MonteCarloOutcomeKind, OutcomeText>> = {
   violation: {
     label: 'a violation',
     description:
@@ -66,7 +66,7 @@ const floorPercent = (share: number): string => `${Math.floor(100 * share)}\u202
  */
 export function describeOutcomeProbability(
   estimate: Estimate,
-  outcome: SampledOutcome,
+  outcome: MonteCarloOutcomeKind,
 ): readonly [string, string] {
   const { tried, share } = estimate
   const subject =
@@ -77,6 +77,6 @@ export function describeOutcomeProbability(
         : `${formatProbability(share)} of ${tried} futures`
   return [
     subject,
-    `${SAMPLED_OUTCOME_TEXT[outcome].predicate} (${formatConfidenceInterval(estimate)}, with 95\u202f% confidence)`,
+    `${MONTE_CARLO_OUTCOME_TEXT[outcome].predicate} (${formatConfidenceInterval(estimate)}, with 95\u202f% confidence)`,
   ]
 }

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { clientId, micros } from '../../base/ids.ts'
 import type { CommandResult, KeyValueCommand } from '../../raft/model/commands.ts'
 import { LinearizabilityChecker } from './checker.ts'
-import { inferKeyReadAndWrite, type ObservedClientOperation } from './client-operation.ts'
+import { inferKeyValueAccess, type ObservedClientOperation } from './client-operation.ts'
 import {
   LinearizabilityConflictTester,
   type LinearizabilityEvidence,
@@ -257,7 +257,7 @@ describe('search budgets', () => {
     const clients = Array.from({ length: 9 }, (_, i) => `${i}-100 put ${i}`)
     const operations = history(...clients, '200-201 get 3, 202-203 get 4')
     const steps = operations.map(({ command, invoked, answered }) => ({
-      ...inferKeyReadAndWrite(command, answered?.result ?? null),
+      ...inferKeyValueAccess(command, answered?.result ?? null),
       invoked: invoked.place,
       answered: answered?.place ?? Infinity,
     }))

@@ -3,7 +3,7 @@ import type { ClientId, Micros } from '../../base/ids.ts'
 import type { CommandResult, KeyValueCommand } from '../../raft/model/commands.ts'
 import type { ClientOperationTimestamp, ObservedClientOperation } from './client-operation.ts'
 import { buildLinearizabilityEvidence, type LinearizabilityEvidence } from './evidence.ts'
-import { KeyLinearizations } from './key-linearizations.ts'
+import { PerKeyLinearizationSet } from './key-linearizations.ts'
 
 /** The saved state of a `LinearizabilityChecker`, for rolling back with `restore`. */
 export interface LinearizabilityCheckpoint {
@@ -11,7 +11,7 @@ export interface LinearizabilityCheckpoint {
   readonly operations: number
   readonly answers: number
   readonly open: readonly OpenOperation[]
-  readonly keys: ReadonlyMap<string, KeyLinearizations>
+  readonly keys: ReadonlyMap<string, PerKeyLinearizationSet>
   readonly evidence: LinearizabilityEvidence | null
 }
 
@@ -47,7 +47,7 @@ export class LinearizabilityChecker {
    * For each key of the store, the operation orders that are still valid. Shared with checkpoints, so copy it
    * before writing.
    */
-  private keys = new Map<string, KeyLinearizations>()
+  private keys = new Map<string, PerKeyLinearizationSet>()
   private areKeysShared = false
   private evidence: LinearizabilityEvidence | null = null
 
@@ -128,7 +128,7 @@ export class LinearizabilityChecker {
     this.evidence = evidence
   }
 
-  private set(key: string, states: KeyLinearizations): void {
+  private set(key: string, states: PerKeyLinearizationSet): void {
     if (this.areKeysShared) this.keys = new Map(this.keys)
     this.areKeysShared = false
     this.keys.set(key, states)
@@ -138,8 +138,8 @@ export class LinearizabilityChecker {
     return { place: this.places++, event, at }
   }
 
-  private statesOf(key: string): KeyLinearizations {
-    return this.keys.get(key) ?? KeyLinearizations.start
+  private statesOf(key: string): PerKeyLinearizationSet {
+    return this.keys.get(key) ?? PerKeyLinearizationSet.start
   }
 
   private close(client: ClientId | null, serial: number): number {

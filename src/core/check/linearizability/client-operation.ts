@@ -32,14 +32,14 @@ export interface ObservedClientOperation {
  * A sentinel that differs from every real value. It stands for a response that no state of the key could
  * explain.
  */
-export const IMPOSSIBLE_KEY_VALUE = Symbol('impossible')
+export const UNMATCHABLE_VALUE_SENTINEL = Symbol('impossible')
 
 /**
  * The value that a client operation read from its key, and the value that it wrote. Either is `undefined` if
  * the operation did no such read or write.
  */
-export interface KeyReadAndWrite {
-  readonly needs: StoredKeyValue | undefined | typeof IMPOSSIBLE_KEY_VALUE
+export interface KeyValueAccess {
+  readonly needs: StoredKeyValue | undefined | typeof UNMATCHABLE_VALUE_SENTINEL
   readonly sets: StoredKeyValue | undefined
 }
 
@@ -47,19 +47,16 @@ export interface KeyReadAndWrite {
  * Infers from a command and its result which value it read and which it wrote. A command without a result is
  * assumed to have succeeded.
  */
-export function inferKeyReadAndWrite(
-  command: KeyValueCommand,
-  result: CommandResult | null,
-): KeyReadAndWrite {
+export function inferKeyValueAccess(command: KeyValueCommand, result: CommandResult | null): KeyValueAccess {
   const changes = result === null || result.kind === 'Done'
   switch (command.kind) {
     case 'Put':
-      return { needs: changes ? undefined : IMPOSSIBLE_KEY_VALUE, sets: command.value }
+      return { needs: changes ? undefined : UNMATCHABLE_VALUE_SENTINEL, sets: command.value }
     case 'Delete':
-      return { needs: changes ? undefined : IMPOSSIBLE_KEY_VALUE, sets: null }
+      return { needs: changes ? undefined : UNMATCHABLE_VALUE_SENTINEL, sets: null }
     case 'Get':
       if (result === null) return { needs: undefined, sets: undefined }
-      return { needs: result.kind === 'Found' ? result.value : IMPOSSIBLE_KEY_VALUE, sets: undefined }
+      return { needs: result.kind === 'Found' ? result.value : UNMATCHABLE_VALUE_SENTINEL, sets: undefined }
     case 'CompareAndSet': {
       // A compare-and-set that writes the expected value is just a read.
       if (changes) {
@@ -67,7 +64,7 @@ export function inferKeyReadAndWrite(
         return { needs: command.expected, sets: same ? undefined : command.value }
       }
       const mismatch = result.kind === 'Mismatch' && result.value !== command.expected
-      return { needs: mismatch ? result.value : IMPOSSIBLE_KEY_VALUE, sets: undefined }
+      return { needs: mismatch ? result.value : UNMATCHABLE_VALUE_SENTINEL, sets: undefined }
     }
     default:
       return unreachable(command)

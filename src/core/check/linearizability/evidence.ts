@@ -1,10 +1,10 @@
 import {
-  IMPOSSIBLE_KEY_VALUE,
-  inferKeyReadAndWrite,
+  inferKeyValueAccess,
   type ObservedClientOperation,
   type StoredKeyValue,
+  UNMATCHABLE_VALUE_SENTINEL,
 } from './client-operation.ts'
-import { KeyLinearizations } from './key-linearizations.ts'
+import { PerKeyLinearizationSet } from './key-linearizations.ts'
 import { findLinearization, type InitialKeyValue, type TimedKeyOperation } from './wing-gong.ts'
 
 /** A small set of client operations on one key that shows that the history is not linearizable. */
@@ -46,11 +46,11 @@ export function buildLinearizabilityEvidence(
 ): LinearizabilityEvidence {
   const { key } = last.command
   const known = truncateClientHistory(operations, last)
-  const { needs } = inferKeyReadAndWrite(last.command, last.answered?.result ?? null)
-  const found = needs === IMPOSSIBLE_KEY_VALUE || needs === undefined ? null : needs
+  const { needs } = inferKeyValueAccess(last.command, last.answered?.result ?? null)
+  const found = needs === UNMATCHABLE_VALUE_SENTINEL || needs === undefined ? null : needs
   const writes = known.filter(({ command }) => command.kind !== 'Get')
   const source = writes.findLast(
-    (write) => write !== last && inferKeyReadAndWrite(write.command, null).sets === found,
+    (write) => write !== last && inferKeyValueAccess(write.command, null).sets === found,
   )
   const { core, place, values } = new EvidenceShrinker(known, last).run()
   const before = { place, values }
@@ -129,7 +129,7 @@ export class LinearizabilityConflictTester {
 }
 
 function stepOf({ command, invoked, answered }: ObservedClientOperation): TimedKeyOperation {
-  const effect = inferKeyReadAndWrite(command, answered?.result ?? null)
+  const effect = inferKeyValueAccess(command, answered?.result ?? null)
   return { ...effect, invoked: invoked.place, answered: answered?.place ?? Infinity }
 }
 
@@ -243,12 +243,12 @@ export function replayClientOperationsOnKey(
   operations: readonly ObservedClientOperation[],
   lookahead: boolean,
   place = Infinity,
-): { readonly states: KeyLinearizations; readonly wrong: ObservedClientOperation | null } {
+): { readonly states: PerKeyLinearizationSet; readonly wrong: ObservedClientOperation | null } {
   const points = operations.flatMap(({ invoked, answered }, id) =>
     [invoked, ...(answered === null ? [] : [answered])].map((point) => ({ place: point.place, id })),
   )
   points.sort((a, b) => a.place - b.place)
-  let states = KeyLinearizations.start
+  let states = PerKeyLinearizationSet.start
   for (const point of points) {
     if (point.place >= place) break
     const operation = operations[point.id] as ObservedClientOperation

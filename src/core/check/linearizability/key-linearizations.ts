@@ -1,9 +1,9 @@
 import type { CommandResult, KeyValueCommand } from '../../raft/model/commands.ts'
 import {
-  IMPOSSIBLE_KEY_VALUE,
-  inferKeyReadAndWrite,
-  type KeyReadAndWrite,
+  inferKeyValueAccess,
+  type KeyValueAccess,
   type StoredKeyValue,
+  UNMATCHABLE_VALUE_SENTINEL,
 } from './client-operation.ts'
 
 const START: CandidateLinearization = { state: null, taken: [], held: [], overwrittenAt: -1 }
@@ -25,7 +25,7 @@ type KeyVerdict =
  * To keep the set small, an operation is ordered only when a response depends on it (Lowe 2017, "Testing for
  * linearizability"). Reads, and writes that are overwritten at once, are inserted afterward.
  */
-export class KeyLinearizations {
+export class PerKeyLinearizationSet {
   readonly verdict: KeyVerdict
   private readonly pending: readonly PendingOperation[]
   /** The writes whose clients gave up waiting, newest first. Each may still take effect at any later time. */
@@ -44,7 +44,7 @@ export class KeyLinearizations {
     this.possibilities = possibilities
   }
 
-  static readonly start = new KeyLinearizations({ kind: 'yes' }, [], [], [START])
+  static readonly start = new PerKeyLinearizationSet({ kind: 'yes' }, [], [], [START])
 
   /** Returns the values that the key may hold now, or `null` if the check has failed or given up. */
   values(): readonly StoredKeyValue[] | null {
@@ -61,16 +61,16 @@ export class KeyLinearizations {
     command: KeyValueCommand,
     invoked: number,
     result: CommandResult | null = null,
-  ): KeyLinearizations {
+  ): PerKeyLinearizationSet {
     if (this.verdict.kind !== 'yes') return this
     const operation = {
       id,
       command,
       invoked,
-      effect: inferKeyReadAndWrite(command, result),
+      effect: inferKeyValueAccess(command, result),
       foreseen: result !== null,
     }
-    return new KeyLinearizations(
+    return new PerKeyLinearizationSet(
       this.verdict,
       [...this.pending, operation],
       this.abandoned,
@@ -79,7 +79,7 @@ export class KeyLinearizations {
   }
 
   /** Returns a copy in which operation `id` will never be answered, though it may still take effect. */
-  abandon(id: number): KeyLinearizations {
+  abandon(id: number): PerKeyLinearizationSet {
     if (this.verdict.kind !== 'yes') return this
     const operation = this.pending.find((other) => other.id === id)
     const pending = this.pending.filter((other) => other.id !== id)
@@ -88,7 +88,7 @@ export class KeyLinearizations {
     const abandoned = writes
       ? [operation, ...this.abandoned].sort((a, b) => b.invoked - a.invoked)
       : this.abandoned
-    return new KeyLinearizations(
+    return new PerKeyLinearizationSet(
       this.verdict,
       pending,
       abandoned,
@@ -96,11 +96,11 @@ export class KeyLinearizations {
     )
   }
 
-  answer(id: number, result: CommandResult, now: number): KeyLinearizations {
+  answer(id: number, result: CommandResult, now: number): PerKeyLinearizationSet {
     const answered = this.pending.find((other) => other.id === id)
     if (this.verdict.kind !== 'yes' || answered === undefined) return this
     const { pending, abandoned } = this
-    const effect = inferKeyReadAndWrite(answered.command, result)
+    const effect = inferKeyValueAccess(answered.command, result)
     if (pending.length === 1 && abandoned.length === 0) {
       const alone = this.answerWithoutConcurrency(answered, effect)
       if (alone !== null) return alone
@@ -109,14 +109,19 @@ export class KeyLinearizations {
     const next: CandidateLinearization[] = []
     for (const from of this.possibilities) search.explain(from, effect, next)
     const left = pending.filter((other) => other.id !== id)
-    if (search.tried > MAX_ATTEMPTS) return new KeyLinearizations({ kind: 'unknown' }, [], [], [])
+    if (search.tried > MAX_ATTEMPTS) return new PerKeyLinearizationSet({ kind: 'unknown' }, [], [], [])
     if (next.length === 0) {
       const all = new ExtensionSearch(pending, abandoned, answered, now)
-      return new KeyLinearizations({ kind: 'no', possible: all.possible(this.possibilities) }, [], [], [])
+      return new PerKeyLinearizationSet(
+        { kind: 'no', possible: all.possible(this.possibilities) },
+        [],
+        [],
+        [],
+      )
     }
     const pruned = prune(next, left, abandoned)
-    if (pruned.length > MAX_POSSIBILITIES) return new KeyLinearizations({ kind: 'unknown' }, [], [], [])
-    return new KeyLinearizations(this.verdict, left, abandoned, pruned)
+    if (pruned.length > MAX_POSSIBILITIES) return new PerKeyLinearizationSet({ kind: 'unknown' }, [], [], [])
+    return new PerKeyLinearizationSet(this.verdict, left, abandoned, pruned)
   }
 
   /**
@@ -124,13 +129,13 @@ export class KeyLinearizations {
    */
   private answerWithoutConcurrency(
     { invoked }: PendingOperation,
-    { needs, sets }: KeyReadAndWrite,
-  ): KeyLinearizations | null {
+    { needs, sets }: KeyValueAccess,
+  ): PerKeyLinearizationSet | null {
     const [only] = this.possibilities
     if (only === undefined || this.possibilities.length > 1 || only.taken.length > 0) return null
     if ((needs !== undefined && needs !== only.state) || (sets !== undefined && invoked < only.overwrittenAt))
       return null
-    return new KeyLinearizations(
+    return new PerKeyLinearizationSet(
       this.verdict,
       [],
       [],
@@ -216,7 +221,7 @@ interface PendingOperation {
   readonly id: number
   readonly command: KeyValueCommand
   readonly invoked: number
-  readonly effect: KeyReadAndWrite
+  readonly effect: KeyValueAccess
   /** Whether the operation's result is known in advance, as when a finished history is replayed. */
   readonly foreseen: boolean
 }
@@ -276,11 +281,11 @@ class ExtensionSearch {
 
   explain(
     from: CandidateLinearization,
-    { needs, sets }: KeyReadAndWrite,
+    { needs, sets }: KeyValueAccess,
     into: CandidateLinearization[],
   ): void {
     this.tried++
-    if (needs === IMPOSSIBLE_KEY_VALUE || this.tried > MAX_ATTEMPTS) return
+    if (needs === UNMATCHABLE_VALUE_SENTINEL || this.tried > MAX_ATTEMPTS) return
     const isTaken = from.taken.includes(this.answered.id)
     if (sets === undefined) {
       if (!isTaken) this.explainRead(from, needs as StoredKeyValue, into)
@@ -298,7 +303,7 @@ class ExtensionSearch {
     return [...new Set(values)].filter((value) => {
       this.tried = 0
       const candidates: CandidateLinearization[] = []
-      const effect = inferKeyReadAndWrite(command, resultForValue(command, value))
+      const effect = inferKeyValueAccess(command, resultForValue(command, value))
       for (const from of possibilities) this.explain(from, effect, candidates)
       return candidates.length > 0
     })
@@ -489,7 +494,7 @@ function resultForValue(command: KeyValueCommand, value: StoredKeyValue): Comman
   return { kind: 'Mismatch', value }
 }
 
-const isSameEffect = (a: KeyReadAndWrite, b: KeyReadAndWrite): boolean =>
+const isSameEffect = (a: KeyValueAccess, b: KeyValueAccess): boolean =>
   a.needs === b.needs && a.sets === b.sets
 
 function withTaken(from: CandidateLinearization, id: number): CandidateLinearization {

@@ -1,10 +1,10 @@
-import { IMPOSSIBLE_KEY_VALUE, type KeyReadAndWrite, type StoredKeyValue } from './client-operation.ts'
+import { type KeyValueAccess, type StoredKeyValue, UNMATCHABLE_VALUE_SENTINEL } from './client-operation.ts'
 
 /**
  * A client operation as the linearization search sees it: what it read and wrote, and when it began and
  * ended.
  */
-export interface TimedKeyOperation extends KeyReadAndWrite {
+export interface TimedKeyOperation extends KeyValueAccess {
   readonly invoked: number
   /**
    * The position of the response in the history. `Infinity` if there is none; a linearization may then omit
@@ -92,7 +92,7 @@ class WingGongSearch<S extends TimedKeyOperation> {
     this.maxSteps = maxSteps
     const idOf = (value: InitialKeyValue) => this.idOf(value)
     const need = ({ needs }: S) =>
-      needs === undefined ? ANYTHING : needs === IMPOSSIBLE_KEY_VALUE ? NO_STATE : idOf(needs)
+      needs === undefined ? ANYTHING : needs === UNMATCHABLE_VALUE_SENTINEL ? NO_STATE : idOf(needs)
     this.needs = Int32Array.from(operations, need)
     this.sets = Int32Array.from(operations, ({ sets }) => (sets === undefined ? NOTHING : idOf(sets)))
     this.end = 2 * operations.length

@@ -2,7 +2,7 @@ import type { Micros, ServerId } from '../../base/ids.ts'
 import {
   allowedQuorumShortfall,
   emitRuleBrokenFact,
-  isQuorumReached,
+  hasQuorumAllowingInjectedBug,
   triggerBugIfEnabled,
 } from '../model/broken-rules.ts'
 import type { ReadOnlyQueryFact } from '../model/client-facts.ts'
@@ -89,7 +89,7 @@ export function answerPendingReads(server: Server, context: RaftContext): void {
   for (const read of server.reads) {
     if (read.index === null) continue
     const agrees = (id: ServerId) => id === server.id || (findPeer(server, id)?.ackedRpc ?? 0) > read.after
-    if (!isQuorumReached(server, agrees, context)) continue
+    if (!hasQuorumAllowingInjectedBug(server, agrees, context)) continue
     server.reads = server.reads.filter((other) => other !== read)
     const heard = listVoters(currentConfiguration(server)).filter((id) => id !== server.id && agrees(id))
     const unchecked = context.settings.ignoreTermsInReplies ? { unchecked: true as const } : {}

@@ -1,5 +1,5 @@
 import { type Micros, NEVER } from '../../base/ids.ts'
-import { isQuorumReached } from '../model/broken-rules.ts'
+import { hasQuorumAllowingInjectedBug } from '../model/broken-rules.ts'
 import { isVoter } from '../model/configuration.ts'
 import type { RaftContext } from '../model/effects.ts'
 import type { RequestVote } from '../model/messages.ts'
@@ -26,7 +26,7 @@ export function checkQuorum(server: Server, context: RaftContext): void {
   const hears = (peer: Peer) => peer.heardAt >= since && isVoter(members, peer.id)
   const heard = server.peers.filter(hears).map((peer) => peer.id)
   const { id, currentTerm: term } = server
-  if (isQuorumReached(server, (voter) => voter === id || heard.includes(voter), context)) {
+  if (hasQuorumAllowingInjectedBug(server, (voter) => voter === id || heard.includes(voter), context)) {
     scheduleQuorumCheck(server, context)
     return
   }

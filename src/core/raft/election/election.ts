@@ -1,6 +1,10 @@
 import { assert } from '../../base/assert.ts'
 import { type Micros, micros, NEVER, type ServerId } from '../../base/ids.ts'
-import { allowedQuorumShortfall, isQuorumReached, triggerBugIfEnabled } from '../model/broken-rules.ts'
+import {
+  allowedQuorumShortfall,
+  hasQuorumAllowingInjectedBug,
+  triggerBugIfEnabled,
+} from '../model/broken-rules.ts'
 import { quorumSize } from '../model/configuration.ts'
 import type { RaftContext } from '../model/effects.ts'
 import type { CandidacyReason, VoteRefusalReason, VoteTally } from '../model/election-facts.ts'
@@ -25,7 +29,7 @@ import { nextTerm, setElectionTimer } from './terms.ts'
  */
 export function startElection(server: Server, context: RaftContext, why: CandidacyReason): void {
   const again = server.role === 'candidate'
-  const old = previousElectionVotes(server)
+  const old = listVotersFromPreviousElection(server)
   const waited = micros(Math.max(0, context.now - server.electionSetAt))
   server.role = 'candidate'
   server.byTransfer = why === 'Transfer'
@@ -53,7 +57,7 @@ function resetVoteTally(server: Server, old: readonly ServerId[], context: RaftC
  * Returns the peers that voted for this server in the election that just timed out. Only the injected bug
  * `keepOldVotes` counts them again.
  */
-export function previousElectionVotes({ role, peers, oldVotes: kept }: Server): readonly ServerId[] {
+export function listVotersFromPreviousElection({ role, peers, oldVotes: kept }: Server): readonly ServerId[] {
   if (role === 'pre-candidate') return kept
   if (role !== 'candidate') return NO_VOTES
   return peers.filter(({ vote }) => vote === 'granted').map(({ id }) => id)
@@ -194,5 +198,6 @@ export function countOwnVote(server: Server, context: RaftContext): void {
 }
 
 function becomeLeaderOnMajority(server: Server, context: RaftContext): void {
-  if (isQuorumReached(server, (id) => hasGrantedVote(server, id), context)) becomeLeader(server, context)
+  if (hasQuorumAllowingInjectedBug(server, (id) => hasGrantedVote(server, id), context))
+    becomeLeader(server, context)
 }

@@ -1,6 +1,6 @@
 import { assert } from '../../base/assert.ts'
 import { type Micros, micros, NEVER } from '../../base/ids.ts'
-import { isQuorumReached } from '../model/broken-rules.ts'
+import { hasQuorumAllowingInjectedBug } from '../model/broken-rules.ts'
 import { hasQuorum } from '../model/configuration.ts'
 import type { RaftContext } from '../model/effects.ts'
 import { lastIndex, lastTerm } from '../model/log.ts'
@@ -15,7 +15,7 @@ import {
 } from '../model/server.ts'
 import { decideVote, refuseVote, rulesBrokenByVote, type VoteDecision } from './ballot.ts'
 import { hasRecentLeaderContact } from './check-quorum.ts'
-import { previousElectionVotes, startElection, tallyVotes } from './election.ts'
+import { listVotersFromPreviousElection, startElection, tallyVotes } from './election.ts'
 import { nextTerm, setElectionTimer } from './terms.ts'
 
 /**
@@ -25,7 +25,7 @@ import { nextTerm, setElectionTimer } from './terms.ts'
 export function startPreVote(server: Server, context: RaftContext, forced: boolean): void {
   const again = server.role === 'pre-candidate'
   const waited = micros(Math.max(0, context.now - server.electionSetAt))
-  server.oldVotes = context.settings.keepOldVotes ? previousElectionVotes(server) : NO_VOTES
+  server.oldVotes = context.settings.keepOldVotes ? listVotersFromPreviousElection(server) : NO_VOTES
   server.role = 'pre-candidate'
   server.leaderId = null
   resetPeers(server)
@@ -110,6 +110,6 @@ export function onPreVoteReply(server: Server, reply: PreVoteReply, context: Raf
 function startElectionOnMajority(server: Server, context: RaftContext): void {
   const { id } = server
   const agrees = (voter: Server['id']) => voter === id || findPeer(server, voter)?.vote === 'granted'
-  if (!isQuorumReached(server, agrees, context)) return
+  if (!hasQuorumAllowingInjectedBug(server, agrees, context)) return
   startElection(server, context, hasQuorum(currentConfiguration(server), agrees) ? 'PreVotes' : 'FewPreVotes')
 }

@@ -42,7 +42,7 @@ export function emitRuleBrokenFact(server: Server, broken: BreakableRule, { out 
  * Whether a majority of the current voters agree (§5.2). With the injected bug `countMinority`, one server
  * fewer is enough, and a RuleBroken fact records when that made the difference.
  */
-export function isQuorumReached(
+export function hasQuorumAllowingInjectedBug(
   server: Server,
   agrees: (id: ServerId) => boolean,
   context: RaftContext,

@@ -13,7 +13,8 @@ type RunStatus =
  * The active tool of the cluster diagram, which mostly decides what a click on a server does. `command` and
  * `members` open an input box, and `point` picks the highlights of a tour step.
  */
-export type StageTool = 'select' | 'crash' | 'timeout' | 'partition' | 'command' | 'members' | 'point'
+export type ClusterDiagramTool =
+  'select' | 'crash' | 'timeout' | 'partition' | 'command' | 'members' | 'point'
 
 /**
  * The observable state of a `Run`: its scenario and edit history, the displayed frame, playback and
@@ -31,7 +32,7 @@ export interface RunState extends EditHistory {
   /** Simulated time runs at 1/slowdown of real time. */
   readonly slowdown: number
   readonly selection: SelectedServerOrMessage | null
-  readonly tool: StageTool
+  readonly tool: ClusterDiagramTool
   /**
    * The network partition that the user is setting up but has not applied: each server's group number,
    * indexed by ID − 1.

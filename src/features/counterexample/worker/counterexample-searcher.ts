@@ -1,9 +1,9 @@
 import {
-  expectedViolationKinds,
   type InjectableRaftBug,
   listActiveBugs,
+  listViolationKindsExpectedFromBugs,
 } from '../../../analysis/search/bugs.ts'
-import type { Counterexample, FoundViolationKind } from '../../../analysis/search/counterexample.ts'
+import type { Counterexample, SearchableViolationKind } from '../../../analysis/search/counterexample.ts'
 import { CounterexampleSearch } from '../../../analysis/search/search.ts'
 import { shrinkCounterexampleStepwise } from '../../../analysis/search/shrink.ts'
 import {
@@ -68,9 +68,9 @@ export class CounterexampleSearcher {
     this.post({ kind: 'started', targets: wanted })
   }
 
-  private resolveTargets({ wanted }: Task): readonly FoundViolationKind[] | null {
+  private resolveTargets({ wanted }: Task): readonly SearchableViolationKind[] | null {
     if (wanted === 'any') return null
-    return wanted === 'best' ? expectedViolationKinds(this.activeBugs) : [wanted]
+    return wanted === 'best' ? listViolationKindsExpectedFromBugs(this.activeBugs) : [wanted]
   }
 
   private searchSlice(search: CounterexampleSearch, { first, stride }: Task): boolean {

@@ -1,4 +1,4 @@
-import type { FoundViolationKind } from '../../../analysis/search/counterexample.ts'
+import type { SearchableViolationKind } from '../../../analysis/search/counterexample.ts'
 import type { CounterexampleScenario } from '../../../content/counterexample/counterexample-scenario.ts'
 import type { Settings } from '../../../core/simulation/settings.ts'
 
@@ -10,7 +10,7 @@ export type ViolationSearchRequest =
       /** Each server's clock rate, where 1000 is normal speed. */
       readonly clocks: readonly number[]
       /** The kind of violation to find. `best` means those that the enabled Raft bugs are known to cause. */
-      readonly wanted: FoundViolationKind | 'best' | 'any'
+      readonly wanted: SearchableViolationKind | 'best' | 'any'
       readonly seed: number
       /** This worker tries the scenarios with index `first`, `first + stride`, and so on. */
       readonly first: number
@@ -26,7 +26,7 @@ export type ViolationSearchRequest =
 /** A message from a counterexample search worker to the page. Counts are cumulative. */
 export type ViolationSearchWorkerMessage =
   /** The search has started. `targets` lists the targeted kinds of violation, or is `null` for all of them. */
-  | { readonly kind: 'started'; readonly targets: readonly FoundViolationKind[] | null }
+  | { readonly kind: 'started'; readonly targets: readonly SearchableViolationKind[] | null }
   | { readonly kind: 'progress'; readonly scenarios: number; readonly events: number }
   | { readonly kind: 'found'; readonly scenario: number; readonly size: number }
   /** The worker has searched its share of the remaining scenarios without finding a violation. */

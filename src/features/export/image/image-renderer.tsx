@@ -29,9 +29,9 @@ export const EXPORT_IMAGE_SECTIONS = ['stage', 'logs', 'timeline'] as const
 /** A view that an exported image or video can include. */
 export type ExportImageSection = (typeof EXPORT_IMAGE_SECTIONS)[number]
 /** Color themes for export. `black` is for print and uses shapes and labels in place of colors. */
-export const IMAGE_THEMES = ['light', 'dark', 'black'] as const
+export const EXPORT_IMAGE_THEMES = ['light', 'dark', 'black'] as const
 /** The color theme of an exported image or video. */
-export type ImageTheme = (typeof IMAGE_THEMES)[number]
+export type ExportImageTheme = (typeof EXPORT_IMAGE_THEMES)[number]
 
 /** A standalone SVG document and its size in pixels. */
 export interface SvgImage {
@@ -76,12 +76,12 @@ interface ImageLayout {
 /** Renders states of a run as standalone SVG images, using a hidden DOM container. Call `dispose` when done. */
 export class ImageRenderer {
   private readonly run: Run
-  private readonly theme: ImageTheme
+  private readonly theme: ExportImageTheme
   private readonly timeline: TimelineImageRenderer
   private readonly container = document.createElement('div')
   private readonly root: Root
 
-  constructor(run: Run, theme: ImageTheme) {
+  constructor(run: Run, theme: ExportImageTheme) {
     this.run = run
     this.theme = theme
     this.timeline = new TimelineImageRenderer(run)

@@ -1,10 +1,10 @@
-import type { SampledOutcome } from '../../../analysis/likelihood/outcome.ts'
+import type { MonteCarloOutcomeKind } from '../../../analysis/likelihood/outcome.ts'
 import {
-  createLikelihoodSamplingPlan,
-  type LikelihoodSampleBatch,
-  type LikelihoodSampleBatchResult,
-  type LikelihoodSamplingPlan,
-  OutcomeSampler,
+  createMonteCarloSamplingPlan,
+  type MonteCarloBatch,
+  type MonteCarloBatchResult,
+  MonteCarloSampler,
+  type MonteCarloSamplingPlan,
 } from '../../../analysis/likelihood/sampling.ts'
 import { assert, unreachable } from '../../../core/base/assert.ts'
 import type { Micros } from '../../../core/base/ids.ts'
@@ -16,26 +16,26 @@ export type MonteCarloWorkerRequest =
   | {
       readonly kind: 'load'
       readonly setup: SimulationConfig
-      readonly outcome: SampledOutcome
+      readonly outcome: MonteCarloOutcomeKind
       readonly until: Micros
     }
-  | { readonly kind: 'sample'; readonly batch: LikelihoodSampleBatch }
+  | { readonly kind: 'sample'; readonly batch: MonteCarloBatch }
 
 /** A Monte Carlo worker's response: the positions to sample (`plan`) or a batch's results (`result`). */
 export type MonteCarloWorkerResponse =
-  | { readonly kind: 'plan'; readonly plan: LikelihoodSamplingPlan }
-  | { readonly kind: 'result'; readonly result: LikelihoodSampleBatchResult }
+  | { readonly kind: 'plan'; readonly plan: MonteCarloSamplingPlan }
+  | { readonly kind: 'result'; readonly result: MonteCarloBatchResult }
 
 /** Handles the requests of one Monte Carlo worker. Throws if `sample` arrives before `load`. */
 export class MonteCarloWorkerSession {
-  private sampler: OutcomeSampler | null = null
+  private sampler: MonteCarloSampler | null = null
 
   handle(job: MonteCarloWorkerRequest): MonteCarloWorkerResponse {
     switch (job.kind) {
       case 'load': {
         const { setup, outcome, until } = job
-        const plan = createLikelihoodSamplingPlan(setup, outcome, until)
-        this.sampler = new OutcomeSampler(setup, outcome, plan.horizon)
+        const plan = createMonteCarloSamplingPlan(setup, outcome, until)
+        this.sampler = new MonteCarloSampler(setup, outcome, plan.horizon)
         return { kind: 'plan', plan }
       }
       case 'sample':

@@ -5,7 +5,7 @@ import {
   type LogBoardState,
   predictElectionsFromLogs,
 } from '../../../analysis/log-board/board.ts'
-import { findHistoryProducingLogs } from '../../../analysis/log-board/history.ts'
+import { findLeaderHistoryProducingLogs } from '../../../analysis/log-board/history.ts'
 import { runRandomRaftModel } from '../../../analysis/log-board/testing/random-walk.ts'
 import {
   findUnreachableLogsReason,
@@ -93,7 +93,7 @@ export function ratePuzzleDifficulty(board: LogBoardState): Difficulty | null {
     board.length +
     Math.max(...board.map(({ log }) => log.length)) +
     new Set(board.flatMap(({ log }) => log)).size
-  if (findHistoryProducingLogs(board) === null) {
+  if (findLeaderHistoryProducingLogs(board) === null) {
     const reason = findUnreachableLogsReason(board)
     return reason === null ? null : { isReachable: false, points: size + POINTS_BY_REASON[reason.kind] }
   }

@@ -1,6 +1,6 @@
 import { analyzeLogBoard } from '../../../analysis/log-board/analyze.ts'
 import type { LogBoardState } from '../../../analysis/log-board/board.ts'
-import { findEntryLossPlan } from '../../../analysis/log-board/entry-loss.ts'
+import { findLogEntryOverwritePlan } from '../../../analysis/log-board/entry-loss.ts'
 import { buildEntryLossScenario } from '../../../content/log-board/scenarios.ts'
 import { unreachable } from '../../../core/base/assert.ts'
 import { serverId } from '../../../core/base/ids.ts'
@@ -25,5 +25,5 @@ function handleRequest(request: LogAnalysisRequest): LogAnalysisResponse {
 
 const findAllLosses = (board: LogBoardState) =>
   board.map(({ log }, s) =>
-    log.map((_, i) => findEntryLossPlan(board, { server: serverId(s + 1), index: i + 1 })),
+    log.map((_, i) => findLogEntryOverwritePlan(board, { server: serverId(s + 1), index: i + 1 })),
   )

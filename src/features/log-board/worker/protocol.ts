@@ -1,6 +1,6 @@
 import type { LogBoardAnalysis } from '../../../analysis/log-board/analyze.ts'
 import type { LogBoardCell, LogBoardState } from '../../../analysis/log-board/board.ts'
-import type { EntryLossPlan } from '../../../analysis/log-board/entry-loss.ts'
+import type { LogEntryOverwritePlan } from '../../../analysis/log-board/entry-loss.ts'
 import type { Scenario } from '../../../core/scenario/scenario.ts'
 
 /** A request to the log analysis worker: analyze a set of logs, or build a scenario that loses an entry. */
@@ -11,7 +11,7 @@ export type LogAnalysisRequest =
       readonly kind: 'lossScenario'
       readonly board: LogBoardState
       readonly start: Scenario
-      readonly loss: EntryLossPlan
+      readonly loss: LogEntryOverwritePlan
       readonly cell: LogBoardCell
     }
 
@@ -27,7 +27,7 @@ interface LogAnalysisResult {
    * A way to lose each log entry, or `null` where there is currently none. Has a row per server and a column
    * per entry, both zero-based.
    */
-  readonly losses: readonly (readonly (EntryLossPlan | null)[])[]
+  readonly losses: readonly (readonly (LogEntryOverwritePlan | null)[])[]
 }
 
 /** The server logs that the user entered, together with their analysis. */

@@ -19,7 +19,7 @@ import { type ComparisonOptions, endComparison } from '../../../services/ui-stat
 export interface RunComparison {
   readonly original: Run
   readonly variant: Run
-  readonly differences: StoreApi<LiveRunDifferences>
+  readonly differences: StoreApi<RunDifferencesSoFar>
   /** The playback position and selection when the comparison started, restored if it is canceled. */
   readonly begun: ScenarioViewState
   /** The what-if run's scenario before any edits, serialized on one line. */
@@ -165,7 +165,7 @@ const endOnEdit = (original: Run): (() => void) =>
   })
 
 /** The differences found so far between two runs. */
-export interface LiveRunDifferences extends RunDifferences {
+export interface RunDifferencesSoFar extends RunDifferences {
   /** How the two runs' cluster states differ at the current playback position. */
   readonly now: ClusterStateDiff
   /** The simulated time (µs) up to which the two runs have been compared, or -1 if they have not been yet. */
@@ -183,8 +183,8 @@ const SEARCH_INTERVAL_MS = 150
 function trackRunDifferences(
   original: Run,
   variant: Run,
-): { differences: StoreApi<LiveRunDifferences>; stop: () => void } {
-  const differences = createStore<LiveRunDifferences>()(() => ({
+): { differences: StoreApi<RunDifferencesSoFar>; stop: () => void } {
+  const differences = createStore<RunDifferencesSoFar>()(() => ({
     now: NO_DIFFERENCE,
     times: [],
     lags: [],

@@ -18,7 +18,7 @@ import type { Host } from '../../../core/simulation/host.ts'
 import type { FactRecord } from '../../../core/simulation/records.ts'
 import type { World } from '../../../core/simulation/world.ts'
 import type { RunRecordsDelta } from '../../../engine/protocol/protocol.ts'
-import type { SafetyCheckedHistory } from '../../../engine/worker/frame.ts'
+import type { SafetyCheckedSimulationHistory } from '../../../engine/worker/frame.ts'
 import { buildFrame } from '../../../engine/worker/frame.ts'
 import { buildEventCaptionText, findCaptionFact } from './describe-caption.ts'
 
@@ -183,7 +183,10 @@ test('captions match the displayed state, and event rows match the state after t
   for (let seed = 1; samples < SAMPLE_COUNT; seed++) {
     const [plan] = fc.sample(plans, { seed, numRuns: 1 })
     const trial = runFuzzPlan(plan as FuzzPlan, { mayBreak: true })
-    const history: SafetyCheckedHistory = new SimulationHistory(trial.setup, (world) => new RunChecker(world))
+    const history: SafetyCheckedSimulationHistory = new SimulationHistory(
+      trial.setup,
+      (world) => new RunChecker(world),
+    )
     const committed = new Map<number, number>()
     let shown: FactRecord | null = null
     for (let events = 1; events <= trial.world.events; events++) {

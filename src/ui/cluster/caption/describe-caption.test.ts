@@ -13,7 +13,7 @@ import {
   scriptItemAt,
 } from '../../../core/simulation/testing/observed-run.ts'
 import type { RunRecordsDelta } from '../../../engine/protocol/protocol.ts'
-import type { SafetyCheckedHistory } from '../../../engine/worker/frame.ts'
+import type { SafetyCheckedSimulationHistory } from '../../../engine/worker/frame.ts'
 import { buildFrame } from '../../../engine/worker/frame.ts'
 import { buildEventCaptionText, findCaptionFact } from './describe-caption.ts'
 
@@ -25,7 +25,10 @@ function play(untilMs: number, servers: number, ...faults: ScriptItem[]) {
     script,
     settings: { latencyMin: 10_000, latencyMax: 10_000 },
   })
-  const history: SafetyCheckedHistory = new SimulationHistory(setup, (world) => new RunChecker(world))
+  const history: SafetyCheckedSimulationHistory = new SimulationHistory(
+    setup,
+    (world) => new RunChecker(world),
+  )
   const lines: string[] = []
   while (history.until() <= millis(untilMs)) {
     history.seek(history.world.events + 1)

@@ -24,7 +24,7 @@ import {
   type EventListFilter,
   type EventListRow,
   type EventListSlice,
-  findTermIfLeaderAtEvent,
+  findServerLeadershipTermAtEvent,
   MAX_PAST_EVENT_ROWS_WHEN_BUSY,
 } from './rows.ts'
 import { useAutoScroll } from './use-auto-scroll.ts'
@@ -251,7 +251,7 @@ function EmptyState({ frame }: { frame: Frame }) {
 
 function leaderColor(run: Run, { server, event }: EventListRow): string | null {
   if (server === null) return null
-  const term = findTermIfLeaderAtEvent(run.records.conditions, server, event)
+  const term = findServerLeadershipTermAtEvent(run.records.conditions, server, event)
   return term === null ? null : termColor(term)
 }
 

@@ -4,7 +4,7 @@ import { type Micros, serverId, term } from '../../../core/base/ids.ts'
 import { WORKLOAD_CLIENT_ID } from '../../../core/simulation/clients.ts'
 import type { Fact } from '../../../core/simulation/facts.ts'
 import type { FactRecord, ServerStatusChange } from '../../../core/simulation/records.ts'
-import { buildEventListSlice, findTermIfLeaderAtEvent } from './rows.ts'
+import { buildEventListSlice, findServerLeadershipTermAtEvent } from './rows.ts'
 
 const crashed = (server: number): Fact => ({
   kind: 'ServerCrashed',
@@ -135,7 +135,7 @@ test('a server counts as leader from its election until its next status change',
     condition(7, 2, 'candidate', 4),
     condition(9, 1, 'follower', 4),
   ]
-  const terms = [4, 5, 8, 9].map((event) => findTermIfLeaderAtEvent(conditions, serverId(1), event))
+  const terms = [4, 5, 8, 9].map((event) => findServerLeadershipTermAtEvent(conditions, serverId(1), event))
   expect(terms).toEqual([null, 3, 3, null])
-  expect(findTermIfLeaderAtEvent(conditions, serverId(3), 9)).toBeNull()
+  expect(findServerLeadershipTermAtEvent(conditions, serverId(3), 9)).toBeNull()
 })

@@ -164,7 +164,7 @@ function subjectOf({ subject }: EventSentence): ServerId | null {
  * Returns the term in which `server` was leader just after event number `event`, or `null` if it was not a
  * leader.
  */
-export function findTermIfLeaderAtEvent(
+export function findServerLeadershipTermAtEvent(
   changes: readonly ServerStatusChange[],
   server: ServerId,
   event: number,

@@ -20,7 +20,7 @@ import { describeActiveUnsafeVariants } from '../../../services/actions/settings
 import {
   findLastRaftRuleBreach,
   isHaltOrUnexpectedViolation,
-  listViolationFrames,
+  listFramesWithVisibleViolations,
 } from '../../../services/tour/violations.ts'
 import { Button } from '../../components/Button.tsx'
 import { formatMillisWithoutUnit } from '../../components/format.ts'
@@ -48,7 +48,7 @@ export function SafetyPanel() {
   const { safety } = frame
   return (
     <div className="panel">
-      {listViolationFrames(run, frame).map((violationFrame) => (
+      {listFramesWithVisibleViolations(run, frame).map((violationFrame) => (
         <ViolationDetails
           key={`${violationFrame.epoch} ${violationFrame.events}`}
           frame={violationFrame}

@@ -5,14 +5,14 @@ import { isDeepStrictEqual } from 'node:util'
 import { expect, test } from 'vitest'
 import { analyzeClusterProgress, analyzeEntryCommit } from '../../../analysis/ask/ask.ts'
 import { forecastElections } from '../../../analysis/ask/elections.ts'
-import { type SimulatedFutureScript, SimulationForkPoint } from '../../../analysis/ask/future.ts'
+import { type ForkedSimulationScript, SimulationForkPoint } from '../../../analysis/ask/future.ts'
 import { analyzeEntryLoss } from '../../../analysis/ask/loss.ts'
 import type { CommitRecoveryPlan } from '../../../analysis/ask/remedy.ts'
 import { summarizeCluster } from '../../../analysis/queries/world.ts'
 import {
+  type ClusterQuestionAnswerText,
   describeElectionForecast,
   describeElectionWinners,
-  type ExplainedAnswer,
   explainHowEntryCanCommit,
   explainWhetherClusterCanProgress,
   explainWhetherEntryCanBeLost,
@@ -325,7 +325,7 @@ class OracleRun {
   }
 
   /** Plays the future that "Watch it" shows. */
-  replay({ script, until }: SimulatedFutureScript): OracleRun {
+  replay({ script, until }: ForkedSimulationScript): OracleRun {
     const future = this.fork()
     future.script.push(...script)
     while (future.world.nextAt() <= until) future.step()
@@ -378,7 +378,7 @@ const entriesOf = ({ buffer, length, base }: Log) => buffer.slice(0, length - ba
 const has = (log: Log, { index, term }: LogEntry) =>
   entriesOf(log).some((other) => other.index === index && other.term === term)
 const isRunningLeader = ({ up, paused, server }: Host) => up && !paused && server.role === 'leader'
-const textOf = ({ answer, reasons }: ExplainedAnswer) => [answer, ...reasons].join(' ')
+const textOf = ({ answer, reasons }: ClusterQuestionAnswerText) => [answer, ...reasons].join(' ')
 
 /** The servers in a text such as `S1–S3, S5`. */
 const idsIn = (text: string): ServerId[] =>

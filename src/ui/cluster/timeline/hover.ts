@@ -2,7 +2,7 @@ import { formatMessageTitle } from '../../../content/narration/messages.ts'
 import { formatNodeName } from '../../../core/base/ids.ts'
 import type { MessageRecord } from '../../../core/simulation/records.ts'
 import { formatMillisWithoutUnit, formatServerName } from '../../components/format.ts'
-import type { InterventionMark } from './canvas/draw-annotations.ts'
+import type { TimelineInterventionMark } from './canvas/draw-annotations.ts'
 import type {
   TimelineEventIcon,
   TimelineEventIconIndex,
@@ -36,7 +36,7 @@ const UNSEEN_SUFFIXES = {
  */
 export function formatTimelineTooltip(
   time: number,
-  mark: InterventionMark | null,
+  mark: TimelineInterventionMark | null,
   icon: TimelineEventIcon | null,
   record: MessageRecord | undefined,
 ): string {

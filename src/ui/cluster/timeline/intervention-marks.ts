@@ -3,8 +3,8 @@ import type { Intervention, ScriptItem } from '../../../core/simulation/script.t
 import type { Context2D } from '../../canvas/renderer.ts'
 import {
   INTERVENTION_LABEL_INSET_PX,
-  type InterventionMark,
   interventionLabelFont,
+  type TimelineInterventionMark,
 } from './canvas/draw-annotations.ts'
 import type { TimelinePalette } from './canvas/palette.ts'
 import type { TimelineLayout, TimelineViewport } from './model/layout.ts'
@@ -19,7 +19,7 @@ export function layOutInterventionMarks(
   microsPerPixel: number,
   layout: TimelineLayout,
   palette: TimelinePalette,
-): InterventionMark[] {
+): TimelineInterventionMark[] {
   context.font = interventionLabelFont(layout, palette)
   const byTime = new Map<number, Intervention[]>()
   for (const { at, act } of script) byTime.set(at, [...(byTime.get(at) ?? []), act])
@@ -51,12 +51,12 @@ const rankOf = ({ kind }: Intervention): number =>
 
 /** Returns the mark whose label is at (x, y) in CSS pixels, or `null`. */
 export function findInterventionMarkAt(
-  marks: readonly InterventionMark[],
+  marks: readonly TimelineInterventionMark[],
   layout: TimelineLayout,
   { start, microsPerPixel }: Pick<TimelineViewport, 'start' | 'microsPerPixel'>,
   x: number,
   y: number,
-): InterventionMark | null {
+): TimelineInterventionMark | null {
   for (const mark of marks) {
     const baseline = layout.labelRows[mark.row]
     const from = x - (mark.at - start) / microsPerPixel

@@ -7,7 +7,7 @@ import { isPresenting } from '../../../services/ui-state/ui-store.ts'
 import { reducedMotionQuery } from '../../hooks/browser.ts'
 import { isMessageSelected } from '../selectors/messages.ts'
 import { timelineCamera } from './camera.ts'
-import type { InterventionMark } from './canvas/draw-annotations.ts'
+import type { TimelineInterventionMark } from './canvas/draw-annotations.ts'
 import { onThemeChange, readTimelinePalette, type TimelinePalette } from './canvas/palette.ts'
 import { StickyTermLabel } from './canvas/term-label.ts'
 import { attachTimelineGestures } from './gestures.ts'
@@ -57,7 +57,7 @@ export class TimelineController {
   private palette: TimelinePalette = readTimelinePalette()
   private layout: TimelineLayout = computeTimelineLayout(190, 0)
   private height = 0
-  private marks: readonly InterventionMark[] = []
+  private marks: readonly TimelineInterventionMark[] = []
   private pointer: { readonly x: number; readonly y: number } | null = null
   private hovered = -1
   private selected = -1
@@ -266,7 +266,7 @@ export class TimelineController {
     showTimelineTooltip(tooltip, pointer, text, timelineCamera.width, height)
   }
 
-  private markAt(x: number, y: number): InterventionMark | null {
+  private markAt(x: number, y: number): TimelineInterventionMark | null {
     return findInterventionMarkAt(this.marks, this.layout, timelineCamera, x, y)
   }
 

@@ -1,6 +1,6 @@
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
 import { staleReadExamples } from '../../../library/clients.ts'
-import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '../../lesson.ts'
+import { createLessonScene, createLessonStep, type Lesson, multipleChoiceQuestion } from '../../lesson.ts'
 
 const sceneOf = (id: string) => {
   const found = staleReadExamples.find((example) => example.id === id)?.scenario
@@ -17,9 +17,9 @@ export const staleReadLesson: Lesson = {
   thumbnail: 'L1 L2 f2 f2 f2 | 1',
   misconception: 'The leader always has the latest data.',
   scenes: [
-    lessonScene(
+    createLessonScene(
       sceneOf('stale-read'),
-      lessonStep(
+      createLessonStep(
         398,
         'S1 leads, and every server has **x←1**. Reading x changes nothing, so S1 could answer alone.',
         {
@@ -28,7 +28,7 @@ export const staleReadLesson: Lesson = {
           claims: { leaders: [1], data: [[1, 'x', '1']] },
         },
       ),
-      lessonStep(
+      createLessonStep(
         685,
         'S1 was cut off. S2 leads now, and **x←2** is committed. S1 does not know any of this.',
         {
@@ -48,7 +48,7 @@ export const staleReadLesson: Lesson = {
           },
         },
       ),
-      lessonStep(
+      createLessonStep(
         717,
         'C1 has heard **1**. But C1 knew already that x is 2, so this answer is wrong: it is **stale**.',
         {
@@ -58,9 +58,9 @@ export const staleReadLesson: Lesson = {
         },
       ),
     ),
-    lessonScene(
+    createLessonScene(
       sceneOf('stale-read-read-index'),
-      lessonStep(
+      createLessonStep(
         740,
         'The same again. Now S1 may answer only after a majority has said: **you still lead**. It hears nothing, so it does not answer. _This is ReadIndex._',
         {
@@ -69,7 +69,7 @@ export const staleReadLesson: Lesson = {
           claims: { leaders: [1, 2], violations: [] },
         },
       ),
-      lessonStep(
+      createLessonStep(
         993,
         'C1 got no answer, so it asked S2. A majority confirmed that S2 leads, so S2 answered **2**. A new leader must also commit an entry from its own term first, and apply what is committed.',
         {
@@ -79,9 +79,9 @@ export const staleReadLesson: Lesson = {
         },
       ),
     ),
-    lessonScene(
+    createLessonScene(
       sceneOf('stale-read-lease'),
-      lessonStep(
+      createLessonStep(
         717,
         'A faster way is a **lease**. A leader that has just heard from a majority may answer alone until the green arc runs out. Meanwhile, its followers vote for nobody else. This relies on clocks: if the leader’s runs too slowly, it can return stale data.',
         {
@@ -90,7 +90,7 @@ export const staleReadLesson: Lesson = {
           claims: { leaders: [2], violations: [] },
         },
       ),
-      lessonStep(
+      createLessonStep(
         718,
         'S1’s lease ran out, and S1 is no longer a leader. Here an extra rule, **CheckQuorum**, makes a leader step down if it does not hear from a majority.',
         {

@@ -7,7 +7,7 @@ import {
   scheduleAtMs,
 } from '../../../../core/scenario/script-builders.ts'
 import { highlightEntry } from '../../../../core/scenario/tour-step.ts'
-import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '../../lesson.ts'
+import { createLessonScene, createLessonStep, type Lesson, multipleChoiceQuestion } from '../../lesson.ts'
 
 /**
  * Returns scenario options that drop server S1's nth reply to client C1 at time `ms`, so C1 retries its
@@ -34,9 +34,9 @@ export const duplicateCommandLesson: Lesson = {
   thumbnail: 'L1 f1 f1',
   misconception: 'A client may simply send a command again.',
   scenes: [
-    lessonScene(
+    createLessonScene(
       lostAnswer(1, 140),
-      lessonStep(
+      createLessonStep(
         190,
         'C1 sent x←1, and the servers carried it out. But the answer “done” was **lost** on its way to C1.',
         {
@@ -45,7 +45,7 @@ export const duplicateCommandLesson: Lesson = {
           claims: { committed: 1, data: [[1, 'x', '1']] },
         },
       ),
-      lessonStep(345, 'Meanwhile C1 also sent **x←2**, and heard “done”. So x is 2 now.', {
+      createLessonStep(345, 'Meanwhile C1 also sent **x←2**, and heard “done”. So x is 2 now.', {
         targets: highlightEntry(2),
         shows: ['logs'],
         question: multipleChoiceQuestion(
@@ -55,21 +55,25 @@ export const duplicateCommandLesson: Lesson = {
         ),
         claims: { data: [[1, 'x', '2']] },
       }),
-      lessonStep(499, 'x is **1** again. The servers carried out x←1 twice, and the newer value 2 is gone.', {
-        targets: [...highlightEntry(1), ...highlightEntry(3)],
-        shows: ['logs'],
-        claims: {
-          data: [
-            [1, 'x', '1'],
-            [2, 'x', '1'],
-          ],
-          violations: ['ExactlyOnce'],
+      createLessonStep(
+        499,
+        'x is **1** again. The servers carried out x←1 twice, and the newer value 2 is gone.',
+        {
+          targets: [...highlightEntry(1), ...highlightEntry(3)],
+          shows: ['logs'],
+          claims: {
+            data: [
+              [1, 'x', '1'],
+              [2, 'x', '1'],
+            ],
+            violations: ['ExactlyOnce'],
+          },
         },
-      }),
+      ),
     ),
-    lessonScene(
+    createLessonScene(
       { ...lostAnswer(2, 200), settings: { sessions: true } },
-      lessonStep(
+      createLessonStep(
         395,
         'The same again, but now C1 first opens a **session**. In a session, each command has a number: x←1 is number 1, and x←2 is number 2.',
         {
@@ -78,7 +82,7 @@ export const duplicateCommandLesson: Lesson = {
           claims: { data: [[1, 'x', '2']] },
         },
       ),
-      lessonStep(
+      createLessonStep(
         500,
         'C1 sends number 1 again. The servers store it, but they know the number and **skip it**. x is still 2. C1 gets the first answer again.',
         {

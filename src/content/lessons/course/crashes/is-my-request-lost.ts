@@ -12,7 +12,13 @@ import {
   scheduleAtMs,
 } from '../../../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
-import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion, whatIfQuestion } from '../../lesson.ts'
+import {
+  createLessonScene,
+  createLessonStep,
+  type Lesson,
+  multipleChoiceQuestion,
+  whatIfQuestion,
+} from '../../lesson.ts'
 
 const cluster = { seed: 12, settings: DEFAULT_SCENARIO.settings }
 const upToPut = [
@@ -30,7 +36,7 @@ export const isMyRequestLostLesson: Lesson = {
   thumbnail: 'x L2 f2 f2 f2',
   misconception: 'No answer means that nothing happened.',
   scenes: [
-    lessonScene(
+    createLessonScene(
       {
         ...cluster,
         script: [
@@ -41,7 +47,7 @@ export const isMyRequestLostLesson: Lesson = {
           scheduleAtMs(700, restartServer(1)),
         ],
       },
-      lessonStep(
+      createLessonStep(
         112.5,
         'C1 sends x←5 to the leader S1. S1 has written it, but **no other server** has it yet.',
         {
@@ -50,7 +56,7 @@ export const isMyRequestLostLesson: Lesson = {
           claims: { leaders: [1], stored: { index: 2, term: 1, on: [1] } },
         },
       ),
-      lessonStep(
+      createLessonStep(
         340,
         'S1 crashed. S2 leads now, and x←5 is **not in its log**. C1 still waits for an answer.',
         {
@@ -68,7 +74,7 @@ export const isMyRequestLostLesson: Lesson = {
           claims: { leaders: [2], down: [1], data: [[2, 'x', null]] },
         },
       ),
-      lessonStep(407, 'C1 sent x←5 again, to S2. Now it is **committed**, and C1 has heard “done”.', {
+      createLessonStep(407, 'C1 sent x←5 again, to S2. Now it is **committed**, and C1 has heard “done”.', {
         targets: highlightEntry(3),
         shows: ['logs'],
         question: whatIfQuestion(
@@ -84,7 +90,7 @@ export const isMyRequestLostLesson: Lesson = {
         },
       }),
     ),
-    lessonScene(
+    createLessonScene(
       {
         ...cluster,
         script: [
@@ -93,7 +99,7 @@ export const isMyRequestLostLesson: Lesson = {
           scheduleAtMs(146, crashServer(1)),
         ],
       },
-      lessonStep(
+      createLessonStep(
         145,
         'Another run. This time S1 **has committed** x←5. But its answer to C1 is lost, and now S1 will crash.',
         {
@@ -107,7 +113,7 @@ export const isMyRequestLostLesson: Lesson = {
           claims: { committed: 2, leaders: [1] },
         },
       ),
-      lessonStep(
+      createLessonStep(
         403,
         'S5 leads, and **x is 5**. Here, the entry of S1 was kept. In the first run, it was lost. Without an answer, a client cannot know which.',
         {

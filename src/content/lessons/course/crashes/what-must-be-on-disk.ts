@@ -11,7 +11,7 @@ import {
   scheduleAtMs,
 } from '../../../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
-import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '../../lesson.ts'
+import { createLessonScene, createLessonStep, type Lesson, multipleChoiceQuestion } from '../../lesson.ts'
 
 const cluster = { seed: 18, servers: 3 }
 const before = [
@@ -31,12 +31,12 @@ export const whatMustBeOnDiskLesson: Lesson = {
   thumbnail: 'L1 L1 f1',
   misconception: 'Only the log must survive a crash.',
   scenes: [
-    lessonScene(
+    createLessonScene(
       {
         ...cluster,
         script: [...before, scheduleAtMs(75, crashServer(3)), scheduleAtMs(76, restartServer(3)), ...after],
       },
-      lessonStep(
+      createLessonStep(
         60,
         'S1 leads term 1. It has two of three votes: its own and **the vote of S3**. S2 is cut off.',
         {
@@ -44,7 +44,7 @@ export const whatMustBeOnDiskLesson: Lesson = {
           claims: { leaders: [1] },
         },
       ),
-      lessonStep(77, 'Now S1 is cut off instead. S3 has crashed and **started again**.', {
+      createLessonStep(77, 'Now S1 is cut off instead. S3 has crashed and **started again**.', {
         targets: highlightServers(3),
         question: multipleChoiceQuestion(
           'S2 asks S3 for its vote in term 1. May S3 give it?',
@@ -60,14 +60,14 @@ export const whatMustBeOnDiskLesson: Lesson = {
         ),
         claims: { leaders: [1], terms: { 3: 1 } },
       }),
-      lessonStep(99, 'S3 **refuses**. Its vote is on its disk, so the crash did not erase it.', {
+      createLessonStep(99, 'S3 **refuses**. Its vote is on its disk, so the crash did not erase it.', {
         targets: highlightServers(2, 3),
         claims: { leaders: [1] },
       }),
     ),
-    lessonScene(
+    createLessonScene(
       { ...cluster, script: [...before, scheduleAtMs(75, restartWithDataLoss(3, 'vote')), ...after] },
-      lessonStep(
+      createLessonStep(
         110,
         'The same again, but S3 has **forgotten its vote**. It votes for S2, and now there are two leaders in term 1. Raft promises that this never happens.',
         {
@@ -76,7 +76,7 @@ export const whatMustBeOnDiskLesson: Lesson = {
         },
       ),
     ),
-    lessonScene(
+    createLessonScene(
       {
         seed: 12,
         servers: 3,
@@ -88,7 +88,7 @@ export const whatMustBeOnDiskLesson: Lesson = {
           scheduleAtMs(230, restartServer(2)),
         ],
       },
-      lessonStep(
+      createLessonStep(
         231,
         'Another cluster. S2 has just started again. It has its **term, its vote and its log** from its disk. Without its term, it could obey an old leader.',
         {
@@ -102,7 +102,7 @@ export const whatMustBeOnDiskLesson: Lesson = {
           claims: { logs: { 2: '11' }, data: [[2, 'x', null]], leaders: [1] },
         },
       ),
-      lessonStep(
+      createLessonStep(
         290,
         'S2 has heard from the leader that both entries are committed. It can learn this again after any restart. _The paper keeps commitIndex in memory only._',
         {

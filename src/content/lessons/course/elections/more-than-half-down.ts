@@ -7,10 +7,10 @@ import {
   scheduleAtMs,
 } from '../../../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
-import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '../../lesson.ts'
+import { createLessonScene, createLessonStep, type Lesson, multipleChoiceQuestion } from '../../lesson.ts'
 
 /** The lesson on why a cluster is unavailable while a majority of its servers is down. */
-export const moreThanHalfDownLesson: Lesson = {
+export const majorityDownLesson: Lesson = {
   id: 'more-than-half-down',
   title: 'What if more than half are down?',
   description: 'A majority of all servers, not of those that are up',
@@ -19,7 +19,7 @@ export const moreThanHalfDownLesson: Lesson = {
   thumbnail: 'x x x f1 c2',
   misconception: 'A majority of the servers that still run is enough.',
   scenes: [
-    lessonScene(
+    createLessonScene(
       {
         seed: DEFAULT_SCENARIO.seed,
         settings: { ...DEFAULT_SCENARIO.settings, noOp: false },
@@ -31,7 +31,7 @@ export const moreThanHalfDownLesson: Lesson = {
           scheduleAtMs(900, restartServer(3)),
         ],
       },
-      lessonStep(280, 'S1 and S2 have crashed. S3 leads, and **three of five** servers are left.', {
+      createLessonStep(280, 'S1 and S2 have crashed. S3 leads, and **three of five** servers are left.', {
         targets: highlightServers(3, 4, 5),
         question: multipleChoiceQuestion(
           'Can these three still commit a command?',
@@ -40,12 +40,12 @@ export const moreThanHalfDownLesson: Lesson = {
         ),
         claims: { down: [1, 2], leaders: [3] },
       }),
-      lessonStep(395, 'They can. All three have stored x←1, and it is **committed**.', {
+      createLessonStep(395, 'They can. All three have stored x←1, and it is **committed**.', {
         targets: highlightEntry(1),
         shows: ['logs'],
         claims: { committed: 1, stored: { index: 1, term: 1, on: [3, 4, 5] } },
       }),
-      lessonStep(401, 'Now S3 crashes too. **Two of five** servers are left.', {
+      createLessonStep(401, 'Now S3 crashes too. **Two of five** servers are left.', {
         targets: highlightServers(4, 5),
         shows: ['logs'],
         question: multipleChoiceQuestion(
@@ -55,7 +55,7 @@ export const moreThanHalfDownLesson: Lesson = {
         ),
         claims: { down: [1, 2, 3], winners: [] },
       }),
-      lessonStep(
+      createLessonStep(
         890,
         'They try again and again, but **no leader is possible**. Clients must wait. But x←1 is still on the disks.',
         {
@@ -64,7 +64,7 @@ export const moreThanHalfDownLesson: Lesson = {
           claims: { leaders: [], committed: 1 },
         },
       ),
-      lessonStep(
+      createLessonStep(
         1100,
         'S3 is back, so **three of five** servers run. They have a leader again, and x←1 is still there.',
         {

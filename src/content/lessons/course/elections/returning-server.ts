@@ -7,7 +7,7 @@ import {
   scheduleAtMs,
 } from '../../../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
-import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '../../lesson.ts'
+import { createLessonScene, createLessonStep, type Lesson, multipleChoiceQuestion } from '../../lesson.ts'
 
 const cluster = {
   seed: 17,
@@ -29,13 +29,13 @@ export const returningServerLesson: Lesson = {
   thumbnail: 'f3 c5 f3 L3 f3',
   misconception: 'A server without newer data cannot remove a leader.',
   scenes: [
-    lessonScene(
+    createLessonScene(
       cluster,
-      lessonStep(201, 'S1 leads term 1. Now **S2 is cut off** from all the others.', {
+      createLessonStep(201, 'S1 leads term 1. Now **S2 is cut off** from all the others.', {
         targets: highlightServers(2),
         claims: { leaders: [1] },
       }),
-      lessonStep(
+      createLessonStep(
         382,
         'S2 hears no leader, so it starts **term 2**. But no server hears its question. The others go on without S2, and store x←1.',
         {
@@ -48,7 +48,7 @@ export const returningServerLesson: Lesson = {
           },
         },
       ),
-      lessonStep(
+      createLessonStep(
         680,
         'S2 tries again: it is in **term 3** now. The others are still in term 1, and S1 leads them.',
         {
@@ -62,7 +62,7 @@ export const returningServerLesson: Lesson = {
           claims: { terms: { 2: 3, 1: 1 }, leaders: [1] },
         },
       ),
-      lessonStep(
+      createLessonStep(
         760,
         'S1 heard of term 3 and **stopped leading**. But S2 cannot win: it lacks x←1, so the others refuse it.',
         {
@@ -71,7 +71,7 @@ export const returningServerLesson: Lesson = {
           claims: { leaders: [], winners: [1, 3, 4, 5] },
         },
       ),
-      lessonStep(
+      createLessonStep(
         884,
         'S3 leads now. But for a while there was **no leader**, and clients had to wait. One returning server was enough.',
         {
@@ -81,9 +81,9 @@ export const returningServerLesson: Lesson = {
         },
       ),
     ),
-    lessonScene(
+    createLessonScene(
       { ...cluster, settings: { preVote: true } },
-      lessonStep(
+      createLessonStep(
         680,
         'The same again, with **PreVote**. S2 may start a new term only if a majority says that S2 could win. It hears no answer, so it stays in term 1.',
         {
@@ -92,7 +92,7 @@ export const returningServerLesson: Lesson = {
           claims: { terms: { 2: 1 }, leaders: [1] },
         },
       ),
-      lessonStep(
+      createLessonStep(
         760,
         'S2 is back, and **S1 still leads**. S2 follows it and gets x←1. Servers that still hear a leader say no to every PreVote.',
         {

@@ -2,7 +2,7 @@ import { millis } from '../../../../core/base/ids.ts'
 import { DEFAULT_SCENARIO } from '../../../../core/scenario/scenario.ts'
 import { changeSettingsIntervention, scheduleAtMs } from '../../../../core/scenario/script-builders.ts'
 import { highlightServers } from '../../../../core/scenario/tour-step.ts'
-import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '../../lesson.ts'
+import { createLessonScene, createLessonStep, type Lesson, multipleChoiceQuestion } from '../../lesson.ts'
 
 const SHORT_TIMEOUTS = { electionTimeoutMin: millis(15), electionTimeoutMax: millis(30) }
 const DEFAULT_TIMEOUTS = { electionTimeoutMin: millis(150), electionTimeoutMax: millis(300) }
@@ -17,13 +17,13 @@ export const timeoutTooShortLesson: Lesson = {
   thumbnail: 'c2 c3 c4 c3 c5',
   misconception: 'A shorter timeout always means a faster cluster.',
   scenes: [
-    lessonScene(
+    createLessonScene(
       {
         seed: DEFAULT_SCENARIO.seed,
         settings: { ...DEFAULT_SCENARIO.settings, noOp: false, ...SHORT_TIMEOUTS },
         script: [scheduleAtMs(200, changeSettingsIntervention(DEFAULT_TIMEOUTS))],
       },
-      lessonStep(
+      createLessonStep(
         1,
         'A message takes 10 to 20 ms. Here each ring runs out after only **15 to 30 ms**. _This wait is called the election timeout._',
         {
@@ -35,25 +35,25 @@ export const timeoutTooShortLesson: Lesson = {
           claims: { leaders: [] },
         },
       ),
-      lessonStep(
+      createLessonStep(
         60,
         'Each server votes for itself and asks the others. **Before their answers arrive**, it starts the next term.',
         {
           claims: { leaders: [], terms: { 1: 2, 2: 2, 3: 2 } },
         },
       ),
-      lessonStep(199, 'They have reached **term 9**, and there is still no leader.', {
+      createLessonStep(199, 'They have reached **term 9**, and there is still no leader.', {
         targets: highlightServers(1, 2, 3),
         claims: { leaders: [], terms: { 1: 9, 2: 9, 3: 9 } },
       }),
-      lessonStep(
+      createLessonStep(
         240,
         'Now each ring lasts **150 to 300 ms**. That is about ten times as long as a message takes.',
         {
           claims: { leaders: [] },
         },
       ),
-      lessonStep(
+      createLessonStep(
         410,
         'S4 asked first, and the votes arrived in time. **S4 leads.** A much longer timeout would be bad too: after a crash, the others would notice late.',
         { targets: highlightServers(4), claims: { leaders: [4], terms: { 4: 11 } } },

@@ -8,7 +8,7 @@ import {
   scheduleAtMs,
 } from '../../../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
-import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '../../lesson.ts'
+import { createLessonScene, createLessonStep, type Lesson, multipleChoiceQuestion } from '../../lesson.ts'
 
 /** The lesson on how a partition can produce two leaders, but never in the same term. */
 export const twoLeadersLesson: Lesson = {
@@ -20,7 +20,7 @@ export const twoLeadersLesson: Lesson = {
   thumbnail: 'L1 f1 f2 f2 L2 | 1 2',
   misconception: 'Raft guarantees that only one server believes it is the leader.',
   scenes: [
-    lessonScene(
+    createLessonScene(
       {
         seed: 3,
         settings: LONG_CLIENT_TIMEOUTS,
@@ -33,12 +33,12 @@ export const twoLeadersLesson: Lesson = {
           scheduleAtMs(560, HEAL_NETWORK),
         ],
       },
-      lessonStep(199, 'S1 leads term 1. All five logs are equal: they have one **entry**, x←1.', {
+      createLessonStep(199, 'S1 leads term 1. All five logs are equal: they have one **entry**, x←1.', {
         targets: [...highlightServers(1), ...highlightEntry(1)],
         shows: ['logs'],
         claims: { leaders: [1], committed: 1, stored: { index: 1, term: 1, on: [1, 2, 3, 4, 5] } },
       }),
-      lessonStep(270, 'The network breaks. S1 and S2 **cannot reach** the other three.', {
+      createLessonStep(270, 'The network breaks. S1 and S2 **cannot reach** the other three.', {
         targets: highlightServers(1, 2),
         shows: ['logs'],
         question: multipleChoiceQuestion(
@@ -52,12 +52,16 @@ export const twoLeadersLesson: Lesson = {
         ),
         claims: { leaders: [1] },
       }),
-      lessonStep(379, 'S3, S4 and S5 hear no heartbeats, so they elect S5. Now there are **two leaders**.', {
-        targets: highlightServers(1, 5),
-        shows: ['logs'],
-        claims: { leaders: [1, 5], terms: { 1: 1, 5: 2 } },
-      }),
-      lessonStep(399, 'They lead **different terms**: S1 leads term 1, and S5 leads term 2.', {
+      createLessonStep(
+        379,
+        'S3, S4 and S5 hear no heartbeats, so they elect S5. Now there are **two leaders**.',
+        {
+          targets: highlightServers(1, 5),
+          shows: ['logs'],
+          claims: { leaders: [1, 5], terms: { 1: 1, 5: 2 } },
+        },
+      ),
+      createLessonStep(399, 'They lead **different terms**: S1 leads term 1, and S5 leads term 2.', {
         targets: highlightServers(1, 5),
         shows: ['logs'],
         question: multipleChoiceQuestion(
@@ -68,7 +72,7 @@ export const twoLeadersLesson: Lesson = {
         ),
         claims: { leaders: [1, 5] },
       }),
-      lessonStep(
+      createLessonStep(
         499,
         'S5’s entry y←3 is on three servers and **committed**. S1’s entry y←2 is only on two, and its client gets no answer.',
         {
@@ -77,12 +81,16 @@ export const twoLeadersLesson: Lesson = {
           claims: { committed: 2, logs: { 1: '11', 2: '11', 3: '12', 4: '12', 5: '12' } },
         },
       ),
-      lessonStep(574.5, 'The network is repaired. S1 hears of term 2, so it **stops leading at once**.', {
-        targets: highlightServers(1),
-        shows: ['logs'],
-        claims: { leaders: [5], terms: { 1: 2 } },
-      }),
-      lessonStep(
+      createLessonStep(
+        574.5,
+        'The network is repaired. S1 hears of term 2, so it **stops leading at once**.',
+        {
+          targets: highlightServers(1),
+          shows: ['logs'],
+          claims: { leaders: [5], terms: { 1: 2 } },
+        },
+      ),
+      createLessonStep(
         600,
         'S5’s entry has **replaced** y←2 on S1 and S2. No client was ever told that y is 2, so no promise is broken.',
         {

@@ -1,15 +1,15 @@
 import { crashServer, scheduleAtMs } from '../../../../core/scenario/script-builders.ts'
 import { highlightServers } from '../../../../core/scenario/tour-step.ts'
 import {
+  createLessonScene,
+  createLessonStep,
   type Lesson,
-  lessonScene,
-  lessonStep,
   multipleChoiceQuestion,
   pickServersQuestion,
 } from '../../lesson.ts'
 
 /** The lesson on the basics of leader election: timeouts, votes and terms (Raft §5.2). */
-export const whoDecidesWhoLeadsLesson: Lesson = {
+export const leaderElectionLesson: Lesson = {
   id: 'who-decides-who-leads',
   title: 'Who decides who leads?',
   description: 'Timers, votes, and what a term is',
@@ -18,13 +18,13 @@ export const whoDecidesWhoLeadsLesson: Lesson = {
   thumbnail: 'f1 f1 f1 c2 f1',
   misconception: 'Somebody appoints the leader.',
   scenes: [
-    lessonScene(
+    createLessonScene(
       { seed: 12, script: [scheduleAtMs(370, crashServer(4))] },
-      lessonStep(
+      createLessonStep(
         1,
         'Every server starts as a **follower**. Its ring shows how long it will still wait for a leader.',
       ),
-      lessonStep(60, 'The waiting times are random, from 150 to 300 ms.', {
+      createLessonStep(60, 'The waiting times are random, from 150 to 300 ms.', {
         question: pickServersQuestion(
           'Whose ring will run out first?',
           [4],
@@ -32,7 +32,7 @@ export const whoDecidesWhoLeadsLesson: Lesson = {
         ),
         claims: { leaders: [] },
       }),
-      lessonStep(
+      createLessonStep(
         174,
         'S4’s ring ran out. S4 is a **candidate** now: it starts **term 1** and asks for votes.',
         {
@@ -40,11 +40,15 @@ export const whoDecidesWhoLeadsLesson: Lesson = {
           claims: { terms: { 4: 1, 1: 0 }, leaders: [] },
         },
       ),
-      lessonStep(193, 'Each server has **one vote per term**. Here, the first candidate that asks gets it.', {
-        targets: highlightServers(1, 2, 3, 5),
-        claims: { terms: { 1: 1, 2: 1, 3: 1, 5: 1 } },
-      }),
-      lessonStep(
+      createLessonStep(
+        193,
+        'Each server has **one vote per term**. Here, the first candidate that asks gets it.',
+        {
+          targets: highlightServers(1, 2, 3, 5),
+          claims: { terms: { 1: 1, 2: 1, 3: 1, 5: 1 } },
+        },
+      ),
+      createLessonStep(
         202.1,
         'S4 has three of five votes, its own included. **It leads**, though two answers are still on their way.',
         {
@@ -52,7 +56,7 @@ export const whoDecidesWhoLeadsLesson: Lesson = {
           claims: { leaders: [4] },
         },
       ),
-      lessonStep(
+      createLessonStep(
         369,
         'The leader’s **heartbeats** say “I am still here”. They refill the rings of the others.',
         {
@@ -65,7 +69,7 @@ export const whoDecidesWhoLeadsLesson: Lesson = {
           claims: { leaders: [4] },
         },
       ),
-      lessonStep(
+      createLessonStep(
         599,
         'S4 crashed. S2’s ring ran out, so S2 started **term 2** and won. Each election begins a new term, and a term has at most one leader.',
         { targets: highlightServers(2), claims: { leaders: [2], down: [4], terms: { 2: 2 } } },

@@ -1,11 +1,11 @@
 import { highlightEntry } from '../../../../core/scenario/tour-step.ts'
 import { figure7Scenario } from '../../../library/replication.ts'
-import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '../../lesson.ts'
+import { createLessonScene, createLessonStep, type Lesson, multipleChoiceQuestion } from '../../lesson.ts'
 
 const { seed, servers: size, initial } = figure7Scenario
 
 /** The lesson on the invariants of Raft logs, including the Log Matching Property (Raft §5.3). */
-export const couldTheseLogsOccurLesson: Lesson = {
+export const logInvariantsLesson: Lesson = {
   id: 'could-these-logs-occur',
   title: 'Could these logs occur?',
   description: 'Three rules that every log obeys',
@@ -14,9 +14,9 @@ export const couldTheseLogsOccurLesson: Lesson = {
   thumbnail: 'f2 f2 f4 f2 f3 f4 f5',
   misconception: 'After enough crashes, a log can look like anything.',
   scenes: [
-    lessonScene(
+    createLessonScene(
       { seed, servers: size, initial: initial ?? [] },
-      lessonStep(
+      createLessonStep(
         1,
         'These logs are from the Raft paper (Figure 7). Each cell shows its term. The logs differ, but they **can** occur.',
         {
@@ -29,7 +29,7 @@ export const couldTheseLogsOccurLesson: Lesson = {
           claims: { logs: { 2: '111445566', 6: '1114444' } },
         },
       ),
-      lessonStep(
+      createLessonStep(
         2,
         'Rule one: in every log, the **terms never go down**. In S7’s log, they go from 1 to 2 to 3.',
         {
@@ -38,7 +38,7 @@ export const couldTheseLogsOccurLesson: Lesson = {
           claims: { logs: { 7: '11122233333' } },
         },
       ),
-      lessonStep(3, 'In both S1 and S6, entry 5 is from term 4.', {
+      createLessonStep(3, 'In both S1 and S6, entry 5 is from term 4.', {
         targets: highlightEntry(5, 1, 6),
         shows: ['logs'],
         question: multipleChoiceQuestion(
@@ -48,11 +48,15 @@ export const couldTheseLogsOccurLesson: Lesson = {
         ),
         claims: { logs: { 1: '1114455666', 6: '1114444' } },
       }),
-      lessonStep(4, 'Rule two: **same place and same term** means the same entry. All these are equal.', {
-        targets: highlightEntry(5, 1, 2, 4, 5, 6),
-        shows: ['logs'],
-      }),
-      lessonStep(5, 'S4 and S5 both have entry 9 of term 6.', {
+      createLessonStep(
+        4,
+        'Rule two: **same place and same term** means the same entry. All these are equal.',
+        {
+          targets: highlightEntry(5, 1, 2, 4, 5, 6),
+          shows: ['logs'],
+        },
+      ),
+      createLessonStep(5, 'S4 and S5 both have entry 9 of term 6.', {
         targets: highlightEntry(9, 4, 5),
         shows: ['logs'],
         question: multipleChoiceQuestion(
@@ -69,7 +73,7 @@ export const couldTheseLogsOccurLesson: Lesson = {
         ),
         claims: { logs: { 4: '11144556666', 5: '111445566677' } },
       }),
-      lessonStep(
+      createLessonStep(
         6,
         'Rule three: if one entry is the same, **everything before it is the same**. _Raft calls this Log Matching._',
         {

@@ -1,10 +1,10 @@
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
 import { figure7Scenario } from '../../../library/replication.ts'
 import {
+  createLessonScene,
+  createLessonStep,
   electionWinnersQuestion,
   type Lesson,
-  lessonScene,
-  lessonStep,
   multipleChoiceQuestion,
 } from '../../lesson.ts'
 
@@ -20,9 +20,9 @@ export const electionRestrictionLesson: Lesson = {
   thumbnail: 'f2 f2 f4 f2 f3 f4 f5',
   misconception: 'The server with the longest log wins.',
   scenes: [
-    lessonScene(
+    createLessonScene(
       { seed, servers: size, initial: initial ?? [], script },
-      lessonStep(
+      createLessonStep(
         1,
         'These seven servers have had many crashes. Each cell is an entry. Its number is the **term** in which a leader wrote it.',
         {
@@ -30,7 +30,7 @@ export const electionRestrictionLesson: Lesson = {
           claims: { logs: { 1: '1114455666', 7: '11122233333' }, leaders: [] },
         },
       ),
-      lessonStep(2, 'S7 has eleven entries, and S1 has only ten.', {
+      createLessonStep(2, 'S7 has eleven entries, and S1 has only ten.', {
         targets: [...highlightEntry(10, 1), ...highlightEntry(11, 7)],
         shows: ['logs'],
         question: multipleChoiceQuestion(
@@ -44,7 +44,7 @@ export const electionRestrictionLesson: Lesson = {
         ),
         claims: { winners: [1, 2, 4, 5] },
       }),
-      lessonStep(
+      createLessonStep(
         3,
         'The log whose last entry has the **later term** is newer. If these terms are equal, the **longer** log is newer. _A candidate sends both: lastLogTerm and lastLogIndex._',
         {
@@ -60,12 +60,12 @@ export const electionRestrictionLesson: Lesson = {
           shows: ['logs'],
         },
       ),
-      lessonStep(4, 'A server votes only for a log **at least as new** as its own.', {
+      createLessonStep(4, 'A server votes only for a log **at least as new** as its own.', {
         shows: ['logs'],
         question: electionWinnersQuestion('Who can get four of seven votes?'),
         claims: { winners: [1, 2, 4, 5] },
       }),
-      lessonStep(
+      createLessonStep(
         46,
         'S1 asked first, and **S1 leads** now. Only S4 and S5 refused: S4’s log is longer than S1’s, and S5’s ends with term 7.',
         {

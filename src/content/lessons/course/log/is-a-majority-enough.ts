@@ -8,17 +8,17 @@ import {
   scheduleAtMs,
 } from '../../../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
-import { figure8Cluster, figure8OpeningScript } from '../../../library/replication.ts'
+import { figure8OpeningScript, figure8ScenarioOptions } from '../../../library/replication.ts'
 import {
+  createLessonScene,
+  createLessonStep,
   electionWinnersQuestion,
   type Lesson,
-  lessonScene,
-  lessonStep,
   multipleChoiceQuestion,
 } from '../../lesson.ts'
 
 /** The lesson on why an entry from an earlier term can be lost even if a majority stores it (Raft Figure 8). */
-export const isAMajorityEnoughLesson: Lesson = {
+export const oldTermCommitRuleLesson: Lesson = {
   id: 'is-a-majority-enough',
   title: 'Is a majority enough?',
   description: 'Figure 8, the trap in every exam',
@@ -27,9 +27,9 @@ export const isAMajorityEnoughLesson: Lesson = {
   thumbnail: 'x f1 f1 f0 L2',
   misconception: 'An entry that is on a majority of servers is committed.',
   scenes: [
-    lessonScene(
+    createLessonScene(
       {
-        ...figure8Cluster,
+        ...figure8ScenarioOptions,
         script: [
           ...figure8OpeningScript,
           scheduleAtMs(380, crashServer(1)),
@@ -39,12 +39,12 @@ export const isAMajorityEnoughLesson: Lesson = {
           scheduleAtMs(425, expireElectionTimer(5)),
         ],
       },
-      lessonStep(116, 'S1 led term 2 and wrote **y←2**. It copied y←2 to S2 only. Then S1 crashed.', {
+      createLessonStep(116, 'S1 led term 2 and wrote **y←2**. It copied y←2 to S2 only. Then S1 crashed.', {
         targets: highlightEntry(2, 1, 2),
         shows: ['logs'],
         claims: { down: [1], logs: { 1: '12', 2: '12', 3: '1', 4: '1', 5: '1' } },
       }),
-      lessonStep(
+      createLessonStep(
         201,
         'S5 won term 3 with the votes of S3 and S4. It wrote **y←3** into its own log. Then S5 crashed.',
         {
@@ -53,7 +53,7 @@ export const isAMajorityEnoughLesson: Lesson = {
           claims: { down: [1, 5], logs: { 5: '13' } },
         },
       ),
-      lessonStep(
+      createLessonStep(
         350,
         'S1 is back and leads term 4. It copied y←2 to S3 too. Now **three of five** servers have y←2.',
         {
@@ -67,7 +67,7 @@ export const isAMajorityEnoughLesson: Lesson = {
           claims: { leaders: [1], stored: { index: 2, term: 2, on: [1, 2, 3] }, committed: 0 },
         },
       ),
-      lessonStep(386, 'S1 has crashed again, and **S5 is back**.', {
+      createLessonStep(386, 'S1 has crashed again, and **S5 is back**.', {
         targets: highlightServers(5),
         shows: ['logs'],
         question: electionWinnersQuestion(
@@ -76,7 +76,7 @@ export const isAMajorityEnoughLesson: Lesson = {
         ),
         claims: { down: [1], winners: [2, 3, 5] },
       }),
-      lessonStep(
+      createLessonStep(
         499,
         'S5 won and copied its log to the others. y←2 was on a majority, but S2 and S3 have **lost it**.',
         {
@@ -86,9 +86,9 @@ export const isAMajorityEnoughLesson: Lesson = {
         },
       ),
     ),
-    lessonScene(
+    createLessonScene(
       {
-        ...figure8Cluster,
+        ...figure8ScenarioOptions,
         script: [
           ...figure8OpeningScript,
           scheduleAtMs(352, clientRequest(1, buildPutCommand('z', '4'))),
@@ -97,7 +97,7 @@ export const isAMajorityEnoughLesson: Lesson = {
           scheduleAtMs(425, restartServer(5)),
         ],
       },
-      lessonStep(
+      createLessonStep(
         426,
         'The same again, with one difference. Before S1 crashed, it also copied **z←4** to S2 and S3. z←4 is of S1’s own term, term 4.',
         {
@@ -110,7 +110,7 @@ export const isAMajorityEnoughLesson: Lesson = {
           claims: { winners: [2, 3], down: [1], stored: { index: 3, term: 4, on: [1, 2, 3] } },
         },
       ),
-      lessonStep(
+      createLessonStep(
         427,
         'So three copies of an **old** entry are not enough. A leader counts copies only of entries of its **own term**. Once z←4 gets committed, y←2 before it is committed too.',
         {

@@ -8,7 +8,7 @@ import {
 } from '../../../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
 import type { Intervention } from '../../../../core/simulation/script.ts'
-import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '../../lesson.ts'
+import { createLessonScene, createLessonStep, type Lesson, multipleChoiceQuestion } from '../../lesson.ts'
 
 /** The message ID of the AppendEntries request that carries entry 1 from S1 to S2. */
 const first = { from: 1, to: 2, n: 4, copy: 0 }
@@ -29,7 +29,7 @@ export const lateMessageLesson: Lesson = {
   thumbnail: 'f1 f2 L2',
   misconception: 'Raft needs a network that keeps messages in order.',
   scenes: [
-    lessonScene(
+    createLessonScene(
       {
         seed: 4,
         servers: 3,
@@ -45,7 +45,7 @@ export const lateMessageLesson: Lesson = {
           scheduleAtMs(290, expireElectionTimer(3)),
         ],
       },
-      lessonStep(
+      createLessonStep(
         165,
         'S1 sent entry 1 to S2, and S2 stored it. But the network made **two copies** of this message. They are still on their way.',
         {
@@ -54,7 +54,7 @@ export const lateMessageLesson: Lesson = {
           claims: { leaders: [1], logs: { 1: '1', 2: '1' } },
         },
       ),
-      lessonStep(
+      createLessonStep(
         200,
         'By now S2 has stored **entry 2** as well. The first copy will soon arrive, and it has only entry 1.',
         {
@@ -72,7 +72,7 @@ export const lateMessageLesson: Lesson = {
           claims: { logs: { 2: '11' } },
         },
       ),
-      lessonStep(
+      createLessonStep(
         249.5,
         'The copy has arrived, and S2 **still has both entries**. A server erases nothing unless an entry differs from the leader’s.',
         {
@@ -81,7 +81,7 @@ export const lateMessageLesson: Lesson = {
           claims: { logs: { 2: '11' } },
         },
       ),
-      lessonStep(
+      createLessonStep(
         317,
         'Now **S3 leads term 2**. But the second copy is still on its way. It is from S1, of term 1.',
         {
@@ -95,7 +95,7 @@ export const lateMessageLesson: Lesson = {
           claims: { leaders: [3], terms: { 2: 2 } },
         },
       ),
-      lessonStep(
+      createLessonStep(
         432,
         'S2 has **refused** the copy. Messages from older terms are rejected, and duplicates from the current term change nothing.',
         {

@@ -7,7 +7,7 @@ import {
   scheduleAtMs,
 } from '../../../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
-import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '../../lesson.ts'
+import { createLessonScene, createLessonStep, type Lesson, multipleChoiceQuestion } from '../../lesson.ts'
 
 const cluster = {
   seed: 2,
@@ -30,9 +30,9 @@ export const noOpEntryLesson: Lesson = {
   thumbnail: 'x L2 f2 f2 f2',
   misconception: 'A new leader knows which entries are committed.',
   scenes: [
-    lessonScene(
+    createLessonScene(
       { ...cluster, settings: LONG_CLIENT_TIMEOUTS },
-      lessonStep(
+      createLessonStep(
         122,
         'S1 has just committed x←1, and it tells the client “done”. The others **do not know it yet**.',
         {
@@ -41,7 +41,7 @@ export const noOpEntryLesson: Lesson = {
           claims: { leaders: [1], committed: 1 },
         },
       ),
-      lessonStep(311, 'S1 crashed. S2 leads term 2, and x←1 is in its log.', {
+      createLessonStep(311, 'S1 crashed. S2 leads term 2, and x←1 is in its log.', {
         targets: [...highlightServers(2), ...highlightEntry(1, 2)],
         shows: ['logs'],
         question: multipleChoiceQuestion(
@@ -51,7 +51,7 @@ export const noOpEntryLesson: Lesson = {
         ),
         claims: { leaders: [2], down: [1], data: [[2, 'x', null]] },
       }),
-      lessonStep(
+      createLessonStep(
         690,
         'x←1 is of term 1. But S2 may count copies only of entries of its **own term**. So x←1 waits, and no server carries it out.',
         {
@@ -65,7 +65,7 @@ export const noOpEntryLesson: Lesson = {
           },
         },
       ),
-      lessonStep(
+      createLessonStep(
         745,
         'At last a client sends **y←2**. This entry is of term 2, so S2 can commit it, and x←1 with it.',
         {
@@ -81,9 +81,9 @@ export const noOpEntryLesson: Lesson = {
         },
       ),
     ),
-    lessonScene(
+    createLessonScene(
       { ...cluster, settings: { ...LONG_CLIENT_TIMEOUTS, noOp: true } },
-      lessonStep(
+      createLessonStep(
         311,
         'The same crash again. But now a new leader does not wait for a client: S2 writes an **empty entry** at once. It is called a no-op.',
         {
@@ -92,7 +92,7 @@ export const noOpEntryLesson: Lesson = {
           claims: { leaders: [2], logs: { 2: '112' } },
         },
       ),
-      lessonStep(
+      createLessonStep(
         339,
         'The no-op is of term 2, and a majority has it. So S2 commits it, and **x←1 with it**.',
         {

@@ -9,7 +9,7 @@ import {
   scheduleAtMs,
 } from '../../../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
-import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '../../lesson.ts'
+import { createLessonScene, createLessonStep, type Lesson, multipleChoiceQuestion } from '../../lesson.ts'
 
 const cluster = { seed: 4, settings: LONG_CLIENT_TIMEOUTS }
 const upToPut = [
@@ -27,7 +27,7 @@ export const whenIsACommandSafeLesson: Lesson = {
   thumbnail: 'L1 f1 f1 f1 f1',
   misconception: 'A command is safe as soon as the leader has it.',
   scenes: [
-    lessonScene(
+    createLessonScene(
       {
         ...cluster,
         script: [
@@ -37,7 +37,7 @@ export const whenIsACommandSafeLesson: Lesson = {
           scheduleAtMs(200, HEAL_NETWORK),
         ],
       },
-      lessonStep(
+      createLessonStep(
         132,
         'The client C1 sends the command x←5 to the leader S1. S1 writes it into **its own log**.',
         {
@@ -51,7 +51,7 @@ export const whenIsACommandSafeLesson: Lesson = {
           claims: { leaders: [1], stored: { index: 1, term: 1, on: [1] } },
         },
       ),
-      lessonStep(
+      createLessonStep(
         318,
         'S1 crashed, and its copies of x←5 never arrived. S2 leads now, and its log is **empty**.',
         {
@@ -61,9 +61,9 @@ export const whenIsACommandSafeLesson: Lesson = {
         },
       ),
     ),
-    lessonScene(
+    createLessonScene(
       { ...cluster, script: upToPut },
-      lessonStep(
+      createLessonStep(
         146,
         'The same again, but S1 does not crash. Now **three of five** servers have stored x←5.',
         {
@@ -84,7 +84,7 @@ export const whenIsACommandSafeLesson: Lesson = {
           claims: { stored: { index: 1, term: 1, on: [1, 2, 4] }, winners: [1, 2, 4] },
         },
       ),
-      lessonStep(
+      createLessonStep(
         165,
         'S1 has counted three copies: the entry is **committed**. So S1 carries it out. Now x is 5 on S1.',
         {
@@ -104,7 +104,7 @@ export const whenIsACommandSafeLesson: Lesson = {
           },
         },
       ),
-      lessonStep(
+      createLessonStep(
         220,
         'The leader’s next message told them. **Stored** means: it is in a log. **Committed**: it can no longer be lost. **Applied**: a server has carried it out.',
         {

@@ -1,11 +1,11 @@
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
 import { figure7Scenario } from '../../../library/replication.ts'
-import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '../../lesson.ts'
+import { createLessonScene, createLessonStep, type Lesson, multipleChoiceQuestion } from '../../lesson.ts'
 
 const { seed, servers: size, initial, script } = figure7Scenario
 
 /** The lesson on how a leader repairs divergent follower logs (Raft §5.3). */
-export const whoseLogIsRightLesson: Lesson = {
+export const logRepairLesson: Lesson = {
   id: 'whose-log-is-right',
   title: 'Whose log is right after a crash?',
   description: 'How a leader finds where two logs agree',
@@ -14,9 +14,9 @@ export const whoseLogIsRightLesson: Lesson = {
   thumbnail: 'L5 f2 f4 f5 f3 f4 f3',
   misconception: 'Servers merge their logs after a crash.',
   scenes: [
-    lessonScene(
+    createLessonScene(
       { seed, servers: size, initial: initial ?? [], script },
-      lessonStep(42, 'S1 leads term 8, and **six logs differ** from its own.', {
+      createLessonStep(42, 'S1 leads term 8, and **six logs differ** from its own.', {
         targets: highlightServers(1),
         shows: ['logs'],
         question: multipleChoiceQuestion(
@@ -27,12 +27,12 @@ export const whoseLogIsRightLesson: Lesson = {
         ),
         claims: { leaders: [1], logs: { 5: '111445566677' } },
       }),
-      lessonStep(
+      createLessonStep(
         53,
         'Before S1 sends new entries, it asks S7: “Is your entry 10 of **term 6**, like mine?” _In the message: prevLogIndex 10, prevLogTerm 6. (lastLogIndex is for votes.)_',
         { targets: highlightEntry(10, 1, 7), shows: ['logs'] },
       ),
-      lessonStep(54.6, 'S7’s entry 10 is of **term 3**, so S7 says no.', {
+      createLessonStep(54.6, 'S7’s entry 10 is of **term 3**, so S7 says no.', {
         targets: [...highlightServers(7), ...highlightEntry(10, 1, 7)],
         shows: ['logs'],
         question: multipleChoiceQuestion(
@@ -46,7 +46,7 @@ export const whoseLogIsRightLesson: Lesson = {
         ),
         claims: { logs: { 7: '11122233333' } },
       }),
-      lessonStep(
+      createLessonStep(
         97,
         'S1 has come back to **entry 3**: up to there, the two logs are equal. S7 will erase the crossed-out entries after it.',
         {
@@ -55,7 +55,7 @@ export const whoseLogIsRightLesson: Lesson = {
           claims: { logs: { 1: '1114455666', 7: '11122233333' } },
         },
       ),
-      lessonStep(
+      createLessonStep(
         106.1,
         'S7 has **erased** all its entries after entry 3, and has taken S1’s entries instead.',
         {
@@ -76,12 +76,16 @@ export const whoseLogIsRightLesson: Lesson = {
           claims: { logs: { 1: '1114455666', 7: '1114455666' } },
         },
       ),
-      lessonStep(144, 'S1 gets a command and adds it as **entry 11**. S4 and S5 have other entries there.', {
-        targets: highlightEntry(11, 1, 4, 5),
-        shows: ['logs'],
-        claims: { logs: { 1: '11144556668', 4: '11144556666', 5: '111445566677' } },
-      }),
-      lessonStep(
+      createLessonStep(
+        144,
+        'S1 gets a command and adds it as **entry 11**. S4 and S5 have other entries there.',
+        {
+          targets: highlightEntry(11, 1, 4, 5),
+          shows: ['logs'],
+          claims: { logs: { 1: '11144556668', 4: '11144556666', 5: '111445566677' } },
+        },
+      ),
+      createLessonStep(
         240,
         '**All seven logs are equal.** Each entry that was erased had been on one server only, so none was committed.',
         {

@@ -10,9 +10,9 @@ import {
 } from '../../../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
 import {
+  createLessonScene,
+  createLessonStep,
   type Lesson,
-  lessonScene,
-  lessonStep,
   multipleChoiceQuestion,
   pickServersQuestion,
 } from '../../lesson.ts'
@@ -41,9 +41,9 @@ export const jointConsensusLesson: Lesson = {
   thumbnail: 'L1 f2 L2 f1 f1 | 2 3',
   misconception: 'Adding servers is just a change of settings.',
   scenes: [
-    lessonScene(
+    createLessonScene(
       { ...cluster, settings: { ...settings, membership: 'jump' } },
-      lessonStep(
+      createLessonStep(
         204,
         'Three servers run the cluster. S4 and S5 are new, and they will **join all at once**.',
         {
@@ -52,7 +52,7 @@ export const jointConsensusLesson: Lesson = {
           claims: { leaders: [1], committed: 2 },
         },
       ),
-      lessonStep(
+      createLessonStep(
         329,
         'Then the network breaks. S1, S4 and S5 know of the change and count **five** members. S2 and S3 do not know, and still count **three**.',
         {
@@ -66,7 +66,7 @@ export const jointConsensusLesson: Lesson = {
           claims: { committed: 3, logs: { 1: '111', 2: '11', 3: '11' } },
         },
       ),
-      lessonStep(
+      createLessonStep(
         443,
         'They have elected S3. But S1 had already committed **x←1** on S1, S4 and S5. The new leader S3 does not have it, so it will be lost.',
         {
@@ -76,9 +76,9 @@ export const jointConsensusLesson: Lesson = {
         },
       ),
     ),
-    lessonScene(
+    createLessonScene(
       { ...cluster, settings: { ...settings, membership: 'joint' } },
-      lessonStep(
+      createLessonStep(
         329,
         'The same again, with **joint consensus**. Now commits and elections need two majorities: two of the old three servers, and three of the new five.',
         {
@@ -92,7 +92,7 @@ export const jointConsensusLesson: Lesson = {
           claims: { leaders: [1], committed: 2 },
         },
       ),
-      lessonStep(
+      createLessonStep(
         443,
         'Each server uses the latest configuration in its own log. S3 still has the old one, so two votes are enough, and it wins again. But this time, **x←1 is not committed**, and no client was told “done”.',
         {
@@ -101,7 +101,7 @@ export const jointConsensusLesson: Lesson = {
           claims: { leaders: [1, 3], committed: 2, violations: [] },
         },
       ),
-      lessonStep(
+      createLessonStep(
         760,
         'The network is repaired. The change has failed, but **no committed entry was lost**. Adding one server at a time is also safe, if the previous change and an entry from the leader’s own term are committed first.',
         {

@@ -8,10 +8,10 @@ import {
   scheduleAtMs,
 } from '../../../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
-import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '../../lesson.ts'
+import { createLessonScene, createLessonStep, type Lesson, multipleChoiceQuestion } from '../../lesson.ts'
 
 /** The lesson on log compaction and InstallSnapshot (Raft §7). */
-export const logTooLongLesson: Lesson = {
+export const logCompactionLesson: Lesson = {
   id: 'log-too-long',
   title: 'What if the log gets too long?',
   description: 'Snapshots: the data instead of its history',
@@ -20,7 +20,7 @@ export const logTooLongLesson: Lesson = {
   thumbnail: 'L1 f1 x',
   misconception: 'A server must keep its whole log forever.',
   scenes: [
-    lessonScene(
+    createLessonScene(
       {
         seed: 5,
         servers: 3,
@@ -38,25 +38,33 @@ export const logTooLongLesson: Lesson = {
           scheduleAtMs(750, restartServer(3)),
         ],
       },
-      lessonStep(395, 'S3 has crashed. The others go on: with each command, their logs get **longer**.', {
-        targets: [1, 2, 3, 4, 5].flatMap((index) => highlightEntry(index, 1, 2)),
-        shows: ['logs'],
-        question: multipleChoiceQuestion(
-          'Which of these five commands still matter?',
-          ['All of them', 'The older values of x and y have been replaced.'],
-          ['Only the last ones for x and for y', 'The older values of x and y have been replaced.', 'right'],
-        ),
-        claims: {
-          down: [3],
-          leaders: [1],
-          committed: 5,
-          data: [
-            [1, 'x', '3'],
-            [1, 'y', '2'],
-          ],
+      createLessonStep(
+        395,
+        'S3 has crashed. The others go on: with each command, their logs get **longer**.',
+        {
+          targets: [1, 2, 3, 4, 5].flatMap((index) => highlightEntry(index, 1, 2)),
+          shows: ['logs'],
+          question: multipleChoiceQuestion(
+            'Which of these five commands still matter?',
+            ['All of them', 'The older values of x and y have been replaced.'],
+            [
+              'Only the last ones for x and for y',
+              'The older values of x and y have been replaced.',
+              'right',
+            ],
+          ),
+          claims: {
+            down: [3],
+            leaders: [1],
+            committed: 5,
+            data: [
+              [1, 'x', '3'],
+              [1, 'y', '2'],
+            ],
+          },
         },
-      }),
-      lessonStep(
+      ),
+      createLessonStep(
         500,
         'With entry 6, x became 4. Then S1 and S2 each saved their data: x = 4 and y = 2. This **snapshot** replaces the six committed entries.',
         {
@@ -71,7 +79,7 @@ export const logTooLongLesson: Lesson = {
           },
         },
       ),
-      lessonStep(751, 'S3 is back. It needs entry 2, but **no server has entry 2** any longer.', {
+      createLessonStep(751, 'S3 is back. It needs entry 2, but **no server has entry 2** any longer.', {
         targets: [...highlightServers(3), ...highlightEntry(1, 3)],
         shows: ['logs'],
         question: multipleChoiceQuestion(
@@ -81,7 +89,7 @@ export const logTooLongLesson: Lesson = {
         ),
         claims: { logs: { 1: '1', 2: '1', 3: '1' }, down: [] },
       }),
-      lessonStep(799, 'S3 has taken the leader’s **snapshot**. One message replaced six entries.', {
+      createLessonStep(799, 'S3 has taken the leader’s **snapshot**. One message replaced six entries.', {
         targets: highlightServers(3),
         shows: ['logs'],
         claims: {
@@ -92,7 +100,7 @@ export const logTooLongLesson: Lesson = {
           ],
         },
       }),
-      lessonStep(850, 'Entry 7 came as usual. Now S3 has **the same data** as the others.', {
+      createLessonStep(850, 'Entry 7 came as usual. Now S3 has **the same data** as the others.', {
         targets: highlightEntry(7),
         shows: ['logs'],
         claims: {

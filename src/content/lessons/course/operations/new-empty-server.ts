@@ -1,6 +1,6 @@
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
 import { addServerExamples } from '../../../library/membership.ts'
-import { type Lesson, lessonScene, lessonStep, multipleChoiceQuestion } from '../../lesson.ts'
+import { createLessonScene, createLessonStep, type Lesson, multipleChoiceQuestion } from '../../lesson.ts'
 
 const sceneOf = (id: string) => {
   const found = addServerExamples.find((example) => example.id === id)?.scenario
@@ -23,14 +23,14 @@ export const newEmptyServerLesson: Lesson = {
   thumbnail: 'L2 f2 x f0',
   misconception: 'More servers always make a cluster safer.',
   scenes: [
-    lessonScene(
+    createLessonScene(
       sceneOf('new-server'),
-      lessonStep(199, 'S3 is down. But S1 and S2 are **two of three**, so they can still commit.', {
+      createLessonStep(199, 'S3 is down. But S1 and S2 are **two of three**, so they can still commit.', {
         targets: highlightServers(1, 2),
         shows: ['logs'],
         claims: { down: [3], committed: 13 },
       }),
-      lessonStep(
+      createLessonStep(
         244,
         'S4 has joined with an **empty log**. Now there are four members, and a majority is three.',
         {
@@ -51,7 +51,7 @@ export const newEmptyServerLesson: Lesson = {
           claims: { committed: 13, down: [3] },
         },
       ),
-      lessonStep(
+      createLessonStep(
         600,
         'Entry 15 has waited for more than **300 ms**. S4 has only eleven entries so far, and nothing new is committed.',
         {
@@ -61,9 +61,9 @@ export const newEmptyServerLesson: Lesson = {
         },
       ),
     ),
-    lessonScene(
+    createLessonScene(
       sceneOf('new-server-catch-up'),
-      lessonStep(
+      createLessonStep(
         312,
         'The same again, but S4 first gets the log, and **has no vote** yet. S1 and S2 are still two of three. They commit the new command at once.',
         {
@@ -72,7 +72,7 @@ export const newEmptyServerLesson: Lesson = {
           claims: { committed: 14 },
         },
       ),
-      lessonStep(
+      createLessonStep(
         732,
         'S4 has the whole log, so now it becomes a **member** with a vote. No client had to wait for it.',
         {

@@ -1,5 +1,5 @@
 import {
-  inferKeyReadAndWrite,
+  inferKeyValueAccess,
   type ObservedClientOperation,
   type StoredKeyValue,
 } from '../client-operation.ts'
@@ -33,7 +33,7 @@ interface KeyStep extends TimedKeyOperation {
 
 /**
  * Checks whether a finished client history is linearizable. Keys start out absent and are checked separately
- * (Herlihy & Wing 1990, Theorem 1). It uses both `KeyLinearizations`, which copes with many concurrent
+ * (Herlihy & Wing 1990, Theorem 1). It uses both `PerKeyLinearizationSet`, which copes with many concurrent
  * operations, and `findLinearization`, which also produces an order.
  */
 export function checkLinearizabilityOffline(
@@ -73,7 +73,7 @@ function byKey(operations: readonly ObservedClientOperation[]): Map<string, Obse
 
 function stepOf(operation: ObservedClientOperation): KeyStep {
   const { command, invoked, answered } = operation
-  const effect = inferKeyReadAndWrite(command, answered?.result ?? null)
+  const effect = inferKeyValueAccess(command, answered?.result ?? null)
   return { ...effect, operation, invoked: invoked.place, answered: answeredAt(operation) }
 }
 

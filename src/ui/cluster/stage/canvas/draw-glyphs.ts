@@ -4,7 +4,7 @@ import {
   MAX_ENTRIES_PER_MESSAGE_GLYPH,
   MESSAGE_GLYPH_DATA_RADIX,
   type MessageGlyphKind,
-  SNAPSHOT_GLYPH_LAYERS,
+  SNAPSHOT_GLYPH_PROGRESS_BAR_COUNT,
 } from './message-glyphs.ts'
 import { messageGlyphColor, type StagePalette, stageTermColor } from './palette.ts'
 
@@ -171,7 +171,7 @@ function drawSnapshotBlock(context: Context2D, palette: StagePalette, fill: numb
   context.stroke()
   context.fillStyle = context.strokeStyle = stageTermColor(palette, fill % MESSAGE_GLYPH_DATA_RADIX)
   context.lineWidth = 1
-  for (let layer = 0; layer < SNAPSHOT_GLYPH_LAYERS; layer++) {
+  for (let layer = 0; layer < SNAPSHOT_GLYPH_PROGRESS_BAR_COUNT; layer++) {
     context.beginPath()
     context.roundRect(-7.5, 5.5 - 4.7 * layer, 15, 3.2, 1)
     if (layer < Math.floor(fill / MESSAGE_GLYPH_DATA_RADIX)) context.fill()

@@ -134,7 +134,7 @@ export function findMessageAtPoint(
 /** Maximum number of entries drawn in an AppendEntries glyph. A plus sign indicates more. */
 export const MAX_ENTRIES_PER_MESSAGE_GLYPH = 6
 /** Number of progress bars in an InstallSnapshot glyph. */
-export const SNAPSHOT_GLYPH_LAYERS = 4
+export const SNAPSHOT_GLYPH_PROGRESS_BAR_COUNT = 4
 /**
  * The number base in which `encodeMessageGlyphData` packs Raft terms, one per digit. A larger term is
  * replaced with a smaller one of the same color.
@@ -166,7 +166,7 @@ const encodeSnapshotProgress = ({
   lastIncludedTerm,
 }: Message & { kind: 'InstallSnapshot' }): number =>
   MESSAGE_GLYPH_DATA_RADIX *
-    Math.floor((SNAPSHOT_GLYPH_LAYERS * (offset + bytes)) / Math.max(1, snapshot.bytes)) +
+    Math.floor((SNAPSHOT_GLYPH_PROGRESS_BAR_COUNT * (offset + bytes)) / Math.max(1, snapshot.bytes)) +
   termDigit(lastIncludedTerm)
 
 /** Returns the ID of the candidate that a message requests or grants a vote (or pre-vote) for, or `null`. */

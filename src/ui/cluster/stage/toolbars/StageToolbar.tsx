@@ -3,7 +3,7 @@ import { type ReactNode, type RefObject, useEffect, useLayoutEffect, useRef, use
 import { formatMessageTitle } from '../../../../content/narration/messages.ts'
 import { formatNodeName, type ServerId } from '../../../../core/base/ids.ts'
 import { requestRedraw } from '../../../../engine/client/run/frame-loop.ts'
-import type { StageTool } from '../../../../engine/client/run/state.ts'
+import type { ClusterDiagramTool } from '../../../../engine/client/run/state.ts'
 import type { Frame } from '../../../../engine/protocol/protocol.ts'
 import {
   addServerToCluster,
@@ -29,7 +29,7 @@ import { isMessageSelected } from '../../selectors/messages.ts'
 import './stage-toolbar.css'
 import './membership-controls.css'
 
-const TOOLS: readonly { tool: Exclude<StageTool, 'point'>; name: string; icon: typeof Power }[] = [
+const TOOLS: readonly { tool: Exclude<ClusterDiagramTool, 'point'>; name: string; icon: typeof Power }[] = [
   { tool: 'select', name: 'Select', icon: MousePointer2 },
   { tool: 'crash', name: 'Crash', icon: Power },
   { tool: 'timeout', name: 'Time out', icon: TimerOff },
@@ -86,7 +86,7 @@ export function StageToolbar({ onHeight, hideButtons = false }: Props) {
 }
 
 /** The active tool's hint or controls, with a button to dismiss it. */
-function ActiveToolControls({ tool, hasPanel }: { tool: StageTool; hasPanel: boolean }) {
+function ActiveToolControls({ tool, hasPanel }: { tool: ClusterDiagramTool; hasPanel: boolean }) {
   const run = useRun()
   const hasMessage = useRunState(({ selection }) => selection?.kind === 'message')
   if (tool === 'select') {
@@ -113,7 +113,7 @@ function ActiveToolControls({ tool, hasPanel }: { tool: StageTool; hasPanel: boo
   )
 }
 
-const TOOL_CONTENT: Readonly<Record<Exclude<StageTool, 'select'>, ReactNode>> = {
+const TOOL_CONTENT: Readonly<Record<Exclude<ClusterDiagramTool, 'select'>, ReactNode>> = {
   crash: <p>Click a server to crash or restart it.</p>,
   timeout: <p>Click a server to make it start an election now.</p>,
   point: <p>Click what the stop speaks of: servers, links, messages or log entries. Again lets go.</p>,

@@ -5,7 +5,7 @@ import { TIMELINE_FONT_SIZE_PX, type TimelineLayout, type TimelineViewport } fro
 import type { TimelinePalette } from './palette.ts'
 
 /** A labeled vertical line on the timeline for the interventions at time `at` (µs). */
-export interface InterventionMark {
+export interface TimelineInterventionMark {
   readonly at: number
   readonly text: string
   readonly width: number
@@ -27,7 +27,7 @@ const LABEL_HALO_PX = 4
 /** Draws a dashed vertical line and a label for each intervention mark in the viewport. */
 export function drawInterventionMarks(
   context: Context2D,
-  marks: readonly InterventionMark[],
+  marks: readonly TimelineInterventionMark[],
   layout: TimelineLayout,
   palette: TimelinePalette,
   { start, microsPerPixel, width }: TimelineViewport,
@@ -115,7 +115,7 @@ function formatTick(tick: number): string {
 }
 
 /** The opacity of the overlay that dims the timeline to the right of the playhead. */
-export const FUTURE_OVERLAY_OPACITY = 0.55
+export const TIMELINE_FUTURE_DIMMING_OPACITY = 0.55
 const KNOB_SIZE_PX = 12
 
 /** Draws the playhead at `x` and dims the timeline from there to `width`, both in CSS pixels. */
@@ -129,7 +129,7 @@ export function drawPlayhead(
   const { labelRows, bandTop, bandHeight, fontSize } = layout
   const [labels] = labelRows
   context.fillStyle = palette.surface
-  context.globalAlpha = FUTURE_OVERLAY_OPACITY
+  context.globalAlpha = TIMELINE_FUTURE_DIMMING_OPACITY
   // Leave the intervention labels undimmed, since they can straddle the playhead.
   context.fillRect(x, 0, width - x, labels === undefined ? bandTop : labels - fontSize - 1)
   context.fillRect(x, bandTop, width - x, bandHeight)

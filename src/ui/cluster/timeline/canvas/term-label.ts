@@ -1,8 +1,8 @@
 import type { Context2D } from '../../../canvas/renderer.ts'
-import { findLastIndexAtOrBeforeTime, type TermStart } from '../model/lane-indexes.ts'
+import { findLastIndexAtOrBeforeTime, type TimelineTermStart } from '../model/lane-indexes.ts'
 import type { TimelineLayout } from '../model/layout.ts'
 import { type TimelineViewport, timeToViewportX } from '../model/layout.ts'
-import { FUTURE_OVERLAY_OPACITY } from './draw-annotations.ts'
+import { TIMELINE_FUTURE_DIMMING_OPACITY } from './draw-annotations.ts'
 import { type TimelinePalette, timelineTermColor } from './palette.ts'
 
 /** The gap between the start of a term's segment on the timeline and its label. */
@@ -45,7 +45,7 @@ export class StickyTermLabel {
   }
 
   update(
-    termStarts: readonly TermStart[],
+    termStarts: readonly TimelineTermStart[],
     layout: TimelineLayout,
     palette: TimelinePalette,
     view: TimelineViewport,
@@ -54,7 +54,7 @@ export class StickyTermLabel {
     const { element } = this
     const { bandTop, bandHeight } = layout
     const name = this.labelFor(termStarts, layout, palette, view, simulatedUntil)
-    const dimming = now < view.start ? FUTURE_OVERLAY_OPACITY : 0
+    const dimming = now < view.start ? TIMELINE_FUTURE_DIMMING_OPACITY : 0
     const inputs = [name?.text, name?.term, dimming, palette, bandTop, bandHeight]
     if (inputs.every((value, i) => value === this.lastInputs[i])) return
     this.lastInputs = inputs
@@ -70,7 +70,7 @@ export class StickyTermLabel {
   }
 
   private labelFor(
-    termStarts: readonly TermStart[],
+    termStarts: readonly TimelineTermStart[],
     { bandHeight }: TimelineLayout,
     palette: TimelinePalette,
     view: TimelineViewport,

@@ -14,7 +14,7 @@ import {
   shouldKeepTimelineTileCached,
   TIMELINE_TILE_WIDTH_PX,
 } from '../model/tiles.ts'
-import type { InterventionMark } from './draw-annotations.ts'
+import type { TimelineInterventionMark } from './draw-annotations.ts'
 import { drawInterventionMarks, drawPlayhead, drawTimeAxis } from './draw-annotations.ts'
 import {
   drawLaneGuides,
@@ -34,7 +34,7 @@ export interface TimelineRenderConfig {
   readonly microsPerPixel: number
   readonly layout: TimelineLayout
   readonly palette: TimelinePalette
-  readonly marks: readonly InterventionMark[]
+  readonly marks: readonly TimelineInterventionMark[]
 }
 
 /** The line of a hovered or selected message, with its stroke width in CSS pixels. */

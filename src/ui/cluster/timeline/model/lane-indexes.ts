@@ -25,7 +25,7 @@ export interface TimelineEventIcon {
 }
 
 /** The time (µs) at which `term` became the highest term in the cluster. */
-export interface TermStart {
+export interface TimelineTermStart {
   readonly at: number
   readonly term: number
 }
@@ -34,13 +34,13 @@ export interface TermStart {
 export interface TimelineLaneData {
   /** Each server's status changes in chronological order, indexed by ID − 1. */
   readonly lanes: readonly (readonly ServerStatusChange[])[]
-  readonly termStarts: readonly TermStart[]
+  readonly termStarts: readonly TimelineTermStart[]
   readonly icons: readonly TimelineEventIcon[]
 }
 
 /** Incrementally indexes a run's status changes by server, and tracks when each term started. */
 export class ServerStatusHistory {
-  readonly termStarts: TermStart[] = []
+  readonly termStarts: TimelineTermStart[] = []
   private readonly lanes: ServerStatusChange[][] = []
   private count = 0
   private last: ServerStatusChange | undefined
