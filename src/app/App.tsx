@@ -110,6 +110,6 @@ function renderLazyPage(route: Exclude<Route, { kind: 'cluster' }>, key: number)
     case 'join':
       return <QrCodeLandingPage to={route.to} />
     case 'handout':
-      return <HandoutPage key={route.of} fragment={route.of} />
+      return <HandoutPage key={route.source} fragment={route.source} />
   }
 }

@@ -36,7 +36,9 @@ export function SimulatorPage() {
 /** The default layout: the cluster diagram and side panel above the playback bar and timeline. */
 function SimulatorLayout() {
   const hasTour = useTour((tour) => tour.entries.length > 0)
-  const hasEnded = useRunState(({ frame, strayed }) => (frame?.end ?? frame?.violation ?? strayed) !== null)
+  const hasEnded = useRunState(
+    ({ frame, replayMismatchWarning }) => (frame?.end ?? frame?.violation ?? replayMismatchWarning) !== null,
+  )
   const showsProbabilityCurve = useRunState((state) => state.showsProbabilityCurve)
   useKeyboardCommands()
   return (

@@ -156,7 +156,7 @@ function flattenTrigger(trigger: SimulationEventTrigger): object {
 }
 
 function formatText({ at, facts }: RecordedEvent, all: boolean): string[] {
-  const shown = facts.map(describeFact).filter(({ weight }) => all || weight !== 'quiet')
+  const shown = facts.map(describeFact).filter(({ importance }) => all || importance !== 'quiet')
   const time = (at / 1000).toFixed(3).padStart(10)
   return shown.map((sentence) => `${time}  ${sentence.subject.padEnd(2)}  ${formatWithoutSubject(sentence)}`)
 }

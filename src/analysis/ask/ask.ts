@@ -97,7 +97,7 @@ export interface EntryCommitAnalysis {
   /**
    * The fewest actions, such as restarts, that get the entry committed. `null` if none were found or needed.
    */
-  readonly found: CommitRecoveryPlan | null
+  readonly recoveryPlan: CommitRecoveryPlan | null
   readonly tried: number
 }
 
@@ -113,7 +113,7 @@ export function analyzeEntryCommit(fork: SimulationForkPoint, entry: LogEntryRef
     .filter((host) => host.server.role !== 'leader' && logHasEntry(host.server.log, entry))
     .map(({ id }): CommitRecoveryStep => ({ kind: 'Elect', server: id }))
   const extraSteps: readonly CommitRecoveryStep[] = [{ kind: 'Command' }, ...elections]
-  const found =
+  const recoveryPlan =
     outcome === 'open'
       ? findSmallestCommitRecoveryPlan(fork, extraSteps, (future, steps) =>
           tryToCommitEntry(future, steps, entry),
@@ -135,8 +135,8 @@ export function analyzeEntryCommit(fork: SimulationForkPoint, entry: LogEntryRef
       term: leader.server.currentTerm,
       hasEntry: logHasEntry(leader.server.log, entry),
     },
-    found,
-    tried: fork.tried,
+    recoveryPlan,
+    tried: fork.forkCount,
   }
 }
 
@@ -173,7 +173,7 @@ export interface ClusterProgressAnalysis {
    * The fewest actions, such as restarts, that let a command commit (possibly zero). `null` if the search
    * failed.
    */
-  readonly found: CommitRecoveryPlan | null
+  readonly recoveryPlan: CommitRecoveryPlan | null
   readonly tried: number
 }
 
@@ -193,14 +193,16 @@ export function analyzeClusterProgress(fork: SimulationForkPoint): ClusterProgre
   )
   let unused = 1
   while (values.has(`${unused}`)) unused++
-  const found = findSmallestCommitRecoveryPlan(fork, [], (future) => tryToCommitCommand(future, `${unused}`))
+  const recoveryPlan = findSmallestCommitRecoveryPlan(fork, [], (future) =>
+    tryToCommitCommand(future, `${unused}`),
+  )
   return {
     kind: 'progress',
     isRuledOut: isClusterStuckWithoutLeader(cluster) || (hasFixedMembers && isDisconnected),
     obstacles: findCommitObstacles(cluster),
     leader: currentLeader(cluster.servers)?.id ?? null,
-    found,
-    tried: fork.tried,
+    recoveryPlan,
+    tried: fork.forkCount,
   }
 }
 

@@ -187,7 +187,7 @@ class VoteObserver implements SimulationObserver {
   redirected(): void {}
 
   private begin(term: Term): void {
-    this.waitedForDisk ||= this.host.writing.held.some(
+    this.waitedForDisk ||= this.host.writing.heldMessages.some(
       ({ message }) => message.kind === 'RequestVote' && message.term === this.term,
     )
     if (this.voters.length + this.refusals.length > 0) this.previousResult = this.result()
@@ -205,7 +205,7 @@ class VoteObserver implements SimulationObserver {
     if (isQuorum(countVotersTowardQuorum(currentConfiguration(this.host.server), settings, mayVote)))
       return false
     // Wait for all requests to arrive, so that the result matches what a student gets by comparing the logs.
-    return ![...network.flights.all()].some(({ message }) => this.isOwnVoteRequest(message))
+    return ![...network.inFlight.all()].some(({ message }) => this.isOwnVoteRequest(message))
   }
 
   private isOwnVoteRequest({ kind, from }: Message): boolean {

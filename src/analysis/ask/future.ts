@@ -26,7 +26,7 @@ export class SimulationForkPoint {
   /** The playback time, which may be later than the last event. */
   readonly at: Micros
   /** How many continuations have been started from this state. */
-  tried = 0
+  forkCount = 0
   /** How many more events may be simulated, in total, by all continuations of this state. */
   eventsLeft = MAX_EVENTS
 
@@ -41,7 +41,7 @@ export class SimulationForkPoint {
   }
 
   createFuture(): ForkedSimulation {
-    this.tried++
+    this.forkCount++
     return new ForkedSimulation(this)
   }
 }

@@ -30,12 +30,12 @@ export interface EntryLossAnalysis {
   readonly holders: readonly ServerId[]
   readonly servers: number
   /** True if every server stores the entry and no pending message or disk write can overwrite it. */
-  readonly isEverywhere: boolean
+  readonly isStoredOnAllServers: boolean
   /**
    * An example run in which a new leader overwrites the entry. `null` if none was found, which does not prove
    * that the entry is safe.
    */
-  readonly found: {
+  readonly lossExample: {
     readonly future: ForkedSimulationScript
     readonly leader: ServerId
     readonly term: Term
@@ -50,10 +50,10 @@ export function analyzeEntryLoss(fork: SimulationForkPoint, entry: LogEntryRef):
   const outcome = getEntryCommitOutcome(state, entry)
   const rulesIntact = !hasBrokenRaftAssumptions({ setup, scriptDone: state.scriptDone })
   const isDecided = outcome === 'replaced' || (outcome === 'committed' && rulesIntact)
-  const found = isDecided ? null : findLoss(fork, entry)
+  const lossExample = isDecided ? null : findLoss(fork, entry)
   const holders = findServersStoringEntry(hosts, entry)
-  const isEverywhere = holders.length === hosts.length && !isOverwritePending(state, entry)
-  const { tried } = fork
+  const isStoredOnAllServers = holders.length === hosts.length && !isOverwritePending(state, entry)
+  const { forkCount } = fork
   return {
     kind: 'loss',
     entry,
@@ -61,9 +61,9 @@ export function analyzeEntryLoss(fork: SimulationForkPoint, entry: LogEntryRef):
     rulesIntact,
     holders,
     servers: hosts.length,
-    isEverywhere,
-    found,
-    tried,
+    isStoredOnAllServers,
+    lossExample,
+    tried: forkCount,
   }
 }
 
@@ -72,8 +72,8 @@ function isOverwritePending({ hosts, network }: WorldState, entry: LogEntryRef):
   if (hosts.some(({ writing: { content } }) => content !== null && !logHasEntry(content.disk.log, entry)))
     return true
   const pending = [
-    ...network.flights.all(),
-    ...hosts.flatMap(({ inbox, writing }) => [...inbox, ...writing.held]),
+    ...network.inFlight.all(),
+    ...hosts.flatMap(({ inbox, writing }) => [...inbox, ...writing.heldMessages]),
   ]
   return pending.some(({ message }) => {
     if (message.kind !== 'AppendEntries') return false
@@ -85,7 +85,7 @@ function isOverwritePending({ hosts, network }: WorldState, entry: LogEntryRef):
   })
 }
 
-function findLoss(fork: SimulationForkPoint, entry: LogEntryRef): EntryLossAnalysis['found'] {
+function findLoss(fork: SimulationForkPoint, entry: LogEntryRef): EntryLossAnalysis['lossExample'] {
   for (const candidate of fork.state.hosts
     .filter(({ server }) => !logHasEntry(server.log, entry))
     .sort(runningFirst)) {

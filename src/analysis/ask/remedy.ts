@@ -27,7 +27,7 @@ export interface CommitRecoveryPlan {
   readonly alternatives: readonly (readonly CommitRecoveryStep[])[]
   readonly future: ForkedSimulationScript
   /** How long it takes to commit an entry with this plan, in simulated time. */
-  readonly after: Micros
+  readonly timeToCommit: Micros
 }
 
 /** The maximum number of action sets that `findSmallestCommitRecoveryPlan` simulates. */
@@ -46,7 +46,7 @@ export function findSmallestCommitRecoveryPlan(
   succeeds: (future: ForkedSimulation, steps: readonly CommitRecoveryStep[]) => boolean,
 ): CommitRecoveryPlan | null {
   const { hosts } = fork.state
-  const triedBefore = fork.tried
+  const triedBefore = fork.forkCount
   const alternatives: (readonly CommitRecoveryStep[])[] = []
   let smallest: Omit<CommitRecoveryPlan, 'alternatives'> | null = null
   const cluster = summarizeCluster(fork.state)
@@ -63,7 +63,7 @@ export function findSmallestCommitRecoveryPlan(
       (steps.length > smallest.steps.length || alternatives.length === MAX_ALTERNATIVES)
     )
       break
-    if (fork.isBudgetExhausted || fork.tried - triedBefore >= MAX_FUTURES) break
+    if (fork.isBudgetExhausted || fork.forkCount - triedBefore >= MAX_FUTURES) break
     if (steps.length > 0 && !isWorthTrying(cluster, steps)) continue
     const future = fork.createFuture()
     for (const step of steps) {
@@ -78,7 +78,7 @@ export function findSmallestCommitRecoveryPlan(
       continue
     }
     const script = future.toScript()
-    smallest = { steps, future: script, after: (script.until - fork.at) as Micros }
+    smallest = { steps, future: script, timeToCommit: (script.until - fork.at) as Micros }
   }
   return smallest && { ...smallest, alternatives }
 }

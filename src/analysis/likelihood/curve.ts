@@ -16,12 +16,12 @@ export interface ProbabilityCurvePoint {
   readonly at: Micros
   /** What happened in the event at which this probability was estimated. */
   readonly facts: readonly Fact[]
-  readonly tried: number
+  readonly trialCount: number
   readonly hits: number
   /** The estimated probability of the outcome, from 0 to 1. */
-  readonly share: number
+  readonly probability: number
   /** True if the outcome has already occurred, so no sampling is needed. */
-  readonly certain: boolean
+  readonly hasOccurred: boolean
 }
 
 /**
@@ -58,19 +58,27 @@ export class ProbabilityCurveEstimator {
     this.happened = happened
     for (const position of positions) if (this.isOpen(position)) this.add(position)
     if (happened !== null)
-      this.byEvents.set(happened.events, { ...happened, tried: 0, hits: 0, share: 1, certain: true })
+      this.byEvents.set(happened.events, {
+        ...happened,
+        trialCount: 0,
+        hits: 0,
+        probability: 1,
+        hasOccurred: true,
+      })
     this.enqueueUpTo(this.goal)
     if (this.queue.length === 0) this.round = SAMPLES_BY_ROUND.length
   }
 
   /** Returns the points that have data, in event order. */
   points(): readonly ProbabilityCurvePoint[] {
-    const known = [...this.byEvents.values()].filter(({ tried, certain }) => tried > 0 || certain)
+    const known = [...this.byEvents.values()].filter(
+      ({ trialCount, hasOccurred }) => trialCount > 0 || hasOccurred,
+    )
     return known.sort((a, b) => a.events - b.events)
   }
 
   /** The total number of random continuations simulated so far. */
-  get tried(): number {
+  get trialCount(): number {
     return this.futures
   }
 
@@ -96,9 +104,9 @@ export class ProbabilityCurveEstimator {
     const before = this.byEvents.get(events)
     if (before === undefined) return
     this.futures += count
-    const tried = before.tried + count
+    const trialCount = before.trialCount + count
     const all = before.hits + hits
-    this.byEvents.set(events, { ...before, at, facts, tried, hits: all, share: all / tried })
+    this.byEvents.set(events, { ...before, at, facts, trialCount, hits: all, probability: all / trialCount })
     if (this.inProgress === 0 && this.queue.length === 0) this.scheduleNextPass()
   }
 
@@ -135,13 +143,21 @@ export class ProbabilityCurveEstimator {
   }
 
   private add({ events, at }: MonteCarloStartPosition): void {
-    this.byEvents.set(events, { events, at, facts: [], tried: 0, hits: 0, share: 0, certain: false })
+    this.byEvents.set(events, {
+      events,
+      at,
+      facts: [],
+      trialCount: 0,
+      hits: 0,
+      probability: 0,
+      hasOccurred: false,
+    })
   }
 
   /** Queues simulation batches until every curve point has `goal` samples, in round-robin order. */
   private enqueueUpTo(goal: number): void {
-    for (const { events, tried, certain } of this.byEvents.values())
-      if (!certain) this.queue.push(...batchesOf(events, tried, goal))
+    for (const { events, trialCount, hasOccurred } of this.byEvents.values())
+      if (!hasOccurred) this.queue.push(...batchesOf(events, trialCount, goal))
     this.queue.sort((a, b) => a.first - b.first)
   }
 
@@ -151,7 +167,7 @@ export class ProbabilityCurveEstimator {
     const gaps = points.slice(1).flatMap((b, i) => {
       const a = points[i] as ProbabilityCurvePoint
       return b.events - a.events > 1 && isSignificantStep(a, b)
-        ? [{ a, b, step: Math.abs(a.share - b.share) }]
+        ? [{ a, b, step: Math.abs(a.probability - b.probability) }]
         : []
     })
     gaps.sort((x, y) => y.step - x.step)
@@ -170,17 +186,17 @@ function batchesOf(events: number, from: number, to: number): MonteCarloBatch[] 
 
 /** Whether two estimates differ by more than sampling noise. */
 function isSignificantStep(a: ProbabilityCurvePoint, b: ProbabilityCurvePoint): boolean {
-  const step = Math.abs(a.share - b.share)
+  const step = Math.abs(a.probability - b.probability)
   return (
     step >= MIN_SIGNIFICANT_STEP && step * step > MIN_Z_SCORE * MIN_Z_SCORE * (varianceOf(a) + varianceOf(b))
   )
 }
 
 /** The variance of an estimate, with Laplace smoothing so that a few identical samples do not look certain. */
-function varianceOf({ tried, hits, certain }: ProbabilityCurvePoint): number {
-  if (certain) return 0
-  const share = (hits + 1) / (tried + 2)
-  return (share * (1 - share)) / (tried + 2)
+function varianceOf({ trialCount, hits, hasOccurred }: ProbabilityCurvePoint): number {
+  if (hasOccurred) return 0
+  const probability = (hits + 1) / (trialCount + 2)
+  return (probability * (1 - probability)) / (trialCount + 2)
 }
 
 /** The two adjacent points of a likelihood curve between which the outcome's probability rose decisively. */
@@ -193,7 +209,7 @@ export interface ProbabilityCurveJump {
 
 /** The smallest rise in probability that is reported as a turning point. */
 const MIN_TURNING_STEP = 0.1
-const UNAVOIDABLE_SHARE = 0.99
+const UNAVOIDABLE_PROBABILITY = 0.99
 
 /**
  * Finds where the outcome became unavoidable, or else where its probability rose the most. Returns `null` if
@@ -202,15 +218,15 @@ const UNAVOIDABLE_SHARE = 0.99
 export function findProbabilityCurveJump(
   points: readonly ProbabilityCurvePoint[],
 ): ProbabilityCurveJump | null {
-  const last = points.findLastIndex(({ share }) => share < UNAVOIDABLE_SHARE)
+  const last = points.findLastIndex(({ probability }) => probability < UNAVOIDABLE_PROBABILITY)
   const [before, after] = [points[last], points[last + 1]]
   if (before !== undefined && after !== undefined && isSignificantStep(before, after))
     return { before, after, unavoidable: true }
   let best: ProbabilityCurveJump | null = null
   for (const [i, next] of points.slice(1).entries()) {
     const current = points[i] as ProbabilityCurvePoint
-    const step = next.share - current.share
-    if (step >= (best === null ? MIN_TURNING_STEP : best.after.share - best.before.share))
+    const step = next.probability - current.probability
+    if (step >= (best === null ? MIN_TURNING_STEP : best.after.probability - best.before.probability))
       best = { before: current, after: next, unavoidable: false }
   }
   return best

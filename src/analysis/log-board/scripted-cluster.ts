@@ -89,7 +89,7 @@ export class ScriptedCluster {
   connect(together: readonly ServerId[]): void {
     // Drain the network first, because restoring a link would let its blocked messages through.
     if (!together.every((id) => this.connected.includes(id)))
-      this.runUntil(() => this.world.messages() === this.held.length)
+      this.runUntil(() => this.world.countUndeliveredMessages() === this.held.length)
     this.connectNow(together)
   }
 
@@ -123,7 +123,7 @@ export class ScriptedCluster {
 
   /** Holds the most recent message between two servers until `release` is called. */
   delay(from: ServerId, to: ServerId): void {
-    const inFlight = this.world.network.flights
+    const inFlight = this.world.network.inFlight
       .all()
       .findLast(({ name }) => name.from === from && name.to === to)
     if (inFlight === undefined) throw new ScriptDivergedError()
@@ -137,7 +137,7 @@ export class ScriptedCluster {
   hold(from: ServerId, to: ServerId): void {
     this.delay(from, to)
     // Otherwise, restoring a link would deliver the sender's other messages.
-    this.runUntil(() => this.world.messages() === this.held.length)
+    this.runUntil(() => this.world.countUndeliveredMessages() === this.held.length)
   }
 
   release(from: ServerId, to: ServerId): void {

@@ -15,7 +15,7 @@ import {
 /** Summarizes a `World` or its snapshot. The result shares mutable state, so use it before the next event. */
 export function summarizeCluster(world: WorldState): ClusterSummary {
   const { hosts, committed, settings, network } = world
-  const flights = network.flights.all()
+  const flights = network.inFlight.all()
   const servers = hosts.map(summaryOf)
   return {
     servers,
@@ -74,7 +74,7 @@ function summaryOf(host: Host): ServerSummary {
     commitIndex,
     leaderId,
     peers,
-    writing: host.writing.content === null ? null : { held: host.writing.held.length },
+    writing: host.writing.content === null ? null : { held: host.writing.heldMessages.length },
   }
 }
 

@@ -220,7 +220,7 @@ function onMessage(
   { network }: World,
   random: CounterexampleSearchRng,
 ): readonly Intervention[] {
-  const flights = network.flights.all()
+  const flights = network.inFlight.all()
   if (flights.length === 0) return NOTHING
   const { name: message, copies } = pickMessage(flights, random)
   if (kind === 'Delay') return [{ kind, message, by: random.pick(DELAYS) }]

@@ -23,9 +23,9 @@ export interface CounterexampleSearchRunPlan {
   readonly servers: number
   readonly settings: Settings
   /** The actions, such as crashes, that the run picks from at random. One listed twice is twice as likely. */
-  readonly moves: readonly CounterexampleSearchActionKind[]
+  readonly actions: readonly CounterexampleSearchActionKind[]
   /** The maximum number of simulation events between two injected actions. */
-  readonly maxGap: number
+  readonly maxEventsBetweenActions: number
   readonly events: number
 }
 
@@ -66,8 +66,8 @@ export function planCounterexampleSearchRun(
       random.chance(75) ? preferredSettings : NO_SETTINGS,
       strategy,
     ),
-    moves: chooseMoves(random, strategy, extraFaults),
-    maxGap: random.pick(MAX_GAPS),
+    actions: chooseActions(random, strategy, extraFaults),
+    maxEventsBetweenActions: random.pick(MAX_GAPS),
     events: (events >> 1) + random.below(events >> 1),
   }
 }
@@ -89,23 +89,23 @@ function randomizeSettings(
 const isSetByUser = (preferred: Partial<Settings>, settings: Settings): boolean =>
   (Object.keys(preferred) as (keyof Settings)[]).some((key) => settings[key] !== DEFAULT_SETTINGS[key])
 
-function chooseMoves(
+function chooseActions(
   random: CounterexampleSearchRng,
-  { moves, always }: SearchStrategy,
+  { actions, requiredActions }: SearchStrategy,
   extraFaults: readonly CounterexampleSearchActionKind[],
 ): CounterexampleSearchActionKind[] {
   const pool: CounterexampleSearchActionKind[] = []
   const add = (kind: CounterexampleSearchActionKind, times: number) => {
     for (let i = 0; i < times; i++) pool.push(kind)
   }
-  for (const kind in moves) {
+  for (const kind in actions) {
     const move = kind as CounterexampleSearchActionKind
-    const times = moves[move] ?? 0
+    const times = actions[move] ?? 0
     if (RECOVERY_MOVES.has(move)) continue
-    if (!always.includes(move) && random.chance(45)) continue
+    if (!requiredActions.includes(move) && random.chance(45)) continue
     add(move, times)
     const undo = RECOVERY_BY_FAULT[move]
-    if (undo !== undefined) add(undo, moves[undo] ?? times)
+    if (undo !== undefined) add(undo, actions[undo] ?? times)
   }
   for (const kind of extraFaults) add(kind, EXTRA_FAULT_WEIGHT)
   return pool
@@ -114,9 +114,9 @@ function chooseMoves(
 /** The mix of faults, cluster sizes and settings that the search uses to stress one part of the protocol. */
 interface SearchStrategy {
   /** The relative weight of each kind of injected action. Each search run enables a random subset. */
-  readonly moves: Readonly<Partial<Record<CounterexampleSearchActionKind, number>>>
+  readonly actions: Readonly<Partial<Record<CounterexampleSearchActionKind, number>>>
   /** The kinds of injected action that are enabled in every search run. */
-  readonly always: readonly CounterexampleSearchActionKind[]
+  readonly requiredActions: readonly CounterexampleSearchActionKind[]
   readonly servers: readonly number[]
   /** Safe settings that may help expose a bug. Each run uses a random subset. */
   readonly optionalSettings: readonly Partial<Settings>[]
@@ -143,7 +143,7 @@ export const FAST_NETWORK_SETTINGS: Partial<Settings> = { latencyMin: millis(1),
 
 const SEARCH_STRATEGIES: Readonly<Record<RaftProtocolArea, SearchStrategy>> = {
   votes: {
-    moves: {
+    actions: {
       TimeOut: 10,
       Bounce: 5,
       Crash: 2,
@@ -157,13 +157,13 @@ const SEARCH_STRATEGIES: Readonly<Record<RaftProtocolArea, SearchStrategy>> = {
       Drop: 2,
       Duplicate: 2,
     },
-    always: ['TimeOut'],
+    requiredActions: ['TimeOut'],
     servers: [3, 3, 3, 5],
     optionalSettings: [...NOISE, { noOp: false }],
     events: 110,
   },
   commitment: {
-    moves: {
+    actions: {
       TimeOut: 10,
       Command: 9,
       Crash: 4,
@@ -175,14 +175,14 @@ const SEARCH_STRATEGIES: Readonly<Record<RaftProtocolArea, SearchStrategy>> = {
       Delay: 1,
       Cut: 1,
     },
-    always: ['TimeOut', 'Command'],
+    requiredActions: ['TimeOut', 'Command'],
     servers: [3, 3, 3, 5],
     optionalSettings: [{ noOp: false }, { maxEntries: 1 }, { latencyMin: millis(1), latencyMax: millis(60) }],
     // Figure 8 needs three successive leaders, so one long run finds it much sooner than many short ones.
     events: 220,
   },
   replication: {
-    moves: {
+    actions: {
       Command: 10,
       TimeOut: 4,
       Duplicate: 6,
@@ -194,13 +194,13 @@ const SEARCH_STRATEGIES: Readonly<Record<RaftProtocolArea, SearchStrategy>> = {
       Bounce: 2,
       Cut: 1,
     },
-    always: ['TimeOut', 'Command'],
+    requiredActions: ['TimeOut', 'Command'],
     servers: [3, 3, 3, 5],
     optionalSettings: [...NOISE, { noOp: false }, { maxEntries: 1 }, { pipeline: 4 }, { backUp: 'one' }],
     events: 100,
   },
   members: {
-    moves: {
+    actions: {
       ChangeMembers: 9,
       TimeOut: 10,
       Command: 2,
@@ -212,13 +212,13 @@ const SEARCH_STRATEGIES: Readonly<Record<RaftProtocolArea, SearchStrategy>> = {
       ClientTimeOut: 5,
       Transfer: 1,
     },
-    always: ['TimeOut', 'ChangeMembers'],
+    requiredActions: ['TimeOut', 'ChangeMembers'],
     servers: [3, 4, 4, 4, 4, 4],
     optionalSettings: [{ noOp: false }, { catchUp: false }],
     events: 200,
   },
   reads: {
-    moves: {
+    actions: {
       Command: 7,
       Get: 7,
       TimeOut: 5,
@@ -233,13 +233,13 @@ const SEARCH_STRATEGIES: Readonly<Record<RaftProtocolArea, SearchStrategy>> = {
       Resume: 3,
       Delay: 2,
     },
-    always: ['TimeOut', 'Command', 'Get'],
+    requiredActions: ['TimeOut', 'Command', 'Get'],
     servers: [3, 3, 3, 5],
     optionalSettings: [{ reorder: 200_000 }, SHORT_CLIENT_TIMEOUTS, FAST_NETWORK_SETTINGS],
     events: 150,
   },
   retries: {
-    moves: {
+    actions: {
       Command: 10,
       Get: 6,
       ClientTimeOut: 6,
@@ -250,13 +250,13 @@ const SEARCH_STRATEGIES: Readonly<Record<RaftProtocolArea, SearchStrategy>> = {
       Heal: 2,
       Drop: 1,
     },
-    always: ['TimeOut', 'Command', 'Get', 'Duplicate'],
+    requiredActions: ['TimeOut', 'Command', 'Get', 'Duplicate'],
     servers: [3],
     optionalSettings: [{ duplicate: 300_000 }, { reorder: 500_000 }, SHORT_CLIENT_TIMEOUTS],
     events: 100,
   },
   snapshots: {
-    moves: {
+    actions: {
       Command: 10,
       TimeOut: 5,
       Isolate: 5,
@@ -269,7 +269,7 @@ const SEARCH_STRATEGIES: Readonly<Record<RaftProtocolArea, SearchStrategy>> = {
       Delay: 5,
       Drop: 2,
     },
-    always: ['TimeOut', 'Command'],
+    requiredActions: ['TimeOut', 'Command'],
     servers: [3, 3, 3, 5],
     optionalSettings: [
       { snapshotAt: 1 },

@@ -160,7 +160,7 @@ function executePlan(
   random: CounterexampleSearchRng,
   filter: ViolationFilter,
 ): PlanResult {
-  const { seed, servers, settings, moves, maxGap, events } = plan
+  const { seed, servers, settings, actions, maxEventsBetweenActions, events } = plan
   const script: ScriptItem[] = []
   const setup: SimulationConfig = { seed, servers, settings, initial: null, script }
   const run = new SafetyCheckedSimulation(setup, filter)
@@ -176,8 +176,8 @@ function executePlan(
     for (const intervention of createRandomInterventions(move, world, random))
       isRunning &&= intervene(intervention)
     if (isRunning && move === 'Wait') isRunning = run.advanceTo(world.now + random.pick(WAIT_MICROS), events)
-    isRunning &&= run.advance(random.below(maxGap + 1))
-    move = random.pick(moves)
+    isRunning &&= run.advance(random.below(maxEventsBetweenActions + 1))
+    move = random.pick(actions)
   }
   const { finding } = run
   if (finding === null) return { events: world.events, counterexample: null }

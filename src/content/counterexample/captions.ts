@@ -85,9 +85,9 @@ export function buildEventCaption(
   isIntervention: boolean,
 ): CaptionedEvent {
   const sentences = facts.map((fact) =>
-    isReadAnswer(fact) ? { ...describeFact(fact), weight: 'notable' as const } : describeFact(fact),
+    isReadAnswer(fact) ? { ...describeFact(fact), importance: 'notable' as const } : describeFact(fact),
   )
-  const nonRoutine = sentences.filter(({ weight }) => weight !== 'quiet')
+  const nonRoutine = sentences.filter(({ importance }) => importance !== 'quiet')
   const isStep = isIntervention || facts.some(isTurningPoint)
   return {
     event,

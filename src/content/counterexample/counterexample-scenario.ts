@@ -93,7 +93,7 @@ export function captionsToTourSteps(captions: readonly CaptionedEvent[]): TourSt
   const steps: TourStep[] = []
   for (const { at, skip, sentences, targets, isStep } of captions) {
     if (!isStep) continue
-    const notable = sentences.filter(({ weight }) => weight === 'notable')
+    const notable = sentences.filter(({ importance }) => importance === 'notable')
     const before = steps.at(-1)?.at === at ? steps.pop() : undefined
     const texts = (notable.length > 0 ? notable : sentences).map(formatStepText)
     const text = joinWithinLimit([...(before === undefined ? [] : [before.text]), ...texts])

@@ -38,9 +38,9 @@ const askCommit = (fork: SimulationForkPoint, index: number) =>
 
 test('a deposed leader cannot win', () => {
   const { setup, state } = open('deposed-leader', 1000)
-  const candidacies = forecastElections(setup, state)
-  expect(describeElectionWinners(candidacies)).toBe('S2 and S3 can win.')
-  expect(candidacies.map(describeElectionForecast)[0]).toContain(
+  const electionForecasts = forecastElections(setup, state)
+  expect(describeElectionWinners(electionForecasts)).toBe('S2 and S3 can win.')
+  expect(electionForecasts.map(describeElectionForecast)[0]).toContain(
     'cannot win: it reaches no majority and lacks a committed entry',
   )
 })

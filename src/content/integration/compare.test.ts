@@ -30,7 +30,7 @@ function stateAt(setup: SimulationConfig, ms: number): ComparedClusterState {
   const { hosts, network } = world
   return {
     firstLogIndex: logIndex(1),
-    flights: network.flights.all(),
+    flights: network.inFlight.all(),
     cuts: world.ids().flatMap((from) =>
       world
         .ids()

@@ -42,8 +42,8 @@ describe('Can this entry still be lost?', () => {
     const fork = at('figure-8', 350)
     const answer = analyzeEntryLoss(fork, entry(2, 2))
     expect(answer).toMatchObject({ outcome: 'open', rulesIntact: true, holders: [1, 2, 3] })
-    expect(answer.found).toMatchObject({ leader: 5, term: 5 })
-    const future = answer.found?.future
+    expect(answer.lossExample).toMatchObject({ leader: 5, term: 5 })
+    const future = answer.lossExample?.future
     expect(future !== undefined && getEntryCommitOutcome(replayFuture(fork, future), entry(2, 2))).toBe(
       'replaced',
     )
@@ -53,13 +53,13 @@ describe('Can this entry still be lost?', () => {
     for (const name of [entry(2, 2), entry(3, 4)])
       expect(analyzeEntryLoss(at('figure-8', 420), name)).toMatchObject({
         outcome: 'committed',
-        found: null,
+        lossExample: null,
         tried: 0,
       })
   })
 
   test('a minority leader’s entry can be lost, and later is', () => {
-    expect(analyzeEntryLoss(at('minority-leader', 300), entry(2, 1)).found).toMatchObject({
+    expect(analyzeEntryLoss(at('minority-leader', 300), entry(2, 1)).lossExample).toMatchObject({
       leader: 3,
       term: 2,
     })
@@ -75,7 +75,7 @@ describe('Can this entry still be lost?', () => {
     expect(isEverywhere()).toBe(true)
     const fork = new SimulationForkPoint(setup, world.snapshot())
     const answer = analyzeEntryLoss(fork, entry(1, world.hosts[0]?.server.currentTerm ?? 0))
-    expect(answer).toMatchObject({ outcome: 'open', holders: [4], found: null })
+    expect(answer).toMatchObject({ outcome: 'open', holders: [4], lossExample: null })
     expect(explainWhetherEntryCanBeLost(answer).answer).toBe('No such future was found.')
   })
 
@@ -88,28 +88,32 @@ describe('Can this entry still be lost?', () => {
 describe('What must happen before this is committed?', () => {
   test('Figure 8 (c): a new command, since a leader counts only entries of its own term', () => {
     const fork = at('figure-8', 350)
-    const { found, stored } = analyzeEntryCommit(fork, entry(2, 2))
+    const { recoveryPlan, stored } = analyzeEntryCommit(fork, entry(2, 2))
     expect([stored.count, stored.needed]).toEqual([3, 3])
-    expect(found?.steps).toEqual([{ kind: 'Command' }])
-    expect(found && getEntryCommitOutcome(replayFuture(fork, found.future), entry(2, 2))).toBe('committed')
+    expect(recoveryPlan?.steps).toEqual([{ kind: 'Command' }])
+    expect(recoveryPlan && getEntryCommitOutcome(replayFuture(fork, recoveryPlan.future), entry(2, 2))).toBe(
+      'committed',
+    )
   })
 
   test('without a leader, one is elected first, and then the command is sent', () => {
     const fork = at('figure-8', 0)
-    const { found } = analyzeEntryCommit(fork, entry(1, 1))
-    expect(found && getEntryCommitOutcome(replayFuture(fork, found.future), entry(1, 1))).toBe('committed')
+    const { recoveryPlan } = analyzeEntryCommit(fork, entry(1, 1))
+    expect(recoveryPlan && getEntryCommitOutcome(replayFuture(fork, recoveryPlan.future), entry(1, 1))).toBe(
+      'committed',
+    )
   })
 
   test('for a leader in the minority, healing the network works', () => {
     const answer = analyzeEntryCommit(at('minority-leader', 300), entry(2, 1))
     expect(answer).toMatchObject({ stored: { count: 2, needed: 3 }, leader: { id: 1, hasEntry: true } })
-    expect(answer.found?.steps).toEqual([{ kind: 'Heal' }])
+    expect(answer.recoveryPlan?.steps).toEqual([{ kind: 'Heal' }])
   })
 })
 
 describe('Can the cluster still make progress?', () => {
   test('it can without help when there is a leader and a majority', () => {
-    expect(analyzeClusterProgress(at('first-election', 900)).found?.steps).toEqual([])
+    expect(analyzeClusterProgress(at('first-election', 900)).recoveryPlan?.steps).toEqual([])
   })
 
   test('with two of five servers up it cannot: one more must restart', () => {
@@ -121,9 +125,9 @@ describe('Can the cluster still make progress?', () => {
       isRuledOut: true,
       obstacles: [{ running: { count: 2, needed: 3, size: 5 } }],
     })
-    expect(answer.found?.steps).toEqual([{ kind: 'Restart', server: 1 }])
+    expect(answer.recoveryPlan?.steps).toEqual([{ kind: 'Restart', server: 1 }])
     // Any of the three would do.
-    expect(answer.found?.alternatives).toEqual([2, 3].map((server) => [{ kind: 'Restart', server }]))
+    expect(answer.recoveryPlan?.alternatives).toEqual([2, 3].map((server) => [{ kind: 'Restart', server }]))
   })
 })
 
@@ -145,10 +149,10 @@ test.for(['minority-leader', 'figure-7', 'figure-8', 'lossy-network', 'new-serve
       )
       for (const name of lasts) {
         const fork = at(id, ms)
-        const lost = analyzeEntryLoss(fork, name).found
+        const lost = analyzeEntryLoss(fork, name).lossExample
         if (lost !== null)
           expect(getEntryCommitOutcome(replayFuture(fork, lost.future), name)).toBe('replaced')
-        const committed = analyzeEntryCommit(fork, name).found
+        const committed = analyzeEntryCommit(fork, name).recoveryPlan
         if (committed !== null)
           expect(getEntryCommitOutcome(replayFuture(fork, committed.future), name)).toBe('committed')
       }

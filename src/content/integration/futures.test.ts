@@ -31,7 +31,7 @@ const figure8Broken = { ...figure8, settings: { ...figure8.settings, commitOldTe
 interface SampledCurve {
   readonly plan: MonteCarloSamplingPlan
   readonly points: readonly ProbabilityCurvePoint[]
-  readonly tried: number
+  readonly trialCount: number
 }
 
 function sampleCurve(setup: typeof figure8, outcome: MonteCarloOutcomeKind): SampledCurve {
@@ -41,7 +41,7 @@ function sampleCurve(setup: typeof figure8, outcome: MonteCarloOutcomeKind): Sam
   for (let batch = curve.next(); batch !== null; batch = curve.next())
     curve.addResult(futures.runBatch(batch))
   expect(curve.isDone).toBe(true)
-  return { plan, points: curve.points(), tried: curve.tried }
+  return { plan, points: curve.points(), trialCount: curve.trialCount }
 }
 
 describe('sampling futures', { timeout: 60_000 }, () => {
@@ -50,19 +50,25 @@ describe('sampling futures', { timeout: 60_000 }, () => {
     expect(plan.outcomePosition?.at).toBe(451_828)
     const turn = findProbabilityCurveJump(points)
     expect(turn).toMatchObject({ unavoidable: true, before: { events: 75 }, after: { events: 76 } })
-    expect(turn?.before.share).toBeLessThan(0.95)
-    expect(points[0]?.share).toBeGreaterThan(0.8)
-    expect(points[0]?.share).toBeLessThan(1)
-    expect(points.at(-1)).toMatchObject({ events: 110, at: 451_828, share: 1, certain: true, tried: 0 })
-    for (const { tried, certain } of points)
-      expect(tried).toBe(certain ? 0 : MAX_SAMPLES_PER_PROBABILITY_ESTIMATE)
+    expect(turn?.before.probability).toBeLessThan(0.95)
+    expect(points[0]?.probability).toBeGreaterThan(0.8)
+    expect(points[0]?.probability).toBeLessThan(1)
+    expect(points.at(-1)).toMatchObject({
+      events: 110,
+      at: 451_828,
+      probability: 1,
+      hasOccurred: true,
+      trialCount: 0,
+    })
+    for (const { trialCount, hasOccurred } of points)
+      expect(trialCount).toBe(hasOccurred ? 0 : MAX_SAMPLES_PER_PROBABILITY_ESTIMATE)
   })
 
   it('finds no violation at any point in a correct cluster', () => {
-    const { plan, points, tried } = sampleCurve(figure8, 'violation')
+    const { plan, points, trialCount } = sampleCurve(figure8, 'violation')
     expect(plan.outcomePosition).toBeNull()
     expect(points.map(({ hits }) => hits)).toEqual(points.map(() => 0))
-    expect(tried).toBe(12 * MAX_SAMPLES_PER_PROBABILITY_ESTIMATE)
+    expect(trialCount).toBe(12 * MAX_SAMPLES_PER_PROBABILITY_ESTIMATE)
     expect(findProbabilityCurveJump(points)).toBeNull()
   })
 
@@ -71,10 +77,10 @@ describe('sampling futures', { timeout: 60_000 }, () => {
       events,
       at: micros(1000 * events),
       facts: [],
-      tried: MAX_SAMPLES_PER_PROBABILITY_ESTIMATE,
+      trialCount: MAX_SAMPLES_PER_PROBABILITY_ESTIMATE,
       hits,
-      share: hits / MAX_SAMPLES_PER_PROBABILITY_ESTIMATE,
-      certain: false,
+      probability: hits / MAX_SAMPLES_PER_PROBABILITY_ESTIMATE,
+      hasOccurred: false,
     })
     expect(
       findProbabilityCurveJump([point(0, 291), point(10, 294), point(20, 296), point(30, 300)]),
@@ -85,13 +91,13 @@ describe('sampling futures', { timeout: 60_000 }, () => {
   })
 
   it('narrows the turning point of a stale read down to one event', () => {
-    const { points, tried } = sampleCurve(fromLibrary('stale-read'), 'violation')
+    const { points, trialCount } = sampleCurve(fromLibrary('stale-read'), 'violation')
     const turn = findProbabilityCurveJump(points)
     expect(turn).toMatchObject({ unavoidable: true, after: { events: 50, at: 363_188 } })
     expect(turn?.before.events).toBe(49)
-    expect(turn?.before.share).toBeLessThan(0.95)
+    expect(turn?.before.probability).toBeLessThan(0.95)
     expect(points.length).toBeGreaterThan(12)
-    expect(tried).toBe((points.length - 1) * MAX_SAMPLES_PER_PROBABILITY_ESTIMATE)
+    expect(trialCount).toBe((points.length - 1) * MAX_SAMPLES_PER_PROBABILITY_ESTIMATE)
   })
 
   it('finds that two leaders are unavoidable from just before a partition', () => {
@@ -117,10 +123,10 @@ describe('sampling futures', { timeout: 60_000 }, () => {
     }
     const { plan, points } = sampleCurve(setup, 'no leader')
     expect(plan.outcomePosition?.at).toBeLessThan(1_400_000)
-    expect(points[0]?.share).toBe(1)
+    expect(points[0]?.probability).toBe(1)
     const restarted = script.slice(0, 2)
     const { points: others } = sampleCurve({ ...setup, script: restarted }, 'no leader')
-    for (const { share } of others) expect(share).toBeLessThan(0.02)
+    for (const { probability } of others) expect(probability).toBeLessThan(0.02)
   })
 
   it('gives the same results regardless of batching', () => {

@@ -69,7 +69,7 @@ function narrateRun(setup: SimulationConfig, until: Micros): NarratedLine[] {
   const fact = (recorded: Fact) => {
     const sentence = describeFact(recorded)
     const text = `${(world.now / 1000).toFixed(3)} ${formatEventSentenceAsText(sentence)}`
-    if (sentence.weight !== 'quiet') narration.push({ interventionCount: world.scriptDone, text })
+    if (sentence.importance !== 'quiet') narration.push({ interventionCount: world.scriptDone, text })
   }
   const ignore = () => {}
   world.observer = {

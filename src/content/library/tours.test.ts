@@ -24,7 +24,7 @@ function formatTour({ id, scenario }: (typeof SCENARIO_LIBRARY)[number]): string
   let last = { at: 0, fact: null as Fact | null }
   const ignore = () => {}
   const fact = (recorded: Fact) => {
-    if (describeFact(recorded).weight === 'notable') last = { at: world.now, fact: recorded }
+    if (describeFact(recorded).importance === 'notable') last = { at: world.now, fact: recorded }
   }
   world.observer = { fact, event: ignore, sent: ignore, ended: ignore, redirected: ignore }
   const lines = scenario.stops.map(({ at, text }) => {
@@ -56,7 +56,7 @@ function missingTargets(
       return !on.some((id) => hasEntry(id, target.index))
     }
     return (
-      target.kind !== 'message' || !network.flights.all().some(({ name }) => isSame(name, target.message))
+      target.kind !== 'message' || !network.inFlight.all().some(({ name }) => isSame(name, target.message))
     )
   })
 }

@@ -21,7 +21,7 @@ export interface EventSentence {
   /** The paper section to cite, such as `§5.2`; `null` if none applies. */
   readonly rule: string | null
   /** How important the event is, which decides whether playback stops at it and whether event lists show it. */
-  readonly weight: FactImportance
+  readonly importance: FactImportance
 }
 
 /**

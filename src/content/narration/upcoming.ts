@@ -126,7 +126,7 @@ const upcomingSentence = (node: NodeId | null, ...pieces: readonly SentencePartI
   subject: node === null ? '' : formatNodeName(node),
   parts: toSentenceParts(pieces),
   rule: null,
-  weight: 'minor',
+  importance: 'minor',
 })
 
 /** Returns a noun phrase such as `S3’s AppendEntries with entries 5–6`. */

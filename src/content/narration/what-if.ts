@@ -46,8 +46,8 @@ export interface ComparedRunOutcome extends LeadershipSummary {
 /** A server's term or log length in each of two compared runs. */
 export interface ServerValueInComparedRuns {
   readonly server: ServerId
-  readonly here: number
-  readonly there: number
+  readonly inThisRun: number
+  readonly inOtherRun: number
 }
 
 /** Summarizes one run of a what-if comparison as a headline and a second sentence, which may be empty. */
@@ -92,10 +92,12 @@ function describeMainDifference({
     return `${formatNodeName(deposed.server)} ${deposed.knows ? 'knows that it no longer leads' : 'still believes that it leads, too'}.`
   // Omit "still" for term 0, which a server returns to when its disk is wiped.
   if (term !== null)
-    return `${formatNodeName(term.server)} is ${term.here > 0 && term.here < term.there ? 'still ' : ''}in term ${term.here}.`
+    return `${formatNodeName(term.server)} is ${term.inThisRun > 0 && term.inThisRun < term.inOtherRun ? 'still ' : ''}in term ${term.inThisRun}.`
   if (state?.is === 'missing') return `There is no ${formatNodeName(state.server)}.`
   if (state !== null) return `${formatNodeName(state.server)} is ${state.is}.`
-  return log === null ? '' : `${formatNodeName(log.server)} has ${describeEntryCount(log.here, log.there)}.`
+  return log === null
+    ? ''
+    : `${formatNodeName(log.server)} has ${describeEntryCount(log.inThisRun, log.inOtherRun)}.`
 }
 
 /**

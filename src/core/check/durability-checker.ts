@@ -59,14 +59,18 @@ export class CommitDurabilityChecker {
    * Checks that a disk write or failure has left every committed entry on a majority of disks. Entries before
    * the last committed membership change are skipped.
    */
-  checkDisk(host: Host, { written, losses }: ObservedServerState, hosts: readonly Host[]): void {
+  checkDisk(host: Host, { logOnDisk, diskFailureCount }: ObservedServerState, hosts: readonly Host[]): void {
     const { disk } = host
-    if (host.losses !== losses) this.losses.add(host.id, written, disk.log)
-    if (disk.log.length >= written.length && disk.log.buffer === written.buffer && host.losses === losses)
+    if (host.diskFailureCount !== diskFailureCount) this.losses.add(host.id, logOnDisk, disk.log)
+    if (
+      disk.log.length >= logOnDisk.length &&
+      disk.log.buffer === logOnDisk.buffer &&
+      host.diskFailureCount === diskFailureCount
+    )
       return
     const { committed: lastCommitted } = this.committedLog
-    const unchanged = countUnchangedLogEntries(disk.log, written)
-    const last = Math.min(written.length, lastCommitted)
+    const unchanged = countUnchangedLogEntries(disk.log, logOnDisk)
+    const last = Math.min(logOnDisk.length, lastCommitted)
     // A server with the latest membership change also has every entry before it.
     const from = Math.max(unchanged + 1, this.committedLog.lastConfigurationUpTo(lastCommitted))
     for (let index = from; index <= last; index++) {
@@ -145,7 +149,7 @@ const hasEntryOnDisk = (host: Host | undefined, entry: LogEntry): boolean =>
   host !== undefined && logSliceHasEntry(host.disk.log, entry)
 
 /** The log on a disk before it failed, and the number of entries that survived. */
-interface DiskLoss extends Readonly<ObservedServerState['written']> {
+interface DiskLoss extends Readonly<ObservedServerState['logOnDisk']> {
   readonly server: ServerId
   readonly kept: number
 }
@@ -157,7 +161,7 @@ class DiskLossHistory {
   /** Records a disk failure, given the log before and after it. */
   add(
     server: ServerId,
-    previous: ObservedServerState['written'],
+    previous: ObservedServerState['logOnDisk'],
     log: Parameters<typeof countUnchangedLogEntries>[0],
   ): void {
     const kept = countUnchangedLogEntries(log, previous)

@@ -18,9 +18,9 @@ export interface ObservedServerState {
   /** The indexes of the configuration entries in the log. */
   configurations: number[]
   /** The log on disk. */
-  written: { buffer: readonly LogEntry[]; base: number; length: number }
+  logOnDisk: { buffer: readonly LogEntry[]; base: number; length: number }
   /** The number of disk failures so far. */
-  losses: number
+  diskFailureCount: number
   /** The host's disk contents when last checked. Compared by identity to detect a completed write. */
   disk: PersistentState | null
   durableTerm: Term
@@ -42,8 +42,8 @@ export const createObservedServerState = (): ObservedServerState => ({
   base: 0,
   length: 0,
   configurations: [],
-  written: { buffer: [], base: 0, length: 0 },
-  losses: 0,
+  logOnDisk: { buffer: [], base: 0, length: 0 },
+  diskFailureCount: 0,
   disk: null,
   durableTerm: term(0),
   durableVote: null,
@@ -76,7 +76,7 @@ export const getDurableState = ({ server, disk, writing }: Host): PersistentStat
 
 /** Updates the checker's copy of a server's state. */
 export function updateObservedServerState(seen: ObservedServerState, host: Host): void {
-  const { server, up, losses, disk } = host
+  const { server, up, diskFailureCount, disk } = host
   const durable = getDurableState(host)
   seen.up = up
   seen.role = server.role
@@ -85,10 +85,10 @@ export function updateObservedServerState(seen: ObservedServerState, host: Host)
   seen.buffer = server.log.buffer
   seen.base = server.log.base
   seen.length = server.log.length
-  seen.written.buffer = disk.log.buffer
-  seen.written.base = disk.log.base
-  seen.written.length = disk.log.length
-  seen.losses = losses
+  seen.logOnDisk.buffer = disk.log.buffer
+  seen.logOnDisk.base = disk.log.base
+  seen.logOnDisk.length = disk.log.length
+  seen.diskFailureCount = diskFailureCount
   seen.disk = disk
   seen.durableTerm = durable.currentTerm
   seen.durableVote = durable.votedFor

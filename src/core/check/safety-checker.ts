@@ -144,7 +144,7 @@ export class SafetyChecker {
     const { hosts } = this.world
     this.durability.checkDisk(host, seen, hosts)
     // A disk failure is outside Raft's failure model, so check only its consequences, not the loss itself.
-    if (host.losses !== seen.losses) Object.assign(seen, createObservedServerState())
+    if (host.diskFailureCount !== seen.diskFailureCount) Object.assign(seen, createObservedServerState())
     const unchanged = countUnchangedLogEntries(server.log, seen)
     const configuration = seen.configurations.at(-1) ?? 0
     this.checkTermAndVote(host, seen)
@@ -394,4 +394,4 @@ class VoteHistory {
  * Returns the key under which a server's votes are recorded. The key changes after a disk failure, because
  * the server has then forgotten its votes.
  */
-const voterKey = ({ id, losses }: Host): number => 16 * losses + id
+const voterKey = ({ id, diskFailureCount }: Host): number => 16 * diskFailureCount + id

@@ -52,12 +52,12 @@ test('an invariant violation ends the run with both the halt fact and the checke
 test('seeking stops at the end of the run', () => {
   const { history, end } = ended()
   for (const events of [end.event + 2, 1_000_000]) expect(history.seek(events)).toBe(end.event + 1)
-  expect(history.until()).toBe(Infinity)
+  expect(history.nextEventTime()).toBe(Infinity)
   expect(history.world.advance()).toBe(false)
   expect(history.goTo(FAR)).toBe(true)
   expect(history.world.events).toBe(end.event + 1)
   for (const what of ['notable', 'election', 'commit', 'act'] as const)
-    expect(history.next(what, end.event + 1, () => false)).toBe(-1)
+    expect(history.findNextEvent(what, end.event + 1, () => false)).toBe(-1)
   expect(history.recording.facts.filter(({ fact }) => fact.kind === 'Impossible')).toHaveLength(1)
 })
 
@@ -68,7 +68,7 @@ test('replaying after seeking back reaches the same end', () => {
   for (const events of [end.event, end.event - 3, 256, 0]) {
     expect(history.seek(events)).toBe(events)
     expect(history.world.halted).toBeNull()
-    const until = history.until()
+    const until = history.nextEventTime()
     history.seek(events + 1)
     expect(history.world.now).toBe(until)
     expect(history.seek(1_000_000)).toBe(end.event + 1)
@@ -81,7 +81,7 @@ test('replaying after seeking back reaches the same end', () => {
 test('the run continues once the cause of the violation is removed', () => {
   const { history, end } = ended()
   expect(end.event).toBeGreaterThan(256)
-  history.rebase(doctored(apart))
+  history.replaceScript(doctored(apart))
   expect(history.end).toBeNull()
   expect(history.goTo(FAR)).toBe(true)
   expect(history.end).toBeNull()
@@ -89,14 +89,14 @@ test('the run continues once the cause of the violation is removed', () => {
   straight.seek(history.count)
   expect(history.knownTo).toBe(straight.knownTo)
   expect(history.recording.messages).toEqual(straight.recording.messages)
-  history.rebase(doctored())
+  history.replaceScript(doctored())
   history.goTo(FAR)
   expect(history.end).toEqual(end)
 })
 
 test('an edit after the end does not change the run', () => {
   const { history, end } = ended()
-  history.rebase(doctored([...together, scriptItemAt(15_000, { kind: 'Crash', server: 1 })]))
+  history.replaceScript(doctored([...together, scriptItemAt(15_000, { kind: 'Crash', server: 1 })]))
   expect(history.seek(1_000_000)).toBe(end.event + 1)
   expect(history.end).toEqual(end)
 })
@@ -125,7 +125,7 @@ test('checker notes survive seeking and are discarded with their events', () => 
   expect(history.notes).toEqual(notes)
   history.seek(560)
   const { now } = history.world
-  history.rebase(
+  history.replaceScript(
     createTestSimulationConfig({ script: [...apart, { at: now, skip: 0, act: { kind: 'Heal' } }] }),
   )
   expect(history.notes.every(({ event }) => event < 560)).toBe(true)

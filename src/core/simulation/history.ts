@@ -114,8 +114,8 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
   }
 
   /** Returns the time of the next event after the seek position, or Infinity if there is none. */
-  until(): Micros {
-    return this.isOver() ? (Infinity as Micros) : this.world.nextAt()
+  nextEventTime(): Micros {
+    return this.hasEnded() ? (Infinity as Micros) : this.world.nextAt()
   }
 
   /**
@@ -126,7 +126,7 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
     const keyframe = this.keyframes.lastUpTo(position)
     if (hasRunAnyEventAfter(this.world, position) || keyframe.state.events > this.world.events)
       this.restore(keyframe)
-    this.isFastForwarding = this.isFar(position)
+    this.isFastForwarding = this.isLongSeek(position)
     return this.run(() => hasRunAllEventsBefore(this.world, position), shouldYield)
   }
 
@@ -140,7 +140,7 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
    * Returns the index of the last event of the given kind before a position, or -1 if there is none. The
    * event that has just run at that position is skipped. Changes the seek position.
    */
-  lastBefore(kind: SeekableEventKind, events: number): number {
+  findPreviousEvent(kind: SeekableEventKind, events: number): number {
     this.seek(Math.max(0, events - 1))
     return this.latestEvents.last[kind]
   }
@@ -149,7 +149,7 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
    * Searches forward from an event count for an event of the given kind. Changes the seek position.
    * Returns the event's index, or -1 if the run ends or `shouldYield` interrupts the search first.
    */
-  next(kind: SeekableEventKind, events: number, shouldYield: () => boolean): number {
+  findNextEvent(kind: SeekableEventKind, events: number, shouldYield: () => boolean): number {
     // Skip to the last keyframe that precedes any such landmark.
     const { state } = this.keyframes.lastFirstPass(({ latestEvents }) => latestEvents.last[kind] < events)
     this.seek(Math.max(events, state.events))
@@ -162,7 +162,7 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
    * Finds the event that made a condition true, searching backward from a position at which it holds. Returns
    * the event's index, or -1 if the condition held from the start. Changes the seek position.
    */
-  since(events: number, predicate: (hosts: readonly Host[]) => boolean): number {
+  findEventThatMadeTrue(events: number, predicate: (hosts: readonly Host[]) => boolean): number {
     const before = this.keyframes.last(({ state }) => state.events <= events && !predicate(state.hosts))
     if (before === null) return -1
     this.seek(before.state.events)
@@ -181,9 +181,9 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
    */
   record(eventCount: number, shouldYield = never): boolean {
     if (this.isRecordedAround(eventCount)) return true
-    if (this.world.events === eventCount) this.keyframes.bookmark('displayed', this.keyframe(false))
+    if (this.world.events === eventCount) this.keyframes.pin('displayed', this.keyframe(false))
     const isDone = this.recordAround(eventCount, shouldYield)
-    if (!isDone) this.keyframes.bookmark('recorder', this.keyframe(false))
+    if (!isDone) this.keyframes.pin('recorder', this.keyframe(false))
     return isDone
   }
 
@@ -204,7 +204,7 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
    * Replaces the script with an edited one. Keeps the simulated history that the edit cannot affect, and
    * discards the rest.
    */
-  rebase(setup: SimulationConfig): void {
+  replaceScript(setup: SimulationConfig): void {
     const keyframe = this.lastCommonKeyframe(setup.script)
     const { state, checker } = keyframe
     this.world = new World(setup)
@@ -218,7 +218,7 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
     this.notes = this.notes.filter(({ event }) => event < state.events)
     if (this.end !== null && this.end.event >= state.events) this.end = null
     if (this.recording.end <= state.events) return
-    if (this.recording.complete <= state.events) this.recording.backTo(this.world)
+    if (this.recording.complete <= state.events) this.recording.rewindTo(this.world)
     else this.startRecording()
   }
 
@@ -264,7 +264,7 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
   }
 
   /** Whether a seek target is far enough ahead to skip recording the messages and facts on the way there. */
-  private isFar(position: RunPosition): boolean {
+  private isLongSeek(position: RunPosition): boolean {
     const { now, events } = this.world
     return position.kind === 'time'
       ? position.at - now > MAX_RECORDED_SEEK_MICROS
@@ -293,14 +293,14 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
   }
 
   /** Whether the run has ended at the current seek position. */
-  isOver(): boolean {
+  hasEnded(): boolean {
     return this.end !== null && this.world.events > this.end.event
   }
 
   private advance(): boolean {
     const { world, recording } = this
-    if (this.isOver() || !world.advance()) return false
-    if (this.isRecording) recording.after(world)
+    if (this.hasEnded() || !world.advance()) return false
+    if (this.isRecording) recording.finishEvent(world)
     const isNew = world.events > this.count
     if (isNew) {
       this.count = world.events

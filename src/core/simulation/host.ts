@@ -28,14 +28,14 @@ export interface DiskWriteState {
   /** When the current disk write finishes, or `NEVER` if the disk is idle. */
   doneAt: Micros
   /** The number of disk writes that the server has requested so far. */
-  asked: number
+  requestedWrites: number
   /** The number of write requests that will be durable once the current write finishes. */
-  covers: number
+  lastRequestInWrite: number
   /**
    * The outgoing messages that are waiting for the disk, each with the number of the write that must finish
    * first.
    */
-  held: readonly { readonly message: Message; readonly needs: number }[]
+  heldMessages: readonly { readonly message: Message; readonly needs: number }[]
   /** How long a write to this disk takes, or `null` to use the cluster's `diskLatency` setting. */
   latency: Micros | null
   /** The index of the event that started the write. */
@@ -46,9 +46,9 @@ export interface DiskWriteState {
 export const idleDiskWriteState = (latency: Micros | null = null): DiskWriteState => ({
   content: null,
   doneAt: NEVER,
-  asked: 0,
-  covers: 0,
-  held: [],
+  requestedWrites: 0,
+  lastRequestInWrite: 0,
+  heldMessages: [],
   latency,
   cause: -1,
 })
@@ -62,11 +62,11 @@ export interface Host {
    */
   server: Server
   /** The bootstrap configuration, used until the log or a snapshot contains one. */
-  readonly first: ConfigurationWithLogIndex
+  readonly bootstrapConfiguration: ConfigurationWithLogIndex
   disk: PersistentState
   writing: DiskWriteState
   /** The number of times that this host has lost persisted state. */
-  losses: number
+  diskFailureCount: number
   up: boolean
   /** Whether the process is frozen. Its timers do not fire, and incoming messages queue in `inbox`. */
   paused: boolean
@@ -74,7 +74,7 @@ export interface Host {
   inbox: InFlightMessage[]
   clock: HostClock
   /** The number of random election timeouts drawn so far, across restarts. */
-  timeouts: number
+  timeoutDrawCount: number
   /** The simulation time of the next timer or disk completion. `NEVER` while the server is down or paused. */
   wakeAt: Micros
   /** The index of the event that last set the election timer. */
@@ -86,22 +86,22 @@ export interface Host {
 /** Creates a running host with the given disk contents, or with an empty disk if they are `null`. */
 export function createHost(
   id: ServerId,
-  first: ConfigurationWithLogIndex,
+  bootstrapConfiguration: ConfigurationWithLogIndex,
   initial: InitialServerState | null,
 ): Host {
   const disk = initial === null ? emptyPersistentState() : diskOf(initial)
   return {
     id,
-    server: startServer(id, first, disk),
-    first,
+    server: startServer(id, bootstrapConfiguration, disk),
+    bootstrapConfiguration,
     disk,
     writing: idleDiskWriteState(),
-    losses: 0,
+    diskFailureCount: 0,
     up: true,
     paused: false,
     inbox: [],
     clock: DRIFT_FREE_HOST_CLOCK,
-    timeouts: 0,
+    timeoutDrawCount: 0,
     wakeAt: NEVER,
     electionCause: -1,
     sendCauses: [],
@@ -143,15 +143,15 @@ export function crashHost(host: Host): void {
   host.paused = false
   host.inbox = []
   host.writing = idleDiskWriteState(host.writing.latency)
-  host.server = startServer(host.id, host.first, host.disk)
+  host.server = startServer(host.id, host.bootstrapConfiguration, host.disk)
 }
 
 /** Simulates a storage fault on a crashed host by erasing its vote or its whole disk. */
 export function eraseHostStorage(host: Host, loses: 'vote' | 'disk'): void {
-  host.losses++
+  host.diskFailureCount++
   if (loses === 'disk') host.disk = emptyPersistentState()
   else host.disk.votedFor = null
-  host.server = startServer(host.id, host.first, host.disk)
+  host.server = startServer(host.id, host.bootstrapConfiguration, host.disk)
 }
 
 /** Returns an independent copy of a host, including its server and disk. Immutable data is shared. */
@@ -185,13 +185,13 @@ export function persistServerState(
     server.durableTerm = server.currentTerm
     return
   }
-  writing.asked++
+  writing.requestedWrites++
   if (writing.content === null) beginWrite(host, server, latency, now, cause)
 }
 
 function beginWrite({ writing }: Host, server: Server, latency: number, now: Micros, cause: number): void {
   writing.content = { disk: copyPersistentState(server, null), logVersion: server.logVersion }
-  writing.covers = writing.asked
+  writing.lastRequestInWrite = writing.requestedWrites
   writing.doneAt = (now + latency) as Micros
   writing.cause = cause
 }
@@ -223,15 +223,18 @@ export function finishDiskWrite(
   cause: number,
 ): { readonly released: readonly Message[]; readonly written: CompletedDiskWrite | null } {
   const { writing, server } = host
-  const { content, covers, held } = writing
+  const { content, lastRequestInWrite, heldMessages } = writing
   if (content === null) return { released: [], written: null }
   // A keyframe may still refer to what was being written.
   host.disk = { ...content.disk, log: copyLog(content.disk.log) }
   writing.content = null
   writing.doneAt = NEVER
-  writing.held = held.filter(({ needs }) => needs > covers)
-  if (writing.asked > covers) beginWrite(host, server, writing.latency ?? settings.diskLatency, now, cause)
-  const released = held.filter(({ needs }) => needs <= covers).map(({ message }) => message)
+  writing.heldMessages = heldMessages.filter(({ needs }) => needs > lastRequestInWrite)
+  if (writing.requestedWrites > lastRequestInWrite)
+    beginWrite(host, server, writing.latency ?? settings.diskLatency, now, cause)
+  const released = heldMessages
+    .filter(({ needs }) => needs <= lastRequestInWrite)
+    .map(({ message }) => message)
   const { disk, logVersion } = content
   const upTo = logIndex(disk.log.length)
   return { released, written: { term: disk.currentTerm, upTo, logVersion } }
@@ -246,7 +249,7 @@ export function holdMessageForDiskWrite(
   if (writing.content === null || !requiresPersistence(message)) return false
   // Thesis §10.2.1: a leader may replicate entries before they reach its own disk.
   if (settings.parallelWrite && server.role === 'leader' && message.kind === 'AppendEntries') return false
-  writing.held = [...writing.held, { message, needs: writing.asked }]
+  writing.heldMessages = [...writing.heldMessages, { message, needs: writing.requestedWrites }]
   return true
 }
 

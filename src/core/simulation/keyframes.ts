@@ -60,7 +60,10 @@ export class KeyframeStore {
   /** Whether enough events have passed to add another keyframe. `isNew` is false during a replay. */
   isDue(world: World, isNew: boolean): boolean {
     const since = world.events - this.latest
-    if (since < MIN_EVENTS_BETWEEN_KEYFRAMES || since * MAX_COPIED_MESSAGES_PER_EVENT < world.messages())
+    if (
+      since < MIN_EVENTS_BETWEEN_KEYFRAMES ||
+      since * MAX_COPIED_MESSAGES_PER_EVENT < world.countUndeliveredMessages()
+    )
       return false
     const capacity = (this.firstPass.length * this.maxBytes) / this.firstPassBytes
     return !isNew || since >= world.events / capacity
@@ -81,7 +84,7 @@ export class KeyframeStore {
   }
 
   /** Stores a keyframe where it cannot be evicted, replacing any earlier one of the same name. */
-  bookmark(name: PinnedKeyframeName, keyframe: Keyframe): void {
+  pin(name: PinnedKeyframeName, keyframe: Keyframe): void {
     this.bookmarks.set(name, keyframe)
   }
 
@@ -145,7 +148,7 @@ const totalBytes = (keyframes: readonly SizedKeyframe[]): number =>
  */
 function estimateBytes({ hosts, network, acked }: WorldState, before: number): number {
   const isNew = ({ cause }: InFlightMessage) => cause >= before
-  const flights = [...network.flights.all(), ...hosts.flatMap(({ inbox }) => inbox)]
+  const flights = [...network.inFlight.all(), ...hosts.flatMap(({ inbox }) => inbox)]
   let bytes = 6000 + 60 * acked.size + 8 * flights.length + 500 * flights.filter(isNew).length
   for (const { server } of hosts) {
     const { log, store, sessions, peers } = server

@@ -84,7 +84,7 @@ describe('a long history', () => {
       expect(hashWorldState(history.world)).toBe(hashAfter(events))
       whole.seek(events)
       expect(history.lastEvent).toEqual(whole.lastEvent)
-      expect(history.until()).toBe(whole.until())
+      expect(history.nextEventTime()).toBe(whole.nextEventTime())
     },
   )
 
@@ -115,7 +115,7 @@ describe('a long history', () => {
     const events = (what: SeekableEventKind): number[] => {
       const found: number[] = []
       for (let from = 0; from <= EVENTS; ) {
-        const event = whole.next(what, from, isOver)
+        const event = whole.findNextEvent(what, from, isOver)
         if (event < 0) break
         found.push(event)
         from = event + 1
@@ -126,9 +126,9 @@ describe('a long history', () => {
     for (const what of ['notable', 'election', 'commit', 'act'] as const) {
       const all = events(what)
       for (const from of [EVENTS, 7777, 4000, 900, 1, 0]) {
-        expect(history.lastBefore(what, from)).toBe(all.findLast((event) => event < from - 1) ?? -1)
+        expect(history.findPreviousEvent(what, from)).toBe(all.findLast((event) => event < from - 1) ?? -1)
         const next = all.find((event) => event >= from)
-        if (next !== undefined) expect(history.next(what, from, () => false)).toBe(next)
+        if (next !== undefined) expect(history.findNextEvent(what, from, () => false)).toBe(next)
       }
     }
   })
@@ -136,7 +136,7 @@ describe('a long history', () => {
   test('matches a straight run after an early script edit', () => {
     const history = long()
     const edited = { ...setup, script: [...script.slice(0, 3), scriptItemAt(4000, { kind: 'Heal' })] }
-    history.rebase(edited)
+    history.replaceScript(edited)
     const straight = new World(edited)
     while (straight.events < 9000) straight.advance()
     history.seek(9000)

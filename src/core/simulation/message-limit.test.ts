@@ -46,8 +46,8 @@ describe('a run with too many in-flight messages', () => {
   ])('%s: World and SimulationHistory halt at the same event', (_, setup) => {
     const world = new World(setup)
     while (world.advance());
-    expect(world.network.flights.size).toBeGreaterThan(20_000)
-    expect(world.network.flights.size).toBeLessThan(20_100)
+    expect(world.network.inFlight.size).toBeGreaterThan(20_000)
+    expect(world.network.inFlight.size).toBeLessThan(20_100)
     expect(world.halted).toMatchObject({ event: world.events - 1, fact })
     const history = new SimulationHistory(setup, createChecker)
     history.goTo(FAR)
@@ -85,7 +85,7 @@ describe('a run with too many in-flight messages', () => {
     const keyframes: readonly Keyframe[] = history['keyframes']['firstPass']
     expect(keyframes.length).toBeGreaterThan(5)
     let held = 0
-    for (const { state } of keyframes) held += state.network.flights.size
+    for (const { state } of keyframes) held += state.network.inFlight.size
     expect(held).toBeLessThan(17 * history.count)
   })
 })

@@ -24,7 +24,7 @@ export interface NetworkSendResult {
  */
 export class Network {
   /** The messages in flight, ordered by the time at which each arrives or is lost. */
-  readonly flights: MinHeap<InFlightMessage>
+  readonly inFlight: MinHeap<InFlightMessage>
   private seed: number
   /** How many messages each link has carried. */
   private readonly sent: Uint32Array
@@ -43,7 +43,7 @@ export class Network {
   constructor(seed: number, from: Network | null = null) {
     const links = LINK_MATRIX_SIZE * LINK_MATRIX_SIZE
     this.seed = seed
-    this.flights = from?.flights.copy() ?? new MinHeap()
+    this.inFlight = from?.inFlight.copy() ?? new MinHeap()
     this.sent = from?.sent.slice() ?? new Uint32Array(links)
     this.lastArrival = from?.lastArrival.slice() ?? new Float64Array(links)
     this.cuts = from?.cuts.slice() ?? new Uint8Array(links)
@@ -104,7 +104,7 @@ export class Network {
 
   /** Schedules immediate delivery of a message that was queued at a paused server. */
   redeliver(flight: InFlightMessage, now: Micros): void {
-    this.flights.push({ ...flight, at: now, seq: this.seq++, arrivesAt: now, lost: null })
+    this.inFlight.push({ ...flight, at: now, seq: this.seq++, arrivesAt: now, lost: null })
   }
 
   isCut(from: number, to: number): boolean {
@@ -118,7 +118,7 @@ export class Network {
   setCuts(isCut: (from: NodeId, to: NodeId) => boolean, servers: readonly NodeId[], now: Micros): void {
     for (const from of servers)
       for (const to of servers) this.cuts[linkIndex(from, to)] = from !== to && isCut(from, to) ? 1 : 0
-    this.flights.rewrite((flight) => {
+    this.inFlight.rewrite((flight) => {
       const { from, to } = flight.name
       const between = isServer(flight.message.from) && isServer(flight.message.to)
       return between ? scheduleMessageArrivalOrLoss(flight, this.isCut(from, to), now) : flight
@@ -136,11 +136,11 @@ export class Network {
   }
 
   find(name: MessageId): InFlightMessage | undefined {
-    return this.flights.all().find((flight) => hasMessageId(flight, name))
+    return this.inFlight.all().find((flight) => hasMessageId(flight, name))
   }
 
   remove(flight: InFlightMessage): void {
-    this.flights.rewrite((other) => (other === flight ? null : other))
+    this.inFlight.rewrite((other) => (other === flight ? null : other))
   }
 
   /**
@@ -180,8 +180,8 @@ export class Network {
       lossPlace: 0,
     }
     const scheduled = scheduleMessageArrivalOrLoss(ready, this.isCut(from, to), now)
-    this.flights.rewrite((other) => withMessageDuplicateCount(other, scheduled))
-    this.flights.push(scheduled)
+    this.inFlight.rewrite((other) => withMessageDuplicateCount(other, scheduled))
+    this.inFlight.push(scheduled)
     return scheduled
   }
 
@@ -211,7 +211,7 @@ export class Network {
     }
     const cut = this.isCut(name.from, name.to)
     const ready = cut || lossPlace > 0 ? scheduleMessageArrivalOrLoss(flight, cut, now) : flight
-    this.flights.push(ready)
+    this.inFlight.push(ready)
     return ready
   }
 
@@ -233,7 +233,7 @@ export class Network {
   }
 
   private replace(old: InFlightMessage, by: InFlightMessage): void {
-    this.flights.rewrite((flight) => (flight === old ? by : flight))
+    this.inFlight.rewrite((flight) => (flight === old ? by : flight))
   }
 }
 

@@ -47,14 +47,14 @@ export class RunRecorder extends RunRecords {
   }
 
   /** Finishes recording the current event. */
-  after(world: World): void {
+  finishEvent(world: World): void {
     this.recordStatusChanges(world)
     this.end = world.events
     this.evictOldest()
   }
 
   /** Discards the records after the world's current event, once the world has been rewound. */
-  backTo(world: World): void {
+  rewindTo(world: World): void {
     this.end = world.events
     this.truncateFrom(this.end)
     this.latest = []
@@ -85,7 +85,7 @@ export class RunRecorder extends RunRecords {
 
 /** Returns the messages that are in flight or queued at paused servers, in sending order. */
 function listUndeliveredMessages({ network, hosts }: World): InFlightMessage[] {
-  const flights = [...network.flights.all(), ...hosts.flatMap(({ inbox }) => inbox)]
+  const flights = [...network.inFlight.all(), ...hosts.flatMap(({ inbox }) => inbox)]
   return flights.sort((a, b) => a.serial - b.serial)
 }
 

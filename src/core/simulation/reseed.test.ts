@@ -34,7 +34,7 @@ describe('World.reseed', () => {
     const world = new World(busy)
     hashAfter(world, 300)
     const drawn = () => ({
-      flights: world.network.flights.all().map(({ serial, at }) => ({ serial, at })),
+      flights: world.network.inFlight.all().map(({ serial, at }) => ({ serial, at })),
       timers: world.hosts.map(({ wakeAt }) => wakeAt),
     })
     const before = drawn()

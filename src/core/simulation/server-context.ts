@@ -44,7 +44,7 @@ export class SimulatedRaftContext implements RaftContext {
   electionTimeout(): Micros {
     const { electionTimeoutMin: low, electionTimeoutMax: high } = this.settings
     const host = this.host as Host
-    const n = host.timeouts++
+    const n = host.timeoutDrawCount++
     const { seed } = this.world
     return randomIntBetween(
       seed,
@@ -99,7 +99,7 @@ function heldRecipients(
     case 'HeartbeatsSent': {
       // Only heartbeats that carry entries wait. This round has used the leader's most recent RPC ids.
       const count = fact.to.length
-      return writing.held.slice(-count).flatMap(({ message }) => {
+      return writing.heldMessages.slice(-count).flatMap(({ message }) => {
         if (message.kind !== 'AppendEntries' || message.term !== server.currentTerm) return []
         return message.rpcId > server.lastRpcId - count ? [message.to] : []
       })
@@ -111,12 +111,12 @@ function heldRecipients(
 
 function correctBelief(
   fact: RaftFact,
-  { server, losses }: Host,
+  { server, diskFailureCount }: Host,
   world: SimulationEventContext,
 ): FactAnnotations | null {
   switch (fact.kind) {
     case 'VoteGranted':
-      return losses > 0 || world.settings.forgetVote || world.settings.forgetTerm
+      return diskFailureCount > 0 || world.settings.forgetVote || world.settings.forgetTerm
         ? { mayHaveVoted: true }
         : null
     case 'AppendRefused':

@@ -31,7 +31,7 @@ export function* hashWorldStateIncrementally(world: WorldState): Generator<void,
   hashValue(hash, world.settings)
   for (const host of world.hosts) yield* hashHost(hash, host)
   for (const client of world.clients) hashClient(hash, client)
-  const flights = [...world.network.flights.all()].sort((a, b) => a.at - b.at || a.seq - b.seq)
+  const flights = [...world.network.inFlight.all()].sort((a, b) => a.at - b.at || a.seq - b.seq)
   yield* hashMessages(hash, flights)
   world.network.hashInto(hash)
   return hash.boolean(world.halted === null).value()
@@ -39,7 +39,7 @@ export function* hashWorldStateIncrementally(world: WorldState): Generator<void,
 
 function* hashHost(hash: Hasher, host: Host): Generator<void> {
   const { server, clock } = host
-  hash.boolean(host.up).boolean(host.paused).number(host.timeouts).number(host.wakeAt)
+  hash.boolean(host.up).boolean(host.paused).number(host.timeoutDrawCount).number(host.wakeAt)
   hash.number(clock.local).number(clock.global).number(clock.rate)
   hash.string(server.role).number(server.currentTerm).number(server.votedFor).number(server.leaderId)
   hash.number(server.commitIndex).number(server.lastApplied).number(server.lastRpcId)
@@ -57,12 +57,20 @@ function* hashHost(hash: Hasher, host: Host): Generator<void> {
  */
 function hashExtensionState(hash: Hasher, { server, writing, disk }: Host): void {
   const { snapshot, sessions, transfer, change, reads, incoming, durableIndex, log, compactDue } = server
-  const { configurations, currentTerm, durableTerm, quorumDue, batchDue, byTransfer, leaseOver, oldVotes } =
-    server
+  const {
+    configurations,
+    currentTerm,
+    durableTerm,
+    quorumDue,
+    batchDue,
+    byTransfer,
+    isLeaseDisabled,
+    oldVotes,
+  } = server
   const extensions: readonly (readonly [unknown, boolean])[] = [
     [snapshot?.lastIncludedIndex, snapshot !== null],
     [[...sessions], sessions.size > 0],
-    [[transfer, leaseOver, byTransfer], transfer !== null || leaseOver || byTransfer],
+    [[transfer, isLeaseDisabled, byTransfer], transfer !== null || isLeaseDisabled || byTransfer],
     [change, change !== null],
     [reads, reads.length > 0],
     [[incoming?.snapshot.lastIncludedIndex, incoming?.received], incoming !== null],
@@ -71,8 +79,8 @@ function hashExtensionState(hash: Hasher, { server, writing, disk }: Host): void
     [[quorumDue, batchDue], quorumDue !== Infinity || batchDue !== Infinity],
     [compactDue, compactDue !== Infinity],
     [
-      [writing.doneAt, writing.asked, writing.latency, disk.log.length],
-      writing.asked > 0 || writing.latency !== null,
+      [writing.doneAt, writing.requestedWrites, writing.latency, disk.log.length],
+      writing.requestedWrites > 0 || writing.latency !== null,
     ],
     [oldVotes, oldVotes.length > 0],
   ]

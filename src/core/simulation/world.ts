@@ -136,7 +136,7 @@ export class World {
     if (item !== undefined && this.isInterventionDue(item, due)) this.intervene(item)
     else if (due === NEVER) return false
     else this.onDue(due)
-    if (this.messages() > MAX_IN_FLIGHT_MESSAGES)
+    if (this.countUndeliveredMessages() > MAX_IN_FLIGHT_MESSAGES)
       this.halt({ kind: 'TooManyMessages', most: MAX_IN_FLIGHT_MESSAGES })
     const excess = findExceededRunLimit(this, this.limits)
     if (excess !== null) this.halt(excess)
@@ -144,9 +144,9 @@ export class World {
   }
 
   /** Counts undelivered messages: those in flight, queued at paused servers or waiting for a disk write. */
-  messages(): number {
-    let count = this.network.flights.size
-    for (const { inbox, writing } of this.hosts) count += inbox.length + writing.held.length
+  countUndeliveredMessages(): number {
+    let count = this.network.inFlight.size
+    for (const { inbox, writing } of this.hosts) count += inbox.length + writing.heldMessages.length
     return count
   }
 
@@ -326,7 +326,7 @@ export class World {
 
   /** Returns the time of the next event that is not an intervention. */
   private dueWithoutScript(): Micros {
-    let due = this.network.flights.peek()?.at ?? NEVER
+    let due = this.network.inFlight.peek()?.at ?? NEVER
     for (const host of this.hosts) if (host.wakeAt < due) due = host.wakeAt
     for (const client of this.clients) {
       const at = nextClientDeadline(client)
@@ -357,13 +357,13 @@ export class World {
 
   private onDue(due: Micros): void {
     this.begin(due)
-    const flight = this.network.flights.peek()
+    const flight = this.network.inFlight.peek()
     if (flight !== undefined && flight.at === due) this.onMessageDue(flight)
     else if (!this.onTimer(due)) this.onClient(due)
   }
 
   private onMessageDue(flight: InFlightMessage): void {
-    this.network.flights.pop()
+    this.network.inFlight.pop()
     const { cause } = flight
     if (flight.lost !== null) {
       this.observer?.event(this.event, this.now, cause, { kind: 'Loss', flight })

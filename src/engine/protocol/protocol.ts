@@ -64,7 +64,7 @@ export interface SimulationWorkerApi extends FrameSource {
    */
   hash(request: { position: RunPosition }): { hash: number | 'later' }
   /** Predicts, for each server, whether it would win an election started at `position`. */
-  winners(request: { position: RunPosition }): { candidacies: readonly ElectionForecast[] }
+  winners(request: { position: RunPosition }): { electionForecasts: readonly ElectionForecast[] }
   /** Answers a question about the cluster by simulating possible continuations from `position`. */
   futures(request: { position: RunPosition; asked: ClusterQuestion }): ClusterQuestionAnswer
   /** Simulates the loaded scenario and another one (`from`), and returns the times at which they differ. */

@@ -49,7 +49,7 @@ export function buildFrame(
   recordDelta: RunRecordsDelta,
 ): Frame {
   const { world } = history
-  const flights = world.network.flights.first(MAX_MESSAGES_PER_FRAME)
+  const flights = world.network.inFlight.first(MAX_MESSAGES_PER_FRAME)
   const first = firstVisibleIndex(window, world)
   const isEnd = history.end !== null && world.events === history.end.event + 1
   return {
@@ -57,7 +57,7 @@ export function buildFrame(
     events: world.events,
     time,
     reached,
-    until: history.until(),
+    until: history.nextEventTime(),
     eventsNow: world.eventsNow,
     committed: world.committed,
     at: world.now,
@@ -66,7 +66,7 @@ export function buildFrame(
       buildSimulatedServerViewModel(host, world, flights, { first, columns: window.columns }),
     ),
     flights,
-    flightCount: world.network.flights.size,
+    flightCount: world.network.inFlight.size,
     cuts: listCutLinks(world),
     links: listNetworkLinkOverrides(world),
     clients: world.clients.map(clientFrame),
@@ -107,7 +107,7 @@ function summarizeSafetyChecks({ notes, end, world }: SafetyCheckedSimulationHis
   const broken = violations.map(({ kind }) => kind)
   const stops = violations.map(({ event }) => event)
   const held = FIGURE_3_PROPERTIES.filter((id) => !broken.includes(id)).length
-  const faulty = world.hosts.filter(({ losses }) => losses > 0).map(({ id }) => id)
+  const faulty = world.hosts.filter(({ diskFailureCount }) => diskFailureCount > 0).map(({ id }) => id)
   return { held, notes: all, broken, stops, faulty }
 }
 
@@ -218,7 +218,7 @@ function diskWriteFrame({ writing, server, up, paused }: Host): DiskWriteViewMod
   if (writing.content === null) return null
   const { durableIndex, durableTerm } = server
   const until = up && !paused ? writing.doneAt : NEVER
-  return { until, durableIndex, durableTerm, held: writing.held.length }
+  return { until, durableIndex, durableTerm, held: writing.heldMessages.length }
 }
 
 function leaderStateFrame({ server, clock }: Host, settings: Settings, now: Micros): LeaderViewModel {

@@ -48,9 +48,14 @@ export function findEventThatAddedLogEntry(
   const { log, snapshot } = history.world.hostOf(server)?.server ?? {}
   if (log === undefined || index > log.length || index < log.base) return -1
   if (snapshot?.lastIncludedIndex === index)
-    return history.since(events, (hosts) => hosts[server - 1]?.server.snapshot?.lastIncludedIndex === index)
+    return history.findEventThatMadeTrue(
+      events,
+      (hosts) => hosts[server - 1]?.server.snapshot?.lastIncludedIndex === index,
+    )
   const term = termAt(log, index)
-  return history.since(events, (hosts) => hasEntry(hosts[server - 1]?.server.log, index, term))
+  return history.findEventThatMadeTrue(events, (hosts) =>
+    hasEntry(hosts[server - 1]?.server.log, index, term),
+  )
 }
 
 /** Whether `log` has an entry with this index and term. A compacted index counts as a match. */

@@ -50,7 +50,7 @@ test('a frame truncates the in-flight messages but counts them all', () => {
     // Sorting is slow, so check only some frames.
     if (end === null && responses % 16 !== 1) continue
     while (all.events < events) all.advance()
-    const sorted = [...all.network.flights.all()].sort((a, b) => a.at - b.at || a.seq - b.seq)
+    const sorted = [...all.network.inFlight.all()].sort((a, b) => a.at - b.at || a.seq - b.seq)
     expect(flightCount).toBe(sorted.length)
     expect(flights.map(({ serial }) => serial)).toEqual(sorted.slice(0, 600).map(({ serial }) => serial))
     if (end === null) continue

@@ -125,7 +125,7 @@ class FakeUi {
     expect(reference.seek(frame.events)).toBe(frame.events)
     expect(this.hash({ kind: 'events', events: frame.events })).toBe(hashWorldState(reference.world))
     expect(frame.happened).toEqual(reference.lastEvent)
-    expect(frame.until).toBe(reference.until())
+    expect(frame.until).toBe(reference.nextEventTime())
     reference.seek(known.count)
     if (this.retainsAllRecords) {
       for (const column of ['messages', 'conditions', 'facts'] as const)

@@ -53,7 +53,7 @@ export class SimulationWorkerSession implements SimulationWorkerApi {
 
   load({ scenario, epoch }: WorkerRequestParams['load']): WorkerResponseMap['load'] {
     if (this.history !== null && this.scenario !== null && hasSameStart(this.scenario, scenario)) {
-      this.history.rebase(scenario)
+      this.history.replaceScript(scenario)
       this.recordSync.invalidateFrom(this.history.count)
     } else {
       this.history = new SimulationHistory(scenario, (world) => new RunChecker(world), this.budget)
@@ -85,7 +85,7 @@ export class SimulationWorkerSession implements SimulationWorkerApi {
     const { end, changed } = history.recording
     const unfinished = !isRecorded || batch.upTo < end || changed.size > 0
     const recordDelta = { ...batch, knownTo: history.knownTo, unfinished }
-    const time = reached && position.kind === 'time' && !history.isOver() ? position.at : history.world.now
+    const time = reached && position.kind === 'time' && !history.hasEnded() ? position.at : history.world.now
     return buildFrame(history, this.epoch, time, reached, window, recordDelta)
   }
 
@@ -120,7 +120,7 @@ export class SimulationWorkerSession implements SimulationWorkerApi {
 
   winners({ position }: WorkerRequestParams['winners']): WorkerResponseMap['winners'] {
     const { setup, state } = this.snapshotAt(position)
-    return { candidacies: forecastElections(setup, state) }
+    return { electionForecasts: forecastElections(setup, state) }
   }
 
   futures({ position, asked }: WorkerRequestParams['futures']): WorkerResponseMap['futures'] {
@@ -152,8 +152,8 @@ export class SimulationWorkerSession implements SimulationWorkerApi {
     const history = this.requireHistory()
     const event =
       direction === -1
-        ? history.lastBefore(what, from)
-        : history.next(what, from, this.timer(SEARCH_TIME_SLICE_MS))
+        ? history.findPreviousEvent(what, from)
+        : history.findNextEvent(what, from, this.timer(SEARCH_TIME_SLICE_MS))
     return { events: event === -1 ? null : event + 1, searchedTo: history.knownTo }
   }
 }

@@ -25,7 +25,7 @@ function resumed(): World {
 }
 
 function upcoming(world: World): UpcomingSimulationEvent[] {
-  const flights = [...world.network.flights.all()].sort((a, b) => a.at - b.at || a.seq - b.seq)
+  const flights = [...world.network.inFlight.all()].sort((a, b) => a.at - b.at || a.seq - b.seq)
   return listUpcomingEvents(world, flights)
 }
 

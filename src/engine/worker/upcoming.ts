@@ -47,7 +47,8 @@ function mayWaitForDisk(
   { settings }: World,
 ): boolean {
   if (timer.kind !== 'Heartbeat' && timer.kind !== 'Retry' && timer.kind !== 'Batch') return false
-  const queuedWrite = writing.asked > writing.covers ? (writing.latency ?? settings.diskLatency) : 0
+  const queuedWrite =
+    writing.requestedWrites > writing.lastRequestInWrite ? (writing.latency ?? settings.diskLatency) : 0
   if (writing.content === null || writing.doneAt + queuedWrite <= timer.at) return false
   if (server.role !== 'leader') return server.role === 'candidate'
   if (settings.parallelWrite) return false

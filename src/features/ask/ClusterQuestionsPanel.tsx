@@ -185,7 +185,7 @@ export const ClusterQuestionsButton = () => (
 function QuestionAnswerView({ answer }: { answer: ClusterQuestionResult | null }) {
   switch (answer?.kind) {
     case 'winners':
-      return <WinnersAnswer candidacies={answer.candidacies} />
+      return <WinnersAnswer electionForecasts={answer.electionForecasts} />
     case 'loss':
       return <TextAnswer description={explainWhetherEntryCanBeLost(answer)} answer={answer} />
     case 'commit':
@@ -204,7 +204,8 @@ interface TextAnswerProps {
 
 function TextAnswer({ description, answer }: TextAnswerProps) {
   const run = useRun()
-  const { tried, found } = answer
+  const { tried } = answer
+  const example = answer.kind === 'loss' ? answer.lossExample : answer.recoveryPlan
   const { reasons, rule } = description
   return (
     <div className="ask-panel-answer" ref={revealQuestion}>
@@ -213,10 +214,10 @@ function TextAnswer({ description, answer }: TextAnswerProps) {
       </p>
       {tried > 0 && (
         <p className="ask-panel-footer">
-          {found !== null && isFeatureSlotFilled('comparisonView') && (
+          {example !== null && isFeatureSlotFilled('comparisonView') && (
             <Button
               small
-              onClick={() => openWhatIfScriptComparison(run, found.future, formatExampleRunTitle(answer))}
+              onClick={() => openWhatIfScriptComparison(run, example.future, formatExampleRunTitle(answer))}
             >
               <Play aria-hidden="true" />
               Watch it
@@ -229,18 +230,18 @@ function TextAnswer({ description, answer }: TextAnswerProps) {
   )
 }
 
-function WinnersAnswer({ candidacies }: { candidacies: readonly ElectionForecast[] }) {
+function WinnersAnswer({ electionForecasts }: { electionForecasts: readonly ElectionForecast[] }) {
   const run = useRun()
-  const tried = candidacies.filter(
+  const tried = electionForecasts.filter(
     ({ noElectionReason }) => noElectionReason !== 'down' && noElectionReason !== 'paused',
   )
   return (
     <div className="ask-panel-answer" ref={revealQuestion}>
       <p>
-        <b>{describeElectionWinners(candidacies)}</b>
+        <b>{describeElectionWinners(electionForecasts)}</b>
       </p>
       <ul className="ask-panel-servers">
-        {candidacies.map((candidacy) => {
+        {electionForecasts.map((candidacy) => {
           const { server, wins, noElectionReason } = candidacy
           const name = formatServerName(server)
           return (

@@ -21,7 +21,8 @@ export type ClusterQuestionTopic = 'winners' | 'progress' | 'loss' | 'commit'
 
 /** The answer to a user's question about the cluster, such as whether a log entry can still be lost. */
 export type ClusterQuestionResult =
-  ClusterQuestionAnswer | { readonly kind: 'winners'; readonly candidacies: readonly ElectionForecast[] }
+  | ClusterQuestionAnswer
+  | { readonly kind: 'winners'; readonly electionForecasts: readonly ElectionForecast[] }
 
 /** The cluster question that the user has expanded, and its answer. */
 interface ClusterQuestionsState {

@@ -31,7 +31,7 @@ export function FindViolationDialog() {
   const currentlyBroken = useThrottledRunState(describeActiveUnsafeVariants)
   // Results refer to the settings with which the search started, which may have changed since.
   const input = useSearchState((state) => state.input)
-  const broken = input?.broken ?? currentlyBroken
+  const broken = input?.brokenRuleNames ?? currentlyBroken
   const sessions = useThrottledRunState(
     ({ frame, scenario }) => (frame?.settings ?? scenario.settings).sessions,
   )

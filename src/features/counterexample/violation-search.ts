@@ -42,7 +42,7 @@ interface SearchInput {
   readonly settings: Settings
   readonly clocks: readonly number[]
   /** The names of the Raft rules that the user has deliberately broken, one per line. */
-  readonly broken: string
+  readonly brokenRuleNames: string
 }
 
 /** The status and progress of a counterexample search, as shown in its dialog. */
@@ -249,7 +249,13 @@ function captureSearchInput(run: Run, wanted: ViolationSearchTarget): SearchInpu
   const { frame, scenario } = state
   const clocks = frame?.servers.map(({ clockRate }) => clockRate) ?? []
   const settings = frame?.settings ?? scenario.settings
-  return { wanted, servers: scenario.servers, settings, clocks, broken: describeActiveUnsafeVariants(state) }
+  return {
+    wanted,
+    servers: scenario.servers,
+    settings,
+    clocks,
+    brokenRuleNames: describeActiveUnsafeVariants(state),
+  }
 }
 
 /** Lists how a counterexample differs from the user's cluster, for example "no-op off, 3 servers". */

@@ -141,9 +141,9 @@ function listOptions(question: TourQuestion, servers: readonly ServerViewModel[]
 }
 
 /** Shows the correct answer to a step's question and explains it. */
-function PrintedSolution({ step: { question }, candidacies, whatIfRun }: HandoutStep) {
+function PrintedSolution({ step: { question }, electionForecasts, whatIfRun }: HandoutStep) {
   if (question === null || question.kind === 'do') return null
-  const correctAnswer = formatCorrectAnswer(question, candidacies ?? [])
+  const correctAnswer = formatCorrectAnswer(question, electionForecasts ?? [])
   return (
     <>
       <h3>{question.text}</h3>
@@ -158,7 +158,7 @@ function PrintedSolution({ step: { question }, candidacies, whatIfRun }: Handout
               Not {texts.map((text) => `“${text}”`).join(' or ')}: <TourMarkupText text={reply} />
             </li>
           ))}
-        {candidacies
+        {electionForecasts
           ?.filter(({ noElectionReason }) => noElectionReason !== 'down')
           .map((candidacy) => (
             <li key={candidacy.server}>
@@ -171,15 +171,15 @@ function PrintedSolution({ step: { question }, candidacies, whatIfRun }: Handout
   )
 }
 
-function formatCorrectAnswer(question: TourQuestion, candidacies: readonly ElectionForecast[]): string {
+function formatCorrectAnswer(question: TourQuestion, electionForecasts: readonly ElectionForecast[]): string {
   switch (question.kind) {
     case 'choice':
       return question.right === null ? '' : (question.options[question.right]?.text ?? '')
     case 'servers':
       return formatServers(question.right)
     case 'winners':
-      if (!candidacies.some(({ wins }) => wins)) return formatElectionWinnersHeading(candidacies)
-      return formatServers(candidacies.filter(({ wins }) => wins).map(({ server }) => server))
+      if (!electionForecasts.some(({ wins }) => wins)) return formatElectionWinnersHeading(electionForecasts)
+      return formatServers(electionForecasts.filter(({ wins }) => wins).map(({ server }) => server))
     case 'number':
       return `${question.right}`
     default:

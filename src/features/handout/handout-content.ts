@@ -55,7 +55,7 @@ export interface HandoutStep {
   readonly frozenRun: Run
   readonly hasLogs: boolean
   /** Each server's predicted election result if the step asks who can win, otherwise `null`. */
-  readonly candidacies: readonly ElectionForecast[] | null
+  readonly electionForecasts: readonly ElectionForecast[] | null
   /** A read-only run showing the outcome of the step's "what if" question, or `null` if it has none. */
   readonly whatIfRun: Run | null
 }
@@ -79,7 +79,13 @@ export async function captureHandoutSteps(scenario: Scenario): Promise<readonly 
       const frozenRun = freezeRun(run, scenario, step)
       const whatIfRun = question?.kind === 'what if' ? await simulateWhatIf(run, scenario, question) : null
       const hasLogs = !choosesViews || step.shows.includes('logs')
-      steps.push({ step, frozenRun, hasLogs, candidacies: response?.candidacies ?? null, whatIfRun })
+      steps.push({
+        step,
+        frozenRun,
+        hasLogs,
+        electionForecasts: response?.electionForecasts ?? null,
+        whatIfRun,
+      })
     }
     return steps
   } finally {

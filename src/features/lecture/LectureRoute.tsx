@@ -17,7 +17,7 @@ import { LectureListPage } from './LectureListPage.tsx'
 
 /** Renders the lecture list, editor or player, depending on the route. */
 export function LectureRoute({ route }: { route: RouteOfKind<'lectures' | 'talk'> }) {
-  if (route.kind === 'talk') return <LecturePlayer source={route.of} step={route.stepNumber} />
+  if (route.kind === 'talk') return <LecturePlayer source={route.source} step={route.stepNumber} />
   return route.id === null ? <LectureListPage /> : <LectureEditor key={route.id} id={route.id} />
 }
 

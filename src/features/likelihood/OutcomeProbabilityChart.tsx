@@ -27,9 +27,9 @@ export function OutcomeProbabilityChart({ presenting }: { presenting: boolean })
         <span>, from each moment; shaded: 95 % confidence</span>
       </p>
       <ol className="likelihood-scale" aria-hidden="true">
-        {AXIS_TICKS.map((share) => (
-          <li key={share} style={{ top: `${100 * (1 - share)}%` }}>
-            {100 * share} %
+        {AXIS_TICKS.map((probability) => (
+          <li key={probability} style={{ top: `${100 * (1 - probability)}%` }}>
+            {100 * probability} %
           </li>
         ))}
       </ol>
@@ -83,7 +83,7 @@ function Plot() {
             type="button"
             className="likelihood-point"
             data-at={point.at}
-            data-share={point.share}
+            data-probability={point.probability}
             data-turning-point={point.events === turningPoint?.after.events ? '' : undefined}
             tabIndex={i === tabStop ? 0 : -1}
             aria-label={`${formatMillisWithoutUnit(point.at)} ms: ${describePoint(point, outcome)}. Go there`}
@@ -96,7 +96,8 @@ function Plot() {
       </fieldset>
       {turningPoint !== null && (
         <b className="likelihood-turning-point-mark" data-at={turningPoint.after.at} aria-hidden="true">
-          {formatProbability(turningPoint.before.share)} → {formatProbability(turningPoint.after.share)}
+          {formatProbability(turningPoint.before.probability)} →{' '}
+          {formatProbability(turningPoint.after.probability)}
         </b>
       )}
     </div>
@@ -104,12 +105,12 @@ function Plot() {
 }
 
 const describePoint = (
-  { share, tried, certain }: ProbabilityCurvePoint,
+  { probability, trialCount, hasOccurred }: ProbabilityCurvePoint,
   outcome: MonteCarloOutcomeKind,
 ): string =>
-  certain
+  hasOccurred
     ? 'it has come about'
-    : `${formatProbability(share)} of ${tried} futures ${MONTE_CARLO_OUTCOME_TEXT[outcome].predicate}`
+    : `${formatProbability(probability)} of ${trialCount} futures ${MONTE_CARLO_OUTCOME_TEXT[outcome].predicate}`
 
 function indexAfterKey(key: string, at: number, count: number): number | null {
   switch (key) {
@@ -133,7 +134,7 @@ const LABEL_WIDTH_PX = 110
 
 interface Sample {
   readonly at: number
-  readonly share: number
+  readonly probability: number
   readonly low: number
   readonly high: number
 }
@@ -164,8 +165,12 @@ class CurveRenderer {
   }
 
   setPoints(points: readonly ProbabilityCurvePoint[]): void {
-    this.samples = points.map(({ at, share, hits, tried, certain }) => {
-      return { at, share, ...(certain ? { low: 1, high: 1 } : wilsonConfidenceInterval(hits, tried)) }
+    this.samples = points.map(({ at, probability, hits, trialCount, hasOccurred }) => {
+      return {
+        at,
+        probability,
+        ...(hasOccurred ? { low: 1, high: 1 } : wilsonConfidenceInterval(hits, trialCount)),
+      }
     })
     this.lastInputs = []
     requestRedraw()
@@ -198,7 +203,7 @@ class CurveRenderer {
     this.draw()
     for (const mark of this.plot.querySelectorAll<HTMLElement>('[data-at]')) {
       const x = timelineCamera.xOf(Number(mark.dataset['at']))
-      const y = this.yOf(Number(mark.dataset['share'] ?? 0.5))
+      const y = this.yOf(Number(mark.dataset['probability'] ?? 0.5))
       mark.style.transform = `translate(${x}px, ${y}px)`
       mark.toggleAttribute('data-left', x > timelineCamera.width - LABEL_WIDTH_PX)
       // Use opacity so that off-screen points remain focusable.
@@ -209,8 +214,8 @@ class CurveRenderer {
   private draw(): void {
     const samples = this.extendedSamples()
     const x = ({ at }: Sample) => timelineCamera.xOf(at)
-    const y = (part: 'share' | 'low' | 'high') => (sample: Sample) => this.yOf(sample[part])
-    this.setPath('.likelihood-line', line(x, y('share'))(samples))
+    const y = (part: 'probability' | 'low' | 'high') => (sample: Sample) => this.yOf(sample[part])
+    this.setPath('.likelihood-line', line(x, y('probability'))(samples))
     this.setPath('.likelihood-band', area(x, y('low'), y('high'))(samples))
   }
 
@@ -228,5 +233,5 @@ class CurveRenderer {
     return [...this.samples, { ...last, at: this.run.records.knownTo }]
   }
 
-  private readonly yOf = (share: number): number => (1 - share) * this.height
+  private readonly yOf = (probability: number): number => (1 - probability) * this.height
 }

@@ -114,15 +114,15 @@ const PHASE_ANNOUNCEMENTS: Readonly<Record<ProbabilityEstimateState['phase'], st
 }
 
 function EstimationProgress() {
-  const tried = useProbabilityEstimate((state) => state.tried)
+  const trialCount = useProbabilityEstimate((state) => state.trialCount)
   const seconds = useProbabilityEstimate((state) => state.seconds)
   const phase = useProbabilityEstimate((state) => state.phase)
   const horizon = useProbabilityEstimate((state) => state.horizon)
-  if (phase === 'running' && tried === 0) return <span className="likelihood-stats">Getting ready…</span>
-  if (tried === 0) return null
+  if (phase === 'running' && trialCount === 0) return <span className="likelihood-stats">Getting ready…</span>
+  if (trialCount === 0) return null
   return (
     <span className="likelihood-stats">
-      {formatInteger(tried)} futures in {seconds.toFixed(1)} s, each followed to{' '}
+      {formatInteger(trialCount)} futures in {seconds.toFixed(1)} s, each followed to{' '}
       {formatMillisWithoutUnit(horizon)} ms
     </span>
   )
@@ -153,13 +153,13 @@ function CurrentEstimate() {
   const point = points.findLast((sample) => sample.events <= events)
   const last = points.at(-1)
   if (point === undefined) return null
-  if (point.certain)
+  if (point.hasOccurred)
     return (
       <p className="likelihood-here">
         <b>It has come about</b> in this very history, at {formatMillisWithoutUnit(point.at)} ms.
       </p>
     )
-  const { low, high } = wilsonConfidenceInterval(point.hits, point.tried)
+  const { low, high } = wilsonConfidenceInterval(point.hits, point.trialCount)
   const [subject, predicate] = describeOutcomeProbability({ ...point, low, high }, outcome)
   const isAtPlayhead = point.events === events
   const isBeyond = point === last && !isAtPlayhead && time > point.at
@@ -178,7 +178,9 @@ function TurningPointSummary() {
   const run = useRun()
   const turningPoint = useProbabilityEstimate((state) => state.turningPoint)
   const isDone = useProbabilityEstimate(({ phase }) => phase === 'done')
-  const isCertain = useProbabilityEstimate(({ points }) => points.every(({ share }) => share === 1))
+  const isCertain = useProbabilityEstimate(({ points }) =>
+    points.every(({ probability }) => probability === 1),
+  )
   if (turningPoint === null)
     return isDone ? (
       <p>
@@ -196,8 +198,8 @@ function TurningPointSummary() {
           {isExact ? 'at ' : ''}
           {formatMillisWithoutUnit(after.at)} ms
         </button>
-        : <b>{formatProbability(before.share)}</b> of the futures before,{' '}
-        <b>{formatProbability(after.share)}</b> after.
+        : <b>{formatProbability(before.probability)}</b> of the futures before,{' '}
+        <b>{formatProbability(after.probability)}</b> after.
       </p>
       {isExact &&
         describeNotableFacts(after.facts).map((sentence, i) => (
@@ -212,7 +214,7 @@ function TurningPointSummary() {
 /** Describes each important fact in a sentence. If none is important, describes just the first fact. */
 function describeNotableFacts(facts: readonly Fact[]): readonly EventSentence[] {
   const sentences = facts.map(describeFact)
-  const notable = sentences.filter(({ weight }) => weight !== 'quiet')
+  const notable = sentences.filter(({ importance }) => importance !== 'quiet')
   return notable.length > 0 ? notable : sentences.slice(0, 1)
 }
 
@@ -240,16 +242,16 @@ function EstimateTable() {
                   {formatMillisWithoutUnit(point.at)} ms
                 </button>
               </th>
-              <td>{formatProbability(point.share)}</td>
+              <td>{formatProbability(point.probability)}</td>
               <td>
-                {point.certain
+                {point.hasOccurred
                   ? 'came about'
                   : formatConfidenceInterval({
                       ...point,
-                      ...wilsonConfidenceInterval(point.hits, point.tried),
+                      ...wilsonConfidenceInterval(point.hits, point.trialCount),
                     })}
               </td>
-              <td>{point.certain ? '–' : point.tried}</td>
+              <td>{point.hasOccurred ? '–' : point.trialCount}</td>
             </tr>
           ))}
         </tbody>

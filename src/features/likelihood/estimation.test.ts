@@ -83,11 +83,11 @@ test('the worker pool runs trials until every point has enough', () => {
   expect(run.state.getState().showsProbabilityCurve).toBe(true)
   expect(state().phase).toBe('running')
   runToCompletion()
-  const { phase, points, tried, turningPoint, horizon } = state()
+  const { phase, points, trialCount, turningPoint, horizon } = state()
   expect(phase).toBe('done')
   expect(horizon).toBe(2_000_000)
-  for (const point of points) expect(point.tried).toBe(point.certain ? 0 : 300)
-  expect(tried).toBe(300 * points.filter(({ certain }) => !certain).length)
+  for (const point of points) expect(point.trialCount).toBe(point.hasOccurred ? 0 : 300)
+  expect(trialCount).toBe(300 * points.filter(({ hasOccurred }) => !hasOccurred).length)
   expect(turningPoint).toMatchObject({ unavoidable: true, after: { events: 42 } })
   expect(turningPoint?.after.facts).not.toEqual([])
 })
@@ -96,7 +96,10 @@ test('the results do not depend on worker speed', () => {
   startProbabilityEstimate(run)
   runToCompletion()
   const { points, turningPoint } = state()
-  expect(turningPoint).toMatchObject({ before: { events: 22, share: 0.25 }, after: { events: 23, share: 1 } })
+  expect(turningPoint).toMatchObject({
+    before: { events: 22, probability: 0.25 },
+    after: { events: 23, probability: 1 },
+  })
   startProbabilityEstimate(run)
   const [quick, slow] = ports.slice(2) as [FakeLikelihoodWorker, FakeLikelihoodWorker]
   for (let i = 0; respondToNextJob(quick) || respondToNextJob(slow); i++)
@@ -113,7 +116,7 @@ test('stopping keeps the partial results', () => {
   expect(ports.map(({ isTerminated }) => isTerminated)).toEqual([true, true])
   expect(state().phase).toBe('stopped')
   expect(state().points.length).toBeGreaterThan(2)
-  expect(state().tried).toBeGreaterThan(100)
+  expect(state().trialCount).toBeGreaterThan(100)
   startProbabilityEstimate(run)
   stopProbabilityEstimate(run)
   expect(state().phase).toBe('none')
@@ -126,7 +129,7 @@ test('editing the script discards the results, but renaming the scenario does no
   run.state.setState({ scenario: { ...scenario, name: 'Another name' } })
   expect(state().phase).toBe('done')
   run.state.setState({ scenario: { ...scenario, script: scenario.script.slice(1) } })
-  expect(state()).toMatchObject({ phase: 'outdated', points: [], tried: 0 })
+  expect(state()).toMatchObject({ phase: 'outdated', points: [], trialCount: 0 })
   expect(run.state.getState().showsProbabilityCurve).toBe(false)
   expect(ports.every(({ isTerminated }) => isTerminated)).toBe(true)
 })
@@ -138,8 +141,8 @@ test('a requested position is sampled unless the outcome has already occurred', 
   expect(points.some(({ events }) => events === 33)).toBe(false)
   requestProbabilityAtPosition(run, { events: 33, at: scenario.view.at })
   runToCompletion()
-  expect(state().points.find(({ events }) => events === 33)?.tried).toBe(300)
-  expect(points.at(-1)).toMatchObject({ events: 50, certain: true })
+  expect(state().points.find(({ events }) => events === 33)?.trialCount).toBe(300)
+  expect(points.at(-1)).toMatchObject({ events: 50, hasOccurred: true })
   requestProbabilityAtPosition(run, { events: 51, at: scenario.view.at })
   expect(round()).toBe(false)
 })
@@ -150,7 +153,7 @@ test("a crashed worker's batch is reassigned, and the estimate fails when no wor
   ports[0]?.crash('planted')
   runToCompletion()
   expect(state().phase).toBe('done')
-  for (const point of state().points) expect(point.tried).toBe(point.certain ? 0 : 300)
+  for (const point of state().points) expect(point.trialCount).toBe(point.hasOccurred ? 0 : 300)
   startProbabilityEstimate(run)
   for (const port of ports.slice(2)) port.crash('planted')
   expect(state().phase).toBe('failed')
@@ -174,8 +177,8 @@ test.for([
   [261, 300, 0.8271, 0.9034],
   [1, 2, 0.0945, 0.9055],
   [0, 0, 0, 1],
-] as const)('the Wilson interval for %i of %i is %f to %f', ([hits, tried, low, high]) => {
-  const interval = wilsonConfidenceInterval(hits, tried)
+] as const)('the Wilson interval for %i of %i is %f to %f', ([hits, trialCount, low, high]) => {
+  const interval = wilsonConfidenceInterval(hits, trialCount)
   expect(interval.low).toBeCloseTo(low, 3)
   expect(interval.high).toBeCloseTo(high, 3)
 })

@@ -29,7 +29,7 @@ export interface ProbabilityEstimateState {
   readonly points: readonly ProbabilityCurvePoint[]
   readonly turningPoint: ProbabilityCurveJump | null
   /** The number of random simulations run so far. */
-  readonly tried: number
+  readonly trialCount: number
   /** The wall-clock time spent on the estimate so far. */
   readonly seconds: number
   /** The simulated time at which each trial ends. */
@@ -41,7 +41,7 @@ export interface ProbabilityEstimateState {
 const NO_RESULTS = {
   points: [],
   turningPoint: null,
-  tried: 0,
+  trialCount: 0,
   seconds: 0,
   horizon: 0 as Micros,
   failure: null,
@@ -177,7 +177,7 @@ class Estimation {
     this.store.setState(({ phase, seconds: before }) => ({
       points,
       turningPoint: estimator.isFirstPassDone ? findProbabilityCurveJump(points) : null,
-      tried: estimator.tried,
+      trialCount: estimator.trialCount,
       seconds: phase === 'running' ? seconds : before,
       phase: isDone ? 'done' : phase,
     }))
@@ -243,12 +243,13 @@ const Z_95 = 1.96
 /** Returns the 95% confidence interval (Wilson score) for a success rate. Both bounds are from 0 to 1. */
 export function wilsonConfidenceInterval(
   hits: number,
-  tried: number,
+  trialCount: number,
 ): { readonly low: number; readonly high: number } {
-  if (tried === 0) return { low: 0, high: 1 }
-  const share = hits / tried
-  const z = (Z_95 * Z_95) / tried
-  const middle = (share + z / 2) / (1 + z)
-  const halfWidth = (Z_95 * Math.sqrt((share * (1 - share)) / tried + z / (4 * tried))) / (1 + z)
-  return { low: hits === 0 ? 0 : middle - halfWidth, high: hits === tried ? 1 : middle + halfWidth }
+  if (trialCount === 0) return { low: 0, high: 1 }
+  const probability = hits / trialCount
+  const z = (Z_95 * Z_95) / trialCount
+  const middle = (probability + z / 2) / (1 + z)
+  const halfWidth =
+    (Z_95 * Math.sqrt((probability * (1 - probability)) / trialCount + z / (4 * trialCount))) / (1 + z)
+  return { low: hits === 0 ? 0 : middle - halfWidth, high: hits === trialCount ? 1 : middle + halfWidth }
 }

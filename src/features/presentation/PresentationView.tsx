@@ -97,11 +97,13 @@ function visiblePanels({ entries, scenes, index }: Tour): string {
 
 /** Shows the current tour step's text and question in large type or, between steps, the latest event. */
 function PresentationCaption({ endAction }: { endAction: TourEndAction | null }) {
-  const hasEnded = useRunState(({ frame, strayed }) => (frame?.end ?? frame?.violation ?? strayed) !== null)
+  const hasEnded = useRunState(
+    ({ frame, replayMismatchWarning }) => (frame?.end ?? frame?.violation ?? replayMismatchWarning) !== null,
+  )
   const hasSteps = useTour(({ entries }) => entries.length > 0)
   const isAtStep = useIsAtTourStep()
   const isSuspended = useIsTourSuspended()
-  const isOver = useTour((tour) => tour.isOver)
+  const isOver = useTour((tour) => tour.isFinished)
   const box = useRef<HTMLDivElement>(null)
   useShrinkTextToFit(box)
   return (
@@ -135,7 +137,7 @@ function StepCaption() {
   const run = useRun()
   const title = useTour(getTitleIfTourPartBegins)
   const question = useTour(({ entries, index }) => entries[index]?.step.question ?? null)
-  const isAnswered = useTour((tour) => tour.isAnswered)
+  const isAnswerRevealed = useTour((tour) => tour.isAnswerRevealed)
   return (
     <>
       {title !== '' && question === null && <h2>{title}</h2>}
@@ -143,7 +145,7 @@ function StepCaption() {
       {question?.kind === 'do' && (
         <CaptionButton onClick={() => revealAnswerOrAdvanceTour(run)}>{question.button}</CaptionButton>
       )}
-      {question?.kind === 'what if' && !isAnswered && (
+      {question?.kind === 'what if' && !isAnswerRevealed && (
         <CaptionButton onClick={() => revealAnswerOrAdvanceTour(run)}>Try it</CaptionButton>
       )}
     </>

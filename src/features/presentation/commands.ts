@@ -121,7 +121,7 @@ function goToStepNumber(run: Run, stepNumber: number): void {
 function advance(run: Run, endAction: TourEndAction | null): void {
   const tour = getTourStore(run).getState()
   if (revealAnswerOrAdvanceTour(run)) return
-  if (!tour.isOver && isAtTourStep(run, tour)) finishTour(run)
-  else if (tour.isOver && endAction !== null) endAction.onSelect()
+  if (!tour.isFinished && isAtTourStep(run, tour)) finishTour(run)
+  else if (tour.isFinished && endAction !== null) endAction.onSelect()
   else void seekToAdjacentEventOfKind(run, 'notable', 1)
 }

@@ -15,11 +15,11 @@ import type { FeatureSlotProps, ServerAction } from '../../ui/extensions/registr
 import { useRun } from '../../ui/hooks/run-context.ts'
 
 /** Starts a what-if comparison. If an intervention is given, it is applied to the what-if run. */
-function tryWhatIf(run: Run, act?: Intervention): void {
-  const plays = run.state.getState().playing || isPresenting()
+function tryWhatIf(run: Run, intervention?: Intervention): void {
+  const autoplay = run.state.getState().playing || isPresenting()
   // Hold the current time until the second run has started.
   pausePlayback(run)
-  startComparison(act === undefined ? {} : { act, plays })
+  startComparison(intervention === undefined ? {} : { intervention, autoplay })
 }
 
 /** The icon button that starts a side-by-side what-if comparison from a lesson or from presentation mode. */

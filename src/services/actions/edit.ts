@@ -140,5 +140,5 @@ function commitOperation(run: Run, operation: EditOperation, seekTarget?: Positi
   if (next === edits) return
   // Load first, so that subscribers can tell that the displayed frame is outdated.
   void run.load(next.scenario, seekTarget ?? { kind: 'time', ...next.positionAfterEdit })
-  run.state.setState({ ...next, edited: true, strayed: null })
+  run.state.setState({ ...next, edited: true, replayMismatchWarning: null })
 }

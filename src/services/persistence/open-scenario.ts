@@ -93,11 +93,15 @@ export function openSavedScenario(run: Run, saved: SavedScenario | SessionStorag
     showToast(`This browser kept your work, but the page cannot read it. ${read.sentence}`, 'bad')
     return false
   }
-  const { edited, playing, strayed } = { edited: true, playing: false, strayed: null, ...saved }
+  const {
+    edited,
+    playing,
+    strayed: replayMismatchWarning,
+  } = { edited: true, playing: false, strayed: null, ...saved }
   const { id, link, journal } = saved
   const [opened = ''] = journal.split('\n', 1)
   void replaceScenario(run, read.edits.scenario, edited ? read.edits : null, { id, link, opened })
-  run.state.setState({ playing, strayed })
+  run.state.setState({ playing, replayMismatchWarning })
   return true
 }
 
@@ -107,7 +111,7 @@ export function openSavedScenario(run: Run, saved: SavedScenario | SessionStorag
  */
 export function saveOpenScenario(run: Run, left = false): void {
   const saveState = getSaveState(run)
-  const { scenario, steps, edited, playing, strayed } = run.state.getState()
+  const { scenario, steps, edited, playing, replayMismatchWarning } = run.state.getState()
   const { id, link, opened } = saveState
   saveState.savedAt = Math.max(Date.now(), saveState.savedAt + 1)
   const record: SavedScenario = {
@@ -121,7 +125,7 @@ export function saveOpenScenario(run: Run, left = false): void {
     view: getViewStateToSave(run),
     journal: serializeEditJournal(opened, steps),
   }
-  saveScenarioToSessionStorage({ ...record, edited, playing, strayed })
+  saveScenarioToSessionStorage({ ...record, edited, playing, strayed: replayMismatchWarning })
   if (!edited) return
   if (left) safeLocalStorage.remove(LAST_SCENARIO_STORAGE_KEY)
   else

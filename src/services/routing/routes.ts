@@ -20,7 +20,7 @@ export type Route =
   /** The editor of a saved lecture, or the list of lectures if `id` is null. */
   | { readonly kind: 'lectures'; readonly id: string | null }
   /** A lecture being presented, given as a saved lecture's ID or as a whole encoded lecture. */
-  | { readonly kind: 'talk'; readonly of: string; readonly stepNumber: number }
+  | { readonly kind: 'talk'; readonly source: string; readonly stepNumber: number }
   | { readonly kind: 'speaker'; readonly presentationId: string }
   /** The page for editing Raft logs. `logs` holds the encoded logs; null opens the default example. */
   | { readonly kind: 'board'; readonly logs: string | null }
@@ -28,7 +28,7 @@ export type Route =
   /** The landing page of a QR code that leads to the fragment `to`. */
   | { readonly kind: 'join'; readonly to: string }
   /** A printable handout of the lesson, lecture or scenario at the given URL fragment. */
-  | { readonly kind: 'handout'; readonly of: string }
+  | { readonly kind: 'handout'; readonly source: string }
 
 /** Narrows the `Route` union to the given kinds. */
 export type RouteOfKind<Kind extends Route['kind']> = Extract<Route, { kind: Kind }>
@@ -44,13 +44,13 @@ const ROUTES: readonly (readonly [RegExp, (...groups: (string | undefined)[]) =>
   [/^#\/lectures(?:\/([\w-]+))?$/, (id) => ({ kind: 'lectures', id: id ?? null })],
   [
     /^#\/talk\/([\w.-]+)(?:\/(\d{1,4}))?$/,
-    (of = '', stepNumber) => ({ kind: 'talk', of, stepNumber: parseStepNumber(stepNumber) }),
+    (source = '', stepNumber) => ({ kind: 'talk', source, stepNumber: parseStepNumber(stepNumber) }),
   ],
   [/^#\/speaker\/([\w-]+)$/, (presentationId = '') => ({ kind: 'speaker', presentationId })],
   [/^#\/board(?:\/(.*))?$/, (logs) => ({ kind: 'board', logs: logs || null })],
   [/^#\/trace$/, () => ({ kind: 'trace' })],
   [/^#\/join(?:\/(.*))?$/s, (path) => ({ kind: 'join', to: nestedFragment(path) })],
-  [/^#\/handout\/(.*)$/s, (path) => ({ kind: 'handout', of: nestedFragment(path) })],
+  [/^#\/handout\/(.*)$/s, (path) => ({ kind: 'handout', source: nestedFragment(path) })],
   [
     /^(#(?:\/scenario\/|[^/]).*)$/s,
     (fragment = '') => ({ kind: 'cluster', link: parseScenarioLink(fragment) }),
@@ -122,10 +122,10 @@ export const lectureEditorUrlFragment = (id: string): string => `${LECTURES_URL_
 
 /**
  * Returns the URL fragment that presents a lecture, starting at the given step (1-based).
- * @param of A saved lecture's ID or a whole encoded lecture.
+ * @param source A saved lecture's ID or a whole encoded lecture.
  */
-export const lecturePlaybackUrlFragment = (of: string, stepNumber = 1): string =>
-  withStepNumber(`#/talk/${of}`, stepNumber)
+export const lecturePlaybackUrlFragment = (source: string, stepNumber = 1): string =>
+  withStepNumber(`#/talk/${source}`, stepNumber)
 
 /** Returns the URL fragment of a presentation's speaker window. */
 export const speakerWindowUrlFragment = (presentationId: string): string => `#/speaker/${presentationId}`

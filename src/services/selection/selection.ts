@@ -44,8 +44,8 @@ export function toggleStageTool(run: Run, tool: ClusterDiagramTool): void {
   if (selected !== null && tool === 'crash') return crashOrRestartServer(run, selected)
   if (selected !== null && tool === 'timeout') return triggerElectionTimeout(run, selected)
   if (tool === current) return resetStageTool(run)
-  const groups = tool === 'partition' && frame !== null ? frame.servers.map(() => 0) : []
-  run.state.setState({ tool, groups })
+  const draftPartition = tool === 'partition' && frame !== null ? frame.servers.map(() => 0) : []
+  run.state.setState({ tool, draftPartition })
 }
 
 /** Shows the input for a client command. Unlike `toggleStageTool`, a second call leaves it open. */
@@ -55,12 +55,12 @@ export function openClientCommandInput(run: Run): void {
 
 /** Returns to the select tool and discards any draft partition. */
 export function resetStageTool(run: Run): void {
-  run.state.setState({ tool: 'select', groups: [] })
+  run.state.setState({ tool: 'select', draftPartition: [] })
 }
 
 /** Handles a click on server `id` according to the active tool. */
 export function applyStageToolToServer(run: Run, id: number): void {
-  const { tool, selection, groups } = run.state.getState()
+  const { tool, selection, draftPartition } = run.state.getState()
   switch (tool) {
     case 'crash':
       return crashOrRestartServer(run, id)
@@ -68,7 +68,7 @@ export function applyStageToolToServer(run: Run, id: number): void {
       return triggerElectionTimeout(run, id)
     case 'partition':
       return run.state.setState(({ frame }) => ({
-        groups: cycleGroup(groups, id, frame?.servers.length ?? 0),
+        draftPartition: cycleGroup(draftPartition, id, frame?.servers.length ?? 0),
       }))
     case 'point':
       return selectAndOpenSidePanel(run, { kind: 'server', server: serverId(id) })
@@ -104,7 +104,7 @@ export function toPartitionGroups(groups: readonly number[]): readonly (readonly
 
 /** Partitions the network as drafted with the partition tool, or shows a hint if there is only one group. */
 export function applyDraftPartition(run: Run): void {
-  const groups = toPartitionGroups(run.state.getState().groups)
+  const groups = toPartitionGroups(run.state.getState().draftPartition)
   if (groups === null) return showToast('First click the servers on one side.')
   addIntervention(run, { kind: 'Partition', groups })
   resetStageTool(run)

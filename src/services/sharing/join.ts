@@ -23,7 +23,7 @@ export interface QrCodeTarget {
 export async function getQrCodeTargetForRoute(run: Run): Promise<QrCodeTarget> {
   const route = currentRoute()
   if (route.kind === 'talk')
-    return { to: await lectureStepFragment(run, route.of, route.stepNumber), original: null }
+    return { to: await lectureStepFragment(run, route.source, route.stepNumber), original: null }
   if (route.kind !== 'cluster') return { to: currentUrlFragment(), original: null }
   return getQrCodeTargetForRun(run)
 }

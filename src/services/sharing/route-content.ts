@@ -52,7 +52,7 @@ export async function loadRouteContent(route: Route): Promise<RouteContent | str
     }
   }
   if (route.kind === 'talk') {
-    const lecture = await loadLectureByIdOrLink(route.of)
+    const lecture = await loadLectureByIdOrLink(route.source)
     if (typeof lecture === 'string') return lecture
     const { resolveLectureParts, countTourSteps } = await importLectureParts()
     const parts = resolveLectureParts(lecture).filter((part) => countTourSteps(part) > 0)
@@ -63,7 +63,7 @@ export async function loadRouteContent(route: Route): Promise<RouteContent | str
       parts,
       stepNumber: route.stepNumber,
       stepCount,
-      start: lecturePlaybackUrlFragment(route.of),
+      start: lecturePlaybackUrlFragment(route.source),
     }
   }
   const link = getScenarioLink(route)

@@ -58,7 +58,7 @@ test('a link waits for the pending seek and opens at its target', async () => {
   await respondUntil(openScenarioLink(run, parseScenarioLink(new URL(link.url).hash)))
   await port.respondToAll()
   expect(run.player.now).toBe(300_000)
-  expect(run.state.getState().strayed).toBeNull()
+  expect(run.state.getState().replayMismatchWarning).toBeNull()
 })
 
 test('warns of a replay mismatch once the linked position is reached', async () => {
@@ -66,7 +66,7 @@ test('warns of a replay mismatch once the linked position is reached', async () 
   await port.respondToAll()
   await vi.waitFor(async () => {
     await port.respondToAll()
-    expect(run.state.getState().strayed).toMatch(/by 120000 ms its history is not the one/)
+    expect(run.state.getState().replayMismatchWarning).toMatch(/by 120000 ms its history is not the one/)
   })
   expect(run.player.now).toBe(120_000_000)
 })
@@ -80,7 +80,7 @@ test('seeking away from a loading link cancels its seek and its replay check', a
     await flushTasks()
     await port.respondToAll()
   }
-  expect([run.player.now, run.state.getState().strayed]).toEqual([0, null])
+  expect([run.player.now, run.state.getState().replayMismatchWarning]).toEqual([0, null])
   seekToTime(run, millis(40))
   resumePlayback(run)
   await port.respondToAll()

@@ -146,5 +146,5 @@ export function describeLinkReplayMismatch(
 
 /** Shows the warning that a link replayed differently than for its author; null dismisses it. */
 export function setReplayMismatchWarning(run: Run, warning: string | null): void {
-  run.state.setState({ strayed: warning })
+  run.state.setState({ replayMismatchWarning: warning })
 }

@@ -15,21 +15,22 @@ import {
  */
 export function chooseTourAnswer(run: Run, choice: number): void {
   const tour = getTourStore(run)
-  const { chosen, isAnswered, entries, index, isAnimating } = tour.getState()
+  const { chosenAnswers, isAnswerRevealed, entries, index, isAnimating } = tour.getState()
   const question = entries[index]?.step.question
-  if (isAnswered || isAnimating || question == null || question.kind === 'what if') return
+  if (isAnswerRevealed || isAnimating || question == null || question.kind === 'what if') return
   if (question.kind === 'do') return void (question.server === choice && goToAdjacentTourStep(run, 1))
   const isSingleChoice =
     question.kind !== 'winners' && (question.kind !== 'servers' || question.right.length === 1)
-  if (isSingleChoice) tour.setState({ chosen: [choice] })
-  else if (chosen.includes(choice)) tour.setState({ chosen: chosen.filter((other) => other !== choice) })
-  else tour.setState({ chosen: [...chosen, choice].sort((a, b) => a - b) })
+  if (isSingleChoice) tour.setState({ chosenAnswers: [choice] })
+  else if (chosenAnswers.includes(choice))
+    tour.setState({ chosenAnswers: chosenAnswers.filter((other) => other !== choice) })
+  else tour.setState({ chosenAnswers: [...chosenAnswers, choice].sort((a, b) => a - b) })
 }
 
 /** Withdraws the user's answer to the current tour question, unless the solution is already revealed. */
 export function clearTourAnswer(run: Run): void {
   const tour = getTourStore(run)
-  if (!tour.getState().isAnswered) tour.setState({ chosen: [] })
+  if (!tour.getState().isAnswerRevealed) tour.setState({ chosenAnswers: [] })
 }
 
 /**
@@ -41,13 +42,13 @@ async function revealAnswer(run: Run): Promise<void> {
   const { entries, index } = tour.getState()
   const step = entries[index]?.step
   if (step?.question?.kind === 'what if') {
-    const { act, until, text: title } = step.question
-    startComparison({ act, until, title })
+    const { act: intervention, until, text: title } = step.question
+    startComparison({ intervention, until, title })
   }
-  if (step?.question?.kind !== 'winners') return tour.setState({ isAnswered: true })
+  if (step?.question?.kind !== 'winners') return tour.setState({ isAnswerRevealed: true })
   const found = await run.request({ kind: 'winners', position: getTourStepPosition(step) })
   if (tour.getState().index === index)
-    tour.setState({ isAnswered: true, candidacies: found?.candidacies ?? [] })
+    tour.setState({ isAnswerRevealed: true, electionForecasts: found?.electionForecasts ?? [] })
 }
 
 /**
@@ -58,7 +59,7 @@ export function revealAnswerOrAdvanceTour(run: Run): boolean {
   const tour = getTourStore(run).getState()
   const question = tour.entries[tour.index]?.step.question ?? null
   const hasOpenQuestion =
-    question !== null && question.kind !== 'do' && !tour.isAnswered && isAtOrSeekingTourStep(run, tour)
+    question !== null && question.kind !== 'do' && !tour.isAnswerRevealed && isAtOrSeekingTourStep(run, tour)
   if (!hasOpenQuestion) return goToAdjacentTourStep(run, 1)
   void revealAnswer(run)
   return true
@@ -74,16 +75,20 @@ export function isServerChoiceQuestion({ entries, index }: Tour): boolean {
 export function isTourAwaitingServerClick(tour: Tour): boolean {
   const question = tour.entries[tour.index]?.step.question
   if (question?.kind === 'do') return question.server !== null
-  return isServerChoiceQuestion(tour) && !tour.isAnswered
+  return isServerChoiceQuestion(tour) && !tour.isAnswerRevealed
 }
 
 /**
  * Returns the servers that correctly answer the current tour question, or `null` if it is not about servers
  * or the answer is not known yet.
  */
-export function getCorrectAnswerServers({ entries, index, candidacies }: Tour): readonly ServerId[] | null {
+export function getCorrectAnswerServers({
+  entries,
+  index,
+  electionForecasts,
+}: Tour): readonly ServerId[] | null {
   const question = entries[index]?.step.question
   if (question?.kind === 'servers') return question.right
-  if (question?.kind !== 'winners' || candidacies === null) return null
-  return candidacies.filter(({ wins }) => wins).map(({ server }) => server)
+  if (question?.kind !== 'winners' || electionForecasts === null) return null
+  return electionForecasts.filter(({ wins }) => wins).map(({ server }) => server)
 }

@@ -219,11 +219,11 @@ describe('an intervention in present mode', () => {
   })
 
   test('preserves the given answer, and can be redone', async () => {
-    getTourStore(run).setState({ isAnswered: true, chosen: [2] })
+    getTourStore(run).setState({ isAnswerRevealed: true, chosenAnswers: [2] })
     addIntervention(run, crash)
     await settle()
     await Promise.all([returnToTourStep(run), settle()])
-    expect(getTourStore(run).getState()).toMatchObject({ isAnswered: true, chosen: [2] })
+    expect(getTourStore(run).getState()).toMatchObject({ isAnswerRevealed: true, chosenAnswers: [2] })
     redoEdit(run)
     await settle()
     expect([isSuspended(), isDown()]).toEqual([true, true])

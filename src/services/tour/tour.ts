@@ -26,13 +26,13 @@ export interface Tour {
   /** Whether the tour has jumped to a step whose frame is not displayed yet. */
   readonly isSeeking: boolean
   /** The user's answer at this step: server ids, an option index or a number. */
-  readonly chosen: readonly number[]
+  readonly chosenAnswers: readonly number[]
   /** Whether the answer to the current step's question has been revealed. */
-  readonly isAnswered: boolean
+  readonly isAnswerRevealed: boolean
   /** Each server's simulated election result for a "who can win?" question; `null` until revealed. */
-  readonly candidacies: readonly ElectionForecast[] | null
+  readonly electionForecasts: readonly ElectionForecast[] | null
   /** Whether the user has advanced past the tour's last step. */
-  readonly isOver: boolean
+  readonly isFinished: boolean
 }
 
 /** A tour step, together with the scenario and the tour part that it belongs to. */
@@ -56,7 +56,12 @@ export interface TourPartWithScenarios extends TourPart {
   readonly scenes: readonly Scenario[]
 }
 
-const INITIAL_STEP_STATE = { chosen: [], isAnswered: false, candidacies: null, isOver: false } as const
+const INITIAL_STEP_STATE = {
+  chosenAnswers: [],
+  isAnswerRevealed: false,
+  electionForecasts: null,
+  isFinished: false,
+} as const
 const EMPTY_PART: TourPart = { title: '', notes: '', fragment: null }
 const NO_TOUR: Tour = {
   scenes: [],
@@ -229,7 +234,7 @@ export function goToAdjacentTourStep(run: Run, by: 1 | -1): boolean {
   const skipsAnimation = tour.isAnimating && by === 1
   const isElsewhere = !tour.isAnimating && !isAtOrSeekingTourStep(run, tour)
   const current = getCurrentTourStepIndex(run, tour)
-  const next = skipsAnimation || ((isElsewhere || tour.isOver) && by === -1) ? current : current + by
+  const next = skipsAnimation || ((isElsewhere || tour.isFinished) && by === -1) ? current : current + by
   if (tour.entries[next] === undefined) return false
   // Parts are unrelated, so there is no transition between them.
   const isNewPart = tour.entries[next]?.part !== tour.entries[current]?.part
@@ -335,7 +340,7 @@ export const getTitleIfTourPartBegins = ({ entries, index }: Tour): string =>
   entries[index - 1]?.part === entries[index]?.part ? '' : (entries[index]?.part.title ?? '')
 
 /** Marks the tour as completed, when the user advances past its last step. */
-export const finishTour = (run: Run): void => getTourStore(run).setState({ isOver: true })
+export const finishTour = (run: Run): void => getTourStore(run).setState({ isFinished: true })
 
 /**
  * Whether a state change is a scenario edit made while presenting. Such an edit suspends the tour, and is

@@ -22,22 +22,22 @@ export type DialogId =
 /** The options for a comparison, in which a second simulation plays in sync beside the main one. */
 export interface ComparisonOptions {
   /** An intervention to apply only to the comparison's second run, at the current playback time. */
-  readonly act?: Intervention
+  readonly intervention?: Intervention
   /** The scenario of the comparison's second run. Defaults to the main run's scenario. */
   readonly scenario?: Scenario
   /** The comparison's title. Defaults to a description of how the two runs differ. */
   readonly title?: string
   /** Whether playback starts as soon as the comparison opens. */
-  readonly plays?: boolean
+  readonly autoplay?: boolean
   /** The simulated time to which the comparison plays before pausing. */
   readonly until?: Micros
   /** The saved state of the comparison's second run, to restore after a page reload. */
-  readonly before?: {
+  readonly savedState?: {
     /** The second run's initial scenario, serialized as one line of JSON. */
-    readonly opened: string
+    readonly serializedInitialScenario: string
     readonly edits: EditHistory
     /** The playback position and view at which the comparison started. */
-    readonly begun: ScenarioViewState
+    readonly initialView: ScenarioViewState
   }
 }
 

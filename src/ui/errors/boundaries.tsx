@@ -13,7 +13,7 @@ interface RunErrorBoundaryProps {
 
 /** An error boundary that resets whenever the run in context is restarted. */
 export function RunErrorBoundary({ children, fallback, onError }: RunErrorBoundaryProps) {
-  const restarts = useRunState((state) => state.restarts)
+  const restarts = useRunState((state) => state.restartCount)
   return (
     <ErrorBoundary
       key={restarts}

@@ -71,11 +71,14 @@ export function useNextButtonLabel(): string {
   return useTour((tour) => getNextLabel(tour, isAtStep))
 }
 
-function getNextLabel({ entries, index, isAnimating, isAnswered, chosen }: Tour, isAtStep: boolean): string {
+function getNextLabel(
+  { entries, index, isAnimating, isAnswerRevealed, chosenAnswers }: Tour,
+  isAtStep: boolean,
+): string {
   const question = entries[index]?.step.question ?? null
   if (isAnimating) return 'Skip ahead'
   if (!isAtStep || question === null) return 'Next'
   if (question.kind === 'do') return question.button
-  if (isAnswered) return 'Next'
-  return chosen.length === 0 && question.kind !== 'what if' ? 'Show me' : 'Try it'
+  if (isAnswerRevealed) return 'Next'
+  return chosenAnswers.length === 0 && question.kind !== 'what if' ? 'Show me' : 'Try it'
 }

@@ -15,11 +15,11 @@ import { useTour } from '../hooks/use-tour.ts'
 /** Shows the text and question of the tour's current step. Renders nothing if there is no step. */
 export function TourStepContent() {
   const step = useTour((tour) => tour.entries[tour.index]?.step)
-  const isAnswered = useTour((tour) => tour.isAnswered)
+  const isAnswerRevealed = useTour((tour) => tour.isAnswerRevealed)
   if (step === undefined) return null
   const { text, question } = step
   // The election results need the space, so they replace the text.
-  const showsElectionResults = question?.kind === 'winners' && isAnswered
+  const showsElectionResults = question?.kind === 'winners' && isAnswerRevealed
   return (
     <>
       {!showsElectionResults && (
@@ -54,26 +54,28 @@ export function TourMarkupText({ text }: { text: string }) {
 
 /** Shows a tour step's question and inputs and, once it is answered, the solution and explanation. */
 function QuestionForm({ question }: { question: TourQuestion }) {
-  const isAnswered = useTour((tour) => tour.isAnswered)
-  const showsElectionResults = question.kind === 'winners' && isAnswered
+  const isAnswerRevealed = useTour((tour) => tour.isAnswerRevealed)
+  const showsElectionResults = question.kind === 'winners' && isAnswerRevealed
   return (
     <div className="question">
       {!showsElectionResults && <h2>{question.text}</h2>}
       {question.kind === 'choice' && <ChoiceOptions question={question} />}
-      {question.kind === 'servers' && !isAnswered && <ServerOptions isSingle={question.right.length === 1} />}
-      {question.kind === 'winners' && !isAnswered && <ServerOptions isSingle={false} />}
-      {question.kind === 'number' && <NumberField isAnswered={isAnswered} />}
+      {question.kind === 'servers' && !isAnswerRevealed && (
+        <ServerOptions isSingle={question.right.length === 1} />
+      )}
+      {question.kind === 'winners' && !isAnswerRevealed && <ServerOptions isSingle={false} />}
+      {question.kind === 'number' && <NumberField isAnswerRevealed={isAnswerRevealed} />}
       {showsElectionResults && <ElectionResults />}
-      {question.kind === 'servers' && isAnswered && <CorrectServers />}
-      {isAnswered && 'reply' in question && question.reply !== '' && <Reply text={question.reply} />}
+      {question.kind === 'servers' && isAnswerRevealed && <CorrectServers />}
+      {isAnswerRevealed && 'reply' in question && question.reply !== '' && <Reply text={question.reply} />}
     </div>
   )
 }
 
 function ChoiceOptions({ question: { options, right } }: { question: TourQuestion & { kind: 'choice' } }) {
   const run = useRun()
-  const chosen = useTour((tour) => tour.chosen[0] ?? -1)
-  const isAnswered = useTour((tour) => tour.isAnswered)
+  const chosen = useTour((tour) => tour.chosenAnswers[0] ?? -1)
+  const isAnswerRevealed = useTour((tour) => tour.isAnswerRevealed)
   return (
     <>
       <div className="question-options">
@@ -83,16 +85,16 @@ function ChoiceOptions({ question: { options, right } }: { question: TourQuestio
             type="button"
             className="question-option"
             aria-pressed={chosen === i}
-            data-correct={isAnswered && right === i ? '' : undefined}
-            disabled={isAnswered}
+            data-correct={isAnswerRevealed && right === i ? '' : undefined}
+            disabled={isAnswerRevealed}
             onClick={() => chooseTourAnswer(run, i)}
           >
-            {isAnswered && right === i && <Check aria-label="Right:" />}
+            {isAnswerRevealed && right === i && <Check aria-label="Right:" />}
             {text}
           </button>
         ))}
       </div>
-      {isAnswered && <Reply text={composeReply(options, chosen, right)} />}
+      {isAnswerRevealed && <Reply text={composeReply(options, chosen, right)} />}
     </>
   )
 }
@@ -116,7 +118,7 @@ function composeReply(options: readonly { readonly reply: string }[], chosen: nu
 
 function ServerOptions({ isSingle }: { isSingle: boolean }) {
   const run = useRun()
-  const chosen = useTour((tour) => tour.chosen)
+  const chosen = useTour((tour) => tour.chosenAnswers)
   const states = useRunState(({ frame }) => (frame?.servers ?? []).map(({ state }) => state).join())
   return (
     <>
@@ -144,9 +146,9 @@ function ServerOptions({ isSingle }: { isSingle: boolean }) {
   )
 }
 
-function NumberField({ isAnswered }: { isAnswered: boolean }) {
+function NumberField({ isAnswerRevealed }: { isAnswerRevealed: boolean }) {
   const run = useRun()
-  const chosen = useTour((tour) => tour.chosen[0])
+  const chosen = useTour((tour) => tour.chosenAnswers[0])
   return (
     <input
       className="question-number"
@@ -154,7 +156,7 @@ function NumberField({ isAnswered }: { isAnswered: boolean }) {
       min={0}
       inputMode="numeric"
       aria-label="Your answer"
-      disabled={isAnswered}
+      disabled={isAnswerRevealed}
       value={chosen ?? ''}
       onChange={({ target }) =>
         target.value === '' ? clearTourAnswer(run) : chooseTourAnswer(run, Number(target.value))
@@ -165,16 +167,16 @@ function NumberField({ isAnswered }: { isAnswered: boolean }) {
 
 /** Shows which servers could win an election, and highlights those that the user guessed wrong. */
 function ElectionResults() {
-  const candidacies = useTour((tour) => tour.candidacies) ?? []
-  const chosen = useTour((tour) => tour.chosen)
+  const electionForecasts = useTour((tour) => tour.electionForecasts) ?? []
+  const chosen = useTour((tour) => tour.chosenAnswers)
   return (
     <>
-      <h2>{formatElectionWinnersHeading(candidacies)}</h2>
+      <h2>{formatElectionWinnersHeading(electionForecasts)}</h2>
       <p className="question-hint">
         <TourMarkupText text="Each server tried to become leader, in its own copy of this cluster." />
       </p>
       <ul className="question-results">
-        {candidacies
+        {electionForecasts
           .filter(({ noElectionReason }) => noElectionReason !== 'down')
           .map((candidacy) => {
             const { server, wins } = candidacy

@@ -88,7 +88,7 @@ function targetExists(target: HighlightTarget, world: World): boolean {
     case 'link':
       return Math.max(target.from, target.to) <= world.hosts.length
     case 'message':
-      return world.network.flights
+      return world.network.inFlight
         .all()
         .some(({ name }) => JSON.stringify(name) === JSON.stringify(target.message))
   }

@@ -26,7 +26,7 @@ it('every sentence matches the reviewed snapshot', async () => {
 
 function formatSample(sentence: EventSentence): string {
   const lines = [sentence.summary.join(' '), formatEventSentenceAsText(sentence)].filter(Boolean)
-  return `  ${sentence.weight.padEnd(7)}  ${lines.join('\n           ')}`
+  return `  ${sentence.importance.padEnd(7)}  ${lines.join('\n           ')}`
 }
 
 it('each summary has at most two statements and fits on one line', () => {

@@ -48,7 +48,7 @@ export function describeFact(fact: Fact): EventSentence {
     subject: subject === null ? '' : formatNodeName(subject),
     parts,
     rule: 'rule' in fact ? fact.rule : (rule ?? null),
-    weight: factImportance(fact),
+    importance: factImportance(fact),
   }
 }
 
@@ -65,7 +65,7 @@ export function describeEventWithoutFacts(trigger: ExecutedEvent['what']): Event
     ...body,
     subject,
     rule: null,
-    weight: 'quiet',
+    importance: 'quiet',
   })
   switch (trigger.kind) {
     case 'Client':

@@ -40,11 +40,11 @@ export function formatHistoryAsMermaid(
     .filter(({ routine }) => !routine)
     .map((message) => ({ event: message.event, text: formatArrow(message) }))
   const notes = facts.flatMap(({ event, fact }) => {
-    const { subject, parts, weight } = describeFact(fact)
+    const { subject, parts, importance } = describeFact(fact)
     // Keep notes short by using only the emphasized text, without the explanation.
     const strong = parts.filter((part) => part.strong === true)
     const text = (strong.length > 0 ? strong : parts).map((part) => part.text).join(' ')
-    return weight === 'notable' && subject !== ''
+    return importance === 'notable' && subject !== ''
       ? [{ event, text: `Note over ${subject}: ${escapeMermaid(text)}` }]
       : []
   })

@@ -25,8 +25,8 @@ const loss: EntryLossAnalysis = {
   rulesIntact: true,
   holders: ids(1, 2, 3),
   servers: 5,
-  isEverywhere: false,
-  found: null,
+  isStoredOnAllServers: false,
+  lossExample: null,
   tried: 2,
 }
 
@@ -40,8 +40,8 @@ test('calls a committed entry safe, but not one for which the search merely foun
   expect(text(explainWhetherEntryCanBeLost({ ...loss, outcome: 'committed', rulesIntact: false }))).toMatch(
     /^No such future/,
   )
-  const found = { future, leader: serverId(5), term: term(5) }
-  expect(text(explainWhetherEntryCanBeLost({ ...loss, found }))).toBe(
+  const lossExample = { future, leader: serverId(5), term: term(5) }
+  expect(text(explainWhetherEntryCanBeLost({ ...loss, lossExample }))).toBe(
     'Yes. S5 does not store it and could become leader if conditions change. The others then replace it. §5.4.2',
   )
 })
@@ -58,7 +58,7 @@ const commit: EntryCommitAnalysis = {
   obstacles: [],
   servers: 5,
   leader: { id: serverId(1), term: term(2), hasEntry: true },
-  found: { steps: [], alternatives: [], future, after },
+  recoveryPlan: { steps: [], alternatives: [], future, timeToCommit: after },
   tried: 1,
 }
 
@@ -70,9 +70,9 @@ test('states what must happen before explaining why', () => {
     steps: [{ kind: 'Heal' }, { kind: 'Elect', server: serverId(2) }],
     alternatives: [],
     future,
-    after,
+    timeToCommit: after,
   } as const
-  expect(explainHowEntryCanCommit({ ...commit, found: healed }).answer).toBe(
+  expect(explainHowEntryCanCommit({ ...commit, recoveryPlan: healed }).answer).toBe(
     'One way: heal the network and have S2 win an election.',
   )
   const old = {
@@ -84,7 +84,7 @@ test('states what must happen before explaining why', () => {
     text(
       explainHowEntryCanCommit({
         ...old,
-        found: { steps: [{ kind: 'Command' }], alternatives: [], future, after },
+        recoveryPlan: { steps: [{ kind: 'Command' }], alternatives: [], future, timeToCommit: after },
       }),
     ),
   ).toBe(
@@ -100,7 +100,7 @@ test('counts the running and required servers when there is no majority', () => 
     isRuledOut: true,
     obstacles: [{ kind: 'TooFewRunning', running: twoOfFive, servers: 5 }],
     leader: null,
-    found: { steps: [back(1)], alternatives: [[back(2)], [back(3)]], future, after },
+    recoveryPlan: { steps: [back(1)], alternatives: [[back(2)], [back(3)]], future, timeToCommit: after },
     tried: 2,
   }
   expect(text(explainWhetherClusterCanProgress(progress))).toBe(

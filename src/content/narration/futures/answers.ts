@@ -28,7 +28,7 @@ export interface ClusterQuestionAnswerText {
 
 /** Returns the text that answers "Can this entry still be lost?" */
 export function explainWhetherEntryCanBeLost(loss: EntryLossAnalysis): ClusterQuestionAnswerText {
-  const { outcome, rulesIntact, holders, servers, isEverywhere, found } = loss
+  const { outcome, rulesIntact, holders, servers, isStoredOnAllServers, lossExample } = loss
   if (outcome === 'replaced' && !rulesIntact) return REPLACED_UNDER_BROKEN_RULE
   if (outcome === 'replaced')
     return explained('It is lost already.', ['Another entry is committed in its place.'], '§5.3')
@@ -41,14 +41,14 @@ export function explainWhetherEntryCanBeLost(loss: EntryLossAnalysis): ClusterQu
       ],
       '§5.4.1',
     )
-  if (found !== null) {
-    const leader = formatNodeName(found.leader)
+  if (lossExample !== null) {
+    const leader = formatNodeName(lossExample.leader)
     const reason = `${leader} does not store it and could become leader if conditions change. The others then replace it.`
     return outcome === 'committed'
       ? explained('Yes, although it is committed.', ['A rule of Raft was broken in this run.', reason], null)
       : explained('Yes.', [reason], holders.length * 2 > servers ? '§5.4.2' : '§5.3')
   }
-  if (isEverywhere)
+  if (isStoredOnAllServers)
     return rulesIntact
       ? explained(
           'No.',
@@ -70,7 +70,7 @@ export function explainWhetherEntryCanBeLost(loss: EntryLossAnalysis): ClusterQu
 
 /** Returns the text that answers "What must happen before this entry is committed?" */
 export function explainHowEntryCanCommit(commit: EntryCommitAnalysis): ClusterQuestionAnswerText {
-  const { outcome, rulesIntact, entry, knownBy, stored, servers, obstacles, leader, found } = commit
+  const { outcome, rulesIntact, entry, knownBy, stored, servers, obstacles, leader, recoveryPlan } = commit
   if (outcome === 'committed')
     return knownBy.length > 0
       ? explained('Nothing: it is committed.', [], null)
@@ -87,7 +87,7 @@ export function explainHowEntryCanCommit(commit: EntryCommitAnalysis): ClusterQu
   const isOld =
     leader?.hasEntry === true
       ? entry.term < leader.term
-      : found?.steps.some(({ kind }) => kind === 'Command') === true
+      : recoveryPlan?.steps.some(({ kind }) => kind === 'Command') === true
   const reasons = [
     stored.count * 2 > stored.size
       ? `${count}: a majority.`
@@ -99,18 +99,21 @@ export function explainHowEntryCanCommit(commit: EntryCommitAnalysis): ClusterQu
     ...obstacles.map(describeObstacle),
   ]
   const rule = isOld ? '§5.4.2' : '§5.3'
-  if (found === null) return explained('No future was found in which it is committed.', reasons, rule)
-  if (found.steps.length === 0)
+  if (recoveryPlan === null) return explained('No future was found in which it is committed.', reasons, rule)
+  if (recoveryPlan.steps.length === 0)
     return explained(
       describeCommitWait(commit),
-      [...reasons, `No help is needed: it is committed after ${describeDuration(found.after)}.`],
+      [
+        ...reasons,
+        `No help is needed: it is committed after ${describeDuration(recoveryPlan.timeToCommit)}.`,
+      ],
       rule,
     )
   return explained(
-    `One way: ${describeRemedy(found.steps)}.`,
+    `One way: ${describeRemedy(recoveryPlan.steps)}.`,
     [
-      `It is then committed after ${describeDuration(found.after)}.`,
-      ...describeAlternatives(found),
+      `It is then committed after ${describeDuration(recoveryPlan.timeToCommit)}.`,
+      ...describeAlternatives(recoveryPlan),
       ...reasons,
     ],
     rule,
@@ -136,23 +139,23 @@ export function explainWhetherClusterCanProgress({
   isRuledOut,
   obstacles,
   leader,
-  found,
+  recoveryPlan,
 }: ClusterProgressAnalysis): ClusterQuestionAnswerText {
   const causes = obstacles.map(describeObstacle)
-  if (found?.steps.length === 0) {
+  if (recoveryPlan?.steps.length === 0) {
     const outcome =
       leader === null
-        ? `A leader is elected, and a new command is committed after ${describeDuration(found.after)}.`
-        : `A new command is committed after ${describeDuration(found.after)}.`
+        ? `A leader is elected, and a new command is committed after ${describeDuration(recoveryPlan.timeToCommit)}.`
+        : `A new command is committed after ${describeDuration(recoveryPlan.timeToCommit)}.`
     return explained('Yes.', [outcome, ...causes], null)
   }
   const remedies =
-    found === null
+    recoveryPlan === null
       ? ['No remedy was found.']
       : [
-          `One way out: ${describeRemedy(found.steps)}.`,
-          `A new command is then committed after ${describeDuration(found.after)}.`,
-          ...describeAlternatives(found),
+          `One way out: ${describeRemedy(recoveryPlan.steps)}.`,
+          `A new command is then committed after ${describeDuration(recoveryPlan.timeToCommit)}.`,
+          ...describeAlternatives(recoveryPlan),
         ]
   return isRuledOut
     ? explained('Not now.', [...causes, ...remedies], '§5.2')
@@ -244,10 +247,10 @@ export const formatSimulatedRunCount = (tried: number): string =>
   `${tried} ${pluralForm(tried, 'future')} tried`
 
 /** Returns the sentence that answers "Who can win an election now?", such as `S2, S3 and S5 can win.` */
-export function describeElectionWinners(candidacies: readonly ElectionForecast[]): string {
-  const winners = candidacies.filter(({ wins }) => wins).map(({ server }) => server)
+export function describeElectionWinners(electionForecasts: readonly ElectionForecast[]): string {
+  const winners = electionForecasts.filter(({ wins }) => wins).map(({ server }) => server)
   if (winners.length > 0) return `${formatNodeList(winners)} can win.`
-  return candidacies.every(({ isRuledOut }) => isRuledOut)
+  return electionForecasts.every(({ isRuledOut }) => isRuledOut)
     ? 'No server can win now.'
     : 'No server won in the futures that were tried.'
 }
@@ -321,11 +324,11 @@ const formatSortedServers = (ids: readonly ServerId[]): string =>
 
 /** Returns a heading such as `Two can win` that counts the servers able to win an election. */
 export function formatElectionWinnersHeading(
-  candidacies: readonly Pick<ElectionForecast, 'wins' | 'isRuledOut'>[],
+  electionForecasts: readonly Pick<ElectionForecast, 'wins' | 'isRuledOut'>[],
 ): string {
-  const winners = candidacies.filter(({ wins }) => wins).length
+  const winners = electionForecasts.filter(({ wins }) => wins).length
   if (winners > 0) return `${['One', 'Two', 'Three', 'Four', 'Five'][winners - 1] ?? winners} can win`
-  return candidacies.every(({ isRuledOut }) => isRuledOut)
+  return electionForecasts.every(({ isRuledOut }) => isRuledOut)
     ? 'None of them can win'
     : 'None of them won when they tried'
 }

@@ -9,8 +9,8 @@ test.for([
   [0.345, '35 %'],
   [0.9967, '>99 %'],
   [1, '100 %'],
-] as const)('formats %f as %s', ([share, text]) => {
-  expect(plain(formatProbability(share))).toBe(text)
+] as const)('formats %f as %s', ([probability, text]) => {
+  expect(plain(formatProbability(probability))).toBe(text)
 })
 
 test.for([
@@ -18,13 +18,15 @@ test.for([
   [0, 0, 0.0127, 'at most 2 %'],
   [1, 0.9873, 1, 'at least 98 %'],
   [0.5, 0.501, 0.502, '50 %'],
-] as const)('formats the estimate %f with bounds %f and %f as %s', ([share, low, high, text]) => {
-  expect(plain(formatConfidenceInterval({ tried: 300, share, low, high }))).toBe(text)
+] as const)('formats the estimate %f with bounds %f and %f as %s', ([probability, low, high, text]) => {
+  expect(plain(formatConfidenceInterval({ trialCount: 300, probability, low, high }))).toBe(text)
 })
 
 test('spells out 0% and 100% as "None" and "All"', () => {
-  const phrase = (share: number) =>
-    describeOutcomeProbability({ tried: 300, share, low: 0, high: 1 }, 'no leader').map(plain).join(' ')
+  const phrase = (probability: number) =>
+    describeOutcomeProbability({ trialCount: 300, probability, low: 0, high: 1 }, 'no leader')
+      .map(plain)
+      .join(' ')
   expect(phrase(0)).toMatch(/^None of 300 futures have no leader for a second \(at most 100 %/)
   expect(phrase(1)).toMatch(/^All of 300 futures have/)
   expect(phrase(0.5)).toMatch(/^50 % of 300 futures have .* with 95 % confidence\)$/)

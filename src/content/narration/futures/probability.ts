@@ -34,31 +34,31 @@ export const MONTE_CARLO_OUTCOME_TEXT: Readonly<Record<MonteCarloOutcomeKind, Ou
  * Formats a probability (0 to 1) as a whole percentage. Uses `<1 %` and `>99 %` rather than rounding to 0 or
  * 100.
  */
-export function formatProbability(share: number): string {
-  if (share === 0 || share === 1) return `${100 * share}\u202f%`
-  if (share < 0.005) return '<1\u202f%'
-  if (share > 0.995) return '>99\u202f%'
-  return `${Math.round(100 * share)}\u202f%`
+export function formatProbability(probability: number): string {
+  if (probability === 0 || probability === 1) return `${100 * probability}\u202f%`
+  if (probability < 0.005) return '<1\u202f%'
+  if (probability > 0.995) return '>99\u202f%'
+  return `${Math.round(100 * probability)}\u202f%`
 }
 
 interface Estimate {
-  readonly tried: number
-  readonly share: number
+  readonly trialCount: number
+  readonly probability: number
   /** The lower bound of the estimated probability's 95% confidence interval, from 0 to 1. */
   readonly low: number
   readonly high: number
 }
 
 /** Formats a confidence interval as `83–90 %`, or as a one-sided bound if the estimate is exactly 0 or 1. */
-export function formatConfidenceInterval({ share, low, high }: Estimate): string {
-  if (share === 0) return `at most ${ceilPercent(high)}`
-  if (share === 1) return `at least ${floorPercent(low)}`
+export function formatConfidenceInterval({ probability, low, high }: Estimate): string {
+  if (probability === 0) return `at most ${ceilPercent(high)}`
+  if (probability === 1) return `at least ${floorPercent(low)}`
   const [from, to] = [formatProbability(low), formatProbability(high)]
   return from === to ? from : `${from.replace('\u202f%', '')}–${to}`
 }
 
-const ceilPercent = (share: number): string => `${Math.ceil(100 * share)}\u202f%`
-const floorPercent = (share: number): string => `${Math.floor(100 * share)}\u202f%`
+const ceilPercent = (probability: number): string => `${Math.ceil(100 * probability)}\u202f%`
+const floorPercent = (probability: number): string => `${Math.floor(100 * probability)}\u202f%`
 
 /**
  * Describes how often `outcome` occurred in random continuations of a run. Returns two halves of a sentence,
@@ -68,13 +68,13 @@ export function describeOutcomeProbability(
   estimate: Estimate,
   outcome: MonteCarloOutcomeKind,
 ): readonly [string, string] {
-  const { tried, share } = estimate
+  const { trialCount, probability } = estimate
   const subject =
-    share === 0
-      ? `None of ${tried} futures`
-      : share === 1
-        ? `All of ${tried} futures`
-        : `${formatProbability(share)} of ${tried} futures`
+    probability === 0
+      ? `None of ${trialCount} futures`
+      : probability === 1
+        ? `All of ${trialCount} futures`
+        : `${formatProbability(probability)} of ${trialCount} futures`
   return [
     subject,
     `${MONTE_CARLO_OUTCOME_TEXT[outcome].predicate} (${formatConfidenceInterval(estimate)}, with 95\u202f% confidence)`,

@@ -173,13 +173,13 @@ test('derives each safety property’s status from the checker’s results', () 
   const once = { ...where, kind: 'ExactlyOnce' as const, client: clientId(11), command: put('1') }
   const twice = (promised: boolean) => ({ ...once, promised, first: logIndex(2), index: logIndex(5) })
   expect(getSafetyPropertyStatus('ExactlyOnce', { ...nothing, notes: [twice(false)] })).toMatchObject({
-    ...{ kind: 'broken', promised: false },
+    ...{ kind: 'broken', isGuaranteed: false },
     note: 'Client sessions are off, so a command that is sent again can be applied again.',
   })
   expect(
     getSafetyPropertyStatus('ExactlyOnce', { ...nothing, notes: [twice(false), twice(true)] }),
   ).toMatchObject({
-    ...{ kind: 'broken', promised: true, note: null },
+    ...{ kind: 'broken', isGuaranteed: true, note: null },
   })
   const faulty = getSafetyPropertyStatus('OneVote', { ...nothing, faulty: [serverId(3)] })
   expect(faulty.note).toContain('Not counted: the data loss on the disk of S3 itself')

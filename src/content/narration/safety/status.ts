@@ -16,7 +16,7 @@ export type SafetyPropertyStatus = { readonly note: string | null } & (
       readonly at: Micros
       readonly event: number
       /** Whether Raft guarantees the violated property under the current settings. */
-      readonly promised: boolean
+      readonly isGuaranteed: boolean
     }
   | { readonly kind: 'unknown' }
 )
@@ -40,8 +40,8 @@ export function getSafetyPropertyStatus(
   const note = faulty.length === 0 ? null : describeDiskFaultCaveat(id, faulty)
   if (broken !== undefined) {
     const { at, event } = broken
-    const promised = violatesRaftGuarantee(broken)
-    return { kind: 'broken', at, event, promised, note: promised ? note : NO_SESSIONS_NOTE }
+    const isGuaranteed = violatesRaftGuarantee(broken)
+    return { kind: 'broken', at, event, isGuaranteed, note: isGuaranteed ? note : NO_SESSIONS_NOTE }
   }
   const keys = notes.flatMap((entry) => (entry.kind === 'UndecidedKey' ? [entry.key] : []))
   if (id !== 'Linearizability' || keys.length === 0) return { kind: 'holds', note }

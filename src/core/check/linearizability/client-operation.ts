@@ -39,8 +39,8 @@ export const UNMATCHABLE_VALUE_SENTINEL = Symbol('impossible')
  * the operation did no such read or write.
  */
 export interface KeyValueAccess {
-  readonly needs: StoredKeyValue | undefined | typeof UNMATCHABLE_VALUE_SENTINEL
-  readonly sets: StoredKeyValue | undefined
+  readonly valueRead: StoredKeyValue | undefined | typeof UNMATCHABLE_VALUE_SENTINEL
+  readonly valueWritten: StoredKeyValue | undefined
 }
 
 /**
@@ -51,20 +51,23 @@ export function inferKeyValueAccess(command: KeyValueCommand, result: CommandRes
   const changes = result === null || result.kind === 'Done'
   switch (command.kind) {
     case 'Put':
-      return { needs: changes ? undefined : UNMATCHABLE_VALUE_SENTINEL, sets: command.value }
+      return { valueRead: changes ? undefined : UNMATCHABLE_VALUE_SENTINEL, valueWritten: command.value }
     case 'Delete':
-      return { needs: changes ? undefined : UNMATCHABLE_VALUE_SENTINEL, sets: null }
+      return { valueRead: changes ? undefined : UNMATCHABLE_VALUE_SENTINEL, valueWritten: null }
     case 'Get':
-      if (result === null) return { needs: undefined, sets: undefined }
-      return { needs: result.kind === 'Found' ? result.value : UNMATCHABLE_VALUE_SENTINEL, sets: undefined }
+      if (result === null) return { valueRead: undefined, valueWritten: undefined }
+      return {
+        valueRead: result.kind === 'Found' ? result.value : UNMATCHABLE_VALUE_SENTINEL,
+        valueWritten: undefined,
+      }
     case 'CompareAndSet': {
       // A compare-and-set that writes the expected value is just a read.
       if (changes) {
         const same = command.value === command.expected
-        return { needs: command.expected, sets: same ? undefined : command.value }
+        return { valueRead: command.expected, valueWritten: same ? undefined : command.value }
       }
       const mismatch = result.kind === 'Mismatch' && result.value !== command.expected
-      return { needs: mismatch ? result.value : UNMATCHABLE_VALUE_SENTINEL, sets: undefined }
+      return { valueRead: mismatch ? result.value : UNMATCHABLE_VALUE_SENTINEL, valueWritten: undefined }
     }
     default:
       return unreachable(command)

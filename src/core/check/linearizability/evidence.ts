@@ -46,11 +46,11 @@ export function buildLinearizabilityEvidence(
 ): LinearizabilityEvidence {
   const { key } = last.command
   const known = truncateClientHistory(operations, last)
-  const { needs } = inferKeyValueAccess(last.command, last.answered?.result ?? null)
-  const found = needs === UNMATCHABLE_VALUE_SENTINEL || needs === undefined ? null : needs
+  const { valueRead } = inferKeyValueAccess(last.command, last.answered?.result ?? null)
+  const found = valueRead === UNMATCHABLE_VALUE_SENTINEL || valueRead === undefined ? null : valueRead
   const writes = known.filter(({ command }) => command.kind !== 'Get')
   const source = writes.findLast(
-    (write) => write !== last && inferKeyValueAccess(write.command, null).sets === found,
+    (write) => write !== last && inferKeyValueAccess(write.command, null).valueWritten === found,
   )
   const { core, place, values } = new EvidenceShrinker(known, last).run()
   const before = { place, values }
@@ -94,13 +94,13 @@ export class LinearizabilityConflictTester {
   constructor(operations: readonly ObservedClientOperation[]) {
     this.required = new Map(operations.map((operation) => [operation, stepOf(operation)]))
     this.optional = [...this.required].flatMap(([operation, step]) => {
-      if (step.sets === undefined) return []
+      if (step.valueWritten === undefined) return []
       return [{ operation, step: { ...step, answered: Infinity }, until: step.answered }]
     })
   }
 
   isWrite(operation: ObservedClientOperation): boolean {
-    return this.required.get(operation)?.sets !== undefined
+    return this.required.get(operation)?.valueWritten !== undefined
   }
 
   test(
@@ -121,7 +121,7 @@ export class LinearizabilityConflictTester {
       ),
     ]
     const named = new Set<InitialKeyValue>(
-      steps.flatMap(({ needs }) => (typeof needs === 'symbol' ? [] : [needs])),
+      steps.flatMap(({ valueRead }) => (typeof valueRead === 'symbol' ? [] : [valueRead])),
     )
     const result = findLinearization(steps, values === 'any' ? [...named.add(undefined)] : values, maxSteps)
     return { isContradiction: result.kind === 'no', steps: result.steps }
@@ -141,13 +141,13 @@ function relevantWrites(
   required: readonly TimedKeyOperation[],
   writes: readonly TimedKeyOperation[],
 ): TimedKeyOperation[] {
-  const needed = new Set(required.map(({ needs }) => needs))
+  const needed = new Set(required.map(({ valueRead }) => valueRead))
   let useful: TimedKeyOperation[] = []
   for (;;) {
-    const more = writes.filter(({ sets }) => needed.has(sets))
+    const more = writes.filter(({ valueWritten }) => needed.has(valueWritten))
     if (more.length === useful.length) return useful
     useful = more
-    for (const { needs } of useful) needed.add(needs)
+    for (const { valueRead } of useful) needed.add(valueRead)
   }
 }
 

@@ -6,7 +6,7 @@ import {
   UNMATCHABLE_VALUE_SENTINEL,
 } from './client-operation.ts'
 
-const START: CandidateLinearization = { state: null, taken: [], held: [], overwrittenAt: -1 }
+const START: CandidateLinearization = { state: null, appliedIds: [], pastValues: [], overwrittenAt: -1 }
 /**
  * The maximum number of candidate linearizations tracked per key. Above it, the verdict becomes `unknown`.
  */
@@ -68,7 +68,7 @@ export class PerKeyLinearizationSet {
       command,
       invoked,
       effect: inferKeyValueAccess(command, result),
-      foreseen: result !== null,
+      isResultKnown: result !== null,
     }
     return new PerKeyLinearizationSet(
       this.verdict,
@@ -84,7 +84,7 @@ export class PerKeyLinearizationSet {
     const operation = this.pending.find((other) => other.id === id)
     const pending = this.pending.filter((other) => other.id !== id)
     if (operation === undefined) return this
-    const writes = operation.effect.sets !== undefined
+    const writes = operation.effect.valueWritten !== undefined
     const abandoned = writes
       ? [operation, ...this.abandoned].sort((a, b) => b.invoked - a.invoked)
       : this.abandoned
@@ -105,7 +105,7 @@ export class PerKeyLinearizationSet {
       const alone = this.answerWithoutConcurrency(answered, effect)
       if (alone !== null) return alone
     }
-    const search = new ExtensionSearch(pending, abandoned, { ...answered, effect, foreseen: true }, now)
+    const search = new ExtensionSearch(pending, abandoned, { ...answered, effect, isResultKnown: true }, now)
     const next: CandidateLinearization[] = []
     for (const from of this.possibilities) search.explain(from, effect, next)
     const left = pending.filter((other) => other.id !== id)
@@ -129,17 +129,20 @@ export class PerKeyLinearizationSet {
    */
   private answerWithoutConcurrency(
     { invoked }: PendingOperation,
-    { needs, sets }: KeyValueAccess,
+    { valueRead, valueWritten }: KeyValueAccess,
   ): PerKeyLinearizationSet | null {
     const [only] = this.possibilities
-    if (only === undefined || this.possibilities.length > 1 || only.taken.length > 0) return null
-    if ((needs !== undefined && needs !== only.state) || (sets !== undefined && invoked < only.overwrittenAt))
+    if (only === undefined || this.possibilities.length > 1 || only.appliedIds.length > 0) return null
+    if (
+      (valueRead !== undefined && valueRead !== only.state) ||
+      (valueWritten !== undefined && invoked < only.overwrittenAt)
+    )
       return null
     return new PerKeyLinearizationSet(
       this.verdict,
       [],
       [],
-      [{ ...START, state: sets === undefined ? only.state : sets }],
+      [{ ...START, state: valueWritten === undefined ? only.state : valueWritten }],
     )
   }
 }
@@ -159,7 +162,7 @@ function prune(
   const groups = new Map<string, CandidateLinearization[]>()
   for (const candidate of candidates) {
     const normalized = normalize(candidate)
-    const appliedPending = candidate.taken.filter((id) => pending.some((other) => other.id === id))
+    const appliedPending = candidate.appliedIds.filter((id) => pending.some((other) => other.id === id))
     const key = JSON.stringify([candidate.state, appliedPending])
     const group = groups.get(key) ?? []
     groups.set(key, group)
@@ -182,10 +185,10 @@ function createNormalizer(
   const readers = pending.filter(isReader)
   const neededValues = readers.some(mayFindAnything)
     ? null
-    : new Set(readers.map(({ effect }) => effect.needs))
+    : new Set(readers.map(({ effect }) => effect.valueRead))
   const oldest = pending[0]?.invoked ?? Infinity
   return (candidate) => {
-    const held = candidate.held.flatMap(({ value, until }) => {
+    const pastValues = candidate.pastValues.flatMap(({ value, until }) => {
       if (neededValues !== null && !neededValues.has(value)) return []
       const since = latestBefore(until, readers)
       return since === -1 ? [] : [{ value, until: since }]
@@ -194,7 +197,7 @@ function createNormalizer(
       latestBefore(candidate.overwrittenAt, pending),
       latestBefore(candidate.overwrittenAt, abandoned),
     )
-    return { ...candidate, held, overwrittenAt: candidate.overwrittenAt > oldest ? latest : -1 }
+    return { ...candidate, pastValues, overwrittenAt: candidate.overwrittenAt > oldest ? latest : -1 }
   }
 }
 
@@ -211,8 +214,10 @@ function latestBefore(place: number, operations: readonly PendingOperation[]): n
 function subsumes(a: CandidateLinearization, b: CandidateLinearization): boolean {
   return (
     a.overwrittenAt >= b.overwrittenAt &&
-    a.taken.every((id) => b.taken.includes(id)) &&
-    b.held.every(({ value, until }) => a.held.some((other) => other.value === value && other.until >= until))
+    a.appliedIds.every((id) => b.appliedIds.includes(id)) &&
+    b.pastValues.every(({ value, until }) =>
+      a.pastValues.some((other) => other.value === value && other.until >= until),
+    )
   )
 }
 
@@ -223,7 +228,7 @@ interface PendingOperation {
   readonly invoked: number
   readonly effect: KeyValueAccess
   /** Whether the operation's result is known in advance, as when a finished history is replayed. */
-  readonly foreseen: boolean
+  readonly isResultKnown: boolean
 }
 
 /** An earlier value of the key, and the position in the operation history at which it was replaced. */
@@ -239,9 +244,9 @@ interface PastValue {
 interface CandidateLinearization {
   readonly state: StoredKeyValue
   /** The IDs of the unanswered operations that have already taken effect. */
-  readonly taken: readonly number[]
+  readonly appliedIds: readonly number[]
   /** The earlier values that pending reads may have observed. */
-  readonly held: readonly PastValue[]
+  readonly pastValues: readonly PastValue[]
   /**
    * The position in the operation history of the key's last put or delete, or −1 if no later response can
    * depend on it.
@@ -274,31 +279,36 @@ class ExtensionSearch {
     this.now = now
     const rest = pending.filter(({ id }) => id !== answered.id)
     const others = [...rest, ...relevantAbandoned(abandoned, [...rest, answered])]
-    this.writes = others.filter(({ effect }) => effect.needs === undefined && effect.sets !== undefined)
-    this.swaps = others.filter(({ effect }) => effect.needs !== undefined && effect.sets !== undefined)
+    this.writes = others.filter(
+      ({ effect }) => effect.valueRead === undefined && effect.valueWritten !== undefined,
+    )
+    this.swaps = others.filter(
+      ({ effect }) => effect.valueRead !== undefined && effect.valueWritten !== undefined,
+    )
     this.abandoned = new Set(abandoned.map((other) => other.id))
   }
 
   explain(
     from: CandidateLinearization,
-    { needs, sets }: KeyValueAccess,
+    { valueRead, valueWritten }: KeyValueAccess,
     into: CandidateLinearization[],
   ): void {
     this.tried++
-    if (needs === UNMATCHABLE_VALUE_SENTINEL || this.tried > MAX_ATTEMPTS) return
-    const isTaken = from.taken.includes(this.answered.id)
-    if (sets === undefined) {
-      if (!isTaken) this.explainRead(from, needs as StoredKeyValue, into)
-    } else if (isTaken) into.push(withoutTaken(from, this.answered.id))
-    else if (needs === undefined) this.explainWrite(from, sets, into)
-    else this.explainSwap(from, needs, sets, into)
+    if (valueRead === UNMATCHABLE_VALUE_SENTINEL || this.tried > MAX_ATTEMPTS) return
+    const isTaken = from.appliedIds.includes(this.answered.id)
+    if (valueWritten === undefined) {
+      if (!isTaken) this.explainRead(from, valueRead as StoredKeyValue, into)
+    } else if (isTaken) into.push(withoutAppliedId(from, this.answered.id))
+    else if (valueRead === undefined) this.explainWrite(from, valueWritten, into)
+    else this.explainSwap(from, valueRead, valueWritten, into)
   }
 
   /** Returns every value that the answered operation could validly have observed. */
   possible(possibilities: readonly CandidateLinearization[]): StoredKeyValue[] {
     const { command } = this.answered
-    const values = possibilities.flatMap((from) => [from.state, ...from.held.map(({ value }) => value)])
-    for (const { effect } of [...this.writes, ...this.swaps]) values.push(effect.sets as StoredKeyValue)
+    const values = possibilities.flatMap((from) => [from.state, ...from.pastValues.map(({ value }) => value)])
+    for (const { effect } of [...this.writes, ...this.swaps])
+      values.push(effect.valueWritten as StoredKeyValue)
     if (command.kind === 'CompareAndSet') values.push(command.expected)
     return [...new Set(values)].filter((value) => {
       this.tried = 0
@@ -316,7 +326,7 @@ class ExtensionSearch {
   ): void {
     const { invoked } = this.answered
     const saw = (candidate: CandidateLinearization) =>
-      candidate.held.some((held) => held.value === value && held.until > invoked)
+      candidate.pastValues.some((held) => held.value === value && held.until > invoked)
     if (from.state === value || saw(from)) {
       into.push(from)
       return
@@ -365,7 +375,7 @@ class ExtensionSearch {
     for (const candidate of this.expandSwaps(from, this.now)) {
       if (candidate.state === value) candidates.push(candidate)
       for (const { id, effect } of this.enablingWrites(candidate, this.now, value)) {
-        const written = this.apply(candidate, id, effect.sets as StoredKeyValue, true, this.now)
+        const written = this.apply(candidate, id, effect.valueWritten as StoredKeyValue, true, this.now)
         candidates.push(...this.expandSwaps(written, this.now).filter(({ state }) => state === value))
       }
     }
@@ -379,8 +389,8 @@ class ExtensionSearch {
   private hiddenWrites(from: CandidateLinearization, value: StoredKeyValue): CandidateLinearization[] {
     if (this.answered.invoked > from.overwrittenAt) return []
     return this.enablingWrites(from, from.overwrittenAt, value).map(({ id, effect }) => ({
-      ...withTaken(from, id),
-      state: effect.sets as StoredKeyValue,
+      ...withAppliedId(from, id),
+      state: effect.valueWritten as StoredKeyValue,
     }))
   }
 
@@ -394,7 +404,9 @@ class ExtensionSearch {
     value: StoredKeyValue,
   ): PendingOperation[] {
     const found = this.writes.filter(
-      ({ effect }) => effect.sets === value || this.swaps.some((swap) => swap.effect.needs === effect.sets),
+      ({ effect }) =>
+        effect.valueWritten === value ||
+        this.swaps.some((swap) => swap.effect.valueRead === effect.valueWritten),
     )
     return this.available(found, from, before)
   }
@@ -410,9 +422,9 @@ class ExtensionSearch {
     for (let i = 0; i < found.length && this.tried <= MAX_ATTEMPTS; i++) {
       const candidate = found[i] as CandidateLinearization
       for (const swap of this.available(this.swaps, candidate, at)) {
-        if (candidate.state !== swap.effect.needs) continue
+        if (candidate.state !== swap.effect.valueRead) continue
         this.tried++
-        const after = this.apply(candidate, swap.id, swap.effect.sets as StoredKeyValue, false, at)
+        const after = this.apply(candidate, swap.id, swap.effect.valueWritten as StoredKeyValue, false, at)
         const key = JSON.stringify(after)
         if (!known.has(key)) found.push(after)
         known.add(key)
@@ -427,10 +439,10 @@ class ExtensionSearch {
    */
   private available(
     among: readonly PendingOperation[],
-    { taken }: CandidateLinearization,
+    { appliedIds }: CandidateLinearization,
     before: number,
   ): PendingOperation[] {
-    const found = among.filter(({ id, invoked }) => invoked < before && !taken.includes(id))
+    const found = among.filter(({ id, invoked }) => invoked < before && !appliedIds.includes(id))
     return found.filter(
       (operation, i) =>
         !this.abandoned.has(operation.id) ||
@@ -447,11 +459,11 @@ class ExtensionSearch {
     overwrites: boolean,
     at: number,
   ): CandidateLinearization {
-    const { taken } = id === null ? from : withTaken(from, id)
+    const { appliedIds } = id === null ? from : withAppliedId(from, id)
     return {
       ...withPastValue(from, from.state, at),
       state,
-      taken,
+      appliedIds,
       overwrittenAt: overwrites ? at : from.overwrittenAt,
     }
   }
@@ -470,22 +482,25 @@ function relevantAbandoned(
   abandoned: readonly PendingOperation[],
   pending: readonly PendingOperation[],
 ): PendingOperation[] {
-  const isSwap = ({ effect }: PendingOperation) => effect.needs !== undefined
+  const isSwap = ({ effect }: PendingOperation) => effect.valueRead !== undefined
   let useful = abandoned.filter((operation) => !isSwap(operation))
   if (useful.length === abandoned.length || pending.some(mayFindAnything)) return [...abandoned]
-  const needed = new Set(pending.map(({ effect }) => effect.needs))
+  const needed = new Set(pending.map(({ effect }) => effect.valueRead))
   for (;;) {
-    const more = abandoned.filter((operation) => !isSwap(operation) || needed.has(operation.effect.sets))
+    const more = abandoned.filter(
+      (operation) => !isSwap(operation) || needed.has(operation.effect.valueWritten),
+    )
     if (more.length === useful.length) return useful
     useful = more
-    for (const { effect } of useful) needed.add(effect.needs)
+    for (const { effect } of useful) needed.add(effect.valueRead)
   }
 }
 
 const isReader = ({ command, effect }: PendingOperation): boolean =>
-  effect.sets === undefined || command.kind === 'CompareAndSet'
+  effect.valueWritten === undefined || command.kind === 'CompareAndSet'
 
-const mayFindAnything = (operation: PendingOperation): boolean => isReader(operation) && !operation.foreseen
+const mayFindAnything = (operation: PendingOperation): boolean =>
+  isReader(operation) && !operation.isResultKnown
 
 /** Returns the result that a command gets when its key holds `value`. */
 function resultForValue(command: KeyValueCommand, value: StoredKeyValue): CommandResult {
@@ -495,14 +510,14 @@ function resultForValue(command: KeyValueCommand, value: StoredKeyValue): Comman
 }
 
 const isSameEffect = (a: KeyValueAccess, b: KeyValueAccess): boolean =>
-  a.needs === b.needs && a.sets === b.sets
+  a.valueRead === b.valueRead && a.valueWritten === b.valueWritten
 
-function withTaken(from: CandidateLinearization, id: number): CandidateLinearization {
-  return { ...from, taken: [...from.taken, id].sort((a, b) => a - b) }
+function withAppliedId(from: CandidateLinearization, id: number): CandidateLinearization {
+  return { ...from, appliedIds: [...from.appliedIds, id].sort((a, b) => a - b) }
 }
 
-function withoutTaken(from: CandidateLinearization, id: number): CandidateLinearization {
-  return { ...from, taken: from.taken.filter((other) => other !== id) }
+function withoutAppliedId(from: CandidateLinearization, id: number): CandidateLinearization {
+  return { ...from, appliedIds: from.appliedIds.filter((other) => other !== id) }
 }
 
 function withPastValue(
@@ -510,11 +525,11 @@ function withPastValue(
   value: StoredKeyValue,
   until: number,
 ): CandidateLinearization {
-  const before = from.held.find((other) => other.value === value)
+  const before = from.pastValues.find((other) => other.value === value)
   if (before !== undefined && before.until >= until) return from
-  const others = from.held.filter((other) => other !== before)
+  const others = from.pastValues.filter((other) => other !== before)
   // Keep the values sorted so that equal possibilities serialize identically.
   const after = others.findIndex((other) => (other.value ?? '') > (value ?? ''))
   const at = after === -1 ? others.length : after
-  return { ...from, held: [...others.slice(0, at), { value, until }, ...others.slice(at)] }
+  return { ...from, pastValues: [...others.slice(0, at), { value, until }, ...others.slice(at)] }
 }

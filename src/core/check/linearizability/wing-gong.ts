@@ -91,10 +91,16 @@ class WingGongSearch<S extends TimedKeyOperation> {
     this.operations = operations
     this.maxSteps = maxSteps
     const idOf = (value: InitialKeyValue) => this.idOf(value)
-    const need = ({ needs }: S) =>
-      needs === undefined ? ANYTHING : needs === UNMATCHABLE_VALUE_SENTINEL ? NO_STATE : idOf(needs)
+    const need = ({ valueRead }: S) =>
+      valueRead === undefined
+        ? ANYTHING
+        : valueRead === UNMATCHABLE_VALUE_SENTINEL
+          ? NO_STATE
+          : idOf(valueRead)
     this.needs = Int32Array.from(operations, need)
-    this.sets = Int32Array.from(operations, ({ sets }) => (sets === undefined ? NOTHING : idOf(sets)))
+    this.sets = Int32Array.from(operations, ({ valueWritten }) =>
+      valueWritten === undefined ? NOTHING : idOf(valueWritten),
+    )
     this.end = 2 * operations.length
     this.positions = Float64Array.from(operations.flatMap(({ invoked, answered }) => [invoked, answered]))
     this.next = new Int32Array(this.end + 1).fill(this.end)

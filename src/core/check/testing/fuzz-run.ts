@@ -223,6 +223,6 @@ function pick(world: World, kind: Intervention['kind'], a: number): ServerId {
 }
 
 function messageOf(world: World, b: number): MessageId | undefined {
-  const flights = world.network.flights.all()
+  const flights = world.network.inFlight.all()
   return flights[b % Math.max(1, flights.length)]?.name
 }

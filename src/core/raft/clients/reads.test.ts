@@ -369,7 +369,7 @@ describe('lease reads (Thesis §6.4.1)', () => {
     bench.receive({ ...buildRequestVote({ term: 5, log: '44' }), transfer: true }).wait(200_000)
     bench.receive(voteFrom(3, 6)).clearEffects().receive(buildClientRequest(9))
     acknowledgeEntries(bench, 2)
-    expect(bench.server).toMatchObject({ role: 'leader', currentTerm: 6, leaseOver: false })
+    expect(bench.server).toMatchObject({ role: 'leader', currentTerm: 6, isLeaseDisabled: false })
     expect(left(heartbeatRound(bench, 2))).toBe(150_000)
   })
 

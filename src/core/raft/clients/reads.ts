@@ -134,7 +134,7 @@ const hasMajorityLease = (server: Server, { now, settings }: RaftContext): boole
  * if that time is in the future.
  */
 export function leaseExpiryTime(server: Server, settings: RaftSettings, now: Micros): Micros {
-  if (server.leaseOver) return now
+  if (server.isLeaseDisabled) return now
   const { id } = server
   const sentAt = (voter: ServerId) => (voter === id ? now : (findPeer(server, voter)?.ackedSentAt ?? 0))
   const since = highestValueReachedByQuorum(

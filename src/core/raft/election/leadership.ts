@@ -25,8 +25,8 @@ export function becomeLeader(server: Server, context: RaftContext): void {
   server.leaderId = server.id
   server.electionDue = NEVER
   server.lastRpcId = 0
-  server.heldBack = logIndex(0)
-  server.leaseOver = false
+  server.lastReportedHeldIndex = logIndex(0)
+  server.isLeaseDisabled = false
   resetPeers(server)
   for (const peer of server.peers) peer.heardAt = context.now
   scheduleQuorumCheck(server, context)

@@ -96,10 +96,10 @@ describe('leadership transfer (Thesis §3.10)', () => {
     ['while another is under way', transfer(leading(), 2).clearEffects(), 3, 'UnderWay'],
     ['while the same one is under way', transfer(leading(), 2).clearEffects(), 2, 'UnderWay'],
   ])('is refused %s', (_, bench, to, why) => {
-    const { transfer: was, leaseOver } = bench.server
+    const { transfer: was, isLeaseDisabled } = bench.server
     expect(transfer(bench, to).sent('TimeoutNow')).toEqual([])
     expect(bench.factsOfKind('TransferRefused')).toMatchObject([{ to, why }])
-    expect(bench.server).toMatchObject({ transfer: was, leaseOver })
+    expect(bench.server).toMatchObject({ transfer: was, isLeaseDisabled })
   })
 
   it('is refused to a learner (Thesis §4.2.1)', () => {

@@ -22,7 +22,7 @@ export function startLeadershipTransfer(server: Server, to: ServerId, context: R
   }
   server.transfer = { to, due: (now + settings.electionTimeoutMax) as Micros, told: false }
   // Thesis §6.4.1: voters will not wait for the lease to end in this election.
-  server.leaseOver = true
+  server.isLeaseDisabled = true
   const behind = peer.matchIndex < server.log.length
   out.fact({ kind: 'TransferStarted', server: id, rule: 'D 3.10', to, behind })
   if (behind) peer.sendReason = 'StillBehind'

@@ -86,11 +86,11 @@ export interface Server extends PersistentState {
    * The last log index for which the leader reported that it cannot yet commit an entry from an earlier term
    * (§5.4.2). Prevents repeating that report.
    */
-  heldBack: LogIndex
+  lastReportedHeldIndex: LogIndex
   /** When the leader next checks that a majority is still responding (Thesis §6.2). */
   quorumDue: Micros
   /** Whether a leadership transfer has disabled lease reads for the rest of the term (Thesis §6.4.1). */
-  leaseOver: boolean
+  isLeaseDisabled: boolean
   /**
    * When the leader will send the commands that it is batching, or `NEVER`. The batch starts at index
    * `batchFrom`.
@@ -230,9 +230,9 @@ export function startServer(id: ServerId, first: ConfigurationWithLogIndex, disk
     compactDue: NEVER,
     incoming: null,
     lastRpcId: 0,
-    heldBack: logIndex(0),
+    lastReportedHeldIndex: logIndex(0),
     quorumDue: NEVER,
-    leaseOver: false,
+    isLeaseDisabled: false,
     batchDue: NEVER,
     batchFrom: logIndex(0),
     transfer: null,

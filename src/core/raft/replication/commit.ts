@@ -22,8 +22,8 @@ export function advanceCommitIndex(server: Server, context: RaftContext): void {
   if (index <= commitIndex) return
   const entryTerm = termAt(log, index)
   if (entryTerm !== term && !triggerBugIfEnabled(server, 'commitOldTerms', context)) {
-    if (index === server.heldBack) return
-    server.heldBack = index
+    if (index === server.lastReportedHeldIndex) return
+    server.lastReportedHeldIndex = index
     const by = storedBy(server, index, context)
     context.out.fact({ kind: 'CommitHeld', server: id, rule: '§5.4.2', index, entryTerm, term, ...by })
     return

@@ -60,7 +60,7 @@ export class Run {
 
   /** Recovers from a failure with a new worker and remounted views, at the same scenario and position. */
   restart(): void {
-    const { frame, scenario, restarts } = this.state.getState()
+    const { frame, scenario, restartCount } = this.state.getState()
     // The displayed frame may predate the last edit.
     const isCurrent = frame !== null && this.isCurrentFrame(frame)
     const position = isCurrent
@@ -70,7 +70,7 @@ export class Run {
     this.state.setState({
       ...INITIAL_TOOL_STATE,
       status: { kind: 'starting' },
-      restarts: restarts + 1,
+      restartCount: restartCount + 1,
       frame: null,
       playing: false,
       selection: null,
@@ -172,7 +172,7 @@ export class Run {
   }
 }
 
-const INITIAL_TOOL_STATE = { tool: 'select', groups: [], strayed: null } as const
+const INITIAL_TOOL_STATE = { tool: 'select', draftPartition: [], replayMismatchWarning: null } as const
 
 /** Converts a scenario's saved view to a position that the player can seek to. */
 export const viewStateToSeekPosition = ({ at, skip }: ScenarioViewState): Position => ({

@@ -23,7 +23,7 @@ export type ClusterDiagramTool =
 export interface RunState extends EditHistory {
   readonly status: RunStatus
   /** The number of restarts after a failure. Views remount when it changes. */
-  readonly restarts: number
+  readonly restartCount: number
   /** Whether the scenario was edited since it was opened. */
   readonly edited: boolean
   /** The displayed frame; `null` until the worker's first response. */
@@ -37,12 +37,12 @@ export interface RunState extends EditHistory {
    * The network partition that the user is setting up but has not applied: each server's group number,
    * indexed by ID − 1.
    */
-  readonly groups: readonly number[]
+  readonly draftPartition: readonly number[]
   /**
    * A warning that a shared scenario replays differently in this browser than it did for its author, or
    * `null`.
    */
-  readonly strayed: string | null
+  readonly replayMismatchWarning: string | null
   /** Whether the probability curve is shown above the timeline. */
   readonly showsProbabilityCurve: boolean
 }
@@ -51,14 +51,14 @@ export interface RunState extends EditHistory {
 export const createInitialRunState = (scenario: Scenario): RunState => ({
   ...createEditHistory(scenario),
   status: { kind: 'starting' },
-  restarts: 0,
+  restartCount: 0,
   edited: false,
   frame: null,
   playing: true,
   slowdown: scenario.view.slowdown ?? 10,
   selection: null,
   tool: 'select',
-  groups: [],
-  strayed: null,
+  draftPartition: [],
+  replayMismatchWarning: null,
   showsProbabilityCurve: false,
 })

@@ -147,14 +147,14 @@ function SpeakerControls({
       remote('presentation.blank'),
     ],
   })
-  const { stepNumber, stepCount, isBlank, isSuspended, isAnswered, question } = status
+  const { stepNumber, stepCount, isBlank, isSuspended, isAnswerRevealed, question } = status
   return (
     <footer className="speaker-controls">
       <CommandButton command="presentation.back">
         <ChevronLeft aria-hidden="true" /> {isSuspended ? 'Back to the lecture' : 'Back'}
       </CommandButton>
       <CommandButton command="presentation.next" variant="primary">
-        {question !== '' && !isAnswered && !isSuspended ? 'Answer' : 'Next'}{' '}
+        {question !== '' && !isAnswerRevealed && !isSuspended ? 'Answer' : 'Next'}{' '}
         <ChevronRight aria-hidden="true" />
       </CommandButton>
       <CommandButton command="presentation.blank" aria-pressed={isBlank}>

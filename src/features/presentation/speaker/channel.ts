@@ -18,7 +18,7 @@ export interface PresentationStatus {
   /** The text of the current tour step. */
   readonly text: string
   readonly question: string
-  readonly isAnswered: boolean
+  readonly isAnswerRevealed: boolean
   readonly notes: string
   /**
    * A preview of the next tour step: its text, or the title of the section that it starts. Empty at the last

@@ -93,7 +93,7 @@ function connectSpeakerWindow(run: Run, onConnect: () => void): () => void {
 
 function getStatus(run: Run, position: PresentationStatus['position']): Omit<PresentationStatus, 'scenario'> {
   const tour = getTourStore(run).getState()
-  const { entries, index, isAnswered } = tour
+  const { entries, index, isAnswerRevealed } = tour
   const { text = '', question = null, notes = '' } = entries[index]?.step ?? {}
   const part = getCurrentTourPart(tour)
   const next = entries[index + 1]
@@ -104,7 +104,7 @@ function getStatus(run: Run, position: PresentationStatus['position']): Omit<Pre
     stepCount: entries.length,
     text,
     question: question === null || question.kind === 'do' ? '' : question.text,
-    isAnswered,
+    isAnswerRevealed,
     notes: [part.notes, notes].filter(Boolean).join('\n\n'),
     next: next === undefined ? '' : next.part === part ? next.step.text : `**${next.part.title}**`,
     isSuspended: isTourSuspended(run, tour) || activeComparison() !== null,

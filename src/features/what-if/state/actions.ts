@@ -11,11 +11,11 @@ import { endComparison, showToast } from '../../../services/ui-state/ui-store.ts
 import type { RunComparison } from './comparison.ts'
 
 /** Ends the what-if comparison and restores the playback position and selection from when it started. */
-export function cancelRunComparison({ original, begun }: RunComparison): void {
+export function cancelRunComparison({ original, initialView }: RunComparison): void {
   pausePlayback(original)
-  setSelection(original, begun.selection)
+  setSelection(original, initialView.selection)
   endComparison()
-  void original.player.seek(viewStateToSeekPosition(begun))
+  void original.player.seek(viewStateToSeekPosition(initialView))
 }
 
 /** Ends the what-if comparison and discards its changes, staying at the current playback position. */

@@ -78,7 +78,7 @@ afterEach(() => {
 
 async function compareWithS1Isolated(scenario: Scenario): Promise<RunComparison> {
   const original = await runOf(scenario)
-  open = startRunComparison(original, { act: { kind: 'Isolate', server: serverId(1) } }, port)
+  open = startRunComparison(original, { intervention: { kind: 'Isolate', server: serverId(1) } }, port)
   await settle()
   return open
 }
@@ -122,7 +122,7 @@ function statesAt({ scenario }: RunState, ms: number) {
       JSON.stringify([term, command]),
     ),
   )
-  const flights = network.flights.all().map(({ name, message, sentAt, at }) => ({
+  const flights = network.inFlight.all().map(({ name, message, sentAt, at }) => ({
     name,
     text: JSON.stringify([{ ...message, rpcId: 0 }, sentAt, at]),
   }))

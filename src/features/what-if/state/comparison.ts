@@ -21,7 +21,7 @@ export interface RunComparison {
   readonly variant: Run
   readonly differences: StoreApi<RunDifferencesSoFar>
   /** The playback position and selection when the comparison started, restored if it is canceled. */
-  readonly begun: ScenarioViewState
+  readonly initialView: ScenarioViewState
   /** The what-if run's scenario before any edits, serialized on one line. */
   readonly serializedInitialScenario: string
   close(): void
@@ -41,10 +41,14 @@ export function startRunComparison(
   const { scenario, frame, playing, slowdown } = original.state.getState()
   const initialScenario = { ...(whatIf.scenario ?? scenario), stops: [], view }
   const variant = new Run(initialScenario)
-  const { opened, edits, begun } = whatIf.before ?? {
-    opened: serializeScenarioCompact(initialScenario),
+  const {
+    serializedInitialScenario: opened,
+    edits,
+    initialView,
+  } = whatIf.savedState ?? {
+    serializedInitialScenario: serializeScenarioCompact(initialScenario),
     edits: null,
-    begun: view,
+    initialView: view,
   }
   if (edits !== null) void variant.open(edits.scenario, edits)
   variant.keepsLaterInterventions = true
@@ -52,7 +56,7 @@ export function startRunComparison(
   const canReuseFrame = frame !== null && edits === null && original.isCurrentFrame(frame)
   variant.state.setState({ playing, slowdown, ...(canReuseFrame && { frame: { ...frame, epoch: 0 } }) })
   variant.player.follow(sharedClock(original, variant))
-  if (whatIf.act !== undefined) addIntervention(variant, whatIf.act)
+  if (whatIf.intervention !== undefined) addIntervention(variant, whatIf.intervention)
   variant.player.start()
   variant.start(makePort)
   const { differences, stop } = trackRunDifferences(original, variant)
@@ -67,14 +71,14 @@ export function startRunComparison(
   // After a reload, a lesson opens at its step, so seek to the saved position.
   if (edits !== null && edits.scenario.view.at !== view.at)
     void original.player.seek(viewStateToSeekPosition(edits.scenario.view))
-  if (whatIf.plays === true) setPlaying(original, true)
+  if (whatIf.autoplay === true) setPlaying(original, true)
   if (whatIf.until !== undefined)
     void original.player.playTo(positionAt(whatIf.until), playbackDurationMs(whatIf.until - view.at))
   return {
     original,
     variant,
     differences,
-    begun,
+    initialView,
     serializedInitialScenario: opened,
     close() {
       for (const cleanup of cleanups) cleanup()

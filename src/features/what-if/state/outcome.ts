@@ -138,10 +138,10 @@ function largestDifference(
 ): ServerValueInComparedRuns | null {
   const all = servers.map((state) => ({
     server: state.id,
-    here: measureOf(state),
-    there: measureOf(others[state.id - 1] ?? state),
+    inThisRun: measureOf(state),
+    inOtherRun: measureOf(others[state.id - 1] ?? state),
   }))
-  const distance = ({ here, there }: ServerValueInComparedRuns) => Math.abs(here - there)
+  const distance = ({ inThisRun, inOtherRun }: ServerValueInComparedRuns) => Math.abs(inThisRun - inOtherRun)
   const found = all.toSorted((a, b) => distance(b) - distance(a))[0]
   return found === undefined || distance(found) === 0 ? null : found
 }

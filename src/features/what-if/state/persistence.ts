@@ -41,7 +41,7 @@ const currentLocationKey = (): string => `${getHistoryEntryScenarioId()} ${curre
  * function.
  */
 export function autosaveRunComparison(
-  { variant, serializedInitialScenario: opened, begun }: RunComparison,
+  { variant, serializedInitialScenario: opened, initialView }: RunComparison,
   { title }: ComparisonOptions,
 ): () => void {
   const save = () => {
@@ -50,7 +50,7 @@ export function autosaveRunComparison(
       place: currentLocationKey(),
       journal,
       view: getViewStateToSave(variant),
-      begun,
+      begun: initialView,
       title,
     }
     safeSessionStorage.set(COMPARISON_STORAGE_KEY, JSON.stringify(saved))
@@ -84,11 +84,14 @@ function clearSavedComparison(): void {
 export function restoreSavedRunComparison(): boolean {
   const saved = readSavedComparison()
   if (saved === null) return false
-  const { place, journal, view, begun, title } = saved
+  const { place, journal, view, begun: initialView, title } = saved
   const parsed = parseEditJournal(journal, view)
   if (place !== currentLocationKey() || !parsed.ok) return false
-  const [opened = ''] = journal.split('\n', 1)
-  startComparison({ ...(title !== undefined && { title }), before: { opened, edits: parsed.edits, begun } })
+  const [serializedInitialScenario = ''] = journal.split('\n', 1)
+  startComparison({
+    ...(title !== undefined && { title }),
+    savedState: { serializedInitialScenario, edits: parsed.edits, initialView },
+  })
   return true
 }
 

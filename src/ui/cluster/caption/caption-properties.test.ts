@@ -123,7 +123,7 @@ const CAPTION_ORACLES: readonly Oracle[] = [
       m.world.hosts.some(({ server }) => lastTerm(server.log) > entryOf(m).term),
   ],
   [/[Ee]ntr\w+ (?:\d+–)?(\d+) (?:is|are) committed/, (m, index) => m.committed.has(index)],
-  [/never to lose/, (m) => m.world.hosts.every(({ losses }) => losses === 0)],
+  [/never to lose/, (m) => m.world.hosts.every(({ diskFailureCount }) => diskFailureCount === 0)],
   [/so it must wait/, (m) => !m.committed.has(entryOf(m).index)],
   [
     /A majority has entry (\d+)/,
@@ -149,7 +149,7 @@ const CAPTION_ORACLES: readonly Oracle[] = [
 ]
 
 const isHeld = ({ self }: OracleContext, to: number) =>
-  self.writing.held.some(({ message }) => message.to === to)
+  self.writing.heldMessages.some(({ message }) => message.to === to)
 
 /** Oracles for event list rows, which describe the state just after their event. */
 const EVENT_ORACLES: readonly Oracle[] = [
@@ -159,7 +159,7 @@ const EVENT_ORACLES: readonly Oracle[] = [
   [/queued .*?for S(\d)/, isHeld],
   [
     /the reply is waiting|requests are waiting/,
-    (m) => m.sentTo.length === 0 && m.self.writing.held.length > 0,
+    (m) => m.sentTo.length === 0 && m.self.writing.heldMessages.length > 0,
   ],
   [/knows that S(\d) has all entries up to (\d+)/, (m, a, index) => agree(m, m.self, m.host(a), index)],
   [/ignored S(\d).* still counts/, (m, a) => countsLost(m, m.self, a)],

@@ -30,7 +30,7 @@ function play(untilMs: number, servers: number, ...faults: ScriptItem[]) {
     (world) => new RunChecker(world),
   )
   const lines: string[] = []
-  while (history.until() <= millis(untilMs)) {
+  while (history.nextEventTime() <= millis(untilMs)) {
     history.seek(history.world.events + 1)
     for (const fact of history.lastEvent?.facts ?? [])
       lines.push(formatEventSentenceAsText(describeFact(fact)))

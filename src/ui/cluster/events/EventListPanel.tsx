@@ -277,7 +277,7 @@ const EventRow = memo(function EventRow(props: EventRowProps) {
     <li
       className="events-row"
       data-tense={tense}
-      data-importance={sentence.weight}
+      data-importance={sentence.importance}
       data-latest={latest ? '' : undefined}
       aria-current={tense === 'now' ? 'step' : undefined}
     >

@@ -75,7 +75,7 @@ export function buildEventListSlice(
 ): EventListSlice {
   const currentEvent = frame.events - 1
   const passesFilter = ({ fact }: FactRecord): boolean =>
-    filter === 'all' || describeFactCached(fact).weight === 'notable'
+    filter === 'all' || describeFactCached(fact).importance === 'notable'
   const end = from === null ? upTo : Math.min(upTo, from + MAX_PINNED_FACTS)
   const past: EventListRow[] = []
   let first = end

@@ -112,7 +112,7 @@ function PropertyRow({ id, state }: { id: SafetyPropertyId; state: SafetyPropert
   const run = useRun()
   const { name, statement, section } = SAFETY_PROPERTY_TEXT[id]
   return (
-    <li data-state={state.kind} data-guaranteed={state.kind === 'broken' ? state.promised : undefined}>
+    <li data-state={state.kind} data-guaranteed={state.kind === 'broken' ? state.isGuaranteed : undefined}>
       <span className="safety-state">
         <span aria-hidden="true">{STATUS_SYMBOLS[state.kind]}</span>
         {state.kind === 'broken' ? 'violated' : state.kind}

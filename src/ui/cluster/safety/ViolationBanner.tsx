@@ -32,7 +32,7 @@ export function ViolationBanner() {
   const frame = useRunState((state) => state.frame)
   const tour = useTour((state) => state)
   const canUndo = useRunState((state) => state.undoable.length > 0)
-  const replayMismatch = useRunState((state) => state.strayed)
+  const replayMismatch = useRunState((state) => state.replayMismatchWarning)
   const presenting = useUiState(isPresenting)
   const playing = useRunState((state) => state.playing)
   if (frame === null || (frame.end === null && frame.violation === null)) {

@@ -84,7 +84,9 @@ function StageContent({ isLesson, sideBySide, safetyChip }: Required<Props>) {
   const servers = useRunState(({ frame, scenario }) => frame?.servers.length ?? scenario.servers)
   const presenting = useUiState(isPresenting)
   const hasSelected = useRunState(({ selection }) => selection?.kind === 'server')
-  const hasEnded = useRunState(({ frame, strayed }) => (frame?.end ?? strayed) !== null)
+  const hasEnded = useRunState(
+    ({ frame, replayMismatchWarning }) => (frame?.end ?? replayMismatchWarning) !== null,
+  )
   const narrow = size.width < NARROW_STAGE_WIDTH_PX
   const [chipsHeight, setChipsHeight] = useState(0)
   const chipRows = useRunState((state) => {

@@ -125,11 +125,11 @@ function checkChipsAndStatus(run: OracleRun, check: Check): VoterSets {
 
 function checkWinners(run: OracleRun, check: Check): void {
   const { world } = run
-  const candidacies = forecastElections(world.setup, world.snapshot())
-  const headline = describeElectionWinners(candidacies)
+  const electionForecasts = forecastElections(world.setup, world.snapshot())
+  const headline = describeElectionWinners(electionForecasts)
   if (headline.startsWith('No server can')) check('no winner', !electsAnybody(run), headline)
   const replayed = run.random.pick(world.ids())
-  for (const candidacy of candidacies) {
+  for (const candidacy of electionForecasts) {
     const { server: id } = candidacy
     const host = run.host(id)
     const text = `S${id} ${describeElectionForecast(candidacy)}`
@@ -151,7 +151,7 @@ function checkProgress(run: OracleRun, check: Check, members: VoterSets): void {
   const text = textOf(explainWhetherClusterCanProgress(answer))
   const hasNew = ({ commits }: OracleRun) =>
     [...commits.values()].flat().some(({ command }) => command.kind === 'Put' && command.key === 'new')
-  if (answer.found !== null) check('progress', hasNew(run.replay(answer.found.future)), text)
+  if (answer.recoveryPlan !== null) check('progress', hasNew(run.replay(answer.recoveryPlan.future)), text)
   if (text.startsWith('Not now')) {
     const future = run.fork()
     for (const server of run.world.ids())
@@ -159,7 +159,7 @@ function checkProgress(run: OracleRun, check: Check, members: VoterSets): void {
     future.play(700)
     check('no progress', !hasNew(future), text)
   }
-  checkExplanation(run, check, members, text, answer.found)
+  checkExplanation(run, check, members, text, answer.recoveryPlan)
 }
 
 function checkCommit(run: OracleRun, check: Check, members: VoterSets): void {
@@ -185,9 +185,9 @@ function checkCommit(run: OracleRun, check: Check, members: VoterSets): void {
     const stores = (id: ServerId) => has(run.host(id).disk.log, entry) && has(run.host(id).server.log, entry)
     check('stored count', isCountRight(text, members, stores), text)
     check('on a majority', text.includes(': a majority') === isMajority(members, stores), text)
-    if (answer.found !== null)
-      check('gets committed', run.replay(answer.found.future).isCommitted(entry), text)
-    checkExplanation(run, check, members, text, answer.found)
+    if (answer.recoveryPlan !== null)
+      check('gets committed', run.replay(answer.recoveryPlan.future).isCommitted(entry), text)
+    checkExplanation(run, check, members, text, answer.recoveryPlan)
   }
 }
 
@@ -199,8 +199,8 @@ function checkLoss(run: OracleRun, check: Check): void {
   if (text.includes('it is committed')) check('is committed', run.isCommitted(entry), text)
   if (text.includes('Another entry')) check('is replaced', run.isReplaced(entry), text)
   if (/^No[.,]/.test(text)) check('never lost', !attack(run).isReplaced(entry), text)
-  if (answer.found === null) return
-  check('gets lost', run.replay(answer.found.future).isReplaced(entry), text)
+  if (answer.lossExample === null) return
+  check('gets lost', run.replay(answer.lossExample.future).isReplaced(entry), text)
   check(
     'winner lacks it',
     idsIn(text).every((id) => !has(run.host(id).server.log, entry)),
@@ -226,9 +226,10 @@ function checkExplanation(
   for (const id of named(/the leader, (S\d), cannot/))
     check('leader cut off', isRunningLeader(run.host(id)) && !run.reachesMajority(id), text)
   for (const id of named(/majority\. ([^.]+) can, but/)) check('connected', run.reachesMajority(id), text)
-  for (const id of named(/that (S\d) has lost/)) check('lost entries', run.host(id).losses > 0, text)
+  for (const id of named(/that (S\d) has lost/))
+    check('lost entries', run.host(id).diskFailureCount > 0, text)
   for (const id of named(/Messages from (.+?) are waiting/))
-    check('disk', run.host(id).writing.held.length > 0, text)
+    check('disk', run.host(id).writing.heldMessages.length > 0, text)
   const remedy = /One way[^.]+/.exec(text)?.[0] ?? ''
   for (const { act } of found?.future.script ?? [])
     if (act.kind !== 'Command')
@@ -451,7 +452,7 @@ function randomIntervention({ world, random }: OracleRun, disksLoseData: boolean
   } as const
   const restart = { kind: 'Restart', server: prefer(({ up }) => !up) } as const
   const resume = { kind: 'Resume', server: prefer(({ paused }) => paused) } as const
-  const message = world.network.flights.peek()?.name
+  const message = world.network.inFlight.peek()?.name
   return random.pick<Intervention>([
     ...[put, put, put, put, put, restart, restart, restart, resume, resume],
     { kind: 'Heal' },

@@ -46,8 +46,8 @@ export function LiveClusterDiagram({ layout, minFontSize, isLesson, sideBySide }
   const servers = useRunState(useServersSelectorIgnoringTimers())
   const cuts = useRunState(({ frame }) => frame?.cuts)
   const selection = useRunState((state) => state.selection)
-  const groups = useRunState((state) => state.groups)
-  const chosen = useTour((tour) => (isServerChoiceQuestion(tour) ? tour.chosen : NO_SERVERS))
+  const groups = useRunState((state) => state.draftPartition)
+  const chosen = useTour((tour) => (isServerChoiceQuestion(tour) ? tour.chosenAnswers : NO_SERVERS))
   const targets = useHighlightTargets()
   // Side-by-side stages have no caption, so nothing is highlighted.
   const highlights = sideBySide === null ? targets : NO_TARGETS

@@ -178,7 +178,7 @@ function SelectedMessage() {
 /** Shows the groups chosen so far, and a button that applies the partition. */
 function PartitionControls() {
   const run = useRun()
-  const groups = useRunState((state) => state.groups)
+  const groups = useRunState((state) => state.draftPartition)
   const chosen = toPartitionGroups(groups)
   const text =
     chosen === null
