@@ -217,10 +217,9 @@ function GuessForm({ board, cell, guess, onChange }: GuessFormProps) {
 const Choice = ({ title, children }: { title: string; children: React.ReactNode }) => (
   <section>
     <h2>{title}</h2>
-    {/* biome-ignore lint/a11y/useSemanticElements: a fieldset is for forms. */}
-    <div className="board-actions" role="group" aria-label={title}>
+    <fieldset className="board-actions" aria-label={title}>
       {children}
-    </div>
+    </fieldset>
   </section>
 )
 

@@ -31,12 +31,7 @@ export function LogEntryToolbar({ board, cell, onChange }: Props) {
   if (cell === null) return <p className="board-bar">Select a cell to change it.</p>
   const term = board[cell.server - 1]?.log[cell.index - 1]
   return (
-    // biome-ignore lint/a11y/useSemanticElements: a fieldset is for forms.
-    <div
-      className="board-bar"
-      role="group"
-      aria-label={`Entry ${cell.index} of ${formatNodeName(cell.server)}`}
-    >
+    <fieldset className="board-bar" aria-label={`Entry ${cell.index} of ${formatNodeName(cell.server)}`}>
       <span>
         {formatNodeName(cell.server)}, entry {cell.index}: term
       </span>
@@ -65,7 +60,7 @@ export function LogEntryToolbar({ board, cell, onChange }: Props) {
           <Trash2 aria-hidden="true" />
         </Button>
       </span>
-    </div>
+    </fieldset>
   )
 }
 
