@@ -42,7 +42,7 @@ test('a tour can be written, reordered, saved, played and shared', async ({ page
   await addStep(page, 'S3 leads.')
   await clickControl(page, 'Next intervention')
   await addStep(page, 'S3 has crashed.')
-  await editor(page).getByLabel('Notes for you').fill('Ask the hall first.')
+  await editor(page).getByLabel('Notes for you').fill('Ask the audience first.')
   await editor(page).getByLabel('Kind of question').selectOption('Who can win an election now?')
   await clickControl(page, 'Next election')
   await addStep(page, 'S1 leads now.')

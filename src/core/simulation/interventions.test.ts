@@ -78,8 +78,8 @@ describe('link cuts', () => {
 
   it('accumulate and can be restored individually or all at once', () => {
     const cut = (from: number, to: number) => scriptItemAt(2, { kind: 'Cut', from, to })
-    const mend = scriptItemAt(4, { kind: 'Mend', from: 1, to: 2 })
-    const { world } = run([cut(1, 2), cut(2, 3), mend]).until(5)
+    const repair = scriptItemAt(4, { kind: 'Mend', from: 1, to: 2 })
+    const { world } = run([cut(1, 2), cut(2, 3), repair]).until(5)
     expect([world.network.isCut(1, 2), world.network.isCut(2, 3)]).toEqual([false, true])
     expect(
       run([cut(1, 2), cut(2, 3), scriptItemAt(4, heal)])

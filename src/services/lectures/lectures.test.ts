@@ -45,12 +45,12 @@ test('every change survives a reload', async () => {
   updateLecture(id, { name: 'Week 6' })
   moveLecturePart(id, 2, -1)
   addLecturePart(id, part('d'))
-  updateLecturePart(id, 0, { ...part('a'), notes: 'Ask the hall.' })
+  updateLecturePart(id, 0, { ...part('a'), notes: 'Ask the audience.' })
   await reload()
   expect(idsIn(id)).toBe('a,c,b,d')
   expect(findSaved(id)?.lecture).toMatchObject({
     name: 'Week 6',
-    parts: [{ notes: 'Ask the hall.' }, {}, {}, {}],
+    parts: [{ notes: 'Ask the audience.' }, {}, {}, {}],
   })
 })
 
