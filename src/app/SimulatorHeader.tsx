@@ -1,17 +1,19 @@
 import { Keyboard, LibraryBig, Moon, Presentation, Scale, Sun, TriangleAlert } from 'lucide-react'
+import type { Run } from '../engine/client/run/run.ts'
 import { countUnsafeSettings, describeActiveUnsafeVariants } from '../services/actions/settings.ts'
 import { formatScenarioTitle } from '../services/persistence/names.ts'
 import { navigate } from '../services/routing/navigation.ts'
 import { COURSE_URL_FRAGMENT } from '../services/routing/routes.ts'
-import { openDialog } from '../services/ui-state/ui-store.ts'
 import { Button } from '../ui/components/Button.tsx'
 import { CommandButton } from '../ui/components/CommandButton.tsx'
 import { ToastRegion } from '../ui/components/ToastRegion.tsx'
-import { useRunState } from '../ui/hooks/run-context.ts'
+import { executeUiCommand } from '../ui/extensions/command-table.ts'
+import { useRun, useRunState } from '../ui/hooks/run-context.ts'
 import '../ui/workspace/header.css'
 
 /** The simulator's title bar: logo, scenario name, toasts and main navigation. */
 export function SimulatorHeader() {
+  const run = useRun()
   const name = useRunState(({ scenario }) => scenario.name)
   const edited = useRunState((state) => state.edited)
   const isUnsafe = useRunState((state) => countUnsafeSettings(state) > 0)
@@ -27,7 +29,7 @@ export function SimulatorHeader() {
       <button
         type="button"
         className="header-name"
-        onClick={() => openDialog('scenarios')}
+        onClick={() => executeUiCommand(run, 'dialog.scenarios')}
         title="Rename, or open another scenario"
       >
         {formatScenarioTitle(name)}
@@ -60,7 +62,7 @@ export function SimulatorHeader() {
           <Sun className="header-sun" aria-hidden="true" />
           <Moon className="header-moon" aria-hidden="true" />
         </CommandButton>
-        <CommandButton command="dialog.keys" variant="quiet" className="header-wide" label="Keys">
+        <CommandButton command="dialog.shortcuts" variant="quiet" className="header-wide" label="Keys">
           <Keyboard aria-hidden="true" />
         </CommandButton>
         <CommandButton command="presentation.toggle" className="header-present" aria-label="Present">
@@ -78,13 +80,14 @@ export function SimulatorHeader() {
 }
 
 /** Opens the Rules dialog, scrolled to the first Raft rule that the user has deliberately broken. */
-function showBrokenRules(): void {
-  openDialog('rules')
+function showBrokenRules(run: Run): void {
+  executeUiCommand(run, 'dialog.rules')
   document.querySelector('.breakable .setting.unsafe')?.scrollIntoView({ block: 'center' })
 }
 
 /** A header button that lists the Raft rules broken by the current settings, and opens the Rules dialog. */
 function BrokenRulesBadge() {
+  const run = useRun()
   const names = useRunState(describeActiveUnsafeVariants).split('\n')
   const count = names.length === 1 ? '1 rule broken' : `${names.length} rules broken`
   const nameList = names.join(', ')
@@ -94,7 +97,7 @@ function BrokenRulesBadge() {
       className="header-unsafe"
       aria-label={`Unsafe, ${count}: ${nameList}`}
       title={['Raft’s promises may not hold:', ...names].join('\n')}
-      onClick={showBrokenRules}
+      onClick={() => showBrokenRules(run)}
     >
       <TriangleAlert aria-hidden="true" />
       <span className="header-unsafe-wide">

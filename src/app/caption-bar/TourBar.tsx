@@ -56,7 +56,7 @@ export function TourBar() {
             <CornerUpLeft aria-hidden="true" />
           </Button>
         )}
-        <CommandButton command="dialog.stops" variant="quiet" iconOnly>
+        <CommandButton command="dialog.tourEditor" variant="quiet" iconOnly>
           <Pencil aria-hidden="true" />
         </CommandButton>
         <Button variant="quiet" label="Close the story" onClick={() => leaveTour(run)}>

@@ -8,7 +8,7 @@ import { useRun } from '../../ui/hooks/run-context.ts'
 /** Button that opens the dialog for searching for a safety violation. */
 export function FindViolationButton() {
   return (
-    <CommandButton command="dialog.find" small>
+    <CommandButton command="dialog.findViolation" small>
       <Radar aria-hidden="true" /> Find a violation
     </CommandButton>
   )

@@ -5,7 +5,7 @@ import { FindViolationDialog } from './FindViolationDialog.tsx'
 
 /** Registers the dialog and buttons that search for a safety violation and explain it. */
 export const counterexampleFeatureModule: FeatureModule = {
-  commands: [createDialogCommand('find', 'Find a violation', { key: 'f', order: 20 })],
-  dialogs: { find: FindViolationDialog },
+  commands: [createDialogCommand('findViolation', 'Find a violation', { key: 'f', order: 20 })],
+  dialogs: { findViolation: FindViolationDialog },
   slots: { safetyActions: FindViolationButton, violationActions: ExplainViolationButton },
 }

@@ -69,7 +69,7 @@ beforeEach(() => {
   resetViolationSearch(run)
   workers = stubWorkers()
   stubCoreCount(4)
-  openDialog('find')
+  openDialog('findViolation')
 })
 
 describe('counterexample search', () => {

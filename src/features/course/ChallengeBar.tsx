@@ -2,8 +2,8 @@ import { Check, X } from 'lucide-react'
 import { useStore } from 'zustand'
 import { navigate } from '../../services/routing/navigation.ts'
 import { COURSE_URL_FRAGMENT } from '../../services/routing/routes.ts'
-import { openDialog } from '../../services/ui-state/ui-store.ts'
 import { Button } from '../../ui/components/Button.tsx'
+import { CommandButton } from '../../ui/components/CommandButton.tsx'
 import { useRun } from '../../ui/hooks/run-context.ts'
 import { getChallengeStore, leaveChallenge, showNextChallengeHint } from './challenges.ts'
 import './challenge-bar.css'
@@ -33,7 +33,7 @@ export function ChallengeBar() {
       </div>
       {isSolved ? (
         <>
-          <Button onClick={() => openDialog('share')}>Share it</Button>
+          <CommandButton command="dialog.share">Share it</CommandButton>
           <Button variant="primary" onClick={() => navigate(`${COURSE_URL_FRAGMENT}/challenges`)}>
             Next challenge
           </Button>

@@ -4,6 +4,6 @@ import { KeyboardShortcutsDialog } from './KeyboardShortcutsDialog.tsx'
 
 /** Registers the dialog that lists the keyboard shortcuts. */
 export const helpFeatureModule: FeatureModule = {
-  commands: [createDialogCommand('keys', 'Show this list', { key: '?', order: 60 })],
-  dialogs: { keys: KeyboardShortcutsDialog },
+  commands: [createDialogCommand('shortcuts', 'Show this list', { key: '?', order: 60 })],
+  dialogs: { shortcuts: KeyboardShortcutsDialog },
 }

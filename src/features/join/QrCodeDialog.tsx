@@ -176,13 +176,13 @@ function DenseCodeWarning({ length, onShowOriginal, onShowAnyway }: DenseCodeWar
 
 /** Shows the QR code dialog on pages that lack the app's usual dialog container, `ActiveDialog`. */
 export function StandaloneQrCodeDialog() {
-  const isOpen = useUiState(({ dialog }) => dialog === 'join')
+  const isOpen = useUiState(({ dialog }) => dialog === 'qrCode')
   return <ToastErrorBoundary onError={closeDialog}>{isOpen && <QrCodeDialog />}</ToastErrorBoundary>
 }
 
 /** Toolbar button that shows the QR code for the audience. */
 export const QrCodeButton = () => (
-  <CommandButton command="dialog.join" variant="quiet" className="join-button" label="Show a QR code">
+  <CommandButton command="dialog.qrCode" variant="quiet" className="join-button" label="Show a QR code">
     <QrCodeIcon aria-hidden="true" />
   </CommandButton>
 )

@@ -4,7 +4,7 @@ import { QrCodeButton, QrCodeDialog } from './QrCodeDialog.tsx'
 
 /** Registers the dialog and button for a QR code that lets an audience open the current page. */
 export const qrCodeFeatureModule: FeatureModule = {
-  commands: [createDialogCommand('join', 'Show a QR code of this moment', { key: 'q', order: 40 })],
-  dialogs: { join: QrCodeDialog },
+  commands: [createDialogCommand('qrCode', 'Show a QR code of this moment', { key: 'q', order: 40 })],
+  dialogs: { qrCode: QrCodeDialog },
   slots: { tourToolbar: QrCodeButton },
 }

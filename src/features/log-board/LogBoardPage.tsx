@@ -10,13 +10,13 @@ import { LOG_BOARD_URL_FRAGMENT, type RouteOfKind } from '../../services/routing
 import { copyTextToClipboard } from '../../services/sharing/share.ts'
 import {
   isPresenting,
-  openDialog,
   showToast,
   stopPresenting,
   togglePresenting,
   useUiState,
 } from '../../services/ui-state/ui-store.ts'
 import { Button } from '../../ui/components/Button.tsx'
+import { CommandButton } from '../../ui/components/CommandButton.tsx'
 import { CourseLayout } from '../../ui/course/CourseLayout.tsx'
 import { getShortcutHint } from '../../ui/extensions/command-table.ts'
 import { usePageTitle } from '../../ui/hooks/browser.ts'
@@ -120,9 +120,9 @@ function EditableBoard({ route }: { route: RouteOfKind<'board'> }) {
             <Button aria-expanded={isExportOpen} onClick={() => setExportOpen(!isExportOpen)}>
               Picture for a sheet
             </Button>
-            <Button label="Show a QR code" onClick={() => openDialog('join')}>
+            <CommandButton command="dialog.qrCode" hideShortcut label="Show a QR code">
               <QrCode aria-hidden="true" />
-            </Button>
+            </CommandButton>
           </div>
           {isExportOpen && <LogDiagramExport analysis={analysis} />}
         </section>

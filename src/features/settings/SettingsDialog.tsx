@@ -11,9 +11,9 @@ import {
   RAFT_RULE_SETTING_SECTIONS,
   type SettingsSection,
 } from '../../services/actions/settings.ts'
-import { openDialog } from '../../services/ui-state/ui-store.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { DialogFrame } from '../../ui/components/DialogFrame.tsx'
+import { executeUiCommand } from '../../ui/extensions/command-table.ts'
 import { FeatureSlot } from '../../ui/extensions/registry.ts'
 import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
 import { SettingField, UnsafeRaftSettingFields } from './SettingField.tsx'
@@ -141,6 +141,7 @@ function ScrollToFirstUnsafe() {
 
 /** Switches between the rules dialog and the settings dialog. */
 function SheetTabs({ sheetId }: { sheetId: Sheet }) {
+  const run = useRun()
   return (
     <nav className="segments settings-tabs" aria-label="Settings">
       {SHEETS.map(({ sheetId: each, title }) => (
@@ -148,7 +149,7 @@ function SheetTabs({ sheetId }: { sheetId: Sheet }) {
           key={each}
           type="button"
           aria-current={each === sheetId ? 'page' : undefined}
-          onClick={() => openDialog(each)}
+          onClick={() => executeUiCommand(run, `dialog.${each}`)}
         >
           {title}
         </button>

@@ -13,8 +13,9 @@ import {
   createShareLink,
   type ShareLink,
 } from '../../services/sharing/share.ts'
-import { closeDialog, openDialog, showToast } from '../../services/ui-state/ui-store.ts'
+import { closeDialog, showToast } from '../../services/ui-state/ui-store.ts'
 import { Button } from '../../ui/components/Button.tsx'
+import { CommandButton } from '../../ui/components/CommandButton.tsx'
 import { DialogFrame } from '../../ui/components/DialogFrame.tsx'
 import {
   formatCountWithNoun,
@@ -84,12 +85,12 @@ function LinkField({ link }: { link: ShareLink | null }) {
         >
           <Download aria-hidden="true" /> Save to file
         </Button>
-        <Button onClick={() => openDialog('join')}>
+        <CommandButton command="dialog.qrCode" hideShortcut>
           <QrCode aria-hidden="true" /> QR code
-        </Button>
-        <Button onClick={() => openDialog('picture')}>
+        </CommandButton>
+        <CommandButton command="dialog.export" hideShortcut>
           <Image aria-hidden="true" /> Picture
-        </Button>
+        </CommandButton>
         {run.state.getState().scenario.stops.length > 0 && (
           <Button onClick={printHandout}>
             <Printer aria-hidden="true" /> Hand-out

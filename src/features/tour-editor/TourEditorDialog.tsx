@@ -63,7 +63,7 @@ export function AddTourStepButton() {
   const add = () => {
     addTourStep(run, initialStepContent(run))
     requestTourStepEditorFocus('text')
-    openDialog('stops')
+    openDialog('tourEditor')
   }
   return (
     <Button

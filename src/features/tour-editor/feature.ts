@@ -4,7 +4,7 @@ import { AddTourStepButton, TourEditorDialog } from './TourEditorDialog.tsx'
 
 /** Registers the editor for the steps and questions of a guided tour. */
 export const tourEditorFeatureModule: FeatureModule = {
-  commands: [createDialogCommand('stops', 'Write the story')],
-  dialogs: { stops: TourEditorDialog },
+  commands: [createDialogCommand('tourEditor', 'Write the story')],
+  dialogs: { tourEditor: TourEditorDialog },
   slots: { playbackToolbar: AddTourStepButton },
 }

@@ -34,7 +34,7 @@ test('subscribers never see a dialog that a comparison forbids', () => {
   const seen = new Set<string | null>()
   const unsubscribe = uiStore.subscribe(({ dialog }) => seen.add(dialog))
   startComparison({})
-  openDialog('find')
+  openDialog('findViolation')
   openDialog('rules')
   unsubscribe()
   expect([...seen]).toEqual([null, 'rules'])

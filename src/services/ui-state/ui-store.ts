@@ -17,7 +17,17 @@ export interface ToastMessage {
 export type SidePanelId = 'trace' | 'happened' | 'next' | 'ask' | 'server' | 'message' | 'clients' | 'safety'
 /** Identifies a dialog; `null` means that none is open. */
 export type DialogId =
-  'ask' | 'scenarios' | 'settings' | 'rules' | 'share' | 'picture' | 'join' | 'keys' | 'find' | 'stops' | null
+  | 'ask'
+  | 'scenarios'
+  | 'settings'
+  | 'rules'
+  | 'share'
+  | 'export'
+  | 'qrCode'
+  | 'shortcuts'
+  | 'findViolation'
+  | 'tourEditor'
+  | null
 
 /** The options for a comparison, in which a second simulation plays in sync beside the main one. */
 export interface ComparisonOptions {
@@ -82,7 +92,7 @@ export const isScreenBlank = ({ mode } = uiStore.getState()): boolean => mode.di
 export const activeComparison = ({ mode } = uiStore.getState()): ComparisonOptions | null => mode.comparison
 
 /** The dialogs allowed while two runs are compared. The others would change or share the main scenario. */
-const COMPARISON_DIALOGS: readonly DialogId[] = [null, 'settings', 'rules', 'picture', 'keys']
+const COMPARISON_DIALOGS: readonly DialogId[] = [null, 'settings', 'rules', 'export', 'shortcuts']
 
 const allowsDialog = ({ comparison }: UiMode, dialog: DialogId): boolean =>
   comparison === null || COMPARISON_DIALOGS.includes(dialog)

@@ -47,7 +47,7 @@ export function useKeyboardCommands({ target, focusOwnsKey, ...scope }: Options 
   }, [run, focusOwnsKey])
 }
 
-const NON_MODAL: readonly DialogId[] = [null, 'settings', 'rules', 'find', 'stops']
+const NON_MODAL: readonly DialogId[] = [null, 'settings', 'rules', 'findViolation', 'tourEditor']
 
 const isModalOpen = (): boolean => !NON_MODAL.includes(uiStore.getState().dialog)
 

@@ -91,7 +91,7 @@ function ActiveTour(props: ActiveTourProps) {
 }
 
 const LESSON_COMMANDS = {
-  only: ['presentation.toggle', 'dialog.join', 'dialog.picture'],
+  only: ['presentation.toggle', 'dialog.qrCode', 'dialog.export'],
   bindings: [
     { id: 'tour.next', run: revealAnswerOrAdvanceTour },
     { id: 'tour.back', run: (run) => goToAdjacentTourStep(run, -1) },
@@ -126,7 +126,7 @@ function TourLayout({ home, endAction, onExplore }: ActiveTourProps) {
           {index + 1} / {count}
         </span>
         <FeatureSlot name="tourToolbar" />
-        <CommandButton command="dialog.picture" variant="quiet" className="lesson-export" iconOnly>
+        <CommandButton command="dialog.export" variant="quiet" className="lesson-export" iconOnly>
           <Image aria-hidden="true" />
         </CommandButton>
         <Button

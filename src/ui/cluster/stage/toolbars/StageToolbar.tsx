@@ -16,10 +16,11 @@ import {
   resetStageTool,
   toPartitionGroups,
 } from '../../../../services/selection/selection.ts'
-import { isPresenting, openDialog, useUiState } from '../../../../services/ui-state/ui-store.ts'
+import { isPresenting, useUiState } from '../../../../services/ui-state/ui-store.ts'
 import { Button } from '../../../components/Button.tsx'
 import { CommandButton } from '../../../components/CommandButton.tsx'
 import { ToastErrorBoundary } from '../../../errors/boundaries.tsx'
+import { executeUiCommand } from '../../../extensions/command-table.ts'
 import { FeatureSlot } from '../../../extensions/registry.ts'
 import { useRun, useRunState, useThrottledRunState } from '../../../hooks/run-context.ts'
 import { MessageActions } from '../../actions/MessageActions.tsx'
@@ -250,7 +251,11 @@ function MembershipForm({ frame, members }: { frame: Frame; members: readonly Se
         <span className="members-why" role="status">
           {disabledReason}{' '}
           {frame.settings.membership === 'single' && draft.length > 0 && (
-            <button type="button" className="panel-link" onClick={() => openDialog('rules')}>
+            <button
+              type="button"
+              className="panel-link"
+              onClick={() => executeUiCommand(run, 'dialog.rules')}
+            >
               Rules
             </button>
           )}
