@@ -24,13 +24,17 @@ import {
   summarizeCluster,
 } from '../queries/world.ts'
 import {
+  type CommitRecoveryPlan,
+  type CommitRecoveryStep,
+  findSmallestCommitRecoveryPlan,
+} from './commit-recovery.ts'
+import {
   type ForkedSimulation,
   type ForkedSimulationScript,
   maxElectionTimeoutOrRoundTripMicros,
   type SimulationForkPoint,
-} from './future.ts'
+} from './forked-simulation.ts'
 import { analyzeEntryLoss, type EntryLossAnalysis } from './loss.ts'
-import { type CommitRecoveryPlan, type CommitRecoveryStep, findSmallestCommitRecoveryPlan } from './remedy.ts'
 
 /** A question that the user can ask about the cluster's current state, such as "Can this entry be lost?" */
 export type ClusterQuestion =

@@ -16,7 +16,7 @@ import {
   type ServerStatus,
 } from '../queries/cluster.ts'
 import { lacksCommittedEntry, summarizeCluster } from '../queries/world.ts'
-import { maxRoundTripMicros } from './future.ts'
+import { maxRoundTripMicros } from './forked-simulation.ts'
 
 /** The simulated result of one server starting an election while no other server times out. */
 export interface ElectionForecast extends ElectionTrial {

@@ -17,7 +17,7 @@ import {
   type ForkedSimulationScript,
   maxElectionTimeoutOrRoundTripMicros,
   type SimulationForkPoint,
-} from './future.ts'
+} from './forked-simulation.ts'
 
 /** The answer to "Can this entry still be lost?" An entry is lost when another is committed at its index. */
 export interface EntryLossAnalysis {

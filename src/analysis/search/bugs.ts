@@ -5,8 +5,8 @@ import {
 } from '../../core/scenario/settings/unsafe-variants.ts'
 import { DEFAULT_SETTINGS, type Settings } from '../../core/simulation/settings.ts'
 import type { SearchableViolationKind } from './counterexample.ts'
-import type { CounterexampleSearchActionKind } from './moves.ts'
 import { FAST_NETWORK_SETTINGS, type RaftProtocolArea } from './plan.ts'
+import type { CounterexampleSearchActionKind } from './random-actions.ts'
 
 /** Steers the counterexample search toward the consequences of one bug. */
 interface SearchHints {

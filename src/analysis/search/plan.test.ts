@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import { DEFAULT_SETTINGS, type Settings } from '../../core/simulation/settings.ts'
-import { CounterexampleSearchRng } from './moves.ts'
 import {
   type CounterexampleSearchTarget,
   FAST_NETWORK_SETTINGS,
   planCounterexampleSearchRun,
 } from './plan.ts'
+import { CounterexampleSearchRng } from './random-actions.ts'
 
 /** Returns the values that a setting takes across 100 random plans. */
 function valuesOf<Key extends keyof Settings>(

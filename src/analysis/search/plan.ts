@@ -1,7 +1,7 @@
 import { millis } from '../../core/base/ids.ts'
 import { DEFAULT_SETTINGS, type Settings } from '../../core/simulation/settings.ts'
 import type { SearchableViolationKind } from './counterexample.ts'
-import type { CounterexampleSearchActionKind, CounterexampleSearchRng } from './moves.ts'
+import type { CounterexampleSearchActionKind, CounterexampleSearchRng } from './random-actions.ts'
 
 /**
  * The part of Raft that a counterexample search tests, with the settings and faults that help to break it.

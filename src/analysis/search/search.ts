@@ -15,17 +15,17 @@ import {
   type ViolationFilter,
 } from './counterexample.ts'
 import {
-  type CounterexampleSearchActionKind,
-  CounterexampleSearchRng,
-  createRandomInterventions,
-} from './moves.ts'
-import {
   ALL_RAFT_PROTOCOL_AREAS,
   type CounterexampleSearchRunPlan,
   type CounterexampleSearchTarget,
   PROTOCOL_AREAS_BY_VIOLATION,
   planCounterexampleSearchRun,
 } from './plan.ts'
+import {
+  type CounterexampleSearchActionKind,
+  CounterexampleSearchRng,
+  createRandomInterventions,
+} from './random-actions.ts'
 
 /** What a `CounterexampleSearch` looks for, and in which cluster. */
 interface CounterexampleSearchOptions {

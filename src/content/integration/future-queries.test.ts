@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { analyzeClusterProgress, analyzeEntryCommit, simulateElection } from '../../analysis/ask/ask.ts'
-import { type ForkedSimulationScript, SimulationForkPoint } from '../../analysis/ask/future.ts'
+import { type ForkedSimulationScript, SimulationForkPoint } from '../../analysis/ask/forked-simulation.ts'
 import { analyzeEntryLoss } from '../../analysis/ask/loss.ts'
 import { getEntryCommitOutcome } from '../../analysis/queries/world.ts'
 import { logIndex, type Micros, millis, serverId, term } from '../../core/base/ids.ts'

@@ -1,6 +1,6 @@
 import { answerClusterQuestion } from '../../analysis/ask/ask.ts'
 import { forecastElections } from '../../analysis/ask/elections.ts'
-import { SimulationForkPoint } from '../../analysis/ask/future.ts'
+import { SimulationForkPoint } from '../../analysis/ask/forked-simulation.ts'
 import { findRunDifferences } from '../../analysis/compare/run-diff.ts'
 import { RunChecker } from '../../core/check/run-checker.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'

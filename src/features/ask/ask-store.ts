@@ -1,6 +1,6 @@
 import type { ClusterQuestion, ClusterQuestionAnswer } from '../../analysis/ask/ask.ts'
 import type { ElectionForecast } from '../../analysis/ask/elections.ts'
-import type { ForkedSimulationScript } from '../../analysis/ask/future.ts'
+import type { ForkedSimulationScript } from '../../analysis/ask/forked-simulation.ts'
 import type { LogEntryRef } from '../../analysis/queries/world.ts'
 import { formatNodeName, type ServerId } from '../../core/base/ids.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'

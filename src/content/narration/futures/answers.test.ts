@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { ClusterProgressAnalysis, EntryCommitAnalysis } from '../../../analysis/ask/ask.ts'
+import type { CommitRecoveryStep } from '../../../analysis/ask/commit-recovery.ts'
 import type { EntryLossAnalysis } from '../../../analysis/ask/loss.ts'
-import type { CommitRecoveryStep } from '../../../analysis/ask/remedy.ts'
 import { logIndex, type Micros, serverId, term } from '../../../core/base/ids.ts'
 import {
   type ClusterQuestionAnswerText,

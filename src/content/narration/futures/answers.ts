@@ -1,7 +1,7 @@
 import type { ClusterProgressAnalysis, EntryCommitAnalysis } from '../../../analysis/ask/ask.ts'
+import type { CommitRecoveryPlan, CommitRecoveryStep } from '../../../analysis/ask/commit-recovery.ts'
 import type { ElectionForecast } from '../../../analysis/ask/elections.ts'
 import type { EntryLossAnalysis } from '../../../analysis/ask/loss.ts'
-import type { CommitRecoveryPlan, CommitRecoveryStep } from '../../../analysis/ask/remedy.ts'
 import type { CommitObstacle } from '../../../analysis/queries/cluster.ts'
 import type { LogEntryRef } from '../../../analysis/queries/world.ts'
 import { unreachable } from '../../../core/base/assert.ts'

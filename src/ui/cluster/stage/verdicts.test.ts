@@ -4,10 +4,10 @@
 import { isDeepStrictEqual } from 'node:util'
 import { expect, test } from 'vitest'
 import { analyzeClusterProgress, analyzeEntryCommit } from '../../../analysis/ask/ask.ts'
+import type { CommitRecoveryPlan } from '../../../analysis/ask/commit-recovery.ts'
 import { forecastElections } from '../../../analysis/ask/elections.ts'
-import { type ForkedSimulationScript, SimulationForkPoint } from '../../../analysis/ask/future.ts'
+import { type ForkedSimulationScript, SimulationForkPoint } from '../../../analysis/ask/forked-simulation.ts'
 import { analyzeEntryLoss } from '../../../analysis/ask/loss.ts'
-import type { CommitRecoveryPlan } from '../../../analysis/ask/remedy.ts'
 import { summarizeCluster } from '../../../analysis/queries/world.ts'
 import {
   type ClusterQuestionAnswerText,

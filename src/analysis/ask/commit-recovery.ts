@@ -2,7 +2,7 @@ import type { Micros, ServerId } from '../../core/base/ids.ts'
 import type { Host } from '../../core/simulation/host.ts'
 import { type ClusterSummary, countVotersTowardQuorum, currentLeader, isQuorum } from '../queries/cluster.ts'
 import { summarizeCluster } from '../queries/world.ts'
-import type { ForkedSimulation, ForkedSimulationScript, SimulationForkPoint } from './future.ts'
+import type { ForkedSimulation, ForkedSimulationScript, SimulationForkPoint } from './forked-simulation.ts'
 
 /** One action that may help a stalled cluster commit, such as restarting a server or healing the network. */
 export type CommitRecoveryStep =
