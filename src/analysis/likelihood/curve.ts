@@ -47,19 +47,19 @@ const MIN_Z_SCORE = 2.5
  */
 export class ProbabilityCurveEstimator {
   private readonly byEvents = new Map<number, ProbabilityCurvePoint>()
-  private readonly happened: MonteCarloStartPosition | null
+  private readonly outcomePosition: MonteCarloStartPosition | null
   private queue: MonteCarloBatch[] = []
   private inProgress = 0
   private round = 0
   private firstPassDone = false
   private futures = 0
 
-  constructor({ positions, outcomePosition: happened }: MonteCarloSamplingPlan) {
-    this.happened = happened
+  constructor({ positions, outcomePosition }: MonteCarloSamplingPlan) {
+    this.outcomePosition = outcomePosition
     for (const position of positions) if (this.isOpen(position)) this.add(position)
-    if (happened !== null)
-      this.byEvents.set(happened.events, {
-        ...happened,
+    if (outcomePosition !== null)
+      this.byEvents.set(outcomePosition.events, {
+        ...outcomePosition,
         trialCount: 0,
         hits: 0,
         probability: 1,
@@ -139,7 +139,7 @@ export class ProbabilityCurveEstimator {
   }
 
   private isOpen({ events }: MonteCarloStartPosition): boolean {
-    return this.happened === null || events < this.happened.events
+    return this.outcomePosition === null || events < this.outcomePosition.events
   }
 
   private add({ events, at }: MonteCarloStartPosition): void {

@@ -169,20 +169,21 @@ export function createMonteCarloSamplingPlan(
   const horizon = (end + LOOKAHEAD_MICROS[outcome]) as Micros
   let current: MonteCarloStartPosition = { events: 0, at: 0 as Micros }
   let last = current
-  let happened: MonteCarloStartPosition | null = null
-  for (let next = world.nextAt(); next <= horizon && happened === null; next = world.nextAt()) {
-    if (detector.occursBy(next)) happened = current
+  let outcomePosition: MonteCarloStartPosition | null = null
+  for (let next = world.nextAt(); next <= horizon && outcomePosition === null; next = world.nextAt()) {
+    if (detector.occursBy(next)) outcomePosition = current
     else {
       world.advance()
       current = { events: world.events, at: world.now }
-      if (detector.afterEvent(world)) happened = current
+      if (detector.afterEvent(world)) outcomePosition = current
       if (next <= end) last = current
     }
   }
-  if (happened === null && world.halted === null && detector.occursBy(horizon)) happened = current
+  if (outcomePosition === null && world.halted === null && detector.occursBy(horizon))
+    outcomePosition = current
   return {
-    positions: choosePositions(recorder, happened ?? last),
-    outcomePosition: happened === null ? null : { ...happened, facts: recorder.facts },
+    positions: choosePositions(recorder, outcomePosition ?? last),
+    outcomePosition: outcomePosition === null ? null : { ...outcomePosition, facts: recorder.facts },
     horizon,
   }
 }
