@@ -105,7 +105,7 @@ test.describe('a malformed frame', () => {
   for (const [what, mutation] of [
     ['lacks its servers', 'frame.servers = undefined'],
     ['lacks its time', 'frame.time = undefined'],
-    ['has a message that was never sent', 'frame.flights = [1e6]'],
+    ['has a message that was never sent', 'frame.inFlightMessages = [1e6]'],
     ['has servers without logs', 'for (const server of frame.servers) server.tail = undefined'],
   ] as const) {
     test(`that ${what} shows the recovery options`, async ({ page }) => {

@@ -25,7 +25,7 @@ self.postMessage = (reply) => {
     const event = frame.events - 1
     const violation = { kind: 'ElectionSafety', event, at: frame.at, servers: [3, 4], term: 1 }
     frame.violation = violation
-    frame.safety = { ...frame.safety, held: 4, notes: [violation], broken: [violation.kind] }
+    frame.safety = { ...frame.safety, heldPropertyCount: 4, notes: [violation], violatedProperties: [violation.kind] }
     frame.end = { event, at: frame.at, fact: null, violation }
     frame.upcoming = []
   }

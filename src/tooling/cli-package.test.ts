@@ -25,7 +25,7 @@ test('the packed CLI installs no other package, and all its commands work', () =
       stdio: 'pipe',
     })
   writeFileSync(join(folder, 'run.ndjson'), cli('sim', 'first-election', '--trace'))
-  expect(cli('trace', 'run.ndjson')).toContain('Raft allows')
+  expect(cli('trace', 'run.ndjson')).toContain('No problems were found in this trace')
   expect(cli('search', '--break', 'vote-twice')).toContain('#w1.')
   expect(cli('logs', '1,1,2', '1,1', '-')).toContain('A correct cluster')
 })

@@ -53,7 +53,7 @@ export type ServerDiffField = keyof typeof SERVER_FIELDS | 'presence'
 export interface ComparedClusterState {
   readonly servers: readonly ComparedServer[]
   readonly firstLogIndex: LogIndex
-  readonly flights: readonly InFlightMessage[]
+  readonly inFlightMessages: readonly InFlightMessage[]
   /** Directed links that are cut. */
   readonly cuts: readonly (readonly [ServerId, ServerId])[]
 }
@@ -80,7 +80,10 @@ export function diffClusterStates(a: ComparedClusterState, b: ComparedClusterSta
       .map((server) => ({ server, in: diffServers(findServer(a, server), findServer(b, server)) }))
       .filter((found) => found.in.length > 0),
     entries: ids.flatMap((server) => diffEntries(findServer(a, server), findServer(b, server), first)),
-    messages: [subtractMessages(a.flights, b.flights), subtractMessages(b.flights, a.flights)],
+    messages: [
+      subtractMessages(a.inFlightMessages, b.inFlightMessages),
+      subtractMessages(b.inFlightMessages, a.inFlightMessages),
+    ],
     links: diffLinks(a.cuts, b.cuts),
   }
 }

@@ -8,7 +8,7 @@ import {
   quorumSize,
 } from '../../core/raft/model/configuration.ts'
 import type { Message } from '../../core/raft/model/messages.ts'
-import type { Peer, Role } from '../../core/raft/model/server.ts'
+import type { RaftPeerState, Role } from '../../core/raft/model/server.ts'
 import type { InFlightMessage } from '../../core/simulation/network.ts'
 import type { NetworkLinkSettings, Settings } from '../../core/simulation/settings.ts'
 
@@ -34,7 +34,7 @@ interface ServerLogSummary extends ServerStatus {
 export interface ServerSummary extends ServerLogSummary {
   readonly commitIndex: LogIndex
   readonly leaderId: ServerId | null
-  readonly peers: readonly Pick<Peer, 'id' | 'vote' | 'matchIndex'>[]
+  readonly peers: readonly Pick<RaftPeerState, 'id' | 'vote' | 'matchIndex'>[]
   /** How many outgoing messages wait for a disk write; `null` if the disk is idle. */
   readonly writing: { readonly held: number } | null
 }
@@ -55,9 +55,9 @@ export interface ClusterSummary {
     readonly to: ServerId
     readonly settings: NetworkLinkSettings
   }[]
-  /** The messages in flight. The list may be truncated; `flightCount` is the total. */
-  readonly flights: readonly InFlightMessage[]
-  readonly flightCount: number
+  /** The messages in flight. The list may be truncated; `inFlightCount` is the total. */
+  readonly inFlightMessages: readonly InFlightMessage[]
+  readonly inFlightCount: number
   readonly settings: Settings
 }
 
@@ -191,12 +191,16 @@ const followersWithLostEntries = (
  * that it can win.
  */
 export function isCandidateUnableToWin(cluster: ClusterSummary, candidate: ServerSummary): boolean {
-  const { servers, settings, flights } = cluster
+  const { servers, settings, inFlightMessages } = cluster
   if (candidate.state !== 'up') return true
   // A leader can change logs and membership, and stale votes or unlisted messages could come from any server.
-  if (servers.some(isRunningLeader) || settings.keepOldVotes || flights.length < cluster.flightCount)
+  if (
+    servers.some(isRunningLeader) ||
+    settings.keepOldVotes ||
+    inFlightMessages.length < cluster.inFlightCount
+  )
     return false
-  const arriving = flights.flatMap(({ message, lost }) => (lost === null ? [message] : []))
+  const arriving = inFlightMessages.flatMap(({ message, lost }) => (lost === null ? [message] : []))
   const logsMayChange = arriving.some(carriesEntries) || servers.some(hasHeldMessages)
   const membersMayDiffer =
     servers.some(({ members }) => members.index > 0) || arriving.some(carriesConfiguration)

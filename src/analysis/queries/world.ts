@@ -15,14 +15,14 @@ import {
 /** Summarizes a `World` or its snapshot. The result shares mutable state, so use it before the next event. */
 export function summarizeCluster(world: WorldState): ClusterSummary {
   const { hosts, committed, settings, network } = world
-  const flights = network.inFlight.all()
+  const inFlightMessages = network.inFlight.all()
   const servers = hosts.map(summaryOf)
   return {
     servers,
     committed,
     settings,
-    flights,
-    flightCount: flights.length,
+    inFlightMessages,
+    inFlightCount: inFlightMessages.length,
     cuts: listCutLinks(world),
     links: listNetworkLinkOverrides(world),
   }

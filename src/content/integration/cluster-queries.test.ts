@@ -7,7 +7,7 @@ import { clusterConfiguration } from '../../analysis/queries/cluster.ts'
 import { summarizeCluster } from '../../analysis/queries/world.ts'
 import { logIndex, millis, serverId, term } from '../../core/base/ids.ts'
 import { parseScenarioFile } from '../../core/scenario/file.ts'
-import { crashServer, scheduleAtMs } from '../../core/scenario/script-builders.ts'
+import { crashServer, scriptItemAtMs } from '../../core/scenario/script-builders.ts'
 import { advanceWorldTo } from '../../core/simulation/position.ts'
 import type { ScriptItem } from '../../core/simulation/script.ts'
 import { World } from '../../core/simulation/world.ts'
@@ -46,7 +46,7 @@ test('a deposed leader cannot win', () => {
 })
 
 test('a deposed leader’s entry is still lost after the others have compacted its index', () => {
-  const put = scheduleAtMs(200, {
+  const put = scriptItemAtMs(200, {
     kind: 'Command',
     server: serverId(1),
     command: { kind: 'Put', key: 'x', value: '1' },
@@ -55,7 +55,7 @@ test('a deposed leader’s entry is still lost after the others have compacted i
     'deposed-leader',
     3000,
     put,
-    scheduleAtMs(900, { kind: 'Change', settings: { snapshotAt: 2, clientRate: 20 } }),
+    scriptItemAtMs(900, { kind: 'Change', settings: { snapshotAt: 2, clientRate: 20 } }),
   )
   expect(fork.state.hosts[1]?.server.log.base).toBeGreaterThan(2)
   expect(askCommit(fork, 2)).toMatch(/^It can never be committed/)
@@ -71,7 +71,7 @@ test('the members are not read from a removed server', () => {
     crashServer(5),
     { kind: 'Restart', server: serverId(1) } as const,
   ]
-  const { state } = open('rolling-replacement', 6000, ...outage.map((act) => scheduleAtMs(5000, act)))
+  const { state } = open('rolling-replacement', 6000, ...outage.map((act) => scriptItemAtMs(5000, act)))
   expect(formatNoQuorumWarning(summarizeCluster(state))).toBe(
     'No leader possible: none of three members is up, and two are needed.',
   )
@@ -95,7 +95,7 @@ test('a wiped follower stays behind until the next election', () => {
   expect(askProgress(open('wiped-follower', 2000))).toMatch(
     /^Yes.*matchIndex still counts entries that S3 has lost/,
   )
-  expect(askProgress(open('wiped-follower', 2000, scheduleAtMs(1000, crashServer(2))))).toMatch(
+  expect(askProgress(open('wiped-follower', 2000, scriptItemAtMs(1000, crashServer(2))))).toMatch(
     /stalled.*matchIndex.*crash and restart S1/,
   )
 })

@@ -30,7 +30,7 @@ function stateAt(setup: SimulationConfig, ms: number): ComparedClusterState {
   const { hosts, network } = world
   return {
     firstLogIndex: logIndex(1),
-    flights: network.inFlight.all(),
+    inFlightMessages: network.inFlight.all(),
     cuts: world.ids().flatMap((from) =>
       world
         .ids()
@@ -85,13 +85,13 @@ describe('comparing two runs at the same time', () => {
 
   test('ignores message serial numbers and RPC IDs', () => {
     const original = stateAt(DEFAULT_SCENARIO, 500)
-    const flights = original.flights.map((flight) => ({
+    const inFlightMessages = original.inFlightMessages.map((flight) => ({
       ...flight,
       serial: flight.serial + 7,
       message: 'rpcId' in flight.message ? { ...flight.message, rpcId: 99 } : flight.message,
     }))
-    expect(flights.some(({ message }) => 'rpcId' in message)).toBe(true)
-    expect(diffClusterStates(original, { ...original, flights }).messages).toEqual([[], []])
+    expect(inFlightMessages.some(({ message }) => 'rpcId' in message)).toBe(true)
+    expect(diffClusterStates(original, { ...original, inFlightMessages }).messages).toEqual([[], []])
   })
 
   test('lists messages that exist in only one run', () => {

@@ -4,7 +4,7 @@ import { type ForkedSimulationScript, SimulationForkPoint } from '../../analysis
 import { analyzeEntryLoss } from '../../analysis/ask/loss.ts'
 import { getEntryCommitOutcome } from '../../analysis/queries/world.ts'
 import { logIndex, type Micros, millis, serverId, term } from '../../core/base/ids.ts'
-import { crashServer, scheduleAtMs as line } from '../../core/scenario/script-builders.ts'
+import { crashServer, scriptItemAtMs as line } from '../../core/scenario/script-builders.ts'
 import { advanceWorldTo } from '../../core/simulation/position.ts'
 import type { SimulationConfig } from '../../core/simulation/script.ts'
 import { World } from '../../core/simulation/world.ts'

@@ -8,7 +8,7 @@ import {
   expireElectionTimer,
   HEAL_NETWORK,
   isolateServer,
-  scheduleAtMs,
+  scriptItemAtMs,
   setClockRate,
 } from '../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightMessage } from '../../core/scenario/tour-step.ts'
@@ -22,13 +22,13 @@ const C1 = clientId(11)
  * Returns a script that drops server S1's nth reply to client C1, so C1 retries its put after a newer write.
  */
 const lostReplyScript = (n: number) => [
-  scheduleAtMs(10, expireElectionTimer(1)),
-  scheduleAtMs(60, clientRequest(1, buildPutCommand('x', '0'))),
-  scheduleAtMs(200, clientRequest(1, buildPutCommand('x', '1'))),
-  scheduleAtMs(250, dropNthMessage(1, C1, n)),
-  scheduleAtMs(290, clientRequest(1, buildGetCommand('x'))),
-  scheduleAtMs(360, clientRequest(1, buildPutCommand('x', '2'))),
-  scheduleAtMs(700, clientRequest(1, buildGetCommand('x'))),
+  scriptItemAtMs(10, expireElectionTimer(1)),
+  scriptItemAtMs(60, clientRequest(1, buildPutCommand('x', '0'))),
+  scriptItemAtMs(200, clientRequest(1, buildPutCommand('x', '1'))),
+  scriptItemAtMs(250, dropNthMessage(1, C1, n)),
+  scriptItemAtMs(290, clientRequest(1, buildGetCommand('x'))),
+  scriptItemAtMs(360, clientRequest(1, buildPutCommand('x', '2'))),
+  scriptItemAtMs(700, clientRequest(1, buildGetCommand('x'))),
 ]
 
 /**
@@ -81,14 +81,14 @@ export const clientSessionExamples = defineExampleScenarioVariants(
 
 /** Returns a script that isolates leader S1, elects S2, and then sends a read to the deposed S1. */
 const deposedLeaderScript = (...more: readonly ScriptItem[]) => [
-  scheduleAtMs(160, expireElectionTimer(1)),
-  scheduleAtMs(230, clientRequest(1, buildPutCommand('x', '1'))),
+  scriptItemAtMs(160, expireElectionTimer(1)),
+  scriptItemAtMs(230, clientRequest(1, buildPutCommand('x', '1'))),
   ...more,
-  scheduleAtMs(400, isolateServer(1)),
-  scheduleAtMs(560, expireElectionTimer(2)),
-  scheduleAtMs(600, clientRequest(2, buildPutCommand('x', '2'))),
-  scheduleAtMs(690, clientRequest(1, buildGetCommand('x'))),
-  scheduleAtMs(1000, HEAL_NETWORK),
+  scriptItemAtMs(400, isolateServer(1)),
+  scriptItemAtMs(560, expireElectionTimer(2)),
+  scriptItemAtMs(600, clientRequest(2, buildPutCommand('x', '2'))),
+  scriptItemAtMs(690, clientRequest(1, buildGetCommand('x'))),
+  scriptItemAtMs(1000, HEAL_NETWORK),
 ]
 
 /**
@@ -160,6 +160,6 @@ export const staleReadExamples = defineExampleScenarioVariants(
     ],
     violatesSafety: true,
     settings: { reads: 'lease' },
-    script: deposedLeaderScript(scheduleAtMs(395, setClockRate(1, 250))),
+    script: deposedLeaderScript(scriptItemAtMs(395, setClockRate(1, 250))),
   },
 )

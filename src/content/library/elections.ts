@@ -8,7 +8,7 @@ import {
   expireElectionTimer,
   transferLeadershipTo as handOver,
   restartServer,
-  scheduleAtMs,
+  scriptItemAtMs,
 } from '../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightMessage } from '../../core/scenario/tour-step.ts'
 import { defineExampleScenarioVariants, scenarioToLibraryEntry } from './entry.ts'
@@ -83,11 +83,11 @@ const leaderCrashScenario = buildScenario({
   name: 'The leader crashes',
   seed: 12,
   script: [
-    scheduleAtMs(10, expireElectionTimer(3)),
-    scheduleAtMs(80, clientRequest(3, buildPutCommand('x', '1'))),
-    scheduleAtMs(250, crashServer(3)),
-    scheduleAtMs(700, restartServer(3)),
-    scheduleAtMs(800, { kind: 'Command', server: null, command: buildPutCommand('x', '2') }),
+    scriptItemAtMs(10, expireElectionTimer(3)),
+    scriptItemAtMs(80, clientRequest(3, buildPutCommand('x', '1'))),
+    scriptItemAtMs(250, crashServer(3)),
+    scriptItemAtMs(700, restartServer(3)),
+    scriptItemAtMs(800, { kind: 'Command', server: null, command: buildPutCommand('x', '2') }),
   ],
   view: buildScenarioViewState(245, 50),
 })
@@ -123,9 +123,9 @@ export const leadershipTransferExamples = defineExampleScenarioVariants(
       [601, 'S4 leads. For 200 ms, there was no leader. §5.2'],
     ],
     script: [
-      scheduleAtMs(10, expireElectionTimer(1)),
-      scheduleAtMs(100, clientRequest(1, buildPutCommand('x', '1'))),
-      scheduleAtMs(400, crashServer(1)),
+      scriptItemAtMs(10, expireElectionTimer(1)),
+      scriptItemAtMs(100, clientRequest(1, buildPutCommand('x', '1'))),
+      scriptItemAtMs(400, crashServer(1)),
     ],
   },
   {
@@ -140,10 +140,10 @@ export const leadershipTransferExamples = defineExampleScenarioVariants(
       [401, 'S1 is switched off, and S3 still leads. D 3.10'],
     ],
     script: [
-      scheduleAtMs(10, expireElectionTimer(1)),
-      scheduleAtMs(100, clientRequest(1, buildPutCommand('x', '1'))),
-      scheduleAtMs(300, handOver(1, 3)),
-      scheduleAtMs(400, crashServer(1)),
+      scriptItemAtMs(10, expireElectionTimer(1)),
+      scriptItemAtMs(100, clientRequest(1, buildPutCommand('x', '1'))),
+      scriptItemAtMs(300, handOver(1, 3)),
+      scriptItemAtMs(400, crashServer(1)),
     ],
   },
 )

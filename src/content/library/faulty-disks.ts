@@ -9,7 +9,7 @@ import {
   partitionNetwork,
   restartServer,
   restartWithDataLoss,
-  scheduleAtMs,
+  scriptItemAtMs,
 } from '../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightMessage } from '../../core/scenario/tour-step.ts'
 import { defineExampleScenarioVariants } from './entry.ts'
@@ -17,13 +17,13 @@ import { defineExampleScenarioVariants } from './entry.ts'
 const CHAPTER = 'Faulty disks'
 
 /** Returns a script in which S3 votes for S1, `fault` occurs, and S2 starts an election in the same term. */
-const twoCandidates = (...fault: Parameters<typeof scheduleAtMs>[1][]) => [
-  scheduleAtMs(5, partitionNetwork([1, 3], [2])),
-  scheduleAtMs(10, expireElectionTimer(1)),
-  scheduleAtMs(70, partitionNetwork([2, 3], [1])),
-  ...fault.map((act, i) => scheduleAtMs(75 + i, act)),
-  scheduleAtMs(80, expireElectionTimer(2)),
-  scheduleAtMs(200, HEAL_NETWORK),
+const twoCandidates = (...fault: Parameters<typeof scriptItemAtMs>[1][]) => [
+  scriptItemAtMs(5, partitionNetwork([1, 3], [2])),
+  scriptItemAtMs(10, expireElectionTimer(1)),
+  scriptItemAtMs(70, partitionNetwork([2, 3], [1])),
+  ...fault.map((act, i) => scriptItemAtMs(75 + i, act)),
+  scriptItemAtMs(80, expireElectionTimer(2)),
+  scriptItemAtMs(200, HEAL_NETWORK),
 ]
 
 /**
@@ -69,13 +69,13 @@ export const lostVoteExamples = defineExampleScenarioVariants(
  * Returns a script in which only servers S1 and S3 store a committed entry. It then isolates S1 and applies
  * `fault`.
  */
-const onTwoOfThree = (...fault: Parameters<typeof scheduleAtMs>[1][]) => [
-  scheduleAtMs(10, expireElectionTimer(1)),
-  scheduleAtMs(80, partitionNetwork([1, 3], [2])),
-  scheduleAtMs(90, clientRequest(1, buildPutCommand('x', '1'))),
-  scheduleAtMs(200, partitionNetwork([2, 3], [1])),
-  ...fault.map((act, i) => scheduleAtMs(205 + i, act)),
-  scheduleAtMs(900, HEAL_NETWORK),
+const onTwoOfThree = (...fault: Parameters<typeof scriptItemAtMs>[1][]) => [
+  scriptItemAtMs(10, expireElectionTimer(1)),
+  scriptItemAtMs(80, partitionNetwork([1, 3], [2])),
+  scriptItemAtMs(90, clientRequest(1, buildPutCommand('x', '1'))),
+  scriptItemAtMs(200, partitionNetwork([2, 3], [1])),
+  ...fault.map((act, i) => scriptItemAtMs(205 + i, act)),
+  scriptItemAtMs(900, HEAL_NETWORK),
 ]
 
 /**

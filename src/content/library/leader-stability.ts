@@ -8,7 +8,7 @@ import {
   HEAL_NETWORK,
   isolateServer,
   LONG_CLIENT_TIMEOUTS,
-  scheduleAtMs,
+  scriptItemAtMs,
 } from '../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightMessage } from '../../core/scenario/tour-step.ts'
 import { defineExampleScenarioVariants } from './entry.ts'
@@ -22,10 +22,10 @@ export const preVoteExamples = defineExampleScenarioVariants(
   {
     seed: 17,
     script: [
-      scheduleAtMs(10, expireElectionTimer(1)),
-      scheduleAtMs(200, isolateServer(2)),
-      scheduleAtMs(300, clientRequest(1, buildPutCommand('x', '1'))),
-      scheduleAtMs(980, HEAL_NETWORK),
+      scriptItemAtMs(10, expireElectionTimer(1)),
+      scriptItemAtMs(200, isolateServer(2)),
+      scriptItemAtMs(300, clientRequest(1, buildPutCommand('x', '1'))),
+      scriptItemAtMs(980, HEAL_NETWORK),
     ],
     view: buildScenarioViewState(975, 50, 2),
   },
@@ -77,10 +77,10 @@ export const checkQuorumExamples = defineExampleScenarioVariants(
     seed: 4,
     settings: { clientTimeout: millis(1200), preVote: true },
     script: [
-      scheduleAtMs(10, expireElectionTimer(1)),
-      scheduleAtMs(300, isolateServer(1)),
-      scheduleAtMs(700, clientRequest(1, buildPutCommand('x', '1'))),
-      scheduleAtMs(2400, HEAL_NETWORK),
+      scriptItemAtMs(10, expireElectionTimer(1)),
+      scriptItemAtMs(300, isolateServer(1)),
+      scriptItemAtMs(700, clientRequest(1, buildPutCommand('x', '1'))),
+      scriptItemAtMs(2400, HEAL_NETWORK),
     ],
     view: buildScenarioViewState(690, 50, 1),
   },
@@ -129,10 +129,10 @@ export const asymmetricPartitionExamples = defineExampleScenarioVariants(
     seed: 4,
     settings: LONG_CLIENT_TIMEOUTS,
     script: [
-      scheduleAtMs(10, expireElectionTimer(1)),
-      ...[2, 3, 4, 5].map((from) => scheduleAtMs(300, cutLink(from, 1))),
-      scheduleAtMs(700, clientRequest(2, buildPutCommand('x', '1'))),
-      scheduleAtMs(1800, HEAL_NETWORK),
+      scriptItemAtMs(10, expireElectionTimer(1)),
+      ...[2, 3, 4, 5].map((from) => scriptItemAtMs(300, cutLink(from, 1))),
+      scriptItemAtMs(700, clientRequest(2, buildPutCommand('x', '1'))),
+      scriptItemAtMs(1800, HEAL_NETWORK),
     ],
     view: buildScenarioViewState(295, 50, 1),
   },

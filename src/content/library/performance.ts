@@ -6,7 +6,7 @@ import {
   crashServer,
   expireElectionTimer,
   restartServer,
-  scheduleAtMs,
+  scriptItemAtMs,
   setDiskLatency,
 } from '../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightMessage } from '../../core/scenario/tour-step.ts'
@@ -16,7 +16,7 @@ const CHAPTER = 'Performance'
 /** Returns a script that sends six client commands to S1, 2 ms apart, after time `start` (ms). */
 const burst = (start: number) =>
   [1, 2, 3, 4, 5, 6].map((i) =>
-    scheduleAtMs(start + 2 * i, clientRequest(1, buildPutCommand('x', String(i)))),
+    scriptItemAtMs(start + 2 * i, clientRequest(1, buildPutCommand('x', String(i)))),
   )
 
 /** Example scenarios that send a burst of commands, without and with batching (Thesis §10.2.2). */
@@ -25,7 +25,7 @@ export const batchingExamples = defineExampleScenarioVariants(
   {
     seed: 14,
     settings: { heartbeatInterval: millis(100) },
-    script: [scheduleAtMs(10, expireElectionTimer(1)), ...burst(170)],
+    script: [scriptItemAtMs(10, expireElectionTimer(1)), ...burst(170)],
     view: buildScenarioViewState(178, 50, 1),
   },
   {
@@ -61,7 +61,7 @@ export const pipeliningExamples = defineExampleScenarioVariants(
     seed: 15,
     servers: 3,
     settings: { maxEntries: 1 },
-    script: [scheduleAtMs(10, expireElectionTimer(1)), ...burst(198)],
+    script: [scriptItemAtMs(10, expireElectionTimer(1)), ...burst(198)],
     view: buildScenarioViewState(205, 50, 1),
   },
   {
@@ -105,8 +105,8 @@ export const parallelWriteExamples = defineExampleScenarioVariants(
     servers: 3,
     settings: { diskLatency: millis(30) },
     script: [
-      scheduleAtMs(10, expireElectionTimer(1)),
-      scheduleAtMs(300, clientRequest(1, buildPutCommand('x', '1'))),
+      scriptItemAtMs(10, expireElectionTimer(1)),
+      scriptItemAtMs(300, clientRequest(1, buildPutCommand('x', '1'))),
     ],
     view: buildScenarioViewState(305, 50, 1),
   },
@@ -159,11 +159,11 @@ export const crashBeforeWriteExample = defineLibraryEntry(
     seed: 17,
     settings: { parallelWrite: true, diskLatency: millis(10) },
     script: [
-      scheduleAtMs(10, expireElectionTimer(1)),
-      scheduleAtMs(100, setDiskLatency(1, 400)),
-      scheduleAtMs(200, clientRequest(1, buildPutCommand('x', '1'))),
-      scheduleAtMs(300, crashServer(1)),
-      scheduleAtMs(800, restartServer(1)),
+      scriptItemAtMs(10, expireElectionTimer(1)),
+      scriptItemAtMs(100, setDiskLatency(1, 400)),
+      scriptItemAtMs(200, clientRequest(1, buildPutCommand('x', '1'))),
+      scriptItemAtMs(300, crashServer(1)),
+      scriptItemAtMs(800, restartServer(1)),
     ],
     view: buildScenarioViewState(205, 50, 1),
   },

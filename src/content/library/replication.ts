@@ -11,7 +11,7 @@ import {
   LONG_CLIENT_TIMEOUTS,
   partitionNetwork,
   restartServer,
-  scheduleAtMs,
+  scriptItemAtMs,
 } from '../../core/scenario/script-builders.ts'
 import { highlightEntry } from '../../core/scenario/tour-step.ts'
 import type { ScriptItem } from '../../core/simulation/script.ts'
@@ -22,13 +22,13 @@ const minorityLeaderScenario = buildScenario({
   seed: 3,
   settings: LONG_CLIENT_TIMEOUTS,
   script: [
-    scheduleAtMs(10, expireElectionTimer(1)),
-    scheduleAtMs(60, clientRequest(1, buildPutCommand('x', '1'))),
-    scheduleAtMs(200, partitionNetwork([1, 2], [3, 4, 5])),
-    scheduleAtMs(220, clientRequest(1, buildPutCommand('x', '2'))),
-    scheduleAtMs(260, clientRequest(1, buildPutCommand('y', '2'))),
-    scheduleAtMs(520, clientRequest(3, buildPutCommand('x', '3'))),
-    scheduleAtMs(700, HEAL_NETWORK),
+    scriptItemAtMs(10, expireElectionTimer(1)),
+    scriptItemAtMs(60, clientRequest(1, buildPutCommand('x', '1'))),
+    scriptItemAtMs(200, partitionNetwork([1, 2], [3, 4, 5])),
+    scriptItemAtMs(220, clientRequest(1, buildPutCommand('x', '2'))),
+    scriptItemAtMs(260, clientRequest(1, buildPutCommand('y', '2'))),
+    scriptItemAtMs(520, clientRequest(3, buildPutCommand('x', '3'))),
+    scriptItemAtMs(700, HEAL_NETWORK),
   ],
   view: buildScenarioViewState(690, 50),
 })
@@ -68,8 +68,8 @@ export const figure7Scenario = buildScenario({
     initialDiskState(3, 7, '11122233333'), // (f) led terms 2 and 3 and heard nothing since
   ],
   script: [
-    scheduleAtMs(10, expireElectionTimer(1)),
-    scheduleAtMs(130, clientRequest(1, buildPutCommand('x', '8'))),
+    scriptItemAtMs(10, expireElectionTimer(1)),
+    scriptItemAtMs(130, clientRequest(1, buildPutCommand('x', '8'))),
   ],
   view: buildScenarioViewState(30, 50),
 })
@@ -107,20 +107,20 @@ export const logRepairExample = scenarioToLibraryEntry('Log replication', figure
  * and S4 have already voted in term 3.
  */
 export const figure8OpeningScript: readonly ScriptItem[] = [
-  scheduleAtMs(10, expireElectionTimer(1)), // (a) S1 leads term 2 and replicates index 2 to S2 only
-  scheduleAtMs(70, partitionNetwork([1, 2], [3, 4, 5])),
-  scheduleAtMs(75, clientRequest(1, buildPutCommand('y', '2'))),
-  scheduleAtMs(115, crashServer(1)), // (b) S5 leads term 3 with the votes of S3 and S4, and takes another entry at index 2
-  scheduleAtMs(120, HEAL_NETWORK),
-  scheduleAtMs(125, expireElectionTimer(5)),
-  scheduleAtMs(164, isolateServer(5)),
-  scheduleAtMs(170, clientRequest(5, buildPutCommand('y', '3'))),
-  scheduleAtMs(200, crashServer(5)), // (c) S1 is back, leads term 4, and replicates its old entry to S3: it is on a majority
-  scheduleAtMs(205, HEAL_NETWORK),
-  scheduleAtMs(210, restartServer(1)),
-  scheduleAtMs(215, expireElectionTimer(1)),
-  scheduleAtMs(260, expireElectionTimer(1)),
-  scheduleAtMs(292, partitionNetwork([1, 2, 3], [4, 5])),
+  scriptItemAtMs(10, expireElectionTimer(1)), // (a) S1 leads term 2 and replicates index 2 to S2 only
+  scriptItemAtMs(70, partitionNetwork([1, 2], [3, 4, 5])),
+  scriptItemAtMs(75, clientRequest(1, buildPutCommand('y', '2'))),
+  scriptItemAtMs(115, crashServer(1)), // (b) S5 leads term 3 with the votes of S3 and S4, and takes another entry at index 2
+  scriptItemAtMs(120, HEAL_NETWORK),
+  scriptItemAtMs(125, expireElectionTimer(5)),
+  scriptItemAtMs(164, isolateServer(5)),
+  scriptItemAtMs(170, clientRequest(5, buildPutCommand('y', '3'))),
+  scriptItemAtMs(200, crashServer(5)), // (c) S1 is back, leads term 4, and replicates its old entry to S3: it is on a majority
+  scriptItemAtMs(205, HEAL_NETWORK),
+  scriptItemAtMs(210, restartServer(1)),
+  scriptItemAtMs(215, expireElectionTimer(1)),
+  scriptItemAtMs(260, expireElectionTimer(1)),
+  scriptItemAtMs(292, partitionNetwork([1, 2, 3], [4, 5])),
 ]
 
 /** The seed, initial logs and settings shared by all Figure 8 scenarios. */
@@ -136,9 +136,9 @@ const figure8eScenario = buildScenario({
   name: 'Figure 8: on a majority, but not committed',
   script: [
     ...figure8OpeningScript,
-    scheduleAtMs(370, clientRequest(1, buildPutCommand('z', '4'))),
-    scheduleAtMs(425, HEAL_NETWORK),
-    scheduleAtMs(430, restartServer(5)),
+    scriptItemAtMs(370, clientRequest(1, buildPutCommand('z', '4'))),
+    scriptItemAtMs(425, HEAL_NETWORK),
+    scriptItemAtMs(430, restartServer(5)),
   ],
   view: buildScenarioViewState(330, 50),
 })
@@ -149,15 +149,15 @@ export const figure8dScenario = buildScenario({
   name: 'Figure 8: on a majority, but still erased',
   script: [
     ...figure8OpeningScript,
-    scheduleAtMs(352, isolateServer(1)),
-    scheduleAtMs(353, clientRequest(1, buildPutCommand('z', '4'))),
-    scheduleAtMs(380, crashServer(1)), // (d) S5 leads again and overwrites the entry of term 2 on the others
-    scheduleAtMs(382, HEAL_NETWORK),
-    scheduleAtMs(385, restartServer(5)),
-    scheduleAtMs(387, expireElectionTimer(5)),
-    scheduleAtMs(425, expireElectionTimer(5)),
-    scheduleAtMs(490, restartServer(1)),
-    scheduleAtMs(560, clientRequest(5, buildPutCommand('z', '5'))),
+    scriptItemAtMs(352, isolateServer(1)),
+    scriptItemAtMs(353, clientRequest(1, buildPutCommand('z', '4'))),
+    scriptItemAtMs(380, crashServer(1)), // (d) S5 leads again and overwrites the entry of term 2 on the others
+    scriptItemAtMs(382, HEAL_NETWORK),
+    scriptItemAtMs(385, restartServer(5)),
+    scriptItemAtMs(387, expireElectionTimer(5)),
+    scriptItemAtMs(425, expireElectionTimer(5)),
+    scriptItemAtMs(490, restartServer(1)),
+    scriptItemAtMs(560, clientRequest(5, buildPutCommand('z', '5'))),
   ],
   view: buildScenarioViewState(475, 50),
 })
@@ -222,11 +222,11 @@ export const noOpEntryExamples = defineExampleScenarioVariants(
     seed: 2,
     settings: LONG_CLIENT_TIMEOUTS,
     script: [
-      scheduleAtMs(10, expireElectionTimer(1)),
-      scheduleAtMs(80, clientRequest(1, buildPutCommand('x', '1'))),
-      scheduleAtMs(130, crashServer(1)),
-      scheduleAtMs(280, expireElectionTimer(2)),
-      scheduleAtMs(1100, clientRequest(2, buildPutCommand('y', '2'))),
+      scriptItemAtMs(10, expireElectionTimer(1)),
+      scriptItemAtMs(80, clientRequest(1, buildPutCommand('x', '1'))),
+      scriptItemAtMs(130, crashServer(1)),
+      scriptItemAtMs(280, expireElectionTimer(2)),
+      scriptItemAtMs(1100, clientRequest(2, buildPutCommand('y', '2'))),
     ],
     view: buildScenarioViewState(300, 50, 2),
   },

@@ -4,7 +4,7 @@ import {
   crashServer,
   expireElectionTimer,
   restartServer,
-  scheduleAtMs,
+  scriptItemAtMs,
 } from '../../core/scenario/script-builders.ts'
 import { highlightEntry } from '../../core/scenario/tour-step.ts'
 import { defineExampleScenarioVariants } from './entry.ts'
@@ -19,10 +19,10 @@ export const snapshotExamples = defineExampleScenarioVariants(
     servers: 3,
     settings: { maxEntries: 4, clientRate: 15 },
     script: [
-      scheduleAtMs(10, expireElectionTimer(1)),
-      scheduleAtMs(150, crashServer(3)),
-      scheduleAtMs(1000, changeSettingsIntervention({ clientRate: 0 })),
-      scheduleAtMs(1100, restartServer(3)),
+      scriptItemAtMs(10, expireElectionTimer(1)),
+      scriptItemAtMs(150, crashServer(3)),
+      scriptItemAtMs(1000, changeSettingsIntervention({ clientRate: 0 })),
+      scriptItemAtMs(1100, restartServer(3)),
     ],
     view: buildScenarioViewState(1095, 50, 3),
   },

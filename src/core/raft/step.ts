@@ -31,7 +31,7 @@ import {
 } from './election/transfer.ts'
 import type { RaftContext } from './model/effects.ts'
 import type { PeerMessage, ServerMessage } from './model/messages.ts'
-import { findPeer, type Peer, queueAppendEntries, type Server } from './model/server.ts'
+import { findPeer, queueAppendEntries, type RaftPeerState, type Server } from './model/server.ts'
 import type { RaftSettings } from './model/settings.ts'
 import { onAppendEntries } from './replication/append-entries.ts'
 import { advanceCommitIndex, applyCommitted } from './replication/commit.ts'
@@ -207,7 +207,7 @@ function onLeaderTick(server: Server, context: RaftContext): void {
 }
 
 /** Resends an RPC that `peer` did not answer in time (§5.1). */
-function retry(server: Server, peer: Peer, context: RaftContext): void {
+function retry(server: Server, peer: RaftPeerState, context: RaftContext): void {
   const { id: to } = peer
   const { id, currentTerm: term } = server
   switch (server.role) {

@@ -13,7 +13,7 @@ import {
 } from './scenario.ts'
 
 /** Builds a script item that applies an intervention `time` milliseconds into the run. */
-export const scheduleAtMs = (time: number, act: Intervention): ScriptItem => ({
+export const scriptItemAtMs = (time: number, act: Intervention): ScriptItem => ({
   at: millis(time),
   skip: 0,
   act,

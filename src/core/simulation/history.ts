@@ -218,7 +218,7 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
     this.notes = this.notes.filter(({ event }) => event < state.events)
     if (this.end !== null && this.end.event >= state.events) this.end = null
     if (this.recording.end <= state.events) return
-    if (this.recording.complete <= state.events) this.recording.rewindTo(this.world)
+    if (this.recording.completeFromEvent <= state.events) this.recording.rewindTo(this.world)
     else this.startRecording()
   }
 
@@ -277,8 +277,11 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
    */
   private isNearRecord(eventCount: number): boolean {
     const { records } = this.budget
-    const { complete, end } = this.recording
-    return eventCount <= end + records / 2 && (complete === 0 || eventCount >= complete + records / 80)
+    const { completeFromEvent, end } = this.recording
+    return (
+      eventCount <= end + records / 2 &&
+      (completeFromEvent === 0 || eventCount >= completeFromEvent + records / 80)
+    )
   }
 
   private isRecordedThrough(eventCount: number, after: number): boolean {

@@ -19,7 +19,7 @@ import type { Settings } from './settings.ts'
  * The state of a simulated disk. It performs one write at a time and coalesces later requests into the next
  * write.
  */
-export interface DiskWriteState {
+interface DiskWriteState {
   /**
    * The data being written, or `null` when the disk is idle. `logVersion` is the server's when the write
    * began.
@@ -43,7 +43,7 @@ export interface DiskWriteState {
 }
 
 /** Creates the state of a disk with no pending writes. A `null` latency uses the cluster's setting. */
-export const idleDiskWriteState = (latency: Micros | null = null): DiskWriteState => ({
+const idleDiskWriteState = (latency: Micros | null = null): DiskWriteState => ({
   content: null,
   doneAt: NEVER,
   requestedWrites: 0,

@@ -104,7 +104,9 @@ describe('a long history', () => {
     // Each server's status is available, however long ago it last changed.
     for (const server of [1, 2, 3]) {
       const last = (source: typeof whole) =>
-        source.recording.conditions.findLast((change) => change.server === server && change.event < position)
+        source.recording.statusChanges.findLast(
+          (change) => change.server === server && change.event < position,
+        )
       expect({ ...last(history), at: 0, event: 0 }).toEqual({ ...last(whole), at: 0, event: 0 })
     }
   })
@@ -150,7 +152,7 @@ describe('a long history', () => {
     expect(history.recording.end).toBe(0)
     history.record(EVENTS)
     expect(history.recording.end).toBe(EVENTS)
-    expect(history.recording.complete).toBeGreaterThan(EVENTS / 2)
+    expect(history.recording.completeFromEvent).toBeGreaterThan(EVENTS / 2)
   })
 
   test('returns to the displayed position without a replay after recording', () => {

@@ -26,7 +26,7 @@ export class RunRecorder extends RunRecords {
    */
   constructor(world: World, initialFacts: readonly FactRecord[], minRetained: number) {
     super(minRetained)
-    this.complete = world.events
+    this.completeFromEvent = world.events
     this.end = world.events
     this.facts.push(...initialFacts)
     this.messages.push(...listUndeliveredMessages(world).map(toMessageRecord))
@@ -58,7 +58,7 @@ export class RunRecorder extends RunRecords {
     this.end = world.events
     this.truncateFrom(this.end)
     this.latest = []
-    for (const status of this.conditions) this.latest[status.server] = status
+    for (const status of this.statusChanges) this.latest[status.server] = status
     this.redirected(world)
   }
 
@@ -77,7 +77,7 @@ export class RunRecorder extends RunRecords {
       const old = this.latest[server]
       if (old !== undefined && old.role === role && old.term === term && old.state === state) continue
       const status: ServerStatusChange = { event, at, server, role, term, state }
-      this.conditions.push(status)
+      this.statusChanges.push(status)
       this.latest[server] = status
     }
   }

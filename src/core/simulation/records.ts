@@ -18,12 +18,12 @@ export class RunRecords {
   readonly messages: MessageRecord[] = []
   readonly facts: FactRecord[] = []
   /** The initial status of every server, followed by each change. */
-  readonly conditions: ServerStatusChange[] = []
+  readonly statusChanges: ServerStatusChange[] = []
   /**
    * The index of the first event for which all records are present. Earlier ones were evicted or never
    * recorded.
    */
-  complete = 0
+  completeFromEvent = 0
   /** The number of records that have been evicted. */
   readonly evicted = { messages: 0, facts: 0 }
   private readonly minRetained: number
@@ -55,7 +55,7 @@ export class RunRecords {
   /** Removes the records of `event` and all later events. */
   protected truncateFrom(event: number): void {
     const isLeft = (record: { readonly event: number }) => record.event < event
-    for (const list of [this.messages, this.facts, this.conditions])
+    for (const list of [this.messages, this.facts, this.statusChanges])
       list.length = countLeadingMatches<{ readonly event: number }>(list, isLeft)
   }
 
@@ -66,17 +66,17 @@ export class RunRecords {
     evicted.facts += this.evictFrom(this.facts, minRetained).length
     // Keep each server's last evicted status, since it still applies at the start of the window.
     const lastEvicted = new Map<ServerId, ServerStatusChange>()
-    for (const status of this.evictFrom(this.conditions, minRetained / MESSAGES_PER_STATUS_CHANGE))
+    for (const status of this.evictFrom(this.statusChanges, minRetained / MESSAGES_PER_STATUS_CHANGE))
       lastEvicted.set(status.server, status)
     if (lastEvicted.size > 0)
-      this.conditions.unshift(...[...lastEvicted.values()].sort((a, b) => a.event - b.event))
+      this.statusChanges.unshift(...[...lastEvicted.values()].sort((a, b) => a.event - b.event))
   }
 
   /** Trims a list to `minRetained` items once it reaches twice that size. Returns the removed items. */
   private evictFrom<T extends { readonly event: number }>(list: T[], minRetained: number): readonly T[] {
     if (list.length < 2 * minRetained) return NONE
     const first = list.splice(0, list.length - minRetained)
-    this.complete = Math.max(this.complete, (first.at(-1)?.event ?? -1) + 1)
+    this.completeFromEvent = Math.max(this.completeFromEvent, (first.at(-1)?.event ?? -1) + 1)
     return first
   }
 }

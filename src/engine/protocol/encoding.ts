@@ -23,7 +23,10 @@ type EncodedUpcomingEvent = WithInternedIds<UpcomingSimulationEvent, 'flight' | 
 interface StableFields extends Pick<Frame, 'settings' | 'cuts' | 'links'> {
   readonly clients: readonly WithInternedIds<ClientViewModel, 'open' | 'done'>[]
 }
-type EncodedFrame = Omit<WithInternedIds<Frame, 'flights'>, 'servers' | 'upcoming' | keyof StableFields> &
+type EncodedFrame = Omit<
+  WithInternedIds<Frame, 'inFlightMessages'>,
+  'servers' | 'upcoming' | keyof StableFields
+> &
   Partial<StableFields> & {
     readonly servers: readonly EncodedServer[]
     readonly upcoming: readonly EncodedUpcomingEvent[]
@@ -38,8 +41,8 @@ export type EncodedWorkerResponse =
   | { readonly id: number; readonly kind: 'response'; readonly response: EncodedResult }
 
 const isFrame = (response: WorkerResponseMap[keyof WorkerResponseMap]): response is Frame =>
-  'flights' in response
-const isEncodedFrame = (response: EncodedResult): response is EncodedFrame => 'flights' in response
+  'inFlightMessages' in response
+const isEncodedFrame = (response: EncodedResult): response is EncodedFrame => 'inFlightMessages' in response
 
 /**
  * Delta-encodes frames in the worker. Each message, log entry and command is sent once, and server fields
@@ -68,7 +71,7 @@ export class WorkerResponseEncoder {
     return {
       ...frame,
       ...diffAndUpdate({ settings, clients: sentClients, cuts, links }, this.stableFields),
-      flights: frame.flights.map(intern),
+      inFlightMessages: frame.inFlightMessages.map(intern),
       servers: frame.servers.map((server, i) =>
         diffAndUpdate(
           { ...server, entries: server.entries.map(intern), waiting: server.waiting.map(intern) },
@@ -122,7 +125,7 @@ export class WorkerResponseDecoder {
       clients:
         clients?.map((client) => ({ ...client, open: client.open.map(get), done: client.done.map(get) })) ??
         last?.clients,
-      flights: frame.flights.map(get),
+      inFlightMessages: frame.inFlightMessages.map(get),
       servers: frame.servers.map((changes, i) => this.decodeServer(last?.servers[i], changes)),
       upcoming: frame.upcoming.map((event) => {
         if ('flight' in event) return { ...event, flight: get(event.flight) }

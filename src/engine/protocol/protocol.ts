@@ -154,9 +154,9 @@ export interface Frame {
   readonly scriptDone: number
   readonly servers: readonly ServerViewModel[]
   /** In-flight messages, ordered by time of arrival or loss. Truncated if there are very many. */
-  readonly flights: readonly InFlightMessage[]
+  readonly inFlightMessages: readonly InFlightMessage[]
   /** The total number of in-flight messages. */
-  readonly flightCount: number
+  readonly inFlightCount: number
   /** The network links that are down, as [sender, receiver] pairs. */
   readonly cuts: readonly (readonly [ServerId, ServerId])[]
   readonly links: readonly NetworkLinkViewModel[]
@@ -164,7 +164,7 @@ export interface Frame {
   readonly settings: Settings
   readonly firstLogIndex: LogIndex
   /** The last processed event, or `null` at the start. Its trigger is unknown in recorded traces. */
-  readonly happened: (Omit<ExecutedEvent, 'what'> & Partial<ExecutedEvent>) | null
+  readonly lastEvent: (Omit<ExecutedEvent, 'what'> & Partial<ExecutedEvent>) | null
   readonly upcoming: readonly UpcomingSimulationEvent[]
   /** When and why the run ended, or `null` if it can continue past this frame. */
   readonly end: RunEndViewModel | null
@@ -177,15 +177,15 @@ export interface Frame {
 /** The results of the safety checks up to a frame. */
 export interface SafetyCheckSummary {
   /** How many of the five safety properties in Figure 3 of the Raft paper have not been violated. */
-  readonly held: number
+  readonly heldPropertyCount: number
   /** The violations and inconclusive checks so far, in event order. */
   readonly notes: readonly NonFatalCheckerFinding[]
   /** The safety properties that were violated although Raft guarantees them under the cluster's settings. */
-  readonly broken: readonly SafetyPropertyId[]
+  readonly violatedProperties: readonly SafetyPropertyId[]
   /** The indexes of the events after which playback pauses because a safety property was violated. */
-  readonly stops: readonly number[]
+  readonly pauseEvents: readonly number[]
   /** Servers that have lost persistent state. */
-  readonly faulty: readonly ServerId[]
+  readonly serversWithDataLoss: readonly ServerId[]
 }
 
 /** When and why a run ended. */
@@ -409,7 +409,7 @@ export interface RunRecordsDelta {
   readonly messages: readonly MessageRecord[]
   /** New versions of messages from earlier updates whose delivery outcome has since changed. */
   readonly changed: readonly MessageRecord[]
-  readonly conditions: readonly ServerStatusChange[]
+  readonly statusChanges: readonly ServerStatusChange[]
   readonly facts: readonly FactRecord[]
   /** The time up to which the run has been simulated. */
   readonly knownTo: Micros

@@ -28,7 +28,7 @@ describe('encoded frames', () => {
     for (const ms of [0, 171, 172, 173, 180, 181, 172, 171, 400, 2000]) {
       const reply = frameAt(ms)
       expect(decoder.decode(cloneWorkerResponseForTest(encoder.encode(reply)))).toEqual(reply)
-      flights += ((reply as { response: Frame }).response.flights ?? []).length
+      flights += ((reply as { response: Frame }).response.inFlightMessages ?? []).length
     }
     expect(flights).toBeGreaterThan(8)
   })
@@ -43,10 +43,10 @@ describe('encoded frames', () => {
       const { added, dropped } = (sent as { response: { internUpdate: InternTableUpdate } }).response
         .internUpdate
       internedCount += added.length - dropped.length
-      const { flights, servers, clients } = (decoder.decode(sent) as { response: Frame }).response
+      const { inFlightMessages, servers, clients } = (decoder.decode(sent) as { response: Frame }).response
       const entries = servers.flatMap((server) => server.entries)
       const commands = clients.flatMap(({ open, done }) => [...open, ...done])
-      return { added: added.length, shown: new Set([...flights, ...entries, ...commands]) }
+      return { added: added.length, shown: new Set([...inFlightMessages, ...entries, ...commands]) }
     }
     const [before, after] = [transfer(400), transfer(405)]
     expect(after.added).toBeGreaterThan(0)

@@ -49,7 +49,7 @@ export function buildFrame(
   recordDelta: RunRecordsDelta,
 ): Frame {
   const { world } = history
-  const flights = world.network.inFlight.first(MAX_MESSAGES_PER_FRAME)
+  const inFlightMessages = world.network.inFlight.first(MAX_MESSAGES_PER_FRAME)
   const first = firstVisibleIndex(window, world)
   const isEnd = history.end !== null && world.events === history.end.event + 1
   return {
@@ -63,17 +63,17 @@ export function buildFrame(
     at: world.now,
     scriptDone: world.scriptDone,
     servers: world.hosts.map((host) =>
-      buildSimulatedServerViewModel(host, world, flights, { first, columns: window.columns }),
+      buildSimulatedServerViewModel(host, world, inFlightMessages, { first, columns: window.columns }),
     ),
-    flights,
-    flightCount: world.network.inFlight.size,
+    inFlightMessages,
+    inFlightCount: world.network.inFlight.size,
     cuts: listCutLinks(world),
     links: listNetworkLinkOverrides(world),
     clients: world.clients.map(clientFrame),
     settings: world.settings,
     firstLogIndex: first,
-    happened: history.lastEvent,
-    upcoming: isEnd ? [] : listUpcomingEvents(world, flights),
+    lastEvent: history.lastEvent,
+    upcoming: isEnd ? [] : listUpcomingEvents(world, inFlightMessages),
     end: isEnd && history.end !== null ? { ...history.end, violation: history.end.verdict } : null,
     violation: findViolationAtEvent(history, world.events - 1),
     safety: summarizeSafetyChecks(history),
@@ -104,11 +104,13 @@ function summarizeSafetyChecks({ notes, end, world }: SafetyCheckedSimulationHis
   const violations = all.filter(
     (note): note is SafetyViolation => note.kind !== 'UndecidedKey' && violatesRaftGuarantee(note),
   )
-  const broken = violations.map(({ kind }) => kind)
-  const stops = violations.map(({ event }) => event)
-  const held = FIGURE_3_PROPERTIES.filter((id) => !broken.includes(id)).length
-  const faulty = world.hosts.filter(({ diskFailureCount }) => diskFailureCount > 0).map(({ id }) => id)
-  return { held, notes: all, broken, stops, faulty }
+  const violatedProperties = violations.map(({ kind }) => kind)
+  const pauseEvents = violations.map(({ event }) => event)
+  const heldPropertyCount = FIGURE_3_PROPERTIES.filter((id) => !violatedProperties.includes(id)).length
+  const serversWithDataLoss = world.hosts
+    .filter(({ diskFailureCount }) => diskFailureCount > 0)
+    .map(({ id }) => id)
+  return { heldPropertyCount, notes: all, violatedProperties, pauseEvents, serversWithDataLoss }
 }
 
 /** Returns the most serious violation detected at event index `event`, or `null` if there is none. */

@@ -7,14 +7,14 @@ const RECORDS_PER_BATCH = 2000
 
 type RecordBatch = Pick<
   RunRecordsDelta,
-  'number' | 'from' | 'upTo' | 'messages' | 'changed' | 'facts' | 'conditions'
+  'number' | 'from' | 'upTo' | 'messages' | 'changed' | 'facts' | 'statusChanges'
 >
 
 /**
  * The messages, facts and server status changes that a worker has recorded and can send to the main thread.
  */
 export interface RunRecordsSource
-  extends Pick<RunRecords, 'messages' | 'facts' | 'conditions' | 'complete' | 'message'> {
+  extends Pick<RunRecords, 'messages' | 'facts' | 'statusChanges' | 'completeFromEvent' | 'message'> {
   /** The index of the next event to be recorded. */
   readonly end: number
   /** The serial numbers of messages whose outcome changed after they were recorded. */
@@ -34,14 +34,14 @@ export class RunRecordsBatcher {
    * batch.
    */
   next(recording: RunRecordsSource, acknowledged: number): RecordBatch {
-    const { messages, facts, conditions, complete, end } = recording
+    const { messages, facts, statusChanges, completeFromEvent, end } = recording
     const isContinuation =
-      acknowledged === this.number && recording === this.recording && this.upTo >= complete
+      acknowledged === this.number && recording === this.recording && this.upTo >= completeFromEvent
     const from = isContinuation ? this.upTo : -Infinity
-    const minEnd = Math.max(complete, from + 1)
+    const minEnd = Math.max(completeFromEvent, from + 1)
     const upTo = Math.min(
       end,
-      ...[messages, facts, conditions].map((list) => findBatchEnd(list, from, minEnd)),
+      ...[messages, facts, statusChanges].map((list) => findBatchEnd(list, from, minEnd)),
     )
     const part = <T extends EventRecord>(list: readonly T[]) =>
       list.slice(countTo(list, from), countTo(list, upTo))
@@ -57,7 +57,7 @@ export class RunRecordsBatcher {
       messages: part(messages),
       changed: drainChangedMessages(recording),
       facts: part(facts),
-      conditions: part(conditions),
+      statusChanges: part(statusChanges),
     }
   }
 

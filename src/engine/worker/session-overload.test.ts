@@ -46,13 +46,15 @@ test('a frame truncates the in-flight messages but counts them all', () => {
   const { frame } = createTimeStarvedSession(storm)
   const all = new World(storm)
   for (let responses = 1; ; responses++) {
-    const { flights, flightCount, events, end } = frame()
+    const { inFlightMessages, inFlightCount, events, end } = frame()
     // Sorting is slow, so check only some frames.
     if (end === null && responses % 16 !== 1) continue
     while (all.events < events) all.advance()
     const sorted = [...all.network.inFlight.all()].sort((a, b) => a.at - b.at || a.seq - b.seq)
-    expect(flightCount).toBe(sorted.length)
-    expect(flights.map(({ serial }) => serial)).toEqual(sorted.slice(0, 600).map(({ serial }) => serial))
+    expect(inFlightCount).toBe(sorted.length)
+    expect(inFlightMessages.map(({ serial }) => serial)).toEqual(
+      sorted.slice(0, 600).map(({ serial }) => serial),
+    )
     if (end === null) continue
     expect(end.fact).toEqual({ kind: 'TooManyMessages', most: 20_000 })
     expect(responses).toBeGreaterThan(10)

@@ -92,7 +92,7 @@ class FakeUi {
     this.past.push({ before: [scenario, here], after: [next, after] })
     this.future = []
     this.load(next)
-    expect(this.show(after).happened?.what).toEqual({ kind: 'Act', item })
+    expect(this.show(after).lastEvent?.what).toEqual({ kind: 'Act', item })
   }
 
   rename(): void {
@@ -124,11 +124,11 @@ class FakeUi {
     const reference = new SimulationHistory(scenario, (world) => new SafetyChecker(world))
     expect(reference.seek(frame.events)).toBe(frame.events)
     expect(this.hash({ kind: 'events', events: frame.events })).toBe(hashWorldState(reference.world))
-    expect(frame.happened).toEqual(reference.lastEvent)
+    expect(frame.lastEvent).toEqual(reference.lastEvent)
     expect(frame.until).toBe(reference.nextEventTime())
     reference.seek(known.count)
     if (this.retainsAllRecords) {
-      for (const column of ['messages', 'conditions', 'facts'] as const)
+      for (const column of ['messages', 'statusChanges', 'facts'] as const)
         expect([column, firstDifference(records[column], reference.recording[column])]).toEqual([
           column,
           null,
@@ -239,8 +239,8 @@ describe('regressions found by random testing', () => {
   function withMessageToS2(): { ui: FakeUi; message: InFlightMessage } {
     const ui = new FakeUi(steady)
     for (let ms = 1000; ms < 1100; ms++) {
-      const { flights } = ui.show({ kind: 'time', at: millis(ms), skip: null })
-      const message = flights.find(({ name, lost }) => name.to === S2 && lost === null)
+      const { inFlightMessages } = ui.show({ kind: 'time', at: millis(ms), skip: null })
+      const message = inFlightMessages.find(({ name, lost }) => name.to === S2 && lost === null)
       if (message !== undefined) return { ui, message }
     }
     throw new Error('nobody writes to S2')

@@ -115,7 +115,7 @@ export const CHALLENGE_GOAL_PREDICATES: Readonly<Record<string, (context: GoalCo
   },
   'build-figure-8': ({ frame }) =>
     runningLeaders(frame.servers).some((leader) => hasOldEntryOnMajority(frame, leader)),
-  'read-the-past': ({ frame }) => frame.safety.broken.includes('Linearizability'),
+  'read-the-past': ({ frame }) => frame.safety.violatedProperties.includes('Linearizability'),
 }
 
 const findCrashedServers = ({ events }: Frame, facts: GoalContext['facts']): ReadonlySet<ServerId> =>

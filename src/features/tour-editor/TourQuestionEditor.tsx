@@ -288,8 +288,8 @@ interface InterventionGroup {
 }
 
 /** Lists the interventions (crashes, message drops, etc.) possible in a frame, grouped for a select menu. */
-function listInterventions({ servers, flights, cuts }: Frame): readonly InterventionGroup[] {
-  const messages = flights.map(
+function listInterventions({ servers, inFlightMessages, cuts }: Frame): readonly InterventionGroup[] {
+  const messages = inFlightMessages.map(
     ({ name, message: { kind, from, to } }): InterventionGroup['options'][number] => [
       `${formatMessageTitle(kind)} ${formatNodeName(from)} → ${formatNodeName(to)} is lost`,
       { kind: 'Drop', message: name },

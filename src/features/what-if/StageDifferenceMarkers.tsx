@@ -111,7 +111,7 @@ function EntryMarks({ layout, entries }: { layout: StageLayout; entries: Cluster
  */
 function MessageMarks({ layout, names }: { layout: StageLayout; names: ClusterStateDiff['messages'][0] }) {
   const run = useRun()
-  const flights = useRunState(({ frame, playing }) => (playing ? null : frame?.flights))
+  const flights = useRunState(({ frame, playing }) => (playing ? null : frame?.inFlightMessages))
   return flights
     ?.filter((inFlight) => names.some((name) => isSameMessageId(name, inFlight.name)))
     .map((inFlight) => {

@@ -77,11 +77,11 @@ export function TimelineDifferenceMarkers() {
 /** Returns the intervals, up to the playhead, in which a server's status differs between the two runs. */
 const findDivergentIntervals = ({ original, variant }: RunComparison): readonly ServerStatusDiffInterval[] =>
   // The variant has no records until its worker first responds.
-  variant.records.conditions.length === 0
+  variant.records.statusChanges.length === 0
     ? []
     : findServerStatusDiffIntervals(
-        original.records.conditions,
-        variant.records.conditions,
+        original.records.statusChanges,
+        variant.records.statusChanges,
         Math.floor(original.player.now) as Micros,
       )
 

@@ -62,7 +62,7 @@ function expectTrueRecords(): void {
     history.seek(history.count + 1)
   expect(run.records.messages).toEqual(history.recording.messages)
   expect(run.records.facts).toEqual(history.recording.facts)
-  expect(run.records.conditions).toEqual(history.recording.conditions)
+  expect(run.records.statusChanges).toEqual(history.recording.statusChanges)
 }
 
 beforeEach(async () => {
@@ -112,7 +112,7 @@ describe('editing with a frame request in flight', () => {
   test('message updates in the outdated frame are kept', async () => {
     await show(1000)
     await perform(crash(2))
-    const isDoomed = () => frame().flights.some(({ name, lost }) => name.to === 2 && lost === null)
+    const isDoomed = () => frame().inFlightMessages.some(({ name, lost }) => name.to === 2 && lost === null)
     for (let ms = 1000; !isDoomed(); ms += 5) await show(ms)
     seekToTime(run, 9_000_000)
     renameScenario(run, 'Mine')

@@ -332,16 +332,16 @@ describe('a violation during playback', () => {
     expect(end).toBeNull()
     expect(violation).toMatchObject({ kind: 'Linearizability', event: events - 1 })
     expect(run.player.now).toBe(violation?.at)
-    expect(safety).toMatchObject({ held: 5, broken: ['Linearizability'] })
+    expect(safety).toMatchObject({ heldPropertyCount: 5, violatedProperties: ['Linearizability'] })
     resumePlayback(run)
     await playOn(10)
     expect(run.state.getState().playing).toBe(true)
     expect(frame().events).toBeGreaterThan(events)
     expect(frame().violation).toBeNull()
-    expect(frame().safety.broken).toEqual(['Linearizability'])
+    expect(frame().safety.violatedProperties).toEqual(['Linearizability'])
     seekToEvent(run, events - 1)
     await respondToAll()
-    expect(frame().safety.broken).toEqual([])
+    expect(frame().safety.violatedProperties).toEqual([])
   })
 
   test('does not pause if the property is not guaranteed, as for duplicates without sessions', async () => {
@@ -353,9 +353,9 @@ describe('a violation during playback', () => {
       await respondToAll()
     }
     expect(run.state.getState().playing).toBe(true)
-    const { notes, broken, stops } = frame().safety
+    const { notes, violatedProperties, pauseEvents } = frame().safety
     expect(notes).toMatchObject([{ kind: 'ExactlyOnce', promised: false }])
-    expect([broken, stops]).toEqual([[], []])
+    expect([violatedProperties, pauseEvents]).toEqual([[], []])
     seekToEvent(run, (notes[0]?.event ?? 0) + 1)
     await respondToAll()
     expect(frame().violation).toMatchObject({ kind: 'ExactlyOnce' })

@@ -45,7 +45,7 @@ test('a violation of an unguaranteed property is hidden until the last tour step
   expect(shouldShowViolation(frame, { entries: [] })).toBe(true)
   expect(shouldShowViolation(frame, tourTo(6))).toBe(true)
   expect(shouldShowViolation(frame, tourTo(9))).toBe(false)
-  const promised: Frame = { ...frame, safety: { ...frame.safety, stops: [6] } }
+  const promised: Frame = { ...frame, safety: { ...frame.safety, pauseEvents: [6] } }
   expect(shouldShowViolation(promised, tourTo(9))).toBe(true)
   expect(shouldShowViolation({ ...frame, violation: null }, { entries: [] })).toBe(false)
 })

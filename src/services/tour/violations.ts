@@ -9,7 +9,7 @@ import { getTourStore, type Tour } from './tour.ts'
  * current settings.
  */
 export const isHaltOrUnexpectedViolation = ({ end, safety, events }: Frame): boolean =>
-  end !== null || safety.stops.includes(events - 1)
+  end !== null || safety.pauseEvents.includes(events - 1)
 
 /**
  * Whether the UI should report a safety violation or halt in `frame`. During a tour, a violation that the

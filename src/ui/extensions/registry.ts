@@ -43,7 +43,7 @@ export interface FeatureSlotProps {
   /** Slot directly above the timeline, rendered while `RunState.showsProbabilityCurve` is set. */
   aboveTimeline: { presenting: boolean }
   /** Slot for buttons that act on an in-flight message. `compact` asks for icons without labels. */
-  messageActions: { message: Frame['flights'][number]['name']; compact: boolean }
+  messageActions: { message: Frame['inFlightMessages'][number]['name']; compact: boolean }
   /** Slot for buttons beside the lists of safety properties and of unsafe Raft settings. */
   safetyActions: object
   /** Slot for content at the bottom of the safety panel. */

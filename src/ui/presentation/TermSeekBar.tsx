@@ -83,7 +83,7 @@ function useTermStarts() {
   const run = useRun()
   const [index] = useState(() => new ServerStatusHistory())
   useThrottledRunState(() => run.records.version)
-  index.update(run.records.conditions)
+  index.update(run.records.statusChanges)
   return [...index.termStarts]
 }
 

@@ -75,5 +75,5 @@ function Panels({ panels }: { panels: SidePanelTabs }) {
 
 function getSafetyWarning({ end, safety, events }: Frame): string | null {
   if (end !== null) return 'The run ends here'
-  return safety.stops.includes(events - 1) ? 'A promise is broken here' : null
+  return safety.pauseEvents.includes(events - 1) ? 'A safety property is violated here' : null
 }

@@ -18,49 +18,49 @@ const EMPTY = {
  * `Other`, and if the field that decides how the message is drawn is unknown.
  */
 export function toPeerMessage(
-  said: TraceMessage,
+  message: TraceMessage,
   /** The request that the message replies to, if known. */
   request: TraceMessage | null,
   from: ServerId,
   to: ServerId,
   logs: TraceLogBuilder,
 ): PeerMessage | null {
-  const envelope = { ...UNKNOWN, from, to, term: (said.term ?? 0) as Term }
+  const envelope = { ...UNKNOWN, from, to, term: (message.term ?? 0) as Term }
   const requestTerm = envelope.term
-  switch (said.kind) {
+  switch (message.kind) {
     case 'RequestVote':
     case 'PreVote': {
-      const last = said.last ?? NOWHERE
+      const last = message.last ?? NOWHERE
       const asked = { candidateId: from, lastLogIndex: logIndex(last.index), lastLogTerm: term(last.term) }
-      return said.kind === 'PreVote'
-        ? { ...envelope, ...asked, kind: said.kind }
-        : { ...envelope, ...asked, kind: said.kind, transfer: false }
+      return message.kind === 'PreVote'
+        ? { ...envelope, ...asked, kind: message.kind }
+        : { ...envelope, ...asked, kind: message.kind, transfer: false }
     }
     case 'RequestVoteReply':
     case 'PreVoteReply':
-      if (said.granted === null) return null
-      return { ...envelope, kind: said.kind, voteGranted: said.granted, requestTerm }
+      if (message.granted === null) return null
+      return { ...envelope, kind: message.kind, voteGranted: message.granted, requestTerm }
     case 'AppendEntries': {
-      if (said.entries === null) return null
-      const prev = said.prev ?? NOWHERE
+      if (message.entries === null) return null
+      const prev = message.prev ?? NOWHERE
       return {
         ...envelope,
-        kind: said.kind,
+        kind: message.kind,
         leaderId: from,
         prevLogIndex: logIndex(prev.index),
         prevLogTerm: term(prev.term),
-        entries: said.entries.map((entry, i) => logs.entry(prev.index + 1 + i, entry)),
-        leaderCommit: logIndex(said.leaderCommit ?? 0),
+        entries: message.entries.map((entry, i) => logs.entry(prev.index + 1 + i, entry)),
+        leaderCommit: logIndex(message.leaderCommit ?? 0),
       }
     }
     case 'AppendEntriesReply': {
-      if (said.success === null) return null
+      if (message.success === null) return null
       const { prev, entries } = request?.kind === 'AppendEntries' ? request : { prev: null, entries: [] }
       const { index } = prev ?? NOWHERE
       return {
         ...envelope,
-        kind: said.kind,
-        success: said.success,
+        kind: message.kind,
+        success: message.success,
         requestTerm,
         prevLogIndex: logIndex(index),
         lastVouchedIndex: logIndex(index + (entries?.length ?? 0)),
@@ -68,13 +68,13 @@ export function toPeerMessage(
       }
     }
     case 'InstallSnapshot': {
-      const last = said.last ?? NOWHERE
+      const last = message.last ?? NOWHERE
       const included = { lastIncludedIndex: logIndex(last.index), lastIncludedTerm: term(last.term) }
       const snapshot = { ...included, ...EMPTY, bytes: 1 }
       return {
         ...envelope,
         ...included,
-        kind: said.kind,
+        kind: message.kind,
         leaderId: from,
         offset: 0,
         bytes: 1,
@@ -84,7 +84,7 @@ export function toPeerMessage(
     }
     case 'InstallSnapshotReply': {
       const lastIncludedIndex = logIndex((request?.kind === 'InstallSnapshot' ? request.last?.index : 0) ?? 0)
-      return { ...envelope, kind: said.kind, lastIncludedIndex, received: 1, done: true, requestTerm }
+      return { ...envelope, kind: message.kind, lastIncludedIndex, received: 1, done: true, requestTerm }
     }
     case 'Other':
       return null

@@ -19,7 +19,7 @@ export class TraceReplay {
   /** All messages, in send order. */
   readonly messages: readonly ReplayMessage[]
   /** Each server's initial role, term and up/down status, followed by every change to them. */
-  readonly conditions: readonly ServerStatusChange[]
+  readonly statusChanges: readonly ServerStatusChange[]
   readonly ids: readonly ServerId[]
   /** The steps of each server. */
   private readonly steps: readonly (readonly number[])[]
@@ -45,7 +45,7 @@ export class TraceReplay {
     this.timeline.events.forEach(({ line }, step) => {
       this.byLine[line] = step + 1
     })
-    this.conditions = this.conditionsIn()
+    this.statusChanges = this.listStatusChanges()
   }
 
   get length(): number {
@@ -165,12 +165,12 @@ export class TraceReplay {
     return logIndex(Math.max(0, ...commits))
   }
 
-  private conditionsIn(): ServerStatusChange[] {
-    const conditions: ServerStatusChange[] = []
+  private listStatusChanges(): ServerStatusChange[] {
+    const statusChanges: ServerStatusChange[] = []
     const latest: ServerStatusChange[] = []
-    const note = (condition: ServerStatusChange) => {
-      conditions.push(condition)
-      latest[condition.server] = condition
+    const note = (change: ServerStatusChange) => {
+      statusChanges.push(change)
+      latest[change.server] = change
     }
     // A follower in term 0 is drawn as a plain lane, which also serves for an unknown state.
     const reset = (event: number) => {
@@ -191,6 +191,6 @@ export class TraceReplay {
       if (was?.role === role && was.term === term && was.state === state) return
       note({ event, at: this.timeOf(event), server, role, term, state })
     })
-    return conditions
+    return statusChanges
   }
 }

@@ -16,10 +16,10 @@ export interface TraceTimeline {
 }
 
 /** The gap in µs between consecutive runs in one file. */
-const PAUSE = 200_000
+const RUN_GAP_MICROS = 200_000
 /** Timestamps that advance by fewer µs per event than this are treated as sequence numbers. */
-const LEAST_PER_EVENT = 10
-const STEP = 1000
+const MIN_MICROS_PER_EVENT = 10
+const STEP_MICROS = 1000
 
 /** Sorts trace events chronologically, corrects clock skew, and places consecutive runs on one time axis. */
 export function buildTraceTimeline(runs: readonly TraceRun[]): TraceTimeline {
@@ -43,10 +43,16 @@ export function buildTraceTimeline(runs: readonly TraceRun[]): TraceTimeline {
       const sender = nearest[place] as number
       senders[first + i] = sender < 0 ? -1 : (steps[sender] as number)
     })
-    end = putTimes(events, senders, times, first, first === 0 ? 0 : end + PAUSE)
+    end = putTimes(events, senders, times, first, first === 0 ? 0 : end + RUN_GAP_MICROS)
   }
-  const hasClock = end >= LEAST_PER_EVENT * events.length
-  return { events, times: hasClock ? times : times.map((_, step) => step * STEP), senders, starts, hasClock }
+  const hasClock = end >= MIN_MICROS_PER_EVENT * events.length
+  return {
+    events,
+    times: hasClock ? times : times.map((_, step) => step * STEP_MICROS),
+    senders,
+    starts,
+    hasClock,
+  }
 }
 
 /**

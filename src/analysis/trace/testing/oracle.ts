@@ -1,7 +1,7 @@
 import type { Micros, Term } from '../../../core/base/ids.ts'
 import { copyLog, type Log, type LogEntry, lastIndex, termAt } from '../../../core/raft/model/log.ts'
 import type { Message } from '../../../core/raft/model/messages.ts'
-import { copyServer, type Peer, type Server } from '../../../core/raft/model/server.ts'
+import { copyServer, type RaftPeerState, type Server } from '../../../core/raft/model/server.ts'
 import { NO_BROKEN_RULES, type RaftSettings } from '../../../core/raft/model/settings.ts'
 import { type ServerInput, stepServer } from '../../../core/raft/step.ts'
 import type { Host } from '../../../core/simulation/host.ts'
@@ -160,7 +160,7 @@ function rightOf(now: Server, right: Right | null): Right {
 const diskOf = ({ currentTerm: term, votedFor: vote, log }: Server) => ({ term, vote, log: copyLog(log) })
 
 /** Limits a peer's matchIndex and vote to what a correct server would have recorded. */
-function knownRightly(peer: Peer, right: readonly Peer[]): Peer {
+function knownRightly(peer: RaftPeerState, right: readonly RaftPeerState[]): RaftPeerState {
   const known = right.find(({ id }) => id === peer.id)
   if (known === undefined) return peer
   const matchIndex = known.matchIndex < peer.matchIndex ? known.matchIndex : peer.matchIndex

@@ -3,7 +3,7 @@ import {
   buildPutCommand,
   clientRequest,
   crashServer,
-  scheduleAtMs,
+  scriptItemAtMs,
 } from '../../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightServers } from '../../../core/scenario/tour-step.ts'
 import {
@@ -30,8 +30,8 @@ export const raftInThreeMinutesLesson: Lesson = {
         seed: DEFAULT_SCENARIO.seed,
         settings: { ...DEFAULT_SCENARIO.settings, noOp: false },
         script: [
-          scheduleAtMs(260, clientRequest(3, buildPutCommand('x', '7'))),
-          scheduleAtMs(360, crashServer(3)),
+          scriptItemAtMs(260, clientRequest(3, buildPutCommand('x', '7'))),
+          scriptItemAtMs(360, crashServer(3)),
         ],
       },
       createLessonStep(1, 'Five servers keep **the same list**. If one crashes, the others still have it.'),

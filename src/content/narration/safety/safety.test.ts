@@ -158,7 +158,7 @@ test('describes a client operation on one line', () => {
 })
 
 test('derives each safety property’s status from the checker’s results', () => {
-  const nothing = { notes: [], faulty: [] }
+  const nothing = { notes: [], serversWithDataLoss: [] }
   expect(getSafetyPropertyStatus('Linearizability', nothing)).toEqual({ kind: 'holds', note: null })
   const notes = [linearizability(['2'], later)]
   expect(getSafetyPropertyStatus('Linearizability', { ...nothing, notes })).toMatchObject({
@@ -181,6 +181,6 @@ test('derives each safety property’s status from the checker’s results', () 
   ).toMatchObject({
     ...{ kind: 'broken', isGuaranteed: true, note: null },
   })
-  const faulty = getSafetyPropertyStatus('OneVote', { ...nothing, faulty: [serverId(3)] })
+  const faulty = getSafetyPropertyStatus('OneVote', { ...nothing, serversWithDataLoss: [serverId(3)] })
   expect(faulty.note).toContain('Not counted: the data loss on the disk of S3 itself')
 })

@@ -24,7 +24,7 @@ export type SafetyPropertyStatus = { readonly note: string | null } & (
 /** The checker's findings so far, and the servers whose disks have lost data. */
 interface CheckerResults {
   readonly notes: readonly NonFatalCheckerFinding[]
-  readonly faulty: readonly ServerId[]
+  readonly serversWithDataLoss: readonly ServerId[]
 }
 
 /**
@@ -33,11 +33,11 @@ interface CheckerResults {
  */
 export function getSafetyPropertyStatus(
   id: SafetyPropertyId,
-  { notes, faulty }: CheckerResults,
+  { notes, serversWithDataLoss }: CheckerResults,
 ): SafetyPropertyStatus {
   const all = notes.filter((note): note is SafetyViolation => note.kind === id)
   const broken = all.find(violatesRaftGuarantee) ?? all[0]
-  const note = faulty.length === 0 ? null : describeDiskFaultCaveat(id, faulty)
+  const note = serversWithDataLoss.length === 0 ? null : describeDiskFaultCaveat(id, serversWithDataLoss)
   if (broken !== undefined) {
     const { at, event } = broken
     const isGuaranteed = violatesRaftGuarantee(broken)

@@ -3,7 +3,7 @@ import { hasQuorumAllowingInjectedBug } from '../model/broken-rules.ts'
 import { isVoter } from '../model/configuration.ts'
 import type { RaftContext } from '../model/effects.ts'
 import type { RequestVote } from '../model/messages.ts'
-import { currentConfiguration, findPeer, type Peer, type Server } from '../model/server.ts'
+import { currentConfiguration, findPeer, type RaftPeerState, type Server } from '../model/server.ts'
 import type { RaftSettings } from '../model/settings.ts'
 import { becomeFollower } from './terms.ts'
 
@@ -23,7 +23,7 @@ export function checkQuorum(server: Server, context: RaftContext): void {
   if (!isLeaderStickinessEnabled(settings)) return
   const since = now - settings.electionTimeoutMin
   const members = currentConfiguration(server)
-  const hears = (peer: Peer) => peer.heardAt >= since && isVoter(members, peer.id)
+  const hears = (peer: RaftPeerState) => peer.heardAt >= since && isVoter(members, peer.id)
   const heard = server.peers.filter(hears).map((peer) => peer.id)
   const { id, currentTerm: term } = server
   if (hasQuorumAllowingInjectedBug(server, (voter) => voter === id || heard.includes(voter), context)) {

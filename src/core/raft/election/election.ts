@@ -14,7 +14,7 @@ import {
   currentConfiguration,
   findPeer,
   NO_VOTES,
-  type Peer,
+  type RaftPeerState,
   resetPeers,
   type Server,
 } from '../model/server.ts'
@@ -64,7 +64,7 @@ export function listVotersFromPreviousElection({ role, peers, oldVotes: kept }: 
 }
 
 /** Sends or resends a RequestVote to one peer and starts its retry timer (§5.1). */
-export function sendRequestVote(server: Server, peer: Peer, context: RaftContext): void {
+export function sendRequestVote(server: Server, peer: RaftPeerState, context: RaftContext): void {
   assert(server.role === 'candidate', 'only a candidate asks for votes')
   peer.retryDue = (context.now + context.settings.rpcTimeout) as Micros
   context.out.send({
@@ -160,7 +160,7 @@ export function onRequestVoteReply(server: Server, reply: RequestVoteReply, cont
 function reasonToIgnore(
   server: Server,
   reply: RequestVoteReply,
-  peer: Peer | undefined,
+  peer: RaftPeerState | undefined,
   { settings }: RaftContext,
 ): 'OldElection' | 'NotCandidate' | 'CountedBefore' | null {
   if (reply.requestTerm !== server.currentTerm) return 'OldElection'

@@ -9,7 +9,7 @@ import {
   currentConfiguration,
   findPeer,
   NO_VOTES,
-  type Peer,
+  type RaftPeerState,
   resetPeers,
   type Server,
 } from '../model/server.ts'
@@ -38,7 +38,7 @@ export function startPreVote(server: Server, context: RaftContext, forced: boole
 }
 
 /** Sends or resends a PreVote to one peer and starts its retry timer. */
-export function sendPreVote(server: Server, peer: Peer, context: RaftContext): void {
+export function sendPreVote(server: Server, peer: RaftPeerState, context: RaftContext): void {
   assert(server.role === 'pre-candidate', 'only a pre-candidate asks')
   peer.retryDue = (context.now + context.settings.rpcTimeout) as Micros
   context.out.send({

@@ -52,7 +52,7 @@ export interface Server extends PersistentState {
   /** Known configurations, oldest first. The last one is in effect, committed or not (§6). */
   configurations: readonly ConfigurationWithLogIndex[]
   /** The other voters and any learners, sorted by ID. */
-  peers: Peer[]
+  peers: RaftPeerState[]
 
   /** When the election timer fires. `NEVER` for a leader. */
   electionDue: Micros
@@ -106,7 +106,7 @@ export interface Server extends PersistentState {
 }
 
 /** What a leader or a candidate knows about another server. */
-export interface Peer {
+export interface RaftPeerState {
   readonly id: ServerId
   /** The index of the next log entry that the leader will send to this peer. */
   nextIndex: LogIndex
@@ -258,7 +258,7 @@ export function loadSnapshot(server: Server, snapshot: Snapshot): void {
 }
 
 /** Returns what this server knows about another server, or `undefined` if that is not one of its peers. */
-export function findPeer(server: Server, id: ServerId): Peer | undefined {
+export function findPeer(server: Server, id: ServerId): RaftPeerState | undefined {
   for (const peer of server.peers) if (peer.id === id) return peer
   return undefined
 }
@@ -290,7 +290,7 @@ export function syncPeersWithConfiguration(server: Server, now: Micros, last = l
 }
 
 /** Creates the state kept about a new peer. As in Figure 2, nextIndex starts just after the last entry. */
-function newPeer(id: ServerId, last: LogIndex, heardAt: Micros): Peer {
+function newPeer(id: ServerId, last: LogIndex, heardAt: Micros): RaftPeerState {
   return {
     id,
     nextIndex: logIndex(last + 1),
@@ -313,7 +313,7 @@ function newPeer(id: ServerId, last: LogIndex, heardAt: Micros): Peer {
 export const NO_IN_FLIGHT_RPCS: readonly InFlightRpc[] = []
 
 /** Queues an AppendEntries for each peer, to be sent at the end of the current `stepServer` call. */
-export function queueAppendEntries(peers: readonly Peer[], reason: AppendEntriesReason): void {
+export function queueAppendEntries(peers: readonly RaftPeerState[], reason: AppendEntriesReason): void {
   for (const peer of peers) peer.sendReason = reason
 }
 

@@ -9,7 +9,7 @@ import type { SnapshotFact } from '../model/replication-facts.ts'
 import {
   findPeer,
   loadSnapshot,
-  type Peer,
+  type RaftPeerState,
   type Server,
   syncPeersWithConfiguration,
 } from '../model/server.ts'
@@ -25,7 +25,7 @@ type SnapshotSendReason = (SnapshotFact & { kind: 'SnapshotSent' })['why']
  */
 export function sendSnapshot(
   server: Server,
-  peer: Peer,
+  peer: RaftPeerState,
   why: SnapshotSendReason,
   context: RaftContext,
 ): void {
@@ -209,8 +209,8 @@ export function onInstallSnapshotReply(
 
 /** Whether an InstallSnapshot reply is still relevant to the transfer, rather than late or duplicated. */
 function isFreshReply(
-  { unanswered }: Peer,
-  { snapshot, offset }: NonNullable<Peer['sending']>,
+  { unanswered }: RaftPeerState,
+  { snapshot, offset }: NonNullable<RaftPeerState['sending']>,
   { lastIncludedIndex, done, received, rpcId }: InstallSnapshotReply,
 ): boolean {
   if (snapshot.lastIncludedIndex !== lastIncludedIndex) return false
@@ -219,7 +219,7 @@ function isFreshReply(
 
 function onSnapshotStored(
   server: Server,
-  peer: Peer,
+  peer: RaftPeerState,
   lastIncludedIndex: LogIndex,
   { out }: RaftContext,
 ): void {

@@ -1,7 +1,7 @@
 import { type LogIndex, logIndex, type Micros } from '../../base/ids.ts'
 import type { RaftContext } from '../model/effects.ts'
 import type { ReplicationOptimizationFact } from '../model/replication-facts.ts'
-import { NO_IN_FLIGHT_RPCS, type Peer, type Server } from '../model/server.ts'
+import { NO_IN_FLIGHT_RPCS, type RaftPeerState, type Server } from '../model/server.ts'
 
 /*
  * Thesis §10.2.2, pipelining: the leader sends entries without waiting for answers. First it probes, one message at a time,
@@ -16,7 +16,7 @@ const MAX_TRACKED_RPCS = 64
 type ModeChangeReason = (ReplicationOptimizationFact & { kind: 'ModeChanged' })['why']
 
 /** Whether the leader may send this follower more entries now. */
-export function hasPipelineCapacity(peer: Peer, { settings: { pipeline } }: RaftContext): boolean {
+export function hasPipelineCapacity(peer: RaftPeerState, { settings: { pipeline } }: RaftContext): boolean {
   if (pipeline === 0) return true
   let withEntries = 0
   for (const { last } of peer.inFlight) if (last > 0) withEntries++
@@ -29,7 +29,7 @@ export function hasPipelineCapacity(peer: Peer, { settings: { pipeline } }: Raft
  */
 export function trackSentRpc(
   server: Server,
-  peer: Peer,
+  peer: RaftPeerState,
   last: LogIndex,
   { now, settings }: RaftContext,
 ): void {
@@ -39,7 +39,7 @@ export function trackSentRpc(
 }
 
 /** Records that a follower replied. Even a refusal shows that it still accepts this server as leader. */
-export function recordRpcReply(peer: Peer, rpcId: number, { now }: RaftContext): void {
+export function recordRpcReply(peer: RaftPeerState, rpcId: number, { now }: RaftContext): void {
   peer.heardAt = now
   if (rpcId <= peer.ackedRpc) return
   peer.ackedRpc = rpcId
@@ -55,7 +55,7 @@ export function recordRpcReply(peer: Peer, rpcId: number, { now }: RaftContext):
  */
 export function acknowledgePipelinedRpcs(
   server: Server,
-  peer: Peer,
+  peer: RaftPeerState,
   vouched: LogIndex,
   context: RaftContext,
 ): void {
@@ -71,14 +71,19 @@ export function acknowledgePipelinedRpcs(
 }
 
 /** Whether the follower has yet to acknowledge a snapshot, or any entries sent beyond the given index. */
-export const hasUnacknowledgedData = ({ mode, inFlight }: Peer, vouched: LogIndex): boolean =>
+export const hasUnacknowledgedData = ({ mode, inFlight }: RaftPeerState, vouched: LogIndex): boolean =>
   mode === 'snapshot' || inFlight.some(({ last }) => last > vouched)
 
 /**
  * Gives up on a follower's unanswered RPCs. A leader that was pipelining goes back to one request at a time,
  * starting at the first unacknowledged entry.
  */
-export function resetPipeline(server: Server, peer: Peer, why: ModeChangeReason, context: RaftContext): void {
+export function resetPipeline(
+  server: Server,
+  peer: RaftPeerState,
+  why: ModeChangeReason,
+  context: RaftContext,
+): void {
   if (peer.mode === 'replicate') {
     peer.nextIndex = logIndex(peer.matchIndex + 1)
     changeMode(server, peer, 'probe', why, context)
@@ -87,18 +92,18 @@ export function resetPipeline(server: Server, peer: Peer, why: ModeChangeReason,
 }
 
 /** Switches a follower out of pipelined replication after the `pipeline` setting has been turned off. */
-export function stopPipelining(server: Server, peer: Peer, context: RaftContext): void {
+export function stopPipelining(server: Server, peer: RaftPeerState, context: RaftContext): void {
   if (peer.mode === 'replicate') resetPipeline(server, peer, 'TurnedOff', context)
 }
 
 /** Stops tracking a follower's unanswered RPCs, which frees its pipeline capacity. */
-export function clearInFlightRpcs(peer: Peer): void {
+export function clearInFlightRpcs(peer: RaftPeerState): void {
   peer.inFlight = NO_IN_FLIGHT_RPCS
 }
 
 function changeMode(
   server: Server,
-  peer: Peer,
+  peer: RaftPeerState,
   mode: 'probe' | 'replicate',
   why: ModeChangeReason,
   { out }: RaftContext,

@@ -4,7 +4,7 @@ import { InvariantViolationError, type RaftContext } from '../model/effects.ts'
 import { lastIndex, lastIndexOfTerm } from '../model/log.ts'
 import type { AppendEntriesReply, LogConflictHint } from '../model/messages.ts'
 import type { ReplicationFact } from '../model/replication-facts.ts'
-import { findPeer, type Peer, type Server } from '../model/server.ts'
+import { findPeer, type RaftPeerState, type Server } from '../model/server.ts'
 import {
   acknowledgePipelinedRpcs,
   clearInFlightRpcs,
@@ -36,7 +36,7 @@ export function onAppendEntriesReply(server: Server, reply: AppendEntriesReply, 
 function reasonToIgnore(
   server: Server,
   reply: AppendEntriesReply,
-  peer: Peer | undefined,
+  peer: RaftPeerState | undefined,
 ): IgnoreReason | null {
   if (reply.requestTerm !== server.currentTerm || reply.term < server.currentTerm) return 'OldTerm'
   if (reply.term > server.currentTerm) return 'LaterTerm'
@@ -48,7 +48,12 @@ function reasonToIgnore(
   return reply.prevLogIndex === peer.nextIndex - 1 ? null : 'AlreadyBackedUp'
 }
 
-function handleReply(server: Server, peer: Peer, reply: AppendEntriesReply, context: RaftContext): void {
+function handleReply(
+  server: Server,
+  peer: RaftPeerState,
+  reply: AppendEntriesReply,
+  context: RaftContext,
+): void {
   const { rpcId, success, conflict, lastVouchedIndex: vouched } = reply
   assert(success === (conflict === null), 'a refusal in the current term names the conflict')
   if (rpcId >= peer.unanswered && (conflict !== null || !hasUnacknowledgedData(peer, vouched)))
@@ -57,7 +62,7 @@ function handleReply(server: Server, peer: Peer, reply: AppendEntriesReply, cont
   else onRefusal(server, peer, reply, conflict, context)
 }
 
-function stopWaiting(peer: Peer): void {
+function stopWaiting(peer: RaftPeerState): void {
   peer.unanswered = 0
   peer.retryDue = NEVER
 }
@@ -66,7 +71,7 @@ function stopWaiting(peer: Peer): void {
  * Handles a successful AppendEntries reply: raises the follower's matchIndex and queues any entries that it
  * still lacks (Figure 2, "Leaders").
  */
-function onSuccess(server: Server, peer: Peer, vouched: LogIndex, context: RaftContext): void {
+function onSuccess(server: Server, peer: RaftPeerState, vouched: LogIndex, context: RaftContext): void {
   const { id: follower, matchIndex: from } = peer
   const { id, log } = server
   if (vouched > log.length)
@@ -91,7 +96,7 @@ function onSuccess(server: Server, peer: Peer, vouched: LogIndex, context: RaftC
 }
 
 /** Raises a follower's matchIndex and keeps its nextIndex ahead of it. */
-export function advanceMatchIndex(peer: Peer, to: LogIndex): void {
+export function advanceMatchIndex(peer: RaftPeerState, to: LogIndex): void {
   peer.matchIndex = to
   peer.nextIndex = logIndex(Math.max(peer.nextIndex, to + 1))
   // The snapshot has arrived, even if its answer has not.
@@ -99,7 +104,7 @@ export function advanceMatchIndex(peer: Peer, to: LogIndex): void {
 }
 
 /** Switches a follower from receiving a snapshot back to receiving log entries. */
-export function endSnapshotTransfer(peer: Peer): void {
+export function endSnapshotTransfer(peer: RaftPeerState): void {
   peer.mode = 'probe'
   peer.sending = null
   stopWaiting(peer)
@@ -108,7 +113,7 @@ export function endSnapshotTransfer(peer: Peer): void {
 /**
  * Whether the follower's next entries must wait because the leader is still batching them (Thesis §10.2.2).
  */
-const awaitsBatch = ({ batchDue, batchFrom, transfer }: Server, { nextIndex }: Peer): boolean =>
+const awaitsBatch = ({ batchDue, batchFrom, transfer }: Server, { nextIndex }: RaftPeerState): boolean =>
   batchDue !== NEVER && nextIndex >= batchFrom && transfer === null
 
 /**
@@ -117,7 +122,7 @@ const awaitsBatch = ({ batchDue, batchFrom, transfer }: Server, { nextIndex }: P
  */
 function onRefusal(
   server: Server,
-  peer: Peer,
+  peer: RaftPeerState,
   { prevLogIndex }: AppendEntriesReply,
   conflict: LogConflictHint,
   context: RaftContext,
@@ -169,7 +174,7 @@ function backUp(
 }
 
 /** Queues a follower's unacknowledged entries for resending after an RPC timeout (§5.1). */
-export function resendUnacknowledgedEntries(server: Server, peer: Peer, context: RaftContext): void {
+export function resendUnacknowledgedEntries(server: Server, peer: RaftPeerState, context: RaftContext): void {
   resetPipeline(server, peer, 'Unanswered', context)
   clearInFlightRpcs(peer)
   peer.sendReason = 'Unanswered'

@@ -1,7 +1,7 @@
 import { type LogIndex, logIndex, type Micros, type ServerId } from '../../base/ids.ts'
 import type { RaftContext } from '../model/effects.ts'
 import { entriesBetween, type LogEntry, termAt } from '../model/log.ts'
-import type { AppendEntriesReason, Peer, Server } from '../model/server.ts'
+import type { AppendEntriesReason, RaftPeerState, Server } from '../model/server.ts'
 import { sendSnapshot } from './install-snapshot.ts'
 import { hasPipelineCapacity, trackSentRpc } from './pipeline.ts'
 
@@ -10,7 +10,7 @@ import { hasPipelineCapacity, trackSentRpc } from './pipeline.ts'
  * `stepServer`, so that every message carries the latest commitIndex.
  */
 export function sendQueuedAppendEntries(server: Server, context: RaftContext): void {
-  let heartbeats: Peer[] | null = null
+  let heartbeats: RaftPeerState[] | null = null
   for (const peer of server.peers) {
     const { sendReason } = peer
     if (sendReason === null) continue
@@ -26,7 +26,7 @@ export function sendQueuedAppendEntries(server: Server, context: RaftContext): v
  * Sends a heartbeat to each follower in `to`, with any entries or snapshot that the follower needs next
  * (§5.2).
  */
-function sendHeartbeats(server: Server, to: readonly Peer[], context: RaftContext): void {
+function sendHeartbeats(server: Server, to: readonly RaftPeerState[], context: RaftContext): void {
   const behind: ServerId[] = []
   for (const peer of to) {
     if (peer.nextIndex <= server.log.length) behind.push(peer.id)
@@ -42,13 +42,13 @@ function sendHeartbeats(server: Server, to: readonly Peer[], context: RaftContex
 /**
  * Whether the leader must start sending a snapshot, having compacted the entry that the follower needs (§7).
  */
-const isTooFarBehind = ({ log }: Server, { mode, nextIndex }: Peer): boolean =>
+const isTooFarBehind = ({ log }: Server, { mode, nextIndex }: RaftPeerState): boolean =>
   mode !== 'snapshot' && nextIndex <= log.base
 
 /** Sends a follower the entries from its nextIndex onward, up to the batch limit (§5.3). */
 function sendEntries(
   server: Server,
-  peer: Peer,
+  peer: RaftPeerState,
   reason: Exclude<AppendEntriesReason, 'Heartbeat'>,
   context: RaftContext,
 ): void {
@@ -76,7 +76,7 @@ function sendEntries(
 /**
  * Sends one AppendEntries starting at the peer's nextIndex (Figure 2). Returns the last index that it covers.
  */
-function sendAppendEntries(server: Server, peer: Peer, context: RaftContext): LogIndex {
+function sendAppendEntries(server: Server, peer: RaftPeerState, context: RaftContext): LogIndex {
   const prevLogIndex = logIndex(peer.nextIndex - 1)
   const to = logIndex(prevLogIndex + context.settings.maxEntries)
   const entries = entriesBetween(server.log, peer.nextIndex, to)
@@ -91,13 +91,13 @@ function sendAppendEntries(server: Server, peer: Peer, context: RaftContext): Lo
 }
 
 /** Sends an empty heartbeat to a follower whose pipeline is full or that is receiving a snapshot. */
-function sendBareHeartbeat(server: Server, peer: Peer, context: RaftContext): void {
+function sendBareHeartbeat(server: Server, peer: RaftPeerState, context: RaftContext): void {
   transmit(server, peer, logIndex(Math.max(peer.matchIndex, server.log.base)), [], context)
 }
 
 function transmit(
   server: Server,
-  peer: Peer,
+  peer: RaftPeerState,
   prevLogIndex: LogIndex,
   entries: readonly LogEntry[],
   context: RaftContext,

@@ -363,7 +363,7 @@ export class Player {
     // An animated seek does not stop for violations.
     if (this.animatedSeek !== null) return null
     const from = this.state.getState().frame?.events ?? events
-    const first = safety.stops.find((event) => event >= from && event < events)
+    const first = safety.pauseEvents.find((event) => event >= from && event < events)
     return first === undefined ? null : first + 1
   }
 

@@ -27,7 +27,7 @@ export class RunRecordsCache extends RunRecords {
     if (from < this.upTo || changed.length > 0) this.rewrites++
     this.truncateFrom(from)
     for (const record of delta.messages) this.messages.push(record)
-    for (const condition of delta.conditions) this.conditions.push(condition)
+    for (const change of delta.statusChanges) this.statusChanges.push(change)
     for (const fact of delta.facts) this.facts.push(fact)
     for (const record of changed) {
       const index = this.indexOfMessage(record.serial)

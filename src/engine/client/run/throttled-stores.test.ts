@@ -51,19 +51,19 @@ test('slows to two updates a second when facts come too fast to read', () => {
 })
 
 test.each([
-  { flightCount: 100, playing: true, min: 60, max: 60 },
-  { flightCount: 200, playing: false, min: 60, max: 60 },
-  { flightCount: 200, playing: true, min: 7, max: 12 },
+  { inFlightCount: 100, playing: true, min: 60, max: 60 },
+  { inFlightCount: 200, playing: false, min: 60, max: 60 },
+  { inFlightCount: 200, playing: true, min: 7, max: 12 },
 ])(
-  'the live store passes on at most $max of 60 frames with $flightCount messages (playing: $playing)',
+  'the live store passes on at most $max of 60 frames with $inFlightCount messages (playing: $playing)',
   (testCase) => {
-    const { flightCount, playing, min, max } = testCase
+    const { inFlightCount, playing, min, max } = testCase
     const { live } = getThrottledRunStores(run)
     run.state.setState({ playing })
     let changes = 0
     const unsubscribe = live.subscribe(() => changes++)
     for (let i = 1; i <= 60; i++) {
-      run.state.setState({ frame: { ...frameOf(i), flightCount } })
+      run.state.setState({ frame: { ...frameOf(i), inFlightCount } })
       vi.advanceTimersByTime(1000 / 60)
     }
     unsubscribe()
@@ -79,7 +79,7 @@ test('lag stays bounded with several runs', () => {
   let lag = 0
   for (let i = 1; i <= 120; i++) {
     for (const eachRun of runs) {
-      eachRun.state.setState({ frame: { ...frameOf(i), flightCount: 200 } })
+      eachRun.state.setState({ frame: { ...frameOf(i), inFlightCount: 200 } })
       lag = Math.max(lag, i - (getThrottledRunStores(eachRun).live.getState().frame?.events ?? 0))
     }
     vi.advanceTimersByTime(1000 / 60)

@@ -25,7 +25,7 @@ export const getThrottledRunStores = memoizePerRun(({ state, records }) => {
   }
   const isCrowded = () => state.getState().playing && factsPerSecond > MAX_READABLE_FACTS_PER_SECOND
   const isOverloaded = ({ playing, frame }: RunState) =>
-    playing && (factsPerSecond > MAX_LIVE_FACTS_PER_SECOND || (frame?.flightCount ?? 0) > MAX_LIVE_MESSAGES)
+    playing && (factsPerSecond > MAX_LIVE_FACTS_PER_SECOND || (frame?.inFlightCount ?? 0) > MAX_LIVE_MESSAGES)
   const textInterval = (current: RunState) =>
     isSeeking(current) ? SEEK_THROTTLE_MS : isCrowded() ? CROWDED_THROTTLE_MS : THROTTLE_MS
   return {

@@ -87,12 +87,12 @@ test('stopping rejects pending requests without reporting a failure', async () =
   expect(failures).toEqual([])
 })
 
-const EMPTY = { flights: [], servers: [], upcoming: [], internUpdate: { added: [], dropped: [] } }
+const EMPTY = { inFlightMessages: [], servers: [], upcoming: [], internUpdate: { added: [], dropped: [] } }
 const frameReply = (fields: object) => ({ id: 1, kind: 'response', response: { ...EMPTY, ...fields } })
 
 test.for([
   ['an empty reply', null],
-  ['a frame with a message that was never sent', frameReply({ flights: [7] })],
+  ['a frame with a message that was never sent', frameReply({ inFlightMessages: [7] })],
   ['a frame without servers', frameReply({ servers: undefined })],
 ] as const)('%s rejects the request and is reported once', async ([, reply]) => {
   const workers = stubWorkers()

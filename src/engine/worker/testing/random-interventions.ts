@@ -27,11 +27,11 @@ const slow = { latencyMin: 1 as Micros, latencyMax: 3000 as Micros, loss: 0 }
 /** Returns a random intervention that the UI could offer at `frame`. */
 export function pickRandomIntervention(random: SeededTestRandom, frame: Frame): Intervention {
   const kind = random.pick(ALL_INTERVENTION_KINDS)
-  const { flights, clients } = frame
+  const { inFlightMessages, clients } = frame
   const servers = serversFor(kind, random, frame)
   const members = [[], servers.slice(0, 1)]
   // Prefer messages to paused or crashed servers, which have more edge cases.
-  const away = flights.filter(({ name: { to } }) =>
+  const away = inFlightMessages.filter(({ name: { to } }) =>
     frame.servers.some(({ id, state }) => id === to && state !== 'up'),
   )
   const open = clients.flatMap(({ id, open: operations }) => operations.map(({ serial }) => ({ id, serial })))
@@ -44,7 +44,8 @@ export function pickRandomIntervention(random: SeededTestRandom, frame: Frame): 
     client: () => operation?.id,
     serial: () => operation?.serial,
     command: () => ({ kind: 'Put', key: 'x', value: `${random.below(100)}` }),
-    message: () => (flights.length === 0 ? undefined : random.pick(away.length > 0 ? away : flights).name),
+    message: () =>
+      inFlightMessages.length === 0 ? undefined : random.pick(away.length > 0 ? away : inFlightMessages).name,
     time: () => (1 + random.below(30_000)) as Micros,
     clockRate: () => random.pick([500, 777, 1000, 1333, 3000]),
     diskLatency: () => random.pick([null, 5000 as Micros]),

@@ -59,7 +59,7 @@ export function timelineViewportBetween(from: number, to: number, width: number)
 export class TimelineImageRenderer {
   private readonly run: Run
   private readonly messages = new MessageIntervalIndex()
-  private readonly conditions = new ServerStatusHistory()
+  private readonly statusHistory = new ServerStatusHistory()
   private readonly icons = new TimelineEventIconIndex()
 
   constructor(run: Run) {
@@ -74,13 +74,13 @@ export class TimelineImageRenderer {
   ): string {
     const { records, state } = this.run
     this.messages.update(records, () => undefined)
-    this.conditions.update(records.conditions)
+    this.statusHistory.update(records.statusChanges)
     this.icons.update(records.facts)
     const layout = computeTimelineLayout(height, servers)
     const palette = readTimelinePalette(themed)
     const end = view.start + view.width * view.microsPerPixel
     const script = state.getState().scenario.script.filter(({ at }) => at <= now)
-    const { lanes, termStarts } = this.conditions.within(view.start, end, servers)
+    const { lanes, termStarts } = this.statusHistory.within(view.start, end, servers)
     const part = {
       lanes,
       // A term that began before the viewport is labeled at its left edge.

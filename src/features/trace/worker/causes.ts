@@ -69,7 +69,7 @@ function lastChangeBefore(replay: TraceReplay, event: number): number {
 
 function recentCrashes(replay: TraceReplay, event: number): number[] {
   const start = replay.runStartOf(event)
-  const crashes = replay.conditions.filter(
+  const crashes = replay.statusChanges.filter(
     ({ event: step, state }) => step >= start && step < event && state === 'down',
   )
   return crashes.slice(-MAX_CRASHES).map((crash) => crash.event)

@@ -9,7 +9,7 @@ import {
   HEAL_NETWORK,
   isolateServer,
   LONG_CLIENT_TIMEOUTS,
-  scheduleAtMs,
+  scriptItemAtMs,
 } from '../../../core/scenario/script-builders.ts'
 import { advanceWorldTo } from '../../../core/simulation/position.ts'
 import { World } from '../../../core/simulation/world.ts'
@@ -24,12 +24,12 @@ const FAULTY_SCENARIO = buildScenario({
   servers: 3,
   settings: { ...LONG_CLIENT_TIMEOUTS, voteWithoutComparing: true },
   script: [
-    scheduleAtMs(10, expireElectionTimer(1)),
-    scheduleAtMs(60, clientRequest(1, buildPutCommand('x', '1'))),
-    scheduleAtMs(200, isolateServer(3)),
-    scheduleAtMs(220, clientRequest(1, buildPutCommand('x', '4'))),
-    scheduleAtMs(330, HEAL_NETWORK),
-    scheduleAtMs(331, expireElectionTimer(3)),
+    scriptItemAtMs(10, expireElectionTimer(1)),
+    scriptItemAtMs(60, clientRequest(1, buildPutCommand('x', '1'))),
+    scriptItemAtMs(200, isolateServer(3)),
+    scriptItemAtMs(220, clientRequest(1, buildPutCommand('x', '4'))),
+    scriptItemAtMs(330, HEAL_NETWORK),
+    scriptItemAtMs(331, expireElectionTimer(3)),
   ],
   view: buildScenarioViewState(0, 1),
 })

@@ -34,8 +34,8 @@ export class TraceTimelineCache extends RunRecords implements RunRecordsSource {
   constructor(replay: TraceReplay, position: number) {
     super()
     this.replay = replay
-    this.complete = this.end = Math.max(0, position - EVENTS_BEFORE)
-    this.conditions.push(...replay.conditions)
+    this.completeFromEvent = this.end = Math.max(0, position - EVENTS_BEFORE)
+    this.statusChanges.push(...replay.statusChanges)
     this.next = countLeadingMatches(replay.messages, ({ after }) => after < this.end)
     // Include earlier messages that are still in flight at the start of the window.
     for (let i = Math.max(0, this.next - EVENTS_BEFORE); i < this.next; i++)
@@ -46,7 +46,7 @@ export class TraceTimelineCache extends RunRecords implements RunRecordsSource {
   isNear(position: number): boolean {
     return (
       position <= this.end + EVENTS_AFTER &&
-      (this.complete === 0 || position >= this.complete + EVENTS_BEFORE / 10)
+      (this.completeFromEvent === 0 || position >= this.completeFromEvent + EVENTS_BEFORE / 10)
     )
   }
 

@@ -90,7 +90,7 @@ test('a trace with only messages has unknown states, and no reason is given for 
   const reply = { term: 1, success: false }
   const frame = lastFrameOf({ t: 1, node: 2, event: 'recv', peer: 1, type: 'AppendEntries', msg, reply })
   expect(frame.servers[1]?.unknown).toEqual(['term', 'vote', 'role', 'commit', 'log'])
-  expect(frame.happened).toBeNull()
+  expect(frame.lastEvent).toBeNull()
 })
 
 test('no state carries over into the next run', () => {

@@ -132,14 +132,14 @@ export class TraceReplaySession implements TraceWorkerApi {
       servers: replay.ids.map((_, node) =>
         buildRecordedServerFrame(replay, node, events, first, window.columns),
       ),
-      flights: flights.slice(0, MAX_MESSAGES_PER_FRAME),
-      flightCount: flights.length,
+      inFlightMessages: flights.slice(0, MAX_MESSAGES_PER_FRAME),
+      inFlightCount: flights.length,
       cuts: [],
       links: [],
       clients: [],
       settings: BASIC_CLUSTER_SETTINGS,
       firstLogIndex: first,
-      happened:
+      lastEvent:
         facts.length === 0
           ? null
           : {
@@ -201,11 +201,11 @@ export class TraceReplaySession implements TraceWorkerApi {
 const NONE: readonly never[] = []
 /** The page takes a trace's safety status from the checker's report, so frames make no claim. */
 const NO_SAFETY_SUMMARY: SafetyCheckSummary = {
-  held: 0,
+  heldPropertyCount: 0,
   notes: NONE,
-  broken: NONE,
-  stops: NONE,
-  faulty: NONE,
+  violatedProperties: NONE,
+  pauseEvents: NONE,
+  serversWithDataLoss: NONE,
 }
 const STATE_FIELDS = ['term', 'vote', 'role', 'commit', 'log'] as const
 const ZERO = 0 as Micros

@@ -152,12 +152,12 @@ function syncState(from: Run, to: Run): () => void {
 /** Pauses playback whenever `variant` violates a safety property. Returns an unsubscribe function. */
 const pauseOnViolation = (original: Run, variant: Run): (() => void) =>
   variant.state.subscribe(({ frame, playing }, before) => {
-    const previousViolations = before.frame?.safety.stops.length ?? 0
+    const previousViolations = before.frame?.safety.pauseEvents.length ?? 0
     if (
       playing &&
       frame !== null &&
       frame.epoch === before.frame?.epoch &&
-      frame.safety.stops.length > previousViolations
+      frame.safety.pauseEvents.length > previousViolations
     )
       pausePlayback(original)
   })

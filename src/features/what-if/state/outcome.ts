@@ -43,9 +43,13 @@ function outcomeOf(
   const now = Math.floor(run.player.now) as Micros
   const hasDiverged = divergedAt !== undefined && divergedAt <= now
   // The description starts when the runs stopped having the same leader.
-  const leadersDivergedAt = findLeaderDivergenceTime(run.records.conditions, other.records.conditions, now)
+  const leadersDivergedAt = findLeaderDivergenceTime(
+    run.records.statusChanges,
+    other.records.statusChanges,
+    now,
+  )
   const from = hasDiverged ? (leadersDivergedAt ?? divergedAt) : now
-  const leadership = summarizeLeadership(run.records.conditions, from, now)
+  const leadership = summarizeLeadership(run.records.statusChanges, from, now)
   const { first, last } = leadership
   const deposed =
     first === null || first.server === last?.server ? undefined : ownFrame?.servers[first.server - 1]
@@ -57,7 +61,7 @@ function outcomeOf(
     ...(ownFrame === null || otherFrame === null
       ? NO_DIFFERENCES
       : differencesBetween(ownFrame, otherFrame, lags)),
-    violations: (ownFrame?.safety.broken ?? []).map((id) => SAFETY_PROPERTY_TEXT[id].name),
+    violations: (ownFrame?.safety.violatedProperties ?? []).map((id) => SAFETY_PROPERTY_TEXT[id].name),
   })
 }
 
@@ -89,7 +93,8 @@ function differencesBetween(
     .map(({ id }) => lagIn(`leads ${id}`))
   const hasSameLeaders = !leaderLags.includes(undefined)
   const lag = leaderLags[0] ?? lagIn('committed')
-  const isEquallySafe = ownFrame.safety.broken.length === otherFrame.safety.broken.length
+  const isEquallySafe =
+    ownFrame.safety.violatedProperties.length === otherFrame.safety.violatedProperties.length
   return {
     lag:
       lags.length > 0 && hasSameLeaders && isEquallySafe

@@ -233,7 +233,7 @@ function currentDetail(fact: Fact, frame: Frame): string | null {
         ? 'No running server knows that.'
         : null
     case 'Committed':
-      return frame.safety.faulty.length > 0 && fact.lostBy === undefined
+      return frame.safety.serversWithDataLoss.length > 0 && fact.lostBy === undefined
         ? 'Raft’s guarantee assumes that no disk fails.'
         : null
     default:

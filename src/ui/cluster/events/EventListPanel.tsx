@@ -251,7 +251,7 @@ function EmptyState({ frame }: { frame: Frame }) {
 
 function leaderColor(run: Run, { server, event }: EventListRow): string | null {
   if (server === null) return null
-  const term = findServerLeadershipTermAtEvent(run.records.conditions, server, event)
+  const term = findServerLeadershipTermAtEvent(run.records.statusChanges, server, event)
   return term === null ? null : termColor(term)
 }
 

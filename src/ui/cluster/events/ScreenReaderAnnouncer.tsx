@@ -34,8 +34,8 @@ export function ScreenReaderAnnouncer() {
   )
 }
 
-function announcementFor({ happened }: Frame, playing: boolean): string {
-  const sentences = (happened?.facts ?? []).map(describeFactCached)
+function announcementFor({ lastEvent }: Frame, playing: boolean): string {
+  const sentences = (lastEvent?.facts ?? []).map(describeFactCached)
   const notable = sentences.filter(({ importance }) => importance === 'notable')
   return (notable.length > 0 || playing ? notable : sentences.slice(0, 1))
     .map(formatEventSentenceAsText)

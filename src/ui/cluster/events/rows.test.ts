@@ -43,7 +43,7 @@ const at = (events: number, own: readonly Fact[] = []) => {
   const event = events - 1
   return {
     events,
-    happened: { event, at: event as Micros, cause: event - 1, what: null as never, facts: own },
+    lastEvent: { event, at: event as Micros, cause: event - 1, what: null as never, facts: own },
   }
 }
 
@@ -71,7 +71,7 @@ test('expanding the current event adds its routine facts without duplicates', ()
 test('a current event without facts still gets a row', () => {
   const idle = {
     ...at(100),
-    happened: { ...at(100).happened, what: { kind: 'Client', client: WORKLOAD_CLIENT_ID } as never },
+    lastEvent: { ...at(100).lastEvent, what: { kind: 'Client', client: WORKLOAD_CLIENT_ID } as never },
   }
   const now = buildEventListSlice(facts, 100, idle, 'main', true, null).rows.filter(
     ({ tense }) => tense === 'now',

@@ -66,7 +66,7 @@ export interface EventListSlice {
 export function buildEventListSlice(
   facts: readonly FactRecord[],
   upTo: number,
-  frame: Pick<Frame, 'events' | 'happened'>,
+  frame: Pick<Frame, 'events' | 'lastEvent'>,
   filter: EventListFilter,
   expandCurrent: boolean,
   from: number | null,
@@ -134,9 +134,9 @@ function rowOf(
  * Returns the event list's rows for everything that happened in the current event, or one row saying that it
  * had no effect.
  */
-function currentEventRows({ happened }: Pick<Frame, 'happened'>): EventListRow[] {
-  if (happened === null) return []
-  const { event, at, cause, facts, what } = happened
+function currentEventRows({ lastEvent }: Pick<Frame, 'lastEvent'>): EventListRow[] {
+  if (lastEvent === null) return []
+  const { event, at, cause, facts, what } = lastEvent
   const sentences =
     facts.length > 0 || what === undefined ? facts.map(describeFactCached) : [describeEventWithoutFacts(what)]
   return sentences.map((sentence, i) => {

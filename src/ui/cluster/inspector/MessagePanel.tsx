@@ -60,9 +60,9 @@ export function MessagePanel() {
   )
 }
 
-function findMessage({ flights, servers }: Frame, name: MessageId): InFlightMessage | null {
+function findMessage({ inFlightMessages, servers }: Frame, name: MessageId): InFlightMessage | null {
   const waiting = servers.flatMap((server) => server.waiting)
-  return [...flights, ...waiting].find((flight) => isSameMessageId(flight.name, name)) ?? null
+  return [...inFlightMessages, ...waiting].find((flight) => isSameMessageId(flight.name, name)) ?? null
 }
 
 /**

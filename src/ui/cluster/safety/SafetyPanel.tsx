@@ -74,7 +74,7 @@ export function SafetyPanel() {
         <a href={RAFT_PAPER_URL} target="_blank" rel="noreferrer">
           the Raft paper
         </a>{' '}
-        by Ongaro and Ousterhout, or, with a D, of Ongaro’s dissertation. Everything is judged up to the
+        by Ongaro and Ousterhout, or, with a D, of Ongaro’s dissertation. Everything is checked up to the
         moment on the screen, from what the servers hold and what clients see, never from what servers say.
       </p>
       <FeatureSlot name="safetyPanelFooter" />

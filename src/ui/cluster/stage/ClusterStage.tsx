@@ -93,7 +93,7 @@ function StageContent({ isLesson, sideBySide, safetyChip }: Required<Props>) {
     const { frame } = state
     if (frame === null) return 0
     const hasMajorityChip = describeRequiredMajority(frame.servers) !== ''
-    const isBroken = frame.end !== null || frame.safety.broken.length > 0
+    const isBroken = frame.end !== null || frame.safety.violatedProperties.length > 0
     const hasChips = hasMajorityChip || isBroken || frame.cuts.length > 0 || countUnsafeSettings(state) > 0
     // A row of chips is 2.5 em high, including the gap.
     if (presenting)
@@ -228,7 +228,7 @@ function messageUnderPointer(run: Run, event: PointerEvent, layout: StageLayout)
   const [x, y] = [event.clientX - area.left, event.clientY - area.top]
   const reducedMotion = reducedMotionQuery().matches
   return findMessageAtPoint(
-    frame.flights,
+    frame.inFlightMessages,
     layout,
     run.player.now,
     x,

@@ -33,9 +33,11 @@ export function ClusterStatusChips({ isEditable = true, safetyChip, onHeight }: 
     [onHeight],
   )
   const text = useRunState(({ frame }) => (frame === null ? '' : getStatusChipValues(frame).join('|')))
-  const holdingCount = useRunState(({ frame }) => frame?.safety.held ?? SAFETY_PROPERTY_COUNT)
+  const holdingCount = useRunState(({ frame }) => frame?.safety.heldPropertyCount ?? SAFETY_PROPERTY_COUNT)
   const otherViolations = useRunState(({ frame }) =>
-    frame === null ? 0 : frame.safety.broken.length + frame.safety.held - SAFETY_PROPERTY_COUNT,
+    frame === null
+      ? 0
+      : frame.safety.violatedProperties.length + frame.safety.heldPropertyCount - SAFETY_PROPERTY_COUNT,
   )
   const hasEnded = useRunState(({ frame }) => frame !== null && frame.end !== null)
   const broken = hasEnded || otherViolations > 0

@@ -145,7 +145,7 @@ class StageCanvas {
  */
 export function packStageDrawingData(
   run: Run,
-  { servers, flights, settings }: Frame,
+  { servers, inFlightMessages, settings }: Frame,
   now: number,
   slowdown = run.state.getState().slowdown,
 ): PackedStageScene {
@@ -153,9 +153,11 @@ export function packStageDrawingData(
   const burstDuration = (BURST_MS * 1000) / slowdown
   const waiting = servers.flatMap((server) => server.waiting)
   return {
-    flights: packInFlightMessages([...flights, ...waiting]),
+    flights: packInFlightMessages([...inFlightMessages, ...waiting]),
     selected:
-      selection === null ? -1 : flights.findIndex((flight) => isMessageSelected(selection, flight.name)),
+      selection === null
+        ? -1
+        : inFlightMessages.findIndex((flight) => isMessageSelected(selection, flight.name)),
     timers: packServerTimers(servers, settings),
     losses: packLostMessages(findRecentlyLostMessages(burstDuration, run.records.messages, now)),
     burstDuration,

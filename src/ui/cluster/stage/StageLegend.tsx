@@ -105,7 +105,7 @@ const getVisibleItemsStore = memoizePerRun((run) => {
     const { frame, playing } = throttled.getState()
     const now = performance.now()
     if (!playing) seen.clear()
-    for (const { message } of frame?.flights ?? []) seen.set(legendNameOf(message), now)
+    for (const { message } of frame?.inFlightMessages ?? []) seen.set(legendNameOf(message), now)
     for (const [name, at] of seen) if (now - at > LINGER_MS) seen.delete(name)
     const names = [...seen.keys()].sort().join()
     if (names !== store.getState().names) store.setState({ names })

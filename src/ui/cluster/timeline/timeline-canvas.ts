@@ -64,7 +64,7 @@ export class TimelineCanvas {
   /** Indexes new records and invalidates the tiles that they affect. */
   update(): void {
     this.messages.update(this.run.records, (from, to) => this.messageTiles.invalidate(from, to))
-    const changedFrom = this.statuses.update(this.run.records.conditions)
+    const changedFrom = this.statuses.update(this.run.records.statusChanges)
     if (changedFrom < Infinity) this.laneTiles.invalidate(changedFrom, Infinity, true)
     // Icons are frequent and not urgent, so their redraw is throttled.
     const iconsFrom =

@@ -152,7 +152,7 @@ export class TimelineController {
   private activateMessage(message: number): void {
     const { frame } = this.run.state.getState()
     const waiting = frame?.servers.flatMap((server) => server.waiting) ?? []
-    const flight = [...(frame?.flights ?? []), ...waiting].find(({ serial }) => serial === message)
+    const flight = [...(frame?.inFlightMessages ?? []), ...waiting].find(({ serial }) => serial === message)
     if (flight === undefined)
       return seekToEvent(this.run, (this.run.records.message(message)?.event ?? 0) + 1)
     this.selected = message
@@ -204,7 +204,7 @@ export class TimelineController {
   }
 
   /** Determines the hovered and the selected message. */
-  private updateHighlights({ flights }: Frame): void {
+  private updateHighlights({ inFlightMessages }: Frame): void {
     const { selection } = this.run.state.getState()
     const { pointer } = this
     const canHoverMessage = pointer !== null && this.iconAt(pointer.x, pointer.y) === null
@@ -212,7 +212,8 @@ export class TimelineController {
     // Only in-flight messages can be looked up, so keep the previous serial number after delivery.
     if (selection?.kind !== 'message') this.selected = -1
     else
-      this.selected = flights.find(({ name }) => isMessageSelected(selection, name))?.serial ?? this.selected
+      this.selected =
+        inFlightMessages.find(({ name }) => isMessageSelected(selection, name))?.serial ?? this.selected
   }
 
   private updateMarks(): void {

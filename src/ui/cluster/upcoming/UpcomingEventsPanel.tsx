@@ -50,8 +50,8 @@ export function UpcomingEventsPanel() {
 
 /** Shows the total number of in-flight messages if there are too many to draw. */
 function OverflowNote() {
-  const all = useThrottledRunState((state) => state.frame?.flightCount ?? 0)
-  const drawn = useThrottledRunState((state) => state.frame?.flights.length ?? 0)
+  const all = useThrottledRunState((state) => state.frame?.inFlightCount ?? 0)
+  const drawn = useThrottledRunState((state) => state.frame?.inFlightMessages.length ?? 0)
   if (all === drawn) return null
   return (
     <p className="upcoming-overflow">

@@ -4,7 +4,7 @@ import {
   clientRequest,
   dropNthMessage,
   expireElectionTimer,
-  scheduleAtMs,
+  scriptItemAtMs,
 } from '../../../../core/scenario/script-builders.ts'
 import { highlightEntry } from '../../../../core/scenario/tour-step.ts'
 import { createLessonScene, createLessonStep, type Lesson, multipleChoiceQuestion } from '../../lesson.ts'
@@ -17,10 +17,10 @@ const lostAnswer = (n: number, ms: number) => ({
   seed: 12,
   servers: 3,
   script: [
-    scheduleAtMs(10, expireElectionTimer(1)),
-    scheduleAtMs(100, clientRequest(1, buildPutCommand('x', '1'))),
-    scheduleAtMs(ms, dropNthMessage(1, clientId(11), n)),
-    scheduleAtMs(260, clientRequest(1, buildPutCommand('x', '2'))),
+    scriptItemAtMs(10, expireElectionTimer(1)),
+    scriptItemAtMs(100, clientRequest(1, buildPutCommand('x', '1'))),
+    scriptItemAtMs(ms, dropNthMessage(1, clientId(11), n)),
+    scriptItemAtMs(260, clientRequest(1, buildPutCommand('x', '2'))),
   ],
 })
 

@@ -9,7 +9,7 @@ import {
   HEAL_NETWORK,
   isolateServer,
   restartServer,
-  scheduleAtMs,
+  scriptItemAtMs,
 } from '../../../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
 import {
@@ -22,8 +22,8 @@ import {
 
 const cluster = { seed: 12, settings: DEFAULT_SCENARIO.settings }
 const upToPut = [
-  scheduleAtMs(10, expireElectionTimer(1)),
-  scheduleAtMs(100, clientRequest(1, buildPutCommand('x', '5'))),
+  scriptItemAtMs(10, expireElectionTimer(1)),
+  scriptItemAtMs(100, clientRequest(1, buildPutCommand('x', '5'))),
 ]
 
 /** The lesson on what happens to a client request when the leader crashes before or after committing it. */
@@ -41,10 +41,10 @@ export const isMyRequestLostLesson: Lesson = {
         ...cluster,
         script: [
           ...upToPut,
-          scheduleAtMs(113, isolateServer(1)),
-          scheduleAtMs(114, crashServer(1)),
-          scheduleAtMs(200, HEAL_NETWORK),
-          scheduleAtMs(700, restartServer(1)),
+          scriptItemAtMs(113, isolateServer(1)),
+          scriptItemAtMs(114, crashServer(1)),
+          scriptItemAtMs(200, HEAL_NETWORK),
+          scriptItemAtMs(700, restartServer(1)),
         ],
       },
       createLessonStep(
@@ -95,8 +95,8 @@ export const isMyRequestLostLesson: Lesson = {
         ...cluster,
         script: [
           ...upToPut,
-          scheduleAtMs(141, dropNthMessage(1, clientId(11), 1)),
-          scheduleAtMs(146, crashServer(1)),
+          scriptItemAtMs(141, dropNthMessage(1, clientId(11), 1)),
+          scriptItemAtMs(146, crashServer(1)),
         ],
       },
       createLessonStep(

@@ -8,18 +8,18 @@ import {
   partitionNetwork,
   restartServer,
   restartWithDataLoss,
-  scheduleAtMs,
+  scriptItemAtMs,
 } from '../../../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
 import { createLessonScene, createLessonStep, type Lesson, multipleChoiceQuestion } from '../../lesson.ts'
 
 const cluster = { seed: 18, servers: 3 }
 const before = [
-  scheduleAtMs(5, partitionNetwork([1, 3], [2])),
-  scheduleAtMs(10, expireElectionTimer(1)),
-  scheduleAtMs(70, partitionNetwork([2, 3], [1])),
+  scriptItemAtMs(5, partitionNetwork([1, 3], [2])),
+  scriptItemAtMs(10, expireElectionTimer(1)),
+  scriptItemAtMs(70, partitionNetwork([2, 3], [1])),
 ]
-const after = [scheduleAtMs(80, expireElectionTimer(2)), scheduleAtMs(200, HEAL_NETWORK)]
+const after = [scriptItemAtMs(80, expireElectionTimer(2)), scriptItemAtMs(200, HEAL_NETWORK)]
 
 /** The lesson on which server state must survive a crash (Raft Figure 2). */
 export const whatMustBeOnDiskLesson: Lesson = {
@@ -34,7 +34,12 @@ export const whatMustBeOnDiskLesson: Lesson = {
     createLessonScene(
       {
         ...cluster,
-        script: [...before, scheduleAtMs(75, crashServer(3)), scheduleAtMs(76, restartServer(3)), ...after],
+        script: [
+          ...before,
+          scriptItemAtMs(75, crashServer(3)),
+          scriptItemAtMs(76, restartServer(3)),
+          ...after,
+        ],
       },
       createLessonStep(
         60,
@@ -66,7 +71,7 @@ export const whatMustBeOnDiskLesson: Lesson = {
       }),
     ),
     createLessonScene(
-      { ...cluster, script: [...before, scheduleAtMs(75, restartWithDataLoss(3, 'vote')), ...after] },
+      { ...cluster, script: [...before, scriptItemAtMs(75, restartWithDataLoss(3, 'vote')), ...after] },
       createLessonStep(
         110,
         'The same again, but S3 has **forgotten its vote**. It votes for S2, and now there are two leaders in term 1. Raft promises that this never happens.',
@@ -82,10 +87,10 @@ export const whatMustBeOnDiskLesson: Lesson = {
         servers: 3,
         settings: DEFAULT_SCENARIO.settings,
         script: [
-          scheduleAtMs(10, expireElectionTimer(1)),
-          scheduleAtMs(80, clientRequest(1, buildPutCommand('x', '5'))),
-          scheduleAtMs(200, crashServer(2)),
-          scheduleAtMs(230, restartServer(2)),
+          scriptItemAtMs(10, expireElectionTimer(1)),
+          scriptItemAtMs(80, clientRequest(1, buildPutCommand('x', '5'))),
+          scriptItemAtMs(200, crashServer(2)),
+          scriptItemAtMs(230, restartServer(2)),
         ],
       },
       createLessonStep(

@@ -4,7 +4,7 @@ import {
   clientRequest,
   crashServer,
   restartServer,
-  scheduleAtMs,
+  scriptItemAtMs,
 } from '../../../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
 import { createLessonScene, createLessonStep, type Lesson, multipleChoiceQuestion } from '../../lesson.ts'
@@ -24,11 +24,11 @@ export const majorityDownLesson: Lesson = {
         seed: DEFAULT_SCENARIO.seed,
         settings: { ...DEFAULT_SCENARIO.settings, noOp: false },
         script: [
-          scheduleAtMs(230, crashServer(1)),
-          scheduleAtMs(235, crashServer(2)),
-          scheduleAtMs(290, clientRequest(3, buildPutCommand('x', '1'))),
-          scheduleAtMs(400, crashServer(3)),
-          scheduleAtMs(900, restartServer(3)),
+          scriptItemAtMs(230, crashServer(1)),
+          scriptItemAtMs(235, crashServer(2)),
+          scriptItemAtMs(290, clientRequest(3, buildPutCommand('x', '1'))),
+          scriptItemAtMs(400, crashServer(3)),
+          scriptItemAtMs(900, restartServer(3)),
         ],
       },
       createLessonStep(280, 'S1 and S2 have crashed. S3 leads, and **three of five** servers are left.', {

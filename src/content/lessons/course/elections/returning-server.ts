@@ -4,7 +4,7 @@ import {
   expireElectionTimer,
   HEAL_NETWORK,
   isolateServer,
-  scheduleAtMs,
+  scriptItemAtMs,
 } from '../../../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
 import { createLessonScene, createLessonStep, type Lesson, multipleChoiceQuestion } from '../../lesson.ts'
@@ -12,10 +12,10 @@ import { createLessonScene, createLessonStep, type Lesson, multipleChoiceQuestio
 const cluster = {
   seed: 17,
   script: [
-    scheduleAtMs(10, expireElectionTimer(1)),
-    scheduleAtMs(200, isolateServer(2)),
-    scheduleAtMs(300, clientRequest(1, buildPutCommand('x', '1'))),
-    scheduleAtMs(690, HEAL_NETWORK),
+    scriptItemAtMs(10, expireElectionTimer(1)),
+    scriptItemAtMs(200, isolateServer(2)),
+    scriptItemAtMs(300, clientRequest(1, buildPutCommand('x', '1'))),
+    scriptItemAtMs(690, HEAL_NETWORK),
   ],
 }
 

@@ -1,6 +1,6 @@
 import { millis } from '../../../../core/base/ids.ts'
 import { DEFAULT_SCENARIO } from '../../../../core/scenario/scenario.ts'
-import { changeSettingsIntervention, scheduleAtMs } from '../../../../core/scenario/script-builders.ts'
+import { changeSettingsIntervention, scriptItemAtMs } from '../../../../core/scenario/script-builders.ts'
 import { highlightServers } from '../../../../core/scenario/tour-step.ts'
 import { createLessonScene, createLessonStep, type Lesson, multipleChoiceQuestion } from '../../lesson.ts'
 
@@ -21,7 +21,7 @@ export const timeoutTooShortLesson: Lesson = {
       {
         seed: DEFAULT_SCENARIO.seed,
         settings: { ...DEFAULT_SCENARIO.settings, noOp: false, ...SHORT_TIMEOUTS },
-        script: [scheduleAtMs(200, changeSettingsIntervention(DEFAULT_TIMEOUTS))],
+        script: [scriptItemAtMs(200, changeSettingsIntervention(DEFAULT_TIMEOUTS))],
       },
       createLessonStep(
         1,

@@ -5,7 +5,7 @@ import {
   HEAL_NETWORK,
   LONG_CLIENT_TIMEOUTS,
   partitionNetwork,
-  scheduleAtMs,
+  scriptItemAtMs,
 } from '../../../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
 import { createLessonScene, createLessonStep, type Lesson, multipleChoiceQuestion } from '../../lesson.ts'
@@ -25,12 +25,12 @@ export const twoLeadersLesson: Lesson = {
         seed: 3,
         settings: LONG_CLIENT_TIMEOUTS,
         script: [
-          scheduleAtMs(10, expireElectionTimer(1)),
-          scheduleAtMs(60, clientRequest(1, buildPutCommand('x', '1'))),
-          scheduleAtMs(200, partitionNetwork([1, 2], [3, 4, 5])),
-          scheduleAtMs(400, clientRequest(1, buildPutCommand('y', '2'))),
-          scheduleAtMs(402, clientRequest(5, buildPutCommand('y', '3'))),
-          scheduleAtMs(560, HEAL_NETWORK),
+          scriptItemAtMs(10, expireElectionTimer(1)),
+          scriptItemAtMs(60, clientRequest(1, buildPutCommand('x', '1'))),
+          scriptItemAtMs(200, partitionNetwork([1, 2], [3, 4, 5])),
+          scriptItemAtMs(400, clientRequest(1, buildPutCommand('y', '2'))),
+          scriptItemAtMs(402, clientRequest(5, buildPutCommand('y', '3'))),
+          scriptItemAtMs(560, HEAL_NETWORK),
         ],
       },
       createLessonStep(199, 'S1 leads term 1. All five logs are equal: they have one **entry**, x←1.', {

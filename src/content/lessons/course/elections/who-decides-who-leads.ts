@@ -1,4 +1,4 @@
-import { crashServer, scheduleAtMs } from '../../../../core/scenario/script-builders.ts'
+import { crashServer, scriptItemAtMs } from '../../../../core/scenario/script-builders.ts'
 import { highlightServers } from '../../../../core/scenario/tour-step.ts'
 import {
   createLessonScene,
@@ -19,7 +19,7 @@ export const leaderElectionLesson: Lesson = {
   misconception: 'Somebody appoints the leader.',
   scenes: [
     createLessonScene(
-      { seed: 12, script: [scheduleAtMs(370, crashServer(4))] },
+      { seed: 12, script: [scriptItemAtMs(370, crashServer(4))] },
       createLessonStep(
         1,
         'Every server starts as a **follower**. Its ring shows how long it will still wait for a leader.',

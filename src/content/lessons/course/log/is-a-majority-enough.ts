@@ -5,7 +5,7 @@ import {
   expireElectionTimer,
   HEAL_NETWORK,
   restartServer,
-  scheduleAtMs,
+  scriptItemAtMs,
 } from '../../../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
 import { figure8OpeningScript, figure8ScenarioOptions } from '../../../library/replication.ts'
@@ -32,11 +32,11 @@ export const oldTermCommitRuleLesson: Lesson = {
         ...figure8ScenarioOptions,
         script: [
           ...figure8OpeningScript,
-          scheduleAtMs(380, crashServer(1)),
-          scheduleAtMs(382, HEAL_NETWORK),
-          scheduleAtMs(385, restartServer(5)),
-          scheduleAtMs(387, expireElectionTimer(5)),
-          scheduleAtMs(425, expireElectionTimer(5)),
+          scriptItemAtMs(380, crashServer(1)),
+          scriptItemAtMs(382, HEAL_NETWORK),
+          scriptItemAtMs(385, restartServer(5)),
+          scriptItemAtMs(387, expireElectionTimer(5)),
+          scriptItemAtMs(425, expireElectionTimer(5)),
         ],
       },
       createLessonStep(116, 'S1 led term 2 and wrote **y←2**. It copied y←2 to S2 only. Then S1 crashed.', {
@@ -91,10 +91,10 @@ export const oldTermCommitRuleLesson: Lesson = {
         ...figure8ScenarioOptions,
         script: [
           ...figure8OpeningScript,
-          scheduleAtMs(352, clientRequest(1, buildPutCommand('z', '4'))),
-          scheduleAtMs(420, crashServer(1)),
-          scheduleAtMs(422, HEAL_NETWORK),
-          scheduleAtMs(425, restartServer(5)),
+          scriptItemAtMs(352, clientRequest(1, buildPutCommand('z', '4'))),
+          scriptItemAtMs(420, crashServer(1)),
+          scriptItemAtMs(422, HEAL_NETWORK),
+          scriptItemAtMs(425, restartServer(5)),
         ],
       },
       createLessonStep(

@@ -4,7 +4,7 @@ import {
   clientRequest,
   expireElectionTimer,
   LONG_CLIENT_TIMEOUTS,
-  scheduleAtMs,
+  scriptItemAtMs,
 } from '../../../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
 import type { Intervention } from '../../../../core/simulation/script.ts'
@@ -35,14 +35,14 @@ export const lateMessageLesson: Lesson = {
         servers: 3,
         settings: LONG_CLIENT_TIMEOUTS,
         script: [
-          scheduleAtMs(10, expireElectionTimer(1)),
-          scheduleAtMs(100, clientRequest(1, buildPutCommand('x', '1'))),
-          scheduleAtMs(114, duplicateFirst),
-          scheduleAtMs(115, delayCopy(1, 110)),
-          scheduleAtMs(116, duplicateFirst),
-          scheduleAtMs(117, delayCopy(2, 290)),
-          scheduleAtMs(160, clientRequest(1, buildPutCommand('y', '2'))),
-          scheduleAtMs(290, expireElectionTimer(3)),
+          scriptItemAtMs(10, expireElectionTimer(1)),
+          scriptItemAtMs(100, clientRequest(1, buildPutCommand('x', '1'))),
+          scriptItemAtMs(114, duplicateFirst),
+          scriptItemAtMs(115, delayCopy(1, 110)),
+          scriptItemAtMs(116, duplicateFirst),
+          scriptItemAtMs(117, delayCopy(2, 290)),
+          scriptItemAtMs(160, clientRequest(1, buildPutCommand('y', '2'))),
+          scriptItemAtMs(290, expireElectionTimer(3)),
         ],
       },
       createLessonStep(

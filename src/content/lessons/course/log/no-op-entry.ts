@@ -4,7 +4,7 @@ import {
   crashServer,
   expireElectionTimer,
   LONG_CLIENT_TIMEOUTS,
-  scheduleAtMs,
+  scriptItemAtMs,
 } from '../../../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
 import { createLessonScene, createLessonStep, type Lesson, multipleChoiceQuestion } from '../../lesson.ts'
@@ -12,11 +12,11 @@ import { createLessonScene, createLessonStep, type Lesson, multipleChoiceQuestio
 const cluster = {
   seed: 2,
   script: [
-    scheduleAtMs(10, expireElectionTimer(1)),
-    scheduleAtMs(80, clientRequest(1, buildPutCommand('x', '1'))),
-    scheduleAtMs(130, crashServer(1)),
-    scheduleAtMs(280, expireElectionTimer(2)),
-    scheduleAtMs(700, clientRequest(2, buildPutCommand('y', '2'))),
+    scriptItemAtMs(10, expireElectionTimer(1)),
+    scriptItemAtMs(80, clientRequest(1, buildPutCommand('x', '1'))),
+    scriptItemAtMs(130, crashServer(1)),
+    scriptItemAtMs(280, expireElectionTimer(2)),
+    scriptItemAtMs(700, clientRequest(2, buildPutCommand('y', '2'))),
   ],
 }
 

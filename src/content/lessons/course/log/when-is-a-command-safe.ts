@@ -6,15 +6,15 @@ import {
   HEAL_NETWORK,
   isolateServer,
   LONG_CLIENT_TIMEOUTS,
-  scheduleAtMs,
+  scriptItemAtMs,
 } from '../../../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
 import { createLessonScene, createLessonStep, type Lesson, multipleChoiceQuestion } from '../../lesson.ts'
 
 const cluster = { seed: 4, settings: LONG_CLIENT_TIMEOUTS }
 const upToPut = [
-  scheduleAtMs(10, expireElectionTimer(1)),
-  scheduleAtMs(120, clientRequest(1, buildPutCommand('x', '5'))),
+  scriptItemAtMs(10, expireElectionTimer(1)),
+  scriptItemAtMs(120, clientRequest(1, buildPutCommand('x', '5'))),
 ]
 
 /** The lesson on the difference between stored, committed and applied entries (Raft §5.3). */
@@ -32,9 +32,9 @@ export const whenIsACommandSafeLesson: Lesson = {
         ...cluster,
         script: [
           ...upToPut,
-          scheduleAtMs(133, isolateServer(1)),
-          scheduleAtMs(133.5, crashServer(1)),
-          scheduleAtMs(200, HEAL_NETWORK),
+          scriptItemAtMs(133, isolateServer(1)),
+          scriptItemAtMs(133.5, crashServer(1)),
+          scriptItemAtMs(200, HEAL_NETWORK),
         ],
       },
       createLessonStep(

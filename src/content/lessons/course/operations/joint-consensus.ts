@@ -6,7 +6,7 @@ import {
   LONG_CLIENT_TIMEOUTS,
   membershipChange,
   partitionNetwork,
-  scheduleAtMs,
+  scriptItemAtMs,
 } from '../../../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
 import {
@@ -21,12 +21,12 @@ const cluster = {
   seed: 8,
   servers: 3,
   script: [
-    scheduleAtMs(10, expireElectionTimer(1)),
-    scheduleAtMs(60, clientRequest(1, buildPutCommand('x', '0'))),
-    scheduleAtMs(200, membershipChange([4, 5], [])),
-    scheduleAtMs(205, partitionNetwork([1, 4, 5], [2, 3])),
-    scheduleAtMs(330, clientRequest(1, buildPutCommand('x', '1'))),
-    scheduleAtMs(700, HEAL_NETWORK),
+    scriptItemAtMs(10, expireElectionTimer(1)),
+    scriptItemAtMs(60, clientRequest(1, buildPutCommand('x', '0'))),
+    scriptItemAtMs(200, membershipChange([4, 5], [])),
+    scriptItemAtMs(205, partitionNetwork([1, 4, 5], [2, 3])),
+    scriptItemAtMs(330, clientRequest(1, buildPutCommand('x', '1'))),
+    scriptItemAtMs(700, HEAL_NETWORK),
   ],
 }
 const settings = { ...LONG_CLIENT_TIMEOUTS, noOp: true, preVote: true }

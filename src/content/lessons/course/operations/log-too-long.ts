@@ -5,7 +5,7 @@ import {
   expireElectionTimer,
   LONG_CLIENT_TIMEOUTS,
   restartServer,
-  scheduleAtMs,
+  scriptItemAtMs,
 } from '../../../../core/scenario/script-builders.ts'
 import { highlightEntry, highlightServers } from '../../../../core/scenario/tour-step.ts'
 import { createLessonScene, createLessonStep, type Lesson, multipleChoiceQuestion } from '../../lesson.ts'
@@ -26,16 +26,16 @@ export const logCompactionLesson: Lesson = {
         servers: 3,
         settings: { ...LONG_CLIENT_TIMEOUTS, snapshotAt: 6 },
         script: [
-          scheduleAtMs(10, expireElectionTimer(1)),
-          scheduleAtMs(60, clientRequest(1, buildPutCommand('x', '1'))),
-          scheduleAtMs(130, crashServer(3)),
-          scheduleAtMs(150, clientRequest(1, buildPutCommand('x', '2'))),
-          scheduleAtMs(210, clientRequest(1, buildPutCommand('y', '1'))),
-          scheduleAtMs(270, clientRequest(1, buildPutCommand('x', '3'))),
-          scheduleAtMs(330, clientRequest(1, buildPutCommand('y', '2'))),
-          scheduleAtMs(400, clientRequest(1, buildPutCommand('x', '4'))),
-          scheduleAtMs(600, clientRequest(1, buildPutCommand('y', '3'))),
-          scheduleAtMs(750, restartServer(3)),
+          scriptItemAtMs(10, expireElectionTimer(1)),
+          scriptItemAtMs(60, clientRequest(1, buildPutCommand('x', '1'))),
+          scriptItemAtMs(130, crashServer(3)),
+          scriptItemAtMs(150, clientRequest(1, buildPutCommand('x', '2'))),
+          scriptItemAtMs(210, clientRequest(1, buildPutCommand('y', '1'))),
+          scriptItemAtMs(270, clientRequest(1, buildPutCommand('x', '3'))),
+          scriptItemAtMs(330, clientRequest(1, buildPutCommand('y', '2'))),
+          scriptItemAtMs(400, clientRequest(1, buildPutCommand('x', '4'))),
+          scriptItemAtMs(600, clientRequest(1, buildPutCommand('y', '3'))),
+          scriptItemAtMs(750, restartServer(3)),
         ],
       },
       createLessonStep(

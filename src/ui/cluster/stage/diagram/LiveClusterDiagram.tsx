@@ -141,7 +141,7 @@ function HighlightedMessages({
   const frame = useRunState((state) => (names.length === 0 ? null : state.frame))
   if (frame === null) return null
   const reducedMotion = reducedMotionQuery().matches
-  return frame.flights
+  return frame.inFlightMessages
     .filter((flight) => names.some((name) => isSameMessageId(name, flight.name)))
     .map((flight) => {
       const { from, to } = flight.message

@@ -161,7 +161,7 @@ function useReportHeight(container: RefObject<HTMLElement | null>, onHeight: (he
 /** Shows the actions for the selected message while it is in flight. */
 function SelectedMessage() {
   const flight = useThrottledRunState(({ frame, selection }) =>
-    frame?.flights.find(({ name }) => isMessageSelected(selection, name)),
+    frame?.inFlightMessages.find(({ name }) => isMessageSelected(selection, name)),
   )
   if (flight === undefined) return null
   const { from, to, kind } = flight.message
