@@ -75,7 +75,7 @@ export function summarizeLeadership(
  * without a leader also count as the same.
  * @param to The time at which the comparison ends.
  */
-export function findLeaderDivergenceTime(
+export function findLastLeaderAgreementTime(
   a: readonly ServerStatusChange[],
   b: readonly ServerStatusChange[],
   to: Micros,

@@ -3,7 +3,7 @@ import { findRunDifferences } from '../../analysis/compare/run-diff.ts'
 import { findScriptItemsOnlyInFirstRun, rescheduleScriptItem } from '../../analysis/compare/script-diff.ts'
 import { type ComparedClusterState, diffClusterStates } from '../../analysis/compare/state-diff.ts'
 import {
-  findLeaderDivergenceTime,
+  findLastLeaderAgreementTime,
   findServerStatusDiffIntervals,
   summarizeLeadership,
 } from '../../analysis/compare/status-diff.ts'
@@ -185,7 +185,7 @@ test('measures leaderless time and the intervals in which leadership differs', (
     { server: 2, from: millis(350), to: millis(500) },
   ])
   expect(findServerStatusDiffIntervals(stable, stable, millis(500))).toEqual([])
-  expect(findLeaderDivergenceTime(conditions, stable, millis(500))).toBe(millis(200))
-  expect(findLeaderDivergenceTime(stable, stable, millis(500))).toBe(millis(500))
-  expect(findLeaderDivergenceTime(stable, conditions.slice(0, 2), millis(500))).toBe(millis(100))
+  expect(findLastLeaderAgreementTime(conditions, stable, millis(500))).toBe(millis(200))
+  expect(findLastLeaderAgreementTime(stable, stable, millis(500))).toBe(millis(500))
+  expect(findLastLeaderAgreementTime(stable, conditions.slice(0, 2), millis(500))).toBe(millis(100))
 })

@@ -2,7 +2,7 @@ import { MessageSquarePlus } from 'lucide-react'
 import { findHighlightTargetsForFact } from '../../content/narration/fact-highlights.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import { addTourStep, type TourStepDraft } from '../../services/tour/step-editing.ts'
-import { previewTourStep } from '../../services/tour/tour.ts'
+import { previewTourFromStep } from '../../services/tour/tour.ts'
 import { openDialog } from '../../services/ui-state/ui-store.ts'
 import { getCaptionStore } from '../../ui/cluster/caption/use-caption.ts'
 import { Button } from '../../ui/components/Button.tsx'
@@ -37,7 +37,7 @@ export function TourEditorDialog() {
               type="button"
               className="step-list-row"
               aria-expanded={i === open}
-              onClick={() => previewTourStep(run, i)}
+              onClick={() => previewTourFromStep(run, i)}
             >
               <b>{i + 1}</b>
               <span>{formatTourStepLabel(step)}</span>

@@ -21,7 +21,7 @@ import {
   toggleTourStepHighlight,
   updateTourStep,
 } from './step-editing.ts'
-import { getTourStore, goToAdjacentTourStep, isAtTourStep, leaveTour, previewTourStep } from './tour.ts'
+import { getTourStore, goToAdjacentTourStep, isAtTourStep, leaveTour, previewTourFromStep } from './tour.ts'
 
 let run: Run
 let port: InProcessSimulationWorker
@@ -67,7 +67,7 @@ test('new steps are inserted in time order', async () => {
 test('typing is one undo entry, and undo returns to the step', async () => {
   await addAt(100, 'S')
   await addAt(200, 'later')
-  previewTourStep(run, 0)
+  previewTourFromStep(run, 0)
   await port.respondToAll()
   for (const text of ['S1', 'S1 lea', 'S1 leads.']) updateTourStep(run, 0, { text }, text !== 'S1')
   expect([texts(), steps()]).toEqual([['S1 leads.', 'later'], 3])
@@ -158,7 +158,7 @@ test('previewing a step reopens a closed tour', async () => {
   await addAt(200, 'b')
   leaveTour(run)
   expect(getEditableTourStepIndex(run)).toBe(-1)
-  previewTourStep(run, 0)
+  previewTourFromStep(run, 0)
   await port.respondToAll()
   expect([getEditableTourStepIndex(run), run.player.now]).toEqual([0, millis(100)])
 })

@@ -11,7 +11,7 @@ import type { Run } from '../../engine/client/run/run.ts'
 import { editScenario } from '../actions/edit.ts'
 import { pausePlayback } from '../actions/playback.ts'
 import { showToast } from '../ui-state/ui-store.ts'
-import { getTourStore, previewTourStep } from './tour.ts'
+import { getTourStore, previewTourFromStep } from './tour.ts'
 
 /** The initial text and highlights of a new tour step. */
 export type TourStepDraft = Pick<TourStep, 'text' | 'targets'>
@@ -31,7 +31,7 @@ export function addTourStep(run: Run, content: TourStepDraft = { text: '', targe
   const index = scenario.stops.findLastIndex(({ at }) => at <= position.at) + 1
   const step: TourStep = { ...position, ...content, shows: ['logs'], question: null, notes: '' }
   editScenario(run, position, position, ({ stops }) => void stops.splice(index, 0, step as Draft<TourStep>))
-  previewTourStep(run, index)
+  previewTourFromStep(run, index)
 }
 
 /**
@@ -67,7 +67,7 @@ export function moveTourStepToPlayhead(run: Run, index: number): void {
       ? { ...position, question: { ...question, until: question.until + position.at - step.at } }
       : position
   editScenario(run, step, position, ({ stops }) => void Object.assign(stops[index] ?? {}, moved))
-  previewTourStep(run, index)
+  previewTourFromStep(run, index)
 }
 
 /** Swaps the tour step at `index` with the previous (−1) or next (1) one. Both keep their simulated times. */
@@ -79,7 +79,7 @@ export function reorderTourStep(run: Run, index: number, by: 1 | -1): void {
     const [moved] = draft.stops.splice(index, 1)
     if (moved !== undefined) draft.stops.splice(index + by, 0, moved)
   })
-  previewTourStep(run, index + by)
+  previewTourFromStep(run, index + by)
 }
 
 /** Removes the tour step at `index`, as an undoable edit. */

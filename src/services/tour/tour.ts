@@ -163,7 +163,7 @@ export async function startViolationTour(run: Run, event: number): Promise<boole
 }
 
 /** Starts the open scenario's own tour at step `index`, so that its author sees it as the audience will. */
-export function previewTourStep(run: Run, index: number): void {
+export function previewTourFromStep(run: Run, index: number): void {
   getTourStore(run).setState(createScenarioTour(run.state.getState().scenario), true)
   void jumpToTourStep(run, index)
 }

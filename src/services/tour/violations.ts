@@ -8,7 +8,7 @@ import { getTourStore, type Tour } from './tour.ts'
  * Whether the simulation halted at this frame, or violated a safety property that Raft guarantees under the
  * current settings.
  */
-export const isHaltOrUnexpectedViolation = ({ end, safety, events }: Frame): boolean =>
+export const isHaltOrGuaranteeViolation = ({ end, safety, events }: Frame): boolean =>
   end !== null || safety.pauseEvents.includes(events - 1)
 
 /**
@@ -17,7 +17,7 @@ export const isHaltOrUnexpectedViolation = ({ end, safety, events }: Frame): boo
  */
 export function shouldShowViolation(frame: Frame, { entries }: Pick<Tour, 'entries'>): boolean {
   if (frame.violation === null && frame.end === null) return false
-  return isHaltOrUnexpectedViolation(frame) || frame.time >= (entries.at(-1)?.step.at ?? 0)
+  return isHaltOrGuaranteeViolation(frame) || frame.time >= (entries.at(-1)?.step.at ?? 0)
 }
 
 /**

@@ -9,7 +9,7 @@ import { CLIENT_FACT_FORMATTERS, CLIENT_READ_FACT_FORMATTERS } from './clients.t
 import {
   ELECTION_FACT_FORMATTERS,
   LEADERSHIP_TRANSFER_FORMATTERS,
-  PRE_VOTE_FACT_FORMATTERS,
+  PRE_VOTE_AND_ELIGIBILITY_FACT_FORMATTERS,
 } from './elections.ts'
 import { createFactDescription, type FactDescription, type FactFormatters } from './fact-description.ts'
 import { MEMBERSHIP_FACT_FORMATTERS } from './membership.ts'
@@ -24,7 +24,7 @@ import { FAULT_AND_SETTINGS_FORMATTERS, MESSAGE_FACT_FORMATTERS } from './world.
 /** Maps every kind of fact to the function that describes it in English. */
 const FORMATTERS: FactFormatters<FactKind> = {
   ...ELECTION_FACT_FORMATTERS,
-  ...PRE_VOTE_FACT_FORMATTERS,
+  ...PRE_VOTE_AND_ELIGIBILITY_FACT_FORMATTERS,
   ...REPLICATION_FACT_FORMATTERS,
   ...COMMIT_FACT_FORMATTERS,
   ...CLIENT_FACT_FORMATTERS,

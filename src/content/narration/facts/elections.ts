@@ -263,7 +263,9 @@ function describeTermChange({
  * Formatters for PreVote (Thesis §9.6), and for servers that step down or do not start an election (Thesis
  * §6.2, Raft §6).
  */
-export const PRE_VOTE_FACT_FORMATTERS: FactFormatters<(PreVoteFact | LeaderEligibilityFact)['kind']> = {
+export const PRE_VOTE_AND_ELIGIBILITY_FACT_FORMATTERS: FactFormatters<
+  (PreVoteFact | LeaderEligibilityFact)['kind']
+> = {
   PreVoteStarted: (fact) =>
     createFactDescriptionWithSummary(
       [`${formatNodeName(fact.server)} asks whether it could win.`, 'Its term stays the same.'],

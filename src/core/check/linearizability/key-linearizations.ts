@@ -477,7 +477,7 @@ function overwritten(
   return { ...withPastValue(candidate, candidate.state, overwrittenAt), state }
 }
 
-/** Filters out the abandoned compare-and-sets whose values no pending operation could depend on. */
+/** Returns the abandoned operations that still matter. A compare-and-set does if a pending operation could depend on it. */
 function relevantAbandoned(
   abandoned: readonly PendingOperation[],
   pending: readonly PendingOperation[],

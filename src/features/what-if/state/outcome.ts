@@ -1,5 +1,5 @@
 import type { LagBetweenRuns, RunComparisonMetric } from '../../../analysis/compare/run-diff.ts'
-import { findLeaderDivergenceTime, summarizeLeadership } from '../../../analysis/compare/status-diff.ts'
+import { findLastLeaderAgreementTime, summarizeLeadership } from '../../../analysis/compare/status-diff.ts'
 import { isRunningLeader, runningLeaders } from '../../../analysis/queries/cluster.ts'
 import { SAFETY_PROPERTY_TEXT } from '../../../content/narration/safety/safety.ts'
 import {
@@ -43,7 +43,7 @@ function outcomeOf(
   const now = Math.floor(run.player.now) as Micros
   const hasDiverged = divergedAt !== undefined && divergedAt <= now
   // The description starts when the runs stopped having the same leader.
-  const leadersDivergedAt = findLeaderDivergenceTime(
+  const leadersDivergedAt = findLastLeaderAgreementTime(
     run.records.statusChanges,
     other.records.statusChanges,
     now,

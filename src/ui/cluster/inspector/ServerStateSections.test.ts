@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { logIndex, serverId, term } from '../../../core/base/ids.ts'
 import type { ServerViewModel } from '../../../engine/protocol/protocol.ts'
-import { findLeaderCatchingUpLearner } from './ServerStateSections.tsx'
+import { findCatchUpLeaderFor } from './ServerStateSections.tsx'
 
 const leader = (id: number, leaderTerm: number, learner: number, state: ServerViewModel['state'] = 'up') =>
   ({
@@ -13,6 +13,6 @@ const leader = (id: number, leaderTerm: number, learner: number, state: ServerVi
 
 test('finds the live leader with the highest term that is catching up a learner (Thesis §4.2.1)', () => {
   const servers = [leader(1, 1, 4), leader(2, 3, 4), leader(3, 4, 4, 'down')]
-  expect(findLeaderCatchingUpLearner({ servers }, serverId(4))).toEqual({ id: 2, round: 3, upTo: 7 })
-  expect(findLeaderCatchingUpLearner({ servers }, serverId(5))).toBe(null)
+  expect(findCatchUpLeaderFor({ servers }, serverId(4))).toEqual({ id: 2, round: 3, upTo: 7 })
+  expect(findCatchUpLeaderFor({ servers }, serverId(5))).toBe(null)
 })

@@ -179,7 +179,7 @@ export function PendingDiskWriteSection({ server }: { server: ServerViewModel })
 export function MembershipSection({ frame, server }: { frame: Frame; server: ServerViewModel }) {
   const { members, leaderState, id } = server
   const { index, voters, next, committed } = members
-  const catchUpLeader = findLeaderCatchingUpLearner(frame, id)
+  const catchUpLeader = findCatchUpLeaderFor(frame, id)
   const isInitial = index === 0 && voters.length === frame.servers.length
   if (isInitial && leaderState?.change == null) return null
   const source = voters.length === 0 ? 'not known yet' : 'as the cluster started'
@@ -363,7 +363,7 @@ interface CatchUpLeader {
  * Finds the leader that is bringing a learner's log up to date (Thesis §4.2.1), or `null`. If there are
  * several, picks the one with the highest term.
  */
-export function findLeaderCatchingUpLearner(
+export function findCatchUpLeaderFor(
   { servers }: Pick<Frame, 'servers'>,
   learner: ServerId,
 ): CatchUpLeader | null {

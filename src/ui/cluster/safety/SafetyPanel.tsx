@@ -19,7 +19,7 @@ import { resumePlayback, seekToEvent } from '../../../services/actions/playback.
 import { describeActiveUnsafeVariants } from '../../../services/actions/settings.ts'
 import {
   findLastRaftRuleBreach,
-  isHaltOrUnexpectedViolation,
+  isHaltOrGuaranteeViolation,
   listFramesWithVisibleViolations,
 } from '../../../services/tour/violations.ts'
 import { Button } from '../../components/Button.tsx'
@@ -147,7 +147,7 @@ function ViolationDetails({ frame, events }: ViolationDetailsProps) {
   const canUndo = useThrottledRunState((state) => state.undoable.length > 0)
   const { end, violation, epoch } = frame
   const isAtPlayhead = events === frame.events
-  const isGuaranteed = isHaltOrUnexpectedViolation(frame)
+  const isGuaranteed = isHaltOrGuaranteeViolation(frame)
   const name =
     violation === null
       ? formatSimulationHaltTitle(end?.fact ?? null)

@@ -10,7 +10,7 @@ import { resumePlayback, seekToEvent } from '../../../services/actions/playback.
 import { setReplayMismatchWarning } from '../../../services/sharing/share.ts'
 import {
   findLastRaftRuleBreach,
-  isHaltOrUnexpectedViolation,
+  isHaltOrGuaranteeViolation,
   shouldShowViolation,
 } from '../../../services/tour/violations.ts'
 import { isPresenting, useUiState } from '../../../services/ui-state/ui-store.ts'
@@ -47,7 +47,7 @@ export function ViolationBanner() {
     )
   }
   if (!shouldShowViolation(frame, tour)) return null
-  const stopsPlayback = isHaltOrUnexpectedViolation(frame)
+  const stopsPlayback = isHaltOrGuaranteeViolation(frame)
   // Playback can pass a violation: the settings may allow it, the user may have continued, or a worse one may
   // follow.
   if (frame.end === null && playing) return null
