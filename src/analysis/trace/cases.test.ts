@@ -17,18 +17,23 @@ const CORRECT_CASES = [
   ['heartbeat-prev-minus-one', 'one heartbeat uses -1 for no previous entry'],
   ['message-term-other-name', 'requests call their term leaderTerm or candidateTerm'],
   ['messages-only-correct', 'there are messages but no states'],
+  ['new-leader-adds-member', 'one line shows both an election and a new member'],
   ['next-run-files-concatenated', 'two clusters are in one file per server'],
   ['next-run-late-line', 'a line of the first cluster follows the next one’s starts'],
   ['next-run-timeout-between-starts', 'a timer fires before the next cluster has fully started'],
+  ['server-starts-after-first-commit', 'a majority needs a server that started late'],
   ['snapshot-installed-after-handler', 'a snapshot is installed after its handler returned'],
   ['snapshot-keeps-dummy', 'the dummy entry carries the snapshot’s term'],
   ['snapshot-without-snap-field', 'logs are compacted without a snap field'],
+  ['snapshot-without-snap-then-election', 'a candidate’s log is compacted without a snap field'],
+  ['state-fields-of-wrong-type', 'some state fields cannot be read'],
   ['terms-start-at-minus-one', 'the first leader has term 0'],
 ] as const
 
 /** Hand-written traces with one fault, and their first finding. */
 const FAULTY_CASES: readonly FaultyCase[] = [
   ['candidate-ignores-leader', 'CandidateStepsDown', 'warning', 8],
+  ['command-mentions-config', 'CommitsOnMajority', 'problem', 9],
   ['commit-by-minority-times-swapped', 'CommitsOnMajority', 'problem', 12],
   ['commit-by-minority', 'CommitsOnMajority', 'problem', 9],
   ['elected-by-stale-vote', 'ElectedByMajority', 'problem', 7],
@@ -38,8 +43,10 @@ const FAULTY_CASES: readonly FaultyCase[] = [
   ['liveness-same-refusal-forever', 'NextIndexBacksOff', 'warning', 11],
   ['liveness-timeout-despite-heartbeats', 'HeartbeatResetsTimer', 'warning', 12],
   ['messages-only-two-votes', 'VotesOncePerTerm', 'problem', 7],
+  ['state-fields-named-as-in-paper', 'ElectionSafety', 'consequence', 5],
   ['type-append-entry-unchecked', 'ConsistencyCheck', 'problem', 9],
   ['type-dict-unchecked', 'ConsistencyCheck', 'problem', 9],
+  ['vote-changes-without-replies', 'VotesOncePerTerm', 'problem', 7],
 ]
 
 /** Runs of an independent Raft implementation, in nine logging styles. */

@@ -58,6 +58,9 @@ export interface TraceServerState {
   readonly members: readonly number[] | null
 }
 
+/** Some checks take time proportional to the number of servers for each line. Real clusters are far smaller. */
+export const MAX_TRACE_SERVERS = 100
+
 /** The value of `TraceServerState.vote` when votedFor is known to be empty. */
 export const NO_VOTE = -1
 

@@ -33,7 +33,7 @@ export type TraceEventKind = 'start' | 'crash' | 'timeout' | 'send' | 'recv' | '
 
 /** The server's state on a line. An absent field is unchanged, and `null` means unknown, except for `vote`. */
 export interface RecordedServerState {
-  readonly term?: number | undefined
+  readonly term?: number | null | undefined
   /** `null` if the server has not voted. */
   readonly vote?: string | null | undefined
   readonly role?: string | null | undefined

@@ -20,8 +20,6 @@ import '../../ui/components/field.css'
 
 const SETTINGS = Object.keys(TRACE_CONVENTION_CHOICES) as (keyof typeof TRACE_CONVENTION_CHOICES)[]
 const NAME_TABLES = Object.keys(TRACE_NAME_CHOICES) as (keyof typeof TRACE_NAME_CHOICES)[]
-/** A garbled trace can have a different name on every line. */
-const MAX_NAMES = 100
 
 /** Shows the conventions with which a trace was read, and lets the user override them and check it again. */
 export function TraceConventionsForm({ trace, result }: { trace: LoadedTrace; result: TraceCheckResult }) {
@@ -52,7 +50,7 @@ export function TraceConventionsForm({ trace, result }: { trace: LoadedTrace; re
         />
       ))}
       {NAME_TABLES.map((key) => {
-        const names = Object.entries({ ...conventions[key], ...mapping[key] }).slice(0, MAX_NAMES)
+        const names = Object.entries({ ...conventions[key], ...mapping[key] })
         return names.length === 0 ? null : (
           <fieldset key={key}>
             <legend>{TRACE_CONVENTION_LABELS[key]}</legend>

@@ -14,9 +14,10 @@ export class CcfTraceReader implements TraceLineReader {
     const state = event?.inside('state')
     const node = state?.text('nodeid')
     if (event === undefined || state === undefined || node === undefined) return { why: 'It has no state.' }
-    const kind = eventKindOf(event.text('function') ?? '')
     const packet = event.inside('packet')
-    const [term, lastIndex] = [state.number('currentview') ?? 0, state.number('lastidx') ?? 0]
+    const [term, lastIndex] = [state.number('currentview'), state.number('lastidx')]
+    const name = event.text('function') ?? ''
+    const kind = name === 'add_configuration' && term === 0 && lastIndex === 0 ? 'start' : eventKindOf(name)
     const commit = state.number('commitidx')
     const role = state.text('leadershipstate')?.replace(/^(None|Retired)$/, 'Follower')
     const isAccepted = kind === 'send' && packet?.text('success') === 'OK'

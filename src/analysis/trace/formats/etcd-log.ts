@@ -32,6 +32,9 @@ const VOTED =
   /\b(?<node>\w+) \[logterm: (?<logTerm>\d+), index: (?<index>\d+), vote: (?<vote>\w+)\] (?<verb>cast|rejected) MsgVote \w+ (?<peer>\w+) \[logterm: (?<peerTerm>\d+), index: (?<peerIndex>\d+)\] at term (?<term>\d+)$/
 const ANSWERED =
   /\b(?<node>\w+) received MsgVoteResp (?<rejection>rejection )?from (?<peer>\w+) at term (?<term>\d+)$/
+/** What the tests print about a server, or about a dropped message, even when logging is off. */
+const STATUS = /^(?<node>\w+): State(?<role>\w+) \([\w-]+\) Term:(?<term>\d+) /
+const DROPPED_APPEND = /^dropped: (?<node>\w+)->\w+ MsgApp Term:(?<term>\d+) /
 const CONFIGURED = /\b(?<node>\w+) switched to configuration voters=\((?<ids>[\d ]{0,2000})\)(?<joint>&&)?/
 
 type Groups = Readonly<Record<string, string>>
@@ -92,6 +95,8 @@ export class EtcdLogReader implements TraceLineReader {
     [ASKED, (groups) => this.readVoteRequest(groups)],
     [VOTED, (groups) => this.readVote(groups)],
     [ANSWERED, (groups) => this.readVoteReply(groups)],
+    [STATUS, (groups) => this.readStatus(groups)],
+    [DROPPED_APPEND, (groups) => this.readStatus({ ...groups, role: 'leader' })],
     [CONFIGURED, (groups) => this.readConfiguration(groups)],
   ]
 
@@ -172,6 +177,12 @@ export class EtcdLogReader implements TraceLineReader {
       role,
       vote,
     })
+  }
+
+  private readStatus({ node = '', role, term }: Groups): LineParseResult {
+    return Number(term) > this.server(node).term
+      ? this.createLine(node, 'state', { term: Number(term), role })
+      : null
   }
 
   private readStart({ node = '', term, commit, ...last }: Groups): LineParseResult {

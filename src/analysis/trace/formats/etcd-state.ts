@@ -14,8 +14,8 @@ export class EtcdStateTraceReader implements TraceLineReader {
     const node = event?.text('nid')
     if (event === undefined || state === undefined || node === undefined)
       return line.text('tag') === 'trace' || !line.has('level') ? { why: 'It has no state.' } : null
-    const [term, commit] = [state.number('term') ?? 0, state.number('commit') ?? 0]
-    const [role, vote] = [event.text('role'), state.text('vote') ?? '0']
+    const [term, commit] = [state.number('term'), state.number('commit')]
+    const [role, vote] = [event.text('role'), state.text('vote')]
     const kind = eventKindOf(event.text('name') ?? '')
     const body = event.inside('msg')
     const message = body === undefined ? null : this.readMessage(body)
@@ -23,12 +23,13 @@ export class EtcdStateTraceReader implements TraceLineReader {
     // Self-addressed messages acknowledge completed disk writes.
     const peer = other === undefined || other === node ? null : other
     const acknowledged = kind === 'send' && message?.kind === 'AppendEntriesReply' ? message.match : 0
+    const lastIndex = event.number('log')
     const log = this.logs.update({
       node,
       term,
-      lastIndex: event.number('log') ?? 0,
+      lastIndex,
       isLeader: role === 'StateLeader',
-      matchIndex: Math.max(commit, acknowledged ?? 0),
+      matchIndex: Math.max(commit ?? 0, acknowledged ?? 0),
     })
     const seconds = line.number('ts')
     return {

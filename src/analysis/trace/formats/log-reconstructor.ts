@@ -3,8 +3,8 @@ import type { RecordedLog, RecordedLogEntry } from '../parsed-line.ts'
 /** What a trace line without log entries reports about a server. */
 interface LogSummary {
   readonly node: string
-  readonly lastIndex: number
-  readonly term: number
+  readonly lastIndex: number | undefined
+  readonly term: number | undefined
   readonly isLeader: boolean
   /** The index up to which the line shows that the log matches the leader's, or 0. */
   readonly matchIndex: number
@@ -28,8 +28,12 @@ export class LogReconstructor {
   /** The leader's log for each term. */
   private readonly leaders = new Map<number, TermRanges>()
 
-  /** Updates a server's log and returns the changed suffix, or `undefined` if nothing changed. */
-  update({ node, lastIndex, term, isLeader, matchIndex }: LogSummary): RecordedLog | undefined {
+  /** Updates a server's log and returns the changed suffix, `undefined` for no change, or `null` if it is unknown. */
+  update({ node, lastIndex, term, isLeader, matchIndex }: LogSummary): RecordedLog | null | undefined {
+    if (lastIndex === undefined || term === undefined) {
+      this.logs.delete(node)
+      return null
+    }
     const old = this.logs.get(node)
     const leader = this.leaders.get(term)
     const matched = Math.min(matchIndex, lastIndex, leader?.lastIndex ?? 0)

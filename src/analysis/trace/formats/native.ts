@@ -1,3 +1,4 @@
+import { MAX_TRACE_SERVERS } from '../event.ts'
 import type {
   LineParseResult,
   RawFieldValue,
@@ -40,6 +41,7 @@ export class NativeTraceReader implements TraceLineReader {
     const event = EVENT_KINDS.get(name.toLowerCase())
     if (event === undefined && !['term', 'role', 'commit', 'log'].some((field) => fields.has(field)))
       return { why: `The event "${name.slice(0, 40)}" is unknown.` }
+    if (event === 'apply' && fields.number('index') === undefined) return { why: 'It has no "index".' }
     const hasMessage = event === 'send' || event === 'recv'
     const reply = event === 'recv' ? fields.get('reply') : undefined
     return {
@@ -57,18 +59,21 @@ export class NativeTraceReader implements TraceLineReader {
     }
   }
 
+  /** A field that is absent or `null` is unchanged. One that cannot be read becomes unknown. */
   private readState(node: string, fields: JsonFieldReader): RecordedServerState {
-    const [log, vote, members] = [fields.get('log'), fields.get('vote'), fields.get('members')]
-    const voters = Array.isArray(members) ? members.map(String) : null
+    const read = <Value>(value: unknown, convert: (value: unknown) => Value | undefined) =>
+      value === undefined ? undefined : (convert(value) ?? null)
+    const hasVote = fields.has('vote') || fields.has('votedfor')
     return {
-      term: fields.number('term'),
-      vote: fields.has('vote') ? readCommand(vote) : undefined,
-      // Rust prints an enum variant with its data, as in `Follower(State { … })`.
-      role: fields.text('role')?.split(/[({]/, 1)[0]?.slice(0, MAX_NAME_LENGTH),
-      commit: fields.number('commit'),
-      log: Array.isArray(log) ? this.readLog(node, log, fields.number('logfrom')) : undefined,
+      term: read(fields.get('term', 'currentterm'), coerceToNumber),
+      vote: hasVote ? readCommand(fields.get('vote', 'votedfor')) : undefined,
+      role: read(fields.get('role') ?? fields.text('state'), readRole),
+      commit: read(fields.get('commit', 'commitindex'), coerceToNumber),
+      log: read(fields.get('log'), (log) =>
+        Array.isArray(log) ? this.readLog(node, log, fields.number('logfrom')) : undefined,
+      ),
       snapshot: readEntryId(fields.get('snap')),
-      members: fields.has('members') ? voters : undefined,
+      members: fields.has('members') ? readMembers(fields.get('members')) : undefined,
     }
   }
 
@@ -136,6 +141,17 @@ export class NativeTraceReader implements TraceLineReader {
 
 const readCommand = (command: unknown): string | null =>
   command === undefined || command === null ? null : (coerceToString(command) ?? JSON.stringify(command))
+
+/** Rust writes an enum variant with its data, as in `Follower(State { … })` or `{"Follower": { … }}`. */
+function readRole(role: unknown): string | undefined {
+  const name = isNonArrayObject(role) ? Object.keys(role)[0] : coerceToString(role)
+  return name?.slice(0, MAX_NAME_LENGTH).split(/[({]/, 1)[0]
+}
+
+const readMembers = (members: unknown): string[] | null =>
+  Array.isArray(members) && members.length <= MAX_TRACE_SERVERS
+    ? members.map((member) => readCommand(member) ?? '')
+    : null
 
 function readEntryId(pair: unknown): RecordedEntryId | undefined {
   const [index, term = Number.NaN] = Array.isArray(pair) ? pair.map(coerceToNumber) : []

@@ -12,6 +12,8 @@ export interface ProgramHabits {
   readonly hasExactReplyTerms: boolean
   /** Whether servers reply as soon as they handle a request, so that they must have saved their state by then. */
   readonly repliesAtOnce: boolean
+  /** Whether the lines of a server show the replies that it sends. */
+  readonly logsReplies: boolean
   /** Whether a crash can lose state that the trace shows, because the server had not yet saved or revealed it. */
   readonly savesInBackground: boolean
   /** Whether servers ignore RequestVote while they believe that there is a leader (Thesis §4.2.3). */
@@ -40,6 +42,7 @@ export function inferHabits(steps: readonly TraceStep[]): ProgramHabits {
   return {
     hasExactReplyTerms: steps.every(hasExactReplyTerm),
     repliesAtOnce,
+    logsReplies: steps.some(({ sent }) => sent?.kind.endsWith('Reply')),
     savesInBackground:
       !repliesAtOnce &&
       (steps.some(({ event }) => event.message !== null) ||

@@ -52,6 +52,10 @@ export class RunHistory {
   readonly kinds = new Set<string>()
   /** For each index, the term of the entry that was first committed there, and the step that showed it. */
   readonly committed = new Map<number, { readonly term: number; readonly step: TraceStep }>()
+  /** The servers that are assumed to be voters, but may have joined during the run. */
+  readonly lateServers: ReadonlySet<number>
+  /** Whether the file or its timestamps order the lines of different servers. */
+  readonly hasOrder: boolean
   /** Whether some message was received more often than it was sent. */
   readonly hasDuplicates: boolean
   /** Whether some handler wrote its line only after its reply had arrived. */
@@ -82,16 +86,16 @@ export class RunHistory {
       this.recordState(step)
       this.recordMessages(step)
     }
-    // Leaving out a server that may have joined later can only lower the majority.
-    const late = findLateServers(events)
     const isFixed = !recordsMembers && !membershipSeemsToChange(events)
-    this.fixedVoters = isFixed ? servers.filter((node) => !late.has(node)) : null
+    this.fixedVoters = isFixed ? servers : null
+    this.lateServers = isFixed ? findLateServers(steps) : new Set()
     // One more is allowed, since a killed server may have sent a reply without writing its line.
     this.hasDuplicates = pairing.equals.some(
       ({ sent, received }) => sent.length > 0 && received.length > sent.length + Number(sent.length > 1),
     )
     const switches = events.filter(({ node }, i) => i > 0 && node !== events[i - 1]?.node).length
     this.isInOrder = pairing.isInOrder && switches >= servers.length
+    this.hasOrder = this.isInOrder || servers.length === 1 || events.some(({ at }) => at !== events[0]?.at)
     const arrivesEarly = pairing.equals.some(({ sent, received }) =>
       received.some((place, i) => place < (sent[i] ?? 0)),
     )
@@ -106,8 +110,9 @@ export class RunHistory {
   }
 
   /** Returns the voters in the configuration of a step's server, or `null` if they are unknown. */
-  votersAt({ after }: TraceStep): readonly number[] | null {
-    return after.members ?? this.fixedVoters
+  votersAt({ before, after }: TraceStep): readonly number[] | null {
+    // An election is decided before the new leader can change the configuration.
+    return (before.role === 'candidate' ? before.members : null) ?? after.members ?? this.fixedVoters
   }
 
   /** Returns the term of the entry at `index` in a leader's log: 0 if it is unknown, and -1 if there is none. */

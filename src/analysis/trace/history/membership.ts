@@ -1,20 +1,16 @@
 import type { TraceEvent } from '../event.ts'
+import type { TraceStep } from './step.ts'
 
-const CONFIGURATION_COMMAND = /conf(ig|change)|(add|remove)_? ?(server|node|peer|member|voter|learner)/i
+const CONFIGURATION_COMMAND =
+  /^\W*(\w+":")?config(uration)?"|conf(ig)?_?change|(add|remove)_? ?(server|node|peer|member|voter|learner)/i
 
 /** Returns the servers that first start after an entry is committed. They may be new members, or just slow. */
-export function findLateServers(events: readonly TraceEvent[]): Set<number> {
-  const firstCommit = events.reduce(
-    (at, event) => (event.after.commit && !event.starts ? Math.min(at, event.at) : at),
-    Number.POSITIVE_INFINITY,
+export function findLateServers(steps: readonly TraceStep[]): Set<number> {
+  const firstCommit = steps.findIndex(({ commit, event }) => commit && !event.starts)
+  const later = firstCommit < 0 ? [] : steps.slice(firstCommit)
+  return new Set(
+    later.filter(({ previous, event }) => previous === null && event.starts).map(({ node }) => node),
   )
-  const seen = new Set<number>()
-  const late = new Set<number>()
-  for (const { node, kind, at } of events) {
-    if (!seen.has(node) && kind === 'start' && at > firstCommit) late.add(node)
-    seen.add(node)
-  }
-  return late
 }
 
 /**

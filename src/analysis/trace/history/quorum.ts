@@ -21,8 +21,11 @@ export function findQuorumShortfall(
   showsCause: boolean,
   supportOf: (voter: number) => Support,
 ) {
-  const voters = run.votersAt(step)
-  if (voters === null) return 'members'
+  // A late server may not be a member yet, so it counts only in the decision's favor.
+  const voters = run
+    .votersAt(step)
+    ?.filter((voter) => !run.lateServers.has(voter) || supportOf(voter) !== 'not')
+  if (voters === undefined) return 'members'
   const { grants, replies, hasGap } = run.of(step.node, step.term)
   if (grants.has(null) || replies.has(null)) return 'peer'
   const supports = voters.map(supportOf)
@@ -33,7 +36,7 @@ export function findQuorumShortfall(
     return { supporters: having('heard', 'did'), servers, isHarmless: false }
   if (!hasMajority('heard', 'did')) return 'otherServers'
   const isUnheard = showsCause && !step.event.early && !hasGap && !hasMajority('heard', 'unknown')
-  return isUnheard && { supporters: having('heard'), servers, isHarmless: true }
+  return isUnheard ? { supporters: having('heard'), servers, isHarmless: true } : !run.hasOrder && 'order'
 }
 
 /** Returns a voter's support for the server that becomes leader of `term` at `step`. */

@@ -176,7 +176,8 @@ export class TraceStep {
         (after.snapshot === received.last?.index && (before.snapshot ?? after.snapshot) !== after.snapshot) ||
         null
       )
-    return (before.role === 'follower' && after.log !== null && this.keptLength < after.log.length) || null
+    const hasNewEntries = after.log !== null && Math.max(this.keptLength, after.log.base) < after.log.length
+    return (before.role === 'follower' && hasNewEntries) || null
   }
 
   /** The index up to which the reply to this request acknowledges entries, or 0. It is `Infinity` if unknown. */

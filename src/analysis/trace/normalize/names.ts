@@ -77,7 +77,7 @@ interface MessageSchema {
 export function interpretMessages(
   lines: readonly NumberedTraceLine<TraceMessage | RawTraceMessage>[],
   mapping: TraceMapping,
-): Pick<TraceConventions, 'types' | 'fields'> & { readonly lines: NumberedTraceLine[] } {
+) {
   const types = new Map<string, MessageType | null>()
   const schemas = new Map<string, MessageSchema>()
   let omitsZeros = true
@@ -114,9 +114,9 @@ export function interpretMessages(
   const convert = (raw: TraceMessage | RawTraceMessage | null, schema: MessageSchema | undefined) =>
     raw?.kind === 'Raw' ? (schema?.kind === undefined ? null : toTraceMessage(raw, schema, omitsZeros)) : raw
   return {
-    types: Object.fromEntries(types),
-    fields: Object.fromEntries(fields),
-    lines: lines.map((line, i) => {
+    types,
+    fields,
+    lines: lines.map((line, i): NumberedTraceLine => {
       const reply = convert(line.reply, lineSchemas[i]?.[1])
       const message = convert(line.message, lineSchemas[i]?.[0])
       return Object.assign(line, { message, reply: reply?.kind === 'Other' ? null : reply })

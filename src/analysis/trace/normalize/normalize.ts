@@ -2,6 +2,7 @@ import { logIndex, term as toTerm } from '../../../core/base/ids.ts'
 import type { Log } from '../../../core/raft/model/log.ts'
 import type { Role } from '../../../core/raft/model/server.ts'
 import {
+  MAX_TRACE_SERVERS,
   NO_VOTE,
   type TraceEvent,
   type TraceRun,
@@ -33,9 +34,8 @@ export interface NormalizedTrace {
   readonly conventions: TraceConventions
 }
 
-/** Some checks take time proportional to the number of servers for each line. Real clusters are far smaller. */
-export const MAX_TRACE_SERVERS = 100
-
+/** A garbled trace can have a different name on every line. */
+const MAX_LISTED_NAMES = 100
 const MICROS_PER_UNIT = { ns: 0.001, us: 1, ms: 1000, s: 1_000_000 } as const
 const STATE_FIELDS = Object.keys(UNKNOWN_SERVER_STATE) as (keyof TraceServerState)[]
 
@@ -54,9 +54,9 @@ export function normalizeTrace(
     ...(isNative
       ? inferNumbering(lines, mapping)
       : { ...DEFAULT_TRACE_CONVENTIONS, logsBeforeHandling: true, ...mapping }),
-    types,
-    fields,
-    roles: isNative ? Object.fromEntries(roles) : {},
+    types: listNames(types),
+    fields: listNames(fields),
+    roles: isNative ? listNames(roles) : {},
   }
   const names = listServers(lines)
   const converter = new LineConverter(lines, names, roles, conventions)
@@ -74,6 +74,9 @@ export function normalizeTrace(
   const events = runs.flatMap((run) => run.events).sort((a, b) => a.line - b.line)
   return { names, events, runs, logs: converter.logs, conventions }
 }
+
+const listNames = <Meaning>(names: ReadonlyMap<string, Meaning>) =>
+  Object.fromEntries([...names].slice(0, MAX_LISTED_NAMES))
 
 /** Lists the servers that write lines or exchange Raft messages. Other peers are clients. */
 function listServers(lines: readonly NumberedTraceLine[]): string[] {
@@ -93,6 +96,7 @@ class LineConverter {
   private readonly emptyVotes = new Set(['', '-1', '0'])
   /** Whether `snap` accompanies every whole log, so that a log without it starts at the first entry. */
   private repeatsSnapshots = false
+  private hasSnapshots = false
   private readonly statedLists = new Map<number, TraceEvent['stated']>()
 
   constructor(
@@ -109,6 +113,7 @@ class LineConverter {
       if (typeof state.vote === 'string' && (state.term ?? 1) < conventions.firstTerm)
         this.emptyVotes.add(state.vote)
       if (state.snapshot === undefined) continue
+      this.hasSnapshots = true
       if (event !== 'start' && snapshots.get(node) === state.snapshot.index) this.repeatsSnapshots = true
       snapshots.set(node, state.snapshot.index)
     }
@@ -137,7 +142,7 @@ class LineConverter {
         isCompacted &&
         (before.log === null
           ? last !== undefined
-          : (line.state.commit ?? 0) > 0 || line.message?.kind === 'InstallSnapshot')
+          : (line.state.commit ?? before.commit ?? 1) > 0 || line.message?.kind === 'InstallSnapshot')
       const after = this.convertState(
         isLogUnknown ? { ...line, state: { ...line.state, log: null } } : line,
         before,
@@ -198,7 +203,7 @@ class LineConverter {
     const voters = members?.map((name, i) => this.nodes.get(name) ?? -2 - i)
     const isSameVoters = members === undefined || String(voters) === String(before.members)
     const after: TraceServerState = {
-      term: term === undefined ? before.term : toTerm(this.convertTerm(term)),
+      term: term === undefined ? before.term : term === null ? null : toTerm(this.convertTerm(term)),
       vote: vote === undefined ? before.vote : this.convertVote(vote),
       role:
         typeof role === 'string'
@@ -242,6 +247,14 @@ class LineConverter {
     if ((recorded === undefined && state.snapshot === undefined) || (isRepeated && event !== 'start'))
       return before
     const isWhole = recorded?.from === null
+    // A trace that begins in the middle of a run does not show the snapshot that a log follows.
+    const mayFollowSnapshot =
+      this.hasSnapshots &&
+      !this.repeatsSnapshots &&
+      before.snapshot === null &&
+      event !== 'start' &&
+      state.commit !== 0
+    if (isWhole && mayFollowSnapshot && !state.snapshot) return { log: null, snapshot: null }
     const startsOver = isWhole && (event === 'start' || this.repeatsSnapshots || before.snapshot === null)
     const base = state.snapshot
       ? normalizeSnapshot(state.snapshot, this.conventions)

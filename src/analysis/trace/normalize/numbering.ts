@@ -86,7 +86,8 @@ function* trackLogs(lines: readonly NumberedTraceLine[], numbering: Numbering) {
 function inferDummyEntry(lines: readonly NumberedTraceLine[], firstTerm: number): boolean {
   const votes = new Map<string, boolean>()
   for (const { node, state } of lines) {
-    const { log, term = firstTerm, snapshot } = state
+    const { log, snapshot } = state
+    const term = state.term ?? firstTerm
     if (votes.has(node) || log?.from !== null || (snapshot?.index ?? 0) > 1) continue
     votes.set(node, log.length > 0 && (term < firstTerm || !((log.entries[0]?.term ?? 0) >= firstTerm)))
   }
@@ -189,7 +190,8 @@ function inferFirstCommitIndex(lines: readonly NumberedTraceLine[], numbering: N
 
 /** Compares lastLogIndex with the candidates' logs. Only an offset that all elections share is a convention. */
 function inferFirstVoteIndex(lines: readonly NumberedTraceLine[], numbering: Numbering) {
-  const { firstIndex, dummyEntry } = numbering
+  const { firstIndex, dummyEntry, snapshotLayout } = numbering
+  if (snapshotLayout === 'unlogged') return firstIndex
   const lastIndexes = new Map<string, number>()
   for (const { line, after } of trackLogs(lines, numbering))
     if (line.event === 'timeout') lastIndexes.set(`${line.node} ${line.state.term}`, after.last)

@@ -178,7 +178,7 @@ function isLeftOver(
   hasSteadyClocks: boolean,
 ): boolean {
   const [start] = segment.lines
-  const { term = 0 } = state
+  const term = state.term ?? 0
   if (start?.event !== 'start' || event === 'start' || term < Math.max(1, segment.previous?.term ?? 0))
     return false
   const isUnexplained =

@@ -1,7 +1,8 @@
+import { MAX_TRACE_SERVERS } from '../event.ts'
 import { isNonArrayObject } from '../formats/fields.ts'
 import { TRACE_FORMATS } from '../formats/formats.ts'
 import type { TraceMapping } from '../normalize/conventions.ts'
-import { MAX_TRACE_SERVERS, type NormalizedTrace, normalizeTrace } from '../normalize/normalize.ts'
+import { type NormalizedTrace, normalizeTrace } from '../normalize/normalize.ts'
 import type {
   LineParseResult,
   NumberedTraceLine,

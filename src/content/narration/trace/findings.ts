@@ -380,7 +380,7 @@ export const TRACE_RULE_TEXT: { readonly [Rule in TraceRuleId]: TraceRuleText<Ru
           ]
         : [
             `${self} committed entry ${f.index(index)}, though no majority stored it.`,
-            `Of ${servers} servers, only ${f.servers(supporters)} had the entry.`,
+            `Of ${pluralize(servers, 'server')}, ${supporters.length > 0 ? `only ${f.servers(supporters)}` : 'none'} had the entry.`,
           ],
   },
   ElectionSafety: {

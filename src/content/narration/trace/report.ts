@@ -153,6 +153,7 @@ const MISSING_EVIDENCE_TEXT: Readonly<Record<MissingEvidence, readonly [reason: 
     'The trace has no “apply” lines, though entries were committed.',
     'Add them. If your program already writes them, then it never applied an entry.',
   ],
+  order: ['The order of different servers’ lines is unknown.', 'Add “t” to every line.'],
   heartbeats: [
     'The heartbeat interval cannot be measured.',
     'Add “t” to every line, and record heartbeats too.',

@@ -79,7 +79,8 @@ export const APPEND_ENTRIES_RULES = {
         return 'entries'
       const first = Math.max(keptLength, Math.min(log.base, oldLog.length - 1)) + 1
       const isUncommitted =
-        first > Math.min(step.oldCommit ?? 0, request ? Number.POSITIVE_INFINITY : (step.commit ?? 0))
+        first >
+        Math.min(step.oldCommit ?? 0, request === step ? Number.POSITIVE_INFINITY : (step.commit ?? 0))
       const isUnused = isUncommitted && first > (step.acknowledged?.index ?? 0) && role !== 'leader'
       // A restart that was not logged loses the entries that were not saved yet.
       if (isUnused && run.habits.savesInBackground && (!request || run.kinds.has('send AppendEntriesReply')))

@@ -162,18 +162,19 @@ function findBindingVote(
     return showsTerm ? [node, sentVote, (answers ?? step).messageTerm ?? term] : []
   }
   if (role === 'leader') return [node, node, term]
-  // If replies are not logged where they are sent, received replies and changes of votedFor show the votes.
-  if (!kinds.has('send RequestVoteReply')) {
-    const isUntraced = (run.lastSteps[peer ?? -1]?.vote ?? null) === null
-    if (received?.kind === 'RequestVoteReply' && received.granted && isUntraced)
-      return [peer, node, received.term]
-    if (received?.kind === 'RequestVote' && step.accepted && !kinds.has('send'))
-      return [node, peer, received.term]
-  }
-  // Without `send` lines, a candidacy counts as announced unless the server crashes in that term.
-  const isCandidacy =
-    event.kind === 'timeout' && role === 'candidate' && step.vote === node && !kinds.has('send')
-  const isBinding =
-    isCandidacy && habits.repliesAtOnce && !run.of(node, term).steps.some((other) => other.event.starts)
-  return isBinding ? [node, node, term] : []
+  // If replies are not logged where they are sent, the received ones show the votes of untraced servers.
+  if (received?.kind === 'RequestVoteReply' && received.granted && !kinds.has('send RequestVoteReply'))
+    if ((run.lastSteps[peer ?? -1]?.vote ?? null) === null) return [peer, node, received.term]
+  // A vote that only votedFor shows counts as announced unless the server may have crashed in that term.
+  const isCandidacy = event.kind === 'timeout' && role === 'candidate' && step.vote === node
+  const isGrant = received?.kind === 'RequestVote' && step.accepted === true && step.isInOwnTerm
+  const isInEtcdState = event.early && step.vote !== step.before.vote && step.vote !== NO_VOTE
+  const isOnlyEvidence = isCandidacy && !kinds.has('send') && habits.repliesAtOnce
+  if (!(isInEtcdState || isOnlyEvidence || ((isCandidacy || isGrant) && !habits.logsReplies))) return []
+  const { steps, hasGap } = run.of(node, term)
+  const mayHaveCrashed =
+    hasGap ||
+    steps.some((other) => other.event.starts && other.previous) ||
+    (steps.at(-1)?.next?.term ?? term ?? 0) < (term ?? 0)
+  return mayHaveCrashed ? [] : [node, isGrant ? peer : step.vote, term]
 }

@@ -29,6 +29,7 @@ export type MissingEvidence =
   | 'otherServers'
   | 'applies'
   | 'heartbeats'
+  | 'order'
 
 /** What a rule returns about a violation, besides the values that its description needs. */
 export interface RuleViolation {

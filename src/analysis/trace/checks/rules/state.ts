@@ -39,7 +39,7 @@ export const STATE_RULES = {
       const isSent = steps.some(
         (other) => other.place < step.place && other.sentVote === candidate && other.isInOwnTerm,
       )
-      if (!isSent && !(isOwn && run.habits.repliesAtOnce)) return
+      if (!isSent && !(isOwn && run.habits.repliesAtOnce)) return !run.habits.logsReplies && 'accepted'
       // Clearing votedFor is a latent bug, which breaks safety only when the server votes again.
       const isHarmless = !event.starts || (isOwn && !hasLed) || isCutOff(step, run)
       return { term, candidate, isRestart: event.starts, isHarmless }
@@ -55,7 +55,8 @@ export const STATE_RULES = {
     check(step, run) {
       const { keptLength, oldLog, oldCommit } = step
       const isAcknowledged = keptLength < (step.acknowledged?.index ?? 0)
-      if (keptLength === oldLog.length || !(isAcknowledged || run.habits.repliesAtOnce)) return
+      if (keptLength === oldLog.length) return
+      if (!isAcknowledged && !run.habits.repliesAtOnce) return !run.habits.logsReplies && 'accepted'
       const isCounted = isAcknowledged || keptLength < (oldCommit ?? 0)
       return {
         first: keptLength + 1,
