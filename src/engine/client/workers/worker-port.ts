@@ -11,7 +11,7 @@ export interface WorkerPort<Request, Response> {
 /**
  * Opens a typed connection to a worker. Failures are passed to `onerror` instead of being thrown.
  * Each later `postMessage` reports the failure again, in case the handler was attached late.
- * @param create Returns the worker or its port. Write `new Worker(new URL(…))` in full for the bundler.
+ * @param create Returns the worker or its port. The bundler needs a worker and its URL in one expression.
  * @param onLoadError Also called if the script cannot be downloaded, typically after a new deployment.
  */
 export function openWorkerPort<Request, Response>(
