@@ -100,13 +100,16 @@ const ONCE_BLAMED = [
   ['a change of members that brings one back and removes another', 'as it is', -124883137, '2114'],
   ['messages that wait for a slow disk while their receivers are removed', 'as it is', 994313585, '4057'],
   ['a paused server that refuses stale requests and accepts the next ones', 'as it is', 1224, '1934'],
+  ['a single voter whose election is not logged', 'of a lab', 633652213, '695'],
+  ['an unsent vote that a crash in a later term undoes', 'as it is', -105271502, '1414', crashFuzzPlans],
+  ['an unsent vote in a term that is entered twice', 'server by server', 980153742, '618', crashFuzzPlans],
 ] as const
 
-test.each(ONCE_BLAMED)('no false positive for %s', (_, name, seed, path) => {
+test.each(ONCE_BLAMED)('no false positive for %s', (...[, name, seed, path, plans = safeFuzzPlans]) => {
   const isWhole = name !== 'as it is'
   const check = (plan: FuzzPlan) => {
     const lines = traceOf(plan, isWhole)
     expectNone(isWhole ? (FORMS[name]?.(lines, plan.seed) ?? []) : lines, name)
   }
-  fc.assert(fc.property(safeFuzzPlans, check), { seed, path, numRuns: 1, endOnFailure: true })
+  fc.assert(fc.property(plans, check), { seed, path, numRuns: 1, endOnFailure: true })
 })

@@ -115,6 +115,12 @@ export class RunHistory {
     return (before.role === 'candidate' ? before.members : null) ?? after.members ?? this.fixedVoters
   }
 
+  /** Whether the server may have led a term that no line shows. The only voter needs no messages for that. */
+  mayHaveLedUnseen(step: TraceStep): boolean {
+    const { node, term, oldTerm } = step
+    return (term ?? 0) > (oldTerm ?? 0) + 1 && this.votersAt(step)?.join() === `${node}`
+  }
+
   /** Returns the term of the entry at `index` in a leader's log: 0 if it is unknown, and -1 if there is none. */
   findLeaderTerm(leader: number | null, term: number | null, index: number): number {
     const logs = this.of(leader, term).leaderLogs

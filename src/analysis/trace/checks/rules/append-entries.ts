@@ -133,6 +133,7 @@ export const APPEND_ENTRIES_RULES = {
       if (step.event.kind === 'propose') return { index, term, isProposal: true }
       // A candidate can win, append and step down between two lines.
       if (run.of(step.node, term).hasLed || (oldRole === 'candidate' && term === oldTerm)) return
+      if (run.mayHaveLedUnseen(step)) return
       // Some programs send snapshots, together with later entries, in an AppendEntries without entries.
       if (log.base > oldLog.length && step.entries?.length === 0) return
       const covered = max(step.causes, ({ received }) => lastCoveredIndex(received))
@@ -156,6 +157,7 @@ export const APPEND_ENTRIES_RULES = {
         !findSnapshotRequest(step, run)
       const trusted = isOwnSnapshot && !step.event.early ? step.before : step.after
       if (commit <= Math.max(oldCommit, trusted.snapshot ?? 0, trusted.log?.base ?? 0)) return
+      if (run.mayHaveLedUnseen(step)) return
       // A background thread may act on the last request later.
       const mayBeDeferred = leaderContact?.received && !step.received?.kind.endsWith('Reply')
       const causes = isOwnSnapshot ? step.causes.filter((cause) => mayContain(cause, step, run)) : step.causes

@@ -172,9 +172,8 @@ function findBindingVote(
   const isOnlyEvidence = isCandidacy && !kinds.has('send') && habits.repliesAtOnce
   if (!(isInEtcdState || isOnlyEvidence || ((isCandidacy || isGrant) && !habits.logsReplies))) return []
   const { steps, hasGap } = run.of(node, term)
+  // A server that enters a term for the second time has lost state in between.
   const mayHaveCrashed =
-    hasGap ||
-    steps.some((other) => other.event.starts && other.previous) ||
-    (steps.at(-1)?.next?.term ?? term ?? 0) < (term ?? 0)
+    hasGap || steps.some(({ event, previous }, i) => i > 0 && (event.starts || previous !== steps[i - 1]))
   return mayHaveCrashed ? [] : [node, isGrant ? peer : step.vote, term]
 }
