@@ -188,6 +188,13 @@ test('a minority leader’s log is repaired after a partition heals', async ({ p
   })
 })
 
+test('an empty command box sends the command that it suggests', async ({ page }) => {
+  const leader = await openWithLeader(page)
+  await sendCommand(page, leader, '')
+  await page.getByRole('tab', { name: 'What happened' }).click()
+  await expect(currentEventRows(page).first()).toContainText(`sent put x 3 to S${leader}`)
+})
+
 test('a copied link reproduces the same state in another browser profile', async ({
   page,
   context,

@@ -10,6 +10,7 @@ import './clients.css'
 /** Previously sent commands, oldest first. Shared by all command boxes. */
 const commandHistory: string[] = []
 const MAX_HISTORY_LENGTH = 50
+const SUGGESTED_COMMAND = 'put x 3'
 
 interface Props {
   /** The recipient, or `null` for the server that the client believes is the leader. */
@@ -24,8 +25,8 @@ interface Props {
 }
 
 /**
- * Text input that parses a client command such as `put x 3` and sends it. The arrow keys recall earlier
- * commands.
+ * Text input that parses a client command such as `put x 3` and sends it. An empty input sends the
+ * command that its placeholder suggests. The arrow keys recall earlier commands.
  */
 export function CommandBox({ server, name, submitLabel = 'Send', onEscape, id }: Props) {
   const run = useRun()
@@ -40,12 +41,13 @@ export function CommandBox({ server, name, submitLabel = 'Send', onEscape, id }:
     if (autoFocus) input.current?.focus()
   }, [autoFocus])
   const send = () => {
-    const parsed = parseClientCommand(text)
+    const line = text.trim() || SUGGESTED_COMMAND
+    const parsed = parseClientCommand(line)
     if (!parsed.ok) return setError(parsed.sentence)
     if (run.state.getState().frame?.end !== null)
       return setError('The run has ended. Go back to an earlier moment first.')
     addIntervention(run, { kind: 'Command', server, command: parsed.command })
-    if (commandHistory.at(-1) !== text) commandHistory.push(text)
+    if (commandHistory.at(-1) !== line) commandHistory.push(line)
     if (commandHistory.length > MAX_HISTORY_LENGTH) commandHistory.shift()
     historyOffset.current = 0
     setText('')
@@ -73,7 +75,7 @@ export function CommandBox({ server, name, submitLabel = 'Send', onEscape, id }:
         id={inputId}
         className="panel-input"
         aria-label={name}
-        placeholder="put x 3"
+        placeholder={SUGGESTED_COMMAND}
         autoComplete="off"
         autoCapitalize="none"
         spellCheck={false}
@@ -87,6 +89,8 @@ export function CommandBox({ server, name, submitLabel = 'Send', onEscape, id }:
         }}
         onKeyDown={(event) => {
           onArrow(event, recall)
+          // Enter also opens the box, so holding it down must not send the suggested command.
+          if (event.key === 'Enter' && event.repeat) event.preventDefault()
           if (event.key === 'Escape') onEscape?.()
         }}
       />
