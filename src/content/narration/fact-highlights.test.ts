@@ -9,12 +9,22 @@ const elected = { ...base, kind: 'BecameLeader', voters: [3], servers: 1 } as co
 const noOp = { ...base, kind: 'NoOpAppended', index: 1 } as const
 const voted = { ...base, kind: 'VoteGranted', candidate: 5, again: false } as const
 const applied = { ...base, kind: 'Applied', first: 1, last: 1 } as const
+const deposed = {
+  ...base,
+  kind: 'TermAdopted',
+  role: 'leader',
+  was: 3,
+  from: 5,
+  message: 'AppendEntries',
+} as const
+const erased = { ...base, kind: 'EntriesErased', leader: 5, first: 2, last: 3, mine: 1, theirs: 4 } as const
 const broke = { ...base, kind: 'RuleBroken', broken: 'countMinority' } as const
 
 test.for<[string, readonly Unbranded<Fact>[], string | undefined]>([
   ['an election outweighs the no-op that follows', [elected, noOp], 'BecameLeader'],
   ['an election outweighs the candidacy before it', [became, elected, noOp], 'BecameLeader'],
   ['a broken rule outweighs the election it decides', [broke, elected], 'RuleBroken'],
+  ['erased entries outweigh the new term that came with them', [deposed, erased], 'EntriesErased'],
   ['the first of equally important facts wins', [voted, became], 'VoteGranted'],
   ['a notable fact outweighs a routine one', [applied, noOp], 'NoOpAppended'],
   ['an event without facts has none', [], undefined],

@@ -8,6 +8,7 @@ const PRIORITY_ORDER: readonly Fact['kind'][] = [
   'Impossible',
   'RuleBroken',
   'BecameLeader',
+  'EntriesErased',
   'SteppedDown',
   'TermAdopted',
   'Committed',
@@ -32,11 +33,14 @@ export function findMostImportantFact(facts: readonly Fact[]): Fact | undefined 
 }
 
 /**
- * Whether a new fact should immediately replace the one being narrated. It must be more important, and must
- * report an invariant violation, a broken rule or a new leader.
+ * Whether a fact is too important to skip during playback: an invariant violation, a broken rule, a new leader
+ * or erased entries.
  */
+export const mustBeNarrated = (fact: Fact): boolean => rankOf(fact) <= PRIORITY_ORDER.indexOf('EntriesErased')
+
+/** Whether a new fact should immediately replace the one being narrated. */
 export const shouldInterruptNarration = (fact: Fact, other: Fact): boolean =>
-  rankOf(fact) <= PRIORITY_ORDER.indexOf('BecameLeader') && rankOf(fact) < rankOf(other)
+  mustBeNarrated(fact) && rankOf(fact) < rankOf(other)
 
 /** Returns a fact's priority, where 0 is the most important. */
 function rankOf(fact: Fact): number {

@@ -9,6 +9,7 @@ import { getCaptionStore } from './use-caption.ts'
 const common = { server: 3, rule: '§5.2', term: 4 } as const
 const voted = { ...common, kind: 'VoteGranted', candidate: 5, again: false } as const
 const elected = { ...common, kind: 'BecameLeader', voters: [3], servers: 1 } as const
+const erased = { ...common, kind: 'EntriesErased', leader: 5, first: 2, last: 3, mine: 1, theirs: 4 } as const
 
 let run: Run
 
@@ -47,6 +48,22 @@ test('an election replaces the caption immediately, and late votes do not displa
   expect(captionedEvent()).toBe(1)
   playEvent(2, voted)
   expect(captionedEvent()).toBe(1)
+})
+
+test('erased entries replace a less important caption immediately', () => {
+  playEvent(0, voted)
+  playEvent(1, erased)
+  expect(captionedEvent()).toBe(1)
+})
+
+test('entries erased just after an election are narrated next, before the latest event', () => {
+  for (const [event, fact] of [elected, erased, voted, voted].entries()) playEvent(event, fact)
+  expect(captionedEvent()).toBe(0)
+  vi.advanceTimersByTime(700)
+  expect(captionedEvent()).toBe(1)
+  playEvent(4, voted)
+  vi.advanceTimersByTime(700)
+  expect(captionedEvent()).toBe(4)
 })
 
 test('while paused, the caption updates on every event', () => {

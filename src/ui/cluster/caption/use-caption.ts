@@ -1,6 +1,6 @@
 import { useStore } from 'zustand'
 import { shallow } from 'zustand/shallow'
-import { shouldInterruptNarration } from '../../../content/narration/fact-highlights.ts'
+import { mustBeNarrated, shouldInterruptNarration } from '../../../content/narration/fact-highlights.ts'
 import type { FactRecord } from '../../../core/simulation/records.ts'
 import { memoizePerRun } from '../../../engine/client/run/run.ts'
 import { createErrorIsolatingStore } from '../../../engine/client/run/safe-store.ts'
@@ -9,8 +9,8 @@ import { useRun } from '../../hooks/run-context.ts'
 import { buildEventCaptionText, type CaptionText, findCaptionFact } from './describe-caption.ts'
 
 /**
- * Minimum wall-clock time that a caption stays up during playback. Elections and rule breaches replace it
- * sooner.
+ * Minimum wall-clock time that a caption stays up during playback. Elections, erased entries and broken rules
+ * replace a less important one sooner.
  */
 const MIN_DISPLAY_MS = 700
 
@@ -57,6 +57,8 @@ export const getCaptionStore = memoizePerRun((run) => {
       record !== null &&
       !shouldInterruptNarration(record.fact, before.fact)
     ) {
+      // The next search starts at this event again, so that later facts do not hide it.
+      if (mustBeNarrated(record.fact)) events = record.event
       timer = setTimeout(update, Math.ceil(remainingMs))
       return show(before)
     }
