@@ -113,6 +113,9 @@ test('a lecture of three lessons and two saved scenarios can be created and pres
       await press()
       expect(++presses).toBeLessThan(3 * stepCount)
     }
+    const end = await readStepText(page)
+    for (let i = 0; i < 3; i++) await page.keyboard.press('PageDown')
+    expect(await readStepText(page)).toBe(end)
     await expectStep(stepCount)
   })
 

@@ -24,7 +24,7 @@ const waitForStepText = (page: Page) =>
 const readStepText = async (page: Page): Promise<string> =>
   `${await heading(page).textContent()} ${await tourBar(page).textContent()}`
 
-test('a seven-step lesson takes at most nine presses, each with a visible effect, and leads to the next lesson', async ({
+test('a seven-step lesson takes at most nine presses, each with a visible effect, and stops at its end', async ({
   page,
 }) => {
   test.slow()
@@ -43,8 +43,10 @@ test('a seven-step lesson takes at most nine presses, each with a visible effect
   await expect(tourBar(page)).toContainText('The end')
   await page.keyboard.press('PageUp')
   await expect(tourBar(page)).not.toContainText('The end')
-  await page.keyboard.press('PageDown')
-  await page.keyboard.press('PageDown')
+  for (let i = 0; i < 3; i++) await page.keyboard.press('PageDown')
+  await expect(tourBar(page)).toContainText('The end')
+  await expect(heading(page)).toHaveText(/Whose log is right.*7 \/ 7$/)
+  await tourBar(page).getByRole('button', { name: 'Next lesson' }).click()
   await expect(heading(page)).toHaveText(/1 \/ 7$/)
   await expect(heading(page)).not.toContainText('Whose log is right')
   await expect(presentation(page)).toBeVisible()

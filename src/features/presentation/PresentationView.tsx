@@ -35,7 +35,7 @@ import '../../ui/presentation/presentation-dialogs.css'
 
 /** Shows the cluster, its logs and a caption at a size that suits a projector. */
 export function PresentationView({ endAction }: { endAction: TourEndAction | null }) {
-  const typed = usePresentationCommands(endAction)
+  const typed = usePresentationCommands()
   const hasSpeaker = useSpeakerWindowConnection()
   const isIdle = useIsPointerIdle()
   const isBlank = useUiState(isScreenBlank)

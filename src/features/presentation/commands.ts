@@ -18,7 +18,6 @@ import {
 import { showToast, togglePresenting } from '../../services/ui-state/ui-store.ts'
 import { useRun } from '../../ui/hooks/run-context.ts'
 import { useKeyboardCommands } from '../../ui/keyboard/use-keyboard-commands.ts'
-import type { TourEndAction } from '../../ui/tour/TourNavigation.tsx'
 
 const group = 'Present mode'
 
@@ -55,7 +54,7 @@ const STEP_NUMBER_TIMEOUT_MS = 4000
 /**
  * Binds the keyboard commands of presentation mode. Returns the digits typed so far to jump to a tour step.
  */
-export function usePresentationCommands(endAction: TourEndAction | null): string {
+export function usePresentationCommands(): string {
   const run = useRun()
   const [typed, setTyped] = useState('')
   useEffect(() => {
@@ -76,7 +75,7 @@ export function usePresentationCommands(endAction: TourEndAction | null): string
       removeEventListener('keydown', onKeyDown, true)
     }
   }, [typed, run])
-  const next = () => advance(run, endAction)
+  const next = () => advance(run)
   const back = () => stepToAdjacentTourStepOrEvent(run, -1)
   const hasSteps = () => getTourStore(run).getState().entries.length > 0
   const hasLeftTour = () => isTourSuspended(run, getTourStore(run).getState())
@@ -115,13 +114,11 @@ function goToStepNumber(run: Run, stepNumber: number): void {
 }
 
 /**
- * Handles the "Next" command: moves to the next tour step or notable event or, after the tour has ended, runs
- * `endAction`.
+ * Handles the "Next" command: moves to the next tour step or notable event. It stops at the end of a tour, so
+ * that one press too many does not take the audience somewhere else.
  */
-function advance(run: Run, endAction: TourEndAction | null): void {
-  const tour = getTourStore(run).getState()
+function advance(run: Run): void {
   if (revealAnswerOrAdvanceTour(run)) return
-  if (!tour.isFinished && isAtTourStep(run, tour)) finishTour(run)
-  else if (tour.isFinished && endAction !== null) endAction.onSelect()
+  if (isAtTourStep(run, getTourStore(run).getState())) finishTour(run)
   else void seekToAdjacentEventOfKind(run, 'notable', 1)
 }
