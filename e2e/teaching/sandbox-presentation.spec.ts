@@ -112,3 +112,9 @@ test('the legend lists what is on the stage, and nothing else', async ({ page })
   await page.keyboard.press('Escape')
   await expect(page.locator('.legend li')).toHaveText(['RequestVote'])
 })
+
+test('the legend draws RequestVote in the color of the candidate that sent it', async ({ page }) => {
+  const label = serverButton(page, 3, 'candidate').locator('.server-role')
+  const color = await label.evaluate((element) => getComputedStyle(element).fill)
+  await expect(page.locator('.legend li rect')).toHaveCSS('stroke', color)
+})

@@ -1,5 +1,5 @@
 import { ChevronDown } from 'lucide-react'
-import { memo, type ReactNode, useSyncExternalStore } from 'react'
+import { type CSSProperties, memo, type ReactNode, useSyncExternalStore } from 'react'
 import { useStore } from 'zustand'
 import { unreachable } from '../../../core/base/assert.ts'
 import type { Message } from '../../../core/raft/model/messages.ts'
@@ -8,8 +8,9 @@ import { createErrorIsolatingStore } from '../../../engine/client/run/safe-store
 import { getThrottledRunStores } from '../../../engine/client/run/throttled-stores.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
 import { isPresenting, useUiState } from '../../../services/ui-state/ui-store.ts'
-import { candidateColor } from '../../components/format.ts'
+import { candidateColor, termColor } from '../../components/format.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
+import { getCandidateIdFromMessage } from './canvas/message-glyphs.ts'
 import './legend.css'
 
 function activeExtensions({ settings, servers, upcoming }: Frame): Extension[] {
@@ -34,21 +35,34 @@ export const StageLegend = memo(function StageLegend() {
 })
 
 function PresentationLegend() {
-  const names = useStore(getVisibleItemsStore(useRun()), (state) => state.names).split(',')
+  const visible = parseVisibleItems(useStore(getVisibleItemsStore(useRun()), (state) => state.keys))
+  const style = useTermColorStyle()
   const extensions = useRunState(({ frame }) => (frame === null ? '' : activeExtensions(frame).join())).split(
     ',',
   )
   const marks = Object.entries(EXTENSION_ITEMS).flatMap(([kind, all]) =>
     all.filter(
       ({ name }) =>
-        names.includes(name) || (SERVER_STATE_EXTENSIONS.includes(kind) && extensions.includes(kind)),
+        visible.has(name) || (SERVER_STATE_EXTENSIONS.includes(kind) && extensions.includes(kind)),
     ),
   )
   return (
-    <div className="legend">
-      <ul>{[...BASIC_ITEMS.filter(({ name }) => names.includes(name)), ...marks].map(renderItem)}</ul>
+    <div className="legend" style={style}>
+      <ul>
+        {[...BASIC_ITEMS.filter(({ name }) => visible.has(name)), ...marks].map((item) =>
+          renderItem(item, visible.get(item.name)),
+        )}
+      </ul>
     </div>
   )
+}
+
+/** Returns the style that gives the legend's log entries and servers the color of the latest term. */
+function useTermColorStyle(): CSSProperties {
+  const term = useRunState(({ frame }) =>
+    Math.max(1, ...(frame?.servers ?? []).map(({ currentTerm }) => currentTerm)),
+  )
+  return { '--legend-term': termColor(term) } as CSSProperties
 }
 
 /** The Raft extensions whose legend symbols are drawn on servers rather than as messages. */
@@ -62,15 +76,18 @@ function FullLegend() {
   const extensions = useRunState(({ frame }) => (frame === null ? '' : activeExtensions(frame).join()))
   const { isRecorded } = useRun()
   const isOpen = useSyncExternalStore(onResize, isWideWindow, isWideWindow) && !isRecorded
+  const style = useTermColorStyle()
   return (
-    <details className="legend" open={isOpen}>
+    <details className="legend" style={style} open={isOpen}>
       <summary>
         Legend <ChevronDown size={13} aria-hidden="true" />
       </summary>
-      <ul>{BASIC_ITEMS.map(renderItem)}</ul>
+      <ul>{BASIC_ITEMS.map((item) => renderItem(item))}</ul>
       {extensions !== '' && (
         <ul className="legend-extensions">
-          {extensions.split(',').flatMap((kind) => EXTENSION_ITEMS[kind as Extension].map(renderItem))}
+          {extensions
+            .split(',')
+            .flatMap((kind) => EXTENSION_ITEMS[kind as Extension].map((item) => renderItem(item)))}
         </ul>
       )}
     </details>
@@ -82,11 +99,24 @@ function onResize(listener: () => void): () => void {
   return () => removeEventListener('resize', listener)
 }
 
-const renderItem = ({ name, icon }: LegendItem) => (
+/** Shown when no particular election is meant. Two colors suggest that each candidate has its own. */
+const SAMPLE_CANDIDATES = [1, 2]
+
+const renderItem = ({ name, icon, isPerCandidate }: LegendItem, candidates = SAMPLE_CANDIDATES) => (
   <li key={name}>
     {name}
     <svg width="20" height="16" viewBox="-10 -8 20 16" aria-hidden="true">
-      {icon}
+      {isPerCandidate
+        ? candidates.map((id, i) => (
+            <g
+              key={id}
+              transform={`translate(${candidates.length === 1 ? 0 : 6 * (i / (candidates.length - 1) - 0.5)})`}
+              style={{ color: candidateColor(id) }}
+            >
+              {icon}
+            </g>
+          ))
+        : icon}
     </svg>
   </li>
 )
@@ -96,24 +126,36 @@ const isWideWindow = (): boolean => (globalThis.innerWidth ?? Infinity) >= 1280
 /** How long a message type stays in the legend after its last message is gone, to prevent flicker. */
 const LINGER_MS = 2500
 
-/** Returns a store that names the message types recently in flight, as a comma-separated string. */
+/**
+ * Returns a store that lists the message types recently in flight, each with its candidate's ID or 0, as a
+ * string such as `Heartbeat:0,RequestVote:3`.
+ */
 const getVisibleItemsStore = memoizePerRun((run) => {
   const { throttled } = getThrottledRunStores(run)
-  const store = createErrorIsolatingStore({ names: '' })
+  const store = createErrorIsolatingStore({ keys: '' })
   const seen = new Map<string, number>()
   const update = (): void => {
     const { frame, playing } = throttled.getState()
     const now = performance.now()
     if (!playing) seen.clear()
-    for (const { message } of frame?.inFlightMessages ?? []) seen.set(legendNameOf(message), now)
-    for (const [name, at] of seen) if (now - at > LINGER_MS) seen.delete(name)
-    const names = [...seen.keys()].sort().join()
-    if (names !== store.getState().names) store.setState({ names })
+    for (const { message } of frame?.inFlightMessages ?? [])
+      seen.set(`${legendNameOf(message)}:${getCandidateIdFromMessage(message) ?? 0}`, now)
+    for (const [key, at] of seen) if (now - at > LINGER_MS) seen.delete(key)
+    const keys = [...seen.keys()].sort().join()
+    if (keys !== store.getState().keys) store.setState({ keys })
   }
   update()
   throttled.subscribe(update)
   return store
 })
+
+/** Maps each legend item's name to the candidates whose messages it stands for. */
+function parseVisibleItems(keys: string): Map<string, number[]> {
+  const items = new Map<string, number[]>()
+  for (const [name = '', id] of keys.split(',').map((key) => key.split(':')))
+    items.set(name, [...(items.get(name) ?? []), Number(id)])
+  return items
+}
 
 function legendNameOf(message: Message): string {
   switch (message.kind) {
@@ -144,6 +186,8 @@ function legendNameOf(message: Message): string {
 interface LegendItem {
   readonly name: string
   readonly icon: ReactNode
+  /** Whether the icon is drawn once for each candidate, with `currentColor` set to the candidate's color. */
+  readonly isPerCandidate?: true
 }
 
 const BASIC_ITEMS: readonly LegendItem[] = [
@@ -152,7 +196,7 @@ const BASIC_ITEMS: readonly LegendItem[] = [
     icon: (
       <>
         <rect x="-8" y="-6" width="16" height="12" rx="3.5" className="legend-append" />
-        <rect x="-3" y="-3" width="6" height="6" rx="1.5" style={{ fill: 'var(--term-4)' }} />
+        <rect x="-3" y="-3" width="6" height="6" rx="1.5" style={{ fill: 'var(--legend-term)' }} />
       </>
     ),
   },
@@ -160,6 +204,7 @@ const BASIC_ITEMS: readonly LegendItem[] = [
   {
     name: 'RequestVote',
     icon: <Diamond />,
+    isPerCandidate: true,
   },
   {
     name: 'Accepted',
@@ -188,12 +233,11 @@ const BASIC_ITEMS: readonly LegendItem[] = [
   },
   {
     name: 'Votes',
+    isPerCandidate: true,
     icon: (
       <>
-        <circle cx="4.5" r="5" style={{ fill: candidateColor(2) }} />
-        <path d="M2.4.2l1.4 1.4L6.7-1.6" className="legend-sign" />
-        <circle cx="-4.5" r="5" style={{ fill: candidateColor(1) }} />
-        <path d="M-6.6.2l1.4 1.4L-2.3-1.6" className="legend-sign" />
+        <circle r="5" fill="currentColor" />
+        <path d="M-2.1.2l1.4 1.4L2.2-1.6" className="legend-sign" />
       </>
     ),
   },
@@ -207,11 +251,13 @@ const EXTENSION_ITEMS: Readonly<Record<Extension, readonly LegendItem[]>> = {
     {
       name: 'PreVote',
       icon: <Diamond dashes="2 2" />,
+      isPerCandidate: true,
     },
     {
       name: 'Would grant',
+      isPerCandidate: true,
       icon: (
-        <g fill="none" stroke="var(--msg-accept)" strokeWidth="1.5">
+        <g fill="none" stroke="currentColor" strokeWidth="1.5">
           <circle r="6" strokeDasharray="2 2" />
           <path d="M-2.5.2l1.7 1.8L2.7-2" />
         </g>
@@ -224,7 +270,7 @@ const EXTENSION_ITEMS: Readonly<Record<Extension, readonly LegendItem[]>> = {
       icon: (
         <>
           <rect x="-6" y="-7" width="12" height="14" rx="2.5" className="legend-append" />
-          <path d="M-3-3h6M-3 0h6M-3 3h6" stroke="var(--term-4)" strokeWidth="1.6" />
+          <path d="M-3-3h6M-3 0h6M-3 3h6" stroke="var(--legend-term)" strokeWidth="1.6" />
         </>
       ),
     },
@@ -273,7 +319,7 @@ const EXTENSION_ITEMS: Readonly<Record<Extension, readonly LegendItem[]>> = {
           height="11"
           rx="2"
           fill="var(--surface)"
-          stroke="var(--term-4)"
+          stroke="var(--legend-term)"
           strokeWidth="1.5"
           strokeDasharray="1.6 1.8"
         />
@@ -292,6 +338,7 @@ function Diamond({ dashes }: { dashes?: string }) {
       height="9"
       transform="rotate(45)"
       className="legend-vote"
+      style={{ stroke: 'currentColor' }}
       strokeDasharray={dashes}
     />
   )
@@ -308,7 +355,7 @@ interface TimerIconProps {
 function TimerIcon({ disc, arc, color, width }: TimerIconProps) {
   return (
     <>
-      <circle r={disc} fill="var(--term-4)" />
+      <circle r={disc} fill="var(--legend-term)" />
       <path d={`M0-${arc}A${arc} ${arc} 0 1 1-${arc} 0`} fill="none" stroke={color} strokeWidth={width} />
     </>
   )
