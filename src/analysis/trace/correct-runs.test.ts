@@ -103,6 +103,7 @@ const ONCE_BLAMED = [
   ['a single voter whose election is not logged', 'of a lab', 633652213, '695'],
   ['an unsent vote that a crash in a later term undoes', 'as it is', -105271502, '1414', crashFuzzPlans],
   ['an unsent vote in a term that is entered twice', 'server by server', 980153742, '618', crashFuzzPlans],
+  ['a request that is granted only when it is repeated', 'of a lab', 1824144661, '186', crashFuzzPlans],
 ] as const
 
 test.each(ONCE_BLAMED)('no false positive for %s', (...[, name, seed, path, plans = safeFuzzPlans]) => {

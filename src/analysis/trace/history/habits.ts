@@ -31,8 +31,11 @@ export interface ProgramHabits {
 export function inferHabits(steps: readonly TraceStep[]): ProgramHabits {
   const appends = steps.filter((step) => step.received?.kind === 'AppendEntries' && step.isInOwnTerm)
   const votes = steps.filter(({ received, accepted }) => received?.kind === 'RequestVote' && accepted)
+  // Some programs log no reply to InstallSnapshot, since it holds only a term.
+  const snapshots = steps.filter(({ received }) => received?.kind === 'InstallSnapshot')
+  const logsSnapshotReplies = snapshots.some(({ replyStep }) => replyStep !== null)
   // The reply to a server's last request may have been cut off.
-  const requests = [...appends, ...votes].filter(
+  const requests = [...appends, ...votes, ...(logsSnapshotReplies ? snapshots : [])].filter(
     ({ next, replyStep }) => replyStep !== null || (next !== null && !next.followsGap),
   )
   const repliesAtOnce =

@@ -112,7 +112,8 @@ export class RunHistory {
   /** Returns the voters in the configuration of a step's server, or `null` if they are unknown. */
   votersAt({ before, after }: TraceStep): readonly number[] | null {
     // An election is decided before the new leader can change the configuration.
-    return (before.role === 'candidate' ? before.members : null) ?? after.members ?? this.fixedVoters
+    const isElected = before.role !== 'leader' && after.role === 'leader'
+    return (isElected ? before.members : null) ?? after.members ?? this.fixedVoters
   }
 
   /** Whether the server may have led a term that no line shows. The only voter needs no messages for that. */

@@ -47,7 +47,7 @@ export const LEADER_RULES = {
       }
       // The leader may commit more in the background, which only its next line shows.
       const isImmediate = !received && step.term === term && run.habits.repliesAtOnce
-      const { next = null } = (isImmediate ? step : steps.at(-1)) ?? {}
+      const { next = null } = (isImmediate ? step : steps.findLast(({ role }) => role === 'leader')) ?? {}
       const isLast = next === null || next.event.starts || next.event.kind === 'crash'
       const own = Math.max(
         (isImmediate ? step.commit : null) ?? highestCommit,

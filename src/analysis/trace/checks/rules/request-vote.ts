@@ -92,7 +92,9 @@ export const REQUEST_VOTE_RULES = {
       const candidateLog = !event.early && steps[0]?.role === 'candidate' ? steps[0].log : null
       const theirs = step.entryId ?? (candidateLog && lastEntryOf(candidateLog))
       const own = log ? lastEntryOf(log) : step.acceptedEntry
-      const grant = run.kinds.has('send RequestVoteReply') ? undefined : grants.get(node)
+      // A grant that arrived may answer a later copy of the request, unless votedFor agrees.
+      const isUnvoted = !event.early && (step.settled.vote ?? peer) !== peer
+      const grant = isUnvoted || run.kinds.has('send RequestVoteReply') ? undefined : grants.get(node)
       if (!(step.accepted ?? outcomeOf(grant?.received ?? null))) return 'accepted'
       if (theirs === null || own === null) return theirs === null ? 'entryId' : 'log'
       // Repeating a vote is safe even if the log has grown since.
