@@ -38,10 +38,10 @@ test('the estimate finds when a stale read became unavoidable and links to that 
   const point = curve(page).getByRole('button', { name: /^363.1 ms: .* end in a violation\. Go there$/ })
   await point.focus()
   await page.keyboard.press('End')
-  await expect(curve(page).getByRole('button', { name: /^716.2 ms: it has come about/ })).toBeFocused()
+  await expect(curve(page).getByRole('button', { name: /^716.2 ms: it happened/ })).toBeFocused()
   await page.keyboard.press('Enter')
   await expect.poll(() => readTimeMs(page)).toBeCloseTo(716.2, 0)
-  await expect(section(page)).toContainText('It has come about in this very history, at 716.2 ms.')
+  await expect(section(page)).toContainText('It happened in this run, at 716.2 ms.')
 
   await section(page)
     .getByText(/moments as a table$/)

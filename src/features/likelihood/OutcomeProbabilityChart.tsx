@@ -109,7 +109,7 @@ const describePoint = (
   outcome: MonteCarloOutcomeKind,
 ): string =>
   hasOccurred
-    ? 'it has come about'
+    ? 'it happened'
     : `${formatProbability(probability)} of ${trialCount} futures ${MONTE_CARLO_OUTCOME_TEXT[outcome].predicate}`
 
 function indexAfterKey(key: string, at: number, count: number): number | null {

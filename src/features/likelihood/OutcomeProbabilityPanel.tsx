@@ -156,7 +156,7 @@ function CurrentEstimate() {
   if (point.hasOccurred)
     return (
       <p className="likelihood-here">
-        <b>It has come about</b> in this very history, at {formatMillisWithoutUnit(point.at)} ms.
+        <b>It happened</b> in this run, at {formatMillisWithoutUnit(point.at)} ms.
       </p>
     )
   const { low, high } = wilsonConfidenceInterval(point.hits, point.trialCount)
