@@ -93,8 +93,8 @@ export const REQUEST_VOTE_RULES = {
       const theirs = step.entryId ?? (candidateLog && lastEntryOf(candidateLog))
       const own = log ? lastEntryOf(log) : step.acceptedEntry
       // A grant that arrived may answer a later copy of the request, unless votedFor agrees.
-      const isUnvoted = !event.early && (step.settled.vote ?? peer) !== peer
-      const grant = isUnvoted || run.kinds.has('send RequestVoteReply') ? undefined : grants.get(node)
+      const isRuledOut = !event.early && (step.settled.vote ?? peer) !== peer
+      const grant = isRuledOut || run.kinds.has('send RequestVoteReply') ? undefined : grants.get(node)
       if (!(step.accepted ?? outcomeOf(grant?.received ?? null))) return 'accepted'
       if (theirs === null || own === null) return theirs === null ? 'entryId' : 'log'
       // Repeating a vote is safe even if the log has grown since.
