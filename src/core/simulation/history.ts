@@ -16,6 +16,7 @@ import { hasRunAllEventsBefore, hasRunAnyEventAfter, type RunPosition } from './
 import { RunRecorder } from './recorder.ts'
 import { MIN_RETAINED_RUN_RECORDS } from './records.ts'
 import type { ScriptItem, SimulationConfig } from './script.ts'
+import { copyVariablesBeforeEvent, listVariableChanges, type VariableChange } from './variables.ts'
 import { World } from './world.ts'
 
 /** Memory limits for a `SimulationHistory`. */
@@ -111,6 +112,11 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
   /** The last event before the seek position, or `null` at the start of the run. */
   get lastEvent(): ExecutedEvent | null {
     return this.latestEvents.lastEvent
+  }
+
+  /** Lists the variables and store values that the last event before the seek position changed. */
+  listLastChanges(): VariableChange[] {
+    return listVariableChanges(this.latestEvents.variablesBefore, this.world.hosts)
   }
 
   /** Returns the time of the next event after the seek position, or Infinity if there is none. */
@@ -227,6 +233,7 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
   event(event: number, at: Micros, cause: number, what: SimulationEventTrigger): void {
     this.facts = []
     this.latestEvents.lastEvent = { event, at, cause, what, facts: this.facts }
+    this.latestEvents.variablesBefore = copyVariablesBeforeEvent(this.world.hosts, what)
     this.isRecording = event === this.recording.end && !this.isFastForwarding
     if (what.kind !== 'Act') return
     this.markLandmarks('notable', 'act')

@@ -2,6 +2,7 @@ import type { Micros } from '../base/ids.ts'
 import type { SimulationEventTrigger } from './event-context.ts'
 import type { Fact } from './facts.ts'
 import type { FactRecord } from './records.ts'
+import type { ServerVariables } from './variables.ts'
 
 /**
  * How prominently the UI shows something that happened. Stepping through a run stops at `notable` events,
@@ -111,6 +112,8 @@ export interface ExecutedEvent {
 export interface LastEventsByKind {
   /** The last event; `null` at the start. */
   lastEvent: ExecutedEvent | null
+  /** The variables of the servers that the last event could change, as they were before it. */
+  variablesBefore: readonly ServerVariables[]
   /** The last notable event, or `null` if there has been none. */
   notable: ExecutedEvent | null
   /** The index of the last event of each kind, or -1 if there has been none. */
@@ -120,6 +123,7 @@ export interface LastEventsByKind {
 /** The initial record of a run's most recent events, before any event has run. Copy it before mutating it. */
 export const EMPTY_LAST_EVENTS_BY_KIND: LastEventsByKind = {
   lastEvent: null,
+  variablesBefore: [],
   notable: null,
   last: { notable: -1, election: -1, commit: -1, act: -1 },
 }

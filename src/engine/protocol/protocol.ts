@@ -22,6 +22,7 @@ import type { RunPosition } from '../../core/simulation/position.ts'
 import type { FactRecord, MessageRecord, ServerStatusChange } from '../../core/simulation/records.ts'
 import type { SimulationConfig } from '../../core/simulation/script.ts'
 import type { NetworkLinkSettings, Settings } from '../../core/simulation/settings.ts'
+import type { VariableChange } from '../../core/simulation/variables.ts'
 
 export type { RunPosition as Position, SeekableEventKind as Landmark }
 
@@ -165,6 +166,8 @@ export interface Frame {
   readonly firstLogIndex: LogIndex
   /** The last processed event, or `null` at the start. Its trigger is unknown in recorded traces. */
   readonly lastEvent: (Omit<ExecutedEvent, 'what'> & Partial<ExecutedEvent>) | null
+  /** The variables and store values that the last event changed. */
+  readonly changes: readonly VariableChange[]
   readonly upcoming: readonly UpcomingSimulationEvent[]
   /** When and why the run ended, or `null` if it can continue past this frame. */
   readonly end: RunEndViewModel | null
@@ -297,6 +300,8 @@ export interface DiskWriteViewModel {
   /** The last log index on disk. */
   readonly durableIndex: LogIndex
   readonly durableTerm: Term
+  /** The votedFor on disk, which belongs to `durableTerm`. */
+  readonly durableVote: ServerId | null
   /** The number of outgoing messages waiting for the write. */
   readonly held: number
 }

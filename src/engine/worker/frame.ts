@@ -73,6 +73,7 @@ export function buildFrame(
     settings: world.settings,
     firstLogIndex: first,
     lastEvent: history.lastEvent,
+    changes: history.listLastChanges(),
     upcoming: isEnd ? [] : listUpcomingEvents(world, inFlightMessages),
     end: isEnd && history.end !== null ? { ...history.end, violation: history.end.verdict } : null,
     violation: findViolationAtEvent(history, world.events - 1),
@@ -216,11 +217,11 @@ const sessionFrame = ([session, { client, usedAt, answers }]: readonly [
   ClientSession,
 ]): ClientSessionViewModel => ({ session, client, usedAt, answers: [...answers.keys()] })
 
-function diskWriteFrame({ writing, server, up, paused }: Host): DiskWriteViewModel | null {
+function diskWriteFrame({ writing, server, disk, up, paused }: Host): DiskWriteViewModel | null {
   if (writing.content === null) return null
   const { durableIndex, durableTerm } = server
   const until = up && !paused ? writing.doneAt : NEVER
-  return { until, durableIndex, durableTerm, held: writing.heldMessages.length }
+  return { until, durableIndex, durableTerm, durableVote: disk.votedFor, held: writing.heldMessages.length }
 }
 
 function leaderStateFrame({ server, clock }: Host, settings: Settings, now: Micros): LeaderViewModel {

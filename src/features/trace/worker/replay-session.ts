@@ -16,6 +16,7 @@ import { emptyLog, entriesBetween, lastIndex, lastTerm } from '../../../core/raf
 import { factImportance } from '../../../core/simulation/notable-events.ts'
 import type { RunPosition } from '../../../core/simulation/position.ts'
 import { BASIC_CLUSTER_SETTINGS } from '../../../core/simulation/settings.ts'
+import type { VariableChange } from '../../../core/simulation/variables.ts'
 import {
   type Frame,
   type Landmark,
@@ -148,6 +149,7 @@ export class TraceReplaySession implements TraceWorkerApi {
               cause: replay.timeline.senders[events - 1] ?? -1,
               facts,
             },
+      changes: listRecordedChanges(replay, events - 1),
       upcoming: [],
       end: null,
       violation: null,
@@ -215,6 +217,21 @@ function firstVisibleIndex(replay: TraceReplay, eventCount: number, { first, col
   if (first !== 'head') return first
   const lengths = replay.ids.map((_, node) => replay.serverAt(node, eventCount).state.log?.length ?? 0)
   return logIndex(Math.max(1, ...lengths.map((length) => length + 2 - columns)))
+}
+
+/** Lists the variables that a trace event changed. A value that was or is unknown does not count as changed. */
+function listRecordedChanges(replay: TraceReplay, step: number): VariableChange[] {
+  const event = replay.timeline.events[step]
+  if (event === undefined) return []
+  const { node, before, after } = event
+  const server = nodeIndexToServerId(node)
+  const differs = (field: 'term' | 'vote' | 'commit') =>
+    before[field] !== null && after[field] !== null && before[field] !== after[field]
+  const changes: VariableChange[] = []
+  if (differs('term')) changes.push({ server, name: 'currentTerm', before: before.term })
+  if (differs('vote')) changes.push({ server, name: 'votedFor', before: replay.votedFor(before) })
+  if (differs('commit')) changes.push({ server, name: 'commitIndex', before: before.commit })
+  return changes
 }
 
 /**

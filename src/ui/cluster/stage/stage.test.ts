@@ -193,6 +193,7 @@ describe('timers', () => {
     until: micros(310_000),
     durableIndex: logIndex(3),
     durableTerm: term(1),
+    durableVote: null,
     held: 0,
   }
   const server = (overrides: Partial<ServerViewModel>) =>

@@ -6,7 +6,13 @@ import { listServerBacklogLabels } from './ServerGlyph.tsx'
 
 const read = { client: clientId(11), serial: 1, key: 'x', index: null }
 const transfer = { to: serverId(2), due: micros(90), told: false }
-const writing = { until: micros(5), durableIndex: logIndex(3), durableTerm: term(1), held: 2 }
+const writing = {
+  until: micros(5),
+  durableIndex: logIndex(3),
+  durableTerm: term(1),
+  durableVote: null,
+  held: 2,
+}
 
 test.for<[string, Partial<LeaderViewModel>, typeof writing | null, string[]]>([
   ['nothing waits', {}, null, []],

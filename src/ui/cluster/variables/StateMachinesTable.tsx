@@ -1,0 +1,67 @@
+import { formatServerName } from '../../components/format.ts'
+import { useRun } from '../../hooks/run-context.ts'
+import { compareStateMachines, type StateMachineComparison, type StateMachineRow } from './table-model.ts'
+import { ServerHeader, StateTable, useTableSource, ValueCell, VariableHeader } from './table-parts.tsx'
+
+/**
+ * Shows the key-value stores with a row per server and a column per key. Marks the values that the last event
+ * changed, and those that differ from the server that is furthest ahead. Its size follows the surrounding
+ * font size.
+ */
+export function StateMachinesTable() {
+  const { isRecorded } = useRun()
+  const source = useTableSource()
+  if (source === null) return null
+  const comparison = compareStateMachines(source, isRecorded)
+  const { keys, rows } = comparison
+  const legend = isRecorded ? 'A trace does not record state machines.' : describeMarks(comparison)
+  return (
+    <StateTable label="State machines" legend={legend}>
+      <thead>
+        <tr>
+          <th scope="col">
+            <span className="visually-hidden">Server</span>
+          </th>
+          <VariableHeader name="lastApplied" />
+          <th scope="col" className="state-table-status">
+            Status
+          </th>
+          {keys.map((key) => (
+            <th key={key} scope="col" className="state-table-key" title={key}>
+              <span>{key}</span>
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {rows.map((row) => (
+          <tr key={row.server.id} data-state={row.server.state} data-diverged={row.hasDiverged || undefined}>
+            <ServerHeader server={row.server} />
+            <ValueCell {...row.lastApplied} />
+            <td className="state-table-status">{describeStatus(row, isRecorded)}</td>
+            {row.values.map((cell, i) => (
+              <ValueCell key={keys[i]} {...cell} />
+            ))}
+          </tr>
+        ))}
+      </tbody>
+    </StateTable>
+  )
+}
+
+function describeStatus({ server, behindBy, hasDiverged }: StateMachineRow, isRecorded: boolean): string {
+  if (server.state === 'down') return 'crashed'
+  if (isRecorded) return 'unknown'
+  if (hasDiverged) return 'diverged'
+  if (behindBy > 0) return `${behindBy} behind`
+  return server.store.length === 0 ? 'empty' : 'latest'
+}
+
+function describeMarks({ reference, rows }: StateMachineComparison): string {
+  const hasDifferences = rows.some(({ values }) => values.some(({ differs }) => differs))
+  if (reference !== null && hasDifferences)
+    return `≠ marks a value that differs from the one on ${formatServerName(reference.id)}.`
+  return rows.some(({ server }) => server.snapshot !== null)
+    ? 'A store is lost in a crash and rebuilt from the snapshot and the log.'
+    : 'A store is lost in a crash and rebuilt from the log.'
+}

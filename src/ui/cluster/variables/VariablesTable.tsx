@@ -1,0 +1,68 @@
+import { formatServerName } from '../../components/format.ts'
+import { useRun } from '../../hooks/run-context.ts'
+import { buildVariableCells, listVariableGroups, type VariableGroup } from './table-model.ts'
+import { ServerHeader, StateTable, useTableSource, ValueCell, VariableHeader } from './table-parts.tsx'
+
+/**
+ * Shows the variables of Figure 2 with a row per server, grouped by whether they survive a crash, and marks
+ * those that the last event changed. Its size follows the surrounding font size.
+ */
+export function VariablesTable() {
+  const { isRecorded } = useRun()
+  const source = useTableSource()
+  if (source === null) return null
+  const { servers, settings } = source
+  const groups = listVariableGroups(source, isRecorded)
+  const hasRivals = groups.filter(({ leader }) => leader !== null).length > 1
+  // The legend depends on the disks, not on the values, so that it does not come and go during playback.
+  const hasSlowDisk = servers.some(
+    ({ diskLatency, writing }) => (diskLatency ?? settings.diskLatency) > 0 || writing !== null,
+  )
+  const legend = isRecorded
+    ? '? marks a value that the trace does not record.'
+    : hasSlowDisk && '* marks a value that is not yet on disk, so a crash would lose it.'
+  return (
+    <StateTable label="Variables" legend={legend}>
+      <colgroup />
+      {groups.map(({ names }, i) => (
+        <colgroup key={i} span={names.length} />
+      ))}
+      <thead>
+        <tr className="state-table-groups">
+          <th scope="col" rowSpan={2}>
+            <span className="visually-hidden">Server</span>
+          </th>
+          {groups.map((group, i) => (
+            <th key={i} scope="colgroup" colSpan={group.names.length} data-durability={group.durability}>
+              <span>{describeGroup(group, hasRivals)}</span>
+            </th>
+          ))}
+        </tr>
+        <tr>
+          {groups.flatMap(({ names }, i) =>
+            names.map((name) => <VariableHeader key={`${i} ${name}`} name={name} />),
+          )}
+        </tr>
+      </thead>
+      <tbody>
+        {servers.map((server) => (
+          <tr key={server.id} data-state={server.state}>
+            <ServerHeader server={server} />
+            {buildVariableCells(source, groups, server, isRecorded).map((cell, i) => (
+              <ValueCell key={i} {...cell} />
+            ))}
+          </tr>
+        ))}
+      </tbody>
+    </StateTable>
+  )
+}
+
+function describeGroup({ durability, names, leader }: VariableGroup, hasRivals: boolean): string {
+  if (durability === 'persistent') return names.length > 1 ? 'Survives a crash' : 'Survives'
+  if (durability === 'forgotten') return names.length > 1 ? 'Bug: lost on restart' : 'Bug: lost'
+  if (!names.includes('nextIndex')) return 'Lost in a crash'
+  if (leader === null) return 'No leader'
+  const name = formatServerName(leader.id)
+  return hasRivals ? `On ${name}, term ${leader.currentTerm}` : `In ${name}’s memory`
+}

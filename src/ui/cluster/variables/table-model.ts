@@ -1,0 +1,185 @@
+// What the variables table and the state machines table show, as plain data.
+
+import { listLeaders } from '../../../analysis/queries/cluster.ts'
+import type { ServerId } from '../../../core/base/ids.ts'
+import type { LeaderVariableName, ServerVariableName } from '../../../core/simulation/variables.ts'
+import type { Frame, ServerViewModel } from '../../../engine/protocol/protocol.ts'
+import { formatServerName } from '../../components/format.ts'
+
+/** The parts of a frame that the tables show. */
+export type TableSource = Pick<Frame, 'servers' | 'changes' | 'settings'>
+
+/** One value in a table. */
+export interface StateCell {
+  /** The value, or one of `NO_VALUE`, `LOST` and `UNKNOWN`. Empty if the variable does not apply. */
+  readonly text: string
+  /** Whether `text` stands in for a value. A store can hold the text "lost", too. */
+  readonly isPlaceholder: boolean
+  /** The text before the last event, if that event changed it. Empty if the variable did not exist. */
+  readonly before?: string
+  /** Whether the value is only in memory so far, so that a crash would lose it (Thesis §10.2.1). */
+  readonly isUnwritten?: boolean
+  /** Whether the value differs from the one on the server that the table compares with. */
+  readonly differs?: boolean
+}
+
+/** Stands for a votedFor that is null, or a key that is not in a store. */
+export const NO_VALUE = '–'
+/** Stands for volatile state on a crashed server. */
+export const LOST = 'lost'
+/** Stands for a value that a recorded trace does not show. */
+export const UNKNOWN = '?'
+
+const placeholder = (text: string): StateCell => ({ text, isPlaceholder: true })
+const valueCell = (value: string | number): StateCell => ({ text: `${value}`, isPlaceholder: false })
+
+/** Adjacent columns of the variables table whose values fare alike in a crash. */
+export interface VariableGroup {
+  readonly durability: 'persistent' | 'forgotten' | 'volatile'
+  readonly names: readonly (ServerVariableName | LeaderVariableName)[]
+  /** The leader that keeps these variables, or `null` if there is none or if every server has its own. */
+  readonly leader: ServerViewModel | null
+}
+
+/** Returns the column groups of the variables table, with one group for each leader, highest term first. */
+export function listVariableGroups({ servers, settings }: TableSource, isRecorded: boolean): VariableGroup[] {
+  const persistent = ['currentTerm', 'votedFor'] as const
+  // Forgetting the term also clears the vote, which belongs to that term.
+  const kept = settings.forgetTerm ? 0 : settings.forgetVote ? 1 : 2
+  const leaders = listLeaders(servers).slice(0, isRecorded ? 1 : undefined)
+  const groups: VariableGroup[] = [
+    { durability: 'persistent', names: persistent.slice(0, kept), leader: null },
+    { durability: 'forgotten', names: persistent.slice(kept), leader: null },
+    { durability: 'volatile', names: ['commitIndex', 'lastApplied'], leader: null },
+    ...(leaders.length === 0 ? [null] : leaders).map(
+      (leader): VariableGroup => ({ durability: 'volatile', names: ['nextIndex', 'matchIndex'], leader }),
+    ),
+  ]
+  return groups.filter(({ names }) => names.length > 0)
+}
+
+/** Returns a server's cells in the variables table, in the order of `groups`. */
+export function buildVariableCells(
+  source: TableSource,
+  groups: readonly VariableGroup[],
+  server: ServerViewModel,
+  isRecorded: boolean,
+): StateCell[] {
+  return groups.flatMap(({ names, leader }) =>
+    names.map((name) => {
+      if (name !== 'nextIndex' && name !== 'matchIndex') return serverCell(source, server, name, isRecorded)
+      if (leader === null || leader === server) return placeholder('')
+      return isRecorded ? placeholder(UNKNOWN) : leaderCell(source, leader, server.id, name)
+    }),
+  )
+}
+
+const TRACE_FIELDS = { currentTerm: 'term', votedFor: 'vote', commitIndex: 'commit' } as const
+
+function serverCell(
+  { changes }: TableSource,
+  server: ServerViewModel,
+  name: ServerVariableName,
+  isRecorded: boolean,
+): StateCell {
+  const isVolatile = name === 'commitIndex' || name === 'lastApplied'
+  const isLost = isVolatile && server.state === 'down'
+  const isUnknown = name === 'lastApplied' ? isRecorded : server.unknown?.includes(TRACE_FIELDS[name])
+  if (isUnknown && !isLost) return placeholder(UNKNOWN)
+  const format = (value: number | null): StateCell => {
+    if (value === null) return placeholder(isVolatile ? LOST : NO_VALUE)
+    return valueCell(name === 'votedFor' ? formatServerName(value) : value)
+  }
+  const change = changes.find((other) => other.server === server.id && other.name === name)
+  return {
+    ...format(isLost ? null : server[name]),
+    ...(change !== undefined && change.name !== 'store' && { before: format(change.before).text }),
+    ...(isUnwritten(server, name) && { isUnwritten: true }),
+  }
+}
+
+function isUnwritten({ writing, currentTerm, votedFor }: ServerViewModel, name: ServerVariableName): boolean {
+  if (writing === null) return false
+  const isNewTerm = writing.durableTerm !== currentTerm
+  if (name === 'currentTerm') return isNewTerm
+  // A vote for the same server in a new term is a different vote.
+  return name === 'votedFor' && (writing.durableVote !== votedFor || (isNewTerm && votedFor !== null))
+}
+
+function leaderCell(
+  { changes }: TableSource,
+  leader: ServerViewModel,
+  follower: ServerId,
+  name: LeaderVariableName,
+): StateCell {
+  const peer = leader.peers.find(({ id }) => id === follower)
+  if (peer === undefined) return placeholder('')
+  const change = changes.find(
+    (other) => other.server === leader.id && other.name === name && other.peer === follower,
+  )
+  return { ...valueCell(peer[name]), ...(change !== undefined && { before: `${change.before ?? ''}` }) }
+}
+
+/** The servers' key-value stores, side by side. */
+export interface StateMachineComparison {
+  /** Every key that a running server has or that the last event removed, sorted. */
+  readonly keys: readonly string[]
+  /** The server that the others are compared with: one that has applied the most entries. */
+  readonly reference: ServerViewModel | null
+  readonly rows: readonly StateMachineRow[]
+}
+
+/** One server's key-value store, and how it compares with the others. */
+export interface StateMachineRow {
+  readonly server: ServerViewModel
+  readonly lastApplied: StateCell
+  /** One cell for each key. */
+  readonly values: readonly StateCell[]
+  /** How many entries fewer than the reference server this one has applied. */
+  readonly behindBy: number
+  /** Whether another server has a different store after applying the same number of entries. */
+  readonly hasDiverged: boolean
+}
+
+const KEY_ORDER = new Intl.Collator('en', { numeric: true })
+
+/** Compares the key-value stores of all servers. A recorded trace has no stores to compare. */
+export function compareStateMachines(source: TableSource, isRecorded: boolean): StateMachineComparison {
+  const { servers, changes } = source
+  const running = isRecorded ? [] : servers.filter(({ state }) => state !== 'down')
+  const stores = new Map(running.map((server) => [server, new Map(server.store)]))
+  const storeChanges = changes.filter((change) => change.name === 'store')
+  const keys = [
+    ...new Set([
+      ...running.flatMap(({ store }) => store.map(([key]) => key)),
+      ...storeChanges.map(({ key }) => key),
+    ]),
+  ].sort(KEY_ORDER.compare)
+  const [reference = null] = [...listLeaders(running), ...running].sort(
+    (a, b) => b.lastApplied - a.lastApplied,
+  )
+  const differsAt = (a: ServerViewModel, b: ServerViewModel, key: string) =>
+    stores.get(a)?.get(key) !== stores.get(b)?.get(key)
+  const rows = servers.map((server): StateMachineRow => {
+    const isCompared = reference !== null && stores.has(server)
+    const values = keys.map((key): StateCell => {
+      const value = stores.get(server)?.get(key)
+      const change = storeChanges.find((other) => other.server === server.id && other.key === key)
+      return {
+        ...(value === undefined ? placeholder(isCompared ? NO_VALUE : LOST) : valueCell(value)),
+        ...(change !== undefined && { before: change.before ?? NO_VALUE }),
+        ...(isCompared && differsAt(server, reference, key) && { differs: true }),
+      }
+    })
+    const hasDiverged =
+      isCompared &&
+      running.some(
+        (other) =>
+          other.lastApplied === server.lastApplied && keys.some((key) => differsAt(server, other, key)),
+      )
+    const behindBy = isCompared ? reference.lastApplied - server.lastApplied : 0
+    const lastApplied = serverCell(source, server, 'lastApplied', isRecorded)
+    return { server, lastApplied, values, behindBy, hasDiverged }
+  })
+  return { keys, reference, rows }
+}

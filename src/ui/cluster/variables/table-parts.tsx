@@ -1,0 +1,100 @@
+// The hook and components that the variables table and the state machines table share.
+
+import { Crown, Pause, PowerOff } from 'lucide-react'
+import { memo, type ReactNode, useRef } from 'react'
+import type { ServerViewModel } from '../../../engine/protocol/protocol.ts'
+import { formatServerName, termColor } from '../../components/format.ts'
+import { useElementSize } from '../../hooks/browser.ts'
+import { useThrottledRunState } from '../../hooks/run-context.ts'
+import { useServersSelectorIgnoringTimers } from '../selectors/stable-servers.ts'
+import { NO_VALUE, type StateCell, type TableSource, UNKNOWN } from './table-model.ts'
+import './state-table.css'
+
+/** Returns what the tables show, or `null` before the first frame. Heartbeats do not cause a render. */
+export function useTableSource(): TableSource | null {
+  const servers = useThrottledRunState(useServersSelectorIgnoringTimers())
+  const changes = useThrottledRunState(({ frame }) => frame?.changes)
+  const settings = useThrottledRunState(({ frame }) => frame?.settings)
+  return changes === undefined || settings === undefined ? null : { servers, changes, settings }
+}
+
+interface StateTableProps {
+  readonly label: string
+  /** The line under the table that explains its marks. */
+  readonly legend: ReactNode
+  readonly children: ReactNode
+}
+
+/** A table with a row per server. If it is too wide, it scrolls sideways and can be focused to do so. */
+export function StateTable({ label, legend, children }: StateTableProps) {
+  const viewport = useRef<HTMLElement>(null)
+  const table = useRef<HTMLTableElement>(null)
+  const isScrollable = useElementSize(table, {}).width > useElementSize(viewport, {}).width + 1
+  return (
+    <div className="state-table">
+      <section ref={viewport} aria-label={`${label} table`} tabIndex={isScrollable ? 0 : undefined}>
+        <table ref={table} aria-label={label}>
+          {children}
+        </table>
+      </section>
+      {legend && <p className="state-table-legend">{legend}</p>}
+    </div>
+  )
+}
+
+/** A column header with a camel-case variable name, which can wrap between its words. */
+export function VariableHeader({ name }: { name: string }) {
+  const [first, second] = name.split(/(?=[A-Z])/)
+  return (
+    <th scope="col" data-variable={name}>
+      {first}
+      <wbr />
+      {second}
+    </th>
+  )
+}
+
+/** A row header with the server's name, and an icon if it is crashed, paused or a leader. */
+export function ServerHeader({ server: { id, state, role, currentTerm } }: { server: ServerViewModel }) {
+  return (
+    <th scope="row">
+      {formatServerName(id)}
+      {state === 'down' && <PowerOff role="img" aria-label="crashed" />}
+      {state === 'paused' && <Pause role="img" aria-label="paused" />}
+      {state === 'up' && role === 'leader' && (
+        <Crown role="img" aria-label="leader" color={termColor(currentTerm)} />
+      )}
+    </th>
+  )
+}
+
+const PLACEHOLDER_LABELS: Readonly<Record<string, string>> = { [NO_VALUE]: 'none', [UNKNOWN]: 'unknown' }
+
+/** A value. If the last event changed it, the cell is outlined and also shows the old value, struck through. */
+export const ValueCell = memo(function ValueCell(cell: StateCell) {
+  const { text, isPlaceholder, before, isUnwritten, differs } = cell
+  const label = isPlaceholder ? PLACEHOLDER_LABELS[text] : undefined
+  return (
+    <td data-changed={before === undefined ? undefined : ''} data-differs={differs ? '' : undefined}>
+      <span className="state-cell" title={before ? `Changed from ${before} to ${text}` : (label ?? text)}>
+        {differs && <Glyph text="≠" label="different:" />}
+        {before && (
+          <>
+            <del>{before}</del>
+            <Glyph text="→" label="changed to" />
+          </>
+        )}
+        <span className={isPlaceholder ? 'state-placeholder' : 'state-value'}>
+          {label === undefined ? text : <Glyph text={text} label={label} />}
+        </span>
+        {isUnwritten && <Glyph text="*" label="not yet on disk" />}
+      </span>
+    </td>
+  )
+})
+
+const Glyph = ({ text, label }: { text: string; label: string }) => (
+  <span role="img" aria-label={label}>
+    {text}
+  </span>
+)
