@@ -126,7 +126,10 @@ test.describe('Space', () => {
 
 test('a button keeps focus when it becomes disabled', async ({ page }) => {
   await openPaused(page)
-  const back = playbackControls(page).getByRole('button', { name: 'Go to the start' })
+  await page.keyboard.press('Home')
+  await page.keyboard.press('ArrowRight')
+  const back = playbackControls(page).getByRole('button', { name: 'Previous event' })
+  await expect(back).toBeEnabled()
   await activate(page, back)
   await expect(back).toBeDisabled()
   await expect(back).toBeFocused()

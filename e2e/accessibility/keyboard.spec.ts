@@ -40,10 +40,7 @@ const press = async (page: Page, ...keys: readonly string[]) => {
 async function openWithLeader(page: Page): Promise<number> {
   await openApp(page)
   await press(page, ']', ']', ']')
-  await expect(playbackControls(page).getByRole('slider', { name: 'Speed' })).toHaveAttribute(
-    'aria-valuetext',
-    'real time',
-  )
+  await expect(playbackControls(page).getByRole('button', { name: 'Speed 1×' })).toBeVisible()
   await expect(leaderButton(page)).toHaveCount(1)
   await press(page, ' ')
   await expectPaused(page)

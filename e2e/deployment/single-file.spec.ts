@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { runNpm } from '../../src/tooling/testing/npm.ts'
-import { leaderButton, serverButton, setSpeedSlider } from '../support/app.ts'
+import { leaderButton, serverButton, setSlowdown } from '../support/app.ts'
 import { expect, test } from '../support/test.ts'
 
 test('the single-file build runs the sandbox, lessons and log board from disk', async ({ page }) => {
@@ -13,7 +13,7 @@ test('the single-file build runs the sandbox, lessons and log board from disk', 
   const url = pathToFileURL(join(folder, 'index.html')).href
 
   await page.goto(url)
-  await setSpeedSlider(page, 9)
+  await setSlowdown(page, 1)
   await expect(leaderButton(page)).toBeVisible()
   await page.goto(`${url}#/learn/two-leaders/2`)
   await expect(page.getByText('Does S1 stop leading?')).toBeVisible()

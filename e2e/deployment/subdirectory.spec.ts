@@ -10,7 +10,7 @@ import {
   readTimeMs,
   scenarioLinkAt,
   serverButton,
-  setSpeedSlider,
+  setSlowdown,
   waitForCluster,
 } from '../support/app.ts'
 import { startStaticServer } from '../support/serve.mjs'
@@ -33,7 +33,7 @@ test('the build works from a subdirectory and requests nothing outside it', asyn
       await expect(dialogByTitle(page, title)).toBeVisible()
       await page.keyboard.press('Escape')
     }
-    await setSpeedSlider(page, 9)
+    await setSlowdown(page, 1)
     await page.keyboard.press('Space')
     await expect(leaderButton(page)).toHaveCount(1)
     expect(site.requests.length).toBeGreaterThan(8)

@@ -15,13 +15,13 @@ import {
   scenarioLinkAt,
   scenarioWithServers,
   serverButton,
-  setSpeedSlider,
+  setSlowdown,
   waitForCluster,
 } from '../support/app.ts'
 import { expect, test } from '../support/test.ts'
 
 async function crashFirstServer(page: Page): Promise<readonly string[]> {
-  await setSpeedSlider(page, 9)
+  await setSlowdown(page, 1)
   await expect(leaderButton(page)).toBeVisible()
   await clickPause(page)
   await page.keyboard.press('1')
@@ -58,7 +58,7 @@ test.describe('edits', () => {
     page,
   }) => {
     await openApp(page)
-    await setSpeedSlider(page, 9)
+    await setSlowdown(page, 1)
     await expect(leaderButton(page)).toBeVisible()
     await clickPause(page)
     await crash(page, 1, 2, 3)
@@ -154,7 +154,7 @@ test.describe('a reload', () => {
 
   test('restores the time of a fresh cluster, but a new visit starts over', async ({ page }) => {
     await openApp(page)
-    await setSpeedSlider(page, 9)
+    await setSlowdown(page, 1)
     await expect(leaderButton(page)).toBeVisible()
     await clickPause(page)
     const before = await readTimeMs(page)
@@ -267,7 +267,7 @@ test.describe('an edited scenario', () => {
     await expectPaused(page)
     await expect.poll(() => readDisplayedState(page)).toEqual(state)
     await expect(page.getByRole('button', { name: 'Fresh cluster · edited' })).toBeVisible()
-    await expect(page.getByRole('slider', { name: 'Speed' })).toHaveAttribute('aria-valuetext', 'real time')
+    await expect(page.getByRole('button', { name: 'Speed 1×' })).toBeVisible()
     await page.keyboard.press('ArrowLeft')
     await expect(serverButton(page, 1, 'follower')).toBeVisible()
   })
@@ -332,7 +332,7 @@ test.describe('an edited scenario', () => {
       await seedLocalStorage(page, { 'whitewater.current': value })
       await openApp(page)
       await expect(page.getByRole('alert').getByText(/^The page cannot read/)).toBeVisible()
-      await setSpeedSlider(page, 9)
+      await setSlowdown(page, 1)
       await expect(leaderButton(page)).toBeVisible()
       await page.reload()
       await waitForCluster(page)

@@ -5,7 +5,7 @@ import {
   openApp,
   playbackControls,
   serverButton,
-  setSpeedSlider,
+  setSlowdown,
 } from '../support/app.ts'
 import { expect, test } from '../support/test.ts'
 
@@ -49,7 +49,7 @@ test('a blocked database does not block startup, and saved work opens when it ar
   await saveAndLock(page)
   const other = await context.newPage()
   await openApp(other)
-  await setSpeedSlider(other, 9)
+  await setSlowdown(other, 1)
   await expect(leaderButton(other)).toBeVisible()
   await page.close()
   await expect(serverButton(other, 1, 'crashed')).toBeVisible()

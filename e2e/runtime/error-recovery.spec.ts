@@ -11,7 +11,7 @@ import {
   scenarioLinkAt,
   scenarioWithServers,
   serverButton,
-  setSpeedSlider,
+  setSlowdown,
 } from '../support/app.ts'
 import { expect, test } from '../support/test.ts'
 import {
@@ -43,7 +43,7 @@ test.describe('a simulation worker failure', () => {
     await panel.getByRole('button', { name: 'Start it again here' }).click()
     await expect(panel).toBeHidden()
     await expect.poll(() => readTimeMs(page)).toBe(at)
-    await setSpeedSlider(page, 9)
+    await setSlowdown(page, 1)
     await page.keyboard.press('Space')
     await expect(leaderButton(page)).toBeVisible()
   })
@@ -59,7 +59,7 @@ test.describe('a simulation worker failure', () => {
     await panel.getByRole('button', { name: 'Start it again here' }).click()
     await expect(panel).toBeHidden()
     await expect.poll(() => readTimeMs(page)).toBe(at)
-    await setSpeedSlider(page, 9)
+    await setSlowdown(page, 1)
     await page.keyboard.press('Space')
     await expect(leaderButton(page)).toBeVisible()
   })
@@ -111,7 +111,7 @@ test.describe('a malformed frame', () => {
     test(`that ${what} shows the recovery options`, async ({ page }) => {
       await injectMalformedFrames(page, 100, mutation)
       await openApp(page)
-      await setSpeedSlider(page, 7)
+      await setSlowdown(page, 5)
       const panel = page.getByRole('alert').filter({ hasText: 'The simulation stopped working' })
       await expect(panel).toBeVisible()
       const download = page.waitForEvent('download')
@@ -120,7 +120,7 @@ test.describe('a malformed frame', () => {
       await clearWorkerFaults(page)
       await panel.getByRole('button', { name: 'Start it again here' }).click()
       await expect(panel).toBeHidden()
-      await setSpeedSlider(page, 9)
+      await setSlowdown(page, 1)
       await clickPlay(page)
       await expect(leaderButton(page)).toBeVisible()
     })
@@ -129,7 +129,7 @@ test.describe('a malformed frame', () => {
   test('that breaks only the timeline leaves the rest of the page working', async ({ page }) => {
     await injectMalformedFrames(page, 100, 'frame.safety.notes = undefined')
     await openApp(page)
-    await setSpeedSlider(page, 9)
+    await setSlowdown(page, 1)
     await expect(page.getByText('The timeline stopped working.')).toBeVisible()
     await expect(leaderButton(page)).toBeVisible()
     await clearWorkerFaults(page)
@@ -143,7 +143,7 @@ test.describe('a top-level error', () => {
 
   test('shows the recovery options and preserves edits', async ({ page }) => {
     await openApp(page)
-    await setSpeedSlider(page, 9)
+    await setSlowdown(page, 1)
     await expect(leaderButton(page)).toBeVisible()
     await page.keyboard.press('1')
     await page.keyboard.press('x')
@@ -179,7 +179,7 @@ test.describe('an error on every animation frame', () => {
     })
     const toast = page.getByRole('alert').filter({ hasText: 'A part of this page failed: “injected fault”' })
     await expect(toast).toBeVisible()
-    await setSpeedSlider(page, 9)
+    await setSlowdown(page, 1)
     await expect(leaderButton(page)).toBeVisible()
     expect(errors.length).toBeLessThan(4)
   })
@@ -191,7 +191,7 @@ test.describe('a rendering worker failure', () => {
   test('falls back to the main thread', async ({ page }) => {
     await injectRenderWorkerError(page)
     await openApp(page)
-    await setSpeedSlider(page, 9)
+    await setSlowdown(page, 1)
     await expect(leaderButton(page)).toBeVisible()
     await clickPause(page)
     const isPainted = () =>
@@ -212,7 +212,7 @@ test.describe('a chunk that fails to load', () => {
     await page.getByRole('button', { name: 'Share link' }).click()
     await page.getByRole('dialog', { name: 'Share' }).getByRole('button', { name: 'Picture' }).click()
     await expect(page.getByText(/could not be loaded/)).toBeVisible()
-    await setSpeedSlider(page, 9)
+    await setSlowdown(page, 1)
     await page.getByRole('button', { name: 'Play', exact: true }).click()
     await expect(leaderButton(page)).toBeVisible()
   })
@@ -227,7 +227,7 @@ test.describe('a chunk that fails to load', () => {
 
 test('playback continues after servers are added in quick succession', async ({ page }) => {
   await openApp(page)
-  await setSpeedSlider(page, 5)
+  await setSlowdown(page, 20)
   await page.keyboard.press('m')
   const add = clusterStage(page).getByRole('button', { name: /^Add/ })
   for (let i = 0; i < 3; i++) await add.click()
@@ -256,7 +256,7 @@ test('a long seek shows its progress and pauses where it is canceled', async ({ 
 test('a violation stops the run, names the property, and clears on rewind', async ({ page }) => {
   await injectSafetyViolation(page)
   await openApp(page)
-  await setSpeedSlider(page, 9)
+  await setSlowdown(page, 1)
   const banner = clusterStage(page).page().getByRole('alert').filter({ hasText: 'The run stops here.' })
   await expect(banner).toContainText('S3 and S4 both led in term 1.')
   await expectPaused(page)

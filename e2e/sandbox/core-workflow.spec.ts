@@ -12,13 +12,12 @@ import {
   logGrid,
   openApp,
   playbackControls,
-  playheadSlider,
   readDisplayedState,
   readLeaderId,
   readShareLink,
   readTimeMs,
   serverButton,
-  setSpeedSlider,
+  setSlowdown,
   stageToolbar,
   waitForCluster,
 } from '../support/app.ts'
@@ -30,7 +29,7 @@ const clickControl = (page: Page, name: string) =>
 /** Opens the app, pauses after the first election, and returns the leader's ID. */
 async function openWithLeader(page: Page): Promise<number> {
   await openApp(page)
-  await setSpeedSlider(page, 9)
+  await setSlowdown(page, 1)
   await expect(leaderButton(page)).toHaveCount(1)
   await clickPause(page)
   return readLeaderId(page)
@@ -81,7 +80,7 @@ test('playback can be paused, stepped in both directions, and scrubbed', async (
   await clickControl(page, 'Next event')
   await expect.poll(() => readDisplayedState(page)).toEqual(next)
 
-  const box = await playheadSlider(page).boundingBox()
+  const box = await page.locator('.timeline-playhead').boundingBox()
   if (box === null) throw new Error('the playhead is not visible')
   const [x, y] = [box.x + box.width / 2, box.y + box.height / 2]
   await page.mouse.move(x, y)

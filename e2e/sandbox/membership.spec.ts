@@ -13,7 +13,7 @@ import {
   scenarioLinkAt,
   scenarioWithServers,
   serverButton,
-  setSpeedSlider,
+  setSlowdown,
   stageToolbar,
   waitForCluster,
 } from '../support/app.ts'
@@ -24,7 +24,7 @@ const members = (page: Page) => clusterStage(page).getByRole('group', { name: 'M
 /** Opens the app, pauses after the first commit, and returns the leader's ID. */
 async function openWithLeader(page: Page, fragment = ''): Promise<number> {
   await openApp(page, fragment)
-  await setSpeedSlider(page, 9)
+  await setSlowdown(page, 1)
   await expect(leaderButton(page)).toHaveCount(1)
   await expect(clusterStage(page).getByText(/^Committed/)).toContainText('1')
   await clickPause(page)
@@ -93,7 +93,7 @@ test('changing several members at once requires joint consensus', async ({ page 
   await expect(box.getByRole('button', { name: 'Change' })).toBeEnabled()
   await rules.getByRole('button', { name: 'Close' }).click()
   await box.getByRole('button', { name: 'Change' }).click()
-  await setSpeedSlider(page, 6)
+  await setSlowdown(page, 10)
   await clickPlay(page)
   await expect(eventList(page).getByText(`as the only member`).first()).toBeVisible({ timeout: 15_000 })
   await clickPause(page)

@@ -8,14 +8,14 @@ import {
   openApp,
   readShareLink,
   serverButton,
-  setSpeedSlider,
+  setSlowdown,
   waitForCluster,
 } from '../support/app.ts'
 import { expect, test } from '../support/test.ts'
 
 test('enabling PreVote takes effect and survives a reload and a link', async ({ page, newIsolatedPage }) => {
   await openApp(page)
-  await setSpeedSlider(page, 9)
+  await setSlowdown(page, 1)
   await expect(leaderButton(page)).toBeVisible()
   await clickPause(page)
   await page.getByRole('button', { name: 'Rules', exact: true }).click()
@@ -39,7 +39,7 @@ test('enabling PreVote takes effect and survives a reload and a link', async ({ 
   await page.keyboard.press('t')
   await page.getByRole('tab', { name: 'What happened' }).click()
   await expect(currentEventRows(page)).toContainText('started a pre-vote for term 2')
-  await setSpeedSlider(page, 9)
+  await setSlowdown(page, 1)
   await clickPlay(page)
   await expect(eventList(page).getByText('refused S1’s pre-vote').first()).toBeVisible()
   await clickPause(page)

@@ -8,7 +8,7 @@ import {
   openPanelTab,
   readTimeMs,
   scenarioLinkAt,
-  setSpeedSlider,
+  setSlowdown,
 } from '../support/app.ts'
 import { expect, test } from '../support/test.ts'
 
@@ -24,7 +24,7 @@ test('a stale read pauses playback and shows evidence, causes and an option to c
   await expect(chip(page)).toHaveAccessibleName('5 of 5 safety properties hold')
   await openPanelTab(page, 'Safety')
   await expect(row(page, 'Linearizability')).toContainText('holds')
-  await setSpeedSlider(page, 7)
+  await setSlowdown(page, 5)
   await clickPlay(page)
   await expect(runEndAlert(page)).toContainText('Play stops here.')
   await expectPaused(page)
@@ -75,7 +75,7 @@ test('losing a committed entry ends the run and highlights the entry', async ({ 
   const broken = { ...figure8, settings: { ...settings, commitOldTerms: true } }
   await openApp(page, await scenarioLinkAt(broken, 420))
   await openPanelTab(page, 'Safety')
-  await setSpeedSlider(page, 7)
+  await setSlowdown(page, 5)
   await clickPlay(page)
   await expect(runEndAlert(page)).toContainText('The run stops here.')
   await expect(chip(page)).toHaveAccessibleName('4 of 5 safety properties hold: see Safety')
@@ -104,7 +104,7 @@ test('without sessions, a command applied twice is reported but does not pause p
 }) => {
   await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour('lost-reply'), 500))
   await openPanelTab(page, 'Safety')
-  await setSpeedSlider(page, 7)
+  await setSlowdown(page, 5)
   await clickPlay(page)
   await expect(row(page, 'Exactly once')).toContainText('Client sessions are off')
   await expect(chip(page)).toHaveAccessibleName('5 of 5 safety properties hold')

@@ -6,7 +6,7 @@ import {
   dialogByTitle,
   leaderButton,
   openApp,
-  setSpeedSlider,
+  setSlowdown,
 } from '../support/app.ts'
 import { expect, test } from '../support/test.ts'
 
@@ -14,7 +14,7 @@ test('a heartbeat slower than the election timeout shows a warning, takes effect
   page,
 }) => {
   await openApp(page)
-  await setSpeedSlider(page, 9)
+  await setSlowdown(page, 1)
   await expect(leaderButton(page)).toBeVisible()
   await clickPause(page)
   await page.getByRole('button', { name: 'Settings', exact: true }).click()

@@ -16,7 +16,7 @@ import {
   scenarioLinkAt,
   scenarioWithServers,
   serverButton,
-  setSpeedSlider,
+  setSlowdown,
 } from '../support/app.ts'
 import { expect, test } from '../support/test.ts'
 
@@ -41,7 +41,7 @@ for (const [what, fragment, sentence] of [
     await openApp(page, fragment)
     await expect(page.getByRole('alert').getByText(sentence, { exact: true })).toBeVisible()
     await expect(page.getByRole('button', { name: 'Fresh cluster' })).toBeVisible()
-    await setSpeedSlider(page, 9)
+    await setSlowdown(page, 1)
     await expect(leaderButton(page)).toBeVisible()
     await page.getByRole('status').getByRole('button', { name: 'Close' }).click()
     await expect(page.getByText(sentence)).toBeHidden()
@@ -62,7 +62,7 @@ test('a link restores the time, name and selection', async ({ page }) => {
 
 test('a link created during playback has the displayed time', async ({ page }) => {
   await openApp(page)
-  await setSpeedSlider(page, 9)
+  await setSlowdown(page, 1)
   for (let i = 0; i < 4; i++) {
     if (i > 0) await clickPlay(page)
     await expect.poll(() => readTimeMs(page)).toBeGreaterThan(100 * (i + 1))
@@ -86,7 +86,7 @@ test('a long seek does not override a later one', async ({ page }) => {
 
 test('opening a link preserves the user’s edits', async ({ page }) => {
   await openApp(page)
-  await setSpeedSlider(page, 9)
+  await setSlowdown(page, 1)
   await expect(leaderButton(page)).toBeVisible()
   await clickPause(page)
   await page.keyboard.press('1')

@@ -13,8 +13,9 @@ export const clusterStage = (page: Page): Locator => page.getByRole('region', { 
 export const playbackControls = (page: Page): Locator => page.getByRole('region', { name: 'Playback' })
 /** Locates a dialog by its title. */
 export const dialogByTitle = (page: Page, name: string): Locator => page.getByRole('dialog', { name })
-/** Locates the timeline's slider for simulated time. */
-export const playheadSlider = (page: Page): Locator => page.getByRole('slider', { name: 'Simulated time' })
+/** Locates the first slider for simulated time: the seek bar, or else the timeline's playhead. */
+export const playheadSlider = (page: Page): Locator =>
+  page.getByRole('slider', { name: 'Simulated time' }).first()
 /** Locates the list in the "What happened" panel. */
 export const eventList = (page: Page): Locator => page.getByRole('list', { name: 'What happened' })
 /** Locates the grid of all servers' log entries. */
@@ -94,9 +95,23 @@ export async function clickPause(page: Page): Promise<void> {
   await page.evaluate(() => new Promise(requestAnimationFrame))
 }
 
-/** Sets the speed slider: position 0 is 1/1000 of real time, and 9 is real time. */
-export const setSpeedSlider = (page: Page, position: number): Promise<void> =>
-  playbackControls(page).getByRole('slider', { name: 'Speed' }).fill(`${position}`)
+/** Chooses a playback speed of 1/`slowdown` of real time from the Speed menu. */
+export async function setSlowdown(page: Page, slowdown: number): Promise<void> {
+  await playbackControls(page)
+    .getByRole('button', { name: /^Speed/ })
+    .click()
+  await page.getByRole('menuitemradio', { name: slowdown === 1 ? 'real time' : `1/${slowdown}×` }).click()
+  await expect(page.getByRole('menu')).toHaveCount(0)
+}
+
+/** Chooses an item, such as "Next election", from the playback bar's Jump menu. */
+export async function jumpTo(page: Page, item: string): Promise<void> {
+  await playbackControls(page)
+    .getByRole('button', { name: /^(Jump to|More playback controls)$/ })
+    .click()
+  await page.getByRole('menuitem', { name: item }).click()
+  await expect(page.getByRole('menu')).toHaveCount(0)
+}
 
 /** Waits until playback is paused, and fails the test on timeout. */
 export async function expectPaused(page: Page): Promise<void> {

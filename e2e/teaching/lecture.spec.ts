@@ -2,6 +2,7 @@ import type { Page } from '@playwright/test'
 import {
   clusterStage,
   dialogByTitle,
+  jumpTo,
   libraryScenarioWithoutTour,
   openApp,
   playbackControls,
@@ -29,7 +30,7 @@ async function writeTour(page: Page, scenario: string, ms: number, texts: readon
     await expect(field).toBeFocused()
     await field.fill(text)
     await page.keyboard.press('Escape')
-    await playbackControls(page).getByRole('button', { name: 'Next intervention' }).click()
+    await jumpTo(page, 'Next intervention')
   }
 }
 

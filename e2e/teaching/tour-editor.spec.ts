@@ -5,6 +5,7 @@ import {
   clusterStage,
   dialogByTitle,
   expectPaused,
+  jumpTo,
   libraryScenarioWithoutTour,
   logGrid,
   openApp,
@@ -40,11 +41,11 @@ test('a tour can be written, reordered, saved, played and shared', async ({ page
   test.slow()
   await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour('leader-crash'), 245))
   await addStep(page, 'S3 leads.')
-  await clickControl(page, 'Next intervention')
+  await jumpTo(page, 'Next intervention')
   await addStep(page, 'S3 has crashed.')
   await editor(page).getByLabel('Notes for you').fill('Ask the audience first.')
   await editor(page).getByLabel('Kind of question').selectOption('Who can win an election now?')
-  await clickControl(page, 'Next election')
+  await jumpTo(page, 'Next election')
   await addStep(page, 'S1 leads now.')
   await expect(rows(page)).toHaveText(['S3 leads.', 'S3 has crashed.', 'S1 leads now.'])
 

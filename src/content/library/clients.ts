@@ -37,7 +37,7 @@ const lostReplyScript = (n: number) => [
  */
 export const clientSessionExamples = defineExampleScenarioVariants(
   CHAPTER,
-  { seed: 12, servers: 3, view: buildScenarioViewState(240, 50, 1) },
+  { seed: 12, servers: 3, view: buildScenarioViewState(240, 1) },
   {
     id: 'lost-reply',
     title: 'Applied twice',
@@ -101,7 +101,7 @@ export const staleReadExamples = defineExampleScenarioVariants(
     seed: 13,
     settings: { noOp: true },
     script: deposedLeaderScript(),
-    view: buildScenarioViewState(685, 50, 1),
+    view: buildScenarioViewState(685, 1),
   },
   {
     id: 'stale-read',

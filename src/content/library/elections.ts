@@ -16,7 +16,7 @@ import { defineExampleScenarioVariants, scenarioToLibraryEntry } from './entry.t
 const firstElectionScenario = buildScenario({
   name: 'The first election',
   seed: 12,
-  view: buildScenarioViewState(165, 100),
+  view: buildScenarioViewState(165),
 })
 
 /** Example scenario: the first server to time out becomes a candidate and wins the election (Raft §5.2). */
@@ -56,7 +56,7 @@ export const splitVoteScenario = buildScenario({
   name: 'A split vote',
   seed: 1936,
   settings: { electionTimeoutMax: millis(180) },
-  view: buildScenarioViewState(148, 100),
+  view: buildScenarioViewState(148),
 })
 
 /** Example scenario: randomized election timeouts resolve a split vote (Raft §5.2). */
@@ -89,7 +89,7 @@ const leaderCrashScenario = buildScenario({
     scriptItemAtMs(700, restartServer(3)),
     scriptItemAtMs(800, { kind: 'Command', server: null, command: buildPutCommand('x', '2') }),
   ],
-  view: buildScenarioViewState(245, 50),
+  view: buildScenarioViewState(245),
 })
 
 /** Example scenario: followers miss a crashed leader's heartbeats and elect a new leader (Raft §5.2). */
@@ -111,7 +111,7 @@ export const leaderCrashExample = scenarioToLibraryEntry('Leader election', lead
 /** Example scenarios that shut down a leader, without and with a leadership transfer (Thesis §3.10). */
 export const leadershipTransferExamples = defineExampleScenarioVariants(
   'Handing over leadership',
-  { seed: 16, view: buildScenarioViewState(295, 50, 1) },
+  { seed: 16, view: buildScenarioViewState(295, 1) },
   {
     id: 'maintenance',
     title: 'A leader is switched off',

@@ -32,7 +32,7 @@ const twoCandidates = (...fault: Parameters<typeof scriptItemAtMs>[1][]) => [
  */
 export const lostVoteExamples = defineExampleScenarioVariants(
   CHAPTER,
-  { seed: 18, servers: 3, view: buildScenarioViewState(72, 50, 3) },
+  { seed: 18, servers: 3, view: buildScenarioViewState(72, 3) },
   {
     id: 'kept-vote',
     title: 'A vote that is remembered',
@@ -84,7 +84,7 @@ const onTwoOfThree = (...fault: Parameters<typeof scriptItemAtMs>[1][]) => [
  */
 export const lostDiskExamples = defineExampleScenarioVariants(
   CHAPTER,
-  { seed: 19, servers: 3, settings: LONG_CLIENT_TIMEOUTS, view: buildScenarioViewState(202, 50, 3) },
+  { seed: 19, servers: 3, settings: LONG_CLIENT_TIMEOUTS, view: buildScenarioViewState(202, 3) },
   {
     id: 'kept-disk',
     title: 'A committed entry survives',

@@ -27,7 +27,7 @@ export const preVoteExamples = defineExampleScenarioVariants(
       scriptItemAtMs(300, clientRequest(1, buildPutCommand('x', '1'))),
       scriptItemAtMs(980, HEAL_NETWORK),
     ],
-    view: buildScenarioViewState(975, 50, 2),
+    view: buildScenarioViewState(975, 2),
   },
   {
     id: 'disruptive-rejoin',
@@ -82,7 +82,7 @@ export const checkQuorumExamples = defineExampleScenarioVariants(
       scriptItemAtMs(700, clientRequest(1, buildPutCommand('x', '1'))),
       scriptItemAtMs(2400, HEAL_NETWORK),
     ],
-    view: buildScenarioViewState(690, 50, 1),
+    view: buildScenarioViewState(690, 1),
   },
   {
     id: 'lonely-leader',
@@ -134,7 +134,7 @@ export const asymmetricPartitionExamples = defineExampleScenarioVariants(
       scriptItemAtMs(700, clientRequest(2, buildPutCommand('x', '1'))),
       scriptItemAtMs(1800, HEAL_NETWORK),
     ],
-    view: buildScenarioViewState(295, 50, 1),
+    view: buildScenarioViewState(295, 1),
   },
   {
     id: 'one-way-cut',

@@ -36,7 +36,7 @@ export const addServerExamples = defineExampleScenarioVariants(
       scriptItemAtMs(200, membershipChange([4], [])),
       scriptItemAtMs(260, clientRequest(1, buildPutCommand('z', '1'))),
     ],
-    view: buildScenarioViewState(195, 50, 4),
+    view: buildScenarioViewState(195, 4),
   },
   {
     id: 'new-server',
@@ -82,7 +82,7 @@ export const removeLeaderExample = defineLibraryEntry(
       scriptItemAtMs(200, membershipChange([], [1])),
       scriptItemAtMs(700, { kind: 'Command', server: null, command: buildPutCommand('x', '1') }),
     ],
-    view: buildScenarioViewState(195, 50, 1),
+    view: buildScenarioViewState(195, 1),
   },
   {
     id: 'remove-leader',
@@ -115,7 +115,7 @@ export const jointConsensusExamples = defineExampleScenarioVariants(
       scriptItemAtMs(200, membershipChange([4, 5], [2, 3])),
       scriptItemAtMs(600, { kind: 'Command', server: null, command: buildPutCommand('x', '1') }),
     ],
-    view: buildScenarioViewState(195, 50, 1),
+    view: buildScenarioViewState(195, 1),
   },
   {
     id: 'replace-two',
@@ -170,7 +170,7 @@ export const disjointMajoritiesExamples = defineExampleScenarioVariants(
       scriptItemAtMs(700, clientRequest(2, buildPutCommand('x', '1'))),
       scriptItemAtMs(1200, HEAL_NETWORK),
     ],
-    view: buildScenarioViewState(200, 50, 1),
+    view: buildScenarioViewState(200, 1),
   },
   {
     id: 'disjoint-majorities',
@@ -235,7 +235,7 @@ export const singleServerChangeBugExamples = defineExampleScenarioVariants(
       scriptItemAtMs(700, HEAL_NETWORK),
       scriptItemAtMs(800, clientRequest(1, buildPutCommand('y', '2'))),
     ],
-    view: buildScenarioViewState(195, 50, 1),
+    view: buildScenarioViewState(195, 1),
   },
   {
     id: 'bug-of-2015',
@@ -293,7 +293,7 @@ export const removedServerExamples = defineExampleScenarioVariants(
       scriptItemAtMs(200, membershipChange([], [5])),
       scriptItemAtMs(2500, crashServer(5)),
     ],
-    view: buildScenarioViewState(395, 50, 5),
+    view: buildScenarioViewState(395, 5),
   },
   {
     id: 'removed-server',

@@ -26,7 +26,7 @@ export const batchingExamples = defineExampleScenarioVariants(
     seed: 14,
     settings: { heartbeatInterval: millis(100) },
     script: [scriptItemAtMs(10, expireElectionTimer(1)), ...burst(170)],
-    view: buildScenarioViewState(178, 50, 1),
+    view: buildScenarioViewState(178, 1),
   },
   {
     id: 'burst',
@@ -62,7 +62,7 @@ export const pipeliningExamples = defineExampleScenarioVariants(
     servers: 3,
     settings: { maxEntries: 1 },
     script: [scriptItemAtMs(10, expireElectionTimer(1)), ...burst(198)],
-    view: buildScenarioViewState(205, 50, 1),
+    view: buildScenarioViewState(205, 1),
   },
   {
     id: 'pipeline',
@@ -108,7 +108,7 @@ export const parallelWriteExamples = defineExampleScenarioVariants(
       scriptItemAtMs(10, expireElectionTimer(1)),
       scriptItemAtMs(300, clientRequest(1, buildPutCommand('x', '1'))),
     ],
-    view: buildScenarioViewState(305, 50, 1),
+    view: buildScenarioViewState(305, 1),
   },
   {
     id: 'slow-disks',
@@ -165,7 +165,7 @@ export const crashBeforeWriteExample = defineLibraryEntry(
       scriptItemAtMs(300, crashServer(1)),
       scriptItemAtMs(800, restartServer(1)),
     ],
-    view: buildScenarioViewState(205, 50, 1),
+    view: buildScenarioViewState(205, 1),
   },
   {
     id: 'unwritten',

@@ -30,7 +30,7 @@ const minorityLeaderScenario = buildScenario({
     scriptItemAtMs(520, clientRequest(3, buildPutCommand('x', '3'))),
     scriptItemAtMs(700, HEAL_NETWORK),
   ],
-  view: buildScenarioViewState(690, 50),
+  view: buildScenarioViewState(690),
 })
 
 /** Example scenario: a leader in a minority partition accepts commands but cannot commit them (Raft §5.3). */
@@ -71,7 +71,7 @@ export const figure7Scenario = buildScenario({
     scriptItemAtMs(10, expireElectionTimer(1)),
     scriptItemAtMs(130, clientRequest(1, buildPutCommand('x', '8'))),
   ],
-  view: buildScenarioViewState(30, 50),
+  view: buildScenarioViewState(30),
 })
 
 /** Example scenario: a new leader repairs the six divergent follower logs of Figure 7 (Raft §5.3). */
@@ -140,7 +140,7 @@ const figure8eScenario = buildScenario({
     scriptItemAtMs(425, HEAL_NETWORK),
     scriptItemAtMs(430, restartServer(5)),
   ],
-  view: buildScenarioViewState(330, 50),
+  view: buildScenarioViewState(330),
 })
 
 /** The scenario for Raft Figure 8 (d): S5 overwrites an old entry even though a majority stored it. */
@@ -159,7 +159,7 @@ export const figure8dScenario = buildScenario({
     scriptItemAtMs(490, restartServer(1)),
     scriptItemAtMs(560, clientRequest(5, buildPutCommand('z', '5'))),
   ],
-  view: buildScenarioViewState(475, 50),
+  view: buildScenarioViewState(475),
 })
 
 /** Example scenario: an old-term entry commits only along with one from the current term (Raft §5.4.2). */
@@ -228,7 +228,7 @@ export const noOpEntryExamples = defineExampleScenarioVariants(
       scriptItemAtMs(280, expireElectionTimer(2)),
       scriptItemAtMs(1100, clientRequest(2, buildPutCommand('y', '2'))),
     ],
-    view: buildScenarioViewState(300, 50, 2),
+    view: buildScenarioViewState(300, 2),
   },
   {
     id: 'old-tail',
@@ -277,7 +277,7 @@ const lossyNetworkScenario = buildScenario({
   name: 'A lossy network',
   seed: 4,
   settings: { loss: 100_000, duplicate: 80_000, reorder: 150_000, clientRate: 8, sessions: true },
-  view: buildScenarioViewState(285, 50),
+  view: buildScenarioViewState(285),
 })
 
 /** Example scenario: logs converge despite lost, duplicated and reordered messages (Raft §5.1, §5.3). */

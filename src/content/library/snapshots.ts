@@ -24,7 +24,7 @@ export const snapshotExamples = defineExampleScenarioVariants(
       scriptItemAtMs(1000, changeSettingsIntervention({ clientRate: 0 })),
       scriptItemAtMs(1100, restartServer(3)),
     ],
-    view: buildScenarioViewState(1095, 50, 3),
+    view: buildScenarioViewState(1095, 3),
   },
   {
     id: 'long-absent',

@@ -227,11 +227,24 @@ const selection = taggedUnionCodec<SelectedServerOrMessage>(
   { message: [2, { message: legacyMessageIdCodec }] },
 )
 
+const fixedSlowdown = nullableIntegerCodec(integerCodec(1, 10_000))
+
+/** Links store `'auto'` as 0, which is not a valid factor. */
+const slowdown: Codec<ScenarioViewState['slowdown']> = {
+  validate: (value) => (value === 'auto' ? null : fixedSlowdown.validate(value)),
+  write: (writer, value) => fixedSlowdown.write(writer, value === 'auto' ? 0 : value),
+  read(reader) {
+    const value = fixedSlowdown.read(reader)
+    return value === 0 ? 'auto' : value
+  },
+  referencedServers: () => [],
+}
+
 const view = objectCodec<ScenarioViewState>({
   at: timestampCodec,
   skip: nullableIntegerCodec(nonNegativeIntegerCodec),
   selection: nullableCodec(selection),
-  slowdown: nullableIntegerCodec(integerCodec(1, 10_000)),
+  slowdown,
 })
 
 /** The validation rules and binary encoding of each field of a `Scenario`. */

@@ -18,6 +18,9 @@ export const MAX_SCENARIO_NAME_LENGTH = 80
 /** The playback speeds that the user can choose, as slowdown factors: 1 is real time, 1000 is the slowest. */
 export const PLAYBACK_SLOWDOWNS = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000] as const
 
+/** A playback speed: a divisor of real time, or `'auto'` for a speed that adapts to what is happening. */
+export type PlaybackSlowdown = number | 'auto'
+
 const MAX_PLAYBACK_MICROS = 20_000_000
 
 /**
@@ -39,7 +42,7 @@ export interface ScenarioViewState {
   readonly skip: number | null
   readonly selection: SelectedServerOrMessage | null
   /** The playback speed as a divisor: 10 is a tenth of real time. `null` keeps the current speed. */
-  readonly slowdown: number | null
+  readonly slowdown: PlaybackSlowdown | null
 }
 
 /** The document that users save and share: everything that determines a run, plus its initial view and tour. */
@@ -81,6 +84,6 @@ export const DEFAULT_SCENARIO: Scenario = {
   settings: DEFAULT_SETTINGS,
   initial: null,
   script: [],
-  view: { at: millis(0), skip: null, selection: null, slowdown: 10 },
+  view: { at: millis(0), skip: null, selection: null, slowdown: 'auto' },
   stops: [],
 }

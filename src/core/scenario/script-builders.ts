@@ -135,19 +135,12 @@ export const initialDiskState = (
 const keyAt = (i: number): string => 'xyz'[i % 3] as string
 const ids = (servers: readonly number[]): ServerId[] => servers.map(serverId)
 
-/**
- * Builds a scenario's initial view from a time in milliseconds, a slowdown factor and an optional selected
- * server.
- */
-export const buildScenarioViewState = (
-  time: number,
-  slowdown: number,
-  server?: number,
-): ScenarioViewState => ({
+/** Builds a scenario's initial view, at Auto speed, from a time in milliseconds and an optional selected server. */
+export const buildScenarioViewState = (time: number, server?: number): ScenarioViewState => ({
   at: millis(time),
   skip: null,
   selection: server === undefined ? null : { kind: 'server', server: serverId(server) },
-  slowdown,
+  slowdown: 'auto',
 })
 
 /**

@@ -1,5 +1,6 @@
 import { useId } from 'react'
 import { PLAYBACK_SLOWDOWNS } from '../../core/scenario/scenario.ts'
+import { getFixedSlowdown } from '../../engine/client/run/auto-speed.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import { formatPlaybackSpeed } from '../../ui/components/format.ts'
 import { getVideoDurationSeconds } from './video.ts'
@@ -19,7 +20,8 @@ const MAX_VIDEO_SECONDS = 180
  * starts there if the run or tour step has only just begun.
  */
 export function getDefaultVideoRange(run: Run, now: number): VideoTimeRange {
-  const { scenario, slowdown } = run.state.getState()
+  const { scenario } = run.state.getState()
+  const slowdown = getFixedSlowdown(run.state.getState())
   const defaultDuration = (DEFAULT_VIDEO_SECONDS * 1e6) / slowdown
   const times = scenario.stops.map(({ at }) => at)
   const from = Math.max(0, now - defaultDuration, ...times.filter((at) => at < now))

@@ -128,7 +128,7 @@ describe('the shared position', () => {
 
   test('is the opening position while a scenario loads', () => {
     void run.open(far)
-    expect(getScenarioForExport(run)).toEqual({ ...far, view: { ...far.view, skip: null, slowdown: 10 } })
+    expect(getScenarioForExport(run)).toEqual({ ...far, view: { ...far.view, skip: null } })
   })
 })
 

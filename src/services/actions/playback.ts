@@ -1,5 +1,5 @@
 import { formatNodeName, type LogIndex, type Micros, type ServerId } from '../../core/base/ids.ts'
-import { PLAYBACK_SLOWDOWNS } from '../../core/scenario/scenario.ts'
+import { PLAYBACK_SLOWDOWNS, type PlaybackSlowdown } from '../../core/scenario/scenario.ts'
 import { memoizePerRun, type Run } from '../../engine/client/run/run.ts'
 import type { Landmark } from '../../engine/protocol/protocol.ts'
 import { showToast } from '../ui-state/ui-store.ts'
@@ -26,15 +26,19 @@ export function togglePlayback(run: Run): void {
   else resumePlayback(run)
 }
 
-/** Sets the playback speed to 1/`slowdown` of real time. */
-export function setPlaybackSlowdown(run: Run, slowdown: number): void {
+/** Sets the playback speed to 1/`slowdown` of real time, or to Auto. */
+export function setPlaybackSlowdown(run: Run, slowdown: PlaybackSlowdown): void {
   run.state.setState({ slowdown })
 }
 
-/** Switches to the next slower (+1) or faster (−1) playback speed, if there is one. */
+/** The fixed speeds nearest to the rates of Auto when it is idle and when it is busy, at the default latency. */
+const AUTO_SLOWDOWN_RANGE = { fastest: 10, slowest: 50 } as const
+
+/** Switches to the next slower (+1) or faster (−1) fixed playback speed, if there is one. */
 export function stepPlaybackSpeed(run: Run, by: 1 | -1): void {
   const { slowdown } = run.state.getState()
-  const at = PLAYBACK_SLOWDOWNS.findIndex((step) => step >= slowdown)
+  const current = slowdown === 'auto' ? AUTO_SLOWDOWN_RANGE[by === 1 ? 'slowest' : 'fastest'] : slowdown
+  const at = PLAYBACK_SLOWDOWNS.findIndex((step) => step >= current)
   const next = PLAYBACK_SLOWDOWNS[Math.max(0, Math.min(PLAYBACK_SLOWDOWNS.length - 1, at + by))]
   if (next !== undefined) setPlaybackSlowdown(run, next)
 }
@@ -79,7 +83,7 @@ export function stepPlaybackByTime(run: Run, by: number): void {
 }
 
 const LANDMARK_NAMES: Readonly<Record<Landmark, string>> = {
-  notable: 'event worth a stop',
+  notable: 'main event',
   election: 'election',
   commit: 'commit',
   act: 'intervention',

@@ -6,7 +6,8 @@ import type { Shortcut } from './keys.ts'
 /** The ID of a UI command. Feature modules register the `dialog.*` and `presentation.*` commands. */
 export type UiCommandId =
   | `time.${'play' | 'nextEvent' | 'previousEvent' | 'nextMainEvent' | 'previousMainEvent'}`
-  | `time.${'slower' | 'faster' | 'start' | 'end'}`
+  | `time.${'slower' | 'faster' | 'autoSpeed' | 'start' | 'end'}`
+  | `time.${'next' | 'previous'}${'Election' | 'Commit' | 'Intervention'}`
   | `tool.${'select' | 'crash' | 'timeout' | 'partition' | 'members' | 'command'}`
   | `cluster.${'selectServer' | 'isolate' | 'heal'}`
   | `page.${'undo' | 'redo' | 'cancel' | 'theme'}`

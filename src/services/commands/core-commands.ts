@@ -1,10 +1,12 @@
 import type { Run } from '../../engine/client/run/run.ts'
+import type { Landmark } from '../../engine/protocol/protocol.ts'
 import { healAllLinks, toggleServerIsolation } from '../actions/cluster.ts'
 import { canEditRun, redoEdit, undoEdit } from '../actions/edit.ts'
 import {
   seekToAdjacentEventOfKind,
   seekToEnd,
   seekToStart,
+  setPlaybackSlowdown,
   stepPlaybackByEvent,
   stepPlaybackSpeed,
   togglePlayback,
@@ -64,6 +66,10 @@ export const BUILT_IN_UI_COMMANDS: readonly UiCommand[] = [
       run: (run) => seekToEnd(run, run.records.knownTo),
     },
   ]),
+  { id: 'time.autoSpeed', label: 'Use Auto speed', run: (run) => setPlaybackSlowdown(run, 'auto') },
+  ...createJumpCommands('Election', 'election'),
+  ...createJumpCommands('Commit', 'commit'),
+  ...createJumpCommands('Intervention', 'act'),
   ...inGroup('Servers', [
     { id: 'cluster.selectServer', label: 'Select a server', keys: [...'123456789'], run: selectByDigit },
     {
@@ -89,7 +95,7 @@ export const BUILT_IN_UI_COMMANDS: readonly UiCommand[] = [
     },
   ]),
   ...inGroup('Stage', [
-    { id: 'tool.select', label: 'Put the tool away', keys: ['v'], run: resetStageTool },
+    { id: 'tool.select', label: 'Return to the Select tool', keys: ['v'], run: resetStageTool },
     {
       id: 'tool.partition',
       label: 'Draw a partition',
@@ -147,6 +153,15 @@ export const BUILT_IN_UI_COMMANDS: readonly UiCommand[] = [
   { id: 'tour.back', label: 'Previous stop', keys: ['ArrowLeft', 'Shift+ArrowLeft', 'PageUp'] },
   { id: 'tour.goToStep', label: 'Go to a stop', keys: [...'123456789'] },
 ]
+
+/** Creates the commands that seek to the previous and the next event of one kind. */
+function createJumpCommands(name: 'Election' | 'Commit' | 'Intervention', landmark: Landmark): UiCommand[] {
+  const jump = (direction: 1 | -1) => (run: Run) => void seekToAdjacentEventOfKind(run, landmark, direction)
+  return [
+    { id: `time.previous${name}`, label: `Previous ${name.toLowerCase()}`, run: jump(-1) },
+    { id: `time.next${name}`, label: `Next ${name.toLowerCase()}`, run: jump(1) },
+  ]
+}
 
 /**
  * Moves to the next (1) or previous (−1) tour step. If there is no such step, moves to the next or previous

@@ -108,11 +108,16 @@ async function frames(): Promise<void> {
 }
 
 async function cpu(): Promise<void> {
-  const percentages = await alternatePages(3, async (page, { url }) => {
+  const atEqualSpeed = await alternatePages(3, async (page, checkout) => {
+    await playFrom(page, checkout, DEFAULT_SCENARIO, millis(0))
+    return measureCpuPercent(browser)
+  })
+  report('CPU during playback, % of a core', atEqualSpeed, { max: 1, relative: true })
+  const atDefaultSpeed = await alternatePages(3, async (page, { url }) => {
     await openUrlAndStartPlayback(page, url)
     return measureCpuPercent(browser)
   })
-  report('CPU during playback, % of a core', percentages, { max: 1, relative: true })
+  report('the same at each build’s default speed', atDefaultSpeed, { max: 1, relative: true })
 }
 
 async function idle(): Promise<void> {
@@ -164,6 +169,9 @@ async function importCore<Module>(folder: string, file: string): Promise<Module>
   return import(`data:text/javascript,${encodeURIComponent(output[0].code)}`)
 }
 
+/** The baseline's default speed. It has no Auto speed, so every build is measured at this fixed one. */
+const BASELINE_SLOWDOWN = 10
+
 async function playFrom(
   page: Page,
   { folder, url }: Checkout,
@@ -175,7 +183,7 @@ async function playFrom(
   const engine = core['ENGINE_VERSION'] ?? core['ENGINE'] // Its name in older commits.
   if (engine === undefined) throw new Error(`${folder} exports no engine version`)
   const fragment = await encodeScenarioLink(
-    { ...scenario, engine, view: { ...scenario.view, at, skip: null } },
+    { ...scenario, engine, view: { ...scenario.view, at, skip: null, slowdown: BASELINE_SLOWDOWN } },
     null,
   )
   await openUrlAndStartPlayback(page, url + fragment, at / 1000)

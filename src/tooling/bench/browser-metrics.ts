@@ -49,7 +49,7 @@ export async function measureStartupMs(page: Page, url: string): Promise<number>
 /** Opens `url`, waits until it shows the simulated time `atMs`, and starts playback. */
 export async function openUrlAndStartPlayback(page: Page, url: string, atMs = 0): Promise<void> {
   await page.goto(url)
-  const playhead = await page.getByRole('slider', { name: 'Simulated time' }).elementHandle()
+  const playhead = await page.getByRole('slider', { name: 'Simulated time' }).first().elementHandle()
   await page.waitForFunction(
     ([slider, ms]) => Number(slider?.ariaValueNow ?? -1) >= ms,
     [playhead, Math.floor(atMs)] as const,

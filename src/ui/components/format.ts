@@ -1,5 +1,6 @@
 import { pluralForm } from '../../content/narration/sentence.ts'
 import { formatNodeName, serverId } from '../../core/base/ids.ts'
+import type { PlaybackSlowdown } from '../../core/scenario/scenario.ts'
 import { termColorToken } from './term-colors.ts'
 
 const ONE_DECIMAL = new Intl.NumberFormat('en', { minimumFractionDigits: 1 })
@@ -19,8 +20,9 @@ export function formatDurationMs(micros: number): string {
   return `${Number.isInteger(ms) ? ms : ms.toFixed(1)} ms`
 }
 
-/** Formats a slowdown factor as a playback speed: 50 becomes "1/50×" and 1 becomes "1×". */
-export const formatPlaybackSpeed = (slowdown: number): string => (slowdown === 1 ? '1×' : `1/${slowdown}×`)
+/** Formats a slowdown factor as a playback speed: 50 becomes "1/50×", 1 becomes "1×" and `auto` becomes "Auto". */
+export const formatPlaybackSpeed = (slowdown: PlaybackSlowdown): string =>
+  slowdown === 'auto' ? 'Auto' : slowdown === 1 ? '1×' : `1/${slowdown}×`
 
 /** Formats a number with thousands separators, for example "412,000". */
 export const formatInteger = (n: number): string => n.toLocaleString('en')

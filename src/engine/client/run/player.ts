@@ -1,7 +1,9 @@
 import type { StoreApi } from 'zustand/vanilla'
 import type { Micros } from '../../../core/base/ids.ts'
+import type { InFlightMessage } from '../../../core/simulation/network.ts'
 import type { Frame, LogWindow, Position } from '../../protocol/protocol.ts'
 import type { SimulationWorkerClient } from '../workers/simulation-client.ts'
+import { AutoSpeed, messageTransitTime } from './auto-speed.ts'
 import { isPageHidden, onAnimationFrame, requestRedraw } from './frame-loop.ts'
 import type { RunRecordsCache } from './record-cache.ts'
 import { reportErrorOnce } from './report-error.ts'
@@ -30,6 +32,8 @@ export interface SharedPlaybackClock {
 }
 
 const WATCHDOG_INTERVAL_MS = 500
+/** The real time that a message would take to cross its link while the user points at it. */
+const POINTED_CROSSING_MS = 10_000
 
 /**
  * The playback clock of a run. It converts real time to simulated time, fetches frames from the worker and
@@ -41,6 +45,8 @@ export class Player {
   now = 0
   /** The most recently requested position; `null` once it is displayed. */
   seekTarget: Position | null = null
+  private pointedMessage: InFlightMessage | null = null
+  private readonly autoSpeed = new AutoSpeed()
   private externalClock: SharedPlaybackClock | null = null
   private companion: Player | null = null
   /**
@@ -73,6 +79,7 @@ export class Player {
     this.records = records
     state.subscribe(({ playing }, before) => {
       if (before.playing && !playing && this.playbackTarget !== null) this.cancelPlaybackRequest()
+      if (!playing) this.autoSpeed.reset()
       requestRedraw()
     })
   }
@@ -153,12 +160,14 @@ export class Player {
   /** Seeks to `position`. Resolves when it, or the target of a later seek, is displayed. */
   seek(position: Position): Promise<void> {
     this.endAnimatedSeek()
+    this.autoSpeed.reset()
     return this.externalClock?.seek(position) ?? this.requestPosition(position)
   }
 
   /** Seeks to the initial position of a newly loaded scenario, bypassing any external clock. */
   seekAfterLoad(position: Position): Promise<void> {
     this.endAnimatedSeek()
+    this.autoSpeed.reset()
     return this.requestPosition(position)
   }
 
@@ -213,6 +222,11 @@ export class Player {
     return new Promise((resolve) => this.settleCallbacks.push(resolve))
   }
 
+  /** Slows playback enough for the user to click a moving message. `null` restores the speed. */
+  slowDownFor(message: InFlightMessage | null): void {
+    this.pointedMessage = message
+  }
+
   /** Sets the range of log entries that frames include. */
   setLogWindow(window: LogWindow): void {
     if (window.first === this.window.first && window.columns === this.window.columns) return
@@ -228,16 +242,28 @@ export class Player {
   }
 
   private tick(elapsedMs: number): void {
-    const { playing, slowdown, frame } = this.state.getState()
+    const { playing, frame } = this.state.getState()
     if (frame === null) return
     if (playing && this.externalClock === null) requestRedraw()
     if (this.externalClock !== null) this.syncToClock(frame, this.externalClock)
     else if (playing && frame.epoch === this.epoch && this.seekTarget === null) {
-      if (this.animatedSeek === null) this.advance(frame, (elapsedMs * 1000) / slowdown)
+      if (this.animatedSeek === null) this.advance(frame, this.playbackStep(frame, elapsedMs))
       else this.advanceAnimatedSeek(frame, elapsedMs, this.animatedSeek)
     }
     for (const listener of this.listeners)
       this.draw(listener, this.state.getState().frame ?? frame, elapsedMs)
+  }
+
+  /** Returns how far playback advances in one animation frame, in µs. */
+  private playbackStep(frame: Frame, elapsedMs: number): number {
+    const { slowdown } = this.state.getState()
+    const step =
+      slowdown === 'auto'
+        ? this.autoSpeed.step(this.now, elapsedMs, frame, this.companion?.state.getState().frame)
+        : (elapsedMs * 1000) / slowdown
+    const pointed = this.pointedMessage ?? this.companion?.pointedMessage ?? null
+    if (pointed === null) return step
+    return Math.min(step, (elapsedMs * messageTransitTime(pointed)) / POINTED_CROSSING_MS)
   }
 
   private syncToClock({ epoch, at, until, end }: Frame, clock: SharedPlaybackClock): void {

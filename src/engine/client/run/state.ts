@@ -1,4 +1,4 @@
-import type { Scenario, SelectedServerOrMessage } from '../../../core/scenario/scenario.ts'
+import type { PlaybackSlowdown, Scenario, SelectedServerOrMessage } from '../../../core/scenario/scenario.ts'
 import type { Frame } from '../../protocol/protocol.ts'
 import { createEditHistory, type EditHistory } from './edit-history.ts'
 
@@ -29,8 +29,8 @@ export interface RunState extends EditHistory {
   /** The displayed frame; `null` until the worker's first response. */
   readonly frame: Frame | null
   readonly playing: boolean
-  /** Simulated time runs at 1/slowdown of real time. */
-  readonly slowdown: number
+  /** Simulated time runs at 1/slowdown of real time, or at the rate that `AutoSpeed` chooses. */
+  readonly slowdown: PlaybackSlowdown
   readonly selection: SelectedServerOrMessage | null
   readonly tool: ClusterDiagramTool
   /**
@@ -55,7 +55,7 @@ export const createInitialRunState = (scenario: Scenario): RunState => ({
   edited: false,
   frame: null,
   playing: true,
-  slowdown: scenario.view.slowdown ?? 10,
+  slowdown: scenario.view.slowdown ?? 'auto',
   selection: null,
   tool: 'select',
   draftPartition: [],

@@ -9,6 +9,7 @@ import {
 } from 'react'
 import type { EventSentence } from '../../../content/narration/sentence.ts'
 import { describeUpcomingEvent } from '../../../content/narration/upcoming.ts'
+import { isSlowedByAtLeast } from '../../../engine/client/run/auto-speed.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
 import { getThrottledRunStores } from '../../../engine/client/run/throttled-stores.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
@@ -94,7 +95,7 @@ function FilterButton({ filter, label, title, current, onSelect }: FilterButtonP
 function EventList({ frame, filter }: { frame: Frame; filter: EventListFilter }) {
   const run = useRun()
   const playing = useThrottledRunState((state) => state.playing)
-  const slow = useThrottledRunState((state) => state.slowdown >= READABLE_SLOWDOWN)
+  const slow = useThrottledRunState((state) => isSlowedByAtLeast(state, READABLE_SLOWDOWN))
   const expandCurrent = !playing || (filter === 'all' && slow)
   /**
    * The index of the first item in the event list, fixed while the user has scrolled away from the current
@@ -220,7 +221,9 @@ function ScrollingRows({ list, frame, playing, atFrontier, setPinnedAt }: Scroll
 
 function UpcomingPreview({ frame }: { frame: Frame }) {
   const script = useThrottledRunState((state) => state.scenario.script)
-  const isTooFast = useThrottledRunState(({ playing, slowdown }) => playing && slowdown < READABLE_SLOWDOWN)
+  const isTooFast = useThrottledRunState(
+    (state) => state.playing && !isSlowedByAtLeast(state, READABLE_SLOWDOWN),
+  )
   if (isTooFast)
     return <li className="events-more events-hint">Pause or slow down to see what comes next.</li>
   // Keyed by position, because updating text is cheaper than remounting rows ten times a second.

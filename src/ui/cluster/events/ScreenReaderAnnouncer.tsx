@@ -1,5 +1,6 @@
 import { useEffect, useRef, useState } from 'react'
 import { formatEventSentenceAsText } from '../../../content/narration/sentence.ts'
+import { isSlowedByAtLeast } from '../../../engine/client/run/auto-speed.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
 import { useThrottledRunState } from '../../hooks/run-context.ts'
 import { describeFactCached } from './rows.ts'
@@ -12,7 +13,7 @@ const MIN_INTERVAL_MS = 1500
 /** An ARIA live region that announces each manual step, and notable events during slow playback. */
 export function ScreenReaderAnnouncer() {
   const frame = useThrottledRunState((state) =>
-    state.playing && state.slowdown < MIN_SLOWDOWN ? null : state.frame,
+    state.playing && !isSlowedByAtLeast(state, MIN_SLOWDOWN) ? null : state.frame,
   )
   const playing = useThrottledRunState((state) => state.playing)
   const [text, setText] = useState('')

@@ -1,4 +1,5 @@
 import { memo, useLayoutEffect, useRef } from 'react'
+import { isSlowedByAtLeast } from '../../../engine/client/run/auto-speed.ts'
 import { memoizePerRun, type Run } from '../../../engine/client/run/run.ts'
 import { setElementText } from '../../components/dom.ts'
 import { formatMillisWithoutUnit } from '../../components/format.ts'
@@ -52,11 +53,12 @@ const writersOf = memoizePerRun((run) => {
   const writers = new Set<Write>()
   let writtenAt = 0
   run.player.onTick((now) => {
-    const { playing, slowdown } = run.state.getState()
+    const state = run.state.getState()
     const time = performance.now()
     if (
-      playing &&
-      time - writtenAt < (slowdown < FAST_SLOWDOWN ? FAST_UPDATE_INTERVAL_MS : UPDATE_INTERVAL_MS)
+      state.playing &&
+      time - writtenAt <
+        (isSlowedByAtLeast(state, FAST_SLOWDOWN) ? UPDATE_INTERVAL_MS : FAST_UPDATE_INTERVAL_MS)
     )
       return
     writtenAt = time

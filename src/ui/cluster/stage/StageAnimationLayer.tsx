@@ -1,4 +1,5 @@
 import { useEffect, useRef } from 'react'
+import { getFixedSlowdown } from '../../../engine/client/run/auto-speed.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
 import {
@@ -147,7 +148,7 @@ export function packStageDrawingData(
   run: Run,
   { servers, inFlightMessages, settings }: Frame,
   now: number,
-  slowdown = run.state.getState().slowdown,
+  slowdown = getFixedSlowdown(run.state.getState()),
 ): PackedStageScene {
   const { selection } = run.state.getState()
   const burstDuration = (BURST_MS * 1000) / slowdown

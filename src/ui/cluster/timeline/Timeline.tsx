@@ -1,15 +1,8 @@
-import { type KeyboardEvent, type ReactNode, useEffect, useRef, useState, useSyncExternalStore } from 'react'
+import { ZoomIn, ZoomOut } from 'lucide-react'
+import { type ReactNode, useEffect, useRef, useState, useSyncExternalStore } from 'react'
 import { SAFETY_PROPERTY_TEXT } from '../../../content/narration/safety/safety.ts'
 import type { NonFatalCheckerFinding } from '../../../core/check/properties.ts'
-import type { Run } from '../../../engine/client/run/run.ts'
-import {
-  seekToAdjacentEventOfKind,
-  seekToEnd,
-  seekToEvent,
-  seekToStart,
-  stepPlaybackByEvent,
-  stepPlaybackByTime,
-} from '../../../services/actions/playback.ts'
+import { seekToEvent } from '../../../services/actions/playback.ts'
 import { isPresenting, useUiState } from '../../../services/ui-state/ui-store.ts'
 import { useCanvasRemountKey } from '../../canvas/render-worker-client.ts'
 import { Button } from '../../components/Button.tsx'
@@ -21,12 +14,11 @@ import { openAndScrollToSidePanel } from '../panels/show-panel.ts'
 import { serversInViolation } from '../selectors/violations.ts'
 import { timelineCamera } from './camera.ts'
 import { computeTimelineLayout, serverLaneY } from './model/layout.ts'
+import { handleTimeSliderKey } from './playhead.ts'
 import { TimelineController } from './timeline-controller.ts'
 import { useTimelineMarkerPositions } from './use-marker-positions.ts'
 import './Timeline.css'
 import './violation-markers.css'
-
-const PAGE_STEP_MICROS = 100_000
 
 interface Props {
   readonly label?: string
@@ -55,7 +47,10 @@ export function Timeline({ label = 'Timeline', children }: Props) {
         )}
         {children}
       </Plot>
-      <FollowButton />
+      <div className="timeline-controls">
+        <FollowButton />
+        {!presenting && <ZoomButtons />}
+      </div>
     </section>
   )
 }
@@ -118,7 +113,7 @@ function Plot({ onHeight, onServers, children }: PlotProps) {
         aria-label="Simulated time"
         aria-valuemin={0}
         aria-valuenow={0}
-        onKeyDown={(event) => onKey(run, event)}
+        onKeyDown={(event) => handleTimeSliderKey(run, event)}
       />
       <div className="timeline-tip" ref={tooltip} hidden aria-hidden="true" />
     </div>
@@ -163,43 +158,23 @@ function FollowButton() {
   const following = useSyncExternalStore(timelineCamera.subscribe, isFollowing)
   if (following) return null
   return (
-    <Button small className="timeline-follow" onClick={() => timelineCamera.follow(true)}>
+    <Button small onClick={() => timelineCamera.follow(true)}>
       Follow the playhead
     </Button>
   )
 }
 
-function onKey(run: Run, event: KeyboardEvent): void {
-  const move =
-    event.altKey || event.ctrlKey || event.metaKey ? undefined : actionForKey(run, event.key, event.shiftKey)
-  if (move === undefined) return
-  event.preventDefault()
-  event.stopPropagation()
-  timelineCamera.follow(true)
-  move()
-}
-
-function actionForKey(run: Run, key: string, notableOnly: boolean): (() => void) | undefined {
-  switch (key) {
-    case 'ArrowLeft':
-    case 'ArrowDown':
-      return () =>
-        notableOnly ? void seekToAdjacentEventOfKind(run, 'notable', -1) : stepPlaybackByEvent(run, -1)
-    case 'ArrowRight':
-    case 'ArrowUp':
-      return () =>
-        notableOnly ? void seekToAdjacentEventOfKind(run, 'notable', 1) : stepPlaybackByEvent(run, 1)
-    case 'PageUp':
-      return () => stepPlaybackByTime(run, PAGE_STEP_MICROS)
-    case 'PageDown':
-      return () => stepPlaybackByTime(run, -PAGE_STEP_MICROS)
-    case 'Home':
-      return () => seekToStart(run)
-    case 'End':
-      return () => seekToEnd(run, run.records.knownTo)
-    default:
-      return undefined
-  }
+function ZoomButtons() {
+  return (
+    <>
+      <Button small label="Zoom out" onClick={() => timelineCamera.zoomStep(-1)}>
+        <ZoomOut aria-hidden="true" />
+      </Button>
+      <Button small label="Zoom in" onClick={() => timelineCamera.zoomStep(1)}>
+        <ZoomIn aria-hidden="true" />
+      </Button>
+    </>
+  )
 }
 
 function requireElement<T>(element: T | null): T {

@@ -191,8 +191,3 @@ export class TimelineCamera {
 
 /** The camera shared by all timelines and the zoom buttons. It keeps its zoom when a timeline unmounts. */
 export const timelineCamera = new TimelineCamera()
-
-/** Zooms the timeline in by one step. */
-export const zoomTimelineIn = (): void => timelineCamera.zoomStep(1)
-/** Zooms the timeline out by one step. */
-export const zoomTimelineOut = (): void => timelineCamera.zoomStep(-1)

@@ -1,8 +1,17 @@
+import type { KeyboardEvent } from 'react'
 import type { Run } from '../../../engine/client/run/run.ts'
+import {
+  seekToAdjacentEventOfKind,
+  seekToEnd,
+  seekToStart,
+  stepPlaybackByEvent,
+  stepPlaybackByTime,
+} from '../../../services/actions/playback.ts'
 import { timelineCamera } from './camera.ts'
 
 /** The distance beyond the timeline's edge at which the playhead is fully hidden. */
 const OFFSCREEN_MARGIN_PX = 14
+const PAGE_STEP_MICROS = 100_000
 const ARIA_UPDATE_INTERVAL_MS = 500
 
 /**
@@ -54,4 +63,38 @@ export function updateSliderAriaTime(run: Run, slider: HTMLElement, now: number)
   slider.ariaValueNow = tenths(now)
   slider.ariaValueMax = tenths(Math.max(now, run.records.knownTo))
   return true
+}
+
+/** Handles the arrow, Page, Home and End keys of a slider for simulated time. */
+export function handleTimeSliderKey(run: Run, event: KeyboardEvent): void {
+  const move =
+    event.altKey || event.ctrlKey || event.metaKey ? undefined : actionForKey(run, event.key, event.shiftKey)
+  if (move === undefined) return
+  event.preventDefault()
+  event.stopPropagation()
+  timelineCamera.follow(true)
+  move()
+}
+
+function actionForKey(run: Run, key: string, notableOnly: boolean): (() => void) | undefined {
+  switch (key) {
+    case 'ArrowLeft':
+    case 'ArrowDown':
+      return () =>
+        notableOnly ? void seekToAdjacentEventOfKind(run, 'notable', -1) : stepPlaybackByEvent(run, -1)
+    case 'ArrowRight':
+    case 'ArrowUp':
+      return () =>
+        notableOnly ? void seekToAdjacentEventOfKind(run, 'notable', 1) : stepPlaybackByEvent(run, 1)
+    case 'PageUp':
+      return () => stepPlaybackByTime(run, PAGE_STEP_MICROS)
+    case 'PageDown':
+      return () => stepPlaybackByTime(run, -PAGE_STEP_MICROS)
+    case 'Home':
+      return () => seekToStart(run)
+    case 'End':
+      return () => seekToEnd(run, run.records.knownTo)
+    default:
+      return undefined
+  }
 }

@@ -15,7 +15,7 @@ import {
 import type { StageLayout } from '../layout/stage-layout.ts'
 import { type BoundingBox, positionServerToolbar } from './toolbar-placement.ts'
 import './server-toolbar.css'
-import './overflow-menu.css'
+import '../../../components/menu.css'
 
 /** A floating toolbar of actions next to the selected server. */
 export function ServerToolbar({ layout, isSideBySide }: { layout: StageLayout; isSideBySide: boolean }) {
