@@ -40,7 +40,7 @@ test('an entry on a majority can still be lost, and the page shows how', async (
   await expect(panel).toContainText('No. All five servers store it')
 })
 
-test('in presentation mode, the questions open in a dialog', async ({ page }) => {
+test('in presentation mode, the questions open beside the stage', async ({ page }) => {
   await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour('minority-leader'), 300))
   await expectPaused(page)
   await page.keyboard.press('p')

@@ -204,7 +204,8 @@ export const findTextSmallerThan = (page: Page, minPx: number): Promise<string[]
         continue
       const isScreenReaderOnly =
         parent.closest('.visually-hidden, .tools-name, .tools .key, title, script, noscript') !== null
-      const scale = parent instanceof SVGGraphicsElement ? (parent.getScreenCTM()?.a ?? 1) : 1
+      const scale =
+        parent instanceof SVGGraphicsElement ? (parent.getScreenCTM()?.a ?? 1) : parent.currentCSSZoom
       const size = Number.parseFloat(getComputedStyle(parent).fontSize) * scale
       if (!isScreenReaderOnly && size < minPx) found.push(`${textContent}: ${size.toFixed(1)}`)
     }

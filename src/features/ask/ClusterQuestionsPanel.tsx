@@ -162,14 +162,12 @@ const storesEntry = ({ entries }: ServerViewModel, item: LogEntryRef): boolean =
 const isSameEntry = (a: LogEntryRef, b: LogEntryRef | null): boolean =>
   a.index === b?.index && a.term === b.term
 
-/** Dialog with questions about the current cluster state, such as who can win an election. */
+/** Dialog with questions about the current cluster state. In present mode, it opens beside the stage. */
 export function ClusterQuestionsDialog() {
   const presenting = useUiState(isPresenting)
   return (
-    <DialogFrame title="Ask about this moment" shape="wide">
-      <div className={presenting ? 'ask-panel-presenting' : undefined}>
-        <ClusterQuestionsPanel />
-      </div>
+    <DialogFrame title="Ask about this moment" shape={presenting ? 'side' : 'wide'}>
+      <ClusterQuestionsPanel />
     </DialogFrame>
   )
 }

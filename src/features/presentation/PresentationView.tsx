@@ -10,10 +10,8 @@ import {
 } from '../../services/tour/tour.ts'
 import { isScreenBlank, showToast, useUiState } from '../../services/ui-state/ui-store.ts'
 import { EventCaption } from '../../ui/cluster/caption/EventCaption.tsx'
-import { LogMatrix } from '../../ui/cluster/logs/LogMatrix.tsx'
 import { TermSeekBar } from '../../ui/cluster/playback/TermSeekBar.tsx'
 import { ViolationBanner } from '../../ui/cluster/safety/ViolationBanner.tsx'
-import { ClusterStage } from '../../ui/cluster/stage/ClusterStage.tsx'
 import { Timeline } from '../../ui/cluster/timeline/Timeline.tsx'
 import { Button } from '../../ui/components/Button.tsx'
 import { ToastRegion } from '../../ui/components/ToastRegion.tsx'
@@ -23,15 +21,12 @@ import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
 import { useIsAtTourStep, useIsTourSuspended, useTour, useTourStepIndex } from '../../ui/hooks/use-tour.ts'
 import { useIsPointerIdle, useShrinkTextToFit } from '../../ui/presentation/hooks.ts'
 import { PresentationBlackout, PresentationControls } from '../../ui/presentation/PresentationControls.tsx'
+import { PresentationMain } from '../../ui/presentation/PresentationMain.tsx'
 import { type TourEndAction, useNextButtonLabel } from '../../ui/tour/TourNavigation.tsx'
 import { TourStepContent } from '../../ui/tour/TourStepContent.tsx'
 import { DialogAndFileDropOverlays } from '../../ui/workspace/Workspace.tsx'
 import { usePresentationCommands } from './commands.ts'
 import { openSpeakerWindow, useSpeakerWindowConnection } from './speaker/connection.ts'
-import '../../ui/presentation/presentation-caption.css'
-import '../../ui/presentation/presentation.css'
-import '../../ui/presentation/presentation-stage.css'
-import '../../ui/presentation/presentation-dialogs.css'
 
 /** Shows the cluster, its logs and a caption at a size that suits a projector. */
 export function PresentationView({ endAction }: { endAction: TourEndAction | null }) {
@@ -45,21 +40,10 @@ export function PresentationView({ endAction }: { endAction: TourEndAction | nul
   const isSuspended = useIsTourSuspended()
   const hasTimeline = showsCurve || shows.includes('timeline')
   return (
-    <div
-      className="presentation"
-      data-idle={isIdle || hasSpeaker}
-      data-logs={shows === '' || shows.includes('logs') || isSuspended}
-      data-time={hasTimeline}
-    >
-      <main className="presentation-main" data-side-dialog-container>
-        <div className="presentation-stage">
-          <ClusterStage />
-        </div>
-        <aside className="presentation-logs" aria-label="Logs">
-          <PanelErrorBoundary name="The log view">
-            <LogMatrix large plain={shows !== ''} />
-          </PanelErrorBoundary>
-        </aside>
+    <div className="presentation" data-idle={isIdle || hasSpeaker} data-time={hasTimeline}>
+      <PresentationMain
+        logs={shows === '' ? 'full' : shows.includes('logs') || isSuspended ? 'plain' : 'hidden'}
+      >
         {hasTimeline && (
           <div className="presentation-time">
             {showsCurve && (
@@ -72,7 +56,7 @@ export function PresentationView({ endAction }: { endAction: TourEndAction | nul
             </PanelErrorBoundary>
           </div>
         )}
-      </main>
+      </PresentationMain>
       <PresentationCaption endAction={endAction} />
       <PresentationFooter typedStep={typed} />
       <ToastRegion />

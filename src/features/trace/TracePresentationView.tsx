@@ -4,20 +4,15 @@ import { seekToAdjacentEventOfKind } from '../../services/actions/playback.ts'
 import { createPresentationKeyBindings } from '../../services/commands/command.ts'
 import { isScreenBlank, useUiState } from '../../services/ui-state/ui-store.ts'
 import { EventCaption } from '../../ui/cluster/caption/EventCaption.tsx'
-import { LogMatrix } from '../../ui/cluster/logs/LogMatrix.tsx'
 import { TermSeekBar } from '../../ui/cluster/playback/TermSeekBar.tsx'
-import { ClusterStage } from '../../ui/cluster/stage/ClusterStage.tsx'
 import { ToastRegion } from '../../ui/components/ToastRegion.tsx'
-import { PanelErrorBoundary } from '../../ui/errors/boundaries.tsx'
 import { useRun } from '../../ui/hooks/run-context.ts'
 import { useKeyboardCommands } from '../../ui/keyboard/use-keyboard-commands.ts'
 import { useIsPointerIdle, useShrinkTextToFit } from '../../ui/presentation/hooks.ts'
 import { PresentationBlackout, PresentationControls } from '../../ui/presentation/PresentationControls.tsx'
+import { PresentationMain } from '../../ui/presentation/PresentationMain.tsx'
 import { TraceProblemCaption } from './problem-indicators.tsx'
 import { useCurrentTraceProblem, useTrace, useTraceProblems } from './trace-context.ts'
-import '../../ui/presentation/presentation.css'
-import '../../ui/presentation/presentation-stage.css'
-import '../../ui/presentation/presentation-caption.css'
 
 /** Presentation mode for a trace. Next and Back step through its notable events and problems. */
 export function TracePresentationView() {
@@ -40,17 +35,8 @@ export function TracePresentationView() {
     ),
   })
   return (
-    <div className="presentation" data-idle={isIdle} data-logs data-violation={problem?.severity}>
-      <main className="presentation-main" data-side-dialog-container>
-        <div className="presentation-stage">
-          <ClusterStage />
-        </div>
-        <aside className="presentation-logs" aria-label="Logs">
-          <PanelErrorBoundary name="The log view">
-            <LogMatrix large />
-          </PanelErrorBoundary>
-        </aside>
-      </main>
+    <div className="presentation" data-idle={isIdle} data-violation={problem?.severity}>
+      <PresentationMain logs="full" />
       <section className="presentation-caption" aria-label="What happened">
         <div className="presentation-caption-content" ref={box} aria-live="polite">
           {problem === null ? <EventCaption /> : <TraceProblemCaption problem={problem} />}

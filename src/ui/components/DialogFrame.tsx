@@ -1,6 +1,6 @@
 import { Dialog } from '@base-ui/react/dialog'
 import { X } from 'lucide-react'
-import { type ReactNode, useRef } from 'react'
+import { type ReactNode, useLayoutEffect, useRef, useState } from 'react'
 import { closeDialog } from '../../services/ui-state/ui-store.ts'
 import { Button } from './Button.tsx'
 import './field.css'
@@ -29,6 +29,12 @@ export function DialogFrame({ title, description, shape, footer, initialFocus, c
   const side = shape === 'side'
   // The scroll container gets the initial focus, so that the keyboard scrolls it.
   const popup = useRef<HTMLDivElement>(null)
+  // The container mounts together with the dialog if the page's layout changes while the dialog is open.
+  const [container, setContainer] = useState<HTMLElement | null>(null)
+  useLayoutEffect(
+    () => setContainer(document.querySelector<HTMLElement>(SIDE_CONTAINER_SELECTOR) ?? document.body),
+    [],
+  )
   return (
     <Dialog.Root
       open
@@ -36,9 +42,7 @@ export function DialogFrame({ title, description, shape, footer, initialFocus, c
       modal={!side}
       disablePointerDismissal={side}
     >
-      <Dialog.Portal
-        container={side ? document.querySelector<HTMLElement>(SIDE_CONTAINER_SELECTOR) : undefined}
-      >
+      <Dialog.Portal container={side ? container : undefined}>
         {!side && <Dialog.Backdrop className="dialog-backdrop" />}
         <Dialog.Popup
           className={`dialog ${shape}`}

@@ -2,7 +2,7 @@ import { useLayoutEffect } from 'react'
 import type { Run } from '../../engine/client/run/run.ts'
 import type { ViewCommandOverrides } from '../../services/commands/command.ts'
 import { shortcutFromKeyEvent } from '../../services/commands/keys.ts'
-import { type DialogId, isScreenBlank, uiStore } from '../../services/ui-state/ui-store.ts'
+import { type DialogId, isPresenting, isScreenBlank, uiStore } from '../../services/ui-state/ui-store.ts'
 import { activateViewCommandOverrides, executeShortcut } from '../extensions/command-table.ts'
 import { useRun } from '../hooks/run-context.ts'
 import { wasFocusedByPointer } from './focus.ts'
@@ -49,7 +49,10 @@ export function useKeyboardCommands({ target, focusOwnsKey, ...scope }: Options 
 
 const NON_MODAL: readonly DialogId[] = [null, 'settings', 'rules', 'findViolation', 'tourEditor']
 
-const isModalOpen = (): boolean => !NON_MODAL.includes(uiStore.getState().dialog)
+function isModalOpen(): boolean {
+  const { dialog } = uiStore.getState()
+  return dialog === 'ask' ? !isPresenting() : !NON_MODAL.includes(dialog)
+}
 
 /** Whether a key was pressed in an element that matches a CSS selector, or in one of its descendants. */
 export const isKeyEventInsideElement = ({ target }: KeyboardEvent, selector: string): boolean =>

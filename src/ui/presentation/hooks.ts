@@ -1,4 +1,23 @@
 import { type RefObject, useEffect, useLayoutEffect, useState } from 'react'
+import { presentationMinFontSize } from '../cluster/stage/layout/stage-layout.ts'
+
+/** The size of the smallest text in the dialogs and panels that present mode zooms. */
+const SMALLEST_PANEL_FONT_PX = 12
+
+/**
+ * Keeps the `--presentation-zoom` CSS variable at the factor that enlarges ordinary panels to the minimum font
+ * size of present mode. CSS cannot compute it, because Safari 16.4 cannot divide one length by another.
+ */
+export function usePresentationZoom(): void {
+  useLayoutEffect(() => {
+    const { style } = document.documentElement
+    const update = () =>
+      style.setProperty('--presentation-zoom', `${presentationMinFontSize() / SMALLEST_PANEL_FONT_PX}`)
+    update()
+    addEventListener('resize', update)
+    return () => removeEventListener('resize', update)
+  }, [])
+}
 
 /** The smallest text scale that is still legible on a projector. */
 const MIN_TEXT_SCALE = 0.8

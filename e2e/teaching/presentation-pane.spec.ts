@@ -1,0 +1,80 @@
+import type { Locator, Page } from '@playwright/test'
+import {
+  dialogByTitle,
+  expectPaused,
+  findTextSmallerThan,
+  openApp,
+  scenarioLinkAt,
+  scenarioWithServers,
+  serverButton,
+} from '../support/app.ts'
+import { expectNoAxeViolations } from '../support/axe.ts'
+import { expect, test } from '../support/test.ts'
+
+// The pane beside the stage in present mode.
+
+test.use({ viewport: { width: 1280, height: 720 } })
+
+async function presentCluster(page: Page, servers: number): Promise<void> {
+  await openApp(page, await scenarioLinkAt(scenarioWithServers(servers, { clientRate: 20 }), 900))
+  await expectPaused(page)
+  await page.keyboard.press('p')
+  await expect(page.locator('.presentation')).toBeVisible()
+}
+
+/** Expects that all `count` servers are on the screen and to the left of `pane`, and that its text is legible. */
+async function expectServersBeside(page: Page, pane: Locator, count: number): Promise<void> {
+  await expect(pane).toBeInViewport({ ratio: 0.99 })
+  const countUncovered = async () => {
+    const edge = (await pane.boundingBox())?.x ?? 0
+    const servers = await page.locator('.stage-svg').getByRole('button', { name: /^S\d,/ }).all()
+    const boxes = await Promise.all(servers.map((server) => server.boundingBox()))
+    return boxes.filter((box) => box !== null && box.x >= 0 && box.x + box.width <= edge).length
+  }
+  await expect.poll(countUncovered).toBe(count)
+  await expect.poll(() => findTextSmallerThan(page, 19.9)).toEqual([])
+}
+
+for (const servers of [3, 5, 9])
+  test(`no pane covers any of ${servers} servers`, async ({ page }) => {
+    test.slow()
+    await presentCluster(page, servers)
+    for (const viewport of [
+      { width: 1280, height: 720 },
+      { width: 1920, height: 1080 },
+    ]) {
+      await page.setViewportSize(viewport)
+      for (const name of ['Network', 'Ask about this moment']) {
+        await page.getByRole('button', { name }).click()
+        await expectServersBeside(page, page.getByRole('dialog'), servers)
+        await page.keyboard.press('Escape')
+        await expect(page.getByRole('dialog')).toBeHidden()
+      }
+    }
+  })
+
+test('a lesson step without logs makes room for a dialog, and the keys keep working', async ({ page }) => {
+  await page.goto('/#/learn/raft-in-three-minutes/3')
+  await page.getByRole('button', { name: 'Present' }).click()
+  await page.getByRole('button', { name: 'Ask about this moment' }).click()
+  await expectServersBeside(page, dialogByTitle(page, 'Ask about this moment'), 5)
+  await expectNoAxeViolations(page, 'questions beside the stage')
+  await page.keyboard.press('x')
+  await serverButton(page, 1).click()
+  await expect(serverButton(page, 1, 'crashed')).toBeVisible()
+})
+
+test('a drawer that is open when the presentation starts moves into the pane', async ({ page }) => {
+  await openApp(page)
+  await page.keyboard.press('r')
+  await expect(page.getByRole('dialog')).toBeVisible()
+  await page.keyboard.press('p')
+  await expectServersBeside(page, page.getByRole('dialog'), 5)
+})
+
+test('a drawer covers neither run of a comparison', async ({ page }) => {
+  await presentCluster(page, 5)
+  await page.getByRole('button', { name: 'What if…' }).click()
+  await page.getByRole('toolbar', { name: 'Try' }).getByRole('button', { name: 'Network' }).click()
+  await expectServersBeside(page, page.getByRole('dialog'), 10)
+})

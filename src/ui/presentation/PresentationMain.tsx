@@ -1,0 +1,39 @@
+import type { ReactNode } from 'react'
+import { LogMatrix } from '../cluster/logs/LogMatrix.tsx'
+import { ClusterStage } from '../cluster/stage/ClusterStage.tsx'
+import { PanelErrorBoundary } from '../errors/boundaries.tsx'
+import { usePresentationZoom } from './hooks.ts'
+import './presentation-caption.css'
+import './presentation.css'
+import './presentation-stage.css'
+import './presentation-dialogs.css'
+
+interface Props {
+  /** How the side pane shows the logs. `plain` omits the nextIndex and matchIndex markers. */
+  readonly logs: 'full' | 'plain' | 'hidden'
+  /** Content for a row below the stage, such as the timeline. */
+  readonly children?: ReactNode
+}
+
+/**
+ * The stage of present mode and the one pane beside it. The pane holds the logs or, while one is open, a side
+ * dialog. The stage shrinks to make room for it, so that it never covers a server.
+ */
+export function PresentationMain({ logs, children }: Props) {
+  usePresentationZoom()
+  return (
+    <main className="presentation-main" data-pane={logs === 'hidden' ? 'none' : 'logs'}>
+      <div className="presentation-stage">
+        <ClusterStage />
+      </div>
+      <div className="presentation-pane" data-side-dialog-container>
+        <div className="presentation-logs">
+          <PanelErrorBoundary name="The log view">
+            <LogMatrix large plain={logs !== 'full'} />
+          </PanelErrorBoundary>
+        </div>
+      </div>
+      {children}
+    </main>
+  )
+}
