@@ -8,6 +8,7 @@ import {
   playbackControls,
   readLeaderId,
   scenarioLinkAt,
+  scenarioWithServers,
 } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { expect, test } from '../support/test.ts'
@@ -16,7 +17,9 @@ import { expect, test } from '../support/test.ts'
 
 const side = (page: Page, name: 'As it is' | 'What if') => page.getByRole('region', { name, exact: true })
 const servers = (page: Page, name: 'As it is' | 'What if') =>
-  side(page, name).getByRole('button', { name: /^S\d,/ })
+  side(page, name)
+    .getByRole('region', { name: /^Cluster/ })
+    .getByRole('button', { name: /^S\d,/ })
 const labels = (page: Page, name: 'As it is' | 'What if') =>
   servers(page, name).evaluateAll((all) => all.map((one) => one.getAttribute('aria-label')))
 
@@ -29,6 +32,7 @@ const openWithLeader = async (page: Page) => {
 test('a what-if crash can be added, moved, applied and undone without affecting the original run', async ({
   page,
 }) => {
+  await page.setViewportSize({ width: 1280, height: 720 })
   await openWithLeader(page)
   const id = await readLeaderId(page)
   await page.getByRole('button', { name: 'What if…' }).click()
@@ -53,6 +57,7 @@ test('a what-if crash can be added, moved, applied and undone without affecting 
   await expect(side(page, 'As it is')).toContainText(`S${id} goes on leading`)
   await page.keyboard.press('Space')
 
+  await page.getByRole('button', { name: 'Timeline' }).click()
   const handle = page.getByRole('slider', { name: `When S${id} crashes` })
   await handle.press('Shift+ArrowLeft')
   await expect(side(page, 'What if')).toContainText(`S${id} crashes at 490.0 ms`)
@@ -73,6 +78,65 @@ test('a what-if crash can be added, moved, applied and undone without affecting 
   await expect(leaderButton(page)).toHaveAccessibleName(/term 2/)
   await page.keyboard.press('Control+z')
   await expect(leaderButton(page)).toHaveAccessibleName(new RegExp(`^S${id}, leader, term 1`))
+})
+
+test('both runs show their logs, and exactly the entries that differ are marked', async ({ page }) => {
+  await openApp(page, await scenarioLinkAt(scenarioWithServers(5, { clientRate: 20 }), 900))
+  const id = await readLeaderId(page)
+  await page.getByRole('button', { name: 'What if…' }).click()
+  await servers(page, 'What if')
+    .nth(id - 1)
+    .click()
+  await page.keyboard.press('x')
+  await page.keyboard.press('Space')
+  await expect(side(page, 'What if').getByRole('gridcell', { name: /term 2/ })).not.toHaveCount(0, {
+    timeout: 30_000,
+  })
+  await page.keyboard.press('Space')
+
+  const readCells = (name: 'As it is' | 'What if') =>
+    side(page, name)
+      .locator('.logs-cell')
+      .evaluateAll((cells) =>
+        cells.map((cell) => ({
+          entry: /^.*term \d+/.exec(cell.ariaLabel ?? '')?.[0],
+          isMarked: cell.ariaLabel?.endsWith('differs from the other run'),
+          index: Number(cell.ariaColIndex),
+        })),
+      )
+  await expect(async () => {
+    const [original, variant] = [await readCells('As it is'), await readCells('What if')]
+    // Each run renders a few more columns than are visible.
+    const first = Math.max(
+      ...[original, variant].map((cells) => Math.min(...cells.map(({ index }) => index))),
+    )
+    for (const [own, other] of [
+      [original, variant],
+      [variant, original],
+    ] as const) {
+      const visible = own.filter(({ index }) => index >= first)
+      const missing = visible.filter(({ entry }) => !other.some((cell) => cell.entry === entry))
+      expect(visible.filter(({ isMarked }) => isMarked)).toEqual(missing)
+      expect(missing.length).toBeGreaterThan(0)
+      expect(missing.length).toBeLessThan(visible.length)
+    }
+  }).toPass({ timeout: 10_000 })
+
+  const expectLogsInView = async () => {
+    for (const name of ['Logs, as it is', 'Logs, what if'])
+      await expect(page.getByRole('region', { name })).toBeInViewport({ ratio: 1 })
+  }
+  for (const viewport of [
+    { width: 1366, height: 650 },
+    { width: 1920, height: 1080 },
+    { width: 1280, height: 720 },
+  ]) {
+    await page.setViewportSize(viewport)
+    await expectLogsInView()
+  }
+  await page.keyboard.press('p')
+  await expectLogsInView()
+  await expect.poll(() => findTextSmallerThan(page, 19.9)).toEqual([])
 })
 
 test('Escape returns to the time at which the comparison started', async ({ page }) => {
@@ -98,7 +162,7 @@ test('two library scenarios play side by side, and a link opens both', async ({
   await page.getByRole('button', { name: /side by side: “A returning server causes trouble”/ }).click()
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('What if PreVote is on?')
   await page.getByRole('button', { name: 'Pause' }).click()
-  await page.getByRole('slider', { name: 'Simulated time' }).first().press('Home')
+  await page.keyboard.press('Home')
   await page.getByRole('button', { name: /^First difference/ }).click()
   await page.getByRole('button', { name: 'Share link' }).click()
   await expect(page.getByRole('status')).toContainText(['Link to both copied'])
@@ -164,10 +228,10 @@ test('a lesson step shows a comparison and then explains the outcome', async ({ 
   const stepPanel = page.getByRole('region', { name: 'This stop' })
   await stepPanel.getByRole('button', { name: 'Try it' }).click()
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('What if S2 crashes now, just as S1 did?')
-  await expect(side(page, 'What if').getByRole('button', { name: /^S4, leader/ })).toBeVisible({
+  await expect(side(page, 'What if').getByRole('button', { name: /^S4, leader, term/ })).toBeVisible({
     timeout: 30_000,
   })
-  await expect(side(page, 'As it is').getByRole('button', { name: /^S2, leader/ })).toBeVisible()
+  await expect(side(page, 'As it is').getByRole('button', { name: /^S2, leader, term/ })).toBeVisible()
   await page.getByRole('button', { name: 'Leave' }).click()
   await expect(stepPanel).toContainText('Another server becomes')
   await expect(stepPanel.getByRole('button', { name: 'Next' })).toBeVisible()

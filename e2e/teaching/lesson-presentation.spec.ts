@@ -108,7 +108,7 @@ test('two clicks compare runs with and without a message, and one key returns to
   const whatIf = page.getByRole('region', { name: 'What if', exact: true })
   await expect(whatIf).toContainText('is dropped')
   // Playback starts automatically.
-  await expect(whatIf.getByRole('button', { name: /^S3, leader/ })).toBeVisible({ timeout: 15_000 })
+  await expect(whatIf.getByRole('button', { name: /^S3, leader, term/ })).toBeVisible({ timeout: 15_000 })
   await page.keyboard.press('PageUp')
   await expect(heading(page)).toHaveText(/3 \/ 8$/)
   expect(await readStepText(page)).toBe(before)

@@ -25,7 +25,8 @@ interface ComparedServer {
     readonly matchIndex: LogIndex
     readonly vote: string
   }[]
-  /** The server's log entries, starting at `ComparedClusterState.firstLogIndex`. */
+  readonly lastIndex: LogIndex
+  /** A range of the server's log entries. It need not be the same range in both runs. */
   readonly entries: readonly LogEntry[]
 }
 
@@ -52,7 +53,6 @@ export type ServerDiffField = keyof typeof SERVER_FIELDS | 'presence'
 /** The state of one run at a point in time, as read by `diffClusterStates`. */
 export interface ComparedClusterState {
   readonly servers: readonly ComparedServer[]
-  readonly firstLogIndex: LogIndex
   readonly inFlightMessages: readonly InFlightMessage[]
   /** Directed links that are cut. */
   readonly cuts: readonly (readonly [ServerId, ServerId])[]
@@ -72,14 +72,13 @@ export interface ClusterStateDiff {
 /** Compares the servers, logs, in-flight messages and links of two runs at the same point in time. */
 export function diffClusterStates(a: ComparedClusterState, b: ComparedClusterState): ClusterStateDiff {
   const ids = [...new Set([...a.servers, ...b.servers].map(({ id }) => id))].sort((x, y) => x - y)
-  const first = Math.max(a.firstLogIndex, b.firstLogIndex)
   const findServer = ({ servers }: ComparedClusterState, id: ServerId) =>
     servers.find((server) => server.id === id)
   return {
     servers: ids
       .map((server) => ({ server, in: diffServers(findServer(a, server), findServer(b, server)) }))
       .filter((found) => found.in.length > 0),
-    entries: ids.flatMap((server) => diffEntries(findServer(a, server), findServer(b, server), first)),
+    entries: ids.flatMap((server) => diffEntries(findServer(a, server), findServer(b, server))),
     messages: [
       subtractMessages(a.inFlightMessages, b.inFlightMessages),
       subtractMessages(b.inFlightMessages, a.inFlightMessages),
@@ -115,13 +114,15 @@ function diffLinks(
 function diffEntries(
   a: ComparedServer | undefined,
   b: ComparedServer | undefined,
-  first: number,
 ): ClusterStateDiff['entries'] {
   if (a === undefined || b === undefined) return []
   const [keysA, keysB] = [entryKeysByIndex(a), entryKeysByIndex(b)]
   const indexes = [...new Set([...keysA.keys(), ...keysB.keys()])].sort((x, y) => x - y)
+  // An entry that is outside a run's range, or in its snapshot, cannot be compared.
+  const isKnown = (index: LogIndex) =>
+    (keysA.has(index) || index > a.lastIndex) && (keysB.has(index) || index > b.lastIndex)
   return indexes
-    .filter((index) => index >= first && keysA.get(index) !== keysB.get(index))
+    .filter((index) => isKnown(index) && keysA.get(index) !== keysB.get(index))
     .map((index) => ({ server: a.id, index }))
 }
 

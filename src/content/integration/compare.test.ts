@@ -29,7 +29,6 @@ function stateAt(setup: SimulationConfig, ms: number): ComparedClusterState {
   while (world.nextAt() <= millis(ms) && world.advance());
   const { hosts, network } = world
   return {
-    firstLogIndex: logIndex(1),
     inFlightMessages: network.inFlight.all(),
     cuts: world.ids().flatMap((from) =>
       world
@@ -43,6 +42,7 @@ function stateAt(setup: SimulationConfig, ms: number): ComparedClusterState {
       diskLatency: writing.latency,
       state: up ? 'up' : 'down',
       members: { voters: listVoters(currentConfiguration(server)), next: null },
+      lastIndex: lastIndex(server.log),
       entries: entriesBetween(server.log, logIndex(1), lastIndex(server.log)),
     })),
   }
@@ -64,6 +64,14 @@ describe('comparing two runs at the same time', () => {
     const [original, variant] = [stateAt(DEFAULT_SCENARIO, 500), stateAt(withScript(crash(1, 500)), 500)]
     expect(diffClusterStates(original, variant).servers).toEqual([{ server: 1, in: ['state'] }])
     expect(diffClusterStates(original, variant).entries).toEqual([])
+  })
+
+  test('does not take an entry outside one run’s range for a difference', () => {
+    const busy = { ...DEFAULT_SCENARIO, settings: { ...DEFAULT_SCENARIO.settings, clientRate: 20 } }
+    const whole = stateAt(busy, 900)
+    const servers = whole.servers.map((server) => ({ ...server, entries: server.entries.slice(2, 4) }))
+    expect(whole.servers[0]?.lastIndex).toBeGreaterThan(4)
+    expect(diffClusterStates(whole, { ...whole, servers }).entries).toEqual([])
   })
 
   test('lists links that are cut in only one run', () => {

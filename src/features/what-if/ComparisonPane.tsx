@@ -1,31 +1,46 @@
 import { Network, Scale, Scissors, Terminal, Undo2, Users } from 'lucide-react'
-import { useCallback, useMemo } from 'react'
+import { useCallback, useMemo, useRef } from 'react'
+import { useStore } from 'zustand'
+import type { ClusterStateDiff } from '../../analysis/compare/state-diff.ts'
+import type { RunState } from '../../engine/client/run/state.ts'
 import { getScenarioForExport } from '../../engine/client/run/view-state.ts'
+import { isPresenting, useUiState } from '../../services/ui-state/ui-store.ts'
+import { LogMatrix } from '../../ui/cluster/logs/LogMatrix.tsx'
+import type { LogScrollPosition } from '../../ui/cluster/logs/use-log-scroll.ts'
 import { ClusterStage } from '../../ui/cluster/stage/ClusterStage.tsx'
-import type { StageLayout } from '../../ui/cluster/stage/layout/stage-layout.ts'
+import { presentationMinFontSize, type StageLayout } from '../../ui/cluster/stage/layout/stage-layout.ts'
 import { Timeline } from '../../ui/cluster/timeline/Timeline.tsx'
 import { Button } from '../../ui/components/Button.tsx'
 import { CommandButton } from '../../ui/components/CommandButton.tsx'
 import { PanelErrorBoundary } from '../../ui/errors/boundaries.tsx'
 import type { FeatureSlotProps } from '../../ui/extensions/registry.ts'
-import { useMediaQuery } from '../../ui/hooks/browser.ts'
+import { useElementSize } from '../../ui/hooks/browser.ts'
 import { useRunState } from '../../ui/hooks/run-context.ts'
-import { useComparedRunOutcomeText, useRunComparison, useWhatIfChangeSummary } from './hooks.ts'
+import {
+  useComparedRunOutcomeText,
+  useRunComparison,
+  useRunDifferences,
+  useWhatIfChangeSummary,
+} from './hooks.ts'
 import { StageDifferenceMarkers } from './StageDifferenceMarkers.tsx'
 import { discardWhatIfScenario, keepWhatIfScenario } from './state/actions.ts'
 import { InterventionDragHandles, TimelineDifferenceMarkers } from './timeline-overlays.tsx'
 
-/** Shows the cluster, timeline and outcome of the original run (`side` 0) or the what-if run (`side` 1). */
-export function ComparisonPane({
-  side,
-  onExplore,
-}: { side: 0 | 1 } & Pick<FeatureSlotProps['comparisonView'], 'onExplore'>) {
+interface Props extends Pick<FeatureSlotProps['comparisonView'], 'onExplore'> {
+  /** 0 for the original run, 1 for the what-if run. */
+  readonly side: 0 | 1
+  /** What to show below the stage. */
+  readonly shows: 'logs' | 'timeline' | 'both'
+  /** The scroll position that the logs of both runs share. */
+  readonly logPosition: LogScrollPosition
+}
+
+/** Shows the cluster, logs, timeline and outcome of one of the two compared runs. */
+export function ComparisonPane({ side, shows, logPosition, onExplore }: Props) {
   const comparison = useRunComparison()
   const isVariant = side === 1
   const name = isVariant ? 'What if' : 'As it is'
   const { text, originalText } = useWhatIfChangeSummary()
-  // The breakpoint at which what-if.css stacks the two runs.
-  const isNarrow = useMediaQuery('(max-width: 640px), (max-width: 900px) and (orientation: portrait)')
   const marks = useCallback(
     (layout: StageLayout) => <StageDifferenceMarkers layout={layout} side={side} />,
     [side],
@@ -69,21 +84,59 @@ export function ComparisonPane({
       <div className="what-if-stage">
         <ClusterStage sideBySide={sideBySide} />
       </div>
-      {/* Narrow screens show only the variant's timeline, which has the drag handles. */}
-      {(isVariant || !isNarrow) && (
-        <div className="what-if-time">
-          <PanelErrorBoundary name="The timeline">
-            <Timeline label={`Timeline, ${name.toLowerCase()}`}>
-              <TimelineDifferenceMarkers />
-              {isVariant && <InterventionDragHandles />}
-            </Timeline>
+      <div className="what-if-history">
+        {shows !== 'timeline' && (
+          <PanelErrorBoundary name="The log view">
+            <ComparedLogs label={`Logs, ${name.toLowerCase()}`} position={logPosition} />
           </PanelErrorBoundary>
-        </div>
-      )}
+        )}
+        {shows !== 'logs' && (
+          <div className="what-if-time">
+            <PanelErrorBoundary name="The timeline">
+              <Timeline label={`Timeline, ${name.toLowerCase()}`}>
+                <TimelineDifferenceMarkers />
+                {isVariant && <InterventionDragHandles />}
+              </Timeline>
+            </PanelErrorBoundary>
+          </div>
+        )}
+      </div>
       <OutcomeCaption side={side} />
     </section>
   )
 }
+
+/** One run's logs, aligned with those of the other run, with the entries that differ from it marked. */
+function ComparedLogs({ label, position }: { label: string; position: LogScrollPosition }) {
+  const { original, variant } = useRunComparison()
+  const presenting = useUiState(isPresenting)
+  const longest = Math.max(useStore(original.state, longestLog), useStore(variant.state, longestLog))
+  // Serialized, because the difference object also changes with every message.
+  const entries = useRunDifferences(({ now }) => JSON.stringify(now.entries))
+  const differences = useMemo(
+    () =>
+      (JSON.parse(entries) as ClusterStateDiff['entries']).map(
+        (entry) => ({ kind: 'entry', ...entry }) as const,
+      ),
+    [entries],
+  )
+  const box = useRef<HTMLDivElement>(null)
+  // The font size of present mode depends on the size of the window.
+  useElementSize(box, {})
+  const minFontSize = presenting ? presentationMinFontSize() : null
+  return (
+    <div className="what-if-logs" ref={box}>
+      <LogMatrix
+        plain
+        large={presenting}
+        comparison={{ label, differences, longest, position, minFontSize }}
+      />
+    </div>
+  )
+}
+
+const longestLog = ({ frame }: RunState): number =>
+  Math.max(0, ...(frame?.servers ?? []).map(({ lastIndex }) => lastIndex))
 
 /**
  * The `[headline, detail]` captions of the original and what-if panes, shown until the user makes a change.

@@ -1,4 +1,5 @@
-import { ChevronLeft, ChevronRight, Pause, Play, Undo2, X } from 'lucide-react'
+import { ChartGantt, ChevronLeft, ChevronRight, Pause, Play, Undo2, X } from 'lucide-react'
+import { type PropsWithChildren, useState } from 'react'
 import { useStore } from 'zustand'
 import { togglePlayback } from '../../services/actions/playback.ts'
 import { createPresentationKeyBindings, type ViewCommandHandler } from '../../services/commands/command.ts'
@@ -11,8 +12,10 @@ import { SimulationClock } from '../../ui/components/SimulationClock.tsx'
 import { ToastRegion } from '../../ui/components/ToastRegion.tsx'
 import { getShortcutHint } from '../../ui/extensions/command-table.ts'
 import { FeatureSlot, type FeatureSlotProps } from '../../ui/extensions/registry.ts'
+import { useMediaQuery } from '../../ui/hooks/browser.ts'
 import { RunContext, useRunState } from '../../ui/hooks/run-context.ts'
 import { useKeyboardCommands } from '../../ui/keyboard/use-keyboard-commands.ts'
+import { usePresentationZoom } from '../../ui/presentation/hooks.ts'
 import { PresentationBlackout } from '../../ui/presentation/PresentationControls.tsx'
 import { ActiveDialog } from '../../ui/workspace/Workspace.tsx'
 import { ComparisonPane } from './ComparisonPane.tsx'
@@ -51,16 +54,34 @@ function ComparisonLayout({ onExplore }: Pick<Props, 'onExplore'>) {
   const presenting = useUiState(isPresenting)
   const isBlank = useUiState(isScreenBlank)
   useKeyboardCommands({ target: comparison.variant, bindings: comparisonBindings(comparison) })
+  usePresentationZoom()
+  const logPosition = useState<number | 'head'>('head')
+  const hasRoomForBoth = useMediaQuery('(min-width: 901px) and (min-height: 860px)') && !presenting
+  const [prefersTimeline, setPrefersTimeline] = useState(false)
+  const shows = hasRoomForBoth ? 'both' : prefersTimeline ? 'timeline' : 'logs'
   return (
     <div className={presenting ? 'what-if presenting presentation' : 'what-if'}>
       <ComparisonHeader />
-      <main className="what-if-sides" data-side-dialog-container>
-        <ComparisonPane side={0} onExplore={onExplore} />
+      <main className="what-if-sides">
+        <ComparisonPane side={0} shows={shows} logPosition={logPosition} onExplore={onExplore} />
         <RunContext value={comparison.variant}>
-          <ComparisonPane side={1} onExplore={onExplore} />
+          <ComparisonPane side={1} shows={shows} logPosition={logPosition} onExplore={onExplore} />
         </RunContext>
+        <div className="what-if-drawer" data-side-dialog-container />
       </main>
-      <ComparisonFooter />
+      <ComparisonFooter>
+        {!hasRoomForBoth && (
+          <Button
+            variant="quiet"
+            className="what-if-timeline-toggle"
+            title="Show the timelines instead of the logs"
+            aria-pressed={prefersTimeline}
+            onClick={() => setPrefersTimeline(!prefersTimeline)}
+          >
+            <ChartGantt aria-hidden="true" /> <span>Timeline</span>
+          </Button>
+        )}
+      </ComparisonFooter>
       <RunContext value={comparison.variant}>
         <ActiveDialog />
       </RunContext>
@@ -102,7 +123,7 @@ function ComparisonHeader() {
 }
 
 /** The playback controls shared by the original and what-if runs. */
-function ComparisonFooter() {
+function ComparisonFooter({ children }: PropsWithChildren) {
   const comparison = useRunComparison()
   const { original } = comparison
   const playing = useRunState((state) => state.playing)
@@ -136,8 +157,9 @@ function ComparisonFooter() {
         <SimulationClock run={comparison.original} />
       </div>
       <p className="what-if-note">
-        Both runs share a clock and a random seed, so only your change sets them apart.
+        Both runs use the same clock and random seed. Log entries that differ are outlined.
       </p>
+      {children}
       <DifferenceButtons />
     </section>
   )

@@ -1,7 +1,8 @@
 import { Crown } from 'lucide-react'
-import { type CSSProperties, memo, type PointerEvent, type ReactNode, useEffect, useRef } from 'react'
+import { type CSSProperties, memo, type PointerEvent, type ReactNode, useEffect, useId, useRef } from 'react'
 import { listLeaders } from '../../../analysis/queries/cluster.ts'
 import { logIndex } from '../../../core/base/ids.ts'
+import type { HighlightTarget } from '../../../core/scenario/tour-step.ts'
 import type { Frame, PeerViewModel, ServerViewModel } from '../../../engine/protocol/protocol.ts'
 import { selectAndOpenSidePanel } from '../../../services/selection/selection.ts'
 import { Button } from '../../components/Button.tsx'
@@ -20,6 +21,7 @@ import {
 } from './cell-navigation.ts'
 import { LogRow } from './LogRow.tsx'
 import {
+  computeComparedLogMatrixSizes,
   computeFittedLogMatrixSizes,
   computeLogMatrixSizes,
   countLogColumns,
@@ -29,7 +31,7 @@ import {
   logSizesToCssVariables,
   PRESENTATION_LOG_COLUMNS,
 } from './sizes.ts'
-import { type LogScrollState, useLogScroll } from './use-log-scroll.ts'
+import { type LogScrollPosition, type LogScrollState, useLogScroll } from './use-log-scroll.ts'
 import './log-matrix.css'
 import './large.css'
 import './single-line.css'
@@ -39,14 +41,29 @@ interface Props {
   readonly large?: boolean
   /** Whether to simplify the log table for lessons: no scrolling and no index markers. */
   readonly plain?: boolean
+  /** Set if these are the logs of one of two runs that are shown side by side. */
+  readonly comparison?: LogComparison | undefined
+}
+
+/** How the logs of one run relate to those of the run beside it. */
+interface LogComparison {
+  /** The accessible name of this run's logs. */
+  readonly label: string
+  /** The entries that the other run does not have. They are marked in place of the caption's entries. */
+  readonly differences: readonly HighlightTarget[]
+  /** The length of the longest log in either run. With a shared `position`, it keeps their columns aligned. */
+  readonly longest: number
+  readonly position: LogScrollPosition
+  /** The minimum font size in present mode, in CSS pixels, or `null` outside it. */
+  readonly minFontSize: number | null
 }
 
 /** Shows all logs with a row per server and a column per index, as in Figure 7 of the Raft paper. */
-export function LogMatrix({ large = false, plain = false }: Props) {
+export function LogMatrix({ large = false, plain = false, comparison }: Props) {
   const isWaiting = useRunState(({ frame }) => frame === null)
   return (
-    <section className={large ? 'logs large' : 'logs'} aria-labelledby="logs-title">
-      {isWaiting ? <LoadingState /> : <Matrix large={large} plain={plain} />}
+    <section className={large ? 'logs large' : 'logs'} aria-label={comparison?.label ?? 'Logs'}>
+      {isWaiting ? <LoadingState /> : <Matrix large={large} plain={plain} comparison={comparison} />}
     </section>
   )
 }
@@ -65,7 +82,7 @@ const NOTE = 'colour is the term; filled is committed'
 function Heading({ children }: { children?: ReactNode }) {
   return (
     <div className="logs-header">
-      <h2 id="logs-title">Logs</h2>
+      <h2>Logs</h2>
       <span className="logs-note" title={NOTE}>
         {NOTE}
       </span>
@@ -93,7 +110,7 @@ function MarkerLegend({ isPipelined }: { isPipelined: boolean }) {
 const gridAttributes = (active: string | undefined) =>
   ({ role: 'grid', tabIndex: 0, 'aria-activedescendant': active }) as const
 
-function Matrix({ large, plain }: Required<Props>) {
+function Matrix({ large, plain, comparison }: Required<Props>) {
   const run = useRun()
   const servers = useRunState(useServersSelectorIgnoringTimers())
   const isPipelined = useRunState(({ frame }) => frame !== null && frame.settings.pipeline > 0)
@@ -104,11 +121,12 @@ function Matrix({ large, plain }: Required<Props>) {
   const selected = useRunState(({ selection }) => (selection?.kind === 'server' ? selection.server : 0))
   const isShortWindow = useMediaQuery('(max-height: 760px) and (min-width: 901px)')
   const hasInitialLogs = useRunState(({ scenario }) => scenario.initial !== null)
-  const longest = Math.max(...servers.map((server) => server.lastIndex))
+  const longest = Math.max(comparison?.longest ?? 0, ...servers.map((server) => server.lastIndex))
   // When presenting a scenario that starts with long logs, show only the terms.
   const termsOnly = large && hasInitialLogs && longest >= PRESENTATION_LOG_COLUMNS
-  const sizes =
-    plain && !large
+  const sizes = comparison
+    ? computeComparedLogMatrixSizes(width, servers.length, comparison.minFontSize)
+    : plain && !large
       ? computeFittedLogMatrixSizes(width, servers.length, longest, isShortWindow)
       : {
           ...computeLogMatrixSizes(width, servers.length, { large, terms: termsOnly, isShortWindow }),
@@ -117,7 +135,13 @@ function Matrix({ large, plain }: Required<Props>) {
   const visible = countVisibleLogColumns(width, sizes)
   const columns = countLogColumns(longest, width, sizes)
   const total = sizes.nameWidth + columns * sizes.columnWidth
-  const scroll = useLogScroll(view, track, sizes.columnWidth, Math.max(0, total - width))
+  const scroll = useLogScroll(
+    view,
+    track,
+    sizes.columnWidth,
+    Math.max(0, total - width),
+    comparison?.position,
+  )
   const { isAtHead } = scroll
   const firstShown = Math.floor(scroll.left / sizes.columnWidth) + 1
   const leader = latestLeader(servers)
@@ -136,6 +160,7 @@ function Matrix({ large, plain }: Required<Props>) {
     if (start < at || end > at) scroll.scrollTo(start < at ? start : end)
   }
   const highlights = useHighlightTargets()
+  const idPrefix = useId()
   const { active, activeCellId, onKey } = useLogKeyboardNavigation(servers, firstShown, reveal)
   return (
     <>
@@ -170,8 +195,8 @@ function Matrix({ large, plain }: Required<Props>) {
           <table
             className={longest === 0 ? 'logs-grid empty' : 'logs-grid'}
             ref={track}
-            {...gridAttributes(activeCellId)}
-            aria-labelledby="logs-title"
+            {...gridAttributes(activeCellId && idPrefix + activeCellId)}
+            aria-label={comparison?.label ?? 'Logs'}
             aria-rowcount={servers.length + 1}
             aria-colcount={columns}
             style={{
@@ -207,7 +232,9 @@ function Matrix({ large, plain }: Required<Props>) {
                   left={(firstShown - 1) * sizes.columnWidth}
                   visible={visible}
                   active={active?.server === server.id ? active.index : null}
-                  highlighted={serializeHighlightedEntries(highlights, server.id)}
+                  highlighted={serializeHighlightedEntries(comparison?.differences ?? highlights, server.id)}
+                  highlightLabel={comparison ? ', differs from the other run' : ''}
+                  idPrefix={idPrefix}
                 />
               ))}
             </tbody>

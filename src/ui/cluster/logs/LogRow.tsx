@@ -29,6 +29,10 @@ export interface LogRowProps {
   readonly active: number | null
   /** Space-separated log indexes to highlight. */
   readonly highlighted: string
+  /** Text to append to the accessible name of a highlighted cell. */
+  readonly highlightLabel: string
+  /** Keeps the DOM IDs of the cells unique on a page with two log matrices. */
+  readonly idPrefix: string
 }
 
 /** One server's row in the log matrix. */
@@ -79,6 +83,8 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
           isSingleLine={isSingleLine}
           isActive={active === entry.index}
           isHighlighted={highlightedIndexes.includes(entry.index)}
+          highlightLabel={props.highlightLabel}
+          idPrefix={props.idPrefix}
         />
       ))}
       {commitIndex > 0 && <IndexMarker kind="commit" x={commitIndex * columnWidth} />}
@@ -174,7 +180,7 @@ function abbreviateConfiguration(text: string, isSingleLine: boolean): string {
   return isSingleLine ? text : 'members'
 }
 
-interface CellProps {
+interface CellProps extends Pick<LogRowProps, 'highlightLabel' | 'idPrefix'> {
   readonly server: number
   readonly index: number
   readonly term: number
@@ -204,11 +210,11 @@ const Cell = memo(function Cell(props: CellProps) {
     isHighlighted,
   } = props
   const shown = kind === 'Configuration' ? abbreviateConfiguration(text, isSingleLine) : text
-  const label = `${formatServerName(server)}, entry ${index}: ${PAYLOAD_PREFIXES[kind] ?? ''}${text}, term ${term || 'unknown'}, ${STATUS_LABELS[status]}${isWritten ? '' : ', not on its disk yet'}`
+  const label = `${formatServerName(server)}, entry ${index}: ${PAYLOAD_PREFIXES[kind] ?? ''}${text}, term ${term || 'unknown'}, ${STATUS_LABELS[status]}${isWritten ? '' : ', not on its disk yet'}${isHighlighted ? props.highlightLabel : ''}`
   return (
     <td
       className={`logs-cell ${status}${text.length > MAX_UNCLIPPED_CHARS ? ' long' : ''}${isWritten ? '' : ' unwritten'}${kind in PAYLOAD_PREFIXES ? ' internal' : ''}${isActive ? ' active' : ''}${isHighlighted ? ' highlighted' : ''}`}
-      id={logCellElementId(server, index)}
+      id={props.idPrefix + logCellElementId(server, index)}
       aria-colindex={index}
       aria-label={label}
       title={label}
@@ -239,7 +245,7 @@ const IndexMarker = memo(function IndexMarker({
   return <td className={`logs-mark ${kind}`} style={logCellOffsetStyle(x)} aria-hidden="true" />
 })
 
-interface SnapshotCellsProps {
+interface SnapshotCellsProps extends Pick<LogRowProps, 'idPrefix'> {
   readonly server: ServerViewModel
   /** The width of a log column, in CSS pixels. */
   readonly columnWidth: number
@@ -287,6 +293,7 @@ function SnapshotCell({
   left,
   visible,
   active,
+  idPrefix,
 }: SnapshotCellsProps & { snapshot: NonNullable<ServerViewModel['snapshot']> }) {
   const { lastIncludedIndex: last, lastIncludedTerm: term, bytes } = snapshot
   const from = Math.max(0, left - SNAPSHOT_OVERSCAN_COLUMNS * columnWidth)
@@ -296,7 +303,7 @@ function SnapshotCell({
   return (
     <td
       className={active === last ? 'logs-snapshot active' : 'logs-snapshot'}
-      id={logCellElementId(server.id, last)}
+      id={idPrefix + logCellElementId(server.id, last)}
       aria-colindex={last}
       aria-label={label}
       title={label}

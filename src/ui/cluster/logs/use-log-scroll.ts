@@ -10,14 +10,17 @@ const MIN_ANIMATION_GAP_MS = 250
  * pixels.
  * @param view The viewport.
  * @param track The content that moves inside the viewport.
+ * @param shared The position of several matrices that scroll together.
  */
 export function useLogScroll(
   view: RefObject<HTMLElement | null>,
   track: RefObject<HTMLElement | null>,
   columnWidth: number,
   maxLeft: number,
+  shared?: LogScrollPosition,
 ): LogScrollState {
-  const [position, setPosition] = useState<number | 'head'>('head')
+  const own = useState<number | 'head'>('head')
+  const [position, setPosition] = shared ?? own
   const isAtHead = position === 'head'
   const left = isAtHead ? maxLeft : Math.min(position, maxLeft)
   const scrollTo = (wanted: number) => {
@@ -50,6 +53,9 @@ export function useLogScroll(
   }, [view])
   return scroll
 }
+
+/** A scroll offset in CSS pixels, or `head` to follow new entries, with its setter. */
+export type LogScrollPosition = readonly [number | 'head', (position: number | 'head') => void]
 
 /** The distance that a pressed pointer must move to count as a drag instead of a click. */
 const DRAG_THRESHOLD_PX = 4
