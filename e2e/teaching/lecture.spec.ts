@@ -104,7 +104,7 @@ test('a lecture of three lessons and two saved scenarios can be created and pres
     await page.reload()
     await waitForStepText(page)
     expect(await readStepText(page)).toBe(before)
-    await speaker.getByRole('button', { name: /Next|Answer/ }).click()
+    await speaker.getByRole('button', { name: /^(Next|Show the answer)$/ }).click()
     await expect.poll(() => readStepText(page)).not.toBe(before)
   })
 

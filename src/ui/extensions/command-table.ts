@@ -36,6 +36,17 @@ export function activateViewCommandOverrides(scope: ViewCommandOverrides): () =>
   }
 }
 
+/** Lists the commands that work in the current view, once each, and whether they can run now. */
+export function listUiCommandStates(run: Run): (Pick<UiCommand, 'id' | 'label'> & { isEnabled: boolean })[] {
+  const table = listUiCommands()
+  const available = resolveUiCommandsForView(table, activeScope)
+  return table.flatMap(({ id, label }) => {
+    const handlers = available.filter((command) => command.id === id)
+    const isEnabled = handlers.some(({ enabled }) => enabled?.(run) ?? true)
+    return handlers.length === 0 ? [] : [{ id, label, isEnabled }]
+  })
+}
+
 /** Runs a UI command, preferring the current view's override. Does nothing if the command is disabled. */
 export function executeUiCommand(run: Run, id: UiCommandId): void {
   runFirstEnabled(run, (command) => command.id === id)

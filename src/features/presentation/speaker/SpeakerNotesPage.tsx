@@ -4,12 +4,14 @@ import type { Scenario } from '../../../core/scenario/scenario.ts'
 import { Run } from '../../../engine/client/run/run.ts'
 import { pausePlayback } from '../../../services/actions/playback.ts'
 import type { UiCommandId } from '../../../services/commands/command.ts'
+import { LogMatrix } from '../../../ui/cluster/logs/LogMatrix.tsx'
 import { ClusterStage } from '../../../ui/cluster/stage/ClusterStage.tsx'
+import { Button } from '../../../ui/components/Button.tsx'
 import { CommandButton } from '../../../ui/components/CommandButton.tsx'
 import { ToastRegion } from '../../../ui/components/ToastRegion.tsx'
+import { PanelErrorBoundary } from '../../../ui/errors/boundaries.tsx'
 import { RunContext } from '../../../ui/hooks/run-context.ts'
 import { useKeyboardCommands } from '../../../ui/keyboard/use-keyboard-commands.ts'
-import { TourMarkupText } from '../../../ui/tour/TourStepContent.tsx'
 import { DialogAndFileDropOverlays } from '../../../ui/workspace/Workspace.tsx'
 import {
   openSpeakerWindowChannel,
@@ -17,14 +19,16 @@ import {
   type PresenterCommand,
   type SpeakerWindowChannel,
 } from './channel.ts'
+import { runsInSpeakerWindow, SpeakerCommands } from './SpeakerCommands.tsx'
+import { SpeakerNotes } from './SpeakerNotes.tsx'
 import './speaker.css'
 
 /** How long the speaker window waits for a status message before it treats the presentation as closed. */
 const DISCONNECT_TIMEOUT_MS = 4000
 
 /**
- * The speaker window: mirrors the audience window, shows notes and the next step, and controls the
- * presentation.
+ * The speaker window: mirrors the cluster and its logs, shows notes, answers and the next step, and controls
+ * the presentation.
  */
 export function SpeakerNotesPage({ presentationId }: { presentationId: string }) {
   const [run, setRun] = useState<Run | null>(null)
@@ -53,14 +57,22 @@ export function SpeakerNotesPage({ presentationId }: { presentationId: string })
   if (status === null) return <Disconnected />
   return (
     <RunContext value={run}>
-      <div className="speaker" data-side-dialog-container>
-        <main className="speaker-stage">
-          <ClusterStage />
+      <div className="speaker">
+        <main className="speaker-cluster">
+          <div className="speaker-stage">
+            <ClusterStage />
+          </div>
+          <PanelErrorBoundary name="The log view">
+            <LogMatrix />
+          </PanelErrorBoundary>
         </main>
-        <aside className="speaker-side" aria-label="Notes">
-          <SpeakerClock />
-          <SpeakerNotes status={status} />
-        </aside>
+        <div className="speaker-side" data-side-dialog-container>
+          <aside className="speaker-notes" aria-label="Notes">
+            <SpeakerClock />
+            <SpeakerNotes status={status} />
+          </aside>
+          <SpeakerCommands commands={status.commands} />
+        </div>
         <SpeakerControls status={status} send={channel.send} />
         <ToastRegion />
         <DialogAndFileDropOverlays />
@@ -74,33 +86,6 @@ const Disconnected = () => (
     <h1>The lecture is not open</h1>
     <p>This window shows notes and the next stop while the lecture runs in another window of this browser.</p>
   </main>
-)
-
-/** Shows the presenter's private notes and the text of the current and next tour steps. */
-const SpeakerNotes = ({
-  status: { title, notes, text, question, next, isSuspended },
-}: {
-  status: PresentationStatus
-}) => (
-  <div className="prompter">
-    <h1>{title}</h1>
-    {notes !== '' && <p className="prompter-notes">{notes}</p>}
-    <section aria-label="Now">
-      <h2>Now</h2>
-      {isSuspended ? (
-        <p>You are trying something. “Back” returns to the lecture.</p>
-      ) : (
-        <p>
-          <TourMarkupText text={text} />
-        </p>
-      )}
-      {!isSuspended && question !== '' && <p className="prompter-question">{question}</p>}
-    </section>
-    <section aria-label="Next">
-      <h2>Next</h2>
-      <p>{next === '' ? 'This is the last stop.' : <TourMarkupText text={next} />}</p>
-    </section>
-  </div>
 )
 
 const SECOND_MS = 1000
@@ -138,44 +123,46 @@ function SpeakerControls({
   status: PresentationStatus
   send: (command: PresenterCommand) => void
 }) {
-  // These run in the audience's window. All other commands act on the cluster in this one.
   const remote = (id: UiCommandId) => ({ id, run: () => send({ kind: 'command', id }) })
   useKeyboardCommands({
     bindings: [
       { ...remote('presentation.next'), keys: ['PageDown', 'ArrowRight', 'Shift+ArrowRight', 'Space'] },
       { ...remote('presentation.back'), keys: ['PageUp', 'ArrowLeft', 'Shift+ArrowLeft'] },
-      remote('presentation.blank'),
+      ...status.commands.filter(({ id }) => !runsInSpeakerWindow(id)).map(({ id }) => remote(id)),
     ],
   })
-  const { stepNumber, stepCount, isBlank, isSuspended, isAnswerRevealed, question } = status
+  const { stepNumber, stepCount, isBlank, isSuspended, isAnswerRevealed, question, hasDialog } = status
+  const hasOpenQuestion = question !== null && question.kind !== 'do' && !isAnswerRevealed && !isSuspended
   return (
     <footer className="speaker-controls">
       <CommandButton command="presentation.back">
         <ChevronLeft aria-hidden="true" /> {isSuspended ? 'Back to the lecture' : 'Back'}
       </CommandButton>
       <CommandButton command="presentation.next" variant="primary">
-        {question !== '' && !isAnswerRevealed && !isSuspended ? 'Answer' : 'Next'}{' '}
-        <ChevronRight aria-hidden="true" />
+        {hasOpenQuestion ? 'Show the answer' : 'Next'} <ChevronRight aria-hidden="true" />
       </CommandButton>
       <CommandButton command="presentation.blank" aria-pressed={isBlank}>
         <MonitorOff aria-hidden="true" /> Blank the screen
       </CommandButton>
-      <label>
-        Stop{' '}
-        <select
-          value={stepNumber}
-          onChange={({ currentTarget }) =>
-            send({ kind: 'goToStep', stepNumber: Number(currentTarget.value) })
-          }
-        >
-          {Array.from({ length: stepCount }, (_, i) => (
-            <option key={i} value={i + 1}>
-              {i + 1}
-            </option>
-          ))}
-        </select>{' '}
-        of {stepCount}
-      </label>
+      {hasDialog && <Button onClick={() => send({ kind: 'closeDialog' })}>Close the projected dialog</Button>}
+      {stepCount > 0 && (
+        <label>
+          Stop{' '}
+          <select
+            value={stepNumber}
+            onChange={({ currentTarget }) =>
+              send({ kind: 'goToStep', stepNumber: Number(currentTarget.value) })
+            }
+          >
+            {Array.from({ length: stepCount }, (_, i) => (
+              <option key={i} value={i + 1}>
+                {i + 1}
+              </option>
+            ))}
+          </select>{' '}
+          of {stepCount}
+        </label>
+      )}
     </footer>
   )
 }

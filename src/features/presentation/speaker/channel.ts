@@ -1,4 +1,5 @@
 import type { Scenario } from '../../../core/scenario/scenario.ts'
+import type { TourQuestion } from '../../../core/scenario/tour-step.ts'
 import type { EditOperation } from '../../../engine/client/run/edit-history.ts'
 import type { Position } from '../../../engine/protocol/protocol.ts'
 import type { UiCommandId } from '../../../services/commands/command.ts'
@@ -17,7 +18,9 @@ export interface PresentationStatus {
   readonly stepCount: number
   /** The text of the current tour step. */
   readonly text: string
-  readonly question: string
+  readonly question: TourQuestion | null
+  /** The position that the current tour step shows, or `null` without a tour. */
+  readonly stepPosition: Position | null
   readonly isAnswerRevealed: boolean
   readonly notes: string
   /**
@@ -28,6 +31,13 @@ export interface PresentationStatus {
   /** Whether the presenter has left the tour to experiment. */
   readonly isSuspended: boolean
   readonly isBlank: boolean
+  readonly hasDialog: boolean
+  /** The commands that work in the audience window. */
+  readonly commands: readonly {
+    readonly id: UiCommandId
+    readonly label: string
+    readonly isEnabled: boolean
+  }[]
 }
 
 /** The message that the audience window sends on connecting. An open speaker window replies with `hello`. */
@@ -37,6 +47,7 @@ type Ping = 'ping'
 export type PresenterCommand =
   | { readonly kind: 'hello' }
   | { readonly kind: 'command'; readonly id: UiCommandId }
+  | { readonly kind: 'closeDialog' }
   | { readonly kind: 'goToStep'; readonly stepNumber: number }
   /** A scenario edit made in the speaker window, to be repeated in the audience window. */
   | { readonly kind: 'edit'; readonly step: EditOperation }

@@ -6,12 +6,13 @@ import { speakerWindowUrlFragment } from '../../../services/routing/routes.ts'
 import { createSafeStorage } from '../../../services/storage/safe-storage.ts'
 import {
   getCurrentTourPart,
+  getTourStepPosition,
   getTourStore,
   isTourSuspended,
   jumpToTourStep,
 } from '../../../services/tour/tour.ts'
-import { activeComparison, isScreenBlank } from '../../../services/ui-state/ui-store.ts'
-import { executeUiCommand } from '../../../ui/extensions/command-table.ts'
+import { activeComparison, closeDialog, isScreenBlank, uiStore } from '../../../services/ui-state/ui-store.ts'
+import { executeUiCommand, listUiCommandStates } from '../../../ui/extensions/command-table.ts'
 import { useRun } from '../../../ui/hooks/run-context.ts'
 import { openSpeakerWindowChannel, type PresentationStatus } from './channel.ts'
 
@@ -46,7 +47,7 @@ export const openSpeakerWindow = (): boolean =>
   window.open(
     speakerWindowUrlFragment(getPresentationId()),
     'whitewater-speaker',
-    'popup,width=1180,height=760',
+    'popup,width=1280,height=800',
   ) !== null
 
 /** How often to check for a changed presentation status to send to the speaker window. */
@@ -78,6 +79,7 @@ function connectSpeakerWindow(run: Run, onConnect: () => void): () => void {
       lastSent = { key: '', at: 0, scenario: null }
       onConnect()
     } else if (command.kind === 'command') executeUiCommand(run, command.id)
+    else if (command.kind === 'closeDialog') closeDialog()
     else if (command.kind === 'goToStep') void jumpToTourStep(run, command.stepNumber - 1)
     else replayEditOperation(run, command.step)
     publish()
@@ -94,7 +96,8 @@ function connectSpeakerWindow(run: Run, onConnect: () => void): () => void {
 function getStatus(run: Run, position: PresentationStatus['position']): Omit<PresentationStatus, 'scenario'> {
   const tour = getTourStore(run).getState()
   const { entries, index, isAnswerRevealed } = tour
-  const { text = '', question = null, notes = '' } = entries[index]?.step ?? {}
+  const step = entries[index]?.step
+  const { text = '', question = null, notes = '' } = step ?? {}
   const part = getCurrentTourPart(tour)
   const next = entries[index + 1]
   return {
@@ -103,11 +106,14 @@ function getStatus(run: Run, position: PresentationStatus['position']): Omit<Pre
     stepNumber: index + 1,
     stepCount: entries.length,
     text,
-    question: question === null || question.kind === 'do' ? '' : question.text,
+    question,
+    stepPosition: step === undefined ? null : getTourStepPosition(step),
     isAnswerRevealed,
     notes: [part.notes, notes].filter(Boolean).join('\n\n'),
     next: next === undefined ? '' : next.part === part ? next.step.text : `**${next.part.title}**`,
     isSuspended: isTourSuspended(run, tour) || activeComparison() !== null,
     isBlank: isScreenBlank(),
+    hasDialog: uiStore.getState().dialog !== null,
+    commands: listUiCommandStates(run),
   }
 }

@@ -1,0 +1,71 @@
+import type { Page } from '@playwright/test'
+import {
+  expectPaused,
+  logGrid,
+  openApp,
+  playheadSlider,
+  scenarioLinkAt,
+  scenarioWithServers,
+  serverButton,
+  tourBar,
+} from '../support/app.ts'
+import { expectNoAxeViolations } from '../support/axe.ts'
+import { expect, test } from '../support/test.ts'
+
+// The speaker window, which controls the presentation in the audience window.
+
+async function openSpeakerWindow(page: Page): Promise<Page> {
+  await page.getByRole('button', { name: 'Present', exact: true }).click()
+  const [speaker] = await Promise.all([
+    page.waitForEvent('popup'),
+    page.getByRole('button', { name: 'Open the speaker’s window' }).click(),
+  ])
+  await expect(serverButton(speaker, 1)).toBeVisible({ timeout: 15_000 })
+  return speaker
+}
+
+test('the speaker sees who can win before the audience does', async ({ page }) => {
+  await page.goto('/#/learn/is-a-majority-enough/4')
+  const speaker = await openSpeakerWindow(page)
+  const answer = speaker.getByRole('region', { name: 'Answer' })
+  await expect(answer).toContainText(/not shown to the audience yet.*can win\./)
+  await expect(tourBar(page).getByRole('listitem')).toHaveCount(0)
+  await expectNoAxeViolations(speaker, 'the speaker window')
+  const predicted = await answer.getByRole('listitem').allTextContents()
+
+  await speaker.getByRole('button', { name: 'Show the answer', exact: true }).click()
+  await expect(tourBar(page).getByRole('listitem')).toHaveCount(4)
+  for (const result of await tourBar(page).getByRole('listitem').allTextContents())
+    expect(predicted).toContain(result.replace(/^S\d/, '$& '))
+  await expect(answer).not.toContainText('not shown')
+})
+
+test('the speaker window shows the logs, and its commands act on the audience window', async ({ page }) => {
+  test.slow()
+  await openApp(page, await scenarioLinkAt(scenarioWithServers(5, { clientRate: 20 }), 400))
+  await expectPaused(page)
+  const speaker = await openSpeakerWindow(page)
+  const lastEntry = logGrid(page).getByRole('gridcell', { name: /^S1,/ }).last()
+  const name = (await lastEntry.getAttribute('aria-label')) ?? ''
+  await expect(logGrid(speaker).getByRole('gridcell', { name })).toBeVisible()
+
+  const commands = speaker.getByRole('region', { name: 'Commands' })
+  const command = (name: string | RegExp) => commands.getByRole('button', { name, exact: true })
+  await expect(command('Undo')).toBeDisabled()
+  await command('S2').click()
+  await command('Crash').click()
+  await expect(serverButton(page, 2, 'crashed')).toBeVisible()
+  await command('Undo').click()
+  await expect(serverButton(page, 2, 'follower')).toBeVisible()
+  await expect(serverButton(speaker, 2, 'follower')).toBeVisible()
+
+  await command('Next event').click()
+  await expect(playheadSlider(page)).not.toHaveAttribute('aria-valuenow', '400.0')
+
+  await commands.getByRole('searchbox').fill('ask about')
+  await expect(command('Undo')).toBeHidden()
+  await command('Ask about this moment').click()
+  await expect(page.getByRole('dialog')).toBeVisible()
+  await speaker.getByRole('button', { name: 'Close the projected dialog' }).click()
+  await expect(page.getByRole('dialog')).toBeHidden()
+})

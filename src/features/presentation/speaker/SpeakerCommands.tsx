@@ -1,0 +1,121 @@
+import { matchSorter } from 'match-sorter'
+import { type ReactNode, useState } from 'react'
+import type { UiCommandId } from '../../../services/commands/command.ts'
+import { getSelectedServerId, selectServer } from '../../../services/selection/selection.ts'
+import { listServerActions } from '../../../ui/cluster/actions/server-actions.ts'
+import { Button } from '../../../ui/components/Button.tsx'
+import { formatServerName } from '../../../ui/components/format.ts'
+import { executeUiCommand, findUiCommand } from '../../../ui/extensions/command-table.ts'
+import { useRun, useRunState, useThrottledRunState } from '../../../ui/hooks/run-context.ts'
+import type { PresentationStatus } from './channel.ts'
+
+/**
+ * Whether a command runs in the speaker window instead of the audience window. These are the commands that
+ * need further input from the speaker. The edits that they make are forwarded.
+ */
+export const runsInSpeakerWindow = (id: UiCommandId): boolean =>
+  /^(tool\.|cluster\.|page\.cancel$|presentation\.goToStep$|dialog\.(settings|rules|palette|shortcuts)$)/.test(
+    id,
+  )
+
+/** A button for every command that works in the audience window, and for every action on a server. */
+export function SpeakerCommands({ commands }: Pick<PresentationStatus, 'commands'>) {
+  const run = useRun()
+  const [query, setQuery] = useState('')
+  const matches = matchSorter(commands, query, { keys: ['label'], sorter: (items) => items })
+    .map((command) => ({ ...findUiCommand(command.id), ...command }))
+    // These take their argument from the digit that was pressed. The page has other controls for them.
+    .filter(({ keys }) => !keys?.includes('1'))
+  const groups = [...new Set(matches.map(({ group }) => group))]
+  return (
+    <section className="speaker-commands" aria-label="Commands">
+      <input
+        className="field"
+        type="search"
+        aria-label="Filter commands"
+        placeholder="Filter commands"
+        value={query}
+        onChange={({ target }) => setQuery(target.value)}
+      />
+      {query === '' && <ServerActions />}
+      {groups.map((group) => (
+        <CommandGroup key={group ?? ''} name={group ?? 'Other'}>
+          {matches
+            .filter((command) => command.group === group)
+            .map(({ id, label, isEnabled }) => (
+              <Button key={id} small disabled={!isEnabled} onClick={() => executeUiCommand(run, id)}>
+                {label}
+              </Button>
+            ))}
+        </CommandGroup>
+      ))}
+      {matches.length === 0 && <p>No command matches.</p>}
+    </section>
+  )
+}
+
+const CommandGroup = ({ name, children }: { name: string; children: ReactNode }) => (
+  <>
+    <h2>{name}</h2>
+    <fieldset className="speaker-buttons" aria-label={name}>
+      {children}
+    </fieldset>
+  </>
+)
+
+/** A button for each server and, once one is selected, the same actions that its menu on the stage has. */
+function ServerActions() {
+  const run = useRun()
+  const frame = useThrottledRunState((state) => state.frame)
+  const selected = useRunState(() => getSelectedServerId(run))
+  if (frame === null) return null
+  const server = frame.servers.find(({ id }) => id === selected)
+  // A comparison would open in this window, where the audience cannot see it.
+  const actions = server && listServerActions(run, frame, server).filter(({ kind }) => kind !== 'what if')
+  return (
+    <>
+      <CommandGroup name="Act on a server">
+        {frame.servers.map(({ id }) => (
+          <Button
+            key={id}
+            small
+            aria-pressed={id === selected}
+            onClick={() => selectServer(run, id === selected ? null : id)}
+          >
+            {formatServerName(id)}
+          </Button>
+        ))}
+      </CommandGroup>
+      {server && (
+        <fieldset className="speaker-buttons" aria-label={`Actions for ${formatServerName(server.id)}`}>
+          {actions?.map(({ kind, label, disabledReason, onSelect }) =>
+            typeof onSelect === 'function' ? (
+              <Button key={kind} small disabledReason={disabledReason} onClick={onSelect}>
+                {label}
+              </Button>
+            ) : (
+              <select
+                key={kind}
+                className="panel-select small"
+                aria-label={label}
+                title={disabledReason ?? undefined}
+                disabled={disabledReason !== null}
+                value=""
+                onChange={({ target }) => onSelect[Number(target.value)]?.onSelect()}
+              >
+                <option value="" disabled>
+                  {label}
+                </option>
+                {onSelect.map((choice, i) => (
+                  <option key={choice.label} value={i}>
+                    {choice.checked ? `${choice.label} ✓` : choice.label}
+                  </option>
+                ))}
+              </select>
+            ),
+          )}
+        </fieldset>
+      )}
+    </>
+  )
+}

@@ -1,0 +1,109 @@
+import { useEffect, useState } from 'react'
+import type { ElectionForecast } from '../../../analysis/ask/elections.ts'
+import {
+  describeElectionForecast,
+  describeElectionWinners,
+} from '../../../content/narration/futures/answers.ts'
+import type { TourQuestion } from '../../../core/scenario/tour-step.ts'
+import type { Position } from '../../../engine/protocol/protocol.ts'
+import { formatServerName } from '../../../ui/components/format.ts'
+import { useRun, useRunState } from '../../../ui/hooks/run-context.ts'
+import { TourMarkupText } from '../../../ui/tour/TourStepContent.tsx'
+import type { PresentationStatus } from './channel.ts'
+
+/** Shows the presenter's private notes, the current tour step with its answer, and the next step. */
+export function SpeakerNotes({ status }: { status: PresentationStatus }) {
+  const { title, notes, text, question, next, isSuspended, stepCount, stepPosition } = status
+  if (stepCount === 0)
+    return (
+      <div className="prompter">
+        <h1>This scenario has no stops or notes.</h1>
+      </div>
+    )
+  const isAsking = !isSuspended && question !== null && question.kind !== 'do'
+  return (
+    <div className="prompter">
+      <h1>{title}</h1>
+      {notes !== '' && <p className="prompter-notes">{notes}</p>}
+      <section aria-label="Now">
+        <h2>Now</h2>
+        <p>
+          {isSuspended ? (
+            'You are trying something. “Back” returns to the lecture.'
+          ) : (
+            <TourMarkupText text={text} />
+          )}
+        </p>
+        {isAsking && <p className="prompter-question">{question.text}</p>}
+      </section>
+      {isAsking && (
+        <section className="prompter-answer" aria-label="Answer">
+          <h2>{status.isAnswerRevealed ? 'Answer' : 'Answer (not shown to the audience yet)'}</h2>
+          {question.kind === 'winners' && (
+            <ElectionWinners key={status.stepNumber} position={JSON.stringify(stepPosition)} />
+          )}
+          {listAnswerParagraphs(question)
+            .filter(Boolean)
+            .map((paragraph) => (
+              <p key={paragraph}>
+                <TourMarkupText text={paragraph} />
+              </p>
+            ))}
+        </section>
+      )}
+      <section aria-label="Next">
+        <h2>Next</h2>
+        <p>{next === '' ? 'This is the last stop.' : <TourMarkupText text={next} />}</p>
+      </section>
+    </div>
+  )
+}
+
+/** Returns the answer that the question's author wrote and its explanation, in the markup of tour steps. */
+function listAnswerParagraphs(question: Exclude<TourQuestion, { kind: 'do' }>): string[] {
+  switch (question.kind) {
+    case 'choice':
+      // An open question has no correct option, so every option is listed.
+      return question.options
+        .filter((_, i) => i === (question.right ?? i))
+        .map(({ text, reply }) => `**${text}** · ${reply}`.replace(/ · $/, ''))
+    case 'servers':
+      return [`**${question.right.map(formatServerName).join(', ') || 'None of them'}**`, question.reply]
+    case 'number':
+      return [`**${question.right}**`, question.reply]
+    default:
+      return [question.reply]
+  }
+}
+
+/**
+ * Simulates each server's election in the speaker window's own run.
+ * @param position The tour step's position as JSON, which stays equal from one status message to the next.
+ */
+function ElectionWinners({ position }: { position: string }) {
+  const run = useRun()
+  const scenario = useRunState((state) => state.scenario)
+  const [found, setFound] = useState<{ scenario: unknown; forecasts: readonly ElectionForecast[] } | null>(
+    null,
+  )
+  useEffect(() => {
+    void run.request({ kind: 'winners', position: JSON.parse(position) as Position }).then((answer) => {
+      if (answer !== null) setFound({ scenario, forecasts: answer.electionForecasts })
+    })
+  }, [run, scenario, position])
+  if (found?.scenario !== scenario) return <p>Simulating the elections…</p>
+  return (
+    <>
+      <p>
+        <b>{describeElectionWinners(found.forecasts)}</b>
+      </p>
+      <ul>
+        {found.forecasts.map((forecast) => (
+          <li key={forecast.server}>
+            <b>{formatServerName(forecast.server)}</b> {describeElectionForecast(forecast)}
+          </li>
+        ))}
+      </ul>
+    </>
+  )
+}
