@@ -29,11 +29,11 @@ const FOCUS_LOSS_CASES: readonly [string, (page: Page) => Promise<void>, (page: 
   [
     'Escape in the command box',
     async (page) => {
-      await activate(page, stageToolbar(page).getByRole('button', { name: 'Client command' }))
+      await activate(page, stageToolbar(page).getByRole('button', { name: 'Send command' }))
       await expect(clusterStage(page).getByRole('textbox', { name: 'Command' })).toBeFocused()
       await page.keyboard.press('Escape')
     },
-    (page) => stageToolbar(page).getByRole('button', { name: 'Client command' }),
+    (page) => stageToolbar(page).getByRole('button', { name: 'Send command' }),
   ],
   [
     'Escape in a server’s menu',

@@ -64,7 +64,7 @@ for (const [width, height] of [
       await stageToolbar(page).getByRole('button', { name: 'Crash', exact: true }).tap()
       await serverButton(page, 4).tap()
       await expect(serverButton(page, 4, 'crashed')).toBeVisible()
-      await stageToolbar(page).getByRole('button', { name: 'Client command' }).tap()
+      await stageToolbar(page).getByRole('button', { name: 'Send command' }).tap()
       await clusterStage(page).getByRole('textbox', { name: 'Command' }).fill('put x 3')
       await expectFitsWidth(page, width)
       const box = await clusterStage(page).getByRole('textbox', { name: 'Command' }).boundingBox()

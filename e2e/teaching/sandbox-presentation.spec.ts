@@ -45,7 +45,7 @@ test('a tool can be selected, used and dismissed', async ({ page }) => {
   await expect(clusterStage(page).getByText('Click a server to crash or restart it.')).toBeVisible()
   await serverButton(page, 1).click()
   await expect(serverButton(page, 1, 'crashed')).toBeVisible()
-  await clusterStage(page).getByRole('button', { name: 'Put the tool away' }).click()
+  await clusterStage(page).getByRole('button', { name: 'Close the tool' }).click()
   await expect(clusterStage(page).getByText('Click a server')).toBeHidden()
 })
 

@@ -73,5 +73,5 @@ export function listWhatIfActionsForServer(run: Run, server: ServerViewModel): r
     checked: null,
     onSelect: () => tryWhatIf(run, act),
   }))
-  return [{ kind: 'what if', label: 'What if it …', icon: Split, disabledReason: null, onSelect }]
+  return [{ kind: 'what if', label: 'What if it …', disabledReason: null, onSelect }]
 }

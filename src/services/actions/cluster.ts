@@ -1,8 +1,9 @@
 import { formatNodeName, MAX_SERVERS, type ServerId, serverId } from '../../core/base/ids.ts'
 import type { Run } from '../../engine/client/run/run.ts'
+import type { ServerPair } from '../../engine/client/run/state.ts'
 import type { Frame, ServerViewModel } from '../../engine/protocol/protocol.ts'
 import { showToast } from '../ui-state/ui-store.ts'
-import { addIntervention } from './edit.ts'
+import { addIntervention, addInterventions } from './edit.ts'
 
 function serverOf(run: Run, id: number): ServerViewModel | undefined {
   return run.state.getState().frame?.servers[id - 1]
@@ -45,6 +46,37 @@ export function toggleServerIsolation(run: Run, id: number): void {
   if (frame === null) return
   if (isServerIsolated(frame, id)) healAllLinks(run)
   else addIntervention(run, { kind: 'Isolate', server: serverId(id) })
+}
+
+/** Which directions of a link are cut. `forward` is from the first server of the pair to the second. */
+export type LinkCut = 'none' | 'forward' | 'backward' | 'both'
+
+/** Returns which directions of `link` are among the directed `cuts`. */
+export function getLinkCut(cuts: Frame['cuts'], [a, b]: ServerPair): LinkCut {
+  const backward = cuts.some(([from, to]) => from === b && to === a)
+  if (cuts.some(([from, to]) => from === a && to === b)) return backward ? 'both' : 'forward'
+  return backward ? 'backward' : 'none'
+}
+
+/** Cuts and restores the two directions of a link so that exactly `wanted` is cut, as one undoable edit. */
+export function setLinkCut(run: Run, link: ServerPair, wanted: LinkCut): void {
+  const { frame } = run.state.getState()
+  if (frame === null) return
+  if (!run.isCurrentFrame(frame)) return run.afterLastEdit(() => setLinkCut(run, link, wanted))
+  const current = getLinkCut(frame.cuts, link)
+  const [a, b] = link
+  const changes = (
+    [
+      ['forward', a, b],
+      ['backward', b, a],
+    ] as const
+  ).flatMap(([direction, from, to]) => {
+    const covers = (cut: LinkCut) => cut === 'both' || cut === direction
+    return covers(wanted) === covers(current)
+      ? []
+      : [{ kind: covers(wanted) ? 'Cut' : 'Mend', from, to } as const]
+  })
+  if (changes.length > 0) addInterventions(run, changes)
 }
 
 /** Adds an intervention that restores all cut links, or shows a toast if there are none. */

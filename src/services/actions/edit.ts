@@ -22,11 +22,16 @@ export const canEditRun = (run: Run): boolean => !run.isRecorded
  * has ended.
  */
 export function addIntervention(run: Run, intervention: Intervention): void {
+  addInterventions(run, [intervention])
+}
+
+/** Like `addIntervention`, but inserts several at the same time, which are undone together. */
+export function addInterventions(run: Run, interventions: readonly Intervention[]): void {
   const { frame, scenario } = run.state.getState()
   if (frame === null || !canEditRun(run)) return
-  if (!run.isCurrentFrame(frame)) return run.afterLastEdit(() => addIntervention(run, intervention))
+  if (!run.isCurrentFrame(frame)) return run.afterLastEdit(() => addInterventions(run, interventions))
   if (frame.end !== null) return
-  if (frame.scriptDone >= MAX_SCRIPT_LENGTH) {
+  if (frame.scriptDone + interventions.length > MAX_SCRIPT_LENGTH) {
     return showToast(
       `A script holds at most ${MAX_SCRIPT_LENGTH} interventions: go on from an earlier moment.`,
       'bad',
@@ -34,12 +39,12 @@ export function addIntervention(run: Run, intervention: Intervention): void {
   }
   const at = Math.floor(run.player.now) as Micros
   const skip = frame.at === at ? frame.eventsNow : 0
-  editScenario(run, { at, skip }, { at, skip: skip + 1 }, (draft) => {
+  editScenario(run, { at, skip }, { at, skip: skip + interventions.length }, (draft) => {
     const { script } = draft
     const later = run.keepsLaterInterventions
-      ? shiftByOneEvent(scenario.script.slice(frame.scriptDone), at)
+      ? shiftByEvents(scenario.script.slice(frame.scriptDone), at, interventions.length)
       : []
-    const items = [{ at, skip, act: intervention }, ...later]
+    const items = [...interventions.map((act, i) => ({ at, skip: skip + i, act })), ...later]
     script.splice(frame.scriptDone, script.length, ...(items as typeof script))
     draft.stops = truncateTourSteps(scenario.stops, { at, skip }) as typeof draft.stops
   })
@@ -52,9 +57,9 @@ export function addIntervention(run: Run, intervention: Intervention): void {
     showUndoToast(run, 'Your change ended the story here.')
 }
 
-/** Delays the interventions scheduled for the given time by one event, so that a new one fits before them. */
-const shiftByOneEvent = (items: readonly ScriptItem[], time: Micros): readonly ScriptItem[] =>
-  items.map((item) => (item.at === time ? { ...item, skip: item.skip + 1 } : item))
+/** Delays the interventions scheduled for the given time by `count` events, so that new ones fit before them. */
+const shiftByEvents = (items: readonly ScriptItem[], time: Micros, count: number): readonly ScriptItem[] =>
+  items.map((item) => (item.at === time ? { ...item, skip: item.skip + count } : item))
 
 /**
  * Removes the tour steps that come after a newly inserted intervention. A step at the same position is kept,

@@ -174,14 +174,13 @@ export function stepToAdjacentTourStepOrEvent(run: Run, direction: 1 | -1): void
 
 /** Whether anything is selected, or a tool other than `select` is active. Escape clears these first. */
 export function hasActiveStageToolOrSelection(run: Run): boolean {
-  const { tool, selection } = run.state.getState()
-  return tool !== 'select' || selection !== null
+  const { tool, selection, selectedLink } = run.state.getState()
+  return tool !== 'select' || selection !== null || selectedLink !== null
 }
 
 function cancel(run: Run): void {
-  const { tool, selection } = run.state.getState()
-  if (tool !== 'select') resetStageTool(run)
-  else if (selection !== null) setSelection(run, null)
+  if (run.state.getState().tool !== 'select') resetStageTool(run)
+  else if (hasActiveStageToolOrSelection(run)) setSelection(run, null)
   else stopPresenting()
 }
 

@@ -2,8 +2,8 @@ import { unreachable } from '../../core/base/assert.ts'
 import { type ServerId, serverId } from '../../core/base/ids.ts'
 import type { SelectedServerOrMessage } from '../../core/scenario/scenario.ts'
 import type { Run } from '../../engine/client/run/run.ts'
-import type { ClusterDiagramTool } from '../../engine/client/run/state.ts'
-import { crashOrRestartServer, triggerElectionTimeout } from '../actions/cluster.ts'
+import type { ClusterDiagramTool, ServerPair } from '../../engine/client/run/state.ts'
+import { crashOrRestartServer, getLinkCut, setLinkCut, triggerElectionTimeout } from '../actions/cluster.ts'
 import { addIntervention } from '../actions/edit.ts'
 import { toggleTourStepHighlight } from '../tour/step-editing.ts'
 import { selectSidePanelTab, showToast, uiStore } from '../ui-state/ui-store.ts'
@@ -16,7 +16,7 @@ export function getSelectedServerId(run: Run): ServerId | null {
 
 /** Selects a server or message without opening its side panel; `null` clears the selection. */
 export function setSelection(run: Run, selection: SelectedServerOrMessage | null): void {
-  run.state.setState({ selection })
+  run.state.setState({ selection, selectedLink: null })
 }
 
 /** Selects a server without opening its panel; `null` clears the selection. */
@@ -30,8 +30,16 @@ export function selectServer(run: Run, id: number | null): void {
  */
 export function selectAndOpenSidePanel(run: Run, selection: SelectedServerOrMessage): void {
   if (run.state.getState().tool === 'point') return toggleTourStepHighlight(run, selection)
-  run.state.setState({ selection })
+  run.state.setState({ selection, selectedLink: null })
   selectSidePanelTab(selection.kind)
+}
+
+/** Cuts a working link in both directions, or restores one that is cut in either, and selects the link. */
+export function toggleAndSelectLink(run: Run, link: ServerPair): void {
+  const isWorking = getLinkCut(run.state.getState().frame?.cuts ?? [], link) === 'none'
+  setLinkCut(run, link, isWorking ? 'both' : 'none')
+  setSelection(run, null)
+  run.state.setState({ selectedLink: link })
 }
 
 /**

@@ -3,7 +3,6 @@
  * `feature.ts`, `app/features.ts` lists them, and the UI reads that list from here.
  */
 
-import type { LucideIcon } from 'lucide-react'
 import { type Attributes, type ComponentType, createElement, Fragment } from 'react'
 import type { LogEntryRef } from '../../analysis/queries/world.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
@@ -20,7 +19,7 @@ export interface FeatureModule {
   /** Extra tabs in the side panel of a simulation. */
   readonly panels?: readonly SidePanelTabDefinition[]
   readonly slots?: { readonly [Name in keyof FeatureSlotProps]?: ComponentType<FeatureSlotProps[Name]> }
-  /** Extra items for a server's menu and inspector. */
+  /** Extra items for a server's More menu. */
   readonly serverActions?: (run: Run, server: ServerViewModel) => readonly ServerAction[]
   /** Handles a click on a log entry. Returns true to prevent the default, which seeks to where it was appended. */
   readonly onLogEntryClick?: (run: Run, entry: LogEntryRef) => boolean
@@ -61,14 +60,13 @@ export interface SidePanelTabDefinition {
   readonly Body: ComponentType
 }
 
-/** An operation on one server, shown on the stage and in the inspector. */
+/** An operation on one server, shown on the stage while that server is selected. */
 export interface ServerAction {
   /** The action's identifier, unique among a server's actions. */
   readonly kind: string
   readonly label: string
   /** A self-contained label, such as "Send a command to S1". Defaults to `label` plus the server's name. */
   readonly fullLabel?: string
-  readonly icon: LucideIcon
   /** The key that applies the action to the selected server. */
   readonly hotkey?: string | undefined
   /** Why the action is disabled, or `null` if it is enabled. */

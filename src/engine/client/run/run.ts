@@ -172,7 +172,12 @@ export class Run {
   }
 }
 
-const INITIAL_TOOL_STATE = { tool: 'select', draftPartition: [], replayMismatchWarning: null } as const
+const INITIAL_TOOL_STATE = {
+  tool: 'select',
+  selectedLink: null,
+  draftPartition: [],
+  replayMismatchWarning: null,
+} as const
 
 /** Converts a scenario's saved view to a position that the player can seek to. */
 export const viewStateToSeekPosition = ({ at, skip }: ScenarioViewState): Position => ({

@@ -1,3 +1,4 @@
+import type { ServerId } from '../../../core/base/ids.ts'
 import type { PlaybackSlowdown, Scenario, SelectedServerOrMessage } from '../../../core/scenario/scenario.ts'
 import type { Frame } from '../../protocol/protocol.ts'
 import { createEditHistory, type EditHistory } from './edit-history.ts'
@@ -16,6 +17,9 @@ type RunStatus =
 export type ClusterDiagramTool =
   'select' | 'crash' | 'timeout' | 'partition' | 'command' | 'members' | 'point'
 
+/** The two ends of a network link. */
+export type ServerPair = readonly [ServerId, ServerId]
+
 /**
  * The observable state of a `Run`: its scenario and edit history, the displayed frame, playback and
  * selection.
@@ -32,6 +36,8 @@ export interface RunState extends EditHistory {
   /** Simulated time runs at 1/slowdown of real time, or at the rate that `AutoSpeed` chooses. */
   readonly slowdown: PlaybackSlowdown
   readonly selection: SelectedServerOrMessage | null
+  /** The link that the user last clicked. It is not saved, and `selection` takes precedence over it. */
+  readonly selectedLink: ServerPair | null
   readonly tool: ClusterDiagramTool
   /**
    * The network partition that the user is setting up but has not applied: each server's group number,
@@ -57,6 +63,7 @@ export const createInitialRunState = (scenario: Scenario): RunState => ({
   playing: true,
   slowdown: scenario.view.slowdown ?? 'auto',
   selection: null,
+  selectedLink: null,
   tool: 'select',
   draftPartition: [],
   replayMismatchWarning: null,

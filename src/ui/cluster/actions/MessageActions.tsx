@@ -12,65 +12,33 @@ const MESSAGE_DELAY = millis(50)
 
 interface Props {
   readonly message: MessageId
-  /** Shows a text label next to each icon. */
+  /** Shows text labels instead of icons. */
   readonly showLabels?: boolean
 }
 
-/** Buttons that deliver, delay, duplicate or drop an in-flight message. */
-export const MessageActions = memo(function MessageActions({ message, showLabels = false }: Props) {
+/** Buttons that drop, hold, duplicate or deliver an in-flight message. */
+export const MessageActions = memo(function MessageActions({ message: name, showLabels = false }: Props) {
   const run = useRun()
-  const { from, to, n, copy } = message
-  const messageId: MessageId = { from, to, n, copy }
+  const { from, to, n, copy } = name
+  const message: MessageId = { from, to, n, copy }
   const actions = [
-    {
-      label: 'Deliver now',
-      icon: <FastForward />,
-      onClick: () => addIntervention(run, { kind: 'Deliver', message: messageId }),
-    },
-    {
-      label: 'Delay by 50 ms',
-      icon: <Hourglass />,
-      onClick: () => addIntervention(run, { kind: 'Delay', message: messageId, by: MESSAGE_DELAY }),
-    },
-    {
-      label: 'Double',
-      icon: <CopyPlus />,
-      onClick: () => addIntervention(run, { kind: 'Duplicate', message: messageId }),
-    },
-    {
-      label: 'Drop',
-      icon: <Trash2 />,
-      onClick: () => addIntervention(run, { kind: 'Drop', message: messageId }),
-    },
-  ]
-  return (
-    <span className={showLabels ? 'panel-actions' : 'upcoming-actions'}>
-      {actions.map(({ label, icon, onClick }) =>
-        showLabels ? (
-          <Button
-            key={label}
-            small
-            singleClick={label === 'Drop' || label === 'Deliver now'}
-            onClick={onClick}
-          >
-            {icon}
-            {label}
-          </Button>
-        ) : (
-          <Button
-            key={label}
-            small
-            variant="quiet"
-            label={label}
-            singleClick={label === 'Drop' || label === 'Deliver now'}
-            onClick={onClick}
-          >
-            {icon}
-          </Button>
-        ),
-      )}
-    </span>
-  )
+    ['Drop', 'Drop the message', Trash2, { kind: 'Drop', message }],
+    ['Hold', 'Hold the message for another 50 ms', Hourglass, { kind: 'Delay', message, by: MESSAGE_DELAY }],
+    ['Duplicate', 'Send a second copy', CopyPlus, { kind: 'Duplicate', message }],
+    ['Deliver', 'Deliver the message now', FastForward, { kind: 'Deliver', message }],
+  ] as const
+  const buttons = actions.map(([label, title, Icon, intervention]) => (
+    <Button
+      key={label}
+      variant="quiet"
+      {...(showLabels ? { title } : { small: true, label })}
+      singleClick={label === 'Drop' || label === 'Deliver'}
+      onClick={() => addIntervention(run, intervention)}
+    >
+      {showLabels ? label : <Icon />}
+    </Button>
+  ))
+  return showLabels ? buttons : <span className="upcoming-actions">{buttons}</span>
 }, arePropsEqual)
 
 function arePropsEqual(a: Props, b: Props): boolean {

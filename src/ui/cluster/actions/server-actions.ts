@@ -1,20 +1,3 @@
-import {
-  AlarmClock,
-  CirclePause,
-  CirclePlay,
-  Crown,
-  Eraser,
-  Gauge,
-  HardDrive,
-  Link2,
-  Power,
-  RotateCcw,
-  Scissors,
-  Terminal,
-  Unlink,
-  UserMinus,
-  UserPlus,
-} from 'lucide-react'
 import { formatNodeName, type Micros, millis, type ServerId } from '../../../core/base/ids.ts'
 import type { Intervention } from '../../../core/simulation/script.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
@@ -55,7 +38,6 @@ export function listServerActions(run: Run, frame: Frame, server: ServerViewMode
     {
       kind: 'crash',
       label: isDown ? 'Restart' : 'Crash',
-      icon: isDown ? RotateCcw : Power,
       hotkey: getShortcutHint('tool.crash'),
       disabledReason: null,
       onSelect: () => crashOrRestartServer(run, id),
@@ -63,32 +45,28 @@ export function listServerActions(run: Run, frame: Frame, server: ServerViewMode
     {
       kind: 'pause',
       label: state === 'paused' ? 'Resume' : 'Pause',
-      icon: state === 'paused' ? CirclePlay : CirclePause,
       disabledReason: isDown ? `${formatNodeName(id)} is down.` : null,
       onSelect: () => addIntervention(run, { kind: state === 'paused' ? 'Resume' : 'Pause', server: id }),
     },
     {
       kind: 'time out',
       label: 'Time out',
-      icon: AlarmClock,
       hotkey: getShortcutHint('tool.timeout'),
       disabledReason: whyCannotTriggerElectionTimeout(server),
       onSelect: () => triggerElectionTimeout(run, id),
     },
     {
       kind: 'isolate',
-      label: isIsolated ? 'Heal all links' : 'Isolate',
+      label: isIsolated ? 'Heal all' : 'Isolate',
       ...(isIsolated && { fullLabel: 'Heal all links' }),
-      icon: isIsolated ? Link2 : Unlink,
       hotkey: getShortcutHint('cluster.isolate'),
       disabledReason: frame.servers.length === 1 ? 'There is no other server.' : null,
       onSelect: () => toggleServerIsolation(run, id),
     },
     {
       kind: 'command',
-      label: 'Send a command',
+      label: 'Command',
       fullLabel: `Send a command to ${formatNodeName(id)}`,
-      icon: Terminal,
       hotkey: getShortcutHint('tool.command'),
       disabledReason: null,
       onSelect: () => openClientCommandInput(run),
@@ -96,7 +74,6 @@ export function listServerActions(run: Run, frame: Frame, server: ServerViewMode
     {
       kind: 'transfer',
       label: 'Transfer leadership to',
-      icon: Crown,
       disabledReason: whyCannotTransferLeadership(server),
       onSelect: listLeadershipTransferTargets(server).map((to) => ({
         label: formatNodeName(to),
@@ -108,8 +85,7 @@ export function listServerActions(run: Run, frame: Frame, server: ServerViewMode
     ...listFeatureModules().flatMap((feature) => feature.serverActions?.(run, server) ?? []),
     {
       kind: 'links',
-      label: 'Cut links',
-      icon: Scissors,
+      label: 'Cut or restore links',
       disabledReason: frame.servers.length === 1 ? 'There is no other server.' : null,
       onSelect: listServerNetworkLinks(frame, id).map(({ from, to, isCut }) => ({
         label: `${formatNodeName(from)} → ${formatNodeName(to)}`,
@@ -120,7 +96,6 @@ export function listServerActions(run: Run, frame: Frame, server: ServerViewMode
     {
       kind: 'disk',
       label: 'Disk latency',
-      icon: HardDrive,
       disabledReason: null,
       onSelect: withCurrentValue(DISK_LATENCY_CHOICES, server.diskLatency).map((latency) => ({
         label:
@@ -134,7 +109,6 @@ export function listServerActions(run: Run, frame: Frame, server: ServerViewMode
     {
       kind: 'clock',
       label: 'Clock speed',
-      icon: Gauge,
       disabledReason: null,
       onSelect: withCurrentValue(CLOCK_RATE_CHOICES, server.clockRate).map((rate) => ({
         label: `${rate / 10} %`,
@@ -145,14 +119,12 @@ export function listServerActions(run: Run, frame: Frame, server: ServerViewMode
     {
       kind: 'forget vote',
       label: 'Restart without its vote',
-      icon: Eraser,
       disabledReason: null,
       onSelect: () => addIntervention(run, { kind: 'RestartWithout', server: id, loses: 'vote' }),
     },
     {
       kind: 'lose disk',
       label: 'Restart with an empty disk',
-      icon: Eraser,
       disabledReason: null,
       onSelect: () => addIntervention(run, { kind: 'RestartWithout', server: id, loses: 'disk' }),
     },
@@ -188,7 +160,6 @@ function membershipAction(run: Run, frame: Frame, id: ServerId): ServerAction {
   return {
     kind: 'membership',
     label: isMember ? 'Remove from the cluster' : 'Add to the cluster',
-    icon: isMember ? UserMinus : UserPlus,
     disabledReason: whyCannotChangeMembers(newMembers, members, frame),
     onSelect: () => requestMembershipChange(run, newMembers, members),
   }

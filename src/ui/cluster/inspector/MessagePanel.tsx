@@ -14,7 +14,6 @@ import { Button } from '../../components/Button.tsx'
 import { formatMillisWithoutUnit, termColor } from '../../components/format.ts'
 import { FeatureSlot } from '../../extensions/registry.ts'
 import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
-import { MessageActions } from '../actions/MessageActions.tsx'
 import { Countdown } from '../panels/Countdown.tsx'
 import { formatCompactConfiguration } from '../selectors/members.ts'
 import { isSameMessageId } from '../selectors/messages.ts'
@@ -26,7 +25,7 @@ import '../upcoming/upcoming.css'
 import './inspector.css'
 
 /**
- * Side panel with the selected message's progress, fields and actions. Without a selection, it lists the
+ * Side panel with the selected message's progress and fields. Without a selection, it lists the
  * in-flight messages.
  */
 export function MessagePanel() {
@@ -98,7 +97,6 @@ const InFlightDetails = memo(function InFlightDetails({
       ) : (
         <>
           <MessageProgress flight={flight} />
-          <MessageActions message={flight.name} showLabels />
           <span className="panel-actions">
             <FeatureSlot name="messageActions" message={flight.name} compact={false} />
           </span>

@@ -71,9 +71,9 @@ function LinkRow({ name, from, to, cut, overrides, cluster, open, onOpen }: Link
       <Button
         small
         onClick={() => addIntervention(run, { kind: cut ? 'Mend' : 'Cut', from, to })}
-        aria-label={`${cut ? 'Repair' : 'Cut'} ${name}`}
+        aria-label={`${cut ? 'Restore' : 'Cut'} ${name}`}
       >
-        {cut ? 'Repair' : 'Cut'}
+        {cut ? 'Restore' : 'Cut'}
       </Button>
       <Button small variant="quiet" label={`Settings of ${name}`} aria-expanded={open} onClick={onOpen}>
         <SlidersHorizontal />

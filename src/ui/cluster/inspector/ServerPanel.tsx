@@ -1,4 +1,3 @@
-import { useId } from 'react'
 import { SAFETY_PROPERTY_TEXT } from '../../../content/narration/safety/safety.ts'
 import { formatNodeName } from '../../../core/base/ids.ts'
 import type { Frame, ServerViewModel } from '../../../engine/protocol/protocol.ts'
@@ -6,10 +5,7 @@ import { selectServer } from '../../../services/selection/selection.ts'
 import { selectSidePanelTab } from '../../../services/ui-state/ui-store.ts'
 import { Button } from '../../components/Button.tsx'
 import { termColor } from '../../components/format.ts'
-import type { ServerAction } from '../../extensions/registry.ts'
 import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
-import { listServerActions, STORAGE_LOSS_ACTION_KINDS } from '../actions/server-actions.ts'
-import { CommandBox } from '../clients/CommandBox.tsx'
 import { getMembershipStatus, type MembershipStatus } from '../selectors/members.ts'
 import { logIndexesInViolation, serversInViolation } from '../selectors/violations.ts'
 import { PeersTable } from './PeersTable.tsx'
@@ -27,7 +23,7 @@ import {
 import './inspector.css'
 
 /**
- * Side panel with the selected server's full state and actions. Without a selection, it offers a server
+ * Side panel with the selected server's full state. Without a selection, it offers a server
  * picker.
  */
 export function ServerPanel() {
@@ -49,7 +45,6 @@ function Inspector({ frame, server }: { frame: Frame; server: ServerViewModel })
         <ServerStatusLine frame={frame} server={server} />
       </header>
       <ViolationNote violation={frame.violation} server={id} />
-      <ActionButtons frame={frame} server={server} />
       <PersistentStateSection frame={frame} server={server} />
       <SnapshotSection server={server} />
       <PendingDiskWriteSection server={server} />
@@ -59,12 +54,6 @@ function Inspector({ frame, server }: { frame: Frame; server: ServerViewModel })
       <PeersTable server={server} settings={frame.settings} />
       <KeyValueStoreSection server={server} />
       <ClientSessionsSection server={server} />
-      <section>
-        <h3>
-          Send it a command <small>from client C1, even if it is not the leader</small>
-        </h3>
-        <CommandBox key={id} server={id} name={`Command for ${formatNodeName(id)}`} />
-      </section>
       {!isSingleServer && <ServerLinksSection key={id} frame={frame} server={id} />}
     </div>
   )
@@ -139,91 +128,5 @@ function ServerPicker({ frame }: { frame: Frame }) {
         </span>
       </div>
     </div>
-  )
-}
-
-/** The server actions that get no button, because they have their own sections in the panel. */
-const OMITTED_ACTIONS: readonly ServerAction['kind'][] = ['command', 'links']
-
-function ActionButtons({ frame, server }: { frame: Frame; server: ServerViewModel }) {
-  const actions = listServerActions(useRun(), frame, server).filter(
-    ({ kind }) => !OMITTED_ACTIONS.includes(kind),
-  )
-  const losesStorage = ({ kind }: ServerAction) => STORAGE_LOSS_ACTION_KINDS.includes(kind)
-  return (
-    <>
-      <fieldset className="panel-actions">
-        <legend className="visually-hidden">Actions</legend>
-        {actions
-          .filter((action) => !losesStorage(action))
-          .map((action) => (
-            <ActionControl key={action.kind} action={action} />
-          ))}
-      </fieldset>
-      <fieldset className="panel-actions">
-        <legend className="inspector-outside">Outside Raft’s assumptions</legend>
-        {actions.filter(losesStorage).map((action) => (
-          <ActionControl key={action.kind} action={action} />
-        ))}
-      </fieldset>
-    </>
-  )
-}
-
-function ActionControl({ action }: { action: ServerAction }) {
-  const { kind, label, icon: Icon, disabledReason, onSelect } = action
-  if (typeof onSelect !== 'function' && disabledReason === null)
-    return <Choices label={label} choices={onSelect} />
-  return (
-    <Button
-      small
-      variant={kind === 'crash' && label === 'Crash' ? 'danger' : 'plain'}
-      disabledReason={disabledReason}
-      onClick={typeof onSelect === 'function' ? onSelect : undefined}
-    >
-      <Icon aria-hidden="true" />
-      {label}
-    </Button>
-  )
-}
-
-/** Renders an action's options: as a dropdown if one is selected, otherwise as one button each. */
-function Choices({
-  label,
-  choices,
-}: {
-  label: string
-  choices: Exclude<ServerAction['onSelect'], () => void>
-}) {
-  const id = useId()
-  const selectedIndex = choices.findIndex(({ checked }) => checked)
-  if (selectedIndex === -1)
-    return (
-      <fieldset className="inspector-choices">
-        <legend className="visually-hidden">{label}</legend>
-        <span aria-hidden="true">{label}</span>
-        {choices.map((choice) => (
-          <Button key={choice.label} small onClick={choice.onSelect}>
-            {choice.label}
-          </Button>
-        ))}
-      </fieldset>
-    )
-  return (
-    <span className="inspector-choices">
-      <label htmlFor={id}>{label}</label>
-      <select
-        id={id}
-        className="panel-select small"
-        value={selectedIndex}
-        onChange={({ target }) => choices[Number(target.value)]?.onSelect()}
-      >
-        {choices.map((choice, i) => (
-          <option key={choice.label} value={i}>
-            {choice.label}
-          </option>
-        ))}
-      </select>
-    </span>
   )
 }

@@ -1,6 +1,5 @@
 import {
   type CSSProperties,
-  type PointerEvent,
   type ReactNode,
   useEffect,
   useLayoutEffect,
@@ -8,31 +7,22 @@ import {
   useRef,
   useState,
 } from 'react'
-import { formatMessageTitle } from '../../../content/narration/messages.ts'
 import { requestRedraw } from '../../../engine/client/run/frame-loop.ts'
-import type { Run } from '../../../engine/client/run/run.ts'
 import type { Frame, Position } from '../../../engine/protocol/protocol.ts'
 import { canEditRun } from '../../../services/actions/edit.ts'
-import { cancelSeekAndPause, pauseUntilNextEdit } from '../../../services/actions/playback.ts'
+import { cancelSeekAndPause } from '../../../services/actions/playback.ts'
 import { countUnsafeSettings } from '../../../services/actions/settings.ts'
-import { selectAndOpenSidePanel, setSelection } from '../../../services/selection/selection.ts'
-import { toggleTourStepHighlight } from '../../../services/tour/step-editing.ts'
 import { getErrorMessage } from '../../../services/ui-state/errors.ts'
 import { isPresenting, useUiState } from '../../../services/ui-state/ui-store.ts'
 import { Button } from '../../components/Button.tsx'
 import { formatInteger } from '../../components/format.ts'
-import { RunErrorBoundary, ToastErrorBoundary } from '../../errors/boundaries.tsx'
+import { RunErrorBoundary } from '../../errors/boundaries.tsx'
 import { FatalErrorScreen } from '../../errors/FatalErrorScreen.tsx'
 import { reducedMotionQuery, useElementSize } from '../../hooks/browser.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 import { describeRequiredMajority } from '../selectors/members.ts'
 import { ClusterStatusChips } from './ClusterStatusChips.tsx'
-import { findMessageAtPoint } from './canvas/message-glyphs.ts'
-import {
-  findLinkAtPoint,
-  LiveClusterDiagram,
-  type SideBySideStageOptions,
-} from './diagram/LiveClusterDiagram.tsx'
+import { LiveClusterDiagram, type SideBySideStageOptions } from './diagram/LiveClusterDiagram.tsx'
 import { MIN_FONT_SIZE_PX } from './layout/glyph-metrics.ts'
 import {
   computeStageLayout,
@@ -45,8 +35,8 @@ import {
 } from './layout/stage-layout.ts'
 import { StageAnimationLayer } from './StageAnimationLayer.tsx'
 import { StageLegend } from './StageLegend.tsx'
-import { ServerToolbar } from './toolbars/ServerToolbar.tsx'
 import { StageToolbar } from './toolbars/StageToolbar.tsx'
+import { useStagePointer } from './use-stage-pointer.ts'
 import './stage.css'
 import './seek-progress.css'
 
@@ -83,7 +73,6 @@ function StageContent({ isLesson, sideBySide, safetyChip }: Required<Props>) {
   const size = useElementSize(box, {})
   const servers = useRunState(({ frame, scenario }) => frame?.servers.length ?? scenario.servers)
   const presenting = useUiState(isPresenting)
-  const hasSelected = useRunState(({ selection }) => selection?.kind === 'server')
   const hasEnded = useRunState(
     ({ frame, replayMismatchWarning }) => (frame?.end ?? replayMismatchWarning) !== null,
   )
@@ -98,7 +87,7 @@ function StageContent({ isLesson, sideBySide, safetyChip }: Required<Props>) {
     // A row of chips is 2.5 em high, including the gap.
     if (presenting)
       return hasChips ? Math.max(1, Math.ceil(chipsHeight / (2.5 * presentationMinFontSize()))) : 0
-    return Number((narrow ? frame.cuts.length > 0 : servers > 7) && hasMajorityChip)
+    return Number(hasMajorityChip)
   })
   const [toolbarHeight, setToolbarHeight] = useState(0)
   const isSideBySide = sideBySide !== null
@@ -112,16 +101,19 @@ function StageContent({ isLesson, sideBySide, safetyChip }: Required<Props>) {
         ...presentationStageInsets(servers, showsChips ? chipRows : 0, presentationMinFontSize()),
         toolbarHeight: isSideBySide ? Math.max(MIN_INSET_PX, toolbarHeight) : toolbarHeight,
       })
-    const insets = defaultStageInsets(size.width, chipRows)
+    // Side by side, a row of chips names the leader. In a lesson, the majority chip fits beside S1.
+    const insets = defaultStageInsets(isLesson || !showsChips ? 0 : chipRows + Number(isSideBySide))
     // Without a toolbar, the ring can extend almost to the bottom.
     const bare = { bottom: MIN_INSET_PX, hintHeight: 0 }
-    // Side by side, only the active tool's controls need space.
+    // Side by side, only the active tool's controls and the selection's actions need space.
     const below = isSideBySide ? { ...bare, toolbarHeight } : hidesToolbar ? bare : { toolbarHeight }
-    // Lessons show at most the majority chip, which fits beside S1.
-    const above = isLesson || !showsChips ? { top: MIN_INSET_PX, reclaimableTop: 0 } : {}
-    return computeStageLayout(servers, size.width, size.height, { ...insets, ...above, ...below })
+    return computeStageLayout(servers, size.width, size.height, { ...insets, ...below })
   }, [servers, size, presenting, chipRows, hidesToolbar, isSideBySide, isLesson, showsChips, toolbarHeight])
   const layout = useAnimatedLayout(target, useInitialServerCount())
+  const { hoveredLink, handlers } = useStagePointer(layout, {
+    pausesOnMessage: !isLesson || presenting,
+    canCutLinks: !isLesson && isEditable,
+  })
   return (
     <section
       className={servers > 5 ? 'stage full' : 'stage'}
@@ -130,8 +122,7 @@ function StageContent({ isLesson, sideBySide, safetyChip }: Required<Props>) {
       aria-label={sideBySide?.label ?? 'Cluster'}
       // Receives focus when the focused element is removed.
       tabIndex={-1}
-      onPointerDown={(event) => handlePointerDown(run, event, layout)}
-      onPointerMove={(event) => handlePointerMove(run, event, layout)}
+      {...handlers}
     >
       {size.width > 0 && (
         <>
@@ -140,26 +131,28 @@ function StageContent({ isLesson, sideBySide, safetyChip }: Required<Props>) {
             minFontSize={presenting ? presentationMinFontSize() : MIN_FONT_SIZE_PX}
             isLesson={isLesson}
             sideBySide={sideBySide}
+            hoveredLink={hoveredLink}
           />
           <StageAnimationLayer layout={layout} stageId={sideBySide?.name} />
-          {hasSelected && !isLesson && isEditable && (
-            <ToastErrorBoundary>
-              <ServerToolbar layout={layout} isSideBySide={isSideBySide} />
-            </ToastErrorBoundary>
-          )}
         </>
       )}
       {showsChips && (
         <ClusterStatusChips isEditable={isEditable} safetyChip={safetyChip} onHeight={setChipsHeight} />
       )}
-      {!isLesson && !isSideBySide && <StageLegend />}
+      {!isLesson && !isSideBySide && <StageLegend hasRoom={hasRoomForLegend(layout)} />}
       {!isLesson && isEditable && <StageToolbar onHeight={setToolbarHeight} hideButtons={isSideBySide} />}
       <SeekProgressOverlay />
     </section>
   )
 }
 
-/** The margin above or below the servers when no status chips or toolbar are shown there. */
+/** The width of the open legend, including its margins. */
+const LEGEND_WIDTH_PX = 190
+
+const hasRoomForLegend = ({ servers, width, radius }: StageLayout): boolean =>
+  servers.every(({ x }) => x + radius + LEGEND_WIDTH_PX <= width)
+
+/** The margin below the servers when no toolbar is shown there. */
 const MIN_INSET_PX = 22
 
 const LAYOUT_TRANSITION_MS = 320
@@ -215,56 +208,6 @@ function useAnimatedLayout(target: StageLayout, initial: number): StageLayout {
 }
 
 const areLayoutsEqual = (a: StageLayout, b: StageLayout): boolean => JSON.stringify(a) === JSON.stringify(b)
-
-/** Whether the pointer is over the stage background or the diagram, rather than over a control. */
-const isOnDiagram = ({ target, currentTarget }: PointerEvent) =>
-  target === currentTarget || (target instanceof Element && target.closest('.stage-svg') !== null)
-
-function messageUnderPointer(run: Run, event: PointerEvent, layout: StageLayout) {
-  const { frame } = run.state.getState()
-  if (frame === null || !isOnDiagram(event)) return null
-  const area = event.currentTarget.getBoundingClientRect()
-  const hitRadius = event.pointerType === 'mouse' ? 16 : 26
-  const [x, y] = [event.clientX - area.left, event.clientY - area.top]
-  const reducedMotion = reducedMotionQuery().matches
-  return findMessageAtPoint(
-    frame.inFlightMessages,
-    layout,
-    run.player.now,
-    x,
-    y,
-    hitRadius * Math.max(0.8, layout.scale),
-    reducedMotion,
-  )
-}
-
-function linkUnderPointer(event: PointerEvent, layout: StageLayout) {
-  const area = event.currentTarget.getBoundingClientRect()
-  return findLinkAtPoint(layout, event.clientX - area.left, event.clientY - area.top)
-}
-
-function handlePointerDown(run: Run, event: PointerEvent, layout: StageLayout): void {
-  const flight = messageUnderPointer(run, event, layout)
-  const onServer = event.target instanceof Element && event.target.closest('[role=button]') !== null
-  if (flight !== null && !onServer) {
-    // Pause, because presentation mode has no panel that would show the message after delivery.
-    if (isPresenting()) pauseUntilNextEdit(run)
-    selectAndOpenSidePanel(run, { kind: 'message', message: flight.name })
-  } else if (isOnDiagram(event) && !onServer) {
-    const link = run.state.getState().tool === 'point' ? linkUnderPointer(event, layout) : null
-    if (link === null) setSelection(run, null)
-    else toggleTourStepHighlight(run, link)
-  }
-}
-
-function handlePointerMove(run: Run, event: PointerEvent<HTMLElement>, layout: StageLayout): void {
-  const flight = messageUnderPointer(run, event, layout)
-  event.currentTarget.style.cursor = flight === null ? '' : 'pointer'
-  const { from, to, kind } = flight?.message ?? {}
-  const name = (id = 0) => (id <= 9 ? `S${id}` : `C${id - 10}`)
-  event.currentTarget.title =
-    kind === undefined ? '' : `${formatMessageTitle(kind)}, ${name(from)} to ${name(to)}`
-}
 
 /** How long a seek must take before its progress overlay appears. */
 const PROGRESS_DELAY_MS = 300

@@ -1,5 +1,5 @@
 import { ChevronDown } from 'lucide-react'
-import { type CSSProperties, memo, type ReactNode, useSyncExternalStore } from 'react'
+import { type CSSProperties, memo, type ReactNode } from 'react'
 import { useStore } from 'zustand'
 import { unreachable } from '../../../core/base/assert.ts'
 import type { Message } from '../../../core/raft/model/messages.ts'
@@ -29,9 +29,12 @@ function activeExtensions({ settings, servers, upcoming }: Frame): Extension[] {
   return (Object.keys(shown) as Extension[]).filter((mark) => shown[mark])
 }
 
-/** Explains the symbols on the stage. In presentation mode, it lists only those currently in use. */
-export const StageLegend = memo(function StageLegend() {
-  return useUiState(isPresenting) ? <PresentationLegend /> : <FullLegend />
+/**
+ * Explains the symbols on the stage. It starts collapsed unless it `hasRoom` beside the servers. In
+ * presentation mode, it lists only the symbols currently in use.
+ */
+export const StageLegend = memo(function StageLegend({ hasRoom }: { hasRoom: boolean }) {
+  return useUiState(isPresenting) ? <PresentationLegend /> : <FullLegend hasRoom={hasRoom} />
 })
 
 function PresentationLegend() {
@@ -68,17 +71,11 @@ function useTermColorStyle(): CSSProperties {
 /** The Raft extensions whose legend symbols are drawn on servers rather than as messages. */
 const SERVER_STATE_EXTENSIONS: readonly string[] = ['lease', 'checkQuorum', 'disk']
 
-/**
- * The collapsible legend of the stage's symbols. Starts collapsed in narrow windows, and for traces, whose
- * stage can be narrow in a wide window too.
- */
-function FullLegend() {
+function FullLegend({ hasRoom }: { hasRoom: boolean }) {
   const extensions = useRunState(({ frame }) => (frame === null ? '' : activeExtensions(frame).join()))
-  const { isRecorded } = useRun()
-  const isOpen = useSyncExternalStore(onResize, isWideWindow, isWideWindow) && !isRecorded
   const style = useTermColorStyle()
   return (
-    <details className="legend" style={style} open={isOpen}>
+    <details className="legend" style={style} open={hasRoom} data-overlay={!hasRoom}>
       <summary>
         Legend <ChevronDown size={13} aria-hidden="true" />
       </summary>
@@ -92,11 +89,6 @@ function FullLegend() {
       )}
     </details>
   )
-}
-
-function onResize(listener: () => void): () => void {
-  addEventListener('resize', listener)
-  return () => removeEventListener('resize', listener)
 }
 
 /** Shown when no particular election is meant. Two colors suggest that each candidate has its own. */
@@ -120,8 +112,6 @@ const renderItem = ({ name, icon, isPerCandidate }: LegendItem, candidates = SAM
     </svg>
   </li>
 )
-
-const isWideWindow = (): boolean => (globalThis.innerWidth ?? Infinity) >= 1280
 
 /** How long a message type stays in the legend after its last message is gone, to prevent flicker. */
 const LINGER_MS = 2500

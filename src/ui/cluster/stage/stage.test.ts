@@ -79,7 +79,7 @@ test.for([
   [1024, 700, 9],
 ] as const)('no server overlaps the label of the one above it: %i×%i', ([width, height, maxServers]) => {
   for (let count = 2; count <= maxServers; count++) {
-    const { servers, scale, radius } = computeStageLayout(count, width, height, defaultStageInsets(width))
+    const { servers, scale, radius } = computeStageLayout(count, width, height, defaultStageInsets())
     const size = roleLabelFontSize(scale, MIN_FONT_SIZE_PX)
     const halfLabel = 2.4 * size * scale // half the width of “Candidate”
     for (const { x, y } of servers) {
@@ -93,7 +93,7 @@ test.for([
 test('an extra row of chips moves the ring down', () => {
   for (const width of [782, 390]) {
     const [top, lower] = [0, 1].map(
-      (rows) => computeStageLayout(9, width, 449, defaultStageInsets(width, rows)).servers[0]?.y,
+      (rows) => computeStageLayout(9, width, 449, defaultStageInsets(rows)).servers[0]?.y,
     )
     expect(lower).toBeGreaterThan(top ?? Infinity)
   }

@@ -11,7 +11,7 @@ test('with reduced motion, a message is picked where it is drawn', () => {
   const world = new World(createTestSimulationConfig({ script: ELECT_S1_SCRIPT }))
   while ([...world.network.inFlight.all()].length === 0) world.advance()
   const flights = [...world.network.inFlight.all()]
-  const layout = computeStageLayout(5, 900, 600, defaultStageInsets(900, 0))
+  const layout = computeStageLayout(5, 900, 600, defaultStageInsets(0))
   const now = world.now + 7000
   for (const flight of flights) {
     const { x, y } = pointOnMessagePath(

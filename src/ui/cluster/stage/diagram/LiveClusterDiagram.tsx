@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
 import { findServerWithCurrentMembership } from '../../../../analysis/queries/cluster.ts'
-import { serverId } from '../../../../core/base/ids.ts'
 import type { HighlightTarget } from '../../../../core/scenario/tour-step.ts'
 import type { Run } from '../../../../engine/client/run/run.ts'
+import type { ServerPair } from '../../../../engine/client/run/state.ts'
 import { applyStageToolToServer } from '../../../../services/selection/selection.ts'
 import {
   chooseTourAnswer,
@@ -20,6 +20,7 @@ import { messageProgressFraction, quantizeMessageProgress } from '../canvas/mess
 import { pointOnMessagePath, type StageLayout } from '../layout/stage-layout.ts'
 import { LiveClientGlyphs } from './ClientGlyphs.tsx'
 import { ClusterDiagram, LeadershipTransferArrow } from './ClusterDiagram.tsx'
+import { LinkHighlight } from './LinkHighlight.tsx'
 
 /** Configures a stage that is shown next to another for comparison. */
 export interface SideBySideStageOptions {
@@ -38,14 +39,17 @@ interface Props {
   readonly minFontSize: number
   readonly isLesson: boolean
   readonly sideBySide: SideBySideStageOptions | null
+  /** The link that a click would cut or restore. */
+  readonly hoveredLink?: ServerPair | null
 }
 
 /** Connects the cluster diagram to the current run, adding clients, highlights and click handling. */
-export function LiveClusterDiagram({ layout, minFontSize, isLesson, sideBySide }: Props) {
+export function LiveClusterDiagram({ layout, minFontSize, isLesson, sideBySide, hoveredLink = null }: Props) {
   const run = useRun()
   const servers = useRunState(useServersSelectorIgnoringTimers())
   const cuts = useRunState(({ frame }) => frame?.cuts)
   const selection = useRunState((state) => state.selection)
+  const selectedLink = useRunState((state) => (state.selection === null ? state.selectedLink : null))
   const groups = useRunState((state) => state.draftPartition)
   const chosen = useTour((tour) => (isServerChoiceQuestion(tour) ? tour.chosenAnswers : NO_SERVERS))
   const targets = useHighlightTargets()
@@ -67,7 +71,19 @@ export function LiveClusterDiagram({ layout, minFontSize, isLesson, sideBySide }
         isLesson || isAwaitingServerAnswer(run) ? chooseTourAnswer(run, id) : applyStageToolToServer(run, id)
       }
     >
-      <HighlightedLinks layout={layout} targets={highlights} />
+      {highlights.map(
+        (target) =>
+          target.kind === 'link' && (
+            <LinkHighlight
+              key={`${target.from}-${target.to}`}
+              layout={layout}
+              link={[target.from, target.to]}
+              kind="tour"
+            />
+          ),
+      )}
+      {selectedLink !== null && <LinkHighlight layout={layout} link={selectedLink} kind="selected" />}
+      {hoveredLink !== null && <LinkHighlight layout={layout} link={hoveredLink} kind="hovered" />}
       <HighlightedMessages layout={layout} targets={highlights} />
       {sideBySide?.marks(layout)}
       {source?.leaderState?.transfer != null && (
@@ -89,44 +105,6 @@ function isAwaitingServerAnswer(run: Run): boolean {
 
 const NO_SERVERS: readonly number[] = []
 const NO_TARGETS: ReturnType<typeof useHighlightTargets> = []
-
-function HighlightedLinks({ layout, targets }: { layout: StageLayout; targets: readonly HighlightTarget[] }) {
-  return targets.map((target) => {
-    if (target.kind !== 'link') return null
-    const [a, b] = [layout.servers[target.from - 1], layout.servers[target.to - 1]]
-    if (a === undefined || b === undefined) return null
-    const trim = (layout.radius + 4) / (Math.hypot(b.x - a.x, b.y - a.y) || 1)
-    const [x, y] = [(b.x - a.x) * trim, (b.y - a.y) * trim]
-    const key = `${target.from}-${target.to}`
-    return <line key={key} className="link-highlight" x1={a.x + x} y1={a.y + y} x2={b.x - x} y2={b.y - y} />
-  })
-}
-
-const LINK_HIT_RADIUS_PX = 10
-
-/**
- * Returns the link nearest to a point on the stage (CSS pixels), or `null` if none is within the hit radius.
- */
-export function findLinkAtPoint(
-  { servers }: StageLayout,
-  x: number,
-  y: number,
-): (HighlightTarget & { kind: 'link' }) | null {
-  let minDistance = LINK_HIT_RADIUS_PX
-  let found: (HighlightTarget & { kind: 'link' }) | null = null
-  for (const [i, a] of servers.entries()) {
-    for (const [j, b] of servers.entries()) {
-      if (j <= i) continue
-      const length = Math.hypot(b.x - a.x, b.y - a.y)
-      const along = ((x - a.x) * (b.x - a.x) + (y - a.y) * (b.y - a.y)) / (length * length)
-      const distance = Math.abs((x - a.x) * (b.y - a.y) - (y - a.y) * (b.x - a.x)) / length
-      if (along < 0 || along > 1 || distance >= minDistance) continue
-      minDistance = distance
-      found = { kind: 'link', from: serverId(i + 1), to: serverId(j + 1) }
-    }
-  }
-  return found
-}
 
 /** Circles the highlighted messages. Highlights appear only while paused, so the circles need no animation. */
 function HighlightedMessages({

@@ -12,9 +12,9 @@ const lesson = { top: 22, bottom: 22, hintHeight: 0 }
 const screens = [
   ['a lesson on a phone', 390, 262, lesson],
   ['a lesson on a laptop', 782, 668, lesson],
-  ['a phone', 390, 484, defaultStageInsets(390)],
-  ['a laptop', 782, 449, defaultStageInsets(782)],
-  ['a large window', 1100, 760, defaultStageInsets(1100)],
+  ['a phone', 390, 484, defaultStageInsets()],
+  ['a laptop', 782, 449, defaultStageInsets()],
+  ['a large window', 1100, 760, defaultStageInsets()],
 ] as const
 
 describe.for(screens)('on %s', ([, width, height, insets]) => {

@@ -1,3 +1,4 @@
+import { type ServerId, serverId } from '../../../../core/base/ids.ts'
 import { getCutLinkMarkPosition, linkFractionHiddenByNode, placeCutLinkMarks } from './cut-marks.ts'
 import {
   MIN_FONT_SIZE_PX,
@@ -38,8 +39,6 @@ const MIN_ROUND_RING_HEIGHT_PX = { full: 290, small: 210 } as const
 
 /** The stage width below which the phone layout is used. */
 export const NARROW_STAGE_WIDTH_PX = 560
-/** The stage width below which the toolbar has larger buttons for touch. */
-const TOUCH_WIDTH_PX = 640
 
 /** Font size of client names in presentation mode, in CSS pixels at scale 1. Must match the stylesheet. */
 const CLIENT_FONT_SIZE = 19.5
@@ -47,20 +46,13 @@ const CLIENT_FONT_SIZE = 19.5
 const MIN_SCALE = 0.54
 
 /** The height of the cluster diagram below which no space is reserved for the active tool's help text. */
-const SHORT_STAGE_HEIGHT_PX = 400
+const SHORT_STAGE_HEIGHT_PX = 480
 /** The stage height below which clients in the bottom corners would cover server labels. */
 const VERY_SHORT_STAGE_HEIGHT_PX = 260
-/** The stage width below which the status labels at the top need an extra row above the servers. */
-const CHIP_ROW_WIDTH_PX = 440
 
 /** The space to keep clear above and below the ring of servers, in CSS pixels. */
 export interface StageInsets {
   readonly top: number
-  /**
-   * How much of the top margin, in CSS pixels, the servers of a small cluster may occupy when the diagram is
-   * short.
-   */
-  readonly reclaimableTop?: number
   readonly bottom: number
   /** Extra space at the bottom for the active tool's hint. */
   readonly hintHeight?: number
@@ -69,18 +61,12 @@ export interface StageInsets {
   readonly minFontSize?: number
 }
 
-/**
- * Returns the margins that leave room for the status labels above the servers and the toolbar below them.
- * @param width The stage's width in CSS pixels.
- * @param rows The number of extra rows of status labels.
- */
-export function defaultStageInsets(width: number, rows = 0): StageInsets {
-  const below = { bottom: width < TOUCH_WIDTH_PX ? 73 : 65, hintHeight: 39 }
-  if (width < CHIP_ROW_WIDTH_PX) return { top: 78 + 30 * rows, ...below }
-  if (width < NARROW_STAGE_WIDTH_PX) return { top: 50 + 30 * rows, reclaimableTop: 20, ...below }
-  // The chips are left of S1, so extra rows push the ring down only slightly.
-  return { top: 50 + 18 * rows, reclaimableTop: 20, ...below }
-}
+/** Returns the margins that leave room for `rows` rows of status chips above the servers and the tools below. */
+export const defaultStageInsets = (rows = 0): StageInsets => ({
+  top: 6 + 32 * rows,
+  bottom: 52,
+  hintHeight: 39,
+})
 
 /**
  * Returns the stage's top and bottom margins in presentation mode.
@@ -125,8 +111,7 @@ function placeServers(
   insets: StageInsets,
 ): Omit<StageLayout, 'cutMarks'> {
   const isShallow = height < SHORT_STAGE_HEIGHT_PX
-  const reclaimableTop = isShallow && count <= 5 ? (insets.reclaimableTop ?? 0) : 0
-  const top = insets.top - reclaimableTop
+  const { top } = insets
   const bottom = Math.max(
     insets.bottom + (isShallow ? 0 : (insets.hintHeight ?? 0)),
     insets.toolbarHeight ?? 0,
@@ -135,7 +120,7 @@ function placeServers(
   const minFontSize = insets.minFontSize ?? MIN_FONT_SIZE_PX
   // Enlarged text needs larger servers and a wider ring.
   const [larger, wider] = minFontSize > MIN_FONT_SIZE_PX ? [1.35, 3] : [1, 1.6]
-  const preferredScale = larger * (reclaimableTop > 0 ? 1.1 : count <= 5 ? 1 : count <= 7 ? 0.88 : 0.76)
+  const preferredScale = larger * (count <= 5 ? 1 : count <= 7 ? 0.88 : 0.76)
   const ring = unitRing(count, freeHeight)
   const highest = Math.min(...ring.map(({ y }) => y))
   // An odd-sized ring has no server at the very bottom, so it can use a larger radius.
@@ -291,3 +276,28 @@ export function pointOnMessagePath(
 /** Returns the fraction of a link that the server or client at one end covers. */
 const fractionUnderNode = (layout: StageLayout, address: number, length: number): number =>
   linkFractionHiddenByNode(address <= 9 ? layout.radius + 6 : 18 * layout.scale, length)
+
+/**
+ * Returns the servers, lower ID first, whose link passes nearest to a point, or `null` if no link is within
+ * `hitRadius` CSS pixels.
+ */
+export function findLinkAtPoint(
+  { servers }: StageLayout,
+  { x, y }: StagePoint,
+  hitRadius: number,
+): readonly [ServerId, ServerId] | null {
+  let minDistance = hitRadius
+  let found: readonly [ServerId, ServerId] | null = null
+  for (const [i, a] of servers.entries()) {
+    for (const [j, b] of servers.entries()) {
+      if (j <= i) continue
+      const length = Math.hypot(b.x - a.x, b.y - a.y)
+      const along = ((x - a.x) * (b.x - a.x) + (y - a.y) * (b.y - a.y)) / (length * length)
+      const distance = Math.abs((x - a.x) * (b.y - a.y) - (y - a.y) * (b.x - a.x)) / length
+      if (along < 0 || along > 1 || distance >= minDistance) continue
+      minDistance = distance
+      found = [serverId(i + 1), serverId(j + 1)]
+    }
+  }
+  return found
+}

@@ -1,6 +1,5 @@
 import { MousePointer2, Network, Plus, Power, Scissors, Terminal, TimerOff, Users, X } from 'lucide-react'
 import { type ReactNode, type RefObject, useEffect, useLayoutEffect, useRef, useState } from 'react'
-import { formatMessageTitle } from '../../../../content/narration/messages.ts'
 import { formatNodeName, type ServerId } from '../../../../core/base/ids.ts'
 import { requestRedraw } from '../../../../engine/client/run/frame-loop.ts'
 import type { ClusterDiagramTool } from '../../../../engine/client/run/state.ts'
@@ -20,13 +19,13 @@ import { isPresenting, useUiState } from '../../../../services/ui-state/ui-store
 import { Button } from '../../../components/Button.tsx'
 import { CommandButton } from '../../../components/CommandButton.tsx'
 import { ToastErrorBoundary } from '../../../errors/boundaries.tsx'
-import { executeUiCommand } from '../../../extensions/command-table.ts'
-import { FeatureSlot } from '../../../extensions/registry.ts'
+import { executeUiCommand, getShortcutHint } from '../../../extensions/command-table.ts'
 import { useRun, useRunState, useThrottledRunState } from '../../../hooks/run-context.ts'
-import { MessageActions } from '../../actions/MessageActions.tsx'
 import { CommandBox } from '../../clients/CommandBox.tsx'
 import { getLatestVoterIds } from '../../selectors/members.ts'
 import { isMessageSelected } from '../../selectors/messages.ts'
+import { LinkToolbar, MessageToolbar } from './SelectionToolbar.tsx'
+import { ServerToolbar } from './ServerToolbar.tsx'
 import './stage-toolbar.css'
 import './membership-controls.css'
 
@@ -35,79 +34,82 @@ const TOOLS: readonly { tool: Exclude<ClusterDiagramTool, 'point'>; name: string
   { tool: 'crash', name: 'Crash', icon: Power },
   { tool: 'timeout', name: 'Time out', icon: TimerOff },
   { tool: 'partition', name: 'Partition', icon: Scissors },
-  { tool: 'command', name: 'Client command', icon: Terminal },
+  { tool: 'command', name: 'Send command', icon: Terminal },
   { tool: 'members', name: 'Members', icon: Users },
 ]
 
 interface Props {
   readonly onHeight: (height: number) => void
-  /** Whether to hide the tool buttons and show only the active tool's controls. */
+  /** Whether to leave out the tool buttons, and show only the active tool's controls or the selection's actions. */
   readonly hideButtons?: boolean
 }
 
 /**
- * The tool buttons and the active tool's controls. Reports the height that they occupy, in CSS pixels,
- * through `onHeight`.
+ * The controls at the bottom of the stage: the tools, or in their place the actions for the selected server,
+ * message or link, with the active tool's controls above. Reports their height in CSS pixels through `onHeight`.
  */
 export function StageToolbar({ onHeight, hideButtons = false }: Props) {
   const tool = useRunState((state) => state.tool)
-  const presenting = useUiState(isPresenting)
   const container = useRef<HTMLDivElement>(null)
   useReportHeight(container, onHeight)
-  const bar = (
-    <div className="tools" role="toolbar" aria-label="Tools">
-      {TOOLS.map(({ tool: toolId, name, icon: Icon }) => (
+  return (
+    <div className="tools-container" ref={container}>
+      {tool !== 'select' && <ActiveToolControls tool={tool} />}
+      <ToastErrorBoundary>
+        <ToolsOrSelection tool={tool} hideButtons={hideButtons} />
+      </ToastErrorBoundary>
+    </div>
+  )
+}
+
+function ToolsOrSelection({ tool, hideButtons }: { tool: ClusterDiagramTool; hideButtons: boolean }) {
+  const presenting = useUiState(isPresenting)
+  const server = useRunState(({ selection, frame }) =>
+    selection?.kind === 'server' ? frame?.servers[selection.server - 1]?.id : undefined,
+  )
+  const flight = useThrottledRunState(({ frame, selection }) =>
+    frame?.inFlightMessages.find(({ name }) => isMessageSelected(selection, name)),
+  )
+  const link = useRunState(({ selection, selectedLink }) => (selection === null ? selectedLink : null))
+  // The command box sends to the selected server, so that server's actions stay visible.
+  if (server !== undefined && (tool === 'select' || tool === 'command')) return <ServerToolbar id={server} />
+  if (flight !== undefined && tool === 'select')
+    return <MessageToolbar flight={flight} hasPanel={!presenting && !hideButtons} />
+  if (link !== null && tool === 'select') return <LinkToolbar link={link} />
+  if (hideButtons) return null
+  return (
+    <div className="stage-dock tools" role="toolbar" aria-label="Tools">
+      {TOOLS.map(({ tool: id, name, icon: Icon }) => (
         <CommandButton
-          command={`tool.${toolId}`}
-          key={toolId}
+          key={id}
+          command={`tool.${id}`}
+          hideShortcut
           variant="quiet"
-          title={name}
-          aria-pressed={tool === toolId}
+          title={`${name} (${getShortcutHint(`tool.${id}`)})`}
+          aria-pressed={tool === id}
         >
           <Icon aria-hidden="true" className="tools-icon" />
           <span className="tools-name">{name}</span>
         </CommandButton>
       ))}
-      <CommandButton command="dialog.settings" variant="quiet" title="Network">
-        <Network aria-hidden="true" className="tools-icon" />
-        <span className="tools-name">Network</span>
-      </CommandButton>
+      {/* Present mode has no other button for the settings. */}
+      {presenting && (
+        <CommandButton command="dialog.settings" hideShortcut variant="quiet" title="Network">
+          <Network aria-hidden="true" className="tools-icon" />
+          <span className="tools-name">Network</span>
+        </CommandButton>
+      )}
     </div>
-  )
-  return (
-    <>
-      <div className="tools-container" ref={container}>
-        <ActiveToolControls tool={tool} hasPanel={!presenting && !hideButtons} />
-        {!presenting && !hideButtons && bar}
-      </div>
-      {/* In presentation mode the buttons sit in a corner and do not count toward the height. */}
-      {presenting && !hideButtons && bar}
-    </>
   )
 }
 
 /** The active tool's hint or controls, with a button to dismiss it. */
-function ActiveToolControls({ tool, hasPanel }: { tool: ClusterDiagramTool; hasPanel: boolean }) {
+function ActiveToolControls({ tool }: { tool: Exclude<ClusterDiagramTool, 'select'> }) {
   const run = useRun()
-  const hasMessage = useRunState(({ selection }) => selection?.kind === 'message')
-  if (tool === 'select') {
-    // If there is a side panel, it shows the message actions instead.
-    return !hasPanel && hasMessage ? (
-      <ToastErrorBoundary>
-        <SelectedMessage />
-      </ToastErrorBoundary>
-    ) : null
-  }
   return (
     <div className="tools-help">
       <ToastErrorBoundary onError={() => resetStageTool(run)}>{TOOL_CONTENT[tool]}</ToastErrorBoundary>
-      <Button
-        small
-        variant="quiet"
-        label="Put the tool away"
-        hotkey="Esc"
-        onClick={() => resetStageTool(run)}
-      >
+      <Button small variant="quiet" label="Close the tool" hotkey="Esc" onClick={() => resetStageTool(run)}>
         <X aria-hidden="true" />
       </Button>
     </div>
@@ -117,7 +119,7 @@ function ActiveToolControls({ tool, hasPanel }: { tool: ClusterDiagramTool; hasP
 const TOOL_CONTENT: Readonly<Record<Exclude<ClusterDiagramTool, 'select'>, ReactNode>> = {
   crash: <p>Click a server to crash or restart it.</p>,
   timeout: <p>Click a server to make it start an election now.</p>,
-  point: <p>Click what the stop speaks of: servers, links, messages or log entries. Again lets go.</p>,
+  point: <p>Click the servers, links, messages or log entries to highlight. Click again to remove one.</p>,
   partition: <PartitionControls />,
   command: <ClientCommand />,
   members: <MembershipControls />,
@@ -139,7 +141,7 @@ function ClientCommand() {
 }
 
 /** Gap between the toolbar and the server labels. */
-const GAP_PX = 7
+const GAP_PX = 4
 
 function useReportHeight(container: RefObject<HTMLElement | null>, onHeight: (height: number) => void): void {
   useLayoutEffect(() => {
@@ -156,24 +158,6 @@ function useReportHeight(container: RefObject<HTMLElement | null>, onHeight: (he
     observer.observe(element)
     return () => observer.disconnect()
   }, [container, onHeight])
-}
-
-/** Shows the actions for the selected message while it is in flight. */
-function SelectedMessage() {
-  const flight = useThrottledRunState(({ frame, selection }) =>
-    frame?.inFlightMessages.find(({ name }) => isMessageSelected(selection, name)),
-  )
-  if (flight === undefined) return null
-  const { from, to, kind } = flight.message
-  return (
-    <div className="tools-help">
-      <span>
-        {formatMessageTitle(kind)}, {formatNodeName(from)} → {formatNodeName(to)}
-      </span>
-      <MessageActions message={flight.name} />
-      <FeatureSlot name="messageActions" message={flight.name} compact />
-    </div>
-  )
 }
 
 /** Shows the groups chosen so far, and a button that applies the partition. */

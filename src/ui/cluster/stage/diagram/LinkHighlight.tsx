@@ -1,0 +1,41 @@
+import { Link2, Scissors } from 'lucide-react'
+import type { ServerPair } from '../../../../engine/client/run/state.ts'
+import { getLinkCut } from '../../../../services/actions/cluster.ts'
+import { useRunState } from '../../../hooks/run-context.ts'
+import { getCutLinkMarkPosition } from '../layout/cut-marks.ts'
+import type { StageLayout } from '../layout/stage-layout.ts'
+
+interface Props {
+  readonly layout: StageLayout
+  readonly link: ServerPair
+  /** `tour` is a highlight in a tour step. `hovered` adds an icon for what a click would do. */
+  readonly kind: 'tour' | 'selected' | 'hovered'
+}
+
+/** Emphasizes the link between two servers. Draws nothing if either server is not on the stage. */
+export function LinkHighlight({ layout, link, kind }: Props) {
+  const isCut = useRunState(({ frame }) => getLinkCut(frame?.cuts ?? [], link) !== 'none')
+  const [a, b] = link.map((id) => layout.servers[id - 1])
+  if (a === undefined || b === undefined) return null
+  const trim = (layout.radius + 4) / (Math.hypot(b.x - a.x, b.y - a.y) || 1)
+  const along = (fraction: number) => ({ x: a.x + (b.x - a.x) * fraction, y: a.y + (b.y - a.y) * fraction })
+  const [start, end, mark] = [along(trim), along(1 - trim), along(getCutLinkMarkPosition(layout, ...link))]
+  const Icon = isCut ? Link2 : Scissors
+  return (
+    <>
+      <line
+        className={kind === 'tour' ? 'link-highlight' : `link-${kind}`}
+        x1={start.x}
+        y1={start.y}
+        x2={end.x}
+        y2={end.y}
+      />
+      {kind === 'hovered' && (
+        <g className="link-action" transform={`translate(${mark.x} ${mark.y})`}>
+          <circle r={12} />
+          <Icon x={-7} y={-7} size={14} />
+        </g>
+      )}
+    </>
+  )
+}

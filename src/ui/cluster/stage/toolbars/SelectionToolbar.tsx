@@ -1,0 +1,75 @@
+import { X } from 'lucide-react'
+import type { ReactNode } from 'react'
+import { formatMessageTitle } from '../../../../content/narration/messages.ts'
+import { formatNodeName } from '../../../../core/base/ids.ts'
+import type { InFlightMessage } from '../../../../core/simulation/network.ts'
+import type { ServerPair } from '../../../../engine/client/run/state.ts'
+import { getLinkCut, type LinkCut, setLinkCut } from '../../../../services/actions/cluster.ts'
+import { setSelection } from '../../../../services/selection/selection.ts'
+import { Button } from '../../../components/Button.tsx'
+import { FeatureSlot } from '../../../extensions/registry.ts'
+import { useRun, useRunState } from '../../../hooks/run-context.ts'
+import { MessageActions } from '../../actions/MessageActions.tsx'
+
+interface Props {
+  /** The toolbar's accessible name. */
+  readonly label: string
+  /** Names what is selected. It is truncated if the actions need the room. */
+  readonly title: string
+  readonly children: ReactNode
+}
+
+/** The row of actions that takes the place of the tools while something on the stage is selected. */
+export function SelectionToolbar({ label, title, children }: Props) {
+  const run = useRun()
+  return (
+    <div className="stage-dock selection-toolbar" role="toolbar" aria-label={label}>
+      <b>{title}</b>
+      {children}
+      <Button variant="quiet" label="Deselect" hotkey="Esc" onClick={() => setSelection(run, null)}>
+        <X aria-hidden="true" />
+      </Button>
+    </div>
+  )
+}
+
+/** The actions for an in-flight message. Without a side panel (`hasPanel`), it also has those of features. */
+export function MessageToolbar({ flight, hasPanel }: { flight: InFlightMessage; hasPanel: boolean }) {
+  const { from, to, kind } = flight.message
+  const title = `${formatNodeName(from)} → ${formatNodeName(to)} ${formatMessageTitle(kind)}`
+  return (
+    <SelectionToolbar label="Message" title={title}>
+      <MessageActions message={flight.name} showLabels />
+      {!hasPanel && <FeatureSlot name="messageActions" message={flight.name} compact />}
+    </SelectionToolbar>
+  )
+}
+
+/** Buttons that cut the link between two servers in both directions or only one, or restore it. */
+export function LinkToolbar({ link }: { link: ServerPair }) {
+  const run = useRun()
+  const current = useRunState(({ frame }) => getLinkCut(frame?.cuts ?? [], link))
+  const [a, b] = link.map(formatNodeName)
+  const cuts: readonly (readonly [LinkCut, string])[] = [
+    ['both', 'Cut both'],
+    ['forward', `Cut ${a}→${b}`],
+    ['backward', `Cut ${b}→${a}`],
+  ]
+  return (
+    <SelectionToolbar label={`Link between ${a} and ${b}`} title={`${a}–${b}`}>
+      {cuts.map(([cut, label]) => (
+        <Button
+          key={cut}
+          variant="quiet"
+          aria-pressed={cut === current}
+          onClick={() => setLinkCut(run, link, cut)}
+        >
+          {label}
+        </Button>
+      ))}
+      <Button variant="quiet" disabled={current === 'none'} onClick={() => setLinkCut(run, link, 'none')}>
+        Restore
+      </Button>
+    </SelectionToolbar>
+  )
+}

@@ -1,0 +1,157 @@
+import { type MouseEvent, type PointerEvent, useEffect, useRef, useState } from 'react'
+import { formatMessageTitle } from '../../../content/narration/messages.ts'
+import { formatNodeName } from '../../../core/base/ids.ts'
+import type { InFlightMessage } from '../../../core/simulation/network.ts'
+import type { Run } from '../../../engine/client/run/run.ts'
+import type { ServerPair } from '../../../engine/client/run/state.ts'
+import { getLinkCut } from '../../../services/actions/cluster.ts'
+import { pauseUntilNextEdit } from '../../../services/actions/playback.ts'
+import {
+  selectAndOpenSidePanel,
+  setSelection,
+  toggleAndSelectLink,
+} from '../../../services/selection/selection.ts'
+import { toggleTourStepHighlight } from '../../../services/tour/step-editing.ts'
+import { reducedMotionQuery } from '../../hooks/browser.ts'
+import { useRun } from '../../hooks/run-context.ts'
+import { findMessageAtPoint } from './canvas/message-glyphs.ts'
+import type { StagePoint } from './layout/glyph-metrics.ts'
+import { findLinkAtPoint, type StageLayout } from './layout/stage-layout.ts'
+
+/** How close to a message or a link the pointer must be, in CSS pixels. */
+const HIT_RADIUS_PX = { mouse: { message: 16, link: 9 }, touch: { message: 26, link: 14 } } as const
+/**
+ * How long after it last moved the pointer still slows time for a message that flies under it. Without a
+ * limit, a mouse left on a link would slow down every heartbeat.
+ */
+const AIMING_MS = 600
+
+interface Pointer extends StagePoint {
+  readonly device: keyof typeof HIT_RADIUS_PX
+  readonly movedAt: number
+}
+
+interface Options {
+  /** Whether a click on a message pauses playback. */
+  readonly pausesOnMessage: boolean
+  /** Whether a click on a link cuts or restores it. */
+  readonly canCutLinks: boolean
+}
+
+/**
+ * Handles pointing at and clicking the stage's messages, links and background. Returns the event handlers for
+ * the stage element, and the link that a click would cut or restore.
+ */
+export function useStagePointer(layout: StageLayout, { pausesOnMessage, canCutLinks }: Options) {
+  const run = useRun()
+  const [hoveredLink, setHoveredLink] = useState<ServerPair | null>(null)
+  const pressedLink = useRef<ServerPair | null>(null)
+  const pointer = useRef<Pointer | null>(null)
+  useSlowMotion(pointer, layout)
+
+  const findCuttableLink = (at: Pointer): ServerPair | null => {
+    const { tool, selection, frame } = run.state.getState()
+    // A finger gets no preview, so a tap that is meant to deselect must not cut anything.
+    const isDeselecting = at.device === 'touch' && selection !== null
+    if (!canCutLinks || tool !== 'select' || frame?.end !== null || isDeselecting) return null
+    return findLinkAtPoint(layout, at, HIT_RADIUS_PX[at.device].link)
+  }
+
+  const onPointerDown = (event: PointerEvent) => {
+    pressedLink.current = null
+    const at = locatePointer(event)
+    if (at === null || event.button !== 0) return
+    // A message is picked on the press, because it may have moved on by the release.
+    const flight = findMessageUnder(run, at, layout)
+    const isPickingHighlights = run.state.getState().tool === 'point'
+    if (flight !== null) {
+      if (pausesOnMessage && !isPickingHighlights) pauseUntilNextEdit(run)
+      return selectAndOpenSidePanel(run, { kind: 'message', message: flight.name })
+    }
+    const picked = isPickingHighlights ? findLinkAtPoint(layout, at, HIT_RADIUS_PX[at.device].link) : null
+    if (picked !== null) return toggleTourStepHighlight(run, { kind: 'link', from: picked[0], to: picked[1] })
+    pressedLink.current = findCuttableLink(at)
+    if (pressedLink.current === null) setSelection(run, null)
+  }
+
+  // A link is cut on the click, which does not fire if the touch turns into a scroll.
+  const onClick = ({ target, currentTarget }: MouseEvent) => {
+    if (pressedLink.current !== null && isOnBackground(target, currentTarget))
+      toggleAndSelectLink(run, pressedLink.current)
+    pressedLink.current = null
+  }
+
+  const onPointerMove = (event: PointerEvent<HTMLElement>) => {
+    const at = event.pointerType === 'touch' ? null : locatePointer(event)
+    pointer.current = at
+    const flight = at && findMessageUnder(run, at, layout)
+    const link = at !== null && flight === null ? findCuttableLink(at) : null
+    if (link?.join() !== hoveredLink?.join()) setHoveredLink(link)
+    event.currentTarget.style.cursor = flight === null && link === null ? '' : 'pointer'
+    event.currentTarget.title = describeTarget(run, flight, link)
+  }
+
+  const onPointerLeave = () => {
+    pointer.current = null
+    setHoveredLink(null)
+  }
+
+  return { hoveredLink, handlers: { onPointerDown, onClick, onPointerMove, onPointerLeave } }
+}
+
+/** Slows playback while a message is under the pointer. Messages move, so it checks on every animation frame. */
+function useSlowMotion(pointer: { current: Pointer | null }, layout: StageLayout): void {
+  const run = useRun()
+  useEffect(() => {
+    let flight: InFlightMessage | null = null
+    const unsubscribe = run.player.onTick(() => {
+      const at = pointer.current
+      const isAiming = at !== null && (flight !== null || performance.now() - at.movedAt < AIMING_MS)
+      flight = isAiming ? findMessageUnder(run, at, layout) : null
+      run.player.slowDownFor(flight)
+    })
+    const forgetPointer = () => {
+      pointer.current = null
+    }
+    addEventListener('blur', forgetPointer)
+    return () => {
+      unsubscribe()
+      removeEventListener('blur', forgetPointer)
+      run.player.slowDownFor(null)
+    }
+  }, [run, pointer, layout])
+}
+
+/** Whether an event happened on the stage or its diagram, rather than on a server, a client or a control. */
+const isOnBackground = (target: EventTarget, stage: EventTarget): boolean =>
+  target === stage ||
+  (target instanceof Element &&
+    target.closest('.stage-svg') !== null &&
+    target.closest('[role=button]') === null)
+
+/** Returns the pointer's position on the stage, or `null` if it is over a server, a client or a control. */
+function locatePointer(event: PointerEvent): Pointer | null {
+  if (!isOnBackground(event.target, event.currentTarget)) return null
+  const { left, top } = event.currentTarget.getBoundingClientRect()
+  const device = event.pointerType === 'touch' ? 'touch' : 'mouse'
+  return { x: event.clientX - left, y: event.clientY - top, device, movedAt: performance.now() }
+}
+
+function findMessageUnder(run: Run, { x, y, device }: Pointer, layout: StageLayout): InFlightMessage | null {
+  const flights = run.state.getState().frame?.inFlightMessages ?? []
+  const radius = HIT_RADIUS_PX[device].message * Math.max(0.8, layout.scale)
+  return findMessageAtPoint(flights, layout, run.player.now, x, y, radius, reducedMotionQuery().matches)
+}
+
+/** Returns the tooltip for the message or link under the pointer. */
+function describeTarget(run: Run, flight: InFlightMessage | null, link: ServerPair | null): string {
+  if (flight !== null) {
+    const { kind, from, to } = flight.message
+    return `${formatMessageTitle(kind)}, ${formatNodeName(from)} to ${formatNodeName(to)}`
+  }
+  if (link === null) return ''
+  const [a, b] = link.map(formatNodeName)
+  return getLinkCut(run.state.getState().frame?.cuts ?? [], link) === 'none'
+    ? `Cut the link between ${a} and ${b}`
+    : `Restore the link between ${a} and ${b}`
+}
