@@ -7,6 +7,7 @@ import { getErrorMessage } from '../services/ui-state/errors.ts'
 import { closeDialog, stopPresenting } from '../services/ui-state/ui-store.ts'
 import { RunErrorBoundary } from '../ui/errors/boundaries.tsx'
 import { FatalErrorScreen } from '../ui/errors/FatalErrorScreen.tsx'
+import { FeatureSlot } from '../ui/extensions/registry.ts'
 import { RunContext, useRun } from '../ui/hooks/run-context.ts'
 import { FileOpenerContext } from '../ui/hooks/use-file-picker.ts'
 import { useFullscreenWhilePresenting } from './fullscreen.ts'
@@ -80,6 +81,7 @@ function AppRouter() {
   return (
     <FileOpenerContext value={openUserFile}>
       {route.kind === 'cluster' ? <SimulatorPage /> : <Suspense>{renderLazyPage(route, key)}</Suspense>}
+      <FeatureSlot name="pageOverlay" />
     </FileOpenerContext>
   )
 }

@@ -1,26 +1,27 @@
+import { Image, Presentation } from 'lucide-react'
 import { useEffect } from 'react'
 import { formatScenarioTitle } from '../services/persistence/names.ts'
-import { PlaybackBar } from '../ui/cluster/playback/PlaybackBar.tsx'
 import { ViolationBanner } from '../ui/cluster/safety/ViolationBanner.tsx'
 import { ClusterStage } from '../ui/cluster/stage/ClusterStage.tsx'
 import { Timeline } from '../ui/cluster/timeline/Timeline.tsx'
+import { CommandButton } from '../ui/components/CommandButton.tsx'
 import { PanelErrorBoundary, ToastErrorBoundary } from '../ui/errors/boundaries.tsx'
 import { FeatureSlot } from '../ui/extensions/registry.ts'
 import { useRunState } from '../ui/hooks/run-context.ts'
 import { useTour } from '../ui/hooks/use-tour.ts'
 import { useFocusRecovery } from '../ui/keyboard/focus.ts'
-import { useKeyboardCommands } from '../ui/keyboard/use-keyboard-commands.ts'
-import { SidePanel } from '../ui/workspace/SidePanel.tsx'
+import { listSimulationTabs } from '../ui/workspace/SidePanel.tsx'
+import { SiteHeader } from '../ui/workspace/SiteHeader.tsx'
+import { Workbench } from '../ui/workspace/Workbench.tsx'
 import { DialogAndFileDropOverlays, DisplayModeRouter } from '../ui/workspace/Workspace.tsx'
 import { CaptionBar } from './caption-bar/CaptionBar.tsx'
 import { useTourEndAction } from './caption-bar/end-actions.ts'
 import { TourBar } from './caption-bar/TourBar.tsx'
-import { SimulatorHeader } from './SimulatorHeader.tsx'
-import '../ui/workspace/app.css'
+import { ScenarioToolbar } from './ScenarioToolbar.tsx'
 import './forced-colors.css'
 
 /**
- * The main page. Shows the open simulation in the normal layout, a what-if comparison or presentation mode.
+ * The main page. Shows the open simulation in the workbench, a what-if comparison or presentation mode.
  */
 export function SimulatorPage() {
   const endAction = useTourEndAction()
@@ -28,59 +29,80 @@ export function SimulatorPage() {
   useScenarioTitle()
   return (
     <DisplayModeRouter endAction={endAction} onExplore={null}>
-      <SimulatorLayout />
+      <Workbench
+        header={<Header />}
+        toolbar={
+          <PanelErrorBoundary name="The toolbar">
+            <ScenarioToolbar />
+          </PanelErrorBoundary>
+        }
+        stage={<Stage />}
+        caption={<Caption />}
+        timeline={<TimelineWithCurve />}
+        sideTabs={listSimulationTabs()}
+      />
+      <DialogAndFileDropOverlays />
     </DisplayModeRouter>
   )
 }
 
-/** The default layout: the cluster diagram and side panel above the playback bar and timeline. */
-function SimulatorLayout() {
-  const hasTour = useTour((tour) => tour.entries.length > 0)
+const Header = () => (
+  <SiteHeader>
+    <CommandButton command="dialog.export" hideShortcut aria-label="Export" title="Export an image or video">
+      <Image className="narrow-only" aria-hidden="true" />
+      <span className="wide-only">Export</span>
+    </CommandButton>
+    <CommandButton command="presentation.toggle" hideShortcut aria-label="Present">
+      <Presentation className="narrow-only" aria-hidden="true" />
+      <span className="wide-only">Present</span>
+    </CommandButton>
+    <CommandButton command="dialog.share" variant="primary">
+      Share
+    </CommandButton>
+  </SiteHeader>
+)
+
+function Stage() {
   const hasEnded = useRunState(
     ({ frame, replayMismatchWarning }) => (frame?.end ?? frame?.violation ?? replayMismatchWarning) !== null,
   )
-  const showsProbabilityCurve = useRunState((state) => state.showsProbabilityCurve)
-  useKeyboardCommands()
   return (
-    <div className="app">
-      <PanelErrorBoundary name="The title bar">
-        <SimulatorHeader />
-      </PanelErrorBoundary>
-      <main className="app-main" data-side-dialog-container>
-        <div className="app-stage">
-          <ClusterStage />
-          {hasEnded && (
-            <ToastErrorBoundary>
-              <ViolationBanner />
-            </ToastErrorBoundary>
-          )}
-        </div>
-        <SidePanel />
-      </main>
-      {hasTour ? (
+    <>
+      <ClusterStage />
+      {hasEnded && (
         <ToastErrorBoundary>
-          <TourBar />
+          <ViolationBanner />
         </ToastErrorBoundary>
-      ) : (
-        <PanelErrorBoundary name="The caption">
-          <CaptionBar />
-        </PanelErrorBoundary>
       )}
-      <footer className="app-time">
-        <PanelErrorBoundary name="The playback bar">
-          <PlaybackBar />
-        </PanelErrorBoundary>
-        {showsProbabilityCurve && (
-          <ToastErrorBoundary>
-            <FeatureSlot name="aboveTimeline" presenting={false} />
-          </ToastErrorBoundary>
-        )}
-        <PanelErrorBoundary name="The timeline">
-          <Timeline />
-        </PanelErrorBoundary>
-      </footer>
-      <DialogAndFileDropOverlays />
-    </div>
+    </>
+  )
+}
+
+function Caption() {
+  return useTour((tour) => tour.entries.length > 0) ? (
+    <ToastErrorBoundary>
+      <TourBar />
+    </ToastErrorBoundary>
+  ) : (
+    <PanelErrorBoundary name="The caption">
+      <CaptionBar />
+    </PanelErrorBoundary>
+  )
+}
+
+function TimelineWithCurve() {
+  const showsProbabilityCurve = useRunState((state) => state.showsProbabilityCurve)
+  return (
+    <>
+      {showsProbabilityCurve && (
+        <ToastErrorBoundary>
+          <FeatureSlot name="aboveTimeline" presenting={false} />
+        </ToastErrorBoundary>
+      )}
+      <PanelErrorBoundary name="The timeline">
+        <Timeline />
+      </PanelErrorBoundary>
+    </>
   )
 }
 

@@ -6,7 +6,7 @@ import { COURSE_LESSONS } from '../../content/lessons/course/course.ts'
 import { RAFT_FAQ } from '../../content/lessons/faq.ts'
 import { LESSON_CHAPTERS, type Lesson } from '../../content/lessons/lesson.ts'
 import { courseProgressStore } from '../../services/persistence/progress.ts'
-import { handoutUrlFragment, lessonUrlFragment } from '../../services/routing/routes.ts'
+import { COURSE_URL_FRAGMENT, handoutUrlFragment, lessonUrlFragment } from '../../services/routing/routes.ts'
 import { ClusterThumbnail } from '../../ui/course/ClusterThumbnail.tsx'
 import { CourseLayout } from '../../ui/course/CourseLayout.tsx'
 
@@ -20,7 +20,19 @@ export function CoursePage({ part, onTry }: Props) {
   const done = useStore(courseProgressStore, (state) => state.done)
   const isLessons = part === 'lessons'
   return (
-    <CourseLayout activeTab={isLessons ? 'Lessons' : 'Challenges'} title="Learn Raft by running it">
+    <CourseLayout
+      title="Learn Raft by running it"
+      tabs={
+        <nav aria-label="Course">
+          <a href={COURSE_URL_FRAGMENT} aria-current={isLessons ? 'page' : undefined}>
+            Lessons
+          </a>
+          <a href={`${COURSE_URL_FRAGMENT}/challenges`} aria-current={isLessons ? undefined : 'page'}>
+            Challenges
+          </a>
+        </nav>
+      }
+    >
       {isLessons ? <Lessons done={done} /> : <Challenges done={done} onTry={onTry} />}
     </CourseLayout>
   )

@@ -5,6 +5,7 @@ import { navigate } from '../../services/routing/navigation.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { ReloadButton } from '../../ui/errors/FatalErrorScreen.tsx'
 import { useRun } from '../../ui/hooks/run-context.ts'
+import { SiteHeader } from '../../ui/workspace/SiteHeader.tsx'
 import { type Handout, HandoutSheets } from './HandoutSheets.tsx'
 import { captureHandoutSteps, type HandoutStep, loadTourForHandout } from './handout-content.ts'
 import './handout.css'
@@ -15,15 +16,19 @@ export function HandoutPage({ fragment }: { fragment: string }) {
   const isReady = handout !== null && typeof handout !== 'string'
   return (
     <div className="handout">
-      <header className="handout-header">
-        <Button variant="quiet" onClick={() => navigate(fragment)}>
-          <ChevronLeft aria-hidden="true" /> Back
-        </Button>
-        <h1>Hand-out</h1>
-        <Button variant="primary" disabled={!isReady} onClick={() => print()}>
-          <Printer aria-hidden="true" /> Print
-        </Button>
-      </header>
+      <SiteHeader
+        toolbar={
+          <>
+            <Button variant="quiet" onClick={() => navigate(fragment)}>
+              <ChevronLeft aria-hidden="true" /> Back
+            </Button>
+            <h1>Hand-out</h1>
+            <Button variant="primary" disabled={!isReady} onClick={() => print()}>
+              <Printer aria-hidden="true" /> Print
+            </Button>
+          </>
+        }
+      />
       <main aria-busy={handout === null}>
         {isReady ? (
           <HandoutSheets {...handout} />

@@ -5,6 +5,7 @@ import { preferencesStore, setSingleKeyShortcuts } from '../../services/ui-state
 import { DialogFrame } from '../../ui/components/DialogFrame.tsx'
 import { OnOffSwitch } from '../../ui/components/OnOffSwitch.tsx'
 import { listUiCommands } from '../../ui/extensions/command-table.ts'
+import { IS_APPLE_DEVICE } from '../../ui/hooks/browser.ts'
 import './keyboard-shortcuts-dialog.css'
 
 interface ShortcutRow {
@@ -15,13 +16,18 @@ interface ShortcutRow {
 }
 
 function listShortcutRows(): readonly ShortcutRow[] {
-  const mac = /Mac|iP(hone|ad)/.test(navigator.platform)
   return listUiCommands()
     .toSorted((a, b) => (a.order ?? 0) - (b.order ?? 0))
     .flatMap(({ group, label, keys = [], helpKeys = keys }) =>
       group === undefined
         ? []
-        : [{ group, description: label, shortcuts: helpKeys.map((key) => getKeyCapLabels(key, mac)) }],
+        : [
+            {
+              group,
+              description: label,
+              shortcuts: helpKeys.map((key) => getKeyCapLabels(key, IS_APPLE_DEVICE)),
+            },
+          ],
     )
 }
 
@@ -30,7 +36,7 @@ export function KeyboardShortcutsDialog() {
   const rows = listShortcutRows()
   const groups = [...new Set(rows.map(({ group }) => group))]
   return (
-    <DialogFrame title="Keys" shape="wide">
+    <DialogFrame title="Keyboard shortcuts" shape="wide">
       <SingleKeySwitch />
       <div className="keys">
         {groups.map((group) => (

@@ -4,6 +4,6 @@ import { KeyboardShortcutsDialog } from './KeyboardShortcutsDialog.tsx'
 
 /** Registers the dialog that lists the keyboard shortcuts. */
 export const helpFeatureModule: FeatureModule = {
-  commands: [createDialogCommand('shortcuts', 'Show this list', { key: '?', order: 60 })],
+  commands: [createDialogCommand('shortcuts', 'Show keyboard shortcuts', { key: '?', order: 60 })],
   dialogs: { shortcuts: KeyboardShortcutsDialog },
 }

@@ -53,7 +53,6 @@ export function LectureEditor({ id }: { id: string }) {
     const isAbsent = !isPartial && !unreadable.some((record) => record.id === id)
     return (
       <CourseLayout
-        activeTab="Lectures"
         title={isAbsent ? 'This lecture is not in this browser' : 'This lecture could not be loaded'}
       >
         {isAbsent ? (
@@ -73,7 +72,7 @@ export function LectureEditor({ id }: { id: string }) {
   }
   const { lecture } = saved
   return (
-    <CourseLayout activeTab="Lectures" title="Your lecture">
+    <CourseLayout title="Your lecture">
       <div className="lecture-editor">
         <section aria-label="The lecture">
           <TitleFields id={id} lecture={lecture} />

@@ -29,7 +29,7 @@ export function LectureListPage() {
   const rows = [...(all ?? []), ...deleted].sort((a, b) => b.savedAt - a.savedAt || a.id.localeCompare(b.id))
   const createAndEdit = (lecture = EMPTY_LECTURE) => navigate(lectureEditorUrlFragment(addLecture(lecture)))
   return (
-    <CourseLayout activeTab="Lectures" title="Give a lecture">
+    <CourseLayout title="Give a lecture">
       <p className="learn-about">
         Put lessons and your own scenarios in order. Then show them on a projector, with a clicker or the
         space bar. Each can be stopped, changed and tried live.

@@ -71,7 +71,7 @@ function EditableBoard({ route }: { route: RouteOfKind<'board'> }) {
     showToast(isCopied ? 'Link to these logs copied' : 'The address of this page is the link to these logs.')
   }
   return (
-    <CourseLayout activeTab="Log board" title={`Any ${spellOutNumber(board.length)} logs`}>
+    <CourseLayout title={`Any ${spellOutNumber(board.length)} logs`}>
       <div className="board" data-presenting={presenting || undefined}>
         <section className="board-logs" aria-label="Logs">
           <p className="board-hint">

@@ -37,7 +37,7 @@ export function LogPuzzlePage({ logs }: { logs: string }) {
   useFocusRecovery()
   usePageTitle(title)
   return (
-    <CourseLayout activeTab="Log board" title={title}>
+    <CourseLayout title={title}>
       {decoded.ok ? (
         <Questions logs={logs} board={decoded.board} number={number} />
       ) : (

@@ -44,6 +44,7 @@ export const PRESENTATION_COMMANDS: readonly UiCommand[] = [
     label: 'Go to stop 12',
     keys: [...'0123456789'],
     helpKeys: ['12+Enter'],
+    keyboardOnly: true,
     group,
   },
   { id: 'presentation.blank', label: 'Black screen, until any key', keys: ['b', '.'], group },

@@ -1,4 +1,4 @@
-import { Columns2, Download, FolderOpen } from 'lucide-react'
+import { Columns2, Download, FolderOpen, MessageSquarePlus } from 'lucide-react'
 import { useId, useState } from 'react'
 import type { LibraryEntry } from '../../content/library/library.ts'
 import { MAX_SCENARIO_NAME_LENGTH, type Scenario } from '../../core/scenario/scenario.ts'
@@ -9,10 +9,9 @@ import { downloadCurrentScenario } from '../../services/persistence/files.ts'
 import { findLibraryEntry, SCENARIO_LIBRARY_GROUPS } from '../../services/persistence/library.ts'
 import { sanitizeNameInput } from '../../services/persistence/names.ts'
 import { openScenario } from '../../services/persistence/open-scenario.ts'
-import { navigate } from '../../services/routing/navigation.ts'
-import { LOG_BOARD_URL_FRAGMENT } from '../../services/routing/routes.ts'
 import { closeDialog, startComparison } from '../../services/ui-state/ui-store.ts'
 import { Button } from '../../ui/components/Button.tsx'
+import { CommandButton } from '../../ui/components/CommandButton.tsx'
 import { DialogFrame } from '../../ui/components/DialogFrame.tsx'
 import { isFeatureSlotFilled } from '../../ui/extensions/registry.ts'
 import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
@@ -48,27 +47,12 @@ export function ScenariosDialog() {
         </div>
         <div className="scenarios-user">
           <NewClusterForm onStart={(scenario) => openAndClose(run, scenario)} />
-          <LogBoardSection />
           <CurrentScenarioSection />
           <UndoneScenarioVersionList />
           <SavedScenarioList />
         </div>
       </div>
     </DialogFrame>
-  )
-}
-
-function LogBoardSection() {
-  const openLogBoard = () => {
-    closeDialog()
-    navigate(LOG_BOARD_URL_FRAGMENT)
-  }
-  return (
-    <section className="user-scenario-section" aria-label="Any logs">
-      <h3>Any logs</h3>
-      <span>Draw logs, see who can win with them, and play on from there.</span>
-      <Button onClick={openLogBoard}>Log board</Button>
-    </section>
   )
 }
 
@@ -159,6 +143,9 @@ function CurrentScenarioSection() {
           <FolderOpen aria-hidden="true" /> Open file…
         </Button>
       </div>
+      <CommandButton command="tour.addStep" title="Stops pause the scenario and show your own explanation">
+        <MessageSquarePlus aria-hidden="true" /> Add a stop here
+      </CommandButton>
     </section>
   )
 }

@@ -1,10 +1,7 @@
 import { RotateCcw, TriangleAlert } from 'lucide-react'
 import { memo, useId } from 'react'
 import type { SettingDefinition } from '../../core/scenario/settings/definition.ts'
-import type { UnsafeRaftVariant } from '../../core/scenario/settings/unsafe-variants.ts'
-import { isUnsafeVariantActive } from '../../core/scenario/settings/unsafe-variants.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
-import { UNSAFE_SETTING_VALUE_VARIANTS } from '../../services/actions/settings.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { OnOffSwitch } from '../../ui/components/OnOffSwitch.tsx'
 import { PaperSectionLink } from '../../ui/components/rich-text.tsx'
@@ -33,7 +30,10 @@ export const SettingField = memo(function SettingField(props: Props) {
   const id = useId()
   const reset = () => onCommit({ [definition.key]: defaultValue })
   return (
-    <div className={`setting${warned ? ' warned' : ''}${unsafe ? ' unsafe' : ''}`}>
+    <div
+      className={`setting${warned ? ' warned' : ''}${unsafe ? ' unsafe' : ''}`}
+      data-setting={definition.key}
+    >
       <div className="setting-name">
         <span id={id}>{definition.label}</span>
         {unsafe && <span className="setting-unsafe">unsafe</span>}
@@ -84,7 +84,7 @@ export const SettingField = memo(function SettingField(props: Props) {
 })
 
 /** A setting's help text, with a reference to the paper or the thesis. */
-function SettingDescription({
+export function SettingDescription({
   id,
   about,
   rule,
@@ -139,65 +139,7 @@ function Choice({ definition, labelId, value, disabled, onCommit }: ChoiceProps)
   )
 }
 
-interface UnsafeOptionFieldsProps {
-  readonly settings: Settings
-  readonly clocks: readonly number[]
-  /** The settings whose current values can cause a safety violation. */
-  readonly unsafe: readonly (keyof Settings)[]
-  readonly disabled: boolean
-  readonly onCommit: (settings: Partial<Settings>) => void
-}
-
-/**
- * Renders a row for each way to break Raft by misconfiguring an ordinary setting. Most rows have a switch.
- */
-export function UnsafeRaftSettingFields({
-  settings,
-  clocks,
-  unsafe,
-  disabled,
-  onCommit,
-}: UnsafeOptionFieldsProps) {
-  return UNSAFE_SETTING_VALUE_VARIANTS.map((option) => {
-    const isBroken = isUnsafeVariantActive(option, settings, clocks)
-    return (
-      <UnsafeOptionField
-        key={option.id}
-        option={option}
-        broken={isBroken}
-        unsafe={isBroken && unsafe.includes(option.key)}
-        disabled={disabled}
-        onSwitch={(on) => onCommit(on ? option.unsafeSettings : option.safeSettings)}
-      />
-    )
-  })
-}
-
-const SESSIONS_NOTE = 'The paper’s figures have no sessions, so this alone does not count as a broken rule.'
-
-interface UnsafeOptionFieldProps {
-  readonly option: UnsafeRaftVariant
-  readonly broken: boolean
-  readonly unsafe: boolean
-  readonly disabled: boolean
-  readonly onSwitch: (on: boolean) => void
-}
-
-function UnsafeOptionField({ option, broken, unsafe, disabled, onSwitch }: UnsafeOptionFieldProps) {
-  const id = useId()
-  return (
-    <div className={unsafe ? 'setting unsafe' : 'setting'}>
-      <div className="setting-name">
-        <span id={id}>{option.label}</span>
-        {unsafe && <span className="setting-unsafe">unsafe</span>}
-        {option.needsClockDrift === undefined && (
-          <OnOffSwitch labelId={id} value={broken} disabled={disabled} onCommit={onSwitch} />
-        )}
-      </div>
-      <SettingDescription
-        about={option.key === 'sessions' ? `${option.about} ${SESSIONS_NOTE}` : option.about}
-        rule={option.rule}
-      />
-    </div>
-  )
-}
+/** Explains why the settings are disabled. */
+export const RunEndedNotice = () => (
+  <p className="settings-fixed">The run has ended. Go back to an earlier moment to change settings.</p>
+)

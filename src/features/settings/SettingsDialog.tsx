@@ -1,102 +1,60 @@
 import { RotateCcw, TriangleAlert } from 'lucide-react'
-import { type ReactNode, useCallback, useEffect, useMemo, useState } from 'react'
+import { useState } from 'react'
 import { findUnsafeSettingKeys } from '../../core/scenario/settings/unsafe-variants.ts'
-import type { SettingsWarning } from '../../core/scenario/settings/warnings.ts'
-import { findSettingsWarnings } from '../../core/scenario/settings/warnings.ts'
+import { findSettingsWarnings, type SettingsWarning } from '../../core/scenario/settings/warnings.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
 import {
-  changeRunSettings,
   DEFAULT_SCENARIO_SETTINGS,
-  ENVIRONMENT_SETTING_SECTIONS,
-  RAFT_RULE_SETTING_SECTIONS,
-  type SettingsSection,
+  SETTINGS_PAGES,
+  type SettingsPage,
 } from '../../services/actions/settings.ts'
+import { useUiState } from '../../services/ui-state/ui-store.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { DialogFrame } from '../../ui/components/DialogFrame.tsx'
-import { executeUiCommand } from '../../ui/extensions/command-table.ts'
-import { FeatureSlot } from '../../ui/extensions/registry.ts'
-import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
-import { SettingField, UnsafeRaftSettingFields } from './SettingField.tsx'
+import { RunEndedNotice, SettingField } from './SettingField.tsx'
+import { useDraftSettings, useRevealSetting } from './use-draft-settings.ts'
 import './settings-dialog.css'
 
-/** Edits the timing and fault rates of the servers, the network and the clients. */
+/** Side dialog that edits the network, the timers and Raft's optional extensions from the current time onward. */
 export function SettingsDialog() {
-  return (
-    <SettingsSheet
-      sheetId="settings"
-      groups={ENVIRONMENT_SETTING_SECTIONS}
-      noWarningsText="With these settings, a leader can keep its role."
-    />
+  const focused = useUiState((state) => state.focusedSetting)
+  const [page, setPage] = useState(
+    () =>
+      SETTINGS_PAGES.find((candidate) => listKeys(candidate).some((key) => key === focused)) ??
+      SETTINGS_PAGES[0],
   )
-}
-
-/** Edits the protocol rules: extensions beyond Raft §5, and safety rules that can be broken on purpose. */
-export function RaftRulesDialog() {
-  return (
-    <SettingsSheet
-      sheetId="rules"
-      groups={RAFT_RULE_SETTING_SECTIONS}
-      noWarningsText="No setting here breaks Raft’s promises."
-    />
+  useRevealSetting(focused)
+  const { settings, clockRates, draft, commit, disabled } = useDraftSettings()
+  const keys = listKeys(page)
+  const warnings = findSettingsWarnings(settings, clockRates).filter((warning) =>
+    keys.some((key) => key === anchorSettingOf(warning)),
   )
-}
-
-interface Props {
-  readonly sheetId: Sheet
-  readonly groups: readonly SettingsSection[]
-  readonly noWarningsText: string
-}
-
-type Sheet = 'settings' | 'rules'
-
-const BREAKABLE_GROUP = 'Rules you can break'
-const BREAKABLE_GROUP_HELP =
-  'Unsafe: each switch breaks one rule, to show why Raft needs it. “On” means broken.'
-
-const SHEETS: readonly { readonly sheetId: Sheet; readonly title: string }[] = [
-  { sheetId: 'rules', title: 'Rules' },
-  { sheetId: 'settings', title: 'Network and timing' },
-]
-
-/** Side dialog that edits the settings in `groups`. A change takes effect at the current playback time. */
-function SettingsSheet({ sheetId, groups, noWarningsText }: Props) {
-  const { settings, draft, commit, disabled } = useDraftSettings()
-  const clocks = useRunState(({ frame }) => frame?.servers.map(({ clockRate }) => clockRate).join() ?? '')
-  const keys = useMemo(() => groups.flatMap(({ rows }) => rows.map(({ key }) => key)), [groups])
-  const rates = useMemo(() => (clocks === '' ? [] : clocks.split(',').map(Number)), [clocks])
-  const warnings = useMemo(
-    () => findSettingsWarnings(settings, rates).filter((warning) => keys.includes(anchorSettingOf(warning))),
-    [settings, rates, keys],
-  )
-  const unsafe = findUnsafeSettingKeys(settings, rates)
+  const unsafe = findUnsafeSettingKeys(settings, clockRates)
   const reset = () => commit(Object.fromEntries(keys.map((key) => [key, DEFAULT_SCENARIO_SETTINGS[key]])))
-  const differing = keys.filter((key) => settings[key] !== DEFAULT_SCENARIO_SETTINGS[key]).length
+  const isChanged = keys.some((key) => settings[key] !== DEFAULT_SCENARIO_SETTINGS[key])
   return (
     <DialogFrame
-      title={SHEETS.find((sheet) => sheet.sheetId === sheetId)?.title ?? ''}
-      description="A change takes effect at the moment on the screen, and can be undone."
+      title="Settings"
+      description="A change starts at the current time and can be undone."
       shape="side"
-      footer={
-        <SheetFooter
-          warnings={warnings}
-          noWarningsText={noWarningsText}
-          canReset={!disabled && differing > 0}
-          onReset={reset}
-        >
-          {sheetId === 'rules' && unsafe.length > 0 && <FeatureSlot name="safetyActions" />}
-        </SheetFooter>
-      }
+      footer={<Footer warnings={warnings} canReset={!disabled && isChanged} onReset={reset} />}
     >
-      <SheetTabs sheetId={sheetId} />
-      {disabled && (
-        <p className="settings-fixed">The run has ended. Go back to an earlier moment to change settings.</p>
-      )}
-      <ScrollToFirstUnsafe />
-      {groups.map(({ name, rows }) => (
-        <section key={name} className={classOf(name)} aria-label={name}>
+      <nav className="segments settings-tabs" aria-label="Settings">
+        {SETTINGS_PAGES.map((each) => (
+          <button
+            key={each.title}
+            type="button"
+            aria-current={each === page ? 'page' : undefined}
+            onClick={() => setPage(each)}
+          >
+            {each.title}
+          </button>
+        ))}
+      </nav>
+      {disabled && <RunEndedNotice />}
+      {page.sections.map(({ name, rows }) => (
+        <section key={name} className="settings-group" aria-label={name}>
           <h3>{name}</h3>
-          {name === BREAKABLE_GROUP && <p className="settings-unsafe">{BREAKABLE_GROUP_HELP}</p>}
-          {name === BREAKABLE_GROUP && unsafe.length === 0 && <FeatureSlot name="safetyActions" />}
           {rows.map((definition) => (
             <SettingField
               key={definition.key}
@@ -111,93 +69,22 @@ function SettingsSheet({ sheetId, groups, noWarningsText }: Props) {
               onCommit={commit}
             />
           ))}
-          {name === BREAKABLE_GROUP && (
-            <UnsafeRaftSettingFields
-              settings={settings}
-              clocks={rates}
-              unsafe={unsafe}
-              disabled={disabled}
-              onCommit={commit}
-            />
-          )}
         </section>
       ))}
     </DialogFrame>
   )
 }
 
-const classOf = (name: string) => (name === BREAKABLE_GROUP ? 'settings-group breakable' : 'settings-group')
+const listKeys = ({ sections }: SettingsPage) => sections.flatMap(({ rows }) => rows.map(({ key }) => key))
 
-/** Renders nothing. On mount, scrolls the dialog to the first setting that breaks a Raft safety rule. */
-function ScrollToFirstUnsafe() {
-  useEffect(() => {
-    const frameId = requestAnimationFrame(() =>
-      document.querySelector('.breakable .setting.unsafe')?.scrollIntoView({ block: 'center' }),
-    )
-    return () => cancelAnimationFrame(frameId)
-  }, [])
-  return null
-}
-
-/** Switches between the rules dialog and the settings dialog. */
-function SheetTabs({ sheetId }: { sheetId: Sheet }) {
-  const run = useRun()
-  return (
-    <nav className="segments settings-tabs" aria-label="Settings">
-      {SHEETS.map(({ sheetId: each, title }) => (
-        <button
-          key={each}
-          type="button"
-          aria-current={each === sheetId ? 'page' : undefined}
-          onClick={() => executeUiCommand(run, `dialog.${each}`)}
-        >
-          {title}
-        </button>
-      ))}
-    </nav>
-  )
-}
-
-/**
- * Returns the current settings, including values still being edited.
- * `draft` previews a change in the form, and `commit` applies it to the simulation.
- */
-function useDraftSettings() {
-  const run = useRun()
-  const text = useRunState(({ frame, scenario }) => JSON.stringify(frame?.settings ?? scenario.settings))
-  const disabled = useRunState(({ frame }) => frame !== null && frame.end !== null)
-  const [drafted, setDrafted] = useState<Partial<Settings>>({})
-  const [seen, setSeen] = useState(text)
-  if (seen !== text) {
-    // Either the change was applied or the playhead moved, so the draft is obsolete.
-    setSeen(text)
-    setDrafted({})
-  }
-  const settings = useMemo(() => ({ ...(JSON.parse(text) as Settings), ...drafted }), [text, drafted])
-  const draft = useCallback(
-    (changes: Partial<Settings>) => setDrafted((before) => ({ ...before, ...changes })),
-    [],
-  )
-  const commit = useCallback(
-    (changes: Partial<Settings>) => {
-      draft(changes)
-      changeRunSettings(run, changes)
-    },
-    [draft, run],
-  )
-  return { settings, draft, commit, disabled }
-}
-
-const SETTING_ORDER = [...ENVIRONMENT_SETTING_SECTIONS, ...RAFT_RULE_SETTING_SECTIONS].flatMap(({ rows }) =>
-  rows.map(({ key }) => key),
-)
+const SETTING_ORDER = SETTINGS_PAGES.flatMap(listKeys)
 
 /**
  * Returns the setting below which a warning is shown: the last one involved, so that the warning cannot move
  * a slider while the user drags it.
  */
-const anchorSettingOf = ({ keys }: SettingsWarning): keyof Settings =>
-  SETTING_ORDER.findLast((key) => keys.includes(key)) ?? 'electionTimeoutMin'
+const anchorSettingOf = ({ keys }: SettingsWarning): keyof Settings | undefined =>
+  SETTING_ORDER.findLast((key) => keys.includes(key))
 
 function warningTextFor(key: keyof Settings, warnings: readonly SettingsWarning[]): string {
   return warnings
@@ -206,22 +93,20 @@ function warningTextFor(key: keyof Settings, warnings: readonly SettingsWarning[
     .join('\n')
 }
 
-interface SheetFooterProps {
+interface FooterProps {
   readonly warnings: readonly SettingsWarning[]
-  readonly noWarningsText: string
   readonly canReset: boolean
   readonly onReset: () => void
-  readonly children: ReactNode
 }
 
-function SheetFooter({ warnings, noWarningsText, canReset, onReset, children }: SheetFooterProps) {
+function Footer({ warnings, canReset, onReset }: FooterProps) {
   const scrollToFirstWarning = () =>
     document.querySelector('.setting-warning')?.scrollIntoView({ block: 'center' })
   return (
     <div className="settings-footer">
       <div aria-live="polite">
         {warnings.length === 0 ? (
-          <span className="settings-no-warnings">{noWarningsText}</span>
+          <span className="settings-no-warnings">No warnings</span>
         ) : (
           <Button small variant="quiet" className="settings-warnings" onClick={scrollToFirstWarning}>
             <TriangleAlert aria-hidden="true" />
@@ -229,9 +114,8 @@ function SheetFooter({ warnings, noWarningsText, canReset, onReset, children }: 
           </Button>
         )}
       </div>
-      {children}
       <Button small disabled={!canReset} onClick={onReset}>
-        <RotateCcw aria-hidden="true" /> Reset all
+        <RotateCcw aria-hidden="true" /> Reset this page
       </Button>
     </div>
   )

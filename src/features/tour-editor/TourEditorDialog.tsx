@@ -5,7 +5,7 @@ import { addTourStep, type TourStepDraft } from '../../services/tour/step-editin
 import { previewTourFromStep } from '../../services/tour/tour.ts'
 import { openDialog } from '../../services/ui-state/ui-store.ts'
 import { getCaptionStore } from '../../ui/cluster/caption/use-caption.ts'
-import { Button } from '../../ui/components/Button.tsx'
+import { CommandButton } from '../../ui/components/CommandButton.tsx'
 import { DialogFrame } from '../../ui/components/DialogFrame.tsx'
 import { formatMillisWithoutUnit } from '../../ui/components/format.ts'
 import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
@@ -24,7 +24,16 @@ export function TourEditorDialog() {
   // Hide while the user picks targets, because the dialog would cover the stage and the logs.
   if (isPointing) return null
   return (
-    <DialogFrame title="Your story" shape="side" initialFocus={focusedElementInList}>
+    <DialogFrame
+      title="Your story"
+      shape="side"
+      initialFocus={focusedElementInList}
+      footer={
+        <CommandButton command="tour.addStep">
+          <MessageSquarePlus aria-hidden="true" /> Add a stop here
+        </CommandButton>
+      }
+    >
       {steps.length === 0 && (
         <p className="step-list-empty">
           There are no stops yet. Go to a moment that matters, and add one there.
@@ -58,23 +67,10 @@ const focusedElementInList = (): HTMLElement | null => {
 }
 
 /** Adds a tour step at the playhead and opens it in the editor. */
-export function AddTourStepButton() {
-  const run = useRun()
-  const add = () => {
-    addTourStep(run, initialStepContent(run))
-    requestTourStepEditorFocus('text')
-    openDialog('tourEditor')
-  }
-  return (
-    <Button
-      variant="quiet"
-      className="add-step"
-      title="Rest at this moment, with words of your own. So a scenario becomes a talk."
-      onClick={add}
-    >
-      <MessageSquarePlus aria-hidden="true" /> <span>Add a stop here</span>
-    </Button>
-  )
+export function addAndEditTourStep(run: Run): void {
+  addTourStep(run, initialStepContent(run))
+  requestTourStepEditorFocus('text')
+  openDialog('tourEditor')
 }
 
 /** Returns the default text and highlights for a new tour step, taken from the current event's caption. */

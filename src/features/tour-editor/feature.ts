@@ -1,10 +1,19 @@
+import { canEditRun } from '../../services/actions/edit.ts'
 import { createDialogCommand } from '../../services/commands/command.ts'
+import { canOpenDialog } from '../../services/ui-state/ui-store.ts'
 import type { FeatureModule } from '../../ui/extensions/registry.ts'
-import { AddTourStepButton, TourEditorDialog } from './TourEditorDialog.tsx'
+import { addAndEditTourStep, TourEditorDialog } from './TourEditorDialog.tsx'
 
 /** Registers the editor for the steps and questions of a guided tour. */
 export const tourEditorFeatureModule: FeatureModule = {
-  commands: [createDialogCommand('tourEditor', 'Write the story')],
+  commands: [
+    createDialogCommand('tourEditor', 'Write the story'),
+    {
+      id: 'tour.addStep',
+      label: 'Add a stop to the story here',
+      enabled: (run) => canEditRun(run) && canOpenDialog('tourEditor'),
+      run: addAndEditTourStep,
+    },
+  ],
   dialogs: { tourEditor: TourEditorDialog },
-  slots: { playbackToolbar: AddTourStepButton },
 }

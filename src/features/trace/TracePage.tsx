@@ -28,7 +28,7 @@ export function TracePage() {
       </>
     )
   return (
-    <CourseLayout activeTab={PAGE_TITLE} title={PAGE_TITLE}>
+    <CourseLayout title={PAGE_TITLE}>
       <div className="trace">
         {check.kind === 'running' ? (
           <Progress name={check.name} fractionRead={check.fractionRead} />

@@ -1,25 +1,22 @@
 import { X } from 'lucide-react'
 import { useEffect } from 'react'
 import { useStore } from 'zustand'
-import { formatNodeName, setServerNames } from '../../core/base/ids.ts'
+import { setServerNames } from '../../core/base/ids.ts'
 import type { Run } from '../../engine/client/run/run.ts'
 import { openScenario } from '../../services/persistence/open-scenario.ts'
 import { navigate } from '../../services/routing/navigation.ts'
-import { selectServer } from '../../services/selection/selection.ts'
 import { isPresenting, stopPresenting, useUiState } from '../../services/ui-state/ui-store.ts'
-import { PlaybackBar } from '../../ui/cluster/playback/PlaybackBar.tsx'
 import { ClusterStage } from '../../ui/cluster/stage/ClusterStage.tsx'
 import { timelineCamera } from '../../ui/cluster/timeline/camera.ts'
 import { Timeline } from '../../ui/cluster/timeline/Timeline.tsx'
 import { Button } from '../../ui/components/Button.tsx'
 import { PanelErrorBoundary, ToastErrorBoundary } from '../../ui/errors/boundaries.tsx'
-import { RunContext, useRun, useThrottledRunState } from '../../ui/hooks/run-context.ts'
-import { useKeyboardCommands } from '../../ui/keyboard/use-keyboard-commands.ts'
-import { EVENTS_PANEL, SidePanel, type SidePanelTabs } from '../../ui/workspace/SidePanel.tsx'
+import { RunContext, useRun } from '../../ui/hooks/run-context.ts'
+import { EVENTS_PANEL, type SidePanelTabs } from '../../ui/workspace/SidePanel.tsx'
+import { Workbench } from '../../ui/workspace/Workbench.tsx'
 import { TraceOutcomeChip, TraceProblemBar, TraceProblemMarkers } from './problem-indicators.tsx'
-import { ServerStateCells } from './report/ServerStateCells.tsx'
 import { referenceSimulationStore, stopReferenceSimulation } from './state/reference-run.ts'
-import { TraceHeader } from './TraceHeader.tsx'
+import { TraceHeader, TraceToolbar } from './TraceHeader.tsx'
 import { TracePanel } from './TracePanel.tsx'
 import { TracePresentationView } from './TracePresentationView.tsx'
 import { TraceSafetyPanel } from './TraceSafetyPanel.tsx'
@@ -27,9 +24,8 @@ import { type PlayableTrace, TraceContext } from './trace-context.ts'
 import './trace-workspace.css'
 
 const PANELS: SidePanelTabs = [
-  { id: 'trace', label: 'Your trace', short: 'Trace', Body: TracePanel },
+  { id: 'trace', label: 'Trace', Body: TracePanel },
   EVENTS_PANEL,
-  { id: 'server', label: 'Server', Body: ServerTable },
   { id: 'safety', label: 'Safety', Body: TraceSafetyPanel },
 ]
 
@@ -70,34 +66,33 @@ function ActiveView({ mainRun }: { mainRun: Run }) {
 
 function WorkspaceLayout({ mainRun }: { mainRun: Run }) {
   const referenceRun = useStore(referenceSimulationStore, ({ run }) => run)
-  useKeyboardCommands()
   return (
-    <div className="app trace-workspace">
-      <TraceHeader />
-      <main className="app-main" data-side-dialog-container>
-        <div className="app-stage">
-          {referenceRun === null ? (
-            <ClusterStage safetyChip={<TraceOutcomeChip />} />
-          ) : (
-            <ReferenceComparison referenceRun={referenceRun} mainRun={mainRun} />
-          )}
-        </div>
-        <SidePanel panels={PANELS} />
-      </main>
-      <PanelErrorBoundary name="The caption">
-        <TraceProblemBar />
-      </PanelErrorBoundary>
-      <footer className="app-time">
-        <PanelErrorBoundary name="The playback bar">
-          <PlaybackBar />
+    <Workbench
+      className="trace-workspace"
+      header={<TraceHeader />}
+      toolbar={<TraceToolbar />}
+      stage={
+        referenceRun === null ? (
+          <ClusterStage />
+        ) : (
+          <ReferenceComparison referenceRun={referenceRun} mainRun={mainRun} />
+        )
+      }
+      isStageWide={referenceRun !== null}
+      caption={
+        <PanelErrorBoundary name="The caption">
+          <TraceProblemBar />
         </PanelErrorBoundary>
+      }
+      timeline={
         <PanelErrorBoundary name="The timeline">
           <Timeline>
             <TraceProblemMarkers />
           </Timeline>
         </PanelErrorBoundary>
-      </footer>
-    </div>
+      }
+      sideTabs={PANELS}
+    />
   )
 }
 
@@ -163,45 +158,6 @@ function ReferenceComparison({ referenceRun, mainRun }: { referenceRun: Run; mai
           <ClusterStage sideBySide={REFERENCE_STAGE} />
         </RunContext>
       </section>
-    </div>
-  )
-}
-
-/** Tabulates the servers' recorded state. Traces contain no timers, disk state or replication progress. */
-function ServerTable() {
-  const run = useRun()
-  const servers = useThrottledRunState(({ frame }) => frame?.servers ?? [])
-  const selected = useThrottledRunState(({ selection }) =>
-    selection?.kind === 'server' ? selection.server : null,
-  )
-  return (
-    <div className="panel">
-      <table className="trace-servers">
-        <thead>
-          <tr>
-            <th>Server</th>
-            <th>Role</th>
-            <th>currentTerm</th>
-            <th>votedFor</th>
-            <th>commitIndex</th>
-            <th>Last entry</th>
-          </tr>
-        </thead>
-        <tbody>
-          {servers.map((server) => (
-            <tr key={server.id} data-selected={server.id === selected || undefined}>
-              <th scope="row">
-                <button type="button" onClick={() => selectServer(run, server.id)}>
-                  {formatNodeName(server.id)}
-                </button>
-              </th>
-              <ServerStateCells server={server}>
-                {server.lastIndex === 0 ? '–' : `${server.lastIndex}, term ${server.lastTerm || 'unknown'}`}
-              </ServerStateCells>
-            </tr>
-          ))}
-        </tbody>
-      </table>
     </div>
   )
 }

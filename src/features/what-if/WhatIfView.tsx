@@ -9,7 +9,6 @@ import { Button } from '../../ui/components/Button.tsx'
 import { CommandButton } from '../../ui/components/CommandButton.tsx'
 import { formatMillisWithoutUnit } from '../../ui/components/format.ts'
 import { SimulationClock } from '../../ui/components/SimulationClock.tsx'
-import { ToastRegion } from '../../ui/components/ToastRegion.tsx'
 import { getShortcutHint } from '../../ui/extensions/command-table.ts'
 import { FeatureSlot, type FeatureSlotProps } from '../../ui/extensions/registry.ts'
 import { useMediaQuery } from '../../ui/hooks/browser.ts'
@@ -17,6 +16,7 @@ import { RunContext, useRunState } from '../../ui/hooks/run-context.ts'
 import { useKeyboardCommands } from '../../ui/keyboard/use-keyboard-commands.ts'
 import { usePresentationZoom } from '../../ui/presentation/hooks.ts'
 import { PresentationBlackout } from '../../ui/presentation/PresentationControls.tsx'
+import { SiteHeader } from '../../ui/workspace/SiteHeader.tsx'
 import { ActiveDialog } from '../../ui/workspace/Workspace.tsx'
 import { ComparisonPane } from './ComparisonPane.tsx'
 import {
@@ -30,7 +30,6 @@ import { cancelRunComparison, seekToDifference, stepComparedRunsByEvent } from '
 import { hasRunEnded, type RunComparison } from './state/comparison.ts'
 import { copyComparisonLink } from './state/persistence.ts'
 import '../../ui/cluster/playback/playback-bar.css'
-import '../../ui/workspace/header.css'
 import '../../ui/presentation/presentation-stage.css'
 import '../../ui/presentation/presentation-dialogs.css'
 import './what-if.css'
@@ -97,28 +96,27 @@ function ComparisonHeader() {
   const { question } = useWhatIfChangeSummary()
   const title = useUiState(({ mode }) => mode.comparison?.title)
   return (
-    <header className="header">
-      <Button
-        variant="quiet"
-        label="Leave"
-        hotkey={getShortcutHint('page.cancel')}
-        onClick={() => cancelRunComparison(comparison)}
-      >
-        <X aria-hidden="true" />
-      </Button>
-      <h1 className="what-if-title">{title ?? question}</h1>
-      <ToastRegion />
-      <nav className="header-nav" aria-label="Page">
-        <CommandButton command="presentation.toggle" className="what-if-present">
-          Present
-        </CommandButton>
-        <Button variant="primary" onClick={() => void copyComparisonLink(comparison)}>
-          <span>
-            Share<span className="header-wide"> link</span>
-          </span>
-        </Button>
-      </nav>
-    </header>
+    <SiteHeader
+      toolbar={
+        <>
+          <Button
+            variant="quiet"
+            label="Leave"
+            hotkey={getShortcutHint('page.cancel')}
+            onClick={() => cancelRunComparison(comparison)}
+          >
+            <X aria-hidden="true" />
+          </Button>
+          <h1 className="what-if-title">{title ?? question}</h1>
+          <CommandButton command="presentation.toggle" className="what-if-present">
+            Present
+          </CommandButton>
+          <Button variant="primary" onClick={() => void copyComparisonLink(comparison)}>
+            Share
+          </Button>
+        </>
+      }
+    />
   )
 }
 

@@ -15,7 +15,7 @@ import type { FeatureSlotProps, ServerAction } from '../../ui/extensions/registr
 import { useRun } from '../../ui/hooks/run-context.ts'
 
 /** Starts a what-if comparison. If an intervention is given, it is applied to the what-if run. */
-function tryWhatIf(run: Run, intervention?: Intervention): void {
+export function tryWhatIf(run: Run, intervention?: Intervention): void {
   const autoplay = run.state.getState().playing || isPresenting()
   // Hold the current time until the second run has started.
   pausePlayback(run)
@@ -29,22 +29,6 @@ export function WhatIfButton() {
     <Button variant="quiet" label="What if…" onClick={() => tryWhatIf(run)}>
       <Split aria-hidden="true" />
     </Button>
-  )
-}
-
-/** The button in the playback bar that starts a side-by-side what-if comparison. */
-export function PlaybackBarWhatIfButton() {
-  const run = useRun()
-  return (
-    <button
-      type="button"
-      className="transport-jump transport-what-if"
-      title="Try something in a second cluster, beside this one"
-      onClick={() => tryWhatIf(run)}
-    >
-      <Split aria-hidden="true" />
-      <span>What if…</span>
-    </button>
   )
 }
 

@@ -1,19 +1,23 @@
+import { canEditRun } from '../../services/actions/edit.ts'
+import { activeComparison } from '../../services/ui-state/ui-store.ts'
 import type { FeatureModule } from '../../ui/extensions/registry.ts'
-import {
-  listWhatIfActionsForServer,
-  PlaybackBarWhatIfButton,
-  WhatIfButton,
-  WhatIfMessageLostButton,
-} from './controls.tsx'
+import { listWhatIfActionsForServer, tryWhatIf, WhatIfButton, WhatIfMessageLostButton } from './controls.tsx'
 import { restoreSavedRunComparison } from './state/persistence.ts'
 import { WhatIfView } from './WhatIfView.tsx'
 
 /** Registers the what-if view, which plays a modified copy of the scenario beside the original. */
 export const whatIfFeatureModule: FeatureModule = {
+  commands: [
+    {
+      id: 'whatIf.start',
+      label: 'What if… (compare with a second run)',
+      enabled: (run) => canEditRun(run) && activeComparison() === null,
+      run: (run) => tryWhatIf(run),
+    },
+  ],
   slots: {
     comparisonView: WhatIfView,
     tourToolbar: WhatIfButton,
-    playbackToolbar: PlaybackBarWhatIfButton,
     messageActions: WhatIfMessageLostButton,
   },
   serverActions: listWhatIfActionsForServer,

@@ -4,8 +4,6 @@ import { SETTING_DEFINITIONS } from '../../core/scenario/settings/table.ts'
 import {
   findUnsafeSettingKeys,
   listActiveUnsafeVariants,
-  UNSAFE_RAFT_VARIANTS,
-  type UnsafeRaftVariant,
 } from '../../core/scenario/settings/unsafe-variants.ts'
 import type { Settings } from '../../core/simulation/settings.ts'
 import type { Run } from '../../engine/client/run/run.ts'
@@ -13,7 +11,7 @@ import type { RunState } from '../../engine/client/run/state.ts'
 import { addIntervention } from './edit.ts'
 
 /** A titled group of settings in a settings dialog. */
-export interface SettingsSection {
+interface SettingsSection {
   readonly name: SettingGroup
   readonly rows: readonly SettingDefinition[]
 }
@@ -21,20 +19,28 @@ export interface SettingsSection {
 const buildSections = (...names: readonly SettingGroup[]): readonly SettingsSection[] =>
   names.map((name) => ({ name, rows: SETTING_DEFINITIONS.filter(({ group }) => group === name) }))
 
-/** The timing, network and client sections of the settings dialog. */
-export const ENVIRONMENT_SETTING_SECTIONS = buildSections('Timing', 'Network', 'Clients')
+/** One tab of the settings dialog. */
+export interface SettingsPage {
+  readonly title: string
+  readonly sections: readonly SettingsSection[]
+}
 
-/** The sections of the rules dialog, which configure the Raft protocol and its extensions. */
-export const RAFT_RULE_SETTING_SECTIONS = buildSections(
-  'Elections',
-  'Log compaction',
-  'Membership',
-  'Sessions',
-  'Reads',
-  'Performance',
-  'Disks',
-  'Rules you can break',
-)
+/** The tabs of the settings dialog. The switches that break a rule have their own dialog. */
+export const SETTINGS_PAGES: readonly [SettingsPage, ...SettingsPage[]] = [
+  { title: 'Network and timing', sections: buildSections('Timing', 'Network', 'Clients') },
+  {
+    title: 'Raft options',
+    sections: buildSections(
+      'Elections',
+      'Log compaction',
+      'Membership',
+      'Sessions',
+      'Reads',
+      'Performance',
+      'Disks',
+    ),
+  },
+]
 
 /** The settings of a new scenario. */
 export const DEFAULT_SCENARIO_SETTINGS: Settings = DEFAULT_SCENARIO.settings
@@ -54,18 +60,6 @@ export function changeRunSettings(run: Run, wanted: Partial<Settings>): void {
   const settings = pickChangedSettings(frame.settings, wanted)
   if (Object.keys(settings).length > 0) addIntervention(run, { kind: 'Change', settings })
 }
-
-const BREAKABLE_RULE_SETTINGS = RAFT_RULE_SETTING_SECTIONS.flatMap(({ name, rows }) =>
-  name === 'Rules you can break' ? rows : [],
-)
-
-/**
- * The unsafe Raft variants that are enabled by an unsafe value of an ordinary setting, such as local reads,
- * rather than by a switch of their own.
- */
-export const UNSAFE_SETTING_VALUE_VARIANTS: readonly UnsafeRaftVariant[] = UNSAFE_RAFT_VARIANTS.filter(
-  (variant) => !BREAKABLE_RULE_SETTINGS.some(({ key }) => key === variant.key),
-)
 
 /** Counts the settings that void Raft's safety guarantees at the displayed position. */
 export const countUnsafeSettings = ({ frame, scenario }: RunState): number =>

@@ -1,5 +1,6 @@
 import type { Run } from '../../engine/client/run/run.ts'
 import { canEditRun } from '../actions/edit.ts'
+import type { PaneId } from '../ui-state/panes.ts'
 import { type DialogId, isPresenting, openDialog, toggleBlankScreen } from '../ui-state/ui-store.ts'
 import type { Shortcut } from './keys.ts'
 
@@ -11,7 +12,9 @@ export type UiCommandId =
   | `tool.${'select' | 'crash' | 'timeout' | 'partition' | 'members' | 'command'}`
   | `cluster.${'selectServer' | 'isolate' | 'heal'}`
   | `page.${'undo' | 'redo' | 'cancel' | 'theme'}`
-  | `tour.${'next' | 'back' | 'goToStep'}`
+  | `pane.${PaneId | 'reset'}`
+  | `tour.${'next' | 'back' | 'goToStep' | 'addStep'}`
+  | 'whatIf.start'
   | `dialog.${NonNullable<DialogId>}`
   | `presentation.${'toggle' | 'next' | 'back' | 'goToStep' | 'blank'}`
 
@@ -19,6 +22,8 @@ export type UiCommandId =
 export interface UiCommand {
   readonly id: UiCommandId
   readonly label: string
+  /** Other words that find the command in the command palette. */
+  readonly keywords?: readonly string[]
   /** The command's keyboard shortcuts. Buttons display the first one. */
   readonly keys?: readonly Shortcut[]
   /** The command's section in the keyboard help dialog. If omitted, the command is not listed. */
@@ -27,6 +32,8 @@ export interface UiCommand {
   readonly order?: number
   /** The shortcuts to list in the keyboard help dialog, if they differ from `keys`. */
   readonly helpKeys?: readonly Shortcut[]
+  /** Set if the command makes sense only as a key press, which keeps it out of the command palette. */
+  readonly keyboardOnly?: true
   /** Whether the command can run now. If omitted, the command is always enabled. */
   readonly enabled?: (run: Run) => boolean
   /**

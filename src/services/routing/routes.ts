@@ -100,6 +100,8 @@ const withStepNumber = (fragment: string, stepNumber: number): string =>
 const nestedFragment = (path = ''): string => (/^w\d/.test(path) ? `#${path}` : `#/${path}`)
 const nestedPath = (fragment: string): string => fragment.replace(/^#\/?/, '')
 
+/** The URL fragment of the simulator, with the scenario that is already open. */
+export const SIMULATOR_URL_FRAGMENT = '#/'
 /** The URL fragment of the list of lessons. */
 export const COURSE_URL_FRAGMENT = '#/learn'
 /** The URL fragment of the list of lectures. */
@@ -108,6 +110,54 @@ export const LECTURES_URL_FRAGMENT = '#/lectures'
 export const LOG_BOARD_URL_FRAGMENT = '#/board'
 /** The URL fragment of the trace checker. */
 export const TRACE_CHECKER_URL_FRAGMENT = '#/trace'
+
+/** A top-level part of the site, linked from the header of every page. */
+export interface SiteSection {
+  readonly label: string
+  readonly fragment: string
+  /** Other words that people search for to find the section. */
+  readonly keywords: readonly string[]
+  /** The kinds of route that belong to the section. */
+  readonly routes: readonly Route['kind'][]
+}
+
+/** The sections of the site, in the order of the header's links. */
+export const SITE_SECTIONS: readonly SiteSection[] = [
+  {
+    label: 'Explore',
+    fragment: SIMULATOR_URL_FRAGMENT,
+    routes: ['cluster'],
+    keywords: ['simulator', 'sandbox', 'cluster'],
+  },
+  {
+    label: 'Learn',
+    fragment: COURSE_URL_FRAGMENT,
+    routes: ['course', 'lesson'],
+    keywords: ['lessons', 'course', 'challenges'],
+  },
+  {
+    label: 'Teach',
+    fragment: LECTURES_URL_FRAGMENT,
+    routes: ['lectures', 'talk'],
+    keywords: ['lectures', 'slides'],
+  },
+  {
+    label: 'Log board',
+    fragment: LOG_BOARD_URL_FRAGMENT,
+    routes: ['board'],
+    keywords: ['edit logs', 'puzzles'],
+  },
+  {
+    label: 'Check your Raft',
+    fragment: TRACE_CHECKER_URL_FRAGMENT,
+    routes: ['trace'],
+    keywords: ['check a trace', 'debug my implementation'],
+  },
+]
+
+/** Returns the section that a route belongs to, if any. */
+export const getSiteSection = ({ kind }: Route): SiteSection | undefined =>
+  SITE_SECTIONS.find(({ routes }) => routes.includes(kind))
 
 /** Returns the URL fragment of a library scenario at a tour step (1-based). */
 export const scenarioUrlFragment = (id: string, stepNumber = 1): string =>

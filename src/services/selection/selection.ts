@@ -6,7 +6,7 @@ import type { ClusterDiagramTool, ServerPair } from '../../engine/client/run/sta
 import { crashOrRestartServer, getLinkCut, setLinkCut, triggerElectionTimeout } from '../actions/cluster.ts'
 import { addIntervention } from '../actions/edit.ts'
 import { toggleTourStepHighlight } from '../tour/step-editing.ts'
-import { selectSidePanelTab, showToast, uiStore } from '../ui-state/ui-store.ts'
+import { leaveDetailsTab, selectSidePanelTab, showToast } from '../ui-state/ui-store.ts'
 
 /** Returns the id of the selected server, or `null` if no server is selected. */
 export function getSelectedServerId(run: Run): ServerId | null {
@@ -16,7 +16,9 @@ export function getSelectedServerId(run: Run): ServerId | null {
 
 /** Selects a server or message without opening its side panel; `null` clears the selection. */
 export function setSelection(run: Run, selection: SelectedServerOrMessage | null): void {
+  const hadSelection = run.state.getState().selection !== null
   run.state.setState({ selection, selectedLink: null })
+  if (hadSelection && selection === null) leaveDetailsTab()
 }
 
 /** Selects a server without opening its panel; `null` clears the selection. */
@@ -31,7 +33,7 @@ export function selectServer(run: Run, id: number | null): void {
 export function selectAndOpenSidePanel(run: Run, selection: SelectedServerOrMessage): void {
   if (run.state.getState().tool === 'point') return toggleTourStepHighlight(run, selection)
   run.state.setState({ selection, selectedLink: null })
-  selectSidePanelTab(selection.kind)
+  selectSidePanelTab('details')
 }
 
 /** Cuts a working link in both directions, or restores one that is cut in either, and selects the link. */
@@ -85,9 +87,7 @@ export function applyStageToolToServer(run: Run, id: number): void {
     case 'members': {
       const isSelected = selection?.kind === 'server' && selection.server === id
       if (!isSelected) return selectAndOpenSidePanel(run, { kind: 'server', server: serverId(id) })
-      selectServer(run, null)
-      if (uiStore.getState().panel === 'server') selectSidePanelTab('happened')
-      return
+      return setSelection(run, null)
     }
     default:
       return unreachable(tool)

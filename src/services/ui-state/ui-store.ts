@@ -1,6 +1,7 @@
 import { useStore } from 'zustand'
 import type { Micros } from '../../core/base/ids.ts'
 import type { Scenario, ScenarioViewState } from '../../core/scenario/scenario.ts'
+import type { SettingKey } from '../../core/scenario/settings/definition.ts'
 import type { Intervention } from '../../core/simulation/script.ts'
 import type { EditHistory } from '../../engine/client/run/edit-history.ts'
 import { createErrorIsolatingStore } from '../../engine/client/run/safe-store.ts'
@@ -14,10 +15,13 @@ export interface ToastMessage {
 }
 
 /** Identifies a tab of the side panel. */
-export type SidePanelId = 'trace' | 'happened' | 'next' | 'ask' | 'server' | 'message' | 'clients' | 'safety'
+export type SidePanelId = 'trace' | 'events' | 'queue' | 'details' | 'ask' | 'safety'
+/** Identifies a tab below the logs. */
+export type StateTabId = 'variables' | 'stateMachines' | 'clients'
 /** Identifies a dialog; `null` means that none is open. */
 export type DialogId =
   | 'ask'
+  | 'palette'
   | 'scenarios'
   | 'settings'
   | 'rules'
@@ -62,14 +66,22 @@ interface UiMode {
 export interface UiState {
   readonly mode: UiMode
   readonly panel: SidePanelId
+  /** The tab that was open before Details, which returns when the selection is cleared. */
+  readonly panelBeforeDetails: SidePanelId
+  readonly stateTab: StateTabId
   readonly dialog: DialogId
+  /** The setting that the open settings dialog should scroll to and focus. */
+  readonly focusedSetting: SettingKey | null
   readonly toast: ToastMessage | null
 }
 
 const store = createErrorIsolatingStore<UiState>({
   mode: { display: 'normal', comparison: null },
-  panel: 'happened',
+  panel: 'events',
+  panelBeforeDetails: 'events',
+  stateTab: 'variables',
   dialog: null,
+  focusedSetting: null,
   toast: null,
 })
 
@@ -92,7 +104,7 @@ export const isScreenBlank = ({ mode } = uiStore.getState()): boolean => mode.di
 export const activeComparison = ({ mode } = uiStore.getState()): ComparisonOptions | null => mode.comparison
 
 /** The dialogs allowed while two runs are compared. The others would change or share the main scenario. */
-const COMPARISON_DIALOGS: readonly DialogId[] = [null, 'settings', 'rules', 'export', 'shortcuts']
+const COMPARISON_DIALOGS: readonly DialogId[] = [null, 'palette', 'settings', 'rules', 'export', 'shortcuts']
 
 const allowsDialog = ({ comparison }: UiMode, dialog: DialogId): boolean =>
   comparison === null || COMPARISON_DIALOGS.includes(dialog)
@@ -124,16 +136,33 @@ export const startComparison = (comparison: ComparisonOptions): void => changeMo
 export const endComparison = (): void => changeMode({ comparison: null })
 
 /** Opens a dialog in place of the current one. Shows a toast instead if an active comparison forbids it. */
-export function openDialog(dialog: DialogId): void {
-  if (allowsDialog(store.getState().mode, dialog)) store.setState({ dialog })
-  else showToast('First keep one of the two, or close them.')
+export function openDialog(dialog: DialogId, focusedSetting: SettingKey | null = null): void {
+  if (canOpenDialog(dialog)) store.setState({ dialog, focusedSetting })
+  else showToast('Keep one of the two runs, or close the comparison first.')
 }
+
+/** Whether a dialog is allowed in the current mode. */
+export const canOpenDialog = (dialog: DialogId): boolean => allowsDialog(store.getState().mode, dialog)
+
+const SIDE_DIALOGS: readonly DialogId[] = ['settings', 'rules', 'findViolation', 'tourEditor']
+
+/** Whether a dialog is a drawer at the side, which leaves the rest of the page usable. */
+export const isSideDialog = (dialog: DialogId): boolean =>
+  SIDE_DIALOGS.includes(dialog) || (dialog === 'ask' && isPresenting())
 
 /** Closes the open dialog, if any. */
 export const closeDialog = (): void => store.setState({ dialog: null })
 
 /** Selects a tab of the side panel. */
-export const selectSidePanelTab = (panel: SidePanelId): void => store.setState({ panel })
+export function selectSidePanelTab(panel: SidePanelId): void {
+  store.setState(panel === 'details' ? { panel } : { panel, panelBeforeDetails: panel })
+}
+
+/** If the Details tab is open, returns to the tab that it replaced. */
+export const leaveDetailsTab = (): void => selectSidePanelTab(store.getState().panelBeforeDetails)
+
+/** Selects one of the tabs below the logs. */
+export const selectStateTab = (stateTab: StateTabId): void => store.setState({ stateTab })
 
 /** Replaces the toast; null dismisses it. */
 export const setToast = (toast: ToastMessage | null): void => store.setState({ toast })

@@ -2,6 +2,7 @@ import { Dialog } from '@base-ui/react/dialog'
 import { X } from 'lucide-react'
 import { type ReactNode, useLayoutEffect, useRef, useState } from 'react'
 import { closeDialog } from '../../services/ui-state/ui-store.ts'
+import { useIsSmallScreen } from '../hooks/browser.ts'
 import { Button } from './Button.tsx'
 import './field.css'
 import './dialog.css'
@@ -31,10 +32,11 @@ export function DialogFrame({ title, description, shape, footer, initialFocus, c
   const popup = useRef<HTMLDivElement>(null)
   // The container mounts together with the dialog if the page's layout changes while the dialog is open.
   const [container, setContainer] = useState<HTMLElement | null>(null)
-  useLayoutEffect(
-    () => setContainer(document.querySelector<HTMLElement>(SIDE_CONTAINER_SELECTOR) ?? document.body),
-    [],
-  )
+  const isSmallScreen = useIsSmallScreen()
+  useLayoutEffect(() => {
+    const pane = isSmallScreen ? null : document.querySelector<HTMLElement>(SIDE_CONTAINER_SELECTOR)
+    setContainer(pane ?? document.body)
+  }, [isSmallScreen])
   return (
     <Dialog.Root
       open

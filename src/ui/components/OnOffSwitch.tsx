@@ -2,13 +2,21 @@ import './switch.css'
 
 interface SwitchProps {
   readonly labelId: string
+  /** The text of the two positions. Defaults to "on" and "off". */
+  readonly labels?: { readonly on: string; readonly off: string }
   readonly value: boolean
   readonly disabled: boolean
   readonly onCommit: (on: boolean) => void
 }
 
 /** An on/off radio group, labeled by the element with the ID `labelId`. */
-export function OnOffSwitch({ labelId, value, disabled, onCommit }: SwitchProps) {
+export function OnOffSwitch({
+  labelId,
+  labels = { on: 'on', off: 'off' },
+  value,
+  disabled,
+  onCommit,
+}: SwitchProps) {
   return (
     <div className="segments setting-switch" role="radiogroup" aria-labelledby={labelId}>
       {[true, false].map((on) => (
@@ -20,7 +28,7 @@ export function OnOffSwitch({ labelId, value, disabled, onCommit }: SwitchProps)
             disabled={disabled}
             onChange={() => onCommit(on)}
           />
-          <span>{on ? 'on' : 'off'}</span>
+          <span>{on ? labels.on : labels.off}</span>
         </label>
       ))}
     </div>

@@ -5,8 +5,6 @@ import { type ReactNode, useLayoutEffect, useRef } from 'react'
 export interface TabDefinition<Id extends string> {
   readonly id: Id
   readonly label: string
-  /** A shorter tab label for narrow layouts. */
-  readonly short?: string
   /** Adds a warning badge with this text as its tooltip. */
   readonly warning?: string | undefined
 }
@@ -27,9 +25,9 @@ export function Tabs<Id extends string>({ name, tabs, open, onOpen, children }: 
   return (
     <BaseTabs.Root className="tabs-root" value={open} onValueChange={(id: Id) => onOpen(id)}>
       <BaseTabs.List ref={list} className="tabs" aria-label={name} activateOnFocus>
-        {tabs.map(({ id, label, short, warning }) => (
+        {tabs.map(({ id, label, warning }) => (
           <BaseTabs.Tab key={id} id={tabId(id)} value={id} className="tabs-tab">
-            {short === undefined ? label : <Label label={label} short={short} />}
+            {label}
             {warning !== undefined && (
               <span className="tabs-alert" title={warning}>
                 <span aria-hidden="true">!</span>
@@ -44,17 +42,6 @@ export function Tabs<Id extends string>({ name, tabs, open, onOpen, children }: 
         {children}
       </BaseTabs.Panel>
     </BaseTabs.Root>
-  )
-}
-
-function Label({ label, short }: { label: string; short: string }) {
-  return (
-    <>
-      <span className="tabs-label">{label}</span>
-      <span className="tabs-short" aria-hidden="true">
-        {short}
-      </span>
-    </>
   )
 }
 

@@ -27,23 +27,51 @@ export function getShortcutHint(id: UiCommandId): string | undefined {
 }
 
 let activeScope: ViewCommandOverrides = {}
+let activeRun: Run | null = null
 
-/** Lets the current view change what UI commands do. Returns a function that restores their defaults. */
-export function activateViewCommandOverrides(scope: ViewCommandOverrides): () => void {
+/**
+ * Lets the current view change what UI commands do, and records the run that it controls. Returns a function
+ * that restores the defaults.
+ */
+export function activateViewCommandOverrides(
+  scope: ViewCommandOverrides,
+  run: Run | null = null,
+): () => void {
   activeScope = scope
+  activeRun = run
   return () => {
-    if (activeScope === scope) activeScope = {}
+    if (activeScope !== scope) return
+    activeScope = {}
+    activeRun = null
   }
 }
 
-/** Lists the commands that work in the current view, once each, and whether they can run now. */
-export function listUiCommandStates(run: Run): (Pick<UiCommand, 'id' | 'label'> & { isEnabled: boolean })[] {
+/** Returns the run that the current view controls, or null on a page without one. */
+export const getActiveViewRun = (): Run | null => activeRun
+
+/** Commands that work on every page. */
+const GLOBAL_COMMANDS: readonly UiCommandId[] = ['page.theme', 'dialog.palette']
+
+/** A command as a menu or the command palette shows it. Plain data, which can be sent to another window. */
+export interface UiCommandState extends Pick<UiCommand, 'id' | 'label'> {
+  readonly keywords: readonly string[]
+  /** The command's first shortcut in the current view, formatted for display. */
+  readonly shortcut: string | undefined
+  readonly isEnabled: boolean
+}
+
+/** Lists the commands that the current view offers by name, once each, and whether they can run now. */
+export function listUiCommandStates(run: Run): UiCommandState[] {
+  const { bindings = [], only } = activeRun === null ? { only: [] } : activeScope
+  const offered = only && [...GLOBAL_COMMANDS, ...only, ...bindings.map(({ id }) => id)]
   const table = listUiCommands()
-  const available = resolveUiCommandsForView(table, activeScope)
-  return table.flatMap(({ id, label }) => {
-    const handlers = available.filter((command) => command.id === id)
+  const resolved = resolveUiCommandsForView(table, activeScope)
+  return table.flatMap(({ id, label, keywords = [], keyboardOnly }) => {
+    const handlers = resolved.filter((command) => command.id === id)
+    if (handlers.length === 0 || keyboardOnly || offered?.includes(id) === false) return []
+    const key = handlers[0]?.keys?.[0]
     const isEnabled = handlers.some(({ enabled }) => enabled?.(run) ?? true)
-    return handlers.length === 0 ? [] : [{ id, label, isEnabled }]
+    return [{ id, label, keywords, shortcut: key && formatShortcut(key), isEnabled }]
   })
 }
 

@@ -37,8 +37,8 @@ export interface FeatureSlotProps {
   remoteControl: object
   /** Slot for icon buttons in the header of a lesson and the footer of presentation mode. */
   tourToolbar: object
-  /** Slot for extra buttons in the playback bar. */
-  playbackToolbar: object
+  /** Slot for overlays that work on every page. */
+  pageOverlay: object
   /** Slot directly above the timeline, rendered while `RunState.showsProbabilityCurve` is set. */
   aboveTimeline: { presenting: boolean }
   /** Slot for buttons that act on an in-flight message. `compact` asks for icons without labels. */
@@ -55,8 +55,6 @@ export interface FeatureSlotProps {
 export interface SidePanelTabDefinition {
   readonly id: SidePanelId
   readonly label: string
-  /** A shorter tab label for narrow layouts. */
-  readonly short?: string
   readonly Body: ComponentType
 }
 

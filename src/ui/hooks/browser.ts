@@ -29,6 +29,12 @@ export function useElementSize(
 /** Whether a CSS media query matches. Re-renders when that changes; false outside a browser. */
 export const useMediaQuery = (query: string): boolean => useBaseMediaQuery(query, {})
 
+/** Whether pages use a single scrolling column instead of panes. The style sheets use the same query. */
+export const useIsSmallScreen = (): boolean => useMediaQuery('(max-width: 900px), (max-height: 480px)')
+
+/** Whether the keyboard has a ⌘ key in place of Ctrl. */
+export const IS_APPLE_DEVICE = /Mac|iP(hone|ad)/.test(globalThis.navigator?.platform ?? '')
+
 /** The user's reduced-motion preference, for event handlers and canvas code. */
 export const reducedMotionQuery = (): MediaQueryList => matchMedia('(prefers-reduced-motion: reduce)')
 

@@ -2,7 +2,9 @@ import { useLayoutEffect } from 'react'
 import type { Run } from '../../engine/client/run/run.ts'
 import type { ViewCommandOverrides } from '../../services/commands/command.ts'
 import { shortcutFromKeyEvent } from '../../services/commands/keys.ts'
-import { type DialogId, isPresenting, isScreenBlank, uiStore } from '../../services/ui-state/ui-store.ts'
+
+import { isScreenBlank, isSideDialog, uiStore } from '../../services/ui-state/ui-store.ts'
+
 import { activateViewCommandOverrides, executeShortcut } from '../extensions/command-table.ts'
 import { useRun } from '../hooks/run-context.ts'
 import { wasFocusedByPointer } from './focus.ts'
@@ -22,7 +24,7 @@ export function useKeyboardCommands({ target, focusOwnsKey, ...scope }: Options 
   const contextRun = useRun()
   const run = target ?? contextRun
   // Layout effects, so that keys work from the first paint.
-  useLayoutEffect(() => activateViewCommandOverrides(scope))
+  useLayoutEffect(() => activateViewCommandOverrides(scope, run))
   useLayoutEffect(() => {
     const dispatch = (event: KeyboardEvent) => {
       const shortcut = shortcutFromKeyEvent(event)
@@ -47,11 +49,9 @@ export function useKeyboardCommands({ target, focusOwnsKey, ...scope }: Options 
   }, [run, focusOwnsKey])
 }
 
-const NON_MODAL: readonly DialogId[] = [null, 'settings', 'rules', 'findViolation', 'tourEditor']
-
 function isModalOpen(): boolean {
   const { dialog } = uiStore.getState()
-  return dialog === 'ask' ? !isPresenting() : !NON_MODAL.includes(dialog)
+  return dialog !== null && !isSideDialog(dialog)
 }
 
 /** Whether a key was pressed in an element that matches a CSS selector, or in one of its descendants. */

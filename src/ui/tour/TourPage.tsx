@@ -21,7 +21,6 @@ import { ClusterStage } from '../cluster/stage/ClusterStage.tsx'
 import { Timeline } from '../cluster/timeline/Timeline.tsx'
 import { Button } from '../components/Button.tsx'
 import { CommandButton } from '../components/CommandButton.tsx'
-import { ToastRegion } from '../components/ToastRegion.tsx'
 import { PanelErrorBoundary } from '../errors/boundaries.tsx'
 import { getShortcutHint } from '../extensions/command-table.ts'
 import { FeatureSlot, restoreFeatureViewAfterReload } from '../extensions/registry.ts'
@@ -33,6 +32,7 @@ import {
   isKeyEventInsideElement,
   useKeyboardCommands,
 } from '../keyboard/use-keyboard-commands.ts'
+import { SiteHeader } from '../workspace/SiteHeader.tsx'
 import { ActiveDialog, DisplayModeRouter } from '../workspace/Workspace.tsx'
 import { type TourEndAction, TourNavigation } from './TourNavigation.tsx'
 import { TourStepContent } from './TourStepContent.tsx'
@@ -116,32 +116,35 @@ function TourLayout({ home, endAction, onExplore }: ActiveTourProps) {
   const openInSimulator = () => onExplore({ ...getScenarioForExport(run), stops: [] })
   return (
     <div className="lesson" data-timeline={shows.includes('timeline') ? '' : undefined}>
-      <header className="lesson-header">
-        <Button variant="quiet" label={home.label} onClick={() => navigate(home.fragment)}>
-          <ChevronLeft aria-hidden="true" />
-        </Button>
-        <h1>{title}</h1>
-        <ToastRegion />
-        <span className="lesson-count">
-          {index + 1} / {count}
-        </span>
-        <FeatureSlot name="tourToolbar" />
-        <CommandButton command="dialog.export" variant="quiet" className="lesson-export" iconOnly>
-          <Image aria-hidden="true" />
-        </CommandButton>
-        <Button
-          variant="quiet"
-          className="lesson-print"
-          label="Print as a hand-out"
-          onClick={() => navigate(handoutUrlFragment(currentUrlFragment()))}
-        >
-          <Printer aria-hidden="true" />
-        </Button>
-        <Button variant="quiet" onClick={openInSimulator}>
-          Try it yourself
-        </Button>
-        <CommandButton command="presentation.toggle">Present</CommandButton>
-      </header>
+      <SiteHeader
+        toolbar={
+          <>
+            <Button variant="quiet" label={home.label} onClick={() => navigate(home.fragment)}>
+              <ChevronLeft aria-hidden="true" />
+            </Button>
+            <h1>{title}</h1>
+            <span className="lesson-count">
+              {index + 1} / {count}
+            </span>
+            <FeatureSlot name="tourToolbar" />
+            <CommandButton command="dialog.export" variant="quiet" className="lesson-export" iconOnly>
+              <Image aria-hidden="true" />
+            </CommandButton>
+            <Button
+              variant="quiet"
+              className="lesson-print"
+              label="Print as a hand-out"
+              onClick={() => navigate(handoutUrlFragment(currentUrlFragment()))}
+            >
+              <Printer aria-hidden="true" />
+            </Button>
+            <Button variant="quiet" onClick={openInSimulator}>
+              Try it yourself
+            </Button>
+            <CommandButton command="presentation.toggle">Present</CommandButton>
+          </>
+        }
+      />
       <main className="lesson-main">
         <div className="lesson-stage">
           <ClusterStage isLesson />

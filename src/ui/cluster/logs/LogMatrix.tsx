@@ -43,6 +43,8 @@ interface Props {
   readonly plain?: boolean
   /** Set if these are the logs of one of two runs that are shown side by side. */
   readonly comparison?: LogComparison | undefined
+  /** The height that the rows should fit into, as far as their minimum height allows. */
+  readonly maxRowsHeightPx?: number | undefined
 }
 
 /** How the logs of one run relate to those of the run beside it. */
@@ -59,11 +61,15 @@ interface LogComparison {
 }
 
 /** Shows all logs with a row per server and a column per index, as in Figure 7 of the Raft paper. */
-export function LogMatrix({ large = false, plain = false, comparison }: Props) {
+export function LogMatrix({ large = false, plain = false, comparison, maxRowsHeightPx }: Props) {
   const isWaiting = useRunState(({ frame }) => frame === null)
   return (
     <section className={large ? 'logs large' : 'logs'} aria-label={comparison?.label ?? 'Logs'}>
-      {isWaiting ? <LoadingState /> : <Matrix large={large} plain={plain} comparison={comparison} />}
+      {isWaiting ? (
+        <LoadingState />
+      ) : (
+        <Matrix large={large} plain={plain} comparison={comparison} maxRowsHeightPx={maxRowsHeightPx} />
+      )}
     </section>
   )
 }
@@ -77,7 +83,7 @@ function LoadingState() {
   )
 }
 
-const NOTE = 'colour is the term; filled is committed'
+const NOTE = 'color is the term; filled is committed'
 
 function Heading({ children }: { children?: ReactNode }) {
   return (
@@ -110,7 +116,7 @@ function MarkerLegend({ isPipelined }: { isPipelined: boolean }) {
 const gridAttributes = (active: string | undefined) =>
   ({ role: 'grid', tabIndex: 0, 'aria-activedescendant': active }) as const
 
-function Matrix({ large, plain, comparison }: Required<Props>) {
+function Matrix({ large, plain, comparison, maxRowsHeightPx }: Required<Props>) {
   const run = useRun()
   const servers = useRunState(useServersSelectorIgnoringTimers())
   const isPipelined = useRunState(({ frame }) => frame !== null && frame.settings.pipeline > 0)
@@ -129,7 +135,12 @@ function Matrix({ large, plain, comparison }: Required<Props>) {
     : plain && !large
       ? computeFittedLogMatrixSizes(width, servers.length, longest, isShortWindow)
       : {
-          ...computeLogMatrixSizes(width, servers.length, { large, terms: termsOnly, isShortWindow }),
+          ...computeLogMatrixSizes(width, servers.length, {
+            large,
+            terms: termsOnly,
+            isShortWindow,
+            maxRowsHeightPx,
+          }),
           termsOnly,
         }
   const visible = countVisibleLogColumns(width, sizes)

@@ -35,6 +35,8 @@ interface SizeOptions {
   readonly terms?: boolean
   /** Whether to use shorter rows to fit a short browser window. */
   readonly isShortWindow?: boolean
+  /** The height available to all rows together. Overrides `isShortWindow`. */
+  readonly maxRowsHeightPx?: number | undefined
 }
 
 /**
@@ -43,10 +45,15 @@ interface SizeOptions {
 export function computeLogMatrixSizes(
   width: number,
   servers: number,
-  { large, terms = false, isShortWindow = false }: SizeOptions,
+  { large, terms = false, isShortWindow = false, maxRowsHeightPx }: SizeOptions,
 ): LogMatrixSizes {
   if (large) return largeSizes(width, servers, terms)
-  const { height, min, max } = isShortWindow ? SHORT_SCREEN_ROWS : ROWS
+  const { height, min, max } =
+    maxRowsHeightPx !== undefined
+      ? { height: maxRowsHeightPx, min: SHORT_SCREEN_ROWS.min, max: ROWS.max }
+      : isShortWindow
+        ? SHORT_SCREEN_ROWS
+        : ROWS
   const rowHeight = Math.max(min, Math.min(max, Math.floor(height / servers)))
   const narrow = width < NARROW_WIDTH_PX
   return {

@@ -137,7 +137,12 @@ function StageContent({ isLesson, sideBySide, safetyChip }: Required<Props>) {
         </>
       )}
       {showsChips && (
-        <ClusterStatusChips isEditable={isEditable} safetyChip={safetyChip} onHeight={setChipsHeight} />
+        <ClusterStatusChips
+          isEditable={isEditable}
+          isSideBySide={isSideBySide}
+          safetyChip={safetyChip}
+          onHeight={setChipsHeight}
+        />
       )}
       {!isLesson && !isSideBySide && <StageLegend hasRoom={hasRoomForLegend(layout)} />}
       {!isLesson && isEditable && <StageToolbar onHeight={setToolbarHeight} hideButtons={isSideBySide} />}

@@ -1,5 +1,6 @@
 import { Check, TriangleAlert, X } from 'lucide-react'
 import { type ReactNode, useCallback } from 'react'
+import { useShallow } from 'zustand/react/shallow'
 import { listLeaders, type ServerStatus } from '../../../analysis/queries/cluster.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
 import { healAllLinks } from '../../../services/actions/cluster.ts'
@@ -15,15 +16,19 @@ import './status-chips.css'
 export const SAFETY_PROPERTY_COUNT = 5
 
 interface Props {
-  readonly isEditable?: boolean
+  readonly isEditable: boolean
+  readonly isSideBySide: boolean
   /** Replaces the chip that counts the safety properties. */
   readonly safetyChip?: ReactNode
   /** Called with the status chips' height in CSS pixels, which is 0 outside presentation mode. */
   readonly onHeight: (height: number) => void
 }
 
-/** Chips that summarize the cluster: term, leader, commit index, safety, cut links and required majority. */
-export function ClusterStatusChips({ isEditable = true, safetyChip, onHeight }: Props) {
+/**
+ * The chips on the stage: cut links, the required majority, and warnings for which present mode has no other
+ * place. A stage beside another also shows its leader and safety, which the workbench shows in its toolbar.
+ */
+export function ClusterStatusChips({ isEditable, isSideBySide, safetyChip, onHeight }: Props) {
   const observeHeight = useCallback(
     (element: HTMLDivElement) => {
       const observer = new ResizeObserver(() => onHeight(element.offsetHeight))
@@ -32,77 +37,15 @@ export function ClusterStatusChips({ isEditable = true, safetyChip, onHeight }: 
     },
     [onHeight],
   )
-  const text = useRunState(({ frame }) => (frame === null ? '' : getStatusChipValues(frame).join('|')))
-  const holdingCount = useRunState(({ frame }) => frame?.safety.heldPropertyCount ?? SAFETY_PROPERTY_COUNT)
-  const otherViolations = useRunState(({ frame }) =>
-    frame === null
-      ? 0
-      : frame.safety.violatedProperties.length + frame.safety.heldPropertyCount - SAFETY_PROPERTY_COUNT,
-  )
-  const hasEnded = useRunState(({ frame }) => frame !== null && frame.end !== null)
-  const broken = hasEnded || otherViolations > 0
-  const name = `${holdingCount} of ${SAFETY_PROPERTY_COUNT} safety properties hold`
-  // The run halted on a failed invariant before any property was violated.
-  const hasStopped = hasEnded && holdingCount === SAFETY_PROPERTY_COUNT && otherViolations === 0
+  const majority = useRunState(({ frame }) => (frame === null ? '' : describeRequiredMajority(frame.servers)))
+  const isBroken = useRunState(({ frame }) => frame !== null && describeSafety(frame).isBroken)
   const hasCuts = useRunState(({ frame }) => frame !== null && frame.cuts.length > 0)
-  // Outside presentation mode, the header shows the broken rules.
   const presenting = useUiState(isPresenting)
   const isUnsafe = useRunState(countUnsafeSettings) > 0 && presenting
-  const [term = '–', leader = '–', committed = '–', majority = ''] = text.split('|')
   return (
     <div className="status-chips" ref={observeHeight}>
-      {/* A presentation already shows these in the diagram and the logs. */}
-      {!presenting && (
-        <>
-          <span className="chip">
-            Term <b>{term}</b>
-          </span>
-          <span className="chip">
-            Leader <b>{leader}</b>
-          </span>
-          <span className="chip">
-            Committed <b>{committed}</b>
-          </span>
-        </>
-      )}
-      {safetyChip}
-      {!safetyChip && (!presenting || broken) && (
-        <button
-          type="button"
-          className={`chip safety ${broken ? 'bad' : 'good'}`}
-          aria-label={
-            broken
-              ? `${hasStopped ? 'Stopped' : name}${otherViolations > 0 ? `, ${otherViolations} more violated` : ''}: see Safety`
-              : name
-          }
-          onClick={() => openAndScrollToSidePanel('safety')}
-        >
-          {broken ? <X size={13} aria-hidden="true" /> : <Check size={13} aria-hidden="true" />}
-          <span>
-            {hasStopped ? (
-              <>
-                Stopped<span className="safety-wide">: see Safety</span>
-              </>
-            ) : otherViolations === 0 ? (
-              <>
-                {holdingCount} of {SAFETY_PROPERTY_COUNT}
-                <span className="safety-text">
-                  <span className="safety-wide"> safety properties</span> hold
-                </span>
-              </>
-            ) : (
-              <>
-                <span className="safety-wide">
-                  {holdingCount} of {SAFETY_PROPERTY_COUNT} hold, {otherViolations} more violated
-                </span>
-                <span className="safety-narrow">
-                  {SAFETY_PROPERTY_COUNT - holdingCount + otherViolations} violated
-                </span>
-              </>
-            )}
-          </span>
-        </button>
-      )}
+      {isSideBySide && <LeaderChip />}
+      {safetyChip ?? ((isSideBySide || (presenting && isBroken)) && <SafetyChip />)}
       {hasCuts && <CutLinksChip isEditable={isEditable} />}
       {isUnsafe && <BrokenRulesChip />}
       {majority !== '' && (
@@ -114,23 +57,69 @@ export function ClusterStatusChips({ isEditable = true, safetyChip, onHeight }: 
   )
 }
 
-/** Returns the values for the status chips: highest term, leaders, commit index and required majority. */
-export function getStatusChipValues({
-  servers,
-  committed,
-}: Pick<Frame, 'servers' | 'committed'>): (string | number)[] {
+/** Shows the cluster's highest term and its leaders. */
+export function LeaderChip() {
+  const { term, leaders } = useRunState(
+    useShallow(({ frame }) =>
+      frame === null ? { term: '–', leaders: '–' } : describeLeadership(frame.servers),
+    ),
+  )
+  return (
+    <span className="chip leader toolbar-optional">
+      Term <b>{term}</b> · Leader <b>{leaders}</b>
+    </span>
+  )
+}
+
+/** Says whether the checkers have found a safety violation so far. Clicking it opens the Safety tab. */
+export function SafetyChip() {
+  const { isBroken, short, full } = useRunState(useShallow(({ frame }) => describeSafety(frame)))
+  return (
+    <button
+      type="button"
+      className={`chip safety ${isBroken ? 'bad' : 'good'}`}
+      aria-label={`${short}: ${full}`}
+      title={full}
+      onClick={() => openAndScrollToSidePanel('safety')}
+    >
+      {isBroken ? <X size={13} aria-hidden="true" /> : <Check size={13} aria-hidden="true" />}
+      {short}
+    </button>
+  )
+}
+
+function describeSafety(frame: Frame | null): { isBroken: boolean; short: string; full: string } {
+  const held = frame?.safety.heldPropertyCount ?? SAFETY_PROPERTY_COUNT
+  const violated = frame?.safety.violatedProperties.length ?? 0
+  const figure3 = `${held} of ${SAFETY_PROPERTY_COUNT} safety properties hold`
+  if (violated > 0) {
+    // Properties beyond Figure 3, such as linearizability.
+    const others = violated + held - SAFETY_PROPERTY_COUNT
+    const full = others > 0 ? `${figure3}, ${others} more violated` : figure3
+    return { isBroken: true, short: `${violated} violated`, full }
+  }
+  if (frame?.end != null) return { isBroken: true, short: 'Stopped', full: 'The run cannot continue' }
+  // A note means that a command was applied twice without sessions, or that a check was inconclusive.
+  const hasNotes = frame !== null && frame.safety.notes.length > 0
+  return {
+    isBroken: false,
+    short: hasNotes ? `${held} of ${SAFETY_PROPERTY_COUNT} hold` : 'Safe',
+    full: figure3,
+  }
+}
+
+/** Returns the cluster's highest term and its leaders as text. A value that a trace omits is "?". */
+export function describeLeadership(servers: Frame['servers']): { term: string; leaders: string } {
   const term = Math.max(...servers.map((server) => server.currentTerm))
   const leaders = formatLeaders(servers, term)
-  const isUnknown = (field: 'term' | 'commit') => servers.every(({ unknown }) => unknown?.includes(field))
+  const isTermUnknown = servers.every(({ unknown }) => unknown?.includes('term'))
   const mayHideLeader = servers.some(
     ({ id, unknown, members }) => unknown?.includes('role') && members.voters.includes(id),
   )
-  return [
-    isUnknown('term') ? '?' : term,
-    leaders === 'none' && mayHideLeader ? '?' : leaders,
-    isUnknown('commit') ? '?' : committed,
-    describeRequiredMajority(servers),
-  ]
+  return {
+    term: isTermUnknown ? '?' : `${term}`,
+    leaders: leaders === 'none' && mayHideLeader ? '?' : leaders,
+  }
 }
 
 /** Formats the leaders' names, highest term first, noting any term below `term`: `S5, S1 (term 1)`. */

@@ -26,7 +26,8 @@ import type { Intervention, ScriptItem, SimulationConfig } from '../../../core/s
 import { DEFAULT_SETTINGS } from '../../../core/simulation/settings.ts'
 import { World } from '../../../core/simulation/world.ts'
 import { buildSimulatedServerViewModel } from '../../../engine/worker/frame.ts'
-import { getStatusChipValues } from './ClusterStatusChips.tsx'
+import { describeRequiredMajority } from '../selectors/members.ts'
+import { describeLeadership } from './ClusterStatusChips.tsx'
 
 const RUNS = process.env['WHITEWATER_LONG'] === '1' ? 5000 : 60
 const SAMPLES_PER_RUN = 20
@@ -82,7 +83,8 @@ function checkChipsAndStatus(run: OracleRun, check: Check): VoterSets {
     buildSimulatedServerViewModel(host, world, [], { first: logIndex(1), columns: 1 }),
   )
   const frame = { ...summarizeCluster(world), servers }
-  const [term = '', leaders = '', committed = '', majority = ''] = getStatusChipValues(frame).map(String)
+  const { term, leaders } = describeLeadership(frame.servers)
+  const [committed, majority] = [`${frame.committed}`, describeRequiredMajority(frame.servers)]
   check(
     'term',
     hosts.some(({ server }) => server.currentTerm === +term) &&

@@ -2,7 +2,7 @@ import { memo } from 'react'
 import type { Run } from '../../../../engine/client/run/run.ts'
 import type { ClientViewModel } from '../../../../engine/protocol/protocol.ts'
 import { useRun, useRunState } from '../../../hooks/run-context.ts'
-import { openAndScrollToSidePanel } from '../../panels/show-panel.ts'
+import { openAndScrollToStateTab } from '../../panels/show-panel.ts'
 import { isStaleRead } from '../../selectors/messages.ts'
 import type { StageLayout } from '../layout/stage-layout.ts'
 
@@ -29,9 +29,9 @@ export function ClientGlyphs({ layout, clients }: { layout: StageLayout; clients
         role="button"
         tabIndex={0}
         aria-label={`Client ${name}, ${waiting} ${waiting === 1 ? 'command' : 'commands'} open${stale ? ', its last answer was stale' : ''}`}
-        onClick={() => openAndScrollToSidePanel('clients')}
+        onClick={() => openAndScrollToStateTab('clients')}
         onKeyDown={(event) => {
-          if (event.key === 'Enter' || event.key === ' ') openAndScrollToSidePanel('clients')
+          if (event.key === 'Enter' || event.key === ' ') openAndScrollToStateTab('clients')
         }}
       >
         <rect x={-18} y={-14} width={36} height={28} rx={6} />

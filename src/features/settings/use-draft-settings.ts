@@ -1,0 +1,57 @@
+import { useCallback, useEffect, useMemo, useState } from 'react'
+import type { SettingKey } from '../../core/scenario/settings/definition.ts'
+import type { Settings } from '../../core/simulation/settings.ts'
+import { changeRunSettings } from '../../services/actions/settings.ts'
+import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
+
+/**
+ * Returns the current settings, including values still being edited, and the servers' clock rates.
+ * `draft` previews a change in the form, and `commit` applies it to the simulation.
+ */
+export function useDraftSettings() {
+  const run = useRun()
+  const text = useRunState(({ frame, scenario }) => JSON.stringify(frame?.settings ?? scenario.settings))
+  const clocks = useRunState(({ frame }) => frame?.servers.map(({ clockRate }) => clockRate).join() ?? '')
+  const clockRates = useMemo(() => (clocks === '' ? [] : clocks.split(',').map(Number)), [clocks])
+  const disabled = useRunState(({ frame }) => frame !== null && frame.end !== null)
+  const [drafted, setDrafted] = useState<Partial<Settings>>({})
+  const [seen, setSeen] = useState(text)
+  if (seen !== text) {
+    // Either the change was applied or the playhead moved, so the draft is obsolete.
+    setSeen(text)
+    setDrafted({})
+  }
+  const settings = useMemo(() => ({ ...(JSON.parse(text) as Settings), ...drafted }), [text, drafted])
+  const draft = useCallback(
+    (changes: Partial<Settings>) => setDrafted((before) => ({ ...before, ...changes })),
+    [],
+  )
+  const commit = useCallback(
+    (changes: Partial<Settings>) => {
+      draft(changes)
+      changeRunSettings(run, changes)
+    },
+    [draft, run],
+  )
+  return { settings, clockRates, draft, commit, disabled }
+}
+
+/**
+ * Scrolls the dialog to the setting `key` and focuses its input. Without a key, it only scrolls to the first
+ * element that matches `fallbackSelector`, if any.
+ */
+export function useRevealSetting(key: SettingKey | null, fallbackSelector?: string): void {
+  useEffect(() => {
+    const selector = key === null ? fallbackSelector : `[data-setting="${key}"]`
+    if (selector === undefined) return
+    // The dialog's portal mounts and takes the focus after this effect.
+    let frameId = requestAnimationFrame(() => {
+      frameId = requestAnimationFrame(() => {
+        const field = document.querySelector(selector)
+        field?.scrollIntoView({ block: 'center' })
+        if (key !== null) field?.querySelector<HTMLElement>('input:checked, input.field')?.focus()
+      })
+    })
+    return () => cancelAnimationFrame(frameId)
+  }, [key, fallbackSelector])
+}

@@ -1,0 +1,48 @@
+import { createStore } from 'zustand/vanilla'
+import { safeLocalStorage } from '../storage/safe-storage.ts'
+
+/** The panes of the workbench that can be resized and collapsed. The stage takes the remaining space. */
+export const PANE_IDS = ['state', 'side', 'timeline'] as const
+/** Identifies a pane: the logs and variables (`state`), the tabbed side panel, or the timeline. */
+export type PaneId = (typeof PANE_IDS)[number]
+
+/** What the user chose for one pane. A missing field means that the layout's default applies. */
+export interface PanePreference {
+  readonly isOpen?: boolean
+  /** The pane's size while open, as a percentage of the space that it shares with its neighbor. */
+  readonly percent?: number
+}
+
+type PanePreferences = Readonly<Record<PaneId, PanePreference>>
+
+const STORAGE_KEY = 'whitewater.panes'
+
+/** Parses saved pane preferences. Ignores anything that is missing, damaged or out of range. */
+export function parsePanePreferences(text: string | null): PanePreferences {
+  const parse = (id: PaneId): PanePreference => {
+    try {
+      const { isOpen, percent } = JSON.parse(text ?? '')[id]
+      return {
+        ...(typeof isOpen === 'boolean' && { isOpen }),
+        ...(typeof percent === 'number' && percent > 0 && percent < 100 && { percent }),
+      }
+    } catch {
+      return {}
+    }
+  }
+  return { state: parse('state'), side: parse('side'), timeline: parse('timeline') }
+}
+
+/** The user's pane preferences, saved in localStorage. Open tabs do not follow each other's changes. */
+export const paneStore = createStore(() => parsePanePreferences(safeLocalStorage.get(STORAGE_KEY)))
+paneStore.subscribe((panes) => safeLocalStorage.set(STORAGE_KEY, JSON.stringify(panes)))
+
+/** Opens, collapses or resizes a pane, and remembers the choice. */
+export function updatePane(id: PaneId, change: PanePreference): void {
+  paneStore.setState((panes) => ({ [id]: { ...panes[id], ...change } }))
+}
+
+/** Restores the default size and visibility of the given panes. */
+export function resetPanes(ids: readonly PaneId[] = PANE_IDS): void {
+  paneStore.setState(Object.fromEntries(ids.map((id) => [id, {}])))
+}

@@ -1,0 +1,99 @@
+import { ChevronLeft } from 'lucide-react'
+import { type ReactNode, useLayoutEffect, useState } from 'react'
+import { Group, Panel, Separator, usePanelRef } from 'react-resizable-panels'
+import { useStore } from 'zustand'
+import { type PaneId, paneStore, resetPanes, updatePane } from '../../services/ui-state/panes.ts'
+
+/** The fixed properties of a resizable pane. */
+export interface PaneDefinition {
+  readonly id: PaneId
+  /** The pane's name as it appears inside a sentence, such as "the timeline". */
+  readonly name: string
+  /** Whether the pane is to the right of its neighbor (`horizontal`) or below it (`vertical`). */
+  readonly orientation: 'horizontal' | 'vertical'
+  /** A CSS length or percentage. */
+  readonly defaultSize: string
+  /** Dragging the pane well below this size collapses it. */
+  readonly minSizePx: number
+  readonly neighborMinSizePx: number
+}
+
+interface Props {
+  readonly pane: PaneDefinition
+  readonly isOpen: boolean
+  /** The content that takes the space not used by the pane. */
+  readonly neighbor: ReactNode
+  /** The pane's content, which is unmounted while the pane is collapsed. */
+  readonly children: ReactNode
+}
+
+/** The width of the strip that reopens a collapsed column. The timeline has a button in the playback bar. */
+const COLLAPSED_WIDTH_PX = 24
+
+/** Lays out a pane and its neighbor with a draggable separator, and saves the user's changes in `paneStore`. */
+export function SplitPane({ pane, isOpen, neighbor, children }: Props) {
+  const { id, name, orientation, defaultSize, minSizePx, neighborMinSizePx } = pane
+  const isColumn = orientation === 'horizontal'
+  const collapsedSize = isColumn ? COLLAPSED_WIDTH_PX : 0
+  const percent = useStore(paneStore, (panes) => panes[id].percent)
+  const size = isOpen ? (percent === undefined ? defaultSize : `${percent}%`) : collapsedSize
+  const [initialSize] = useState(size)
+  const panel = usePanelRef()
+  const [applied, setApplied] = useState(size)
+  useLayoutEffect(() => {
+    if (size === applied) return
+    setApplied(size)
+    panel.current?.resize(size)
+  }, [panel, size, applied])
+  return (
+    <Group
+      orientation={orientation}
+      onLayoutChanged={(layout, { isUserInteraction }) => {
+        const dragged = layout[`pane-${id}`]
+        if (!isUserInteraction || dragged === undefined) return
+        updatePane(id, panel.current?.isCollapsed() ? { isOpen: false } : { isOpen: true, percent: dragged })
+      }}
+    >
+      <Panel id={`beside-${id}`} className="pane" minSize={neighborMinSizePx} style={CLIP}>
+        {neighbor}
+      </Panel>
+      <Separator
+        className="pane-separator"
+        aria-label={`Resize ${name}`}
+        disableDoubleClick
+        onDoubleClick={() => resetPanes([id])}
+      />
+      <Panel
+        id={`pane-${id}`}
+        className="pane"
+        panelRef={panel}
+        collapsible
+        collapsedSize={collapsedSize}
+        defaultSize={initialSize}
+        minSize={minSizePx}
+        groupResizeBehavior={isColumn ? 'preserve-relative-size' : 'preserve-pixel-size'}
+        style={CLIP}
+      >
+        {isOpen ? children : isColumn && <ExpandButton pane={pane} />}
+      </Panel>
+    </Group>
+  )
+}
+
+/** Panels scroll by default, but each view inside them has its own scroll container. */
+const CLIP = { overflow: 'clip' } as const
+
+function ExpandButton({ pane: { id, name } }: Pick<Props, 'pane'>) {
+  const label = `Show ${name}`
+  return (
+    <button
+      type="button"
+      className="pane-expand"
+      aria-label={label}
+      title={label}
+      onClick={() => updatePane(id, { isOpen: true })}
+    >
+      <ChevronLeft aria-hidden="true" />
+    </button>
+  )
+}
