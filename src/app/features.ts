@@ -4,6 +4,7 @@ import { exportFeatureModule } from '../features/export/feature.ts'
 import { helpFeatureModule } from '../features/help/feature.ts'
 import { qrCodeFeatureModule } from '../features/join/feature.ts'
 import { outcomeProbabilityFeatureModule } from '../features/likelihood/feature.ts'
+import { commandPaletteFeatureModule } from '../features/palette/feature.ts'
 import { presentationFeatureModule } from '../features/presentation/feature.ts'
 import { scenariosFeatureModule } from '../features/scenarios/feature.ts'
 import { settingsFeatureModule } from '../features/settings/feature.ts'
@@ -29,4 +30,5 @@ export const APP_FEATURE_MODULES: readonly FeatureModule[] = [
   shareFeatureModule,
   exportFeatureModule,
   helpFeatureModule,
+  commandPaletteFeatureModule,
 ]

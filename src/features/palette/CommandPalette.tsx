@@ -1,0 +1,127 @@
+import { Autocomplete } from '@base-ui/react/autocomplete'
+import { Dialog } from '@base-ui/react/dialog'
+import { Search, X } from 'lucide-react'
+import { useEffect, useMemo, useState } from 'react'
+import type { Lesson } from '../../content/lessons/lesson.ts'
+import { shortcutFromKeyEvent } from '../../services/commands/keys.ts'
+import {
+  closeDialog,
+  notifyChunkLoadError,
+  openDialog,
+  uiStore,
+  useUiState,
+} from '../../services/ui-state/ui-store.ts'
+import { Button } from '../../ui/components/Button.tsx'
+import { ToastErrorBoundary } from '../../ui/errors/boundaries.tsx'
+import { getActiveViewRun } from '../../ui/extensions/command-table.ts'
+import { useRun } from '../../ui/hooks/run-context.ts'
+import { listPaletteItems, type PaletteItem, searchPaletteItems } from './palette-items.ts'
+import '../../ui/components/dialog.css'
+import './palette.css'
+
+/** Opens and closes the command palette. */
+export const PALETTE_SHORTCUT = 'Control+k'
+
+/** Listens for the palette's shortcut, and renders the palette while it is open. Mount it once per page. */
+export function CommandPalette() {
+  const isOpen = useUiState(({ dialog }) => dialog === 'palette')
+  useEffect(() => {
+    const onKeyDown = (event: KeyboardEvent) => {
+      // Autofill sends key events that have no key.
+      if (!event.key || shortcutFromKeyEvent(event) !== PALETTE_SHORTCUT) return
+      event.preventDefault()
+      openDialog(uiStore.getState().dialog === 'palette' ? null : 'palette')
+    }
+    addEventListener('keydown', onKeyDown, true)
+    return () => removeEventListener('keydown', onKeyDown, true)
+  }, [])
+  return isOpen ? (
+    <ToastErrorBoundary onError={closeDialog}>
+      <PaletteDialog />
+    </ToastErrorBoundary>
+  ) : null
+}
+
+function PaletteDialog() {
+  const [query, setQuery] = useState('')
+  const lessons = useLessons()
+  const mainRun = useRun()
+  const items = useMemo(() => listPaletteItems(getActiveViewRun() ?? mainRun, lessons), [mainRun, lessons])
+  const results = useMemo(() => searchPaletteItems(items, query), [items, query])
+  const choose = ({ run, label }: PaletteItem) => {
+    // A glossary entry already shows its definition, so choosing it lists everything else about the term.
+    if (run === undefined) return setQuery(label)
+    closeDialog()
+    run()
+  }
+  return (
+    <Dialog.Root open onOpenChange={(open) => !open && closeDialog()}>
+      <Dialog.Portal>
+        <Dialog.Backdrop className="dialog-backdrop" />
+        <Dialog.Popup className="dialog palette" aria-label="Command palette">
+          <Autocomplete.Root
+            open
+            inline
+            mode="none"
+            items={results}
+            itemToStringValue={(item: PaletteItem) => item.label}
+            value={query}
+            onValueChange={(value, { reason }) => reason !== 'item-press' && setQuery(value)}
+            autoHighlight="always"
+            keepHighlight
+          >
+            <div className="palette-search">
+              <Search aria-hidden="true" />
+              <Autocomplete.Input
+                aria-label="Search"
+                placeholder="Search actions, settings, scenarios, lessons and terms"
+              />
+              <Dialog.Close
+                render={
+                  <Button variant="quiet" label="Close" hotkey="Esc">
+                    <X aria-hidden="true" />
+                  </Button>
+                }
+              />
+            </div>
+            <Autocomplete.Empty className="palette-empty">
+              Nothing matches “{query.trim()}”.
+            </Autocomplete.Empty>
+            <Autocomplete.List className="palette-results" aria-label="Results">
+              {(item: PaletteItem) => (
+                <Autocomplete.Item
+                  key={`${item.category} ${item.label}`}
+                  className="palette-item"
+                  value={item}
+                  data-category={item.category}
+                  onClick={() => choose(item)}
+                >
+                  <span className="palette-label">{item.label}</span>
+                  {item.shortcut && (
+                    <span className="key" aria-hidden="true">
+                      {item.shortcut}
+                    </span>
+                  )}
+                  <span className="palette-category">{item.category}</span>
+                  {item.detail && <span className="palette-detail">{item.detail}</span>}
+                </Autocomplete.Item>
+              )}
+            </Autocomplete.List>
+          </Autocomplete.Root>
+        </Dialog.Popup>
+      </Dialog.Portal>
+    </Dialog.Root>
+  )
+}
+
+/** Returns the course's lessons once they have loaded. They are large, so the simulator starts without them. */
+function useLessons(): readonly Lesson[] {
+  const [lessons, setLessons] = useState<readonly Lesson[]>([])
+  useEffect(() => {
+    import('../../content/lessons/course/course.ts').then(
+      ({ COURSE_LESSONS }) => setLessons(COURSE_LESSONS),
+      notifyChunkLoadError,
+    )
+  }, [])
+  return lessons
+}

@@ -1,0 +1,19 @@
+import { openDialog } from '../../services/ui-state/ui-store.ts'
+import type { FeatureModule } from '../../ui/extensions/registry.ts'
+import { CommandPalette, PALETTE_SHORTCUT } from './CommandPalette.tsx'
+
+/** Registers the command palette, which searches actions, settings, scenarios, lessons and the glossary. */
+export const commandPaletteFeatureModule: FeatureModule = {
+  commands: [
+    {
+      id: 'dialog.palette',
+      label: 'Search actions, settings and lessons',
+      // The palette listens for its own shortcut, which also works in text fields and dialogs.
+      helpKeys: [PALETTE_SHORTCUT],
+      group: 'Page',
+      order: -1,
+      run: () => openDialog('palette'),
+    },
+  ],
+  slots: { pageOverlay: CommandPalette },
+}

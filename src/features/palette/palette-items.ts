@@ -1,0 +1,210 @@
+import { matchSorter, rankings } from 'match-sorter'
+import { RAFT_FAQ } from '../../content/lessons/faq.ts'
+import type { Lesson } from '../../content/lessons/lesson.ts'
+import { SCENARIO_LIBRARY } from '../../content/library/library.ts'
+import { GLOSSARY } from '../../content/narration/glossary.ts'
+import { REQUIREMENT_BY_UNSAFE_VARIANT } from '../../content/narration/requirements.ts'
+import { formatNodeName } from '../../core/base/ids.ts'
+import type { SettingKey } from '../../core/scenario/settings/definition.ts'
+import { UNSAFE_RAFT_VARIANTS } from '../../core/scenario/settings/unsafe-variants.ts'
+import type { Run } from '../../engine/client/run/run.ts'
+import { canEditRun } from '../../services/actions/edit.ts'
+import { SETTINGS_PAGES } from '../../services/actions/settings.ts'
+import type { UiCommandId } from '../../services/commands/command.ts'
+import {
+  CLUSTER_SIZES,
+  formatClusterSize,
+  startClusterOfSize,
+} from '../../services/persistence/cluster-size.ts'
+import { navigate } from '../../services/routing/navigation.ts'
+import {
+  lessonUrlFragment,
+  SIMULATOR_URL_FRAGMENT,
+  SITE_SECTIONS,
+  scenarioUrlFragment,
+} from '../../services/routing/routes.ts'
+import { endComparison, openDialog } from '../../services/ui-state/ui-store.ts'
+import { listServerActions } from '../../ui/cluster/actions/server-actions.ts'
+import { openAndScrollToSidePanel, openAndScrollToStateTab } from '../../ui/cluster/panels/show-panel.ts'
+import { executeUiCommand, listUiCommandStates } from '../../ui/extensions/command-table.ts'
+import { listSimulationTabs } from '../../ui/workspace/SidePanel.tsx'
+import { SIMULATION_STATE_TABS } from '../../ui/workspace/StatePane.tsx'
+
+/** One result in the command palette. */
+export interface PaletteItem {
+  readonly category:
+    | 'Action'
+    | 'Server'
+    | 'Panel'
+    | 'Page'
+    | 'Setting'
+    | 'Rule'
+    | 'Scenario'
+    | 'Lesson'
+    | 'Glossary'
+  readonly label: string
+  /** A second line of text, which is searched with a lower priority than the label. */
+  readonly detail?: string
+  /** Other names for the item, which are searched but not shown. */
+  readonly keywords?: readonly string[]
+  readonly shortcut?: string | undefined
+  /** Performs the item's action. Glossary entries have none. */
+  readonly run?: () => void
+}
+
+/** Lists everything that the palette offers in the current view, in the order shown for an empty search. */
+export function listPaletteItems(run: Run, lessons: readonly Lesson[]): PaletteItem[] {
+  const actions = listUiCommandStates(run).filter(({ id, isEnabled }) => isEnabled && id !== 'dialog.palette')
+  const offers = (command: UiCommandId) => actions.some(({ id }) => id === command)
+  return [
+    ...actions.map(
+      ({ id, label, keywords, shortcut }): PaletteItem => ({
+        category: 'Action',
+        label,
+        keywords,
+        shortcut,
+        run: () => executeUiCommand(run, id),
+      }),
+    ),
+    ...(offers('pane.reset') && canEditRun(run) ? listWorkbenchItems(run) : []),
+    ...SITE_SECTIONS.map(
+      ({ label, fragment, keywords }): PaletteItem => ({
+        category: 'Page',
+        label,
+        keywords,
+        run: () => goTo(fragment),
+      }),
+    ),
+    ...listSettingItems(offers('dialog.settings')),
+    ...SCENARIO_LIBRARY.map(
+      ({ id, title, description }): PaletteItem => ({
+        category: 'Scenario',
+        label: title,
+        detail: description,
+        keywords: [id.replaceAll('-', ' ')],
+        run: () => goTo(scenarioUrlFragment(id)),
+      }),
+    ),
+    ...listLessonItems(lessons),
+    ...GLOSSARY.map(
+      ({ word, forms, definition }): PaletteItem => ({
+        category: 'Glossary',
+        label: word,
+        detail: definition,
+        keywords: forms,
+      }),
+    ),
+    ...(offers('tool.crash') ? listServerItems(run) : []),
+  ]
+}
+
+/** Lists the enabled actions of every server, such as "S2: Crash". */
+function listServerItems(run: Run): PaletteItem[] {
+  const { frame } = run.state.getState()
+  if (frame === null) return []
+  return frame.servers.flatMap((server) =>
+    listServerActions(run, frame, server).flatMap(({ label, disabledReason, onSelect }): PaletteItem[] =>
+      disabledReason === null && typeof onSelect === 'function'
+        ? [
+            {
+              category: 'Server',
+              label: `${formatNodeName(server.id)}: ${label}`,
+              run: onSelect,
+            },
+          ]
+        : [],
+    ),
+  )
+}
+
+/** Lists the tabs of the simulator's workbench, and the sizes that its cluster can have. */
+function listWorkbenchItems(run: Run): PaletteItem[] {
+  return [
+    ...listSimulationTabs().map(
+      ({ id, label }): PaletteItem => ({ category: 'Panel', label, run: () => openAndScrollToSidePanel(id) }),
+    ),
+    ...SIMULATION_STATE_TABS.map(
+      ({ id, label, keywords }): PaletteItem => ({
+        category: 'Panel',
+        label,
+        keywords,
+        run: () => openAndScrollToStateTab(id),
+      }),
+    ),
+    ...CLUSTER_SIZES.map(
+      (size): PaletteItem => ({
+        category: 'Action',
+        label: `Start a new cluster with ${formatClusterSize(size)}`,
+        keywords: ['cluster size'],
+        run: () => startClusterOfSize(run, size),
+      }),
+    ),
+  ]
+}
+
+function goTo(fragment: string): void {
+  endComparison()
+  navigate(fragment)
+}
+
+/** In a view that has no settings, choosing a setting switches to the simulator first. */
+function listSettingItems(hasSettings: boolean): PaletteItem[] {
+  const open = (dialog: 'settings' | 'rules', key: SettingKey) => () => {
+    if (!hasSettings) goTo(SIMULATOR_URL_FRAGMENT)
+    openDialog(dialog, key)
+  }
+  const settings = SETTINGS_PAGES.flatMap(({ sections }) => sections).flatMap(({ name, rows }) =>
+    rows.map(
+      ({ key, label, about }): PaletteItem => ({
+        category: 'Setting',
+        label,
+        detail: about,
+        keywords: [key, name],
+        run: open('settings', key),
+      }),
+    ),
+  )
+  const rules = UNSAFE_RAFT_VARIANTS.map(
+    ({ id, key, label }): PaletteItem => ({
+      category: 'Rule',
+      label: REQUIREMENT_BY_UNSAFE_VARIANT[id] ?? label,
+      detail: `Break it: ${label}`,
+      run: open('rules', key),
+    }),
+  )
+  return [...settings, ...rules]
+}
+
+function listLessonItems(lessons: readonly Lesson[]): PaletteItem[] {
+  return lessons.flatMap(({ id, title }): PaletteItem[] => [
+    { category: 'Lesson', label: title, run: () => goTo(lessonUrlFragment(id)) },
+    ...RAFT_FAQ.filter(({ lesson, text }) => lesson === id && text !== title).map(
+      ({ text, step }): PaletteItem => ({
+        category: 'Lesson',
+        label: text,
+        detail: `Step ${step} of “${title}”`,
+        run: () => goTo(lessonUrlFragment(id, step)),
+      }),
+    ),
+  ])
+}
+
+const SEARCH_OPTIONS = {
+  keys: [
+    'label',
+    { key: 'keywords', maxRanking: rankings.STARTS_WITH },
+    { key: 'detail', maxRanking: rankings.CONTAINS },
+    { key: 'category', maxRanking: rankings.CONTAINS },
+  ],
+  threshold: rankings.CONTAINS,
+  // Ties keep the given order instead of the alphabetical one.
+  baseSort: (a: { index: number }, b: { index: number }) => a.index - b.index,
+}
+
+/** Returns the items that contain every word of `query`, in any order. Whole-phrase matches come first. */
+export function searchPaletteItems(items: readonly PaletteItem[], query: string): readonly PaletteItem[] {
+  const words = query.split(/\s+/).filter(Boolean)
+  if (words.length === 0) return items
+  const byWords = words.reduceRight((found, word) => matchSorter(found, word, SEARCH_OPTIONS), [...items])
+  return [...new Set([...matchSorter(byWords, words.join(' '), SEARCH_OPTIONS), ...byWords])]
+}
