@@ -1,4 +1,20 @@
-import { serverButton } from '../support/app.ts'
+import {
+  buildPutCommand,
+  clientRequest,
+  expireElectionTimer,
+  scriptItemAtMs,
+  setDiskLatency,
+} from '../../src/core/scenario/script-builders.ts'
+import {
+  clickPlay,
+  dialogByTitle,
+  openApp,
+  readTimeMs,
+  scenarioLinkAt,
+  scenarioWithServers,
+  serverButton,
+} from '../support/app.ts'
+import { expectNoAxeViolations } from '../support/axe.ts'
 import { expect, test } from '../support/test.ts'
 
 test('a caption describes the displayed state, not the state at the time of its event', async ({ page }) => {
@@ -8,7 +24,48 @@ test('a caption describes the displayed state, not the state at the time of its 
   const now = page.getByRole('region', { name: 'Now' })
   await expect(now).toContainText('C1 knows that put x 5 is done.')
   await now.getByRole('button', { name: 'Why?' }).click()
+  const causes = dialogByTitle(page, 'Why this happened').getByRole('listitem')
+  await causes.nth(1).click()
   await expect(now).toContainText('Entry 1 is committed.')
-  await now.getByRole('button', { name: 'Why?' }).click()
+  await causes.nth(2).click()
   await expect(now).toContainText('A majority has stored it now.')
+})
+
+test('Why? traces an election to a slow disk, and moves the playhead only to visit a cause', async ({
+  page,
+}) => {
+  const script = [
+    scriptItemAtMs(1, expireElectionTimer(1)),
+    scriptItemAtMs(200, setDiskLatency(1, 1000)),
+    scriptItemAtMs(200, clientRequest(1, buildPutCommand('x', '1'))),
+  ]
+  await openApp(
+    page,
+    await scenarioLinkAt({ ...scenarioWithServers(3, { clientRate: 0 }), seed: 1, script }, 426),
+  )
+  const why = page.getByRole('button', { name: 'Why?' })
+  const list = dialogByTitle(page, 'Why this happened')
+  await why.click()
+  await expect(list.getByRole('listitem')).toHaveText([
+    /S2 became a candidate in term 2/,
+    /Heartbeats from S1 to S2 were held back until S1 could finish writing to its disk/,
+    /S1 now has a disk that takes 1000.0 ms to write.*Intervention/,
+  ])
+  expect(await readTimeMs(page)).toBe(426)
+  await expectNoAxeViolations(page, 'the list of causes')
+
+  await list.getByRole('button', { name: /now has a disk/ }).click()
+  await expect.poll(() => readTimeMs(page)).toBe(200)
+  await expect(list.locator('[aria-current=step]')).toContainText('now has a disk')
+  await expect(list.getByRole('listitem')).toHaveCount(3)
+  await list.getByRole('button', { name: 'Back to 426.0 ms' }).click()
+  await expect.poll(() => readTimeMs(page)).toBe(426)
+
+  await page.keyboard.press('Escape')
+  await expect(list).toBeHidden()
+  await expect(why).toBeFocused()
+  await page.keyboard.press('y')
+  await expect(list.getByRole('listitem')).toHaveCount(3)
+  await clickPlay(page)
+  await expect(list).toBeHidden()
 })

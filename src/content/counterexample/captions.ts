@@ -21,6 +21,8 @@ export interface CaptionedEvent {
   readonly targets: readonly HighlightTarget[]
   /** Whether the event is important enough to become a tour step. */
   readonly isStep: boolean
+  /** Set if nothing within the run caused this. A setting and the start of the run have the event index -1. */
+  readonly origin?: 'intervention' | 'setting' | 'start'
 }
 
 /**
@@ -70,7 +72,11 @@ export function buildCounterexampleCaptions<Verdict>(
     .sort((a, b) => a.event - b.event)
 }
 
-function replayEvent<Verdict>(history: SimulationHistory<Verdict>, event: number): ExecutedEvent | null {
+/** Seeks to just after an event and returns it, or returns `null` if the run ends before it. */
+export function replayEvent<Verdict>(
+  history: SimulationHistory<Verdict>,
+  event: number,
+): ExecutedEvent | null {
   history.seek(event + 1)
   return history.lastEvent?.event === event ? history.lastEvent : null
 }

@@ -49,8 +49,14 @@ export interface FrameSource {
    * start.
    */
   origin(request: { events: number; server: ServerId; index: LogIndex }): { event: number }
-  /** Returns the events that led to the violation at `event`, oldest first, as captions and as tour steps. */
-  causes(request: { event: number }): { links: readonly CaptionedEvent[]; stops: readonly TourStep[] }
+  /**
+   * Returns the events that led to the violation at `event`, oldest first, as captions and as tour steps. With
+   * `of: 'event'`, returns the event itself and its chain of causes instead, newest first and without steps.
+   */
+  causes(request: { event: number; of?: 'violation' | 'event' }): {
+    links: readonly CaptionedEvent[]
+    stops: readonly TourStep[]
+  }
 }
 
 /** The requests that the simulation worker answers. `load` must be sent first. */

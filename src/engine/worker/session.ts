@@ -2,6 +2,7 @@ import { answerClusterQuestion } from '../../analysis/ask/ask.ts'
 import { forecastElections } from '../../analysis/ask/elections.ts'
 import { SimulationForkPoint } from '../../analysis/ask/forked-simulation.ts'
 import { findRunDifferences } from '../../analysis/compare/run-diff.ts'
+import { buildEventCauses } from '../../content/counterexample/event-causes.ts'
 import { RunChecker } from '../../core/check/run-checker.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { SimulationHistory, type SimulationHistoryMemoryLimits } from '../../core/simulation/history.ts'
@@ -114,7 +115,8 @@ export class SimulationWorkerSession implements SimulationWorkerApi {
     return { event: findEventThatAddedLogEntry(this.requireHistory(), events, server, index) }
   }
 
-  causes({ event }: WorkerRequestParams['causes']): WorkerResponseMap['causes'] {
+  causes({ event, of }: WorkerRequestParams['causes']): WorkerResponseMap['causes'] {
+    if (of === 'event') return { links: buildEventCauses(this.requireHistory(), event), stops: [] }
     return findViolationCauses(this.requireHistory(), event)
   }
 

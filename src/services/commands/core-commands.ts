@@ -1,5 +1,6 @@
 import type { Run } from '../../engine/client/run/run.ts'
 import type { Landmark } from '../../engine/protocol/protocol.ts'
+import { toggleCauseList } from '../actions/causes.ts'
 import { healAllLinks, toggleServerIsolation } from '../actions/cluster.ts'
 import { canEditRun, redoEdit, undoEdit } from '../actions/edit.ts'
 import {
@@ -64,6 +65,12 @@ export const BUILT_IN_UI_COMMANDS: readonly UiCommand[] = [
       label: 'Go to the latest moment',
       keys: ['End'],
       run: (run) => seekToEnd(run, run.records.knownTo),
+    },
+    {
+      id: 'time.why',
+      label: 'Why? List the causes of this event',
+      keys: ['y'],
+      run: (run) => toggleCauseList(run),
     },
   ]),
   { id: 'time.autoSpeed', label: 'Use Auto speed', run: (run) => setPlaybackSlowdown(run, 'auto') },

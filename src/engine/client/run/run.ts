@@ -196,16 +196,5 @@ export function memoizePerRun<T>(make: (run: Run) => T): (run: Run) => T {
   }
 }
 
-/** The events that led to a safety violation, oldest first, each with a caption. */
-export type ViolationCausalChain = WorkerResponseMap['causes']['links']
-
-/**
- * Asks the worker what led to the violation at event index `event`. Resolves to `null` if the request fails.
- */
-export async function fetchViolationCausalChain(
-  run: Run,
-  event: number,
-): Promise<ViolationCausalChain | null> {
-  const response = await run.request({ kind: 'causes', event })
-  return response?.links ?? null
-}
+/** The events that led to a safety violation or to another event, each with a caption. */
+export type CausalChain = WorkerResponseMap['causes']['links']

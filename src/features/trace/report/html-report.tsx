@@ -8,7 +8,6 @@ import type { Micros } from '../../../core/base/ids.ts'
 import { formatEntryPayload } from '../../../core/raft/model/format-command.ts'
 import type { MessageRecord } from '../../../core/simulation/records.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
-import { fetchViolationCausalChain } from '../../../engine/client/run/run.ts'
 import type { ServerViewModel, TraceFileLine } from '../../../engine/protocol/protocol.ts'
 import { pausePlayback } from '../../../services/actions/playback.ts'
 import { downloadFile } from '../../../services/persistence/files.ts'
@@ -55,9 +54,9 @@ async function collectReportData(
   const { events } = problem
   pausePlayback(run)
   await run.player.seek({ kind: 'events', events })
-  const links = await fetchViolationCausalChain(run, events - 1)
+  const links = (await run.request({ kind: 'causes', event: events - 1 }))?.links
   const { frame } = run.state.getState()
-  if (links === null || result === null || frame?.events !== events) return null
+  if (links === undefined || result === null || frame?.events !== events) return null
   const steps = await Promise.all(
     links.map(async ({ event, at, sentences }): Promise<ReportStep> => {
       const response = await run.request({ kind: 'lines', events: event + 1, around: 0 })

@@ -19,16 +19,22 @@ export function describeTraceEventCauses(replay: TraceReplay, event: number): Ca
   return [...steps]
     .sort((a, b) => a - b)
     .map((step) => {
-      const at = replay.timeOf(step)
-      const skip = step + 1 - replay.stepsBy(at - 1)
-      const caption = buildEventCaption(
-        { event: step, at, facts: deriveReplayFacts(replay, step) },
-        skip,
-        false,
-      )
+      const caption = captionStep(replay, step)
       return anchors.includes(step) ? { ...caption, isStep: true } : caption
     })
     .filter(({ sentences }) => sentences.length > 0)
+}
+
+/** Returns captions for a trace event and its chain of causes, newest first. */
+export const describeTraceCausalChain = (replay: TraceReplay, event: number): CaptionedEvent[] =>
+  chainTo(replay, event)
+    .map((step) => captionStep(replay, step))
+    .filter(({ sentences }) => sentences.length > 0)
+
+function captionStep(replay: TraceReplay, step: number): CaptionedEvent {
+  const at = replay.timeOf(step)
+  const skip = step + 1 - replay.stepsBy(at - 1)
+  return buildEventCaption({ event: step, at, facts: deriveReplayFacts(replay, step) }, skip, false)
 }
 
 /** Returns `event` followed by its transitive causes, newest first. */

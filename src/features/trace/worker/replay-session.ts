@@ -31,7 +31,7 @@ import {
 } from '../../../engine/protocol/protocol.ts'
 import { getTermsOfLastLogEntries } from '../../../engine/worker/frame.ts'
 import { RunRecordsBatcher } from '../../../engine/worker/record-sync.ts'
-import { describeTraceEventCauses } from './causes.ts'
+import { describeTraceCausalChain, describeTraceEventCauses } from './causes.ts'
 import type { TraceLinePosition, TraceMetadata } from './protocol.ts'
 import { InFlightMessageIndex, TraceTimelineCache } from './replay-records.ts'
 import type { TraceLineStore } from './trace-file.ts'
@@ -77,8 +77,9 @@ export class TraceReplaySession implements TraceWorkerApi {
     return { events, at: this.replay.timeOf(events - 1), server }
   }
 
-  causes({ event }: WorkerRequestParams['causes']): WorkerResponseMap['causes'] {
-    return { links: describeTraceEventCauses(this.replay, event), stops: [] }
+  causes({ event, of }: WorkerRequestParams['causes']): WorkerResponseMap['causes'] {
+    const describe = of === 'event' ? describeTraceCausalChain : describeTraceEventCauses
+    return { links: describe(this.replay, event), stops: [] }
   }
 
   scenario(): WorkerResponseMap['scenario'] {

@@ -1,21 +1,23 @@
 import { formatNoQuorumWarning } from '../../../content/narration/quorum.ts'
-import { seekToEvent } from '../../../services/actions/playback.ts'
-import { isPresenting, useUiState } from '../../../services/ui-state/ui-store.ts'
-import { Button } from '../../components/Button.tsx'
 import { PaperSectionLink } from '../../components/rich-text.tsx'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 import { useCaption } from './use-caption.ts'
+import { WhyButton } from './WhyButton.tsx'
 import './caption.css'
 
-/**
- * The caption below the stage. Describes the latest notable event and offers a button that seeks to its
- * cause.
- */
+/** The caption below the stage. Describes the latest notable event and offers a list of its causes. */
 export function EventCaption() {
+  return (
+    <>
+      <CaptionText />
+      <WhyButton />
+    </>
+  )
+}
+
+function CaptionText() {
   const run = useRun()
   const { record, text } = useCaption()
-  const presenting = useUiState(isPresenting)
-  const playing = useRunState((state) => state.playing)
   const quorumLoss = useRunState(({ frame }) => (frame === null ? null : formatNoQuorumWarning(frame)))
   const servers = useRunState(({ scenario }) => scenario.servers)
   if (record === null || text === null) {
@@ -40,30 +42,19 @@ export function EventCaption() {
   }
   const { headline, detail, event, rule } = text
   return (
-    <>
-      <div className="live-caption-text">
-        <p>
-          <b>{headline}</b> <span>{quorumLoss ?? detail}</span>
-        </p>
-        <p className="live-caption-technical">
-          <span>{event}</span>
-          {rule !== null && (
-            <span>
-              {' · '}
-              <PaperSectionLink rule={rule} />
-            </span>
-          )}
-        </p>
-      </div>
-      {/* Hidden while a presentation plays, where a flickering button would distract. */}
-      {record.cause >= 0 && !(presenting && playing) && (
-        <Button
-          title="Go to the event that led to this one"
-          onClick={() => seekToEvent(run, record.cause + 1)}
-        >
-          Why?
-        </Button>
-      )}
-    </>
+    <div className="live-caption-text">
+      <p>
+        <b>{headline}</b> <span>{quorumLoss ?? detail}</span>
+      </p>
+      <p className="live-caption-technical">
+        <span>{event}</span>
+        {rule !== null && (
+          <span>
+            {' · '}
+            <PaperSectionLink rule={rule} />
+          </span>
+        )}
+      </p>
+    </div>
   )
 }

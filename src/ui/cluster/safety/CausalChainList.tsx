@@ -1,10 +1,11 @@
 import { useEffect, useRef, useState } from 'react'
-import { fetchViolationCausalChain, type ViolationCausalChain } from '../../../engine/client/run/run.ts'
+import type { CausalChain } from '../../../engine/client/run/run.ts'
 import { seekToEvent } from '../../../services/actions/playback.ts'
 import { Button } from '../../components/Button.tsx'
 import { formatMillisWithoutUnit } from '../../components/format.ts'
 import { NarrationSentenceText } from '../../components/rich-text.tsx'
 import { useRun } from '../../hooks/run-context.ts'
+import './causal-chain.css'
 
 interface Props {
   readonly event: number
@@ -17,18 +18,8 @@ interface Props {
  * loading.
  */
 export function CausalChainList({ event, events }: Props) {
-  const run = useRun()
-  const [links, setLinks] = useState<ViolationCausalChain | null>(null)
+  const links = useCausalChain(event, 'violation')
   const [showAll, setShowAll] = useState(false)
-  useEffect(() => {
-    let isCurrent = true
-    void fetchViolationCausalChain(run, event).then((found) => {
-      if (isCurrent) setLinks(found)
-    })
-    return () => {
-      isCurrent = false
-    }
-  }, [event, run])
   const all = links ?? []
   const steps = all.filter(({ isStep }) => isStep)
   const shown = showAll ? all : steps
@@ -39,9 +30,9 @@ export function CausalChainList({ event, events }: Props) {
         How it came about
         <ChainNavigation links={shown} events={events} />
       </h4>
-      <ol className="safety-chain" aria-label="How it came about">
+      <ol className="causal-chain" aria-label="How it came about">
         {shown.map((link) => (
-          <ChainItem
+          <CausalChainItem
             key={link.event}
             link={link}
             isAtPlayhead={link.event === shown[currentLinkIndex(shown, events)]?.event}
@@ -50,24 +41,40 @@ export function CausalChainList({ event, events }: Props) {
       </ol>
       {all.length > steps.length && (
         <Button small onClick={() => setShowAll(!showAll)}>
-          {showAll ? 'Show the main steps alone' : `Show all ${all.length} steps`}
+          {showAll ? 'Show only the main steps' : `Show all ${all.length} steps`}
         </Button>
       )}
     </>
   )
 }
 
+/** Asks the worker for the causes of an event, or of the violation at that event. `null` until it answers. */
+export function useCausalChain(event: number, of: 'violation' | 'event'): CausalChain | null {
+  const run = useRun()
+  const [links, setLinks] = useState<CausalChain | null>(null)
+  useEffect(() => {
+    let isCurrent = true
+    void run.request({ kind: 'causes', event, of }).then((response) => {
+      if (isCurrent) setLinks(response?.links ?? [])
+    })
+    return () => {
+      isCurrent = false
+    }
+  }, [event, of, run])
+  return links
+}
+
 /** Returns the index of the last event in a causal chain that playback has reached, or −1 if none. */
-const currentLinkIndex = (links: ViolationCausalChain, events: number): number =>
+const currentLinkIndex = (links: CausalChain, events: number): number =>
   links.findLastIndex(({ event }) => event < events)
 
-function ChainNavigation({ links, events }: { links: ViolationCausalChain; events: number }) {
+function ChainNavigation({ links, events }: { links: CausalChain; events: number }) {
   const run = useRun()
   const index = currentLinkIndex(links, events)
   const isExactlyAtLink = links[index]?.event === events - 1
   const earlier = links[isExactlyAtLink ? index - 1 : index]
   const later = links[index + 1]
-  const seekHandler = (link: ViolationCausalChain[number] | undefined) => () => {
+  const seekHandler = (link: CausalChain[number] | undefined) => () => {
     if (link !== undefined) seekToEvent(run, link.event + 1)
   }
   return (
@@ -82,11 +89,14 @@ function ChainNavigation({ links, events }: { links: ViolationCausalChain; event
   )
 }
 
-function ChainItem({
-  link: { event, at, sentences },
+const ORIGIN_LABELS = { intervention: 'Intervention', setting: 'Setting', start: 'Start' } as const
+
+/** One event in a chain of causes. Clicking it seeks to just after that event. */
+export function CausalChainItem({
+  link: { event, at, sentences, origin },
   isAtPlayhead,
 }: {
-  link: ViolationCausalChain[number]
+  link: CausalChain[number]
   isAtPlayhead: boolean
 }) {
   const run = useRun()
@@ -111,6 +121,7 @@ function ChainItem({
             {'. '}
           </span>
         ))}
+        {origin !== undefined && <span className="causal-chain-origin">{ORIGIN_LABELS[origin]}</span>}
       </button>
     </li>
   )

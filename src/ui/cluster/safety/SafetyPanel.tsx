@@ -249,7 +249,7 @@ function Evidence({ violation }: Pick<Frame, 'violation'>) {
   return (
     <>
       <h4>What contradicts itself</h4>
-      <ol className="safety-chain">
+      <ol className="causal-chain">
         {operations.map((operation) => {
           const { client, serial, invoked, answered } = operation
           const { event } = answered ?? invoked

@@ -77,7 +77,6 @@ export const ValueCell = memo(function ValueCell(cell: StateCell) {
   return (
     <td data-changed={before === undefined ? undefined : ''} data-differs={differs ? '' : undefined}>
       <span className="state-cell" title={before ? `Changed from ${before} to ${text}` : (label ?? text)}>
-        {differs && <Glyph text="≠" label="different:" />}
         {before && (
           <>
             <del>{before}</del>
@@ -87,6 +86,7 @@ export const ValueCell = memo(function ValueCell(cell: StateCell) {
         <span className={isPlaceholder ? 'state-placeholder' : 'state-value'}>
           {label === undefined ? text : <Glyph text={text} label={label} />}
         </span>
+        {differs && <Glyph text="≠" label="differs" />}
         {isUnwritten && <Glyph text="*" label="not yet on disk" />}
       </span>
     </td>

@@ -1,0 +1,148 @@
+// What can keep heartbeats or votes from arriving in time, and the intervention or setting behind each.
+
+import type { Micros, ServerId, Term } from '../../core/base/ids.ts'
+import type { SimulationHistory } from '../../core/simulation/history.ts'
+import type { Intervention } from '../../core/simulation/script.ts'
+import type { NetworkLinkSettings } from '../../core/simulation/settings.ts'
+import type { World } from '../../core/simulation/world.ts'
+
+/** Why messages from one server to another did not arrive, or did not arrive in time. */
+export type MessageFate =
+  'Cut' | 'Loss' | 'Dropped' | 'Delayed' | 'InFlight' | 'Disk' | 'RecipientDown' | 'RecipientPaused'
+
+/** One reason why a timer ran out. `event` is the index of an event at which it can be seen, or -1. */
+export type Obstacle = { readonly event: number } & (
+  | {
+      readonly kind: MessageFate
+      readonly message: 'heartbeat' | 'vote request' | 'request' | 'reply'
+      readonly from: ServerId
+      readonly to: ServerId
+      /** How many messages met this fate. */
+      readonly count: number
+    }
+  /** The leader or candidate that the server was waiting for stopped acting as one. */
+  | {
+      readonly kind: 'Crashed' | 'Paused' | 'SteppedDown'
+      readonly server: ServerId
+      readonly role: 'leader' | 'candidate'
+    }
+  /** The follower moved to a later term than its leader's, and so rejects its heartbeats. */
+  | { readonly kind: 'StaleLeader'; readonly leader: ServerId; readonly term: Term }
+  | { readonly kind: 'Removed'; readonly leader: ServerId; readonly follower: ServerId }
+  | { readonly kind: 'JustElected'; readonly leader: ServerId }
+  | { readonly kind: 'RareHeartbeats'; readonly leader: ServerId; readonly interval: Micros }
+  | { readonly kind: 'FastClock' | 'SlowClock'; readonly server: ServerId }
+  /** `voters` refused the candidate because they had voted for other candidates. */
+  | {
+      readonly kind: 'SplitVote' | 'Refused'
+      readonly candidate: ServerId
+      readonly voters: readonly ServerId[]
+    }
+  | { readonly kind: 'NoLeader'; readonly term: Term }
+)
+
+/** What is behind an obstacle. */
+export type ObstacleOrigin =
+  /** An earlier event, which may have causes of its own. */
+  | { readonly kind: 'event'; readonly event: number }
+  /** The cluster has been like this since the scenario began. */
+  | { readonly kind: 'start' }
+  | { readonly kind: 'diskLatency'; readonly latency: Micros }
+  | { readonly kind: 'loss' | 'latency'; readonly link: NetworkLinkSettings }
+  | { readonly kind: 'timing'; readonly interval: Micros; readonly shortestTimeout: Micros }
+
+/**
+ * Finds the intervention, setting or earlier event behind an obstacle. Changes the history's position.
+ * @param timerSetBy The index of the event that set the timer that ran out, or -1 for the start of the run.
+ */
+export function findObstacleOrigin<Verdict>(
+  history: SimulationHistory<Verdict>,
+  obstacle: Obstacle,
+  timerSetBy: number,
+): ObstacleOrigin {
+  const { event } = obstacle
+  const lastChange = (kinds: readonly Intervention['kind'][], read: (world: World) => unknown, by = event) =>
+    findLastChange(history, by, kinds, read)
+  switch (obstacle.kind) {
+    case 'Cut':
+      return toOrigin(
+        lastChange(['Partition', 'Isolate', 'Cut'], ({ network }) =>
+          network.isCut(obstacle.from, obstacle.to),
+        ),
+      )
+    case 'RecipientDown':
+      return toOrigin(lastChange(['Crash'], (world) => world.hostOf(obstacle.to)?.up))
+    case 'RecipientPaused':
+      return toOrigin(lastChange(['Pause'], (world) => world.hostOf(obstacle.to)?.paused))
+    case 'Paused':
+      return toOrigin(lastChange(['Pause'], (world) => world.hostOf(obstacle.server)?.paused))
+    case 'FastClock':
+    case 'SlowClock':
+      return toOrigin(lastChange(['SetClock'], (world) => world.hostOf(obstacle.server)?.clock.rate))
+    case 'Disk': {
+      history.seek(event + 1)
+      // The write that holds the messages may have begun before the disk's speed last changed.
+      const began = history.world.hostOf(obstacle.from)?.writing.cause ?? event
+      const read = (world: World) =>
+        world.hostOf(obstacle.from)?.writing.latency ?? world.settings.diskLatency
+      const change = lastChange(['SetDisk', 'Change'], read, began)
+      return change >= 0 ? toOrigin(change) : { kind: 'diskLatency', latency: read(history.world) }
+    }
+    case 'Loss':
+    case 'InFlight': {
+      const linkOf = (world: World) => world.network.settingsOf(obstacle.from, obstacle.to) ?? world.settings
+      const isLoss = obstacle.kind === 'Loss'
+      const change = lastChange(['SetLink', 'Change'], (world) => {
+        const { loss, latencyMin, latencyMax, reorder } = linkOf(world)
+        return isLoss ? loss : `${latencyMin} ${latencyMax} ${reorder}`
+      })
+      return change >= 0
+        ? toOrigin(change)
+        : { kind: isLoss ? 'loss' : 'latency', link: linkOf(history.world) }
+    }
+    case 'RareHeartbeats': {
+      const change = lastChange(
+        ['Change'],
+        ({ settings }) => `${settings.heartbeatInterval} ${settings.electionTimeoutMin}`,
+      )
+      const { heartbeatInterval: interval, electionTimeoutMin: shortestTimeout } = history.world.settings
+      return change >= 0 ? toOrigin(change) : { kind: 'timing', interval, shortestTimeout }
+    }
+    case 'Removed':
+      return toOrigin(
+        history.findEventThatMadeTrue(event + 1, (hosts) =>
+          (hosts[obstacle.leader - 1]?.server.peers ?? []).every(({ id }) => id !== obstacle.follower),
+        ),
+      )
+    case 'SplitVote':
+    case 'Refused':
+    case 'NoLeader':
+      return toOrigin(timerSetBy)
+    default:
+      return toOrigin(event)
+  }
+}
+
+const toOrigin = (event: number): ObstacleOrigin => (event < 0 ? { kind: 'start' } : { kind: 'event', event })
+
+/**
+ * Returns the index of the last intervention of the given kinds, up to event `by`, that changed the value
+ * that `read` returns. If there is none, returns -1 and leaves the history just after `by`.
+ */
+function findLastChange<Verdict>(
+  history: SimulationHistory<Verdict>,
+  by: number,
+  kinds: readonly Intervention['kind'][],
+  read: (world: World) => unknown,
+): number {
+  const { script } = history.world.setup
+  for (const [i, event] of [...history.interventionEvents.entries()].reverse()) {
+    if (event > by || !kinds.some((kind) => kind === script[i]?.act.kind)) continue
+    history.seek(event)
+    const before = read(history.world)
+    history.seek(event + 1)
+    if (read(history.world) !== before) return event
+  }
+  history.seek(by + 1)
+  return -1
+}

@@ -1,0 +1,238 @@
+// Finds out why a timer ran out, by replaying the events during which it was running.
+
+import type { Micros, ServerId } from '../../core/base/ids.ts'
+import { isVoter } from '../../core/raft/model/configuration.ts'
+import type { MessageKind } from '../../core/raft/model/messages.ts'
+import { currentConfiguration, findPeer } from '../../core/raft/model/server.ts'
+import type { SimulationHistory } from '../../core/simulation/history.ts'
+import { DRIFT_FREE_HOST_CLOCK } from '../../core/simulation/host.ts'
+import type { ExecutedEvent } from '../../core/simulation/notable-events.ts'
+import type { World } from '../../core/simulation/world.ts'
+import type { Obstacle } from './obstacles.ts'
+import {
+  hostOf,
+  isHeartbeat,
+  MessageLog,
+  type Mishap,
+  replay,
+  type Tenure,
+  TenureLog,
+} from './replay-logs.ts'
+
+/** Why `server` did not hear from a leader, or from enough other servers, before a timer ran out. */
+export interface TimeoutExplanation {
+  readonly server: ServerId
+  /** The main obstacle comes last. Empty if the replay found none. */
+  readonly obstacles: readonly Obstacle[]
+}
+
+const MAX_OBSTACLES = 3
+
+/**
+ * Explains an election timeout (§5.2), or a leader's failed quorum check (Thesis §6.2). Returns `null` for any
+ * other event, including a timeout that an intervention forced. Changes the history's position.
+ */
+export function explainTimeout<Verdict>(
+  history: SimulationHistory<Verdict>,
+  timeout: ExecutedEvent,
+): TimeoutExplanation | null {
+  const { what, facts } = timeout
+  if (what.kind !== 'Timer') return null
+  const { server } = what
+  for (const fact of facts) {
+    if (fact.kind === 'BecameCandidate' || fact.kind === 'PreVoteStarted')
+      return { server, obstacles: rank(explainElectionTimeout(history, timeout, server)) }
+    if (fact.kind === 'SteppedDown' && fact.why.kind === 'NoQuorum')
+      return { server, obstacles: rank(explainLostQuorum(history, timeout, server, fact.why.heard)) }
+  }
+  return null
+}
+
+/** An obstacle, with roughly the number of heartbeats or votes that it cost. */
+type Weighted = readonly [obstacle: Obstacle, weight: number]
+
+/** Keeps the heaviest obstacle, and others that cost at least one whole message. The heaviest comes last. */
+function rank(weighted: readonly Weighted[]): Obstacle[] {
+  return weighted
+    .toSorted(([, a], [, b]) => b - a)
+    .filter(([, weight], i) => i === 0 || weight >= 1)
+    .slice(0, MAX_OBSTACLES)
+    .map(([obstacle]) => obstacle)
+    .reverse()
+}
+
+function explainElectionTimeout<Verdict>(
+  history: SimulationHistory<Verdict>,
+  timeout: ExecutedEvent,
+  id: ServerId,
+): Weighted[] {
+  history.seek(timeout.cause + 1)
+  const { lastEvent: reset, world } = history
+  const duration = timeout.at - world.now
+  const flight = reset?.what.kind === 'Arrival' ? reset.what.flight : null
+  const vote = reset?.facts.find((fact) => fact.kind === 'VoteGranted')
+  const { role } = hostOf(world, id).server
+  const candidate = vote?.candidate ?? (role === 'follower' ? null : id)
+  // The sender of the message that reset the timer may have failed while that message was in flight.
+  const first =
+    flight !== null && (vote !== undefined || isHeartbeat(flight.message.kind)) ? flight.cause : timeout.cause
+  const tenures = new TenureLog(id)
+  const messages = new MessageLog()
+  replay(history, first, timeout, tenures, messages)
+  if (tenures.all.length > 0)
+    return explainMissedHeartbeats(world, id, tenures.all, messages, timeout, duration)
+  const { currentTerm: term } = hostOf(world, id).server
+  const noLeader: Weighted = [{ kind: 'NoLeader', term, event: timeout.cause }, 0]
+  if (candidate === null) {
+    // Granting a vote also resets the timer, so vote requests that were lost or held up for long matter too.
+    const requests = messages.list(world).filter(({ kind, to }) => kind === 'RequestVote' && to === id)
+    const own = requests.filter(({ from }) => from === requests[0]?.from)
+    const missed = weighMishaps(own, 'vote request', world.settings.heartbeatInterval)
+    return [[noLeader[0], 1], ...missed.filter(([, weight]) => weight > 1)]
+  }
+  const stop = messages.stops.find(({ server }) => server === candidate && server !== id)
+  if (stop !== undefined) return [[{ ...stop, role: 'candidate' }, 1]]
+  const isElection = (kind: MessageKind) => /^(RequestVote|PreVote)/.test(kind)
+  const granted = messages.votes.flatMap((other) =>
+    other.candidate === candidate && other.answer === 'Counted' ? other.voter : [],
+  )
+  return [...explainMissingReplies(world, candidate, granted, isElection, messages), noLeader]
+}
+
+function explainLostQuorum<Verdict>(
+  history: SimulationHistory<Verdict>,
+  check: ExecutedEvent,
+  leader: ServerId,
+  heard: readonly ServerId[],
+): Weighted[] {
+  history.seek(check.event)
+  const { world } = history
+  const { electionTimeoutMin, heartbeatInterval: interval } = world.settings
+  history.goTo({ kind: 'time', at: Math.max(0, check.at - electionTimeoutMin) as Micros, skip: 0 })
+  const messages = new MessageLog()
+  replay(history, Math.min(world.event, check.event - 1), check, messages)
+  const stop = messages.stops.find(({ server }) => server === leader)
+  const isReplication = (kind: MessageKind) => /^(AppendEntries|InstallSnapshot)/.test(kind)
+  const obstacles = explainMissingReplies(world, leader, heard, isReplication, messages)
+  if (stop !== undefined) obstacles.push([{ ...stop, role: 'leader' }, 1])
+  if (interval >= electionTimeoutMin)
+    obstacles.push([{ kind: 'RareHeartbeats', leader, interval, event: check.event - 1 }, 1])
+  return obstacles
+}
+
+/** @param duration How long the follower's election timer ran, in µs of simulated time. */
+function explainMissedHeartbeats(
+  world: World,
+  follower: ServerId,
+  tenures: readonly Tenure[],
+  messages: MessageLog,
+  timeout: ExecutedEvent,
+  duration: number,
+): Weighted[] {
+  const { heartbeatInterval: interval } = world.settings
+  const mishaps = messages.list(world).filter(({ kind, to }) => to === follower && isHeartbeat(kind))
+  const event = timeout.event - 1
+  const speedOf = (id: ServerId) => hostOf(world, id).clock.rate / DRIFT_FREE_HOST_CLOCK.rate
+  const weighted: Weighted[] = []
+  for (const { leader, electedAt, pause, end } of tenures) {
+    const own = mishaps.filter(({ from }) => from === leader)
+    weighted.push(...weighMishaps(own, 'heartbeat', interval))
+    if (pause !== null)
+      weighted.push([
+        { kind: 'Paused', server: leader, role: 'leader', event: pause.event },
+        pause.duration / interval,
+      ])
+    if (end !== null) weighted.push([end.obstacle, end.duration / interval])
+    else if (findPeer(hostOf(world, leader).server, follower) === undefined)
+      weighted.push([{ kind: 'Removed', leader, follower, event }, duration / interval])
+    else if (electedAt >= 0 && own.every(({ fate }) => fate === 'InFlight'))
+      weighted.push([{ kind: 'JustElected', leader, event: electedAt }, 0.9])
+    else if (speedOf(leader) < 1)
+      weighted.push([
+        { kind: 'SlowClock', server: leader, event },
+        ((1 - speedOf(leader)) * duration) / interval,
+      ])
+    // The timeout leaves little or no room for the next heartbeat, even if nothing else goes wrong.
+    if (2 * interval > duration * speedOf(follower) && end === null)
+      weighted.push([
+        { kind: 'RareHeartbeats', leader, interval, event },
+        interval > duration * speedOf(follower) ? 1 : 0.8,
+      ])
+  }
+  if (speedOf(follower) > 1)
+    weighted.push([
+      { kind: 'FastClock', server: follower, event },
+      ((speedOf(follower) - 1) * duration) / interval,
+    ])
+  return weighted
+}
+
+/** Groups the mishaps on one link by fate. A holdup weighs as many heartbeat intervals as it lasted. */
+function weighMishaps(
+  mishaps: readonly Mishap[],
+  message: 'heartbeat' | 'vote request',
+  interval: Micros,
+): Weighted[] {
+  const isDelayed = mishaps.some(({ fate }) => fate === 'Delayed')
+  return [...new Set(mishaps.map(({ fate }) => fate))].flatMap((kind): Weighted[] => {
+    const group = mishaps.filter(({ fate }) => fate === kind)
+    const longest = group.reduce((a, b) => (b.duration > a.duration ? b : a))
+    // Heartbeats that a paused follower queued are handled before its timer, and a delay is counted once.
+    if (kind === 'RecipientPaused' || kind === 'RecipientDown' || (kind === 'InFlight' && isDelayed))
+      return []
+    const { from, to, event, duration } = longest
+    const weight = kind === 'Disk' || kind === 'InFlight' ? duration / interval : group.length
+    return [[{ kind, message, from, to, count: message === 'heartbeat' ? group.length : 1, event }, weight]]
+  })
+}
+
+/**
+ * Finds, for each voter outside `answered`, why `sender` lacks its vote or reply. An obstacle weighs as many
+ * voters as it affected in the same way.
+ */
+function explainMissingReplies(
+  world: World,
+  sender: ServerId,
+  answered: readonly ServerId[],
+  isRelevant: (kind: MessageKind) => boolean,
+  messages: MessageLog,
+): Weighted[] {
+  const configuration = currentConfiguration(hostOf(world, sender).server)
+  const missing = world
+    .ids()
+    .filter((id) => id !== sender && isVoter(configuration, id) && !answered.includes(id))
+  const mishaps = messages.list(world).filter(({ kind }) => isRelevant(kind))
+  const refusals = missing.flatMap(
+    (id) => messages.votes.find(({ candidate, voter }) => candidate === sender && voter === id) ?? [],
+  )
+  const weighted: Weighted[] = []
+  for (const kind of ['SplitVote', 'Refused'] as const) {
+    const group = refusals.filter(({ answer }) => answer === kind)
+    const voters = group.map(({ voter }) => voter)
+    if (group[0] !== undefined)
+      weighted.push([{ kind, candidate: sender, voters, event: group[0].event }, group.length])
+  }
+  const worst = missing.flatMap((id) => {
+    if (refusals.some(({ voter }) => voter === id)) return []
+    const exchange = mishaps.filter(({ kind, from, to }) =>
+      kind.endsWith('Reply') ? from === id && to === sender : from === sender && to === id,
+    )
+    // A message that is merely slow counts only if none was lost.
+    const severity = ({ fate, duration }: Mishap) =>
+      fate === 'Disk' || fate === 'InFlight' ? duration : Number.MAX_VALUE
+    return exchange.toSorted((a, b) => severity(b) - severity(a)).slice(0, 1)
+  })
+  for (const mishap of worst) {
+    const { fate: kind, from, to, event } = mishap
+    const alike = worst.filter(({ fate }) => fate === kind)
+    // Each crash or pause is a cause of its own. One example stands for the others.
+    const isSeparate = kind === 'RecipientDown' || kind === 'RecipientPaused'
+    const message = from !== sender ? 'reply' : isHeartbeat(mishap.kind) ? 'request' : 'vote request'
+    if (isSeparate || alike[0] === mishap)
+      weighted.push([
+        { kind, message, from, to, count: isSeparate ? 1 : alike.length, event },
+        alike.length + 0.5,
+      ])
+  }
+  return weighted
+}

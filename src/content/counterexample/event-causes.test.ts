@@ -1,0 +1,217 @@
+import fc from 'fast-check'
+import { describe, expect, test } from 'vitest'
+import { explainTimeout } from '../../analysis/causes/timeouts.ts'
+import { millis, serverId } from '../../core/base/ids.ts'
+import { RunChecker } from '../../core/check/run-checker.ts'
+import { safeFuzzPlans } from '../../core/check/testing/fuzz-plans.ts'
+import { runFuzzPlan } from '../../core/check/testing/fuzz-run.ts'
+import {
+  buildPutCommand,
+  changeSettingsIntervention,
+  clientRequest,
+  crashServer,
+  cutLink,
+  dropNthMessage,
+  expireElectionTimer,
+  isolateServer,
+  membershipChange,
+  partitionNetwork,
+  scriptItemAtMs,
+  setClockRate,
+  setDiskLatency,
+} from '../../core/scenario/script-builders.ts'
+import type { Fact } from '../../core/simulation/facts.ts'
+import { SimulationHistory } from '../../core/simulation/history.ts'
+import type { Intervention, SimulationConfig } from '../../core/simulation/script.ts'
+import { DEFAULT_SETTINGS, type Settings } from '../../core/simulation/settings.ts'
+import { formatEventSentenceAsText } from '../narration/sentence.ts'
+import { buildEventCauses } from './event-causes.ts'
+
+type Script = readonly (readonly [ms: number, act: Intervention])[]
+
+const configure = (script: Script, settings: Partial<Settings> = {}, servers = 3): SimulationConfig => ({
+  seed: 1,
+  servers,
+  settings: { ...DEFAULT_SETTINGS, ...settings },
+  initial: null,
+  script: script.map(([ms, act]) => scriptItemAtMs(ms, act)),
+})
+
+const simulate = (setup: SimulationConfig) => new SimulationHistory(setup, (world) => new RunChecker(world))
+
+const isTimeout = (fact: Fact): boolean =>
+  (fact.kind === 'BecameCandidate' && fact.why === 'TimedOut') ||
+  (fact.kind === 'PreVoteStarted' && !fact.forced)
+
+/** Returns the causes of the `nth` matching event in the first two seconds, or `null` if there is none. */
+function findCauses(setup: SimulationConfig, matches = isTimeout, nth = 0) {
+  const history = simulate(setup)
+  history.goTo({ kind: 'time', at: millis(2000), skip: null })
+  const record = history.recording.facts.filter(({ fact }) => matches(fact)).at(nth)
+  if (record === undefined) return null
+  return buildEventCauses(history, record.event).map(({ sentences, origin }) => {
+    const text = sentences.map((sentence) => formatEventSentenceAsText({ ...sentence, rule: null })).join(' ')
+    return origin === undefined ? text : `[${origin}] ${text}`
+  })
+}
+
+const S1 = serverId(1)
+const S2 = serverId(2)
+const ELECT_S1: Script = [[1, expireElectionTimer(1)]]
+const PUT = [200, clientRequest(1, buildPutCommand('x', '1'))] as const
+const SLOW_LINK = { latencyMin: millis(400), latencyMax: millis(500), loss: 0, duplicate: 0, reorder: 0 }
+/** S1's sixth message to S2 is a heartbeat, and its later ones follow at the heartbeat interval. */
+const heartbeats = (act: (n: number) => Intervention): Script =>
+  [0, 1, 2, 3, 4, 5].map((i) => [175 + 50 * i, act(5 + i)])
+
+describe('the chain of an election timeout ends at the fault, without which there is no timeout', () => {
+  test.for<[string, Script, Partial<Settings>]>([
+    ['a slow disk', [[200, setDiskLatency(1, 1000)]], {}],
+    ['a crash', [[300, crashServer(1)]], {}],
+    ['a pause', [[300, { kind: 'Pause', server: S1 }]], {}],
+    ['a cut link', [[300, cutLink(1, 2)]], {}],
+    ['a partition', [[300, partitionNetwork([1], [2, 3])]], {}],
+    ['a slow link', [[300, { kind: 'SetLink', from: S1, to: S2, settings: SLOW_LINK }]], {}],
+    ['dropped heartbeats', heartbeats((n) => dropNthMessage(1, 2, n)), {}],
+    [
+      'held heartbeats',
+      heartbeats((n) => ({ kind: 'Delay', message: { from: S1, to: S2, n, copy: 0 }, by: millis(900) })),
+      {},
+    ],
+    ['a fast clock', [[300, setClockRate(2, 10_000)]], {}],
+    ['a slow clock', [[300, setClockRate(1, 100)]], {}],
+    [
+      'a longer heartbeat interval',
+      [[300, changeSettingsIntervention({ heartbeatInterval: millis(500) })]],
+      {},
+    ],
+    ['removal from the cluster', [[300, membershipChange([], [2])]], {}],
+    ['message loss', [], { loss: 600_000 }],
+    ['slow disks everywhere', [], { diskLatency: millis(400) }],
+    ['rare heartbeats', [], { heartbeatInterval: millis(400) }],
+    ['a slow network', [], { latencyMin: millis(100), latencyMax: millis(200) }],
+  ])('%s', ([, faults, settings]) => {
+    const script = (extra: Script) => [...ELECT_S1, ...extra, PUT].sort(([a], [b]) => a - b)
+    expect(findCauses(configure(script(faults), settings))).toMatchSnapshot()
+    expect(findCauses(configure(script([])))).toBeNull()
+  })
+})
+
+test('an earlier fault that was repaired, or a later one elsewhere, is not blamed', () => {
+  const script: Script = [
+    ...ELECT_S1,
+    [100, cutLink(1, 2)],
+    [110, { kind: 'Heal' }],
+    [300, cutLink(1, 2)],
+    [320, cutLink(3, 1)],
+    [330, setDiskLatency(3, 500)],
+  ]
+  const history = simulate(configure(script))
+  history.goTo({ kind: 'time', at: millis(1000), skip: null })
+  const timeout = history.recording.facts.find(({ fact }) => isTimeout(fact))?.event ?? -1
+  const interventions = buildEventCauses(history, timeout).filter(({ origin }) => origin !== undefined)
+  expect(interventions.map(({ at }) => at)).toEqual([millis(300)])
+})
+
+const isElected = ({ kind }: Fact) => kind === 'BecameLeader'
+
+test.for<[string, SimulationConfig, (fact: Fact) => boolean, number]>([
+  ['the first election', configure([]), isElected, 0],
+  ['a forced election', configure(ELECT_S1), isElected, 0],
+  ['a split vote', configure([1, 2, 3].map((id) => [1, expireElectionTimer(id)])), isTimeout, 0],
+  [
+    'a repeated election of an isolated server',
+    configure([...ELECT_S1, [100, isolateServer(2)]]),
+    isTimeout,
+    -1,
+  ],
+  [
+    'a pre-vote of an isolated server',
+    configure([...ELECT_S1, [100, isolateServer(2)]], { preVote: true }),
+    isTimeout,
+    -1,
+  ],
+  [
+    'an election without a majority',
+    configure([...ELECT_S1, [100, crashServer(1)], [110, crashServer(2)]]),
+    isTimeout,
+    -1,
+  ],
+  ['a vote for a candidate that crashes', configure([...ELECT_S1, [5, crashServer(1)]]), isTimeout, 0],
+  [
+    'a failed quorum check',
+    configure([...ELECT_S1, [100, cutLink(2, 1)], [110, crashServer(3)]], { checkQuorum: true }),
+    ({ kind }) => kind === 'SteppedDown',
+    0,
+  ],
+  [
+    'an event that a heartbeat caused',
+    configure([...ELECT_S1, PUT]),
+    ({ kind }) => kind === 'CommitLearned',
+    -1,
+  ],
+])('the causes of %s', ([, setup, matches, nth]) => {
+  expect(findCauses(setup, matches, nth)).toMatchSnapshot()
+})
+
+test('in random runs, every election timeout has an obstacle, and each obstacle agrees with the state', () => {
+  const seen = new Set<string>()
+  for (const plan of fc.sample(safeFuzzPlans, { seed: 27, numRuns: 60 })) {
+    const history = simulate(runFuzzPlan(plan).setup)
+    history.seek(1500)
+    const timeouts = history.recording.facts.filter(({ fact }) => isTimeout(fact))
+    for (const { event } of timeouts.filter((_, i) => i % Math.ceil(timeouts.length / 8) === 0)) {
+      const where = `seed ${plan.seed}, event ${event}`
+      history.seek(event + 1)
+      const explanation = history.lastEvent && explainTimeout(history, history.lastEvent)
+      expect(explanation?.obstacles.length, where).toBeGreaterThan(0)
+      for (const obstacle of explanation?.obstacles ?? []) {
+        seen.add(obstacle.kind)
+        expect(obstacle.event, where).toBeLessThan(event)
+        history.seek(obstacle.kind === 'NoLeader' ? event : obstacle.event + 1)
+        const { hosts, network } = history.world
+        const host = (id: number) => hosts[id - 1]
+        const holds = () => {
+          switch (obstacle.kind) {
+            case 'Cut':
+              return network.isCut(obstacle.from, obstacle.to)
+            case 'Disk':
+              return host(obstacle.from)?.writing.heldMessages.some(
+                ({ message }) => message.to === obstacle.to,
+              )
+            case 'RecipientDown':
+              return host(obstacle.to)?.up === false || history.lastEvent?.what.kind === 'Act'
+            case 'RecipientPaused':
+              return host(obstacle.to)?.paused
+            case 'Paused':
+              return (
+                host(obstacle.server)?.paused &&
+                (obstacle.role === 'leader') === (host(obstacle.server)?.server.role === 'leader')
+              )
+            case 'Crashed':
+            case 'SteppedDown':
+              return host(obstacle.server)?.server.role !== 'leader'
+            case 'NoLeader':
+              return hosts.every(
+                ({ server }) => server.role !== 'leader' || server.currentTerm < obstacle.term,
+              )
+            case 'InFlight':
+              history.seek(event)
+              return history.world.network.inFlight
+                .all()
+                .some(({ name }) => name.from === obstacle.from && name.to === obstacle.to)
+            default:
+              return true
+          }
+        }
+        expect(holds(), `${where}: ${JSON.stringify(obstacle)}`).toBe(true)
+      }
+      const chain = buildEventCauses(history, event)
+      expect(
+        chain.slice(1).every((link) => link.event < event),
+        where,
+      ).toBe(true)
+    }
+  }
+  expect(seen.size).toBeGreaterThanOrEqual(12)
+}, 120_000)

@@ -1,0 +1,108 @@
+import { findObstacleOrigin } from '../../analysis/causes/obstacles.ts'
+import { explainTimeout, type TimeoutExplanation } from '../../analysis/causes/timeouts.ts'
+import type { SimulationHistory } from '../../core/simulation/history.ts'
+import type { ExecutedEvent } from '../../core/simulation/notable-events.ts'
+import { describeEventWithoutFacts } from '../narration/facts/describe-fact.ts'
+import { describeObstacle, describeOrigin } from '../narration/obstacles.ts'
+import type { EventSentence } from '../narration/sentence.ts'
+import { buildEventCaption, type CaptionedEvent, replayEvent } from './captions.ts'
+
+/** Under load, each batch of entries is caused by the reply to the previous one, almost without end. */
+const MAX_CHAIN_LENGTH = 60
+
+/**
+ * Answers "Why?" for an event: returns the event and its causes, newest first. The cause of an election timeout
+ * is whatever kept heartbeats or votes from arriving in time. The last caption has an `origin` unless the
+ * chain was cut short or ends at a routine event. Changes the history's position.
+ */
+export function buildEventCauses<Verdict>(
+  history: SimulationHistory<Verdict>,
+  event: number,
+): CaptionedEvent[] {
+  const chain: CaptionedEvent[] = []
+  for (let next = event; next >= 0 && chain.length < MAX_CHAIN_LENGTH; ) {
+    const executed = replayEvent(history, next)
+    if (executed === null) break
+    chain.push(captionEvent(history, executed))
+    const explanation = explainTimeout(history, executed)
+    next =
+      explanation === null
+        ? findDirectCause(history, executed)
+        : appendObstacles(history, chain, explanation, executed.cause)
+  }
+  return chain
+}
+
+/** A heartbeat is sent because the server is leader, not because it sent the previous heartbeat. */
+function findDirectCause<Verdict>(history: SimulationHistory<Verdict>, executed: ExecutedEvent): number {
+  const { what, facts, event, cause } = executed
+  if (what.kind !== 'Timer' || !facts.some(({ kind }) => kind === 'HeartbeatsSent')) return cause
+  const term = history.world.hostOf(what.server)?.server.currentTerm
+  const elected = history.findEventThatMadeTrue(event, (hosts) => {
+    const server = hosts[what.server - 1]?.server
+    return server?.role === 'leader' && server.currentTerm === term
+  })
+  return Math.min(elected, event - 1)
+}
+
+/** Appends each obstacle and its origin. Returns the index of the event at which the chain goes on, or -1. */
+function appendObstacles<Verdict>(
+  history: SimulationHistory<Verdict>,
+  chain: CaptionedEvent[],
+  { server, obstacles }: TimeoutExplanation,
+  timerSetBy: number,
+): number {
+  let next = -1
+  for (const obstacle of obstacles) {
+    const origin = findObstacleOrigin(history, obstacle, timerSetBy)
+    const caption = captionText(history, obstacle.event, describeObstacle(obstacle, server))
+    const cause = origin.kind === 'event' ? replayEvent(history, origin.event) : null
+    const isIntervention = cause?.what.kind === 'Act'
+    // These obstacles are the intervention itself, which needs no second line.
+    if (isIntervention && cause.event === obstacle.event && obstacle.kind !== 'NoLeader') {
+      chain.push({ ...caption, origin: 'intervention' })
+      next = -1
+      continue
+    }
+    chain.push(caption)
+    if (isIntervention) chain.push(captionEvent(history, cause))
+    else if (origin.kind !== 'event') {
+      const kind = origin.kind === 'start' ? 'start' : 'setting'
+      chain.push({ ...captionText(history, -1, describeOrigin(origin)), origin: kind })
+    }
+    next = cause === null || isIntervention ? -1 : cause.event
+  }
+  return next
+}
+
+/** Captions the event that the history has just replayed, with only its most important sentences. */
+function captionEvent<Verdict>(
+  { world }: SimulationHistory<Verdict>,
+  executed: ExecutedEvent,
+): CaptionedEvent {
+  const caption = buildEventCaption(executed, world.eventsNow, true)
+  const notable = caption.sentences.filter(({ importance }) => importance === 'notable')
+  const [first = describeEventWithoutFacts(executed.what)] = caption.sentences
+  return {
+    ...caption,
+    sentences: notable.length > 0 ? notable.slice(0, 2) : [first],
+    ...(executed.what.kind === 'Act' && { origin: 'intervention' }),
+  }
+}
+
+function captionText<Verdict>(
+  history: SimulationHistory<Verdict>,
+  event: number,
+  text: string,
+): CaptionedEvent {
+  history.seek(event + 1)
+  const { now: at, eventsNow: skip } = history.world
+  const sentence: EventSentence = {
+    summary: [],
+    subject: '',
+    parts: [{ text }],
+    rule: null,
+    importance: 'notable',
+  }
+  return { event, at, skip, sentences: [sentence], targets: [], isStep: true }
+}

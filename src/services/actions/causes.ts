@@ -1,0 +1,36 @@
+import { createStore } from 'zustand/vanilla'
+import { memoizePerRun, type Run } from '../../engine/client/run/run.ts'
+import type { Position } from '../../engine/protocol/protocol.ts'
+import { pausePlayback } from './playback.ts'
+
+/** The open list of causes behind "Why?". */
+interface OpenCauseList {
+  /** The index of the event to explain, or `null` until the view has chosen the one in its caption. */
+  readonly event: number | null
+  /** Where the playhead was when the list opened. */
+  readonly position: Extract<Position, { kind: 'time' }>
+}
+
+/** Returns the store that holds a run's open list of causes. Playing or editing the run closes the list. */
+export const getCauseListStore = memoizePerRun((run) => {
+  const store = createStore<{ readonly list: OpenCauseList | null }>(() => ({ list: null }))
+  run.state.subscribe(({ playing, frame }, before) => {
+    if (store.getState().list !== null && (playing || frame?.epoch !== before.frame?.epoch))
+      store.setState({ list: null })
+  })
+  return store
+})
+
+/**
+ * Pauses and opens the list of causes, or closes the list if it is open.
+ * @param event The index of the event to explain. Defaults to the one in the caption after pausing.
+ */
+export function toggleCauseList(run: Run, event: number | null = null): void {
+  const store = getCauseListStore(run)
+  if (store.getState().list !== null) return store.setState({ list: null })
+  pausePlayback(run)
+  const { frame } = run.state.getState()
+  if (frame === null) return
+  const position = run.player.currentPosition(frame)
+  store.setState({ list: { event, position } })
+}

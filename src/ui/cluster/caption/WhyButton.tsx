@@ -1,0 +1,124 @@
+import { Popover } from '@base-ui/react/popover'
+import { X } from 'lucide-react'
+import { useLayoutEffect, useRef, useState } from 'react'
+import { useStore } from 'zustand'
+import type { CausalChain } from '../../../engine/client/run/run.ts'
+import { getCauseListStore, toggleCauseList } from '../../../services/actions/causes.ts'
+import { Button } from '../../components/Button.tsx'
+import { formatMillisWithoutUnit } from '../../components/format.ts'
+import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
+import { CausalChainItem, useCausalChain } from '../safety/CausalChainList.tsx'
+import { useCaption } from './use-caption.ts'
+import './why.css'
+
+/**
+ * The "Why?" button, which lists the causes of the event in the caption without moving the playhead. The list
+ * stays open while its causes are visited. Both follow the surrounding font size. Renders nothing before the
+ * first caption.
+ */
+export function WhyButton() {
+  const run = useRun()
+  const store = getCauseListStore(run)
+  const { list } = useStore(store)
+  const captioned = useCaption().record?.event ?? null
+  const trigger = useRef<HTMLButtonElement>(null)
+  const [fontSize, setFontSize] = useState<string>()
+  useLayoutEffect(() => {
+    if (list === null) return
+    if (list.event === null)
+      store.setState({ list: captioned === null ? null : { ...list, event: captioned } })
+    // The list is rendered at the end of the page, where it cannot inherit the size.
+    if (trigger.current !== null) setFontSize(getComputedStyle(trigger.current).fontSize)
+  }, [store, list, captioned])
+  if (captioned === null && list === null) return null
+  return (
+    <Popover.Root
+      open={list !== null}
+      onOpenChange={(_, { reason }) => {
+        // The user needs the rest of the page to examine each cause.
+        if (reason !== 'outside-press' && reason !== 'focus-out') toggleCauseList(run, captioned)
+      }}
+    >
+      <Popover.Trigger ref={trigger} className="button why-button" title="List the causes of this event">
+        Why?
+      </Popover.Trigger>
+      <Popover.Portal>
+        <Popover.Positioner
+          className="why-positioner"
+          positionMethod="fixed"
+          side="top"
+          align="end"
+          sideOffset={8}
+          collisionPadding={8}
+        >
+          <Popover.Popup className="why-popup" style={{ fontSize }}>
+            <header>
+              <Popover.Title>Why this happened</Popover.Title>
+              <ReturnButton />
+              <Popover.Close
+                render={
+                  <Button variant="quiet" label="Close">
+                    <X />
+                  </Button>
+                }
+              />
+            </header>
+            {list?.event != null && <Causes key={list.event} event={list.event} />}
+          </Popover.Popup>
+        </Popover.Positioner>
+      </Popover.Portal>
+    </Popover.Root>
+  )
+}
+
+/** Returns the playhead to where it was when the list opened. */
+function ReturnButton() {
+  const run = useRun()
+  const { list } = useStore(getCauseListStore(run))
+  if (list === null) return null
+  return (
+    <Button variant="quiet" onClick={() => void run.player.seek(list.position)}>
+      Back to {formatMillisWithoutUnit(list.position.at)} ms
+    </Button>
+  )
+}
+
+/** How many causes are shown at each end of a long chain until it is expanded. */
+const CAUSES_AT_EACH_END = 3
+
+function Causes({ event }: { event: number }) {
+  const { isRecorded } = useRun()
+  const chain = useCausalChain(event, 'event')
+  const events = useThrottledRunState(({ frame }) => frame?.events ?? 0)
+  const [showAll, setShowAll] = useState(false)
+  if (chain === null) return <p>Looking for the causes…</p>
+  const hidden = showAll ? 0 : chain.length - 2 * CAUSES_AT_EACH_END
+  const current = Math.max(...chain.map((link) => link.event).filter((other) => other < events))
+  const items = chain.map((link, i) => (
+    <CausalChainItem key={i} link={link} isAtPlayhead={link.event === current} />
+  ))
+  if (hidden > 1)
+    items.splice(
+      CAUSES_AT_EACH_END,
+      hidden,
+      <li key="hidden">
+        <button type="button" className="why-more" onClick={() => setShowAll(true)}>
+          Show {hidden} more causes
+        </button>
+      </li>,
+    )
+  const note = describeEndOfChain(chain, isRecorded)
+  return (
+    <>
+      <ol className="causal-chain" aria-label="The event and its causes, latest first">
+        {items}
+      </ol>
+      {note !== null && <p>{note}</p>}
+    </>
+  )
+}
+
+function describeEndOfChain(chain: CausalChain, isRecorded: boolean): string | null {
+  if (chain.at(-1)?.origin !== undefined) return null
+  return isRecorded ? 'The trace does not show an earlier cause.' : 'Earlier causes, if any, are not listed.'
+}
