@@ -1,5 +1,5 @@
 import { unreachable } from '../base/assert.ts'
-import { type LogIndex, logIndex, NEVER, type ServerId, type Term } from '../base/ids.ts'
+import { type LogIndex, logIndex, micros, NEVER, type ServerId, type Term } from '../base/ids.ts'
 import { abandonMembershipChange, continueMembershipChange } from './clients/change-members.ts'
 import { flushCommandBatch, onClientRequest } from './clients/clients.ts'
 import { answerPendingReads, invalidateLease } from './clients/reads.ts'
@@ -30,6 +30,7 @@ import {
   startLeadershipTransfer,
 } from './election/transfer.ts'
 import type { RaftContext } from './model/effects.ts'
+import { lastIndex } from './model/log.ts'
 import type { PeerMessage, ServerMessage } from './model/messages.ts'
 import { findPeer, queueAppendEntries, type RaftPeerState, type Server } from './model/server.ts'
 import type { RaftSettings } from './model/settings.ts'
@@ -91,8 +92,7 @@ function handle(server: Server, input: ServerInput, context: RaftContext): void 
     case 'Started':
       return onStart(server, context)
     case 'Restarted':
-      injectStateLossOnRestart(server, context)
-      return onStart(server, context)
+      return onRestart(server, context)
     case 'Message':
       return onMessage(server, input.message, context)
     case 'Tick':
@@ -122,6 +122,20 @@ function onStart(server: Server, context: RaftContext): void {
   // Assume that this server extended a leader's lease just before it went down (Thesis §6.4.1).
   if (context.settings.reads === 'lease') server.heardAt = context.now
   setElectionTimer(server, context)
+}
+
+/** Resumes from the persistent state (Figure 2, "State"), unless an injected bug loses part of it. */
+function onRestart(server: Server, context: RaftContext): void {
+  const stored = { currentTerm: server.currentTerm, votedFor: server.votedFor }
+  injectStateLossOnRestart(server, context)
+  const { currentTerm, votedFor, log } = server
+  context.rules?.report(
+    'server.restart',
+    true,
+    { stored, restored: { currentTerm, votedFor }, lastIndex: lastIndex(log) },
+    currentTerm !== stored.currentTerm || votedFor !== stored.votedFor,
+  )
+  onStart(server, context)
 }
 
 function onMessage(server: Server, message: ServerMessage, context: RaftContext): void {
@@ -184,14 +198,23 @@ function onTick(server: Server, context: RaftContext): void {
  */
 function onElectionTimeout(server: Server, context: RaftContext, forced: boolean): void {
   const { id, currentTerm: term } = server
-  const why = findReasonNotToStartElection(server)
   if (server.role === 'leader') {
     context.out.fact({ kind: 'LeaderHasNoElectionTimer', server: id, rule: '§5.2', term })
+    return
+  }
+  const why =
+    findReasonNotToStartElection(server) ??
+    (forced && mustWaitForLeaderLease(server, context) ? 'Lends' : null)
+  context.rules?.report(server.role === 'follower' ? 'follower.timeout' : 'candidate.timeout', why === null, {
+    waited: micros(Math.max(0, context.now - server.electionSetAt)),
+    isForced: forced,
+    obstacle: why,
+  })
+  if (why === 'Lends') {
+    context.out.fact({ kind: 'NotStanding', server: id, rule: 'D 6.4.1', why })
   } else if (why !== null) {
     server.electionDue = NEVER
     context.out.fact({ kind: 'NotStanding', server: id, rule: 'D 4.2.2', why })
-  } else if (forced && mustWaitForLeaderLease(server, context)) {
-    context.out.fact({ kind: 'NotStanding', server: id, rule: 'D 6.4.1', why: 'Lends' })
   } else if (context.settings.preVote) startPreVote(server, context, forced)
   else startElection(server, context, forced ? 'Forced' : 'TimedOut')
 }
@@ -210,6 +233,8 @@ function onLeaderTick(server: Server, context: RaftContext): void {
 function retry(server: Server, peer: RaftPeerState, context: RaftContext): void {
   const { id: to } = peer
   const { id, currentTerm: term } = server
+  if (server.role === 'follower') return
+  context.rules?.report('server.retry', true, { peer: to })
   switch (server.role) {
     case 'leader':
       if (peer.mode === 'snapshot') sendSnapshot(server, peer, 'Unanswered', context)
@@ -222,8 +247,6 @@ function retry(server: Server, peer: RaftPeerState, context: RaftContext): void 
     case 'pre-candidate':
       sendPreVote(server, peer, context)
       context.out.fact({ kind: 'VoteRetried', server: id, rule: 'D 9.6', to, term })
-      return
-    case 'follower':
       return
     default:
       unreachable(server.role)
@@ -249,6 +272,7 @@ function onWriteDone(
   { term, upTo, logVersion }: CompletedDiskWrite,
   context: RaftContext,
 ): void {
+  context.rules?.report('server.persist', true, { term, lastIndex: upTo })
   if (term > server.durableTerm) {
     server.durableTerm = term
     countOwnVote(server, context)

@@ -1,5 +1,6 @@
 import type { ClientId, LogIndex, Micros, ServerId } from '../base/ids.ts'
 import type { Message } from '../raft/model/messages.ts'
+import type { RuleReporter } from '../raft/model/rules.ts'
 import type { ServerInput } from '../raft/step.ts'
 import type { Client, ClientContext } from './clients.ts'
 import type { Fact, MessageLossReason } from './facts.ts'
@@ -48,6 +49,8 @@ export interface SimulationObserver {
   /** Called when an event begins. `cause` is the index of the event that led to it, or -1 if there is none. */
   event(index: number, at: Micros, cause: number, trigger: SimulationEventTrigger): void
   fact(fact: Fact): void
+  /** Called before a server handles an input. Returns the reporter for the rules that it evaluates. */
+  step?(server: ServerId, input: ServerInput): RuleReporter
   sent(flight: InFlightMessage): void
   /** Called when a message is delivered or lost. */
   ended(flight: InFlightMessage, outcome: 'arrived' | 'lost'): void

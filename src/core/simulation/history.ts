@@ -1,4 +1,6 @@
-import type { Micros } from '../base/ids.ts'
+import type { Micros, ServerId } from '../base/ids.ts'
+import type { RuleEvaluation, RuleId, RuleReporter, RuleValues } from '../raft/model/rules.ts'
+import type { ServerInput } from '../raft/step.ts'
 import type { SimulationEventTrigger, SimulationObserver } from './event-context.ts'
 import type { Fact } from './facts.ts'
 import type { Host } from './host.ts'
@@ -9,8 +11,10 @@ import {
   EMPTY_LAST_EVENTS_BY_KIND,
   type ExecutedEvent,
   factImportance,
+  type LastEventsByKind,
   listNotableFacts,
   type SeekableEventKind,
+  type ServerStep,
 } from './notable-events.ts'
 import { hasRunAllEventsBefore, hasRunAnyEventAfter, type RunPosition } from './position.ts'
 import { RunRecorder } from './recorder.ts'
@@ -65,7 +69,7 @@ export interface SimulationEndInfo<Verdict> {
  * To limit memory use, it keeps the messages and facts of only part of the run.
  */
 export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFatalFindingBase>
-  implements SimulationObserver
+  implements SimulationObserver, RuleReporter
 {
   /** The simulated cluster, as of the position last sought. */
   world: World
@@ -84,6 +88,8 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
   private readonly budget: SimulationHistoryMemoryLimits
   private readonly checker: SimulationChecker<Verdict, Note>
   private facts: Fact[] = []
+  private steps: ServerStep[] = []
+  private evaluations: RuleEvaluation[] = []
   private isRecording = true
   /** Whether a long seek is in progress, during which messages and facts are not recorded. */
   private isFastForwarding = false
@@ -146,22 +152,35 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
    * Returns the index of the last event of the given kind before a position, or -1 if there is none. The
    * event that has just run at that position is skipped. Changes the seek position.
    */
-  findPreviousEvent(kind: SeekableEventKind, events: number): number {
+  findPreviousEvent(kind: SeekableEventKind | RuleId, events: number): number {
     this.seek(Math.max(0, events - 1))
-    return this.latestEvents.last[kind]
+    return this.latestEvents.last[kind] ?? -1
   }
 
   /**
    * Searches forward from an event count for an event of the given kind. Changes the seek position.
    * Returns the event's index, or -1 if the run ends or `shouldYield` interrupts the search first.
    */
-  findNextEvent(kind: SeekableEventKind, events: number, shouldYield: () => boolean): number {
+  findNextEvent(kind: SeekableEventKind | RuleId, events: number, shouldYield: () => boolean): number {
+    const lastIn = ({ last }: LastEventsByKind) => last[kind] ?? -1
     // Skip to the last keyframe that precedes any such landmark.
-    const { state } = this.keyframes.lastFirstPass(({ latestEvents }) => latestEvents.last[kind] < events)
+    const { state } = this.keyframes.lastFirstPass(({ latestEvents }) => lastIn(latestEvents) < events)
     this.seek(Math.max(events, state.events))
-    this.run(() => this.latestEvents.last[kind] >= events, shouldYield)
-    const found = this.latestEvents.last[kind]
+    this.run(() => lastIn(this.latestEvents) >= events, shouldYield)
+    const found = lastIn(this.latestEvents)
     return found < events ? -1 : found
+  }
+
+  /**
+   * Seeks back to the first event since the event count `from` in which one of `rules` took effect or was
+   * broken, and returns that rule. Returns `null`, and stays in place, if there is no such event.
+   */
+  rewindToFirstRuleEffect(rules: readonly RuleId[], from: number): RuleId | null {
+    const findHit = () => rules.find((rule) => (this.latestEvents.last[rule] ?? -1) >= from) ?? null
+    if (findHit() === null) return null
+    if (this.world.events > from + 1) this.seek(from)
+    this.run(() => findHit() !== null, never)
+    return findHit()
   }
 
   /**
@@ -232,7 +251,8 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
 
   event(event: number, at: Micros, cause: number, what: SimulationEventTrigger): void {
     this.facts = []
-    this.latestEvents.lastEvent = { event, at, cause, what, facts: this.facts }
+    this.steps = []
+    this.latestEvents.lastEvent = { event, at, cause, what, facts: this.facts, steps: this.steps }
     this.latestEvents.variablesBefore = copyVariablesBeforeEvent(this.world.hosts, what)
     this.isRecording = event === this.recording.end && !this.isFastForwarding
     if (what.kind !== 'Act') return
@@ -250,6 +270,18 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
     if (fact.kind === 'Committed') this.markLandmarks('commit')
     const { event, at, cause } = lastEvent
     if (this.isRecording) this.recording.facts.push({ event, at, cause, fact })
+  }
+
+  step(server: ServerId, input: ServerInput): RuleReporter {
+    this.evaluations = []
+    this.steps.push({ server, input, evaluations: this.evaluations })
+    return this
+  }
+
+  report<Id extends RuleId>(rule: Id, tookEffect: boolean, values: RuleValues[Id], isBroken = false): void {
+    const outcome = isBroken ? 'broken' : tookEffect ? 'effect' : 'none'
+    this.evaluations.push({ rule, outcome, values } as RuleEvaluation)
+    if (outcome !== 'none') this.latestEvents.last[rule] = this.world.event
   }
 
   sent(flight: InFlightMessage): void {

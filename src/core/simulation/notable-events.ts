@@ -1,4 +1,6 @@
-import type { Micros } from '../base/ids.ts'
+import type { Micros, ServerId } from '../base/ids.ts'
+import type { RuleEvaluation, RuleId } from '../raft/model/rules.ts'
+import type { ServerInput } from '../raft/step.ts'
 import type { SimulationEventTrigger } from './event-context.ts'
 import type { Fact } from './facts.ts'
 import type { FactRecord } from './records.ts'
@@ -103,6 +105,15 @@ export interface ExecutedEvent {
   readonly cause: number
   readonly what: SimulationEventTrigger
   readonly facts: readonly Fact[]
+  /** The inputs that servers handled. Most events have one or none, but a resumed server handles its whole queue. */
+  readonly steps: readonly ServerStep[]
+}
+
+/** One input that a server handled, with the rules that it evaluated, in order. */
+export interface ServerStep {
+  readonly server: ServerId
+  readonly input: ServerInput
+  readonly evaluations: readonly RuleEvaluation[]
 }
 
 /**
@@ -116,8 +127,8 @@ export interface LastEventsByKind {
   variablesBefore: readonly ServerVariables[]
   /** The last notable event, or `null` if there has been none. */
   notable: ExecutedEvent | null
-  /** The index of the last event of each kind, or -1 if there has been none. */
-  readonly last: Record<SeekableEventKind, number>
+  /** The index of the last event of each kind, and of the last in which each rule took effect or was broken. */
+  readonly last: Partial<Record<SeekableEventKind | RuleId, number>>
 }
 
 /** The initial record of a run's most recent events, before any event has run. Copy it before mutating it. */
@@ -125,7 +136,7 @@ export const EMPTY_LAST_EVENTS_BY_KIND: LastEventsByKind = {
   lastEvent: null,
   variablesBefore: [],
   notable: null,
-  last: { notable: -1, election: -1, commit: -1, act: -1 },
+  last: {},
 }
 
 /** Returns an independent copy of the record of a run's most recent events. */

@@ -3,6 +3,7 @@ import { RandomPurpose, randomIntBetween } from '../base/random.ts'
 import type { RaftContext, RaftEffects } from '../raft/model/effects.ts'
 import type { RaftFact } from '../raft/model/facts.ts'
 import { termAt } from '../raft/model/log.ts'
+import type { RuleReporter } from '../raft/model/rules.ts'
 import { findPeer, type Server } from '../raft/model/server.ts'
 import type { SimulationEventContext } from './event-context.ts'
 import type { Fact, FactAnnotations } from './facts.ts'
@@ -14,6 +15,7 @@ export class SimulatedRaftContext implements RaftContext {
   now = 0 as Micros
   settings: Settings
   readonly out: RaftEffects
+  rules: RuleReporter | undefined = undefined
   private readonly world: SimulationEventContext
   private host: Host | null = null
 
@@ -34,7 +36,8 @@ export class SimulatedRaftContext implements RaftContext {
     }
   }
 
-  forHost(host: Host): this {
+  forHost(host: Host, rules?: RuleReporter): this {
+    this.rules = rules
     this.host = host
     this.now = simulationTimeToHostClock(host.clock, this.world.now)
     this.settings = this.world.settings

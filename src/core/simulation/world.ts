@@ -216,7 +216,7 @@ export class World {
     const { electionDue, log } = server
     const { length } = log
     try {
-      stepServer(server, input, this.serverContext.forHost(host))
+      stepServer(server, input, this.serverContext.forHost(host, this.observer?.step?.(host.id, input)))
     } catch (error) {
       if (!(error instanceof AssertionFailedError) || !hasBrokenRaftAssumptions(this)) throw error
       throw new InvariantViolationError(server, { kind: 'Contradiction', assumed: error.assumed })

@@ -11,6 +11,7 @@ import type {
   SafetyViolation,
 } from '../../core/check/properties.ts'
 import type { LogEntry } from '../../core/raft/model/log.ts'
+import type { RuleId } from '../../core/raft/model/rules.ts'
 import type { Role } from '../../core/raft/model/server.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import type { TourStep } from '../../core/scenario/tour-step.ts'
@@ -34,13 +35,20 @@ export interface FrameSource {
   /**
    * Returns the frame at a position.
    * @param request.lastDelta The sequence number of the last `RunRecordsDelta` that the caller received.
+   * @param request.breakpoints Stops short of the position, at the first event since the event count `from` in
+   * which one of the rules takes effect.
    */
-  frame(request: { position: RunPosition; window: LogWindow; lastDelta: number }): Frame
+  frame(request: {
+    position: RunPosition
+    window: LogWindow
+    lastDelta: number
+    breakpoints?: { rules: readonly RuleId[]; from: number } | undefined
+  }): Frame
   /**
-   * Finds the next or previous event of a given kind.
+   * Finds the next or previous event of a given kind, or in which a given rule takes effect.
    * @returns `events`, the position just after the match (`null` if none), and how far the search looked.
    */
-  find(request: { what: SeekableEventKind; from: number; direction: 1 | -1 }): {
+  find(request: { what: SeekableEventKind | RuleId; from: number; direction: 1 | -1 }): {
     events: number | null
     searchedTo: Micros
   }
@@ -70,6 +78,8 @@ export interface SimulationWorkerApi extends FrameSource {
    * the request to continue.
    */
   hash(request: { position: RunPosition }): { hash: number | 'later' }
+  /** Returns an earlier event with the rules that it evaluated, by replaying it. `null` if the run is shorter. */
+  event(request: { event: number }): { executed: ExecutedEvent | null }
   /** Predicts, for each server, whether it would win an election started at `position`. */
   winners(request: { position: RunPosition }): { electionForecasts: readonly ElectionForecast[] }
   /** Answers a question about the cluster by simulating possible continuations from `position`. */
@@ -170,8 +180,10 @@ export interface Frame {
   readonly clients: readonly ClientViewModel[]
   readonly settings: Settings
   readonly firstLogIndex: LogIndex
-  /** The last processed event, or `null` at the start. Its trigger is unknown in recorded traces. */
-  readonly lastEvent: (Omit<ExecutedEvent, 'what'> & Partial<ExecutedEvent>) | null
+  /** The last processed event, or `null` at the start. Recorded traces lack its trigger and steps. */
+  readonly lastEvent: (Omit<ExecutedEvent, 'what' | 'steps'> & Partial<ExecutedEvent>) | null
+  /** The rule whose breakpoint stopped this frame at `lastEvent`, if any. */
+  readonly breakpoint?: RuleId | null
   /** The variables and store values that the last event changed. */
   readonly changes: readonly VariableChange[]
   readonly upcoming: readonly UpcomingSimulationEvent[]

@@ -70,10 +70,14 @@ export class SimulationWorkerSession implements SimulationWorkerApi {
     return this.history
   }
 
-  frame({ position, window, lastDelta }: WorkerRequestParams['frame']): Frame {
+  frame({ position, window, lastDelta, breakpoints }: WorkerRequestParams['frame']): Frame {
     const history = this.requireHistory()
     const isOutOfTime = this.timer(this.isSeeking ? SEEK_TIME_SLICE_MS : TIME_SLICE_MS)
-    const reached = history.goTo(position, isOutOfTime)
+    const hasArrived = history.goTo(position, isOutOfTime)
+    const breakpoint = breakpoints
+      ? history.rewindToFirstRuleEffect(breakpoints.rules, breakpoints.from)
+      : null
+    const reached = hasArrived || breakpoint !== null
     const events = history.world.events
     this.isSeeking = !reached
     // Answer a jump immediately. Rebuild the surrounding records only if the user stays nearby.
@@ -86,8 +90,9 @@ export class SimulationWorkerSession implements SimulationWorkerApi {
     const { end, changed } = history.recording
     const unfinished = !isRecorded || batch.upTo < end || changed.size > 0
     const recordDelta = { ...batch, knownTo: history.knownTo, unfinished }
-    const time = reached && position.kind === 'time' && !history.hasEnded() ? position.at : history.world.now
-    return buildFrame(history, this.epoch, time, reached, window, recordDelta)
+    const isAtTime = hasArrived && breakpoint === null && position.kind === 'time' && !history.hasEnded()
+    const time = isAtTime ? position.at : history.world.now
+    return { ...buildFrame(history, this.epoch, time, reached, window, recordDelta), breakpoint }
   }
 
   /** Returns a function that reports whether the given time has elapsed. */
@@ -113,6 +118,11 @@ export class SimulationWorkerSession implements SimulationWorkerApi {
 
   origin({ events, server, index }: WorkerRequestParams['origin']): WorkerResponseMap['origin'] {
     return { event: findEventThatAddedLogEntry(this.requireHistory(), events, server, index) }
+  }
+
+  event({ event }: WorkerRequestParams['event']): WorkerResponseMap['event'] {
+    const history = this.requireHistory()
+    return { executed: history.seek(event + 1) === event + 1 ? history.lastEvent : null }
   }
 
   causes({ event, of }: WorkerRequestParams['causes']): WorkerResponseMap['causes'] {

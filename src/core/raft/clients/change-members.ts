@@ -1,4 +1,4 @@
-import type { Micros, ServerId } from '../../base/ids.ts'
+import { logIndex, type Micros, type ServerId } from '../../base/ids.ts'
 import { rejectClientRequest } from '../election/terms.ts'
 import type { ChangeMembersCommand, CommandResult, RequestId } from '../model/commands.ts'
 import { createConfiguration, isSameServerSet } from '../model/configuration.ts'
@@ -14,7 +14,7 @@ import {
   type Server,
   syncPeersWithConfiguration,
 } from '../model/server.ts'
-import { hasCommittedInCurrentTerm } from '../replication/commit.ts'
+import { describeCommittedTerm, hasCommittedInCurrentTerm } from '../replication/commit.ts'
 import { appendConfiguration, finishConfigurationChange } from '../replication/membership.ts'
 
 /**
@@ -35,7 +35,7 @@ export function onMembershipChangeRequest(
   const leaving = [...new Set(remove)].filter((id) => voters.includes(id))
   const target = [...voters.filter((id) => !leaving.includes(id)), ...joining].sort((a, b) => a - b)
   const held = reasonToHold(server, context)
-  const refused = reasonToRefuse(target, joining.length + leaving.length, context)
+  const refused = held === null ? reasonToRefuse(target, joining.length + leaving.length, context) : null
   const requestId = requestIdOf(request)
   const fact = (details: MembershipFact) => context.out.fact({ server: server.id, rule: 'D 4.1', ...details })
   if (held !== null) {
@@ -53,21 +53,40 @@ export function onMembershipChangeRequest(
 }
 
 /** Returns why the client has to retry a membership change later, or `null` if the change can start now. */
-function reasonToHold(server: Server, { settings }: RaftContext): 'AnotherChange' | 'NoOwnEntry' | null {
-  const latest = server.configurations[server.configurations.length - 1]
-  const open = server.change !== null || (latest !== undefined && latest.index > server.commitIndex)
-  if (open || currentConfiguration(server).next !== null) return 'AnotherChange'
-  return settings.changeAfterOwnEntry && !hasCommittedInCurrentTerm(server) ? 'NoOwnEntry' : null
+function reasonToHold(
+  server: Server,
+  { settings, rules }: RaftContext,
+): 'AnotherChange' | 'NoOwnEntry' | null {
+  const { commitIndex, change } = server
+  const configurationIndex = server.configurations.at(-1)?.index ?? logIndex(0)
+  const isBusy =
+    change !== null || configurationIndex > commitIndex || currentConfiguration(server).next !== null
+  rules?.report('membership.oneChange', isBusy, { configurationIndex, commitIndex })
+  if (isBusy) return 'AnotherChange'
+  const isEarly = !hasCommittedInCurrentTerm(server)
+  const mustWait = isEarly && settings.changeAfterOwnEntry
+  // Joint consensus is safe without this rule.
+  const isBroken = isEarly && !mustWait && settings.membership !== 'joint'
+  rules?.report('membership.ownEntry', mustWait, describeCommittedTerm(server), isBroken)
+  return mustWait ? 'NoOwnEntry' : null
 }
 
 /** Returns why a membership change is invalid, or `null` if it is valid. `target` lists the new voters. */
 function reasonToRefuse(
   target: readonly ServerId[],
   differences: number,
-  { settings }: RaftContext,
+  { settings: { membership: method }, rules }: RaftContext,
 ): 'NotOneAtATime' | 'NobodyLeft' | null {
   if (target.length === 0) return 'NobodyLeft'
-  return settings.membership === 'single' && differences > 1 ? 'NotOneAtATime' : null
+  const isRefused = method === 'single' && differences > 1
+  const isJoint = method === 'joint' && differences > 0
+  rules?.report(
+    'membership.overlap',
+    isRefused || isJoint,
+    { changedCount: differences, method },
+    method === 'jump' && differences > 1,
+  )
+  return isRefused ? 'NotOneAtATime' : null
 }
 
 const requestIdOf = ({ from: client, serial, session, firstOpen }: ClientRequest): RequestId => ({
@@ -103,6 +122,7 @@ function startCatchUp(
   const upTo = lastIndex(server.log)
   server.change = { request, way: settings.membership, target, learners, round: 1, upTo, startedAt: now, due }
   syncPeersWithConfiguration(server, now)
+  context.rules?.report('membership.catchUp', true, { learners, lastIndex: upTo })
   out.fact({ kind: 'CatchUpStarted', server: server.id, rule: 'D 4.2.1', learners, upTo })
   const peers = server.peers.filter(({ id }) => learners.includes(id))
   queueAppendEntries(peers, 'Heartbeat')
@@ -144,6 +164,7 @@ function continueCatchUp(server: Server, context: RaftContext): void {
   const took = (now - startedAt) as Micros
   const fast = took < settings.electionTimeoutMin
   const { id } = server
+  context.rules?.report('membership.promote', fast, { learners, took, limit: settings.electionTimeoutMin })
   out.fact({ kind: 'CatchUpRoundDone', server: id, rule: 'D 4.2.1', learners, round, took, fast })
   if (fast) {
     server.change = null
@@ -170,6 +191,7 @@ export function abandonMembershipChange(server: Server, context: RaftContext): v
   const { learners, round: rounds, request } = change
   server.change = null
   syncPeersWithConfiguration(server, context.now)
+  context.rules?.report('membership.abort', true, { learners })
   context.out.fact({ kind: 'CatchUpGivenUp', server: server.id, rule: 'D 4.2.1', learners, rounds })
   replyToClient(server, request, { kind: 'ChangeRefused', why: 'NotCaughtUp' }, context)
 }

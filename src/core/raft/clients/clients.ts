@@ -29,6 +29,7 @@ export function onClientRequest(server: Server, request: ClientRequest, context:
 function redirect(server: Server, request: ClientRequest, context: RaftContext): void {
   const { from: client, command, serial } = request
   const { id, leaderId: leader } = server
+  context.rules?.report('follower.redirect', true, { leaderId: leader })
   context.out.fact({ kind: 'CommandRedirected', server: id, rule: '§8', client, leader, command })
   rejectClientRequest(server, { client, serial }, leader, context)
 }
@@ -44,6 +45,7 @@ function rejectDuringTransfer(
 ): void {
   const { from: client, command, serial } = request
   const { id } = server
+  context.rules?.report('transfer.rejectCommand', true, { target: to })
   context.out.fact({ kind: 'CommandHeldOff', server: id, rule: 'D 3.10', client, to, command })
   rejectClientRequest(server, { client, serial }, id, context)
 }
@@ -57,22 +59,25 @@ function appendCommand(
   const { from: client, command, serial, session, firstOpen } = request
   const { id } = server
   const { index, term } = appendLeaderEntry(server, payload, { client, serial, session, firstOpen }, context)
+  context.rules?.report('leader.append', true, { index, term })
   context.out.fact({ kind: 'CommandAppended', server: id, rule: '§5.3', client, index, term, command })
   if (context.settings.batchDelay === 0) queueAppendEntries(server.peers, 'NewCommand')
   else if (server.batchDue === NEVER) startBatch(server, context)
 }
 
 /** Starts the timer during which the leader collects commands to replicate as one batch (Thesis §10.2.2). */
-function startBatch(server: Server, { now, settings, out }: RaftContext): void {
+function startBatch(server: Server, { now, settings, out, rules }: RaftContext): void {
   server.batchDue = (now + settings.batchDelay) as Micros
   server.batchFrom = lastIndex(server.log)
+  rules?.report('batch.collect', true, { first: server.batchFrom, delay: settings.batchDelay })
   out.fact({ kind: 'BatchStarted', server: server.id, rule: 'D 10.2.2', due: server.batchDue })
 }
 
 /** Closes the leader's current batch of commands and queues it for all followers (Thesis §10.2.2). */
-export function flushCommandBatch(server: Server, { out }: RaftContext): void {
+export function flushCommandBatch(server: Server, { out, rules }: RaftContext): void {
   server.batchDue = NEVER
   const { id, log, batchFrom: first } = server
+  rules?.report('batch.send', true, { first, last: lastIndex(log) })
   out.fact({ kind: 'BatchSent', server: id, rule: 'D 10.2.2', first, last: lastIndex(log) })
   queueAppendEntries(server.peers, 'NewCommand')
 }

@@ -1,8 +1,10 @@
 import type { Micros, ServerId } from '../../base/ids.ts'
 import {
   allowedQuorumShortfall,
+  countQuorum,
   emitRuleBrokenFact,
   hasQuorumAllowingInjectedBug,
+  isMinority,
   triggerBugIfEnabled,
 } from '../model/broken-rules.ts'
 import type { ReadOnlyQueryFact } from '../model/client-facts.ts'
@@ -18,7 +20,7 @@ import {
   type Server,
 } from '../model/server.ts'
 import type { RaftSettings } from '../model/settings.ts'
-import { hasCommittedInCurrentTerm } from '../replication/commit.ts'
+import { describeCommittedTerm, hasCommittedInCurrentTerm } from '../replication/commit.ts'
 
 /**
  * Handles a Get on the leader without a log entry, using ReadIndex, a lease or an unsafe local read (§8,
@@ -32,10 +34,16 @@ export function onReadRequest(
   context: RaftContext,
 ): void {
   const read: PendingRead = { client, serial, key, index: null, after: server.lastRpcId }
-  if (mode === 'local') return answerRead(server, read, { kind: 'local' }, context)
+  if (mode === 'local') {
+    context.rules?.report('read.confirm', false, { quorum: null }, true)
+    return answerRead(server, read, { kind: 'local' }, context)
+  }
   // A retried get replaces the earlier one: one answer is enough.
   server.reads = server.reads.filter((other) => other.client !== client || other.serial !== serial)
-  if (!hasCommittedInCurrentTerm(server) && !triggerBugIfEnabled(server, 'readBeforeOwnEntry', context)) {
+  const isEarly = !hasCommittedInCurrentTerm(server)
+  const mustWait = isEarly && !triggerBugIfEnabled(server, 'readBeforeOwnEntry', context)
+  context.rules?.report('read.ownEntry', mustWait, describeCommittedTerm(server), isEarly && !mustWait)
+  if (mustWait) {
     const { id, currentTerm: term } = server
     server.reads = [...server.reads, read]
     context.out.fact({ kind: 'ReadHeld', server: id, rule: 'D 6.4', client, key, term })
@@ -43,10 +51,11 @@ export function onReadRequest(
   }
   if (mode === 'lease') {
     const left = leaseLeft(server, context)
-    if (left > 0) {
-      if (!hasMajorityLease(server, context)) emitRuleBrokenFact(server, 'countMinority', context)
-      return answerRead(server, read, { kind: 'lease', left }, context)
-    }
+    const isValid = left > 0
+    const isBroken = isValid && !hasMajorityLease(server, context)
+    context.rules?.report('read.lease', isValid, { remaining: left }, isBroken)
+    if (isBroken) emitRuleBrokenFact(server, 'countMinority', context)
+    if (isValid) return answerRead(server, read, { kind: 'lease', left }, context)
     context.out.fact({ kind: 'LeaseOver', server: server.id, rule: 'D 6.4.1', client, key })
   }
   server.reads = [...server.reads, startRead(server, read, context)]
@@ -56,10 +65,11 @@ export function onReadRequest(
  * Starts a read: records commitIndex as its readIndex and queues heartbeats to confirm leadership (Thesis
  * §6.4, steps 2 and 3). Returns the updated read.
  */
-function startRead(server: Server, read: PendingRead, { out, settings }: RaftContext): PendingRead {
+function startRead(server: Server, read: PendingRead, { out, settings, rules }: RaftContext): PendingRead {
   const { commitIndex: index, lastRpcId: after } = server
   const { client, key } = read
   const by = askedOf(server, settings)
+  rules?.report('read.start', true, { readIndex: index })
   out.fact({ kind: 'ReadStarted', server: server.id, rule: 'D 6.4', client, key, index, ...by })
   queueAppendEntries(server.peers, 'Heartbeat')
   return { ...read, index, after }
@@ -89,7 +99,14 @@ export function answerPendingReads(server: Server, context: RaftContext): void {
   for (const read of server.reads) {
     if (read.index === null) continue
     const agrees = (id: ServerId) => id === server.id || (findPeer(server, id)?.ackedRpc ?? 0) > read.after
-    if (!hasQuorumAllowingInjectedBug(server, agrees, context)) continue
+    const isConfirmed = hasQuorumAllowingInjectedBug(server, agrees, context)
+    context.rules?.report(
+      'read.confirm',
+      isConfirmed,
+      { quorum: countQuorum(server, agrees, context) },
+      isConfirmed && isMinority(server, agrees),
+    )
+    if (!isConfirmed) continue
     server.reads = server.reads.filter((other) => other !== read)
     const heard = listVoters(currentConfiguration(server)).filter((id) => id !== server.id && agrees(id))
     const unchecked = context.settings.ignoreTermsInReplies ? { unchecked: true as const } : {}

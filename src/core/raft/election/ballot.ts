@@ -28,8 +28,26 @@ export function decideVote(
   votedFor: ServerId | null,
   context: RaftContext,
 ): VoteDecision {
-  if (votedFor !== null && !context.settings.voteTwice) return refuseVote({ kind: 'AlreadyVoted', votedFor })
+  const { rules, settings } = context
+  const { term, candidateId } = request
+  const isTaken = votedFor !== null
+  rules?.report(
+    'requestVote.votedFor',
+    isTaken,
+    { term, candidateId, rival: votedFor },
+    isTaken && settings.voteTwice,
+  )
+  if (isTaken && !settings.voteTwice) return refuseVote({ kind: 'AlreadyVoted', votedFor })
   const compared = compareLogs(server, request, context)
+  rules?.report(
+    'requestVote.upToDate',
+    compared.why !== null,
+    {
+      own: { index: lastIndex(server.log), term: lastTerm(server.log) },
+      candidate: { index: request.lastLogIndex, term: request.lastLogTerm },
+    },
+    compared.broke.length > 0,
+  )
   if (compared.why !== null) return compared
   const broke: readonly BreakableRule[] =
     votedFor === null ? compared.broke : ['voteTwice', ...compared.broke]

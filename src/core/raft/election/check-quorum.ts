@@ -1,9 +1,10 @@
-import { type Micros, NEVER } from '../../base/ids.ts'
-import { hasQuorumAllowingInjectedBug } from '../model/broken-rules.ts'
+import { type Micros, micros, NEVER, type ServerId } from '../../base/ids.ts'
+import { countQuorum, hasQuorumAllowingInjectedBug, isMinority } from '../model/broken-rules.ts'
 import { isVoter } from '../model/configuration.ts'
 import type { RaftContext } from '../model/effects.ts'
 import type { RequestVote } from '../model/messages.ts'
-import { currentConfiguration, findPeer, type RaftPeerState, type Server } from '../model/server.ts'
+import type { LeaderContact } from '../model/rules.ts'
+import { currentConfiguration, findPeer, LONG_AGO, type RaftPeerState, type Server } from '../model/server.ts'
 import type { RaftSettings } from '../model/settings.ts'
 import { becomeFollower } from './terms.ts'
 
@@ -26,7 +27,15 @@ export function checkQuorum(server: Server, context: RaftContext): void {
   const hears = (peer: RaftPeerState) => peer.heardAt >= since && isVoter(members, peer.id)
   const heard = server.peers.filter(hears).map((peer) => peer.id)
   const { id, currentTerm: term } = server
-  if (hasQuorumAllowingInjectedBug(server, (voter) => voter === id || heard.includes(voter), context)) {
+  const agrees = (voter: ServerId) => voter === id || heard.includes(voter)
+  const isInContact = hasQuorumAllowingInjectedBug(server, agrees, context)
+  context.rules?.report(
+    'checkQuorum.stepDown',
+    !isInContact,
+    countQuorum(server, agrees, context),
+    isInContact && isMinority(server, agrees),
+  )
+  if (isInContact) {
     scheduleQuorumCheck(server, context)
     return
   }
@@ -45,6 +54,16 @@ export function checkQuorum(server: Server, context: RaftContext): void {
 export function hasRecentLeaderContact(server: Server, { now, settings }: RaftContext): boolean {
   return server.role === 'leader' || now - server.heardAt < settings.electionTimeoutMin
 }
+
+/** Returns the values that `hasRecentLeaderContact` compares, for reporting a rule. */
+export const describeLeaderContact = (
+  { role, heardAt }: Server,
+  { now, settings }: RaftContext,
+): LeaderContact => ({
+  isLeader: role === 'leader',
+  elapsed: heardAt === LONG_AGO ? null : micros(now - heardAt),
+  limit: settings.electionTimeoutMin,
+})
 
 /**
  * Whether to refuse a RequestVote and ignore its term, because the server has recently heard from a leader.

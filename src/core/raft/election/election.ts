@@ -2,7 +2,9 @@ import { assert } from '../../base/assert.ts'
 import { type Micros, micros, NEVER, type ServerId } from '../../base/ids.ts'
 import {
   allowedQuorumShortfall,
+  countQuorum,
   hasQuorumAllowingInjectedBug,
+  isMinority,
   triggerBugIfEnabled,
 } from '../model/broken-rules.ts'
 import { quorumSize } from '../model/configuration.ts'
@@ -19,9 +21,13 @@ import {
   type Server,
 } from '../model/server.ts'
 import { decideVote, refuseVote, rulesBrokenByVote, type VoteDecision } from './ballot.ts'
-import { isLeaderStickinessEnabled, shouldDisregardVoteRequest } from './check-quorum.ts'
+import {
+  describeLeaderContact,
+  isLeaderStickinessEnabled,
+  shouldDisregardVoteRequest,
+} from './check-quorum.ts'
 import { becomeLeader } from './leadership.ts'
-import { nextTerm, setElectionTimer } from './terms.ts'
+import { nextTerm, postponeElection, reportStaleReply, setElectionTimer } from './terms.ts'
 
 /**
  * Makes the server a candidate: increments its term, votes for itself and requests votes from all peers
@@ -31,26 +37,32 @@ export function startElection(server: Server, context: RaftContext, why: Candida
   const again = server.role === 'candidate'
   const old = listVotersFromPreviousElection(server)
   const waited = micros(Math.max(0, context.now - server.electionSetAt))
+  const { currentTerm } = server
   server.role = 'candidate'
   server.byTransfer = why === 'Transfer'
-  server.currentTerm = nextTerm(server.currentTerm)
+  server.currentTerm = nextTerm(currentTerm)
   server.votedFor = server.id
   server.leaderId = null
-  resetVoteTally(server, old, context)
+  const keptVotes = resetVoteTally(server, old, context)
   context.out.persist(server)
   setElectionTimer(server, context)
   const { id, currentTerm: term } = server
+  context.rules?.report('candidate.start', true, { currentTerm, to: term, keptVotes }, keptVotes.length > 0)
   context.out.fact({ kind: 'BecameCandidate', server: id, rule: '§5.2', term, again, waited, why })
   for (const peer of server.peers) sendRequestVote(server, peer, context)
   becomeLeaderOnMajority(server, context)
 }
 
-/** Clears the votes for a new election (§5.2). The injected bug `keepOldVotes` carries the old ones over. */
-function resetVoteTally(server: Server, old: readonly ServerId[], context: RaftContext): void {
+/**
+ * Clears the votes for a new election (§5.2). Returns the voters that the injected bug `keepOldVotes` carries
+ * over.
+ */
+function resetVoteTally(server: Server, old: readonly ServerId[], context: RaftContext): readonly ServerId[] {
   resetPeers(server)
   server.oldVotes = NO_VOTES
-  if (old.length === 0 || !triggerBugIfEnabled(server, 'keepOldVotes', context)) return
+  if (old.length === 0 || !triggerBugIfEnabled(server, 'keepOldVotes', context)) return NO_VOTES
   for (const peer of server.peers) if (old.includes(peer.id)) peer.vote = 'granted'
+  return old
 }
 
 /**
@@ -91,6 +103,7 @@ export function onRequestVote(server: Server, request: RequestVote, context: Raf
   const { why } = ballot
   if (why === null) {
     const again = server.votedFor === candidate
+    context.rules?.report('requestVote.grant', true, { candidateId: candidate, isRepeated: again })
     if (!again) grantVote(server, candidate, context)
     const broke = rulesBrokenByVote(ballot)
     out.fact({ kind: 'VoteGranted', server: server.id, rule: '§5.2', candidate, term, again, ...broke })
@@ -117,15 +130,19 @@ function grantVote(server: Server, candidate: ServerId, context: RaftContext): v
   context.out.persist(server)
   // Voting for another candidate cancels this server's own pre-vote.
   if (server.role === 'pre-candidate') server.role = 'follower'
-  setElectionTimer(server, context)
+  postponeElection(server, candidate, 'vote', context)
 }
 
 function decideRequestVote(server: Server, request: RequestVote, context: RaftContext): VoteDecision {
   const { currentTerm, votedFor, leaderId } = server
-  if (shouldDisregardVoteRequest(server, request, context))
+  if (shouldDisregardVoteRequest(server, request, context)) {
+    context.rules?.report('checkQuorum.disregard', true, describeLeaderContact(server, context))
     return refuseVote({ kind: 'HearsLeader', leader: leaderId })
+  }
   assert(request.term <= currentTerm, 'higher terms are adopted before dispatch')
-  if (request.term < currentTerm) return refuseVote({ kind: 'StaleTerm', mine: currentTerm })
+  const isStale = request.term < currentTerm
+  context.rules?.report('requestVote.term', isStale, { term: request.term, currentTerm })
+  if (isStale) return refuseVote({ kind: 'StaleTerm', mine: currentTerm })
   return decideVote(server, request, votedFor === request.candidateId ? null : votedFor, context)
 }
 
@@ -144,6 +161,7 @@ export function onRequestVoteReply(server: Server, reply: RequestVoteReply, cont
   const ignored = reasonToIgnore(server, reply, peer, context)
   if (ignored !== null || peer === undefined) {
     const why = ignored ?? 'OldElection'
+    reportStaleReply(server, reply, context)
     out.fact({ kind: 'VoteReplyIgnored', server: id, rule: '§5.2', voter, granted: reply.voteGranted, why })
     return
   }
@@ -198,6 +216,13 @@ export function countOwnVote(server: Server, context: RaftContext): void {
 }
 
 function becomeLeaderOnMajority(server: Server, context: RaftContext): void {
-  if (hasQuorumAllowingInjectedBug(server, (id) => hasGrantedVote(server, id), context))
-    becomeLeader(server, context)
+  const agrees = (id: ServerId) => hasGrantedVote(server, id)
+  const hasWon = hasQuorumAllowingInjectedBug(server, agrees, context)
+  context.rules?.report(
+    'candidate.majority',
+    hasWon,
+    countQuorum(server, agrees, context),
+    hasWon && isMinority(server, agrees),
+  )
+  if (hasWon) becomeLeader(server, context)
 }

@@ -33,6 +33,7 @@ export function becomeLeader(server: Server, context: RaftContext): void {
   const { id, currentTerm: term } = server
   const servers = listVoters(currentConfiguration(server)).length
   context.out.fact({ kind: 'BecameLeader', server: id, rule: '§5.2', term, voters, servers })
+  context.rules?.report('leader.initialize', true, { nextIndex: logIndex(lastIndex(server.log) + 1) })
   if (context.settings.noOp) appendNoOp(server, context)
   queueAppendEntries(server.peers, 'Heartbeat')
 }
@@ -40,6 +41,7 @@ export function becomeLeader(server: Server, context: RaftContext): void {
 /** Appends a no-op, so that a new leader learns what is committed without waiting for a client (§8). */
 function appendNoOp(server: Server, context: RaftContext): void {
   const { index, term } = appendLeaderEntry(server, { kind: 'NoOp' }, null, context)
+  context.rules?.report('leader.noOp', true, { index, term })
   context.out.fact({ kind: 'NoOpAppended', server: server.id, rule: '§8', index, term })
 }
 

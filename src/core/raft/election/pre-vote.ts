@@ -1,22 +1,14 @@
 import { assert } from '../../base/assert.ts'
 import { type Micros, micros, NEVER } from '../../base/ids.ts'
-import { hasQuorumAllowingInjectedBug } from '../model/broken-rules.ts'
-import { hasQuorum } from '../model/configuration.ts'
+import { countQuorum, hasQuorumAllowingInjectedBug, isMinority } from '../model/broken-rules.ts'
 import type { RaftContext } from '../model/effects.ts'
 import { lastIndex, lastTerm } from '../model/log.ts'
 import type { PreVote, PreVoteReply } from '../model/messages.ts'
-import {
-  currentConfiguration,
-  findPeer,
-  NO_VOTES,
-  type RaftPeerState,
-  resetPeers,
-  type Server,
-} from '../model/server.ts'
+import { findPeer, NO_VOTES, type RaftPeerState, resetPeers, type Server } from '../model/server.ts'
 import { decideVote, refuseVote, rulesBrokenByVote, type VoteDecision } from './ballot.ts'
-import { hasRecentLeaderContact } from './check-quorum.ts'
+import { describeLeaderContact, hasRecentLeaderContact } from './check-quorum.ts'
 import { listVotersFromPreviousElection, startElection, tallyVotes } from './election.ts'
-import { nextTerm, setElectionTimer } from './terms.ts'
+import { nextTerm, reportStaleReply, setElectionTimer } from './terms.ts'
 
 /**
  * Makes the server a pre-candidate and asks its peers whether it could win, without raising its term
@@ -32,6 +24,7 @@ export function startPreVote(server: Server, context: RaftContext, forced: boole
   setElectionTimer(server, context)
   const { id, currentTerm } = server
   const term = nextTerm(currentTerm)
+  context.rules?.report('preVote.start', true, { currentTerm, proposedTerm: term })
   context.out.fact({ kind: 'PreVoteStarted', server: id, rule: 'D 9.6', term, again, waited, forced })
   for (const peer of server.peers) sendPreVote(server, peer, context)
   startElectionOnMajority(server, context)
@@ -63,6 +56,8 @@ export function onPreVote(server: Server, request: PreVote, context: RaftContext
   const { why } = ballot
   const { id, currentTerm } = server
   const common = { server: id, rule: 'D 9.6', candidate, term } as const
+  if (why === null)
+    context.rules?.report('preVote.grant', true, { candidateId: candidate, proposedTerm: term })
   if (why === null) context.out.fact({ kind: 'PreVoteGranted', ...common, ...rulesBrokenByVote(ballot) })
   else context.out.fact({ kind: 'PreVoteRefused', ...common, why })
   context.out.send({
@@ -79,8 +74,12 @@ export function onPreVote(server: Server, request: PreVote, context: RaftContext
 /** Decides whether the server would vote for the sender of a PreVote in the proposed term. */
 function decidePreVote(server: Server, request: PreVote, context: RaftContext): VoteDecision {
   const { currentTerm, votedFor, leaderId } = server
-  if (request.term < currentTerm) return refuseVote({ kind: 'StaleTerm', mine: currentTerm })
-  if (hasRecentLeaderContact(server, context)) return refuseVote({ kind: 'HearsLeader', leader: leaderId })
+  const isStale = request.term < currentTerm
+  context.rules?.report('requestVote.term', isStale, { term: request.term, currentTerm })
+  if (isStale) return refuseVote({ kind: 'StaleTerm', mine: currentTerm })
+  const hasLeader = hasRecentLeaderContact(server, context)
+  context.rules?.report('preVote.leaderContact', hasLeader, describeLeaderContact(server, context))
+  if (hasLeader) return refuseVote({ kind: 'HearsLeader', leader: leaderId })
   const isTaken = request.term === currentTerm && votedFor !== request.candidateId
   return decideVote(server, request, isTaken ? votedFor : null, context)
 }
@@ -94,6 +93,7 @@ export function onPreVoteReply(server: Server, reply: PreVoteReply, context: Raf
   const stale = server.role !== 'pre-candidate' || term !== nextTerm(server.currentTerm)
   if (stale || peer === undefined || peer.vote === 'granted') {
     const why = stale || peer === undefined ? 'OldElection' : 'CountedBefore'
+    reportStaleReply(server, reply, context)
     out.fact({ kind: 'VoteReplyIgnored', server: id, rule: 'D 9.6', voter, granted, why })
     return
   }
@@ -110,6 +110,8 @@ export function onPreVoteReply(server: Server, reply: PreVoteReply, context: Raf
 function startElectionOnMajority(server: Server, context: RaftContext): void {
   const { id } = server
   const agrees = (voter: Server['id']) => voter === id || findPeer(server, voter)?.vote === 'granted'
-  if (!hasQuorumAllowingInjectedBug(server, agrees, context)) return
-  startElection(server, context, hasQuorum(currentConfiguration(server), agrees) ? 'PreVotes' : 'FewPreVotes')
+  const hasWon = hasQuorumAllowingInjectedBug(server, agrees, context)
+  const isBroken = hasWon && isMinority(server, agrees)
+  context.rules?.report('preVote.majority', hasWon, countQuorum(server, agrees, context), isBroken)
+  if (hasWon) startElection(server, context, isBroken ? 'FewPreVotes' : 'PreVotes')
 }

@@ -1,4 +1,13 @@
-import { type ClientId, logIndex, type Micros, NEVER, type Term, term } from '../../base/ids.ts'
+import {
+  type ClientId,
+  logIndex,
+  type Micros,
+  micros,
+  NEVER,
+  type ServerId,
+  type Term,
+  term,
+} from '../../base/ids.ts'
 import { triggerBugIfEnabled } from '../model/broken-rules.ts'
 import { listVoters } from '../model/configuration.ts'
 import { InvariantViolationError, type RaftContext } from '../model/effects.ts'
@@ -11,9 +20,18 @@ import { isVotingMember, type Server, syncPeersWithConfiguration } from '../mode
  * PreVote requests are exempt, because their term is only proposed (Thesis §9.6).
  */
 export function adoptHigherTerm(server: Server, message: PeerMessage, context: RaftContext): void {
-  if (message.term <= server.currentTerm || message.kind === 'PreVote') return
-  if (isReply(message) && triggerBugIfEnabled(server, 'ignoreTermsInReplies', context)) return
+  if (message.kind === 'PreVote') return
   const { role, currentTerm: was } = server
+  const isHigher = message.term > was
+  const isIgnored =
+    isHigher && isReply(message) && triggerBugIfEnabled(server, 'ignoreTermsInReplies', context)
+  context.rules?.report(
+    'server.higherTerm',
+    isHigher,
+    { term: message.term, currentTerm: was, role },
+    isIgnored,
+  )
+  if (!isHigher || isIgnored) return
   server.currentTerm = message.term
   server.votedFor = null
   becomeFollower(server, context)
@@ -64,12 +82,41 @@ export function acknowledgeLeader(
   if (server.role !== 'follower') {
     // votedFor stays: a candidate has voted for itself in this term, and a term has one vote.
     const rule = server.role === 'candidate' ? '§5.2' : 'D 9.6'
+    context.rules?.report('candidate.yield', true, {
+      term,
+      currentTerm: server.currentTerm,
+      leaderId: leader,
+    })
     server.role = 'follower'
     context.out.fact({ kind: 'YieldedToLeader', server: server.id, rule, leader, term })
   }
   server.leaderId = leader
   server.heardAt = context.now
+  postponeElection(server, leader, 'leader', context)
+}
+
+/** Resets the election timer after hearing from the leader `peer`, or voting for it (Figure 2, "Followers"). */
+export function postponeElection(
+  server: Server,
+  peer: ServerId,
+  cause: 'leader' | 'vote',
+  context: RaftContext,
+): void {
   setElectionTimer(server, context)
+  context.rules?.report('follower.resetTimer', server.electionDue !== NEVER, {
+    peer,
+    cause,
+    timeout: server.electionDue === NEVER ? null : micros(server.electionDue - context.now),
+  })
+}
+
+/** Reports that a server ignores a late or duplicate reply (§5.1). */
+export function reportStaleReply(
+  { currentTerm }: Server,
+  { from: peer, requestTerm }: { readonly from: ServerId; readonly requestTerm: Term },
+  { rules }: RaftContext,
+): void {
+  rules?.report('server.staleReply', true, { peer, requestTerm, currentTerm })
 }
 
 /** Clears a restarted server's term or vote if the injected bug `forgetTerm` or `forgetVote` is enabled. */

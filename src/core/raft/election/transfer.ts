@@ -1,6 +1,7 @@
 import type { Micros, ServerId } from '../../base/ids.ts'
 import { isVoter } from '../model/configuration.ts'
 import type { RaftContext } from '../model/effects.ts'
+import { lastIndex } from '../model/log.ts'
 import type { LeadershipTransferFact } from '../model/membership-facts.ts'
 import type { TimeoutNow } from '../model/messages.ts'
 import { currentConfiguration, findPeer, type Server } from '../model/server.ts'
@@ -16,6 +17,8 @@ export function startLeadershipTransfer(server: Server, to: ServerId, context: R
   const { id } = server
   const why = reasonToRefuse(server, to)
   const peer = findPeer(server, to)
+  const refusal = why ?? (peer === undefined ? 'NotAVoter' : null)
+  context.rules?.report('transfer.start', refusal === null, { target: to, refusal })
   if (why !== null || peer === undefined) {
     out.fact({ kind: 'TransferRefused', server: id, rule: 'D 3.10', to, why: why ?? 'NotAVoter' })
     return
@@ -39,22 +42,27 @@ function reasonToRefuse(
 }
 
 /** Sends TimeoutNow as soon as the transfer's target has the leader's whole log (Thesis §3.10). */
-export function continueLeadershipTransfer(server: Server, { out }: RaftContext): void {
+export function continueLeadershipTransfer(server: Server, { out, rules }: RaftContext): void {
   const { transfer, id, currentTerm: term, log } = server
   if (transfer === null || transfer.told) return
   const { to } = transfer
   const peer = findPeer(server, to)
-  if (peer === undefined || peer.matchIndex < log.length) return
+  if (peer === undefined) return
+  const { matchIndex } = peer
+  const isCaughtUp = matchIndex >= log.length
+  rules?.report('transfer.timeoutNow', isCaughtUp, { target: to, matchIndex, lastIndex: lastIndex(log) })
+  if (!isCaughtUp) return
   server.transfer = { ...transfer, told: true }
   out.fact({ kind: 'TimeoutNowSent', server: id, rule: 'D 3.10', to })
   out.send({ kind: 'TimeoutNow', from: id, to, leader: id, term })
 }
 
 /** Cancels a transfer that has timed out, so that the leader accepts commands again (Thesis §3.10). */
-export function abandonLeadershipTransfer(server: Server, { out }: RaftContext): void {
+export function abandonLeadershipTransfer(server: Server, { out, rules }: RaftContext): void {
   const { transfer, id } = server
   if (transfer === null) return
   server.transfer = null
+  rules?.report('transfer.abort', true, { target: transfer.to })
   out.fact({ kind: 'TransferAbandoned', server: id, rule: 'D 3.10', to: transfer.to })
 }
 
@@ -62,7 +70,8 @@ export function abandonLeadershipTransfer(server: Server, { out }: RaftContext):
 export function onTimeoutNow(server: Server, message: TimeoutNow, context: RaftContext): void {
   const { from: leader } = message
   const why = reasonToIgnore(server, message)
-  const { id } = server
+  const { id, currentTerm } = server
+  context.rules?.report('transfer.elect', why === null, { term: message.term, currentTerm, refusal: why })
   if (why !== null) {
     context.out.fact({ kind: 'TimeoutNowIgnored', server: id, rule: 'D 3.10', leader, why })
     return

@@ -1,7 +1,8 @@
 import type { ServerId } from '../../base/ids.ts'
-import { hasQuorum } from './configuration.ts'
+import { hasQuorum, listVoters, quorumSize } from './configuration.ts'
 import type { RaftContext } from './effects.ts'
 import type { PaperSection } from './facts.ts'
+import type { QuorumCount } from './rules.ts'
 import { currentConfiguration, type Server } from './server.ts'
 import type { BreakableRule, RaftSettings } from './settings.ts'
 
@@ -51,6 +52,27 @@ export function hasQuorumAllowingInjectedBug(
   if (hasQuorum(members, agrees)) return true
   return hasQuorum(members, agrees, 1) && triggerBugIfEnabled(server, 'countMinority', context)
 }
+
+/** Counts the voters that agree and the number needed, for reporting a rule that requires a quorum. */
+export function countQuorum(
+  server: Server,
+  agrees: (id: ServerId) => boolean,
+  { settings }: RaftContext,
+): QuorumCount {
+  const members = currentConfiguration(server)
+  const sets = members.next === null ? [members.voters] : [members.voters, members.next]
+  return {
+    agreed: listVoters(members).filter(agrees),
+    sets: sets.map((set) => ({
+      count: set.filter(agrees).length,
+      needed: quorumSize(set, allowedQuorumShortfall(settings)),
+    })),
+  }
+}
+
+/** Whether the servers that agree fall short of a true majority, which only `countMinority` accepts. */
+export const isMinority = (server: Server, agrees: (id: ServerId) => boolean): boolean =>
+  !hasQuorum(currentConfiguration(server), agrees)
 
 /**
  * Returns how many servers a quorum may fall short of a majority: 1 with the `countMinority` bug, otherwise

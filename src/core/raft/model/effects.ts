@@ -1,6 +1,7 @@
 import type { Micros } from '../../base/ids.ts'
 import type { InvariantViolation, RaftFact } from './facts.ts'
 import type { Message } from './messages.ts'
+import type { RuleReporter } from './rules.ts'
 import type { Server } from './server.ts'
 import type { RaftSettings } from './settings.ts'
 
@@ -22,6 +23,11 @@ export interface RaftContext {
   now: Micros
   readonly settings: RaftSettings
   readonly out: RaftEffects
+  /**
+   * Receives each rule that the server evaluates. Call it as `rules?.report(…)`, so that a run without a
+   * reporter does not even build the arguments.
+   */
+  readonly rules?: RuleReporter | undefined
   /** Draws a random election timeout from the configured range. */
   electionTimeout(): Micros
 }

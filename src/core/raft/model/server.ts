@@ -244,7 +244,8 @@ export function startServer(id: ServerId, first: ConfigurationWithLogIndex, disk
   return server
 }
 
-const LONG_AGO = -1e12 as Micros
+/** The `heardAt` of a server that has never heard from a leader. */
+export const LONG_AGO = -1e12 as Micros
 const NO_READS: readonly PendingRead[] = []
 /** An empty list of voters, shared to avoid allocations. */
 export const NO_VOTES: readonly ServerId[] = []

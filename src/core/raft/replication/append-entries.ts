@@ -15,7 +15,12 @@ import { adoptConfiguration, rollBackConfigurations } from './membership.ts'
  * `adoptHigherTerm` first.
  */
 export function onAppendEntries(server: Server, request: AppendEntries, context: RaftContext): void {
-  if (request.term < server.currentTerm) {
+  const isStale = request.term < server.currentTerm
+  context.rules?.report('appendEntries.term', isStale, {
+    term: request.term,
+    currentTerm: server.currentTerm,
+  })
+  if (isStale) {
     const why: AppendEntriesRefusalReason = {
       kind: 'StaleTerm',
       mine: server.currentTerm,
@@ -46,14 +51,25 @@ function findInconsistency(
   context: RaftContext,
 ): AppendEntriesRefusalReason | null {
   const { prevLogIndex, prevLogTerm } = request
-  if (prevLogIndex < server.log.base) return null
-  const lastLogIndex = lastIndex(server.log)
-  if (prevLogIndex > lastLogIndex) return { kind: 'LogTooShort', prevLogIndex, lastLogIndex }
-  const mine = termAt(server.log, prevLogIndex)
-  if (mine === prevLogTerm || triggerBugIfEnabled(server, 'skipConsistencyCheck', context)) return null
-  if (prevLogIndex === server.log.base && triggerBugIfEnabled(server, 'ignoreSnapshotBoundary', context))
-    return null
-  return { kind: 'TermDiffers', index: prevLogIndex, mine, theirs: prevLogTerm }
+  const { log } = server
+  const lastLogIndex = lastIndex(log)
+  const isMissing = prevLogIndex > lastLogIndex
+  const mine = isMissing || prevLogIndex < log.base ? null : termAt(log, prevLogIndex)
+  const differs = mine !== null && mine !== prevLogTerm
+  const isIgnored =
+    differs &&
+    (triggerBugIfEnabled(server, 'skipConsistencyCheck', context) ||
+      (prevLogIndex === log.base && triggerBugIfEnabled(server, 'ignoreSnapshotBoundary', context)))
+  context.rules?.report(
+    'appendEntries.prevLog',
+    isMissing || differs,
+    { prevLogIndex, prevLogTerm, ownTerm: mine, lastIndex: lastLogIndex },
+    isIgnored,
+  )
+  if (isMissing) return { kind: 'LogTooShort', prevLogIndex, lastLogIndex }
+  return differs && !isIgnored
+    ? { kind: 'TermDiffers', index: prevLogIndex, mine, theirs: prevLogTerm }
+    : null
 }
 
 function conflictOf(server: Server, why: AppendEntriesRefusalReason): LogConflictHint | null {
@@ -74,22 +90,28 @@ function conflictOf(server: Server, why: AppendEntriesRefusalReason): LogConflic
  * A late or duplicate request matches the log, so it must erase nothing (§5.3).
  */
 function storeEntries(server: Server, request: AppendEntries, vouched: LogIndex, context: RaftContext): void {
-  const { out } = context
+  const { out, rules } = context
   const { entries, leaderId: leader } = request
   const first = logIndex(request.prevLogIndex + 1)
   const known = countKnownEntries(server, request)
-  const erasedRest = known === entries.length && eraseRest(server, request, vouched, context)
+  const from = logIndex(first + known)
+  const hasNew = known < entries.length
+  const erasedRest = !hasNew && eraseRest(server, request, vouched, context)
+  if (hasNew && from <= server.log.length) eraseConflictingEntries(server, request, from, context)
+  else if (!erasedRest) rules?.report('appendEntries.truncate', false, { erased: null })
+  rules?.report('appendEntries.append', hasNew, {
+    entryCount: entries.length,
+    appended: hasNew ? { first: from, last: vouched } : null,
+  })
   if (entries.length === 0) {
     out.fact({ kind: 'HeartbeatAccepted', server: server.id, rule: '§5.2', leader, upTo: vouched })
     return
   }
-  if (known === entries.length) {
+  if (!hasNew) {
     const also = erasedRest ? { erasedRest } : {}
     out.fact({ kind: 'EntriesKnown', server: server.id, rule: '§5.3', leader, first, last: vouched, ...also })
     return
   }
-  const from = logIndex(first + known)
-  if (from <= server.log.length) eraseConflictingEntries(server, request, from, context)
   for (let i = known; i < entries.length; i++) {
     const entry = entries[i]
     if (entry !== undefined) appendToLog(server.log, entry)
@@ -147,6 +169,13 @@ function erase(server: Server, request: AppendEntries, index: LogIndex, context:
   const last = lastIndex(server.log)
   const mine = termAt(server.log, index)
   const theirs = request.entries[index - request.prevLogIndex - 1]?.term ?? null
+  // Only `truncateAlways` erases an entry for which the request has no replacement.
+  context.rules?.report(
+    'appendEntries.truncate',
+    true,
+    { erased: { first: index, last, ownTerm: mine, leaderTerm: theirs } },
+    theirs === null,
+  )
   truncateLogFrom(server.log, index)
   server.logVersion++
   server.durableIndex = logIndex(Math.min(server.durableIndex, index - 1))

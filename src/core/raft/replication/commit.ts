@@ -6,6 +6,7 @@ import { InvariantViolationError, type RaftContext } from '../model/effects.ts'
 import { entryAt, type LogEntry, lastIndex, termAt } from '../model/log.ts'
 import type { AppendEntries } from '../model/messages.ts'
 import type { JointOrMinorityQuorum } from '../model/replication-facts.ts'
+import type { CommittedTerm } from '../model/rules.ts'
 import { currentConfiguration, findPeer, type Server } from '../model/server.ts'
 import { type ApplyEntryResult, applyEntry } from '../model/state-machine.ts'
 import { scheduleCompactionIfNeeded } from './compaction.ts'
@@ -19,10 +20,21 @@ export function advanceCommitIndex(server: Server, context: RaftContext): void {
   const { id, currentTerm: term, commitIndex, log } = server
   if (commitIndex >= log.length) return
   const index = highestOnMajority(server, allowedQuorumShortfall(context.settings))
-  if (index <= commitIndex) return
-  const entryTerm = termAt(log, index)
-  if (entryTerm !== term && !triggerBugIfEnabled(server, 'commitOldTerms', context)) {
-    if (index === server.lastReportedHeldIndex) return
+  const entryTerm = index > commitIndex ? termAt(log, index) : null
+  const isOld = entryTerm !== null && entryTerm !== term
+  const isHeld = isOld && !triggerBugIfEnabled(server, 'commitOldTerms', context)
+  const commits = entryTerm !== null && !isHeld
+  const onMinority = commits && isOnMinority(server, index, context)
+  context.rules?.report(
+    'leader.commit',
+    commits,
+    { index, commitIndex, holders: holdersOf(server, index) },
+    onMinority,
+  )
+  // The leader checks after every input, but reports only once that it is holding an entry back.
+  if (entryTerm === null || (isHeld && index === server.lastReportedHeldIndex)) return
+  context.rules?.report('leader.ownTerm', isHeld, { index, entryTerm, currentTerm: term }, isOld && !isHeld)
+  if (isHeld) {
     server.lastReportedHeldIndex = index
     const by = storedBy(server, index, context)
     context.out.fact({ kind: 'CommitHeld', server: id, rule: '§5.4.2', index, entryTerm, term, ...by })
@@ -32,7 +44,6 @@ export function advanceCommitIndex(server: Server, context: RaftContext): void {
   let earlier = 0
   for (let i = first; i <= index; i++) if (termAt(log, i) !== term) earlier++
   const storedOn = holdersOf(server, index)
-  const onMinority = isOnMinority(server, index, context)
   if (onMinority) emitRuleBrokenFact(server, 'countMinority', context)
   setCommitIndex(server, index)
   const fact = {
@@ -86,6 +97,13 @@ const holdersOf = (server: Server, index: LogIndex): ServerId[] =>
 export const hasCommittedInCurrentTerm = ({ log, commitIndex, currentTerm }: Server): boolean =>
   termAt(log, commitIndex) === currentTerm
 
+/** Returns the values that `hasCommittedInCurrentTerm` compares, for reporting a rule. */
+export const describeCommittedTerm = ({ log, commitIndex, currentTerm }: Server): CommittedTerm => ({
+  commitIndex,
+  entryTerm: termAt(log, commitIndex),
+  currentTerm,
+})
+
 /**
  * Raises a follower's commitIndex to the leader's (Figure 2, AppendEntries step 5). It stops at the last
  * index that the request covers, because later entries may differ from the leader's.
@@ -96,9 +114,18 @@ export function learnCommitIndex(
   vouched: LogIndex,
   context: RaftContext,
 ): void {
-  const last = logIndex(Math.min(request.leaderCommit, vouched))
-  if (last <= server.commitIndex) return
-  const first = logIndex(server.commitIndex + 1)
+  const { leaderCommit } = request
+  const { commitIndex } = server
+  const last = logIndex(Math.min(leaderCommit, vouched))
+  const advances = last > commitIndex
+  context.rules?.report('appendEntries.commit', advances, {
+    leaderCommit,
+    lastNewIndex: vouched,
+    commitIndex,
+    to: last,
+  })
+  if (!advances) return
+  const first = logIndex(commitIndex + 1)
   setCommitIndex(server, last)
   const { id } = server
   context.out.fact({ kind: 'CommitLearned', server: id, rule: '§5.3', first, last, leader: request.leaderId })
@@ -120,9 +147,10 @@ export function setCommitIndex(server: Server, to: LogIndex): void {
  * also replies to the clients that sent them (§8).
  */
 export function applyCommitted(server: Server, context: RaftContext): void {
-  const { id, lastApplied } = server
+  const { id, lastApplied, commitIndex } = server
   const last = lastToApply(server, context)
   if (last <= lastApplied) return
+  context.rules?.report('server.apply', true, { commitIndex, lastApplied, to: last }, last > commitIndex)
   while (server.lastApplied < last) {
     server.lastApplied = logIndex(server.lastApplied + 1)
     const entry = entryAt(server.log, server.lastApplied)
@@ -143,17 +171,26 @@ function lastToApply(server: Server, context: RaftContext): LogIndex {
 
 /**
  * Reports whether applying an entry opened or ended a client session, or skipped a command. Only the leader
- * reports this, since all servers get the same outcome.
+ * emits facts, since all servers get the same outcome.
  */
 function reportOutcome(
   server: Server,
   { index, request, command }: LogEntry,
   { skipped, ended }: ApplyEntryResult,
-  { out }: RaftContext,
+  { out, rules }: RaftContext,
 ): void {
-  if (request === null || server.role !== 'leader') return
+  if (request === null) return
   const { id } = server
   const { client, serial } = request
+  if (command.kind === 'OpenSession')
+    rules?.report('session.open', true, { client, index, evictedCount: ended.length })
+  if (skipped !== null)
+    rules?.report(skipped === 'Repeated' ? 'session.duplicate' : 'session.expired', true, {
+      client,
+      serial,
+      index,
+    })
+  if (server.role !== 'leader') return
   if (skipped !== null)
     out.fact({ kind: 'CommandSkipped', server: id, rule: 'D 6.3', client, index, serial, why: skipped })
   for (const endedSession of ended)

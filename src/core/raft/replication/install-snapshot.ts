@@ -1,6 +1,6 @@
 import { assert } from '../../base/assert.ts'
 import { type LogIndex, logIndex, type Micros, NEVER } from '../../base/ids.ts'
-import { acknowledgeLeader, setElectionTimer } from '../election/terms.ts'
+import { acknowledgeLeader, reportStaleReply, setElectionTimer } from '../election/terms.ts'
 import { triggerBugIfEnabled } from '../model/broken-rules.ts'
 import type { RaftContext } from '../model/effects.ts'
 import { compactLogTo, emptyLogAfterSnapshot, termAt } from '../model/log.ts'
@@ -48,6 +48,12 @@ export function sendSnapshot(
   peer.retryDue = (now + settings.rpcTimeout) as Micros
   peer.heartbeatDue = (now + settings.heartbeatInterval) as Micros
   const { id: to } = peer
+  context.rules?.report('snapshot.send', true, {
+    peer: to,
+    nextIndex: peer.nextIndex,
+    lastIncludedIndex,
+    offset,
+  })
   out.fact({ kind: 'SnapshotSent', server: id, rule: '§7', to, lastIncludedIndex, offset, bytes, total, why })
   out.send({
     kind: 'InstallSnapshot',
@@ -68,27 +74,34 @@ export function sendSnapshot(
 
 /** Handles a snapshot chunk, following the steps of Figure 13. Call `adoptHigherTerm` first. */
 export function onInstallSnapshot(server: Server, request: InstallSnapshot, context: RaftContext): void {
-  const { out } = context
+  const { out, rules } = context
   const { leaderId: leader, lastIncludedIndex, offset, bytes, snapshot } = request
   const { id, currentTerm: mine, commitIndex } = server
-  if (request.term < mine) {
+  const isStale = request.term < mine
+  rules?.report('installSnapshot.term', isStale, { term: request.term, currentTerm: mine })
+  if (isStale) {
     const why = { kind: 'StaleTerm', mine, theirs: request.term } as const
     out.fact({ kind: 'SnapshotRefused', server: id, rule: '§5.1', leader, why })
     return reply(server, request, 0, false, context)
   }
   acknowledgeLeader(server, request, context)
   // Everything in the snapshot is already committed here. Installing it would roll the server back.
-  if (lastIncludedIndex <= commitIndex && !triggerBugIfEnabled(server, 'acceptStaleSnapshot', context)) {
+  const isObsolete = lastIncludedIndex <= commitIndex
+  const isAcceptedAnyway = isObsolete && triggerBugIfEnabled(server, 'acceptStaleSnapshot', context)
+  rules?.report('installSnapshot.stale', isObsolete, { lastIncludedIndex, commitIndex }, isAcceptedAnyway)
+  if (isObsolete && !isAcceptedAnyway) {
     out.fact({ kind: 'SnapshotIgnored', server: id, rule: '§7', leader, lastIncludedIndex, commitIndex })
     return reply(server, request, snapshot.bytes, true, context)
   }
   const received = bytesReceived(server, request)
-  if (offset > received) {
+  const hasGap = offset > received
+  const receivedNow = hasGap ? received : Math.max(received, offset + bytes)
+  rules?.report('installSnapshot.chunk', !hasGap, { offset, received: receivedNow, total: snapshot.bytes })
+  if (hasGap) {
     const why = { kind: 'ChunkMissing', received, offset } as const
     out.fact({ kind: 'SnapshotRefused', server: id, rule: '§7', leader, why })
     return reply(server, request, received, false, context)
   }
-  const receivedNow = Math.max(received, offset + bytes)
   if (receivedNow < snapshot.bytes) {
     server.incoming = { leader, snapshot, received: receivedNow }
     const total = snapshot.bytes
@@ -124,9 +137,17 @@ function hasLastIncluded(
   context: RaftContext,
 ): boolean {
   const { log } = server
-  if (lastIncludedIndex <= log.base || lastIncludedIndex > log.length) return false
-  const isSameTerm = termAt(log, lastIncludedIndex) === lastIncludedTerm
-  return isSameTerm || triggerBugIfEnabled(server, 'ignoreSnapshotBoundary', context)
+  const isInLog = lastIncludedIndex > log.base && lastIncludedIndex <= log.length
+  const ownTerm = isInLog ? termAt(log, lastIncludedIndex) : null
+  const matches = ownTerm === lastIncludedTerm
+  const isIgnored = isInLog && !matches && triggerBugIfEnabled(server, 'ignoreSnapshotBoundary', context)
+  context.rules?.report(
+    'installSnapshot.keepLog',
+    matches,
+    { lastIncluded: { index: lastIncludedIndex, term: lastIncludedTerm }, ownTerm },
+    isIgnored,
+  )
+  return matches || isIgnored
 }
 
 /**
@@ -145,6 +166,7 @@ function install(
   const dropped = agrees ? 0 : log.length - log.base
   if (agrees) compactLogTo(log, lastIncludedIndex)
   else {
+    context.rules?.report('installSnapshot.discardLog', true, { entryCount: dropped })
     server.log = emptyLogAfterSnapshot(lastIncludedIndex, lastIncludedTerm)
     server.logVersion++
     server.durableIndex = logIndex(Math.min(server.durableIndex, lastIncludedIndex))
@@ -152,6 +174,7 @@ function install(
   server.incoming = null
   server.snapshot = snapshot
   loadSnapshot(server, snapshot)
+  context.rules?.report('installSnapshot.load', true, { lastIncludedIndex })
   server.configurations = listStoredConfigurations(snapshot.configuration, server)
   syncPeersWithConfiguration(server, context.now)
   if (server.electionDue === NEVER) setElectionTimer(server, context)
@@ -199,6 +222,7 @@ export function onInstallSnapshotReply(
   const sending = isCurrent && term === requestTerm ? (peer?.sending ?? null) : null
   if (peer === undefined || sending === null || !isFreshReply(peer, sending, response)) {
     const late = isCurrent && term > requestTerm ? ({ laterTerm: true } as const) : {}
+    reportStaleReply(server, response, context)
     context.out.fact({ kind: 'SnapshotReplyIgnored', server: id, rule: '§7', follower, ...late })
   } else if (done) onSnapshotStored(server, peer, lastIncludedIndex, context)
   else {
@@ -221,10 +245,11 @@ function onSnapshotStored(
   server: Server,
   peer: RaftPeerState,
   lastIncludedIndex: LogIndex,
-  { out }: RaftContext,
+  { out, rules }: RaftContext,
 ): void {
   const { id: follower } = peer
   endSnapshotTransfer(peer)
+  rules?.report('snapshot.resume', true, { peer: follower, lastIncludedIndex })
   out.fact({ kind: 'SnapshotAcknowledged', server: server.id, rule: '§7', follower, lastIncludedIndex })
   if (lastIncludedIndex > peer.matchIndex) advanceMatchIndex(peer, lastIncludedIndex)
   peer.sendReason = 'AfterSnapshot'

@@ -49,10 +49,11 @@ function activateConfiguration(
   server: Server,
   index: LogIndex,
   members: Configuration,
-  { now }: RaftContext,
+  { now, rules }: RaftContext,
 ): void {
   server.configurations = [...server.configurations, { index, configuration: members }]
   syncPeersWithConfiguration(server, now, logIndex(index - 1))
+  rules?.report('membership.adopt', true, { index, configuration: members })
 }
 
 /** Restores the previous configuration after the log was truncated at index `from` (§6). */
@@ -61,6 +62,8 @@ export function rollBackConfigurations(server: Server, from: LogIndex, context: 
   if (latest === undefined || latest.index < from) return
   server.configurations = server.configurations.filter(({ index }) => index < from)
   syncPeersWithConfiguration(server, context.now)
+  const restored = server.configurations.at(-1)
+  if (restored !== undefined) context.rules?.report('membership.adopt', true, restored)
   const { index, configuration: was } = latest
   const details = {
     server: server.id,
@@ -80,9 +83,12 @@ export function finishConfigurationChange(server: Server, context: RaftContext):
   const latest = server.configurations[server.configurations.length - 1]
   if (latest === undefined || latest.index > server.commitIndex) return
   const { next } = latest.configuration
+  const { commitIndex } = server
   if (next !== null) {
+    context.rules?.report('membership.leaveJoint', true, { index: latest.index, commitIndex })
     appendConfiguration(server, createConfiguration(next), requestOf(server, latest.index), context)
   } else if (!isVoter(latest.configuration, server.id)) {
+    context.rules?.report('membership.stepDown', true, { index: latest.index, commitIndex })
     becomeFollower(server, context)
     server.leaderId = null
     const { id, currentTerm: term } = server

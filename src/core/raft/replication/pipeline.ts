@@ -106,8 +106,9 @@ function changeMode(
   peer: RaftPeerState,
   mode: 'probe' | 'replicate',
   why: ModeChangeReason,
-  { out }: RaftContext,
+  { out, rules }: RaftContext,
 ): void {
   peer.mode = mode
+  rules?.report('pipeline.mode', true, { peer: peer.id, mode })
   out.fact({ kind: 'ModeChanged', server: server.id, rule: 'D 10.2.2', follower: peer.id, mode, why })
 }

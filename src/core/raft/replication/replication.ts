@@ -1,5 +1,6 @@
 import { assert, unreachable } from '../../base/assert.ts'
 import { type LogIndex, logIndex, NEVER } from '../../base/ids.ts'
+import { reportStaleReply } from '../election/terms.ts'
 import { InvariantViolationError, type RaftContext } from '../model/effects.ts'
 import { lastIndex, lastIndexOfTerm } from '../model/log.ts'
 import type { AppendEntriesReply, LogConflictHint } from '../model/messages.ts'
@@ -29,6 +30,7 @@ export function onAppendEntriesReply(server: Server, reply: AppendEntriesReply, 
   if (ignored === null && peer !== undefined) return handleReply(server, peer, reply, context)
   const { from: follower, success } = reply
   const why = ignored ?? 'OldTerm'
+  reportStaleReply(server, reply, context)
   context.out.fact({ kind: 'AppendReplyIgnored', server: server.id, rule: '§5.3', follower, success, why })
 }
 
@@ -82,13 +84,20 @@ function onSuccess(server: Server, peer: RaftPeerState, vouched: LogIndex, conte
       lastIndex: lastIndex(log),
     })
   acknowledgePipelinedRpcs(server, peer, vouched, context)
-  if (vouched > from) {
+  const advances = vouched > from
+  if (advances) {
     context.out.fact({ kind: 'MatchAdvanced', server: id, rule: '§5.3', follower, from, to: vouched })
     advanceMatchIndex(peer, vouched)
   } else {
     const why = 'NothingNew'
     context.out.fact({ kind: 'AppendReplyIgnored', server: id, rule: '§5.3', follower, success: true, why })
   }
+  context.rules?.report('leader.success', advances, {
+    peer: follower,
+    matchIndex: from,
+    acknowledged: vouched,
+    nextIndex: peer.nextIndex,
+  })
   // Once the whole log is acknowledged, any outstanding retry no longer needs a reply.
   if (peer.matchIndex >= log.length) stopWaiting(peer)
   else if ((peer.unanswered === 0 || peer.mode === 'replicate') && !awaitsBatch(server, peer))
@@ -133,6 +142,7 @@ function onRefusal(
   peer.nextIndex = logIndex(Math.max(to, peer.matchIndex + 1))
   assert(peer.nextIndex < from, 'a refusal always moves nextIndex back')
   const { id: follower, nextIndex } = peer
+  context.rules?.report('leader.backUp', true, { peer: follower, rejectedIndex: prevLogIndex, to: nextIndex })
   const { conflictTerm } = conflict
   const details = {
     server: server.id,

@@ -1,6 +1,6 @@
 import { type LogIndex, logIndex, type Micros, type ServerId } from '../../base/ids.ts'
 import type { RaftContext } from '../model/effects.ts'
-import { entriesBetween, type LogEntry, termAt } from '../model/log.ts'
+import { entriesBetween, type LogEntry, lastIndex, termAt } from '../model/log.ts'
 import type { AppendEntriesReason, RaftPeerState, Server } from '../model/server.ts'
 import { sendSnapshot } from './install-snapshot.ts'
 import { hasPipelineCapacity, trackSentRpc } from './pipeline.ts'
@@ -36,6 +36,7 @@ function sendHeartbeats(server: Server, to: readonly RaftPeerState[], context: R
     else sendAppendEntries(server, peer, context)
   }
   const ids = to.map((peer) => peer.id)
+  context.rules?.report('leader.heartbeat', true, { peers: ids })
   context.out.fact({ kind: 'HeartbeatsSent', server: server.id, rule: '§5.2', to: ids, behind })
 }
 
@@ -58,6 +59,7 @@ function sendEntries(
   do {
     if (!hasPipelineCapacity(peer, context)) {
       const inFlight = peer.inFlight.filter(({ last }) => last > 0).length
+      context.rules?.report('pipeline.limit', true, { peer: peer.id, inFlight })
       context.out.fact({ kind: 'PipelineFull', server: id, rule: 'D 10.2.2', to: peer.id, inFlight })
       return
     }
@@ -83,6 +85,12 @@ function sendAppendEntries(server: Server, peer: RaftPeerState, context: RaftCon
   const last = logIndex(prevLogIndex + entries.length)
   transmit(server, peer, prevLogIndex, entries, context)
   if (entries.length > 0) {
+    context.rules?.report('leader.send', true, {
+      peer: peer.id,
+      nextIndex: peer.nextIndex,
+      lastIndex: lastIndex(server.log),
+      sentThrough: last,
+    })
     peer.unanswered = server.lastRpcId
     peer.retryDue = (context.now + context.settings.rpcTimeout) as Micros
     if (peer.mode === 'replicate') peer.nextIndex = logIndex(last + 1)

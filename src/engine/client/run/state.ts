@@ -1,5 +1,6 @@
 import type { ServerId } from '../../../core/base/ids.ts'
 import type { PlaybackSlowdown, Scenario, SelectedServerOrMessage } from '../../../core/scenario/scenario.ts'
+import type { RuleId } from '../../../core/raft/model/rules.ts'
 import type { Frame } from '../../protocol/protocol.ts'
 import { createEditHistory, type EditHistory } from './edit-history.ts'
 
@@ -51,6 +52,8 @@ export interface RunState extends EditHistory {
   readonly replayMismatchWarning: string | null
   /** Whether the probability curve is shown above the timeline. */
   readonly showsProbabilityCurve: boolean
+  /** The rules at which playback pauses when they take effect. */
+  readonly breakpoints: readonly RuleId[]
 }
 
 /** Returns the state of a run whose worker has not responded yet. */
@@ -68,4 +71,5 @@ export const createInitialRunState = (scenario: Scenario): RunState => ({
   draftPartition: [],
   replayMismatchWarning: null,
   showsProbabilityCurve: false,
+  breakpoints: [],
 })

@@ -19,7 +19,6 @@ import { BASIC_CLUSTER_SETTINGS } from '../../../core/simulation/settings.ts'
 import type { VariableChange } from '../../../core/simulation/variables.ts'
 import {
   type Frame,
-  type Landmark,
   type LogWindow,
   RECORDED_TRACE_EPOCH,
   type SafetyCheckSummary,
@@ -174,7 +173,7 @@ export class TraceReplaySession implements TraceWorkerApi {
     return { events: null, searchedTo }
   }
 
-  private isLandmark(what: Landmark, step: number): boolean {
+  private isLandmark(what: WorkerRequestParams['find']['what'], step: number): boolean {
     const facts = deriveReplayFacts(this.replay, step)
     switch (what) {
       case 'notable':
@@ -185,6 +184,9 @@ export class TraceReplaySession implements TraceWorkerApi {
         return facts.some(({ kind }) => kind === 'Committed')
       case 'act':
         return facts.some(({ kind }) => kind === 'ServerCrashed' || kind === 'ServerRestarted')
+      default:
+        // A trace does not record which rules the program evaluated.
+        return false
     }
   }
 

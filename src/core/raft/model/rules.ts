@@ -1,0 +1,206 @@
+import type { ClientId, LogIndex, Micros, ServerId, Term } from '../../base/ids.ts'
+import type { Configuration } from './configuration.ts'
+import type { Role } from './server.ts'
+
+/**
+ * The rules that a server reports, each with the values that it compared or wrote. Fields named after a
+ * variable in Figure 2 hold its value before the rule ran, unless their comment says otherwise.
+ */
+export interface RuleValues {
+  // Figure 2, "AppendEntries RPC"
+  'appendEntries.term': TermComparison
+  /** `ownTerm` is the term of the entry at `prevLogIndex`, or `null` if that is missing or compacted. */
+  'appendEntries.prevLog': {
+    prevLogIndex: LogIndex
+    prevLogTerm: Term
+    ownTerm: Term | null
+    lastIndex: LogIndex
+  }
+  /** `leaderTerm` is the term of the request's entry at `first`, or `null` if it has none. */
+  'appendEntries.truncate': { erased: (IndexRange & { ownTerm: Term; leaderTerm: Term | null }) | null }
+  'appendEntries.append': { entryCount: number; appended: IndexRange | null }
+  'appendEntries.commit': {
+    leaderCommit: LogIndex
+    lastNewIndex: LogIndex
+    commitIndex: LogIndex
+    to: LogIndex
+  }
+
+  // Figure 2, "RequestVote RPC". A PreVote request goes through the first three as well.
+  'requestVote.term': TermComparison
+  /** `rival` is the other candidate that has this server's vote in the request's term, if any. */
+  'requestVote.votedFor': { term: Term; candidateId: ServerId; rival: ServerId | null }
+  'requestVote.upToDate': { own: EntryId; candidate: EntryId }
+  'requestVote.grant': { candidateId: ServerId; isRepeated: boolean }
+
+  // Figure 2, "All Servers"
+  'server.apply': { commitIndex: LogIndex; lastApplied: LogIndex; to: LogIndex }
+  'server.higherTerm': TermComparison & { role: Role }
+  'server.persist': { term: Term; lastIndex: LogIndex }
+  'server.restart': { stored: TermAndVote; restored: TermAndVote; lastIndex: LogIndex }
+  'server.retry': { peer: ServerId }
+  'server.staleReply': { peer: ServerId; requestTerm: Term; currentTerm: Term }
+
+  // Figure 2, "Followers"
+  /** `timeout` is `null` if the server may not start elections, and so runs no timer. */
+  'follower.resetTimer': { peer: ServerId; cause: 'leader' | 'vote'; timeout: Micros | null }
+  'follower.timeout': ElectionTimeout
+  'follower.redirect': { leaderId: ServerId | null }
+
+  // Figure 2, "Candidates"
+  'candidate.start': { currentTerm: Term; to: Term; keptVotes: readonly ServerId[] }
+  'candidate.majority': QuorumCount
+  'candidate.yield': TermComparison & { leaderId: ServerId }
+  'candidate.timeout': ElectionTimeout
+
+  // Figure 2, "Leaders"
+  /** `nextIndex` is the new value for every follower. */
+  'leader.initialize': { nextIndex: LogIndex }
+  'leader.heartbeat': { peers: readonly ServerId[] }
+  'leader.append': EntryId
+  'leader.send': { peer: ServerId; nextIndex: LogIndex; lastIndex: LogIndex; sentThrough: LogIndex }
+  /** `nextIndex` is the new value. */
+  'leader.success': { peer: ServerId; matchIndex: LogIndex; acknowledged: LogIndex; nextIndex: LogIndex }
+  'leader.backUp': { peer: ServerId; rejectedIndex: LogIndex; to: LogIndex }
+  /** `index` is the paper's N: the highest index that a quorum stores. `holders` are the voters that store it. */
+  'leader.commit': { index: LogIndex; commitIndex: LogIndex; holders: readonly ServerId[] }
+  'leader.ownTerm': { index: LogIndex; entryTerm: Term; currentTerm: Term }
+  'leader.noOp': EntryId
+
+  // §7 and Figure 13
+  'snapshot.take': IndexRange
+  'snapshot.send': { peer: ServerId; nextIndex: LogIndex; lastIncludedIndex: LogIndex; offset: number }
+  'snapshot.resume': { peer: ServerId; lastIncludedIndex: LogIndex }
+  'installSnapshot.term': TermComparison
+  'installSnapshot.stale': { lastIncludedIndex: LogIndex; commitIndex: LogIndex }
+  /** `received` counts the contiguous bytes, including this chunk if it could be stored. */
+  'installSnapshot.chunk': { offset: number; received: number; total: number }
+  'installSnapshot.keepLog': { lastIncluded: EntryId; ownTerm: Term | null }
+  'installSnapshot.discardLog': { entryCount: number }
+  'installSnapshot.load': { lastIncludedIndex: LogIndex }
+
+  // Thesis §9.6
+  'preVote.start': { currentTerm: Term; proposedTerm: Term }
+  'preVote.leaderContact': LeaderContact
+  'preVote.grant': { candidateId: ServerId; proposedTerm: Term }
+  'preVote.majority': QuorumCount
+
+  // Thesis §6.2 and §4.2.3
+  'checkQuorum.stepDown': QuorumCount
+  'checkQuorum.disregard': LeaderContact
+
+  // Thesis §3.10
+  'transfer.start': { target: ServerId; refusal: 'NotLeader' | 'Itself' | 'NotAVoter' | 'UnderWay' | null }
+  'transfer.rejectCommand': { target: ServerId }
+  'transfer.timeoutNow': { target: ServerId; matchIndex: LogIndex; lastIndex: LogIndex }
+  'transfer.elect': TermComparison & { refusal: 'StaleTerm' | 'Leader' | 'NotAMember' | null }
+  'transfer.abort': { target: ServerId }
+
+  // §6 and Thesis §4
+  'membership.oneChange': { configurationIndex: LogIndex; commitIndex: LogIndex }
+  'membership.ownEntry': CommittedTerm
+  'membership.overlap': { changedCount: number; method: 'single' | 'joint' | 'jump' }
+  'membership.catchUp': { learners: readonly ServerId[]; lastIndex: LogIndex }
+  'membership.promote': { learners: readonly ServerId[]; took: Micros; limit: Micros }
+  'membership.abort': { learners: readonly ServerId[] }
+  'membership.adopt': { index: LogIndex; configuration: Configuration }
+  'membership.leaveJoint': { index: LogIndex; commitIndex: LogIndex }
+  'membership.stepDown': { index: LogIndex; commitIndex: LogIndex }
+
+  // Thesis §6.3
+  'session.open': { client: ClientId; index: LogIndex; evictedCount: number }
+  'session.duplicate': SessionCommand
+  'session.expired': SessionCommand
+
+  // Thesis §6.4
+  'read.ownEntry': CommittedTerm
+  'read.lease': { remaining: Micros }
+  'read.start': { readIndex: LogIndex }
+  /** `quorum` is `null` for an unsafe local read, which asks no other server. */
+  'read.confirm': { quorum: QuorumCount | null }
+
+  // Thesis §10.2.2
+  'batch.collect': { first: LogIndex; delay: Micros }
+  'batch.send': IndexRange
+  'pipeline.mode': { peer: ServerId; mode: 'probe' | 'replicate' }
+  'pipeline.limit': { peer: ServerId; inFlight: number }
+}
+
+/** Identifies a rule of Figure 2 or of an extension. */
+export type RuleId = keyof RuleValues
+
+/**
+ * What came of evaluating a rule: it took `effect`, its condition was false (`none`), or an unsafe setting
+ * made the server do something that the rule forbids (`broken`).
+ */
+export type RuleOutcome = 'effect' | 'none' | 'broken'
+
+/** One evaluation of a rule, with the values that it used. */
+export type RuleEvaluation<Id extends RuleId = RuleId> = {
+  [Rule in Id]: {
+    readonly rule: Rule
+    readonly outcome: RuleOutcome
+    readonly values: Readonly<RuleValues[Rule]>
+  }
+}[Id]
+
+/** Receives the rules that a server evaluates, in order. */
+export interface RuleReporter {
+  /** @param isBroken Whether an unsafe setting changed the result. It takes precedence over `tookEffect`. */
+  report<Id extends RuleId>(rule: Id, tookEffect: boolean, values: RuleValues[Id], isBroken?: boolean): void
+}
+
+/** A message's term and the receiver's. */
+export interface TermComparison {
+  term: Term
+  currentTerm: Term
+}
+
+/** Log indexes from `first` through `last`. */
+export interface IndexRange {
+  first: LogIndex
+  last: LogIndex
+}
+
+interface EntryId {
+  index: LogIndex
+  term: Term
+}
+
+interface TermAndVote {
+  currentTerm: Term
+  votedFor: ServerId | null
+}
+
+/** An expired election timer. `isForced` means that the user fired it. */
+export interface ElectionTimeout {
+  waited: Micros
+  isForced: boolean
+  obstacle: 'NoConfiguration' | 'NotAMember' | 'Lends' | null
+}
+
+/** The voters that agree, and how many must. Joint consensus has two `sets`: the old voters, then the new. */
+export interface QuorumCount {
+  agreed: readonly ServerId[]
+  sets: readonly { count: number; needed: number }[]
+}
+
+/** How long ago a server heard from a leader (`null` if it never has), and the minimum election timeout. */
+export interface LeaderContact {
+  isLeader: boolean
+  elapsed: Micros | null
+  limit: Micros
+}
+
+/** The term of the entry at commitIndex, and the leader's term. */
+export interface CommittedTerm {
+  commitIndex: LogIndex
+  entryTerm: Term
+  currentTerm: Term
+}
+
+interface SessionCommand {
+  client: ClientId
+  serial: number
+  index: LogIndex
+}
