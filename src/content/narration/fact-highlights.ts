@@ -80,7 +80,11 @@ export function findHighlightTargetsForFact(fact: Fact): readonly HighlightTarge
 
 function entriesIn({ first, last, index }: Readonly<Record<string, unknown>>): readonly LogIndex[] {
   if (typeof index === 'number' && index > 0) return [logIndex(index)]
-  if (typeof first !== 'number' || typeof last !== 'number' || last < first) return []
-  const from = Math.max(first, last - MAX_HIGHLIGHTED_ENTRIES + 1)
+  return typeof first === 'number' && typeof last === 'number' ? listHighlightedIndexes(first, last) : []
+}
+
+/** Returns the log indexes to highlight for an inclusive range, which may be empty or too long to show in full. */
+export function listHighlightedIndexes(first: number, last: number): readonly LogIndex[] {
+  const from = Math.max(1, first, last - MAX_HIGHLIGHTED_ENTRIES + 1)
   return Array.from({ length: last - from + 1 }, (_, i) => logIndex(from + i))
 }

@@ -10,6 +10,7 @@ import { DialogFrame } from '../../ui/components/DialogFrame.tsx'
 import { formatInteger } from '../../ui/components/format.ts'
 import { useRun, useThrottledRunState } from '../../ui/hooks/run-context.ts'
 import {
+  getRequestedBug,
   getViolationSearchStore,
   resetViolationSearch,
   startViolationSearch,
@@ -47,18 +48,7 @@ export function FindViolationDialog() {
       title="Find a violation"
       description="Tries faults, timings and commands with the rules and settings as they are now, on clusters of several sizes, until one breaks a promise. Message loss, the no-op and whatever else a correct cluster bears are varied as well. What is found is made simple, and opens."
       shape="side"
-      footer={
-        isBusy ? (
-          <Button onClick={() => stopViolationSearch(run)}>
-            <Square aria-hidden="true" /> {kind === 'shrinking' ? 'Open it as it is' : 'Stop'}
-          </Button>
-        ) : (
-          <Button variant="primary" onClick={() => startViolationSearch(run, target)}>
-            {kind === 'idle' ? <Radar aria-hidden="true" /> : <Play aria-hidden="true" />}
-            {kind === 'idle' ? 'Start' : 'Search on'}
-          </Button>
-        )
-      }
+      footer={<SearchButton kind={kind} onStart={() => startViolationSearch(run, target)} />}
     >
       <div className="find">
         {input !== null && broken !== currentlyBroken && (
@@ -67,7 +57,7 @@ export function FindViolationDialog() {
             search began.
           </p>
         )}
-        <BrokenRuleList names={broken} />
+        <BrokenRuleList heading="Rules broken now" names={broken} />
         <TargetSelect value={target} anyBroken={broken !== ''} disabled={isBusy} onChange={changeTarget} />
         <SearchStatus anyBroken={broken !== ''} isBest={target === 'best'} />
         <SearchMetrics />
@@ -83,21 +73,61 @@ export function FindViolationDialog() {
   )
 }
 
+/** Dialog that at once searches for what goes wrong without one rule, and opens the scenario found. */
+export function RuleCounterexampleDialog() {
+  const run = useRun()
+  const bug = getRequestedBug(run)
+  const kind = useSearchState((state) => state.kind)
+  useEffect(() => {
+    startViolationSearch(run, 'best', bug)
+    return () => resetViolationSearch(run)
+  }, [run, bug])
+  return (
+    <DialogFrame
+      title="What breaks without this rule?"
+      description="Searching a separate cluster in which only this rule is broken. The counterexample is minimized and then opened. Your browser’s Back button returns to your scenario."
+      shape="side"
+      footer={<SearchButton kind={kind} onStart={() => startViolationSearch(run, 'best', bug)} />}
+    >
+      <div className="find">
+        <BrokenRuleList heading="Broken for this search" names={bug?.title ?? ''} />
+        <SearchStatus anyBroken isBest />
+        <SearchMetrics />
+      </div>
+    </DialogFrame>
+  )
+}
+
+/** Starts, resumes or stops the search. */
+function SearchButton({ kind, onStart }: { kind: ViolationSearchState['kind']; onStart: () => void }) {
+  const run = useRun()
+  return kind === 'searching' || kind === 'shrinking' ? (
+    <Button onClick={() => stopViolationSearch(run)}>
+      <Square aria-hidden="true" /> {kind === 'shrinking' ? 'Open it as it is' : 'Stop'}
+    </Button>
+  ) : (
+    <Button variant="primary" onClick={onStart}>
+      {kind === 'idle' ? <Radar aria-hidden="true" /> : <Play aria-hidden="true" />}
+      {kind === 'idle' ? 'Start' : 'Search on'}
+    </Button>
+  )
+}
+
 const dependsOnSessions = (target: ViolationSearchTarget): boolean =>
   target === 'ExactlyOnce' || target === 'Linearizability'
 
 /** How many broken Raft rules a long list shows before "and N more". */
 const MAX_LISTED_RULES = 4
 
-function BrokenRuleList({ names }: { names: string }) {
+function BrokenRuleList({ heading, names }: { heading: string; names: string }) {
   const all = names.split('\n')
   const [first, rest] =
     all.length > MAX_LISTED_RULES + 1
       ? [all.slice(0, MAX_LISTED_RULES), all.slice(MAX_LISTED_RULES)]
       : [all, []]
   return (
-    <section className="find-unsafe-rules" aria-label="Rules broken now">
-      <h3>Rules broken now</h3>
+    <section className="find-unsafe-rules" aria-label={heading}>
+      <h3>{heading}</h3>
       {names === '' ? (
         <p>None: this cluster should keep all that it promises. Rules can be broken under Rules.</p>
       ) : (

@@ -4,6 +4,7 @@ import { startViolationTour } from '../../services/tour/tour.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { CommandButton } from '../../ui/components/CommandButton.tsx'
 import { useRun } from '../../ui/hooks/run-context.ts'
+import { openRuleCounterexampleDialog } from './violation-search.ts'
 
 /** Button that opens the dialog for searching for a safety violation. */
 export function FindViolationButton() {
@@ -11,6 +12,16 @@ export function FindViolationButton() {
     <CommandButton command="dialog.findViolation" small>
       <Radar aria-hidden="true" /> Find a violation
     </CommandButton>
+  )
+}
+
+/** Link under a rule that finds and opens a run in which the given unsafe variant breaks that rule. */
+export function RuleCounterexampleButton({ variant }: { variant: string }) {
+  const run = useRun()
+  return (
+    <button type="button" onClick={() => openRuleCounterexampleDialog(run, variant)}>
+      What breaks without this rule?
+    </button>
   )
 }
 

@@ -1,11 +1,15 @@
 import { createDialogCommand } from '../../services/commands/command.ts'
 import type { FeatureModule } from '../../ui/extensions/registry.ts'
-import { ExplainViolationButton, FindViolationButton } from './buttons.tsx'
-import { FindViolationDialog } from './FindViolationDialog.tsx'
+import { ExplainViolationButton, FindViolationButton, RuleCounterexampleButton } from './buttons.tsx'
+import { FindViolationDialog, RuleCounterexampleDialog } from './FindViolationDialog.tsx'
 
 /** Registers the dialog and buttons that search for a safety violation and explain it. */
 export const counterexampleFeatureModule: FeatureModule = {
   commands: [createDialogCommand('findViolation', 'Find a violation', { key: 'f', order: 20 })],
-  dialogs: { findViolation: FindViolationDialog },
-  slots: { safetyActions: FindViolationButton, violationActions: ExplainViolationButton },
+  dialogs: { findViolation: FindViolationDialog, ruleCounterexample: RuleCounterexampleDialog },
+  slots: {
+    safetyActions: FindViolationButton,
+    violationActions: ExplainViolationButton,
+    ruleActions: RuleCounterexampleButton,
+  },
 }

@@ -1,4 +1,9 @@
 import { createStore } from 'zustand/vanilla'
+import {
+  findInjectableBugByName,
+  type InjectableRaftBug,
+  settingsWithBugs,
+} from '../../analysis/search/bugs.ts'
 import type { SearchableViolationKind } from '../../analysis/search/counterexample.ts'
 import type { CounterexampleScenario } from '../../content/counterexample/counterexample-scenario.ts'
 import { pluralize } from '../../content/narration/sentence.ts'
@@ -13,7 +18,7 @@ import { openWorkerPort } from '../../engine/client/workers/worker-port.ts'
 import { pausePlayback } from '../../services/actions/playback.ts'
 import { describeActiveUnsafeVariants } from '../../services/actions/settings.ts'
 import { openScenario } from '../../services/persistence/open-scenario.ts'
-import { closeDialog, notifyChunkLoadError } from '../../services/ui-state/ui-store.ts'
+import { closeDialog, notifyChunkLoadError, openDialog } from '../../services/ui-state/ui-store.ts'
 import type { ViolationSearchRequest, ViolationSearchWorkerMessage } from './worker/search-messages.ts'
 
 /**
@@ -40,6 +45,8 @@ interface SearchInput {
   readonly wanted: ViolationSearchTarget
   readonly servers: number
   readonly settings: Settings
+  /** The settings of the user's cluster. They differ from `settings` in a search for a single rule. */
+  readonly ownSettings: Settings
   readonly clocks: readonly number[]
   /** The names of the Raft rules that the user has deliberately broken, one per line. */
   readonly brokenRuleNames: string
@@ -78,6 +85,8 @@ const getSearchSession = memoizePerRun(() => ({
   coordinator: null as SearchCoordinator | null,
   /** Seed of the next search. Incremented each time, so that searching again tries new scenarios. */
   seed: FIRST_SEED,
+  /** The bug that the user last asked about with "What breaks without this rule?". */
+  requestedBug: undefined as InjectableRaftBug | undefined,
 }))
 
 /** Returns the store with the state of a run's counterexample search. */
@@ -234,13 +243,31 @@ function stopCoordinator(run: Run): void {
   search.coordinator = null
 }
 
-/** Starts a counterexample search with the settings at the current position, canceling any running search. */
-export function startViolationSearch(run: Run, wanted: ViolationSearchTarget): void {
+/** Pauses and opens the dialog that searches for a counterexample to the unsafe variant with the given ID. */
+export function openRuleCounterexampleDialog(run: Run, variant: string): void {
+  getSearchSession(run).requestedBug = findInjectableBugByName(variant)
+  pausePlayback(run)
+  openDialog('ruleCounterexample')
+}
+
+/** Returns the bug for which `openRuleCounterexampleDialog` was last called. */
+export const getRequestedBug = (run: Run): InjectableRaftBug | undefined => getSearchSession(run).requestedBug
+
+/**
+ * Starts a counterexample search with the settings at the current position, canceling any running search.
+ * @param bug Searches a default cluster that has only this bug instead. The user's scenario is not changed.
+ */
+export function startViolationSearch(run: Run, wanted: ViolationSearchTarget, bug?: InjectableRaftBug): void {
   stopCoordinator(run)
-  const input = captureSearchInput(run, wanted)
+  const own = captureSearchInput(run, wanted)
+  const input = bug
+    ? { ...own, settings: settingsWithBugs([bug]), clocks: [], brokenRuleNames: bug.title }
+    : own
   const { kind, input: last, tried } = getViolationSearchStore(run).getState()
   const isContinuation = kind === 'stopped' && JSON.stringify(last) === JSON.stringify(input)
   const search = getSearchSession(run)
+  // The same rule leads to the same counterexample every time.
+  if (bug && !isContinuation) search.seed = FIRST_SEED
   search.coordinator = new SearchCoordinator(run, input, isContinuation ? tried : EMPTY_STATS, search.seed++)
 }
 
@@ -253,6 +280,7 @@ function captureSearchInput(run: Run, wanted: ViolationSearchTarget): SearchInpu
     wanted,
     servers: scenario.servers,
     settings,
+    ownSettings: settings,
     clocks,
     brokenRuleNames: describeActiveUnsafeVariants(state),
   }
@@ -260,10 +288,10 @@ function captureSearchInput(run: Run, wanted: ViolationSearchTarget): SearchInpu
 
 /** Lists how a counterexample differs from the user's cluster, for example "no-op off, 3 servers". */
 function describeDifferences(
-  { servers, settings }: SearchInput,
+  { servers, ownSettings }: SearchInput,
   found: CounterexampleScenario['scenario'],
 ): string {
-  const other = diffSettings(settings, found.settings)
+  const other = diffSettings(ownSettings, found.settings)
   const changed = Object.keys(other).length === 0 ? [] : [describeSettingsChange(other)]
   const size = found.servers === 1 ? 'one server' : `${found.servers} servers`
   return [...changed, ...(found.servers === servers ? [] : [size])].join(', ')

@@ -16,6 +16,7 @@ import { EVENTS_PANEL, type SidePanelTabs } from '../../ui/workspace/SidePanel.t
 import { Workbench } from '../../ui/workspace/Workbench.tsx'
 import { TraceOutcomeChip, TraceProblemBar, TraceProblemMarkers } from './problem-indicators.tsx'
 import { referenceSimulationStore, stopReferenceSimulation } from './state/reference-run.ts'
+import { TraceAlgorithmPanel } from './TraceAlgorithmPanel.tsx'
 import { TraceHeader, TraceToolbar } from './TraceHeader.tsx'
 import { TracePanel } from './TracePanel.tsx'
 import { TracePresentationView } from './TracePresentationView.tsx'
@@ -25,6 +26,7 @@ import './trace-workspace.css'
 
 const PANELS: SidePanelTabs = [
   { id: 'trace', label: 'Trace', Body: TracePanel },
+  { id: 'algorithm', label: 'Algorithm', Body: TraceAlgorithmPanel },
   EVENTS_PANEL,
   { id: 'safety', label: 'Safety', Body: TraceSafetyPanel },
 ]

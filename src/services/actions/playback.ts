@@ -1,4 +1,5 @@
 import { formatNodeName, type LogIndex, type Micros, type ServerId } from '../../core/base/ids.ts'
+import type { RuleId } from '../../core/raft/model/rules.ts'
 import { PLAYBACK_SLOWDOWNS, type PlaybackSlowdown } from '../../core/scenario/scenario.ts'
 import { memoizePerRun, type Run } from '../../engine/client/run/run.ts'
 import type { Landmark } from '../../engine/protocol/protocol.ts'
@@ -112,6 +113,27 @@ export function seekToAdjacentEventOfKind(
     if (events !== null) void run.player.seek({ kind: 'events', events })
     else if (direction === -1) showToast(`There is no earlier ${LANDMARK_NAMES[landmark]}.`)
     else showToast(`No further ${LANDMARK_NAMES[landmark]} up to ${(searchedTo / 1000).toFixed(0)} ms.`)
+  })
+}
+
+/**
+ * Pauses and seeks to the next (1) or previous (−1) event in which a rule takes effect or is broken. Shows a toast
+ * if there is none. The search ahead is limited in real time, so the toast says how far it got.
+ */
+export function seekToRuleEffect(run: Run, rule: RuleId, direction: 1 | -1): Promise<void> {
+  pausePlayback(run)
+  return enqueueStep(run, async (from, isCancelled) => {
+    const response = await run.request({ kind: 'find', what: rule, from, direction })
+    if (response === null || isCancelled()) return
+    const { events, searchedTo } = response
+    if (events !== null) {
+      void run.player.seek({ kind: 'events', events })
+      run.state.setState({ ruleStop: { rule, event: events - 1, isBreakpoint: false } })
+    } else if (direction === -1) showToast('This rule did not take effect earlier in this run.')
+    else
+      showToast(
+        `This rule does not take effect between now and ${(searchedTo / 1000).toFixed(0)} ms, which is as far as the search went.`,
+      )
   })
 }
 

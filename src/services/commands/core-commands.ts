@@ -1,5 +1,6 @@
 import type { Run } from '../../engine/client/run/run.ts'
 import type { Landmark } from '../../engine/protocol/protocol.ts'
+import { clearBreakpoints } from '../actions/breakpoints.ts'
 import { toggleCauseList } from '../actions/causes.ts'
 import { healAllLinks, toggleServerIsolation } from '../actions/cluster.ts'
 import { canEditRun, redoEdit, undoEdit } from '../actions/edit.ts'
@@ -158,6 +159,12 @@ export const BUILT_IN_UI_COMMANDS: readonly UiCommand[] = [
       run: cancel,
     },
   ]),
+  {
+    id: 'time.clearBreakpoints',
+    label: 'Clear all breakpoints',
+    enabled: (run) => run.state.getState().breakpoints.length > 0,
+    run: clearBreakpoints,
+  },
   { id: 'page.theme', label: 'Switch between light and dark', run: toggleTheme },
   { id: 'pane.state', label: 'Show or hide the logs and variables' },
   { id: 'pane.side', label: 'Show or hide the side panel' },

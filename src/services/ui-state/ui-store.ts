@@ -15,7 +15,7 @@ export interface ToastMessage {
 }
 
 /** Identifies a tab of the side panel. */
-export type SidePanelId = 'trace' | 'events' | 'queue' | 'details' | 'ask' | 'safety'
+export type SidePanelId = 'algorithm' | 'trace' | 'events' | 'queue' | 'details' | 'ask' | 'safety'
 /** Identifies a tab below the logs. */
 export type StateTabId = 'variables' | 'stateMachines' | 'clients'
 /** Identifies a dialog; `null` means that none is open. */
@@ -30,6 +30,7 @@ export type DialogId =
   | 'qrCode'
   | 'shortcuts'
   | 'findViolation'
+  | 'ruleCounterexample'
   | 'tourEditor'
   | null
 
@@ -77,7 +78,7 @@ export interface UiState {
 
 const store = createErrorIsolatingStore<UiState>({
   mode: { display: 'normal', comparison: null },
-  panel: 'events',
+  panel: 'algorithm',
   panelBeforeDetails: 'events',
   stateTab: 'variables',
   dialog: null,

@@ -1,5 +1,6 @@
 import type { Frame } from '../../engine/protocol/protocol.ts'
 import { type SidePanelId, selectSidePanelTab, useUiState } from '../../services/ui-state/ui-store.ts'
+import { AlgorithmPanel } from '../cluster/algorithm/AlgorithmPanel.tsx'
 import { EventListPanel } from '../cluster/events/EventListPanel.tsx'
 import { MessagePanel } from '../cluster/inspector/MessagePanel.tsx'
 import { ServerPanel } from '../cluster/inspector/ServerPanel.tsx'
@@ -19,6 +20,7 @@ export type SidePanelTabs = readonly [SidePanelTabDefinition, ...SidePanelTabDef
 
 /** Returns the side panel tabs of a simulation, including those that features add. */
 export const listSimulationTabs = (): SidePanelTabs => [
+  { id: 'algorithm', label: 'Algorithm', Body: AlgorithmPanel },
   EVENTS_PANEL,
   { id: 'queue', label: 'Queue', Body: UpcomingEventsPanel },
   { id: 'details', label: 'Details', Body: SelectionDetails },

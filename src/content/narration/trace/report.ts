@@ -9,7 +9,9 @@ import type { MissingEvidence } from '../../../analysis/trace/checks/rules/rule.
 import { TRACE_RULES } from '../../../analysis/trace/checks/rules/rules.ts'
 import type { TraceConventions } from '../../../analysis/trace/normalize/conventions.ts'
 import type { ParsedTrace, UnreadableLine } from '../../../analysis/trace/parsing/parser.ts'
+import type { RuleId } from '../../../core/raft/model/rules.ts'
 import { formatList } from '../sentence.ts'
+import { findRuleForTraceFinding } from './algorithm-rules.ts'
 import { createTraceFormatter, TRACE_RULE_TEXT } from './findings.ts'
 
 /** The result of checking a trace. `whitewater trace --json` prints it, so the field names must not change. */
@@ -42,6 +44,8 @@ export interface ReportedTraceProblem extends TraceProblemSummary {
   readonly hint: string
   /** The offending field of the trace line, or `null` if no single field is at fault. */
   readonly field: string | null
+  /** The rule in the Algorithm panel that is violated, or `null` if no single one is. */
+  readonly algorithmRule: RuleId | null
   /** The numbers of the later lines that break the same rule. */
   readonly again: number[]
   /** The first violation of each property in Figure 3 that followed it in the same run. */
@@ -100,7 +104,20 @@ export function describeTraceFinding<Rule extends TraceRuleId>(
   const [sentence, detail] = describe(format.server(node), details, format)
   const { section } = TRACE_RULES[rule]
   const then: TraceProblemSummary[] = []
-  return { line, node: names[node] ?? '', rule, section, sentence, detail, hint, field, again: [], then }
+  const algorithmRule = findRuleForTraceFinding(rule, details)
+  return {
+    line,
+    node: names[node] ?? '',
+    rule,
+    section,
+    sentence,
+    detail,
+    hint,
+    field,
+    algorithmRule,
+    again: [],
+    then,
+  }
 }
 
 const addState = (name: string, field: string) =>

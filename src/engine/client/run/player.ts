@@ -80,6 +80,7 @@ export class Player {
     state.subscribe(({ playing }, before) => {
       if (before.playing && !playing && this.playbackTarget !== null) this.cancelPlaybackRequest()
       if (!playing) this.autoSpeed.reset()
+      else if (state.getState().ruleStop !== null) state.setState({ ruleStop: null })
       requestRedraw()
     })
   }
@@ -192,6 +193,7 @@ export class Player {
   }
 
   private requestPosition(position: Position): Promise<void> {
+    if (this.state.getState().ruleStop !== null) this.state.setState({ ruleStop: null })
     this.seekTarget = position
     this.pump()
     return this.settled()
@@ -307,12 +309,16 @@ export class Player {
 
   private pump(): void {
     const { client, seekTarget, stale, busy, window } = this
-    const { frame } = this.state.getState()
+    const { frame, breakpoints: rules } = this.state.getState()
     const position = seekTarget ?? (stale && frame !== null ? this.currentPosition(frame) : null)
     if (client === null || position === null || busy) return
     this.busy = true
     this.isCancelled = false
     this.stale = false
+    // Only ordinary playback stops at breakpoints. Seeks, including animated ones, pass them.
+    const isPlayback = position === this.playbackTarget && this.animatedSeek === null
+    const breakpoints =
+      isPlayback && frame !== null && rules.length > 0 ? { rules, from: frame.events } : undefined
     const onResponse = (response: Frame) => {
       if (this.client !== client) return
       if (!(response.time >= 0)) throw new Error('it has no time')
@@ -329,7 +335,7 @@ export class Player {
       if (this.client === client) this.notifySettled()
     }
     client
-      .request({ kind: 'frame', position, window, lastDelta: this.records.lastDeltaNumber() })
+      .request({ kind: 'frame', position, window, lastDelta: this.records.lastDeltaNumber(), breakpoints })
       .then(onResponse, onFailure)
       .catch((error) => {
         // A malformed frame would silently stall playback, so treat it as a worker failure.
@@ -353,7 +359,7 @@ export class Player {
     if (requested !== null && requested === this.playbackTarget && requested !== this.seekTarget) return
     const pauseAt =
       requested === this.playbackTarget && requested === this.seekTarget && requested !== null
-        ? this.findViolationStop(frame)
+        ? (this.findViolationStop(frame) ?? (frame.breakpoint ? frame.events : null))
         : null
     if (pauseAt !== null) {
       this.playbackTarget = null
@@ -365,7 +371,10 @@ export class Player {
     }
     // A refresh must not reset the clock, which may have advanced since the request.
     if (requested !== null) this.now = pauseAt === null ? this.timeAt(frame, requested) : frame.at
-    this.state.setState({ frame, status: { kind: 'ready' } })
+    const stop = frame.breakpoint && {
+      ruleStop: { rule: frame.breakpoint, event: frame.events - 1, isBreakpoint: true },
+    }
+    this.state.setState({ frame, status: { kind: 'ready' }, ...stop })
     // Long seeks and large record sets take several responses. Partial results are shown meanwhile.
     if (requested === this.seekTarget && (frame.reached || pauseAt !== null)) this.seekTarget = null
     if (frame.recordDelta.unfinished) this.stale = true

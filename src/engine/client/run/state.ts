@@ -1,6 +1,6 @@
 import type { ServerId } from '../../../core/base/ids.ts'
-import type { PlaybackSlowdown, Scenario, SelectedServerOrMessage } from '../../../core/scenario/scenario.ts'
 import type { RuleId } from '../../../core/raft/model/rules.ts'
+import type { PlaybackSlowdown, Scenario, SelectedServerOrMessage } from '../../../core/scenario/scenario.ts'
 import type { Frame } from '../../protocol/protocol.ts'
 import { createEditHistory, type EditHistory } from './edit-history.ts'
 
@@ -54,6 +54,11 @@ export interface RunState extends EditHistory {
   readonly showsProbabilityCurve: boolean
   /** The rules at which playback pauses when they take effect. */
   readonly breakpoints: readonly RuleId[]
+  /**
+   * The rule that playback stopped for, by a breakpoint or a jump, and the index of the event in which it took
+   * effect. Reset to `null` as soon as playback moves.
+   */
+  readonly ruleStop: { readonly rule: RuleId; readonly event: number; readonly isBreakpoint: boolean } | null
 }
 
 /** Returns the state of a run whose worker has not responded yet. */
@@ -72,4 +77,5 @@ export const createInitialRunState = (scenario: Scenario): RunState => ({
   replayMismatchWarning: null,
   showsProbabilityCurve: false,
   breakpoints: [],
+  ruleStop: null,
 })

@@ -1,15 +1,17 @@
 import { useMemo } from 'react'
+import { listRuleEntries } from '../../../content/algorithm/rule-highlights.ts'
 import { findHighlightTargetsForFact } from '../../../content/narration/fact-highlights.ts'
 import type { HighlightTarget } from '../../../core/scenario/tour-step.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 import { useIsAtTourStep, useTour } from '../../hooks/use-tour.ts'
+import { useDecidingRule } from '../selectors/deciding-rule.ts'
 import { findCaptionFact } from './describe-caption.ts'
 
 const NO_TARGETS: readonly HighlightTarget[] = []
 
 /**
  * Returns the servers, links, messages and entries to highlight: the targets of the current tour step, or
- * else those involved in the event at which playback is paused. Empty during playback.
+ * else those involved in the event at which playback is paused and in its deciding rule. Empty during playback.
  */
 export function useHighlightTargets(): readonly HighlightTarget[] {
   const run = useRun()
@@ -20,10 +22,14 @@ export function useHighlightTargets(): readonly HighlightTarget[] {
     const found = findCaptionFact(run.records, frame.events)
     return found?.event === frame.events - 1 ? found : null
   })
-  const eventTargets = useMemo(
-    () => (record === null ? NO_TARGETS : findHighlightTargetsForFact(record.fact)),
-    [record],
-  )
+  const deciding = useDecidingRule()
+  const eventTargets = useMemo(() => {
+    const all = [
+      ...(record === null ? [] : findHighlightTargetsForFact(record.fact)),
+      ...(deciding === null ? [] : listRuleEntries(deciding)),
+    ]
+    return all.length === 0 ? NO_TARGETS : all
+  }, [record, deciding])
   return stepTargets ?? eventTargets
 }
 

@@ -1,19 +1,33 @@
+import { listRuleVariables } from '../../../content/algorithm/rule-highlights.ts'
+import type { ServerId } from '../../../core/base/ids.ts'
 import { formatServerName } from '../../components/format.ts'
 import { useRun } from '../../hooks/run-context.ts'
+import { useDecidingRule } from '../selectors/deciding-rule.ts'
 import { buildVariableCells, listVariableGroups, type VariableGroup } from './table-model.ts'
 import { ServerHeader, StateTable, useTableSource, ValueCell, VariableHeader } from './table-parts.tsx'
 
 /**
  * Shows the variables of Figure 2 with a row per server, grouped by whether they survive a crash, and marks
- * those that the last event changed. Its size follows the surrounding font size.
+ * those that the last event changed or its deciding rule used.
+ * Its size follows the surrounding font size.
  */
 export function VariablesTable() {
   const { isRecorded } = useRun()
   const source = useTableSource()
+  const deciding = useDecidingRule()
   if (source === null) return null
   const { servers, settings } = source
   const groups = listVariableGroups(source, isRecorded)
   const hasRivals = groups.filter(({ leader }) => leader !== null).length > 1
+  const columns = groups.flatMap(({ names, leader }) => names.map((name) => ({ name, leader })))
+  const used = deciding === null ? [] : listRuleVariables(deciding)
+  const isUsedByRule = (row: ServerId, column: number) =>
+    used.some(
+      ({ server, name, peer }) =>
+        name === columns[column]?.name &&
+        (peer ?? server) === row &&
+        (peer === null || server === columns[column].leader?.id),
+    )
   // The legend depends on the disks, not on the values, so that it does not come and go during playback.
   const hasSlowDisk = servers.some(
     ({ diskLatency, writing }) => (diskLatency ?? settings.diskLatency) > 0 || writing !== null,
@@ -49,7 +63,7 @@ export function VariablesTable() {
           <tr key={server.id} data-state={server.state}>
             <ServerHeader server={server} />
             {buildVariableCells(source, groups, server, isRecorded).map((cell, i) => (
-              <ValueCell key={i} {...cell} />
+              <ValueCell key={i} {...cell} isUsedByRule={isUsedByRule(server.id, i)} />
             ))}
           </tr>
         ))}

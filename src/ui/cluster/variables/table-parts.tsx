@@ -71,11 +71,15 @@ export function ServerHeader({ server: { id, state, role, currentTerm } }: { ser
 const PLACEHOLDER_LABELS: Readonly<Record<string, string>> = { [NO_VALUE]: 'none', [UNKNOWN]: 'unknown' }
 
 /** A value. If the last event changed it, the cell is outlined and also shows the old value, struck through. */
-export const ValueCell = memo(function ValueCell(cell: StateCell) {
-  const { text, isPlaceholder, before, isUnwritten, differs } = cell
+export const ValueCell = memo(function ValueCell(cell: StateCell & { isUsedByRule?: boolean }) {
+  const { text, isPlaceholder, before, isUnwritten, differs, isUsedByRule } = cell
   const label = isPlaceholder ? PLACEHOLDER_LABELS[text] : undefined
   return (
-    <td data-changed={before === undefined ? undefined : ''} data-differs={differs ? '' : undefined}>
+    <td
+      data-changed={before === undefined ? undefined : ''}
+      data-differs={differs ? '' : undefined}
+      data-highlighted={isUsedByRule ? '' : undefined}
+    >
       <span className="state-cell" title={before ? `Changed from ${before} to ${text}` : (label ?? text)}>
         {before && (
           <>

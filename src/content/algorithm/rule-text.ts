@@ -1,0 +1,234 @@
+import { isLeaderStickinessEnabled } from '../../core/raft/election/check-quorum.ts'
+import type { PaperSection } from '../../core/raft/model/facts.ts'
+import type { RuleId } from '../../core/raft/model/rules.ts'
+import type { RaftSettings } from '../../core/raft/model/settings.ts'
+
+/** How a rule is worded and cited, and how it can be broken. */
+export interface RuleText {
+  readonly text: string
+  readonly citation: PaperSection
+  /** The ID of the `UnsafeRaftVariant` that shows what goes wrong without this rule. */
+  readonly without?: string
+  /** The IDs of other unsafe variants that also affect this rule. */
+  readonly alsoBrokenBy?: readonly string[]
+  /** Whether the rule is in use under these settings. Defaults to always. */
+  readonly isEnabled?: (settings: RaftSettings) => boolean
+}
+
+const rule = (
+  text: string,
+  citation: PaperSection,
+  more?: Omit<RuleText, 'text' | 'citation'>,
+): RuleText => ({
+  text,
+  citation,
+  ...more,
+})
+
+const SNAPSHOTS = { isEnabled: ({ snapshotAt }: RaftSettings) => snapshotAt > 0 }
+const PRE_VOTE = { isEnabled: ({ preVote }: RaftSettings) => preVote }
+const CHECK_QUORUM = { isEnabled: isLeaderStickinessEnabled }
+const CATCH_UP = { isEnabled: ({ catchUp }: RaftSettings) => catchUp }
+const SESSIONS = { isEnabled: ({ sessions }: RaftSettings) => sessions }
+const READ_INDEX = { isEnabled: ({ reads }: RaftSettings) => reads === 'readIndex' || reads === 'lease' }
+const BATCHING = { isEnabled: ({ batchDelay }: RaftSettings) => batchDelay > 0 }
+const PIPELINING = { isEnabled: ({ pipeline }: RaftSettings) => pipeline > 0 }
+const QUORUM = { alsoBrokenBy: ['count-minority'] }
+
+/** Every rule in display order. The numbers are those of Figures 2 and 13. */
+export const RULE_TEXT: Readonly<Record<RuleId, RuleText>> = {
+  'appendEntries.term': rule('1. Reject a request from an older term.', '§5.1'),
+  'appendEntries.prevLog': rule('2. Reject if the previous entry does not match.', '§5.3', {
+    without: 'skip-consistency-check',
+    alsoBrokenBy: ['ignore-snapshot-boundary'],
+  }),
+  'appendEntries.truncate': rule('3. Truncate the log only where it conflicts.', '§5.3', {
+    without: 'truncate-always',
+  }),
+  'appendEntries.append': rule('4. Append the entries that are missing.', '§5.3'),
+  'appendEntries.commit': rule('5. Advance commitIndex toward leaderCommit.', '§5.3'),
+
+  'requestVote.term': rule('1. Refuse a candidate from an older term.', '§5.1'),
+  'requestVote.votedFor': rule('2a. Refuse if this term’s vote went to another.', '§5.2', {
+    without: 'vote-twice',
+  }),
+  'requestVote.upToDate': rule('2b. Refuse if its log is less up-to-date.', '§5.4.1', {
+    without: 'vote-without-comparing',
+    alsoBrokenBy: ['ignore-snapshot-boundary'],
+  }),
+  'requestVote.grant': rule('2c. Otherwise, grant the vote.', '§5.2'),
+
+  'server.higherTerm': rule('Adopt a higher term and become a follower.', '§5.1', {
+    without: 'ignore-terms-in-replies',
+  }),
+  'server.apply': rule('Apply entries in order once they are committed.', '§5.3', {
+    without: 'apply-uncommitted',
+  }),
+  'server.persist': rule('Wait for the disk before relying on a write.', 'Fig. 2'),
+  'server.restart': rule('Restart with the saved term, vote and log.', 'Fig. 2', {
+    without: 'forget-vote',
+    alsoBrokenBy: ['forget-term'],
+  }),
+  'server.retry': rule('Resend a request that goes unanswered.', '§5.1'),
+  'server.staleReply': rule('Ignore a reply that no longer applies.', '§5.1'),
+
+  'follower.resetTimer': rule(
+    'Reset the election timer on hearing from the leader or granting a vote.',
+    '§5.2',
+  ),
+  'follower.timeout': rule('If the timer expires, run for election.', '§5.2'),
+  'follower.redirect': rule('Redirect clients to the leader.', '§8'),
+
+  'candidate.start': rule('Start an election in a new term, with only your own vote.', '§5.2', {
+    without: 'keep-old-votes',
+  }),
+  'candidate.majority': rule('With votes from a majority, become leader.', '§5.2', {
+    without: 'count-minority',
+  }),
+  'candidate.yield': rule('On hearing from this term’s leader, follow it.', '§5.2'),
+  'candidate.timeout': rule('If the timer expires again, start over.', '§5.2'),
+
+  'leader.initialize': rule('Once elected, reset nextIndex and matchIndex.', '§5.3'),
+  'leader.noOp': rule('Once elected, append a no-op entry.', '§8', { isEnabled: ({ noOp }) => noOp }),
+  'leader.heartbeat': rule('Send heartbeats to prevent elections.', '§5.2'),
+  'leader.append': rule('Append each client command to the log.', '§5.3'),
+  'leader.send': rule('Send each follower the entries from nextIndex.', '§5.3'),
+  'leader.success': rule('On success, raise matchIndex and nextIndex.', '§5.3'),
+  'leader.backUp': rule('On a mismatch, lower nextIndex and retry.', '§5.3'),
+  'leader.commit': rule('Commit the last entry that a majority stores.', '§5.3', {
+    without: 'count-minority',
+  }),
+  'leader.ownTerm': rule('But wait if that entry is from an earlier term.', '§5.4.2', {
+    without: 'commit-old-terms',
+  }),
+
+  'snapshot.take': rule('Replace the applied entries with a snapshot.', '§7', SNAPSHOTS),
+  'snapshot.send': rule('Send the snapshot to a follower that needs compacted entries.', '§7', SNAPSHOTS),
+  'snapshot.resume': rule('Once the follower has it, resume sending entries.', '§7', SNAPSHOTS),
+
+  'installSnapshot.term': rule('1. Reject a snapshot from an older term.', '§5.1', SNAPSHOTS),
+  'installSnapshot.stale': rule('Ignore a snapshot that has nothing new.', '§7', {
+    ...SNAPSHOTS,
+    without: 'accept-stale-snapshot',
+  }),
+  'installSnapshot.chunk': rule('2–4. Store chunks until the last one arrives.', '§7', SNAPSHOTS),
+  'installSnapshot.keepLog': rule('6. If the log matches, keep the later entries.', '§7', {
+    ...SNAPSHOTS,
+    without: 'ignore-snapshot-boundary',
+  }),
+  'installSnapshot.discardLog': rule('7. Otherwise, discard the whole log.', '§7', SNAPSHOTS),
+  'installSnapshot.load': rule('5, 8. Save the snapshot and load its state.', '§7', SNAPSHOTS),
+
+  'preVote.start': rule('Ask for pre-votes before starting a new term.', 'D 9.6', PRE_VOTE),
+  'preVote.leaderContact': rule('Refuse while a leader is known to be active.', 'D 9.6', PRE_VOTE),
+  'preVote.grant': rule('Grant a pre-vote if a vote would be granted.', 'D 9.6', PRE_VOTE),
+  'preVote.majority': rule('With pre-votes from a majority, start the election.', 'D 9.6', {
+    ...PRE_VOTE,
+    ...QUORUM,
+  }),
+
+  'checkQuorum.stepDown': rule('Step down if a majority stops replying.', 'D 6.2', {
+    ...CHECK_QUORUM,
+    ...QUORUM,
+  }),
+  'checkQuorum.disregard': rule('Disregard candidates while a leader is active.', 'D 4.2.3', CHECK_QUORUM),
+
+  'session.open': rule(
+    'Open a session, evicting the least recently used if there is no room.',
+    'D 6.3',
+    SESSIONS,
+  ),
+  'session.duplicate': rule('Do not apply a retried command again.', 'D 6.3', {
+    ...SESSIONS,
+    without: 'no-sessions',
+  }),
+  'session.expired': rule('Reject a command whose session has expired.', 'D 6.3', SESSIONS),
+
+  'read.ownEntry': rule('Hold reads until an entry from this term is committed.', 'D 6.4', {
+    ...READ_INDEX,
+    without: 'read-before-own-entry',
+  }),
+  'read.lease': rule('Answer at once while the lease is valid.', 'D 6.4.1', {
+    isEnabled: ({ reads }) => reads === 'lease',
+    alsoBrokenBy: ['count-minority', 'drifting-clocks'],
+  }),
+  'read.start': rule('Save commitIndex as the readIndex, and send heartbeats.', 'D 6.4', READ_INDEX),
+  'read.confirm': rule('Answer once a majority confirms the leader.', 'D 6.4', {
+    ...QUORUM,
+    isEnabled: ({ reads }) => reads !== 'log',
+    without: 'read-locally',
+  }),
+
+  'batch.collect': rule('Collect commands for a short time.', 'D 10.2.2', BATCHING),
+  'batch.send': rule('Then send them together.', 'D 10.2.2', BATCHING),
+  'pipeline.mode': rule('Pipeline requests only while the logs are known to match.', 'D 10.2.2', PIPELINING),
+  'pipeline.limit': rule('Wait while the pipeline is full.', 'D 10.2.2', PIPELINING),
+
+  'membership.oneChange': rule('Hold a change until the last one has finished.', 'D 4.1'),
+  'membership.ownEntry': rule('Hold a change until an entry from this term is committed.', 'D 4.1', {
+    without: 'change-before-own-entry',
+  }),
+  'membership.overlap': rule('Change one server at a time, or use joint consensus.', '§6', {
+    without: 'jump-between-configurations',
+  }),
+  'membership.catchUp': rule('Let new servers catch up as learners first.', 'D 4.2.1', CATCH_UP),
+  'membership.promote': rule('Make them voters after a fast enough round.', 'D 4.2.1', CATCH_UP),
+  'membership.abort': rule('Give up if they do not catch up.', 'D 4.2.1', CATCH_UP),
+  'membership.adopt': rule('Use the latest configuration in the log, committed or not.', '§6'),
+  'membership.leaveJoint': rule('Once the joint configuration is committed, append the new one.', '§6', {
+    isEnabled: ({ membership }) => membership === 'joint',
+  }),
+  'membership.stepDown': rule('Step down once your own removal is committed.', '§6'),
+
+  'transfer.start': rule('On request, start handing over to another voter.', 'D 3.10'),
+  'transfer.rejectCommand': rule('Turn away commands during the transfer.', 'D 3.10'),
+  'transfer.timeoutNow': rule('Send TimeoutNow once the target has the whole log.', 'D 3.10'),
+  'transfer.elect': rule('On TimeoutNow, start an election at once.', 'D 3.10'),
+  'transfer.abort': rule('Give up after an election timeout.', 'D 3.10'),
+}
+
+/** Every rule's ID, in display order. */
+export const RULE_IDS = Object.keys(RULE_TEXT) as readonly RuleId[]
+
+/** The heading of each group of rules, keyed by the first part of their IDs. */
+const SECTION_TITLES: Readonly<Record<RuleId extends `${infer Prefix}.${string}` ? Prefix : never, string>> =
+  {
+    appendEntries: 'AppendEntries',
+    requestVote: 'RequestVote',
+    server: 'All servers',
+    follower: 'Followers',
+    candidate: 'Candidates',
+    leader: 'Leaders',
+    snapshot: 'Log compaction',
+    installSnapshot: 'InstallSnapshot',
+    preVote: 'PreVote',
+    checkQuorum: 'CheckQuorum',
+    session: 'Client sessions',
+    read: 'Reads',
+    batch: 'Batching',
+    pipeline: 'Pipelining',
+    membership: 'Membership changes',
+    transfer: 'Leadership transfer',
+  }
+
+/** Returns the heading of the section that lists a rule, such as `AppendEntries`. */
+export const getRuleSectionTitle = (id: RuleId): string =>
+  SECTION_TITLES[id.split('.')[0] as keyof typeof SECTION_TITLES]
+
+/** Names a rule outside its section, as in `Leaders: Send heartbeats to prevent elections.` */
+export const formatRuleTitle = (id: RuleId): string => `${getRuleSectionTitle(id)}: ${RULE_TEXT[id].text}`
+
+/** A heading and its rules, in display order. */
+export interface RuleSection {
+  readonly title: string
+  readonly rules: readonly RuleId[]
+}
+
+/** Groups rules into sections. The sections of the `leading` rules come first, in that order. */
+export function groupRulesIntoSections(rules: readonly RuleId[], leading: readonly RuleId[]): RuleSection[] {
+  const titles = new Set([...leading, ...rules].map(getRuleSectionTitle))
+  return [...titles].map((title) => ({
+    title,
+    rules: rules.filter((id) => getRuleSectionTitle(id) === title),
+  }))
+}

@@ -1,0 +1,59 @@
+import type { TraceRuleId } from '../../../analysis/trace/checks/finding.ts'
+import type { RuleId } from '../../../core/raft/model/rules.ts'
+
+/**
+ * Returns the listed rule that a finding in a trace violates, or `null` if the finding concerns an invariant,
+ * such as a property in Figure 3, that no single rule establishes.
+ */
+export function findRuleForTraceFinding(rule: TraceRuleId, details: object): RuleId | null {
+  if ('isRestart' in details && details.isRestart === true) return 'server.restart'
+  if (rule === 'RejectsStaleTerm' && 'kind' in details) {
+    if (details.kind === 'RequestVote') return 'requestVote.term'
+    if (details.kind === 'InstallSnapshot') return 'installSnapshot.term'
+  }
+  return RULE_BY_TRACE_RULE[rule]
+}
+
+const RULE_BY_TRACE_RULE: Readonly<Record<TraceRuleId, RuleId | null>> = {
+  TermIncreases: 'server.higherTerm',
+  VoteIsKept: 'requestVote.votedFor',
+  LogIsKept: 'server.restart',
+  StartsAsFollower: 'server.restart',
+  CommitIndexIncreases: null,
+  AdoptsHigherTerm: 'server.higherTerm',
+  RejectsStaleTerm: 'appendEntries.term',
+  RequestVoteMatchesLog: 'candidate.start',
+  VotesOncePerTerm: 'requestVote.votedFor',
+  VotesForUpToDateLog: 'requestVote.upToDate',
+  RecordsVote: 'requestVote.grant',
+  GrantsVote: 'requestVote.grant',
+  ElectionIncrementsTerm: 'candidate.start',
+  ElectedByMajority: 'candidate.majority',
+  ElectedAsCandidate: 'candidate.majority',
+  CandidateStepsDown: 'candidate.yield',
+  ConsistencyCheck: 'appendEntries.prevLog',
+  AcceptsMatchingEntries: 'appendEntries.prevLog',
+  DeletesOnlyConflicts: 'appendEntries.truncate',
+  StoresEntries: 'appendEntries.append',
+  AppendsOnlyLeaderEntries: 'appendEntries.append',
+  FollowerCommitIndex: 'appendEntries.commit',
+  FollowerLearnsCommit: 'appendEntries.commit',
+  SnapshotIsCommitted: null,
+  AppendsInOwnTerm: 'leader.append',
+  RequestMatchesLeader: 'leader.send',
+  CommitsOwnTerm: 'leader.ownTerm',
+  CommitsOnMajority: 'leader.commit',
+  NextIndexBacksOff: 'leader.backUp',
+  LeaderMakesProgress: null,
+  AppliesCommitted: 'server.apply',
+  AppliesInOrder: 'server.apply',
+  AppliesCommittedEntries: 'server.apply',
+  HeartbeatResetsTimer: 'follower.resetTimer',
+  TimerResetsOnlyForCause: 'follower.resetTimer',
+  ElectionsSucceed: null,
+  ElectionSafety: null,
+  LeaderAppendOnly: null,
+  LogMatching: null,
+  LeaderCompleteness: null,
+  StateMachineSafety: null,
+}

@@ -1,0 +1,68 @@
+import { useMemo } from 'react'
+import { RULE_IDS, RULE_TEXT } from '../../content/algorithm/rule-text.ts'
+import { formatTraceLines } from '../../content/narration/trace/summary.ts'
+import type { RuleId } from '../../core/raft/model/rules.ts'
+import { seekToEvent } from '../../services/actions/playback.ts'
+import { RuleList } from '../../ui/cluster/algorithm/RuleList.tsx'
+import type { RuleResult } from '../../ui/cluster/algorithm/RuleRow.tsx'
+import { PaperSectionLink } from '../../ui/components/rich-text.tsx'
+import { useRun } from '../../ui/hooks/run-context.ts'
+import { useCurrentTraceProblem, useTrace, useTraceProblems } from './trace-context.ts'
+
+/** The rules of basic Raft. A trace does not say which extensions its program implements. */
+const BASIC_RULES = RULE_IDS.filter(
+  (id) => RULE_TEXT[id].isEnabled === undefined && !/^(membership|transfer)\./.test(id),
+)
+
+/** Lists the rules of Figure 2, and marks the one that the problem at the current trace event violates. */
+export function TraceAlgorithmPanel() {
+  const run = useRun()
+  const { playback } = useTrace()
+  const problem = useCurrentTraceProblem()
+  const [first] = useTraceProblems()
+  const broken = problem?.algorithmRule ?? null
+  const results = useMemo(() => {
+    const byRule = new Map<RuleId, readonly RuleResult[]>()
+    if (problem?.algorithmRule)
+      byRule.set(problem.algorithmRule, [{ outcome: 'broken', condition: problem.detail, action: '' }])
+    return byRule
+  }, [problem])
+  return (
+    <div className="algorithm">
+      <div className="algorithm-heading">
+        {problem === null ? (
+          <>
+            <h2>The rules of Raft</h2>
+            <p>A trace does not record which rules your program evaluated, so only violations are marked.</p>
+            {first !== undefined && (
+              <p className="algorithm-actions">
+                <button type="button" onClick={() => seekToEvent(run, first.events)}>
+                  Go to the first {first.severity}
+                </button>
+              </p>
+            )}
+          </>
+        ) : (
+          <>
+            <h2>
+              {problem.severity === 'problem' ? 'Problem' : 'Warning'} at{' '}
+              {formatTraceLines(playback.metadata, [problem.line])}
+            </h2>
+            <p>{problem.sentence}</p>
+            {broken === null && (
+              <p>
+                This finding does not point to a single rule below. See{' '}
+                <PaperSectionLink rule={problem.section} />.
+              </p>
+            )}
+          </>
+        )}
+      </div>
+      <RuleList
+        rules={broken === null || BASIC_RULES.includes(broken) ? BASIC_RULES : [...BASIC_RULES, broken]}
+        results={results}
+        deciding={broken}
+      />
+    </div>
+  )
+}

@@ -1,0 +1,33 @@
+import { formatRuleTitle } from '../../content/algorithm/rule-text.ts'
+import type { RuleId } from '../../core/raft/model/rules.ts'
+import { memoizePerRun, type Run } from '../../engine/client/run/run.ts'
+import { setToast, type ToastMessage, uiStore } from '../ui-state/ui-store.ts'
+
+/** Sets or removes the breakpoint that pauses playback when a rule takes effect. */
+export function toggleBreakpoint(run: Run, rule: RuleId): void {
+  announceBreakpointHits(run)
+  const { breakpoints } = run.state.getState()
+  run.state.setState({
+    breakpoints: breakpoints.includes(rule)
+      ? breakpoints.filter((other) => other !== rule)
+      : [...breakpoints, rule],
+  })
+}
+
+/** Removes all of a run's breakpoints. */
+export function clearBreakpoints(run: Run): void {
+  run.state.setState({ breakpoints: [] })
+}
+
+/** Shows a toast while playback rests at a breakpoint, because the Algorithm panel may not be on screen. */
+const announceBreakpointHits = memoizePerRun((run) => {
+  let toast: ToastMessage | null = null
+  run.state.subscribe(({ ruleStop }, before) => {
+    if (ruleStop === before.ruleStop) return
+    if (ruleStop?.isBreakpoint) {
+      const action = { label: 'Clear breakpoints', run: () => clearBreakpoints(run) }
+      toast = { text: `Paused at a breakpoint. ${formatRuleTitle(ruleStop.rule)}`, tone: 'plain', action }
+      setToast(toast)
+    } else if (uiStore.getState().toast === toast) setToast(null)
+  })
+})

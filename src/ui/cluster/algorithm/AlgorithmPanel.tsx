@@ -1,0 +1,175 @@
+import { ChevronLeft, ChevronRight } from 'lucide-react'
+import { useMemo, useState } from 'react'
+import { describeEvaluation } from '../../../content/algorithm/describe-evaluation.ts'
+import {
+  findDecidingRule,
+  formatStepTitle,
+  listStepArguments,
+} from '../../../content/algorithm/describe-step.ts'
+import { RULE_IDS, RULE_TEXT } from '../../../content/algorithm/rule-text.ts'
+import { findMostImportantFact } from '../../../content/narration/fact-highlights.ts'
+import { describeFact } from '../../../content/narration/facts/describe-fact.ts'
+import {
+  capitalize,
+  describeDuration,
+  formatEventSentenceAsText,
+  pluralForm,
+} from '../../../content/narration/sentence.ts'
+import type { RuleId } from '../../../core/raft/model/rules.ts'
+import type { ServerStep } from '../../../core/simulation/notable-events.ts'
+import type { Frame } from '../../../engine/protocol/protocol.ts'
+import { clearBreakpoints } from '../../../services/actions/breakpoints.ts'
+import { PaperSectionLink } from '../../components/rich-text.tsx'
+import { useRun, useRunState, useThrottledRunState } from '../../hooks/run-context.ts'
+import { RuleList } from './RuleList.tsx'
+import type { RuleResult } from './RuleRow.tsx'
+import { useShownEvent } from './use-shown-event.ts'
+import './algorithm.css'
+
+type ShownEvent = Frame['lastEvent']
+
+/**
+ * Lists the rules of Raft, and shows which of them the current event evaluated and with what values. It fills
+ * its parent's height, scrolls to keep the deciding rule in view, and scales with the surrounding font size.
+ * @param compact Shows only the rules that the current event evaluated, without any controls.
+ */
+export function AlgorithmPanel({ compact = false }: { compact?: boolean }) {
+  const [isPointedAt, setPointedAt] = useState(false)
+  const isHeld = !compact && isPointedAt
+  const event = useShownEvent(isHeld)
+  const ruleStop = useRunState((state) => state.ruleStop)
+  const steps = useMemo(
+    () => event?.steps?.filter(({ evaluations }) => evaluations.length > 0) ?? [],
+    [event],
+  )
+  const [picked, setPicked] = useState<ServerStep | null>(null)
+  const deciding = findDecidingRule(
+    picked !== null && steps.includes(picked) ? [picked] : steps,
+    ruleStop?.rule,
+  )
+  const step = deciding?.step
+  const results = useMemo(() => collectResults(step), [step])
+  const settings = useThrottledRunState(({ frame, scenario }) => frame?.settings ?? scenario.settings)
+  const breakpoints = useRunState((state) => state.breakpoints)
+  // A rule of an extension that has been turned off can still run, or still have a breakpoint to remove.
+  const rules = compact
+    ? [...results.keys()]
+    : RULE_IDS.filter(
+        (id) => (RULE_TEXT[id].isEnabled?.(settings) ?? true) || results.has(id) || breakpoints.includes(id),
+      )
+  return (
+    <div
+      className="algorithm"
+      data-compact={compact || undefined}
+      onPointerEnter={() => setPointedAt(true)}
+      onPointerLeave={() => setPointedAt(false)}
+    >
+      <div className="algorithm-heading">
+        <EventHeading event={event} step={step} />
+        {!compact && step !== undefined && steps.length > 1 && (
+          <StepPicker steps={steps} step={step} onPick={setPicked} />
+        )}
+      </div>
+      <RuleList
+        rules={rules}
+        results={results}
+        deciding={deciding?.evaluation.rule ?? null}
+        isAtBreakpoint={
+          ruleStop?.isBreakpoint === true &&
+          ruleStop.event === event?.event &&
+          ruleStop.rule === deciding?.evaluation.rule
+        }
+        compact={compact}
+      />
+      {!compact && <BreakpointSummary count={breakpoints.length} isHeld={isHeld} />}
+    </div>
+  )
+}
+
+/** Groups a step's evaluations by rule, in order of first evaluation. A leader evaluates some once per follower. */
+function collectResults(step: ServerStep | undefined): ReadonlyMap<RuleId, readonly RuleResult[]> {
+  const results = new Map<RuleId, RuleResult[]>()
+  for (const evaluation of step?.evaluations ?? []) {
+    const { rule, outcome } = evaluation
+    results.set(rule, [...(results.get(rule) ?? []), { outcome, ...describeEvaluation(evaluation) }])
+  }
+  return results
+}
+
+function EventHeading({ event, step }: { event: ShownEvent; step: ServerStep | undefined }) {
+  if (event === null)
+    return (
+      <>
+        <h2>The rules of Raft</h2>
+        <p>As servers handle messages and timers, the rules that they evaluate are marked here.</p>
+      </>
+    )
+  const time = `at ${describeDuration(event.at)}`
+  const failure = event.facts.find(({ kind }) => kind === 'Impossible')
+  const fact = failure ?? (step === undefined ? findMostImportantFact(event.facts) : undefined)
+  const sentence = fact && capitalize(formatEventSentenceAsText({ ...describeFact(fact), rule: null }))
+  return (
+    <>
+      <h2>{step === undefined ? 'No rule was evaluated' : formatStepTitle(step)}</h2>
+      <p className="algorithm-arguments">
+        {[time, ...(step === undefined ? [] : listStepArguments(step))].map((text) => (
+          <span key={text}>{text} </span>
+        ))}
+      </p>
+      {sentence && <p>{sentence}</p>}
+    </>
+  )
+}
+
+interface StepPickerProps {
+  readonly steps: readonly ServerStep[]
+  readonly step: ServerStep
+  readonly onPick: (step: ServerStep | null) => void
+}
+
+/** Pages through the inputs of an event that has several, such as the queue of a resumed server. */
+function StepPicker({ steps, step, onPick }: StepPickerProps) {
+  const index = steps.indexOf(step)
+  const pick = (by: number) => () => onPick(steps.at((index + by) % steps.length) ?? null)
+  return (
+    <p className="algorithm-actions">
+      <button type="button" aria-label="Previous input" onClick={pick(-1)}>
+        <ChevronLeft aria-hidden="true" />
+      </button>
+      Input {index + 1} of {steps.length} in this event
+      <button type="button" aria-label="Next input" onClick={pick(1)}>
+        <ChevronRight aria-hidden="true" />
+      </button>
+    </p>
+  )
+}
+
+function BreakpointSummary({ count, isHeld }: { count: number; isHeld: boolean }) {
+  const run = useRun()
+  const playing = useRunState((state) => state.playing)
+  return (
+    <div className="algorithm-footer algorithm-actions">
+      {count > 0 ? (
+        <>
+          <span className="algorithm-dot" data-set="" />
+          {count} {pluralForm(count, 'breakpoint')}
+          <button type="button" onClick={() => clearBreakpoints(run)}>
+            Clear all
+          </button>
+        </>
+      ) : (
+        <span>
+          Click <span className="algorithm-dot" role="img" aria-label="a rule’s circle" /> to set a
+          breakpoint.
+        </span>
+      )}
+      <span className="algorithm-footer-end">
+        {isHeld && playing ? (
+          <span title="The panel does not update while the pointer is over it.">Updates on hold</span>
+        ) : (
+          <PaperSectionLink rule="Fig. 2" />
+        )}
+      </span>
+    </div>
+  )
+}

@@ -1,0 +1,92 @@
+import { ChevronRight } from 'lucide-react'
+import { useLayoutEffect, useRef, useState } from 'react'
+import { groupRulesIntoSections } from '../../../content/algorithm/rule-text.ts'
+import type { RuleId } from '../../../core/raft/model/rules.ts'
+import { useRunState } from '../../hooks/run-context.ts'
+import { type RuleResult, RuleRow } from './RuleRow.tsx'
+import './algorithm.css'
+
+interface RuleListProps {
+  readonly rules: readonly RuleId[]
+  /** The rules that were evaluated, in order. The list scrolls to the deciding rule when this changes. */
+  readonly results: ReadonlyMap<RuleId, readonly RuleResult[]>
+  readonly deciding: RuleId | null
+  readonly isAtBreakpoint?: boolean
+  /** Lists `rules` as given, without sections or controls. */
+  readonly compact?: boolean
+}
+
+/**
+ * Lists rules in collapsible sections. The deciding rule's section comes first and is open. A collapsed section
+ * still shows the rules that were evaluated or have a breakpoint.
+ */
+export function RuleList({
+  rules,
+  results,
+  deciding,
+  isAtBreakpoint = false,
+  compact = false,
+}: RuleListProps) {
+  const breakpoints = useRunState((state) => state.breakpoints)
+  // A section that the user opens stays open. One that the user closes stays closed for the same results only.
+  const [choices, setChoices] = useState<Readonly<Record<string, true | typeof results>>>({})
+  const [expanded, setExpanded] = useState<RuleId | null>(null)
+  const scroller = useRef<HTMLDivElement>(null)
+  useLayoutEffect(() => {
+    if (scroller.current !== null && results.size > 0 && deciding !== null)
+      revealDecidingRule(scroller.current)
+  }, [results, deciding])
+  const renderRows = (ids: readonly RuleId[], onKeyboardFocus?: () => void) => (
+    <ul onFocusCapture={({ target }) => target.matches(':focus-visible') && onKeyboardFocus?.()}>
+      {ids.map((id) => (
+        <RuleRow
+          key={id}
+          id={id}
+          results={results.get(id)}
+          isDeciding={id === deciding}
+          isAtBreakpoint={isAtBreakpoint && id === deciding}
+          isExpanded={id === expanded}
+          onExpand={compact ? null : setExpanded}
+        />
+      ))}
+    </ul>
+  )
+  if (compact)
+    return (
+      <div className="algorithm-rules" ref={scroller}>
+        {renderRows(rules)}
+      </div>
+    )
+  const sections = groupRulesIntoSections(rules, deciding === null ? [] : [deciding, ...results.keys()])
+  return (
+    <div className="algorithm-rules" ref={scroller}>
+      {sections.map(({ title, rules: all }, i) => {
+        const isOpen = choices[title] === true || (i === 0 && choices[title] !== results)
+        const shown = isOpen ? all : all.filter((id) => results.has(id) || breakpoints.includes(id))
+        return (
+          <div key={title} className="algorithm-section">
+            <h3>
+              <button
+                type="button"
+                aria-expanded={isOpen}
+                onClick={() => setChoices({ ...choices, [title]: isOpen ? results : true })}
+              >
+                <ChevronRight aria-hidden="true" />
+                {title}
+              </button>
+            </h3>
+            {/* Keeping the section open stops playback from removing the focused rule. */}
+            {shown.length > 0 && renderRows(shown, () => setChoices({ ...choices, [title]: true }))}
+          </div>
+        )
+      })}
+    </div>
+  )
+}
+
+/** Scrolls as little from the top as shows the deciding rule. `scrollIntoView` would also scroll the page. */
+function revealDecidingRule(scroller: HTMLElement): void {
+  const row = scroller.querySelector<HTMLElement>('[aria-current]')
+  if (row !== null)
+    scroller.scrollTop = Math.min(row.offsetTop, row.offsetTop + row.offsetHeight - scroller.clientHeight)
+}

@@ -1,0 +1,159 @@
+import { Check, ChevronLeft, ChevronRight, Play, TriangleAlert } from 'lucide-react'
+import { memo } from 'react'
+import type { EvaluationText } from '../../../content/algorithm/describe-evaluation.ts'
+import { formatRuleTitle, RULE_TEXT } from '../../../content/algorithm/rule-text.ts'
+import type { RuleId, RuleOutcome } from '../../../core/raft/model/rules.ts'
+import { listActiveUnsafeVariants } from '../../../core/scenario/settings/unsafe-variants.ts'
+import { toggleBreakpoint } from '../../../services/actions/breakpoints.ts'
+import { seekToRuleEffect } from '../../../services/actions/playback.ts'
+import { PaperSectionLink } from '../../components/rich-text.tsx'
+import { FeatureSlot } from '../../extensions/registry.ts'
+import { useRun, useRunState, useThrottledRunState } from '../../hooks/run-context.ts'
+
+/** What came of one evaluation of a rule, as text. */
+export interface RuleResult extends EvaluationText {
+  readonly outcome: RuleOutcome
+}
+
+interface RuleRowProps {
+  readonly id: RuleId
+  /** One result for each time that the current event evaluated the rule. */
+  readonly results: readonly RuleResult[] | undefined
+  readonly isDeciding: boolean
+  readonly isAtBreakpoint: boolean
+  /** Whether the rule's links are shown. The deciding rule always shows them. */
+  readonly isExpanded: boolean
+  /** `null` for a row without controls. */
+  readonly onExpand: ((id: RuleId | null) => void) | null
+}
+
+/** The most results to list for one rule, so that a leader with many followers does not fill the panel. */
+const MAX_RESULTS = 2
+
+/** One rule with its breakpoint toggle, the values that it was evaluated with, and its links. */
+export const RuleRow = memo(function RuleRow({
+  id,
+  results = [],
+  isDeciding,
+  isAtBreakpoint,
+  isExpanded,
+  onExpand,
+}: RuleRowProps) {
+  const run = useRun()
+  const { text, citation, without } = RULE_TEXT[id]
+  const hasBreakpoint = useRunState(({ breakpoints }) => breakpoints.includes(id))
+  const brokenBy = useActiveVariantLabels(id)
+  const hasControls = onExpand !== null && !run.isRecorded
+  const showsLinks = isDeciding || isExpanded
+  // The results that had an effect matter most, so they are never the ones left out.
+  const effective = results.filter(({ outcome }) => outcome !== 'none')
+  const listed = (results.length > MAX_RESULTS && effective.length > 0 ? effective : results).slice(
+    0,
+    isExpanded ? undefined : MAX_RESULTS,
+  )
+  const jump = (direction: 1 | -1) => {
+    onExpand?.(id)
+    void seekToRuleEffect(run, id, direction)
+  }
+  return (
+    <li
+      className="algorithm-rule"
+      data-rule={id}
+      data-evaluated={results.length > 0 || undefined}
+      aria-current={isDeciding ? 'step' : undefined}
+    >
+      {hasControls && (
+        <button
+          type="button"
+          className="algorithm-breakpoint"
+          aria-label={`Breakpoint on ${formatRuleTitle(id)}`}
+          aria-pressed={hasBreakpoint}
+          title={hasBreakpoint ? 'Remove the breakpoint' : 'Pause when this rule takes effect'}
+          onClick={() => toggleBreakpoint(run, id)}
+        >
+          <span className="algorithm-dot" data-set={hasBreakpoint ? '' : undefined} />
+        </button>
+      )}
+      <div>
+        {onExpand === null ? (
+          <p className="algorithm-text">
+            {text} {isDeciding && <PaperSectionLink rule={citation} />}
+          </p>
+        ) : (
+          <button
+            type="button"
+            className="algorithm-text"
+            aria-expanded={showsLinks}
+            onClick={() => onExpand(isExpanded ? null : id)}
+          >
+            {text}
+          </button>
+        )}
+        {brokenBy !== '' && <p className="algorithm-note">Broken by your settings: {brokenBy}</p>}
+        {listed.map((result, i) => (
+          <ResultLine key={i} {...result} />
+        ))}
+        {results.length > listed.length && (
+          <p className="algorithm-more">and {results.length - listed.length} more</p>
+        )}
+        {isAtBreakpoint && <p className="algorithm-note">Paused at this breakpoint</p>}
+        {showsLinks && onExpand !== null && (
+          <p className="algorithm-actions">
+            <PaperSectionLink rule={citation} />
+            {hasControls && (
+              <>
+                <button
+                  type="button"
+                  title="Go to the previous time this rule took effect"
+                  onClick={() => jump(-1)}
+                >
+                  <ChevronLeft aria-hidden="true" /> Previous time
+                </button>
+                <button
+                  type="button"
+                  title="Go to the next time this rule takes effect"
+                  onClick={() => jump(1)}
+                >
+                  Next time <ChevronRight aria-hidden="true" />
+                </button>
+                {without !== undefined && <FeatureSlot name="ruleActions" variant={without} />}
+              </>
+            )}
+          </p>
+        )}
+      </div>
+    </li>
+  )
+})
+
+/** Returns the labels of the enabled unsafe variants that affect a rule, or an empty string. */
+function useActiveVariantLabels(id: RuleId): string {
+  const { without, alsoBrokenBy = [] } = RULE_TEXT[id]
+  return useThrottledRunState(({ frame }) => {
+    if (frame === null || (without === undefined && alsoBrokenBy.length === 0)) return ''
+    return listActiveUnsafeVariants(
+      frame.settings,
+      frame.servers.map(({ clockRate }) => clockRate),
+    )
+      .filter((variant) => variant.id === without || alsoBrokenBy.includes(variant.id))
+      .map(({ label }) => label)
+      .join(', ')
+  })
+}
+
+const OUTCOME_ICONS = {
+  none: [Check, 'Checked, with no effect:'],
+  effect: [Play, 'Took effect:'],
+  broken: [TriangleAlert, 'Broken:'],
+} as const
+
+function ResultLine({ outcome, condition, action }: RuleResult) {
+  const [Icon, label] = OUTCOME_ICONS[outcome]
+  return (
+    <p className="algorithm-result" data-outcome={outcome}>
+      <Icon role="img" aria-label={label} />
+      {condition !== '' && <span>{condition} </span>}
+      {action !== '' && <b>{action}</b>}
+    </p>
+  )
+}
