@@ -79,7 +79,7 @@ export interface UiState {
 const store = createErrorIsolatingStore<UiState>({
   mode: { display: 'normal', comparison: null },
   panel: 'algorithm',
-  panelBeforeDetails: 'events',
+  panelBeforeDetails: 'algorithm',
   stateTab: 'variables',
   dialog: null,
   focusedSetting: null,
