@@ -23,7 +23,7 @@ test('a caption describes the displayed state, not the state at the time of its 
   await page.getByRole('button', { name: 'Try it yourself' }).click()
   const now = page.getByRole('region', { name: 'Now' })
   await expect(now).toContainText('C1 knows that put x 5 is done.')
-  await now.getByRole('button', { name: 'Why?' }).click()
+  await now.getByRole('button', { name: 'Why?', exact: true }).click()
   const causes = dialogByTitle(page, 'Why this happened').getByRole('listitem')
   await causes.nth(1).click()
   await expect(now).toContainText('Entry 1 is committed.')
@@ -43,7 +43,7 @@ test('Why? traces an election to a slow disk, and moves the playhead only to vis
     page,
     await scenarioLinkAt({ ...scenarioWithServers(3, { clientRate: 0 }), seed: 1, script }, 426),
   )
-  const why = page.getByRole('button', { name: 'Why?' })
+  const why = page.getByRole('button', { name: 'Why?', exact: true })
   const list = dialogByTitle(page, 'Why this happened')
   await why.click()
   await expect(list.getByRole('listitem')).toHaveText([

@@ -2,6 +2,7 @@ import { CornerUpLeft, Pencil, X } from 'lucide-react'
 import { useEffect, useRef } from 'react'
 import { getCurrentTourPart, leaveTour } from '../../services/tour/tour.ts'
 import { EventCaption } from '../../ui/cluster/caption/EventCaption.tsx'
+import { WhyButton } from '../../ui/cluster/caption/WhyButton.tsx'
 import { timelineCamera } from '../../ui/cluster/timeline/camera.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { CommandButton } from '../../ui/components/CommandButton.tsx'
@@ -49,6 +50,7 @@ export function TourBar() {
           <EventCaption />
         )}
       </div>
+      {isAtStep && <WhyButton onlyWhileOpen />}
       <TourNavigation endAction={useTourEndAction()} />
       <span className="caption-bar-actions">
         {back !== null && (

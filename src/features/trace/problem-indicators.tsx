@@ -5,6 +5,7 @@ import { pluralForm } from '../../content/narration/sentence.ts'
 import { formatTraceLines, getTraceOutcome } from '../../content/narration/trace/summary.ts'
 import { seekToEvent } from '../../services/actions/playback.ts'
 import { EventCaption } from '../../ui/cluster/caption/EventCaption.tsx'
+import { WhyButton } from '../../ui/cluster/caption/WhyButton.tsx'
 import { openAndScrollToSidePanel } from '../../ui/cluster/panels/show-panel.ts'
 import { computeTimelineLayout, serverLaneY } from '../../ui/cluster/timeline/model/layout.ts'
 import { useTimelineMarkerPositions } from '../../ui/cluster/timeline/use-marker-positions.ts'
@@ -31,6 +32,7 @@ export function TraceProblemBar() {
   return (
     <section className="live-caption" aria-label="Now" data-violation={problem?.severity}>
       {problem === null ? <EventCaption /> : <TraceProblemCaption problem={problem} />}
+      {problem !== null && <WhyButton onlyWhileOpen />}
       {problem !== null && (
         <Button onClick={() => showInPanel('.safety-violation:not(:empty)')}>How it came about</Button>
       )}

@@ -21,16 +21,21 @@ export const getCauseListStore = memoizePerRun((run) => {
   return store
 })
 
-/**
- * Pauses and opens the list of causes, or closes the list if it is open.
- * @param event The index of the event to explain. Defaults to the one in the caption after pausing.
- */
+/** Closes the list of causes if it is open, and otherwise acts like `openCauseList`. */
 export function toggleCauseList(run: Run, event: number | null = null): void {
   const store = getCauseListStore(run)
-  if (store.getState().list !== null) return store.setState({ list: null })
+  if (store.getState().list === null) openCauseList(run, event)
+  else store.setState({ list: null })
+}
+
+/**
+ * Pauses and opens the list of causes.
+ * @param event The index of the event to explain. Defaults to the one in the caption after pausing.
+ */
+export function openCauseList(run: Run, event: number | null): void {
   pausePlayback(run)
   const { frame } = run.state.getState()
   if (frame === null) return
   const position = run.player.currentPosition(frame)
-  store.setState({ list: { event, position } })
+  getCauseListStore(run).setState({ list: { event, position } })
 }

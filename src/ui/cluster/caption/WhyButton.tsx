@@ -15,8 +15,9 @@ import './why.css'
  * The "Why?" button, which lists the causes of the event in the caption without moving the playhead. The list
  * stays open while its causes are visited. Both follow the surrounding font size. Renders nothing before the
  * first caption.
+ * @param props.onlyWhileOpen Hides the button until a command or the event list opens the list.
  */
-export function WhyButton() {
+export function WhyButton({ onlyWhileOpen = false }: { onlyWhileOpen?: boolean }) {
   const run = useRun()
   const store = getCauseListStore(run)
   const { list } = useStore(store)
@@ -30,7 +31,7 @@ export function WhyButton() {
     // The list is rendered at the end of the page, where it cannot inherit the size.
     if (trigger.current !== null) setFontSize(getComputedStyle(trigger.current).fontSize)
   }, [store, list, captioned])
-  if (captioned === null && list === null) return null
+  if (list === null && (captioned === null || onlyWhileOpen)) return null
   return (
     <Popover.Root
       open={list !== null}
@@ -45,6 +46,7 @@ export function WhyButton() {
       <Popover.Portal>
         <Popover.Positioner
           className="why-positioner"
+          anchor={() => trigger.current && atWindowEdge(trigger.current)}
           positionMethod="fixed"
           side="top"
           align="end"
@@ -52,7 +54,7 @@ export function WhyButton() {
           collisionPadding={8}
         >
           <Popover.Popup className="why-popup" style={{ fontSize }}>
-            <header>
+            <div className="why-header">
               <Popover.Title>Why this happened</Popover.Title>
               <ReturnButton />
               <Popover.Close
@@ -62,7 +64,7 @@ export function WhyButton() {
                   </Button>
                 }
               />
-            </header>
+            </div>
             {list?.event != null && <Causes key={list.event} event={list.event} />}
           </Popover.Popup>
         </Popover.Positioner>
@@ -70,6 +72,18 @@ export function WhyButton() {
     </Popover.Root>
   )
 }
+
+/**
+ * Returns an anchor at the right edge of the window, level with the top of the button's bar. A list above it
+ * covers the side panel instead of the cluster and the logs.
+ */
+const atWindowEdge = (button: HTMLElement) => ({
+  contextElement: button,
+  getBoundingClientRect() {
+    const { top, height } = (button.parentElement ?? button).getBoundingClientRect()
+    return new DOMRect(document.documentElement.clientWidth, top, 0, height)
+  },
+})
 
 /** Returns the playhead to where it was when the list opened. */
 function ReturnButton() {

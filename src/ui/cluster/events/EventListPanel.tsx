@@ -13,6 +13,7 @@ import { isSlowedByAtLeast } from '../../../engine/client/run/auto-speed.ts'
 import type { Run } from '../../../engine/client/run/run.ts'
 import { getThrottledRunStores } from '../../../engine/client/run/throttled-stores.ts'
 import type { Frame } from '../../../engine/protocol/protocol.ts'
+import { openCauseList } from '../../../services/actions/causes.ts'
 import { seekToEvent } from '../../../services/actions/playback.ts'
 import { Button } from '../../components/Button.tsx'
 import { formatMillisWithoutUnit, termColor } from '../../components/format.ts'
@@ -268,7 +269,7 @@ interface EventRowProps {
   readonly tense: EventListRow['tense']
   /** Whether this is the last row at or before the playhead. */
   readonly latest: boolean
-  /** Shows the "why?" button, which seeks to the event's cause. */
+  /** Shows the "why?" button, which lists the event's causes. */
   readonly showCauseLink: boolean
 }
 
@@ -304,8 +305,8 @@ const EventRow = memo(function EventRow(props: EventRowProps) {
         <button
           type="button"
           className="events-why"
-          title="Go to the event that led to this one"
-          onClick={() => seekToEvent(run, cause + 1)}
+          title="List the causes of this event"
+          onClick={() => openCauseList(run, event)}
         >
           why?
         </button>
