@@ -1,7 +1,9 @@
 import { unreachable } from '../../core/base/assert.ts'
 import type { Micros } from '../../core/base/ids.ts'
 import type { BreakableRule } from '../../core/raft/model/settings.ts'
+import { UNSAFE_RAFT_VARIANTS } from '../../core/scenario/settings/unsafe-variants.ts'
 import type { NetworkLinkSettings, Settings } from '../../core/simulation/settings.ts'
+import { REQUIREMENT_BY_UNSAFE_VARIANT } from './requirements.ts'
 import { describeDuration } from './sentence.ts'
 
 type Name = keyof Settings
@@ -45,19 +47,20 @@ const SETTING_NAMES: Readonly<Record<Exclude<Name, BreakableRule>, string>> = {
 const isNamed = (name: Name): name is keyof typeof SETTING_NAMES => Object.hasOwn(SETTING_NAMES, name)
 
 /**
- * Returns a setting's display name or, if it has none, its key split into words: `vote without comparing`.
- */
-const formatSettingName = (name: Name): string =>
-  isNamed(name) ? SETTING_NAMES[name] : name.replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`)
-
-/**
  * Lists settings with their values, as in `loss 5 %, heartbeat interval 50.0 ms`. An empty object gives
  * "nothing".
  */
 export function describeSettingsChange(settings: Partial<Settings>): string {
   const names = (Object.keys(settings) as Name[]).filter((name) => settings[name] !== undefined)
   if (names.length === 0) return 'nothing'
-  return names.map((name) => `${formatSettingName(name)} ${formatValue(name, settings)}`).join(', ')
+  return names.map((name) => describeSetting(name, settings)).join(', ')
+}
+
+function describeSetting(name: Name, settings: Partial<Settings>): string {
+  if (isNamed(name)) return `${SETTING_NAMES[name]} ${formatValue(name, settings)}`
+  const variant = UNSAFE_RAFT_VARIANTS.find(({ key }) => key === name)
+  const requirement = REQUIREMENT_BY_UNSAFE_VARIANT[variant?.id ?? ''] ?? name
+  return settings[name] ? `the rule “${requirement}” is broken` : `the rule “${requirement}” is enforced`
 }
 
 /** Describes a network link's own settings or, for `null`, says that it uses the cluster's settings again. */

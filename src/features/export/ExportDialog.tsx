@@ -93,7 +93,7 @@ export function ExportDialog() {
     </div>
   )
   return (
-    <DialogFrame title="Save picture or film" shape="wide" footer={actions}>
+    <DialogFrame title="Export" shape="wide" footer={actions}>
       <div className="export-layout">
         <div className="export-preview">
           {progress !== null ? (

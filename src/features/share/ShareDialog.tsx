@@ -1,4 +1,4 @@
-import { Check, ChevronDown, Copy, Download, Image, Printer, QrCode, TriangleAlert } from 'lucide-react'
+import { Check, ChevronDown, Copy, Download, Printer, QrCode, TriangleAlert } from 'lucide-react'
 import { useEffect, useId, useState } from 'react'
 import { formatNodeName, serverId } from '../../core/base/ids.ts'
 import type { SelectedServerOrMessage } from '../../core/scenario/scenario.ts'
@@ -87,9 +87,6 @@ function LinkField({ link }: { link: ShareLink | null }) {
         </Button>
         <CommandButton command="dialog.qrCode" hideShortcut>
           <QrCode aria-hidden="true" /> QR code
-        </CommandButton>
-        <CommandButton command="dialog.export" hideShortcut>
-          <Image aria-hidden="true" /> Picture
         </CommandButton>
         {run.state.getState().scenario.stops.length > 0 && (
           <Button onClick={printHandout}>

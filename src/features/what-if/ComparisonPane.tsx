@@ -1,4 +1,4 @@
-import { Network, Scale, Scissors, Terminal, Undo2, Users } from 'lucide-react'
+import { Scissors, Settings, Terminal, Undo2, Unlink, Users } from 'lucide-react'
 import { useCallback, useMemo, useRef } from 'react'
 import { useStore } from 'zustand'
 import type { ClusterStateDiff } from '../../analysis/compare/state-diff.ts'
@@ -176,11 +176,11 @@ function InterventionToolbar() {
       <CommandButton command="tool.members" small variant="quiet" label="Members">
         <Users aria-hidden="true" />
       </CommandButton>
-      <CommandButton command="dialog.settings" small variant="quiet" label="Network">
-        <Network aria-hidden="true" />
+      <CommandButton command="dialog.settings" small variant="quiet" label="Settings">
+        <Settings aria-hidden="true" />
       </CommandButton>
-      <CommandButton command="dialog.rules" small variant="quiet" label="Rules">
-        <Scale aria-hidden="true" />
+      <CommandButton command="dialog.rules" small variant="quiet" label="Break a rule…">
+        <Unlink aria-hidden="true" />
       </CommandButton>
     </span>
   )

@@ -15,11 +15,11 @@ import {
   resetStageTool,
   toPartitionGroups,
 } from '../../../../services/selection/selection.ts'
-import { isPresenting, useUiState } from '../../../../services/ui-state/ui-store.ts'
+import { isPresenting, openDialog, useUiState } from '../../../../services/ui-state/ui-store.ts'
 import { Button } from '../../../components/Button.tsx'
 import { CommandButton } from '../../../components/CommandButton.tsx'
 import { ToastErrorBoundary } from '../../../errors/boundaries.tsx'
-import { executeUiCommand, getShortcutHint } from '../../../extensions/command-table.ts'
+import { getShortcutHint } from '../../../extensions/command-table.ts'
 import { useRun, useRunState, useThrottledRunState } from '../../../hooks/run-context.ts'
 import { CommandBox } from '../../clients/CommandBox.tsx'
 import { getLatestVoterIds } from '../../selectors/members.ts'
@@ -235,12 +235,8 @@ function MembershipForm({ frame, members }: { frame: Frame; members: readonly Se
         <span className="members-why" role="status">
           {disabledReason}{' '}
           {frame.settings.membership === 'single' && draft.length > 0 && (
-            <button
-              type="button"
-              className="panel-link"
-              onClick={() => executeUiCommand(run, 'dialog.rules')}
-            >
-              Rules
+            <button type="button" className="panel-link" onClick={() => openDialog('settings', 'membership')}>
+              Settings
             </button>
           )}
         </span>
