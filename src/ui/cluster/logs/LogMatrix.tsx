@@ -126,10 +126,12 @@ function Matrix({ large, plain, comparison, maxRowsHeightPx }: Required<Props>) 
   const { width } = useElementSize(view, { width: 560 }, 'parent')
   const selected = useRunState(({ selection }) => (selection?.kind === 'server' ? selection.server : 0))
   const isShortWindow = useMediaQuery('(max-height: 760px) and (min-width: 901px)')
-  const hasInitialLogs = useRunState(({ scenario }) => scenario.initial !== null)
+  const initialLength = useRunState(({ scenario }) =>
+    Math.max(0, ...(scenario.initial ?? []).map(({ log }) => log.length)),
+  )
   const longest = Math.max(comparison?.longest ?? 0, ...servers.map((server) => server.lastIndex))
   // When presenting a scenario that starts with long logs, show only the terms.
-  const termsOnly = large && hasInitialLogs && longest >= PRESENTATION_LOG_COLUMNS
+  const termsOnly = large && initialLength > 0 && longest >= PRESENTATION_LOG_COLUMNS
   const sizes = comparison
     ? computeComparedLogMatrixSizes(width, servers.length, comparison.minFontSize)
     : plain && !large
@@ -140,6 +142,7 @@ function Matrix({ large, plain, comparison, maxRowsHeightPx }: Required<Props>) 
             terms: termsOnly,
             isShortWindow,
             maxRowsHeightPx,
+            initialLength,
           }),
           termsOnly,
         }

@@ -11,6 +11,8 @@ export interface LogMatrixSizes {
 }
 
 const NARROW_WIDTH_PX = 460
+/** The narrowest column in which a short command is legible. */
+const MIN_COLUMN_WIDTH_PX = 31
 /** The height available to all log rows together, and the limits on each row's height, in CSS pixels. */
 const ROWS = { height: 252, min: 28, max: 39 } as const
 const SHORT_SCREEN_ROWS = { height: 200, min: 24, max: 33 } as const
@@ -37,6 +39,8 @@ interface SizeOptions {
   readonly isShortWindow?: boolean
   /** The height available to all rows together. Overrides `isShortWindow`. */
   readonly maxRowsHeightPx?: number | undefined
+  /** The length of the longest log at the start of the scenario. Columns shrink if that makes it fit. */
+  readonly initialLength?: number
 }
 
 /**
@@ -45,7 +49,7 @@ interface SizeOptions {
 export function computeLogMatrixSizes(
   width: number,
   servers: number,
-  { large, terms = false, isShortWindow = false, maxRowsHeightPx }: SizeOptions,
+  { large, terms = false, isShortWindow = false, maxRowsHeightPx, initialLength = 0 }: SizeOptions,
 ): LogMatrixSizes {
   if (large) return largeSizes(width, servers, terms)
   const { height, min, max } =
@@ -56,9 +60,11 @@ export function computeLogMatrixSizes(
         : ROWS
   const rowHeight = Math.max(min, Math.min(max, Math.floor(height / servers)))
   const narrow = width < NARROW_WIDTH_PX
+  const nameWidth = narrow ? 46 : 52
+  const fittingWidth = Math.floor((width - nameWidth) / (initialLength + 1))
   return {
-    columnWidth: narrow ? 40 : 47,
-    nameWidth: narrow ? 46 : 52,
+    columnWidth: Math.min(narrow ? 40 : 47, fittingWidth < MIN_COLUMN_WIDTH_PX ? Infinity : fittingWidth),
+    nameWidth,
     rowHeight,
     cell: rowHeight - 8,
     scale: 1,
