@@ -1,5 +1,7 @@
 import { Image, Presentation } from 'lucide-react'
 import { useEffect } from 'react'
+import { useStore } from 'zustand'
+import { getChallengeStore } from '../features/course/challenges.ts'
 import { formatScenarioTitle } from '../services/persistence/names.ts'
 import { ViolationBanner } from '../ui/cluster/safety/ViolationBanner.tsx'
 import { ClusterStage } from '../ui/cluster/stage/ClusterStage.tsx'
@@ -7,7 +9,7 @@ import { Timeline } from '../ui/cluster/timeline/Timeline.tsx'
 import { CommandButton } from '../ui/components/CommandButton.tsx'
 import { PanelErrorBoundary, ToastErrorBoundary } from '../ui/errors/boundaries.tsx'
 import { FeatureSlot } from '../ui/extensions/registry.ts'
-import { useRunState } from '../ui/hooks/run-context.ts'
+import { useRun, useRunState } from '../ui/hooks/run-context.ts'
 import { useTour } from '../ui/hooks/use-tour.ts'
 import { useFocusRecovery } from '../ui/keyboard/focus.ts'
 import { listSimulationTabs } from '../ui/workspace/SidePanel.tsx'
@@ -18,6 +20,7 @@ import { CaptionBar } from './caption-bar/CaptionBar.tsx'
 import { useTourEndAction } from './caption-bar/end-actions.ts'
 import { TourBar } from './caption-bar/TourBar.tsx'
 import { ScenarioToolbar } from './ScenarioToolbar.tsx'
+import { WelcomePrompt } from './WelcomePrompt.tsx'
 import './forced-colors.css'
 
 /**
@@ -25,6 +28,8 @@ import './forced-colors.css'
  */
 export function SimulatorPage() {
   const endAction = useTourEndAction()
+  const hasTour = useTour((tour) => tour.entries.length > 0)
+  const hasChallenge = useStore(getChallengeStore(useRun()), (attempt) => attempt.challenge !== null)
   useFocusRecovery()
   useScenarioTitle()
   return (
@@ -37,9 +42,10 @@ export function SimulatorPage() {
           </PanelErrorBoundary>
         }
         stage={<Stage />}
-        caption={<Caption />}
+        caption={<Caption hasTour={hasTour} />}
         timeline={<TimelineWithCurve />}
         sideTabs={listSimulationTabs()}
+        prompt={hasTour || hasChallenge ? null : <WelcomePrompt />}
       />
       <DialogAndFileDropOverlays />
     </DisplayModeRouter>
@@ -78,8 +84,8 @@ function Stage() {
   )
 }
 
-function Caption() {
-  return useTour((tour) => tour.entries.length > 0) ? (
+function Caption({ hasTour }: { hasTour: boolean }) {
+  return hasTour ? (
     <ToastErrorBoundary>
       <TourBar />
     </ToastErrorBoundary>

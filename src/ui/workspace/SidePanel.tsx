@@ -1,3 +1,4 @@
+import type { ReactNode } from 'react'
 import type { Frame } from '../../engine/protocol/protocol.ts'
 import { type SidePanelId, selectSidePanelTab, useUiState } from '../../services/ui-state/ui-store.ts'
 import { AlgorithmPanel } from '../cluster/algorithm/AlgorithmPanel.tsx'
@@ -28,12 +29,13 @@ export const listSimulationTabs = (): SidePanelTabs => [
   { id: 'safety', label: 'Safety', Body: SafetyPanel },
 ]
 
-/** The tabbed column at the side of the workbench. Side dialogs open on top of it. */
-export const SidePanel = ({ tabs }: { tabs: SidePanelTabs }) => (
+/** The tabbed column at the side of the workbench, with `children` below. Side dialogs open on top of it. */
+export const SidePanel = ({ tabs, children }: { tabs: SidePanelTabs; children: ReactNode }) => (
   <aside className="panels side-panel" aria-label="Side panel" data-side-dialog-container>
     <PanelErrorBoundary name="The panel">
       <Panels panels={tabs} />
     </PanelErrorBoundary>
+    {children}
   </aside>
 )
 

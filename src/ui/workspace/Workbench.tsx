@@ -28,6 +28,8 @@ interface Props {
   readonly caption: ReactNode
   readonly timeline: ReactNode
   readonly sideTabs: SidePanelTabs
+  /** A dismissible prompt, shown below the side panel or, on a small screen, below the logs. */
+  readonly prompt?: ReactNode
 }
 
 const SIDE_PANE: PaneDefinition = {
@@ -64,7 +66,7 @@ const SHORT_WINDOW_QUERY = '(max-height: 879px)'
  * panel, the caption, the playback bar and the timeline. It also installs the view's keyboard shortcuts.
  */
 export function Workbench(props: Props) {
-  const { className = '', header, toolbar, stage, isStageWide, caption, timeline, sideTabs } = props
+  const { className = '', header, toolbar, stage, isStageWide, caption, timeline, sideTabs, prompt } = props
   const isSmallScreen = useIsSmallScreen()
   const isOpen = useOpenPanes()
   const hasBegun = useThrottledRunState(({ frame }) => frame !== null && frame.events > 0)
@@ -93,7 +95,7 @@ export function Workbench(props: Props) {
     </div>
   )
   const lanes = <div className="workbench-timeline">{timeline}</div>
-  const side = <SidePanel tabs={sideTabs} />
+  const side = <SidePanel tabs={sideTabs}>{!isSmallScreen && prompt}</SidePanel>
   return (
     <div className={`workbench ${className}`}>
       {header}
@@ -108,6 +110,7 @@ export function Workbench(props: Props) {
             <PanelErrorBoundary name="The log view">
               <LogMatrix maxRowsHeightPx={0} />
             </PanelErrorBoundary>
+            {prompt}
           </div>
           <StateTabs />
           {side}

@@ -1,0 +1,28 @@
+import { X } from 'lucide-react'
+import { useStore } from 'zustand'
+import { courseProgressStore, dismissWelcomePrompt } from '../services/persistence/progress.ts'
+import { navigate } from '../services/routing/navigation.ts'
+import { lessonUrlFragment } from '../services/routing/routes.ts'
+import { Button } from '../ui/components/Button.tsx'
+import './welcome-prompt.css'
+
+/** Offers the introductory lesson until the user accepts or dismisses it. */
+export function WelcomePrompt() {
+  const isWelcomed = useStore(courseProgressStore, (state) => state.isWelcomed)
+  if (isWelcomed) return null
+  const startIntroLesson = () => {
+    dismissWelcomePrompt()
+    navigate(lessonUrlFragment('raft-in-three-minutes'))
+  }
+  return (
+    <section className="welcome-prompt" aria-label="New to Raft?">
+      <b>New to Raft?</b>
+      <Button variant="primary" onClick={startIntroLesson}>
+        Show me, 3 min
+      </Button>
+      <Button variant="quiet" small label="Not now" onClick={dismissWelcomePrompt}>
+        <X aria-hidden="true" />
+      </Button>
+    </section>
+  )
+}
