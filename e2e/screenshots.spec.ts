@@ -5,6 +5,7 @@ import { partitionNetwork } from '../src/core/scenario/script-builders.ts'
 import {
   dialogByTitle,
   expectPaused,
+  HEADER_DIALOGS,
   libraryScenarioWithoutTour,
   openApp,
   openPanelTab,
@@ -62,16 +63,11 @@ for (const theme of ['light', 'dark'] as const) {
         const save = (name: string) => shot(page, `${theme} ${width} ${name}`)
         for (const [name, link, at] of STATES) {
           await go(page, link, at)
-          if (name === 'mid-flight') await openPanelTab(page, /^Server/)
-          else await openPanelTab(page, 'What happened')
+          if (name === 'mid-flight') await openPanelTab(page, 'Details')
+          else await openPanelTab(page, 'Events')
           await save(name)
         }
-        const narrow = width < 500
-        for (const [button, title] of [
-          ['Scenarios', 'Scenarios'],
-          [narrow ? 'Network' : 'Settings', 'Network and timing'],
-          [narrow ? 'Share' : 'Share link', 'Share'],
-        ] as const) {
+        for (const [button, title] of HEADER_DIALOGS) {
           await page.getByRole('button', { name: button, exact: true }).click()
           await expect(dialogByTitle(page, title)).toBeVisible()
           await save(title)

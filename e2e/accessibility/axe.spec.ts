@@ -16,7 +16,7 @@ import { expectNoAxeViolations } from '../support/axe.ts'
 import { expect, test } from '../support/test.ts'
 import { injectSafetyViolation, injectWorkerError } from '../support/worker-faults.ts'
 
-const PANELS = ['What happened', 'What comes next', /^Server/, 'Message', 'Clients', 'Safety'] as const
+const PANELS = ['Events', 'Queue', 'Details', 'Safety', 'State machines', 'Clients'] as const
 
 test.describe('no axe violations in either theme', () => {
   test('on the main screen and in presentation mode', async ({ page }) => {

@@ -1,4 +1,4 @@
-import { expectPaused, openApp, scenarioLinkAt, scenarioWithServers } from '../support/app.ts'
+import { expectPaused, openApp, openTimeline, scenarioLinkAt, scenarioWithServers } from '../support/app.ts'
 import { expect, test } from '../support/test.ts'
 
 const link = await scenarioLinkAt(scenarioWithServers(5, { clientRate: 20 }), 900)
@@ -17,6 +17,7 @@ test.use({ contextOptions: { forcedColors: 'active' } })
 test('every marker is visible in forced-colors mode', async ({ page }) => {
   await openApp(page, link)
   await expectPaused(page)
+  await openTimeline(page)
   for (const [what, selector, pseudo] of MARKS) {
     const [mark, background] = await page
       .locator(selector)

@@ -13,6 +13,7 @@ import {
   readDisplayedState,
   readLeaderId,
   readTimeMs,
+  runCommand,
   serverButton,
 } from '../support/app.ts'
 import { expect, test } from '../support/test.ts'
@@ -165,7 +166,7 @@ test('Tab reaches every area of the page, and focus is always visible', async ({
     /^S1,/,
     /^S5,/,
     /^Select/,
-    /What happened/,
+    /^Variables/,
     /^Pause|^Play/,
     /Simulated time/,
   ]
@@ -201,16 +202,18 @@ test('? lists the shortcuts, and closing the list restores focus', async ({ page
   await openWithLeader(page)
   await tabTo(page, serverButton(page, 2))
   await press(page, '?')
-  await expect(dialogByTitle(page, 'Keys').getByText('Make it start an election')).toBeVisible()
+  await expect(dialogByTitle(page, 'Keyboard shortcuts').getByText('Make a server time out')).toBeVisible()
   await press(page, 'Escape')
-  await expect(dialogByTitle(page, 'Keys')).toBeHidden()
+  await expect(dialogByTitle(page, 'Keyboard shortcuts')).toBeHidden()
   await expect(serverButton(page, 2)).toBeFocused()
 })
 
 test('single-key shortcuts stay disabled after a reload', async ({ page }) => {
   await openWithLeader(page)
   await press(page, '?')
-  const choice = dialogByTitle(page, 'Keys').getByRole('radiogroup', { name: 'Single-key shortcuts' })
+  const choice = dialogByTitle(page, 'Keyboard shortcuts').getByRole('radiogroup', {
+    name: 'Single-key shortcuts',
+  })
   await choice.getByRole('radio', { name: 'off' }).check()
   await press(page, 'Escape')
   await page.reload()
@@ -218,8 +221,8 @@ test('single-key shortcuts stay disabled after a reload', async ({ page }) => {
   await press(page, 'm', '?')
   await press(page, ' ')
   await expect(clusterStage(page).getByRole('button', { name: 'Add S6' })).toBeHidden()
-  await expect(dialogByTitle(page, 'Keys')).toBeHidden()
-  await page.getByRole('button', { name: 'Keys', exact: true }).click()
+  await expect(dialogByTitle(page, 'Keyboard shortcuts')).toBeHidden()
+  await runCommand(page, 'Show keyboard shortcuts')
   await choice.getByRole('radio', { name: 'on' }).check()
   await press(page, 'Escape', 'm')
   await expect(clusterStage(page).getByRole('button', { name: 'Add S6' })).toBeVisible()
@@ -233,14 +236,15 @@ test('tabs, logs and the playhead handle arrow keys themselves', async ({ page }
   await expect(serverButton(page, first, 'committed to 2')).toBeVisible()
   await press(page, ' ')
   await expectPaused(page)
-  await tabTo(page, page.getByRole('tab', { name: 'What happened' }))
-  for (const tab of ['What comes next', 'Ask', 'Server', 'Message', 'Clients', 'Safety']) {
+  await tabTo(page, page.getByRole('tab', { name: 'Algorithm' }))
+  for (const tab of ['Events', 'Queue', 'Details', 'Ask', 'Safety']) {
     await press(page, 'ArrowRight')
     await expect(page.getByRole('tab', { name: tab })).toHaveAttribute('aria-selected', 'true')
     await expect(page.getByRole('tab', { name: tab })).toBeFocused()
   }
   await press(page, 'Home')
-  await expect(page.getByRole('tab', { name: 'What happened' })).toHaveAttribute('aria-selected', 'true')
+  await expect(page.getByRole('tab', { name: 'Algorithm' })).toHaveAttribute('aria-selected', 'true')
+  await press(page, 'ArrowRight')
   await logGrid(page).focus()
   await press(page, 'ArrowRight', 'ArrowDown', 'Enter')
   await expect(currentEventRows(page).first()).toContainText('appended entry 1')

@@ -5,6 +5,8 @@ import {
   dialogByTitle,
   expectPaused,
   expectStable,
+  HEADER_DIALOGS,
+  jumpTo,
   libraryScenarioWithoutTour,
   logGrid,
   openApp,
@@ -57,7 +59,7 @@ for (const [width, height] of [
       await expect(serverButton(page, 2)).toHaveAttribute('aria-pressed', 'true')
       await clusterStage(page).getByRole('button', { name: 'Crash S2' }).tap()
       await expect(serverButton(page, 2, 'crashed')).toBeVisible()
-      await playbackControls(page).getByRole('button', { name: 'Undo' }).tap()
+      await jumpTo(page, 'Undo')
       await expect(serverButton(page, 2, 'crashed')).toBeHidden()
       await serverButton(page, 2).tap()
 
@@ -83,15 +85,7 @@ for (const [width, height] of [
       await expect(clusterStage(page).getByRole('textbox', { name: 'Command' })).toHaveValue('')
       await stageToolbar(page).getByRole('button', { name: 'Select', exact: true }).tap()
 
-      for (const panel of [
-        'What comes next',
-        'Ask',
-        /^Server/,
-        'Message',
-        'Clients',
-        'Safety',
-        'What happened',
-      ]) {
+      for (const panel of ['Queue', 'Ask', 'Details', 'State machines', 'Clients', 'Safety', 'Events']) {
         await openPanelTab(page, panel)
         await expectFitsWidth(page, width)
       }
@@ -99,11 +93,7 @@ for (const [width, height] of [
 
     test('dialogs fit the screen', async ({ page }) => {
       await openApp(page, link)
-      for (const [button, title] of [
-        ['Scenarios', 'Scenarios'],
-        ['Share', 'Share'],
-        ['Network', 'Network and timing'],
-      ] as const) {
+      for (const [button, title] of HEADER_DIALOGS) {
         await page.getByRole('button', { name: button, exact: true }).tap()
         const box = await dialogByTitle(page, title).boundingBox()
         expect(box?.x).toBeGreaterThanOrEqual(0)
@@ -231,13 +221,6 @@ test('server labels are drawn above messages', async ({ page }) => {
   })
   expect(above).toHaveLength(5)
   expect(above).toEqual(below)
-})
-
-test('the event list has room below nine logs on a short screen', async ({ page }) => {
-  await page.setViewportSize({ width: 1280, height: 720 })
-  await openApp(page, clusters[2]?.[1])
-  await expectPaused(page)
-  expect((await page.locator('.events-lists').boundingBox())?.height).toBeGreaterThan(50)
 })
 
 test('the “No leader possible” caption is not truncated', async ({ page }) => {

@@ -41,12 +41,12 @@ test('a counterexample for an unsafe rule can be found, stepped through and shar
 }) => {
   await openApp(page)
   await page.keyboard.press('r')
-  const rule = dialogByTitle(page, 'Rules').getByRole('radiogroup', {
-    name: 'Commit old entries by counting',
+  const rule = dialogByTitle(page, 'Break a rule').getByRole('radiogroup', {
+    name: 'Count replicas only for entries from the current term',
   })
-  await rule.getByRole('radio', { name: 'on' }).check({ force: true })
-  await expect(page.getByRole('button', { name: /^Unsafe, 1 rule broken/ })).toBeVisible()
-  await dialogByTitle(page, 'Rules').getByRole('button', { name: 'Find a violation' }).click()
+  await rule.getByRole('radio', { name: 'Broken' }).check({ force: true })
+  await expect(page.getByRole('button', { name: /^1 rule broken/ })).toBeVisible()
+  await dialogByTitle(page, 'Break a rule').getByRole('button', { name: 'Find a violation' }).click()
   await expect(searchDialog(page)).toContainText('Commit old entries by counting')
   await start(page)
   await expect(outcome(page)).toContainText('Searching with')
@@ -92,10 +92,10 @@ test('a counterexample for an unsafe rule can be found, stepped through and shar
   await expect(runEndAlert(other)).toHaveText(alertText, INNER_TEXT)
   await expect(tourBar(other).locator('.step-text')).toHaveText(last)
 
-  await page.getByRole('button', { name: 'Scenarios', exact: true }).click()
+  await page.getByRole('button', { name: /^Scenarios/ }).click()
   const savedList = page.getByRole('region', { name: 'Your earlier work' })
   await savedList.getByRole('button', { name: /^Fresh cluster/ }).click()
-  await expect(page.getByRole('button', { name: /^Unsafe, 1 rule broken/ })).toBeVisible()
+  await expect(page.getByRole('button', { name: /^1 rule broken/ })).toBeVisible()
   await expect(serverButton(page, 5)).toBeVisible()
   await expect(tourBar(page)).toBeHidden()
 })

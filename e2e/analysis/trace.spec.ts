@@ -52,7 +52,7 @@ test('the example trace shows its first violation, the offending line and the se
   page,
 }) => {
   await page.goto('/#/learn')
-  await page.getByRole('link', { name: 'Check your own Raft' }).click()
+  await page.getByRole('link', { name: 'Check your Raft' }).click()
   await expect(page.getByText('Nothing is uploaded.')).toBeVisible()
   await expectNoAxeViolations(page, 'the start page')
   await page.getByRole('button', { name: 'Try an example' }).click()
@@ -62,9 +62,8 @@ test('the example trace shows its first violation, the offending line and the se
   await expect(lines(page).locator('mark')).toHaveText('"VoteGranted":true')
   await expect(page.getByRole('button', { name: 'S3, candidate, term 2, log to 1' })).toBeVisible()
   await expectNoAxeViolations(page, 'the problem')
-  await page.getByRole('tab', { name: /^Server/ }).click()
-  await expect(page.getByRole('row', { name: 'S3 candidate 2 S3 1 1, term 1' })).toBeVisible()
-  await expectNoAxeViolations(page, 'the server panel')
+  const variables = page.getByRole('tabpanel', { name: 'Variables' })
+  await expect(variables.getByRole('row', { name: /^S3/ }).getByRole('cell')).toContainText(['2', 'S3', '1'])
 })
 
 test('a trace can be opened, pasted, or dropped onto the sandbox', async ({ page }) => {

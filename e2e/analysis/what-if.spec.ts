@@ -164,7 +164,7 @@ test('two library scenarios play side by side, and a link opens both', async ({
   await page.getByRole('button', { name: 'Pause' }).click()
   await page.keyboard.press('Home')
   await page.getByRole('button', { name: /^First difference/ }).click()
-  await page.getByRole('button', { name: 'Share link' }).click()
+  await page.getByRole('button', { name: 'Share', exact: true }).click()
   await expect(page.getByRole('status')).toContainText(['Link to both copied'])
   const link = await page.evaluate(() => navigator.clipboard.readText())
   expect(link.length).toBeLessThan(1900)

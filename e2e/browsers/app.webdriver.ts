@@ -84,7 +84,7 @@ async function open(url: string): Promise<void> {
 
 /** Opens the share dialog, which pauses, and returns its link. */
 async function shareLink(): Promise<string> {
-  await click('Share link')
+  await click('Share')
   const link = async () => `${await find('[role=dialog] [readonly]').getAttribute('value')}`
   await expect.poll(link).toContain('#w')
   const url = await link()
@@ -99,7 +99,7 @@ test('elects a leader, replicates a command, replaces a crashed leader, reloads,
   await press(']', ']', Key.ENTER)
   await expectShown('input:focus')
   await find('input:focus').sendKeys('put x 7', Key.ENTER, Key.ESCAPE)
-  await expect.poll(pageText).toMatch(/Committed\s*2/)
+  await expectShown(`${LEADER}[aria-label*="committed to 2"]`)
   const [first = ''] = await read(LEADER)
   await press(first.charAt(1), 'x')
   await expectShown(`${LEADER}:not([aria-label^="${first.slice(0, 2)}"])`)
@@ -126,7 +126,7 @@ test('opens a link after an edit and a visit to another site', async () => {
   await driver.get(link)
   await expect.poll(() => read(SERVERS)).toEqual(servers)
   // Startup survives a locked database, so check separately that the cached page has not left it locked.
-  await click('Scenarios')
+  await find('.scenario-name').click()
   await expectShown('.saved-open')
   await expect.poll(pageText).not.toContain('not responding')
 })

@@ -46,7 +46,7 @@ test.describe('when the server’s CSP forbids inline scripts and styles', () =>
       await page.goto(site.url)
       await waitForCluster(page)
       await expect(leaderButton(page)).toHaveCount(1)
-      await expect(page.locator('.app')).toHaveCSS('display', 'grid')
+      await expect(page.locator('.workbench')).toHaveCSS('display', 'grid')
       // The old-browser check and the theme script.
       expect(await page.evaluate('refusals')).toEqual(['script-src-elem', 'script-src-elem'])
     } finally {

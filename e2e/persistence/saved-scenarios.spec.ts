@@ -27,7 +27,7 @@ async function crashFirstServer(page: Page): Promise<readonly string[]> {
   await page.keyboard.press('1')
   await page.keyboard.press('x')
   await expect(serverButton(page, 1, 'crashed')).toBeVisible()
-  await page.getByRole('tab', { name: 'What happened' }).click()
+  await page.getByRole('tab', { name: 'Events' }).click()
   return readDisplayedState(page)
 }
 
@@ -85,7 +85,7 @@ test.describe('edits', () => {
 
 /** Returns the names of the saved scenarios, newest first. */
 async function readSavedNames(page: Page): Promise<readonly string[]> {
-  await page.getByRole('button', { name: 'Scenarios', exact: true }).click()
+  await page.getByRole('button', { name: /^Scenarios/ }).click()
   const savedList = dialogByTitle(page, 'Scenarios').getByRole('region', { name: 'Your earlier work' })
   await expect(savedList).toBeVisible()
   const more = savedList.getByRole('button', { name: 'Show all' })
@@ -96,7 +96,7 @@ async function readSavedNames(page: Page): Promise<readonly string[]> {
 }
 
 async function openFromLibrary(page: Page, name: string): Promise<void> {
-  await page.getByRole('button', { name: 'Scenarios', exact: true }).click()
+  await page.getByRole('button', { name: /^Scenarios/ }).click()
   await dialogByTitle(page, 'Scenarios')
     .getByRole('button', { name: new RegExp(`^${name}`) })
     .click()
@@ -104,7 +104,7 @@ async function openFromLibrary(page: Page, name: string): Promise<void> {
 }
 
 async function rename(page: Page, name: string): Promise<void> {
-  await page.getByRole('button', { name: 'Scenarios', exact: true }).click()
+  await page.getByRole('button', { name: /^Scenarios/ }).click()
   const field = dialogByTitle(page, 'Scenarios').getByRole('textbox', { name: 'Name' })
   await field.fill(name)
   await field.press('Enter')
@@ -113,7 +113,7 @@ async function rename(page: Page, name: string): Promise<void> {
 }
 
 /** Locates the open scenario's name in the header. */
-const scenarioName = (page: Page, name: string) => page.locator('.header-name', { hasText: name })
+const scenarioName = (page: Page, name: string) => page.locator('.scenario-name', { hasText: name })
 
 test.describe('a reload', () => {
   test('restores presentation mode and the position in an unedited scenario', async ({ page }) => {
@@ -297,7 +297,7 @@ test.describe('an edited scenario', () => {
     await other.keyboard.press('3')
     await other.keyboard.press('x')
     await expect(other.getByRole('status').getByText(/Another tab has changed this work too/)).toBeVisible()
-    await other.getByRole('button', { name: 'Scenarios', exact: true }).click()
+    await other.getByRole('button', { name: /^Scenarios/ }).click()
     const savedList = dialogByTitle(other, 'Scenarios').getByRole('region', { name: 'Your earlier work' })
     await savedList.getByRole('button', { name: /^Fresh cluster/ }).click()
     await expect(serverButton(other, 2, 'crashed')).toBeVisible()
@@ -336,7 +336,7 @@ test.describe('an edited scenario', () => {
       await expect(leaderButton(page)).toBeVisible()
       await page.reload()
       await waitForCluster(page)
-      await page.getByRole('button', { name: 'Scenarios', exact: true }).click()
+      await page.getByRole('button', { name: /^Scenarios/ }).click()
       const savedList = dialogByTitle(page, 'Scenarios').getByRole('region', { name: 'Your earlier work' })
       const download = page.waitForEvent('download')
       await savedList.getByRole('button', { name: 'Save to file' }).click()
@@ -428,7 +428,7 @@ async function corruptJournals(page: Page, before: string, after: string): Promi
 }
 
 async function openFile(page: Page, name: string, content: string | Buffer): Promise<void> {
-  await page.getByRole('button', { name: 'Scenarios', exact: true }).click()
+  await page.getByRole('button', { name: /^Scenarios/ }).click()
   const chooser = page.waitForEvent('filechooser')
   await dialogByTitle(page, 'Scenarios').getByRole('button', { name: 'Open file…' }).click()
   const file = { name, mimeType: 'application/json', buffer: Buffer.from(content) }
@@ -439,7 +439,7 @@ test.describe('a file', () => {
   test('restores the scenario and its position', async ({ page, newIsolatedPage }) => {
     await openApp(page)
     const state = await crashFirstServer(page)
-    await page.getByRole('button', { name: 'Scenarios', exact: true }).click()
+    await page.getByRole('button', { name: /^Scenarios/ }).click()
     const name = dialogByTitle(page, 'Scenarios').getByRole('textbox', { name: 'Name' })
     await name.fill('My crash, part 2')
     await name.press('Enter')

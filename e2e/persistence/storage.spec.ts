@@ -3,7 +3,7 @@ import {
   dialogByTitle,
   leaderButton,
   openApp,
-  playbackControls,
+  runCommand,
   serverButton,
   setSlowdown,
 } from '../support/app.ts'
@@ -64,7 +64,7 @@ test('saved work that arrives late does not replace new edits', async ({ page, c
   await page.close()
   await committed(other)
   await expect(serverButton(other, 2, 'crashed')).toBeVisible()
-  await button(other, 'Scenarios').click()
+  await other.getByRole('button', { name: /^Scenarios/ }).click()
   await other.locator('.saved-open').click()
   await expect(serverButton(other, 1, 'crashed')).toBeVisible()
 })
@@ -170,7 +170,7 @@ test('a double-click deletes one tour step', async ({ page }) => {
   const text = page.getByLabel('What the audience reads')
   for (const words of ['First', 'Second']) {
     await page.keyboard.press('Escape')
-    await playbackControls(page).getByRole('button', { name: 'Add a stop here' }).click()
+    await runCommand(page, 'Add a stop to the story here')
     await expect(text).toBeFocused()
     await text.fill(words)
   }

@@ -3,6 +3,7 @@ import {
   leaderButton,
   openApp,
   openPanelTab,
+  openTimeline,
   scenarioLinkAt,
   scenarioWithServers,
   serverButton,
@@ -38,7 +39,7 @@ for (const how of TRANSLATORS)
     const link = await scenarioLinkAt(scenarioWithServers(5, { clientRate: 20 }), 400)
     await both(async (it) => {
       await it.goto(`/${link}`)
-      await it.locator('.timeline canvas').first().waitFor()
+      await openTimeline(it)
       await serverButton(it, 1).waitFor()
     })
     const textOf = (it: Page) => it.locator('#root').textContent()

@@ -127,6 +127,7 @@ test.describe('a malformed frame', () => {
   }
 
   test('that breaks only the timeline leaves the rest of the page working', async ({ page }) => {
+    await page.setViewportSize({ width: 1440, height: 900 })
     await injectMalformedFrames(page, 100, 'frame.safety.notes = undefined')
     await openApp(page)
     await setSlowdown(page, 1)
@@ -209,8 +210,7 @@ test.describe('a chunk that fails to load', () => {
   test('leaves the rest of the page working', async ({ page }) => {
     await page.route('**/assets/ExportDialog-*.js', (route) => route.fulfill({ status: 404 }))
     await openApp(page)
-    await page.getByRole('button', { name: 'Share link' }).click()
-    await page.getByRole('dialog', { name: 'Share' }).getByRole('button', { name: 'Picture' }).click()
+    await page.getByRole('button', { name: 'Export' }).click()
     await expect(page.getByText(/could not be loaded/)).toBeVisible()
     await setSlowdown(page, 1)
     await page.getByRole('button', { name: 'Play', exact: true }).click()
@@ -266,7 +266,7 @@ test('a violation stops the run, names the property, and clears on rewind', asyn
   const safety = page.getByRole('tabpanel', { name: /Safety/ })
   await expect(safety).toContainText('4 of 5 safety properties hold')
   await expect(safety).toContainText('Election Safety is violated')
-  await expect(clusterStage(page).getByRole('button', { name: /see Safety/ })).toBeVisible()
+  await expect(page.getByRole('button', { name: /^1 violated/ })).toBeVisible()
   await page.keyboard.press('Home')
   await expect(banner).toBeHidden()
   await expect(safety).toContainText('5 of 5 safety properties hold')

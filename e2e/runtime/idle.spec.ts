@@ -3,6 +3,7 @@ import {
   clickPause,
   clickPlay,
   openApp,
+  openTimeline,
   playheadSlider,
   readTimeMs,
   scenarioLinkAt,
@@ -60,6 +61,7 @@ for (const path of ['#/learn', '#/learn/two-leaders', '#/board', '#/trace', 'emb
 
 test('a paused timeline redraws after each change, then goes idle again', async ({ page }) => {
   await openApp(page, await scenarioLinkAt(scenarioWithServers(5), 3000))
+  await openTimeline(page)
   const canvas = page.locator('.timeline canvas')
   const pixels = () => canvas.evaluate((element: HTMLCanvasElement) => element.toDataURL())
   const changes = {

@@ -11,6 +11,7 @@ import {
   leaderButton,
   logGrid,
   openApp,
+  openTimeline,
   playbackControls,
   readDisplayedState,
   readLeaderId,
@@ -80,6 +81,7 @@ test('playback can be paused, stepped in both directions, and scrubbed', async (
   await clickControl(page, 'Next event')
   await expect.poll(() => readDisplayedState(page)).toEqual(next)
 
+  await openTimeline(page)
   const box = await page.locator('.timeline-playhead').boundingBox()
   if (box === null) throw new Error('the playhead is not visible')
   const [x, y] = [box.x + box.width / 2, box.y + box.height / 2]
@@ -190,7 +192,7 @@ test('a minority leader’s log is repaired after a partition heals', async ({ p
 test('an empty command box sends the command that it suggests', async ({ page }) => {
   const leader = await openWithLeader(page)
   await sendCommand(page, leader, '')
-  await page.getByRole('tab', { name: 'What happened' }).click()
+  await page.getByRole('tab', { name: 'Events' }).click()
   await expect(currentEventRows(page).first()).toContainText(`sent put x 3 to S${leader}`)
 })
 
@@ -206,8 +208,8 @@ test('a copied link reproduces the same state in another browser profile', async
   await expect(serverButton(page, first, 'committed to 2')).toBeVisible()
   await clickPause(page)
   await serverButton(page, 2).click()
-  await page.getByRole('tab', { name: 'What happened' }).click()
-  await page.getByRole('button', { name: 'Share link' }).click()
+  await page.getByRole('tab', { name: 'Events' }).click()
+  await page.getByRole('button', { name: 'Share', exact: true }).click()
   await dialogByTitle(page, 'Share').getByRole('button', { name: 'Copy link' }).click()
   await expect(page.getByRole('status').getByText('Link copied')).toBeVisible()
   const link = await page.evaluate(() => navigator.clipboard.readText())

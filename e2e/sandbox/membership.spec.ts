@@ -26,7 +26,7 @@ async function openWithLeader(page: Page, fragment = ''): Promise<number> {
   await openApp(page, fragment)
   await setSlowdown(page, 1)
   await expect(leaderButton(page)).toHaveCount(1)
-  await expect(clusterStage(page).getByText(/^Committed/)).toContainText('1')
+  await expect(leaderButton(page)).toHaveAccessibleName(/committed to 1/)
   await clickPause(page)
   return readLeaderId(page)
 }
@@ -87,8 +87,8 @@ test('changing several members at once requires joint consensus', async ({ page 
   await box.getByRole('checkbox', { name: `S${second}` }).uncheck()
   await expect(box.getByRole('button', { name: 'Change' })).toBeDisabled()
   await expect(box.getByRole('status')).toContainText('one server at a time')
-  await box.getByRole('button', { name: 'Rules' }).click()
-  const rules = page.getByRole('dialog', { name: 'Rules' })
+  await box.getByRole('button', { name: 'Settings' }).click()
+  const rules = page.getByRole('dialog', { name: 'Settings' })
   await rules.getByRole('radio', { name: 'joint consensus' }).check({ force: true })
   await expect(box.getByRole('button', { name: 'Change' })).toBeEnabled()
   await rules.getByRole('button', { name: 'Close' }).click()
@@ -125,7 +125,7 @@ test('only the leader’s menu can transfer leadership, and it opens by keyboard
   await clickPlay(page)
   await expect(serverButton(page, successor, 'leader')).toBeVisible()
   await clickPause(page)
-  await page.getByRole('tab', { name: 'What happened' }).click()
+  await page.getByRole('tab', { name: 'Events' }).click()
   await expect(eventList(page).getByText(`told S${successor} to start an election`)).toBeVisible()
 })
 
@@ -134,7 +134,7 @@ test('a server’s disk can be wiped and slowed down', async ({ page }) => {
   const other = (id % 5) + 1
   await page.keyboard.press(`${other}`)
   await clickMenuItem(page, other, 'Restart with an empty disk')
-  await page.getByRole('tab', { name: 'What happened' }).click()
+  await page.getByRole('tab', { name: 'Events' }).click()
   await expect(eventList(page).getByText('lost everything on its disk')).toBeVisible()
   await clusterStage(page)
     .getByRole('button', { name: `More for S${other}` })

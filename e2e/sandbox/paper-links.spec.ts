@@ -31,7 +31,7 @@ test('a section reference opens its page of the paper in a new tab, without a re
   await paper.close()
 
   // In the event list, clicking the link must not also seek to the row's event.
-  await openPanelTab(page, 'What happened')
+  await openPanelTab(page, 'Events')
   const before = await currentEventRows(page).count()
   const [second] = await Promise.all([
     context.waitForEvent('page'),

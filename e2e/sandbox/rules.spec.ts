@@ -7,6 +7,7 @@ import {
   leaderButton,
   openApp,
   readShareLink,
+  runCommand,
   serverButton,
   setSlowdown,
   waitForCluster,
@@ -18,8 +19,9 @@ test('enabling PreVote takes effect and survives a reload and a link', async ({ 
   await setSlowdown(page, 1)
   await expect(leaderButton(page)).toBeVisible()
   await clickPause(page)
-  await page.getByRole('button', { name: 'Rules', exact: true }).click()
-  const preVote = dialogByTitle(page, 'Rules').getByRole('radiogroup', { name: 'PreVote' })
+  await page.getByRole('button', { name: 'Settings', exact: true }).click()
+  await page.getByRole('button', { name: 'Raft options' }).click()
+  const preVote = dialogByTitle(page, 'Settings').getByRole('radiogroup', { name: 'PreVote' })
   await expect(preVote.getByRole('radio', { name: 'off' })).toBeChecked()
   await preVote.getByRole('radio', { name: 'on' }).check({ force: true })
   await expect(currentEventRows(page)).toContainText('PreVote on')
@@ -30,14 +32,15 @@ test('enabling PreVote takes effect and survives a reload and a link', async ({ 
   await page.reload()
   for (const each of [page, other]) {
     await waitForCluster(each)
-    await each.keyboard.press('r')
-    const group = dialogByTitle(each, 'Rules').getByRole('radiogroup', { name: 'PreVote' })
+    await runCommand(each, 'PreVote')
+    const group = dialogByTitle(each, 'Settings').getByRole('radiogroup', { name: 'PreVote' })
     await expect(group.getByRole('radio', { name: 'on' })).toBeChecked()
+    await expect(group.getByRole('radio', { name: 'on' })).toBeFocused()
     await each.getByRole('button', { name: 'Close' }).click()
   }
   await page.keyboard.press('1')
   await page.keyboard.press('t')
-  await page.getByRole('tab', { name: 'What happened' }).click()
+  await page.getByRole('tab', { name: 'Events' }).click()
   await expect(currentEventRows(page)).toContainText('started a pre-vote for term 2')
   await setSlowdown(page, 1)
   await clickPlay(page)
@@ -46,19 +49,22 @@ test('enabling PreVote takes effect and survives a reload and a link', async ({ 
   await expect(serverButton(page, 1, 'term 1')).toBeVisible()
 })
 
-test('an unsafe setting is flagged in the dialog and in the header', async ({ page }) => {
+test('an unsafe setting is flagged in the dialog and in the toolbar', async ({ page }) => {
   await openApp(page)
   await clickPause(page)
   await page.getByRole('button', { name: 'Settings', exact: true }).click()
-  await page.getByRole('navigation', { name: 'Settings' }).getByRole('button', { name: 'Rules' }).click()
-  const rules = dialogByTitle(page, 'Rules')
-  await expect(rules.getByText('No setting here breaks Raft’s promises.')).toBeVisible()
+  await page
+    .getByRole('navigation', { name: 'Settings' })
+    .getByRole('button', { name: 'Raft options' })
+    .click()
+  const rules = dialogByTitle(page, 'Settings')
+  await expect(rules.getByText('No warnings')).toBeVisible()
   await rules.getByRole('radio', { name: 'local (unsafe)' }).check({ force: true })
   await expect(rules.getByText('returns values that are out of date')).toBeVisible()
   await expect(rules.getByRole('button', { name: 'One warning' })).toBeVisible()
-  const notice = page.getByRole('banner').getByRole('button', { name: 'Unsafe' })
-  await expect(notice).toHaveAccessibleName('Unsafe, 1 rule broken: Answer reads locally')
-  await rules.getByRole('button', { name: 'Reset all' }).click()
+  const notice = page.getByRole('button', { name: /rules? broken/ })
+  await expect(notice).toHaveAccessibleName('1 rule broken: Answer reads locally')
+  await rules.getByRole('button', { name: 'Reset this page' }).click()
   await expect(notice).toBeHidden()
 })
 
@@ -68,24 +74,34 @@ test('a link preserves unsafe rules, and the warning stays until they are reset'
 }) => {
   await openApp(page)
   await clickPause(page)
-  await page.getByRole('button', { name: 'Rules', exact: true }).click()
-  const section = dialogByTitle(page, 'Rules').getByRole('region', { name: 'Rules you can break' })
+  await page.getByRole('button', { name: 'Break a rule…' }).click()
+  const section = dialogByTitle(page, 'Break a rule')
+  await expect(section.getByRole('radio', { name: 'Broken', checked: true })).toHaveCount(0)
   const rule = (name: string) => section.getByRole('radiogroup', { name })
-  await rule('Commit old entries by counting').getByRole('radio', { name: 'on' }).check({ force: true })
-  await expect(currentEventRows(page)).toContainText('commit old terms on')
-  await rule('Jump between configurations').getByRole('radio', { name: 'on' }).check({ force: true })
-  await dialogByTitle(page, 'Rules').getByRole('button', { name: 'Close' }).click()
+  await rule('Count replicas only for entries from the current term')
+    .getByRole('radio', { name: 'Broken' })
+    .check({ force: true })
+  await expect(page.getByRole('region', { name: 'Now' })).toContainText(
+    '“Count replicas only for entries from the current term” is broken',
+  )
+  await rule('Keep old and new majorities overlapping')
+    .getByRole('radio', { name: 'Broken' })
+    .check({ force: true })
+  await dialogByTitle(page, 'Break a rule').getByRole('button', { name: 'Close' }).click()
   const link = await readShareLink(page)
 
   const other = await newIsolatedPage()
   await other.goto(link)
   await waitForCluster(other)
-  const notice = other.getByRole('banner').getByRole('button', { name: 'Unsafe' })
+  const notice = other.getByRole('button', { name: /rules? broken/ })
   const both = 'Commit old entries by counting, Jump between configurations'
-  await expect(notice).toHaveAccessibleName(`Unsafe, 2 rules broken: ${both}`)
+  await expect(notice).toHaveAccessibleName(`2 rules broken: ${both}`)
   await notice.click()
-  const label = dialogByTitle(other, 'Rules').getByText('Commit old entries by counting', { exact: true })
+  const label = dialogByTitle(other, 'Break a rule').getByText(
+    'Count replicas only for entries from the current term',
+    { exact: true },
+  )
   await expect(label).toBeInViewport()
-  await dialogByTitle(other, 'Rules').getByRole('button', { name: 'Reset all' }).click()
+  await dialogByTitle(other, 'Break a rule').getByRole('button', { name: 'Enforce all' }).click()
   await expect(notice).toBeHidden()
 })

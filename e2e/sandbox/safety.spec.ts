@@ -21,7 +21,7 @@ test('a stale read pauses playback and shows evidence, causes and an option to c
   page,
 }) => {
   await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour('stale-read'), 600))
-  await expect(chip(page)).toHaveAccessibleName('5 of 5 safety properties hold')
+  await expect(chip(page)).toHaveAccessibleName('Safe: 5 of 5 safety properties hold')
   await openPanelTab(page, 'Safety')
   await expect(row(page, 'Linearizability')).toContainText('holds')
   await setSlowdown(page, 5)
@@ -31,7 +31,7 @@ test('a stale read pauses playback and shows evidence, causes and an option to c
   const at = await readTimeMs(page)
   expect(at).toBeGreaterThan(690)
   await expect(runEndAlert(page)).toContainText('x can only have been 2')
-  await expect(chip(page)).toHaveAccessibleName('5 of 5 safety properties hold, 1 more violated: see Safety')
+  await expect(chip(page)).toHaveAccessibleName('1 violated: 5 of 5 safety properties hold, 1 more violated')
   await expect(row(page, 'Linearizability')).toContainText('violated')
   await expect(row(page, 'Exactly once')).toContainText('holds')
   await expect(panel(page).getByRole('button', { name: /^C1’s put x 2: sent/ })).toBeVisible()
@@ -78,7 +78,7 @@ test('losing a committed entry ends the run and highlights the entry', async ({ 
   await setSlowdown(page, 5)
   await clickPlay(page)
   await expect(runEndAlert(page)).toContainText('The run stops here.')
-  await expect(chip(page)).toHaveAccessibleName('4 of 5 safety properties hold: see Safety')
+  await expect(chip(page)).toHaveAccessibleName('1 violated: 4 of 5 safety properties hold')
   await expect(panel(page)).toContainText('Leader Completeness is violated')
   await expect(row(page, 'Leader Completeness').last()).toContainText('violated')
   const cell = logGrid(page).getByRole('gridcell', { name: /^S5, entry 2:/ })
@@ -96,7 +96,7 @@ test('losing a committed entry ends the run and highlights the entry', async ({ 
   await panel(page).getByRole('button', { name: 'Go back before it' }).click()
   await expect(runEndAlert(page)).toBeHidden()
   await expect(cell).toHaveCSS('outline-style', 'none')
-  await expect(chip(page)).toHaveAccessibleName('5 of 5 safety properties hold')
+  await expect(chip(page)).toHaveAccessibleName('Safe: 5 of 5 safety properties hold')
 })
 
 test('without sessions, a command applied twice is reported but does not pause playback', async ({
@@ -107,9 +107,9 @@ test('without sessions, a command applied twice is reported but does not pause p
   await setSlowdown(page, 5)
   await clickPlay(page)
   await expect(row(page, 'Exactly once')).toContainText('Client sessions are off')
-  await expect(chip(page)).toHaveAccessibleName('5 of 5 safety properties hold')
+  await expect(chip(page)).toHaveAccessibleName('Safe: 5 of 5 safety properties hold')
   await expect(runEndAlert(page)).toContainText('x can only have been 2')
-  await expect(chip(page)).toHaveAccessibleName('5 of 5 safety properties hold, 1 more violated: see Safety')
+  await expect(chip(page)).toHaveAccessibleName('1 violated: 5 of 5 safety properties hold, 1 more violated')
   await row(page, 'Exactly once').getByRole('button').click()
   await expect(panel(page)).toContainText('Play does not stop for it: with these settings')
   await expect(runEndAlert(page)).toBeHidden()

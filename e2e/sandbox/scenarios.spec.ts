@@ -22,7 +22,7 @@ import { expect, test } from '../support/test.ts'
 const escapeRegExp = (text: string): string => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')
 
 const openFromLibrary = async (page: Page, title: string) => {
-  await page.getByRole('button', { name: 'Scenarios', exact: true }).click()
+  await page.getByRole('button', { name: /^Scenarios/ }).click()
   await dialogByTitle(page, 'Scenarios')
     .getByRole('button', { name: new RegExp(`^${escapeRegExp(title)} `) })
     .click()
@@ -109,7 +109,7 @@ test('a scenario without a tour shows the live caption', async ({ page }) => {
 
 test('the new-cluster form sets the server count and validates the seed', async ({ page }) => {
   await openApp(page)
-  await page.getByRole('button', { name: 'Scenarios', exact: true }).click()
+  await page.getByRole('button', { name: /^Scenarios/ }).click()
   const form = dialogByTitle(page, 'Scenarios').getByRole('form', { name: 'New cluster' })
   await form.getByRole('radio', { name: '9' }).check({ force: true })
   const seed = form.getByRole('textbox', { name: /Seed/ })
@@ -126,7 +126,7 @@ test('after a long seek, the event list is scrolled to the current event', async
   await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour('figure-7'), 180))
   await openPanelTab(page, 'Clients')
   await openApp(page, await scenarioLinkAt(scenarioWithServers(5, { clientRate: 200 }), 5400))
-  await openPanelTab(page, 'What happened')
+  await openPanelTab(page, 'Events')
   const last = eventList(page).getByRole('listitem').last()
   await expect(last).toContainText(/^5.400/, { timeout: 15_000 })
   await expect(last).toBeInViewport()

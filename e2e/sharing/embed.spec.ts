@@ -146,7 +146,7 @@ test('an invalid fragment shows an error', async ({ page }) => {
 test('the Share dialog provides working embed code and a preview', async ({ page, visitHost }) => {
   await openApp(page)
   await clickPause(page)
-  await page.getByRole('button', { name: 'Share link' }).click()
+  await page.getByRole('button', { name: 'Share', exact: true }).click()
   await dialogByTitle(page, 'Share').getByText('Show it in slides or on a web page').click()
   await expect(page.frameLocator('iframe').getByRole('button', { name: 'Play' })).toBeVisible()
   const code = await dialogByTitle(page, 'Share').getByLabel('Code').inputValue()

@@ -7,7 +7,7 @@ import { expect, test } from '../support/test.ts'
 async function download(page: Page): Promise<Buffer> {
   const [file] = await Promise.all([
     page.waitForEvent('download'),
-    dialogByTitle(page, 'Save picture or film').getByRole('button', { name: 'Save' }).click(),
+    dialogByTitle(page, 'Export').getByRole('button', { name: 'Save' }).click(),
   ])
   return readFile(await file.path())
 }
@@ -37,9 +37,8 @@ test('the current view exports as self-contained images', async ({ page }) => {
   test.slow()
   // A candidate has asked for votes, and there is a partition.
   await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour('minority-leader'), 372))
-  await page.getByRole('button', { name: 'Share link' }).click()
-  await dialogByTitle(page, 'Share').getByRole('button', { name: 'Picture' }).click()
-  const exportDialog = dialogByTitle(page, 'Save picture or film')
+  await page.getByRole('button', { name: 'Export' }).click()
+  const exportDialog = dialogByTitle(page, 'Export')
   await expect(exportDialog.getByAltText('As it will be saved')).toBeVisible()
 
   const light = (await download(page)).toString()

@@ -92,7 +92,7 @@ test('opening a link preserves the user’s edits', async ({ page }) => {
   await page.keyboard.press('1')
   await page.keyboard.press('x')
   await expect(serverButton(page, 1, 'crashed')).toBeVisible()
-  await page.getByRole('tab', { name: 'What happened' }).click()
+  await page.getByRole('tab', { name: 'Events' }).click()
   const state = await readDisplayedState(page)
 
   await page.evaluate((link) => {
@@ -105,12 +105,12 @@ test('opening a link preserves the user’s edits', async ({ page }) => {
   await expect.poll(() => readDisplayedState(page)).toEqual(state)
 
   // Repeat with a library scenario, and return through the list of saved scenarios.
-  await page.getByRole('button', { name: 'Scenarios', exact: true }).click()
+  await page.getByRole('button', { name: /^Scenarios/ }).click()
   await dialogByTitle(page, 'Scenarios')
     .getByRole('button', { name: /^A split vote/ })
     .click()
   await expect(page.getByRole('button', { name: 'A split vote' })).toBeVisible()
-  await page.getByRole('button', { name: 'Scenarios', exact: true }).click()
+  await page.getByRole('button', { name: /^Scenarios/ }).click()
   const savedList = dialogByTitle(page, 'Scenarios').getByRole('region', { name: 'Your earlier work' })
   await savedList.getByRole('button', { name: /^Fresh cluster/ }).click()
   await expect(dialogByTitle(page, 'Scenarios')).toBeHidden()
@@ -149,7 +149,7 @@ test('an overlong link shows a warning and offers a file instead', async ({ page
     },
   }))
   await openApp(page, await scenarioLinkAt({ ...scenarioWithServers(3), script }, 100))
-  await page.getByRole('button', { name: 'Share link' }).click()
+  await page.getByRole('button', { name: 'Share', exact: true }).click()
   await expect(dialogByTitle(page, 'Share').getByText('This link is too long to send.')).toBeVisible()
   const download = page.waitForEvent('download')
   await dialogByTitle(page, 'Share').getByRole('button', { name: 'Save to file' }).click()
@@ -158,7 +158,7 @@ test('an overlong link shows a warning and offers a file instead', async ({ page
 
 test('the event history exports as text and as a Mermaid diagram', async ({ page }) => {
   await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour('figure-8'), 200))
-  await page.getByRole('button', { name: 'Share link' }).click()
+  await page.getByRole('button', { name: 'Share', exact: true }).click()
   await dialogByTitle(page, 'Share').getByText('Save what happened as a file').click()
   for (const [name, text] of [
     ['Text', 'S1 was elected leader of term 2'],

@@ -16,7 +16,7 @@ export const dialogByTitle = (page: Page, name: string): Locator => page.getByRo
 /** Locates the first slider for simulated time: the seek bar, or else the timeline's playhead. */
 export const playheadSlider = (page: Page): Locator =>
   page.getByRole('slider', { name: 'Simulated time' }).first()
-/** Locates the list in the "What happened" panel. */
+/** Locates the list in the Events tab. */
 export const eventList = (page: Page): Locator => page.getByRole('list', { name: 'What happened' })
 /** Locates the grid of all servers' log entries. */
 export const logGrid = (page: Page): Locator => page.getByRole('grid', { name: 'Logs' })
@@ -179,7 +179,7 @@ export async function openPanelTab(page: Page, name: string | RegExp): Promise<v
 /** Opens the Share dialog, which pauses playback, closes it again, and returns its URL. */
 export async function readShareLink(page: Page): Promise<string> {
   return test.step('read the link', async () => {
-    await page.getByRole('button', { name: 'Share link' }).click()
+    await page.getByRole('button', { name: 'Share', exact: true }).click()
     const field = dialogByTitle(page, 'Share').getByRole('textbox', { name: 'Link' })
     await expect(field).toHaveValue(/#w/)
     const link = await field.inputValue()
@@ -212,14 +212,30 @@ export const findTextSmallerThan = (page: Page, minPx: number): Promise<string[]
     return found
   }, minPx)
 
-/** The dialogs that the header opens, as [button name, dialog title] pairs. */
+/** The dialogs that the first screen has buttons for, as [button name, dialog title] pairs. */
 export const HEADER_DIALOGS = [
-  ['Scenarios', 'Scenarios'],
-  ['Rules', 'Rules'],
-  ['Settings', 'Network and timing'],
-  ['Keys', 'Keys'],
-  ['Share link', 'Share'],
+  [/^Scenarios/, 'Scenarios'],
+  ['Break a rule…', 'Break a rule'],
+  ['Settings', 'Settings'],
+  ['Export', 'Export'],
+  ['Share', 'Share'],
 ] as const
+
+/** Chooses the first result for `query` in the command palette. */
+export async function runCommand(page: Page, query: string): Promise<void> {
+  await page.keyboard.press('Control+k')
+  const palette = dialogByTitle(page, 'Command palette')
+  await palette.getByRole('combobox').fill(query)
+  await expect(palette.getByRole('option').first()).toContainText(query, { ignoreCase: true })
+  await page.keyboard.press('Enter')
+  await expect(palette).toBeHidden()
+}
+
+/** Expands the timeline, which starts collapsed in the default viewport. */
+export async function openTimeline(page: Page): Promise<void> {
+  await playbackControls(page).getByRole('button', { name: 'Timeline', expanded: false }).click()
+  await expect(page.locator('.timeline canvas').first()).toBeVisible()
+}
 
 /**
  * Checks that something does not happen, by repeating `assertion` for at least `durationMs` and ten frames.

@@ -18,7 +18,7 @@ test('lessons and scenarios can be printed as handouts', async ({ page }) => {
 
   await page.goto('/#/scenario/figure-8')
   await waitForCluster(page)
-  await page.getByRole('button', { name: 'Share link' }).click()
+  await page.getByRole('button', { name: 'Share', exact: true }).click()
   await dialogByTitle(page, 'Share').getByRole('button', { name: 'Hand-out' }).click()
   await expect(paper.getByRole('heading', { name: 'Figure 8' })).toBeVisible()
   await expect(paper.getByRole('img', { name: 'QR code' })).toBeVisible()

@@ -83,7 +83,7 @@ test('a phone joins an edited scenario at the same simulated time', async ({ pag
   await page.keyboard.press('1')
   await page.keyboard.press('x')
   await expect(serverButton(page, 1, 'crashed')).toBeVisible()
-  await page.getByRole('button', { name: 'Share link' }).click()
+  await page.getByRole('button', { name: 'Share', exact: true }).click()
   await dialogByTitle(page, 'Share').getByRole('button', { name: 'QR code' }).click()
   const phone = await newIsolatedPage(PHONE)
   await phone.goto(await readQrUrl(page))

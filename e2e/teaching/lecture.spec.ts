@@ -5,7 +5,7 @@ import {
   jumpTo,
   libraryScenarioWithoutTour,
   openApp,
-  playbackControls,
+  runCommand,
   scenarioLinkAt,
   serverButton,
   tourBar,
@@ -25,7 +25,7 @@ const readStepText = async (page: Page): Promise<string> =>
 async function writeTour(page: Page, scenario: string, ms: number, texts: readonly [string, string]) {
   await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour(scenario), ms))
   for (const text of texts) {
-    await playbackControls(page).getByRole('button', { name: 'Add a stop here' }).click()
+    await runCommand(page, 'Add a stop to the story here')
     const field = dialogByTitle(page, 'Your story').getByLabel('What the audience reads')
     await expect(field).toBeFocused()
     await field.fill(text)

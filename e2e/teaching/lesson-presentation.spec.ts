@@ -160,11 +160,11 @@ test('typing a number jumps to that step, regardless of focus and earlier experi
   await expect(tourBar(page)).not.toContainText('You are trying something')
 })
 
-test('the Rules dialog opens within the viewport', async ({ page }) => {
+test('the dialog that breaks a rule opens within the viewport', async ({ page }) => {
   await presentLesson(page, 'raft-in-three-minutes', 3)
   await page.keyboard.press('r')
-  const rules = dialogByTitle(page, 'Rules')
-  await expect(rules.getByRole('heading', { name: 'Rules', exact: true })).toBeInViewport()
+  const rules = dialogByTitle(page, 'Break a rule')
+  await expect(rules.getByRole('heading', { name: 'Break a rule', exact: true })).toBeInViewport()
   await page.keyboard.press('Escape')
   await expect(rules).toBeHidden()
 })

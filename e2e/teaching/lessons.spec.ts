@@ -32,7 +32,7 @@ test('a first-time user is offered a lesson, completes it, and is not asked agai
   await expect(stepPanel(page)).toContainText('x = 7 is in its log')
   await page.goto('/#/learn')
   await expect(page.getByRole('link', { name: /Raft in three minutes/ })).toContainText('Again')
-  await page.getByRole('link', { name: 'To the cluster' }).click()
+  await page.getByRole('link', { name: 'Explore' }).click()
   await expect(serverButton(page, 1)).toBeVisible()
   await expect(page.getByRole('button', { name: 'Show me, 3 min' })).toHaveCount(0)
 })

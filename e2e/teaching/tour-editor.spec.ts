@@ -11,6 +11,7 @@ import {
   openApp,
   playbackControls,
   readShareLink,
+  runCommand,
   scenarioLinkAt,
   serverButton,
   tourBar,
@@ -26,7 +27,7 @@ const clickControl = (page: Page, name: string) =>
 
 /** Adds a tour step and types `text` over its default text. */
 async function addStep(page: Page, text: string): Promise<void> {
-  await playbackControls(page).getByRole('button', { name: 'Add a stop here' }).click()
+  await runCommand(page, 'Add a stop to the story here')
   await expect(editor(page).getByLabel('What the audience reads')).toBeFocused()
   await page.keyboard.type(text)
   await expect(stepText(page)).toHaveText(text)

@@ -77,11 +77,11 @@ export function listPaletteItems(run: Run, lessons: readonly Lesson[]): PaletteI
     ),
     ...listSettingItems(offers('dialog.settings')),
     ...SCENARIO_LIBRARY.map(
-      ({ id, title, description }): PaletteItem => ({
+      ({ id, title, description, scenario }): PaletteItem => ({
         category: 'Scenario',
         label: title,
         detail: description,
-        keywords: [id.replaceAll('-', ' ')],
+        keywords: [scenario.name, id.replaceAll('-', ' ')],
         run: () => goTo(scenarioUrlFragment(id)),
       }),
     ),

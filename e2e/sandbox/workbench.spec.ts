@@ -1,0 +1,188 @@
+import type { Locator, Page } from '@playwright/test'
+import {
+  clusterStage,
+  dialogByTitle,
+  expectPaused,
+  libraryScenarioWithoutTour,
+  logGrid,
+  openApp,
+  openTimeline,
+  playbackControls,
+  runCommand,
+  scenarioLinkAt,
+  scenarioWithServers,
+  serverButton,
+  waitForCluster,
+} from '../support/app.ts'
+import { expectNoAxeViolations } from '../support/axe.ts'
+import { expect, test } from '../support/test.ts'
+
+const busyCluster = (servers: number) => scenarioLinkAt(scenarioWithServers(servers, { clientRate: 20 }), 700)
+const sidePanel = (page: Page) => page.getByRole('complementary', { name: 'Side panel' })
+const widthOf = async (locator: Locator) => (await locator.boundingBox())?.width ?? 0
+const allServers = (page: Page, count: number) =>
+  Array.from({ length: count }, (_, i) => serverButton(page, i + 1))
+
+for (const [servers, height] of [
+  [5, 650],
+  [7, 768],
+] as const)
+  test(`${servers} servers, their logs and their variables fit 1366×${height}`, async ({ page }) => {
+    await page.setViewportSize({ width: 1366, height })
+    await openApp(page, await busyCluster(servers))
+    const variables = page.getByRole('tabpanel', { name: 'Variables' }).getByRole('row', { name: /^S\d/ })
+    await expect(variables).toHaveCount(servers)
+    const logNames = page.getByRole('region', { name: 'Logs' }).getByRole('button', { name: /^S\d/ })
+    const parts = [...allServers(page, servers), ...(await logNames.all()), ...(await variables.all())]
+    for (const part of [...parts, playbackControls(page)]) await expect(part).toBeInViewport({ ratio: 0.99 })
+    expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBe(height)
+  })
+
+test('every entry of Figure 7 is visible on a laptop', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 })
+  await openApp(page, await scenarioLinkAt(libraryScenarioWithoutTour('figure-7'), 1))
+  const entries = logGrid(page).locator('.logs-cell')
+  await expect(entries).toHaveCount(10 + 9 + 4 + 11 + 12 + 7 + 11)
+  for (const entry of await entries.all()) await expect(entry).toBeInViewport({ ratio: 0.99 })
+})
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
+  for (const servers of [3, 5, 9])
+    test(`${servers} servers, the caption, the logs and Play fit on one screen`, async ({ page }) => {
+      await openApp(page, await busyCluster(servers))
+      const parts = [
+        ...allServers(page, servers),
+        page.getByRole('region', { name: 'Now' }),
+        page.getByRole('region', { name: 'Logs' }),
+        playbackControls(page).getByRole('button', { name: 'Play', exact: true }),
+      ]
+      for (const part of parts) await expect(part).toBeInViewport({ ratio: 0.99 })
+    })
+
+  test('the menu leads to the other pages', async ({ page }) => {
+    await openApp(page)
+    await page.getByRole('button', { name: 'Menu' }).tap()
+    await page.getByRole('link', { name: 'Log board' }).tap()
+    await expect(page).toHaveURL(/#\/board/)
+  })
+})
+
+test('every page has the same navigation, with its own section marked', async ({ page }) => {
+  for (const [fragment, section] of [
+    ['#/', 'Explore'],
+    ['#/learn', 'Learn'],
+    ['#/learn/two-leaders', 'Learn'],
+    ['#/lectures', 'Teach'],
+    ['#/board', 'Log board'],
+    ['#/trace', 'Check your Raft'],
+  ] as const) {
+    await page.goto(`/${fragment}`)
+    const navigation = page.getByRole('navigation', { name: 'Site' })
+    await expect(navigation.locator('[aria-current=page]')).toHaveText(section)
+    await expect(navigation.getByRole('link')).toHaveText([
+      'Explore',
+      'Learn',
+      'Teach',
+      'Log board',
+      'Check your Raft',
+    ])
+    await page.getByRole('button', { name: 'Search', exact: true }).click()
+    await expect(dialogByTitle(page, 'Command palette').getByRole('combobox')).toBeFocused()
+    await page.keyboard.press('Escape')
+  }
+})
+
+test('panes resize and collapse, and a reload keeps the layout', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 650 })
+  await openApp(page, await busyCluster(5))
+  await expect(page.locator('.timeline')).toHaveCount(0)
+  const before = await widthOf(clusterStage(page))
+  const handle = await page.getByRole('separator', { name: 'Resize the logs and variables' }).boundingBox()
+  if (handle === null) throw new Error('the separator is not visible')
+  await page.mouse.move(handle.x, handle.y + 100)
+  await page.mouse.down()
+  await page.mouse.move(handle.x + 120, handle.y + 100, { steps: 4 })
+  await page.mouse.up()
+  await expect.poll(() => widthOf(clusterStage(page))).toBeCloseTo(before + 120, -1)
+  await page.getByRole('button', { name: 'Show or hide the side panel' }).click()
+  await expect(sidePanel(page)).toHaveCount(0)
+  await openTimeline(page)
+  const changed = await widthOf(clusterStage(page))
+  expect(changed).toBeGreaterThan(before + 200)
+
+  await page.reload()
+  await waitForCluster(page)
+  expect(await widthOf(clusterStage(page))).toBeCloseTo(changed, -1)
+  await expect(page.locator('.timeline')).toBeVisible()
+  await expectNoAxeViolations(page, 'a collapsed side panel')
+  await page.getByRole('button', { name: 'Settings', exact: true }).click()
+  await expect(dialogByTitle(page, 'Settings').getByText('Heartbeat interval')).toBeInViewport()
+  await page.keyboard.press('Escape')
+  await expect(sidePanel(page)).toHaveCount(0)
+
+  await runCommand(page, 'Reset the layout')
+  await expect.poll(() => widthOf(clusterStage(page))).toBeCloseTo(before, -1)
+  await expect(page.locator('.timeline')).toHaveCount(0)
+  await page.getByRole('separator', { name: 'Resize the logs and variables' }).press('End')
+  await page.getByRole('button', { name: 'Show the logs and variables' }).click()
+  await expect(logGrid(page)).toBeVisible()
+})
+
+test('the timeline starts open in a tall window', async ({ page }) => {
+  await page.setViewportSize({ width: 1920, height: 1080 })
+  await openApp(page)
+  await expect(page.locator('.timeline')).toBeInViewport({ ratio: 0.99 })
+})
+
+test('changing the cluster size keeps the settings and saves the edited scenario', async ({ page }) => {
+  await openApp(page, await scenarioLinkAt(scenarioWithServers(5, { voteTwice: true }), 400))
+  await runCommand(page, 'S2: Crash')
+  await expect(serverButton(page, 2, 'crashed')).toBeVisible()
+  await page.getByRole('button', { name: '5 servers' }).click()
+  await page.getByRole('menuitem', { name: '7 servers' }).click()
+  await expect(serverButton(page, 7)).toBeVisible()
+  await expect(page.getByRole('button', { name: /^1 rule broken/ })).toBeVisible()
+  await page.getByRole('button', { name: 'Back to it' }).click()
+  await expect(serverButton(page, 2, 'crashed')).toBeVisible()
+})
+
+test.describe('the command palette', () => {
+  const palette = (page: Page) => dialogByTitle(page, 'Command palette')
+
+  test('opens scenarios, lessons and settings from any page', async ({ page }) => {
+    await page.goto('/#/lectures')
+    await expect(page.getByRole('navigation', { name: 'Site' })).toBeVisible()
+    await runCommand(page, 'Heartbeat interval')
+    await expect(
+      dialogByTitle(page, 'Settings').locator('[data-setting=heartbeatInterval] .field'),
+    ).toBeFocused()
+    await runCommand(page, 'Log repair (Figure 7)')
+    await expect(serverButton(page, 7)).toBeVisible()
+    await runCommand(page, 'Why are election timeouts random?')
+    await expect(page).toHaveURL(/#\/learn\/two-ask-at-once\/6/)
+  })
+
+  test('defines terms, and says when nothing matches', async ({ page }) => {
+    await openApp(page, await busyCluster(3))
+    await page.keyboard.press('Control+k')
+    await page.keyboard.type('matchindex')
+    await expect(palette(page).getByRole('option').first()).toContainText('known to match the leader’s')
+    await expectNoAxeViolations(page, 'results', '[role=dialog]')
+    await page.keyboard.type(' xyzzy')
+    await expect(palette(page)).toContainText('Nothing matches “matchindex xyzzy”.')
+    await page.keyboard.press('Enter')
+    await page.keyboard.press('Escape')
+    await expect(palette(page)).toBeHidden()
+    // Typing a space or a shortcut letter must not have reached the simulator.
+    await expectPaused(page)
+    await expect(page.getByRole('button', { name: /^Scenarios/ })).not.toContainText('edited')
+  })
+
+  test('offers only the actions of the current page', async ({ page }) => {
+    await page.goto('/#/learn')
+    await page.getByRole('button', { name: 'Search', exact: true }).click()
+    await expect(palette(page).locator('[data-category=Action]')).toHaveText([/light and dark/])
+    await expect(palette(page).locator('[data-category=Server]')).toHaveCount(0)
+  })
+})

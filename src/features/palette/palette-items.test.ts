@@ -1,0 +1,30 @@
+import { expect, test } from 'vitest'
+import { COURSE_LESSONS } from '../../content/lessons/course/course.ts'
+import { SETTING_DEFINITIONS } from '../../core/scenario/settings/table.ts'
+import { Run } from '../../engine/client/run/run.ts'
+import { listPaletteItems, searchPaletteItems } from './palette-items.ts'
+
+const items = listPaletteItems(new Run(), COURSE_LESSONS)
+const findLabels = (query: string) => searchPaletteItems(items, query).map(({ label }) => label)
+
+test('every item has a unique name, which finds it first', () => {
+  const names = items.map(({ category, label }) => `${category} ${label}`)
+  expect(names).toEqual([...new Set(names)])
+  for (const { label } of items) expect(findLabels(label)[0]?.toLowerCase()).toBe(label.toLowerCase())
+})
+
+test('every setting can be found by its label', () => {
+  for (const { label } of SETTING_DEFINITIONS) expect(findLabels(label), label).not.toEqual([])
+})
+
+test.for([
+  ['timeout shortest', 'Shortest election timeout'],
+  ['  PREVOTE ', 'PreVote'],
+  ['check a trace', 'Check your Raft'],
+  ['vote twice', 'Vote for at most one candidate per term'],
+] as const)('"%s" finds "%s" first', ([query, label]) => expect(findLabels(query)[0]).toBe(label))
+
+test('an empty search lists everything, and scattered letters match nothing', () => {
+  expect(findLabels(' ')).toHaveLength(items.length)
+  expect(findLabels('hrtbt')).toEqual([])
+})
