@@ -30,7 +30,7 @@ test.beforeEach(async ({ page }) => {
 })
 
 test('a selected message is dropped', async ({ page }) => {
-  await expect(clusterStage(page).getByText('RequestVote, S3 → S1')).toBeVisible()
+  await expect(clusterStage(page).getByText('S3 → S1 RequestVote')).toBeVisible()
   await clusterStage(page).getByRole('button', { name: 'Drop' }).click()
   await expect(page.getByRole('region', { name: 'What happened' })).toContainText('Dropped')
 })

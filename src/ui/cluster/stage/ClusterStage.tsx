@@ -87,7 +87,8 @@ function StageContent({ isLesson, sideBySide, safetyChip }: Required<Props>) {
     // A row of chips is 2.5 em high, including the gap.
     if (presenting)
       return hasChips ? Math.max(1, Math.ceil(chipsHeight / (2.5 * presentationMinFontSize()))) : 0
-    return Number(hasMajorityChip)
+    // A short stage flattens a large ring, which then reaches the corner where the cut links are counted.
+    return Number(hasMajorityChip || (frame.cuts.length > 0 && servers > 5 && size.height < SHORT_STAGE_PX))
   })
   const [toolbarHeight, setToolbarHeight] = useState(0)
   const isSideBySide = sideBySide !== null
@@ -150,6 +151,8 @@ function StageContent({ isLesson, sideBySide, safetyChip }: Required<Props>) {
     </section>
   )
 }
+
+const SHORT_STAGE_PX = 350
 
 /** The width of the open legend, including its margins. */
 const LEGEND_WIDTH_PX = 190

@@ -1,4 +1,4 @@
-import { type MouseEvent, type PointerEvent, useEffect, useRef, useState } from 'react'
+import { type MouseEvent, type PointerEvent, useCallback, useEffect, useRef, useState } from 'react'
 import { formatMessageTitle } from '../../../content/narration/messages.ts'
 import { formatNodeName } from '../../../core/base/ids.ts'
 import type { InFlightMessage } from '../../../core/simulation/network.ts'
@@ -46,8 +46,7 @@ export function useStagePointer(layout: StageLayout, { pausesOnMessage, canCutLi
   const run = useRun()
   const [hoveredLink, setHoveredLink] = useState<ServerPair | null>(null)
   const pressedLink = useRef<ServerPair | null>(null)
-  const pointer = useRef<Pointer | null>(null)
-  useSlowMotion(pointer, layout)
+  const aimAt = useSlowMotion(layout)
 
   const findCuttableLink = (at: Pointer): ServerPair | null => {
     const { tool, selection, frame } = run.state.getState()
@@ -83,8 +82,7 @@ export function useStagePointer(layout: StageLayout, { pausesOnMessage, canCutLi
 
   const onPointerMove = (event: PointerEvent<HTMLElement>) => {
     const at = event.pointerType === 'touch' ? null : locatePointer(event)
-    pointer.current = at
-    const flight = at && findMessageUnder(run, at, layout)
+    const flight = aimAt(at)
     const link = at !== null && flight === null ? findCuttableLink(at) : null
     if (link?.join() !== hoveredLink?.join()) setHoveredLink(link)
     event.currentTarget.style.cursor = flight === null && link === null ? '' : 'pointer'
@@ -92,34 +90,43 @@ export function useStagePointer(layout: StageLayout, { pausesOnMessage, canCutLi
   }
 
   const onPointerLeave = () => {
-    pointer.current = null
+    aimAt(null)
     setHoveredLink(null)
   }
 
   return { hoveredLink, handlers: { onPointerDown, onClick, onPointerMove, onPointerLeave } }
 }
 
-/** Slows playback while a message is under the pointer. Messages move, so it checks on every animation frame. */
-function useSlowMotion(pointer: { current: Pointer | null }, layout: StageLayout): void {
+/**
+ * Slows playback while a message is under the pointer. Returns a function that takes the pointer's new
+ * position, or `null` once it has left, and returns the message under it.
+ */
+function useSlowMotion(layout: StageLayout): (at: Pointer | null) => InFlightMessage | null {
   const run = useRun()
-  useEffect(() => {
-    let flight: InFlightMessage | null = null
-    const unsubscribe = run.player.onTick(() => {
-      const at = pointer.current
-      const isAiming = at !== null && (flight !== null || performance.now() - at.movedAt < AIMING_MS)
-      flight = isAiming ? findMessageUnder(run, at, layout) : null
+  const aim = useRef<{ at: Pointer | null; flight: InFlightMessage | null }>({ at: null, flight: null })
+  const aimAt = useCallback(
+    (at: Pointer | null) => {
+      const isAiming =
+        at !== null && (aim.current.flight !== null || performance.now() - at.movedAt < AIMING_MS)
+      const flight = isAiming ? findMessageUnder(run, at, layout) : null
+      aim.current = { at, flight }
       run.player.slowDownFor(flight)
-    })
-    const forgetPointer = () => {
-      pointer.current = null
-    }
-    addEventListener('blur', forgetPointer)
+      return flight
+    },
+    [run, layout],
+  )
+  useEffect(() => {
+    // Messages move under a resting pointer too.
+    const unsubscribe = run.player.onTick(() => void aimAt(aim.current.at))
+    const release = () => void aimAt(null)
+    addEventListener('blur', release)
     return () => {
       unsubscribe()
-      removeEventListener('blur', forgetPointer)
-      run.player.slowDownFor(null)
+      removeEventListener('blur', release)
+      release()
     }
-  }, [run, pointer, layout])
+  }, [run, aimAt])
+  return aimAt
 }
 
 /** Whether an event happened on the stage or its diagram, rather than on a server, a client or a control. */

@@ -1,5 +1,6 @@
 import { memo, type ReactNode } from 'react'
 import { findServerWithCurrentMembership } from '../../../../analysis/queries/cluster.ts'
+import { listPartitionSides } from '../../../../analysis/queries/partition.ts'
 import type { ServerId } from '../../../../core/base/ids.ts'
 import type { SelectedServerOrMessage } from '../../../../core/scenario/scenario.ts'
 import type { Frame, LeaderViewModel, ServerViewModel } from '../../../../engine/protocol/protocol.ts'
@@ -14,6 +15,7 @@ import {
   type StagePoint,
 } from '../layout/glyph-metrics.ts'
 import { getNodePosition, type StageLayout } from '../layout/stage-layout.ts'
+import { PartitionSides } from './PartitionSides.tsx'
 import { CROWN_SVG_PATH, ServerGlyph } from './ServerGlyph.tsx'
 
 interface Props {
@@ -61,6 +63,7 @@ export function ClusterDiagram({
   const source = findServerWithCurrentMembership(servers)
   const round = source?.leaderState?.change?.round ?? 0
   const down = servers.filter((server) => server.state === 'down').map((server) => server.id)
+  const sides = listPartitionSides({ servers, cuts })
   return (
     <svg className="stage-svg" width={layout.width} height={layout.height}>
       <title>The servers and the links between them</title>
@@ -69,6 +72,9 @@ export function ClusterDiagram({
         down={down.join(' ')}
         cuts={cuts.map(([from, to]) => `${from}>${to}`).join(' ')}
       />
+      {sides.length > 0 && (
+        <PartitionSides layout={layout} minFontSize={minFontSize} sides={sides} cuts={cuts} />
+      )}
       {servers.map((server, i) => {
         const position = layout.servers[i]
         if (position === undefined) return null

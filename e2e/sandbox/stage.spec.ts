@@ -1,0 +1,227 @@
+import type { Page } from '@playwright/test'
+import { millis, serverId } from '../../src/core/base/ids.ts'
+import { DEFAULT_SCENARIO, type Scenario } from '../../src/core/scenario/scenario.ts'
+import {
+  clickPlay,
+  clusterStage,
+  expectPaused,
+  findTextSmallerThan,
+  openApp,
+  playbackControls,
+  playheadSlider,
+  readTimeMs,
+  scenarioLinkAt,
+  scenarioWithServers,
+  serverButton,
+  stageToolbar,
+} from '../support/app.ts'
+import { expectNoAxeViolations } from '../support/axe.ts'
+import { expect, test } from '../support/test.ts'
+
+test.use({ viewport: { width: 1366, height: 650 } })
+
+const toolbar = (page: Page, name: string) => clusterStage(page).getByRole('toolbar', { name })
+const cutLinks = (page: Page) => clusterStage(page).locator('.link.cut')
+
+async function serverCenter(page: Page, id: number) {
+  const box = await serverButton(page, id).locator('.server-disc').boundingBox()
+  if (box === null) throw new Error(`S${id} is not visible`)
+  return { x: box.x + box.width / 2, y: box.y + box.height / 2 }
+}
+
+/** Returns the page coordinates of the point that is `fraction` of the way along a link. */
+async function pointOnLink(page: Page, from: number, to: number, fraction = 0.5): Promise<[number, number]> {
+  const [a, b] = [await serverCenter(page, from), await serverCenter(page, to)]
+  return [a.x + (b.x - a.x) * fraction, a.y + (b.y - a.y) * fraction]
+}
+
+/** Five servers, paused before any message is sent. */
+const quiet = await scenarioLinkAt(DEFAULT_SCENARIO, 50)
+
+test.describe('links', () => {
+  test('six clicks leave five servers connected only through a hub', async ({ page }) => {
+    await openApp(page, quiet)
+    const clicks = [
+      [2, 3],
+      [2, 4],
+      [2, 5],
+      [3, 4],
+      [3, 5],
+      [4, 5],
+    ] as const
+    for (const [i, [from, to]] of clicks.entries()) {
+      await page.mouse.click(...(await pointOnLink(page, from, to)))
+      await expect(toolbar(page, `Link between S${from} and S${to}`)).toBeVisible()
+      await expect(cutLinks(page)).toHaveCount(i + 1)
+    }
+    // The hub still joins all servers, so there are no sides to label.
+    await expect(clusterStage(page).getByText(/Majority|Minority/)).toHaveCount(0)
+  })
+
+  test('a link is cut, made one-way, restored and undone', async ({ page }) => {
+    await openApp(page, quiet)
+    const point = await pointOnLink(page, 3, 4)
+    await page.mouse.move(...point)
+    await expect(clusterStage(page)).toHaveAttribute('title', 'Cut the link between S3 and S4')
+    await page.mouse.click(...point)
+    const actions = toolbar(page, 'Link between S3 and S4')
+    await expect(actions.getByRole('button', { pressed: true })).toHaveText('Cut both')
+    await expectNoAxeViolations(page, 'a selected link', '.stage')
+    await actions.getByRole('button', { name: 'Cut S4→S3' }).click()
+    await expect(actions.getByRole('button', { pressed: true })).toHaveText('Cut S4→S3')
+    await page.mouse.click(...point)
+    await expect(actions.getByRole('button', { name: 'Restore' })).toBeDisabled()
+    for (const state of [['Cut S4→S3'], ['Cut both'], []]) {
+      await page.keyboard.press('Control+z')
+      await expect(actions.getByRole('button', { pressed: true })).toHaveText(state)
+    }
+    await page.keyboard.press('Escape')
+    await expect(stageToolbar(page)).toBeVisible()
+  })
+
+  test('a click near a crossing cuts the nearer link', async ({ page }) => {
+    await openApp(page, quiet)
+    // S1–S3 crosses S2–S5 a little more than a third of the way along.
+    const [s1, s2, s3] = [
+      await serverCenter(page, 1),
+      await serverCenter(page, 2),
+      await serverCenter(page, 3),
+    ]
+    await page.mouse.click(...(await pointOnLink(page, 1, 3, (s2.y + 5 - s1.y) / (s3.y - s1.y))))
+    await expect(toolbar(page, 'Link between S1 and S3')).toBeVisible()
+  })
+
+  test('a click on the background deselects and cuts nothing', async ({ page }) => {
+    await openApp(page, quiet)
+    await serverButton(page, 2).click()
+    const [[x], [, y]] = [await pointOnLink(page, 3, 4), await pointOnLink(page, 2, 4)]
+    await page.mouse.click(x, y - 15)
+    await expect(serverButton(page, 2)).toHaveAttribute('aria-pressed', 'false')
+    await expect(playbackControls(page).getByRole('button', { name: 'Undo' })).toBeDisabled()
+  })
+
+  test('the keyboard cuts a link from a server’s menu', async ({ page }) => {
+    await openApp(page, quiet)
+    await page.keyboard.press('1')
+    await toolbar(page, 'S1').getByRole('button', { name: 'More' }).press('Enter')
+    await page.getByRole('menuitem', { name: 'Cut or restore links' }).press('ArrowRight')
+    for (const name of ['S1 → S2', 'S2 → S1'])
+      await page.getByRole('menuitemcheckbox', { name }).press('Enter')
+    await expect(cutLinks(page)).toHaveCount(1)
+  })
+})
+
+test.describe('messages', () => {
+  /** S1's RequestVote to S2 leaves at 10 ms and is halfway at 20 ms. */
+  const election: Scenario = {
+    ...scenarioWithServers(3, { latencyMin: millis(20), latencyMax: millis(20) }),
+    script: [{ at: millis(10), skip: 0, act: { kind: 'TimeOut', server: serverId(1) } }],
+  }
+
+  /** Returns a point on the message halfway from S1 to S2, which flies to the right of the link. */
+  async function pointOnMessage(page: Page): Promise<[number, number]> {
+    const [x, y] = await pointOnLink(page, 1, 2)
+    return [x - 10, y + 6]
+  }
+
+  test('a click pauses and offers the four actions once', async ({ page }) => {
+    await openApp(page, await scenarioLinkAt(election, 20, { slowdown: 10_000 }))
+    await clickPlay(page)
+    await page.mouse.click(...(await pointOnMessage(page)))
+    await expectPaused(page)
+    await expect(toolbar(page, 'Message')).toContainText('S1 → S2 RequestVote')
+    for (const name of ['Drop', 'Hold', 'Duplicate', 'Deliver'])
+      await expect(page.getByRole('button', { name, exact: true })).toHaveCount(1)
+    await expectNoAxeViolations(page, 'a selected message', '.stage')
+    await toolbar(page, 'Message').getByRole('button', { name: 'Deliver' }).click()
+    await expect(serverButton(page, 2, 'voted for S1')).toBeVisible()
+    await expect(stageToolbar(page)).toBeVisible()
+  })
+
+  test('pointing slows time until the pointer leaves', async ({ page }) => {
+    await openApp(page, await scenarioLinkAt(election, 20, { slowdown: 1 }))
+    const [x, y] = await pointOnMessage(page)
+    await page.mouse.move(x, y)
+    // Everything happens within a few animation frames, so that the result does not depend on the machine's speed.
+    await clusterStage(page).evaluate(
+      async (stage, [clientX, clientY]) => {
+        const togglePlayback = () => dispatchEvent(new KeyboardEvent('keydown', { key: ' ' }))
+        stage.dispatchEvent(new PointerEvent('pointermove', { bubbles: true, clientX, clientY }))
+        togglePlayback()
+        for (let frame = 0; frame < 4; frame++) await new Promise(requestAnimationFrame)
+        togglePlayback()
+      },
+      [x, y] as const,
+    )
+    // In real time, a single frame would have passed 16 ms.
+    await expect.poll(() => readTimeMs(page)).toBeGreaterThan(20)
+    expect(await readTimeMs(page)).toBeLessThan(22)
+    await clickPlay(page)
+    await expect.poll(() => readTimeMs(page)).toBeGreaterThan(1000)
+  })
+})
+
+test('partition sides are labeled, also in present mode', async ({ page }) => {
+  const act = { kind: 'Partition', groups: [[serverId(1), serverId(2)]] } as const
+  await openApp(
+    page,
+    await scenarioLinkAt({ ...DEFAULT_SCENARIO, script: [{ at: millis(10), skip: 0, act }] }, 50),
+  )
+  const sides = clusterStage(page).getByRole('img', { name: /ority/ })
+  await expect(sides).toHaveText(['Minority: 2 of 5', 'Majority: 3 of 5'])
+  await serverButton(page, 3).click()
+  await toolbar(page, 'S3').getByRole('button', { name: 'Crash' }).click()
+  await expect(sides.last()).toHaveAccessibleName('S3, S4, S5. Minority: 2 of 5')
+  await expectNoAxeViolations(page, 'partition sides', '.stage')
+  await page.setViewportSize({ width: 1280, height: 720 })
+  await page.keyboard.press('p')
+  await expect(sides).toHaveText(['Minority', 'Minority'])
+  await expect.poll(() => findTextSmallerThan(page, 19.9)).toEqual([])
+})
+
+test('the seek bar and the Speed menu control playback', async ({ page }) => {
+  await openApp(page, quiet)
+  const width = (await playheadSlider(page).boundingBox())?.width ?? 0
+  await playheadSlider(page).click({ position: { x: 0.8 * width, y: 15 } })
+  await expect.poll(() => readTimeMs(page)).toBeCloseTo(240, -1)
+  await playbackControls(page).getByRole('button', { name: 'Speed Auto' }).click()
+  await expect(page.getByRole('menuitemradio', { checked: true })).toContainText('Auto')
+  await expectNoAxeViolations(page, 'the Speed menu', '[role=menu]')
+  await page.getByRole('menuitemradio', { name: '1/50×' }).click()
+  await expect(playbackControls(page).getByRole('button', { name: 'Speed 1/50×' })).toBeVisible()
+})
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
+
+  test('labeled server actions replace the tools without moving the servers', async ({ page }) => {
+    await openApp(page, quiet)
+    expect((await playbackControls(page).boundingBox())?.height).toBeLessThanOrEqual(52)
+    const [tools, s4] = [await stageToolbar(page).boundingBox(), await serverCenter(page, 4)]
+    expect(tools?.height).toBeLessThan(50)
+    await serverButton(page, 2).tap()
+    await expect(toolbar(page, 'S2').getByRole('button')).toHaveText([
+      'Crash',
+      'Pause',
+      'Time out',
+      'Isolate',
+      'Command',
+      'More',
+      '',
+    ])
+    await expect(page.getByRole('button', { name: 'Crash' })).toHaveCount(1)
+    expect(await toolbar(page, 'S2').boundingBox()).toEqual(tools)
+    expect(await serverCenter(page, 4)).toEqual(s4)
+  })
+
+  test('a tap on a link deselects a server first, and then cuts', async ({ page }) => {
+    await openApp(page, quiet)
+    const point = await pointOnLink(page, 3, 4)
+    await serverButton(page, 2).tap()
+    await page.touchscreen.tap(...point)
+    await expect(stageToolbar(page)).toBeVisible()
+    await page.touchscreen.tap(...point)
+    await expect(cutLinks(page)).toHaveCount(1)
+    expect((await toolbar(page, 'Link').boundingBox())?.height).toBeLessThan(50)
+  })
+})
