@@ -3,6 +3,7 @@ import {
   dialogByTitle,
   expectPaused,
   findTextSmallerThan,
+  logGrid,
   openApp,
   scenarioLinkAt,
   scenarioWithServers,
@@ -50,6 +51,17 @@ for (const servers of [3, 5, 9])
         await page.keyboard.press('Escape')
         await expect(page.getByRole('dialog')).toBeHidden()
       }
+      for (const [key, name] of Object.entries({
+        a: 'Algorithm',
+        d: 'Variables',
+        k: 'State machines',
+        y: 'Why?',
+      })) {
+        await page.keyboard.press(key)
+        await expectServersBeside(page, page.getByRole('tabpanel', { name }), servers)
+      }
+      await page.keyboard.press('Escape')
+      await expect(logGrid(page)).toBeVisible()
     }
   })
 

@@ -19,7 +19,11 @@ export function FindViolationButton() {
 export function RuleCounterexampleButton({ variant }: { variant: string }) {
   const run = useRun()
   return (
-    <button type="button" onClick={() => openRuleCounterexampleDialog(run, variant)}>
+    <button
+      type="button"
+      className="rule-counterexample"
+      onClick={() => openRuleCounterexampleDialog(run, variant)}
+    >
       What breaks without this rule?
     </button>
   )

@@ -1,12 +1,19 @@
 import { ChevronLeft, ChevronRight, ExternalLink, Pause, Play } from 'lucide-react'
-import type { ReactNode } from 'react'
-import { EventCaption } from '../../ui/cluster/caption/EventCaption.tsx'
+import { type ReactNode, useLayoutEffect } from 'react'
 import { LogMatrix } from '../../ui/cluster/logs/LogMatrix.tsx'
 import { ClusterStage } from '../../ui/cluster/stage/ClusterStage.tsx'
 import { CommandButton } from '../../ui/components/CommandButton.tsx'
+import { ToastRegion } from '../../ui/components/ToastRegion.tsx'
+import {
+  DebuggerButton,
+  DebuggerCaption,
+  DebuggerPane,
+  useDebuggerTab,
+} from '../../ui/debugger/DebuggerPane.tsx'
+import { setDebuggerTab } from '../../ui/debugger/debugger-state.ts'
 import { PanelErrorBoundary } from '../../ui/errors/boundaries.tsx'
 import { FeatureSlot, isFeatureSlotFilled } from '../../ui/extensions/registry.ts'
-import { useRunState } from '../../ui/hooks/run-context.ts'
+import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
 import { useIsAtTourStep, useTour } from '../../ui/hooks/use-tour.ts'
 import { TourNavigation } from '../../ui/tour/TourNavigation.tsx'
 import { TourStepContent } from '../../ui/tour/TourStepContent.tsx'
@@ -21,10 +28,14 @@ interface Props {
 }
 
 /**
- * The compact player in the embed iframe: the stage and a caption, with optional logs and playback controls.
+ * The compact player in the embed iframe: the stage and a caption, with optional logs, debugger pane and
+ * playback controls.
  */
 export function EmbeddedPlayer({ content, options, fullAppUrl }: Props) {
   const hasTour = useTour((tour) => tour.entries.length > 0)
+  const run = useRun()
+  const hasDebugger = useDebuggerTab() !== null
+  useLayoutEffect(() => setDebuggerTab(run, options.panel), [run, options.panel])
   if (content.comparison !== null && isFeatureSlotFilled('comparisonView'))
     return (
       <div className="embed-comparison">
@@ -32,13 +43,14 @@ export function EmbeddedPlayer({ content, options, fullAppUrl }: Props) {
       </div>
     )
   return (
-    <main className={options.hasLogs ? 'embed with-logs' : 'embed'}>
+    <main className={hasDebugger ? 'embed with-debugger' : options.hasLogs ? 'embed with-logs' : 'embed'}>
       <div className="embed-stage">
         <PanelErrorBoundary name="The cluster">
           <ClusterStage isLesson />
         </PanelErrorBoundary>
       </div>
-      {options.hasLogs && (
+      <DebuggerPane hasControls={options.hasControls} />
+      {options.hasLogs && !hasDebugger && (
         <div className="embed-logs">
           <PanelErrorBoundary name="The log view">
             <LogMatrix plain />
@@ -46,9 +58,11 @@ export function EmbeddedPlayer({ content, options, fullAppUrl }: Props) {
         </div>
       )}
       <EmbedCaption />
+      <ToastRegion />
       {options.hasControls && (
         <footer className="embed-footer">
           {hasTour ? <TourNavigation endAction={null} /> : <PlaybackButtons />}
+          <DebuggerButton />
           <a
             className="button quiet icon"
             href={fullAppUrl}
@@ -70,7 +84,7 @@ function EmbedCaption(): ReactNode {
   const isLoading = useRunState(({ frame }) => frame === null)
   return (
     <section className="embed-caption" aria-label="Now" aria-live={isAtStep ? 'polite' : 'off'}>
-      {isAtStep ? <TourStepContent /> : !isLoading && <EventCaption />}
+      {isAtStep ? <TourStepContent /> : !isLoading && <DebuggerCaption />}
     </section>
   )
 }

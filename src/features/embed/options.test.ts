@@ -7,6 +7,7 @@ describe('parseEmbedOptions', () => {
       theme: null,
       hasControls: true,
       hasLogs: true,
+      panel: null,
       autoplay: false,
       from: null,
       to: null,
@@ -17,11 +18,12 @@ describe('parseEmbedOptions', () => {
 
   test('reads every option', () => {
     const query =
-      '?theme=dark&controls=no&logs=no&autoplay=yes&from=100&to=250.5&host=https://example.org&slide=yes'
+      '?theme=dark&controls=no&logs=no&panel=state-machines&autoplay=yes&from=100&to=250.5&host=https://example.org&slide=yes'
     expect(parseEmbedOptions(query)).toEqual({
       theme: 'dark',
       hasControls: false,
       hasLogs: false,
+      panel: 'state-machines',
       autoplay: true,
       from: 100,
       to: 250.5,

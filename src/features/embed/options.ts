@@ -1,9 +1,13 @@
+import { PERSISTENT_DEBUGGER_TABS } from '../../ui/debugger/debugger-state.ts'
+
 /** Appearance and behavior of an embedded player, set in the query string of its iframe. */
 export interface EmbedOptions {
   /** The color theme, or `null` to follow the system's. */
   readonly theme: 'light' | 'dark' | null
   readonly hasControls: boolean
   readonly hasLogs: boolean
+  /** The tab of the debugger pane that is open at the start, or `null` to start with the pane closed. */
+  readonly panel: (typeof PERSISTENT_DEBUGGER_TABS)[number] | null
   /** Whether playback starts when the iframe first becomes visible. */
   readonly autoplay: boolean
   /** Start and end of playback in simulated milliseconds. `null` means no limit. */
@@ -26,6 +30,7 @@ export function parseEmbedOptions(query: string): EmbedOptions {
     theme: theme === 'light' || theme === 'dark' ? theme : null,
     hasControls: params.get('controls') !== 'no',
     hasLogs: params.get('logs') !== 'no',
+    panel: PERSISTENT_DEBUGGER_TABS.find((tab) => tab === params.get('panel')) ?? null,
     autoplay: params.get('autoplay') === 'yes',
     from,
     to: to !== null && to > (from ?? 0) ? to : null,

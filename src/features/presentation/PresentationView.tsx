@@ -9,12 +9,12 @@ import {
   type Tour,
 } from '../../services/tour/tour.ts'
 import { isScreenBlank, showToast, useUiState } from '../../services/ui-state/ui-store.ts'
-import { EventCaption } from '../../ui/cluster/caption/EventCaption.tsx'
 import { TermSeekBar } from '../../ui/cluster/playback/TermSeekBar.tsx'
 import { ViolationBanner } from '../../ui/cluster/safety/ViolationBanner.tsx'
 import { Timeline } from '../../ui/cluster/timeline/Timeline.tsx'
 import { Button } from '../../ui/components/Button.tsx'
 import { ToastRegion } from '../../ui/components/ToastRegion.tsx'
+import { DebuggerCaption } from '../../ui/debugger/DebuggerPane.tsx'
 import { PanelErrorBoundary, ToastErrorBoundary } from '../../ui/errors/boundaries.tsx'
 import { FeatureSlot } from '../../ui/extensions/registry.ts'
 import { useRun, useRunState } from '../../ui/hooks/run-context.ts'
@@ -105,7 +105,7 @@ function PresentationCaption({ endAction }: { endAction: TourEndAction | null })
         ) : isAtStep ? (
           <StepCaption />
         ) : (
-          <EventCaption />
+          <DebuggerCaption />
         )}
       </div>
       {hasEnded && !isAtStep && (
@@ -142,7 +142,7 @@ function DetourCaption() {
   return (
     <>
       <p className="presentation-exploring">You are trying something</p>
-      <EventCaption />
+      <DebuggerCaption />
       <CaptionButton onClick={() => void returnToTourStep(run)}>Back to the story</CaptionButton>
     </>
   )

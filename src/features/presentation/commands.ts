@@ -16,6 +16,7 @@ import {
   returnToTourStep,
 } from '../../services/tour/tour.ts'
 import { showToast, togglePresenting } from '../../services/ui-state/ui-store.ts'
+import { DEBUGGER_BINDINGS } from '../../ui/debugger/DebuggerPane.tsx'
 import { useRun } from '../../ui/hooks/run-context.ts'
 import { useKeyboardCommands } from '../../ui/keyboard/use-keyboard-commands.ts'
 
@@ -83,6 +84,7 @@ export function usePresentationCommands(): string {
   useKeyboardCommands({
     bindings: [
       ...createPresentationKeyBindings(next, back),
+      ...DEBUGGER_BINDINGS,
       { id: 'presentation.next', keys: ['ArrowRight'], enabled: hasSteps, run: next },
       { id: 'presentation.next', keys: ['Space'], enabled: () => hasSteps() && !hasLeftTour(), run: next },
       { id: 'presentation.back', keys: ['ArrowLeft'], enabled: hasSteps, run: back },

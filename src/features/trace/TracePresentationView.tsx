@@ -3,15 +3,16 @@ import { formatTraceLines } from '../../content/narration/trace/summary.ts'
 import { seekToAdjacentEventOfKind } from '../../services/actions/playback.ts'
 import { createPresentationKeyBindings } from '../../services/commands/command.ts'
 import { isScreenBlank, useUiState } from '../../services/ui-state/ui-store.ts'
-import { EventCaption } from '../../ui/cluster/caption/EventCaption.tsx'
 import { TermSeekBar } from '../../ui/cluster/playback/TermSeekBar.tsx'
 import { ToastRegion } from '../../ui/components/ToastRegion.tsx'
+import { DEBUGGER_BINDINGS, DebuggerCaption } from '../../ui/debugger/DebuggerPane.tsx'
 import { useRun } from '../../ui/hooks/run-context.ts'
 import { useKeyboardCommands } from '../../ui/keyboard/use-keyboard-commands.ts'
 import { useIsPointerIdle, useShrinkTextToFit } from '../../ui/presentation/hooks.ts'
 import { PresentationBlackout, PresentationControls } from '../../ui/presentation/PresentationControls.tsx'
 import { PresentationMain } from '../../ui/presentation/PresentationMain.tsx'
 import { TraceProblemCaption } from './problem-indicators.tsx'
+import { TraceAlgorithmPanel } from './TraceAlgorithmPanel.tsx'
 import { useCurrentTraceProblem, useTrace, useTraceProblems } from './trace-context.ts'
 
 /** Presentation mode for a trace. Next and Back step through its notable events and problems. */
@@ -29,17 +30,20 @@ export function TracePresentationView() {
   const go = (direction: 1 | -1) =>
     void seekToAdjacentEventOfKind(run, 'notable', direction, problemPositions)
   useKeyboardCommands({
-    bindings: createPresentationKeyBindings(
-      () => go(1),
-      () => go(-1),
-    ),
+    bindings: [
+      ...createPresentationKeyBindings(
+        () => go(1),
+        () => go(-1),
+      ),
+      ...DEBUGGER_BINDINGS,
+    ],
   })
   return (
     <div className="presentation" data-idle={isIdle} data-violation={problem?.severity}>
-      <PresentationMain logs="full" />
+      <PresentationMain logs="full" algorithm={<TraceAlgorithmPanel />} />
       <section className="presentation-caption" aria-label="What happened">
         <div className="presentation-caption-content" ref={box} aria-live="polite">
-          {problem === null ? <EventCaption /> : <TraceProblemCaption problem={problem} />}
+          {problem === null ? <DebuggerCaption /> : <TraceProblemCaption problem={problem} />}
         </div>
       </section>
       <footer className="presentation-footer">

@@ -15,6 +15,7 @@ export type UiCommandId =
   | `pane.${PaneId | 'reset'}`
   | `tour.${'next' | 'back' | 'goToStep' | 'addStep'}`
   | 'whatIf.start'
+  | `debugger.${'algorithm' | 'variables' | 'stateMachines'}`
   | `dialog.${NonNullable<DialogId>}`
   | `presentation.${'toggle' | 'next' | 'back' | 'goToStep' | 'blank'}`
 

@@ -170,6 +170,12 @@ export const BUILT_IN_UI_COMMANDS: readonly UiCommand[] = [
   { id: 'pane.side', label: 'Show or hide the side panel' },
   { id: 'pane.timeline', label: 'Show or hide the timeline' },
   { id: 'pane.reset', label: 'Reset the layout' },
+  // Lessons have these too, but the workbench has its own panes.
+  ...inGroup('Present mode', [
+    { id: 'debugger.algorithm', label: 'Show or hide the algorithm', keys: ['a'] },
+    { id: 'debugger.variables', label: 'Show or hide the variables', keys: ['d'] },
+    { id: 'debugger.stateMachines', label: 'Show or hide the state machines', keys: ['k'] },
+  ]),
   {
     id: 'tour.next',
     label: 'Next stop',

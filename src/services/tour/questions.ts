@@ -57,12 +57,15 @@ async function revealAnswer(run: Run): Promise<void> {
  */
 export function revealAnswerOrAdvanceTour(run: Run): boolean {
   const tour = getTourStore(run).getState()
-  const question = tour.entries[tour.index]?.step.question ?? null
-  const hasOpenQuestion =
-    question !== null && question.kind !== 'do' && !tour.isAnswerRevealed && isAtOrSeekingTourStep(run, tour)
-  if (!hasOpenQuestion) return goToAdjacentTourStep(run, 1)
+  if (!hasUnrevealedAnswer(tour) || !isAtOrSeekingTourStep(run, tour)) return goToAdjacentTourStep(run, 1)
   void revealAnswer(run)
   return true
+}
+
+/** Whether the current tour step has a question whose answer has not been revealed yet. */
+export function hasUnrevealedAnswer({ entries, index, isAnswerRevealed }: Tour): boolean {
+  const question = entries[index]?.step.question ?? null
+  return question !== null && question.kind !== 'do' && !isAnswerRevealed
 }
 
 /** Whether the current tour step has a question that is answered by choosing servers. */

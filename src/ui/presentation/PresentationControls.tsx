@@ -3,6 +3,7 @@ import { type ReactNode, useEffect } from 'react'
 import { pausePlayback, setPlaying } from '../../services/actions/playback.ts'
 import { toggleBlankScreen } from '../../services/ui-state/ui-store.ts'
 import { CommandButton } from '../components/CommandButton.tsx'
+import { DebuggerButton } from '../debugger/DebuggerPane.tsx'
 import { useRun, useRunState } from '../hooks/run-context.ts'
 
 interface Props {
@@ -12,7 +13,7 @@ interface Props {
   readonly children?: ReactNode
 }
 
-/** The presenter's buttons in present mode: back, play or pause, next and exit. */
+/** The presenter's buttons in present mode: back, play or pause, next, the debugger and exit. */
 export function PresentationControls({ nextLabel = 'Next', children }: Props) {
   const playing = useRunState((state) => state.playing)
   return (
@@ -26,6 +27,7 @@ export function PresentationControls({ nextLabel = 'Next', children }: Props) {
       <CommandButton command="presentation.next" variant="quiet" label={nextLabel}>
         <ChevronRight aria-hidden="true" />
       </CommandButton>
+      <DebuggerButton />
       {children}
       <CommandButton command="presentation.toggle" variant="quiet" label="Leave present mode">
         <X aria-hidden="true" />

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import { LogMatrix } from '../cluster/logs/LogMatrix.tsx'
 import { ClusterStage } from '../cluster/stage/ClusterStage.tsx'
+import { DebuggerPane, useDebuggerTab } from '../debugger/DebuggerPane.tsx'
 import { PanelErrorBoundary } from '../errors/boundaries.tsx'
 import { usePresentationZoom } from './hooks.ts'
 import './presentation-caption.css'
@@ -11,18 +12,24 @@ import './presentation-dialogs.css'
 interface Props {
   /** How the side pane shows the logs. `plain` omits the nextIndex and matchIndex markers. */
   readonly logs: 'full' | 'plain' | 'hidden'
+  /** Replaces the Algorithm tab of the debugger pane. */
+  readonly algorithm?: ReactNode
   /** Content for a row below the stage, such as the timeline. */
   readonly children?: ReactNode
 }
 
 /**
- * The stage of present mode and the one pane beside it. The pane holds the logs or, while one is open, a side
+ * The stage of present mode and the one pane beside it. The pane holds the logs, the debugger or a side
  * dialog. The stage shrinks to make room for it, so that it never covers a server.
  */
-export function PresentationMain({ logs, children }: Props) {
+export function PresentationMain({ logs, algorithm, children }: Props) {
   usePresentationZoom()
+  const hasDebugger = useDebuggerTab() !== null
   return (
-    <main className="presentation-main" data-pane={logs === 'hidden' ? 'none' : 'logs'}>
+    <main
+      className="presentation-main"
+      data-pane={hasDebugger ? 'debugger' : logs === 'hidden' ? 'none' : 'logs'}
+    >
       <div className="presentation-stage">
         <ClusterStage />
       </div>
@@ -32,6 +39,7 @@ export function PresentationMain({ logs, children }: Props) {
             <LogMatrix large plain={logs !== 'full'} />
           </PanelErrorBoundary>
         </div>
+        <DebuggerPane algorithm={algorithm} />
       </div>
       {children}
     </main>

@@ -21,11 +21,12 @@ import { ClusterStage } from '../cluster/stage/ClusterStage.tsx'
 import { Timeline } from '../cluster/timeline/Timeline.tsx'
 import { Button } from '../components/Button.tsx'
 import { CommandButton } from '../components/CommandButton.tsx'
+import { DEBUGGER_BINDINGS, DebuggerButton, DebuggerPane } from '../debugger/DebuggerPane.tsx'
 import { PanelErrorBoundary } from '../errors/boundaries.tsx'
 import { getShortcutHint } from '../extensions/command-table.ts'
 import { FeatureSlot, restoreFeatureViewAfterReload } from '../extensions/registry.ts'
 import { RunContext, useRun } from '../hooks/run-context.ts'
-import { useIsTourSuspended, useTour } from '../hooks/use-tour.ts'
+import { useIsAtTourStep, useIsTourSuspended, useTour } from '../hooks/use-tour.ts'
 import { useFocusRecovery } from '../keyboard/focus.ts'
 import {
   isButtonActivationKey,
@@ -93,12 +94,15 @@ function ActiveTour(props: ActiveTourProps) {
 const LESSON_COMMANDS = {
   only: ['presentation.toggle', 'dialog.qrCode', 'dialog.export'],
   bindings: [
+    ...DEBUGGER_BINDINGS,
     { id: 'tour.next', run: revealAnswerOrAdvanceTour },
     { id: 'tour.back', run: (run) => goToAdjacentTourStep(run, -1) },
     { id: 'tour.goToStep', run: (run, digit) => void jumpToTourStep(run, Number(digit) - 1) },
   ],
   focusOwnsKey: (event) =>
-    isButtonActivationKey(event) || isKeyEventInsideElement(event, 'input, [role=slider]'),
+    isButtonActivationKey(event) ||
+    isKeyEventInsideElement(event, 'input, [role=slider]') ||
+    (/^(Arrow|Home|End)/.test(event.key) && isKeyEventInsideElement(event, '[role=tab], .state-table')),
 } satisfies Parameters<typeof useKeyboardCommands>[0]
 
 function TourLayout({ home, endAction, onExplore }: ActiveTourProps) {
@@ -126,6 +130,7 @@ function TourLayout({ home, endAction, onExplore }: ActiveTourProps) {
             <span className="lesson-count">
               {index + 1} / {count}
             </span>
+            <DebuggerButton />
             <FeatureSlot name="tourToolbar" />
             <CommandButton command="dialog.export" variant="quiet" className="lesson-export" iconOnly>
               <Image aria-hidden="true" />
@@ -149,6 +154,7 @@ function TourLayout({ home, endAction, onExplore }: ActiveTourProps) {
         <div className="lesson-stage">
           <ClusterStage isLesson />
         </div>
+        <DebuggerPane />
         <div className="lesson-side">
           {shows.includes('logs') && (
             <div className="lesson-logs">
@@ -178,6 +184,8 @@ const NO_VIEWS: readonly string[] = []
 function StepPanel({ endAction, onTry }: { endAction: TourEndAction | null; onTry: () => void }) {
   const isAnimating = useTour((tour) => tour.isAnimating)
   const isSeeking = useTour((tour) => tour.isSeeking)
+  const isAtStep = useIsAtTourStep()
+  const run = useRun()
   return (
     <section className="step-panel" aria-label="This stop">
       <div className="step-content" aria-live="polite" data-seeking={isAnimating ? '' : undefined}>
@@ -185,6 +193,14 @@ function StepPanel({ endAction, onTry }: { endAction: TourEndAction | null; onTr
         {isSeeking && <p className="step-loading">Simulating …</p>}
         {!isSeeking && !isAnimating && (
           <>
+            {!isAtStep && (
+              <p className="step-away">
+                The cluster shows another moment.
+                <Button small onClick={() => void returnToTourStep(run)}>
+                  Return to this stop
+                </Button>
+              </p>
+            )}
             <TourStepContent />
             <Button variant="quiet" className="step-try" aria-live="off" onClick={onTry}>
               Try it yourself

@@ -13,7 +13,7 @@ const HIDDEN_SLIDE = ['.slides > section', '.slides > section > section']
  * loaded iframe. See docs/embed.md.
  */
 class RaftScenario extends HTMLElement {
-  static readonly observedAttributes = ['src', 'theme', 'controls', 'logs', 'autoplay', 'from', 'to']
+  static readonly observedAttributes = ['src', 'theme', 'controls', 'logs', 'panel', 'autoplay', 'from', 'to']
   private frame: HTMLIFrameElement | null = null
   private lastId = 0
 
@@ -93,7 +93,7 @@ class RaftScenario extends HTMLElement {
    */
   private buildFrameUrl(): string {
     const url = new URL('embed.html', SCRIPT_URL)
-    for (const name of ['theme', 'controls', 'logs', 'autoplay', 'from', 'to']) {
+    for (const name of ['theme', 'controls', 'logs', 'panel', 'autoplay', 'from', 'to']) {
       const value = this.getAttribute(name)
       // An attribute without a value means yes, like `autoplay` on a video.
       if (value !== null) url.searchParams.set(name, value || 'yes')

@@ -14,18 +14,15 @@ import type { PresentationStatus } from './channel.ts'
  * need further input from the speaker. The edits that they make are forwarded.
  */
 export const runsInSpeakerWindow = (id: UiCommandId): boolean =>
-  /^(tool\.|cluster\.|page\.cancel$|presentation\.goToStep$|dialog\.(settings|rules|palette|shortcuts)$)/.test(
-    id,
-  )
+  /^(tool\.|cluster\.|dialog\.(settings|rules|palette|shortcuts)$)/.test(id)
 
 /** A button for every command that works in the audience window, and for every action on a server. */
 export function SpeakerCommands({ commands }: Pick<PresentationStatus, 'commands'>) {
   const run = useRun()
   const [query, setQuery] = useState('')
-  const matches = matchSorter(commands, query, { keys: ['label'], sorter: (items) => items })
-    .map((command) => ({ ...findUiCommand(command.id), ...command }))
-    // These take their argument from the digit that was pressed. The page has other controls for them.
-    .filter(({ keys }) => !keys?.includes('1'))
+  const matches = matchSorter(commands, query, { keys: ['label', 'keywords'], sorter: (items) => items }).map(
+    (command) => ({ ...findUiCommand(command.id), ...command }),
+  )
   const groups = [...new Set(matches.map(({ group }) => group))]
   return (
     <section className="speaker-commands" aria-label="Commands">

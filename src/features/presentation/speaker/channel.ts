@@ -3,6 +3,7 @@ import type { TourQuestion } from '../../../core/scenario/tour-step.ts'
 import type { EditOperation } from '../../../engine/client/run/edit-history.ts'
 import type { Position } from '../../../engine/protocol/protocol.ts'
 import type { UiCommandId } from '../../../services/commands/command.ts'
+import type { UiCommandState } from '../../../ui/extensions/command-table.ts'
 
 /**
  * The presentation's current state, sent from the audience (projector) window to the speaker-notes window.
@@ -33,11 +34,7 @@ export interface PresentationStatus {
   readonly isBlank: boolean
   readonly hasDialog: boolean
   /** The commands that work in the audience window. */
-  readonly commands: readonly {
-    readonly id: UiCommandId
-    readonly label: string
-    readonly isEnabled: boolean
-  }[]
+  readonly commands: readonly UiCommandState[]
 }
 
 /** The message that the audience window sends on connecting. An open speaker window replies with `hello`. */

@@ -1,3 +1,4 @@
+import type { ReactNode } from 'react'
 import { formatNoQuorumWarning } from '../../../content/narration/quorum.ts'
 import { PaperSectionLink } from '../../components/rich-text.tsx'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
@@ -5,12 +6,15 @@ import { useCaption } from './use-caption.ts'
 import { WhyButton } from './WhyButton.tsx'
 import './caption.css'
 
-/** The caption below the stage. Describes the latest notable event and offers a list of its causes. */
-export function EventCaption() {
+/**
+ * The caption below the stage. Describes the latest notable event and offers a list of its causes.
+ * @param whyButton Replaces the button that lists the causes in a popup.
+ */
+export function EventCaption({ whyButton = <WhyButton /> }: { whyButton?: ReactNode }) {
   return (
     <>
       <CaptionText />
-      <WhyButton />
+      {whyButton}
     </>
   )
 }

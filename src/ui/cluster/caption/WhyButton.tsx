@@ -19,18 +19,16 @@ import './why.css'
  */
 export function WhyButton({ onlyWhileOpen = false }: { onlyWhileOpen?: boolean }) {
   const run = useRun()
-  const store = getCauseListStore(run)
-  const { list } = useStore(store)
-  const captioned = useCaption().record?.event ?? null
+  const { list, captioned } = useCauseList()
   const trigger = useRef<HTMLButtonElement>(null)
   const [fontSize, setFontSize] = useState<string>()
   useLayoutEffect(() => {
-    if (list === null) return
-    if (list.event === null)
-      store.setState({ list: captioned === null ? null : { ...list, event: captioned } })
     // The list is rendered at the end of the page, where it cannot inherit the size.
-    if (trigger.current !== null) setFontSize(getComputedStyle(trigger.current).fontSize)
-  }, [store, list, captioned])
+    if (list !== null && trigger.current !== null) setFontSize(getComputedStyle(trigger.current).fontSize)
+  }, [list])
+  useLayoutEffect(() => {
+    if (list?.event === null && captioned === null) toggleCauseList(run)
+  }, [run, list, captioned])
   if (list === null && (captioned === null || onlyWhileOpen)) return null
   return (
     <Popover.Root
@@ -53,7 +51,7 @@ export function WhyButton({ onlyWhileOpen = false }: { onlyWhileOpen?: boolean }
           sideOffset={8}
           collisionPadding={8}
         >
-          <Popover.Popup className="why-popup" style={{ fontSize }}>
+          <Popover.Popup className="why-popup why-list" style={{ fontSize }}>
             <div className="why-header">
               <Popover.Title>Why this happened</Popover.Title>
               <ReturnButton />
@@ -84,6 +82,35 @@ const atWindowEdge = (button: HTMLElement) => ({
     return new DOMRect(document.documentElement.clientWidth, top, 0, height)
   },
 })
+
+/** The open list of causes as a panel, for views in which a popup would cover the stage. */
+export function CauseListPanel() {
+  const { list } = useCauseList()
+  return (
+    <div className="why-list">
+      <div className="why-header">
+        <h2>Why this happened</h2>
+        <ReturnButton />
+      </div>
+      {list?.event == null ? (
+        <p>Nothing has happened yet.</p>
+      ) : (
+        <Causes key={list.event} event={list.event} />
+      )}
+    </div>
+  )
+}
+
+/** Returns the open list and the event in the caption. A list that has no event yet is given that one. */
+function useCauseList() {
+  const store = getCauseListStore(useRun())
+  const { list } = useStore(store)
+  const captioned = useCaption().record?.event ?? null
+  useLayoutEffect(() => {
+    if (list?.event === null && captioned !== null) store.setState({ list: { ...list, event: captioned } })
+  }, [store, list, captioned])
+  return { list, captioned }
+}
 
 /** Returns the playhead to where it was when the list opened. */
 function ReturnButton() {

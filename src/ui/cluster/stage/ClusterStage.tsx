@@ -100,6 +100,8 @@ function StageContent({ isLesson, sideBySide, safetyChip }: Required<Props>) {
     if (presenting)
       return computeStageLayout(servers, size.width, size.height, {
         ...presentationStageInsets(servers, showsChips ? chipRows : 0, presentationMinFontSize()),
+        // Side by side, there are no tools or legend at the top.
+        ...(isSideBySide && { top: MIN_INSET_PX }),
         toolbarHeight: isSideBySide ? Math.max(MIN_INSET_PX, toolbarHeight) : toolbarHeight,
       })
     // Side by side, a row of chips names the leader. In a lesson, the majority chip fits beside S1.

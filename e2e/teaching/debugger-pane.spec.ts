@@ -1,0 +1,87 @@
+import type { Page } from '@playwright/test'
+import {
+  expectPaused,
+  findTextSmallerThan,
+  logGrid,
+  openApp,
+  scenarioLinkAt,
+  scenarioWithServers,
+  serverButton,
+} from '../support/app.ts'
+import { expectNoAxeViolations } from '../support/axe.ts'
+import { expect, test } from '../support/test.ts'
+
+// The pane that brings the algorithm, variables and causes to present mode, lessons and embeds.
+
+test.use({ viewport: { width: 1280, height: 720 } })
+
+const name = 'Algorithm and variables'
+const pane = (page: Page) => page.getByRole('region', { name })
+const paneButton = (page: Page) => page.getByRole('button', { name })
+
+test('a breakpoint that is set in present mode pauses the presentation', async ({ page }) => {
+  await openApp(page, await scenarioLinkAt(scenarioWithServers(5, { clientRate: 20 }), 400))
+  await expectPaused(page)
+  await page.keyboard.press('p')
+  await paneButton(page).click()
+  const section = pane(page).getByRole('button', { name: 'AppendEntries', exact: true })
+  if ((await section.getAttribute('aria-expanded')) === 'false') await section.click()
+  await pane(page)
+    .getByRole('button', { name: /^Breakpoint on.*Append the entries/ })
+    .click()
+  await page.getByRole('button', { name: 'Play', exact: true }).click()
+  const deciding = pane(page).locator('[aria-current=step]')
+  await expect(deciding).toContainText(/Append the entries.*Paused at this breakpoint/, { timeout: 15_000 })
+  await expect(deciding).toBeInViewport({ ratio: 0.99 })
+  await expect.poll(() => findTextSmallerThan(page, 19.9)).toEqual([])
+  await expectNoAxeViolations(page, 'the algorithm in present mode')
+})
+
+test('in a lesson, the pane closes for a question and returns with the answer', async ({ page }) => {
+  await page.goto('/#/learn/whose-log-is-right/4')
+  const stop = page.getByRole('region', { name: 'This stop' })
+  await expect(stop.locator('.step-text')).toBeVisible()
+  const logs = await logGrid(page).boundingBox()
+  await paneButton(page).click()
+  await expect(pane(page).locator('.algorithm')).toBeVisible()
+  expect((await logGrid(page).boundingBox())?.width).toBe(logs?.width)
+  await expectNoAxeViolations(page, 'the algorithm beside a lesson')
+
+  await pane(page).getByRole('button', { name: 'Previous event' }).click()
+  await stop.getByRole('button', { name: 'Return to this stop' }).click()
+  await expect(stop).not.toContainText('another moment')
+
+  await stop.getByRole('button', { name: 'Stop 5' }).click()
+  await expect(stop).toContainText('Could a committed entry be erased like this?')
+  await page.keyboard.press('d')
+  await expect(page.getByText('could give away the answer')).toBeVisible()
+  await expect(pane(page)).toBeHidden()
+  await stop.getByRole('button', { name: 'Show me' }).click()
+  await expect(pane(page)).toBeVisible()
+  await page.keyboard.press('y')
+  await expect(pane(page).getByRole('listitem').first()).toContainText('S7')
+})
+
+test('an embed starts with the requested panel, which the reader can switch and close', async ({ page }) => {
+  await page.setViewportSize({ width: 800, height: 450 })
+  await page.goto(`/embed.html?panel=variables${await scenarioLinkAt(scenarioWithServers(5), 400)}`)
+  await expect(serverButton(page, 3, 'leader, term 1')).toBeVisible()
+  await expect(pane(page).getByRole('row', { name: /^S1/ }).getByRole('cell').nth(1)).toHaveText('S3')
+  await expectNoAxeViolations(page, 'the variables in an embed', '.debugger')
+  await paneButton(page).click()
+  await expect(logGrid(page)).toBeVisible()
+  await page.getByRole('button', { name: 'Why?' }).click()
+  await expect(pane(page).getByRole('listitem').first()).toContainText('S3')
+  await pane(page).getByRole('tab', { name: 'Algorithm' }).click()
+  await expect(pane(page).locator('.algorithm')).toBeVisible()
+})
+
+test('a presented trace shows the rule that it breaks', async ({ page }) => {
+  await page.goto('/#/trace')
+  await page.getByRole('button', { name: 'Try an example' }).click()
+  await expect(serverButton(page, 1)).toBeVisible({ timeout: 15_000 })
+  await page.keyboard.press('p')
+  await paneButton(page).click()
+  await expect(pane(page).getByRole('heading', { name: /^Problem at line/i })).toBeVisible()
+  await expect(pane(page).getByRole('img', { name: 'Broken:' })).toBeVisible()
+})

@@ -1,0 +1,57 @@
+import { createStore } from 'zustand/vanilla'
+import { memoizePerRun, type Run } from '../../engine/client/run/run.ts'
+import { getCauseListStore, openCauseList } from '../../services/actions/causes.ts'
+import { hasUnrevealedAnswer } from '../../services/tour/questions.ts'
+import { getTourStore, isAtTourStep } from '../../services/tour/tour.ts'
+import { closeDialog, showToast } from '../../services/ui-state/ui-store.ts'
+
+/** The tabs of the debugger pane that stay open during playback. */
+export const PERSISTENT_DEBUGGER_TABS = ['algorithm', 'variables', 'state-machines'] as const
+
+/** A tab of the debugger pane, which stands in for the workbench in present mode, lessons and embeds. */
+export type DebuggerTab = (typeof PERSISTENT_DEBUGGER_TABS)[number] | 'causes'
+
+/** Returns the store with the tab that a run's debugger pane shows while no list of causes is open. */
+export const getDebuggerStore = memoizePerRun((run) => {
+  // The causes of an event do not belong beside another tour step.
+  getTourStore(run).subscribe(({ index }, before) => {
+    if (index !== before.index) getCauseListStore(run).setState({ list: null })
+  })
+  return createStore<{ readonly tab: Exclude<DebuggerTab, 'causes'> | null }>(() => ({ tab: null }))
+})
+
+/**
+ * Returns why the debugger pane is unavailable, or `null` if it is available. It closes while the tour is at, or
+ * on its way to, an open question, and comes back with the answer.
+ */
+export function whyCannotShowDebugger(run: Run): string | null {
+  const tour = getTourStore(run).getState()
+  const isAsking =
+    hasUnrevealedAnswer(tour) && (tour.isAnimating || tour.isSeeking || isAtTourStep(run, tour))
+  return isAsking
+    ? 'This panel could give away the answer, so it stays closed until the answer is shown.'
+    : null
+}
+
+/** Returns the open tab of a run's debugger pane, or `null` if the pane is closed. */
+export function getDebuggerTab(run: Run): DebuggerTab | null {
+  if (whyCannotShowDebugger(run) !== null) return null
+  return getCauseListStore(run).getState().list === null ? getDebuggerStore(run).getState().tab : 'causes'
+}
+
+/** Opens a tab of the debugger pane in place of any dialog. `null` closes the pane. */
+export function setDebuggerTab(run: Run, tab: DebuggerTab | null): void {
+  if (tab === 'causes') openCauseList(run, null)
+  else {
+    getDebuggerStore(run).setState({ tab })
+    getCauseListStore(run).setState({ list: null })
+  }
+  if (tab !== null) closeDialog()
+}
+
+/** Opens a tab of the debugger pane, or closes the pane if it already shows that tab. */
+export function toggleDebuggerTab(run: Run, tab: DebuggerTab): void {
+  const reason = whyCannotShowDebugger(run)
+  if (reason === null) setDebuggerTab(run, getDebuggerTab(run) === tab ? null : tab)
+  else showToast(reason)
+}
