@@ -35,10 +35,12 @@ type Description = readonly [condition: string, actions: string | Partial<Record
 
 const compare = (left: string, a: number, right: string, b: number): string =>
   `${left} ${a} ${a < b ? '<' : a > b ? '>' : '='} ${right} ${b}`
+const match = (left: string, a: number, right: string, b: number): string =>
+  `${left} ${a} ${a === b ? '=' : '≠'} ${right} ${b}`
 const compareTerms = ({ term, currentTerm }: TermComparison) =>
   compare('term', term, 'currentTerm', currentTerm)
 const compareEntryTerm = (index: LogIndex, entryTerm: number, currentTerm: number) =>
-  compare(`log[${index}].term`, entryTerm, 'currentTerm', currentTerm)
+  match(`log[${index}].term`, entryTerm, 'currentTerm', currentTerm)
 const compareCommittedTerm = ({ commitIndex, entryTerm, currentTerm }: CommittedTerm) =>
   commitIndex === 0
     ? 'commitIndex = 0'
@@ -85,13 +87,13 @@ const REJECT = 'reply success = false'
 const REFUSE = 'reply voteGranted = false'
 const SKIP = 'the check is skipped'
 
-const DESCRIPTIONS: { readonly [Id in RuleId]: (values: Readonly<RuleValues[Id]>) => Description } = {
+const DESCRIPTIONS: { readonly [Id in RuleId]: (values: RuleValues[Id]) => Description } = {
   'appendEntries.term': (terms) => [compareTerms(terms), { effect: REJECT }],
   'appendEntries.prevLog': ({ prevLogIndex, prevLogTerm, ownTerm, lastIndex }) => {
     const actions = { effect: REJECT, broken: 'accept the request anyway' }
     if (prevLogIndex === 0) return ['prevLogIndex = 0, so nothing precedes', actions]
     if (ownTerm !== null)
-      return [compare(`log[${prevLogIndex}].term`, ownTerm, 'prevLogTerm', prevLogTerm), actions]
+      return [match(`log[${prevLogIndex}].term`, ownTerm, 'prevLogTerm', prevLogTerm), actions]
     if (prevLogIndex > lastIndex)
       return [compare('prevLogIndex', prevLogIndex, 'last index', lastIndex), actions]
     return [`entry ${prevLogIndex} is in the snapshot`, actions]
@@ -201,7 +203,7 @@ const DESCRIPTIONS: { readonly [Id in RuleId]: (values: Readonly<RuleValues[Id]>
     `${formatPeerVariable('nextIndex', peer)} ← ${to}`,
   ],
   'leader.commit': ({ index, commitIndex, holders }) => [
-    `${compare('N', index, 'commitIndex', commitIndex)}${index > commitIndex ? `, stored on ${formatNodeList(holders)}` : ''}`,
+    `${compare('index', index, 'commitIndex', commitIndex)}${index > commitIndex ? `, stored on ${formatNodeList(holders)}` : ''}`,
     {
       effect: `commitIndex ← ${index}`,
       broken: `commitIndex ← ${index} without a majority`,
@@ -234,7 +236,7 @@ const DESCRIPTIONS: { readonly [Id in RuleId]: (values: Readonly<RuleValues[Id]>
   'installSnapshot.keepLog': ({ lastIncluded: { index, term }, ownTerm }) => [
     ownTerm === null
       ? `the log has no entry ${index}`
-      : compare(`log[${index}].term`, ownTerm, 'lastIncludedTerm', term),
+      : match(`log[${index}].term`, ownTerm, 'lastIncludedTerm', term),
     { effect: `keep any entries after ${index}`, broken: `keep any entries after ${index} anyway` },
   ],
   'installSnapshot.discardLog': ({ entryCount }) => [

@@ -56,8 +56,10 @@ export interface RuleVariable {
 /** Returns the variables that a rule compared or wrote. */
 export function listRuleVariables({
   step: { server },
-  evaluation: { rule, values },
+  evaluation: { rule, values, outcome },
 }: DecidingRule): RuleVariable[] {
+  // Every message goes through this check, so it is worth marking only if the term was higher.
+  if (rule === 'server.higherTerm' && outcome === 'none') return []
   const peers =
     'holders' in values
       ? values.holders
@@ -79,7 +81,7 @@ const VARIABLES: Partial<Record<RuleId, readonly RuleVariable['name'][]>> = {
   'requestVote.term': ['currentTerm'],
   'requestVote.votedFor': ['votedFor'],
   'requestVote.grant': ['votedFor'],
-  'server.higherTerm': ['currentTerm'],
+  'server.higherTerm': ['currentTerm', 'votedFor'],
   'server.apply': ['commitIndex', 'lastApplied'],
   'server.restart': ['currentTerm', 'votedFor'],
   'server.staleReply': ['currentTerm'],

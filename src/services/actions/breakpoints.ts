@@ -1,4 +1,4 @@
-import { formatRuleTitle } from '../../content/algorithm/rule-text.ts'
+import { getRuleSectionTitle } from '../../content/algorithm/rule-text.ts'
 import type { RuleId } from '../../core/raft/model/rules.ts'
 import { memoizePerRun, type Run } from '../../engine/client/run/run.ts'
 import { setToast, type ToastMessage, uiStore } from '../ui-state/ui-store.ts'
@@ -26,7 +26,11 @@ const announceBreakpointHits = memoizePerRun((run) => {
     if (ruleStop === before.ruleStop) return
     if (ruleStop?.isBreakpoint) {
       const action = { label: 'Clear breakpoints', run: () => clearBreakpoints(run) }
-      toast = { text: `Paused at a breakpoint. ${formatRuleTitle(ruleStop.rule)}`, tone: 'plain', action }
+      toast = {
+        text: `Paused at a breakpoint (${getRuleSectionTitle(ruleStop.rule)}).`,
+        tone: 'plain',
+        action,
+      }
       setToast(toast)
     } else if (uiStore.getState().toast === toast) setToast(null)
   })

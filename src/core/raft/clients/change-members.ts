@@ -65,8 +65,8 @@ function reasonToHold(
   if (isBusy) return 'AnotherChange'
   const isEarly = !hasCommittedInCurrentTerm(server)
   const mustWait = isEarly && settings.changeAfterOwnEntry
-  // Joint consensus is safe without this rule.
-  const isBroken = isEarly && !mustWait && settings.membership !== 'joint'
+  // Only single-server changes depend on this rule for their safety.
+  const isBroken = isEarly && !mustWait && settings.membership === 'single'
   rules?.report('membership.ownEntry', mustWait, describeCommittedTerm(server), isBroken)
   return mustWait ? 'NoOwnEntry' : null
 }

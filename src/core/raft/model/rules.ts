@@ -140,7 +140,7 @@ export type RuleEvaluation<Id extends RuleId = RuleId> = {
   [Rule in Id]: {
     readonly rule: Rule
     readonly outcome: RuleOutcome
-    readonly values: Readonly<RuleValues[Rule]>
+    readonly values: RuleValues[Rule]
   }
 }[Id]
 

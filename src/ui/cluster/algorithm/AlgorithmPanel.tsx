@@ -23,7 +23,7 @@ import { PaperSectionLink } from '../../components/rich-text.tsx'
 import { useRun, useRunState, useThrottledRunState } from '../../hooks/run-context.ts'
 import { RuleList } from './RuleList.tsx'
 import type { RuleResult } from './RuleRow.tsx'
-import { useShownEvent } from './use-shown-event.ts'
+import { usePointerActivity, useShownEvent } from './use-shown-event.ts'
 import './algorithm.css'
 
 type ShownEvent = Frame['lastEvent']
@@ -34,7 +34,7 @@ type ShownEvent = Frame['lastEvent']
  * @param compact Shows only the rules that the current event evaluated, without any controls.
  */
 export function AlgorithmPanel({ compact = false }: { compact?: boolean }) {
-  const [isPointedAt, setPointedAt] = useState(false)
+  const [isPointedAt, pointerHandlers] = usePointerActivity()
   const isHeld = !compact && isPointedAt
   const event = useShownEvent(isHeld)
   const ruleStop = useRunState((state) => state.ruleStop)
@@ -58,12 +58,7 @@ export function AlgorithmPanel({ compact = false }: { compact?: boolean }) {
         (id) => (RULE_TEXT[id].isEnabled?.(settings) ?? true) || results.has(id) || breakpoints.includes(id),
       )
   return (
-    <div
-      className="algorithm"
-      data-compact={compact || undefined}
-      onPointerEnter={() => setPointedAt(true)}
-      onPointerLeave={() => setPointedAt(false)}
-    >
+    <div className="algorithm" data-compact={compact || undefined} {...pointerHandlers}>
       <div className="algorithm-heading">
         <EventHeading event={event} step={step} />
         {!compact && step !== undefined && steps.length > 1 && (
@@ -164,11 +159,7 @@ function BreakpointSummary({ count, isHeld }: { count: number; isHeld: boolean }
         </span>
       )}
       <span className="algorithm-footer-end">
-        {isHeld && playing ? (
-          <span title="The panel does not update while the pointer is over it.">Updates on hold</span>
-        ) : (
-          <PaperSectionLink rule="Fig. 2" />
-        )}
+        {isHeld && playing ? <span>Updates on hold</span> : <PaperSectionLink rule="Fig. 2" />}
       </span>
     </div>
   )

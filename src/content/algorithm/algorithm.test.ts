@@ -1,0 +1,207 @@
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { findInjectableBugByName } from '../../analysis/search/bugs.ts'
+import { formatNodeName } from '../../core/base/ids.ts'
+import { brokenRuleFuzzPlans, safeFuzzPlans, unsafeFuzzPlans } from '../../core/check/testing/fuzz-plans.ts'
+import { type FuzzPlan, runFuzzPlan } from '../../core/check/testing/fuzz-run.ts'
+import type { RuleEvaluation, RuleId } from '../../core/raft/model/rules.ts'
+import { copyServer, type Server } from '../../core/raft/model/server.ts'
+import { isUnsafeVariantActive, UNSAFE_RAFT_VARIANTS } from '../../core/scenario/settings/unsafe-variants.ts'
+import type { SimulationObserver } from '../../core/simulation/event-context.ts'
+import { type Host, simulationTimeToHostClock } from '../../core/simulation/host.ts'
+import { DEFAULT_SETTINGS } from '../../core/simulation/settings.ts'
+import type { World } from '../../core/simulation/world.ts'
+import { describeEvaluation } from './describe-evaluation.ts'
+import { findDecidingRule, formatStepTitle, listStepArguments } from './describe-step.ts'
+import { listRuleEntries, listRuleVariables } from './rule-highlights.ts'
+import { RULE_IDS, RULE_TEXT } from './rule-text.ts'
+import { type ObservedStep, RULE_ORACLES, termOf } from './testing/rule-oracles.ts'
+
+const RUNS = Number(process.env['RULE_RUNS'] ?? 60)
+
+/** Plans in which followers often receive a snapshot that conflicts with their log, and mishandle it. */
+const snapshotBugFuzzPlans = safeFuzzPlans.map((plan): FuzzPlan => {
+  const settings = {
+    ...plan.settings,
+    snapshotAt: 2,
+    snapshotChunk: 0,
+    ignoreSnapshotBoundary: true,
+    acceptStaleSnapshot: true,
+  }
+  return { ...plan, settings }
+})
+
+/** Runs a plan, and passes on every step that a server completes. */
+function observeSteps(plan: FuzzPlan, onStep: (step: ObservedStep) => void): void {
+  const ignore = () => undefined
+  let finish: () => void = ignore
+  const trace = (world: World): SimulationObserver => ({
+    event: () => finish(),
+    fact: ignore,
+    sent: ignore,
+    ended: ignore,
+    redirected: ignore,
+    step(id, input) {
+      finish()
+      const { server, clock } = world.hostOf(id) as Host
+      const evaluations: RuleEvaluation[] = []
+      const now = simulationTimeToHostClock(clock, world.now)
+      const start = {
+        server: id,
+        input,
+        evaluations,
+        before: copyServer(server),
+        settings: world.settings,
+        now,
+      }
+      finish = () => {
+        finish = ignore
+        onStep({ ...start, after: server })
+      }
+      return {
+        report(rule, tookEffect, values, isBroken) {
+          const outcome = isBroken ? 'broken' : tookEffect ? 'effect' : 'none'
+          evaluations.push({ rule, outcome, values } as RuleEvaluation)
+        },
+      }
+    },
+  })
+  // A step that halts the run is abandoned halfway.
+  if (runFuzzPlan(plan, { mayBreak: true, trace }).world.halted === null) finish()
+}
+
+const listClaims = <Id extends RuleId>({ rule, values, outcome }: RuleEvaluation<Id>, step: ObservedStep) =>
+  RULE_ORACLES[rule](values, step, outcome)
+
+const listVariants = (id: RuleId) => [RULE_TEXT[id].without ?? [], RULE_TEXT[id].alsoBrokenBy ?? []].flat()
+
+/** For each part of a server's state, the only rules that may change it. */
+const WRITERS: readonly (readonly [string, (server: Server) => unknown, readonly RuleId[]])[] = [
+  ['currentTerm', (s) => s.currentTerm, ['server.higherTerm', 'candidate.start', 'server.restart']],
+  [
+    'votedFor',
+    (s) => s.votedFor,
+    ['server.higherTerm', 'candidate.start', 'server.restart', 'requestVote.grant'],
+  ],
+  ['commitIndex', (s) => s.commitIndex, ['leader.commit', 'appendEntries.commit', 'installSnapshot.load']],
+  ['lastApplied', (s) => s.lastApplied, ['server.apply', 'installSnapshot.load']],
+  ['truncations', (s) => s.logVersion, ['appendEntries.truncate', 'installSnapshot.discardLog']],
+  ['snapshot', (s) => s.snapshot, ['snapshot.take', 'installSnapshot.load']],
+  [
+    'leadership',
+    (s) => s.role === 'leader',
+    ['candidate.majority', 'server.higherTerm', 'checkQuorum.stepDown', 'membership.stepDown'],
+  ],
+  [
+    'log length',
+    (s) => s.log.length,
+    [
+      'appendEntries.append',
+      'appendEntries.truncate',
+      'installSnapshot.discardLog',
+      'leader.append',
+      'leader.noOp',
+      'membership.adopt',
+    ],
+  ],
+]
+
+/** Predicts the deciding rule of the most telling steps from the state alone. `null` makes no prediction. */
+function predictDecidingRule({ before, after, input }: ObservedStep): RuleId | null {
+  if (before.role !== 'leader' && after.role === 'leader') return 'candidate.majority'
+  if (input.kind !== 'Message') return null
+  const { message } = input
+  if (message.kind === 'AppendEntries') {
+    const { term, prevLogIndex, prevLogTerm, entries } = message
+    if (term < before.currentTerm) return 'appendEntries.term'
+    if (after.logVersion > before.logVersion) return 'appendEntries.truncate'
+    if (before.role !== 'follower') return null
+    if (prevLogIndex >= before.log.base && termOf(before, prevLogIndex) !== prevLogTerm)
+      return 'appendEntries.prevLog'
+    if (entries.some(({ command }) => command.kind === 'Configuration')) return null
+    if (after.log.length > before.log.length) return 'appendEntries.append'
+    return after.commitIndex > before.commitIndex ? 'appendEntries.commit' : null
+  }
+  if (message.kind === 'RequestVote' && before.role === 'follower') {
+    if (message.term < before.currentTerm) return 'requestVote.term'
+    return after.votedFor === message.from && before.votedFor !== message.from ? 'requestVote.grant' : null
+  }
+  const hasSameMembers = before.configurations === after.configurations
+  const commits = after.role === 'leader' && after.commitIndex > before.commitIndex
+  return commits && hasSameMembers ? 'leader.commit' : null
+}
+
+/** Returns what is false about the rules that a step reported, and about how the panel presents them. */
+function findFalseClaims(step: ObservedStep): string[] {
+  const { before, after, evaluations, settings } = step
+  const found: string[] = []
+  for (const evaluation of evaluations) {
+    const { rule, outcome } = evaluation
+    const failed = listClaims(evaluation, step).indexOf(false)
+    if (failed >= 0) found.push(`claim ${failed} of ${rule}`)
+    const { condition, action } = describeEvaluation(evaluation)
+    if (/undefined|NaN|Infinity|object|^$/.test(condition + action)) found.push(`the text of ${rule}`)
+    const isExplained = () =>
+      UNSAFE_RAFT_VARIANTS.some(
+        (variant) =>
+          listVariants(rule).includes(variant.id) &&
+          isUnsafeVariantActive(variant, { ...DEFAULT_SETTINGS, ...settings }, []),
+      )
+    if (outcome === 'broken' && !isExplained()) found.push(`no setting breaks ${rule}`)
+  }
+  const effective = evaluations.filter(({ outcome }) => outcome !== 'none')
+  for (const [name, read, writers] of WRITERS)
+    if (read(before) !== read(after) && !effective.some(({ rule }) => writers.includes(rule)))
+      found.push(`no rule changed ${name}`)
+  if (/undefined/.test([formatStepTitle(step), ...listStepArguments(step)].join())) found.push('the heading')
+  const deciding = findDecidingRule([step])
+  if (deciding === null) return found
+  const { rule, outcome } = deciding.evaluation
+  if (effective.some((other) => other.outcome === 'broken')) {
+    if (outcome !== 'broken') found.push('a broken rule is not highlighted')
+  } else if ((predictDecidingRule(step) ?? rule) !== rule) found.push(`${rule} is highlighted`)
+  if (effective.length > 0 && outcome === 'none') found.push('a rule without effect is highlighted')
+  if (listRuleEntries(deciding).some((target) => target.kind === 'entry' && target.index < 1))
+    found.push('entry 0 is highlighted')
+  // Unless a later rule overwrote it, an assignment on screen is the value that the variable ends up with.
+  const assignments = describeEvaluation(deciding.evaluation).action.matchAll(
+    /(currentTerm|commitIndex|lastApplied|votedFor) ← (?:min.* = )?(\w+)/g,
+  )
+  const vote =
+    after.votedFor === null ? 'null' : after.votedFor === after.id ? 'self' : formatNodeName(after.votedFor)
+  for (const [, name, value] of assignments) {
+    const writers = WRITERS.find(([variable]) => variable === name)?.[2] ?? []
+    if (effective.filter((other) => writers.includes(other.rule)).length > 1) continue
+    const actual = name === 'votedFor' ? vote : `${after[name as 'currentTerm']}`
+    if (value !== actual) found.push(`${name} is ${actual}, not ${value}`)
+    if (!listRuleVariables(deciding).some((variable) => variable.name === name))
+      found.push(`${name} is not highlighted`)
+  }
+  return found
+}
+
+test('in random runs, every rule is reached and agrees with the state before and after', {
+  timeout: 300_000,
+}, () => {
+  const reached = { effect: new Set<RuleId>(), broken: new Set<RuleId>(), none: new Set<RuleId>() }
+  const failures = new Map<string, string>()
+  for (const plans of [safeFuzzPlans, unsafeFuzzPlans, brokenRuleFuzzPlans, snapshotBugFuzzPlans])
+    for (const plan of fc.sample(plans, { numRuns: RUNS, seed: 27 }))
+      observeSteps(plan, (step) => {
+        for (const { rule, outcome } of step.evaluations) reached[outcome].add(rule)
+        for (const claim of findFalseClaims(step))
+          if (!failures.has(claim))
+            failures.set(claim, JSON.stringify([step.server, step.input, step.evaluations]))
+      })
+  expect.soft([...failures]).toEqual([])
+  expect.soft(RULE_IDS.filter((id) => !reached.effect.has(id))).toEqual([])
+  // Without sessions, the rule against duplicates is absent rather than broken.
+  const breakable = RULE_IDS.filter((id) => RULE_TEXT[id].without !== undefined && id !== 'session.duplicate')
+  expect(breakable.filter((id) => !reached.broken.has(id))).toEqual([])
+})
+
+test('every unsafe variant belongs to a rule, and the search knows each one that a rule names', () => {
+  const named = new Set(RULE_IDS.flatMap(listVariants))
+  expect([...named].sort()).toEqual(UNSAFE_RAFT_VARIANTS.map(({ id }) => id).sort())
+  expect([...named].filter((id) => findInjectableBugByName(id) === undefined)).toEqual([])
+})

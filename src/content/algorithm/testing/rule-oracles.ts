@@ -1,0 +1,504 @@
+// What each reported rule claims about the server, checked against its state before and after the step. Nothing
+// here calls the code that makes the decisions.
+
+import type { ServerId } from '../../../core/base/ids.ts'
+import type { ServerMessage } from '../../../core/raft/model/messages.ts'
+import type {
+  CommittedTerm,
+  ElectionTimeout,
+  LeaderContact,
+  QuorumCount,
+  RuleId,
+  RuleOutcome,
+  RuleValues,
+  TermComparison,
+} from '../../../core/raft/model/rules.ts'
+import type { Server } from '../../../core/raft/model/server.ts'
+import type { RaftSettings } from '../../../core/raft/model/settings.ts'
+import type { ServerStep } from '../../../core/simulation/notable-events.ts'
+
+/** A step of a server, with copies of its state on both sides. `now` is on the server's clock. */
+export interface ObservedStep extends ServerStep {
+  readonly before: Server
+  readonly after: Server
+  readonly settings: RaftSettings
+  readonly now: number
+}
+
+/** Returns claims that must all be true, given the values and outcome that were reported. */
+type Oracle<Values> = (values: Values, step: ObservedStep, outcome: RuleOutcome) => readonly boolean[]
+
+/** Returns the term of a log entry, or `null` if it is missing or compacted. */
+export const termOf = ({ log }: Server, index: number): number | null =>
+  index === log.base
+    ? log.baseTerm
+    : index > log.length
+      ? null
+      : (log.buffer[index - 1 - log.base]?.term ?? null)
+const entryOf = ({ log }: Server, index: number) => log.buffer[index - 1 - log.base]
+const peerOf = ({ peers }: Server, id: ServerId) => peers.find((peer) => peer.id === id)
+const latestOf = ({ configurations }: Server) => configurations.at(-1)
+const same = (a: unknown, b: unknown) => JSON.stringify(a) === JSON.stringify(b)
+
+function received<Kind extends ServerMessage['kind']>({ input }: ObservedStep, ...kinds: Kind[]) {
+  if (input.kind !== 'Message' || (kinds.length > 0 && !kinds.includes(input.message.kind as Kind)))
+    throw new Error(`the rule does not apply to ${JSON.stringify(input)}`)
+  return input.message as Extract<ServerMessage, { kind: Kind }>
+}
+const messageTerm = (step: ObservedStep) => (received(step) as { term?: number }).term
+const expected = (holds: boolean, isDisabled = false): RuleOutcome =>
+  !holds ? 'none' : isDisabled ? 'broken' : 'effect'
+const hasSameLog = ({ before, after }: ObservedStep) =>
+  before.log.length === after.log.length && before.logVersion === after.logVersion
+
+const staleTerm: Oracle<TermComparison> = ({ term, currentTerm }, step, outcome) => [
+  term === messageTerm(step),
+  currentTerm === step.after.currentTerm,
+  outcome === expected(term < step.before.currentTerm),
+  outcome === 'none' || (hasSameLog(step) && step.before.votedFor === step.after.votedFor),
+]
+
+const timeout: Oracle<ElectionTimeout> = ({ waited, isForced }, { before, after, now, input }, outcome) => [
+  waited === Math.max(0, now - before.electionSetAt),
+  isForced ? input.kind === 'ElectionTimeout' : before.electionDue <= now,
+  outcome ===
+    expected(
+      after.currentTerm > before.currentTerm ||
+        (after.role === 'pre-candidate' && after.electionSetAt === now),
+    ) ||
+    // A pre-candidate that has just reset its timer looks the same whether or not it starts over.
+    before.electionSetAt === now,
+]
+
+/** Checks the counts against the configuration, and returns whether they make a quorum and a true majority. */
+function checkQuorum({ agreed, sets }: QuorumCount, server: Server, { countMinority }: RaftSettings) {
+  const { voters = [], next = null } = latestOf(server)?.configuration ?? {}
+  const groups = (next === null ? [voters] : [voters, next]).map((set) => {
+    const majority = (set.length >> 1) + 1
+    const count = set.filter((id) => agreed.includes(id)).length
+    return { count, majority, needed: Math.max(1, majority - Number(countMinority)) }
+  })
+  return {
+    isCounted: same(
+      sets,
+      groups.map(({ count, needed }) => ({ count, needed })),
+    ),
+    isQuorum: groups.every(({ count, needed }) => count >= needed),
+    isMajority: groups.every(({ count, majority }) => count >= majority),
+  }
+}
+
+const votes =
+  (hasWon: (step: ObservedStep) => boolean): Oracle<QuorumCount> =>
+  (quorum, step, outcome) => {
+    const { before, input, settings } = step
+    const { isCounted, isQuorum, isMajority } = checkQuorum(quorum, before, settings)
+    const hasVoted = (id: ServerId) =>
+      id === before.id ||
+      peerOf(before, id)?.vote === 'granted' ||
+      before.oldVotes.includes(id) ||
+      (input.kind === 'Message' && input.message.from === id)
+    return [
+      isCounted,
+      quorum.agreed.every(hasVoted),
+      outcome === expected(isQuorum, !isMajority),
+      isQuorum === hasWon(step),
+    ]
+  }
+
+const leaderContact: Oracle<LeaderContact> = (
+  { isLeader, elapsed, limit },
+  { before, after, now, settings },
+  outcome,
+) => [
+  isLeader === (before.role === 'leader'),
+  elapsed === null ? before.heardAt < 0 : elapsed === now - before.heardAt,
+  limit === settings.electionTimeoutMin,
+  outcome === expected(isLeader || now - before.heardAt < limit),
+  after.currentTerm === before.currentTerm,
+]
+
+const committedTerm = ({ commitIndex, entryTerm, currentTerm }: CommittedTerm, { before }: ObservedStep) =>
+  commitIndex === before.commitIndex &&
+  entryTerm === termOf(before, commitIndex) &&
+  currentTerm === before.currentTerm
+const wasApplied = (index: number, { before, after }: ObservedStep) =>
+  index <= after.lastApplied && index > Math.min(before.lastApplied, after.log.base)
+const isUndecided = (outcome: RuleOutcome) => outcome === 'none'
+
+/** The oracle of every rule. */
+export const RULE_ORACLES: { readonly [Id in RuleId]: Oracle<RuleValues[Id]> } = {
+  'appendEntries.term': staleTerm,
+  'appendEntries.prevLog': ({ prevLogIndex, prevLogTerm, ownTerm, lastIndex }, step, outcome) => {
+    const { before, settings } = step
+    const request = received(step, 'AppendEntries')
+    const differs = ownTerm !== null && ownTerm !== prevLogTerm
+    const isSkipped =
+      settings.skipConsistencyCheck || (settings.ignoreSnapshotBoundary && prevLogIndex === before.log.base)
+    return [
+      prevLogIndex === request.prevLogIndex && prevLogTerm === request.prevLogTerm,
+      ownTerm === termOf(before, prevLogIndex) && lastIndex === before.log.length,
+      outcome === expected(differs || prevLogIndex > lastIndex, differs && isSkipped),
+      outcome !== 'effect' || hasSameLog(step),
+    ]
+  },
+  'appendEntries.truncate': ({ erased }, step, outcome) => {
+    const { before, after, settings } = step
+    const conflict = received(step, 'AppendEntries').entries.find(
+      ({ index, term }) => (termOf(before, index) ?? term) !== term,
+    )
+    if (erased === null)
+      return [outcome === 'none', conflict === undefined, after.logVersion === before.logVersion]
+    return [
+      erased.last === before.log.length && erased.ownTerm === termOf(before, erased.first),
+      erased.leaderTerm === termOf(after, erased.first),
+      outcome === expected(true, conflict === undefined),
+      conflict === undefined
+        ? settings.truncateAlways && after.log.length === erased.first - 1
+        : conflict.index === erased.first,
+    ]
+  },
+  'appendEntries.append': ({ entryCount, appended }, step, outcome) => {
+    const { entries } = received(step, 'AppendEntries')
+    const added = entries.filter(({ index }) => termOf(step.after, index) !== termOf(step.before, index))
+    return [
+      entryCount === entries.length,
+      outcome === expected(added.length > 0),
+      appended?.first === added[0]?.index,
+      appended === null || appended.last === step.after.log.length,
+    ]
+  },
+  'appendEntries.commit': ({ leaderCommit, lastNewIndex, commitIndex, to }, step, outcome) => {
+    const request = received(step, 'AppendEntries')
+    return [
+      leaderCommit === request.leaderCommit && lastNewIndex === request.prevLogIndex + request.entries.length,
+      commitIndex === step.before.commitIndex && step.after.commitIndex === Math.max(commitIndex, to),
+      outcome === expected(step.after.commitIndex > commitIndex),
+    ]
+  },
+
+  'requestVote.term': staleTerm,
+  'requestVote.votedFor': ({ term, candidateId, rival }, step, outcome) => {
+    const { currentTerm, votedFor } = step.before
+    return [
+      term === messageTerm(step) && candidateId === received(step).from,
+      rival === (term === currentTerm && votedFor !== candidateId ? votedFor : null),
+      outcome === expected(rival !== null, step.settings.voteTwice),
+      outcome !== 'effect' || step.after.votedFor === rival,
+    ]
+  },
+  'requestVote.upToDate': ({ own, candidate }, step, outcome) => {
+    const { before, after, settings } = step
+    const { lastLogIndex, lastLogTerm, from } = received(step, 'RequestVote', 'PreVote')
+    const isSkipped =
+      settings.voteWithoutComparing || (settings.ignoreSnapshotBoundary && own.index === before.log.base)
+    return [
+      own.index === before.log.length && own.term === termOf(before, own.index),
+      candidate.index === lastLogIndex && candidate.term === lastLogTerm,
+      outcome === expected((own.term - lastLogTerm || own.index - lastLogIndex) > 0, isSkipped),
+      outcome !== 'effect' || after.votedFor !== from || before.votedFor === from,
+    ]
+  },
+  'requestVote.grant': ({ candidateId, isRepeated }, step) => [
+    step.after.votedFor === candidateId && candidateId === received(step, 'RequestVote').from,
+    isRepeated ===
+      (step.before.votedFor === candidateId && step.before.currentTerm === step.after.currentTerm),
+  ],
+
+  'server.higherTerm': ({ term, currentTerm, role }, step, outcome) => [
+    term === messageTerm(step) && currentTerm === step.before.currentTerm && role === step.before.role,
+    outcome ===
+      expected(
+        term > currentTerm,
+        step.settings.ignoreTermsInReplies && received(step).kind.endsWith('Reply'),
+      ),
+    outcome !== 'effect' || step.after.currentTerm >= term,
+  ],
+  'server.apply': ({ commitIndex, lastApplied, to }, { before, after }, outcome) => [
+    lastApplied < to && to <= after.lastApplied && commitIndex <= after.commitIndex,
+    lastApplied >= before.lastApplied || after.snapshot !== before.snapshot,
+    outcome === expected(true, to > commitIndex),
+  ],
+  'server.persist': ({ term, lastIndex }, { input, after }) => [
+    input.kind === 'Written' && input.upTo === lastIndex,
+    after.durableTerm >= term,
+  ],
+  'server.restart': ({ stored, restored, lastIndex }, { before, after }, outcome) => [
+    stored.currentTerm === before.currentTerm && stored.votedFor === before.votedFor,
+    restored.currentTerm === after.currentTerm && restored.votedFor === after.votedFor,
+    lastIndex === after.log.length && outcome === expected(true, !same(stored, restored)),
+  ],
+  'server.retry': ({ peer }, { before, input, now }) => [
+    input.kind === 'Retry' ? input.peer === peer : (peerOf(before, peer)?.retryDue ?? Infinity) <= now,
+  ],
+  'server.staleReply': ({ peer, currentTerm }, step) => {
+    const [was, is] = [peerOf(step.before, peer), peerOf(step.after, peer)]
+    return [
+      peer === received(step).from,
+      currentTerm === step.after.currentTerm,
+      is === undefined || (was?.matchIndex === is.matchIndex && was.vote === is.vote),
+    ]
+  },
+
+  'follower.resetTimer': ({ peer, cause, timeout }, { after, now }, outcome) => [
+    peer === (cause === 'leader' ? after.leaderId : after.votedFor),
+    outcome === expected(timeout !== null),
+    after.electionSetAt === now && (timeout === null || after.electionDue === now + timeout),
+  ],
+  'follower.timeout': (values, step, outcome) => [
+    step.before.role === 'follower',
+    ...timeout(values, step, outcome),
+  ],
+  'follower.redirect': ({ leaderId }, step) => [
+    step.before.role !== 'leader',
+    leaderId === step.before.leaderId,
+    hasSameLog(step),
+  ],
+
+  'candidate.start': ({ currentTerm, to, keptVotes }, { before, after, settings }, outcome) => [
+    currentTerm >= before.currentTerm &&
+      to === currentTerm + 1 &&
+      to === after.currentTerm &&
+      after.votedFor === after.id,
+    outcome === expected(true, keptVotes.length > 0) && (settings.keepOldVotes || keptVotes.length === 0),
+  ],
+  'candidate.majority': votes(({ after }) => after.role !== 'candidate'),
+  'candidate.yield': ({ term, leaderId }, { before, after }) => [
+    before.role.endsWith('candidate') && after.role === 'follower',
+    term === before.currentTerm && leaderId === after.leaderId,
+  ],
+  'candidate.timeout': (values, step, outcome) => [
+    step.before.role.endsWith('candidate'),
+    ...timeout(values, step, outcome),
+  ],
+
+  'leader.initialize': ({ nextIndex }, { before, after }) => [
+    nextIndex === before.log.length + 1,
+    after.peers.every((peer) => peer.matchIndex === 0 && peer.nextIndex >= nextIndex),
+  ],
+  'leader.noOp': ({ index, term }, { after }) => [
+    entryOf(after, index)?.command.kind === 'NoOp',
+    term === after.currentTerm,
+  ],
+  'leader.heartbeat': ({ peers }, { after, now, settings }) =>
+    peers.map((id) => peerOf(after, id)?.heartbeatDue === now + settings.heartbeatInterval),
+  'leader.append': ({ index, term }, step) => [
+    index === step.before.log.length + 1 && term === termOf(step.after, index),
+    entryOf(step.after, index)?.request?.client === received(step, 'ClientRequest').from,
+  ],
+  'leader.send': ({ peer, nextIndex, lastIndex, sentThrough }, { after, settings }) => [
+    lastIndex === after.log.length &&
+      sentThrough === Math.min(lastIndex, nextIndex - 1 + settings.maxEntries),
+    peerOf(after, peer)?.mode === 'replicate'
+      ? (peerOf(after, peer)?.nextIndex ?? 0) > sentThrough
+      : peerOf(after, peer)?.nextIndex === nextIndex,
+  ],
+  'leader.success': ({ peer, matchIndex, acknowledged, nextIndex }, step, outcome) => [
+    acknowledged === received(step, 'AppendEntriesReply').lastVouchedIndex &&
+      matchIndex === peerOf(step.before, peer)?.matchIndex,
+    outcome === expected(acknowledged > matchIndex),
+    isUndecided(outcome) ||
+      nextIndex === Math.max(peerOf(step.before, peer)?.nextIndex ?? 0, acknowledged + 1),
+    isUndecided(outcome) || (peerOf(step.after, peer)?.matchIndex ?? acknowledged) === acknowledged,
+  ],
+  'leader.backUp': ({ peer, rejectedIndex, to }, step) => [
+    rejectedIndex === received(step, 'AppendEntriesReply').prevLogIndex,
+    to <= rejectedIndex && to === peerOf(step.after, peer)?.nextIndex,
+  ],
+  'leader.commit': ({ index, commitIndex, holders }, { before, after, settings }, outcome) => {
+    const stores = (id: ServerId) =>
+      (id === after.id ? after.durableIndex : (peerOf(after, id)?.matchIndex ?? index)) >= index
+    // A step that changes the configuration counts under more than one.
+    const isComparable = latestOf(before) === latestOf(after) && index > commitIndex
+    const { isQuorum, isMajority } = checkQuorum({ agreed: holders, sets: [] }, after, settings)
+    const isAllowed = termOf(after, index) === after.currentTerm || settings.commitOldTerms
+    return [
+      commitIndex >= before.commitIndex && holders.every(stores),
+      isUndecided(outcome) === !(index > commitIndex && isAllowed),
+      isUndecided(outcome) || after.commitIndex >= index,
+      !isComparable || (isQuorum && outcome === expected(isAllowed, !isMajority)),
+    ]
+  },
+  'leader.ownTerm': ({ index, entryTerm, currentTerm }, { after, settings }, outcome) => [
+    entryTerm === termOf(after, index) && currentTerm === after.currentTerm,
+    outcome === expected(entryTerm !== currentTerm, settings.commitOldTerms),
+    (outcome === 'effect') === after.commitIndex < index,
+  ],
+
+  'snapshot.take': ({ first, last }, { before, after }) => [
+    first === before.log.base + 1,
+    last === before.lastApplied && last === after.log.base,
+  ],
+  'snapshot.send': ({ peer, nextIndex, lastIncludedIndex, offset }, { after }) => {
+    const { sending, nextIndex: actual } = peerOf(after, peer) ?? {}
+    return [
+      nextIndex === actual,
+      sending?.offset === offset && sending.snapshot.lastIncludedIndex === lastIncludedIndex,
+    ]
+  },
+  'snapshot.resume': ({ peer, lastIncludedIndex }, { before, after }) => [
+    peerOf(before, peer)?.mode === 'snapshot',
+    (peerOf(after, peer)?.matchIndex ?? Infinity) >= lastIncludedIndex,
+  ],
+  'installSnapshot.term': staleTerm,
+  'installSnapshot.stale': ({ lastIncludedIndex, commitIndex }, step, outcome) => [
+    lastIncludedIndex === received(step, 'InstallSnapshot').lastIncludedIndex &&
+      commitIndex === step.before.commitIndex,
+    outcome === expected(lastIncludedIndex <= commitIndex, step.settings.acceptStaleSnapshot),
+    outcome !== 'effect' || step.after.snapshot === step.before.snapshot,
+  ],
+  'installSnapshot.chunk': ({ offset, received: bytes, total }, step, outcome) => {
+    const { snapshot } = received(step, 'InstallSnapshot')
+    const isStored =
+      bytes === total ? step.after.snapshot === snapshot : step.after.incoming?.received === bytes
+    return [total === snapshot.bytes, outcome === expected(offset <= bytes), isUndecided(outcome) || isStored]
+  },
+  'installSnapshot.keepLog': (
+    { lastIncluded: { index, term }, ownTerm },
+    { before, after, settings },
+    outcome,
+  ) => [
+    ownTerm === (index > before.log.base ? termOf(before, index) : null),
+    outcome ===
+      expected(ownTerm === term || (ownTerm !== null && settings.ignoreSnapshotBoundary), ownTerm !== term),
+    after.log.length === (isUndecided(outcome) ? index : before.log.length),
+  ],
+  'installSnapshot.discardLog': ({ entryCount }, { before, after }) => [
+    entryCount === before.log.length - before.log.base,
+    after.log.length === after.log.base,
+  ],
+  'installSnapshot.load': ({ lastIncludedIndex }, { after }) => [
+    after.commitIndex === lastIncludedIndex && after.log.base === lastIncludedIndex,
+  ],
+
+  'preVote.start': ({ currentTerm, proposedTerm }, { before, after }) => [
+    currentTerm === before.currentTerm && proposedTerm === currentTerm + 1,
+    after.currentTerm === (after.role === 'pre-candidate' ? currentTerm : proposedTerm),
+  ],
+  'preVote.leaderContact': leaderContact,
+  'preVote.grant': ({ candidateId, proposedTerm }, step) => [
+    candidateId === received(step, 'PreVote').from && proposedTerm === messageTerm(step),
+    step.after.votedFor === step.before.votedFor,
+  ],
+  'preVote.majority': votes(({ before, after }) => after.currentTerm > before.currentTerm),
+
+  'checkQuorum.stepDown': (quorum, { before, after, settings, now }, outcome) => {
+    const { isCounted, isQuorum, isMajority } = checkQuorum(quorum, before, settings)
+    const isRecent = (id: ServerId) =>
+      id === before.id || (peerOf(before, id)?.heardAt ?? -1) >= now - settings.electionTimeoutMin
+    return [
+      isCounted,
+      quorum.agreed.every(isRecent),
+      outcome === expected(!isMajority, isQuorum),
+      isQuorum === (after.role === 'leader'),
+    ]
+  },
+  'checkQuorum.disregard': leaderContact,
+
+  'session.open': ({ client, index }, step) => [
+    wasApplied(index, step),
+    entryOf(step.after, index)?.command.kind === 'OpenSession' &&
+      entryOf(step.after, index)?.request?.client === client,
+  ],
+  'session.duplicate': ({ serial, index }, step) => [
+    wasApplied(index, step),
+    entryOf(step.after, index)?.request?.serial === serial,
+  ],
+  'session.expired': ({ index }, step) => {
+    const session = entryOf(step.after, index)?.request?.session ?? null
+    return [
+      wasApplied(index, step),
+      session !== null && (session > index || !step.after.sessions.has(session)),
+    ]
+  },
+
+  'read.ownEntry': (values, step, outcome) => [
+    committedTerm(values, step),
+    outcome === expected(values.entryTerm !== values.currentTerm, step.settings.readBeforeOwnEntry),
+  ],
+  'read.lease': ({ remaining }, { settings }, outcome) => [
+    settings.reads === 'lease' && remaining <= settings.electionTimeoutMin,
+    isUndecided(outcome) === (remaining === 0),
+  ],
+  'read.start': ({ readIndex }, { after }) => [readIndex === after.commitIndex],
+  'read.confirm': ({ quorum }, { after, settings }, outcome) => {
+    if (quorum === null) return [settings.reads === 'local', outcome === 'broken']
+    const { isCounted, isQuorum, isMajority } = checkQuorum(quorum, after, settings)
+    return [isCounted, outcome === expected(isQuorum, !isMajority), isQuorum || after.reads.length > 0]
+  },
+
+  'batch.collect': ({ first, delay }, { before, after, now }) => [
+    first === before.log.length + 1,
+    after.role !== 'leader' || after.batchDue === now + delay,
+  ],
+  'batch.send': ({ first, last }, { before, after }) => [
+    first === before.batchFrom && last === before.log.length,
+    after.batchDue === Infinity,
+  ],
+  'pipeline.mode': ({ peer, mode }, { before }) => [
+    (peerOf(before, peer)?.mode === 'replicate') === (mode === 'probe'),
+  ],
+  'pipeline.limit': ({ peer, inFlight }, { after }) => [
+    inFlight === peerOf(after, peer)?.inFlight.filter(({ last }) => last > 0).length,
+  ],
+
+  'membership.oneChange': ({ configurationIndex, commitIndex }, { before }, outcome) => [
+    configurationIndex === latestOf(before)?.index && commitIndex === before.commitIndex,
+    outcome === expected(configurationIndex > commitIndex || before.change !== null),
+  ],
+  'membership.ownEntry': (values, step, outcome) => {
+    const { changeAfterOwnEntry, membership } = step.settings
+    const applies =
+      values.entryTerm !== values.currentTerm && (changeAfterOwnEntry || membership === 'single')
+    return [committedTerm(values, step), outcome === expected(applies, !changeAfterOwnEntry)]
+  },
+  'membership.overlap': ({ changedCount, method }, step, outcome) => [
+    method === step.settings.membership,
+    outcome === expected(changedCount > (method === 'joint' ? 0 : 1), method === 'jump'),
+    outcome !== 'effect' || method === 'joint' || hasSameLog(step),
+  ],
+  'membership.catchUp': ({ learners, lastIndex }, { after }) => [
+    same(learners, after.change?.learners),
+    lastIndex === after.log.length,
+  ],
+  'membership.promote': ({ learners, took, limit }, { before, after }, outcome) => [
+    same(learners, before.change?.learners),
+    outcome === expected(took < limit),
+    isUndecided(outcome) || after.log.length > before.log.length,
+  ],
+  'membership.abort': ({ learners }, { before, after }) => [
+    same(learners, before.change?.learners),
+    after.change === null,
+  ],
+  'membership.adopt': (adopted, { before, after }) => [
+    before.configurations !== after.configurations,
+    after.configurations.some(
+      ({ index, configuration }) => index === adopted.index && same(configuration, adopted.configuration),
+    ),
+  ],
+  'membership.leaveJoint': ({ index, commitIndex }, { after }) => [
+    index <= commitIndex && commitIndex <= after.commitIndex,
+    (latestOf(after)?.index ?? 0) > index && latestOf(after)?.configuration.next === null,
+  ],
+  'membership.stepDown': ({ index, commitIndex }, { after }) => [
+    index === latestOf(after)?.index && index <= commitIndex && commitIndex === after.commitIndex,
+    after.role === 'follower' && latestOf(after)?.configuration.voters.includes(after.id) === false,
+  ],
+
+  'transfer.start': ({ target }, { before, after }, outcome) => [
+    outcome === expected(before.transfer === null && after.transfer?.to === target),
+  ],
+  'transfer.rejectCommand': ({ target }, step) => [target === step.before.transfer?.to, hasSameLog(step)],
+  'transfer.timeoutNow': ({ target, matchIndex, lastIndex }, { after }, outcome) => [
+    matchIndex === peerOf(after, target)?.matchIndex && lastIndex === after.log.length,
+    outcome === expected(after.transfer?.told === true),
+  ],
+  'transfer.elect': ({ term, currentTerm }, step, outcome) => [
+    term === messageTerm(step) && currentTerm === Math.max(term, step.before.currentTerm),
+    outcome === expected(step.after.currentTerm > currentTerm),
+  ],
+  'transfer.abort': ({ target }, { before, after, now }) => [
+    before.transfer?.to === target && before.transfer.due <= now,
+    after.transfer === null,
+  ],
+}
