@@ -17,7 +17,7 @@ import { listRuleEntries, listRuleVariables } from './rule-highlights.ts'
 import { RULE_IDS, RULE_TEXT } from './rule-text.ts'
 import { type ObservedStep, RULE_ORACLES, termOf } from './testing/rule-oracles.ts'
 
-const RUNS = Number(process.env['RULE_RUNS'] ?? 60)
+const RUNS = 60
 
 /** Plans in which followers often receive a snapshot that conflicts with their log, and mishandle it. */
 const snapshotBugFuzzPlans = safeFuzzPlans.map((plan): FuzzPlan => {

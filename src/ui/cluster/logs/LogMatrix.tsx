@@ -32,6 +32,7 @@ import {
   PRESENTATION_LOG_COLUMNS,
 } from './sizes.ts'
 import { type LogScrollPosition, type LogScrollState, useLogScroll } from './use-log-scroll.ts'
+import { useRevealRuleEntry } from './use-reveal-rule-entry.ts'
 import './log-matrix.css'
 import './large.css'
 import './single-line.css'
@@ -156,6 +157,7 @@ function Matrix({ large, plain, comparison, maxRowsHeightPx }: Required<Props>) 
     Math.max(0, total - width),
     comparison?.position,
   )
+  useRevealRuleEntry(scroll, sizes.columnWidth)
   const { isAtHead } = scroll
   const firstShown = Math.floor(scroll.left / sizes.columnWidth) + 1
   const leader = latestLeader(servers)

@@ -1,0 +1,137 @@
+import type { Page } from '@playwright/test'
+import {
+  clickPlay,
+  expectPaused,
+  expectStable,
+  libraryScenarioWithoutTour,
+  logGrid,
+  openApp,
+  openPanelTab,
+  readTimeMs,
+  scenarioLinkAt,
+  scenarioWithServers,
+  serverButton,
+  tourBar,
+} from '../support/app.ts'
+import { expectNoAxeViolations } from '../support/axe.ts'
+import { expect, test } from '../support/test.ts'
+
+const panel = (page: Page) => page.getByRole('tabpanel', { name: 'Algorithm' })
+const heading = (page: Page) => panel(page).getByRole('heading', { level: 2 })
+const decidingRule = (page: Page) => panel(page).locator('[aria-current=step]')
+const rule = (page: Page, text: string) => panel(page).getByRole('listitem').filter({ hasText: text })
+const breakpoint = (page: Page, text: string) => rule(page, text).getByRole('button', { name: /^Breakpoint/ })
+
+const FIGURE_7 = libraryScenarioWithoutTour('figure-7')
+const TRUNCATE = '3. Truncate the log'
+
+test.use({ viewport: { width: 1366, height: 650 } })
+
+test('the panel shows the deciding rule with its values, and highlights what it used', async ({ page }) => {
+  await openApp(page, await scenarioLinkAt(FIGURE_7, 54.4))
+  await expect(heading(page)).toHaveText('S7 handles AppendEntries from S1')
+  await expect(rule(page, '1. Reject a request')).toContainText('term 8 = currentTerm 8')
+  await expect(decidingRule(page)).toContainText('log[10].term 3 ≠ prevLogTerm 6 reply success = false')
+  await expect(decidingRule(page)).toBeInViewport({ ratio: 1 })
+  await expect(logGrid(page).locator('.highlighted')).toHaveCount(2)
+  await expect(logGrid(page).getByRole('gridcell', { name: /^S1, entry 10:/ })).toHaveClass(/highlighted/)
+  await expectNoAxeViolations(page, 'the Algorithm panel')
+
+  await panel(page).getByRole('button', { name: 'Leaders', exact: true }).click()
+  await rule(page, 'But wait if')
+    .getByRole('button', { name: /^But wait if/ })
+    .click()
+  await rule(page, 'But wait if').getByRole('button', { name: 'Next time' }).click()
+  await expect(decidingRule(page)).toContainText('log[10].term 6 ≠ currentTerm 8 do not commit entry 10 yet')
+  await expect(decidingRule(page)).toBeInViewport({ ratio: 1 })
+  const variables = page.getByRole('table', { name: 'Variables' })
+  await expect(variables.getByRole('row', { name: /^S1/ }).locator('[data-highlighted]')).toHaveText([
+    '8',
+    '0',
+  ])
+  await expect(variables.locator('[data-highlighted]')).toHaveCount(2)
+})
+
+test('a breakpoint pauses at each truncation, and Previous time goes back', async ({ page }) => {
+  await openApp(page, await scenarioLinkAt(FIGURE_7, 54.4, { slowdown: 1 }))
+  await breakpoint(page, TRUNCATE).click()
+  await expect(panel(page)).toContainText('1 breakpoint')
+  await clickPlay(page)
+  await expect(decidingRule(page)).toContainText('delete entries 4–11')
+  await expect(decidingRule(page)).toContainText('Paused at this breakpoint')
+  await expect(logGrid(page).getByRole('gridcell', { name: /^S7, entry 4:/ })).toBeInViewport()
+  await expectPaused(page)
+  const first = await readTimeMs(page)
+  await expectNoAxeViolations(page, 'at a breakpoint', '.algorithm')
+  await clickPlay(page)
+  await expect(heading(page)).toHaveText('S6 handles AppendEntries from S1')
+  await expect(decidingRule(page)).toContainText('Paused at this breakpoint')
+  await decidingRule(page).getByRole('button', { name: 'Previous time' }).click()
+  await expect.poll(() => readTimeMs(page)).toBe(first)
+  await decidingRule(page).getByRole('button', { name: 'Previous time' }).click()
+  await expect(page.getByText('This rule did not take effect earlier in this run.')).toBeVisible()
+  await panel(page).getByRole('button', { name: 'Clear all' }).click()
+  await expect(breakpoint(page, TRUNCATE)).toHaveAttribute('aria-pressed', 'false')
+})
+
+test('during playback the rules stay in place under a moving pointer', async ({ page }) => {
+  await openApp(page, await scenarioLinkAt(scenarioWithServers(5, { clientRate: 20 }), 1000, { slowdown: 2 }))
+  await clickPlay(page)
+  const header = panel(page).getByRole('button', { name: 'Leaders', exact: true })
+  await expect(decidingRule(page)).toBeVisible()
+  await header.hover()
+  await expect(panel(page)).toContainText('Updates on hold')
+  const shown = await panel(page).innerText()
+  await expectStable(page, 1500, async () => {
+    await header.hover()
+    expect(await panel(page).innerText()).toBe(shown)
+  })
+  // A resting pointer lets it follow playback again.
+  await expect(panel(page)).not.toContainText(/at [\d.]+ ms/.exec(shown)?.[0] ?? '')
+})
+
+test('a broken rule is marked, with what the server did instead', async ({ page }) => {
+  const settings = { ...FIGURE_7.settings, voteWithoutComparing: true }
+  await openApp(page, await scenarioLinkAt({ ...FIGURE_7, settings }, 21.81))
+  await expect(decidingRule(page)).toContainText('Broken by your settings')
+  await expect(decidingRule(page)).toContainText('lastLogTerm 6 < own last term 7 the check is skipped')
+  await expect(rule(page, 'grant the vote')).toContainText('votedFor ← S1')
+  await expectNoAxeViolations(page, 'a broken rule', '.algorithm')
+})
+
+test('extensions are listed when enabled, and a crash evaluates no rule', async ({ page }) => {
+  await openApp(page, await scenarioLinkAt(scenarioWithServers(3, { preVote: true }), 0))
+  await expect(heading(page)).toHaveText('The rules of Raft')
+  await expect(panel(page).getByRole('button', { name: 'PreVote', exact: true })).toBeVisible()
+  await expect(panel(page).getByRole('button', { name: 'CheckQuorum' })).toHaveCount(0)
+  await page.keyboard.press('x')
+  await serverButton(page, 2).click()
+  await expect(heading(page)).toHaveText('No rule was evaluated')
+  await expect(panel(page)).toContainText('S2 crashed')
+})
+
+test('one click on a rule opens its counterexample, and Back returns to the scenario', async ({ page }) => {
+  test.setTimeout(150_000)
+  await openApp(page, await scenarioLinkAt(FIGURE_7, 54.4))
+  await decidingRule(page).getByRole('button', { name: 'What breaks without this rule?' }).click()
+  await expect(tourBar(page)).toBeVisible({ timeout: 90_000 })
+  await expect(rule(page, '2. Reject if the previous')).toContainText('Broken by your settings')
+  await page.goBack()
+  await expect(heading(page)).toHaveText('S7 handles AppendEntries from S1')
+  await expect(panel(page)).not.toContainText('Broken by your settings')
+})
+
+test('for a trace, the panel marks only the violated rule', async ({ page }) => {
+  await page.goto('/#/trace')
+  await page.getByRole('button', { name: 'Try an example' }).click()
+  await expect(page.getByRole('region', { name: 'Now' })).toContainText('breaks a safety rule')
+  await openPanelTab(page, 'Algorithm')
+  await expect(decidingRule(page)).toContainText('2b. Refuse if its log is less up-to-date.')
+  await expect(panel(page).locator('[data-evaluated]')).toHaveCount(1)
+  await expect(panel(page).getByRole('button', { name: /^Breakpoint/ })).toHaveCount(0)
+  await expectNoAxeViolations(page, 'the rule that a trace violates', '.algorithm')
+  await page.getByRole('button', { name: 'Previous event' }).click()
+  await expect(panel(page)).toContainText('A trace does not record which rules your program evaluated')
+  await panel(page).getByRole('button', { name: 'Go to the first problem' }).click()
+  await expect(decidingRule(page)).toBeVisible()
+})
