@@ -21,8 +21,9 @@ export function ScenarioToolbar() {
           title="Open another scenario, or rename or save this one"
         >
           <span>
+            <span className="scenario-hint toolbar-label">Scenarios: </span>
             {name}
-            {edited && <span className="scenario-edited"> · edited</span>}
+            {edited && <span className="scenario-hint"> · edited</span>}
           </span>
           <ChevronDown aria-hidden="true" />
         </CommandButton>

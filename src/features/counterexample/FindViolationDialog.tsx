@@ -129,7 +129,7 @@ function BrokenRuleList({ heading, names }: { heading: string; names: string }) 
     <section className="find-unsafe-rules" aria-label={heading}>
       <h3>{heading}</h3>
       {names === '' ? (
-        <p>None: this cluster should keep all that it promises. Rules can be broken under Rules.</p>
+        <p>None, so this cluster should be safe. Use “Break a rule” to change that.</p>
       ) : (
         <ul>
           {first.map((name) => (

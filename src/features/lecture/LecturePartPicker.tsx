@@ -81,7 +81,7 @@ function UserScenarioList({ lectureId }: { lectureId: string }) {
       <p className="lecture-hint">
         {scenarios.length === 0 && 'None of your scenarios has stops yet. '}
         To make a scenario part of a lecture, open it, go to a moment that matters, and choose “Add a stop
-        here”.
+        here” under Scenarios.
       </p>
     </>
   )

@@ -12,7 +12,7 @@ import { TracePlaybackView } from './TracePlaybackView.tsx'
 import type { PlayableTrace } from './trace-context.ts'
 import './trace.css'
 
-const PAGE_TITLE = 'Check your own Raft'
+const PAGE_TITLE = 'Check your Raft'
 
 /** The page on which users open a trace from their own Raft implementation and see which rules it violates. */
 export function TracePage() {

@@ -20,6 +20,7 @@ const NARROW_BAR_WIDTH_PX = 680
 /** One row of playback controls: step, play, clock, speed, seek, jump and undo. `children` end the row. */
 export function PlaybackBar({ children }: { readonly children?: ReactNode }) {
   const run = useRun()
+  const hasEdits = useRunState(({ undoable, redoable }) => undoable.length + redoable.length > 0)
   const bar = useRef<HTMLElement>(null)
   const isNarrow = useElementSize(bar, { width: Infinity }).width < NARROW_BAR_WIDTH_PX
   return (
@@ -29,7 +30,7 @@ export function PlaybackBar({ children }: { readonly children?: ReactNode }) {
       <SpeedMenu />
       <TermSeekBar />
       <JumpMenu isNarrow={isNarrow} />
-      {canEditRun(run) && !isNarrow && (
+      {hasEdits && !isNarrow && (
         <>
           <CommandButton command="page.undo" variant="quiet" iconOnly>
             <Undo2 />
