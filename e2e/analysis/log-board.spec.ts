@@ -81,6 +81,50 @@ test('logs can be entered as text and shared by URL', async ({ page, newIsolated
   expect(await otherPage.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390)
 })
 
+test('Figure 7 keeps its labels, leader and commit index in a link and in the simulator', async ({
+  page,
+}) => {
+  await openBoard(page)
+  const rows = [
+    'index 1 2 3 4 5 6 7 8 9 10 11 12',
+    'leader for term 8  1 1 1 4 4 5 5 6 6 6',
+    '(a) 1 1 1 4 4 5 5 6 6',
+    '(b) 1 1 1 4',
+    '(c) 1 1 1 4 4 5 5 6 6 6 6',
+    '(d) 1 1 1 4 4 5 5 6 6 6 7 7',
+    '(e) 1 1 1 4 4 4 4',
+    '(f) 1 1 1 2 2 2 3 3 3 3 3',
+  ]
+  await page.getByRole('textbox', { name: 'As text' }).fill(rows.join('\n'))
+  await expect(answers(page)).toContainText('(a) wins with (b), (e) and (f)')
+  const commitIndex = page.getByRole('combobox', { name: 'Commit index' })
+  await commitIndex.selectOption('10')
+  await expect(answers(page)).toContainText('is on only three of seven servers')
+  await commitIndex.selectOption('3')
+
+  await page.reload()
+  await expect(cell(page, '(f), entry 3: term 1, certainly committed')).toBeVisible(WORKER_STARTUP)
+  await expect(page.getByRole('combobox', { name: 'Term', exact: true })).toHaveValue('8')
+  await expectNoAxeViolations(page, 'a board with a leader')
+  await page.getByRole('textbox', { name: 'Label of server 2' }).fill('Node 0')
+  await page.keyboard.press('Enter')
+  await expect(answers(page)).toContainText('Node 0 wins with')
+
+  await answers(page).getByRole('button', { name: 'Play from here' }).click()
+  await expect(serverButton(page, 1, 'leader, term 8')).toBeVisible()
+  await expect(page.getByText('In the simulator, leader is S1, Node 0 is S2')).toBeVisible()
+})
+
+test('choosing a leader fills in a term that suits the logs', async ({ page }) => {
+  await openBoard(page, '/124.12.12.1.13')
+  const leader = page.getByRole('combobox', { name: 'Leader' })
+  await leader.selectOption('S5')
+  await expect(page).toHaveURL(/13t5L$/)
+  await expect(answers(page)).toContainText('S5 led terms 3 and 5.')
+  await leader.selectOption('S4')
+  await expect(answers(page)).toContainText('S4 cannot have won term 5.')
+})
+
 test('a puzzle explains wrong answers and is marked as solved', async ({ page }) => {
   await openBoard(page)
   await page.getByRole('link', { name: 'Puzzle 1', exact: true }).click()

@@ -31,7 +31,8 @@ async function main(args: readonly string[]): Promise<void> {
 function readOptions(args: readonly string[]): { readonly board: LogBoardState; readonly json: boolean } {
   const { values, positionals } = parseArguments(args)
   if (positionals.length === 0) throw new UsageError(USAGE)
-  const parsed = parseClusterLogs(positionals.join('\n'))
+  // The label keeps a first log such as 1,2,3 from being read as a row of indexes.
+  const parsed = parseClusterLogs(positionals.join('\n').replace(/^(?=\d[^:\n]*(?:\n|$))/, 'S1: '))
   if (!parsed.ok) throw new UsageError(parsed.sentence)
   const down = values.down.split(/[\s,]+/).filter((word) => word !== '')
   const ids = down.map((word) => Number(word.replace(/^s/i, '')))

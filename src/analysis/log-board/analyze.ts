@@ -1,4 +1,15 @@
-import { type LogBasedElectionResult, type LogBoardState, predictElectionsFromLogs } from './board.ts'
+import {
+  findLogBoardCommit,
+  type LogBasedElectionResult,
+  type LogBoardState,
+  predictElectionsFromLogs,
+} from './board.ts'
+import {
+  findContradictedClaim,
+  findHistoryReachingCommitIndex,
+  findMajorityPrefix,
+  type MajorityPrefix,
+} from './claims.ts'
 import {
   commonPrefixLength,
   findLeaderHistoryProducingLogs,
@@ -42,7 +53,7 @@ interface BoardDetails {
  */
 export function analyzeLogBoard(board: LogBoardState): LogBoardAnalysis {
   const candidates = predictElectionsFromLogs(board)
-  const found = findLeaderHistoryProducingLogs(board)
+  const found = findContradictedClaim(board) === null ? findHistoryReachingCommitIndex(board) : null
   const history = found === null ? null : simplifyLeaderHistory(board, found)
   const replay = history === null ? null : replayLeaderHistory(board, history)
   if (history !== null && replay !== null)
@@ -55,7 +66,12 @@ export function analyzeLogBoard(board: LogBoardState): LogBoardAnalysis {
     }
   const why = found === null ? findUnreachableLogsReason(board) : null
   if (why !== null) return { kind: 'impossible', why }
-  return { kind: 'undecided', candidates, commitStatuses: board.map(({ log }) => log.map(() => null)) }
+  const commit = findLogBoardCommit(board)
+  const committed = commit === null ? [] : (board[commit.server - 1]?.log.slice(0, commit.index) ?? [])
+  const commitStatuses = board.map(({ log }) =>
+    log.map((_, i) => (i < commonPrefixLength(log, committed) ? ('yes' as const) : null)),
+  )
+  return { kind: 'undecided', candidates, commitStatuses }
 }
 
 /**
@@ -80,32 +96,17 @@ export function computeCommitStatuses(board: LogBoardState): readonly (readonly 
   })
 }
 
-/** The longest log prefix stored on a majority, and the 0-based index of a server that has it. */
-interface MajorityPrefix {
-  readonly server: number
-  readonly log: LogBoardState[number]['log']
-}
-
-function findMajorityPrefix(board: LogBoardState): MajorityPrefix {
-  let best: MajorityPrefix = { server: 0, log: [] }
-  for (const [server, { log }] of board.entries()) {
-    const shared = board.map((other) => commonPrefixLength(log, other.log)).sort((a, b) => b - a)
-    const length = shared[Math.floor(board.length / 2)] as number
-    if (length > best.log.length) best = { server, log: log.slice(0, length) }
-  }
-  return best
-}
-
 function statusesOfPrefix(board: LogBoardState, { server, log }: MajorityPrefix): StatusOrUnknown[] {
-  const statuses: StatusOrUnknown[] = []
+  const given = findLogBoardCommit(board)?.index ?? 0
+  const statuses = new Array<StatusOrUnknown>(given).fill('yes')
   const isExact = board.length <= MAX_SERVERS_FOR_EXACT_LOG_ANALYSIS
   // Committing an entry also commits all earlier ones.
   let mayBeCommitted = false
-  for (let length = log.length; length > 0; length--) {
+  for (let length = log.length; length > given; length--) {
     const entry = { server, length }
     mayBeCommitted ||= findLeaderHistoryProducingLogs(board, { committed: entry }) !== null
     const mustBeCommitted =
-      mayBeCommitted && findLeaderHistoryProducingLogs(board, { uncommitted: entry }) === null
+      mayBeCommitted && findHistoryReachingCommitIndex(board, { uncommitted: entry }) === null
     if (mayBeCommitted && !mustBeCommitted) statuses[length - 1] = 'maybe'
     else statuses[length - 1] = isExact ? (mayBeCommitted ? 'yes' : 'no') : null
   }

@@ -8,6 +8,12 @@ export interface LogBoardServer {
   /** The server's vote in `currentTerm`. */
   readonly votedFor: ServerId | 'nobody' | null
   readonly up: boolean
+  /** The name to show instead of `S1`, `S2` and so on. */
+  readonly label?: string
+  /** Marks the one current leader. It has a `currentTerm`, and no server is in a later term. */
+  readonly isLeader?: true
+  /** Says that this log's entries up to this index are committed. At most one server has it. */
+  readonly commitIndex?: number
 }
 
 /**
@@ -21,6 +27,21 @@ export interface LogBoardCell {
   readonly server: ServerId
   /** The 1-based log index. */
   readonly index: number
+}
+
+/** Returns the board's current leader with its ID and term, or `null` if the user has not named one. */
+export function findLogBoardLeader(
+  board: LogBoardState,
+): (LogBoardServer & { readonly server: ServerId; readonly term: Term }) | null {
+  const s = board.findIndex(({ isLeader }) => isLeader)
+  const leader = board[s]
+  return leader?.currentTerm == null ? null : { ...leader, server: serverId(s + 1), term: leader.currentTerm }
+}
+
+/** Returns the entry at the board's commit index, or `null` if the user has not given one. */
+export function findLogBoardCommit(board: LogBoardState): LogBoardCell | null {
+  const s = board.findIndex(({ commitIndex }) => commitIndex !== undefined)
+  return s < 0 ? null : { server: serverId(s + 1), index: board[s]?.commitIndex ?? 0 }
 }
 
 /** Whether one log is at least as up-to-date as another, comparing last terms and then lengths (§5.4.1). */

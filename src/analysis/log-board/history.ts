@@ -1,5 +1,5 @@
 import { type ServerId, serverId, type Term } from '../../core/base/ids.ts'
-import { isLogEndUpToDate, type LogBoardState, type LogEndPosition } from './board.ts'
+import { findLogBoardLeader, isLogEndUpToDate, type LogBoardState, type LogEndPosition } from './board.ts'
 import {
   couldHaveBeenCandidate,
   couldHaveVotedFor,
@@ -33,7 +33,7 @@ interface EntryLocation {
 }
 
 /** Limits the search to histories in which a given entry is, or is not, committed (§5.4.2). */
-interface HistoryConstraints {
+export interface HistoryConstraints {
   /** An entry that must reach a majority in its own term. */
   readonly committed?: EntryLocation
   /** An entry that must never be committed. */
@@ -54,7 +54,7 @@ export interface UnwinnableElection {
 
 /**
  * Finds a sequence of terms that produces the logs in `board`, or returns `null`. The search runs backward
- * from the last term to empty logs.
+ * from the last term to empty logs. If the board has a leader, that leader's term is the last one.
  *
  * An event never affects an earlier term, so a history can be described term by term: a leader elected by a
  * majority, the entries it appends, and the followers that receive part of its log. Each backward step undoes
@@ -146,6 +146,8 @@ class HistorySearch {
   private readonly maxTerms: readonly number[]
   /** The terms that may have had a leader. */
   private readonly terms: readonly number[]
+  /** The board's current leader, which must lead the last term. */
+  private readonly leader: { readonly server: ServerId; readonly term: Term } | null
   private readonly memo = new Map<string, Path | null>()
   private readonly before: PriorLogs
   private tried = 0
@@ -157,7 +159,8 @@ class HistorySearch {
     this.finalLogs = board.map(({ log }) => log.reduce((start, term) => start.append(term), empty))
     this.committed = committed ? this.finalLogs[committed.server]!.upTo(committed.length) : null
     this.uncommitted = uncommitted ? this.finalLogs[uncommitted.server]!.upTo(uncommitted.length) : null
-    this.maxTerms = board.map(({ currentTerm }) => currentTerm ?? Infinity)
+    this.leader = findLogBoardLeader(board)
+    this.maxTerms = board.map(({ currentTerm }) => currentTerm ?? this.leader?.term ?? Infinity)
     this.terms = relevantTerms(
       board.map(({ log }) => log),
       this.maxTerms,
@@ -184,7 +187,7 @@ class HistorySearch {
     const mayHaveSentRequests = awaitingReply.length === 0 || last > (this.terms[i - 1] ?? 0) + 1
     const rest = mayHaveSentRequests ? [] : awaitingReply
     const isEmpty = logs.every((log) => log.index === 0)
-    const isBefore = last < (this.committed?.term ?? Infinity)
+    const isBefore = last < (this.committed?.term ?? Infinity) && last !== this.leader?.term
     if (isEmpty && rest.length === 0 && !this.hasVotes(last) && isBefore) return EMPTY_PATH
     if (i < 0) return null
     const key = `${i} ${logs.map(({ id }) => id)} ${rest}`
@@ -207,11 +210,13 @@ class HistorySearch {
     if (latest > term || (this.committed?.term === term && !this.isOnMajority(this.committed, logs, term)))
       return null
     let best: Path | null = null
-    if (latest < term) {
+    const required = term === this.leader?.term ? this.leader.server : null
+    if (latest < term && required === null) {
       const awaitingReply = findServersLearningTermFromReply(this.board, term, logs, null)
       if (awaitingReply !== null) best = this.findPath({ logs, awaitingReply }, i - 1)
     } else if (this.commitsForbiddenEntry(logs, term)) return null
     for (let leader = 0; leader < logs.length; leader++) {
+      if (required !== null && leader !== required - 1) continue
       for (const step of this.undo(state, term, leader)) {
         const before = this.findPath(step, i - 1)
         if (before === null) continue
@@ -259,7 +264,7 @@ class HistorySearch {
   ) {
     const log = logs[id - 1] as LogPrefix
     const base = before[id - 1] as LogPrefix
-    const changes = before.some((prior, s) => prior !== logs[s])
+    const changes = term === this.leader?.term || before.some((prior, s) => prior !== logs[s])
     if (!changes && awaitingReply.length === 0 && listLogBoardVotesInTerm(this.board, term).length === 0)
       return null
     const lowest = before.map((prior, s) =>

@@ -291,6 +291,28 @@ class ReplayBuilder {
   }
 }
 
+/** Returns, for each term with a leader in a simulated run, the other servers whose votes elected it. */
+export function listVotersByTerm({ setup, end }: LeaderHistoryReplay): Map<Term, readonly ServerId[]> {
+  const votersByTerm = new Map<Term, readonly ServerId[]>()
+  const world = new World(setup)
+  const ignore = () => undefined
+  world.observer = {
+    event: ignore,
+    sent: ignore,
+    ended: ignore,
+    redirected: ignore,
+    fact(fact) {
+      if (fact.kind === 'BecameLeader')
+        votersByTerm.set(
+          fact.term,
+          fact.voters.filter((id) => id !== fact.server),
+        )
+    },
+  }
+  advanceWorldTo(world, end, null)
+  return votersByTerm
+}
+
 /** The longest script that `minimizeReplayScript` tries to shorten. Each attempt reruns the simulation. */
 const MAX_MINIMIZED_SCRIPT_LENGTH = 30
 

@@ -1,5 +1,6 @@
 import { type ServerId, serverId, type Term } from '../../core/base/ids.ts'
-import type { LogBoardCell, LogBoardState } from './board.ts'
+import { findLogBoardCommit, findLogBoardLeader, type LogBoardCell, type LogBoardState } from './board.ts'
+import { type ContradictedClaim, findContradictedClaim } from './claims.ts'
 import type { UnwinnableElection } from './history.ts'
 import {
   findLeaderHistoryProducingLogs,
@@ -9,7 +10,10 @@ import {
 import { couldHaveBeenCandidate } from './votes.ts'
 
 /** Why no correct cluster can reach the user-entered logs. `cells` are the entries or servers in conflict. */
-export type UnreachableLogsReason = { readonly cells: readonly [LogBoardCell, LogBoardCell] } & (
+export type UnreachableLogsReason = ContradictedClaim | ImpossibleLogsReason
+
+/** The reasons that do not involve the leader or the commit index. */
+type ImpossibleLogsReason = { readonly cells: readonly [LogBoardCell, LogBoardCell] } & (
   | { readonly kind: 'TermsFall'; readonly terms: readonly [Term, Term] }
   /** An entry's term exceeds its server's currentTerm. A cell with index 0 refers to the server itself. */
   | { readonly kind: 'TermAhead'; readonly term: Term; readonly currentTerm: Term }
@@ -35,17 +39,23 @@ export type UnreachableLogsReason = { readonly cells: readonly [LogBoardCell, Lo
 )
 
 /**
- * Explains why no correct cluster can reach the logs in `board`. Call it after `findLeaderHistoryProducingLogs` has failed.
- * Returns `null` if the cluster is too large to prove a reason.
+ * Explains why no correct cluster can reach the logs in `board`. Call it after the search for a history has
+ * failed. Returns `null` if the cluster is too large to prove a reason.
  */
 export function findUnreachableLogsReason(board: LogBoardState): UnreachableLogsReason | null {
-  return (
-    checkEachLog(board) ??
-    checkLogPairs(board) ??
-    checkCandidates(board) ??
-    checkElections(board) ??
-    checkVotes(board)
-  )
+  const simple =
+    checkEachLog(board) ?? checkLogPairs(board) ?? findContradictedClaim(board) ?? checkCandidates(board)
+  if (simple !== null || board.length > MAX_SERVERS_FOR_EXACT_LOG_ANALYSIS) return simple
+  const withoutLeader = board.map(({ isLeader: _, ...server }) => server)
+  if (findLeaderHistoryProducingLogs(withoutLeader) === null)
+    return checkElections(withoutLeader) ?? checkVotes(withoutLeader)
+  const leader = findLogBoardLeader(board)
+  if (leader !== null && findLeaderHistoryProducingLogs(board) === null) {
+    const own = { server: leader.server, index: 0 }
+    return { kind: 'LeaderImpossible', term: leader.term, cells: [own, own] }
+  }
+  const commit = findLogBoardCommit(board)
+  return commit === null ? null : { kind: 'CommitImpossible', cells: [commit, commit] }
 }
 
 function checkEachLog(board: LogBoardState): UnreachableLogsReason | null {
@@ -108,7 +118,6 @@ function checkCandidates(board: LogBoardState): UnreachableLogsReason | null {
 }
 
 function checkElections(board: LogBoardState): UnreachableLogsReason | null {
-  if (board.length > MAX_SERVERS_FOR_EXACT_LOG_ANALYSIS) return null
   const obstacle = findUnwinnableElection(board)
   if (obstacle === null) return null
   const { leader, from, newer, absent } = obstacle
@@ -122,7 +131,6 @@ function checkElections(board: LogBoardState): UnreachableLogsReason | null {
 
 /** Finds the first server whose vote no Raft execution can explain. The logs alone must be reachable. */
 function checkVotes(board: LogBoardState): UnreachableLogsReason | null {
-  if (board.length > MAX_SERVERS_FOR_EXACT_LOG_ANALYSIS) return null
   const before = (end: number) => board.map((state, s) => (s < end ? state : { ...state, votedFor: null }))
   const s = board.findIndex((_, s) => findLeaderHistoryProducingLogs(before(s + 1)) === null)
   const { log, currentTerm: term, votedFor } = board[s] as LogBoardState[number]

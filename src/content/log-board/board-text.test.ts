@@ -1,11 +1,7 @@
 import { expect, test } from 'vitest'
 import { logBoardFromStrings } from '../../analysis/log-board/testing/boards.ts'
-import {
-  decodeClusterLogsFromUrl,
-  encodeClusterLogsForUrl,
-  formatClusterLogs,
-  parseClusterLogs,
-} from './board-text.ts'
+import { formatClusterLogs, parseClusterLogs } from './board-text.ts'
+import { decodeClusterLogsFromUrl, encodeClusterLogsForUrl } from './board-url.ts'
 
 test.each([
   '1 1 2\n1 1\n-',
@@ -38,7 +34,6 @@ test.each([
   ['1\n1 0', 'S2: terms of entries begin at 1.'],
   ['112', 'S1: term 112 is too high. Put spaces between the terms: 1 1 2.'],
   ['S1: 1\nS1: 2', 'There are two logs for S1.'],
-  ['S1: 1\nS5: 2', 'There is a log for S5, but there are only 2 logs.'],
   ['1\n'.repeat(10), 'There are 10 logs, but a cluster has at most 9 servers.'],
   ['1 '.repeat(31), 'S1: the log has 31 entries. At most 30 fit.'],
   ['1 vote S1', 'S1: a vote belongs to a term. Add the term too, such as “term 4”.'],

@@ -1,5 +1,8 @@
 import type { LogBoardServer, LogBoardState } from '../../analysis/log-board/board.ts'
+import { chooseCommitIndexOwner, suggestLeaderTerm } from '../../analysis/log-board/claims.ts'
 import { MAX_SERVERS, type ServerId, serverId, type Term, term } from '../../core/base/ids.ts'
+import { getServerLabel } from '../narration/log-board.ts'
+import { type BoardLine, isSameLabel, splitBoardLine } from './board-line.ts'
 
 /** The maximum number of entries in each server's log in the log board. */
 export const MAX_LOG_BOARD_ENTRIES = 30
@@ -8,79 +11,212 @@ export const MAX_LOG_BOARD_TERM = 99
 /**
  * The maximum length of typed or URL-encoded logs, in characters. The largest valid input needs about 1,000.
  */
-const MAX_BOARD_TEXT_LENGTH = 10_000
+export const MAX_BOARD_TEXT_LENGTH = 10_000
+/** Keeps the patterns that split a line fast. A row of a wide table needs about 300 characters. */
+const MAX_LINE_LENGTH = 500
+
+/** Tells the user which labels `isValidServerLabel` accepts. */
+export const SERVER_LABEL_RULE = 'A label has up to 16 letters, digits, spaces, hyphens and parentheses.'
+/** Whether a server can have this label. */
+export const isValidServerLabel = (label: string): boolean => /^[\p{L}\d(][\p{L}\d _#()-]{0,15}$/u.test(label)
 
 /** The server logs parsed from the user's text, or an error message to show. */
 export type ClusterLogsParseResult =
   { readonly ok: true; readonly board: LogBoardState } | { readonly ok: false; readonly sentence: string }
 
 /**
- * Parses user-typed logs, one server per line: `1 1 2`, `1,1,2`, `S3: 1 1 2`, or `-` for an empty log. The
- * entries may be followed by `term 4`, `vote S2`, `vote none` and `down`. Returns a user-facing error message
- * for invalid input.
+ * Parses typed or pasted logs, one server per line: `1 1 2`, `1,1,2`, or `-` for an empty log.
+ * - A line may start with any label, such as `S3:`, `(a)`, `leader` or `Node 0`.
+ * - It may also contain `leader`, `term 4`, `commit 2`, `vote S2`, `vote none` and `down`.
+ * - The leader, its term and the commit index may instead be on lines of their own, such as `leader: S1`.
+ * - A row of indexes above the logs is skipped.
+ *
+ * Returns a user-facing error message for invalid input. Whether Raft can produce the logs is not checked here.
  */
 export function parseClusterLogs(text: string): ClusterLogsParseResult {
-  if (text.length > MAX_BOARD_TEXT_LENGTH)
-    return failure(
-      `This text is too long. The board holds at most ${MAX_SERVERS} logs of ${MAX_LOG_BOARD_ENTRIES} entries each.`,
-    )
-  const lines = text.split(/[\r\n;]+/).filter((line) => line.trim() !== '')
-  if (lines.length === 0) return failure('Type the logs, one line for each server, such as 1 1 2.')
-  if (lines.length > MAX_SERVERS)
-    return failure(`There are ${lines.length} logs, but a cluster has at most ${MAX_SERVERS} servers.`)
-  const servers: (LogBoardServer | undefined)[] = lines.map(() => undefined)
-  for (const [i, line] of lines.entries()) {
-    const [, label, rest = ''] = /^\s*(?:S(\d+)\s*[:=]?)?(.*)$/is.exec(line) ?? []
-    const id = label === undefined ? i + 1 : Number(label)
-    if (id < 1 || id > lines.length)
-      return failure(`There is a log for S${id}, but there are only ${lines.length} logs.`)
-    if (servers[id - 1] !== undefined) return failure(`There are two logs for S${id}.`)
-    const server = parseServer(rest, lines.length)
-    if (typeof server === 'string') return failure(`S${id}: ${server}`)
-    servers[id - 1] = server
+  try {
+    return { ok: true, board: parseBoard(text) }
+  } catch (error) {
+    if (error instanceof BoardTextError) return { ok: false, sentence: error.message }
+    throw error
   }
-  return { ok: true, board: servers.filter((server) => server !== undefined) }
 }
 
-const failure = (sentence: string): ClusterLogsParseResult => ({ ok: false, sentence })
+class BoardTextError extends Error {}
+
+function fail(sentence: string): never {
+  throw new BoardTextError(sentence)
+}
+
+/** A line of a table's border, or a heading such as "possible followers" in Figure 7. */
+const DECORATION = /^[\s|+:]*[-=─_]{3,}[-=─_\s|+:]*$|^\s*(?:possible\s+)?followers:?\s*$|^\s*```/i
+
+function parseBoard(text: string): LogBoardState {
+  if (text.length > MAX_BOARD_TEXT_LENGTH)
+    fail(
+      `This text is too long. The board holds at most ${MAX_SERVERS} logs of ${MAX_LOG_BOARD_ENTRIES} entries each.`,
+    )
+  const texts = text.split(/[\r\n;]+/).filter((line) => line.trim() !== '')
+  if (texts.some((line) => line.length > MAX_LINE_LENGTH))
+    fail(`One of the lines is too long. A log has at most ${MAX_LOG_BOARD_ENTRIES} entries.`)
+  const all = texts
+    .filter((line) => !DECORATION.test(line))
+    .map((line) => ({ ...splitBoardLine(line), text: line }))
+  const notes = all.filter((line) => isNote(line, all))
+  const lines = orderByLabel(withoutIndexRow(all.filter((line) => !notes.includes(line))))
+  if (lines.length === 0) fail('Type the logs, one line for each server, such as 1 1 2.')
+  if (lines.length > MAX_SERVERS)
+    fail(`There are ${lines.length} logs, but a cluster has at most ${MAX_SERVERS} servers.`)
+  const names = lines.map(
+    ({ label, isLeader }, s) => label ?? (isLeader && isNamedLeader(lines) ? 'leader' : `S${s + 1}`),
+  )
+  const repeated = names.find((name, s) => names.findIndex((other) => isSameLabel(other, name)) < s)
+  if (repeated !== undefined) fail(`There are two logs for ${repeated}.`)
+  const leader = findLeader(lines, notes, names)
+  const term = notes.find((note) => note.term !== null)?.term ?? null
+  if (term !== null && leader < 0)
+    fail('A term on a line of its own is the leader’s term. Name the leader too, such as “leader: S1”.')
+  const servers = lines.map((line, s) => {
+    if (s !== leader) return parseServer(line, s, names)
+    if (term !== null && line.term !== null && term !== line.term)
+      fail(`The leader’s term is given as both ${line.term} and ${term}.`)
+    return parseServer({ ...line, term: line.term ?? term }, s, names)
+  })
+  const board = leader < 0 ? servers : withLeader(servers, leader)
+  return withCommitIndex(board, lines, notes)
+}
+
+type Line = BoardLine & { readonly text: string }
+
+/** Whether a line gives the leader, its term or the commit index, and no log. */
+function isNote(line: Line, all: readonly Line[]): boolean {
+  const { label, entries, term, commitIndex, isLeader, text } = line
+  // A dash or a pair of brackets is an empty log.
+  if (entries.length > 0 || /(?:^|[\s:])[-–—](?:\s|$)|\[\s*\]/.test(text)) return false
+  if (!isLeader) return label === null && (term !== null || commitIndex !== null)
+  const namesOtherLine = (other: Line) =>
+    other !== line && other.label !== null && isSameLabel(other.label, label ?? '')
+  return label !== null && (all.some(namesOtherLine) || /^\W*(?:current\s+)?leader|\bis\b/i.test(text))
+}
+
+const isPlain = ({ label, isLeader, isDown, term, vote, commitIndex }: BoardLine): boolean =>
+  !isLeader && !isDown && [label, term, vote, commitIndex].every((part) => part === null)
+
+const countsFromOne = ({ entries }: BoardLine): boolean => entries.every((entry, i) => entry === `${i + 1}`)
 
 /**
- * Parses one server's log, term, vote and status, such as `1 1 2 term 4 down`. Returns an error message if
- * invalid.
+ * Drops the row of indexes. An unmarked first line such as `1 2 3 4` could also be a log, so it is dropped only
+ * if it spans all the logs and there is other evidence: they all have labels, or it would make the number of
+ * servers even while contradicting them.
  */
-function parseServer(text: string, servers: number): LogBoardServer | string {
-  const tokens = text
-    .toLowerCase()
-    .split(/[\s,()[\]|·]+/)
-    .filter((token) => token !== '' && !/^[-–—]$/.test(token))
-  const log: Term[] = []
-  let currentTerm: Term | null = null
-  let votedFor: LogBoardServer['votedFor'] = null
-  let up = true
-  while (tokens.length > 0) {
-    const token = tokens.shift() as string
-    if (token === 'down') up = false
-    else if (token === 'up') up = true
-    else if (token === 'term') {
-      const found = parseTerm(tokens.shift() ?? '', 0)
-      if (typeof found === 'string') return found
-      currentTerm = found
-    } else if (token === 'vote') {
-      const found = parseVote(tokens.shift() ?? '', servers)
-      if (found === null) return 'after “vote”, name a server, such as S2, or “none”.'
-      votedFor = found
-    } else {
-      const found = parseTerm(token, 1)
-      if (typeof found === 'string') return found
-      log.push(found)
-    }
+function withoutIndexRow(lines: readonly Line[]): readonly Line[] {
+  const marked = lines.filter((line, i) => line.isIndexRow && (i === 0 || /[a-z]/i.test(line.text)))
+  if (!marked.every(countsFromOne))
+    fail('The row of indexes must count 1 2 3 and so on, as in the Raft paper.')
+  if (marked.length > 0) return lines.filter((line) => !marked.includes(line))
+  const [first, ...rest] = lines
+  if (first === undefined || rest.length === 0 || !isPlain(first) || !countsFromOne(first)) return lines
+  const { length } = first.entries
+  if (length < 2 || rest.some(({ entries }) => entries.length > length)) return lines
+  // Read as a log, the line has term i at index i, and only there. Any other log with that term must agree.
+  const contradicts = ({ entries }: Line) =>
+    entries.some(
+      (entry, i) =>
+        Number(entry) <= length &&
+        entry !== entries[i - 1] &&
+        (entry !== `${i + 1}` || (i > 0 && entries[i - 1] !== `${i}`)),
+    )
+  const areLabeled = rest.every(({ label, isLeader }) => label !== null || isLeader)
+  const isS1Missing = rest.every(({ label }, s) => label?.toUpperCase() === `S${s + 2}`)
+  return (areLabeled && !isS1Missing) || (rest.length % 2 === 1 && rest.length > 1 && rest.some(contradicts))
+    ? rest
+    : lines
+}
+
+/** Sorts the lines if their labels are S1 to Sn in some order. */
+function orderByLabel(lines: readonly Line[]): readonly Line[] {
+  const sorted = lines.map((_, s) =>
+    lines.find(({ label }, i) => (label?.toUpperCase() ?? `S${i + 1}`) === `S${s + 1}`),
+  )
+  return sorted.every((line) => line !== undefined)
+    ? sorted.map((line, s) => ({ ...line, label: line.label === null ? null : `S${s + 1}` }))
+    : lines
+}
+
+/** Whether the word "leader" serves as a label, because the other servers have labels. */
+const isNamedLeader = (lines: readonly Line[]): boolean => lines.some(({ label }) => label !== null)
+
+/** Returns the leader's position in `lines`, or -1. */
+function findLeader(lines: readonly Line[], notes: readonly Line[], names: readonly string[]): number {
+  const named = notes.flatMap(({ isLeader, label }) => {
+    if (!isLeader || label === null) return []
+    const s = names.findIndex((name) => isSameLabel(name, label))
+    return s >= 0 ? s : fail(`The leader is given as ${label}, but there is no log for ${label}.`)
+  })
+  const [first = -1, second] = new Set([...lines.flatMap(({ isLeader }, s) => (isLeader ? s : [])), ...named])
+  if (second !== undefined)
+    fail(`Both ${names[first]} and ${names[second]} are marked as the leader. Mark only the current one.`)
+  return first
+}
+
+function withLeader(servers: LogBoardState, leader: number): LogBoardState {
+  return servers.map((server, s) => {
+    if (s !== leader) return server
+    const currentTerm = server.currentTerm ?? suggestLeaderTerm(servers, serverId(s + 1))
+    if (currentTerm === 0 || currentTerm > MAX_LOG_BOARD_TERM)
+      fail(`The leader’s term must be from 1 to ${MAX_LOG_BOARD_TERM}.`)
+    return { ...server, currentTerm, isLeader: true }
+  })
+}
+
+/** Keeps the highest commit index that is given. One on a line of its own belongs to the leader, if any. */
+function withCommitIndex(
+  board: LogBoardState,
+  lines: readonly Line[],
+  notes: readonly Line[],
+): LogBoardState {
+  const given = [...lines, ...notes].map(({ commitIndex }) => {
+    if (commitIndex !== null && (!/^\d+$/.test(commitIndex) || Number(commitIndex) > MAX_LOG_BOARD_ENTRIES))
+      fail(`The commit index must be a number from 0 to ${MAX_LOG_BOARD_ENTRIES}, such as “commit 2”.`)
+    return Number(commitIndex)
+  })
+  const commitIndex = Math.max(...given)
+  const line = given.indexOf(commitIndex)
+  const owner = line < lines.length ? line : chooseCommitIndexOwner(board) - 1
+  return board.map((server, s) => (s === owner && commitIndex > 0 ? { ...server, commitIndex } : server))
+}
+
+/** Parses one server's label, log, term, vote and status. `s` is its position in `names`. */
+function parseServer(line: BoardLine, s: number, names: readonly string[]): LogBoardServer {
+  const name = names[s] as string
+  const failWith = (problem: string) => fail(`${name}: ${problem}`)
+  const toTerm = (token: string, min: number): Term => {
+    const found = parseTerm(token, min)
+    return typeof found === 'string' ? failWith(found) : found
   }
+  // A lone word among unlabeled logs is more likely a typo than the label of an empty log.
+  const isLoneWord = line.entries.length === 0 && !line.hasColon && !line.isLeader
+  if (
+    isLoneWord &&
+    line.label !== null &&
+    !/^S\d$/.test(name) &&
+    names.every((other, i) => i === s || other === `S${i + 1}`)
+  )
+    fail(`S${s + 1}: ${parseTerm(line.label, 1)}`)
+  if (!isValidServerLabel(name)) fail(`The label “${name.slice(0, 40)}” is not valid. ${SERVER_LABEL_RULE}`)
+  const log = line.entries.map((token) => toTerm(token, 1))
   if (log.length > MAX_LOG_BOARD_ENTRIES)
-    return `the log has ${log.length} entries. At most ${MAX_LOG_BOARD_ENTRIES} fit.`
-  if (votedFor !== null && currentTerm === null)
-    return 'a vote belongs to a term. Add the term too, such as “term 4”.'
-  if (currentTerm !== 0 || votedFor === null) return { log, currentTerm, votedFor, up }
-  return votedFor === 'nobody' ? { log, currentTerm, votedFor: null, up } : 'there are no votes in term 0.'
+    failWith(`the log has ${log.length} entries. At most ${MAX_LOG_BOARD_ENTRIES} fit.`)
+  const currentTerm = line.term === null ? null : toTerm(line.term, 0)
+  const vote =
+    line.vote === null
+      ? null
+      : (parseVote(line.vote, names) ?? failWith('after “vote”, name a server, such as S2, or “none”.'))
+  if (vote !== null && currentTerm === null)
+    failWith('a vote belongs to a term. Add the term too, such as “term 4”.')
+  if (currentTerm === 0 && vote !== null && vote !== 'nobody') failWith('there are no votes in term 0.')
+  const votedFor = currentTerm === 0 ? null : vote
+  return { log, currentTerm, votedFor, up: !line.isDown, ...(name !== `S${s + 1}` && { label: name }) }
 }
 
 function parseTerm(token: string, min: number): Term | string {
@@ -90,66 +226,29 @@ function parseTerm(token: string, min: number): Term | string {
   return `term ${token} is too high. Put spaces between the terms: ${[...token].slice(0, 6).join(' ')}.`
 }
 
-function parseVote(token: string, servers: number): ServerId | 'nobody' | null {
-  if (token === 'none' || token === 'nobody') return 'nobody'
-  const id = Number(/^s?(\d+)$/.exec(token)?.[1] ?? 0)
-  return id >= 1 && id <= servers ? serverId(id) : null
+function parseVote(token: string, names: readonly string[]): ServerId | 'nobody' | null {
+  if (/^(?:none|nobody|null|nil)$/i.test(token)) return 'nobody'
+  const id =
+    names.findIndex((name) => isSameLabel(name, token)) + 1 || Number(/^s?(\d+)$/i.exec(token)?.[1] ?? 0)
+  return id >= 1 && id <= names.length ? serverId(id) : null
 }
 
-/** Formats the log board's server logs as editable text, one line per server: `S1: 1 1 2 term 4`. */
+/** Formats the log board as editable text, one line per server: `S1: 1 1 2 leader term 4 commit 2`. */
 export function formatClusterLogs(board: LogBoardState): string {
+  const nameOf = (id: number) => getServerLabel(board, id)
   return board
-    .map(({ log, currentTerm, votedFor, up }, s) => {
-      const vote = votedFor === 'nobody' ? 'none' : `S${votedFor}`
-      return [
-        `S${s + 1}:`,
+    .map(({ log, currentTerm, votedFor, up, label, isLeader, commitIndex }, s) =>
+      [
+        `${nameOf(s + 1)}:`,
         log.length === 0 ? '-' : log.join(' '),
+        ...(isLeader && label !== 'leader' ? ['leader'] : []),
         ...(currentTerm === null ? [] : [`term ${currentTerm}`]),
-        ...(votedFor === null ? [] : [`vote ${vote}`]),
+        ...(commitIndex === undefined ? [] : [`commit ${commitIndex}`]),
+        ...(votedFor === null
+          ? []
+          : [`vote ${votedFor === 'nobody' ? 'none' : nameOf(votedFor).replace(/[\s()]/g, '')}`]),
         ...(up ? [] : ['down']),
-      ].join(' ')
-    })
+      ].join(' '),
+    )
     .join('\n')
-}
-
-/**
- * Encodes a log board for a URL. Each digit is one entry's term, and dots separate the servers.
- *
- * `1124.112.0.113d` is four logs, with S3's empty and S4
- * down. A log may be followed by the server's term and vote (`113t4v2`; `v0` means no vote). If any term
- * exceeds 9, every term in that log is prefixed with a dash (`-9-10-11`).
- */
-export function encodeClusterLogsForUrl(board: LogBoardState): string {
-  return board
-    .map(({ log, currentTerm, votedFor, up }) => {
-      const terms = log.some((term) => term > 9) ? log.map((term) => `-${term}`).join('') : log.join('')
-      return [
-        terms || '0',
-        currentTerm === null ? '' : `t${currentTerm}`,
-        votedFor === null ? '' : `v${votedFor === 'nobody' ? 0 : votedFor}`,
-        up ? '' : 'd',
-      ].join('')
-    })
-    .join('.')
-}
-
-/**
- * Parses server logs from their URL form, such as `1124.112.0`. Returns a user-facing error message if
- * invalid.
- */
-export function decodeClusterLogsFromUrl(encoded: string): ClusterLogsParseResult {
-  if (encoded.length > MAX_BOARD_TEXT_LENGTH)
-    return { ok: false, sentence: 'The address of these logs is too long.' }
-  const lines = encoded.split('.').map((part) => {
-    const [, terms, currentTerm, vote, down] = /^([\d-]+)(?:t(\d+))?(?:v(\d))?(d)?$/.exec(part) ?? []
-    if (terms === undefined) return null
-    return [
-      terms === '0' ? '-' : terms.split(terms.includes('-') ? '-' : '').join(' '),
-      currentTerm === undefined ? '' : `term ${currentTerm}`,
-      vote === undefined ? '' : `vote ${vote === '0' ? 'none' : vote}`,
-      down === undefined ? '' : 'down',
-    ].join(' ')
-  })
-  if (lines.includes(null)) return { ok: false, sentence: 'The address of these logs is not complete.' }
-  return parseClusterLogs(lines.join('\n'))
 }

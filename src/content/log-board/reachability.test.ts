@@ -57,10 +57,10 @@ test('Figure 8 (c): an entry is on a majority, but it is not committed', async (
   )
   expect(buildScenarioProducingLogs(analysis.replay).script.length).toBeLessThanOrEqual(15)
   expect(buildScenarioProducingLogs(analysis.replay).stops.map(({ text }) => text)).toEqual([
-    '**S2 leads term 1.** It adds entries 1–2. S1, S3, S4 and S5 copy its log.',
-    '**S1 leads term 2.** It adds entry 3. S2 copies its log.',
-    '**S5 leads term 3.** It adds entry 3.',
-    '**S1 leads term 4.** It adds entry 4. S3 copies its log up to entry 3.',
+    '**S2 leads term 1.** S1 and S3 voted for it. It adds entries 1–2. S1, S3, S4 and S5 copy its log.',
+    '**S1 leads term 2.** S2 and S3 voted for it. It adds entry 3. S2 copies its log.',
+    '**S5 leads term 3.** S3 and S4 voted for it. It adds entry 3.',
+    '**S1 leads term 4.** S2 and S3 voted for it. It adds entry 4. S3 copies its log up to entry 3.',
   ])
   const link = await decodeScenarioLink(
     await encodeScenarioLink(buildScenarioProducingLogs(analysis.replay), null),
@@ -72,7 +72,7 @@ test.each([
   ['1 2 1\n-\n-', 'In S1’s log, term 1 follows term 2. Terms never go down along a log. §5.3'],
   [
     '1 2 term 1\n-\n-',
-    'S1 has an entry of term 2, but it is only in term 1. A server reaches a term before it takes entries of it. §5.1',
+    'S1 has an entry from term 2, but it is only in term 1. A server reaches a term before it stores entries from that term. §5.1',
   ],
   [
     '1 3\n2 3\n-',

@@ -1,7 +1,12 @@
-import type { LogBoardCell, LogBoardState } from '../../analysis/log-board/board.ts'
+import {
+  findLogBoardCommit,
+  findLogBoardLeader,
+  type LogBoardCell,
+  type LogBoardState,
+} from '../../analysis/log-board/board.ts'
 import { type LogEntryOverwritePlan, simulateEntryLoss } from '../../analysis/log-board/entry-loss.ts'
-import type { LeaderHistoryReplay } from '../../analysis/log-board/replay.ts'
-import { micros, serverId } from '../../core/base/ids.ts'
+import { type LeaderHistoryReplay, listVotersByTerm } from '../../analysis/log-board/replay.ts'
+import { logIndex, micros, serverId } from '../../core/base/ids.ts'
 import {
   choosePlaybackSlowdown,
   DEFAULT_SCENARIO,
@@ -15,13 +20,15 @@ import { describeLeaderActionsInTerm } from '../narration/log-board.ts'
  * Builds a scenario that shows how an empty cluster reaches the user-entered logs. It opens at the final
  * state and has one tour step per elected leader.
  */
-export function buildScenarioProducingLogs({ setup, end, termEnds }: LeaderHistoryReplay): Scenario {
+export function buildScenarioProducingLogs(replay: LeaderHistoryReplay): Scenario {
+  const { setup, end, termEnds } = replay
+  const voters = listVotersByTerm(replay)
   const view = { at: end, skip: null, selection: null, slowdown: choosePlaybackSlowdown(end) }
   const stops = termEnds.map(
     ({ at, leaderTerm }): TourStep => ({
       at,
       skip: null,
-      text: describeLeaderActionsInTerm(leaderTerm),
+      text: describeLeaderActionsInTerm(leaderTerm, voters.get(leaderTerm.term) ?? []),
       targets: [leaderTerm.leader, ...leaderTerm.recipients.map(({ server }) => server)].map((server) => ({
         kind: 'server',
         server,
@@ -35,8 +42,8 @@ export function buildScenarioProducingLogs({ setup, end, termEnds }: LeaderHisto
 }
 
 /**
- * Builds a scenario that starts from the user-entered logs in `board`. Servers marked as down crash at time
- * 0.
+ * Builds a scenario that starts from the user-entered logs in `board`, with its leader and commit index.
+ * Servers marked as down crash at time 0.
  */
 export function buildScenarioStartingFromLogs(
   board: LogBoardState,
@@ -45,7 +52,19 @@ export function buildScenarioStartingFromLogs(
   const script = board.flatMap(({ up }, s) =>
     up ? [] : [{ at: micros(0), skip: 0, act: { kind: 'Crash', server: serverId(s + 1) } as const }],
   )
-  return { ...DEFAULT_SCENARIO, name: 'From these logs on', servers: board.length, initial: disks, script }
+  const leader = findLogBoardLeader(board)
+  const commit = findLogBoardCommit(board)
+  const initial = disks.map((disk, s) => {
+    const isLeader = leader?.server === s + 1
+    // A leader has every committed entry (§5.4.1), even if the commit index was given for another server.
+    const knowsCommit = commit !== null && (isLeader || commit.server === s + 1)
+    return {
+      ...disk,
+      ...(knowsCommit && { commitIndex: logIndex(commit.index) }),
+      ...(isLeader && { isLeader }),
+    }
+  })
+  return { ...DEFAULT_SCENARIO, name: 'Starting from these logs', servers: board.length, initial, script }
 }
 
 /** Builds a scenario that shows how one entry in the user-entered logs can be overwritten. */
@@ -55,7 +74,9 @@ export function buildEntryLossScenario(
   loss: LogEntryOverwritePlan,
   cell: LogBoardCell,
 ): Scenario {
-  const { setup, end } = simulateEntryLoss(board, start.initial, loss)
+  // The entry can be lost only if the current leader stops before it replicates anything more.
+  const initial = start.initial?.map(({ isLeader: _, ...server }) => server) ?? null
+  const { setup, end } = simulateEntryLoss(board, initial, loss)
   const view = { at: micros(0), skip: null, selection: null, slowdown: choosePlaybackSlowdown(end) }
   const name = `How entry ${cell.index} of term ${board[cell.server - 1]?.log[cell.index - 1]} is lost`
   return { ...setup, engine: ENGINE_VERSION, name, view, stops: [] }

@@ -5,7 +5,7 @@ import {
   checkLogBoardAgainstRandomRuns,
   randomReachableLogBoard,
 } from '../../analysis/log-board/testing/random-walk.ts'
-import { decodeClusterLogsFromUrl, encodeClusterLogsForUrl } from './board-text.ts'
+import { decodeClusterLogsFromUrl, encodeClusterLogsForUrl } from './board-url.ts'
 
 const reachabilityOf = (encoded: string) => {
   const read = decodeClusterLogsFromUrl(encoded)

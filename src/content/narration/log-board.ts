@@ -3,12 +3,18 @@ import type {
   LogBoardAnalysis,
   ReachableLogsAnalysis,
 } from '../../analysis/log-board/analyze.ts'
-import type { LogBasedElectionResult } from '../../analysis/log-board/board.ts'
+import {
+  findLogBoardCommit,
+  findLogBoardLeader,
+  type LogBasedElectionResult,
+  type LogBoardState,
+} from '../../analysis/log-board/board.ts'
+import type { ContradictedClaim } from '../../analysis/log-board/claims.ts'
 import type { LogEntryOverwritePlan } from '../../analysis/log-board/entry-loss.ts'
 import type { LeaderTermHistory, ReconstructedLeaderTerm } from '../../analysis/log-board/history.ts'
 import type { UnreachableLogsReason } from '../../analysis/log-board/unreachable.ts'
 import { unreachable } from '../../core/base/assert.ts'
-import { formatNodeName, logIndex } from '../../core/base/ids.ts'
+import { formatNodeName, logIndex, type ServerId } from '../../core/base/ids.ts'
 import type { PaperSection } from '../../core/raft/model/facts.ts'
 import {
   capitalize,
@@ -28,6 +34,33 @@ export interface ExplanationWithCitation {
   readonly rule: PaperSection
 }
 
+/** Returns the label of the server with this ID, or its default name such as `S1`. */
+export const getServerLabel = (board: LogBoardState, id: number): string => board[id - 1]?.label ?? `S${id}`
+
+/** Replaces the names `S1`, `S2` and so on in a sentence with the labels that the board gives its servers. */
+export const withServerLabels = (text: string, board: LogBoardState): string =>
+  text.replace(/\bS(\d)\b/g, (_, id) => getServerLabel(board, Number(id)))
+
+/** States the board's leader and commit index, using its labels. Empty if it has neither. */
+export function describeLeaderAndCommitIndex(board: LogBoardState): string {
+  const leader = findLogBoardLeader(board)
+  const commit = findLogBoardCommit(board)
+  return [
+    ...(leader === null
+      ? []
+      : [`The leader of term ${leader.term} is ${getServerLabel(board, leader.server)}.`]),
+    ...(commit === null
+      ? []
+      : [`The commit index on ${getServerLabel(board, commit.server)} is ${commit.index}.`]),
+  ].join(' ')
+}
+
+/** Says which simulated server stands for each labeled one, or returns `null` if there are no labels. */
+export function describeServerLabels(board: LogBoardState): string | null {
+  const pairs = board.flatMap(({ label }, s) => (label === undefined ? [] : `${label} is S${s + 1}`))
+  return pairs.length === 0 ? null : `In the simulator, ${formatList(pairs)}.`
+}
+
 /** Explains why no correct Raft cluster can produce the logs that the user entered. */
 export function explainUnreachableLogs(reason: UnreachableLogsReason): ExplanationWithCitation {
   const [cell, otherCell] = reason.cells
@@ -38,8 +71,8 @@ export function explainUnreachableLogs(reason: UnreachableLogsReason): Explanati
       return { text, name: null, rule: '§5.3' }
     }
     case 'TermAhead': {
-      const has = `${formatNodeName(cell.server)} has an entry of term ${reason.term}`
-      const text = `${has}, but it is only in term ${reason.currentTerm}. A server reaches a term before it takes entries of it.`
+      const has = `${formatNodeName(cell.server)} has an entry from term ${reason.term}`
+      const text = `${has}, but it is only in term ${reason.currentTerm}. A server reaches a term before it stores entries from that term.`
       return { text, name: null, rule: '§5.1' }
     }
     case 'EntriesBefore': {
@@ -69,7 +102,59 @@ export function explainUnreachableLogs(reason: UnreachableLogsReason): Explanati
         rule: reason.newer.length > 0 ? '§5.4.1' : '§5.2',
       }
     default:
-      return unreachable(reason)
+      return explainContradictedClaim(reason)
+  }
+}
+
+function explainContradictedClaim(claim: ContradictedClaim): ExplanationWithCitation {
+  const [{ server, index }, evidence] = claim.cells
+  const [name, other] = [formatNodeName(server), formatNodeName(evidence.server)]
+  const explain = (rule: PaperSection, text: string) => ({ text, name: null, rule })
+  switch (claim.kind) {
+    case 'LeaderDown':
+      return explain(
+        '§5.1',
+        `${name} is down, so it cannot be the current leader. Bring it back, or choose no leader.`,
+      )
+    case 'LeaderVote':
+      return explain(
+        '§5.2',
+        `${name} cannot lead term ${claim.term} without having voted for itself in that term.`,
+      )
+    case 'LaterTerm':
+      return explain(
+        '§5.1',
+        `${name} cannot be the current leader in term ${claim.term}, because ${other} has reached term ${claim.later}.`,
+      )
+    case 'LeaderLacksEntry':
+      return explain(
+        '§5.3',
+        `${other} has an entry from term ${claim.term} at index ${evidence.index} that ${name} lacks. The leader of a term has every entry from that term.`,
+      )
+    case 'LeaderLacksVotes':
+      return explain(
+        '§5.4.1',
+        `${name} cannot have won term ${claim.term}. The logs, terms or votes of ${formatNodeList(claim.refusing)} rule out their votes, which leaves no majority.`,
+      )
+    case 'LeaderImpossible':
+      return explain(
+        '§5.4.1',
+        `These logs can occur, but not with ${name} as the leader of term ${claim.term}. Try a later term or another leader.`,
+      )
+    case 'CommitBeyondLog':
+      return explain('§5.3', `The commit index is ${index}, but ${name} has no entry at that index.`)
+    case 'CommitOnMinority':
+      return explain(
+        '§5.3',
+        `The commit index is ${index}, but ${formatPossessiveNodeName(server)} entry at that index is on only ${spellOutNumber(claim.holders)} of ${pluralize(claim.servers, 'server')}. A committed entry is on a majority.`,
+      )
+    case 'CommitImpossible':
+      return explain(
+        '§5.4.2',
+        `A majority has entry ${index}, but it cannot be committed yet. Neither it nor a later entry can have reached a majority during its own term.`,
+      )
+    default:
+      return unreachable(claim)
   }
 }
 
@@ -123,14 +208,15 @@ export function describeLeaderHistory(history: LeaderTermHistory): string {
     .join(' ')
 }
 
-/** Describes what one leader appended and who replicated it. The result contains `**bold**` markup. */
-export function describeLeaderActionsInTerm({
-  leader,
-  term,
-  from,
-  to,
-  recipients,
-}: ReconstructedLeaderTerm): string {
+/**
+ * Describes who elected a leader, what it appended and who replicated it. The result contains `**bold**` markup.
+ * @param voters The other servers whose votes the leader counted.
+ */
+export function describeLeaderActionsInTerm(
+  { leader, term, from, to, recipients }: ReconstructedLeaderTerm,
+  voters: readonly ServerId[],
+): string {
+  const elected = voters.length === 0 ? '' : ` ${formatNodeList(voters)} voted for it.`
   const added = to > from ? ` It adds ${formatEntryRange(logIndex(from + 1), logIndex(to))}.` : ''
   const lengths = [...new Set(recipients.map(({ length }) => length))].sort((a, b) => b - a)
   const copied = lengths.map((length) => {
@@ -141,7 +227,7 @@ export function describeLeaderActionsInTerm({
     const part = length === to ? '' : ` up to entry ${length}`
     return ` ${formatNodeList(servers)} ${pluralForm(servers.length, 'copies', 'copy')} its log${part}.`
   })
-  return `**${formatNodeName(leader)} leads term ${term}.**${added}${copied.join('')}`
+  return `**${formatNodeName(leader)} leads term ${term}.**${elected}${added}${copied.join('')}`
 }
 
 /**

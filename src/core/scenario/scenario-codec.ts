@@ -4,6 +4,7 @@ import type { InitialServerState, ScriptItem } from '../simulation/script.ts'
 import { ByteReader, ByteWriter, DecodeError } from './encoding/bytes.ts'
 import {
   arrayCodec,
+  booleanCodec,
   type Codec,
   enumCodec,
   type FieldCodecs,
@@ -13,6 +14,7 @@ import {
   objectCodec,
   stringCodec,
   taggedUnionCodec,
+  validateFields,
 } from './encoding/codec.ts'
 import {
   interventionCodec,
@@ -60,6 +62,8 @@ const FIELD_TAGS: { readonly [Name in keyof Scenario]: number } = {
   stops: 10,
 }
 const STATE_HASH_TAG = 9
+/** Precedes one number for each server in `initial`: twice its commitIndex, plus 1 for the leader. */
+const INITIAL_VOLATILE_STATE_TAG = 11
 const FIELD_NAMES = Object.keys(FIELD_TAGS) as (keyof Scenario)[]
 
 /**
@@ -78,6 +82,13 @@ export function encodeScenarioBytes(scenario: Scenario, stateHash: number | null
     const codec = SCENARIO_FIELD_CODECS[name] as Codec<unknown>
     codec.write(writer.varint(FIELD_TAGS[name]), scenario[name])
   }
+  const volatile = (scenario.initial ?? []).map(
+    ({ commitIndex = 0, isLeader }) => 2 * commitIndex + (isLeader ? 1 : 0),
+  )
+  if (volatile.some((value) => value > 0)) {
+    writer.varint(INITIAL_VOLATILE_STATE_TAG)
+    for (const value of volatile) writer.varint(value)
+  }
   if (stateHash !== null) writer.varint(STATE_HASH_TAG).uint32(stateHash)
   return writer.toBytes()
 }
@@ -95,10 +106,18 @@ export function decodeScenarioBytes(bytes: Uint8Array): { scenario: unknown; sta
     const name = FIELD_NAMES.find((field) => FIELD_TAGS[field] === tag)
     if (name !== undefined) scenario[name] = SCENARIO_FIELD_CODECS[name].read(reader)
     else if (tag === STATE_HASH_TAG) stateHash = reader.uint32()
+    else if (tag === INITIAL_VOLATILE_STATE_TAG && Array.isArray(scenario['initial']))
+      scenario['initial'] = scenario['initial'].map((disk) => withVolatileState(disk, reader.varint()))
     else throw new DecodeError('newer')
   }
   return { scenario, stateHash }
 }
+
+const withVolatileState = (disk: object, value: number): object => ({
+  ...disk,
+  ...(value > 1 && { commitIndex: Math.floor(value / 2) }),
+  ...(value % 2 === 1 && { isLeader: true }),
+})
 
 /**
  * Creates a codec for text that may have line breaks, but no invisible or bidirectional control characters.
@@ -178,15 +197,25 @@ const seed: Codec<number> = {
   read: (reader) => reader.uint32(),
 }
 
-const logs = arrayCodec(
-  objectCodec<InitialServerState>({
-    currentTerm: integerCodec<Term>(0, MAX_TERM),
-    votedFor: nullableIntegerCodec(serverIdCodec),
-    log: arrayCodec(
-      objectCodec({ term: integerCodec<Term>(1, MAX_TERM), command: keyValueCommandCodec }),
-      MAX_INITIAL_ENTRIES,
-    ),
-  }),
+type DiskState = Omit<InitialServerState, 'commitIndex' | 'isLeader'>
+
+const diskFields: FieldCodecs<DiskState> = {
+  currentTerm: integerCodec<Term>(0, MAX_TERM),
+  votedFor: nullableIntegerCodec(serverIdCodec),
+  log: arrayCodec(
+    objectCodec({ term: integerCodec<Term>(1, MAX_TERM), command: keyValueCommandCodec }),
+    MAX_INITIAL_ENTRIES,
+  ),
+}
+
+const optionalFields = { commitIndex: integerCodec<LogIndex>(1, MAX_INITIAL_ENTRIES), isLeader: booleanCodec }
+
+/** Encodes only the disks. Links store the optional fields under `INITIAL_VOLATILE_STATE_TAG`. */
+const logs = arrayCodec<InitialServerState>(
+  {
+    ...objectCodec(diskFields),
+    validate: (value) => validateFields(value, { ...diskFields, ...optionalFields }, Object.keys(diskFields)),
+  },
   MAX_SERVERS,
 )
 

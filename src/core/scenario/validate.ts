@@ -48,7 +48,25 @@ function checkInitialState(initial: readonly InitialServerState[] | null, server
     const problem = checkInitialServer(server, servers)
     if (problem !== null) return `Initial state of S${i + 1}: ${problem}.`
   }
-  return checkLatestTerm(initial) ?? checkLogMatching(initial)
+  return checkLatestTerm(initial) ?? checkLogMatching(initial) ?? checkVolatileState(initial)
+}
+
+/** Checks the initial leader and commit indexes. Returns an error message or `null`. */
+function checkVolatileState(initial: readonly InitialServerState[]): string | null {
+  if (initial.filter(({ isLeader }) => isLeader).length > 1) return 'Only one server can start as the leader.'
+  const isMajority = (holds: (other: InitialServerState) => boolean) =>
+    initial.filter(holds).length > initial.length / 2
+  for (const [i, { currentTerm, votedFor, log, commitIndex, isLeader }] of initial.entries()) {
+    const couldHaveVoted = (other: InitialServerState) =>
+      other.currentTerm > currentTerm || (other.currentTerm === currentTerm && other.votedFor === i + 1)
+    if (isLeader && (votedFor !== i + 1 || !isMajority(couldHaveVoted)))
+      return `S${i + 1} cannot start as the leader without its own vote and the votes of a majority.`
+    if (commitIndex === undefined) continue
+    const term = log[commitIndex - 1]?.term
+    if (term === undefined || !isMajority((other) => other.log[commitIndex - 1]?.term === term))
+      return `S${i + 1} cannot start with commitIndex ${commitIndex} unless it and a majority have that entry.`
+  }
+  return null
 }
 
 /**

@@ -90,9 +90,16 @@ export function createHost(
   initial: InitialServerState | null,
 ): Host {
   const disk = initial === null ? emptyPersistentState() : diskOf(initial)
+  const server = startServer(id, bootstrapConfiguration, disk)
+  server.commitIndex = initial?.commitIndex ?? server.commitIndex
+  if (initial?.isLeader) {
+    server.role = 'leader'
+    server.leaderId = id
+    for (const peer of server.peers) peer.heartbeatDue = 0 as Micros
+  }
   return {
     id,
-    server: startServer(id, bootstrapConfiguration, disk),
+    server,
     bootstrapConfiguration,
     disk,
     writing: idleDiskWriteState(),

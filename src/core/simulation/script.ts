@@ -1,4 +1,4 @@
-import type { ClientId, Micros, ServerId, Term } from '../base/ids.ts'
+import type { ClientId, LogIndex, Micros, ServerId, Term } from '../base/ids.ts'
 import type { KeyValueCommand } from '../raft/model/commands.ts'
 import { BREAKABLE_RULES } from '../raft/model/settings.ts'
 import type { NetworkLinkSettings, Settings } from './settings.ts'
@@ -109,6 +109,10 @@ export interface InitialServerState {
   readonly currentTerm: Term
   readonly votedFor: ServerId | null
   readonly log: readonly { readonly term: Term; readonly command: KeyValueCommand }[]
+  /** The commitIndex that the server starts with, instead of 0. It applies those entries at once. */
+  readonly commitIndex?: LogIndex
+  /** Makes the server start as the leader of `currentTerm`, with nextIndex and matchIndex as after an election. */
+  readonly isLeader?: true
 }
 
 /** All inputs of a simulation. Equal configs always produce identical runs. */

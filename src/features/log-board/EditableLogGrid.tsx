@@ -1,6 +1,8 @@
+import { Crown } from 'lucide-react'
 import { type CSSProperties, type KeyboardEvent, useEffect, useRef } from 'react'
 import type { LogBoardCell, LogBoardServer, LogBoardState } from '../../analysis/log-board/board.ts'
-import { formatNodeName, type ServerId, serverId } from '../../core/base/ids.ts'
+import { getServerLabel } from '../../content/narration/log-board.ts'
+import { type ServerId, serverId } from '../../core/base/ids.ts'
 import { termColor } from '../../ui/components/format.ts'
 import {
   applyLogGridKeyPress,
@@ -44,8 +46,13 @@ export function EditableLogGrid({ board, analysis, selected, onSelect, onChange 
     if (next.board === board) onSelect(next.cell)
     else onChange(next.board, next.cell)
   }
+  // The crown is about as wide as two letters.
+  const nameLength = Math.max(...board.map(({ label = 'S1', isLeader }) => label.length + (isLeader ? 2 : 0)))
   return (
-    <div className="board-scroll" style={{ '--columns': Math.max(columns, 5) } as CSSProperties}>
+    <div
+      className="board-scroll"
+      style={{ '--columns': Math.max(columns, 5), '--name-length': nameLength } as CSSProperties}
+    >
       <table className="board-grid" aria-label="Logs" ref={grid}>
         <thead>
           <tr>
@@ -91,8 +98,8 @@ interface RowProps extends Props {
 }
 
 function Row({ board, analysis, selected, onSelect, onChange, onKeyDown, server, state }: RowProps) {
-  const { log, up } = state
-  const name = formatNodeName(server)
+  const { log, up, isLeader, currentTerm } = state
+  const name = getServerLabel(board, server)
   const conflicts = conflictingCells(board, analysis)
   const isConflicting = (index: number) =>
     conflicts.some((cell) => cell.server === server && cell.index === index)
@@ -102,6 +109,13 @@ function Row({ board, analysis, selected, onSelect, onChange, onKeyDown, server,
     <tr data-down={up ? undefined : ''}>
       <th scope="row" className="board-name" data-invalid={isConflicting(0) || undefined}>
         {name}
+        {isLeader && (
+          <Crown
+            role="img"
+            aria-label={`leader of term ${currentTerm}`}
+            color={termColor(currentTerm ?? 0)}
+          />
+        )}
       </th>
       <td>
         <button

@@ -8,12 +8,15 @@ import {
 } from '../../content/log-board/scenarios.ts'
 import {
   describeElectionResultFromLogs,
+  describeServerLabels,
   describeWhetherEntryIsSafe,
   explainUnreachableLogs,
+  getServerLabel,
   summarizeRunThatProducesLogs,
+  withServerLabels,
 } from '../../content/narration/log-board.ts'
-import { formatNodeName } from '../../core/base/ids.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
+import { showToast } from '../../services/ui-state/ui-store.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { GlossaryText, PaperSectionLink } from '../../ui/components/rich-text.tsx'
 import { findServersWithEntry, pickLogEntryToExplain, withTourExplainingLogs } from './analysis.ts'
@@ -44,7 +47,7 @@ export function LogAnalysisPanel({ analysis, isStale, cell, onOpen, onShowLoss }
       <ReachabilitySection board={board} result={result} onOpen={onOpen} />
       {result.kind !== 'impossible' && (
         <>
-          <Candidates candidates={result.candidates} />
+          <Candidates board={board} candidates={result.candidates} />
           {activeCell !== null && (
             <EntrySafety
               board={board}
@@ -72,15 +75,30 @@ function ReachabilitySection({
   return (
     <section>
       <div aria-live="polite">
-        <Verdict result={result} />
+        <Verdict board={board} result={result} />
       </div>
       {result.kind === 'possible' && (
         <div className="board-actions">
-          <Button onClick={() => onOpen(withTourExplainingLogs(buildScenarioProducingLogs(result.replay)))}>
+          <Button
+            onClick={() =>
+              onOpen(
+                withTourExplainingLogs(
+                  buildScenarioProducingLogs(result.replay),
+                  describeServerLabels(board),
+                ),
+              )
+            }
+          >
             <Play aria-hidden="true" /> Watch how
           </Button>
-          <Button variant="quiet" onClick={() => onOpen(buildScenarioStartingFromLogs(board, result.replay))}>
-            Play on from here
+          <Button
+            variant="quiet"
+            onClick={() => {
+              onOpen(buildScenarioStartingFromLogs(board, result.replay))
+              announceLabels(board)
+            }}
+          >
+            Play from here
           </Button>
         </div>
       )}
@@ -88,14 +106,20 @@ function ReachabilitySection({
   )
 }
 
-function Verdict({ result }: { result: LogBoardAnalysis }) {
+/** The simulator always calls its servers S1, S2 and so on. */
+function announceLabels(board: LogBoardState): void {
+  const sentence = describeServerLabels(board)
+  if (sentence !== null) showToast(sentence)
+}
+
+function Verdict({ board, result }: { board: LogBoardState; result: LogBoardAnalysis }) {
   if (result.kind === 'possible')
     return (
       <>
         <h2>
           <Check className="good" aria-hidden="true" /> A correct cluster can get here
         </h2>
-        <p>{summarizeRunThatProducesLogs(result)}</p>
+        <p>{withServerLabels(summarizeRunThatProducesLogs(result), board)}</p>
       </>
     )
   if (result.kind === 'undecided')
@@ -113,7 +137,7 @@ function Verdict({ result }: { result: LogBoardAnalysis }) {
       <h2>
         <X className="bad" aria-hidden="true" /> A correct cluster cannot get here
       </h2>
-      <p>{text}</p>
+      <p>{withServerLabels(text, board)}</p>
       <p className="board-rule">
         {name !== null && <>{name} · </>}
         <PaperSectionLink rule={rule} />
@@ -122,11 +146,20 @@ function Verdict({ result }: { result: LogBoardAnalysis }) {
   )
 }
 
-function Candidates({ candidates }: { candidates: readonly LogBasedElectionResult[] }) {
+function Candidates({
+  board,
+  candidates,
+}: {
+  board: LogBoardState
+  candidates: readonly LogBasedElectionResult[]
+}) {
   return (
     <section>
       <h2>
-        Who can win an election now? <PaperSectionLink rule="§5.4.1" />
+        {board.some(({ isLeader }) => isLeader)
+          ? 'Who can win the next election?'
+          : 'Who can win an election now?'}{' '}
+        <PaperSectionLink rule="§5.4.1" />
       </h2>
       <ul className="board-candidates">
         {candidates.map((candidate) => (
@@ -136,8 +169,10 @@ function Candidates({ candidates }: { candidates: readonly LogBasedElectionResul
             ) : (
               <X className={candidate.up ? 'bad' : ''} aria-hidden="true" />
             )}
-            <b>{formatNodeName(candidate.server)}</b>{' '}
-            <span>{describeElectionResultFromLogs(candidate, candidates.length)}</span>
+            <b>{getServerLabel(board, candidate.server)}</b>{' '}
+            <span>
+              {withServerLabels(describeElectionResultFromLogs(candidate, candidates.length), board)}
+            </span>
           </li>
         ))}
       </ul>
@@ -166,14 +201,19 @@ function EntrySafety({ board, cell, result, loss, onShowLoss }: EntrySafetyProps
   return (
     <section>
       <h2>
-        Is entry {index} of term {board[server - 1]?.log[index - 1]} safe?
+        Is entry {index} from term {board[server - 1]?.log[index - 1]} safe?
       </h2>
       <p>
-        {verdict !== undefined && <b>{verdict}</b>} <GlossaryText text={rest} />
+        {verdict !== undefined && <b>{verdict}</b>} <GlossaryText text={withServerLabels(rest, board)} />
       </p>
       {loss !== null && result.kind === 'possible' && (
         <div className="board-actions">
-          <Button onClick={() => onShowLoss(buildScenarioStartingFromLogs(board, result.replay), loss, cell)}>
+          <Button
+            onClick={() => {
+              onShowLoss(buildScenarioStartingFromLogs(board, result.replay), loss, cell)
+              announceLabels(board)
+            }}
+          >
             <Play aria-hidden="true" /> Watch it get lost
           </Button>
         </div>

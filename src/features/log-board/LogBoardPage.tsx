@@ -1,7 +1,7 @@
 import { Check, QrCode, Undo2 } from 'lucide-react'
 import { useState } from 'react'
 import { useStore } from 'zustand'
-import { encodeClusterLogsForUrl } from '../../content/log-board/board-text.ts'
+import { encodeClusterLogsForUrl } from '../../content/log-board/board-url.ts'
 import { spellOutNumber } from '../../content/narration/sentence.ts'
 import { MAX_SERVERS } from '../../core/base/ids.ts'
 import { courseProgressStore } from '../../services/persistence/progress.ts'
@@ -24,7 +24,7 @@ import { useFocusRecovery } from '../../ui/keyboard/focus.ts'
 import { isKeyEventInsideElement, useKeyboardCommands } from '../../ui/keyboard/use-keyboard-commands.ts'
 import { pickLogEntryToExplain } from './analysis.ts'
 import { EditableLogGrid } from './EditableLogGrid.tsx'
-import { LogEntryToolbar, LogTextEditor, TermAndVoteEditor } from './editors.tsx'
+import { LeaderAndCommitEditor, LogEntryToolbar, LogTextEditor, TermAndVoteEditor } from './editors.tsx'
 import { withLogBoardServerCount } from './edits.ts'
 import { LOG_BOARD_EXAMPLES } from './examples.ts'
 import { useLogAnalysis, useLogBoardEditor, useOpenScenarioWithAutoplay, usePasteLogs } from './hooks.ts'
@@ -85,6 +85,7 @@ function EditableBoard({ route }: { route: RouteOfKind<'board'> }) {
             onChange={change}
           />
           <LogEntryToolbar board={board} cell={activeCell} onChange={change} />
+          <LeaderAndCommitEditor board={board} onChange={change} />
           <div className="board-tools">
             <label>
               Servers{' '}

@@ -2,8 +2,13 @@ import { Check } from 'lucide-react'
 import { useState } from 'react'
 import type { CommitStatus } from '../../analysis/log-board/analyze.ts'
 import type { LogBoardCell, LogBoardState } from '../../analysis/log-board/board.ts'
-import { decodeClusterLogsFromUrl } from '../../content/log-board/board-text.ts'
-import { formatNodeName, type ServerId, serverId } from '../../core/base/ids.ts'
+import { decodeClusterLogsFromUrl } from '../../content/log-board/board-url.ts'
+import {
+  describeLeaderAndCommitIndex,
+  getServerLabel,
+  withServerLabels,
+} from '../../content/narration/log-board.ts'
+import { type ServerId, serverId } from '../../core/base/ids.ts'
 import { markCourseItemDone } from '../../services/persistence/progress.ts'
 import { LOG_BOARD_URL_FRAGMENT } from '../../services/routing/routes.ts'
 import { showToast } from '../../services/ui-state/ui-store.ts'
@@ -77,6 +82,7 @@ function Questions({ logs, board: first, number }: { logs: string; board: LogBoa
           onSelect={reasons === null ? () => undefined : setActiveCell}
           onChange={rejectEdit}
         />
+        <p className="board-hint">{describeLeaderAndCommitIndex(board)}</p>
       </section>
       <aside className="board-answers" aria-label="Your answers">
         {reasons === null ? (
@@ -110,7 +116,7 @@ function Questions({ logs, board: first, number }: { logs: string; board: LogBoa
             )}
             <ul className="board-reasons" aria-label="Reasons">
               {reasons.map((reason) => (
-                <li key={reason}>{reason}</li>
+                <li key={reason}>{withServerLabels(reason, board)}</li>
               ))}
             </ul>
             <div className="board-actions">
@@ -191,12 +197,12 @@ function GuessForm({ board, cell, guess, onChange }: GuessFormProps) {
                 isOn={winners.includes(serverId(s + 1))}
                 onClick={() => toggle(serverId(s + 1))}
               >
-                {formatNodeName(serverId(s + 1))}
+                {getServerLabel(board, serverId(s + 1))}
               </ToggleButton>
             ))}
           </Choice>
           {cell !== null && (
-            <Choice title={`Entry ${cell.index} of ${formatNodeName(cell.server)} …`}>
+            <Choice title={`Entry ${cell.index} of ${getServerLabel(board, cell.server)} …`}>
               {(Object.keys(COMMIT_STATUS_PHRASES) as CommitStatus[]).map((status) => (
                 <ToggleButton
                   key={status}

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { analyzeLogBoard } from '../../analysis/log-board/analyze.ts'
 import { findLogEntryOverwritePlan } from '../../analysis/log-board/entry-loss.ts'
-import { decodeClusterLogsFromUrl } from '../../content/log-board/board-text.ts'
+import { decodeClusterLogsFromUrl } from '../../content/log-board/board-url.ts'
 import { buildScenarioProducingLogs } from '../../content/log-board/scenarios.ts'
 import { serverId } from '../../core/base/ids.ts'
 import { validateScenario } from '../../core/scenario/validate.ts'

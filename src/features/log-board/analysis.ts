@@ -34,12 +34,13 @@ const STEP_DEFAULTS = { targets: [], shows: ['logs'], question: null, notes: '' 
 /**
  * Adds an introduction and a conclusion to the tour of a scenario that shows how the user's logs could arise.
  * The result opens at time 0.
+ * @param note A sentence to add to the introduction.
  */
-export function withTourExplainingLogs(scenario: Scenario): Scenario {
+export function withTourExplainingLogs(scenario: Scenario, note: string | null = null): Scenario {
   const first: TourStep = {
     ...START,
     ...STEP_DEFAULTS,
-    text: 'Every cluster starts with empty logs. **Watch how this one gets to yours.**',
+    text: `Every cluster starts with empty logs. **Watch how this one gets to yours.** ${note ?? ''}`.trim(),
   }
   const last: TourStep = {
     at: scenario.view.at,

@@ -1,7 +1,12 @@
 import type { CommitStatus, LogBoardAnalysis } from '../../analysis/log-board/analyze.ts'
-import type { LogBoardState } from '../../analysis/log-board/board.ts'
-import { describeElectionResultFromLogs, explainUnreachableLogs } from '../../content/narration/log-board.ts'
-import { formatNodeName, serverId } from '../../core/base/ids.ts'
+import type { LogBasedElectionResult, LogBoardState } from '../../analysis/log-board/board.ts'
+import {
+  describeElectionResultFromLogs,
+  describeLeaderAndCommitIndex,
+  explainUnreachableLogs,
+  getServerLabel,
+  withServerLabels,
+} from '../../content/narration/log-board.ts'
 
 interface LogDiagramOptions {
   /** Whether to color entries by term. Otherwise the image is black on white. */
@@ -26,7 +31,9 @@ export const LIGHT_THEME_TERM_COLORS = [
 const BLACK = '#111'
 const CELL_PX = 40
 const ROW_PX = 46
-const LEFT_PX = 96
+/** The width of a label such as `S1`, and of the space after it for the word "down". */
+const LABEL_PX = 28
+const STATUS_PX = 48
 const TOP_PX = 44
 const MARGIN_PX = 20
 
@@ -49,36 +56,34 @@ export function renderLogDiagramSvg(
   const colorOf = (term: number) =>
     colored ? (LIGHT_THEME_TERM_COLORS[(term - 1) % LIGHT_THEME_TERM_COLORS.length] as string) : BLACK
   const statuses = solution === null || solution.kind === 'impossible' ? null : solution.commitStatuses
-  const afterCells = LEFT_PX + columns * CELL_PX + 18
+  const labelPx = Math.max(LABEL_PX, ...board.map(({ label = '' }) => 11 * label.length + 6))
+  const left = MARGIN_PX + labelPx + STATUS_PX
+  const describeElection = (election: LogBasedElectionResult) =>
+    withServerLabels(describeElectionResultFromLogs(election, board.length), board)
+  const afterCells = left + columns * CELL_PX + 18
   const rows = board.flatMap(({ log, up }, s) => {
     const y = TOP_PX + s * ROW_PX
     const candidate = solution === null || solution.kind === 'impossible' ? undefined : solution.candidates[s]
     return [
-      renderText(MARGIN_PX, y + 25, formatNodeName(serverId(s + 1)), 'font-weight="650"'),
-      ...(up ? [] : [renderText(MARGIN_PX + 28, y + 25, 'down', 'font-size="13" fill="#666"')]),
+      renderText(MARGIN_PX, y + 25, getServerLabel(board, s + 1), 'font-weight="650"'),
+      ...(up ? [] : [renderText(MARGIN_PX + labelPx, y + 25, 'down', 'font-size="13" fill="#666"')]),
       ...log.map((term, i) =>
-        renderCell(LEFT_PX + i * CELL_PX, y, term, colorOf(term), statuses?.[s]?.[i] ?? null),
+        renderCell(left + i * CELL_PX, y, term, colorOf(term), statuses?.[s]?.[i] ?? null),
       ),
-      ...(candidate
-        ? [
-            renderText(
-              afterCells,
-              y + 25,
-              describeElectionResultFromLogs(candidate, board.length),
-              'font-size="14"',
-            ),
-          ]
-        : []),
+      ...(candidate ? [renderText(afterCells, y + 25, describeElection(candidate), 'font-size="14"')] : []),
     ]
   })
   const below = TOP_PX + board.length * ROW_PX + 12
-  const verdictLines = solution === null ? [] : describeReachability(solution)
+  const verdictLines = [
+    describeLeaderAndCommitIndex(board),
+    ...(solution === null ? [] : describeReachability(solution)).map((line) => withServerLabels(line, board)),
+  ].filter((line) => line !== '')
   const legend = statuses === null ? [] : renderLegend(below)
   const first = below + (statuses === null ? 14 : 44)
   const lines = verdictLines.map((line, i) => renderText(MARGIN_PX, first + i * 22, line, 'font-size="14"'))
   const header = Array.from({ length: columns }, (_, i) =>
     renderText(
-      LEFT_PX + i * CELL_PX + CELL_PX / 2,
+      left + i * CELL_PX + CELL_PX / 2,
       TOP_PX - 12,
       `${i + 1}`,
       'font-size="13" text-anchor="middle"',
@@ -89,16 +94,13 @@ export function renderLogDiagramSvg(
   const width = Math.ceil(
     MARGIN_PX +
       Math.max(
-        LEFT_PX + columns * CELL_PX,
+        left + columns * CELL_PX,
         statuses === null ? 0 : 440,
-        ...annotated.map(
-          (election) =>
-            afterCells + estimateTextWidth(describeElectionResultFromLogs(election, board.length)),
-        ),
+        ...annotated.map((election) => afterCells + estimateTextWidth(describeElection(election))),
         ...verdictLines.map((line) => MARGIN_PX + estimateTextWidth(line)),
       ),
   )
-  const height = solution === null ? below : first + verdictLines.length * 22
+  const height = verdictLines.length === 0 ? below : first + verdictLines.length * 22
   const svg = [
     `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" font-family="WhitewaterSheet, Inter, sans-serif" font-size="17" fill="${BLACK}">`,
     `<title>Logs of ${board.length} servers</title>`,

@@ -1,17 +1,29 @@
 import { Trash2 } from 'lucide-react'
 import { type CSSProperties, useId, useState } from 'react'
-import type { LogBoardCell, LogBoardServer, LogBoardState } from '../../analysis/log-board/board.ts'
+import {
+  findLogBoardCommit,
+  findLogBoardLeader,
+  type LogBoardCell,
+  type LogBoardServer,
+  type LogBoardState,
+} from '../../analysis/log-board/board.ts'
 import {
   formatClusterLogs,
   MAX_LOG_BOARD_TERM,
   parseClusterLogs,
+  SERVER_LABEL_RULE,
 } from '../../content/log-board/board-text.ts'
-import { formatNodeName, serverId, type Term, term } from '../../core/base/ids.ts'
+import { getServerLabel } from '../../content/narration/log-board.ts'
+import { type ServerId, serverId, type Term, term } from '../../core/base/ids.ts'
+import { showToast } from '../../services/ui-state/ui-store.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { termColor } from '../../ui/components/format.ts'
 import {
+  withLogBoardCommitIndex,
   withLogBoardCurrentTerm,
   withLogBoardEntryTerm,
+  withLogBoardLabel,
+  withLogBoardLeader,
   withLogBoardVotedFor,
   withoutLogBoardEntry,
 } from './edits.ts'
@@ -31,9 +43,12 @@ export function LogEntryToolbar({ board, cell, onChange }: Props) {
   if (cell === null) return <p className="board-bar">Select a cell to change it.</p>
   const term = board[cell.server - 1]?.log[cell.index - 1]
   return (
-    <fieldset className="board-bar" aria-label={`Entry ${cell.index} of ${formatNodeName(cell.server)}`}>
+    <fieldset
+      className="board-bar"
+      aria-label={`Entry ${cell.index} of ${getServerLabel(board, cell.server)}`}
+    >
       <span>
-        {formatNodeName(cell.server)}, entry {cell.index}: term
+        {getServerLabel(board, cell.server)}, entry {cell.index}: term
       </span>
       <span className="board-terms">
         {termChoices(board, term ?? 1).map((choice) => (
@@ -73,6 +88,68 @@ function termChoices(board: LogBoardState, term: number): readonly number[] {
   const count = Math.min(latest, MAX_TERM_CHOICES)
   const last = Math.min(latest, Math.max(count, term + Math.floor(count / 2)))
   return Array.from({ length: count }, (_, i) => last - count + 1 + i)
+}
+
+/** Menus for the current leader, its term and the commit index. All three may be left unspecified. */
+export function LeaderAndCommitEditor({ board, onChange }: Omit<Props, 'cell'>) {
+  const leader = findLogBoardLeader(board)
+  const commitIndex = findLogBoardCommit(board)?.index ?? 0
+  const longest = Math.max(commitIndex, ...board.map(({ log }) => log.length))
+  return (
+    <div className="board-tools board-claims">
+      <label>
+        Leader{' '}
+        <select
+          className="field"
+          value={leader?.server ?? ''}
+          onChange={({ currentTarget: { value } }) =>
+            onChange(withLogBoardLeader(board, value === '' ? null : serverId(Number(value))))
+          }
+        >
+          <option value="">not given</option>
+          {board.map((_, s) => (
+            <option key={s} value={s + 1}>
+              {getServerLabel(board, s + 1)}
+            </option>
+          ))}
+        </select>
+      </label>
+      {leader !== null && (
+        <label>
+          Term{' '}
+          <select
+            className="field"
+            value={leader.term}
+            onChange={({ currentTarget: { value } }) =>
+              onChange(withLogBoardCurrentTerm(board, leader.server, term(Number(value))))
+            }
+          >
+            {listCurrentTermChoices(board).map((choice) => (
+              <option key={choice}>{choice}</option>
+            ))}
+          </select>
+        </label>
+      )}
+      <label>
+        Commit index{' '}
+        <select
+          className="field"
+          value={commitIndex}
+          onChange={({ currentTarget: { value } }) => onChange(withLogBoardCommitIndex(board, Number(value)))}
+        >
+          <option value={0}>not given</option>
+          {Array.from({ length: longest }, (_, i) => (
+            <option key={i}>{i + 1}</option>
+          ))}
+        </select>
+      </label>
+    </div>
+  )
+}
+
+function listCurrentTermChoices(board: LogBoardState): Term[] {
+  const latest = Math.max(0, ...board.flatMap(({ log, currentTerm }) => [...log, currentTerm ?? 0]))
+  return Array.from({ length: Math.min(MAX_LOG_BOARD_TERM, latest + 3) }, (_, i) => term(i + 1))
 }
 
 interface TextDraft {
@@ -116,6 +193,11 @@ export function LogTextEditor({
         aria-describedby={`${id}-problem`}
         onChange={({ currentTarget }) => onInput(currentTarget.value)}
       />
+      <p className="board-text-help">
+        Lines can start with any label and include <code>leader</code>, <code>term 4</code>,{' '}
+        <code>commit 2</code>, <code>vote S2</code> or <code>down</code>. A row like <code>index 1 2 3</code>{' '}
+        is skipped.
+      </p>
       <p id={`${id}-problem`} className="board-error" aria-live="polite">
         {currentDraft?.problem}
       </p>
@@ -123,7 +205,7 @@ export function LogTextEditor({
   )
 }
 
-/** Edits each server's currentTerm and votedFor. Both may be left unspecified. */
+/** Edits each server's label, currentTerm and votedFor. All may be left unspecified. */
 export function TermAndVoteEditor({
   board,
   onChange,
@@ -131,20 +213,19 @@ export function TermAndVoteEditor({
   board: LogBoardState
   onChange: LogBoardChangeHandler
 }) {
-  const latest = Math.max(0, ...board.flatMap(({ log, currentTerm }) => [...log, currentTerm ?? 0]))
-  const terms = Array.from({ length: Math.min(99, latest + 3) }, (_, i) => term(i + 1))
+  const terms = listCurrentTermChoices(board)
   // Only the initial state: afterward the user controls the disclosure.
   const [isOpen] = useState(() => board.some(({ currentTerm }) => currentTerm !== null))
   return (
     <details className="board-votes" open={isOpen}>
-      <summary>Current terms and votes</summary>
-      <p>Leave them open if your question does not say.</p>
+      <summary>Labels, current terms and votes</summary>
+      <p>Set only what your question specifies.</p>
       {board.map(({ currentTerm, votedFor }, s) => {
         const server = serverId(s + 1)
-        const name = formatNodeName(server)
+        const name = getServerLabel(board, server)
         return (
           <div key={s}>
-            <b>{name}</b>
+            <LabelField board={board} server={server} onChange={onChange} />
             <select
               className="field"
               aria-label={`Current term of ${name}`}
@@ -175,7 +256,7 @@ export function TermAndVoteEditor({
               <option value="nobody">no vote</option>
               {board.map((_, other) => (
                 <option key={other} value={other + 1}>
-                  voted for {formatNodeName(serverId(other + 1))}
+                  voted for {getServerLabel(board, other + 1)}
                 </option>
               ))}
             </select>
@@ -183,6 +264,34 @@ export function TermAndVoteEditor({
         )
       })}
     </details>
+  )
+}
+
+/** A server's label, which is saved on Enter or when the field loses the focus. */
+function LabelField({ board, server, onChange }: Omit<Props, 'cell'> & { server: ServerId }) {
+  const label = getServerLabel(board, server)
+  const [draft, setDraft] = useState<string | null>(null)
+  const save = () => {
+    setDraft(null)
+    if (draft === null || draft === label) return
+    const next = withLogBoardLabel(board, server, draft.trim())
+    if (next !== null) return onChange(next)
+    showToast(
+      `Choose a label that is not taken and is not a keyword such as “down”. ${SERVER_LABEL_RULE}`,
+      'bad',
+    )
+  }
+  return (
+    <input
+      className="field"
+      aria-label={`Label of server ${server}`}
+      value={draft ?? label}
+      autoCapitalize="off"
+      spellCheck={false}
+      onChange={({ currentTarget }) => setDraft(currentTarget.value)}
+      onBlur={save}
+      onKeyDown={({ key }) => key === 'Enter' && save()}
+    />
   )
 }
 

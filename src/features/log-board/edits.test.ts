@@ -1,12 +1,17 @@
 import { expect, test } from 'vitest'
 import type { LogBoardState } from '../../analysis/log-board/board.ts'
-import { decodeClusterLogsFromUrl, encodeClusterLogsForUrl } from '../../content/log-board/board-text.ts'
+import { logBoardFromStrings } from '../../analysis/log-board/testing/boards.ts'
+import { decodeClusterLogsFromUrl, encodeClusterLogsForUrl } from '../../content/log-board/board-url.ts'
 import { serverId, term } from '../../core/base/ids.ts'
 import {
   applyLogGridKeyPress,
+  withLogBoardCommitIndex,
   withLogBoardCurrentTerm,
   withLogBoardEntryTerm,
+  withLogBoardLabel,
+  withLogBoardLeader,
   withLogBoardServerCount,
+  withLogBoardServerUp,
   withLogBoardVotedFor,
   withoutLogBoardEntry,
 } from './edits.ts'
@@ -90,4 +95,24 @@ test.for([
   ['End', at(2, 3)],
 ] as const)('%s moves the selection within the logs', ([key, cell]) => {
   expect(applyLogGridKeyPress(key, boardAt('112.11.0'), { server: S2, index: 2 })?.cell).toEqual(cell)
+})
+
+test('the commit index moves to a new leader, and a crash ends the leadership', () => {
+  const committed = withLogBoardCommitIndex(logBoardFromStrings(['11', '112', '1']), 2)
+  const led = withLogBoardLeader(committed, serverId(2))
+  expect(encodeClusterLogsForUrl(led)).toBe('11.112t2Lc2.1')
+  expect(encodeClusterLogsForUrl(withLogBoardLeader(led, serverId(1)))).toBe('11t3Lc2.112.1')
+  expect(encodeClusterLogsForUrl(withLogBoardServerUp(led, serverId(2), false))).toBe('11.112t2dc2.1')
+})
+
+test.for([
+  ['Node 0', 'Node 0'],
+  ['', undefined],
+  ['S2', null],
+  ['down', null],
+  ['leader', null],
+  ['a:b', null],
+] as const)('renaming S1 to %j gives %j', ([label, expected]) => {
+  const renamed = withLogBoardLabel(logBoardFromStrings(['1', '1']), serverId(1), label)
+  expect(renamed === null ? null : renamed[0]?.label).toBe(expected)
 })

@@ -1,5 +1,16 @@
-import type { LogBoardCell, LogBoardServer, LogBoardState } from '../../analysis/log-board/board.ts'
-import { MAX_LOG_BOARD_ENTRIES, MAX_LOG_BOARD_TERM } from '../../content/log-board/board-text.ts'
+import {
+  findLogBoardCommit,
+  type LogBoardCell,
+  type LogBoardServer,
+  type LogBoardState,
+} from '../../analysis/log-board/board.ts'
+import { chooseCommitIndexOwner, suggestLeaderTerm } from '../../analysis/log-board/claims.ts'
+import {
+  formatClusterLogs,
+  MAX_LOG_BOARD_ENTRIES,
+  MAX_LOG_BOARD_TERM,
+  parseClusterLogs,
+} from '../../content/log-board/board-text.ts'
 import { type ServerId, serverId, type Term, term } from '../../core/base/ids.ts'
 
 // Immutable edits of the logs in the log board, and their keyboard bindings.
@@ -45,23 +56,77 @@ export const withoutLogBoardEntry = (board: LogBoardState, { server, index }: Lo
 export const defaultNewEntryTerm = (board: LogBoardState, server: ServerId): Term =>
   board[server - 1]?.log.at(-1) ?? term(1)
 
-/** Returns a copy of the log board's state with `server` marked as running or crashed. */
+/** Returns a copy of the log board's state with `server` marked as running or crashed. A crash ends its leadership. */
 export const withLogBoardServerUp = (board: LogBoardState, server: ServerId, up: boolean): LogBoardState =>
-  withServer(board, server, (state) => ({ ...state, up }))
+  withServer(board, server, (state) => ({ ...(up ? state : withoutLeadership(state)), up }))
 
 /**
- * Returns a copy of the log board's state with a server's currentTerm set. `null` or 0 also clears its vote.
+ * Returns a copy of the log board's state with a server's currentTerm set. `null` or 0 also clears its vote,
+ * and ends its leadership.
  */
 export const withLogBoardCurrentTerm = (
   board: LogBoardState,
   server: ServerId,
   currentTerm: Term | null,
 ): LogBoardState =>
-  withServer(board, server, (state) => ({
+  withServer(board, server, (state) =>
+    currentTerm === null || currentTerm === 0
+      ? { ...withoutLeadership(state), currentTerm, votedFor: null }
+      : { ...state, currentTerm },
+  )
+
+/** The label "leader" goes with the role. */
+function withoutLeadership({ isLeader: _, ...state }: LogBoardServer): LogBoardServer {
+  const { label, ...unlabeled } = state
+  return label === 'leader' ? unlabeled : state
+}
+
+/**
+ * Returns a copy of the log board with another leader, or with none. The new leader gets a term that suits the
+ * logs, and takes over the commit index.
+ */
+export function withLogBoardLeader(board: LogBoardState, server: ServerId | null): LogBoardState {
+  // The old leader's term was usually filled in along with its role, so it goes too unless a vote needs it.
+  const leaderless = board.map((state) =>
+    state.isLeader
+      ? { ...withoutLeadership(state), ...(state.votedFor === null && { currentTerm: null }) }
+      : state,
+  )
+  if (server === null) return leaderless
+  const currentTerm = term(Math.min(MAX_LOG_BOARD_TERM, suggestLeaderTerm(leaderless, server)))
+  const next = withServer(leaderless, server, (state) => ({
     ...state,
     currentTerm,
-    votedFor: currentTerm === null || currentTerm === 0 ? null : state.votedFor,
+    votedFor: state.currentTerm === currentTerm ? state.votedFor : null,
+    up: true,
+    isLeader: true,
   }))
+  return withLogBoardCommitIndex(next, findLogBoardCommit(board)?.index ?? 0)
+}
+
+/** Returns a copy of the log board with another commit index. 0 leaves it unspecified. */
+export function withLogBoardCommitIndex(board: LogBoardState, commitIndex: number): LogBoardState {
+  const cleared = board.map(({ commitIndex: _, ...state }) => state)
+  if (commitIndex === 0) return cleared
+  return withServer(cleared, chooseCommitIndexOwner(cleared), (state) => ({ ...state, commitIndex }))
+}
+
+/**
+ * Returns a copy of the log board with a server renamed, or `null` if the board's text form cannot hold that
+ * label, for example because it is taken or is a keyword such as "down". An empty label restores the default.
+ */
+export function withLogBoardLabel(
+  board: LogBoardState,
+  server: ServerId,
+  label: string,
+): LogBoardState | null {
+  const isDefault = label === '' || label === `S${server}`
+  const next = withServer(board, server, ({ label: _, ...state }) =>
+    isDefault ? state : { ...state, label },
+  )
+  const parsed = parseClusterLogs(formatClusterLogs(next))
+  return parsed.ok && formatClusterLogs(parsed.board) === formatClusterLogs(next) ? next : null
+}
 
 /** Returns a copy of the log board's state with a server's votedFor set. `null` means unspecified. */
 export const withLogBoardVotedFor = (

@@ -1,11 +1,8 @@
 import { useEffect, useRef, useState } from 'react'
 import type { LogBoardCell, LogBoardState } from '../../analysis/log-board/board.ts'
 import type { LogEntryOverwritePlan } from '../../analysis/log-board/entry-loss.ts'
-import {
-  decodeClusterLogsFromUrl,
-  encodeClusterLogsForUrl,
-  parseClusterLogs,
-} from '../../content/log-board/board-text.ts'
+import { parseClusterLogs } from '../../content/log-board/board-text.ts'
+import { decodeClusterLogsFromUrl, encodeClusterLogsForUrl } from '../../content/log-board/board-url.ts'
 import type { Scenario } from '../../core/scenario/scenario.ts'
 import { setPlaying } from '../../services/actions/playback.ts'
 import { replaceUrlFragment } from '../../services/routing/navigation.ts'

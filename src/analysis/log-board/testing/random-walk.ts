@@ -9,6 +9,8 @@ interface WalkResult {
   readonly board: LogBoardState
   /** The longest prefix ever committed. */
   readonly committed: readonly Term[]
+  /** The 0-based index of the server that leads the latest term, or -1. */
+  readonly leader: number
 }
 
 interface ModelServer {
@@ -108,7 +110,9 @@ export function runRandomRaftModel(
     votedFor: currentTerm === 0 ? null : votedFor === null ? 'nobody' : serverId(votedFor + 1),
     up: true,
   }))
-  return { board, committed }
+  const latest = Math.max(...all.map(({ currentTerm }) => currentTerm))
+  const leader = all.findIndex(({ isLeader, currentTerm }) => isLeader && currentTerm === latest)
+  return { board, committed, leader }
 }
 
 function isNewer(a: readonly Term[], b: readonly Term[]): boolean {

@@ -11,7 +11,7 @@ import {
   findUnreachableLogsReason,
   type UnreachableLogsReason,
 } from '../../../analysis/log-board/unreachable.ts'
-import { encodeClusterLogsForUrl } from '../../../content/log-board/board-text.ts'
+import { encodeClusterLogsForUrl } from '../../../content/log-board/board-url.ts'
 import { term } from '../../../core/base/ids.ts'
 import { RandomPurpose, randomIntBetween } from '../../../core/base/random.ts'
 
@@ -75,7 +75,7 @@ function boardFor(seed: number): LogBoardState {
   })
 }
 
-const POINTS_BY_REASON: Readonly<Record<UnreachableLogsReason['kind'], number>> = {
+const POINTS_BY_REASON: Readonly<Partial<Record<UnreachableLogsReason['kind'], number>>> = {
   TermsFall: 0,
   TermAhead: 0,
   EntriesBefore: 7,
@@ -95,7 +95,9 @@ export function ratePuzzleDifficulty(board: LogBoardState): Difficulty | null {
     new Set(board.flatMap(({ log }) => log)).size
   if (findLeaderHistoryProducingLogs(board) === null) {
     const reason = findUnreachableLogsReason(board)
-    return reason === null ? null : { isReachable: false, points: size + POINTS_BY_REASON[reason.kind] }
+    return reason === null
+      ? null
+      : { isReachable: false, points: size + (POINTS_BY_REASON[reason.kind] ?? 0) }
   }
   const candidates = predictElectionsFromLogs(board)
   const winners = candidates.filter(({ wins }) => wins).length

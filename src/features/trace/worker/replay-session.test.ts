@@ -102,3 +102,21 @@ test('no state carries over into the next run', () => {
     members: { voters: [1] },
   })
 })
+
+test('a frame lists the known variables that differ from the previous frame', () => {
+  const fields = { currentTerm: 'term', votedFor: 'vote', commitIndex: 'commit' } as const
+  let count = 0
+  for (let events = 1; events <= replay.length; events++) {
+    const [before, { servers, changes }] = [frameAfter(events - 1), frameAfter(events)]
+    const expected = servers.flatMap((server, s) =>
+      (['currentTerm', 'votedFor', 'commitIndex'] as const).flatMap((name) => {
+        const old = before.servers[s]
+        const isKnown = [old, server].every((state) => !state?.unknown?.includes(fields[name]))
+        return isKnown && old?.[name] !== server[name] ? { server: server.id, name, before: old?.[name] } : []
+      }),
+    )
+    expect(changes).toEqual(expected)
+    count += changes.length
+  }
+  expect(count).toBeGreaterThan(5)
+})
