@@ -60,7 +60,7 @@ test('the network is partitioned, and single links are cut', async ({ page }) =>
   await clusterStage(page).getByRole('button', { name: 'Heal all' }).click()
   await serverButton(page, 1).click()
   await clusterStage(page).getByRole('button', { name: 'More for S1' }).click()
-  await page.getByRole('menuitem', { name: 'Cut links' }).click()
+  await page.getByRole('menuitem', { name: 'Cut or restore links' }).click()
   await page.getByRole('menuitemcheckbox', { name: 'S1 → S4' }).click()
   await expect(clusterStage(page).getByText('1 link cut one way')).toBeVisible()
 })
