@@ -118,7 +118,7 @@ async function findOverlaps(page: Page): Promise<readonly string[]> {
     const discs = all('.server-disc')
     const labels = all('.server-role')
     const others = [
-      ...all('.tools'),
+      ...all('.stage-dock'),
       ...all('.tools-help'),
       ...all('.status-chips .chip'),
       ...all('.legend summary'),

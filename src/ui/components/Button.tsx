@@ -8,7 +8,7 @@ import './controls.css'
 /** The props of `Button`: those of a native button plus the options below. */
 export interface ButtonProps extends Omit<ComponentProps<'button'>, 'type'> {
   /** The visual style. Defaults to `plain`. */
-  variant?: 'plain' | 'quiet' | 'primary' | 'danger'
+  variant?: 'plain' | 'quiet' | 'primary'
   small?: boolean
   /** Makes this an icon-only button and sets its accessible name and tooltip. */
   label?: string

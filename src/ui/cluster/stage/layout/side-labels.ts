@@ -99,7 +99,7 @@ function listServerBoxes({ servers, scale, tail }: StageLayout, minFontSize: num
 function listOverlayBoxes(layout: StageLayout, minFontSize: number, top: number): CenteredBox[] {
   const { clients, clientScale, width } = layout
   const clientBoxes = clients.map((at) => ({ ...at, width: 60 * clientScale, height: 46 * clientScale }))
-  if (minFontSize === MIN_FONT_SIZE_PX) return [...clientBoxes, { x: width / 2, y: 20, width, height: 44 }]
+  if (minFontSize === MIN_FONT_SIZE_PX) return [...clientBoxes, { x: width / 2, y: top, width, height: 72 }]
   const legend = { x: width, y: top, width: 20 * minFontSize, height: 10 * minFontSize }
   return [...clientBoxes, legend]
 }
