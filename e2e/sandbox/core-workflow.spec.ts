@@ -130,6 +130,7 @@ async function hashOf(link: string): Promise<number | null> {
 
 test('a minority leader’s log is repaired after a partition heals', async ({ page }) => {
   const old = await openWithLeader(page)
+  await page.getByRole('tab', { name: 'Events' }).click()
   const follower = (old % 5) + 1
   await test.step('the leader commits its no-op', async () => {
     await clickPlay(page)

@@ -24,6 +24,7 @@ const members = (page: Page) => clusterStage(page).getByRole('group', { name: 'M
 /** Opens the app, pauses after the first commit, and returns the leader's ID. */
 async function openWithLeader(page: Page, fragment = ''): Promise<number> {
   await openApp(page, fragment)
+  await page.getByRole('tab', { name: 'Events' }).click()
   await setSlowdown(page, 1)
   await expect(leaderButton(page)).toHaveCount(1)
   await expect(leaderButton(page)).toHaveAccessibleName(/committed to 1/)
@@ -63,6 +64,7 @@ test('a server is added, becomes a member, and is removed again', async ({ page,
     await other.goto(link)
     await waitForCluster(other)
     await expectPaused(other)
+    await other.getByRole('tab', { name: 'Events' }).click()
     await expect.poll(() => readDisplayedState(other)).toEqual(shown)
   })
   await test.step('its menu removes it, and undo restores it', async () => {

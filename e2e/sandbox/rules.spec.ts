@@ -16,6 +16,7 @@ import { expect, test } from '../support/test.ts'
 
 test('enabling PreVote takes effect and survives a reload and a link', async ({ page, newIsolatedPage }) => {
   await openApp(page)
+  await page.getByRole('tab', { name: 'Events' }).click()
   await setSlowdown(page, 1)
   await expect(leaderButton(page)).toBeVisible()
   await clickPause(page)

@@ -143,6 +143,7 @@ test('scrolling up in a busy event list shows the most recent events', async ({ 
     ...longTimeouts,
   })
   await openApp(page, await scenarioLinkAt(crowd, 5000, { slowdown: 10 }))
+  await page.getByRole('tab', { name: 'Events' }).click()
   await page.keyboard.press('Space')
   // While the list follows playback, it renders only the visible rows.
   await expect.poll(() => eventList(page).getByRole('listitem').count()).toBeLessThan(12)

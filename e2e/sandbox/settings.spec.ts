@@ -14,6 +14,7 @@ test('a heartbeat slower than the election timeout shows a warning, takes effect
   page,
 }) => {
   await openApp(page)
+  await page.getByRole('tab', { name: 'Events' }).click()
   await setSlowdown(page, 1)
   await expect(leaderButton(page)).toBeVisible()
   await clickPause(page)
@@ -45,6 +46,7 @@ test('a heartbeat slower than the election timeout shows a warning, takes effect
 
 test('a slider commits its value on release, and out-of-range input is rejected', async ({ page }) => {
   await openApp(page)
+  await page.getByRole('tab', { name: 'Events' }).click()
   await clickPause(page)
   await page.getByRole('button', { name: 'Settings', exact: true }).click()
   const settings = dialogByTitle(page, 'Settings')

@@ -1,6 +1,7 @@
 import { Play, Radar, Square } from 'lucide-react'
 import { useEffect, useId, useState } from 'react'
 import { useStore } from 'zustand'
+import { NO_CLIENT_SESSIONS_VARIANT_ID } from '../../analysis/search/bugs.ts'
 import { SAFETY_PROPERTY_TEXT } from '../../content/narration/safety/safety.ts'
 import { unreachable } from '../../core/base/assert.ts'
 import type { SafetyPropertyId } from '../../core/check/properties.ts'
@@ -77,17 +78,19 @@ export function FindViolationDialog() {
 export function RuleCounterexampleDialog() {
   const run = useRun()
   const bug = getRequestedBug(run)
+  // Running without sessions does not count as a bug, so the search has to be told what to look for.
+  const target = bug?.name === NO_CLIENT_SESSIONS_VARIANT_ID ? 'ExactlyOnce' : 'best'
   const kind = useSearchState((state) => state.kind)
   useEffect(() => {
-    startViolationSearch(run, 'best', bug)
+    startViolationSearch(run, target, bug)
     return () => resetViolationSearch(run)
-  }, [run, bug])
+  }, [run, target, bug])
   return (
     <DialogFrame
       title="What breaks without this rule?"
       description="Searching a separate cluster in which only this rule is broken. The counterexample is minimized and then opened. Your browser’s Back button returns to your scenario."
       shape="side"
-      footer={<SearchButton kind={kind} onStart={() => startViolationSearch(run, 'best', bug)} />}
+      footer={<SearchButton kind={kind} onStart={() => startViolationSearch(run, target, bug)} />}
     >
       <div className="find">
         <BrokenRuleList heading="Broken for this search" names={bug?.title ?? ''} />
