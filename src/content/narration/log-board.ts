@@ -45,14 +45,15 @@ export const withServerLabels = (text: string, board: LogBoardState): string =>
 export function describeLeaderAndCommitIndex(board: LogBoardState): string {
   const leader = findLogBoardLeader(board)
   const commit = findLogBoardCommit(board)
-  return [
-    ...(leader === null
-      ? []
-      : [`The leader of term ${leader.term} is ${getServerLabel(board, leader.server)}.`]),
-    ...(commit === null
-      ? []
-      : [`The commit index on ${getServerLabel(board, commit.server)} is ${commit.index}.`]),
-  ].join(' ')
+  const sentences: string[] = []
+  if (leader?.label === 'leader') sentences.push(`The leader is in term ${leader.term}.`)
+  else if (leader !== null)
+    sentences.push(`The leader of term ${leader.term} is ${getServerLabel(board, leader.server)}.`)
+  if (commit?.server === leader?.server && commit !== null)
+    sentences.push(`Its commit index is ${commit.index}.`)
+  else if (commit !== null)
+    sentences.push(`The commit index on ${getServerLabel(board, commit.server)} is ${commit.index}.`)
+  return sentences.join(' ')
 }
 
 /** Says which simulated server stands for each labeled one, or returns `null` if there are no labels. */

@@ -7,7 +7,7 @@ import { getCauseListStore, toggleCauseList } from '../../../services/actions/ca
 import { Button } from '../../components/Button.tsx'
 import { formatMillisWithoutUnit } from '../../components/format.ts'
 import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
-import { CausalChainItem, useCausalChain } from '../safety/CausalChainList.tsx'
+import { CausalChainItem, useCausalChain } from '../causes/CausalChainList.tsx'
 import { useCaption } from './use-caption.ts'
 import './why.css'
 
@@ -79,7 +79,7 @@ const atWindowEdge = (button: HTMLElement) => ({
   contextElement: button,
   getBoundingClientRect() {
     const { top, height } = (button.parentElement ?? button).getBoundingClientRect()
-    return new DOMRect(document.documentElement.clientWidth, top, 0, height)
+    return new DOMRect(document.documentElement.clientWidth - 8, top, 0, height)
   },
 })
 

@@ -27,7 +27,7 @@ import { formatMillisWithoutUnit } from '../../components/format.ts'
 import { NarrationSentenceText, PaperSectionLink } from '../../components/rich-text.tsx'
 import { FeatureSlot } from '../../extensions/registry.ts'
 import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
-import { CausalChainList } from './CausalChainList.tsx'
+import { CausalChainList } from '../causes/CausalChainList.tsx'
 import './safety.css'
 
 const ALL_PROPERTIES = Object.keys(SAFETY_PROPERTY_TEXT) as SafetyPropertyId[]
