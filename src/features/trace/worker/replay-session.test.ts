@@ -120,3 +120,14 @@ test('a frame lists the known variables that differ from the previous frame', ()
   }
   expect(count).toBeGreaterThan(5)
 })
+
+test('Why? follows a trace from an election win back to the timeout, newest first', () => {
+  const elected = session.find({ what: 'election', from: 0, direction: 1 }).events ?? 0
+  const { links } = session.causes({ event: elected - 1, of: 'event' })
+  const texts = links.map(({ sentences }) => sentences.map(formatEventSentenceAsText).join(' '))
+  expect(texts).toEqual([
+    expect.stringContaining('was elected leader'),
+    expect.stringContaining('voted for'),
+    expect.stringContaining('became a candidate'),
+  ])
+})

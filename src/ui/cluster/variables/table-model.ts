@@ -26,7 +26,7 @@ export interface StateCell {
 /** Stands for a votedFor that is null, or a key that is not in a store. */
 export const NO_VALUE = '–'
 /** Stands for volatile state on a crashed server. */
-export const LOST = 'lost'
+const LOST = 'lost'
 /** Stands for a value that a recorded trace does not show. */
 export const UNKNOWN = '?'
 
