@@ -2,7 +2,6 @@ import { Popover } from '@base-ui/react/popover'
 import { X } from 'lucide-react'
 import { useLayoutEffect, useRef, useState } from 'react'
 import { useStore } from 'zustand'
-import type { CausalChain } from '../../../engine/client/run/run.ts'
 import { getCauseListStore, toggleCauseList } from '../../../services/actions/causes.ts'
 import { Button } from '../../components/Button.tsx'
 import { formatMillisWithoutUnit } from '../../components/format.ts'
@@ -128,7 +127,6 @@ function ReturnButton() {
 const CAUSES_AT_EACH_END = 3
 
 function Causes({ event }: { event: number }) {
-  const { isRecorded } = useRun()
   const chain = useCausalChain(event, 'event')
   const events = useThrottledRunState(({ frame }) => frame?.events ?? 0)
   const [showAll, setShowAll] = useState(false)
@@ -148,18 +146,12 @@ function Causes({ event }: { event: number }) {
         </button>
       </li>,
     )
-  const note = describeEndOfChain(chain, isRecorded)
   return (
     <>
       <ol className="causal-chain" aria-label="The event and its causes, latest first">
         {items}
       </ol>
-      {note !== null && <p>{note}</p>}
+      {chain.at(-1)?.origin === undefined && <p>Earlier causes, if any, are not listed.</p>}
     </>
   )
-}
-
-function describeEndOfChain(chain: CausalChain, isRecorded: boolean): string | null {
-  if (chain.at(-1)?.origin !== undefined) return null
-  return isRecorded ? 'The trace does not show an earlier cause.' : 'Earlier causes, if any, are not listed.'
 }
