@@ -3,6 +3,7 @@ import {
   clusterStage,
   dialogByTitle,
   expectPaused,
+  jumpTo,
   libraryScenarioWithoutTour,
   logGrid,
   openApp,
@@ -27,14 +28,19 @@ for (const [servers, height] of [
   [5, 650],
   [7, 768],
 ] as const)
-  test(`${servers} servers, their logs and their variables fit 1366×${height}`, async ({ page }) => {
+  test(`${servers} servers, their logs, their variables and the current rule fit 1366×${height}`, async ({
+    page,
+  }) => {
     await page.setViewportSize({ width: 1366, height })
     await openApp(page, await busyCluster(servers))
+    await jumpTo(page, 'Next commit')
     const variables = page.getByRole('tabpanel', { name: 'Variables' }).getByRole('row', { name: /^S\d/ })
     await expect(variables).toHaveCount(servers)
     const logNames = page.getByRole('region', { name: 'Logs' }).getByRole('button', { name: /^S\d/ })
     const parts = [...allServers(page, servers), ...(await logNames.all()), ...(await variables.all())]
-    for (const part of [...parts, playbackControls(page)]) await expect(part).toBeInViewport({ ratio: 0.99 })
+    const decidingRule = sidePanel(page).locator('[aria-current=step]')
+    for (const part of [...parts, decidingRule, playbackControls(page)])
+      await expect(part).toBeInViewport({ ratio: 0.99 })
     expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBe(height)
   })
 

@@ -1,0 +1,78 @@
+// Common tasks must stay a few clicks away from the first screen, without keyboard shortcuts or the palette.
+import type { Locator, Page } from '@playwright/test'
+import {
+  clusterStage,
+  dialogByTitle,
+  expectPaused,
+  leaderButton,
+  openApp,
+  readLeaderId,
+  serverButton,
+} from '../support/app.ts'
+import { expect, test } from '../support/test.ts'
+
+test.use({ viewport: { width: 1366, height: 650 } })
+
+const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true })
+const tab = (page: Page, name: string) => page.getByRole('tab', { name })
+
+/** Each task's clicks in order, and what is on screen once it is done. */
+const TASKS: Record<string, (page: Page) => { clicks: Locator[]; result: Locator }> = {
+  'read a votedFor': (page) => ({
+    clicks: [],
+    result: page.getByRole('table', { name: 'Variables' }).getByRole('row', { name: /^S1.*S3/ }),
+  }),
+  'compare state machines': (page) => ({
+    clicks: [tab(page, 'State machines')],
+    result: page.getByRole('table', { name: 'State machines' }).getByRole('row', { name: /^S5/ }),
+  }),
+  'change to seven servers': (page) => ({
+    clicks: [button(page, '5 servers'), page.getByRole('menuitem', { name: '7 servers' })],
+    result: serverButton(page, 7),
+  }),
+  'break a rule': (page) => ({
+    clicks: [button(page, 'Break a rule…'), page.getByRole('radio', { name: 'Broken' }).first()],
+    result: button(page, /^1 rule broken/),
+  }),
+  'export a picture': (page) => ({
+    clicks: [button(page, 'Export')],
+    result: dialogByTitle(page, 'Export').getByAltText('As it will be saved'),
+  }),
+  'check a trace': (page) => ({
+    clicks: [page.getByRole('link', { name: 'Check your Raft' }), button(page, 'Try an example')],
+    result: page.getByText('Your Raft breaks a safety rule.'),
+  }),
+}
+
+for (const [name, describeTask] of Object.entries(TASKS))
+  test(`${name} within three clicks`, async ({ page }) => {
+    await openApp(page)
+    const { clicks, result } = describeTask(page)
+    for (const target of clicks) await target.click()
+    await expect(result).toBeInViewport()
+  })
+
+test('make a log diverge and pause at its truncation within twelve clicks', async ({ page }) => {
+  await openApp(page)
+  await expect(leaderButton(page)).toHaveAccessibleName(/committed to 1/)
+  const old = await readLeaderId(page)
+  const stage = clusterStage(page)
+  const algorithm = page.getByRole('tabpanel', { name: 'Algorithm' })
+  await button(page, 'Pause').click()
+  await algorithm.getByRole('button', { name: 'AppendEntries', exact: true }).click()
+  await algorithm.getByRole('button', { name: /^Breakpoint.*Truncate the log/ }).click()
+  await serverButton(page, old).click()
+  await stage.getByRole('button', { name: /^Isolate/ }).click()
+  await stage.getByRole('button', { name: /^Send a command/ }).click()
+  await stage.getByRole('button', { name: `Send to S${old}` }).click()
+  await button(page, 'Play').click()
+  await expect(
+    stage.getByRole('button', { name: /^S\d, leader, term [2-9].*committed to [2-9]/ }),
+  ).toBeVisible({ timeout: 60_000 })
+  await button(page, 'Heal all').first().click()
+  await expect(algorithm.locator('[aria-current=step]')).toContainText('Paused at this breakpoint', {
+    timeout: 60_000,
+  })
+  await expect(algorithm.getByRole('heading', { level: 2 })).toContainText(`S${old} handles AppendEntries`)
+  await expectPaused(page)
+})
