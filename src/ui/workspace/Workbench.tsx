@@ -3,7 +3,7 @@ import { type ReactNode, useLayoutEffect } from 'react'
 import { useStore } from 'zustand'
 import type { ViewCommandHandler } from '../../services/commands/command.ts'
 import { PANE_IDS, type PaneId, paneStore, resetPanes, updatePane } from '../../services/ui-state/panes.ts'
-import { isSideDialog, useUiState } from '../../services/ui-state/ui-store.ts'
+import { isSideDialog, selectSidePanelTab, useUiState } from '../../services/ui-state/ui-store.ts'
 import { ScreenReaderAnnouncer } from '../cluster/events/ScreenReaderAnnouncer.tsx'
 import { LogMatrix } from '../cluster/logs/LogMatrix.tsx'
 import { PlaybackBar } from '../cluster/playback/PlaybackBar.tsx'
@@ -162,6 +162,12 @@ function useOpenPanes(): Record<PaneId, boolean> {
   useLayoutEffect(() => {
     if (showsProbabilityCurve) updatePane('timeline', { isOpen: true })
   }, [showsProbabilityCurve])
+  const breakpointHit = useRunState(({ ruleStop }) => (ruleStop?.isBreakpoint ? ruleStop : null))
+  useLayoutEffect(() => {
+    if (breakpointHit === null) return
+    selectSidePanelTab('algorithm')
+    updatePane('side', { isOpen: true })
+  }, [breakpointHit])
   return {
     state: panes.state.isOpen ?? true,
     side: hasSideDialog || (panes.side.isOpen ?? true),

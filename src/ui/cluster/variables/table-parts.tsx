@@ -25,11 +25,12 @@ interface StateTableProps {
   readonly children: ReactNode
 }
 
-/** A table with a row per server. If it is too wide, it scrolls sideways and can be focused to do so. */
+/** A table with a row per server. If it does not fit, it scrolls and can be focused to do so. */
 export function StateTable({ label, legend, children }: StateTableProps) {
   const viewport = useRef<HTMLElement>(null)
   const table = useRef<HTMLTableElement>(null)
-  const isScrollable = useElementSize(table, {}).width > useElementSize(viewport, {}).width + 1
+  const [content, visible] = [useElementSize(table, {}), useElementSize(viewport, {})]
+  const isScrollable = content.width > visible.width + 1 || content.height > visible.height + 1
   return (
     <div className="state-table">
       <section ref={viewport} aria-label={`${label} table`} tabIndex={isScrollable ? 0 : undefined}>
