@@ -51,11 +51,11 @@ test('a counterexample for an unsafe rule can be found, stepped through and shar
   await start(page)
   await expect(outcome(page)).toContainText('Searching with')
   await expect(searchDialog(page)).toContainText(
-    'Looks for a breach of Leader Completeness or State Machine Safety.',
+    'Looking for a violation of Leader Completeness or State Machine Safety.',
   )
   await expect(tourBar(page)).toBeVisible(SEARCH_TIMEOUT)
   await expect(searchDialog(page)).toBeHidden()
-  await expect(page.getByRole('heading', { name: 'Whitewater' })).toBeVisible()
+  await expect(page.getByRole('tab', { name: 'Algorithm' })).toBeVisible()
   await expect(page).toHaveTitle(/^Commit old entries by counting: /)
   const savedToast = page.getByText('Your work ‘Fresh cluster’ is kept under Scenarios.')
   await expect(savedToast).toBeVisible()
@@ -106,10 +106,10 @@ test('a search of a correct cluster reports its progress and can be stopped and 
   await openApp(page, await scenarioLinkAt(scenarioWithServers(3, { sessions: true }), 0))
   await openPanelTab(page, 'Safety')
   await page.getByRole('button', { name: 'Find a violation' }).click()
-  await expect(searchDialog(page)).toContainText('None: this cluster should keep all that it promises.')
+  await expect(searchDialog(page)).toContainText('None, so this cluster should be safe.')
   await expect(searchDialog(page)).not.toContainText('Client sessions are off')
   await start(page)
-  await expect(outcome(page)).toContainText('that will be no proof')
+  await expect(outcome(page)).toContainText('cannot prove that there is none')
   const tried = searchDialog(page).locator('dl > div').filter({ hasText: 'scenarios' })
   const count = async () =>
     Number(/[\d,]+/.exec((await tried.textContent())?.replace('scenarios', '') ?? '')?.[0].replace(/,/g, ''))
@@ -119,11 +119,11 @@ test('a search of a correct cluster reports its progress and can be stopped and 
   await expect.poll(() => readTimeMs(page)).toBeGreaterThan(before)
   await searchDialog(page).getByRole('button', { name: 'Stop' }).click()
   await expect(outcome(page)).toHaveText(
-    /^No violation in [\d,]+ scenarios \([\d,]+ events, [\d.]+ s\)\. That is no proof: /,
+    /^No violation in [\d,]+ scenarios \([\d,]+ events, [\d.]+ s\)\. This is not a proof: /,
   )
   const stopped = await count()
   await expectStable(page, 400, async () => expect(await count()).toBe(stopped))
-  await searchDialog(page).getByRole('button', { name: 'Search on' }).click()
+  await searchDialog(page).getByRole('button', { name: 'Keep searching' }).click()
   await expect(outcome(page)).toContainText('Searching with')
   await expect.poll(count).toBeGreaterThan(stopped)
   await page.keyboard.press('Escape')

@@ -115,6 +115,7 @@ test('one click on a rule opens its counterexample, and Back returns to the scen
   await openApp(page, await scenarioLinkAt(FIGURE_7, 54.4))
   await decidingRule(page).getByRole('button', { name: 'What breaks without this rule?' }).click()
   await expect(tourBar(page)).toBeVisible({ timeout: 90_000 })
+  await expect(tourBar(page)).toContainText('Differences from your cluster')
   await expect(rule(page, '2. Reject if the previous')).toContainText('Broken by your settings')
   await page.goBack()
   await expect(heading(page)).toHaveText('S7 handles AppendEntries from S1')

@@ -14,7 +14,7 @@ import type { World } from '../../core/simulation/world.ts'
 import { describeEvaluation } from './describe-evaluation.ts'
 import { findDecidingRule, formatStepTitle, listStepArguments } from './describe-step.ts'
 import { listRuleEntries, listRuleVariables } from './rule-highlights.ts'
-import { RULE_IDS, RULE_TEXT } from './rule-text.ts'
+import { listVariantsAffectingRule, RULE_IDS, RULE_TEXT } from './rule-text.ts'
 import { type ObservedStep, RULE_ORACLES, termOf } from './testing/rule-oracles.ts'
 
 const RUNS = 60
@@ -72,8 +72,6 @@ function observeSteps(plan: FuzzPlan, onStep: (step: ObservedStep) => void): voi
 
 const listClaims = <Id extends RuleId>({ rule, values, outcome }: RuleEvaluation<Id>, step: ObservedStep) =>
   RULE_ORACLES[rule](values, step, outcome)
-
-const listVariants = (id: RuleId) => [RULE_TEXT[id].without ?? [], RULE_TEXT[id].alsoBrokenBy ?? []].flat()
 
 /** For each part of a server's state, the only rules that may change it. */
 const WRITERS: readonly (readonly [string, (server: Server) => unknown, readonly RuleId[]])[] = [
@@ -144,7 +142,7 @@ function findFalseClaims(step: ObservedStep): string[] {
     const isExplained = () =>
       UNSAFE_RAFT_VARIANTS.some(
         (variant) =>
-          listVariants(rule).includes(variant.id) &&
+          listVariantsAffectingRule(rule).includes(variant.id) &&
           isUnsafeVariantActive(variant, { ...DEFAULT_SETTINGS, ...settings }, []),
       )
     if (outcome === 'broken' && !isExplained()) found.push(`no setting breaks ${rule}`)
@@ -201,7 +199,7 @@ test('in random runs, every rule is reached and agrees with the state before and
 })
 
 test('every unsafe variant belongs to a rule, and the search knows each one that a rule names', () => {
-  const named = new Set(RULE_IDS.flatMap(listVariants))
+  const named = new Set(RULE_IDS.flatMap(listVariantsAffectingRule))
   expect([...named].sort()).toEqual(UNSAFE_RAFT_VARIANTS.map(({ id }) => id).sort())
   expect([...named].filter((id) => findInjectableBugByName(id) === undefined)).toEqual([])
 })

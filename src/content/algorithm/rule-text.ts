@@ -190,6 +190,10 @@ export const RULE_TEXT: Readonly<Record<RuleId, RuleText>> = {
 /** Every rule's ID, in display order. */
 export const RULE_IDS = Object.keys(RULE_TEXT) as readonly RuleId[]
 
+/** Returns the IDs of all the unsafe Raft variants that affect a rule. */
+export const listVariantsAffectingRule = (id: RuleId): readonly string[] =>
+  [RULE_TEXT[id].without ?? [], RULE_TEXT[id].alsoBrokenBy ?? []].flat()
+
 /** The heading of each group of rules, keyed by the first part of their IDs. */
 const SECTION_TITLES: Readonly<Record<RuleId extends `${infer Prefix}.${string}` ? Prefix : never, string>> =
   {

@@ -47,15 +47,14 @@ export function FindViolationDialog() {
   return (
     <DialogFrame
       title="Find a violation"
-      description="Tries faults, timings and commands with the rules and settings as they are now, on clusters of several sizes, until one breaks a promise. Message loss, the no-op and whatever else a correct cluster bears are varied as well. What is found is made simple, and opens."
+      description="Tries random faults, timings and commands under the current rules, on clusters of several sizes, until a safety property is violated. It also varies settings that correct Raft tolerates, such as message loss. The counterexample is minimized and then opened."
       shape="side"
       footer={<SearchButton kind={kind} onStart={() => startViolationSearch(run, target)} />}
     >
       <div className="find">
         {input !== null && broken !== currentlyBroken && (
           <p className="find-note">
-            The cluster on the screen has changed since. This was found with the cluster as it was when the
-            search began.
+            Your cluster has changed since the search began. These results are for the earlier settings.
           </p>
         )}
         <BrokenRuleList heading="Rules broken now" names={broken} />
@@ -106,12 +105,12 @@ function SearchButton({ kind, onStart }: { kind: ViolationSearchState['kind']; o
   const run = useRun()
   return kind === 'searching' || kind === 'shrinking' ? (
     <Button onClick={() => stopViolationSearch(run)}>
-      <Square aria-hidden="true" /> {kind === 'shrinking' ? 'Open it as it is' : 'Stop'}
+      <Square aria-hidden="true" /> {kind === 'shrinking' ? 'Open now' : 'Stop'}
     </Button>
   ) : (
     <Button variant="primary" onClick={onStart}>
       {kind === 'idle' ? <Radar aria-hidden="true" /> : <Play aria-hidden="true" />}
-      {kind === 'idle' ? 'Start' : 'Search on'}
+      {kind === 'idle' ? 'Start' : 'Keep searching'}
     </Button>
   )
 }
@@ -176,9 +175,9 @@ function TargetSelect({ value, anyBroken, disabled, onChange }: TargetSelectProp
         onChange={({ currentTarget }) => onChange(currentTarget.value as ViolationSearchTarget)}
       >
         <option value="best">{anyBroken ? 'The clearest effect of what is broken' : 'Anything'}</option>
-        {anyBroken && <option value="any">Anything, also the breach of the rule itself</option>}
+        {anyBroken && <option value="any">Any violation, including the broken rule itself</option>}
         <optgroup label="Safety properties">{options(FIGURE_3_PROPERTIES)}</optgroup>
-        <optgroup label="Conditions and promises to clients">{options(OTHER_PROPERTIES)}</optgroup>
+        <optgroup label="Invariants and client guarantees">{options(OTHER_PROPERTIES)}</optgroup>
       </select>
     </div>
   )
@@ -195,7 +194,7 @@ function SearchStatus({ anyBroken, isBest }: { anyBroken: boolean; isBest: boole
       {isBest && <TargetProperties {...state} />}
       {state.workerError !== null && (
         <p className="find-lost">
-          {state.workerError} {state.kind === 'searching' && 'The others go on.'}
+          {state.workerError} {state.kind === 'searching' && 'The other workers are still searching.'}
         </p>
       )}
     </>
@@ -208,7 +207,7 @@ function TargetProperties({ kind, targets }: ViolationSearchState) {
   const names = targets.map((target) =>
     target in SAFETY_PROPERTY_TEXT ? SAFETY_PROPERTY_TEXT[target as SafetyPropertyId].name : target,
   )
-  return <p className="find-description">Looks for a breach of {names.join(' or ')}.</p>
+  return <p className="find-description">Looking for a violation of {names.join(' or ')}.</p>
 }
 
 function describeStatus({ kind, tried, found, workers }: ViolationSearchState, anyBroken: boolean): string {
@@ -219,17 +218,17 @@ function describeStatus({ kind, tried, found, workers }: ViolationSearchState, a
       return `Searching with ${workers === 1 ? 'one worker' : `${workers} workers`}. ${
         anyBroken
           ? 'Nothing so far; some rules take a while.'
-          : 'No violation so far. However long it goes on, that will be no proof.'
+          : 'No violation so far. A search cannot prove that there is none.'
       }`
     case 'shrinking': {
       const scenarios = formatQuantity(tried.scenarios, 'scenario')
       const sizes = found === null ? '' : `: ${found.from} → ${found.to} interventions`
-      return `Found after ${scenarios} in ${tried.seconds.toFixed(1)} s. Making it simpler${sizes}.`
+      return `Found after ${scenarios} in ${tried.seconds.toFixed(1)} s. Minimizing it${sizes}.`
     }
     case 'stopped':
       return anyBroken
-        ? `Nothing found in ${formatStats(tried)}. That does not make it safe: search on, or look for something else.`
-        : `No violation in ${formatStats(tried)}. That is no proof: it says what was tried, and there is always more to try.`
+        ? `Nothing found in ${formatStats(tried)}. That does not show that it is safe. Keep searching, or look for a different violation.`
+        : `No violation in ${formatStats(tried)}. This is not a proof: it covers only the scenarios that were tried.`
     case 'failed':
       return `The search had to stop after ${formatStats(tried)}: no worker is left.`
     default:

@@ -1,5 +1,6 @@
 import { Footprints, Radar } from 'lucide-react'
 import { useState } from 'react'
+import { currentRoute } from '../../services/routing/navigation.ts'
 import { startViolationTour } from '../../services/tour/tour.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { CommandButton } from '../../ui/components/CommandButton.tsx'
@@ -18,6 +19,8 @@ export function FindViolationButton() {
 /** Link under a rule that finds and opens a run in which the given unsafe variant breaks that rule. */
 export function RuleCounterexampleButton({ variant }: { variant: string }) {
   const run = useRun()
+  // A lesson, lecture or embed plays its own scenarios, which a counterexample must not replace.
+  if (currentRoute().kind !== 'cluster' || 'embedded' in document.documentElement.dataset) return null
   return (
     <button
       type="button"

@@ -136,7 +136,7 @@ describe('counterexample search', () => {
     const settings = { ...run.state.getState().scenario.settings, noOp: false }
     const other = { ...found, scenario: { ...found.scenario, servers: 3, settings } }
     worker(0).respond({ kind: 'shrunk', found: other, size: 2, link: null })
-    expect(firstStepText()).toContain('Unlike the cluster before: no-op off, 3 servers.')
+    expect(firstStepText()).toContain('Differences from your cluster: no-op off, 3 servers.')
   })
 
   test('picks the counterexample with the lowest scenario index', () => {
@@ -166,7 +166,7 @@ describe('counterexample search', () => {
     expect(worker(0).requests.slice(-2)).toEqual([{ kind: 'shrink' }, { kind: 'stopShrinking' }])
     worker(0).respond({ kind: 'shrunk', found, size: 11, link: '#w1.abc' })
     expect(uiStore.getState().dialog).toBeNull()
-    expect(firstStepText()).toContain('Made simpler: 12 → 12 interventions.')
+    expect(firstStepText()).toContain('Minimized from 12 to 12 interventions.')
     expect(workers.every(({ isTerminated }) => isTerminated)).toBe(true)
   })
 
@@ -188,7 +188,7 @@ describe('counterexample search', () => {
     expect([selection, slowdown, playing]).toEqual([null, 50, false])
     expect(location.hash).toBe('#w1.abc')
     expect(firstStepText()).toMatch(
-      /^Found after 500 scenarios in .* s\. Made simpler: 23 → 5 interventions\. This is how it comes about\.$/,
+      /^Found after 500 scenarios in .* s\. Minimized from 23 to 5 interventions\. The next steps show how it happens\.$/,
     )
     expect(worker(0).isTerminated).toBe(true)
   })

@@ -338,9 +338,9 @@ const formatIntroduction = (
 ): string =>
   [
     `Found after ${pluralize(scenarios, 'scenario')} in ${seconds.toFixed(1)} s.`,
-    `Made simpler: ${from} → ${to} interventions.`,
-    differs === '' ? '' : `Unlike the cluster before: ${differs}.`,
-    'This is how it comes about.',
+    `Minimized from ${from} to ${to} interventions.`,
+    differs === '' ? '' : `Differences from your cluster: ${differs}.`,
+    'The next steps show how it happens.',
   ]
     .filter(Boolean)
     .join(' ')

@@ -45,8 +45,8 @@ export function TraceAlgorithmPanel() {
         ) : (
           <>
             <h2>
-              {problem.severity === 'problem' ? 'Problem' : 'Warning'} at{' '}
-              {formatTraceLines(playback.metadata, [problem.line])}
+              {formatTraceLines(playback.metadata, [problem.line])}{' '}
+              {problem.severity === 'problem' ? 'breaks a rule' : 'has a warning'}
             </h2>
             <p>{problem.sentence}</p>
             {broken === null && (

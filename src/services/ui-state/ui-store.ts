@@ -145,7 +145,13 @@ export function openDialog(dialog: DialogId, focusedSetting: SettingKey | null =
 /** Whether a dialog is allowed in the current mode. */
 export const canOpenDialog = (dialog: DialogId): boolean => allowsDialog(store.getState().mode, dialog)
 
-const SIDE_DIALOGS: readonly DialogId[] = ['settings', 'rules', 'findViolation', 'tourEditor']
+const SIDE_DIALOGS: readonly DialogId[] = [
+  'settings',
+  'rules',
+  'findViolation',
+  'ruleCounterexample',
+  'tourEditor',
+]
 
 /** Whether a dialog is a drawer at the side, which leaves the rest of the page usable. */
 export const isSideDialog = (dialog: DialogId): boolean =>

@@ -1,8 +1,10 @@
 import { ChevronRight } from 'lucide-react'
 import { useLayoutEffect, useRef, useState } from 'react'
-import { groupRulesIntoSections } from '../../../content/algorithm/rule-text.ts'
+import { useShallow } from 'zustand/shallow'
+import { groupRulesIntoSections, listVariantsAffectingRule } from '../../../content/algorithm/rule-text.ts'
 import type { RuleId } from '../../../core/raft/model/rules.ts'
-import { useRunState } from '../../hooks/run-context.ts'
+import { listActiveUnsafeVariants } from '../../../core/scenario/settings/unsafe-variants.ts'
+import { useRunState, useThrottledRunState } from '../../hooks/run-context.ts'
 import { type RuleResult, RuleRow } from './RuleRow.tsx'
 import './algorithm.css'
 
@@ -18,7 +20,7 @@ interface RuleListProps {
 
 /**
  * Lists rules in collapsible sections. The deciding rule's section comes first and is open. A collapsed section
- * still shows the rules that were evaluated or have a breakpoint.
+ * still shows the rules that were evaluated, have a breakpoint or are broken.
  */
 export function RuleList({
   rules,
@@ -28,6 +30,21 @@ export function RuleList({
   compact = false,
 }: RuleListProps) {
   const breakpoints = useRunState((state) => state.breakpoints)
+  const variants = useThrottledRunState(
+    useShallow(({ frame }) =>
+      frame === null
+        ? []
+        : listActiveUnsafeVariants(
+            frame.settings,
+            frame.servers.map(({ clockRate }) => clockRate),
+          ),
+    ),
+  )
+  const brokenBy = (id: RuleId) =>
+    variants
+      .filter((variant) => listVariantsAffectingRule(id).includes(variant.id))
+      .map(({ label }) => label)
+      .join(', ')
   // A section that the user opens stays open. One that the user closes stays closed for the same results only.
   const [choices, setChoices] = useState<Readonly<Record<string, true | typeof results>>>({})
   const [expanded, setExpanded] = useState<RuleId | null>(null)
@@ -43,6 +60,7 @@ export function RuleList({
           key={id}
           id={id}
           results={results.get(id)}
+          brokenBy={brokenBy(id)}
           isDeciding={id === deciding}
           isAtBreakpoint={isAtBreakpoint && id === deciding}
           isExpanded={id === expanded}
@@ -62,7 +80,9 @@ export function RuleList({
     <div className="algorithm-rules" ref={scroller}>
       {sections.map(({ title, rules: all }, i) => {
         const isOpen = choices[title] === true || (i === 0 && choices[title] !== results)
-        const shown = isOpen ? all : all.filter((id) => results.has(id) || breakpoints.includes(id))
+        const shown = isOpen
+          ? all
+          : all.filter((id) => results.has(id) || breakpoints.includes(id) || brokenBy(id) !== '')
         return (
           <div key={title} className="algorithm-section">
             <h3>

@@ -3,12 +3,11 @@ import { memo } from 'react'
 import type { EvaluationText } from '../../../content/algorithm/describe-evaluation.ts'
 import { formatRuleTitle, RULE_TEXT } from '../../../content/algorithm/rule-text.ts'
 import type { RuleId, RuleOutcome } from '../../../core/raft/model/rules.ts'
-import { listActiveUnsafeVariants } from '../../../core/scenario/settings/unsafe-variants.ts'
 import { toggleBreakpoint } from '../../../services/actions/breakpoints.ts'
 import { seekToRuleEffect } from '../../../services/actions/playback.ts'
 import { PaperSectionLink } from '../../components/rich-text.tsx'
 import { FeatureSlot } from '../../extensions/registry.ts'
-import { useRun, useRunState, useThrottledRunState } from '../../hooks/run-context.ts'
+import { useRun, useRunState } from '../../hooks/run-context.ts'
 
 /** What came of one evaluation of a rule, as text. */
 export interface RuleResult extends EvaluationText {
@@ -19,6 +18,8 @@ interface RuleRowProps {
   readonly id: RuleId
   /** One result for each time that the current event evaluated the rule. */
   readonly results: readonly RuleResult[] | undefined
+  /** The labels of the enabled unsafe settings that affect this rule, or an empty string. */
+  readonly brokenBy: string
   readonly isDeciding: boolean
   readonly isAtBreakpoint: boolean
   /** Whether the rule's links are shown. The deciding rule always shows them. */
@@ -34,6 +35,7 @@ const MAX_RESULTS = 2
 export const RuleRow = memo(function RuleRow({
   id,
   results = [],
+  brokenBy,
   isDeciding,
   isAtBreakpoint,
   isExpanded,
@@ -42,7 +44,6 @@ export const RuleRow = memo(function RuleRow({
   const run = useRun()
   const { text, citation, without } = RULE_TEXT[id]
   const hasBreakpoint = useRunState(({ breakpoints }) => breakpoints.includes(id))
-  const brokenBy = useActiveVariantLabels(id)
   const hasControls = onExpand !== null && !run.isRecorded
   const showsLinks = isDeciding || isExpanded
   // The results that had an effect matter most, so they are never the ones left out.
@@ -125,21 +126,6 @@ export const RuleRow = memo(function RuleRow({
     </li>
   )
 })
-
-/** Returns the labels of the enabled unsafe variants that affect a rule, or an empty string. */
-function useActiveVariantLabels(id: RuleId): string {
-  const { without, alsoBrokenBy = [] } = RULE_TEXT[id]
-  return useThrottledRunState(({ frame }) => {
-    if (frame === null || (without === undefined && alsoBrokenBy.length === 0)) return ''
-    return listActiveUnsafeVariants(
-      frame.settings,
-      frame.servers.map(({ clockRate }) => clockRate),
-    )
-      .filter((variant) => variant.id === without || alsoBrokenBy.includes(variant.id))
-      .map(({ label }) => label)
-      .join(', ')
-  })
-}
 
 const OUTCOME_ICONS = {
   none: [Check, 'Checked, with no effect:'],
