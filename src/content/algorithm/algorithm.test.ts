@@ -15,7 +15,8 @@ import { describeEvaluation } from './describe-evaluation.ts'
 import { findDecidingRule, formatStepTitle, listStepArguments } from './describe-step.ts'
 import { listRuleEntries, listRuleVariables } from './rule-highlights.ts'
 import { listVariantsAffectingRule, RULE_IDS, RULE_TEXT } from './rule-text.ts'
-import { type ObservedStep, RULE_ORACLES, termOf } from './testing/rule-oracles.ts'
+import { type ObservedStep, termOf } from './testing/observed-step.ts'
+import { RULE_ORACLES } from './testing/rule-oracles.ts'
 
 const RUNS = 60
 

@@ -157,7 +157,7 @@ export interface TermComparison {
 }
 
 /** Log indexes from `first` through `last`. */
-export interface IndexRange {
+interface IndexRange {
   first: LogIndex
   last: LogIndex
 }
