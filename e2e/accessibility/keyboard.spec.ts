@@ -51,6 +51,7 @@ async function openWithLeader(page: Page): Promise<number> {
 test('the main workflow needs only a keyboard', async ({ page }) => {
   const first = await openWithLeader(page)
   const follower = (first % 5) + 1
+  await runCommand(page, 'Events')
   await test.step('step by event and by notable event, and jump to the start and end', async () => {
     const between = await readDisplayedState(page)
     await press(page, 'ArrowLeft')

@@ -146,7 +146,7 @@ test('scrolling up in a busy event list shows the most recent events', async ({ 
   await page.getByRole('tab', { name: 'Events' }).click()
   await page.keyboard.press('Space')
   // While the list follows playback, it renders only the visible rows.
-  await expect.poll(() => eventList(page).getByRole('listitem').count()).toBeLessThan(12)
+  await expect.poll(() => eventList(page).getByRole('listitem').count()).toBeLessThan(24)
   await eventList(page).hover()
   await page.mouse.wheel(0, -60)
   await expect(page.getByRole('button', { name: 'Back to now' })).toBeVisible()

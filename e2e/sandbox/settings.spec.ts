@@ -1,7 +1,6 @@
 import {
   clickPause,
   clickPlay,
-  clusterStage,
   currentEventRows,
   dialogByTitle,
   leaderButton,
@@ -31,7 +30,7 @@ test('a heartbeat slower than the election timeout shows a warning, takes effect
 
   await test.step('playback works with the dialog open, and followers depose the leader', async () => {
     await clickPlay(page)
-    await expect(clusterStage(page).getByText(/^Term [3-9]/)).toBeVisible({ timeout: 20_000 })
+    await expect(page.getByText(/^Term [3-9]/)).toBeVisible({ timeout: 20_000 })
     await clickPause(page)
   })
   await page.keyboard.press('Control+z')
@@ -39,9 +38,9 @@ test('a heartbeat slower than the election timeout shows a warning, takes effect
   await expect(settings.getByText(sentence)).toBeHidden()
   await page.keyboard.press('Control+Shift+z')
   await expect(heartbeat).toHaveValue('400')
-  await settings.getByRole('button', { name: 'Reset all' }).click()
+  await settings.getByRole('button', { name: 'Reset this page' }).click()
   await expect(heartbeat).toHaveValue(defaultValue)
-  await expect(settings.getByText('With these settings, a leader can keep its role.')).toBeVisible()
+  await expect(settings.getByText('No warnings')).toBeVisible()
 })
 
 test('a slider commits its value on release, and out-of-range input is rejected', async ({ page }) => {

@@ -97,7 +97,7 @@ test.describe('links', () => {
     const [[x], [, y]] = [await pointOnLink(page, 3, 4), await pointOnLink(page, 2, 4)]
     await page.mouse.click(x, y - 15)
     await expect(serverButton(page, 2)).toHaveAttribute('aria-pressed', 'false')
-    await expect(playbackControls(page).getByRole('button', { name: 'Undo' })).toBeDisabled()
+    await expect(playbackControls(page).getByRole('button', { name: 'Undo' })).toHaveCount(0)
   })
 
   test('the keyboard cuts a link from a server’s menu', async ({ page }) => {
