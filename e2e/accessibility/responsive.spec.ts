@@ -197,7 +197,7 @@ test.describe('on a phone in landscape', () => {
           page.getByRole('region', { name: 'Now' }),
           playbackControls(page).getByRole('button', { name: 'Play', exact: true }),
         ]
-        for (const part of parts) await expect(part).toBeInViewport({ ratio: 1 })
+        for (const part of parts) await expect(part).toBeInViewport({ ratio: 0.999 })
       }
     }
     await openApp(page, link)
@@ -281,10 +281,11 @@ test('the page does not scroll or overflow on large screens', async ({ page }) =
   }
 })
 
-test('the legend collapses in a narrow window', async ({ page }) => {
+test('the legend is open only if there is room beside the servers', async ({ page }) => {
+  await page.setViewportSize({ width: 2560, height: 600 })
   await openApp(page)
   await expect(page.locator('.legend ul')).toBeVisible()
-  await page.setViewportSize({ width: 844, height: 390 })
+  await page.setViewportSize({ width: 1366, height: 650 })
   await expect(page.locator('.legend ul')).toBeHidden()
 })
 

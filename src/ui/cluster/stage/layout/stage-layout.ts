@@ -147,11 +147,13 @@ function placeServers(
   const areCornersOccupied =
     count === 3 && (minFontSize > MIN_FONT_SIZE_PX || height < VERY_SHORT_STAGE_HEIGHT_PX)
   const dock = { x: 34 * clientScale, y: areCornersOccupied ? 0.4 * height : height - bottom - 10 * scale }
+  // The right-hand client leaves room for its warning label, unless a large ring needs that room.
+  const rightInset = count > 7 && width < NARROW_STAGE_WIDTH_PX ? dock.x : 58 * clientScale
   // Stack the clients, or put them on opposite sides if a server would be in the way.
   const clients = [
     dock,
     isShallow || minFontSize > MIN_FONT_SIZE_PX
-      ? { x: width - 58 * clientScale, y: dock.y }
+      ? { x: width - rightInset, y: dock.y }
       : { x: dock.x, y: dock.y - 46 * clientScale },
   ]
   return {
