@@ -58,7 +58,12 @@ function PaletteDialog() {
     <Dialog.Root open onOpenChange={(open) => !open && closeDialog()}>
       <Dialog.Portal>
         <Dialog.Backdrop className="dialog-backdrop" />
-        <Dialog.Popup className="dialog palette" aria-label="Command palette">
+        <Dialog.Popup
+          className="dialog palette"
+          aria-label="Command palette"
+          // A dialog that a command opens keeps the focus.
+          finalFocus={() => uiStore.getState().dialog === null}
+        >
           <Autocomplete.Root
             open
             inline
