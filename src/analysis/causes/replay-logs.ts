@@ -7,7 +7,7 @@ import type { SimulationHistory } from '../../core/simulation/history.ts'
 import type { Host } from '../../core/simulation/host.ts'
 import type { ExecutedEvent } from '../../core/simulation/notable-events.ts'
 import type { World } from '../../core/simulation/world.ts'
-import type { MessageFate, Obstacle } from './obstacles.ts'
+import type { MessageFate, TimeoutCause } from './timeout-causes.ts'
 
 interface ReplayObserver {
   /** Called with the world as it is after `executed`, which is `null` at the start of the run. */
@@ -35,19 +35,19 @@ export const isHeartbeat = (kind: MessageKind): boolean =>
   kind === 'AppendEntries' || kind === 'InstallSnapshot'
 
 /** A period during which a follower would have accepted a leader's heartbeats. Durations are in µs. */
-export interface Tenure {
+export interface LeadershipPeriod {
   readonly leader: ServerId
   readonly term: Term
   /** The index of the event that elected the leader, or -1 if that came before the replay. */
   readonly electedAt: number
   pause: { readonly event: number; duration: number } | null
   /** Why the period ended, and for how long there was no other leader afterward. */
-  end: { readonly obstacle: Obstacle; duration: number } | null
+  end: { readonly timeoutCause: TimeoutCause; duration: number } | null
 }
 
 /** Records the leaders that one follower could have heard from. */
-export class TenureLog implements ReplayObserver {
-  readonly all: Tenure[] = []
+export class LeadershipLog implements ReplayObserver {
+  readonly all: LeadershipPeriod[] = []
   private readonly follower: ServerId
 
   constructor(follower: ServerId) {
@@ -61,17 +61,17 @@ export class TenureLog implements ReplayObserver {
     for (const { id, server } of world.hosts) {
       const { role, currentTerm: term } = server
       if (role !== 'leader' || term < currentTerm || id === this.follower) continue
-      if (this.all.some((tenure) => tenure.leader === id && tenure.term === term)) continue
+      if (this.all.some((period) => period.leader === id && period.term === term)) continue
       const isNew = executed?.facts.some((fact) => fact.kind === 'BecameLeader' && fact.server === id)
       this.all.push({ leader: id, term, electedAt: isNew ? event : -1, pause: null, end: null })
     }
-    for (const tenure of this.all) {
-      if (tenure.end !== null) continue
-      const obstacle = findEndOfTenure(tenure, world, executed, currentTerm)
-      if (obstacle !== null) tenure.end = { obstacle, duration: 0 }
-      else if (hostOf(world, tenure.leader).paused) {
-        tenure.pause ??= { event, duration: 0 }
-        tenure.pause.duration += elapsed
+    for (const period of this.all) {
+      if (period.end !== null) continue
+      const timeoutCause = findEndOfLeadership(period, world, executed, currentTerm)
+      if (timeoutCause !== null) period.end = { timeoutCause, duration: 0 }
+      else if (hostOf(world, period.leader).paused) {
+        period.pause ??= { event, duration: 0 }
+        period.pause.duration += elapsed
       }
     }
     const last = this.all.at(-1)?.end
@@ -79,12 +79,12 @@ export class TenureLog implements ReplayObserver {
   }
 }
 
-function findEndOfTenure(
-  { leader, term }: Tenure,
+function findEndOfLeadership(
+  { leader, term }: LeadershipPeriod,
   world: World,
   executed: ExecutedEvent | null,
   followerTerm: Term,
-): Obstacle | null {
+): TimeoutCause | null {
   const { event } = world
   if (hostOf(world, leader).server.role === 'leader')
     return followerTerm > term ? { kind: 'StaleLeader', leader, term: followerTerm, event } : null
@@ -93,7 +93,7 @@ function findEndOfTenure(
 }
 
 /** Something that happened to a message between two servers. `duration` is how long it was held up, in µs. */
-export interface Mishap {
+export interface MessageFault {
   readonly fate: MessageFate
   readonly kind: MessageKind
   readonly from: ServerId
@@ -112,8 +112,8 @@ const FATE_BY_LOSS_REASON: Readonly<Record<MessageLossReason, MessageFate>> = {
 
 /** Records the messages that were lost or held up, the answers to vote requests, and crashes and pauses. */
 export class MessageLog implements ReplayObserver {
-  private readonly mishaps: Mishap[] = []
-  private readonly diskWaits = new Map<object, Mishap>()
+  private readonly faults: MessageFault[] = []
+  private readonly diskWaits = new Map<object, MessageFault>()
   readonly votes: {
     readonly candidate: ServerId
     readonly voter: ServerId
@@ -151,14 +151,15 @@ export class MessageLog implements ReplayObserver {
   }
 
   /** Returns what has happened to the messages so far, including those that are still in flight in `world`. */
-  list(world: World): Mishap[] {
+  list(world: World): MessageFault[] {
     const inFlight = world.network.inFlight.all().toSorted((a, b) => a.serial - b.serial)
-    const late = inFlight.flatMap(({ message: { kind, from, to }, cause: event, sentAt, lost }): Mishap[] =>
-      isServer(from) && isServer(to) && lost === null
-        ? [{ fate: 'InFlight', kind, from, to, event, duration: world.nextAt() - sentAt }]
-        : [],
+    const late = inFlight.flatMap(
+      ({ message: { kind, from, to }, cause: event, sentAt, lost }): MessageFault[] =>
+        isServer(from) && isServer(to) && lost === null
+          ? [{ fate: 'InFlight', kind, from, to, event, duration: world.nextAt() - sentAt }]
+          : [],
     )
-    return [...this.mishaps, ...late]
+    return [...this.faults, ...late]
   }
 
   private add(
@@ -167,10 +168,10 @@ export class MessageLog implements ReplayObserver {
     { from, to }: { readonly from: NodeId; readonly to: NodeId },
     event: number,
     duration = 0,
-  ): Mishap | null {
+  ): MessageFault | null {
     if (!isServer(from) || !isServer(to)) return null
-    const mishap = { fate, kind, from, to, event, duration }
-    this.mishaps.push(mishap)
-    return mishap
+    const fault = { fate, kind, from, to, event, duration }
+    this.faults.push(fault)
+    return fault
   }
 }

@@ -8,25 +8,25 @@ import type { SimulationHistory } from '../../core/simulation/history.ts'
 import { DRIFT_FREE_HOST_CLOCK } from '../../core/simulation/host.ts'
 import type { ExecutedEvent } from '../../core/simulation/notable-events.ts'
 import type { World } from '../../core/simulation/world.ts'
-import type { Obstacle } from './obstacles.ts'
 import {
   hostOf,
   isHeartbeat,
+  LeadershipLog,
+  type LeadershipPeriod,
+  type MessageFault,
   MessageLog,
-  type Mishap,
   replay,
-  type Tenure,
-  TenureLog,
 } from './replay-logs.ts'
+import type { TimeoutCause } from './timeout-causes.ts'
 
 /** Why `server` did not hear from a leader, or from enough other servers, before a timer ran out. */
 export interface TimeoutExplanation {
   readonly server: ServerId
-  /** The main obstacle comes last. Empty if the replay found none. */
-  readonly obstacles: readonly Obstacle[]
+  /** The main cause comes last. Empty if the replay found none. */
+  readonly timeoutCauses: readonly TimeoutCause[]
 }
 
-const MAX_OBSTACLES = 3
+const MAX_TIMEOUT_CAUSES = 3
 
 /**
  * Explains an election timeout (§5.2), or a leader's failed quorum check (Thesis §6.2). Returns `null` for any
@@ -41,23 +41,23 @@ export function explainTimeout<Verdict>(
   const { server } = what
   for (const fact of facts) {
     if (fact.kind === 'BecameCandidate' || fact.kind === 'PreVoteStarted')
-      return { server, obstacles: rank(explainElectionTimeout(history, timeout, server)) }
+      return { server, timeoutCauses: rank(explainElectionTimeout(history, timeout, server)) }
     if (fact.kind === 'SteppedDown' && fact.why.kind === 'NoQuorum')
-      return { server, obstacles: rank(explainLostQuorum(history, timeout, server, fact.why.heard)) }
+      return { server, timeoutCauses: rank(explainLostQuorum(history, timeout, server, fact.why.heard)) }
   }
   return null
 }
 
-/** An obstacle, with roughly the number of heartbeats or votes that it cost. */
-type Weighted = readonly [obstacle: Obstacle, weight: number]
+/** A cause, with roughly the number of heartbeats or votes that it cost. */
+type Weighted = readonly [timeoutCause: TimeoutCause, weight: number]
 
-/** Keeps the heaviest obstacle, and others that cost at least one whole message. The heaviest comes last. */
-function rank(weighted: readonly Weighted[]): Obstacle[] {
+/** Keeps the heaviest cause, and others that cost at least one whole message. The heaviest comes last. */
+function rank(weighted: readonly Weighted[]): TimeoutCause[] {
   return weighted
     .toSorted(([, a], [, b]) => b - a)
     .filter(([, weight], i) => i === 0 || weight >= 1)
-    .slice(0, MAX_OBSTACLES)
-    .map(([obstacle]) => obstacle)
+    .slice(0, MAX_TIMEOUT_CAUSES)
+    .map(([timeoutCause]) => timeoutCause)
     .reverse()
 }
 
@@ -76,18 +76,18 @@ function explainElectionTimeout<Verdict>(
   // The sender of the message that reset the timer may have failed while that message was in flight.
   const first =
     flight !== null && (vote !== undefined || isHeartbeat(flight.message.kind)) ? flight.cause : timeout.cause
-  const tenures = new TenureLog(id)
+  const periods = new LeadershipLog(id)
   const messages = new MessageLog()
-  replay(history, first, timeout, tenures, messages)
-  if (tenures.all.length > 0)
-    return explainMissedHeartbeats(world, id, tenures.all, messages, timeout, duration)
+  replay(history, first, timeout, periods, messages)
+  if (periods.all.length > 0)
+    return explainMissedHeartbeats(world, id, periods.all, messages, timeout, duration)
   const { currentTerm: term } = hostOf(world, id).server
   const noLeader: Weighted = [{ kind: 'NoLeader', term, event: timeout.cause }, 0]
   if (candidate === null) {
     // Granting a vote also resets the timer, so vote requests that were lost or held up for long matter too.
     const requests = messages.list(world).filter(({ kind, to }) => kind === 'RequestVote' && to === id)
     const own = requests.filter(({ from }) => from === requests[0]?.from)
-    const missed = weighMishaps(own, 'vote request', world.settings.heartbeatInterval)
+    const missed = weighMessageFaults(own, 'vote request', world.settings.heartbeatInterval)
     return [[noLeader[0], 1], ...missed.filter(([, weight]) => weight > 1)]
   }
   const stop = messages.stops.find(({ server }) => server === candidate && server !== id)
@@ -113,36 +113,36 @@ function explainLostQuorum<Verdict>(
   replay(history, Math.min(world.event, check.event - 1), check, messages)
   const stop = messages.stops.find(({ server }) => server === leader)
   const isReplication = (kind: MessageKind) => /^(AppendEntries|InstallSnapshot)/.test(kind)
-  const obstacles = explainMissingReplies(world, leader, heard, isReplication, messages)
-  if (stop !== undefined) obstacles.push([{ ...stop, role: 'leader' }, 1])
+  const timeoutCauses = explainMissingReplies(world, leader, heard, isReplication, messages)
+  if (stop !== undefined) timeoutCauses.push([{ ...stop, role: 'leader' }, 1])
   if (interval >= electionTimeoutMin)
-    obstacles.push([{ kind: 'RareHeartbeats', leader, interval, event: check.event - 1 }, 1])
-  return obstacles
+    timeoutCauses.push([{ kind: 'RareHeartbeats', leader, interval, event: check.event - 1 }, 1])
+  return timeoutCauses
 }
 
 /** @param duration How long the follower's election timer ran, in µs of simulated time. */
 function explainMissedHeartbeats(
   world: World,
   follower: ServerId,
-  tenures: readonly Tenure[],
+  periods: readonly LeadershipPeriod[],
   messages: MessageLog,
   timeout: ExecutedEvent,
   duration: number,
 ): Weighted[] {
   const { heartbeatInterval: interval } = world.settings
-  const mishaps = messages.list(world).filter(({ kind, to }) => to === follower && isHeartbeat(kind))
+  const faults = messages.list(world).filter(({ kind, to }) => to === follower && isHeartbeat(kind))
   const event = timeout.event - 1
   const speedOf = (id: ServerId) => hostOf(world, id).clock.rate / DRIFT_FREE_HOST_CLOCK.rate
   const weighted: Weighted[] = []
-  for (const { leader, electedAt, pause, end } of tenures) {
-    const own = mishaps.filter(({ from }) => from === leader)
-    weighted.push(...weighMishaps(own, 'heartbeat', interval))
+  for (const { leader, electedAt, pause, end } of periods) {
+    const own = faults.filter(({ from }) => from === leader)
+    weighted.push(...weighMessageFaults(own, 'heartbeat', interval))
     if (pause !== null)
       weighted.push([
         { kind: 'Paused', server: leader, role: 'leader', event: pause.event },
         pause.duration / interval,
       ])
-    if (end !== null) weighted.push([end.obstacle, end.duration / interval])
+    if (end !== null) weighted.push([end.timeoutCause, end.duration / interval])
     else if (findPeer(hostOf(world, leader).server, follower) === undefined)
       weighted.push([{ kind: 'Removed', leader, follower, event }, duration / interval])
     else if (electedAt >= 0 && own.every(({ fate }) => fate === 'InFlight'))
@@ -167,15 +167,15 @@ function explainMissedHeartbeats(
   return weighted
 }
 
-/** Groups the mishaps on one link by fate. A holdup weighs as many heartbeat intervals as it lasted. */
-function weighMishaps(
-  mishaps: readonly Mishap[],
+/** Groups the faults on one link by fate. A holdup weighs as many heartbeat intervals as it lasted. */
+function weighMessageFaults(
+  faults: readonly MessageFault[],
   message: 'heartbeat' | 'vote request',
   interval: Micros,
 ): Weighted[] {
-  const isDelayed = mishaps.some(({ fate }) => fate === 'Delayed')
-  return [...new Set(mishaps.map(({ fate }) => fate))].flatMap((kind): Weighted[] => {
-    const group = mishaps.filter(({ fate }) => fate === kind)
+  const isDelayed = faults.some(({ fate }) => fate === 'Delayed')
+  return [...new Set(faults.map(({ fate }) => fate))].flatMap((kind): Weighted[] => {
+    const group = faults.filter(({ fate }) => fate === kind)
     const longest = group.reduce((a, b) => (b.duration > a.duration ? b : a))
     // Heartbeats that a paused follower queued are handled before its timer, and a delay is counted once.
     if (kind === 'RecipientPaused' || kind === 'RecipientDown' || (kind === 'InFlight' && isDelayed))
@@ -187,7 +187,7 @@ function weighMishaps(
 }
 
 /**
- * Finds, for each voter outside `answered`, why `sender` lacks its vote or reply. An obstacle weighs as many
+ * Finds, for each voter outside `answered`, why `sender` lacks its vote or reply. A cause weighs as many
  * voters as it affected in the same way.
  */
 function explainMissingReplies(
@@ -201,7 +201,7 @@ function explainMissingReplies(
   const missing = world
     .ids()
     .filter((id) => id !== sender && isVoter(configuration, id) && !answered.includes(id))
-  const mishaps = messages.list(world).filter(({ kind }) => isRelevant(kind))
+  const faults = messages.list(world).filter(({ kind }) => isRelevant(kind))
   const refusals = missing.flatMap(
     (id) => messages.votes.find(({ candidate, voter }) => candidate === sender && voter === id) ?? [],
   )
@@ -214,21 +214,21 @@ function explainMissingReplies(
   }
   const worst = missing.flatMap((id) => {
     if (refusals.some(({ voter }) => voter === id)) return []
-    const exchange = mishaps.filter(({ kind, from, to }) =>
+    const exchange = faults.filter(({ kind, from, to }) =>
       kind.endsWith('Reply') ? from === id && to === sender : from === sender && to === id,
     )
     // A message that is merely slow counts only if none was lost.
-    const severity = ({ fate, duration }: Mishap) =>
+    const severity = ({ fate, duration }: MessageFault) =>
       fate === 'Disk' || fate === 'InFlight' ? duration : Number.MAX_VALUE
     return exchange.toSorted((a, b) => severity(b) - severity(a)).slice(0, 1)
   })
-  for (const mishap of worst) {
-    const { fate: kind, from, to, event } = mishap
+  for (const fault of worst) {
+    const { fate: kind, from, to, event } = fault
     const alike = worst.filter(({ fate }) => fate === kind)
     // Each crash or pause is a cause of its own. One example stands for the others.
     const isSeparate = kind === 'RecipientDown' || kind === 'RecipientPaused'
-    const message = from !== sender ? 'reply' : isHeartbeat(mishap.kind) ? 'request' : 'vote request'
-    if (isSeparate || alike[0] === mishap)
+    const message = from !== sender ? 'reply' : isHeartbeat(fault.kind) ? 'request' : 'vote request'
+    if (isSeparate || alike[0] === fault)
       weighted.push([
         { kind, message, from, to, count: isSeparate ? 1 : alike.length, event },
         alike.length + 0.5,

@@ -154,7 +154,7 @@ test.for<[string, SimulationConfig, (fact: Fact) => boolean, number]>([
   expect(findCauses(setup, matches, nth)).toMatchSnapshot()
 })
 
-test('in random runs, every election timeout has an obstacle, and each obstacle agrees with the state', () => {
+test('in random runs, every election timeout has a timeout's cause, and each timeoutCause agrees with the state', () => {
   const seen = new Set<string>()
   for (const plan of fc.sample(safeFuzzPlans, { seed: 27, numRuns: 60 })) {
     const history = simulate(runFuzzPlan(plan).setup)
@@ -164,47 +164,47 @@ test('in random runs, every election timeout has an obstacle, and each obstacle 
       const where = `seed ${plan.seed}, event ${event}`
       history.seek(event + 1)
       const explanation = history.lastEvent && explainTimeout(history, history.lastEvent)
-      expect(explanation?.obstacles.length, where).toBeGreaterThan(0)
-      for (const obstacle of explanation?.obstacles ?? []) {
-        seen.add(obstacle.kind)
-        expect(obstacle.event, where).toBeLessThan(event)
-        history.seek(obstacle.kind === 'NoLeader' ? event : obstacle.event + 1)
+      expect(explanation?.timeoutCauses.length, where).toBeGreaterThan(0)
+      for (const timeoutCause of explanation?.timeoutCauses ?? []) {
+        seen.add(timeoutCause.kind)
+        expect(timeoutCause.event, where).toBeLessThan(event)
+        history.seek(timeoutCause.kind === 'NoLeader' ? event : timeoutCause.event + 1)
         const { hosts, network } = history.world
         const host = (id: number) => hosts[id - 1]
         const holds = () => {
-          switch (obstacle.kind) {
+          switch (timeoutCause.kind) {
             case 'Cut':
-              return network.isCut(obstacle.from, obstacle.to)
+              return network.isCut(timeoutCause.from, timeoutCause.to)
             case 'Disk':
-              return host(obstacle.from)?.writing.heldMessages.some(
-                ({ message }) => message.to === obstacle.to,
+              return host(timeoutCause.from)?.writing.heldMessages.some(
+                ({ message }) => message.to === timeoutCause.to,
               )
             case 'RecipientDown':
-              return host(obstacle.to)?.up === false || history.lastEvent?.what.kind === 'Act'
+              return host(timeoutCause.to)?.up === false || history.lastEvent?.what.kind === 'Act'
             case 'RecipientPaused':
-              return host(obstacle.to)?.paused
+              return host(timeoutCause.to)?.paused
             case 'Paused':
               return (
-                host(obstacle.server)?.paused &&
-                (obstacle.role === 'leader') === (host(obstacle.server)?.server.role === 'leader')
+                host(timeoutCause.server)?.paused &&
+                (timeoutCause.role === 'leader') === (host(timeoutCause.server)?.server.role === 'leader')
               )
             case 'Crashed':
             case 'SteppedDown':
-              return host(obstacle.server)?.server.role !== 'leader'
+              return host(timeoutCause.server)?.server.role !== 'leader'
             case 'NoLeader':
               return hosts.every(
-                ({ server }) => server.role !== 'leader' || server.currentTerm < obstacle.term,
+                ({ server }) => server.role !== 'leader' || server.currentTerm < timeoutCause.term,
               )
             case 'InFlight':
               history.seek(event)
               return history.world.network.inFlight
                 .all()
-                .some(({ name }) => name.from === obstacle.from && name.to === obstacle.to)
+                .some(({ name }) => name.from === timeoutCause.from && name.to === timeoutCause.to)
             default:
               return true
           }
         }
-        expect(holds(), `${where}: ${JSON.stringify(obstacle)}`).toBe(true)
+        expect(holds(), `${where}: ${JSON.stringify(timeoutCause)}`).toBe(true)
       }
       const chain = buildEventCauses(history, event)
       expect(

@@ -1,10 +1,10 @@
-import { findObstacleOrigin } from '../../analysis/causes/obstacles.ts'
+import { findTimeoutCauseOrigin } from '../../analysis/causes/timeout-causes.ts'
 import { explainTimeout, type TimeoutExplanation } from '../../analysis/causes/timeouts.ts'
 import type { SimulationHistory } from '../../core/simulation/history.ts'
 import type { ExecutedEvent } from '../../core/simulation/notable-events.ts'
 import { describeEventWithoutFacts } from '../narration/facts/describe-fact.ts'
-import { describeObstacle, describeOrigin } from '../narration/obstacles.ts'
 import type { EventSentence } from '../narration/sentence.ts'
+import { describeOrigin, describeTimeoutCause } from '../narration/timeout-causes.ts'
 import { buildEventCaption, type CaptionedEvent, replayEvent } from './captions.ts'
 
 /** Under load, each batch of entries is caused by the reply to the previous one, almost without end. */
@@ -28,7 +28,7 @@ export function buildEventCauses<Verdict>(
     next =
       explanation === null
         ? findDirectCause(history, executed)
-        : appendObstacles(history, chain, explanation, executed.cause)
+        : appendTimeoutCauses(history, chain, explanation, executed.cause)
   }
   return chain
 }
@@ -45,21 +45,21 @@ function findDirectCause<Verdict>(history: SimulationHistory<Verdict>, executed:
   return Math.min(elected, event - 1)
 }
 
-/** Appends each obstacle and its origin. Returns the index of the event at which the chain goes on, or -1. */
-function appendObstacles<Verdict>(
+/** Appends each cause and its origin. Returns the index of the event at which the chain goes on, or -1. */
+function appendTimeoutCauses<Verdict>(
   history: SimulationHistory<Verdict>,
   chain: CaptionedEvent[],
-  { server, obstacles }: TimeoutExplanation,
+  { server, timeoutCauses }: TimeoutExplanation,
   timerSetBy: number,
 ): number {
   let next = -1
-  for (const obstacle of obstacles) {
-    const origin = findObstacleOrigin(history, obstacle, timerSetBy)
-    const caption = captionText(history, obstacle.event, describeObstacle(obstacle, server))
+  for (const timeoutCause of timeoutCauses) {
+    const origin = findTimeoutCauseOrigin(history, timeoutCause, timerSetBy)
+    const caption = captionText(history, timeoutCause.event, describeTimeoutCause(timeoutCause, server))
     const cause = origin.kind === 'event' ? replayEvent(history, origin.event) : null
     const isIntervention = cause?.what.kind === 'Act'
-    // These obstacles are the intervention itself, which needs no second line.
-    if (isIntervention && cause.event === obstacle.event && obstacle.kind !== 'NoLeader') {
+    // These causes are the intervention itself, which needs no second line.
+    if (isIntervention && cause.event === timeoutCause.event && timeoutCause.kind !== 'NoLeader') {
       chain.push({ ...caption, origin: 'intervention' })
       next = -1
       continue

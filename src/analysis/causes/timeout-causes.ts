@@ -11,7 +11,7 @@ export type MessageFate =
   'Cut' | 'Loss' | 'Dropped' | 'Delayed' | 'InFlight' | 'Disk' | 'RecipientDown' | 'RecipientPaused'
 
 /** One reason why a timer ran out. `event` is the index of an event at which it can be seen, or -1. */
-export type Obstacle = { readonly event: number } & (
+export type TimeoutCause = { readonly event: number } & (
   | {
       readonly kind: MessageFate
       readonly message: 'heartbeat' | 'vote request' | 'request' | 'reply'
@@ -41,8 +41,8 @@ export type Obstacle = { readonly event: number } & (
   | { readonly kind: 'NoLeader'; readonly term: Term }
 )
 
-/** What is behind an obstacle. */
-export type ObstacleOrigin =
+/** What is behind a timeout's cause. */
+export type TimeoutCauseOrigin =
   /** An earlier event, which may have causes of its own. */
   | { readonly kind: 'event'; readonly event: number }
   /** The cluster has been like this since the scenario began. */
@@ -52,46 +52,47 @@ export type ObstacleOrigin =
   | { readonly kind: 'timing'; readonly interval: Micros; readonly shortestTimeout: Micros }
 
 /**
- * Finds the intervention, setting or earlier event behind an obstacle. Changes the history's position.
+ * Finds the intervention, setting or earlier event behind a timeout's cause. Changes the history's position.
  * @param timerSetBy The index of the event that set the timer that ran out, or -1 for the start of the run.
  */
-export function findObstacleOrigin<Verdict>(
+export function findTimeoutCauseOrigin<Verdict>(
   history: SimulationHistory<Verdict>,
-  obstacle: Obstacle,
+  timeoutCause: TimeoutCause,
   timerSetBy: number,
-): ObstacleOrigin {
-  const { event } = obstacle
+): TimeoutCauseOrigin {
+  const { event } = timeoutCause
   const lastChange = (kinds: readonly Intervention['kind'][], read: (world: World) => unknown, by = event) =>
     findLastChange(history, by, kinds, read)
-  switch (obstacle.kind) {
+  switch (timeoutCause.kind) {
     case 'Cut':
       return toOrigin(
         lastChange(['Partition', 'Isolate', 'Cut'], ({ network }) =>
-          network.isCut(obstacle.from, obstacle.to),
+          network.isCut(timeoutCause.from, timeoutCause.to),
         ),
       )
     case 'RecipientDown':
-      return toOrigin(lastChange(['Crash'], (world) => world.hostOf(obstacle.to)?.up))
+      return toOrigin(lastChange(['Crash'], (world) => world.hostOf(timeoutCause.to)?.up))
     case 'RecipientPaused':
-      return toOrigin(lastChange(['Pause'], (world) => world.hostOf(obstacle.to)?.paused))
+      return toOrigin(lastChange(['Pause'], (world) => world.hostOf(timeoutCause.to)?.paused))
     case 'Paused':
-      return toOrigin(lastChange(['Pause'], (world) => world.hostOf(obstacle.server)?.paused))
+      return toOrigin(lastChange(['Pause'], (world) => world.hostOf(timeoutCause.server)?.paused))
     case 'FastClock':
     case 'SlowClock':
-      return toOrigin(lastChange(['SetClock'], (world) => world.hostOf(obstacle.server)?.clock.rate))
+      return toOrigin(lastChange(['SetClock'], (world) => world.hostOf(timeoutCause.server)?.clock.rate))
     case 'Disk': {
       history.seek(event + 1)
       // The write that holds the messages may have begun before the disk's speed last changed.
-      const began = history.world.hostOf(obstacle.from)?.writing.cause ?? event
+      const began = history.world.hostOf(timeoutCause.from)?.writing.cause ?? event
       const read = (world: World) =>
-        world.hostOf(obstacle.from)?.writing.latency ?? world.settings.diskLatency
+        world.hostOf(timeoutCause.from)?.writing.latency ?? world.settings.diskLatency
       const change = lastChange(['SetDisk', 'Change'], read, began)
       return change >= 0 ? toOrigin(change) : { kind: 'diskLatency', latency: read(history.world) }
     }
     case 'Loss':
     case 'InFlight': {
-      const linkOf = (world: World) => world.network.settingsOf(obstacle.from, obstacle.to) ?? world.settings
-      const isLoss = obstacle.kind === 'Loss'
+      const linkOf = (world: World) =>
+        world.network.settingsOf(timeoutCause.from, timeoutCause.to) ?? world.settings
+      const isLoss = timeoutCause.kind === 'Loss'
       const change = lastChange(['SetLink', 'Change'], (world) => {
         const { loss, latencyMin, latencyMax, reorder } = linkOf(world)
         return isLoss ? loss : `${latencyMin} ${latencyMax} ${reorder}`
@@ -111,7 +112,9 @@ export function findObstacleOrigin<Verdict>(
     case 'Removed':
       return toOrigin(
         history.findEventThatMadeTrue(event + 1, (hosts) =>
-          (hosts[obstacle.leader - 1]?.server.peers ?? []).every(({ id }) => id !== obstacle.follower),
+          (hosts[timeoutCause.leader - 1]?.server.peers ?? []).every(
+            ({ id }) => id !== timeoutCause.follower,
+          ),
         ),
       )
     case 'SplitVote':
@@ -123,7 +126,8 @@ export function findObstacleOrigin<Verdict>(
   }
 }
 
-const toOrigin = (event: number): ObstacleOrigin => (event < 0 ? { kind: 'start' } : { kind: 'event', event })
+const toOrigin = (event: number): TimeoutCauseOrigin =>
+  event < 0 ? { kind: 'start' } : { kind: 'event', event }
 
 /**
  * Returns the index of the last intervention of the given kinds, up to event `by`, that changed the value

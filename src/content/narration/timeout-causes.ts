@@ -1,53 +1,53 @@
 // Sentences about why a timer ran out.
 
-import type { Obstacle, ObstacleOrigin } from '../../analysis/causes/obstacles.ts'
+import type { TimeoutCause, TimeoutCauseOrigin } from '../../analysis/causes/timeout-causes.ts'
 import { unreachable } from '../../core/base/assert.ts'
 import { formatNodeName, type ServerId } from '../../core/base/ids.ts'
 import { describeDuration, formatNodeList, spellOutNumber } from './sentence.ts'
 
 /** Describes one reason why `server` did not get a heartbeat, or enough votes or replies, in time. */
-export function describeObstacle(obstacle: Obstacle, server: ServerId): string {
-  if ('message' in obstacle) return describeMessageFate(obstacle)
+export function describeTimeoutCause(timeoutCause: TimeoutCause, server: ServerId): string {
+  if ('message' in timeoutCause) return describeMessageFate(timeoutCause)
   const waiting = formatNodeName(server)
-  switch (obstacle.kind) {
+  switch (timeoutCause.kind) {
     case 'Crashed':
-      return obstacle.role === 'leader'
-        ? `The leader, ${formatNodeName(obstacle.server)}, crashed and sent no more heartbeats`
-        : `${formatNodeName(obstacle.server)}, which ${waiting} voted for, crashed without becoming leader`
+      return timeoutCause.role === 'leader'
+        ? `The leader, ${formatNodeName(timeoutCause.server)}, crashed and sent no more heartbeats`
+        : `${formatNodeName(timeoutCause.server)}, which ${waiting} voted for, crashed without becoming leader`
     case 'Paused':
-      return obstacle.role === 'leader'
-        ? `The leader, ${formatNodeName(obstacle.server)}, sent no heartbeats while it was paused`
-        : `${formatNodeName(obstacle.server)}, which ${waiting} voted for, was paused before it could become leader`
+      return timeoutCause.role === 'leader'
+        ? `The leader, ${formatNodeName(timeoutCause.server)}, sent no heartbeats while it was paused`
+        : `${formatNodeName(timeoutCause.server)}, which ${waiting} voted for, was paused before it could become leader`
     case 'SteppedDown':
-      return `${formatNodeName(obstacle.server)} sent no more heartbeats, because it was no longer leader`
+      return `${formatNodeName(timeoutCause.server)} sent no more heartbeats, because it was no longer leader`
     case 'StaleLeader':
-      return `Once ${waiting} was in term ${obstacle.term}, heartbeats from ${formatNodeName(obstacle.leader)} no longer reset its timer`
+      return `Once ${waiting} was in term ${timeoutCause.term}, heartbeats from ${formatNodeName(timeoutCause.leader)} no longer reset its timer`
     case 'Removed':
-      return `${formatNodeName(obstacle.leader)} sends no heartbeats to ${waiting}, which is not in its configuration`
+      return `${formatNodeName(timeoutCause.leader)} sends no heartbeats to ${waiting}, which is not in its configuration`
     case 'JustElected':
-      return `${formatNodeName(obstacle.leader)} had been elected, but its first heartbeat had not yet reached ${waiting}`
+      return `${formatNodeName(timeoutCause.leader)} had been elected, but its first heartbeat had not yet reached ${waiting}`
     case 'RareHeartbeats':
-      return `${formatNodeName(obstacle.leader)} sends a heartbeat only every ${describeDuration(obstacle.interval)}`
+      return `${formatNodeName(timeoutCause.leader)} sends a heartbeat only every ${describeDuration(timeoutCause.interval)}`
     case 'FastClock':
       return `The clock on ${waiting} runs fast, so its timer ran out early`
     case 'SlowClock':
-      return `The clock on ${formatNodeName(obstacle.server)} runs slow, so it sends heartbeats less often`
+      return `The clock on ${formatNodeName(timeoutCause.server)} runs slow, so it sends heartbeats less often`
     case 'SplitVote':
-      return `The vote was split: ${formatNodeList(obstacle.voters)} had already voted and refused ${formatNodeName(obstacle.candidate)}`
+      return `The vote was split: ${formatNodeList(timeoutCause.voters)} had already voted and refused ${formatNodeName(timeoutCause.candidate)}`
     case 'Refused':
-      return `${formatNodeList(obstacle.voters)} refused to vote for ${formatNodeName(obstacle.candidate)}`
+      return `${formatNodeList(timeoutCause.voters)} refused to vote for ${formatNodeName(timeoutCause.candidate)}`
     case 'NoLeader':
-      return obstacle.term === 0
+      return timeoutCause.term === 0
         ? `There was no leader to send ${waiting} heartbeats`
-        : `There was no leader in term ${obstacle.term} or later to send ${waiting} heartbeats`
+        : `There was no leader in term ${timeoutCause.term} or later to send ${waiting} heartbeats`
     default:
-      return unreachable(obstacle)
+      return unreachable(timeoutCause)
   }
 }
 
-function describeMessageFate(obstacle: Extract<Obstacle, { message: string }>): string {
-  const { kind, message, count } = obstacle
-  const [from, to] = [formatNodeName(obstacle.from), formatNodeName(obstacle.to)]
+function describeMessageFate(timeoutCause: Extract<TimeoutCause, { message: string }>): string {
+  const { kind, message, count } = timeoutCause
+  const [from, to] = [formatNodeName(timeoutCause.from), formatNodeName(timeoutCause.to)]
   // Heartbeats are counted by message, and requests and replies by the server that they concern.
   const isPlural = message === 'heartbeat' && count > 1
   const subject = isPlural
@@ -70,7 +70,7 @@ function describeMessageFate(obstacle: Extract<Obstacle, { message: string }>): 
 }
 
 /** Describes the initial state or setting at which a chain of causes ends. */
-export function describeOrigin(origin: Exclude<ObstacleOrigin, { kind: 'event' }>): string {
+export function describeOrigin(origin: Exclude<TimeoutCauseOrigin, { kind: 'event' }>): string {
   switch (origin.kind) {
     case 'start':
       return 'Every server starts as a follower, with its election timer running'
