@@ -33,7 +33,7 @@ const LEADER = /\b(?:is\s+)?(?:the\s+)?(?:current\s+|new\s+)?leader\b(?:\s+is\b)
 const INDEX_ROW = /\b(?:log[ _]?)?(?:index(?:es)?|indices|idx)\b|^\s*#/i
 const ELLIPSIS = /(?:\.{2,}|…)[\s|]*$/
 const LABEL = new RegExp(
-  String.raw`^(?:([^:=]*\p{L}[^:=]*?|\d+)\s*[:=]|(${NUMBERED_NAME}|\(\p{L}[\p{L}\d]*\)|\p{L}[\p{L}\d_-]*)[.)]?)`,
+  String.raw`^(?:([^:=]*\p{L}[^:=]*?|\d[\d.]*)\s*[:=]|(${NUMBERED_NAME}|\(\p{L}[\p{L}\d]*\)|\p{L}[\p{L}\d_-]*)[.)]?)`,
   'iu',
 )
 

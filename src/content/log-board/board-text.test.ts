@@ -75,3 +75,14 @@ test('oversized input is rejected by its length, before it is parsed', () => {
     sentence: 'The address of these logs is too long.',
   })
 })
+
+test.for([
+  ['S1: 1 1\nS2: 1 1\nS3: 1\nleader: 2', 1],
+  ['0: 1 1\n1: 1 1\n2: 1\nleader: 0', 0],
+  ['10.0.0.1: 1\netcd.b: 1\n10.0.0.3: 1 leader', 2],
+] as const)('%j has three servers, and position %i leads', ([text, leader]) => {
+  const parsed = parseClusterLogs(text)
+  expect(parsed.ok && parsed.board.map(({ isLeader }) => isLeader === true)).toEqual(
+    [0, 1, 2].map((s) => s === leader),
+  )
+})

@@ -16,9 +16,11 @@ export const MAX_BOARD_TEXT_LENGTH = 10_000
 const MAX_LINE_LENGTH = 500
 
 /** Tells the user which labels `isValidServerLabel` accepts. */
-export const SERVER_LABEL_RULE = 'A label has up to 16 letters, digits, spaces, hyphens and parentheses.'
+export const SERVER_LABEL_RULE =
+  'A label has up to 16 letters, digits, spaces, hyphens, periods and parentheses.'
 /** Whether a server can have this label. */
-export const isValidServerLabel = (label: string): boolean => /^[\p{L}\d(][\p{L}\d _#()-]{0,15}$/u.test(label)
+export const isValidServerLabel = (label: string): boolean =>
+  /^[\p{L}\d(][\p{L}\d _#().-]{0,15}$/u.test(label)
 
 /** The server logs parsed from the user's text, or an error message to show. */
 export type ClusterLogsParseResult =
@@ -62,6 +64,7 @@ function parseBoard(text: string): LogBoardState {
   const all = texts
     .filter((line) => !DECORATION.test(line))
     .map((line) => ({ ...splitBoardLine(line), text: line }))
+    .map(resolveNumberedLeader)
   const notes = all.filter((line) => isNote(line, all))
   const lines = orderByLabel(withoutIndexRow(all.filter((line) => !notes.includes(line))))
   if (lines.length === 0) fail('Type the logs, one line for each server, such as 1 1 2.')
@@ -87,6 +90,14 @@ function parseBoard(text: string): LogBoardState {
 }
 
 type Line = BoardLine & { readonly text: string }
+
+/** Reads `leader: 2` as naming the server labeled `2`, `S2` or `Node 2`, if there is one, and not as a log. */
+function resolveNumberedLeader(line: Line, _index: number, all: readonly Line[]): Line {
+  const [number, ...others] = line.entries
+  if (!line.isLeader || line.label !== null || others.length > 0) return line
+  const named = all.find(({ label }) => label !== null && /^\D*(\d+)$/.exec(label)?.[1] === number)
+  return number === undefined || named === undefined ? line : { ...line, label: named.label, entries: [] }
+}
 
 /** Whether a line gives the leader, its term or the commit index, and no log. */
 function isNote(line: Line, all: readonly Line[]): boolean {
