@@ -157,8 +157,10 @@ const DESCRIPTIONS: { readonly [Id in RuleId]: (values: RuleValues[Id]) => Descr
     { broken: `currentTerm ← ${restored.currentTerm}, votedFor ← ${formatVote(restored.votedFor)}` },
   ],
   'server.retry': ({ peer }) => ['', `retry the request to ${name(peer)}`],
-  'server.staleReply': ({ peer, requestTerm, currentTerm }) => [
-    `request’s term ${requestTerm}, currentTerm ${currentTerm}`,
+  'server.staleReply': ({ peer, requestTerm, currentTerm, role }) => [
+    requestTerm === currentTerm
+      ? `as ${role}, this server is no longer waiting for that reply`
+      : compare('request’s term', requestTerm, 'currentTerm', currentTerm),
     `ignore the reply from ${name(peer)}`,
   ],
 

@@ -79,9 +79,13 @@ export const RULE_TEXT: Readonly<Record<RuleId, RuleText>> = {
   'follower.timeout': rule('If the timer expires, run for election.', '§5.2'),
   'follower.redirect': rule('Redirect clients to the leader.', '§8'),
 
-  'candidate.start': rule('Start an election in a new term, with only your own vote.', '§5.2', {
-    without: 'keep-old-votes',
-  }),
+  'candidate.start': rule(
+    'Start a new term, vote for yourself, reset the timer and send RequestVote to all.',
+    '§5.2',
+    {
+      without: 'keep-old-votes',
+    },
+  ),
   'candidate.majority': rule('With votes from a majority, become leader.', '§5.2', {
     without: 'count-minority',
   }),
@@ -91,7 +95,7 @@ export const RULE_TEXT: Readonly<Record<RuleId, RuleText>> = {
   'leader.initialize': rule('Once elected, reset nextIndex and matchIndex.', '§5.3'),
   'leader.noOp': rule('Once elected, append a no-op entry.', '§8', { isEnabled: ({ noOp }) => noOp }),
   'leader.heartbeat': rule('Send heartbeats to prevent elections.', '§5.2'),
-  'leader.append': rule('Append each client command to the log.', '§5.3'),
+  'leader.append': rule('Append each client command, and reply once it is applied.', '§5.3'),
   'leader.send': rule('Send each follower the entries from nextIndex.', '§5.3'),
   'leader.success': rule('On success, raise matchIndex and nextIndex.', '§5.3'),
   'leader.backUp': rule('On a mismatch, lower nextIndex and retry.', '§5.3'),

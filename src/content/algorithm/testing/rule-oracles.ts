@@ -129,11 +129,12 @@ export const RULE_ORACLES: { readonly [Id in RuleId]: Oracle<RuleValues[Id]> } =
   'server.retry': ({ peer }, { before, input, now }) => [
     input.kind === 'Retry' ? input.peer === peer : (peerOf(before, peer)?.retryDue ?? Infinity) <= now,
   ],
-  'server.staleReply': ({ peer, currentTerm }, step) => {
+  'server.staleReply': ({ peer, currentTerm, role }, step) => {
     const [was, is] = [peerOf(step.before, peer), peerOf(step.after, peer)]
     return [
       peer === received(step).from,
       currentTerm === step.after.currentTerm,
+      role === step.after.role,
       is === undefined || (was?.matchIndex === is.matchIndex && was.vote === is.vote),
     ]
   },

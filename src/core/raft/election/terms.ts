@@ -112,11 +112,11 @@ export function postponeElection(
 
 /** Reports that a server ignores a late or duplicate reply (§5.1). */
 export function reportStaleReply(
-  { currentTerm }: Server,
+  { currentTerm, role }: Server,
   { from: peer, requestTerm }: { readonly from: ServerId; readonly requestTerm: Term },
   { rules }: RaftContext,
 ): void {
-  rules?.report('server.staleReply', true, { peer, requestTerm, currentTerm })
+  rules?.report('server.staleReply', true, { peer, requestTerm, currentTerm, role })
 }
 
 /** Clears a restarted server's term or vote if the injected bug `forgetTerm` or `forgetVote` is enabled. */

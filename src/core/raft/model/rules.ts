@@ -39,7 +39,7 @@ export interface RuleValues {
   'server.persist': { term: Term; lastIndex: LogIndex }
   'server.restart': { stored: TermAndVote; restored: TermAndVote; lastIndex: LogIndex }
   'server.retry': { peer: ServerId }
-  'server.staleReply': { peer: ServerId; requestTerm: Term; currentTerm: Term }
+  'server.staleReply': { peer: ServerId; requestTerm: Term; currentTerm: Term; role: Role }
 
   // Figure 2, "Followers"
   /** `timeout` is `null` if the server may not start elections, and so runs no timer. */
