@@ -99,11 +99,16 @@ const [s1, s3] = [serverId(1), serverId(3)]
 const slowLink = { ...DEFAULT_SCENARIO.settings, latencyMin: millis(5000), latencyMax: millis(5000) }
 
 test.for([
-  ['heartbeats', scenarioWith({}), 11],
+  ['heartbeats', scenarioWith({}), 6],
+  [
+    'a follower whose replies are cut',
+    scenarioWith({}, [300, { kind: 'Cut', from: s1, to: s3 }], [310, PUT]),
+    7,
+  ],
   [
     'a crashed follower that lacks an entry',
     scenarioWith({}, [300, { kind: 'Crash', server: s1 }], [310, PUT]),
-    11,
+    7,
   ],
   ['an isolated candidate', scenarioWith({}, [300, { kind: 'Isolate', server: s1 }]), 20],
   [

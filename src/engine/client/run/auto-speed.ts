@@ -11,7 +11,7 @@ import type { RunState } from './state.ts'
 /** The real time in which a significant message crosses its link. */
 const CROSSING_MS = 1000
 /** The real time in which the shortest election timeout passes while no significant message is in flight. */
-const IDLE_TIMEOUT_MS = { withLeader: 1500, withoutLeader: 400 } as const
+const IDLE_TIMEOUT_MS = { withLeader: 750, withoutLeader: 400 } as const
 /** The time constants with which the rate rises, and falls ahead of a scheduled event. */
 const ACCELERATION_MS = 90
 const BRAKING_MS = 70
@@ -20,7 +20,7 @@ const BRAKING_MS = 70
  * the full crossing time. After that, split votes and endless workloads play up to `MAX_SPEEDUP` times faster.
  */
 const VOTING_ALLOWANCE_MS = 2200
-const TRAFFIC_ALLOWANCE_MS = 30_000
+const TRAFFIC_ALLOWANCE_MS = 20_000
 const MAX_SPEEDUP = 4
 /** How far one animation frame may run past the next event, as a fraction of the latency. */
 const MAX_OVERSHOOT = 0.15
@@ -87,14 +87,16 @@ export class AutoSpeed {
 
 /**
  * Whether a message is worth watching. Heartbeats that tell a follower nothing new are not, nor are their
- * replies, nor the entries that a leader keeps resending to a follower that it cannot reach.
+ * replies, nor the entries that a leader keeps resending to a follower that it cannot reach or hear from.
  */
-function isSignificant({ message, lost }: InFlightMessage, { servers }: Frame): boolean {
+function isSignificant({ message, lost }: InFlightMessage, { servers, cuts }: Frame): boolean {
   if (message.kind === 'AppendEntriesReply')
-    return !message.success || message.lastVouchedIndex > message.prevLogIndex
+    return lost !== 'Cut' && (!message.success || message.lastVouchedIndex > message.prevLogIndex)
   if (message.kind !== 'AppendEntries' && message.kind !== 'InstallSnapshot') return true
   const follower = servers[message.to - 1]
   if (follower?.state !== 'up' || lost === 'Cut') return false
+  const isReplyCut = cuts.some(([from, to]) => from === message.to && to === message.from)
+  if (isReplyCut && follower.lastIndex === servers[message.from - 1]?.lastIndex) return false
   return (
     message.kind === 'InstallSnapshot' ||
     message.entries.length > 0 ||
