@@ -185,6 +185,20 @@ test.describe('the command palette', () => {
     await expect(page.getByRole('button', { name: /^Scenarios/ })).not.toContainText('edited')
   })
 
+  test('does not discard an edited comparison, and neither does the navigation', async ({ page }) => {
+    await openApp(page, await busyCluster(3))
+    await runCommand(page, 'What if…')
+    await runCommand(page, 'S2: Crash')
+    const crashed = page.getByRole('button', { name: /^S2, crashed/ })
+    await expect(crashed.first()).toBeVisible()
+    await runCommand(page, 'Log repair (Figure 7)')
+    await expect(page.getByText('close the comparison first')).toBeVisible()
+    await page.getByRole('button', { name: 'Close', exact: true }).click()
+    await page.getByRole('link', { name: 'Learn' }).click()
+    await expect(page.getByText('close the comparison first')).toBeVisible()
+    await expect(crashed.first()).toBeVisible()
+  })
+
   test('offers only the actions of the current page', async ({ page }) => {
     await page.goto('/#/learn')
     await page.getByRole('button', { name: 'Search', exact: true }).click()

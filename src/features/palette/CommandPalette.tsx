@@ -30,6 +30,9 @@ export function CommandPalette() {
       // Autofill sends key events that have no key.
       if (!event.key || shortcutFromKeyEvent(event) !== PALETTE_SHORTCUT) return
       event.preventDefault()
+      // The palette replaces any open dialog, whose fields save their text when they lose the focus.
+      if (uiStore.getState().dialog !== null && document.activeElement instanceof HTMLElement)
+        document.activeElement.blur()
       openDialog(uiStore.getState().dialog === 'palette' ? null : 'palette')
     }
     addEventListener('keydown', onKeyDown, true)

@@ -16,17 +16,18 @@ import {
   formatClusterSize,
   startClusterOfSize,
 } from '../../services/persistence/cluster-size.ts'
-import { navigate } from '../../services/routing/navigation.ts'
+import { currentRoute, navigate } from '../../services/routing/navigation.ts'
 import {
   lessonUrlFragment,
   SIMULATOR_URL_FRAGMENT,
   SITE_SECTIONS,
   scenarioUrlFragment,
 } from '../../services/routing/routes.ts'
-import { endComparison, openDialog } from '../../services/ui-state/ui-store.ts'
+import { openDialog } from '../../services/ui-state/ui-store.ts'
 import { listServerActions } from '../../ui/cluster/actions/server-actions.ts'
 import { openAndScrollToSidePanel, openAndScrollToStateTab } from '../../ui/cluster/panels/show-panel.ts'
 import { executeUiCommand, listUiCommandStates } from '../../ui/extensions/command-table.ts'
+import { tryLeaveComparison } from '../../ui/workspace/leave-comparison.ts'
 import { listSimulationTabs } from '../../ui/workspace/SidePanel.tsx'
 import { SIMULATION_STATE_TABS } from '../../ui/workspace/StatePane.tsx'
 
@@ -56,7 +57,10 @@ export interface PaletteItem {
 export function listPaletteItems(run: Run, lessons: readonly Lesson[]): PaletteItem[] {
   const actions = listUiCommandStates(run).filter(({ id, isEnabled }) => isEnabled && id !== 'dialog.palette')
   const offers = (command: UiCommandId) => actions.some(({ id }) => id === command)
-  return [
+  // The speaker window controls a presentation, so it must stay on its page.
+  const canNavigate = currentRoute().kind !== 'speaker'
+  const hasWorkbench = offers('pane.reset')
+  const items = [
     ...actions.map(
       ({ id, label, keywords, shortcut }): PaletteItem => ({
         category: 'Action',
@@ -66,7 +70,7 @@ export function listPaletteItems(run: Run, lessons: readonly Lesson[]): PaletteI
         run: () => executeUiCommand(run, id),
       }),
     ),
-    ...(offers('pane.reset') && canEditRun(run) ? listWorkbenchItems(run) : []),
+    ...(hasWorkbench && canEditRun(run) ? listWorkbenchItems(run) : []),
     ...SITE_SECTIONS.map(
       ({ label, fragment, keywords }): PaletteItem => ({
         category: 'Page',
@@ -96,6 +100,7 @@ export function listPaletteItems(run: Run, lessons: readonly Lesson[]): PaletteI
     ),
     ...(offers('tool.crash') ? listServerItems(run) : []),
   ]
+  return items.filter(({ category }) => canNavigate || !['Page', 'Scenario', 'Lesson'].includes(category))
 }
 
 /** Lists the enabled actions of every server, such as "S2: Crash". */
@@ -143,8 +148,7 @@ function listWorkbenchItems(run: Run): PaletteItem[] {
 }
 
 function goTo(fragment: string): void {
-  endComparison()
-  navigate(fragment)
+  if (tryLeaveComparison()) navigate(fragment)
 }
 
 /** In a view that has no settings, choosing a setting switches to the simulator first. */

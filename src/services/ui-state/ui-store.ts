@@ -139,8 +139,12 @@ export const endComparison = (): void => changeMode({ comparison: null })
 /** Opens a dialog in place of the current one. Shows a toast instead if an active comparison forbids it. */
 export function openDialog(dialog: DialogId, focusedSetting: SettingKey | null = null): void {
   if (canOpenDialog(dialog)) store.setState({ dialog, focusedSetting })
-  else showToast('Keep one of the two runs, or close the comparison first.')
+  else notifyComparisonOpen()
 }
+
+/** Explains that an action is unavailable during a comparison. */
+export const notifyComparisonOpen = (): void =>
+  showToast('Keep one of the two runs, or close the comparison first.')
 
 /** Whether a dialog is allowed in the current mode. */
 export const canOpenDialog = (dialog: DialogId): boolean => allowsDialog(store.getState().mode, dialog)

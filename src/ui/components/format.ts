@@ -6,12 +6,12 @@ import { termColorToken } from './term-colors.ts'
 const ONE_DECIMAL = new Intl.NumberFormat('en', { minimumFractionDigits: 1 })
 
 /**
- * Formats microseconds as milliseconds, rounded down to one decimal and without a unit:
+ * Formats microseconds as milliseconds, rounded to one decimal like the times in captions, and without a unit:
  * 1842600 becomes "1 842.6".
  */
 export function formatMillisWithoutUnit(micros: number): string {
   // Adding 0 turns -0 into 0, which would otherwise be printed with its sign.
-  return ONE_DECIMAL.format(Math.floor(micros / 100) / 10 + 0).replaceAll(',', '\u202f')
+  return ONE_DECIMAL.format(Math.round(micros / 100) / 10 + 0).replaceAll(',', '\u202f')
 }
 
 /** Formats microseconds as milliseconds with a unit: 80000 becomes "80 ms" and 1500 becomes "1.5 ms". */

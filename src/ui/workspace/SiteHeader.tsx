@@ -1,12 +1,12 @@
 import { Menu as MenuIcon, Moon, Search, Sun } from 'lucide-react'
 import { type ReactNode, useId, useState } from 'react'
 import { currentRoute } from '../../services/routing/navigation.ts'
-import { getSiteSection, SIMULATOR_URL_FRAGMENT, SITE_SECTIONS } from '../../services/routing/routes.ts'
-import { endComparison } from '../../services/ui-state/ui-store.ts'
+import { getSiteSection, SITE_SECTIONS } from '../../services/routing/routes.ts'
 import { Button } from '../components/Button.tsx'
 import { CommandButton } from '../components/CommandButton.tsx'
 import { ToastRegion } from '../components/ToastRegion.tsx'
 import { IS_APPLE_DEVICE } from '../hooks/browser.ts'
+import { tryLeaveComparison } from './leave-comparison.ts'
 import './header.css'
 
 interface Props {
@@ -47,10 +47,9 @@ export function SiteHeader({ children, toolbar }: Props) {
               key={section.fragment}
               href={section.fragment}
               aria-current={section === current ? 'page' : undefined}
-              onClick={() => {
+              onClick={(event) => {
                 setMenuOpen(false)
-                // A comparison has no URL of its own, so following the link would not leave it.
-                if (section.fragment === SIMULATOR_URL_FRAGMENT) endComparison()
+                if (!tryLeaveComparison()) event.preventDefault()
               }}
             >
               {section.label}

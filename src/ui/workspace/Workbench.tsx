@@ -37,15 +37,15 @@ const SIDE_PANE: PaneDefinition = {
   name: 'the side panel',
   orientation: 'horizontal',
   defaultSize: '26.5%',
-  minSizePx: 300,
-  neighborMinSizePx: 590,
+  minSizePx: 316,
+  neighborMinSizePx: 580,
 }
 const STATE_PANE: PaneDefinition = {
   id: 'state',
   name: 'the logs and variables',
   orientation: 'horizontal',
   defaultSize: '50%',
-  minSizePx: 260,
+  minSizePx: 250,
   neighborMinSizePx: 320,
 }
 const NARROW_STATE_PANE: PaneDefinition = { ...STATE_PANE, defaultSize: '30%' }

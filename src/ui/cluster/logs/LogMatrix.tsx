@@ -1,6 +1,6 @@
 import { Crown } from 'lucide-react'
 import { type CSSProperties, memo, type PointerEvent, type ReactNode, useEffect, useId, useRef } from 'react'
-import { listLeaders } from '../../../analysis/queries/cluster.ts'
+import { isRunningLeader, listLeaders } from '../../../analysis/queries/cluster.ts'
 import { logIndex } from '../../../core/base/ids.ts'
 import type { HighlightTarget } from '../../../core/scenario/tour-step.ts'
 import type { Frame, PeerViewModel, ServerViewModel } from '../../../engine/protocol/protocol.ts'
@@ -200,7 +200,7 @@ function Matrix({ large, plain, comparison, maxRowsHeightPx }: Required<Props>) 
               key={server.id}
               id={server.id}
               state={server.state}
-              term={server === leader ? server.currentTerm : 0}
+              term={isRunningLeader(server) || server === leader ? server.currentTerm : 0}
               membership={getMembershipStatus(servers, server).membership}
               isSelected={server.id === selected}
               plain={plain}
@@ -317,7 +317,7 @@ const IndexHeader = memo(function IndexHeader({ first, columns, columnWidth, las
 interface RowHeaderProps {
   readonly id: ServerViewModel['id']
   readonly state: ServerViewModel['state']
-  /** The server's term if it is the leader with the highest term, otherwise 0. */
+  /** The server's term if it is in the leader role, otherwise 0. */
   readonly term: number
   readonly membership: MembershipStatus
   readonly isSelected: boolean

@@ -7,6 +7,7 @@ import type { ServerPair } from '../../../engine/client/run/state.ts'
 import { getLinkCut } from '../../../services/actions/cluster.ts'
 import { pauseUntilNextEdit } from '../../../services/actions/playback.ts'
 import {
+  resetStageTool,
   selectAndOpenSidePanel,
   setSelection,
   toggleAndSelectLink,
@@ -65,6 +66,8 @@ export function useStagePointer(layout: StageLayout, { pausesOnMessage, canCutLi
     const isPickingHighlights = run.state.getState().tool === 'point'
     if (flight !== null) {
       if (pausesOnMessage && !isPickingHighlights) pauseUntilNextEdit(run)
+      // An active tool would hide the message's actions.
+      if (!isPickingHighlights) resetStageTool(run)
       return selectAndOpenSidePanel(run, { kind: 'message', message: flight.name })
     }
     const picked = isPickingHighlights ? findLinkAtPoint(layout, at, HIT_RADIUS_PX[at.device].link) : null

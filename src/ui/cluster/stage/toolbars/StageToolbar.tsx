@@ -1,5 +1,6 @@
 import { MousePointer2, Network, Plus, Power, Scissors, Terminal, TimerOff, Users, X } from 'lucide-react'
 import { type ReactNode, type RefObject, useEffect, useLayoutEffect, useRef, useState } from 'react'
+import { currentLeader } from '../../../../analysis/queries/cluster.ts'
 import { formatNodeName, type ServerId } from '../../../../core/base/ids.ts'
 import { requestRedraw } from '../../../../engine/client/run/frame-loop.ts'
 import type { ClusterDiagramTool } from '../../../../engine/client/run/state.ts'
@@ -125,14 +126,15 @@ const TOOL_CONTENT: Readonly<Record<Exclude<ClusterDiagramTool, 'select'>, React
   members: <MembershipControls />,
 }
 
-/** An input that sends a client command to the selected server, or else to the presumed leader. */
+/** An input that sends a client command to the selected server, or else to the leader if there is one. */
 function ClientCommand() {
   const run = useRun()
   const server = useRunState(({ selection }) => (selection?.kind === 'server' ? selection.server : null))
-  const to = server === null ? 'the leader' : formatNodeName(server)
+  const leader = useRunState(({ frame }) => (frame && currentLeader(frame.servers)?.id) ?? null)
+  const to = server !== null ? formatNodeName(server) : leader === null ? 'any server' : 'the leader'
   return (
     <CommandBox
-      server={server}
+      server={server ?? leader}
       name="Command"
       submitLabel={`Send to ${to}`}
       onEscape={() => resetStageTool(run)}
@@ -171,7 +173,7 @@ function PartitionControls() {
       : chosen.map((side) => side.map(formatNodeName).join(' ')).join(' | ')
   return (
     <>
-      <span>{text}</span>
+      <span className="partition-draft">{text}</span>
       <Button variant="primary" small disabled={chosen === null} onClick={() => applyDraftPartition(run)}>
         Partition
       </Button>
