@@ -62,6 +62,16 @@ test('the speaker window shows the logs, and its commands act on the audience wi
   await command('Next event').click()
   await expect(playheadSlider(page)).not.toHaveAttribute('aria-valuenow', '400.0')
 
+  await command('Show or hide the variables').click()
+  await expect(page.getByRole('table', { name: 'Variables' })).toBeVisible()
+
+  await command('Send a client command').click()
+  await speaker.getByRole('textbox', { name: 'Command' }).fill('put q 1')
+  await speaker.keyboard.press('Enter')
+  await command('Play or pause').click()
+  await command('Show or hide the state machines').click()
+  await expect(page.getByRole('columnheader', { name: 'q', exact: true })).toBeVisible({ timeout: 20_000 })
+
   await commands.getByRole('searchbox').fill('ask about')
   await expect(command('Undo')).toBeHidden()
   await command('Ask about this moment').click()

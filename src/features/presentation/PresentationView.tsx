@@ -38,9 +38,15 @@ export function PresentationView({ endAction }: { endAction: TourEndAction | nul
   const shows = useTour(visiblePanels)
   // Show the logs while the tour is suspended, since the presenter may send a client command.
   const isSuspended = useIsTourSuspended()
+  const hasTour = useTour(({ entries }) => entries.length > 0)
   const hasTimeline = showsCurve || shows.includes('timeline')
   return (
-    <div className="presentation" data-idle={isIdle || hasSpeaker} data-time={hasTimeline}>
+    <div
+      className="presentation"
+      data-idle={isIdle || hasSpeaker}
+      data-time={hasTimeline}
+      data-tour={hasTour}
+    >
       <PresentationMain
         logs={shows === '' ? 'full' : shows.includes('logs') || isSuspended ? 'plain' : 'hidden'}
       >

@@ -134,7 +134,7 @@ function Matrix({ large, plain, comparison, maxRowsHeightPx }: Required<Props>) 
   // When presenting a scenario that starts with long logs, show only the terms.
   const termsOnly = large && initialLength > 0 && longest >= PRESENTATION_LOG_COLUMNS
   const sizes = comparison
-    ? computeComparedLogMatrixSizes(width, servers.length, comparison.minFontSize)
+    ? computeComparedLogMatrixSizes(width, servers.length, comparison.minFontSize, isShortWindow)
     : plain && !large
       ? computeFittedLogMatrixSizes(width, servers.length, longest, isShortWindow)
       : {

@@ -124,10 +124,17 @@ const CELL_FONT_PX = 11.5
  * Computes the dimensions of the logs in one half of a side-by-side comparison, where height is scarce.
  * @param fontSize The minimum font size in present mode, where cells show only terms; otherwise `null`.
  */
-export function computeComparedLogMatrixSizes(width: number, servers: number, fontSize: number | null) {
+export function computeComparedLogMatrixSizes(
+  width: number,
+  servers: number,
+  fontSize: number | null,
+  isShortWindow: boolean,
+) {
   const scale = fontSize === null ? 1 : fontSize / CELL_FONT_PX
   const defaults = computeLogMatrixSizes(width, servers, { large: false })
-  const rowHeight = Math.round((servers > 5 ? 24 : 28) * Math.max(1, (fontSize ?? 0) / 20))
+  const rowHeight = Math.round(
+    (servers > 5 || (fontSize === null && isShortWindow) ? 24 : 28) * Math.max(1, (fontSize ?? 0) / 20),
+  )
   return {
     columnWidth: fontSize === null ? defaults.columnWidth : Math.round(24 * scale),
     nameWidth: Math.round(defaults.nameWidth * scale),

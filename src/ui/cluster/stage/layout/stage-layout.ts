@@ -76,7 +76,7 @@ export const defaultStageInsets = (rows = 0): StageInsets => ({
 export function presentationStageInsets(servers: number, rows: number, minFontSize: number): StageInsets {
   const row = 2.4 * minFontSize
   return {
-    top: 0.4 * minFontSize + row * (rows + Number(servers > 7)),
+    top: 0.4 * minFontSize + row * (rows + Number(servers > 5)),
     bottom: 0.5 * minFontSize,
     minFontSize,
   }
