@@ -154,7 +154,7 @@ test.for<[string, SimulationConfig, (fact: Fact) => boolean, number]>([
   expect(findCauses(setup, matches, nth)).toMatchSnapshot()
 })
 
-test('in random runs, every cause of a timeout agrees with the history', () => {
+test('in random runs, every election timeout has a cause, and each cause agrees with the state', () => {
   const seen = new Set<string>()
   for (const plan of fc.sample(safeFuzzPlans, { seed: 27, numRuns: 60 })) {
     const history = simulate(runFuzzPlan(plan).setup)
