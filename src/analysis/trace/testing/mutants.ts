@@ -27,10 +27,10 @@ const IN: Readonly<Record<string, readonly (readonly [name: string, from: string
     ['a log may be shorter by one', 'theirs.index < mine.index)', 'theirs.index < mine.index - 1)'],
     [
       'a vote compares what is committed',
-      'index: lastIndex(server.log), term',
-      'index: server.commitIndex, term',
+      '= { index: lastIndex(server.log), term',
+      '= { index: server.commitIndex, term',
     ],
-    ['a second vote in a term', 'votedFor !== null && !context', 'votedFor === null && !context'],
+    ['a second vote in a term', 'isTaken = votedFor !== null', 'isTaken = false'],
   ],
   'election/election.ts': [
     [
@@ -38,18 +38,18 @@ const IN: Readonly<Record<string, readonly (readonly [name: string, from: string
       'votedFor === request.candidateId ? null : votedFor',
       'null',
     ],
-    ['a vote in the last term', 'request.term < currentTerm)', 'request.term < currentTerm - 1)'],
+    ['a vote in the last term', 'request.term < currentTerm\n', 'request.term < currentTerm - 1\n'],
     ['a vote is not written down', 'server.votedFor = candidate\n', ''],
     [
       'a vote is not saved',
       'server.votedFor = candidate\n  context.out.persist(server)',
       'server.votedFor = candidate',
     ],
-    ['a candidate keeps its term', 'server.currentTerm = nextTerm(server.currentTerm)', ''],
+    ['a candidate keeps its term', 'server.currentTerm = nextTerm(currentTerm)', ''],
     [
       'a candidacy is not saved',
-      '  resetVoteTally(server, old, context)\n  context.out.persist(server)',
-      '  resetVoteTally(server, old, context)',
+      '= resetVoteTally(server, old, context)\n  context.out.persist(server)',
+      '= resetVoteTally(server, old, context)',
     ],
     ['votes of the last election stay', '  resetPeers(server)\n  server.oldVotes', '  server.oldVotes'],
     ['a refusal counts as a vote', "reply.voteGranted ? 'granted' : 'refused'", "'granted'"],
@@ -78,11 +78,7 @@ const IN: Readonly<Record<string, readonly (readonly [name: string, from: string
     ],
   ],
   'election/terms.ts': [
-    [
-      'a server follows lower terms',
-      'message.term <= server.currentTerm',
-      'message.term === server.currentTerm',
-    ],
+    ['a server follows lower terms', 'message.term > was', 'message.term !== was'],
     [
       'a leader stays leader in a higher term',
       "server.role = 'follower'\n  if (!wasLeader) return",
@@ -102,11 +98,11 @@ const IN: Readonly<Record<string, readonly (readonly [name: string, from: string
   'replication/append-entries.ts': [
     [
       'entries of a deposed leader',
-      'request.term < server.currentTerm)',
-      'request.term < server.currentTerm - 1)',
+      'request.term < server.currentTerm\n',
+      'request.term < server.currentTerm - 1\n',
     ],
-    ['entries after an older one', 'mine === prevLogTerm', 'mine <= prevLogTerm'],
-    ['entries after a newer one', 'mine === prevLogTerm', 'mine >= prevLogTerm'],
+    ['entries after an older one', 'mine !== prevLogTerm', 'mine > prevLogTerm'],
+    ['entries after a newer one', 'mine !== prevLogTerm', 'mine < prevLogTerm'],
     ['entries after a gap', "return { kind: 'LogTooShort', prevLogIndex, lastLogIndex }", 'return null'],
     ['entries are kept by length', '(index >= log.base && termAt(log, index) !== term)', 'false'],
     ['entries are kept by term alone', 'termAt(log, index) !== term', 'termAt(log, index) > term'],
@@ -139,14 +135,14 @@ const IN: Readonly<Record<string, readonly (readonly [name: string, from: string
   'replication/commit.ts': [
     [
       'commitIndex follows leaderCommit alone',
-      'Math.min(request.leaderCommit, vouched)',
-      'Math.min(request.leaderCommit, server.log.length)',
+      'Math.min(leaderCommit, vouched)',
+      'Math.min(leaderCommit, server.log.length)',
     ],
-    ['commitIndex follows the entries alone', 'Math.min(request.leaderCommit, vouched)', 'vouched'],
+    ['commitIndex follows the entries alone', 'Math.min(leaderCommit, vouched)', 'vouched'],
     [
       'commitIndex is the greater of both',
-      'Math.min(request.leaderCommit, vouched)',
-      'Math.min(Math.max(request.leaderCommit, vouched), server.log.length)',
+      'Math.min(leaderCommit, vouched)',
+      'Math.min(Math.max(leaderCommit, vouched), server.log.length)',
     ],
     [
       'a leader commits what it has',
@@ -154,11 +150,7 @@ const IN: Readonly<Record<string, readonly (readonly [name: string, from: string
       'const index = logIndex(server.log.length)',
     ],
     ['a leader counts nextIndex', '?.matchIndex ?? 0', '?.nextIndex ?? 0'],
-    [
-      'old entries are counted',
-      "entryTerm !== term && !triggerBugIfEnabled(server, 'commitOldTerms', context)",
-      'entryTerm > term',
-    ],
+    ['old entries are counted', 'entryTerm !== null && entryTerm !== term', 'false'],
     [
       'one entry too many is applied',
       ': commitIndex\n}',
@@ -200,15 +192,11 @@ const IN: Readonly<Record<string, readonly (readonly [name: string, from: string
   'replication/install-snapshot.ts': [
     [
       'a stale snapshot is installed',
-      'lastIncludedIndex <= commitIndex &&',
-      'lastIncludedIndex <= server.log.base &&',
+      'isObsolete = lastIncludedIndex <= commitIndex',
+      'isObsolete = lastIncludedIndex <= server.log.base',
     ],
-    [
-      'entries stay whatever the snapshot ends with',
-      'termAt(log, lastIncludedIndex) === lastIncludedTerm',
-      'true',
-    ],
-    ['a snapshot of a deposed leader', 'request.term < mine)', 'request.term < mine - 1)'],
+    ['entries stay whatever the snapshot ends with', 'ownTerm === lastIncludedTerm', 'isInLog'],
+    ['a snapshot of a deposed leader', 'request.term < mine\n', 'request.term < mine - 1\n'],
     [
       'a snapshot gets the present term',
       'emptyLogAfterSnapshot(lastIncludedIndex, lastIncludedTerm)',

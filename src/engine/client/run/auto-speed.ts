@@ -23,7 +23,7 @@ const VOTING_ALLOWANCE_MS = 2200
 const TRAFFIC_ALLOWANCE_MS = 20_000
 const MAX_SPEEDUP = 4
 /** How far one animation frame may run past the next event, as a fraction of the latency. */
-const MAX_OVERSHOOT = 0.15
+const MAX_OVERSHOOT = 0.25
 
 /**
  * Chooses the playback rate from what is happening: slow while significant messages are in flight, and fast
