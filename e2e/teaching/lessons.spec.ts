@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test'
-import { clickPause, clickPlay, clusterStage, openApp, readTimeMs, serverButton } from '../support/app.ts'
+import { clickPlay, clusterStage, expectPaused, openApp, readTimeMs, serverButton } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { expect, test } from '../support/test.ts'
 
@@ -125,9 +125,7 @@ test('a challenge gives hints and reports when it is solved', async ({ page }) =
   await challenge.getByRole('button', { name: 'Hint' }).click()
   await expect(challenge).toContainText('A server that times out first asks first.')
   await expect(clusterStage(page)).toBeVisible()
-  // Start over, because a timeout in the middle of S3's election would not elect S4.
-  await clickPause(page)
-  await page.keyboard.press('Home')
+  await expectPaused(page)
   await expect.poll(() => readTimeMs(page)).toBe(0)
   await page.keyboard.press('4')
   await page.keyboard.press('t')

@@ -48,11 +48,11 @@ export const getChallengeStore = memoizePerRun((run) => {
   return attempt
 })
 
-/** Opens a challenge's scenario and starts playback. Edits to the previous scenario stay saved. */
+/** Opens a challenge's scenario paused, so that there is time to read the task. Edits to the previous scenario stay saved. */
 export function startChallenge(run: Run, challenge: CourseChallenge): void {
   void openScenario(run, challenge.scenario)
   getChallengeStore(run).setState({ challenge, isSolved: false, hints: 0 })
-  setPlaying(run, true)
+  setPlaying(run, false)
 }
 
 /** Reveals one more hint for the run's active challenge. */
