@@ -48,8 +48,6 @@ export function BreakRuleDialog() {
   )
 }
 
-const SWITCH_LABELS = { on: 'Enforced', off: 'Broken' } as const
-
 interface RuleFieldProps {
   readonly variant: UnsafeRaftVariant
   readonly editor: ReturnType<typeof useDraftSettings>
@@ -71,7 +69,7 @@ function RuleField({ variant, editor: { settings, clockRates, commit, disabled }
         {(needsClockDrift === undefined || isBroken) && (
           <OnOffSwitch
             labelId={id}
-            labels={SWITCH_LABELS}
+            labels={{ on: 'Enforced', off: key === 'sessions' ? 'Off' : 'Broken' }}
             value={!isBroken}
             disabled={disabled}
             onCommit={(isEnforced) => commit(isEnforced ? safeSettings : unsafeSettings)}

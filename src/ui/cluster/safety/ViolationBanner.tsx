@@ -141,7 +141,8 @@ function cellRules(server: Frame['servers'][number] | undefined, index: number, 
   const fromEnd = lastIndex - index + 1
   const inTail = `${glyph} .server-tail > rect:nth-last-of-type(${fromEnd}){stroke:var(--bad) !important;stroke-width:3.4}`
   return [
-    `#${cell}{outline:3px solid var(--bad);outline-offset:1px;z-index:2}`,
+    // Each log matrix prefixes the IDs of its cells.
+    `[id$="${cell}"]{outline:3px solid var(--bad) !important;outline-offset:1px;z-index:2}`,
     ...(fromEnd > 0 ? [inTail] : []),
   ]
 }

@@ -38,7 +38,9 @@ export function ClusterStatusChips({ isEditable, isSideBySide, safetyChip, onHei
     [onHeight],
   )
   const majority = useRunState(({ frame }) => (frame === null ? '' : describeRequiredMajority(frame.servers)))
-  const isBroken = useRunState(({ frame }) => frame !== null && describeSafety(frame).isBroken)
+  const isBroken = useRunState(
+    ({ frame }) => frame !== null && (frame.end !== null || frame.safety.violatedProperties.length > 0),
+  )
   const hasCuts = useRunState(({ frame }) => frame !== null && frame.cuts.length > 0)
   const presenting = useUiState(isPresenting)
   const isUnsafe = useRunState(countUnsafeSettings) > 0 && presenting
