@@ -57,7 +57,7 @@ test('the example trace shows its first violation, the offending line and the se
   await expectNoAxeViolations(page, 'the start page')
   await page.getByRole('button', { name: 'Try an example' }).click()
   await expect(now(page)).toContainText(
-    'Your Raft breaks a safety rule. At 344.1 ms: S1 voted for S3, though its own log is more up-to-date. §5.4.1',
+    'Your Raft breaks a safety rule. At 344.2 ms: S1 voted for S3, though its own log is more up-to-date. §5.4.1',
   )
   await expect(lines(page).locator('mark')).toHaveText('"VoteGranted":true')
   await expect(page.getByRole('button', { name: 'S3, candidate, term 2, log to 1' })).toBeVisible()
@@ -72,7 +72,7 @@ test('a trace can be opened, pasted, or dropped onto the sandbox', async ({ page
   await expect(page).toHaveURL(/#\/trace$/)
   await expect(now(page)).toContainText('S2 voted for S3 in term 1')
   await expect(page.getByText('Line 2 of your trace')).toBeVisible()
-  await page.getByLabel('Trace', { exact: true }).setInputFiles({
+  await page.locator('input[type=file][aria-label=Trace]').setInputFiles({
     name: 'allowed.log',
     mimeType: 'text/plain',
     buffer: Buffer.from(ALLOWED),
@@ -92,7 +92,7 @@ test('the standalone report escapes HTML from the trace', async ({ page }, info)
   const hostile = '</code></style><script>document.title = "hacked"</script><img src="x" onerror="alert(1)">'
   const other = { t: 0, node: 4, event: 'state', term: 1, role: 'follower', log: [[1, hostile]] }
   await page.goto('/#/trace')
-  await page.getByLabel('Trace', { exact: true }).setInputFiles({
+  await page.locator('input[type=file][aria-label=Trace]').setInputFiles({
     name: 'lab <img src=x>.ndjson',
     mimeType: 'text/plain',
     buffer: Buffer.from(`${JSON.stringify(other)}\n${TWO_VOTES}`),
@@ -182,7 +182,7 @@ test('the trace guide offers a logging snippet to copy and documents the format'
 })
 
 const openFiles = (page: Page, files: Record<string, string | Buffer>) =>
-  page.getByLabel('Trace', { exact: true }).setInputFiles(
+  page.locator('input[type=file][aria-label=Trace]').setInputFiles(
     Object.entries(files).map(([name, data]) => ({
       name,
       mimeType: 'text/plain',

@@ -27,6 +27,11 @@ async function crashFirstServer(page: Page): Promise<readonly string[]> {
   await page.keyboard.press('1')
   await page.keyboard.press('x')
   await expect(serverButton(page, 1, 'crashed')).toBeVisible()
+  return readStateWithEvents(page)
+}
+
+/** Like `readDisplayedState`, but first opens the Events tab, which a reload closes. */
+async function readStateWithEvents(page: Page): Promise<readonly string[]> {
   await page.getByRole('tab', { name: 'Events' }).click()
   return readDisplayedState(page)
 }
@@ -123,11 +128,11 @@ test.describe('a reload', () => {
     await expect(page.locator('.presentation')).toBeVisible()
     await page.keyboard.press('PageDown')
     await page.keyboard.press('PageDown')
-    const before = await readDisplayedState(page)
+    const before = await readStateWithEvents(page)
     await page.reload()
     await waitForCluster(page)
     await expect(page.locator('.presentation')).toBeVisible()
-    expect(await readDisplayedState(page)).toEqual(before)
+    expect(await readStateWithEvents(page)).toEqual(before)
     await page.keyboard.press('p')
     await expect(scenarioName(page, libraryScenarioWithoutTour('leader-crash').name)).toBeVisible()
     await expect(page.getByText('edited')).toBeHidden()
@@ -144,7 +149,7 @@ test.describe('a reload', () => {
     await waitForCluster(page)
     await expect(page.locator('.presentation')).toBeVisible()
     await page.keyboard.press('p')
-    await expect.poll(() => readDisplayedState(page)).toEqual(state)
+    await expect.poll(() => readStateWithEvents(page)).toEqual(state)
     await page.keyboard.press('p')
     const other = await context.newPage()
     await openApp(other)
@@ -180,7 +185,7 @@ test.describe('Back and Forward', () => {
     await expect(scenarioName(page, minority.name)).toBeVisible()
     await page.goBack()
     await expect(scenarioName(page, 'Fresh cluster · edited')).toBeVisible()
-    await expect.poll(() => readDisplayedState(page)).toEqual(state)
+    await expect.poll(() => readStateWithEvents(page)).toEqual(state)
     expect(new URL(page.url()).hash).toBe('')
     await page.goForward()
     await expect(scenarioName(page, minority.name)).toBeVisible()
@@ -190,7 +195,7 @@ test.describe('Back and Forward', () => {
     await waitForCluster(page)
     await expect(scenarioName(page, minority.name)).toBeVisible()
     await page.goBack()
-    await expect.poll(() => readDisplayedState(page)).toEqual(state)
+    await expect.poll(() => readStateWithEvents(page)).toEqual(state)
     await undo(page)
     await expect(serverButton(page, 1, 'crashed')).toBeHidden()
   })
@@ -265,7 +270,7 @@ test.describe('an edited scenario', () => {
     await page.reload()
     await expect(serverButton(page, 1, 'crashed')).toBeVisible()
     await expectPaused(page)
-    await expect.poll(() => readDisplayedState(page)).toEqual(state)
+    await expect.poll(() => readStateWithEvents(page)).toEqual(state)
     await expect(page.getByRole('button', { name: 'Fresh cluster · edited' })).toBeVisible()
     await expect(page.getByRole('button', { name: 'Speed 1×' })).toBeVisible()
     await page.keyboard.press('ArrowLeft')
@@ -372,7 +377,7 @@ test.describe('an edited scenario', () => {
     await openApp(page)
     await crashFirstServer(page)
     await expect(page.getByRole('alert').getByText(/does not keep your work/)).toBeVisible()
-    await page.getByRole('button', { name: 'Light or dark' }).click()
+    await page.getByRole('button', { name: 'Switch between light and dark' }).click()
     await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark')
     await openFromLibrary(page, 'A split vote')
     expect(await readSavedNames(page)).toEqual(['Fresh cluster'])
@@ -456,7 +461,7 @@ test.describe('a file', () => {
     await expect(other.getByRole('button', { name: 'My crash, part 2' })).toBeVisible()
     await expect(serverButton(other, 1, 'crashed')).toBeVisible()
     await expectPaused(other)
-    await expect.poll(() => readDisplayedState(other)).toEqual(state)
+    await expect.poll(() => readStateWithEvents(other)).toEqual(state)
   })
 
   const disk = (value: string) => ({
@@ -490,7 +495,7 @@ test.describe('a file', () => {
         await openFile(page, 'any.json', content)
         await expect(page.getByRole('alert').getByText(sentence)).toBeVisible()
         await page.keyboard.press('Escape')
-        await expect(page.getByRole('button', { name: 'Fresh cluster', exact: true })).toBeVisible()
+        await expect(scenarioName(page, 'Fresh cluster')).toBeVisible()
         await expect(page.getByText('edited')).toBeHidden()
       })
     }

@@ -83,7 +83,7 @@ for (const [fault, script] of [
   }) => {
     await page.addInitScript(script)
     await openApp(page, '#/scenario/split-vote')
-    await expect(button(page, 'A split vote')).toBeVisible()
+    await expect(button(page, 'Scenarios: A split vote')).toBeVisible()
     await crash(page, 2)
     await page.close()
     const next = await context.newPage()

@@ -213,7 +213,6 @@ test.describe('a chunk that fails to load', () => {
     await page.getByRole('button', { name: 'Export' }).click()
     await expect(page.getByText(/could not be loaded/)).toBeVisible()
     await setSlowdown(page, 1)
-    await page.getByRole('button', { name: 'Play', exact: true }).click()
     await expect(leaderButton(page)).toBeVisible()
   })
 

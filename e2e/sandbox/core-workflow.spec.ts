@@ -64,7 +64,7 @@ test('five servers elect a leader without any input', async ({ page }) => {
   await openApp(page)
   await expect(clusterStage(page).getByRole('button', { name: /^S\d,/ })).toHaveCount(5)
   await expect(leaderButton(page)).toBeVisible()
-  await expect(page.getByText('Leader S3', { exact: true })).toBeVisible()
+  await expect(page.getByText('Term 1 · Leader S3', { exact: true })).toBeVisible()
 })
 
 test('playback can be paused, stepped in both directions, and scrubbed', async ({ page }) => {
@@ -222,6 +222,7 @@ test('a copied link reproduces the same state in another browser profile', async
   await other.goto(link)
   await waitForCluster(other)
   await expectPaused(other)
+  await other.getByRole('tab', { name: 'Events' }).click()
   await expect.poll(() => readDisplayedState(other)).toEqual(state)
   await expect(serverButton(other, 2)).toHaveAttribute('aria-pressed', 'true')
   await expect(other.getByRole('button', { name: 'Fresh cluster' })).toBeVisible()

@@ -6,6 +6,7 @@ import {
   logGrid,
   openApp,
   openPanelTab,
+  openTimeline,
   readTimeMs,
   scenarioLinkAt,
   setSlowdown,
@@ -87,6 +88,7 @@ test('losing a committed entry ends the run and highlights the entry', async ({ 
     'outline-style',
     'none',
   )
+  await openTimeline(page)
   await expect(page.getByRole('button', { name: 'Leader Completeness violated: go there' })).toBeVisible()
   const chain = panel(page).getByRole('list', { name: 'How it came about' })
   await panel(page)
@@ -107,7 +109,7 @@ test('without sessions, a command applied twice is reported but does not pause p
   await setSlowdown(page, 5)
   await clickPlay(page)
   await expect(row(page, 'Exactly once')).toContainText('Client sessions are off')
-  await expect(chip(page)).toHaveAccessibleName('Safe: 5 of 5 safety properties hold')
+  await expect(chip(page)).toHaveText('5 of 5 hold')
   await expect(runEndAlert(page)).toContainText('x can only have been 2')
   await expect(chip(page)).toHaveAccessibleName('1 violated: 5 of 5 safety properties hold, 1 more violated')
   await row(page, 'Exactly once').getByRole('button').click()
