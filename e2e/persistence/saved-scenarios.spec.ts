@@ -9,9 +9,11 @@ import {
   leaderButton,
   libraryScenarioWithoutTour,
   openApp,
+  playheadSlider,
   readDisplayedState,
   readShareLink,
   readTimeMs,
+  runCommand,
   scenarioLinkAt,
   scenarioWithServers,
   serverButton,
@@ -273,7 +275,7 @@ test.describe('an edited scenario', () => {
     await expect.poll(() => readStateWithEvents(page)).toEqual(state)
     await expect(page.getByRole('button', { name: 'Fresh cluster · edited' })).toBeVisible()
     await expect(page.getByRole('button', { name: 'Speed 1×' })).toBeVisible()
-    await page.keyboard.press('ArrowLeft')
+    await playheadSlider(page).press('ArrowLeft')
     await expect(serverButton(page, 1, 'follower')).toBeVisible()
   })
 
@@ -377,7 +379,7 @@ test.describe('an edited scenario', () => {
     await openApp(page)
     await crashFirstServer(page)
     await expect(page.getByRole('alert').getByText(/does not keep your work/)).toBeVisible()
-    await page.getByRole('button', { name: 'Switch between light and dark' }).click()
+    await runCommand(page, 'Switch between light and dark')
     await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark')
     await openFromLibrary(page, 'A split vote')
     expect(await readSavedNames(page)).toEqual(['Fresh cluster'])
