@@ -24,6 +24,8 @@ import {
   withFreshBrowserPage,
 } from './browser-metrics.ts'
 
+/** The baseline's default speed. It has no Auto speed, so every build is measured at this fixed one. */
+const BASELINE_SLOWDOWN = 10
 const SECTIONS = { startup, frames, cpu, idle, memory, headless }
 const USAGE = `Usage: npm run bench -- [SECTION…] [--baseline FOLDER]
   SECTION     ${Object.keys(SECTIONS).join(', ')}; all by default
@@ -168,9 +170,6 @@ async function importCore<Module>(folder: string, file: string): Promise<Module>
   await build.close()
   return import(`data:text/javascript,${encodeURIComponent(output[0].code)}`)
 }
-
-/** The baseline's default speed. It has no Auto speed, so every build is measured at this fixed one. */
-const BASELINE_SLOWDOWN = 10
 
 async function playFrom(
   page: Page,
