@@ -1,10 +1,8 @@
 import { useEffect, useRef } from 'react'
 import type { Run } from '../../engine/client/run/run.ts'
+import { onThrottledTick } from '../../engine/client/run/throttled-stores.ts'
 import { setElementText } from './dom.ts'
 import { formatMillisWithoutUnit } from './format.ts'
-
-/** Minimum time between updates during playback. Each update causes a layout and repaint. */
-const UPDATE_INTERVAL_MS = 100
 
 /**
  * Displays a run's simulated time in milliseconds. Updates the DOM directly on player ticks, without
@@ -13,18 +11,12 @@ const UPDATE_INTERVAL_MS = 100
 export function SimulationClock({ run }: { run: Run }) {
   const time = useRef<HTMLSpanElement>(null)
   useEffect(() => {
-    let last = 0
     let shown = ''
-    return run.player.onTick((now) => {
-      const digits = time.current
-      const wallTime = performance.now()
-      const due = last + UPDATE_INTERVAL_MS
-      if (digits === null || (run.state.getState().playing && wallTime < due)) return
+    return onThrottledTick(run, (now) => {
       const text = formatMillisWithoutUnit(now)
-      if (shown === text) return
-      setElementText(digits, text)
+      if (time.current === null || shown === text) return
+      setElementText(time.current, text)
       shown = text
-      last = wallTime
     })
   }, [run])
   return (

@@ -1,5 +1,5 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
-import { memoizePerRun } from './run.ts'
+import { memoizePerRun, type Run } from './run.ts'
 import type { RunState } from './state.ts'
 
 const THROTTLE_MS = 100
@@ -37,6 +37,20 @@ export const getThrottledRunStores = memoizePerRun(({ state, records }) => {
     isCrowded,
   }
 })
+
+/**
+ * Like `player.onTick`, but calls `listener` only ten times per second during playback. All listeners run in
+ * the same animation frames, so that their changes share one repaint. Returns a function that unsubscribes.
+ */
+export function onThrottledTick({ player, state }: Run, listener: (now: number) => void): () => void {
+  let lastSlot = -1
+  return player.onTick((now) => {
+    const slot = Math.floor(performance.now() / THROTTLE_MS)
+    if (slot === lastSlot && state.getState().playing) return
+    lastSlot = slot
+    listener(now)
+  })
+}
 
 /**
  * Returns a copy of the `source` store in which `frame` updates at most once per interval, always ending on

@@ -1,8 +1,9 @@
 import { type PointerEvent, useEffect, useRef, useState } from 'react'
+import { onThrottledTick } from '../../../engine/client/run/throttled-stores.ts'
 import { seekToTime } from '../../../services/actions/playback.ts'
 import type { Tour } from '../../../services/tour/tour.ts'
 import { termColor } from '../../components/format.ts'
-import { useRun, useRunState, useThrottledRunState } from '../../hooks/run-context.ts'
+import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
 import { useTour } from '../../hooks/use-tour.ts'
 import { ServerStatusHistory } from '../timeline/model/lane-indexes.ts'
 import { handleTimeSliderKey, updateSliderAriaTime } from '../timeline/playhead.ts'
@@ -10,8 +11,6 @@ import './seek-bar.css'
 
 /** The simulated time that the seek bar initially spans if the run has no tour. */
 const DEFAULT_DURATION_MICROS = 300_000
-/** Minimum time between updates during playback. Each update causes a repaint. */
-const UPDATE_INTERVAL_MS = 100
 /** The most segments to draw. Terms that are too short to see are left out. */
 const MAX_SEGMENTS = 300
 
@@ -27,17 +26,15 @@ export function TermSeekBar() {
   const [dragged, setDragged] = useState<number | null>(null)
   const duration = dragged ?? needed
   const terms = useTermStarts(duration / MAX_SEGMENTS)
-  const playing = useRunState((state) => state.playing)
-  useEffect(() => {
-    let updatedAt = -Infinity
-    return run.player.onTick((now) => {
-      const wallTime = performance.now()
-      if (bar.current === null || (playing && wallTime < updatedAt + UPDATE_INTERVAL_MS)) return
-      updatedAt = wallTime
-      bar.current.style.setProperty('--now', `${Math.min(100, (100 * now) / duration).toFixed(1)}%`)
-      updateSliderAriaTime(run, bar.current, now)
-    })
-  }, [run, duration, playing])
+  useEffect(
+    () =>
+      onThrottledTick(run, (now) => {
+        if (bar.current === null) return
+        bar.current.style.setProperty('--now', `${Math.min(100, (100 * now) / duration).toFixed(1)}%`)
+        updateSliderAriaTime(run, bar.current, now)
+      }),
+    [run, duration],
+  )
   const seekToPointer = ({ clientX, currentTarget }: PointerEvent<HTMLElement>) => {
     const { left, width } = currentTarget.getBoundingClientRect()
     seekToTime(run, Math.max(0, Math.min(1, (clientX - left) / width)) * duration)

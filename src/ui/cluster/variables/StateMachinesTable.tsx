@@ -33,7 +33,7 @@ export function StateMachinesTable() {
           ))}
         </tr>
       </thead>
-      <tbody>
+      <tbody className="state-table-values">
         {rows.map((row) => (
           <tr key={row.server.id} data-state={row.server.state} data-diverged={row.hasDiverged || undefined}>
             <ServerHeader server={row.server} />
