@@ -18,7 +18,7 @@ type Cluster = Pick<ClusterSummary, 'servers' | 'cuts'>
 
 /**
  * Lists the sides into which cut links divide a cluster, or none if all servers are still linked, even if only
- * indirectly or in one direction. A side is judged by the membership that its own servers know, because that is
+ * indirectly or in one direction. A side is evaluated with the membership that its own servers know, because that is
  * what its elections use. A side with enough voters but with cuts between them is left out: it may have no quorum.
  */
 export function listPartitionSides({ servers, cuts }: Cluster): readonly PartitionSide[] {
