@@ -22,6 +22,8 @@ export const RandomPurpose = {
   Search: 13,
   /** Picks a seed for each random continuation of a run. */
   Future: 14,
+  /** Varies the time of an intervention between the runs of an experiment. */
+  Experiment: 15,
 } as const
 /** Identifies what a random number is used for, such as message latency or an election timeout. */
 export type RandomPurpose = (typeof RandomPurpose)[keyof typeof RandomPurpose]
