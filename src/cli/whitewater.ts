@@ -2,10 +2,11 @@
 import { runCliCommand, UsageError } from './command.ts'
 
 const USAGE = `Usage: whitewater TOOL …
-  sim     plays a scenario and prints its history
-  search  searches for a violation and prints its link
-  trace   names the rules that your own Raft breaks
-  logs    says whether logs can occur, and who could win with them
+  sim         plays a scenario and prints its history
+  search      searches for a violation and prints its link
+  trace       names the rules that your own Raft breaks
+  logs        says whether logs can occur, and who could win with them
+  experiment  measures a scenario over many seeds
 whitewater TOOL --help says more.`
 
 /**
@@ -17,6 +18,7 @@ const COMMANDS: Readonly<Record<string, () => Promise<unknown>>> = {
   search: () => import('./search.ts'),
   trace: () => import('./trace.ts'),
   logs: () => import('./logs.ts'),
+  experiment: () => import('./experiment.ts'),
 }
 
 const [, , name = ''] = process.argv

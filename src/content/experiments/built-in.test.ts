@@ -1,0 +1,119 @@
+import { expect, test } from 'vitest'
+import {
+  buildRunScenario,
+  type Experiment,
+  measureSeries,
+  summarizeSeries,
+} from '../../analysis/experiments/experiment.ts'
+import { measureRun } from '../../analysis/experiments/metrics.ts'
+import { micros, millis } from '../../core/base/ids.ts'
+import { decodeScenarioLink, encodeScenarioLink } from '../../core/scenario/link.ts'
+import { DEFAULT_SCENARIO, type Scenario } from '../../core/scenario/scenario.ts'
+import {
+  buildPutCommand,
+  clientRequest,
+  crashServer,
+  scriptItemAtMs,
+} from '../../core/scenario/script-builders.ts'
+import { validateScenario } from '../../core/scenario/validate.ts'
+import { advanceWorldTo } from '../../core/simulation/position.ts'
+import { World } from '../../core/simulation/world.ts'
+import { BUILT_IN_EXPERIMENTS, buildFigure16Series } from './built-in.ts'
+
+function builtIn(name: string, runs: number): Experiment {
+  const found = BUILT_IN_EXPERIMENTS.find(({ id }) => id === name)
+  if (found === undefined) throw new Error(`there is no experiment ${name}`)
+  return { ...found, runs }
+}
+
+const summarize = (experiment: Experiment) =>
+  experiment.series.map((series) => summarizeSeries(series.label, measureSeries(experiment, series)))
+
+test('every built-in series is a valid scenario', () => {
+  for (const { series } of BUILT_IN_EXPERIMENTS)
+    for (const { scenario } of series) expect(validateScenario(scenario)).toMatchObject({ ok: true })
+})
+
+test.for([1, 3, 5, 9])(
+  'with an instant network, %i servers wait for the minimum of their timeouts',
+  (servers) => {
+    const settings = { ...DEFAULT_SCENARIO.settings, latencyMin: micros(1), latencyMax: micros(1) }
+    const series = [{ label: '', scenario: { ...DEFAULT_SCENARIO, servers, settings } }]
+    const [summary] = summarize({ ...builtIn('figure-16', 4000), series })
+    // The minimum of n uniform values on [150, 300]. The standard error is at most 1.2 ms.
+    expect(Math.abs((summary?.mean ?? 0) - (150 + 150 / (servers + 1)))).toBeLessThan(2.5)
+    expect(Math.abs((summary?.median ?? 0) - (300 - 150 * 0.5 ** (1 / servers)))).toBeLessThan(4)
+  },
+)
+
+test('a run opened from its link has no leader for exactly the measured time', async () => {
+  const experiment = builtIn('figure-16', 20)
+  const series = buildFigure16Series([150, 175])
+  for (const [run, { value }] of measureSeries(experiment, series).entries()) {
+    const opened = await decodeScenarioLink(
+      await encodeScenarioLink(buildRunScenario(experiment, series, run), null),
+    )
+    if (!opened.ok) throw new Error(opened.sentence)
+    const world = new World(opened.scenario)
+    const electedAt = (opened.scenario.script.at(-1)?.at ?? 0) + millis(value)
+    const leaders = () => world.hosts.filter(({ server }) => server.role === 'leader').map(({ id }) => id)
+    advanceWorldTo(world, micros(electedAt - 1), null)
+    expect(leaders()).toEqual([])
+    advanceWorldTo(world, micros(electedAt), null)
+    // Only the two longest logs can get three votes (§5.4.1).
+    expect([[2], [3]]).toContainEqual(leaders())
+  }
+})
+
+test('runs that reach the limit are counted and reported as unfinished', () => {
+  const [summary] = summarize({
+    ...builtIn('figure-16', 10),
+    limit: millis(2000),
+    series: [buildFigure16Series([150, 150])],
+  })
+  expect(summary).toMatchObject({ runs: 10, unfinished: 10 })
+  expect(summary?.median).toBeGreaterThan(2000 - 75)
+})
+
+/** Three servers led by S1, on a network in which every message takes 10 ms. */
+function withFixedLatency(...script: Scenario['script']): Scenario {
+  const scenario = builtIn('cluster-size', 1).series[0]?.scenario as Scenario
+  const settings = { ...scenario.settings, clientRate: 0, latencyMin: millis(10), latencyMax: millis(10) }
+  return { ...scenario, settings, script }
+}
+
+const putAt = (ms: number) => scriptItemAtMs(ms, clientRequest(1, buildPutCommand('x', '1')))
+
+test('one command takes two round trips, and messages are counted between servers only', () => {
+  const scenario = withFixedLatency(putAt(5))
+  expect(measureRun('commit-latency', scenario, millis(49))).toEqual({ value: 40, isFinished: true })
+  // To each of two followers: the first heartbeat and the entry, each with a reply.
+  expect(measureRun('messages-per-command', scenario, millis(49)).value).toBe(8)
+  expect(measureRun('elections', scenario, millis(1000)).value).toBe(0)
+})
+
+test('a command sent without a quorum counts as unanswered, but not one that was only just sent', () => {
+  const crashes = [2, 3].map((id) => scriptItemAtMs(100, crashServer(id)))
+  const scenario = withFixedLatency(putAt(5), ...crashes, putAt(110), putAt(990))
+  expect(measureRun('commands-answered', scenario, millis(1000))).toEqual({ value: 50, isFinished: true })
+})
+
+test('backing off by term saves a round trip for each further conflicting entry (§5.3)', () => {
+  const { series, limit } = builtIn('back-off', 1)
+  const { latencyMin, latencyMax } = withFixedLatency().settings
+  const times = series.map(
+    ({ scenario }) =>
+      measureRun(
+        'repair-time',
+        { ...scenario, settings: { ...scenario.settings, latencyMin, latencyMax } },
+        limit,
+      ).value,
+  )
+  expect(times).toEqual([10 * 20 + 10, 20 + 10])
+})
+
+test('PreVote keeps a flaky link from causing elections (Thesis §9.6)', () => {
+  const [plain, preVote] = summarize(builtIn('pre-vote', 20))
+  expect(plain?.median).toBeGreaterThan(0)
+  expect(preVote?.max).toBe(0)
+})
