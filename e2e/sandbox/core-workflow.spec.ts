@@ -70,6 +70,8 @@ test('five servers elect a leader without any input', async ({ page }) => {
 test('playback can be paused, stepped in both directions, and scrubbed', async ({ page }) => {
   await openWithLeader(page)
   await expectPaused(page)
+  // Two events can show the same time and servers, but not the same row in this list.
+  await page.getByRole('tab', { name: 'Events' }).click()
   const here = await readDisplayedState(page)
   await clickControl(page, 'Next event')
   await expect.poll(() => readDisplayedState(page)).not.toEqual(here)
